@@ -114,6 +114,34 @@ spec:
   - {name: b, csi: {driver: e.com, volumeAttributes: {a: b}}}
 `,
   'f.txt': 'hello',
+  'wrong-switch.kubeconfig': 'clusters: [{name: c, cluster: {insecure-skip-tls-verify: [a]}}]\n',
+  'wrong-data.kubeconfig': 'clusters: [{name: c, cluster: {certificate-authority-data: true}}]\n',
+  'certificate.pem': '-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n',
+  'k-patch/kustomization.yaml': 'patchesStrategicMerge: [../toy.yaml]\n',
+  'k-file/kustomization.yaml': 'resources: [../toy.yaml]\n',
+  'switch-label.yaml': 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a, labels: {a: true}}\n',
+  'switch-version.yaml': 'apiVersion: true\nkind: ConfigMap\n',
+  'switch.yaml': 'true\n',
+  'orphan.yaml': `apiVersion: v1
+kind: Node
+metadata: {name: ghost}
+---
+apiVersion: v1
+kind: Pod
+metadata:
+  name: foreign
+  labels: {a: orphan}
+  ownerReferences: [{apiVersion: e.com/v9, kind: DaemonSet, name: lost, uid: a, controller: true}]
+spec: {nodeName: ghost, containers: [{name: c, image: nginx}]}
+---
+apiVersion: v1
+kind: Pod
+metadata:
+  name: orphan
+  labels: {a: orphan}
+  ownerReferences: [{apiVersion: apps/v1, kind: DaemonSet, name: lost, uid: b, controller: true}]
+spec: {nodeName: ghost, containers: [{name: c, image: nginx}]}
+`,
 };
 
 export const COMMANDS: readonly string[] = `
@@ -264,6 +292,68 @@ describe pod shown
 describe pc system-node-critical
 describe ipaddress 10.96.0.1
 debug box --profile=general --attach
+debug --profile=general --image=busybox
+debug box --profile=general --image=busybox --replace
+debug box --profile=general --set-image=a=b
+debug deploy/web --profile=general --image=busybox
+config set-credentials u --token=a --username=b
+config view --kubeconfig=wrong-switch.kubeconfig
+config view --kubeconfig=wrong-data.kubeconfig
+= config set-credentials twice --client-certificate=f.txt --client-key=f.txt
+= config set users.twice.client-certificate-data a --set-raw-bytes
+= config set users.twice.client-key-data a --set-raw-bytes
+get --raw /healthz --user=twice
+config unset users.twice.client-key
+= config set-credentials keyless --client-certificate=certificate.pem --client-key=f.txt --embed-certs
+get --raw /healthz --user=keyless
+= config set-credentials plug --exec-arg=true
+get --raw /healthz --user=plug
+label pod box a=b a-
+rollout undo deploy web --to-revision=-1
+= rollout pause deploy stuck
+rollout restart deploy stuck
+autoscale ds ds --max=2
+set env deploy/stuck A=1
+set env deploy/stuck A=2 --overwrite=false
+set subject clusterrolebinding cluster-admin
+set resources deploy/stuck --limits=cpu=1 --requests=cpu=2
+taint node node-1 a=b
+taint node node-1 nope:NoSchedule-
+patch cm cm --dry-run=client --type=json -p '[{"op":"remove","path":"/nope"}]'
+patch cm cm --dry-run=client --type=json -p '[{"op":"test","path":"/data/a","value":"2"}]'
+patch cm cm --dry-run=client --type=json -p '[{"op":"add","path":"/a/b","value":1}]'
+patch cm cm --dry-run=client --type=json -p '[{"op":"test","path":"/a/b","value":1}]'
+patch cm cm --dry-run=client --type=json -p '[{"op":"remove","path":"/data"},{"op":"replace","path":"/data/a","value":1}]'
+patch pod box --dry-run=client --type=json -p '[{"op":"replace","path":"/spec/containers/5","value":1}]'
+patch pod box --dry-run=client --type=json -p '[{"op":"remove","path":"/spec/containers/5"}]'
+patch cm cm --dry-run=client --type=json -p '{"a":'
+patch toy toy --dry-run=client -p {}
+patch deploy web --dry-run=client -p '{"spec":{"template":{"spec":{"containers":[{"image":"a"}]}}}}'
+create pdb a --selector=a=b --min-available=x
+create pdb a --selector='a>1' --min-available=1
+expose ds ds --port=80
+expose cm cm --port=80
+kustomize k-patch
+kustomize k-file
+create -f switch-label.yaml
+create -f switch-version.yaml
+create -f switch.yaml
+get pods -o go-template-file=nope
+get pods -o 'custom-columns=A:.spec.containers[5]'
+get pod/box svc/manual -w
+logs pod/box svc/manual
+logs -l a=sts --ignore-errors -c nope
+cp box: f.txt
+attach box --as=nobody
+exec box --as=system:kube-scheduler -- date
+delete cm -l a=nope
+run late --image=nginx --attach --pod-running-timeout=1s --overrides='{"spec":{"schedulingGates":[{"name":"a"}]}}'
+= create -f orphan.yaml
+drain ghost --dry-run=client --pod-selector=a=orphan
+drain ghost --dry-run=client --pod-selector=a=orphan --force
+= delete node ghost
+explain pods.nope
+logs pods/
 `
   .trim()
   .split('\n');

@@ -60,11 +60,11 @@ export class UnreachableError extends KubectlError {
   }
 }
 
-/** Several errors; each is printed on its own line. */
+/** Two or more errors; each is printed on its own line. */
 export class ManyErrors extends KubectlError {
   readonly errors: readonly KubectlError[];
   constructor(errors: readonly KubectlError[]) {
-    super(errors.length === 1 ? (errors[0]?.message ?? '') : `[${errors.map((error) => error.message).join(', ')}]`);
+    super(`[${errors.map((error) => error.message).join(', ')}]`);
     this.errors = errors;
   }
 }
@@ -113,10 +113,7 @@ export function errorText(error: KubectlError): string {
 
 function fatalText(error: KubectlError): string {
   if (error instanceof RawExit) return error.message;
-  if (error instanceof ManyErrors) {
-    const only = error.errors.length === 1 ? error.errors[0] : undefined;
-    return only === undefined ? error.errors.map((each) => `${lineFor(each)}\n`).join('') : fatalText(only);
-  }
+  if (error instanceof ManyErrors) return error.errors.map((each) => `${lineFor(each)}\n`).join('');
   if (error instanceof StatusError && error.reason === 'Invalid') return invalidText(error.status);
   const standard = standardText(error);
   if (standard !== undefined) return standard;

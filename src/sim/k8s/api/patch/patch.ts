@@ -153,7 +153,7 @@ function missingIn(container: unknown): { readonly value: unknown } | undefined 
 }
 
 /** `/a/b~1c` → `['a', 'b/c']`. Text before the first slash is ignored, but there must be a slash. */
-function parsePointer(pointer: string): readonly string[] | undefined {
+export function parsePointer(pointer: string): readonly string[] | undefined {
   if (pointer === '') return [];
   if (!pointer.includes('/')) return undefined;
   return pointer
@@ -162,7 +162,7 @@ function parsePointer(pointer: string): readonly string[] | undefined {
     .map((part) => part.replaceAll('~1', '/').replaceAll('~0', '~'));
 }
 
-function lookUp(document: unknown, path: readonly string[]): { readonly value: unknown } | undefined {
+export function lookUp(document: unknown, path: readonly string[]): { readonly value: unknown } | undefined {
   let value = document;
   for (const key of path) {
     if (Array.isArray(value)) {

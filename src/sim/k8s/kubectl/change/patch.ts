@@ -16,7 +16,7 @@ import type { Session } from '../session.ts';
 import { FILE_FLAGS, PRINT_FLAGS, type Subcommand } from '../subcommand.ts';
 import type { Task } from '../task.ts';
 import { dryRunOf, type PatchKind, patchObject, recordCause, writeQuery } from './changes.ts';
-import { applyLocally } from './strategic.ts';
+import { applyLocally, schemaTypeOf } from './strategic.ts';
 
 function* patch(session: Session): Task<undefined> {
   const { flags } = session;
@@ -40,9 +40,7 @@ function* patch(session: Session): Task<undefined> {
   for (const info of infos) {
     yield* collect(failures, function* () {
       if (body === undefined) throw client ? badLocalPatch(type, written) : badPatch(type, written);
-      const patched = client
-        ? applyLocally(info.resource, info.object, type, body)
-        : yield* send(session, info, type, body, subresource);
+      const patched = client ? patchLocally(info, type, body) : yield* send(session, info, type, body, subresource);
       if (!client) yield* recordCause(session, info.resource, info);
       const line = `${typeAndName(patched, info.resource)} ${sameValue(patched, info.object) ? 'patched (no change)' : 'patched'}\n`;
       session.out(printer?.(patched, info.resource) ?? line);
@@ -51,6 +49,19 @@ function* patch(session: Session): Task<undefined> {
   throwAll(failures);
   if (infos.length === 0) throw new KubectlError('no objects passed to patch');
   return undefined;
+}
+
+function patchLocally({ resource, object }: ResourceInfo, kind: PatchKind, body: unknown): JsonObject {
+  if (kind === 'strategic' && schemaTypeOf(resource) === undefined) {
+    const type = `${resource.group}/${resource.version}, Kind=${resource.kind}`;
+    throw new KubectlError(`strategic merge patch is not supported for ${type} locally, try --type merge`);
+  }
+  try {
+    return applyLocally(resource, object, kind, body);
+  } catch (error) {
+    const [, key] = error instanceof KubectlError ? error.message.split('doc is missing key: ') : [];
+    throw key === undefined ? error : new KubectlError(`Object to be patched is missing field (${key})`);
+  }
 }
 
 function* send(

@@ -6,8 +6,9 @@ import { applyMergePatch, applyPatch, createMergePatch } from '../../api/patch/p
 import { createThreeWayPatch, createTwoWayPatch } from '../../api/patch/strategic-diff.ts';
 import { typeSchema } from '../../api/schema.ts';
 import type { Resource } from '../discovery.ts';
-import { KubectlError, StatusError } from '../errors.ts';
+import { KubectlError } from '../errors.ts';
 import type { PatchKind } from './changes.ts';
+import { jsonPatchError } from './json-patch-error.ts';
 
 /** Schema name such as `apps.Deployment`; undefined for custom resources. */
 export function schemaTypeOf(resource: Pick<Resource, 'group' | 'kind'>): string | undefined {
@@ -77,7 +78,7 @@ export function applyLocally(
     return isRecord(merged) ? merged : object;
   }
   const result = applyPatch(kind === 'json' ? 'json' : 'strategic', object, patch, type ?? '');
-  if (!result.ok) throw isRecord(result.status) ? new StatusError(result.status) : new KubectlError('patch failed');
+  if (!result.ok) throw kind === 'json' ? jsonPatchError(object, patch) : new KubectlError(result.status.message ?? '');
   return isRecord(result.value) ? result.value : object;
 }
 

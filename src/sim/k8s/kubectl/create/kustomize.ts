@@ -197,7 +197,9 @@ function* build(context: CommandContext, directory: string, above: readonly stri
           : yield* catching(read(file), (error) => {
               if (!(error instanceof KubectlError)) throw error;
               throw new KubectlError(
-                `trouble configuring builtin PatchTransformer with config: \`\n${toYaml(entry)}\`: failed to get the patch file from path(${file}): ${error.message}`,
+                texted.some((each) => each === entry)
+                  ? `trouble configuring builtin PatchStrategicMergeTransformer with config: \`\n${toYaml({ paths: texts(spec, 'patchesStrategicMerge') })}\`: ${error.message}`
+                  : `trouble configuring builtin PatchTransformer with config: \`\n${toYaml(entry)}\`: failed to get the patch file from path(${file}): ${error.message}`,
               );
             });
       for (const patch of source.split(/^---.*$/m).map(parseYaml))

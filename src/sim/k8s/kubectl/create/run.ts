@@ -183,7 +183,8 @@ function* attachAndWait(session: Session, created: JsonObject): Task<number> {
   const deadlineMs = deadlineAfter(session, session.flags.durationMs('pod-running-timeout'));
   const waiter = { resource, namespace, name, deadlineMs };
   const ready = yield* waitFor(session, waiter, (pod) => {
-    if (pod === undefined) throw new KubectlError(`pods "${name}" not found`);
+    // The real kubectl builds this error itself, without the name.
+    if (pod === undefined) throw new RawExit('Error from server (NotFound): pods "" not found');
     return isFinished(pod) || (text(pod, 'status', 'phase') === 'Running' && isReady(pod)) ? 'done' : 'keep waiting';
   });
   if (ready === 'timeout' || ready === undefined) throw new KubectlError('timed out waiting for the condition');

@@ -74,7 +74,6 @@ function metricLine(metric: JsonObject, current: JsonObject): string {
     type === 'Object'
       ? ` on ${text(source, 'describedObject', 'kind')}/${text(source, 'describedObject', 'name')}`
       : '';
-  if (type !== 'Object' && type !== 'External') return `<unknown metric type "${type}">\n`;
   if (has(target, 'averageValue'))
     return `${name}${described} (target average value):\t${average()} / ${text(target, 'averageValue')}\n`;
   return `${name}${described} (target value):\t${text(now, 'value') || '<unknown>'} / ${text(target, 'value')}\n`;

@@ -2,21 +2,11 @@
 
 import { at, compareText, has, nameOf, namespaceOf, objects, record, text, texts } from '../../../lib/fields.ts';
 import type { JsonObject } from '../../../lib/is-record.ts';
+import { accessModesText } from '../../api/kinds/storage/persistentvolumes.ts';
 import { formatLabels } from '../output/table.ts';
 import type { Task } from '../task.ts';
 import { type DescribeTarget, heading } from './source.ts';
 import { describeSource } from './volumes.ts';
-
-const accessModes: Readonly<Record<string, string>> = {
-  ReadWriteOnce: 'RWO',
-  ReadOnlyMany: 'ROX',
-  ReadWriteMany: 'RWX',
-  ReadWriteOncePod: 'RWOP',
-};
-
-function modesText(modes: readonly string[]): string {
-  return [...new Set(modes)].map((mode) => accessModes[mode] ?? mode).join(',');
-}
 
 /** The deprecated annotation takes precedence over the field. */
 function className(object: JsonObject): string {
@@ -42,7 +32,7 @@ export function describePersistentVolume(subject: DescribeTarget): void {
     has(spec, 'claimRef') ? `${text(spec, 'claimRef', 'namespace')}/${text(spec, 'claimRef', 'name')}` : '',
   );
   w.field('Reclaim Policy', text(spec, 'persistentVolumeReclaimPolicy'));
-  w.field('Access Modes', modesText(texts(spec, 'accessModes')));
+  w.field('Access Modes', accessModesText(texts(spec, 'accessModes')));
   if (has(spec, 'volumeMode')) w.field('VolumeMode', text(spec, 'volumeMode'));
   w.field('Capacity', text(spec, 'capacity', 'storage') || '0');
   nodeAffinity(subject, spec);
@@ -84,7 +74,7 @@ export function* describeClaim(subject: DescribeTarget): Task<void> {
   w.metadata(object);
   w.field('Finalizers', `[${texts(object, 'metadata', 'finalizers').join(' ')}]`);
   w.field('Capacity', volume === '' ? '' : text(object, 'status', 'capacity', 'storage') || '0');
-  w.field('Access Modes', volume === '' ? '' : modesText(texts(object, 'status', 'accessModes')));
+  w.field('Access Modes', volume === '' ? '' : accessModesText(texts(object, 'status', 'accessModes')));
   if (has(spec, 'volumeMode')) w.field('VolumeMode', text(spec, 'volumeMode'));
   if (has(spec, 'dataSource')) {
     w.write(0, 'DataSource:\n');

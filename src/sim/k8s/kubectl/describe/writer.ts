@@ -184,7 +184,6 @@ export function tolerationText(toleration: JsonObject): string {
 export function taintText(taint: JsonObject): string {
   const value = text(taint, 'value');
   const effect = text(taint, 'effect');
-  if (effect === '') return value === '' ? text(taint, 'key') : `${text(taint, 'key')}=${value}:`;
   return `${text(taint, 'key')}${value === '' ? '' : `=${value}`}:${effect}`;
 }
 

@@ -3,11 +3,11 @@
  * @source staging/src/k8s.io/kubectl/pkg/rawhttp/raw.go
  */
 
+import { jsonSyntaxError } from '../../../lib/go-json.ts';
 import { isRecord } from '../../../lib/is-record.ts';
 import { escaped, inGoOrder } from '../../api/encoding/encode.ts';
 import { type HttpRequest, readQuery } from '../../api/http.ts';
-import { KubectlError } from '../errors.ts';
-import { readManifests } from '../manifest.ts';
+import { KubectlError, notSimulated } from '../errors.ts';
 import { resolvePath } from '../paths.ts';
 import type { Session } from '../session.ts';
 import type { Task } from '../task.ts';
@@ -28,9 +28,11 @@ export function* sendRaw(session: Session, method: 'POST' | 'PUT'): Task<undefin
   const [file = ''] = files;
   if (file !== '-' && !(yield* context.fs.exists(resolvePath(context, file))))
     throw new KubectlError(`open ${file}: no such file or directory`);
-  const [manifest] = yield* readManifests(context, files, { recursive: false, validate: false });
-  if (manifest instanceof KubectlError) throw manifest;
-  printRaw(session, yield* session.request({ ...rawTarget(session), method, body: manifest?.object }));
+  const content = yield* file === '-' ? context.readStdin() : context.fs.readFile(resolvePath(context, file));
+  // The real kubectl sends the file as it is, and the server reads it as JSON.
+  if (jsonSyntaxError(content, true) !== undefined) throw notSimulated('--raw with a file that is not JSON');
+  const body: unknown = JSON.parse(content);
+  printRaw(session, yield* session.request({ ...rawTarget(session), method, body }));
   return undefined;
 }
 

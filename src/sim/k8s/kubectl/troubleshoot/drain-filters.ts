@@ -66,7 +66,7 @@ export class DrainList {
     const groups = new Map<string, string[]>();
     for (const { pod, verdict } of this.items) {
       if (verdict.level !== level) continue;
-      const message = verdict.message || 'unexpected error';
+      const { message } = verdict;
       groups.set(message, [...(groups.get(message) ?? []), `${namespaceOf(pod)}/${nameOf(pod)}`]);
     }
     return [...groups].sort(([a], [b]) => (a < b ? -1 : 1)).reverse();
@@ -98,7 +98,7 @@ function skipDeleted(session: Session, pod: JsonObject): PodDeleteStatus {
 
 function* daemonSet(session: Session, pod: JsonObject): Task<PodDeleteStatus> {
   const owner = ownerOf(pod);
-  if (owner === undefined || text(owner, 'kind') !== 'DaemonSet' || finished(pod)) return okay;
+  if (text(owner, 'kind') !== 'DaemonSet' || text(owner, 'apiVersion') !== 'apps/v1' || finished(pod)) return okay;
   try {
     yield* session.get(yield* session.mapping('daemonsets.apps'), namespaceOf(pod), text(owner, 'name'));
   } catch (error) {

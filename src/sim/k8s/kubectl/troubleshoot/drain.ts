@@ -9,7 +9,16 @@ import { parseTime } from '../../../lib/time/time.ts';
 import { parseSelector } from '../../api/selector.ts';
 import { dryRunOf, patchObject, resultPrinter, writeQuery } from '../change/changes.ts';
 import { pathOf } from '../discovery.ts';
-import { Interrupted, KubectlError, lineFor, ManyErrors, RawExit, StatusError, usageError } from '../errors.ts';
+import {
+  Interrupted,
+  KubectlError,
+  lineFor,
+  ManyErrors,
+  RawExit,
+  StatusError,
+  throwAll,
+  usageError,
+} from '../errors.ts';
 import { goDuration } from '../output/time-text.ts';
 import { type ResourceInfo, selectAll } from '../resources.ts';
 import type { Session } from '../session.ts';
@@ -98,9 +107,7 @@ function* drain(session: Session): Task<undefined> {
 
 function* emptyNode(session: Session, node: string): Task<void> {
   const list = yield* DrainList.load(session, node);
-  const problems = list.errors();
-  if (problems.length > 0)
-    throw problems.length === 1 ? (problems[0] ?? new KubectlError('')) : new ManyErrors(problems);
+  throwAll(list.errors());
   const warnings = list.warnings();
   if (warnings !== '') session.err(`Warning: ${warnings}\n`);
   const pods = list.pods();
@@ -146,8 +153,7 @@ function* evictAll(session: Session, pods: readonly JsonObject[]): Task<void> {
     }
     if (leaving.length > 0) yield* connection.sleep(1000);
   }
-  if (failures.length > 0)
-    throw failures.length === 1 ? (failures[0] ?? new KubectlError('')) : new ManyErrors(failures);
+  throwAll(failures);
 }
 
 /** Sends the next eviction when it is due. @returns false when the pod is gone or has failed */
