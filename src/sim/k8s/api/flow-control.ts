@@ -297,6 +297,6 @@ function validateQueuing(errors: FieldError[], queuing: QueuingConfiguration, fi
 function handComplaint(queues: number, handSize: number): string | undefined {
   if (handSize <= 0) return 'must be positive';
   if (handSize > queues) return `should not be greater than queues (${queues})`;
-  if (Math.log2(queues) * handSize <= HASH_BITS) return undefined;
+  if (handSize <= HASH_BITS && BigInt(queues) ** BigInt(handSize) <= 2n ** BigInt(HASH_BITS)) return undefined;
   return `required entropy bits of deckSize ${queues} and handSize ${handSize} should not be greater than ${HASH_BITS}`;
 }
