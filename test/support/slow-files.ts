@@ -101,6 +101,7 @@ export const SLOW_FILES = [
   'test/sim/k8s/kubelet/containers.test.ts',
   'test/sim/k8s/kubelet/inside-pods.test.ts',
   'test/sim/k8s/kubelet/pod-fields.test.ts',
+  'test/sim/k8s/kubelet/refusals.test.ts',
   'test/sim/k8s/kubelet/server.test.ts',
   'test/sim/k8s/kubelet/termination.test.ts',
   'test/sim/kernel/run-machine.test.ts',

@@ -93,6 +93,8 @@ function indexedJob(inside: string, status: object, spec: object, outcome: strin
 const DEPLOYMENT = { apiVersion: 'apps/v1', kind: 'Deployment', name: 'web' };
 const CLIENT = 'kube-apiserver-client-kubelet';
 const LOAD = { metric: { name: 'load' }, target: { type: 'AverageValue', averageValue: '1' } };
+const TOTAL = { ...LOAD, target: { type: 'Value', value: '1' } };
+const USAGE = { name: 'cpu', container: 'c', target: LOAD.target };
 
 export const CONTROLLER_CASES: Cases = {
   'a requested volume is too small': (inside) => requested(inside, { capacity: { storage: '1Mi' } }, 'too small'),
@@ -187,7 +189,43 @@ export const CONTROLLER_CASES: Cases = {
       'FailedGetObjectMetric',
     ),
     ...autoscaler(inside, 'unknown', { type: 'Pods', pods: LOAD }, 'no matches', { ...DEPLOYMENT, kind: 'Thing' }),
+    ...autoscaler(inside, 'gone', { type: 'Pods', pods: LOAD }, '"gone" not found', { ...DEPLOYMENT, name: 'gone' }),
+    ...autoscaler(inside, 'plain', { type: 'Pods', pods: LOAD }, 'FailedGetScale', {
+      ...DEPLOYMENT,
+      kind: 'DaemonSet',
+    }),
+    ...autoscaler(inside, 'total', { type: 'External', external: TOTAL }, 'external metric load'),
+    ...autoscaler(
+      inside,
+      'sum',
+      { type: 'Object', object: { ...TOTAL, describedObject: DEPLOYMENT } },
+      'object metric',
+    ),
+    ...autoscaler(inside, 'container', { type: 'ContainerResource', containerResource: USAGE }, 'cpu usage'),
   ],
+  'an autoscaler has a target without replicas': (inside) => {
+    const collection = `/apis/autoscaling/v2/namespaces/${inside}/horizontalpodautoscalers`;
+    return [
+      create(`${inside}:deployments`, 'web', { spec: { selector, template, replicas: 0 } }),
+      create(collection, 'web', { spec: { scaleTargetRef: DEPLOYMENT, maxReplicas: 2 } }),
+      shows(`${collection}/web`, 'ScalingDisabled'),
+      remove(`${collection}/web`),
+    ];
+  },
+  'a rollback has no other revision': (inside) => {
+    const rollBack = (revision: string) =>
+      patch(`${inside}:deployments/web`, {
+        metadata: { annotations: { 'deprecated.deployment.rollback.to': revision } },
+      });
+    return [
+      create(`${inside}:deployments`, 'web', { spec: { selector, template, replicas: 0 } }),
+      shows(`${inside}:deployments/web`, 'NewReplicaSetAvailable'),
+      rollBack('0'),
+      warns(inside, 'web', 'Unable to find last revision'),
+      rollBack('1'),
+      warns(inside, 'web', 'DeploymentRollbackTemplateUnchanged'),
+    ];
+  },
   'too many indexes fail': (inside) => {
     const conditions = [{ type: 'DisruptionTarget', status: 'True' }];
     const podFailurePolicy = { rules: [{ action: 'FailIndex', onPodConditions: conditions }] };
@@ -216,6 +254,7 @@ export const CONTROLLER_CASES: Cases = {
     ...refusedRequest('ip', CLIENT, 'ip', 'client auth', 'IP subjectAltNames'),
     ...refusedRequest('name', CLIENT, 'none', 'client auth', 'common name'),
     ...refusedRequest('usage', 'kubelet-serving', 'dns', 'client auth', 'usages did not match'),
+    ...refusedRequest('client', 'kube-apiserver-client', 'none', 'key encipherment', 'missing required usage'),
   ],
   'a claim template is missing': (inside) => [
     pod(inside, 'p', { resourceClaims: [{ name: 'gpu', resourceClaimTemplateName: 'gone' }] }),

@@ -56,5 +56,12 @@ export const MANAGER_ERRORS: readonly (readonly [string, string])[] = [
   ['not configured as dual stack', `${IPAM},10.1.0.0/16`],
   ['not allowed with dual-stack', `${IPAM},fd00::/56 --node-cidr-mask-size=24`],
   ['single-stack IPv4', `${IPAM} --node-cidr-mask-size-ipv6=64`],
+  ['single-stack IPv6', '--leader-elect=false --cluster-cidr=fd00::/56 --node-cidr-mask-size-ipv4=24'],
+  ['more than max allowed', `${IPAM},fd00::/56,10.1.0.0/16`],
+  ['if --node-cidr-mask-size is set', `${IPAM} --node-cidr-mask-size=24 --node-cidr-mask-size-ipv4=24`],
+  ['cloud providers are disabled', '--cloud-provider=aws --controllers=-deploy'],
+  ['unrecognized feature gate', '--feature-gates=Magic=true'],
+  ['error parsing root-ca-file', `${IPAM} --controllers=root-ca-cert-publisher --root-ca-file=/nowhere/k8sd`],
+  ['error reading key', `${IPAM} --controllers=serviceaccount-token --service-account-private-key-file=/nowhere/k8sd`],
   ['mask size of cluster CIDR', `${IPAM} --node-cidr-mask-size=8`],
 ];

@@ -41,7 +41,7 @@ export interface Controller<Watched extends ResourceName = ResourceName, Own = u
   /** Not included in `--controllers=*`: must be named. */
   readonly onlyWhenNamed?: boolean | undefined;
   /** Why the controller cannot be built with these flags, which ends the controller manager. */
-  flagProblem?(flags: ParsedFlags): string | undefined;
+  flagProblem?(flags: ParsedFlags, exists: (path: string) => boolean): string | undefined;
   /** Keys to enqueue for this change. */
   keysOf(change: ResourceChange<Watched>, view: View<Own>): readonly string[];
   /** Delay before a key enqueued by this resource is reconciled, so that several changes are handled together. */

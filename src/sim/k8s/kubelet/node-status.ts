@@ -119,12 +119,10 @@ function readinessProblems(me: KubeletMemory, nowUs: number): string[] {
       problems.push(`PLEG is not healthy: pleg was last seen active ${seen} ago; threshold is 3m0s`);
     }
   }
-  for (const { type, status, reason, message } of me.runtimeConditions) {
-    if (status) continue;
-    if (type === 'RuntimeReady')
-      problems.push(`container runtime not ready: RuntimeReady=false reason:${reason} message:${message}`);
-    else problems.push(`container runtime network not ready: NetworkReady=false reason:${reason} message:${message}`);
-  }
+  // A containerd that answers always reports RuntimeReady.
+  for (const { type, status, reason, message } of me.runtimeConditions)
+    if (!status)
+      problems.push(`container runtime network not ready: ${type}=false reason:${reason} message:${message}`);
   return problems;
 }
 

@@ -111,15 +111,19 @@ type Fields = Readonly<Record<string, unknown>>;
 function fromFile(path: string, text: string | undefined): ConfigurationResult {
   if (text === undefined) return { ok: false, error: `open ${path}: no such file or directory` };
   const loaded = loadYaml(text);
-  if (!loaded.ok) return { ok: false, error: `couldn't get version/kind; json parse error: yaml: ${loaded.summary}` };
+  if (!loaded.ok) return { ok: false, error: `failed to decode: yaml: ${loaded.error}` };
   const root = fields(loaded.value);
   const kind = textOf(root['kind']);
   const version = textOf(root['apiVersion']);
-  if (kind === '') return { ok: false, error: `Object 'Kind' is missing in '${JSON.stringify(loaded.value ?? null)}'` };
+  if (kind === '')
+    return {
+      ok: false,
+      error: `failed to decode: Object 'Kind' is missing in '${JSON.stringify(loaded.value ?? null)}'`,
+    };
   if (version !== 'kubeproxy.config.k8s.io/v1alpha1' || kind !== 'KubeProxyConfiguration')
     return {
       ok: false,
-      error: `no kind "${kind}" is registered for version "${version}" in scheme "pkg/proxy/apis/config/scheme/scheme.go:30"`,
+      error: `failed to decode: no kind "${kind}" is registered for version "${version}" in scheme "pkg/proxy/apis/config/scheme/scheme.go:30"`,
     };
   const { unknown, mistyped, unsimulated } = checkFields(PROXY_FIELDS, root);
   if (mistyped[0] !== undefined) return { ok: false, error: `failed to decode: ${mistyped[0]}` };
@@ -241,7 +245,8 @@ function rangeErrors(ranges: readonly string[]): FieldError[] {
 
 function withPort(address: string, host: string, port: number): string {
   if (address === '') return `${host}:${port}`;
-  return splitHostPort(address).port === undefined ? `${address}:${port}` : address;
+  if (parseIp(address) === undefined) return address;
+  return address.includes(':') ? `[${address}]:${port}` : `${address}:${port}`;
 }
 
 function fields(value: unknown): Fields {

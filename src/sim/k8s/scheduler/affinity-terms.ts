@@ -63,7 +63,7 @@ export function selectorError(selector: LabelSelector | null | undefined): strin
   for (const { key, operator, values } of selector.matchExpressions ?? []) {
     const count = values?.length ?? 0;
     if (operator === 'In' || operator === 'NotIn') {
-      if (count === 0) return "values: Invalid value: []: for 'in', 'notin' operators, values set can't be empty";
+      if (count === 0) return "values: Invalid value: null: for 'in', 'notin' operators, values set can't be empty";
     } else if (operator === 'Exists' || operator === 'DoesNotExist') {
       if (count > 0)
         return `values: Invalid value: ${JSON.stringify(values)}: values set must be empty for exists and does not exist`;

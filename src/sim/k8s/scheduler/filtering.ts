@@ -45,10 +45,6 @@ export function runPreFilter(plugins: ProfilePlugins, cycle: Cycle, pod: PodInfo
       skipped.add(plugin.name);
     } else if (result.kind === 'rejected') {
       const status = withPlugin(plugin.name, result.status);
-      if (status.code === 'Error') {
-        const reason = `running PreFilter plugin "${plugin.name}": ${status.reasons.join(', ')}`;
-        return done({ ...status, reasons: [reason] });
-      }
       if (status.code === 'UnschedulableAndUnresolvable') return done(status);
       rejection = status;
     } else {

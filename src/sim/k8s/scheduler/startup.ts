@@ -11,6 +11,7 @@ import { checkFields, strictError, unsimulatedFlags } from '../../lib/flags/sett
 import { isRecord, type JsonObject } from '../../lib/is-record.ts';
 import { durationMs } from '../../lib/time/time.ts';
 import { MILLISECOND, SECOND } from '../../lib/units.ts';
+import { loadYamlDocuments } from '../../lib/yaml/load.ts';
 import { readSettings } from '../../lib/yaml/settings.ts';
 import { fieldErrorText, invalid } from '../api/field-error.ts';
 import { uuidOf } from '../api/hash.ts';
@@ -156,7 +157,11 @@ function readConfiguration(io: Io, path: string): Read<KubeSchedulerConfiguratio
 /** Parses a KubeSchedulerConfiguration file; rejects removed kinds and versions (Policy, v1beta3). */
 export function parseConfiguration(text: string): Read<KubeSchedulerConfiguration> {
   const read = readSettings(text, CORE_SCHEMA.withTags(boolYaml11Tag));
-  if (!read.ok) return { ok: false, error: `yaml: line ${read.line}: ${read.problem}` };
+  if (!read.ok) {
+    // Syntax errors have the words of Go's parser.
+    const loaded = loadYamlDocuments(text);
+    return { ok: false, error: `yaml: ${loaded.ok ? `line ${read.line}: ${read.problem}` : loaded.error}` };
+  }
   const parsed = read.value;
   if (!isRecord(parsed)) {
     return { ok: false, error: "couldn't get version/kind; json parse error: cannot unmarshal into Go value" };

@@ -99,3 +99,11 @@ describe('scaling limits of an autoscaler', () => {
     expect(limitReplicas(own, 7, 1, history, 300_000, NOW + 61_000)).toMatchObject({ replicas: 5 });
   });
 });
+
+it.each([
+  ['no pods returned by selector while calculating replica count', [], ''],
+  ['container side not found in Pod a', [pod('a')], 'side'],
+])('proposes nothing: %s', (error, pods, container) => {
+  const metrics = { ...uses('a', '1m'), containers: [{ name: 'side', usage: { cpu: '1m' } }] };
+  expect(proposeReplicas(question(pods, [metrics], { container }))).toBe(error);
+});

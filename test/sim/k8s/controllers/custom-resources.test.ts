@@ -50,6 +50,22 @@ describe('custom resources', () => {
     expect(c.events('horizontalpodautoscaler/a').join()).toContain('Warning SelectorRequired selector is required');
   });
 
+  it('are not scaled by metrics if their selector does not parse', () => {
+    const scale = {
+      specReplicasPath: '.spec.size',
+      statusReplicasPath: '.status.size',
+      labelSelectorPath: '.spec.pods',
+    };
+    const schema = { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } };
+    const c = defined({ schema, subresources: { scale } });
+    const type = { apiVersion: 'ex.com/v1', kind: 'Widget' };
+    c.ask('POST', WIDGETS, { ...type, metadata: { name: 'a' }, spec: { size: 1, pods: 'a in' } });
+    const spec = { scaleTargetRef: { ...type, name: 'a' }, maxReplicas: 2 };
+    c.create({ apiVersion: 'autoscaling/v2', kind: 'HorizontalPodAutoscaler', metadata: { name: 'a' }, spec });
+    c.run(20);
+    expect(c.events('horizontalpodautoscaler/a').join()).toContain("Warning InvalidSelector couldn't convert selector");
+  });
+
   it('are garbage-collected with their owner, and their dependents with them', () => {
     const c = defined();
     const parent = widget(c, 'parent');

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { EndpointSlice, Endpoints, Service } from '../../../../src/sim/k8s/api/types.ts';
+import { assignZones } from '../../../../src/sim/k8s/controllers/endpoints/topology-hints.ts';
 import { createCluster, deployment, type TestCluster, template } from './cluster.ts';
 
 function service(spec: object = {}, name = 'web'): object {
@@ -242,13 +243,20 @@ describe('an EndpointSlice', () => {
     c.create(pod('two', [], first));
     c.until(() => ready(c).length === 2);
     expect(hints()).toEqual(['[{"name":"a"}]', '[{"name":"b"}]']);
+    for (const mode of ['Disabled', 'Auto']) {
+      c.patch('service/web', { metadata: { annotations: { 'service.kubernetes.io/topology-mode': mode } } });
+      c.run(2);
+    }
+    expect(c.events('service/web').join()).toContain('Topology Aware Hints has been disabled');
     c.patch(`node/${second}`, { metadata: { labels: { 'topology.kubernetes.io/zone': null } } });
     c.run(2);
     expect(hints()).toEqual([undefined, undefined]);
     expect(c.events('service/web')).toEqual(
       expect.arrayContaining([
         expect.stringContaining('Disabled Insufficient number of endpoints (1 endpoints, 2 zones), addressType: IPv4'),
-        'Normal TopologyAwareHintsEnabled Topology Aware Hints has been enabled, addressType: IPv4',
+        expect.stringContaining(
+          'Normal TopologyAwareHintsEnabled Topology Aware Hints has been enabled, addressType: IPv4',
+        ),
       ]),
     );
   });
@@ -293,4 +301,15 @@ describe('the IPAddress of a Service', () => {
       'Warning ClusterIPNotAllocated Cluster IP [IPv4]: 10.96.0.77 is not allocated; repairing',
     ]);
   });
+});
+
+it.each([
+  [
+    ['a', 'a', 'b'],
+    'Unable to allocate minimum required endpoints to each zone without exceeding overload threshold (3 endpoints, 2 zones)',
+  ],
+  [['a', ''], 'One or more endpoints do not have a zone specified'],
+])('gives no hints to endpoints in the zones %j', (zones, problem) => {
+  const endpoints = zones.map((zone) => ({ addresses: [], zone, conditions: { ready: true } }));
+  expect(assignZones(endpoints, new Map(Object.entries({ a: 0.5, b: 0.5 })))).toBe(problem);
 });

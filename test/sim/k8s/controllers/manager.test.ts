@@ -65,3 +65,8 @@ describe('a controller manager', () => {
     expect(c.writesIn(700)).toEqual([]);
   });
 });
+
+it('refuses to start without its client CA', () => {
+  const log = createCluster({ nodes: 0, flags: ['--client-ca-file=/none'] }).managerLog();
+  expect(log.join()).toContain('unable to load client CA provider: open /none: no such file or directory');
+});

@@ -152,3 +152,18 @@ describe('a StatefulSet', () => {
     c.until(settled(c, 1));
   });
 });
+
+// The text is that of v1.36; v1.34 starts it in lower case.
+it('creates no replica while its claim is being deleted', () => {
+  const c = createCluster();
+  const spec = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
+  const metadata = { name: 'data-db-0', finalizers: ['example.com/hold'] };
+  c.create({ apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata, spec });
+  c.delete('persistentvolumeclaim/data-db-0');
+  c.create(statefulSet(1, { volumeClaimTemplates: [{ metadata: { name: 'data' }, spec }] }));
+  c.run(2);
+  expect(names(c)).toEqual([]);
+  expect(c.events('statefulset/db').join()).toContain(
+    'Warning FailedCreate Create Pod db-0 in StatefulSet db failed error: pvc data-db-0 is being deleted',
+  );
+});

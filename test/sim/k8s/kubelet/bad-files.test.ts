@@ -25,6 +25,12 @@ it.each([
   ['topologyManagerPolicy: near', '"near" must be one of: ["none" "best-effort" "restricted" "single-numa-node"]'],
   ['crashLoopBackOff: {maxContainerRestartPeriod: 10m}', '(got: 600 seconds) must be set between 1s and 300s'],
   ['maxParallelImagePulls: -1', 'maxParallelImagePulls -1 must be a positive number'],
+  ['maxParallelImagePulls: 2\nserializeImagePulls: true', 'maxParallelImagePulls cannot be larger than 1 unless SerializeImagePulls'],
+  ['evictionMinimumReclaim: {memory.available: much}', 'failed to create kubelet: quantities must match the regular expression'],
+  ['evictionMinimumReclaim: {memory.available: -1Mi}', 'failed to create kubelet: negative eviction minimum reclaim specified for memory.available'],
+  ['evictionMinimumReclaim: {nodefs.available: 0%}', 'eviction percentage minimum reclaim nodefs.available must be positive: 0%'],
+  ['evictionMinimumReclaim: {cpu: 1%}', 'failed to create kubelet: unsupported eviction signal cpu'],
+  ['evictionHard: {nodefs.available: -1%}', 'eviction percentage threshold nodefs.available must be >= 0%: -1%'],
   ['evictionHard: {memory.available: much}', 'failed to run Kubelet: quantities must match the regular expression'],
   ['evictionHard: {memory.available: 0Mi}', 'failed to run Kubelet: eviction threshold memory.available must be positive: 0'],
   ['evictionHard: {nodefs.available: 120%}', 'eviction percentage threshold nodefs.available must be <= 100%: 120%'],
@@ -50,6 +56,9 @@ const pod = (fields: string) =>
 // biome-ignore format: one line for each case
 it.each([
   ['[a]', 'cannot unmarshal array into Go value of type struct'],
+  ['true', 'cannot unmarshal bool into Go value of type struct'],
+  [pod('serviceAccountName: a'), 'may not reference serviceaccounts'],
+  [pod('resourceClaims: [{name: a, resourceClaimName: a}]'), 'may not reference resourceclaims'],
   ['{kind: Pod}', "Object 'apiVersion' is missing in"],
   [pod('hostNetwork: often'), 'cannot unmarshal string into Go struct field PodSpec.spec.hostNetwork of type bool'],
   ['{apiVersion: v1, kind: Pod}', 'invalid pod: name is needed for the pod'],

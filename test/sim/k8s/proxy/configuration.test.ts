@@ -21,6 +21,7 @@ it.each([
   ['iptables: {minSyncPeriod: -2s}', 'MinSyncPeriod: Invalid value: "-2s": must be greater than or equal to 0'],
   ['iptables: {minSyncPeriod: 90s}', 'SyncPeriod: Invalid value: "1m30s": must be greater than or equal to KubeProxyConfiguration.MinSyncPeriod'],
   ['healthzBindAddress: "here:80"', 'HealthzBindAddress: Invalid value: "here": must be a valid IP'],
+  ['healthzBindAddress: here', 'HealthzBindAddress: Invalid value: "here": must be IP:port'],
   ['metricsBindAddress: "0.0.0.0:70000"', 'MetricsBindAddress: Invalid value: "70000": must be a valid port'],
   ['nodePortAddresses: [primary, x]', `NodePortAddresses[0]: Invalid value: "primary": can't use both 'primary' and CIDRs`],
   ['nodePortAddresses: [10.0.0.0/8, x]', 'NodePortAddresses[1]: Invalid value: "x": must be a valid CIDR'],
@@ -34,8 +35,8 @@ it.each([
 });
 
 it.each([
-  ['a: [', "couldn't get version/kind; json parse error"],
-  ['mode: iptables', "Object 'Kind' is missing in"],
+  ['a: [b', "failed to decode: yaml: line 1: did not find expected ',' or ']'"],
+  ['mode: iptables', "failed to decode: Object 'Kind' is missing in"],
   ['apiVersion: v1\nkind: Pod', 'no kind "Pod" is registered for version "v1"'],
   [`${HEAD}mode: [a]`, 'failed to decode: json: cannot unmarshal array'],
   [`${HEAD}featureGates: {Magic: true}`, 'unrecognized feature gate: Magic'],
@@ -46,5 +47,6 @@ it.each([
 it('checks flags too, lists all errors, and checks the cluster range only if it is used', () => {
   expect(errorOf('', ['--feature-gates=Magic=true'])).toContain('unrecognized feature gate: Magic');
   expect(errorOf('', ['--iptables-sync-period=0s'])).toMatch(/: \[.*"0s": must be greater than 0, .*"1s": must be/);
+  expect(errorOf(`${HEAD}healthzBindAddress: '::1'\nmetricsBindAddress: 0.0.0.0`)).toBeUndefined();
   expect(errorOf(`${HEAD}detectLocalMode: NodeCIDR\nclusterCIDR: x`)).toBeUndefined();
 });

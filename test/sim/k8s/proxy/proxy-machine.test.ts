@@ -166,6 +166,17 @@ describe('kube-proxy', () => {
     );
   });
 
+  it('fails /healthz, but not /livez, on a node that the autoscaler removes', () => {
+    const world = webWorld();
+    const taints = [{ key: 'ToBeDeletedByClusterAutoscaler', effect: 'NoSchedule' }];
+    world.put({ ...node('node-1', '192.168.56.21'), spec: { podCIDR: '10.244.1.0/24', taints } });
+    world.advance(1);
+    const answers = ['/healthz', '/livez'].map((path) =>
+      world.call('laptop/caller', '192.168.56.21:10256', { method: 'GET', path }),
+    );
+    expect(answers).toMatchObject([{ status: 503 }, { status: 200 }]);
+  });
+
   it('counts health checks, node port packets on localhost and ports without local endpoints', () => {
     const world = webWorld();
     const ports = [{ name: 'http', port: 80, protocol: 'TCP', nodePort: 30_080 }];

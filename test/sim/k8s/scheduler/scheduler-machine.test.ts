@@ -264,3 +264,70 @@ profiles:
     expect([...(second?.feasible ?? [])].sort()).toEqual(['node-1', 'node-2']);
   });
 });
+
+const HEAD = 'apiVersion: kubescheduler.config.k8s.io/v1\nkind: KubeSchedulerConfiguration\n';
+const scoring = (strategy: string) =>
+  `${HEAD}profiles: [{pluginConfig: [{name: NodeResourcesFit, args: {scoringStrategy: ${strategy}}}]}]`;
+
+// The texts are those in the source of v1.36; v1.34 does not check the strategy's type against its ratio.
+// biome-ignore format: one line for each case
+it.each([
+  ['--config=/none', '', 'open /none: no such file or directory'],
+  ['--config=/c', 'a: [b', "yaml: line 1: did not find expected ',' or ']'"],
+  ['--config=/c', scoring('{type: RequestedToCapacityRatio}'), 'Required value: must be specified when type is RequestedToCapacityRatio'],
+  ['--config=/c', scoring('{type: MostAllocated, requestedToCapacityRatio: {shape: []}}'), 'Forbidden: must be nil when type is not RequestedToCapacityRatio'],
+  ['--client-ca-file=/none', '', 'unable to load client CA provider: open /none: no such file or directory'],
+])('kube-scheduler refuses to start with %s %j', (flag, file, error) => {
+  const plane = new ControlPlane([flag], { '/c': file });
+  plane.advance(1);
+  expect(plane.log('scheduler').join()).toContain(error);
+});
+
+// Only a pod that was stored without validation has such a selector.
+it.each([
+  [{ operator: 'In' }, "values: Invalid value: null: for 'in', 'notin' operators, values set can't be empty"],
+  [{ operator: 'Exists', values: ['a'] }, 'values: Invalid value: ["a"]: values set must be empty for exists'],
+  [{ operator: 'Near' }, '"Near" is not a valid label selector operator'],
+  [{ key: '-', operator: 'Exists' }, 'key: Invalid value: "-": name part must consist of'],
+])('kube-scheduler cannot parse the affinity %j', (requirement, error) => {
+  const term = { topologyKey: 'zone', labelSelector: { matchExpressions: [{ key: 'app', ...requirement }] } };
+  const affinity = { podAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [term] } };
+  const plane = new ControlPlane();
+  plane.create(node('node-1'), pod('web', '1', { affinity }));
+  plane.advance(1);
+  expect(plane.events('FailedScheduling').join()).toContain(error);
+});
+
+describe('a pod with a claim', () => {
+  const storage = (kind: string, fields: object) => ({
+    apiVersion: 'storage.k8s.io/v1',
+    kind,
+    metadata: { name: 'disk' },
+    ...fields,
+  });
+  const claim = (spec: object, annotations = {}) => ({
+    apiVersion: 'v1',
+    kind: 'PersistentVolumeClaim',
+    metadata: { name: 'data', namespace: 'default', uid: 'data', annotations },
+    spec: { storageClassName: 'disk', resources: { requests: { storage: '1Gi' } }, ...spec },
+  });
+  const disk = storage('StorageClass', { provisioner: 'disk', volumeBindingMode: 'WaitForFirstConsumer' });
+  const driver = storage('CSIDriver', { spec: { preventPodSchedulingIfMissing: true } });
+  const without = (...names: string[]) =>
+    `${HEAD}profiles: [{plugins: {multiPoint: {disabled: ${JSON.stringify(names.map((name) => ({ name })))}}}}]`;
+
+  // biome-ignore format: one line for each case
+  it.each([
+    ['PreBind plugin "VolumeBinding": binding volumes: context deadline exceeded', [disk, claim({})], HEAD, 610],
+    ['bound to non-existent pv(s)', [claim({ volumeName: 'gone' }, { 'pv.kubernetes.io/bind-completed': 'yes' })], without('VolumeZone'), 1],
+    ['disk CSI driver is not installed on the node', [disk, driver, claim({})], HEAD, 1],
+    ['looking up PVC default/data', [], without('VolumeZone', 'VolumeBinding', 'VolumeRestrictions'), 1],
+  ])('is not placed: %s', (error, objects, config, seconds) => {
+    const connection = '\nclientConnection: {kubeconfig: /etc/kubernetes/scheduler.conf}\nleaderElection: {leaderElect: false}';
+    const plane = new ControlPlane(['--config=/c', '--feature-gates=VolumeLimitScaling=true'], { '/c': config + connection });
+    const volumes = [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }];
+    plane.create(node('node-1'), ...objects, pod('db', '1', { volumes }));
+    plane.advance(seconds);
+    expect(plane.events('FailedScheduling').join()).toContain(error);
+  });
+});

@@ -58,6 +58,7 @@ const PLURALS: Readonly<Record<string, string>> = {
   PersistentVolume: '/api/v1/persistentvolumes',
   PersistentVolumeClaim: '/api/v1/persistentvolumeclaims',
   StorageClass: '/apis/storage.k8s.io/v1/storageclasses',
+  CSIDriver: '/apis/storage.k8s.io/v1/csidrivers',
   ReplicaSet: '/apis/apps/v1/replicasets',
   Lease: '/apis/coordination.k8s.io/v1/leases',
   Event: '/api/v1/events',

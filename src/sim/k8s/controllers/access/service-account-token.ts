@@ -3,13 +3,16 @@
  * deletes those whose ServiceAccount is gone. Always writes as the controller manager itself. Models
  * pkg/controller/serviceaccount/tokens_controller.go.
  */
+
 import { encodeBase64 } from '../../../lib/base64.ts';
 import { signingKeyOf } from '../../../lib/certificates/certificate.ts';
+import { flagText } from '../../../lib/flags/flag-table.ts';
 import { signSecretToken } from '../../api/certificates/service-account-token.ts';
 import { semanticEqual } from '../../api/equal.ts';
 import type { KubeObject, Secret } from '../../api/types.ts';
 import { defineController, NOTHING_TO_DO, type ReconcileResult, type View } from '../controller.ts';
 import { objectPath } from '../resources.ts';
+import { rootCaProblem } from './service-account.ts';
 
 const TYPE = 'kubernetes.io/service-account-token';
 const ACCOUNT = 'kubernetes.io/service-account.name';
@@ -18,6 +21,12 @@ const ACCOUNT_UID = 'kubernetes.io/service-account.uid';
 export const serviceAccountTokenController = defineController({
   name: 'serviceaccount-token-controller',
   account: '',
+  flagProblem(flags, exists) {
+    const path = flagText(flags, 'service-account-private-key-file');
+    if (path === '') return undefined;
+    if (exists(path)) return rootCaProblem(flags, exists);
+    return `error reading key for service account token controller: open ${path}: no such file or directory`;
+  },
   watches: ['secrets', 'serviceaccounts'],
   workers: 5,
   workersFlag: 'concurrent-serviceaccount-token-syncs',

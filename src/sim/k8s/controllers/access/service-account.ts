@@ -2,6 +2,7 @@
  * Creates the ServiceAccount `default` and the ConfigMap kube-root-ca.crt (the cluster CA) in every active namespace.
  * Models pkg/controller/serviceaccount, pkg/controller/certificates/rootcacertpublisher.
  */
+import { flagText, type ParsedFlags } from '../../../lib/flags/flag-table.ts';
 import type { KubeObject } from '../../api/types.ts';
 import { loadKubeconfig } from '../../client/api-client.ts';
 import { defineController, NOTHING_TO_DO, type View } from '../controller.ts';
@@ -24,6 +25,12 @@ export const serviceAccountController = defineController({
   },
 });
 
+export function rootCaProblem(flags: ParsedFlags, exists: (path: string) => boolean): string | undefined {
+  const path = flagText(flags, 'root-ca-file');
+  if (path === '' || exists(path)) return undefined;
+  return `error parsing root-ca-file at ${path}: open ${path}: no such file or directory`;
+}
+
 /** The CA that the controller manager itself trusts, for when --root-ca-file is not set. */
 function clusterCa(view: View): string | undefined {
   const path = view.flag('kubeconfig');
@@ -34,6 +41,7 @@ function clusterCa(view: View): string | undefined {
 export const rootCaPublisher = defineController({
   name: 'root-ca-certificate-publisher-controller',
   account: 'root-ca-cert-publisher',
+  flagProblem: rootCaProblem,
   watches: ['namespaces', 'configmaps'],
   workers: 1,
   keysOf(change) {

@@ -1,7 +1,7 @@
 /** CronJob controller: creates a Job at each scheduled time. Models pkg/controller/cronjob/cronjob_controllerv2.go. */
 import { parseCron } from '../../../lib/time/cron-schedule.ts';
 import { offsetText } from '../../../lib/time/local-time.ts';
-import { formatTime, parseTime, rfc1123 } from '../../../lib/time/time.ts';
+import { formatTime, parseTime } from '../../../lib/time/time.ts';
 import { zoneOffsetMs } from '../../../lib/time/time-zones.ts';
 import { dueTime, untilNextMs } from '../../api/cronjob-schedule.ts';
 import { semanticEqual } from '../../api/equal.ts';
@@ -166,11 +166,6 @@ function start(cronJob: CronJob, jobs: readonly Job[], view: View): Start {
     requeueAfterMs,
   });
   if (atMs === undefined) return later();
-  const deadline = spec.startingDeadlineSeconds;
-  if (deadline !== undefined && atMs + deadline * 1_000 < view.nowMs) {
-    const message = `Missed scheduled time to start a job: ${rfc1123(atMs)}`;
-    return later({ type: 'Warning', reason: 'MissSchedule', message });
-  }
   const name = jobName(cronJob, atMs);
   const active = cronJob.status?.active ?? [];
   const started =

@@ -40,19 +40,6 @@ export function readFlags(me: ControllerManager, io: Io): void {
     return;
   }
   reportUnsimulated(io, 'kube-controller-manager', [...unsimulatedFlags(CONTROLLER_MANAGER_FLAGS, flags), ...gates]);
-  const cloud = flagText(flags, 'cloud-provider');
-  if (cloud !== '' && cloud !== 'external') {
-    const advice = 'Please set --cloud-provider=external and migrate to an external cloud provider';
-    commandFailed(io, `cloud provider "${cloud}" was specified, but built-in cloud providers are disabled. ${advice}`);
-    return;
-  }
-  for (const name of ['client-ca-file', 'root-ca-file', 'service-account-private-key-file']) {
-    const path = flagText(flags, name);
-    if (path !== '' && io.readFile(path) === undefined) {
-      exitWithError(io, `open ${path}: no such file or directory`);
-      return;
-    }
-  }
   const errors = optionErrors(flags);
   if (errors.length > 0) {
     commandFailed(io, aggregateText(errors));
@@ -94,9 +81,13 @@ export function readFlags(me: ControllerManager, io: Io): void {
 /** @source staging/src/k8s.io/controller-manager/options/generic.go Validate */
 function optionErrors(flags: ParsedFlags): string[] {
   const hasOldLock = flagBool(flags, 'leader-elect') && flagText(flags, 'leader-elect-resource-lock') !== 'leases';
+  const cloud = flagText(flags, 'cloud-provider');
+  const advice = 'Please set --cloud-provider=external and migrate to an external cloud provider';
+  const disabled = `cloud provider "${cloud}" was specified, but built-in cloud providers are disabled. ${advice}`;
   return [
     ...(hasOldLock ? ['resourceLock value must be "leases"'] : []),
     ...unknownControllers(flags).map((name) => `"${name}" is not in the list of known controllers`),
+    ...(cloud === '' || cloud === 'external' ? [] : [disabled]),
   ];
 }
 
@@ -107,8 +98,9 @@ export function canBuildControllers({ flags, controllers: enabled }: ControllerM
     const text = `Warning: configure-cloud-routes is set, but ${why}. Will not configure cloud provider routes.`;
     klog(io, 'I', 'core.go:267', JSON.stringify(text));
   }
+  const exists = (path: string) => io.readFile(path) !== undefined;
   for (const { name, flagProblem } of controllers) {
-    const problem = flags === undefined || !enabled.has(name) ? undefined : flagProblem?.(flags);
+    const problem = flags === undefined || !enabled.has(name) ? undefined : flagProblem?.(flags, exists);
     if (problem === undefined) continue;
     const error = JSON.stringify(problem);
     klog(io, 'E', 'controllermanager.go:683', `"Error initializing a controller" err=${error} controller="${name}"`);

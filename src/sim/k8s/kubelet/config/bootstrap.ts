@@ -62,7 +62,7 @@ export type Access =
   | { readonly ok: true; readonly bootstrap: Bootstrap }
   | { readonly ok: false; readonly error: string };
 
-/** Reads the kubeconfig; without a valid certificate or token in it, the bootstrap kubeconfig. */
+/** Reads the kubeconfig; without a valid certificate or token in it, the bootstrap kubeconfig, if there is one. */
 export function accessOf(io: Io, own: KubeletConfig): Access {
   const { kubeconfig, bootstrapKubeconfig, certDirectory } = own;
   const known = loadKubeconfig(io, kubeconfig, USER_AGENT);
@@ -77,11 +77,12 @@ export function accessOf(io: Io, own: KubeletConfig): Access {
       'bootstrap.go:266',
       `"Part of the existing bootstrap client certificate is expired" file="${kubeconfig}" notAfter="${formatTime(notAfter)}"`,
     );
-  if (config !== undefined && !isExpired && (certificate ?? config.token) !== undefined) {
+  const isUsable = !isExpired && (certificate ?? config?.token) !== undefined;
+  if (config !== undefined && (isUsable || bootstrapKubeconfig === '')) {
     storeCertificate(io, certDirectory, config);
     return { ok: true, client: createApiClient(config, own.apiQps, own.apiBurst) };
   }
-  if (bootstrapKubeconfig === '') return { ok: false, error: known.ok ? 'no client certificate' : known.error };
+  if (!known.ok && bootstrapKubeconfig === '') return { ok: false, error: known.error };
   const initial = loadKubeconfig(io, bootstrapKubeconfig, USER_AGENT);
   if (!initial.ok) return { ok: false, error: `unable to load bootstrap kubeconfig: ${initial.error}` };
   io.writeFile(kubeconfig, kubeconfigFor(initial.config, `${certDirectory}/kubelet-client-current.pem`));

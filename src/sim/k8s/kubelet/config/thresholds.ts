@@ -41,7 +41,6 @@ export function readThresholds(fields: JsonObject): { thresholds: Threshold[]; u
       // Hard thresholds are parsed before the kubelet is created.
       const problem = thresholdProblem(signal, value);
       if (problem !== undefined) return field === 'evictionHard' ? problem : `failed to create kubelet: ${problem}`;
-      if (!QUANTITY.test(minimumReclaim)) return `failed to create kubelet: ${NO_QUANTITY}`;
       if (value === '0%' || value === '100%') continue;
       const graceMs = field === 'evictionSoft' ? graceOf(fields, signal) : undefined;
       if (typeof graceMs === 'string') return graceMs;
@@ -50,12 +49,30 @@ export function readThresholds(fields: JsonObject): { thresholds: Threshold[]; u
       if (resource === undefined) unsimulated.push(`eviction signal ${signal}`);
       else thresholds.push({ resource, value, minimumReclaim, graceMs });
     }
+  for (const [signal, written] of Object.entries(record(fields, 'evictionMinimumReclaim'))) {
+    const problem = reclaimProblem(signal, String(written));
+    if (problem !== undefined) return `failed to create kubelet: ${problem}`;
+  }
   return { thresholds, unsimulated };
 }
 
-function thresholdProblem(signal: string, value: string): string | undefined {
+function syntaxProblem(signal: string, value: string): string | undefined {
   if (RESOURCES[signal] === undefined && !OTHER_SIGNALS.test(signal)) return `unsupported eviction signal ${signal}`;
-  if (!QUANTITY.test(value.replace(/^-/, ''))) return NO_QUANTITY;
+  return QUANTITY.test(value.replace(/^-/, '')) ? undefined : NO_QUANTITY;
+}
+
+function reclaimProblem(signal: string, value: string): string | undefined {
+  const problem = syntaxProblem(signal, value);
+  if (problem !== undefined) return problem;
+  const amount = Number.parseFloat(value);
+  if (value.endsWith('%'))
+    return amount > 0 ? undefined : `eviction percentage minimum reclaim ${signal} must be positive: ${value}`;
+  return amount < 0 ? `negative eviction minimum reclaim specified for ${signal}` : undefined;
+}
+
+function thresholdProblem(signal: string, value: string): string | undefined {
+  const problem = syntaxProblem(signal, value);
+  if (problem !== undefined) return problem;
   const amount = Number.parseFloat(value);
   if (!value.endsWith('%'))
     return amount > 0 ? undefined : `eviction threshold ${signal} must be positive: ${canonicalQuantity(value)}`;

@@ -67,8 +67,7 @@ export const MAX_REQUESTS = 10;
 
 /** @returns the port number, resolving a named port; or an error message */
 export function containerPort(spec: Container, port: number | string): number | string {
-  const named = typeof port === 'string' ? spec.ports?.find(({ name }) => name === port)?.containerPort : port;
-  const found = named ?? (/^\d+$/.test(String(port)) ? Number(port) : undefined);
-  if (found === undefined) return `strconv.Atoi: parsing ${JSON.stringify(port)}: invalid syntax`;
-  return found > 0 && found < 65_536 ? found : `invalid port number: ${found}`;
+  if (typeof port === 'number') return port;
+  const named = spec.ports?.find(({ name }) => name === port);
+  return named?.containerPort ?? `strconv.Atoi: parsing ${JSON.stringify(port)}: invalid syntax`;
 }

@@ -37,10 +37,9 @@ export function forbiddenSysctl(pod: Pod, allowedUnsafe: readonly string[]): str
     const fits = (pattern: string) =>
       pattern.endsWith('*') ? name.startsWith(pattern.slice(0, -1)) : name === pattern;
     if (!SAFE.includes(name) && !allowedUnsafe.some(fits)) return `forbidden sysctl: "${name}" not allowlisted`;
-    const [namespace, isShared] = name.startsWith('net.')
-      ? ['Net', pod.spec.hostNetwork]
-      : ['IPC', pod.spec['hostIPC']];
-    if (isShared === true) return `forbidden sysctl: "${name}" not allowed with host ${namespace} enabled`;
+    // The API server refuses all sysctls of a shared network, but not every name that an IPC prefix allows.
+    if (pod.spec['hostIPC'] === true && !name.startsWith('net.'))
+      return `forbidden sysctl: "${name}" not allowed with host IPC enabled`;
   }
   return undefined;
 }

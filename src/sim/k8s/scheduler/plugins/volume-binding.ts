@@ -13,7 +13,7 @@ import { claimOf, usesClaim } from '../cache/claims.ts';
 import type { PodInfo } from '../cache/node-info.ts';
 import type { CsiDriver, CsiStorageCapacity, StorageClass } from '../cache/storage-types.ts';
 import type { Cycle, Plugin } from '../framework.ts';
-import { failure, unresolvable } from '../status.ts';
+import { unresolvable } from '../status.ts';
 import { interpolateScore, type UtilizationPoint, utilization } from './resource-scoring.ts';
 import { findPodVolumes, type PodClaims, type PodVolumes, volumeLimit } from './volume-binder.ts';
 
@@ -154,9 +154,6 @@ function sortClaims(
     }
     const className = classOfClaim(claim);
     const storageClass = className === '' ? undefined : objects.StorageClass.get(className);
-    if (storageClass !== undefined && !storageClass.volumeBindingMode) {
-      return { kind: 'rejected', status: failure(`VolumeBindingMode not set for StorageClass "${className}"`) };
-    }
     if (storageClass?.volumeBindingMode === 'WaitForFirstConsumer' && !claim.spec.volumeName) delayed.push(claim);
     else immediate++;
   }
