@@ -1,7 +1,7 @@
 /** Reads a request body up to the API server's size limit. */
 import type { IncomingMessage } from 'node:http';
 import type { Http2ServerRequest } from 'node:http2';
-import { BODY_LIMIT } from '../../shell/laptop/http/body.ts';
+import { BODY_LIMIT } from '../../sim/k8s/api/http.ts';
 
 /** @returns undefined if the body exceeds the limit */
 export function takeBody(request: IncomingMessage | Http2ServerRequest): Promise<Buffer | undefined> {

@@ -265,6 +265,8 @@ export const STEPS: Readonly<Record<string, readonly Step[]>> = {
       pod('plain', 'boxed', { runtimeClassName: 'box', tolerations: [{ key: 'box', operator: 'Equal', value: 'a' }] }),
     ),
     says('"missing" not found', pod('plain', 'x', { runtimeClassName: 'missing' })),
+    says('may not be empty', pod('plain', 'x', { runtimeClassName: '' })),
+    says('invalid resource name', pod('plain', 'x', { runtimeClassName: 'a/b' })),
     says("doesn't match", pod('plain', 'x', { runtimeClassName: 'box', overhead: { cpu: '1' } })),
     says('conflict', pod('plain', 'x', { runtimeClassName: 'box', nodeSelector: { box: 'no' } })),
     says('without corresponding', pod('plain', 'x', { overhead: { cpu: '1' } })),

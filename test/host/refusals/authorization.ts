@@ -1,5 +1,16 @@
 /** Refusals of the authorizers, and of tokens. */
-import { by, create, namespace, pod, remove, type Step, says, type Table } from '../admission/requests.ts';
+import {
+  by,
+  create,
+  differs,
+  get,
+  namespace,
+  pod,
+  remove,
+  type Step,
+  says,
+  type Table,
+} from '../admission/requests.ts';
 
 const KUBELET = { user: 'system:node:access', groups: ['system:nodes'] };
 const review = (plural: string, spec: object): Step => ({ ...create(plural, '', { spec }), shows: 'status' });
@@ -69,6 +80,10 @@ export const AUTHORIZATION: Table = {
       'partially ignored',
       mayNode('list', 'pods', { fieldSelector: { requirements: [onNode, { key: 'a', operator: 'Exists' }] } }),
     ),
+    says(
+      'labelSelector partially ignored',
+      mayNode('list', 'pods', { labelSelector: { requirements: [onNode, { key: 'a', operator: 'Other' }] } }),
+    ),
     says('unknown node', review('subjectaccessreviews', { ...KUBELET, user: 'system:node:', resourceAttributes: {} })),
   ],
   'bindings of roles': [
@@ -83,6 +98,13 @@ export const AUTHORIZATION: Table = {
         says('"none" not found', create('access:rolebindings', 'x', { roleRef: { kind, name: 'none' } })),
       ),
     ),
+    ...['a', 'b'].map((name) =>
+      create('access:rolebindings', name, {
+        roleRef: { kind: 'Role', name },
+        subjects: [{ kind: 'User', name: 'lost' }],
+      }),
+    ),
+    ...by('lost', [differs('the real server lists the roles in any order', says('RBAC: [role', get('access:pods')))]),
     create('clusterroles', 'granter', {
       rules: [{ apiGroups: ['*'], resources: ['clusterroles'], verbs: ['create'] }],
     }),
@@ -122,6 +144,7 @@ export const AUTHORIZATION: Table = {
     says('Name parameter required', token('x', 'default', toSecret(''))),
     says('of type /, Kind=Job', token('x', 'default', { boundObjectRef: { apiVersion: 'a/b/c', kind: 'Job' } })),
     says('must match the service account', create('tokens:serviceaccounts/default/token', 'other')),
+    says('not found', token('x', 'none')),
     says('larger than 2^32', token('x', 'default', { expirationSeconds: 2 ** 33 })),
     pod('tokens', 'a'),
     says('different serviceaccount', token('x', 'replaced', { boundObjectRef: { kind: 'Pod', name: 'a' } })),

@@ -32,6 +32,8 @@ const apply = (path: string, body: object): Step => ({
 });
 const service = (name: string, spec: object) =>
   once(create('serving:services', name, { spec: { ports: [{ port: 80 }], ...spec } }));
+const nodePort = (port: number) => ({ name: `p${port}`, port, nodePort: 30_071 });
+const LOCAL = { type: 'LoadBalancer', externalTrafficPolicy: 'Local' };
 const JSON_PATCH = 'application/json-patch+json';
 const APP = { app: 'a' };
 const budget = (status: object) =>
@@ -77,6 +79,7 @@ export const SERVING: Table = {
     notAllowed('DELETE', 'limitranges'),
     says('could not find', get('serving:configmaps/a/status')),
     says("may not contain '%'", get('serving:configmaps/a%25')),
+    says("may not contain '%'", remove('serving:configmaps/a%25')),
   ],
   'options of reads': [
     says('unless sendInitialEvents', list({ watch: 'true', resourceVersionMatch: 'Exact', continue: 'a' })),
@@ -86,6 +89,8 @@ export const SERVING: Table = {
     says('illegal base64', list({ continue: 'a' })),
     says('illegal base64', list({ continue: 'ab!c' })),
     says('does not recognize', page({ v: 'v2' })),
+    says('does not recognize', page({})),
+    says('invalid character', list({ continue: encodeBase64Url('x') })),
     says('incorrect encoded start', page({ v: 'meta.k8s.io/v1' })),
     says('start key empty', page({ v: 'meta.k8s.io/v1', rv: 1 })),
     says("doesn't match", ask(get('/api/v1/watch/namespaces/serving/pods/a'), { fieldSelector: 'metadata.name=b' })),
@@ -94,6 +99,7 @@ export const SERVING: Table = {
     says('Too long', ask(create('serving:configmaps', 'x'), { fieldManager: 'a'.repeat(129) })),
     says('invalid character', ask(create('serving:configmaps', 'x'), { fieldManager: 'a\tb' })),
     says('Unsupported value', once(ask(remove('serving:configmaps'), { dryRun: 'x' }))),
+    says('413', once(pod('serving', 'x', { containers: [container({ args: ['ñ'.repeat(1_600_000)] })] }))),
     says('415', { ...patch('serving:configmaps/a', {}), contentType: 'text/plain' }),
     says('invalid object type', apply('serving:configmaps/a', { apiVersion: 'v1', kind: 'Secret' })),
     says('cannot unmarshal', send('PUT', 'serving:services/x', { spec: 1 })),
@@ -118,6 +124,7 @@ export const SERVING: Table = {
     pod('serving', 'held', {}, { finalizers: ['example.com/a'] }),
     remove('serving:pods/held'),
     says('is being deleted', create('serving:pods/held/binding', 'held', { target: { name: 'a' } })),
+    says('Precondition failed', create('serving:pods/a/binding', 'a', { target: { name: 'a' } }, { uid: 'old' })),
     says('as "T"', create('serving:leases', 'x', { spec: { renewTime: '2026-01-01' } })),
     create('serving:secrets', 'held', {}, { finalizers: ['example.com/a'] }),
     says('202', once(ask(remove('serving:secrets/held'), { orphanDependents: 'false' }))),
@@ -156,8 +163,12 @@ export const SERVING: Table = {
       'HealthCheck NodePort',
       service('x', { type: 'LoadBalancer', externalTrafficPolicy: 'Local', healthCheckNodePort: 1 }),
     ),
+    says('already allocated', service('x', { ...LOCAL, ports: [nodePort(80)], healthCheckNodePort: 30_071 })),
+    service('ports', { type: 'NodePort', ports: [nodePort(80)] }),
+    says('duplicate nodePort', once(patch('serving:services/ports', { spec: { ports: [80, 81].map(nodePort) } }))),
   ],
   evictions: [
+    says('not found', create('serving:pods/none/eviction', 'none')),
     pod('serving', 'running', {}, { labels: APP }),
     patch('serving:pods/running/status', {
       status: { phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }] },

@@ -21,6 +21,7 @@ const nested = (success: IRequestOp[], failure: IRequestOp[] = []) => ({ request
 const REQUESTS: Readonly<Record<string, (client: Etcd3) => Promise<unknown>>> = {
   'a value that is to be ignored': ({ kv }) => kv.put({ key, value: key, ignore_value: true }),
   'a lease that is to be ignored': ({ kv }) => kv.put({ key, lease: 1, ignore_lease: true }),
+  'get without a key': ({ kv }) => kv.range({}),
   'delete without a key': ({ kv }) => kv.deleteRange({}),
   'compare without a key': ({ kv }) => kv.txn({ compare: [{}] }),
   'put without a key in the other branch': ({ kv }) => kv.txn({ failure: [{ request_put: {} }] }),
@@ -31,6 +32,12 @@ const REQUESTS: Readonly<Record<string, (client: Etcd3) => Promise<unknown>>> = 
   'a put in each nested branch': ({ kv }) => kv.txn({ success: [nested([PUT], [PUT])] }),
   'a future revision': ({ kv }) => kv.txn({ success: [FUTURE] }),
   'a nested future revision': ({ kv }) => kv.txn({ success: [nested([FUTURE])] }),
+  'a compacted revision in a transaction': async ({ kv }) => {
+    await kv.put({ key });
+    const { header } = await kv.put({ key });
+    await kv.compact({ revision: header.revision });
+    return kv.txn({ success: [{ request_range: { key, revision: 1 } }] });
+  },
   'a serializable transaction': ({ kv }) => kv.txn({ success: [{ request_range: { key, serializable: true } }] }),
   'a lease with an id': ({ leaseClient }) => leaseClient.leaseGrant({ ID: 7, TTL: 600 }),
   'the same id again': ({ leaseClient }) => leaseClient.leaseGrant({ ID: 7, TTL: 600 }),
@@ -48,6 +55,10 @@ endpoint hashkv --rev=99999999
 member remove MEMBER
 member promote MEMBER
 member update MEMBER --peer-urls=nope
+member update 1 --peer-urls=http://127.0.0.1:1
+member promote 1
+user get nope
+role grant-permission nope read a
 user add root:pw
 user add keyless --no-password
 role add root
@@ -74,10 +85,19 @@ const STARTS = `
 --advertise-client-urls=http://a:1/b → URL must not contain a path: http://a:1/b
 --config-file=nope.yaml → open nope.yaml: no such file or directory
 --config-file=broken.yaml → error converting YAML to JSON: yaml:
+---a → bad flag syntax: ---a
+--election-timeout=0 → --election-timeout must be >0 (set to 0ms)
+--election-timeout=60000 → --election-timeout[60000ms] is too long, and should be set less than 50000ms
+--listen-peer-urls=http://a:0 → expected IP in URL for binding (http://a:0)
+--auto-compaction-mode=a → unknown auto-compaction-mode
+--initial-cluster=default=http://127.0.0.1:1 → --initial-cluster has default=http://127.0.0.1:1 but missing from --initial-advertise-peer-urls=
 ETCD_NAME=a --name=b → is shadowed by corresponding command-line flag
 ETCD_SNAPSHOT_COUNT=x → for ETCD_SNAPSHOT_COUNT: parse error
 --initial-cluster=default → error setting up initial cluster: URL scheme must be http, https, unix, or unixs:
 --initial-cluster=default=http://a → error setting up initial cluster: URL address does not have the form
+--listen-peer-urls=https://127.0.0.1:0 → : KeyFile and CertFile are not presented
+--listen-peer-urls=https://127.0.0.1:0 --peer-cert-file=a → KeyFile and CertFile must both be present[key: , cert: a]
+--listen-client-urls=https://127.0.0.1:0 → TLS key/cert (--cert-file, --key-file) must be provided for client url https://127.0.0.1:0 with HTTPS
 `;
 /** Port 0 and a folder of its own, for the errors that etcd finds after it has opened its ports. */
 const PLACE = [

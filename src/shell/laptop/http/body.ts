@@ -13,7 +13,6 @@ import { readYaml } from '../../../sim/lib/yaml/nodes.ts';
 import { toValue } from '../../../sim/lib/yaml/values.ts';
 import { repeatedFields, repeatedKeys } from './repeated-fields.ts';
 
-export const BODY_LIMIT = 3 * 1024 * 1024;
 /** Maximum nesting: deeper than any Kubernetes object, but safe for the JavaScript stack. */
 const DEPTH_LIMIT = 1_000;
 const UNKNOWN_FORMAT =

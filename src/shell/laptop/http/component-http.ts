@@ -1,8 +1,9 @@
 /** Converts between the bytes of real HTTP clients and the simulation's plain data, for components of the control plane and nodes. */
 import type { HttpRequest, HttpResponse } from '../../../sim/k8s/api/http.ts';
+import { BODY_LIMIT } from '../../../sim/k8s/api/http.ts';
 import { methodNotAllowed, requestEntityTooLarge } from '../../../sim/k8s/api/status.ts';
 import { textOf } from '../../../sim/lib/bytes.ts';
-import { BODY_LIMIT, readBody } from './body.ts';
+import { readBody } from './body.ts';
 import { type ParsedRequest, parseRequest } from './convert-request.ts';
 import { eventLine, PLAIN_FORM, watchHeaders, wireOf } from './reply.ts';
 

@@ -114,3 +114,6 @@ export function tokenOf(request: HttpRequest | AppRequest): string | undefined {
   const [, header = ''] = headers.find(([name]) => name.toLowerCase() === 'authorization') ?? [];
   return /^Bearer\s+(.+)$/i.exec(header)?.[1];
 }
+
+/** The API server reads at most this many bytes of a request. */
+export const BODY_LIMIT = 3 * 1024 * 1024;

@@ -5,33 +5,14 @@ import { exactFieldValue, type FieldSelector, parseFieldSelector } from '../api/
 import { type HttpRequest, isOn } from '../api/http.ts';
 import type { Kind } from '../api/kind.ts';
 import { type ApiPath, parseApiPath, type ResourcePath } from '../api/path.ts';
-import { notFound, notSimulated, resourceNotFound } from '../api/status.ts';
+import { notFound, resourceNotFound } from '../api/status.ts';
 import type { Status } from '../api/types.ts';
 import { ANONYMOUS } from './authenticate/authentication.ts';
+import { exceededLimit, tooDeep } from './body-limits.ts';
 import type { ApiRequest, Attributes, Change, Server } from './memory.ts';
 import { kindOfResource, mustKind } from './resources.ts';
 
 const READ_VERBS: ReadonlySet<string> = new Set(['get', 'list', 'watch']);
-
-/** Maximum nesting of objects: recursive functions walk them, and the call stack must suffice on every machine. Go's limit is 10,000. */
-const MAX_LEVELS = 500;
-
-/** The refusal of an object that is nested too deeply. */
-export function tooDeep(object: unknown): Status | undefined {
-  return hasLevels(object, MAX_LEVELS) ? notSimulated(`objects of more than ${MAX_LEVELS} levels`) : undefined;
-}
-
-function hasLevels(value: unknown, count: number): boolean {
-  if (typeof value !== 'object' || value === null) return false;
-  if (count === 0) return true;
-  if (Array.isArray(value)) {
-    for (const item of value) if (hasLevels(item, count - 1)) return true;
-    return false;
-  }
-  const parts = value as Readonly<Record<string, unknown>>;
-  for (const key in parts) if (hasLevels(parts[key], count - 1)) return true;
-  return false;
-}
 
 /** A request that has just come in. */
 export function createRequest(
@@ -42,7 +23,8 @@ export function createRequest(
   certificate: string | undefined,
   parent: ApiRequest['parent'] = undefined,
 ): ApiRequest {
-  const problem = tooDeep(asked.body);
+  const attributes = attributesOf(asked);
+  const problem = isProxied(attributes) ? tooDeep(asked.body) : exceededLimit(asked.body);
   const http = problem === undefined ? asked : { ...asked, body: undefined, problem };
   return {
     state: '',
@@ -52,7 +34,7 @@ export function createRequest(
     certificate,
     receivedAt,
     askedEtcdAt: 0,
-    attributes: attributesOf(http),
+    attributes,
     audit: undefined,
     flow: undefined,
     answer: undefined,

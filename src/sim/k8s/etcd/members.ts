@@ -87,10 +87,6 @@ export function promoteMember(server: Server, io: Io, call: CallId, id: EtcdId):
     refuse(io, call, etcdErrors.learnerNotReady);
     return;
   }
-  if (server.config.strictReconfigCheck && startedVoters(server) + 1 < ((raft.voters.length + 1) >> 1) + 1) {
-    refuse(io, call, etcdErrors.memberNotEnoughStarted);
-    return;
-  }
   proposeChange(server, io, call, 'MemberPromote', 'AddNode', id, undefined, true);
   return;
 }

@@ -80,6 +80,9 @@ export const CASES: readonly Case[] = [
   missing('tls-cert-file'),
   missing('kubelet-certificate-authority'),
   missing('kubelet-client-certificate', '--kubelet-client-key=/pki/server.key'),
+  missing('proxy-client-cert-file', '--proxy-client-key-file=/pki/server.key'),
+  missing('etcd-cafile'),
+  flags('does not match public key', '--etcd-keyfile=/pki/server.key'),
   missing('token-auth-file'),
   missing('authentication-config'),
   missing('authorization-config', '--authorization-mode'),
@@ -132,11 +135,12 @@ export const CASES: readonly Case[] = [
   audit('0 rules', 'rules: []'),
   audit(
     'allowed stages',
-    `omitStages: [a]\nrules: [{}, {level: a, nonResourceURLs: [a, /*/a, '*'], resources: [{group: A, resourceNames: [a]}], omitStages: [b]}]`,
+    `omitStages: [a]\nrules: [{}, {level: a, nonResourceURLs: [a, /*/a, '*'], resources: [{group: A, resourceNames: [a]}], omitStages: [b]}, {level: None, nonResourceURLs: [/a], namespaces: [a]}]`,
   ),
 
   withContent('encryption-provider-config', 'is empty', ''),
   withContent('encryption-provider-config', "'Kind' is missing", 'a: b\n'),
+  withContent('encryption-provider-config', "'apiVersion' is missing", 'kind: A\n'),
   withContent('encryption-provider-config', 'no kind', header('A')),
   withContent('encryption-provider-config', 'mapping values', BAD_YAML),
   encryption('unknown field', 'resources: [{provider: []}]'),
@@ -149,6 +153,6 @@ export const CASES: readonly Case[] = [
   ),
   encryption(
     'expected length',
-    `resources: [{resources: [a], providers: [{}, {identity: {}, aesgcm: {}}, {aescbc: {}}, {secretbox: {keys: [{}, {name: a, secret: '!'}, {name: a, secret: YQ==}]}}]}]`,
+    `resources: [{resources: [a], providers: [{}, {identity: {}, aesgcm: {}}, {aescbc: {}, aesgcm: {keys: [{name: a}]}}, {aescbc: {}}, {secretbox: {keys: [{}, {name: a, secret: '!'}, {name: a, secret: YQ==}]}}]}]`,
   ),
 ];

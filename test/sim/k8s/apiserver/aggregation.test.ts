@@ -60,6 +60,12 @@ describe('APIServices', () => {
     });
     world.run(6);
     expect(condition(world)).toMatchObject({ reason: 'EndpointsNotFound' });
+    world.patch(`${SERVICES}/${METRICS}`, { spec: { service: { port: 444 } } });
+    world.run(6);
+    expect(condition(world)).toMatchObject({
+      reason: 'ServicePortError',
+      message: 'service/metrics-server in "kube-system" is not listening on port 444',
+    });
     world.delete(`${SERVICES}/${METRICS}`);
     world.run(1);
     expect(world.get('/apis/metrics.k8s.io/v1beta1').status).toBe(404);
@@ -121,5 +127,14 @@ describe('APIServices', () => {
     world.ask({ path, query: { 'from-now-on': 'null' } });
     world.run(31);
     expect(world.get(path)).toMatchObject({ status: 200, body: 'null' });
+    world.kernel.processes.signal('node-1/metrics', 'SIGKILL');
+    expect(world.get(path)).toMatchObject({
+      status: 503,
+      body: expect.stringMatching(/^error trying to reach service: /),
+    });
+    world.delete('/apis/discovery.k8s.io/v1/namespaces/kube-system/endpointslices/metrics-1');
+    world.patch('/api/v1/namespaces/kube-system/services/metrics', { spec: { type: 'NodePort' } });
+    world.run(31);
+    expect(condition(world)).toMatchObject({ message: 'no endpoints available for service "metrics"' });
   });
 });

@@ -52,6 +52,13 @@ describe('priority and fairness', () => {
     );
   });
 
+  it('rejects a request that has waited for a quarter of the request timeout', () => {
+    const world = createWorld([...FLAGS, '--request-timeout=100ms']);
+    giveJaneALevel(world, { type: 'Queue', queuing: { queues: 2, handSize: 2, queueLengthLimit: 50 } });
+    expect(count(storm(world, 80), 429)).toBeGreaterThan(0);
+    expect(String(world.get('/metrics').body)).toContain('priority_level="janes",reason="time-out"}');
+  });
+
   it('sends the priority level and Retry-After in headers', () => {
     const world = createWorld([...FLAGS, '--max-requests-inflight=1', '--max-mutating-requests-inflight=1']);
     giveJaneALevel(world, { type: 'Reject' });

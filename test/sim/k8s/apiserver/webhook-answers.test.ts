@@ -69,3 +69,9 @@ test.each([
   const response = { status: 200, body: JSON.stringify(answer) };
   expect(readConversion(response, 'u', [OBJECT], kindOf('v1', 'ConfigMap')!)).toContain(error);
 });
+
+test('a conversion webhook may not drop the metadata of an object that has no name yet', () => {
+  const response = { status: 200, body: JSON.stringify(conversion([{ ...OBJECT, metadata: undefined }])) };
+  const unnamed = { ...OBJECT, metadata: { name: '' } };
+  expect(readConversion(response, 'u', [unnamed], kindOf('v1', 'ConfigMap')!)).toContain('missing metadata');
+});

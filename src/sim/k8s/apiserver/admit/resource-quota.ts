@@ -8,7 +8,7 @@ import type { Kind } from '../../api/kind.ts';
 import { inScope, limitsKind, usageOf } from '../../api/pods/quota-usage.ts';
 import type { EtcdKeyValue, TxnRequest, TxnResponse } from '../../api/protocols/etcd.ts';
 import { addQuantities, compareQuantities, subtractQuantities } from '../../api/quantity.ts';
-import { conflict, forbidden, isFailure } from '../../api/status.ts';
+import { forbidden, isFailure } from '../../api/status.ts';
 import type { KubeObject, Pod, ResourceList, ResourceQuota, Status } from '../../api/types.ts';
 import type { ApiRequest, Change, Server } from '../memory.ts';
 import { isDryRun, kindOfChange, refuse } from '../request.ts';
@@ -17,7 +17,6 @@ import { withoutRevision } from '../store/storing.ts';
 import { cachedIn, decodeStored } from '../watch/watch-cache.ts';
 
 const QUOTAS = '/registry/resourcequotas';
-const MAX_TRIES = 5;
 
 /** Updates the quotas' usage in etcd (the request waits for the transaction), or refuses the request when one would be exceeded. */
 export function chargeQuotas(server: Server, request: ApiRequest, quotas?: readonly ResourceQuota[]): undefined {
@@ -122,12 +121,6 @@ export function quotaAnswered(server: Server, request: ApiRequest, reply: EtcdAn
   }
   const body = reply.body as TxnResponse;
   if (body.succeeded) return;
-  request.retries++;
-  const { change } = request;
-  if (change === undefined) return;
-  if (request.retries > MAX_TRIES) {
-    return refuse(request, conflict({ group: '', resource: 'resourcequotas' }, ''));
-  }
   const kvs: readonly EtcdKeyValue[] = body.responses.flatMap((response) =>
     response.method === 'Range' ? response.kvs : [],
   );

@@ -100,17 +100,22 @@ export function readToken(
     if (me.tokens.size > 10_000) me.tokens.clear();
     me.tokens.set(text, claims);
   }
-  if (claims === null) return { ok: false, errors: ['invalid bearer token', ...signatureErrors(me, text)] };
+  if (claims === null || !isOwnIssuer(me.options, claims))
+    return { ok: false, errors: ['invalid bearer token', ...signatureErrors(me, text)] };
   const error =
     claims.iss === SECRET_ISSUER ? wrongSecretToken(me, claims, text) : wrongClaims(me, claims, io.wallMs(), audiences);
   if (error !== undefined) return { ok: false, errors: ['invalid bearer token', error] };
   return { ok: true, user: userOfClaims(claims), ...(claims.iss !== SECRET_ISSUER && { audiences: claims.aud }) };
 }
 
+function isOwnIssuer({ serviceAccountIssuers }: ApiServer['options'], { iss }: TokenClaims): boolean {
+  return iss === SECRET_ISSUER || serviceAccountIssuers.includes(iss);
+}
+
 /** The signature is only checked if the token names one of this server's issuers. */
 function signatureErrors({ options, credentials }: ApiServer, text: string): string[] {
   const token = parseToken(text);
-  if (token === undefined || ![SECRET_ISSUER, ...options.serviceAccountIssuers].includes(token.claims.iss)) return [];
+  if (token === undefined || !isOwnIssuer(options, token.claims)) return [];
   return keysFor(token, credentials.publicTokenKeys).length === 0
     ? ['invalid signature, no keys found']
     : ['go-jose/go-jose: error in cryptographic primitive'];
@@ -143,7 +148,6 @@ function wrongClaims(
   nowMs: number,
   audiences: readonly string[],
 ): string | undefined {
-  if (!me.options.serviceAccountIssuers.includes(claims.iss)) return 'invalid issuer';
   if (!claims.aud.some((audience) => audiences.includes(audience))) {
     const quoted = (list: readonly string[]) => `[${list.map((audience) => JSON.stringify(audience)).join(' ')}]`;
     return `token audiences ${quoted(claims.aud)} is invalid for the target audiences ${quoted(audiences)}`;

@@ -6,7 +6,7 @@
 import type { Kind } from '../../api/kind.ts';
 import { generateName } from '../../api/names.ts';
 import { createTxn, type TxnRequest, type TxnResponse } from '../../api/protocols/etcd.ts';
-import { alreadyExists, conflict, generateNameConflict, requestEntityTooLarge } from '../../api/status.ts';
+import { alreadyExists, conflict, generateNameConflict } from '../../api/status.ts';
 import type { KubeObject } from '../../api/types.ts';
 import { convertTo } from '../convert/conversion.ts';
 import type { ApiRequest, Change, Server } from '../memory.ts';
@@ -19,6 +19,7 @@ import { releaseService } from '../write/service-allocation.ts';
 import { askEtcd, type EtcdAnswer, etcdFailure } from './etcd-connection.ts';
 import { eventLease } from './event-leases.ts';
 
+/** Only for writes with an allocation, which is retried from a cache that may lag. Other writes are retried until they succeed. */
 const MAX_ATTEMPTS = 20;
 const MAX_NAME_ATTEMPTS = 8;
 
@@ -59,9 +60,6 @@ export function store(server: Server, request: ApiRequest): undefined {
       change = { ...change, also: releaseService(server, old ?? change.object) };
   } else {
     const value = valueToStore(withObject(change, form));
-    if (sizeOf(value) > MAX_OBJECT_UNITS) {
-      return refuse(request, requestEntityTooLarge('limit is 3145728'));
-    }
     if (change.prefix === '/registry/events') {
       const lease = eventLease(server, request.call);
       if (lease === undefined) {
@@ -121,7 +119,8 @@ export function stored(server: Server, request: ApiRequest, reply: EtcdAnswer): 
     store(server, request);
     return;
   }
-  if (request.attempts >= MAX_ATTEMPTS) return refuse(request, conflict(resource, request.attributes.name));
+  if (change.also !== undefined && request.attempts >= MAX_ATTEMPTS)
+    return refuse(request, conflict(resource, request.attributes.name));
   request.existing = { object: kv === undefined ? undefined : decodeStored(kv), fresh: true };
 }
 
@@ -185,15 +184,4 @@ function guarded(key: string, modRevision: number, op: TxnRequest['success'][num
 export function withoutRevision(object: KubeObject): KubeObject {
   const { resourceVersion: _revision, ...metadata } = object.metadata;
   return Object.freeze({ ...object, metadata });
-}
-
-const MAX_OBJECT_UNITS = 3_145_728;
-
-/** Approximate size: only the text in `data`, which is what gets large. etcd checks the exact size. */
-function sizeOf(object: KubeObject): number {
-  const data = object['data'];
-  if (typeof data !== 'object' || data === null) return 0;
-  let size = 0;
-  for (const text of Object.values(data)) size += typeof text === 'string' ? text.length : 0;
-  return size;
 }

@@ -84,7 +84,6 @@ export function budgetsRead(request: ApiRequest, reply: EtcdAnswer): undefined {
 export function budgetCharged(request: ApiRequest, reply: EtcdAnswer): undefined {
   if (!reply.ok) request.answer = etcdFailure(reply);
   else if ((reply.body as TxnResponse).succeeded) request.budgets = 'charged';
-  else if (++request.attempts > 10) refuse(request, tooManyRequests(VIOLATION, 0));
   else request.budgets = undefined;
 }
 

@@ -4,7 +4,7 @@ import { withManagedFields } from '../../api/managed-fields/ledger.ts';
 import { applyPatch, patchTypeOf } from '../../api/patch/patch.ts';
 import { unsupportedMediaType } from '../../api/status.ts';
 import type { KubeObject, Status } from '../../api/types.ts';
-import { tooDeep } from '../request.ts';
+import { tooDeep } from '../body-limits.ts';
 
 /** Patch types for custom resources. Strategic merge patches need merge keys, which only built-in types define. */
 export const FOR_CUSTOM = [

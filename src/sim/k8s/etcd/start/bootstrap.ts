@@ -211,8 +211,8 @@ function startNewCluster(me: EtcdMemory, io: Io, config: EtcdConfig): void {
 function joinExistingCluster(me: EtcdMemory, io: Io, config: EtcdConfig, view: ClusterView): void {
   const names = new Set(config.initialCluster.map(({ name }) => name));
   const own = view.members.find((member) => sameUrls(member.peerUrls, urlsOf(config, config.name)));
-  if (names.size !== view.members.length || own === undefined) {
-    const problem = names.size === view.members.length ? mismatchOf(config, view) : 'member count is unequal';
+  const problem = names.size === view.members.length ? mismatchOf(config, view) : 'member count is unequal';
+  if (problem !== undefined || own === undefined) {
     const ids = view.members.map(({ id, name }) => `&{ID:${id} Attributes:{Name:${name}}}`).join(' ');
     die(io, `error validating peerURLs {ClusterID:${view.clusterId} Members:[${ids}] RemovedMemberIDs:[]}: ${problem}`);
     return;
@@ -229,15 +229,16 @@ function joinExistingCluster(me: EtcdMemory, io: Io, config: EtcdConfig, view: C
 }
 
 /** Describes the first member of the cluster whose peer URLs are not in --initial-cluster. @source etcd:server/etcdserver/api/membership/cluster.go */
-function mismatchOf(config: EtcdConfig, { members }: ClusterView): string {
+function mismatchOf(config: EtcdConfig, { members }: ClusterView): string | undefined {
   const idOf = (urls: readonly string[]) => memberId(urls, config.initialClusterToken);
   const listed = config.initialCluster.map(({ name }) => urlsOf(config, name));
   const [last] = listed.sort((a, b) => compareIds(idOf(b), idOf(a)));
   const [missing] = members
     .filter(({ peerUrls }) => !listed.some((urls) => sameUrls(urls, peerUrls)))
     .sort((a, b) => compareIds(a.id, b.id));
-  const member = `${missing?.id}, [${missing?.peerUrls.join(' ')}]`;
-  const difference = `resolved urls: "${missing?.peerUrls[0]}" != "${last?.[0]}"`;
+  if (missing === undefined) return undefined;
+  const member = `${missing.id}, [${missing.peerUrls.join(' ')}]`;
+  const difference = `resolved urls: "${missing.peerUrls[0]}" != "${last?.[0]}"`;
   return `PeerURLs: no match found for existing member (${member}), last resolver error (${difference})`;
 }
 
@@ -337,19 +338,27 @@ export function shortenElectionTimeout(server: Server, io: Io): void {
   raft.lastHeardUs = Math.min(raft.lastHeardUs, io.now - (config.electionTimeoutUs - config.heartbeatUs));
 }
 
+/** The errors for an https URL with neither a certificate nor a key. */
+const NO_FILES = {
+  peer: (url: string) => `cannot listen on TLS for ${addressOfUrl(url)}: KeyFile and CertFile are not presented`,
+  client: (url: string) =>
+    `TLS key/cert (--cert-file, --key-file) must be provided for client url ${url} with HTTPS scheme`,
+  metrics: () => 'client TLS key/cert (--cert-file, --key-file) must be provided for metrics secure url',
+};
+
 /** Listens for clients, peers and probes; called again after a certificate has changed. */
 export function openPorts(server: Server, io: Io): boolean {
   const { config } = server;
-  const groups: readonly (readonly [readonly string[], TlsFiles])[] = [
-    [config.listenPeerUrls, config.peerTls],
-    [config.listenClientUrls, config.clientTls],
-    [config.listenMetricsUrls, config.clientTls],
+  const groups: readonly (readonly [readonly string[], TlsFiles, (url: string) => string])[] = [
+    [config.listenPeerUrls, config.peerTls, NO_FILES.peer],
+    [config.listenClientUrls, config.clientTls, NO_FILES.client],
+    [config.listenMetricsUrls, config.clientTls, NO_FILES.metrics],
   ];
-  for (const [urls, files] of groups) {
+  for (const [urls, files, withoutFiles] of groups) {
     for (const url of urls) {
       const tls = serverTls(io, url, files);
       if (tls !== undefined && 'error' in tls) {
-        die(io, tls.error);
+        die(io, files.certFile === '' && files.keyFile === '' ? withoutFiles(url) : tls.error);
         return false;
       }
       const host = hostOfUrl(url) === 'localhost' ? '127.0.0.1' : hostOfUrl(url);

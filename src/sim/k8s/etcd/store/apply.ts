@@ -141,14 +141,11 @@ export function confChangeError(
   switch (change.kind) {
     case 'AddNode':
     case 'AddLearnerNode':
-      if (isPromote) {
-        if (known === undefined) return etcdErrors.memberNotFound;
-        return known.isLearner ? undefined : etcdErrors.memberNotLearner;
-      }
+      if (isPromote) return known?.isLearner ? undefined : etcdErrors.memberNotLearner;
       if (known !== undefined) return etcdErrors.memberExists;
       return peerUrlTaken(store, change.id, member) ? etcdErrors.peerUrlExists : undefined;
     case 'RemoveNode':
-      return known === undefined ? etcdErrors.memberNotFound : undefined;
+      return undefined;
     case 'UpdateNode':
       if (known === undefined) return etcdErrors.memberNotFound;
       return peerUrlTaken(store, change.id, member) ? etcdErrors.peerUrlExists : undefined;
