@@ -1,4 +1,5 @@
 /** Refuses bodies that are too large or nested too deeply. Simulated clients send objects, so their size in JSON is computed here. */
+import { byteLength } from '../../lib/bytes.ts';
 import { isRecord } from '../../lib/is-record.ts';
 import { BODY_LIMIT } from '../api/http.ts';
 import { notSimulated, requestEntityTooLarge } from '../api/status.ts';
@@ -19,8 +20,8 @@ export function exceededLimit(body: unknown): Status | undefined {
   const length = roughLength(body, MAX_LEVELS);
   if (length === Infinity) return depthRefusal();
   if (length * MAX_CHARACTER_BYTES <= BODY_LIMIT) return undefined;
-  const bytes = new TextEncoder().encode(typeof body === 'string' ? body : JSON.stringify(body));
-  return bytes.length > BODY_LIMIT ? requestEntityTooLarge(`limit is ${BODY_LIMIT}`) : undefined;
+  const bytes = byteLength(typeof body === 'string' ? body : JSON.stringify(body));
+  return bytes > BODY_LIMIT ? requestEntityTooLarge(`limit is ${BODY_LIMIT}`) : undefined;
 }
 
 /** About the number of characters in JSON; Infinity if the value has more levels. */

@@ -82,8 +82,7 @@ export function configure(server: Server): boolean {
   const unreadable = kubeletFileProblem(server);
   if (unreadable !== undefined) return commandFailed(io, unreadable);
   const etcdTls = readEtcdTls(server, parsed.options);
-  if (typeof etcdTls === 'string')
-    return crash(io, 'instance.go:233', `Error creating leases: error creating storage factory: ${etcdTls}`);
+  if (typeof etcdTls === 'string') return commandFailed(io, etcdTls);
   me.credentials = { ...credentials, etcdTls };
   me.etcd.endpoints = [...parsed.options.etcdServers];
   const { clientCaFile, tlsCertFile, tlsKeyFile, etcdCertFile, etcdKeyFile, proxyCertFile } = parsed.options;

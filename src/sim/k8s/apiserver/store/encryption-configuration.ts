@@ -208,7 +208,7 @@ function validateProvider(provider: WrittenProvider, path: string): FieldError[]
 function inGo(type: keyof WrittenProvider, settings: Keys | null | undefined): object | null {
   if (!settings) return null;
   if (type === 'identity' || type === 'kms') return {};
-  return { Keys: settings.keys?.map((key) => ({ Name: key?.name, Secret: key?.secret })) ?? null };
+  return { Keys: settings.keys?.map((key) => ({ Name: key?.name ?? '', Secret: key?.secret ?? '' })) ?? null };
 }
 
 function validateKeys(keys: NonNullable<Keys['keys']>, type: keyof WrittenProvider, provider: string): FieldError[] {
