@@ -6,7 +6,7 @@ import { get } from 'node:http';
 import { connect } from 'node:net';
 import { join } from 'node:path';
 import { spawn as spawnTerminal } from '@lydell/node-pty';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { WebSocket } from 'ws';
 import { ask } from './https-client.ts';
 import { environmentFor, unpacked } from './real-tools.ts';
@@ -99,11 +99,18 @@ it.each([
 ])('ends a forwarded connection whose client waits for the greeting of the %s server', async (name, image) => {
   await cluster.kubectl(`run ${name} --image=${image}`);
   await cluster.kubectl(`wait --for=condition=Ready pod/${name} --timeout=60s`);
-  const forwarding = forward(`port-forward pod/${name} :4222`, {});
-  const [port = 0] = await forwarding.ports(1);
-  await connect(port, '127.0.0.1').toArray();
-  await expect.poll(() => forwarding.errors()).toContain('not simulated: anything but HTTP through port 4222');
-  forwarding.end();
+  const errorOfConnection = async () => {
+    const forwarding = forward(`port-forward pod/${name} :4222`, {});
+    const [port = 0] = await forwarding.ports(1);
+    await connect(port, '127.0.0.1').toArray();
+    await vi.waitUntil(() => forwarding.errors().includes('\n'), 10_000);
+    forwarding.end();
+    return forwarding.errors();
+  };
+  // A pod without a probe is ready before its server listens.
+  await expect
+    .poll(errorOfConnection, { timeout: 30_000 })
+    .toContain('not simulated: anything but HTTP through port 4222');
 });
 
 it('checks the query of a websocket, and closes it when its forwarded ports have failed', async () => {
