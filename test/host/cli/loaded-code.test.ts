@@ -4,8 +4,9 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
-import { pathToFileURL } from 'node:url';
-import { expect, test } from 'vitest';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { firstFrameVariable } from '../../../src/host/dev/bench/first-frame-variable.ts';
 import { bin, dist } from '../../support/built-program.ts';
 
 const root = join(import.meta.dirname, '../../..');
@@ -34,6 +35,19 @@ test('a lazy file exports only functions, because the build wraps each export in
     );
     expect(others, path).toEqual([]);
   }
+});
+
+test('the version and the first frame are written without loading the simulation', () => {
+  // By content, because one import too many moves the simulation into a file of another name.
+  const loadsKubelet = (...args: string[]) =>
+    run(bin, ...args).urls.some(
+      (url) => url.startsWith('file:') && readFileSync(fileURLToPath(url), 'utf8').includes('Back-off pulling image'),
+    );
+  expect(loadsKubelet('shell', '-c', 'true')).toBe(true);
+  expect(loadsKubelet('--version')).toBe(false);
+  vi.stubEnv(firstFrameVariable, '80x24');
+  onTestFinished(() => void vi.unstubAllEnvs());
+  expect(loadsKubelet()).toBe(false);
 });
 
 test('a plain cluster boots and runs nginx behind a Service with no lazy file but the shell', () => {

@@ -8,9 +8,9 @@ import {
   type NodeBox,
   type Picture,
   type PodTile,
-  type State,
   type Thing,
 } from './picture.ts';
+import { cardsOfStage } from './stage-places.ts';
 import type { Subject } from './subject.ts';
 import { broken, good } from './subjects/context.ts';
 import { wordsIn } from './words.ts';
@@ -95,44 +95,4 @@ export function staged(picture: Picture, world: World, asked: Subject): Picture 
       workloads,
     },
   };
-}
-
-/** The cards of a stage by their places: the visitor's way to a Service, the cluster's DNS, and the others. */
-export function cardsOfStage({ chains }: Picture) {
-  const cards = chains.flat();
-  const service = cards.find(({ kind, shape }) => kind === 'Service' && shape === 'pill');
-  const visitor = cards.find(({ shape }) => shape === 'visitor');
-  const dns = cards.find(({ key }) => key === 'dns');
-  const placed = [service?.key, visitor?.key, dns?.key];
-  const others = chains.map((chain) => chain.filter(({ key }) => !placed.includes(key)));
-  return { dns, service, visitor, others: others.filter((chain) => chain.length > 0) };
-}
-
-/** What stands below the pods of a node: one caption if they all say the same, else one for each. */
-export function captionsOfPods(pods: readonly PodTile[]): State[] {
-  const captions = pods.map(({ detail, health, word }) => ({ health, word: health === 'good' ? detail : word }));
-  return captions.every(({ word }) => word === captions[0]?.word) ? captions.slice(0, 1) : captions;
-}
-
-/** A component with what is held up at it: pods without a node, or wanted pods that do not exist. */
-export interface Station {
-  readonly component: Component;
-  readonly waiting: readonly PodTile[];
-  readonly missing: number;
-  /** Says what is held up; empty if nothing is. */
-  readonly backlog: string;
-}
-
-/** From left to right. */
-export function stationsOf({ language, plane }: Picture) {
-  const { apiServer, controllers, etcd, moreWaiting, scheduler, waiting, workloads } = plane;
-  const idle = (component: Component): Station => ({ component, waiting: [], missing: 0, backlog: '' });
-  const missing = workloads.reduce((sum, workload) => sum + workload.missing, 0);
-  const pending = waiting.length === 0 ? '' : `${waiting.length + moreWaiting} Pending`;
-  return [
-    { ...idle(scheduler), waiting, backlog: pending },
-    { ...idle(controllers), missing, backlog: missing === 0 ? '' : wordsIn[language].lacksPods(missing) },
-    idle(apiServer),
-    idle(etcd),
-  ] as const;
 }

@@ -1,7 +1,7 @@
 /** The nodes on the stage, with their pods, their kubelet and their kube-proxy. */
 import { cells } from '../../../tutor/line.ts';
 import { isTrouble, type NodeBox, type PodTile } from '../../../tutor/pictures/picture.ts';
-import { captionsOfPods } from '../../../tutor/pictures/stage.ts';
+import { captionsOfPods } from '../../../tutor/pictures/stage-places.ts';
 import { glyphs, healthStyle } from '../../theme.ts';
 import { podSign } from '../labels.ts';
 import type { RowSpace, Sketch } from '../sketch.ts';

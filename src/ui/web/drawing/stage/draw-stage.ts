@@ -1,7 +1,7 @@
 /** The layout of the stage for SVG. Its places depend only on its width, so nothing jumps when the cluster changes. */
 import type { Health } from '../../../tutor/health.ts';
 import { isTrouble, type NodeBox, type Picture } from '../../../tutor/pictures/picture.ts';
-import { captionsOfPods, cardsOfStage, stationsOf } from '../../../tutor/pictures/stage.ts';
+import { captionsOfPods, cardsOfStage, stationsOf } from '../../../tutor/pictures/stage-places.ts';
 import { drawCards, drawRequests } from '../card-band.ts';
 import {
   arrowhead,
