@@ -354,6 +354,7 @@ function filesOf(me: NginxMemory, io: Io, files = containerFiles(runOf(me, io)))
   return {
     read: (path) => files.read(path),
     isForbidden: (path) => files.isForbidden(path),
+    isDirectory: (path) => files.stat(path)?.kind === 'directory',
     match: (pattern) => {
       const directory = pattern.slice(0, pattern.lastIndexOf('/'));
       const names = files.names(directory).filter((name) => matchesGlob(pattern.slice(directory.length + 1), name));

@@ -260,7 +260,7 @@ function fromFiles(
   const root = inherited(scopes, 'root')?.args[0] ?? '/etc/nginx/html';
   const pathOf = (wanted: string) =>
     alias === undefined ? `${root.replace(/\/$/, '')}${wanted}` : alias + wanted.slice(location!.args.at(-1)!.length);
-  const isDirectory = (path: string) => files.match(`${path.replace(/\/$/, '')}/*`).length > 0;
+  const { isDirectory } = files;
   const tried = inherited(scopes, 'try_files')?.args.map((each) => expand(incoming, each)) ?? [];
   const last = tried.pop();
   const wanted =
@@ -311,7 +311,8 @@ function missing(incoming: NginxRequest, path: string, scopes: NginxServer['scop
 
 function listing(uri: string, paths: readonly string[], isDirectory: (path: string) => boolean): AppResponse {
   const links = paths.map((path) => path.slice(path.lastIndexOf('/') + 1) + (isDirectory(path) ? '/' : ''));
-  const lines = links.map((name) => `<a href="${name}">${name}</a>\n`).join('');
+  const directoriesFirst = links.toSorted((a, b) => Number(b.endsWith('/')) - Number(a.endsWith('/')));
+  const lines = directoriesFirst.map((name) => `<a href="${name}">${name}</a>\n`).join('');
   const title = `Index of ${uri}`;
   const head = `<html>\n<head><title>${title}</title></head>\n<body>\n<h1>${title}</h1><hr><pre><a href="../">../</a>\n`;
   return page(200, `${head}${lines}</pre><hr></body>\n</html>\n`, 'text/html');
