@@ -10,6 +10,7 @@ function statusFor(rules: string, ip: string): number | undefined {
   const files = {
     read: (path: string) => ({ '/nginx.conf': text, [page]: 'hello' })[path],
     isForbidden: () => false,
+    isDirectory: (path: string) => path === '/site',
     match: (path: string) => (path === page ? [page] : []),
   };
   const config = readNginxConfig('/nginx.conf', files);

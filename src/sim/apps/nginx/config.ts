@@ -24,7 +24,6 @@ export interface ConfigFiles {
   read(path: string): string | undefined;
   /** Whether the user of this process may not read a file. */
   isForbidden(path: string): boolean;
-  isDirectory(path: string): boolean;
   /** Directory of the main file, to which paths in `include` are relative. */
   readonly directory?: string;
   /** Nesting level of includes. */

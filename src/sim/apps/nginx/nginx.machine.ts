@@ -17,11 +17,11 @@ import { containerConfigOf } from '../../linux/container/container-process.ts';
 import { bitnamiLine, welcome } from '../bitnami/bitnami.ts';
 import { containerFiles, workerFiles, workerProblem } from '../shared/container-files.ts';
 import { isHttpRequest, refuseOtherProtocol } from '../shared/server.ts';
-import { allDirectives, type ConfigFiles, type Directive, readNginxConfig, unsimulatedDirectives } from './config.ts';
+import { allDirectives, type Directive, readNginxConfig, unsimulatedDirectives } from './config.ts';
 import { accessLogTime, DEFAULT_ERROR_LOG, errorLogTime, logError, notice, openLogs } from './logs.ts';
 import { type NginxMemory, runOf } from './memory.ts';
 import { onProxied, onResolved, type ProxiedRequest, pass, reply, type WaitingRequest } from './proxy.ts';
-import { answerNginx, type NginxAnswer, nginxError, serversOf, upstreamHosts } from './serve.ts';
+import { answerNginx, type NginxAnswer, nginxError, type SiteFiles, serversOf, upstreamHosts } from './serve.ts';
 
 /** A DNS query for a host of the configuration. */
 interface Lookup {
@@ -350,7 +350,7 @@ function isMounted({ mounts }: NginxMemory, path: string): boolean {
   return mounts.includes(path);
 }
 
-function filesOf(me: NginxMemory, io: Io, files = containerFiles(runOf(me, io))): ConfigFiles {
+function filesOf(me: NginxMemory, io: Io, files = containerFiles(runOf(me, io))): SiteFiles {
   return {
     read: (path) => files.read(path),
     isForbidden: (path) => files.isForbidden(path),

@@ -9,6 +9,10 @@ import { isIpv4 } from '../../lib/network/resolver.ts';
 import { validSteadyRegex } from '../../lib/regex/steady-regex.ts';
 import { type ConfigFiles, type Directive, durationMs } from './config.ts';
 
+export interface SiteFiles extends ConfigFiles {
+  isDirectory(path: string): boolean;
+}
+
 export interface NginxServer {
   readonly ports: readonly number[];
   /** Ports that use TLS. */
@@ -129,7 +133,7 @@ export function answerNginx(
   me: { readonly servers: readonly NginxServer[]; readonly hostname: string; readonly version: string },
   request: AppRequest,
   from: Caller,
-  files: ConfigFiles,
+  files: SiteFiles,
 ): NginxAnswer {
   const host = (request.headers?.['Host'] ?? '').replace(/:\d+$/, '');
   const here = me.servers.filter(({ ports }) => ports.includes(from.port));
@@ -253,7 +257,7 @@ function fromFiles(
   uri: string,
   location: Directive | undefined,
   scopes: NginxServer['scopes'],
-  files: ConfigFiles,
+  files: SiteFiles,
 ): NginxAnswer {
   const { version } = incoming;
   const alias = location?.block && directive(location.block, 'alias')?.args[0];
@@ -288,12 +292,7 @@ function fromFiles(
 }
 
 /** The file, if the workers may read it. */
-function readable(
-  incoming: NginxRequest,
-  path: string,
-  scopes: NginxServer['scopes'],
-  files: ConfigFiles,
-): NginxAnswer {
+function readable(incoming: NginxRequest, path: string, scopes: NginxServer['scopes'], files: SiteFiles): NginxAnswer {
   const { version } = incoming;
   if (files.isForbidden(path))
     return answers(incoming, nginxError(version, 403), scopes, `open() "${path}" failed (13: Permission denied)`);
