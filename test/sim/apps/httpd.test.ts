@@ -146,13 +146,17 @@ Redirect / http://elsewhere/
 LoadModule proxy_module modules/mod_proxy.so
 LoadModule proxy_http_module modules/mod_proxy_http.so
 ProxyPass /app http://10.244.1.3:5678/
-ProxyPass /lost http://10.244.1.3:81/`);
+ProxyPass /lost http://10.244.1.3:81/
+LoadModule ssl_module modules/mod_ssl.so
+SSLProxyEngine on
+ProxyPass /secure https://10.244.1.3:5678/`);
     const other = runPod(node, 'app', 'hashicorp/http-echo', [], { args: ['-text=hi'] });
     node.run(0.1);
     expect(other.box.ip).toBe('10.244.1.3');
     expect(ask('/app/x').body).toBe('hi\n');
     expect(ask('/lost').status).toBe(503);
     expect(log().at(-2)).toMatch(/AH01114: HTTP: failed to make connection to backend: 10\.244\.1\.3$/);
+    expect(ask('/secure')).toMatchObject({ status: 500, body: expect.stringContaining('Error during SSL Handshake') });
   });
 
   it('reloads its configuration on `httpd -k graceful`', () => {

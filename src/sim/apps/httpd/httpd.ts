@@ -4,6 +4,7 @@ import type { ReplyEvent } from '../../kernel/events.ts';
 import type { CallId, ServerTls } from '../../kernel/io.ts';
 import { checkKeyPair } from '../../lib/certificates/certificate.ts';
 import type { AppRequest, AppResponse } from '../../lib/network/http.ts';
+import { NO_TLS_SERVER } from '../../lib/network/tls-errors.ts';
 import { withinPatternLimits } from '../../lib/regex/limit.ts';
 import { formatDate } from '../../lib/time/strftime.ts';
 import { containerConfigOf } from '../../linux/container/container-process.ts';
@@ -239,7 +240,7 @@ function onRequest(run: ServerRun<Httpd>, received: IncomingRequest): void {
     timeoutMs: 0,
     connectTimeoutMs,
     readTimeoutMs,
-    tls: isSecure ? { insecureSkipVerify: true } : undefined,
+    tls: isSecure ? { insecureSkipVerify: true, isStrict: true } : undefined,
   });
 }
 
@@ -251,22 +252,11 @@ function onReply(run: ServerRun<Httpd>, { tag, ok, body, error }: ReplyEvent<Pro
     reply(run, call, request, fromIp, body);
     return;
   }
-  if (/lookup/.test(error)) {
-    logProblem(
-      run,
-      {
-        module: 'proxy',
-        text: `AH00898: DNS lookup failure for: ${host.replace(/:\d+$/, '')} returned by ${request.path}`,
-      },
-      client,
-    );
-    reply(
-      run,
-      call,
-      request,
-      fromIp,
-      page({ title }, 500, `DNS lookup failure for: ${host.replace(/:\d+$/, '')}`).response,
-    );
+  const name = host.replace(/:\d+$/, '');
+  const reason = proxyErrorOf(error, name);
+  if (reason !== undefined) {
+    logProblem(run, { module: 'proxy', text: `AH00898: ${reason} returned by ${request.path}` }, client);
+    reply(run, call, request, fromIp, page({ title }, 500, reason).response);
     return;
   }
   const isTimeout = /timeout|deadline/.test(error);
@@ -274,10 +264,16 @@ function onReply(run: ServerRun<Httpd>, { tag, ok, body, error }: ReplyEvent<Pro
   log(run, 'proxy:error', `${why}: AH00957: http: attempt to connect to ${address} (${host}) failed`);
   logProblem(
     run,
-    { module: 'proxy_http', text: `AH01114: HTTP: failed to make connection to backend: ${host.replace(/:\d+$/, '')}` },
+    { module: 'proxy_http', text: `AH01114: HTTP: failed to make connection to backend: ${name}` },
     client,
   );
   reply(run, call, request, fromIp, page({ title }, 503).response);
+}
+
+/** The reason on the page of a request that could not be passed on. A failed connection has none. */
+function proxyErrorOf(error: string, name: string): string | undefined {
+  if (error === NO_TLS_SERVER) return 'Error during SSL Handshake with remote server';
+  return error.includes('lookup') ? `DNS lookup failure for: ${name}` : undefined;
 }
 
 function log(run: ServerRun, source: string, text: string): void {

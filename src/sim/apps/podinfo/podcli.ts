@@ -4,6 +4,7 @@ import { healthProblem, healthRequest } from '../../k8s/api/protocols/grpc-healt
 import type { ReplyEvent } from '../../kernel/events.ts';
 import { type FlagTable, flagInt, flagMs, flagText } from '../../lib/flags/flag-table.ts';
 import type { AppResponse } from '../../lib/network/http.ts';
+import { goClientError } from '../../lib/network/tls-errors.ts';
 import { formatDate } from '../../lib/time/strftime.ts';
 import { MILLISECOND } from '../../lib/units.ts';
 import { cobraFlags, splitArguments } from '../shared/cobra.ts';
@@ -78,7 +79,7 @@ function sendRequest({ io, state }: ServerRun<Check>): void {
     const isSecure = scheme === 'https';
     const target = host.includes(':') ? host : `${host}:${isSecure ? 443 : 80}`;
     const headers = { Host: host, 'User-Agent': 'Go-http-client/1.1' };
-    const tls = isSecure ? { serverName: host } : undefined;
+    const tls = isSecure ? { serverName: host, isStrict: true } : undefined;
     io.request(target, { method, path, headers, ...(body !== '' && { body }) }, { timeoutMs, tls });
   }
 }
@@ -112,7 +113,7 @@ function problemIn(
   timeoutMs: number,
 ): object | undefined {
   if (kind === 'tcp') return ok || !error.startsWith('dial ') ? undefined : { error };
-  if (!ok) return { error: kind === 'http' ? `Get "${address}": ${error}` : error };
+  if (!ok) return { error: kind === 'http' ? `Get "${address}": ${goClientError(error)}` : error };
   if (kind === 'http')
     return answer.status >= 200 && answer.status < 400 ? undefined : { 'status code': answer.status };
   const problem = healthProblem(answer, address, timeoutMs / 1_000);

@@ -2,8 +2,11 @@
  * Calls the webhook that a `clientConfig` names: a Service in the cluster, or a URL. A loopback URL may lead to the user's own machine.
  * @source staging/src/k8s.io/apiserver/pkg/util/webhook/client.go
  */
+
 import { splitHostPort } from '../../../lib/address.ts';
 import { decodeBase64 } from '../../../lib/base64.ts';
+import { goQuote } from '../../../lib/go-quote.ts';
+import { goClientError } from '../../../lib/network/tls-errors.ts';
 import type { Webhook } from '../../api/validation/webhook-validation.ts';
 import { serviceAddress } from '../aggregate/aggregation-proxy.ts';
 import type { Server } from '../memory.ts';
@@ -30,14 +33,19 @@ export function callHook(server: Server, hook: Hook, review: object, tag: object
       tls: {
         ca: decodeBase64(caBundle) ?? '',
         serverName: service === undefined ? splitHostPort(address).host : `${service.name}.${service.namespace}.svc`,
+        isStrict: true,
       },
     },
   );
   return undefined;
 }
 
-/** The webhook's URL with its timeout, as error messages show it. */
-export function urlOf(hook: Hook): string {
+/** A call that got no answer, as Go's HTTP client reports it. */
+export function failedPost(hook: Hook, error: string): string {
+  return `Post ${goQuote(urlOf(hook))}: ${goClientError(error)}`;
+}
+
+function urlOf(hook: Hook): string {
   const { service, url = '' } = hook.clientConfig;
   const where =
     service === undefined

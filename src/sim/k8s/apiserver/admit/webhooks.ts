@@ -22,7 +22,7 @@ import { isExempt, matchesSelectors, matchingVersion } from './admission-match.t
 import { type Admission, forbid } from './admission-plugin.ts';
 import { type AdmissionResponse, admissionReview, readReview } from './admission-review.ts';
 import { fromVersion, inVersion, reviewOf } from './reviewed-request.ts';
-import { callHook, urlOf } from './webhook-call.ts';
+import { callHook, failedPost } from './webhook-call.ts';
 
 export type HookPhase = 'mutating' | 'validating';
 
@@ -88,7 +88,7 @@ export function webhookAnswered(
   round.open--;
   const answer = ok ? readReview(bodyOrError as AppResponse, tag.uid, round.phase) : undefined;
   if (answer === undefined)
-    failed(server, round, hook, `failed to call webhook: Post ${goQuote(urlOf(hook))}: ${String(bodyOrError)}`);
+    failed(server, round, hook, `failed to call webhook: ${failedPost(hook, String(bodyOrError))}`);
   else if (!answer.ok) failed(server, round, hook, answer.error);
   else judged(server, request, round, admission, hook, answer.response);
   if (round.phase === 'mutating' && round.refused === undefined) askNext(server, request, round, admission);
@@ -107,7 +107,7 @@ function ask(server: Server, request: ApiRequest, round: HookRound, admission: A
   const review = reviewOf(admission, versionFor(hook, admission), round.object);
   const problem = callHook(server, hook, admissionReview(admission, review, uid), tag);
   if (problem === undefined) round.open++;
-  else failed(server, round, hook, `failed to call webhook: Post ${goQuote(urlOf(hook))}: ${problem}`);
+  else failed(server, round, hook, `failed to call webhook: ${failedPost(hook, problem)}`);
 }
 
 function versionFor({ rules, matchPolicy }: Webhook, admission: Admission): Kind {

@@ -96,6 +96,7 @@ export function askService(
     ca: decodeBase64(spec?.caBundle ?? '') ?? '',
     insecureSkipVerify: spec?.insecureSkipTLSVerify === true,
     serverName: `${service.name}.${service.namespace}.svc`,
+    isStrict: true,
   };
   return io.request(address, { ...call, headers }, { ...options, tls });
 }

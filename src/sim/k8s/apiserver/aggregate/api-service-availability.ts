@@ -7,6 +7,7 @@
 import { goQuote } from '../../../lib/go-quote.ts';
 import { BOOL, pointer, STRING, slice, struct, unmarshal } from '../../../lib/go-unmarshal.ts';
 import type { AppRequest } from '../../../lib/network/http.ts';
+import { goClientError } from '../../../lib/network/tls-errors.ts';
 import { formatTime } from '../../../lib/time/time.ts';
 import { SECOND, type Us } from '../../../lib/units.ts';
 import type { APIService } from '../../api/kinds/cluster/apiservices.ts';
@@ -138,7 +139,9 @@ function problemIn(event: CheckReply, url: string): string | undefined {
   if (!event.ok) {
     const { error } = event;
     const isLate = error === 'context deadline exceeded' || error.endsWith('i/o timeout');
-    const why = isLate ? 'context deadline exceeded (Client.Timeout exceeded while awaiting headers)' : error;
+    const why = isLate
+      ? 'context deadline exceeded (Client.Timeout exceeded while awaiting headers)'
+      : goClientError(error);
     return `${failed}: Get ${goQuote(url)}: ${why}`;
   }
   const { status } = event.body;

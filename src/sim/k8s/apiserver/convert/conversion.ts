@@ -4,7 +4,6 @@
  * @source staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/{customresource_handler.go,conversion}
  */
 
-import { goQuote } from '../../../lib/go-quote.ts';
 import { mapSame } from '../../../lib/map-same.ts';
 import type { AppResponse } from '../../../lib/network/http.ts';
 import { readAs } from '../../api/custom/custom-kind.ts';
@@ -12,7 +11,7 @@ import type { Kind } from '../../api/kind.ts';
 import { LEDGER, ledgerOf } from '../../api/managed-fields/ledger.ts';
 import { unknownError } from '../../api/status.ts';
 import type { KubeObject } from '../../api/types.ts';
-import { callHook, urlOf } from '../admit/webhook-call.ts';
+import { callHook, failedPost } from '../admit/webhook-call.ts';
 import type { ApiRequest, ApiServer, Server } from '../memory.ts';
 import { newUid, refuse } from '../request.ts';
 import { kindOfResource } from '../resources.ts';
@@ -104,7 +103,7 @@ export function callConverter(
   const hook = { clientConfig: kind.converter?.clientConfig ?? {}, timeoutSeconds: PATIENCE_SECONDS };
   const problem = callHook(server, hook, conversionReview(kind, asked, uid), tag);
   const conversion = { uid, apiVersion: kind.apiVersion, plural: kind.plural, asked };
-  return problem === undefined ? conversion : failure(conversion, `failed: Post ${goQuote(urlOf(hook))}: ${problem}`);
+  return problem === undefined ? conversion : failure(conversion, `failed: ${failedPost(hook, problem)}`);
 }
 
 /** Reads the webhook's answer and caches the converted objects for other requests. @returns the objects, or the error */
@@ -120,7 +119,7 @@ export function receiveConversion(
   if (kind === undefined) return failure(conversion, `failed: ${apiVersion} is not served any more`);
   if (!ok) {
     const hook = { clientConfig: kind.converter?.clientConfig ?? {}, timeoutSeconds: PATIENCE_SECONDS };
-    return failure(conversion, `failed: Post ${goQuote(urlOf(hook))}: ${String(body)}`);
+    return failure(conversion, `failed: ${failedPost(hook, String(body))}`);
   }
   const converted = readConversion(body as AppResponse, uid, asked, kind);
   if (typeof converted === 'string') return failure(conversion, converted);

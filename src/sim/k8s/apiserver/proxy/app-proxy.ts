@@ -63,7 +63,7 @@ export function proxyToAddress(server: Server, request: ApiRequest, address: str
     ...(body !== undefined && { body: typeof body === 'string' ? body : JSON.stringify(body) }),
   };
   const tag: KubeletTag = { kind: 'kubelet', request: request.call, url: '', subresource: 'proxy', address };
-  const tls = targetOf(request).scheme === 'https' ? { insecureSkipVerify: true } : undefined;
+  const tls = targetOf(request).scheme === 'https' ? { insecureSkipVerify: true, isStrict: true } : undefined;
   request.wait = { state: 'proxying', call: server.io.request(address, call, { tag, timeoutMs: TIMEOUT_MS, tls }) };
 }
 
