@@ -11,6 +11,7 @@ import {
 import { makeCertificates } from '../../../src/host/serve/certificate.ts';
 import { kindOf } from '../../../src/sim/k8s/api/kinds.ts';
 import { readReview } from '../../../src/sim/k8s/apiserver/admit/admission-review.ts';
+import { denied } from '../../../src/sim/k8s/apiserver/admit/webhooks.ts';
 import { readConversion } from '../../../src/sim/k8s/apiserver/convert/conversion-review.ts';
 import { encodeBase64 } from '../../../src/sim/lib/base64.ts';
 import { list, text } from '../../../src/sim/lib/fields.ts';
@@ -41,6 +42,12 @@ const ADMISSIONS: readonly (readonly [phase: 'mutating' | 'validating', mistake:
   ['mutating', { ...PATCH_TYPE, 'response.patch': encodeBase64('{}') }],
   ['validating', PATCH],
   ['validating', PATCH_TYPE],
+];
+const DENIALS = [
+  undefined,
+  { reason: 'Forbidden' },
+  { status: 'Success', code: 200, message: 'a', reason: 'b' },
+  { code: 418 },
 ];
 const converted = (field: string, value: unknown) => ({ [`response.convertedObjects.0${field}`]: value });
 const CONVERSIONS: readonly Mistake[] = [
@@ -77,18 +84,19 @@ describe.skipIf(!findProgram('kube-apiserver'))('the error is the real one', () 
     response.writeHead(status, last.answer.headers).end(body);
   });
 
-  async function send({ method, path, body }: Step): Promise<string> {
+  async function send({ method, path, body }: Step): Promise<unknown> {
     const headers = { 'content-type': 'application/json' };
     const answer = await ask(real.url, path, { method, headers, body: JSON.stringify(body), client: real.tls });
-    return text(JSON.parse(answer.text), 'message');
+    return JSON.parse(answer.text);
   }
   /** The server starts to call a new webhook a little later. */
-  async function errorAfter(wrong: Mistake, step: Step): Promise<string> {
+  async function statusAfter(wrong: Mistake, step: Step): Promise<unknown> {
     mistake = wrong;
     const attempt = () => send({ ...step, path: `${step.path}?dryRun=All` });
-    await expect.poll(attempt, { timeout: 20_000 }).toContain('webhook');
+    await expect.poll(async () => text(await attempt(), 'message'), { timeout: 20_000 }).toContain('webhook');
     return attempt();
   }
+  const errorAfter = async (wrong: Mistake, step: Step) => text(await statusAfter(wrong, step), 'message');
 
   beforeAll(async () => {
     const started = await startRealApiServer();
@@ -122,6 +130,13 @@ describe.skipIf(!findProgram('kube-apiserver'))('the error is the real one', () 
     const error = await errorAfter(wrong, create('default:configmaps', 'a', {}, { labels: { phase } }));
     const ours = text(readReview(last.answer, last.uid, phase), 'error');
     expect(`Internal error occurred: failed calling webhook "a.example.com": ${ours}`).toBe(error);
+  });
+
+  it.each(DENIALS)('after a webhook denies with the status %j', async (status) => {
+    const step = create('default:configmaps', 'a', {}, { labels: { phase: 'validating' } });
+    const theirs = await statusAfter({ 'response.allowed': false, 'response.status': status }, step);
+    const review = readReview(last.answer, last.uid, 'validating');
+    expect(review.ok && denied('a.example.com', review.response.status)).toEqual(theirs);
   });
 
   it.each(CONVERSIONS.map((wrong) => [wrong]))('after a conversion webhook answers %j', async (wrong) => {

@@ -93,6 +93,11 @@ export const SERVING: Table = {
     says('invalid character', list({ continue: encodeBase64Url('x') })),
     says('incorrect encoded start', page({ v: 'meta.k8s.io/v1' })),
     says('start key empty', page({ v: 'meta.k8s.io/v1', rv: 1 })),
+    differs(
+      'the checks depend on flags',
+      says('no matches for "a"', ask(get('/livez'), { verbose: '', exclude: 'a' })),
+    ),
+    differs('not simulated', says('not simulated', remove('/metrics'))),
     says("doesn't match", ask(get('/api/v1/watch/namespaces/serving/pods/a'), { fieldSelector: 'metadata.name=b' })),
   ],
   'options of writes': [
@@ -100,6 +105,10 @@ export const SERVING: Table = {
     says('invalid character', ask(create('serving:configmaps', 'x'), { fieldManager: 'a\tb' })),
     says('Unsupported value', once(ask(remove('serving:configmaps'), { dryRun: 'x' }))),
     says('413', once(pod('serving', 'x', { containers: [container({ args: ['ñ'.repeat(1_600_000)] })] }))),
+    says('unknown field', {
+      ...ask(create('serving:configmaps', 'x', { b: 1, a: 1 }), { fieldValidation: 'Strict' }),
+      contentType: 'application/yaml',
+    }),
     says('415', { ...patch('serving:configmaps/a', {}), contentType: 'text/plain' }),
     says('invalid object type', apply('serving:configmaps/a', { apiVersion: 'v1', kind: 'Secret' })),
     says('cannot unmarshal', send('PUT', 'serving:services/x', { spec: 1 })),
@@ -156,6 +165,7 @@ export const SERVING: Table = {
   ],
   'allocations of a Service': [
     says('not in the valid range', ask(service('x', { clusterIP: '10.0.0.1' }), { dryRun: 'All' })),
+    says('must be a valid IP', service('x', { clusterIP: 'x' })),
     says('not configured', service('x', { clusterIPs: ['fd00::1'], clusterIP: 'fd00::1' })),
     says('multiple', service('x', { clusterIP: '10.96.0.9', clusterIPs: ['10.96.0.9', 'fd00::1'] })),
     says('multiple', service('x', { ipFamilies: ['IPv4', 'IPv6'] })),

@@ -281,6 +281,7 @@ export interface ApiRequest {
   /** The object as last read. `fresh`: read from etcd, not from the watch cache. */
   existing: Existing | undefined;
   change: Change | undefined;
+  /** Generated names that were taken. */
   attempts: number;
   /** Retries because something the request needs, such as its namespace, did not exist yet. */
   retries: number;

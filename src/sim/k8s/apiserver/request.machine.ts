@@ -3,7 +3,7 @@
  * Models the handler chain of staging/src/k8s.io/apiserver (pkg/server/config.go DefaultBuildHandlerChain, pkg/endpoints/handlers).
  */
 import { givenByKernel, setup } from '../../kernel/statechart.ts';
-import { internalError, unauthorized } from '../api/status.ts';
+import { unauthorized } from '../api/status.ts';
 import type { Status } from '../api/types.ts';
 import { admissionOf } from './admit/admission.ts';
 import { quotaAnswered } from './admit/resource-quota.ts';
@@ -15,6 +15,7 @@ import {
   auditReceived,
   auditStreaming,
   auditUnauthenticated,
+  refuseUnaudited,
 } from './audit/audit.ts';
 import { authenticate, logRefusal } from './authenticate/authentication.ts';
 import { impersonate } from './authenticate/impersonation.ts';
@@ -325,7 +326,7 @@ function authenticateRequest(server: Server, request: ApiRequest): undefined {
     return;
   }
   request.attributes = { ...request.attributes, user: result.user };
-  if (!auditReceived(server, request)) refuse(request, internalError('failed to store audit event'));
+  if (!auditReceived(server, request)) refuseUnaudited(request);
   else takeSeat(server, request);
 }
 

@@ -7,7 +7,6 @@ import { MILLISECOND } from '../../lib/units.ts';
 import type { HttpRequest, HttpResponse } from '../api/http.ts';
 import { withManagedFields } from '../api/managed-fields/ledger.ts';
 import { formatApiPath } from '../api/path.ts';
-import { timeout } from '../api/status.ts';
 import type { KubeObject } from '../api/types.ts';
 import { auditCompleted } from './audit/audit.ts';
 import { answerAs } from './convert/served-version.ts';
@@ -21,7 +20,7 @@ import { writtenAsTable } from './read/tables.ts';
 import { type RequestContext, type RequestStepEvent, requestMachine } from './request.machine.ts';
 import { createRequest, kindOf, refuse } from './request.ts';
 import { deadlineUs } from './request-checks.ts';
-import { askEtcd, type EtcdTag, readEtcd, retryAtNextEndpoint } from './store/etcd-connection.ts';
+import { askEtcd, type EtcdTag, readEtcd, requestTimedOut, retryAtNextEndpoint } from './store/etcd-connection.ts';
 import { eventLeaseAnswered } from './store/event-leases.ts';
 import { readable } from './store/unreadable.ts';
 import { callOf } from './wait.ts';
@@ -55,7 +54,7 @@ export function takeRequest(server: Server, event: RequestEvent<HttpRequest>): u
 export function expireRequest(server: Server, id: number): undefined {
   const request = server.me.requests.get(id);
   if (request === undefined) return;
-  refuse(request, timeout('request did not complete within the allotted timeout'));
+  refuse(request, requestTimedOut());
   respond(server, request);
   clientDisconnected(server, id);
 }

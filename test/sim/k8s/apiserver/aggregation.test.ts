@@ -124,7 +124,22 @@ describe('APIServices', () => {
       expect(condition(world)).toMatchObject({ status: 'True' });
       expect(JSON.stringify(world.ask({ path: '/apis', accept: 'discovery' }).body)).toContain('"Stale"');
     }
-    world.ask({ path, query: { 'from-now-on': 'null' } });
+    const failure = { kind: 'Status', status: 'Failure', code: 403 };
+    const answerWith = (body: object) => world.get(path, { 'from-now-on': JSON.stringify(body) });
+    expect(answerWith({ code: 403 })).toMatchObject({ status: 403, body: '{"code":403}' });
+    expect(answerWith({ ...failure, message: 1 }).body).toBeTypeOf('string');
+    expect(answerWith(failure)).toMatchObject({ status: 403, body: failure });
+    world.run(31);
+    expect(condition(world)).toMatchObject({
+      message: `failing or missing response from ${url}: bad status from ${url}: 403`,
+    });
+    world.kernel.files.writeHost('node-1', '/answer', 'null');
+    world.kernel.processes.pause('node-1/metrics');
+    world.run(45);
+    expect(condition(world)).toMatchObject({
+      message: `${failing}: context deadline exceeded (Client.Timeout exceeded while awaiting headers)`,
+    });
+    world.kernel.processes.resume('node-1/metrics');
     world.run(31);
     expect(world.get(path)).toMatchObject({ status: 200, body: 'null' });
     world.kernel.processes.signal('node-1/metrics', 'SIGKILL');
@@ -136,5 +151,13 @@ describe('APIServices', () => {
     world.patch('/api/v1/namespaces/kube-system/services/metrics', { spec: { type: 'NodePort' } });
     world.run(31);
     expect(condition(world)).toMatchObject({ message: 'no endpoints available for service "metrics"' });
+    for (const [spec, message] of [
+      [{ ports: [{ port: 444 }] }, 'no service port 443 found for service "metrics"'],
+      [{ type: 'ExternalName', externalName: 'a.invalid' }, 'unsupported service type "ExternalName"'],
+    ] as const) {
+      world.patch('/api/v1/namespaces/kube-system/services/metrics', { spec });
+      world.run(2);
+      expect(condition(world)).toMatchObject({ reason: 'FailedDiscoveryCheck', message });
+    }
   });
 });

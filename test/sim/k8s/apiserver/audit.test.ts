@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { AuditEvent } from '../../../../src/sim/k8s/apiserver/audit/audit.ts';
 import { readAuditPolicy } from '../../../../src/sim/k8s/apiserver/audit/audit-policy.ts';
-import { createWorld, FLAGS, message, type World } from './world.ts';
+import { createWorld, FLAGS, type World } from './world.ts';
 
 const CMS = '/api/v1/namespaces/default/configmaps';
 const LOG = '/var/log/kubernetes/audit.log';
@@ -87,9 +87,10 @@ test('when the log cannot be written, requests succeed in mode blocking and fail
   ] as const) {
     const world = auditedWorld(everything, `--audit-log-mode=${mode}`);
     world.kernel.state.hosts.get('cp-1')!.smallDisks.set('/var/log/kubernetes', 10);
-    const reply = world.post(CMS, { metadata: { name: 'a' } });
+    const reply = world.post(CMS, { metadata: { name: 'a' } }, { a: '1', b: '2' });
     expect(reply.status).toBe(status);
-    if (status === 500) expect(message(reply)).toBe('Internal error occurred: failed to store audit event');
+    if (status === 500)
+      expect(reply.body).toBe(`Internal Server Error: "${CMS}?a=1&amp;b=2": failed to store audit event\n`);
     expect(world.log().join('\n')).toContain(
       `Error in audit plugin 'log' affecting 1 audit events: write ${LOG}: no space left on device`,
     );
@@ -142,4 +143,30 @@ test('an admission policy writes its failures and annotations into the audit eve
     'validation.policy.admission.k8s.io/validation_failure':
       '[{"message":"no labels","policy":"owner","binding":"all","expressionIndex":1,"validationActions":["Audit"]}]',
   });
+});
+
+test('a request that is not authenticated has one event, with the Status of the answer', () => {
+  const world = auditedWorld(POLICY);
+  world.ask({ path: CMS, token: 'wrong' }, '');
+  const responseStatus = { status: 'Failure', message: 'Unauthorized', reason: 'Unauthorized', code: 401 };
+  expect(events(world)).toMatchObject([{ stage: 'ResponseStarted', responseStatus, responseObject: responseStatus }]);
+});
+
+test('an unknown field in the policy is only a warning', () => {
+  const world = auditedWorld(`${POLICY}a: b`);
+  expect(world.log().join()).toContain('falling back to lenient decoding: strict decoding error: unknown field "a"');
+  expect(world.get(CMS).status).toBe(200);
+});
+
+test.each([LOG, `${LOG}.new`])('the server does not start if %s is on a read-only mount', (path) => {
+  const world = auditedWorld(POLICY);
+  world.kernel.processes.spawn('cp-1', {
+    name: 'second',
+    program: 'kube-apiserver',
+    args: [...FLAGS, `--audit-log-path=${path}`],
+    log: 'apiserver',
+    mounts: ['/etc', '/var/log'].map((folder) => ({ path: folder, source: folder, readOnly: true })),
+  });
+  world.run(1);
+  expect(world.log().join()).toContain(`ensureLogFile: open ${path}: read-only file system`);
 });

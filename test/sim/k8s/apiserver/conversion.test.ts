@@ -155,6 +155,80 @@ describe('a conversion webhook', () => {
   });
 });
 
+describe('a watch that needs a conversion', () => {
+  const hook = (clientConfig: object) => ({ spec: { conversion: { webhook: { clientConfig } } } });
+  it.each([
+    ['fails', { url: 'https://192.168.56.21:9444' }],
+    ['has no Service', { url: null, service: { namespace: 'default', name: 'none' } }],
+  ])('ends if the webhook %s', (_, clientConfig) => {
+    const world = lit();
+    world.patch(`${DEFINITIONS}/lamps.ex.com`, hook(clientConfig));
+    world.run(1);
+    const end = world.send({ path: V2, query: { watch: 'true' } }, 1);
+    world.run(1);
+    expect(end()).toBeUndefined();
+    world.post(V1, lamp('v1', 'a', { watts: 5 }));
+    world.run(1);
+    expect(end()?.status).toBe(200);
+  });
+
+  it('gets the error for a version that is too old', () => {
+    const world = lit();
+    const seen = world.watch(V2, {
+      resourceVersion: '999999',
+      sendInitialEvents: 'true',
+      resourceVersionMatch: 'NotOlderThan',
+    });
+    const old = world.watch(V2, { resourceVersion: '1' });
+    world.run(5);
+    expect(seen()).toMatchObject([{ type: 'ERROR', object: { code: 504 } }]);
+    expect(old()).toMatchObject([{ type: 'ERROR', object: { code: 410 } }]);
+  });
+});
+
+it('a watch shows a built-in kind in the version that it asks for', () => {
+  const world = createWorld();
+  const path = (version: string) => `/apis/autoscaling/${version}/namespaces/default/horizontalpodautoscalers`;
+  const [seen, old] = [world.watch(path('v1')), world.watch(path('v1'), { resourceVersion: '1' })];
+  const scaleTargetRef = { apiVersion: 'apps/v1', kind: 'Deployment', name: 'a' };
+  world.post(path('v2'), { metadata: { name: 'a' }, spec: { scaleTargetRef, maxReplicas: 2 } });
+  world.run(1);
+  expect(seen()).toMatchObject([
+    { object: { apiVersion: 'autoscaling/v1', spec: { targetCPUUtilizationPercentage: 80 } } },
+  ]);
+  expect(old()).toMatchObject([{ type: 'ERROR', object: { apiVersion: 'v1', code: 410 } }]);
+});
+
+it('a version that is removed during a conversion is not simulated', () => {
+  const world = lit();
+  world.post(V1, lamp('v1', 'a', { watts: 5 }));
+  world.kernel.processes.pause('node-1/converter');
+  const answer = world.send({ path: `${V2}/a` }, 1);
+  world.run(1);
+  world.patch(`${DEFINITIONS}/lamps.ex.com`, { spec: { versions: definition.spec.versions.slice(0, 1) } });
+  world.run(31);
+  expect(message(answer()!)).toContain('not simulated: removing ex.com/v2');
+});
+
+it('an admission webhook can warn, and deny with any code', () => {
+  const world = lit();
+  const open = { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } };
+  world.patch(`${DEFINITIONS}/lamps.ex.com`, {
+    spec: { versions: [{ ...definition.spec.versions[0], schema: open }] },
+  });
+  const { clientConfig } = definition.spec.conversion.webhook;
+  const rules = [{ operations: ['CREATE'], apiGroups: ['ex.com'], apiVersions: ['v1'], resources: ['lamps'] }];
+  world.post('/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations', {
+    metadata: { name: 'a' },
+    webhooks: [{ name: 'a.ex.com', admissionReviewVersions: ['v1'], sideEffects: 'None', clientConfig, rules }],
+  });
+  world.run(1);
+  const answerTo = (response: object) => world.post(V1, lamp('v1', 'a', response));
+  expect(answerTo({ status: { code: 1_000 } }).status).toBe(500);
+  expect(answerTo({ warnings: ['a'] })).toMatchObject({ status: 400, warnings: ['a'] });
+  expect(answerTo({ allowed: true, warnings: ['a', 'a'] })).toMatchObject({ status: 201, warnings: ['a'] });
+});
+
 describe('a definition with several versions', () => {
   it('is refused with an invalid conversion', () => {
     const world = createWorld();
@@ -210,6 +284,21 @@ describe('a definition with several versions', () => {
     world.run(1);
     expect(world.get(`${V1}/a`).body).toMatchObject({ spec: { watts: 5, colour: 'red' } });
     expect((world.get(`${V1}/a`).body as KubeObject)['spec']).not.toHaveProperty('old');
+  });
+
+  it('says that it was never established when it is deleted', () => {
+    const world = createWorld();
+    const path = `${DEFINITIONS}/lamps.ex.com`;
+    const { webhook } = definition.spec.conversion;
+    const clientConfig = { ...webhook.clientConfig, caBundle: 'bm9uZQ==' };
+    world.post(DEFINITIONS, {
+      metadata: { ...definition.metadata, finalizers: ['example.com/a'] },
+      spec: { ...definition.spec, conversion: { strategy: 'Webhook', webhook: { ...webhook, clientConfig } } },
+    });
+    world.run(1);
+    world.delete(path);
+    world.run(1);
+    expect(JSON.stringify(world.get(path).body)).toContain('"reason":"NeverEstablished"');
   });
 
   it("is established only with a valid CA bundle, and needs approval for Kubernetes' own groups", () => {

@@ -217,3 +217,42 @@ it('Secrets that the server cannot decrypt are not listed, watched or deleted', 
   for (const answer of [world.get(path), world.get(path, { watch: 'true' }), world.delete(path)])
     expect(message(answer)).toContain('identity transformer tried to read encrypted data');
 });
+
+it('the server reports a Service whose range was deleted', () => {
+  const world = createWorld();
+  const root = '/apis/networking.k8s.io/v1';
+  world.post(`${root}/servicecidrs`, { metadata: { name: 'a' }, spec: { cidrs: ['10.200.0.0/24'] } });
+  world.run(1);
+  world.post(`${DEFAULT}/services`, {
+    metadata: { name: 'a' },
+    spec: { clusterIP: '10.200.0.9', ports: [{ port: 80 }] },
+  });
+  world.delete(`${root}/servicecidrs/a`);
+  world.patch(`${root}/servicecidrs/a`, { metadata: { finalizers: null } });
+  world.delete(`${root}/ipaddresses/10.200.0.9`);
+  world.run(200);
+  expect(JSON.stringify(world.get('/api/v1/events').body)).toContain('is not within any configured Service CIDR');
+});
+
+it('concurrent Services all get a node port, and all release it', () => {
+  const world = createWorld();
+  const path = `${DEFAULT}/services`;
+  const statuses = (request: (name: string) => HttpRequest) => {
+    const answers = Array.from({ length: 30 }, (_, i) => world.send(request(`s${i}`), 1));
+    world.run(5);
+    return [...new Set(answers.map((answer) => answer()?.status))];
+  };
+  const spec = { type: 'NodePort', ports: [{ port: 80 }] };
+  expect(statuses((name) => ({ method: 'POST', path, body: { metadata: { name }, spec } }))).toEqual([201]);
+  expect(statuses((name) => ({ method: 'DELETE', path: `${path}/${name}` }))).toEqual([200]);
+});
+
+it.each([
+  ['authentication-config', 'AuthenticationConfiguration', 'jwt: [{}]', 'jwt in --authentication-config'],
+  ['admission-control-config-file', 'AdmissionConfiguration', 'plugins: [{name: A}]', 'admission plugin A'],
+])('the server says what it does not simulate in the file of --%s', (flag, kind, content, what) => {
+  const world = createWorld([...FLAGS, `--${flag}=/file`], false);
+  world.kernel.files.writeHost('cp-1', '/file', `apiVersion: apiserver.config.k8s.io/v1\nkind: ${kind}\n${content}`);
+  world.run(1);
+  expect(world.log().find((line) => line.includes(what))).toContain('not simulated');
+});

@@ -68,7 +68,7 @@ const kubeletMachine = setup({
   },
 });
 
-/** An aggregated API server for metrics.k8s.io that answers with the user's name. Its certificate is valid for the Service `metrics`. A request with the query `from-now-on` replaces all later answers. */
+/** An aggregated API server for metrics.k8s.io that answers with the user's name. Its certificate is valid for the Service `metrics`. A request with the query `from-now-on` replaces all later answers; their `code` is the HTTP status. */
 const metricsMachine = setup({
   types: {} as { context: Context<object, Io>; events: { type: 'REQUEST'; call: number; body: AppRequest } },
 }).createMachine({
@@ -96,11 +96,8 @@ const metricsMachine = setup({
             const isDiscovery = body.path === '/apis/metrics.k8s.io/v1beta1';
             const answer = isDiscovery ? { kind: 'APIResourceList', resources: [resource] } : body;
             const headers = { 'Content-Type': 'application/json' };
-            context.io.reply(call, {
-              status: 200,
-              headers,
-              body: context.io.readFile('/answer') ?? JSON.stringify(answer),
-            });
+            const json = context.io.readFile('/answer') ?? JSON.stringify(answer);
+            context.io.reply(call, { status: Number(/"code":(\d+)/.exec(json)?.[1] ?? 200), headers, body: json });
           },
         },
       },
@@ -115,7 +112,7 @@ export interface Converter {
 
 type Lamp = KubeObject & { readonly spec: Readonly<Record<string, unknown>> };
 
-/** Converts lamps between `watts` in v1 and `power: 5W` in v2. Lamps named `odd-…` are converted wrongly, each in its own way. */
+/** Converts lamps between `watts` in v1 and `power: 5W` in v2. Lamps named `odd-…` are converted wrongly, each in its own way. As an admission webhook, it answers with the object's `spec`. */
 const converterMachine = setup({
   types: {} as { context: Context<Converter, Io>; events: { type: 'REQUEST'; call: number; body: AppRequest } },
 }).createMachine({
@@ -132,12 +129,12 @@ const converterMachine = setup({
         REQUEST: {
           actions: ({ context, event: { call, body } }) => {
             const review = JSON.parse(body.body ?? '') as {
-              readonly request: { uid: string; desiredAPIVersion: string; objects: readonly Lamp[] };
+              readonly request: { uid: string; desiredAPIVersion: string; objects?: readonly Lamp[]; object?: Lamp };
             };
-            const { uid, desiredAPIVersion, objects } = review.request;
+            const { uid, desiredAPIVersion, objects = [], object } = review.request;
             context.me.calls.push(objects.length);
             const convertedObjects = objects.map((lamp) => converted(lamp, desiredAPIVersion));
-            const response = { uid, convertedObjects, result: { status: 'Success' } };
+            const response = { uid, convertedObjects, result: { status: 'Success' }, ...object?.spec };
             context.io.reply(call, { status: 200, body: JSON.stringify({ ...review, request: undefined, response }) });
           },
         },

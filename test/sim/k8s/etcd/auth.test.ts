@@ -42,6 +42,19 @@ describe('authentication', () => {
     );
   });
 
+  it('needs the permission to read for a previous value, and for a transaction that only reads', () => {
+    const world = guarded();
+    const perm = { permType: 'WRITE', key: 'b' } as const;
+    as(world, logIn(world, 'root', 'secret'), { method: 'RoleGrantPermission', name: 'writer', perm });
+    const token = logIn(world, 'bob', 'pw');
+    const put = { method: 'Put', key: 'b', value: '' } as const;
+    const read = (key: string) =>
+      as(world, token, { method: 'Txn', compare: [], success: [{ method: 'Range', key }], failure: [] });
+    expect([as(world, token, put), read('shared')]).toEqual(['ok', 'ok']);
+    expect(as(world, token, { ...put, prevKv: true })).toBe('etcdserver: permission denied');
+    expect(read('b')).toBe('etcdserver: permission denied');
+  });
+
   it('allows what the roles of a user permit, on every member', () => {
     const world = guarded();
     expect(world.error('cp-2', { method: 'Put', key: '/a/x', value: '1' })).toBe('etcdserver: user name is empty');

@@ -50,6 +50,16 @@ describe('members with different data', () => {
     expect(alarms).toEqual([{ memberId: world.disk(leader).memberId, alarm: 'CORRUPT' }]);
   });
 
+  it('raise an alarm for the whole cluster if there is no majority', () => {
+    const world = filled('--feature-gates=CompactHashCheck=true', '--compact-hash-check-time=10s');
+    const [follower = '', other = ''] = world.followers();
+    world.kill(other);
+    damage(world, follower);
+    world.good(follower, { method: 'Compact', revision: 2 });
+    world.run(20);
+    expect(world.disk(follower).store.alarms).toEqual([{ memberId: '0', alarm: 'CORRUPT' }]);
+  });
+
   it('fail the check at start and do not start', () => {
     const world = filled();
     const [follower = '', other = ''] = world.followers();

@@ -173,6 +173,14 @@ it('serves no read in a single-voter cluster until it has committed in its own t
   expect(raft.readStates).toEqual([{ index: 3, context: 7 }]);
 });
 
+it('panics if a leader overwrites a committed entry', () => {
+  const log = createRaftLog();
+  maybeAppend(log, 0, 0, [entry(1, 1)], 1);
+  expect(() => maybeAppend(log, 0, 0, [entry(1, 2)], 1)).toThrow(
+    'entry 1 conflict with committed entry [committed(1)]',
+  );
+});
+
 describe('the commit index on disk', () => {
   /** Two entries are on disk, the first is committed. */
   function written() {

@@ -99,6 +99,24 @@ describe('versions of etcd', () => {
     expect(world.log('extra')).toContain('incompatible with current running cluster');
   });
 
+  it('does not let a member of the current version join during a downgrade', () => {
+    const world = new EtcdWorld(1);
+    world.run(10);
+    world.good('cp-1', { method: 'Downgrade', action: 'ENABLE', version: '3.5' });
+    world.good('cp-1', { method: 'MemberAdd', peerUrls: [`http://${world.ip('extra')}:2380`], isLearner: true });
+    world.start('extra', world.args('extra', ['cp-1', 'extra'], 'existing'));
+    world.run(2);
+    expect(world.log('extra')).toMatch(/too low".*"minimum-cluster-version-supported":"3.7.0"/);
+  });
+
+  it('panics as 3.6 on the data of a newer cluster', () => {
+    const world = new EtcdWorld(1);
+    world.run(10);
+    replaceBinary(world, 'cp-1', 'v3.7.0');
+    replaceBinary(world, 'cp-1', 'v3.6.8');
+    expect(world.log('cp-1')).toMatch(/"panic".*"current-server-version":"3.6.0","determined-cluster-version":"3.7"/);
+  });
+
   it('rejects flags that its version does not know', () => {
     const world = new EtcdWorld(1);
     world.kill('cp-1');

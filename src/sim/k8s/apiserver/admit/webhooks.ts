@@ -154,7 +154,7 @@ function failed(server: Server, round: HookRound, hook: Webhook, reason: string)
 }
 
 /** @source pkg/admission/plugin/webhook/errors/statuserror.go */
-function denied(name: string, status: AdmissionResponse['status']): Status {
+export function denied(name: string, status: AdmissionResponse['status']): Status {
   const by = `admission webhook ${goQuote(name)} denied the request`;
   const why = status?.message || status?.reason;
   const code = Math.max(400, status?.code ?? 0);

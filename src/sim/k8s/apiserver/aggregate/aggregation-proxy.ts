@@ -18,7 +18,7 @@ import type { KubeletTag } from '../proxy/kubelet-proxy.ts';
 import { answer, refuse } from '../request.ts';
 import { servedKinds } from '../resources.ts';
 import { remoteService } from './api-services.ts';
-import { clusterAddress, readyEndpoints, type ServiceRef, serviceOf } from './service-address.ts';
+import { clusterAddress, endpointAddress, type ServiceRef } from './service-address.ts';
 
 export const DISCOVERY_TIMEOUT_MS = 5_000;
 export const ACCEPT = {
@@ -102,12 +102,7 @@ export function askService(
 }
 
 export function serviceAddress({ me, io }: Server, service: ServiceRef): string | { readonly error: string } {
-  if (!me.options.routesToEndpoints) return clusterAddress(me, service);
-  const { namespace, name, port } = service;
-  const open = serviceOf(me, namespace, name)?.spec.ports?.find((each) => each.port === port);
-  const ready = open === undefined ? [] : readyEndpoints(me, namespace, name, open);
-  const chosen = ready[Math.floor(io.random() * ready.length)];
-  return chosen ?? { error: `no endpoints available for service "${name}"` };
+  return me.options.routesToEndpoints ? endpointAddress(me, service, io.random()) : clusterAddress(me, service);
 }
 
 export function serviceOfApi(spec: APIService['spec']): ServiceRef {

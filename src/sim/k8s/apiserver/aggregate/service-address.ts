@@ -19,14 +19,32 @@ export function clusterAddress(
   { namespace, name, port }: ServiceRef,
 ): string | { readonly error: string } {
   const found = serviceOf(me, namespace, name);
-  if (found === undefined) return { error: `service ${goQuote(name)} not found` };
+  if (found === undefined) return noService(name);
   const { type, clusterIP = '', externalName = '', ports = [] } = found.spec;
   if (type === 'ExternalName') return `${externalName}:${port}`;
   if (clusterIP === 'None') return { error: 'cannot route to service with ClusterIP "None"' };
-  if (!ports.some((one) => one.port === port))
-    return { error: `no service port ${port} found for service ${goQuote(name)}` };
-  return `${clusterIP}:${port}`;
+  return ports.some((one) => one.port === port) ? `${clusterIP}:${port}` : noPort(name, port);
 }
+
+/** `ip:port` of one ready endpoint. @param random  from 0 to 1; chooses the endpoint */
+export function endpointAddress(
+  me: ApiServer,
+  { namespace, name, port }: ServiceRef,
+  random: number,
+): string | { readonly error: string } {
+  const found = serviceOf(me, namespace, name);
+  if (found === undefined) return noService(name);
+  if (found.spec.type === 'ExternalName') return { error: 'unsupported service type "ExternalName"' };
+  const open = found.spec.ports?.find((one) => one.port === port);
+  if (open === undefined) return noPort(name, port);
+  const ready = readyEndpoints(me, namespace, name, open);
+  return ready[Math.floor(random * ready.length)] ?? { error: `no endpoints available for service ${goQuote(name)}` };
+}
+
+const noService = (name: string) => ({ error: `service ${goQuote(name)} not found` });
+const noPort = (name: string, port: number) => ({
+  error: `no service port ${port} found for service ${goQuote(name)}`,
+});
 
 /** `ip:port` of every ready endpoint of a Service port. */
 export function readyEndpoints(me: ApiServer, namespace: string, name: string, port: ServicePort): readonly string[] {

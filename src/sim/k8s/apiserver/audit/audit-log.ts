@@ -25,10 +25,8 @@ export function openAudit({ io }: Server, options: ServerOptions): Audit | strin
   if (read?.ok === false) return `loading audit policy file: ${read.error}`;
   if (read !== undefined && read.warning !== '') klog(io, 'W', 'reader.go:79', read.warning);
   if (logPath === '') return undefined;
-  if (logPath !== '-' && io.readFile(logPath) === undefined) {
-    const error = io.writeFile(logPath, '');
-    if (error !== undefined) return `ensureLogFile: open ${logPath}: ${error}`;
-  }
+  const error = logPath === '-' ? undefined : ensureLogFile(io, logPath);
+  if (error !== undefined) return `ensureLogFile: open ${logPath}: ${error}`;
   // Without a policy nothing is logged; the real server mentions it only with -v=2.
   if (read === undefined) return undefined;
   return {
@@ -41,6 +39,12 @@ export function openAudit({ io }: Server, options: ServerOptions): Audit | strin
     maxAgeDays,
     streams: new Map(),
   };
+}
+
+/** @returns why the file cannot be opened for writing */
+function ensureLogFile(io: Server['io'], path: string): string | undefined {
+  if (io.readFile(path) !== undefined) return io.touchFile(path, io.modifiedMs(path));
+  return io.isDirectory(path) ? 'is a directory' : io.writeFile(path, '');
 }
 
 /** False: writing failed and --audit-log-mode=blocking-strict requires the request to fail. */

@@ -3,11 +3,12 @@
  * @source staging/src/k8s.io/apiserver/pkg/endpoints/filters/{audit,authn_audit}.go, pkg/audit/request.go
  */
 
+import { goQuote } from '../../../lib/go-quote.ts';
 import { formatMicroTime } from '../../../lib/time/time.ts';
 import { type HttpResponse, queryText } from '../../api/http.ts';
 import type { KubeObject } from '../../api/types.ts';
 import type { ApiRequest, Server, User } from '../memory.ts';
-import { newUid } from '../request.ts';
+import { answer, newUid } from '../request.ts';
 import { writeAuditEvent } from './audit-log.ts';
 import { type AuditConfig, type AuditPolicy, type AuditStage, auditConfigFor } from './audit-policy.ts';
 
@@ -70,19 +71,19 @@ export function auditReceived(server: Server, request: ApiRequest): boolean {
   return record(server, audit, request, 'RequestReceived', undefined);
 }
 
-/** Logs a request whose authentication failed. */
+/** A filter fails before the answer's format is chosen, so the error is plain text. @source staging/src/k8s.io/apiserver/pkg/endpoints/handlers/responsewriters/errors.go */
+export function refuseUnaudited(request: ApiRequest): undefined {
+  const { path, query } = request.http;
+  const uri = goQuote(`${path}${queryText(query)}`).replaceAll('&', '&amp;');
+  answer(request, 500, `Internal Server Error: ${uri}: failed to store audit event\n`);
+}
+
+/** Logs a request that has been refused because its authentication failed. */
 export function auditUnauthenticated(server: Server, request: ApiRequest): undefined {
   const { audit } = server.me;
   if (audit === undefined || !startAudit(server, audit, request, NOBODY)) return;
-  const tried = [
-    ...((request.http.token ?? '') === '' ? [] : ['bearer']),
-    ...(request.certificate === undefined ? [] : ['x509']),
-  ];
-  const message =
-    tried.length === 0
-      ? 'Authentication failed, no credentials provided'
-      : `Authentication failed, attempted: ${tried.join(', ')}`;
-  record(server, audit, request, 'ResponseStarted', { metadata: {}, message, code: 401 });
+  const body = request.answer?.body;
+  record(server, audit, request, 'ResponseStarted', responseStatusOf(body, 401), body);
   request.audit = undefined;
 }
 
@@ -112,14 +113,16 @@ export function auditStreamEnded(server: Server, call: number): undefined {
   auditCompleted(server, request, { status: 200, body: undefined });
 }
 
-export function auditCompleted(server: Server, request: ApiRequest, answer: HttpResponse | undefined): undefined {
+export function auditCompleted(server: Server, request: ApiRequest, response: HttpResponse | undefined): undefined {
   const { audit } = server.me;
   if (audit === undefined || request.audit === undefined) return;
-  const body = answer?.body;
-  const code = answer?.status ?? 200;
+  const body = response?.body;
+  record(server, audit, request, 'ResponseComplete', responseStatusOf(body, response?.status ?? 200), body);
+}
+
+function responseStatusOf(body: unknown, code: number): object {
   const isStatus = typeof body === 'object' && body !== null && 'kind' in body && body.kind === 'Status';
-  const status = isStatus ? { ...body, kind: undefined, apiVersion: undefined, code } : { metadata: {}, code };
-  record(server, audit, request, 'ResponseComplete', status, body);
+  return isStatus ? { ...body, kind: undefined, apiVersion: undefined, code } : { metadata: {}, code };
 }
 
 /** Starts auditing a request, if the policy selects it. */

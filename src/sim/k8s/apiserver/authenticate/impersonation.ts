@@ -49,7 +49,7 @@ export function impersonate(me: ApiServer, wanted: WantedUser, attributes: Attri
     refusal ??= problem;
   }
   // The legacy mode applies to every request, so there is a refusal by now.
-  return { refusal: refusal ?? forbiddenStatus(attributes, 'all impersonation modes failed') };
+  return { refusal: refusal! };
 }
 
 /** The user as Go's `%#v` prints it. */

@@ -116,7 +116,7 @@ export function receiveConversion(
   const { uid, apiVersion, plural, asked } = conversion;
   const [group = '', version = ''] = apiVersion.split('/');
   const kind = kindOfResource(me, group, version, plural);
-  if (kind === undefined) return failure(conversion, `failed: ${apiVersion} is not served any more`);
+  if (kind === undefined) return `not simulated: removing ${apiVersion} while an object is converted to it`;
   if (!ok) {
     const hook = { clientConfig: kind.converter?.clientConfig ?? {}, timeoutSeconds: PATIENCE_SECONDS };
     return failure(conversion, `failed: ${failedPost(hook, String(body))}`);

@@ -64,6 +64,8 @@ export function readCredentials({ io }: Server, options: ServerOptions): Omit<Cr
   };
   const proxyClient = { certificate: read(options.proxyCertFile), key: read(options.proxyKeyFile) };
   if (options.proxyCertFile !== '' && proxyClient.certificate === undefined) return missing(options.proxyCertFile);
+  if (options.proxyCertFile !== '' && options.proxyKeyFile !== '' && proxyClient.key === undefined)
+    return missing(options.proxyKeyFile);
   const tokenKeys = { serviceAccountKeys, publicTokenKeys: publishedKeys(serviceAccountKeys), signingKey };
   return { clientCa, servingCertificate, servingKey, ...tokenKeys, kubeletTls, proxyClient };
 }

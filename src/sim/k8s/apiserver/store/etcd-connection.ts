@@ -100,11 +100,13 @@ export function retryAtNextEndpoint(server: Server, answer: EtcdAnswer, tag: Etc
   return true;
 }
 
+export const requestTimedOut = () => timeout('request did not complete within the allotted timeout');
+
 /** The client's answer when etcd fails. */
 export function etcdFailure(answer: Extract<EtcdAnswer, { ok: false }>): HttpResponse {
   if (answer.code === 'Undecryptable') return { status: 500, body: internalError(answer.message) };
   if (answer.code === 'DeadlineExceeded') {
-    const status = timeout('request did not complete within the allotted timeout');
+    const status = requestTimedOut();
     return { status: status.code, body: status };
   }
   const message = answer.message.startsWith('etcdserver:')

@@ -6,7 +6,7 @@
 import type { Kind } from '../../api/kind.ts';
 import { generateName } from '../../api/names.ts';
 import { createTxn, type TxnRequest, type TxnResponse } from '../../api/protocols/etcd.ts';
-import { alreadyExists, conflict, generateNameConflict } from '../../api/status.ts';
+import { alreadyExists, generateNameConflict } from '../../api/status.ts';
 import type { KubeObject } from '../../api/types.ts';
 import { convertTo } from '../convert/conversion.ts';
 import type { ApiRequest, Change, Server } from '../memory.ts';
@@ -16,11 +16,9 @@ import { mustKind } from '../resources.ts';
 import { cached, decodeStored, withRevision } from '../watch/watch-cache.ts';
 import { isSameAsBefore, valueToStore } from '../write/managed-fields.ts';
 import { releaseService } from '../write/service-allocation.ts';
-import { askEtcd, type EtcdAnswer, etcdFailure } from './etcd-connection.ts';
+import { askEtcd, type EtcdAnswer, etcdFailure, requestTimedOut } from './etcd-connection.ts';
 import { eventLease } from './event-leases.ts';
 
-/** Only for writes with an allocation, which is retried from a cache that may lag. Other writes are retried until they succeed. */
-const MAX_ATTEMPTS = 20;
 const MAX_NAME_ATTEMPTS = 8;
 
 /** Entry of `storing`: sends the transaction. */
@@ -101,26 +99,23 @@ export function stored(server: Server, request: ApiRequest, reply: EtcdAnswer): 
   const first = body.responses[0];
   const kv = first?.method === 'Range' ? first.kvs[0] : undefined;
   const resource = { group: kind.group, resource: kind.plural };
-  request.attempts++;
+  // An allocation is made again from the watch cache, which may never catch up.
+  if (change.also !== undefined && server.io.now - request.receivedAt >= server.me.options.requestTimeoutMs * 1_000)
+    return refuse(request, requestTimedOut());
   if (change.operation === 'CREATE') {
-    if (kv === undefined) {
-      // The object is unchanged; the conflict was in an allocation made in the same transaction.
-      if (request.attempts >= MAX_ATTEMPTS) refuse(request, conflict(resource, change.object.metadata.name));
-      return;
-    }
+    // The name is free; the conflict was in an allocation made in the same transaction.
+    if (kv === undefined) return;
     const { generateName: prefix, name } = change.object.metadata;
     const generated =
       (prefix ?? '') !== '' && (request.http.body as KubeObject | undefined)?.metadata?.name === undefined;
     if (!generated) return refuse(request, alreadyExists(resource, name));
-    if (request.attempts >= MAX_NAME_ATTEMPTS) return refuse(request, generateNameConflict(resource, name, 1));
+    if (++request.attempts >= MAX_NAME_ATTEMPTS) return refuse(request, generateNameConflict(resource, name, 1));
     const next = generateName(prefix ?? '', (n) => Math.floor(server.io.random() * n));
     const object = { ...change.object, metadata: { ...change.object.metadata, name: next } };
     request.change = { ...change, object, key: storageKey(kind, change.object.metadata.namespace ?? '', next) };
     store(server, request);
     return;
   }
-  if (change.also !== undefined && request.attempts >= MAX_ATTEMPTS)
-    return refuse(request, conflict(resource, request.attributes.name));
   request.existing = { object: kv === undefined ? undefined : decodeStored(kv), fresh: true };
 }
 

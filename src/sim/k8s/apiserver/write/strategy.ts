@@ -23,7 +23,10 @@ export function prepare(server: Server, request: ApiRequest, kind: Kind, change:
   // Another version of a built-in kind may validate the stored form more strictly.
   const asked = kindOf(server, request);
   const rules = asked?.conversion === undefined ? kind : asked;
-  const namespace = cached(me, '/registry/namespaces', object.metadata.namespace ?? '');
+  const adminAccessErrors = (claim: KubeObject, before?: KubeObject) =>
+    kind.group === 'resource.k8s.io'
+      ? validateAdminAccess(cached(me, '/registry/namespaces', claim.metadata.namespace ?? ''), claim, before)
+      : [];
   const addWarning = (text: string) => warn(request, text);
   const allocated = (wanted: KubeObject) => allocateService(server, kind, wanted, old, isDryRun(request));
   const validated = (prepared: Prepared, errorsOf: (object: KubeObject) => readonly FieldError[]): Prepared => {
@@ -33,7 +36,7 @@ export function prepare(server: Server, request: ApiRequest, kind: Kind, change:
   };
   if (operation === 'CREATE')
     return validated(allocated(kind.prepareCreate(requestedBy(request, kind, object))), (created) => [
-      ...validateAdminAccess(namespace, created),
+      ...adminAccessErrors(created),
       ...rules.validate(created),
       ...(me.options.allowPrivileged ? [] : privilegedContainers(created)),
     ]);
@@ -46,7 +49,7 @@ export function prepare(server: Server, request: ApiRequest, kind: Kind, change:
       );
     case 'status':
       return validated({ object: kind.prepareStatusUpdate(object, old, formatTime(io.wallMs())) }, (updated) => [
-        ...validateAdminAccess(namespace, updated, old),
+        ...adminAccessErrors(updated, old),
         ...kind.validateStatusUpdate(updated, old, addWarning),
       ]);
     case 'resize':

@@ -89,7 +89,6 @@ export function revoke(table: LeaseTable, id: EtcdId): readonly string[] | undef
 /** Leader: restarts the TTL of a lease. @returns the TTL in seconds, or an error when the lease does not exist or has expired */
 export function renew(table: LeaseTable, id: EtcdId, nowUs: number): number | EtcdError {
   const lease = table.leases.get(id);
-  if (!table.isPrimary) return etcdErrors.notLeader;
   if (lease === undefined || lease.expiryUs <= nowUs) return etcdErrors.leaseNotFound;
   lease.remainingTtlSeconds = 0;
   lease.expiryUs = nowUs + lease.ttlSeconds * SECOND_US;

@@ -14,7 +14,6 @@ export function validateAdminAccess(
   object: KubeObject,
   old?: KubeObject,
 ): readonly FieldError[] {
-  if (!object.apiVersion.startsWith('resource.k8s.io/')) return [];
   const index = old === undefined ? firstRequest(object) : firstResult(old) < 0 ? firstResult(object) : -1;
   if (index < 0) return [];
   if (namespace?.metadata.labels?.[LABEL] === 'true') return [];
