@@ -6,6 +6,7 @@
 import { createApiClient, inClusterConfig } from '../../k8s/client/api-client.ts';
 import { hostLinks } from '../../k8s/client/netlink.ts';
 import type { Io } from '../../kernel/io.ts';
+import { mainProcessOf } from '../../linux/container/container-process.ts';
 import { defineEnforcer } from '../network-policy/enforcer.machine.ts';
 import { BGP_PORT } from '../shared/bgp-sessions.ts';
 import { usedCniConfig } from '../shared/cni-directory.ts';
@@ -66,7 +67,7 @@ function startBird(env: Readonly<Record<string, string>>, io: Io): void {
 }
 
 function felixProblem(io: Io): string | undefined {
-  const main = io.self.replace(/\/exec-\d+(\/.*)?$/, '');
+  const main = mainProcessOf(io);
   const isServing = io.processes().some(({ id, ports }) => id === main && ports.size > 0);
   const url = 'http://localhost:9099/readiness';
   return isServing

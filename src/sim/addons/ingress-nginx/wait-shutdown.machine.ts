@@ -8,13 +8,14 @@ import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import type { Context } from '../../kernel/run-machine.ts';
 import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import { mainProcessOf } from '../../linux/container/container-process.ts';
 import { type ContextArgs, exitCleanly } from '../shared/program.ts';
 
 type Ctx = Context<object, Io>;
 type Args = ContextArgs<object>;
 
 function controller({ context: { io } }: Args) {
-  const main = io.self.replace(/\/exec-\d+(\/.*)?$/, '');
+  const main = mainProcessOf(io);
   return io.processes().find(({ id }) => id === main);
 }
 

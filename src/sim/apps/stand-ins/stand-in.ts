@@ -4,6 +4,7 @@ import type { Io } from '../../kernel/io.ts';
 import { writePipe } from '../../kernel/pipe.ts';
 import type { AppRequest, AppResponse } from '../../lib/network/http.ts';
 import type { ContainerProcessConfig } from '../../linux/container/container-process.ts';
+import { mainProcessOf } from '../../linux/container/container-process.ts';
 
 /** Exit status for features that are not simulated. */
 export const NOT_SIMULATED = 64;
@@ -18,7 +19,7 @@ export function likelyPorts(config: ContainerProcessConfig | undefined): readonl
 
 /** Whether it was started by `kubectl exec` instead of the container itself. */
 export function isExec(io: Io): boolean {
-  return /\/exec-\d+(\/|$)/.test(io.self);
+  return mainProcessOf(io) !== io.self;
 }
 
 /** An admission webhook that is not simulated allows everything. Otherwise it would block the creation of objects. */

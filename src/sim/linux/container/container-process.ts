@@ -48,3 +48,8 @@ export function takeMemory(io: Io, config: ContainerProcessConfig | undefined, b
 export function runOutOfMemory(io: Io, config: ContainerProcessConfig | undefined): void {
   if (config !== undefined) io.send(config.shim, { type: 'OUT_OF_MEMORY', container: config.container });
 }
+
+/** The main process of the container. For a process that an exec has started, and its children, that is another one. */
+export function mainProcessOf(io: Pick<Io, 'self'>): string {
+  return io.self.replace(/\/exec-\d+(\/.*)?$/, '');
+}
