@@ -20,6 +20,9 @@ export interface InformerDefinition<T extends KubeObject = KubeObject> {
   readonly indexes?: Readonly<Record<string, (object: T) => readonly string[]>> | undefined;
 }
 
+/** The indexes of an informer that is created at run time. */
+type IndexesOfPath = (path: string) => InformerDefinition['indexes'];
+
 export interface Informer<T extends KubeObject = KubeObject> {
   /** From the definition; with a namespace if only its objects are wanted. */
   path: string;
@@ -101,18 +104,18 @@ export interface Informers<
 export function defineInformers<Name extends string>(
   definitions: Readonly<Record<Name, InformerDefinition>>,
   logFailure?: LogWatchFailure,
-  indexesAtRunTime?: InformerDefinition['indexes'],
+  indexesAtRunTime?: IndexesOfPath,
 ): Informers<Name>;
 /** `defineInformers<{ pods: Pod }>({ pods: { path: '/api/v1/pods' } })`: the caches and the deltas hold Pods. A path as a name needs no definition. */
 export function defineInformers<Types extends ObjectTypes>(
   definitions: { readonly [Name in keyof Types as Exclude<Name, `/${string}`>]: InformerDefinition<Types[Name]> },
   logFailure?: LogWatchFailure,
-  indexesAtRunTime?: InformerDefinition['indexes'],
+  indexesAtRunTime?: IndexesOfPath,
 ): Informers<keyof Types & string, Caches<Types>, Change<Types>>;
 export function defineInformers<Name extends string>(
   definitions: Readonly<Record<Name, InformerDefinition>>,
   logFailure: LogWatchFailure = logWatchFailure,
-  indexesAtRunTime: InformerDefinition['indexes'] = {},
+  indexesAtRunTime: IndexesOfPath = () => undefined,
 ): Informers<Name> {
   const names = Object.keys(definitions) as Name[];
   /** Sets that are synced. Cached, because this is checked on every event and never becomes false again. */
@@ -120,7 +123,7 @@ export function defineInformers<Name extends string>(
   // Informers created at run time are named by their path.
   const isName = (name: string): name is Name => Object.hasOwn(definitions, name) || name.startsWith('/');
   const definitionOf = (name: Name): InformerDefinition =>
-    Object.hasOwn(definitions, name) ? definitions[name] : { path: name, indexes: indexesAtRunTime };
+    Object.hasOwn(definitions, name) ? definitions[name] : { path: name, indexes: indexesAtRunTime(name) };
 
   function list(set: InformerSet<Name>, name: Name, client: ApiClient, io: Io): void {
     const informer = set[name];

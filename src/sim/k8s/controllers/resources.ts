@@ -1,10 +1,12 @@
 /** Shared informer caches of the controller manager: one informer per resource, with the indexes the controllers need. */
 
+import { text } from '../../lib/fields.ts';
 import type { APIService } from '../api/kinds/cluster/apiservices.ts';
 import type { CustomResourceDefinition } from '../api/kinds/cluster/customresourcedefinitions.ts';
 import type { CSIDriver } from '../api/kinds/storage/csidrivers.ts';
 import type { VolumeAttachment } from '../api/kinds/storage/volumeattachments.ts';
 import { allKinds, kindOf } from '../api/kinds.ts';
+import { claimNamesOf } from '../api/pods/pod-claims.ts';
 import type * as api from '../api/types.ts';
 import type { ResourceClaim, ResourceClaimTemplate } from '../api/validation/devices/device-claim.ts';
 import { defineInformers, type InformerDefinition } from '../client/informer.ts';
@@ -98,6 +100,7 @@ const definitions: { readonly [Name in BuiltIn]: InformerDefinition<BuiltInTypes
         const node = pod.spec.nodeName;
         return node === undefined || node === '' ? NONE : [node];
       },
+      byClaim: (pod) => claimNamesOf(pod).map((name) => `${pod.metadata.namespace}/${name}`),
       orphans,
     },
   },
@@ -159,7 +162,15 @@ const definitions: { readonly [Name in BuiltIn]: InformerDefinition<BuiltInTypes
 };
 
 export const resourceNames = Object.keys(definitions) as BuiltIn[];
-export const resources = defineInformers<ResourceTypes>(definitions, logWatchFailure, { ...owned, orphans });
+const customIndexes = { ...owned, orphans };
+const attachmentIndexes = {
+  ...customIndexes,
+  byNode: (attachment: api.KubeObject) => [text(attachment, 'spec', 'nodeName')],
+  byVolume: (attachment: api.KubeObject) => [text(attachment, 'spec', 'source', 'persistentVolumeName')],
+};
+export const resources = defineInformers<ResourceTypes>(definitions, logWatchFailure, (path) =>
+  path === VOLUME_ATTACHMENTS ? attachmentIndexes : customIndexes,
+);
 
 /** Collection path of a resource, in a namespace if given. */
 export function collectionPath(resource: ResourceName, namespace?: string): string {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { PersistentVolume, PersistentVolumeClaim } from '../../../../src/sim/k8s/api/types.ts';
+import type { Node, PersistentVolume, PersistentVolumeClaim } from '../../../../src/sim/k8s/api/types.ts';
 import { createCluster, type TestCluster } from './cluster.ts';
 
 function volume(name: string, storage: string, spec: object = {}): object {
@@ -233,6 +233,23 @@ describe('a CSI volume', () => {
     );
   });
 
+  it('is listed in the status of its own node only, and detached when the node reports it as unmounted', () => {
+    const c = withClaim();
+    const attached = (node: string) => c.get<Node>(`node/${node}`)?.status?.volumesAttached?.map(({ name }) => name);
+    const name = 'kubernetes.io/csi/disk.example.com^one';
+    c.create(podWith({ persistentVolumeClaim: { claimName: 'web-v' } }));
+    c.run(1);
+    const attachment = `volumeattachment/${c.list('volumeattachments', '')[0]?.metadata.name}`;
+    c.patch(attachment, { status: { attached: true } }, 'status');
+    c.patch('node/node-1', { status: { volumesInUse: [name] } }, 'status');
+    c.delete('pod/web', { gracePeriodSeconds: 0 });
+    c.run(1);
+    expect([attached('node-1'), attached('node-2')]).toEqual([[name], undefined]);
+    c.patch('node/node-1', { status: { volumesInUse: null } }, 'status');
+    c.run(1);
+    expect(c.get(attachment)).toBeUndefined();
+  });
+
   it('is not attached for an ephemeral volume whose pod does not own the claim', () => {
     const c = withClaim();
     c.create(podWith({ ephemeral: { volumeClaimTemplate: { spec: claimed(c, 'web-v')?.spec } } }));
@@ -240,4 +257,17 @@ describe('a CSI volume', () => {
     expect(c.events('pod/web').join()).toContain('(pod is not owner)');
     expect(c.ask('GET', '/apis/storage.k8s.io/v1/volumeattachments').body).toMatchObject({ items: [] });
   });
+});
+
+it('says which unscheduled pod a claim waits for', () => {
+  const c = createCluster();
+  c.create(storageClass('late', { volumeBindingMode: 'WaitForFirstConsumer' }));
+  const volumes = [{ name: 'v', persistentVolumeClaim: { claimName: 'data' } }];
+  const spec = { schedulerName: 'none', containers: [{ name: 'c', image: 'nginx' }], volumes };
+  c.create({ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'web' }, spec });
+  c.create(claim('data', '1Gi', { storageClassName: 'late' }));
+  c.run(1);
+  expect(c.events('persistentvolumeclaim/data').join()).toContain(
+    'WaitForPodScheduled waiting for pod web to be scheduled',
+  );
 });

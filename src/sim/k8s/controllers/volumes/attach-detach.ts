@@ -26,8 +26,8 @@ interface Own {
   /** When the volume was first no longer wanted on the node, and when its attachment began. */
   readonly unwantedSince: Map<string, number>;
   readonly attachingSince: Map<string, number>;
-  /** The last problem reported for each pod, by `VOLUME/NODE/POD`, because each problem is reported once. */
-  readonly reported: Map<string, string>;
+  /** The last problem reported for each pod, by its UID, because each problem is reported once. */
+  readonly reported: Map<string, Map<string, string>>;
 }
 
 const OUT_OF_SERVICE = 'node.kubernetes.io/out-of-service';
@@ -48,7 +48,7 @@ export const attachDetachController = defineController({
     if (resource === 'pods') return volumesOf(object, view);
     if (resource === VOLUME_ATTACHMENTS) return [object.spec.source.persistentVolumeName ?? ''];
     if (resource === CSI_DRIVERS) return [];
-    const onNode = attachments(view).filter(({ spec }) => spec.nodeName === key);
+    const onNode = view.byIndex(VOLUME_ATTACHMENTS, 'byNode', key);
     return onNode.map(({ spec }) => spec.source.persistentVolumeName ?? '');
   },
   reconcile(key, view) {
@@ -73,10 +73,6 @@ function volumesOf(pod: Pod, view: View): string[] {
   });
 }
 
-function attachments(view: View): VolumeAttachment[] {
-  return [...view.list(VOLUME_ATTACHMENTS)];
-}
-
 interface Step {
   readonly writes: readonly Write[];
   readonly events?: readonly EventSpec[];
@@ -84,8 +80,7 @@ interface Step {
 }
 
 function converge(volume: PersistentVolume, source: CsiSource, view: View<Own>): ReconcileResult {
-  const { name } = volume.metadata;
-  const existing = attachments(view).filter(({ spec }) => spec.source.persistentVolumeName === name);
+  const existing = view.byIndex(VOLUME_ATTACHMENTS, 'byVolume', volume.metadata.name);
   const users = usersByNode(volume, view);
   const steps: Step[] = [];
   for (const attachment of existing)
@@ -104,10 +99,9 @@ function usersByNode({ spec }: PersistentVolume, view: View): Map<string, Pod[]>
   const { namespace = '', name = '' } = spec.claimRef ?? {};
   const found = new Map<string, Pod[]>();
   const claim = view.get('persistentvolumeclaims', `${namespace}/${name}`);
-  const uses = (pod: Pod) => (claim === undefined ? claimNamesOf(pod).includes(name) : mayMount(pod, claim));
-  for (const pod of view.byIndex('pods', 'byNamespace', namespace)) {
+  for (const pod of view.byIndex('pods', 'byClaim', `${namespace}/${name}`)) {
     const node = pod.spec.nodeName ?? '';
-    if (node === '' || hasEnded(pod) || !uses(pod)) continue;
+    if (node === '' || hasEnded(pod) || (claim !== undefined && !mayMount(pod, claim))) continue;
     found.set(node, [...(found.get(node) ?? []), pod]);
   }
   return found;
@@ -125,7 +119,7 @@ function detach(attachment: VolumeAttachment, source: CsiSource, view: View<Own>
   const own = view.own;
   const { nodeName } = attachment.spec;
   const place = placeOf(attachment);
-  for (const key of own.reported.keys()) if (key.startsWith(`${place}/`)) own.reported.delete(key);
+  own.reported.delete(place);
   if (attachment.metadata.deletionTimestamp !== undefined) return { writes: [] };
   const since = own.unwantedSince.get(place) ?? view.nowMs;
   own.unwantedSince.set(place, since);
@@ -156,7 +150,7 @@ function isReady(node: Node | undefined): boolean {
 
 /** Lists the attached volumes in the node's status, where the kubelet waits for them. @param but  about to be detached */
 function reportAttached(node: Node, view: View, but?: VolumeAttachment): Write {
-  const here = attachments(view).filter((other) => other !== but && other.spec.nodeName === node.metadata.name);
+  const here = view.byIndex(VOLUME_ATTACHMENTS, 'byNode', node.metadata.name).filter((other) => other !== but);
   const volumesAttached = here.flatMap(({ status, metadata, spec }) => {
     const volume = view.get('persistentvolumes', spec.source.persistentVolumeName ?? '');
     const source = csiSourceOf(volume);
@@ -241,8 +235,9 @@ function reportOnce(
   text: () => string,
 ): EventSpec[] {
   const isGood = what === 'attached';
-  const unreported = pods.filter(({ metadata }) => reported.get(`${place}/${metadata.uid}`) !== what);
-  for (const { metadata } of unreported) reported.set(`${place}/${metadata.uid}`, what);
+  const known = reported.get(place);
+  const unreported = pods.filter(({ metadata }) => known?.get(metadata.uid ?? '') !== what);
+  reported.set(place, new Map(pods.map(({ metadata }) => [metadata.uid ?? '', what])));
   return unreported.map((pod) => ({
     about: referenceTo(pod),
     type: isGood ? 'Normal' : 'Warning',

@@ -54,7 +54,7 @@ function isDue(object: KubeObject | undefined, finalizer: string): boolean {
 /** True if a scheduled pod has the claim as a volume. A finished pod counts too, until it is deleted. */
 function isUsed(claim: KubeObject, view: View): boolean {
   const { name, namespace = '' } = claim.metadata;
-  return view.byIndex('pods', 'byNamespace', namespace).some((pod) => {
+  return view.byIndex('pods', 'byClaim', `${namespace}/${name}`).some((pod) => {
     if ((pod.spec.nodeName ?? '') === '') return false;
     const holdsEphemeral = foreignClaim(pod, claim) === undefined && !isShutDown(pod);
     return pod.spec.volumes?.some(

@@ -5,9 +5,8 @@
 
 import { semanticEqual } from '../../api/equal.ts';
 import { csiDriverOf, isInTreePlugin } from '../../api/in-tree-volumes.ts';
-import { claimNamesOf } from '../../api/pods/pod-claims.ts';
 import { hasEnded } from '../../api/pods/pod-phase.ts';
-import type { KubeObject, PersistentVolume, PersistentVolumeClaim, Pod, StorageClass } from '../../api/types.ts';
+import type { KubeObject, PersistentVolume, PersistentVolumeClaim, StorageClass } from '../../api/types.ts';
 import {
   attributesClassOf,
   bestMatch,
@@ -181,9 +180,8 @@ function withDefaultClass(claim: PersistentVolumeClaim, view: View): Write | und
 
 /** Unscheduled pods that use the claim. */
 function consumers(claim: PersistentVolumeClaim, view: View): string[] {
-  const pods = view.byIndex('pods', 'byNamespace', claim.metadata.namespace ?? '');
-  const uses = (pod: Pod) => !hasEnded(pod) && claimNamesOf(pod).includes(claim.metadata.name);
-  return pods.filter((pod) => (pod.spec.nodeName ?? '') === '' && uses(pod)).map(({ metadata }) => metadata.name);
+  const pods = view.byIndex('pods', 'byClaim', keyOf(claim));
+  return pods.filter((pod) => (pod.spec.nodeName ?? '') === '' && !hasEnded(pod)).map(({ metadata }) => metadata.name);
 }
 
 /** Binds both sides, then updates both statuses; writes only what differs. */
