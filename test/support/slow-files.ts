@@ -99,6 +99,7 @@ export const SLOW_FILES = [
   'test/sim/k8s/etcd/etcd-faults.test.ts',
   'test/sim/k8s/etcd/raft.test.ts',
   'test/sim/k8s/kubelet/containers.test.ts',
+  'test/sim/k8s/kubelet/failures.test.ts',
   'test/sim/k8s/kubelet/inside-pods.test.ts',
   'test/sim/k8s/kubelet/pod-fields.test.ts',
   'test/sim/k8s/kubelet/refusals.test.ts',

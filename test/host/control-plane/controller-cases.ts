@@ -239,6 +239,21 @@ export const CONTROLLER_CASES: Cases = {
       { successPolicy: { rules: [{ succeededIndexes: '0' }] } },
       'Complete True SuccessPolicy',
     ),
+  'more pods succeed than a Job needs': (inside) => {
+    const unscheduled = { restartPolicy: 'Never', schedulerName: 'none' };
+    const own = { ...template, spec: { ...template.spec, ...unscheduled } };
+    return [
+      ...['a', 'b'].flatMap((name) => [
+        pod(inside, name, unscheduled, { labels }),
+        patch(`${inside}:pods/${name}/status`, { status: { phase: 'Succeeded' } }),
+      ]),
+      // The warning about a later pod shows that the controller manager has seen both end.
+      pod(inside, 'later', { resourceClaims: [{ name: 'gpu', resourceClaimTemplateName: 'gone' }] }),
+      warns(inside, 'later', 'FailedResourceClaimCreation'),
+      create(`${inside}:jobs`, 'work', { spec: { completions: 1, manualSelector: true, selector, template: own } }),
+      warns(inside, 'work', 'TooManySucceededPods'),
+    ];
+  },
   'endpoints are too many to mirror': (inside) => {
     const addresses = Array.from({ length: 1_002 }, (_, i) => ({ ip: `10.1.${i >> 8}.${i & 255}` }));
     return [

@@ -218,6 +218,11 @@ function configure(me: KubeletMemory, io: Io): void {
     fail(io, `failed to construct kubelet dependencies: ${problem}`);
     return;
   }
+  const webhook = config.tokenAuth ? 'authentication' : config.authorizationMode === 'Webhook' && 'authorization';
+  if (config.kubeconfig === '' && webhook) {
+    fail(io, `failed to run Kubelet: no client provided, cannot use webhook ${webhook}`);
+    return;
+  }
   me.machine = readMachine(io);
   podCgroups(io).allocatable = podsLimits(me);
   const copy = readCopiedNode(io);
@@ -229,13 +234,11 @@ function configure(me: KubeletMemory, io: Io): void {
     fail(io, noRuntime(config.runtimeEndpoint, error));
     return;
   }
-  if (config.kubeconfig === '') {
-    klog(io, 'I', 'kubelet.go:410', '"Kubelet is running in standalone mode, will skip API server sync"');
-    return;
-  }
-  const access = accessOf(io, config);
-  if (!access.ok) fail(io, `failed to run Kubelet: ${access.error}`);
+  const access = config.kubeconfig === '' ? undefined : accessOf(io, config);
+  if (access?.ok === false) fail(io, `failed to run Kubelet: ${access.error}`);
   else if (config.failSwapOn && isSwapOn(io.readFile(SWAPS))) fail(io, `failed to run Kubelet: ${SWAP_IS_ON}`);
+  else if (access === undefined)
+    klog(io, 'I', 'kubelet.go:410', '"Kubelet is running in standalone mode, will skip API server sync"');
   else if ('client' in access) me.client = access.client;
   else me.bootstrap = access.bootstrap;
 }

@@ -46,6 +46,11 @@ export function registerNode(me: KubeletMemory, io: Io): void {
 
 /** Computes the node's status, and reports it if it changed or the last report is too old. */
 export function syncNodeStatus(me: KubeletMemory, io: Io): void {
+  // With --register-node=false, it reports as soon as somebody else has created the Node.
+  if (!me.registered && me.config?.registerNode === false && me.node !== undefined) {
+    me.registered = true;
+    adoptConditions(me, me.node);
+  }
   const conditions = computeConditions(me, io);
   if (!me.registered) {
     registerNode(me, io);
@@ -186,11 +191,16 @@ export function recordRegistration(me: KubeletMemory, io: Io, { node }: NodeTag,
   me.registered = true;
   me.registerFailures = 0;
   if (node === 'existing' && reply.ok) {
-    for (const condition of reply.body.status?.conditions ?? []) me.nodeConditions.set(condition.type, condition);
+    adoptConditions(me, reply.body);
     klog(io, 'I', 'kubelet_node_status.go:124', `"Node was previously registered" node="${name}"`);
   }
   klog(io, 'I', 'kubelet_node_status.go:78', `"Successfully registered node" node="${name}"`);
   io.note(`node ${name} has registered`);
+}
+
+/** Conditions that do not change keep their transition times. */
+function adoptConditions(me: KubeletMemory, { status }: Node): void {
+  for (const condition of status?.conditions ?? []) me.nodeConditions.set(condition.type, condition);
 }
 
 function handleStatusReply(me: KubeletMemory, io: Io, event: ReplyEvent): void {

@@ -60,9 +60,10 @@ function store(pod: PodWorker, object: string, reply: ApiReply<KubeObject>): voi
   const [kind, name] = object.split('/');
   // If the API server is unreachable, keep the object of the last successful read.
   if (reply.status === 0 && typeof pod.objects.get(object) === 'object') return;
-  // The real kubelet reads claims and volumes directly, and the others through a cache, which has its own errors.
-  if (kind === 'persistentvolumeclaim' || kind === 'persistentvolume') pod.objects.set(object, reply.error);
-  else if (reply.status === 404 && kind !== 'token') pod.objects.set(object, `${kind} "${name}" not found`);
+  // The real kubelet reads claims, volumes and tokens directly, and the others through a cache, which has its own errors.
+  if (kind === 'persistentvolumeclaim' || kind === 'persistentvolume' || kind === 'token')
+    pod.objects.set(object, reply.error);
+  else if (reply.status === 404) pod.objects.set(object, `${kind} "${name}" not found`);
   else if (reply.status === 0)
     pod.objects.set(object, `failed to sync ${kind} cache: timed out waiting for the condition`);
   else pod.objects.set(object, reply.error);

@@ -53,7 +53,14 @@ export function routeReply(
     if (tag.for === 'probe') handleProbeReply(me, io, tag, event);
     else if (tag.for === 'forward') handleForwardReply(me, io, tag, event);
   } else if (event.type === 'REPLY') handleReply(me, io, event);
-  else handleReply(me, io, { type: 'REPLY', call: event.call, tag, ok: false, error: 'unexpected streamed response' });
+  else
+    handleReply(me, io, {
+      type: 'REPLY',
+      call: event.call,
+      tag,
+      ok: false,
+      error: 'not simulated: a streamed response',
+    });
   return true;
 }
 

@@ -179,8 +179,13 @@ export function handleAccessReply(me: KubeletMemory, io: Io, tag: AccessTag, eve
   const cacheMs = me.config?.reviewCacheMs[allowed ? 'allowed' : 'denied'] ?? 0;
   if (reply.ok) me.authorized.set(tag.access, { allowed, untilMs: io.wallMs() + cacheMs });
   if (waiting === undefined) return;
-  if (!reply.ok) finish(me, io, waiting, { status: 500, body: `Authorization error (${tag.access})` });
+  if (!reply.ok) finish(me, io, waiting, authorizationError(tag));
   else decided(me, io, waiting, tag, allowed);
+}
+
+/** The API server cannot be asked. */
+function authorizationError({ access }: AccessTag): HttpResponse {
+  return { status: 500, body: `Authorization error (${access})` };
 }
 
 /** The client disconnected. */
@@ -221,7 +226,7 @@ function authorize(
     return;
   }
   if (me.client === undefined) {
-    finish(me, io, waiting, { status: 500, body: 'no API server to ask for authorization' });
+    finish(me, io, waiting, authorizationError(tag));
     return;
   }
   const body = {

@@ -93,11 +93,7 @@ export const schedulingCycleMachine = setup({
     PreFilter: {
       description: 'Lets each plugin prepare for the pod, restrict the candidate nodes, or reject the pod.',
       entry: 'preFilter',
-      always: [
-        { guard: 'hasPluginFailed', target: 'Error' },
-        { guard: 'isPodRejected', target: 'PostFilter' },
-        { target: 'Filter' },
-      ],
+      always: [{ guard: 'isPodRejected', target: 'PostFilter' }, { target: 'Filter' }],
     },
     Filter: {
       description: 'Runs the Filter plugins on one node after another, until enough nodes are feasible.',
@@ -190,8 +186,7 @@ function preFilter({ context }: Args): void {
   const { rejection, states, skipped, narrowedBy } = context.preparation;
   decision.states = states;
   decision.skipped = skipped;
-  if (rejection?.code === 'Error') context.error = rejection;
-  else if (rejection !== undefined) {
+  if (rejection !== undefined) {
     context.absent = rejection;
     decision.rejectors = new Set([rejection.plugin, ...narrowedBy].filter((name) => name !== ''));
   }

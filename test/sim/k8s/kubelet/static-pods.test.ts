@@ -10,7 +10,7 @@ import { type TestNode, type TestNodeOptions, testNode } from '../../apps/node.t
 const STANDALONE = {
   '/etc/default/kubelet': 'KUBELET_EXTRA_ARGS=\n',
   '/usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf':
-    '[Service]\nEnvironmentFile=-/etc/default/kubelet\nExecStart=\nExecStart=/usr/bin/kubelet --config=/var/lib/kubelet/config.yaml $KUBELET_EXTRA_ARGS\n',
+    '[Service]\nEnvironmentFile=-/etc/default/kubelet\nExecStart=\nExecStart=/usr/bin/kubelet --config=/var/lib/kubelet/config.yaml --authentication-token-webhook=false --authorization-mode=AlwaysAllow $KUBELET_EXTRA_ARGS\n',
 };
 
 const MANIFEST = '/etc/kubernetes/manifests/web.yaml';

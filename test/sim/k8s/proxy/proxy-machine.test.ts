@@ -261,3 +261,19 @@ describe('kube-proxy', () => {
       if (/^KUBE-(SVC|SEP|EXT)-/.test(name)) expect(chains('node-2').get(name)).toBe(chain);
   });
 });
+
+it('counts the syncs that cannot start iptables-restore, turns unhealthy, and recovers', () => {
+  const world = webWorld();
+  const get = (port: number, path: string) => world.call('node-1/caller', `127.0.0.1:${port}`, { method: 'GET', path });
+  // A process of the same name makes the start fail.
+  const name = 'kube-proxy/iptables-restore';
+  world.kernel.processes.spawn('node-1', { name, program: 'caller', args: [], log: 'caller' });
+  world.put(slice('web', ['10.244.1.2']));
+  world.advance(65);
+  expect(world.log('node-1', 'kube-proxy').join()).toContain('"Failed to execute iptables-restore"');
+  expect(JSON.stringify(get(10_249, '/metrics'))).toMatch(/iptables_restore_failures_total\{ip_family=\S+ [1-9]/);
+  expect(get(10_256, '/livez')).toMatchObject({ status: 503 });
+  world.kernel.processes.signal(`node-1/${name}`, 'SIGKILL');
+  world.advance(35);
+  expect(get(10_256, '/livez')).toMatchObject({ status: 200 });
+});

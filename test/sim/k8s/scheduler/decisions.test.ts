@@ -174,3 +174,10 @@ describe('VolumeZone, if no earlier plugin checks the claim', () => {
     expect(message).toBe(`0/1 nodes are available: ${reason}.`);
   });
 });
+
+it.each([
+  [{ schedulerName: 'mine' }, 'no scheduler profile is named "mine"'],
+  [{ schedulingGates: [{ name: 'g' }] }, 'waiting for scheduling gates: [g]'],
+])('explains why a pod with %j is not tried', (spec, message) => {
+  expect(explain(asPod(pod('web', '1', spec)), snapshotOf([node('a')]), defaultConfiguration()).message).toBe(message);
+});

@@ -83,6 +83,19 @@ describe('kube-scheduler', () => {
     expect(plane.events('FailedScheduling')).toEqual(['0/1 nodes are available: 1 Insufficient cpu.']);
   });
 
+  it('preempts again after the deletion of a victim has failed', () => {
+    const plane = new ControlPlane();
+    plane.create(node('node-1', '2'), pod('small', '2', { priority: 1 }));
+    plane.advance(2);
+    plane.api.denied = 'DELETE pods';
+    plane.create(pod('important', '2', { priority: 1000 }));
+    plane.advance(1);
+    expect([plane.pod('important').spec.nodeName, plane.events('Preempted')]).toEqual([undefined, []]);
+    plane.api.denied = '';
+    plane.advance(15);
+    expect(plane.pod('important').spec.nodeName).toBe('node-1');
+  });
+
   it('puts a victim that waits for its volume back into the queue, without deleting it', () => {
     const plane = new ControlPlane();
     const volumes = [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }];
@@ -298,6 +311,22 @@ it.each([
   expect(plane.events('FailedScheduling').join()).toContain(error);
 });
 
+it('kube-scheduler lists all problems of the affinities of a pod', () => {
+  const terms = (labelSelector: object) => ({
+    requiredDuringSchedulingIgnoredDuringExecution: [{ topologyKey: 'zone', labelSelector }],
+  });
+  const affinity = {
+    podAffinity: terms({ matchLabels: { '-': '-' } }),
+    podAntiAffinity: terms({ matchLabels: { a: '-' } }),
+  };
+  const plane = new ControlPlane();
+  plane.create(node('node-1'), pod('web', '1', { affinity }));
+  plane.advance(1);
+  expect(plane.events('FailedScheduling').join()).toMatch(
+    /parsing pod: \[requiredAffinityTerms: \[key: Invalid value: .*, values\[0\]\[-\]: .*\], requiredAntiAffinityTerms: values/,
+  );
+});
+
 describe('a pod with a claim', () => {
   const storage = (kind: string, fields: object) => ({
     apiVersion: 'storage.k8s.io/v1',
@@ -329,5 +358,14 @@ describe('a pod with a claim', () => {
     plane.create(node('node-1'), ...objects, pod('db', '1', { volumes }));
     plane.advance(seconds);
     expect(plane.events('FailedScheduling').join()).toContain(error);
+  });
+
+  it('is not placed if the selected node cannot be written to the claim', () => {
+    const plane = new ControlPlane();
+    plane.api.denied = 'PUT persistentvolumeclaims';
+    const volumes = [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }];
+    plane.create(node('node-1'), disk, claim({}), pod('db', '1', { volumes }));
+    plane.advance(1);
+    expect(plane.events('FailedScheduling')).toContain('running PreBind plugin "VolumeBinding": denied');
   });
 });

@@ -22,6 +22,8 @@ export interface SmallApiServer {
   readonly watches: { readonly call: CallId; readonly collection: string }[];
   /** If set, bindings are rejected with this message. */
   refusal: string;
+  /** Requests that are denied, as `DELETE pods`. */
+  denied?: string;
 }
 
 type Args = { context: Context<SmallApiServer, Io>; event: KernelEvent };
@@ -106,7 +108,8 @@ function serve({ context: { me, io }, event }: Args): void {
     me.watches.push({ call, collection });
     return;
   }
-  if (request.method === 'GET') {
+  if (me.denied === `${request.method} ${plural}`) fail(403, 'denied');
+  else if (request.method === 'GET') {
     if (name === undefined || name === '')
       answer(200, { kind: 'List', metadata: { resourceVersion: String(me.revision) }, items: [...objects.values()] });
     else if (known === undefined) fail(404, 'not found');

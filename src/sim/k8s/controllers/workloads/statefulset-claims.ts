@@ -3,6 +3,7 @@
  * Models pkg/controller/statefulset (stateful_set_utils.go, stateful_pod_control.go).
  */
 import { semanticEqual } from '../../api/equal.ts';
+import { aggregateText } from '../../api/field-error.ts';
 import type { KubeObject, OwnerReference, PersistentVolumeClaim, Pod, StatefulSet } from '../../api/types.ts';
 import { referenceTo } from '../../client/event-recorder.ts';
 import type { EventSpec, View, Write } from '../controller.ts';
@@ -78,7 +79,7 @@ export function terminatingClaims(set: StatefulSet, ordinal: number, view: View)
   const errors = claimsOf(set, ordinal, view)
     .filter(({ metadata }) => metadata.deletionTimestamp !== undefined)
     .map(({ metadata }) => `pvc ${metadata.name} is being deleted`);
-  return errors.length > 1 ? `[${errors.join(', ')}]` : errors[0];
+  return errors.length === 0 ? undefined : aggregateText(errors);
 }
 
 /** Sets the owners of a pod's claims: the StatefulSet (whenDeleted), the pod if it is condemned (whenScaled), or none. */

@@ -11,6 +11,7 @@ import type { Container, Pod } from '../../api/types.ts';
 import type { KubeletConfig } from '../config/config.ts';
 import { containerLimits, currentPodLimits } from '../pods/pod-cgroup.ts';
 import { type ContainerWorker, containerSpec, type PodWorker, podInForce } from '../pods/worker.ts';
+import { isUsed } from '../volumes/mount-checks.ts';
 import { leavesVolume, mountSource, podDirectory, volumeGroups } from '../volumes/volumes.ts';
 import { type EnvironmentView, environmentOf, expandReferences, type VolumeReader } from './environment.ts';
 import { oomScoreAdjust } from './oom-score.ts';
@@ -177,7 +178,8 @@ function runtimeOf({ pod, objects }: PodWorker): Pick<SandboxConfig, 'runtimeHan
 /** Reads a file of a volume, for environment variables with a `fileKeyRef`. */
 function readVolume(io: Io, worker: PodWorker, volume: string, file: string): ReturnType<VolumeReader> {
   const source = mountSource(io, worker, volume, '', '');
-  if (source === undefined) return undefined;
+  // The kubelet knows only the volumes that some container mounts.
+  if (source === undefined || !isUsed(worker.pod, { name: volume })) return undefined;
   const path = `${source.hostPath}/${file}`;
   return { path, text: leavesVolume(io, worker, volume, file) ? undefined : io.readFile(path) };
 }

@@ -87,8 +87,8 @@ function sandboxProblem({ me, io, pod }: PodContext, config: KubeletConfig): str
   const { resolvConf } = config;
   if (resolvConf !== '' && io.readFile(resolvConf) === undefined)
     return `open ${resolvConf}: no such file or directory`;
-  // A dump may lack the RuntimeClass that its pods name.
-  const missingClass = me.copy === undefined ? runtimeClassProblem(pod) : undefined;
+  // A dump may lack the RuntimeClass that its pods name, and a standalone kubelet looks up none.
+  const missingClass = me.copy === undefined && config.kubeconfig !== '' ? runtimeClassProblem(pod) : undefined;
   return hostnameProblem(pod.pod, config) ?? missingClass ?? sysctlValueProblem(pod.pod);
 }
 

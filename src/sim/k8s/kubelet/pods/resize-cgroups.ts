@@ -6,6 +6,7 @@
 import type { Io } from '../../../kernel/io.ts';
 import { objects } from '../../../lib/fields.ts';
 import { semanticEqual } from '../../api/equal.ts';
+import { aggregateText } from '../../api/field-error.ts';
 import type { CgroupLimits, ContainerLimits, ContainerStats, CriResult } from '../../api/protocols/cri.ts';
 import { podCgroups } from '../../api/protocols/pod-cgroups.ts';
 import type { KubeletMemory } from '../memory.ts';
@@ -170,7 +171,7 @@ function memoryProblem(
     ),
   ];
   if (problems.length === 0) return undefined;
-  return `cannot decrease memory limits: ${problems.length === 1 ? problems[0] : `[${problems.join(', ')}]`}`;
+  return `cannot decrease memory limits: ${aggregateText(problems)}`;
 }
 
 function fail(me: KubeletMemory, io: Io, worker: PodWorker, message: string): void {

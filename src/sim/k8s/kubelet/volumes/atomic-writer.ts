@@ -45,7 +45,7 @@ export function writeAtomically(
     const error = io.writeFile(file, content);
     if (error !== undefined) {
       io.removeTree(`${directory}/${next}`);
-      return `open ${file}: ${error}`;
+      return `${error.startsWith('no space') ? 'write' : 'open'} ${file}: ${error}`;
     }
     if (mode !== USUAL_MODE || uid !== 0)
       io.writeNode(file, { kind: 'file', mode, uid, gid: 0, target: '', modifiedMs: io.wallMs() });

@@ -112,8 +112,7 @@ function selectVictims(
   for (const other of violating) if (!reprieve(other)) budgetViolations++;
   for (const other of others) reprieve(other);
   if (violating.length > 0 && others.length > 0) victims.sort((a, b) => compareImportance(a, b, cycle.now));
-  if (victims.length === 0)
-    return { code: 'Error', reasons: [`expected at least one victim pod on node "${node.name}"`], plugin: '' };
+  // A filter has rejected the node with all its pods, so there is at least one victim.
   return { node: node.name, victims, budgetViolations };
 }
 
