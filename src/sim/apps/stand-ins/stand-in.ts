@@ -3,8 +3,7 @@
 import type { Io } from '../../kernel/io.ts';
 import { writePipe } from '../../kernel/pipe.ts';
 import type { AppRequest, AppResponse } from '../../lib/network/http.ts';
-import type { ContainerProcessConfig } from '../../linux/container/container-process.ts';
-import { mainProcessOf } from '../../linux/container/container-process.ts';
+import { type ContainerProcessConfig, mainProcessOf } from '../../linux/container/container-process.ts';
 
 /** Exit status for features that are not simulated. */
 export const NOT_SIMULATED = 64;
