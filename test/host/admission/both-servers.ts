@@ -2,6 +2,7 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { afterAll, describe, expect, it } from 'vitest';
 import { findProgram, type RealServer, startRealApiServer } from '../../../src/host/dev/bench/real-servers.ts';
+import { readBody } from '../../../src/shell/laptop/http/body.ts';
 import { at, sortedEntries, text } from '../../../src/sim/lib/fields.ts';
 import { isRecord } from '../../../src/sim/lib/is-record.ts';
 import { createWorld, FLAGS, type World } from '../../sim/k8s/apiserver/world.ts';
@@ -60,7 +61,9 @@ const contentTypeOf = ({ method, contentType }: Step) =>
 
 async function askOurs(world: World, step: Step): Promise<Answer> {
   const { method, path, query, user } = step;
-  const body = withToken(world, await bodyOf(step, (read) => askOurs(world, read)));
+  const read = step.bytes && readBody(step.bytes, contentTypeOf(step), method, path);
+  if (read && 'problem' in read) return { status: read.problem.code ?? 0, body: read.problem };
+  const body = read?.body ?? withToken(world, await bodyOf(step, (each) => askOurs(world, each)));
   const answer = world.ask({ method, path, query, body, contentType: contentTypeOf(step) }, user);
   world.run(0.1);
   keepToken(world, step, answer.body);
@@ -74,7 +77,7 @@ async function askReal(server: RealServer, step: Step): Promise<Answer> {
     ...(user && { 'impersonate-user': user }),
     ...(group && { 'impersonate-group': group }),
   };
-  const body = JSON.stringify(withToken(server, await bodyOf(step, (read) => askReal(server, read))));
+  const body = step.bytes ?? JSON.stringify(withToken(server, await bodyOf(step, (read) => askReal(server, read))));
   const length = body === undefined ? {} : { 'content-length': String(Buffer.byteLength(body)) };
   const query = new URLSearchParams(step.query).toString();
   const answer = await ask(server.url, query === '' ? step.path : `${step.path}?${query}`, {

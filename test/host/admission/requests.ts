@@ -18,6 +18,8 @@ export interface Step extends Pick<HttpRequest, 'method' | 'path' | 'query' | 'b
   readonly hasNoDryRun?: true;
   /** Later bodies can name the token in the answer as `TOKEN(name)`. */
   readonly keepsTokenAs?: string;
+  /** A body that is not JSON. */
+  readonly bytes?: Buffer;
   /** The body is the stored object with these changes. */
   readonly changes?: Changes;
 }

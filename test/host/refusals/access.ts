@@ -86,6 +86,7 @@ export const ACCESS: Table = {
     mutating('must evaluate to Object but got map(string, int)', {
       'spec.mutations.0.applyConfiguration.expression': "{'a': 1}",
     }),
+    mutating('undeclared reference', { 'spec.mutations.0.applyConfiguration.expression': 'a' }),
     mutating('must evaluate to list(JSONPatch) but got list(int)', {
       'spec.mutations.0': { patchType: 'JSONPatch', jsonPatch: { expression: '[1]' } },
     }),

@@ -1,5 +1,5 @@
 /** Custom resources that the API server refuses, and the errors of their CEL rules. */
-import { create, type Step, says, type Table, vary } from '../admission/requests.ts';
+import { create, differs, type Step, says, type Table, vary } from '../admission/requests.ts';
 
 const [OBJECT, TEXT] = [{ type: 'object' }, { type: 'string' }];
 const PRESERVED = { ...OBJECT, 'x-kubernetes-preserve-unknown-fields': true };
@@ -70,6 +70,22 @@ const RULES: readonly (readonly [rule: string, error?: string])[] = [
   ["(self + '%o').format([self]) == ''", 'octal clause'],
   ["(self + '%b').format([self]) == ''", 'as binary'],
   ["(self + '%x').format([1.5]) == ''", 'as hex'],
+  ["{'a': 1}['%e %.2e %e %e'.format([1052.032911275, 0.00123, -1.5, 0.0])] == 1", '1.052033×10⁰³'],
+  ["{'a': 1}['%f %f %f'.format(['NaN', 'Infinity', -1.0 / 0.0])] == 1", 'NaN ∞ -∞'],
+  ["{'a': 1}['%s %s'.format([[timestamp(0), duration('1m')], duration('1m')])] == 1", 'duration("60s")] 60s'],
+  ["{'a': 1}['%s %s %s %s'.format([1e21, 1234567.0, int, [1.0 / 0.0]])] == 1", '1.234567e+06 int ["+Inf"]'],
+  ["{'a': 1}[string(1234567.0)] == 1", '1.234567e+06'],
+  ["{'a': 1}['%s %s %.14e'.format([type(null), type(timestamp(0)), 1e100])] == 1", 'null_type'],
+  ["(self + '%s').format([{dyn(1.5): 1}]) == ''", 'map key'],
+  ["(self + '%d').format([duration('1s')]) == ''", 'google.protobuf.Duration'],
+  ["(self + '%s').format([quantity('1')]) == ''", 'string clause'],
+  ["(self + '%s').format([[optional.of(1)]]) == ''", 'no formatting function'],
+  ["(self + '%s').format([b'\\xff']) == ''", 'could not convert'],
+  ["(self + '%.f').format([1.5]) == ''", 'precision'],
+  ["(self + '%.2').format([1.5]) == ''", 'precision'],
+  ["{'a': 1}[format.uuid().validate(self).value()[0]] == 1", 'UUID format'],
+  ["!format.dns1123SubdomainPrefix().validate('a-').hasValue()"],
+  ['dyn(self) ? true : false', 'no such overload'],
   ["'%b %s %s'.format([true, [0.5], [b'a']]) == '1 [0.500000] [b\"a\"]'"],
 ];
 
@@ -81,6 +97,11 @@ export const CUSTOM_RESOURCES: Table = {
         spec: PRESERVED,
         status: PRESERVED,
         inner: { ...PRESERVED, 'x-kubernetes-embedded-resource': true },
+        told: {
+          ...OBJECT,
+          properties: { a: TEXT },
+          'x-kubernetes-validations': [{ rule: 'false', messageExpression: 'self.a' }],
+        },
         keyed: {
           type: 'array',
           'x-kubernetes-list-type': 'map',
@@ -94,6 +115,10 @@ export const CUSTOM_RESOURCES: Table = {
     says("Object 'Kind' is missing", vary(THING, { kind: undefined })),
     says('cannot unmarshal', vary(THING, { 'metadata.labels': 1 })),
     thing('must be an object for an array', { keyed: ['a'] }),
+    ...[
+      thing('Invalid value: a', { told: { a: 'a' } }),
+      thing('Invalid value: failed rule', { told: { a: 'a\nb' } }),
+    ].map((step) => differs('1.34 also quotes the type', step)),
     thing('accessor error', { spec: { n: 1.5, selector: true }, status: { n: [] } }),
     thing('must not be empty', { inner: { apiVersion: '', kind: 'A_' } }),
     thing('unexpected GroupVersion', { inner: { apiVersion: 'a/b/c', kind: 'A' } }),

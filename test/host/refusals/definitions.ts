@@ -102,6 +102,13 @@ export const DEFINITIONS: Table = {
       maxItems: 2_500_000,
       'x-kubernetes-validations': [{ rule: 'self.all(a, a > 0)' }],
     }),
+    field('[1].rule: Forbidden: contributed', {
+      ...listOf(undefined, TEXT),
+      'x-kubernetes-validations': [{ rule: 'self.all(a, a.size() > 0)' }, { rule: "self.all(a, a.contains('b'))" }],
+    }),
+    rule("no viable alternative at input '.'", { rule: 'self.' }),
+    rule("no viable alternative at input '.('", { rule: 'self.(' }),
+    rule("undeclared reference to 'Object'", { rule: 'Object{} == 1' }),
     rule('rule is not specified', { rule: ' ' }),
     rule('must be non-empty', { message: ' ', messageExpression: ' ' }),
     rule('must not contain line breaks', { message: 'a\nb', reason: 'Other' }),

@@ -1,5 +1,5 @@
 /** Patches that the API server refuses. */
-import { differs, namespace, patch, pod, says, type Table } from '../admission/requests.ts';
+import { create, differs, many, namespace, patch, pod, says, type Table } from '../admission/requests.ts';
 
 const sender = (contentType: string) => (text: string, body: object) =>
   says(text, { ...patch('patches:pods/a', body), contentType, query: { fieldManager: 'test', dryRun: 'All' } });
@@ -12,6 +12,13 @@ const applied = (text: string, spec: unknown, metadata: object = {}) =>
     metadata: { name: 'a', ...metadata },
     spec,
   });
+const CROWDED = 'patches:configmaps/crowded';
+const conflicting = (key: string, manager: string) =>
+  says(`conflict with "${manager}"`, {
+    ...patch(CROWDED, { apiVersion: 'v1', kind: 'ConfigMap', data: { [key]: 'b' } }),
+    contentType: 'application/apply-patch+yaml',
+    query: { fieldManager: 'test' },
+  });
 const REJECTED = 'the server rejected our request';
 
 export const PATCHES: Table = {
@@ -19,6 +26,7 @@ export const PATCHES: Table = {
     ...namespace('patches'),
     pod('patches', 'a', {}, { labels: { a: 'b' }, finalizers: ['example.com/a', 'example.com/b'] }),
     json('cannot unmarshal number', 1),
+    json(REJECTED, { op: 'test', path: '/metadata/labels/absent', value: 'a' }),
     json(REJECTED, { op: 'add' }),
     json(REJECTED, { op: 'other', path: '/metadata' }),
     json(REJECTED, { op: 'remove', path: '' }),
@@ -59,5 +67,13 @@ export const PATCHES: Table = {
     applied('explicit null', {}, { finalizers: [null] }),
     applied('lists as elements', {}, { finalizers: [[]] }),
     applied('a map type', {}, { finalizers: [{}] }),
+  ],
+  'more than ten field managers': [
+    // Managers of the same second are sorted by name.
+    { ...create('patches:configmaps', 'crowded', { data: { a: 'a' } }), query: { fieldManager: 'm' } },
+    ...many(13, (i) => ({ ...patch(CROWDED, { data: { [`k${i}`]: 'a' } }), query: { fieldManager: `m${10 + i}` } })),
+    conflicting('k0', 'ancient-changes'),
+    conflicting('k3', 'ancient-changes'),
+    conflicting('k4', 'm14'),
   ],
 };

@@ -11,6 +11,7 @@ import { NETWORK } from './network.ts';
 import { OBJECTS } from './objects.ts';
 import { PATCHES } from './patches.ts';
 import { PODS } from './pods.ts';
+import { PROTOBUF } from './protobuf.ts';
 import { SERVING } from './serving.ts';
 import { VOLUMES } from './volumes.ts';
 import { WORKLOADS } from './workloads.ts';
@@ -24,6 +25,7 @@ await compareServers(
     CUSTOM_RESOURCES,
     OBJECTS,
     PATCHES,
+    PROTOBUF,
     PODS,
     WORKLOADS,
     NETWORK,

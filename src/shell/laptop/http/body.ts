@@ -1,10 +1,11 @@
 /** Parses a request body by its Content-Type. */
 
+import { cannotBeHandled } from '../../../sim/k8s/api/encoding/decode.ts';
 import { decodeProtobuf } from '../../../sim/k8s/api/encoding/protobuf.ts';
 import { type HttpRequest, isProxyPath, YAML_COMPLAINTS } from '../../../sim/k8s/api/http.ts';
 import type { Kind } from '../../../sim/k8s/api/kind.ts';
 import { builtInKind } from '../../../sim/k8s/api/kinds.ts';
-import { parseApiPath } from '../../../sim/k8s/api/path.ts';
+import { parseApiPath, parseApiVersion } from '../../../sim/k8s/api/path.ts';
 import { badRequest, unsupportedMediaType } from '../../../sim/k8s/api/status.ts';
 import type { Status } from '../../../sim/k8s/api/types.ts';
 import { jsonSyntaxError } from '../../../sim/lib/go-json.ts';
@@ -31,10 +32,7 @@ export function readBody(bytes: Buffer, contentType: string, method: HttpRequest
   const misplaced = method !== 'DELETE' && place.type === 'resource' && (place.name === '') !== (method === 'POST');
   if (misplaced && place.subresource === '') return { body: undefined };
   if (method === 'PATCH') return readPatch(bytes, type);
-  if (type === 'application/vnd.kubernetes.protobuf') {
-    const decoded = decodeProtobuf(bytes, kindAt(path));
-    return decoded.ok ? { body: decoded.value } : { problem: badRequest(decoded.error) };
-  }
+  if (type === 'application/vnd.kubernetes.protobuf') return readProtobuf(bytes, method, path);
   if (type !== '' && type !== 'application/json' && type !== 'application/yaml')
     return { problem: unsupportedMediaType(UNKNOWN_FORMAT) };
   const read = readText(bytes, type === 'application/yaml');
@@ -45,10 +43,25 @@ export function readBody(bytes: Buffer, contentType: string, method: HttpRequest
       : `json: cannot unmarshal ${jsonWord(read.body)} into Go value of type struct { APIVersion string "json:\\"apiVersion,omitempty\\""; Kind string "json:\\"kind,omitempty\\"" }`;
   if (method === 'DELETE') return { problem: badRequest(`${UNTYPED}${complaint}`) };
   const said = type === 'application/yaml' && 'complaint' in read ? complaint : `${UNTYPED}${complaint}`;
+  return unrecognized(bytes, path, said);
+}
+
+/** @source staging/src/k8s.io/apiserver/pkg/endpoints/handlers/rest.go transformDecodeError */
+function readProtobuf(bytes: Buffer, method: HttpRequest['method'], path: string): ReadBody {
+  const expected = kindAt(path);
+  const decoded = decodeProtobuf(bytes, expected);
+  if (decoded.ok) return { body: decoded.value };
+  const { error, named } = decoded;
+  if (method === 'DELETE') return { problem: badRequest(error) };
+  if (named === undefined) return unrecognized(bytes, path, error);
+  const { version } = parseApiVersion(named.apiVersion);
+  return { problem: badRequest(cannotBeHandled(named.kind, version, error, expected?.kind)) };
+}
+
+function unrecognized(bytes: Buffer, path: string, error: string): ReadBody {
+  const kind = kindAt(path)?.kind ?? '';
   return {
-    problem: badRequest(
-      `the object provided is unrecognized (must be of type ${kindAt(path)?.kind ?? ''}): ${said} (${startOf(bytes)})`,
-    ),
+    problem: badRequest(`the object provided is unrecognized (must be of type ${kind}): ${error} (${startOf(bytes)})`),
   };
 }
 

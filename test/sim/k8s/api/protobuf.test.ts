@@ -5,6 +5,7 @@ import { decodeObject } from '../../../../src/sim/k8s/api/encoding/decode.ts';
 import { decodeProtobuf } from '../../../../src/sim/k8s/api/encoding/protobuf.ts';
 import { mustKindOf } from '../../../../src/sim/k8s/api/kinds.ts';
 import { mustTypeSchema, numberedFields } from '../../../../src/sim/k8s/api/schema.ts';
+import { body, message } from './protobuf-messages.ts';
 
 interface Recorded {
   readonly command: string;
@@ -102,70 +103,15 @@ describe('protobuf bodies built by the test', () => {
 });
 
 describe('damaged protobuf bodies', () => {
-  const pod = body('v1', 'Pod', message(1, message(1, 'web')));
-  const broken: readonly (readonly [string, Uint8Array, string])[] = [
-    ['nothing', new Uint8Array(), 'empty data'],
+  it.each([
+    [body('v1', '', new Uint8Array()), `Object 'Kind' is missing in 'runtime.TypeMeta{APIVersion:"v1", Kind:""}'`],
     [
-      'JSON',
-      Buffer.from('{}'),
-      'provided data does not appear to be a protobuf message, expected prefix [107 56 115 0]',
-    ],
-    ['magic alone', pod.subarray(0, 4), 'empty body'],
-    ['half a body', pod.subarray(0, pod.length - 7), 'unexpected EOF'],
-    [
-      'an unknown kind',
-      body('v1', 'Pot', new Uint8Array()),
-      'no kind "Pot" is registered for version "v1" in scheme "pkg/api/legacyscheme/scheme.go:30"',
-    ],
-    [
-      'no kind',
-      body('v1', '', new Uint8Array()),
-      `Object 'Kind' is missing in 'runtime.TypeMeta{APIVersion:"v1", Kind:""}'`,
-    ],
-    [
-      'a number where a message belongs',
-      body('v1', 'Pod', new BinaryWriter().tag(1, WireType.Varint).int32(1).finish()),
-      'Pod in version "v1" cannot be handled as a Pod: proto: wrong wireType = 0 for field ObjectMeta',
-    ],
-    [
-      'a length beyond the end',
-      body('v1', 'Pod', new Uint8Array([0x0a, 0x7f, 0x0a])),
-      'Pod in version "v1" cannot be handled as a Pod: unexpected EOF',
-    ],
-    [
-      'field number zero',
-      body('v1', 'Pod', new Uint8Array([0x02, 0x00])),
-      'Pod in version "v1" cannot be handled as a Pod: proto: Pod: illegal tag 0 (wire type 2)',
-    ],
-    [
-      'no version',
       body('', 'Pod', new Uint8Array()),
       `Object 'apiVersion' is missing in 'runtime.TypeMeta{APIVersion:"", Kind:"Pod"}'`,
     ],
-    [
-      'an unknown wire type',
-      body('v1', 'Pod', new Uint8Array([0x7e])),
-      'Pod in version "v1" cannot be handled as a Pod: proto: illegal wireType 6',
-    ],
-    [
-      'a wrong quantity',
-      body('v1', 'Pod', message(2, message(32, Buffer.concat([message(1, 'cpu'), message(2, message(1, 'a'))])))),
-      `Pod in version "v1" cannot be handled as a Pod: quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'`,
-    ],
-    [
-      'the end of a group',
-      body('v1', 'Pod', new Uint8Array([0x0c])),
-      'Pod in version "v1" cannot be handled as a Pod: proto: Pod: wiretype end group for non-group',
-    ],
-    [
-      'a number without end',
-      body('v1', 'Pod', new Uint8Array(20).fill(0xff)),
-      'Pod in version "v1" cannot be handled as a Pod: proto: integer overflow',
-    ],
-  ];
-  for (const [what, bytes, error] of broken) {
-    it(`give an error for ${what}`, () => expect(decodeProtobuf(bytes)).toEqual({ ok: false, error }));
-  }
+  ])('need a type if the path has none (%#)', (bytes, error) => {
+    expect(decodeProtobuf(bytes)).toEqual({ ok: false, error });
+  });
 
   it('with too deeply nested schemas give an error instead of a stack overflow', () => {
     let nested: Uint8Array = new Uint8Array();
@@ -190,16 +136,3 @@ describe('protobuf field numbers', () => {
     ]);
   });
 });
-
-function message(number: number, content: Uint8Array | string): Uint8Array {
-  const writer = new BinaryWriter().tag(number, WireType.LengthDelimited);
-  return (typeof content === 'string' ? writer.string(content) : writer.bytes(content)).finish();
-}
-
-function body(apiVersion: string, kind: string, raw: Uint8Array): Uint8Array {
-  const type = new BinaryWriter();
-  type.tag(1, WireType.LengthDelimited).string(apiVersion).tag(2, WireType.LengthDelimited).string(kind);
-  const envelope = new BinaryWriter().tag(1, WireType.LengthDelimited).bytes(type.finish());
-  envelope.tag(2, WireType.LengthDelimited).bytes(raw).tag(3, WireType.LengthDelimited).string('');
-  return Buffer.concat([Buffer.from('k8s\0'), envelope.finish()]);
-}

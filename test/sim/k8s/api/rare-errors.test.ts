@@ -5,10 +5,12 @@ import { validateValue } from '../../../../src/sim/k8s/api/custom/schema-validat
 import type { Schema } from '../../../../src/sim/k8s/api/custom/structural-schema.ts';
 import { validateRules } from '../../../../src/sim/k8s/api/custom/validation-rules.ts';
 import { fieldErrorText } from '../../../../src/sim/k8s/api/field-error.ts';
-import { validateMetadata } from '../../../../src/sim/k8s/api/metadata.ts';
+import { validateMetadata, validateMetadataUpdate } from '../../../../src/sim/k8s/api/metadata.ts';
 import { applyStrategicPatch } from '../../../../src/sim/k8s/api/patch/strategic-patch.ts';
 import { healthProblem } from '../../../../src/sim/k8s/api/protocols/grpc-health.ts';
 import { generateNameConflict, passedOn } from '../../../../src/sim/k8s/api/status.ts';
+import type { Service } from '../../../../src/sim/k8s/api/types.ts';
+import { validateServiceUpdate } from '../../../../src/sim/k8s/api/validation/network/service-validation.ts';
 
 const PODS = { group: '', resource: 'pods' };
 
@@ -41,6 +43,27 @@ describe('an error', () => {
     expect(validateMetadata({ name: 'a' }, true, () => []).map(fieldErrorText)).toEqual([
       'metadata.namespace: Required value',
     ]);
+  });
+
+  it('requires the resourceVersion of an update', () => {
+    expect(validateMetadataUpdate({ name: 'a' }, { name: 'a' }).map(fieldErrorText)).toEqual([
+      'metadata.resourceVersion: Invalid value: "": must be specified for an update',
+    ]);
+  });
+
+  it.each([
+    [['fd00::1'], '["IPv6"]'],
+    [['fd00::1', '10.96.0.2'], '["fd00::1","10.96.0.2"]'],
+  ])('refuses another first family for a Service with the addresses %j', (addresses, quoted) => {
+    const service = (clusterIPs: readonly string[]): Service => ({
+      apiVersion: 'v1',
+      kind: 'Service',
+      metadata: { name: 'a' },
+      spec: { clusterIPs, ipFamilies: clusterIPs.map((ip) => (ip.includes(':') ? 'IPv6' : 'IPv4')) },
+    });
+    expect(validateServiceUpdate(service(addresses), service(['10.96.0.2'])).map(fieldErrorText)).toContain(
+      `spec.ipFamilies[0]: Invalid value: ${quoted}: may not change once set`,
+    );
   });
 
   it('refuses to merge maps into an empty list of strings', () => {

@@ -37,6 +37,8 @@ interface Scope extends Checked {
   readonly declared: ReadonlyMap<string, CelType>;
   /** The variables of loops. */
   readonly locals: ReadonlyMap<string, CelType>;
+  /** The items of a list or map need not have the same type. */
+  readonly mayMixTypes?: boolean;
 }
 
 export function checkTypes(tree: Expression, declared: ReadonlyMap<string, CelType>): Checked {
@@ -77,7 +79,9 @@ function typeOf(node: Expression, scope: Scope): CelType {
       return fieldType(node, scope);
     case 'list':
     case 'map':
-      return node.typeName === undefined ? literalType(node, scope, true) : objectType(node, scope);
+      return node.typeName === undefined
+        ? literalType(node, scope, scope.mayMixTypes !== true)
+        : objectType(node, scope);
     case 'call':
       return callType(node, scope);
     case 'loop':
@@ -148,10 +152,9 @@ function callType(node: ExpressionOf<'call'>, scope: Scope): CelType {
     const locals = new Map(scope.locals).set(binding.variable, check(binding.value, scope));
     return check(binding.body, { ...scope, locals });
   }
-  // The values for `format` may have different types.
-  const args = node.args.map((arg) =>
-    name === 'format' && arg.kind === 'list' ? literalType(arg, scope, false) : check(arg, scope),
-  );
+  // The literals in a call of `format` may mix types, at any depth.
+  const inner = name === 'format' ? { ...scope, mayMixTypes: true } : scope;
+  const args = node.args.map((arg) => check(arg, inner));
   const known = [...overloadsOf(name), ...BUILT_IN.filter((each) => each.name === name)];
   if (known.length === 0) return undeclared(scope, node);
   if (name === '_&&_' || name === '_||_') {

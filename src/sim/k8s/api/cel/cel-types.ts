@@ -58,6 +58,17 @@ export function typeText({ name, params, object }: CelType): string {
   return params.length === 0 ? head : `${head}(${params.map(typeText).join(', ')})`;
 }
 
+const RUNTIME_NAMES: Readonly<Record<string, string>> = {
+  null: 'null_type',
+  timestamp: 'google.protobuf.Timestamp',
+  duration: 'google.protobuf.Duration',
+};
+
+/** What a running expression calls a type. */
+export function runtimeName(name: string): string {
+  return RUNTIME_NAMES[name] ?? FULL_NAMES[name] ?? name;
+}
+
 export function isParameter({ name }: CelType): boolean {
   return name.length === 1;
 }

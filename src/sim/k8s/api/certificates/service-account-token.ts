@@ -8,6 +8,7 @@ import { publicNumbersOf } from '../../../lib/certificates/certificate.ts';
 import { keyInfoOf } from '../../../lib/certificates/real-keys.ts';
 import type { PrivateKey } from '../../../lib/certificates/types.ts';
 import { isWebSignature, signedJson, type WebKey, webKeyOf } from '../../../lib/certificates/web-signature.ts';
+import { at, has, integer, text, texts } from '../../../lib/fields.ts';
 
 export interface TokenReference {
   readonly name: string;
@@ -58,6 +59,7 @@ interface SecretTokenOwner {
 }
 
 const CLAIM = 'kubernetes.io/serviceaccount/';
+const NO_EXPIRY = Number.MAX_SAFE_INTEGER;
 
 /** @source pkg/serviceaccount/legacy.go */
 export function signSecretToken({ namespace, account, secret }: SecretTokenOwner, key: PrivateKey): string {
@@ -73,38 +75,75 @@ export function signSecretToken({ namespace, account, secret }: SecretTokenOwner
 }
 
 /** Converts the claims of a Secret-based token to those of other tokens. It has no expiry and no audience. */
-function claimsOfSecretToken(claims: Readonly<Record<string, unknown>>): TokenClaims {
-  const text = (name: string) => String(claims[CLAIM + name] ?? '');
+function claimsOfSecretToken(payload: unknown): TokenClaims {
+  const claim = (name: string) => text(payload, CLAIM + name);
   return {
     aud: [],
-    exp: Number.MAX_SAFE_INTEGER,
+    exp: NO_EXPIRY,
     iat: 0,
     iss: SECRET_ISSUER,
     jti: '',
     'kubernetes.io': {
-      namespace: text('namespace'),
-      secret: { name: text('secret.name'), uid: '' },
-      serviceaccount: { name: text('service-account.name'), uid: text('service-account.uid') },
+      namespace: claim('namespace'),
+      secret: { name: claim('secret.name'), uid: '' },
+      serviceaccount: { name: claim('service-account.name'), uid: claim('service-account.uid') },
     },
     nbf: 0,
-    sub: String(claims['sub']),
+    sub: text(payload, 'sub'),
   };
 }
 
-/** Parses a token without verifying it; undefined when it is not a service-account token. */
+/** Anyone can write a token, so each claim may be missing. @returns undefined if a time is not a number */
+function claimsOf(payload: unknown): TokenClaims | undefined {
+  if (text(payload, 'iss') === SECRET_ISSUER) return claimsOfSecretToken(payload);
+  if (['exp', 'iat', 'nbf'].some((name) => typeof (at(payload, name) ?? 0) !== 'number')) return undefined;
+  const [audience, own] = [at(payload, 'aud'), at(payload, 'kubernetes.io')];
+  const reference = (name: string) => ({ name: text(own, name, 'name'), uid: text(own, name, 'uid') });
+  const bound = (name: string) => (has(own, name) ? reference(name) : undefined);
+  return {
+    aud: typeof audience === 'string' ? [audience] : texts(audience),
+    exp: has(payload, 'exp') ? integer(payload, 'exp') : NO_EXPIRY,
+    iat: integer(payload, 'iat'),
+    iss: text(payload, 'iss'),
+    jti: text(payload, 'jti'),
+    'kubernetes.io': {
+      namespace: text(own, 'namespace'),
+      node: bound('node'),
+      pod: bound('pod'),
+      secret: bound('secret'),
+      serviceaccount: reference('serviceaccount'),
+    },
+    nbf: integer(payload, 'nbf'),
+    sub: text(payload, 'sub'),
+  };
+}
+
+/** Parses a token without verifying it; undefined when it is not a JSON Web Token. */
 export function parseToken(token: string): ParsedToken | undefined {
-  const parts = token.split('.');
-  if (parts.length !== 3) return undefined;
+  const [header = '', payload = '', signature, ...more] = token.split('.');
+  if (signature === undefined || more.length > 0) return undefined;
+  const jsonOf = (part: string): unknown => JSON.parse(decodeBase64(part) ?? '');
   try {
-    const payload: unknown = JSON.parse(decodeBase64(parts[1]!) ?? '');
-    const claims = isSecretTokenPayload(payload) ? claimsOfSecretToken(payload) : payload;
-    if (!isClaims(claims)) return undefined;
-    const header: unknown = JSON.parse(decodeBase64(parts[0]!) ?? '');
-    const kid = typeof header === 'object' && header !== null && 'kid' in header ? String(header.kid) : '';
-    return { claims, kid, signed: `${parts[0]}.${parts[1]}`, signature: parts[2]! };
+    const claims = claimsOf(jsonOf(payload));
+    return claims && { claims, kid: text(jsonOf(header), 'kid'), signed: `${header}.${payload}`, signature };
   } catch {
     return undefined;
   }
+}
+
+/** What the claims of a Secret-based token lack. @source pkg/serviceaccount/legacy.go Validate */
+export function incompleteSecretToken({ sub, 'kubernetes.io': own }: TokenClaims): string | undefined {
+  const { namespace, secret, serviceaccount } = own;
+  const needed = {
+    sub,
+    namespace,
+    secretName: secret?.name,
+    serviceAccountName: serviceaccount.name,
+    serviceAccountUID: serviceaccount.uid,
+  };
+  const [missing] = Object.entries(needed).find(([, value]) => !value) ?? [];
+  if (missing !== undefined) return `${missing} claim is missing`;
+  return sub === `system:serviceaccount:${namespace}:${serviceaccount.name}` ? undefined : 'sub claim is invalid';
 }
 
 /** The public keys with these ids, as /openid/v1/jwks lists them. */
@@ -128,14 +167,4 @@ export function isSignedBy(token: ParsedToken, keys: readonly WebKey[]): boolean
 export function isSavedToken({ kid, signed, signature }: ParsedToken, keyIds: readonly string[]): boolean {
   const isOwnKey = keyIds.includes(kid) && keyInfoOf(kid) === undefined;
   return isOwnKey && signature === bytesToBase64Url(sha256(utf8Bytes(`${kid}\n${signed}`)));
-}
-
-function isSecretTokenPayload(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && 'iss' in value && value.iss === SECRET_ISSUER;
-}
-
-function isClaims(value: unknown): value is TokenClaims {
-  if (typeof value !== 'object' || value === null || !('iss' in value) || !('kubernetes.io' in value)) return false;
-  const own = value['kubernetes.io'];
-  return typeof own === 'object' && own !== null && 'serviceaccount' in own;
 }

@@ -9,10 +9,9 @@ import { bytesToBase64 } from '../../../lib/base64.ts';
 import { isRecord } from '../../../lib/is-record.ts';
 import { formatMicroTime, formatTime } from '../../../lib/time/time.ts';
 import { kindOf } from '../kinds.ts';
-import { parseApiVersion } from '../path.ts';
 import { type FieldSchema, mustTypeSchema, numberedFields, type TypeRef, type TypeSchema } from '../schema.ts';
 import type { KubeObject } from '../types.ts';
-import { cannotBeHandled, decodeObject, setKey } from './decode.ts';
+import { decodeObject, setKey } from './decode.ts';
 
 export interface ProtobufKind {
   readonly apiVersion: string;
@@ -21,8 +20,8 @@ export interface ProtobufKind {
 
 export type ProtobufResult =
   | { readonly ok: true; readonly value: KubeObject }
-  /** The API server's message: `Pod in version "v1" cannot be handled as a Pod: unexpected EOF`. */
-  | { readonly ok: false; readonly error: string };
+  /** `named` is the body's kind, if the envelope could be read. */
+  | { readonly ok: false; readonly error: string; readonly named?: ProtobufKind | undefined };
 
 /** Types posted to subresources, which are not kinds of their own. */
 const SUBRESOURCE_TYPES: Readonly<Record<string, string>> = {
@@ -58,22 +57,15 @@ export function decodeProtobuf(bytes: Uint8Array, expected?: ProtobufKind): Prot
     const typeName = protobufTypeOf(named);
     if (typeName === undefined) {
       const error = `no kind "${kind}" is registered for version "${apiVersion}" in scheme "pkg/api/legacyscheme/scheme.go:30"`;
-      return { ok: false, error };
+      return { ok: false, error, named };
     }
     // Protobuf contains empty fields that JSON omits.
     const fields = { apiVersion, kind, ...readMessage(envelope.raw, mustTypeSchema(typeName), 0) };
     const decoded = decodeObject(typeName, fields);
-    if (decoded.ok) return { ok: true, value: decoded.value };
-    return { ok: false, error: cannotBeHandled(kind, versionOf(apiVersion), decoded.error) };
+    return decoded.ok ? { ok: true, value: decoded.value } : { ok: false, error: decoded.error, named };
   } catch (error) {
-    const message = messageOf(error);
-    if (named === undefined) return { ok: false, error: message };
-    return { ok: false, error: cannotBeHandled(named.kind, versionOf(named.apiVersion), message) };
+    return { ok: false, error: messageOf(error), named };
   }
-}
-
-function versionOf(apiVersion: string): string {
-  return parseApiVersion(apiVersion).version;
 }
 
 /** The schema type of a kind that can be sent as protobuf. */
@@ -98,9 +90,9 @@ function readEnvelope(bytes: Uint8Array): Envelope {
       eachField(delimited(reader, wireType, 'TypeMeta'), 'TypeMeta', (inner, innerType, of) => {
         if (inner === 1) apiVersion = text(of, innerType, 'APIVersion');
         else if (inner === 2) kind = text(of, innerType, 'Kind');
-        else of.skip(innerType, inner);
+        else skip(of, innerType);
       });
-    } else reader.skip(wireType, number);
+    } else skip(reader, wireType);
   });
   return { apiVersion, kind, raw };
 }
@@ -117,7 +109,7 @@ function readMessage(bytes: Uint8Array, schema: TypeSchema, depth: number): Fiel
   const fields: Fields = {};
   eachField(bytes, schema.goName, (number, wireType, reader) => {
     const field = numbers.get(number);
-    if (field === undefined) reader.skip(wireType, number);
+    if (field === undefined) skip(reader, wireType);
     else if ('goName' in field) {
       Object.assign(fields, readMessage(delimited(reader, wireType, field.goName), field, depth + 1));
     } else readField(fields, field, reader, wireType, depth);
@@ -150,7 +142,7 @@ function readEntry(of: TypeRef, bytes: Uint8Array, depth: number): readonly [key
   let value: unknown = null;
   eachField(bytes, 'Entry', (number, wireType, reader) => {
     if (number === 1) key = text(reader, wireType, 'Key');
-    else if (number !== 2) reader.skip(wireType, number);
+    else if (number !== 2) skip(reader, wireType);
     // Protobuf maps cannot have lists as values, so lists are wrapped in a message.
     else if (of.kind === 'list') value = readList(of.of, delimited(reader, wireType, 'Value'), depth);
     else value = readValue(of, reader, wireType, 'Value', depth);
@@ -240,7 +232,7 @@ function parseJson(json: string): unknown {
   try {
     return JSON.parse(json);
   } catch {
-    throw new DamagedBody('json: the embedded document cannot be read');
+    throw new DamagedBody('not simulated: embedded JSON that is not valid');
   }
 }
 
@@ -255,9 +247,19 @@ function eachField(
     const [number, wireType] = [tag >>> 3, tag & 7];
     if (wireType === WireType.EndGroup) throw new DamagedBody(`proto: ${goName}: wiretype end group for non-group`);
     if (number === 0) throw new DamagedBody(`proto: ${goName}: illegal tag 0 (wire type ${tag})`);
-    if (wireType > WireType.Bit32) throw new DamagedBody(`proto: illegal wireType ${wireType}`);
     read(number, wireType, reader);
     if (reader.pos > reader.len) throw new DamagedBody('unexpected EOF');
+  }
+}
+
+/** Skips an unknown field. Unlike the reader, Go does not compare the numbers at both ends of a group. */
+function skip(reader: BinaryReader, first: WireType): void {
+  for (let depth = 0, wireType = first; ; wireType = reader.uint32() & 7) {
+    if (wireType > WireType.Bit32) throw new DamagedBody(`proto: illegal wireType ${wireType}`);
+    if (wireType === WireType.StartGroup) depth++;
+    else if (wireType === WireType.EndGroup) depth--;
+    else reader.skip(wireType);
+    if (depth === 0) return;
   }
 }
 

@@ -96,7 +96,7 @@ export function managersAfterUpdate(
     if (!isEmptySet(set)) next.set(id, set === managed.set ? managed : { ...managed, set });
   }
   const own = difference(changed, NEVER_MANAGED);
-  if (isEmptySet(own)) return next;
+  if (isEmptySet(own)) return capped(next);
   const id = identityOf(writer);
   const last = next.get(id);
   // Like in the real server, a write through the scale subresource loses the time.
@@ -131,21 +131,22 @@ const MAX_UPDATERS = 10;
 /** Merges the oldest of more than ten updaters into one entry, `ancient-changes`. */
 function capped(managers: Map<string, Managed>): Managers {
   const updaters = [...managers.values()].filter(({ writer }) => writer.operation === 'Update').sort(compareManaged);
-  const buckets = new Map<string, Managed>();
+  const oldest = new Map<string, Managed>();
   let count = updaters.length;
   for (const managed of updaters) {
     if (count <= MAX_UPDATERS) break;
     const { apiVersion } = managed.writer;
-    const oldest = buckets.get(apiVersion);
-    if (oldest !== undefined) {
-      const writer: Writer = { manager: 'ancient-changes', operation: 'Update', apiVersion, subresource: '' };
-      const bucket = { writer, set: union(oldest.set, managed.set), time: managed.time };
-      managers.delete(identityOf(oldest.writer));
-      managers.delete(identityOf(managed.writer));
-      managers.set(identityOf(writer), bucket);
-      buckets.set(apiVersion, bucket);
-      count--;
-    } else buckets.set(apiVersion, managed);
+    const first = oldest.get(apiVersion);
+    if (first === undefined) {
+      oldest.set(apiVersion, managed);
+      continue;
+    }
+    const writer: Writer = { manager: 'ancient-changes', operation: 'Update', apiVersion, subresource: '' };
+    const merged = managers.get(identityOf(writer));
+    if (merged === undefined) managers.delete(identityOf(first.writer));
+    managers.set(identityOf(writer), { writer, set: union((merged ?? first).set, managed.set), time: managed.time });
+    managers.delete(identityOf(managed.writer));
+    count--;
   }
   return managers;
 }

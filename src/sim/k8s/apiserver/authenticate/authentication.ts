@@ -6,6 +6,7 @@ import { encodeBase64 } from '../../../lib/base64.ts';
 import { certificateFingerprint, parseCertificates, verify } from '../../../lib/certificates/certificate.ts';
 import { parseTime } from '../../../lib/time/time.ts';
 import {
+  incompleteSecretToken,
   isSavedToken,
   isSignedBy,
   keysFor,
@@ -102,10 +103,14 @@ export function readToken(
   }
   if (claims === null || !isOwnIssuer(me.options, claims))
     return { ok: false, errors: ['invalid bearer token', ...signatureErrors(me, text)] };
+  // A token without an audience is for the API server.
+  const own = claims.aud.length > 0 ? claims.aud : me.options.apiAudiences;
   const error =
-    claims.iss === SECRET_ISSUER ? wrongSecretToken(me, claims, text) : wrongClaims(me, claims, io.wallMs(), audiences);
+    claims.iss === SECRET_ISSUER
+      ? (incompleteSecretToken(claims) ?? wrongSecretToken(me, claims, text))
+      : (wrongAudiences(own, audiences) ?? wrongClaims(me, claims, io.wallMs()));
   if (error !== undefined) return { ok: false, errors: ['invalid bearer token', error] };
-  return { ok: true, user: userOfClaims(claims), ...(claims.iss !== SECRET_ISSUER && { audiences: claims.aud }) };
+  return { ok: true, user: userOfClaims(claims), ...(claims.iss !== SECRET_ISSUER && { audiences: own }) };
 }
 
 function isOwnIssuer({ serviceAccountIssuers }: ApiServer['options'], { iss }: TokenClaims): boolean {
@@ -142,18 +147,16 @@ function wrongSecretToken(me: ApiServer, claims: TokenClaims, text: string): str
   return `the token in secret ${namespace}/${kept.metadata.name} for service account ${accountName} has been marked invalid. Use tokens from the TokenRequest API or manually created secret-based tokens, or remove the '${INVALID_SINCE}' label from the secret to temporarily allow use of this token`;
 }
 
-function wrongClaims(
-  me: ApiServer,
-  claims: TokenClaims,
-  nowMs: number,
-  audiences: readonly string[],
-): string | undefined {
-  if (!claims.aud.some((audience) => audiences.includes(audience))) {
-    const quoted = (list: readonly string[]) => `[${list.map((audience) => JSON.stringify(audience)).join(' ')}]`;
-    return `token audiences ${quoted(claims.aud)} is invalid for the target audiences ${quoted(audiences)}`;
-  }
+function wrongAudiences(own: readonly string[], wanted: readonly string[]): string | undefined {
+  if (own.some((audience) => wanted.includes(audience))) return undefined;
+  const quoted = (list: readonly string[]) => `[${list.map((audience) => JSON.stringify(audience)).join(' ')}]`;
+  return `token audiences ${quoted(own)} is invalid for the target audiences ${quoted(wanted)}`;
+}
+
+function wrongClaims(me: ApiServer, claims: TokenClaims, nowMs: number): string | undefined {
   if (nowMs - LEEWAY_MS > claims.exp * 1_000) return 'service account token has expired';
   if (nowMs + LEEWAY_MS < claims.nbf * 1_000) return 'service account token is not valid yet';
+  if (nowMs + LEEWAY_MS < claims.iat * 1_000) return 'service account token is issued in the future';
   const { namespace, serviceaccount, pod, secret, node } = claims['kubernetes.io'];
   const account = cached(me, '/registry/serviceaccounts', `${namespace}/${serviceaccount.name}`);
   if (account === undefined) return `serviceaccounts "${serviceaccount.name}" not found`;

@@ -2,7 +2,9 @@
  * CEL's operators, `size`, and the conversions between its basic types.
  * @source github.com/google/cel-go/common/stdlib/standard.go
  */
+
 import { textOfUtf8, utf8Bytes } from '../../../../lib/base64.ts';
+import { goFloat } from '../../../../lib/go-float.ts';
 import { type CelMap, compare, entriesOf, equal, fail, includes, typeNameOf, valueIn } from '../cel-values.ts';
 import { type Overload, overload } from './overload.ts';
 
@@ -94,7 +96,8 @@ function conversions(): Overload[] {
       overload(`uint(${type}): uint`, (value: number | bigint) => unsigned(whole(value))),
     ),
     ...['int', 'uint'].map((type) => overload(`double(${type}): double`, Number)),
-    ...['bool', 'int', 'uint', 'double'].map((type) => overload(`string(${type}): string`, String)),
+    ...['bool', 'int', 'uint'].map((type) => overload(`string(${type}): string`, String)),
+    overload('string(double): string', goFloat),
     overload('int(string): int', (text: string) => (/^[+-]?\d+$/.test(text) ? signed(BigInt(text)) : notOf('int'))),
     overload('uint(string): uint', (text: string) => (/^\d+$/.test(text) ? unsigned(BigInt(text)) : notOf('uint'))),
     overload('double(string): double', (text: string) =>

@@ -254,7 +254,10 @@ function validateSamePrimary(errors: FieldError[], spec: ServiceSpec, before: Se
   }
   if (isHeadless(spec) || isHeadless(before)) return;
   const [families, hadFamilies] = [spec.ipFamilies ?? [], before.ipFamilies ?? []];
-  if (families.length > 0 && hadFamilies.length > 0 && families[0] !== hadFamilies[0]) {
-    errors.push(invalid('spec.ipFamilies[0]', families, once));
+  // Like the real server, this always names the first family, and quotes the addresses if the number of families changes.
+  const isSameCount = families.length === hadFamilies.length;
+  for (let i = 0; i < Math.min(isSameCount ? 2 : 1, families.length, hadFamilies.length); i++) {
+    if (families[i] !== hadFamilies[i])
+      errors.push(invalid('spec.ipFamilies[0]', isSameCount ? families : addresses, once));
   }
 }
