@@ -2,7 +2,9 @@
  * Converts the metrics of an autoscaler to and from the flat form that the annotations of autoscaling/v1 hold.
  * @source pkg/apis/autoscaling/v1/conversion.go
  */
-import { type Fields, fieldsIn, itemsIn } from '../validation/fields.ts';
+
+import { record } from '../../../lib/fields.ts';
+import { type Fields, itemsIn } from '../validation/fields.ts';
 
 /** `target` in the spec, `current` in the status. */
 type Side = 'target' | 'current';
@@ -43,7 +45,7 @@ function convert(metrics: unknown, each: (source: string, given: Fields) => Fiel
   return itemsIn(metrics).map((metric) => ({
     type: metric['type'] ?? '',
     ...Object.fromEntries(
-      SOURCES.filter((source) => metric[source]).map((source) => [source, each(source, fieldsIn(metric[source]))]),
+      SOURCES.filter((source) => metric[source]).map((source) => [source, each(source, record(metric[source]))]),
     ),
   }));
 }
@@ -53,7 +55,7 @@ export function flatMetrics(metrics: unknown, side: Side): string {
     Object.fromEntries(
       flatFields(source, side).map(([flat, path]) => [
         flat,
-        stepsOf(path).reduce<unknown>((value, step) => fieldsIn(value)[step], given) ??
+        stepsOf(path).reduce<unknown>((value, step) => record(value)[step], given) ??
           (path.endsWith('!') ? '0' : undefined),
       ]),
     );
@@ -68,7 +70,7 @@ export function nestedMetrics(metrics: unknown, side: Side): readonly Fields[] {
       const value = given[flat];
       const isUnset = flat === 'targetValue' && value === '0' && given['averageValue'] !== undefined;
       if (value === undefined || isUnset) continue;
-      nested[outer] = inner === undefined ? value : { ...fieldsIn(nested[outer]), [inner]: value };
+      nested[outer] = inner === undefined ? value : { ...record(nested[outer]), [inner]: value };
     }
     return nested;
   });

@@ -3,6 +3,7 @@
  * @source pkg/apis/admissionregistration/v1/defaults.go, pkg/apis/admissionregistration/validation/validation.go
  */
 
+import { record } from '../../../lib/fields.ts';
 import { mapSame, withFields } from '../../../lib/map-same.ts';
 import { celError, compileCel } from '../cel/cel.lazy.ts';
 import {
@@ -28,7 +29,7 @@ import { isDns1035Label, isDnsSubdomain, isPathSegmentName, isQualifiedName } fr
 import type { KubeObject, LabelSelector } from '../types.ts';
 import { type AdmissionRule, validateAdmissionRule } from './admission-rule.ts';
 import { validateCount, validateRequired, validateStandardConditions, validateUnique } from './common-validation.ts';
-import { fieldsIn, itemsIn, textIn } from './fields.ts';
+import { itemsIn, textIn } from './fields.ts';
 import { internalObject } from './internal-form.ts';
 
 type NamedRule = AdmissionRule & { readonly resourceNames?: readonly string[] };
@@ -283,8 +284,8 @@ function validateApiVersion(errors: FieldError[], apiVersion: string, field: str
 
 export function validatePolicyStatus({ status }: AdmissionPolicy): readonly FieldError[] {
   const errors: FieldError[] = [];
-  const { typeChecking, conditions } = fieldsIn(status);
-  itemsIn(fieldsIn(typeChecking)['expressionWarnings']).forEach((warning, i) => {
+  const { typeChecking, conditions } = record(status);
+  itemsIn(record(typeChecking)['expressionWarnings']).forEach((warning, i) => {
     const at = `status.typeChecking.expressionWarnings[${i}]`;
     if (!warning['warning']) errors.push(required(`${at}.warning`));
     validateRequired(errors, textIn(warning['fieldRef']).trim(), `${at}.fieldRef`, isJsonPath);

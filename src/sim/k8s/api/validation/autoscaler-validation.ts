@@ -3,13 +3,14 @@
  * @source pkg/apis/autoscaling/validation/validation.go
  */
 
+import { record } from '../../../lib/fields.ts';
 import { type FieldError, forbiddenField, invalid, notSupported, required } from '../field-error.ts';
 import { pushComplaints } from '../metadata.ts';
 import { isDnsLabel, isPathSegmentName } from '../names.ts';
 import { mustParseQuantity } from '../quantity.ts';
 import type { HorizontalPodAutoscaler, MetricSpec, MetricTarget, ScalingRules } from '../types.ts';
 import { validateRequired } from './common-validation.ts';
-import { type Fields, fieldsIn, textIn } from './fields.ts';
+import { type Fields, textIn } from './fields.ts';
 import { validateContainerResourceName, validateResourceQuantity } from './pods/resource-validation.ts';
 
 const METRIC_TYPES = ['ContainerResource', 'External', 'Object', 'Pods', 'Resource'];
@@ -38,7 +39,7 @@ export function validateAutoscaler({ spec }: HorizontalPodAutoscaler): readonly 
   }
   validateObjectReference(
     errors,
-    fieldsIn(scaleTargetRef),
+    record(scaleTargetRef),
     'spec.scaleTargetRef',
     scaleTargetRef?.kind !== 'ReplicationController',
   );
@@ -70,7 +71,7 @@ function validateMetric(errors: FieldError[], metric: MetricSpec, field: string)
   const present = Object.values(SOURCES).filter((source) => metric[source] !== undefined);
   const [first] = present;
   if (first !== undefined) {
-    validateMetricSource(errors, fieldsIn(metric[first]), first, `${field}.${first}`);
+    validateMetricSource(errors, record(metric[first]), first, `${field}.${first}`);
     validateTarget(errors, metric[first]?.target, first, `${field}.${first}`);
   }
   if (wanted !== undefined && !present.includes(wanted))
@@ -94,8 +95,8 @@ function validateMetricSource(errors: FieldError[], given: Fields, source: strin
     return;
   }
   if (source === 'object')
-    validateObjectReference(errors, fieldsIn(given['describedObject']), `${field}.describedObject`, false);
-  const called = textIn(fieldsIn(given['metric'])['name']);
+    validateObjectReference(errors, record(given['describedObject']), `${field}.describedObject`, false);
+  const called = textIn(record(given['metric'])['name']);
   if (called === '') errors.push(required(`${field}.metric.name`, 'must specify a metric name'));
   else pushComplaints(errors, `${field}.metric.name`, called, isPathSegmentName(called));
 }

@@ -3,6 +3,7 @@
  * @source pkg/apis/core/validation/validation.go ValidatePersistentVolumeClaimSpec, ValidatePersistentVolumeClaimUpdate
  */
 
+import { record } from '../../../lib/fields.ts';
 import { semanticEqual } from '../equal.ts';
 import { type FieldError, forbiddenField, invalid, notSupported, required } from '../field-error.ts';
 import { FIELD_IMMUTABLE, pushComplaints, validateImmutable, validateLabelSelector } from '../metadata.ts';
@@ -10,7 +11,7 @@ import { isDnsLabel, isDnsSubdomain, isQualifiedName } from '../names.ts';
 import { compareQuantities } from '../quantity.ts';
 import type { PersistentVolumeClaim, Quantity, ResourceList } from '../types.ts';
 import { BETA_CLASS } from '../volume-match.ts';
-import { fieldsIn, textIn } from './fields.ts';
+import { textIn } from './fields.ts';
 import { internalDiff, internalStruct } from './internal-form.ts';
 import { isNativeResource, validateResourceQuantity } from './pods/resource-validation.ts';
 import {
@@ -49,7 +50,7 @@ export function validateClaimSpec(errors: FieldError[], spec: PersistentVolumeCl
     if (given !== undefined) validateDataSource(errors, given as DataSource, `${field}.${source}`);
   }
   const { dataSource, dataSourceRef } = spec;
-  const namespace = textIn(fieldsIn(dataSourceRef)['namespace']);
+  const namespace = textIn(record(dataSourceRef)['namespace']);
   if (namespace !== '') {
     pushComplaints(errors, `${field}.dataSourceRef.namespace`, namespace, isDnsLabel(namespace));
     if (dataSource !== undefined)
@@ -145,7 +146,7 @@ const RESIZE_STATUSES = [
 export function validateClaimStatus({ status = {} }: PersistentVolumeClaim): readonly FieldError[] {
   const errors: FieldError[] = [];
   const entries = (name: string) =>
-    Object.entries(fieldsIn(status[name])).map(([key, value]) => [key, textIn(value)] as const);
+    Object.entries(record(status[name])).map(([key, value]) => [key, textIn(value)] as const);
   const isResource = (name: string, field: string) => {
     const before = errors.length;
     pushComplaints(errors, field, name, isQualifiedName(name));

@@ -3,13 +3,14 @@
  * @source staging/src/k8s.io/apimachinery/pkg/apis/meta/v1/validation/validation.go, pkg/util/validation/validation.go
  */
 
+import { integer } from '../../../lib/fields.ts';
 import type { FieldError } from '../field-error.ts';
 import { duplicate, forbiddenField, invalid, notSupported, required, tooMany } from '../field-error.ts';
 import { pushComplaints, validateAnnotations, validateLabels } from '../metadata.ts';
 import { isConditionReason, isDnsSubdomain, isHttpPath, isPathSegmentName, isQualifiedName } from '../names.ts';
 import type { ObjectMeta } from '../types.ts';
 import type { Fields } from './fields.ts';
-import { itemsIn, numberIn, textIn } from './fields.ts';
+import { itemsIn, textIn } from './fields.ts';
 
 /** Requires a text, and that `check` has no complaint about it. */
 export function validateRequired(
@@ -69,7 +70,7 @@ export function validateStandardConditions(
     pushComplaints(errors, `${at}.type`, textIn(type), isQualifiedName(textIn(type)));
     if (!CONDITION_STATUSES.includes(textIn(status)))
       errors.push(notSupported(`${at}.status`, textIn(status), CONDITION_STATUSES));
-    if (numberIn(observedGeneration) < 0)
+    if (integer(observedGeneration) < 0)
       errors.push(invalid(`${at}.observedGeneration`, observedGeneration, 'must be greater than or equal to zero'));
     if (!lastTransitionTime) errors.push(required(`${at}.lastTransitionTime`));
     validateRequired(errors, reason, `${at}.reason`, isConditionReason);

@@ -3,6 +3,7 @@
  * values in this form (`spec.template: Invalid value: {"labels":…,"Spec":{"Volumes":null,…}}: field is immutable`).
  */
 
+import { record } from '../../../lib/fields.ts';
 import { isRecord } from '../../../lib/is-record.ts';
 import { unifiedDiff } from '../../../lib/unified-diff.ts';
 import { semanticEqual } from '../equal.ts';
@@ -13,7 +14,6 @@ import { internalTable } from '../schema/internal-tables.ts';
 import { mustTypeSchema, objectTypeOf, type TypeRef } from '../schema.ts';
 import type { KubeObject, PodSpec, PodTemplateSpec } from '../types.ts';
 import type { Fields } from './fields.ts';
-import { fieldsIn } from './fields.ts';
 
 interface InternalField {
   readonly goName: string;
@@ -94,7 +94,7 @@ export function internalDiff(old: Fields, value: Fields): string {
 /** The fields of a type that keeps its JSON names, in Go's order. */
 function inGoOrder(typeName: string, value: unknown): Fields {
   const ordered = mustTypeSchema(typeName).fields.map(({ name, type }) => {
-    const [given, itemType] = [fieldsIn(value)[name], objectTypeOf(type)];
+    const [given, itemType] = [record(value)[name], objectTypeOf(type)];
     return [name, itemType && Array.isArray(given) ? given.map((item: unknown) => inGoOrder(itemType, item)) : given];
   });
   return Object.fromEntries(ordered);

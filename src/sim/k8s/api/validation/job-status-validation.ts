@@ -3,6 +3,7 @@
  * @source pkg/apis/batch/validation/validation.go ValidateJobStatusUpdate, pkg/registry/batch/job/strategy.go
  */
 
+import { integer, record } from '../../../lib/fields.ts';
 import { semanticEqual } from '../equal.ts';
 import type { FieldError } from '../field-error.ts';
 import { duplicate, invalid, required } from '../field-error.ts';
@@ -10,7 +11,7 @@ import { validateImmutable } from '../metadata.ts';
 import { isConditionTrue } from '../table.ts';
 import type { Job } from '../types.ts';
 import type { Fields } from './fields.ts';
-import { fieldsIn, numberIn, textIn, textsIn } from './fields.ts';
+import { textIn, textsIn } from './fields.ts';
 import { internalObject } from './internal-form.ts';
 import { readIndexRanges } from './job-policy-validation.ts';
 import { validateCounts } from './status-validation.ts';
@@ -22,7 +23,7 @@ const validateJobCounts = validateCounts('active succeeded failed ready terminat
 export function validateJobStatus(job: Job, old: Job): readonly FieldError[] {
   const errors = [...validateJobCounts(job, old)];
   const [status, before] = [job.status ?? {}, old.status ?? {}];
-  validateUncounted(errors, fieldsIn(status['uncountedTerminatedPods']));
+  validateUncounted(errors, record(status['uncountedTerminatedPods']));
   validateConditions(errors, job.spec, status, before);
   validateEnd(errors, job.spec, status, before);
   validateIndexes(errors, job.spec, status, before);
@@ -31,8 +32,8 @@ export function validateJobStatus(job: Job, old: Job): readonly FieldError[] {
     errors.push(invalid('status.ready', ready, 'cannot set more ready pods than active'));
   const isElastic = job.spec.completionMode === 'Indexed' && job.spec.completions === job.spec.parallelism;
   for (const name of isElastic ? ['failed'] : ['failed', 'succeeded']) {
-    const count = numberIn(status[name]);
-    if (count < numberIn(before[name]))
+    const count = integer(status[name]);
+    if (count < integer(before[name]))
       errors.push(invalid(`status.${name}`, count, `cannot decrease the ${name} counter`));
   }
   if (status.completionTime && before.completionTime)

@@ -3,6 +3,7 @@
  * @source pkg/apis/batch/validation/validation.go
  */
 
+import { integer } from '../../../lib/fields.ts';
 import { parseCron } from '../../../lib/time/cron-schedule.ts';
 import { zoneOffsetMs } from '../../../lib/time/time-zones.ts';
 import { semanticEqual } from '../equal.ts';
@@ -22,7 +23,6 @@ import { isConditionTrue } from '../table.ts';
 import type { Container, CronJob, Job, LabelSelector, PodSpec, StringMap } from '../types.ts';
 import { validateDomainPath } from './common-validation.ts';
 import type { Fields } from './fields.ts';
-import { numberIn } from './fields.ts';
 import { internalObject, internalPodSpec, internalTemplate, validateSameObject } from './internal-form.ts';
 import { validateFailurePolicy, validateSuccessPolicy } from './job-policy-validation.ts';
 import { validateTemplate } from './pods/pod-validation.ts';
@@ -155,7 +155,7 @@ const MAX_TRACKED_INDEXES = 10_000;
 /** The lists of indexes in the status must stay small enough to be stored. */
 function validateIndexLimits(errors: FieldError[], spec: JobSpec, field: string): void {
   const limit = (name: string, most: number, when = '') => {
-    if (numberIn(spec[name]) > most)
+    if (integer(spec[name]) > most)
       errors.push(invalid(`${field}.${name}`, spec[name], `must be less than or equal to ${most}${when}`));
   };
   limit('maxFailedIndexes', MAX_INDEXES);

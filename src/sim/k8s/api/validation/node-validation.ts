@@ -3,10 +3,11 @@
  * @source pkg/apis/core/validation/validation.go ValidateNode, ValidateNodeUpdate
  */
 
+import { record } from '../../../lib/fields.ts';
 import { semanticEqual } from '../equal.ts';
 import { duplicate, type FieldError, forbiddenField, invalid } from '../field-error.ts';
 import type { Node } from '../types.ts';
-import { fieldsIn, textsIn } from './fields.ts';
+import { textsIn } from './fields.ts';
 import { validateCidr } from './network/address-validation.ts';
 import { validateTaints } from './pods/placement-validation.ts';
 import { validateResourceQuantity } from './pods/resource-validation.ts';
@@ -21,7 +22,7 @@ export function validateNode(node: Node): readonly FieldError[] {
   node.spec?.podCIDRs?.forEach((cidr, i) => {
     validateCidr(errors, cidr, `spec.podCIDRs[${i}]`);
   });
-  const swap = fieldsIn(fieldsIn(node.status?.nodeInfo)['swap'])['capacity'];
+  const swap = record(record(node.status?.nodeInfo)['swap'])['capacity'];
   if (typeof swap === 'number' && swap <= 0)
     errors.push(invalid('metadata.nodeSwapStatus.capacity', swap, 'must be greater than zero'));
   validateDeclaredFeatures(errors, textsIn(node.status?.['declaredFeatures']));

@@ -3,17 +3,18 @@
  * @source pkg/apis/authorization/validation/validation.go
  */
 
+import { list, record } from '../../../lib/fields.ts';
 import type { FieldError } from '../field-error.ts';
 import { invalid, required } from '../field-error.ts';
 import { validateRequirement } from '../metadata.ts';
 import type { KubeObject } from '../types.ts';
 import type { Fields } from './fields.ts';
-import { fieldsIn, itemsIn, listIn, textIn, textsIn } from './fields.ts';
+import { itemsIn, textIn, textsIn } from './fields.ts';
 import { internalObject } from './internal-form.ts';
 
 export function validateAccessReview({ kind, metadata, spec }: KubeObject, namespace: string): readonly FieldError[] {
   const errors: FieldError[] = [];
-  const { resourceAttributes, nonResourceAttributes, user, groups } = fieldsIn(spec);
+  const { resourceAttributes, nonResourceAttributes, user, groups } = record(spec);
   const refuseUrl = (detail: string) =>
     errors.push(
       invalid(
@@ -32,10 +33,10 @@ export function validateAccessReview({ kind, metadata, spec }: KubeObject, names
         'exactly one of nonResourceAttributes or resourceAttributes must be specified',
       ),
     );
-  if (!kind.startsWith('Self') && !user && listIn(groups).length === 0)
+  if (!kind.startsWith('Self') && !user && list(groups).length === 0)
     errors.push(invalid('spec.user', '', 'at least one of user or group must be specified'));
-  const attributes = fieldsIn(resourceAttributes);
-  for (const name of SELECTORS) if (attributes[name]) validateSelector(errors, fieldsIn(attributes[name]), name);
+  const attributes = record(resourceAttributes);
+  for (const name of SELECTORS) if (attributes[name]) validateSelector(errors, record(attributes[name]), name);
   const isLocal = kind.startsWith('Local');
   const { name, generateName, labels, annotations, ownerReferences, finalizers, generation, resourceVersion } =
     metadata;

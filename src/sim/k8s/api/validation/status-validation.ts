@@ -4,12 +4,13 @@
  */
 
 import { parseIp } from '../../../lib/address.ts';
+import { record } from '../../../lib/fields.ts';
 import { type FieldError, forbiddenField, invalid, notSupported, required } from '../field-error.ts';
 import { pushComplaints, validateNonNegative } from '../metadata.ts';
 import { isDnsSubdomain } from '../names.ts';
 import type { KubeObject } from '../types.ts';
 import { validateUnique } from './common-validation.ts';
-import { fieldsIn, itemsIn, textIn } from './fields.ts';
+import { itemsIn, textIn } from './fields.ts';
 import { validateIp } from './network/address-validation.ts';
 
 type StatusCheck<T> = (object: T, old: T) => readonly FieldError[];
@@ -31,7 +32,7 @@ export function validateCounts(counts: string, parts = '', ready = 'readyReplica
     };
     for (const name of limited) limit(name, 'replicas', 'status.replicas');
     if (limited.length > 0) limit('availableReplicas', 'readyReplicas', ready);
-    const [collisions, before] = [status['collisionCount'], fieldsIn(old['status'])['collisionCount']];
+    const [collisions, before] = [status['collisionCount'], record(old['status'])['collisionCount']];
     if (typeof before === 'number' && (collisions === undefined || collisions < before))
       errors.push(invalid('status.collisionCount', collisions ?? 0, 'cannot be decremented'));
     return errors;
@@ -69,7 +70,7 @@ export function validateLoadBalancerIngress(
 /** The conditions of FlowSchemas and priority levels need only a unique type. */
 export function validateConditionTypes({ status }: KubeObject): readonly FieldError[] {
   const errors: FieldError[] = [];
-  const types = itemsIn(fieldsIn(status)['conditions']).map(({ type }) => textIn(type));
+  const types = itemsIn(record(status)['conditions']).map(({ type }) => textIn(type));
   validateUnique(errors, types, (i) => `status.conditions[${i}].type`);
   return [...errors, ...types.flatMap((type, i) => (type === '' ? required(`status.conditions[${i}].type`) : []))];
 }

@@ -3,13 +3,14 @@
  * @source pkg/apis/core/validation/validation.go ValidatePersistentVolumeSpec
  */
 
+import { record } from '../../../lib/fields.ts';
 import { semanticEqual } from '../equal.ts';
 import { type FieldError, forbiddenField, invalid, notSupported, required, sortedMap } from '../field-error.ts';
 import { FIELD_IMMUTABLE, pushComplaints, validateImmutable } from '../metadata.ts';
 import { isDnsSubdomain, isQualifiedName } from '../names.ts';
 import { canonicalQuantity, mustParseQuantity, quantityValue } from '../quantity.ts';
 import type { PersistentVolume, Quantity } from '../types.ts';
-import { type Fields, fieldsIn, textIn } from './fields.ts';
+import { type Fields, textIn } from './fields.ts';
 import { internalDiff, internalStruct } from './internal-form.ts';
 import { validateHostPath } from './pods/path-validation.ts';
 import { validateNodeSelector } from './pods/placement-validation.ts';
@@ -55,11 +56,11 @@ export function validatePersistentVolume({ metadata, spec }: PersistentVolume): 
   } else if (affinity !== undefined) {
     validateNodeSelector(errors, affinity.nodeSelectorTerms, 'spec.nodeAffinity.required');
   }
-  const { initiatorName, targetPortal } = fieldsIn(spec['iscsi']);
+  const { initiatorName, targetPortal } = record(spec['iscsi']);
   if (initiatorName !== undefined && `${metadata.name}:${targetPortal}`.length > 64)
     errors.push(invalid('spec.iscsi.targetportal', targetPortal, LONG_ISCSI_NAME));
   validateSources(errors, spec, 'spec');
-  if (policy === 'Recycle' && /^\/[/.]*$/.test(textIn(fieldsIn(spec['hostPath'])['path']))) {
+  if (policy === 'Recycle' && /^\/[/.]*$/.test(textIn(record(spec['hostPath'])['path']))) {
     const detail = "may not be 'recycle' for a hostPath mount of '/'";
     errors.push(forbiddenField('spec.persistentVolumeReclaimPolicy', detail));
   }
@@ -107,7 +108,7 @@ function validateSources(errors: FieldError[], spec: Fields, path: string): void
   const sources = SOURCES.filter((source) => spec[source] !== undefined);
   if (sources.length === 0) errors.push(required(path, 'must specify a volume type'));
   sources.forEach((source, i) => {
-    const given = fieldsIn(spec[source]);
+    const given = record(spec[source]);
     const field = `${path}.${source}`;
     // The real server forgets to refuse a flexVolume beside another source.
     if (i > 0 && source !== 'flexVolume')
@@ -126,8 +127,8 @@ export function validatePersistentVolumeUpdate(volume: PersistentVolume, old: Pe
   const errors: FieldError[] = [];
   const [after, before] = [sourceOf(volume.spec), sourceOf(old.spec)];
   // The Secret for expansion may be added later.
-  if (after['csi'] && before['csi'] && !fieldsIn(before['csi'])['controllerExpandSecretRef'])
-    after['csi'] = { ...fieldsIn(after['csi']), controllerExpandSecretRef: undefined };
+  if (after['csi'] && before['csi'] && !record(before['csi'])['controllerExpandSecretRef'])
+    after['csi'] = { ...record(after['csi']), controllerExpandSecretRef: undefined };
   // Only the internal form tells an empty struct from an absent one.
   const diff = SOURCES.every((source) => after[source] === before[source])
     ? ''
@@ -139,7 +140,7 @@ export function validatePersistentVolumeUpdate(volume: PersistentVolume, old: Pe
   validateImmutable(errors, volume.spec.volumeMode, old.spec.volumeMode, 'volumeMode');
   const [affinity, had] = [volume.spec['nodeAffinity'], old.spec['nodeAffinity']];
   if (had && !semanticEqual(affinity, had) && !onlyRenamesLabels(volume.spec, old.spec)) {
-    const shown = affinity ? internalStruct('VolumeNodeAffinity', fieldsIn(affinity)) : null;
+    const shown = affinity ? internalStruct('VolumeNodeAffinity', record(affinity)) : null;
     errors.push(invalid('nodeAffinity', shown, `${FIELD_IMMUTABLE}, except for updating from beta label to GA`));
   }
   if (old.spec['volumeAttributesClassName'] !== undefined && volume.spec['volumeAttributesClassName'] === undefined)

@@ -4,6 +4,7 @@
  * @source pkg/registry/core/pod/storage/{storage,eviction}.go, pkg/registry/core/serviceaccount/storage/token.go
  */
 
+import { record } from '../../../lib/fields.ts';
 import { goQuote } from '../../../lib/go-quote.ts';
 import { formatTime } from '../../../lib/time/time.ts';
 import { semanticEqual } from '../../api/equal.ts';
@@ -41,7 +42,7 @@ import {
 } from '../../api/status.ts';
 import type { Binding, CertificateSigningRequest, Condition, KubeObject, Pod, Status } from '../../api/types.ts';
 import { validateSigningStatus } from '../../api/validation/certificate-validation.ts';
-import { fieldsIn, textsIn } from '../../api/validation/fields.ts';
+import { textsIn } from '../../api/validation/fields.ts';
 import { prepareResize } from '../../api/validation/pods/pod-resize.ts';
 import { validateEphemeralUpdate } from '../../api/validation/pods/pod-update.ts';
 import type { ApiRequest, Change, Server } from '../memory.ts';
@@ -244,7 +245,7 @@ function evict(server: Server, request: ApiRequest): undefined {
   const pods = mustKind(server.me, PODS);
   const { namespace, name } = request.attributes;
   const key = storageKey(pods, namespace, name);
-  const isBeta = fieldsIn(request.http.body)['apiVersion'] === 'policy/v1beta1';
+  const isBeta = record(request.http.body)['apiVersion'] === 'policy/v1beta1';
   const decoded = decodeInNamespace(request, isBeta ? { ...EVICTION, apiVersion: 'policy/v1beta1' } : EVICTION);
   if (!decoded.ok) return refuse(request, decoded.status);
   if (decoded.object.metadata.name !== name)
@@ -283,7 +284,7 @@ function finalize(server: Server, request: ApiRequest, kind: Kind): undefined {
   const metadata = keptMetadata(wanted.object.metadata, old.metadata);
   const object = kind.defaults({ ...old, metadata, spec: wanted.object['spec'] });
   const errors = [...validateMetadataUpdate(object.metadata, old.metadata)];
-  const finalizers = textsIn(fieldsIn(object['spec'])['finalizers']);
+  const finalizers = textsIn(record(object['spec'])['finalizers']);
   for (const [i, name] of finalizers.entries())
     pushComplaints(errors, `spec.finalizers[${i}]`, name, isQualifiedName(name));
   validateKubeFinalizers(errors, finalizers, (i) => `spec.finalizers[${i}]`);

@@ -2,11 +2,12 @@
  * The FlowSchemas and PriorityLevelConfigurations that every cluster starts with.
  * @source staging/src/k8s.io/apiserver/pkg/apis/flowcontrol/bootstrap/default.go
  */
+
+import { record } from '../../../../lib/fields.ts';
 import { semanticEqual } from '../../equal.ts';
 import { type FieldError, invalid } from '../../field-error.ts';
 import type { FlowRule, FlowSubject } from '../../flow-control.ts';
 import type { KubeObject } from '../../types.ts';
-import { fieldsIn } from '../../validation/fields.ts';
 import { internalObject } from '../../validation/internal-form.ts';
 
 const API_VERSION = 'flowcontrol.apiserver.k8s.io/v1';
@@ -123,7 +124,7 @@ export function validateMandatory({ kind, metadata: { name }, spec }: KubeObject
   if (name !== 'exempt' && name !== 'catch-all') return [];
   const fixed = flowObjects('').find((each) => each.kind === kind && each.metadata.name === name)?.['spec'];
   const isExemptLevel = name === 'exempt' && kind !== 'FlowSchema';
-  const compared = (value: unknown) => (isExemptLevel ? { ...fieldsIn(value), exempt: undefined } : value);
+  const compared = (value: unknown) => (isExemptLevel ? { ...record(value), exempt: undefined } : value);
   if (semanticEqual(compared(spec), compared(fixed))) return [];
   const detail = `spec of '${name}' ${isExemptLevel ? "except the 'spec.exempt' field " : ''}must equal the fixed value`;
   return [invalid('spec', internalObject(`flowcontrol.${kind}Spec`, spec), detail)];

@@ -1,3 +1,4 @@
+import { record } from '../../../../lib/fields.ts';
 import { withFields } from '../../../../lib/map-same.ts';
 import { defineKind } from '../../kind.ts';
 import { defaultResources } from '../../pods/pod-defaults.ts';
@@ -5,7 +6,6 @@ import { canonicalQuantity } from '../../quantity.ts';
 import { age, columns } from '../../table.ts';
 import type { PersistentVolumeClaim, ResourceList } from '../../types.ts';
 import { validateClaim, validateClaimStatus, validateClaimUpdate } from '../../validation/claim-validation.ts';
-import { fieldsIn } from '../../validation/fields.ts';
 import { claimWarnings } from '../../validation/warnings.ts';
 import { classOfClaim } from '../../volume-match.ts';
 import { accessModesText, textOr } from './persistentvolumes.ts';
@@ -51,15 +51,15 @@ const OLD_SOURCES = ['/PersistentVolumeClaim', 'snapshot.storage.k8s.io/VolumeSn
 function withSources(claim: PersistentVolumeClaim, old?: PersistentVolumeClaim): PersistentVolumeClaim {
   const { dataSource, dataSourceRef, ...spec } = claim.spec;
   const hadSource = old?.spec['dataSourceRef'] !== undefined;
-  const isForeign = Boolean(fieldsIn(dataSourceRef)['namespace']);
+  const isForeign = Boolean(record(dataSourceRef)['namespace']);
   // References to other namespaces are behind a feature gate.
   const reference = isForeign && !hadSource ? undefined : dataSourceRef;
   if (reference === dataSourceRef && (isForeign || (dataSource === undefined) === (reference === undefined)))
     return claim;
-  const { apiGroup, kind } = fieldsIn(dataSource);
+  const { apiGroup, kind } = record(dataSource);
   const source = reference ?? (hadSource || OLD_SOURCES.includes(`${apiGroup ?? ''}/${kind}`) ? dataSource : undefined);
   if (source === undefined) return { ...claim, spec };
-  const { namespace: _namespace, ...local } = fieldsIn(source);
+  const { namespace: _namespace, ...local } = record(source);
   return { ...claim, spec: { ...spec, dataSource: local, dataSourceRef: source } };
 }
 

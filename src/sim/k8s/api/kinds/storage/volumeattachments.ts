@@ -1,10 +1,10 @@
+import { integer, record } from '../../../../lib/fields.ts';
 import { type FieldError, forbiddenField, required } from '../../field-error.ts';
 import { defineKind, withOldMetadata } from '../../kind.ts';
 import { pushComplaints } from '../../metadata.ts';
 import { isDnsSubdomain, isInRange } from '../../names.ts';
 import { age, columns } from '../../table.ts';
 import type { KubeObject, PersistentVolume } from '../../types.ts';
-import { fieldsIn, numberIn } from '../../validation/fields.ts';
 import { immutableSpec } from '../../validation/internal-form.ts';
 import { validateDriverName } from '../../validation/pods/volume-source-validation.ts';
 import { validateInlineVolume } from '../../validation/volume-validation.ts';
@@ -53,7 +53,7 @@ export const volumeattachments = defineKind<VolumeAttachment>({
   validateStatusUpdate({ status }) {
     const errors: FieldError[] = [];
     for (const name of ['attachError', 'detachError']) {
-      const code = numberIn(fieldsIn(fieldsIn(status)[name])['errorCode']);
+      const code = integer(record(record(status)[name])['errorCode']);
       pushComplaints(errors, `status.${name}.errorCode`, code, isInRange(code, 0, 2_147_483_647));
     }
     return errors;

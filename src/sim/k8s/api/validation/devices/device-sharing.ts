@@ -3,12 +3,13 @@
  * @source pkg/apis/resource/validation/validation.go
  */
 
+import { list, record } from '../../../../lib/fields.ts';
 import { type FieldError, forbiddenField, invalid, required } from '../../field-error.ts';
 import { pushComplaints } from '../../metadata.ts';
 import { isDnsLabel, isQualifiedName } from '../../names.ts';
 import { addQuantities, canonicalQuantity, compareQuantities, quantityValue } from '../../quantity.ts';
 import { validateCount, validateRequired, validateUnique } from '../common-validation.ts';
-import { type Fields, fieldsIn, itemsIn, listIn, textsIn } from '../fields.ts';
+import { type Fields, itemsIn, textsIn } from '../fields.ts';
 
 const MAX_COUNTERS = 32;
 const MAX_CONDITIONS = 4;
@@ -25,7 +26,7 @@ export function validateCounterSets(
   if (!validateCount(errors, sets, key === 'name' ? 8 : 2, field)) return;
   for (const [i, set] of sets.entries()) {
     validateRequired(errors, set[key], `${field}[${i}].${key}`, isDnsLabel);
-    const [names, at] = [Object.keys(fieldsIn(set['counters'])), `${field}[${i}].counters`];
+    const [names, at] = [Object.keys(record(set['counters'])), `${field}[${i}].counters`];
     if (names.length === 0) errors.push(required(at));
     else if (validateCount(errors, names, MAX_COUNTERS, at))
       for (const name of names) pushComplaints(errors, at, name, isDnsLabel(name));
@@ -59,8 +60,8 @@ const amountIn = (value: unknown) =>
 const exceeds = (left: string, right: string) => compareQuantities(left, right) > 0;
 
 export function validateRequestPolicy(errors: FieldError[], { value, requestPolicy }: Fields, field: string): void {
-  const { default: given, validValues, validRange } = fieldsIn(requestPolicy);
-  const options = listIn(validValues).map((option) => amountIn(option) ?? '0');
+  const { default: given, validValues, validRange } = record(requestPolicy);
+  const options = list(validValues).map((option) => amountIn(option) ?? '0');
   const [capacity, defaultValue] = [amountIn(value) ?? '0', amountIn(given)];
   if (options.length === 0 && !validRange) return;
   if (options.length > 0 && validRange) {
@@ -68,7 +69,7 @@ export function validateRequestPolicy(errors: FieldError[], { value, requestPoli
     errors.push(forbiddenField(field, both));
   } else if (defaultValue === undefined)
     errors.push(required(`${field}.default`, `required when ${validRange ? 'validRange' : 'validValues'} is defined`));
-  else if (validRange) validateRange(errors, fieldsIn(validRange), defaultValue, capacity, `${field}.validRange`);
+  else if (validRange) validateRange(errors, record(validRange), defaultValue, capacity, `${field}.validRange`);
   else validateOptions(errors, options, defaultValue, capacity, `${field}.validValues`);
 }
 

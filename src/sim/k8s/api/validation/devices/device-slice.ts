@@ -3,6 +3,7 @@
  * @source pkg/apis/resource/validation/validation.go
  */
 
+import { record } from '../../../../lib/fields.ts';
 import { isRecord } from '../../../../lib/is-record.ts';
 import { isStrictVersion } from '../../../../lib/versions/semver.ts';
 import type { FieldError } from '../../field-error.ts';
@@ -12,7 +13,7 @@ import { isCIdentifier, isDnsLabel, isDnsSubdomain, isLabelValue, isQualifiedNam
 import type { KubeObject, NodeSelectorTerm } from '../../types.ts';
 import { validateCount, validateUnique } from '../common-validation.ts';
 import type { Fields } from '../fields.ts';
-import { fieldsIn, itemsIn, textIn } from '../fields.ts';
+import { itemsIn, textIn } from '../fields.ts';
 import { internalObject } from '../internal-form.ts';
 import { validateNodeSelector } from '../pods/placement-validation.ts';
 import { validateDriverName } from '../pods/volume-source-validation.ts';
@@ -100,7 +101,7 @@ const isNodeSelector = (value: unknown): value is { readonly nodeSelectorTerms: 
 
 function validateDevice(errors: FieldError[], device: Fields, hasOwnPlace: boolean, field: string): void {
   pushComplaints(errors, `${field}.name`, device['name'], isDnsLabel(textIn(device['name'])));
-  const [attributes, capacities] = [fieldsIn(device['attributes']), fieldsIn(device['capacity'])];
+  const [attributes, capacities] = [record(device['attributes']), record(device['capacity'])];
   const total = Object.keys(attributes).length + Object.keys(capacities).length;
   if (total > MAX_PROPERTIES)
     errors.push(
@@ -108,13 +109,13 @@ function validateDevice(errors: FieldError[], device: Fields, hasOwnPlace: boole
     );
   for (const [name, attribute] of Object.entries(attributes)) {
     validateAttributeName(errors, name, `${field}.attributes`);
-    validateAttribute(errors, fieldsIn(attribute), `${field}.attributes[${name}]`);
+    validateAttribute(errors, record(attribute), `${field}.attributes[${name}]`);
   }
   for (const [name, capacity] of Object.entries(capacities)) {
     validateAttributeName(errors, name, `${field}.capacity`);
     const at = `${field}.capacity[${name}].requestPolicy`;
-    if (device['allowMultipleAllocations']) validateRequestPolicy(errors, fieldsIn(capacity), at);
-    else if (fieldsIn(capacity)['requestPolicy'])
+    if (device['allowMultipleAllocations']) validateRequestPolicy(errors, record(capacity), at);
+    else if (record(capacity)['requestPolicy'])
       errors.push(forbiddenField(at, 'allowMultipleAllocations must be true'));
   }
   validateDeviceTaints(errors, itemsIn(device['taints']), `${field}.taints`);

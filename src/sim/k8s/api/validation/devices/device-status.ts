@@ -5,12 +5,13 @@
 
 import { formatIp, parseCidr, parseIp } from '../../../../lib/address.ts';
 import { byteLength } from '../../../../lib/bytes.ts';
+import { list, record } from '../../../../lib/fields.ts';
 import { isRecord } from '../../../../lib/is-record.ts';
 import { duplicate, type FieldError, invalid, tooLong } from '../../field-error.ts';
 import { pushComplaints } from '../../metadata.ts';
 import { isDnsLabel } from '../../names.ts';
 import { validateCount, validateStandardConditions, validateUnique } from '../common-validation.ts';
-import { type Fields, fieldsIn, itemsIn, listIn, textIn, textsIn } from '../fields.ts';
+import { type Fields, itemsIn, textIn, textsIn } from '../fields.ts';
 import { validateDriverName } from '../pods/volume-source-validation.ts';
 import { validatePoolName } from './device-slice.ts';
 
@@ -32,10 +33,10 @@ export function validateDeviceStatuses(errors: FieldError[], given: unknown, all
     validateDeviceId(errors, status, at);
     if (!allocated.some((device) => keyOf(device) === keys[i]))
       errors.push(invalid(at, idOf(status), 'must be an allocated device in the claim'));
-    validateCount(errors, listIn(status['conditions']), 8, `${at}.conditions`);
+    validateCount(errors, list(status['conditions']), 8, `${at}.conditions`);
     validateStandardConditions(errors, status['conditions'], `${at}.conditions`);
     if (status['data'] !== undefined && status['data'] !== null) validateData(errors, status['data'], `${at}.data`);
-    validateNetwork(errors, fieldsIn(status['networkData']), `${at}.networkData`);
+    validateNetwork(errors, record(status['networkData']), `${at}.networkData`);
     if (keys.indexOf(keyOf(status)) < i) errors.push(duplicate(at, idOf(status)));
   }
 }

@@ -3,12 +3,13 @@
  * @source pkg/apis/core/validation/validation.go ValidateEndpoints, pkg/apis/discovery/validation/validation.go
  */
 
+import { record } from '../../../../lib/fields.ts';
 import { duplicate, type FieldError, invalid, notSupported, required, validateChoice } from '../../field-error.ts';
 import { pushComplaints } from '../../metadata.ts';
 import { isDnsLabel, isDnsSubdomain, isLabelValue, isPortNumber, isQualifiedName } from '../../names.ts';
 import type { Endpoint, EndpointSlice, Endpoints } from '../../types.ts';
 import { validateCount, validateUnique } from '../common-validation.ts';
-import { fieldsIn, itemsIn, textIn } from '../fields.ts';
+import { itemsIn, textIn } from '../fields.ts';
 import { PROTOCOLS } from '../pods/container-validation.ts';
 import { validateDomain, validateEndpointIp, validateIp } from './address-validation.ts';
 
@@ -101,7 +102,7 @@ function validateEndpoint(errors: FieldError[], endpoint: Endpoint, addressType:
     ['forZones', isLabelValue],
     ['forNodes', isDnsSubdomain],
   ] as const) {
-    const names = itemsIn(fieldsIn(endpoint.hints)[list]).map(({ name }) => textIn(name));
+    const names = itemsIn(record(endpoint.hints)[list]).map(({ name }) => textIn(name));
     const at = (i: number) => `${field}.hints.${list}[${i}].name`;
     if (!validateCount(errors, names, MAX_HINTS, `${field}.hints.${list}`)) return;
     validateUnique(errors, names, at);

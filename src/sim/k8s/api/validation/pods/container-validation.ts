@@ -3,6 +3,7 @@
  * @source pkg/apis/core/validation/validation.go validateContainerCommon and what it calls
  */
 
+import { list, record } from '../../../../lib/fields.ts';
 import { semanticEqual } from '../../equal.ts';
 import {
   duplicate,
@@ -19,7 +20,7 @@ import { isDnsLabel, isPortName, isPortNumber } from '../../names.ts';
 import type { Container, ContainerPort, PodSpec, Volume } from '../../types.ts';
 import { validateCount } from '../common-validation.ts';
 import type { Fields } from '../fields.ts';
-import { fieldsIn, itemsIn, listIn } from '../fields.ts';
+import { itemsIn } from '../fields.ts';
 import { validateEnvironment, validateFileVolumes } from './environment-validation.ts';
 import { validateMounts } from './mount-validation.ts';
 import { validateUsedClaims } from './pod-device-claims.ts';
@@ -233,12 +234,12 @@ function validateRestartPolicy(errors: FieldError[], container: Container, path:
   rules.forEach(({ action = '', exitCodes }, i) => {
     const rule = `${field}Rules[${i}]`;
     if (!RESTARTS.includes(String(action))) errors.push(notSupported(`${rule}.action`, action, RESTARTS));
-    const { operator = '', values } = fieldsIn(exitCodes);
+    const { operator = '', values } = record(exitCodes);
     if (exitCodes === undefined) errors.push(required(`${rule}.exitCodes`, 'must be specified'));
     else if (operator !== 'In' && operator !== 'NotIn') {
       errors.push(notSupported(`${rule}.exitCodes.operator`, operator, ['In', 'NotIn']));
     }
-    validateCount(errors, listIn(values), MAX_EXIT_CODES, `${rule}.exitCodes.values`);
+    validateCount(errors, list(values), MAX_EXIT_CODES, `${rule}.exitCodes.values`);
   });
 }
 

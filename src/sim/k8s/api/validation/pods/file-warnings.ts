@@ -3,10 +3,11 @@
  * @source pkg/api/pod/warnings.go warningsForOverlappingVirtualPaths
  */
 
+import { record } from '../../../../lib/fields.ts';
 import { goQuote } from '../../../../lib/go-quote.ts';
 import type { Volume } from '../../types.ts';
 import type { Fields } from '../fields.ts';
-import { fieldsIn, itemsIn, textIn } from '../fields.ts';
+import { itemsIn, textIn } from '../fields.ts';
 
 interface File {
   readonly path: string;
@@ -30,14 +31,14 @@ export function fileWarnings({ name, configMap, secret, downwardAPI, projected }
 }
 
 const filesOf = (given: unknown, source = ''): File[] =>
-  itemsIn(fieldsIn(given)['items']).map(({ path }) => ({ path: textIn(path), source }));
+  itemsIn(record(given)['items']).map(({ path }) => ({ path: textIn(path), source }));
 
 function projectedFiles({ configMap, secret, downwardAPI, serviceAccountToken }: Fields): File[] {
   if (serviceAccountToken)
-    return [{ path: textIn(fieldsIn(serviceAccountToken)['path']), source: 'ServiceAccountToken' }];
+    return [{ path: textIn(record(serviceAccountToken)['path']), source: 'ServiceAccountToken' }];
   if (downwardAPI) return filesOf(downwardAPI, 'DownwardAPI');
   const given = configMap ?? secret;
-  return filesOf(given, `${configMap ? 'ConfigMap' : 'Secret'} ${goQuote(textIn(fieldsIn(given)['name']))}`);
+  return filesOf(given, `${configMap ? 'ConfigMap' : 'Secret'} ${goQuote(textIn(record(given)['name']))}`);
 }
 
 function overlapsOf(files: readonly File[]): string[] {

@@ -3,13 +3,13 @@
  * @source pkg/apis/core/validation/validation.go ValidatePodSpecificAnnotations, ValidatePodSpecificAnnotationUpdates
  */
 
+import { record } from '../../../../lib/fields.ts';
 import { goQuote } from '../../../../lib/go-quote.ts';
 import type { FieldError } from '../../field-error.ts';
 import { forbiddenField, invalid } from '../../field-error.ts';
 import { MAX_INT32 } from '../../names.ts';
 import { APP_ARMOR } from '../../pods/app-armor-annotation.ts';
 import type { Pod, PodSpec, StringMap } from '../../types.ts';
-import { fieldsIn } from '../fields.ts';
 import { validateDescendingPath } from './path-validation.ts';
 import { visitContainers } from './pod-host-validation.ts';
 
@@ -65,7 +65,7 @@ export function validateProfilesAgree(
   field: string,
 ): void {
   const compare = (tool: string, key: string, profile: unknown, path: string) => {
-    const [annotation, { type, localhostProfile }] = [annotations[key], fieldsIn(profile)];
+    const [annotation, { type, localhostProfile }] = [annotations[key], record(profile)];
     if (annotation === undefined || type === undefined) return;
     const refuse = (name: string, what: string) =>
       errors.push(forbiddenField(`${path}.${name}`, `${tool} ${what} in annotation and field must match`));

@@ -3,12 +3,13 @@
  * @source pkg/apis/core/validation/validation.go validatePodExtendedResourceClaimStatus, validateContainerStatusAllocatedResourcesStatus
  */
 
+import { record } from '../../../../lib/fields.ts';
 import { duplicate, type FieldError, invalid, notSupported, required, tooLong } from '../../field-error.ts';
 import { pushComplaints } from '../../metadata.ts';
 import { isDnsLabel, isDnsSubdomain } from '../../names.ts';
 import type { Container, PodSpec } from '../../types.ts';
 import { validateRequired, validateUnique } from '../common-validation.ts';
-import { type Fields, fieldsIn, itemsIn, textIn } from '../fields.ts';
+import { type Fields, itemsIn, textIn } from '../fields.ts';
 
 const HEALTH = ['Healthy', 'Unhealthy', 'Unknown'];
 const MAX_MESSAGE = 1024;
@@ -67,7 +68,7 @@ const requests = ({ resources }: Container, name: string) => Object.hasOwn(resou
 function isUsedBy(container: Container, name: string): readonly string[] {
   if (!name.startsWith('claim:'))
     return requests(container, name) ? [] : ["must match one of the container's resource requests"];
-  const claims = itemsIn(fieldsIn(container.resources)['claims']);
+  const claims = itemsIn(record(container.resources)['claims']);
   return claims.some((claim) => name === `claim:${[claim['name'], claim['request']].filter(Boolean).join('/')}`)
     ? []
     : [

@@ -3,12 +3,12 @@
  * @source pkg/apis/core/validation/validation.go validateOS, validateLinux, validateWindows, validateHostUsers, validatePodHostName
  */
 
+import { record } from '../../../../lib/fields.ts';
 import { type FieldError, forbiddenField, invalid, notSupported, required, tooLong } from '../../field-error.ts';
 import { pushComplaints } from '../../metadata.ts';
 import { isDnsSubdomain } from '../../names.ts';
 import type { Container, PodSpec } from '../../types.ts';
 import type { Fields } from '../fields.ts';
-import { fieldsIn } from '../fields.ts';
 
 const SYSTEMS = ['linux', 'windows'];
 /** Fields that Windows pods may not set, in the order of the server's errors; a leading dot means a field of the security context. */
@@ -67,7 +67,7 @@ export function validateHostUsers(errors: FieldError[], spec: PodSpec, field: st
 
 /** Either all containers of a Windows pod run as processes of the host, or none. */
 export function validateHostProcess(errors: FieldError[], spec: PodSpec, field: string): void {
-  const hostProcessOf = (context: Fields | undefined) => fieldsIn(context?.['windowsOptions'])['hostProcess'];
+  const hostProcessOf = (context: Fields | undefined) => record(context?.['windowsOptions'])['hostProcess'];
   const ofPod = hostProcessOf(spec.securityContext);
   let [onHost, others] = [0, 0];
   visitContainers(spec, field, ({ securityContext }, path) => {

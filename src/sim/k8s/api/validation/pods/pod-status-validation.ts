@@ -3,6 +3,7 @@
  * @source pkg/apis/core/validation/validation.go ValidatePodStatusUpdate
  */
 
+import { integer, list, record } from '../../../../lib/fields.ts';
 import type { FieldError } from '../../field-error.ts';
 import { forbiddenField, invalid } from '../../field-error.ts';
 import { pushComplaints, validateImmutable } from '../../metadata.ts';
@@ -10,7 +11,7 @@ import { isDnsSubdomain, isQualifiedName, isUnixId } from '../../names.ts';
 import type { Container, ContainerStatus, Pod, PodSpec } from '../../types.ts';
 import { validateUnique } from '../common-validation.ts';
 import type { Fields } from '../fields.ts';
-import { fieldsIn, itemsIn, listIn, numberIn } from '../fields.ts';
+import { itemsIn } from '../fields.ts';
 import { validateIp } from '../network/address-validation.ts';
 import { validateAnnotationUpdate } from './pod-annotations.ts';
 import { validateDeviceHealth, validateExtendedClaim } from './pod-device-status.ts';
@@ -49,7 +50,7 @@ export function validatePodStatus(pod: Pod, oldPod: Pod): readonly FieldError[] 
       validateContainerStatus(errors, each, pod.spec, containers, `status.${statuses}[${i}]`);
   }
   const extended = status['extendedResourceClaimStatus'];
-  if (extended) validateExtendedClaim(errors, fieldsIn(extended), pod.spec);
+  if (extended) validateExtendedClaim(errors, record(extended), pod.spec);
   validateClaimStatuses(errors, itemsIn(status['resourceClaimStatuses']), pod.spec);
   const [first] = status.hostIPs ?? [];
   if (first !== undefined && first.ip !== (status.hostIP ?? ''))
@@ -65,13 +66,13 @@ function validateRestarts(
   statuses: readonly ContainerStatus[],
   old: readonly ContainerStatus[],
   spec: PodSpec,
-  list: ContainerList,
+  listName: ContainerList,
   field: string,
 ): void {
   for (const [i, { name, state }] of old.entries()) {
     if (!state?.terminated) continue;
     const now = statuses.find((each) => each.name === name);
-    if (now && !now.state?.terminated && !mayRestart(spec, list, name, state.terminated.exitCode))
+    if (now && !now.state?.terminated && !mayRestart(spec, listName, name, state.terminated.exitCode))
       errors.push(forbiddenField(`${field}[${i}].state`, 'may not be transitioned to non-terminated state'));
   }
 }
@@ -80,15 +81,15 @@ function validateContainerStatus(
   errors: FieldError[],
   status: ContainerStatus,
   spec: PodSpec,
-  list: ContainerList,
+  listName: ContainerList,
   field: string,
 ): void {
-  validateUser(errors, fieldsIn(status['user'])['linux'], `${field}.user.linux`);
+  validateUser(errors, record(status['user'])['linux'], `${field}.user.linux`);
   const devices = itemsIn(status['allocatedResourcesStatus']);
   if (devices.length === 0) return;
   const at = `${field}.allocatedResourcesStatus`;
-  const container = spec[list]?.find(({ name }) => name === status.name);
-  if (list === 'ephemeralContainers') errors.push(forbiddenField(at, 'must not be specified in container status'));
+  const container = spec[listName]?.find(({ name }) => name === status.name);
+  if (listName === 'ephemeralContainers') errors.push(forbiddenField(at, 'must not be specified in container status'));
   else validateDeviceHealth(errors, devices, container, at);
 }
 
@@ -97,25 +98,25 @@ function validateGeneration(errors: FieldError[], generation = 0, field: string)
 }
 
 /** @source pkg/api/v1/pod/util.go ContainerShouldRestart, AllContainersCouldRestart */
-function mayRestart(spec: PodSpec, list: ContainerList, name: string, exitCode: number): boolean {
-  if (list === 'ephemeralContainers') return false;
+function mayRestart(spec: PodSpec, listName: ContainerList, name: string, exitCode: number): boolean {
+  if (listName === 'ephemeralContainers') return false;
   const rulesOf = (container: Container | undefined) => itemsIn(container?.['restartPolicyRules']);
   const allRules = [...(spec.initContainers ?? []), ...spec.containers].flatMap(rulesOf);
   if (allRules.some(({ action }) => action === 'RestartAllContainers')) return true;
-  const container = spec[list]?.find((each) => each.name === name);
-  const matches = ({ operator, values }: Fields) => listIn(values).includes(exitCode) === (operator === 'In');
-  if (rulesOf(container).some(({ exitCodes }) => matches(fieldsIn(exitCodes)))) return true;
+  const container = spec[listName]?.find((each) => each.name === name);
+  const matches = ({ operator, values }: Fields) => list(values).includes(exitCode) === (operator === 'In');
+  if (rulesOf(container).some(({ exitCodes }) => matches(record(exitCodes)))) return true;
   const policy = container && (container.restartPolicy ?? spec.restartPolicy);
   return policy === 'Always' || (policy === 'OnFailure' && exitCode !== 0);
 }
 
 function validateUser(errors: FieldError[], user: unknown, field: string): void {
   if (user === undefined) return;
-  const { uid, gid, supplementalGroups } = fieldsIn(user);
-  const check = (id: unknown, name: string) => pushComplaints(errors, `${field}.${name}`, id, isUnixId(numberIn(id)));
+  const { uid, gid, supplementalGroups } = record(user);
+  const check = (id: unknown, name: string) => pushComplaints(errors, `${field}.${name}`, id, isUnixId(integer(id)));
   check(uid, 'uid');
   check(gid, 'gid');
-  for (const [i, group] of listIn(supplementalGroups).entries()) check(group, `supplementalGroups[${i}]`);
+  for (const [i, group] of list(supplementalGroups).entries()) check(group, `supplementalGroups[${i}]`);
 }
 
 function validateClaimStatuses(errors: FieldError[], statuses: readonly Fields[], { resourceClaims }: PodSpec): void {

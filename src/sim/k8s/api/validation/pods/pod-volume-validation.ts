@@ -3,6 +3,7 @@
  * @source pkg/apis/core/validation/validation.go ValidateVolumes, validateVolumeSource
  */
 
+import { record } from '../../../../lib/fields.ts';
 import { goQuote } from '../../../../lib/go-quote.ts';
 import { duplicate, type FieldError, forbiddenField, invalid, required } from '../../field-error.ts';
 import { pushComplaints } from '../../metadata.ts';
@@ -12,7 +13,6 @@ import type { PersistentVolumeClaim, Volume } from '../../types.ts';
 import { validateClaimSpec } from '../claim-validation.ts';
 import { validateTemplateMetadata } from '../common-validation.ts';
 import type { Fields } from '../fields.ts';
-import { fieldsIn } from '../fields.ts';
 import { validatePullPolicy } from './container-validation.ts';
 import { validateFieldRef, validateResourceFieldRef } from './environment-validation.ts';
 import { validateDescendingPath, validateHostPath } from './path-validation.ts';
@@ -86,13 +86,13 @@ export function validateVolumes(
 function validateVolumeSource(errors: FieldError[], volume: Volume, path: string, isPod: boolean): void {
   // The defaults make a volume without a source an emptyDir.
   const sources = SOURCES.filter((source) => volume[source] !== undefined);
-  const { initiatorName, targetPortal } = fieldsIn(volume['iscsi']);
+  const { initiatorName, targetPortal } = record(volume['iscsi']);
   if (initiatorName !== undefined && `${volume.name}:${targetPortal}`.length > 64)
     errors.push(invalid(`${path}.name`, volume.name, LONG_ISCSI_NAME));
   sources.forEach((source, i) => {
     const called = MISSPELT[source] ?? source;
     if (i > 0) errors.push(forbiddenField(`${path}.${called}`, 'may not specify more than 1 volume type'));
-    else validateSource(errors, source, fieldsIn(volume[source]), path, isPod);
+    else validateSource(errors, source, record(volume[source]), path, isPod);
   });
 }
 

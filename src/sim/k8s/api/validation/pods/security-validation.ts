@@ -3,6 +3,7 @@
  * @source pkg/apis/core/validation/validation.go ValidateSecurityContext, validatePodSpecSecurityContext
  */
 
+import { integer, list, record } from '../../../../lib/fields.ts';
 import { isRecord } from '../../../../lib/is-record.ts';
 import { steadyRegex } from '../../../../lib/regex/steady-regex.ts';
 import { duplicate, type FieldError, invalid, notSupported, required, tooLong } from '../../field-error.ts';
@@ -10,7 +11,7 @@ import { pushComplaints } from '../../metadata.ts';
 import { isDnsSubdomain, isUnixId } from '../../names.ts';
 import type { PodSpec } from '../../types.ts';
 import type { Fields } from '../fields.ts';
-import { fieldsIn, itemsIn, listIn, numberIn, textIn } from '../fields.ts';
+import { itemsIn, textIn } from '../fields.ts';
 import { internalStruct } from '../internal-form.ts';
 import { validateDescendingPath } from './path-validation.ts';
 
@@ -40,7 +41,7 @@ export function validateContainerSecurity(
         ),
       );
     if (context['privileged'] === true) refuse('`privileged` to true');
-    if (listIn(fieldsIn(context['capabilities'])['add']).includes('CAP_SYS_ADMIN'))
+    if (list(record(context['capabilities'])['add']).includes('CAP_SYS_ADMIN'))
       refuse('`capabilities.Add` CAP_SYS_ADMIN');
   }
   validateWindowsOptions(errors, context['windowsOptions'], `${field}.windowsOptions`);
@@ -51,8 +52,8 @@ export function validatePodSecurity(errors: FieldError[], spec: PodSpec, field: 
   const context = spec.securityContext;
   if (context === undefined) return;
   for (const name of ['fsGroup', 'runAsUser', 'runAsGroup']) validateId(errors, context, name, field);
-  for (const [i, group] of listIn(context['supplementalGroups']).entries())
-    pushComplaints(errors, `${field}.supplementalGroups[${i}]`, group, isUnixId(numberIn(group)));
+  for (const [i, group] of list(context['supplementalGroups']).entries())
+    pushComplaints(errors, `${field}.supplementalGroups[${i}]`, group, isUnixId(integer(group)));
   validateProcessSharing(errors, spec, field);
   validateSysctls(errors, context['sysctls'], spec, `${field}.sysctls`);
   validateOneOf(errors, context, 'fsGroupChangePolicy', ['Always', 'OnRootMismatch'], field);

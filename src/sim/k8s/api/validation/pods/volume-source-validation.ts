@@ -3,13 +3,14 @@
  * @source pkg/apis/core/validation/validation.go validateVolumeSource, ValidatePersistentVolumeSpec
  */
 
+import { integer, record } from '../../../../lib/fields.ts';
 import { steadyRegex } from '../../../../lib/regex/steady-regex.ts';
 import { type FieldError, invalid, notSupported, required, tooLong } from '../../field-error.ts';
 import { pushComplaints } from '../../metadata.ts';
 import { isDnsLabel, isDnsSubdomain, isInRange } from '../../names.ts';
 import { validateRequired } from '../common-validation.ts';
 import type { Fields } from '../fields.ts';
-import { fieldsIn, numberIn, textIn } from '../fields.ts';
+import { textIn } from '../fields.ts';
 import { validateDescendingPath, validateNoBacksteps } from './path-validation.ts';
 
 /** Required fields, in the order of the server's errors. */
@@ -63,7 +64,7 @@ export function validateSourceFields(
     const value = given[name];
     if (!value || (Array.isArray(value) && value.length === 0)) errors.push(required(`${field}.${name}`, HINTS[name]));
   }
-  const partition = numberIn(given['partition']);
+  const partition = integer(given['partition']);
   if (partition < 0 || partition > 255)
     errors.push(invalid(`${field}.partition`, partition, 'must be between 1 and 255, inclusive'));
   RULES[source]?.(errors, given, field, isPersistent);
@@ -93,10 +94,10 @@ const RULES: Readonly<Record<string, Rule>> = {
     if (!targetWWNs) return;
     if (wwids) errors.push(invalid(at, targetWWNs, 'targetWWNs and wwids can not be specified simultaneously'));
     if (lun === undefined) errors.push(required(`${field}.lun`, 'lun is required if targetWWNs is specified'));
-    else pushComplaints(errors, `${field}.lun`, lun, isInRange(numberIn(lun), 0, 255));
+    else pushComplaints(errors, `${field}.lun`, lun, isInRange(integer(lun), 0, 255));
   },
   flexVolume(errors, { options }, field) {
-    for (const key of Object.keys(fieldsIn(options)))
+    for (const key of Object.keys(record(options)))
       if (/^([^/]*\.)?(kubernetes|k8s)\.io(\/|$)/i.test(key))
         errors.push(invalid(`${field}.options[${key}]`, key, 'kubernetes.io and k8s.io namespaces are reserved'));
   },
@@ -121,7 +122,7 @@ const RULES: Readonly<Record<string, Rule>> = {
         errors.push(invalid(`${field}.${at}`, name, `must be valid format${hint}`));
     };
     if (iqn) check(textIn(iqn), 'iqn');
-    pushComplaints(errors, `${field}.lun`, lun, isInRange(numberIn(lun), 0, 255));
+    pushComplaints(errors, `${field}.lun`, lun, isInRange(integer(lun), 0, 255));
     if ((chapAuthDiscovery || chapAuthSession) && !secretRef) errors.push(required(`${field}.secretRef`));
     if (isPersistent) requireSecret(errors, { secretRef }, field, false);
     if (typeof initiatorName === 'string') check(initiatorName, 'initiatorname');
@@ -151,7 +152,7 @@ const RULES: Readonly<Record<string, Rule>> = {
 function requireSecret(errors: FieldError[], { secretRef }: Fields, field: string, hasNamespace: boolean): void {
   if (secretRef === undefined) return;
   for (const part of hasNamespace ? ['name', 'namespace'] : ['name'])
-    if (!fieldsIn(secretRef)[part]) errors.push(required(`${field}.secretRef.${part}`));
+    if (!record(secretRef)[part]) errors.push(required(`${field}.secretRef.${part}`));
 }
 
 function validateDriver(errors: FieldError[], given: Fields, field: string, isPersistent: boolean): void {
@@ -160,7 +161,7 @@ function validateDriver(errors: FieldError[], given: Fields, field: string, isPe
   for (const use of DRIVER_SECRETS) {
     const at = `${field}.${use}SecretRef`;
     if (given[`${use}SecretRef`] === undefined) continue;
-    const { name, namespace } = fieldsIn(given[`${use}SecretRef`]);
+    const { name, namespace } = record(given[`${use}SecretRef`]);
     validateRequired(errors, name, isPersistent || !name ? `${at}.name` : `${field}.name`, isDnsSubdomain);
     if (isPersistent) validateRequired(errors, namespace, `${at}.namespace`, isDnsLabel);
   }
