@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { afterAll, describe, expect, it } from 'vitest';
-import type { RealServer } from '../../../src/host/dev/bench/real-servers.ts';
+import { freePort, type RealServer } from '../../../src/host/dev/bench/real-servers.ts';
 import { makeCertificates } from '../../../src/host/serve/certificate.ts';
 import { at, objects, text } from '../../../src/sim/lib/fields.ts';
 import { createCluster } from '../../sim/k8s/controllers/cluster.ts';
@@ -142,7 +142,7 @@ function errorIn(log: string): string {
 
 function realError(program: string, flags: readonly string[]): Promise<string> {
   return new Promise((resolve) =>
-    execFile(program, [...flags, '--secure-port=0'], { timeout: PATIENCE_MS }, (_error, _stdout, log) =>
+    execFile(program, ['--secure-port=0', ...flags], { timeout: PATIENCE_MS }, (_error, _stdout, log) =>
       resolve(errorIn(log)),
     ),
   );
@@ -163,7 +163,7 @@ it.each(SCHEDULER_ERRORS)('kube-scheduler refuses to start: %s', async (expected
 });
 
 it.each(MANAGER_ERRORS)('kube-controller-manager refuses to start: %s', async (expected, line) => {
-  const flags = line.split(' ');
+  const flags = line.replace('PORT', String(await freePort())).split(' ');
   const ours = errorIn(createCluster({ nodes: 0, flags }).managerLog().join('\n'));
   expect(ours).toContain(expected);
   if (real === undefined) return;

@@ -48,6 +48,8 @@ export const SCHEDULER_ERRORS: readonly (readonly [string, object])[] = [
   ["Object 'apiVersion' is missing", { apiVersion: undefined }],
 ];
 
+/** The test replaces PORT by a free one. */
+const SERVING = '--bind-address=127.0.0.1 --secure-port=PORT';
 const IPAM = '--leader-elect=false --cluster-cidr=10.0.0.0/16';
 
 /** Flags of the controller manager. */
@@ -63,5 +65,9 @@ export const MANAGER_ERRORS: readonly (readonly [string, string])[] = [
   ['unrecognized feature gate', '--feature-gates=Magic=true'],
   ['error parsing root-ca-file', `${IPAM} --controllers=root-ca-cert-publisher --root-ca-file=/nowhere/k8sd`],
   ['error reading key', `${IPAM} --controllers=serviceaccount-token --service-account-private-key-file=/nowhere/k8sd`],
+  ['delegated authentication kubeconfig', `${SERVING} --authentication-kubeconfig=/nowhere/k8sd`],
+  ['delegated authorization kubeconfig', `${SERVING} --authorization-kubeconfig=/nowhere/k8sd`],
+  ['client CA provider', `${SERVING} --client-ca-file=/nowhere/k8sd`],
+  ['request header authentication', `${SERVING} --requestheader-client-ca-file=/nowhere/k8sd`],
   ['mask size of cluster CIDR', `${IPAM} --node-cidr-mask-size=8`],
 ];

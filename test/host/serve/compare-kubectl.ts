@@ -10,10 +10,11 @@ import { serveCluster } from './served-cluster.ts';
 
 /** Masks what differs between two clusters: random names, times, addresses, resource versions. */
 function masked(text: string): string {
+  // UIDs come first, because a part of one may look like an age.
   return text
+    .replace(/\b[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}\b/g, 'UID')
     .replace(/\b(\d+[smhd]){1,2}\b|<unknown>|<invalid>/g, 'AGE')
     .replace(/-[bcdfghjklmnpqrstvwxz2456789]{5}\b/g, '-RANDOM')
-    .replace(/\b[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}\b/g, 'UID')
     .replace(
       /\b\d{4}-\d\d-\d\dT[\d:.]+Z|\b\d{4}-\d\d-\d\d [\d:]+ \+0000 UTC|\w{3}, \d\d \w{3} \d{4} [\d:]+ [+-]\d{4}/g,
       'TIME',

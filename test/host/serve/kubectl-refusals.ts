@@ -121,6 +121,28 @@ spec:
   'k-file/kustomization.yaml': 'resources: [../toy.yaml]\n',
   'switch-label.yaml': 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a, labels: {a: true}}\n',
   'switch-version.yaml': 'apiVersion: true\nkind: ConfigMap\n',
+  'invalid.yaml': 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: fixed}\ndata: {a b: "3"}\n',
+  'unstarted.yaml': `apiVersion: apps/v1
+kind: Deployment
+metadata: {name: paused}
+spec:
+  paused: true
+  selector: {matchLabels: {a: paused}}
+  template: {metadata: {labels: {a: paused}}, spec: {containers: [{name: c, image: nginx}]}}
+---
+apiVersion: apps/v1
+kind: ReplicaSet
+metadata: {name: rs}
+spec:
+  replicas: 0
+  selector: {matchLabels: {a: rs}}
+  template: {metadata: {labels: {a: rs}}, spec: {containers: [{name: c, image: nginx}]}}
+---
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: claim}
+spec: {accessModes: [ReadWriteOnce], storageClassName: none, resources: {requests: {storage: 1Gi}}}
+`,
   'switch.yaml': 'true\n',
   'orphan.yaml': `apiVersion: v1
 kind: Node
@@ -354,6 +376,24 @@ drain ghost --dry-run=client --pod-selector=a=orphan --force
 = delete node ghost
 explain pods.nope
 logs pods/
+= create -f unstarted.yaml
+rollout history deploy paused
+= create ingress in --rule=a/=manual:80
+= create clusterrole reader --verb=get --resource=ns,nodes,pvc,svc,ingresses,rc,rs,sts,ds,deploy,cm
+= create clusterrolebinding reader --clusterrole=reader --user=reader
+describe ns default --as=reader
+describe pvc/claim rc/rc sts/sts ds/ds rs/rs --as=reader
+describe deploy/paused svc/manual ingress/in --as=reader
+cluster-info --as=reader
+get cm cm -w -o name --as=reader
+get --raw '/api/v1/pods?watch=true' --as=reader
+apply -f invalid.yaml --force
+get cm fixed -o jsonpath={.data}
+apply -f invalid.yaml -f invalid.yaml
+delete cm -l a=nope -i
+delete -f nope.yaml -i
+logs ''
+logs box,done
 `
   .trim()
   .split('\n');

@@ -8,6 +8,7 @@ import { isRecord, type JsonObject } from '../../lib/is-record.ts';
 import { memoByText } from '../../lib/memo.ts';
 import { SECOND } from '../../lib/units.ts';
 import { loadYaml } from '../../lib/yaml/load.ts';
+import { aggregateText } from '../api/field-error.ts';
 import type { HttpRequest, HttpResponse } from '../api/http.ts';
 import { isFailure } from '../api/status.ts';
 
@@ -35,7 +36,8 @@ export interface ApiClient {
   readonly waiting: { readonly request: HttpRequest; readonly tag: unknown; readonly timeoutMs: number | undefined }[];
 }
 
-type TlsFiles = Readonly<Record<'ca' | 'certificate' | 'key', string | undefined>>;
+/** Paths, and the names of the cluster and the user that they belong to. */
+type TlsFiles = Readonly<Record<'ca' | 'certificate' | 'key' | 'cluster' | 'user', string | undefined>>;
 
 export type ConfigResult =
   /** `files`: what a kubeconfig names by path instead of containing it. */
@@ -113,9 +115,9 @@ export function connectionFailure(error: string): ApiReply<never> {
 }
 
 const TLS_FILE_LABELS = [
-  ['ca', 'certificate-authority'],
-  ['certificate', 'client-cert'],
-  ['key', 'client-key'],
+  ['certificate', 'client-cert', 'user'],
+  ['key', 'client-key', 'user'],
+  ['ca', 'certificate-authority', 'cluster'],
 ] as const;
 
 /** Reads a kubeconfig with the files that it names, which are relative to its directory. @source client-go/tools/clientcmd/loader.go */
@@ -123,19 +125,21 @@ export function loadKubeconfig(io: Pick<Io, 'readFile'>, path: string, userAgent
   const read = configFromKubeconfig(io.readFile(path), path, userAgent);
   if (!read.ok) return read;
   let { config } = read;
-  for (const [part, title] of TLS_FILE_LABELS) {
+  const errors: string[] = [];
+  for (const [part, title, owner] of TLS_FILE_LABELS) {
     const name = read.files?.[part];
     if (name === undefined || name === '' || config.tls[part] !== undefined) continue;
     const file = name.startsWith('/') ? name : path.slice(0, path.lastIndexOf('/') + 1) + name;
     const text = io.readFile(file);
     if (text === undefined)
-      return {
-        ok: false,
-        error: `invalid configuration: unable to read ${title} ${file} due to open ${file}: no such file or directory`,
-      };
+      errors.push(
+        `unable to read ${title} ${file} for ${read.files?.[owner]} due to open ${file}: no such file or directory`,
+      );
     config = { ...config, tls: { ...config.tls, [part]: text } };
   }
-  return { ok: true, config };
+  return errors.length === 0
+    ? { ok: true, config }
+    : { ok: false, error: `invalid configuration: ${aggregateText(errors)}` };
 }
 
 /** Parses a kubeconfig file. `path` is only used in error texts. */
@@ -183,12 +187,18 @@ function readKubeconfig(text: string, path: string, userAgent: string): ConfigRe
       ca: textOf(cluster['certificate-authority']),
       certificate: textOf(user?.['client-certificate']),
       key: textOf(user?.['client-key']),
+      cluster: textOf(context?.['cluster']),
+      user: textOf(context?.['user']),
     },
   };
 }
 
 /** The in-cluster configuration of a pod: environment variables and the mounted service account token. */
-export function inClusterConfig(io: Io, env: Readonly<Record<string, string>>, userAgent: string): ConfigResult {
+export function inClusterConfig(
+  io: Pick<Io, 'readFile'>,
+  env: Readonly<Record<string, string>>,
+  userAgent: string,
+): ConfigResult {
   const host = env['KUBERNETES_SERVICE_HOST'];
   const port = env['KUBERNETES_SERVICE_PORT'];
   if (host === undefined || port === undefined) {

@@ -307,9 +307,6 @@ export function defineInformers<Name extends string>(
         watch(set, name, client, io);
       } else if (reply.ok) {
         watch(set, name, client, io);
-      } else if (reply.status === 410) {
-        informer.resourceVersion = '';
-        list(set, name, client, io);
       } else {
         retry(informer, name, io, reply.error);
       }

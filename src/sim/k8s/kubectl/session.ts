@@ -3,13 +3,13 @@
  * exceptions.
  */
 
-import { text } from '../../lib/fields.ts';
+import { integer, text } from '../../lib/fields.ts';
 import { isRecord, type JsonObject } from '../../lib/is-record.ts';
 import { durationMs } from '../../lib/time/time.ts';
 import { withPluginCredentials } from './access/credentials.ts';
 import { type Kubeconfig, loadKubeconfig } from './access/kubeconfig.ts';
 import { choose, type KubeconfigChoice } from './access/kubeconfig-choice.ts';
-import type { ApiConnection, CommandContext, HttpRequest, HttpResponse } from './client.ts';
+import type { ApiConnection, CommandContext, ConnectionFailure, HttpRequest, HttpResponse } from './client.ts';
 import { isFailure } from './client.ts';
 import { builtinResource, Discovery, fromAggregated, pathOf, type Resource } from './discovery.ts';
 import { Interrupted, KubectlError, StatusError, UnreachableError } from './errors.ts';
@@ -135,6 +135,13 @@ export class Session {
     return isRecord(body) ? body : {};
   }
 
+  /** The error for a streamed request that has lost its connection, or never had one. */
+  streamError({ error }: ConnectionFailure, request: HttpRequest): KubectlError {
+    const { server } = this.connection;
+    if (error === 'EOF') return new KubectlError('unexpected EOF');
+    return new UnreachableError(error, server, request.method, urlOf(server, request));
+  }
+
   /** From --request-timeout; undefined if requests have no limit. */
   get requestTimeoutMs(): number | undefined {
     const written = this.flags.text('request-timeout') || '0';
@@ -181,10 +188,9 @@ export class Session {
     if (found !== undefined) return found;
     const name = text(object, 'metadata', 'name');
     const namespace = text(object, 'metadata', 'namespace');
-    const version = apiVersion.includes('/') || apiVersion === '' ? apiVersion : apiVersion;
     throw new KubectlError(
       `resource mapping not found for name: "${name}" namespace: "${namespace}" from "${source}": ` +
-        `no matches for kind "${kind}" in version "${version}"\nensure CRDs are installed first`,
+        `no matches for kind "${kind}" in version "${apiVersion}"\nensure CRDs are installed first`,
     );
   }
 
@@ -198,14 +204,15 @@ export class Session {
     return new Discovery([...fromAggregated(core), ...fromAggregated(groups)]);
   }
 
-  /** If the server cannot be reached, the real client logs five failed discovery attempts before it gives up. */
+  /** If the server cannot be reached or refuses, the real client logs five failed discovery attempts before it gives up. */
   private *firstContact(): Task<unknown> {
     const request: HttpRequest = { method: 'GET', path: '/api', headers: { Accept: aggregatedAccept } };
     for (let attempt = 1; ; attempt++) {
       try {
         return yield* this.request(request);
-      } catch (error) {
-        if (!(error instanceof UnreachableError)) throw error;
+      } catch (failure) {
+        const error = withoutStatusBody(failure);
+        if (!(error instanceof UnreachableError || error instanceof StatusError)) throw error;
         const problem = error.message
           .replace('/api"', `/api?timeout=${this.flags.text('request-timeout').replace(/^0?$/, '32s')}"`)
           .replaceAll('"', '\\"');
@@ -250,11 +257,18 @@ function isTooBusy({ status, body }: HttpResponse): boolean {
   return status === 429 && typeof body === 'string';
 }
 
+/** Where client-go does not decode the response, as in discovery, it knows only the status code of a refusal. */
+export function withoutStatusBody(error: unknown): unknown {
+  if (!(error instanceof StatusError)) return error;
+  return statusErrorOf({ status: integer(error.status, 'code'), body: 'unknown', warnings: [] });
+}
+
 /** The error for a status code above 399. For plain-text responses, it has client-go's generic message. */
 export function statusErrorOf(answer: HttpResponse): StatusError {
   if (isRecord(answer.body) && text(answer.body, 'kind') === 'Status') return new StatusError(answer.body);
   const body = typeof answer.body === 'string' ? answer.body : '';
   const generic: Readonly<Record<number, readonly [string, string]>> = {
+    400: ['BadRequest', 'the server rejected our request for an unknown reason'],
     401: ['Unauthorized', 'the server has asked for the client to provide credentials'],
     403: ['Forbidden', body],
     404: ['NotFound', 'the server could not find the requested resource'],

@@ -22,7 +22,7 @@ import { deadlineAfter, waitDeleted } from '../read/waiting.ts';
 import { collect, queryOf, type ResourceInfo, select } from '../resources.ts';
 import type { Session } from '../session.ts';
 import { FILE_FLAGS, PRINT_FLAGS, type Subcommand } from '../subcommand.ts';
-import type { Task } from '../task.ts';
+import { catching, type Task } from '../task.ts';
 import {
   dryRunOf,
   lastApplied,
@@ -174,18 +174,18 @@ function* patchApplied(session: Session, info: ResourceInfo, first: JsonObject):
         query: writeQuery(session, { validate: true }),
       });
     } catch (error) {
-      const retriable = error instanceof StatusError && error.reason === 'Conflict' && attempt <= 5;
-      if (!retriable) {
-        if (
-          session.flags.is('force') &&
-          error instanceof StatusError &&
-          ['Conflict', 'Invalid'].includes(error.reason)
-        ) {
-          return yield* replaceByForce(session, info, modified);
-        }
-        throw patchError(error, info, body);
+      const reason = error instanceof StatusError ? error.reason : '';
+      if (reason !== 'Conflict' || attempt > 5) {
+        if (!session.flags.is('force') || !['Conflict', 'Invalid'].includes(reason))
+          throw patchError(withSource(error, 'patching', info.source), info, compactJson(body));
+        return yield* catching(replaceByForce(session, info, modified, live), (failure) => {
+          throw patchError(failure, info, `${compactJson(modified)}\n`);
+        });
       }
-      live = (yield* liveObject(session, info)) ?? live;
+      if (attempt > 1) yield* session.connection.sleep(1000);
+      live = yield* catching(session.get(info.resource, info.namespace, info.name), (failure) => {
+        throw patchError(failure, info, '');
+      });
     }
   }
 }
@@ -202,17 +202,17 @@ function refuseConflicts(info: ResourceInfo, modified: JsonObject, live: JsonObj
   );
 }
 
-function patchError(error: unknown, info: ResourceInfo, patch: JsonObject): unknown {
-  if (!(error instanceof StatusError) || error.reason === 'Invalid') return error;
-  const written = JSON.stringify(patch);
-  return withSource(
-    error,
-    `applying patch:\n${written}\nto:\n${describeInfo(info)}\nfor: "${info.source}": error when patching`,
-    info.source,
-  );
+function patchError(error: unknown, info: ResourceInfo, patch: string): unknown {
+  return withSource(error, `applying patch:\n${patch}\nto:\n${describeInfo(info)}\nfor:`, info.source);
 }
 
-function* replaceByForce(session: Session, info: ResourceInfo, modified: JsonObject): Task<JsonObject> {
+/** Deletes the object and creates it again. If the server refuses the new one, restores the old one. */
+function* replaceByForce(
+  session: Session,
+  info: ResourceInfo,
+  modified: JsonObject,
+  old: JsonObject,
+): Task<JsonObject> {
   const options = {
     gracePeriod: session.flags.number('grace-period'),
     force: true,
@@ -225,12 +225,21 @@ function* replaceByForce(session: Session, info: ResourceInfo, modified: JsonObj
     { ...info, deadlineMs: deadlineAfter(session, session.flags.durationMs('timeout')) },
     uid,
   );
-  return yield* session.object({
-    method: 'POST',
-    path: pathOf(info.resource, info.namespace),
-    query: writeQuery(session),
-    body: modified,
-  });
+  const path = pathOf(info.resource, info.namespace);
+  const create = (object: JsonObject) =>
+    session.object({ method: 'POST', path, query: writeQuery(session), body: withoutResourceVersion(object) });
+  try {
+    return yield* create(modified);
+  } catch (error) {
+    if (!(error instanceof KubectlError)) throw error;
+    yield* catching(create(old), (second) => {
+      if (!(second instanceof KubectlError)) throw second;
+      throw new KubectlError(
+        `An error occurred force-replacing the existing object with the newly provided one:\n\n${error.message}.\n\nAdditionally, an error occurred attempting to restore the original object:\n\n${second.message}`,
+      );
+    });
+    throw error;
+  }
 }
 
 /** The last applied manifest, from the annotation. */

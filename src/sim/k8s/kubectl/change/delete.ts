@@ -37,11 +37,14 @@ function* deleteObjects(session: Session): Task<undefined> {
     throw new KubectlError('at least one resource must be specified to use a selector');
   }
   const { infos, errors } = yield* select(session, { ...queryOf(session, flags.args), fetch: 'none' });
-  if (flags.is('interactive') && !(yield* confirmed(session, infos))) {
-    session.out('deletion is cancelled\n');
-    return undefined;
-  }
   const failures = errors.filter((error) => !isIgnored(error, ignoreMissing));
+  if (flags.is('interactive')) {
+    throwAll(failures);
+    if (infos.length === 0 || !(yield* confirmed(session, infos))) {
+      session.out(infos.length === 0 ? 'No resources found\n' : 'deletion is cancelled\n');
+      return undefined;
+    }
+  }
   const deleted: { info: ResourceInfo; uid: string }[] = [];
   for (const info of infos) {
     yield* collect(failures, function* () {
@@ -160,7 +163,8 @@ function* confirmed(session: Session, infos: readonly ResourceInfo[]): Task<bool
   session.out(`${infos.length} resource(s):\n`);
   for (const info of infos) session.out(`${kindName(info.resource)}/${info.name}\n`);
   session.out('Do you want to continue? (y/N): ');
-  return (yield* session.context.readStdin()).trim().toLowerCase() === 'y';
+  const [answer = ''] = (yield* session.context.readStdin()).split('\n');
+  return answer.trim().toLowerCase() === 'y';
 }
 
 export const deleteCommand: Subcommand = {

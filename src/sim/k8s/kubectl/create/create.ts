@@ -63,8 +63,8 @@ export function* create(session: Session): Task<undefined> {
   const failures: KubectlError[] = [];
   for (const info of infos) {
     yield* collect(failures, function* () {
-      let object = info.object;
-      if (flags.is('edit')) object = yield* edited(session, object);
+      let object = flags.is('edit') ? yield* edited(session, info.object) : info.object;
+      if (object === undefined) return;
       if (flags.is('save-config')) object = withLastApplied(object);
       object = withCause(session, object);
       if (dryRun !== 'client') object = yield* post(session, object, info.namespace, info.source);
@@ -76,9 +76,14 @@ export function* create(session: Session): Task<undefined> {
   return undefined;
 }
 
-function* edited(session: Session, object: JsonObject): Task<JsonObject> {
-  const written = (yield* settled(session.context.edit?.(toYaml(object), '/tmp/kubectl-edit.yaml'))) ?? toYaml(object);
-  return parseManifests(written, 'edited file')[0]?.object ?? object;
+/** @returns undefined if the user has cancelled the edit */
+function* edited(session: Session, object: JsonObject): Task<JsonObject | undefined> {
+  const original = toYaml(object);
+  const written = (yield* settled(session.context.edit?.(original, '/tmp/kubectl-edit.yaml'))) ?? original;
+  const result = written === original ? undefined : parseManifests(written, 'edited file')[0]?.object;
+  if (result === undefined)
+    session.err(`Edit cancelled, ${written === original ? 'no changes made' : 'saved file was empty'}.\n`);
+  return result;
 }
 
 /** Creates an object. The error names the file that it came from. */

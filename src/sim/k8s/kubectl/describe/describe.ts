@@ -5,7 +5,7 @@
 
 import { nameOf } from '../../../lib/fields.ts';
 import { KubectlError, StatusError, throwAll } from '../errors.ts';
-import { queryOf, type ResourceInfo, type Selection, select } from '../resources.ts';
+import { collect, queryOf, type ResourceInfo, type Selection, select } from '../resources.ts';
 import type { Session } from '../session.ts';
 import { FILE_FLAGS, type Subcommand } from '../subcommand.ts';
 import { settled, type Task } from '../task.ts';
@@ -103,16 +103,19 @@ function* describe(session: Session): Task<undefined> {
   const { infos, errors } = selection;
   if (yield* describedByPrefix(session, selection)) return undefined;
   let first = true;
+  const failures: KubectlError[] = [];
   for (const info of infos) {
-    session.out(`${first ? '' : '\n\n'}${yield* describeOne(session, info)}`);
-    first = false;
+    yield* collect(failures, function* () {
+      session.out(`${first ? '' : '\n\n'}${yield* describeOne(session, info)}`);
+      first = false;
+    });
   }
   if (infos.length === 0 && errors.length === 0) {
     session.err(
       flags.is('all-namespaces') ? 'No resources found\n' : `No resources found in ${session.namespace} namespace.\n`,
     );
   }
-  throwAll(errors);
+  throwAll([...errors, ...new Map(failures.map((error) => [error.message, error])).values()]);
   return undefined;
 }
 

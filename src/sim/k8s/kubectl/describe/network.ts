@@ -16,15 +16,14 @@ import type { JsonObject } from '../../../lib/is-record.ts';
 import { civilTime } from '../../../lib/time/time.ts';
 import { KubectlError } from '../errors.ts';
 import type { Task } from '../task.ts';
-import { type DescribeTarget, heading } from './source.ts';
+import { type DescribeTarget, heading, orNone } from './source.ts';
 import { selectorText, timeMs } from './writer.ts';
 
 export function* describeService(subject: DescribeTarget): Task<void> {
   const { w, object } = subject;
   const spec = record(object, 'spec');
-  const slices = yield* subject.list('endpointslices', namespaceOf(object), {
-    labelSelector: `kubernetes.io/service-name=${nameOf(object)}`,
-  });
+  const labelSelector = `kubernetes.io/service-name=${nameOf(object)}`;
+  const slices = yield* orNone(subject.list('endpointslices', namespaceOf(object), { labelSelector }));
   const listed = (field: string): string => texts(spec, field).join(',');
   heading(subject);
   w.metadata(object);
@@ -184,10 +183,10 @@ function* backendText(subject: DescribeTarget, backend: JsonObject): Task<string
   const number = integer(service, 'port', 'number');
   const title = `${name}:${number === 0 ? text(service, 'port', 'name') : number}`;
   const namespace = namespaceOf(subject.object);
-  const slices = yield* subject.list('endpointslices', namespace, {
-    labelSelector: `kubernetes.io/service-name=${name}`,
-  });
   try {
+    const slices = yield* subject.list('endpointslices', namespace, {
+      labelSelector: `kubernetes.io/service-name=${name}`,
+    });
     const target = yield* subject.get('services', namespace, name);
     const port = objects(target, 'spec', 'ports').find(
       (each) =>

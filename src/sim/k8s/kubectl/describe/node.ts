@@ -50,7 +50,12 @@ export function* describeNode(subject: DescribeTarget): Task<void> {
   if (texts(node, 'spec', 'podCIDRs').length > 0) w.field('PodCIDRs', texts(node, 'spec', 'podCIDRs').join(','));
   if (text(node, 'spec', 'providerID') !== '') w.field('ProviderID', text(node, 'spec', 'providerID'));
   const fieldSelector = `spec.nodeName=${nameOf(node)},status.phase!=Succeeded,status.phase!=Failed`;
-  pods(subject, yield* subject.list('pods', '', { fieldSelector }));
+  try {
+    pods(subject, yield* subject.list('pods', '', { fieldSelector }));
+  } catch (error) {
+    if (!(error instanceof StatusError) || error.reason !== 'Forbidden') throw error;
+    w.field('Pods', 'not authorized');
+  }
   w.events(subject.events);
 }
 

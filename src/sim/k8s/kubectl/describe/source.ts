@@ -5,7 +5,7 @@ import type { JsonObject } from '../../../lib/is-record.ts';
 import { pathOf } from '../discovery.ts';
 import { KubectlError } from '../errors.ts';
 import type { Session } from '../session.ts';
-import type { Task } from '../task.ts';
+import { catching, type Task } from '../task.ts';
 import { DescribeWriter } from './writer.ts';
 
 export class DescribeTarget {
@@ -21,20 +21,9 @@ export class DescribeTarget {
     this.w = new DescribeWriter(session.connection.now());
   }
 
-  /** Items of a list; [] if the server does not have the resource or denies access. */
   *list(type: string, namespace: string, query: Record<string, string> = {}): Task<readonly JsonObject[]> {
-    try {
-      const resource = yield* this.session.mapping(type);
-      const list = yield* this.session.object({
-        method: 'GET',
-        path: pathOf(resource, namespace),
-        query: { ...query, limit: '500' },
-      });
-      return objects(list, 'items');
-    } catch (error) {
-      if (error instanceof KubectlError) return [];
-      throw error;
-    }
+    const path = pathOf(yield* this.session.mapping(type), namespace);
+    return objects(yield* this.session.object({ method: 'GET', path, query: { ...query, limit: '500' } }), 'items');
   }
 
   *get(type: string, namespace: string, name: string): Task<JsonObject> {
@@ -47,7 +36,7 @@ export class DescribeTarget {
     const selector = [`involvedObject.name=${nameOf(this.object)}`, `involvedObject.namespace=${namespace}`];
     if (kind !== '') selector.push(`involvedObject.kind=${kind}`);
     if (uid !== '') selector.push(`involvedObject.uid=${uid}`);
-    return yield* this.list('events', namespace, { fieldSelector: selector.join(',') });
+    return yield* orNone(this.list('events', namespace, { fieldSelector: selector.join(',') }));
   }
 
   *loadEvents(): Task<void> {
@@ -76,6 +65,14 @@ export class DescribeTarget {
 }
 
 export type Describer = (subject: DescribeTarget) => Task<void> | void;
+
+/** For the lists whose errors kubectl ignores. */
+export function orNone(items: Task<readonly JsonObject[]>): Task<readonly JsonObject[]> {
+  return catching(items, (error) => {
+    if (error instanceof KubectlError) return [];
+    throw error;
+  });
+}
 
 /** Name and, for namespaced kinds, Namespace. */
 export function heading({ w, object }: DescribeTarget, withNamespace = true): void {

@@ -4,9 +4,10 @@ import { at, has, integer, nameOf, objects, record, text, texts } from '../../..
 import type { JsonObject } from '../../../lib/is-record.ts';
 import { humanDuration } from '../../../lib/time/time.ts';
 import { findNewReplicaSet, ownedReplicaSets } from '../change/replica-sets.ts';
-import type { Task } from '../task.ts';
+import { KubectlError } from '../errors.ts';
+import { catching, type Task } from '../task.ts';
 import { describePodTemplate } from './containers.ts';
-import { type DescribeTarget, heading } from './source.ts';
+import { type DescribeTarget, heading, orNone } from './source.ts';
 import { controllerOf, selectorText, timeMs } from './writer.ts';
 
 export function* describeDeployment(subject: DescribeTarget): Task<void> {
@@ -37,7 +38,7 @@ export function* describeDeployment(subject: DescribeTarget): Task<void> {
 }
 
 function* replicaSets({ session, object, w }: DescribeTarget): Task<void> {
-  const owned = yield* ownedReplicaSets(session, object);
+  const owned = yield* orNone(ownedReplicaSets(session, object));
   const current = findNewReplicaSet(object, owned);
   const old = owned.filter((each) => each !== current);
   if (owned.length === 0) return;
@@ -66,7 +67,11 @@ export function* describeReplicaSet(subject: DescribeTarget): Task<void> {
     'Replicas',
     `${integer(object, 'status', 'replicas')} current / ${integer(object, 'spec', 'replicas')} desired`,
   );
-  w.field('Pods Status', yield* subject.podsStatus(selector));
+  const pods = yield* catching(subject.podsStatus(selector), (error) => {
+    if (controller || !(error instanceof KubectlError)) throw error;
+    return `error in fetching pods: ${error.message}`;
+  });
+  w.field('Pods Status', pods);
   describePodTemplate(w, record(object, 'spec', 'template'));
   w.conditions(object, ['Type', 'Status', 'Reason'], [0]);
   w.events(subject.events);

@@ -7,10 +7,10 @@ import { nameOf, objects, text } from '../../../lib/fields.ts';
 import { isRecord, type JsonObject } from '../../../lib/is-record.ts';
 import { inGoOrder } from '../../api/encoding/encode.ts';
 import { pathOf } from '../discovery.ts';
-import { KubectlError } from '../errors.ts';
+import { KubectlError, StatusError } from '../errors.ts';
 import { outputPrinter } from '../output/printers.ts';
 import { resolvePath } from '../paths.ts';
-import type { Session } from '../session.ts';
+import { type Session, withoutStatusBody } from '../session.ts';
 import type { Subcommand } from '../subcommand.ts';
 import { catching, type Task } from '../task.ts';
 
@@ -74,9 +74,10 @@ function* logOf(session: Session, namespace: string, pod: string, container: str
   const path = pathOf(yield* session.mapping('pods'), namespace, pod, 'log');
   const frame = (word: string): string =>
     `==== ${word} logs for container ${container} of pod ${namespace}/${pod} ====\n`;
-  const log = yield* catching(session.request({ method: 'GET', path, query: { container } }), (error: unknown) => {
-    if (error instanceof KubectlError) return `Request log error: ${error.message}\n`;
-    throw error;
+  const log = yield* catching(session.request({ method: 'GET', path, query: { container } }), (failure) => {
+    const error = withoutStatusBody(failure);
+    if (!(error instanceof KubectlError)) throw error;
+    return `Request log error: ${error.message}${error instanceof StatusError ? ` (get pods ${pod})` : ''}\n`;
   });
   return `${frame('START')}${typeof log === 'string' ? log : ''}${frame('END')}`;
 }

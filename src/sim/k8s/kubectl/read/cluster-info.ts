@@ -4,10 +4,10 @@ import { compareText, list, nameOf, namespaceOf, objects, text } from '../../../
 import type { JsonObject } from '../../../lib/is-record.ts';
 import { alignTabs } from '../../../lib/tabwriter.ts';
 import { apiVersionOf, groupVersionsOf, pathOf, type Resource } from '../discovery.ts';
-import { KubectlError, UnreachableError, usageError } from '../errors.ts';
+import { KubectlError, usageError } from '../errors.ts';
 import { outputPrinter } from '../output/printers.ts';
 import { toYaml } from '../output/yaml.ts';
-import type { Session } from '../session.ts';
+import { type Session, withoutStatusBody } from '../session.ts';
 import type { Subcommand } from '../subcommand.ts';
 import type { Task } from '../task.ts';
 import { clusterInfoDumpCommand } from './cluster-dump.ts';
@@ -44,7 +44,7 @@ function* version(session: Session): Task<undefined> {
       server = yield* session.object({ method: 'GET', path: '/version' });
     } catch (error) {
       if (!(error instanceof KubectlError)) throw error;
-      failure = error;
+      failure = withoutStatusBody(error);
     }
   }
   const all = { clientVersion, kustomizeVersion, ...(server === undefined ? {} : { serverVersion: server }) };
@@ -62,9 +62,9 @@ function* version(session: Session): Task<undefined> {
 function skewWarning(session: Session, clientVersion: ClientVersion, server: JsonObject | undefined): void {
   const minor = Number.parseInt(text(server, 'minor'), 10);
   if (Number.isNaN(minor) || Math.abs(minor - Number(clientVersion.minor)) <= 1) return;
-  session.err(
-    `WARNING: version difference between client (1.${clientVersion.minor}) and server (1.${minor}) exceeds the supported minor version skew of +/-1\n`,
-  );
+  const warning = `version difference between client (1.${clientVersion.minor}) and server (1.${minor}) exceeds the supported minor version skew of +/-1`;
+  if (session.flags.is('warnings-as-errors')) throw new KubectlError(warning);
+  session.warn(warning);
 }
 
 const hint = "\nTo further debug and diagnose cluster problems, use 'kubectl cluster-info dump'.\n";
@@ -81,7 +81,7 @@ function* clusterInfo(session: Session): Task<undefined> {
     for (const service of objects(found, 'items')) session.out(serviceLine(connection.server, service));
     session.out(hint);
   } catch (error) {
-    if (error instanceof UnreachableError) session.out(hint);
+    if (error instanceof KubectlError) session.out(hint);
     throw error;
   }
   return undefined;
@@ -108,8 +108,9 @@ function* apiVersions(session: Session): Task<undefined> {
     const core = yield* session.request({ method: 'GET', path: '/api' });
     const versions = [...groupVersionsOf(groups), ...list(core, 'versions').map(String)];
     session.out(`${[...new Set(versions)].sort(compareText).join('\n')}\n`);
-  } catch (error) {
-    if (!(error instanceof UnreachableError)) throw error;
+  } catch (failure) {
+    const error = withoutStatusBody(failure);
+    if (!(error instanceof KubectlError)) throw error;
     throw new KubectlError(
       `couldn't get available api versions from server: ${error.message.replace('/apis"', '/api?timeout=32s"')}`,
     );

@@ -9,7 +9,7 @@ import { alignTabs, terminalSafe } from '../../../lib/tabwriter.ts';
 import { isFailure } from '../client.ts';
 import { DescribeWriter, timeMs } from '../describe/writer.ts';
 import { apiVersionOf, pathOf } from '../discovery.ts';
-import { KubectlError } from '../errors.ts';
+import { KubectlError, StatusError } from '../errors.ts';
 import { outputPrinter } from '../output/printers.ts';
 import type { Session } from '../session.ts';
 import { PRINT_FLAGS, type Subcommand } from '../subcommand.ts';
@@ -69,7 +69,8 @@ export function* events(session: Session): Task<undefined> {
     },
   };
   yield* follow(session.connection.watch(request), (event) => {
-    if (isFailure(event) || event.type === 'ERROR') return 'end';
+    if (isFailure(event)) return 'end';
+    if (event.type === 'ERROR') throw new StatusError(event.object);
     if ((event.type === 'ADDED' || event.type === 'MODIFIED') && wanted(event.object))
       session.out(`${alignTabs(line(session, new DescribeWriter(session.connection.now()), event.object))}\n`);
     return undefined;

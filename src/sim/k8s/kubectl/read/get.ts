@@ -8,7 +8,7 @@ import { isRecord, type JsonObject } from '../../../lib/is-record.ts';
 import { ageOf } from '../../../lib/time/time.ts';
 import { isFailure } from '../client.ts';
 import { apiVersionOf, kindName, pathOf, type Resource } from '../discovery.ts';
-import { KubectlError, RawExit, throwAll, usageError } from '../errors.ts';
+import { KubectlError, RawExit, StatusError, throwAll, usageError } from '../errors.ts';
 import { outputPrinter } from '../output/printers.ts';
 import { isTable, type TableOptions, TablePrinter } from '../output/table.ts';
 import { queryOf, type ResourceInfo, type ResourceQuery, select } from '../resources.ts';
@@ -59,12 +59,14 @@ function* raw(session: Session): Task<number> {
   const request = { ...rawTarget(session), method: 'GET' as const };
   if ('watch' in request.query) {
     const events = session.connection.watch({ ...request, headers: session.headers });
-    const status = yield* follow(events, (event) => {
-      if (isFailure(event)) return 1;
+    yield* follow(events, (event) => {
+      if (isFailure(event)) throw session.streamError(event, request);
+      // The server reports only an expired version as an event.
+      if (event.type === 'ERROR' && event.object['code'] !== 410) throw new StatusError(event.object);
       session.out(`{"type":"${event.type}","object":${rawText(event.object).trimEnd()}}\n`);
       return undefined;
     });
-    return status ?? 0;
+    return 0;
   }
   printRaw(session, yield* session.request(request));
   return 0;
@@ -232,11 +234,11 @@ function* watch(session: Session, asTables: boolean): Task<number> {
     );
   }
   const [single] = infos;
-  const source = lists[0]?.list ?? single?.object;
   yield* followChanges(session, query, resource, {
     namespace: lists[0]?.namespace ?? single?.namespace ?? '',
     name: lists.length === 0 ? (single?.name ?? '') : '',
-    resourceVersion: text(source, 'metadata', 'resourceVersion'),
+    // The version of a single object may be older than the server's history.
+    resourceVersion: lists.length === 0 ? '0' : text(lists[0]?.list, 'metadata', 'resourceVersion'),
     table: asTables,
     show,
   });
@@ -269,10 +271,16 @@ function* followChanges(session: Session, query: ResourceQuery, resource: Resour
     },
     ...(what.table ? { accept: 'table' as const } : {}),
   };
+  // The watch of one object starts with its current state.
+  let isShown = what.name !== '';
   yield* follow(session.connection.watch(request), (event) => {
     if (isFailure(event)) return 'end';
     if (event.type === 'BOOKMARK') return undefined;
-    if (event.type === 'ERROR') throw new KubectlError(text(event.object, 'message') || 'watch closed');
+    if (event.type === 'ERROR') throw new StatusError(event.object);
+    if (isShown) {
+      isShown = false;
+      return undefined;
+    }
     what.show(
       what.table ? event.object : { apiVersion: apiVersionOf(resource), kind: resource.kind, ...event.object },
       event.type,

@@ -8,7 +8,7 @@ import type { JsonObject } from '../../../lib/is-record.ts';
 import { goTimeProblem } from '../../../lib/time/go-time-errors.ts';
 import { isFailure } from '../client.ts';
 import { pathOf } from '../discovery.ts';
-import { KubectlError, StatusError, throwAll, UnreachableError, usageError } from '../errors.ts';
+import { KubectlError, StatusError, throwAll, usageError } from '../errors.ts';
 import { select } from '../resources.ts';
 import { type Session, statusErrorOf } from '../session.ts';
 import type { Subcommand } from '../subcommand.ts';
@@ -94,7 +94,11 @@ function sourcesOf(session: Session, pods: readonly JsonObject[]): Source[] {
 }
 
 function* podsOfTarget(session: Session, target: string): Task<JsonObject[]> {
-  const { infos, errors } = yield* select(session, { args: [target], defaultType: 'pods', latest: true });
+  const { infos, errors } = yield* select(session, {
+    args: target === '' ? [] : [target],
+    defaultType: 'pods',
+    latest: true,
+  });
   const [error] = errors;
   if (error instanceof StatusError && error.isNotFound) {
     throw new KubectlError(`error from server (NotFound): ${error.message} in namespace "${session.namespace}"`);
@@ -151,9 +155,7 @@ function* consume(session: Session, { pod, container }: Source): Task<void> {
     const chunks = session.connection.stream({ ...request, headers: session.headers });
     yield* follow(chunks, (chunk) => {
       if (typeof chunk === 'string') print(chunk);
-      else if (isFailure(chunk))
-        throw new UnreachableError(chunk.error, session.connection.server, 'GET', request.path);
-      else throw statusErrorOf(chunk);
+      else throw isFailure(chunk) ? session.streamError(chunk, request) : statusErrorOf(chunk);
     });
   } catch (error) {
     if (!flags.is('ignore-errors') || !(error instanceof KubectlError)) throw error;
