@@ -109,7 +109,7 @@ function invalidStatus({ path, from }: OpenRequest, body: unknown): string | und
   // A patch names the uid, so that it fails for a new object of the same name.
   if (body.details?.causes?.some(({ field }) => field === 'metadata.uid') === true) return undefined;
   // The clock went back while a Job ran. As in a real cluster, the write passes once the clock has caught up.
-  if (body.message.endsWith('must be equal to or after `startTime`')) return undefined;
+  if (body.message?.endsWith('must be equal to or after `startTime`') === true) return undefined;
   return `${from} wrote an invalid status: ${body.message}`;
 }
 
