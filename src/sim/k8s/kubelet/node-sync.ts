@@ -46,7 +46,7 @@ export function registerNode(me: KubeletMemory, io: Io): void {
 
 /** Computes the node's status, and reports it if it changed or the last report is too old. */
 export function syncNodeStatus(me: KubeletMemory, io: Io): void {
-  // With --register-node=false, it reports as soon as somebody else has created the Node.
+  // With --register-node=false, the kubelet does not create its Node. It reports its status once the Node exists.
   if (!me.registered && me.config?.registerNode === false && me.node !== undefined) {
     me.registered = true;
     adoptConditions(me, me.node);

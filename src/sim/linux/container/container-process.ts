@@ -49,7 +49,7 @@ export function runOutOfMemory(io: Io, config: ContainerProcessConfig | undefine
   if (config !== undefined) io.send(config.shim, { type: 'OUT_OF_MEMORY', container: config.container });
 }
 
-/** The main process of the container. For a process that an exec has started, and its children, that is another one. */
+/** The id of the container's main process, also when the caller runs in an exec. */
 export function mainProcessOf(io: Pick<Io, 'self'>): string {
   return io.self.replace(/\/exec-\d+(\/.*)?$/, '');
 }
