@@ -1,7 +1,7 @@
 /** Sends a real client's request into the simulation and writes the response, whole or as a stream. */
 
 import type { ParsedRequest } from '../../shell/laptop/http/convert-request.ts';
-import { eventLine, LOG_HEADERS, watchHeaders, wireOf } from '../../shell/laptop/http/reply.ts';
+import { bufferOf, eventLine, LOG_HEADERS, watchHeaders, wireOf } from '../../shell/laptop/http/reply.ts';
 import type { AnswerEvent } from '../../sim/cluster/world.ts';
 import type { HttpRequest, HttpResponse } from '../../sim/k8s/api/http.ts';
 import type { ClientRequest, LiveWorld } from './live-world.ts';
@@ -35,25 +35,25 @@ export function answerCall(
       begin();
       const now = performance.now();
       if (unreadBytes === 0 || response.writableLength < unreadBytes) readAtMs = now;
-      for (const line of linesOf(event.item, form)) response.write(line);
+      for (const line of linesOf(event.item, form)) if (line.length > 0) response.write(line);
       unreadBytes = response.writableLength;
       if (unreadBytes > MAX_UNREAD_BYTES && now - readAtMs > PATIENCE_MS) response.destroy();
       return;
     }
     isOver = true;
     if (!event.ok) breakOff();
-    else if (response.headersSent) response.end('');
+    else if (response.headersSent) response.end();
     else {
       const given = event.body;
       const answer = { ...given, body: translate(given.body) };
       const { status, headers, content } = wireOf(answer, form, isPretty || request.path === '/version');
       if (streams !== undefined && status === 200 && content.length === 0) {
         begin();
-        response.end('');
+        response.end();
         return;
       }
       response.writeHead(status, status === 304 ? headers : { ...headers, 'content-length': String(content.length) });
-      response.end(content);
+      endWith(response, content);
     }
   };
   const call = live.ask(askingOf(from, request), listener);
@@ -67,9 +67,15 @@ export function answerCall(
   if (streams !== undefined) live.whenOpen(call, begin);
 }
 
+/** Over HTTP/2, Node frees the chunks that still wait to be sent when an empty one follows, and sends that memory. So no chunk may be empty. */
+export function endWith(response: Response, content: Buffer): void {
+  if (content.length === 0) response.end();
+  else response.end(content);
+}
+
 /** Returns events one by one, so that the caller notices when the client stops reading. */
-function linesOf(item: unknown, form: ParsedRequest['form']): readonly (string | Buffer)[] {
-  return Array.isArray(item) ? item.map((event) => eventLine(event, form)) : [String(item)];
+function linesOf(item: unknown, form: ParsedRequest['form']): readonly Buffer[] {
+  return Array.isArray(item) ? item.map((event) => eventLine(event, form)) : [bufferOf(String(item))];
 }
 
 /** The last input made from a request. A repeated request reuses it. */

@@ -13,7 +13,7 @@ import { BODY_LIMIT } from '../../sim/k8s/api/http.ts';
 import { forbidden, internalError, methodNotAllowed, requestEntityTooLarge } from '../../sim/k8s/api/status.ts';
 import type { ClientTls } from '../../sim/kernel/io.ts';
 import { WHERE_TO_REPORT } from '../../sim/lib/project-address.ts';
-import { answerCall } from './answer.ts';
+import { answerCall, endWith } from './answer.ts';
 import { HOST } from './host.ts';
 import type { Identities } from './identity.ts';
 import type { LiveWorld } from './live-world.ts';
@@ -30,8 +30,10 @@ export interface Response {
   setHeader(name: string, value: string): unknown;
   writeHead(status: number, headers: Readonly<Record<string, string | string[]>>): unknown;
   flushHeaders?(): void;
-  write(content: string | Buffer): boolean;
-  end(content: string | Buffer): unknown;
+  /** Must not be empty; see `endWith`. */
+  write(content: Buffer): boolean;
+  end(): unknown;
+  end(content: Buffer): unknown;
   /** Aborts this response only; others on the same connection continue. */
   destroy(): unknown;
   on(event: 'close', listener: () => void): unknown;
@@ -169,7 +171,7 @@ function listen(server: Server, port: number): Promise<number> {
 function answerPlainly(response: Response, answer: HttpResponse): void {
   const { status, headers, content } = wireOf(answer, PLAIN_FORM, true);
   response.writeHead(status, headers);
-  response.end(content);
+  endWith(response, content);
 }
 
 /** An exception in our code fails one request, not the whole server. */

@@ -64,8 +64,10 @@ async function pass(
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {
-  const bytes = await takeBody(request).catch(() => undefined);
-  if (bytes === undefined) {
+  const bytes = await takeBody(request).catch(() => null);
+  if (bytes === undefined || bytes === null) {
+    if (bytes === undefined)
+      options.complain(`not simulated: a request of more than 3 MiB through port ${options.port}`);
     connection.destroy();
     return;
   }

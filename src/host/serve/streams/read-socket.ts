@@ -39,8 +39,8 @@ export function serveRead(
 ): void {
   let websocket: WebSocket | undefined;
   let head = '';
-  const send = (content: string | Buffer) => {
-    for (const message of messagesOf(Buffer.from(content))) websocket?.send(message);
+  const send = (content: Buffer) => {
+    for (const message of messagesOf(content)) websocket?.send(message);
   };
   const response: Response = {
     get headersSent() {
@@ -54,7 +54,7 @@ export function serveRead(
       if (status === 200)
         upgrade((opened) => {
           websocket = opened;
-          send('');
+          send(Buffer.alloc(0));
         });
       else {
         const lines = Object.entries({ ...headers, connection: 'close' }).map(
@@ -67,8 +67,8 @@ export function serveRead(
       if (content.length > 0) send(content);
       return true;
     },
-    end(content) {
-      if (websocket === undefined) socket.end(Buffer.concat([Buffer.from(head), Buffer.from(content)]));
+    end(content: Buffer = Buffer.alloc(0)) {
+      if (websocket === undefined) socket.end(Buffer.concat([Buffer.from(head), content]));
       else {
         response.write(content);
         websocket.close(1000);

@@ -27,7 +27,8 @@ class Stream extends Duplex implements SpdyStream {
   override _read(): void {}
 
   override _write(chunk: Buffer, _encoding: string, done: () => void): void {
-    this.#send(chunk, 0);
+    for (let at = 0; at < chunk.length; at += MAX_FRAME_LENGTH)
+      this.#send(chunk.subarray(at, at + MAX_FRAME_LENGTH), 0);
     done();
   }
 

@@ -41,7 +41,15 @@ const MAX_MESSAGE_LENGTH = 4 * 1024 * 1024;
 
 /** The negotiated subprotocol. We send it ourselves, because the library rejects names with a slash. */
 const agreed = new WeakMap<IncomingMessage, string>();
-const websockets = new WebSocketServer({ noServer: true, maxPayload: MAX_MESSAGE_LENGTH, perMessageDeflate: false });
+/** After `close`, the library drops what the client has not read within this time. Its default of 30 s would cut off the output of a slow reader. */
+const CLOSE_TIMEOUT_MS = 24 * 3_600_000;
+const websocketOptions = {
+  noServer: true,
+  maxPayload: MAX_MESSAGE_LENGTH,
+  perMessageDeflate: false,
+  closeTimeout: CLOSE_TIMEOUT_MS,
+};
+const websockets = new WebSocketServer(websocketOptions);
 websockets.on('headers', (headers, request) => {
   const protocol = agreed.get(request);
   if (protocol) headers.push(`Sec-WebSocket-Protocol: ${protocol}`);

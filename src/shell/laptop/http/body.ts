@@ -8,6 +8,7 @@ import { builtInKind } from '../../../sim/k8s/api/kinds.ts';
 import { parseApiPath, parseApiVersion } from '../../../sim/k8s/api/path.ts';
 import { badRequest, unsupportedMediaType } from '../../../sim/k8s/api/status.ts';
 import type { Status } from '../../../sim/k8s/api/types.ts';
+import { textOf } from '../../../sim/lib/bytes.ts';
 import { jsonSyntaxError } from '../../../sim/lib/go-json.ts';
 import { YamlError } from '../../../sim/lib/yaml/cursor.ts';
 import { readYaml } from '../../../sim/lib/yaml/nodes.ts';
@@ -25,7 +26,7 @@ export type ReadBody = ParsedBody | { readonly problem: Status };
 /** Parses the body. @returns the API server's error Status if it is invalid */
 export function readBody(bytes: Buffer, contentType: string, method: HttpRequest['method'], path: string): ReadBody {
   const type = (contentType.split(';')[0] ?? '').trim().toLowerCase();
-  if (isProxyPath(path)) return { body: bytes.length === 0 ? undefined : bytes.toString() };
+  if (isProxyPath(path)) return { body: bytes.length === 0 ? undefined : textOf(bytes) };
   if (bytes.length === 0 && method === 'DELETE') return { body: undefined };
   // A method that the path does not support is rejected before its body is parsed.
   const place = parseApiPath(path);

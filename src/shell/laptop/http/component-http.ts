@@ -5,7 +5,7 @@ import { methodNotAllowed, requestEntityTooLarge } from '../../../sim/k8s/api/st
 import { textOf } from '../../../sim/lib/bytes.ts';
 import { readBody } from './body.ts';
 import { type ParsedRequest, parseRequest } from './convert-request.ts';
-import { eventLine, PLAIN_FORM, watchHeaders, wireOf } from './reply.ts';
+import { bufferOf, eventLine, PLAIN_FORM, watchHeaders, wireOf } from './reply.ts';
 
 export interface ComponentCall {
   /** Undefined if no component supports the method; the response is then already known. */
@@ -54,7 +54,7 @@ export const UNKNOWN_VERB: HttpResponse = { status: 405, body: methodNotAllowed(
 
 function withBody({ request }: ParsedRequest, contentType: string, body: string | undefined): HttpRequest {
   if (request.method === 'GET') return request;
-  const bytes = Buffer.from(body ?? '');
+  const bytes = bufferOf(body ?? '');
   const read =
     bytes.length > BODY_LIMIT
       ? { problem: requestEntityTooLarge(`limit is ${BODY_LIMIT}`) }

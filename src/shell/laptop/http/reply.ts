@@ -4,6 +4,7 @@ import { builtInType, escaped, inGoOrder, listedType } from '../../../sim/k8s/ap
 import type { HttpResponse } from '../../../sim/k8s/api/http.ts';
 import { isFailure, notAcceptable, notSimulated } from '../../../sim/k8s/api/status.ts';
 import { toYaml } from '../../../sim/k8s/kubectl/output/yaml.ts';
+import { bytesOf } from '../../../sim/lib/bytes.ts';
 import { isRecord } from '../../../sim/lib/is-record.ts';
 import { jsonBytes } from './json-bytes.ts';
 import { type AcceptedForm, PROTOBUF_TYPE } from './media-types.ts';
@@ -28,7 +29,7 @@ export function wireOf(
 ): Wire {
   const headers: Record<string, string | string[]> = { ...COMMON, ...headersOf(body), ...given };
   if (warnings.length > 0) headers['warning'] = withinLimit(warnings).map(warningHeader);
-  if (typeof body === 'string' || body === undefined) return { status, headers, content: Buffer.from(body ?? '') };
+  if (typeof body === 'string' || body === undefined) return { status, headers, content: bufferOf(body ?? '') };
   const mismatch = status < 400 && isRecord(body) ? partialMismatch(body, form) : undefined;
   if (mismatch !== undefined) return wireOf({ status: 406, body: notAcceptable(mismatch) }, form, true);
   const shown = inForm(body, form);
@@ -58,6 +59,11 @@ export function wireOf(
       form,
     );
   return hasField(body, 'paths') && hasField(body, 'info') ? withTag(wire, form) : wire;
+}
+
+/** Logs and the answers of pods may hold bytes that are not UTF-8, which `Buffer.from` would replace. */
+export function bufferOf(text: string): Buffer {
+  return Buffer.from(bytesOf(text).buffer);
 }
 
 /** The tags of the last documents, because hashing takes longer than comparing. */

@@ -162,9 +162,10 @@ export interface MachineInfo {
 export interface ServedCall {
   readonly call: CallId;
   readonly request: HttpRequest;
-  /** Path of the followed log, and the number of lines already sent. */
+  /** Path of the followed log. */
   log: string;
-  sent: number;
+  /** Time of the last line that was sent, and how many of the sent lines have that time. */
+  sent?: { readonly at: number; readonly count: number };
   /** What `limitBytes` still allows. */
   bytesLeft?: number;
   /** Call to the runtime that is cancelled when the client disconnects. */

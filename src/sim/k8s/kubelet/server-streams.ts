@@ -43,7 +43,7 @@ export function serveLog(
     return;
   }
   served.log = log;
-  served.sent = lines.at(-1)?.at ?? -1;
+  served.sent = endOf(lines);
   if (limit > 0) served.bytesLeft = limit;
   io.watchFiles(log);
   if (text !== '') sendLog(me, io, served, text);
@@ -63,9 +63,10 @@ export function streamNewLogLines(me: KubeletMemory, io: Io, path: string): void
   for (const served of me.served.values()) {
     if (served.log !== path) continue;
     const query = served.request.query ?? {};
-    const fresh = newLines(io.readLog(path), served.sent);
+    const lines = io.readLog(path);
+    const fresh = linesAfter(lines, served.sent);
     if (fresh.length === 0) continue;
-    served.sent = fresh.at(-1)!.at;
+    served.sent = endOf(lines);
     if (served.request.path.startsWith('/attach/')) for (const line of fresh) sendAttached(io, served, line);
     else sendLog(me, io, served, fresh.map((line) => lineText(line, query)).join(''));
   }
@@ -281,10 +282,15 @@ function selected(
   return result;
 }
 
-function newLines(lines: readonly LogLine[], since: number): LogLine[] {
-  const fresh: LogLine[] = [];
-  for (let i = lines.length - 1; i >= 0 && lines[i]!.at > since; i--) fresh.unshift(lines[i]!);
-  return fresh;
+/** A place in a log that stays valid when its oldest lines are removed. */
+function endOf(lines: readonly LogLine[]): NonNullable<ServedCall['sent']> {
+  const at = lines.at(-1)?.at ?? -1;
+  return { at, count: lines.length - 1 - lines.findLastIndex((line) => line.at < at) };
+}
+
+function linesAfter(lines: readonly LogLine[], { at, count } = { at: -1, count: 0 }): readonly LogLine[] {
+  const first = lines.findLastIndex((line) => line.at < at) + 1;
+  return lines.slice(first).filter((line, index) => line.at > at || index >= count);
 }
 
 function lineText({ at, wallMs, text, isPartial }: LogLine, query: Readonly<Record<string, string>>): string {

@@ -92,7 +92,7 @@ export function handleRequest(
   }
   const config = me.config;
   if (port === config?.readOnlyPort) {
-    serveReadOnly(me, io, { call, request: body, log: '', sent: 0 });
+    serveReadOnly(me, io, { call, request: body, log: '' });
     return;
   }
   const token = tokenOf(body);
@@ -112,7 +112,7 @@ export function handleRequest(
     return;
   }
   const id = me.nextServed++;
-  const waiting: ServedCall = { call, request: body, log: '', sent: 0 };
+  const waiting: ServedCall = { call, request: body, log: '' };
   me.served.set(id, waiting);
   const subject = isAnonymous ? undefined : parseCertificates(clientCertificate)[0]?.subject;
   const user = subject?.cn ?? 'system:anonymous';
@@ -132,7 +132,7 @@ function serveReadOnly(me: KubeletMemory, io: Io, waiting: ServedCall): void {
 /** Authenticates a bearer token with a TokenReview. */
 function authenticateToken(me: KubeletMemory, io: Io, call: CallId, body: HttpRequest, token: string): void {
   const id = me.nextServed++;
-  const waiting: ServedCall = { call, request: body, log: '', sent: 0 };
+  const waiting: ServedCall = { call, request: body, log: '' };
   me.served.set(id, waiting);
   const owner = me.tokens.get(token);
   if (owner !== undefined && io.wallMs() < owner.untilMs) authorize(me, io, id, waiting, owner.user, owner.groups);

@@ -9,8 +9,7 @@ import { type DiskSpace, diskSpace, isFull, memoryDirectories, sharedMemoryAt } 
 import { addHardLink, contentPath, removeHardLink, renameHardLink } from './hard-links.ts';
 import { type HostMount, mountsOf, setMount, throughMounts } from './mounts.ts';
 import { followLinks, mountedPath, putNode, sourceOf, within } from './resolve-path.ts';
-
-const LOG_LINES = 2_000;
+import { rotateLog } from './rotate-log.ts';
 
 export interface Files {
   read(process: Process, path: string): string | undefined;
@@ -369,7 +368,7 @@ export function createFiles(kernel: Kernel): Files {
       }
       const line: LogLine = { at: state.now, wallMs: wallMs(state, hostName), text, ...marks };
       lines.push(line);
-      if (lines.length > LOG_LINES * 1.25) lines.splice(0, lines.length - LOG_LINES);
+      rotateLog(lines, state.now);
       // `kubectl logs -f` and the like watch a log as a file; systemd unit logs are not files.
       if (name.startsWith('/')) changed(host, name);
     },
