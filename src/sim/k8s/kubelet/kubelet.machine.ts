@@ -25,6 +25,7 @@ import { containerMachine } from './containers/container.machine.ts';
 import { hookDone } from './containers/hook-results.ts';
 import type { PodResponse } from './containers/http-get.ts';
 import { collectImages } from './containers/image-collection.ts';
+import { requestSync, syncPod } from './containers/probe-timers.ts';
 import { probeDue } from './containers/probes.ts';
 import { measureMemory } from './eviction.ts';
 import { informers, type KubeletMemory, newKubelet } from './memory.ts';
@@ -361,6 +362,7 @@ function handleTimer(me: KubeletMemory, io: Io, event: KubeletEvent): void {
     case 'CONTAINER_TIMER':
     case 'REFRESH_OBJECTS':
     case 'REFRESH_TOKEN':
+    case 'SYNC_POD':
     case 'STATUS_RETRY':
     case 'DEADLINE_EXCEEDED':
       handlePodTimer(me, io, event);
@@ -381,8 +383,13 @@ function handlePodTimer(me: KubeletMemory, io: Io, event: PodTimer): void {
     case 'CONTAINER_TIMER': {
       const container = pod.containers.find(({ name }) => name === event.container);
       if (container !== undefined) sendToContainer(me, io, pod, container, { type: event.name, isDelay: true });
+      // The real kubelet retries a container in a sync of its whole pod.
+      requestSync(io, pod);
       return;
     }
+    case 'SYNC_POD':
+      syncPod(io, pod);
+      return;
     case 'REFRESH_OBJECTS':
       refreshObjects(me, io, pod);
       return;

@@ -23,7 +23,7 @@ export type PodTimer =
   | { readonly type: 'POD_TIMER'; readonly uid: string; readonly name: string }
   | { readonly type: 'CONTAINER_TIMER'; readonly uid: string; readonly container: string; readonly name: string }
   | { readonly type: 'REFRESH_TOKEN'; readonly uid: string; readonly object: string }
-  | { readonly type: 'REFRESH_OBJECTS' | 'STATUS_RETRY' | 'DEADLINE_EXCEEDED'; readonly uid: string };
+  | { readonly type: 'REFRESH_OBJECTS' | 'SYNC_POD' | 'STATUS_RETRY' | 'DEADLINE_EXCEEDED'; readonly uid: string };
 
 export function setTimer(io: Io, key: string, delayUs: Us, event: KubeletTimer): void {
   io.setTimer(key, delayUs, event);

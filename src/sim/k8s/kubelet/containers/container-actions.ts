@@ -11,7 +11,7 @@ import { containerConfig, writeHostsFile } from './container-config.ts';
 import type { ContainerContext } from './container-context.ts';
 import { environmentObjects } from './environment.ts';
 import { ensureImages } from './images.ts';
-import { beginProbes, endProbes, isStillProbed } from './probe-timers.ts';
+import { beginProbes, endProbes, isStillProbed, requestSync } from './probe-timers.ts';
 
 const FIRST_BACK_OFF_MS = 10_000;
 const RESYNC_MS = 10_000;
@@ -109,6 +109,7 @@ export function recordExit(context: ContainerContext): void {
   container.ready = false;
   container.started = false;
   if (container.waiting?.reason !== POST_START_ERROR) container.waiting = undefined;
+  requestSync(io, pod);
   const ended = container.current;
   if (ended !== undefined)
     io.note(`container ${container.name} of pod ${pod.key} ended: ${ended.reason} (exit code ${ended.exitCode})`);

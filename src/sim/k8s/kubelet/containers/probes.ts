@@ -1,5 +1,5 @@
 /**
- * Liveness, readiness and startup probes: one timer for each while the container runs, and thresholds of consecutive results.
+ * Liveness, readiness and startup probes: runs them, and applies the thresholds of consecutive results. `probe-timers.ts` decides when.
  * A probe that keeps passing costs only one request and one reply.
  * @source pkg/kubelet/prober/worker.go, prober.go
  */
@@ -34,7 +34,15 @@ import {
   MAX_REQUESTS,
   type PodResponse,
 } from './http-get.ts';
-import { arm, armOthers, endProbes, isStillProbed, probeOf, timerOf } from './probe-timers.ts';
+import {
+  beginProbes,
+  continueProbing,
+  endProbes,
+  isStillProbed,
+  probeOf,
+  requestSync,
+  takeTick,
+} from './probe-timers.ts';
 import { withRefusal } from './refusals.ts';
 
 export interface ProbeTag {
@@ -51,7 +59,7 @@ type ProbeReply = ReplyEvent<unknown, PodResponse> | ConnectedEvent;
 
 const TITLES = { startup: 'Startup', liveness: 'Liveness', readiness: 'Readiness' };
 
-/** Runs a probe whose timer has expired, and sets the next timer. */
+/** Runs a probe whose timer has expired. */
 export function probeDue(
   me: KubeletMemory,
   io: Io,
@@ -60,7 +68,7 @@ export function probeDue(
   const pod = me.pods.get(event.uid);
   const container = pod?.containers.find(({ name }) => name === event.container);
   const state = container?.probes.get(event.probe);
-  if (pod === undefined || container === undefined || state === undefined) return;
+  if (pod === undefined || container === undefined || state?.isActive !== true) return;
   if (container.state !== 'Running' && container.state !== 'Stopping' && !isStillProbed(pod)) {
     endProbes(io, pod, container);
     return;
@@ -68,9 +76,7 @@ export function probeDue(
   const spec = containerSpec(pod.pod, container.name);
   const probe = spec === undefined ? undefined : probeOf(spec, event.probe);
   if (spec === undefined || probe === undefined) return;
-  arm(io, pod, container, event.probe, probe, false);
-  if (state.busy) return;
-  state.busy = true;
+  takeTick(io, state);
   runProbe(me, io, pod, container, spec, event.probe, probe);
 }
 
@@ -79,8 +85,7 @@ export function handleProbeReply(me: KubeletMemory, io: Io, tag: ProbeTag, event
   const pod = me.pods.get(tag.uid);
   const container = pod?.containers.find(({ name }) => name === tag.container);
   const state = container?.probes.get(tag.probe);
-  if (pod === undefined || container === undefined || state === undefined || container.current?.id !== tag.id) return;
-  state.busy = false;
+  if (pod === undefined || container === undefined || state?.busy !== true || container.current?.id !== tag.id) return;
   const spec = containerSpec(pod.pod, container.name);
   const probe = spec === undefined ? undefined : probeOf(spec, tag.probe);
   if (spec === undefined || probe === undefined) return;
@@ -99,7 +104,6 @@ export function handleProbeReply(me: KubeletMemory, io: Io, tag: ProbeTag, event
       const warning = `${TITLES[tag.probe]} probe warning: Probe terminated redirects, Response body: ${response.body ?? ''}`;
       recordContainerEvent(me, io, pod, container, 'Warning', 'ProbeWarning', warning);
     } else if (count + 1 < MAX_REQUESTS) {
-      state.busy = true;
       const redirected = { to, count: count + 1 };
       requestPage(io, container, `${host}:${containerPort(spec, to.port)}`, to, { ...tag, redirected }, probe);
       return;
@@ -142,8 +146,7 @@ export function handleExecProbeReply(
   const state = container.probes.get(kind);
   const spec = containerSpec(pod.pod, container.name);
   const probe = spec === undefined ? undefined : probeOf(spec, kind);
-  if (state === undefined || probe === undefined) return;
-  state.busy = false;
+  if (state?.busy !== true || probe === undefined) return;
   recordResult(me, io, pod, container, kind, probe, state, commandProblem(result, probe));
 }
 
@@ -169,6 +172,7 @@ function recordResult(
   state: ProbeState,
   problem: Problem,
 ): void {
+  continueProbing(io, pod, container, kind, state);
   const passing = problem === undefined;
   countResult(container, kind, passing ? 'successful' : 'failed');
   // Fast path: the probe passes, as before.
@@ -191,9 +195,12 @@ function recordResult(
       container.ready = passing;
       me.dirty.add(pod.uid);
       io.note(`container ${container.name} of pod ${pod.key} is ${passing ? 'ready' : 'not ready'}`);
+      requestSync(io, pod);
     }
-  } else if (!passing) fail(me, io, pod, container, kind, probe);
-  else if (kind === 'startup' && before !== true) started(me, io, pod, container);
+  } else if (!passing) {
+    state.streak = 0;
+    fail(me, io, pod, container, kind, probe);
+  } else if (kind === 'startup') started(me, io, pod, container);
 }
 
 function countResult(container: ContainerWorker, kind: ProbeKind, result: string): void {
@@ -204,13 +211,9 @@ function countResult(container: ContainerWorker, kind: ProbeKind, result: string
 }
 
 function started(me: KubeletMemory, io: Io, pod: PodWorker, container: ContainerWorker): void {
-  const spec = containerSpec(pod.pod, container.name);
-  if (spec === undefined) return;
   container.started = true;
-  if (spec.readinessProbe === undefined) container.ready = true;
-  io.clearTimer(timerOf(pod, container, 'startup'));
-  armOthers(io, pod, container, spec);
-  me.dirty.add(pod.uid);
+  endProbes(io, pod, container, ['startup']);
+  beginProbes(me, io, pod, container);
   progress({ me, io, pod });
   settle(me, io, pod);
 }
@@ -254,9 +257,7 @@ function runProbe(
   const port = containerPort(spec, httpGet?.port ?? tcpSocket?.port ?? grpc?.port ?? 1);
   if (typeof port === 'string') {
     const state = container.probes.get(kind);
-    if (state === undefined) return;
-    state.busy = false;
-    recordResult(me, io, pod, container, kind, probe, state, { errored: port });
+    if (state !== undefined) recordResult(me, io, pod, container, kind, probe, state, { errored: port });
   } else if (httpGet !== undefined) requestPage(io, container, `${httpGet.host || ip}:${port}`, httpGet, tag, probe);
   else if (tcpSocket !== undefined) io.connect(`${tcpSocket.host || ip}:${port}`, { tag, timeoutMs });
   else if (grpc !== undefined) io.request(`${ip}:${port}`, healthRequest(grpc.service ?? ''), { tag, timeoutMs });
@@ -267,11 +268,15 @@ function runProbe(
   }
 }
 
-/** In a probe's command, references resolve only to variables with a literal `value` in the pod spec. */
+/**
+ * In a probe's command, a reference gives the variable's `value` as it is written in the pod spec, so one with `valueFrom` is empty.
+ * @source pkg/kubelet/container/helpers.go ExpandContainerCommandOnlyStatic
+ */
 function staticCommand({ env = [] }: Container, probe: Probe): readonly string[] {
   const command = probe.exec?.command ?? [];
   if (!command.some((word) => word.includes('$('))) return command;
-  return command.map((word) => expandReferences(word, (name) => env.find((each) => each.name === name)?.value));
+  const values = new Map(env.map(({ name, value = '' }) => [name, value]));
+  return command.map((word) => expandReferences(word, (name) => values.get(name)));
 }
 
 function problemOf(event: ProbeReply, ip: string, spec: Container, probe: Probe): Problem {

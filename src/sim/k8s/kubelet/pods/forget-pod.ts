@@ -18,7 +18,7 @@ export function forgetPod(me: KubeletMemory, io: Io, worker: PodWorker): void {
   const rest = (me.byName.get(worker.key) ?? []).filter((uid) => uid !== worker.uid);
   if (rest.length === 0) me.byName.delete(worker.key);
   else me.byName.set(worker.key, rest);
-  for (const timer of ['refresh', 'status', 'deadline']) io.clearTimer(`pod/${worker.uid}/${timer}`);
+  for (const timer of ['refresh', 'sync', 'status', 'deadline']) io.clearTimer(`pod/${worker.uid}/${timer}`);
   for (const id of [...worker.oldSandboxes, worker.sandboxId])
     if (id !== '') criRequest<'RemovePodSandbox'>(io, { method: 'RemovePodSandbox', id });
   releasePodFiles(me, io, worker.uid);

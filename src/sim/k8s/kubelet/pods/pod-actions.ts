@@ -11,6 +11,7 @@ import {
   sandboxConfig,
   writeResolvConf,
 } from '../containers/container-config.ts';
+import { startTickers } from '../containers/probe-timers.ts';
 import { runContainer } from '../containers/run-container-chart.ts';
 import { isNeeded, stopInTurn } from '../containers/termination.ts';
 import type { KubeletMemory } from '../memory.ts';
@@ -52,6 +53,7 @@ export function runSandbox(context: PodContext): void {
   }
   if (!pod.mounted && !mount(context)) return;
   if (pod.sandboxId !== '') {
+    startTickers(me, io, pod);
     pod.next.push({ type: 'SANDBOX_READY' });
     return;
   }
@@ -65,6 +67,7 @@ export function runSandbox(context: PodContext): void {
   }
   const config = me.config;
   if (config === undefined) return;
+  startTickers(me, io, pod);
   // A copied pod got its devices on the original node.
   if (hasDeviceClaims(pod.pod.spec) && me.copy?.pods.includes(pod.uid) !== true) {
     const message = `Failed to prepare dynamic resources: ${NO_ALLOCATION}`;

@@ -5,10 +5,12 @@
 
 import type { Io } from '../../../kernel/io.ts';
 import { formatTime, parseTime } from '../../../lib/time/time.ts';
+import { semanticEqual } from '../../api/equal.ts';
 import { podCgroups } from '../../api/protocols/pod-cgroups.ts';
 import type { Pod } from '../../api/types.ts';
 import type { Delta } from '../../client/informer.ts';
 import { klog } from '../../client/klog.ts';
+import { requestSync } from '../containers/probe-timers.ts';
 import type { KubeletMemory } from '../memory.ts';
 import { environmentView } from '../objects.ts';
 import { recordPodEvent } from '../record.ts';
@@ -189,6 +191,9 @@ function changed(me: KubeletMemory, io: Io, worker: PodWorker, pod: Pod): void {
   const { labels, annotations } = pod.metadata;
   const isRelabelled = before.metadata.labels !== labels || before.metadata.annotations !== annotations;
   if (worker.mounted && isRelabelled && showsMetadata(pod)) setUpVolumes(me, io, worker, environmentView(me, worker));
+  const isUpdated =
+    !semanticEqual(before.metadata.labels, labels) || !semanticEqual(before.metadata.annotations, annotations);
+  if (isUpdated || before.metadata.generation !== pod.metadata.generation) requestSync(io, worker);
   if (before.metadata.generation === pod.metadata.generation) {
     if (before.status?.conditions !== pod.status?.conditions && pod.spec.readinessGates !== undefined)
       me.dirty.add(worker.uid);

@@ -18,11 +18,20 @@ export type ContainerKind = 'init' | 'sidecar' | 'main' | 'ephemeral';
 export type ProbeKind = 'liveness' | 'readiness' | 'startup';
 
 export interface ProbeState {
+  readonly periodUs: Us;
+  /** No probe runs before this tick, not even at a sync of the pod. */
+  readonly firstTick: Us;
+  /** The next tick that no probe has used. While the probe is not active it may be past; ticks follow it each period. */
+  nextTick: Us;
+  /** End of the initial delay of the container's current instance. */
+  notBefore: Us;
+  /** The current instance of the container is being probed. */
+  isActive: boolean;
   /** Number of consecutive equal results. */
   streak: number;
   /** The result that `streak` counts; undefined before the first one. */
   passing: boolean | undefined;
-  /** Result after applying the thresholds. Readiness starts as false, the others as undefined. */
+  /** Result after applying the thresholds. Undefined until the current instance has one. */
   result: boolean | undefined;
   /** A probe is running. */
   busy: boolean;
@@ -139,6 +148,10 @@ export interface PodWorker {
   /** Objects that the pod uses: `configmap/x` → the object, or an error message. */
   readonly objects: Map<string, KubeObject | string>;
   mountFailures: number;
+  /** When a sync last probed its unready containers. */
+  syncedAt: Us;
+  /** Another sync follows the next one as soon as it can. */
+  isSyncRepeated: boolean;
   /** Grace period with which its containers are stopped, once it is deleted or has a verdict. */
   graceSeconds: number;
   /** Set when the kubelet itself ends the pod: rejection, eviction or deadline. */
@@ -275,6 +288,8 @@ export function newPodWorker(pod: Pod, isStatic: boolean, nowMs: number): PodWor
     wanted: new Set(),
     objects: new Map(),
     mountFailures: 0,
+    syncedAt: 0,
+    isSyncRepeated: false,
     graceSeconds: 30,
     verdict: undefined,
     hasStorageLimit: limitsStorage(pod.spec),
