@@ -58,7 +58,8 @@ export function testNode({
     for (const [path, text] of Object.entries(content))
       putFile(state.hosts.get(name)!.files, path, { content: text, modifiedMs: 0 });
   const known = state.hosts.get(host)!.files;
-  for (const [path, text] of Object.entries(files)) {
+  // The laptop's name server does not run, and a pull needs one.
+  for (const [path, text] of Object.entries({ '/etc/resolv.conf': 'nameserver 8.8.8.8\n', ...files })) {
     if (text === undefined) deleteFile(known, path);
     else putFile(known, path, { content: text, modifiedMs: 0 });
   }

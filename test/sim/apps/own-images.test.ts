@@ -170,8 +170,13 @@ describe('the names of own images', () => {
   it('make their registry exist, so that another tag is not found', () => {
     const images = { [APP]: tag, 'acme/shop:1': tag };
     const names = ['registry.example/app:1.3', 'registry.example/other', 'acme/shop:2', 'other.example/app:1.2'];
-    expect(names.map((name) => found(name, images))).toEqual(['not found', 'not found', 'not found', 'no such host']);
-    expect(found(APP, undefined)).toBe('no such host');
+    expect(names.map((name) => found(name, images))).toEqual([
+      'not found',
+      'not found',
+      'not found',
+      'unknown registry',
+    ]);
+    expect(found(APP, undefined)).toBe('unknown registry');
   });
 });
 

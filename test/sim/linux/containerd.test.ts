@@ -55,7 +55,7 @@ describe('PullImage', () => {
       'rpc error: code = NotFound desc = failed to pull and unpack image "docker.io/library/nginx:1.161": failed to resolve reference "docker.io/library/nginx:1.161": docker.io/library/nginx:1.161: not found',
     );
     expect(pull('nginx:1.27')).toMatch(/^72\d+ bytes$/);
-    expect(pull('nowhere.example/app:1')).toContain('dial tcp: lookup nowhere.example: no such host');
+    expect(pull('localhost:5000/app:1')).toContain('dial tcp 127.0.0.1:5000: connect: connection refused');
   });
 
   it('takes time in proportion to the size, unless the image is there already', () => {

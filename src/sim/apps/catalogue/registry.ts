@@ -4,7 +4,13 @@ import { formatImageReference, type ImageReference, parseImageReference } from '
 import type { OwnImages } from '../../k8s/api/protocols/own-image.ts';
 import { utf8Bytes } from '../../lib/base64.ts';
 import { passwdRow } from '../../linux/container/image-user.ts';
-import type { ImageFile, ImageRegistry, LookupResult, RegistryImage } from '../../linux/containerd/images.ts';
+import type {
+  ImageFile,
+  ImageRegistry,
+  LookupResult,
+  RegistryImage,
+  RegistryServer,
+} from '../../linux/containerd/images.ts';
 import { filesOf, PROCESS_TOOLS, toolsOf } from './base-systems.ts';
 import type { Catalogue } from './catalogue.ts';
 import type { Base, ImageData, StandIn } from './image-data.ts';
@@ -21,7 +27,7 @@ type Lookup = LookupResult<CatalogueImage>;
 const MEGABYTE = 1_000_000;
 const PATH = 'PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 
-/** Public registries, with their subdomains. Any other host name does not resolve. */
+/** Public registries, with their subdomains. A node looks for any other registry in its own network. */
 const REGISTRIES = [
   'docker.io', 'registry.k8s.io', 'quay.io', 'ghcr.io', 'gcr.io', 'pkg.dev', 'k8s.gcr.io', 'mcr.microsoft.com', 'public.ecr.aws',
   'docker.elastic.co', 'nvcr.io', 'registry.gitlab.com', 'registry.access.redhat.com', 'registry.redhat.io', 'lscr.io', 'cr.l5d.io',
@@ -37,14 +43,31 @@ export function createRegistries(catalogue: Catalogue): (own?: OwnImages) => Ima
   const lookUpPublic = cached((image) => lookUp(catalogue, image));
   const byOwnImages = new WeakMap<OwnImages, ImageRegistry<CatalogueImage>>();
   return (own) => {
-    if (own === undefined) return { lookUp: lookUpPublic, lookUpPublic };
-    const registry = byOwnImages.get(own) ?? {
-      lookUp: cached((image) => lookUpWithOwn(image, lookUpPublic(image), own)),
-      lookUpPublic,
-    };
+    if (own === undefined) return { lookUp: lookUpPublic, lookUpPublic, serverOf };
+    const registry = byOwnImages.get(own) ?? withOwnImages(lookUpPublic, own);
     byOwnImages.set(own, registry);
     return registry;
   };
+}
+
+function withOwnImages(lookUpPublic: (image: string) => Lookup, own: OwnImages): ImageRegistry<CatalogueImage> {
+  const lookUp = cached((image) => lookUpWithOwn(image, lookUpPublic(image), own));
+  const isDescribed = (image: string) => {
+    const [found, parsed] = [lookUp(image), parseImageReference(image)];
+    return found.ok ? found.image.own !== undefined : parsed.ok && isOwnRepository(own, parsed.reference);
+  };
+  return { lookUp, lookUpPublic, serverOf: (image) => (isDescribed(image) ? undefined : serverOf(image)) };
+}
+
+function serverOf(image: string): RegistryServer | undefined {
+  const parsed = parseImageReference(image);
+  if (!parsed.ok) return undefined;
+  const { registry, repository, digest, tag } = parsed.reference;
+  const authority = registry === 'docker.io' ? 'registry-1.docker.io' : registry;
+  const [, host = authority, port = '443'] = /^(.*):(\d+)$/.exec(authority) ?? [];
+  const url = `https://${authority}/v2/${repository}/manifests/${digest || tag}`;
+  const failedRequest = `${pullFailed(formatImageReference(parsed.reference))}: failed to do request: Head "${url}"`;
+  return { host, port: Number(port), isPublic: isPublic(registry), failedRequest };
 }
 
 function cached(compute: (image: string) => Lookup): (image: string) => Lookup {
@@ -102,14 +125,7 @@ function lookUp(catalogue: Catalogue, image: string): Lookup {
   const name = formatImageReference(reference);
   const failed = pullFailed(name);
   const { registry } = reference;
-  if (!isPublic(registry)) {
-    const host = registry.split(':')[0]!;
-    const url = `https://${registry}/v2/${reference.repository}/manifests/${reference.digest || reference.tag}`;
-    return {
-      ok: false,
-      error: `code = Unknown desc = ${failed}: failed to do request: Head "${url}": dial tcp: lookup ${host}: no such host`,
-    };
-  }
+  if (!isPublic(registry)) return { ok: false, error: `code = Unknown desc = ${failed}: unknown registry` };
   const repository = `${registry}/${reference.repository}`;
   const data = catalogue.find(repository);
   if (data === undefined) return { ok: false, error: unknownRepository(catalogue, repository, name, failed) };

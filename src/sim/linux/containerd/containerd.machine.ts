@@ -36,7 +36,8 @@ import {
   hangUp,
   typeInto,
 } from './exec.ts';
-import { pulled } from './pulls.ts';
+import { pulled, registryAnswered } from './pulls.ts';
+import type { RegistryReply } from './registry-connection.ts';
 import { sandboxStarted, shimDied } from './sandboxes.ts';
 import type { ShimEvent } from './shim.machine.ts';
 
@@ -90,6 +91,7 @@ export type ContainerdEvent =
   | { type: 'EXEC_DONE'; id: number; exitCode: number }
   | { type: 'DETACH'; call: CallId }
   | { type: 'SANDBOX_NETWORK'; sandbox: string }
+  | RegistryReply
   | { type: 'PULLED'; image: string }
   | { type: 'STAND_IN'; container: string; message: string }
   | { type: 'STOP_TIMEOUT'; container: string }
@@ -161,6 +163,7 @@ export const containerdMachine = setup({
         EXEC_DONE: { actions: ({ context, event }) => execDone(context.me, context.io, event.id, event.exitCode) },
         DETACH: { actions: ({ context, event }) => endAttachment(context.me, context.io, event.call) },
         SANDBOX_NETWORK: { actions: ({ context, event }) => sandboxStarted(context.me, context.io, event.sandbox) },
+        CONNECTED: { actions: ({ context, event }) => registryAnswered(context.me, context.io, event) },
         PULLED: { actions: ({ context, event }) => pulled(context.me, context.io, event.image) },
         STAND_IN: {
           actions: ({ context, event }) => reportStandIn(context.me, context.io, event.container, event.message),

@@ -43,12 +43,24 @@ export type LookupResult<Image = RegistryImage> =
   /** The text of containerd after `rpc error: `. */
   | { readonly ok: false; readonly error: string };
 
+/** The server that containerd asks for an image. */
+export interface RegistryServer {
+  readonly host: string;
+  readonly port: number;
+  /** A registry of the Internet whose images are known. */
+  readonly isPublic: boolean;
+  /** How containerd's error begins if it cannot connect. */
+  readonly failedRequest: string;
+}
+
 /** All registries that a cluster can reach. Their content never changes. */
 export interface ImageRegistry<Image = RegistryImage> {
   /** Looks up an image by tag or digest. */
   lookUp(image: string): LookupResult<Image>;
   /** The same, without the user's own images. */
   lookUpPublic(image: string): LookupResult<Image>;
+  /** Undefined for an invalid name, and for the user's own images, which every node can pull whatever their registry. */
+  serverOf(image: string): RegistryServer | undefined;
 }
 
 /** The registries, which the cluster gives to the kernel as `published`. */

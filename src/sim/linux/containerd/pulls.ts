@@ -7,6 +7,7 @@ import { log } from './containerd-log.ts';
 import { containerdDisk, imageOf, storeImage } from './containerd-state.ts';
 import { ok } from './cri-responses.ts';
 import { imageRegistry } from './images.ts';
+import { connectionError, connectToRegistry, type RegistryReply } from './registry-connection.ts';
 
 /** Time to get a token and the manifest from a public registry. */
 const RESOLVE_US = 900 * MILLISECOND;
@@ -18,6 +19,18 @@ export function pullImage(me: ContainerdMemory, io: Io, call: CallId, image: str
     return;
   }
   me.pulls.set(image, [call]);
+  const server = imageRegistry(io).serverOf(image);
+  if (server === undefined || !connectToRegistry(io, image, server)) download(me, io, image);
+}
+
+export function registryAnswered(me: ContainerdMemory, io: Io, reply: RegistryReply): void {
+  const server = imageRegistry(io).serverOf(reply.tag);
+  const error = server && connectionError(server, reply);
+  if (error === undefined) download(me, io, reply.tag);
+  else failPull(me, io, reply.tag, error);
+}
+
+function download(me: ContainerdMemory, io: Io, image: string): void {
   const found = imageRegistry(io).lookUp(image);
   let delayUs = RESOLVE_US;
   if (found.ok && !containerdDisk(io).images.has(found.image.id))
@@ -26,20 +39,28 @@ export function pullImage(me: ContainerdMemory, io: Io, call: CallId, image: str
 }
 
 export function pulled(me: ContainerdMemory, io: Io, image: string): void {
-  const calls = me.pulls.get(image) ?? [];
-  me.pulls.delete(image);
   const found = imageRegistry(io).lookUp(image);
   if (!found.ok) {
-    log(io, 'error', `PullImage "${image}" failed: ${found.error.replace(/^.*? desc = /, '')}`);
-    for (const call of calls) io.reply(call, { ok: false, error: `rpc error: ${found.error}` });
+    failPull(me, io, image, found.error);
     return;
   }
   if (io.diskIsFull()) {
     const error = `failed to pull and unpack image "${found.image.name}": failed to extract layer: write /var/lib/containerd: no space left on device`;
-    for (const call of calls) io.reply(call, { ok: false, error: `rpc error: code = Unknown desc = ${error}` });
+    failPull(me, io, image, `code = Unknown desc = ${error}`);
     return;
   }
   const stored = storeImage(containerdDisk(io), found.image);
   log(io, 'info', `PullImage "${image}" returns image reference "${stored.id}"`);
-  for (const call of calls) ok(io, call, { imageRef: stored.id, image: imageOf(io, stored) });
+  for (const call of takeCalls(me, image)) ok(io, call, { imageRef: stored.id, image: imageOf(io, stored) });
+}
+
+function failPull(me: ContainerdMemory, io: Io, image: string, error: string): void {
+  log(io, 'error', `PullImage "${image}" failed: ${error.replace(/^.*? desc = /, '')}`);
+  for (const call of takeCalls(me, image)) io.reply(call, { ok: false, error: `rpc error: ${error}` });
+}
+
+function takeCalls({ pulls }: ContainerdMemory, image: string): readonly CallId[] {
+  const calls = pulls.get(image) ?? [];
+  pulls.delete(image);
+  return calls;
 }
