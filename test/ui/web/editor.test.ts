@@ -182,3 +182,15 @@ inBrowser('on a phone, a pattern starts the file, and the message of an event is
   await learner.sees('Failed to pull image');
   await isWithinScreen('.event-row > span');
 });
+
+inBrowser('a deleted final newline is a change, and is saved', async () => {
+  const learner = await visit(`${await serveWeb()}#lesson=first-manifest`);
+  await learner.isInLesson();
+  await opens(learner, "printf 'pw\\n' > pw.txt; nano pw.txt");
+  for (const key of ['Control+End', 'Backspace', 'Control+x']) await learner.press(key);
+  await clicks(learner, 'Save');
+  await isClosed(learner);
+  await learner.page.locator('.prompt textarea').focus();
+  await learner.enters('wc -c pw.txt');
+  await learner.sees('2 pw.txt');
+});

@@ -204,7 +204,7 @@ function runViCommand(document: TextDocument, command: string): TextDocument {
 }
 
 function save(document: TextDocument, closes: boolean): TextDocument {
-  const text = withFinalNewline(document.text);
+  const text = textToSave(document.text, document.saved.text);
   return { ...document, text, saving: { file: text.replaceAll('\n', document.newline), closes } };
 }
 
@@ -214,6 +214,15 @@ function leave(document: TextDocument): TextDocument {
 
 function close(document: TextDocument): TextDocument {
   return { ...document, closed: { text: document.saved.file } };
+}
+
+/**
+ * Like nano, the editors end a last line that was typed. If only the newline after it was deleted, as from a password, it stays deleted.
+ * @param before  the text as it was opened or last saved
+ */
+export function textToSave(text: string, before: string): string {
+  const lastLineBefore = before.split('\n').findLast((line) => line !== '');
+  return text.slice(lineStart(text, text.length)) === lastLineBefore ? text : withFinalNewline(text);
 }
 
 function withFinalNewline(text: string): string {

@@ -6,7 +6,7 @@ import { laptopPrompt } from '../../../shell/laptop/machine/laptop-prompt.ts';
 import { type Remote, until } from '../../tutor/remote.ts';
 import type { ShellPane } from '../../tutor/shell/shell-pane.ts';
 import { applyProblems, isManifest, objectIn } from '../../tutor/text-editor/apply.ts';
-import { openDocument } from '../../tutor/text-editor/document.ts';
+import { openDocument, textToSave } from '../../tutor/text-editor/document.ts';
 import { pageEditorWords } from '../../tutor/text-editor/page-words.ts';
 import { aboutSaving, isAppliedOnClosing } from '../../tutor/text-editor/words.ts';
 import type { AfterSaving, Editing, Offer } from '../messages.ts';
@@ -20,6 +20,8 @@ interface OpenFile {
   saved: string;
   /** The text without the learner's work. For `kubectl edit` a saved text is still work, because it is not applied yet. */
   untouched: string;
+  /** The last text, opened or saved, in which the editor showed a final newline. */
+  ended: string;
   readonly newline: string;
   readonly shell: ShellPane;
   readonly draftKey: string;
@@ -90,11 +92,12 @@ export function editInTextBox(remote: () => Remote, drafts: Drafts): Edit {
 
   const saveAs = (file: OpenFile, text: string, after: AfterSaving) => {
     const { path } = file.editing;
-    const written = (text === '' || text.endsWith('\n') ? text : `${text}\n`).replaceAll('\n', file.newline);
+    const written = textToSave(text, file.ended).replaceAll('\n', file.newline);
     const refused = file.save(written);
     const notice = aboutSaving(path, refused, remote().language());
     if (refused !== undefined) return show(file.editing, { problems: [{ message: notice, at: undefined }] });
     file.saved = written;
+    if (text.endsWith('\n')) file.ended = text;
     file.editing = { ...file.editing, text };
     if (!isAppliedOnClosing(path)) file.untouched = text;
     drafts.set(file.draftKey, after === 'stay' && text !== file.untouched ? text : undefined);
@@ -152,7 +155,8 @@ export function editInTextBox(remote: () => Remote, drafts: Drafts): Edit {
       // What `kubectl edit` shows again after a refusal is the learner's work.
       const isRefused = problems.length > 0;
       if (isRefused) drafts.set(draftKey, editing.text);
-      open = { editing, saved, untouched: isRefused ? '' : editing.text, newline, shell, draftKey, save, resolve };
+      const untouched = isRefused ? '' : editing.text;
+      open = { editing, saved, untouched, ended: editing.text, newline, shell, draftKey, save, resolve };
       show(editing, { problems, ...news, offers: [...offers, ...(news.offers ?? [])] });
       void closeWhenAbandoned(open);
     });

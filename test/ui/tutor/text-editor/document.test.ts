@@ -53,6 +53,8 @@ test.each<[string, string, string, string]>([
   ['CRLF is kept', 'a\r\nb\r\n', `${end}\rx`, 'a\r\nx\r\nb\r\n'],
   ['mixed line ends and control characters are kept', 'a\r\n\t\x1b\x00\n', 'x', 'xa\r\n\t\x1b\x00\n'],
   ['saving adds the final newline', 'a', 'x', 'xa\n'],
+  ['a deleted final newline stays deleted', 'pw\n', down + backspace, 'pw'],
+  ['a last line that was typed gets its newline', 'a\n', `${down}b`, 'a\nb\n'],
 ])('%s', (_name, before, input, after) => {
   expect(type(openDocument(before, 'a.yaml'), input, saveAndLeave).closed?.text).toBe(after);
 });

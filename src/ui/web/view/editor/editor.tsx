@@ -30,7 +30,7 @@ function OpenEditor({ editing }: { readonly editing: Editing }) {
     setNews({});
     send({ type: 'edited', text: typed });
   });
-  const isModified = text.trimEnd() !== editing.text.trimEnd();
+  const isModified = text !== editing.text;
   const [offer] = offers;
   /** An empty file takes a pattern without a question. A step may also quote lines that the file has: the cursor goes there. */
   const quotedAt = offer?.kind === 'pattern' ? findLines(text, offer.text) : undefined;
