@@ -22,6 +22,8 @@ interface Proof {
 
 const DAY_MS = 86_400_000;
 const MINUTE_MS = 60_000;
+/** A skill comes back this many days after a hint, or after one day if it needed help before too. */
+const DAYS_AFTER_HINT = 2;
 /** Intervals are whole days, and the same history always gives the same ones. */
 const scheduler = fsrs({ enable_short_term: false, enable_fuzz: false, maximum_interval: 365 });
 
@@ -51,8 +53,11 @@ export function afterAttempt(before: Memory, attempt: Attempt, day: number): Mem
   // A right answer may be a guess. It counts only beside a task that was solved at the prompt.
   if (!isTyped && (before.needsHelp || !proofs.some((proof) => proof.isTyped)))
     return { ...before, proofs, dueDay: day + 1 };
-  const needsHelp = outcome === 'hint';
-  return { ...rated(before, needsHelp ? Rating.Hard : Rating.Good, day), proofs, misses: 0, needsHelp };
+  if (outcome === 'unaided') return { ...rated(before, Rating.Good, day), proofs, misses: 0, needsHelp: false };
+  const latestDay = day + (before.needsHelp ? 1 : DAYS_AFTER_HINT);
+  const dueDay = before.dueDay > day ? Math.min(before.dueDay, latestDay) : latestDay;
+  // ts-fsrs counts Hard as a successful recall, which would lengthen the next intervals.
+  return { ...rated(before, Rating.Again, day), dueDay, misses: 0, needsHelp: true };
 }
 
 /** Two different exercises solved unaided on different days, one of them at the prompt, and no help since. */
