@@ -5,7 +5,6 @@ import type { ExamPlan } from '../../lessons/exam/plan.ts';
 import { attemptsOfExam, type ExamResult, type GradedTask, resultOf } from '../../lessons/exam/result.ts';
 import { beginSitting, gradeAll, type Sitting } from '../../lessons/exam/sitting.ts';
 import { openLessons } from '../../lessons/open-lessons.ts';
-import { type Attempt, withAttempts } from '../../lessons/skills/attempt.ts';
 import { loadSkills } from '../../lessons/skills/load-skills.ts';
 import { InputError } from '../../platform/input-error.ts';
 import type { World } from '../../sim/cluster/world.ts';
@@ -21,7 +20,8 @@ import {
   taskMarkdown,
 } from '../../ui/tutor/exam/exam-commands.ts';
 import { neutralise } from '../../ui/tutor/line.ts';
-import { loadProgress, progressPath, saveProgress } from '../../ui/tutor/saving/progress-file.ts';
+import { closeProgress } from '../../ui/tutor/saving/progress-notices.ts';
+import { openProgress } from '../../ui/tutor/saving/progress-store.ts';
 import { type Language, textFor } from '../../ui/tutor/text/language.ts';
 import { progressDirectory } from '../nodejs/state-folder.ts';
 import { type CommandContext, exitStatus } from './command.ts';
@@ -62,19 +62,13 @@ export async function runPlainExam(
     await runInteractiveShell(first, talk, { ...host, output, replacements: disabledAids(() => text) });
   say(grading);
   const grades = await gradeAll(sitting);
-  if (!record(attemptsOfExam(sitting, grades, new Date().toISOString()), context)) say(text.exam.notRecorded);
+  const store = openProgress(files, progressDirectory(context.environment));
+  store.record(attemptsOfExam(sitting, grades, new Date().toISOString()));
   const result = resultOf(sitting, grades, language, loadSkills(files));
   if (isJson) context.stdout.write(`${JSON.stringify(result, undefined, 2)}\n`);
   else say(...reportLines(result, look));
+  for (const line of closeProgress(store, text)) context.stderr.write(`${line}\n`);
   return exitStatus.good;
-}
-
-/** @returns false if the progress cannot be read or saved; its file is then unchanged */
-function record(attempts: readonly Attempt[], { environment, platform: { files } }: CommandContext): boolean {
-  const path = progressPath(progressDirectory(environment));
-  const { progress, state } = loadProgress(files, path, { putAside: false });
-  if (state === 'damaged' || state === 'newer') return false;
-  return saveProgress(files, path, withAttempts(progress, attempts)) === undefined;
 }
 
 /** Answers the command `exam`, and switches between the clusters. */

@@ -1,6 +1,8 @@
 /** Line-based conversation on the process's terminal. */
+import { constants } from 'node:os';
 import { createInterface } from 'node:readline';
 import type { Conversation, ConversationOptions } from '../../platform/terminal.ts';
+import { endingSignals } from './device.ts';
 
 /** @param isDumb  the terminal cannot position text, so line editing is off */
 export function openConversation(options: ConversationOptions, isDumb: boolean): Conversation {
@@ -15,6 +17,8 @@ export function openConversation(options: ConversationOptions, isDumb: boolean):
   lines.on('line', options.onLine);
   lines.on('SIGINT', options.onInterrupt);
   lines.on('close', options.onEnd);
+  // A signal without a handler would skip the exit listeners, which save the learner's work.
+  for (const signal of endingSignals) process.on(signal, () => process.exit(128 + constants.signals[signal]));
   return {
     write: (text) => void process.stdout.write(text),
     ask(prompt) {

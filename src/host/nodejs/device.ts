@@ -17,7 +17,7 @@ const mouseOn = '\x1b[?1000h\x1b[?1006h';
 const mouseOff = '\x1b[?1006l\x1b[?1000l';
 const autowrapOff = '\x1b[?7l';
 /** The signals of this system that end a process and can be caught. */
-const endingSignals = (
+export const endingSignals = (
   ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT', 'SIGABRT', 'SIGALRM', 'SIGUSR2', 'SIGXCPU', 'SIGBREAK'] as const
 ).filter((signal) => signal in constants.signals);
 

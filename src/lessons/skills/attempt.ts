@@ -20,6 +20,8 @@ export interface Attempt {
   readonly skills: readonly string[];
   /** RFC 3339. */
   readonly at: string;
+  /** What the clock showed, if that turned out to be in the future and `at` was corrected. */
+  readonly clockAt?: string;
   readonly outcome: Outcome;
   /** Of an exercise: what it takes of the day's practice. */
   readonly minutes?: number;
@@ -39,25 +41,85 @@ export interface HasAttempts {
   readonly learner?: unknown;
 }
 
-/** Enough to schedule a skill, and few enough for an export that older releases accept. */
+/** Enough to schedule a skill. */
 const KEPT_PER_SKILL = 30;
 
 export function isMiss({ outcome }: Pick<Attempt, 'outcome'>): boolean {
   return outcome === 'wrong' || outcome === 'solution' || outcome === 'skipped';
 }
 
-/** @returns the oldest first, without those that are damaged */
-export function attemptsIn({ learner }: HasAttempts): Attempt[] {
-  const attempts = isRecord(learner) ? learner['attempts'] : undefined;
-  return Array.isArray(attempts) ? attempts.filter(isAttempt).sort(byTime) : [];
+/** @returns the oldest first, without the entries that this version does not understand */
+export function attemptsIn(progress: HasAttempts): Attempt[] {
+  return entriesIn(progress).filter(isAttempt).sort(byTime);
 }
 
-/** Adds attempts to the progress. One with the time and id of another replaces it. */
+/** Identifies an attempt on every machine, also after its time was corrected. */
+export function keyOf({ at, clockAt = at, id }: Pick<Attempt, 'at' | 'clockAt' | 'id'>): string {
+  return `${clockAt} ${id}`;
+}
+
+/** Adds attempts to the progress. One with the key of another replaces it. */
 export function withAttempts<Saved extends HasAttempts>(progress: Saved, added: readonly Attempt[]): Saved {
-  if (added.length === 0) return progress;
-  const all = new Map([...attemptsIn(progress), ...added].map((attempt) => [`${attempt.at} ${attempt.id}`, attempt]));
-  const others = isRecord(progress.learner) ? progress.learner : {};
-  return { ...progress, learner: { ...others, attempts: withoutOldRepeats([...all.values()].sort(byTime)) } };
+  return added.length === 0 ? progress : withEntries(progress, [...entriesIn(progress), ...added]);
+}
+
+/** Adds the attempts and the unknown fields that the other progress has about its learner. */
+export function joinAttempts<Saved extends HasAttempts>(own: Saved, other: HasAttempts): Saved {
+  if (other.learner === undefined) return own;
+  const learner = { ...fieldsOf(other), ...fieldsOf(own) };
+  return withEntries({ ...own, learner }, [...entriesIn(own), ...entriesIn(other)]);
+}
+
+/**
+ * Moves the attempts that are later than now back, so that the last of them is at `lastMs`. They keep their distances where there is room after the other
+ * attempts, because it may be today's clock that is wrong, and then the whole history is in the future.
+ */
+export function withoutFutureAttempts<Saved extends HasAttempts>(
+  progress: Saved,
+  nowMs: number,
+  lastMs = nowMs,
+): Saved {
+  const attempts = attemptsIn(progress);
+  const future = attempts.filter((attempt) => timeOf(attempt) > nowMs);
+  if (future.length === 0) return progress;
+  const aheadMs = timeOf(future.at(-1)) - lastMs;
+  const earliestMs = Math.max(0, timeOf(attempts.at(-future.length - 1)));
+  const corrected = future.map((attempt) => ({
+    ...attempt,
+    at: new Date(Math.max(earliestMs, timeOf(attempt) - aheadMs)).toISOString(),
+    clockAt: attempt.clockAt ?? attempt.at,
+  }));
+  return withAttempts(progress, corrected);
+}
+
+function entriesIn({ learner }: HasAttempts): readonly unknown[] {
+  return isRecord(learner) && Array.isArray(learner['attempts']) ? learner['attempts'] : [];
+}
+
+/** A learner in another form is kept as the field `unknown`. */
+function fieldsOf({ learner }: HasAttempts): Readonly<Record<string, unknown>> {
+  if (!isRecord(learner)) return learner === undefined || learner === null ? {} : { unknown: learner };
+  const { attempts = [], ...others } = learner;
+  return Array.isArray(attempts) ? others : { ...others, unknown: attempts };
+}
+
+/** Entries that this version does not understand stay as they are: a later version may have written them. */
+function withEntries<Saved extends HasAttempts>(progress: Saved, entries: readonly unknown[]): Saved {
+  const known = new Map<string, Attempt>();
+  const unknown = new Map<string, unknown>();
+  for (const entry of entries) {
+    if (isAttempt(entry)) known.set(keyOf(entry), joinCopies(known.get(keyOf(entry)) ?? entry, entry));
+    else unknown.set(JSON.stringify(entry), entry);
+  }
+  const attempts = [...withoutOldRepeats([...known.values()].sort(byTime)), ...unknown.values()].sort(byTime);
+  return { ...progress, learner: { ...fieldsOf(progress), attempts } };
+}
+
+/** A lesson's attempt is recorded again after each later answer, and a correction makes its time only earlier. */
+function joinCopies(first: Attempt, second: Attempt): Attempt {
+  const answerCount = ({ answers }: Attempt) => Object.keys(answers ?? {}).length;
+  const [older, newer] = answerCount(first) > answerCount(second) ? [second, first] : [first, second];
+  return { ...older, ...newer, at: byTime(first, second) < 0 ? first.at : second.at };
 }
 
 /** An old attempt is dropped only if a later one at the same thing had the same outcome. */
@@ -74,14 +136,19 @@ function withoutOldRepeats(attempts: readonly Attempt[]): Attempt[] {
   return attempts.toReversed().filter(isKept).reverse();
 }
 
-function byTime(a: Attempt, b: Attempt): number {
-  return Date.parse(a.at) - Date.parse(b.at);
+function byTime(a: unknown, b: unknown): number {
+  return timeOf(a) - timeOf(b);
+}
+
+/** @returns epoch milliseconds; 0 for an entry without a time */
+function timeOf(entry: unknown): number {
+  return (isRecord(entry) && typeof entry['at'] === 'string' && Date.parse(entry['at'])) || 0;
 }
 
 /** Checks the fields that decisions rest on. */
 function isAttempt(value: unknown): value is Attempt {
   if (!isRecord(value)) return false;
-  const { id, kind, skills, at, outcome, minutes = 0 } = value;
+  const { id, kind, skills, at, clockAt = '', outcome, minutes = 0 } = value;
   return (
     typeof id === 'string' &&
     KINDS.some((each) => each === kind) &&
@@ -91,6 +158,7 @@ function isAttempt(value: unknown): value is Attempt {
     typeof at === 'string' &&
     /^\d{4}-/.test(at) &&
     !Number.isNaN(Date.parse(at)) &&
+    typeof clockAt === 'string' &&
     typeof minutes === 'number' &&
     minutes >= 0
   );

@@ -20,7 +20,10 @@ const KINDS: readonly ExerciseHead['kind'][] = ['drill', 'prediction', 'repair',
 
 /** @returns what is left of today: first the skills that went wrong, then those that have been due longest */
 export function planDay(learner: Learner, nowMs: number): PlannedExercise[] {
-  const today = learner.attempts.filter(({ at }) => dayOf(at) === dayOf(nowMs));
+  // An attempt from the future is moved to today, but takes none of its minutes.
+  const today = learner.attempts.filter(({ at, clockAt = at }) =>
+    [at, clockAt].every((time) => dayOf(time) === dayOf(nowMs)),
+  );
   const standings = standingsOf(learner, nowMs).sort((a, b) => (a.dueInDays ?? 0) - (b.dueInDays ?? 0));
   const missed = mixAreas(standings.filter(({ misses }) => misses > 0));
   const others = mixAreas(standings.filter(({ misses }) => misses === 0));

@@ -1,5 +1,5 @@
 /** What a learner can do, derived from the progress: the state of each skill, and when it is due. */
-import { type Attempt, attemptsIn, type HasAttempts, isMiss } from './attempt.ts';
+import { type Attempt, attemptsIn, type HasAttempts, isMiss, withoutFutureAttempts } from './attempt.ts';
 import { afterAttempt, dayOf, isProved, type Memory, metOn } from './memory.ts';
 import type { Skill } from './skill.ts';
 
@@ -35,13 +35,15 @@ interface SavedProgress extends HasAttempts {
   readonly placed?: readonly string[];
 }
 
-/** Older releases did not always keep the time. What they marked is due. */
+/** Older releases did not always keep the time, and a wrong clock leaves one in the future. What has such a time is due. */
 const UNKNOWN_DAY = Number.NEGATIVE_INFINITY;
 
 /** Lessons that were solved or may be skipped mark their skills as met, also in the progress of releases that kept no attempts. */
-export function learnerOf(progress: SavedProgress, skills: readonly Skill[]): Learner {
+export function learnerOf(progress: SavedProgress, skills: readonly Skill[], nowMs: number): Learner {
   const { lessons, placed = [] } = progress;
-  const attempts = attemptsIn(progress);
+  const attempts = attemptsIn(withoutFutureAttempts(progress, nowMs));
+  const today = dayOf(nowMs);
+  const knownDay = (at = '') => (dayOf(at) <= today ? dayOf(at) : UNKNOWN_DAY);
   const done = Object.keys(lessons).filter((id) => lessons[id]?.done);
   const placedAt = attempts.find(({ isPlacement }) => isPlacement)?.at;
   const daysMet = (lesson: string) => [
@@ -51,27 +53,30 @@ export function learnerOf(progress: SavedProgress, skills: readonly Skill[]): Le
   const memories = new Map<string, Memory>();
   for (const skill of skills) {
     const own = attempts.filter((attempt) => attempt.skills.includes(skill.id));
-    const memory = memoryOf(own, skill.lessons.flatMap(daysMet));
+    const memory = memoryOf(own, skill.lessons.flatMap(daysMet), today);
     if (memory) memories.set(skill.id, memory);
   }
   return { skills, attempts, done, placed, memories };
 }
 
-function knownDay(at: string | undefined): number {
-  const day = dayOf(at ?? '');
-  return Number.isNaN(day) ? UNKNOWN_DAY : day;
-}
-
-function memoryOf(attempts: readonly Attempt[], daysMet: readonly number[]): Memory | undefined {
+function memoryOf(attempts: readonly Attempt[], daysMet: readonly number[], today: number): Memory | undefined {
   const firstMet = Math.min(...daysMet);
   let memory: Memory | undefined;
+  let last: Attempt | undefined;
   let day = UNKNOWN_DAY;
   for (const attempt of attempts) {
     day = Math.max(day, dayOf(attempt.at));
     // The placement asks for what nobody has taught. A miss there calls for the lesson, not for practice.
     if (attempt.isPlacement && isMiss(attempt) && !memory && firstMet >= day) continue;
+    // A success with a corrected time may in truth be older than the help.
+    const isInDoubt = attempt.clockAt !== undefined && last?.clockAt === undefined;
+    if (isInDoubt && memory?.needsHelp && attempt.outcome !== 'hint' && !isMiss(attempt)) continue;
     memory = afterAttempt(memory ?? metOn(Math.min(firstMet, day)), attempt, day);
+    last = attempt;
   }
+  // Until the next result fixes its time in the file, an attempt from the future moves with today, and so would the due day.
+  if (memory && last && day === today && dayOf(last.clockAt ?? last.at) > today)
+    return { ...memory, dueDay: UNKNOWN_DAY };
   return memory ?? (daysMet.length > 0 ? metOn(firstMet) : undefined);
 }
 

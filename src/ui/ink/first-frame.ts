@@ -8,7 +8,8 @@ import type { ClusterView } from '../tutor/cluster/parts-view.ts';
 import { staticCluster } from '../tutor/cluster/static-cluster.ts';
 import { listLessons } from '../tutor/lessons/lesson-list.ts';
 import { emptyOverview } from '../tutor/practice/empty-overview.ts';
-import { loadProgress, type Progress, progressPath } from '../tutor/saving/progress-file.ts';
+import { isEmpty, type Progress, progressPath } from '../tutor/saving/progress-file.ts';
+import { readProgress } from '../tutor/saving/progress-store.ts';
 import { createState, smallestScreen } from '../tutor/state.ts';
 import { type Language, textFor } from '../tutor/text/language.ts';
 import { welcomeLines } from './parts/home.ts';
@@ -28,10 +29,9 @@ const noCluster: ClusterView = { name: '', nodes: [], pods: [], services: 0 };
 /** @returns the lines of the first frame; none in a terminal that is too small */
 export function firstFrame(options: FirstFrame, width: number, height: number): string[] {
   if (width < smallestScreen.width || height < smallestScreen.height) return [];
-  const { progress } = loadProgress(options.files, progressPath(options.directory), { putAside: false });
+  const { progress } = readProgress(options.files, options.directory);
   // Planning the day takes too long for this frame, so for somebody who returns it does not say yet what Enter does.
-  const isNew = Object.keys(progress.lessons).length === 0 && !progress.placed && !progress.learner;
-  const lines = welcomeLines(firstScene(options, progress, width, height), isNew);
+  const lines = welcomeLines(firstScene(options, progress, width, height), isEmpty(progress));
   return options.theme.isAscii ? lines.map(asciiLine) : lines;
 }
 

@@ -3,20 +3,28 @@
 import { areLazyFilesLoaded, loadLazyFiles } from '../../platform/lazy-files.ts';
 import { prepareAhead } from './lessons/lessons-ahead.ts';
 import type { Talk } from './present/talk.ts';
+import { describeNotice } from './saving/progress-notices.ts';
 import type { Session } from './session.ts';
 
 /** The cluster runs every `passEveryMs` for at most `passBudgetMs`; the rest of the time is for keys and drawing. */
 export const passEveryMs = 50;
 export const passBudgetMs = 15;
+/** How often the tutor tries again to save progress that it could not save. */
+const saveAgainEveryMs = 3_000;
 
 /** @returns a function that stops the clock */
 export function startClock(session: Session): () => void {
   let passedAt = performance.now();
+  let savedAt = passedAt;
   let seen = -1;
   const clock = setInterval(() => {
     const now = performance.now();
     const { isLoading, screen } = session.scene();
-    if (!isLoading) for (const sentence of session.takeCopies()) session.say(sentence);
+    if (now - savedAt > saveAgainEveryMs) {
+      savedAt = now;
+      session.options.lessons.saveProgress?.();
+    }
+    if (!isLoading) sayNews(session);
     // The first screen is shown before most programs are loaded. Time begins when they are.
     if (!areLazyFilesLoaded()) {
       if (!isLoading) loadLazyFiles().catch(session.options.onBug);
@@ -41,6 +49,12 @@ export function startClock(session: Session): () => void {
     clearInterval(clock);
     stopPreparing();
   };
+}
+
+function sayNews(session: Session): void {
+  for (const sentence of session.takeCopies()) session.say(sentence);
+  for (const notice of session.options.lessons.takeNotices?.() ?? [])
+    session.say(describeNotice(notice, session.text()));
 }
 
 /** Opens what the command line or the link named. */

@@ -22,7 +22,9 @@ import type { Watch } from './lessons/lesson-reload.ts';
 import type { TutorOptions } from './options.ts';
 import type { OpenedTalk } from './present/saved-talk.ts';
 import type { Talk } from './present/talk.ts';
-import { type LoadedProgress, loadProgress, progressPath, progressVersion } from './saving/progress-file.ts';
+import { progressPath } from './saving/progress-file.ts';
+import { closeProgress } from './saving/progress-notices.ts';
+import { openProgress } from './saving/progress-store.ts';
 import type { KeptAside } from './saving/unopened-session.ts';
 import { laptopShell } from './shell/laptop-shell.ts';
 import { homeSpeed } from './state.ts';
@@ -31,7 +33,6 @@ import { type Language, textFor } from './text/language.ts';
 /** Time spent booting the cluster before the first frame; the rest of the boot is visible. */
 const bootBeforeFirstFrameMs = 1;
 const seedOfHome = 1;
-const freshProgress: LoadedProgress = { state: 'new', progress: { version: progressVersion, lessons: {} } };
 
 export interface TutorSettings {
   readonly platform: TutorPlatform;
@@ -76,15 +77,20 @@ export interface TutorOpening {
   readonly continued?: OpenedSession['continued'];
 }
 
-/** @returns everything that the tutor needs except the screen */
-export async function setUpTutor(
-  settings: TutorSettings,
-  opening: TutorOpening,
-): Promise<Omit<TutorOptions, 'onBug' | 'onQuit'>> {
+/** Everything that the tutor needs except the screen. */
+export interface SetUpTutor extends Omit<TutorOptions, 'onBug' | 'onQuit'> {
+  /**
+   * Call at every exit: saves the learner's work, and prints what cannot be saved.
+   * @param isAfterBug  the cluster may be in a broken state, so the one that was saved before stays
+   */
+  close(isAfterBug: boolean): void;
+}
+
+export async function setUpTutor(settings: TutorSettings, opening: TutorOpening): Promise<SetUpTutor> {
   const { attach, directory, outside, platform, speed } = settings;
   const { brotli, examples, files } = platform;
   const path = progressPath(directory);
-  const loaded = opening.talk ? freshProgress : loadProgress(files, path);
+  const store = opening.talk ? undefined : openProgress(files, directory);
   const { heads, lessons, lessonOf, complaint } = await openLessons(files, settings.lessonFolders, opening.isWatched);
   let { language } = settings;
   if (outside) outside.aboutVi = () => textFor(language).outsideEditor.aboutVi;
@@ -106,7 +112,13 @@ export async function setUpTutor(
   /** The cluster of an interrupted talk, used once: if its lesson is opened again, it starts with a new cluster. */
   let resumed = interrupted && 'talk' in interrupted ? interrupted : undefined;
   let incidents: Incidents | undefined;
-  return {
+  const tutor: SetUpTutor = {
+    close(isAfterBug) {
+      const text = textFor(language);
+      const problem = isAfterBug ? undefined : tutor.lessons.keep();
+      const lines = [...(problem ? [text.save.problem(problem)] : []), ...(store ? closeProgress(store, text) : [])];
+      for (const line of lines) platform.program.complain(`${line}\n`);
+    },
     platform,
     createCoach,
     language,
@@ -125,9 +137,8 @@ export async function setUpTutor(
       heads,
       lessons,
       lessonOf,
-      progress: loaded.progress,
+      store,
       progressPath: path,
-      keepsProgress: opening.talk === undefined,
       speed: speed ?? 1,
       // Load the goals and hints only when a lesson is opened.
       begin: async (lesson, seed, left) => {
@@ -177,12 +188,7 @@ export async function setUpTutor(
     },
     exam: opening.exam,
     progressPath: path,
-    message:
-      aboutProgress(loaded, language) ||
-      aboutTalk(interrupted, language) ||
-      complaint ||
-      opening.talk?.notice ||
-      aboutWorld(opening, language),
+    message: aboutTalk(interrupted, language) || complaint || opening.talk?.notice || aboutWorld(opening, language),
     lessonId: opening.lessonId,
     isAuto: opening.isAuto === true,
     talk: opening.talk && {
@@ -198,12 +204,7 @@ export async function setUpTutor(
     sandboxName: opening.sandboxName,
     isLarge: settings.isLarge === true,
   };
-}
-
-function aboutProgress(loaded: LoadedProgress, language: Language): string {
-  const { save } = textFor(language);
-  if (loaded.state === 'damaged') return save.damaged(loaded.keptAs);
-  return loaded.state === 'newer' ? save.newer(loaded.keptAs) : '';
+  return tutor;
 }
 
 function aboutTalk(interrupted: OpenedTalk | KeptAside | undefined, language: Language): string {

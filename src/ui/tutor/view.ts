@@ -15,6 +15,7 @@ import type { ClusterFacts } from './coach/cluster-facts.ts';
 import type { Picture } from './pictures/picture.ts';
 import type { SkillsOverview } from './practice/overview.ts';
 import type { PracticeView } from './practice/practice-view.ts';
+import type { ProgressNotice } from './saving/progress-store.ts';
 import type { KeptAside } from './saving/unopened-session.ts';
 import type { Slowly } from './slowly/player.ts';
 import type { GoalView, QuestionView, VerdictView } from './task-view.ts';
@@ -339,8 +340,12 @@ export interface LessonProvider {
   nextIncident?(level?: number): string;
   /** Prepares these lessons in the background, so that they open at once. Their errors show only when they are opened. */
   prepare?(ids: readonly string[]): void;
-  /** Saves the open lesson's cluster before the learner leaves it. */
-  keep(): void;
+  /** Saves the open lesson's cluster and any unsaved progress, before the learner leaves. @returns the problem if the cluster cannot be saved */
+  keep(): SaveProblem | undefined;
+  /** Tries again to save the progress, if that has failed. @returns whether all of it is saved */
+  saveProgress?(): boolean;
+  /** @returns what has happened to the progress file since the last call */
+  takeNotices?(): readonly ProgressNotice[];
   /** @returns the names of the clusters saved in the sandbox since the last call, because another tutor had continued their lesson */
   takeCopies?(): readonly string[];
   /** @returns the same object until the progress or the day changes */

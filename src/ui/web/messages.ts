@@ -85,4 +85,4 @@ export type ToPage =
   /** The page starts again at this link. */
   | { readonly type: 'reopen'; readonly link: Link }
   /** `text` says how the tutor failed, or where it has saved a cluster; it is usually empty. */
-  | { readonly type: 'exit'; readonly text: string };
+  | { readonly type: 'exit'; readonly text: string; readonly isStored: boolean };

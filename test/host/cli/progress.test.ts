@@ -74,3 +74,34 @@ test('importing damaged or newer progress gives an error and changes nothing', a
   expect((await there.type('progress')).status).toBe(2);
   expect(there.read()).toEqual(desktop);
 });
+
+test('every command that reads a cut file says so on stderr, uses its whole entries and leaves it alone', async () => {
+  const here = machine();
+  const cut = JSON.stringify(laptop).slice(0, -60);
+  writeFileSync(here.file, cut);
+  for (const words of [['skills'], ['skills', '--json'], ['lessons', '--json'], ['practice'], ['progress', 'export']]) {
+    const { errors, out } = await here.type(...words);
+    expect(errors).toMatch(/^[^\n]+progress\.json is damaged; 1 lesson and 0 attempts could be recovered\.[^\n]+\n$/);
+    if (words.includes('--json')) expect(JSON.parse(out)).toBeInstanceOf(Array);
+  }
+  expect((await here.type('skills', '--lang', 'es')).errors).toContain('está dañado');
+  expect(readFileSync(here.file, 'utf8')).toBe(cut);
+  expect((await here.type('progress', 'import', JSON.stringify(desktop))).errors).toContain('progress.json.damaged-1');
+  expect(here.read().lessons['first-look'].unaided).toEqual([1, 2]);
+}, 60_000);
+
+test('years of incidents are exported and imported, and are not counted as lessons', async () => {
+  const ids = Array.from({ length: 9_000 }, (_, index) => `incident-${(index * 7_919_311) % 1_000_000_007}-1`);
+  const at = (index: number) => new Date(Date.UTC(2020, 0) + index * 9_876_543).toISOString();
+  const incidents = ids.map((id, index) => [id, { step: 0, done: true, unaided: [1], finishedAt: at(index) }]);
+  const attempts = ids.map((id, index) => ({ id, kind: 'incident', skills: ['dns'], at: at(index), outcome: 'hint' }));
+  const lessons = { ...laptop.lessons, ...Object.fromEntries(incidents) };
+  const { errors, out } = await machine({ version: 1, lessons, learner: { attempts } }).type('progress', 'export');
+  expect(errors).toContain('too long for a command line: save it in a file');
+  const there = machine();
+  writeFileSync(`${there.file}.txt`, out);
+  expect((await there.type('progress', 'import', `${there.file}.txt`)).out).toBe(
+    'Joined with what was here: 1 lesson and 9000 incidents are solved now.\n',
+  );
+  expect(there.read().learner.attempts).toEqual(attempts);
+}, 60_000);

@@ -5,7 +5,8 @@ import { attemptsIn, type Outcome, withAttempts } from '../../../src/lessons/ski
 import { endOfDay, planHardening, planSkill, totalMinutes } from '../../../src/lessons/skills/day.ts';
 import { learnerOf } from '../../../src/lessons/skills/learner.ts';
 import type { ExerciseHead } from '../../../src/lessons/skills/skill.ts';
-import { joinProgress, packProgress, unpackProgress } from '../../../src/ui/tutor/saving/portable-progress.ts';
+import { joinProgress } from '../../../src/ui/tutor/saving/join-progress.ts';
+import { packProgress, unpackProgress } from '../../../src/ui/tutor/saving/portable-progress.ts';
 import type { Progress } from '../../../src/ui/tutor/saving/progress-file.ts';
 import {
   afterLesson,
@@ -76,6 +77,14 @@ describe('a skill', () => {
     expect(days).toEqual([3, 2, 1]);
   });
 
+  test('comes back within days after a hint, and no later until it is solved unaided', () => {
+    const long: Play[] = [...proved, [18, drill, 'unaided'], [75, repair, 'hint']];
+    expect(servicesOn(afterPlays(long), 75)).toMatchObject({ state: 'learning', dueInDays: 2 });
+    const again: Play[] = [...long, [77, drill, 'hint'], [78, repair, 'hint']];
+    expect(servicesOn(afterPlays(again), 78).dueInDays).toBe(1);
+    expect(servicesOn(afterPlays([...again, [79, drill, 'unaided']]), 79).dueInDays).toBeLessThan(14);
+  });
+
   test('is never weaker after a hint than after only pressing Enter', () => {
     for (const earlier of [[], proved]) {
       const inExercise = (outcome: Outcome) => servicesOn(afterPlays([...earlier, [9, drill, outcome]]), 9);
@@ -108,7 +117,12 @@ describe('the plan of a day', () => {
 
   test('ends with what became solid, and when to come back', () => {
     const [before, now] = [afterPlays(proved.slice(0, 1)), afterPlays(proved)];
-    const { becameSolid, backInDays } = endOfDay(learnerOf(before, skills), learnerOf(now, skills), timeOf(4, 30));
+    const nowMs = timeOf(4, 30);
+    const { becameSolid, backInDays } = endOfDay(
+      learnerOf(before, skills, nowMs),
+      learnerOf(now, skills, nowMs),
+      nowMs,
+    );
     expect(becameSolid.map(({ id }) => id)).toEqual(['services']);
     expect(planOn(now, 3 + backInDays!)).toEqual([]);
     expect(planOn(now, 4 + backInDays!)).toHaveLength(1);
@@ -116,7 +130,7 @@ describe('the plan of a day', () => {
 });
 
 test('each skill can be practised while it is new, with three different exercises and no incident', () => {
-  const learner = learnerOf(NO_PROGRESS, skills);
+  const learner = learnerOf(NO_PROGRESS, skills, timeOf(0));
   for (const { id } of skills) {
     const plan = planSkill(learner, id, timeOf(0)).filter(({ kind }) => kind !== 'incident');
     expect([id, new Set(plan.map((each) => each.id)).size]).toEqual([id, 3]);
@@ -125,7 +139,8 @@ test('each skill can be practised while it is new, with three different exercise
 });
 
 test('the hardening path goes on with the drills that are not solved', () => {
-  const planAfter = (plays: readonly Play[]) => planHardening(learnerOf(afterPlays(plays), skills), timeOf(1, 30));
+  const planAfter = (plays: readonly Play[]) =>
+    planHardening(learnerOf(afterPlays(plays), skills, timeOf(1, 30)), timeOf(1, 30));
   const [first, second] = planAfter([]);
   expect([first?.hardening, second?.hardening]).toEqual([1, 2]);
   const next = planAfter([

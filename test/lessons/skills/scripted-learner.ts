@@ -42,11 +42,11 @@ export function afterLessons(ids: readonly string[], day = 0): Progress {
 }
 
 export function planOn(progress: Progress, day: number): PlannedExercise[] {
-  return planDay(learnerOf(progress, skills), timeOf(day, 60));
+  return planDay(learnerOf(progress, skills, timeOf(day, 600)), timeOf(day, 60));
 }
 
 export function standingsOn(progress: Progress, day: number) {
-  return standingsOf(learnerOf(progress, skills), timeOf(day, 600));
+  return standingsOf(learnerOf(progress, skills, timeOf(day, 600)), timeOf(day, 600));
 }
 
 export interface Day {

@@ -422,7 +422,7 @@ export const fakeQuestion: LessonView = {
 export function fakeLessonProvider(): LessonProvider {
   return {
     list: () => fakeLessons,
-    keep: () => {},
+    keep: () => undefined,
     overview: () => emptyOverview,
     record: () => {},
     start: async (id) => (fakeLessons.some((lesson) => lesson.id === id) ? fakeRun() : undefined),

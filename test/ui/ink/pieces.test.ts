@@ -1,4 +1,4 @@
-import { mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
@@ -8,7 +8,7 @@ import { createTheme, decideAscii, decideColour } from '../../../src/ui/ink/them
 import { outputOf } from '../../../src/ui/ink/work/output.ts';
 import { clusterRemark } from '../../../src/ui/tutor/cluster/cluster-map.ts';
 import { cells, clip, neutralise, toWidth, wrap } from '../../../src/ui/tutor/line.ts';
-import { loadProgress, type Progress, progressPath, saveProgress } from '../../../src/ui/tutor/saving/progress-file.ts';
+import { openProgress, readProgress } from '../../../src/ui/tutor/saving/progress-store.ts';
 import { createScrollback, print, type Scrollback } from '../../../src/ui/tutor/shell/scrollback.ts';
 import { textFor } from '../../../src/ui/tutor/text/language.ts';
 
@@ -160,43 +160,23 @@ test('NO_COLOR, FORCE_COLOR, CLICOLOR, TERM=dumb and pipes decide the colours', 
   ]);
 });
 
-const someProgress: Progress = {
+const someProgress = {
   version: 1,
   lessons: { 'first-look': { step: 2, done: false, unaided: [7] } },
   kept: 'whatever',
 };
 
 test('progress is saved and read back, including unknown fields', () => {
-  const path = progressPath(join(mkdtempSync(join(tmpdir(), 'k8sd-')), 'deep', 'state'));
-  expect(loadProgress(nodeFiles, path).state).toBe('new');
-  expect(saveProgress(nodeFiles, path, someProgress)).toBeUndefined();
-  expect(loadProgress(nodeFiles, path)).toEqual({ state: 'read', progress: someProgress });
-});
-
-test('a damaged or newer progress file is renamed, each time to a new name', () => {
-  const directory = mkdtempSync(join(tmpdir(), 'k8sd-'));
-  const path = progressPath(directory);
-  for (const [content, state] of [
-    ['{"version":', 'damaged'],
-    ['{"version":1,"lessons":{"a":3}}', 'damaged'],
-    ['[]', 'damaged'],
-    ['{"version":99,"lessons":{}}', 'newer'],
-  ] as const) {
-    writeFileSync(path, content);
-    expect(loadProgress(nodeFiles, path)).toMatchObject({ state, progress: { lessons: {} } });
-  }
-  expect(readdirSync(directory).sort()).toEqual([
-    'progress.json.damaged-1',
-    'progress.json.damaged-2',
-    'progress.json.damaged-3',
-    'progress.json.newer-1',
-  ]);
-  expect(readFileSync(join(directory, 'progress.json.newer-1'), 'utf8')).toContain('99');
+  const directory = join(mkdtempSync(join(tmpdir(), 'k8sd-')), 'deep', 'state');
+  expect(readProgress(nodeFiles, directory).state).toBe('new');
+  openProgress(nodeFiles, directory).join(someProgress);
+  expect(readProgress(nodeFiles, directory)).toEqual({ state: 'read', progress: someProgress });
 });
 
 test('a directory that cannot be written gives an error message, not an exception', () => {
-  const path = '/proc/nowhere/progress.json';
-  const problem = saveProgress(nodeFiles, path, someProgress);
+  const store = openProgress(nodeFiles, '/proc/nowhere');
+  store.join(someProgress);
+  const { problem } = store;
   expect(problem && textFor('en').save.problem(problem)).toMatch(
     /^\/proc\/nowhere\/progress\.json cannot be saved: .+\.$/,
   );

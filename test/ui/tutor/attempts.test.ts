@@ -6,44 +6,46 @@ import { describe, expect, test } from 'vitest';
 import { nodeFiles } from '../../../src/host/nodejs/files.ts';
 import type { Lesson } from '../../../src/lessons/lesson.ts';
 import { createRun } from '../../../src/lessons/run.ts';
-import { attemptsIn, withAttempts } from '../../../src/lessons/skills/attempt.ts';
+import { attemptsIn } from '../../../src/lessons/skills/attempt.ts';
 import { drawExercise } from '../../../src/lessons/skills/draw.ts';
 import { learnerOf, standingsOf } from '../../../src/lessons/skills/learner.ts';
-import { prepare } from '../../../src/lessons/start/prepare.ts';
+import { enter, prepare } from '../../../src/lessons/start/prepare.ts';
+import type { Files } from '../../../src/platform/files.ts';
 import { type OpenLessonOptions, openLesson } from '../../../src/ui/tutor/lessons/open-lesson.ts';
+import { openProgress } from '../../../src/ui/tutor/saving/progress-store.ts';
 import { lessons } from '../../lessons/all-lessons.ts';
-import { NO_PROGRESS, skills, timeOf } from '../../lessons/skills/scripted-learner.ts';
+import { skills, timeOf } from '../../lessons/skills/scripted-learner.ts';
 
-async function play(lesson: Lesson, own: Pick<OpenLessonOptions, 'begin' | 'exercise'>) {
-  const folder = mkdtempSync(join(tmpdir(), 'k8sd-'));
-  let progress = NO_PROGRESS;
-  let nowMs = timeOf(0);
+interface Disk {
+  readonly folder: string;
+  readonly files: Files;
+}
+
+const newFolder = () => mkdtempSync(join(tmpdir(), 'k8sd-'));
+let nowMs = timeOf(0);
+
+async function play(
+  lesson: Lesson,
+  own: Pick<OpenLessonOptions, 'begin' | 'exercise'>,
+  { folder, files }: Disk = { folder: newFolder(), files: nodeFiles },
+) {
+  const store = openProgress(files, folder, () => nowMs);
   const open = await openLesson(lesson, {
-    ...{ files: nodeFiles, heads: [], lessons: () => [], lessonOf: () => undefined, progress, speed: 1, ...own },
+    ...{ files, heads: [], lessons: () => [], lessonOf: () => undefined, store, speed: 1, ...own },
     progressPath: join(folder, 'progress.json'),
     openShell: (_gateway, { shell }) => shell,
     now: () => new Date(nowMs++).toISOString(),
     onShare() {},
     onCopy() {},
     knownTerms: new Set(),
-    known: () => progress.lessons[lesson.id],
-    save(change) {
-      const saved = { step: 0, done: false, unaided: [], ...progress.lessons[lesson.id], ...change };
-      progress = { ...progress, lessons: { [lesson.id]: saved } };
-      return undefined;
-    },
-    record(attempts) {
-      progress = withAttempts(progress, attempts);
-      return undefined;
-    },
-    standings: () => standingsOf(learnerOf(progress, skills), nowMs),
+    standings: () => standingsOf(learnerOf(store.progress, skills, nowMs), nowMs),
   });
   const { run } = open;
   const type = (line: string) => run.cluster.shell().run(line, () => {}, new AbortController().signal);
   return {
     ...{ open, run, folder, type },
-    progress: () => progress,
-    attempts: () => attemptsIn(progress),
+    progress: () => store.progress,
+    attempts: () => attemptsIn(store.progress),
     async solve(lines: readonly string[]) {
       for (const line of lines) await type(line);
       await expect
@@ -96,6 +98,29 @@ describe('a lesson', () => {
     expect(run.view('es').text).toContain('Escribiste tú el arreglo, sin ayuda. Respuestas correctas: 2 de 2.');
   });
 
+  test('that was solved while only its cluster could be saved counts once when it is opened again', async () => {
+    const folder = newFolder();
+    const begin: OpenLessonOptions['begin'] = async (_lesson, _seed, left) =>
+      createRun(lesson, left ? enter(left.world) : await prepare(lesson), undefined, left?.lesson.run);
+    const save: Files['save'] = (path, text) =>
+      path.includes('progress.json') ? { path, cause: 'full', detail: '' } : nodeFiles.save(path, text);
+    // The lesson was solved before, so `done` does not tell whether this success is counted.
+    openProgress(nodeFiles, folder).changeLesson(lesson.id, { done: true, streak: 1 });
+    const first = await play(lesson, { begin }, { folder, files: { ...nodeFiles, save } });
+    for (const answer of ['wanted', 'pods-start']) {
+      first.run.next();
+      first.run.answer(answer);
+    }
+    first.run.next();
+    await first.solve(typed);
+    first.open.keep();
+    for (let count = 0; count < 2; count++) {
+      const again = await play(lesson, { begin }, { folder, files: nodeFiles });
+      expect(again.attempts()).toEqual(first.attempts());
+      expect(again.progress().lessons[lesson.id]).toMatchObject({ unaided: [1], streak: 2 });
+    }
+  });
+
   test('keeps each hint', async () => {
     const { attempts } = await playLesson(['wanted', 'pods-start'], typed, true);
     expect(attempts()).toMatchObject([{ outcome: 'hint', hints: ['where'] }]);
@@ -120,7 +145,7 @@ describe('an exercise', () => {
     open.keep();
     expect(attempts()).toEqual([open.giveUp()]);
     expect(attempts()).toMatchObject([{ kind: 'drill', skills: ['services'], outcome: 'unaided', minutes: 1 }]);
-    expect([readdirSync(folder), progress().lessons]).toEqual([[], {}]);
+    expect([readdirSync(folder), progress().lessons]).toEqual([['progress.json', 'progress.json.bak'], {}]);
   });
 
   test('remembers a hint after a restart', async () => {

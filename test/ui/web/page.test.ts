@@ -492,3 +492,22 @@ for (const [lesson, language] of played)
     },
     400_000,
   );
+
+inBrowser('progress that could not be stored is stored when the page is hidden', async () => {
+  const learner = await visit(`${await serveWeb()}#lesson=first-look`);
+  const { page } = learner;
+  await learner.isInLesson();
+  const stored = async () => JSON.stringify(await inStorage(learner, "get('/browser/progress.json')"));
+  await expect.poll(stored).toContain('first-look');
+  const before = await stored();
+  const inWorkers = (script: string) => Promise.all(page.workers().map((worker) => worker.evaluate(script)));
+  await inWorkers(`self.realPut = IDBObjectStore.prototype.put;
+    IDBObjectStore.prototype.put = () => { throw new DOMException('', 'QuotaExceededError'); }; 0`);
+  await learner.enters('next');
+  await learner.sees('This browser cannot store your progress');
+  expect(await stored()).toBe(before);
+  await inWorkers('IDBObjectStore.prototype.put = self.realPut; 0');
+  await page.evaluate(`Object.defineProperty(document, 'hidden', { value: true });
+    document.dispatchEvent(new Event('visibilitychange'))`);
+  await expect.poll(stored, { timeout: 30_000 }).not.toBe(before);
+});

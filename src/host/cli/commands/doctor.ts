@@ -5,13 +5,13 @@ import { dirname, normalize } from 'node:path';
 import { SNAPSHOT_ENDING } from '../../../platform/snapshot-name.ts';
 import { PROJECT_ADDRESS } from '../../../sim/lib/project-address.ts';
 import { decideAscii, decideColour, glyphs } from '../../../ui/ink/theme.ts';
-import { progressPath, progressVersion } from '../../../ui/tutor/saving/progress-file.ts';
+import { progressPath } from '../../../ui/tutor/saving/progress-file.ts';
+import { readProgress } from '../../../ui/tutor/saving/progress-store.ts';
 import { type DoctorText, doctorText } from '../../../ui/tutor/text/doctor.ts';
 import { decideLanguage } from '../../../ui/tutor/text/language.ts';
 import { cacheFolder } from '../../nodejs/cache-folder.ts';
 import { terminalSize } from '../../nodejs/device.ts';
 import { openExamples } from '../../nodejs/examples.ts';
-import { readText } from '../../nodejs/read-text.ts';
 import { dropsMouseReports, otherRuntime } from '../../nodejs/runtime.ts';
 import { cachedFiles, MAX_CACHE_BYTES } from '../../nodejs/snapshot-cache.ts';
 import { progressDirectory } from '../../nodejs/state-folder.ts';
@@ -66,7 +66,7 @@ function examine(context: CommandContext, language: string, text: DoctorText): C
     { name: names.colour, ok: true, detail: hasColour ? text.colourOn : text.colourOff },
     { name: names.characters, ok: true, detail: decideAscii(environment) ? text.ascii : text.unicode(SAMPLE) },
     { name: names.language, ok: true, detail: language },
-    saveCheck(normalize(progressPath(progressDirectory(environment))), text),
+    saveCheck(context, text),
   ];
 }
 
@@ -82,18 +82,16 @@ function terminalCheck({ environment, stdin, stdout }: CommandContext, text: Doc
   return { name, ok, detail: `${TERM} ${columns}×${rows}${isSilent ? text.assumedSize : ''}${advice}` };
 }
 
-function saveCheck(path: string, text: DoctorText): Check {
+function saveCheck({ environment, platform }: CommandContext, text: DoctorText): Check {
+  const directory = progressDirectory(environment);
+  const path = normalize(progressPath(directory));
   const name = text.names.saveFile;
   if (!canWriteIn(dirname(path))) return { name, ok: false, detail: text.unwritable(path) };
   if (!existsSync(path)) return { name, ok: true, detail: text.noneYet(path) };
-  try {
-    const value: unknown = JSON.parse(readText(path));
-    const version = typeof value === 'object' && value !== null && 'version' in value ? value.version : undefined;
-    if (typeof version === 'number' && version <= progressVersion) return { name, ok: true, detail: path };
-    return { name, ok: false, detail: text.newer(path) };
-  } catch {
-    return { name, ok: false, detail: text.damaged(path) };
-  }
+  const { state } = readProgress(platform.files, directory);
+  if (state === 'read') return { name, ok: true, detail: path };
+  // What exists and is read as new is no file, such as a folder.
+  return { name, ok: false, detail: state === 'new' ? text.unwritable(path) : text[state](path) };
 }
 
 function cacheOf({ environment }: CommandContext): Cache | undefined {

@@ -1,7 +1,7 @@
 /** `incident`: an outage from a seed, in the tutor, for a room, or as JSON. */
 import { freshSeed, type IncidentPlan, incidentId, seedOfDay } from '../../../lessons/incidents/plan.ts';
 import { unfinishedIncident } from '../../../ui/tutor/lessons/incident-choice.ts';
-import { loadProgress, progressPath } from '../../../ui/tutor/saving/progress-file.ts';
+import { readProgress } from '../../../ui/tutor/saving/progress-store.ts';
 import { textFor } from '../../../ui/tutor/text/language.ts';
 import { progressDirectory } from '../../nodejs/state-folder.ts';
 import { type CommandContext, type CommandRun, complain, exitStatus } from '../command.ts';
@@ -63,6 +63,7 @@ function planOf(
   if (parsed.switches.has('today')) return { ...kind, seed: seedOfDay(Date.now()) };
   const fresh = { ...kind, seed: freshSeed(Date.now()) };
   if (!mayContinue) return fresh;
-  const { progress } = loadProgress(platform.files, progressPath(progressDirectory(environment)), { putAside: false });
+  // The tutor opens next, and says if the file is damaged.
+  const { progress } = readProgress(platform.files, progressDirectory(environment));
   return unfinishedIncident(progress, parsed.values.has('level') ? kind : { area: kind.area }) ?? fresh;
 }

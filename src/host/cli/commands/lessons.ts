@@ -1,11 +1,10 @@
 /** `lessons`: lists all lessons and which are done. */
 import { loadLibrary } from '../../../lessons/library.ts';
 import { formatSchemaError } from '../../../lessons/load.ts';
-import { loadProgress, progressPath } from '../../../ui/tutor/saving/progress-file.ts';
 import { decideLanguage, textFor } from '../../../ui/tutor/text/language.ts';
-import { progressDirectory } from '../../nodejs/state-folder.ts';
 import { complain, exitStatus, withPlainOutput } from '../command.ts';
 import { ownRoots } from '../lesson-roots.ts';
+import { readProgressOrWarn } from '../read-progress.ts';
 
 export const runLessons = withPlainOutput(async (parsed, context) => {
   const language = decideLanguage(parsed.values.get('lang'), context.environment);
@@ -16,7 +15,7 @@ export const runLessons = withPlainOutput(async (parsed, context) => {
     ...(parsed.lists.get('lessons') ?? []),
   ]);
   for (const complaint of complaints) complain(context, formatSchemaError(complaint), exitStatus.failed);
-  const { progress } = loadProgress(files, progressPath(progressDirectory(context.environment)), { putAside: false });
+  const { progress } = readProgressOrWarn(context, language);
   const rows = lessons.map(({ id, track, level, minutes, certs, texts }) => ({
     id,
     track,

@@ -4,10 +4,9 @@ import { loadSkills } from '../../../lessons/skills/load-skills.ts';
 import { practiceOf, TODAY } from '../../../ui/tutor/practice/ids.ts';
 import { overviewOf } from '../../../ui/tutor/practice/overview.ts';
 import { planOf, whyNoPlan } from '../../../ui/tutor/practice/plans.ts';
-import { loadProgress, progressPath } from '../../../ui/tutor/saving/progress-file.ts';
 import { textFor } from '../../../ui/tutor/text/language.ts';
-import { progressDirectory } from '../../nodejs/state-folder.ts';
 import { complain, exitStatus, withPlainOutput } from '../command.ts';
+import { readProgressOrWarn } from '../read-progress.ts';
 import { openTutor, settle } from './tutor.ts';
 
 export const runPractice = withPlainOutput(async (parsed, context) => {
@@ -17,7 +16,7 @@ export const runPractice = withPlainOutput(async (parsed, context) => {
   const { files } = context.platform;
   const [name] = parsed.operands;
   const id = name === undefined ? TODAY : practiceOf(name);
-  const { progress } = loadProgress(files, progressPath(progressDirectory(context.environment)), { putAside: false });
+  const { progress } = readProgressOrWarn(context, language);
   const overview = overviewOf(progress, loadSkills(files), Date.now());
   const plan = planOf(id, overview);
   if (plan.length === 0) {

@@ -1,61 +1,61 @@
 /** `progress export|import`: moves progress to another machine as one line of text. */
 
-import { explainSaveProblem } from '../../../platform/save-problem.ts';
-import { joinProgress, packProgress, unpackProgress } from '../../../ui/tutor/saving/portable-progress.ts';
-import { loadProgress, progressPath, saveProgress } from '../../../ui/tutor/saving/progress-file.ts';
+import { solvedCounts } from '../../../ui/tutor/lessons/incident-choice.ts';
+import { packProgress, unpackProgress } from '../../../ui/tutor/saving/portable-progress.ts';
+import { isEmpty } from '../../../ui/tutor/saving/progress-file.ts';
+import { describeNotice } from '../../../ui/tutor/saving/progress-notices.ts';
+import { openProgress } from '../../../ui/tutor/saving/progress-store.ts';
+import { decideLanguage, type Language, textFor } from '../../../ui/tutor/text/language.ts';
+import { progressText } from '../../../ui/tutor/text/progress.ts';
 import { readText } from '../../nodejs/read-text.ts';
 import { progressDirectory } from '../../nodejs/state-folder.ts';
 import { type CommandContext, type CommandRun, complain, exitStatus } from '../command.ts';
+import { readProgressOrWarn } from '../read-progress.ts';
+
+/** A little less than the limit of cmd.exe for a line, and that of Linux for one argument. */
+const LONGEST_ARGUMENT = process.platform === 'win32' ? 8_000 : 131_000;
 
 export const runProgress: CommandRun = async (parsed, context) => {
   const [verb, source] = parsed.operands;
-  const path = progressPath(progressDirectory(context.environment));
-  if (verb === 'export' && source === undefined) {
-    const { state, progress } = loadProgress(context.platform.files, path, { putAside: false });
-    if (state === 'damaged' || state === 'newer') return complain(context, `${path} ${why[state]}.`, exitStatus.failed);
-    context.stdout.write(`${packProgress(progress)}\n`);
-    return exitStatus.good;
-  }
-  if (verb === 'import') return importProgress(source, path, context);
-  return complain(
-    context,
-    'say progress export, or progress import with the text or a file that holds it.',
-    exitStatus.usage,
-  );
+  const language = decideLanguage(undefined, context.environment) ?? 'en';
+  if (verb === 'export' && source === undefined) return exportProgress(language, context);
+  if (verb === 'import') return importProgress(source, language, context);
+  return complain(context, progressText[language].usage, exitStatus.usage);
 };
 
-const why = {
-  damaged: 'is damaged or incomplete: copy the whole text that progress export printed',
-  newer: 'comes from a newer version of k8s-descompuesto: update this one first',
-} as const;
+/** What was recovered from a damaged file is printed too, but the status says that it may be incomplete. */
+function exportProgress(language: Language, context: CommandContext): number {
+  const { state, progress } = readProgressOrWarn(context, language);
+  const isWhole = state === 'new' || state === 'read';
+  if (!isWhole && isEmpty(progress)) return exitStatus.failed;
+  const packed = packProgress(progress);
+  context.stdout.write(`${packed}\n`);
+  const status = isWhole ? exitStatus.good : exitStatus.failed;
+  return packed.length > LONGEST_ARGUMENT ? complain(context, progressText[language].tooLong, status) : status;
+}
 
-function importProgress(source: string | undefined, path: string, context: CommandContext): number {
-  const text = textOf(source, context);
-  if (text === undefined) {
-    return complain(
-      context,
-      `there is no file ${source ?? ''}; give the text or the file that holds it.`,
-      exitStatus.usage,
-    );
-  }
+function importProgress(source: string | undefined, language: Language, context: CommandContext): number {
+  const words = progressText[language];
+  if (source === undefined && context.stdin.isTTY) return complain(context, words.usage, exitStatus.usage);
+  const text = textOf(source ?? '-');
+  if (text === undefined) return complain(context, words.noFile(source ?? '-'), exitStatus.usage);
   const other = unpackProgress(text);
-  if (other === 'damaged' || other === 'newer')
-    return complain(context, `this progress ${why[other]}. Nothing was changed.`, exitStatus.failed);
-  const own = loadProgress(context.platform.files, path);
-  const joined = joinProgress(own.progress, other);
-  const problem = saveProgress(context.platform.files, path, joined);
-  if (problem !== undefined) return complain(context, explainSaveProblem(problem), exitStatus.failed);
-  const done = Object.values(joined.lessons).filter((lesson) => lesson.done).length;
-  context.stdout.write(`Joined with what was here: ${done} ${done === 1 ? 'lesson is' : 'lessons are'} solved now.\n`);
+  if (other === 'damaged' || other === 'newer') return complain(context, words.refused[other], exitStatus.failed);
+  const store = openProgress(context.platform.files, progressDirectory(context.environment));
+  store.join(other);
+  for (const notice of store.takeNotices())
+    if ('keptAs' in notice) complain(context, describeNotice(notice, textFor(language)), exitStatus.good);
+  if (store.problem) return complain(context, textFor(language).save.problem(store.problem), exitStatus.failed);
+  const { lessons, incidents } = solvedCounts(store.progress);
+  context.stdout.write(`${words.joined(lessons, incidents)}\n`);
   return exitStatus.good;
 }
 
-/** @param source  the exported text itself, a file name, or `-` or undefined for stdin */
-function textOf(source: string | undefined, { stdin }: CommandContext): string | undefined {
-  if (source?.startsWith('k8sd-progress-') || source?.startsWith('{')) return source;
-  if (source === undefined && stdin.isTTY) return undefined;
+/** @param source  the exported text itself, a file name, or `-` for stdin */
+function textOf(source: string): string | undefined {
+  if (source.startsWith('k8sd-progress-') || source.startsWith('{')) return source;
   try {
-    return readText(source === undefined || source === '-' ? 0 : source);
+    return readText(source === '-' ? 0 : source);
   } catch {
     return undefined;
   }

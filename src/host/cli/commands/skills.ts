@@ -6,12 +6,11 @@ import { examBar, legendOf, signOf } from '../../../ui/ink/parts/skills/skill-si
 import { asciiLine, createTheme, decideAscii, decideColour, type Theme } from '../../../ui/ink/theme.ts';
 import { listLessons } from '../../../ui/tutor/lessons/lesson-list.ts';
 import { cells, toWidth, wrap } from '../../../ui/tutor/line.ts';
-import { loadProgress, progressPath } from '../../../ui/tutor/saving/progress-file.ts';
 import { type SkillMap, skillMapOf } from '../../../ui/tutor/skills/skill-map.ts';
 import type { Text } from '../../../ui/tutor/text/en.ts';
 import { decideLanguage, textFor } from '../../../ui/tutor/text/language.ts';
-import { progressDirectory } from '../../nodejs/state-folder.ts';
 import { type CommandRun, complain, exitStatus } from '../command.ts';
+import { readProgressOrWarn } from '../read-progress.ts';
 
 const WIDTH = 80;
 const NAME_CELLS = 17;
@@ -21,8 +20,9 @@ export const runSkills: CommandRun = async (parsed, context) => {
   const language = decideLanguage(parsed.values.get('lang'), environment);
   if (!language) return complain(context, 'K8SD_LANG takes es or en.', exitStatus.usage);
   const { files } = platform;
-  const { progress } = loadProgress(files, progressPath(progressDirectory(environment)), { putAside: false });
-  const standings = standingsOf(learnerOf(progress, loadSkills(files)), Date.now());
+  const { progress } = readProgressOrWarn(context, language);
+  const nowMs = Date.now();
+  const standings = standingsOf(learnerOf(progress, loadSkills(files), nowMs), nowMs);
   if (parsed.switches.has('json')) {
     const rows = standings.map(({ skill: { id, area, title, lessons, exercises }, state, dueAt }) => ({
       id,

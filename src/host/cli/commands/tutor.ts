@@ -6,8 +6,7 @@ import { type FirstFrame, firstFrame } from '../../../ui/ink/first-frame.ts';
 import { plainFrame } from '../../../ui/ink/plain-frame.ts';
 import { startTutor } from '../../../ui/ink/start.ts';
 import { createTheme, decideAscii, decideColour, type Theme } from '../../../ui/ink/theme.ts';
-import type { TutorOptions } from '../../../ui/tutor/options.ts';
-import type { TutorOpening } from '../../../ui/tutor/set-up.ts';
+import type { SetUpTutor, TutorOpening } from '../../../ui/tutor/set-up.ts';
 import { decideLanguage, type Language, textFor } from '../../../ui/tutor/text/language.ts';
 import { firstFrameVariable } from '../../dev/bench/first-frame-variable.ts';
 import { createOutsideEditor } from '../../nodejs/outside-editor.ts';
@@ -96,10 +95,7 @@ export async function openTutor(
   const outside = createOutsideEditor(progressDirectory(environment), environment);
   const load = async () => {
     const tutor = await setUp(settled, context, opening, outside);
-    // After a bug the cluster may be in a broken state, so keep what was saved before.
-    process.once('exit', (status) => {
-      if (status !== exitStatus.bug) tutor.lessons.keep();
-    });
+    platform.program.onExit((status) => tutor.close(status === exitStatus.bug));
     return tutor;
   };
   if (settled.isPlain) await openPlainTutor(await load(), outside);
@@ -121,7 +117,7 @@ export async function openTutor(
   return new Promise<number>(() => {});
 }
 
-async function openPlainTutor(tutor: Omit<TutorOptions, 'onBug' | 'onQuit'>, outside: OutsideEditor): Promise<void> {
+async function openPlainTutor(tutor: SetUpTutor, outside: OutsideEditor): Promise<void> {
   const { language } = tutor;
   outside.tell = (problem, command) => {
     process.stdout.write(`${textFor(language).outsideEditor[problem](command)}\n`);
@@ -147,7 +143,7 @@ export async function setUp(
   { environment, platform }: Pick<CommandContext, 'environment' | 'platform'>,
   opening: Opening,
   outside: OutsideEditor,
-): Promise<Omit<TutorOptions, 'onBug' | 'onQuit'>> {
+): Promise<SetUpTutor> {
   const { setUpAttachedTutor } = await import('../attached-tutor.ts');
   const directory = progressDirectory(environment);
   return setUpAttachedTutor({ platform, directory, language, lessonFolders, speed, isLarge, outside }, opening);

@@ -20,7 +20,7 @@ export function fail(error: unknown): never {
 /** The map at 120×40, not yet connected to a terminal. */
 export function openMap(cluster: ClusterProvider): Tutor {
   const overview = () => emptyOverview;
-  const lessons = { list: () => [], keep: () => {}, start: async () => undefined, overview, record: () => {} };
+  const lessons = { list: () => [], keep: () => undefined, start: async () => undefined, overview, record: () => {} };
   const app = createTutor(
     {
       platform: createNodePlatform({}),

@@ -4,7 +4,7 @@ import { shortVersionOf } from '../../../lessons/texts/short-version.ts';
 import type { DemoView, DemoViews } from '../../../ui/tutor/demo/demo.ts';
 import { listLessons } from '../../../ui/tutor/lessons/lesson-list.ts';
 import { arrange } from '../../../ui/tutor/lessons/lesson-order.ts';
-import { progressVersion } from '../../../ui/tutor/saving/progress-file.ts';
+import { emptyProgress } from '../../../ui/tutor/saving/progress-file.ts';
 import { createState } from '../../../ui/tutor/state.ts';
 import { type Language, textFor } from '../../../ui/tutor/text/language.ts';
 import { pageText } from '../../../ui/tutor/text/page.ts';
@@ -24,7 +24,7 @@ export function tutorPages(lessons: readonly Lesson[], demo: DemoViews, { langua
 
 function pagesIn(language: Language, lessons: readonly Lesson[], demo: DemoView): Page[] {
   const [text, words] = [textFor(language), pageText[language]];
-  const allLessons = listLessons(lessons.map(headOf), { version: progressVersion, lessons: {} }, language);
+  const allLessons = listLessons(lessons.map(headOf), emptyProgress, language);
   const page = (
     link: Link,
     [title, subject, description]: readonly [string, string, string],

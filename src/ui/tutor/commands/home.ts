@@ -83,14 +83,15 @@ export function homeCommands(session: Session) {
     },
     /** The word and Ctrl-Q quit at once, unless that ends a talk or an exam; a key that may be a slip asks first. */
     quit(how: string) {
-      const { exam, present, quitAgain } = session.text();
+      const { exam, present, quitAgain, quitUnsaved } = session.text();
+      const question = session.options.lessons.saveProgress?.() === false ? quitUnsaved : quitAgain;
       const warning = session.options.talk
         ? present.quitAgain
         : session.scene().screen === 'exam'
           ? exam.quitAgain
           : undefined;
       const isSlip = ['q', 'ctrl+c', 'ctrl+d'].includes(how);
-      if ((warning === undefined && !isSlip) || session.confirms('quit', warning ?? quitAgain(shownAs(how))))
+      if ((warning === undefined && !isSlip) || session.confirms('quit', warning ?? question(shownAs(how))))
         session.options.onQuit(0);
     },
   };

@@ -27,9 +27,12 @@ interface KeeperOptions {
   readonly record: (attempt: Attempt) => void;
   /** When a continued lesson was solved, if that was before it was left. */
   readonly solvedAt: string | undefined;
+  /** Whether the progress has that result. */
+  readonly isRecorded: boolean;
 }
 
-export function createAttemptKeeper(lesson: Lesson, { exercise, now, record, solvedAt }: KeeperOptions): AttemptKeeper {
+export function createAttemptKeeper(lesson: Lesson, options: KeeperOptions): AttemptKeeper {
+  const { exercise, isRecorded, now, record, solvedAt } = options;
   const played = playedOf(lesson, exercise);
   let help = NO_HELP;
   let attempt: Attempt | undefined;
@@ -51,8 +54,8 @@ export function createAttemptKeeper(lesson: Lesson, { exercise, now, record, sol
       if (attempt === undefined) {
         help = helpUntilNow(help, run, played);
         if (!isDecided(run)) return;
-        // The result of a continued incident is in the progress already.
-        if (earlier !== undefined && played.kind !== 'lesson') attempt = attemptOf(played, run, help, earlier);
+        if (isRecorded && earlier !== undefined && played.kind !== 'lesson')
+          attempt = attemptOf(played, run, help, earlier);
         else decide(run, earlier ?? now());
       } else if (played.kind === 'lesson' && hasNewAnswer(run, attempt)) decide(run, attempt.at);
     },

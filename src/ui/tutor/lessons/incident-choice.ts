@@ -1,5 +1,6 @@
-/** Which incident a learner gets who names no seed. */
+/** The incidents in a learner's progress, and which one comes next without a seed. */
 import { type IncidentPlan, incidentId, planAfter, planOfId } from '../../../lessons/incidents/plan.ts';
+import { attemptsIn } from '../../../lessons/skills/attempt.ts';
 import type { Progress } from '../saving/progress-file.ts';
 
 /** @returns the incident that was opened last, of this level and area if they are given, unless it is solved */
@@ -10,6 +11,14 @@ export function unfinishedIncident(
   const plans = Object.keys(lessons).flatMap((id) => planOfId(id) ?? []);
   const last = plans.findLast((plan) => plan.level === (level ?? plan.level) && plan.area === (area ?? plan.area));
   return last && !lessons[incidentId(last)]?.done ? last : undefined;
+}
+
+/** An old incident is only among the attempts. */
+export function solvedCounts(progress: Progress): { readonly lessons: number; readonly incidents: number } {
+  const done = Object.keys(progress.lessons).filter((id) => progress.lessons[id]?.done);
+  const recorded = attemptsIn(progress).flatMap(({ id, kind }) => (kind === 'incident' ? [id] : []));
+  const incidents = [...new Set([...done, ...recorded])].filter(planOfId);
+  return { lessons: done.filter((id) => !planOfId(id)).length, incidents: incidents.length };
 }
 
 /** @param seed  where the search for a new one begins */

@@ -6,6 +6,7 @@ import type { Gateway } from '../../../shell/laptop/gateway.ts';
 import type { Shell } from '../../../shell/laptop/shell.ts';
 import { type Attach, createWorldProvider, type WorldProvider } from '../cluster/provider.ts';
 import type { Focus } from '../pictures/subjects/context.ts';
+import type { ProgressStore } from '../saving/progress-store.ts';
 import type { OpenedLesson } from '../saving/saved-lesson.ts';
 import type { TaskView } from '../task-view.ts';
 import type { Language } from '../text/language.ts';
@@ -16,7 +17,7 @@ interface ClusterOptions {
   readonly attach?: Attach | undefined;
   readonly openShell: (gateway: Gateway, prepared: Prepared) => ShellSession;
   readonly speed: number;
-  readonly keepsProgress?: boolean | undefined;
+  readonly store: ProgressStore | undefined;
 }
 
 /** Callbacks from the cluster to its lesson. */
@@ -63,7 +64,7 @@ export function clusterOf(
     focus,
   });
   // In a presentation, time is paused until the presenter continues.
-  if (options.keepsProgress === false) cluster.setPaused(true);
+  if (options.store === undefined) cluster.setPaused(true);
   return cluster;
 }
 

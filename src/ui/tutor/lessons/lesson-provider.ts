@@ -4,7 +4,7 @@ import { freshSeed, incidentId, planOfId } from '../../../lessons/incidents/plan
 import type { Lesson, LessonHead } from '../../../lessons/lesson.ts';
 import type { LessonPlay } from '../../../lessons/lesson-play.ts';
 import { seedOf } from '../../../lessons/seeds.ts';
-import { type Attempt, withAttempts } from '../../../lessons/skills/attempt.ts';
+import type { Attempt } from '../../../lessons/skills/attempt.ts';
 import { loadSkills } from '../../../lessons/skills/load-skills.ts';
 import { dayOf } from '../../../lessons/skills/memory.ts';
 import type { Skill } from '../../../lessons/skills/skill.ts';
@@ -13,20 +13,13 @@ import { lessonRecipe } from '../../../lessons/start/recipe.ts';
 import type { Files } from '../../../platform/files.ts';
 import { withLazyFilesIfNeeded } from '../../../platform/lazy-files.ts';
 import { nextTurn } from '../../../platform/next-turn.ts';
-import type { SaveProblem } from '../../../platform/save-problem.ts';
 import type { Gateway } from '../../../shell/laptop/gateway.ts';
 import type { Attach } from '../cluster/provider.ts';
 import { createMemo } from '../memo.ts';
 import { isSeries } from '../practice/ids.ts';
 import { overviewOf, type SkillsOverview } from '../practice/overview.ts';
-import { joinProgress } from '../saving/portable-progress.ts';
-import {
-  explainedIn,
-  type LessonProgress,
-  loadProgress,
-  type Progress,
-  saveProgress,
-} from '../saving/progress-file.ts';
+import { emptyProgress, explainedIn, type Progress } from '../saving/progress-file.ts';
+import type { ProgressStore } from '../saving/progress-store.ts';
 import type { OpenedLesson } from '../saving/saved-lesson.ts';
 import type { LessonProvider, LessonRun, SeriesRequest, ShellSession } from '../view.ts';
 import { nextIncident } from './incident-choice.ts';
@@ -42,10 +35,9 @@ export interface LessonProviderOptions {
   /** The full lessons, loaded only when they are needed. */
   readonly lessons: () => readonly Lesson[];
   readonly lessonOf: (id: string) => Lesson | undefined;
-  readonly progress: Progress;
+  /** Undefined for presentations: every lesson starts from the beginning, and nothing is saved. */
+  readonly store: ProgressStore | undefined;
   readonly progressPath: string;
-  /** False for presentations: every lesson starts from the beginning, and nothing is saved. */
-  readonly keepsProgress?: boolean | undefined;
   /** Initial speed of a lesson, in simulated seconds per real second. */
   readonly speed: number;
   /** Boots the lesson's cluster and prepares the lesson, or restores it from `left`. */
@@ -89,37 +81,11 @@ type OwnOptions = Partial<Pick<OpenLessonOptions, 'begin' | 'exercise' | 'onShar
 const keysRead = () => new Promise<void>((resolve) => setTimeout(resolve, 0)).then(nextTurn);
 
 export function createLessonProvider(options: LessonProviderOptions): LessonProvider {
-  let { progress } = options;
+  const { store } = options;
+  const progress = () => store?.progress ?? emptyProgress;
   let open: OpenLesson | undefined;
-  let isSaved = true;
   const copies: string[] = [];
-  const write = (next: Progress): SaveProblem | undefined => {
-    progress = next;
-    const problem = saveProgress(options.files, options.progressPath, progress);
-    isSaved = problem === undefined;
-    return problem;
-  };
-  /** Reads the file again before saving, so as not to overwrite progress of a second running tutor. */
-  const readAgain = () => {
-    const { progress: saved, state } = loadProgress(options.files, options.progressPath);
-    if (state !== 'read') return;
-    progress = isSaved
-      ? { ...saved, lessons: { ...progress.lessons, ...saved.lessons } }
-      : joinProgress(progress, saved);
-  };
-  /** @returns the problem if saving failed */
-  const update = (change: (before: Progress) => Progress): SaveProblem | undefined => {
-    if (options.keepsProgress === false) return undefined;
-    readAgain();
-    return write(change(progress));
-  };
-  const save = (id: string, change: Partial<LessonProgress>) =>
-    update((all) => {
-      const { [id]: before = { step: 0, done: false, unaided: [] }, ...others } = all.lessons;
-      // The most recent lesson comes last.
-      return { ...all, lessons: { ...others, [id]: { ...before, ...change } } };
-    });
-  const isKnown = ({ id }: LessonHead) => progress.lessons[id]?.done === true || progress.placed?.includes(id);
+  const isKnown = ({ id }: LessonHead) => progress().lessons[id]?.done === true || progress().placed?.includes(id);
   const firstSeed = freshSeed(Date.parse(options.now()));
   /** A pack may have a lesson with the id of an incident. */
   const incidentPlanOf = (id: string) => (options.lessonOf(id) ? undefined : planOfId(id));
@@ -127,24 +93,17 @@ export function createLessonProvider(options: LessonProviderOptions): LessonProv
   let skills: readonly Skill[] | undefined;
   const lastOverview = createMemo<SkillsOverview>();
   const overview = () =>
-    lastOverview([progress, dayOf(nowMs())], () => {
+    lastOverview([progress(), dayOf(nowMs())], () => {
       skills ??= loadSkills(options.files);
-      return overviewOf(progress, skills, nowMs());
+      return overviewOf(progress(), skills, nowMs());
     });
-  const record = (attempts: readonly Attempt[]) => update((before) => withAttempts(before, attempts));
+  const record = (attempts: readonly Attempt[]) => store?.record(attempts);
   const openWith = async (lesson: Lesson, own: OwnOptions): Promise<OpenLesson> => {
-    const { id } = lesson;
     open = await openLesson(lesson, {
       ...options,
       onShare: () => {},
       knownTerms: new Set(options.heads.filter(isKnown).flatMap(({ glossaryTerms }) => glossaryTerms)),
-      known() {
-        if (options.keepsProgress !== false) readAgain();
-        return progress.lessons[id];
-      },
       onCopy: (name) => copies.push(name),
-      save: (change) => save(id, change),
-      record,
       standings: () => overview().standings,
       ...own,
     });
@@ -157,26 +116,25 @@ export function createLessonProvider(options: LessonProviderOptions): LessonProv
   let practice: Promise<Practice> | undefined;
   const loadPractice = () => {
     practice ??= options.practice?.({
-      ...{ files: options.files, heads: options.heads, nowMs, overview, progress: () => progress },
+      ...{ files: options.files, heads: options.heads, nowMs, overview, progress },
       open: (lesson, own) => openWith(lesson, { ...own, watch: undefined }),
-      place: (lessons) =>
-        update((before) => ({ ...before, placed: [...new Set([...(before.placed ?? []), ...lessons])] })),
+      place: (lessons) => store?.add('placed', lessons),
     });
     return practice;
   };
   return {
-    nextIncident: (level) => incidentId(nextIncident(progress, level, firstSeed)),
+    nextIncident: (level) => incidentId(nextIncident(progress(), level, firstSeed)),
     overview,
     record,
-    explained: () => explainedIn(progress),
-    keepExplained: (id) => void update((before) => ({ ...before, explained: [...explainedIn(before), id] })),
+    explained: () => explainedIn(progress()),
+    keepExplained: (id) => store?.add('explained', [id]),
     async practise(id, request) {
       open?.keep();
       // Another tutor may have practised meanwhile.
-      readAgain();
+      store?.refresh();
       return (await loadPractice())?.next(id, request);
     },
-    list: (language) => listLessons(options.heads, progress, language),
+    list: (language) => listLessons(options.heads, progress(), language),
     async start(id, onShare = () => {}) {
       const plan = incidentPlanOf(id);
       open?.keep();
@@ -202,10 +160,19 @@ export function createLessonProvider(options: LessonProviderOptions): LessonProv
         );
       const lessons = ids.flatMap((id) => options.lessonOf(id) ?? []);
       void options.files.snapshots?.prepare?.(
-        lessons.map((lesson) => lessonRecipe(lesson, seedOf(lesson, progress.lessons[lesson.id]))),
+        lessons.map((lesson) => lessonRecipe(lesson, seedOf(lesson, progress().lessons[lesson.id]))),
       );
     },
-    keep: () => open?.keep(),
+    keep() {
+      const problem = open?.keep();
+      store?.save();
+      return problem;
+    },
+    saveProgress() {
+      if (store?.problem) store.save();
+      return store?.problem === undefined;
+    },
+    takeNotices: () => store?.takeNotices() ?? [],
     takeCopies: () => copies.splice(0),
   };
 }

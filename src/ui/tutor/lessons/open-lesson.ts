@@ -7,7 +7,7 @@ import type { LessonPlay } from '../../../lessons/lesson-play.ts';
 import { afterSuccess } from '../../../lessons/review.ts';
 import type { SavedRun } from '../../../lessons/run-state.ts';
 import { seedOf } from '../../../lessons/seeds.ts';
-import type { Attempt } from '../../../lessons/skills/attempt.ts';
+import { type Attempt, attemptsIn, keyOf } from '../../../lessons/skills/attempt.ts';
 import type { SkillStanding } from '../../../lessons/skills/learner.ts';
 import { savedStep } from '../../../lessons/step-after-edit.ts';
 import { goalsUpTo, standaloneTask } from '../../../lessons/tasks.ts';
@@ -18,7 +18,7 @@ import { hashText } from '../../../sim/kernel/hash.ts';
 import { createMemo } from '../memo.ts';
 import { componentOf } from '../pictures/subject-id.ts';
 import type { Focus } from '../pictures/subjects/context.ts';
-import type { LessonProgress } from '../saving/progress-file.ts';
+import type { Progress } from '../saving/progress-file.ts';
 import { type OpenedLesson, openSavedLesson, type SavedLesson, shareLessonFile } from '../saving/saved-lesson.ts';
 import type { Language } from '../text/language.ts';
 import type { Autoplay, LessonRun, LessonView } from '../view.ts';
@@ -34,25 +34,19 @@ import type { WhyGuard } from './why-guard.ts';
 export interface OpenLessonOptions extends LessonProviderOptions {
   /** Called with the progress of restoring a saved cluster, 0…1. */
   readonly onShare: (share: number) => void;
-  /** @returns the saved progress of this lesson */
-  readonly known: () => LessonProgress | undefined;
   /** The glossary's terms in the lessons that the learner has solved or may skip. */
   readonly knownTerms: ReadonlySet<string>;
-  /** @returns the problem if saving failed */
-  readonly save: (change: Partial<LessonProgress>) => SaveProblem | undefined;
   /** Called with the name of this cluster in the sandbox's menu, if another tutor has continued the lesson. */
   readonly onCopy: (name: string) => void;
   /** Set for an exercise, which has no saved cluster and no entry among the lessons of the progress. */
   readonly exercise?: PlayedExercise | undefined;
-  /** Adds results to the progress. @returns the problem if saving failed */
-  readonly record?: (attempts: readonly Attempt[]) => SaveProblem | undefined;
   readonly standings?: () => readonly SkillStanding[];
 }
 
 export interface OpenLesson {
   readonly run: LessonRun;
-  /** Saves the cluster now. */
-  keep(): void;
+  /** Saves the result and the cluster now. @returns the problem if the cluster cannot be saved */
+  keep(): SaveProblem | undefined;
   /** The recorded result. An exercise has one once it is solved or answered, or its solution is shown. */
   attempt(): Attempt | undefined;
   /** Call when the learner moves on: an exercise without a result is recorded as skipped. */
@@ -65,12 +59,18 @@ const keepingShare = 20;
 const restingShare = 4;
 /** Interval for saving changes made outside the tutor's shell, such as by the user's own kubectl. */
 const keepEveryMs = 30_000;
+/** Interval for trying again after a save has failed. */
+const keepAgainMs = 3_000;
 /** How far ahead to predict, in virtual time: a goal not met by then will not be met without further action. */
 const longestWaitUs = 600_000_000;
 
 export async function openLesson(first: Lesson, options: OpenLessonOptions): Promise<OpenLesson> {
-  const { files, exercise, known: progress, save } = options;
-  const keepsProgress = options.keepsProgress !== false && exercise === undefined;
+  const { files, exercise, store } = options;
+  const keepsProgress = store !== undefined && exercise === undefined;
+  const progress = () => {
+    store?.refresh();
+    return store?.progress.lessons[first.id];
+  };
   const known = exercise ? undefined : progress();
   const file = shareLessonFile(files, options.progressPath, first.id, options.onCopy);
   const opened = keepsProgress
@@ -100,7 +100,7 @@ export async function openLesson(first: Lesson, options: OpenLessonOptions): Pro
   /** After a change, predicts whether the open goals of this page will be met by waiting. */
   const predict = () => {
     // The audience of a talk sees no goals, and each of its beats takes time back.
-    if (options.keepsProgress === false && run.lesson.requests !== undefined && run.lesson.mode !== 'incident') return;
+    if (store === undefined && run.lesson.requests !== undefined && run.lesson.mode !== 'incident') return;
     const { now } = run.prepared.world;
     // Time went back: a rewind or undo.
     if (now < lastSeenUs) changes++;
@@ -134,17 +134,16 @@ export async function openLesson(first: Lesson, options: OpenLessonOptions): Pro
   let spoken: Language = 'en';
   let showsMore = false;
   if (!left) for (let step = 0; step < resumeAt; step++) run.next();
-  /** Whether this success is already saved in the progress. */
-  let isCounted = left !== undefined && wasSolved(left.lesson.run);
+  /** Whether this success is already in the progress. */
+  let isCounted = left !== undefined && store !== undefined && isSuccessIn(store.progress, first.id, left.lesson);
   /** Whether the lesson was read to its end; next time, it starts from the beginning. */
   let isOver = false;
   const attempts = createAttemptKeeper(first, {
     exercise,
     now: options.now,
-    solvedAt: isCounted ? known?.finishedAt : undefined,
-    record(attempt) {
-      if (options.keepsProgress !== false) saveProblem = options.record?.([attempt]) ?? saveProblem;
-    },
+    solvedAt: left?.lesson.solvedAt ?? (isCounted ? known?.finishedAt : undefined),
+    isRecorded: isCounted,
+    record: (attempt) => store?.record([attempt]),
   });
 
   const marked = new Set(left ? run.state.solved : []);
@@ -168,11 +167,11 @@ export async function openLesson(first: Lesson, options: OpenLessonOptions): Pro
   file.begin(run.prepared.world, run.state);
   const isTaken = () => keepsCluster && file.isTaken();
   const keepCluster = () => {
-    if (!keepsCluster || isOver) return;
+    if (!keepsCluster || (isOver && store?.problem === undefined)) return;
     const { world } = run.prepared;
     const startMs = performance.now();
     const { commands } = cluster.history;
-    saveProblem = file.save(world, { ...begun, seed, run: run.keep(), commands }) ?? saveProblem;
+    saveProblem = file.save(world, { ...begun, seed, run: run.keep(), commands, solvedAt: attempts.attempt?.at });
     const atMs = performance.now();
     kept = { what: achieved(), inputs: world.inputs.length, atMs, tookMs: atMs - startMs };
   };
@@ -180,7 +179,8 @@ export async function openLesson(first: Lesson, options: OpenLessonOptions): Pro
   const keepSometimes = () => {
     const sinceMs = performance.now() - kept.atMs;
     const isOld = sinceMs > keepEveryMs && run.prepared.world.inputs.length !== kept.inputs;
-    if (sinceMs > kept.tookMs * keepingShare && (isOld || achieved() !== kept.what)) keepCluster();
+    const isOwed = saveProblem !== undefined && sinceMs > keepAgainMs;
+    if (sinceMs > kept.tookMs * keepingShare && (isOld || isOwed || achieved() !== kept.what)) keepCluster();
   };
   const keepProgress = () => {
     attempts.notice(run);
@@ -196,8 +196,21 @@ export async function openLesson(first: Lesson, options: OpenLessonOptions): Pro
     const step = isOver ? 0 : run.state.stepIndex;
     // The step belongs to the cluster in the lesson's file.
     const place = !isTaken() && { step, stepId: run.lesson.steps[step]?.id };
-    saveProblem = save({ ...place, ...(isNew && success()) });
-    if (isOver && keepsCluster) file.remove();
+    store?.changeLesson(first.id, { ...place, ...(isNew && success()) });
+    removeFinished();
+  };
+  /** The solved cluster stays until the success is saved, because the next start can count it from there. */
+  const removeFinished = () => {
+    if (!isOver || !keepsCluster || store?.problem) return;
+    file.remove();
+    saveProblem = undefined;
+  };
+  const keep = () => {
+    if (exercise || (!isCounted && run.isSolved())) keepProgress();
+    store?.save();
+    removeFinished();
+    keepCluster();
+    return saveProblem;
   };
   keepProgress();
 
@@ -329,11 +342,19 @@ export async function openLesson(first: Lesson, options: OpenLessonOptions): Pro
       }
     },
   };
-  return { run: lessonRun, keep: keepCluster, attempt: () => attempts.attempt, giveUp: () => attempts.giveUp(run) };
+  return { run: lessonRun, keep, attempt: () => attempts.attempt, giveUp: () => attempts.giveUp(run) };
 }
 
 function describe({ world }: Lesson): string {
   return hashText(JSON.stringify(world)).toString(16);
+}
+
+/** The cluster may have been saved while the progress could not be. */
+function isSuccessIn(progress: Progress, id: string, { run, solvedAt }: SavedLesson): boolean {
+  if (!wasSolved(run) || progress.lessons[id]?.done !== true) return false;
+  return (
+    solvedAt === undefined || attemptsIn(progress).some((attempt) => keyOf(attempt) === keyOf({ id, at: solvedAt }))
+  );
 }
 
 /** Whether it was solved with the goals that it had then. */

@@ -15,6 +15,6 @@ export interface SkillsOverview {
 }
 
 export function overviewOf(progress: Progress, skills: readonly Skill[], nowMs: number): SkillsOverview {
-  const learner = learnerOf(progress, skills);
+  const learner = learnerOf(progress, skills, nowMs);
   return { skills, learner, standings: standingsOf(learner, nowMs), today: planDay(learner, nowMs), nowMs };
 }

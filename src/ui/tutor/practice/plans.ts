@@ -64,7 +64,7 @@ export function plannedSeries(id: string, overview: () => SkillsOverview, progre
 /** The day may have begun in an earlier run of the tutor. */
 function beforeToday(progress: Progress, { learner, nowMs, skills }: SkillsOverview): Learner {
   const attempts = learner.attempts.filter(({ at }) => dayOf(at) !== dayOf(nowMs));
-  return learnerOf({ ...progress, learner: { attempts } }, skills);
+  return learnerOf({ ...progress, learner: { attempts } }, skills, nowMs);
 }
 
 function verdictOn({ isCauseNamed, kind, outcome }: Attempt, language: Language): string {

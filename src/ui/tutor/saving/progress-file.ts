@@ -1,13 +1,8 @@
-/**
- * The learner's progress: one JSON file, replaced atomically after every step. A damaged file, or one from a newer version, is renamed, never deleted.
- */
+/** The format of `progress.json`. Only `progress-store.ts` reads and writes the file. */
 
 import type { Success } from '../../../lessons/review.ts';
-import type { Files } from '../../../platform/files.ts';
-import { fileNameOf, joinPath } from '../../../platform/path.ts';
-import type { SaveProblem } from '../../../platform/save-problem.ts';
+import { joinPath } from '../../../platform/path.ts';
 import { isRecord } from '../../../sim/lib/is-record.ts';
-import { readOwnFile, setAside } from './set-aside.ts';
 
 export const progressVersion = 1;
 
@@ -18,22 +13,34 @@ export interface LessonProgress extends Success {
   readonly stepId?: string | undefined;
 }
 
+/** A symbol, because any name may be a field of a later version. */
+export const unknownEntries = Symbol('unknown entries');
+
+/** The entries of `lessons` and `placed` that this version does not understand. They are written back as they were. */
+interface UnknownEntries {
+  readonly lessons: Readonly<Record<string, unknown>>;
+  readonly placed: readonly unknown[];
+}
+
 export interface Progress {
   readonly version: number;
   readonly lessons: Readonly<Record<string, LessonProgress>>;
   /** Lessons that may be skipped after the placement test. */
   readonly placed?: readonly string[];
-  /** What was tried, and with what result; read it with `attemptsIn`, which skips what is damaged. */
+  /** What was tried, and with what result; read it with `attemptsIn`, which skips what it does not understand. */
   readonly learner?: unknown;
   /** The ids of the errors and states that the tutor has explained; read it with `explainedIn`. */
   readonly explained?: unknown;
+  readonly [unknownEntries]?: UnknownEntries;
   /** Fields of other versions are kept. */
   readonly [field: string]: unknown;
 }
 
-export type LoadedProgress =
-  | { readonly state: 'new' | 'read'; readonly progress: Progress }
-  | { readonly state: 'damaged' | 'newer'; readonly progress: Progress; readonly keptAs: string };
+export const emptyProgress: Progress = { version: progressVersion, lessons: {} };
+
+export function isEmpty({ lessons, placed, learner }: Progress): boolean {
+  return Object.keys(lessons).length === 0 && !placed && !learner;
+}
 
 export function explainedIn({ explained }: Progress): readonly string[] {
   return Array.isArray(explained) ? explained.filter((id) => typeof id === 'string') : [];
@@ -41,27 +48,6 @@ export function explainedIn({ explained }: Progress): readonly string[] {
 
 export function progressPath(directory: string): string {
   return joinPath(directory, 'progress.json');
-}
-
-/**
- * Reads the file. An unusable one is renamed if `putAside` is set. Never throws: without a readable file, progress is empty.
- */
-export function loadProgress(files: Files, path: string, options = { putAside: true }): LoadedProgress {
-  const empty: Progress = { version: progressVersion, lessons: {} };
-  const content = readOwnFile(files, path);
-  if (content === undefined) return { state: 'new', progress: empty };
-  const parsed = parseProgress(content);
-  if (parsed !== 'damaged' && parsed !== 'newer') return { state: 'read', progress: parsed };
-  return {
-    state: parsed,
-    progress: empty,
-    keptAs: options.putAside ? setAside(files, path, parsed) : fileNameOf(path),
-  };
-}
-
-/** @returns the problem if saving failed; the old file is then unchanged */
-export function saveProgress(files: Files, path: string, progress: Progress): SaveProblem | undefined {
-  return files.save(path, `${JSON.stringify(progress, undefined, 2)}\n`, true);
 }
 
 export function parseProgress(content: string): Progress | 'damaged' | 'newer' {
@@ -73,14 +59,32 @@ export function parseProgress(content: string): Progress | 'damaged' | 'newer' {
   }
   if (!isRecord(value) || typeof value['version'] !== 'number') return 'damaged';
   if (value['version'] > progressVersion) return 'newer';
-  const lessons = value['lessons'];
-  if (!isRecord(lessons) || !Object.values(lessons).every(isLessonProgress)) return 'damaged';
-  const { placed, ...others } = value;
-  const known = { ...others, version: progressVersion, lessons: lessons as Readonly<Record<string, LessonProgress>> };
-  return Array.isArray(placed) ? { ...known, placed: placed.filter((id) => typeof id === 'string') } : known;
+  const { lessons, placed, ...others } = value;
+  if (!isRecord(lessons)) return 'damaged';
+  const entries = Object.entries(lessons);
+  const otherLessons = entries.filter(([, lesson]) => !isLessonProgress(lesson));
+  const otherPlaced = Array.isArray(placed) ? placed.filter((id) => typeof id !== 'string') : [];
+  return {
+    version: progressVersion,
+    lessons: Object.fromEntries(entries.flatMap(([id, lesson]) => (isLessonProgress(lesson) ? [[id, lesson]] : []))),
+    ...(Array.isArray(placed) && { placed: placed.filter((id) => typeof id === 'string') }),
+    ...others,
+    ...(otherLessons.length + otherPlaced.length > 0 && {
+      [unknownEntries]: { lessons: Object.fromEntries(otherLessons), placed: otherPlaced },
+    }),
+  };
 }
 
-function isLessonProgress(value: unknown): value is LessonProgress {
+export function progressToJson(progress: Progress, indent = 0): string {
+  const { lessons, placed, [unknownEntries]: unknown } = progress;
+  const whole = unknown && {
+    lessons: { ...unknown.lessons, ...lessons },
+    placed: placed && [...placed, ...unknown.placed],
+  };
+  return JSON.stringify({ ...progress, ...whole }, undefined, indent);
+}
+
+export function isLessonProgress(value: unknown): value is LessonProgress {
   return (
     isRecord(value) &&
     Number.isInteger(value['step']) &&

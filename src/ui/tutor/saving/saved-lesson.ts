@@ -28,6 +28,8 @@ export interface SavedLesson {
   readonly inputsBefore: number;
   readonly run: SavedRun;
   readonly commands: readonly TypedCommand[];
+  /** The time of the attempt that solved it, RFC 3339, to find that attempt in the progress. Absent in older files. */
+  readonly solvedAt?: string | undefined;
 }
 
 /** Without an exact state, sessions with more events are opened from their saved state, without undo, because replaying them takes more than a few seconds. */

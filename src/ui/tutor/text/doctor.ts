@@ -30,7 +30,7 @@ const en = {
   unwritable: (path: string) => `${path} cannot be written: set XDG_STATE_HOME to a writable directory`,
   noneYet: (path: string) => `${path} (none yet)`,
   newer: (path: string) => `${path} comes from a newer version; the tutor will rename it and start a new one`,
-  damaged: (path: string) => `${path} is damaged; the tutor will rename it and start a new one`,
+  damaged: (path: string) => `${path} is damaged; the tutor will rename it and recover what it can`,
   cache: (folder: string, clusters: number, megabytes: string, most: number) =>
     `${folder} (${clusters} ${clusters === 1 ? 'cluster' : 'clusters'}, ${megabytes} of ${most} MB); K8SD_NO_CACHE=1 turns it off`,
   noCheckout: (folder: string) => `K8SD_EXAMPLES=${folder} is not a checkout of github.com/kubernetes/website`,
@@ -70,7 +70,7 @@ const es: DoctorText = {
   unwritable: (path) => `no se puede escribir ${path}: pon en XDG_STATE_HOME un directorio con permiso de escritura`,
   noneYet: (path) => `${path} (aún no existe)`,
   newer: (path) => `${path} es de una versión más nueva; el tutor lo renombrará y creará uno nuevo`,
-  damaged: (path) => `${path} está dañado; el tutor lo renombrará y creará uno nuevo`,
+  damaged: (path) => `${path} está dañado; el tutor lo renombrará y recuperará lo que pueda`,
   cache: (folder, clusters, megabytes, most) =>
     `${folder} (${clusters} ${clusters === 1 ? 'clúster' : 'clústeres'}, ${megabytes} de ${most} MB); K8SD_NO_CACHE=1 la desactiva`,
   noCheckout: (folder) => `K8SD_EXAMPLES=${folder} no es una copia de github.com/kubernetes/website`,

@@ -1,5 +1,5 @@
 import { glossaryEnglish } from '../../../lessons/texts/glossary-en.ts';
-import { explainSaveProblem } from '../../../platform/save-problem.ts';
+import { explainSaveProblem, type SaveProblem } from '../../../platform/save-problem.ts';
 import { whyEnglish } from '../../../shell/why/words-en.ts';
 import { practiceEnglish } from '../practice/words.ts';
 import type { KeptAside } from '../saving/unopened-session.ts';
@@ -209,7 +209,7 @@ export const en = {
     have: (width: number, height: number) => `Now it is ${width}×${height}.`,
   },
   save: {
-    damaged: (file: string) => `The progress file was damaged; it is kept as ${file} and a new one begins.`,
+    damaged: (file: string) => `The damaged progress is kept as ${file}; what was whole is recovered.`,
     newer: (file: string) =>
       `The progress file comes from a newer version; it is kept as ${file} and a new one begins.`,
     keptAside: ({ isNewer, place, bug, file, moment }: KeptAside) =>
@@ -231,6 +231,9 @@ export const en = {
     lastCluster: 'Your last cluster cannot be opened.',
     talk: 'The interrupted talk cannot continue.',
     problem: explainSaveProblem,
+    unsaved: (problem: SaveProblem) => `Your progress is not saved yet. ${explainSaveProblem(problem)}`,
+    savedNow: 'Your progress is saved now.',
+    rescue: 'Your latest progress is not saved. To keep it, run this when the file can be saved again:',
   },
   noTerminal: `k8s-descompuesto is a tutor that fills a terminal, and there is none here
 (or one that cannot position text).
@@ -257,6 +260,7 @@ export const en = {
     aloud: 'Changes are listed as they happen.',
   },
   quitAgain: (key: string) => `${key} again quits. Your progress is saved.`,
+  quitUnsaved: (key: string) => `${key} again quits. Your progress is not saved yet.`,
 };
 
 export type Text = typeof en;

@@ -214,7 +214,7 @@ export const es: Text = {
     have: (width, height) => `Ahora mide ${width}×${height}.`,
   },
   save: {
-    damaged: (file) => `El archivo de progreso estaba dañado; se conserva como ${file} y empieza uno nuevo.`,
+    damaged: (file) => `El progreso dañado queda en ${file}; se recuperó lo intacto.`,
     newer: (file) =>
       `El archivo de progreso es de una versión más nueva; se conserva como ${file} y empieza uno nuevo.`,
     keptAside: ({ isNewer, place, bug, file, moment }) =>
@@ -235,6 +235,9 @@ export const es: Text = {
     lastCluster: 'Tu último clúster no se puede abrir.',
     talk: 'La charla interrumpida no puede continuar.',
     problem: ({ path, cause, detail }) => `No se puede guardar ${path}: ${saveAdvice[cause](detail)}.`,
+    unsaved: (problem) => `Tu progreso aún no está guardado. ${es.save.problem(problem)}`,
+    savedNow: 'Tu progreso ya está guardado.',
+    rescue: 'Tu último progreso no se guardó. Para conservarlo, ejecuta esto cuando se pueda guardar el archivo:',
   },
   noTerminal: `k8s-descompuesto es un tutor que ocupa una terminal, y aquí no hay ninguna
 (o no puede colocar texto).
@@ -261,4 +264,5 @@ export const es: Text = {
     aloud: 'Los cambios se dicen a medida que ocurren.',
   },
   quitAgain: (key) => `Pulsa ${key} otra vez para salir. Tu progreso está guardado.`,
+  quitUnsaved: (key) => `Pulsa ${key} otra vez para salir. Tu progreso aún no está guardado.`,
 };

@@ -57,7 +57,6 @@ export const examEnglish = {
   bySkill: 'Skills that cost the most points:',
   pointsLost: (points: number) => `${points} ${points === 1 ? 'point' : 'points'}`,
   practise: 'Practise it now',
-  notRecorded: 'Your progress cannot be read or saved, so this result does not count for your skills.',
   earned: (points: number, weight: number) => `${Number(points.toFixed(1))} of ${weight} points.`,
   solution: 'One solution:',
   study: 'To study:',

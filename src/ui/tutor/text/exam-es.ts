@@ -55,7 +55,6 @@ export const examSpanish: typeof examEnglish = {
   bySkill: 'Habilidades que costaron más puntos:',
   pointsLost: (points) => `${points} ${points === 1 ? 'punto' : 'puntos'}`,
   practise: 'Practícala ahora',
-  notRecorded: 'No se puede leer o guardar tu progreso, así que este resultado no cuenta para tus habilidades.',
   earned: (points, weight) => `${String(Number(points.toFixed(1))).replace('.', ',')} de ${weight} puntos.`,
   solution: 'Una solución:',
   study: 'Para estudiar:',

@@ -89,7 +89,7 @@ function handle(message: ToPage): unknown {
     case 'exit':
       return /Failed to (fetch|load)|dynamically imported|module script/.test(message.text)
         ? end(words().loadFailed)
-        : end(words().ended, message.text);
+        : end(message.isStored ? words().ended : words().endedUnstored, message.text);
   }
 }
 

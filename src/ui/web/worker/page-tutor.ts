@@ -35,8 +35,7 @@ export async function startPageTutor(
   const isOnlyLesson = isEmbedded && opening.lessonId !== undefined;
   const edit = editInTextBox(() => remote, draftsIn(files, settings.directory));
   const options = { ...(await setUpTutor({ ...settings, edit }, opening)), isOnlyLesson, onBug };
-  // After a bug the cluster may be in a broken state, so keep what was saved before.
-  program.onExit((status) => status === bugStatus || options.lessons.keep());
+  program.onExit((status) => options.close(status === bugStatus));
   let follower: Follower | undefined;
   const remote: Remote = isPlain
     ? await (await import('../../ink/plain.ts')).startPlainTutor({
@@ -57,6 +56,7 @@ export async function startPageTutor(
   onMessage('keep', () => {
     options.lessons.keep();
     sandbox.keep();
+    files.flush?.();
   });
   handleTransfers(remote, settings);
   if (isEmbedded) reportLessons(remote, () => true);

@@ -17,10 +17,10 @@ export async function openWorkerPlatform({ isEmbedded, language }: Start): Promi
     },
   });
   const files = createBrowserFiles(storage.files, storage.store);
-  beforeLeaving(storage.written);
+  beforeLeaving(storage.flush);
   return {
-    files,
-    program: createProgram(),
+    files: { ...files, flush: () => void storage.flush() },
+    program: createProgram(storage.flush),
     canCopy: true,
     examples: 'browser',
     download: (name, text) => send({ type: 'download', name, text }),
@@ -28,14 +28,15 @@ export async function openWorkerPlatform({ isEmbedded, language }: Start): Promi
   };
 }
 
-function createProgram(): Program {
+/** @param flush  resolves to whether all files are stored */
+function createProgram(flush: () => Promise<boolean>): Program {
   const exitListeners: ((status: number) => void)[] = [];
   let complaints = '';
   return {
     id: 1,
     exit(status) {
       for (const listener of exitListeners.splice(0)) listener(status);
-      send({ type: 'exit', text: complaints });
+      void flush().then((isStored) => send({ type: 'exit', text: complaints, isStored }));
     },
     onExit: (listener) => void exitListeners.push(listener),
     onBug: onUncaught,

@@ -24,13 +24,13 @@ export function onMessage<Type extends ToWorker['type']>(type: Type, listener: (
 
 let unfinished: () => Promise<unknown> = async () => {};
 
-/** The page ends this worker when it exits or reopens, so those messages wait for this work. */
+/** The page ends this worker when it reopens, so that message waits for this work. */
 export function beforeLeaving(work: typeof unfinished): void {
   unfinished = work;
 }
 
 export function send(message: ToPage): void {
-  if (message.type === 'exit' || message.type === 'reopen') void unfinished().then(() => self.postMessage(message));
+  if (message.type === 'reopen') void unfinished().then(() => self.postMessage(message));
   else self.postMessage(message);
 }
 

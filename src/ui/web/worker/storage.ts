@@ -8,8 +8,8 @@ export interface FileStorage {
   readonly files: ReadonlyMap<string, StoredFile>;
   /** @param file  undefined removes it */
   store(path: string, file: StoredFile | undefined): void;
-  /** Resolves when all changes so far are written. */
-  written(): Promise<unknown>;
+  /** Tries the failed changes again. @returns whether all changes so far are written */
+  flush(): Promise<boolean>;
 }
 
 export interface StorageListeners {
@@ -28,7 +28,12 @@ export async function openStorage({ onOtherTab, onFailure }: StorageListeners): 
     const stored = database.transaction('files').objectStore('files');
     const [paths, contents] = await Promise.all([resultOf(stored.getAllKeys()), resultOf(stored.getAll())]);
     const tabs = new BroadcastChannel(name);
-    tabs.onmessage = ({ data }) => onOtherTab(data.path, data.file);
+    /** The last change of each file, until it is written. */
+    const unwritten = new Map<string, { readonly file: StoredFile | undefined; hasFailed: boolean }>();
+    tabs.onmessage = ({ data }) => {
+      unwritten.delete(data.path);
+      onOtherTab(data.path, data.file);
+    };
     const write = (path: string, file: StoredFile | undefined) =>
       new Promise((resolve, reject) => {
         const transaction = database.transaction('files', 'readwrite');
@@ -39,16 +44,36 @@ export async function openStorage({ onOtherTab, onFailure }: StorageListeners): 
         transaction.commit();
       });
     let lastWrite: Promise<unknown> = Promise.resolve();
+    const start = (path: string, file: StoredFile | undefined) => {
+      const change = { file, hasFailed: false };
+      unwritten.set(path, change);
+      const writing = write(path, file).then(
+        () => unwritten.get(path) === change && unwritten.delete(path),
+        () => {
+          change.hasFailed = true;
+          onFailure();
+        },
+      );
+      lastWrite = Promise.all([lastWrite, writing]).then(() => {});
+    };
+    const retry = () => {
+      for (const [path, { file, hasFailed }] of unwritten) if (hasFailed) start(path, file);
+    };
     return {
       files: new Map(paths.map((path, index) => [String(path), contents[index]])),
       store(path, file) {
-        lastWrite = write(path, file).catch(onFailure);
+        start(path, file);
+        retry();
         tabs.postMessage({ path, file });
       },
-      written: () => lastWrite,
+      async flush() {
+        retry();
+        await lastWrite;
+        return ![...unwritten.values()].some(({ hasFailed }) => hasFailed);
+      },
     };
   } catch {
-    return { files: new Map(), store: onFailure, written: async () => {} };
+    return { files: new Map(), store: onFailure, flush: async () => false };
   }
 }
 

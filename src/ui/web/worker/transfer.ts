@@ -8,8 +8,9 @@ import {
 } from '../../../shell/laptop/sessions/session-text.ts';
 import { noCluster } from '../../tutor/cluster/static-cluster.ts';
 import { type Remote, until } from '../../tutor/remote.ts';
-import { joinProgress, packProgress, unpackProgress } from '../../tutor/saving/portable-progress.ts';
-import { loadProgress, progressPath, saveProgress } from '../../tutor/saving/progress-file.ts';
+import { packProgress, unpackProgress } from '../../tutor/saving/portable-progress.ts';
+import { progressPath } from '../../tutor/saving/progress-file.ts';
+import { openProgress, readProgress } from '../../tutor/saving/progress-store.ts';
 import { momentName, sandboxDirectory, saveMoment } from '../../tutor/saving/sandbox-files.ts';
 import type { TutorSettings } from '../../tutor/set-up.ts';
 import { type Language, textFor } from '../../tutor/text/language.ts';
@@ -18,14 +19,13 @@ import type { ToPage } from '../messages.ts';
 import { onMessage, send } from './scope.ts';
 
 export function handleTransfers(remote: Remote, { platform: { files }, directory }: TutorSettings): void {
-  const path = progressPath(directory);
   const saved = async () => {
     // The page may still be opening its first cluster.
     await until(() => remote.cluster() !== noCluster);
     return remote.cluster().save();
   };
   onMessage('exportProgress', () => {
-    const { progress } = loadProgress(files, path, { putAside: false });
+    const { progress } = readProgress(files, directory);
     send({ type: 'download', name: 'k8s-descompuesto-progress.txt', text: `${packProgress(progress)}\n` });
   });
   onMessage('exportMoment', async () => send({ type: 'download', name: 'moment.k8sd', text: await saved() }));
@@ -33,13 +33,13 @@ export function handleTransfers(remote: Remote, { platform: { files }, directory
     const moment = await sessionToText(JSON.parse(await saved()), undefined);
     send({ type: 'shared', link: { moment } });
   });
-  onMessage('import', async ({ text }) => send(await importText(text, files, path, remote.language())));
+  onMessage('import', async ({ text }) => send(await importText(text, files, directory, remote.language())));
 }
 
-async function importText(text: string, files: Files, path: string, language: Language): Promise<ToPage> {
+async function importText(text: string, files: Files, directory: string, language: Language): Promise<ToPage> {
   const progress = unpackProgress(text);
   if (typeof progress !== 'string') {
-    saveProgress(files, path, joinProgress(loadProgress(files, path).progress, progress));
+    openProgress(files, directory).join(progress);
     return { type: 'reopen', link: { lang: language } };
   }
   const words = pageText[language];
@@ -49,7 +49,7 @@ async function importText(text: string, files: Files, path: string, language: La
     const notice = read.problem === 'foreign' ? words.notImportable : textFor(language).sandbox.unopened(read);
     return { type: 'notice', text: notice };
   }
-  const saved = saveMoment(files, sandboxDirectory(path), 'imported', JSON.stringify(read.session));
+  const saved = saveMoment(files, sandboxDirectory(progressPath(directory)), 'imported', JSON.stringify(read.session));
   if (typeof saved !== 'string') return { type: 'notice', text: textFor(language).save.problem(saved) };
   return { type: 'reopen', link: { saved: momentName(saved), lang: language } };
 }

@@ -7,7 +7,7 @@ import { loadLazyFiles } from '../../../platform/lazy-files.ts';
 import { describeWith } from '../../../sim/k8s/api/encoding/description-source.ts';
 import { bugReporter } from '../../ink/bug-report.ts';
 import { demoLesson } from '../../tutor/demo/demo-world.ts';
-import { loadProgress, progressPath } from '../../tutor/saving/progress-file.ts';
+import { readProgress } from '../../tutor/saving/progress-store.ts';
 import { isFirstPage } from '../link.ts';
 import type { Start } from '../messages.ts';
 import { openWorkerPlatform } from './platform.ts';
@@ -44,7 +44,7 @@ function fetchAhead({ isPlain, link }: Start, files: Files): void {
   if (link.lesson === undefined) return;
   void import('../../../lessons/run.ts');
   const head = builtInLessonHeads(files)?.find(({ id }) => id === link.lesson);
-  const { progress } = loadProgress(files, progressPath(directory), { putAside: false });
+  const { progress } = readProgress(files, directory);
   // A lesson that was opened before continues with its saved cluster, or has another seed.
   if (head && progress.lessons[head.id] === undefined)
     void files.snapshots?.read(lessonRecipe(builtInLesson(files, head)));

@@ -1,5 +1,5 @@
 /** Which lesson the first screen selects. */
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -10,22 +10,25 @@ import { loadLessons } from '../../../../src/lessons/load.ts';
 import { createRun } from '../../../../src/lessons/run.ts';
 import { prepare } from '../../../../src/lessons/start/prepare.ts';
 import { createLessonProvider } from '../../../../src/ui/tutor/lessons/lesson-provider.ts';
-import { loadProgress, type Progress } from '../../../../src/ui/tutor/saving/progress-file.ts';
+import type { Progress } from '../../../../src/ui/tutor/saving/progress-file.ts';
+import { openProgress } from '../../../../src/ui/tutor/saving/progress-store.ts';
 
 test('the first screen selects the most recent lesson, not the first', async () => {
   const { lessons } = loadLessons(nodeFiles, [
     fileURLToPath(new URL('../../../../lessons-content/tour', import.meta.url)),
   ]);
-  const progressPath = join(mkdtempSync(join(tmpdir(), 'k8sd-')), 'progress.json');
+  const folder = mkdtempSync(join(tmpdir(), 'k8sd-'));
+  const progressPath = join(folder, 'progress.json');
   const started = { step: 1, done: false, unaided: [] };
   const heard: string[] = [];
-  const open = (progress = loadProgress(nodeFiles, progressPath).progress) =>
-    createLessonProvider({
+  const open = (progress?: Progress) => {
+    if (progress) writeFileSync(progressPath, JSON.stringify(progress));
+    return createLessonProvider({
       files: nodeFiles,
       heads: lessons.map(headOf),
       lessons: () => lessons,
       lessonOf: (id) => lessons.find((lesson) => lesson.id === id),
-      progress,
+      store: openProgress(nodeFiles, folder),
       progressPath,
       speed: 1,
       begin: async (lesson) => {
@@ -36,6 +39,7 @@ test('the first screen selects the most recent lesson, not the first', async () 
       openShell: (_gateway, { shell }) => shell,
       now: () => '2026-01-01T00:00:00Z',
     });
+  };
   const next = (provider: ReturnType<typeof open>) => provider.list('en').find(({ isNext }) => isNext)?.id;
   const provider = open({ version: 1, lessons: { 'press-enter': started, 'first-look': started } });
   expect(next(provider)).toBe('first-look');
@@ -46,7 +50,6 @@ test('the first screen selects the most recent lesson, not the first', async () 
   expect(next(open())).toBe('press-enter');
   // Terms are explained until the learner has solved a lesson that uses them.
   const newTerms = async (lessons: Progress['lessons']) => {
-    rmSync(progressPath, { force: true });
     return (await open({ version: 1, lessons }).start('first-look'))?.view('en').newTerms;
   };
   expect(await newTerms({})).toContain('Deployment');

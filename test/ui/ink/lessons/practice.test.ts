@@ -148,7 +148,7 @@ test('a day continues after quitting, passes over what cannot be proved, and end
   await second.run('');
   expect(second.session.scene().screen).toBe('list');
   expect(home.progress().lessons).toEqual({});
-  expect(readdirSync(home.folder)).toEqual(['progress.json']);
+  expect(readdirSync(home.folder)).toEqual(['progress.json', 'progress.json.bak']);
   expect([first.bug(), second.bug()]).toEqual([undefined, undefined]);
 });
 
@@ -207,7 +207,7 @@ test('a repair from the incidents keeps whole commands out of its hints', async 
   await tutor.run('skip');
   await tutor.sees('Skipped');
   expect(home.results()).toEqual(['repair-ingress-exact skipped']);
-  expect(readdirSync(home.folder)).toEqual(['progress.json']);
+  expect(readdirSync(home.folder)).toEqual(['progress.json', 'progress.json.bak']);
 });
 
 test('with nothing to practise, one sentence says what to do', async () => {

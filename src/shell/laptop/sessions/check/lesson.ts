@@ -41,4 +41,5 @@ export const lesson = fields({
   inputsBefore: count,
   run: fields({ state, stepIds: optional(texts), typed: texts, activity: optional(activity), witness }),
   commands: listOf(fields({ line: text, atUs: time, inputs: count })),
+  solvedAt: optional(text),
 });
