@@ -4,7 +4,7 @@ import { formatSchemaError } from '../../../lessons/load.ts';
 import { decideLanguage, textFor } from '../../../ui/tutor/text/language.ts';
 import { complain, exitStatus, withPlainOutput } from '../command.ts';
 import { ownRoots } from '../lesson-roots.ts';
-import { readProgressOrWarn } from '../read-progress.ts';
+import { readProgressOrWarn } from './read-progress.ts';
 
 export const runLessons = withPlainOutput(async (parsed, context) => {
   const language = decideLanguage(parsed.values.get('lang'), context.environment);

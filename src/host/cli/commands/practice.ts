@@ -6,7 +6,7 @@ import { overviewOf } from '../../../ui/tutor/practice/overview.ts';
 import { planOf, whyNoPlan } from '../../../ui/tutor/practice/plans.ts';
 import { textFor } from '../../../ui/tutor/text/language.ts';
 import { complain, exitStatus, withPlainOutput } from '../command.ts';
-import { readProgressOrWarn } from '../read-progress.ts';
+import { readProgressOrWarn } from './read-progress.ts';
 import { openTutor, settle } from './tutor.ts';
 
 export const runPractice = withPlainOutput(async (parsed, context) => {

@@ -5,12 +5,12 @@ import { packProgress, unpackProgress } from '../../../ui/tutor/saving/portable-
 import { isEmpty } from '../../../ui/tutor/saving/progress-file.ts';
 import { describeNotice } from '../../../ui/tutor/saving/progress-notices.ts';
 import { openProgress } from '../../../ui/tutor/saving/progress-store.ts';
+import { progressWords } from '../../../ui/tutor/saving/progress-words.ts';
 import { decideLanguage, type Language, textFor } from '../../../ui/tutor/text/language.ts';
-import { progressText } from '../../../ui/tutor/text/progress.ts';
 import { readText } from '../../nodejs/read-text.ts';
 import { progressDirectory } from '../../nodejs/state-folder.ts';
 import { type CommandContext, type CommandRun, complain, exitStatus } from '../command.ts';
-import { readProgressOrWarn } from '../read-progress.ts';
+import { readProgressOrWarn } from './read-progress.ts';
 
 /** A little less than the limit of cmd.exe for a line, and that of Linux for one argument. */
 const LONGEST_ARGUMENT = process.platform === 'win32' ? 8_000 : 131_000;
@@ -20,7 +20,7 @@ export const runProgress: CommandRun = async (parsed, context) => {
   const language = decideLanguage(undefined, context.environment) ?? 'en';
   if (verb === 'export' && source === undefined) return exportProgress(language, context);
   if (verb === 'import') return importProgress(source, language, context);
-  return complain(context, progressText[language].usage, exitStatus.usage);
+  return complain(context, progressWords[language].usage, exitStatus.usage);
 };
 
 /** What was recovered from a damaged file is printed too, but the status says that it may be incomplete. */
@@ -31,11 +31,11 @@ function exportProgress(language: Language, context: CommandContext): number {
   const packed = packProgress(progress);
   context.stdout.write(`${packed}\n`);
   const status = isWhole ? exitStatus.good : exitStatus.failed;
-  return packed.length > LONGEST_ARGUMENT ? complain(context, progressText[language].tooLong, status) : status;
+  return packed.length > LONGEST_ARGUMENT ? complain(context, progressWords[language].tooLong, status) : status;
 }
 
 function importProgress(source: string | undefined, language: Language, context: CommandContext): number {
-  const words = progressText[language];
+  const words = progressWords[language];
   if (source === undefined && context.stdin.isTTY) return complain(context, words.usage, exitStatus.usage);
   const text = textOf(source ?? '-');
   if (text === undefined) return complain(context, words.noFile(source ?? '-'), exitStatus.usage);

@@ -10,7 +10,7 @@ import { type SkillMap, skillMapOf } from '../../../ui/tutor/skills/skill-map.ts
 import type { Text } from '../../../ui/tutor/text/en.ts';
 import { decideLanguage, textFor } from '../../../ui/tutor/text/language.ts';
 import { type CommandRun, complain, exitStatus } from '../command.ts';
-import { readProgressOrWarn } from '../read-progress.ts';
+import { readProgressOrWarn } from './read-progress.ts';
 
 const WIDTH = 80;
 const NAME_CELLS = 17;

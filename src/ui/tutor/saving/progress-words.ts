@@ -1,5 +1,5 @@
 /** What the command line says about the progress file. */
-import type { Language } from './language.ts';
+import type { Language } from '../text/language.ts';
 
 const count = (number: number, one: string, many: string) => `${number} ${number === 1 ? one : many}`;
 
@@ -42,4 +42,4 @@ const es: typeof en = {
     }.`,
 };
 
-export const progressText: Readonly<Record<Language, typeof en>> = { en, es };
+export const progressWords: Readonly<Record<Language, typeof en>> = { en, es };
