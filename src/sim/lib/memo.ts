@@ -14,3 +14,11 @@ export function memoByText<Result extends object>(
     return result;
   };
 }
+
+/** Removes entries from the front of a cache that is ordered by age, until one is not stale. So a cache holds only what recent work has used. */
+export function dropStale<Key, Value>(cache: Map<Key, Value>, isStale: (value: Value) => boolean): void {
+  for (const [key, value] of cache) {
+    if (!isStale(value)) return;
+    cache.delete(key);
+  }
+}

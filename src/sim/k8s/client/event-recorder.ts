@@ -6,6 +6,7 @@
 import { hasTag } from '../../kernel/events.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
+import { dropStale } from '../../lib/memo.ts';
 import { formatTime } from '../../lib/time/time.ts';
 import { SECOND } from '../../lib/units.ts';
 import type { KubeEvent, KubeObject, ObjectReference } from '../api/types.ts';
@@ -27,6 +28,7 @@ interface SeenEvent {
   readonly name: string;
   readonly namespace: string;
   count: number;
+  at: number;
 }
 
 /** Carries the key in `seen`. */
@@ -38,6 +40,8 @@ const BURST = 25;
 const SIMILAR = 10;
 const SIMILAR_US = 600 * SECOND;
 const REFILL_US = 300 * SECOND;
+/** After this time without a repetition, an entry says nothing: the bucket is full again, and the Event has expired. */
+export const STALE_US = BURST * REFILL_US;
 
 export function createEventRecorder(component: string, host = ''): EventRecorder {
   return { component, host, seen: new Map(), similar: new Map(), buckets: new Map(), nextId: 0 };
@@ -69,6 +73,10 @@ export function recordEvent(
   const source = `${about.namespace}/${about.kind}/${about.name}/${about.uid}`;
   const kind = `${source}|${type}|${reason}`;
   io.note(text);
+  const isStale = ({ at }: { readonly at: number }) => io.now - at > STALE_US;
+  dropStale(recorder.seen, isStale);
+  dropStale(recorder.similar, isStale);
+  dropStale(recorder.buckets, isStale);
   const isAggregated = shouldAggregate(recorder, kind, text, io.now);
   const message = isAggregated ? `(combined from similar events): ${text}` : text;
   const key = isAggregated ? kind : `${kind}|${about.fieldPath ?? ''}|${text}`;
@@ -78,6 +86,7 @@ export function recordEvent(
   const known = recorder.seen.get(key);
   if (known !== undefined) {
     known.count++;
+    known.at = io.now;
     recorder.seen.delete(key);
     recorder.seen.set(key, known);
     const path = `/api/v1/namespaces/${known.namespace}/events/${known.name}`;
@@ -86,7 +95,7 @@ export function recordEvent(
     return;
   }
   const { namespace, name } = newEventName(recorder, io, about);
-  recorder.seen.set(key, { name, namespace, count: 1 });
+  recorder.seen.set(key, { name, namespace, count: 1, at: io.now });
   if (recorder.seen.size > CACHE) recorder.seen.delete(recorder.seen.keys().next().value!);
   const event: KubeEvent = {
     apiVersion: 'v1',

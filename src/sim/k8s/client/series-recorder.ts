@@ -6,11 +6,12 @@
 import { hasTag } from '../../kernel/events.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
+import { dropStale } from '../../lib/memo.ts';
 import { formatMicroTime } from '../../lib/time/time.ts';
 import { MINUTE } from '../../lib/units.ts';
 import type { KubeEvent, ObjectReference } from '../api/types.ts';
 import { type ApiClient, apiRequest, readReply } from './api-client.ts';
-import { newEventName } from './event-recorder.ts';
+import { newEventName, STALE_US } from './event-recorder.ts';
 
 export interface SeriesRecorder {
   readonly controller: string;
@@ -48,6 +49,7 @@ export function recordSeriesEvent(
   { type, reason, action, note }: SeriesEvent,
 ): void {
   io.note(note);
+  dropStale(recorder.seen, ({ writtenAt }) => io.now - writtenAt > STALE_US);
   const key = [about.kind, about.uid, about.resourceVersion, type, reason, action].join('|');
   const time = formatMicroTime(io.wallMs() * 1_000);
   const tag: SeriesTag = { happening: key };
@@ -60,6 +62,8 @@ export function recordSeriesEvent(
   if (known !== undefined && !isOver) {
     known.count++;
     known.writtenAt = io.now;
+    recorder.seen.delete(key);
+    recorder.seen.set(key, known);
     const body = { series: { count: known.count, lastObservedTime: time } };
     const contentType = 'application/strategic-merge-patch+json';
     apiRequest(client, io, { method: 'PATCH', path: known.path, body, contentType }, tag);

@@ -47,9 +47,11 @@ export function containersListed(me: KubeletMemory, io: Io, pod: PodWorker, resu
     const instances = instancesOf(result.containers, worker.name);
     const newest = instances[0];
     if (newest === undefined) continue;
-    for (const old of instances.slice(2))
-      if (old.state === 'CONTAINER_EXITED')
-        criRequest<'RemoveContainer'>(io, { method: 'RemoveContainer', id: old.id });
+    for (const old of instances.slice(2)) {
+      if (old.state !== 'CONTAINER_EXITED') continue;
+      criRequest<'RemoveContainer'>(io, { method: 'RemoveContainer', id: old.id });
+      io.removeFile(terminationLog(pod.uid, worker.name, old.config.attempt));
+    }
     observe(me, io, pod, worker, newest, instances[1]);
   }
   if (pod.state === 'Terminating') {

@@ -34,9 +34,7 @@ export function serveLog(
   }
   const log = `${logDirectory(pod.pod)}/${instance.config.logPath}`;
   const lines = io.readLog(log);
-  const text = selected(lines, query, io.wallMs())
-    .map((line) => lineText(line, query))
-    .join('');
+  const text = logText(selected(lines, query, io.wallMs()), query);
   const limit = Number(query['limitBytes'] ?? 0);
   if (!isOn(query, 'follow') || instance.state !== 'CONTAINER_RUNNING') {
     finish(me, io, served, { status: 200, body: limit > 0 ? sliceBytes(text, 0, limit) : text });
@@ -68,7 +66,7 @@ export function streamNewLogLines(me: KubeletMemory, io: Io, path: string): void
     if (fresh.length === 0) continue;
     served.sent = endOf(lines);
     if (served.request.path.startsWith('/attach/')) for (const line of fresh) sendAttached(io, served, line);
-    else sendLog(me, io, served, fresh.map((line) => lineText(line, query)).join(''));
+    else sendLog(me, io, served, logText(fresh, query));
   }
 }
 
@@ -291,6 +289,11 @@ function endOf(lines: readonly LogLine[]): NonNullable<ServedCall['sent']> {
 function linesAfter(lines: readonly LogLine[], { at, count } = { at: -1, count: 0 }): readonly LogLine[] {
   const first = lines.findLastIndex((line) => line.at < at) + 1;
   return lines.slice(first).filter((line, index) => line.at > at || index >= count);
+}
+
+/** Only the first part of a long line gets a timestamp. */
+function logText(lines: readonly LogLine[], query: Readonly<Record<string, string>>): string {
+  return lines.map((line, index) => lineText(line, lines[index - 1]?.isPartial ? {} : query)).join('');
 }
 
 function lineText({ at, wallMs, text, isPartial }: LogLine, query: Readonly<Record<string, string>>): string {

@@ -8,6 +8,7 @@ import type { ReplyEvent, RequestEvent } from '../../kernel/events.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
 import { checkKeyPair, NO_CERTIFICATE, parseCertificates, verify } from '../../lib/certificates/certificate.ts';
 import { isRecord } from '../../lib/is-record.ts';
+import { dropStale } from '../../lib/memo.ts';
 import { type HttpRequest, type HttpResponse, tokenOf } from '../api/http.ts';
 import { apiRequest, readReply } from '../client/api-client.ts';
 import { healthcheckMetrics } from '../client/component-metrics.ts';
@@ -162,6 +163,7 @@ export function handleTokenReply(me: KubeletMemory, io: Io, { served: id }: Toke
     return;
   }
   const token = tokenOf(waiting.request) ?? '';
+  dropStale(me.tokens, ({ untilMs }) => untilMs < io.wallMs());
   me.tokens.set(token, { user: username, groups, untilMs: io.wallMs() + (me.config?.reviewCacheMs.token ?? 0) });
   authorize(me, io, id, waiting, username, groups);
 }

@@ -185,4 +185,10 @@ function print(me: ContainerShell, io: Io, text: string, stream: 'stdout' | 'std
     from = end + 1;
   }
   me.partial[stream] += text.slice(from);
+  if (me.partial[stream].length < MAX_LOG_LINE) return;
+  io.log(me.partial[stream], { ...marks, isPartial: true });
+  me.partial[stream] = '';
 }
+
+/** Output without a newline is logged in parts. @source containerd's max_container_log_line_size */
+const MAX_LOG_LINE = 16_384;

@@ -124,6 +124,7 @@ export function removeSandbox(me: ContainerdMemory, io: Io, id: string): void {
   io.removeTree(sharedMemoryOf(id));
   disk.bySandbox.delete(id);
   disk.sandboxes.delete(id);
+  me.shims.delete(id);
   const ofPod = disk.byPod.get(sandbox.config.uid);
   ofPod?.delete(id);
   if (ofPod?.size === 0) disk.byPod.delete(sandbox.config.uid);

@@ -2,8 +2,10 @@
  * Authentication: by client certificate (signed by --client-ca-file), static token, service-account token or bootstrap token, else as anonymous.
  * @source staging/src/k8s.io/apiserver/pkg/authentication, pkg/serviceaccount/jwt.go, pkg/serviceaccount/claims.go
  */
+
 import { encodeBase64 } from '../../../lib/base64.ts';
 import { certificateFingerprint, parseCertificates, verify } from '../../../lib/certificates/certificate.ts';
+import { dropStale } from '../../../lib/memo.ts';
 import { parseTime } from '../../../lib/time/time.ts';
 import {
   incompleteSecretToken,
@@ -99,6 +101,8 @@ export function readToken(
     // Frozen, so that copies of the world share the claims and the user made from them.
     claims = signed ? Object.freeze(token.claims) : null;
     if (me.tokens.size > 10_000) me.tokens.clear();
+    // Each new pod brings a token, and kubelets replace theirs within the hour.
+    dropStale(me.tokens, (known) => known === null || known.iat * 1_000 < io.wallMs() - 3_600_000);
     me.tokens.set(text, claims);
   }
   if (claims === null || !isOwnIssuer(me.options, claims))
