@@ -8,6 +8,7 @@ import { frameBenchmarks } from './frame.ts';
 import { idleBenchmarks } from './idle.ts';
 import { lessonBenchmarks } from './lesson.ts';
 import { libraryBenchmarks } from './library.ts';
+import { memoryBenchmarks } from './memory.ts';
 import { pageBenchmarks } from './page.ts';
 import { requestBenchmarks } from './requests.ts';
 import { savingBenchmarks } from './saving.ts';
@@ -25,6 +26,7 @@ export const benchmarks: readonly Benchmark[] = [
   ...commandBenchmarks,
   ...pageBenchmarks,
   ...simulationBenchmarks,
+  ...memoryBenchmarks,
   ...savingBenchmarks,
   ...shellBenchmarks,
   ...requestBenchmarks,

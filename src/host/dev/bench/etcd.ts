@@ -1,13 +1,12 @@
 /** The simulated etcd's store, raft and watches, called directly: no sockets and no timers. */
 
-import { setFlagsFromString } from 'node:v8';
-import { runInNewContext } from 'node:vm';
 import { createWorld, NAMED_CLUSTERS, type World } from '../../../sim/cluster/world.ts';
 import type { PutRequest, ResponseHeader } from '../../../sim/k8s/api/protocols/etcd.ts';
 import { applyPut } from '../../../sim/k8s/etcd/store/apply-kv.ts';
 import { createStore, type Store } from '../../../sim/k8s/etcd/store/store.ts';
 import { addWatcher, createWatchHub, notify } from '../../../sim/k8s/etcd/store/watch.ts';
 import { atLeast, atMost, type Benchmark, cpuMs, median } from './benchmark.ts';
+import { retainedBytes } from './memory.ts';
 
 const SECOND = 1_000_000;
 const KILOBYTE = 'x'.repeat(1_024);
@@ -105,18 +104,14 @@ const memory: Benchmark = {
   name: 'etcd-memory',
   what: 'Memory of one member with 200,000 keys and a million revisions of 100 bytes each.',
   async run() {
-    setFlagsFromString('--expose-gc');
-    const collect = runInNewContext('gc') as () => void;
-    collect();
-    const before = process.memoryUsage().heapUsed;
+    const before = retainedBytes();
     const store = createStore();
     const filler = 'x'.repeat(100);
     // V8 keeps a concatenated string as pieces, which would distort the figure; this makes a flat one.
     const distinct = (index: number) => Buffer.from(`${index}${filler}`.slice(0, 100)).toString('latin1');
     for (let index = 0; index < 1_000_000; index++)
       put(store, `/registry/things/default/${index % 200_000}`, distinct(index));
-    collect();
-    const megabytes = (process.memoryUsage().heapUsed - before) / 1_048_576;
+    const megabytes = (retainedBytes() - before) / 1_048_576;
     if (store.mvcc.revision !== 1_000_001) throw new Error('revisions are missing');
     return atMost('etcd-memory', Math.round(megabytes), 'MB', 1_024);
   },
