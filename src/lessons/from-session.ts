@@ -108,7 +108,7 @@ interface SessionAction {
 }
 
 /** Faults, and typed commands that changed something, in order. */
-function actionsOf({ inputs }: World, typed: readonly TypedLine[]): SessionAction[] {
+function actionsOf({ inputs, inputsSince }: World, typed: readonly TypedLine[]): SessionAction[] {
   const faults = inputs.flatMap(({ at, input, refused }) =>
     input.type !== 'fault' || refused === true
       ? []
@@ -116,9 +116,9 @@ function actionsOf({ inputs }: World, typed: readonly TypedLine[]): SessionActio
   );
   const lines = typed
     .filter(({ inputs: from }, index) =>
-      inputs
-        .slice(from, typed[index + 1]?.inputs)
-        .some(({ input }) => input.type !== 'fault' && isChange(input) && !isCache(input)),
+      inputsSince(from, typed[index + 1]?.inputs).some(
+        ({ input }) => input.type !== 'fault' && isChange(input) && !isCache(input),
+      ),
     )
     .map(({ atUs, line }) => ({ atUs, run: line }));
   return [...faults, ...lines].sort((a, b) => a.atUs - b.atUs);

@@ -1,5 +1,5 @@
 /** Notices that a world was taken back, whoever did it: undo, the timeline, or the shell's `rewind`. */
-import type { World } from '../sim/cluster/world.ts';
+import { inputsBetween, type World } from '../sim/cluster/world.ts';
 
 /** The last moment that the old history and the new one share. */
 export interface Rewind {
@@ -10,17 +10,21 @@ export interface Rewind {
 
 /** @returns a cheap function that reports each rewind once, even if time has passed since */
 export function watchRewinds(world: World): () => Rewind | undefined {
-  let { kernel, inputs } = world;
+  const look = () => ({ kernel: world.kernel, inputs: world.inputs, forgotten: world.forgotten });
+  let seen = look();
   return () => {
-    if (kernel === world.kernel) return undefined;
-    const lived = inputs;
-    ({ kernel, inputs } = world);
+    if (seen.inputs === world.inputs) return undefined;
+    const before = seen;
+    seen = look();
+    if (before.kernel === world.kernel) return undefined;
+    const first = Math.max(before.forgotten?.count ?? 0, world.forgotten?.count ?? 0);
+    const [lived, inputs] = [inputsBetween(before, first), world.inputsSince(first)];
     const lost = lived.findIndex(({ at, step }, index) => inputs[index]?.at !== at || inputs[index].step !== step);
     const atUs = Math.min(
       world.now,
       lived[lost]?.at ?? world.now,
       inputs[lost < 0 ? lived.length : lost]?.at ?? world.now,
     );
-    return { atUs, inputs: lost < 0 ? Number.POSITIVE_INFINITY : lost };
+    return { atUs, inputs: lost < 0 ? Number.POSITIVE_INFINITY : first + lost };
   };
 }

@@ -30,6 +30,7 @@ const SLOW_FOLDERS = [
 export const SLOW_FILES = [
   ...SLOWEST_FILES,
   ...SLOW_FOLDERS.map((folder) => `test/${folder}/**/*.test.{ts,tsx}`),
+  'test/sim/cluster/long-run.test.ts',
   'test/lessons/skills/content.test.ts',
   'test/lessons/skills/proof.test.ts',
   'test/lessons/skills/sixty-days.test.ts',

@@ -96,7 +96,8 @@ function createProgressLine({ stdout, stderr }: CommandContext, language: Langua
 
 /** The message shown when a session comes from another version: what was lost. */
 export function aboutContinued({ world, continued }: OpenedSession): string {
-  const from = `saved by another version: it continues from ${formatMoment(world.origin?.atUs ?? 0)} with its components restarted, and nothing before that can be rewound.`;
+  const reason = continued?.isTooLong ? 'too long to replay' : 'saved by another version';
+  const from = `${reason}: it continues from ${formatMoment(world.origin?.atUs ?? 0)} with its components restarted, and nothing before that can be rewound.`;
   const lost = continued?.lost ?? [];
   return lost.length === 0
     ? from

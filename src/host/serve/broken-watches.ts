@@ -21,6 +21,8 @@ interface Watch {
 
 /** For a request that is answered at once. */
 const NO_CALL: CallId = -1;
+/** The clients of older ones have gone. */
+const MAX_BROKEN = 1_000;
 
 export function expireBrokenWatches<Live extends LiveWorld>(live: Live): Live {
   const { world } = live;
@@ -31,6 +33,7 @@ export function expireBrokenWatches<Live extends LiveWorld>(live: Live): Live {
     const watch = open.get(call);
     open.delete(call);
     if (isBroken && watch?.resourceVersion !== undefined) broken.push(watch);
+    if (broken.length > MAX_BROKEN) broken.shift();
   }
 
   function takeBroken(path: string, resourceVersion: string | undefined): Watch | undefined {

@@ -27,15 +27,17 @@ export function createActivity(world: World, kept: KeptActivity = { commands: []
   let commands = [...kept.commands];
   let { ownChange } = kept;
   let changedAtUs = Number.NEGATIVE_INFINITY;
-  let read = world.inputs.length;
+  let read = world.inputCount;
   let isFollowingText = false;
   // Reads inputs, not commands, because the editor and the learner's own kubectl change the cluster too.
   const catchUp = () => {
-    for (; read < world.inputs.length; read++) {
-      const logged = world.inputs[read];
-      if (logged === undefined || !isChange(logged.input)) continue;
-      changedAtUs = logged.at;
-      if (!isFollowingText) ownChange ??= read;
+    if (read >= world.inputCount) return;
+    const unread = world.inputsSince(read);
+    read = world.inputCount;
+    for (const [index, { input, at }] of unread.entries()) {
+      if (!isChange(input)) continue;
+      changedAtUs = at;
+      if (!isFollowingText) ownChange ??= read - unread.length + index;
     }
   };
   return {
@@ -47,7 +49,7 @@ export function createActivity(world: World, kept: KeptActivity = { commands: []
     changingCommands: () =>
       commands
         .filter(({ inputs }, index) =>
-          world.inputs.slice(inputs, commands[index + 1]?.inputs).some(({ input }) => isChange(input)),
+          world.inputsSince(inputs, commands[index + 1]?.inputs).some(({ input }) => isChange(input)),
         )
         .map(({ line }) => line),
     changedAtUs() {
@@ -60,7 +62,7 @@ export function createActivity(world: World, kept: KeptActivity = { commands: []
     },
     begin(line, isFromText) {
       catchUp();
-      commands = [...commands, { line, inputs: world.inputs.length }];
+      commands = [...commands, { line, inputs: world.inputCount }];
       isFollowingText = isFromText;
       return () => {
         catchUp();

@@ -65,14 +65,14 @@ export function createIncidentRun(
   const shell: Shell = {
     ...entered.shell,
     async run(line, write, signal) {
-      const inputsBefore = world.inputs.length;
+      const inputsBefore = world.inputCount;
       let output = '';
       const hear = (piece: string) => {
         if (output.length < MAX_OUTPUT) output += piece;
         write(piece);
       };
       const exitCode = await entered.shell.run(line, hear, signal);
-      const ran = { line, output, atUs: world.now, inputsBefore, inputs: world.inputs.slice(inputsBefore) };
+      const ran = { line, output, atUs: world.now, inputsBefore, inputs: world.inputsSince(inputsBefore) };
       if (trail.end === undefined && !/^\s*(clear\s*)?$/.test(line)) trail = afterCommand(trail, incident, ran);
       return exitCode;
     },
@@ -84,7 +84,7 @@ export function createIncidentRun(
     examined = lastChange();
     const left = await causesLeft(world, incident);
     const gone = incident.causes.filter((cause) => !left.includes(cause)).map(({ id }) => id);
-    const needless = trail.needless.filter(({ inputs }) => inputs < world.inputs.length);
+    const needless = trail.needless.filter(({ inputs }) => inputs < world.inputCount);
     trail = withGone({ ...trail, needless }, incident, gone, world.now);
   };
   const endNow = (): Trail['end'] => {

@@ -66,7 +66,7 @@ export async function proveDraft(draft: Draft, plan: IncidentPlan, files?: Files
   if (crash) throw refuse(`${crash.process} crashed: ${crash.error}`);
 
   const { journey: _, ...symptom } = seen;
-  const touched = touchedBy(cured.inputs.slice(world.inputs.length));
+  const touched = touchedBy(cured.inputsSince(world.inputCount));
   return { world, incident: { ...draft, plan, symptom, hops, changeLog, touched } };
 }
 

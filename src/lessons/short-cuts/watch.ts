@@ -16,7 +16,7 @@ export interface ShortCutWatch {
 
 export function watchShortCuts(world: World, kept?: Inventory): ShortCutWatch {
   const read = createInventoryReader();
-  const take = () => ({ inventory: read(world.kernel.state), inputs: world.inputs.length });
+  const take = () => ({ inventory: read(world.kernel.state), inputs: world.inputCount });
   /** Oldest first. An undo goes back to an earlier one. */
   let starts = [kept ? { inventory: kept, inputs: 0 } : take()];
   const keep = () => (starts.at(-1) ?? take()).inventory;
@@ -25,9 +25,9 @@ export function watchShortCuts(world: World, kept?: Inventory): ShortCutWatch {
   return {
     ...{ taken, beginTask, keep },
     beforeText(task) {
-      const [from, isClean] = [world.inputs.length, taken(task).length === 0];
+      const [from, isClean] = [world.inputCount, taken(task).length === 0];
       return () => {
-        if (isClean && world.inputs.slice(from).some(({ input }) => isChange(input))) beginTask();
+        if (isClean && world.inputsSince(from).some(({ input }) => isChange(input))) beginTask();
       };
     },
     forget({ inputs }) {

@@ -27,7 +27,7 @@ export async function openCluster(
 ): Promise<Prepared> {
   const world = await openedWorld(lesson, seed, files);
   const gateway = createGateway(world);
-  const earlier = { history: [], inputsBefore: world.inputs.length };
+  const earlier = { history: [], inputsBefore: world.inputCount };
   return { world, gateway, shell: shellOnDemand(gateway, { ...options, earlier }) };
 }
 

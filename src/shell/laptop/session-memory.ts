@@ -61,7 +61,7 @@ export type ShellLocation =
 /** Active faults that the learner may see. */
 export function brokenByHand(
   { inputsBefore, isNewcomer }: SessionMemory,
-  { inputs, origin }: World,
+  { inputsSince, origin }: World,
 ): readonly ActiveFault[] {
-  return activeFaults(inputs.slice(inputsBefore), isNewcomer ? [] : origin?.faults);
+  return activeFaults(inputsSince(inputsBefore), isNewcomer ? [] : origin?.faults);
 }

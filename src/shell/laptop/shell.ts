@@ -306,7 +306,7 @@ export function createShell(gateway: Gateway, options: ShellOptions = {}): Shell
     history: () => memory.history,
     forgetHistory() {
       memory.history.length = 0;
-      memory.inputsBefore = gateway.world.inputs.length;
+      memory.inputsBefore = gateway.world.inputCount;
       memory.isNewcomer = true;
     },
     async warmUp() {

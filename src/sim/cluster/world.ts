@@ -16,8 +16,21 @@ import { handshake } from '../lib/certificates/certificate.ts';
 import type { Us } from '../lib/units.ts';
 import { installCopy } from './copy/install.ts';
 import { type ActiveFault, activeFaults } from './faults/active-faults.ts';
-import { isChange } from './input-effect.ts';
+import {
+  countBefore,
+  countOfOld,
+  type Forgotten,
+  forgetInputs,
+  type InputLog,
+  indexOfInput,
+  inputCountOf,
+  inputsBetween,
+  isByUser,
+  REPLAYABLE_INPUTS,
+  weightOf,
+} from './input-log.ts';
 import { applyInput, type Input, type InputResult, type LoggedInput, type TypedCommand } from './inputs.ts';
+import { isAfter, type Keyframe, thinKeyframes } from './keyframes.ts';
 import { isFiltered, routeConnection, wireNetwork } from './network.ts';
 import { isWorthKeeping } from './observe/trace.ts';
 import { changeMachine, installFiles, powerOn, startKubeadm } from './power.ts';
@@ -35,7 +48,14 @@ export interface World {
   readonly seed: number;
   /** The running kernel. Replaced by a rewind, so do not keep a reference. */
   readonly kernel: Kernel;
+  /** Oldest first. To remember a place in the history, use `inputCount`, because old inputs are forgotten. */
   readonly inputs: readonly LoggedInput[];
+  /** Set once the history has become too long; rewinds and forks then go back only to its `untilUs`. */
+  readonly forgotten: Forgotten | undefined;
+  /** Number of all inputs so far, including the forgotten ones. */
+  readonly inputCount: number;
+  /** The inputs between two values of `inputCount`; by default up to now. */
+  inputsSince(from: number, to?: number): readonly LoggedInput[];
   /** Image from which its history starts, saved by another version; undefined = a new cluster. */
   readonly origin: SavedState | undefined;
   /** Virtual time, microseconds since the world began. */
@@ -48,7 +68,7 @@ export interface World {
   runUntil(time: Us, until?: () => boolean): void;
   /** Applies an external input now. @param command  that has caused it, for the log */
   inject(input: Input, command?: TypedCommand): InputResult;
-  /** Calls `listener` for the stream items and the reply of a call that an input opened. Returns the unsubscribe function. */
+  /** Calls `listener` for the stream items and the reply of a call that an input opened. Returns the unsubscribe function; `cancel` also unsubscribes. */
   onAnswer<Body = unknown, Item = unknown>(
     call: CallId,
     listener: (event: AnswerEvent<Body, Item>) => void,
@@ -99,29 +119,16 @@ export interface Crash {
   readonly error: string;
 }
 
-interface Keyframe {
-  readonly state: KernelState;
-  /** Number of copied objects. */
-  readonly size: number;
-  readonly inputs: number;
-  readonly trace: Trace;
-  /** The history starts here. */
-  readonly isBeginning?: boolean;
-}
-
 /** Minimum number of events between two keyframes. They are further apart if copying would cost more than running. */
 const KEYFRAME_STEPS = 10_000;
 /** The same before a user's change. Undo and the experiments of `why` go back to exactly there. */
 const KEYFRAME_STEPS_BEFORE_CHANGE = 2_000;
-/** Maximum number of keyframes, and of copied objects in all of them; large clusters keep fewer. */
-const MAX_KEYFRAMES = 40;
-const MAX_KEYFRAME_OBJECTS = 2_000_000;
 const TRACE_ROWS = 20_000;
 /** Limit for recorded crashes: a failing process is restarted and fails again. */
 const MAX_CRASHES = 20;
 
 export function createWorld(spec: ClusterSpec, seed = 1): World {
-  return createWorldFrom(Object.freeze(spec), seed, initialState(spec, seed), []);
+  return createWorldFrom(Object.freeze(spec), seed, initialState(spec, seed), { inputs: [] });
 }
 
 /**
@@ -135,7 +142,7 @@ export function worldAfterBoot(spec: ClusterSpec, seed: number, booted: Booted):
     Object.freeze(spec),
     seed,
     state,
-    [...inputs],
+    { inputs },
     [{ ...booted, size, inputs: inputs.length }],
     copyTrace(booted.trace),
   );
@@ -148,7 +155,7 @@ export function worldFromSavedState(
   origin: SavedState,
 ): { readonly world: World; readonly lost: readonly string[] } {
   const { state, lost } = openSavedState(spec, seed, origin);
-  return { world: createWorldFrom(Object.freeze(spec), seed, state, [], [], undefined, origin), lost };
+  return { world: createWorldFrom(Object.freeze(spec), seed, state, { inputs: [] }, [], undefined, origin), lost };
 }
 
 /** A long computation in small steps: each `next()` does one and yields the progress, 0…1; the last returns the world. */
@@ -157,7 +164,7 @@ export type WorldInSteps = Generator<number, World, void>;
 /** The part of a session needed for a replay. */
 type Replay = Omit<Session, 'image'>;
 
-/** Replays a saved session, up to the point where it was saved or an earlier time. A simulator that takes other steps than the one that recorded it ends with another hash. */
+/** Replays a saved session that has forgotten nothing, up to the point where it was saved or an earlier time. A simulator that takes other steps than the one that recorded it ends with another hash. */
 export function replaySession(session: Replay, until: Us = session.at): World {
   return runAllSteps(replayInPieces(session, until));
 }
@@ -173,10 +180,13 @@ export function* replayInPieces(session: Replay, until: Us = session.at): WorldI
  * @param inputs  number of the session's inputs before that state
  */
 export function* resumeInPieces(session: Replay, saved: Booted, inputs: number): WorldInSteps {
-  const { spec, seed, origin } = session;
+  const { spec, seed, origin, forgotten } = session;
   const { state, size } = cloneState(saved.state);
-  const earlier = session.inputs.slice(0, inputs);
-  const keyframes = [{ ...saved, size, inputs }];
+  const log = { inputs: session.inputs.slice(0, inputs), forgotten };
+  const count = inputCountOf(log);
+  // Without its first inputs, no earlier moment than this state can be computed again.
+  const earlier = forgotten === undefined ? log : forgetInputs(log, count, state.now);
+  const keyframes = [{ ...saved, size, inputs: count, isBeginning: forgotten !== undefined }];
   const world = createWorldFrom(Object.freeze(spec), seed, state, earlier, keyframes, copyTrace(saved.trace), origin);
   yield* replayInputs(world, session.inputs.slice(inputs), session.at, session.step, true);
   return world;
@@ -184,10 +194,10 @@ export function* resumeInPieces(session: Replay, saved: Booted, inputs: number):
 
 /**
  * Runs a fork on to `until`, with the inputs that its original got after the fork.
- * @param inputs  all inputs of the original
+ * @param log  of the original
  */
-export function followInPieces(fork: World, inputs: readonly LoggedInput[], until: Us): Generator<number, void, void> {
-  return replayInputs(fork, inputs.slice(fork.inputs.length), until, Number.POSITIVE_INFINITY);
+export function followInPieces(fork: World, log: InputLog, until: Us): Generator<number, void, void> {
+  return replayInputs(fork, inputsBetween(log, fork.inputCount), until, Number.POSITIVE_INFINITY);
 }
 
 /** The world before the first input of a session. */
@@ -270,41 +280,11 @@ function* replayInputs(
   if (state.now < until) state.now = until;
 }
 
-/** Number of inputs before `time`; those at exactly `time` are not included. */
-function inputsBefore(inputs: readonly LoggedInput[], time: Us): number {
-  let count = inputs.length;
-  while (count > 0 && inputs[count - 1]!.at >= time) count--;
-  return count;
-}
-
-/** Whether a keyframe is later than the moment with this time and number of inputs. */
-function isAfter({ state, inputs }: Keyframe, time: Us, count: number): boolean {
-  return state.now > time || inputs > count;
-}
-
-/**
- * Drops the keyframe whose removal leaves the smallest gap relative to its age, so that recent moments are close to a keyframe and old ones
- * further away. Keeps the first and the last.
- */
-function dropKeyframe(keyframes: Keyframe[]): void {
-  const { now } = keyframes.at(-1)!.state;
-  let least = 1;
-  let smallest = Number.POSITIVE_INFINITY;
-  for (let i = 1; i < keyframes.length - 1; i++) {
-    const [before, after] = [keyframes[i - 1]!.state.now, keyframes[i + 1]!.state.now];
-    const gap = (after - before) / (now - before);
-    if (gap >= smallest) continue;
-    smallest = gap;
-    least = i;
-  }
-  keyframes.splice(least, 1);
-}
-
 function createWorldFrom(
   spec: ClusterSpec,
   seed: number,
   initial: KernelState,
-  keptInputs: LoggedInput[],
+  log: InputLog,
   earlier: readonly Keyframe[] = [],
   trace: Trace = createTrace(TRACE_ROWS, isWorthKeeping),
   origin: SavedState | undefined = undefined,
@@ -326,7 +306,10 @@ function createWorldFrom(
     },
   };
   let kernel = createKernel(initial, programs, hooks, trace);
-  let inputs = keptInputs;
+  let inputs = [...log.inputs];
+  let { forgotten } = log;
+  /** Weight of the inputs since the last keyframe. */
+  let newWeight = 0;
   let keyframes: Keyframe[] = [...earlier];
   let savesKeyframes = true;
   let rebuilding: ReturnType<typeof keyframesBefore> | undefined;
@@ -342,27 +325,50 @@ function createWorldFrom(
   function takeKeyframe(): void {
     const { state, size } = cloneState(kernel.state);
     const isBeginning = keyframes.length === 0;
-    keyframes.push({ state, size, inputs: inputs.length, trace: snapshotTrace(kernel.trace), isBeginning });
-    const most = Math.min(MAX_KEYFRAMES, Math.max(4, MAX_KEYFRAME_OBJECTS / size));
-    while (keyframes.length > most) dropKeyframe(keyframes);
+    keyframes.push({
+      state,
+      size,
+      inputs: inputCountOf({ inputs, forgotten }),
+      trace: snapshotTrace(kernel.trace),
+      isBeginning,
+    });
+    newWeight = 0;
+    forgetOldHistory();
+    thinKeyframes(keyframes);
+  }
+
+  /** The newest keyframe before the inputs that must stay replayable becomes the beginning. */
+  function forgetOldHistory(): void {
+    const old = countOfOld({ inputs, forgotten });
+    const index = keyframes.findLastIndex((keyframe) => keyframe.inputs <= old);
+    const first = keyframes[index];
+    if (first === undefined || first.inputs <= (forgotten?.count ?? 0)) return;
+    ({ inputs, forgotten } = forgetInputs({ inputs, forgotten }, first.inputs, first.state.now));
+    keyframes = [{ ...first, isBeginning: true }, ...keyframes.slice(index + 1)];
+    rebuilding = undefined;
+  }
+
+  /** Old inputs can be forgotten only up to a keyframe, so these are taken even after `stopKeyframes`. */
+  function hasManyNewInputs(): boolean {
+    return newWeight >= REPLAYABLE_INPUTS / 2;
   }
 
   function keyframeIfDue(): void {
     const last = keyframes.at(-1)!;
     const sinceThen = kernel.state.steps - last.state.steps;
-    if (savesKeyframes && sinceThen >= KEYFRAME_STEPS && sinceThen >= 4 * last.size) takeKeyframe();
+    const isDue = sinceThen >= KEYFRAME_STEPS && sinceThen >= 4 * last.size;
+    if ((savesKeyframes && isDue) || hasManyNewInputs()) takeKeyframe();
   }
 
   /** Other requests may come from clients that write all the time, and in the middle of an event. */
   function keyframeBefore(input: Input, command: TypedCommand | undefined): void {
-    const isByUser = command !== undefined || (input.type !== 'request' && input.type !== 'feed' && isChange(input));
     const last = keyframes.at(-1)!;
     const isDue = kernel.state.steps - last.state.steps >= Math.max(KEYFRAME_STEPS_BEFORE_CHANGE, last.size / 4);
-    if (savesKeyframes && isByUser && isDue) takeKeyframe();
+    if (((savesKeyframes && isDue) || hasManyNewInputs()) && isByUser({ input, command })) takeKeyframe();
   }
 
   /** Several callers may be at it in turns, so they share one run. */
-  function* rebuildPast(time: Us, count = inputsBefore(inputs, time)): Generator<number, void, void> {
+  function* rebuildPast(time: Us, count = countBefore(world, time)): Generator<number, void, void> {
     while (keyframes[0]!.isBeginning !== true && isAfter(keyframes[0]!, time, count)) {
       rebuilding ??= keyframesBefore(world, keyframes[0]!);
       const piece = rebuilding.next();
@@ -373,7 +379,8 @@ function createWorldFrom(
 
   function restore(keyframe: Keyframe): void {
     kernel = createKernel(cloneState(keyframe.state).state, programs, hooks, copyTrace(keyframe.trace));
-    inputs = inputs.slice(0, keyframe.inputs);
+    inputs = inputs.slice(0, indexOfInput(world, keyframe.inputs));
+    newWeight = 0;
   }
 
   function record(given: Input, command?: TypedCommand): InputResult {
@@ -382,6 +389,8 @@ function createWorldFrom(
     const result = attempt(input);
     const logged = { step: kernel.state.steps, at: kernel.state.now, input };
     inputs.push(result.ok ? { ...logged, ...(command && { command }) } : { ...logged, refused: true });
+    newWeight += weightOf(logged);
+    if (input.type === 'cancel') listeners.delete(input.call);
     return result;
   }
 
@@ -404,6 +413,13 @@ function createWorldFrom(
     get inputs() {
       return inputs;
     },
+    get forgotten() {
+      return forgotten;
+    },
+    get inputCount() {
+      return inputCountOf(world);
+    },
+    inputsSince: (from, to) => inputsBetween(world, from, to),
     get now() {
       return kernel.state.now;
     },
@@ -441,9 +457,9 @@ function createWorldFrom(
     stopKeyframes() {
       savesKeyframes = false;
     },
-    rewind(time, count = inputsBefore(inputs, time)) {
+    rewind(time, count = countBefore(world, time)) {
       const { steps } = kernel.state;
-      const past = inputs;
+      const past = { inputs, forgotten };
       runAllSteps(rebuildPast(time, count));
       while (keyframes.length > 1 && isAfter(keyframes.at(-1)!, time, count)) keyframes.pop();
       const keyframe = keyframes.at(-1)!;
@@ -451,7 +467,9 @@ function createWorldFrom(
       listeners.clear();
       const listener = offerOutside;
       offerOutside = undefined;
-      runAllSteps(replayInputs(world, past.slice(keyframe.inputs, count), Math.max(time, keyframe.state.now), steps));
+      runAllSteps(
+        replayInputs(world, inputsBetween(past, keyframe.inputs, count), Math.max(time, keyframe.state.now), steps),
+      );
       offerOutside = listener;
     },
     rebuildPast,
@@ -463,17 +481,17 @@ function createWorldFrom(
           spec,
           seed,
           cloneState(kernel.state).state,
-          [...inputs],
+          world,
           keyframes,
           copyTrace(kernel.trace),
           origin,
         );
       }
       yield* rebuildPast(time);
-      const count = inputsBefore(inputs, time);
+      const count = countBefore(world, time);
       const earlier = keyframes.filter((keyframe) => !isAfter(keyframe, time, count));
       const last = earlier.at(-1) ?? keyframes[0]!;
-      const past = inputs.slice(0, last.inputs);
+      const past = { inputs: inputs.slice(0, indexOfInput(world, last.inputs)), forgotten };
       const copy = createWorldFrom(
         spec,
         seed,
@@ -483,7 +501,7 @@ function createWorldFrom(
         copyTrace(last.trace),
         origin,
       );
-      yield* replayInputs(copy, inputs.slice(last.inputs, count), time, steps);
+      yield* replayInputs(copy, inputsBetween(world, last.inputs, count), time, steps);
       return copy;
     },
     get keyframes() {
@@ -493,6 +511,7 @@ function createWorldFrom(
       const { state, trace } = other.kernel;
       kernel = createKernel(state, programs, hooks, trace);
       inputs = [...other.inputs];
+      ({ forgotten } = other);
       keyframes = [...(other as Replayable).keyframes];
       rebuilding = undefined;
       listeners.clear();
@@ -519,6 +538,7 @@ export { type ActiveFault, activeFaults } from './faults/active-faults.ts';
 export type { Fault } from './faults/faults.ts';
 export { describeFault, FAULTS } from './faults/faults.ts';
 export { isChange } from './input-effect.ts';
+export { type InputLog, indexOfInput, inputsBetween } from './input-log.ts';
 export type { Input, InputResult, LoggedInput, Signal, TypedCommand } from './inputs.ts';
 export { afterTrial, type Booted, readBootSnapshot, TRIAL_SEED, writeBootSnapshot } from './save/boot-snapshot.ts';
 export type { SavedState } from './save/saved-state.ts';

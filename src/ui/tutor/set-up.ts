@@ -212,12 +212,12 @@ function aboutTalk(interrupted: OpenedTalk | KeptAside | undefined, language: La
   if (interrupted === undefined) return '';
   if ('file' in interrupted) return `${save.talk} ${save.keptAside(interrupted)}`;
   const { continued } = interrupted.opened ?? {};
-  return continued ? sandbox.continued(continued.lost) : '';
+  return continued ? sandbox.continued(continued.lost, continued.isTooLong) : '';
 }
 
 function aboutWorld({ continued, world }: TutorOpening, language: Language): string {
   if (continued === undefined && world?.spec.copy !== undefined) return textFor(language).sandbox.copy;
-  return continued === undefined ? '' : textFor(language).sandbox.continued(continued.lost);
+  return continued === undefined ? '' : textFor(language).sandbox.continued(continued.lost, continued.isTooLong);
 }
 
 /** Reloads a lesson whenever its files change. */

@@ -21,14 +21,17 @@ export const runReplay: CommandRun = async (parsed, context) => {
   const language = decideLanguage(undefined, context.environment) ?? 'en';
   const done = await withSession(file, context, language, async (session, onShare) => ({
     session,
-    replayed: await replayUntil(session, until, onShare),
+    replayed: isTooLong(session) ? undefined : await replayUntil(session, until, onShare),
   }));
   if (!done.ok) return complain(context, done.message, exitStatus.failed);
   const { session, replayed } = done;
+  const reason = isTooLong(session)
+    ? 'had too many inputs, and no longer has the oldest ones'
+    : 'was saved by another version, which runs it differently';
   if (replayed === undefined)
     return complain(
       context,
-      `${file} was saved by another version, which runs it differently. To continue from its saved state: k8s-descompuesto --state FILE`,
+      `${file} ${reason}. To continue from its saved state: k8s-descompuesto --state FILE`,
       exitStatus.failed,
     );
   const { rows, isWhole, steps, atUs, hash } = replayed;
@@ -52,6 +55,8 @@ export const runReplay: CommandRun = async (parsed, context) => {
     );
   return exitStatus.good;
 };
+
+const isTooLong = (session: SavedSession) => session.version !== 1 && session.forgotten !== undefined;
 
 interface Replayed {
   readonly rows: readonly TraceRow[];

@@ -58,6 +58,8 @@ export const runServe: CommandRun = async (parsed, context) => {
     : await openCluster(parsed, context, seed);
   if (typeof opened === 'string') return complain(context, opened, exitStatus.usage);
   const { world } = opened;
+  // A served cluster is never rewound.
+  world.stopKeyframes();
   const incident = 'ticket' in opened ? opened : undefined;
   const given = values.get('kubeconfig');
   const folders = scratchFolder(join(progressDirectory(context.environment), 'serve'));

@@ -70,7 +70,7 @@ export function createHost(options: HostOptions): Host {
     wallMs: () => gateway.now(host),
     // The world's generators would be changed by a draw, which is not a logged input.
     random: () =>
-      mix(hashText(`${state().seed} ${host} ${state().now} ${gateway.world.inputs.length}`), draws++) / 2 ** 32,
+      mix(hashText(`${state().seed} ${host} ${state().now} ${gateway.world.inputCount}`), draws++) / 2 ** 32,
     loadAverages: () => loadAverages(state(), host),
     callProblem: () => undefined,
     fileProblem: (_run, path, access) => (access === 'w' && isCgroupPath(path) ? refuseCgroupChange(path) : undefined),

@@ -47,6 +47,7 @@ interface Known {
   readonly at: Us;
   readonly inputs: number;
   readonly lastInput: LoggedInput | undefined;
+  readonly forgotten: World['forgotten'];
 }
 
 /** Writing a state takes half a second, and the tutor saves while the user works. Replaying this many events takes about a second. */
@@ -74,12 +75,14 @@ export function sessionWithState(
   const before = known.get(world);
   const last = before !== undefined && isInPast(world, before) ? before : undefined;
   const steps = world.kernel.state.steps - (last?.step ?? 0);
-  const isDue = steps >= Math.max(leastSteps, (last?.exact?.data.length ?? 0) / CHARACTERS_PER_STEP);
+  const isNeeded = last === undefined && world.forgotten !== undefined;
+  const isDue = isNeeded || steps >= Math.max(leastSteps, (last?.exact?.data.length ?? 0) / CHARACTERS_PER_STEP);
   // Only a replay reports a crash again.
   if (!isDue || world.crashes.length > 0) return { ...world.save(), exactState: last?.exact };
   const exact = exactStateOf(world, folder);
   const { steps: step, now: at } = world.kernel.state;
-  known.set(world, { exact, step, at, inputs: world.inputs.length, lastInput: world.inputs.at(-1) });
+  const { inputs, forgotten } = world;
+  known.set(world, { exact, step, at, inputs: inputs.length, lastInput: inputs.at(-1), forgotten });
   return { ...world.save(), exactState: exact };
 }
 
@@ -103,6 +106,7 @@ export async function resumeSession(
     at: saved.state.now,
     inputs,
     lastInput: world.inputs[inputs - 1],
+    forgotten: session.forgotten,
   });
   resumed.add(world);
   return world;
@@ -117,8 +121,10 @@ function isExactState(value: unknown): value is ExactState {
   return shape(value) === undefined;
 }
 
-/** False after a rewind to before that state. */
-function isInPast({ kernel: { state }, inputs }: World, { step, at, inputs: count, lastInput }: Known): boolean {
+/** False after a rewind to before that state, and after inputs that its signature covers were forgotten. */
+function isInPast({ kernel: { state }, inputs, forgotten }: World, last: Known): boolean {
+  const { step, at, inputs: count, lastInput } = last;
+  if (forgotten !== last.forgotten) return false;
   const next = inputs[count] ?? { step: state.steps, at: state.now };
   return inputs[count - 1] === lastInput && next.step >= step && next.at >= at;
 }
@@ -142,11 +148,11 @@ function stateText({ kernel }: World): string | undefined {
 
 function signatureOf(
   key: string,
-  { seed, spec, origin, inputs }: Pick<Session, 'seed' | 'spec' | 'origin' | 'inputs'>,
+  { seed, spec, origin, inputs, forgotten }: Pick<Session, 'seed' | 'spec' | 'origin' | 'inputs' | 'forgotten'>,
   count: number,
   data: string,
 ): string {
-  const history = JSON.stringify([SIMULATOR_ID, seed, spec, origin, count, inputs.slice(0, count)]);
+  const history = JSON.stringify([SIMULATOR_ID, seed, spec, origin, forgotten, count, inputs.slice(0, count)]);
   return bytesToHex(
     hmac.create(sha256, utf8ToBytes(key)).update(utf8ToBytes(history)).update(utf8ToBytes(data)).digest(),
   );

@@ -22,6 +22,8 @@ export interface OpenedSession {
   readonly continued?: {
     /** Programs that have ended, or have started again without their memory. */
     readonly lost: readonly string[];
+    /** The reason is not another version, but that the session has forgotten its oldest inputs. */
+    readonly isTooLong?: true;
   };
 }
 
@@ -42,7 +44,8 @@ export async function openSession(
   const { image, ...history } = saved;
   const resumed = keyFolder && (await resumeSession(history, keyFolder, onShare));
   if (resumed !== undefined) return { world: resumed };
-  const world = saved.step <= maxRows ? await inSlices(replayInPieces(history), onShare) : undefined;
+  const isReplayed = saved.step <= maxRows && saved.forgotten === undefined;
+  const world = isReplayed ? await inSlices(replayInPieces(history), onShare) : undefined;
   const hasSameEvents = world !== undefined && world.hashChain() === saved.hash;
   // The hash covers the kinds and times of events, but not their content. Only another simulator may word its logs differently.
   if (hasSameEvents) {
@@ -64,7 +67,7 @@ async function continueFrom(
 ): Promise<OpenedSession> {
   const image = isComplete(saved) ? saved : completeSavedState(saved, await inSlices(runTwin(history), onShare));
   const { world, lost } = worldFromSavedState(history.spec, history.seed, image);
-  return { world, continued: { lost } };
+  return { world, continued: { lost, ...(history.forgotten && { isTooLong: true }) } };
 }
 
 /** A session of the first release has no saved state, so its own simulator replays it to make one. */

@@ -9,7 +9,7 @@ import { beginningOf, type Input, PIECE_STEPS, type Session, type World } from '
 import type { HttpRequest, HttpResponse } from '../../../sim/k8s/api/http.ts';
 import type { KubeObject } from '../../../sim/k8s/api/types.ts';
 
-export type History = Pick<Session, 'spec' | 'seed' | 'origin' | 'inputs' | 'step' | 'at'>;
+export type History = Pick<Session, 'spec' | 'seed' | 'origin' | 'inputs' | 'forgotten' | 'step' | 'at'>;
 
 export function* runTwin(history: History): Generator<number, Twin, void> {
   const { inputs, step, at } = history;

@@ -2,7 +2,7 @@
 
 import { objectNamed, objectsOf } from '../../../sim/cluster/observe/objects.ts';
 import type { CallId, Input, LoggedInput, World } from '../../../sim/cluster/world.ts';
-import { isChange } from '../../../sim/cluster/world.ts';
+import { indexOfInput, isChange } from '../../../sim/cluster/world.ts';
 import { readReply } from '../../../sim/k8s/client/api-client.ts';
 import { SECOND } from '../../../sim/lib/units.ts';
 import { apiRequestOf, areStepsOfOneCommand, targetsOf } from './changes.ts';
@@ -17,11 +17,13 @@ const MAX_PIECES = 2_000;
 export function worldWithout(world: World, index: number): World | undefined {
   const { inputs, now } = world;
   const omitted = omissionsFor(inputs, index);
-  const copy = forkBefore(world, Math.min(inputs[Math.min(...omitted)]!.at, now - 1));
+  const time = Math.min(inputs[Math.min(...omitted)]!.at, now - 1);
+  if (world.forgotten !== undefined && time <= world.forgotten.untilUs) return undefined;
+  const copy = forkBefore(world, time);
   if (copy === undefined) return undefined;
   copy.stopKeyframes();
   const terminal: Terminal = {};
-  for (let next = copy.inputs.length; next < inputs.length; next++) {
+  for (let next = indexOfInput(world, copy.inputCount); next < inputs.length; next++) {
     const { at, input, refused } = inputs[next]!;
     if (refused === true || omitted.has(next) || input.type === 'cancel') continue;
     runTo(copy, at);

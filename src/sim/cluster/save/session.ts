@@ -4,6 +4,7 @@
  */
 
 import type { Us } from '../../lib/units.ts';
+import type { Forgotten } from '../input-log.ts';
 import type { LoggedInput } from '../inputs.ts';
 import type { ClusterSpec } from '../spec/spec.ts';
 import type { World } from '../world.ts';
@@ -21,6 +22,8 @@ export interface Session {
   /** Saved state from which the inputs start; undefined = a new cluster. */
   readonly origin?: SavedState | undefined;
   readonly inputs: readonly LoggedInput[];
+  /** Set if the history was too long: `inputs` then has gaps, and cannot be replayed. */
+  readonly forgotten?: Forgotten | undefined;
   /** Position at the time of saving: executed events, virtual microseconds, hash chain. */
   readonly step: number;
   readonly at: Us;
@@ -30,7 +33,7 @@ export interface Session {
 }
 
 export function sessionOf(world: World): Session {
-  const { kernel, seed, spec, origin, inputs } = world;
+  const { kernel, seed, spec, origin, inputs, forgotten } = world;
   return {
     format: 'k8s-descompuesto-session',
     version: 2,
@@ -39,6 +42,7 @@ export function sessionOf(world: World): Session {
     spec,
     ...(origin && { origin }),
     inputs: [...inputs],
+    ...(forgotten && { forgotten }),
     step: kernel.state.steps,
     at: kernel.state.now,
     hash: world.hashChain(),

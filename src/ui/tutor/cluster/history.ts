@@ -140,7 +140,7 @@ export function createHistory(
     },
     marks() {
       forget();
-      const key = `${pastMarks.length} ${world.inputs.length} ${commands.length}`;
+      const key = `${pastMarks.length} ${world.inputCount} ${commands.length}`;
       if (cached?.key !== key) {
         const all = [...pastMarks, ...faultMarks(world), ...commandMarks(world, commands)];
         cached = { key, marks: all.filter(({ atUs }) => atUs >= earliestUs).sort((a, b) => a.atUs - b.atUs) };
@@ -177,7 +177,7 @@ export function createHistory(
     },
     typed(line) {
       forget();
-      commands.push({ line, atUs: world.now, inputs: world.inputs.length });
+      commands.push({ line, atUs: world.now, inputs: world.inputCount });
     },
     catchUp() {
       forget();
@@ -195,8 +195,9 @@ export function createHistory(
     },
     lastChange() {
       forget();
-      const at = commands.findLastIndex(({ inputs }) =>
-        world.inputs.slice(inputs).some(({ input }) => isChange(input)),
+      const at = commands.findLastIndex(
+        ({ inputs }) =>
+          inputs >= (world.forgotten?.count ?? 0) && world.inputsSince(inputs).some(({ input }) => isChange(input)),
       );
       const found = commands[at];
       if (found) commands.length = at;
@@ -225,12 +226,12 @@ function faultMarks({ inputs }: World): MarkView[] {
 }
 
 /** Read-only commands get no mark, nor do those that inject a fault, which has its own mark. */
-function commandMarks({ inputs }: World, commands: readonly TypedCommand[]): MarkView[] {
+function commandMarks({ inputsSince }: World, commands: readonly TypedCommand[]): MarkView[] {
   return commands
     .filter((command, index) =>
-      inputs
-        .slice(command.inputs, commands[index + 1]?.inputs)
-        .some(({ input }) => input.type !== 'fault' && isChange(input)),
+      inputsSince(command.inputs, commands[index + 1]?.inputs).some(
+        ({ input }) => input.type !== 'fault' && isChange(input),
+      ),
     )
     .map(({ line, atUs }) => ({ atUs, kind: 'command', subject: '', what: line }));
 }

@@ -227,7 +227,7 @@ export function createWorldProvider(options: WorldProviderOptions): WorldProvide
       isSeeking: seeking !== undefined,
       isLent: isPaused && running > 0 && !isHeld,
       speed,
-      earliestUs: options.earliestUs,
+      earliestUs: Math.max(options.earliestUs, world.forgotten?.untilUs ?? 0),
     }),
     xray: (partId) => xrayViewOf(history.shown, partId),
     history,
@@ -341,9 +341,9 @@ export function createWorldProvider(options: WorldProviderOptions): WorldProvide
       seeking = { untilUs: world.now + longestSeekUs, onArrival };
     },
     rewind: (byUs) => goTo(Math.max(options.earliestUs, world.now - byUs)),
-    moment: () => ({ atUs: world.now, inputs: world.inputs.length }),
+    moment: () => ({ atUs: world.now, inputs: world.inputCount }),
     returnTo: ({ atUs, inputs }) => {
-      if (atUs === world.now && inputs === world.inputs.length) onWorldChanged();
+      if (atUs === world.now && inputs === world.inputCount) onWorldChanged();
       else goTo(atUs, inputs);
     },
     letPass(us) {

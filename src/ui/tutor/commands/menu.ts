@@ -80,7 +80,9 @@ export function menuCommands(session: Session) {
     }
     const { world, continued } = opened;
     session.openSandbox(world, true, continued?.lost);
-    session.say(continued ? sandbox.continued(continued.lost) : sandbox.opened(formatTime(world.now, false)));
+    session.say(
+      continued ? sandbox.continued(continued.lost, continued.isTooLong) : sandbox.opened(formatTime(world.now, false)),
+    );
   };
   const tell = (work: Promise<void>) =>
     session.load(

@@ -52,7 +52,7 @@ export function createIncidents(
         lesson: lessonOfIncident(incident),
         async begin(left) {
           const own = left?.world ?? (await broken());
-          const { inputsBefore = own.inputs.length, run } = left?.lesson ?? {};
+          const { inputsBefore = own.inputCount, run } = left?.lesson ?? {};
           const earlier = { history: run?.typed ?? [], inputsBefore };
           const prepared = enter(own, { ...shellOptions, earlier, replacements: without(TIME_TRAVEL) });
           return createIncidentRun(incident, prepared, broken, run);

@@ -48,7 +48,7 @@ export function clusterOf(
         lost: left?.lost,
         returning: left && typeQuietly(shell, shellMovesUpTo(lesson, state.farthest)),
         run(line, write, signal) {
-          const before = world.inputs.length;
+          const before = world.inputCount;
           const print = (output: string) => {
             onOutput();
             write(output);

@@ -115,8 +115,8 @@ export async function openLesson(first: Lesson, options: OpenLessonOptions): Pro
   const onCommandEnd = (inputsBefore: number) => {
     commandsEnded++;
     attempts.notice(run);
-    const { inputs } = run.prepared.world;
-    if (inputs.length < inputsBefore || inputs.slice(inputsBefore).some(({ input }) => isChange(input))) changes++;
+    const { inputCount, inputsSince } = run.prepared.world;
+    if (inputCount < inputsBefore || inputsSince(inputsBefore).some(({ input }) => isChange(input))) changes++;
   };
   const whyGuard: WhyGuard = {
     isOpen: () => !run.isSolved(),
@@ -163,7 +163,7 @@ export async function openLesson(first: Lesson, options: OpenLessonOptions): Pro
     return JSON.stringify([state, commandsEnded]);
   };
   // Until the learner does something, the lesson can be opened again as it was now.
-  let kept = { what: achieved(), inputs: run.prepared.world.inputs.length, atMs: 0, tookMs: 0 };
+  let kept = { what: achieved(), inputs: run.prepared.world.inputCount, atMs: 0, tookMs: 0 };
   file.begin(run.prepared.world, run.state);
   const isTaken = () => keepsCluster && file.isTaken();
   const keepCluster = () => {
@@ -173,12 +173,12 @@ export async function openLesson(first: Lesson, options: OpenLessonOptions): Pro
     const { commands } = cluster.history;
     saveProblem = file.save(world, { ...begun, seed, run: run.keep(), commands, solvedAt: attempts.attempt?.at });
     const atMs = performance.now();
-    kept = { what: achieved(), inputs: world.inputs.length, atMs, tookMs: atMs - startMs };
+    kept = { what: achieved(), inputs: world.inputCount, atMs, tookMs: atMs - startMs };
   };
   /** Saves soon after the learner did something. Events of the cluster itself need no save, because the simulation repeats them. */
   const keepSometimes = () => {
     const sinceMs = performance.now() - kept.atMs;
-    const isOld = sinceMs > keepEveryMs && run.prepared.world.inputs.length !== kept.inputs;
+    const isOld = sinceMs > keepEveryMs && run.prepared.world.inputCount !== kept.inputs;
     const isOwed = saveProblem !== undefined && sinceMs > keepAgainMs;
     if (sinceMs > kept.tookMs * keepingShare && (isOld || isOwed || achieved() !== kept.what)) keepCluster();
   };
@@ -367,11 +367,7 @@ function beginningOf(
   { lesson, prepared: { world } }: LessonPlay,
   left?: OpenedLesson,
 ): Pick<SavedLesson, 'beganAtUs' | 'inputsBefore' | 'describedAs'> {
-  const {
-    beganAtUs = world.now,
-    inputsBefore = world.inputs.length,
-    describedAs = describe(lesson),
-  } = left?.lesson ?? {};
+  const { beganAtUs = world.now, inputsBefore = world.inputCount, describedAs = describe(lesson) } = left?.lesson ?? {};
   return { beganAtUs, inputsBefore, describedAs };
 }
 

@@ -28,9 +28,9 @@ export function createPictureReader(
     const other = focus?.world;
     const world = other ?? shown();
     const view = other ? otherView([other], () => createClusterReader(() => other)()) : viewNow();
-    const { kernel, inputs, now } = world;
+    const { kernel, inputCount, now } = world;
     // Heartbeats change nothing that cannot wait for the clock's next second.
-    const moment = [kernel, Math.floor(now / 1_000_000), kernel.trace.notableCount, inputs.length];
+    const moment = [kernel, Math.floor(now / 1_000_000), kernel.trace.notableCount, inputCount];
     const keep = isWhole || !focus ? ofWhole : ofSubject;
     return keep([...moment, view, focus, language], () => pictureOf(world, view, focus, { language, isWhole }));
   };

@@ -71,7 +71,7 @@ export function createBookmarks(
     },
     restore(bookmark) {
       const { atUs, copy, inputs, output } = bookmark;
-      const isThere = bookmark === latest && atUs === world.now && inputs === world.inputs.length;
+      const isThere = bookmark === latest && atUs === world.now && inputs === world.inputCount;
       cluster.history.look(undefined);
       if (copy && !isThere) world.become(copy.fork());
       cluster.returnTo(bookmark);

@@ -171,7 +171,7 @@ export async function openTalk(
 
 /** Going back to a beat keeps the cluster as it is now, if the moment of that beat is not in its history. */
 function withReachableBookmarks(talk: SavedTalk, { world, continued }: OpenedSession): SavedTalk {
-  const now = { atUs: world.now, inputs: world.inputs.length };
+  const now = { atUs: world.now, inputs: world.inputCount };
   const bookmarks = talk.progress.bookmarks.map((mark) =>
     continued || mark.atUs > now.atUs || mark.inputs > now.inputs ? { ...mark, ...now } : mark,
   );

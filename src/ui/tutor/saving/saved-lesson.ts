@@ -143,7 +143,7 @@ export async function openSavedLesson(
     ? { beganAtUs: world.now, inputsBefore: 0, commands: [] }
     : {
         beganAtUs: Math.min(lesson.beganAtUs, world.now),
-        inputsBefore: Math.min(lesson.inputsBefore, world.inputs.length),
+        inputsBefore: Math.min(lesson.inputsBefore, world.inputCount),
       };
   return { lesson: { ...lesson, ...past }, world, lost: continued?.lost ?? [] };
 }

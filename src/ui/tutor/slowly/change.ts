@@ -1,5 +1,5 @@
 /** Finds the user's last changes in a world's input log. */
-import { type Input, isChange, type LoggedInput } from '../../../sim/cluster/world.ts';
+import { type Input, type InputLog, inputsBetween, isChange } from '../../../sim/cluster/world.ts';
 import { text } from '../../../sim/lib/fields.ts';
 
 export interface Change {
@@ -25,15 +25,12 @@ export interface Typed {
  * @param machines  the names of all machines
  * @returns         newest first
  */
-export function changesIn(
-  inputs: readonly LoggedInput[],
-  typed: readonly Typed[],
-  machines: readonly string[],
-): Change[] {
+export function changesIn(log: InputLog, typed: readonly Typed[], machines: readonly string[]): Change[] {
   const changes = typed.flatMap((command, index) => {
-    const own = inputs
-      .slice(command.inputs, typed[index + 1]?.inputs)
-      .filter(({ input, refused }) => refused !== true && isChange(input) && !isOnLaptop(input));
+    if (command.inputs < (log.forgotten?.count ?? 0)) return [];
+    const own = inputsBetween(log, command.inputs, typed[index + 1]?.inputs).filter(
+      ({ input, refused }) => refused !== true && isChange(input) && !isOnLaptop(input),
+    );
     const [first, last] = [own[0], own.at(-1)];
     if (!first || !last) return [];
     const direct = own.flatMap(({ input }) => (input.type === 'request' || input.type === 'feed' ? [] : input));

@@ -12,7 +12,7 @@ import { findStory } from './story.ts';
 export function createDemonstrator(prepared: Prepared, language: LessonLanguage) {
   const typed: Typed[] = [];
   return async (line: string, write: (text: string) => void): Promise<void> => {
-    typed.push({ line, inputs: prepared.world.inputs.length });
+    typed.push({ line, inputs: prepared.world.inputCount });
     await demonstrate(prepared, line, write);
     const story = isSlowly(line) ? runAllSteps(findStory(prepared.world, typed, false)) : undefined;
     if (story) for (const index of story.beats.keys()) write(`${index + 1}. ${sentenceAt(story, index, language)}\n`);

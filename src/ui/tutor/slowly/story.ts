@@ -2,7 +2,7 @@
 import { createConsequenceReader } from '../../../sim/cluster/observe/consequences/consequences.ts';
 import type { Fact } from '../../../sim/cluster/observe/consequences/fact.ts';
 import { createTraceReader } from '../../../sim/cluster/observe/trace.ts';
-import { followInPieces, type LoggedInput, type World } from '../../../sim/cluster/world.ts';
+import { followInPieces, type InputLog, type World } from '../../../sim/cluster/world.ts';
 import { type Beat, createBeats } from './beats.ts';
 import { type Change, changesIn, type Typed } from './change.ts';
 
@@ -13,7 +13,7 @@ export interface Story {
   readonly isPartial: boolean;
   /** The world just before the change, and the inputs with which it goes on. */
   readonly start: World;
-  readonly inputs: readonly LoggedInput[];
+  readonly inputs: InputLog;
   /** The time of the real world. Later beats have not happened in it yet. */
   readonly nowUs: number;
 }
@@ -34,7 +34,7 @@ export function* findStory(
   typed: readonly Typed[],
   isSecret: boolean,
 ): Generator<number, Story | undefined, void> {
-  const inputs = [...world.inputs];
+  const inputs = { inputs: [...world.inputs], forgotten: world.forgotten };
   const nowUs = world.now;
   const changes = changesIn(inputs, typed, [...world.kernel.state.hosts.keys()]);
   for (const change of changes.slice(0, mostTries)) {
@@ -49,7 +49,7 @@ export function* findStory(
 function* beatsAfter(
   change: Change,
   fork: World,
-  inputs: readonly LoggedInput[],
+  inputs: InputLog,
   isSecret: boolean,
 ): Generator<number, readonly Beat[], void> {
   fork.stopKeyframes();

@@ -40,8 +40,8 @@ export const sandboxEnglish = {
   opened: (time: string) => `This is the moment that was saved: ${time}. \`pause\` lets time run.`,
   stillOpening: (percent: number) =>
     `Replaying a long session: ${percent} %. Ctrl-C stops it; the file stays as it is.`,
-  continued: (lost: readonly string[]) =>
-    `Another version saved this moment: it continues from there with its components restarted, and nothing before can be rewound.${lost.length === 0 ? '' : ` Not carried over: ${lost.join(', ')}. These programs have ended, or begin again without what they held in memory.`}`,
+  continued: (lost: readonly string[], isTooLong = false) =>
+    `${isTooLong ? 'The history of this moment is too long to replay' : 'Another version saved this moment'}: it continues from there with its components restarted, and nothing before can be rewound.${lost.length === 0 ? '' : ` Not carried over: ${lost.join(', ')}. These programs have ended, or begin again without what they held in memory.`}`,
   copy: 'A copy of your cluster. What stands in or is left out: cat copy.txt',
   failed: (reason: string) => `That did not work: ${reason}`,
   unopened: ({ problem, place, error }: OpenFailure) =>

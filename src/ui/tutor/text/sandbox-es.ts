@@ -37,8 +37,8 @@ export const sandboxSpanish: SandboxText = {
   opening: (percent) => `Reviviéndolo hasta donde se guardó: ${percent} %`,
   opened: (time) => `Este es el momento guardado: ${time}. Con \`pausa\` el tiempo sigue.`,
   stillOpening: (percent) => `Repitiendo una sesión larga: ${percent} %. Ctrl-C la detiene; el archivo no cambia.`,
-  continued: (lost) =>
-    `Otra versión guardó este momento: sigue desde ahí con sus componentes reiniciados, y no se puede rebobinar más atrás.${lost.length === 0 ? '' : ` No se pudo conservar: ${lost.join(', ')}. Esos programas terminaron, o empiezan de nuevo sin lo que tenían en memoria.`}`,
+  continued: (lost, isTooLong = false) =>
+    `${isTooLong ? 'La historia de este momento es demasiado larga para repetirla' : 'Otra versión guardó este momento'}: sigue desde ahí con sus componentes reiniciados, y no se puede rebobinar más atrás.${lost.length === 0 ? '' : ` No se pudo conservar: ${lost.join(', ')}. Esos programas terminaron, o empiezan de nuevo sin lo que tenían en memoria.`}`,
   copy: 'Una copia de tu clúster. Qué se sustituyó u omitió: cat copy.txt',
   failed: (reason) => `No funcionó: ${reason}`,
   unopened: ({ problem, place, error }) =>

@@ -32,6 +32,7 @@ const history = fields({
   seed: count,
   spec,
   inputs: listOf(loggedInput),
+  forgotten: optional(fields({ untilUs: time, count, kept: listOf(count) })),
   step: between(0, MAX_STEPS, Number.isInteger),
   at: time,
   hash: text,
