@@ -1,7 +1,7 @@
 /** Copies of a world's past, from which a rewind runs only the rest again, and the rules for which of them are kept. */
 
 import type { KernelState } from '../kernel/state.ts';
-import type { Trace } from '../kernel/trace.ts';
+import { shortenTrace, type Trace } from '../kernel/trace.ts';
 import { MINUTE, type Us } from '../lib/units.ts';
 
 export interface Keyframe {
@@ -20,10 +20,11 @@ const MAX_KEYFRAMES = 40;
 const MAX_KEYFRAME_OBJECTS = 2_000_000;
 /**
  * Keyframes that are close in time share their logs, etcd's history and the trace. Those that are hours apart share nothing and take about
- * 10 MB each, so only a few are kept besides the first.
+ * 30 MB each, half of it for the trace. So only a few are kept besides the first, with a short trace.
  */
 const OLD_US = 60 * MINUTE;
 const MAX_OLD_KEYFRAMES = 3;
+const OLD_TRACE_ROWS = 2_000;
 
 /** Whether a keyframe is later than the moment with this time and number of inputs. */
 export function isAfter({ state, inputs }: Keyframe, time: Us, count: number): boolean {
@@ -36,6 +37,8 @@ export function thinKeyframes(keyframes: Keyframe[]): void {
   const most = Math.min(MAX_KEYFRAMES, Math.max(4, MAX_KEYFRAME_OBJECTS / size));
   let old = keyframes.findLastIndex((keyframe) => state.now - keyframe.state.now > OLD_US);
   for (; old > MAX_OLD_KEYFRAMES; old--) dropKeyframe(keyframes, old);
+  for (const [index, keyframe] of keyframes.slice(0, old + 1).entries())
+    keyframes[index] = { ...keyframe, trace: shortenTrace(keyframe.trace, OLD_TRACE_ROWS) };
   while (keyframes.length > most) dropKeyframe(keyframes, keyframes.length - 2);
 }
 

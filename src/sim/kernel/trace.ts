@@ -110,6 +110,12 @@ export function snapshotTrace(trace: Trace): Trace {
   return { ...copy, links: copy.links.slice(0, WHOLE_ROWS_ASIDE * LINK) };
 }
 
+/** The trace with only the newest `count` of its filtered rows. It shares data with the original, so neither may record any more. */
+export function shortenTrace(trace: Trace, count: number): Trace {
+  const { rows, filtered } = trace;
+  return filtered <= count ? trace : { ...trace, rows: rows.slice(filtered - count), filtered: count };
+}
+
 /** Rows from newest to oldest, lazily. */
 export function* newestFirst({ rows }: Trace): Generator<TraceRow> {
   for (let i = rows.length - 1; i >= 0; i--) yield rows[i]!;

@@ -16,11 +16,14 @@ const rewind: ShellCommand = {
     const { world } = io.gateway;
     const from = world.now;
     const to = Math.max(0, from - ms * 1_000);
-    for (const _ of world.rebuildPast(to)) {
+    // The nearest keyframe may be hours earlier, so a copy runs from there in pieces.
+    const pieces = world.forkInPieces(to);
+    let piece = pieces.next();
+    for (; piece.done !== true; piece = pieces.next()) {
       await io.gateway.takeTurn();
       if (io.signal.aborted) return INTERRUPTED;
     }
-    world.rewind(to);
+    world.become(piece.value);
     const seconds = Math.round((from - world.now) / 1_000) / 1_000;
     io.stdout(`${ownWords(io.memory.language()).wentBack(seconds, elapsed(world.now))}\n`);
     return 0;
