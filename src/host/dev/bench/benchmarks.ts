@@ -1,8 +1,8 @@
 /** All benchmarks, in the order in which they run. */
 import type { Benchmark } from './benchmark.ts';
 import { commandBenchmarks } from './commands.ts';
-import { etcdBenchmarks } from './etcd.ts';
-import { etcdGrpcBenchmarks } from './etcd-grpc.ts';
+import { etcdGrpcBenchmarks } from './etcd/grpc.ts';
+import { etcdBenchmarks } from './etcd/store.ts';
 import { firstFrameBenchmarks } from './first-frame.ts';
 import { frameBenchmarks } from './frame.ts';
 import { idleBenchmarks } from './idle.ts';

@@ -1,12 +1,12 @@
 /** The simulated etcd's store, raft and watches, called directly: no sockets and no timers. */
 
-import { createWorld, NAMED_CLUSTERS, type World } from '../../../sim/cluster/world.ts';
-import type { PutRequest, ResponseHeader } from '../../../sim/k8s/api/protocols/etcd.ts';
-import { applyPut } from '../../../sim/k8s/etcd/store/apply-kv.ts';
-import { createStore, type Store } from '../../../sim/k8s/etcd/store/store.ts';
-import { addWatcher, createWatchHub, notify } from '../../../sim/k8s/etcd/store/watch.ts';
-import { atLeast, atMost, type Benchmark, cpuMs, median } from './benchmark.ts';
-import { retainedBytes } from './memory.ts';
+import { createWorld, NAMED_CLUSTERS, type World } from '../../../../sim/cluster/world.ts';
+import type { PutRequest, ResponseHeader } from '../../../../sim/k8s/api/protocols/etcd.ts';
+import { applyPut } from '../../../../sim/k8s/etcd/store/apply-kv.ts';
+import { createStore, type Store } from '../../../../sim/k8s/etcd/store/store.ts';
+import { addWatcher, createWatchHub, notify } from '../../../../sim/k8s/etcd/store/watch.ts';
+import { atLeast, atMost, type Benchmark, cpuMs, median } from '../benchmark.ts';
+import { retainedBytes } from '../memory.ts';
 
 const SECOND = 1_000_000;
 const KILOBYTE = 'x'.repeat(1_024);

@@ -2,12 +2,12 @@
 
 import { readFileSync } from 'node:fs';
 import { type ClientHttp2Session, connect } from 'node:http2';
-import { type Rpc, rpcs } from '../../../shell/laptop/etcd-messages/schema.ts';
-import { steadyRegex } from '../../../sim/lib/regex/steady-regex.ts';
-import { encode } from '../../serve/etcd/wire.ts';
-import { type Benchmark, type BenchResult, median } from './benchmark.ts';
-import { startRealEtcd } from './real-servers.ts';
-import { startServe } from './serve.ts';
+import { type Rpc, rpcs } from '../../../../shell/laptop/etcd-messages/schema.ts';
+import { steadyRegex } from '../../../../sim/lib/regex/steady-regex.ts';
+import { encode } from '../../../serve/etcd/wire.ts';
+import { type Benchmark, type BenchResult, median } from '../benchmark.ts';
+import { startRealEtcd } from '../real-servers.ts';
+import { startServe } from '../serve.ts';
 
 const IN_FLIGHT = 64;
 const KEYS = 10_000;
