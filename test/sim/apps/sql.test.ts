@@ -65,7 +65,7 @@ function ask(session: Session, text: string): { out: string; err: string } {
         out += isMysql ? mysqlTable(result) : psqlTable(result, FORMAT) + (result.tag === '' ? '' : `${result.tag}\n`);
       else if (!isMysql) {
         out += `${result.tag}\n`;
-        if (result.notice !== '') err += `NOTICE:  ${result.notice}\n`;
+        if (result.notice !== '') err += `${result.notice.replace(/^/gm, 'NOTICE:  ')}\n`;
       }
     }
   } catch (error) {
@@ -93,4 +93,14 @@ describe.each(['mysql', 'postgres'] as const)('%s', (dialect) => {
       expect([statement, ...marked(out, ''), ...marked(err, '! ')].join('\n').trimEnd()).toBe(entry.trimEnd());
     });
   }
+});
+
+it.each([
+  ['postgres', 'SELECT * FROM pg_stat_replication', 'the system table pg_catalog.pg_stat_replication'],
+  ['postgres', 'SELECT * FROM information_schema.views', 'the system table information_schema.views'],
+  ['mysql', 'SELECT * FROM performance_schema.threads', 'the system table performance_schema.threads'],
+  ['mysql', 'SHOW TRIGGERS', 'SHOW TRIGGERS'],
+  ['mysql', 'CREATE TABLE t (a INT NOT NULL); INSERT IGNORE INTO t VALUES (NULL)', 'INSERT IGNORE'],
+] as const)('%s says that it does not simulate %s', (dialect, statement, what) => {
+  expect(ask(newSession(dialect), statement).err).toContain(`not simulated: ${what}`);
 });

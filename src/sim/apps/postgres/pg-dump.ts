@@ -113,7 +113,9 @@ function insertText(table: string, shape: StatementAnswer | undefined, rows: Row
   const isNumber = rowsOf(shape).map(([, type]) => /^((small|big)?int|numeric|real|double)/.test(type ?? ''));
   const quoted = (cell: string | null, index: number) =>
     cell === null || isNumber[index] ? (cell ?? 'NULL') : `'${cell.replaceAll("'", "''")}'`;
-  const lines = rows.map((row) => `INSERT INTO public.${table} VALUES (${row.map(quoted).join(', ')});\n`);
+  const isFixed = rowsOf(shape).some(([, , , , fallback]) => fallback?.startsWith('generated always'));
+  const overriding = isFixed ? ' OVERRIDING SYSTEM VALUE' : '';
+  const lines = rows.map((row) => `INSERT INTO public.${table}${overriding} VALUES (${row.map(quoted).join(', ')});\n`);
   return `--\n-- Data for Name: ${table}; Type: TABLE DATA; Schema: public\n--\n\n${lines.join('')}\n\n`;
 }
 

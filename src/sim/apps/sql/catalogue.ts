@@ -1,4 +1,5 @@
 /** Listings of psql: `\d`, `\dt`, `\l`, `\du`. @source postgres src/bin/psql/describe.c */
+
 import { matchesGlob } from '../../lib/regex/glob.ts';
 import { postgresError } from './errors.ts';
 import type { ColumnDefinition } from './parse/syntax.ts';
@@ -6,6 +7,7 @@ import type { SqlResult } from './result.ts';
 import type { Session } from './session.ts';
 import { rowsOf } from './show.ts';
 import type { Table, User } from './store.ts';
+import { actionsText } from './table-definition.ts';
 
 type Rows = Extract<SqlResult, { k: 'rows' }>;
 
@@ -119,7 +121,7 @@ function describeTable({ name, columns, keys, references, checks }: Table, all: 
     checks.map((check) => `"${check.name}" CHECK (${check.condition})`),
   );
   const words = (item: Table['references'][number]) =>
-    `CONSTRAINT "${item.name}" FOREIGN KEY (${item.columns.join(', ')}) REFERENCES ${item.table}(${item.targets.join(', ')})${item.onDelete === '' ? '' : ` ON DELETE ${item.onDelete}`}`;
+    `CONSTRAINT "${item.name}" FOREIGN KEY (${item.columns.join(', ')}) REFERENCES ${item.table}(${item.targets.join(', ')})${actionsText(item, 'postgres')}`;
   section(
     'Foreign-key constraints:',
     references.map((item) => words(item).replace(/^CONSTRAINT /, '')),

@@ -1,38 +1,34 @@
-/** INSERT, UPDATE, DELETE and TRUNCATE, with constraints. */
+/** INSERT, UPDATE, DELETE and TRUNCATE. */
 
 import { findTable } from './access.ts';
 import { partsOf } from './aggregate.ts';
+import { checkRow, checkUpdate, clashesOf, keyValuesOf, uniqueKeys, violates } from './constraints.ts';
 import {
-  duplicateKey, hasChildren, missingParent, notSimulated, nullValue, outOfRange, SqlError, tooLong, unknownColumnOf, 
-  violatedCheck,wrongCount, wrongValue,
-} from './errors.ts'; // biome-ignore format: a list of names reads best as running text
+  fixedIdentity,
+  notSimulated,
+  nullValue,
+  postgresError,
+  SqlError,
+  truncatesParent,
+  unknownColumnOf,
+  wrongCount,
+} from './errors.ts';
 import { evaluate } from './evaluate.ts';
+import { checksForeignKeys, parentFinder, type RowChange, referrersOf, storeRows } from './foreign-keys.ts';
 import { checkedRows, spend } from './limits.ts';
-import { parseExpression } from './parse/parse-expression.ts';
-import { Reader } from './parse/reader.ts';
-import type {
-  Assignment,
-  ColumnDefinition,
-  Expression,
-  Reference,
-  SelectItem,
-  Statement,
-  Value,
-} from './parse/syntax.ts';
+import type { Assignment, ColumnDefinition, Expression, Key, SelectItem, Statement, Value } from './parse/syntax.ts';
 import { describe, type SqlResult } from './result.ts';
-import { fieldOf, findColumn, missingColumn, type Scope } from './scope.ts';
+import { convert, defaultOf, rowScope, shownValues } from './rows.ts';
+import { findColumn, missingColumn, type Scope } from './scope.ts';
 import { expandStars, scopeOf, select } from './select.ts';
 import type { Session } from './session.ts';
-import { type Database, type Row, type StoredValue, type Table, withTable } from './store.ts';
-import { foreignKeyText } from './table-definition.ts';
-import { fromStored, sameKey, textOf, toBoolean, toNumber, toStored } from './values.ts';
-
-const STEPS_PER_COMPARISON = 2;
+import { type Row, type StoredValue, type Table, withTable } from './store.ts';
+import { textOf, toBoolean, toNumber } from './values.ts';
 
 type StatementOf<K extends Statement['kind']> = Extract<Statement, { kind: K }>;
 
 export function insert(session: Session, statement: StatementOf<'insert'>): SqlResult {
-  const { columns: named, conflict, updates, returning } = statement;
+  const { columns: named, returning } = statement;
   const [database, table] = findTable(session, statement.table, 'INSERT');
   const targets =
     named.length === 0
@@ -43,53 +39,115 @@ export function insert(session: Session, statement: StatementOf<'insert'>): SqlR
           return column;
         });
   const given = insertValuesOf(session, statement, targets, named.length > 0);
-  spend(session, checkedRows(table.rows.length + given.length) / 8);
-  let rows = [...table.rows];
-  // Only a row with one of these keys can clash, so that a large insert need not search the table for each row.
-  const taken = new Set(rows.flatMap((row) => uniqueKeysOf(table, row, session)));
-  const fresh: Row[] = [];
-  let changed = 0;
-  let duplicates = 0;
-  let firstId = 0;
-  for (const [index, expressions] of given.entries()) {
-    const [row, id] = newRow(session, table, targets, expressions, index + 1);
-    if (firstId === 0 && id !== undefined) firstId = id;
-    checkRow(session, table, row);
-    const keys = uniqueKeysOf(table, row, session);
-    const clash = keys.some((key) => taken.has(key)) ? conflictingRow(table, rows, row, session) : undefined;
-    for (const key of keys) taken.add(key);
-    if (clash === undefined) {
-      rows.push(row);
-      fresh.push(row);
-      changed++;
-      continue;
-    }
-    const before = rows[clash.index]!;
-    if (conflict === 'fail' && updates.length === 0) throw clash.error;
-    duplicates++;
-    if (conflict === 'replace') {
-      rows = rows.filter((_, at) => at !== clash.index);
-      rows.push(row);
-      changed += 2;
-    } else if (updates.length > 0) {
-      const after = updatedRow(session, table, table.name, before, updates, row);
-      if (conflictingRow(table, rows, after, session, clash.index) !== undefined) throw clash.error;
-      rows[clash.index] = after;
-      for (const key of uniqueKeysOf(table, after, session)) taken.add(key);
-      changed += session.facts.dialect === 'mysql' ? 2 : 1;
-      fresh.push(after);
-    }
-  }
-  if (firstId !== 0) session.lastId = firstId;
-  const after = { ...table, rows };
-  checkParents(session, database, after, fresh);
-  session.store = withTable(session.store, database.name, after);
+  const fixed = targets.find(
+    (column, i) => isFixed(column) && given.some((row) => (row[i]?.kind ?? 'default') !== 'default'),
+  );
+  if (fixed !== undefined && !statement.overridesIdentity) throw fixedIdentity(fixed.name, 'insert');
+  const { written, changed, duplicates } = insertRows(session, database.name, table, targets, given, statement);
   const info =
     given.length > 1 || 'kind' in statement.rows
       ? `Records: ${given.length}  Duplicates: ${duplicates}  Warnings: 0`
       : '';
-  return resultOf(session, after, fresh, returning, `INSERT 0 ${fresh.length}`, changed, info);
+  return resultOf(session, table, written, returning, `INSERT 0 ${written.length}`, changed, info);
 }
+
+const isFixed = ({ identity }: ColumnDefinition) => identity.includes('always');
+
+type OnConflict = Pick<StatementOf<'insert'>, 'conflict' | 'conflictKey' | 'updates'>;
+
+/** Adds rows to a table and stores it. @returns the rows that were inserted or updated, and MySQL's counts */
+export function insertRows(
+  session: Session,
+  database: string,
+  before: Table,
+  targets: readonly ColumnDefinition[],
+  given: readonly InsertValues[],
+  { conflict, conflictKey, updates }: OnConflict = { conflict: 'fail', updates: [] },
+) {
+  spend(session, checkedRows(before.rows.length + given.length) / 8);
+  const isMysql = session.facts.dialect === 'mysql';
+  const rows = [...before.rows];
+  const table = { ...before, rows };
+  const handled = conflict === 'fail' && updates.length === 0 ? [] : keysOfConflict(table, conflictKey);
+  const ignoresErrors = isMysql && conflict === 'skip';
+  // Only a row with one of these keys can clash, so that a large insert need not search the table for each row.
+  const taken = new Set(rows.flatMap((row) => keyValuesOf(table, row, session)));
+  const changes: RowChange[] = [];
+  const written = new Set<Row>();
+  const write = (index: number, after: Row) => {
+    changes.push({ before: rows[index], after });
+    rows[index] = after;
+    written.add(after);
+    for (const key of keyValuesOf(table, after, session)) taken.add(key);
+  };
+  let changed = 0;
+  let duplicates = 0;
+  let firstId = 0;
+  for (const [index, expressions] of given.entries()) {
+    const [row, id] = (ignoresErrors ? unadjustedRow : newRow)(session, table, targets, expressions, index + 1);
+    if (firstId === 0 && id !== undefined) firstId = id;
+    if (ignoresErrors && table.checks.some((check) => violates(session, table, row, check))) continue;
+    checkRow(session, table, row);
+    const clashes = keyValuesOf(table, row, session).some((key) => taken.has(key))
+      ? clashesOf(session, table, row)
+      : [];
+    const clash = clashes.find(({ key }) => handled.includes(key));
+    if (clash === undefined) {
+      if (clashes[0] !== undefined) throw clashes[0].error;
+      write(rows.length, row);
+      changed++;
+      continue;
+    }
+    duplicates++;
+    const other = rows[clash.index]!;
+    if (conflict === 'replace') {
+      const gone = [...new Set(clashes.map((each) => each.index))].sort((a, b) => b - a);
+      for (const at of gone) changes.push({ before: rows.splice(at, 1)[0] });
+      write(rows.length, row);
+      changed += gone.length + 1;
+    } else if (updates.length > 0) {
+      if (!isMysql && written.has(other))
+        throw postgresError('ON CONFLICT DO UPDATE command cannot affect row a second time', {
+          hint: 'Ensure that no rows proposed for insertion within the same command have duplicate constrained values.',
+        });
+      const after = updatedRow(session, table, table.name, other, updates, row);
+      checkUpdate(session, table, clash.index, after);
+      write(clash.index, after);
+      changed += isMysql ? 2 : 1;
+    }
+  }
+  if (firstId !== 0) session.lastId = firstId;
+  const orphans = new Set(ignoresErrors ? [...written].filter(parentFinder(session, database, table)) : []);
+  storeRows(session, database, { ...table, rows: rows.filter((row) => !orphans.has(row)) }, changes);
+  return { written: [...written], changed: changed - orphans.size, duplicates };
+}
+
+/** The unique keys whose clashes the statement handles. */
+function keysOfConflict(table: Table, named: OnConflict['conflictKey']): readonly Key[] {
+  if (named === undefined) return table.keys;
+  const isName = typeof named === 'string';
+  const keys = uniqueKeys(table).filter(({ name, columns }) =>
+    isName ? name === named : columns.toSorted().join() === named.toSorted().join(),
+  );
+  if (keys.length > 0) return keys;
+  throw postgresError(
+    isName
+      ? `constraint "${named}" for table "${table.name}" does not exist`
+      : 'there is no unique or exclusion constraint matching the ON CONFLICT specification',
+  );
+}
+
+/** MySQL's errors for a value that does not fit its column. */
+const UNFIT_VALUE = [1048, 1264, 1265, 1292, 1364, 1366, 1406];
+
+const unadjustedRow: typeof newRow = (...row) => {
+  try {
+    return newRow(...row);
+  } catch (error) {
+    if (!(error instanceof SqlError && UNFIT_VALUE.includes(error.mysql.code))) throw error;
+    throw notSimulated(`INSERT IGNORE of a value that MySQL would adjust (${error.mysql.text})`);
+  }
+};
 
 type InsertValues = readonly (Expression | { readonly kind: 'ready'; readonly value: Value })[];
 
@@ -123,8 +181,7 @@ function newRow(
   given: InsertValues,
   number: number,
 ): readonly [Row, number | undefined] {
-  const { dialect } = session.facts;
-  const isMysql = dialect === 'mysql';
+  const isMysql = session.facts.dialect === 'mysql';
   const scope = scopeOf(session);
   let id: number | undefined;
   const row: StoredValue[] = [];
@@ -161,102 +218,13 @@ function newRow(
   const [first] = missing;
   if (first !== undefined) {
     const isGiven = targets.includes(first) && given[targets.indexOf(first)] !== undefined;
-    throw nullValue(
-      table.name,
-      first.name,
-      row.map((value) => (value === null ? 'null' : textOf(value, dialect))),
-      isGiven,
-    );
+    throw nullValue(table.name, first.name, shownValues(row, session), isGiven);
   }
   for (const place of counted) {
     id = table.counter.next++;
     row[place] = id;
   }
   return [row, id];
-}
-
-/** Default of a column, evaluated for each row, as `now()` requires. */
-function defaultOf({ default: fallback }: ColumnDefinition, scope: Scope): Value {
-  return fallback === undefined
-    ? null
-    : evaluate(parseExpression(new Reader(fallback, scope.session.facts.dialect)), scope);
-}
-
-export function convert(
-  value: Value,
-  { name, type }: ColumnDefinition,
-  { facts }: Session,
-  row: number,
-  at?: number,
-): StoredValue {
-  const stored = toStored(value, type, facts.dialect);
-  if (stored.ok) return stored.value;
-  if (stored.why === 'range') throw outOfRange(name, row, type.name);
-  if (stored.why === 'length') {
-    if (type.values.length > 0)
-      throw new SqlError(
-        { code: 1265, state: '01000', text: `Data truncated for column '${name}' at row ${row}` },
-        { text: '' },
-      );
-    throw tooLong(name, row, type.name);
-  }
-  const mysql = type.kind === 'timestamp' ? 'datetime' : type.kind === 'float' ? 'double' : type.kind;
-  throw wrongValue(textOf(value, facts.dialect), type.name.replace(/\(.*/, ''), mysql, name, row, at);
-}
-
-/** Enforces CHECK constraints. A condition that is NULL is not violated. */
-export function checkRow(session: Session, table: Table, row: Row): void {
-  const { dialect } = session.facts;
-  for (const { name, condition } of table.checks) {
-    const holds = toBoolean(
-      evaluate(parseExpression(new Reader(condition, dialect)), rowScope(session, table, table.name, row)),
-    );
-    if (holds === false)
-      throw violatedCheck(
-        table.name,
-        name,
-        row.map((value) => (value === null ? 'null' : textOf(value, dialect))),
-      );
-  }
-}
-
-/** The values of a row in each unique key, as texts that are equal if the values are. */
-function uniqueKeysOf(table: Table, row: Row, { facts: { dialect } }: Session): string[] {
-  const valueIn = (name: string) => row[table.columns.findIndex((column) => column.name === name)] ?? null;
-  return table.keys
-    .filter(({ kind }) => kind !== 'index')
-    .map(({ name, columns }) => JSON.stringify([name, columns.map((column) => sameKey(valueIn(column), dialect))]));
-}
-
-/** Finds a row with the same value in a unique key. */
-function conflictingRow(
-  table: Table,
-  rows: readonly Row[],
-  row: Row,
-  session: Session,
-  except = -1,
-): { readonly index: number; readonly error: Error } | undefined {
-  const { dialect } = session.facts;
-  for (const key of table.keys) {
-    if (key.kind === 'index') continue;
-    const columnIndexes = key.columns.map((name) => table.columns.findIndex((column) => column.name === name));
-    if (columnIndexes.some((place) => row[place] === null)) continue;
-    const wanted = columnIndexes.map((place) => sameKey(row[place] ?? null, dialect));
-    spend(session, rows.length * STEPS_PER_COMPARISON);
-    const index = rows.findIndex(
-      (other, at) =>
-        at !== except && columnIndexes.every((place, i) => sameKey(other[place] ?? null, dialect) === wanted[i]),
-    );
-    if (index < 0) continue;
-    const shown = columnIndexes.map((place) => textOf(row[place] ?? null, dialect));
-    return { index, error: duplicateKey(table.name, key.name, key.columns, shown) };
-  }
-  return undefined;
-}
-
-function rowScope(session: Session, table: Table, alias: string, row: Row): Scope {
-  const values = table.columns.map(({ type }, index) => fromStored(row[index] ?? null, type));
-  return scopeOf(session, [{ alias, fields: table.columns.map(fieldOf), values }]);
 }
 
 /** @param proposed  row that an INSERT with a duplicate key proposed, for `VALUES(name)` and `excluded.name` */
@@ -268,26 +236,25 @@ function updatedRow(
   set: readonly Assignment[],
   proposed?: Row,
 ): Row {
+  const isMysql = session.facts.dialect === 'mysql';
   const after = [...row];
   for (const { column: name, value: expression, at } of set) {
     const index = table.columns.findIndex((column) => column.name.toLowerCase() === name.toLowerCase());
     const column = table.columns[index];
     if (column === undefined) throw unknownColumnOf(table.name, name, at);
     // In MySQL, an assignment sees the values of the assignments before it.
-    const scope = rowScope(session, table, alias, session.facts.dialect === 'mysql' ? after : row);
+    const scope = rowScope(session, table, alias, isMysql ? after : row);
     const other = proposed === undefined ? [] : [{ ...rowScope(session, table, 'excluded', proposed).sources[0]! }];
-    const value =
-      expression.kind === 'default'
-        ? defaultOf(column, scope)
-        : evaluate(withProposed(expression), { ...scope, above: scopeOf(session, other) });
+    const isDefault = expression.kind === 'default';
+    if (isFixed(column) && !isDefault) throw fixedIdentity(column.name, 'update');
+    const value = !isDefault
+      ? evaluate(withProposed(expression), { ...scope, above: scopeOf(session, other) })
+      : column.isCounted && !isMysql
+        ? table.counter.next++
+        : defaultOf(column, scope);
     const stored = convert(value, column, session, 1, expression.at);
-    if (stored === null && column.isRequired)
-      throw nullValue(
-        table.name,
-        column.name,
-        after.map((item) => textOf(item, session.facts.dialect) || 'null'),
-        true,
-      );
+    if (column.isCounted && isMysql && typeof stored === 'number')
+      table.counter.next = Math.max(table.counter.next, stored + 1);
     after[index] = stored;
   }
   return after;
@@ -332,23 +299,18 @@ export function update(session: Session, statement: StatementOf<'update'>): SqlR
   }
   const wanted = matchingRows(session, table, statement);
   const rows = [...table.rows];
-  const changed: Row[] = [];
-  let different = 0;
+  const after = { ...table, rows };
+  const changes: { readonly before: Row; readonly after: Row }[] = [];
   for (const [index, row] of table.rows.entries()) {
     if (!wanted.has(row)) continue;
-    const after = updatedRow(session, table, alias, row, set);
-    checkRow(session, table, after);
-    const keepsKeys = String(uniqueKeysOf(table, after, session)) === String(uniqueKeysOf(table, row, session));
-    const clash = keepsKeys ? undefined : conflictingRow(table, rows, after, session, index);
-    if (clash !== undefined) throw clash.error;
-    if (after.some((value, at) => value !== row[at])) different++;
-    rows[index] = after;
-    changed.push(after);
+    const updated = updatedRow(session, table, alias, row, set);
+    checkUpdate(session, after, index, updated);
+    rows[index] = updated;
+    changes.push({ before: row, after: updated });
   }
-  const after = { ...table, rows };
-  checkParents(session, database, after, changed);
-  checkChildren(session, database, table, [...wanted], after);
-  session.store = withTable(session.store, database.name, after);
+  storeRows(session, database.name, after, changes);
+  const changed = changes.map((change) => change.after);
+  const different = changes.filter((change) => change.after.some((value, at) => value !== change.before[at])).length;
   const count = session.facts.dialect === 'mysql' ? different : changed.length;
   return resultOf(
     session,
@@ -365,19 +327,32 @@ export function remove(session: Session, statement: StatementOf<'delete'>): SqlR
   const [database, table] = findTable(session, statement.table, 'DELETE');
   const gone = matchingRows(session, table, statement);
   const after = { ...table, rows: table.rows.filter((row) => !gone.has(row)) };
-  session.store = withTable(session.store, database.name, after);
-  checkChildren(session, database, table, [...gone], after);
+  storeRows(
+    session,
+    database.name,
+    after,
+    [...gone].map((before) => ({ before })),
+  );
   return resultOf(session, table, [...gone], statement.returning, `DELETE ${gone.size}`, gone.size, '');
 }
 
-export function truncate(session: Session, { tables }: StatementOf<'truncate'>): SqlResult {
-  for (const name of tables) {
-    const [database, table] = findTable(session, name, 'DELETE');
+export function truncate(session: Session, { tables, restarts, cascades }: StatementOf<'truncate'>): SqlResult {
+  const all = tables.map((name) => findTable(session, name, 'DELETE'));
+  const notices: string[] = [];
+  for (const [database, table] of all) {
+    for (const { child, reference } of checksForeignKeys(session)
+      ? referrersOf(session, database.name, table.name)
+      : []) {
+      if (all.some(([{ name }, other]) => name === database.name && other.name === child.name)) continue;
+      if (!cascades) throw truncatesParent(database.name, table.name, child.name, reference.name);
+      all.push(findTable(session, { kind: 'table', database: undefined, name: child.name, at: 0 }, 'DELETE'));
+      notices.push(`truncate cascades to table "${child.name}"`);
+    }
     // MySQL recreates the table, which resets AUTO_INCREMENT to 1.
-    const counter = session.facts.dialect === 'mysql' ? { next: 1 } : table.counter;
+    const counter = restarts || session.facts.dialect === 'mysql' ? { next: 1 } : table.counter;
     session.store = withTable(session.store, database.name, { ...table, rows: [], counter });
   }
-  return { k: 'done', tag: 'TRUNCATE TABLE', changed: 0, info: '', notice: '' };
+  return { k: 'done', tag: 'TRUNCATE TABLE', changed: 0, info: '', notice: notices.join('\n') };
 }
 
 function resultOf(
@@ -403,74 +378,4 @@ function resultOf(
     rows: values.map((row) => row.map((value) => (value === null ? null : textOf(value, dialect)))),
     tag,
   };
-}
-
-const columnIndexesOf = (table: Table, names: readonly string[]) =>
-  names.map((name) => table.columns.findIndex((column) => column.name === name));
-
-/** Enforces foreign keys: the referenced rows must exist. */
-export function checkParents(session: Session, database: Database, table: Table, rows: readonly Row[]): void {
-  if (session.facts.settings.get('foreign_key_checks') === 'OFF') return;
-  const { dialect } = session.facts;
-  for (const reference of table.references) {
-    const parent =
-      reference.table === table.name ? table : session.store.databases.get(database.name)?.tables.get(reference.table);
-    if (parent === undefined) continue;
-    const [own, others] = [columnIndexesOf(table, reference.columns), columnIndexesOf(parent, reference.targets)];
-    const known = new Set(parent.rows.map((row) => keyAt(row, others, session)));
-    for (const row of rows) {
-      if (own.some((place) => row[place] === null) || known.has(keyAt(row, own, session))) continue;
-      const shown = own.map((place) => textOf(row[place] ?? null, dialect)).join(', ');
-      throw missingParent(database.name, table.name, foreignKeyText(reference), shown);
-    }
-  }
-}
-
-function keyAt(row: Row, columnIndexes: readonly number[], { facts }: Session): string {
-  return columnIndexes.map((place) => sameKey(row[place] ?? null, facts.dialect)).join('\0');
-}
-
-/** Applies ON DELETE to rows that reference deleted ones, or throws if there is no such rule. */
-function checkChildren(session: Session, database: Database, table: Table, gone: readonly Row[], after: Table): void {
-  if (gone.length === 0 || session.facts.settings.get('foreign_key_checks') === 'OFF') return;
-  for (const child of session.store.databases.get(database.name)?.tables.values() ?? []) {
-    for (const reference of child.references) {
-      if (reference.table !== table.name) continue;
-      const targets = columnIndexesOf(table, reference.targets);
-      const left = new Set(after.rows.map((row) => keyAt(row, targets, session)));
-      const lost = new Map(
-        gone.map((row) => [keyAt(row, targets, session), row] as const).filter(([key]) => !left.has(key)),
-      );
-      if (lost.size > 0) applyOnDelete(session, database, child, reference, lost, targets);
-    }
-  }
-}
-
-function applyOnDelete(
-  session: Session,
-  database: Database,
-  child: Table,
-  reference: Reference,
-  lost: ReadonlyMap<string, Row>,
-  targets: readonly number[],
-): void {
-  const own = columnIndexesOf(child, reference.columns);
-  const orphans = child.rows.filter((row) => lost.has(keyAt(row, own, session)));
-  const [first] = orphans;
-  if (first === undefined) return;
-  if (reference.onDelete === '') {
-    const row = lost.get(keyAt(first, own, session))!;
-    const shown = targets.map((place) => textOf(row[place] ?? null, session.facts.dialect)).join(', ');
-    throw hasChildren(database.name, child.name, foreignKeyText(reference), shown);
-  }
-  if (child.name === reference.table) throw notSimulated(`ON DELETE ${reference.onDelete} within one table`);
-  const rows =
-    reference.onDelete === 'CASCADE'
-      ? child.rows.filter((row) => !orphans.includes(row))
-      : child.rows.map((row) =>
-          orphans.includes(row) ? row.map((value, place) => (own.includes(place) ? null : value)) : row,
-        );
-  const after = { ...child, rows };
-  session.store = withTable(session.store, database.name, after);
-  checkChildren(session, database, child, reference.onDelete === 'CASCADE' ? orphans : [], after);
 }

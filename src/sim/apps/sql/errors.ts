@@ -342,3 +342,32 @@ export const violatedCheck = (table: string, check: string, row: readonly string
     text: `new row for relation "${table}" violates check constraint "${check}"`,
     detail: `Failing row contains (${row.join(', ')}).`,
   });
+
+export const truncatesParent = (database: string, table: string, child: string, key: string) =>
+  new SqlError(
+    mysqlMessage(
+      1701,
+      '42000',
+      `Cannot truncate a table referenced in a foreign key constraint (\`${database}\`.\`${child}\`, CONSTRAINT \`${key}\`)`,
+    ),
+    {
+      text: 'cannot truncate a table referenced in a foreign key constraint',
+      detail: `Table "${child}" references "${table}".`,
+      hint: `Truncate table "${child}" at the same time, or use TRUNCATE ... CASCADE.`,
+    },
+  );
+
+export function fixedIdentity(column: string, statement: 'insert' | 'update'): SqlError {
+  const detail = `Column "${column}" is an identity column defined as GENERATED ALWAYS.`;
+  return statement === 'update'
+    ? postgresError(`column "${column}" can only be updated to DEFAULT`, { detail })
+    : postgresError(`cannot insert a non-DEFAULT value into column "${column}"`, {
+        detail,
+        hint: 'Use OVERRIDING SYSTEM VALUE to override.',
+      });
+}
+
+export const containsNull = (table: string, column: string) =>
+  new SqlError(mysqlMessage(1138, '22004', 'Invalid use of NULL value'), {
+    text: `column "${column}" of relation "${table}" contains null values`,
+  });

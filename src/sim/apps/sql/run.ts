@@ -3,21 +3,10 @@
 import { checkDepth, isStackOverflow } from '../../lib/engine/stack-overflow.ts';
 import { LimitError } from '../../lib/limit.ts';
 import { isSuperuser, requireAdmin } from './access.ts';
+import { alterTable } from './alter-table.ts';
 import { insert, remove, truncate, update } from './change.ts';
-import {
-  alterTable,
-  alterUser,
-  createDatabase,
-  createIndex,
-  createTable,
-  createUser,
-  done,
-  dropDatabase,
-  dropTable,
-  dropUser,
-  grant,
-  use,
-} from './define.ts';
+import { alterUser, createDatabase, createUser, done, dropDatabase, dropUser, grant, use } from './define.ts';
+import { createIndex, createTable, dropTable } from './define-table.ts';
 import { abortedTransaction, notSimulated, readOnlyServer, unknownVariable } from './errors.ts';
 import { evaluate } from './evaluate.ts';
 import { parseStatement } from './parse/parse.ts';

@@ -1,5 +1,7 @@
 /** System tables, computed from the server's state: `information_schema.tables`, `pg_database`. */
+
 import { seesDatabase } from './access.ts';
+import { notSimulated } from './errors.ts';
 import type { TableName, Value } from './parse/syntax.ts';
 import type { Field } from './scope.ts';
 import type { Session } from './session.ts';
@@ -29,7 +31,13 @@ export function systemTable(session: Session, { database, name }: TableName): Sy
   const isMysql = session.facts.dialect === 'mysql';
   const schema = (database ?? (isMysql ? session.database : 'pg_catalog')).toLowerCase();
   const make = TABLES[`${isMysql ? 'mysql' : 'postgres'} ${schema}.${name.toLowerCase()}`];
-  return make?.(session);
+  if (make !== undefined) return make(session);
+  const isOwn = isMysql
+    ? OWN_DATABASES.includes(schema)
+    : schema === 'information_schema' || (schema === 'pg_catalog' && name.startsWith('pg_'));
+  if (isOwn && !session.store.databases.get(isMysql ? schema : session.database)?.tables.has(name))
+    throw notSimulated(`the system table ${schema}.${name}`);
+  return undefined;
 }
 
 const databases = (session: Session) =>

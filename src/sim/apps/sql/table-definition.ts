@@ -1,12 +1,19 @@
 /** Formats parts of table definitions as the servers print them. */
 import type { ForeignKeyText } from './errors.ts';
-import type { ColumnDefinition, ColumnType, Reference } from './parse/syntax.ts';
+import type { ColumnDefinition, ColumnType, Dialect, Reference } from './parse/syntax.ts';
 import type { Table } from './store.ts';
 
 const quoted = (names: readonly string[]) => names.map((name) => `\`${name}\``).join(', ');
 
-export function foreignKeyText({ name, columns, table, targets, onDelete }: Reference): ForeignKeyText {
-  const end = onDelete === '' ? '' : ` ON DELETE ${onDelete}`;
+/** ` ON DELETE CASCADE ON UPDATE SET NULL`; PostgreSQL names the update first. */
+export function actionsText({ onDelete, onUpdate }: Reference, dialect: Dialect): string {
+  const actions = [onDelete ? ` ON DELETE ${onDelete}` : '', onUpdate ? ` ON UPDATE ${onUpdate}` : ''];
+  return (dialect === 'mysql' ? actions : actions.toReversed()).join('');
+}
+
+export function foreignKeyText(reference: Reference): ForeignKeyText {
+  const { name, columns, table, targets } = reference;
+  const end = actionsText(reference, 'mysql');
   const text = `CONSTRAINT \`${name}\` FOREIGN KEY (${quoted(columns)}) REFERENCES \`${table}\` (${quoted(targets)})${end}`;
   return { name, text, columns, table, targets };
 }

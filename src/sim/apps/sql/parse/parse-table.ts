@@ -74,13 +74,15 @@ function parseReference(reader: Reader, name: string, columns: readonly string[]
   reader.expect('REFERENCES');
   const table = parseTableName(reader).name;
   const targets = reader.sees('(') ? names(reader) : [];
-  let onDelete: Reference['onDelete'] = '';
+  let reference: Reference = { name, columns, table, targets, onDelete: '' };
   while (reader.accept('ON')) {
-    const event = reader.next().text.toUpperCase();
-    const what = reader.acceptAny('CASCADE', 'SET NULL', 'RESTRICT', 'NO ACTION', 'SET DEFAULT');
-    if (event === 'DELETE' && (what === 'CASCADE' || what === 'SET NULL')) onDelete = what;
+    const event = reader.next().text.toUpperCase() === 'DELETE' ? 'onDelete' : 'onUpdate';
+    const action = reader.acceptAny('CASCADE', 'SET NULL', 'RESTRICT', 'NO ACTION', 'SET DEFAULT');
+    // InnoDB does not have SET DEFAULT.
+    if (action === 'CASCADE' || action === 'SET NULL' || (action === 'SET DEFAULT' && reader.dialect === 'postgres'))
+      reference = { ...reference, [event]: action };
   }
-  return { name, columns, table, targets, onDelete };
+  return reference;
 }
 
 export function parseColumn(reader: Reader, { columns, keys, references, checks }: TableParts): void {
@@ -162,17 +164,15 @@ function parseChange(reader: Reader): TableChange[] {
     parseColumn(reader, parts);
     if (reader.accept('AFTER')) reader.name();
     else reader.accept('FIRST');
-    return [
-      { kind: 'add column', column: parts.columns[0]!, keys: parts.keys, references: parts.references, ifExists },
-    ];
+    const { columns, ...constraints } = parts;
+    return [{ kind: 'add column', column: columns[0]!, ...constraints, ifExists }];
   }
   if (reader.accept('DROP')) {
     if (reader.acceptAny('CONSTRAINT', 'PRIMARY', 'INDEX', 'KEY', 'FOREIGN')) throw notSimulated('dropping keys');
     reader.accept('COLUMN');
     const ifExists = reader.accept('IF', 'EXISTS');
     const name = reader.name();
-    reader.accept('CASCADE');
-    return [{ kind: 'drop column', name, ifExists }];
+    return [{ kind: 'drop column', name, ifExists, cascades: reader.accept('CASCADE') }];
   }
   if (reader.accept('OWNER', 'TO')) return [{ kind: 'owner', to: reader.name() }];
   if (reader.accept('RENAME')) {

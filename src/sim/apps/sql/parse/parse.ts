@@ -92,9 +92,18 @@ function parseInsert(reader: Reader): Statement {
         return { name: reader.name(), at };
       })
     : [];
-  reader.accept('OVERRIDING', 'SYSTEM', 'VALUE');
+  const overridesIdentity = reader.accept('OVERRIDING', 'SYSTEM', 'VALUE');
   if (reader.accept('DEFAULT', 'VALUES'))
-    return { kind: 'insert', table, columns, rows: [[]], conflict, updates: [], returning: returning(reader) };
+    return {
+      kind: 'insert',
+      table,
+      columns,
+      rows: [[]],
+      conflict,
+      updates: [],
+      overridesIdentity,
+      returning: returning(reader),
+    };
   const hasRows = reader.acceptAny('VALUES', 'VALUE') !== undefined;
   if (!hasRows && !reader.sees('SELECT')) throw reader.error();
   const rows = hasRows
@@ -104,10 +113,11 @@ function parseInsert(reader: Reader): Statement {
       })
     : parseQuery(reader);
   let updates: readonly Assignment[] = [];
+  let conflictKey: readonly string[] | string | undefined;
   if (reader.accept('ON', 'DUPLICATE', 'KEY', 'UPDATE')) updates = reader.list(() => parseAssignment(reader));
   else if (reader.accept('ON', 'CONFLICT')) {
-    if (reader.sees('(')) reader.inBrackets(() => reader.name());
-    else if (reader.accept('ON', 'CONSTRAINT')) reader.name();
+    if (reader.sees('(')) conflictKey = reader.inBrackets(() => reader.name());
+    else if (reader.accept('ON', 'CONSTRAINT')) conflictKey = reader.name();
     reader.expect('DO');
     if (reader.accept('NOTHING')) conflict = 'skip';
     else {
@@ -115,7 +125,17 @@ function parseInsert(reader: Reader): Statement {
       updates = reader.list(() => parseAssignment(reader));
     }
   }
-  return { kind: 'insert', table, columns, rows, conflict, updates, returning: returning(reader) };
+  return {
+    kind: 'insert',
+    table,
+    columns,
+    rows,
+    conflict,
+    conflictKey,
+    updates,
+    overridesIdentity,
+    returning: returning(reader),
+  };
 }
 
 function parseAssignment(reader: Reader): Assignment {
@@ -152,9 +172,9 @@ function parseTruncate(reader: Reader): Statement {
   reader.expect('TRUNCATE');
   reader.accept('TABLE');
   const tables = reader.list(() => parseTableName(reader));
-  reader.acceptAny('RESTART IDENTITY', 'CONTINUE IDENTITY');
-  reader.acceptAny('CASCADE', 'RESTRICT');
-  return { kind: 'truncate', tables };
+  const restarts = reader.acceptAny('RESTART IDENTITY', 'CONTINUE IDENTITY') === 'RESTART IDENTITY';
+  const cascades = reader.acceptAny('CASCADE', 'RESTRICT') === 'CASCADE';
+  return { kind: 'truncate', tables, restarts, cascades };
 }
 
 function parseUse(reader: Reader): Statement {
@@ -353,6 +373,13 @@ function parseShow(reader: Reader): Statement {
     'CREATE TABLE', 'CREATE DATABASE', 'INDEX', 'INDEXES', 'KEYS', 'SLAVE STATUS', 'REPLICA STATUS', 'MASTER STATUS', 'BINARY LOG STATUS',
     'TABLE STATUS', 'SLAVE HOSTS', 'REPLICAS', 'BINARY LOGS', 'PLUGINS', 'CHARACTER SET', 'COLLATION',
   ); // biome-ignore format: a list of words reads best as running text
+  if (
+    what === undefined &&
+    /^(TRIGGERS|EVENTS|PROCEDURE|FUNCTION|CREATE|ENGINE|PRIVILEGES|PROFILES?|OPEN|BINLOG|RELAYLOG)$/i.test(
+      reader.token.text,
+    )
+  )
+    throw notSimulated(`SHOW ${reader.token.text.toUpperCase()}`);
   if (what === undefined) throw reader.error();
   if (what.startsWith('CREATE')) {
     acceptIfExists(reader);

@@ -141,8 +141,13 @@ export interface Reference {
   readonly columns: readonly string[];
   readonly table: string;
   readonly targets: readonly string[];
-  readonly onDelete: '' | 'CASCADE' | 'SET NULL';
+  readonly onDelete: ReferenceAction;
+  /** Absent in the data files of releases up to 1.1.0. */
+  readonly onUpdate?: ReferenceAction;
 }
+
+/** What happens to a row when the key that it references goes away. Empty: the statement fails. */
+export type ReferenceAction = '' | 'CASCADE' | 'SET NULL' | 'SET DEFAULT';
 
 export type TableChange =
   | {
@@ -150,9 +155,10 @@ export type TableChange =
       readonly column: ColumnDefinition;
       readonly keys: readonly Key[];
       readonly references: readonly Reference[];
+      readonly checks: readonly Check[];
       readonly ifExists: boolean;
     }
-  | { readonly kind: 'drop column'; readonly name: string; readonly ifExists: boolean }
+  | { readonly kind: 'drop column'; readonly name: string; readonly ifExists: boolean; readonly cascades: boolean }
   | { readonly kind: 'add key'; readonly key: Key }
   | { readonly kind: 'add reference'; readonly reference: Reference }
   | { readonly kind: 'add check'; readonly check: Check }
@@ -174,7 +180,11 @@ export type Statement =
       readonly columns: readonly { readonly name: string; readonly at: number }[];
       readonly rows: readonly (readonly Expression[])[] | Query;
       readonly conflict: 'fail' | 'skip' | 'replace';
+      /** The columns or the name of the key in `ON CONFLICT`; absent: every unique key. */
+      readonly conflictKey?: readonly string[] | string | undefined;
       readonly updates: readonly Assignment[];
+      /** `OVERRIDING SYSTEM VALUE` */
+      readonly overridesIdentity: boolean;
       readonly returning: readonly SelectItem[];
     }
   | {
@@ -194,7 +204,12 @@ export type Statement =
       readonly limit: Expression | undefined;
       readonly returning: readonly SelectItem[];
     }
-  | { readonly kind: 'truncate'; readonly tables: readonly TableName[] }
+  | {
+      readonly kind: 'truncate';
+      readonly tables: readonly TableName[];
+      readonly restarts: boolean;
+      readonly cascades: boolean;
+    }
   | {
       readonly kind: 'create table';
       readonly table: TableName;
