@@ -5,7 +5,6 @@
 import { createHash, generateKeyPairSync, type KeyObject, randomBytes, sign } from 'node:crypto';
 import { isIPv4 } from 'node:net';
 import { textOf } from '../../sim/lib/bytes.ts';
-import { pemBlock } from '../../sim/lib/certificates/certificate.ts';
 import {
   bits,
   explicit,
@@ -19,6 +18,7 @@ import {
   time,
   yes,
 } from '../../sim/lib/certificates/der.ts';
+import { pemBlock } from '../../sim/lib/certificates/pem.ts';
 import { realNowMs } from '../nodejs/real-time.ts';
 
 export interface Subject {

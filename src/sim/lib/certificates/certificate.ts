@@ -9,10 +9,11 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { canonicalIp } from '../address.ts';
-import { base64ToBytes, bytesToBase64, bytesToBase64Url, utf8Bytes } from '../base64.ts';
+import { base64ToBytes, bytesToBase64Url, utf8Bytes } from '../base64.ts';
 import { bytesOf, textOf } from '../bytes.ts';
 import { goQuote } from '../go-quote.ts';
 import { formatTime } from '../time/time.ts';
+import { hasTrailingData, type PemBlock, pemBlock, pemBlocks } from './pem.ts';
 import { keyInfoFor, keyInfoOf, privateKeyIdIn, privateKeyIn, publicKeyOf, realKeyId } from './real-keys.ts';
 import { seededKey } from './rsa.ts';
 import type { Certificate, DistinguishedName, KeyUsage, PrivateKey, PublicKey, SigningRequest } from './types.ts';
@@ -207,10 +208,13 @@ export function signingRequestPem(request: SigningRequest): string {
 /** Parses the CSR in a PEM text; undefined when there is no readable one. */
 export function parseSigningRequest(pem: string): SigningRequest | undefined {
   const block = pemBlocks(pem).find(({ type }) => type.endsWith('CERTIFICATE REQUEST'));
-  const value = block?.record;
-  if (value === undefined) return block && readSigningRequest(block.bytes);
+  return block && signingRequestIn(block);
+}
+
+export function signingRequestIn({ bytes, record: value }: PemBlock): SigningRequest | undefined {
+  if (value === undefined) return readSigningRequest(bytes);
   const subject = value['subject'] as Partial<DistinguishedName> | undefined;
-  if (typeof value['keyId'] !== 'string' || subject === undefined) return undefined;
+  if (typeof value['keyId'] !== 'string' || !subject) return undefined;
   const sans = Array.isArray(value['sans']) ? (value['sans'] as string[]) : [];
   const usages = KEY_USAGES.filter((usage) => [value['usages']].flat().includes(usage));
   return { subject: nameOf(subject), sans, keyId: value['keyId'], ...(usages.length > 0 && { usages }) };
@@ -226,15 +230,15 @@ const signatureChecks = new WeakMap<Certificate, Map<string, string | undefined>
 export function parseCertificates(pem: string): readonly Certificate[] {
   const known = parsed.get(pem);
   if (known !== undefined) return known;
-  const certificates: Certificate[] = [];
-  for (const block of pemBlocks(pem)) {
-    if (block.type !== 'CERTIFICATE') continue;
-    const certificate = block.record ?? readCertificate(block.bytes);
-    if (isCertificate(certificate)) certificates.push(Object.freeze(certificate));
-  }
+  const certificates = pemBlocks(pem).flatMap((block) => certificateIn(block) ?? []);
   if (parsed.size > MEMO_LIMIT) parsed.clear();
   parsed.set(pem, certificates);
   return certificates;
+}
+
+export function certificateIn({ type, bytes, record }: PemBlock): Certificate | undefined {
+  const certificate = type === 'CERTIFICATE' ? (record ?? readCertificate(bytes)) : undefined;
+  return isCertificate(certificate) ? Object.freeze(certificate) : undefined;
 }
 
 /** SHA-256 of a certificate, for the credential id `X509SHA256=…`. */
@@ -248,13 +252,38 @@ export function certificateFingerprint(pem: string): string {
  * @returns the error text of Go's tls.LoadX509KeyPair, or undefined
  */
 export function checkKeyPair(certificatePem: string, keyPem: string): string | undefined {
-  if (!certificatePem.includes('-----BEGIN')) return 'tls: failed to find any PEM data in certificate input';
-  const certificate = parseCertificates(certificatePem)[0];
-  if (certificate === undefined) return 'x509: malformed certificate';
-  if (!keyPem.includes('-----BEGIN')) return 'tls: failed to find any PEM data in key input';
   const keyId = privateKeyIdOf(keyPem);
+  const [certificate] = parseCertificates(certificatePem);
+  // Every handshake comes here, and only real blocks can have trailing data.
+  if (certificate !== undefined && certificate.der === undefined && certificate.keyId === keyId) return undefined;
+  const [certificates, keys] = [pemBlocks(certificatePem), pemBlocks(keyPem)];
+  const leaf = certificates.find(({ type }) => type === 'CERTIFICATE');
+  if (leaf === undefined) return noCertificateAmong(certificates.map(({ type }) => type));
+  if (!keys.some(({ type }) => type.endsWith('PRIVATE KEY'))) return noKeyAmong(keys.map(({ type }) => type));
+  if (certificate === undefined || certificateIn(leaf) === undefined) return 'x509: malformed certificate';
+  if (hasTrailingData(leaf)) return 'x509: trailing data';
   if (keyId === undefined) return 'tls: failed to parse private key';
-  return keyId === certificate.keyId ? undefined : 'tls: private key does not match public key';
+  if (keyId === certificate.keyId) return undefined;
+  const familyOf = (id: string) => (publicKeyOf(id)?.type ?? 'RSA').replace(/^P-.*/, 'ECDSA');
+  return familyOf(keyId) === familyOf(certificate.keyId)
+    ? 'tls: private key does not match public key'
+    : 'tls: private key type does not match public key type';
+}
+
+const skipped = (types: readonly string[]) => `after skipping PEM blocks of the following types: [${types.join(' ')}]`;
+
+function noCertificateAmong(types: readonly string[]): string {
+  if (types.length === 0) return 'tls: failed to find any PEM data in certificate input';
+  return types.length === 1 && types[0]?.endsWith('PRIVATE KEY')
+    ? 'tls: failed to find certificate PEM data in certificate input, but did find a private key; PEM inputs may have been switched'
+    : `tls: failed to find "CERTIFICATE" PEM block in certificate input ${skipped(types)}`;
+}
+
+function noKeyAmong(types: readonly string[]): string {
+  if (types.length === 0) return 'tls: failed to find any PEM data in key input';
+  return types.join() === 'CERTIFICATE'
+    ? 'tls: found a certificate rather than a key in the PEM for the private key'
+    : `tls: failed to find PEM block with type ending in "PRIVATE KEY" in key input ${skipped(types)}`;
 }
 
 /**
@@ -406,33 +435,4 @@ function serialOf(text: string): string {
 function isCertificate(value: unknown): value is Certificate {
   if (typeof value !== 'object' || value === null) return false;
   return 'subject' in value && 'issuer' in value && 'sans' in value && 'keyId' in value && 'signature' in value;
-}
-
-/** @param text  may hold any bytes, as `textOf` writes them */
-export function pemBlock(type: string, text: string): string {
-  const lines = bytesToBase64(bytesOf(text)).match(/.{1,64}/g) ?? [];
-  return `-----BEGIN ${type}-----\n${lines.join('\n')}\n-----END ${type}-----\n`;
-}
-
-interface PemBlock {
-  readonly type: string;
-  readonly bytes: Uint8Array;
-  /** The content of a simulated block. A real one is DER, which is never JSON. */
-  readonly record: Record<string, unknown> | undefined;
-}
-
-function pemBlocks(pem: string): PemBlock[] {
-  return [...pem.matchAll(/-----BEGIN ([A-Z ]+)-----([^-]*)-----END \1-----/g)].map(([, type = '', base64 = '']) => {
-    const bytes = base64ToBytes(base64.replace(/\s/g, '')) ?? new Uint8Array();
-    return { type, bytes, record: recordOf(textOf(bytes)) };
-  });
-}
-
-function recordOf(text: string): Record<string, unknown> | undefined {
-  try {
-    const value: unknown = JSON.parse(text);
-    return typeof value === 'object' && value !== null ? (value as Record<string, unknown>) : undefined;
-  } catch {
-    return undefined;
-  }
 }

@@ -105,8 +105,8 @@ export function readSigningRequest(bytes: Uint8Array): SigningRequest | undefine
 
 const isExtensionRequest = ([id]: Element[]): boolean => identifierIn(id) === EXTENSION_REQUEST;
 
-/** Why this key has not signed a real certificate, as Go says it. */
-export function signatureProblem(der: string, keyId: string): string | undefined {
+/** Why this key has not signed a real certificate or signing request, as Go says it. */
+export function signatureProblem(der: Uint8Array | string, keyId: string): string | undefined {
   const { signed, algorithm, hash, signature } = partsOf(der);
   const key = publicKeyOf(keyId);
   if (hash === undefined) return `not simulated: the signature algorithm ${algorithm}`;

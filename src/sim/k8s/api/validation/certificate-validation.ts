@@ -4,8 +4,8 @@
  */
 
 import { decodeBase64 } from '../../../lib/base64.ts';
+import { issuedChainProblem, signingRequestProblem } from '../../../lib/certificates/pem-problems.ts';
 import { goQuote } from '../../../lib/go-quote.ts';
-import { steadyRegex } from '../../../lib/regex/steady-regex.ts';
 import {
   duplicate,
   type FieldError,
@@ -48,16 +48,10 @@ const MIN_EXPIRATION_SECONDS = 600;
 const MAX_DOMAIN = 253;
 const MAX_SIGNER_NAME = 571;
 
-const REQUEST_PEM = steadyRegex(
-  /-----BEGIN (NEW )?CERTIFICATE REQUEST-----[\s\S]+-----END (NEW )?CERTIFICATE REQUEST-----/,
-);
-
 export function validateSigningRequest({ spec }: CertificateSigningRequest): readonly FieldError[] {
   const errors: FieldError[] = [];
-  const pem = decodeBase64(spec.request ?? '') ?? '';
-  if (!REQUEST_PEM.test(pem)) {
-    errors.push(invalid('spec.request', spec.request ?? null, 'PEM block type must be CERTIFICATE REQUEST'));
-  }
+  const problem = signingRequestProblem(decodeBase64(spec.request ?? '') ?? '');
+  if (problem !== undefined) errors.push(invalid('spec.request', spec.request ?? null, problem));
   if ((spec.usages?.length ?? 0) === 0) errors.push(required('spec.usages'));
   spec.usages?.forEach((usage, i) => {
     if (!USAGES.includes(usage)) errors.push(notSupported(`spec.usages[${i}]`, usage, USAGES));
@@ -121,7 +115,7 @@ export function validateSigningStatus(
   validateConditions(errors, conditions);
   const certificate = status?.certificate ?? '';
   const isNew = certificate !== (old?.certificate ?? '');
-  const problem = isNew && certificate !== '' ? pemProblem(decodeBase64(certificate) ?? '') : undefined;
+  const problem = isNew && certificate !== '' ? issuedChainProblem(decodeBase64(certificate) ?? '') : undefined;
   if (problem !== undefined) errors.push(invalid('status.certificate', '<certificate data>', problem));
   for (const type of FINAL) {
     const [now = [], before = []] = [conditions, old?.conditions ?? []].map((all) =>
@@ -149,11 +143,4 @@ function validateConditions(errors: FieldError[], conditions: readonly Condition
     if (seen.includes(type)) errors.push(duplicate(`${field}.type`, type));
     seen.push(type);
   }
-}
-
-function pemProblem(pem: string): string | undefined {
-  const types = [...pem.matchAll(/^-----BEGIN ([A-Z0-9 ]{1,40})-----/gm)].map(([, type]) => type);
-  if (types.length === 0) return 'must contain at least one CERTIFICATE PEM block';
-  const other = types.find((type) => type !== 'CERTIFICATE');
-  return other && `only CERTIFICATE PEM blocks are allowed, found "${other}"`;
 }

@@ -4,6 +4,7 @@
  */
 
 import { decodeBase64 } from '../../../lib/base64.ts';
+import { checkKeyPair } from '../../../lib/certificates/certificate.ts';
 import { goQuote } from '../../../lib/go-quote.ts';
 import { canonicalQuantity, mustParseQuantity } from '../quantity.ts';
 import type {
@@ -124,12 +125,5 @@ export function secretWarnings({ type, data }: Secret): readonly string[] {
 
 /** Go's `tls` error for a certificate and key, both base64-encoded. */
 export function keyPairProblem(data: StringMap): string | undefined {
-  for (const [key, called] of [
-    ['tls.crt', 'certificate'],
-    ['tls.key', 'key'],
-  ] as const) {
-    const text = decodeBase64(data[key] ?? '') ?? '';
-    if (!/-----BEGIN [^-]+-----/.test(text)) return `tls: failed to find any PEM data in ${called} input`;
-  }
-  return undefined;
+  return checkKeyPair(decodeBase64(data['tls.crt'] ?? '') ?? '', decodeBase64(data['tls.key'] ?? '') ?? '');
 }

@@ -4,6 +4,7 @@
  */
 
 import { decodeBase64 } from '../../../lib/base64.ts';
+import { rootsProblem } from '../../../lib/certificates/pem-problems.ts';
 import { at, record, text, texts } from '../../../lib/fields.ts';
 import type { JsonObject } from '../../../lib/is-record.ts';
 import type { CommandContext, ConnectionTarget } from '../client.ts';
@@ -227,8 +228,8 @@ function targetProblem(server: string, target: ConnectionTarget, flags: Flags): 
   const isPem = (part: string | undefined): boolean => part === undefined || part.includes('-----BEGIN ');
   if (target.certificateAuthority !== undefined && target.insecureSkipTlsVerify === true)
     return new KubectlError('specifying a root certificates file with the insecure flag is not allowed');
-  if (!isPem(target.certificateAuthority))
-    return new KubectlError('unable to load root certificates: unable to parse bytes as PEM block');
+  const untrusted = rootsProblem(target.certificateAuthority ?? '');
+  if (untrusted !== undefined) return new KubectlError(untrusted);
   if (!isPem(target.clientCertificate))
     return new KubectlError('tls: failed to find any PEM data in certificate input');
   return isPem(target.clientKey) ? undefined : new KubectlError('tls: failed to find any PEM data in key input');

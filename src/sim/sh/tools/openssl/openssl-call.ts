@@ -1,9 +1,9 @@
 /** What the commands of `openssl` share: their options, which are whole words after one dash, and their input and output. */
 import { base64ToBytes } from '../../../lib/base64.ts';
 import { textOf } from '../../../lib/bytes.ts';
-import { pemBlock } from '../../../lib/certificates/certificate.ts';
 import { type TextStyle, USUAL_STYLE } from '../../../lib/certificates/certificate-text.ts';
 import { nameFormatOf } from '../../../lib/certificates/name-format.ts';
+import { pemBlock } from '../../../lib/certificates/pem.ts';
 import { readFlags, simulatedFlagsText } from '../../../lib/flags/read-flags.ts';
 import { findEntry, type Support } from '../../../lib/flags/support.ts';
 import { absolute, allows, readText, stat } from '../../files.ts';

@@ -6,7 +6,7 @@
 
 import { decodeBase64 } from '../../../../lib/base64.ts';
 import { byteLength } from '../../../../lib/bytes.ts';
-import { parseCertificates } from '../../../../lib/certificates/certificate.ts';
+import { rootsProblem } from '../../../../lib/certificates/pem-problems.ts';
 import { goQuote, isPrintable } from '../../../../lib/go-quote.ts';
 import { schemaAt } from '../../custom/structural-schema.ts';
 import { semanticEqual } from '../../equal.ts';
@@ -57,12 +57,12 @@ export function validateDefinitionUpdate(
   const isEstablished = isConditionTrue(old.status?.conditions ?? undefined, 'Established');
   const fixed = [...(isEstablished ? ['spec.scope', 'spec.names.kind'] : []), 'spec.group', 'spec.names.plural'];
   errors.push(...immutableFields(...fixed)(definition, old));
-  if (isEstablished && !hasBadBundle(old) && hasBadBundle(definition)) {
-    const detail = 'unable to load root certificates: unable to parse bytes as PEM block';
-    errors.push(invalid('spec.conversion.webhookClientConfig.caBundle', bundleOf(definition), detail));
-  }
+  const problem = isEstablished && bundleProblem(old) === undefined ? bundleProblem(definition) : undefined;
+  if (problem !== undefined)
+    errors.push(invalid('spec.conversion.webhookClientConfig.caBundle', bundleOf(definition), problem));
   validateStoredVersions(errors, definition);
-  if (approvalCondition(definition)?.reason !== approvalCondition(old)?.reason) validateApproval(errors, definition);
+  const approvedBefore = approvalCondition({ ...definition, metadata: old.metadata });
+  if (approvalCondition(definition)?.reason !== approvedBefore?.reason) validateApproval(errors, definition);
   return errors;
 }
 
@@ -70,9 +70,8 @@ function bundleOf({ spec: { conversion } }: CustomResourceDefinition): string {
   return (conversion?.strategy === 'Webhook' && conversion.webhook?.clientConfig?.caBundle) || '';
 }
 
-function hasBadBundle(definition: CustomResourceDefinition): boolean {
-  const bundle = bundleOf(definition);
-  return bundle !== '' && parseCertificates(decodeBase64(bundle) ?? '').length === 0;
+function bundleProblem(definition: CustomResourceDefinition): string | undefined {
+  return rootsProblem(decodeBase64(bundleOf(definition)) ?? '');
 }
 
 function validateSpec(
