@@ -126,7 +126,8 @@ describe('JSON over HTTP', () => {
     expect((await curl('/v3/kv/lease/leases', {})).status).toBe(200);
     expect((await curl('/v3/kv/nothing', {})).status).toBe(404);
     expect((await curl('/v3/kv/range')).status).toBe(501);
-    expect((await curl('/v3/lock/lock', {})).status).toBe(404);
+    expect((await curl('/v3/lock/lock', {})).status).toBe(501);
+    expect((await curl('/v3/nothing', {})).status).toBe(404);
   });
 
   it('serves health, version and metrics', async () => {

@@ -29,6 +29,8 @@ export function gatewayRequest(
   // Three calls for leases have a second path below `kv`.
   const plain = path.replace('/v3beta/', '/v3/').replace(/^\/v3\/kv(?=\/lease\/(revoke|timetolive|leases)$)/, '/v3');
   const rpc = rpcs.find(({ httpPath }) => httpPath === plain);
+  if (/^\/v3\/(lock|election)\//.test(plain))
+    return { code: 'Unimplemented', message: 'not simulated: the services Lock and Election of etcd' };
   if (rpc === undefined) return { code: 'NotFound', message: 'Not Found' };
   if (method !== 'POST') return { code: 'Unimplemented', message: 'Method Not Allowed' };
   try {

@@ -34,6 +34,8 @@ export function handleHttp(server: Server, request: HttpRequest, nowUs: number):
       return server.ready ? healthResponse(asksForAll(request) ? 'SERVING' : undefined) : { status: 503, body: '' };
     case 'metrics':
       return { status: 200, body: metrics(server) };
+    case 'debug':
+      return { status: 501, body: 'not simulated: /debug of etcd\n' };
     case 'v3':
       return { status: 501, body: 'not simulated: the JSON gateway of etcd for clients in containers\n' };
     default:

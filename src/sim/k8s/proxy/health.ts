@@ -6,6 +6,7 @@ import { splitHostPort } from '../../lib/address.ts';
 import type { AppResponse } from '../../lib/network/http.ts';
 import { formatTime } from '../../lib/time/time.ts';
 import { MILLISECOND } from '../../lib/units.ts';
+import { absentPage } from '../client/absent-pages.ts';
 import { klog } from '../client/klog.ts';
 import { endpointsByPort } from './endpoints.ts';
 import { type KubeProxy, nodeOf } from './memory.ts';
@@ -120,12 +121,8 @@ function metrics(me: KubeProxy, io: Io, path: string): AppResponse {
       return { status: 200, body: me.configuration?.mode || 'iptables' };
     case '/metrics':
       return { status: 200, body: proxyMetrics(me, io) };
-    case '/configz':
-    case '/flagz':
-    case '/statusz':
-      return { status: 501, body: `not simulated: ${path} of kube-proxy\n` };
     default:
-      return notFound();
+      return absentPage('kube-proxy', path) ?? notFound();
   }
 }
 

@@ -4,6 +4,7 @@ import type { RequestEvent } from '../../kernel/events.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { AppRequest } from '../../lib/network/http.ts';
 import { formatMicroTime } from '../../lib/time/time.ts';
+import { absentPage } from '../client/absent-pages.ts';
 import { apiRequest } from '../client/api-client.ts';
 import { askAccess } from '../client/metrics-access.ts';
 import { informers } from './cache/caches.ts';
@@ -19,7 +20,7 @@ export function answerHealth(me: Scheduler, io: Io, { call, body: request }: Req
   } else if (path === '/metrics') {
     askAccess(me.freeClient, io, call, request);
   } else {
-    io.reply(call, { status: 404, body: '404 page not found' });
+    io.reply(call, absentPage('kube-scheduler', path) ?? { status: 404, body: '404 page not found' });
   }
 }
 

@@ -71,6 +71,28 @@ describe('APIServices', () => {
     expect(world.get('/apis/metrics.k8s.io/v1beta1').status).toBe(404);
   });
 
+  it('say that their OpenAPI and watches are not simulated', () => {
+    const world = createWorld();
+    const document = '/openapi/v3/apis/metrics.k8s.io/v1beta1';
+    expect(world.get(document).status).toBe(404);
+    const service = { namespace: 'kube-system', name: 'metrics' };
+    const spec = {
+      group: 'metrics.k8s.io',
+      version: 'v1beta1',
+      groupPriorityMinimum: 100,
+      versionPriority: 100,
+      service,
+    };
+    world.post(SERVICES, { metadata: { name: METRICS }, spec });
+    world.run(1);
+    expect(JSON.stringify(world.get('/openapi/v3').body)).toContain(document);
+    for (const path of [document, '/apis/metrics.k8s.io/v1beta1/watch/pods'])
+      expect(world.get(path)).toMatchObject({
+        status: 501,
+        body: { message: expect.stringMatching(/^not simulated: /) },
+      });
+  });
+
   it("forward requests to an endpoint, with the user's name", () => {
     const world = createWorld([...FLAGS, '--enable-aggregator-routing=true']);
     const service = { namespace: 'kube-system', name: 'metrics', port: 443 };

@@ -10,7 +10,7 @@ import { isRecord } from '../../../lib/is-record.ts';
 import type { AppRequest, AppResponse } from '../../../lib/network/http.ts';
 import { type HttpResponse, queryText } from '../../api/http.ts';
 import type { APIService } from '../../api/kinds/cluster/apiservices.ts';
-import { resourceNotFound } from '../../api/status.ts';
+import { notSimulated, resourceNotFound } from '../../api/status.ts';
 import { isConditionTrue } from '../../api/table.ts';
 import { STATUS } from '../admit/webhook-answer.ts';
 import type { ApiRequest, Server, User } from '../memory.ts';
@@ -38,6 +38,7 @@ export function answerUnserved(server: Server, request: ApiRequest, group: strin
 
 /** Forwards a request to the Service of its APIService. */
 export function forwardToService(server: Server, request: ApiRequest, service: APIService): undefined {
+  if (request.attributes.verb === 'watch') return refuse(request, notSimulated('watching an aggregated API'));
   const address = serviceAddress(server, serviceOfApi(service.spec));
   if (!isConditionTrue(service.status?.conditions, 'Available') || typeof address !== 'string')
     return answer(request, 503, 'service unavailable\n');

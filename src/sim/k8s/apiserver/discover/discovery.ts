@@ -3,7 +3,7 @@
  * @source staging/src/k8s.io/apiserver/pkg/endpoints/discovery
  */
 
-import { methodNotAllowed } from '../../api/status.ts';
+import { methodNotAllowed, notSimulated } from '../../api/status.ts';
 import { answerUnserved } from '../aggregate/aggregation-proxy.ts';
 import { ISSUER_PATHS, issuerDocument } from '../authenticate/token-issuer.ts';
 import { DUMP_PATH, dumpLevels } from '../fairness/flow-metrics.ts';
@@ -19,7 +19,7 @@ import {
   versionsOf,
 } from './discovery-resources.ts';
 import { answerHealth, healthMetrics, healthPaths } from './health.ts';
-import { openApiDocument, openApiIndex, openApiV2Document } from './openapi.ts';
+import { aggregatedDocuments, openApiDocument, openApiIndex, openApiV2Document } from './openapi.ts';
 
 const BUILD = {
   gitCommit: '0000000000000000000000000000000000000000',
@@ -104,10 +104,11 @@ export function answerNonResource(server: Server, request: ApiRequest): undefine
     return answerWith(request, issuerDocument(server, path), headers);
   }
   if (answerHealth(server, request, path)) return;
-  const found = path.startsWith('/openapi/v3/')
-    ? openApiDocument(server, path.slice('/openapi/v3/'.length))
-    : discoveryOf(server, path);
+  const document = path.startsWith('/openapi/v3/') ? path.slice('/openapi/v3/'.length) : undefined;
+  const found = document === undefined ? discoveryOf(server, path) : openApiDocument(server, document);
   if (found !== undefined) return answer(request, 200, found);
+  if (document !== undefined && aggregatedDocuments(server).includes(document))
+    return refuse(request, notSimulated(`OpenAPI of the aggregated API ${document.slice('apis/'.length)}`));
   const [, root, group = '', version = ''] = path.split('/');
   answerUnserved(server, request, root === 'apis' ? group : '', version);
 }

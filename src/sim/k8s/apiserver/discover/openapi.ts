@@ -5,6 +5,7 @@
 import { sha512 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import type { Kind } from '../../api/kind.ts';
+import { remoteServices } from '../aggregate/api-services.ts';
 import type { Server } from '../memory.ts';
 import { servedKinds } from '../resources.ts';
 import { discoveryDocuments, discoveryPath } from './openapi-discovery.ts';
@@ -26,7 +27,7 @@ export interface OpenApiDocument {
 export function openApiIndex(server: Server): object {
   const paths: Record<string, { serverRelativeURL: string }> = {};
   const found = new Map([...documents(server)].map(([path, kinds]) => [path, hashOf(kinds)]));
-  for (const path of otherDocuments(server)) found.set(path, hexOf(path));
+  for (const path of [...otherDocuments(server), ...aggregatedDocuments(server)]) found.set(path, hexOf(path));
   for (const [path, hash] of [...found].sort(([a], [b]) => (a < b ? -1 : 1))) {
     paths[path] = { serverRelativeURL: `/openapi/v3/${path}?hash=${hash}` };
   }
@@ -51,6 +52,11 @@ export function openApiV2Document(server: Server, version: string): object {
 }
 
 let v2: { readonly hash: string; readonly document: object } = { hash: '', document: {} };
+
+/** The index lists the documents of aggregated APIs, so that a client asks for one and learns that it is not simulated. */
+export function aggregatedDocuments({ me }: Server): readonly string[] {
+  return remoteServices(me).map(({ spec }) => `apis/${spec?.group}/${spec?.version}`);
+}
 
 /** Groups of custom resources have documents only for their versions. */
 function otherDocuments({ me }: Server): readonly string[] {

@@ -11,6 +11,7 @@ import { type ActionArgs, givenByKernel, setup } from '../../../kernel/statechar
 import { flagMs } from '../../../lib/flags/flag-table.ts';
 import type { AppRequest } from '../../../lib/network/http.ts';
 import { MILLISECOND } from '../../../lib/units.ts';
+import { absentPage } from '../../client/absent-pages.ts';
 import { type ApiClient, handleApiClientEvent } from '../../client/api-client.ts';
 import { eventRecorderEvent } from '../../client/event-recorder.ts';
 import type { Change } from '../../client/informer.ts';
@@ -159,8 +160,9 @@ function handleEvent({ context: { me, io }, event }: ManagerArgs): void {
 }
 
 function serve(client: ApiClient | undefined, io: Io, { call, body }: RequestEvent<AppRequest>): void {
-  if (body?.path?.split('?')[0] === '/metrics') askAccess(client, io, call, body);
-  else io.reply(call, { status: 200, body: 'ok' });
+  const [path = ''] = body?.path?.split('?') ?? [];
+  if (path === '/metrics') askAccess(client, io, call, body);
+  else io.reply(call, absentPage('kube-controller-manager', path) ?? { status: 200, body: 'ok' });
 }
 
 /** Handles the timers of the queues, and the replies to the controllers' requests. */
