@@ -3,7 +3,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { afterAll, describe, expect, it } from 'vitest';
 import { findProgram, type RealServer, startRealApiServer } from '../../../src/host/dev/bench/real-servers.ts';
 import { readBody } from '../../../src/shell/laptop/http/body.ts';
-import { at, sortedEntries, text } from '../../../src/sim/lib/fields.ts';
+import { at, objects, sortedEntries, text } from '../../../src/sim/lib/fields.ts';
 import { isRecord } from '../../../src/sim/lib/is-record.ts';
 import { createWorld, FLAGS, type World } from '../../sim/k8s/apiserver/world.ts';
 import { inOrder } from '../../support/in-order.ts';
@@ -21,15 +21,22 @@ interface Options {
   readonly plugins: string;
   /** Feature gates that the real server needs to behave as 1.36. */
   readonly gates: readonly string[];
+  /** `--allow-privileged` of both servers; true by default. */
+  readonly allowsPrivileged?: boolean;
 }
 
 /** Declares a test for each step. The steps of one table run in order, so a step may rely on earlier ones. */
-export async function compareServers(tables: readonly Table[], { plugins, gates }: Options): Promise<void> {
-  const world = createWorld([...FLAGS, `--enable-admission-plugins=${plugins}`]);
+export async function compareServers(tables: readonly Table[], options: Options): Promise<void> {
+  const { plugins, gates, allowsPrivileged = true } = options;
+  const world = createWorld([
+    ...FLAGS,
+    `--enable-admission-plugins=${plugins}`,
+    `--allow-privileged=${allowsPrivileged}`,
+  ]);
   const real =
     findProgram('kube-apiserver') &&
     (await startRealApiServer({
-      'allow-privileged': 'true',
+      'allow-privileged': String(allowsPrivileged),
       'enable-admission-plugins': plugins,
       'feature-gates': gates.map((gate) => `${gate}=true`).join(','),
     }));
@@ -105,18 +112,22 @@ function withToken(server: World | RealServer, body: unknown): unknown {
   return name === undefined ? body : changed(body, { 'spec.token': tokens.get(server)?.[name] });
 }
 
-/** The body for one server: with its UIDs, or made from its stored object. */
+/** The body for one server: with its UIDs and resource versions, or made from its stored object. */
 async function bodyOf({ body, changes, path: own }: Step, send: (step: Step) => Promise<Answer>): Promise<unknown> {
   if (changes !== undefined) return changed((await send({ method: 'GET', path: own })).body, changes);
   const json = JSON.stringify(body ?? null);
-  const [placeholder, path] = /UID\((.*?)\)/.exec(json) ?? [];
+  const [placeholder, name, path] = /(UID|VERSION)\((.*?)\)/.exec(json) ?? [];
   if (placeholder === undefined || path === undefined) return body;
-  return JSON.parse(json.replace(placeholder, text((await send({ method: 'GET', path })).body, 'metadata', 'uid')));
+  const stored = (await send({ method: 'GET', path })).body;
+  const filled = json.replace(placeholder, text(stored, 'metadata', name === 'UID' ? 'uid' : 'resourceVersion'));
+  return bodyOf({ method: 'GET', path: own, body: JSON.parse(filled) }, send);
 }
 
 /** The answer without what differs between two servers. Of a step that only prepares others, just the status counts. */
-function shown({ says, shows }: Step, { status, body, warnings = [] }: Answer): string {
+function shown({ says, shows, showsCauses }: Step, { status, body, warnings: all = [] }: Answer): string {
   if (status < 300 && says === undefined) return 'succeeded';
+  const warnings = all.filter((warning) => !warning.startsWith(NEWER_WARNING));
+  if (showsCauses) return [status, ...causesOf(body), ...warnings.filter(isSimulated)].join('\n');
   if (typeof body === 'string') return `${status}\n${body}`;
   const metadata = ['labels', 'annotations', 'finalizers', 'generation'].map((field) => [
     field,
@@ -130,10 +141,20 @@ function shown({ says, shows }: Step, { status, body, warnings = [] }: Answer): 
     status < 300 && shows !== undefined ? at(body, ...shows.split('.')) : fields,
     (_key, value: unknown) => (isRecord(value) ? Object.fromEntries(sortedEntries(value)) : value),
   );
-  return [status, text(body, 'message'), ...warnings.filter((warning) => !warning.startsWith(NEWER_WARNING)), json]
+  return [status, text(body, 'message'), ...warnings, json]
     .join('\n')
     .replace(/\b[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}\b/g, 'UID')
     .replace(/kube-api-access-\w{5}/g, 'kube-api-access');
+}
+
+const isSimulated = (warning: string) => !warning.includes('not simulated');
+
+function causesOf(body: unknown): string[] {
+  const causes = objects(body, 'details', 'causes').map((cause) => {
+    const [line = ''] = text(cause, 'message').split('\n');
+    return `${text(cause, 'field')}: ${line.replace(/(?<=value: )("?[[{].*[\]}]"?|null)(?=: )/, '…')}`;
+  });
+  return causes.length === 0 ? [text(body, 'message').split('\n')[0] ?? ''] : [...new Set(causes)].sort();
 }
 
 /** The real plugins read caches, which lag behind the last write. So dry runs wait, for a while, until they give our answer. */
@@ -145,7 +166,8 @@ async function realAnswer(server: RealServer, step: Step, ours: string): Promise
   const isInvalid = (answer: string) => answer.startsWith('422');
   for (let tries = 0; tries < 30 && !step.hasNoDryRun; tries++) {
     const answer = await answerTo({ ...step, query: { dryRun: 'All', ...step.query } });
-    if (answer === ours || (isInvalid(answer) && isInvalid(ours))) break;
+    if (answer === ours && step.query?.['dryRun'] === 'All') return answer;
+    if (answer === ours || (!step.showsCauses && isInvalid(answer) && isInvalid(ours))) break;
     await wait(100);
   }
   return answerTo(step);

@@ -14,6 +14,8 @@ export interface Step extends Pick<HttpRequest, 'method' | 'path' | 'query' | 'b
   readonly reword?: readonly [real: string, ours: string];
   /** The path of the field in a successful answer that is compared, instead of its metadata and spec. */
   readonly shows?: string;
+  /** Only the status, the warnings and the causes are compared, in any order and without the values that they quote. */
+  readonly showsCauses?: true;
   /** A dry run would be answered otherwise, so the real server gets none first. */
   readonly hasNoDryRun?: true;
   /** Later bodies can name the token in the answer as `TOKEN(name)`. */
@@ -55,6 +57,15 @@ export const get = (path: string): Step => ({ method: 'GET', path: pathOf(path) 
 export const remove = (path: string): Step => ({ method: 'DELETE', path: pathOf(path) });
 /** A JSON merge patch, which replaces whole lists. */
 export const patch = (path: string, body: object): Step => ({ method: 'PATCH', path: pathOf(path), body });
+
+/** Server-side apply, which takes over the fields of other managers. */
+export const applied = (path: string, body: unknown): Step => ({
+  method: 'PATCH',
+  path: pathOf(path),
+  body,
+  contentType: 'application/apply-patch+yaml',
+  query: { fieldManager: 'test', force: 'true' },
+});
 
 export function create(path: string, name: string, fields: object = {}, metadata: object = {}): Step {
   return { method: 'POST', path: pathOf(path), body: { metadata: { name, ...metadata }, ...fields } };

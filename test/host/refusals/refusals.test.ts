@@ -4,11 +4,14 @@ import { compareServers } from '../admission/both-servers.ts';
 import { LATER_GATES } from '../serve/api-parity/version-differences.ts';
 import { ACCESS } from './access.ts';
 import { AUTHORIZATION } from './authorization.ts';
+import { CERTIFICATES } from './certificates.ts';
 import { CUSTOM_RESOURCES } from './custom-resources.ts';
 import { DEFINITIONS } from './definitions.ts';
 import { DEVICES } from './devices.ts';
 import { NETWORK } from './network.ts';
 import { OBJECTS } from './objects.ts';
+import { ORDER } from './order.ts';
+import { onOtherPaths } from './other-paths.ts';
 import { PATCHES } from './patches.ts';
 import { PODS } from './pods.ts';
 import { PROTOBUF } from './protobuf.ts';
@@ -16,24 +19,21 @@ import { SERVING } from './serving.ts';
 import { VOLUMES } from './volumes.ts';
 import { WORKLOADS } from './workloads.ts';
 
-await compareServers(
-  [
-    ACCESS,
-    AUTHORIZATION,
-    SERVING,
-    DEFINITIONS,
-    CUSTOM_RESOURCES,
-    OBJECTS,
-    PATCHES,
-    PROTOBUF,
-    PODS,
-    WORKLOADS,
-    NETWORK,
-    VOLUMES,
-    DEVICES,
-  ],
-  {
-    plugins: 'NodeRestriction',
-    gates: LATER_GATES,
-  },
-);
+const TABLES = [
+  ACCESS,
+  AUTHORIZATION,
+  SERVING,
+  DEFINITIONS,
+  CUSTOM_RESOURCES,
+  OBJECTS,
+  PATCHES,
+  PROTOBUF,
+  PODS,
+  WORKLOADS,
+  NETWORK,
+  VOLUMES,
+  DEVICES,
+  CERTIFICATES,
+];
+
+await compareServers([...TABLES, ORDER, onOtherPaths(TABLES)], { plugins: 'NodeRestriction', gates: LATER_GATES });

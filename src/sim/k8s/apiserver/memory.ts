@@ -12,7 +12,7 @@ import type { HttpRequest, HttpResponse } from '../api/http.ts';
 import type { Ledger } from '../api/managed-fields/ledger.ts';
 import type { EtcdId, TxnRequest } from '../api/protocols/etcd.ts';
 import type { Selector } from '../api/selector.ts';
-import type { KubeObject, PodDisruptionBudget, PolicyRule, WatchEvent } from '../api/types.ts';
+import type { KubeObject, PodDisruptionBudget, PolicyRule, Status, WatchEvent } from '../api/types.ts';
 import type { PodSecuritySettings } from './admit/admission-configuration.ts';
 import type { HookRound } from './admit/webhooks.ts';
 import type { Audit, AuditEntry } from './audit/audit.ts';
@@ -281,6 +281,8 @@ export interface ApiRequest {
   /** The object as last read. `fresh`: read from etcd, not from the watch cache. */
   existing: Existing | undefined;
   change: Change | undefined;
+  /** The Binding, Eviction or TokenRequest, once policies and webhooks have admitted it. */
+  posted: KubeObject | undefined;
   /** Generated names that were taken. */
   attempts: number;
   /** Retries because something the request needs, such as its namespace, did not exist yet. */
@@ -325,6 +327,8 @@ export interface Change {
   /** Delete the key instead of storing `object`. */
   readonly remove: boolean;
   readonly status: number;
+  /** The refusal of the client's `resourceVersion`. An update gets it after the mutating plugins, a create only from the storage. */
+  readonly wrongVersion?: Status | undefined;
   /** Response body, when it is not the stored object. */
   readonly reply?: unknown;
   /** Compares and writes added to the same transaction, for example for IP and port allocations. */

@@ -6,6 +6,7 @@ import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import { unauthorized } from '../api/status.ts';
 import type { Status } from '../api/types.ts';
 import { admissionOf } from './admit/admission.ts';
+import { postedAnswered } from './admit/posted-objects.ts';
 import { quotaAnswered } from './admit/resource-quota.ts';
 import { type HookTag, webhookAnswered } from './admit/webhooks.ts';
 import { answerUnserved } from './aggregate/aggregation-proxy.ts';
@@ -197,7 +198,7 @@ export const requestMachine = setup({
       always: [
         answered,
         ...waits('rereading', 'convertingExisting', 'readingBudgets', 'chargingBudget', 'deletingCollection'),
-        ...waits('waitingToRetry', 'mutatingByWebhooks'),
+        ...waits('reviewingPosted', 'waitingToRetry', 'mutatingByWebhooks'),
         'validating',
       ],
     },
@@ -208,6 +209,16 @@ export const requestMachine = setup({
     convertingExisting: {
       description: 'Waits for a conversion webhook to convert the stored object.',
       on: { CONVERSION: { target: 'admitting', actions: converted } },
+    },
+    reviewingPosted: {
+      description: 'Waits for the admission webhooks that review a Binding, an Eviction or a TokenRequest.',
+      on: {
+        WEBHOOK: {
+          actions: ({ context: { server, request }, event }) =>
+            postedAnswered(server, request, event.tag, event.ok, event.body),
+        },
+      },
+      always: [answered, { target: 'admitting', guard: 'waitsForNothing' }],
     },
     readingBudgets: {
       description: 'Reads the PodDisruptionBudgets that may forbid an eviction.',

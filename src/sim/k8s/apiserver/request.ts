@@ -41,6 +41,7 @@ export function createRequest(
     wait: undefined,
     existing: undefined,
     change: undefined,
+    posted: undefined,
     attempts: 0,
     retries: 0,
     warnings: [],

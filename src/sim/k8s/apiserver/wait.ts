@@ -36,6 +36,8 @@ export type Wait =
 
   /** Writes: for the object from etcd, because the request would fail with the cached one. */
   | { readonly state: 'rereading' }
+  /** For admission webhooks that review a Binding, an Eviction or a TokenRequest. */
+  | { readonly state: 'reviewingPosted' }
   /** For a webhook that converts the existing object. */
   | { readonly state: 'convertingExisting' }
   | { readonly state: 'readingBudgets' }

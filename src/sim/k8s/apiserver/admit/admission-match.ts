@@ -8,7 +8,7 @@ import type { LabelSelector } from '../../api/types.ts';
 import { versionsOf } from '../resources.ts';
 import { cached } from '../watch/watch-cache.ts';
 import type { Admission } from './admission-plugin.ts';
-import { isNamespace, operationOf, type Review, requestedVersion, subresourceOf } from './reviewed-request.ts';
+import { isNamespace, type Review, requestedVersion } from './reviewed-request.ts';
 
 export interface ResourceRule {
   readonly apiGroups?: readonly string[];
@@ -19,8 +19,12 @@ export interface ResourceRule {
   readonly scope?: string;
 }
 
-/** Webhook configurations and admission policies are never subject to webhooks and policies; a faulty one could not be removed. */
-export function isExempt({ kind }: Admission): boolean {
+/**
+ * Webhook configurations and admission policies are never subject to webhooks and policies; a faulty one could not be removed.
+ * Nor is the change of a pod that follows from an admitted Binding or Eviction.
+ */
+export function isExempt({ kind, request }: Admission): boolean {
+  if (request.posted !== undefined) return true;
   return /^(Validating|Mutating)(WebhookConfiguration|AdmissionPolicy(Binding)?)$/.test(kind.kind);
 }
 
@@ -42,12 +46,12 @@ function matchesRule(rule: ResourceRule, admission: Admission, { group, version,
   const { operations, apiGroups, apiVersions, resources = [], resourceNames = [], scope = '*' } = rule;
   const has = (list: readonly string[] | undefined, value: string) =>
     list !== undefined && (list.includes('*') || list.includes(value));
-  if (!has(operations, operationOf(admission)) || !has(apiGroups, group) || !has(apiVersions, version)) return false;
+  if (!has(operations, admission.operation) || !has(apiGroups, group) || !has(apiVersions, version)) return false;
   if (scope !== '*' && (scope === 'Namespaced') !== namespaced) return false;
   if (resourceNames.length > 0 && !resourceNames.includes(admission.name)) return false;
   return resources.some((text) => {
     const [resource, part = ''] = text.split('/');
-    return (resource === '*' || resource === plural) && (part === '*' || part === subresourceOf(admission));
+    return (resource === '*' || resource === plural) && (part === '*' || part === admission.subresource);
   });
 }
 

@@ -33,19 +33,19 @@ export const mutatingPlugins: ReadonlyMap<string, MutatingPlugin> = new Map<stri
   ['MutatingAdmissionPolicy', mutatingPolicies],
 ]);
 
-/** Refuses to create objects in a namespace that does not exist or is terminating. */
+/** Refuses to write objects in a namespace that does not exist, and to create them in one that is terminating. */
 function namespaceLifecycle(admission: Admission, object: KubeObject): AdmissionResult {
-  const { kind, operation, namespace, subresource } = admission;
-  if (operation !== 'CREATE' || !kind.namespaced || subresource !== '') return object;
+  const { kind, operation, namespace } = admission;
+  if (!kind.namespaced) return object;
   const found = cached(admission.server.me, '/registry/namespaces', namespace);
-  if (found === undefined) return { refused: notFound({ group: '', resource: 'namespaces' }, namespace), retries: 1 };
-  const refused = refuseInTerminating(admission);
-  return refused === undefined ? object : { refused };
+  const isNew = operation === 'CREATE';
+  if (found === undefined)
+    return { refused: notFound({ group: '', resource: 'namespaces' }, namespace), retries: isNew ? 1 : 0 };
+  return isNew && text(found, 'status', 'phase') === 'Terminating' ? { refused: terminating(admission) } : object;
 }
 
-export function refuseInTerminating(admission: Admission): Status | undefined {
-  const { server, namespace } = admission;
-  if (text(cached(server.me, '/registry/namespaces', namespace), 'status', 'phase') !== 'Terminating') return undefined;
+function terminating(admission: Admission): Status {
+  const { namespace } = admission;
   const status = forbid(
     admission,
     `unable to create new content in namespace ${namespace} because it is being terminated`,

@@ -24,7 +24,7 @@ import type { Kind } from '../../api/kind.ts';
 import { subresourceInfo } from '../discover/discovery-resources.ts';
 import { isDryRun } from '../request.ts';
 import type { Admission } from './admission-plugin.ts';
-import { namespaceOf, operationOf, type Review, requestedVersion, subresourceOf } from './reviewed-request.ts';
+import { namespaceOf, type Review, requestedVersion } from './reviewed-request.ts';
 import { decodeAnswer, STATUS, UID } from './webhook-answer.ts';
 
 export interface AdmissionResponse {
@@ -71,11 +71,9 @@ export function admissionReview(admission: Admission, { version, object, oldObje
 
 /** The request without its objects; CEL knows it as `request`. */
 export function admissionRequest(admission: Admission, version: Kind): object {
-  const { request, user, name } = admission;
-  const subresource = subresourceOf(admission);
+  const { request, user, name, subresource, operation } = admission;
   const { fieldManager, fieldValidation } = request.http.query ?? {};
   const requested = requestedVersion(admission);
-  const operation = operationOf(admission);
   const typeOf = (kind: Kind) => {
     const part = subresourceInfo(kind, subresource);
     return { group: part.group ?? kind.group, version: part.version ?? kind.version, kind: part.kind };

@@ -12,7 +12,6 @@ import type { KubeObject, PersistentVolumeClaim, Status } from '../../api/types.
 import { classOfClaim } from '../../api/volume-match.ts';
 import { authorize } from '../authorize/authorization.ts';
 import { cached, cachedIn } from '../watch/watch-cache.ts';
-import { refuseInTerminating } from './admission-mutating.ts';
 import { type Admission, forbid, type ValidatingPlugin } from './admission-plugin.ts';
 import { limitBounds } from './limit-ranger.ts';
 import { nodeRestriction } from './nodes/node-restriction.ts';
@@ -48,10 +47,9 @@ export const validatingPlugins: ReadonlyMap<string, ValidatingPlugin> = new Map<
 
 const IMMORTAL: ReadonlySet<string> = new Set(['default', 'kube-system', 'kube-public']);
 
-/** Refuses to delete the system namespaces, and to create a Binding or an Eviction in one that is terminating. */
+/** Refuses to delete the system namespaces. */
 function protectNamespaces(admission: Admission): Status | undefined {
-  const { kind, operation, name, request } = admission;
-  if (kind.plural === 'pods' && request.attributes.verb === 'create') return refuseInTerminating(admission);
+  const { kind, operation, name } = admission;
   if (operation === 'DELETE' && kind.plural === 'namespaces' && IMMORTAL.has(name)) {
     return forbid(admission, 'this namespace may not be deleted');
   }

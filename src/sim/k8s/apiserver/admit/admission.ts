@@ -13,7 +13,7 @@ import { mutatingPlugins } from './admission-mutating.ts';
 import { type Admission, type AdmissionResult, isRefusal } from './admission-plugin.ts';
 import { validatingPlugins } from './admission-validating.ts';
 
-/** The other plugins know built-in kinds by their plural, which a custom resource may have too: `nodes.longhorn.io`. */
+/** The other plugins know built-in kinds by their plural, which a custom resource may have too: `nodes.longhorn.io`. They see a Binding or an Eviction later, as the change of its pod. */
 const FOR_ALL_KINDS: ReadonlySet<string> = new Set([
   'NamespaceLifecycle',
   'MutatingAdmissionPolicy',
@@ -21,9 +21,10 @@ const FOR_ALL_KINDS: ReadonlySet<string> = new Set([
   'AlwaysDeny',
 ]);
 
-function enabledPlugins({ server, kind }: Admission): readonly string[] {
+function enabledPlugins({ server, kind, operation, subresource }: Admission): readonly string[] {
   const names = server.me.options.admissionPlugins;
-  return kind.custom === undefined ? names : names.filter((name) => FOR_ALL_KINDS.has(name));
+  const isPosted = operation === 'CREATE' && subresource !== '';
+  return kind.custom === undefined && !isPosted ? names : names.filter((name) => FOR_ALL_KINDS.has(name));
 }
 
 export function runMutatingPlugins(admission: Admission, object: KubeObject): AdmissionResult {

@@ -7,7 +7,7 @@ import { celVariables, conditionsHold, withOwnVariables } from './admission-cond
 import { type Admission, type AdmissionResult, forbid } from './admission-plugin.ts';
 import { type Invocation, ignoresFailures, invocationsFor, type PolicyProblem } from './policy-bindings.ts';
 import { mutate } from './policy-mutation.ts';
-import { fromVersion, inVersion, reviewOf } from './reviewed-request.ts';
+import { fromVersion, inVersion, postedKind, reviewOf } from './reviewed-request.ts';
 
 export function mutatingPolicies(admission: Admission, object: KubeObject): AdmissionResult {
   const { request, isReinvoked } = admission;
@@ -56,7 +56,12 @@ function run(
   let changed = object;
   for (const mutation of mutations) {
     const known = withOwnVariables(variablesFor(changed), variables);
-    const result = mutate(version, inVersion(admission, version, changed), mutation, known);
+    const result = mutate(
+      postedKind(admission.request) ?? version,
+      inVersion(admission, version, changed),
+      mutation,
+      known,
+    );
     if (typeof result === 'string') fail(result);
     else changed = fromVersion(admission, version, result);
   }

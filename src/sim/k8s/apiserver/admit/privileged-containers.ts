@@ -1,24 +1,35 @@
-/** `--allow-privileged=false`: refuses privileged containers in pods and pod templates. @source pkg/apis/core/validation ValidateSecurityContext */
+/**
+ * `--allow-privileged=false`: refuses privileged containers and Windows host processes in pods and pod templates.
+ * @source pkg/apis/core/validation/validation.go ValidateSecurityContext, validateWindowsHostProcessPod
+ */
+import { at, objects } from '../../../lib/fields.ts';
 import { type FieldError, forbiddenField } from '../../api/field-error.ts';
+import type { Kind } from '../../api/kind.ts';
+import type { KubeObject } from '../../api/types.ts';
 
+/** Each built-in kind has a pod spec at one of these paths at most. */
 const SPECS = ['spec', 'template.spec', 'spec.template.spec', 'spec.jobTemplate.spec.template.spec'];
+const DISALLOWED = 'disallowed by cluster policy';
 
-export function privilegedContainers(object: object): readonly FieldError[] {
-  return SPECS.flatMap((at) =>
-    ['initContainers', 'containers'].flatMap((list) => {
-      const containers = lookUp(object, `${at}.${list}`);
-      if (!Array.isArray(containers)) return [];
-      return containers.flatMap((container: unknown, index) =>
-        lookUp(container, 'securityContext.privileged') === true
-          ? [forbiddenField(`${at}.${list}[${index}].securityContext.privileged`, 'disallowed by cluster policy')]
-          : [],
-      );
-    }),
-  );
+export function privilegedContainers(kind: Kind, object: KubeObject, old: KubeObject | undefined): FieldError[] {
+  // The template of a StatefulSet that was invalid before is not validated again.
+  if (kind.custom !== undefined || (kind.kind === 'StatefulSet' && old && errorsIn(old).length > 0)) return [];
+  return errorsIn(object);
 }
 
-function lookUp(object: unknown, path: string): unknown {
-  let value = object;
-  for (const key of path.split('.')) value = (value as Readonly<Record<string, unknown>> | null | undefined)?.[key];
-  return value;
+function errorsIn(object: KubeObject): FieldError[] {
+  return SPECS.flatMap((path) => {
+    const spec = at(object, ...path.split('.'));
+    const containers = ['containers', 'initContainers', 'ephemeralContainers'].flatMap((list) =>
+      objects(spec, list).map((container, i) => ({ container, field: `${path}.${list}[${i}]` })),
+    );
+    const errors = containers
+      .filter(({ container }) => at(container, 'securityContext', 'privileged') === true)
+      .map(({ field }) => forbiddenField(`${field}.securityContext.privileged`, DISALLOWED));
+    if (containers.some(({ container }) => (hostProcess(container) ?? hostProcess(spec)) === true))
+      errors.push(forbiddenField(path, `hostProcess containers are ${DISALLOWED}`));
+    return errors;
+  });
 }
+
+const hostProcess = (owner: unknown) => at(owner, 'securityContext', 'windowsOptions', 'hostProcess');

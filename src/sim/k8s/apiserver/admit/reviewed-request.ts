@@ -2,10 +2,14 @@
  * How a webhook or admission policy sees a request: in the version that its rules name, and with the type of the subresource.
  * @source staging/src/k8s.io/apiserver/pkg/admission/conversion.go
  */
+
+import { text } from '../../../lib/fields.ts';
 import { readAs } from '../../api/custom/custom-kind.ts';
-import type { Kind } from '../../api/kind.ts';
+import { defineKind, type Kind } from '../../api/kind.ts';
+import { bindings } from '../../api/kinds/cluster/bindings.ts';
 import type { KubeObject } from '../../api/types.ts';
 import { shown } from '../convert/served-version.ts';
+import type { ApiRequest } from '../memory.ts';
 import { scaleOf } from '../read/reads.ts';
 import { kindOf } from '../request.ts';
 import type { Admission } from './admission-plugin.ts';
@@ -19,8 +23,7 @@ export interface Review {
 }
 
 export function reviewOf(admission: Admission, version: Kind, object: KubeObject | undefined): Review {
-  const { request, subresource, old } = admission;
-  if (isCreatedPart(admission)) return { version, object: request.http.body as KubeObject, oldObject: undefined };
+  const { subresource, old } = admission;
   const seen = (each: KubeObject) =>
     subresource === 'scale' ? scaleOf(admission.kind, each) : inVersion(admission, version, each);
   return { version, object: object && seen(object), oldObject: old && seen(old) };
@@ -38,18 +41,24 @@ export function fromVersion({ kind }: Admission, version: Kind, object: KubeObje
   return version.custom === undefined ? (version.conversion?.toStored(object) ?? object) : readAs(kind, object);
 }
 
-/** The built-in plugins see an eviction as the deletion of the pod. */
-export function subresourceOf({ request, subresource }: Admission): string {
-  return request.attributes.subresource === 'eviction' ? 'eviction' : subresource;
-}
+const posted = (group: string, kind: string, schema: string, version = 'v1') =>
+  defineKind({ group, version, kind, schema, plural: `${kind.toLowerCase()}s`, namespaced: true, stored: false });
+const EVICTION = posted('policy', 'Eviction', 'policy.Eviction');
+const BETA_EVICTION = posted('policy', 'Eviction', 'policy.Eviction', 'v1beta1');
+const TOKEN_REQUEST = posted('authentication.k8s.io', 'TokenRequest', 'authentication.TokenRequest');
 
-/** These change or delete a pod, but the client creates a Binding or an Eviction. */
-function isCreatedPart(admission: Admission): boolean {
-  return ['binding', 'eviction'].includes(subresourceOf(admission));
-}
-
-export function operationOf(admission: Admission): Admission['operation'] {
-  return isCreatedPart(admission) ? 'CREATE' : admission.operation;
+/** The kind of the object that a client creates in a subresource; undefined for all other requests. */
+export function postedKind({ attributes, http }: ApiRequest): Kind | undefined {
+  switch (attributes.subresource) {
+    case 'binding':
+      return bindings;
+    case 'eviction':
+      return text(http.body, 'apiVersion') === BETA_EVICTION.apiVersion ? BETA_EVICTION : EVICTION;
+    case 'token':
+      return TOKEN_REQUEST;
+    default:
+      return undefined;
+  }
 }
 
 export function isNamespace({ kind }: Admission): boolean {

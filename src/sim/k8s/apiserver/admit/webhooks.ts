@@ -4,6 +4,8 @@
  * @source staging/src/k8s.io/apiserver/pkg/admission/plugin/webhook/{generic,mutating,validating,predicates}
  */
 
+import { decodeBase64 } from '../../../lib/base64.ts';
+import { rootsProblem } from '../../../lib/certificates/pem-problems.ts';
 import { goQuote } from '../../../lib/go-quote.ts';
 import type { AppResponse } from '../../../lib/network/http.ts';
 import { decodeAs } from '../../api/custom/custom-kind.ts';
@@ -21,7 +23,7 @@ import { celVariables, conditionsHold } from './admission-conditions.ts';
 import { isExempt, matchesSelectors, matchingVersion } from './admission-match.ts';
 import { type Admission, forbid } from './admission-plugin.ts';
 import { type AdmissionResponse, admissionReview, readReview } from './admission-review.ts';
-import { fromVersion, inVersion, reviewOf } from './reviewed-request.ts';
+import { fromVersion, inVersion, postedKind, reviewOf } from './reviewed-request.ts';
 import { callHook, failedPost } from './webhook-call.ts';
 
 export type HookPhase = 'mutating' | 'validating';
@@ -102,6 +104,8 @@ function askNext(server: Server, request: ApiRequest, round: HookRound, admissio
 
 function ask(server: Server, request: ApiRequest, round: HookRound, admission: Admission, index: number): undefined {
   const hook = round.hooks[index]!;
+  const untrusted = rootsProblem(decodeBase64(hook.clientConfig.caBundle ?? '') ?? '');
+  if (untrusted !== undefined) return failed(server, round, hook, `could not get REST client: ${untrusted}`);
   const uid = newUid(server);
   const tag: HookTag = { kind: 'webhook', request: request.call, hook: index, uid };
   const review = reviewOf(admission, versionFor(hook, admission), round.object);
@@ -135,12 +139,13 @@ function judged(
     round.refused ??= internalError(patched.status.message ?? 'the patch does not apply');
     return;
   }
-  const decoded = decodeAs(kind, kind.schema, patched.value);
+  const type = postedKind(request) ?? kind;
+  const decoded = decodeAs(type, type.schema, patched.value);
   if (!decoded.ok) {
     round.refused ??= internalError(decoded.error);
     return;
   }
-  const object = fromVersion(admission, kind, kind.defaults(decoded.value));
+  const object = fromVersion(admission, kind, type.defaults(decoded.value));
   if (!deepEqual(object, round.object)) round.object = object;
 }
 

@@ -3,6 +3,8 @@
  * to `escalate` or `bind`.
  * @source pkg/registry/rbac/{role,rolebinding}/policybased/storage.go, pkg/registry/rbac/validation
  */
+import { objects } from '../../../lib/fields.ts';
+import { semanticEqual } from '../../api/equal.ts';
 import type { Kind } from '../../api/kind.ts';
 import { forbidden, notFound } from '../../api/status.ts';
 import type { KubeObject, PolicyRule, RoleRef, Status } from '../../api/types.ts';
@@ -10,8 +12,20 @@ import type { Attributes, Server, User } from '../memory.ts';
 import { authorize } from './authorization.ts';
 import { ruleAllows, rulesFor, rulesIn, rulesOfRole } from './rbac.ts';
 
-export function refuseEscalation(server: Server, user: User, kind: Kind, object: KubeObject): Status | undefined {
+const EVERYTHING: readonly PolicyRule[] = [
+  { apiGroups: ['*'], resources: ['*'], verbs: ['*'] },
+  { nonResourceURLs: ['*'], verbs: ['*'] },
+];
+
+export function refuseEscalation(
+  server: Server,
+  user: User,
+  kind: Kind,
+  object: KubeObject,
+  old: KubeObject | undefined,
+): Status | undefined {
   if (kind.group !== 'rbac.authorization.k8s.io' || user.groups.includes('system:masters')) return undefined;
+  if (old !== undefined && changesOnlyCollection(object, old)) return undefined;
   const namespace = object.metadata.namespace ?? '';
   const resource = { group: kind.group, resource: kind.plural };
   let rules: readonly PolicyRule[];
@@ -29,10 +43,23 @@ export function refuseEscalation(server: Server, user: User, kind: Kind, object:
     rules = found;
   }
   const missing = missingPermissions(server, user, namespace, rules);
-  if (missing.length === 0) return undefined;
+  if (missing.length === 0) {
+    // An aggregation rule can gather any rule.
+    const aggregates = [object, old].some(
+      (role) => objects(role, 'aggregationRule', 'clusterRoleSelectors').length > 0,
+    );
+    if (!aggregates || missingPermissions(server, user, '', EVERYTHING).length === 0) return undefined;
+    return forbidden(resource, object.metadata.name, 'must have cluster-admin privileges to use the aggregationRule');
+  }
   const groups = user.groups.map((group) => `"${group}"`).join(' ');
   const head = `user "${user.name}" (groups=[${groups}]) is attempting to grant RBAC permissions not currently held:`;
   return forbidden(resource, object.metadata.name, `${head}\n${missing.join('\n')}`);
+}
+
+/** The garbage collector may change owners and finalizers without holding the rules. */
+function changesOnlyCollection(object: KubeObject, old: KubeObject): boolean {
+  const { ownerReferences, finalizers } = old.metadata;
+  return semanticEqual({ ...object, metadata: { ...object.metadata, ownerReferences, finalizers } }, old);
 }
 
 function may(server: Server, user: User, verb: string, resource: string, namespace: string, name: string): boolean {
@@ -60,7 +87,7 @@ function missingPermissions(server: Server, user: User, namespace: string, rules
   const verbs = new Map<string, Set<string>>();
   const lines = new Set<string>();
   for (const rule of rules) {
-    for (const verb of rule.verbs) {
+    for (const verb of rule.verbs ?? []) {
       for (const { text, ...target } of targetsOf(rule))
         if (lacks({ verb, ...target })) verbs.set(text, new Set(verbs.get(text)).add(verb));
       for (const path of rule.nonResourceURLs ?? [])

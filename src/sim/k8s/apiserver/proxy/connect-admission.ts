@@ -6,18 +6,20 @@
 import type { Kind } from '../../api/kind.ts';
 import type { KubeObject } from '../../api/types.ts';
 import type { Admission } from '../admit/admission-plugin.ts';
-import { validatingPolicies } from '../admit/validating-policies.ts';
-import { callWebhooks, type HookPhase, type HookTag, webhookAnswered } from '../admit/webhooks.ts';
+import { consult, consulted } from '../admit/unstored-objects.ts';
+import type { HookTag } from '../admit/webhooks.ts';
 import { subresourceInfo } from '../discover/discovery-resources.ts';
 import type { ApiRequest, Server } from '../memory.ts';
-import { kindOf, refuse } from '../request.ts';
+import { kindOf } from '../request.ts';
 import { proxyRequest } from './kubelet-proxy.ts';
 
 export function connect(server: Server, request: ApiRequest): undefined {
   const kind = kindOf(server, request);
   // Reading a log is not a CONNECT; and an open connection has been admitted already.
-  if (kind === undefined || request.attributes.subresource === 'log' || isOpen(request)) proxyRequest(server, request);
-  else ask(server, request, kind, 'mutating');
+  if (kind === undefined || request.attributes.subresource === 'log' || isOpen(request))
+    return proxyRequest(server, request);
+  const admission = admissionOf(server, request, kind);
+  goOn(admission, consult(admission, optionsOf(request, admission)));
 }
 
 /** A webhook has answered; when all have, the connection is opened or refused. */
@@ -30,34 +32,13 @@ export function connectAnswered(
 ): undefined {
   const kind = kindOf(server, request);
   if (kind === undefined) return;
-  webhookAnswered(server, request, admissionOf(server, request, kind), tag, ok, bodyOrError);
-  goOn(server, request, kind);
-}
-
-function ask(server: Server, request: ApiRequest, kind: Kind, phase: HookPhase): undefined {
   const admission = admissionOf(server, request, kind);
-  const options = optionsOf(request, admission);
-  if (phase === 'validating') {
-    const refused = validatingPolicies(admission, options);
-    if (refused !== undefined) return refuse(request, refused);
-  }
-  if (callWebhooks(server, request, phase, admission, options)) goOn(server, request, kind);
-  else next(server, request, kind, phase);
+  goOn(admission, consulted(admission, tag, ok, bodyOrError));
 }
 
-function goOn(server: Server, request: ApiRequest, kind: Kind): undefined {
-  const { hooks: round } = request;
-  if (round === undefined) return;
-  request.wait = { state: 'consultingWebhooks' };
-  if (round.open > 0) return;
-  request.hooks = undefined;
-  if (round.refused === undefined) next(server, request, kind, round.phase);
-  else refuse(request, round.refused);
-}
-
-function next(server: Server, request: ApiRequest, kind: Kind, phase: HookPhase): undefined {
-  if (phase === 'mutating') ask(server, request, kind, 'validating');
-  else proxyRequest(server, request);
+function goOn({ server, request }: Admission, admitted: KubeObject | undefined): undefined {
+  if (admitted !== undefined) proxyRequest(server, request);
+  else if (request.hooks !== undefined) request.wait = { state: 'consultingWebhooks' };
 }
 
 function isOpen({ http }: ApiRequest): boolean {

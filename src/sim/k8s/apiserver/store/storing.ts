@@ -7,7 +7,7 @@ import type { Kind } from '../../api/kind.ts';
 import { generateName } from '../../api/names.ts';
 import { createTxn, type TxnRequest, type TxnResponse } from '../../api/protocols/etcd.ts';
 import { alreadyExists, generateNameConflict } from '../../api/status.ts';
-import type { KubeObject } from '../../api/types.ts';
+import type { KubeObject, Status } from '../../api/types.ts';
 import { convertTo } from '../convert/conversion.ts';
 import type { ApiRequest, Change, Server } from '../memory.ts';
 import { scaleOf } from '../read/reads.ts';
@@ -32,11 +32,12 @@ export function store(server: Server, request: ApiRequest): undefined {
     return;
   }
   if (isDryRun(request)) {
-    const { group, plural } = kindOfChange(server, request, change);
-    return old === undefined && cached(server.me, change.prefix, change.key) !== undefined
-      ? refuse(request, alreadyExists({ group, resource: plural }, change.object.metadata.name))
-      : answerStored(server, request, change, old?.metadata.resourceVersion);
+    const existing = old === undefined ? cached(server.me, change.prefix, change.key) : undefined;
+    return existing === undefined
+      ? answerStored(server, request, change, old?.metadata.resourceVersion)
+      : refuse(request, nameTaken(kindOfChange(server, request, change), existing));
   }
+  if (change.wrongVersion !== undefined) return refuse(request, change.wrongVersion);
   const key = `${change.prefix}/${change.key}`;
   const isStale = server.me.cache.stale?.has(key) === true;
   if (change.operation === 'UPDATE' && !change.remove) {
@@ -108,7 +109,8 @@ export function stored(server: Server, request: ApiRequest, reply: EtcdAnswer): 
     const { generateName: prefix, name } = change.object.metadata;
     const generated =
       (prefix ?? '') !== '' && (request.http.body as KubeObject | undefined)?.metadata?.name === undefined;
-    if (!generated) return refuse(request, alreadyExists(resource, name));
+    if (!generated)
+      return refuse(request, nameTaken(kind, cached(server.me, change.prefix, change.key) ?? change.object));
     if (++request.attempts >= MAX_NAME_ATTEMPTS) return refuse(request, generateNameConflict(resource, name, 1));
     const next = generateName(prefix ?? '', (n) => Math.floor(server.io.random() * n));
     const object = { ...change.object, metadata: { ...change.object.metadata, name: next } };
@@ -117,6 +119,11 @@ export function stored(server: Server, request: ApiRequest, reply: EtcdAnswer): 
     return;
   }
   request.existing = { object: kv === undefined ? undefined : decodeStored(kv), fresh: true };
+}
+
+function nameTaken({ group, plural }: Kind, { metadata }: KubeObject): Status {
+  const status = alreadyExists({ group, resource: plural }, metadata.name);
+  return metadata.deletionTimestamp ? { ...status, message: `object is being deleted: ${status.message}` } : status;
 }
 
 /** Continues after the stored object has been converted for the client. */

@@ -1,4 +1,4 @@
-/** Warns of new pods and pod templates with an extended resource that a DeviceClass backs, because its devices are never allocated. */
+/** Warns of new or changed pods and pod templates with an extended resource that a DeviceClass backs, because its devices are never allocated. */
 import { at, objects, record } from '../../../lib/fields.ts';
 import { backsResource, NO_ALLOCATION } from '../../api/pods/devices.ts';
 import type { KubeObject } from '../../api/types.ts';

@@ -4,11 +4,12 @@
  * @source staging/src/k8s.io/apiserver/pkg/endpoints/handlers/{create,update,patch}.go, pkg/registry/rest/{create,update}.go
  */
 
+import { text } from '../../../lib/fields.ts';
 import { goQuote } from '../../../lib/go-quote.ts';
 import { formatTime } from '../../../lib/time/time.ts';
 import { decodeAs } from '../../api/custom/custom-kind.ts';
 import { cannotBeHandled, type DecodeResult, strictDecodingError } from '../../api/encoding/decode.ts';
-import { listInsteadOf, wrongCustomType, wrongType } from '../../api/encoding/wrong-type.ts';
+import { groupVersionKindText, listInsteadOf, wrongCustomType, wrongType } from '../../api/encoding/wrong-type.ts';
 import { invalid } from '../../api/field-error.ts';
 import type { Kind } from '../../api/kind.ts';
 import { withManagedFields } from '../../api/managed-fields/ledger.ts';
@@ -18,12 +19,14 @@ import { patchedText, unconvertible } from '../../api/patch/patch-errors.ts';
 import { badRequest, conflict, invalidObject, notFound, unknownError, unsupportedMediaType } from '../../api/status.ts';
 import type { KubeObject, ObjectMeta, Status } from '../../api/types.ts';
 import { shown } from '../convert/served-version.ts';
-import type { ApiRequest, Server } from '../memory.ts';
+import type { ApiRequest, Change, Server } from '../memory.ts';
 import { isDryRun, newUid, refuse, storageKey, warn } from '../request.ts';
 import { cached } from '../watch/watch-cache.ts';
+import { withDistinctOwners } from './duplicate-owners.ts';
 import { asWarnings, fieldComplaints } from './field-complaints.ts';
 import { type Application, applied, ledgerAfterWrite } from './managed-fields.ts';
 import { patchObject } from './patching.ts';
+import { SUBRESOURCE_STRATEGIES } from './subresource-strategies.ts';
 import { isApply } from './write-options.ts';
 
 export type Decoded =
@@ -38,88 +41,100 @@ export function proposeCreate(server: Server, request: ApiRequest, kind: Kind): 
   const given = decoded.object.metadata;
   if (kind.namespaced && (given.namespace ?? '') !== '' && given.namespace !== namespace)
     return refuse(request, wrongNamespace());
-  // The real server's storage refuses this, and a dry run does not reach it.
-  if (/^0*[1-9]\d*$/.test(given.resourceVersion ?? '') && !isDryRun(request)) {
-    return refuse(request, unknownError('resourceVersion should not be set on objects to be created'));
+  request.change = creation(server, request, kind, withDistinctOwners(request, decoded.object, 'sent'));
+}
+
+/** PUT and PATCH of an object, or of a subresource with the same type. */
+export function proposeUpdate(server: Server, request: ApiRequest, kind: Kind): undefined {
+  const { attributes, http } = request;
+  const { subresource, name } = attributes;
+  const sent =
+    http.method === 'PUT' ? atPath(request, kind, decodeBody(request, kind, http.body, kind.schema)) : undefined;
+  if (sent?.ok === false) return refuse(request, sent.status);
+  const key = storageKey(kind, attributes.namespace, name);
+  const old = existingOf(server, request, kind, key);
+  const resource = { group: kind.group, resource: kind.plural };
+  const mayCreate = subresource === '' && (sent === undefined ? isApply(http) : kind.createOnUpdate);
+  if (old === undefined && !mayCreate) return refuse(request, notFound(resource, name));
+  const application = isApply(http) ? applied(server, request, kind, old) : undefined;
+  if (application?.ok === false) return refuse(request, application.status);
+  const wanted = sent ?? atPath(request, kind, patchedObject(request, kind, old, application));
+  if (!wanted.ok) return refuse(request, wanted.status);
+  const given = sent === undefined ? wanted.object : withDistinctOwners(request, wanted.object, 'sent');
+  const other = wrongUid(request, kind, given.metadata, old?.metadata ?? { name, namespace: attributes.namespace });
+  if (other !== undefined) return refuse(request, other);
+  if (old === undefined) {
+    const { uid } = given.metadata;
+    const detail = `uid mismatch: the provided object specified uid ${uid}, and no existing object was found`;
+    if (uid) return refuse(request, conflict(resource, name, detail));
+    request.change = creation(server, request, kind, given, application);
+    return;
   }
-  const metadata = newMetadata(server, kind, namespace, given);
-  const object = kind.defaults({ ...decoded.object, metadata });
+  const whole = kind.defaults({ ...given, metadata: keptMetadata(given.metadata, old.metadata) });
+  const object = SUBRESOURCE_STRATEGIES.get(subresource)?.prepare(whole, old, server.io.wallMs()) ?? whole;
   request.change = {
+    operation: 'UPDATE',
+    prefix: kind.storagePrefix,
+    subresource,
+    key,
+    old,
+    object,
+    ledger: application
+      ? application.ledger
+      : ledgerAfterWrite(server, request, kind, old, object, given.metadata.managedFields ?? undefined),
+    remove: false,
+    status: 200,
+    wrongVersion: wrongVersion(request, kind, given.metadata, old),
+  };
+}
+
+function creation(server: Server, request: ApiRequest, kind: Kind, given: KubeObject, application?: Applied): Change {
+  const { namespace } = request.attributes;
+  const metadata = newMetadata(server, kind, namespace, given.metadata);
+  const object = kind.defaults({ ...given, metadata });
+  const hasVersion = request.http.method === 'POST' && /^0*[1-9]\d*$/.test(given.metadata.resourceVersion ?? '');
+  return {
     operation: 'CREATE',
     prefix: kind.storagePrefix,
     subresource: '',
     key: storageKey(kind, namespace, metadata.name),
     old: undefined,
     object,
-    ledger: ledgerAfterWrite(server, request, kind, undefined, object, given.managedFields),
+    ledger: application
+      ? application.ledger
+      : ledgerAfterWrite(server, request, kind, undefined, object, given.metadata.managedFields ?? undefined),
     remove: false,
     status: 201,
+    wrongVersion: hasVersion ? unknownError('resourceVersion should not be set on objects to be created') : undefined,
   };
 }
 
-/** PUT and PATCH of an object, or of a subresource with the same type. */
-export function proposeUpdate(server: Server, request: ApiRequest, kind: Kind): undefined {
-  const { attributes, http } = request;
-  const key = storageKey(kind, attributes.namespace, attributes.name);
-  const old = existingOf(server, request, kind, key);
-  const patching = http.method === 'PATCH';
-  if (old === undefined) {
-    if (attributes.subresource === '' && (patching ? isApply(http) : kind.createOnUpdate)) {
-      return createByUpdate(server, request, kind, key);
-    }
-    return refuse(request, notFound({ group: kind.group, resource: kind.plural }, attributes.name));
-  }
-  const application = isApply(http) ? applied(server, request, kind, old) : undefined;
-  const wanted = patching
-    ? patchedObject(request, kind, old, application)
-    : decodeBody(request, kind, http.body, kind.schema);
-  if (!wanted.ok) return refuse(request, wanted.status);
-  const given = wanted.object.metadata;
-  if (refuseWrongName(request, given.name)) return;
-  if (kind.namespaced && (given.namespace ?? '') !== '' && given.namespace !== attributes.namespace) {
-    return refuse(request, wrongNamespace());
-  }
-  const version = given.resourceVersion ?? '';
-  const unset = version === '' || version === '0';
-  if (unset && !kind.unconditionalUpdate && !patching) {
-    const error = invalid('metadata.resourceVersion', 0, 'must be specified for an update');
-    return refuse(request, invalidObject({ group: kind.group, kind: kind.plural }, attributes.name, [error]));
-  }
-  if (!unset && !/^\d+$/.test(version)) {
-    return refuse(request, unknownError(`strconv.ParseUint: parsing ${goQuote(version)}: invalid syntax`));
-  }
-  if (!unset && version !== old.metadata.resourceVersion) {
-    return refuse(request, conflict({ group: kind.group, resource: kind.plural }, attributes.name));
-  }
-  const other = wrongUid(request, kind, given, old);
-  if (other !== undefined) return refuse(request, other);
-  const object = kind.defaults({ ...wanted.object, metadata: keptMetadata(given, old.metadata) });
-  request.change = {
-    operation: 'UPDATE',
-    prefix: kind.storagePrefix,
-    subresource: attributes.subresource,
-    key,
-    old,
-    object,
-    ledger:
-      application?.ok === true
-        ? application.ledger
-        : ledgerAfterWrite(server, request, kind, old, object, given.managedFields ?? undefined),
-    remove: false,
-    status: 200,
-  };
+/** Why the `resourceVersion` that the client has sent does not allow an update of this object. */
+export function wrongVersion(
+  { attributes: { name, subresource }, http }: ApiRequest,
+  { group, plural, unconditionalUpdate }: Kind,
+  { resourceVersion: version = '' }: ObjectMeta,
+  old: KubeObject,
+): Status | undefined {
+  if (version === old.metadata.resourceVersion) return undefined;
+  if (!/^\d*$/.test(version)) return unknownError(`strconv.ParseUint: parsing ${goQuote(version)}: invalid syntax`);
+  if (version !== '' && version !== '0') return conflict({ group, resource: plural }, name);
+  if (unconditionalUpdate || http.method === 'PATCH' || subresource === 'scale') return undefined;
+  const error = invalid('metadata.resourceVersion', 0, 'must be specified for an update');
+  return invalidObject({ group, kind: plural }, name, [error]);
 }
 
-/** Refuses an object whose name differs from the one in the path. */
-export function refuseWrongName(request: ApiRequest, name = ''): boolean {
-  const wanted = request.attributes.name;
-  if (name === wanted) return false;
+/** Refuses an object whose namespace or name differs from the one in the path. */
+export function atPath({ attributes }: ApiRequest, { namespaced }: Kind, decoded: Decoded): Decoded {
+  if (!decoded.ok) return decoded;
+  const { name = '', namespace } = decoded.object.metadata;
+  if (namespaced && namespace && namespace !== attributes.namespace) return { ok: false, status: wrongNamespace() };
+  if (name === attributes.name) return decoded;
   const text =
     name === ''
-      ? `the name of the object (${wanted} based on URL) was undeterminable: name must be provided`
-      : `the name of the object (${name}) does not match the name on the URL (${wanted})`;
-  refuse(request, badRequest(text));
-  return true;
+      ? `the name of the object (${attributes.name} based on URL) was undeterminable: name must be provided`
+      : `the name of the object (${name}) does not match the name on the URL (${attributes.name})`;
+  return { ok: false, status: badRequest(text) };
 }
 
 /** The existing object: from the watch cache, or from etcd if an attempt with the cached one failed. */
@@ -164,7 +179,23 @@ export function decodeBody(
     const text = `the API version in the data (${apiVersion}) does not match the expected API version (${kind.apiVersion})`;
     return { ok: false, status: badRequest(text) };
   }
-  return accepted(request, kind, decodeAs(kind, schema, given, isApply(request.http)), refused);
+  const decoded = decodeAs(kind, schema, given, isApply(request.http));
+  if (!decoded.ok && isApply(request.http) && kind.custom === undefined)
+    return { ok: false, status: unconvertibleApply(request, kind, decoded.error) };
+  return accepted(request, kind, decoded, refused);
+}
+
+/** An applied value that has the right type but not the right format, such as a quantity or a time. */
+function unconvertibleApply(
+  { http }: ApiRequest,
+  { apiVersion, kind }: Pick<Kind, 'apiVersion' | 'kind'>,
+  error: string,
+): Status {
+  const [namespace, name] = ['namespace', 'name'].map((field) => text(http.body, 'metadata', field));
+  const type = groupVersionKindText({ apiVersion, kind });
+  return unknownError(
+    `failed to convert new object (${namespace}/${name}; ${type}) to proper version: unable to convert unstructured object to ${type}: ${error}`,
+  );
 }
 
 /** The decoded object, or its refusal. Unknown and duplicate fields: Strict refuses, Warn (default) warns, Ignore ignores them. */
@@ -200,44 +231,22 @@ const BODY_TYPES: ReadonlySet<string> = new Set([
   'application/vnd.kubernetes.protobuf',
 ]);
 
-function createByUpdate(server: Server, request: ApiRequest, kind: Kind, key: string): undefined {
-  const { attributes, http } = request;
-  const application = isApply(http) ? applied(server, request, kind, undefined) : undefined;
-  if (application?.ok === false) return refuse(request, application.status);
-  const decoded = decodeBody(request, kind, application?.object ?? http.body, kind.schema);
-  if (!decoded.ok) return refuse(request, decoded.status);
-  const { name } = decoded.object.metadata;
-  if (refuseWrongName(request, application === undefined ? name || attributes.name : name)) return;
-  const given = { ...decoded.object.metadata, name: attributes.name };
-  if ((given.uid ?? '') !== '') {
-    const detail = `uid mismatch: the provided object specified uid ${given.uid}, and no existing object was found`;
-    return refuse(request, conflict({ group: kind.group, resource: kind.plural }, attributes.name, detail));
-  }
-  const metadata = newMetadata(server, kind, attributes.namespace, given);
-  const object = kind.defaults({ ...decoded.object, metadata });
-  request.change = {
-    operation: 'CREATE',
-    prefix: kind.storagePrefix,
-    subresource: '',
-    key,
-    old: undefined,
-    object,
-    ledger:
-      application === undefined
-        ? ledgerAfterWrite(server, request, kind, undefined, object, given.managedFields ?? undefined)
-        : application.ledger,
-    remove: false,
-    status: 201,
-  };
-}
-
+type Applied = Extract<Application, { ok: true }>;
 type Type = Pick<Kind, 'kind' | 'version' | 'apiVersion' | 'schema' | 'custom' | 'conversion' | 'undecodable'>;
 
-/** The object after the request's patch. */
-export function patchedObject(request: ApiRequest, kind: Type, old: KubeObject, application?: Application): Decoded {
+/** The object after the request's patch. Only server-side apply works without an old object. */
+export function patchedObject(
+  request: ApiRequest,
+  kind: Type,
+  old: KubeObject | undefined,
+  application?: Applied,
+): Decoded {
+  if (application !== undefined && application.object === old) return application;
+  if (application !== undefined || old === undefined)
+    return decodeBody(request, kind, application?.object, kind.schema);
   const { body, contentType = '' } = request.http;
   const before = shown(kind, old);
-  const patched = application ?? patchObject(contentType, body, before, kind);
+  const patched = patchObject(contentType, body, before, kind);
   if (!patched.ok || patched.object === old) return patched;
   const type = patchTypeOf(contentType);
   if (type === undefined) return decodeBody(request, kind, patched.object, kind.schema);
@@ -287,7 +296,7 @@ function newMetadata(server: Server, kind: Kind, namespace: string, given: Objec
 }
 
 /** Metadata of an updated object: immutable fields keep their values. */
-export function keptMetadata(given: ObjectMeta, old: ObjectMeta): ObjectMeta {
+function keptMetadata(given: ObjectMeta, old: ObjectMeta): ObjectMeta {
   if (given === old) return old;
   if (given.managedFields !== undefined || given.selfLink !== undefined) {
     const { managedFields: _managed, selfLink: _link, ...rest } = given;
@@ -315,7 +324,7 @@ export function decodeInNamespace(request: ApiRequest, type: Type): Decoded {
   return given && given !== request.attributes.namespace ? { ok: false, status: wrongNamespace() } : decoded;
 }
 
-export function wrongNamespace(): Status {
+function wrongNamespace(): Status {
   return badRequest('the namespace of the provided object does not match the namespace sent on the request');
 }
 
@@ -324,12 +333,12 @@ export function wrongUid(
   request: ApiRequest,
   kind: Kind,
   { uid }: ObjectMeta,
-  { metadata }: KubeObject,
+  metadata: ObjectMeta,
 ): Status | undefined {
   if (request.http.method === 'PATCH' || !uid || uid === metadata.uid) return undefined;
   // A dry run does not reach the storage, which adds the prefix.
   const prefix = isDryRun(request) ? kind.storagePrefix.replace('/registry', '') : kind.storagePrefix;
   const key = storageKey(kind, metadata.namespace ?? '', metadata.name);
-  const detail = `StorageError: invalid object, Code: 4, Key: ${prefix}/${key}, ResourceVersion: 0, AdditionalErrorMsg: Precondition failed: UID in precondition: ${uid}, UID in object meta: ${metadata.uid}`;
+  const detail = `StorageError: invalid object, Code: 4, Key: ${prefix}/${key}, ResourceVersion: 0, AdditionalErrorMsg: Precondition failed: UID in precondition: ${uid}, UID in object meta: ${metadata.uid ?? ''}`;
   return conflict({ group: kind.group, resource: kind.plural }, metadata.name, detail);
 }

@@ -6,14 +6,14 @@ import { formatTime } from '../../../lib/time/time.ts';
 import type { FieldError } from '../../api/field-error.ts';
 import type { Kind } from '../../api/kind.ts';
 import { invalidObject } from '../../api/status.ts';
-import type { KubeObject, Pod, Status } from '../../api/types.ts';
+import type { KubeObject, Status } from '../../api/types.ts';
 import { validateAdminAccess } from '../../api/validation/devices/admin-access.ts';
-import { prepareResize, validateResize } from '../../api/validation/pods/pod-resize.ts';
 import { privilegedContainers } from '../admit/privileged-containers.ts';
 import type { ApiRequest, Change, Server } from '../memory.ts';
 import { isDryRun, kindOf, warn } from '../request.ts';
 import { cached } from '../watch/watch-cache.ts';
 import { allocateService } from './service-allocation.ts';
+import { SUBRESOURCE_STRATEGIES } from './subresource-strategies.ts';
 
 type Prepared = Pick<Change, 'object' | 'also'> & { readonly refused?: Status | undefined };
 
@@ -30,7 +30,10 @@ export function prepare(server: Server, request: ApiRequest, kind: Kind, change:
   const addWarning = (text: string) => warn(request, text);
   const allocated = (wanted: KubeObject) => allocateService(server, kind, wanted, old, isDryRun(request));
   const validated = (prepared: Prepared, errorsOf: (object: KubeObject) => readonly FieldError[]): Prepared => {
-    const errors = prepared.refused === undefined ? errorsOf(prepared.object) : [];
+    if (prepared.refused !== undefined) return prepared;
+    let errors = errorsOf(prepared.object);
+    if (!me.options.allowPrivileged && subresource !== 'status')
+      errors = [...errors, ...privilegedContainers(kind, prepared.object, old)];
     if (errors.length === 0) return prepared;
     return { object, refused: invalidObject(kind, (old ?? prepared.object).metadata.name, errors) };
   };
@@ -38,7 +41,6 @@ export function prepare(server: Server, request: ApiRequest, kind: Kind, change:
     return validated(allocated(kind.prepareCreate(requestedBy(request, kind, object))), (created) => [
       ...adminAccessErrors(created),
       ...rules.validate(created),
-      ...(me.options.allowPrivileged ? [] : privilegedContainers(created)),
     ]);
   if (operation === 'DELETE' || old === undefined || change.remove) return { object };
   switch (subresource) {
@@ -52,12 +54,13 @@ export function prepare(server: Server, request: ApiRequest, kind: Kind, change:
         ...adminAccessErrors(updated, old),
         ...kind.validateStatusUpdate(updated, old, addWarning),
       ]);
-    case 'resize':
-      return validated({ object: prepareResize(object as Pod, old as Pod) }, (pod) =>
-        validateResize(pod as Pod, old as Pod),
+    default: {
+      const strategy = SUBRESOURCE_STRATEGIES.get(subresource);
+      if (strategy === undefined) return { object };
+      return validated({ object: strategy.prepare(object, old, io.wallMs()) }, (updated) =>
+        strategy.validate(updated, old),
       );
-    default:
-      return { object };
+    }
   }
 }
 

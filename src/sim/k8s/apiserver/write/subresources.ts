@@ -1,13 +1,10 @@
 /**
- * Writes to subresources other than `status`: scale, binding, eviction, token, finalize, approval,
- * ephemeralcontainers, resize.
+ * Chooses the handler of a write to a subresource other than `status`, and handles scale, binding and eviction.
  * @source pkg/registry/core/pod/storage/{storage,eviction}.go, pkg/registry/core/serviceaccount/storage/token.go
  */
 
-import { record } from '../../../lib/fields.ts';
-import { goQuote } from '../../../lib/go-quote.ts';
+import { record, text } from '../../../lib/fields.ts';
 import { formatTime } from '../../../lib/time/time.ts';
-import { semanticEqual } from '../../api/equal.ts';
 import {
   aggregateText,
   type FieldError,
@@ -17,19 +14,11 @@ import {
   required,
 } from '../../api/field-error.ts';
 import type { Kind } from '../../api/kind.ts';
-import { withConditions } from '../../api/kinds/access/certificatesigningrequests.ts';
-import { bindings } from '../../api/kinds/cluster/bindings.ts';
 import { LEDGER, type Ledger, ledgerWith, managersOf } from '../../api/managed-fields/ledger.ts';
 import { writtenOf } from '../../api/managed-fields/reset-fields.ts';
 import { managersAfterScale, managersOfScale } from '../../api/managed-fields/scale.ts';
-import {
-  pushComplaints,
-  validateKubeFinalizers,
-  validateMetadata,
-  validateMetadataUpdate,
-  validateNonNegative,
-} from '../../api/metadata.ts';
-import { isQualifiedName, nameIsDnsSubdomain } from '../../api/names.ts';
+import { validateKubeFinalizers, validateMetadata, validateNonNegative } from '../../api/metadata.ts';
+import { nameIsDnsSubdomain } from '../../api/names.ts';
 import {
   badNameParameter,
   badRequest,
@@ -40,29 +29,24 @@ import {
   success,
   unknownError,
 } from '../../api/status.ts';
-import type { Binding, CertificateSigningRequest, Condition, KubeObject, Pod, Status } from '../../api/types.ts';
-import { validateSigningStatus } from '../../api/validation/certificate-validation.ts';
-import { textsIn } from '../../api/validation/fields.ts';
-import { prepareResize } from '../../api/validation/pods/pod-resize.ts';
-import { validateEphemeralUpdate } from '../../api/validation/pods/pod-update.ts';
+import type { Condition, KubeObject, Pod, Status } from '../../api/types.ts';
+import { admitPosted } from '../admit/posted-objects.ts';
 import type { ApiRequest, Change, Server } from '../memory.ts';
 import { scaleOf } from '../read/reads.ts';
 import { refuse, storageKey } from '../request.ts';
 import { mustKind } from '../resources.ts';
 import { type DeleteOptions, deletionOf, preconditionConflict, wrongOptions } from './deletion.ts';
 import { chargeBudget } from './eviction.ts';
-import { applied, applyTo, ledgerAfterWrite, managersBefore } from './managed-fields.ts';
-import { patchObject } from './patching.ts';
+import { applyTo, ledgerAfterWrite, managersBefore } from './managed-fields.ts';
 import {
+  atPath,
   type Decoded,
   decodeBody,
-  decodeInNamespace,
   existingOf,
-  keptMetadata,
   patchedObject,
-  refuseWrongName,
-  wrongNamespace,
+  proposeUpdate,
   wrongUid,
+  wrongVersion,
 } from './proposal.ts';
 import { answerTokenRequest } from './token-request.ts';
 import { isApply } from './write-options.ts';
@@ -71,16 +55,24 @@ const PODS = '/registry/pods';
 
 type Handler = (server: Server, request: ApiRequest, kind: Kind) => undefined;
 
+/** Runs a handler after admission has accepted the Binding, Eviction or TokenRequest. */
+const admitted =
+  (handle: (server: Server, request: ApiRequest, posted: KubeObject) => undefined): Handler =>
+  (server, request, kind) => {
+    if (request.posted === undefined) admitPosted(server, request, kind);
+    if (request.posted !== undefined) handle(server, request, request.posted);
+  };
+
 const CHANGING = ['update', 'patch'];
 const HANDLERS: Readonly<Record<string, readonly [verbs: readonly string[], handle: Handler]>> = {
   scale: [CHANGING, scale],
-  binding: [['create'], bind],
-  eviction: [['create'], evict],
-  token: [['create'], answerTokenRequest],
-  finalize: [['update'], finalize],
-  approval: [CHANGING, approve],
-  ephemeralcontainers: [CHANGING, ephemeral],
-  resize: [CHANGING, resize],
+  binding: [['create'], admitted(bind)],
+  eviction: [['create'], admitted(evict)],
+  token: [['create'], admitted(answerTokenRequest)],
+  finalize: [['update'], proposeUpdate],
+  approval: [CHANGING, proposeUpdate],
+  ephemeralcontainers: [CHANGING, proposeUpdate],
+  resize: [CHANGING, proposeUpdate],
 };
 
 export function proposeSubresource(server: Server, request: ApiRequest, kind: Kind): undefined {
@@ -91,29 +83,29 @@ export function proposeSubresource(server: Server, request: ApiRequest, kind: Ki
 }
 
 function scale(server: Server, request: ApiRequest, kind: Kind): undefined {
+  const { http, attributes } = request;
+  const sent =
+    http.method === 'PUT' ? atPath(request, kind, decodeBody(request, SCALE, http.body, SCALE.schema)) : undefined;
+  if (sent?.ok === false) return refuse(request, sent.status);
   const old = found(server, request, kind);
   if (old === undefined || kind.scale === undefined) return;
   const before = scaleOf(kind, old);
-  const { http, attributes } = request;
   let ledger: Ledger | undefined;
   let decoded: Decoded;
-  if (isApply(http)) {
+  if (sent !== undefined) decoded = sent;
+  else if (isApply(http)) {
     const managers = managersBefore(server, request, kind, old);
     const result = applyTo(server, request, SCALE, before, managersOfScale(managers, kind));
     if (!result.ok) return refuse(request, result.status);
     decoded = decodeBody(request, SCALE, result.object, SCALE.schema);
     ledger = ledgerWith(writtenOf(kind), managersAfterScale(managers, result.managers, kind));
-  } else if (http.method === 'PATCH') {
+  } else {
     const managers = ledgerWith(SCALE, managersOfScale(managersOf(old), kind));
     decoded = patchedObject(request, SCALE, { ...before, [LEDGER]: managers });
-  } else decoded = decodeInNamespace(request, SCALE);
-  if (!decoded.ok) return refuse(request, decoded.status);
-  if (refuseWrongName(request, decoded.object.metadata.name)) return;
-  const version = decoded.object.metadata.resourceVersion ?? '';
-  if (version !== '' && version !== old.metadata.resourceVersion) {
-    return refuse(request, conflict({ group: kind.group, resource: kind.plural }, attributes.name));
   }
-  const other = wrongUid(request, kind, decoded.object.metadata, old);
+  decoded = atPath(request, kind, decoded);
+  if (!decoded.ok) return refuse(request, decoded.status);
+  const other = wrongUid(request, kind, decoded.object.metadata, old.metadata);
   if (other !== undefined) return refuse(request, other);
   const replicas = (decoded.object['spec'] as { readonly replicas?: number } | undefined)?.replicas ?? 0;
   // For a custom resource, the validation of the whole object reports this.
@@ -130,7 +122,8 @@ function scale(server: Server, request: ApiRequest, kind: Kind): undefined {
     return refuse(request, invalidObject({ group: 'autoscaling', kind: 'Scale' }, attributes.name, errors));
   const object = kind.scale.withReplicas(old, replicas);
   ledger ??= ledgerAfterWrite(server, request, kind, old, object);
-  request.change = { ...update(kind, request, old, object), ledger };
+  const wrong = wrongVersion(request, kind, decoded.object.metadata, old);
+  request.change = { ...update(kind, request, old, object), ledger, wrongVersion: wrong };
 }
 
 const SCALE = {
@@ -143,19 +136,16 @@ const SCALE = {
 };
 
 /** POST of a Binding: assigns the pod to a node; this cannot be changed later. */
-function bind(server: Server, request: ApiRequest): undefined {
+function bind(server: Server, request: ApiRequest, binding: KubeObject): undefined {
   const pods = mustKind(server.me, PODS);
-  const decoded = decodeInNamespace(request, bindings);
-  if (!decoded.ok) return refuse(request, decoded.status);
-  const body = request.http.body as Binding | undefined;
-  const name = request.attributes.name === '' ? (body?.metadata?.name ?? '') : request.attributes.name;
+  const { name = '', annotations } = binding.metadata;
   const { namespace } = request.attributes;
-  const target = body?.target?.name ?? '';
-  if ((body?.metadata?.name ?? '') !== name) {
+  const target = text(binding, 'target', 'name');
+  if (request.attributes.name !== '' && request.attributes.name !== name) {
     return refuse(request, badRequest('name in URL does not match name in Binding object'));
   }
   const wrong: FieldError[] = [];
-  const { kind = '' } = body?.target ?? {};
+  const kind = text(binding, 'target', 'kind');
   if (kind !== '' && kind !== 'Node') wrong.push(notSupported('target.kind', kind, ['Node', '<empty>']));
   if (target === '') wrong.push(required('target.name'));
   if (wrong.length > 0) return refuse(request, unknownError(aggregateText(wrong.map(fieldErrorText))));
@@ -166,8 +156,7 @@ function bind(server: Server, request: ApiRequest): undefined {
   // The older path `bindings` does not name the pod, so a refusal cannot read it again.
   if (request.attributes.name === '') request.existing = { object: pod, fresh: true };
   const resource = { group: '', resource: 'pods/binding' };
-  const otherPod =
-    request.attributes.name !== '' && body?.metadata ? wrongUid(request, pods, body.metadata, pod) : undefined;
+  const otherPod = request.attributes.name === '' ? undefined : wrongUid(request, pods, binding.metadata, pod.metadata);
   if (otherPod !== undefined) return refuse(request, otherPod);
   if (pod.metadata.deletionTimestamp !== undefined) {
     return refuse(request, conflict(resource, name, `pod ${name} is being deleted, cannot be assigned to a host`));
@@ -184,7 +173,6 @@ function bind(server: Server, request: ApiRequest): undefined {
     lastProbeTime: null,
     lastTransitionTime: formatTime(server.io.wallMs()),
   };
-  const annotations = body?.metadata?.annotations;
   const metadata =
     annotations === undefined
       ? pod.metadata
@@ -223,8 +211,6 @@ export function withCondition(
   return others.map((one, i) => (i === at ? next : one));
 }
 
-const EVICTION = { kind: 'Eviction', version: 'v1', apiVersion: 'policy/v1', schema: 'policy.Eviction' };
-
 function wrongEviction({ attributes, http }: ApiRequest, options: DeleteOptions): Status | undefined {
   const unsafe = 'ignoreStoreReadErrorWithClusterBreakingPotential';
   if (options[unsafe] === true) {
@@ -241,17 +227,13 @@ function wrongEviction({ attributes, http }: ApiRequest, options: DeleteOptions)
 }
 
 /** The eviction API: a deletion that a PodDisruptionBudget can refuse. */
-function evict(server: Server, request: ApiRequest): undefined {
+function evict(server: Server, request: ApiRequest, eviction: KubeObject): undefined {
   const pods = mustKind(server.me, PODS);
   const { namespace, name } = request.attributes;
   const key = storageKey(pods, namespace, name);
-  const isBeta = record(request.http.body)['apiVersion'] === 'policy/v1beta1';
-  const decoded = decodeInNamespace(request, isBeta ? { ...EVICTION, apiVersion: 'policy/v1beta1' } : EVICTION);
-  if (!decoded.ok) return refuse(request, decoded.status);
-  if (decoded.object.metadata.name !== name)
+  if (eviction.metadata.name !== name)
     return refuse(request, badRequest('name in URL does not match name in Eviction object'));
-  const body = request.http.body as { readonly deleteOptions?: DeleteOptions | null } | undefined;
-  const options = body?.deleteOptions ?? {};
+  const options: DeleteOptions = record(eviction, 'deleteOptions');
   const wrong = wrongEviction(request, options) ?? wrongOptions(options);
   if (wrong !== undefined) return refuse(request, wrong);
   const pod = existingOf(server, request, pods, key) as Pod | undefined;
@@ -274,121 +256,6 @@ function evict(server: Server, request: ApiRequest): undefined {
     change === undefined
       ? { ...update(pods, request, pod, marked), status: 201, reply }
       : { ...change, old: pod, status: 201, reply };
-}
-
-/** Takes the metadata and the finalizers in the spec of a Namespace. */
-function finalize(server: Server, request: ApiRequest, kind: Kind): undefined {
-  const old = found(server, request, kind);
-  const wanted = old && wantedObject(server, request, kind, old);
-  if (old === undefined || wanted === undefined) return;
-  const metadata = keptMetadata(wanted.object.metadata, old.metadata);
-  const object = kind.defaults({ ...old, metadata, spec: wanted.object['spec'] });
-  const errors = [...validateMetadataUpdate(object.metadata, old.metadata)];
-  const finalizers = textsIn(record(object['spec'])['finalizers']);
-  for (const [i, name] of finalizers.entries())
-    pushComplaints(errors, `spec.finalizers[${i}]`, name, isQualifiedName(name));
-  validateKubeFinalizers(errors, finalizers, (i) => `spec.finalizers[${i}]`);
-  if (errors.length > 0) return refuse(request, invalidObject(kind, old.metadata.name, errors));
-  request.change = written(server, request, kind, old, object, wanted);
-}
-
-/** Takes the metadata and the conditions of a CertificateSigningRequest. */
-function approve(server: Server, request: ApiRequest, kind: Kind): undefined {
-  const old = found(server, request, kind) as CertificateSigningRequest | undefined;
-  const wanted = old && wantedObject(server, request, kind, old);
-  if (old === undefined || wanted === undefined) return;
-  const { metadata, status } = wanted.object as CertificateSigningRequest;
-  const decided = withConditions(old, status?.conditions, formatTime(server.io.wallMs()));
-  const object = { ...decided, metadata: keptMetadata(metadata, old.metadata) };
-  const errors = [
-    ...validateSigningStatus(object, old, true),
-    ...validateMetadataUpdate(object.metadata, old.metadata),
-  ];
-  if (errors.length > 0) return refuse(request, invalidObject(kind, old.metadata.name, errors));
-  request.change = written(server, request, kind, old, object, wanted);
-}
-
-function ephemeral(server: Server, request: ApiRequest, kind: Kind): undefined {
-  const old = found(server, request, kind) as Pod | undefined;
-  if (old === undefined) return;
-  const wanted = wantedObject(server, request, kind, old);
-  if (wanted === undefined) return;
-  const containers = (kind.defaults(wanted.object) as Pod).spec.ephemeralContainers ?? [];
-  if (semanticEqual(containers, old.spec.ephemeralContainers ?? [])) {
-    request.change = written(server, request, kind, old, old, wanted);
-    return;
-  }
-  const generation = (old.metadata.generation ?? 0) + 1;
-  const object: Pod = {
-    ...old,
-    metadata: { ...old.metadata, generation },
-    spec: { ...old.spec, ephemeralContainers: containers },
-  };
-  const errors = validateEphemeralUpdate(object, old);
-  if (errors.length > 0) return refuse(request, invalidObject(kind, old.metadata.name, errors));
-  request.change = written(server, request, kind, old, object, wanted);
-}
-
-function resize(server: Server, request: ApiRequest, kind: Kind): undefined {
-  const old = found(server, request, kind) as Pod | undefined;
-  if (old === undefined) return;
-  const wanted = wantedObject(server, request, kind, old);
-  if (wanted === undefined) return;
-  const object = prepareResize(kind.defaults(wanted.object) as Pod, old);
-  request.change = written(server, request, kind, old, object, wanted);
-}
-
-interface Wanted {
-  readonly object: KubeObject;
-  /** The managed fields after a server-side apply. */
-  readonly application: { readonly ledger: Ledger | undefined } | undefined;
-}
-
-/** The change a client's write makes, with the managed fields after it. */
-function written(
-  server: Server,
-  request: ApiRequest,
-  kind: Kind,
-  old: KubeObject,
-  object: KubeObject,
-  { application }: Wanted,
-): Change {
-  const ledger = application === undefined ? ledgerAfterWrite(server, request, kind, old, object) : application.ledger;
-  return { ...update(kind, request, old, object), ledger };
-}
-
-function wantedObject(server: Server, request: ApiRequest, kind: Kind, old: KubeObject): Wanted | undefined {
-  const { http, attributes } = request;
-  let body: unknown = http.body;
-  let application: Wanted['application'];
-  if (http.method === 'PATCH') {
-    const result = isApply(http) ? applied(server, request, kind, old) : undefined;
-    const patched = result ?? patchObject(http.contentType ?? '', http.body, old, kind);
-    if (!patched.ok) {
-      refuse(request, patched.status);
-      return undefined;
-    }
-    body = patched.object;
-    if (result?.ok === true) application = result;
-  }
-  const decoded = decodeBody(request, kind, body, kind.schema);
-  if (!decoded.ok) {
-    refuse(request, decoded.status);
-    return undefined;
-  }
-  const version = decoded.object.metadata.resourceVersion ?? '';
-  if (!/^\d*$/.test(version))
-    return refuse(request, unknownError(`strconv.ParseUint: parsing ${goQuote(version)}: invalid syntax`));
-  if (version !== '' && version !== old.metadata.resourceVersion) {
-    refuse(request, conflict({ group: kind.group, resource: kind.plural }, attributes.name));
-    return undefined;
-  }
-  const { metadata } = decoded.object;
-  if (refuseWrongName(request, metadata.name)) return undefined;
-  const isElsewhere = kind.namespaced && metadata.namespace && metadata.namespace !== attributes.namespace;
-  const wrong = isElsewhere ? wrongNamespace() : wrongUid(request, kind, metadata, old);
-  if (wrong !== undefined) return refuse(request, wrong);
-  return { object: decoded.object, application };
 }
 
 function found(server: Server, request: ApiRequest, kind: Kind): KubeObject | undefined {

@@ -14,7 +14,7 @@ import { serviceAccountUser } from '../authenticate/authentication.ts';
 import type { ApiRequest, ApiServer, Attributes, Server } from '../memory.ts';
 import { answer, newUid, refuse, warn } from '../request.ts';
 import { cached } from '../watch/watch-cache.ts';
-import { clientMetadata, decodeInNamespace } from './proposal.ts';
+import { clientMetadata } from './proposal.ts';
 
 interface TokenRequestSpec {
   readonly audiences?: readonly string[] | null;
@@ -27,27 +27,19 @@ type BoundReference = Readonly<Partial<Record<'kind' | 'apiVersion' | 'name' | '
 const GROUP = 'authentication.k8s.io';
 const RESOURCES = new Map(Object.entries({ Pod: 'pods', Secret: 'secrets', Node: 'nodes' }));
 
-const TOKEN_REQUEST = {
-  kind: 'TokenRequest',
-  version: 'v1',
-  apiVersion: 'authentication.k8s.io/v1',
-  schema: 'authentication.TokenRequest',
-};
 /** Tokens requested with 3607 s (projected volumes) are valid for a year, so that old clients that never reload them keep working. */
 const WARN_ONLY_BOUND_SECONDS = 3_607;
 const EXTENDED_SECONDS = 365 * 24 * 3_600;
 
-export function answerTokenRequest(server: Server, request: ApiRequest): undefined {
+export function answerTokenRequest(server: Server, request: ApiRequest, asked: KubeObject): undefined {
   const { me, io } = server;
   const { namespace, name } = request.attributes;
-  const decoded = decodeInNamespace(request, TOKEN_REQUEST);
-  if (!decoded.ok) return refuse(request, decoded.status);
   const account = cached(me, '/registry/serviceaccounts', `${namespace}/${name}`);
-  const spec = (decoded.object['spec'] ?? {}) as TokenRequestSpec;
+  const spec = (asked['spec'] ?? {}) as TokenRequestSpec;
   const wantedSeconds = spec.expirationSeconds ?? 3_600;
   const wrong =
-    refuseNodeToken(me, request.attributes, decoded.object) ??
-    wrongAccount(name, decoded.object.metadata, account) ??
+    refuseNodeToken(me, request.attributes, asked) ??
+    wrongAccount(name, asked.metadata, account) ??
     wrongExpiration(wantedSeconds);
   if (wrong !== undefined) return refuse(request, wrong);
   const bound = spec.boundObjectRef;
@@ -87,7 +79,7 @@ export function answerTokenRequest(server: Server, request: ApiRequest): undefin
     kind: 'TokenRequest',
     apiVersion: 'authentication.k8s.io/v1',
     metadata: {
-      ...clientMetadata(decoded.object.metadata),
+      ...clientMetadata(asked.metadata),
       name,
       namespace,
       uid: account?.metadata.uid,

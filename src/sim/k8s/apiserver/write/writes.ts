@@ -5,6 +5,7 @@
 
 import { MILLISECOND } from '../../../lib/units.ts';
 import { deepEqual } from '../../api/equal.ts';
+import type { Kind } from '../../api/kind.ts';
 import type { EtcdKeyValue } from '../../api/protocols/etcd.ts';
 import { methodNotAllowed, resourceNotFound } from '../../api/status.ts';
 import type { KubeObject, Status } from '../../api/types.ts';
@@ -12,6 +13,7 @@ import { admissionOf, runMutatingPlugins, runValidatingPlugins } from '../admit/
 import { forbid, isRefusal, type Refusal } from '../admit/admission-plugin.ts';
 import { chargeQuotas } from '../admit/resource-quota.ts';
 import { callWebhooks } from '../admit/webhooks.ts';
+import { authorize, forbiddenStatus } from '../authorize/authorization.ts';
 import { refuseEscalation } from '../authorize/rbac-escalation.ts';
 import { answerReview, isReview } from '../authorize/reviews.ts';
 import { convertTo } from '../convert/conversion.ts';
@@ -21,6 +23,7 @@ import { askEtcd, type EtcdAnswer, etcdFailure } from '../store/etcd-connection.
 import { decodeStored } from '../watch/watch-cache.ts';
 import { proposeDelete, proposeDeleteCollection } from './deletion.ts';
 import { deviceWarnings } from './device-warnings.ts';
+import { withDistinctOwners } from './duplicate-owners.ts';
 import { existingOf, proposeCreate, proposeUpdate } from './proposal.ts';
 import { prepare } from './strategy.ts';
 import { proposeSubresource } from './subresources.ts';
@@ -123,11 +126,14 @@ export function reread(request: ApiRequest, reply: EtcdAnswer): undefined {
 /** Entry of `validating`: strategy, validation, validating plugins, quotas. */
 export function validate(server: Server, request: ApiRequest): undefined {
   request.wait = undefined;
-  const { change } = request;
-  if (change === undefined) return;
+  if (request.change === undefined) return;
+  const distinct = withDistinctOwners(request, request.change.object, 'admitted');
+  const change = distinct === request.change.object ? request.change : { ...request.change, object: distinct };
   const kind = kindOfChange(server, request, change);
   const { subresource, old } = change;
-  const { refused: wrong, ...stored } = prepare(server, request, kind, change);
+  const early = refusalBeforeStrategy(server, request, kind, change);
+  const { refused: wrong, ...stored } =
+    early === undefined ? prepare(server, request, kind, change) : { refused: early, object: distinct };
   if (wrong !== undefined) {
     refuse(request, wrong);
     if (change.operation === 'UPDATE') retryFresh(server, request);
@@ -137,14 +143,12 @@ export function validate(server: Server, request: ApiRequest): undefined {
   const { object } = stored;
   if (change.operation !== 'DELETE' && (subresource === '' || subresource === 'scale')) {
     for (const warning of kind.warnings(object, old, change.object)) warn(request, warning);
-    if (old === undefined) for (const warning of deviceWarnings(server.me, object)) warn(request, warning);
+    if (old?.metadata.generation !== object.metadata.generation)
+      for (const warning of deviceWarnings(server.me, object)) warn(request, warning);
     if (request.http.trimmed !== true && !isDryRun(request)) warn(request, ownersWarning(kind, object));
   }
-  const escalated =
-    change.remove || change.operation === 'DELETE'
-      ? undefined
-      : refuseEscalation(server, request.attributes.user, kind, object);
-  if (escalated !== undefined) return refuse(request, escalated);
+  const forbidden = old === undefined ? refuseCreateByUpdate(server, request) : undefined;
+  if (forbidden !== undefined) return refuse(request, forbidden);
   const admission = admissionOf(server, request, change);
   const judged = change.operation === 'DELETE' ? undefined : object;
   const refused = runValidatingPlugins(admission, judged);
@@ -156,6 +160,21 @@ export function validate(server: Server, request: ApiRequest): undefined {
   }
   if (callWebhooks(server, request, 'validating', admission, judged)) webhooksAnswered(server, request);
   else chargeQuotas(server, request);
+}
+
+function refusalBeforeStrategy(server: Server, request: ApiRequest, kind: Kind, change: Change): Status | undefined {
+  const { operation, object, old, wrongVersion } = change;
+  if (operation === 'DELETE') return undefined;
+  const escalated = refuseEscalation(server, request.attributes.user, kind, object, old);
+  return escalated ?? (operation === 'UPDATE' ? wrongVersion : undefined);
+}
+
+/** A PUT or an apply that creates the object also needs the verb `create`. */
+function refuseCreateByUpdate({ me }: Server, { attributes }: ApiRequest): Status | undefined {
+  if (attributes.verb === 'create') return undefined;
+  const creation = { ...attributes, verb: 'create' };
+  const { allowed, reason } = authorize(me, creation);
+  return allowed ? undefined : forbiddenStatus(creation, reason);
 }
 
 /** Left out of the trace: too frequent and of no interest. */

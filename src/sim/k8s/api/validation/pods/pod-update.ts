@@ -25,7 +25,8 @@ export function validatePodUpdate(pod: Pod, old: Pod): readonly FieldError[] {
   const errors: FieldError[] = [];
   validateAnnotationUpdate(errors, pod, old);
   if (pod.spec === old.spec) return errors;
-  validatePodSpec(errors, pod.spec, 'spec', { name: pod.metadata.name, isPod: true });
+  const isMirror = pod.metadata.annotations?.[MIRROR_ANNOTATION] !== undefined;
+  validatePodSpec(errors, pod.spec, 'spec', { name: pod.metadata.name, isPod: true, isMirror });
   for (const list of ['containers', 'initContainers'] as const) {
     if (!validateContainerChanges(errors, pod.spec[list] ?? [], old.spec[list] ?? [], `spec.${list}`)) return errors;
   }
