@@ -24,7 +24,7 @@ export function text(description: string, fallback?: string): Shape<string> {
     isOptional: fallback !== undefined,
     read(place) {
       const { value } = place;
-      if (typeof value === 'string' || typeof value === 'number') return plainText(String(value));
+      if (typeof value === 'string' || typeof value === 'number') return plainText(place.typed);
       if (value !== undefined) place.complain('must be text');
       else if (fallback === undefined) place.complain('is missing');
       return fallback ?? '';

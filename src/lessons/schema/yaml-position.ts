@@ -1,8 +1,10 @@
 /** A value in a YAML document with its position, for complaints with file, line and field. */
 
+import { FAILSAFE_SCHEMA } from 'js-yaml';
+import { isRecord } from '../../sim/lib/is-record.ts';
 import { quoteRegex } from '../../sim/lib/regex/quote.ts';
 import { steadyRegex } from '../../sim/lib/regex/steady-regex.ts';
-import { readSettings } from '../../sim/lib/yaml/settings.ts';
+import { readSettings, type Settings } from '../../sim/lib/yaml/settings.ts';
 
 export interface SchemaError {
   readonly file: string;
@@ -10,6 +12,11 @@ export interface SchemaError {
   readonly line: number;
   readonly field: string;
   readonly message: string;
+}
+
+export interface YamlPlace extends Omit<SchemaError, 'message'> {
+  /** The value is a literal block, so its lines are the next ones of the file. */
+  readonly isBlock: boolean;
 }
 
 const MAX_BYTES = 256 * 1024;
@@ -25,8 +32,11 @@ export class YamlPosition {
   readonly value: unknown;
   readonly #source: Source;
   readonly #path: readonly string[];
+  readonly #asTyped: () => unknown;
 
-  constructor(value: unknown, source: Source, path: readonly string[] = []) {
+  /** @param asTyped  gives the value with every scalar as text */
+  constructor(value: unknown, source: Source, path: readonly string[] = [], asTyped = (): unknown => undefined) {
+    this.#asTyped = asTyped;
     this.value = value ?? undefined;
     this.#source = source;
     this.#path = path;
@@ -40,19 +50,35 @@ export class YamlPosition {
       : {};
   }
 
+  /** A scalar as the author typed it: `1.10` and `007` are not `1.1` and `7`. */
+  get typed(): string {
+    const typed = typeof this.value === 'number' ? this.#asTyped() : undefined;
+    return typeof typed === 'string' ? typed : String(this.value);
+  }
+
+  get place(): YamlPlace {
+    const { file, lines } = this.#source;
+    const line = lineOf(lines, this.#path);
+    return { file, line, field: this.#path.join('.'), isBlock: /: +\|[+\d-]*( +#.*)?$/.test(lines[line - 1] ?? '') };
+  }
+
   at(name: string): YamlPosition {
-    return new YamlPosition(this.fields[name], this.#source, [...this.#path, name]);
+    return new YamlPosition(this.fields[name], this.#source, [...this.#path, name], () =>
+      partOf(this.#asTyped(), name),
+    );
   }
 
   item(index: number): YamlPosition {
     const [name = '', ...path] = [...this.#path].reverse();
     const value = Array.isArray(this.value) ? this.value[index] : undefined;
-    return new YamlPosition(value, this.#source, [...path.reverse(), `${name}[${index}]`]);
+    return new YamlPosition(value, this.#source, [...path.reverse(), `${name}[${index}]`], () =>
+      partOf(this.#asTyped(), index),
+    );
   }
 
   complain(message: string): void {
-    const { file, lines, complaints } = this.#source;
-    complaints.push({ file, line: lineOf(lines, this.#path), field: this.#path.join('.'), message });
+    const { file, line, field } = this.place;
+    this.#source.complaints.push({ file, line, field, message });
   }
 }
 
@@ -69,7 +95,15 @@ export function readYaml(file: string, text: string, complaints: SchemaError[]):
   if (!read.ok) return fail(read.line, `is not YAML: ${read.problem}`);
   const { value } = read;
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return fail(1, 'must be a map of fields');
-  return new YamlPosition(value, { file, lines, complaints });
+  let typed: Settings | undefined;
+  return new YamlPosition(value, { file, lines, complaints }, [], () => {
+    typed ??= readSettings(lines.join('\n'), FAILSAFE_SCHEMA);
+    return typed.ok ? typed.value : undefined;
+  });
+}
+
+function partOf(value: unknown, key: string | number): unknown {
+  return Array.isArray(value) ? value[Number(key)] : isRecord(value) ? value[key] : undefined;
 }
 
 /** The line of a path, as far as its keys can be found; from 1. */
