@@ -1,8 +1,8 @@
 /** An incident in progress: the run of its lesson, which also keeps the learner's trail. */
 
+import { jsonOfIncident, packIncident } from '../../shell/laptop/sessions/check/incident.ts';
 import type { Shell } from '../../shell/laptop/shell.ts';
 import { isChange, type World } from '../../sim/cluster/world.ts';
-import { hashText } from '../../sim/kernel/hash.ts';
 import { checkGoal } from '../goals/goal-check.ts';
 import { unseen, updatedGoal } from '../goals/goal-state.ts';
 import { check } from '../goals/goals.ts';
@@ -18,6 +18,7 @@ import { resultLine } from './post-mortem.ts';
 import { requestsLost } from './system-world.ts';
 import { afterCommand, type Trail, withGone } from './trail.ts';
 
+/** `sessions/check/incident.ts` checks its fields, and has the version of its format. */
 interface SavedIncident {
   readonly incident: Incident;
   readonly trail: Trail;
@@ -26,16 +27,9 @@ interface SavedIncident {
 /** The evidence is near the beginning of an output, and `kubectl logs -f` never ends. */
 const MAX_OUTPUT = 1_000_000;
 
-/** As text with its hash, so that damage is noticed without a check of every field. */
-function packed(saved: SavedIncident): string {
-  const text = JSON.stringify(saved);
-  return `${hashText(text)} ${text}`;
-}
-
-/** @returns undefined if there is none, or if it is damaged */
-export function savedIncident(kept: unknown): SavedIncident | undefined {
-  const [, hash, text] = (typeof kept === 'string' && /^(\d+) (.*)$/s.exec(kept)) || [];
-  return text !== undefined && String(hashText(text)) === hash ? JSON.parse(text) : undefined;
+/** @param kept  from a file, whose opening has checked it. @returns undefined if there is none */
+export function savedIncident(kept: string | undefined): SavedIncident | undefined {
+  return kept === undefined ? undefined : JSON.parse(jsonOfIncident(kept));
 }
 
 /** The broken cluster with its unmet goals, for the scene of the post-mortem. */
@@ -104,7 +98,7 @@ export function createIncidentRun(
       run.rewrite({ ...first, ...wordsAfter(incident, trail) });
       return true;
     },
-    keep: () => ({ ...run.keep(), incident: packed({ incident, trail }) }),
+    keep: () => ({ ...run.keep(), incident: packIncident({ incident, trail } satisfies SavedIncident) }),
     atStart: () => trail.end && start,
     linksFound: () => Object.keys(trail.seen).map(Number),
     resultLine: (language) => trail.end && resultLine(incident, trail, trail.end, language),

@@ -12,6 +12,7 @@ import { hashText } from '../../../sim/kernel/hash.ts';
 import { base64ToBytes, bytesToBase64Url, decodeBase64, textOfUtf8 } from '../../../sim/lib/base64.ts';
 import type { FirstSession } from '../../released/simulator-0.1.0.js';
 import { type Damage, damageIn } from './check/damage.ts';
+import { hasNewerIncident } from './check/incident.ts';
 import { decodeDelta, encodeDelta } from './delta.ts';
 import { applyDifference } from './json-difference.ts';
 
@@ -191,8 +192,8 @@ function parse(text: string): Parsed {
     value.format !== 'k8s-descompuesto-session'
   )
     return { ok: false, problem: 'foreign' };
-  if ('version' in value && typeof value.version === 'number' && value.version > SESSION_VERSION)
-    return { ok: false, problem: 'newer' };
+  const isNewer = 'version' in value && typeof value.version === 'number' && value.version > SESSION_VERSION;
+  if (isNewer || hasNewerIncident(value)) return { ok: false, problem: 'newer' };
   const damage = damageIn(value);
   return damage === undefined
     ? { ok: true, session: value as SavedSession | SharedSession }

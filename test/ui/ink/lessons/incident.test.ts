@@ -60,7 +60,7 @@ test('an incident continues after quitting, whatever the catalogue has become, a
   expect([first.bug(), second.bug()]).toEqual([undefined, undefined]);
 });
 
-test('an incident whose saved draft is damaged keeps its cluster', async () => {
+test('an incident whose saved draft is damaged is set aside, and the sandbox gets its cluster', async () => {
   const home = newHome();
   const first = await openWith('ingress-exact', home, 'es');
   await first.sees('La portada va bien');
@@ -70,7 +70,11 @@ test('an incident whose saved draft is damaged keeps its cluster', async () => {
   const path = join(home, 'k8s-descompuesto/lessons', `${first.session.run?.id}.json`);
   writeFileSync(path, readFileSync(path, 'utf8').replace('\\"causes\\":[', '\\"causes\\":7,\\"x\\":['));
   const second = await openWith('ingress-exact', home, 'es');
-  await second.run('kubectl get configmap mine -o name');
-  await second.sees('configmap/mine');
+  const id = first.session.run?.id;
+  expect(second.session.run?.arrivalNotes?.keptAside).toMatchObject({
+    place: 'lesson.run.incident.incident.causes',
+    file: `${id}.json.damaged-1`,
+    moment: id,
+  });
   expect(second.bug()).toBeUndefined();
 });

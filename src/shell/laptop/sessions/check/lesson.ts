@@ -1,5 +1,6 @@
 /** The shape of the learner's progress, which the file of an unfinished lesson has beside the session. */
 import { count, fields, flag, listOf, mapOf, optional, text, textMap, texts } from '../json-shape.ts';
+import { incident } from './incident.ts';
 import { time } from './saved-state.ts';
 
 const localized = fields({ en: text, es: text });
@@ -39,7 +40,14 @@ export const lesson = fields({
   describedAs: text,
   beganAtUs: time,
   inputsBefore: count,
-  run: fields({ state, stepIds: optional(texts), typed: texts, activity: optional(activity), witness }),
+  run: fields({
+    state,
+    stepIds: optional(texts),
+    typed: texts,
+    activity: optional(activity),
+    witness,
+    incident: optional(incident),
+  }),
   commands: listOf(fields({ line: text, atUs: time, inputs: count })),
   solvedAt: optional(text),
 });

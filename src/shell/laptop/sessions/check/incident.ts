@@ -1,0 +1,111 @@
+/** The incident in the file of an unfinished one. It is saved as a text: a hash, a space and JSON. */
+import { hashText } from '../../../../sim/kernel/hash.ts';
+import { isRecord } from '../../../../sim/lib/is-record.ts';
+import {
+  count,
+  fields,
+  flag,
+  listOf,
+  mapOf,
+  number,
+  oneOf,
+  optional,
+  or,
+  type Shape,
+  text,
+  texts,
+  variants,
+} from '../json-shape.ts';
+import { time } from './saved-state.ts';
+
+/** Release 1.1.0 wrote this format without a version. */
+const INCIDENT_VERSION = 1;
+
+export function packIncident(saved: object): string {
+  const json = JSON.stringify({ version: INCIDENT_VERSION, ...saved });
+  return `${hashText(json)} ${json}`;
+}
+
+/** @returns the JSON of a saved incident, unchecked */
+export function jsonOfIncident(packed: string): string {
+  return packed.slice(packed.indexOf(' ') + 1);
+}
+
+/** Only the version is read, because a later one may have other fields and another hash. */
+export function hasNewerIncident(session: unknown): boolean {
+  const field = (value: unknown, name: string) => (isRecord(value) ? value[name] : undefined);
+  const version = field(parsed(field(field(field(session, 'lesson'), 'run'), 'incident')), 'version');
+  return typeof version === 'number' && version > INCIDENT_VERSION;
+}
+
+function parsed(packed: unknown): unknown {
+  try {
+    return typeof packed === 'string' ? JSON.parse(jsonOfIncident(packed)) : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+const languages = { en: text, es: text };
+const localized = fields(languages);
+
+const system = fields({
+  ...{ id: text, title: localized, about: localized, namespace: text, host: text, cluster: text },
+  ...{ roles: mapOf(texts), released: texts, picture: texts, manifests: text, before: text, after: text },
+  journeys: listOf(fields({ ...languages, path: text, send: text, says: text, isOldData: flag })),
+  fences: listOf(fields({ ...languages, path: text, pods: text, port: number })),
+});
+
+const cause = fields({
+  ...languages,
+  ...{ id: text, log: localized, area: text, lesson: text, skills: texts, subject: text },
+  ...{ breaks: text, waitSeconds: number, stopsApi: flag, look: text, shows: text, cure: texts },
+});
+
+const place = { at: text, depth: number };
+const hop = variants('kind', {
+  call: fields({ ...place, to: text, error: text }),
+  answer: fields({ ...place, error: text }),
+  content: fields(place),
+  pods: fields({ ...place, state: oneOf('missing', 'pending', 'unready') }),
+  api: fields(place),
+  fence: fields({ ...place, fence: localized }),
+});
+
+const symptom = fields({
+  kind: oneOf(
+    ...['no-answer', 'refused', 'not-found', 'gateway', 'timeout', 'error', 'wrong-page', 'data'],
+    ...['sometimes', 'write', 'open', 'kubectl', 'release'],
+  ),
+  of: optional(localized),
+  works: optional(localized),
+  status: optional(number),
+});
+
+const content = fields({
+  version: optional(oneOf(INCIDENT_VERSION)),
+  incident: fields({
+    system,
+    causes: listOf(cause),
+    innocent: listOf(fields({ id: text, log: localized, run: text, stays: fields({ target: text }) })),
+    changes: listOf(fields({ script: text, log: localized, minutesBefore: number, waitSeconds: number })),
+    plan: fields({ seed: count, level: count, area: optional(text) }),
+    symptom,
+    hops: listOf(hop),
+    changeLog: listOf(localized),
+    touched: texts,
+  }),
+  trail: fields({
+    beganAtUs: time,
+    commands: count,
+    seen: mapOf(time),
+    needless: listOf(fields({ line: text, inputs: count })),
+    gone: texts,
+    end: optional(fields({ atUs: time, requestsLost: count, help: or(oneOf('none', 'solution'), count) })),
+  }),
+});
+
+export const incident: Shape = (packed) => {
+  if (typeof packed !== 'string') return [];
+  return content(parsed(packed)) ?? (packed.startsWith(`${hashText(jsonOfIncident(packed))} `) ? undefined : []);
+};
