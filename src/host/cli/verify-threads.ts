@@ -3,7 +3,13 @@
 import { once } from 'node:events';
 import { parentPort, Worker, workerData } from 'node:worker_threads';
 import { runTaskTrial, type TaskTrial } from '../../lessons/exam/verify.ts';
-import { type IncidentProof, type IncidentTrial, runIncidentTrial } from '../../lessons/incidents/verify.ts';
+import {
+  type IncidentProof,
+  type IncidentTrial,
+  runIncidentTrial,
+  runSystemTrial,
+  type SystemTrial,
+} from '../../lessons/incidents/verify.ts';
 import { type ExerciseTrial, runExerciseTrial } from '../../lessons/skills/verify.ts';
 import { runTrial, type Trial } from '../../lessons/verify/verify.ts';
 import { loadLazyFilesOnOldNode } from '../../platform/lazy-files.ts';
@@ -13,7 +19,7 @@ import { createJobQueue } from '../nodejs/job-queue.ts';
 
 const ROLE = 'verifier';
 
-export type AnyTrial = Trial | TaskTrial | IncidentTrial | ExerciseTrial;
+export type AnyTrial = Trial | TaskTrial | IncidentTrial | SystemTrial | ExerciseTrial;
 
 export interface Verifiers {
   /** Queues the trial for the next free thread. */
@@ -38,6 +44,7 @@ export function openVerifiers(count: number): Verifiers {
 async function verifyHere(trial: AnyTrial): Promise<IncidentProof> {
   await loadLazyFilesOnOldNode();
   if ('plan' in trial) return runIncidentTrial(trial, nodeFiles);
+  if ('system' in trial) return runSystemTrial(trial, nodeFiles);
   if ('exercise' in trial) return { checks: await runExerciseTrial(trial, nodeFiles) };
   return { checks: await ('task' in trial ? runTaskTrial(trial, nodeFiles) : runTrial(trial, nodeFiles)) };
 }

@@ -13,10 +13,21 @@ import {
   text,
 } from '../schema/shape.ts';
 import type { YamlPosition } from '../schema/yaml-position.ts';
-import type { Catalogue, System } from './incident.ts';
+import type { Catalogue, System, SystemSource } from './incident.ts';
 import { AREAS } from './plan.ts';
 
-const languages = { en: text('In English'), es: text('In Spanish') };
+const languages = { en: optional(text('In English')), es: optional(text('In Spanish')) };
+
+/** A text in one language also stands for the other. */
+function translated<T extends { readonly en: string | undefined; readonly es: string | undefined }>(shape: Shape<T>) {
+  return mapped(shape, (read, place) => {
+    const given = read.en ?? read.es;
+    if (given === undefined) place.complain('needs a text in en or es');
+    return { ...read, en: given ?? '', es: read.es ?? given ?? '' };
+  });
+}
+
+const localized = (description: string) => translated(fields(description, languages));
 const texts = (description: string, least = 0) => list(description, text('A text'), least);
 
 const oneOrMore: Shape<string[]> = {
@@ -54,16 +65,16 @@ const fence = mapped(
 );
 
 const systemShape = fields('A healthy system', {
-  title: fields('Its name within a sentence', languages),
-  about: fields('The way of a request', languages),
+  title: localized('Its name within a sentence'),
+  about: localized('The way of a request'),
   namespace: text('Its namespace'),
   host: text('The name that visitors ask for'),
   cluster: text('As in a lesson'),
   roles: named('The values of the placeholders of causes', oneOrMore),
   released: texts('The Deployments that a release restarts', 1),
   picture: texts('As in a lesson'),
-  journeys: valuesOf(named('What visitors do', journey)),
-  fences: valuesOf(named('What must be refused', fence)),
+  journeys: valuesOf(named('What visitors do', translated(journey))),
+  fences: valuesOf(named('What must be refused', translated(fence))),
   manifests: text('Its objects'),
   before: text('A script that runs before the manifests', ''),
   after: text('A script that runs when their pods are Ready', ''),
@@ -79,10 +90,20 @@ export function readSystem(root: YamlPosition, id: string): System {
   return { id, ...system };
 }
 
+export function sourceOfSystem(root: YamlPosition): SystemSource {
+  const entriesOf = (field: string) =>
+    Object.keys(root.at(field).fields).map((id, index) => [`${field}.${index}`, root.at(field).at(id).place]);
+  return Object.fromEntries([
+    ...Object.keys(root.fields).map((field) => [field, root.at(field).place]),
+    ['roles.door', root.at('roles').at('door').place],
+    ...['journeys', 'fences'].flatMap(entriesOf),
+  ]);
+}
+
 const entry = {
   needs: texts('Roles that a system must have, besides those that the placeholders name'),
   draw: named('Placeholders of its own', oneOrMore),
-  log: fields('Its line in the change log', languages),
+  log: localized('Its line in the change log'),
 };
 
 const cause = fields('A cause', {
@@ -108,11 +129,11 @@ const innocent = fields('A harmless change', {
 
 const entriesShape = fields('Causes of one area, and harmless changes', {
   area: optional(choice('The area of the causes', AREAS)),
-  causes: withIds(named('By id', cause)),
+  causes: withIds(named('By id', translated(cause))),
   innocent: withIds(named('By id', innocent)),
 });
 
-export function readEntries(root: YamlPosition): Omit<Catalogue, 'systems'> {
+export function readEntries(root: YamlPosition): Pick<Catalogue, 'causes' | 'innocent'> {
   const { area, causes, innocent } = entriesShape.read(root);
   if (area === undefined && causes.length > 0) root.at('area').complain('is missing');
   return {

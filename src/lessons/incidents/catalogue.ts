@@ -5,14 +5,14 @@ import { joinPath } from '../../platform/path.ts';
 import { formatSchemaError, readText } from '../load.ts';
 import { readYaml, type SchemaError, type YamlPosition } from '../schema/yaml-position.ts';
 import { readBuildOutput } from '../start/build-output.ts';
-import { readEntries, readSystem } from './catalogue-shapes.ts';
+import { readEntries, readSystem, sourceOfSystem } from './catalogue-shapes.ts';
 import { lackedRoles } from './draft.ts';
-import type { Catalogue, Entry } from './incident.ts';
+import type { Catalogue, Cause, Entry, SystemSource } from './incident.ts';
 
 export const CATALOGUE_ASSET = 'incidents.json';
 
 const FAILED_STATUS = 1;
-const empty: Catalogue = { systems: [], causes: [], innocent: [] };
+const empty: Catalogue = { systems: [], causes: [], innocent: [], sources: {} };
 
 /** @throws InputError with the first error in a pack */
 export function openCatalogue(files: Files, packs: readonly string[] = []): Catalogue {
@@ -23,28 +23,47 @@ export function openCatalogue(files: Files, packs: readonly string[] = []): Cata
   return catalogue;
 }
 
-/** Files with errors are left out. An entry of a pack replaces a built-in one with its id. */
-export function loadCatalogue(files: Files, packs: readonly string[], complaints: SchemaError[]): Catalogue {
+/**
+ * Files with errors are left out. An entry of a pack replaces a built-in one with its id.
+ * @param checkCause  may find more errors in a cause that is read from a file
+ */
+export function loadCatalogue(
+  files: Files,
+  packs: readonly string[],
+  complaints: SchemaError[],
+  checkCause: (cause: Cause, place: YamlPosition) => void = () => {},
+): Catalogue {
   const { lessonSources } = files;
   const built = lessonSources === undefined ? (readBuildOutput(files, CATALOGUE_ASSET) as Catalogue) : undefined;
   const roots = [...(lessonSources === undefined ? [] : [lessonSources]), ...packs];
   let { systems, causes, innocent } = built ?? empty;
-  const readAll = <T>(folder: string, read: (root: YamlPosition, id: string) => T): T[] =>
-    roots.flatMap((root) => readFolder(files, joinPath(root, folder), complaints, read));
-  systems = byId([...systems, ...readAll('systems', readSystem)]);
+  const before = complaints.length;
+  const sources = new Map<string, SystemSource>();
+  const own = roots.flatMap((folder) =>
+    readFolder(files, joinPath(folder, 'systems'), complaints, (root, id) => {
+      if (folder !== lessonSources) sources.set(id, sourceOfSystem(root));
+      return readSystem(root, id);
+    }),
+  );
+  systems = byId([...systems, ...own]);
+  const areSystemsWhole = complaints.length === before;
   const checkRoles = (place: YamlPosition, entry: Entry) => {
     const [lacked = []] = systems.map((system) => lackedRoles(system, entry)).sort((a, b) => a.length - b.length);
-    if (lacked.length > 0) place.at(entry.id).complain(`fits no system; the nearest lacks the role ${lacked[0]}`);
+    // The role may be one of a system that was left out.
+    if (lacked.length > 0 && areSystemsWhole)
+      place.at(entry.id).complain(`fits no system; the nearest lacks the role ${lacked[0]}`);
   };
-  const added = readAll('causes', (root) => {
+  const readChecked = (root: YamlPosition) => {
     const entries = readEntries(root);
     for (const field of ['causes', 'innocent'] as const)
       for (const entry of entries[field]) checkRoles(root.at(field), entry);
+    for (const cause of entries.causes) checkCause(cause, root.at('causes').at(cause.id));
     return entries;
-  });
+  };
+  const added = roots.flatMap((folder) => readFolder(files, joinPath(folder, 'causes'), complaints, readChecked));
   causes = byId([...causes, ...added.flatMap((each) => each.causes)]);
   innocent = byId([...innocent, ...added.flatMap((each) => each.innocent)]);
-  return { systems, causes, innocent };
+  return { systems, causes, innocent, sources: Object.fromEntries(sources) };
 }
 
 function readFolder<T>(

@@ -1,12 +1,18 @@
 /** Data types of incidents: the catalogue, a draft that is drawn from it, and the proved incident. All of them are plain data. */
 import type { LocalizedText } from '../goals/findings.ts';
+import type { YamlPlace } from '../schema/yaml-position.ts';
 import type { Area, IncidentPlan } from './plan.ts';
 
 export interface Catalogue {
   readonly systems: readonly System[];
   readonly causes: readonly Cause[];
   readonly innocent: readonly InnocentChange[];
+  /** Of the systems from packs, by id. */
+  readonly sources: Readonly<Record<string, SystemSource>>;
 }
+
+/** Where the fields of a system are written, by names such as `after`, `roles.door` and `journeys.0`. */
+export type SystemSource = Readonly<Record<string, YamlPlace>>;
 
 /** Values of placeholders, by name. One of each list is drawn. */
 export type Choices = Readonly<Record<string, readonly string[]>>;

@@ -5,10 +5,11 @@ import { loadLazyFiles } from '../../platform/lazy-files.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import { aloneIn, draftOf, solutionOf } from './draft.ts';
 import { hopOf } from './hop.ts';
-import type { Catalogue, Draft, Hop, Incident } from './incident.ts';
+import type { Catalogue, Draft, Hop, Incident, System } from './incident.ts';
 import { judge, judgeChanges } from './judge.ts';
 import type { IncidentPlan } from './plan.ts';
 import { letPass, runIn, stageDraft } from './stage.ts';
+import { proveSystem, type SystemProof } from './system-proof/prove-system.ts';
 import { touchedBy } from './touched.ts';
 import { symptomIn } from './visit.ts';
 
@@ -37,6 +38,8 @@ export async function drawIncident(catalogue: Catalogue, plan: IncidentPlan, fil
     const draft = draftOf(catalogue, plan, refused.length);
     if (draft === undefined) throw refuse('the catalogue has no cause of this area.');
     try {
+      const problem = await problemOfOwnSystem(catalogue, draft.system, files);
+      if (problem !== undefined) throw refuse(`the system is not healthy: ${problem}`);
       return { ...(await proveDraft(draft, plan, files)), refused };
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
@@ -44,6 +47,18 @@ export async function drawIncident(catalogue: Catalogue, plan: IncidentPlan, fil
     }
   }
   throw refuse(`no incident of this seed could be proved; try another seed. The last one: ${refused.at(-1)}`);
+}
+
+/** By system, so that each is proved once. */
+const proofs = new Map<string, Promise<SystemProof>>();
+
+/** The set-up of a pack's system may fail or never end. `verify` has proved the built-in ones. */
+async function problemOfOwnSystem({ sources }: Catalogue, system: System, files?: Files): Promise<string | undefined> {
+  if (!Object.hasOwn(sources, system.id)) return undefined;
+  const key = JSON.stringify(system);
+  const proof = proofs.get(key) ?? proveSystem(system, sources[system.id], files);
+  proofs.set(key, proof);
+  return (await proof).problems[0];
 }
 
 /** @throws InputError with the part of the proof that fails */

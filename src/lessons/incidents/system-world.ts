@@ -1,6 +1,8 @@
 /** The healthy cluster of a system, described like that of a lesson so that it can come from a snapshot, and the log of its visitors. */
 
+import { objectsOf } from '../../sim/cluster/observe/objects.ts';
 import type { World } from '../../sim/cluster/world.ts';
+import type { Service } from '../../sim/k8s/api/types.ts';
 import type { LessonWorld } from '../lesson.ts';
 import type { Journey, System } from './incident.ts';
 
@@ -15,25 +17,64 @@ export function urlOf({ host }: System, { path }: Pick<Journey, 'path'>): string
   return `http://${host}${path}`;
 }
 
-/** No manifest stays on the laptop or in an annotation, because applying it again would cure most causes unseen. */
-export function healthyWorld(system: System): LessonWorld {
-  const { namespace, host, roles, before, after } = system;
-  const door = `kubectl -n ${roles['doorNamespace']?.[0]}`;
-  const name = roles['door']?.[0];
-  const setUp = [
-    `${door} rollout status deployment ${name}`,
+export function doorOf({ roles }: System): { readonly namespace: string; readonly name: string } {
+  return { namespace: roles['doorNamespace']?.[0] ?? '', name: roles['door']?.[0] ?? '' };
+}
+
+export function doorService({ kernel }: World, system: System): Service | undefined {
+  const { namespace, name } = doorOf(system);
+  return (objectsOf(kernel.state, 'services', namespace) as Service[]).find(({ metadata }) => metadata.name === name);
+}
+
+/** By their namespaces. */
+const DOOR_ADD_ONS = new Map([
+  ['ingress-nginx', 'ingressNginx'],
+  ['traefik', 'traefik'],
+]);
+
+/**
+ * The script that sets it up, with the field of the system that each part is about. No manifest stays on the laptop or in an annotation, because
+ * applying it again would cure most causes unseen.
+ */
+export function setUpOf(system: System): readonly { readonly field: string; readonly script: string }[] {
+  const { cluster, namespace, host, before, after } = system;
+  const part = (field: string, ...lines: string[]) => ({ field, script: lines.join('\n') });
+  const { namespace: doorNamespace, name } = doorOf(system);
+  const door = part(
+    'roles.door',
+    `kubectl -n ${doorNamespace} rollout status deployment ${name}`,
     'sleep 10',
-    `echo "$(${door} get service ${name} -o jsonpath='{.status.loadBalancer.ingress[0].ip}') ${host}" >> /etc/hosts`,
-    `kubectl create namespace ${namespace}`,
-    `kubectl config set-context --current --namespace=${namespace}`,
-    before,
-    'kubectl create -f system.yaml',
-    'kubectl rollout status deployment; kubectl rollout status statefulset',
-    after,
-    `rm system.yaml; mv ${UNIT} /etc/systemd/system`,
-    `systemctl daemon-reload; systemctl enable --now ${UNIT}`,
-    'sleep 10',
+    `echo "$(kubectl -n ${doorNamespace} get service ${name} -o jsonpath='{.status.loadBalancer.ingress[0].ip}') ${host}" >> /etc/hosts`,
+  );
+  const objects = [
+    part(
+      'namespace',
+      `kubectl create namespace ${namespace}`,
+      `kubectl config set-context --current --namespace=${namespace}`,
+    ),
+    part('before', before),
+    part(
+      'manifests',
+      'kubectl create -f system.yaml',
+      'kubectl rollout status deployment; kubectl rollout status statefulset',
+    ),
   ];
+  const addOn = DOOR_ADD_ONS.get(doorNamespace);
+  return [
+    // An add-on must run before the objects that it admits. Any other door may be one of them.
+    ...(addOn !== undefined && cluster.includes(addOn) ? [door, ...objects] : [...objects, door]),
+    part('after', after),
+    part(
+      'journeys',
+      `rm system.yaml; mv ${UNIT} /etc/systemd/system`,
+      `systemctl daemon-reload; systemctl enable --now ${UNIT}`,
+      'sleep 10',
+    ),
+  ];
+}
+
+export function healthyWorld(system: System): LessonWorld {
+  const setUp = setUpOf(system).map(({ script }) => script);
   return {
     cluster: system.cluster,
     seed: 1,

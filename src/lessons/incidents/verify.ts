@@ -3,16 +3,22 @@ import type { Files } from '../../platform/files.ts';
 import { InputError } from '../../platform/input-error.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import type { Check } from '../verify/proving.ts';
-import type { Catalogue, Draft, Symptom } from './incident.ts';
+import type { Catalogue, Draft, Symptom, System, SystemSource } from './incident.ts';
 import { causesLeft, judge } from './judge.ts';
 import type { IncidentPlan } from './plan.ts';
 import { afterCure, drawIncident, proveDraft } from './prove.ts';
 import { letPass, runIn } from './stage.ts';
+import { proveSystem } from './system-proof/prove-system.ts';
 
 export type IncidentTrial = { readonly plan: IncidentPlan } & (
   | { readonly catalogue: Catalogue }
   | { readonly draft: Draft }
 );
+
+export interface SystemTrial {
+  readonly system: System;
+  readonly source: SystemSource | undefined;
+}
 
 export interface IncidentFacts {
   readonly system: string;
@@ -44,6 +50,13 @@ const BLIND_CURES: Readonly<Record<string, string>> = {
     'kubectl get deployments,statefulsets,services,configmaps,ingresses,networkpolicies -o yaml | kubectl apply -f -',
   'delete all policies': 'kubectl delete networkpolicies,resourcequotas,limitranges --all',
 };
+
+export async function runSystemTrial({ system, source }: SystemTrial, files?: Files): Promise<IncidentProof> {
+  const { problems, warnings } = await proveSystem(system, source, files);
+  const check: Check = { name: 'healthy without a cause', seed: 1, lang: '', ok: true, detail: '' };
+  const failed = problems.map((detail) => ({ ...check, ok: false, detail }));
+  return { checks: [...failed, ...warnings.map((warning) => ({ ...check, warning }))] };
+}
 
 export async function runIncidentTrial(trial: IncidentTrial, files?: Files): Promise<IncidentProof> {
   const { plan } = trial;

@@ -9,7 +9,7 @@ import { type FetchResult, fetchUrl } from '../goals/fetch-url.ts';
 import { checkByRequest } from '../goals/goals.ts';
 import { isRolledOut } from '../goals/object-pattern.ts';
 import type { Fence, Journey, Symptom, System, VisitorsSymptom } from './incident.ts';
-import { urlOf } from './system-world.ts';
+import { doorOf, doorService, urlOf } from './system-world.ts';
 
 const PATIENCE_MS = 4_000;
 const CONNECT_MS = 1_000;
@@ -77,9 +77,11 @@ async function isOpen(world: World, system: System, { path, pods, port }: Fence)
     return answer.ok && answer.status < 400;
   }
   const hasAddress = ({ status }: Pod) => Boolean(status?.podIP);
-  const stranger = podsOf(world, system.roles['doorNamespace']?.[0] ?? '').find(
-    (pod) => hasAddress(pod) && pod.status?.phase === 'Running',
-  );
+  // The door may share its namespace with the pods that may connect.
+  const { namespace, name } = doorOf(system);
+  const selector = Object.entries(doorService(world, system)?.spec?.selector ?? { app: name });
+  const labels = namespace === system.namespace ? selector.map((label) => label.join('=')).join(',') : '';
+  const stranger = podsOf(world, namespace, labels).find((pod) => hasAddress(pod) && pod.status?.phase === 'Running');
   const target = podsOf(world, system.namespace, pods).find(hasAddress);
   const host = stranger?.spec.nodeName;
   if (!host || !target || !world.kernel.state.hosts.has(host)) return false;

@@ -8,6 +8,7 @@ import { openCatalogue } from '../../../src/lessons/incidents/catalogue.ts';
 import { draftOf, solutionOf } from '../../../src/lessons/incidents/draft.ts';
 import { AREAS, incidentId, planAfter, planOfId, seedOfDay } from '../../../src/lessons/incidents/plan.ts';
 import { nextIncident } from '../../../src/ui/tutor/lessons/incident-choice.ts';
+import { lessons } from '../all-lessons.ts';
 
 const catalogue = openCatalogue(nodeFiles);
 const seeds = Array.from({ length: 200 }, (_, seed) => seed);
@@ -35,10 +36,15 @@ test('there are three systems and at least 80 causes, several for each component
     expect(catalogue.causes.filter(({ breaks }) => breaks.includes(component)).length, component).toBeGreaterThan(2);
 });
 
+test('each cause names a lesson that exists', () => {
+  expect(catalogue.causes.filter(({ lesson }) => !lessons.some(({ id }) => id === lesson))).toEqual([]);
+});
+
 test('both languages of a cause name the same things', () => {
   const namesIn = (text: string) => [...new Set(text.match(/<\w+>/g))].sort();
   for (const { id, en, es, log } of catalogue.causes)
     expect([id, namesIn(es), namesIn(log.es)]).toEqual([id, namesIn(en), namesIn(log.en)]);
+  expect(catalogue.causes.filter(({ en, es }) => en === es)).toEqual([]);
 });
 
 test('a draft has as many causes as its level, each with its own subject, and no placeholder', () => {

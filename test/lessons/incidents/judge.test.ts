@@ -15,6 +15,7 @@ import { runIn, stageDraft } from '../../../src/lessons/incidents/stage.ts';
 const all = openCatalogue(nodeFiles);
 const causeOf = (id: string) => all.causes.find((cause) => cause.id === id)!;
 const shopWith = (...causes: Cause[]): Catalogue => ({
+  ...all,
   systems: all.systems.filter(({ id }) => id === 'shop'),
   causes,
   innocent: all.innocent.filter(({ id }) => id === 'budget'),

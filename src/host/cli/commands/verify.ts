@@ -6,7 +6,7 @@ import type { TaskTemplate } from '../../../lessons/exam/task.ts';
 import { taskTrialsOf } from '../../../lessons/exam/verify.ts';
 import { openCatalogue } from '../../../lessons/incidents/catalogue.ts';
 import type { Catalogue } from '../../../lessons/incidents/incident.ts';
-import type { IncidentFacts } from '../../../lessons/incidents/verify.ts';
+import type { IncidentFacts, SystemTrial } from '../../../lessons/incidents/verify.ts';
 import type { Lesson } from '../../../lessons/lesson.ts';
 import { loadLibrary } from '../../../lessons/library.ts';
 import { formatSchemaError } from '../../../lessons/load.ts';
@@ -22,15 +22,29 @@ import type { Files } from '../../../platform/files.ts';
 import { parseClusterSpec } from '../../../sim/cluster/world.ts';
 import { type CommandContext, complain, exitStatus, withPlainOutput } from '../command.ts';
 import type { Parsed } from '../flags.ts';
-import { catalogueToVerify, causeSubjects, figuresOf, figuresText, incidentSubjects } from '../incidents/verify.ts';
+import {
+  catalogueToVerify,
+  causeSubjects,
+  figuresOf,
+  figuresText,
+  type IncidentSubject,
+  incidentSubjects,
+  outside,
+  systemsOf,
+} from '../incidents/verify.ts';
 import { ownRoots } from '../lesson-roots.ts';
 import { noSuchLesson } from '../no-such-lesson.ts';
 import { numberRange, wholeNumber } from '../numbers.ts';
-import { type AnyTrial, openVerifiers } from '../verify-threads.ts';
+import { type AnyTrial, openVerifiers, type Verifiers } from '../verify-threads.ts';
 
 interface Subject {
   readonly id: string;
   readonly trials: readonly AnyTrial[];
+}
+
+interface Incidents {
+  readonly systems: readonly SystemTrial[];
+  readonly subjects: readonly IncidentSubject[];
 }
 
 interface Proof extends LessonProof {
@@ -71,7 +85,8 @@ export const runVerify = withPlainOutput(async (parsed, context) => {
   if (typeof subjects === 'string') return complain(context, subjects, exitStatus.usage);
   const isJson = parsed.switches.has('json');
   const proofs: Proof[] = [];
-  for await (const proof of prove(subjects, jobs)) {
+  const warn = (warning: string) => complain(context, `warning: ${warning}`, exitStatus.good);
+  for await (const proof of prove(subjects, jobs, warn)) {
     proofs.push(proof);
     if (isJson) continue;
     context.stdout.write(`${proof.ok ? 'ok ' : 'BAD'} ${proof.id}: ${proof.checks.length} checks\n`);
@@ -89,16 +104,22 @@ export const runVerify = withPlainOutput(async (parsed, context) => {
 });
 
 /** @returns what is wrong, if the command line is not valid */
-function incidentsToProve(parsed: Parsed, seeds: Seeds, load: () => Catalogue): readonly Subject[] | string {
+function incidentsToProve(parsed: Parsed, seeds: Seeds, load: () => Catalogue): Incidents | string {
+  const withSystems = (subjectsIn: (catalogue: Catalogue) => IncidentSubject[] | string) => {
+    const catalogue = load();
+    const subjects = subjectsIn(catalogue);
+    return typeof subjects === 'string' ? subjects : { systems: systemsOf(catalogue, subjects), subjects };
+  };
   const { operands, switches, values } = parsed;
   const range = values.get('incidents');
   const listed = typeof seeds === 'number' ? Array.from({ length: seeds }, (_, index) => index + 1) : seeds;
-  if (range === undefined) return misuseOfKind(parsed) ?? causeSubjects(load(), listed, operands);
+  if (range === undefined)
+    return misuseOfKind(parsed) ?? withSystems((catalogue) => causeSubjects(catalogue, listed, operands));
   if (switches.has('causes') || values.has('seeds') || operands.length > 0)
     return '--incidents names all that it proves: leave out --causes, --seeds and lessons.';
   const drawn = seedRange(range.includes('..') ? range : `${range}..${range}`);
   return drawn
-    ? incidentSubjects(load(), drawn, parsed)
+    ? withSystems((catalogue) => incidentSubjects(catalogue, drawn, parsed))
     : `--incidents takes a range of at most ${MAX_SEEDS} seeds, such as 1..50.`;
 }
 
@@ -169,9 +190,41 @@ function exerciseSubjects(
   return [...written, ...repairs];
 }
 
-/** Yields the proofs in the order of their subjects, whichever thread finishes first. */
-async function* prove(subjects: readonly Subject[], jobs: number): AsyncGenerator<Proof> {
+async function* prove(
+  work: readonly Subject[] | Incidents,
+  jobs: number,
+  warn: (warning: string) => void,
+): AsyncGenerator<Proof> {
+  const subjects: readonly Subject[] = 'systems' in work ? work.subjects : work;
   const verifiers = openVerifiers(Math.min(jobs, subjects.flatMap(({ trials }) => trials).length));
+  try {
+    yield* 'systems' in work ? proveIncidents(work, verifiers, warn) : proveSubjects(work, verifiers);
+  } finally {
+    await verifiers.close();
+  }
+}
+
+/** Only a system that is not healthy has a proof of its own in the output. */
+async function* proveIncidents(
+  { systems, subjects }: Incidents,
+  verifiers: Verifiers,
+  warn: (warning: string) => void,
+): AsyncGenerator<Proof> {
+  const unhealthy: string[] = [];
+  for await (const proof of proveSubjects(
+    systems.map((trial) => ({ id: trial.system.id, trials: [trial] })),
+    verifiers,
+  )) {
+    for (const { warning } of proof.checks) if (warning !== undefined) warn(warning);
+    if (proof.ok) continue;
+    unhealthy.push(proof.id);
+    yield { ...proof, id: `systems/${proof.id}` };
+  }
+  yield* proveSubjects(outside(unhealthy, subjects), verifiers);
+}
+
+/** Yields the proofs in the order of their subjects, whichever thread finishes first. */
+async function* proveSubjects(subjects: readonly Subject[], verifiers: Verifiers): AsyncGenerator<Proof> {
   const proofs = subjects.map(async (subject) => {
     const results = await Promise.all(subject.trials.map(verifiers.verify));
     const drawn = results.flatMap(({ facts }) => facts ?? []);
@@ -185,9 +238,5 @@ async function* prove(subjects: readonly Subject[], jobs: number): AsyncGenerato
   });
   // An error is thrown when its lesson's turn comes; until then it must not count as unhandled.
   void Promise.allSettled(proofs);
-  try {
-    yield* proofs;
-  } finally {
-    await verifiers.close();
-  }
+  yield* proofs;
 }

@@ -3,15 +3,16 @@ import { loadCatalogue } from '../../../lessons/incidents/catalogue.ts';
 import { draftOfCause } from '../../../lessons/incidents/draft.ts';
 import type { Catalogue } from '../../../lessons/incidents/incident.ts';
 import { incidentId, MAX_LEVEL } from '../../../lessons/incidents/plan.ts';
-import type { IncidentFacts, IncidentTrial } from '../../../lessons/incidents/verify.ts';
+import type { IncidentFacts, IncidentTrial, SystemTrial } from '../../../lessons/incidents/verify.ts';
 import type { Lesson } from '../../../lessons/lesson.ts';
 import { didYouMean } from '../../../lessons/schema/did-you-mean.ts';
-import type { SchemaError } from '../../../lessons/schema/yaml-position.ts';
+import type { SchemaError, YamlPosition } from '../../../lessons/schema/yaml-position.ts';
+import { loadSkills } from '../../../lessons/skills/load-skills.ts';
 import type { Files } from '../../../platform/files.ts';
 import type { Parsed } from '../flags.ts';
 import { levelAndArea } from './plan.ts';
 
-interface IncidentSubject {
+export interface IncidentSubject {
   readonly id: string;
   readonly trials: readonly IncidentTrial[];
 }
@@ -22,11 +23,36 @@ export function catalogueToVerify(
   lessons: readonly Lesson[],
   complaints: SchemaError[],
 ): Catalogue {
-  const catalogue = loadCatalogue(files, packs, complaints);
-  for (const { id, lesson } of catalogue.causes)
-    if (!lessons.some((each) => each.id === lesson))
-      complaints.push({ file: 'causes', line: 0, field: `${id}.lesson`, message: `there is no lesson '${lesson}'` });
+  const known = { lesson: lessons.map(({ id }) => id), skill: loadSkills(files).map(({ id }) => id) };
+  // The causes stay in the catalogue, because their proof does not depend on these names.
+  const check = (kind: keyof typeof known, id: string, { place }: YamlPosition) => {
+    if (!known[kind].includes(id))
+      misspelt.push({ ...place, message: `there is no ${kind} '${id}'${didYouMean(id, known[kind])}` });
+  };
+  const misspelt: SchemaError[] = [];
+  const catalogue = loadCatalogue(files, packs, complaints, ({ lesson, skills }, place) => {
+    if (lesson !== '') check('lesson', lesson, place.at('lesson'));
+    // A source tree without a build has no list of skills.
+    for (const skill of known.skill.length > 0 ? skills : []) check('skill', skill, place.at('skills'));
+  });
+  complaints.push(...misspelt);
   return catalogue;
+}
+
+/** Each system in which a trial may run, once. They are proved first, so that no cause is blamed for the mistake of a system. */
+export function systemsOf(catalogue: Catalogue, subjects: readonly IncidentSubject[]): SystemTrial[] {
+  const trials = subjects.flatMap((subject) => subject.trials);
+  return catalogue.systems
+    .filter(({ id }) => trials.some((trial) => !('draft' in trial) || trial.draft.system.id === id))
+    .map((system) => ({ system, source: catalogue.sources[system.id] }));
+}
+
+/** Leaves out the trials in these systems, and the causes that then have none. */
+export function outside(systems: readonly string[], subjects: readonly IncidentSubject[]): IncidentSubject[] {
+  return subjects.flatMap(({ id, trials }) => {
+    const kept = trials.filter((trial) => !('draft' in trial && systems.includes(trial.draft.system.id)));
+    return kept.length === 0 ? [] : [{ id, trials: kept }];
+  });
 }
 
 /** Without `--level`, the seeds take turns among the levels. @returns what is wrong, if a flag is not valid */

@@ -1,0 +1,159 @@
+/** Proves that a system is healthy before any cause, and finds the line of its file that is wrong if it is not. */
+import type { Files } from '../../../platform/files.ts';
+import { InputError } from '../../../platform/input-error.ts';
+import { loadLazyFiles } from '../../../platform/lazy-files.ts';
+import { objectNamed, objectsOf } from '../../../sim/cluster/observe/objects.ts';
+import type { World } from '../../../sim/cluster/world.ts';
+import type { Pod } from '../../../sim/k8s/api/types.ts';
+import { quoteRegex } from '../../../sim/lib/regex/quote.ts';
+import { steadyRegex } from '../../../sim/lib/regex/steady-regex.ts';
+import { isRolledOut } from '../../goals/object-pattern.ts';
+import { formatSchemaError } from '../../load.ts';
+import { boot } from '../../start/prepare.ts';
+import type { System, SystemSource } from '../incident.ts';
+import { judge } from '../judge.ts';
+import { runIn } from '../stage.ts';
+import { doorOf, doorService, healthyWorld, urlOf } from '../system-world.ts';
+import { failedVisit, openFence, podsOf } from '../visit.ts';
+import { type FailedLine, traceSetUp } from './trace-set-up.ts';
+
+export interface SystemProof {
+  /** Why it is not healthy, each with file and line; empty if it is. */
+  readonly problems: readonly string[];
+  /** About a system that is healthy nevertheless. */
+  readonly warnings: readonly string[];
+}
+
+interface Finding {
+  /** A key of `SystemSource`. */
+  readonly field: string;
+  /** Within the text of that field, from 1. */
+  readonly line?: number | undefined;
+  readonly message: string;
+}
+
+const MAX_ANSWER_LENGTH = 100;
+const WORKLOADS = { Deployment: 'deployments', StatefulSet: 'statefulsets' };
+
+/** @param source  undefined for a built-in system */
+export async function proveSystem(
+  system: System,
+  source: SystemSource | undefined,
+  files?: Files,
+): Promise<SystemProof> {
+  const placed = ({ field, line, message }: Finding) => {
+    const place = source?.[field] ?? { file: `systems/${system.id}.yaml`, line: 0, field, isBlock: false };
+    return formatSchemaError({ ...place, line: place.line + (place.isBlock ? (line ?? 0) : 0), message });
+  };
+  await loadLazyFiles();
+  const world = await boot(system.cluster, healthyWorld(system).seed, files).catch((error) => {
+    if (error instanceof InputError) return error.message.replace(/^world\.cluster: /, '');
+    throw error;
+  });
+  if (typeof world === 'string') return { problems: [placed({ field: 'cluster', message: world })], warnings: [] };
+  const { failed, isFinished } = await traceSetUp(world, system);
+  const findings = failed.map((each) => explained(each, world, system));
+  const illness = isFinished ? await illnessOf(world, system) : findings.at(-1);
+  if (illness === undefined) return { problems: [], warnings: [...findings, ...idleFences(world, system)].map(placed) };
+  // Without the door's address no request can succeed, so those failures say nothing.
+  const door = isFinished ? closedDoor(world, system) : undefined;
+  const all = door ? [...findings.filter(({ field }) => field !== 'after'), door] : findings;
+  // A later failure in a field often follows from the first, but the first may also be harmless.
+  const firsts = all.filter((finding) => finding === all.find(({ field }) => field === finding.field));
+  return { problems: [...new Set(door ? firsts : [...firsts, illness])].map(placed), warnings: [] };
+}
+
+/** The commands for the manifests are ours, so the author is told of the object instead. */
+function explained({ field, line, message }: FailedLine, world: World, system: System): Finding {
+  if (field === 'before' || field === 'after') return { field, line, message };
+  const [, kind, name] = /(\w+)(?:\.[\w.]+)? "([^"]+)" is invalid/.exec(message) ?? [];
+  if (kind && name) return { field, line: lineOfObject(system, kind, name), message };
+  return (message.includes('rollout status') && unreadyWorkload(world, system, message)) || { field, message };
+}
+
+function unreadyWorkload(world: World, system: System, message: string): Finding | undefined {
+  if (message.includes('(NotFound)')) return undefined;
+  for (const namespace of new Set([system.namespace, doorOf(system).namespace]))
+    for (const [kind, plural] of Object.entries(WORKLOADS)) {
+      const name = objectsOf(world.kernel.state, plural, namespace).find((each) => !isRolledOut(each))?.metadata.name;
+      if (name === undefined) continue;
+      const pods = podsOf(world, namespace).filter(({ metadata }) => metadata.name.startsWith(`${name}-`));
+      const reason = pods.map(whyUnready).find((each) => each !== undefined) ?? 'it cannot create its pods';
+      return {
+        field: 'manifests',
+        line: lineOfObject(system, kind, name),
+        message: `the ${kind} ${name} does not become Ready: ${reason}`,
+      };
+    }
+  return undefined;
+}
+
+function whyUnready({ status }: Pod): string | undefined {
+  const containers = [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])];
+  const waiting = containers.find(({ state }) => state?.waiting !== undefined)?.state?.waiting;
+  if (waiting !== undefined) return [waiting.reason, waiting.message].filter(Boolean).join(': ');
+  const unmet = status?.conditions?.find((condition) => condition.status === 'False');
+  return unmet && (unmet.message ?? unmet.reason);
+}
+
+/** @returns the first line of its document in the manifests */
+function lineOfObject({ manifests }: System, kind: string, name: string): number | undefined {
+  const [hasKind, hasName] = [`(?:^|[{,] *)kind: "?${kind}\\b`, `\\bname: "?${quoteRegex(name)}(?:[^\\w.-]|$)`].map(
+    (pattern) => steadyRegex(pattern, 'm'),
+  );
+  let line = 1;
+  for (const document of manifests.split(/^---.*\n/m)) {
+    if (hasKind?.test(document) && hasName?.test(document.split(/^spec:/m)[0] ?? '')) return line;
+    line += document.split('\n').length;
+  }
+  return undefined;
+}
+
+function closedDoor(world: World, system: System): Finding | undefined {
+  const { namespace, name } = doorOf(system);
+  const service = doorService(world, system);
+  if (service?.status?.loadBalancer?.ingress?.[0]?.ip !== undefined) return undefined;
+  const why = service
+    ? 'has no external address; it needs the type LoadBalancer, and the cluster the add-on metallb'
+    : 'does not exist';
+  return { field: 'roles.door', message: `the Service ${name} in the namespace ${namespace} ${why}` };
+}
+
+/** The checks of the judge, which every repair must pass. */
+async function illnessOf(world: World, system: System): Promise<Finding | undefined> {
+  const missing = system.released.find(
+    (name) => !objectNamed(world.kernel.state, `deployment/${system.namespace}/${name}`),
+  );
+  if (missing !== undefined)
+    return { field: 'released', message: `there is no Deployment ${missing} in the namespace ${system.namespace}` };
+  const [failure] = await judge(world, { system, causes: [], innocent: [], changes: [] });
+  if (failure === undefined) return undefined;
+  const message = failure.detail.en;
+  const journey = (await failedVisit(world.fork(), system))?.journey;
+  if (journey !== undefined) {
+    const form = journey.send === '' ? '' : ` -d ${shellWord(journey.send)}`;
+    const url = urlOf(system, journey);
+    const { stdout, stderr } = await runIn(world.fork(), `curl -sS -m 4${form} ${shellWord(url)}`);
+    const answer = (stdout || stderr)
+      .replace(/<[^<>]*>/g, ' ')
+      .replace(/\s+/g, ' ')
+      .trim()
+      .slice(0, MAX_ANSWER_LENGTH);
+    return {
+      field: `journeys.${system.journeys.indexOf(journey)}`,
+      message: `${url} must say "${journey.says}", but gives: ${answer}`,
+    };
+  }
+  const fence = await openFence(world.fork(), system);
+  return { field: fence ? `fences.${system.fences.indexOf(fence)}` : 'released', message };
+}
+
+const shellWord = (text: string) => `'${text.replaceAll("'", "'\\''")}'`;
+
+function idleFences(world: World, { fences, namespace }: System): Finding[] {
+  return fences.flatMap(({ pods }, index) =>
+    pods !== '' && podsOf(world, namespace, pods).length === 0
+      ? [{ field: `fences.${index}`, message: `no pod has the labels ${pods}, so this fence checks nothing` }]
+      : [],
+  );
+}
