@@ -58,6 +58,8 @@ export const SLOW_FILES = [
   'test/lessons/goals/predicates.test.ts',
   'test/lessons/goals/predict-goals.test.ts',
   'test/lessons/incidents/judge.test.ts',
+  'test/lessons/incidents/systems.test.ts',
+  'test/shell/laptop/running-programs.test.ts',
   'test/ui/ink/lessons/incident.test.ts',
   'test/ui/web/incident.test.ts',
   'test/lessons/goals/solved.test.ts',

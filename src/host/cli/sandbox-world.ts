@@ -31,5 +31,5 @@ export async function openMoment(
   context: CommandContext,
 ): Promise<TutorOpening | Refusal> {
   const opened = await openGivenSession(path, context, language);
-  return opened.ok ? { world: opened.world, continued: opened.continued, isOld: true } : opened;
+  return opened.ok ? { world: opened.world, continued: opened.continued, lost: opened.lost, isOld: true } : opened;
 }

@@ -94,12 +94,10 @@ function createProgressLine({ stdout, stderr }: CommandContext, language: Langua
   };
 }
 
-/** The message shown when a session comes from another version: what was lost. */
-export function aboutContinued({ world, continued }: OpenedSession): string {
+/** Says why a session continues from its saved state, and what was lost. @returns '' if there is nothing to say */
+export function aboutOpened({ world, continued, lost }: OpenedSession): string {
   const reason = continued?.isTooLong ? 'too long to replay' : 'saved by another version';
   const from = `${reason}: it continues from ${formatMoment(world.origin?.atUs ?? 0)} with its components restarted, and nothing before that can be rewound.`;
-  const lost = continued?.lost ?? [];
-  return lost.length === 0
-    ? from
-    : `${from} Not carried over: ${lost.join(', ')}. These programs have ended, or begin again without what they held in memory.`;
+  const named = `Not carried over: ${lost.join(', ')}. These programs have ended, or begin again without what they held in memory.`;
+  return [...(continued ? [from] : []), ...(lost.length > 0 ? [named] : [])].join(' ');
 }

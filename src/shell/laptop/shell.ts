@@ -42,6 +42,8 @@ interface ScriptOptions {
   readonly stdin?: string;
   /** Gets the Status of each refusal with which a kubectl command of the script fails. */
   readonly onRefusal?: ((status: JsonObject) => void) | undefined;
+  /** Gets the background jobs that still run when the script ends, and that end with it. */
+  readonly onJobsLeft?: (jobs: readonly string[]) => void;
 }
 
 export interface ScriptResult {
@@ -281,7 +283,7 @@ export function createShell(gateway: Gateway, options: ShellOptions = {}): Shell
       if (!isAtPrompt()) return { from: cursor, candidates: [] };
       return completeLine(line, cursor, machine, commandsFor(gateway.world, machine.host));
     },
-    async runScript(text, { screen, signal = new AbortController().signal, stdin, onRefusal } = {}) {
+    async runScript(text, { screen, signal = new AbortController().signal, stdin, onRefusal, onJobsLeft } = {}) {
       let stdout = '';
       let stderr = '';
       const collect: Screen = {
@@ -299,7 +301,9 @@ export function createShell(gateway: Gateway, options: ShellOptions = {}): Shell
       const machine = open(firstHost, userOn(firstHost), gateway, onRefusal && [kubectlReporting(onRefusal)]);
       const before = memory.unattended.length;
       const { exitCode } = await machine.runScript(text, collect, signal, stdin);
-      for (const each of memory.unattended.splice(before)) each.hangUp();
+      const left = memory.unattended.splice(before);
+      onJobsLeft?.(left.flatMap((each) => each.jobs()));
+      for (const each of left) each.hangUp();
       notices.scripts(collect.err);
       return { stdout, stderr, exitCode };
     },

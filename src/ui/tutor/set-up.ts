@@ -75,6 +75,8 @@ export interface TutorOpening {
   readonly isRunning?: boolean;
   /** Set if another version saved the world. */
   readonly continued?: OpenedSession['continued'];
+  /** What ran when the world was saved, and does not continue. */
+  readonly lost?: OpenedSession['lost'];
 }
 
 /** Everything that the tutor needs except the screen. */
@@ -163,7 +165,7 @@ export async function setUpTutor(settings: TutorSettings, opening: TutorOpening)
       now: () => new Date().toISOString(),
       watch: opening.isWatched ? await watchIn(files, lessons()) : undefined,
     }),
-    openCluster: (world = opening.world, isOld = opening.isOld === true, lost = opening.continued?.lost) => {
+    openCluster: (world = opening.world, isOld = opening.isOld === true, lost = opening.lost) => {
       const written = readBuildOutput(files, 'small-cluster.json');
       if (written !== undefined)
         rememberKubeadmFiles(NAMED_CLUSTERS.small, written as Record<string, Record<string, string>>);
@@ -211,13 +213,14 @@ function aboutTalk(interrupted: OpenedTalk | KeptAside | undefined, language: La
   const { sandbox, save } = textFor(language);
   if (interrupted === undefined) return '';
   if ('file' in interrupted) return `${save.talk} ${save.keptAside(interrupted)}`;
-  const { continued } = interrupted.opened ?? {};
-  return continued ? sandbox.continued(continued.lost, continued.isTooLong) : '';
+  const { continued, lost = [] } = interrupted.opened ?? {};
+  if (continued) return sandbox.continued(lost, continued.isTooLong);
+  return lost.length === 0 ? '' : save.notCarriedOver(lost);
 }
 
-function aboutWorld({ continued, world }: TutorOpening, language: Language): string {
+function aboutWorld({ continued, lost = [], world }: TutorOpening, language: Language): string {
   if (continued === undefined && world?.spec.copy !== undefined) return textFor(language).sandbox.copy;
-  return continued === undefined ? '' : textFor(language).sandbox.continued(continued.lost, continued.isTooLong);
+  return continued === undefined ? '' : textFor(language).sandbox.continued(lost, continued.isTooLong);
 }
 
 /** Reloads a lesson whenever its files change. */

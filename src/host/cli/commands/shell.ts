@@ -15,7 +15,7 @@ import { clusterFromFlags } from '../cluster-flags.ts';
 import { type CommandContext, type CommandRun, complain, exitStatus } from '../command.ts';
 import type { Parsed } from '../flags.ts';
 import { wholeNumber } from '../numbers.ts';
-import { aboutContinued, isSharedText, keyFolderOf, openGivenSession } from '../saved-session.ts';
+import { aboutOpened, isSharedText, keyFolderOf, openGivenSession } from '../saved-session.ts';
 
 /** How long a script may go on when nobody reads its output. It may have no end. */
 const UNREAD_LIMIT_MS = 5_000;
@@ -27,13 +27,14 @@ export const runShell: CommandRun = async (parsed, context) => {
   if (typeof world === 'string') return complain(context, world, exitStatus.usage);
   const language = decideLanguage(undefined, context.environment) ?? 'en';
   const { brotli, examples } = context.platform;
+  const jobs: string[] = [];
   const status =
     script === undefined
       ? await (await import('../interactive-shell.ts')).runInteractiveShell(world, context)
-      : await runScript(enter(world, { brotli, examples, language: () => language }).shell, script, context);
+      : await runScript(enter(world, { brotli, examples, language: () => language }).shell, script, jobs, context);
   context.stderr.write(reportCrashes(world, progressDirectory(context.environment), context.platform));
   const file = parsed.values.get('state');
-  const problem = file === undefined || isSharedText(file) ? undefined : save(file, world, context);
+  const problem = file === undefined || isSharedText(file) ? undefined : save(file, world, jobs, context);
   return problem === undefined ? status : complain(context, problem, exitStatus.failed);
 };
 
@@ -66,7 +67,8 @@ async function worldOf(parsed: Parsed, context: CommandContext): Promise<World |
   const state = values.get('state');
   if (state !== undefined) {
     const opened = await openGivenSession(state, context, decideLanguage(undefined, environment) ?? 'en');
-    if (opened.ok && opened.continued !== undefined) stderr.write(`${aboutContinued(opened)}\n`);
+    const about = opened.ok ? aboutOpened(opened) : '';
+    if (about !== '') stderr.write(`${about}\n`);
     if (opened.ok) return opened.world;
     if (opened.isMissing !== true) return opened.message;
   }
@@ -77,7 +79,8 @@ async function worldOf(parsed: Parsed, context: CommandContext): Promise<World |
   return readyWorld(spec, seed, platform.files, platform.program.onExit);
 }
 
-async function runScript(shell: Shell, script: string, context: CommandContext): Promise<number> {
+/** @param jobs  gets the background jobs that end with the script */
+async function runScript(shell: Shell, script: string, jobs: string[], context: CommandContext): Promise<number> {
   const abort = new AbortController();
   const interrupt = () => abort.abort();
   const unread = new AbortController();
@@ -89,6 +92,7 @@ async function runScript(shell: Shell, script: string, context: CommandContext):
     const { exitCode } = await shell.runScript(script, {
       screen: { out: (text) => context.stdout.write(text), err: (text) => context.stderr.write(text) },
       signal: abort.signal,
+      onJobsLeft: (left) => jobs.push(...left),
     });
     if (unread.signal.aborted) return exitStatus.brokenPipe;
     return abort.signal.aborted ? exitStatus.interrupted : exitCode;
@@ -99,7 +103,8 @@ async function runScript(shell: Shell, script: string, context: CommandContext):
 }
 
 /** @returns an error message when it could not be saved */
-function save(file: string, world: World, context: CommandContext): string | undefined {
-  const problem = saveFile(file, `${JSON.stringify(sessionWithState(world, keyFolderOf(context), 0))}\n`);
+function save(file: string, world: World, jobs: readonly string[], context: CommandContext): string | undefined {
+  const session = { ...sessionWithState(world, keyFolderOf(context), 0), ...(jobs.length > 0 && { jobs }) };
+  const problem = saveFile(file, `${JSON.stringify(session)}\n`);
   return problem && explainSaveProblem(problem);
 }

@@ -4,6 +4,7 @@ import { quote } from '../bash-text.ts';
 import { fail, INTERRUPTED, type ShellCommand } from '../command.ts';
 import { createGateway } from '../gateway.ts';
 import { ownWords } from '../own-messages.ts';
+import { sessionWithJobs } from '../sessions/save-session.ts';
 import { sessionToText } from '../sessions/session-text.ts';
 import { durationMs } from './clock.ts';
 import { helpText } from './own-help.ts';
@@ -59,7 +60,7 @@ const fork: ShellCommand = {
 const share: ShellCommand = {
   name: 'share',
   async run(_args, io) {
-    io.stdout(`${await sessionToText(io.gateway.world.save(), io.memory.brotli)}\n`);
+    io.stdout(`${await sessionToText(sessionWithJobs(io.gateway.world), io.memory.brotli)}\n`);
     return 0;
   },
 };

@@ -18,6 +18,7 @@ import { createConsole, type Screen } from './console.ts';
 import { createDisk } from './disk.ts';
 import { createDriver } from './driver.ts';
 import { createHost } from './host.ts';
+import { jobsOf, trackJobs } from './jobs.ts';
 
 export interface RunResult {
   readonly exitCode: number;
@@ -38,6 +39,8 @@ export interface MachineShell {
   inherit(cwd: string, env: ReadonlyMap<string, string> | undefined): void;
   /** Takes over the variables, aliases and functions of another shell, but stays in its own directory. */
   adopt(other: Readonly<Task>): void;
+  /** The command lines of its background jobs. */
+  jobs(): readonly string[];
   /** Ends its background jobs. */
   hangUp(): void;
   /** Context of a command, for completion and for access to its files. */
@@ -104,6 +107,7 @@ export function createMachineShell({ gateway, host, user, memory, commands: own 
     },
     driver: () => driver,
   });
+  const jobs = () => jobsOf(me, host, line?.firstPid);
   const runOf = (each: Task): ShellRun => ({ me, io, task: each, commands, expandText });
   const driver = createDriver({
     gateway,
@@ -125,9 +129,9 @@ export function createMachineShell({ gateway, host, user, memory, commands: own 
   /** The tasks that Ctrl-C reaches: all of a script, and at a prompt those that are not part of a job. */
   function foreground(): Task[] {
     if (!hasPrompt) return [...me.tasks.values()];
-    const jobs = new Set(task.jobs.flatMap((pid) => familyOf(me, pid)));
+    const inJobs = new Set(task.jobs.flatMap((pid) => familyOf(me, pid)));
     const isOfLine = ({ pid }: Task) => pid === task.pid || pid >= (line?.firstPid ?? me.nextPid);
-    return familyOf(me, task.pid).filter((each) => !jobs.has(each) && isOfLine(each));
+    return familyOf(me, task.pid).filter((each) => !inJobs.has(each) && isOfLine(each));
   }
 
   /** After Ctrl-C, the asynchronous commands end first. Then the scripts run their traps and end. */
@@ -147,6 +151,7 @@ export function createMachineShell({ gateway, host, user, memory, commands: own 
   }
 
   function settled(): void {
+    trackJobs(gateway.world, me, jobs);
     memory.nextPid = Math.max(me.nextPid, memory.nextPid);
     const isAtPrompt = task.frames.at(-1) === PROMPT && task.wait?.k === 'host';
     if (line !== undefined && isAtPrompt) reportEndedJobs(runOf(task));
@@ -203,6 +208,7 @@ export function createMachineShell({ gateway, host, user, memory, commands: own 
     host,
     user,
     task,
+    jobs,
     hangUp,
     commandNames: () => [...new Set([...programs, ...commands.builtins.keys(), ...commands.bashBuiltins.keys()])],
     io: (signal) => ({

@@ -20,6 +20,7 @@ import {
 import type { Us } from '../../../sim/lib/units.ts';
 import { inSlices } from '../run-in-slices.ts';
 import { count, fields, text } from './json-shape.ts';
+import { sessionWithJobs } from './save-session.ts';
 
 /** Where the user's key is: beside the progress file. */
 export interface KeyFolder {
@@ -78,12 +79,12 @@ export function sessionWithState(
   const isNeeded = last === undefined && world.forgotten !== undefined;
   const isDue = isNeeded || steps >= Math.max(leastSteps, (last?.exact?.data.length ?? 0) / CHARACTERS_PER_STEP);
   // Only a replay reports a crash again.
-  if (!isDue || world.crashes.length > 0) return { ...world.save(), exactState: last?.exact };
+  if (!isDue || world.crashes.length > 0) return { ...sessionWithJobs(world), exactState: last?.exact };
   const exact = exactStateOf(world, folder);
   const { steps: step, now: at } = world.kernel.state;
   const { inputs, forgotten } = world;
   known.set(world, { exact, step, at, inputs: inputs.length, lastInput: inputs.at(-1), forgotten });
-  return { ...world.save(), exactState: exact };
+  return { ...sessionWithJobs(world), exactState: exact };
 }
 
 /** @returns the world that a replay would give; undefined if the session has no exact state that this user and simulator have written */

@@ -3,6 +3,7 @@
  * otherwise it continues from the session's saved state.
  */
 
+import { withExecs } from '../../../sim/cluster/save/complete-execs.ts';
 import { completeSavedState, isComplete, withUsers } from '../../../sim/cluster/save/complete-state.ts';
 import { hasSameLogs, isSameCluster } from '../../../sim/cluster/save/same-cluster.ts';
 import { SIMULATOR_ID } from '../../../sim/cluster/save/simulator-id.ts';
@@ -12,9 +13,11 @@ import { inSlices } from '../run-in-slices.ts';
 import { DamagedSession } from './check/damage.ts';
 import { type KeyFolder, resumeSession } from './exact-state.ts';
 import { type SavedSession, withCredentials } from './session-text.ts';
-import { type History, runTwin } from './twin-session.ts';
+import { type History, mayHaveExecs, runTwin } from './twin-session.ts';
 
 const HOUR_US = 3_600_000_000;
+/** In this simulator no process outlived the command that had started it, so its saved states lack none. */
+const SIMULATOR_1_0_0 = '698e329e4a7a8aff';
 
 export interface OpenedSession {
   readonly world: World;
@@ -25,21 +28,33 @@ export interface OpenedSession {
     /** The reason is not another version, but that the session has forgotten its oldest inputs. */
     readonly isTooLong?: true;
   };
+  /** Names all that ran and does not continue: those programs, and the background jobs of the user's shells. */
+  readonly lost: readonly string[];
 }
+
+type Opened = Omit<OpenedSession, 'lost'>;
 
 export interface OpenOptions {
   /** Called regularly with the completed share, 0…1. */
   readonly onShare?: (share: number) => void;
-  /** Longer histories are not replayed: the session continues from its saved state, which is immediate if that is complete. */
+  /** Longer histories are not replayed: the session continues from its saved state, which is immediate if no part of that has to be completed. */
   readonly maxRows?: number;
   /** Without it, the session's exact state is not used. */
   readonly keyFolder?: KeyFolder;
 }
 
-export async function openSession(
+export async function openSession(saved: SavedSession, options: OpenOptions = {}): Promise<OpenedSession> {
+  const opened = await openCluster(saved, options);
+  const jobs = (saved.version === 2 && saved.jobs) || [];
+  const names = new Set([...(opened.continued?.lost ?? []), ...jobs]);
+  // The file may come from a stranger.
+  return { ...opened, lost: [...names].map((name) => name.replace(/\p{Cc}/gu, ' ')) };
+}
+
+async function openCluster(
   saved: SavedSession,
-  { onShare = () => {}, maxRows = Number.POSITIVE_INFINITY, keyFolder }: OpenOptions = {},
-): Promise<OpenedSession> {
+  { onShare = () => {}, maxRows = Number.POSITIVE_INFINITY, keyFolder }: OpenOptions,
+): Promise<Opened> {
   if (saved.version === 1) return openFirst(saved, onShare);
   const { image, ...history } = saved;
   const resumed = keyFolder && (await resumeSession(history, keyFolder, onShare));
@@ -53,6 +68,7 @@ export async function openSession(
     if (isSameCluster(image, replayed) && (saved.simulator !== SIMULATOR_ID || hasSameLogs(image, replayed)))
       return { world };
   }
+  if (saved.simulator === SIMULATOR_1_0_0) return continueFrom(history, { ...image, execs: [] }, onShare);
   return continueFrom(
     history,
     isComplete(image) ? image : withUsers(image, history.origin, history.spec.images),
@@ -60,18 +76,17 @@ export async function openSession(
   );
 }
 
-async function continueFrom(
-  history: History,
-  saved: SavedState,
-  onShare: (share: number) => void,
-): Promise<OpenedSession> {
-  const image = isComplete(saved) ? saved : completeSavedState(saved, await inSlices(runTwin(history), onShare));
+async function continueFrom(history: History, saved: SavedState, onShare: (share: number) => void): Promise<Opened> {
+  const twin = () => inSlices(runTwin(history), onShare);
+  let image = saved;
+  if (!isComplete(saved)) image = completeSavedState(saved, await twin());
+  else if (saved.execs === undefined && mayHaveExecs(history, saved)) image = withExecs(saved, await twin());
   const { world, lost } = worldFromSavedState(history.spec, history.seed, image);
   return { world, continued: { lost, ...(history.forgotten && { isTooLong: true }) } };
 }
 
 /** A session of the first release has no saved state, so its own simulator replays it to make one. */
-async function openFirst(session: FirstSession, onShare: (share: number) => void): Promise<OpenedSession> {
+async function openFirst(session: FirstSession, onShare: (share: number) => void): Promise<Opened> {
   const released = await import('../../released/simulator-0.1.0.js');
   const whole = withCredentials(session, released.credentialsOf(session.spec));
   const world = await inSlices(released.replayInPieces(whole), (share) => onShare(share / 2));

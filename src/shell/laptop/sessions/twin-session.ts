@@ -5,9 +5,17 @@
 
 import { objectsOf } from '../../../sim/cluster/observe/objects.ts';
 import { generatedPrefix, renamed, type Twin } from '../../../sim/cluster/save/complete-state.ts';
-import { beginningOf, type Input, PIECE_STEPS, type Session, type World } from '../../../sim/cluster/world.ts';
+import {
+  beginningOf,
+  type Input,
+  PIECE_STEPS,
+  type SavedState,
+  type Session,
+  type World,
+} from '../../../sim/cluster/world.ts';
 import type { HttpRequest, HttpResponse } from '../../../sim/k8s/api/http.ts';
 import type { KubeObject } from '../../../sim/k8s/api/types.ts';
+import { isRecord } from '../../../sim/lib/is-record.ts';
 
 export type History = Pick<Session, 'spec' | 'seed' | 'origin' | 'inputs' | 'forgotten' | 'step' | 'at'>;
 
@@ -45,6 +53,21 @@ export function* runTwin(history: History): Generator<number, Twin, void> {
   }
   yield* runTo(at, step);
   return { image: world.save().image, pods: adapter.pods, isFaithful };
+}
+
+/** Whether a user or a `postStart` hook may have started a command in a container. A probe starts its commands again by itself. */
+export function mayHaveExecs({ inputs }: History, { hosts }: SavedState): boolean {
+  const keys = Object.values(hosts).flatMap(({ etcd = {} }) =>
+    Object.values(etcd).flatMap((data) => Object.entries(data.keys)),
+  );
+  return (
+    inputs.some(({ input }) => entersPod(input) || asksRuntimeToExec(input)) ||
+    keys.some(([key, { value }]) => key.startsWith('/registry/pods/') && JSON.stringify(value).includes('"postStart":'))
+  );
+}
+
+function asksRuntimeToExec(input: Input): boolean {
+  return input.type === 'request' && isRecord(input.body) && String(input.body['method']).startsWith('Exec');
 }
 
 function entersPod(input: Input): boolean {

@@ -47,10 +47,7 @@ export function isComplete({ nextCall }: SavedState): boolean {
 }
 
 export function completeSavedState(saved: SavedState, twin: Twin): SavedState {
-  const pods = pairPods(podsIn(saved), podsIn(twin.image), twin.pods);
-  const pairs = pairContainers(saved, twin.image, pods);
-  /** Names and ids in the twin → those in the saved state. */
-  const names = new Map([...[...pods.values()].flatMap(podNames), ...pairs.flatMap(containerNames)]);
+  const { pairs, names } = pairWithTwin(saved, twin);
   const owners = ownersFrom(saved, twin.image, names);
   const hosts = Object.entries(saved.hosts).map(([name, host]): [string, SavedHost] => {
     const resumed = twin.isFaithful ? pairs.filter(([own]) => own.host === name) : [];
@@ -62,6 +59,13 @@ export function completeSavedState(saved: SavedState, twin: Twin): SavedState {
   const { nextCall = 1, backOffs, hooks, countdowns } = twin.image;
   const waiting = renamed(JSON.stringify({ backOffs, hooks, countdowns }), (word) => names.get(word));
   return { ...saved, hosts: Object.fromEntries(hosts), nextCall, ...(JSON.parse(waiting) as Partial<SavedState>) };
+}
+
+/** @returns the running containers with those of the twin, and for names and ids in the twin those in the saved state */
+export function pairWithTwin(saved: SavedState, twin: Twin) {
+  const pods = pairPods(podsIn(saved), podsIn(twin.image), twin.pods);
+  const pairs = pairContainers(saved, twin.image, pods);
+  return { pairs, names: new Map([...[...pods.values()].flatMap(podNames), ...pairs.flatMap(containerNames)]) };
 }
 
 /**
@@ -168,17 +172,30 @@ function containerNames([own, other]: Pair<Running>): readonly Pair<string>[] {
 function processesOf(
   own: Running,
   other: Running,
+  twin: SavedState,
+  names: ReadonlyMap<string, string>,
+): readonly (readonly [string, SavedProcess])[] {
+  const main = other.container.process;
+  const mainProgram = twin.hosts[other.host]?.processes?.[main]?.program ?? '';
+  const holdsData = programs.get(mainProgram)?.saving?.holdsData === true;
+  if (!holdsData && !WEB_SERVERS.has(mainProgram) && other.container.config.expected?.ends === undefined) return [];
+  // The early releases ended all that a command had started together with it.
+  return movedProcesses([own, other], main, twin, names).filter(
+    ([name]) => !name.startsWith(`${own.container.process}/exec-`),
+  );
+}
+
+/** A process in the twin's container and its children, under the names that they have in the saved state. */
+export function movedProcesses(
+  [own, other]: Pair<Running>,
+  root: string,
   { hosts }: SavedState,
   names: ReadonlyMap<string, string>,
 ): readonly (readonly [string, SavedProcess])[] {
-  const all = hosts[other.host]?.processes ?? {};
   const main = other.container.process;
-  const mainProgram = all[main]?.program ?? '';
-  const holdsData = programs.get(mainProgram)?.saving?.holdsData === true;
-  if (!holdsData && !WEB_SERVERS.has(mainProgram) && other.container.config.expected?.ends === undefined) return [];
   const rename = (word: string) => (word === other.sandbox.ip ? own.sandbox.ip : names.get(word));
-  return Object.entries(all)
-    .filter(([name]) => name === main || name.startsWith(`${main}/`))
+  return Object.entries(hosts[other.host]?.processes ?? {})
+    .filter(([name]) => name === root || name.startsWith(`${root}/`))
     .map(([name, { program, version, data }]) => {
       // Ids of processes and keys of ports begin with the name of the host.
       const moved = ['/', '@'].reduce(

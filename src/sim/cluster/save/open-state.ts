@@ -21,6 +21,7 @@ import { allHostsOf } from '../spec/hosts.ts';
 import type { ClusterSpec } from '../spec/spec.ts';
 import { restoreCountdowns } from './countdowns.ts';
 import { etcdDisk } from './etcd-data.ts';
+import { resumableExecs } from './execs.ts';
 import { restoreKubelet } from './kubelet-data.ts';
 import { restoreNetwork } from './network-data.ts';
 import { prepareVolumes, restoreNodes } from './node-data.ts';
@@ -31,7 +32,7 @@ import type { SavedHost, SavedState } from './saved-state.ts';
 
 export interface OpenedState {
   readonly state: KernelState;
-  /** Programs started from a shell, containers whose image this version does not know, programs that have lost their memory, and unfinished hooks. */
+  /** Programs that have ended, containers whose image this version does not know, programs that have lost their memory, and unfinished hooks. */
   readonly lost: readonly string[];
 }
 
@@ -91,9 +92,10 @@ export function openSavedState(spec: ClusterSpec, seed: number, saved: SavedStat
   const lost = running
     .flatMap(({ name }) => image.hosts[name]?.started ?? [])
     .filter((line) => !line.startsWith('containerd-shim '));
+  const execs = resumableExecs(kernel, image);
   cutLinks((ends) => !isBetweenNodes(ends));
   others.forEach(startUnits);
-  lost.push(...nodes.flatMap((host) => startContainers(kernel, host, isServer)));
+  lost.push(...nodes.flatMap((host) => startContainers(kernel, host, execs, isServer)));
   const hasNewBalancer = (program: string) =>
     [...state.listeners.values()].some(({ process }) => process.program === program && !resumer.isResumed(process));
   run(kernel, PATIENCE_US, () => state.now > image.atUs + START_US && areServing(state));
@@ -101,7 +103,7 @@ export function openSavedState(spec: ClusterSpec, seed: number, saved: SavedStat
   cutLinks(isBetweenNodes);
   const freeze = freezer(kernel, image);
   freeze();
-  lost.push(...nodes.flatMap((host) => startContainers(kernel, host, (process) => !isServer(process))));
+  lost.push(...nodes.flatMap((host) => startContainers(kernel, host, execs, (process) => !isServer(process))));
   nodes.forEach(startUnits);
   if (image.isInitializing === true) startKubeadm(kernel, spec);
   run(kernel, hasNewBalancer('cloud-balancer') ? CHECKS_US : SETTLING_US, () => {
@@ -111,7 +113,7 @@ export function openSavedState(spec: ClusterSpec, seed: number, saved: SavedStat
   // Restore the logs last, which discards the messages of the restart. Containers that have started since keep theirs.
   for (const host of state.hosts.values()) restoreLogs(state, host, image.hosts[host.name]!);
   resumer.release(kernel);
-  return { state, lost: [...lost, ...resumer.lost, ...(image.hooks ?? [])] };
+  return { state, lost: [...lost, ...resumer.lost(), ...(image.hooks ?? [])] };
 }
 
 function restoreHost(state: KernelState, host: Host, image: SavedHost): void {

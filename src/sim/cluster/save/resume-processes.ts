@@ -9,7 +9,7 @@ import type { Process } from '../../kernel/state.ts';
 import { containerConfigOf, takeMemory } from '../../linux/container/container-process.ts';
 import { openTerminal, terminalOf } from '../../linux/container/terminal.ts';
 import { type Checkpoint, readCheckpoint } from './checkpoint.ts';
-import type { SavedHost, SavedState } from './saved-state.ts';
+import type { SavedExec, SavedHost, SavedState } from './saved-state.ts';
 
 export interface Resumer {
   /** The hook `resume` of the kernel. */
@@ -17,17 +17,19 @@ export interface Resumer {
   /** Starts the timers and calls of all resumed processes. */
   release(kernel: Kernel): void;
   isResumed(process: Process): boolean;
-  /** Names of the containers and their processes that had to start again and have lost something by that. */
-  readonly lost: readonly string[];
+  /** Names the processes that had to start again and have lost something by that, and the services and commands that have not come back. */
+  lost(): readonly string[];
 }
 
 /** Stands for the row of a timer that waits for `release`, unless the process sets or clears it before. */
 const WAITING = -1;
 
-export function createResumer({ hosts }: SavedState): Resumer {
+export function createResumer({ hosts, execs = [] }: SavedState): Resumer {
   const resumed = new Map<Process, Checkpoint>();
   /** A later process of the same name is a restart. */
   const seen = new Set<string>();
+  /** The processes whose checkpoints could be read. */
+  const restored = new Set<string>();
   const lost: string[] = [];
   return {
     resume(kernel, process) {
@@ -37,8 +39,12 @@ export function createResumer({ hosts }: SavedState): Resumer {
       const program = kernel.programs.get(process.program);
       const saved = readCheckpoint(host?.processes?.[process.name], program);
       const parent = kernel.state.processes.get(process.parent);
-      const wasRunning = (parent !== undefined && resumed.has(parent)) || isSavedContainer(host, process);
+      const wasRunning =
+        (parent !== undefined && resumed.has(parent)) ||
+        isSavedContainer(host, process) ||
+        host?.processes?.[process.name] !== undefined;
       if (saved === undefined && wasRunning && hasSomethingToLose(program, process)) lost.push(process.name);
+      if (saved !== undefined) restored.add(process.id);
       // A process that was saved before its first step simply starts.
       if (saved === undefined || saved.state === '') return false;
       resumed.set(process, saved);
@@ -53,8 +59,21 @@ export function createResumer({ hosts }: SavedState): Resumer {
       for (const [process, saved] of running) restoreEvents(kernel, process, saved, reconnected);
     },
     isResumed: (process) => resumed.has(process),
-    lost,
+    lost() {
+      const services = servicesOf(hosts).filter(({ host, process }) => !seen.has(`${host}/${process}`));
+      const commands = execs.filter(({ host, process }) => !restored.has(`${host}/${process}`));
+      return [...lost, ...[...services, ...commands].map(({ title }) => title)];
+    },
   };
+}
+
+/** systemd reads the files of its units again, so it cannot start a service whose file has been removed or broken since its start. */
+function servicesOf(hosts: SavedState['hosts']): readonly Pick<SavedExec, 'host' | 'process' | 'title'>[] {
+  return Object.entries(hosts).flatMap(([host, { units }]) =>
+    Object.keys(units)
+      .filter((unit) => units[unit]?.state === 'active')
+      .map((unit) => ({ host, process: unit.replace(/\.service$/, ''), title: `${host} (${unit})` })),
+  );
 }
 
 function isSavedContainer(host: SavedHost | undefined, { name, config }: Process): boolean {
@@ -123,6 +142,9 @@ function restoreEvents(kernel: Kernel, process: Process, saved: Checkpoint, reco
     if (timer !== undefined) timers.set(timer, seq);
   }
   const config = containerConfigOf(process.config);
+  // The client of a command is gone, so no more input follows.
+  if (config?.keepsStdin === true && !config.isInit && config.shim === process.parent)
+    kernel.enqueue(0, id, { type: 'STDIN_EOF' }, '', life);
   kernel.as(process, (io) => {
     if (saved.memoryBytes > 0) takeMemory(io, config, saved.memoryBytes);
     for (const piece of saved.unread) if (config?.output !== undefined) writePipe(io, config.output, piece);

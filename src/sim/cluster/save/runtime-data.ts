@@ -10,7 +10,7 @@ import { CONTAINERD_DISK, type ContainerdDisk } from '../../linux/containerd/con
 import { imageRegistry } from '../../linux/containerd/images.ts';
 import { shimName } from '../../linux/containerd/sandboxes.ts';
 import { taskSpec } from '../../linux/containerd/task-spec.ts';
-import type { PulledImage, SavedContainer, SavedRuntime, SavedSandbox } from './saved-state.ts';
+import type { PulledImage, SavedContainer, SavedExec, SavedRuntime, SavedSandbox } from './saved-state.ts';
 
 /** Bridge, MTU and network of pods on machines that were created with a pod network. */
 const USUAL = 'cni0 1500 podnet';
@@ -120,11 +120,16 @@ function networkReservations(disks: Host['disks'], network: string): IpamState['
 }
 
 /**
- * Starts the shims and containers that were running; to containerd and the kubelet they never stopped.
+ * Starts the shims, containers and commands that were running; to containerd and the kubelet they never stopped.
  * @param wanted  selects them by process name
  * @returns containers that cannot run here because their image is unknown
  */
-export function startContainers(kernel: Kernel, host: Host, wanted: (process: string) => boolean): readonly string[] {
+export function startContainers(
+  kernel: Kernel,
+  host: Host,
+  execs: readonly SavedExec[],
+  wanted: (process: string) => boolean,
+): readonly string[] {
   const disk = host.disks.get(CONTAINERD_DISK) as ContainerdDisk | undefined;
   const lost: string[] = [];
   for (const sandbox of disk?.sandboxes.values() ?? []) {
@@ -147,12 +152,13 @@ export function startContainers(kernel: Kernel, host: Host, wanted: (process: st
       return [];
     });
     const { id, ip } = sandbox;
+    const runningExecs = execs.filter(({ container }) => disk.containers.get(container)?.sandboxId === id);
     kernel.processes.spawn(host.name, {
       name: shimName(id),
       program: 'containerd-shim',
       args: ['-namespace', 'k8s.io', '-id', id],
       log: 'containerd.service',
-      config: Object.freeze({ sandbox: id, containerd: `${host.name}/containerd`, ip, running: tasks }),
+      config: Object.freeze({ sandbox: id, containerd: `${host.name}/containerd`, ip, running: tasks, runningExecs }),
       ...(ip === '' ? {} : { ip }),
     });
   }

@@ -11,6 +11,7 @@ import { containerConfigOf } from '../../linux/container/container-process.ts';
 import { terminalOn } from '../../linux/container/terminal.ts';
 import { memoryOf } from '../observe/processes.ts';
 import { type Checkpoint, writeCheckpoint } from './checkpoint.ts';
+import { savedExec } from './execs.ts';
 import type { SavedProcess } from './saved-state.ts';
 
 /** What the kernel holds for a process in lists that all processes share. */
@@ -22,12 +23,14 @@ interface ProcessResources {
 }
 
 /** @returns the saved processes, by host and name */
-export function saveProcesses({ state, programs }: Kernel): ReadonlyMap<string, Record<string, SavedProcess>> {
+export function saveProcesses(kernel: Kernel): ReadonlyMap<string, Record<string, SavedProcess>> {
+  const { state, programs } = kernel;
   const resources = new Map<string, ProcessResources>();
   // A parent comes before its children.
   for (const process of state.processes.values()) {
     resources.get(process.parent)?.children.push(process);
-    const isStartedAgain = resources.has(process.parent) || isStartedAtOpening(state, process);
+    const isStartedAgain =
+      resources.has(process.parent) || isStartedAtOpening(state, process) || savedExec(kernel, process) !== undefined;
     if (programs.get(process.program)?.saving !== undefined && isStartedAgain)
       resources.set(process.id, { rows: [...process.inbox], calls: [], serving: [], children: [] });
   }
@@ -48,7 +51,7 @@ export function saveProcesses({ state, programs }: Kernel): ReadonlyMap<string, 
   return hosts;
 }
 
-/** True for services and the main processes of containers. Commands of `kubectl exec` and of probes end with their clients. */
+/** True for services and the main processes of containers. */
 function isStartedAtOpening({ processes }: KernelState, { parent, config }: Process): boolean {
   const starter = processes.get(parent)?.program;
   return starter === 'systemd' || (starter === 'containerd-shim' && containerConfigOf(config)?.isInit === true);

@@ -35,6 +35,25 @@ export interface SavedState {
   readonly hooks?: readonly string[];
   /** By `Host.cluster`, which is empty for the first one. */
   readonly countdowns?: Readonly<Record<string, SavedCountdowns>>;
+  /** Absent up to version 1.1.0. */
+  readonly execs?: readonly SavedExec[];
+}
+
+/** A command that runs in a container beside its main process, with the fields of the request that started it. */
+export interface SavedExec {
+  readonly host: string;
+  /** Its name in `SavedHost.processes`. */
+  readonly process: string;
+  /** For users: `NAMESPACE/POD/CONTAINER (COMMAND)`. */
+  readonly title: string;
+  readonly container: string;
+  readonly id: number;
+  readonly program: string;
+  readonly args: readonly string[];
+  readonly stdin?: string;
+  readonly keepsStdin: boolean;
+  readonly tty: boolean;
+  readonly isProbe?: true;
 }
 
 /** What components are waiting for. */
@@ -82,7 +101,7 @@ export interface SavedHost {
   readonly logs: Readonly<Record<string, readonly string[]>>;
   /** Services, by name. */
   readonly units: Readonly<Record<string, SavedUnit>>;
-  /** Running programs that the user started from a shell: `kubectl port-forward …`. */
+  /** Running programs that nothing starts again, such as those that the user started from a shell: `kubectl port-forward …`. */
   readonly started?: readonly string[];
   /** Processes stopped by SIGSTOP, and processes with stalled watches. */
   readonly frozen?: readonly string[];

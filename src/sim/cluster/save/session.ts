@@ -30,6 +30,8 @@ export interface Session {
   readonly hash: string;
   /** Final state. */
   readonly image: SavedState;
+  /** Background jobs of the shells on the laptop and the nodes, which no way of opening continues. */
+  readonly jobs?: readonly string[];
 }
 
 export function sessionOf(world: World): Session {

@@ -11,6 +11,7 @@ import { isEtcdDisk } from '../observe/etcd.ts';
 import { memoryOf } from '../observe/processes.ts';
 import { saveCountdowns } from './countdowns.ts';
 import { savedEtcd } from './etcd-data.ts';
+import { savedExec } from './execs.ts';
 import { kubeletImages } from './kubelet-data.ts';
 import { savedNetwork } from './network-data.ts';
 import { isMadeByKubelet, savedNode, withoutLinks } from './node-data.ts';
@@ -18,7 +19,7 @@ import { savedRuntime } from './runtime-data.ts';
 import { saveProcesses } from './save-processes.ts';
 import type { SavedEtcd, SavedHost, SavedLink, SavedState, SavedUnit } from './saved-state.ts';
 
-/** Programs without a parent process that the user did not start. */
+/** Programs that opening starts, although they have no parent process. Any other process without one is named as lost. */
 const OWN_PROGRAMS: ReadonlySet<string> = new Set(['systemd', 'kubeadm', 'containerd-shim', EXTERNAL]);
 
 export function takeSavedState(kernel: Kernel, faults: readonly ActiveFault[]): SavedState {
@@ -38,6 +39,7 @@ export function takeSavedState(kernel: Kernel, faults: readonly ActiveFault[]): 
     nextCall: state.nextCall,
     ...kubeletImages(state),
     countdowns: saveCountdowns(state),
+    execs: [...state.processes.values()].flatMap((process) => savedExec(kernel, process) ?? []),
   };
 }
 
@@ -56,7 +58,7 @@ function savedHost(state: KernelState, host: Host, saved: SavedHost['processes']
   const namesOf = (found: typeof processes) => found.map((process) => process.name);
   const frozen = namesOf(processes.filter(({ paused }) => paused));
   const stalled = namesOf(processes.filter(({ isStalled }) => isStalled));
-  const isStarted = ({ parent, program }: Process) => parent === '' && !OWN_PROGRAMS.has(program);
+  const isStarted = ({ parent, program }: Process) => !state.processes.has(parent) && !OWN_PROGRAMS.has(program);
   const started = processes.filter(isStarted).map(({ program, args }) => [program.split(' ')[0], ...args].join(' '));
   const runtime = savedRuntime(host);
   const network = savedNetwork(host);

@@ -82,7 +82,7 @@ export type ContainerdEvent =
   | { type: 'REQUEST'; call: CallId; body: CriRequest }
   | { type: 'CANCELLED'; call: CallId }
   | { type: 'INPUT'; call: CallId; item: StreamInput }
-  | { type: 'SHIM_TASKS'; sandbox: string; tasks: readonly ShimTask[] }
+  | { type: 'SHIM_TASKS'; sandbox: string; tasks: readonly ShimTask[]; lastExec: number }
   | { type: 'TASK_STARTED'; container: string; process: string }
   | { type: 'TASK_FAILED'; container: string; error: string }
   | { type: 'TASK_EXIT'; container: string; exitCode: number; oomKilled: boolean; finishedAtMs: number }
@@ -116,7 +116,13 @@ export const containerdMachine = setup({
   context: givenByKernel,
   initial: 'starting',
   on: {
-    SHIM_TASKS: { actions: ({ context, event }) => shimReported(context.me, context.io, event.sandbox, event.tasks) },
+    SHIM_TASKS: {
+      actions: ({ context: { me, io }, event }) => {
+        // Commands from before its start keep their numbers.
+        me.nextExec = Math.max(me.nextExec, event.lastExec + 1);
+        shimReported(me, io, event.sandbox, event.tasks);
+      },
+    },
     TASK_EXIT: { actions: ({ context, event }) => taskEnded(context.me, context.io, event) },
     TASK_MEMORY: {
       actions: ({ context, event }) => {

@@ -70,7 +70,7 @@ export type ExecSpec = {
   readonly id: number;
   readonly program: string;
   readonly args: readonly string[];
-  readonly stdin: string | undefined;
+  readonly stdin?: string | undefined;
   /** More input may follow. */
   readonly keepsStdin: boolean;
   readonly tty: boolean;
@@ -113,6 +113,8 @@ export interface ShimMemory {
   readonly memoryFiles: Map<string, number>;
   /** Tasks that were running when the cluster was saved. */
   readonly running?: readonly TaskSpec[];
+  /** Commands that were running then. */
+  readonly runningExecs?: readonly (ExecSpec & { readonly container: string })[];
 }
 
 export type ShimEvent =
@@ -168,7 +170,7 @@ export const shimProgram: Program = {
   name: 'containerd-shim',
   machine: shimMachine,
   init: ({ config }: ProcessStart): ShimMemory => ({
-    ...(config as Pick<ShimMemory, 'sandbox' | 'containerd' | 'ip' | 'running'>),
+    ...(config as Pick<ShimMemory, 'sandbox' | 'containerd' | 'ip' | 'running' | 'runningExecs'>),
     tasks: new Map(),
     execs: new Map(),
     gathering: new Map(),
@@ -183,6 +185,9 @@ function notifyContainerd(me: ShimMemory, io: Io, event: ContainerdEvent): void 
 
 function resumeTasks(me: ShimMemory, io: Io): void {
   for (const spec of me.running ?? []) startTask({ context: { me, io }, event: { type: 'START_TASK', spec } });
+  for (const spec of me.runningExecs ?? []) exec(me, io, spec.container, spec);
+  // Nobody waits for them any more.
+  for (const command of me.execs.values()) command.isDone = true;
 }
 
 /** Reports the state of all tasks after containerd has (re)started. */
@@ -195,7 +200,8 @@ function report(me: ShimMemory, io: Io): void {
     oomKilled,
     finishedAtMs,
   }));
-  notifyContainerd(me, io, { type: 'SHIM_TASKS', sandbox: me.sandbox, tasks });
+  const lastExec = Math.max(0, ...[...me.execs.values()].map(({ id }) => id));
+  notifyContainerd(me, io, { type: 'SHIM_TASKS', sandbox: me.sandbox, tasks, lastExec });
 }
 
 function startTask({ context: { me, io }, event: { spec } }: Args<'START_TASK'>): void {

@@ -5,6 +5,7 @@ import { isUp } from '../../../shell/boot/booted-world.ts';
 import { createGateway, type Gateway } from '../../../shell/laptop/gateway.ts';
 import { oneSlice } from '../../../shell/laptop/run-in-slices.ts';
 import { isResumed, sessionWithState } from '../../../shell/laptop/sessions/exact-state.ts';
+import { sessionWithJobs } from '../../../shell/laptop/sessions/save-session.ts';
 import { why, whyAnything } from '../../../shell/why/why.lazy.ts';
 import { nextFaultWord } from '../../../sim/cluster/faults/choices.ts';
 import { compareStates } from '../../../sim/cluster/observe/compare.ts';
@@ -240,7 +241,7 @@ export function createWorldProvider(options: WorldProviderOptions): WorldProvide
       next: (words) => nextFaultWord(world.kernel.state, words),
       about: (kind, language) => FAULTS.find((fault) => fault.kind === kind)?.words[language].what ?? '',
     },
-    save: (keyFolder) => JSON.stringify(keyFolder ? sessionWithState(world, keyFolder) : world.save()),
+    save: (keyFolder) => JSON.stringify(keyFolder ? sessionWithState(world, keyFolder) : sessionWithJobs(world)),
     attach: attach && ((directory, isShown) => attach(gateway, directory, isShown)),
     lesson: async (id) =>
       (await import('../../../lessons/from-session.ts')).lessonFromSession(id, world, history.commands),

@@ -78,10 +78,10 @@ export function menuCommands(session: Session) {
       const aside = path === lastMomentPath(directory()) ? keepLastAside(files, directory(), opened) : undefined;
       return session.say(aside ? save.keptAside(aside) : sandbox.unopened(opened));
     }
-    const { world, continued } = opened;
-    session.openSandbox(world, true, continued?.lost);
+    const { world, continued, lost } = opened;
+    session.openSandbox(world, true, lost);
     session.say(
-      continued ? sandbox.continued(continued.lost, continued.isTooLong) : sandbox.opened(formatTime(world.now, false)),
+      continued ? sandbox.continued(lost, continued.isTooLong) : sandbox.opened(formatTime(world.now, false)),
     );
   };
   const tell = (work: Promise<void>) =>

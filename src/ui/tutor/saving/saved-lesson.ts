@@ -3,6 +3,7 @@
  * learner's progress added.
  */
 
+import { planOfId } from '../../../lessons/incidents/plan.ts';
 import type { RunState, SavedRun } from '../../../lessons/run-state.ts';
 import type { Files } from '../../../platform/files.ts';
 import { loadLazyFiles } from '../../../platform/lazy-files.ts';
@@ -131,13 +132,15 @@ export async function openSavedLesson(
     return keepAside(files, path, why, copy);
   };
   if (lesson === undefined) return refuse(read.ok ? { ok: false, problem: 'damaged', place: 'lesson' } : read);
+  if (planOfId(id) !== undefined && lesson.run.incident === undefined)
+    return refuse({ ok: false, problem: 'damaged', place: 'lesson.run.incident' });
   const opened = await tryToOpen(read, {
     onShare,
     maxRows: MAX_ROWS,
     keyFolder: keyFolderBeside(files, progressPath),
   });
   if (!opened.ok) return refuse(opened);
-  const { world, continued } = opened;
+  const { world, continued, lost } = opened;
   // When restored from a saved state, earlier commands can no longer be undone. The shell's `rewind` may have gone back to before the start.
   const past = continued
     ? { beganAtUs: world.now, inputsBefore: 0, commands: [] }
@@ -145,7 +148,7 @@ export async function openSavedLesson(
         beganAtUs: Math.min(lesson.beganAtUs, world.now),
         inputsBefore: Math.min(lesson.inputsBefore, world.inputCount),
       };
-  return { lesson: { ...lesson, ...past }, world, lost: continued?.lost ?? [] };
+  return { lesson: { ...lesson, ...past }, world, lost };
 }
 
 function withoutLesson(text: string): string {

@@ -81,7 +81,8 @@ async function openMoment(
     keyFolder: { files, directory },
   });
   const sandboxName = link.moment === undefined && isLastMoment(link.saved) ? link.saved : undefined;
-  if (opened.ok) return { world: opened.world, continued: opened.continued, isOld: true, sandboxName };
+  if (opened.ok)
+    return { world: opened.world, continued: opened.continued, lost: opened.lost, isOld: true, sandboxName };
   const aside = sandboxName === lastMoment ? keepLastAside(files, folder, opened) : undefined;
   return aside ? `${save.lastCluster} ${save.keptAside(aside)}` : sandbox.unopened(opened);
 }

@@ -1,6 +1,6 @@
 /** Finds what is damaged in a saved session: a wrong shape, a value beyond its limits, or parts that contradict each other. */
 import type { SavedState, Session } from '../../../../sim/cluster/world.ts';
-import { between, count, fields, invalidPath, listOf, oneOf, optional, printable, text } from '../json-shape.ts';
+import { between, count, fields, invalidPath, listOf, oneOf, optional, printable, text, texts } from '../json-shape.ts';
 import { loggedInput } from './inputs.ts';
 import { lesson } from './lesson.ts';
 import { image, time } from './saved-state.ts';
@@ -36,6 +36,7 @@ const history = fields({
   step: between(0, MAX_STEPS, Number.isInteger),
   at: time,
   hash: text,
+  jobs: optional(texts),
 });
 const images = fields({ simulator: text, origin: optional(image), image });
 /** The saved states of a shared text of version 2 or 3 are differences, which can be checked only after they were applied. */

@@ -5,6 +5,7 @@ import type {
   SavedContainer,
   SavedCountdowns,
   SavedEtcd,
+  SavedExec,
   SavedHost,
   SavedKey,
   SavedNetwork,
@@ -228,6 +229,20 @@ const countdowns = fields<SavedCountdowns>({
   unneededNodes: optional(mapOf(number)),
 });
 
+const exec = fields<SavedExec>({
+  host: text,
+  process: text,
+  title: text,
+  container: text,
+  id: count,
+  program: text,
+  args: texts,
+  stdin: optional(text),
+  keepsStdin: flag,
+  tty: flag,
+  isProbe: mark,
+});
+
 export const image = fields<SavedState>({
   atUs: time,
   startMs: optional(date),
@@ -240,4 +255,5 @@ export const image = fields<SavedState>({
   readyStatic: optional(texts),
   hooks: optional(texts),
   countdowns: optional(mapOf(countdowns)),
+  execs: optional(listOf(exec)),
 });

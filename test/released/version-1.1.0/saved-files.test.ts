@@ -1,0 +1,94 @@
+/**
+ * Files that version 1.1.0 (commit 02aa3091) wrote; never make them again. `NAME.expected` is what that version printed for `NAME.check.sh`.
+ * `daemons.sh` made its session. The incident is unfinished, with a hint, a note and a ConfigMap.
+ */
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { brotliDecompressSync } from 'node:zlib';
+import { expect, onTestFinished, test } from 'vitest';
+import { enter } from '../../../src/lessons/start/prepare.ts';
+import { openSession } from '../../../src/shell/laptop/sessions/open-session.ts';
+import { sessionFromJson } from '../../../src/shell/laptop/sessions/session-text.ts';
+import { openTutor } from '../../ui/ink/open-tutor.ts';
+
+function saved(name: string): string {
+  const bytes = readFileSync(join(import.meta.dirname, name));
+  return String(name.endsWith('.br') ? brotliDecompressSync(bytes) : bytes);
+}
+
+test.each([
+  ['calls', undefined],
+  ['calls', 0],
+  ['daemons', 0],
+])(
+  'the session %s goes on working (longest replay: %s)',
+  async (name, maxRows) => {
+    const read = sessionFromJson(saved(`${name}.k8sd.br`));
+    if (!read.ok) throw new Error(read.problem);
+    const { world, lost } = await openSession(read.session, maxRows === undefined ? {} : { maxRows });
+    expect(lost).toEqual([]);
+    expect((await enter(world).shell.runScript(saved(`${name}.check.sh`))).stdout).toBe(saved(`${name}.expected`));
+    expect(world.crashes).toEqual([]);
+  },
+  180_000,
+);
+
+const ID = 'incident-1-1-network';
+
+async function openIncident(change = (file: string) => file) {
+  const home = mkdtempSync(join(tmpdir(), 'k8sd-1.1.0-'));
+  const folder = join(home, 'k8s-descompuesto');
+  mkdirSync(join(folder, 'lessons'), { recursive: true });
+  writeFileSync(join(folder, 'progress.json'), saved('on-call-progress.json'));
+  writeFileSync(join(folder, `lessons/${ID}.json`), change(saved(`${ID}.json.br`)));
+  const tutor = await openTutor(20, 'en', { lessonId: ID }, { XDG_STATE_HOME: home });
+  onTestFinished(() => {
+    tutor.close();
+    rmSync(home, { recursive: true });
+  });
+  await expect.poll(() => tutor.session.run, { timeout: 180_000 }).toBeDefined();
+  return { tutor, folder };
+}
+
+test('an unfinished incident continues, gets a version, and its repair is recorded with its hint', async () => {
+  const { tutor, folder } = await openIncident();
+  const read = (name: string) => JSON.parse(readFileSync(join(folder, name), 'utf8'));
+  expect(tutor.session.run).toMatchObject({ arrival: 'back', arrivalNotes: { lost: [], hasOldCluster: false } });
+  await tutor.run(
+    `tr a-z A-Z < notes.txt; kubectl get configmap on-call -o jsonpath='{.data.who}-{.metadata.namespace}'`,
+  );
+  await tutor.sees(/FIRST GUESS: THE STORE[\s\S]*me-library/);
+  tutor.session.options.lessons.keep();
+  expect(read(`lessons/${ID}.json`).lesson.run.incident).toMatch(/^\d+ \{"version":1,/);
+  await tutor.run('kubectl set selector service shelves app=shelves; advance 90s');
+  await expect
+    .poll(() => read('progress.json').learner?.attempts, { timeout: 180_000 })
+    .toMatchObject([{ id: ID, kind: 'incident', skills: ['services'], outcome: 'hint', hints: [expect.any(String)] }]);
+}, 400_000);
+
+const withField = (field: string) => (file: string) => file.replace(/("incident":"\d+ \{)/, `$1${field},`);
+
+test('an incident of a later version is set aside unchanged', async () => {
+  const change = withField('\\"version\\":2');
+  const { tutor, folder } = await openIncident(change);
+  expect(tutor.session.run?.arrivalNotes?.keptAside).toMatchObject({ isNewer: true, file: `${ID}.json.newer-1` });
+  expect(readdirSync(join(folder, 'lessons'))).toContain(`${ID}.json.newer-1`);
+  expect(readFileSync(join(folder, `lessons/${ID}.json.newer-1`), 'utf8') === change(saved(`${ID}.json.br`))).toBe(
+    true,
+  );
+}, 400_000);
+
+test.each([
+  ['\\"cure\\":[', '\\"cure\\":[7,', 'lesson.run.incident.incident.causes[0].cure[0]'],
+  ['\\"trail\\":{', '\\"trial\\":{', 'lesson.run.incident.trail'],
+  ['\\"host\\":\\"library.', '\\"host\\":\\"librery.', 'lesson.run.incident'],
+])('damage in a saved incident is found: %s', (before, after, place) => {
+  const file = saved(`${ID}.json.br`);
+  const at = file.indexOf('"incident":"');
+  expect(sessionFromJson(file.slice(0, at) + file.slice(at).replace(before, after))).toEqual({
+    ok: false,
+    problem: 'damaged',
+    place,
+  });
+});
