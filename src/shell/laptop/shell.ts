@@ -38,6 +38,8 @@ export interface ShellOptions {
 
 interface ScriptOptions {
   readonly screen?: Screen;
+  /** False: the output goes only to `screen` and not into the result, for a script that may never end. */
+  readonly keepsOutput?: boolean;
   readonly signal?: AbortSignal;
   readonly stdin?: string;
   /** Gets the Status of each refusal with which a kubectl command of the script fails. */
@@ -120,6 +122,9 @@ export function createSessionMemory(
   return memory;
 }
 
+/** Of what background jobs print between two lines, at least this much of the end is shown. */
+const UNSEEN_CHARACTERS = 1_000_000;
+
 export function createShell(gateway: Gateway, options: ShellOptions = {}): Shell {
   /** Prints the output of jobs while a line runs; between lines it is collected in `unseen`. */
   let present: ((text: string) => void) | undefined;
@@ -127,6 +132,7 @@ export function createShell(gateway: Gateway, options: ShellOptions = {}): Shell
   const memory = createSessionMemory(gateway, options, (text) => {
     if (present === undefined) unseen += text;
     else present(text);
+    if (unseen.length > 2 * UNSEEN_CHARACTERS) unseen = `…${unseen.slice(-UNSEEN_CHARACTERS)}`;
   });
   const { open } = memory;
   const firstHost = options.host ?? 'laptop';
@@ -283,18 +289,21 @@ export function createShell(gateway: Gateway, options: ShellOptions = {}): Shell
       if (!isAtPrompt()) return { from: cursor, candidates: [] };
       return completeLine(line, cursor, machine, commandsFor(gateway.world, machine.host));
     },
-    async runScript(text, { screen, signal = new AbortController().signal, stdin, onRefusal, onJobsLeft } = {}) {
+    async runScript(
+      text,
+      { screen, signal = new AbortController().signal, stdin, onRefusal, onJobsLeft, keepsOutput = true } = {},
+    ) {
       let stdout = '';
       let stderr = '';
       const collect: Screen = {
         out(given) {
           const piece = cleanText(given);
-          stdout += piece;
+          if (keepsOutput) stdout += piece;
           screen?.out(piece);
         },
         err(given) {
           const piece = cleanText(given);
-          stderr += piece;
+          if (keepsOutput) stderr += piece;
           screen?.err(piece);
         },
       };

@@ -114,6 +114,13 @@ describe('after very many inputs', () => {
   });
 });
 
+it('the output of a script need not stay in memory', async () => {
+  const shown: string[] = [];
+  const screen = { out: (text: string) => void shown.push(text), err: () => {} };
+  const { stdout } = await enter(booted()).shell.runScript('echo hola', { screen, keepsOutput: false });
+  expect([stdout, shown]).toEqual(['', ['hola\n']]);
+});
+
 it('a week of keyframes is as many as a day', () => {
   const { state } = createWorld(NAMED_CLUSTERS.single, 1).kernel;
   const [keyframes, counts]: [Keyframe[], number[]] = [[], []];

@@ -93,6 +93,7 @@ async function runScript(shell: Shell, script: string, jobs: string[], context: 
       screen: { out: (text) => context.stdout.write(text), err: (text) => context.stderr.write(text) },
       signal: abort.signal,
       onJobsLeft: (left) => jobs.push(...left),
+      keepsOutput: false,
     });
     if (unread.signal.aborted) return exitStatus.brokenPipe;
     return abort.signal.aborted ? exitStatus.interrupted : exitCode;
