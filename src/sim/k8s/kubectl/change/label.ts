@@ -131,7 +131,8 @@ function edited(session: Session, info: ResourceInfo, field: 'labels' | 'annotat
     for (const key of edit.remove) if (!(key in current)) session.out(`label "${key}" not found.\n`);
   }
   if (!session.flags.is('overwrite')) {
-    const clashes = [...edit.set].filter(([key, value]) => key in current && current[key] !== value);
+    const isFree = (key: string) => field === 'annotations' && key === 'kubernetes.io/change-cause';
+    const clashes = [...edit.set].filter(([key, value]) => key in current && current[key] !== value && !isFree(key));
     const messages = clashes.map(([key]) => `'${key}' already has a value (${text(current, key)})`);
     if (clashes.length > 0 && field === 'labels') {
       throwAll(messages.map((each) => new KubectlError(`${each}, and --overwrite is false`)));
