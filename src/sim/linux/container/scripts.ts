@@ -1,6 +1,7 @@
 /** Resolves scripts that were written or mounted into a container and are run by path. */
 import type { ContainerConfig } from '../../k8s/api/protocols/cri.ts';
 import type { Io } from '../../kernel/io.ts';
+import { interpreterLine } from '../../lib/linux/interpreter-line.ts';
 import { baseName, normalPath, parentOf } from '../../lib/paths.ts';
 import { type CommandResult, isStandIn, missingProgram, resolveCommand } from '../containerd/command.ts';
 import { rootfs } from '../containerd/containerd-state.ts';
@@ -48,9 +49,12 @@ export function resolveIn(
   if (text === undefined || (resolved.ok && !text.startsWith('#!'))) return resolved;
   if (mounted !== undefined && (modeOf(disk, onMachine) & 0o111) === 0)
     return { ok: false, error: `exec: "${path}": permission denied` };
-  const [, interpreter, option] = /^#!\s*(?:\S*\/env\s+)?(\S+)(?:[ \t]+(\S+))?/.exec(text) ?? [];
-  if (interpreter === undefined) return { ok: false, error: `exec ${path}: exec format error` };
-  const started = resolveCommand(image, [interpreter, ...(option === undefined ? [] : [option]), path, ...args]);
+  const line = interpreterLine(text);
+  if (line === undefined) return { ok: false, error: `exec ${path}: exec format error` };
+  const command = [line.program, ...line.options, path, ...args];
+  const direct = line.program.endsWith('\r') ? missingProgram(line.program) : resolveCommand(image, command);
+  // `env` does start, and reports the missing program itself.
+  const started = direct.ok || line.env === undefined ? direct : resolveCommand(image, [line.env, ...command]);
   return started.ok ? started : { ok: false, error: `exec ${path}: no such file or directory` };
 }
 

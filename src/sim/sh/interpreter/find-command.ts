@@ -1,5 +1,6 @@
 /** Finds the command that a name stands for: a builtin, or a program of the host. */
 
+import { interpreterLine } from '../../lib/linux/interpreter-line.ts';
 import { baseName } from '../../lib/paths.ts';
 import { printError } from '../errors.ts';
 import { readText, stat } from '../files.ts';
@@ -39,21 +40,26 @@ export function scriptAt(run: ShellRun, path: string): Tool {
     };
   const content = readText(run, path) ?? '';
   if (content.startsWith('\x7fELF')) return { start: (own) => notSimulated(own, `the machine code in ${path}`) };
-  const [program = run.task.isBash ? 'bash' : 'sh', ...options] = interpreterOf(content);
+  const line = interpreterLine(content);
+  const program = line === undefined ? (run.task.isBash ? 'bash' : 'sh') : baseName(line.program);
+  const options = line?.options ?? [];
   const shell = run.commands.tools.get('sh')!;
+  const isMissing =
+    program.endsWith('\r') || (line !== undefined && program === 'bash' && whereIs(run, program) === undefined);
+  if (isMissing && line?.env !== undefined)
+    return { start: (own, args) => ({ pid: spawn(own, ['env', program, ...options, path, ...args]) }), go: shell.go! };
+  if (isMissing)
+    return {
+      start(own) {
+        printError(own, `${path}: ${own.task.isBash ? 'cannot execute: required file not found' : 'not found'}`);
+        return 127;
+      },
+    };
   if (/^(sh|ash|bash|dash)$/.test(program))
     return { start: (own, args) => shell.start(own, [...options, path, ...args], program), go: shell.go! };
   if (!/^(g?awk|sed|jq)$/.test(program))
     return { start: (own) => notSimulated(own, `${program}, which ${path} asks for`) };
   return { start: (own, args) => ({ pid: spawn(own, [program, ...options, path, ...args]) }), go: shell.go! };
-}
-
-/** The program in a script's `#!` line, and its options. Empty if there is no such line. */
-function interpreterOf(script: string): string[] {
-  const [, line = ''] = /^#!(.*)/.exec(script) ?? [];
-  const words = line.split(/\s+/).filter((word) => word !== '');
-  const start = baseName(words[0] ?? '') !== 'env' ? 0 : words[1] === '-S' ? 2 : 1;
-  return words.slice(start).map((word, at) => (at === 0 ? baseName(word) : word));
 }
 
 /** All commands that can be called without a path. */
