@@ -265,7 +265,19 @@ function momentOf(text: string, nowMs: number): number | undefined {
   }
   const clock = /^(\d\d):(\d\d)(?::(\d\d))?$/.exec(text);
   if (clock !== null) return day + (Number(clock[1]) * 3_600 + Number(clock[2]) * 60 + Number(clock[3] ?? 0)) * 1_000;
-  const [, date, time = '00:00', seconds = ':00', zone = 'Z'] =
-    /^(\d{4}-\d\d-\d\d)(?:[ T](\d\d:\d\d)(:\d\d(?:\.\d+)?)?)?(?: UTC| ?(Z|[+-]\d\d:\d\d))?$/.exec(text) ?? [];
-  return date === undefined ? undefined : parseTime(`${date}T${time}${seconds}${zone}`);
+  const [, year, month = '', dayOfMonth = '', hour = '0', minute = '0', second = '0', fraction = '', zone = 'Z'] =
+    /^(\d{4}|\d\d)-(\d\d?)-(\d\d?)(?:[ T](\d\d?):(\d\d?)(?::(\d\d?)(\.\d+)?)?)?(?: UTC| ?(Z|[+-]\d\d:\d\d))?$/.exec(
+      withNumericDate(text, nowMs),
+    ) ?? [];
+  if (year === undefined) return undefined;
+  const two = (...parts: string[]) => parts.map((part) => part.padStart(2, '0'));
+  const date = [year.padStart(4, year < '69' ? '20' : '19'), ...two(month, dayOfMonth)].join('-');
+  return parseTime(`${date}T${two(hour, minute, second).join(':')}${fraction}${zone}`);
+}
+
+/** systemd also takes the time as the journal prints it, `Jan 02 10:00:00`, in the current year. */
+function withNumericDate(text: string, nowMs: number): string {
+  const [, name = '', rest = ''] = /^([A-Z][a-z]{2}) +(\d\d? \d\d:\d\d:\d\d)$/.exec(text) ?? [];
+  const month = 'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec'.split(' ').indexOf(name) + 1;
+  return month === 0 ? text : `${formatDate(nowMs, '%Y')}-${month}-${rest}`;
 }
