@@ -8,10 +8,11 @@ import { list, objects, text } from '../../lib/fields.ts';
 import { jsonSyntaxError } from '../../lib/go-json.ts';
 import { isRecord, type JsonObject } from '../../lib/is-record.ts';
 import { compactJson } from '../../lib/json-text.ts';
+import { isInternetName } from '../../lib/network/internet-name.ts';
 import { baseName } from '../../lib/paths.ts';
 import { matchesGlob } from '../../lib/regex/glob.ts';
 import { YamlError } from '../../lib/yaml/cursor.ts';
-import { MAX_DEPTH, MAX_YAML_BYTES, YAML_TOO_LARGE } from '../../lib/yaml/nodes.ts';
+import { MAX_DEPTH, MAX_YAML_BYTES, YAML_TOO_DEEP, YAML_TOO_LARGE } from '../../lib/yaml/nodes.ts';
 import { parseYaml } from '../../lib/yaml/values.ts';
 import { decodeObject } from '../api/encoding/decode.ts';
 import type { CommandContext } from './client.ts';
@@ -64,6 +65,8 @@ export function* readManifests(
         continue;
       }
       const host = file.replace(/^https?:\/\//, '').replace(/[/:].*$/, '');
+      if (isInternetName(host))
+        throw new RawExit(`not simulated: the Internet. ${file} is not built in; write the file yourself`, 64);
       throw new KubectlError(`unable to read URL "${file}": dial tcp: lookup ${host}: no such host`);
     }
     for (const path of yield* expand(context, file, options.recursive)) {
@@ -143,7 +146,7 @@ function* documentsOf(content: string, source: string): Generator<unknown> {
   const looksLikeJson = /^\s*\{/.test(content);
   const values = looksLikeJson ? jsonDocuments(content) : undefined;
   if (values !== undefined) {
-    if (isDeeperThan(MAX_DEPTH, values)) throw new KubectlError(`error parsing ${source}: json: exceeded max depth`);
+    if (isDeeperThan(MAX_DEPTH, values)) throw new RawExit(`${YAML_TOO_DEEP}, in ${source}`, 64);
     yield* values;
     return;
   }
@@ -153,6 +156,7 @@ function* documentsOf(content: string, source: string): Generator<unknown> {
       yield parseYaml(document);
     } catch (error) {
       if (!(error instanceof YamlError)) throw error;
+      if (error.message === YAML_TOO_DEEP) throw new RawExit(`${YAML_TOO_DEEP}, in ${source}`, 64);
       const { offset, message } = problem ?? { offset: 0, message: '' };
       const json = offset === 0 ? 'unexpected EOF' : `json: offset ${offset}: ${message}`;
       const yaml = `error converting YAML to JSON: yaml: ${error.message}`;

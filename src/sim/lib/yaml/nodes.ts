@@ -17,6 +17,7 @@ export type YamlNode = (
 
 /** Go's parser allows 10,000 levels, for which JavaScript's stack is too small. */
 export const MAX_DEPTH = 200;
+export const YAML_TOO_DEEP = `not simulated: more than ${MAX_DEPTH} levels of nesting in YAML or JSON`;
 /** Aliases of aliases make billions of nodes out of a few lines. */
 const MAX_ALIASED_NODES = 400_000;
 /** A text is parsed in one piece. The API server accepts 3 MiB for one object, but a file may have many. */
@@ -80,7 +81,7 @@ class Reader {
       else tag = mark.text;
       if (/^!\w+!/.test(tag)) throw new YamlError('found undefined tag handle', mark.line);
     }
-    if (++this.depth > MAX_DEPTH) throw new YamlError(`exceeded max depth of ${MAX_DEPTH}`, 0);
+    if (++this.depth > MAX_DEPTH) throw new YamlError(YAML_TOO_DEEP, 0);
     const content = this.content(block, indentless);
     this.depth--;
     if (content === undefined && tag === '' && anchor === '') {

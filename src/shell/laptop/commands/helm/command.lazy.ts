@@ -3,6 +3,7 @@
 import { mix } from '../../../../sim/kernel/hash.ts';
 import { fnv32a } from '../../../../sim/lib/fnv.ts';
 import { statusText } from '../../../../sim/lib/network/http.ts';
+import { isInternetName } from '../../../../sim/lib/network/internet-name.ts';
 import { otherScheme, parseUrl } from '../../../../sim/sh/tools/network/http-messages.ts';
 import type { CommandIo } from '../../command.ts';
 import { fetchUrl } from '../../http-fetch.ts';
@@ -10,7 +11,7 @@ import { contextOf } from '../kubectl.ts';
 import { complete } from './complete.ts';
 import { HelmError } from './errors.ts';
 import { runHelm } from './helm.ts';
-import { publishedFile } from './repositories/internet.ts';
+import { absentRepository, publishedFile } from './repositories/internet.ts';
 import type { HelmContext } from './run.ts';
 
 export function runHelmCommand(args: readonly string[], io: CommandIo): Promise<number> {
@@ -53,6 +54,7 @@ async function download(io: CommandIo, url: string): Promise<string> {
     if (status === 200) return body;
     throw new HelmError(`failed to fetch ${url} : ${status} ${statusText(status)}`.trimEnd());
   }
+  if (result.failure === 'resolve' && isInternetName(target.host)) throw absentRepository(url);
   const place = `${result.ip}:${target.port}`;
   const why =
     result.failure === 'resolve'

@@ -5,13 +5,13 @@ import { HelmError, NotSimulated } from '../errors.ts';
 import { packChart } from './archive.ts';
 import { filesOfChart, metadataOf } from './chart-files.ts';
 import { indexText } from './chart-index.ts';
-import { ABSENT, repositories } from './published.ts';
+import { repositories, SHARED_HOSTS } from './published.ts';
 
 const PUBLISHED_MS = Date.UTC(2025, 11, 1);
 
 /**
  * The file at a URL: the index of a repository or a packed chart.
- * @returns undefined if nothing on the Internet has such an address
+ * @returns undefined if no built-in repository is on that host
  * @throws HelmError if the server exists, but not the file
  */
 export function publishedFile(url: string): string | undefined {
@@ -19,9 +19,7 @@ export function publishedFile(url: string): string | undefined {
   const repository = repositories.find(({ urls }) => urls.includes(base));
   if (repository === undefined) {
     const host = /^\w+:\/\/[^/]+/.exec(url)?.[0] ?? '';
-    const known = repositories.map(({ urls }) => urls[0]).join(', ');
-    if (ABSENT.some((pattern) => pattern.test(url)))
-      throw new NotSimulated(`the chart repository ${base}. Built in are ${known}`);
+    if (SHARED_HOSTS.test(url)) throw absentRepository(url);
     if (repositories.some(({ urls }) => urls.some((each) => each.startsWith(`${host}/`)))) throw missing(url);
     return undefined;
   }
@@ -70,4 +68,9 @@ export function publishedCharts() {
       return { name, description, version, appVersion, repository, url };
     }),
   );
+}
+
+export function absentRepository(url: string): NotSimulated {
+  const known = repositories.map(({ urls }) => urls[0]).join(', ');
+  return new NotSimulated(`the chart repository ${split(url)[0]}. Built in are ${known}`);
 }

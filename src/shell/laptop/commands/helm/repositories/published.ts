@@ -17,8 +17,6 @@ export const repositories: readonly PublishedRepository[] = declared
   }))
   .sort(byName);
 
-/** Real repositories whose charts are not built in. That of the Dashboard is really gone. */
-export const ABSENT: readonly RegExp[] = [
-  /^https:\/\/(grafana|grafana-community|open-telemetry|argoproj|kedacore|kyverno|fluxcd-community|cloudnative-pg|opencost|dapr|goharbor|strimzi|nats-io|k8s-at-home|fairwindsops|cloudnativelabs|helm|aquasecurity|falcosecurity|open-policy-agent|spotahome|kubernetes|kubernetes-sigs|kubernetes-csi|actions|bitnami-labs|minio|vmware-tanzu|external-secrets|stakater|groundhog2k|deliveryhero|codecentric|oauth2-proxy|k8sgpt-ai)\.github\.io\/(?!dashboard\b)[\w-]+/,
-  /^https:\/\/(charts\.(gitlab|jenkins|rook|min|external-secrets|k8s|crossplane|konghq|kubecost|mongodb|loft|dexidp|fluent|enix|hub|signoz)\.(io|com|sh|de)|helm\.(releases\.hashicorp\.com|cilium\.io|linkerd\.io|elastic\.co|nginx\.com|datadoghq\.com|neo4j\.com|kiwigrid\.com)|raw\.githubusercontent\.com|istio-release\.storage\.googleapis\.com|releases\.rancher\.com|docs\.(tigera\.io|projectcalico\.org)|dl\.gitea\.(io|com)|airflow\.apache\.org|nvidia\.github\.io|aws\.github\.io|azure\.github\.io|apache\.github\.io)\b/,
-];
+/** Hosts that have built-in repositories, and many real ones that are not built in. That of the Dashboard is really gone. */
+export const SHARED_HOSTS =
+  /^https:\/\/(kubernetes(-sigs)?\.github\.io\/(?!dashboard\b)|raw\.githubusercontent\.com|docs\.(tigera\.io|projectcalico\.org))/;
