@@ -36,6 +36,8 @@ export const SLOW_FILES = [
   'test/lessons/skills/sixty-days.test.ts',
   'test/ui/tutor/attempts.test.ts',
   'test/shell/laptop/cert-manager.test.ts',
+  'test/shell/laptop/deep-recursion.test.ts',
+  'test/shell/laptop/interpreter-line.test.ts',
   'test/host/cli/bench.test.ts',
   'test/host/cli/cached-clusters.test.ts',
   'test/host/cli/closed-pipe.test.ts',

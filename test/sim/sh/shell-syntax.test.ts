@@ -22,6 +22,6 @@ describe('deep nesting', () => {
     ['( ', ' )'], ['{ ', '; }'], ['echo $(', ')'], ['echo "$(', ')"'], ['${a:-', '}'], ['$((1+', '))'], ['{a,', '}'], ['if a; then ', '; fi'],
   ])('of %j is refused', async (open, close) => {
     const { stderr, status } = await run(`${open.repeat(3_000)}a${close.repeat(3_000)}`);
-    expect([stderr, status]).toEqual(['bash: -c: line 1: syntax error: nested too deeply\n', 2]);
+    expect([stderr, status]).toEqual(['not simulated: so much nesting in the text of a script\n', 64]);
   }); // biome-ignore format: a table reads best as running text
 });

@@ -8,7 +8,7 @@ import { LimitError } from '../../lib/limit.ts';
 import { parseTime } from '../../lib/time/time.ts';
 import { Busy, call, type Evaluation, Exit, NotSimulated, runProgram, Thrown } from '../shared/javascript/evaluate.ts';
 import { globalsFor, natives } from '../shared/javascript/library.ts';
-import { parseJavaScript } from '../shared/javascript/parse.ts';
+import { parseJavaScript, TOO_DEEP } from '../shared/javascript/parse.ts';
 import {
   errorOf,
   type Fields,
@@ -123,6 +123,7 @@ export function runMongoShell(shell: ShellEnvironment, session: MongoSession, sc
     const command = attempt(run, () => runCommandWord(shell, session, script.trim().replace(/;$/, '')));
     if (command !== undefined) return { k: 'value', text: command };
     const parsed = parseJavaScript(script);
+    if (!parsed.ok && parsed.message === TOO_DEEP) return { k: 'not simulated', text: TOO_DEEP };
     if (!parsed.ok) return { k: 'error', text: `SyntaxError: ${parsed.message}. (${parsed.line}:${parsed.column})\n` };
     runProgram(run, parsed.program, session.scope);
     // A cursor runs its query only now.
@@ -156,6 +157,7 @@ function evaluationFor(shell: ShellEnvironment, session: MongoSession): Evaluati
     steps: 0,
     last: undefined,
     depth: 0,
+    deepest: 0,
     line: 1,
     memberOf,
     construct: (name, args) => {

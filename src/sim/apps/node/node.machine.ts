@@ -5,6 +5,7 @@ import type { Io } from '../../kernel/io.ts';
 import type { ProcessStart, Program } from '../../kernel/kernel.ts';
 import { type ActionArgs, plainServer } from '../../kernel/statechart.ts';
 import { isStackOverflow } from '../../lib/engine/stack-overflow.ts';
+import { LimitError } from '../../lib/limit.ts';
 import { isFirstProcess } from '../../lib/linux/process-config.ts';
 import { type ContainerProcessConfig, containerConfigOf } from '../../linux/container/container-process.ts';
 import { type ContainerFiles, containerFiles } from '../shared/container-files.ts';
@@ -19,7 +20,7 @@ import {
 } from '../shared/javascript/evaluate.ts';
 import { inspect } from '../shared/javascript/inspect.ts';
 import { exchangeOf, globalsFor, natives, type Pending } from '../shared/javascript/library.ts';
-import { parseJavaScript } from '../shared/javascript/parse.ts';
+import { parseJavaScript, TOO_DEEP } from '../shared/javascript/parse.ts';
 import type { Fields, Scope, Value } from '../shared/javascript/values.ts';
 import { end, print } from '../shared/script-output.ts';
 import { isHttpRequest, refuseOtherProtocol } from '../shared/server.ts';
@@ -116,7 +117,8 @@ function start(me: NodeMemory, io: Io, text: string, prints: boolean): void {
   me.script = text;
   if (!parsed.ok) {
     const at = `[eval]:${parsed.line}\n${lineOf(text, parsed.line)}\n${' '.repeat(parsed.column)}^\n`;
-    end(me, io, 1, `${at}\nSyntaxError: ${parsed.message}\n\nNode.js v${me.version}\n`);
+    if (parsed.message === TOO_DEEP) end(me, io, 64, `not simulated: ${TOO_DEEP}\n`);
+    else end(me, io, 1, `${at}\nSyntaxError: ${parsed.message}\n\nNode.js v${me.version}\n`);
     return;
   }
   attempt(me, io, (run) => {
@@ -139,6 +141,7 @@ function attempt(me: NodeMemory, io: Io, work: (run: Evaluation) => void): void 
     steps: 0,
     last: undefined,
     depth: 0,
+    deepest: 0,
     line: 1,
     callNative(name, self, args) {
       const { hostname } = me;
@@ -156,6 +159,7 @@ function attempt(me: NodeMemory, io: Io, work: (run: Evaluation) => void): void 
     else if (problem instanceof NotSimulated)
       end(me, io, 64, `not simulated: this script, from line ${problem.line} on\n`);
     else if (problem instanceof Thrown) end(me, io, 1, uncaught(me, problem.value, problem.line));
+    else if (problem instanceof LimitError) end(me, io, 64, `${problem.message}\n`);
     else if (isStackOverflow(problem)) end(me, io, 64, 'not simulated: so much data or nesting in a script\n');
     else if (problem instanceof Busy) {
       me.isBusy = true;

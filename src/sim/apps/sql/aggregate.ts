@@ -61,11 +61,26 @@ export function aggregate(call: Call, scope: Scope, evaluate: (expression: Expre
 
 /** Whether an expression contains an aggregate function, outside of subqueries. */
 export function hasAggregate(expression: Expression): boolean {
-  return (expression.kind === 'call' && AGGREGATES.test(expression.name)) || partsOf(expression).some(hasAggregate);
+  return allParts(expression).some((part) => part.kind === 'call' && AGGREGATES.test(part.name));
+}
+
+/**
+ * An expression with all others in it, in the order of the text, without those in subqueries.
+ * @param skips  leaves an expression out, with its parts
+ */
+export function allParts(expression: Expression, skips?: (part: Expression) => boolean): Expression[] {
+  const all: Expression[] = [];
+  const open = [expression];
+  for (let next = open.pop(); next !== undefined; next = open.pop()) {
+    if (skips?.(next) === true) continue;
+    all.push(next);
+    for (const part of partsOf(next).toReversed()) open.push(part);
+  }
+  return all;
 }
 
 /** Direct operands of an expression, without those in subqueries. */
-export function partsOf(expression: Expression): readonly Expression[] {
+function partsOf(expression: Expression): readonly Expression[] {
   switch (expression.kind) {
     case 'call':
       return expression.args;

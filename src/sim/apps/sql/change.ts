@@ -1,7 +1,7 @@
 /** INSERT, UPDATE, DELETE and TRUNCATE. */
 
 import { findTable } from './access.ts';
-import { partsOf } from './aggregate.ts';
+import { allParts } from './aggregate.ts';
 import { checkRow, checkUpdate, clashesOf, keyValuesOf, uniqueKeys, violates } from './constraints.ts';
 import {
   fixedIdentity,
@@ -16,7 +16,16 @@ import {
 import { evaluate } from './evaluate.ts';
 import { checksForeignKeys, parentFinder, type RowChange, referrersOf, storeRows } from './foreign-keys.ts';
 import { checkedRows, spend } from './limits.ts';
-import type { Assignment, ColumnDefinition, Expression, Key, SelectItem, Statement, Value } from './parse/syntax.ts';
+import {
+  type Assignment,
+  type ColumnDefinition,
+  chainOf,
+  type Expression,
+  type Key,
+  type SelectItem,
+  type Statement,
+  type Value,
+} from './parse/syntax.ts';
 import { describe, type SqlResult } from './result.ts';
 import { convert, defaultOf, rowScope, shownValues } from './rows.ts';
 import { findColumn, missingColumn, type Scope } from './scope.ts';
@@ -263,16 +272,18 @@ function updatedRow(
 function withProposed(expression: Expression): Expression {
   if (expression.kind === 'call' && expression.name === 'VALUES' && expression.args[0]?.kind === 'column')
     return { ...expression.args[0], table: 'excluded' };
-  if (expression.kind === 'binary')
-    return { ...expression, left: withProposed(expression.left), right: withProposed(expression.right) };
-  return expression;
+  if (expression.kind !== 'binary') return expression;
+  const [first, operations] = chainOf(expression);
+  return operations.reduce(
+    (left, each): Expression => ({ ...each, left, right: withProposed(each.right) }),
+    withProposed(first),
+  );
 }
 
 function checkColumns(expression: Expression | undefined, scope: Scope): void {
   if (expression === undefined) return;
-  if (expression.kind === 'column' && findColumn(scope, expression) === undefined)
-    throw missingColumn(scope, expression);
-  for (const part of partsOf(expression)) checkColumns(part, scope);
+  for (const part of allParts(expression))
+    if (part.kind === 'column' && findColumn(scope, part) === undefined) throw missingColumn(scope, part);
 }
 
 /** Rows that match WHERE, up to the LIMIT. */

@@ -13,7 +13,7 @@ import {
 } from './errors.ts';
 import { functionOf, shiftTime } from './functions.ts';
 import { chargeValue } from './limits.ts';
-import type { ColumnType, Expression, Value } from './parse/syntax.ts';
+import { type Binary, type ColumnType, chainOf, type Expression, type Value } from './parse/syntax.ts';
 import { findColumn, missingColumn, type Scope } from './scope.ts';
 import {
   compare,
@@ -27,8 +27,6 @@ import {
   toNumber,
   toStored,
 } from './values.ts';
-
-type Binary = Extract<Expression, { kind: 'binary' }>;
 
 export function evaluate(expression: Expression, scope: Scope): Value {
   return chargeValue(scope.session, compute(expression, scope));
@@ -50,8 +48,13 @@ function compute(expression: Expression, scope: Scope): Value {
       const { units, scale } = toDecimal(value);
       return isDecimal(value) ? { units: -units, scale } : -toNumber(value);
     }
-    case 'binary':
-      return binary(expression, scope);
+    case 'binary': {
+      const [first, operations] = chainOf(expression);
+      let left = evaluate(first, scope);
+      for (const operation of operations.slice(0, -1))
+        left = chargeValue(scope.session, binary(left, operation, scope));
+      return binary(left, expression, scope);
+    }
     case 'is': {
       const value = evaluate(expression.operand, scope);
       const holds = expression.what === null ? value === null : value !== null && toBoolean(value) === expression.what;
@@ -145,19 +148,19 @@ function shifted(
     : shiftTime(date, toNumber(count) * sign, unit, scope.session.facts.dialect);
 }
 
-function binary(expression: Binary, scope: Scope): Value {
+/** @param a  the value of the left operand */
+function binary(a: Value, expression: Binary, scope: Scope): Value {
   const { operator, left, right, at } = expression;
   const { dialect } = scope.session.facts;
   if (operator === 'AND' || operator === '&&' || operator === 'OR') {
     const decides = operator === 'OR';
-    const a = toBoolean(evaluate(left, scope));
-    if (a === decides) return booleanValue(decides, scope);
+    const truth = toBoolean(a);
+    if (truth === decides) return booleanValue(decides, scope);
     const b = toBoolean(evaluate(right, scope));
     if (b === decides) return booleanValue(decides, scope);
-    return a === undefined || b === undefined ? null : booleanValue(!decides, scope);
+    return truth === undefined || b === undefined ? null : booleanValue(!decides, scope);
   }
-  if (right.kind === 'interval') return shifted(evaluate(left, scope), right, operator === '-' ? -1 : 1, scope);
-  const a = evaluate(left, scope);
+  if (right.kind === 'interval') return shifted(a, right, operator === '-' ? -1 : 1, scope);
   const b = evaluate(right, scope);
   if (operator === '<=>') return booleanValue(a === null || b === null ? a === b : isEqual(a, b, scope, at), scope);
   if (a === null || b === null) return null;

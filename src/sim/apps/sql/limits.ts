@@ -6,6 +6,9 @@ const MAX_SQL_ROWS = 1_000_000;
 const MAX_SQL_STEPS = 5_000_000;
 const MAX_SQL_CHARACTERS = 16_000_000;
 
+/** Of the syntax tree. */
+export const MAX_DEPTH = 500;
+
 const CHARACTERS_PER_STEP = 64;
 
 export function spend(session: Session, steps: number): void {

@@ -1,7 +1,7 @@
 /** Results of statements, with titles and types of their columns. */
 import { AGGREGATES } from './aggregate.ts';
 import { NUMERIC_FUNCTIONS } from './functions.ts';
-import type { Dialect, Expression, SelectItem } from './parse/syntax.ts';
+import { chainOf, type Dialect, type Expression, type SelectItem } from './parse/syntax.ts';
 import { tokensOf } from './parse/tokens.ts';
 import { findColumn, type Scope } from './scope.ts';
 import { isNumeric as isNumber } from './values.ts';
@@ -129,11 +129,14 @@ function isNullable(expression: Expression, scope: Scope): boolean {
     case 'unary':
     case 'cast':
       return isNullable(expression.operand, scope);
-    case 'binary':
-      return (
-        /^(\/|%|DIV|MOD)$/.test(expression.operator) ||
-        (expression.operator !== '<=>' && any([expression.left, expression.right]))
+    case 'binary': {
+      const [first, operations] = chainOf(expression);
+      return operations.reduce(
+        (left, { operator, right }) =>
+          /^(\/|%|DIV|MOD)$/.test(operator) || (operator !== '<=>' && (left || isNullable(right, scope))),
+        isNullable(first, scope),
       );
+    }
     case 'is':
     case 'exists':
       return false;

@@ -9,6 +9,7 @@ import { alterUser, createDatabase, createUser, done, dropDatabase, dropUser, gr
 import { createIndex, createTable, dropTable } from './define-table.ts';
 import { abortedTransaction, notSimulated, readOnlyServer, unknownVariable } from './errors.ts';
 import { evaluate } from './evaluate.ts';
+import { MAX_DEPTH } from './limits.ts';
 import { parseStatement } from './parse/parse.ts';
 import type { Statement } from './parse/syntax.ts';
 import type { SqlResult } from './result.ts';
@@ -16,9 +17,6 @@ import { scopeOf, select } from './select.ts';
 import { isInTransaction, type Session } from './session.ts';
 import { show } from './show.ts';
 import { textOf } from './values.ts';
-
-/** Of the syntax tree, in which each `AND` or `OR` is a level. */
-const MAX_DEPTH = 500;
 
 /** Replication statements, which the server handles itself because they need the network. */
 export type Replicate = (statement: Extract<Statement, { kind: 'replicate' }>) => void;
@@ -30,7 +28,8 @@ export function runStatement(session: Session, text: string, replicate: Replicat
   try {
     const statement = parseStatement(text, session.facts.dialect);
     if (statement === undefined) return undefined;
-    checkDepth(statement, MAX_DEPTH);
+    // A table keeps the expressions of its definition, and they are copied with it.
+    checkDepth(statement, MAX_DEPTH, undefined, /^(select|insert|update|delete)$/.test(statement.kind) ? CHAINS : []);
     requireWritable(session, statement);
     if (session.hasFailed && statement.kind !== 'rollback' && statement.kind !== 'commit') throw abortedTransaction();
     return run(session, statement, replicate);
@@ -41,6 +40,9 @@ export function runStatement(session: Session, text: string, replicate: Replicat
     throw error instanceof LimitError ? notSimulated(error.what) : error;
   }
 }
+
+/** The fields through which operators and UNIONs form chains of any length. */
+const CHAINS = ['left', 'union', 'query'];
 
 const READS = /^(select|show|use|set|begin|commit|rollback|nothing|replicate)$/;
 

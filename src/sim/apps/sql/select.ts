@@ -1,10 +1,12 @@
 /** Runs queries. */
 
+import { complete, descend, type Recursion } from '../../lib/engine/recursion.ts';
+import { checkDepth } from '../../lib/engine/stack-overflow.ts';
 import { findTable } from './access.ts';
-import { AGGREGATES, hasAggregate, partsOf } from './aggregate.ts';
+import { AGGREGATES, allParts, hasAggregate } from './aggregate.ts';
 import { mysqlError, postgresError, ungrouped } from './errors.ts';
 import { evaluate } from './evaluate.ts';
-import { checkedRows, spend } from './limits.ts';
+import { checkedRows, MAX_DEPTH, spend } from './limits.ts';
 import type { Expression, Order, Query, SelectItem, Source, Value } from './parse/syntax.ts';
 import { describe, type ResultColumn } from './result.ts';
 import { type Field, fieldOf, findColumn, missingColumn, type Scope, type SourceRow } from './scope.ts';
@@ -30,16 +32,21 @@ export function scopeOf(session: Session, sources: readonly SourceRow[] = [], ab
 }
 
 export function select(session: Session, query: Query, above?: Scope): QueryResult {
+  return complete(united(session, query, above), 'queries in a UNION');
+}
+
+function* united(session: Session, query: Query, above: Scope | undefined): Recursion<QueryResult> {
   const { union } = query;
   if (union === undefined) return selectPart(session, query, above);
   const bare = { orderBy: [], limit: undefined, offset: undefined };
   const first = selectPart(session, { ...query, ...bare }, above);
-  const second = select(session, { ...union.query, ...bare }, above);
+  const second = yield* descend(united(session, { ...union.query, ...bare }, above));
   if (first.columns.length !== second.columns.length)
     throw session.facts.dialect === 'mysql'
       ? mysqlError(1222, '21000', 'The used SELECT statements have a different number of columns')
       : postgresError('each UNION query must have the same number of columns');
   const all = [...first.rows, ...second.rows];
+  spend(session, all.length / 8);
   const rows = union.isAll ? all : distinct(all, session);
   const fields = first.columns.map(
     ({ title, isNumeric, isNullable }): Field => ({ name: title, type: undefined, isNumeric, isNullable }),
@@ -102,12 +109,11 @@ function selectPart(session: Session, query: Query, above: Scope | undefined): Q
 
 /** Throws an error for unknown columns, even if there are no rows. */
 function checkColumnsExist(expressions: readonly Expression[], scope: Scope): void {
-  for (const expression of expressions) {
+  for (const expression of expressions.flatMap((each) => allParts(each))) {
     if (expression.kind === 'column') {
       const isAlias = expression.table === undefined && scope.aliases.has(expression.name.toLowerCase());
       if (!isAlias && findColumn(scope, expression) === undefined) throw missingColumn(scope, expression);
     }
-    checkColumnsExist(partsOf(expression), scope);
   }
 }
 
@@ -253,9 +259,9 @@ function checkGroups(items: readonly SelectItem[], groups: readonly Expression[]
   const same = (a: Expression, b: Expression) => shapeOf(a) === shapeOf(b);
   // When grouping by a required column, such as a primary key, all columns are accepted.
   const hasKey = groups.some((by) => by.kind === 'column' && findColumn(scope, by)?.field.isNullable === false);
-  const httpCall = (expression: Expression, index: number): void => {
-    if (groups.some((by) => same(by, expression)) || (expression.kind === 'call' && AGGREGATES.test(expression.name)))
-      return;
+  const isGrouped = (expression: Expression) =>
+    groups.some((by) => same(by, expression)) || (expression.kind === 'call' && AGGREGATES.test(expression.name));
+  const check = (expression: Expression, index: number): void => {
     if (expression.kind === 'column' && !names.has(expression.name.toLowerCase()) && !hasKey) {
       const source = scope.sources.find(({ fields }) =>
         fields.some(({ name }) => name.toLowerCase() === expression.name.toLowerCase()),
@@ -264,13 +270,14 @@ function checkGroups(items: readonly SelectItem[], groups: readonly Expression[]
       const database = dialect === 'mysql' ? `${scope.session.database}.` : '';
       throw ungrouped(`${database}${source?.alias ?? ''}.${expression.name}`, index + 1, expression.at);
     }
-    for (const part of partsOf(expression)) httpCall(part, index);
   };
-  for (const [index, { expression }] of items.entries()) httpCall(expression, index);
+  for (const [index, { expression }] of items.entries())
+    for (const part of allParts(expression, isGrouped)) check(part, index);
 }
 
 /** An expression as text without positions, for comparison. */
 function shapeOf(expression: Expression): string {
+  checkDepth(expression, MAX_DEPTH);
   return JSON.stringify(expression, (key, value) =>
     key === 'at' || key === 'table' ? undefined : typeof value === 'bigint' ? `${value}` : value,
   );

@@ -1,6 +1,6 @@
 /**
  * Recursion over a user's input counts its depth, because the size of the call stack depends on the engine. The limits fit into the 500 kB of
- * a browser's worker.
+ * a browser's worker. Where users need more levels, use `recursion.ts`.
  */
 import { limitExceeded } from '../limit.ts';
 
@@ -30,13 +30,20 @@ export function depthLimit(maxDepth: number, what?: string): <T>(work: () => T) 
   };
 }
 
-/** For a tree that a loop has built, such as that of `1 + 1 + …`. It throws as `depthLimit` does. */
-export function checkDepth(tree: unknown, maxDepth: number, what?: string): void {
+/**
+ * For a tree that a loop has built, such as that of `1 + 1 + …`. It throws as `depthLimit` does.
+ * @param chains  fields that add no level, because their readers follow them without recursion
+ */
+export function checkDepth(tree: unknown, maxDepth: number, what?: string, chains: readonly string[] = []): void {
   const isNode = (value: unknown): value is object => typeof value === 'object' && value !== null;
-  let level = [tree].filter(isNode);
-  for (let depth = 0; level.length > 0; depth++) {
+  let level = new Set([tree].filter(isNode));
+  for (let depth = 0; level.size > 0; depth++) {
     if (depth >= maxDepth) throw tooDeep(maxDepth, what);
-    level = [...new Set(level.flatMap((node) => Object.values(node).filter(isNode)))];
+    const below = new Set<object>();
+    for (const node of level)
+      for (const [name, part] of Object.entries(node))
+        if (isNode(part)) (chains.includes(name) ? level : below).add(part);
+    level = below;
   }
 }
 

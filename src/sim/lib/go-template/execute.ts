@@ -5,7 +5,8 @@
 
 import { byteLength, joinedBytes } from '../bytes.ts';
 import { errorMessage } from '../engine/error-message.ts';
-import { depthLimit, isStackOverflow } from '../engine/stack-overflow.ts';
+import { Call, complete, descend, type Recursion } from '../engine/recursion.ts';
+import { isStackOverflow } from '../engine/stack-overflow.ts';
 import { compareText } from '../fields.ts';
 import { goQuote } from '../go-quote.ts';
 import { LimitError } from '../limit.ts';
@@ -15,6 +16,7 @@ import { printed } from './format.ts';
 import {
   type Branch,
   type Command,
+  NESTING,
   type Node,
   type Operand,
   type Pipe,
@@ -63,16 +65,25 @@ const itemOf = (collection: unknown, value: unknown): Slot => ({
   boxed: collectionTypeOf(collection)?.item === undefined,
 });
 
-/** Go's limit is 100,000 templates, but the JavaScript stack is smaller. Blocks and pipelines count too, also through Helm's `include`. */
-const MAX_DEPTH = 300;
-const deeper = depthLimit(MAX_DEPTH);
+/** Go's limit. */
+const MAX_TEMPLATES = 100_000;
 
 /** @param output  receives the output piece by piece, also that of a template that fails */
 export function executeTemplate(set: TemplateSet, name: string, data: unknown, output: string[] = []): string {
+  return complete(includeTemplate(set, name, data, output), NESTING);
+}
+
+/** `executeTemplate` for a template function, which returns `descend(includeTemplate(…))`. */
+export function* includeTemplate(
+  set: TemplateSet,
+  name: string,
+  data: unknown,
+  output: string[] = [],
+): Recursion<string> {
   const template = set.templates.get(name);
   if (template === undefined)
     throw new TemplateError(`template: no template ${goQuote(name)} associated with template "gotpl"`);
-  new Execution(set, template, bare(data ?? nothing), output).run();
+  yield* new Execution(set, template, bare(data ?? nothing), output, 0).run();
   return joinedBytes(output.join(''));
 }
 
@@ -86,10 +97,13 @@ class Execution {
   private readonly dot: Slot;
   private readonly variables: { readonly name: string; slot: Slot }[];
   private readonly output: string[];
+  /** The number of `template` actions that lead here. */
+  private readonly depth: number;
   /** Current position, for error messages. */
   private place: ErrorContext | undefined;
 
-  constructor(set: TemplateSet, template: Template, dot: Slot, output: string[]) {
+  constructor(set: TemplateSet, template: Template, dot: Slot, output: string[], depth: number) {
+    this.depth = depth;
     this.set = set;
     this.template = template;
     this.dot = dot;
@@ -97,29 +111,27 @@ class Execution {
     this.variables = [{ name: '$', slot: dot }];
   }
 
-  run(): void {
-    this.walk(this.template.nodes, this.dot);
+  run(): Call<Signal> {
+    return descend(this.walk(this.template.nodes, this.dot));
   }
 
-  private walk(nodes: readonly Node[], dot: Slot): Signal {
+  private *walk(nodes: readonly Node[], dot: Slot): Recursion<Signal> {
     this.set.budget.spend(1 + nodes.length);
-    return deeper(() => {
-      for (const node of nodes) {
-        const signal = this.one(node, dot);
-        if (signal !== undefined) return signal;
-      }
-      return undefined;
-    });
+    for (const node of nodes) {
+      const signal = yield* this.one(node, dot);
+      if (signal !== undefined) return signal;
+    }
+    return undefined;
   }
 
-  private one(node: Node, dot: Slot): Signal {
+  private *one(node: Node, dot: Slot): Recursion<Signal> {
     switch (node.kind) {
       case 'text':
         this.set.budget.spendOnResult(node.text);
         this.output.push(node.text);
         return undefined;
       case 'action': {
-        const { value } = this.pipe(node.pipe, dot);
+        const { value } = yield* this.pipe(node.pipe, dot);
         if (node.pipe.names.length > 0) return undefined;
         this.set.budget.spendOnVisit([value]);
         this.output.push(printed(value));
@@ -127,35 +139,37 @@ class Execution {
       }
       case 'template':
         this.place = node;
-        this.include(node, dot);
+        yield* this.include(node, dot);
         return undefined;
       case 'break':
       case 'continue':
         return node.kind;
     }
     const known = this.variables.length;
-    const signal = node.kind === 'range' ? this.range(node, dot) : this.choose(node, dot);
+    const signal = node.kind === 'range' ? yield* this.range(node, dot) : yield* this.choose(node, dot);
     this.variables.length = known;
     return signal;
   }
 
-  private choose({ kind, pipe, body, otherwise = [] }: Branch, dot: Slot): Signal {
-    const slot = this.pipe(pipe, dot);
-    return truth(slot.value) ? this.walk(body, kind === 'with' ? slot : dot) : this.walk(otherwise, dot);
+  private *choose({ kind, pipe, body, otherwise = [] }: Branch, dot: Slot): Recursion<Signal> {
+    const slot = yield* this.pipe(pipe, dot);
+    return truth(slot.value)
+      ? yield* descend(this.walk(body, kind === 'with' ? slot : dot))
+      : yield* descend(this.walk(otherwise, dot));
   }
 
-  private range({ pipe, body, otherwise = [] }: Branch, dot: Slot): Signal {
-    const { value } = this.pipe(pipe, dot);
+  private *range({ pipe, body, otherwise = [] }: Branch, dot: Slot): Recursion<Signal> {
+    const { value } = yield* this.pipe(pipe, dot);
     if (kindOf(value) === 'int' && pipe.names.length > 1)
       this.fail(`can't use ${printed(value)} to iterate over more than one variable`);
     const items = this.turnsOf(value);
     this.set.budget.spend(items.length);
     // In `else`, Go's `break` ends this range, but `continue` belongs to the one around it.
-    if (items.length === 0) return this.walk(otherwise, dot) === 'continue' ? 'continue' : undefined;
+    if (items.length === 0) return (yield* descend(this.walk(otherwise, dot))) === 'continue' ? 'continue' : undefined;
     const known = this.variables.length;
     for (const [key, item] of items) {
       for (const [i, name] of pipe.names.entries()) this.assign(name, i === pipe.names.length - 1 ? item : bare(key));
-      const signal = this.walk(body, item);
+      const signal = yield* descend(this.walk(body, item));
       this.variables.length = known;
       if (signal === 'break') break;
     }
@@ -178,27 +192,19 @@ class Execution {
     ]);
   }
 
-  private include(node: TemplateNode, dot: Slot): void {
+  private *include(node: TemplateNode, dot: Slot): Recursion<void> {
     const template = this.set.templates.get(node.name);
     if (template === undefined) this.fail(`template ${goQuote(node.name)} not defined`);
-    try {
-      const data = node.pipe === undefined ? none : this.pipe(node.pipe, dot);
-      new Execution(this.set, template, data, this.output).run();
-    } catch (error) {
-      if (!isStackOverflow(error)) throw error;
-      this.fail(`exceeded maximum template depth (${MAX_DEPTH})`);
-    }
+    if (this.depth === MAX_TEMPLATES) this.fail(`exceeded maximum template depth (${MAX_TEMPLATES})`);
+    const data = node.pipe === undefined ? none : yield* this.pipe(node.pipe, dot);
+    yield* new Execution(this.set, template, data, this.output, this.depth + 1).run();
   }
 
-  private pipe(pipe: Pipe, dot: Slot): Slot {
-    return deeper(() => this.commands(pipe, dot));
-  }
-
-  private commands(pipe: Pipe, dot: Slot): Slot {
+  private *pipe(pipe: Pipe, dot: Slot): Recursion<Slot> {
     this.place = pipe;
     let slot: Slot | undefined;
     for (const command of pipe.commands) {
-      const { value } = this.command(command, dot, slot);
+      const { value } = yield* this.command(command, dot, slot);
       slot = bare(value ?? nothing);
     }
     for (const name of pipe.names) {
@@ -209,27 +215,27 @@ class Execution {
   }
 
   /** @param piped  value from the pipeline, passed as the last argument */
-  private command(command: Command, dot: Slot, piped: Slot | undefined): Slot {
+  private *command(command: Command, dot: Slot, piped: Slot | undefined): Recursion<Slot> {
     const [first, ...args] = command.args;
     if (first === undefined) return none;
     if (first.kind === 'function') {
       this.place = first;
-      return this.call(first.name, this.functionNamed(first.name), command, args, dot, piped);
+      return yield* this.call(first.name, this.functionNamed(first.name), command, args, dot, piped);
     }
     if (first.kind === 'field' || first.kind === 'chain' || (first.kind === 'variable' && first.fields.length > 0))
-      return this.fields(first, dot, args, piped);
+      return yield* this.fields(first, dot, args, piped);
     if (first.kind !== 'pipe') this.place = first;
     if (args.length > 0 || piped !== undefined)
       return this.fail(`can't give argument to non-function ${sourceText(first)}`);
     if (first.kind === 'nil') return this.fail('nil is not a command');
-    return this.operand(first, dot);
+    return yield* this.operand(first, dot);
   }
 
-  private operand(operand: Operand, dot: Slot): Slot {
+  private *operand(operand: Operand, dot: Slot): Recursion<Slot> {
     this.place = operand;
     switch (operand.kind) {
       case 'pipe':
-        return this.pipe(operand, dot);
+        return yield* descend(this.pipe(operand, dot));
       case 'dot':
         return dot;
       case 'literal':
@@ -237,11 +243,11 @@ class Execution {
       case 'nil':
         return bare(null);
       case 'function':
-        return this.call(operand.name, this.functionNamed(operand.name), operand, [], dot, undefined);
+        return yield* this.call(operand.name, this.functionNamed(operand.name), operand, [], dot, undefined);
       case 'variable':
         if (operand.fields.length === 0) return this.variable(operand.name).slot;
     }
-    return this.fields(operand, dot, [], undefined);
+    return yield* this.fields(operand, dot, [], undefined);
   }
 
   private constant({ value, text }: Literal): unknown {
@@ -261,34 +267,34 @@ class Execution {
     return found ?? this.fail(`${goQuote(name)} is not a defined function`);
   }
 
-  private fields(
+  private *fields(
     node: Extract<Operand, { fields: readonly string[] }>,
     dot: Slot,
     args: readonly Operand[],
     piped: Slot | undefined,
-  ): Slot {
+  ): Recursion<Slot> {
     this.place = node;
     let slot =
       node.kind === 'field'
         ? dot
         : node.kind === 'variable'
           ? this.variable(node.name).slot
-          : this.operand(node.inner, dot);
-    node.fields.forEach((field, i) => {
+          : yield* this.operand(node.inner, dot);
+    for (const [i, field] of node.fields.entries()) {
       const isLast = i === node.fields.length - 1;
-      slot = this.field(slot, field, node, dot, isLast ? args : [], isLast ? piped : undefined);
-    });
+      slot = yield* this.field(slot, field, node, dot, isLast ? args : [], isLast ? piped : undefined);
+    }
     return slot;
   }
 
-  private field(
+  private *field(
     { value, boxed: isBoxed }: Slot,
     name: string,
     node: Operand,
     dot: Slot,
     args: readonly Operand[],
     piped: Slot | undefined,
-  ): Slot {
+  ): Recursion<Slot> {
     if (value === nothing || value === undefined)
       return this.set.missing === 'error' ? this.fail(`nil data; no entry for key ${goQuote(name)}`) : none;
     if (value === null) return this.fail(`nil pointer evaluating interface {}.${name}`);
@@ -296,7 +302,7 @@ class Execution {
     const members = value instanceof GoStruct ? value.members : collectionTypeOf(value)?.methods?.(value);
     if (members !== undefined && Object.hasOwn(members, name)) {
       const member = members[name];
-      if (member instanceof GoFunction) return this.call(name, member, node, args, dot, piped);
+      if (member instanceof GoFunction) return yield* this.call(name, member, node, args, dot, piped);
       if (hasArguments) return this.fail(`${name} has arguments but cannot be invoked as function`);
       return bare(member);
     }
@@ -309,14 +315,14 @@ class Execution {
     return this.set.missing === 'zero' ? itemOf(value, zeroItemOf(value)) : none;
   }
 
-  private call(
+  private *call(
     name: string,
     { takes, run }: GoFunction,
     node: ErrorContext,
     args: readonly Operand[],
     dot: Slot,
     piped: Slot | undefined,
-  ): Slot {
+  ): Recursion<Slot> {
     const isVariadic = takes.endsWith('*');
     const types = takes.replace('*', '');
     const count = args.length + (piped === undefined ? 0 : 1);
@@ -329,7 +335,7 @@ class Execution {
     const values: unknown[] = [];
     const stopsAt = name === 'or' ? true : name === 'and' ? false : undefined;
     for (const [i, arg] of args.entries()) {
-      const value = this.argument(arg, typeAt(i), dot);
+      const value = yield* this.argument(arg, typeAt(i), dot);
       if (stopsAt !== undefined && truth(value) === stopsAt) return bare(value);
       values.push(value);
     }
@@ -337,22 +343,23 @@ class Execution {
     try {
       if (name === 'call') throw notCallable(values[0], args[0]);
       this.set.budget.spendOnCall(name, values);
-      const result = run(...(values as never[]));
+      const returned = run(...(values as never[]));
+      const result: unknown = returned instanceof Call ? yield* returned : returned;
       this.set.budget.spendOnResult(result);
       return bare(typeof result === 'string' ? joinedBytes(result) : result);
     } catch (error) {
       if (!(error instanceof Error) || error instanceof Interruption || error instanceof LimitError) throw error;
+      if (isStackOverflow(error)) throw new LimitError(`so much data or nesting in the template function ${name}`);
       this.place = node;
-      const message = isStackOverflow(error) ? 'stack overflow' : errorMessage(error);
-      return this.fail(`error calling ${name}: ${message}`, error);
+      return this.fail(`error calling ${name}: ${errorMessage(error)}`, error);
     }
   }
 
-  private argument(arg: Operand, type: string, dot: Slot): unknown {
+  private *argument(arg: Operand, type: string, dot: Slot): Recursion<unknown> {
     this.place = arg;
     if (arg.kind === 'nil' && type === 'v') return nothing;
     if (arg.kind === 'nil') return 'aml'.includes(type) ? null : this.fail(`cannot assign nil to ${typeNamed(type)}`);
-    if (arg.kind !== 'literal') return this.checked(this.operand(arg, dot), type);
+    if (arg.kind !== 'literal') return this.checked(yield* this.operand(arg, dot), type);
     const { value } = arg;
     if ('av'.includes(type)) return this.constant(arg);
     if (type === 'f' && typeof value === 'bigint') return Number(value);

@@ -95,3 +95,5 @@ export function sourceText(node: Operand | Command | TemplateNode): string {
       return node.kind === 'dot' ? '.' : 'nil';
   }
 }
+
+export const NESTING = 'levels of nesting in a template';

@@ -3,12 +3,14 @@
  * @source text/template/parse
  */
 
+import { complete, descend, type Recursion } from '../engine/recursion.ts';
 import { goQuote } from '../go-quote.ts';
 import { parseFloat64, parseInteger, unquote } from './literals.ts';
 import {
   type Branch,
   type Command,
   isEmpty,
+  NESTING,
   type Node,
   type Operand,
   type Pipe,
@@ -27,13 +29,13 @@ export class TemplateSyntaxError extends Error {}
  * @throws TemplateSyntaxError with Go's message
  */
 export function parseTemplate(source: Source, isFunction: (name: string) => boolean): Map<string, Template> {
-  return new Parser(source, isFunction).parse();
+  return complete(new Parser(source, isFunction).parse(), NESTING);
 }
 
 type End = 'end' | 'else';
 
-/** Blocks and parentheses; each `else if` is a level. */
-const MAX_NESTING = 250;
+/** Go's limit. */
+const MAX_PARENTHESES = 10_000;
 
 class Parser {
   private readonly source: Source;
@@ -46,7 +48,7 @@ class Parser {
   private actionLine = 0;
   private variables = ['$'];
   private rangeDepth = 0;
-  private depth = 0;
+  private parentheses = 0;
 
   constructor(source: Source, isFunction: (name: string) => boolean) {
     this.source = source;
@@ -54,14 +56,14 @@ class Parser {
     this.tokens = tokensOf(source.text);
   }
 
-  parse(): Map<string, Template> {
+  *parse(): Recursion<Map<string, Template>> {
     const nodes: Node[] = [];
     while (this.peek().kind !== 'end') {
       if (this.peek().kind === 'open' && this.isKeyword(this.tokenAfterOpen(), 'define')) {
-        this.definition();
+        yield* this.definition();
         continue;
       }
-      const node = this.textOrAction();
+      const node = yield* this.textOrAction();
       if (typeof node === 'string') this.fail(`unexpected {{${node}}}`);
       nodes.push(node);
     }
@@ -69,23 +71,20 @@ class Parser {
     return this.found;
   }
 
-  private definition(): void {
+  private *definition(): Recursion<void> {
     this.take();
     this.take();
     const name = this.name(this.take(), 'define clause');
     this.expect('close', 'define clause');
-    this.define(
-      name,
-      this.nested(() => this.inner('define clause')),
-    );
+    this.define(name, yield* descend(this.inner('define clause')));
   }
 
   /** Parses the body of a definition, where variables from outside are undefined. */
-  private inner(context: string): Node[] {
+  private *inner(context: string): Recursion<Node[]> {
     const { variables, rangeDepth } = this;
     this.variables = ['$'];
     this.rangeDepth = 0;
-    const [nodes, end] = this.list();
+    const [nodes, end] = yield* this.list();
     if (end !== 'end') this.fail(`unexpected {{${end}}} in ${context}`);
     this.variables = variables;
     this.rangeDepth = rangeDepth;
@@ -99,36 +98,36 @@ class Parser {
     else if (!isEmpty(template)) this.fail(`template: multiple definition of template ${goQuote(name)}`);
   }
 
-  private list(): [Node[], End] {
+  private *list(): Recursion<[Node[], End]> {
     const nodes: Node[] = [];
     while (this.peek().kind !== 'end') {
-      const node = this.textOrAction();
+      const node = yield* this.textOrAction();
       if (typeof node === 'string') return [nodes, node];
       nodes.push(node);
     }
     return this.fail('unexpected EOF');
   }
 
-  private textOrAction(): Node | End {
+  private *textOrAction(): Recursion<Node | End> {
     const token = this.take();
     if (token.kind === 'text') return { kind: 'text', text: token.text };
     if (token.kind !== 'open') return this.unexpected(token, 'input');
     this.actionLine = token.line;
-    const node = this.action();
+    const node = yield* this.action();
     this.actionLine = 0;
     return node;
   }
 
-  private action(): Node | End {
+  private *action(): Recursion<Node | End> {
     const token = this.peek();
     if (token.kind !== 'keyword' || token.text === 'nil')
-      return { kind: 'action', pipe: this.pipe('command', 'close') };
+      return { kind: 'action', pipe: yield* this.pipe('command', 'close') };
     this.take();
     switch (token.text) {
       case 'if':
       case 'with':
       case 'range':
-        return this.branch(token.text);
+        return yield* descend(this.branch(token.text));
       case 'break':
       case 'continue':
         this.expect('close', `{{${token.text}}}`);
@@ -143,29 +142,25 @@ class Parser {
         return 'else';
       case 'template':
       case 'block':
-        return this.template(token.text);
+        return yield* this.template(token.text);
     }
     return this.unexpected(token, 'command');
   }
 
-  private branch(kind: Branch['kind']): Branch {
-    return this.nested(() => this.branchParts(kind));
-  }
-
-  private branchParts(kind: Branch['kind']): Branch {
+  private *branch(kind: Branch['kind']): Recursion<Branch> {
     const known = this.variables.length;
-    const pipe = this.pipe(kind, 'close');
+    const pipe = yield* this.pipe(kind, 'close');
     if (kind === 'range') this.rangeDepth++;
-    const [body, end] = this.list();
+    const [body, end] = yield* this.list();
     if (kind === 'range') this.rangeDepth--;
     let otherwise: Node[] | undefined;
     if (end === 'else') {
       const chained = this.peek();
       if (chained.kind === 'keyword' && chained.text === kind && kind !== 'range') {
         this.take();
-        otherwise = [this.branch(kind)];
+        otherwise = [yield* descend(this.branch(kind))];
       } else {
-        const [nodes, last] = this.list();
+        const [nodes, last] = yield* this.list();
         if (last !== 'end') this.fail(`expected end; found {{${last}}}`);
         otherwise = nodes;
       }
@@ -174,17 +169,13 @@ class Parser {
     return { kind, pipe, body, otherwise };
   }
 
-  private template(word: 'template' | 'block'): TemplateNode {
+  private *template(word: 'template' | 'block'): Recursion<TemplateNode> {
     const token = this.take();
     const name = this.name(token, `${word} clause`);
     const isBare = word === 'template' && this.peek().kind === 'close';
     if (isBare) this.take();
-    const pipe = isBare ? undefined : this.pipe(`${word} clause`, 'close');
-    if (word === 'block')
-      this.define(
-        name,
-        this.nested(() => this.inner('block clause')),
-      );
+    const pipe = isBare ? undefined : yield* this.pipe(`${word} clause`, 'close');
+    if (word === 'block') this.define(name, yield* descend(this.inner('block clause')));
     return { kind: 'template', at: token.at, name, pipe };
   }
 
@@ -192,7 +183,7 @@ class Parser {
     return token.kind === 'string' ? this.string(token.text) : this.unexpected(token, context);
   }
 
-  private pipe(context: string, end: 'close' | ')'): Pipe {
+  private *pipe(context: string, end: 'close' | ')'): Recursion<Pipe> {
     const { at } = this.peek();
     const names: string[] = [];
     const assigns = this.declarations(names, context);
@@ -204,7 +195,7 @@ class Parser {
         break;
       }
       if (!this.startsOperand(token)) this.unexpected(this.take(), context);
-      commands.push(this.command());
+      commands.push(yield* this.command());
     }
     if (commands.length === 0) this.fail(`missing value for ${context}`);
     commands.slice(1).forEach(({ args: [first] }, i) => {
@@ -240,11 +231,11 @@ class Parser {
     );
   }
 
-  private command(): Command {
+  private *command(): Recursion<Command> {
     const { at } = this.peek();
     const args: Operand[] = [];
     for (;;) {
-      if (this.startsOperand(this.peek())) args.push(this.operand());
+      if (this.startsOperand(this.peek())) args.push(yield* this.operand());
       const token = this.tokens[this.next];
       if (token?.kind === 'space') {
         this.next++;
@@ -259,8 +250,8 @@ class Parser {
     return { kind: 'command', at, args };
   }
 
-  private operand(): Operand {
-    const term = this.term();
+  private *operand(): Recursion<Operand> {
+    const term = yield* this.term();
     const { at } = this.tokens[this.next] ?? { at: 0 };
     const fields: string[] = [];
     for (let token = this.tokens[this.next]; token?.kind === 'field'; token = this.tokens[this.next]) {
@@ -272,7 +263,7 @@ class Parser {
     return this.fail(`unexpected . after term ${goQuote(sourceText(term))}`);
   }
 
-  private term(): Operand {
+  private *term(): Recursion<Operand> {
     const { kind, text, at } = this.take();
     switch (kind) {
       case 'word':
@@ -293,7 +284,10 @@ class Parser {
       case 'number':
         return { kind: 'literal', at, text, value: text.startsWith("'") ? this.character(text) : this.number(text) };
     }
-    return this.nested(() => this.pipe('parenthesized pipeline', ')'));
+    if (++this.parentheses > MAX_PARENTHESES) this.fail('max expression depth exceeded');
+    const pipe = yield* descend(this.pipe('parenthesized pipeline', ')'));
+    this.parentheses--;
+    return pipe;
   }
 
   private string(text: string): string {
@@ -313,13 +307,6 @@ class Parser {
     if (integer !== undefined && integer >= -(2n ** 63n) && integer < 2n ** 64n) return integer;
     const float = parseFloat64(text) ?? this.fail(`illegal number syntax: ${goQuote(text)}`);
     return /[.ep]/i.test(text) ? float : this.fail(`integer overflow: ${goQuote(text)}`);
-  }
-
-  private nested<T>(parse: () => T): T {
-    if (++this.depth > MAX_NESTING) this.fail('max expression depth exceeded');
-    const result = parse();
-    this.depth--;
-    return result;
   }
 
   /** The next token that is not whitespace, without consuming it. */

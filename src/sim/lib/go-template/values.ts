@@ -108,6 +108,7 @@ export function zeroItemOf(map: unknown): unknown {
  */
 export class GoFunction {
   readonly takes: string;
+  /** Returns a value, or a `Call` that computes it by running other templates. */
   readonly run: (...args: never[]) => unknown;
   constructor(takes: string, run: (...args: never[]) => unknown) {
     this.takes = takes;

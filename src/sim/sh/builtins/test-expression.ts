@@ -1,6 +1,6 @@
 /** The expressions of `test` and `[`. */
 
-import { depthLimit } from '../../lib/engine/stack-overflow.ts';
+import { complete, descend, type Recursion } from '../../lib/engine/recursion.ts';
 import { matches } from '../expansion/pattern.ts';
 import { getValue } from '../expansion/values.ts';
 import { isAssignable, resolveReference } from '../expansion/variables.ts';
@@ -9,9 +9,6 @@ import { hasTerminal } from '../streams.ts';
 import { ShellError, type ShellRun } from '../task.ts';
 import { regexOf } from '../tools/search/regex.ts';
 import { optionLetter } from './shell-options.ts';
-
-const MAX_NESTING = 200;
-const deeper = depthLimit(MAX_NESTING, 'levels of nesting in test');
 
 const UNARY = /^-[abcdefghkLnNOGprsStuwxz]$/;
 const BINARY: ReadonlySet<string> = new Set(
@@ -44,34 +41,34 @@ export function evaluateTest(run: ShellRun, args: readonly string[], hasPatterns
   if ((args.length === 4 || (isBash && args.length === 3)) && left === '!')
     return !evaluateTest(run, args.slice(1), hasPatterns);
   let at = 0;
-  const or = (): boolean => {
-    let result = and();
+  function* or(): Recursion<boolean> {
+    let result = yield* and();
     while (args[at] === '-o') {
       at++;
-      const next = and();
+      const next = yield* and();
       result ||= next;
     }
     return result;
-  };
-  const and = (): boolean => {
-    let result = not();
+  }
+  function* and(): Recursion<boolean> {
+    let result = yield* not();
     while (args[at] === '-a') {
       at++;
-      const next = not();
+      const next = yield* not();
       result &&= next;
     }
     return result;
-  };
-  const not = (): boolean => {
-    if (args[at] !== '!') return primary();
+  }
+  function* not(): Recursion<boolean> {
+    if (args[at] !== '!') return yield* primary();
     at++;
-    return !deeper(not);
-  };
-  const primary = (): boolean => {
+    return !(yield* descend(not()));
+  }
+  function* primary(): Recursion<boolean> {
     const first = args[at++];
     if (first === undefined) throw new ShellError('argument expected');
     if (first === '(') {
-      const result = deeper(or);
+      const result = yield* descend(or());
       if (args[at++] !== ')') throw new ShellError('closing paren expected');
       return result;
     }
@@ -82,8 +79,8 @@ export function evaluateTest(run: ShellRun, args: readonly string[], hasPatterns
     }
     if (isUnary(first) && at < args.length) return unary(run, first, args[at++]!);
     return first !== '';
-  };
-  const result = or();
+  }
+  const result = complete(or(), 'levels of nesting in test');
   if (at < args.length) throw new ShellError(isBash ? 'too many arguments' : `${args[at]}: unknown operand`);
   return result;
 }

@@ -2,10 +2,7 @@
  * Evaluates arithmetic expressions of bash and ash with 64-bit integers. Expansions in them are done
  * beforehand.
  */
-import { depthLimit } from '../../lib/engine/stack-overflow.ts';
-
-const MAX_NESTING = 200;
-const deeper = depthLimit(MAX_NESTING, 'levels of nesting in arithmetic');
+import { complete, descend, type Recursion } from '../../lib/engine/recursion.ts';
 
 /** Has the shell's error message; the caller adds the context. */
 export class ArithmeticError extends Error {}
@@ -147,13 +144,13 @@ export function evaluateText(text: string, variables: Variables, depth = 0): big
     const reason = base < 2 || base > 64 ? 'invalid arithmetic base' : 'value too great for base';
     return fail('arithmetic syntax error', reason, from, from + value.length);
   };
-  const passing = <T>(isOff: boolean, read: () => T): T => {
+  function* passing(isOff: boolean, read: Recursion<bigint>): Recursion<bigint> {
     const before = isPassed;
     isPassed ||= isOff;
-    const value = read();
+    const value = yield* descend(read);
     isPassed = before;
     return value;
-  };
+  }
 
   const keyed = (name: string): string => {
     const bracket = name.indexOf('[');
@@ -171,78 +168,78 @@ export function evaluateText(text: string, variables: Variables, depth = 0): big
     return value;
   };
 
-  function sequence(): bigint {
-    let value = assignment();
-    while (take(',')) value = assignment();
+  function* sequence(): Recursion<bigint> {
+    let value = yield* assignment();
+    while (take(',')) value = yield* assignment();
     return value;
   }
 
-  function assignment(): bigint {
+  function* assignment(): Recursion<bigint> {
     const token = tokens[at]!;
     const next = tokens[at + 1];
-    if (token.kind !== 'name' || next?.kind !== 'operator' || !ASSIGNMENTS.has(next.value)) return choice();
+    if (token.kind !== 'name' || next?.kind !== 'operator' || !ASSIGNMENTS.has(next.value)) return yield* choice();
     at += 2;
     const name = keyed(token.value);
     const from = at;
-    const right = deeper(assignment);
+    const right = yield* descend(assignment());
     return assign(
       name,
       next.value === '=' ? right : apply(next.value.slice(0, -1), numberAt(name, token), right, from),
     );
   }
 
-  function choice(): bigint {
-    const test = either();
+  function* choice(): Recursion<bigint> {
+    const test = yield* either();
     if (!take('?')) return test;
-    const operand = (read: () => bigint) => {
+    const operand = (read: Recursion<bigint>) => {
       if (isBash && (isOperator(':') || tokens[at]!.kind === 'end')) wrong('expression expected', tokens[at - 1]);
-      return deeper(read);
+      return read;
     };
-    const yes = passing(test === 0n, () => operand(sequence));
+    const yes = yield* passing(test === 0n, operand(sequence()));
     if (!take(':')) fail('malformed ?: operator', "`:' expected for conditional expression", tokens[at - 1]!.at);
-    const no = passing(test !== 0n, () => operand(assignment));
+    const no = yield* passing(test !== 0n, operand(assignment()));
     return test === 0n ? no : yes;
   }
 
-  function either(): bigint {
-    let left = both();
+  function* either(): Recursion<bigint> {
+    let left = yield* both();
     while (take('||')) {
-      const right = passing(left !== 0n, both);
+      const right = yield* passing(left !== 0n, both());
       left = truth(left !== 0n || right !== 0n);
     }
     return left;
   }
 
-  function both(): bigint {
-    let left = level(0);
+  function* both(): Recursion<bigint> {
+    let left = yield* level(0);
     while (take('&&')) {
-      const right = passing(left === 0n, () => level(0));
+      const right = yield* passing(left === 0n, level(0));
       left = truth(left !== 0n && right !== 0n);
     }
     return left;
   }
 
   /** Reads operators of this precedence and higher. */
-  function level(lowest: number): bigint {
-    let left = power();
+  function* level(lowest: number): Recursion<bigint> {
+    let left = yield* power();
     for (;;) {
       const operator = tokens[at]!.value;
       const own = PRECEDENCE.get(operator) ?? -1;
       if (own < lowest) return left;
       const from = ++at;
-      left = apply(operator, left, level(own + 1), from);
+      left = apply(operator, left, yield* level(own + 1), from);
     }
   }
 
-  function power(): bigint {
-    const left = unary();
+  function* power(): Recursion<bigint> {
+    const left = yield* unary();
     if (!take('**')) return left;
     const from = at;
-    return apply('**', left, deeper(power), from);
+    return apply('**', left, yield* descend(power()), from);
   }
 
-  function unary(): bigint {
-    if (tokens[at]!.kind !== 'operator') return primary();
+  function* unary(): Recursion<bigint> {
+    if (tokens[at]!.kind !== 'operator') return yield* primary();
     const by = step();
     if (by !== 0n) {
       const token = tokens[at++]!;
@@ -250,17 +247,17 @@ export function evaluateText(text: string, variables: Variables, depth = 0): big
       const name = keyed(token.value);
       return assign(name, toInt64(numberAt(name, token) + by));
     }
-    if (take('!')) return truth(deeper(unary) === 0n);
-    if (take('~')) return ~deeper(unary);
-    if (take('-')) return toInt64(-deeper(unary));
-    if (take('+')) return deeper(unary);
-    return primary();
+    if (take('!')) return truth((yield* descend(unary())) === 0n);
+    if (take('~')) return ~(yield* descend(unary()));
+    if (take('-')) return toInt64(-(yield* descend(unary())));
+    if (take('+')) return yield* descend(unary());
+    return yield* primary();
   }
 
-  function primary(): bigint {
+  function* primary(): Recursion<bigint> {
     const token = tokens[at]!;
     if (take('(')) {
-      const value = deeper(sequence);
+      const value = yield* descend(sequence());
       if (!take(')')) wrong("missing `)'");
       return value;
     }
@@ -324,7 +321,7 @@ export function evaluateText(text: string, variables: Variables, depth = 0): big
     }
   }
 
-  const value = sequence();
+  const value = complete(sequence(), 'levels of nesting in arithmetic');
   const { kind, value: rest } = tokens[at]!;
   if (kind === 'invalid') wrong('syntax error: invalid arithmetic operator');
   if (rest === ':' && !isBash) throw new ArithmeticError('malformed ?: operator');

@@ -1,6 +1,7 @@
 /** Puts the statements and commands of a script on the stack. */
 
 import { printError, printSyntaxError } from '../errors.ts';
+import { TOO_DEEP } from '../parse/errors.ts';
 import { parseScript } from '../parse/parse.ts';
 import type { CommandNode, CoprocessNode, StatementNode } from '../parse/tree.ts';
 import { returnToPrompt } from '../session.ts';
@@ -34,12 +35,14 @@ export function pushStatement(run: ShellRun, statement: StatementNode): void {
   const { pipelines, background, deferredError } = Object.freeze(statement);
   if (deferredError !== undefined) {
     setLine(task, statement.line);
-    printSyntaxError(run, deferredError.message, deferredError.token);
+    const status = deferredError.message === TOO_DEEP ? 64 : 2;
+    if (status === 64) printError(run, TOO_DEEP);
+    else printSyntaxError(run, deferredError.message, deferredError.token);
     if (deferredError.isWarning) return;
     // In bash, the error ends only the text of `eval`, `source` or a trap, whose last statement this is.
-    if (task.isBash && /^(?:eval|source|trap)$/.test(task.frames.at(-1)?.k ?? '')) task.status = 2;
-    else if (task.isInteractive) returnToPrompt(run, 2);
-    else exitShell(run, 2);
+    if (task.isBash && /^(?:eval|source|trap)$/.test(task.frames.at(-1)?.k ?? '')) task.status = status;
+    else if (task.isInteractive) returnToPrompt(run, status);
+    else exitShell(run, status);
     return;
   }
   if (task.isBash) setCurrentCommand(task, statement.sourceText ?? '');

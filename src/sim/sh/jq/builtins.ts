@@ -2,7 +2,7 @@
 
 import { CONTROL_BUILTINS } from './control-builtins.ts';
 import { DATE_BUILTINS } from './date-builtins.ts';
-import { apply, type Builtin, countStep, evaluate, forEach, type PathValue, type Scope } from './evaluator.ts';
+import { apply, type Builtin, countStep, evaluate, type PathValue, type Scope } from './evaluator.ts';
 import { format } from './format-builtins.ts';
 import { describe } from './json-output.ts';
 import { OPERATORS } from './operators.ts';
@@ -10,6 +10,7 @@ import { Parser } from './parser.ts';
 import { stepsToMake } from './paths.ts';
 import { PRELUDE } from './prelude.ts';
 import { between, matches } from './regex-builtins.ts';
+import { forEach, type Stream } from './streams.ts';
 import type { JqNode } from './syntax.ts';
 import { VALUE_BUILTINS, type ValueBuiltin } from './value-builtins.ts';
 import type { Value } from './values.ts';
@@ -21,7 +22,7 @@ function combine(
   args: JqNode[],
   scope: Scope,
   known: Value[] = [],
-): Iterable<PathValue> {
+): Stream<PathValue> {
   const next = args.at(-1 - known.length);
   if (!next) {
     const value = compute(input, ...known);
@@ -72,8 +73,8 @@ export function loadBuiltins(): ReadonlyMap<string, Builtin> {
   let node = new Parser(PRELUDE, () => true).parse();
   for (; node.kind === 'define'; node = node.rest) {
     const { definition } = node;
-    table.set(definition.name, (input, args, scope, level) =>
-      apply(definition, { process: scope.process, level }, input, args, scope, level),
+    table.set(definition.name, (input, args, scope) =>
+      apply(definition, { process: scope.process, level: 0 }, input, args, scope),
     );
   }
   return table;

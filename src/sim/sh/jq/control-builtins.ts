@@ -1,8 +1,9 @@
 /** Builtins that take filters, track paths, or use the process. */
 
-import { TooDeepError } from '../../lib/engine/stack-overflow.ts';
-import { type Builtin, countStep, evaluate, lookUp, type PathValue, pathOf, valuesOf } from './evaluator.ts';
+import { checkLimit } from '../../lib/limit.ts';
+import { type Builtin, countStep, evaluate, lookUp, type PathValue, pathOf } from './evaluator.ts';
 import { asPath, deletePaths, elementsOf, getKey, getPath, setPath, stepsToMake } from './paths.ts';
+import { Cursor, forEach } from './streams.ts';
 import { fail, isTruthy, plain, type Value } from './values.ts';
 
 const MAX_DEPTH = 200_000;
@@ -31,12 +32,12 @@ export const CONTROL_BUILTINS: Record<string, Builtin> = {
   },
   *'///2'(input, [left, right], scope) {
     let isFound = false;
-    for (const item of evaluate(left!, input, scope)) {
-      if (!isTruthy(item.value)) continue;
+    for (const items = new Cursor(evaluate(left!, input, scope)); yield items; ) {
+      if (!isTruthy(items.current.value)) continue;
       isFound = true;
-      yield item;
+      yield items.current;
     }
-    if (!isFound) yield* evaluate(right!, input, scope);
+    return isFound ? undefined : evaluate(right!, input, scope);
   },
   *'|=/2'({ value: input }, [target, update], scope) {
     let value = input;
@@ -44,17 +45,17 @@ export const CONTROL_BUILTINS: Record<string, Builtin> = {
     const counted = new Set<Value>();
     let own = new WeakSet<Value[]>();
     let depth = 0;
-    for (const item of evaluate(target!, { value, path: [] }, scope)) {
-      const path = pathOf(item);
+    for (const targets = new Cursor(evaluate(target!, { value, path: [] }, scope)); yield targets; ) {
+      const path = pathOf(targets.current);
       // Only a shorter path or a slice shows the copies of earlier paths to `update`, which may keep them
       if (path.length < depth || path.some((key) => key instanceof Map)) {
         own = new WeakSet();
         counted.clear();
       }
       depth = path.length;
-      const [part] = valuesOf(update!, getPath(value, path), scope);
-      if (part === undefined) emptied.push(path);
-      else value = setPath(value, path, part, own);
+      const parts = new Cursor(evaluate(update!, { value: getPath(value, path) }, scope));
+      if (yield parts) value = setPath(value, path, parts.current.value, own);
+      else emptied.push(path);
       // Each object on the path has been copied, and each array once
       path.reduce((inner: Value, key) => {
         if (!counted.has(inner)) countStep(scope.process, stepsToMake(inner));
@@ -64,17 +65,13 @@ export const CONTROL_BUILTINS: Record<string, Builtin> = {
     }
     yield { value: deletePaths(value, emptied) };
   },
-  *'path/1'({ value }, [filter], scope) {
-    for (const item of evaluate(filter!, { value, path: [] }, scope)) {
-      yield { value: pathOf(item) };
-    }
-  },
-  *'getpath/1'({ value, path }, [paths], scope) {
-    for (const each of valuesOf(paths!, value, scope)) {
-      const steps = asPath(each);
-      yield { value: getPath(value, steps), path: path && [...path, ...steps] };
-    }
-  },
+  'path/1': ({ value }, [filter], scope) =>
+    forEach(evaluate(filter!, { value, path: [] }, scope), (item) => [{ value: pathOf(item) }]),
+  'getpath/1': ({ value, path }, [paths], scope) =>
+    forEach(evaluate(paths!, { value }, scope), (each) => {
+      const steps = asPath(each.value);
+      return [{ value: getPath(value, steps), path: path && [...path, ...steps] }];
+    }),
   *'_range/0'({ value }, _, { process }) {
     const bounds = elementsOf(value).map(plain);
     if (!bounds.every((bound) => typeof bound === 'number')) {
@@ -88,15 +85,13 @@ export const CONTROL_BUILTINS: Record<string, Builtin> = {
   },
   /** Uses its own stack, because `until` and `while` are built on it and go deep. */
   *'recurse/1'(input, [filter], scope) {
-    const stack: Iterator<PathValue>[] = [[input].values()];
+    const stack = [new Cursor<PathValue>([input])];
     for (let top = stack.at(-1); top !== undefined; top = stack.at(-1)) {
-      const next = top.next();
-      if (next.done) stack.pop();
-      else {
-        yield next.value;
-        stack.push(evaluate(filter!, next.value, scope)[Symbol.iterator]());
-        if (stack.length > MAX_DEPTH) throw new TooDeepError();
-      }
+      if (yield top) {
+        yield top.current;
+        stack.push(new Cursor(evaluate(filter!, top.current, scope)));
+        checkLimit(stack.length, MAX_DEPTH, 'levels of recurse, while or until in jq');
+      } else stack.pop();
     }
   },
 };

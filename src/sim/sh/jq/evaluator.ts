@@ -5,8 +5,8 @@
 
 import { checkLimit } from '../../lib/limit.ts';
 import { abbreviate, describe } from './json-output.ts';
-import { checkedLevel } from './levels.ts';
 import { entriesOf, getKey } from './paths.ts';
+import { Cursor, collect, drain, forEach, type LazyStream, pass, type Stream, soon } from './streams.ts';
 import type { Definition, JqNode, Loop, Pattern } from './syntax.ts';
 import { fail, isTruthy, QueryError, type Value } from './values.ts';
 
@@ -16,8 +16,7 @@ export interface PathValue {
   path?: Value[] | undefined;
 }
 
-/** @param level  of the call, counted through all calls that lead to it */
-export type Builtin = (input: PathValue, args: JqNode[], scope: Scope, level: number) => Iterable<PathValue>;
+export type Builtin = (input: PathValue, args: JqNode[], scope: Scope) => Stream<PathValue>;
 
 /** What a program can see of the process that runs it. */
 export interface Process {
@@ -38,10 +37,12 @@ export interface InputPosition {
 /** Nothing can interrupt a filter that prints nothing, so an endless one must fail eventually. */
 const MAX_STEPS = 10_000_000;
 
+const MAX_CALLS = 50_000;
+
 /** A chain of names, the innermost first. */
 export interface Scope {
   readonly process: Process;
-  /** Of the call of the function that is running. */
+  /** The number of nested calls that lead here. */
   readonly level: number;
   readonly parent?: Scope;
   readonly name?: string;
@@ -57,10 +58,6 @@ function withFunction(parent: Scope, name: string, run: Builtin): Scope {
   return { process: parent.process, level: parent.level, parent, name, run };
 }
 
-function atLevel(parent: Scope, level: number): Scope {
-  return { process: parent.process, level, parent };
-}
-
 export function lookUp(scope: Scope, name: string): Scope | undefined {
   let found: Scope | undefined = scope;
   while (found && found.name !== name) found = found.parent;
@@ -72,26 +69,22 @@ export function countStep(process: Process, steps = 1): void {
   checkLimit(process.steps, MAX_STEPS, 'steps in jq');
 }
 
+/** Runs a whole program. */
 export function* valuesOf(node: JqNode, value: Value, scope: Scope): Generator<Value> {
-  for (const item of evaluate(node, { value }, scope)) yield item.value;
+  for (const item of drain(evaluate(node, { value }, scope), () => countStep(scope.process))) yield item.value;
 }
 
 export function pathOf(item: PathValue): Value[] {
   return item.path ?? fail(`Invalid path expression with result ${abbreviate(item.value, 29)}`);
 }
 
-/** `flatMap` for results. Most filters have one result, and then no generator is needed. */
-export function forEach<T, U>(items: Iterable<T>, next: (item: T) => Iterable<U>): Iterable<U> {
-  return Array.isArray(items) && items.length === 1 ? next(items[0]) : flatMap(items, next);
-}
-
-function* flatMap<T, U>(items: Iterable<T>, next: (item: T) => Iterable<U>): Generator<U> {
-  for (const item of items) yield* next(item);
-}
-
 /** The caller must start to iterate at once, because the first result may be computed by the call. */
-export function evaluate(node: JqNode, input: PathValue, scope: Scope): Iterable<PathValue> {
+export function evaluate(node: JqNode, input: PathValue, scope: Scope): Stream<PathValue> {
   countStep(scope.process);
+  return soon(() => resultsOf(node, input, scope));
+}
+
+function resultsOf(node: JqNode, input: PathValue, scope: Scope): Stream<PathValue> {
   switch (node.kind) {
     case 'identity':
       return [input];
@@ -104,13 +97,11 @@ export function evaluate(node: JqNode, input: PathValue, scope: Scope): Iterable
     case 'pipe':
       return forEach(evaluate(node.left, input, scope), (item) => evaluate(node.right, item, scope));
     case 'comma':
-      return flatMap(node.parts, (part) => evaluate(part, input, scope));
+      return forEach(node.parts, (part) => evaluate(part, input, scope));
     case 'array':
-      return [
-        {
-          value: Array.from(evaluate(node.body, { value: input.value }, scope), (item) => item.value),
-        },
-      ];
+      return forEach(collect(evaluate(node.body, { value: input.value }, scope)), (items) => [
+        { value: items.map(({ value }) => value) },
+      ]);
     case 'object':
       return construct(node.entries, [], { value: input.value }, scope);
     case 'if':
@@ -121,7 +112,7 @@ export function evaluate(node: JqNode, input: PathValue, scope: Scope): Iterable
       return attempt(node, input, scope);
     case 'call': {
       const run = lookUp(scope, node.name)?.run ?? scope.process.builtins.get(node.name);
-      return run!(input, node.args, scope, checkedLevel(scope.level + (node.level ?? 0)));
+      return run!(input, node.args, scope);
     }
     case 'define': {
       const inner: Scope = withFunction(scope, node.definition.name, (...call) =>
@@ -151,28 +142,27 @@ export function apply(
   input: PathValue,
   args: JqNode[],
   caller: Scope,
-  level: number,
-): Iterable<PathValue> {
-  const inner = parameters.reduce(
-    (scope, name, i) =>
-      withFunction(scope, name, (item, _args, _scope, at) => evaluate(args[i]!, item, atLevel(caller, at))),
-    atLevel(home, level),
+): Stream<PathValue> {
+  checkLimit(caller.level + 1, MAX_CALLS, 'nested calls in jq');
+  const inner = parameters.reduce<Scope>(
+    (scope, name, i) => withFunction(scope, name, (item) => evaluate(args[i]!, item, caller)),
+    { process: home.process, level: caller.level + 1, parent: home },
   );
   return evaluate(body, input, inner);
 }
 
-function* attempt({ body, handler }: JqNode & { kind: 'try' }, input: PathValue, scope: Scope): Generator<PathValue> {
+function* attempt({ body, handler }: JqNode & { kind: 'try' }, input: PathValue, scope: Scope): LazyStream<PathValue> {
   try {
-    yield* evaluate(body, input, scope);
+    yield* pass(evaluate(body, input, scope));
   } catch (error) {
     if (!(error instanceof QueryError)) throw error;
-    if (handler) yield* evaluate(handler, { value: error.value }, scope);
+    if (handler) yield* pass(evaluate(handler, { value: error.value }, scope));
   }
 }
 
-function* untilBreak(body: JqNode, input: PathValue, label: Scope): Generator<PathValue> {
+function* untilBreak(body: JqNode, input: PathValue, label: Scope): LazyStream<PathValue> {
   try {
-    yield* evaluate(body, input, label);
+    yield* pass(evaluate(body, input, label));
   } catch (thrown) {
     if (thrown !== label) throw thrown;
   }
@@ -182,7 +172,7 @@ function index(
   { base, key, isOptional }: JqNode & { kind: 'index' },
   input: PathValue,
   scope: Scope,
-): Iterable<PathValue> {
+): Stream<PathValue> {
   const select = (name?: PathValue) =>
     forEach(evaluate(base, input, scope), ({ value, path }): PathValue[] => {
       // `..` comes here for every scalar, and exceptions are slow
@@ -207,7 +197,7 @@ function construct(
   done: [string, Value][],
   input: PathValue,
   scope: Scope,
-): Iterable<PathValue> {
+): Stream<PathValue> {
   if (done.length === entries.length) return [{ value: new Map(done) }];
   const [keys, values] = entries[done.length]!;
   return forEach(evaluate(keys, input, scope), (key) =>
@@ -221,7 +211,7 @@ export function asKey(key: Value): string {
   return typeof key === 'string' ? key : fail(`Cannot use ${describe(key)} as object key`);
 }
 
-function destructure(pattern: Pattern, value: Value, scope: Scope): Iterable<Scope> {
+function destructure(pattern: Pattern, value: Value, scope: Scope): Stream<Scope> {
   if (typeof pattern === 'string') return [withVariable(scope, pattern, value)];
   const [first, ...rest] = pattern;
   if (first === undefined) return [scope];
@@ -231,25 +221,17 @@ function destructure(pattern: Pattern, value: Value, scope: Scope): Iterable<Sco
   );
 }
 
-function withNulls(scope: Scope, pattern: Pattern): Scope {
-  return typeof pattern === 'string'
-    ? withVariable(scope, pattern, null)
-    : pattern.map(([, part]) => part).reduce(withNulls, scope);
-}
-
 /** With `?//`, an error moves on to the next pattern, and the variables of the others are null. */
 function* bindFirstThatWorks(
-  { patterns, body }: JqNode & { kind: 'bind' },
+  { patterns, names, body }: JqNode & { kind: 'bind' },
   value: Value,
   input: PathValue,
   scope: Scope,
-): Generator<PathValue> {
-  const outer = patterns.reduce(withNulls, scope);
+): LazyStream<PathValue> {
+  const outer = names.reduce((inner, name) => withVariable(inner, name, null), scope);
   for (const [i, pattern] of patterns.entries()) {
     try {
-      for (const inner of destructure(pattern, value, outer)) {
-        yield* evaluate(body, input, inner);
-      }
+      yield* pass(forEach(destructure(pattern, value, outer), (inner) => evaluate(body, input, inner)));
       return;
     } catch (error) {
       if (i === patterns.length - 1 || !(error instanceof QueryError)) throw error;
@@ -257,15 +239,17 @@ function* bindFirstThatWorks(
   }
 }
 
-function* loop(node: Loop, input: PathValue, scope: Scope): Generator<PathValue> {
-  for (let state of evaluate(node.start, input, scope)) {
-    for (const value of valuesOf(node.source, input.value, scope)) {
-      for (const inner of destructure(node.pattern, value, scope)) {
-        const updates = evaluate(node.update, state, inner);
-        state = { value: null };
-        for (state of updates) {
-          if (node.extract) yield* evaluate(node.extract, state, inner);
-        }
+function* loop(node: Loop, input: PathValue, scope: Scope): LazyStream<PathValue> {
+  for (const starts = new Cursor(evaluate(node.start, input, scope)); yield starts; ) {
+    let state = starts.current;
+    const source = evaluate(node.source, { value: input.value }, scope);
+    const turns = new Cursor(forEach(source, ({ value }) => destructure(node.pattern, value, scope)));
+    while (yield turns) {
+      const updates = new Cursor(evaluate(node.update, state, turns.current));
+      state = { value: null };
+      while (yield updates) {
+        state = updates.current;
+        if (node.extract) yield* pass(evaluate(node.extract, state, turns.current));
       }
     }
     if (!node.extract) yield state;

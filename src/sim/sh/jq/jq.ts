@@ -48,6 +48,7 @@ function untilHalt<Result>(run: ShellRun, work: () => Result): Result | number {
     return work();
   } catch (error) {
     if (error instanceof LimitError && !(error instanceof PatternLimitError)) return notSimulated(run, error.what);
+    if (isStackOverflow(error)) return notSimulated(run, 'so much data in jq');
     const { message, status } = asHalt(error);
     write(run, message, 2);
     return status;
@@ -57,7 +58,6 @@ function untilHalt<Result>(run: ShellRun, work: () => Result): Result | number {
 function asHalt(error: unknown): Halt {
   if (error instanceof Halt) return error;
   if (error instanceof QueryError) return new Halt(`jq: parse error: ${error.value}\n`, 5);
-  if (isStackOverflow(error)) return new Halt('jq: error: the program or its data is nested too deeply\n', 5);
   throw error;
 }
 

@@ -1,6 +1,7 @@
 /** Reads a stream of JSON values, and reports bad input with jq's messages. */
 
 import { byteLength } from '../../lib/bytes.ts';
+import { checkLimit } from '../../lib/limit.ts';
 import { formatNumber } from './json-output.ts';
 import { fail, type JsonObject, QueryError, type Value } from './values.ts';
 
@@ -148,9 +149,7 @@ export class JsonReader {
     this.state.at++;
     if (char === '[' || char === '{') {
       if (last !== undefined) this.reject('Expected separator between values');
-      if (stack.length > MAX_DEPTH) {
-        this.reject('Exceeds depth limit for parsing');
-      }
+      checkLimit(stack.length, MAX_DEPTH, 'levels of nesting in the input of jq');
       stack.push(char === '[' ? [] : new Map());
     } else if (char === ':') {
       if (last === undefined) this.reject("Expected string key before ':'");

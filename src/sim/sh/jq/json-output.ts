@@ -1,7 +1,16 @@
 /** Prints values as jq does. */
 
-import { TooDeepError } from '../../lib/engine/stack-overflow.ts';
-import { checkSize, isLiteral, MAX_CHARACTERS, sortedKeys, typeOf, type Value } from './values.ts';
+import { complete, descend, type Recursion } from '../../lib/engine/recursion.ts';
+import {
+  checkSize,
+  isLiteral,
+  type JsonObject,
+  MAX_CHARACTERS,
+  NESTING,
+  sortedKeys,
+  typeOf,
+  type Value,
+} from './values.ts';
 
 interface JsonStyle {
   /** One level of indentation. Without it, the value is printed on one line. */
@@ -9,9 +18,6 @@ interface JsonStyle {
   readonly sortsKeys?: boolean;
   readonly hasColors?: boolean;
 }
-
-/** As deep as the JSON that jq reads. */
-const MAX_DEPTH = 1_001;
 
 const COLORS: Readonly<Record<string, string>> = {
   null: '0;90',
@@ -26,26 +32,34 @@ export function toJson(value: Value, { indent, sortsKeys, hasColors }: JsonStyle
   const colon = paint(':', 'object') + (indent === undefined ? '' : ' ');
   const comma = paint(',', 'object');
   let text = '';
-  const append = (item: Value, margin: string, depth: number): void => {
-    if (depth > MAX_DEPTH) throw new TooDeepError();
-    checkSize(text.length, MAX_CHARACTERS);
+  function* append(item: Collection, margin: string): Recursion<void> {
     const inner = margin + (indent ?? '');
-    if (Array.isArray(item) && item.length > 0) {
-      item.forEach((element, i) => {
-        text += (i > 0 ? comma : paint('[', 'array')) + inner;
-        append(element, inner, depth + 1);
-      });
-      text += margin + paint(']', 'array');
-    } else if (item instanceof Map && item.size > 0) {
-      (sortsKeys ? sortedKeys(item) : [...item.keys()]).forEach((key, i) => {
-        text += (i > 0 ? comma : paint('{', 'object')) + inner + paint(quote(key), 'key') + colon;
-        append(item.get(key) ?? null, inner, depth + 1);
-      });
-      text += margin + paint('}', 'object');
-    } else text += paint(leafText(item), typeOf(item));
-  };
-  append(value, indent === undefined ? '' : '\n', 0);
+    const type = typeOf(item);
+    const [opening, closing] = item instanceof Map ? ['{', '}'] : ['[', ']'];
+    const entries = sortsKeys && item instanceof Map ? sortedEntries(item) : item.entries();
+    let before = paint(opening, type);
+    for (const [key, part] of entries) {
+      text += before + inner + (typeof key === 'string' ? paint(quote(key), 'key') + colon : '');
+      checkSize(text.length, MAX_CHARACTERS);
+      if (hasParts(part)) yield* descend(append(part, inner));
+      else text += paint(leafText(part), typeOf(part));
+      before = comma;
+    }
+    text += margin + paint(closing, type);
+  }
+  if (!hasParts(value)) return paint(leafText(value), typeOf(value));
+  complete(append(value, indent === undefined ? '' : '\n'), NESTING);
   return text;
+}
+
+type Collection = Value[] | JsonObject;
+
+function hasParts(value: Value): value is Collection {
+  return Array.isArray(value) ? value.length > 0 : value instanceof Map && value.size > 0;
+}
+
+function sortedEntries(object: JsonObject): [string, Value][] {
+  return sortedKeys(object).map((key) => [key, object.get(key) ?? null]);
 }
 
 /** A value that contains no others. */

@@ -1,8 +1,9 @@
 /** The binary operators that need both of their operands. */
 
+import { complete, descend, type Recursion } from '../../lib/engine/recursion.ts';
 import { withEntries } from './changed-object.ts';
 import { describe } from './json-output.ts';
-import { checkSize, compare, deeper, fail, type JsonObject, MAX_CHARACTERS, plain, type Value } from './values.ts';
+import { checkSize, compare, fail, type JsonObject, MAX_CHARACTERS, NESTING, plain, type Value } from './values.ts';
 
 type Operator = (left: Value, right: Value) => Value;
 
@@ -60,12 +61,12 @@ function repeat(text: string, times: number): Value {
   return text === '' ? '' : text.repeat(times);
 }
 
-function merge(a: JsonObject, b: JsonObject): JsonObject {
+function* merge(a: JsonObject, b: JsonObject): Recursion<JsonObject> {
   const merged: JsonObject = new Map();
   for (const [key, value] of b) {
     const old = a.get(key);
     const isNested = old instanceof Map && value instanceof Map;
-    merged.set(key, isNested ? deeper(() => merge(old, value)) : value);
+    merged.set(key, isNested ? yield* descend(merge(old, value)) : value);
   }
   return withEntries(a, merged);
 }
@@ -82,7 +83,7 @@ export const OPERATORS: Record<string, Operator> = {
     if (typeof a === 'number' && typeof b === 'number') return a * b;
     if (typeof a === 'string' && typeof b === 'number') return repeat(a, b);
     if (typeof a === 'number' && typeof b === 'string') return repeat(b, a);
-    return a instanceof Map && b instanceof Map ? merge(a, b) : undefined;
+    return a instanceof Map && b instanceof Map ? complete(merge(a, b), NESTING) : undefined;
   }),
   '/': arithmetic('divided', (a, b) => {
     if (typeof a === 'string' && typeof b === 'string') return split(a, b);

@@ -1,11 +1,10 @@
 /** Parses a jq program, and checks that its functions, variables and labels are defined. */
 
-import { depthLimit } from '../../lib/engine/stack-overflow.ts';
+import { complete, descend, type Recursion } from '../../lib/engine/recursion.ts';
 import { parseJson, parseNumber } from './json-input.ts';
-import { markLevels } from './levels.ts';
 import { compileError, END, KEYWORD, matchAt, type Token, tokenAt } from './lexer.ts';
 import type { Definition, JqNode, Pattern } from './syntax.ts';
-import { objectOf, QueryError, type Value } from './values.ts';
+import { NESTING, objectOf, QueryError, type Value } from './values.ts';
 
 const IDENTITY: JqNode = { kind: 'identity' };
 const STRING_TEXT = /(?:[^"\\]+|\\[^(])*/y;
@@ -46,11 +45,8 @@ function binary(operator: string, left: JqNode, right: JqNode): JqNode {
   const operand: JqNode = { kind: 'variable', name: 'operand' };
   const update = operator === '=' ? operand : call(operator.slice(0, -1), IDENTITY, operand);
   const body = call('|=', left, update);
-  return { kind: 'bind', source: right, patterns: ['operand'], body };
+  return { kind: 'bind', source: right, patterns: ['operand'], names: ['operand'], body };
 }
-
-const MAX_NESTING = 250;
-const deeper = depthLimit(MAX_NESTING);
 
 export class Parser {
   /** The builtins that the program calls. */
@@ -74,10 +70,9 @@ export class Parser {
     if (/^(import|include|module)$/.test(this.token.kind)) {
       throw compileError(this.source, this.token, 'modules are not simulated');
     }
-    const program = this.is(END) ? IDENTITY : this.query();
+    const program = this.is(END) ? IDENTITY : complete(this.query(), NESTING);
     if (!this.is(END)) this.unexpected(`, expecting ${END}`);
     if (this.undefinedName) throw compileError(this.source, ...this.undefinedName);
-    markLevels(program);
     return program;
   }
 
@@ -113,62 +108,61 @@ export class Parser {
     return name;
   }
 
-  private scoped<T>(names: string[], parse: () => T): T {
+  private *scoped<T>(names: string[], parse: Recursion<T>): Recursion<T> {
     const { length } = this.scope;
     this.scope.push(...names);
-    const result = parse();
+    const result = yield* descend(parse);
     this.scope.length = length;
     return result;
   }
 
-  private list<T>(separator: string, end: string, parse: () => T): T[] {
-    const items = [deeper(parse)];
-    while (this.accept(separator)) items.push(deeper(parse));
+  /** Yields before each item, which the caller then parses. */
+  private *list(separator: string, end: string): Generator<void> {
+    do yield;
+    while (this.accept(separator));
     this.expect(end);
-    return items;
   }
 
-  private queryUntil(end: string): JqNode {
-    const query = this.query();
+  private *queryUntil(end: string): Recursion<JqNode> {
+    const query = yield* descend(this.query());
     this.expect(end);
     return query;
   }
 
-  private query(): JqNode {
-    return deeper(() => {
-      const first = this.clause();
-      const parts = [first];
-      while (this.accept(',')) parts.push(this.clause());
-      const left: JqNode = parts.length === 1 ? first : { kind: 'comma', parts };
-      return this.accept('|') ? pipe(left, this.query()) : left;
-    });
+  private *query(): Recursion<JqNode> {
+    const first = yield* this.clause();
+    const parts = [first];
+    while (this.accept(',')) parts.push(yield* this.clause());
+    const left: JqNode = parts.length === 1 ? first : { kind: 'comma', parts };
+    return this.accept('|') ? pipe(left, yield* descend(this.query())) : left;
   }
 
   /** An expression, or a construct that introduces names for the rest of the query. */
-  private clause(): JqNode {
+  private *clause(): Recursion<JqNode> {
     if (this.accept('def')) {
-      const definition = this.definition();
-      const rest = this.scoped([definition.name], () => (this.is(END) ? IDENTITY : this.query()));
+      const definition = yield* this.definition();
+      const rest = this.is(END) ? IDENTITY : yield* this.scoped([definition.name], this.query());
       return { kind: 'define', definition, rest };
     }
     if (this.accept('label')) {
       const name = `$*label-${this.expect('BINDING').text.slice(1)}`;
       this.expect('|');
-      const body = this.scoped([name], () => this.query());
+      const body = yield* this.scoped([name], this.query());
       return { kind: 'label', name, body };
     }
-    const source = this.expression();
+    const source = yield* this.expression();
     if (!this.accept('as')) return source;
     const names: string[] = [];
-    const patterns = this.list('?//', '|', () => this.pattern(names));
-    const body = this.scoped(names, () => this.query());
-    return { kind: 'bind', source, patterns, body };
+    const patterns: Pattern[] = [];
+    for (const _ of this.list('?//', '|')) patterns.push(yield* descend(this.pattern(names)));
+    const body = yield* this.scoped(names, this.query());
+    return { kind: 'bind', source, patterns, names, body };
   }
 
-  private definition(): Definition {
+  private *definition(): Recursion<Definition> {
     const word = this.expect('IDENT').text;
     const parameter = () => (this.accept('BINDING') ?? this.expect('IDENT')).text;
-    const written = this.accept('(') ? this.list(';', ')', parameter) : [];
+    const written = this.accept('(') ? Array.from(this.list(';', ')'), parameter) : [];
     this.expect(':');
     const name = `${word}/${written.length}`;
     const parameters = written.map((each) => `${each.replace('$', '')}/0`);
@@ -178,57 +172,54 @@ export class Parser {
         kind: 'bind',
         source: call(variable.slice(1)),
         patterns: [variable],
+        names: [variable],
         body: inner,
       }),
-      this.scoped([name, ...parameters, ...variables], () => this.queryUntil(';')),
+      yield* this.scoped([name, ...parameters, ...variables], this.queryUntil(';')),
     );
     return { name, parameters, body };
   }
 
   /** @param names  receives the variables of the pattern */
-  private pattern(names: string[]): Pattern {
+  private *pattern(names: string[]): Recursion<Pattern> {
+    const parts: [JqNode, Pattern][] = [];
     if (this.accept('[')) {
-      const parts = this.list(',', ']', () => this.pattern(names));
-      return parts.map((part, at) => [literal(at), part]);
+      for (const _ of this.list(',', ']')) parts.push([literal(parts.length), yield* descend(this.pattern(names))]);
+      return parts;
     }
     if (!this.accept('{')) {
       names.push(this.expect('BINDING').text);
       return names.at(-1)!;
     }
-    const parts: [JqNode, Pattern][] = [];
-    this.list(',', '}', () => {
+    for (const _ of this.list(',', '}')) {
       const isVariable = this.is('BINDING');
-      const key = isVariable ? literal(this.token.text.slice(1)) : this.key();
-      if (isVariable) parts.push([key, this.pattern(names)]);
-      if (this.accept(':')) parts.push([key, this.pattern(names)]);
+      const key = isVariable ? literal(this.token.text.slice(1)) : yield* this.key();
+      if (isVariable) parts.push([key, yield* descend(this.pattern(names))]);
+      if (this.accept(':')) parts.push([key, yield* descend(this.pattern(names))]);
       else if (!isVariable) this.unexpected(", expecting ':'");
-    });
+    }
     return parts;
   }
 
-  private expression(level = 0): JqNode {
-    if (level === LEVELS.length) return this.term();
-    let left = this.expression(level + 1);
+  private *expression(level = 0): Recursion<JqNode> {
+    if (level === LEVELS.length) return yield* descend(this.term());
+    let left = yield* this.expression(level + 1);
     while (LEVELS[level]!.includes(this.token.kind)) {
-      left = binary(this.take().kind, left, this.expression(level + 1));
+      left = binary(this.take().kind, left, yield* this.expression(level + 1));
     }
     return left;
   }
 
-  private term(): JqNode {
-    return deeper(() => this.termWithSuffixes());
-  }
-
-  private termWithSuffixes(): JqNode {
-    if (this.accept('-')) return pipe(this.term(), call('_negate'));
-    let base = this.is('FIELD') ? IDENTITY : this.primary();
+  private *term(): Recursion<JqNode> {
+    if (this.accept('-')) return pipe(yield* descend(this.term()), call('_negate'));
+    let base = this.is('FIELD') ? IDENTITY : yield* this.primary();
     for (;;) {
       const field = this.accept('FIELD');
       const hasDot = !field && this.accept('.');
       let key: JqNode | undefined;
       if (field) key = literal(field.text.slice(1));
-      else if (this.accept('[')) key = this.subscript();
-      else if (hasDot) key = this.string();
+      else if (this.accept('[')) key = yield* this.subscript();
+      else if (hasDot) key = yield* this.string();
       else if (this.acceptQuestionMark()) {
         base = { kind: 'try', body: base };
         continue;
@@ -246,12 +237,12 @@ export class Parser {
     return this.accept('?') !== undefined;
   }
 
-  private subscript(): JqNode | undefined {
+  private *subscript(): Recursion<JqNode | undefined> {
     if (this.accept(']')) return undefined;
-    const start = this.is(':') ? literal(null) : this.query();
+    const start = this.is(':') ? literal(null) : yield* descend(this.query());
     if (this.accept(']')) return start;
     this.expect(':');
-    const end = this.accept(']') ? literal(null) : this.queryUntil(']');
+    const end = this.accept(']') ? literal(null) : yield* this.queryUntil(']');
     return {
       kind: 'object',
       entries: [
@@ -261,13 +252,13 @@ export class Parser {
     };
   }
 
-  private primary(): JqNode {
-    if (this.is('QQSTRING_START') || this.is('FORMAT')) return this.string();
+  private *primary(): Recursion<JqNode> {
+    if (this.is('QQSTRING_START') || this.is('FORMAT')) return yield* this.string();
     const token = this.take();
     switch (token.kind) {
       case '.': {
         if (!this.is('QQSTRING_START')) return IDENTITY;
-        const key = this.string();
+        const key = yield* this.string();
         const isOptional = this.acceptQuestionMark();
         return { kind: 'index', base: IDENTITY, key, isOptional };
       }
@@ -281,27 +272,28 @@ export class Parser {
         if (/^(true|false|null)$/.test(token.text)) {
           return literal(JSON.parse(token.text));
         }
-        const args = this.accept('(') ? this.list(';', ')', () => this.query()) : [];
+        const args: JqNode[] = [];
+        if (this.accept('(')) for (const _ of this.list(';', ')')) args.push(yield* descend(this.query()));
         const name = this.resolve(`${token.text}/${args.length}`, token);
         return { kind: 'call', name, args };
       }
       case '(':
-        return this.queryUntil(')');
+        return yield* this.queryUntil(')');
       case '[':
-        return this.accept(']') ? literal([]) : { kind: 'array', body: this.queryUntil(']') };
+        return this.accept(']') ? literal([]) : { kind: 'array', body: yield* this.queryUntil(']') };
       case '{':
-        return this.object();
+        return yield* this.object();
       case 'if':
-        return this.conditional();
+        return yield* descend(this.conditional());
       case 'try':
         return {
           kind: 'try',
-          body: this.term(),
-          handler: this.accept('catch') && this.term(),
+          body: yield* descend(this.term()),
+          handler: this.accept('catch') && (yield* descend(this.term())),
         };
       case 'reduce':
       case 'foreach':
-        return this.loop(token.kind === 'foreach');
+        return yield* this.loop(token.kind === 'foreach');
       case 'break': {
         const name = `$*label-${this.expect('BINDING').text.slice(1)}`;
         return { kind: 'break', name: this.resolve(name, token) };
@@ -319,39 +311,42 @@ export class Parser {
     return literal(objectOf({ file: '<top-level>', line }));
   }
 
-  private conditional(): JqNode {
-    const condition = this.queryUntil('then');
-    const whenTrue = this.query();
-    if (this.accept('elif')) return choose(condition, whenTrue, this.conditional());
-    const whenFalse = this.accept('else') ? this.query() : IDENTITY;
+  private *conditional(): Recursion<JqNode> {
+    const condition = yield* this.queryUntil('then');
+    const whenTrue = yield* descend(this.query());
+    if (this.accept('elif')) return choose(condition, whenTrue, yield* descend(this.conditional()));
+    const whenFalse = this.accept('else') ? yield* descend(this.query()) : IDENTITY;
     this.expect('end');
     return choose(condition, whenTrue, whenFalse);
   }
 
-  private loop(isForeach: boolean): JqNode {
-    const source = this.expression();
+  private *loop(isForeach: boolean): Recursion<JqNode> {
+    const source = yield* this.expression();
     this.expect('as');
     const names: string[] = [];
-    const pattern = this.pattern(names);
+    const pattern = yield* descend(this.pattern(names));
     this.expect('(');
-    const start = this.queryUntil(';');
-    return this.scoped(names, () => {
-      const update = this.query();
-      let extract: JqNode | undefined;
-      if (isForeach) extract = this.accept(';') ? this.query() : IDENTITY;
-      this.expect(')');
-      return { kind: 'loop', source, pattern, start, update, extract };
-    });
+    const start = yield* this.queryUntil(';');
+    const [update, extract] = yield* this.scoped(names, this.loopBody(isForeach));
+    return { kind: 'loop', source, pattern, start, update, extract };
   }
 
-  private object(): JqNode {
+  private *loopBody(isForeach: boolean): Recursion<[update: JqNode, extract: JqNode | undefined]> {
+    const update = yield* descend(this.query());
+    let extract: JqNode | undefined;
+    if (isForeach) extract = this.accept(';') ? yield* descend(this.query()) : IDENTITY;
+    this.expect(')');
+    return [update, extract];
+  }
+
+  private *object(): Recursion<JqNode> {
     const entries: [JqNode, JqNode][] = [];
     while (!this.accept('}')) {
       const variable = this.accept('BINDING');
-      const key = variable ? this.variable(variable) : this.key();
+      const key = variable ? this.variable(variable) : yield* this.key();
       if (this.accept(':')) {
-        let value = this.expression();
-        while (this.accept('|')) value = pipe(value, this.expression());
+        let value = yield* this.expression();
+        while (this.accept('|')) value = pipe(value, yield* this.expression());
         entries.push([key, value]);
       } else if (variable) entries.push([literal(variable.text.slice(1)), key]);
       else entries.push([key, { kind: 'index', base: IDENTITY, key, isOptional: false }]);
@@ -360,13 +355,13 @@ export class Parser {
     return { kind: 'object', entries };
   }
 
-  private key(): JqNode {
-    if (this.accept('(')) return this.queryUntil(')');
-    return this.is('IDENT') || KEYWORD.test(this.token.kind) ? literal(this.take().text) : this.string();
+  private *key(): Recursion<JqNode> {
+    if (this.accept('(')) return yield* this.queryUntil(')');
+    return this.is('IDENT') || KEYWORD.test(this.token.kind) ? literal(this.take().text) : yield* this.string();
   }
 
   /** A string with its interpolations, a format such as `@csv`, or a format followed by a string. */
-  private string(): JqNode {
+  private *string(): Recursion<JqNode> {
     const name = this.accept('FORMAT')?.text.slice(1);
     const format = call('format', literal(name ?? 'text'));
     if (!this.is('QQSTRING_START')) return name ? format : this.unexpected();
@@ -381,7 +376,7 @@ export class Parser {
       const isClosed = this.source[end] === '"';
       this.token = tokenAt(this.source, Math.min(end + (isClosed ? 1 : 2), this.source.length));
       if (isClosed) return result;
-      result = call('+', result, pipe(this.query(), format));
+      result = call('+', result, pipe(yield* descend(this.query()), format));
       if (!this.is(')')) this.unexpected();
     }
   }

@@ -1,8 +1,9 @@
 /** Reads, sets and deletes parts of a value. A key is a string, a number, or a slice `{start, end}`. */
 
+import { complete, descend, type Recursion } from '../../lib/engine/recursion.ts';
 import { ownEntries, withEntries } from './changed-object.ts';
 import { describe } from './json-output.ts';
-import { checkSize, compare, deeper, fail, type JsonObject, plain, typeOf, type Value } from './values.ts';
+import { checkSize, compare, fail, type JsonObject, NESTING, plain, typeOf, type Value } from './values.ts';
 
 export function entriesOf(value: Value): Iterable<[string | number, Value]> {
   return Array.isArray(value) || value instanceof Map
@@ -100,10 +101,10 @@ export function getPath(value: Value, path: Value[]): Value {
 
 /** @param own  arrays that nobody else has seen, which are changed in place; new copies are added */
 export function setPath(value: Value, path: Value[], part: Value, own?: WeakSet<Value[]>): Value {
-  if (path.length === 0) return part;
+  const outer = [value];
   // getKey rejects a key that does not fit the value
-  const inner = deeper(() => setPath(getKey(value, path[0]!), path.slice(1), part, own));
-  return setKey(value, path[0]!, inner, own);
+  for (const key of path) outer.push(getKey(outer.at(-1)!, key));
+  return path.reduceRight((inner: Value, key, at) => setKey(outer[at]!, key, inner, own), part);
 }
 
 /** Copying or sorting a large value takes as long as many small steps. */
@@ -114,6 +115,10 @@ export function stepsToMake(value: Value): number {
 
 /** Deletes all paths at once, so that one deletion does not shift the indices of the next. */
 export function deletePaths(value: Value, paths: Value[][]): Value {
+  return complete(withoutPaths(value, paths), NESTING);
+}
+
+function* withoutPaths(value: Value, paths: Value[][]): Recursion<Value> {
   if (value === null || paths.some((path) => path.length === 0)) return null;
   if (paths.length === 0) return value;
   const below = new Map<Value, Value[][]>();
@@ -132,7 +137,7 @@ export function deletePaths(value: Value, paths: Value[][]): Value {
   for (const [key, part] of entriesOf(value)) {
     const inner = below.get(key);
     if (inner?.some((path) => path.length === 0)) continue;
-    kept.push([key, inner ? deeper(() => deletePaths(part, inner)) : part]);
+    kept.push([key, inner ? yield* descend(withoutPaths(part, inner)) : part]);
   }
   return positions ? kept.map(([, part]) => part) : new Map(kept.map(([key, part]) => [String(key), part]));
 }

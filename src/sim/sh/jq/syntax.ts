@@ -14,10 +14,11 @@ export type JqNode =
   | { kind: 'object'; entries: [key: JqNode, value: JqNode][] }
   | { kind: 'if'; condition: JqNode; whenTrue: JqNode; whenFalse: JqNode }
   | { kind: 'try'; body: JqNode; handler?: JqNode | undefined }
-  /** `name` includes the number of arguments: `map/1`. `markLevels` sets `level`. */
-  | { kind: 'call'; name: string; args: JqNode[]; level?: number }
+  /** `name` includes the number of arguments: `map/1`. */
+  | { kind: 'call'; name: string; args: JqNode[] }
   | { kind: 'define'; definition: Definition; rest: JqNode }
-  | { kind: 'bind'; source: JqNode; patterns: Pattern[]; body: JqNode }
+  /** `names` are the variables of all patterns. */
+  | { kind: 'bind'; source: JqNode; patterns: Pattern[]; names: string[]; body: JqNode }
   | Loop
   | { kind: 'label'; name: string; body: JqNode }
   | { kind: 'break'; name: string };

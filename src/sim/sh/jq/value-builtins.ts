@@ -23,12 +23,13 @@ import {
   tan,
   tanh,
 } from '../../lib/engine/more-math.ts';
+import { complete, descend, type Recursion } from '../../lib/engine/recursion.ts';
 import { asKey } from './evaluator.ts';
 import { parseJson, parseNumber } from './json-input.ts';
 import { describe, toJson, toText } from './json-output.ts';
 import { add, rejectPair, split, sum } from './operators.ts';
 import { asPath, deletePaths, elementsOf, entriesOf, getKey, positionsOf, setPath } from './paths.ts';
-import { compare, deeper, fail, Halt, isLiteral, plain, typeOf, type Value } from './values.ts';
+import { checkSize, compare, fail, Halt, isLiteral, NESTING, plain, typeOf, type Value } from './values.ts';
 
 /** Its number of parameters, less the input, is the number of arguments in jq. */
 export type ValueBuiltin = (input: Value, ...args: Value[]) => Value;
@@ -54,15 +55,23 @@ function onStrings(problem: string, apply: (text: string, argument: string) => V
   return (text, argument) => apply(asString(text, problem), asString(argument, problem));
 }
 
-function contains(whole: Value, part: Value): boolean {
+function* contains(whole: Value, part: Value): Recursion<boolean> {
   if (typeof whole === 'string' && typeof part === 'string') return whole.includes(part);
   if (Array.isArray(whole) && Array.isArray(part)) {
-    return part.every((wanted) => whole.some((each) => deeper(() => contains(each, wanted))));
+    for (const wanted of part) if (!(yield* someContains(whole, wanted))) return false;
+    return true;
   }
   if (whole instanceof Map && part instanceof Map) {
-    return [...part].every(([key, wanted]) => whole.has(key) && deeper(() => contains(getKey(whole, key), wanted)));
+    for (const [key, wanted] of part)
+      if (!whole.has(key) || !(yield* descend(contains(getKey(whole, key), wanted)))) return false;
+    return true;
   }
   return compare(whole, part) === 0;
+}
+
+function* someContains(wholes: Value[], part: Value): Recursion<boolean> {
+  for (const whole of wholes) if (yield* descend(contains(whole, part))) return true;
+  return false;
 }
 
 /** Sorts the elements by their keys, and groups those with equal keys. */
@@ -79,10 +88,12 @@ function groupBy(input: Value, keys: Value): Value[][] {
   return groups;
 }
 
-function flatten(values: Value[], depth: number): Value[] {
-  return values.flatMap((value) =>
-    Array.isArray(value) && depth > 0 ? deeper(() => flatten(value, depth - 1)) : [value],
-  );
+function* flatten(values: Value[], depth: number, flat: Value[] = []): Recursion<Value[]> {
+  for (const value of values) {
+    if (Array.isArray(value) && depth > 0) yield* descend(flatten(value, depth - 1, flat));
+    else checkSize(flat.push(value));
+  }
+  return flat;
 }
 
 const MATH = {
@@ -126,7 +137,7 @@ export const VALUE_BUILTINS: Record<string, ValueBuiltin> = {
   },
   contains: (whole, part) =>
     typeOf(whole) === typeOf(part)
-      ? contains(whole, part)
+      ? complete(contains(whole, part), NESTING)
       : rejectPair(whole, part, 'cannot have their containment checked'),
   indices(whole, part) {
     if (Array.isArray(whole)) return positionsOf(whole, Array.isArray(part) ? part : [part]);
@@ -136,7 +147,9 @@ export const VALUE_BUILTINS: Record<string, ValueBuiltin> = {
   },
   add: (input) => sum(elementsOf(input)),
   flatten: (input, depth) =>
-    asNumber(depth) < 0 ? fail('flatten depth must not be negative') : flatten(elementsOf(input), asNumber(depth)),
+    asNumber(depth) < 0
+      ? fail('flatten depth must not be negative')
+      : complete(flatten(elementsOf(input), asNumber(depth)), NESTING),
   sort: (input) => asSortable(input).toSorted(compare),
   _group_by: groupBy,
   _from_pairs: (pairs) =>

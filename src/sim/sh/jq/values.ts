@@ -1,6 +1,5 @@
 /** The values of jq, their order, and its errors. */
 
-import { depthLimit } from '../../lib/engine/stack-overflow.ts';
 import { LimitError, limitExceeded } from '../../lib/limit.ts';
 
 /** A number that is printed as it was read, such as `1.0` or the 64-bit ID of an etcd member. */
@@ -78,21 +77,29 @@ function compareText(a: string, b: string): number {
   return (a.codePointAt(at) ?? -1) - (b.codePointAt(at) ?? -1);
 }
 
-const MAX_DATA_DEPTH = 300;
-
-/** For functions that follow a value into its parts. */
-export const deeper = depthLimit(MAX_DATA_DEPTH);
-
-function compareArrays(left: Value[], right: Value[]): number {
-  let order = 0;
-  for (let at = 0; order === 0 && at < left.length && at < right.length; at++) order = compare(left[at]!, right[at]!);
-  return order || left.length - right.length;
-}
+export const NESTING = 'levels of nesting in jq';
 
 const TYPES = ['null', 'boolean', 'number', 'string', 'array', 'object'];
 
 /** The order of `sort` and `<`: by type first, then by content. */
 export function compare(left: Value, right: Value): number {
+  const order = compareOutside(left, right);
+  if (typeof order === 'number') return order;
+  const open = [{ lists: order, at: 0 }];
+  for (let top = open.at(-1); top !== undefined; top = open.at(-1)) {
+    const [a, b] = top.lists;
+    if (top.at < a.length && top.at < b.length) {
+      const inner = compareOutside(a[top.at]!, b[top.at++]!);
+      if (typeof inner !== 'number') open.push({ lists: inner, at: 0 });
+      else if (inner !== 0) return inner;
+    } else if (a.length !== b.length) return a.length - b.length;
+    else open.pop();
+  }
+  return 0;
+}
+
+/** @returns the order, or the two lists of parts that decide it */
+function compareOutside(left: Value, right: Value): number | [Value[], Value[]] {
   if (left === right) return 0;
   const a = plain(left);
   const b = plain(right);
@@ -105,11 +112,11 @@ export function compare(left: Value, right: Value): number {
       : 0;
   }
   if (typeof a === 'boolean' && typeof b === 'boolean') return a ? 1 : -1;
-  if (Array.isArray(a) && Array.isArray(b)) return deeper(() => compareArrays(a, b));
+  if (Array.isArray(a) && Array.isArray(b)) return [a, b];
   if (a instanceof Map && b instanceof Map) {
     const keys = sortedKeys(a);
     const valuesOf = (object: JsonObject) => keys.map((key) => object.get(key) ?? null);
-    return compareArrays(keys, sortedKeys(b)) || deeper(() => compareArrays(valuesOf(a), valuesOf(b)));
+    return compare(keys, sortedKeys(b)) || [valuesOf(a), valuesOf(b)];
   }
   return TYPES.indexOf(typeOf(a)) - TYPES.indexOf(typeOf(b));
 }

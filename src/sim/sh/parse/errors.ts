@@ -65,7 +65,7 @@ export function errorStatement(
   return { type: 'Statement', pipelines: [], operators: [], background: false, line, deferredError };
 }
 
-export const TOO_DEEP = 'syntax error: nested too deeply';
+export const TOO_DEEP = 'not simulated: so much nesting in the text of a script';
 
 /** Errors with a message of their own, in the words of bash and of ash. */
 const OTHERS: readonly (readonly [RegExp, string, string])[] = [

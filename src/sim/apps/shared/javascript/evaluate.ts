@@ -1,8 +1,10 @@
 /** Evaluates the subset of JavaScript that short scripts in manifests use. Anything else fails with `not simulated`. */
 import type * as tree from 'acorn';
 import { pow } from '../../../lib/engine/more-math.ts';
+import { type Call, complete, descend, type Recursion } from '../../../lib/engine/recursion.ts';
+import { depthLimit } from '../../../lib/engine/stack-overflow.ts';
 import { inspect } from './inspect.ts';
-import { arrayMethods, checkedLength, textMethods } from './methods.ts';
+import { arrayMethods, callbackMethods, checkedLength, textMethods } from './methods.ts';
 import {
   asCallable,
   errorOf,
@@ -10,6 +12,7 @@ import {
   type FunctionNode,
   isFields,
   isNative,
+  NESTING,
   numberOf,
   type Scope,
   scriptFunction,
@@ -60,8 +63,9 @@ export interface Evaluation {
   steps: number;
   /** Value of the last expression statement. */
   last: Value;
-  /** Statements and expressions that are being evaluated inside each other, also through calls. */
+  /** Nested calls, now and at most. */
   depth: number;
+  deepest: number;
   line: number;
 }
 
@@ -71,97 +75,85 @@ type Completion =
   | { readonly kind: 'return'; readonly value: Value };
 
 const MAX_SCRIPT_STEPS = 300_000;
-const MAX_DEPTH = 320;
+/** About as many as fit on the stack of the real Node. */
+const MAX_CALLS = 11_000;
+/** Each new level of calls gets more steps, so that endless recursion reaches its RangeError. */
+const STEPS_PER_LEVEL = 200;
+/** `sort` and the methods of mongosh's cursors call back on the engine's stack. */
+const MAX_CALLBACKS = 200;
+const inCallback = depthLimit(MAX_CALLBACKS, 'nested callbacks of sort or of a cursor');
 
 export function runProgram(run: Evaluation, program: tree.Program, scope: Scope): void {
-  runBlock(run, program.body as readonly tree.Statement[], scope);
+  complete(runBlock(run, program.body as readonly tree.Statement[], scope), NESTING);
 }
 
 function newScope(above: Scope): Scope {
   return { variables: new Map(), above };
 }
 
-function runBlock(run: Evaluation, body: readonly tree.Statement[], scope: Scope): Completion {
+function* runBlock(run: Evaluation, body: readonly tree.Statement[], scope: Scope): Recursion<Completion> {
   for (const statement of body)
     if (statement.type === 'FunctionDeclaration')
       scope.variables.set(statement.id?.name ?? '', scriptFunction(statement.id?.name ?? '', statement, scope));
   for (const statement of body) {
-    const ending = execute(run, statement, scope);
+    const ending = yield* execute(run, statement, scope);
     if (ending !== undefined) return ending;
   }
   return undefined;
 }
 
-/** Counts a step, one level deeper. The caller lowers `run.depth` again. */
-function enter(run: Evaluation): void {
-  if (++run.steps > MAX_SCRIPT_STEPS) throw new Busy();
-  if (run.depth >= MAX_DEPTH) throw new Thrown(errorOf('Maximum call stack size exceeded', 'RangeError'), run.line);
-  run.depth++;
+function countStep(run: Evaluation): void {
+  if (++run.steps > MAX_SCRIPT_STEPS + STEPS_PER_LEVEL * run.deepest) throw new Busy();
 }
 
-function execute(run: Evaluation, node: tree.Statement | tree.ModuleDeclaration, scope: Scope): Completion {
+function execute(run: Evaluation, node: tree.Statement | tree.ModuleDeclaration, scope: Scope): Call<Completion> {
   run.line = node.loc?.start.line ?? run.line;
-  enter(run);
-  try {
-    return runStatement(run, node, scope);
-  } finally {
-    run.depth--;
-  }
+  countStep(run);
+  return descend(runStatement(run, node, scope));
 }
 
-function runStatement(run: Evaluation, node: tree.Statement | tree.ModuleDeclaration, scope: Scope): Completion {
+function* runStatement(
+  run: Evaluation,
+  node: tree.Statement | tree.ModuleDeclaration,
+  scope: Scope,
+): Recursion<Completion> {
   const value = (of: tree.Expression) => evaluate(run, of, scope);
   switch (node.type) {
     case 'EmptyStatement':
     case 'FunctionDeclaration':
       return undefined;
     case 'ExpressionStatement':
-      run.last = value(node.expression);
+      run.last = yield* value(node.expression);
       return undefined;
     case 'VariableDeclaration':
       for (const { id, init } of node.declarations)
-        bind(run, id, init ? withFunctionName(value(init), id) : undefined, scope);
+        yield* bind(run, id, init ? withFunctionName(yield* value(init), id) : undefined, scope);
       return undefined;
     case 'ReturnStatement':
-      return { kind: 'return', value: node.argument ? value(node.argument) : undefined };
+      return { kind: 'return', value: node.argument ? yield* value(node.argument) : undefined };
     case 'BlockStatement':
-      return runBlock(run, node.body, newScope(scope));
+      return yield* runBlock(run, node.body, newScope(scope));
     case 'IfStatement':
-      if (value(node.test)) return execute(run, node.consequent, scope);
-      return node.alternate ? execute(run, node.alternate, scope) : undefined;
+      if (yield* value(node.test)) return yield* execute(run, node.consequent, scope);
+      return node.alternate ? yield* execute(run, node.alternate, scope) : undefined;
     case 'WhileStatement':
-      return loop(run, node.body, scope, () => Boolean(value(node.test)));
-    case 'DoWhileStatement': {
-      let isFirst = true;
-      return loop(run, node.body, scope, () => {
-        const goesOn = isFirst || Boolean(value(node.test));
-        isFirst = false;
-        return goesOn;
-      });
-    }
+    case 'DoWhileStatement':
+      return yield* loop(run, node, scope);
     case 'ForStatement': {
       const inner = newScope(scope);
-      if (node.init?.type === 'VariableDeclaration') execute(run, node.init, inner);
-      else if (node.init) value(node.init);
-      const { test, update } = node;
-      const goesOn = () => !test || Boolean(evaluate(run, test, inner));
-      return loop(run, node.body, inner, goesOn, () => update && evaluate(run, update, inner));
+      if (node.init?.type === 'VariableDeclaration') yield* execute(run, node.init, inner);
+      else if (node.init) yield* value(node.init);
+      return yield* loop(run, node, inner);
     }
     case 'ForOfStatement':
     case 'ForInStatement': {
-      const of = value(node.right);
+      const of = yield* value(node.right);
       const all = node.type === 'ForInStatement' ? Object.keys(of ?? {}) : itemsOf(run, of);
-      let at = 0;
-      let inner = scope;
-      const next = () => {
-        if (at >= all.length) return false;
-        inner = newScope(scope);
-        const target = node.left.type === 'VariableDeclaration' ? node.left.declarations[0]!.id : node.left;
-        bind(run, target, all[at++], inner);
-        return true;
-      };
-      for (; next(); ) {
-        const ending = execute(run, node.body, inner);
+      const target = node.left.type === 'VariableDeclaration' ? node.left.declarations[0]!.id : node.left;
+      for (const item of all) {
+        const inner = newScope(scope);
+        yield* bind(run, target, item, inner);
+        const ending = yield* execute(run, node.body, inner);
         if (ending?.kind === 'break') break;
         if (ending?.kind === 'return') return ending;
       }
@@ -172,16 +164,18 @@ function runStatement(run: Evaluation, node: tree.Statement | tree.ModuleDeclara
       if (node.label) throw new NotSimulated(run.line);
       return { kind: node.type === 'BreakStatement' ? 'break' : 'continue' };
     case 'ThrowStatement':
-      throw new Thrown(value(node.argument), run.line);
+      throw new Thrown(yield* value(node.argument), run.line);
     case 'TryStatement':
-      return runTry(run, node, scope);
+      return yield* runTry(run, node, scope);
     case 'SwitchStatement': {
-      const wanted = value(node.discriminant);
+      const wanted = yield* value(node.discriminant);
       const inner = newScope(scope);
-      let start = node.cases.findIndex(({ test }) => test && evaluate(run, test, inner) === wanted);
+      let start = -1;
+      for (const [at, { test }] of node.cases.entries())
+        if (start < 0 && test && (yield* evaluate(run, test, inner)) === wanted) start = at;
       if (start < 0) start = node.cases.findIndex(({ test }) => !test);
       if (start < 0) return undefined;
-      const ending = runBlock(
+      const ending = yield* runBlock(
         run,
         node.cases.slice(start).flatMap(({ consequent }) => consequent),
         inner,
@@ -202,33 +196,38 @@ function runStatement(run: Evaluation, node: tree.Statement | tree.ModuleDeclara
   }
 }
 
-function loop(
+function* loop(
   run: Evaluation,
-  body: tree.Statement,
+  node: tree.WhileStatement | tree.DoWhileStatement | tree.ForStatement,
   scope: Scope,
-  goesOn: () => boolean,
-  after?: () => unknown,
-): Completion {
-  while (goesOn()) {
-    const ending = execute(run, body, scope);
+): Recursion<Completion> {
+  const { test, body } = node;
+  let skipsTest = node.type === 'DoWhileStatement';
+  while (skipsTest || !test || (yield* evaluate(run, test, scope))) {
+    skipsTest = false;
+    const ending = yield* execute(run, body, scope);
     if (ending?.kind === 'break') break;
     if (ending?.kind === 'return') return ending;
-    after?.();
+    if (node.type === 'ForStatement' && node.update) yield* evaluate(run, node.update, scope);
   }
   return undefined;
 }
 
-function runTry(run: Evaluation, { block, handler, finalizer }: tree.TryStatement, scope: Scope): Completion {
+function* runTry(
+  run: Evaluation,
+  { block, handler, finalizer }: tree.TryStatement,
+  scope: Scope,
+): Recursion<Completion> {
   let ending: Completion;
   try {
-    ending = execute(run, block, scope);
+    ending = yield* execute(run, block, scope);
   } catch (problem) {
     if (!(problem instanceof Thrown) || !handler) throw problem;
     const inner = newScope(scope);
-    if (handler.param) bind(run, handler.param, problem.value, inner);
-    ending = runBlock(run, handler.body.body, inner);
+    if (handler.param) yield* bind(run, handler.param, problem.value, inner);
+    ending = yield* runBlock(run, handler.body.body, inner);
   } finally {
-    if (finalizer) ending = execute(run, finalizer, scope) ?? ending;
+    if (finalizer) ending = (yield* execute(run, finalizer, scope)) ?? ending;
   }
   return ending;
 }
@@ -241,25 +240,25 @@ function withFunctionName(value: Value, id: tree.Pattern): Value {
 }
 
 /** Declares the variables of a pattern. */
-function bind(run: Evaluation, pattern: tree.Pattern, value: Value, scope: Scope): void {
+function* bind(run: Evaluation, pattern: tree.Pattern, value: Value, scope: Scope): Recursion<void> {
   switch (pattern.type) {
     case 'Identifier':
       scope.variables.set(pattern.name, value);
       return;
     case 'AssignmentPattern':
-      bind(run, pattern.left, value === undefined ? evaluate(run, pattern.right, scope) : value, scope);
+      yield* bind(run, pattern.left, value === undefined ? yield* evaluate(run, pattern.right, scope) : value, scope);
       return;
     case 'ArrayPattern': {
       const items = itemsOf(run, value);
       for (const [index, part] of pattern.elements.entries())
-        if (part?.type === 'RestElement') bind(run, part.argument, items.slice(index), scope);
-        else if (part) bind(run, part, items[index], scope);
+        if (part?.type === 'RestElement') yield* bind(run, part.argument, items.slice(index), scope);
+        else if (part) yield* bind(run, part, items[index], scope);
       return;
     }
     case 'ObjectPattern':
       for (const part of pattern.properties) {
         if (part.type === 'RestElement' || part.key.type !== 'Identifier') throw new NotSimulated(run.line);
-        bind(run, part.value, member(run, value, part.key.name), scope);
+        yield* bind(run, part.value, member(run, value, part.key.name), scope);
       }
       return;
     default:
@@ -275,62 +274,59 @@ function itemsOf(run: Evaluation, value: Value): Value[] {
 
 type ExpressionNode = tree.Expression | tree.PrivateIdentifier | tree.Super;
 
-export function evaluate(run: Evaluation, node: ExpressionNode, scope: Scope): Value {
-  enter(run);
-  try {
-    return compute(run, node, scope);
-  } finally {
-    run.depth--;
-  }
+function evaluate(run: Evaluation, node: ExpressionNode, scope: Scope): Call<Value> {
+  countStep(run);
+  return descend(compute(run, node, scope));
 }
 
-function compute(run: Evaluation, node: ExpressionNode, scope: Scope): Value {
+function* compute(run: Evaluation, node: ExpressionNode, scope: Scope): Recursion<Value> {
   const value = (of: tree.Expression) => evaluate(run, of, scope);
   switch (node.type) {
     case 'Literal':
       if (node.regex !== undefined || node.bigint !== undefined) throw new NotSimulated(run.line);
       return node.value as Value;
-    case 'TemplateLiteral':
-      return node.quasis
-        .map(
-          ({ value: { cooked } }, i) =>
-            `${cooked}${i < node.expressions.length ? textOf(value(node.expressions[i]!)) : ''}`,
-        )
-        .join('');
+    case 'TemplateLiteral': {
+      let text = '';
+      for (const [at, quasi] of node.quasis.entries()) {
+        const inner = node.expressions[at];
+        text += `${quasi.value.cooked}${inner === undefined ? '' : textOf(yield* value(inner))}`;
+      }
+      return text;
+    }
     case 'Identifier':
       return lookUp(run, node.name, scope);
     case 'ArrayExpression':
-      return argsOf(
+      return yield* argsOf(
         run,
         node.elements.map((item) => item!),
         scope,
       );
     case 'ObjectExpression':
-      return objectOf(run, node, scope);
+      return yield* objectOf(run, node, scope);
     case 'ArrowFunctionExpression':
     case 'FunctionExpression':
       if (node.async || node.generator) throw new NotSimulated(run.line);
       return scriptFunction(node.id?.name ?? '', node, scope);
     case 'ParenthesizedExpression':
-      return value(node.expression);
+      return yield* value(node.expression);
     case 'SequenceExpression':
-      return node.expressions.map(value).at(-1);
+      return (yield* argsOf(run, node.expressions, scope)).at(-1);
     case 'ConditionalExpression':
-      return value(node.test) ? value(node.consequent) : value(node.alternate);
+      return (yield* value(node.test)) ? yield* value(node.consequent) : yield* value(node.alternate);
     case 'LogicalExpression': {
-      const left = value(node.left);
-      if (node.operator === '&&') return left ? value(node.right) : left;
-      if (node.operator === '||') return left ? left : value(node.right);
-      return left === null || left === undefined ? value(node.right) : left;
+      const left = yield* value(node.left);
+      if (node.operator === '&&') return left ? yield* value(node.right) : left;
+      if (node.operator === '||') return left ? left : yield* value(node.right);
+      return left === null || left === undefined ? yield* value(node.right) : left;
     }
     case 'UnaryExpression':
-      return unary(run, node, scope);
+      return yield* unary(run, node, scope);
     case 'BinaryExpression':
-      return binary(run, node.operator, evaluate(run, node.left, scope), value(node.right));
+      return binary(run, node.operator, yield* evaluate(run, node.left, scope), yield* value(node.right));
     case 'UpdateExpression': {
-      const before = numberOf(value(node.argument));
+      const before = numberOf(yield* value(node.argument));
       const after = node.operator === '++' ? before + 1 : before - 1;
-      assign(run, node.argument, after, scope);
+      yield* assign(run, node.argument, after, scope);
       return node.prefix ? after : before;
     }
     case 'AssignmentExpression': {
@@ -338,21 +334,28 @@ function compute(run: Evaluation, node: ExpressionNode, scope: Scope): Value {
       if (/^(&&|\|\||\?\?)=$/.test(operator)) throw new NotSimulated(run.line);
       const result =
         operator === '='
-          ? value(right)
-          : binary(run, operator.slice(0, -1), evaluate(run, left as tree.Expression, scope), value(right));
-      assign(run, left, result, scope);
+          ? yield* value(right)
+          : binary(
+              run,
+              operator.slice(0, -1),
+              yield* evaluate(run, left as tree.Expression, scope),
+              yield* value(right),
+            );
+      yield* assign(run, left, result, scope);
       return result;
     }
     case 'ChainExpression':
-      return value(node.expression);
+      return yield* value(node.expression);
     case 'MemberExpression': {
-      const of = evaluate(run, node.object, scope);
-      return node.optional && (of === null || of === undefined) ? undefined : member(run, of, nameIn(run, node, scope));
+      const of = yield* evaluate(run, node.object, scope);
+      return node.optional && (of === null || of === undefined)
+        ? undefined
+        : member(run, of, yield* nameIn(run, node, scope));
     }
     case 'CallExpression':
-      return callExpression(run, node, scope);
+      return yield* callExpression(run, node, scope);
     case 'NewExpression': {
-      const args = argsOf(run, node.arguments, scope);
+      const args = yield* argsOf(run, node.arguments, scope);
       const [first] = args;
       const name = node.callee.type === 'Identifier' ? node.callee.name : '';
       if (/^(Type|Range|Syntax|Reference)?Error$/.test(name))
@@ -385,25 +388,32 @@ function lookUp(run: Evaluation, name: string, scope: Scope): Value {
   throw new Thrown(errorOf(`${name} is not defined`, 'ReferenceError'), run.line);
 }
 
-function argsOf(run: Evaluation, nodes: readonly (tree.Expression | tree.SpreadElement)[], scope: Scope): Value[] {
-  return nodes.flatMap((node) =>
-    node.type === 'SpreadElement' ? itemsOf(run, evaluate(run, node.argument, scope)) : [evaluate(run, node, scope)],
-  );
+function* argsOf(
+  run: Evaluation,
+  nodes: readonly (tree.Expression | tree.SpreadElement)[],
+  scope: Scope,
+): Recursion<Value[]> {
+  const values: Value[] = [];
+  for (const node of nodes) {
+    if (node.type !== 'SpreadElement') values.push(yield* evaluate(run, node, scope));
+    else for (const item of itemsOf(run, yield* evaluate(run, node.argument, scope))) values.push(item);
+  }
+  return values;
 }
 
-function objectOf(run: Evaluation, { properties }: tree.ObjectExpression, scope: Scope): Fields {
+function* objectOf(run: Evaluation, { properties }: tree.ObjectExpression, scope: Scope): Recursion<Fields> {
   const object: Fields = {};
   for (const part of properties) {
-    if (part.type === 'SpreadElement') Object.assign(object, evaluate(run, part.argument, scope));
+    if (part.type === 'SpreadElement') Object.assign(object, yield* evaluate(run, part.argument, scope));
     else {
       const { key, computed, value, kind } = part;
       if (kind !== 'init') throw new NotSimulated(run.line);
-      const name = computed || key.type !== 'Identifier' ? textOf(evaluate(run, key, scope)) : key.name;
+      const name = computed || key.type !== 'Identifier' ? textOf(yield* evaluate(run, key, scope)) : key.name;
       setProperty(
         run,
         object,
         name,
-        withFunctionName(evaluate(run, value, scope), { type: 'Identifier', name, start: 0, end: 0 }),
+        withFunctionName(yield* evaluate(run, value, scope), { type: 'Identifier', name, start: 0, end: 0 }),
       );
     }
   }
@@ -415,9 +425,9 @@ function setProperty(run: Evaluation, object: Fields, name: string, value: Value
   object[name] = value;
 }
 
-function nameIn(run: Evaluation, { computed, property }: tree.MemberExpression, scope: Scope): string {
+function* nameIn(run: Evaluation, { computed, property }: tree.MemberExpression, scope: Scope): Recursion<string> {
   if (!computed && property.type === 'Identifier') return property.name;
-  return textOf(evaluate(run, property, scope));
+  return textOf(yield* evaluate(run, property, scope));
 }
 
 export function member(run: Evaluation, of: Value, name: string): Value {
@@ -432,7 +442,7 @@ export function member(run: Evaluation, of: Value, name: string): Value {
   return Object.hasOwn(of, name) ? of[name] : run.memberOf?.(of, name);
 }
 
-function assign(run: Evaluation, target: tree.Pattern | tree.Expression, value: Value, scope: Scope): void {
+function* assign(run: Evaluation, target: tree.Pattern | tree.Expression, value: Value, scope: Scope): Recursion<void> {
   if (target.type === 'Identifier') {
     for (let at: Scope | undefined = scope; at !== undefined; at = at.above)
       if (at.variables.has(target.name)) {
@@ -443,14 +453,14 @@ function assign(run: Evaluation, target: tree.Pattern | tree.Expression, value: 
     return;
   }
   if (target.type !== 'MemberExpression') throw new NotSimulated(run.line);
-  const of = evaluate(run, target.object, scope);
-  const name = nameIn(run, target, scope);
+  const of = yield* evaluate(run, target.object, scope);
+  const name = yield* nameIn(run, target, scope);
   if (Array.isArray(of) && /^\d{1,7}$/.test(name)) of[Number(name)] = value;
   else if (isFields(of)) setProperty(run, of, name, value);
   else throw new NotSimulated(run.line);
 }
 
-function unary(run: Evaluation, { operator, argument }: tree.UnaryExpression, scope: Scope): Value {
+function* unary(run: Evaluation, { operator, argument }: tree.UnaryExpression, scope: Scope): Recursion<Value> {
   if (operator === 'typeof' && argument.type === 'Identifier') {
     try {
       return typeOf(lookUp(run, argument.name, scope));
@@ -460,11 +470,11 @@ function unary(run: Evaluation, { operator, argument }: tree.UnaryExpression, sc
     }
   }
   if (operator === 'delete' && argument.type === 'MemberExpression') {
-    const of = evaluate(run, argument.object, scope);
-    if (isFields(of)) delete of[nameIn(run, argument, scope)];
+    const of = yield* evaluate(run, argument.object, scope);
+    if (isFields(of)) delete of[yield* nameIn(run, argument, scope)];
     return true;
   }
-  const value = evaluate(run, argument, scope);
+  const value = yield* evaluate(run, argument, scope);
   switch (operator) {
     case '!':
       return !value;
@@ -538,17 +548,21 @@ function binary(run: Evaluation, operator: string, left: Value, right: Value): V
   }
 }
 
-function callExpression(run: Evaluation, node: tree.CallExpression, scope: Scope): Value {
+function* callExpression(run: Evaluation, node: tree.CallExpression, scope: Scope): Recursion<Value> {
   const { callee } = node;
   if (callee.type === 'Super') throw new NotSimulated(run.line);
   if (callee.type !== 'MemberExpression') {
-    const called = evaluate(run, callee, scope);
-    return call(run, called, undefined, argsOf(run, node.arguments, scope), sourceOf(callee));
+    const called = yield* evaluate(run, callee, scope);
+    return yield* invoke(run, called, undefined, yield* argsOf(run, node.arguments, scope), sourceOf(callee));
   }
-  const self = evaluate(run, callee.object, scope);
+  const self = yield* evaluate(run, callee.object, scope);
   if (callee.optional && (self === null || self === undefined)) return undefined;
-  const name = nameIn(run, callee, scope);
-  const args = argsOf(run, node.arguments, scope);
+  const name = yield* nameIn(run, callee, scope);
+  const args = yield* argsOf(run, node.arguments, scope);
+  if (Array.isArray(self) && name === 'reduce' && self.length === 0 && args.length < 2)
+    throw new Thrown(errorOf('Reduce of empty array with no initial value', 'TypeError'), run.line);
+  if (Array.isArray(self) && Object.hasOwn(callbackMethods, name))
+    return yield* callbackMethods[name]!(self, args, (...given) => invoke(run, args[0], undefined, given, 'callback'));
   const back =
     (value: Value) =>
     (...given: Value[]) =>
@@ -564,7 +578,7 @@ function callExpression(run: Evaluation, node: tree.CallExpression, scope: Scope
   const called = member(run, self, name);
   const isStandard = typeof self === 'string' || Array.isArray(self) || STANDARD_OBJECT.test(sourceOf(callee));
   if (called === undefined && isStandard) throw new NotSimulated(run.line);
-  return call(run, called, self, args, sourceOf(callee));
+  return yield* invoke(run, called, self, args, sourceOf(callee));
 }
 
 /** A method of an object of which only some are simulated. */
@@ -578,19 +592,34 @@ function sourceOf(node: tree.Expression): string {
 
 /** Calls a function of the script or of the library. */
 export function call(run: Evaluation, value: Value, self: Value, args: readonly Value[], source = ''): Value {
+  return inCallback(() => complete(invoke(run, value, self, args, source), NESTING));
+}
+
+function* invoke(run: Evaluation, value: Value, self: Value, args: readonly Value[], source: string): Recursion<Value> {
   const callable = asCallable(value);
   if (callable === undefined) throw new Thrown(errorOf(`${source} is not a function`, 'TypeError'), run.line);
   if (isNative(callable)) return run.callNative(callable.name, self, args);
-  return callScript(run, callable.node, callable.scope, args);
+  if (run.depth >= MAX_CALLS) throw new Thrown(errorOf('Maximum call stack size exceeded', 'RangeError'), run.line);
+  run.deepest = Math.max(run.deepest, ++run.depth);
+  try {
+    return yield* callScript(run, callable.node, callable.scope, args);
+  } finally {
+    run.depth--;
+  }
 }
 
-function callScript(run: Evaluation, { params, body }: FunctionNode, above: Scope, args: readonly Value[]): Value {
+function* callScript(
+  run: Evaluation,
+  { params, body }: FunctionNode,
+  above: Scope,
+  args: readonly Value[],
+): Recursion<Value> {
   const scope = newScope(above);
   for (const [index, param] of params.entries())
-    if (param.type === 'RestElement') bind(run, param.argument, args.slice(index), scope);
-    else bind(run, param, args[index], scope);
-  if (body.type !== 'BlockStatement') return evaluate(run, body, scope);
-  const ending = runBlock(run, body.body, scope);
+    if (param.type === 'RestElement') yield* bind(run, param.argument, args.slice(index), scope);
+    else yield* bind(run, param, args[index], scope);
+  if (body.type !== 'BlockStatement') return yield* evaluate(run, body, scope);
+  const ending = yield* runBlock(run, body.body, scope);
   return ending?.kind === 'return' ? ending.value : undefined;
 }
 

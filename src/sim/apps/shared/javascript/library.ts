@@ -9,7 +9,8 @@ import type { ContainerFiles } from '../container-files.ts';
 import { Exit, NotSimulated, Thrown } from './evaluate.ts';
 import { inspect } from './inspect.ts';
 import { jsonParseProblem } from './json-errors.ts';
-import { errorOf, type Fields, isCircular, isFields, native, numberOf, textOf, type Value } from './values.ts';
+import { stringify } from './stringify.ts';
+import { errorOf, type Fields, isFields, native, numberOf, textOf, type Value } from './values.ts';
 
 export interface Timer {
   readonly run: Value;
@@ -189,10 +190,7 @@ export const natives: Readonly<Record<string, Native>> = {
     if (problem !== undefined) throw new Thrown(errorOf(problem, 'SyntaxError'), line);
     return JSON.parse(textOf(text)) as Value;
   },
-  'JSON.stringify': ({ line }, _self, [value, , indent]) => {
-    if (isCircular(value)) throw new Thrown(errorOf('Converting circular structure to JSON', 'TypeError'), line);
-    return JSON.stringify(value, undefined, typeof indent === 'string' ? indent : numberOf(indent ?? 0));
-  },
+  'JSON.stringify': ({ line }, _self, [value, , space]) => stringify(value, space, line),
   'math.abs': (_around, _self, [value]) => Math.abs(numberOf(value)),
   'math.ceil': (_around, _self, [value]) => Math.ceil(numberOf(value)),
   'math.floor': (_around, _self, [value]) => Math.floor(numberOf(value)),

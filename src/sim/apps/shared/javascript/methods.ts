@@ -1,4 +1,5 @@
 /** Methods of strings and arrays, with functions of the script as callbacks. */
+import type { Recursion } from '../../../lib/engine/recursion.ts';
 import { checkLimit } from '../../../lib/limit.ts';
 import { numberOf, textOf, type Value } from './values.ts';
 
@@ -42,26 +43,60 @@ export const textMethods: Readonly<Record<string, Method<string>>> = {
 
 export const arrayMethods: Readonly<Record<string, Method<Value[]>>> = {
   concat: (self, args) => self.concat(...args.map((arg) => (Array.isArray(arg) ? arg : [arg]))),
-  every: (self, [test], back) => self.every((item, at) => back(test)(item, at)),
-  filter: (self, [test], back) => self.filter((item, at) => back(test)(item, at)),
-  find: (self, [test], back) => self.find((item, at) => back(test)(item, at)),
-  forEach: (self, [each], back) => self.forEach((item, at) => void back(each)(item, at)) as undefined,
   includes: (self, [item]) => self.includes(item),
   indexOf: (self, [item]) => self.indexOf(item),
   join: (self, [by]) =>
     self
       .map((item) => (item === undefined || item === null ? '' : textOf(item)))
       .join(by === undefined ? ',' : textOf(by)),
-  map: (self, [change], back) => self.map((item, at) => back(change)(item, at)),
   pop: (self) => self.pop(),
   push: (self, args) => self.push(...args),
-  reduce: (self, [join, ...first], back) =>
-    first.length > 0
-      ? self.reduce<Value>((sum, item, at) => back(join)(sum, item, at), first[0])
-      : self.reduce((sum, item, at) => back(join)(sum, item, at)),
   reverse: (self) => self.reverse(),
   shift: (self) => self.shift(),
   slice: (self, [from, to]) => self.slice(index(from), index(to)),
-  some: (self, [test], back) => self.some((item, at) => back(test)(item, at)),
   sort: (self, [order], back) => (order === undefined ? self.sort() : self.sort((a, b) => numberOf(back(order)(a, b)))),
 };
+
+type Callback = (...args: Value[]) => Recursion<Value>;
+
+/** Methods of arrays whose first argument is a function of the script, which may call them again. */
+export const callbackMethods: Readonly<
+  Record<string, (self: Value[], args: readonly Value[], back: Callback) => Recursion<Value>>
+> = {
+  *every(self, _args, test) {
+    for (const [at, item] of entriesOf(self)) if (!(yield* test(item, at))) return false;
+    return true;
+  },
+  *filter(self, _args, test) {
+    const kept: Value[] = [];
+    for (const [at, item] of entriesOf(self)) if (yield* test(item, at)) kept.push(item);
+    return kept;
+  },
+  *find(self, _args, test) {
+    for (const [at, item] of entriesOf(self)) if (yield* test(item, at)) return item;
+    return undefined;
+  },
+  *forEach(self, _args, each) {
+    for (const [at, item] of entriesOf(self)) yield* each(item, at);
+    return undefined;
+  },
+  *map(self, _args, change) {
+    const changed = self.slice();
+    for (const [at, item] of entriesOf(self)) changed[at] = yield* change(item, at);
+    return changed;
+  },
+  *reduce(self, [, ...first], join) {
+    let sum = first;
+    for (const [at, item] of entriesOf(self)) sum = [sum.length === 0 ? item : yield* join(sum[0], item, at)];
+    return sum[0];
+  },
+  *some(self, _args, test) {
+    for (const [at, item] of entriesOf(self)) if (yield* test(item, at)) return true;
+    return false;
+  },
+};
+
+/** As in JavaScript, holes and the items that a callback appends are left out. */
+function* entriesOf(list: readonly Value[]): Generator<[number, Value]> {
+  for (let at = 0, { length } = list; at < length; at++) if (at in list) yield [at, list[at]];
+}

@@ -7,6 +7,9 @@ export type ParsedScript =
   | { readonly ok: true; readonly program: Program }
   | { readonly ok: false; readonly message: string; readonly line: number; readonly column: number };
 
+/** The message for a script that is beyond our limits. It is no syntax error. */
+export const TOO_DEEP = 'so much nesting in the text of a script';
+
 interface SourcePosition {
   readonly line: number;
   readonly column: number;
@@ -48,7 +51,7 @@ export const parseJavaScript = memoByText(256, (text): ParsedScript => {
   } catch (problem) {
     // The parser turns a stack overflow into an error of its own.
     if (isStackOverflow(problem) || (problem instanceof SyntaxError && problem.message.startsWith('Not enough stack')))
-      return { ok: false, message: 'The script is nested too deeply', line: 1, column: 0 };
+      return { ok: false, message: TOO_DEEP, line: 1, column: 0 };
     if (!(problem instanceof SyntaxError)) throw problem;
     const { loc } = problem as SyntaxError & { readonly loc?: SourcePosition };
     return {

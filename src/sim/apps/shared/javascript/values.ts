@@ -1,6 +1,6 @@
 /** JavaScript values as plain data. */
 import type { ArrowFunctionExpression, FunctionDeclaration, FunctionExpression } from 'acorn';
-import { depthLimit } from '../../../lib/engine/stack-overflow.ts';
+import { complete, mapEach, type Recursion } from '../../../lib/engine/recursion.ts';
 
 export type Value = undefined | null | boolean | number | string | Value[] | Fields;
 
@@ -68,25 +68,18 @@ export function typeOf(value: Value): string {
 
 /** Converts a value like `String(value)`. */
 export function textOf(value: Value): string {
-  if (Array.isArray(value))
-    return value.map((item) => (item === null || item === undefined ? '' : deeper(() => textOf(item)))).join(',');
+  if (Array.isArray(value)) return complete(itemText(value), NESTING);
   if (isFields(value) && isError(value)) return `${value['name']}: ${value['message']}`;
   if (asCallable(value) !== undefined) return 'function () { [code] }';
   return isFields(value) ? '[object Object]' : String(value);
 }
 
-/** Whether a value contains itself. @throws TooDeepError */
-export function isCircular(value: unknown, above = new Set<unknown>()): boolean {
-  if (typeof value !== 'object' || value === null) return false;
-  if (above.has(value)) return true;
-  above.add(value);
-  const isFound = deeper(() => Object.values(value).some((item) => isCircular(item, above)));
-  above.delete(value);
-  return isFound;
-}
+export const NESTING = 'levels of nesting in a script';
 
-const MAX_DATA_DEPTH = 200;
-const deeper = depthLimit(MAX_DATA_DEPTH);
+function* itemText(item: Value): Recursion<string> {
+  if (Array.isArray(item)) return (yield* mapEach(item, itemText)).join(',');
+  return item === null || item === undefined ? '' : textOf(item);
+}
 
 export function numberOf(value: Value): number {
   return typeof value === 'object' && value !== null ? Number(textOf(value)) : Number(value);

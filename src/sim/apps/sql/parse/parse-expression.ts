@@ -1,5 +1,6 @@
 /** Parses expressions and queries, which can contain each other. */
 
+import { complete, descend, type Recursion } from '../../../lib/engine/recursion.ts';
 import { depthLimit } from '../../../lib/engine/stack-overflow.ts';
 import { parseDecimal } from '../decimal.ts';
 import { notSimulated } from '../errors.ts';
@@ -28,14 +29,15 @@ const BARE_CALLS =
   /^(CURRENT_(USER|DATE|TIME|TIMESTAMP|ROLE|CATALOG|SCHEMA)|LOCALTIME|LOCALTIMESTAMP|SESSION_USER|UTC_TIMESTAMP|USER)$/;
 
 export function parseExpression(reader: Reader, least = 0): Expression {
-  return deeper(() => parseOperations(reader, least));
+  return deeper(() => complete(parseOperations(reader, least), 'levels of nesting in SQL'));
 }
 
+/** Of subqueries, calls and lists. Parentheses and operators do not count. */
 const MAX_NESTING = 200;
 const deeper = depthLimit(MAX_NESTING);
 
-function parseOperations(reader: Reader, least: number): Expression {
-  let left = parseOperand(reader);
+function* parseOperations(reader: Reader, least: number): Recursion<Expression> {
+  let left = yield* parseOperand(reader);
   for (;;) {
     const { token } = reader;
     const { at } = token;
@@ -67,7 +69,7 @@ function parseOperations(reader: Reader, least: number): Expression {
     if (strength < 0 || strength < least) return left;
     reader.next();
     if (isNegated) reader.next();
-    const right = parseExpression(reader, strength + 1);
+    const right = yield* descend(parseOperations(reader, strength + 1));
     if (operator.endsWith('LIKE') && reader.accept('ESCAPE')) reader.literal();
     const binary: Expression = { kind: 'binary', operator: isOr ? 'OR' : operator, left, right, at };
     left = isNegated ? { kind: 'unary', operator: 'NOT', operand: binary, at } : binary;
@@ -107,7 +109,7 @@ function parseBetween(reader: Reader, operand: Expression, at: number): Expressi
   return { kind: 'binary', operator: 'AND', left, right, at };
 }
 
-function parseOperand(reader: Reader): Expression {
+function* parseOperand(reader: Reader): Recursion<Expression> {
   const { token, dialect } = reader;
   const { at, text } = token;
   switch (token.kind) {
@@ -130,7 +132,7 @@ function parseOperand(reader: Reader): Expression {
     case 'name':
       return parseName(reader);
     case 'sign':
-      return parseSign(reader);
+      return yield* parseSign(reader);
     case 'word':
       return parseWord(reader);
     default:
@@ -143,7 +145,7 @@ function numberIn(text: string) {
   return text.includes('.') || text.length > 15 ? parseDecimal(text)! : Number(text);
 }
 
-function parseSign(reader: Reader): Expression {
+function* parseSign(reader: Reader): Recursion<Expression> {
   const { at } = reader.token;
   if (reader.accept('(')) {
     if (reader.sees('SELECT')) {
@@ -151,13 +153,15 @@ function parseSign(reader: Reader): Expression {
       reader.expect(')');
       return { kind: 'query', query, at };
     }
-    const inner = parseExpression(reader);
+    const inner = yield* descend(parseOperations(reader, 0));
     reader.expect(')');
     return inner;
   }
-  if (reader.accept('-')) return { kind: 'unary', operator: '-', operand: parseExpression(reader, SIGN), at };
-  if (reader.accept('+')) return parseExpression(reader, SIGN);
-  if (reader.accept('!')) return { kind: 'unary', operator: 'NOT', operand: parseExpression(reader, SIGN), at };
+  if (reader.accept('-'))
+    return { kind: 'unary', operator: '-', operand: yield* descend(parseOperations(reader, SIGN)), at };
+  if (reader.accept('+')) return yield* descend(parseOperations(reader, SIGN));
+  if (reader.accept('!'))
+    return { kind: 'unary', operator: 'NOT', operand: yield* descend(parseOperations(reader, SIGN)), at };
   throw reader.error();
 }
 
@@ -268,10 +272,10 @@ function parseCall(reader: Reader, at: number): Expression {
 }
 
 export function parseQuery(reader: Reader): Query {
-  return deeper(() => parseSelect(reader));
+  return deeper(() => complete(parseSelect(reader), 'queries in a UNION'));
 }
 
-function parseSelect(reader: Reader): Query {
+function* parseSelect(reader: Reader): Recursion<Query> {
   if (reader.accept('WITH')) {
     if (reader.sees('RECURSIVE')) throw notSimulated('WITH RECURSIVE');
     reader.list(() => {
@@ -290,7 +294,10 @@ function parseSelect(reader: Reader): Query {
   const groupBy = reader.accept('GROUP', 'BY') ? reader.list(() => parseExpression(reader)) : [];
   const having = reader.accept('HAVING') ? parseExpression(reader) : undefined;
   const unionWord = reader.acceptAny('UNION ALL', 'UNION DISTINCT', 'UNION');
-  const union = unionWord === undefined ? undefined : { query: parseQuery(reader), isAll: unionWord === 'UNION ALL' };
+  const union =
+    unionWord === undefined
+      ? undefined
+      : { query: yield* descend(parseSelect(reader)), isAll: unionWord === 'UNION ALL' };
   const query: Query = {
     kind: 'select', isDistinct, items, sources, where, groupBy, having, orderBy: [], limit: undefined, offset: undefined, union,
   }; // biome-ignore format: one line says it

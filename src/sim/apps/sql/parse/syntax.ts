@@ -290,3 +290,13 @@ export interface Assignment {
   readonly value: Expression;
   readonly at: number;
 }
+
+export type Binary = Extract<Expression, { kind: 'binary' }>;
+
+/** Takes `a + b + c` apart, so that a long chain needs no recursion: its first operand, and its operations in their order. */
+export function chainOf(expression: Expression): [first: Expression, operations: Binary[]] {
+  const operations: Binary[] = [];
+  let first = expression;
+  for (; first.kind === 'binary'; first = first.left) operations.push(first);
+  return [first, operations.reverse()];
+}

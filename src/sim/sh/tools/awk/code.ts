@@ -2,6 +2,7 @@
  * Compiles awk programs to instructions for a stack machine, which can stop anywhere and continue later.
  * Saved sessions store the index of an instruction, so a program must keep its sequence of instructions.
  */
+import { complete, descend, type Recursion } from '../../../lib/engine/recursion.ts';
 import { cached } from '../../../lib/regex/cached.ts';
 import { RegexError, regexSource } from '../search/regex.ts';
 import { parseAwk } from './program.ts';
@@ -11,6 +12,8 @@ import {
   type AwkProgram,
   type Expression,
   isTarget,
+  NESTING,
+  nodesIn,
   type Statement,
   signatureOf,
   type Target,
@@ -78,7 +81,9 @@ export interface AwkCode {
   readonly functions: Readonly<Record<string, { readonly at: number; readonly params: readonly string[] }>>;
 }
 
-const compiled = cached((text, dialect) => compile(parseAwk(text, dialect === 'GNU'), dialect === 'GNU'));
+const compiled = cached((text, dialect) =>
+  complete(compile(parseAwk(text, dialect === 'GNU'), dialect === 'GNU'), NESTING),
+);
 
 /** @throws AwkError */
 export function codeOf({ text, isGnu }: Awk): AwkCode {
@@ -91,7 +96,7 @@ function arrayParameters(functions: AwkProgram['functions']): ReadonlyMap<string
   for (let hasChanged = true; hasChanged; ) {
     hasChanged = false;
     for (const [name, { params, body }] of Object.entries(functions))
-      for (const { name: called, args } of callsIn(body)) {
+      for (const { name: called, args } of nodesIn(body).filter((node) => node.kind === 'call')) {
         const wanted = functions[called];
         for (const [index, arg] of args.entries()) {
           const isArray = arg.kind === 'name' && found.get(called)?.has(wanted?.params[index] ?? '') === true;
@@ -104,13 +109,7 @@ function arrayParameters(functions: AwkProgram['functions']): ReadonlyMap<string
   return found;
 }
 
-function callsIn(node: unknown): Extract<Expression, { kind: 'call' }>[] {
-  if (typeof node !== 'object' || node === null) return [];
-  const own = (node as { kind?: string }).kind === 'call' ? [node as Extract<Expression, { kind: 'call' }>] : [];
-  return [...own, ...Object.values(node).flatMap(callsIn)];
-}
-
-function compile({ rules, functions }: AwkProgram, isGnu: boolean): AwkCode {
+function* compile({ rules, functions }: AwkProgram, isGnu: boolean): Recursion<AwkCode> {
   const lines: number[] = [];
   let line = 1;
   let isInFunction = false;
@@ -128,22 +127,22 @@ function compile({ rules, functions }: AwkProgram, isGnu: boolean): AwkCode {
     code[at] = { ...code[at]!, to } as Instruction;
   };
 
-  function address(target: Target): Lvalue {
+  function* address(target: Target): Recursion<Lvalue> {
     if (target.kind === 'name') return target;
     if (target.kind === 'field') {
-      expression(target.of);
+      yield* descend(expression(target.of));
       return { kind: 'field' };
     }
-    keys(target.keys);
+    yield* keys(target.keys);
     return { kind: 'item', name: target.name };
   }
 
-  function keys(list: readonly Expression[]): void {
-    for (const key of list) expression(key);
+  function* keys(list: readonly Expression[]): Recursion<void> {
+    for (const key of list) yield* descend(expression(key));
     emit({ kind: 'key', count: list.length });
   }
 
-  function expression(node: Expression): void {
+  function* expression(node: Expression): Recursion<void> {
     switch (node.kind) {
       case 'number':
       case 'text':
@@ -157,47 +156,47 @@ function compile({ rules, functions }: AwkProgram, isGnu: boolean): AwkCode {
       case 'name':
       case 'field':
       case 'item':
-        emit({ kind: 'load', lvalue: address(node), keeps: false });
+        emit({ kind: 'load', lvalue: yield* address(node), keeps: false });
         return;
       case 'group':
-        expression(node.of);
+        yield* descend(expression(node.of));
         return;
       case 'assign': {
-        const lvalue = address(node.to);
+        const lvalue = yield* address(node.to);
         if (node.operator !== '') emit({ kind: 'load', lvalue, keeps: true });
-        expression(node.value);
+        yield* descend(expression(node.value));
         if (node.operator !== '') emit({ kind: 'binary', operator: node.operator });
         emit({ kind: 'store', lvalue });
         return;
       }
       case 'step':
-        emit({ kind: 'step', lvalue: address(node.to), by: node.by, isFirst: node.isFirst });
+        emit({ kind: 'step', lvalue: yield* address(node.to), by: node.by, isFirst: node.isFirst });
         return;
       case 'choice': {
-        expression(node.test);
+        yield* descend(expression(node.test));
         const no = emit({ kind: 'jump-unless', to: 0 });
-        expression(node.yes);
+        yield* descend(expression(node.yes));
         const end = emit({ kind: 'jump', to: 0 });
         patchJump(no);
-        expression(node.no);
+        yield* descend(expression(node.no));
         patchJump(end);
         return;
       }
       case 'unary':
-        expression(node.of);
+        yield* descend(expression(node.of));
         emit({ kind: 'unary', operator: node.operator });
         return;
       case 'in':
-        keys(node.keys);
+        yield* keys(node.keys);
         emit({ kind: 'has', name: node.name });
         return;
       case 'binary':
-        binary(node);
+        yield* binary(node);
         return;
       case 'getline': {
-        const lvalue = node.to === undefined ? undefined : address(node.to);
+        const lvalue = node.to === undefined ? undefined : yield* address(node.to);
         const source = node.file ?? node.command;
-        if (source !== undefined) expression(source);
+        if (source !== undefined) yield* descend(expression(source));
         emit({
           kind: 'getline',
           lvalue,
@@ -206,16 +205,16 @@ function compile({ rules, functions }: AwkProgram, isGnu: boolean): AwkCode {
         return;
       }
       case 'call':
-        call(node);
+        yield* call(node);
     }
   }
 
-  function binary({ operator, left, right }: Extract<Expression, { kind: 'binary' }>): void {
-    expression(left);
+  function* binary({ operator, left, right }: Extract<Expression, { kind: 'binary' }>): Recursion<void> {
+    yield* descend(expression(left));
     if (operator === '&&' || operator === '||') {
       const isAnd = operator === '&&';
       const short = emit({ kind: isAnd ? 'jump-unless' : 'jump-if', to: 0 });
-      expression(right);
+      yield* descend(expression(right));
       emit({ kind: 'unary', operator: '!' });
       emit({ kind: 'unary', operator: '!' });
       const end = emit({ kind: 'jump', to: 0 });
@@ -225,18 +224,18 @@ function compile({ rules, functions }: AwkProgram, isGnu: boolean): AwkCode {
       return;
     }
     if (operator !== '~') {
-      expression(right);
+      yield* descend(expression(right));
       emit({ kind: 'binary', operator });
       return;
     }
-    if (right.kind !== 'regex') expression(right);
+    if (right.kind !== 'regex') yield* descend(expression(right));
     emit({ kind: 'match', pattern: right.kind === 'regex' ? right.value : undefined });
   }
 
-  function call({ name, args }: Extract<Expression, { kind: 'call' }>): void {
+  function* call({ name, args }: Extract<Expression, { kind: 'call' }>): Recursion<void> {
     const own = Object.hasOwn(functions, name) ? functions[name] : undefined;
     if (own !== undefined) {
-      invoke(name, own, args);
+      yield* invoke(name, own, args);
       return;
     }
     if (name === 'sub' || name === 'gsub') {
@@ -244,11 +243,11 @@ function compile({ rules, functions }: AwkProgram, isGnu: boolean): AwkCode {
       if (pattern === undefined || replacement === undefined) return;
       // If the third argument is not assignable, an unused field takes its place.
       const isAssignable = to === undefined || isTarget(to);
-      const lvalue: Lvalue = to === undefined || !isAssignable ? { kind: 'field' } : address(to);
+      const lvalue: Lvalue = to === undefined || !isAssignable ? { kind: 'field' } : yield* address(to);
       if (to === undefined) emit({ kind: 'push', value: 0 });
       else if (!isAssignable) emit({ kind: 'push', value: 1_000_000 });
-      if (pattern.kind !== 'regex') expression(pattern);
-      expression(replacement);
+      if (pattern.kind !== 'regex') yield* descend(expression(pattern));
+      yield* descend(expression(replacement));
       emit({
         kind: 'replace',
         lvalue,
@@ -267,21 +266,22 @@ function compile({ rules, functions }: AwkProgram, isGnu: boolean): AwkCode {
       // The parentheses keep a pattern from being a one-character separator.
       else if (arg.kind === 'regex' && letter === 'r')
         emit({ kind: 'push', value: name === 'split' ? `(${arg.value})` : arg.value });
-      else expression(arg);
+      else yield* descend(expression(arg));
     }
     emit({ kind: 'call', name, count: args.length - names.length, arrays: names });
   }
 
-  function invoke(name: string, { params }: AwkFunction, args: readonly Expression[]): void {
+  function* invoke(name: string, { params }: AwkFunction, args: readonly Expression[]): Recursion<void> {
     const wanted = arrays.get(name);
-    const names = params.map((param, index) => {
+    const names: (string | undefined)[] = [];
+    for (const [index, param] of params.entries()) {
       const arg = args[index];
-      if (wanted?.has(param) === true && arg?.kind === 'name') return arg.name;
+      names.push(wanted?.has(param) === true && arg?.kind === 'name' ? arg.name : undefined);
+      if (names[index] !== undefined) continue;
       if (arg === undefined) emit({ kind: 'push', value: undefined });
       else if (arg.kind === 'name') emit({ kind: 'load', lvalue: arg, keeps: false, isArgument: true });
-      else expression(arg);
-      return undefined;
-    });
+      else yield* descend(expression(arg));
+    }
     emit({
       kind: 'invoke',
       name,
@@ -290,44 +290,44 @@ function compile({ rules, functions }: AwkProgram, isGnu: boolean): AwkCode {
     });
   }
 
-  function statement(node: Statement): void {
+  function* statement(node: Statement): Recursion<void> {
     switch (node.kind) {
       case 'expression':
-        expression(node.of);
+        yield* descend(expression(node.of));
         emit({ kind: 'pop' });
         return;
       case 'print':
-        for (const arg of node.args) expression(arg);
-        if (node.to !== undefined) expression(node.to);
+        for (const arg of node.args) yield* descend(expression(arg));
+        if (node.to !== undefined) yield* descend(expression(node.to));
         emit({ kind: 'print', isFormatted: node.isFormatted, count: node.args.length, how: node.how });
         return;
       case 'block':
         for (const [index, inner] of node.body.entries()) {
           line = node.lines?.[index] ?? line;
-          statement(inner);
+          yield* descend(statement(inner));
         }
         return;
       case 'if': {
-        expression(node.test);
+        yield* descend(expression(node.test));
         const no = emit({ kind: 'jump-unless', to: 0 });
-        statement(node.yes);
+        yield* descend(statement(node.yes));
         if (node.no === undefined) {
           patchJump(no);
           return;
         }
         const end = emit({ kind: 'jump', to: 0 });
         patchJump(no);
-        statement(node.no);
+        yield* descend(statement(node.no));
         patchJump(end);
         return;
       }
       case 'while':
-        repeat(node);
+        yield* repeat(node);
         return;
       case 'each': {
         emit({ kind: 'each', array: node.array });
         const top = emit({ kind: 'next-key', name: node.name, end: 0 });
-        const loop = inLoop(() => statement(node.body));
+        const loop = yield* inLoop(node.body);
         for (const at of loop.continues) patchJump(at, top);
         emit({ kind: 'jump', to: top });
         for (const at of loop.breaks) patchJump(at);
@@ -336,37 +336,37 @@ function compile({ rules, functions }: AwkProgram, isGnu: boolean): AwkCode {
         return;
       }
       case 'delete':
-        if (node.keys !== undefined) keys(node.keys);
+        if (node.keys !== undefined) yield* keys(node.keys);
         emit({ kind: 'delete', name: node.name, hasKey: node.keys !== undefined });
         return;
       case 'leave':
-        leave(node);
+        yield* leave(node);
     }
   }
 
-  function inLoop(body: () => void): (typeof loops)[number] {
+  function* inLoop(body: Statement): Recursion<(typeof loops)[number]> {
     const loop = { breaks: [], continues: [] };
     loops.push(loop);
-    body();
+    yield* descend(statement(body));
     loops.pop();
     return loop;
   }
 
-  function repeat({ test, body, isDo, step }: Extract<Statement, { kind: 'while' }>): void {
+  function* repeat({ test, body, isDo, step }: Extract<Statement, { kind: 'while' }>): Recursion<void> {
     const first = isDo ? emit({ kind: 'jump', to: 0 }) : undefined;
     const top = code.length;
-    expression(test);
+    yield* descend(expression(test));
     const end = emit({ kind: 'jump-unless', to: 0 });
     if (first !== undefined) patchJump(first);
-    const loop = inLoop(() => statement(body));
+    const loop = yield* inLoop(body);
     for (const at of loop.continues) patchJump(at);
-    if (step !== undefined) statement(step);
+    if (step !== undefined) yield* descend(statement(step));
     emit({ kind: 'jump', to: top });
     patchJump(end);
     for (const at of loop.breaks) patchJump(at);
   }
 
-  function leave({ how, value }: Extract<Statement, { kind: 'leave' }>): void {
+  function* leave({ how, value }: Extract<Statement, { kind: 'leave' }>): Recursion<void> {
     if (how === 'break' || how === 'continue') {
       const loop = loops.at(-1);
       if (loop === undefined)
@@ -374,7 +374,7 @@ function compile({ rules, functions }: AwkProgram, isGnu: boolean): AwkCode {
       loop[how === 'break' ? 'breaks' : 'continues'].push(emit({ kind: 'jump', to: 0 }));
       return;
     }
-    if (value !== undefined) expression(value);
+    if (value !== undefined) yield* descend(expression(value));
     if (how === 'return') {
       if (!isInFunction) throw new AwkError("`return' used outside function context", 'Unexpected token', line);
       if (value === undefined) emit({ kind: 'push', value: undefined });
@@ -397,19 +397,19 @@ function compile({ rules, functions }: AwkProgram, isGnu: boolean): AwkCode {
       if (from !== undefined && to !== undefined) {
         emit({ kind: 'in-range', rule: index });
         const isIn = emit({ kind: 'jump-if', to: 0 });
-        expression(from);
+        yield* descend(expression(from));
         ends.push(emit({ kind: 'jump-unless', to: 0 }));
         emit({ kind: 'set-range', rule: index, isOn: true });
         patchJump(isIn);
-        expression(to);
+        yield* descend(expression(to));
         const skipJump = emit({ kind: 'jump-unless', to: 0 });
         emit({ kind: 'set-range', rule: index, isOn: false });
         patchJump(skipJump);
       } else if (from !== undefined) {
-        expression(from);
+        yield* descend(expression(from));
         ends.push(emit({ kind: 'jump-unless', to: 0 }));
       }
-      statement(body);
+      yield* descend(statement(body));
       for (const at of ends) patchJump(at);
     }
     emit({ kind: 'end' });
@@ -418,7 +418,7 @@ function compile({ rules, functions }: AwkProgram, isGnu: boolean): AwkCode {
   const entries: Record<string, { readonly at: number; readonly params: readonly string[] }> = {};
   for (const [name, { params, body }] of Object.entries(functions)) {
     entries[name] = { at: code.length, params };
-    statement(body);
+    yield* descend(statement(body));
     emit({ kind: 'push', value: undefined });
     emit({ kind: 'return' });
   }

@@ -1,6 +1,6 @@
 /** Parser of awk programs. */
 
-import { checkDepth, depthLimit } from '../../../lib/engine/stack-overflow.ts';
+import { complete, descend, type Recursion } from '../../../lib/engine/recursion.ts';
 import { LimitError } from '../../../lib/limit.ts';
 import {
   AwkError,
@@ -8,6 +8,8 @@ import {
   type AwkProgram,
   type Expression,
   isTarget,
+  NESTING,
+  nodesIn,
   type Rule,
   type Statement,
   signatureOf,
@@ -15,17 +17,15 @@ import {
 } from './syntax.ts';
 import { KEYWORDS, scan, syntaxError } from './tokens.ts';
 
-/** A pair of parentheses takes three levels. */
-const MAX_NESTING = 300;
-const LEVELS = 'levels of nesting in awk';
-const deeper = depthLimit(MAX_NESTING, LEVELS);
-const MAX_TREE_DEPTH = 500;
-
 const LEAVES = ['next', 'nextfile', 'exit', 'return', 'break', 'continue'] as const;
 const COMPARISONS: ReadonlySet<string> = new Set(['<', '<=', '==', '!=', '>', '>=']);
 
 /** @throws AwkError */
 export function parseAwk(text: string, isGnu: boolean): AwkProgram {
+  return complete(parse(text, isGnu), NESTING);
+}
+
+function* parse(text: string, isGnu: boolean): Recursion<AwkProgram> {
   const tokens = scan(text);
   let at = 0;
   /** In `print a > b`, the sign is a redirection, not a comparison. */
@@ -54,54 +54,50 @@ export function parseAwk(text: string, isGnu: boolean): AwkProgram {
   const ends = () => {
     while (peek().kind === 'newline' || is(';')) at++;
   };
-  const list = (end: string): Expression[] => {
+  function* list(end: string): Recursion<Expression[]> {
     const items: Expression[] = [];
     newlines();
     while (!is(end)) {
-      items.push(expression());
+      items.push(yield* descend(expression()));
       newlines();
       if (!take(',')) break;
       newlines();
     }
     expect(end);
     return items;
-  };
-
-  function expression(): Expression {
-    return deeper(assignment);
   }
 
-  function assignment(): Expression {
-    const test = either();
+  function* expression(): Recursion<Expression> {
+    const test = yield* either();
     if (!take('?')) return test;
     newlines();
-    const yes = expression();
+    const yes = yield* descend(expression());
     newlines();
     expect(':');
     newlines();
-    return { kind: 'choice', test, yes, no: expression() };
+    return { kind: 'choice', test, yes, no: yield* descend(expression()) };
   }
 
-  function either(): Expression {
-    let left = both();
+  function* either(): Recursion<Expression> {
+    let left = yield* both();
     while (take('||')) {
       newlines();
-      left = { kind: 'binary', operator: '||', left, right: both() };
+      left = { kind: 'binary', operator: '||', left, right: yield* both() };
     }
     return left;
   }
 
-  function both(): Expression {
-    let left = membership();
+  function* both(): Recursion<Expression> {
+    let left = yield* membership();
     while (take('&&')) {
       newlines();
-      left = { kind: 'binary', operator: '&&', left, right: membership() };
+      left = { kind: 'binary', operator: '&&', left, right: yield* membership() };
     }
     return left;
   }
 
-  function membership(): Expression {
-    let left = matching();
+  function* membership(): Recursion<Expression> {
+    let left = yield* matching();
     while (peek().kind === 'name' && is('in')) {
       at++;
       left = { kind: 'in', keys: [left], name: next().value };
@@ -109,30 +105,30 @@ export function parseAwk(text: string, isGnu: boolean): AwkProgram {
     return left;
   }
 
-  function matching(): Expression {
-    let left = comparison();
+  function* matching(): Recursion<Expression> {
+    let left = yield* comparison();
     while (is('~') || (is('!') && tokens[at + 1]?.value === '~')) {
       const isNot = take('!');
       at++;
-      const match: Expression = { kind: 'binary', operator: '~', left, right: comparison() };
+      const match: Expression = { kind: 'binary', operator: '~', left, right: yield* comparison() };
       left = isNot ? { kind: 'unary', operator: '!', of: match } : match;
     }
     return left;
   }
 
-  function comparison(): Expression {
-    const left = piped(joined());
+  function* comparison(): Recursion<Expression> {
+    const left = yield* piped(yield* joined());
     const operator = peek().value;
     if (peek().kind !== 'symbol' || !COMPARISONS.has(operator) || (operator === '>' && noGreater)) return left;
     at++;
-    return { kind: 'binary', operator, left, right: joined() };
+    return { kind: 'binary', operator, left, right: yield* joined() };
   }
 
-  function piped(left: Expression): Expression {
+  function* piped(left: Expression): Recursion<Expression> {
     let result = left;
     while (is('|') && tokens[at + 1]?.value === 'getline') {
       at += 2;
-      result = { kind: 'getline', to: optionalTarget(), command: result };
+      result = { kind: 'getline', to: yield* optionalTarget(), command: result };
     }
     return result;
   }
@@ -144,72 +140,71 @@ export function parseAwk(text: string, isGnu: boolean): AwkProgram {
     return kind === 'symbol' && ['$', '!', '(', '-', '+', '++', '--'].includes(value);
   }
 
-  function joined(): Expression {
-    let left = sum();
+  function* joined(): Recursion<Expression> {
+    let left = yield* sum();
     while (startsValue() && !is('-') && !is('+') && !is('!'))
-      left = { kind: 'binary', operator: ' ', left, right: sum() };
+      left = { kind: 'binary', operator: ' ', left, right: yield* sum() };
     return left;
   }
 
-  function chain(operators: readonly string[], operand: () => Expression): Expression {
-    let left = operand();
+  function* chain(operators: readonly string[], operand: () => Recursion<Expression>): Recursion<Expression> {
+    let left = yield* operand();
     while (peek().kind === 'symbol' && operators.includes(peek().value))
-      left = { kind: 'binary', operator: next().value, left, right: operand() };
+      left = { kind: 'binary', operator: next().value, left, right: yield* operand() };
     return left;
   }
 
-  function sum(): Expression {
-    return chain(['+', '-'], () => chain(['*', '/', '%'], unary));
+  function* sum(): Recursion<Expression> {
+    return yield* chain(['+', '-'], () => chain(['*', '/', '%'], unary));
   }
 
-  function unary(): Expression {
-    return deeper(signed);
+  function* unary(): Recursion<Expression> {
+    for (const operator of ['!', '-', '+'])
+      if (take(operator)) return { kind: 'unary', operator, of: yield* descend(unary()) };
+    return yield* power();
   }
 
-  function signed(): Expression {
-    for (const operator of ['!', '-', '+']) if (take(operator)) return { kind: 'unary', operator, of: unary() };
-    return power();
-  }
-
-  function power(): Expression {
-    let left = stepped();
-    if (isGnu && take('^')) return { kind: 'binary', operator: '^', left, right: unary() };
+  function* power(): Recursion<Expression> {
+    let left = yield* stepped();
+    if (isGnu && take('^')) return { kind: 'binary', operator: '^', left, right: yield* descend(unary()) };
     // busybox evaluates powers from left to right.
-    while (take('^')) left = { kind: 'binary', operator: '^', left, right: is('-') || is('+') ? unary() : stepped() };
+    while (take('^'))
+      left = {
+        kind: 'binary',
+        operator: '^',
+        left,
+        right: is('-') || is('+') ? yield* descend(unary()) : yield* stepped(),
+      };
     return left;
   }
 
-  function stepped(): Expression {
+  function* stepped(): Recursion<Expression> {
     for (const [sign, by] of [
       ['++', 1],
       ['--', -1],
     ] as const) {
       if (!take(sign)) continue;
-      const to = primary();
+      const to = yield* descend(primary());
       return isTarget(to) ? { kind: 'step', by, isFirst: true, to } : wrong();
     }
-    const value = primary();
+    const value = yield* descend(primary());
     if (!isTarget(value)) return value;
     if (peek().kind === 'symbol' && /^[-+*/%^]?=$/.test(peek().value)) {
       const operator = next().value.slice(0, -1);
       newlines();
-      return { kind: 'assign', operator, to: value, value: expression() };
+      return { kind: 'assign', operator, to: value, value: yield* descend(expression()) };
     }
     if (take('++')) return { kind: 'step', by: 1, isFirst: false, to: value };
     return take('--') ? { kind: 'step', by: -1, isFirst: false, to: value } : value;
   }
 
-  function optionalTarget(): Target | undefined {
+  function* optionalTarget(): Recursion<Target | undefined> {
     if (!is('$') && (peek().kind !== 'name' || KEYWORDS.has(peek().value))) return undefined;
-    const target = primary();
+    const target = yield* descend(primary());
     return isTarget(target) ? target : wrong();
   }
 
-  function primary(): Expression {
-    return deeper(atom);
-  }
-
-  function atom(): Expression {
+  function* primary(): Recursion<Expression> {
     const token = next();
     const { kind, value } = token;
     switch (kind) {
@@ -220,30 +215,31 @@ export function parseAwk(text: string, isGnu: boolean): AwkProgram {
       case 'regex':
         return { kind: 'regex', value };
       case 'function':
-        return call(value);
+        return yield* call(value);
       case 'name':
         if (value === 'getline') {
-          const to = optionalTarget();
-          if (take('<')) return { kind: 'getline', to, file: primary() };
+          const to = yield* optionalTarget();
+          if (take('<')) return { kind: 'getline', to, file: yield* descend(primary()) };
           return { kind: 'getline', to };
         }
         if (KEYWORDS.has(value)) return wrong(token);
-        if (is('(') && signatureOf(value, isGnu) !== undefined) return call(value);
+        if (is('(') && signatureOf(value, isGnu) !== undefined) return yield* call(value);
         if (take('[')) {
-          const keys = inBrackets(() => list(']'));
+          const keys = yield* inBrackets(list(']'));
           if (isGnu && is('[')) throw new LimitError('arrays of arrays in awk');
           return { kind: 'item', name: value, keys };
         }
         return value === 'length' ? { kind: 'call', name: 'length', args: [] } : { kind: 'name', name: value };
       case 'symbol':
         if (value === '$')
-          return { kind: 'field', of: is('++') || is('--') ? stepped() : is('-') ? unary() : primary() };
+          return {
+            kind: 'field',
+            of: is('++') || is('--') ? yield* stepped() : is('-') ? yield* descend(unary()) : yield* descend(primary()),
+          };
         if (value === '(') {
-          return inBrackets((): Expression => {
-            const items = list(')');
-            if (peek().kind === 'name' && take('in')) return { kind: 'in', keys: items, name: next().value };
-            return items.length === 1 ? { kind: 'group', of: items[0]! } : { kind: 'call', name: '(', args: items };
-          });
+          const items = yield* inBrackets(list(')'));
+          if (peek().kind === 'name' && take('in')) return { kind: 'in', keys: items, name: next().value };
+          return items.length === 1 ? { kind: 'group', of: items[0]! } : { kind: 'call', name: '(', args: items };
         }
         return wrong(token);
       default:
@@ -251,9 +247,9 @@ export function parseAwk(text: string, isGnu: boolean): AwkProgram {
     }
   }
 
-  function call(name: string): Expression {
+  function* call(name: string): Recursion<Expression> {
     expect('(');
-    const args = inBrackets(() => list(')'));
+    const args = yield* inBrackets(list(')'));
     const signature = signatureOf(name, isGnu) ?? '*';
     const most = signature.endsWith('*') || !isGnu ? args.length : signature.replace('?', '').length;
     if (args.length >= signature.replace(/[?*].*/, '').length && args.length <= most)
@@ -267,114 +263,110 @@ export function parseAwk(text: string, isGnu: boolean): AwkProgram {
     );
   }
 
-  function inBrackets<T>(read: () => T): T {
+  function* inBrackets<T>(read: Recursion<T>): Recursion<T> {
     const before = noGreater;
     noGreater = false;
-    const result = read();
+    const result = yield* read;
     noGreater = before;
     return result;
   }
 
-  function block(): Statement {
+  function* block(): Recursion<Statement> {
     expect('{');
     const body: Statement[] = [];
     const lines: number[] = [];
     for (ends(); !is('}'); ends()) {
       lines.push(peek().line);
-      body.push(statement());
+      body.push(yield* descend(statement()));
     }
     at++;
     return { kind: 'block', body, lines };
   }
 
-  function body(): Statement {
+  function* body(): Recursion<Statement> {
     newlines();
     if (take(';')) return { kind: 'block', body: [] };
-    return statement();
+    return yield* descend(statement());
   }
 
-  function simple(): Statement {
+  function* simple(): Recursion<Statement> {
     if (is('print') || is('printf')) {
       const isFormatted = next().value === 'printf';
       noGreater = true;
       let args: readonly Expression[] = [];
       if (startsValue()) {
-        const items = [expression()];
+        const items = [yield* descend(expression())];
         while (take(',')) {
           newlines();
-          items.push(expression());
+          items.push(yield* descend(expression()));
         }
         const [first] = items;
         args = items.length === 1 && first?.kind === 'call' && first.name === '(' ? first.args : items;
       }
       noGreater = false;
       const how = (['>>', '>', '|'] as const).find((sign) => take(sign)) ?? '';
-      return { kind: 'print', isFormatted, args, how, to: how === '' ? undefined : expression() };
+      return { kind: 'print', isFormatted, args, how, to: how === '' ? undefined : yield* descend(expression()) };
     }
     if (take('delete')) {
       const name = next().value;
-      return { kind: 'delete', name, keys: take('[') ? list(']') : undefined };
+      return { kind: 'delete', name, keys: take('[') ? yield* list(']') : undefined };
     }
-    return { kind: 'expression', of: expression() };
+    return { kind: 'expression', of: yield* descend(expression()) };
   }
 
-  function statement(): Statement {
-    return deeper(anyStatement);
-  }
-
-  function anyStatement(): Statement {
-    if (is('{')) return block();
+  function* statement(): Recursion<Statement> {
+    if (is('{')) return yield* block();
     if (take('if')) {
       expect('(');
-      const test = expression();
+      const test = yield* descend(expression());
       expect(')');
-      const yes = body();
+      const yes = yield* body();
       const before = at;
       ends();
-      if (take('else')) return { kind: 'if', test, yes, no: body() };
+      if (take('else')) return { kind: 'if', test, yes, no: yield* body() };
       at = before;
       return { kind: 'if', test, yes, no: undefined };
     }
     if (take('while')) {
       expect('(');
-      const test = expression();
+      const test = yield* descend(expression());
       expect(')');
-      return { kind: 'while', test, body: body(), isDo: false };
+      return { kind: 'while', test, body: yield* body(), isDo: false };
     }
     if (take('do')) {
-      const inner = body();
+      const inner = yield* body();
       ends();
       expect('while');
       expect('(');
-      const test = expression();
+      const test = yield* descend(expression());
       expect(')');
       return { kind: 'while', test, body: inner, isDo: true };
     }
-    if (take('for')) return loop();
+    if (take('for')) return yield* loop();
     if (isGnu && is('switch')) throw new LimitError('switch in awk');
     const how = LEAVES.find(take);
-    const value = (how === 'exit' || how === 'return') && startsValue() ? expression() : undefined;
-    const result: Statement = how === undefined ? simple() : { kind: 'leave', how, value };
+    const value = (how === 'exit' || how === 'return') && startsValue() ? yield* descend(expression()) : undefined;
+    const result: Statement = how === undefined ? yield* simple() : { kind: 'leave', how, value };
     return !isGnu || peek().kind === 'newline' || is(';') || is('}') ? result : wrong();
   }
 
-  function loop(): Statement {
+  function* loop(): Recursion<Statement> {
     expect('(');
     if (peek().kind === 'name' && tokens[at + 1]?.value === 'in' && tokens[at + 3]?.value === ')') {
       const name = tokens[at]!.value;
       const array = tokens[at + 2]!.value;
       at += 4;
-      return { kind: 'each', name, array, body: body() };
+      return { kind: 'each', name, array, body: yield* body() };
     }
-    const first = is(';') ? undefined : simple();
+    const first = is(';') ? undefined : yield* simple();
     expect(';');
     newlines();
-    const test: Expression = is(';') ? { kind: 'number', value: 1 } : expression();
+    const test: Expression = is(';') ? { kind: 'number', value: 1 } : yield* descend(expression());
     expect(';');
     newlines();
-    const step = is(')') ? undefined : simple();
+    const step = is(')') ? undefined : yield* simple();
     expect(')');
-    const whole: Statement = { kind: 'while', test, body: body(), isDo: false, step };
+    const whole: Statement = { kind: 'while', test, body: yield* body(), isDo: false, step };
     return { kind: 'block', body: first === undefined ? [whole] : [first, whole] };
   }
 
@@ -384,10 +376,9 @@ export function parseAwk(text: string, isGnu: boolean): AwkProgram {
     if (take('function') || take('func')) {
       const name = next().value;
       expect('(');
-      const params = list(')').flatMap((param) => (param.kind === 'name' ? [param.name] : wrong()));
+      const params = (yield* list(')')).flatMap((param) => (param.kind === 'name' ? [param.name] : wrong()));
       newlines();
-      const inner = block();
-      checkDepth(inner, MAX_TREE_DEPTH, LEVELS);
+      const inner = yield* block();
       functions[name] = { params, arrays: params.filter((param) => isArrayIn(inner, param)), body: inner };
       continue;
     }
@@ -396,33 +387,27 @@ export function parseAwk(text: string, isGnu: boolean): AwkProgram {
     const when = (['BEGIN', 'END'] as const).find(take);
     if (when !== undefined) {
       newlines();
-      rules.push({ line, when, from: undefined, to: undefined, body: block() });
+      rules.push({ line, when, from: undefined, to: undefined, body: yield* block() });
       continue;
     }
-    const from = is('{') ? undefined : expression();
+    const from = is('{') ? undefined : yield* descend(expression());
     let to: Expression | undefined;
     if (take(',')) {
       newlines();
-      to = expression();
+      to = yield* descend(expression());
     }
-    rules.push({ line, when: 'record', from, to, body: is('{') ? block() : undefined });
+    rules.push({ line, when: 'record', from, to, body: is('{') ? yield* block() : undefined });
   }
-  checkDepth(rules, MAX_TREE_DEPTH, LEVELS);
   return { rules, functions };
 }
 
-/** Whether the node uses the name as an array. */
-function isArrayIn(node: unknown, name: string): boolean {
-  if (typeof node !== 'object' || node === null) return false;
-  const {
-    kind,
-    name: own,
-    array,
-    args,
-  } = node as { kind?: string; name?: string; array?: string; args?: readonly Expression[] };
-  if ((kind === 'item' || kind === 'in' || kind === 'delete') && own === name) return true;
-  if (kind === 'each' && array === name) return true;
-  const letters = (kind === 'call' && signatureOf(own ?? '', true)?.replace('?', '')) || '';
-  if (args?.some((arg, at) => letters[at] === 'a' && arg.kind === 'name' && arg.name === name)) return true;
-  return Object.values(node).some((part) => isArrayIn(part, name));
+/** Whether the statement uses the name as an array. */
+function isArrayIn(statement: Statement, name: string): boolean {
+  return nodesIn(statement).some((node) => {
+    if (node.kind === 'item' || node.kind === 'in' || node.kind === 'delete') return node.name === name;
+    if (node.kind === 'each') return node.array === name;
+    if (node.kind !== 'call') return false;
+    const letters = signatureOf(node.name, true)?.replace('?', '') ?? '';
+    return node.args.some((arg, at) => letters[at] === 'a' && arg.kind === 'name' && arg.name === name);
+  });
 }

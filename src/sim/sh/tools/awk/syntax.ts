@@ -107,3 +107,13 @@ export class AwkError {
     this.column = column;
   }
 }
+
+export const NESTING = 'levels of nesting in awk';
+
+/** A statement with all statements and expressions in it. */
+export function nodesIn(root: Statement): (Statement | Expression)[] {
+  const nodes: (Statement | Expression)[] = [root];
+  for (const node of nodes)
+    for (const part of Object.values(node).flat()) if (typeof part === 'object') nodes.push(part);
+  return nodes;
+}

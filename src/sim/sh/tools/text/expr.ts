@@ -1,15 +1,12 @@
 /** `expr` */
 
-import { depthLimit } from '../../../lib/engine/stack-overflow.ts';
+import { complete, descend, type Recursion } from '../../../lib/engine/recursion.ts';
 import { write } from '../../streams.ts';
 import { ShellError } from '../../task.ts';
 import type { SimpleTool } from '../../tool.ts';
 import { hasCoreutils } from '../coreutils.ts';
 import { fail, usage } from '../options.ts';
 import { regexOf } from '../search/regex.ts';
-
-const MAX_NESTING = 100;
-const deeper = depthLimit(MAX_NESTING, 'levels of nesting in expr');
 
 const LEVELS: readonly (readonly string[])[] = [
   ['|'],
@@ -24,36 +21,36 @@ const LEVELS: readonly (readonly string[])[] = [
 function evaluateWords(args: readonly string[], isGnu: boolean): string {
   let at = 0;
   const syntaxError = (detail: string) => new ShellError(isGnu ? `syntax error: ${detail}` : 'syntax error');
-  const level = (depth: number): string => {
-    if (depth === LEVELS.length) return deeper(primary);
-    let left = level(depth + 1);
+  function* level(depth: number): Recursion<string> {
+    if (depth === LEVELS.length) return yield* descend(primary());
+    let left = yield* level(depth + 1);
     while (LEVELS[depth]!.includes(args[at] ?? '')) {
       const operator = args[at++]!;
-      left = combine(operator, left, level(depth + 1));
+      left = combine(operator, left, yield* level(depth + 1));
     }
     return left;
-  };
-  const primary = (): string => {
+  }
+  function* primary(): Recursion<string> {
     const word = args[at++];
     if (word === undefined) throw syntaxError(`missing argument after '${args.at(-1)}'`);
     if (isGnu && word === '+' && at < args.length) return args[at++]!;
     const next = () => level(LEVELS.length);
     switch (word) {
       case '(': {
-        const value = level(0);
+        const value = yield* level(0);
         if (args[at++] !== ')') throw syntaxError(`expecting ')' after '${args[at - 2]}'`);
         return value;
       }
       case 'length':
-        return at < args.length ? String(next().length) : word;
+        return at < args.length ? String((yield* next()).length) : word;
       case 'match':
-        return combine(':', next(), next());
+        return combine(':', yield* next(), yield* next());
       case 'index': {
-        const [text, chars] = [next(), next()];
+        const [text, chars] = [yield* next(), yield* next()];
         return String([...text].findIndex((char) => chars.includes(char)) + 1);
       }
       case 'substr': {
-        const [text, from, length] = [next(), Number(next()), Number(next())];
+        const [text, from, length] = [yield* next(), Number(yield* next()), Number(yield* next())];
         return from >= 1 && length >= 1 ? text.slice(from - 1, from - 1 + length) : '';
       }
       case 'quote':
@@ -61,8 +58,8 @@ function evaluateWords(args: readonly string[], isGnu: boolean): string {
       default:
         return word;
     }
-  };
-  const result = level(0);
+  }
+  const result = complete(level(0), 'levels of nesting in expr');
   if (at < args.length) throw syntaxError(`unexpected argument '${args[at]}'`);
   return result;
 }

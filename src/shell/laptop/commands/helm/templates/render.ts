@@ -4,13 +4,14 @@
  */
 
 import { errorMessage } from '../../../../../sim/lib/engine/error-message.ts';
-import { isStackOverflow } from '../../../../../sim/lib/engine/stack-overflow.ts';
+import { descend, type Recursion } from '../../../../../sim/lib/engine/recursion.ts';
 import { compareText } from '../../../../../sim/lib/fields.ts';
 import { goQuote } from '../../../../../sim/lib/go-quote.ts';
 import { Budget } from '../../../../../sim/lib/go-template/budget.ts';
 import {
   executeTemplate,
   Interruption,
+  includeTemplate,
   TemplateError,
   type TemplateSet,
 } from '../../../../../sim/lib/go-template/execute.ts';
@@ -20,7 +21,7 @@ import { TemplateSyntaxError } from '../../../../../sim/lib/go-template/parse.ts
 import { parseWith } from '../../../../../sim/lib/go-template/run.ts';
 import type { Functions } from '../../../../../sim/lib/go-template/values.ts';
 import type { JsonObject } from '../../../../../sim/lib/is-record.ts';
-import { LimitError } from '../../../../../sim/lib/limit.ts';
+import { checkLimit, LimitError } from '../../../../../sim/lib/limit.ts';
 import { steadyRegex } from '../../../../../sim/lib/regex/steady-regex.ts';
 import { HelmError, NotSimulated } from '../errors.ts';
 import type { Warn } from '../values.ts';
@@ -141,7 +142,7 @@ function renderOnce(
       ],
     }),
   };
-  const set = including({ templates, functions, missing: 'zero', budget: new Budget() });
+  const set = including({ templates, functions, missing: 'zero', budget: new Budget() }, new Map(), 0);
   const sorted = [...files].sort((a, b) => depthOf(b.name) - depthOf(a.name) || compareText(b.name, a.name));
   for (const { name, text } of sorted) {
     try {
@@ -171,21 +172,30 @@ function addTemplates({ functions }: TemplateSet, templates: Map<string, Templat
     if (!templates.has(name) || !isEmpty(template)) templates.set(name, template);
 }
 
-/** Adds `include` and `tpl`, which run templates of the same set. */
-function including(given: TemplateSet): TemplateSet {
-  const endless = (name: string) =>
-    new Error(`rendering template has a nested reference name: ${name}: unable to execute template`);
-  const include = (name: string, data: unknown): string => {
-    try {
-      return executeTemplate(set, name, data);
-    } catch (error) {
-      throw isStackOverflow(error) ? endless(name) : error;
-    }
-  };
-  const tpl = (text: string, data: unknown): string => {
+/** Helm's limit for one name. */
+const MAX_INCLUSIONS = 1_000;
+/** Helm has no limit for `tpl`; endless recursion crashes it. */
+const MAX_TPL_CALLS = 2_000;
+
+/**
+ * Adds `include` and `tpl`, which run templates of the same set.
+ * @param running  how many inclusions of each name have not ended
+ */
+function including(given: TemplateSet, running: Map<string, number>, tplCalls: number): TemplateSet {
+  function* include(name: string, data: unknown): Recursion<string> {
+    const count = running.get(name) ?? 0;
+    if (count > MAX_INCLUSIONS)
+      throw new Error(`rendering template has a nested reference name: ${name}: unable to execute template`);
+    running.set(name, count + 1);
+    const text = yield* includeTemplate(set, name, data);
+    running.set(name, count);
+    return text;
+  }
+  function* tpl(text: string, data: unknown): Recursion<string> {
+    checkLimit(tplCalls + 1, MAX_TPL_CALLS, 'nested calls of tpl');
     given.budget.spend(text.length / 8);
     const templates = new Map(given.templates);
-    const inner = including({ ...given, templates });
+    const inner = including({ ...given, templates }, running, tplCalls + 1);
     const name = 'gotpl';
     try {
       templates.delete(name);
@@ -195,15 +205,21 @@ function including(given: TemplateSet): TemplateSet {
       throw new Error(`cannot parse template ${goQuote(text)}: ${error.message}`, { cause: error });
     }
     try {
-      return executeTemplate(inner, name, data).replaceAll('<no value>', '');
+      return (yield* includeTemplate(inner, name, data)).replaceAll('<no value>', '');
     } catch (error) {
       if (!(error instanceof TemplateError)) throw error;
       throw new Error(`error during tpl function execution for ${goQuote(text)}: ${error.message}`, { cause: error });
     }
-  };
+  }
   const set: TemplateSet = {
     ...given,
-    functions: { ...given.functions, ...functionsOf({ include: ['sa', include], tpl: ['sa', tpl] }) },
+    functions: {
+      ...given.functions,
+      ...functionsOf({
+        include: ['sa', (name: string, data: unknown) => descend(include(name, data))],
+        tpl: ['sa', (text: string, data: unknown) => descend(tpl(text, data))],
+      }),
+    },
   };
   return set;
 }
