@@ -235,12 +235,17 @@ function problemOf(error: TemplateError): string {
   for (let each: unknown = error; each instanceof Error; each = each.cause) chain.push(each);
   const complaint = chain.find((each) => each instanceof TemplateFailure);
   if (complaint !== undefined) return `execution error at (${error.message.split(': ')[1]}): ${complaint.message}`;
-  const steps = chain.map((each) => traced(each.message));
+  const steps = chain.map((each) => traced(ownMessage(each)));
   if (steps.includes(undefined)) return error.message;
   return steps
     .filter((step, i) => step !== steps[i - 1])
     .join('')
     .trim();
+}
+
+/** Each message of a chain ends with the next one, and a chain can have 1,000 of them. */
+function ownMessage({ message, cause }: Error): string {
+  return cause instanceof TemplateError ? message.slice(0, -cause.message.length - 1) : message;
 }
 
 const EXECUTION_ERROR = steadyRegex(/^template: (.*?): executing "(.*?)" at <(.*?)>: (.*)$/s);
