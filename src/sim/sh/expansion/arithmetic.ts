@@ -120,167 +120,209 @@ function numberOf(text: string): bigint | undefined {
 export function evaluateText(text: string, variables: Variables, depth = 0): bigint {
   if (/^\s*[-+]?(0|[1-9]\d{0,17})\s*$/.test(text)) return BigInt(text.trim().replace('+', ''));
   if (/^\s*$/.test(text)) return 0n;
-  const { isBash } = variables;
-  const tokens = tokensOf(text, isBash);
-  let at = 0;
-  /** True in an operand that `&&`, `||` or `?:` skips: it must not change variables. */
-  let isPassed = false;
+  return new Evaluation(text, variables, depth).result();
+}
 
-  const isOperator = (value: string) => tokens[at]!.kind === 'operator' && tokens[at]!.value === value;
-  const take = (value: string) => {
-    if (!isOperator(value)) return false;
-    at++;
+/** A class, because generator functions that are created anew for each expression are very slow. */
+class Evaluation {
+  private readonly text: string;
+  private readonly variables: Variables;
+  private readonly depth: number;
+  private readonly isBash: boolean;
+  private readonly tokens: readonly Token[];
+  private at = 0;
+  /** True in an operand that `&&`, `||` or `?:` skips: it must not change variables. */
+  private isPassed = false;
+
+  constructor(text: string, variables: Variables, depth: number) {
+    this.text = text;
+    this.variables = variables;
+    this.depth = depth;
+    this.isBash = variables.isBash;
+    this.tokens = tokensOf(text, this.isBash);
+  }
+
+  result(): bigint {
+    const value = complete(this.sequence(), 'levels of nesting in arithmetic');
+    const { kind, value: rest } = this.tokens[this.at]!;
+    if (kind === 'invalid') this.wrong('syntax error: invalid arithmetic operator');
+    if (rest === ':' && !this.isBash) throw new ArithmeticError('malformed ?: operator');
+    if (kind !== 'end')
+      this.wrong(ASSIGNMENTS.has(rest) ? 'attempted assignment to non-variable' : 'syntax error in expression');
+    return value;
+  }
+
+  private isOperator(value: string): boolean {
+    return this.tokens[this.at]!.kind === 'operator' && this.tokens[this.at]!.value === value;
+  }
+
+  private take(value: string): boolean {
+    if (!this.isOperator(value)) return false;
+    this.at++;
     return true;
-  };
-  const fail = (ash: string, bash: string, from: number, to = text.length): never => {
-    if (!isBash) throw new ArithmeticError(ash);
-    const seen = text.slice(0, to);
+  }
+
+  private fail(ash: string, bash: string, from: number, to = this.text.length): never {
+    if (!this.isBash) throw new ArithmeticError(ash);
+    const seen = this.text.slice(0, to);
     throw new ArithmeticError(`${seen.trimStart()}: ${bash} (error token is "${seen.slice(from).trimStart()}")`);
-  };
-  const wrong = (bash: string, token = tokens[at]!) => fail('arithmetic syntax error', bash, token.at);
+  }
+
+  private wrong(bash: string, token = this.tokens[this.at]!): never {
+    return this.fail('arithmetic syntax error', bash, token.at);
+  }
+
   /** bash's error message about a number contains the expression only up to that number. */
-  const wrongNumber = ({ value, at: from }: Token): never => {
+  private wrongNumber({ value, at: from }: Token): never {
     const base = Number(/^(\d+)#/.exec(value)?.[1] ?? 10);
     const reason = base < 2 || base > 64 ? 'invalid arithmetic base' : 'value too great for base';
-    return fail('arithmetic syntax error', reason, from, from + value.length);
-  };
-  function* passing(isOff: boolean, read: Recursion<bigint>): Recursion<bigint> {
-    const before = isPassed;
-    isPassed ||= isOff;
+    return this.fail('arithmetic syntax error', reason, from, from + value.length);
+  }
+
+  private *passing(isOff: boolean, read: Recursion<bigint>): Recursion<bigint> {
+    const before = this.isPassed;
+    this.isPassed ||= isOff;
     const value = yield* descend(read);
-    isPassed = before;
+    this.isPassed = before;
     return value;
   }
 
-  const keyed = (name: string): string => {
+  private keyed(name: string): string {
     const bracket = name.indexOf('[');
-    if (bracket < 0 || variables.isNamed(name.slice(0, bracket)) || /[$"]/.test(name)) return name;
-    return `${name.slice(0, bracket)}[${evaluateText(name.slice(bracket + 1, -1), variables, depth + 1)}]`;
-  };
-  const numberAt = (name: string, token: Token): bigint => {
-    const value = isPassed ? '0' : (variables.get(name) ?? '');
-    if (/^-?(?:0|[1-9]\d{0,17})$/.test(value)) return BigInt(value);
-    if (depth > MAX_DEPTH) wrong('expression recursion level exceeded', token);
-    return evaluateText(value, variables, depth + 1);
-  };
-  const assign = (name: string, value: bigint): bigint => {
-    if (!isPassed) variables.set(name, String(value));
-    return value;
-  };
+    if (bracket < 0 || this.variables.isNamed(name.slice(0, bracket)) || /[$"]/.test(name)) return name;
+    return `${name.slice(0, bracket)}[${evaluateText(name.slice(bracket + 1, -1), this.variables, this.depth + 1)}]`;
+  }
 
-  function* sequence(): Recursion<bigint> {
-    let value = yield* assignment();
-    while (take(',')) value = yield* assignment();
+  private numberAt(name: string, token: Token): bigint {
+    const value = this.isPassed ? '0' : (this.variables.get(name) ?? '');
+    if (/^-?(?:0|[1-9]\d{0,17})$/.test(value)) return BigInt(value);
+    if (this.depth > MAX_DEPTH) this.wrong('expression recursion level exceeded', token);
+    return evaluateText(value, this.variables, this.depth + 1);
+  }
+
+  private assign(name: string, value: bigint): bigint {
+    if (!this.isPassed) this.variables.set(name, String(value));
     return value;
   }
 
-  function* assignment(): Recursion<bigint> {
-    const token = tokens[at]!;
-    const next = tokens[at + 1];
-    if (token.kind !== 'name' || next?.kind !== 'operator' || !ASSIGNMENTS.has(next.value)) return yield* choice();
-    at += 2;
-    const name = keyed(token.value);
-    const from = at;
-    const right = yield* descend(assignment());
-    return assign(
+  private *sequence(): Recursion<bigint> {
+    let value = yield* this.assignment();
+    while (this.take(',')) value = yield* this.assignment();
+    return value;
+  }
+
+  private *assignment(): Recursion<bigint> {
+    const token = this.tokens[this.at]!;
+    const next = this.tokens[this.at + 1];
+    if (token.kind !== 'name' || next?.kind !== 'operator' || !ASSIGNMENTS.has(next.value)) return yield* this.choice();
+    this.at += 2;
+    const name = this.keyed(token.value);
+    const from = this.at;
+    const right = yield* descend(this.assignment());
+    return this.assign(
       name,
-      next.value === '=' ? right : apply(next.value.slice(0, -1), numberAt(name, token), right, from),
+      next.value === '=' ? right : this.apply(next.value.slice(0, -1), this.numberAt(name, token), right, from),
     );
   }
 
-  function* choice(): Recursion<bigint> {
-    const test = yield* either();
-    if (!take('?')) return test;
+  private *choice(): Recursion<bigint> {
+    const test = yield* this.either();
+    if (!this.take('?')) return test;
     const operand = (read: Recursion<bigint>) => {
-      if (isBash && (isOperator(':') || tokens[at]!.kind === 'end')) wrong('expression expected', tokens[at - 1]);
+      if (this.isBash && (this.isOperator(':') || this.tokens[this.at]!.kind === 'end'))
+        this.wrong('expression expected', this.tokens[this.at - 1]);
       return read;
     };
-    const yes = yield* passing(test === 0n, operand(sequence()));
-    if (!take(':')) fail('malformed ?: operator', "`:' expected for conditional expression", tokens[at - 1]!.at);
-    const no = yield* passing(test !== 0n, operand(assignment()));
+    const yes = yield* this.passing(test === 0n, operand(this.sequence()));
+    if (!this.take(':'))
+      this.fail('malformed ?: operator', "`:' expected for conditional expression", this.tokens[this.at - 1]!.at);
+    const no = yield* this.passing(test !== 0n, operand(this.assignment()));
     return test === 0n ? no : yes;
   }
 
-  function* either(): Recursion<bigint> {
-    let left = yield* both();
-    while (take('||')) {
-      const right = yield* passing(left !== 0n, both());
+  private *either(): Recursion<bigint> {
+    let left = yield* this.both();
+    while (this.take('||')) {
+      const right = yield* this.passing(left !== 0n, this.both());
       left = truth(left !== 0n || right !== 0n);
     }
     return left;
   }
 
-  function* both(): Recursion<bigint> {
-    let left = yield* level(0);
-    while (take('&&')) {
-      const right = yield* passing(left === 0n, level(0));
+  private *both(): Recursion<bigint> {
+    let left = yield* this.level(0);
+    while (this.take('&&')) {
+      const right = yield* this.passing(left === 0n, this.level(0));
       left = truth(left !== 0n && right !== 0n);
     }
     return left;
   }
 
   /** Reads operators of this precedence and higher. */
-  function* level(lowest: number): Recursion<bigint> {
-    let left = yield* power();
+  private *level(lowest: number): Recursion<bigint> {
+    let left = yield* this.power();
     for (;;) {
-      const operator = tokens[at]!.value;
+      const operator = this.tokens[this.at]!.value;
       const own = PRECEDENCE.get(operator) ?? -1;
       if (own < lowest) return left;
-      const from = ++at;
-      left = apply(operator, left, yield* level(own + 1), from);
+      const from = ++this.at;
+      left = this.apply(operator, left, yield* this.level(own + 1), from);
     }
   }
 
-  function* power(): Recursion<bigint> {
-    const left = yield* unary();
-    if (!take('**')) return left;
-    const from = at;
-    return apply('**', left, yield* descend(power()), from);
+  private *power(): Recursion<bigint> {
+    const left = yield* this.unary();
+    if (!this.take('**')) return left;
+    const from = this.at;
+    return this.apply('**', left, yield* descend(this.power()), from);
   }
 
-  function* unary(): Recursion<bigint> {
-    if (tokens[at]!.kind !== 'operator') return yield* primary();
-    const by = step();
+  private *unary(): Recursion<bigint> {
+    if (this.tokens[this.at]!.kind !== 'operator') return yield* this.primary();
+    const by = this.step();
     if (by !== 0n) {
-      const token = tokens[at++]!;
-      if (token.kind !== 'name') return wrong('syntax error: operand expected', token);
-      const name = keyed(token.value);
-      return assign(name, toInt64(numberAt(name, token) + by));
+      const token = this.tokens[this.at++]!;
+      if (token.kind !== 'name') return this.wrong('syntax error: operand expected', token);
+      const name = this.keyed(token.value);
+      return this.assign(name, toInt64(this.numberAt(name, token) + by));
     }
-    if (take('!')) return truth((yield* descend(unary())) === 0n);
-    if (take('~')) return ~(yield* descend(unary()));
-    if (take('-')) return toInt64(-(yield* descend(unary())));
-    if (take('+')) return yield* descend(unary());
-    return yield* primary();
+    if (this.take('!')) return truth((yield* descend(this.unary())) === 0n);
+    if (this.take('~')) return ~(yield* descend(this.unary()));
+    if (this.take('-')) return toInt64(-(yield* descend(this.unary())));
+    if (this.take('+')) return yield* descend(this.unary());
+    return yield* this.primary();
   }
 
-  function* primary(): Recursion<bigint> {
-    const token = tokens[at]!;
-    if (take('(')) {
-      const value = yield* descend(sequence());
-      if (!take(')')) wrong("missing `)'");
+  private *primary(): Recursion<bigint> {
+    const token = this.tokens[this.at]!;
+    if (this.take('(')) {
+      const value = yield* descend(this.sequence());
+      if (!this.take(')')) this.wrong("missing `)'");
       return value;
     }
     if (token.kind === 'number') {
-      at++;
-      return token.number ?? wrongNumber(token);
+      this.at++;
+      return token.number ?? this.wrongNumber(token);
     }
     if (token.kind !== 'name')
-      return wrong('syntax error: operand expected', token.kind === 'end' && at > 0 ? tokens[at - 1] : token);
-    at++;
-    const name = keyed(token.value);
-    const before = numberAt(name, token);
-    const by = step();
-    if (by !== 0n) assign(name, toInt64(before + by));
+      return this.wrong(
+        'syntax error: operand expected',
+        token.kind === 'end' && this.at > 0 ? this.tokens[this.at - 1] : token,
+      );
+    this.at++;
+    const name = this.keyed(token.value);
+    const before = this.numberAt(name, token);
+    const by = this.step();
+    if (by !== 0n) this.assign(name, toInt64(before + by));
     return before;
   }
 
   /** Reads `++` or `--`. @returns what it adds, or 0 if there is none */
-  function step(): bigint {
-    return take('++') ? 1n : take('--') ? -1n : 0n;
+  private step(): bigint {
+    return this.take('++') ? 1n : this.take('--') ? -1n : 0n;
   }
 
-  function apply(operator: string, left: bigint, right: bigint, from: number): bigint {
+  private apply(operator: string, left: bigint, right: bigint, from: number): bigint {
     switch (operator) {
       case '+':
         return toInt64(left + right);
@@ -290,11 +332,12 @@ export function evaluateText(text: string, variables: Variables, depth = 0): big
         return toInt64(left * right);
       case '/':
       case '%':
-        if (right === 0n && isPassed) return 0n;
-        if (right === 0n) fail('divide by zero', 'division by 0', tokens[from]!.at);
+        if (right === 0n && this.isPassed) return 0n;
+        if (right === 0n) this.fail('divide by zero', 'division by 0', this.tokens[from]!.at);
         return toInt64(operator === '/' ? left / right : left % right);
       case '**':
-        if (right < 0n && !isPassed) fail('exponent less than 0', 'exponent less than 0', tokens[from]!.at + 1);
+        if (right < 0n && !this.isPassed)
+          this.fail('exponent less than 0', 'exponent less than 0', this.tokens[from]!.at + 1);
         return powerOf(left, right);
       case '<<':
         return toInt64(left << (right & 63n));
@@ -320,14 +363,6 @@ export function evaluateText(text: string, variables: Variables, depth = 0): big
         return truth(left !== right);
     }
   }
-
-  const value = complete(sequence(), 'levels of nesting in arithmetic');
-  const { kind, value: rest } = tokens[at]!;
-  if (kind === 'invalid') wrong('syntax error: invalid arithmetic operator');
-  if (rest === ':' && !isBash) throw new ArithmeticError('malformed ?: operator');
-  if (kind !== 'end')
-    wrong(ASSIGNMENTS.has(rest) ? 'attempted assignment to non-variable' : 'syntax error in expression');
-  return value;
 }
 
 function powerOf(base: bigint, exponent: bigint): bigint {

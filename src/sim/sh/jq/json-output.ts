@@ -27,29 +27,30 @@ const COLORS: Readonly<Record<string, string>> = {
   key: '1;34',
 };
 
-export function toJson(value: Value, { indent, sortsKeys, hasColors }: JsonStyle = {}): string {
-  const paint = (part: string, kind: string) => (hasColors ? `\x1b[${COLORS[kind] ?? '0;39'}m${part}\x1b[0m` : part);
-  const colon = paint(':', 'object') + (indent === undefined ? '' : ' ');
-  const comma = paint(',', 'object');
-  let text = '';
-  function* append(item: Collection, margin: string): Recursion<void> {
-    const inner = margin + (indent ?? '');
-    const type = typeOf(item);
-    const [opening, closing] = item instanceof Map ? ['{', '}'] : ['[', ']'];
-    const entries = sortsKeys && item instanceof Map ? sortedEntries(item) : item.entries();
-    let before = paint(opening, type);
-    for (const [key, part] of entries) {
-      text += before + inner + (typeof key === 'string' ? paint(quote(key), 'key') + colon : '');
-      checkSize(text.length, MAX_CHARACTERS);
-      if (hasParts(part)) yield* descend(append(part, inner));
-      else text += paint(leafText(part), typeOf(part));
-      before = comma;
-    }
-    text += margin + paint(closing, type);
+export function toJson(value: Value, style: JsonStyle = {}): string {
+  if (!hasParts(value)) return paint(leafText(value), typeOf(value), style);
+  return complete(append('', value, style.indent === undefined ? '' : '\n', style), NESTING);
+}
+
+function paint(part: string, kind: string, { hasColors }: JsonStyle): string {
+  return hasColors ? `\x1b[${COLORS[kind] ?? '0;39'}m${part}\x1b[0m` : part;
+}
+
+/** @returns `start`, followed by the item */
+function* append(start: string, item: Collection, margin: string, style: JsonStyle): Recursion<string> {
+  const inner = margin + (style.indent ?? '');
+  const colon = paint(':', 'object', style) + (style.indent === undefined ? '' : ' ');
+  const isObject = item instanceof Map;
+  let text = start;
+  let before = paint(isObject ? '{' : '[', typeOf(item), style);
+  for (const [key, part] of style.sortsKeys && isObject ? sortedEntries(item) : item.entries()) {
+    text += before + inner + (typeof key === 'string' ? paint(quote(key), 'key', style) + colon : '');
+    checkSize(text.length, MAX_CHARACTERS);
+    if (hasParts(part)) text = yield* descend(append(text, part, inner, style));
+    else text += paint(leafText(part), typeOf(part), style);
+    before = paint(',', 'object', style);
   }
-  if (!hasParts(value)) return paint(leafText(value), typeOf(value));
-  complete(append(value, indent === undefined ? '' : '\n'), NESTING);
-  return text;
+  return text + margin + paint(isObject ? '}' : ']', typeOf(item), style);
 }
 
 type Collection = Value[] | JsonObject;

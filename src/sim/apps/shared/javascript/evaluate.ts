@@ -80,7 +80,7 @@ const MAX_CALLS = 11_000;
 /** Each new level of calls gets more steps, so that endless recursion reaches its RangeError. */
 const STEPS_PER_LEVEL = 200;
 /** `sort` and the methods of mongosh's cursors call back on the engine's stack. */
-const MAX_CALLBACKS = 200;
+const MAX_CALLBACKS = 100;
 const inCallback = depthLimit(MAX_CALLBACKS, 'nested callbacks of sort or of a cursor');
 
 export function runProgram(run: Evaluation, program: tree.Program, scope: Scope): void {
