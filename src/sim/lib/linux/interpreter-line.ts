@@ -4,7 +4,7 @@
  */
 import { baseName } from '../paths.ts';
 
-export interface InterpreterLine {
+interface InterpreterLine {
   /** The path of `env`, if the line asks that to find the program. */
   readonly env: string | undefined;
   readonly program: string;

@@ -22,7 +22,7 @@ export class Cursor<Item> {
   }
 }
 
-export function isReady<Item>(stream: Stream<Item>): stream is readonly Item[] {
+function isReady<Item>(stream: Stream<Item>): stream is readonly Item[] {
   return Array.isArray(stream);
 }
 
