@@ -1,4 +1,5 @@
 import type { HttpRequest } from '../../k8s/api/http.ts';
+import { memoByText } from '../../lib/memo.ts';
 import type { Input } from '../inputs.ts';
 
 /**
@@ -17,8 +18,19 @@ const questions = new WeakMap<Input, Input>();
 /** The copy of an input that goes into the log. Clients repeat the same GET for hours, so repeated GETs share one copy. */
 export function savedInput(input: Input): Input {
   const isQuestion = input.type === 'request' && (input.body as Partial<HttpRequest> | undefined)?.method === 'GET';
-  if (!isQuestion) return asSaved(input);
-  const known = questions.get(input) ?? asSaved(input);
+  if (!isQuestion) return asSaved(withSharedTls(input));
+  const known = questions.get(input) ?? asSaved(withSharedTls(input));
   questions.set(input, known);
   return known;
+}
+
+const sharedText = memoByText(100, (text) => ({ text }));
+
+/** A command decodes its certificates again for each request. They are most of its size, so the log holds them once. */
+function withSharedTls(input: Input): Input {
+  if (input.type !== 'request' || input.tls === undefined) return input;
+  const texts = Object.entries(input.tls).flatMap(([name, value]) =>
+    typeof value === 'string' ? [[name, sharedText(value).text]] : [],
+  );
+  return { ...input, tls: { ...input.tls, ...Object.fromEntries(texts) } };
 }
