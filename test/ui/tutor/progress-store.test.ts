@@ -5,7 +5,6 @@ import { type Attempt, attemptsIn, isMiss, keyOf, type Outcome } from '../../../
 import { planDay } from '../../../src/lessons/skills/day.ts';
 import { learnerOf, type SkillStanding, standingsOf } from '../../../src/lessons/skills/learner.ts';
 import type { Files } from '../../../src/platform/files.ts';
-import type { SaveProblem } from '../../../src/platform/save-problem.ts';
 import { packProgress, unpackProgress } from '../../../src/ui/tutor/saving/portable-progress.ts';
 import type { Progress } from '../../../src/ui/tutor/saving/progress-file.ts';
 import { closeProgress } from '../../../src/ui/tutor/saving/progress-notices.ts';
@@ -30,30 +29,42 @@ function createDisk(): Files {
   };
 }
 
-function createMachine(content?: object) {
+interface Machine {
+  readonly disk: Files;
+  isFull: boolean;
+  nowMs: number;
+  open(): ProgressStore;
+  read(): Progress;
+  json(): unknown;
+  attempt(outcome: Outcome, id?: string, skill?: string): Attempt;
+  /** Records one attempt on this day, in a tutor of its own. */
+  play(day: number, outcome: Outcome): void;
+  standing(nowMs: number, skill?: string): SkillStanding;
+}
+
+function createMachine(content?: object): Machine {
   const disk = createDisk();
   if (content) disk.save(PATH, JSON.stringify(content));
   const files: Files = {
     ...disk,
-    save: (path, text): SaveProblem | undefined =>
-      machine.isFull ? { path, cause: 'full', detail: '' } : disk.save(path, text),
+    save: (path, text) => (machine.isFull ? { path, cause: 'full', detail: '' } : disk.save(path, text)),
   };
-  const machine = {
+  const machine: Machine = {
     disk,
     isFull: false,
     nowMs: timeOf(0),
-    open: (): ProgressStore => openProgress(files, '/state', () => machine.nowMs),
-    read: (): Progress => readProgress(files, '/state').progress,
+    open: () => openProgress(files, '/state', () => machine.nowMs),
+    read: () => readProgress(files, '/state').progress,
     json: () => JSON.parse(disk.read(PATH) ?? ''),
-    attempt: (outcome: Outcome, id: string = `drill-${machine.nowMs}`, skill = 'services'): Attempt => ({
+    attempt: (outcome, id = `drill-${machine.nowMs}`, skill = 'services') => ({
       ...{ id, kind: 'drill', skills: [skill], minutes: 1, outcome },
       at: new Date(++machine.nowMs).toISOString(),
     }),
-    play(day: number, outcome: Outcome) {
+    play(day, outcome) {
       machine.nowMs = timeOf(day);
       machine.open().record([machine.attempt(outcome)]);
     },
-    standing: (nowMs: number, id = 'services'): SkillStanding =>
+    standing: (nowMs, id = 'services') =>
       standingsOf(learnerOf(machine.read(), skills, nowMs), nowMs).find(({ skill }) => skill.id === id)!,
   };
   return machine;
