@@ -3,10 +3,7 @@
 import { checkDepth, isStackOverflow } from '../../lib/engine/stack-overflow.ts';
 import { LimitError } from '../../lib/limit.ts';
 import { isSuperuser, requireAdmin } from './access.ts';
-import { alterTable } from './alter-table.ts';
-import { insert, remove, truncate, update } from './change.ts';
 import { alterUser, createDatabase, createUser, done, dropDatabase, dropUser, grant, use } from './define.ts';
-import { createIndex, createTable, dropTable } from './define-table.ts';
 import { abortedTransaction, notSimulated, readOnlyServer, unknownVariable } from './errors.ts';
 import { evaluate } from './evaluate.ts';
 import { MAX_DEPTH } from './limits.ts';
@@ -16,6 +13,9 @@ import type { SqlResult } from './result.ts';
 import { scopeOf, select } from './select.ts';
 import { isInTransaction, type Session } from './session.ts';
 import { show } from './show.ts';
+import { alterTable } from './tables/alter-table.ts';
+import { insert, remove, truncate, update } from './tables/change.ts';
+import { createIndex, createTable, dropTable } from './tables/define-table.ts';
 import { textOf } from './values.ts';
 
 /** Replication statements, which the server handles itself because they need the network. */

@@ -6,7 +6,6 @@ import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import { unauthorized } from '../api/status.ts';
 import type { Status } from '../api/types.ts';
 import { admissionOf } from './admit/admission.ts';
-import { postedAnswered } from './admit/posted-objects.ts';
 import { quotaAnswered } from './admit/resource-quota.ts';
 import { type HookTag, webhookAnswered } from './admit/webhooks.ts';
 import { answerUnserved } from './aggregate/aggregation-proxy.ts';
@@ -38,6 +37,7 @@ import { answerConverted, store, stored } from './store/storing.ts';
 import type { Wait } from './wait.ts';
 import { childDeleted } from './write/deletion.ts';
 import { budgetCharged, budgetsRead } from './write/eviction.ts';
+import { postedAnswered } from './write/posted-objects.ts';
 import { admit, noteAdmission, reread, validate, webhooksAnswered } from './write/writes.ts';
 
 export interface RequestContext {

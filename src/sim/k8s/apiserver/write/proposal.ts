@@ -41,7 +41,12 @@ export function proposeCreate(server: Server, request: ApiRequest, kind: Kind): 
   const given = decoded.object.metadata;
   if (kind.namespaced && (given.namespace ?? '') !== '' && given.namespace !== namespace)
     return refuse(request, wrongNamespace());
-  request.change = creation(server, request, kind, withDistinctOwners(request, decoded.object, 'sent'));
+  request.change = creation(
+    server,
+    request,
+    kind,
+    withDistinctOwners(decoded.object, 'sent', (text) => warn(request, text)),
+  );
 }
 
 /** PUT and PATCH of an object, or of a subresource with the same type. */
@@ -60,7 +65,8 @@ export function proposeUpdate(server: Server, request: ApiRequest, kind: Kind): 
   if (application?.ok === false) return refuse(request, application.status);
   const wanted = sent ?? atPath(request, kind, patchedObject(request, kind, old, application));
   if (!wanted.ok) return refuse(request, wanted.status);
-  const given = sent === undefined ? wanted.object : withDistinctOwners(request, wanted.object, 'sent');
+  const given =
+    sent === undefined ? wanted.object : withDistinctOwners(wanted.object, 'sent', (text) => warn(request, text));
   const other = wrongUid(request, kind, given.metadata, old?.metadata ?? { name, namespace: attributes.namespace });
   if (other !== undefined) return refuse(request, other);
   if (old === undefined) {

@@ -8,10 +8,10 @@ import type { Kind } from '../../api/kind.ts';
 import { invalidObject } from '../../api/status.ts';
 import type { KubeObject, Status } from '../../api/types.ts';
 import { validateAdminAccess } from '../../api/validation/devices/admin-access.ts';
-import { privilegedContainers } from '../admit/privileged-containers.ts';
 import type { ApiRequest, Change, Server } from '../memory.ts';
 import { isDryRun, kindOf, warn } from '../request.ts';
 import { cached } from '../watch/watch-cache.ts';
+import { privilegedContainers } from './privileged-containers.ts';
 import { allocateService } from './service-allocation.ts';
 import { SUBRESOURCE_STRATEGIES } from './subresource-strategies.ts';
 

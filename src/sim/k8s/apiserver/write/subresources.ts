@@ -30,7 +30,6 @@ import {
   unknownError,
 } from '../../api/status.ts';
 import type { Condition, KubeObject, Pod, Status } from '../../api/types.ts';
-import { admitPosted } from '../admit/posted-objects.ts';
 import type { ApiRequest, Change, Server } from '../memory.ts';
 import { scaleOf } from '../read/reads.ts';
 import { refuse, storageKey } from '../request.ts';
@@ -38,6 +37,7 @@ import { mustKind } from '../resources.ts';
 import { type DeleteOptions, deletionOf, preconditionConflict, wrongOptions } from './deletion.ts';
 import { chargeBudget } from './eviction.ts';
 import { applyTo, ledgerAfterWrite, managersBefore } from './managed-fields.ts';
+import { admitPosted } from './posted-objects.ts';
 import {
   atPath,
   type Decoded,

@@ -127,7 +127,7 @@ export function reread(request: ApiRequest, reply: EtcdAnswer): undefined {
 export function validate(server: Server, request: ApiRequest): undefined {
   request.wait = undefined;
   if (request.change === undefined) return;
-  const distinct = withDistinctOwners(request, request.change.object, 'admitted');
+  const distinct = withDistinctOwners(request.change.object, 'admitted', (text) => warn(request, text));
   const change = distinct === request.change.object ? request.change : { ...request.change, object: distinct };
   const kind = kindOfChange(server, request, change);
   const { subresource, old } = change;

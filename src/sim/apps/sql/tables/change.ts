@@ -1,8 +1,7 @@
 /** INSERT, UPDATE, DELETE and TRUNCATE. */
 
-import { findTable } from './access.ts';
-import { allParts } from './aggregate.ts';
-import { checkRow, checkUpdate, clashesOf, keyValuesOf, uniqueKeys, violates } from './constraints.ts';
+import { findTable } from '../access.ts';
+import { allParts } from '../aggregate.ts';
 import {
   fixedIdentity,
   notSimulated,
@@ -12,10 +11,9 @@ import {
   truncatesParent,
   unknownColumnOf,
   wrongCount,
-} from './errors.ts';
-import { evaluate } from './evaluate.ts';
-import { checksForeignKeys, parentFinder, type RowChange, referrersOf, storeRows } from './foreign-keys.ts';
-import { checkedRows, spend } from './limits.ts';
+} from '../errors.ts';
+import { evaluate } from '../evaluate.ts';
+import { checkedRows, spend } from '../limits.ts';
 import {
   type Assignment,
   type ColumnDefinition,
@@ -25,14 +23,16 @@ import {
   type SelectItem,
   type Statement,
   type Value,
-} from './parse/syntax.ts';
-import { describe, type SqlResult } from './result.ts';
+} from '../parse/syntax.ts';
+import { describe, type SqlResult } from '../result.ts';
+import { findColumn, missingColumn, type Scope } from '../scope.ts';
+import { expandStars, scopeOf, select } from '../select.ts';
+import type { Session } from '../session.ts';
+import { type Row, type StoredValue, type Table, withTable } from '../store.ts';
+import { textOf, toBoolean, toNumber } from '../values.ts';
+import { checkRow, checkUpdate, clashesOf, keyValuesOf, uniqueKeys, violates } from './constraints.ts';
+import { checksForeignKeys, parentFinder, type RowChange, referrersOf, storeRows } from './foreign-keys.ts';
 import { convert, defaultOf, rowScope, shownValues } from './rows.ts';
-import { findColumn, missingColumn, type Scope } from './scope.ts';
-import { expandStars, scopeOf, select } from './select.ts';
-import type { Session } from './session.ts';
-import { type Row, type StoredValue, type Table, withTable } from './store.ts';
-import { textOf, toBoolean, toNumber } from './values.ts';
 
 type StatementOf<K extends Statement['kind']> = Extract<Statement, { kind: K }>;
 

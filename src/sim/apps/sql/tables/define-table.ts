@@ -1,8 +1,6 @@
 /** CREATE TABLE, CREATE INDEX and DROP TABLE. A new constraint is checked against the rows that the table has. */
-import { databaseOf, findTable, isForeignSchema, requireCreateAccess } from './access.ts';
-import { insertRows } from './change.ts';
-import { violates } from './constraints.ts';
-import { done, skipNotice } from './define.ts';
+import { databaseOf, findTable, isForeignSchema, requireCreateAccess } from '../access.ts';
+import { done, skipNotice } from '../define.ts';
 import {
   columnExists,
   containsNull,
@@ -15,8 +13,7 @@ import {
   tableMissing,
   unknownTable,
   violatedCheck,
-} from './errors.ts';
-import { checkParents, checksForeignKeys } from './foreign-keys.ts';
+} from '../errors.ts';
 import type {
   Check,
   ColumnDefinition,
@@ -26,12 +23,15 @@ import type {
   Statement,
   TableName,
   Value,
-} from './parse/syntax.ts';
-import type { SqlResult } from './result.ts';
-import { rowKey, select } from './select.ts';
-import type { Session } from './session.ts';
-import { type Database, type Table, withoutTable, withTable } from './store.ts';
-import { isNumeric, textOf } from './values.ts';
+} from '../parse/syntax.ts';
+import type { SqlResult } from '../result.ts';
+import { rowKey, select } from '../select.ts';
+import type { Session } from '../session.ts';
+import { type Database, type Table, withoutTable, withTable } from '../store.ts';
+import { isNumeric, textOf } from '../values.ts';
+import { insertRows } from './change.ts';
+import { violates } from './constraints.ts';
+import { checkParents, checksForeignKeys } from './foreign-keys.ts';
 
 type StatementOf<K extends Statement['kind']> = Extract<Statement, { kind: K }>;
 

@@ -1,8 +1,7 @@
 /** ALTER TABLE. The constraints of the table, and the foreign keys of others, follow a column or a table that is renamed. */
 
-import { findTable } from './access.ts';
-import { done } from './define.ts';
-import { withCheck, withKey, withReference } from './define-table.ts';
+import { findTable } from '../access.ts';
+import { done } from '../define.ts';
 import {
   columnExists,
   columnMissing,
@@ -11,15 +10,16 @@ import {
   postgresError,
   tableExists,
   userMissing,
-} from './errors.ts';
+} from '../errors.ts';
+import type { Check, ColumnDefinition, Reference, Statement, TableChange } from '../parse/syntax.ts';
+import { tokensOf } from '../parse/tokens.ts';
+import type { SqlResult } from '../result.ts';
+import { scopeOf } from '../select.ts';
+import type { Session } from '../session.ts';
+import { type Database, type Row, type Table, withoutTable, withTable } from '../store.ts';
+import { withCheck, withKey, withReference } from './define-table.ts';
 import { referrersOf } from './foreign-keys.ts';
-import type { Check, ColumnDefinition, Reference, Statement, TableChange } from './parse/syntax.ts';
-import { tokensOf } from './parse/tokens.ts';
-import type { SqlResult } from './result.ts';
 import { convert, defaultOf } from './rows.ts';
-import { scopeOf } from './select.ts';
-import type { Session } from './session.ts';
-import { type Database, type Row, type Table, withoutTable, withTable } from './store.ts';
 
 type StatementOf<K extends Statement['kind']> = Extract<Statement, { kind: K }>;
 

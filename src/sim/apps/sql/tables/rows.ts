@@ -1,14 +1,14 @@
 /** The values of a row of a table: defaults, conversion to the types of the columns, and the scope of expressions about it. */
-import { outOfRange, SqlError, tooLong, wrongValue } from './errors.ts';
-import { evaluate } from './evaluate.ts';
-import { parseExpression } from './parse/parse-expression.ts';
-import { Reader } from './parse/reader.ts';
-import type { ColumnDefinition, Value } from './parse/syntax.ts';
-import { fieldOf, type Scope } from './scope.ts';
-import { scopeOf } from './select.ts';
-import type { Session } from './session.ts';
-import type { Row, StoredValue, Table } from './store.ts';
-import { fromStored, textOf, toStored } from './values.ts';
+import { outOfRange, SqlError, tooLong, wrongValue } from '../errors.ts';
+import { evaluate } from '../evaluate.ts';
+import { parseExpression } from '../parse/parse-expression.ts';
+import { Reader } from '../parse/reader.ts';
+import type { ColumnDefinition, Value } from '../parse/syntax.ts';
+import { fieldOf, type Scope } from '../scope.ts';
+import { scopeOf } from '../select.ts';
+import type { Session } from '../session.ts';
+import type { Row, StoredValue, Table } from '../store.ts';
+import { fromStored, textOf, toStored } from '../values.ts';
 
 /** Default of a column, evaluated for each row, as `now()` requires. */
 export function defaultOf({ default: fallback }: ColumnDefinition, scope: Scope): Value {

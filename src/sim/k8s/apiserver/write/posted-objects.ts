@@ -5,14 +5,14 @@
 import { text } from '../../../lib/fields.ts';
 import type { Kind } from '../../api/kind.ts';
 import type { KubeObject } from '../../api/types.ts';
+import { runMutatingPlugins } from '../admit/admission.ts';
+import { type Admission, isRefusal } from '../admit/admission-plugin.ts';
+import { postedKind } from '../admit/reviewed-request.ts';
+import { consult, consulted } from '../admit/unstored-objects.ts';
+import type { HookTag } from '../admit/webhooks.ts';
 import type { ApiRequest, Server } from '../memory.ts';
 import { kindOf, refuse } from '../request.ts';
-import { decodeInNamespace } from '../write/proposal.ts';
-import { runMutatingPlugins } from './admission.ts';
-import { type Admission, isRefusal } from './admission-plugin.ts';
-import { postedKind } from './reviewed-request.ts';
-import { consult, consulted } from './unstored-objects.ts';
-import type { HookTag } from './webhooks.ts';
+import { decodeInNamespace } from './proposal.ts';
 
 /** Sets `request.posted`, unless the request is refused or waits for a webhook. */
 export function admitPosted(server: Server, request: ApiRequest, kind: Kind): undefined {

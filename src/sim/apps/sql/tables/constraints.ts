@@ -1,14 +1,14 @@
 /** NOT NULL, CHECK and unique keys. Every statement that writes a row enforces them here. */
-import { duplicateKey, nullValue, type SqlError, violatedCheck } from './errors.ts';
-import { evaluate } from './evaluate.ts';
-import { spend } from './limits.ts';
-import { parseExpression } from './parse/parse-expression.ts';
-import { Reader } from './parse/reader.ts';
-import type { Check, Key } from './parse/syntax.ts';
+import { duplicateKey, nullValue, type SqlError, violatedCheck } from '../errors.ts';
+import { evaluate } from '../evaluate.ts';
+import { spend } from '../limits.ts';
+import { parseExpression } from '../parse/parse-expression.ts';
+import { Reader } from '../parse/reader.ts';
+import type { Check, Key } from '../parse/syntax.ts';
+import type { Session } from '../session.ts';
+import type { Row, Table } from '../store.ts';
+import { sameKey, toBoolean } from '../values.ts';
 import { columnIndexesOf, rowScope, shownValues } from './rows.ts';
-import type { Session } from './session.ts';
-import type { Row, Table } from './store.ts';
-import { sameKey, toBoolean } from './values.ts';
 
 const STEPS_PER_COMPARISON = 2;
 

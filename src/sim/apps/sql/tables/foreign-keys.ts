@@ -1,13 +1,14 @@
 /** Foreign keys: referenced rows must exist, and rows follow the ones that they reference by ON DELETE and ON UPDATE. */
+
+import { hasChildren, missingParent, type SqlError } from '../errors.ts';
+import { spend } from '../limits.ts';
+import type { Reference } from '../parse/syntax.ts';
+import { scopeOf } from '../select.ts';
+import type { Session } from '../session.ts';
+import { type Row, type Table, withTable } from '../store.ts';
+import { foreignKeyText } from '../table-definition.ts';
 import { checkUpdate, keyAt } from './constraints.ts';
-import { hasChildren, missingParent, type SqlError } from './errors.ts';
-import { spend } from './limits.ts';
-import type { Reference } from './parse/syntax.ts';
 import { columnIndexesOf, convert, defaultOf, shownValues } from './rows.ts';
-import { scopeOf } from './select.ts';
-import type { Session } from './session.ts';
-import { type Row, type Table, withTable } from './store.ts';
-import { foreignKeyText } from './table-definition.ts';
 
 /** A row that a statement has inserted (without `before`), updated or deleted (without `after`). */
 export interface RowChange {
