@@ -67,3 +67,12 @@ test('commands in the speaker notes run after those in the text', async () => {
   // The website responds while the rollout is stuck.
   expect((await present(lesson)).outputs[step]).toMatch(/ErrImagePull|ImagePullBackOff[\s\S]*HTTP\/1\.1 200 OK/);
 }, 120_000);
+
+test.each([
+  ['first-probes', 'with', /^(ok ){12}$/m],
+  ['grand-opening', 'night', /^(booked ){10}$/m],
+])('in %s, no request fails during the rollout with a readiness probe', async (id, step, allAnswered) => {
+  const lesson = lessons.find((each) => each.id === id)!;
+  const { outputs } = await present(lesson);
+  expect(outputs[lesson.steps.findIndex((each) => each.id === step)]).toMatch(allAnswered);
+});

@@ -17,7 +17,7 @@ world:
     workers: 1
     images:
       cafe/menu:1.0: { listens: [5000], logs: [listening on port 5000], http: { /: "espresso, tea, cake\n" } }
-      cafe/web:1.0: { listens: [8080], readyAfter: 10s, logs: ["warming up for 10 seconds, then listening on port 8080"], http: { /: "Welcome to Cafe Luna\n", /healthz: "ok\n" } }
+      cafe/web:1.0: { listens: [8080], readyAfter: 10s, stopsAfter: 2s, logs: ["warming up for 10 seconds, then listening on port 8080"], http: { /: "Welcome to Cafe Luna\n", /healthz: "ok\n" } }
   manifests: [cafe.yaml, web.yaml]
   files: [rollout.sh, web-live.yaml]
 picture: [deployment/menu, probes]

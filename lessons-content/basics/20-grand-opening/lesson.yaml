@@ -19,6 +19,7 @@ world:
       cafe/booking:1.0:
         listens: [3000]
         readyAfter: 5s
+        stopsAfter: 5s
         needs: [TABLES, API_KEY]
         memory: 100Mi
         logs: [listening on port 3000]
