@@ -56,6 +56,8 @@ export const whyEnglish = {
 
   usesNodeDns: (pod: string) => `${pod} asks the name server of its node, which knows no Services: see its dnsPolicy.`,
   noServiceAccountToken: (pod: string) => `${pod} has no token of a ServiceAccount.`,
+  awaitsProbe: (container: string, probe: string, seconds: number) =>
+    `The kubelet has not probed its container ${container} yet: the ${probe} probe is due in ${seconds} s.`,
   pulls: (host: string, image: string) => `${host} is still pulling ${image}.`,
   pullWaits: (host: string, image: string) =>
     `Its image has to wait: ${host} is pulling ${image}, and limits parallel pulls (serializeImagePulls).`,

@@ -55,6 +55,8 @@ export const whySpanish: WhyWords = {
   usesNodeDns: (pod) =>
     `${pod} pregunta al servidor de nombres de su nodo, que no conoce los Services: mira su dnsPolicy.`,
   noServiceAccountToken: (pod) => `${pod} no tiene el token de ninguna ServiceAccount.`,
+  awaitsProbe: (container, probe, seconds) =>
+    `El kubelet aún no ha comprobado su contenedor ${container}: la ${probe} probe toca en ${seconds} s.`,
   pulls: (host, image) => `${host} sigue descargando ${image}.`,
   pullWaits: (host, image) =>
     `Su imagen tiene que esperar: ${host} está descargando ${image} y limita las descargas en paralelo (serializeImagePulls).`,

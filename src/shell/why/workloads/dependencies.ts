@@ -1,9 +1,10 @@
-/** Explains a pod that fails because of something it needs: a Service, the API server's token, or an image that is still being pulled. */
+/** Explains a pod that fails because of something it needs: a Service, the API server's token, its first probe, or an image that is still being pulled. */
 
 import { isTrue, objectNamed, objectsOf } from '../../../sim/cluster/observe/objects.ts';
 import { matchesSelector, selectorOfMap } from '../../../sim/k8s/api/selector.ts';
 import type { Pod, Service } from '../../../sim/k8s/api/types.ts';
 import { decodeBase64 } from '../../../sim/lib/base64.ts';
+import { SECOND } from '../../../sim/lib/units.ts';
 import { kubeletOf } from '../control-plane/static-pods.ts';
 import { type Finding, finding, type Investigation, machineOfNode, nameOf } from '../finding.ts';
 import { whyNoDns } from '../network/names.ts';
@@ -117,6 +118,19 @@ function whyNoToken(context: Investigation, pod: Pod, message: string): Finding 
       ? lastChangeToControlPlaneFile(context, /\/kube-apiserver\.(yaml|service)$/)
       : lastChangeToOwner(context, optedOut),
   );
+}
+
+/** A probe waits for its initial delay, and then for the next tick of its period. */
+export function whyNotProbed(context: Investigation, pod: Pod): Finding | undefined {
+  const worker = kubeletOf(context, machineOfNode(context, pod.spec.nodeName))?.pods.get(pod.metadata.uid ?? '');
+  for (const { name, started, probes } of worker?.containers ?? []) {
+    const kind = started ? 'readiness' : 'startup';
+    const state = probes.get(kind);
+    if (state?.isActive !== true || state.passing !== undefined || state.busy) continue;
+    const seconds = Math.max(0, Math.ceil((state.nextTick - context.state.now) / SECOND));
+    return finding((words) => words.awaitsProbe(name, kind, seconds));
+  }
+  return undefined;
 }
 
 /** By default a kubelet pulls one image at a time. */

@@ -46,7 +46,7 @@ import { type Retired, retiredFlags } from '../then-and-now.ts';
 import { whyClaim } from './claims.ts';
 import { whyNoProfile, whyNoWorkers, whyRefused } from './confinement.ts';
 import { whyCrowded } from './crowding.ts';
-import { whyDependency, whyNoAccess, whyPullWaits, whyWaiting } from './dependencies.ts';
+import { whyDependency, whyNoAccess, whyNotProbed, whyPullWaits, whyWaiting } from './dependencies.ts';
 import { linesOf, loggedErrors, logOf, remarksOn } from './logs.ts';
 import { whyHiddenFile } from './mounts.ts';
 import { lastChangesToPodData, lastChangeToDependencies, lastChangeToOwner, lastEvent, topOwnerOf } from './owners.ts';
@@ -310,6 +310,7 @@ function whyUnready(context: Investigation, pod: Pod, warning: string): Finding 
     cause ??
       ofComponent ??
       (errors.length === 0 ? whyWaiting(context, pod) : undefined) ??
+      (errors.length === 0 && warning === '' ? whyNotProbed(context, pod) : undefined) ??
       lastChangeToDependencies(context, pod),
   );
 }
