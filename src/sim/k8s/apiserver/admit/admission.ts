@@ -52,6 +52,12 @@ export function runValidatingPlugins(admission: Admission, object: KubeObject | 
   return undefined;
 }
 
+/** The deletion of an object that is terminating already changes nothing, so only the plugin that the real server runs before storage sees it. */
+export function refuseRepeatedDeletion(admission: Admission): Status | undefined {
+  const name = 'NodeRestriction';
+  return enabledPlugins(admission).includes(name) ? validatingPlugins.get(name)?.(admission, undefined) : undefined;
+}
+
 /** The input of the admission plugins for a change. */
 export function admissionOf(server: Server, request: ApiRequest, change: Change): Admission {
   const { name, namespace } = change.object.metadata;

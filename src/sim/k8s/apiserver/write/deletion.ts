@@ -20,6 +20,7 @@ import {
   success,
 } from '../../api/status.ts';
 import type { KubeObject, ObjectMeta, Status } from '../../api/types.ts';
+import { admissionOf, refuseRepeatedDeletion } from '../admit/admission.ts';
 import { convertTo } from '../convert/conversion.ts';
 import { selectConverted, splitFields } from '../convert/custom-fields.ts';
 import type { ApiRequest, Change, Server } from '../memory.ts';
@@ -85,8 +86,23 @@ export function proposeDelete(server: Server, request: ApiRequest, kind: Kind): 
   const change = deletionOf(kind, key, old, options, server.io.wallMs());
   // Only the deprecated option gets 202 Accepted for an object that stays.
   const status = change?.remove !== true && options.orphanDependents === false ? 202 : 200;
-  if (change === undefined) answer(request, status, old);
-  else request.change = { ...change, status };
+  if (change !== undefined) {
+    request.change = { ...change, status };
+    return;
+  }
+  const repeated: Change = {
+    operation: 'DELETE',
+    prefix: kind.storagePrefix,
+    subresource: '',
+    key,
+    old,
+    object: old,
+    status,
+    remove: false,
+  };
+  const refused = refuseRepeatedDeletion(admissionOf(server, request, repeated));
+  if (refused === undefined) answer(request, status, old);
+  else refuse(request, refused);
 }
 
 /** The conflict when the object does not match the client's preconditions (uid, resourceVersion). */
