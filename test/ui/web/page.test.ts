@@ -470,7 +470,8 @@ for (const [lesson, language] of played)
   inBrowser(
     `${lesson} can be finished on a phone with only its buttons`,
     async () => {
-      const { page, screen, isInLesson } = await visit(`${await serveWeb()}#lesson=${lesson}&lang=${language}`, phone);
+      const learner = await visit(`${await serveWeb()}#lesson=${lesson}&lang=${language}`, phone);
+      const { page, screen, isInLesson } = learner;
       const choices = [
         '.file-editor .primary',
         `.work > .buttons .primary:not(:text('${textFor(language).prompt.nextLesson('').trim()}'))`,
@@ -478,7 +479,8 @@ for (const [lesson, language] of played)
         '.work > .buttons :text("Solu")',
       ];
       await isInLesson();
-      while (!(await screen()).includes(`✓ ${textFor(language).lesson.complete}`)) {
+      // The main button can turn into the one for the next lesson just before it is tapped.
+      while (page.url().includes(lesson) && !(await screen()).includes(`✓ ${textFor(language).lesson.complete}`)) {
         for (const choice of choices.map((selector) => page.locator(selector).first())) {
           if (!(await choice.isVisible())) continue;
           // The button may go away meanwhile, as when a goal is met.
@@ -488,7 +490,8 @@ for (const [lesson, language] of played)
         await page.waitForTimeout(400);
         await page.locator('.file-editor, .prompt button:text("⏎")').first().waitFor();
       }
-      expect(page.url()).toContain(lesson);
+      const stored = async () => JSON.stringify(await inStorage(learner, "get('/browser/progress.json')"));
+      await expect.poll(stored, { timeout: 30_000 }).toMatch(new RegExp(`${lesson}[^}]*done\\W+true`));
     },
     400_000,
   );
