@@ -1,4 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest';
+import type { KubeletMemory } from '../../../../src/sim/k8s/kubelet/memory.ts';
 import { simplePod, type TestCluster, testCluster } from './cluster.ts';
 
 const isUp = { exec: { command: ['cat', '/tmp/up'] } };
@@ -14,10 +15,13 @@ function run(script: string, container: object, spec: object = {}) {
 
 /** Runs the cluster, and returns the seconds since the pod's arrival at which a probe of this kind ended. */
 function probeTimes(kind: string, seconds: number): number[] {
-  const kubelet = () => cluster.world.kernel.state.processes.get('node-1/kubelet')?.memory as any;
+  const kubelet = () => cluster.world.kernel.state.processes.get('node-1/kubelet')?.memory as KubeletMemory;
   const count = () => {
-    const counts = kubelet().pods.get(cluster.pod('app')?.metadata.uid)?.containers.at(-1).probeCounts?.[kind] ?? {};
-    return (counts.successful ?? 0) + (counts.failed ?? 0);
+    const counts =
+      kubelet()
+        .pods.get(cluster.pod('app')?.metadata.uid ?? '')
+        ?.containers.at(-1)?.probeCounts?.[kind] ?? {};
+    return (counts['successful'] ?? 0) + (counts['failed'] ?? 0);
   };
   const times: number[] = [];
   const before = count();
