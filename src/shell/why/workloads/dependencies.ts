@@ -122,7 +122,9 @@ function whyNoToken(context: Investigation, pod: Pod, message: string): Finding 
 
 /** A probe waits for its initial delay, and then for the next tick of its period. */
 export function whyNotProbed(context: Investigation, pod: Pod): Finding | undefined {
-  const worker = kubeletOf(context, machineOfNode(context, pod.spec.nodeName))?.pods.get(pod.metadata.uid ?? '');
+  // The kubelet knows a static pod by the hash in its mirror pod.
+  const uid = pod.metadata.annotations?.['kubernetes.io/config.mirror'] ?? pod.metadata.uid ?? '';
+  const worker = kubeletOf(context, machineOfNode(context, pod.spec.nodeName))?.pods.get(uid);
   for (const { name, started, probes } of worker?.containers ?? []) {
     const kind = started ? 'readiness' : 'startup';
     const state = probes.get(kind);
