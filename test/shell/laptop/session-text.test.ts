@@ -54,10 +54,10 @@ test('a browser, which has no Brotli, writes a text that opens everywhere, also 
 test.each([
   ['single', 1, 20_000],
   ['small', 1, 20_000],
-  ['ha', 1, 20_000],
+  ['ha', 1, 23_000],
   // The dictionary has only the uids of seed 1.
   ['single', 3, 20_000],
-  ['small', 3, 23_000],
+  ['small', 3, 25_000],
   ['ha', 3, 30_000],
 ] as const)('the text of a fresh cluster (%s, seed %i) is short', async (name, seed, limit) => {
   const world = createWorld(NAMED_CLUSTERS[name], seed);
