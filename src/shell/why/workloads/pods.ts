@@ -301,6 +301,9 @@ function whyUnready(context: Investigation, pod: Pod, warning: string): Finding 
     ) ?? whyDenied(context, accountOf(pod), pod.metadata.namespace ?? '');
   const cause =
     known ?? whyDependency(context, pod, `${warning} ${logged}`) ?? whyHiddenFile(context, pod, `${warning} ${logged}`);
+  // Errors that a program logs while it starts are not the reason if no probe has run yet.
+  const unprobed = cause === undefined && warning === '' ? whyNotProbed(context, pod) : undefined;
+  if (unprobed !== undefined) return finding((words) => words.podNotReady(nameOf(pod), ''), unprobed);
   const ofComponent = cause === undefined ? whyLoggedError(context, pod) : undefined;
   const remarks = (known ?? ofComponent) ? [] : remarksOn(errors, warning);
   return finding(
@@ -310,7 +313,6 @@ function whyUnready(context: Investigation, pod: Pod, warning: string): Finding 
     cause ??
       ofComponent ??
       (errors.length === 0 ? whyWaiting(context, pod) : undefined) ??
-      (errors.length === 0 && warning === '' ? whyNotProbed(context, pod) : undefined) ??
       lastChangeToDependencies(context, pod),
   );
 }
