@@ -61,7 +61,7 @@ test.each([
 ])('%s', async (_, script, lastLine) => {
   const { stdout, stderr } = await shell.runScript(script);
   expect([stdout.trimEnd().split('\n').at(-1), stderr]).toEqual([lastLine, '']);
-}, 30_000); // biome-ignore format: a table
+}); // biome-ignore format: a table
 
 test.each([
   ['include', countDown('include', 1_001), 'rendering template has a nested reference name: f'],
@@ -70,13 +70,9 @@ test.each([
     helm('{{ define "a" }}{{ template "a" }}{{ end }}{{ template "a" }}'),
     'exceeded maximum template depth (100000)',
   ],
-])(
-  'helm has its real limit for %s',
-  async (_, script, message) => {
-    expect(await shell.runScript(script)).toMatchObject({ exitCode: 1, stderr: expect.stringContaining(message) });
-  },
-  30_000,
-);
+])('helm has its real limit for %s', async (_, script, message) => {
+  expect(await shell.runScript(script)).toMatchObject({ exitCode: 1, stderr: expect.stringContaining(message) });
+});
 
 test.each([
   ['calls in jq', jq('def f: 1 + f; try f catch 0')],
@@ -85,13 +81,9 @@ test.each([
   ['the text of a script for node', node(nested('(', '1', ')'))],
   ['sort in node', node('const f = () => [1, 2].sort(f); f()')],
   ['a manifest', `echo 'a: ${nested('[', '', ']')}' | kubectl apply -f -`],
-])(
-  'our limit for %s is not blamed on the script',
-  async (_, script) => {
-    expect(await shell.runScript(script)).toMatchObject({
-      exitCode: 64,
-      stderr: expect.stringMatching(/^not simulated: /),
-    });
-  },
-  30_000,
-);
+])('our limit for %s is not blamed on the script', async (_, script) => {
+  expect(await shell.runScript(script)).toMatchObject({
+    exitCode: 64,
+    stderr: expect.stringMatching(/^not simulated: /),
+  });
+});
