@@ -29,11 +29,16 @@ async function play(run: LessonPlay, lines: readonly string[]): Promise<string> 
   return output;
 }
 
-async function present(lesson: Lesson): Promise<{ readonly outputs: readonly string[]; readonly unmet: string[] }> {
+/** @param pauseSeconds  after each step, as a learner waits for its goals */
+async function present(
+  lesson: Lesson,
+  pauseSeconds = 0,
+): Promise<{ readonly outputs: readonly string[]; readonly unmet: string[] }> {
   const run = createRun(lesson, await prepare(lesson));
   const outputs: string[] = [];
   for (const lines of demonstrationOf(lesson, 'en')) {
     outputs.push(await play(run, lines));
+    run.prepared.world.advance(pauseSeconds * SECOND);
     run.next();
   }
   for (let second = 0; second < patienceSeconds && !run.isFinished(); second++) {
@@ -73,6 +78,6 @@ test.each([
   ['grand-opening', 'night', /^(booked ){10}$/m],
 ])('in %s, no request fails during the rollout with a readiness probe', async (id, step, allAnswered) => {
   const lesson = lessons.find((each) => each.id === id)!;
-  const { outputs } = await present(lesson);
+  const { outputs } = await present(lesson, 30);
   expect(outputs[lesson.steps.findIndex((each) => each.id === step)]).toMatch(allAnswered);
 });

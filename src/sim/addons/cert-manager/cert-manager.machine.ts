@@ -169,5 +169,7 @@ function runStep(me: CertManager, io: Io, client: ApiClient, step: Exclude<Issua
   const component = `cert-manager-${step.component}`;
   const recorder = me.recorders.get(component) ?? createEventRecorder(component);
   me.recorders.set(component, recorder);
+  // The recorders count together, or their Events of one millisecond would get the same name.
+  recorder.nextId = Math.max(...[...me.recorders.values()].map(({ nextId }) => nextId));
   recordEvent(recorder, client, io, referenceTo(step.about), step.type, step.reason, step.message);
 }
