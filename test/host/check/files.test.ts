@@ -70,7 +70,7 @@ describe('the objects of a file', () => {
     expect(found(`a0: &a0 x\n${aliases.join('\n')}`)).toEqual([expect.stringContaining('excessive aliasing')]);
     for (const start of ['a: ', '{"a":'])
       expect(found(`${start}${'['.repeat(20_000)}${']'.repeat(20_000)}}`)).toEqual([
-        expect.stringContaining('exceeded max depth'),
+        expect.stringContaining('not simulated: more than 200 levels'),
       ]);
   });
 
