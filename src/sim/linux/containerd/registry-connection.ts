@@ -1,6 +1,6 @@
 /**
  * The first step of a pull: containerd resolves the registry's name and connects to it, with the resolver and the network of its node.
- * No machine has the address of a public registry. So a name server that answers that it does not know the name stands for the Internet's answer.
+ * Public registries have no address in the simulation. For them, an NXDOMAIN answer shows that DNS works, and the pull continues.
  * @source containerd core/remotes/docker/resolver.go Resolve
  */
 

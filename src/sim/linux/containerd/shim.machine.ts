@@ -186,7 +186,7 @@ function notifyContainerd(me: ShimMemory, io: Io, event: ContainerdEvent): void 
 function resumeTasks(me: ShimMemory, io: Io): void {
   for (const spec of me.running ?? []) startTask({ context: { me, io }, event: { type: 'START_TASK', spec } });
   for (const spec of me.runningExecs ?? []) exec(me, io, spec.container, spec);
-  // Nobody waits for them any more.
+  // The clients of these commands are gone, so the shim reports no result for them.
   for (const command of me.execs.values()) command.isDone = true;
 }
 
