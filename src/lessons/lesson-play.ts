@@ -1,4 +1,4 @@
-/** What the tutor can ask of a lesson or an incident in progress, and do with it. */
+/** A lesson or an incident in progress, as the tutor sees it. */
 import type { World } from '../sim/cluster/world.ts';
 import type { HintCondition, Lesson, LessonLanguage, Question } from './lesson.ts';
 import type { RunState, SavedRun } from './run-state.ts';
@@ -7,7 +7,7 @@ import type { Assignment } from './tasks.ts';
 
 export interface ClusterAtStart extends Pick<RunState, 'goals'> {
   readonly world: World;
-  /** The objects of its causes. */
+  /** The objects that the incident's causes broke. */
   readonly blamed: readonly string[];
 }
 
@@ -15,7 +15,7 @@ export interface LessonPlay {
   readonly lesson: Lesson;
   readonly prepared: Prepared;
   readonly state: RunState;
-  /** What concerns the learner now: this step's task, or else the last one that was skipped. */
+  /** The task of this step, or else the last task that was skipped. */
   focus(): Assignment;
   /** True if the solution of the task in focus has been shown. */
   isSolutionShown(): boolean;

@@ -7,6 +7,7 @@ import type { FindingHint } from './hints.ts';
 import type { Lesson } from './lesson.ts';
 import type { Inventory } from './short-cuts/inventory.ts';
 import { stepAfterEdit, stepIdsOf } from './step-after-edit.ts';
+import { type Assignment, assignmentAt, goalsUpTo, hasGoals, lastTask } from './tasks.ts';
 
 export interface RunState {
   readonly stepIndex: number;
@@ -54,7 +55,7 @@ export interface SavedRun {
   readonly inventory?: Inventory;
   /** Saved lessons contain this name. */
   readonly witness: SavedEvidence;
-  /** Of an incident, which no file describes; see incidents/play.ts. */
+  /** An incident, packed, because no file describes it; see incidents/play.ts. */
   readonly incident?: string;
 }
 
@@ -95,6 +96,28 @@ export function adaptedTo(state: RunState, before: readonly string[] | undefined
     goals: Object.fromEntries(Object.keys(lesson.goals).map((id) => [id, state.goals[id] ?? unseen])),
     solved: state.solved.filter((id) => Object.hasOwn(lesson.goals, id)),
   };
+}
+
+export function unsolved(goals: readonly string[], { solved }: RunState): readonly string[] {
+  return goals.filter((goal) => !solved.includes(goal));
+}
+
+/** True if the task or lesson has goals, and all of them were met. */
+export function isAchieved({ goals }: Pick<Lesson, 'goals'>, state: RunState): boolean {
+  return Object.keys(goals).length > 0 && unsolved(Object.keys(goals), state).length === 0;
+}
+
+/** @returns the task of the open step, or else the last task that was skipped */
+export function focusOf(lesson: Lesson, state: RunState): Assignment {
+  const { stepIndex } = state;
+  const skipped = lesson.steps.slice(0, stepIndex).findLastIndex(({ goals }) => unsolved(goals, state).length > 0);
+  return assignmentAt(lesson, hasGoals(lesson.steps[stepIndex]!) || skipped < 0 ? stepIndex : skipped);
+}
+
+/** @returns the goals that are checked. A solved task is over, except for the last task */
+export function watchedGoals(lesson: Lesson, { farthest, solved }: RunState): readonly string[] {
+  const { goals } = lastTask(lesson);
+  return goalsUpTo(lesson, farthest).filter((id) => Object.hasOwn(goals, id) || !solved.includes(id));
 }
 
 /** Groups of goals that must be met together: those of each step, and those that no step lists. */

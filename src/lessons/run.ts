@@ -4,6 +4,7 @@ import { type Draft, produce } from 'immer';
 import type { Shell } from '../shell/laptop/shell.ts';
 import { scriptOf, textCommandsAt } from './demonstration.ts';
 import { createActivity, type KeptActivity } from './goals/activity.ts';
+import { CheckSchedule } from './goals/check-schedule.ts';
 import { collapseSpaces, createEvidenceRecorder } from './goals/evidence.ts';
 import { checkGoal, type GoalFinding, sendsRequests } from './goals/goal-check.ts';
 import { type GoalState, rewoundGoal, unseen, updatedGoal } from './goals/goal-state.ts';
@@ -11,355 +12,434 @@ import { check } from './goals/goals.ts';
 import { firstShortCut } from './goals/goals-in-copy.ts';
 import { isOnlyMirror } from './goals/mirror-pod.ts';
 import { lookAhead } from './goals/predict-goals.ts';
-import { allHold, currentHints, findingIn, nextFindingHint, nextHint, unaskedHints, weakFixRemarks } from './hints.ts';
-import type { Lesson } from './lesson.ts';
+import {
+  allHold,
+  currentHints,
+  findingIn,
+  nextFindingHint,
+  nextHint,
+  type Situation,
+  unaskedHints,
+  weakFixRemarks,
+} from './hints.ts';
+import type { HintCondition, Lesson, Question } from './lesson.ts';
 import type { LessonPlay } from './lesson-play.ts';
 import { watchRewinds } from './rewinds.ts';
-import { AT_START, adaptedTo, goalGroupsOf, isUnrecorded, type RunState, type SavedRun } from './run-state.ts';
+import {
+  AT_START,
+  adaptedTo,
+  focusOf,
+  goalGroupsOf,
+  isAchieved,
+  isUnrecorded,
+  type RunState,
+  type SavedRun,
+  unsolved,
+  watchedGoals,
+} from './run-state.ts';
 import { refusalAmong, type TakenShortCut } from './short-cuts/notice.ts';
 import { watchShortCuts } from './short-cuts/watch.ts';
 import type { Prepared } from './start/prepare.ts';
 import { releasedStepIds, stepIdsOf } from './step-after-edit.ts';
-import { type Assignment, assignmentAt, goalsUpTo, hasGoals, lastTask, taskFor, tasksOf } from './tasks.ts';
+import { type Assignment, hasGoals, lastTask, taskFor, tasksOf } from './tasks.ts';
 import { awaitedPredictions, showingCommand } from './verdicts.ts';
 
-const SECOND = 1_000_000;
 const hintPauseMs = 15_000;
-/** Checks that send requests run every second for this long after a change. */
-const busyUs = 30 * SECOND;
-/** Afterwards they run at this interval, so that an idle lesson costs little. */
-const idleUs = 10 * SECOND;
 
 /**
  * @param clock  real time, ms, so that hints become available while the cluster is paused
  * @param kept   state to resume, in its cluster
  */
-export function createRun(
-  first: Lesson,
-  entered: Prepared,
-  clock = () => performance.now(),
-  kept?: SavedRun,
-): LessonPlay {
-  let lesson = first;
-  let recorder = createEvidenceRecorder(lesson, kept?.witness);
-  const { world } = entered;
-  const rewound = watchRewinds(world);
-  const activity = createActivity(world, kept && (kept.activity ?? activityIn(kept.typed)));
-  const shortCuts = watchShortCuts(world, kept?.inventory);
-  const shell: Shell = {
-    ...entered.shell,
-    async run(line, write, signal) {
-      noticeRewind();
-      const end = activity.begin(line, isFromText(lesson, line));
-      const hear = (output: string) => {
-        recorder.hear(output);
-        write(output);
-      };
-      const excuse = isFromText(lesson, line) ? shortCuts.beforeText(currentTask()) : undefined;
-      const exitCode = await entered.shell.run(line, hear, signal).finally(end);
-      excuse?.();
-      recorder.ran(line);
-      return exitCode;
-    },
-  };
-  const prepared = { ...entered, shell };
-  let observed = {
-    atUs: Number.NEGATIVE_INFINITY,
-    changedAtUs: Number.NEGATIVE_INFINITY,
-    isGraded: (kept?.state.solved.length ?? 0) > 0,
-  };
-  let requestedAtUs: number | undefined;
-  /** Numbers of the last observation that began and of the last one that was applied; requests make them overlap. */
-  const observations = { begun: 0, applied: 0 };
-  let lastHint: { readonly atMs: number; readonly typed: number } | undefined;
-  const typed = () => shell.history();
-  let state: RunState = { ...AT_START, ...kept?.state };
-  state = adaptedTo(state, kept && (kept.stepIds ?? releasedStepIds(lesson)), lesson);
+export function createRun(lesson: Lesson, entered: Prepared, clock?: () => number, kept?: SavedRun): LessonPlay {
+  return new Run(lesson, entered, clock, kept);
+}
 
-  const step = () => lesson.steps[state.stepIndex]!;
-  const currentTask = () => taskFor(lesson, state.farthest);
-  const set = (change: (draft: Draft<RunState>) => void) => {
-    state = produce(state, change);
-  };
-  const unsolved = (goals: readonly string[] = Object.keys(lesson.goals)) =>
-    goals.filter((goal) => !run.state.solved.includes(goal));
-  const isAchieved = ({ goals }: Assignment) =>
-    Object.keys(goals).length > 0 && unsolved(Object.keys(goals)).length === 0;
-  const focusIndex = () => {
-    const skipped = lesson.steps.slice(0, state.stepIndex).findLastIndex(({ goals }) => unsolved(goals).length > 0);
-    return hasGoals(step()) || skipped < 0 ? state.stepIndex : skipped;
-  };
-  /** The goals that are checked. A solved task is over, except for the last. */
-  const watched = () => {
-    const { goals } = lastTask(lesson);
-    return goalsUpTo(lesson, state.farthest).filter((id) => Object.hasOwn(goals, id) || !state.solved.includes(id));
-  };
-  const isMet = (goal: string) => run.state.goals[goal]?.since !== undefined;
-  const situation = () => ({ given: run.state.hints, ...findingIn(world), typed: activity.typed(), isMet });
-  const comingHint = () =>
-    nextHint(run.focus(), situation()) ??
-    nextFindingHint(run.focus(), state.goals, state.hints, activity.changingCommands().length);
-  /** Solved goals → virtual time since when. */
-  const solvedAt = new Map(state.solved.map((goal) => [goal, world.now]));
-  const hasReachedTask = () => lesson.steps.slice(0, state.farthest + 1).some(hasGoals);
+/** `LessonPlay` describes the public methods. */
+export class Run implements LessonPlay {
+  readonly prepared: Prepared;
+  #lesson: Lesson;
+  #state: RunState;
+  /** The output that shows the answers to the lesson's questions. */
+  #evidence: ReturnType<typeof createEvidenceRecorder>;
+  readonly #activity: ReturnType<typeof createActivity>;
+  readonly #shortCuts: ReturnType<typeof watchShortCuts>;
+  readonly #takeRewind: ReturnType<typeof watchRewinds>;
+  readonly #schedule = new CheckSchedule();
+  /** Solved goal → virtual time since when. */
+  readonly #solvedAtUs: Map<string, number>;
+  /** Whether the goals counted at the last check. */
+  #wasGraded: boolean;
+  readonly #clock: () => number;
+  #lastHint: { readonly atMs: number; readonly typed: number } | undefined;
+
+  constructor(lesson: Lesson, entered: Prepared, clock = () => performance.now(), kept?: SavedRun) {
+    const { shell, world } = entered;
+    this.prepared = { ...entered, shell: { ...shell, run: (...command) => this.runCommand(shell, ...command) } };
+    this.#lesson = lesson;
+    this.#state = adaptedTo({ ...AT_START, ...kept?.state }, kept && (kept.stepIds ?? releasedStepIds(lesson)), lesson);
+    this.#evidence = createEvidenceRecorder(lesson, kept?.witness);
+    this.#takeRewind = watchRewinds(world);
+    this.#activity = createActivity(world, kept && (kept.activity ?? activityIn(kept.typed)));
+    this.#shortCuts = watchShortCuts(world, kept?.inventory);
+    this.#solvedAtUs = new Map(this.#state.solved.map((goal) => [goal, world.now]));
+    this.#wasGraded = (kept?.state.solved.length ?? 0) > 0;
+    this.#clock = clock;
+  }
+
+  get lesson(): Lesson {
+    return this.#lesson;
+  }
+
+  get state(): RunState {
+    this.#noticeRewind();
+    return this.#state;
+  }
+
+  focus(): Assignment {
+    return focusOf(this.#lesson, this.state);
+  }
+
+  isStepDone(): boolean {
+    const { ask, goals, id } = this.#step();
+    return (ask === undefined || this.#state.answers[id] !== undefined) && unsolved(goals, this.state).length === 0;
+  }
+
+  isSolved(): boolean {
+    return isAchieved(this.#lesson, this.state);
+  }
+
+  isFinished(): boolean {
+    const { goals, steps } = this.#lesson;
+    return unsolved(Object.keys(goals), this.state).length === 0 && this.#state.stepIndex === steps.length - 1;
+  }
+
+  next(): void {
+    const [watched, task] = [this.#watched().length, this.#task()];
+    this.#change((draft) => {
+      draft.stepIndex = Math.min(draft.stepIndex + 1, this.#lesson.steps.length - 1);
+      draft.farthest = Math.max(draft.farthest, draft.stepIndex);
+    });
+    if (this.#task() !== task) this.#shortCuts.beginTask();
+    if (this.#watched().length > watched || this.#task() !== task) this.#schedule.checkAgain();
+  }
+
+  back(): void {
+    this.#change((draft) => {
+      draft.stepIndex = Math.max(draft.stepIndex - 1, 0);
+    });
+  }
+
+  answer(option: string): void {
+    const { ask, id } = this.#step();
+    const { answers, stepIndex } = this.#state;
+    if (ask?.options.includes(option) !== true) return;
+    // Output from before the prediction does not show its outcome.
+    if (answers[id] === undefined) this.#evidence.predicted(ask.shownBy, showingCommand(this.#lesson, stepIndex));
+    this.#change((draft) => {
+      draft.answers[id] = option;
+    });
+  }
+
+  currentHints(): readonly string[] {
+    return currentHints(this.focus(), this.#situation());
+  }
+
+  hintInMs(): number {
+    if (this.isSolutionShown() || isAchieved(this.focus(), this.state) || !this.#comingHint())
+      return Number.POSITIVE_INFINITY;
+    if (this.#lastHint === undefined || this.prepared.shell.history().length > this.#lastHint.typed) return 0;
+    return Math.max(0, this.#lastHint.atMs + hintPauseMs - this.#clock());
+  }
+
+  hint(): boolean {
+    const hint = this.hintInMs() > 0 ? undefined : this.#comingHint();
+    if (hint === undefined) return false;
+    this.#lastHint = { atMs: this.#clock(), typed: this.prepared.shell.history().length };
+    this.#change((draft) => {
+      draft.hints.push(hint.say);
+      if ('finding' in hint)
+        draft.findingHints = [...(this.#state.findingHints ?? []).filter(({ goal }) => goal !== hint.goal), hint];
+    });
+    return true;
+  }
+
+  isSolutionShown(): boolean {
+    const { stepId } = this.focus();
+    return stepId === undefined ? this.#state.isSolutionShown : this.#state.solutionsShown?.includes(stepId) === true;
+  }
+
+  peek(): void {
+    const { stepId } = this.focus();
+    this.#change((draft) => {
+      draft.isSolutionShown = true;
+      if (stepId !== undefined) draft.solutionsShown = [...(draft.solutionsShown ?? []), stepId];
+    });
+  }
+
+  nameCause(cause: string): void {
+    if (this.isSolved()) return;
+    this.#change((draft) => {
+      draft.cause = cause;
+    });
+  }
+
+  hasOwnChange(): boolean {
+    this.#noticeRewind();
+    return this.#activity.hasOwnChange();
+  }
+
+  isFixTyped(): boolean {
+    const changing = this.#activity.changingCommands();
+    // The learner's own kubectl changes the cluster without a command here.
+    return this.hasOwnChange() && (changing.length === 0 || changing.some((line) => !isOffered(this.#lesson, line)));
+  }
+
+  seen({ evidence }: Question): string | undefined {
+    return this.#evidence.seen(evidence) ?? (this.#state.cause || undefined);
+  }
+
+  saw(texts: readonly string[]): string | undefined {
+    return this.#evidence.seen(texts);
+  }
+
+  shown({ shownBy }: Question): string | undefined {
+    return this.#evidence.shown(shownBy);
+  }
+
+  hasRun(line: string): boolean {
+    return this.#evidence.hasRun(line);
+  }
+
+  holds(conditions: readonly HintCondition[]): boolean {
+    return allHold(conditions, this.#situation());
+  }
+
+  rewrite(next: Lesson): void {
+    this.#state = adaptedTo(this.#state, stepIdsOf(this.#lesson), next);
+    for (const goal of this.#solvedAtUs.keys()) if (!this.#state.solved.includes(goal)) this.#solvedAtUs.delete(goal);
+    this.#schedule.discardRunning();
+    this.#schedule.requestAgain();
+    this.#lesson = next;
+    this.#evidence = createEvidenceRecorder(next);
+  }
+
+  keep(): SavedRun {
+    return {
+      state: this.state,
+      stepIds: stepIdsOf(this.#lesson),
+      typed: this.prepared.shell.history(),
+      activity: this.#activity.keep(),
+      inventory: this.#shortCuts.keep(),
+      witness: this.#evidence.keep(),
+    };
+  }
+
+  async observe(): Promise<boolean> {
+    const before = this.state;
+    const [nowUs, changedAtUs] = [this.prepared.world.now, this.#activity.changedAtUs()];
+    if (this.#isGraded() && !this.#wasGraded) this.#beginGrading();
+    else if (!this.#schedule.isDue(nowUs, changedAtUs)) return false;
+    this.#wasGraded = this.#isGraded();
+    await this.#grade(this.#schedule.begin(nowUs, changedAtUs), nowUs);
+    return this.#state !== before;
+  }
+
+  async lookAhead(isWanted: () => boolean): Promise<void> {
+    const open = unsolved(this.#watched(), this.state);
+    const goals = Object.fromEntries(Object.entries(this.#lesson.goals).filter(([id]) => open.includes(id)));
+    const expected = await lookAhead(this.prepared.world, { goals, weak: this.#lesson.weak }, isWanted);
+    this.#change((draft) => {
+      for (const [id, goal] of Object.entries(draft.goals))
+        if (goal.expectedAt !== expected[id]) goal.expectedAt = expected[id];
+    });
+  }
+
+  /** Runs a line of the learner, and records its output and its changes. */
+  protected async runCommand(shell: Shell, ...[line, write, signal]: Parameters<Shell['run']>): Promise<number> {
+    this.#noticeRewind();
+    const isInText = isFromText(this.#lesson, line);
+    const end = this.#activity.begin(line, isInText);
+    const hear = (output: string) => {
+      this.#evidence.hear(output);
+      write(output);
+    };
+    const excuse = isInText ? this.#shortCuts.beforeText(this.#task()) : undefined;
+    const exitCode = await shell.run(line, hear, signal).finally(end);
+    excuse?.();
+    this.#evidence.ran(line);
+    return exitCode;
+  }
+
+  #change(recipe: (draft: Draft<RunState>) => void): void {
+    this.#state = produce(this.#state, recipe);
+  }
+
+  #step() {
+    return this.#lesson.steps[this.#state.stepIndex]!;
+  }
+
+  /** The task of the farthest step. */
+  #task() {
+    return taskFor(this.#lesson, this.#state.farthest);
+  }
+
+  #watched(): readonly string[] {
+    return watchedGoals(this.#lesson, this.#state);
+  }
+
+  #isMet(goal: string): boolean {
+    return this.state.goals[goal]?.since !== undefined;
+  }
+
+  #situation(): Situation {
+    const isMet = (goal: string) => this.#isMet(goal);
+    return { given: this.state.hints, ...findingIn(this.prepared.world), typed: this.#activity.typed(), isMet };
+  }
+
+  #comingHint() {
+    const { goals, hints } = this.state;
+    const changes = this.#activity.changingCommands().length;
+    return nextHint(this.focus(), this.#situation()) ?? nextFindingHint(this.focus(), goals, hints, changes);
+  }
+
+  #hasReachedTask(): boolean {
+    return this.#lesson.steps.slice(0, this.#state.farthest + 1).some(hasGoals);
+  }
+
   /** Before the task, only the learner's own changes count: the text's commands may meet the goals on the way. */
-  const isGraded = () => hasReachedTask() || activity.hasOwnChange();
-
-  /** Makes the next observation a complete one. */
-  const observeAgain = () => {
-    observed = { ...observed, atUs: Number.NEGATIVE_INFINITY };
-    requestedAtUs = undefined;
-  };
+  #isGraded(): boolean {
+    return this.#hasReachedTask() || this.#activity.hasOwnChange();
+  }
 
   /** Takes back all that was concluded from the part of the history that is gone. */
-  const noticeRewind = () => {
-    const rewind = rewound();
+  #noticeRewind(): void {
+    const rewind = this.#takeRewind();
     if (rewind === undefined) return;
-    activity.forget(rewind);
-    shortCuts.forget(rewind);
-    recorder.forgetDeletedPods();
-    observations.applied = ++observations.begun;
-    observeAgain();
-    for (const [goal, atUs] of solvedAt) if (atUs > rewind.atUs) solvedAt.delete(goal);
-    set((draft) => {
-      for (const [id, goal] of Object.entries(state.goals)) draft.goals[id] = rewoundGoal(goal, rewind.atUs);
-      draft.solved = state.solved.filter((goal) => solvedAt.has(goal));
+    this.#activity.forget(rewind);
+    this.#shortCuts.forget(rewind);
+    this.#evidence.forgetDeletedPods();
+    this.#schedule.discardRunning();
+    this.#schedule.checkAgain();
+    for (const [goal, atUs] of this.#solvedAtUs) if (atUs > rewind.atUs) this.#solvedAtUs.delete(goal);
+    this.#change((draft) => {
+      for (const [id, goal] of Object.entries(this.#state.goals)) draft.goals[id] = rewoundGoal(goal, rewind.atUs);
+      draft.solved = this.#state.solved.filter((goal) => this.#solvedAtUs.has(goal));
       draft.shortCut = undefined;
       draft.remarks = [];
       draft.weak = [];
       draft.shortCutRemarks = [];
       draft.isMirrorDeleted = false;
     });
-  };
+  }
 
   /** Goals that send requests were not watched until now, so nobody knows how long they have held. */
-  const beginGrading = () => {
-    requestedAtUs = undefined;
-    set((draft) => {
-      for (const [id, goal] of Object.entries(state.goals))
-        if (goal.since !== undefined && sendsRequests(lesson, id))
-          draft.goals[id] = { ...goal, since: world.now, met: false };
+  #beginGrading(): void {
+    this.#schedule.requestAgain();
+    this.#change((draft) => {
+      for (const [id, goal] of Object.entries(this.#state.goals))
+        if (goal.since !== undefined && sendsRequests(this.#lesson, id))
+          draft.goals[id] = { ...goal, since: this.prepared.world.now, met: false };
     });
-  };
+  }
 
-  /** Whether it is time for the checks that cost a copy of the cluster. */
-  const mayRequest = (now: number) => {
-    if (requestedAtUs === undefined) return true;
-    if (!isGraded()) return false;
-    const changedAtUs = activity.changedAtUs();
-    if (now - changedAtUs < busyUs || changedAtUs >= requestedAtUs) return true;
-    const isDue = ({ since, met, expectedAt }: GoalState) =>
-      since === undefined ? (expectedAt ?? Number.POSITIVE_INFINITY) <= now + SECOND : !met;
-    const goals = watched().flatMap((id) => state.goals[id] ?? []);
-    const isAllMet = run.isSolved() && goals.every(({ met }) => met);
-    return goals.some(isDue) || (!isAllMet && now - requestedAtUs >= idleUs);
-  };
+  /** Checks the goals and the short cuts, and records the result unless a rewind or a later check has overtaken it. */
+  async #grade(number: number, nowUs: number): Promise<void> {
+    const isOutdated = () => {
+      this.#noticeRewind();
+      return this.#schedule.isOutdated(number);
+    };
+    const findings = new Map<string, GoalFinding>();
+    await this.#checkGoals(findings, false);
+    const isComplete = this.#needsCompleteCheck(findings, nowUs);
+    if (isComplete) {
+      this.#schedule.requested(nowUs);
+      await this.#checkGoals(findings, true);
+    }
+    const isForbidding = this.#isGraded() && lastTask(this.#lesson).openFrom <= this.#state.farthest;
+    const taken = isComplete && this.#activity.hasOwnChange() ? this.#shortCuts.taken(this.#task()) : [];
+    const forbidden = isComplete && isForbidding ? await firstShortCut(this.prepared.world, this.#lesson) : undefined;
+    const shortCut = isComplete ? (forbidden ?? refusalAmong(taken)) : this.#state.shortCut;
+    if (isOutdated()) return;
+    this.#schedule.apply(number);
+    this.#change((draft) => {
+      if (shortCut?.en !== draft.shortCut?.en) draft.shortCut = shortCut;
+    });
+    this.#record(findings, nowUs, isComplete);
+    const isFixed = this.isSolved() && shortCut === undefined && this.#watched().every((id) => this.#isMet(id));
+    const weak = !isFixed ? [] : isComplete ? await weakFixRemarks(this.#lesson, this.#situation()) : this.#state.weak;
+    if (isOutdated()) return;
+    this.#conclude(weak);
+    // The lesson's own remark is more exact than a remark on a general short cut.
+    if (isComplete) this.#remarkOn(isAchieved(this.#task(), this.state) && weak.length === 0 ? taken : []);
+  }
+
+  /** Adds to `findings` either the goals that send requests, or the others. */
+  async #checkGoals(findings: Map<string, GoalFinding>, withRequests: boolean): Promise<void> {
+    for (const id of this.#watched())
+      if (sendsRequests(this.#lesson, id) === withRequests)
+        findings.set(id, await checkGoal(this.#lesson, id, (predicate) => check(this.prepared.world, predicate)));
+  }
+
+  #needsCompleteCheck(findings: ReadonlyMap<string, GoalFinding>, nowUs: number): boolean {
+    // A task may be complete now: its other goals and the short cuts must be up to date.
+    const hasGoalChanged = [...findings].some(([id, { met }]) => met !== this.#isMet(id));
+    const [isSolved, isGraded] = [this.isSolved(), this.#isGraded()];
+    const goals = this.#watched().flatMap((id) => this.#state.goals[id] ?? []);
+    return (
+      this.#schedule.mayRequest(nowUs, { changedAtUs: this.#activity.changedAtUs(), goals, isGraded, isSolved }) ||
+      (hasGoalChanged && isGraded) ||
+      (this.#hasReachedTask() && isUnrecorded(this.#lesson, this.#state))
+    );
+  }
 
   /** @param isComplete  every goal and short cut was checked */
-  const record = (findings: ReadonlyMap<string, GoalFinding>, now: number, isComplete: boolean) =>
-    set((draft) => {
+  #record(findings: ReadonlyMap<string, GoalFinding>, nowUs: number, isComplete: boolean): void {
+    const lesson = this.#lesson;
+    this.#change((draft) => {
       for (const [id, finding] of findings) {
-        const before = state.goals[id] ?? unseen;
+        const before = this.#state.goals[id] ?? unseen;
         // A broken cluster may meet a predicate for a moment; a reason is about the learner's fix.
-        const reason = activity.hasOwnChange() ? finding.reason : undefined;
-        const goal = updatedGoal(before, { ...finding, reason }, now, lesson.goals[id]?.stableForSeconds ?? 0);
+        const reason = this.#activity.hasOwnChange() ? finding.reason : undefined;
+        const goal = updatedGoal(before, { ...finding, reason }, nowUs, lesson.goals[id]?.stableForSeconds ?? 0);
         if (goal !== before) draft.goals[id] = goal;
       }
-      if (!isComplete || !isGraded() || draft.shortCut !== undefined) return;
+      if (!isComplete || !this.#isGraded() || draft.shortCut !== undefined) return;
       const done = goalGroupsOf(lesson).filter((goals) => goals.every((id) => draft.goals[id]?.met === true));
       for (const id of done.flat()) {
-        if (solvedAt.has(id)) continue;
-        solvedAt.set(id, now);
+        if (this.#solvedAtUs.has(id)) continue;
+        this.#solvedAtUs.set(id, nowUs);
         draft.solved.push(id);
       }
     });
+  }
 
-  /** Updates what follows from the goals: remarks, and which predictions can still be judged. */
-  const conclude = (weak: readonly string[]) => {
-    const isSolved = run.isSolved();
+  /** Updates the remarks, and the list of predictions that can no longer be judged. */
+  #conclude(weak: readonly string[]): void {
+    const isSolved = this.isSolved();
+    const { goals, overtaken } = this.#state;
     const holds = ({ since, reason }: GoalState) => since !== undefined || reason !== undefined;
-    const isRepaired = activity.hasOwnChange() && (isSolved || Object.values(state.goals).every(holds));
-    const awaited = awaitedPredictions(run);
+    const isRepaired = this.#activity.hasOwnChange() && (isSolved || Object.values(goals).every(holds));
+    const awaited = awaitedPredictions(this);
     const lists = {
       weak,
-      remarks: isSolved ? [] : unaskedHints(run.focus(), situation()),
-      overtaken: [...state.overtaken.filter((id) => !awaited.includes(id)), ...(isRepaired ? awaited : [])].sort(),
+      remarks: isSolved ? [] : unaskedHints(this.focus(), this.#situation()),
+      overtaken: [...overtaken.filter((id) => !awaited.includes(id)), ...(isRepaired ? awaited : [])].sort(),
     };
-    set((draft) => {
+    const { world } = this.prepared;
+    this.#change((draft) => {
       for (const name of ['weak', 'remarks', 'overtaken'] as const)
-        if (lists[name].join() !== state[name].join()) draft[name] = [...lists[name]];
-      draft.isMirrorDeleted = !isSolved && recorder.deletedPods().some((pod) => isOnlyMirror(world, pod));
+        if (lists[name].join() !== this.#state[name].join()) draft[name] = [...lists[name]];
+      draft.isMirrorDeleted = !isSolved && this.#evidence.deletedPods().some((pod) => isOnlyMirror(world, pod));
     });
-  };
+  }
 
-  const remarkOn = (taken: readonly TakenShortCut[]) => {
+  #remarkOn(taken: readonly TakenShortCut[]): void {
     const texts = taken.map(({ text }) => text);
-    if (JSON.stringify(texts) === JSON.stringify(state.shortCutRemarks ?? [])) return;
-    set((draft) => {
+    if (JSON.stringify(texts) === JSON.stringify(this.#state.shortCutRemarks ?? [])) return;
+    this.#change((draft) => {
       draft.shortCutRemarks = texts;
     });
-  };
-
-  const run: LessonPlay = {
-    get lesson() {
-      return lesson;
-    },
-    prepared,
-    get state() {
-      noticeRewind();
-      return state;
-    },
-    focus: () => assignmentAt(lesson, focusIndex()),
-    isSolutionShown() {
-      const { stepId } = run.focus();
-      return stepId === undefined ? state.isSolutionShown : state.solutionsShown?.includes(stepId) === true;
-    },
-    next() {
-      const [known, task] = [watched().length, currentTask()];
-      set((draft) => {
-        draft.stepIndex = Math.min(draft.stepIndex + 1, lesson.steps.length - 1);
-        draft.farthest = Math.max(draft.farthest, draft.stepIndex);
-      });
-      if (currentTask() !== task) shortCuts.beginTask();
-      if (watched().length > known || currentTask() !== task) observeAgain();
-    },
-    back: () =>
-      set((draft) => {
-        draft.stepIndex = Math.max(draft.stepIndex - 1, 0);
-      }),
-    answer(option) {
-      const { ask, id } = step();
-      if (ask?.options.includes(option) !== true) return;
-      // Output from before the prediction does not show its outcome.
-      if (state.answers[id] === undefined) recorder.predicted(ask.shownBy, showingCommand(lesson, state.stepIndex));
-      set((draft) => {
-        draft.answers[id] = option;
-      });
-    },
-    currentHints: () => currentHints(run.focus(), situation()),
-    hintInMs() {
-      const task = run.focus();
-      if (run.isSolutionShown() || isAchieved(task) || !comingHint()) return Number.POSITIVE_INFINITY;
-      if (lastHint === undefined || typed().length > lastHint.typed) return 0;
-      return Math.max(0, lastHint.atMs + hintPauseMs - clock());
-    },
-    hint() {
-      const hint = run.hintInMs() > 0 ? undefined : comingHint();
-      if (hint === undefined) return false;
-      lastHint = { atMs: clock(), typed: typed().length };
-      set((draft) => {
-        draft.hints.push(hint.say);
-        if ('finding' in hint)
-          draft.findingHints = [...(state.findingHints ?? []).filter(({ goal }) => goal !== hint.goal), hint];
-      });
-      return true;
-    },
-    peek() {
-      const { stepId } = run.focus();
-      set((draft) => {
-        draft.isSolutionShown = true;
-        if (stepId !== undefined) draft.solutionsShown = [...(draft.solutionsShown ?? []), stepId];
-      });
-    },
-    isFixTyped() {
-      const changing = activity.changingCommands();
-      // The learner's own kubectl changes the cluster without a command here.
-      return run.hasOwnChange() && (changing.length === 0 || changing.some((line) => !isOffered(lesson, line)));
-    },
-    seen: ({ evidence }) => recorder.seen(evidence) ?? (state.cause || undefined),
-    saw: (texts) => recorder.seen(texts),
-    shown: ({ shownBy }) => recorder.shown(shownBy),
-    hasRun: (line) => recorder.hasRun(line),
-    holds: (conditions) => allHold(conditions, situation()),
-    hasOwnChange() {
-      noticeRewind();
-      return activity.hasOwnChange();
-    },
-    nameCause(cause) {
-      if (run.isSolved()) return;
-      set((draft) => {
-        draft.cause = cause;
-      });
-    },
-    rewrite(next) {
-      state = adaptedTo(state, stepIdsOf(lesson), next);
-      for (const goal of solvedAt.keys()) if (!state.solved.includes(goal)) solvedAt.delete(goal);
-      observations.applied = ++observations.begun;
-      requestedAtUs = undefined;
-      lesson = next;
-      recorder = createEvidenceRecorder(next);
-    },
-    async observe() {
-      const before = run.state;
-      const [now, changedAtUs] = [world.now, activity.changedAtUs()];
-      if (isGraded() && !observed.isGraded) beginGrading();
-      else if (now - observed.atUs < SECOND && changedAtUs === observed.changedAtUs) return false;
-      observed = { atUs: now, changedAtUs, isGraded: isGraded() };
-      const number = ++observations.begun;
-      const isOutdated = () => {
-        noticeRewind();
-        return observations.applied > number;
-      };
-      const findings = new Map<string, GoalFinding>();
-      const checkGoals = async (withRequests: boolean) => {
-        for (const id of watched())
-          if (sendsRequests(lesson, id) === withRequests)
-            findings.set(id, await checkGoal(lesson, id, (predicate) => check(world, predicate)));
-      };
-      await checkGoals(false);
-      // A task may be complete now: its other goals and the short cuts must be up to date.
-      const hasGoalChanged = [...findings].some(([id, { met }]) => met !== isMet(id));
-      const isComplete =
-        mayRequest(now) || (hasGoalChanged && isGraded()) || (hasReachedTask() && isUnrecorded(lesson, state));
-      if (isComplete) {
-        requestedAtUs = now;
-        await checkGoals(true);
-      }
-      const isForbidding = isGraded() && lastTask(lesson).openFrom <= state.farthest;
-      const taken = isComplete && activity.hasOwnChange() ? shortCuts.taken(currentTask()) : [];
-      const forbidden = isComplete && isForbidding ? await firstShortCut(world, lesson) : undefined;
-      const shortCut = isComplete ? (forbidden ?? refusalAmong(taken)) : state.shortCut;
-      if (isOutdated()) return state !== before;
-      observations.applied = number;
-      set((draft) => {
-        if (shortCut?.en !== state.shortCut?.en) draft.shortCut = shortCut;
-      });
-      record(findings, now, isComplete);
-      const isFixed = run.isSolved() && shortCut === undefined && watched().every(isMet);
-      const weak = !isFixed ? [] : isComplete ? await weakFixRemarks(lesson, situation()) : state.weak;
-      if (isOutdated()) return state !== before;
-      conclude(weak);
-      // The lesson's own remark is the more exact one.
-      if (isComplete) remarkOn(isAchieved(currentTask()) && weak.length === 0 ? taken : []);
-      return state !== before;
-    },
-    async lookAhead(isWanted) {
-      const open = unsolved(watched());
-      const goals = Object.fromEntries(Object.entries(lesson.goals).filter(([id]) => open.includes(id)));
-      const expected = await lookAhead(world, { goals, weak: lesson.weak }, isWanted);
-      set((draft) => {
-        for (const [id, goal] of Object.entries(draft.goals))
-          if (goal.expectedAt !== expected[id]) goal.expectedAt = expected[id];
-      });
-    },
-    keep: () => ({
-      state: run.state,
-      stepIds: stepIdsOf(lesson),
-      typed: typed(),
-      activity: activity.keep(),
-      inventory: shortCuts.keep(),
-      witness: recorder.keep(),
-    }),
-    isStepDone() {
-      const { ask, goals, id } = step();
-      return (
-        (ask === undefined || state.answers[id] !== undefined) && goals.every((goal) => run.state.solved.includes(goal))
-      );
-    },
-    isSolved: () => isAchieved(lesson),
-    isFinished: () => unsolved().length === 0 && state.stepIndex === lesson.steps.length - 1,
-  };
-  return run;
+  }
 }
 
 /** True for a command that a step on the way to a task shows. All languages show the same commands. */

@@ -6,9 +6,9 @@ import { isChange, type World } from '../../sim/cluster/world.ts';
 import { checkGoal } from '../goals/goal-check.ts';
 import { unseen, updatedGoal } from '../goals/goal-state.ts';
 import { check } from '../goals/goals.ts';
-import type { Lesson } from '../lesson.ts';
-import type { ClusterAtStart, LessonPlay } from '../lesson-play.ts';
-import { createRun } from '../run.ts';
+import type { Lesson, LessonLanguage } from '../lesson.ts';
+import type { ClusterAtStart } from '../lesson-play.ts';
+import { Run } from '../run.ts';
 import type { SavedRun } from '../run-state.ts';
 import type { Prepared } from '../start/prepare.ts';
 import type { Incident } from './incident.ts';
@@ -42,67 +42,94 @@ async function startOf({ causes }: Incident, lesson: Lesson, world: World): Prom
   };
 }
 
-/** @param broken  gives the cluster as it was at the start */
-export function createIncidentRun(
-  incident: Incident,
-  entered: Prepared,
-  broken: () => Promise<World>,
-  kept?: SavedRun,
-): LessonPlay {
-  const { world } = entered;
-  const first = lessonOfIncident(incident);
-  const fresh: Trail = { beganAtUs: world.now, commands: 0, seen: {}, needless: [], gone: [] };
-  let trail = savedIncident(kept?.incident)?.trail ?? fresh;
-  const lastChange = () => world.inputs.findLast(({ input }) => isChange(input));
-  let examined = lastChange();
-  let start: ClusterAtStart | undefined;
-  const shell: Shell = {
-    ...entered.shell,
-    async run(line, write, signal) {
-      const inputsBefore = world.inputCount;
-      let output = '';
-      const hear = (piece: string) => {
-        if (output.length < MAX_OUTPUT) output += piece;
-        write(piece);
-      };
-      const exitCode = await entered.shell.run(line, hear, signal);
-      const ran = { line, output, atUs: world.now, inputsBefore, inputs: world.inputsSince(inputsBefore) };
-      if (trail.end === undefined && !/^\s*(clear\s*)?$/.test(line)) trail = afterCommand(trail, incident, ran);
-      return exitCode;
-    },
-  };
-  const run = createRun({ ...first, ...wordsAfter(incident, trail) }, { ...entered, shell }, undefined, kept);
+export class IncidentRun extends Run {
+  readonly #incident: Incident;
+  /** The incident's lesson without the words about the trail. */
+  readonly #bareLesson: Lesson;
+  readonly #broken: () => Promise<World>;
+  #trail: Trail;
+  /** The last change of the cluster after which the causes were examined. */
+  #examined: ReturnType<typeof lastChange>;
+  #start: ClusterAtStart | undefined;
+
+  /** @param broken  gives the cluster as it was at the start */
+  constructor(incident: Incident, entered: Prepared, broken: () => Promise<World>, kept?: SavedRun) {
+    const bareLesson = lessonOfIncident(incident);
+    const fresh: Trail = { beganAtUs: entered.world.now, commands: 0, seen: {}, needless: [], gone: [] };
+    const trail = savedIncident(kept?.incident)?.trail ?? fresh;
+    super({ ...bareLesson, ...wordsAfter(incident, trail) }, entered, undefined, kept);
+    this.#incident = incident;
+    this.#bareLesson = bareLesson;
+    this.#broken = broken;
+    this.#trail = trail;
+    this.#examined = lastChange(entered.world);
+  }
+
+  override async observe(): Promise<boolean> {
+    const hasChanged = await super.observe();
+    const [before, startBefore] = [this.#trail, this.#start];
+    if (this.isSolved()) this.#start ??= await startOf(this.#incident, this.#bareLesson, await this.#broken());
+    // The `look` of a cause may show the effect of a change only later.
+    if (lastChange(this.prepared.world) !== this.#examined || (this.isSolved() && this.#trail.end === undefined))
+      await this.#examine();
+    const trail = { ...this.#trail, end: this.isSolved() ? (this.#trail.end ?? this.#endNow()) : undefined };
+    this.#trail = trail;
+    if (this.#start === startBefore && trail.end === before.end && trail.gone.join() === before.gone.join())
+      return hasChanged;
+    this.rewrite({ ...this.#bareLesson, ...wordsAfter(this.#incident, trail) });
+    return true;
+  }
+
+  override keep(): SavedRun {
+    const saved: SavedIncident = { incident: this.#incident, trail: this.#trail };
+    return { ...super.keep(), incident: packIncident(saved) };
+  }
+
+  atStart(): ClusterAtStart | undefined {
+    return this.#trail.end && this.#start;
+  }
+
+  linksFound(): readonly number[] {
+    return Object.keys(this.#trail.seen).map(Number);
+  }
+
+  resultLine(language: LessonLanguage): string | undefined {
+    return this.#trail.end && resultLine(this.#incident, this.#trail, this.#trail.end, language);
+  }
+
+  protected override async runCommand(shell: Shell, ...[line, write, signal]: Parameters<Shell['run']>) {
+    const { world } = this.prepared;
+    const inputsBefore = world.inputCount;
+    let output = '';
+    const hear = (piece: string) => {
+      if (output.length < MAX_OUTPUT) output += piece;
+      write(piece);
+    };
+    const exitCode = await super.runCommand(shell, line, hear, signal);
+    const ran = { line, output, atUs: world.now, inputsBefore, inputs: world.inputsSince(inputsBefore) };
+    if (this.#trail.end === undefined && !/^\s*(clear\s*)?$/.test(line))
+      this.#trail = afterCommand(this.#trail, this.#incident, ran);
+    return exitCode;
+  }
 
   /** An undo brings causes back, and takes back the changes after it. */
-  const examine = async () => {
-    examined = lastChange();
-    const left = await causesLeft(world, incident);
-    const gone = incident.causes.filter((cause) => !left.includes(cause)).map(({ id }) => id);
-    const needless = trail.needless.filter(({ inputs }) => inputs < world.inputCount);
-    trail = withGone({ ...trail, needless }, incident, gone, world.now);
-  };
-  const endNow = (): Trail['end'] => {
-    const { hints, isSolutionShown, cause } = run.state;
+  async #examine(): Promise<void> {
+    const { world } = this.prepared;
+    this.#examined = lastChange(world);
+    const left = await causesLeft(world, this.#incident);
+    const gone = this.#incident.causes.filter((cause) => !left.includes(cause)).map(({ id }) => id);
+    const needless = this.#trail.needless.filter(({ inputs }) => inputs < world.inputCount);
+    this.#trail = withGone({ ...this.#trail, needless }, this.#incident, gone, world.now);
+  }
+
+  #endNow(): Trail['end'] {
+    const { world } = this.prepared;
+    const { hints, isSolutionShown, cause } = this.state;
     const help = isSolutionShown || cause !== undefined ? 'solution' : hints.length || 'none';
-    return { atUs: world.now, requestsLost: requestsLost(world, trail.beganAtUs), help };
-  };
-  const own: Partial<LessonPlay> = {
-    async observe() {
-      const hasChanged = await run.observe();
-      const [before, hadStart] = [trail, start];
-      if (run.isSolved()) start ??= await startOf(incident, first, await broken());
-      // The `look` of a cause may show the effect of a change only later.
-      if (lastChange() !== examined || (run.isSolved() && trail.end === undefined)) await examine();
-      trail = { ...trail, end: run.isSolved() ? (trail.end ?? endNow()) : undefined };
-      if (start === hadStart && trail.end === before.end && trail.gone.join() === before.gone.join()) return hasChanged;
-      run.rewrite({ ...first, ...wordsAfter(incident, trail) });
-      return true;
-    },
-    keep: () => ({ ...run.keep(), incident: packIncident({ incident, trail } satisfies SavedIncident) }),
-    atStart: () => trail.end && start,
-    linksFound: () => Object.keys(trail.seen).map(Number),
-    resultLine: (language) => trail.end && resultLine(incident, trail, trail.end, language),
-  };
-  // The run has getters, which spreading would freeze.
-  return Object.assign(Object.create(run), own);
+    return { atUs: world.now, requestsLost: requestsLost(world, this.#trail.beganAtUs), help };
+  }
+}
+
+function lastChange({ inputs }: World) {
+  return inputs.findLast(({ input }) => isChange(input));
 }

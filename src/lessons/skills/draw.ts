@@ -8,7 +8,7 @@ import { TIME_TRAVEL, without } from '../incidents/aids.ts';
 import { openCatalogue } from '../incidents/catalogue.ts';
 import { draftOf } from '../incidents/draft.ts';
 import { lessonOfIncident } from '../incidents/lesson-of.ts';
-import { createIncidentRun } from '../incidents/play.ts';
+import { IncidentRun } from '../incidents/play.ts';
 import { proveDraft } from '../incidents/prove.ts';
 import type { Lesson } from '../lesson.ts';
 import type { LessonPlay } from '../lesson-play.ts';
@@ -77,20 +77,16 @@ async function* incidentDraws(files: Files, cause: string, first: number): Draws
       const { incident, world } = await proveDraft(draft, plan, files);
       const begin = (options: ShellOptions) => {
         const prepared = enter(world.fork(), { ...options, replacements: without(TIME_TRAVEL) });
-        return withoutCommandHints(createIncidentRun(incident, prepared, async () => world.fork()));
+        return new IncidentExercise(incident, prepared, async () => world.fork());
       };
       return { lesson: lessonOfIncident(incident), begin };
     };
   }
 }
 
-/** After the hint that names the object, those of an incident give whole commands. An exercise leaves them to its solution. */
-function withoutCommandHints(run: LessonPlay): LessonPlay {
-  const isOver = () => run.state.hints.some((key) => key.endsWith(' object'));
-  const own: Partial<LessonPlay> = {
-    hintInMs: () => (isOver() ? Number.POSITIVE_INFINITY : run.hintInMs()),
-    hint: () => !isOver() && run.hint(),
-  };
-  // The run has getters, which spreading would freeze.
-  return Object.assign(Object.create(run), own);
+/** After the hint that names the object, the hints of an incident give whole commands. An exercise leaves them to its solution. */
+class IncidentExercise extends IncidentRun {
+  override hintInMs(): number {
+    return this.state.hints.some((key) => key.endsWith(' object')) ? Number.POSITIVE_INFINITY : super.hintInMs();
+  }
 }

@@ -4,7 +4,7 @@ import { openCatalogue } from '../../../lessons/incidents/catalogue.ts';
 import type { Incident } from '../../../lessons/incidents/incident.ts';
 import { lessonOfIncident } from '../../../lessons/incidents/lesson-of.ts';
 import { type IncidentPlan, incidentId } from '../../../lessons/incidents/plan.ts';
-import { createIncidentRun, savedIncident } from '../../../lessons/incidents/play.ts';
+import { IncidentRun, savedIncident } from '../../../lessons/incidents/play.ts';
 import { drawIncident, type Proved } from '../../../lessons/incidents/prove.ts';
 import { stageDraft } from '../../../lessons/incidents/stage.ts';
 import type { Lesson } from '../../../lessons/lesson.ts';
@@ -55,7 +55,7 @@ export function createIncidents(
           const { inputsBefore = own.inputCount, run } = left?.lesson ?? {};
           const earlier = { history: run?.typed ?? [], inputsBefore };
           const prepared = enter(own, { ...shellOptions, earlier, replacements: without(TIME_TRAVEL) });
-          return createIncidentRun(incident, prepared, broken, run);
+          return new IncidentRun(incident, prepared, broken, run);
         },
       };
     },
