@@ -16,7 +16,7 @@ const LIBRARY = ['host/library/create-cluster.lazy.ts'];
 const SHELL = ['shell/laptop/shell.ts'];
 const TUTOR = [
   'ui/tutor/set-up.ts',
-  'ui/ink/tutor.ts',
+  'ui/ink/terminal-app.ts',
   'lessons/run.ts',
   'lessons/start/prepare.ts',
   'host/cli/commands/learn.ts',

@@ -6,11 +6,12 @@ import { tasksOf } from '../../src/lessons/tasks.ts';
 import { commandsIn, withoutCommands } from '../../src/lessons/texts/commands-in.ts';
 import { isSlowly } from '../../src/lessons/texts/slowly.ts';
 import { isHypothesis } from '../../src/lessons/verdicts.ts';
-import type { Scene } from '../../src/ui/ink/scene.ts';
+import type { TerminalModel } from '../../src/ui/ink/terminal-model.ts';
 import { createTheme } from '../../src/ui/ink/theme.ts';
 import { markdownRows, splitQuestion } from '../../src/ui/ink/work/pages.ts';
 import { stepTextOf } from '../../src/ui/ink/work/step-text.ts';
 import { debriefParts } from '../../src/ui/tutor/lessons/lesson-frame.ts';
+import { POLICIES } from '../../src/ui/tutor/policy.ts';
 import { textFor } from '../../src/ui/tutor/text/language.ts';
 
 const MAX_WORDS = { step: { en: 75, es: 85 }, cause: { en: 55, es: 65 } };
@@ -71,8 +72,15 @@ function rowsTooMany(lesson: Lesson, index: number, markdown: string, language: 
     picture: { requests: lesson.requests },
   };
   const state = { width: 80, height: 24, language };
-  const scene = { lesson: view, screen: 'lesson', state, text: textFor(language), theme } as unknown as Scene;
-  const { size } = stepTextOf(scene);
+  const model = {
+    lesson: view,
+    screen: 'lesson',
+    policy: POLICIES.lesson,
+    state,
+    text: textFor(language),
+    theme,
+  } as unknown as TerminalModel;
+  const { size } = stepTextOf(model);
   return (
     markdownRows(ask ? splitQuestion(markdown)[0] : markdown, size.width, theme).length - Math.max(0, size.lastRows)
   );

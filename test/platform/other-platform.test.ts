@@ -16,10 +16,10 @@ test('a lesson can be left and resumed without disk, terminal or other programs'
   const open = () => setUpTutor({ platform, directory: '/kept', language: 'en', lessonFolders: ['/lessons'] }, {});
 
   const first = await open();
-  const tutor = drive(first);
-  expect(tutor.screen()).toContain('What happens when you press Enter');
-  tutor.close();
-  expect(tutor.bug()).toBeUndefined();
+  const app = drive(first);
+  expect(app.screen()).toContain('What happens when you press Enter');
+  app.close();
+  expect(app.bug()).toBeUndefined();
   const run = (await first.lessons.start('press-enter'))!;
   let output = '';
   const write = (text: string) => {

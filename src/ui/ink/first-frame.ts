@@ -7,13 +7,14 @@ import type { Files } from '../../platform/files.ts';
 import type { ClusterView } from '../tutor/cluster/parts-view.ts';
 import { staticCluster } from '../tutor/cluster/static-cluster.ts';
 import { listLessons } from '../tutor/lessons/lesson-list.ts';
+import { POLICIES } from '../tutor/policy.ts';
 import { emptyOverview } from '../tutor/practice/empty-overview.ts';
 import { isEmpty, type Progress, progressPath } from '../tutor/saving/progress-file.ts';
 import { readProgress } from '../tutor/saving/progress-store.ts';
 import { createState, smallestScreen } from '../tutor/state.ts';
 import { type Language, textFor } from '../tutor/text/language.ts';
 import { welcomeLines } from './parts/home.ts';
-import type { Scene } from './scene.ts';
+import type { TerminalModel } from './terminal-model.ts';
 import { asciiLine, type Theme } from './theme.ts';
 
 export interface FirstFrame {
@@ -31,16 +32,16 @@ export function firstFrame(options: FirstFrame, width: number, height: number): 
   if (width < smallestScreen.width || height < smallestScreen.height) return [];
   const { progress } = readProgress(options.files, options.directory);
   // Planning the day takes too long for this frame, so for somebody who returns it does not say yet what Enter does.
-  const lines = welcomeLines(firstScene(options, progress, width, height), isEmpty(progress));
+  const lines = welcomeLines(firstModel(options, progress, width, height), isEmpty(progress));
   return options.theme.isAscii ? lines.map(asciiLine) : lines;
 }
 
-function firstScene(
+function firstModel(
   { files, directory, theme, language }: FirstFrame,
   progress: Progress,
   width: number,
   height: number,
-): Scene {
+): TerminalModel {
   const lessons = listLessons(builtInLessonHeads(files) ?? [], progress, language);
   const view = (readBuildOutput(files, 'first-cluster.json') as ClusterView | undefined) ?? noCluster;
   const state = { ...createState(language), width, height };
@@ -49,6 +50,7 @@ function firstScene(
     theme,
     text: textFor(language),
     screen: 'welcome',
+    policy: POLICIES.browsing,
     step: undefined,
     isImprovising: false,
     overlay: undefined,

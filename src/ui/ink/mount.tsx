@@ -2,8 +2,8 @@
 import { render } from 'ink';
 import { App } from './components/app.tsx';
 import { plainFrame } from './plain-frame.ts';
+import type { TerminalApp } from './terminal-app.ts';
 import { asciiLine } from './theme.ts';
-import type { Tutor } from './tutor.ts';
 
 export interface Painter {
   /** Call when the terminal's content was lost or its size changed: it writes every row. */
@@ -18,10 +18,10 @@ export interface PainterTarget {
 }
 
 /** @param onBug  called with an error thrown by a component; nothing is drawn afterwards */
-export function mountApp(target: PainterTarget, tutor: Tutor, onBug: (error: unknown) => void): Painter {
-  const screen = createScreen(target, tutor.scene().theme.isAscii);
+export function mountApp(target: PainterTarget, app: TerminalApp, onBug: (error: unknown) => void): Painter {
+  const screen = createScreen(target, app.model().theme.isAscii);
   // The platform handles input, signals, the cursor and the alternate screen.
-  const instance = render(<App tutor={tutor} />, {
+  const instance = render(<App app={app} />, {
     stdout: screen.stream as unknown as NodeJS.WriteStream,
     exitOnCtrlC: false,
     patchConsole: false,
@@ -37,7 +37,7 @@ export function mountApp(target: PainterTarget, tutor: Tutor, onBug: (error: unk
       screen.whileMuted(instance.clear);
       screen.clear(width, height);
       // Another key draws everything again, also if nothing has changed.
-      instance.rerender(<App key={++redraws} tutor={tutor} />);
+      instance.rerender(<App key={++redraws} app={app} />);
     },
     close: () => screen.whileMuted(instance.unmount),
   };

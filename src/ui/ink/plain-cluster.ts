@@ -7,8 +7,8 @@ import { findSubject } from '../tutor/commands/views.ts';
 import { formatMoment, formatTime } from '../tutor/format-time.ts';
 import { neutralise } from '../tutor/line.ts';
 import { holds } from '../tutor/matching.ts';
-import type { Session } from '../tutor/session.ts';
 import { plainTexts } from '../tutor/text/plain.ts';
+import type { Tutor } from '../tutor/tutor.ts';
 import type { ClusterProvider } from '../tutor/view.ts';
 import { composeTab } from './parts/xray/compose-tab.ts';
 import { plainTheme } from './plain-screen.ts';
@@ -20,15 +20,15 @@ const tableWidth = 80;
 
 export type ClusterAnnouncer = ReturnType<typeof createClusterAnnouncer>;
 
-export function createClusterAnnouncer(session: () => Session, say: (...lines: readonly string[]) => void) {
+export function createClusterAnnouncer(tutor: () => Tutor, say: (...lines: readonly string[]) => void) {
   /** The cluster as last reported, and as last seen. */
   let known: { readonly of: ClusterProvider; announced: ClusterView; seen: ClusterView } | undefined;
   let settledAt = 0;
   let isQuiet = false;
-  const text = () => session().text();
-  const plain = () => plainTexts[session().state.language];
+  const text = () => tutor().text();
+  const plain = () => plainTexts[tutor().state.language];
   const knownNow = () => {
-    const { cluster } = session();
+    const { cluster } = tutor();
     if (known?.of !== cluster) known = { of: cluster, announced: cluster.cluster(), seen: cluster.cluster() };
     return known;
   };
@@ -41,15 +41,15 @@ export function createClusterAnnouncer(session: () => Session, say: (...lines: r
   };
   const announceCluster = (isWhole: boolean) => {
     changes();
-    say(...describeCluster(session().cluster.cluster(), text(), isWhole));
+    say(...describeCluster(tutor().cluster.cluster(), text(), isWhole));
   };
   const announceClock = () => {
-    const { atUs, speed, isPaused } = session().cluster.clock();
+    const { atUs, speed, isPaused } = tutor().cluster.clock();
     say(plain().clock(formatTime(atUs, isPaused), speed, isPaused));
   };
   /** @param query  subject and optional tab: `cp-1/etcd`, `etcd raft`, `pod/default/web-…` */
   const announceXRay = (query: string) => {
-    const { cluster } = session();
+    const { cluster } = tutor();
     const [name = '', wanted = ''] = query.split(' ');
     const words = text().xray;
     const id = name === '' ? undefined : findSubject(cluster.subjects(), name);
@@ -86,7 +86,7 @@ export function createClusterAnnouncer(session: () => Session, say: (...lines: r
     meet: () => void knownNow(),
     /** @returns the changes that have not been reported, once the cluster has settled */
     settledChanges(): string[] {
-      if (isQuiet || !session().shell) return [];
+      if (isQuiet || !tutor().shell) return [];
       const state = knownNow();
       const now = state.of.cluster();
       if (now !== state.seen && describeChanges(state.seen, now, text()).length > 0)
@@ -106,7 +106,7 @@ export function createClusterAnnouncer(session: () => Session, say: (...lines: r
     clock: announceClock,
     xray: announceXRay,
     trace(word: string) {
-      const rows = session()
+      const rows = tutor()
         .cluster.trace(5_000)
         .filter(({ from, to, what }) => holds(`${from} ${to} ${what}`, word));
       for (const { atUs, from, to, what } of rows.slice(-listedRows))
@@ -114,7 +114,7 @@ export function createClusterAnnouncer(session: () => Session, say: (...lines: r
       if (rows.length === 0) say(text().trace.none);
     },
     marks() {
-      const marks = session().cluster.history.marks().slice(-listedRows);
+      const marks = tutor().cluster.history.marks().slice(-listedRows);
       for (const { atUs, kind, subject, what } of marks)
         say(`${formatTime(atUs, false)} ${text().time.marks[kind]}: ${subject} ${what}`);
       if (marks.length === 0) say(text().time.noMarks);

@@ -1,9 +1,9 @@
 /** What a line means to the plain tutor: a key of the first screen, a command after a colon, or a line for the prompt. */
 import type { CommandId, Commands } from '../tutor/commands/commands.ts';
-import type { Session } from '../tutor/session.ts';
 import { commandOnOffer } from '../tutor/step.ts';
 import { plainTexts } from '../tutor/text/plain.ts';
-import { readWord, wordsOn } from '../tutor/words.ts';
+import type { Tutor } from '../tutor/tutor.ts';
+import { readWord, wordsOf } from '../tutor/words.ts';
 import type { ClusterAnnouncer } from './plain-cluster.ts';
 import type { News } from './plain-news.ts';
 import { numberedRows, skillLines } from './plain-screen.ts';
@@ -27,39 +27,39 @@ const homeKeys = new Map(
   }),
 );
 
-export function handleLine(line: string, session: Session, view: PlainView): void {
-  const { shell } = session;
+export function handleLine(line: string, tutor: Tutor, view: PlainView): void {
+  const { shell } = tutor;
   if (line.trim() === '') view.news.forget('action');
-  if (!shell) atHome(line.trim(), session, view);
-  else if (line.startsWith(':')) afterColon(line, session, view);
+  if (!shell) atHome(line.trim(), tutor, view);
+  else if (line.startsWith(':')) afterColon(line, tutor, view);
   else shell.submit(line);
   // The screen shows the speed in its first row.
   if (shell && readWord(line.replace(/^:/, ''))?.word.command === 'speed') view.cluster.clock();
 }
 
 /** The commands that this view carries out in its own way. */
-export function plainCommands(session: () => Session, { cluster, say }: PlainView): Partial<Commands> {
-  const words = () => plainTexts[session().state.language];
+export function plainCommands(tutor: () => Tutor, { cluster, say }: PlainView): Partial<Commands> {
+  const words = () => plainTexts[tutor().state.language];
   const needsScreen = () => say(words().needsScreen);
   return {
     map: () => cluster.describe(true),
-    xray: (_how, name) => cluster.xray(name || (session().run?.component() ?? '')),
+    xray: (_how, name) => cluster.xray(name || (tutor().run?.component() ?? '')),
     trace: (_how, word) => cluster.trace(word),
     timeline: cluster.marks,
-    skills: () => say(...skillLines(session().scene())),
+    skills: () => say(...skillLines(tutor().model())),
     pause() {
-      session().cluster.setPaused(!session().cluster.clock().isPaused);
+      tutor().cluster.setPaused(!tutor().cluster.clock().isPaused);
       cluster.clock();
     },
-    faults: () => session().shell?.submit('fault list'),
+    faults: () => tutor().shell?.submit('fault list'),
     sandboxMenu: needsScreen,
     copy: needsScreen,
     filter: needsScreen,
     mouse: needsScreen,
     zoom: needsScreen,
     help() {
-      const { screen, state, text } = session().scene();
-      const entries = wordsOn(screen)
+      const { policy, state, text } = tutor().model();
+      const entries = wordsOf(policy)
         .filter(({ command }) => !['copy', 'filter', 'mouse', 'sandboxMenu', 'zoom'].includes(command))
         .map((word) => [
           `${word[state.language]} ${word.takes ? text.help.takes[word.takes] : ''}`.trim(),
@@ -69,40 +69,40 @@ export function plainCommands(session: () => Session, { cluster, say }: PlainVie
     },
     // A line cannot be put into this prompt, so Enter runs the command.
     takeCommand() {
-      const command = commandOnOffer(session().scene());
+      const command = commandOnOffer(tutor().model());
       if (command === undefined) return;
       say(`$ ${command}`);
-      session().shell?.submit(command);
+      tutor().shell?.submit(command);
     },
   };
 }
 
-function atHome(line: string, session: Session, { news }: PlainView): void {
-  const homeRow = numberedRows(session.scene())[Number(line) - 1];
+function atHome(line: string, tutor: Tutor, { news }: PlainView): void {
+  const homeRow = numberedRows(tutor.model())[Number(line) - 1];
   // After an unknown input, repeat the list of choices.
   if (homeRow === undefined && line !== 'b') news.forget();
   else news.forget('action');
-  if (homeRow !== undefined) session.move({ homeRow });
-  session.give(homeRow === undefined ? (homeKeys.get(line) ?? 'list') : 'choose');
+  if (homeRow !== undefined) tutor.move({ homeRow });
+  tutor.give(homeRow === undefined ? (homeKeys.get(line) ?? 'list') : 'choose');
 }
 
 /** These commands act at once, where the words would ask first. Every word also works after a colon. */
-function afterColon(line: string, session: Session, { cluster, news, say }: PlainView): void {
+function afterColon(line: string, tutor: Tutor, { cluster, news, say }: PlainView): void {
   const [name = '', ...rest] = line.slice(1).trim().split(/\s+/);
   const argument = rest.join(' ');
-  const { run, shell } = session;
+  const { run, shell } = tutor;
   const commands: Readonly<Record<string, () => void>> = {
-    next: () => session.give('nextStep'),
-    back: () => session.give('previousStep'),
+    next: () => tutor.give('nextStep'),
+    back: () => tutor.give('previousStep'),
     text: () => news.forget(),
     goals: () => news.forget('goal', 'detail'),
-    peek: () => (session.state.lesson?.solution.length ? session.give('solution') : run?.peek()),
+    peek: () => (tutor.state.lesson?.solution.length ? tutor.give('solution') : run?.peek()),
     restart() {
       news.forget();
-      session.restart();
+      tutor.restart();
     },
-    home: () => session.leave(),
-    lang: () => session.give('language'),
+    home: () => tutor.leave(),
+    lang: () => tutor.give('language'),
     cluster: () => cluster.describe(argument !== ''),
     changes: cluster.changes,
     quiet: cluster.toggleQuiet,
@@ -110,14 +110,14 @@ function afterColon(line: string, session: Session, { cluster, news, say }: Plai
     marks: cluster.marks,
     xray: () => cluster.xray(argument),
     why: () => shell?.submit(`why ${argument}`),
-    speed: () => argument !== '' && session.give('speed', ':speed', argument),
+    speed: () => argument !== '' && tutor.give('speed', ':speed', argument),
     rewind() {
-      session.give('rewind');
+      tutor.give('rewind');
       cluster.clock();
     },
   };
   const word = readWord(name)?.word;
   if (Object.hasOwn(commands, name)) commands[name]?.();
-  else if (word) session.give(word.command, `:${name}`, argument);
-  else say(plainTexts[session.state.language].unknown(line));
+  else if (word) tutor.give(word.command, `:${name}`, argument);
+  else say(plainTexts[tutor.state.language].unknown(line));
 }

@@ -1,14 +1,15 @@
 /** Remembers what the plain tutor has said, so that it says each thing once. */
-import type { TutorScene } from '../tutor/scene.ts';
+
 import type { Note } from '../tutor/shell/scrollback.ts';
 import { plainTexts } from '../tutor/text/plain.ts';
+import type { ViewModel } from '../tutor/view-model.ts';
 import { noteLines, remarksOn, type Statement, spoken, statementsOn } from './plain-screen.ts';
 
 export interface News {
   /** A note waits for the next call of `take`, so that it follows the text of its step. */
   add(note: Note): void;
   /** @param isAsked  the user has just entered a line. @returns the lines that are new since the last call */
-  take(scene: TutorScene, isAsked: boolean): string[];
+  take(model: ViewModel, isAsked: boolean): string[];
   /** Makes statements of these kinds new again; all of them without a kind. */
   forget(...kinds: readonly Statement['kind'][]): void;
 }
@@ -20,10 +21,10 @@ export function createNews(): News {
   const notes: Note[] = [];
   let remarked = { place: '', remarks: [] as readonly string[] };
 
-  const takenBack = (scene: TutorScene): string[] => {
-    const { language, lesson } = scene.state;
+  const takenBack = (model: ViewModel): string[] => {
+    const { language, lesson } = model.state;
     const before = remarked;
-    remarked = { place: `${language} ${lesson?.id} ${lesson?.stepIndex}`, remarks: remarksOn(scene) };
+    remarked = { place: `${language} ${lesson?.id} ${lesson?.stepIndex}`, remarks: remarksOn(model) };
     if (before.place !== remarked.place) return [];
     return before.remarks
       .filter((remark) => !remarked.remarks.includes(remark))
@@ -38,13 +39,13 @@ export function createNews(): News {
 
   return {
     add: (note) => void notes.push(note),
-    take(scene, isAsked) {
-      const [above, pinned] = statementsOn(scene);
+    take(model, isAsked) {
+      const [above, pinned] = statementsOn(model);
       if (isAsked) unasked.clear();
       const keys = new Set([...known.map(({ key }) => key), ...unasked]);
       const isNew = ({ key }: Statement) => !keys.has(key);
       const all = [...above, ...pinned];
-      const noted = [...takenBack(scene), ...notes.splice(0).flatMap(noteLines)];
+      const noted = [...takenBack(model), ...notes.splice(0).flatMap(noteLines)];
       const isWorthSaying = (each: Statement) => isNew(each) && each.kind !== 'picture' && each.kind !== 'detail';
       if (!isAsked && noted.length === 0 && !all.some(isWorthSaying)) return [];
       known = all;

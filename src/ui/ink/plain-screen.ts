@@ -6,12 +6,12 @@ import { type HomeChoice, homeChoices, progressIn } from '../tutor/lessons/home-
 import { positionOf, successOf } from '../tutor/lessons/to-do.ts';
 import { literal } from '../tutor/notes.ts';
 import { describePicture } from '../tutor/pictures/describe-picture.ts';
-import type { TutorScene } from '../tutor/scene.ts';
 import type { Note } from '../tutor/shell/scrollback.ts';
 import { adviceFor, describeState, skillMapOn } from '../tutor/skills/skill-map.ts';
 import type { GoalView } from '../tutor/task-view.ts';
 import { plainTexts } from '../tutor/text/plain.ts';
 import type { LessonView } from '../tutor/view.ts';
+import type { ViewModel } from '../tutor/view-model.ts';
 import { composeMarkdown } from './parts/markdown.ts';
 import { createTheme } from './theme.ts';
 import { splitQuestion } from './work/pages.ts';
@@ -41,20 +41,20 @@ export function noteLines({ markdown, output = [] }: Note): string[] {
 }
 
 /** @returns the remarks that stand on the screen until their cause is gone, Markdown */
-export function remarksOn({ lesson }: TutorScene): string[] {
+export function remarksOn({ lesson }: ViewModel): string[] {
   return lesson ? [...lesson.remarks, ...reasonsOf(lesson)] : [];
 }
 
 /** @returns what stands above the shell's output, and what is pinned below it */
-export function statementsOn(scene: TutorScene): readonly [above: Statement[], pinned: Statement[]] {
-  const { lesson, screen, state, terminal, text } = scene;
+export function statementsOn(model: ViewModel): readonly [above: Statement[], pinned: Statement[]] {
+  const { lesson, screen, state, terminal, text } = model;
   const place = `${state.language} ${screen} ${lesson?.id} ${lesson?.stepIndex}`;
   const statements = (kind: Statement['kind'], lines: readonly string[], scope = place) =>
     lines.map((line) => ({ kind, line, key: `${scope} ${line.replace(/\d+ s\b/g, '')}` }));
   const words = plainTexts[state.language];
   if (!terminal)
-    return [statements('text', [text.home.sentence, words.intro], ''), statements('action', choiceLines(scene))];
-  const themed = { ...scene, theme: plainTheme };
+    return [statements('text', [text.home.sentence, words.intro], ''), statements('action', choiceLines(model))];
+  const themed = { ...model, theme: plainTheme };
   const action = pinnedRows(themed, unwrapped)
     .slice(-1)
     .map((row) => row.text.replace(' ▸ ', ': '));
@@ -64,25 +64,25 @@ export function statementsOn(scene: TutorScene): readonly [above: Statement[], p
     const cluster: Statement = {
       kind: 'text',
       key: place,
-      line: describeCluster(scene.cluster.cluster(), text, false).join(' '),
+      line: describeCluster(model.cluster.cluster(), text, false).join(' '),
     };
     return [
       [...statements('text', spoken(text.home.sandboxAbout)), ...greeting, cluster],
       statements('action', action),
     ];
   }
-  const picture = lesson.hasPicture ? describePicture(scene.cluster.picture(state.language)) : [];
+  const picture = lesson.hasPicture ? describePicture(model.cluster.picture(state.language)) : [];
   const success = successOf(themed);
   return [
     [
       ...greeting,
-      ...statements('text', stepLines(lesson, scene)),
+      ...statements('text', stepLines(lesson, model)),
       ...statements('picture', picture, `${state.language} ${lesson.id}`),
     ],
     [
       ...lesson.goals.flatMap((goal) => [
-        ...statements('goal', goalLines(goal, scene)),
-        ...statements('detail', detailLines(goal, scene), `${place} ${goal.text}`),
+        ...statements('goal', goalLines(goal, model)),
+        ...statements('detail', detailLines(goal, model), `${place} ${goal.text}`),
       ]),
       ...statements('goal', reasonsOf(lesson, text.lesson.shortCut).flatMap(spoken)),
       ...statements(
@@ -90,15 +90,15 @@ export function statementsOn(scene: TutorScene): readonly [above: Statement[], p
         success ? spoken(`${success}.`) : [],
         `${state.language} ${lesson.id} ${lesson.isSolved || place}`,
       ),
-      ...statements('text', taskLines(lesson, scene)),
+      ...statements('text', taskLines(lesson, model)),
       ...statements('action', action),
     ],
   ];
 }
 
 /** @returns the rows of the list that a number chooses; the exam and the sandbox have their own command and letter */
-export function numberedRows(scene: TutorScene): number[] {
-  return homeChoices(scene).flatMap((choice, row) => (isNumbered(choice) ? [row] : []));
+export function numberedRows(model: ViewModel): number[] {
+  return homeChoices(model).flatMap((choice, row) => (isNumbered(choice) ? [row] : []));
 }
 
 function isNumbered(choice: HomeChoice): boolean {
@@ -106,13 +106,13 @@ function isNumbered(choice: HomeChoice): boolean {
 }
 
 /** @returns the map of skills in sentences, the weakest first */
-export function skillLines(scene: TutorScene): string[] {
-  const { skills: words } = scene.text;
-  const { areas, exams, weakest } = skillMapOn(scene);
+export function skillLines(model: ViewModel): string[] {
+  const { skills: words } = model.text;
+  const { areas, exams, weakest } = skillMapOn(model);
   return [
     ...weakest.map(
       (skill) =>
-        `${skill.title}, ${describeState(skill, scene.text)}. ${words.weakest}: ${sentence(adviceFor(skill, scene.text))}`,
+        `${skill.title}, ${describeState(skill, model.text)}. ${words.weakest}: ${sentence(adviceFor(skill, model.text))}`,
     ),
     ...exams.map(({ all, name, solid }) => `${name}: ${words.solid(solid, all)}.`),
     ...areas.map(
@@ -122,15 +122,15 @@ export function skillLines(scene: TutorScene): string[] {
   ];
 }
 
-function choiceLines(scene: TutorScene): string[] {
-  const { home, learning } = scene.text;
-  const lines = homeChoices(scene)
+function choiceLines(model: ViewModel): string[] {
+  const { home, learning } = model.text;
+  const lines = homeChoices(model)
     .filter(isNumbered)
     .map((choice) => {
       if (choice.kind === 'path')
         return `${learning.arrangements[choice.path]}: ${home.done(progressIn(choice.lessons).done, choice.lessons.length)}.`;
       if (choice.kind !== 'lesson')
-        return sentence(describeChoice(choice, scene.text).slice(0, 2).filter(Boolean).join(': '));
+        return sentence(describeChoice(choice, model.text).slice(0, 2).filter(Boolean).join(': '));
       const { title, subject, minutes, standing, isNext } = choice.lesson;
       const facts = [subject, home.minutes(minutes), isNext ? home.startHere : learning.standing[standing]];
       return `${sentence(title)} ${sentence(facts.filter(Boolean).join(', '))}`;
@@ -138,10 +138,10 @@ function choiceLines(scene: TutorScene): string[] {
   return lines.map((line, index) => `${index + 1}. ${line}`);
 }
 
-function stepLines(lesson: LessonView, scene: TutorScene): string[] {
-  const { glossary } = scene.text;
+function stepLines(lesson: LessonView, model: ViewModel): string[] {
+  const { glossary } = model.text;
   const { newTerms = [], question, stepIndex, subject, text, title } = lesson;
-  const heading = [title, positionOf(scene)?.label].filter(Boolean).join(', ');
+  const heading = [title, positionOf(model)?.label].filter(Boolean).join(', ');
   return [
     stepIndex > 0 || subject === '' ? `${heading}.` : `${heading}. ${sentence(subject)}`,
     ...spoken(question ? splitQuestion(text)[0] : text),
@@ -149,13 +149,13 @@ function stepLines(lesson: LessonView, scene: TutorScene): string[] {
   ];
 }
 
-function goalLines({ comesInSeconds, state, text: goal }: GoalView, scene: TutorScene): string[] {
-  const { lesson } = scene.text;
+function goalLines({ comesInSeconds, state, text: goal }: GoalView, model: ViewModel): string[] {
+  const { lesson } = model.text;
   const status = comesInSeconds === undefined ? lesson.goal[state] : lesson.comes(comesInSeconds);
-  return spoken(plainTexts[scene.state.language].goal(status, goal));
+  return spoken(plainTexts[model.state.language].goal(status, goal));
 }
 
-function detailLines({ comesInSeconds, detail, reason, state }: GoalView, { text }: TutorScene): string[] {
+function detailLines({ comesInSeconds, detail, reason, state }: GoalView, { text }: ViewModel): string[] {
   const isShown = state === 'open' && comesInSeconds === undefined && reason === undefined && detail !== '';
   return isShown ? [`${text.lesson.now} ${sentence(detail)}`] : [];
 }
@@ -167,7 +167,7 @@ function reasonsOf({ goals, shortCut }: LessonView, advice = ''): string[] {
 }
 
 /** The question, or the sentence to keep. */
-function taskLines(lesson: LessonView, { state, text: { learning } }: TutorScene): string[] {
+function taskLines(lesson: LessonView, { state, text: { learning } }: ViewModel): string[] {
   const words = plainTexts[state.language];
   const { hasMore, isFinished, keep, question, stepAfterRepair } = lesson;
   if (isFinished) return [...(keep === '' ? [] : spoken(words.keep(keep))), ...(hasMore ? [words.hasMore] : [])];

@@ -1,5 +1,5 @@
 /**
- * The tutor as plain lines of text, for screen readers and terminals without cursor positioning. It is a second view of the same session: it says
+ * The tutor as plain lines of text, for screen readers and terminals without cursor positioning. It is a second view of the same `Tutor`: it says
  * what the screen shows, but only appends lines and never redraws them.
  */
 import { loadLazyFiles } from '../../platform/lazy-files.ts';
@@ -9,8 +9,8 @@ import { neutralise } from '../tutor/line.ts';
 import { openFirstScreen, startClock } from '../tutor/main-loop.ts';
 import type { TutorOptions } from '../tutor/options.ts';
 import { type Remote, until } from '../tutor/remote.ts';
-import { createSession, type Session } from '../tutor/session.ts';
-import { remoteOf } from '../tutor/session-remote.ts';
+import { createTutor, type Tutor } from '../tutor/tutor.ts';
+import { remoteOf } from '../tutor/tutor-remote.ts';
 import { bugStatus } from './bug-report.ts';
 import { windowLines } from './parts/window.ts';
 import { createClusterAnnouncer } from './plain-cluster.ts';
@@ -27,16 +27,16 @@ export async function startPlainTutor(options: Omit<TutorOptions, 'onQuit'>): Pr
   let isInLine = false;
   /** The way to stop the running command is said once. */
   let isWayOutSaid = false;
-  const isBusy = () => session.scene().isLoading || session.shell?.terminal.isBusy === true;
+  const isBusy = () => tutor.model().isLoading || tutor.shell?.terminal.isBusy === true;
 
   const conversation = await options.platform.openConversation({
     onLine(line) {
       if (!isWorking) isInLine = false;
       work = work.then(() => loadLazyFiles());
-      void inTurn(() => handleLine(line, session, view));
+      void inTurn(() => handleLine(line, tutor, view));
     },
     onInterrupt() {
-      const { shell } = session;
+      const { shell } = tutor;
       if (shell?.terminal.isBusy) shell.interrupt();
       else if (shell && !shellPrompt.test(shell.terminal.prompt)) void inTurn(() => shell.cancelInput());
       else conversation.end();
@@ -45,7 +45,7 @@ export async function startPlainTutor(options: Omit<TutorOptions, 'onQuit'>): Pr
       stopClock();
       options.platform.program.exit(0);
     },
-    complete: async (line) => session.shell?.complete(line, line.length) ?? { from: line.length, candidates: [] },
+    complete: async (line) => tutor.shell?.complete(line, line.length) ?? { from: line.length, candidates: [] },
   });
   const write = (output: string) => {
     conversation.write(neutralise(output, true));
@@ -55,19 +55,19 @@ export async function startPlainTutor(options: Omit<TutorOptions, 'onQuit'>): Pr
     if (lines.length > 0) write(`${isInLine ? '\n' : ''}${neutralise(lines.join('\n'))}\n`);
   };
   const ask = () => {
-    conversation.ask(neutralise(session.shell?.terminal.prompt ?? '> '));
+    conversation.ask(neutralise(tutor.shell?.terminal.prompt ?? '> '));
     isInLine = true;
   };
 
-  const view = { say, news: createNews(), cluster: createClusterAnnouncer(() => session, say) };
-  const session: Session = createSession(
+  const view = { say, news: createNews(), cluster: createClusterAnnouncer(() => tutor, say) };
+  const tutor: Tutor = createTutor(
     { ...options, onQuit: () => conversation.end() },
     {
       pages: () => [0],
       echo: (output) => (typeof output === 'string' ? write(output) : view.news.add(output)),
-      commands: plainCommands(() => session, view),
+      commands: plainCommands(() => tutor, view),
       onChange() {
-        const wayOut = isWorking && !isWayOutSaid && session.shell?.terminal.isWaiting && wayOutOf(session.scene());
+        const wayOut = isWorking && !isWayOutSaid && tutor.shell?.terminal.isWaiting && wayOutOf(tutor.model());
         if (wayOut) {
           isWayOutSaid = true;
           say(...spoken(wayOut.markdown));
@@ -82,14 +82,14 @@ export async function startPlainTutor(options: Omit<TutorOptions, 'onQuit'>): Pr
 
   /** A message or a reference window is said once, and then closed. */
   const newLines = (isAsked: boolean): string[] => {
-    session.refresh();
-    const scene = session.scene();
-    const { state, window } = scene;
-    const reference = window ? windowLines({ ...scene, theme: plainTheme, state: { ...state, width: unwrapped } }) : [];
-    if (state.message !== '') session.send({ type: 'say', message: '' });
-    if (window) session.send({ type: 'window.close' });
+    tutor.refresh();
+    const model = tutor.model();
+    const { state, window } = model;
+    const reference = window ? windowLines({ ...model, theme: plainTheme, state: { ...state, width: unwrapped } }) : [];
+    if (state.message !== '') tutor.send({ type: 'say', message: '' });
+    if (window) tutor.send({ type: 'window.close' });
     const message = state.message === '' ? [] : [state.message.replaceAll('`', '')];
-    return [...message, ...reference, ...view.news.take(session.scene(), isAsked)];
+    return [...message, ...reference, ...view.news.take(tutor.model(), isAsked)];
   };
 
   const inTurn = (action: () => unknown) => {
@@ -99,7 +99,7 @@ export async function startPlainTutor(options: Omit<TutorOptions, 'onQuit'>): Pr
         isWayOutSaid = false;
         const acting = action();
         if (acting instanceof Promise) await acting;
-        if (session.scene().isLoading) say(...spoken(session.state.sticky));
+        if (tutor.model().isLoading) say(...spoken(tutor.state.sticky));
         await until(() => !isBusy());
         view.cluster.meet();
         say(...newLines(true));
@@ -112,17 +112,17 @@ export async function startPlainTutor(options: Omit<TutorOptions, 'onQuit'>): Pr
   };
 
   options.platform.program.onExit((status) => {
-    if (status !== bugStatus) session.keepAtExit();
+    if (status !== bugStatus) tutor.keepAtExit();
   });
-  const remote = remoteOf(session);
-  void inTurn(() => openFirstScreen(session));
-  const stopClock = startClock(session);
+  const remote = remoteOf(tutor);
+  void inTurn(() => openFirstScreen(tutor));
+  const stopClock = startClock(tutor);
   return {
     ...remote,
-    open: (id) => inTurn(() => session.state.lesson?.id !== id && session.begin(id)),
+    open: (id) => inTurn(() => tutor.state.lesson?.id !== id && tutor.begin(id)),
     turn(direction) {
       remote.turn(direction);
-      session.view.onChange();
+      tutor.view.onChange();
     },
   };
 }

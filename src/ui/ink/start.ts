@@ -8,8 +8,8 @@ import { until } from '../tutor/remote.ts';
 import { bugReporter, bugStatus } from './bug-report.ts';
 import type { Painter } from './mount.tsx';
 import { plainFrame } from './plain-frame.ts';
+import type { TerminalApp } from './terminal-app.ts';
 import type { Theme } from './theme.ts';
-import type { Tutor } from './tutor.ts';
 
 export interface StartOptions {
   readonly platform: Platform;
@@ -28,13 +28,13 @@ export interface StartOptions {
 }
 
 /** Resolves when the tutor runs. When the user quits, it restores the terminal and exits the program. */
-export async function startTutor({ platform, outside, ...options }: StartOptions): Promise<Tutor> {
+export async function startTutor({ platform, outside, ...options }: StartOptions): Promise<TerminalApp> {
   const { program } = platform;
-  let tutor: Tutor | undefined;
+  let app: TerminalApp | undefined;
   let leave = () => {};
   const fail = (error: unknown) => {
     leave();
-    bugReporter(program, () => tutor?.session.cluster.repro)(error);
+    bugReporter(program, () => app?.tutor.cluster.repro)(error);
   };
   program.onBug(fail);
 
@@ -50,29 +50,29 @@ export async function startTutor({ platform, outside, ...options }: StartOptions
     const {
       crashes: [crash],
       repro,
-    } = created.session.cluster;
+    } = created.tutor.cluster;
     if (crash) program.complain(crashText(crash, repro));
     program.exit(status);
   };
 
-  const [{ createTutor }, { mountApp }, settings] = await Promise.all([
-    import('./tutor.ts'),
+  const [{ createTerminalApp }, { mountApp }, settings] = await Promise.all([
+    import('./terminal-app.ts'),
     import('./mount.tsx'),
     options.setUp(),
   ]);
-  const created = createTutor({ ...settings, onQuit: end, onBug: fail }, options.theme);
-  const { session } = created;
-  tutor = created;
+  const created = createTerminalApp({ ...settings, onQuit: end, onBug: fail }, options.theme);
+  const { tutor } = created;
+  app = created;
   program.onExit((status) => {
-    if (status !== bugStatus) session.keepAtExit();
+    if (status !== bugStatus) tutor.keepAtExit();
   });
   if (outside) {
     outside.handOver = (action) => device.handOver(action);
-    outside.tell = (problem, command) => session.say(session.text().outsideEditor[problem](command));
+    outside.tell = (problem, command) => tutor.say(tutor.text().outsideEditor[problem](command));
   }
   const endMs = performance.now() + (options.lessonWaitMs ?? 0);
-  await until(() => !session.scene().isLoading || performance.now() >= endMs);
-  session.set({ width: device.width, height: device.height });
+  await until(() => !tutor.model().isLoading || performance.now() >= endMs);
+  tutor.set({ width: device.width, height: device.height });
   painter = mountApp(device, created, fail);
   created.start(device, painter.redraw);
   return created;

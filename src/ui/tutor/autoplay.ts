@@ -1,7 +1,7 @@
 /** Plays a lesson by itself, typing at the prompt as a learner would; the user may type too. */
 import { isSlowly } from '../../lessons/texts/slowly.ts';
-import type { Session } from './session.ts';
 import { isLastPage, isUnanswered } from './step.ts';
+import type { Tutor } from './tutor.ts';
 
 const tickMs = 60;
 /** Time to read a text, in ticks per character, with a minimum and a maximum. */
@@ -9,7 +9,7 @@ const ticksPerCharacter = 0.25;
 const minTicks = 30;
 const maxTicks = 250;
 
-export function autoplay(session: Session): void {
+export function autoplay(tutor: Tutor): void {
   let place = '';
   let stepIndex = -1;
   let wait = 0;
@@ -18,7 +18,7 @@ export function autoplay(session: Session): void {
   let commands: readonly string[] = [];
   const typed = new Set<string>();
   setInterval(() => {
-    const { run, shell, state } = session;
+    const { run, shell, state } = tutor;
     const { lesson, reading } = state;
     if (!lesson || !run || !shell) return;
     if (place !== `${lesson.stepIndex} ${reading.page}`) {
@@ -33,7 +33,7 @@ export function autoplay(session: Session): void {
       );
     }
     if (state.isSlowly || wait-- > 0 || shell.terminal.isBusy) return;
-    if (!isLastPage(state)) return session.give('next');
+    if (!isLastPage(state)) return tutor.give('next');
     // Once the evidence has been printed, answer without running more commands.
     if (isUnanswered(lesson) && lesson.question?.seen) commands = [];
     const [next] = commands;
@@ -46,12 +46,12 @@ export function autoplay(session: Session): void {
     if (key === 'enter') shell.press('enter', '');
     else if (key !== undefined) shell.press(key === ' ' ? 'space' : key, key);
     else if (isUnanswered(lesson))
-      session.give(
+      tutor.give(
         'answer',
         String((lesson.question?.options.findIndex(({ id }) => id === run.autoplay.answer) ?? 0) + 1),
       );
-    else if (lesson.isStepDone && !lesson.isFinished) session.give('nextStep');
+    else if (lesson.isStepDone && !lesson.isFinished) tutor.give('nextStep');
     if (key === 'enter' || key === undefined) wait = minTicks;
-    session.view.onChange();
+    tutor.view.onChange();
   }, tickMs);
 }

@@ -1,16 +1,15 @@
 /** Prints each note on a lesson once, and takes back those whose cause is gone. */
 import { cureNote, isTakenBack, notesOn } from './notes.ts';
-import type { Session } from './session.ts';
 import type { ShellPane } from './shell/shell-pane.ts';
+import type { Tutor } from './tutor.ts';
 
 /** @returns a function to call whenever the lesson has changed */
-export function createLessonAnnouncer(session: Session): () => void {
+export function createLessonAnnouncer(tutor: Tutor): () => void {
   const announcedIn = new WeakMap<ShellPane, Set<string>>();
   return () => {
-    const { run, shell } = session;
-    const { lesson, screen, text } = session.scene();
-    // An audience hears these things from the speaker.
-    if (!run || !shell || !lesson || screen === 'talk') return;
+    const { run, shell } = tutor;
+    const { lesson, policy, text } = tutor.model();
+    if (!run || !shell || !lesson || !policy.hasNotes) return;
     const announced = announcedIn.get(shell) ?? new Set();
     announcedIn.set(shell, announced);
     const notes = notesOn(lesson, text);
@@ -28,8 +27,8 @@ export function createLessonAnnouncer(session: Session): () => void {
     if (!lesson.isSolved || announced.has('cure')) return;
     announced.add('cure');
     run
-      .cure(session.state.language)
+      .cure(tutor.state.language)
       .then((cure) => cure && announced.has('cure') && shell.tell(cureNote(cure, text)))
-      .catch(session.options.onBug);
+      .catch(tutor.options.onBug);
   };
 }

@@ -2,7 +2,7 @@
  * The tutor as a statechart, with five regions: the screen, the overlay above it, the reference window above both, whether something is loading, and
  * the input, which takes commands. In a lesson, the state of the step says what Enter does; views name that in the line above the prompt.
  *
- * The machine is pure. It emits the effects on a lesson, a cluster or a shell, and the session carries them out and reports what changed.
+ * The machine is pure. It emits the effects on a lesson, a cluster or a shell, and `Tutor` carries them out and reports what changed.
  */
 import { castDraft, type Draft, produce } from 'immer';
 import { assign, emit, enqueueActions, type SnapshotFrom, setup, stateIn } from 'xstate';
@@ -10,6 +10,7 @@ import type { TraceTop } from './cluster/trace-scroll.ts';
 import type { CommandId } from './commands/commands.ts';
 import { decide } from './decisions/decide.ts';
 import { effect } from './decisions/outcome.ts';
+import { policyOf } from './policy.ts';
 import {
   beginning,
   type Overlay,
@@ -76,7 +77,7 @@ export type TutorEvent =
   | { readonly type: 'window.close' }
   | { readonly type: 'document.change'; readonly document: TextDocument };
 
-/** Asks the session to carry out a command of `commands/`, or of the view. */
+/** Asks `Tutor` to carry out a command of `commands/`, or of the view. */
 export interface EffectEvent {
   readonly type: 'effect';
   readonly effect: CommandId;
@@ -386,8 +387,10 @@ export const tutorMachine = tutor.createMachine({
           actions: enqueueActions(({ check, context: state, enqueue, event: { argument, command, how } }) => {
             const isConfirmed = state.asking === command;
             enqueue(change<'command'>((draft) => Object.assign(draft, { asking: undefined, isConfirmed })));
+            const screen = SCREENS.find((screen) => check(stateIn({ screen }))) ?? 'welcome';
             const outcomes = decide(command, argument, {
-              screen: SCREENS.find((screen) => check(stateIn({ screen }))) ?? 'welcome',
+              screen,
+              policy: policyOf(screen, state.lesson),
               isImprovising: check(stateIn({ screen: { talk: 'improvising' } })),
               overlay: state.overlays.at(-1),
               window: WINDOWS.find((window) => check(stateIn({ window }))),

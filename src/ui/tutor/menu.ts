@@ -2,7 +2,7 @@
 
 import { formatTime } from './format-time.ts';
 import { holds } from './matching.ts';
-import type { TutorScene } from './scene.ts';
+import type { ViewModel } from './view-model.ts';
 
 export type MenuKind = 'faults' | 'sandbox';
 
@@ -30,13 +30,13 @@ export interface MenuRow {
 
 export const clusterNames = ['single', 'small', 'ha', 'big', 'lab', 'bare', 'cloud', 'pair'] as const;
 
-export function menuRows(scene: TutorScene): readonly MenuRow[] {
-  const { filters } = scene.state.find;
-  const rows = scene.state.menu.kind === 'faults' ? faultRows(scene) : sandboxRows(scene);
+export function menuRows(model: ViewModel): readonly MenuRow[] {
+  const { filters } = model.state.find;
+  const rows = model.state.menu.kind === 'faults' ? faultRows(model) : sandboxRows(model);
   return rows.filter(({ label, about }) => holds(`${label} ${about}`, filters.menu ?? ''));
 }
 
-function faultRows({ state, text, cluster }: TutorScene): readonly MenuRow[] {
+function faultRows({ state, text, cluster }: ViewModel): readonly MenuRow[] {
   const { path } = state.menu;
   const { asks, words } = cluster.faults.next(path);
   if (path.length > 0) return words.map((word) => ({ label: word, about: '', choice: { kind: 'word', word } }));
@@ -59,7 +59,7 @@ function faultRows({ state, text, cluster }: TutorScene): readonly MenuRow[] {
   ];
 }
 
-function sandboxRows({ text, cluster, savedMoments }: TutorScene): readonly MenuRow[] {
+function sandboxRows({ text, cluster, savedMoments }: ViewModel): readonly MenuRow[] {
   const { sandbox } = text;
   const time = formatTime(cluster.clock().atUs, false);
   return [

@@ -7,14 +7,14 @@ import type { World } from '../../sim/cluster/world.ts';
 import type { Commands } from './commands/commands.ts';
 import type { ExamRun } from './exam/exam-state.ts';
 import type { Talk } from './present/talk.ts';
-import type { TutorScene } from './scene.ts';
-import type { Coach, Session } from './session.ts';
 import type { Note } from './shell/scrollback.ts';
 import type { Language } from './text/language.ts';
+import type { Coach, Tutor } from './tutor.ts';
 import type { ClusterProvider, LessonProvider } from './view.ts';
+import type { ViewModel } from './view-model.ts';
 
 export interface TutorOptions {
-  readonly createCoach?: (session: Session) => Coach;
+  readonly createCoach?: (tutor: Tutor) => Coach;
   readonly platform: TutorPlatform;
   readonly language: Language;
   /** Called when the user switches the language. */
@@ -54,9 +54,9 @@ export interface TutorOptions {
 
 export interface ViewPort {
   /** Splits the step or the exam's task into pages that fit. @returns for each page, how many commands stand on it and before it */
-  pages(scene: TutorScene): readonly number[];
+  pages(model: ViewModel): readonly number[];
   /** @returns the height of the output's pane, and how many rows of the last command's output are above it unless it is scrolled */
-  readonly overflow?: (scene: TutorScene) => { readonly height: number; readonly above: number };
+  readonly overflow?: (model: ViewModel) => { readonly height: number; readonly above: number };
   /** Called when the cluster or the shell has changed; the view sends `frame` when it is ready to draw. */
   onChange(): void;
   /** Called when a long operation is done. */
@@ -66,7 +66,7 @@ export interface ViewPort {
   /** @returns a cluster for the first screen, instead of the sandbox's */
   readonly welcomeCluster?: () => ClusterProvider;
   /** @returns true if the view shows nothing of the cluster now, which then stands still */
-  readonly hidesCluster?: (scene: TutorScene) => boolean;
+  readonly hidesCluster?: (model: ViewModel) => boolean;
   /** Whether it can show the tutor's own editor. */
   readonly hasEditor?: boolean;
   /** Commands that this view carries out in its own way. */

@@ -1,4 +1,4 @@
-/** The context of the tutor's machine: plain, frozen data. Which screen is open is the machine's state; the cluster and the shell are in the session. */
+/** The context of the tutor's machine: plain, frozen data. Which screen is open is the machine's state; the cluster and the shell are in `Tutor`. */
 import { type ExamPlan, USUAL_TASKS } from '../../lessons/exam/plan.ts';
 import type { TraceTop } from './cluster/trace-scroll.ts';
 import type { FindState } from './find.ts';

@@ -1,9 +1,9 @@
 /** What is left to do at a step. The machine's guards and the views ask the same questions. */
 import { isSlowly } from '../../lessons/texts/slowly.ts';
 import { placeOf, wayTo } from './coach/place.ts';
-import type { TutorScene } from './scene.ts';
 import type { TutorState } from './state.ts';
 import type { LessonView } from './view.ts';
+import type { ViewModel } from './view-model.ts';
 
 type AtStep = Pick<TutorState, 'lesson' | 'reading'>;
 
@@ -62,7 +62,7 @@ export function needsOnlyTime(lesson: LessonView | undefined): boolean {
 }
 
 /** @returns the command that Enter offers: the step's next one or the way to its machine, or in the sandbox a first one until the user has run any */
-export function commandOnOffer({ cluster, lesson, screen, state, terminal }: TutorScene): string | undefined {
+export function commandOnOffer({ cluster, lesson, screen, state, terminal }: ViewModel): string | undefined {
   if (screen === 'lesson') {
     const index = dueCommand(state) ?? -1;
     const command = lesson?.commands[index];

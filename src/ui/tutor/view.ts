@@ -144,7 +144,7 @@ export interface LessonView extends StepView {
 }
 
 /** The laptop's shell. Output arrives in pieces, and simulated time passes while a command runs. */
-export interface ShellSession {
+export interface TutorShell {
   /** A command to begin with, other than `kubectl get nodes`. */
   readonly firstCommand?: string;
   /** What its saved cluster could not carry over. The status line has no room for a long list. */
@@ -281,7 +281,7 @@ export interface ClusterProvider {
   inspect(id: string, tab?: TabId): Inspection | undefined;
   /** Ids of all subjects of the same kind as `like`, or of all subjects that the X-ray can open. */
   subjects(like?: string): readonly string[];
-  shell(): ShellSession;
+  shell(): TutorShell;
   /** Lets `elapsedMs` of real time pass at the clock's speed, working for at most `budgetMs`. */
   pass(elapsedMs: number, budgetMs: number): void;
   setPaused(isPaused: boolean): void;

@@ -1,58 +1,52 @@
 /** The tutor's words at the prompt. Both names always work, with or without accents. */
 import type { CommandId } from './commands/commands.ts';
-import type { Screen } from './machine.ts';
 import { plainLetters } from './matching.ts';
 import type { Language } from './text/language.ts';
 
 export interface Word extends Readonly<Record<Language, string>> {
   readonly command: CommandId;
-  readonly screens: readonly Screen[];
   /** What may follow it. A line with more words belongs to the shell, which has its own `trace` and `help`. */
   readonly takes?: 'name' | 'number' | 'term' | 'text';
 }
 
-const lesson: readonly Screen[] = ['lesson'];
-const cluster: readonly Screen[] = ['lesson', 'sandbox', 'talk'];
-const all: readonly Screen[] = [...cluster, 'exam'];
-
 export const words = [
-  { command: 'next', en: 'next', es: 'siguiente', screens: ['lesson', 'exam'] },
-  { command: 'back', en: 'back', es: 'atrás', screens: ['lesson', 'exam'] },
-  { command: 'hint', en: 'hint', es: 'pista', screens: lesson },
-  { command: 'solution', en: 'solution', es: 'solución', screens: lesson },
-  { command: 'goal', en: 'goal', es: 'objetivo', screens: lesson },
-  { command: 'more', en: 'more', es: 'más', screens: lesson },
-  { command: 'skip', en: 'skip', es: 'saltar', screens: lesson },
-  { command: 'study', en: 'study', es: 'estudiar', screens: lesson },
-  { command: 'undo', en: 'undo', es: 'deshacer', screens: ['lesson', 'sandbox'] },
-  { command: 'slowly', en: 'slowly', es: 'despacio', screens: cluster },
-  { command: 'map', en: 'map', es: 'mapa', screens: cluster },
-  { command: 'trace', en: 'trace', es: 'traza', screens: cluster },
-  { command: 'xray', en: 'xray', es: 'radiografía', screens: cluster, takes: 'name' },
-  { command: 'timeline', en: 'timeline', es: 'cronología', screens: cluster },
-  { command: 'pause', en: 'pause', es: 'pausa', screens: cluster },
-  { command: 'speed', en: 'speed', es: 'velocidad', screens: cluster, takes: 'number' },
-  { command: 'word', en: 'word', es: 'palabra', screens: cluster, takes: 'term' },
-  { command: 'faults', en: 'faults', es: 'averías', screens: ['sandbox', 'talk'] },
-  { command: 'sandboxMenu', en: 'menu', es: 'menú', screens: ['sandbox'] },
-  { command: 'attach', en: 'attach', es: 'conectar', screens: cluster },
-  { command: 'zoom', en: 'zoom', es: 'ampliar', screens: all },
-  { command: 'copy', en: 'copy', es: 'copiar', screens: all },
-  { command: 'filter', en: 'filter', es: 'filtrar', screens: all, takes: 'text' },
-  { command: 'mouse', en: 'mouse', es: 'ratón', screens: all },
-  { command: 'language', en: 'language', es: 'idioma', screens: all },
-  { command: 'restart', en: 'restart', es: 'reiniciar', screens: lesson },
-  { command: 'lessons', en: 'lessons', es: 'lecciones', screens: cluster },
-  { command: 'skills', en: 'skills', es: 'habilidades', screens: ['lesson', 'sandbox'] },
-  { command: 'help', en: 'help', es: 'ayuda', screens: all },
-  { command: 'quit', en: 'quit', es: 'salir', screens: all },
+  { command: 'next', en: 'next', es: 'siguiente' },
+  { command: 'back', en: 'back', es: 'atrás' },
+  { command: 'hint', en: 'hint', es: 'pista' },
+  { command: 'solution', en: 'solution', es: 'solución' },
+  { command: 'goal', en: 'goal', es: 'objetivo' },
+  { command: 'more', en: 'more', es: 'más' },
+  { command: 'skip', en: 'skip', es: 'saltar' },
+  { command: 'study', en: 'study', es: 'estudiar' },
+  { command: 'undo', en: 'undo', es: 'deshacer' },
+  { command: 'slowly', en: 'slowly', es: 'despacio' },
+  { command: 'map', en: 'map', es: 'mapa' },
+  { command: 'trace', en: 'trace', es: 'traza' },
+  { command: 'xray', en: 'xray', es: 'radiografía', takes: 'name' },
+  { command: 'timeline', en: 'timeline', es: 'cronología' },
+  { command: 'pause', en: 'pause', es: 'pausa' },
+  { command: 'speed', en: 'speed', es: 'velocidad', takes: 'number' },
+  { command: 'word', en: 'word', es: 'palabra', takes: 'term' },
+  { command: 'faults', en: 'faults', es: 'averías' },
+  { command: 'sandboxMenu', en: 'menu', es: 'menú' },
+  { command: 'attach', en: 'attach', es: 'conectar' },
+  { command: 'zoom', en: 'zoom', es: 'ampliar' },
+  { command: 'copy', en: 'copy', es: 'copiar' },
+  { command: 'filter', en: 'filter', es: 'filtrar', takes: 'text' },
+  { command: 'mouse', en: 'mouse', es: 'ratón' },
+  { command: 'language', en: 'language', es: 'idioma' },
+  { command: 'restart', en: 'restart', es: 'reiniciar' },
+  { command: 'lessons', en: 'lessons', es: 'lecciones' },
+  { command: 'skills', en: 'skills', es: 'habilidades' },
+  { command: 'help', en: 'help', es: 'ayuda' },
+  { command: 'quit', en: 'quit', es: 'salir' },
 ] as const satisfies readonly Word[];
 
 export type WordCommand = (typeof words)[number]['command'];
 export type KnownWord = Word & { readonly command: WordCommand };
 
-export function wordsOn(screen: Screen): readonly KnownWord[] {
-  return words.filter(({ screens }: Word) => screens.includes(screen));
+export function wordsOf(policy: { readonly words: readonly WordCommand[] }): readonly KnownWord[] {
+  return words.filter(({ command }) => policy.words.includes(command));
 }
 
 export function nameOf(command: WordCommand, language: Language): string {

@@ -21,39 +21,39 @@ async function openWith(files: Readonly<Record<string, string>>, opening: (folde
     mkdirSync(dirname(join(folder, path)), { recursive: true });
     writeFileSync(join(folder, path), name.endsWith('.gz') ? gunzipSync(saved) : saved);
   }
-  const tutor = await openTutor(1, 'en', opening(folder), { XDG_STATE_HOME: home });
+  const app = await openTutor(1, 'en', opening(folder), { XDG_STATE_HOME: home });
   onTestFinished(() => {
-    tutor.close();
+    app.close();
     rmSync(home, { recursive: true });
   });
-  return tutor;
+  return app;
 }
 
 test('saved progress continues at the same step', async () => {
-  const tutor = await openWith({ 'progress.json': 'progress.json' }, () => ({ lessonId: 'service-selector' }));
-  await tutor.sees('step 4 of 5');
+  const app = await openWith({ 'progress.json': 'progress.json' }, () => ({ lessonId: 'service-selector' }));
+  await app.sees('step 4 of 5');
 });
 
 test('Enter on the first screen continues an unfinished lesson at its step, with its answer', async () => {
   const files = { 'progress.json': 'progress.json', 'lessons/first-look.json': 'first-look.json.gz' };
-  const tutor = await openWith(files, () => ({}));
-  await tutor.sees('continue: Nobody home');
-  tutor.press('enter');
-  await tutor.sees('step 3 of 6');
-  expect(tutor.session.run?.arrival).toBe('back');
-  await tutor.run('back');
-  expect(tutor.screen()).toMatch(/[▸✓] \d {2}nobody asked for pods/);
+  const app = await openWith(files, () => ({}));
+  await app.sees('continue: Nobody home');
+  app.press('enter');
+  await app.sees('step 3 of 6');
+  expect(app.tutor.run?.arrival).toBe('back');
+  await app.run('back');
+  expect(app.screen()).toMatch(/[▸✓] \d {2}nobody asked for pods/);
 });
 
 test('an interrupted talk continues at its step, although the steps before have fewer commands now', async () => {
   const lessons = ['first-look'];
-  const tutor = await openWith({ 'talk.json': 'talk.json.gz', 'presentation.json': 'presentation.json' }, (folder) => ({
+  const app = await openWith({ 'talk.json': 'talk.json.gz', 'presentation.json': 'presentation.json' }, (folder) => ({
     lessonId: 'first-look',
     talk: { lessons, resumed: readTalk(nodeFiles, folder, lessons, 0) },
   }));
-  await expect.poll(() => tutor.session.presenter?.activity(), { timeout: 120_000 }).toBe('resting');
-  expect(tutor.session.state.lesson?.stepIndex).toBe(3);
-  expect(tutor.session.shell?.terminal.scrollback.lines.join('\n')).toContain('No resources found');
-  tutor.press(' ');
-  await tutor.sees('$ kubectl scale deployment web --replicas=3');
+  await expect.poll(() => app.tutor.presenter?.activity(), { timeout: 120_000 }).toBe('resting');
+  expect(app.tutor.state.lesson?.stepIndex).toBe(3);
+  expect(app.tutor.shell?.terminal.scrollback.lines.join('\n')).toContain('No resources found');
+  app.press(' ');
+  await app.sees('$ kubectl scale deployment web --replicas=3');
 });

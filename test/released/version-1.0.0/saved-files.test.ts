@@ -59,13 +59,13 @@ test('an unfinished sequence continues at its task, with its cluster', async () 
   mkdirSync(join(folder, 'lessons'), { recursive: true });
   writeFileSync(join(folder, 'progress.json'), saved('progress.json'));
   writeFileSync(join(folder, 'lessons/first-deployment.json'), saved('first-deployment.json.br'));
-  const tutor = await openTutor(1, 'en', { lessonId: 'first-deployment' }, { XDG_STATE_HOME: home });
+  const app = await openTutor(1, 'en', { lessonId: 'first-deployment' }, { XDG_STATE_HOME: home });
   onTestFinished(() => {
-    tutor.close();
+    app.close();
     rmSync(home, { recursive: true });
   });
-  await tutor.sees('Lunch rush');
-  expect(tutor.session.run?.arrival).toBe('back');
-  await tutor.run('kubectl get configmap mine -o name');
-  await tutor.sees('configmap/mine');
+  await app.sees('Lunch rush');
+  expect(app.tutor.run?.arrival).toBe('back');
+  await app.run('kubectl get configmap mine -o name');
+  await app.sees('configmap/mine');
 }, 60_000);

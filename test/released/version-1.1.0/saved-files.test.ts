@@ -42,26 +42,26 @@ async function openIncident(change = (file: string) => file) {
   mkdirSync(join(folder, 'lessons'), { recursive: true });
   writeFileSync(join(folder, 'progress.json'), saved('on-call-progress.json'));
   writeFileSync(join(folder, `lessons/${ID}.json`), change(saved(`${ID}.json.br`)));
-  const tutor = await openTutor(20, 'en', { lessonId: ID }, { XDG_STATE_HOME: home });
+  const app = await openTutor(20, 'en', { lessonId: ID }, { XDG_STATE_HOME: home });
   onTestFinished(() => {
-    tutor.close();
+    app.close();
     rmSync(home, { recursive: true });
   });
-  await expect.poll(() => tutor.session.run, { timeout: 180_000 }).toBeDefined();
-  return { tutor, folder };
+  await expect.poll(() => app.tutor.run, { timeout: 180_000 }).toBeDefined();
+  return { app, folder };
 }
 
 test('an unfinished incident continues, gets a version, and its repair is recorded with its hint', async () => {
-  const { tutor, folder } = await openIncident();
+  const { app, folder } = await openIncident();
   const read = (name: string) => JSON.parse(readFileSync(join(folder, name), 'utf8'));
-  expect(tutor.session.run).toMatchObject({ arrival: 'back', arrivalNotes: { lost: [], hasOldCluster: false } });
-  await tutor.run(
+  expect(app.tutor.run).toMatchObject({ arrival: 'back', arrivalNotes: { lost: [], hasOldCluster: false } });
+  await app.run(
     `tr a-z A-Z < notes.txt; kubectl get configmap on-call -o jsonpath='{.data.who}-{.metadata.namespace}'`,
   );
-  await tutor.sees(/FIRST GUESS: THE STORE[\s\S]*me-library/);
-  tutor.session.options.lessons.keep();
+  await app.sees(/FIRST GUESS: THE STORE[\s\S]*me-library/);
+  app.tutor.options.lessons.keep();
   expect(read(`lessons/${ID}.json`).lesson.run.incident).toMatch(/^\d+ \{"version":1,/);
-  await tutor.run('kubectl set selector service shelves app=shelves; advance 90s');
+  await app.run('kubectl set selector service shelves app=shelves; advance 90s');
   await expect
     .poll(() => read('progress.json').learner?.attempts, { timeout: 180_000 })
     .toMatchObject([{ id: ID, kind: 'incident', skills: ['services'], outcome: 'hint', hints: [expect.any(String)] }]);
@@ -71,8 +71,8 @@ const withField = (field: string) => (file: string) => file.replace(/("incident"
 
 test('an incident of a later version is set aside unchanged', async () => {
   const change = withField('\\"version\\":2');
-  const { tutor, folder } = await openIncident(change);
-  expect(tutor.session.run?.arrivalNotes?.keptAside).toMatchObject({ isNewer: true, file: `${ID}.json.newer-1` });
+  const { app, folder } = await openIncident(change);
+  expect(app.tutor.run?.arrivalNotes?.keptAside).toMatchObject({ isNewer: true, file: `${ID}.json.newer-1` });
   expect(readdirSync(join(folder, 'lessons'))).toContain(`${ID}.json.newer-1`);
   expect(readFileSync(join(folder, `lessons/${ID}.json.newer-1`), 'utf8') === change(saved(`${ID}.json.br`))).toBe(
     true,

@@ -55,12 +55,12 @@ test('a command passes the exception on to the report of bugs', async () => {
 
 test('a lesson starts again, and does not save over the file', async () => {
   writeFileSync(state('lessons/first-look.json'), LESSON);
-  const tutor = await openTutor(1, 'en', { lessonId: 'first-look' }, { XDG_STATE_HOME: home });
-  onTestFinished(tutor.close);
-  await tutor.sees('This is our bug');
-  await tutor.run('kubectl create configmap a');
-  tutor.session.options.lessons.keep();
-  expect(aboutArrival(tutor.session.run!, textFor('en'), 'restart')).toContain('TypeError: not iterable');
+  const app = await openTutor(1, 'en', { lessonId: 'first-look' }, { XDG_STATE_HOME: home });
+  onTestFinished(app.close);
+  await app.sees('This is our bug');
+  await app.run('kubectl create configmap a');
+  app.tutor.options.lessons.keep();
+  expect(aboutArrival(app.tutor.run!, textFor('en'), 'restart')).toContain('TypeError: not iterable');
   expect(readdirSync(state('lessons'))).toEqual(['first-look.json']);
   expect(readFileSync(state('lessons/first-look.json'), 'utf8')).toBe(LESSON);
 });
@@ -69,13 +69,13 @@ test('a talk starts again, and does not save over the file', async () => {
   writeFileSync(state('talk.json'), TALK);
   const lessons = ['first-look'];
   const talk = { lessons, resumed: readTalk(platform.files, state(), lessons, 0) };
-  const tutor = await openTutor(1, 'en', { lessonId: 'first-look', talk }, { XDG_STATE_HOME: home });
-  onTestFinished(tutor.close);
-  expect(tutor.session.options.message).toContain('This is our bug, sorry: TypeError: not iterable.');
+  const app = await openTutor(1, 'en', { lessonId: 'first-look', talk }, { XDG_STATE_HOME: home });
+  onTestFinished(app.close);
+  expect(app.tutor.options.message).toContain('This is our bug, sorry: TypeError: not iterable.');
   // Some slides come before the first command.
   const reachCommand = () => {
-    if (!tutor.screen().includes('$ kubectl')) tutor.press(' ');
-    expect(tutor.screen()).toContain('UP-TO-DATE');
+    if (!app.screen().includes('$ kubectl')) app.press(' ');
+    expect(app.screen()).toContain('UP-TO-DATE');
   };
   await vi.waitFor(reachCommand, { interval: 300, timeout: 120_000 });
   await new Promise((resolve) => setTimeout(resolve, 300));

@@ -2,7 +2,7 @@ import { expect } from 'vitest';
 import type { OpenTutor } from './open-tutor.ts';
 
 /** Types lines that each get a remark in a lesson, and checks that only the shell answers. */
-export async function expectNoRemarks(tutor: OpenTutor): Promise<void> {
+export async function expectNoRemarks(app: OpenTutor): Promise<void> {
   for (const [line, answer] of [
     ['what is a pod?', 'what: command not found'],
     ['kubctl get pods', 'kubctl: command not found'],
@@ -10,12 +10,12 @@ export async function expectNoRemarks(tutor: OpenTutor): Promise<void> {
     ['kubectl apply -f nothing.yaml', 'does not exist'],
     ["I don't understand", "I don't understand"],
   ] as const) {
-    await tutor.run(line);
-    await tutor.sees(answer);
-    expect(tutor.screen()).not.toMatch(/Tutor:|bash waits/);
+    await app.run(line);
+    await app.sees(answer);
+    expect(app.screen()).not.toMatch(/Tutor:|bash waits/);
   }
-  tutor.press('ctrl+c');
-  await tutor.sees('^C');
-  await tutor.settled();
-  expect(tutor.session.options.lessons.explained?.() ?? []).toEqual([]);
+  app.press('ctrl+c');
+  await app.sees('^C');
+  await app.settled();
+  expect(app.tutor.options.lessons.explained?.() ?? []).toEqual([]);
 }

@@ -12,21 +12,21 @@ const newFolder = () => mkdtempSync(join(tmpdir(), 'k8sd-saves-'));
 const home = { XDG_STATE_HOME: newFolder() };
 const savedLesson = () => readText(join(home.XDG_STATE_HOME, 'k8s-descompuesto/lessons/first-pod.json'));
 
-let tutor: OpenTutor;
+let app: OpenTutor;
 beforeAll(async () => {
-  tutor = await openTutor(1, 'en', { lessonId: 'first-pod' }, home);
-  await tutor.settled();
+  app = await openTutor(1, 'en', { lessonId: 'first-pod' }, home);
+  await app.settled();
 });
-afterAll(() => tutor.close());
+afterAll(() => app.close());
 
-async function edit(command: string, user = tutor): Promise<void> {
+async function edit(command: string, user = app): Promise<void> {
   user.type(`${command}\r`);
   await user.sees('Ctrl-X leave');
 }
 
 async function leave(): Promise<void> {
-  tutor.press('ctrl+x');
-  await tutor.settled();
+  app.press('ctrl+x');
+  await app.settled();
 }
 
 test.each([
@@ -38,41 +38,41 @@ test.each([
 ])('%s and %j', async (command, key, notice) => {
   const comment = `# typed in ${command}`;
   await edit(command);
-  tutor.type(comment + key);
-  expect(tutor.screen()).toContain(notice);
+  app.type(comment + key);
+  expect(app.screen()).toContain(notice);
   expect(savedLesson()).toContain(comment);
   await leave();
 });
 
 test('a tutor that starts after this one was killed has the file', async () => {
   await edit('nano keep.txt');
-  tutor.type('saved\x13 and more');
+  app.type('saved\x13 and more');
   const next = await openTutor(1, 'en', { lessonId: 'first-pod' }, home);
   next.close();
   await next.settled();
   await next.run('cat keep.txt');
-  expect(next.session.shell?.terminal.lastOutput).toBe('saved\n');
-  tutor.press('ctrl+x', 'n');
-  await tutor.settled();
+  expect(next.tutor.shell?.terminal.lastOutput).toBe('saved\n');
+  app.press('ctrl+x', 'n');
+  await app.settled();
 });
 
 test('kubectl edit does not overwrite what an interrupted edit has left', async () => {
-  await tutor.run('echo left > /tmp/kubectl-edit-default.yaml');
+  await app.run('echo left > /tmp/kubectl-edit-default.yaml');
   await edit('kubectl edit namespace default');
-  expect(tutor.screen()).toContain('/tmp/kubectl-edit-default-2.yaml');
+  expect(app.screen()).toContain('/tmp/kubectl-edit-default-2.yaml');
   await leave();
-  await tutor.run('cat /tmp/kubectl-edit-default*');
-  expect(tutor.session.shell?.terminal.lastOutput).toBe('left\n');
+  await app.run('cat /tmp/kubectl-edit-default*');
+  expect(app.tutor.shell?.terminal.lastOutput).toBe('left\n');
 });
 
 test('after a refused write, the editor says why and stays open with the text', async () => {
   await edit('ssh -t node-1 nano /proc/sys/net/ipv4/ip_forward');
   for (const keys of ['nonsense\x13', '\x18y\r', '\x1b:wq\r']) {
-    tutor.type(keys);
-    expect(tutor.screen()).toMatch(/Not saved: \w+[\s\S]*nonsense1/);
+    app.type(keys);
+    expect(app.screen()).toMatch(/Not saved: \w+[\s\S]*nonsense1/);
   }
-  tutor.press('ctrl+x', 'n');
-  await tutor.settled();
+  app.press('ctrl+x', 'n');
+  await app.settled();
 });
 
 test('the sandbox is saved too', async () => {

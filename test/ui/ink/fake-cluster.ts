@@ -3,13 +3,14 @@
 import type { Hop } from '../../../src/sim/cluster/observe/hops.ts';
 import type { TraceRow } from '../../../src/sim/cluster/observe/trace.ts';
 import { FAULTS } from '../../../src/sim/cluster/world.ts';
-import type { Scene } from '../../../src/ui/ink/scene.ts';
+import type { TerminalModel } from '../../../src/ui/ink/terminal-model.ts';
 import { createTheme } from '../../../src/ui/ink/theme.ts';
 import type { ClusterView, NodeView, XRayView } from '../../../src/ui/tutor/cluster/parts-view.ts';
 import { staticCluster } from '../../../src/ui/tutor/cluster/static-cluster.ts';
 import type { TrafficView } from '../../../src/ui/tutor/cluster/traffic-view.ts';
 import type { Health } from '../../../src/ui/tutor/health.ts';
 import { arrange } from '../../../src/ui/tutor/lessons/lesson-order.ts';
+import { policyOf } from '../../../src/ui/tutor/policy.ts';
 import { emptyOverview } from '../../../src/ui/tutor/practice/empty-overview.ts';
 import { createEditor } from '../../../src/ui/tutor/shell/line-editor.ts';
 import { createScrollback, print } from '../../../src/ui/tutor/shell/scrollback.ts';
@@ -482,12 +483,12 @@ function fakeRun(): LessonRun {
 }
 
 /** The first screen, unless `scene` names another one or an overlay. */
-export function fakeScene(changes: Partial<TutorState> = {}, scene: Partial<Scene> = {}): Scene {
+export function fakeModel(changes: Partial<TutorState> = {}, model: Partial<TerminalModel> = {}): TerminalModel {
   const state: TutorState = {
     ...createState('en'),
     why: { name: '', lines: fakeWhy, row: 2 },
     menu: { kind: 'faults', path: [], row: 2 },
-    lesson: scene.lesson,
+    lesson: model.lesson,
     ...changes,
   };
   const scrollback = createScrollback();
@@ -498,6 +499,7 @@ export function fakeScene(changes: Partial<TutorState> = {}, scene: Partial<Scen
   const editor = { ...createEditor(), line: 'kubectl get nodes', cursor: 17 };
   return {
     screen: 'welcome',
+    policy: policyOf(model.screen ?? 'welcome', model.lesson),
     step: undefined,
     isImprovising: false,
     overlay: undefined,
@@ -514,6 +516,6 @@ export function fakeScene(changes: Partial<TutorState> = {}, scene: Partial<Scen
     terminal: { scrollback, editor, prompt: 'laptop:~$ ', isBusy: false },
     progressPath: '/home/you/.local/state/k8s-descompuesto',
     savedMoments: () => [],
-    ...scene,
+    ...model,
   };
 }

@@ -5,29 +5,29 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { type OpenTutor, openTutor } from './open-tutor.ts';
 
-let tutor: OpenTutor;
+let app: OpenTutor;
 beforeAll(async () => {
-  tutor = await openTutor(100, 'en', { lessonId: 'service-selector' });
-  await tutor.settled();
-  while (tutor.session.state.lesson?.kind !== 'do') tutor.press('f6');
+  app = await openTutor(100, 'en', { lessonId: 'service-selector' });
+  await app.settled();
+  while (app.tutor.state.lesson?.kind !== 'do') app.press('f6');
 });
-afterAll(() => tutor.close());
+afterAll(() => app.close());
 
 async function edit(command: string): Promise<void> {
-  tutor.type(`${command}\r`);
-  await tutor.sees('Ctrl-X leave');
+  app.type(`${command}\r`);
+  await app.sees('Ctrl-X leave');
 }
 
 /** Searches as in nano, and types over what it finds. */
 function replace(old: string, text: string): void {
-  tutor.type(`\x17${old}\r`);
-  tutor.press(...[...old].map(() => 'delete'), ...text);
+  app.type(`\x17${old}\r`);
+  app.press(...[...old].map(() => 'delete'), ...text);
 }
 
 async function output(line: string): Promise<string | undefined> {
-  await tutor.settled();
-  await tutor.run(line);
-  return tutor.session.shell?.terminal.lastOutput;
+  await app.settled();
+  await app.run(line);
+  return app.tutor.shell?.terminal.lastOutput;
 }
 
 const selector = () => output('kubectl get service web -o jsonpath={.spec.selector.app}');
@@ -35,57 +35,57 @@ const selector = () => output('kubectl get service web -o jsonpath={.spec.select
 test('leaving without saving changes nothing, and the question can be taken back', async () => {
   await edit('kubectl edit service web');
   replace('app: wbe', 'app: web');
-  tutor.press('ctrl+x');
-  expect(tutor.screen()).toContain('Save your changes?');
-  tutor.press('esc');
-  expect(tutor.screen()).toContain('app: web');
-  tutor.press('ctrl+x', 'n');
-  await tutor.sees('Edit cancelled, no changes made.');
+  app.press('ctrl+x');
+  expect(app.screen()).toContain('Save your changes?');
+  app.press('esc');
+  expect(app.screen()).toContain('app: web');
+  app.press('ctrl+x', 'n');
+  await app.sees('Edit cancelled, no changes made.');
   expect(await selector()).toBe('wbe');
 });
 
 test('kubectl edit keeps the goal in view, shows an error at its line, and applies the corrected text', async () => {
   await edit('kubectl edit service web');
-  expect(tutor.screen()).toMatch(/○ .*http:\/\/web[\s\S]*kind: Service/);
+  expect(app.screen()).toMatch(/○ .*http:\/\/web[\s\S]*kind: Service/);
   replace('app: wbe', 'app: web');
   replace('protocol: TCP', 'protocol: TPC');
-  tutor.press('ctrl+x', 'y');
-  await tutor.sees(/protocol: TPC *\n.*Unsupported value: "TPC"/);
-  tutor.press('end', 'backspace', 'backspace', 'C', 'P', 'ctrl+s', 'ctrl+x');
-  await tutor.sees('service/web edited');
-  await tutor.sees('✓ Solved');
+  app.press('ctrl+x', 'y');
+  await app.sees(/protocol: TPC *\n.*Unsupported value: "TPC"/);
+  app.press('end', 'backspace', 'backspace', 'C', 'P', 'ctrl+s', 'ctrl+x');
+  await app.sees('service/web edited');
+  await app.sees('✓ Solved');
   expect(await selector()).toBe('web');
 });
 
 test('nano writes a file; pasted text keeps its indentation, and the Enter after Y does not reach the lesson', async () => {
   const yaml = 'spec:\n  ports:\n  - port: 80\nquit: 1\n';
-  const step = tutor.session.state.lesson?.stepIndex;
+  const step = app.tutor.state.lesson?.stepIndex;
   await edit('nano notes.yaml');
-  tutor.type(`\x1b[200~${yaml.replaceAll('\n', '\r')}\x1b[201~`);
-  tutor.press('ctrl+x', 'y', 'enter');
+  app.type(`\x1b[200~${yaml.replaceAll('\n', '\r')}\x1b[201~`);
+  app.press('ctrl+x', 'y', 'enter');
   expect(await output('cat notes.yaml')).toBe(yaml);
-  expect(tutor.session.state.lesson?.stepIndex).toBe(step);
+  expect(app.tutor.state.lesson?.stepIndex).toBe(step);
 });
 
 test('the text and the cursor outlast a resize, the help and another language', async () => {
-  await tutor.run('seq 100 > numbers');
+  await app.run('seq 100 > numbers');
   await edit('nano numbers');
-  tutor.press('ctrl+end', ...'here');
+  app.press('ctrl+end', ...'here');
   for (const [width, height] of [
     [40, 10],
     [200, 60],
     [80, 24],
   ] as const) {
-    tutor.resize(width, height);
-    expect([tutor.frame().length, tutor.screen()]).toEqual([height, expect.stringMatching(/101 here[\s\S]*Ctrl-X/)]);
+    app.resize(width, height);
+    expect([app.frame().length, app.screen()]).toEqual([height, expect.stringMatching(/101 here[\s\S]*Ctrl-X/)]);
   }
-  tutor.press('f1', 'q', 'f2');
-  expect(tutor.screen()).toMatch(/101 here[\s\S]*Ctrl-X salir/);
-  tutor.press('f2');
-  tutor.click(' 99 99');
-  tutor.press('end', '!');
-  tutor.click('Ctrl-S');
-  tutor.click('Ctrl-X');
+  app.press('f1', 'q', 'f2');
+  expect(app.screen()).toMatch(/101 here[\s\S]*Ctrl-X salir/);
+  app.press('f2');
+  app.click(' 99 99');
+  app.press('end', '!');
+  app.click('Ctrl-S');
+  app.click('Ctrl-X');
   expect(await output('tail -n 3 numbers')).toMatch(/^99!\n100\nhere\n?$/);
 });
 

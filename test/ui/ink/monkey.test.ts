@@ -3,8 +3,8 @@ import { expect, onTestFinished, test } from 'vitest';
 import { createWorld, NAMED_CLUSTERS } from '../../../src/sim/cluster/world.ts';
 import { createKeyReader } from '../../../src/ui/ink/input/keys.ts';
 import { cells } from '../../../src/ui/tutor/line.ts';
-import { isAtPrompt } from '../../../src/ui/tutor/scene.ts';
 import type { TutorOpening } from '../../../src/ui/tutor/set-up.ts';
+import { isAtPrompt } from '../../../src/ui/tutor/view-model.ts';
 import { bytesOf, createMonkey, createWanderer, type MonkeyAction } from './monkey.ts';
 import { openTutor } from './open-tutor.ts';
 
@@ -27,12 +27,12 @@ const timeoutMs = Math.max(900_000, 60 * presses);
 const name = `${presses} random inputs cause no crash and no broken frame, and the user can always quit`;
 test(name, { timeout: timeoutMs }, async () => {
   const open = (visit: number) => openTutor(100, 'en', openings[(seed + visit) % openings.length]!());
-  let tutor = await open(0);
-  onTestFinished(() => tutor.close());
+  let app = await open(0);
+  onTestFinished(() => app.close());
   const reader = createKeyReader();
   const type = (bytes: string, isAlone = true) => {
-    tutor.input(reader.push(bytes));
-    if (isAlone) tutor.input(reader.flush());
+    app.input(reader.push(bytes));
+    if (isAlone) app.input(reader.flush());
   };
   /** Waits until the requested frame is drawn. */
   const breathe = () => new Promise((resolve) => setTimeout(() => setImmediate(resolve), 0));
@@ -43,21 +43,21 @@ test(name, { timeout: timeoutMs }, async () => {
     JSON.stringify(actions.slice(-30).map((action) => (action.kind === 'bytes' ? action.bytes : action)));
   const leave = async () => {
     size = { width: 100, height: 30 };
-    tutor.resize(size.width, size.height);
+    app.resize(size.width, size.height);
     type('\x1b[201~');
-    const before = tutor.quits();
-    for (let press = 0; tutor.quits() === before; press++) {
+    const before = app.quits();
+    for (let press = 0; app.quits() === before; press++) {
       // Keys wait while a lesson's cluster boots.
-      while (tutor.session.scene().isLoading) await breathe();
-      if (press > politePresses) throw new Error(`no way out after ${story()}:\n${tutor.screen()}`);
-      const scene = tutor.session.scene();
-      if (scene.overlay === 'editor') type('\x18n');
+      while (app.tutor.model().isLoading) await breathe();
+      if (press > politePresses) throw new Error(`no way out after ${story()}:\n${app.screen()}`);
+      const model = app.tutor.model();
+      if (model.overlay === 'editor') type('\x18n');
       else if (press < 4) type('\x1b');
-      else if (!isAtPrompt(scene)) type('q');
+      else if (!isAtPrompt(model)) type('q');
       else {
         // Ctrl-C stops a command, and leaves a here-document.
         type('\x03');
-        await tutor.settled();
+        await app.settled();
         type('quit\r');
       }
       await breathe();
@@ -68,20 +68,20 @@ test(name, { timeout: timeoutMs }, async () => {
     actions.push(deed);
     try {
       if (deed.kind === 'bytes') type(deed.bytes, press % 3 > 0);
-      else if (deed.kind === 'stop') tutor.resume();
+      else if (deed.kind === 'stop') app.resume();
       else {
         size = deed;
-        tutor.resize(size.width, size.height);
+        app.resize(size.width, size.height);
       }
       if (press % 5 === 0) await breathe();
       // A few inputs arrive while a cluster boots; most would otherwise be spent there.
-      while (press % 10 === 0 && tutor.session.scene().isLoading) await breathe();
-      if (tutor.bug()) throw tutor.bug();
+      while (press % 10 === 0 && app.tutor.model().isLoading) await breathe();
+      if (app.bug()) throw app.bug();
     } catch (error) {
       throw new Error(`seed ${seed}, press ${press}, after ${story()}`, { cause: error });
     }
     if (press % 5 === 0) {
-      const frame = tutor.frame();
+      const frame = app.frame();
       expect([press, frame.length]).toEqual([press, size.height]);
       expect(
         frame.filter((line) => cells(line) > size.width),
@@ -91,9 +91,9 @@ test(name, { timeout: timeoutMs }, async () => {
     }
     if (press % visitEvery === 0) {
       await leave();
-      tutor.close();
-      if (press < presses) tutor = await open(press / visitEvery);
-      tutor.resize(size.width, size.height);
+      app.close();
+      if (press < presses) app = await open(press / visitEvery);
+      app.resize(size.width, size.height);
     }
   }
 });
@@ -103,33 +103,33 @@ const commands = 30;
 test(`a visible prompt always accepts a whole command, ${commands} times`, {
   timeout: timeoutMs,
 }, async () => {
-  const tutor = await openTutor(1, 'en', { lessonId: 'first-look' });
-  onTestFinished(tutor.close);
+  const app = await openTutor(1, 'en', { lessonId: 'first-look' });
+  onTestFinished(app.close);
   /** State that an accidental short cut would change. */
   const lesson = () => {
-    const { lesson, reading } = tutor.session.state;
+    const { lesson, reading } = app.tutor.state;
     return [
       lesson?.stepIndex,
       reading.page,
       lesson?.question?.chosen,
       lesson?.hints,
-      tutor.session.cluster.clock().isPaused,
+      app.tutor.cluster.clock().isPaused,
     ];
   };
-  tutor.resize(120, 40);
-  await tutor.settled();
+  app.resize(120, 40);
+  await app.settled();
   const wander = createWanderer(seed);
   let story: string[] = [];
   for (let typed = 0; typed < commands; typed++) {
     const keys = wander();
     story = [...story.slice(-10), ...keys];
-    for (const key of [...keys, 'ctrl+u']) tutor.type(bytesOf(key));
-    await tutor.settled();
+    for (const key of [...keys, 'ctrl+u']) app.type(bytesOf(key));
+    await app.settled();
     const before = lesson();
     const command = `${['kubectl get pods', 'grep -r web .', 'ssh cp-1', 'history'][typed % 4]} # ${typed}`;
-    for (const letter of command) tutor.type(letter);
-    expect([story, tutor.screen()]).toEqual([story, expect.stringContaining(`laptop:~$ ${command}`)]);
+    for (const letter of command) app.type(letter);
+    expect([story, app.screen()]).toEqual([story, expect.stringContaining(`laptop:~$ ${command}`)]);
     expect([story, lesson()]).toEqual([story, before]);
-    tutor.type('\x15');
+    app.type('\x15');
   }
 });

@@ -1,6 +1,6 @@
 /** Runs the tutor on the fake cluster, which opens at once and stands still. It closes when the test ends. */
 import { expect, onTestFinished } from 'vitest';
-import type { Scene } from '../../../src/ui/ink/scene.ts';
+import type { TerminalModel } from '../../../src/ui/ink/terminal-model.ts';
 import type { Theme } from '../../../src/ui/ink/theme.ts';
 import type { TutorOptions } from '../../../src/ui/tutor/options.ts';
 import type { LessonRun, LessonView } from '../../../src/ui/tutor/view.ts';
@@ -13,7 +13,7 @@ const stillCluster = () => ({ ...fakeProvider(), pass: () => {} });
 
 /** Opens the first screen. */
 export function openFake(options: Partial<TutorOptions> = {}, theme?: Theme): OpenTutor {
-  const tutor = drive(
+  const app = drive(
     {
       platform: memoryPlatform(),
       language: 'en',
@@ -26,17 +26,17 @@ export function openFake(options: Partial<TutorOptions> = {}, theme?: Theme): Op
     theme,
   );
   onTestFinished(() => {
-    tutor.close();
-    expect(tutor.bug()).toBeUndefined();
+    app.close();
+    expect(app.bug()).toBeUndefined();
   });
-  return tutor;
+  return app;
 }
 
 /** @returns the frame of a scene that a test has made up */
-export function frameOfScene(scene: Scene): string[] {
-  const { close, session } = openFake();
+export function frameOfModel(model: TerminalModel): string[] {
+  const { close, tutor } = openFake();
   close();
-  return frameOf({ session, scene: () => scene });
+  return frameOf({ tutor, model: () => model });
 }
 
 export interface OpenStep extends OpenTutor {
@@ -78,14 +78,14 @@ export async function openStep(
       }
     );
   };
-  const tutor = openFake({ lessons: { ...lessons, start }, lessonId: 'next', ...options }, theme);
-  await tutor.settled();
+  const app = openFake({ lessons: { ...lessons, start }, lessonId: 'next', ...options }, theme);
+  await app.settled();
   return {
-    ...tutor,
+    ...app,
     calls,
     change(changes) {
       view = { ...view, ...changes };
-      tutor.session.refresh();
+      app.tutor.refresh();
     },
   };
 }

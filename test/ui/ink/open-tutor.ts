@@ -8,8 +8,8 @@ import { createNodePlatform } from '../../../src/host/nodejs/platform.ts';
 import { lessonAssets } from '../../../src/lessons/start/build-output.ts';
 import type { Files } from '../../../src/platform/files.ts';
 import { createKeyReader, type Input } from '../../../src/ui/ink/input/keys.ts';
+import { createTerminalApp, type TerminalApp } from '../../../src/ui/ink/terminal-app.ts';
 import { createTheme } from '../../../src/ui/ink/theme.ts';
-import { createTutor, type Tutor } from '../../../src/ui/ink/tutor.ts';
 import { withoutColours } from '../../../src/ui/tutor/line.ts';
 import type { TutorOptions } from '../../../src/ui/tutor/options.ts';
 import type { TutorOpening } from '../../../src/ui/tutor/set-up.ts';
@@ -18,8 +18,8 @@ import { lessons } from '../../lessons/all-lessons.ts';
 import { frameOf } from './render.tsx';
 
 export interface OpenTutor {
-  readonly session: Tutor['session'];
-  readonly tutor: Tutor;
+  readonly tutor: TerminalApp['tutor'];
+  readonly app: TerminalApp;
   /** The current frame, with colours. */
   frame(): readonly string[];
   /** The same as one text, without colours. */
@@ -100,7 +100,7 @@ export function drive(
   let bug: unknown;
   let hasMouse = false;
   const reader = createKeyReader();
-  const app = createTutor(
+  const app = createTerminalApp(
     {
       ...options,
       onQuit: () => quits++,
@@ -139,11 +139,11 @@ export function drive(
     leave: () => {},
   };
   const close = app.start(device, () => {});
-  const { session } = app;
+  const { tutor } = app;
   const frame = () => {
     // The frame gate would do this a moment later.
-    session.refresh();
-    session.send({ type: 'frame' });
+    tutor.refresh();
+    tutor.send({ type: 'frame' });
     return frameOf(app);
   };
   const screen = () => withoutColours(frame().join('\n'));
@@ -151,7 +151,7 @@ export function drive(
     for (const end = Date.now() + patienceMs; !holds(); await new Promise((resolve) => setTimeout(resolve, everyMs)))
       if (bug !== undefined || Date.now() > end) throw bug ?? new Error(`waited in vain for ${what}:\n${screen()}`);
   };
-  const settled = () => until('the prompt', () => !app.scene().isLoading && session.shell?.terminal.isBusy !== true, 2);
+  const settled = () => until('the prompt', () => !app.model().isLoading && tutor.shell?.terminal.isBusy !== true, 2);
   const press = (...names: readonly string[]) =>
     app.input(
       names.map((name) => ({
@@ -161,8 +161,8 @@ export function drive(
       })),
     );
   return {
-    session,
-    tutor: app,
+    tutor,
+    app: app,
     frame,
     screen,
     quits: () => quits,

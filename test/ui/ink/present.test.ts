@@ -86,28 +86,28 @@ describe('a talk', () => {
   const lettersOf = (text: string) => text.replace(/\s/g, '');
 
   async function give(language: 'en' | 'es', opening: TutorOpening = {}, room?: Room) {
-    const tutor = await openTutor(100, language, {
+    const app = await openTutor(100, language, {
       lessonId: lesson.id,
       talk: { lessons: [lesson.id], room },
       ...opening,
     });
-    onTestFinished(tutor.close);
-    const board = () => readBoard(nodeFiles, tutor.session.options.talk?.directory ?? '');
+    onTestFinished(app.close);
+    const board = () => readBoard(nodeFiles, app.tutor.options.talk?.directory ?? '');
     await expect.poll(board, { timeout: 120_000 }).toBeDefined();
     /** Presses the forward key until the screen has this text. @returns all screens on the way */
     const goTo = async (text: string | (() => boolean)) => {
-      const screens = [tutor.screen()];
-      while (!(typeof text === 'string' ? tutor.screen().includes(text) : text())) {
+      const screens = [app.screen()];
+      while (!(typeof text === 'string' ? app.screen().includes(text) : text())) {
         expect(screens.length).toBeLessThan(2_000);
-        tutor.press(' ');
-        await tutor.settled();
+        app.press(' ');
+        await app.settled();
         await new Promise((resolve) => setTimeout(resolve, 20));
-        screens.push(tutor.screen());
+        screens.push(app.screen());
       }
       return screens;
     };
-    const layout = () => stageViewOf(tutor.tutor.scene()).body.layout;
-    return { ...tutor, board, goTo, layout };
+    const layout = () => stageViewOf(app.app.model()).body.layout;
+    return { ...app, board, goTo, layout };
   }
 
   test.each([
@@ -118,7 +118,7 @@ describe('a talk', () => {
     async (language, width, height, isLarge) => {
       const talk = await give(language);
       talk.resize(width, height);
-      talk.session.set({ isLarge });
+      talk.tutor.set({ isLarge });
       const screens = await talk.goTo(() => talk.layout() === 'link');
       const shown = lettersOf(screens.join(''));
       const markdown = Object.values(lesson.texts[language].steps).join('\n\n');
@@ -149,10 +149,8 @@ describe('a talk', () => {
     await talk.sees('7 in the room');
     await talk.goTo('What do you suspect?');
     await talk.sees(/machines are down *\n.*█ +5/);
-    expect(talk.session.state.lesson?.question?.options.map(({ id }) => id)).not.toEqual(options);
-    const right = String(
-      1 + (talk.session.state.lesson?.question?.options.findIndex(({ id }) => id === 'wanted') ?? 0),
-    );
+    expect(talk.tutor.state.lesson?.question?.options.map(({ id }) => id)).not.toEqual(options);
+    const right = String(1 + (talk.tutor.state.lesson?.question?.options.findIndex(({ id }) => id === 'wanted') ?? 0));
     expect(talk.board()?.notes).toContain(`**Answer: ${right}**, nobody asked`);
     talk.press(right);
     expect(talk.screen()).toMatch(/nobody asked for pods *\n.*░ +3/);
@@ -181,7 +179,7 @@ describe('a talk', () => {
     );
     talk.press('i');
     await talk.run('kubectl get pods -n kube-system');
-    const names = talk.session.shell?.terminal.lastOutput?.match(/^\S+/gm) ?? [];
+    const names = talk.tutor.shell?.terminal.lastOutput?.match(/^\S+/gm) ?? [];
     expect(names.length).toBeGreaterThan(8);
     expect(names.filter((name) => !talk.screen().includes(name))).toEqual([]);
   });
@@ -189,10 +187,10 @@ describe('a talk', () => {
   test('a line that is typed while a command of the script runs follows that command', async () => {
     const talk = await give('en');
     await talk.goTo(() => talk.layout() === 'command');
-    const terminal = talk.session.shell?.terminal;
-    const { submit } = talk.session.shell!;
+    const terminal = talk.tutor.shell?.terminal;
+    const { submit } = talk.tutor.shell!;
     await new Promise<void>((resolve) => {
-      vi.spyOn(talk.session.shell!, 'submit').mockImplementationOnce((line) => {
+      vi.spyOn(talk.tutor.shell!, 'submit').mockImplementationOnce((line) => {
         submit(line);
         queueMicrotask(resolve);
       });
@@ -201,7 +199,7 @@ describe('a talk', () => {
     talk.press('i', ...'echo typed-$((1 + 1))', 'enter');
     await talk.sees(/UP-TO-DATE[\s\S]*typed-2/);
     talk.press('f9');
-    await expect.poll(() => talk.session.presenter?.activity(), { timeout: 60_000 }).toBe('resting');
+    await expect.poll(() => talk.tutor.presenter?.activity(), { timeout: 60_000 }).toBe('resting');
     expect(talk.screen()).toContain('UP-TO-DATE');
     expect(talk.screen()).not.toContain('typed-2');
   });
@@ -218,7 +216,7 @@ describe('a talk', () => {
     const talk = await give('en');
     const paneAfter = (key: string) => {
       talk.press(key);
-      return talk.session.state.stage.pane;
+      return talk.tutor.state.stage.pane;
     };
     expect(['v', 'v', 'v', 'alt+3', 'v'].map(paneAfter)).toEqual(['cluster', 'trace', 'lesson', 'trace', 'lesson']);
   });
@@ -233,12 +231,12 @@ describe('a talk', () => {
   test('in large print, a long output is shown from its start, page by page', async () => {
     const talk = await give('en', { lessonId: 'inside-a-pod', talk: { lessons: ['inside-a-pod'] } });
     talk.resize(80, 24);
-    talk.session.set({ isLarge: true });
+    talk.tutor.set({ isLarge: true });
     await talk.goTo('the output goes on');
-    const { lastOutput = '' } = talk.session.shell?.terminal ?? {};
+    const { lastOutput = '' } = talk.tutor.shell?.terminal ?? {};
     const screens = [talk.screen()];
     while (talk.screen().includes('the output goes on')) {
-      await expect.poll(() => talk.session.presenter?.activity(), { timeout: 60_000 }).toBe('resting');
+      await expect.poll(() => talk.tutor.presenter?.activity(), { timeout: 60_000 }).toBe('resting');
       expect(talk.screen()).not.toContain('still running');
       screens.push(talk.screen());
       if (talk.screen().includes('the output goes on')) talk.press(' ');
@@ -253,12 +251,12 @@ describe('a talk', () => {
     const talk = await give('en', { lessonId: 'press-enter', talk: { lessons: ['press-enter'] } });
     const layouts = new Set<string>();
     const screens = await talk.goTo(() => {
-      if (talk.session.state.isSlowly) layouts.add(stageViewOf(talk.session.scene()).body.layout);
-      return talk.session.state.lesson?.stepIndex === 3;
+      if (talk.tutor.state.isSlowly) layouts.add(stageViewOf(talk.tutor.model()).body.layout);
+      return talk.tutor.state.lesson?.stepIndex === 3;
     });
     expect(screens.join()).toMatch(/1\/4 You ask[\s\S]*4\/4 The ReplicaSet controller/);
     expect([...layouts]).toEqual(['scene']);
-    expect(talk.session.state.isSlowly).toBe(false);
+    expect(talk.tutor.state.isSlowly).toBe(false);
   });
 
   test('with --auto, it types and goes on by itself', async () => {

@@ -25,16 +25,16 @@ export async function playByScreen(
   const { lesson, prompt } = textFor(language);
   const onEnter = `${prompt.enter} ▸ `;
   const [asksForDigit = ''] = prompt.answer(9).split('9');
-  const { session, tutor } = played;
+  const { tutor, app } = played;
   const enter = async (line: string) => {
     played.type(`${line}\r`);
-    while (session.shell?.terminal.isBusy || tutor.scene().isLoading) {
+    while (tutor.shell?.terminal.isBusy || app.model().isLoading) {
       await setTimeout(1);
-      if (tutor.scene().overlay === 'editor') played.type(ctrlX);
+      if (app.model().overlay === 'editor') played.type(ctrlX);
       // A command without a deadline waits for the tutor's clock.
-      else if (session.shell?.terminal.isBusy) session.cluster.pass(passEveryMs, passBudgetMs);
+      else if (tutor.shell?.terminal.isBusy) tutor.cluster.pass(passEveryMs, passBudgetMs);
     }
-    await session.run?.observe();
+    await tutor.run?.observe();
   };
   /** The step at which a solution was last shown, as the header counts it. */
   let solvedStep: string | undefined;

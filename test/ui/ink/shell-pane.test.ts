@@ -4,16 +4,16 @@ import { workPanes } from '../../../src/ui/ink/work/panes.ts';
 import { withoutColours } from '../../../src/ui/tutor/line.ts';
 import { createShellPane } from '../../../src/ui/tutor/shell/shell-pane.ts';
 import { textFor } from '../../../src/ui/tutor/text/language.ts';
-import type { ShellSession } from '../../../src/ui/tutor/view.ts';
-import { fakeScene } from './fake-cluster.ts';
+import type { TutorShell } from '../../../src/ui/tutor/view.ts';
+import { fakeModel } from './fake-cluster.ts';
 
 const text = textFor('en');
 const soon = () => new Promise((resolve) => setTimeout(resolve, 0));
 
-function open(changes: Partial<ShellSession> = {}) {
+function open(changes: Partial<TutorShell> = {}) {
   const ran: string[] = [];
   let left = 0;
-  const session: ShellSession = {
+  const session: TutorShell = {
     prompt: () => 'you@laptop:~$ ',
     run: async (line) => {
       ran.push(line);
@@ -48,7 +48,7 @@ function open(changes: Partial<ShellSession> = {}) {
       await soon();
     },
     screen() {
-      const { output, pinned, prompt } = workPanes(fakeScene({}, { screen: 'sandbox', terminal: pane.terminal }));
+      const { output, pinned, prompt } = workPanes(fakeModel({}, { screen: 'sandbox', terminal: pane.terminal }));
       return withoutColours(
         [...output, ...(pane.terminal.isBusy ? pinned : []), ...prompt].map((row) => row.text).join('\n'),
       );

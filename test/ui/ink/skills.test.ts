@@ -10,128 +10,128 @@ import { overviewOf } from '../../../src/ui/tutor/practice/overview.ts';
 import { skillMapOn } from '../../../src/ui/tutor/skills/skill-map.ts';
 import type { LessonProvider } from '../../../src/ui/tutor/view.ts';
 import { lessons } from '../../lessons/all-lessons.ts';
-import { fakeLesson, fakeLessonProvider, fakeLessons, fakeScene } from './fake-cluster.ts';
+import { fakeLesson, fakeLessonProvider, fakeLessons, fakeModel } from './fake-cluster.ts';
 import { returningLearner } from './fake-skills.ts';
 import { openFake, openStep } from './open-fake.ts';
 
 /** @returns the tutor, and the ids that its keys and clicks have opened */
 function open(changes: Partial<LessonProvider> = { overview: returningLearner }) {
-  const tutor = openFake({ lessons: { ...fakeLessonProvider(), ...changes } });
+  const app = openFake({ lessons: { ...fakeLessonProvider(), ...changes } });
   const begun: (string | undefined)[] = [];
-  tutor.session.begin = (id) => void begun.push(id);
-  return { tutor, begun };
+  app.tutor.begin = (id) => void begun.push(id);
+  return { app, begun };
 }
 
 test("somebody who returns gets today's practice on Enter, and the next lesson on a key of its own", () => {
-  const { tutor, begun } = open();
-  expect(tutor.screen()).toMatch(/Enter ▸ today: \d exercises?, \d minutes\s+n ▸ next lesson: Losing the leader/);
-  tutor.press('enter', 'n', 'v');
-  tutor.click('next lesson');
+  const { app, begun } = open();
+  expect(app.screen()).toMatch(/Enter ▸ today: \d exercises?, \d minutes\s+n ▸ next lesson: Losing the leader/);
+  app.press('enter', 'n', 'v');
+  app.click('next lesson');
   expect(begun).toEqual(['practice', 'etcd-quorum', 'practice', 'etcd-quorum']);
 });
 
 test('a new user gets the first lesson on Enter, and the placement beside it', () => {
   const list = () => fakeLessons.map((lesson, at) => ({ ...lesson, standing: 'new' as const, isNext: at === 0 }));
-  const { tutor, begun } = open({ list });
-  expect(tutor.screen()).toMatch(/Enter ▸ begin: A first look inside +a ▸ I know some Kubernetes/);
-  tutor.press('enter', 'a');
+  const { app, begun } = open({ list });
+  expect(app.screen()).toMatch(/Enter ▸ begin: A first look inside +a ▸ I know some Kubernetes/);
+  app.press('enter', 'a');
   expect(begun).toEqual(['first-look', 'placement']);
 });
 
 test('the list opens with one thing to do, and has everything else below it at 80×24', () => {
-  const { tutor, begun } = open();
-  tutor.type('j');
-  expect(tutor.screen()).toMatch(/▸ Today's practice +\d exercise/);
-  expect(tutor.screen()).toMatch(/v practice +h skills/);
+  const { app, begun } = open();
+  app.type('j');
+  expect(app.screen()).toMatch(/▸ Today's practice +\d exercise/);
+  expect(app.screen()).toMatch(/v practice +h skills/);
   for (const row of ['Skills', 'Ways through', 'Incidents', 'Practice exam', 'Sandbox', 'All lessons'])
-    expect(tutor.screen()).toContain(`│   ${row}`);
-  tutor.press('enter');
-  for (const row of ['Losing the leader', 'Hardening drills', 'I know some Kubernetes']) tutor.click(row);
+    expect(app.screen()).toContain(`│   ${row}`);
+  app.press('enter');
+  for (const row of ['Losing the leader', 'Hardening drills', 'I know some Kubernetes']) app.click(row);
   expect(begun).toEqual(['practice', 'etcd-quorum', 'practice:hardening', 'placement']);
 });
 
 test('with nothing to practise, the list opens with the next lesson', () => {
-  const { tutor } = open({});
-  tutor.type('j');
-  expect(tutor.screen()).toMatch(/For you now.*\n│ ▸ ◐ Losing the leader.*continue here/);
-  expect(tutor.screen()).not.toContain("Today's");
+  const { app } = open({});
+  app.type('j');
+  expect(app.screen()).toMatch(/For you now.*\n│ ▸ ◐ Losing the leader.*continue here/);
+  expect(app.screen()).not.toContain("Today's");
 });
 
 test('q goes from a path to the paths and to the first list, each time with the row that was left', () => {
-  const { tutor } = open();
-  tutor.type('j');
-  tutor.click('Ways through');
-  tutor.click('CKA exam');
-  tutor.type('q');
-  expect(tutor.screen()).toContain('▸ CKA exam');
-  tutor.type('q');
-  expect(tutor.screen()).toContain('▸ Ways through');
+  const { app } = open();
+  app.type('j');
+  app.click('Ways through');
+  app.click('CKA exam');
+  app.type('q');
+  expect(app.screen()).toContain('▸ CKA exam');
+  app.type('q');
+  expect(app.screen()).toContain('▸ Ways through');
 });
 
 test('the map has the weakest skill first, and Enter does what it advises', () => {
-  const { tutor, begun } = open();
-  tutor.type('h');
-  expect(tutor.screen()).toMatch(
+  const { app, begun } = open();
+  app.type('h');
+  expect(app.screen()).toMatch(
     /▸ ◐ Run a pod +practise.*\n.*◆ Read logs +practise.*\n.*○ Keep etcd healthy +lesson: Losing/,
   );
-  expect(tutor.screen()).toMatch(/Workloads +●◐◆[\s\S]*CKA .* 1\/3[\s\S]*CKAD .* 1\/3/);
-  expect(tutor.screen()).toMatch(
+  expect(app.screen()).toMatch(/Workloads +●◐◆[\s\S]*CKA .* 1\/3[\s\S]*CKAD .* 1\/3/);
+  expect(app.screen()).toMatch(
     /─ Run a pod ─[\s\S]*learning · missed last time · due tomorrow[\s\S]*✓ A first look inside/,
   );
-  tutor.press('enter', 'n', 'down', 'down', 'enter', 'p');
+  app.press('enter', 'n', 'down', 'down', 'enter', 'p');
   expect(begun).toEqual(['practice:pods', 'first-look', 'etcd-quorum', 'practice:etcd']);
-  tutor.type('q');
-  expect(tutor.session.scene().screen).toBe('welcome');
+  app.type('q');
+  expect(app.tutor.model().screen).toBe('welcome');
 });
 
 test('arrows and clicks go from area to area, and only a second click opens a skill', () => {
-  const { tutor, begun } = open();
-  tutor.press('h', 'right', 'right');
-  expect(tutor.screen()).toContain('▸ ○ Add a Service');
-  tutor.click('Workloads');
-  tutor.click('◆ Read logs');
+  const { app, begun } = open();
+  app.press('h', 'right', 'right');
+  expect(app.screen()).toContain('▸ ○ Add a Service');
+  app.click('Workloads');
+  app.click('◆ Read logs');
   expect(begun).toEqual([]);
-  tutor.click('◆ Read logs');
+  app.click('◆ Read logs');
   expect(begun).toEqual(['practice:logs']);
 });
 
 test('a screen reader hears the map in sentences, the weakest skill first', () => {
-  const lines = skillLines(fakeScene({}, { overview: returningLearner }));
+  const lines = skillLines(fakeModel({}, { overview: returningLearner }));
   expect(lines[0]).toMatch(/^Run a pod, learning.* What to do next: practise\.$/);
   expect(lines).toContain('Workloads: See what runs, solid; Run a pod, learning; Read logs, due.');
 });
 
 test('the word opens the map from a lesson, in both languages', async () => {
   for (const word of ['skills', 'habilidades']) {
-    const tutor = await openStep(fakeLesson);
-    await tutor.run(word);
-    expect(tutor.session.scene().screen).toBe('skills');
+    const app = await openStep(fakeLesson);
+    await app.run(word);
+    expect(app.tutor.model().screen).toBe('skills');
   }
 });
 
 test('Esc twice leaves a lesson, but neither with a half-typed command nor after another one', async () => {
-  const tutor = await openStep(fakeLesson);
-  expect(tutor.screen()).toContain('· lessons ·');
-  tutor.press('x', 'esc', 'esc', 'backspace', 'esc');
-  expect(tutor.screen()).toContain('Esc again goes to the list');
-  await tutor.run('ls');
-  tutor.press('esc');
-  expect(tutor.session.scene().screen).toBe('lesson');
-  tutor.press('esc');
-  expect(tutor.session.scene().screen).toBe('list');
+  const app = await openStep(fakeLesson);
+  expect(app.screen()).toContain('· lessons ·');
+  app.press('x', 'esc', 'esc', 'backspace', 'esc');
+  expect(app.screen()).toContain('Esc again goes to the list');
+  await app.run('ls');
+  app.press('esc');
+  expect(app.tutor.model().screen).toBe('lesson');
+  app.press('esc');
+  expect(app.tutor.model().screen).toBe('list');
 });
 
 test.each(['en', 'es'] as const)('at 80×24 the map shows all areas, and cuts no title of a skill (%s)', (language) => {
   const progress = { version: 1, lessons: {} } as const;
   const overview = overviewOf(progress, readSkills(nodeFiles, lessons, []), 0);
   const more = { allLessons: listLessons(lessons.map(headOf), progress, language), overview: () => overview };
-  const { rows } = skillMapOn(fakeScene({ language }, more));
+  const { rows } = skillMapOn(fakeModel({ language }, more));
   expect(rows.length).toBeGreaterThan(50);
   for (const [row, { title }] of rows.entries()) {
-    const scene = fakeScene({ language, width: 80, height: 24, skills: { row, from: 'list' } }, more);
-    const lines = skillRows(scene).map(({ text }) => text);
+    const model = fakeModel({ language, width: 80, height: 24, skills: { row, from: 'list' } }, more);
+    const lines = skillRows(model).map(({ text }) => text);
     expect(lines).toHaveLength(22);
     expect(lines.slice(0, 18).join('\n')).toContain(`▸ ○ ${title}`);
-    for (const name of Object.values(scene.text.skills.areas)) expect(lines.join('\n')).toContain(name);
+    for (const name of Object.values(model.text.skills.areas)) expect(lines.join('\n')).toContain(name);
   }
 });

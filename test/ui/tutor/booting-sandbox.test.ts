@@ -4,9 +4,9 @@ import { createWorld, NAMED_CLUSTERS } from '../../../src/sim/cluster/world.ts';
 import { openTutor } from '../ink/open-tutor.ts';
 
 async function openBooting() {
-  const tutor = await openTutor(1, 'en', { world: createWorld(NAMED_CLUSTERS.single, 1) });
-  onTestFinished(tutor.close);
-  return { ...tutor, output: () => tutor.session.shell?.terminal.lastOutput };
+  const app = await openTutor(1, 'en', { world: createWorld(NAMED_CLUSTERS.single, 1) });
+  onTestFinished(app.close);
+  return { ...app, output: () => app.tutor.shell?.terminal.lastOutput };
 }
 
 test('they run in their order when the cluster is up', async () => {
@@ -16,11 +16,11 @@ test('they run in their order when the cluster is up', async () => {
 }, 60_000);
 
 test('Ctrl-C drops a waiting command, and a paused boot can be examined', async () => {
-  const { output, press, run, session, settled } = await openBooting();
+  const { output, press, run, tutor, settled } = await openBooting();
   press(...'echo dropped', 'enter', 'ctrl+c');
   await settled();
   expect(output()).toBe('');
-  session.cluster.setPaused(true);
+  tutor.cluster.setPaused(true);
   await run('kubectl get nodes');
   expect(output()).toContain('refused');
 }, 60_000);

@@ -41,9 +41,9 @@ const give = (command: CommandId, how: string = command): TutorEvent => ({
 const close: TutorEvent = { type: 'overlay.close' };
 
 function at(lesson: LessonView, pages?: number[]) {
-  const tutor = start();
-  tutor.send({ type: 'screen.open', screen: 'lesson' }, change(lesson, pages));
-  return tutor;
+  const app = start();
+  app.send({ type: 'screen.open', screen: 'lesson' }, change(lesson, pages));
+  return app;
 }
 
 const task: LessonView = { ...fakeLesson, commands: [] };
@@ -66,24 +66,23 @@ describe('in a lesson', () => {
   };
 
   test.each(Object.entries(steps))('Enter in the state %s has its one effect', (step, [lesson, effects, pages]) => {
-    const tutor = at(lesson, pages);
-    expect(tutor.where().step).toBe(step);
-    expect(tutor.send(enter)).toEqual(effects);
+    const app = at(lesson, pages);
+    expect(app.where().step).toBe(step);
+    expect(app.send(enter)).toEqual(effects);
   });
 
   test('while `slowly` plays, Enter goes to its next hop, and afterwards to the next step again', () => {
-    const tutor = at(text);
-    tutor.send({ type: 'slowly.begin' }, change({ ...text }));
-    expect([tutor.where().step, tutor.send(enter)]).toEqual(['slowly', ['nextHop']]);
-    expect(tutor.send(open('timeline'))).toContain('endSlowly');
-    tutor.send(close, { type: 'slowly.end' });
-    expect([tutor.where().step, tutor.send(enter)]).toEqual(['read', ['nextStep']]);
+    const app = at(text);
+    app.send({ type: 'slowly.begin' }, change({ ...text }));
+    expect([app.where().step, app.send(enter)]).toEqual(['slowly', ['nextHop']]);
+    expect(app.send(open('timeline'))).toContain('endSlowly');
+    app.send(close, { type: 'slowly.end' });
+    expect([app.where().step, app.send(enter)]).toEqual(['read', ['nextStep']]);
   });
 
   test('Enter leads through the commands of each page to the question, and stops there', () => {
-    const tutor = at({ ...question, commands: ['one', 'two'] }, [1, 2]);
-    const placeAfter = (...events: TutorEvent[]) =>
-      tutor.send(...events) && [tutor.where().step, tutor.state().reading.page];
+    const app = at({ ...question, commands: ['one', 'two'] }, [1, 2]);
+    const placeAfter = (...events: TutorEvent[]) => app.send(...events) && [app.where().step, app.state().reading.page];
     expect(placeAfter(run('ls'))).toEqual(['command', 0]);
     expect(placeAfter(run(' one '))).toEqual(['page', 0]);
     expect(placeAfter(enter)).toEqual(['command', 1]);
@@ -92,19 +91,19 @@ describe('in a lesson', () => {
   });
 
   test('an offered command counts as run if the learner edits its end, but not if another one replaces it', () => {
-    const tutor = at({ ...text, commands: ['kubectl get pods'] });
-    tutor.send(run('kubectl get nodes'), { type: 'command.offer' }, run('ls -l'));
-    expect(tutor.where().step).toBe('command');
-    tutor.send({ type: 'command.offer' }, run('kubectl get pods -o wide'));
-    expect(tutor.where().step).toBe('read');
+    const app = at({ ...text, commands: ['kubectl get pods'] });
+    app.send(run('kubectl get nodes'), { type: 'command.offer' }, run('ls -l'));
+    expect(app.where().step).toBe('command');
+    app.send({ type: 'command.offer' }, run('kubectl get pods -o wide'));
+    expect(app.where().step).toBe('read');
   });
 
   test('an offered command stays offered when the commands of its step change, but not at another step', () => {
-    const tutor = at({ ...text, commands: ['kubectl get pods'] });
-    tutor.send({ type: 'command.offer' }, change({ ...text, commands: [] }, [0]));
-    expect(tutor.state().reading.offered).toBe(0);
-    tutor.send(change({ ...text, stepIndex: 3 }, [0]));
-    expect(tutor.state().reading.offered).toBeUndefined();
+    const app = at({ ...text, commands: ['kubectl get pods'] });
+    app.send({ type: 'command.offer' }, change({ ...text, commands: [] }, [0]));
+    expect(app.state().reading.offered).toBe(0);
+    app.send(change({ ...text, stepIndex: 3 }, [0]));
+    expect(app.state().reading.offered).toBeUndefined();
   });
 
   test('a goal that only needs time is not waited for after a forbidden short cut', () => {
@@ -112,19 +111,19 @@ describe('in a lesson', () => {
   });
 
   test('the page stays while the step changes, and is the first one at another step', () => {
-    const tutor = at(text, [0, 0, 0]);
-    tutor.send({ type: 'page.turn', page: 9 }, change({ ...text, hints: [] }, [0, 0, 0]));
-    expect(tutor.state().reading.page).toBe(2);
-    tutor.send(change(text, [0, 0]));
-    expect(tutor.state().reading.page).toBe(1);
-    tutor.send(change({ ...text, stepIndex: 3 }, [0, 0]));
-    expect(tutor.state().reading.page).toBe(0);
+    const app = at(text, [0, 0, 0]);
+    app.send({ type: 'page.turn', page: 9 }, change({ ...text, hints: [] }, [0, 0, 0]));
+    expect(app.state().reading.page).toBe(2);
+    app.send(change(text, [0, 0]));
+    expect(app.state().reading.page).toBe(1);
+    app.send(change({ ...text, stepIndex: 3 }, [0, 0]));
+    expect(app.state().reading.page).toBe(0);
   });
 
   test('meeting the goals turns to the page that shows them', () => {
-    const tutor = at(task, [0, 0, 0]);
-    tutor.send(change({ ...task, isStepDone: true }, [0, 0, 0]));
-    expect([tutor.where().step, tutor.state().reading.page]).toEqual(['solved', 2]);
+    const app = at(task, [0, 0, 0]);
+    app.send(change({ ...task, isStepDone: true }, [0, 0, 0]));
+    expect([app.where().step, app.state().reading.page]).toEqual(['solved', 2]);
   });
 });
 
@@ -134,29 +133,29 @@ test.each([
   ['exam', []],
   ['talk', []],
 ] as const)('Enter on the screen %s emits %j', (screen, effects) => {
-  const tutor = start();
-  expect(tutor.send({ type: 'screen.open', screen }, enter)).toEqual(effects);
-  expect(tutor.where()).toMatchObject({ screen, step: undefined });
+  const app = start();
+  expect(app.send({ type: 'screen.open', screen }, enter)).toEqual(effects);
+  expect(app.where()).toMatchObject({ screen, step: undefined });
 });
 
 test('Enter in an exam turns the pages of the task, and after the last one comes the first', () => {
-  const tutor = start();
-  tutor.send({ type: 'screen.open', screen: 'exam' }, { type: 'lesson.change', lesson: undefined, pages: [0, 0] });
-  expect([1, 2, 3].map(() => tutor.send(enter) && tutor.state().exam.top)).toEqual([1, 0, 1]);
+  const app = start();
+  app.send({ type: 'screen.open', screen: 'exam' }, { type: 'lesson.change', lesson: undefined, pages: [0, 0] });
+  expect([1, 2, 3].map(() => app.send(enter) && app.state().exam.top)).toEqual([1, 0, 1]);
 });
 
 describe('a command', () => {
   test('that changes only what is shown has no effect', () => {
-    const tutor = at(text, [0, 0]);
-    expect(tutor.send(give('next'), give('zoom'), give('map'), give('help'))).toEqual([]);
-    expect(tutor.state()).toMatchObject({ isZoomed: true, reading: { page: 1 } });
-    expect(tutor.where()).toMatchObject({ overlay: 'map', window: 'help' });
+    const app = at(text, [0, 0]);
+    expect(app.send(give('next'), give('zoom'), give('map'), give('help'))).toEqual([]);
+    expect(app.state()).toMatchObject({ isZoomed: true, reading: { page: 1 } });
+    expect(app.where()).toMatchObject({ overlay: 'map', window: 'help' });
   });
 
   test('that needs the cluster, or that the view carries out itself, is emitted as it is', () => {
-    const tutor = start(['map']);
-    expect(tutor.send(give('pause'), give('map'))).toEqual(['pause', 'map']);
-    expect(tutor.where().overlay).toBeUndefined();
+    const app = start(['map']);
+    expect(app.send(give('pause'), give('map'))).toEqual(['pause', 'map']);
+    expect(app.where().overlay).toBeUndefined();
   });
 
   test('that skips a task asks first, and any other action ends the question', () => {
@@ -167,8 +166,8 @@ describe('a command', () => {
 });
 
 test('only a talk can be improvised', () => {
-  const tutor = at(text);
-  const isImprovising = (...events: TutorEvent[]) => tutor.send(...events) && tutor.where().isImprovising;
+  const app = at(text);
+  const isImprovising = (...events: TutorEvent[]) => app.send(...events) && app.where().isImprovising;
   expect(isImprovising({ type: 'talk.improvise' })).toBe(false);
   expect(isImprovising({ type: 'screen.open', screen: 'talk' }, { type: 'talk.improvise' })).toBe(true);
   expect(isImprovising({ type: 'talk.resume' })).toBe(false);
@@ -176,24 +175,24 @@ test('only a talk can be improvised', () => {
 
 describe('overlays', () => {
   test('close in the reverse order, and leave the step as it was', () => {
-    const tutor = at(question);
-    tutor.send(open('map'), open('xray'), open('why'));
-    const tops = [1, 2, 3, 4].map(() => tutor.send(close) && tutor.where().overlay);
-    expect([tops, tutor.where().step]).toEqual([['xray', 'map', undefined, undefined], 'question']);
+    const app = at(question);
+    app.send(open('map'), open('xray'), open('why'));
+    const tops = [1, 2, 3, 4].map(() => app.send(close) && app.where().overlay);
+    expect([tops, app.where().step]).toEqual([['xray', 'map', undefined, undefined], 'question']);
   });
 
   test('that are opened again drop those above them', () => {
-    const tutor = start();
-    tutor.send(open('trace'), open('map'), open('xray'), open('map'));
-    expect(tutor.state().overlays).toEqual(['trace', 'map']);
+    const app = start();
+    app.send(open('trace'), open('map'), open('xray'), open('map'));
+    expect(app.state().overlays).toEqual(['trace', 'map']);
   });
 
   test('stay below a window, and both close when another screen opens', () => {
-    const tutor = start();
-    tutor.send(open('map'), { type: 'window.open', window: 'glossary' });
-    expect(tutor.where()).toMatchObject({ overlay: 'map', window: 'glossary' });
-    tutor.send({ type: 'screen.open', screen: 'list' });
-    expect(tutor.where()).toMatchObject({ screen: 'list', overlay: undefined, window: undefined });
+    const app = start();
+    app.send(open('map'), { type: 'window.open', window: 'glossary' });
+    expect(app.where()).toMatchObject({ overlay: 'map', window: 'glossary' });
+    app.send({ type: 'screen.open', screen: 'list' });
+    expect(app.where()).toMatchObject({ screen: 'list', overlay: undefined, window: undefined });
   });
 
   test.each([
@@ -204,24 +203,24 @@ describe('overlays', () => {
   ] as const)('%s emits %j when it opens, and %j however it ends', (overlay, onOpen, onEnd) => {
     const ends: TutorEvent[] = [close, { type: 'overlay.closeAll' }, { type: 'screen.open', screen: 'list' }];
     for (const end of ends) {
-      const tutor = start();
-      expect(tutor.send(open(overlay))).toEqual(onOpen);
-      expect(tutor.send({ type: 'frame' }, open(overlay), { type: 'window.open', window: 'help' })).toEqual([]);
-      expect(tutor.send(end)).toEqual(onEnd);
+      const app = start();
+      expect(app.send(open(overlay))).toEqual(onOpen);
+      expect(app.send({ type: 'frame' }, open(overlay), { type: 'window.open', window: 'help' })).toEqual([]);
+      expect(app.send(end)).toEqual(onEnd);
     }
   });
 });
 
 test('a second operation cannot begin to load while one does', () => {
-  const tutor = start();
-  tutor.send({ type: 'loading.begin', sticky: 'first' }, { type: 'loading.begin', sticky: 'second' });
-  expect([tutor.where().isLoading, tutor.state().sticky]).toEqual([true, 'first']);
-  tutor.send({ type: 'loading.end' });
-  expect([tutor.where().isLoading, tutor.state().sticky]).toEqual([false, '']);
+  const app = start();
+  app.send({ type: 'loading.begin', sticky: 'first' }, { type: 'loading.begin', sticky: 'second' });
+  expect([app.where().isLoading, app.state().sticky]).toEqual([true, 'first']);
+  app.send({ type: 'loading.end' });
+  expect([app.where().isLoading, app.state().sticky]).toEqual([false, '']);
 });
 
 test('the data of a snapshot is frozen, no event changes an earlier one, and unchanged parts are shared', () => {
-  const tutor = at({ ...fakeLesson }, [0, 1]);
+  const app = at({ ...fakeLesson }, [0, 1]);
   const events: TutorEvent[] = [
     enter,
     { type: 'command.offer' },
@@ -235,10 +234,10 @@ test('the data of a snapshot is frozen, no event changes an earlier one, and unc
     { type: 'frame' },
   ];
   for (const event of events) {
-    const before = tutor.state();
+    const before = app.state();
     const copy = structuredClone(before);
-    tutor.send(event);
-    const now = tutor.state();
+    app.send(event);
+    const now = app.state();
     expect(before).toEqual(copy);
     expect(now, event.type).not.toEqual(copy);
     expect(now.why).toBe(before.why);

@@ -19,32 +19,32 @@ const scriptFor = (id: string) => scriptOf(lessons.find((lesson) => lesson.id ==
 const pause = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 
 async function give(id: string, talk: Partial<TutorOpening['talk']> = {}) {
-  const tutor = await openTutor(1, 'en', { lessonId: id, talk: { lessons: [id], ...talk } });
-  onTestFinished(tutor.close);
-  const { session } = tutor;
-  const directory = session.options.talk?.directory ?? '';
-  const activity = () => session.presenter?.activity();
+  const app = await openTutor(1, 'en', { lessonId: id, talk: { lessons: [id], ...talk } });
+  onTestFinished(app.close);
+  const { tutor } = app;
+  const directory = tutor.options.talk?.directory ?? '';
+  const activity = () => tutor.presenter?.activity();
   const board = () => readBoard(nodeFiles, directory);
   /** Hurries the beat as a speaker does, but never goes on to the next. */
   const rested = async () => {
     while (activity() !== 'resting') {
-      if (activity() === 'typing' || activity() === 'waiting') tutor.press(' ');
-      if (activity() === 'holding') session.cluster.arrive();
-      if (tutor.bug()) throw tutor.bug();
+      if (activity() === 'typing' || activity() === 'waiting') app.press(' ');
+      if (activity() === 'holding') tutor.cluster.arrive();
+      if (app.bug()) throw app.bug();
       await pause(5);
     }
   };
   const step = async (...keys: readonly string[]) => {
-    tutor.press(...keys);
+    app.press(...keys);
     await rested();
   };
-  const view = () => stageViewOf(session.scene());
+  const view = () => stageViewOf(tutor.model());
   await rested();
   return {
-    ...{ ...tutor, activity, board, rested, step, view },
+    ...{ ...app, activity, board, rested, step, view },
     saved: () => readTalk(nodeFiles, directory, [id], Date.now()),
-    world: () => (session.cluster as WorldProvider).world,
-    output: () => session.shell?.terminal.scrollback.lines.join('\n'),
+    world: () => (tutor.cluster as WorldProvider).world,
+    output: () => tutor.shell?.terminal.scrollback.lines.join('\n'),
     async stepTo(isThere: () => boolean) {
       for (let presses = 0; !isThere(); presses++) {
         expect(presses).toBeLessThan(200);
@@ -61,7 +61,7 @@ describe('any lesson', () => {
     expect(talk.view().body).toMatchObject({ layout: 'title', speaker });
     await talk.stepTo(() => talk.view().body.layout === 'vote');
     const { headline } = talk.view();
-    const options = talk.session.state.lesson?.question?.options ?? [];
+    const options = talk.tutor.state.lesson?.question?.options ?? [];
     const right = options.findIndex(({ id }) => id === 'wanted');
     talk.press(String(right + 1), right === 0 ? '2' : '1');
     await talk.stepTo(() => talk.view().body.layout === 'answer');
@@ -82,14 +82,14 @@ describe('any lesson', () => {
   test('returns to its own output and machine after `clear` and `ssh`', async () => {
     const talk = await give('first-look');
     await talk.stepTo(() => talk.view().body.layout === 'command');
-    const before = [talk.output(), talk.session.shell?.terminal.prompt];
+    const before = [talk.output(), talk.tutor.shell?.terminal.prompt];
     talk.press('i');
     await talk.run('clear; kubectl describe node node-1');
     await talk.run('ssh node-1');
     await talk.step('esc', ' ');
-    expect([talk.output(), talk.session.shell?.terminal.prompt]).toEqual(before);
+    expect([talk.output(), talk.tutor.shell?.terminal.prompt]).toEqual(before);
     expect(talk.board()?.notes).toContain('Back in the script');
-    expect(talk.session.state.message).toBe('');
+    expect(talk.tutor.state.message).toBe('');
   });
 
   test('jumps forward behind a black screen', async () => {
@@ -122,13 +122,13 @@ describe('the talk', () => {
       expect(talk.world().now - startUs).toBeLessThan(1_000_000);
       await talk.rested();
     }
-    talk.session.cluster.arrive();
+    talk.tutor.cluster.arrive();
     await expect.poll(() => talk.view().isPaused).toBe(true);
     await talk.step(...checkpoints.map(() => 'end'));
     expect(talk.view().isPaused).toBe(false);
     await talk.stepTo(() => talk.view().body.layout === 'link');
     // Making an incident takes many seconds.
-    const start = vi.spyOn(talk.session.options.lessons, 'start').mockResolvedValue(undefined);
+    const start = vi.spyOn(talk.tutor.options.lessons, 'start').mockResolvedValue(undefined);
     talk.press('e');
     expect(start.mock.calls[0]?.[0]).toMatch(/^incident/);
   });
@@ -173,7 +173,7 @@ describe('the talk', () => {
     const oneOf = <T>(items: readonly T[]) => shuffle(items, random)[0]!;
     const improvise = async () => {
       talk.press('i');
-      if (!talk.session.scene().isImprovising) return;
+      if (!talk.tutor.model().isImprovising) return;
       await talk.run(oneOf(improvised));
       talk.press('f9');
     };
@@ -183,13 +183,13 @@ describe('the talk', () => {
       () => talk.press('left'),
       () => talk.press('left', 'left'),
       () => talk.press(oneOf(['1', '2', '3'])),
-      () => talk.activity() === 'resting' && talk.session.cluster.arrive(),
+      () => talk.activity() === 'resting' && talk.tutor.cluster.arrive(),
       improvise,
     ];
     const ends = new Map<number, string>();
     let [checked, revisited] = [0, 0];
     for (const part of shuffle([...checkpoints.keys()].slice(1), random).slice(0, 3)) {
-      talk.session.give('goToPart', '', String(part + 1));
+      talk.tutor.give('goToPart', '', String(part + 1));
       for (let turn = 0; turn < 22; turn++) {
         await oneOf(actions)();
         // Some keys come before the beat has ended.

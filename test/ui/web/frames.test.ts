@@ -15,7 +15,7 @@ import { listOf } from '../../../src/ui/web/frame/pages/list.ts';
 import { richOf, textOf } from '../../../src/ui/web/frame/rich.ts';
 import { outputOf } from '../../../src/ui/web/frame/shell.ts';
 import { addressOf, parseLink } from '../../../src/ui/web/link.ts';
-import { fakeScene } from '../ink/fake-cluster.ts';
+import { fakeModel } from '../ink/fake-cluster.ts';
 
 test.each([
   ['#lesson=first-look&lang=es', 'es/learn/first-look.html'],
@@ -49,11 +49,11 @@ test('a lesson cannot bring HTML, images or scripts', () => {
 
 test('the blocks of the output are made again only after it has changed', () => {
   const scrollback = createScrollback();
-  const scene = fakeScene({}, { terminal: { scrollback, editor: createEditor(), prompt: '$ ', isBusy: false } });
+  const model = fakeModel({}, { terminal: { scrollback, editor: createEditor(), prompt: '$ ', isBusy: false } });
   const textsAfter = (change: () => void) => {
     change();
-    expect(outputOf(scene)).toBe(outputOf(scene));
-    return outputOf(scene).map(({ text, note }) => (note ? textOf(note.text) : text));
+    expect(outputOf(model)).toBe(outputOf(model));
+    return outputOf(model).map(({ text, note }) => (note ? textOf(note.text) : text));
   };
   expect(textsAfter(() => print(scrollback, 'one'))).toEqual(['one']);
   expect(textsAfter(() => print(scrollback, ' two'))).toEqual(['one two']);
@@ -71,7 +71,7 @@ test('the first page has the drawing for the width of the window, and both if th
     output: '',
   };
   const drawn = (pixels?: number) => {
-    const { narrow, wide } = homeOf(demo, fakeScene(), 'en', pixels);
+    const { narrow, wide } = homeOf(demo, fakeModel(), 'en', pixels);
     return [narrow && 'narrow', wide && 'wide'].filter(Boolean).join();
   };
   expect([659, 660, 899, 900, 1_199, 1_200].map(drawn)).toEqual(['narrow', 'wide', 'wide', 'narrow', 'narrow', 'wide']);
@@ -79,7 +79,7 @@ test('the first page has the drawing for the width of the window, and both if th
 });
 
 test("a lesson's card has its summary without Markdown, but with the signs inside code", () => {
-  const scene = fakeScene({ arrangement: 'tracks' });
-  const lessons = scene.lessons.map((lesson) => ({ ...lesson, summary: 'A **role** with `verbs: [*]`.' }));
-  expect(JSON.stringify(listOf({ ...scene, lessons }))).toContain('"about":"A role with verbs: [*]."');
+  const model = fakeModel({ arrangement: 'tracks' });
+  const lessons = model.lessons.map((lesson) => ({ ...lesson, summary: 'A **role** with `verbs: [*]`.' }));
+  expect(JSON.stringify(listOf({ ...model, lessons }))).toContain('"about":"A role with verbs: [*]."');
 });

@@ -1,18 +1,18 @@
 /** The views of the cluster as blocks, without a browser. */
 import { expect, test } from 'vitest';
+import { disclosure, line, matching, table, tree } from '../../../src/ui/tutor/blocks/data-blocks.ts';
 import type { MarkView } from '../../../src/ui/tutor/view.ts';
-import { disclosure, line, matching, table, tree } from '../../../src/ui/web/frame/data-blocks.ts';
 import { timelineSheet } from '../../../src/ui/web/frame/timeline.ts';
 import { xraySheet } from '../../../src/ui/web/frame/xray/xray.ts';
-import { fakeScene } from '../ink/fake-cluster.ts';
+import { fakeModel } from '../ink/fake-cluster.ts';
 import { fakeTabs } from '../ink/xray/fake-tabs.ts';
 
 test.each(fakeTabs.map((view) => [view.kind, view] as const))(
   "the X-ray's tab %s has content, without control characters",
   (kind, view) => {
-    const scene = fakeScene();
+    const model = fakeModel();
     const inspect = () => ({ id: 'cp-1/etcd', health: 'good', state: 'leader', tabs: [kind], view }) as const;
-    const { blocks } = xraySheet({ ...scene, pixels: 1_440, cluster: { ...scene.cluster, inspect } });
+    const { blocks } = xraySheet({ ...model, pixels: 1_440, cluster: { ...model.cluster, inspect } });
     const shown = JSON.stringify(blocks, (name, value) => (name === 'action' ? undefined : value));
     expect(shown).not.toMatch(/\\u001b|Nothing matches/);
   },
@@ -47,7 +47,7 @@ test('a filter keeps the matching rows with their head and their parents, and op
 });
 
 test.each([3, 500])("on a phone, the pins of %i marks stay on the track, a finger's width apart", (count) => {
-  const scene = fakeScene();
+  const model = fakeModel();
   const nowUs = 1_000_000_000;
   const kinds = ['command', 'fault', 'goal'] as const;
   const marks = Array.from(
@@ -59,8 +59,8 @@ test.each([3, 500])("on a phone, the pins of %i marks stay on the track, a finge
       what: 'x',
     }),
   );
-  const history = { ...scene.cluster.history, nowUs, lookingAtUs: undefined, marks: () => marks };
-  const { blocks } = timelineSheet({ ...scene, pixels: 390, cluster: { ...scene.cluster, history } });
+  const history = { ...model.cluster.history, nowUs, lookingAtUs: undefined, marks: () => marks };
+  const { blocks } = timelineSheet({ ...model, pixels: 390, cluster: { ...model.cluster, history } });
   const pins = blocks.flatMap((block) => (block.kind === 'track' ? block.pins : []));
   expect(new Set(pins.map(({ kind }) => kind))).toEqual(new Set(kinds));
   expect(pins.reduce((sum, pin) => sum + pin.count, 0)).toBe(count);

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { welcomeLayout } from '../../../ui/ink/parts/home.ts';
-import { createTutor, type Tutor } from '../../../ui/ink/tutor.ts';
+import { createTerminalApp, type TerminalApp } from '../../../ui/ink/terminal-app.ts';
 import { workPanes } from '../../../ui/ink/work/panes.ts';
 import { withoutColours } from '../../../ui/tutor/line.ts';
 import { until } from '../../../ui/tutor/remote.ts';
@@ -29,15 +29,15 @@ export const lessonBenchmarks: readonly Benchmark[] = [
     name: 'lesson-key',
     what: 'CPU time from a typed letter to its frame in a lesson at 120×40; 95th percentile.',
     async run() {
-      const ms = await inLesson((tutor, written) =>
-        slowKeyMs(() => tutor.input([{ kind: 'key', name: 'k', text: 'k' }]), written),
+      const ms = await inLesson((app, written) =>
+        slowKeyMs(() => app.input([{ kind: 'key', name: 'k', text: 'k' }]), written),
       );
       return atMost('lesson-key', ms, 'ms CPU', 25);
     },
   },
 ];
 
-type Measure = (tutor: Tutor, written: () => Promise<void>) => Promise<number>;
+type Measure = (app: TerminalApp, written: () => Promise<void>) => Promise<number>;
 
 /** Starts the tutor without any saved progress. */
 async function withTutor(measure: Measure): Promise<number> {
@@ -46,10 +46,10 @@ async function withTutor(measure: Measure): Promise<number> {
     { platform: createNodePlatform({}), directory, language: 'en', lessonFolders: [] },
     {},
   );
-  const tutor = createTutor({ ...options, onQuit: () => {}, onBug: fail }, theme);
-  const { written, close } = connect(tutor);
+  const app = createTerminalApp({ ...options, onQuit: () => {}, onBug: fail }, theme);
+  const { written, close } = connect(app);
   try {
-    return await measure(tutor, written);
+    return await measure(app, written);
   } finally {
     close();
     rmSync(directory, { recursive: true, force: true });
@@ -57,28 +57,28 @@ async function withTutor(measure: Measure): Promise<number> {
 }
 
 function inLesson(measure: Measure): Promise<number> {
-  return withTutor(async (tutor, written) => {
-    await tutor.remote.open('service-selector');
-    return measure(tutor, written);
+  return withTutor(async (app, written) => {
+    await app.remote.open('service-selector');
+    return measure(app, written);
   });
 }
 
 /** Follows the screen at 80×24: presses Enter, and answers right. */
-async function wordsToFirstRepair({ remote, scene, session }: Tutor): Promise<number> {
-  session.set({ width: 80, height: 24 });
-  const { above, below } = welcomeLayout(scene());
+async function wordsToFirstRepair({ remote, model, tutor }: TerminalApp): Promise<number> {
+  tutor.set({ width: 80, height: 24 });
+  const { above, below } = welcomeLayout(model());
   const lines = new Set([...above, ...below.map(({ text }) => text)]);
-  session.give('start');
-  await until(() => scene().lesson !== undefined && !scene().isLoading);
+  tutor.give('start');
+  await until(() => model().lesson !== undefined && !model().isLoading);
   for (;;) {
-    const { text, output, pinned } = workPanes(scene());
+    const { text, output, pinned } = workPanes(model());
     const notes = output.filter((row) => row.text.includes('▌'));
     for (const row of [...text, ...notes, ...output.slice(0, 1), ...pinned]) lines.add(row.text);
-    const { lesson, step } = scene();
+    const { lesson, step } = model();
     if (lesson?.kind === 'do') break;
-    const answer = lesson?.question?.options.findIndex(({ id }) => id === session.run?.autoplay.answer) ?? 0;
-    if (step === 'command') session.give('takeCommand');
-    await remote.type(step === 'question' ? String(answer + 1) : (session.shell?.terminal.editor.line ?? ''));
+    const answer = lesson?.question?.options.findIndex(({ id }) => id === tutor.run?.autoplay.answer) ?? 0;
+    if (step === 'command') tutor.give('takeCommand');
+    await remote.type(step === 'question' ? String(answer + 1) : (tutor.shell?.terminal.editor.line ?? ''));
   }
   // A command stands in the text and above the prompt, and an option with and without its mark.
   const distinct = new Set(

@@ -3,8 +3,8 @@
 import type { Device } from '../../../platform/terminal.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import { mountApp } from '../../../ui/ink/mount.tsx';
+import { createTerminalApp, type TerminalApp } from '../../../ui/ink/terminal-app.ts';
 import { createTheme } from '../../../ui/ink/theme.ts';
-import { createTutor, type Tutor } from '../../../ui/ink/tutor.ts';
 import { createWorldProvider } from '../../../ui/tutor/cluster/provider.ts';
 import { emptyOverview } from '../../../ui/tutor/practice/empty-overview.ts';
 import type { ClusterProvider } from '../../../ui/tutor/view.ts';
@@ -18,10 +18,10 @@ export function fail(error: unknown): never {
 }
 
 /** The map at 120×40, not yet connected to a terminal. */
-export function openMap(cluster: ClusterProvider): Tutor {
+export function openMap(cluster: ClusterProvider): TerminalApp {
   const overview = () => emptyOverview;
   const lessons = { list: () => [], keep: () => undefined, start: async () => undefined, overview, record: () => {} };
-  const app = createTutor(
+  const app = createTerminalApp(
     {
       platform: createNodePlatform({}),
       language: 'en',
@@ -34,8 +34,8 @@ export function openMap(cluster: ClusterProvider): Tutor {
     },
     theme,
   );
-  app.session.set(size);
-  app.session.give('map');
+  app.tutor.set(size);
+  app.tutor.give('map');
   return app;
 }
 
@@ -45,7 +45,7 @@ export function clusterOf(world: World, speed: number): ClusterProvider {
 }
 
 /** Draws the tutor at 120×40 and starts its clock. `written` resolves at the next output. */
-export function connect(app: Tutor): { written: () => Promise<void>; stopClock: () => void; close: () => void } {
+export function connect(app: TerminalApp): { written: () => Promise<void>; stopClock: () => void; close: () => void } {
   let onWrite = () => {};
   const device: Device = {
     ...size,
@@ -58,7 +58,7 @@ export function connect(app: Tutor): { written: () => Promise<void>; stopClock: 
     handOver: (action) => action(),
     leave: () => {},
   };
-  app.session.set(size);
+  app.tutor.set(size);
   const painter = mountApp(device, app, fail);
   const stopClock = app.start(device, painter.redraw);
   return {

@@ -6,7 +6,7 @@ import { bootUntilReady } from '../../../shell/boot/booted-world.ts';
 import { createGateway } from '../../../shell/laptop/gateway.ts';
 import { type ClusterSpec, createWorld, NAMED_CLUSTERS, type World } from '../../../sim/cluster/world.ts';
 import { createWorldProvider } from '../../../ui/tutor/cluster/provider.ts';
-import type { ShellSession } from '../../../ui/tutor/view.ts';
+import type { TutorShell } from '../../../ui/tutor/view.ts';
 import { fuzzSeed } from '../fuzz/fuzzer.ts';
 import { atLeast, atMost, type Benchmark, cpuMs, median, round, withoutGoal } from './benchmark.ts';
 import { comparedByBench } from './comparison.ts';
@@ -84,7 +84,7 @@ const rewindMinutes: Benchmark = {
   },
 };
 
-const noShell: ShellSession = {
+const noShell: TutorShell = {
   prompt: () => '',
   run: async () => 0,
   complete: async () => ({ from: 0, candidates: [] }),

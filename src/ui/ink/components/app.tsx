@@ -3,8 +3,7 @@ import { Box } from 'ink';
 import type { ComponentType } from 'react';
 import type { Screen } from '../../tutor/machine.ts';
 import { type Overlay, smallestScreen } from '../../tutor/state.ts';
-import { TutorContext, useTutor } from '../hooks/use-scene.ts';
-import type { Scene } from '../scene.ts';
+import { AppContext, useTutor } from '../hooks/use-model.ts';
 import { EditorScreen } from '../screens/editor-screen.tsx';
 import { ExamPageScreen } from '../screens/exam-screen.tsx';
 import { ListScreen, WelcomeScreen } from '../screens/home-screen.tsx';
@@ -18,16 +17,17 @@ import { WhyScreen } from '../screens/why-screen.tsx';
 import { WindowScreen } from '../screens/window-screen.tsx';
 import { WorkScreen } from '../screens/work-screen.tsx';
 import { XRayScreen } from '../screens/xray-screen.tsx';
-import type { Tutor } from '../tutor.ts';
+import type { TerminalApp } from '../terminal-app.ts';
+import type { TerminalModel } from '../terminal-model.ts';
 import { Lines } from './lines.tsx';
 import { LongMessage } from './long-message.tsx';
 import { Palette } from './palette.tsx';
 
-export function App({ tutor }: { readonly tutor: Pick<Tutor, 'scene' | 'session'> }) {
+export function App({ app }: { readonly app: Pick<TerminalApp, 'model' | 'tutor'> }) {
   return (
-    <TutorContext value={tutor}>
+    <AppContext value={app}>
       <TopView />
-    </TutorContext>
+    </AppContext>
   );
 }
 
@@ -52,17 +52,17 @@ const views: Readonly<Record<Overlay | Screen | 'tooSmall' | 'window', Component
   tooSmall: TooSmall,
 };
 
-function viewOf({ isLoading, overlay, screen, state, window }: Scene): keyof typeof views {
+function viewOf({ isLoading, overlay, screen, state, window }: TerminalModel): keyof typeof views {
   if (state.width < smallestScreen.width || state.height < smallestScreen.height) return 'tooSmall';
   const isCovered = isLoading && state.stage.cover !== undefined;
   return window ? 'window' : (overlay ?? (isCovered ? 'talk' : screen));
 }
 
 function TopView() {
-  const { view, width, height } = useTutor((scene) => ({
-    view: viewOf(scene),
-    width: scene.state.width,
-    height: scene.state.height,
+  const { view, width, height } = useTutor((model) => ({
+    view: viewOf(model),
+    width: model.state.width,
+    height: model.state.height,
   }));
   const View = views[view];
   return (

@@ -1,8 +1,8 @@
 /** The last row of a screen. */
-import { useTutor } from '../hooks/use-scene.ts';
+import { useTutor } from '../hooks/use-model.ts';
 import { footerRow } from '../parts/footer.ts';
 import { Line } from './lines.tsx';
 
 export function Footer() {
-  return <Line text={useTutor((scene) => footerRow(scene).text)} />;
+  return <Line text={useTutor((model) => footerRow(model).text)} />;
 }

@@ -1,5 +1,5 @@
 /** The first row of every screen. */
-import { useTutor } from '../hooks/use-scene.ts';
+import { useTutor } from '../hooks/use-model.ts';
 import { composeClock } from '../parts/clock.ts';
 import { headerLine } from '../parts/header.ts';
 import { Line } from './lines.tsx';

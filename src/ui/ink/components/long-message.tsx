@@ -1,8 +1,8 @@
 /** A message that does not fit in the footer, over the last rows of the screen. The editor has no footer, so it shows every message so. */
 import { Box } from 'ink';
 import { toWidth, wrap } from '../../tutor/line.ts';
-import { useTutor } from '../hooks/use-scene.ts';
-import { screenContextOf } from '../scene.ts';
+import { useTutor } from '../hooks/use-model.ts';
+import { screenContextOf } from '../terminal-model.ts';
 import { Lines } from './lines.tsx';
 
 /** For each line of the message. */
@@ -16,7 +16,7 @@ export function LongMessage() {
       .flatMap((line) => wrap(line, width - 4).slice(0, maxRows))
       .map((row, index) => toWidth(` ${index === 0 ? theme.paint('warn', '▲') : ' '} ${row}`, width)),
   );
-  const hasFooter = useTutor((scene) => screenContextOf(scene) !== 'editor' || scene.state.message === '');
+  const hasFooter = useTutor((model) => screenContextOf(model) !== 'editor' || model.state.message === '');
   if (lines.length < 2 && hasFooter) return null;
   return (
     <Box position="absolute" bottom={0}>

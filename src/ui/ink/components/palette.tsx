@@ -1,15 +1,15 @@
 /** The search for anything, over the top of the current screen. */
 import { Box } from 'ink';
-import { useTutor } from '../hooks/use-scene.ts';
+import { useTutor } from '../hooks/use-model.ts';
 import { paletteLayout } from '../parts/palette.ts';
 import { plainPane } from '../parts/pane.ts';
 import { Lines } from './lines.tsx';
 
 export function Palette() {
   // Whole rows, because a box in Ink is transparent.
-  const lines = useTutor((scene) => {
-    const { asking } = scene.state.find;
-    return asking?.kind === 'palette' ? plainPane(paletteLayout(scene, asking).pane, scene.theme) : undefined;
+  const lines = useTutor((model) => {
+    const { asking } = model.state.find;
+    return asking?.kind === 'palette' ? plainPane(paletteLayout(model, asking).pane, model.theme) : undefined;
   });
   return (
     lines && (

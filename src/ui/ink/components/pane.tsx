@@ -1,5 +1,5 @@
 /** A box with a title, and a remark at the right end of the title's row. */
-import { useTheme } from '../hooks/use-scene.ts';
+import { useTheme } from '../hooks/use-model.ts';
 import { type PaneView, titleBorder } from '../parts/pane.ts';
 import { BorderedBox } from './bordered-box.tsx';
 

@@ -1,13 +1,13 @@
-import type { Session } from '../../tutor/session.ts';
+import type { Tutor } from '../../tutor/tutor.ts';
 import type { Click } from '../rows.ts';
 
 /** Does what a click means. Keys are left to the view, which has its own. */
-export function followClick(session: Session, click: Exclude<Click, { kind: 'key' }>): void {
-  if (click.kind === 'command') session.give(click.command, click.how, click.argument);
-  else if (click.kind === 'lesson') session.begin(click.id);
+export function followClick(tutor: Tutor, click: Exclude<Click, { kind: 'key' }>): void {
+  if (click.kind === 'command') tutor.give(click.command, click.how, click.argument);
+  else if (click.kind === 'lesson') tutor.begin(click.id);
   else {
-    session.send({ type: 'overlay.closeAll' });
-    if (!session.shell) session.begin(undefined);
-    session.shell?.submit(click.line);
+    tutor.send({ type: 'overlay.closeAll' });
+    if (!tutor.shell) tutor.begin(undefined);
+    tutor.shell?.submit(click.line);
   }
 }

@@ -1,11 +1,11 @@
 /** Keys that are pressed while the rest of the program is still arriving, as on a slow network. Most of them may need it, and act when it is there. */
 import { areLazyFilesLoaded, loadLazyFiles } from '../../../platform/lazy-files.ts';
-import { isAtPrompt, type TutorScene } from '../../tutor/scene.ts';
+import { isAtPrompt, type ViewModel } from '../../tutor/view-model.ts';
 import type { Input } from './keys.ts';
 
 /** @param release  gets the input that has waited */
 export function createEarlyInput(
-  look: () => TutorScene,
+  look: () => ViewModel,
   release: (inputs: readonly Input[]) => void,
   onBug: (error: unknown) => void,
 ): { holds(input: Input): boolean } {

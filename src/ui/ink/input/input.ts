@@ -1,19 +1,19 @@
 /** Turns keys, pasted text and the mouse into commands of the tutor, or passes them to the shell or the editor. */
 
 import type { Device } from '../../../platform/terminal.ts';
-import type { Session } from '../../tutor/session.ts';
+import { type ActionId, bindingFor, type ViewAction } from '../../tutor/input/keymap.ts';
 import { lineLimit } from '../../tutor/shell/shell-pane.ts';
 import { smallestScreen } from '../../tutor/state.ts';
 import type { Text } from '../../tutor/text/en.ts';
 import { pasteInDocument, pressInDocument, type TextDocument } from '../../tutor/text-editor/document.ts';
 import { editorWords } from '../../tutor/text-editor/words.ts';
+import type { Tutor } from '../../tutor/tutor.ts';
 import type { Click } from '../rows.ts';
-import { isTyping, keyContextOf, type Scene } from '../scene.ts';
+import { isTyping, keyContextOf, type TerminalModel } from '../terminal-model.ts';
 import { documentRows } from '../text-editor/draw-document.ts';
 import { editorPanes } from '../work/editor-panes.ts';
 import { followClick } from './click.ts';
 import { clearFilter, findActions, typeFind } from './find.ts';
-import { type ActionId, bindingFor, type ViewAction } from './keymap.ts';
 import { type Input, pasteLimit } from './keys.ts';
 import { navigationActions } from './navigation.ts';
 import { clickOn } from './pointer.ts';
@@ -24,18 +24,18 @@ const besideEditor: ReadonlySet<string> = new Set(['f1', 'f2', 'ctrl+q']);
 
 /** @returns the handler of one input */
 export function createInput(
-  session: Session,
-  look: () => Scene,
+  tutor: Tutor,
+  look: () => TerminalModel,
   device: () => Device | undefined,
 ): (input: Input) => void {
-  const { scrollBy, ...navigation } = navigationActions(session, look);
+  const { scrollBy, ...navigation } = navigationActions(tutor, look);
   const viewActions: Readonly<Record<ViewAction, (key: string) => void>> = {
     ...navigation,
-    ...findActions(session, look, (click) => follow(click)),
-    ...xrayActions(session, look),
+    ...findActions(tutor, look, (click) => follow(click)),
+    ...xrayActions(tutor, look),
     escape() {
-      const { shell } = session;
-      if (!shell?.press('esc', '') && shell?.terminal.editor.line === '') session.give('lessons', 'esc');
+      const { shell } = tutor;
+      if (!shell?.press('esc', '') && shell?.terminal.editor.line === '') tutor.give('lessons', 'esc');
     },
   };
   const isViewAction = (action: ActionId): action is ViewAction => action in viewActions;
@@ -44,64 +44,64 @@ export function createInput(
   let pressedAt: { readonly row: number; readonly column: number } | undefined;
 
   const edit = (change: (document: TextDocument) => TextDocument): void => {
-    const { document } = session.state;
-    if (document) session.send({ type: 'document.change', document: change(document) });
-    if (session.state.document?.saving) session.give('saveDocument');
+    const { document } = tutor.state;
+    if (document) tutor.send({ type: 'document.change', document: change(document) });
+    if (tutor.state.document?.saving) tutor.give('saveDocument');
   };
 
   /** Like a command, an action of the view ends a question for confirmation. */
   const actInView = (action: () => void): void => {
-    if (session.state.asking !== undefined) session.send({ type: 'ask', command: undefined });
+    if (tutor.state.asking !== undefined) tutor.send({ type: 'ask', command: undefined });
     action();
   };
 
   const press: (name: string, text: string) => void = (name, text) => {
-    const scene = look();
-    const { asking } = scene.state.find;
-    const place = keyContextOf(scene);
+    const model = look();
+    const { asking } = model.state.find;
+    const place = keyContextOf(model);
     const isLeftOver = name === 'enter' && hasConfirmedSaving;
     hasConfirmedSaving = false;
     if (isLeftOver) return;
     if (place === 'editor' && !besideEditor.has(name)) {
-      edit((document) => pressInDocument(document, { name, text }, documentRows(editorPanes(scene).height)));
-      const hasAnswered = scene.state.document?.prompt?.kind === 'leave' && !session.state.document?.prompt;
+      edit((document) => pressInDocument(document, { name, text }, documentRows(editorPanes(model).height)));
+      const hasAnswered = model.state.document?.prompt?.kind === 'leave' && !tutor.state.document?.prompt;
       hasConfirmedSaving = text !== '' && hasAnswered;
       return;
     }
     if (name === 'ctrl+z') return device()?.suspend();
-    if (isTyping(scene) && session.shell?.isSearching && session.shell.press(name, text)) return;
-    if (name === 'esc' && !asking && clearFilter(session)) return;
+    if (isTyping(model) && tutor.shell?.isSearching && tutor.shell.press(name, text)) return;
+    if (name === 'esc' && !asking && clearFilter(tutor)) return;
     const action = bindingFor(name, place)?.action;
     // Esc is its own confirmation, so it leaves the question open.
     if (action === 'escape') return viewActions.escape(name);
-    if (action) return isViewAction(action) ? actInView(() => viewActions[action](name)) : session.give(action, name);
-    if (asking) return typeFind(session, asking, name, text);
-    if (isTyping(scene) && session.shell?.press(name, text)) return;
+    if (action) return isViewAction(action) ? actInView(() => viewActions[action](name)) : tutor.give(action, name);
+    if (asking) return typeFind(tutor, asking, name, text);
+    if (isTyping(model) && tutor.shell?.press(name, text)) return;
     // On a busy machine, Esc and the next key arrive together and look like Alt.
     if (/^alt\+.$/.test(name)) {
-      if (place === 'prompt') session.shell?.press('esc', '');
+      if (place === 'prompt') tutor.shell?.press('esc', '');
       else press('esc', '');
       press(name.slice(-1), name.slice(-1));
-    } else if (place === 'presented') session.say(scene.text.present.noKey);
+    } else if (place === 'presented') tutor.say(model.text.present.noKey);
   };
 
   const follow = (click: Click): void =>
-    click.kind === 'key' ? press(click.name, click.name.length === 1 ? click.name : '') : followClick(session, click);
+    click.kind === 'key' ? press(click.name, click.name.length === 1 ? click.name : '') : followClick(tutor, click);
 
   const refusePaste = (size: number): void =>
-    session.say(
+    tutor.say(
       keyContextOf(look()) === 'editor'
-        ? editorWords[session.state.language].pasteTooLong(sizeOf(size), sizeOf(pasteLimit))
-        : pasteTooLong(size, session.text()),
+        ? editorWords[tutor.state.language].pasteTooLong(sizeOf(size), sizeOf(pasteLimit))
+        : pasteTooLong(size, tutor.text()),
     );
 
   const paste = (text: string): void => {
-    const scene = look();
-    const { asking } = scene.state.find;
-    if (keyContextOf(scene) === 'editor') edit((document) => pasteInDocument(document, text));
+    const model = look();
+    const { asking } = model.state.find;
+    if (keyContextOf(model) === 'editor') edit((document) => pasteInDocument(document, text));
     else if (text.length > lineLimit) refusePaste(text.length);
-    else if (asking) typeFind(session, asking, 'paste', text);
-    else if (isTyping(scene)) session.shell?.paste(text);
+    else if (asking) typeFind(tutor, asking, 'paste', text);
+    else if (isTyping(model)) tutor.shell?.paste(text);
   };
 
   const scroll = (rows: number) => {
@@ -117,16 +117,16 @@ export function createInput(
     if (!from) return;
     // The user dragged, to select text.
     if (from.row !== row || Math.abs(from.column - column) > 1)
-      return session.send({ type: 'say', message: session.text().prompt.toSelect });
-    const click = clickOn(session, look(), row, column);
+      return tutor.send({ type: 'say', message: tutor.text().prompt.toSelect });
+    const click = clickOn(tutor, look(), row, column);
     if (click) follow(click);
   };
 
   return (input) => {
-    const { message, width, height } = session.state;
-    if (message !== '') session.send({ type: 'say', message: '' });
+    const { message, width, height } = tutor.state;
+    if (message !== '') tutor.send({ type: 'say', message: '' });
     if (width < smallestScreen.width || height < smallestScreen.height) {
-      if (input.kind === 'key' && ['q', 'ctrl+c', 'ctrl+q'].includes(input.name)) session.give('quit', input.name);
+      if (input.kind === 'key' && ['q', 'ctrl+c', 'ctrl+q'].includes(input.name)) tutor.give('quit', input.name);
     } else if (input.kind === 'key') press(input.name, input.text);
     else if (input.kind === 'paste') paste(input.text);
     else if (input.kind === 'pasteTooLong') refusePaste(input.size);

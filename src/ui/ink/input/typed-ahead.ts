@@ -2,9 +2,10 @@
  * What the user types while a lesson is being opened. It is meant for the shell of that lesson, and waits for it: on the screen that is still visible, letters
  * are short cuts.
  */
-import { isAtPrompt, type TutorScene } from '../../tutor/scene.ts';
-import { screenContextOf } from '../scene.ts';
-import { bindingFor } from './keymap.ts';
+
+import { bindingFor } from '../../tutor/input/keymap.ts';
+import { isAtPrompt, type ViewModel } from '../../tutor/view-model.ts';
+import { screenContextOf } from '../terminal-model.ts';
 import type { Input } from './keys.ts';
 
 export interface TypedAhead {
@@ -14,7 +15,7 @@ export interface TypedAhead {
   release(): readonly Input[];
 }
 
-export function createTypedAhead(look: () => TutorScene): TypedAhead {
+export function createTypedAhead(look: () => ViewModel): TypedAhead {
   let waiting: Input[] = [];
   /** A letter that quits only does so at the start; after other text, it belongs to a command. */
   const isExit = ({ name, text }: Input & { kind: 'key' }) =>

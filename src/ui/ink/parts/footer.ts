@@ -1,28 +1,28 @@
 /** The last row of every screen: an open filter, a message, or the most useful words or keys, always in the same order. */
 import { filterTarget } from '../../tutor/find.ts';
+import { footerBindings, type KeyContext } from '../../tutor/input/keymap.ts';
 import { cells, toWidth } from '../../tutor/line.ts';
 import type { PracticeView } from '../../tutor/practice/practice-view.ts';
 import { nameOf, type WordCommand } from '../../tutor/words.ts';
-import { footerBindings, type KeyContext } from '../input/keymap.ts';
 import { type Click, joined, type Row, rowsFrom } from '../rows.ts';
-import { keyContextOf, type Scene } from '../scene.ts';
+import { keyContextOf, type TerminalModel } from '../terminal-model.ts';
 import { withCursor } from '../work/output.ts';
 
-const footerWords: Readonly<Partial<Record<Scene['screen'], readonly WordCommand[]>>> = {
+const footerWords: Readonly<Partial<Record<TerminalModel['screen'], readonly WordCommand[]>>> = {
   lesson: ['back', 'hint', 'undo', 'map', 'lessons', 'help', 'quit', 'word'],
   sandbox: ['faults', 'sandboxMenu', 'map', 'undo', 'help', 'quit'],
   exam: ['next', 'back', 'help'],
 };
 
-export function footerRow(scene: Scene): Row {
-  const { state, text, theme } = scene;
+export function footerRow(model: TerminalModel): Row {
+  const { state, text, theme } = model;
   const { asking, filters } = state.find;
-  const target = filterTarget(scene);
-  const place = keyContextOf(scene);
+  const target = filterTarget(model);
+  const place = keyContextOf(model);
   if (asking && asking.kind !== 'palette') {
     const label =
       asking.kind === 'name' ? text.sandbox.name : `${theme.paint('key', '/')} ${text.find.filters[target]}`;
-    return keysRow(` ${label}: ${withCursor(asking.editor, theme)} `, place, scene);
+    return keysRow(` ${label}: ${withCursor(asking.editor, theme)} `, place, model);
   }
   const message = (state.message || state.sticky).replaceAll('\n', ' ');
   if (message !== '')
@@ -30,9 +30,9 @@ export function footerRow(scene: Scene): Row {
   // An active filter stays visible; otherwise, filtered items would seem to be missing.
   if (!asking && filters[target]) {
     const filter = theme.paint('bold', `/ ${text.find.filters[target]}: ${filters[target]}`);
-    return keysRow(` ${filter}  ${theme.paint('key', 'Esc')} ${theme.paint('dim', text.find.clear)} `, place, scene);
+    return keysRow(` ${filter}  ${theme.paint('key', 'Esc')} ${theme.paint('dim', text.find.clear)} `, place, model);
   }
-  return place === 'prompt' || place === 'exam' ? wordsRow(scene) : keysRow('', place, scene);
+  return place === 'prompt' || place === 'exam' ? wordsRow(model) : keysRow('', place, model);
 }
 
 function button(text: string, click: Click): Row {
@@ -47,7 +47,7 @@ function filled(start: Row, pieces: readonly Row[], width: number): Row {
   );
 }
 
-function keysRow(start: string, place: KeyContext, { state, text, theme }: Scene): Row {
+function keysRow(start: string, place: KeyContext, { state, text, theme }: TerminalModel): Row {
   const bindings = footerBindings(place);
   const keys = bindings.map(({ keys: [first = '', second = first], label, shown }) => {
     const painted = ` ${theme.paint('key', shown)} ${theme.paint('dim', text.keys[label])} `;
@@ -71,7 +71,7 @@ function practiceWords({ canSkip, explainedBy }: PracticeView, needsHelp: boolea
   return [...(explainedBy ? (['study'] as const) : []), 'lessons', 'help', 'quit'];
 }
 
-function wordsRow({ lesson, screen, state, text, theme }: Scene): Row {
+function wordsRow({ lesson, screen, state, text, theme }: TerminalModel): Row {
   const usual = lesson?.practice
     ? practiceWords(lesson.practice, lesson.needsHelp === true)
     : (footerWords[screen] ?? []);

@@ -5,7 +5,7 @@ import { cells, firstAround, neutralise, wrap } from '../../tutor/line.ts';
 import type { Text } from '../../tutor/text/en.ts';
 import type { DrawnPicture } from '../picture/draw-picture.ts';
 import { joined, type Row, rowsFrom, toHeight } from '../rows.ts';
-import type { Scene } from '../scene.ts';
+import type { TerminalModel } from '../terminal-model.ts';
 import { footerRow } from './footer.ts';
 import { headerLine } from './header.ts';
 import { choiceLine, groupLine } from './lesson-list.ts';
@@ -18,37 +18,40 @@ const besideFrom = 130;
 const progressCells = 20;
 
 /** One sentence, the running cluster, and what Enter does. @param hasOffers  false leaves the rows of the offers empty */
-export function welcomeLayout(scene: Scene, hasOffers = true): { above: string[]; map: DrawnPicture; below: Row[] } {
-  const { state, text, theme } = scene;
+export function welcomeLayout(
+  model: TerminalModel,
+  hasOffers = true,
+): { above: string[]; map: DrawnPicture; below: Row[] } {
+  const { state, text, theme } = model;
   const width = state.width - 2;
   const space = state.height >= 20 ? [''] : [];
   const above = [...space, ...wrap(text.home.sentence, width).map((line) => theme.paint('bold', line)), ...space];
-  const offers = hasOffers ? offerRows(scene, width) : [];
+  const offers = hasOffers ? offerRows(model, width) : [];
   const below = [...rowsFrom(space), ...toHeight(offers, state.height >= 14 ? 2 : 1)];
   const height = Math.max(0, state.height - 2 - above.length - below.length);
-  return { above, map: mapInPane(scene, width, height), below };
+  return { above, map: mapInPane(model, width, height), below };
 }
 
 /** The second offer stands beside the first, or else below it in the place of the progress. An incident is offered if there is room. */
-function offerRows(scene: Scene, width: number): Row[] {
-  const { allLessons, text } = scene;
+function offerRows(model: TerminalModel, width: number): Row[] {
+  const { allLessons, text } = model;
   const next = allLessons.find(({ isNext }) => isNext);
   const title = neutralise(next?.title ?? '');
-  const today = todayOn(scene);
-  const isNew = isNewLearner(scene);
+  const today = todayOn(model);
+  const isNew = isNewLearner(model);
   const lesson = next ? text.home[isNew ? 'begin' : 'goOn'](title) : text.prompt.toList;
-  const first = offerRow('enter', today ? text.skills.today.offer(sizeOf(today, text)) : lesson, scene);
+  const first = offerRow('enter', today ? text.skills.today.offer(sizeOf(today, text)) : lesson, model);
   const second = isNew
-    ? offerRow('a', text.keys.placement, scene)
-    : today && next && offerRow('n', text.prompt.nextLesson(title), scene);
+    ? offerRow('a', text.keys.placement, model)
+    : today && next && offerRow('n', text.prompt.nextLesson(title), model);
   const withOffer = (row: Row, offer: Row) =>
     cells(row.text + offer.text) + 3 <= width ? joined(row, '   ', offer) : row;
   const both = second ? withOffer(first, second) : first;
   if (second && both === first) return [first, joined(' ', second)];
-  return [withOffer(both, offerRow('i', text.incident.offer, scene)), { text: isNew ? '' : progressLine(scene) }];
+  return [withOffer(both, offerRow('i', text.incident.offer, model)), { text: isNew ? '' : progressLine(model) }];
 }
 
-function progressLine({ allLessons, text, theme }: Scene): string {
+function progressLine({ allLessons, text, theme }: TerminalModel): string {
   const { done } = progressIn(allLessons);
   const full = Math.ceil((progressCells * done) / allLessons.length);
   const bar = theme.paint('good', '█'.repeat(full)) + theme.paint('dim', '░'.repeat(progressCells - full));
@@ -56,13 +59,13 @@ function progressLine({ allLessons, text, theme }: Scene): string {
 }
 
 /** @returns all rows of the first screen; they are also shown before Ink is loaded */
-export function welcomeLines(scene: Scene, hasOffers = true): string[] {
-  const { state, theme } = scene;
-  const { above, map, below } = welcomeLayout(scene, hasOffers);
+export function welcomeLines(model: TerminalModel, hasOffers = true): string[] {
+  const { state, theme } = model;
+  const { above, map, below } = welcomeLayout(model, hasOffers);
   return [
     headerLine('', '', state.width, theme),
     ...[...above, ...map.lines, ...below.map(({ text }) => text)].map((line) => ` ${line}`),
-    footerRow(scene).text,
+    footerRow(model).text,
   ];
 }
 
@@ -75,9 +78,9 @@ export interface HomeLayout {
   readonly isBeside: boolean;
 }
 
-export function homeLayout(scene: Scene): HomeLayout {
-  const { state } = scene;
-  const choices = homeChoices(scene);
+export function homeLayout(model: TerminalModel): HomeLayout {
+  const { state } = model;
+  const choices = homeChoices(model);
   const isBeside = state.width >= besideFrom;
   const height = state.height - 2;
   const aboutHeight = isBeside ? height : height >= 30 ? 8 : height >= 18 ? 5 : 0;
@@ -86,14 +89,14 @@ export function homeLayout(scene: Scene): HomeLayout {
     : { width: state.width, height: height - aboutHeight };
   const aboutWidth = isBeside ? state.width - listSize.width : state.width;
   return {
-    ...listPane(scene, choices, listSize.width, listSize.height),
-    about: aboutHeight > 0 ? aboutPane(scene, choices[state.homeRow], aboutWidth, aboutHeight) : undefined,
+    ...listPane(model, choices, listSize.width, listSize.height),
+    about: aboutHeight > 0 ? aboutPane(model, choices[state.homeRow], aboutWidth, aboutHeight) : undefined,
     isBeside,
   };
 }
 
-function listPane(scene: Scene, choices: readonly HomeChoice[], width: number, height: number) {
-  const { state, theme, text, lessons, allLessons } = scene;
+function listPane(model: TerminalModel, choices: readonly HomeChoice[], width: number, height: number) {
+  const { state, theme, text, lessons, allLessons } = model;
   const room = inside(width, height);
   const rows: { readonly line: string; readonly index?: number }[] = [];
   let heading = '';
@@ -111,9 +114,9 @@ function listPane(scene: Scene, choices: readonly HomeChoice[], width: number, h
     const itsHeading = isFiltered || isStart ? '' : headingOf(choice, text);
     if (itsHeading !== '' && itsHeading !== heading && itsHeading !== title) {
       heading = itsHeading;
-      rows.push({ line: headingLine(heading, scene, room.width) });
+      rows.push({ line: headingLine(heading, model, room.width) });
     }
-    rows.push({ line: choiceLine(choice, index === state.homeRow, room.width, scene), index });
+    rows.push({ line: choiceLine(choice, index === state.homeRow, room.width, model), index });
     if (hasLead && index === 0) rows.push(...space);
   }
   const first = firstAround(
@@ -146,13 +149,13 @@ function headingOf(choice: HomeChoice, text: Text): string {
   return heading ?? text.tracks[track] ?? track;
 }
 
-function headingLine(heading: string, { lessons, text, theme }: Scene, width: number): string {
+function headingLine(heading: string, { lessons, text, theme }: TerminalModel, width: number): string {
   const same = lessons.filter((lesson) => headingOf({ kind: 'lesson', lesson }, text) === heading);
   return groupLine(heading, same, width, theme);
 }
 
-function aboutPane(scene: Scene, choice: HomeChoice | undefined, width: number, height: number): PaneView {
-  const { theme, text } = scene;
+function aboutPane(model: TerminalModel, choice: HomeChoice | undefined, width: number, height: number): PaneView {
+  const { theme, text } = model;
   const room = inside(width, height);
   const [title, facts, about] = choice ? describeChoice(choice, text) : ['', '', ''];
   const lines = [

@@ -6,7 +6,7 @@ import { stationsOf } from '../../tutor/lessons/stations.ts';
 import { cells, ends, neutralise, toWidth } from '../../tutor/line.ts';
 import type { Text } from '../../tutor/text/en.ts';
 import type { LessonSummary, Standing } from '../../tutor/view.ts';
-import type { Scene } from '../scene.ts';
+import type { TerminalModel } from '../terminal-model.ts';
 import type { Style, Theme } from '../theme.ts';
 import { inside, type PaneView } from './pane.ts';
 
@@ -24,8 +24,8 @@ export function groupLine(name: string, lessons: readonly LessonSummary[], width
 }
 
 /** @returns the row of a lesson with its subject, of a path with its progress, or of anything else to choose */
-export function choiceLine(choice: HomeChoice, isMarked: boolean, width: number, scene: Scene): string {
-  const { state, text, theme } = scene;
+export function choiceLine(choice: HomeChoice, isMarked: boolean, width: number, model: TerminalModel): string {
+  const { state, text, theme } = model;
   const paint: Theme['paint'] = (style, words) => (isMarked ? words : theme.paint(style, words));
   const row = (left: string, right = '') => {
     const line = ends(`${isMarked ? '▸' : ' '} ${left}`, right, width);
@@ -39,7 +39,7 @@ export function choiceLine(choice: HomeChoice, isMarked: boolean, width: number,
     const [name, facts] = describeChoice(choice, text);
     const padded = width < 70 ? `${name} ` : toWidth(name, Math.max(cells(name), column + 2));
     if (choice.kind === 'today') return row(`${padded} ${facts}`);
-    const standings = choice.place === 'skills' ? scene.overview().standings : [];
+    const standings = choice.place === 'skills' ? model.overview().standings : [];
     const solid = standings.filter((standing) => standing.state === 'solid').length;
     const count = standings.length > 0 ? paint('dim', ` ${solid}/${standings.length}`) : '';
     return row(width < 70 ? name : `${padded} ${paint('dim', facts)}`, count);
@@ -56,7 +56,7 @@ export function choiceLine(choice: HomeChoice, isMarked: boolean, width: number,
   const title = neutralise(lesson.title);
   const name = cells(title) < column && width >= 70 ? toWidth(title, column) : `${title} `;
   // Below today's practice, the next lesson does not also ask to start here.
-  const isSecond = state.arrangement === 'start' && lesson.isNext && todayOn(scene) !== undefined;
+  const isSecond = state.arrangement === 'start' && lesson.isNext && todayOn(model) !== undefined;
   const word = width < 70 ? '' : isSecond ? text.keys.recommended : wordFor(lesson, text);
   const right =
     word === ''
@@ -78,16 +78,16 @@ function stationLine(lessons: readonly LessonSummary[], width: number, paint: Th
 }
 
 /** Uses the rows that the paths leave free for the lessons that come next on the marked one. */
-export function withOutlook(list: PaneView, scene: Scene): PaneView {
-  const { state, text, theme } = scene;
+export function withOutlook(list: PaneView, model: TerminalModel): PaneView {
+  const { state, text, theme } = model;
   const { width, height } = inside(list.width, list.height);
   const free = height - list.lines.length - 2;
-  const choice = homeChoices(scene)[state.homeRow];
+  const choice = homeChoices(model)[state.homeRow];
   if (state.arrangement !== 'paths' || free < 3 || choice?.kind !== 'path') return list;
   const coming = choice.lessons
     .filter(isOpen)
     .slice(0, free)
-    .map((lesson) => choiceLine({ kind: 'lesson', lesson }, false, width, scene));
+    .map((lesson) => choiceLine({ kind: 'lesson', lesson }, false, width, model));
   const title = theme.paint('bold', text.learning.nextIn(text.learning.arrangements[choice.path]));
   return coming.length === 0 ? list : { ...list, lines: [...list.lines, '', title, ...coming] };
 }

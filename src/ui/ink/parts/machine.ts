@@ -9,7 +9,7 @@ import { createCanvas } from '../picture/canvas.ts';
 import type { DrawnPicture } from '../picture/draw-picture.ts';
 import { podSign } from '../picture/labels.ts';
 import { type MapItem, mark } from '../picture/sketch.ts';
-import type { Scene } from '../scene.ts';
+import type { TerminalModel } from '../terminal-model.ts';
 import { glyphs, healthStyle, type Style } from '../theme.ts';
 
 /** Minimum width to show processes and pods side by side. */
@@ -26,7 +26,7 @@ interface Entry {
 }
 
 export function drawMachine(
-  { cluster, text, theme }: Pick<Scene, 'cluster' | 'text' | 'theme'>,
+  { cluster, text, theme }: Pick<TerminalModel, 'cluster' | 'text' | 'theme'>,
   node: NodeView,
   { width, height, marked }: { readonly width: number; readonly height: number; readonly marked: string },
 ): DrawnPicture {

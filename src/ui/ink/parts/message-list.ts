@@ -5,13 +5,13 @@ import type { ClusterView } from '../../tutor/cluster/parts-view.ts';
 import { formatMoment } from '../../tutor/format-time.ts';
 import { clip, neutralise } from '../../tutor/line.ts';
 import type { Text } from '../../tutor/text/en.ts';
-import type { Scene } from '../scene.ts';
+import type { TerminalModel } from '../terminal-model.ts';
 
 const silenceUs = 5_000_000;
 
 /** @param host  only the messages from or to this machine */
 export function messageLines(
-  { cluster, text, theme }: Pick<Scene, 'cluster' | 'text' | 'theme'>,
+  { cluster, text, theme }: Pick<TerminalModel, 'cluster' | 'text' | 'theme'>,
   host: string | undefined,
   width: number,
   height: number,

@@ -2,15 +2,15 @@
 import { partsInOrder } from '../../tutor/cluster/cluster-map.ts';
 import { stateIn } from '../../tutor/cluster/state-words.ts';
 import type { InputLine } from '../../tutor/find.ts';
+import { keymap } from '../../tutor/input/keymap.ts';
 import { findTerms } from '../../tutor/lessons/home-choices.ts';
 import { ends, firstAround, neutralise } from '../../tutor/line.ts';
 import { rank } from '../../tutor/matching.ts';
-import { isAtPrompt } from '../../tutor/scene.ts';
 import { textFor } from '../../tutor/text/language.ts';
-import { wordsOn } from '../../tutor/words.ts';
-import { keymap } from '../input/keymap.ts';
+import { isAtPrompt } from '../../tutor/view-model.ts';
+import { wordsOf } from '../../tutor/words.ts';
 import type { Click } from '../rows.ts';
-import { type Scene, screenContextOf } from '../scene.ts';
+import { screenContextOf, type TerminalModel } from '../terminal-model.ts';
 import { withCursor } from '../work/output.ts';
 import { inside, type PaneView } from './pane.ts';
 
@@ -27,26 +27,26 @@ export interface PaletteRow {
 const maxRows = 16;
 
 /** @returns the matches, best first; without a query, the most useful items for this screen */
-export function paletteRows(scene: Scene, { editor }: InputLine, bindings = keymap): readonly PaletteRow[] {
+export function paletteRows(model: TerminalModel, { editor }: InputLine, bindings = keymap): readonly PaletteRow[] {
   const query = editor.line.trim();
   const rows = [
-    ...actionRows(scene, bindings),
-    ...(query === '' ? [] : termRows(scene, query)),
-    ...lessonRows(scene),
-    ...clusterRows(scene, query),
+    ...actionRows(model, bindings),
+    ...(query === '' ? [] : termRows(model, query)),
+    ...lessonRows(model),
+    ...clusterRows(model, query),
   ];
   return rank(rows, query, ({ label, letters }) => `${label} ${letters}`);
 }
 
 /** @returns the pane, and for each of its lines the index of the row on it */
 export function paletteLayout(
-  scene: Scene,
+  model: TerminalModel,
   asking: InputLine,
 ): { pane: PaneView; indexes: readonly (number | undefined)[] } {
-  const { state, theme, text } = scene;
+  const { state, theme, text } = model;
   const size = { width: state.width, height: Math.min(state.height - 2, maxRows + 4) };
   const room = inside(size.width, size.height);
-  const rows = paletteRows(scene, asking);
+  const rows = paletteRows(model, asking);
   const first = firstAround(asking.row, rows.length, room.height - 2);
   const shown = rows.slice(first, first + room.height - 2);
   const list = shown.map(({ label, remark }, at) =>
@@ -65,17 +65,17 @@ export function paletteLayout(
   };
 }
 
-function actionRows(scene: Scene, bindings: typeof keymap): PaletteRow[] {
-  const { screen, state, text } = scene;
+function actionRows(model: TerminalModel, bindings: typeof keymap): PaletteRow[] {
+  const { policy, state, text } = model;
   const [en, es] = [textFor('en'), textFor('es')];
-  if (isAtPrompt(scene))
-    return wordsOn(screen).map((word) => ({
+  if (isAtPrompt(model))
+    return wordsOf(policy).map((word) => ({
       click: { kind: 'command', command: word.command, how: word[state.language] },
       label: `${word[state.language]}: ${text.wordsAbout[word.command]}`,
       remark: '',
       letters: `${word.en} ${word.es} ${en.wordsAbout[word.command]} ${es.wordsAbout[word.command]}`,
     }));
-  const place = screenContextOf({ ...scene, window: undefined });
+  const place = screenContextOf({ ...model, window: undefined });
   return bindings
     .filter(({ action, places, shown }) => places.includes(place) && action !== 'palette' && !/[ –…]/.test(shown))
     .map(({ keys: [name = ''], label, shown }) => ({
@@ -86,7 +86,7 @@ function actionRows(scene: Scene, bindings: typeof keymap): PaletteRow[] {
     }));
 }
 
-function termRows({ text }: Scene, query: string): PaletteRow[] {
+function termRows({ text }: TerminalModel, query: string): PaletteRow[] {
   return findTerms(text, query).map(({ name }) => ({
     click: { kind: 'command', command: 'word', argument: name },
     label: name,
@@ -95,7 +95,7 @@ function termRows({ text }: Scene, query: string): PaletteRow[] {
   }));
 }
 
-function lessonRows({ text, allLessons }: Scene): PaletteRow[] {
+function lessonRows({ text, allLessons }: TerminalModel): PaletteRow[] {
   return allLessons.map(({ id, subject, title, track, words = '', terms = '' }) => ({
     click: { kind: 'lesson', id },
     label: neutralise(subject === '' ? title : `${title} · ${subject}`),
@@ -105,7 +105,7 @@ function lessonRows({ text, allLessons }: Scene): PaletteRow[] {
 }
 
 /** The components, and for a query also every API object. Each opens its X-ray. */
-function clusterRows({ cluster, text }: Scene, query: string): PaletteRow[] {
+function clusterRows({ cluster, text }: TerminalModel, query: string): PaletteRow[] {
   const states = new Map(partsInOrder(cluster.cluster()).map(({ id, state }) => [id, stateIn(text, state)]));
   return [...new Set([...states.keys(), ...(query === '' ? [] : cluster.subjects())])].map((id) => ({
     click: { kind: 'command', command: 'xray', argument: id },

@@ -2,15 +2,15 @@
 import { formatTime } from '../../tutor/format-time.ts';
 import { toWidth, wrap } from '../../tutor/line.ts';
 import type { WhyLineView } from '../../tutor/view.ts';
-import type { Scene } from '../scene.ts';
+import type { TerminalModel } from '../terminal-model.ts';
 
 /** @returns the lines of each sentence */
-export function whyLines(scene: Scene, width: number): string[][] {
-  const { lines, row } = scene.state.why;
-  return lines.map((line, index) => sentenceLines(line, index === row, width, scene));
+export function whyLines(model: TerminalModel, width: number): string[][] {
+  const { lines, row } = model.state.why;
+  return lines.map((line, index) => sentenceLines(line, index === row, width, model));
 }
 
-function sentenceLines(line: WhyLineView, isMarked: boolean, width: number, { theme, text }: Scene): string[] {
+function sentenceLines(line: WhyLineView, isMarked: boolean, width: number, { theme, text }: TerminalModel): string[] {
   const { depth, atUs, isRoot, hop, command } = line;
   const mark = hop === undefined ? '← ' : hop.isOk ? '✓ ' : '✗ ';
   const before = `${isMarked ? '❯' : ' '} ${'  '.repeat(depth)}${depth === 0 ? '' : mark}`;

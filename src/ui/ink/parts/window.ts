@@ -1,14 +1,14 @@
 /** The lines of the help and of the glossary. */
 import { mentions } from '../../../lessons/texts/terms.ts';
 import type { Health } from '../../tutor/health.ts';
+import { type KeyContext, keymap } from '../../tutor/input/keymap.ts';
 import { cells, toWidth, wrap } from '../../tutor/line.ts';
 import { holds } from '../../tutor/matching.ts';
 import { wordsIn } from '../../tutor/pictures/words.ts';
 import { textFor } from '../../tutor/text/language.ts';
-import { wordsOn } from '../../tutor/words.ts';
-import { type KeyContext, keymap } from '../input/keymap.ts';
+import { wordsOf } from '../../tutor/words.ts';
 import { missingSign, podSign } from '../picture/labels.ts';
-import { type Scene, screenContextOf } from '../scene.ts';
+import { screenContextOf, type TerminalModel } from '../terminal-model.ts';
 import { inside } from './pane.ts';
 
 /** A name, what it means, and more text by which a filter finds it. */
@@ -19,11 +19,11 @@ const legendOrder: readonly Health[] = ['good', 'working', 'warning', 'broken', 
 const podStages = ['waiting', 'starting', 'running', 'leaving'] as const;
 const widestName = 22;
 
-export function windowLines(scene: Scene): string[] {
-  const { state, text, theme, window = 'help' } = scene;
+export function windowLines(model: TerminalModel): string[] {
+  const { state, text, theme, window = 'help' } = model;
   const { width } = inside(state.width, 0);
   const query = state.find.filters[window] ?? '';
-  const lines = (window === 'help' ? helpSections(scene) : glossarySections(scene)).flatMap(([title, all]) => {
+  const lines = (window === 'help' ? helpSections(model) : glossarySections(model)).flatMap(([title, all]) => {
     const entries = all.filter((entry) => holds(entry.join(' '), query));
     const column = Math.min(widestName, Math.floor(width / 3), Math.max(...entries.map(([name]) => cells(name)))) + 2;
     const rows = entries.flatMap(([name, about]) => {
@@ -40,17 +40,17 @@ export function windowLines(scene: Scene): string[] {
 
 /** Begins with what works in the view from which the help was opened. */
 export function helpSections(
-  scene: Omit<Scene, 'theme'> & Partial<Pick<Scene, 'theme'>>,
+  model: Omit<TerminalModel, 'theme'> & Partial<Pick<TerminalModel, 'theme'>>,
   bindings = keymap,
 ): Section[] {
-  const { progressPath, screen, state, text, theme } = scene;
-  const here = screenContextOf({ ...scene, window: undefined });
+  const { progressPath, policy, screen, state, text, theme } = model;
+  const here = screenContextOf({ ...model, window: undefined });
   const keysOf = (place: KeyContext): Section => [
     text.places[place],
     bindings.filter(({ places }) => places.includes(place)).map(({ label, shown }) => [shown, text.keys[label]]),
   ];
   const about = { ...text.wordsAbout, ...(screen === 'exam' ? text.help.inExam : {}) };
-  const words = wordsOn(screen).map(
+  const words = wordsOf(policy).map(
     (word): Entry => [
       `${word[state.language]}${word.takes ? ` ${text.help.takes[word.takes]}` : ''}`,
       about[word.command],
@@ -81,7 +81,7 @@ export function helpSections(
 }
 
 /** The terms of the lesson's page come first. */
-export function glossarySections({ lesson, text }: Scene): Section[] {
+export function glossarySections({ lesson, text }: TerminalModel): Section[] {
   const { explanations, nameOf, onThisPage, others } = text.glossary;
   const entries = Object.entries(explanations)
     .map(([term, about]): Entry => [nameOf(term), about, `${term} ${textFor('es').glossary.nameOf(term)}`])

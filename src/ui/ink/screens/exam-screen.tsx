@@ -4,7 +4,7 @@ import { Footer } from '../components/footer.tsx';
 import { Header } from '../components/header.tsx';
 import { Line } from '../components/lines.tsx';
 import { Pane } from '../components/pane.tsx';
-import { useTutor } from '../hooks/use-scene.ts';
+import { useTutor } from '../hooks/use-model.ts';
 import { examPanes } from '../parts/exam/exam.ts';
 
 export function ExamPageScreen() {

@@ -4,7 +4,7 @@ import { Footer } from '../components/footer.tsx';
 import { Header } from '../components/header.tsx';
 import { Lines } from '../components/lines.tsx';
 import { Pane } from '../components/pane.tsx';
-import { useTutor } from '../hooks/use-scene.ts';
+import { useTutor } from '../hooks/use-model.ts';
 import { homeLayout, welcomeLines } from '../parts/home.ts';
 import { withOutlook } from '../parts/lesson-list.ts';
 
@@ -13,13 +13,13 @@ export function WelcomeScreen() {
 }
 
 export function ListScreen() {
-  const { title, language, list, about, isBeside } = useTutor((scene) => {
-    const layout = homeLayout(scene);
+  const { title, language, list, about, isBeside } = useTutor((model) => {
+    const layout = homeLayout(model);
     return {
       ...layout,
-      list: withOutlook(layout.list, scene),
-      title: scene.theme.paint('dim', scene.text.tagline),
-      language: scene.state.language.toUpperCase(),
+      list: withOutlook(layout.list, model),
+      title: model.theme.paint('dim', model.text.tagline),
+      language: model.state.language.toUpperCase(),
     };
   });
   return (

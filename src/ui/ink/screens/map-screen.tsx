@@ -5,15 +5,15 @@ import { Footer } from '../components/footer.tsx';
 import { Header } from '../components/header.tsx';
 import { Line } from '../components/lines.tsx';
 import { Pane } from '../components/pane.tsx';
-import { useScene } from '../hooks/use-scene.ts';
+import { useModel } from '../hooks/use-model.ts';
 import { hasLegend, legendLine, mapSize, markedPart, pictureOf } from '../parts/map.ts';
 import { inside, type PaneSize } from '../parts/pane.ts';
 import { composeStatechart } from '../parts/statechart.ts';
 
 export function MapScreen() {
-  const scene = useScene();
-  const { cluster, state, text } = scene;
-  const { width, height } = mapSize(scene);
+  const model = useModel();
+  const { cluster, state, text } = model;
+  const { width, height } = mapSize(model);
   const view = cluster.cluster();
   return (
     <>
@@ -25,11 +25,11 @@ export function MapScreen() {
           width={width}
           height={height}
           isFocused
-          lines={pictureOf(scene).lines}
+          lines={pictureOf(model).lines}
         />
         {width < state.width && <MarkedPart width={state.width - width} height={height} />}
       </Box>
-      {hasLegend(scene) && <Line text={legendLine(scene)} />}
+      {hasLegend(model) && <Line text={legendLine(model)} />}
       <Footer />
     </>
   );
@@ -37,9 +37,9 @@ export function MapScreen() {
 
 /** The statechart of the selected part. */
 function MarkedPart({ width, height }: PaneSize) {
-  const scene = useScene();
-  const { cluster, text, theme } = scene;
-  const id = markedPart(scene);
+  const model = useModel();
+  const { cluster, text, theme } = model;
+  const id = markedPart(model);
   const xray = cluster.xray(id);
   const lines = xray
     ? composeStatechart(xray, inside(width, height).width, theme, text)

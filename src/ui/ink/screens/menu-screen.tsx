@@ -5,16 +5,16 @@ import { type MenuRow, menuRows } from '../../tutor/menu.ts';
 import { Footer } from '../components/footer.tsx';
 import { Header } from '../components/header.tsx';
 import { Pane } from '../components/pane.tsx';
-import { useScene } from '../hooks/use-scene.ts';
+import { useModel } from '../hooks/use-model.ts';
 import { inside } from '../parts/pane.ts';
 import type { Theme } from '../theme.ts';
 
 export function MenuScreen() {
-  const scene = useScene();
-  const { state, theme, text, cluster } = scene;
+  const model = useModel();
+  const { state, theme, text, cluster } = model;
   const [width, height] = [state.width, state.height - 2];
   const { kind, path, row } = state.menu;
-  const rows = menuRows(scene);
+  const rows = menuRows(model);
   const room = inside(width, height);
   const title = kind === 'faults' ? [text.sandbox.faultMenu, ...path].join(' ▸ ') : text.sandbox.title;
   const asks = kind === 'faults' && path.length > 0 ? text.sandbox.asks[cluster.faults.next(path).asks] : undefined;

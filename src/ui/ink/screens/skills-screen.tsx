@@ -2,14 +2,14 @@
 import { Footer } from '../components/footer.tsx';
 import { Header } from '../components/header.tsx';
 import { Lines } from '../components/lines.tsx';
-import { useTutor } from '../hooks/use-scene.ts';
+import { useTutor } from '../hooks/use-model.ts';
 import { skillRows } from '../parts/skills/skills.ts';
 
 export function SkillsScreen() {
-  const { title, language, lines } = useTutor((scene) => ({
-    title: scene.text.skills.title,
-    language: scene.state.language.toUpperCase(),
-    lines: skillRows(scene).map(({ text }) => text),
+  const { title, language, lines } = useTutor((model) => ({
+    title: model.text.skills.title,
+    language: model.state.language.toUpperCase(),
+    lines: skillRows(model).map(({ text }) => text),
   }));
   return (
     <>

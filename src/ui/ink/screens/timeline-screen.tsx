@@ -6,7 +6,7 @@ import { Footer } from '../components/footer.tsx';
 import { Header } from '../components/header.tsx';
 import { MapPane } from '../components/map-pane.tsx';
 import { Pane } from '../components/pane.tsx';
-import { useScene } from '../hooks/use-scene.ts';
+import { useModel } from '../hooks/use-model.ts';
 import { inside, type PaneSize } from '../parts/pane.ts';
 import { composeDifferences, composeTimeline } from '../parts/timeline.ts';
 import { composeTrace } from '../parts/trace.ts';
@@ -15,7 +15,7 @@ import { composeTrace } from '../parts/trace.ts';
 const wide = 110;
 
 export function TimelineScreen() {
-  const { state, text } = useScene();
+  const { state, text } = useModel();
   const { width, height, timeline } = state;
   const lineHeight = Math.min(14, Math.max(6, Math.floor(height * 0.35)));
   const momentHeight = height - 2 - lineHeight;
@@ -38,8 +38,8 @@ export function TimelineScreen() {
 }
 
 function Timeline({ width, height }: PaneSize) {
-  const scene = useScene();
-  const { cluster, text, theme } = scene;
+  const model = useModel();
+  const { cluster, text, theme } = model;
   const { history } = cluster;
   const atUs = history.lookingAtUs ?? history.nowUs;
   const ago =
@@ -47,12 +47,12 @@ function Timeline({ width, height }: PaneSize) {
   const way = history.travelled === undefined ? '' : `  ${text.time.onTheWay(Math.floor(100 * history.travelled))}`;
   const others = history.others.length === 0 ? '' : text.time.others(history.others.length);
   const room = inside(width, height);
-  const lines = composeTimeline(history.marks(), shownSpan(scene), atUs, room.width, room.height, theme, text);
+  const lines = composeTimeline(history.marks(), shownSpan(model), atUs, room.width, room.height, theme, text);
   return <Pane title={`${ago}${way}`} remark={others} width={width} height={height} isFocused lines={lines} />;
 }
 
 function Differences({ width, height }: PaneSize) {
-  const { cluster, text, theme } = useScene();
+  const { cluster, text, theme } = useModel();
   const { lookingAtUs } = cluster.history;
   if (lookingAtUs === undefined) {
     const lines = [theme.paint('dim', text.time.pickMoment)];
@@ -66,7 +66,7 @@ function Differences({ width, height }: PaneSize) {
 }
 
 function MomentMap({ width, height }: PaneSize) {
-  const { cluster, text } = useScene();
+  const { cluster, text } = useModel();
   const { lookingAtUs, travelled } = cluster.history;
   const time = formatTime(lookingAtUs ?? 0, true);
   const title =
@@ -79,7 +79,7 @@ function MomentMap({ width, height }: PaneSize) {
 }
 
 function MomentTrace({ width, height }: PaneSize) {
-  const { cluster, text, theme } = useScene();
+  const { cluster, text, theme } = useModel();
   const room = inside(width, height);
   const lines = composeTrace(cluster.trace(room.height), room.width, room.height, theme, text);
   return <Pane title={text.panes.trace} width={width} height={height} lines={lines} />;

@@ -3,12 +3,12 @@ import { traceInSight } from '../../tutor/cluster/trace-scroll.ts';
 import { Footer } from '../components/footer.tsx';
 import { Header } from '../components/header.tsx';
 import { Pane } from '../components/pane.tsx';
-import { useScene } from '../hooks/use-scene.ts';
+import { useModel } from '../hooks/use-model.ts';
 import { inside } from '../parts/pane.ts';
 import { composeTrace } from '../parts/trace.ts';
 
 export function TraceScreen() {
-  const { cluster, state, text, theme } = useScene();
+  const { cluster, state, text, theme } = useModel();
   const size = { width: state.width, height: state.height - 2 };
   const room = inside(size.width, size.height);
   const { rows, below } = traceInSight(cluster, state.trace, room.height);

@@ -3,17 +3,17 @@ import { firstAround } from '../../tutor/line.ts';
 import { Footer } from '../components/footer.tsx';
 import { Header } from '../components/header.tsx';
 import { Pane } from '../components/pane.tsx';
-import { useScene } from '../hooks/use-scene.ts';
+import { useModel } from '../hooks/use-model.ts';
 import { inside } from '../parts/pane.ts';
 import { whyLines } from '../parts/why.ts';
 
 export function WhyScreen() {
-  const scene = useScene();
-  const { state, text } = scene;
+  const model = useModel();
+  const { state, text } = model;
   const [width, height] = [state.width, state.height - 2];
   const { name, row } = state.why;
   const room = inside(width, height);
-  const sentences = whyLines(scene, room.width);
+  const sentences = whyLines(model, room.width);
   const marked = sentences.slice(0, row).flat().length;
   const all = sentences.flat();
   return (

@@ -2,15 +2,15 @@
 import { Footer } from '../components/footer.tsx';
 import { Header } from '../components/header.tsx';
 import { Pane } from '../components/pane.tsx';
-import { useTutor } from '../hooks/use-scene.ts';
+import { useTutor } from '../hooks/use-model.ts';
 import { scrolled } from '../parts/pane.ts';
 import { windowLines } from '../parts/window.ts';
 
 export function WindowScreen() {
-  const pane = useTutor((scene) => {
-    const { state, text, window = 'help' } = scene;
+  const pane = useTutor((model) => {
+    const { state, text, window = 'help' } = model;
     return scrolled(
-      { title: text[window].title, width: state.width, height: state.height - 2, lines: windowLines(scene) },
+      { title: text[window].title, width: state.width, height: state.height - 2, lines: windowLines(model) },
       state.windowTop,
     );
   });

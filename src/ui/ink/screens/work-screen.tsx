@@ -1,6 +1,6 @@
 /** The screen of a lesson, the sandbox and an exam's task. */
 import { Line, Rows } from '../components/lines.tsx';
-import { useTutor } from '../hooks/use-scene.ts';
+import { useTutor } from '../hooks/use-model.ts';
 import { workPanes } from '../work/panes.ts';
 
 export function WorkScreen() {

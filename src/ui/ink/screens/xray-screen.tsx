@@ -5,22 +5,22 @@ import { BorderedBox } from '../components/bordered-box.tsx';
 import { Footer } from '../components/footer.tsx';
 import { Header } from '../components/header.tsx';
 import { Pane } from '../components/pane.tsx';
-import { useScene } from '../hooks/use-scene.ts';
+import { useModel } from '../hooks/use-model.ts';
 import { composeClock } from '../parts/clock.ts';
 import { markedPart } from '../parts/map.ts';
 import { type OpenTab, openIndex, openTab } from '../parts/xray/open-tab.ts';
 import { windowOf } from '../parts/xray/tab-lines.ts';
 import { placeInTab, tabBorder, tabLinesInSight } from '../parts/xray/tab-pane.ts';
-import type { Scene } from '../scene.ts';
+import type { TerminalModel } from '../terminal-model.ts';
 
 export function XRayScreen() {
-  const scene = useScene();
-  const { state, text } = scene;
-  const id = neutralise(markedPart(scene));
-  const open = openTab(scene);
+  const model = useModel();
+  const { state, text } = model;
+  const id = neutralise(markedPart(model));
+  const open = openTab(model);
   return (
     <>
-      <Header title={titleOf(id, open, scene)} />
+      <Header title={titleOf(id, open, model)} />
       {open ? (
         <Tab open={open} />
       ) : (
@@ -32,7 +32,7 @@ export function XRayScreen() {
 }
 
 function Tab({ open: { inspection, rows, tab } }: { readonly open: OpenTab }) {
-  const { state, text, theme } = useScene();
+  const { state, text, theme } = useModel();
   const [width, height] = [state.width, state.height - 2];
   const titles = inspection.tabs.map((name) => text.xray.tabs[name]);
   const window = windowOf(tab, state.xray.reading, rows);
@@ -48,7 +48,7 @@ function Tab({ open: { inspection, rows, tab } }: { readonly open: OpenTab }) {
 }
 
 /** @returns the subject with its state, shortened to leave room for the clock */
-function titleOf(id: string, open: OpenTab | undefined, { cluster, state, text, theme }: Scene): string {
+function titleOf(id: string, open: OpenTab | undefined, { cluster, state, text, theme }: TerminalModel): string {
   const { width } = state;
   const clock = composeClock(cluster.clock(), theme, text);
   const word = open ? `  ${theme.state(open.inspection.health, open.inspection.state)}` : '';

@@ -5,7 +5,7 @@ import { type StageView, stageViewOf } from '../../tutor/present/stage-view.ts';
 import { footerRow } from '../parts/footer.ts';
 import { inlineLines } from '../parts/markdown.ts';
 import type { Row } from '../rows.ts';
-import type { Scene } from '../scene.ts';
+import type { TerminalModel } from '../terminal-model.ts';
 import { blank } from './scenery.ts';
 
 /** From these heights on, an empty row follows the headline, and its band has a margin. */
@@ -13,7 +13,7 @@ const gapFrom = 20;
 const marginFrom = 32;
 
 /** A solid band across the screen. One of two rows takes the gap below it, so that the scene does not move. */
-export function headlineLines(headline: string, { state: { height, width }, theme }: Scene): string[] {
+export function headlineLines(headline: string, { state: { height, width }, theme }: TerminalModel): string[] {
   const words = inlineLines(headline, width - 2, theme)
     .map(withoutColours)
     .slice(0, height - 4);
@@ -25,22 +25,22 @@ export function headlineLines(headline: string, { state: { height, width }, them
 }
 
 /** The progress. The keys take its place before the talk begins and while the speaker types, and so does the answer to a key. */
-export function stageFooter(scene: Scene): Row {
-  const { find, message, sticky } = scene.state;
-  const view = stageViewOf(scene);
+export function stageFooter(model: TerminalModel): Row {
+  const { find, message, sticky } = model.state;
+  const view = stageViewOf(model);
   const { layout } = view.body;
-  if (message || sticky || find.asking || find.filters[filterTarget(scene)]) return footerRow(scene);
+  if (message || sticky || find.asking || find.filters[filterTarget(model)]) return footerRow(model);
   if (layout === 'black' || layout === 'link') return { text: '' };
   const isAtStart = view.progress === 0 && !view.isPaused && layout !== 'parts';
-  return isAtStart || layout === 'improvise' ? footerRow(scene) : { text: progressLine(view, scene) };
+  return isAtStart || layout === 'improvise' ? footerRow(model) : { text: progressLine(view, model) };
 }
 
-function progressLine(view: StageView, scene: Scene): string {
-  const { lesson, state, theme } = scene;
+function progressLine(view: StageView, model: TerminalModel): string {
+  const { lesson, state, theme } = model;
   const { part, progress } = view;
   const name = part ? `${part.index + 1}/${part.count} ${part.title}` : (lesson?.title ?? '');
   const left = ` ${clip(neutralise(name), Math.floor(state.width / 3))} `;
-  const pace = paceOf(view, scene);
+  const pace = paceOf(view, model);
   const length = Math.max(0, state.width - cells(left) - cells(pace) - 1);
   const done = Math.round(length * progress);
   const line = theme.paint('accent', '━'.repeat(done)) + theme.paint('border', '─'.repeat(length - done));
@@ -48,7 +48,7 @@ function progressLine(view: StageView, scene: Scene): string {
 }
 
 /** Empty while time runs as usual. */
-function paceOf({ isPaused, isWaiting }: StageView, { cluster, text, theme }: Scene): string {
+function paceOf({ isPaused, isWaiting }: StageView, { cluster, text, theme }: TerminalModel): string {
   if (isPaused) return ` ${theme.paint('warn', theme.paint('selected', ` ■ ${text.present.paused} `))}`;
   const clock = cluster.clock();
   const speed = clock.isPaused || clock.speed === 1 ? '' : ` ${text.clock.speed(clock.speed)}`;

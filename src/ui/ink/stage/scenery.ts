@@ -2,7 +2,7 @@
 import { traceInSight } from '../../tutor/cluster/trace-scroll.ts';
 import { composeTrace } from '../parts/trace.ts';
 import { drawPicture } from '../picture/draw-picture.ts';
-import type { Scene } from '../scene.ts';
+import type { TerminalModel } from '../terminal-model.ts';
 
 export interface Room {
   readonly width: number;
@@ -25,8 +25,8 @@ export function usualSceneRows({ height }: Room): number {
 }
 
 /** @returns at most `height` lines; the trace, if the speaker has asked for it */
-export function sceneLines({ width, height }: Room, scene: Scene): readonly string[] {
-  const { cluster, lesson, state, text, theme } = scene;
+export function sceneLines({ width, height }: Room, model: TerminalModel): readonly string[] {
+  const { cluster, lesson, state, text, theme } = model;
   if (height <= 0 || lesson?.hasPicture === false) return [];
   const { pane } = state.stage;
   const traffic = cluster.traffic();
@@ -39,9 +39,9 @@ export function sceneLines({ width, height }: Room, scene: Scene): readonly stri
 }
 
 /** @returns the scene in the rows that `lines` leave, and `lines` below it. A change that is played slowly comes first */
-export function belowScene(lines: readonly string[], room: Room, scene: Scene): string[] {
+export function belowScene(lines: readonly string[], room: Room, model: TerminalModel): string[] {
   const left = room.height - lines.length;
-  if (scene.state.isSlowly && left <= wholeSceneRows + 2) return [...sceneLines(room, scene)];
-  const drawn = sceneLines({ ...room, height: Math.min(usualSceneRows(room), left > 1 ? left - 1 : left) }, scene);
+  if (model.state.isSlowly && left <= wholeSceneRows + 2) return [...sceneLines(room, model)];
+  const drawn = sceneLines({ ...room, height: Math.min(usualSceneRows(room), left > 1 ? left - 1 : left) }, model);
   return [...drawn, ...blank(drawn.length > 0 && drawn.length < left ? 1 : 0), ...lines];
 }

@@ -1,10 +1,10 @@
 /** Draws a command and its output on the stage. The output comes first, then the caption; the scene has the rest. */
 import { laptopPrompt } from '../../../shell/laptop/machine/laptop-prompt.ts';
 import { cells, clip } from '../../tutor/line.ts';
-import type { TutorScene } from '../../tutor/scene.ts';
 import { createScrollback, type Scrollback } from '../../tutor/shell/scrollback.ts';
+import type { ViewModel } from '../../tutor/view-model.ts';
 import { menuRows } from '../parts/completion-menu.ts';
-import { isTyping, type Scene } from '../scene.ts';
+import { isTyping, type TerminalModel } from '../terminal-model.ts';
 import { type Output, outputOf, promptRows } from '../work/output.ts';
 import { blank, type Room, sceneLines, usualSceneRows, wholeSceneRows } from './scenery.ts';
 
@@ -23,19 +23,19 @@ const foldedSceneRows = 3;
 const roomySceneRows = 13;
 
 /** @returns the output of the current step; all output while the speaker improvises */
-export function stageScrollback({ isImprovising, state, terminal }: TutorScene): Scrollback {
+export function stageScrollback({ isImprovising, state, terminal }: ViewModel): Scrollback {
   const { scrollback = createScrollback() } = terminal ?? {};
   const from = isImprovising ? 0 : (state.stage.firstLine ?? 0);
   // A command may have cleared the screen.
   return from < scrollback.lines.length ? { ...scrollback, lines: scrollback.lines.slice(from) } : scrollback;
 }
 
-export function shellLayout(caption: readonly string[], room: Room, scene: Scene) {
-  const { isImprovising, state, terminal, theme } = scene;
+export function shellLayout(caption: readonly string[], room: Room, model: TerminalModel) {
+  const { isImprovising, state, terminal, theme } = model;
   const { width } = room;
-  const scrollback = stageScrollback(scene);
+  const scrollback = stageScrollback(model);
   const filter = state.find.filters.shell;
-  const prompt = promptLines(room, scene);
+  const prompt = promptLines(room, model);
   const rowsFrom = (line: number) =>
     outputOf({ ...createScrollback(), lines: scrollback.lines.slice(Math.max(0, line)) }, width, maxRows, theme).rows
       .length;
@@ -54,11 +54,11 @@ export function shellLayout(caption: readonly string[], room: Room, scene: Scene
   const wanted =
     isImprovising || state.isSlowly ? needed : Math.max(needed, Math.min(rowsFrom(0), free - wholeSceneRows));
   const least = Number(!state.isZoomed && !isImprovising && free > foldedSceneRows);
-  const drawn = sceneLines({ width, height: Math.min(usualSceneRows(room), Math.max(least, free - wanted)) }, scene);
+  const drawn = sceneLines({ width, height: Math.min(usualSceneRows(room), Math.max(least, free - wanted)) }, model);
   const height = Math.max(0, free - drawn.length);
   const output = outputOf(scrollback, width, height, theme, filter);
   const above = Math.max(0, last - height);
-  const rule = ruleOver(output, isImprovising && above > 0, width, scene);
+  const rule = ruleOver(output, isImprovising && above > 0, width, model);
   return {
     lines: [...drawn, ...words, rule, ...output.rows.map(({ text }) => text), ...prompt],
     scroll: { above, column: output.column, height, offset: output.offset },
@@ -66,18 +66,18 @@ export function shellLayout(caption: readonly string[], room: Room, scene: Scene
 }
 
 /** The script's prompt shows only while a command is typed. */
-function promptLines({ width, height }: Room, scene: Scene): string[] {
-  const { isImprovising, terminal, theme } = scene;
+function promptLines({ width, height }: Room, model: TerminalModel): string[] {
+  const { isImprovising, terminal, theme } = model;
   if (!terminal || (!isImprovising && terminal.editor.line === '')) return [];
   const short = terminal.prompt === laptopPrompt ? { ...terminal, prompt: '$ ' } : terminal;
   const half = Math.floor(height / 2);
   const menu = terminal.menu ? menuRows(terminal.menu, width, half - 1, theme).slice(0, half - 1) : [];
-  return [...menu, ...promptRows(short, isTyping(scene), width, half, scene).map(({ text }) => text)];
+  return [...menu, ...promptRows(short, isTyping(model), width, half, model).map(({ text }) => text)];
 }
 
 /** Says where there is more output than the screen shows. */
-function ruleOver({ cutCells, offset }: Output, beginsAbove: boolean, width: number, scene: Scene): string {
-  const { isImprovising, text, theme } = scene;
+function ruleOver({ cutCells, offset }: Output, beginsAbove: boolean, width: number, model: TerminalModel): string {
+  const { isImprovising, text, theme } = model;
   const hint = beginsAbove ? text.shell.above : isImprovising && cutCells > 0 ? text.shell.wider : '';
   const label = offset > 0 ? `↓ ${text.present.moreOutput}` : hint;
   const shown = label === '' ? '' : `${clip(` ${label} `, width - 4)}──`;

@@ -1,7 +1,7 @@
 /** Lays out the projector of a talk: the headline, the scene below it, what the beat adds, and a line with the progress. */
 import { type StageView, stageViewOf } from '../../tutor/present/stage-view.ts';
 import { composeLastSlide } from '../parts/last-slide.ts';
-import type { Scene } from '../scene.ts';
+import type { TerminalModel } from '../terminal-model.ts';
 import { captionPages } from './caption.ts';
 import { headlineLines, stageFooter } from './edges.ts';
 import { answerLines, voteLines } from './options.ts';
@@ -18,44 +18,44 @@ export interface Stage {
 
 const noOutput: StageScroll = { above: 0, column: 0, height: 0, offset: 0 };
 
-export function stageOf(scene: Scene): Stage {
-  const view = stageViewOf(scene);
-  const { lines, scroll } = layOut(view, scene);
-  const above = Array.from({ length: scene.state.height - 1 }, (_, row) => lines[row] ?? '');
-  return { lines: [...above, stageFooter(scene).text], scroll };
+export function stageOf(model: TerminalModel): Stage {
+  const view = stageViewOf(model);
+  const { lines, scroll } = layOut(view, model);
+  const above = Array.from({ length: model.state.height - 1 }, (_, row) => lines[row] ?? '');
+  return { lines: [...above, stageFooter(model).text], scroll };
 }
 
 /** @returns an entry for each page of the caption. There are several only on a screen that is smaller than a projector's */
-export function stagePages(scene: Scene): number[] {
-  const view = stageViewOf(scene);
+export function stagePages(model: TerminalModel): number[] {
+  const view = stageViewOf(model);
   const { layout } = view.body;
   return layout === 'command'
     ? [0]
-    : pagesOf(view, roomBelow(headlineLines(view.headline, scene), scene), scene).map(() => 0);
+    : pagesOf(view, roomBelow(headlineLines(view.headline, model), model), model).map(() => 0);
 }
 
-function roomBelow(head: readonly string[], { state }: Scene): Room {
+function roomBelow(head: readonly string[], { state }: TerminalModel): Room {
   return { width: state.width - 2, height: state.height - 1 - head.length };
 }
 
-function pagesOf({ body }: StageView, room: Room, { theme }: Scene): string[][] {
+function pagesOf({ body }: StageView, room: Room, { theme }: TerminalModel): string[][] {
   const pages = captionPages('text' in body ? body.text : '', room, theme);
   if (body.layout !== 'vote') return pages;
   const fits = (pages.at(-1)?.length ?? 0) + 1 + 2 * body.options.length <= room.height;
   return fits || pages[0]?.length === 0 ? pages : [...pages, []];
 }
 
-function layOut(view: StageView, scene: Scene): Stage {
+function layOut(view: StageView, model: TerminalModel): Stage {
   const { body, headline } = view;
-  const { state, text, theme } = scene;
-  const head = headlineLines(headline, scene);
-  const room = roomBelow(head, scene);
-  const pages = pagesOf(view, room, scene);
+  const { state, text, theme } = model;
+  const head = headlineLines(headline, model);
+  const room = roomBelow(head, model);
+  const pages = pagesOf(view, room, model);
   const caption = pages[Math.min(state.reading.page, pages.length - 1)] ?? [];
   const whole = (lines: readonly string[]) => ({ lines, scroll: noOutput });
   const headed = (lines: readonly string[]) => whole([...head, ...lines.map(indented)]);
   const withShell = (top: readonly string[], words: readonly string[]) => {
-    const { lines, scroll } = shellLayout(words, roomBelow(top, scene), scene);
+    const { lines, scroll } = shellLayout(words, roomBelow(top, model), model);
     return { lines: [...top, ...lines.map(indented)], scroll };
   };
   if (state.isZoomed && 'text' in body) return withShell([], []);
@@ -63,8 +63,8 @@ function layOut(view: StageView, scene: Scene): Stage {
     case 'black':
       return whole([]);
     case 'link': {
-      const hasStrip = scene.lesson && state.height > 20 && scene.cluster.picture(state.language).requests;
-      const strip = hasStrip ? sceneLines({ ...room, height: 1 }, scene).map(indented) : [];
+      const hasStrip = model.lesson && state.height > 20 && model.cluster.picture(state.language).requests;
+      const strip = hasStrip ? sceneLines({ ...room, height: 1 }, model).map(indented) : [];
       const height = state.height - 1 - strip.length;
       return whole([
         ...strip,
@@ -72,7 +72,7 @@ function layOut(view: StageView, scene: Scene): Stage {
       ]);
     }
     case 'parts':
-      return headed(belowScene(partLines(body, room, theme), room, scene));
+      return headed(belowScene(partLines(body, room, theme), room, model));
     case 'improvise': {
       const below = withShell(head, []);
       return below.scroll.above > 0 ? withShell([], []) : below;
@@ -81,15 +81,15 @@ function layOut(view: StageView, scene: Scene): Stage {
       return withShell(head, pages.length === 1 ? caption : []);
     case 'vote':
       if (state.reading.page < pages.length - 1) break;
-      return headed(belowScene(voteLines(caption, body.options, room, theme), room, scene));
+      return headed(belowScene(voteLines(caption, body.options, room, theme), room, model));
     case 'answer':
-      return headed(belowScene(answerLines(body, room, theme), room, scene));
+      return headed(belowScene(answerLines(body, room, theme), room, model));
     case 'title': {
-      const slide = pages.length === 1 ? titleLines(headline, body, head.length, scene) : undefined;
+      const slide = pages.length === 1 ? titleLines(headline, body, head.length, model) : undefined;
       if (slide) return whole(slide.map(indented));
     }
   }
-  return headed(belowScene(caption, room, scene));
+  return headed(belowScene(caption, room, model));
 }
 
 function indented(line: string): string {

@@ -3,7 +3,7 @@ import { cells, neutralise, withoutColours, wrap } from '../../tutor/line.ts';
 import type { StageBody } from '../../tutor/present/stage-view.ts';
 import { titleLetters } from '../parts/big-letters.ts';
 import { composeMarkdown, inlineLines } from '../parts/markdown.ts';
-import type { Scene } from '../scene.ts';
+import type { TerminalModel } from '../terminal-model.ts';
 import { blank, sceneLines, usualSceneRows, wholeSceneRows } from './scenery.ts';
 
 const widestText = 76;
@@ -16,9 +16,9 @@ export function titleLines(
   headline: string,
   { speaker, text }: Extract<StageBody, { layout: 'title' }>,
   top: number,
-  scene: Scene,
+  model: TerminalModel,
 ): string[] | undefined {
-  const { state, theme } = scene;
+  const { state, theme } = model;
   const [width, height] = [state.width - 2, state.height - 1];
   const words = [
     composeMarkdown(text, Math.min(widestText, width), theme),
@@ -35,6 +35,6 @@ export function titleLines(
   const free = height - slide.length - 1;
   const above = Math.max(0, Math.min(top, free - wholeSceneRows));
   const rows = Math.min(free - above, usualSceneRows({ width, height: height - top }));
-  const drawn = [...blank(above), ...sceneLines({ width, height: rows }, scene)];
+  const drawn = [...blank(above), ...sceneLines({ width, height: rows }, model)];
   return [...drawn, ...blank(Math.ceil((height - drawn.length - slide.length) / 2)), ...slide];
 }

@@ -1,5 +1,5 @@
 /** The sizes of the work screen's panes that follow from the size of the terminal alone, so that no page breaks anew while the learner works. */
-import type { Scene } from '../scene.ts';
+import type { TerminalModel } from '../terminal-model.ts';
 
 /** Longer lines are hard to read. */
 const widestText = 100;
@@ -18,9 +18,9 @@ export interface Geometry {
   readonly roomForText: number;
 }
 
-export function geometryOf({ screen, state, lesson }: Pick<Scene, 'lesson' | 'screen' | 'state'>): Geometry {
+export function geometryOf({ policy, state, lesson }: Pick<TerminalModel, 'lesson' | 'policy' | 'state'>): Geometry {
   const { width, height, isZoomed } = state;
-  const hasPicture = screen !== 'exam' && lesson?.hasPicture !== false;
+  const hasPicture = policy.hasScene && lesson?.hasPicture !== false;
   const pictureRows = hasPicture ? pictureRowsFor(height) : 0;
   const gap = height >= 22 && pictureRows > 0 && !isZoomed ? 1 : 0;
   return {

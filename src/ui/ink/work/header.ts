@@ -5,14 +5,14 @@ import { ends, neutralise } from '../../tutor/line.ts';
 import { composeClock } from '../parts/clock.ts';
 import { examClock } from '../parts/exam/exam.ts';
 import type { Row } from '../rows.ts';
-import type { Scene } from '../scene.ts';
+import type { TerminalModel } from '../terminal-model.ts';
 
 const phoneWidth = 60;
 
-export function workHeader(scene: Scene): Row {
-  const { screen, state, theme } = scene;
-  const { title, subject, clock } = headingOfWork(scene);
-  const position = screen === 'exam' ? undefined : positionOf(scene);
+export function workHeader(model: TerminalModel): Row {
+  const { screen, state, theme } = model;
+  const { title, subject, clock } = headingOfWork(model);
+  const position = screen === 'exam' ? undefined : positionOf(model);
   const label = position && (state.width < phoneWidth ? `${position.index + 1}/${position.count}` : position.label);
   const right = [clock, label ? theme.paint('dim', label) : ''];
   return {
@@ -25,8 +25,8 @@ export function workHeader(scene: Scene): Row {
 }
 
 /** `clock` is painted, and may be empty. */
-export function headingOfWork(scene: Scene): Readonly<Record<'clock' | 'subject' | 'title', string>> {
-  const { cluster, exam, lesson, screen, state, text, theme } = scene;
+export function headingOfWork(model: TerminalModel): Readonly<Record<'clock' | 'subject' | 'title', string>> {
+  const { cluster, exam, lesson, screen, state, text, theme } = model;
   if (screen === 'exam' && exam) {
     const { page } = state.exam;
     const context = exam.contextOf(page);

@@ -1,7 +1,6 @@
 /** Draws the shell's output with the tutor's notes, and the prompt. */
 
 import { laptopPrompt } from '../../../shell/laptop/machine/laptop-prompt.ts';
-import { isCoached } from '../../tutor/coach/way-out.ts';
 import { neutralise, withoutColours } from '../../tutor/line.ts';
 import { holds } from '../../tutor/matching.ts';
 import { type Editor, searchResult } from '../../tutor/shell/line-editor.ts';
@@ -9,7 +8,7 @@ import type { Note, Scrollback } from '../../tutor/shell/scrollback.ts';
 import type { TerminalState } from '../../tutor/shell/shell-pane.ts';
 import { breakAnywhere, rowsOf, widestTable } from '../parts/wide-output.ts';
 import { joined, type Row, rowsFrom } from '../rows.ts';
-import type { Scene } from '../scene.ts';
+import type { TerminalModel } from '../terminal-model.ts';
 import type { Style, Theme } from '../theme.ts';
 import { markdownRows } from './pages.ts';
 
@@ -88,9 +87,9 @@ export function promptRows(
   hasCursor: boolean,
   width: number,
   height: number,
-  scene: Scene,
+  model: TerminalModel,
 ): Row[] {
-  const rows = promptLines(terminal, hasCursor, scene).flatMap((line) => breakAnywhere(line, width));
+  const rows = promptLines(terminal, hasCursor, model).flatMap((line) => breakAnywhere(line, width));
   const { line, cursor } = terminal.editor;
   const below =
     line
@@ -101,10 +100,14 @@ export function promptRows(
   return rowsFrom(rows.slice(end - height, end));
 }
 
-function promptLines({ editor, isBusy, isWaiting, prompt }: TerminalState, hasCursor: boolean, scene: Scene): string[] {
-  const { text, theme } = scene;
+function promptLines(
+  { editor, isBusy, isWaiting, prompt }: TerminalState,
+  hasCursor: boolean,
+  model: TerminalModel,
+): string[] {
+  const { text, theme } = model;
   // Elsewhere the line above the prompt says it.
-  const toStop = isWaiting && !isCoached(scene) ? text.shell.toStop : '';
+  const toStop = isWaiting && !model.policy.hasCoach ? text.shell.toStop : '';
   if (isBusy) return [hasCursor ? `${theme.paint('selected', ' ')} ${theme.paint('dim', toStop)}` : ''];
   if (editor.search) {
     const found = searchResult(editor);

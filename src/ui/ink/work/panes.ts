@@ -6,7 +6,7 @@ import { nameOf } from '../../tutor/words.ts';
 import { menuRows } from '../parts/completion-menu.ts';
 import { footerRow } from '../parts/footer.ts';
 import { type Click, joined, type Row, rowsFrom, toHeight } from '../rows.ts';
-import { isTyping, type Scene } from '../scene.ts';
+import { isTyping, type TerminalModel } from '../terminal-model.ts';
 import type { Style } from '../theme.ts';
 import { geometryOf } from './geometry.ts';
 import { workHeader } from './header.ts';
@@ -34,15 +34,15 @@ const slowlyBesideTextFrom = 36;
 
 type Panes = Omit<WorkPanes, 'main'>;
 
-export function workPanes(scene: Scene): WorkPanes {
-  const panes = lessonPanes(scene);
+export function workPanes(model: TerminalModel): WorkPanes {
+  const panes = lessonPanes(model);
   const { text, picture, output, pinned, prompt } = panes;
   return { ...panes, main: [...text, ...picture, ...output, ...pinned, ...prompt] };
 }
 
-function lessonPanes(scene: Scene): Panes {
-  const { state, terminal, theme } = scene;
-  const { mainWidth, gap } = geometryOf(scene);
+function lessonPanes(model: TerminalModel): Panes {
+  const { state, terminal, theme } = model;
+  const { mainWidth, gap } = geometryOf(model);
   // What to do now and the prompt come first, then a row of output, the text, and the picture.
   let room = state.height - 2;
   const take = (rows: readonly Row[]) => {
@@ -50,16 +50,16 @@ function lessonPanes(scene: Scene): Panes {
     room -= taken.length;
     return taken;
   };
-  const todo = pinnedRows(scene, mainWidth).slice(1 - room);
+  const todo = pinnedRows(model, mainWidth).slice(1 - room);
   const promptHeight = Math.max(1, Math.min(Math.ceil(room / 2), room - todo.length));
-  const prompt = take(terminal ? promptRows(terminal, isTyping(scene), mainWidth, promptHeight, scene) : []);
+  const prompt = take(terminal ? promptRows(terminal, isTyping(model), mainWidth, promptHeight, model) : []);
   room -= todo.length;
   const frame = Math.min(3, room);
   room -= frame;
-  const text = take(textRows(scene));
+  const text = take(textRows(model));
   const above = toHeight([], text.length > 0 ? gap : 0);
   // The output's first row counts as room too.
-  const drawn = pictureRowsIn(scene, mainWidth, room + Number(frame === 3) - above.length);
+  const drawn = pictureRowsIn(model, mainWidth, room + Number(frame === 3) - above.length);
   const picture = drawn.length > 0 ? [...above, ...drawn] : [];
   room -= picture.length;
 
@@ -73,7 +73,7 @@ function lessonPanes(scene: Scene): Panes {
     : { rows: [], offset: 0, column: 0, cutCells: 0 };
   const output = [
     upperRule(
-      scene,
+      model,
       scroll.offset === 0 && rows.length > 0 && isLongerThan(terminal?.lastOutput ?? '', mainWidth, height),
       mainWidth,
     ),
@@ -81,13 +81,13 @@ function lessonPanes(scene: Scene): Panes {
     ...menu,
   ];
   return {
-    header: workHeader(scene),
+    header: workHeader(model),
     text: indented(text),
     picture: indented(picture),
     output: indented(frame > 1 ? output : []),
-    pinned: indented([...(frame > 0 ? [lowerRule(scene, scroll, mainWidth)] : []), ...todo]),
+    pinned: indented([...(frame > 0 ? [lowerRule(model, scroll, mainWidth)] : []), ...todo]),
     prompt: indented(prompt),
-    footer: footerRow(scene),
+    footer: footerRow(model),
     scroll: { ...scroll, height },
   };
 }
@@ -97,12 +97,12 @@ export function indented(rows: readonly Row[]): Row[] {
 }
 
 /** @returns the open page */
-export function textRows(scene: Scene): readonly Row[] {
-  const { screen, state } = scene;
+export function textRows(model: TerminalModel): readonly Row[] {
+  const { screen, state } = model;
   if (screen === 'sandbox' || state.isZoomed) return [];
   // On a small screen, a change that is played slowly needs these rows.
   if (state.isSlowly && state.height < slowlyBesideTextFrom) return [];
-  const { pages, size } = stepTextOf(scene);
+  const { pages, size } = stepTextOf(model);
   const index = Math.min(screen === 'exam' ? state.exam.top : state.reading.page, pages.length - 1);
   const { rows = [] } = pages[index] ?? {};
   const most = index === pages.length - 1 ? size.lastRows : size.rows;
@@ -113,26 +113,26 @@ export function textRows(scene: Scene): readonly Row[] {
 }
 
 /** Says that the output begins further up, or names the new terms that the page has no room to explain. */
-function upperRule(scene: Scene, beginsAbove: boolean, width: number): Row {
-  const { screen, state, text } = scene;
-  if (beginsAbove) return rule(text.shell.above, 'border', scene, width, { kind: 'key', name: 'pageup' });
-  const terms = screen === 'lesson' ? stepTextOf(scene).unexplained : [];
+function upperRule(model: TerminalModel, beginsAbove: boolean, width: number): Row {
+  const { screen, state, text } = model;
+  if (beginsAbove) return rule(text.shell.above, 'border', model, width, { kind: 'key', name: 'pageup' });
+  const terms = screen === 'lesson' ? stepTextOf(model).unexplained : [];
   const label =
     terms.length === 0 ? '' : text.glossary.newWords(terms.join(', '), `${nameOf('word', state.language)} ${terms[0]}`);
-  return rule(label, 'border', scene, width, { kind: 'command', command: 'word' });
+  return rule(label, 'border', model, width, { kind: 'command', command: 'word' });
 }
 
 /** Announces success, or says that the output is scrolled or cut. */
-function lowerRule(scene: Scene, { offset, cutCells }: Omit<Output, 'rows'>, width: number): Row {
-  const { text, theme } = scene;
-  if (offset > 0) return rule(text.shell.scrolled(offset), 'warn', scene, width);
-  const success = successOf(scene);
-  if (success === undefined) return rule(cutCells > 0 ? text.shell.wider : '', 'border', scene, width);
+function lowerRule(model: TerminalModel, { offset, cutCells }: Omit<Output, 'rows'>, width: number): Row {
+  const { text, theme } = model;
+  if (offset > 0) return rule(text.shell.scrolled(offset), 'warn', model, width);
+  const success = successOf(model);
+  if (success === undefined) return rule(cutCells > 0 ? text.shell.wider : '', 'border', model, width);
   const label = ` ${success} `;
   return { text: theme.paint('success', label) + theme.paint('good', '━'.repeat(Math.max(0, width - cells(label)))) };
 }
 
-function rule(label: string, style: Style, { theme }: Scene, width: number, click?: Click): Row {
+function rule(label: string, style: Style, { theme }: TerminalModel, width: number, click?: Click): Row {
   if (label === '') return { text: theme.paint(style, '─'.repeat(width)) };
   const shown = clip(` ${label} `, width - 4);
   const line = theme.paint(style, `${'─'.repeat(Math.max(0, width - cells(shown) - 2))}${shown}──`);

@@ -6,7 +6,7 @@ import { createScrollback } from '../../tutor/shell/scrollback.ts';
 import { composeTrace } from '../parts/trace.ts';
 import { drawPicture } from '../picture/draw-picture.ts';
 import { type Row, rowsFrom, toHeight } from '../rows.ts';
-import type { Scene } from '../scene.ts';
+import type { TerminalModel } from '../terminal-model.ts';
 import { geometryOf } from './geometry.ts';
 import { outputOf } from './output.ts';
 
@@ -16,9 +16,9 @@ const mostRows = 20;
 const traceFrom = { width: 110, height: 30 };
 
 /** @param room  rows for the picture and the output together */
-export function pictureRowsIn(scene: Scene, width: number, room: number): Row[] {
-  const { cluster, lesson, state, text, theme } = scene;
-  const height = heightOf(scene, width, room);
+export function pictureRowsIn(model: TerminalModel, width: number, room: number): Row[] {
+  const { cluster, lesson, state, text, theme } = model;
+  const height = heightOf(model, width, room);
   if (height === 0) return [];
   const hasRoom = state.width >= traceFrom.width && state.height >= traceFrom.height;
   const traffic = cluster.traffic();
@@ -43,13 +43,13 @@ export function pictureRowsIn(scene: Scene, width: number, room: number): Row[] 
   );
 }
 
-function heightOf(scene: Scene, width: number, room: number): number {
-  const { cluster, state, terminal } = scene;
-  const { pictureRows } = geometryOf(scene);
+function heightOf(model: TerminalModel, width: number, room: number): number {
+  const { cluster, state, terminal } = model;
+  const { pictureRows } = geometryOf(model);
   if (state.isZoomed || pictureRows === 0 || room <= 0) return 0;
   const isReadingOutput =
     terminal?.menu !== undefined || (terminal?.scrollback.offset ?? 0) > 0 || !!state.find.filters.shell;
-  const needed = cluster.traffic().beat ? 0 : isReadingOutput ? room : lastCommandRows(scene, width, room);
+  const needed = cluster.traffic().beat ? 0 : isReadingOutput ? room : lastCommandRows(model, width, room);
   // The picture does not vanish, because the output can be scrolled.
   return Math.min(mostRows, Math.max(room - needed, Math.min(pictureRows, room - 1)));
 }
@@ -57,7 +57,7 @@ function heightOf(scene: Scene, width: number, room: number): number {
 const anyPrompt = /^([\w-]+@[\w.-]+:\S*|\/\S* )[$#] /;
 
 /** @param most  rows are counted up to this number */
-function lastCommandRows({ terminal, theme }: Scene, width: number, most: number): number {
+function lastCommandRows({ terminal, theme }: TerminalModel, width: number, most: number): number {
   const { lines = [] } = terminal?.scrollback ?? {};
   const at = lines.findLastIndex(
     (line) => typeof line === 'string' && (line.startsWith(laptopPrompt) || anyPrompt.test(line)),

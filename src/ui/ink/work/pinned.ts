@@ -9,7 +9,7 @@ import type { GoalView, QuestionView } from '../../tutor/task-view.ts';
 import type { LessonView } from '../../tutor/view.ts';
 import { composeMarkdown } from '../parts/markdown.ts';
 import { type Click, type Row, rowsFrom } from '../rows.ts';
-import type { Scene } from '../scene.ts';
+import type { TerminalModel } from '../terminal-model.ts';
 import type { Style } from '../theme.ts';
 import { splitQuestion } from './pages.ts';
 
@@ -21,46 +21,46 @@ export const goalSigns: Readonly<Record<GoalView['state'], readonly [string, Sty
   met: ['✓', 'good'],
 };
 
-export function pinnedRows(scene: Scene, width: number): Row[] {
-  const { lesson } = scene;
-  const isTaskInView = isLastPage(scene.state);
-  const news = lesson && isTaskInView ? obstacleRows(lesson, scene, width) : [];
-  const task = isTaskInView ? taskRows(scene, width) : [];
-  const status = statusWithoutRoom(scene, width);
-  if (!status) return [...task, ...news, ...actionRows(scene, width)];
+export function pinnedRows(model: TerminalModel, width: number): Row[] {
+  const { lesson } = model;
+  const isTaskInView = isLastPage(model.state);
+  const news = lesson && isTaskInView ? obstacleRows(lesson, model, width) : [];
+  const task = isTaskInView ? taskRows(model, width) : [];
+  const status = statusWithoutRoom(model, width);
+  if (!status) return [...task, ...news, ...actionRows(model, width)];
   return [...task.slice(0, status.at), ...status.rows, ...task.slice(status.at), ...news];
 }
 
 /** The first status that does not fit beside its goal. It stands under that goal, and replaces the row of advice. */
-function statusWithoutRoom(scene: Scene, width: number): { at: number; rows: Row[] } | undefined {
-  if (scene.screen !== 'lesson' || scene.step !== 'task' || isCommandInPrompt(scene) || wayOutOf(scene))
+function statusWithoutRoom(model: TerminalModel, width: number): { at: number; rows: Row[] } | undefined {
+  if (model.screen !== 'lesson' || model.step !== 'task' || isCommandInPrompt(model) || wayOutOf(model))
     return undefined;
   // Until the learner has tried something, the advice says how to pass on a drill of the placement.
-  if (scene.lesson?.practice?.series === PLACEMENT && scene.terminal?.lastOutput === undefined) return undefined;
+  if (model.lesson?.practice?.series === PLACEMENT && model.terminal?.lastOutput === undefined) return undefined;
   let at = 0;
-  for (const goal of scene.lesson?.goals ?? []) {
-    const rows = goalRows(goal, scene, width);
-    const status = statusOf(goal, scene);
+  for (const goal of model.lesson?.goals ?? []) {
+    const rows = goalRows(goal, model, width);
+    const status = statusOf(goal, model);
     at += rows.length;
     if (goal.state === 'open' && !rows.at(-1)?.text.includes(status))
-      return { at, rows: hanging('  ', literal(status), scene, width) };
+      return { at, rows: hanging('  ', literal(status), model, width) };
   }
   return undefined;
 }
 
 /** The question, the goals, or the sentence to keep. Their height does not depend on the state of the cluster. */
-export function taskRows(scene: Scene, width: number): Row[] {
-  const { lesson, theme } = scene;
+export function taskRows(model: TerminalModel, width: number): Row[] {
+  const { lesson, theme } = model;
   if (!lesson) return [];
   if (lesson.isFinished && lesson.keep !== '')
-    return hanging(`${theme.paint('good', '◆')} `, `**${lesson.keep.replaceAll('**', '')}**`, scene, width);
+    return hanging(`${theme.paint('good', '◆')} `, `**${lesson.keep.replaceAll('**', '')}**`, model, width);
   const question =
-    lesson.question && lesson.stepAfterRepair === undefined ? questionRows(lesson, lesson.question, scene, width) : [];
-  return [...lesson.goals.flatMap((goal) => goalRows(goal, scene, width)), ...question];
+    lesson.question && lesson.stepAfterRepair === undefined ? questionRows(lesson, lesson.question, model, width) : [];
+  return [...lesson.goals.flatMap((goal) => goalRows(goal, model, width)), ...question];
 }
 
 /** @returns the row that offers a command, or several for a long one; of a here-document only the first line */
-export function commandRows(command: string, { text, theme }: Scene, width: number): Row[] {
+export function commandRows(command: string, { text, theme }: TerminalModel, width: number): Row[] {
   const lead = `${text.prompt.enter} ▸ `;
   const lines = wrap(neutralise(command.replace(/\n.*/s, ' …')), width - cells(lead)).map(
     (line, row) => (row === 0 ? theme.paint('key', lead) : ' '.repeat(cells(lead))) + theme.paint('code', line),
@@ -69,7 +69,7 @@ export function commandRows(command: string, { text, theme }: Scene, width: numb
 }
 
 /** Markdown after a sign, with the following rows indented to match. */
-function hanging(sign: string, markdown: string, { theme }: Scene, width: number, click?: Click): Row[] {
+function hanging(sign: string, markdown: string, { theme }: TerminalModel, width: number, click?: Click): Row[] {
   const lines = composeMarkdown(markdown, width - cells(sign), theme);
   return rowsFrom(
     lines.map((line, row) => (row === 0 ? sign : ' '.repeat(cells(sign))) + line),
@@ -77,10 +77,10 @@ function hanging(sign: string, markdown: string, { theme }: Scene, width: number
   );
 }
 
-function questionRows(lesson: LessonView, question: QuestionView, scene: Scene, width: number): Row[] {
-  const { theme } = scene;
+function questionRows(lesson: LessonView, question: QuestionView, model: TerminalModel, width: number): Row[] {
+  const { theme } = model;
   const [, asked] = splitQuestion(lesson.text);
-  const head = hanging('', asked || usualQuestion(question, scene), scene, width).map(({ text: line }) => ({
+  const head = hanging('', asked || usualQuestion(question, model), model, width).map(({ text: line }) => ({
     text: theme.paint('bold', line),
   }));
   const { answer, chosen, options } = question;
@@ -92,7 +92,7 @@ function questionRows(lesson: LessonView, question: QuestionView, scene: Scene, 
     ...head,
     ...options.flatMap(({ id, text: option }, index) => {
       const how = String(index + 1);
-      return hanging(`${signOf(id)} ${theme.paint('key', how)}  `, option, scene, width, {
+      return hanging(`${signOf(id)} ${theme.paint('key', how)}  `, option, model, width, {
         kind: 'command',
         command: 'answer',
         how,
@@ -102,24 +102,24 @@ function questionRows(lesson: LessonView, question: QuestionView, scene: Scene, 
 }
 
 /** The status stands beside the goal if there is room; if not, `statusWithoutRoom` places it. */
-function goalRows(goal: GoalView, scene: Scene, width: number): Row[] {
+function goalRows(goal: GoalView, model: TerminalModel, width: number): Row[] {
   const [sign, style] = goalSigns[goal.state];
-  const rows = hanging(`${scene.theme.paint(style, sign)} `, goal.text, scene, width);
-  const last = `${rows.at(-1)?.text}   ${scene.theme.paint('dim', statusOf(goal, scene))}`;
-  return statusOf(goal, scene) !== '' && cells(last) <= width ? [...rows.slice(0, -1), { text: last }] : rows;
+  const rows = hanging(`${model.theme.paint(style, sign)} `, goal.text, model, width);
+  const last = `${rows.at(-1)?.text}   ${model.theme.paint('dim', statusOf(goal, model))}`;
+  return statusOf(goal, model) !== '' && cells(last) <= width ? [...rows.slice(0, -1), { text: last }] : rows;
 }
 
-function obstacleRows(lesson: LessonView, scene: Scene, width: number): Row[] {
-  return obstaclesOf(lesson, scene).flatMap((reason) =>
-    hanging(`${scene.theme.paint('bad', '✗')} `, reason, scene, width),
+function obstacleRows(lesson: LessonView, model: TerminalModel, width: number): Row[] {
+  return obstaclesOf(lesson, model).flatMap((reason) =>
+    hanging(`${model.theme.paint('bad', '✗')} `, reason, model, width),
   );
 }
 
-function actionRows(scene: Scene, width: number): Row[] {
-  const action = nextActionOf(scene);
+function actionRows(model: TerminalModel, width: number): Row[] {
+  const action = nextActionOf(model);
   if (!action) return [];
-  if (action.kind === 'command') return commandRows(action.line, scene, width);
-  if (action.kind === 'wayOut') return hanging('', action.markdown, scene, width, { kind: 'key', name: action.key });
-  if (action.kind === 'advice') return hanging('', action.markdown, scene, width);
-  return hanging(scene.theme.paint('key', `${scene.text.prompt.enter} ▸ `), literal(action.label), scene, width, enter);
+  if (action.kind === 'command') return commandRows(action.line, model, width);
+  if (action.kind === 'wayOut') return hanging('', action.markdown, model, width, { kind: 'key', name: action.key });
+  if (action.kind === 'advice') return hanging('', action.markdown, model, width);
+  return hanging(model.theme.paint('key', `${model.text.prompt.enter} ▸ `), literal(action.label), model, width, enter);
 }

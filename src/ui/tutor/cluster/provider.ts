@@ -18,7 +18,7 @@ import type { Focus } from '../pictures/subjects/context.ts';
 import { createSlowlyPlayer } from '../slowly/player.ts';
 import type { TaskView } from '../task-view.ts';
 import type { Language } from '../text/language.ts';
-import type { Attached, ClusterProvider, MarkView, ShellSession } from '../view.ts';
+import type { Attached, ClusterProvider, MarkView, TutorShell } from '../view.ts';
 import { inspect } from '../xray/inspect.ts';
 import { xrayViewOf } from '../xray/machine.ts';
 import { subjectsOf } from '../xray/subjects.ts';
@@ -58,7 +58,7 @@ export interface WorldProviderOptions {
   /** An existing gateway, such as that of a prepared lesson; otherwise one is created. */
   readonly gateway?: Gateway | undefined;
   /** Called when the user first types. */
-  readonly openShell: (gateway: Gateway) => ShellSession;
+  readonly openShell: (gateway: Gateway) => TutorShell;
   readonly speed: number;
   /** True for a restored cluster: it is not fast-forwarded until it is up. */
   readonly hasBooted?: boolean;
@@ -88,7 +88,7 @@ export function createWorldProvider(options: WorldProviderOptions): WorldProvide
   /** The clock was paused while a command was running, so the command waits too. Commands typed later still get the time they need. */
   let isHeld = false;
   let changes = 0;
-  let shell: ShellSession | undefined;
+  let shell: TutorShell | undefined;
   let running = 0;
   let seeking: Seeking | undefined;
   /** Virtual time at which the clock pauses automatically. */

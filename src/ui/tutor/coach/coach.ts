@@ -1,15 +1,15 @@
 /** Adds at most one remark to each line that the learner runs, and remembers what it has explained. */
 import { cells } from '../line.ts';
-import type { Coach, Session } from '../session.ts';
 import type { EndedLine, ShellPane } from '../shell/shell-pane.ts';
 import { isUnanswered } from '../step.ts';
+import type { Coach, Tutor } from '../tutor.ts';
 import { readWord } from '../words.ts';
 import { conveniencesIn, errorIn, statesIn, statesInReason } from './explanations.ts';
 import { code, mistakeIn, wrongShell } from './mistakes.ts';
 import { continuedPrompt, placeOf, shellPrompt, wayTo } from './place.ts';
 import { aboutPlainWords, isSentence, meaningIn } from './plain-words.ts';
 import { coachWords, type Explanation, type Situation } from './situation.ts';
-import { isCoached, wayOutOf } from './way-out.ts';
+import { wayOutOf } from './way-out.ts';
 
 /** What the coach remembers of one shell. */
 interface Memory {
@@ -36,15 +36,15 @@ const settleUs = 4_000_000;
 /** A shell in a container does not report the status of its commands. */
 const failure = /: (command )?not found$|: No such file|can't open|syntax error/im;
 
-export function createCoach(session: Session): Coach {
+export function createCoach(tutor: Tutor): Coach {
   const memories = new WeakMap<ShellPane, Memory>();
   const explained = new Set<string>();
   let notes = 0;
   /** A line has ended, and its own remark comes before any other. */
   let isJudging = false;
-  const { lessons } = session.options;
+  const { lessons } = tutor.options;
   const isNew = ({ id }: Explanation) => !explained.has(id) && !lessons.explained?.().includes(id);
-  const words = () => coachWords[session.state.language];
+  const words = () => coachWords[tutor.state.language];
 
   const memoryOf = (shell: ShellPane): Memory => {
     const memory = memories.get(shell) ?? {
@@ -64,17 +64,17 @@ export function createCoach(session: Session): Coach {
   const tell = (shell: ShellPane, markdown: string, mayScroll: boolean): boolean => {
     const key = `coach ${notes++}`;
     shell.tell({ key, tone: 'hint', markdown: `**${words().title}:** ${markdown}` });
-    if (!mayScroll && (session.view.overflow?.(session.scene()).above ?? 0) > 0) {
+    if (!mayScroll && (tutor.view.overflow?.(tutor.model()).above ?? 0) > 0) {
       shell.takeBack(key);
-      if (cells(markdown.replaceAll('`', '')) > session.state.width - 3) return false;
-      session.send({ type: 'say', message: markdown });
+      if (cells(markdown.replaceAll('`', '')) > tutor.state.width - 3) return false;
+      tutor.send({ type: 'say', message: markdown });
     }
-    Object.assign(memoryOf(shell), { hasSpoken: true, spokeAtUs: session.cluster.clock().atUs });
+    Object.assign(memoryOf(shell), { hasSpoken: true, spokeAtUs: tutor.cluster.clock().atUs });
     return true;
   };
 
   const explain = (shell: ShellPane, candidates: readonly Explanation[], mayScroll = false) => {
-    const { lesson } = session.state;
+    const { lesson } = tutor.state;
     // The meaning of an error or a state may be the answer. A step that names a state explains it itself.
     const isDue = ({ id }: Explanation) =>
       id === 'ssh' ||
@@ -88,7 +88,7 @@ export function createCoach(session: Session): Coach {
   };
 
   const situationOf = ({ exitCode, line, output, prompt }: EndedLine): Situation | undefined => {
-    const { cluster, lesson, screen, state } = session.scene();
+    const { cluster, lesson, policy, state } = tutor.model();
     if (!cluster.facts) return undefined;
     const place = placeOf(prompt, cluster.facts.machines());
     const start = output.slice(0, longestOutput);
@@ -100,7 +100,7 @@ export function createCoach(session: Session): Coach {
           ? line.trim() === 'yes'
           : exitCode !== 0 || (place.kind === 'container' && failure.test(start)),
       place,
-      screen,
+      policy,
       language: state.language,
       cluster: cluster.facts,
       isSecret: lesson?.isSecret === true,
@@ -115,7 +115,7 @@ export function createCoach(session: Session): Coach {
     const missing = /"([^"]+)" not found/.exec(output)?.[1];
     if (missing !== undefined && deleted.has(missing)) return words().deleted(code(missing));
     const isStarting = /ContainerCreating|PodInitializing|container not found \(|not have a host assigned/.test(output);
-    if (hasFailed && isStarting && session.cluster.clock().atUs - createdAtUs < startUs) return words().tooEarly;
+    if (hasFailed && isStarting && tutor.cluster.clock().atUs - createdAtUs < startUs) return words().tooEarly;
     const { place } = situation;
     const hasLeftHome = place.kind === 'machine' && place.host === 'laptop' && place.directory !== '~';
     return hasLeftHome && hasFailed ? wrongShell(situation) : undefined;
@@ -125,40 +125,40 @@ export function createCoach(session: Session): Coach {
   const aboutUnread = (situation: Situation, { prompt }: EndedLine, shell: ShellPane): string | undefined => {
     const { line } = situation;
     // The page has a button instead of the line above the prompt, so a remark says what is open.
-    const hasToDoLine = session.view.overflow !== undefined || session.view.echo !== undefined;
-    if (shellPrompt.test(prompt) && !hasToDoLine) return wayOutOf(session.scene())?.markdown;
+    const hasToDoLine = tutor.view.overflow !== undefined || tutor.view.echo !== undefined;
+    if (shellPrompt.test(prompt) && !hasToDoLine) return wayOutOf(tutor.model())?.markdown;
     if (shellPrompt.test(prompt)) return isSentence(line) ? aboutPlainWords(situation) : undefined;
     const word = readWord(line)?.word;
     // A program has its own `help` and `quit`, and a here-document may hold any word.
     if (prompt !== continuedPrompt)
       return word && !word.takes && !/^(help|quit)$/.test(line) ? words().notForProgram(code(line)) : undefined;
-    const isAnswer = /^\d$/.test(line) && isUnanswered(session.state.lesson);
+    const isAnswer = /^\d$/.test(line) && isUnanswered(tutor.state.lesson);
     const isOpen = shell.terminal.prompt === continuedPrompt;
     return isOpen && (word || isAnswer || line === 'exit') ? words().swallowed(code(line)) : undefined;
   };
 
   return {
-    meaningOf: (term) => meaningIn(term, session.state.language),
+    meaningOf: (term) => meaningIn(term, tutor.state.language),
     afterLine(ended, index) {
-      const { shell } = session;
-      const situation = isCoached(session.scene()) ? situationOf(ended) : undefined;
-      if (!shell || !situation) return void session.refresh();
+      const { shell } = tutor;
+      const situation = tutor.model().policy.hasCoach ? situationOf(ended) : undefined;
+      if (!shell || !situation) return void tutor.refresh();
       const { hasFailed, language, line, output, place } = situation;
       const memory = memoryOf(shell);
-      const { commands = [], hosts = [] } = session.state.lesson ?? {};
+      const { commands = [], hosts = [] } = tutor.state.lesson ?? {};
       const isOffered = commands.some((command) => command.trim() === ended.line.trim());
       const isMisplaced = index !== undefined && wayTo(hosts[index], place) !== undefined;
       const accident = isOffered && !isMisplaced ? accidentOf(situation, memory) : undefined;
       const isOpen = shell.terminal.prompt === continuedPrompt;
       const isAstray = (hasFailed || isOpen) && (isMisplaced || !isOffered);
-      if (index !== undefined && (isAstray || accident !== undefined)) session.send({ type: 'command.fail', index });
+      if (index !== undefined && (isAstray || accident !== undefined)) tutor.send({ type: 'command.fail', index });
       // Verdicts come first, and the room for a remark depends on them.
       isJudging = true;
-      session.refresh();
+      tutor.refresh();
       isJudging = false;
       memory.hasSpoken = false;
 
-      if (/ created$/m.test(output)) memory.createdAtUs = session.cluster.clock().atUs;
+      if (/ created$/m.test(output)) memory.createdAtUs = tutor.cluster.clock().atUs;
       if (!isOffered) for (const [, name = ''] of output.matchAll(/^\S+ "(\S+)" deleted/gm)) memory.deleted.add(name);
       const isOwn = !isOffered || isMisplaced;
       const isUnread = isOpen || (place.kind === 'program' && ended.prompt !== continuedPrompt);
@@ -168,12 +168,12 @@ export function createCoach(session: Session): Coach {
       if (isUnread || line === '') return;
 
       const error = errorIn(situation);
-      const mayAnswer = session.state.lesson?.hasQuestionAhead === true && tellsCause.includes(error?.id ?? '');
+      const mayAnswer = tutor.state.lesson?.hasQuestionAhead === true && tellsCause.includes(error?.id ?? '');
       const isSlip = error !== undefined && hasFailed && isOwn && !mayAnswer;
       if (isSlip) explain(shell, [error], true);
       if (memory.hasSpoken) return;
       const states = statesIn(output, language);
-      if (session.state.lesson?.hasQuestionAhead && states.length > 0) memory.waiting = states;
+      if (tutor.state.lesson?.hasQuestionAhead && states.length > 0) memory.waiting = states;
       explain(shell, [...conveniencesIn(situation), ...(error ? [error] : []), ...states]);
       if (memory.hasSpoken || memory.failuresInARow !== stuckAfter) return;
       // Whoever keeps failing may have forgotten the explanation.
@@ -181,14 +181,14 @@ export function createCoach(session: Session): Coach {
       if (help !== '') tell(shell, help, true);
     },
     afterChange() {
-      const { shell } = session;
-      const scene = session.scene();
-      if (!shell || shell.terminal.isBusy || isJudging || !isCoached(scene) || !scene.cluster.facts) return;
-      const { goals = [], hasQuestionAhead } = scene.lesson ?? {};
+      const { shell } = tutor;
+      const model = tutor.model();
+      if (!shell || shell.terminal.isBusy || isJudging || !model.policy.hasCoach || !model.cluster.facts) return;
+      const { goals = [], hasQuestionAhead } = model.lesson ?? {};
       const memory = memoryOf(shell);
-      const { atUs } = scene.cluster.clock();
+      const { atUs } = model.cluster.clock();
       const details = goals.flatMap(({ detail, state }) => (state === 'open' ? detail : []));
-      const named = statesInReason(details.join('\n'), scene.state.language);
+      const named = statesInReason(details.join('\n'), model.state.language);
       const sinceUs = (id: string) => memory.reasonsSinceUs.get(id) ?? atUs;
       memory.reasonsSinceUs = new Map(named.map(({ id }) => [id, sinceUs(id)]));
       if (memory.hasSpoken && Math.abs(atUs - memory.spokeAtUs) < settleUs) return;

@@ -1,7 +1,7 @@
 /** Finds what went wrong in a line of the learner's own. These remarks are about that line, so they are made every time. */
 import { allKinds, findKind } from '../../../sim/k8s/api/kinds.ts';
 import { textFor } from '../text/language.ts';
-import { wordsOn } from '../words.ts';
+import { wordsOf } from '../words.ts';
 import { nearest } from './nearest.ts';
 import { LAPTOP, targetOf } from './place.ts';
 import { aboutAnswer, aboutPlainWords, isSentence, meaningIn, saysDone } from './plain-words.ts';
@@ -85,7 +85,7 @@ export function wrongShell(situation: Situation): string | undefined {
 
 /** The line does not begin with a command. */
 const noCommand: Rule = (situation) => {
-  const { hasFailed, language, line, output, screen } = situation;
+  const { hasFailed, language, line, output, policy } = situation;
   const words = coachWords[language];
   const [first = '', second = ''] = line.split(/\s+/);
   const missing = missingProgram.exec(output)?.[1];
@@ -112,7 +112,7 @@ const noCommand: Rule = (situation) => {
     return words.needsKubectl(code(`kubectl ${line.length <= longestLine ? line : `${first} …`}`));
   if (/^kubectl[a-z]{3}/.test(first)) return corrected(situation, first, `kubectl ${first.slice(7)}`);
   if (/^kube([- ]ctl|[- ]?(cli|control))\b/i.test(line)) return words.didYouMean(code('kubectl'));
-  const own = wordsOn(screen).filter(({ takes }) => second === '' || takes);
+  const own = wordsOf(policy).filter(({ takes }) => second === '' || takes);
   const names = [...own.flatMap((word) => [word[language], word.en, word.es]), ...programs];
   const isTerm = second === '' && first.toLowerCase() !== 'kubectl' && meaningIn(first, language) !== undefined;
   const meant = isTerm ? undefined : nearest(first, names);

@@ -3,7 +3,7 @@ import { mentions } from '../../../lessons/texts/terms.ts';
 import { findKind } from '../../../sim/k8s/api/kinds.ts';
 import { plainLetters } from '../matching.ts';
 import { type Language, textFor } from '../text/language.ts';
-import { type WordCommand, wordsOn } from '../words.ts';
+import { type WordCommand, wordsOf } from '../words.ts';
 import { stateNamedIn } from './explanations.ts';
 import { nearest } from './nearest.ts';
 import { coachWords, type Situation } from './situation.ts';
@@ -82,7 +82,7 @@ export function meaningIn(line: string, language: Language): string | undefined 
 }
 
 /** There is always an answer: a term's meaning, the tutor's word that was meant, or how to get help. */
-export function aboutPlainWords({ hasHints, language, line, screen }: Situation): string {
+export function aboutPlainWords({ hasHints, language, line, policy }: Situation): string {
   const words = coachWords[language];
   const typed = wordsIn(line);
   const sentence = typed.join(' ');
@@ -90,7 +90,7 @@ export function aboutPlainWords({ hasHints, language, line, screen }: Situation)
   const meaning = meaningIn(line, language);
   if (meaning !== undefined)
     return hasHints && typed.length > 2 && !asksForMeaning.test(sentence) ? `${meaning} ${words.stuck}` : meaning;
-  const available = wordsOn(screen);
+  const available = wordsOf(policy);
   const synonym = synonyms.find(([, pattern]) => pattern.test(sentence))?.[0];
   // In a longer sentence, "more" or "back" is an ordinary word. Whoever asks for help in a task wants a hint.
   const isNamed = (name: string, command: WordCommand) =>
@@ -101,5 +101,5 @@ export function aboutPlainWords({ hasHints, language, line, screen }: Situation)
     available.find(({ command, en, es }) => isNamed(en, command) || isNamed(es, command)) ??
     available.find(({ command }) => command === synonym);
   if (meant) return words.tutorWord(meant[language], textFor(language).wordsAbout[meant.command]);
-  return words.lost[screen === 'sandbox' ? 'sandbox' : hasHints ? 'task' : 'step'];
+  return words.lost[policy.grading === 'none' ? 'sandbox' : hasHints ? 'task' : 'step'];
 }

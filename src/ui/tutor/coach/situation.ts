@@ -1,5 +1,5 @@
 /** What the coach knows about a line that has run, and what it answers. */
-import type { Screen } from '../machine.ts';
+import type { Policy } from '../policy.ts';
 import type { Language } from '../text/language.ts';
 import type { ClusterFacts } from './cluster-facts.ts';
 import type { Place } from './place.ts';
@@ -13,7 +13,7 @@ export interface Situation {
   readonly hasFailed: boolean;
   /** Where the line was typed. */
   readonly place: Place;
-  readonly screen: Screen;
+  readonly policy: Policy;
   readonly language: Language;
   readonly cluster: ClusterFacts;
   /** The learner is to find a cause, so no remark may say which objects exist, or where. */

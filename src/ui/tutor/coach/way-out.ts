@@ -1,6 +1,5 @@
 /** What the line above the prompt says while the tutor's words and Enter do not reach the tutor. */
-import { PLACEMENT } from '../practice/ids.ts';
-import type { TutorScene } from '../scene.ts';
+import type { ViewModel } from '../view-model.ts';
 import { openingIn } from './open-input.ts';
 import { continuedPrompt, shellPrompt } from './place.ts';
 import { coachWords } from './situation.ts';
@@ -13,14 +12,9 @@ export interface WayOut {
   readonly key: 'ctrl+c' | 'ctrl+d';
 }
 
-/** An exam and the placement measure what the learner knows, and an audience hears these things from the speaker. */
-export function isCoached({ lesson, screen }: TutorScene): boolean {
-  return screen === 'sandbox' || (screen === 'lesson' && lesson?.practice?.series !== PLACEMENT);
-}
-
-export function wayOutOf(scene: TutorScene): WayOut | undefined {
-  const { overlay, state, terminal } = scene;
-  if (!terminal || !isCoached(scene) || overlay === 'editor') return undefined;
+export function wayOutOf(model: ViewModel): WayOut | undefined {
+  const { overlay, state, terminal } = model;
+  if (!terminal || !model.policy.hasCoach || overlay === 'editor') return undefined;
   const words = coachWords[state.language];
   const way = (markdown: string, label: string, key: WayOut['key'] = 'ctrl+c'): WayOut => ({
     kind: 'wayOut',

@@ -1,7 +1,7 @@
 /** The effects that the machine emits: they read or change the cluster, the lesson, the shell or files. Each file beside this one has those of one subject. */
 import type { DecidedCommand } from '../decisions/decide.ts';
-import type { Session } from '../session.ts';
 import { skillCommands } from '../skills/commands.ts';
+import type { Tutor } from '../tutor.ts';
 import { attachCommands } from './attach.ts';
 import { clockCommands } from './clock.ts';
 import { editorCommands } from './editor.ts';
@@ -25,20 +25,20 @@ export type Command = (how: string, argument: string) => void;
 export type CommandId = DecidedCommand | keyof ReturnType<typeof createCommands>;
 export type Commands = Readonly<Record<CommandId, Command>>;
 
-export function createCommands(session: Session) {
+export function createCommands(tutor: Tutor) {
   return {
-    ...attachCommands(session),
-    ...clockCommands(session),
-    ...editorCommands(session),
-    ...examCommands(session),
-    ...homeCommands(session),
-    ...lessonCommands(session),
-    ...menuCommands(session),
-    ...presentCommands(session),
-    ...skillCommands(session),
-    ...slowlyCommands(session),
-    ...timelineCommands(session),
-    ...viewCommands(session),
-    ...whyCommands(session),
+    ...attachCommands(tutor),
+    ...clockCommands(tutor),
+    ...editorCommands(tutor),
+    ...examCommands(tutor),
+    ...homeCommands(tutor),
+    ...lessonCommands(tutor),
+    ...menuCommands(tutor),
+    ...presentCommands(tutor),
+    ...skillCommands(tutor),
+    ...slowlyCommands(tutor),
+    ...timelineCommands(tutor),
+    ...viewCommands(tutor),
+    ...whyCommands(tutor),
   };
 }

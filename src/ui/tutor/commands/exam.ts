@@ -1,11 +1,11 @@
 /** Commands of the practice exam. */
 import { endQuestion } from '../exam/exam-commands.ts';
-import type { Session } from '../session.ts';
+import type { Tutor } from '../tutor.ts';
 import { shownAs } from '../words.ts';
 
-export function examCommands(session: Session) {
-  const { exam } = session;
-  const place = () => session.state.exam;
+export function examCommands(tutor: Tutor) {
+  const { exam } = tutor;
+  const place = () => tutor.state.exam;
   return {
     exam: () => exam.show(),
     examBegin: () => exam.begin(),
@@ -13,15 +13,15 @@ export function examCommands(session: Session) {
     examPrevious: () => exam.turnTo(place().page - 1),
     examFlag: () => exam.run?.toggleFlag(place().page),
     examEnd(key: string) {
-      if (session.confirms('examEnd', endQuestion(exam.run?.tasks ?? [], shownAs(key), session.text()))) exam.end();
+      if (tutor.confirms('examEnd', endQuestion(exam.run?.tasks ?? [], shownAs(key), tutor.text()))) exam.end();
     },
     examRepeat() {
-      const task = exam.run?.result(session.state.language)?.tasks[place().page - 1];
-      if (task) session.begin(task.lesson);
-      else session.say(session.text().exam.chooseTask);
+      const task = exam.run?.result(tutor.state.language)?.tasks[place().page - 1];
+      if (task) tutor.begin(task.lesson);
+      else tutor.say(tutor.text().exam.chooseTask);
     },
     examClose(key: string) {
-      if (!exam.run || session.confirms('examClose', session.text().exam.closeAgain(shownAs(key)))) exam.close();
+      if (!exam.run || tutor.confirms('examClose', tutor.text().exam.closeAgain(shownAs(key)))) exam.close();
     },
   };
 }

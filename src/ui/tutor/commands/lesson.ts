@@ -1,69 +1,69 @@
 /** Effects on a lesson and its shell. `decisions/lesson.ts` says which word leads to which. */
 import { clip } from '../line.ts';
 import { changesNote, literal, solutionNote } from '../notes.ts';
-import type { Session } from '../session.ts';
 import { commandOnOffer } from '../step.ts';
 import type { Text } from '../text/en.ts';
+import type { Tutor } from '../tutor.ts';
 import type { DifferenceView, UndoneCommand } from '../view.ts';
 
 /** Enough of a command to recognise it. */
 const longestQuote = 60;
 
-export function lessonCommands(session: Session) {
+export function lessonCommands(tutor: Tutor) {
   const sayIfUnsaved = () => {
-    const problem = session.run?.saveProblem;
-    if (problem) session.say(session.text().save.problem(problem));
+    const problem = tutor.run?.saveProblem;
+    if (problem) tutor.say(tutor.text().save.problem(problem));
   };
   const goTo = (step: number | undefined) => {
-    const { run } = session;
-    const { stepIndex = 0 } = session.state.lesson ?? {};
+    const { run } = tutor;
+    const { stepIndex = 0 } = tutor.state.lesson ?? {};
     if (!run || step === undefined) return;
     run.cluster.slowly?.stop();
     for (let index = stepIndex; index < step; index++) run.next();
     for (let index = stepIndex; index > step; index--) run.back();
     sayIfUnsaved();
   };
-  const stepBy = (steps: 1 | -1) => goTo((session.state.lesson?.stepIndex ?? 0) + steps);
-  const tell = (markdown: string) => session.shell?.tell({ tone: 'info', markdown });
+  const stepBy = (steps: 1 | -1) => goTo((tutor.state.lesson?.stepIndex ?? 0) + steps);
+  const tell = (markdown: string) => tutor.shell?.tell({ tone: 'info', markdown });
 
   return {
     tell: (_how: string, markdown: string) => tell(markdown),
     /** Replaces the note before it, so that asking again does not push the output away. */
     tellPause(_how: string, markdown: string) {
-      session.shell?.takeBack('pause');
-      session.shell?.tell({ key: 'pause', tone: 'info', markdown });
+      tutor.shell?.takeBack('pause');
+      tutor.shell?.tell({ key: 'pause', tone: 'info', markdown });
     },
     nextStep: () => stepBy(1),
     previousStep: () => stepBy(-1),
-    skipRepaired: () => goTo(session.state.lesson?.stepAfterRepair),
-    goToTask: () => goTo(session.state.lesson?.taskStep),
+    skipRepaired: () => goTo(tutor.state.lesson?.stepAfterRepair),
+    goToTask: () => goTo(tutor.state.lesson?.taskStep),
     nextLesson() {
-      const { following } = session.scene();
-      if (following) session.begin(following.id);
-      else session.leave();
+      const { following } = tutor.model();
+      if (following) tutor.begin(following.id);
+      else tutor.leave();
     },
-    openLesson: (_how: string, id: string) => session.begin(id),
+    openLesson: (_how: string, id: string) => tutor.begin(id),
     skipExercise() {
-      session.shell?.interrupt();
-      session.run?.skip?.();
+      tutor.shell?.interrupt();
+      tutor.run?.skip?.();
       sayIfUnsaved();
     },
-    restartLesson: () => session.restart(),
+    restartLesson: () => tutor.restart(),
     takeCommand() {
-      const command = commandOnOffer(session.scene());
-      if (command !== undefined) session.shell?.suggest(command);
-      else if (session.run) session.say(session.text().lesson.noCommand);
+      const command = commandOnOffer(tutor.model());
+      if (command !== undefined) tutor.shell?.suggest(command);
+      else if (tutor.run) tutor.say(tutor.text().lesson.noCommand);
     },
-    chooseOption: (_how: string, id: string) => session.run?.answer(id),
-    showHint: () => session.run?.hint(),
-    showSolution: () => session.run?.peek(),
-    showMore: () => session.run?.showMore(),
-    showLess: () => session.run?.showMore(false),
-    printSolution: () => session.shell?.tell(solutionNote(session.state.lesson?.solution ?? [], session.text())),
+    chooseOption: (_how: string, id: string) => tutor.run?.answer(id),
+    showHint: () => tutor.run?.hint(),
+    showSolution: () => tutor.run?.peek(),
+    showMore: () => tutor.run?.showMore(),
+    showLess: () => tutor.run?.showMore(false),
+    printSolution: () => tutor.shell?.tell(solutionNote(tutor.state.lesson?.solution ?? [], tutor.text())),
     printGoals() {
-      const { allGoals = [], changeLog = [], goals: shown = [] } = session.state.lesson ?? {};
-      const text = session.text();
-      if (changeLog.length > 0) session.shell?.tell(changesNote(changeLog, text));
+      const { allGoals = [], changeLog = [], goals: shown = [] } = tutor.state.lesson ?? {};
+      const text = tutor.text();
+      if (changeLog.length > 0) tutor.shell?.tell(changesNote(changeLog, text));
       // Above the prompt there is room for only one long finding.
       const withFinding = (goal: string) => {
         const { detail = '', state } = shown.find((each) => each.text === goal) ?? {};
@@ -73,13 +73,13 @@ export function lessonCommands(session: Session) {
       tell(goals === '' ? text.lesson.noGoal : `**${text.lesson.goals}:**\n${goals}`);
     },
     undo() {
-      const { cluster, shell } = session;
+      const { cluster, shell } = tutor;
       const { isPaused } = cluster.clock();
       shell?.interrupt();
       const command = cluster.undo();
-      if (!command) return session.say(session.text().learning.nothingToUndo);
+      if (!command) return tutor.say(tutor.text().learning.nothingToUndo);
       cluster.setPaused(isPaused);
-      session.say(describeUndone(command, session.text()));
+      tutor.say(describeUndone(command, tutor.text()));
     },
   };
 }

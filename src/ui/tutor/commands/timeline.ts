@@ -1,7 +1,7 @@
 /** Commands of the timeline: move by cells or marks, fork from a past moment, return to now. */
 import { formatTime } from '../format-time.ts';
-import type { TutorScene } from '../scene.ts';
-import type { Session } from '../session.ts';
+import type { Tutor } from '../tutor.ts';
+import type { ViewModel } from '../view-model.ts';
 
 /** Size of a large step, in cells. */
 const farCells = 10;
@@ -13,7 +13,7 @@ export interface Span {
 }
 
 /** @returns the visible part of the timeline, which always includes the selected moment */
-export function shownSpan({ state, cluster }: Pick<TutorScene, 'state' | 'cluster'>): Span {
+export function shownSpan({ state, cluster }: Pick<ViewModel, 'state' | 'cluster'>): Span {
   const { nowUs, lookingAtUs = nowUs } = cluster.history;
   const { earliestUs } = cluster.clock();
   const { spanUs } = state.timeline;
@@ -22,23 +22,23 @@ export function shownSpan({ state, cluster }: Pick<TutorScene, 'state' | 'cluste
   return { fromUs, toUs: fromUs + spanUs };
 }
 
-export function timelineCommands(session: Session) {
-  const atUs = () => session.cluster.history.lookingAtUs ?? session.cluster.history.nowUs;
-  const lookAt = (us: number) => session.cluster.history.look(Math.max(session.cluster.clock().earliestUs, us));
+export function timelineCommands(tutor: Tutor) {
+  const atUs = () => tutor.cluster.history.lookingAtUs ?? tutor.cluster.history.nowUs;
+  const lookAt = (us: number) => tutor.cluster.history.look(Math.max(tutor.cluster.clock().earliestUs, us));
   const spanUs = () => {
-    const { fromUs, toUs } = shownSpan(session);
+    const { fromUs, toUs } = shownSpan(tutor);
     return toUs - fromUs;
   };
   /** The line has the screen's width, less its frame. */
-  const scrubBy = (cells: number) => lookAt(atUs() + (cells * spanUs()) / Math.max(1, session.state.width - 5));
+  const scrubBy = (cells: number) => lookAt(atUs() + (cells * spanUs()) / Math.max(1, tutor.state.width - 5));
   const zoomBy = (factor: number) =>
-    session.move({ timeline: { ...session.state.timeline, spanUs: Math.max(shortestSpanUs, spanUs() * factor) } });
+    tutor.move({ timeline: { ...tutor.state.timeline, spanUs: Math.max(shortestSpanUs, spanUs() * factor) } });
   return {
     scrub: (key: string) => scrubBy(key === 'left' ? -1 : 1),
     scrubFar: (key: string) => scrubBy(/left|up/.test(key) ? -farCells : farCells),
     scrubToEnd: (key: string) => lookAt(key === 'home' ? 0 : Number.MAX_SAFE_INTEGER),
     scrubToMark(key: string) {
-      const times = session.cluster.history.marks().map((mark) => mark.atUs);
+      const times = tutor.cluster.history.marks().map((mark) => mark.atUs);
       const here = atUs();
       // Marks at the same moment count as one stop.
       const next = key === 'up' ? times.findLast((us) => us < here) : times.find((us) => us > here);
@@ -47,21 +47,21 @@ export function timelineCommands(session: Session) {
     timelineCloser: () => zoomBy(1 / 2),
     timelineWider: () => zoomBy(2),
     fork() {
-      const { history } = session.cluster;
+      const { history } = tutor.cluster;
       const { lookingAtUs } = history;
-      if (lookingAtUs === undefined) return session.say(session.text().time.cannotFork);
-      session.shell?.interrupt();
+      if (lookingAtUs === undefined) return tutor.say(tutor.text().time.cannotFork);
+      tutor.shell?.interrupt();
       history.fork();
-      session.send({ type: 'overlay.close' });
-      session.say(session.text().time.forked(formatTime(lookingAtUs, true)));
+      tutor.send({ type: 'overlay.close' });
+      tutor.say(tutor.text().time.forked(formatTime(lookingAtUs, true)));
     },
     otherCourse() {
-      const { history } = session.cluster;
+      const { history } = tutor.cluster;
       const other = history.others.at(-1);
-      if (!other) return session.say(session.text().time.noOther);
-      session.shell?.interrupt();
+      if (!other) return tutor.say(tutor.text().time.noOther);
+      tutor.shell?.interrupt();
       history.takeOther(history.others.length - 1);
-      session.say(session.text().time.otherCourse(formatTime(other.endUs, false)));
+      tutor.say(tutor.text().time.otherCourse(formatTime(other.endUs, false)));
     },
   };
 }

@@ -3,49 +3,49 @@ import { lastChange } from '../cluster/trace-scroll.ts';
 import { openWindow } from '../decisions/views.ts';
 import { filterTarget, withFilter, withInputLine } from '../find.ts';
 import { findTerms } from '../lessons/home-choices.ts';
-import { isAtPrompt } from '../scene.ts';
-import type { Session } from '../session.ts';
 import { beginning } from '../state.ts';
+import type { Tutor } from '../tutor.ts';
+import { isAtPrompt } from '../view-model.ts';
 import { memoryLink } from '../xray/machine.ts';
 
-export function viewCommands(session: Session) {
+export function viewCommands(tutor: Tutor) {
   return {
     /** Opens at the learner's last change, whose effects follow it. */
-    trace: () => session.send({ type: 'overlay.open', overlay: 'trace', to: { trace: lastChange(session.cluster) } }),
+    trace: () => tutor.send({ type: 'overlay.open', overlay: 'trace', to: { trace: lastChange(tutor.cluster) } }),
     /** @param name  an id such as `cp-1/etcd`, or its end; without one, the part selected on the map, or the lesson's component */
     xray(_how: string, name: string) {
-      const { cluster, overlay, state, text } = session.scene();
-      if (name === memoryLink) return session.move({ xray: { ...state.xray, showsMemory: !state.xray.showsMemory } });
+      const { cluster, overlay, state, text } = tutor.model();
+      if (name === memoryLink) return tutor.move({ xray: { ...state.xray, showsMemory: !state.xray.showsMemory } });
       const id =
         name === ''
           ? overlay === 'map'
             ? state.partId
-            : (session.run?.component() ?? state.partId)
+            : (tutor.run?.component() ?? state.partId)
           : findSubject(cluster.subjects(), name);
-      if (id === undefined) return session.say(text.lesson.noSubject(name));
+      if (id === undefined) return tutor.say(text.lesson.noSubject(name));
       const { opened, reading, tab } = state.xray;
-      if (overlay !== 'xray') return session.send({ type: 'overlay.open', overlay: 'xray', to: { partId: id } });
-      session.move({
+      if (overlay !== 'xray') return tutor.send({ type: 'overlay.open', overlay: 'xray', to: { partId: id } });
+      tutor.move({
         partId: id,
         xray: { tab, reading: beginning, opened: [...opened, { id: state.partId, tab, reading }] },
       });
     },
     /** @param text  what to look for; without it, the tutor asks */
     filter(_how: string, text: string) {
-      const target = filterTarget(session.scene());
-      if (session.scene().screen === 'welcome' && target === 'lessons') session.give('list');
-      const find = withFilter(session.state.find, target, text);
-      session.move({ find: text === '' ? withInputLine(find, 'filter') : find });
+      const target = filterTarget(tutor.model());
+      if (tutor.model().screen === 'welcome' && target === 'lessons') tutor.give('list');
+      const find = withFilter(tutor.state.find, target, text);
+      tutor.move({ find: text === '' ? withInputLine(find, 'filter') : find });
     },
     /** A view that has a clipboard replaces this. */
-    copy: () => session.say(session.text().copy.refused),
+    copy: () => tutor.say(tutor.text().copy.refused),
     word(_how: string, term: string) {
-      const scene = session.scene();
-      if (term === '' || !isAtPrompt(scene)) return session.send(openWindow(scene.state, 'glossary', term));
-      const [found] = findTerms(scene.text, term);
-      const markdown = found ? `**${found.name}:** ${found.about}` : session.coach?.meaningOf(term);
-      if (markdown !== undefined) session.shell?.tell({ tone: 'info', markdown });
-      else session.say(scene.text.glossary.unknown(term));
+      const model = tutor.model();
+      if (term === '' || !isAtPrompt(model)) return tutor.send(openWindow(model.state, 'glossary', term));
+      const [found] = findTerms(model.text, term);
+      const markdown = found ? `**${found.name}:** ${found.about}` : tutor.coach?.meaningOf(term);
+      if (markdown !== undefined) tutor.shell?.tell({ tone: 'info', markdown });
+      else tutor.say(model.text.glossary.unknown(term));
     },
   };
 }

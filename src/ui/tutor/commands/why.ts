@@ -1,13 +1,14 @@
 /** Commands of the `why` overlay, which explains a problem, and the jump to the moment it began. */
-import type { Session } from '../session.ts';
-import { wholeTimeline } from '../state.ts';
 
-export function whyCommands(session: Session) {
+import { wholeTimeline } from '../state.ts';
+import type { Tutor } from '../tutor.ts';
+
+export function whyCommands(tutor: Tutor) {
   return {
     why(key: string) {
-      const { cluster, lesson, overlay, state, text } = session.scene();
+      const { cluster, lesson, overlay, state, text } = tutor.model();
       const isOpen = lesson !== undefined && !lesson.isSolved;
-      if (isOpen && !session.confirms('why', text.time.why.answerAhead(key))) return;
+      if (isOpen && !tutor.confirms('why', text.time.why.answerAhead(key))) return;
       const hasMark = (overlay === 'map' || overlay === 'xray') && state.partId !== '';
       const marked = hasMark ? [state.partId, state.partId.split('/')[0] ?? ''] : [];
       const found = marked.map((name) => ({ name, lines: cluster.why(name, text.why) }));
@@ -15,18 +16,18 @@ export function whyCommands(session: Session) {
         name: '',
         lines: cluster.why(undefined, text.why),
       };
-      if (isOpen) session.run?.nameCause(best.lines.find(({ isRoot }) => isRoot)?.text ?? '');
-      session.send({ type: 'overlay.open', overlay: 'why', to: { why: { ...best, row: 0 } } });
+      if (isOpen) tutor.run?.nameCause(best.lines.find(({ isRoot }) => isRoot)?.text ?? '');
+      tutor.send({ type: 'overlay.open', overlay: 'why', to: { why: { ...best, row: 0 } } });
     },
     toRoot() {
-      const { lines, row } = session.state.why;
+      const { lines, row } = tutor.state.why;
       // A symptom has no time of its own: use the first cause below it that has one.
       const atUs = lines.slice(row).find((line) => line.atUs !== undefined)?.atUs;
       if (atUs === undefined) return;
-      if (atUs < session.cluster.clock().earliestUs) return session.say(session.text().time.why.beforeYou);
-      session.send({ type: 'overlay.close' });
-      session.send({ type: 'overlay.open', overlay: 'timeline', to: { timeline: wholeTimeline } });
-      session.cluster.history.look(atUs);
+      if (atUs < tutor.cluster.clock().earliestUs) return tutor.say(tutor.text().time.why.beforeYou);
+      tutor.send({ type: 'overlay.close' });
+      tutor.send({ type: 'overlay.open', overlay: 'timeline', to: { timeline: wholeTimeline } });
+      tutor.cluster.history.look(atUs);
     },
   };
 }

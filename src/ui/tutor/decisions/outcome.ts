@@ -2,9 +2,9 @@
 import type { CommandId } from '../commands/commands.ts';
 import type { EffectEvent, TutorEvent } from '../machine.ts';
 import { literal } from '../notes.ts';
-import { isAtPrompt, type OnScreen } from '../scene.ts';
 import type { Positions, TutorState } from '../state.ts';
 import type { Text } from '../text/en.ts';
+import { isAtPrompt, type OnScreen } from '../view-model.ts';
 
 export interface Situation extends OnScreen {
   readonly state: TutorState;
@@ -15,7 +15,7 @@ export interface Situation extends OnScreen {
   readonly isConfirmed: boolean;
 }
 
-/** An event that the machine raises for itself, or an effect that it emits for the session. */
+/** An event that the machine raises for itself, or an effect that it emits for `Tutor`. */
 export type Outcome = EffectEvent | TutorEvent;
 
 export type Decision = (situation: Situation) => Outcome[];
@@ -31,7 +31,7 @@ export const move = (to: Partial<Positions>): Outcome => ({ type: 'move', to });
 
 /** @returns a note above the prompt if there is one, else a message in the last row. Backticks mark what can be typed */
 export function say(where: OnScreen, message: string, teller: CommandId = 'tell'): Outcome {
-  if (!isAtPrompt(where) || where.screen === 'talk') return { type: 'say', message };
+  if (!isAtPrompt(where) || !where.policy.hasNotes) return { type: 'say', message };
   const parts = message.split('`').map((part, at) => (at % 2 === 0 ? literal(part) : part));
   return effect(teller, parts.join('`'));
 }

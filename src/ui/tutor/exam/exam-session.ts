@@ -1,9 +1,9 @@
 /** Leads through a practice exam: the page before it, the tasks with one shell each, and the result. */
 
-import type { Session } from '../session.ts';
 import { laptopShell } from '../shell/laptop-shell.ts';
 import type { ShellPane } from '../shell/shell-pane.ts';
-import type { ShellSession } from '../view.ts';
+import type { Tutor } from '../tutor.ts';
+import type { TutorShell } from '../view.ts';
 import { endCommandOf, endQuestion, examWordOf, taskListLines } from './exam-commands.ts';
 import type { ExamRun } from './exam-state.ts';
 
@@ -25,19 +25,19 @@ export interface ExamSession {
   pass(elapsedMs: number, budgetMs: number): void;
 }
 
-export function createExamSession(session: Session, onError: (error: unknown) => void): ExamSession {
+export function createExamSession(tutor: Tutor, onError: (error: unknown) => void): ExamSession {
   let run: ExamRun | undefined;
   let isBeginning = false;
   let shownSeconds = 0;
   const shells = new Map<number, ShellPane>();
   let shell: ShellPane | undefined;
-  const draw = () => session.view.onChange();
+  const draw = () => tutor.view.onChange();
 
   const shellOfTask = (its: ExamRun, index: number) => {
     const opening = its.open(index);
     opening.then(draw, onError);
     const laptop = laptopShell(async () => (await opening).shell());
-    const opened = shells.get(index) ?? session.openShell(withExamCommands(laptop, session));
+    const opened = shells.get(index) ?? tutor.openShell(withExamCommands(laptop, tutor));
     shells.set(index, opened);
     return opened;
   };
@@ -49,54 +49,54 @@ export function createExamSession(session: Session, onError: (error: unknown) =>
     get shell() {
       return shell;
     },
-    show: () => session.send({ type: 'screen.open', screen: run ? 'examResult' : 'examStart' }),
+    show: () => tutor.send({ type: 'screen.open', screen: run ? 'examResult' : 'examStart' }),
     begin() {
-      const { plan } = session.state.exam;
+      const { plan } = tutor.state.exam;
       const enter = (begun: ExamRun) => {
         isBeginning = false;
-        if (session.scene().screen !== 'examStart') return;
-        if (begun.tasks.length === 0) return session.say(session.text().learning.noLessonsFor(plan.certificate));
+        if (tutor.model().screen !== 'examStart') return;
+        if (begun.tasks.length === 0) return tutor.say(tutor.text().learning.noLessonsFor(plan.certificate));
         run = begun;
-        session.send({ type: 'screen.open', screen: 'exam' });
+        tutor.send({ type: 'screen.open', screen: 'exam' });
         exam.turnTo(0);
       };
-      const { beginExam, lessons } = session.options;
+      const { beginExam, lessons } = tutor.options;
       if (!isBeginning) beginExam?.(plan, lessons.record).then(enter).catch(onError);
       isBeginning = true;
     },
     turnTo(wanted) {
       if (!run) return;
-      const isResult = session.scene().screen === 'examResult';
+      const isResult = tutor.model().screen === 'examResult';
       const count = run.tasks.length + (isResult ? 1 : 0);
       const page = (wanted + count) % count;
       shell?.interrupt();
       shell = isResult ? undefined : shellOfTask(run, page);
-      session.move({ exam: { ...session.state.exam, page, top: 0 } });
+      tutor.move({ exam: { ...tutor.state.exam, page, top: 0 } });
     },
     end() {
       shells.clear();
-      session.send({
+      tutor.send({
         type: 'screen.open',
         screen: 'examResult',
-        to: { find: { ...session.state.find, asking: undefined } },
+        to: { find: { ...tutor.state.find, asking: undefined } },
       });
       exam.turnTo(0);
       run?.end().then(draw, onError);
     },
     close() {
-      const { plan } = session.state.exam;
+      const { plan } = tutor.state.exam;
       // The next exam has other tasks.
       const next = { plan: run ? { ...plan, seed: undefined } : plan, page: 0, top: 0 };
       run = undefined;
-      session.send({ type: 'screen.open', screen: 'list', to: { exam: next } });
+      tutor.send({ type: 'screen.open', screen: 'list', to: { exam: next } });
     },
     pass(elapsedMs, budgetMs) {
       if (!run) return;
-      run.clusterOf(session.state.exam.page)?.pass(elapsedMs, budgetMs);
+      run.clusterOf(tutor.state.exam.page)?.pass(elapsedMs, budgetMs);
       const seconds = Math.ceil(run.leftMs() / 1_000);
       if (seconds === 0) {
         exam.end();
-        session.say(session.text().exam.timeIsUp);
+        tutor.say(tutor.text().exam.timeIsUp);
       }
       if (seconds !== shownSeconds) draw();
       shownSeconds = seconds;
@@ -106,17 +106,17 @@ export function createExamSession(session: Session, onError: (error: unknown) =>
 }
 
 /** Adds the command `exam`. */
-function withExamCommands(shell: ShellSession, session: Session): ShellSession {
-  const { exam, text } = session;
+function withExamCommands(shell: TutorShell, tutor: Tutor): TutorShell {
+  const { exam, text } = tutor;
   let isEnding = false;
   /** @returns the lines to print */
   const obey = (word: string, line: string, run: ExamRun): readonly string[] => {
-    const { page } = session.state.exam;
+    const { page } = tutor.state.exam;
     if (word === '') return taskListLines(run.tasks, page, text());
     if (word === 'end' && !isEnding) return [endQuestion(run.tasks, endCommandOf(line), text())];
     if (word === 'end') exam.end();
     else if (word === 'flag') run.toggleFlag(page);
-    else if (word === 'task') session.set({ isZoomed: false });
+    else if (word === 'task') tutor.set({ isZoomed: false });
     else if (word === 'next') exam.turnTo(page + 1);
     else if (word === 'back') exam.turnTo(page - 1);
     else if (run.tasks[Number(word) - 1]) exam.turnTo(Number(word) - 1);

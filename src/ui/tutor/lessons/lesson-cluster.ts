@@ -10,12 +10,12 @@ import type { ProgressStore } from '../saving/progress-store.ts';
 import type { OpenedLesson } from '../saving/saved-lesson.ts';
 import type { TaskView } from '../task-view.ts';
 import type { Language } from '../text/language.ts';
-import type { ShellSession } from '../view.ts';
+import type { TutorShell } from '../view.ts';
 import { guardWhy, type WhyGuard } from './why-guard.ts';
 
 interface ClusterOptions {
   readonly attach?: Attach | undefined;
-  readonly openShell: (gateway: Gateway, prepared: Prepared) => ShellSession;
+  readonly openShell: (gateway: Gateway, prepared: Prepared) => TutorShell;
   readonly speed: number;
   readonly store: ProgressStore | undefined;
 }

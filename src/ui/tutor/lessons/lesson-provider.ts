@@ -21,7 +21,7 @@ import { overviewOf, type SkillsOverview } from '../practice/overview.ts';
 import { emptyProgress, explainedIn, type Progress } from '../saving/progress-file.ts';
 import type { ProgressStore } from '../saving/progress-store.ts';
 import type { OpenedLesson } from '../saving/saved-lesson.ts';
-import type { LessonProvider, LessonRun, SeriesRequest, ShellSession } from '../view.ts';
+import type { LessonProvider, LessonRun, SeriesRequest, TutorShell } from '../view.ts';
 import { nextIncident } from './incident-choice.ts';
 import type { Incidents } from './incidents.ts';
 import { listLessons } from './lesson-list.ts';
@@ -48,7 +48,7 @@ export interface LessonProviderOptions {
   readonly practice?: (options: PracticeOptions) => Promise<Practice>;
   /** Gives real clients access to the cluster; absent in a browser. */
   readonly attach?: Attach | undefined;
-  readonly openShell: (gateway: Gateway, prepared: Prepared) => ShellSession;
+  readonly openShell: (gateway: Gateway, prepared: Prepared) => TutorShell;
   /** For authors: reloads an open lesson when its files change. */
   readonly watch?: Watch | undefined;
   /** Current real time in RFC 3339, to schedule reviews. */

@@ -1,8 +1,8 @@
 /** Has the lessons that the learner will probably open next prepared in the background. */
 import { incidentId, planAfter, planOfId } from '../../../lessons/incidents/plan.ts';
 import { TODAY } from '../practice/ids.ts';
-import type { TutorScene } from '../scene.ts';
-import type { Session } from '../session.ts';
+import type { Tutor } from '../tutor.ts';
+import type { ViewModel } from '../view-model.ts';
 import { homeChoices } from './home-choices.ts';
 import { lessonAfter, nextLesson } from './lesson-order.ts';
 
@@ -10,12 +10,12 @@ import { lessonAfter, nextLesson } from './lesson-order.ts';
 const lookEveryMs = 500;
 
 /** @returns a function that stops it */
-export function prepareAhead(session: Session): () => void {
-  const { lessons, talk } = session.options;
+export function prepareAhead(tutor: Tutor): () => void {
+  const { lessons, talk } = tutor.options;
   let seen = '';
   let looks = 0;
   const timer = setInterval(() => {
-    const ids = lessonsAhead(session.scene(), talk?.lessons, lessons.nextIncident);
+    const ids = lessonsAhead(tutor.model(), talk?.lessons, lessons.nextIncident);
     looks = ids.join() === seen ? looks + 1 : 1;
     seen = ids.join();
     if (looks === 2) lessons.prepare?.(ids);
@@ -25,18 +25,18 @@ export function prepareAhead(session: Session): () => void {
 
 /** @param talk  the lessons of the talk, if one is being given */
 export function lessonsAhead(
-  scene: TutorScene,
+  model: ViewModel,
   talk: readonly string[] = [],
   incidentOf?: (level: number) => string,
 ): readonly string[] {
-  const { allLessons, isLoading, lesson, screen, state } = scene;
+  const { allLessons, isLoading, lesson, screen, state } = model;
   if (isLoading) return [];
   if (screen === 'welcome') {
     const next = allLessons.filter(({ isNext }) => isNext).map(({ id }) => id);
-    return scene.overview().today.length > 0 ? [TODAY, ...next] : next;
+    return model.overview().today.length > 0 ? [TODAY, ...next] : next;
   }
   if (screen === 'list') {
-    const choice = homeChoices(scene)[state.homeRow];
+    const choice = homeChoices(model)[state.homeRow];
     if (choice?.kind === 'today') return [TODAY];
     if (choice?.kind === 'incident' && incidentOf) return [incidentOf(choice.level)];
     return choice?.kind === 'lesson' ? [choice.lesson.id] : [];
@@ -44,17 +44,17 @@ export function lessonsAhead(
   if (lesson === undefined) return [];
   // A series prepares its own exercises.
   if (lesson.practice)
-    return scene.following && scene.following.id !== lesson.practice.series ? [scene.following.id] : [];
+    return model.following && model.following.id !== lesson.practice.series ? [model.following.id] : [];
   const plan = planOfId(lesson.id);
   // An incident is proved in this thread, so not while the learner works.
   if (plan) return lesson.isSolved ? [incidentId(planAfter(plan))] : [];
   const later = talk.slice(talk.indexOf(lesson.id) + 1);
-  const next = screen === 'talk' ? later[0] : (scene.following?.id ?? afterSolving(scene, lesson.id));
+  const next = screen === 'talk' ? later[0] : (model.following?.id ?? afterSolving(model, lesson.id));
   // The open one too, for the next time that it starts from its beginning.
   return next === undefined ? [lesson.id] : [lesson.id, next];
 }
 
-function afterSolving({ allLessons, state, text }: TutorScene, id: string): string | undefined {
+function afterSolving({ allLessons, state, text }: ViewModel, id: string): string | undefined {
   const solved = allLessons.map((each) => (each.id === id ? { ...each, standing: 'solved' as const } : each));
   const recommended = nextLesson(solved, [id]);
   const lessons = solved.map((each) => ({ ...each, isNext: each === recommended }));

@@ -4,10 +4,10 @@ import { type WayOut, wayOutOf } from '../coach/way-out.ts';
 import { neutralise } from '../line.ts';
 import { literal } from '../notes.ts';
 import { PLACEMENT } from '../practice/ids.ts';
-import type { TutorScene } from '../scene.ts';
 import { commandOnOffer, isUnanswered } from '../step.ts';
 import type { GoalView, QuestionView } from '../task-view.ts';
 import type { LessonView } from '../view.ts';
+import type { ViewModel } from '../view-model.ts';
 
 export type NextAction =
   | { readonly kind: 'command'; readonly line: string }
@@ -17,21 +17,21 @@ export type NextAction =
   | { readonly kind: 'advice'; readonly markdown: string }
   | WayOut;
 
-export function nextActionOf(scene: TutorScene): NextAction | undefined {
-  const { following, lesson, screen, state, step, text } = scene;
+export function nextActionOf(model: ViewModel): NextAction | undefined {
+  const { following, lesson, screen, state, step, text } = model;
   const words = text.prompt;
   const { page, pages } = state.reading;
   const onEnter = (label: string): NextAction => ({ kind: 'enter', label });
   const advice = (markdown: string): NextAction => ({ kind: 'advice', markdown });
-  const line = commandOnOffer(scene);
-  const wayOut = wayOutOf(scene);
+  const line = commandOnOffer(model);
+  const wayOut = wayOutOf(model);
   if (wayOut) return wayOut;
   if (state.isSlowly) return onEnter(words.step.slowly);
   if (screen === 'sandbox') return line === undefined ? undefined : { kind: 'command', line };
   if (screen === 'exam')
     return pages.length > 1 ? onEnter(words.otherPage(state.exam.top + 1, pages.length)) : undefined;
   // This holds also when the goals are met while the command stands in the prompt.
-  if (isCommandInPrompt(scene)) return onEnter(words.runIt);
+  if (isCommandInPrompt(model)) return onEnter(words.runIt);
   switch (step) {
     case 'command':
       return { kind: 'command', line: line ?? '' };
@@ -52,12 +52,12 @@ export function nextActionOf(scene: TutorScene): NextAction | undefined {
   }
 }
 
-export function isCommandInPrompt({ state, terminal }: TutorScene): boolean {
+export function isCommandInPrompt({ state, terminal }: ViewModel): boolean {
   return state.reading.offered !== undefined && terminal?.editor.line !== '';
 }
 
 /** @returns the place that the header shows: of the step in its lesson, or of the exercise in its series */
-export function positionOf({ lesson, text }: TutorScene): { index: number; count: number; label: string } | undefined {
+export function positionOf({ lesson, text }: ViewModel): { index: number; count: number; label: string } | undefined {
   if (!lesson) return undefined;
   const { practice, stepCount, stepIndex } = lesson;
   if (!practice) return { index: stepIndex, count: stepCount, label: text.lesson.step(stepIndex + 1, stepCount) };
@@ -66,7 +66,7 @@ export function positionOf({ lesson, text }: TutorScene): { index: number; count
 }
 
 /** @returns the announcement of success, if there is one */
-export function successOf({ lesson, step, text }: TutorScene): string | undefined {
+export function successOf({ lesson, step, text }: ViewModel): string | undefined {
   // The end of an exercise says itself how it counted.
   if (lesson?.isFinished && lesson.practice) return undefined;
   if (lesson?.isFinished && lesson.isSolved) return `✓ ${lesson.result ? text.incident.solved : text.lesson.complete}`;
@@ -74,10 +74,7 @@ export function successOf({ lesson, step, text }: TutorScene): string | undefine
   return `✓ ${lesson?.isSolved ? text.lesson.solved : text.lesson.goalMet}`;
 }
 
-export function statusOf(
-  { comesInSeconds, detail, reason, state }: GoalView,
-  { text: { lesson } }: TutorScene,
-): string {
+export function statusOf({ comesInSeconds, detail, reason, state }: GoalView, { text: { lesson } }: ViewModel): string {
   if (state === 'holding') return `${lesson.goal.holding}: ${detail}`;
   if (state !== 'open') return lesson.goal[state];
   if (comesInSeconds !== undefined) return lesson.comes(comesInSeconds);
@@ -85,13 +82,13 @@ export function statusOf(
 }
 
 /** @returns why the learner's fix does not count, Markdown */
-export function obstaclesOf({ goals, shortCut }: LessonView, { text }: TutorScene): string[] {
+export function obstaclesOf({ goals, shortCut }: LessonView, { text }: ViewModel): string[] {
   const reasons = new Set(goals.flatMap(({ reason }) => reason ?? []));
   if (shortCut !== '') reasons.add(`${literal(shortCut)} ${text.lesson.shortCut}`);
   return [...reasons];
 }
 
 /** @returns the question for a step whose text does not end in one */
-export function usualQuestion({ seen }: QuestionView, { text: { learning } }: TutorScene): string {
+export function usualQuestion({ seen }: QuestionView, { text: { learning } }: ViewModel): string {
   return seen === undefined ? learning.expect : learning.suspect;
 }

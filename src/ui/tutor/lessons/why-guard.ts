@@ -1,6 +1,6 @@
 /** Guards the command `why` in a lesson: it reveals the answer, so the first use only warns, and the second counts as help. */
 import { type Language, textFor } from '../text/language.ts';
-import type { ShellSession } from '../view.ts';
+import type { TutorShell } from '../view.ts';
 
 export interface WhyGuard {
   /** False once the lesson is solved; then `why` is not guarded. */
@@ -15,7 +15,7 @@ const asksWhy = /(^|[;&|(]\s*)why(\s|$)/;
 const rootLine = /^[\s└─]*(.+?)\s+← /m;
 
 /** @returns the shell with a guarded `why` */
-export function guardWhy(shell: ShellSession, guard: WhyGuard): ShellSession {
+export function guardWhy(shell: TutorShell, guard: WhyGuard): TutorShell {
   let wasWarned = false;
   return {
     ...shell,

@@ -1,7 +1,7 @@
 /** Presents lessons to an audience: says what each key of the speaker does. `player.ts` moves the cluster, and `projector.ts` the screen. */
 import type { WorldProvider } from '../cluster/provider.ts';
-import type { Session } from '../session.ts';
 import type { LinkSlide, StageState } from '../state.ts';
+import type { Tutor } from '../tutor.ts';
 import type { ClusterProvider } from '../view.ts';
 import { partOf, type Script } from './beats.ts';
 import type { Progress } from './bookmarks.ts';
@@ -80,19 +80,19 @@ interface Play {
 
 const hasWorld = (cluster: ClusterProvider): cluster is WorldProvider => 'world' in cluster;
 
-export function createPresenter(session: Session, options: PresenterOptions): Presenter {
+export function createPresenter(tutor: Tutor, options: PresenterOptions): Presenter {
   const plays = new WeakMap<ClusterProvider, Play>();
   let open: Play | undefined;
-  let { language } = session.state;
+  let { language } = tutor.state;
   let restedTicks = 0;
 
-  const stage = (change: Partial<StageState>) => session.send({ type: 'stage.change', stage: change });
-  const words = () => session.text().present;
+  const stage = (change: Partial<StageState>) => tutor.send({ type: 'stage.change', stage: change });
+  const words = () => tutor.text().present;
 
-  const begin = (script: Script, cluster: WorldProvider, shell: NonNullable<Session['shell']>): Play => {
+  const begin = (script: Script, cluster: WorldProvider, shell: NonNullable<Tutor['shell']>): Play => {
     const { speed } = cluster.clock();
     const saved = options.resume(script.lesson.id);
-    const projector = createProjector(session, script, saved?.votes);
+    const projector = createProjector(tutor, script, saved?.votes);
     const player = createPlayer(script, { lesson: script.lesson, cluster, shell }, saved, {
       onShow(beat, isAtEnd, firstLine) {
         Object.assign(play, { isOver: false, goesOn: false });
@@ -105,7 +105,7 @@ export function createPresenter(session: Session, options: PresenterOptions): Pr
         if (open !== play) return;
         if (activity === 'waiting') play.goesOn = false;
         // The warning is no longer true, and would cover the last row of the output.
-        if (before === 'running' && session.state.message === words().busy) session.send({ type: 'say', message: '' });
+        if (before === 'running' && tutor.state.message === words().busy) tutor.send({ type: 'say', message: '' });
         if (before === 'running' && activity !== 'travelling') projector.scrollToStart();
         stage({ isWaiting: activity === 'waiting' || activity === 'unseen' });
       },
@@ -114,10 +114,10 @@ export function createPresenter(session: Session, options: PresenterOptions): Pr
         if (!isReached) options.onRemark(words().notMet);
         options.onRest(script, { ...progress, votes: projector.voteCounts() });
         if (play.goesOn) goOn(play);
-        session.view.onChange();
+        tutor.view.onChange();
       },
       onBlind: () => stage({ cover: 'black', markedPart: undefined }),
-      onBug: session.options.onBug,
+      onBug: tutor.options.onBug,
     });
     const play: Play = { script, player, projector, isOver: false, goesOn: false, wasTyping: false };
     open = play;
@@ -130,8 +130,8 @@ export function createPresenter(session: Session, options: PresenterOptions): Pr
 
   /** @returns the lesson on screen; a reopened lesson continues where it was */
   const playNow = (): Play | undefined => {
-    const { cluster, run, shell } = session;
-    const isTalk = session.scene().screen === 'talk';
+    const { cluster, run, shell } = tutor;
+    const isTalk = tutor.model().screen === 'talk';
     const known = isTalk ? plays.get(cluster) : undefined;
     if (known && known === open) return known;
     open?.player.leave();
@@ -145,7 +145,7 @@ export function createPresenter(session: Session, options: PresenterOptions): Pr
     stage({ cover: options.lastSlide, speaker: options.speaker, encore: options.lastWords(script), progress: 1 });
   const endLesson = (play: Play) => {
     const following = options.lessonAfter(play.script.lesson.id);
-    if (following !== undefined) return session.begin(following);
+    if (following !== undefined) return tutor.begin(following);
     play.isOver = true;
     showLastSlide(play);
     if (play.script.lesson.presenter.encore) options.onRemark(words().encoreKey);
@@ -159,8 +159,8 @@ export function createPresenter(session: Session, options: PresenterOptions): Pr
     else endLesson(play);
   };
   const closeViews = () => {
-    session.cluster.slowly?.stop();
-    session.send({ type: 'overlay.closeAll' });
+    tutor.cluster.slowly?.stop();
+    tutor.send({ type: 'overlay.closeAll' });
   };
   const goToPart = (play: Play, index: number) => {
     const first = play.script.checkpoints[index];
@@ -172,7 +172,7 @@ export function createPresenter(session: Session, options: PresenterOptions): Pr
   /** @returns the lesson; undefined if the key only removed a cover or returned from improvising */
   const atScript = (): Play | undefined => {
     const play = playNow();
-    const { cover, markedPart } = session.state.stage;
+    const { cover, markedPart } = tutor.state.stage;
     if (play?.player.activity === 'travelling') return play;
     if (markedPart !== undefined) stage({ markedPart: undefined });
     else if (cover && cover !== options.lastSlide) stage({ cover: undefined });
@@ -189,7 +189,7 @@ export function createPresenter(session: Session, options: PresenterOptions): Pr
     const length = play.projector.lengthToRead();
     const { fewest, most, perCharacter } = readingTicks;
     const ticks = length === undefined ? lookingTicks : Math.max(fewest, Math.min(most, length * perCharacter));
-    if (restedTicks++ < ticks || session.state.isSlowly) return false;
+    if (restedTicks++ < ticks || tutor.state.isSlowly) return false;
     restedTicks = 0;
     if (play.player.beat + 1 < play.script.beats.length) goOn(play);
     else play.projector.pageOn();
@@ -202,8 +202,8 @@ export function createPresenter(session: Session, options: PresenterOptions): Pr
       if (!play || play.isOver) return;
       const { activity } = play.player;
       if (activity === 'resting') return goOn(play);
-      if (activity === 'running' && session.shell?.terminal.isBusy) {
-        if (session.confirms('beatForward', words().busy)) session.shell.interrupt();
+      if (activity === 'running' && tutor.shell?.terminal.isBusy) {
+        if (tutor.confirms('beatForward', words().busy)) tutor.shell.interrupt();
         return;
       }
       play.goesOn = activity === 'holding';
@@ -226,19 +226,19 @@ export function createPresenter(session: Session, options: PresenterOptions): Pr
       if (index < script.checkpoints.length) return goToPart(play, Math.max(0, index));
       const following = options.lessonAfter(script.lesson.id);
       if (following === undefined) options.onRemark(words().noCheckpoint);
-      else session.begin(following);
+      else tutor.begin(following);
     },
     listParts() {
       const play = playNow();
-      const isOpen = session.state.stage.markedPart !== undefined;
+      const isOpen = tutor.state.stage.markedPart !== undefined;
       stage({ markedPart: play && !isOpen ? partOf(play.script, play.player.beat) : undefined });
     },
     markPart(by) {
-      const { markedPart, parts } = session.state.stage;
+      const { markedPart, parts } = tutor.state.stage;
       if (markedPart !== undefined && parts)
         stage({ markedPart: Math.max(0, Math.min(markedPart + by, parts.titles.length - 1)) });
     },
-    goToPart(index = session.state.stage.markedPart) {
+    goToPart(index = tutor.state.stage.markedPart) {
       const play = playNow();
       if (play && index !== undefined) goToPart(play, index);
     },
@@ -251,7 +251,7 @@ export function createPresenter(session: Session, options: PresenterOptions): Pr
       const play = playNow();
       if (!play || play.player.activity === 'away') return true;
       if (play.player.isOffstage) {
-        session.say(words().busy);
+        tutor.say(words().busy);
         return false;
       }
       play.wasTyping = play.player.activity === 'typing';
@@ -259,7 +259,7 @@ export function createPresenter(session: Session, options: PresenterOptions): Pr
       play.player.leave();
       stage({ cover: undefined, markedPart: undefined, isPaused: false });
       // Let time run, so that the effect of the change is visible.
-      session.cluster.setPaused(false);
+      tutor.cluster.setPaused(false);
       return true;
     },
     remark: options.onRemark,
@@ -269,15 +269,15 @@ export function createPresenter(session: Session, options: PresenterOptions): Pr
       if (!play) return false;
       play.player.tick();
       const { activity } = play.player;
-      const { cover, isPaused = false } = session.state.stage;
-      if (language !== session.state.language) {
-        ({ language } = session.state);
+      const { cover, isPaused = false } = tutor.state.stage;
+      if (language !== tutor.state.language) {
+        ({ language } = tutor.state);
         play.projector.translate();
         if (cover === options.lastSlide) showLastSlide(play);
       }
       if (play.isOver && !cover) showLastSlide(play);
       const hasStream = play.script.lesson.requests !== undefined;
-      const hasStopped = hasStream && activity === 'resting' && session.cluster.clock().isPaused;
+      const hasStopped = hasStream && activity === 'resting' && tutor.cluster.clock().isPaused;
       if (hasStopped !== isPaused) stage({ isPaused: hasStopped });
       return activity === 'typing' || (activity === 'resting' && options.isAuto && !play.isOver && autoplay(play));
     },

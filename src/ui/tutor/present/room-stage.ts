@@ -5,9 +5,9 @@ import { laptopPrompt } from '../../../shell/laptop/machine/laptop-prompt.ts';
 import { clip, withoutColours } from '../line.ts';
 import { createMemo } from '../memo.ts';
 import type { Picture } from '../pictures/picture.ts';
-import type { TutorScene } from '../scene.ts';
-import type { Session } from '../session.ts';
 import type { LinkSlide } from '../state.ts';
+import type { Tutor } from '../tutor.ts';
+import type { ViewModel } from '../view-model.ts';
 import type { Presentation } from './board.ts';
 import type { Presenter } from './presenter.ts';
 import type { Room, SpeakerBeat } from './room.ts';
@@ -31,46 +31,46 @@ export function invitationTo({ address, otherAddresses = [] }: Pick<Room, 'addre
   return { link: address, otherLinks: otherAddresses, code: encode(address, { border: 0 }).data, followers: 0 };
 }
 
-export function withRoom(presenter: Presenter, session: Session, room: Room, options: RoomStageOptions): Presenter {
+export function withRoom(presenter: Presenter, tutor: Tutor, room: Room, options: RoomStageOptions): Presenter {
   const empty = invitationTo(room);
   let mustInvite = true;
   let ticks = 0;
   let counted = '';
   const lastPicture = createMemo<Picture>();
 
-  const slide = () => (typeof session.state.stage.cover === 'object' ? session.state.stage.cover : undefined);
+  const slide = () => (typeof tutor.state.stage.cover === 'object' ? tutor.state.stage.cover : undefined);
   const isInviting = () => slide()?.followers !== undefined;
   const invitation = () => ({ ...empty, followers: room.tally().followers });
   const invite = () => {
-    session.send({ type: 'stage.change', stage: { cover: isInviting() ? undefined : invitation() } });
-    const { roomIsLocal, roomIsPublic } = session.text().present;
+    tutor.send({ type: 'stage.change', stage: { cover: isInviting() ? undefined : invitation() } });
+    const { roomIsLocal, roomIsPublic } = tutor.text().present;
     if (isInviting()) presenter.remark(room.isPublic ? roomIsPublic : roomIsLocal);
   };
 
   const pictureFor = (beat: string) =>
-    lastPicture([beat, Math.floor(ticks / ticksPerPicture)], () => session.cluster.picture(session.state.language));
+    lastPicture([beat, Math.floor(ticks / ticksPerPicture)], () => tutor.cluster.picture(tutor.state.language));
 
   /** @returns whether the screen changed */
   const exchange = (): boolean => {
-    const { lesson: view, screen } = session.scene();
+    const { lesson: view, screen } = tutor.model();
     if (!view || screen !== 'talk') return false;
     if (mustInvite) invite();
     mustInvite = false;
     const isOver = slide() !== undefined && !isInviting();
-    const { answer, reveal } = session.state.stage;
+    const { answer, reveal } = tutor.state.stage;
     const optionCount = answer === undefined && !reveal ? (view.question?.options.length ?? 0) : 0;
     const place = { lesson: view.id, step: view.stepIndex, stepCount: view.stepCount, isOver };
-    const shown = { ...place, output: outputOfStep(session), revealed: reveal?.step, beat: beatOf(session.scene()) };
+    const shown = { ...place, output: outputOfStep(tutor), revealed: reveal?.step, beat: beatOf(tutor.model()) };
     room.moveTo({ ...shown, picture: pictureFor(JSON.stringify(shown)) }, optionCount);
     const { followers, guesses, solved } = room.tally();
     const audience = { followers, solved: view.goals.length > 0 ? solved : undefined };
     const now = JSON.stringify([audience, guesses]);
     // Each beat clears the guesses.
-    if (now === counted && session.state.stage.guesses) return false;
+    if (now === counted && tutor.state.stage.guesses) return false;
     if (now !== counted) options.onAudience(audience);
     counted = now;
-    const cover = isInviting() ? invitation() : session.state.stage.cover;
-    session.send({ type: 'stage.change', stage: { guesses, cover } });
+    const cover = isInviting() ? invitation() : tutor.state.stage.cover;
+    tutor.send({ type: 'stage.change', stage: { guesses, cover } });
     return true;
   };
 
@@ -79,16 +79,16 @@ export function withRoom(presenter: Presenter, session: Session, room: Room, opt
     invite,
     tick() {
       const hasMoved = presenter.tick();
-      const isDue = ticks++ % ticksPerCount === 0 || !session.state.stage.guesses;
+      const isDue = ticks++ % ticksPerCount === 0 || !tutor.state.stage.guesses;
       return (isDue && exchange()) || hasMoved;
     },
   };
 }
 
 /** Followers keep the step while an invitation, the list of parts or a black screen covers it. */
-function beatOf(scene: TutorScene): SpeakerBeat {
-  const stage = { ...scene.state.stage, cover: undefined, markedPart: undefined };
-  const { body, isPaused } = stageViewOf({ ...scene, state: { ...scene.state, stage } });
+function beatOf(model: ViewModel): SpeakerBeat {
+  const stage = { ...model.state.stage, cover: undefined, markedPart: undefined };
+  const { body, isPaused } = stageViewOf({ ...model, state: { ...model.state, stage } });
   const options = ('options' in body ? body.options : []).map(({ id, isRight, votes }) => ({
     id,
     isRight,
@@ -97,7 +97,7 @@ function beatOf(scene: TutorScene): SpeakerBeat {
   return { layout: body.layout, page: stage.page ?? 0, options, isPaused };
 }
 
-function outputOfStep({ shell, state }: Session): string[] {
+function outputOfStep({ shell, state }: Tutor): string[] {
   const { lines = [] } = shell?.terminal.scrollback ?? {};
   const { firstLine = 0 } = state.stage;
   // A command may have cleared the screen. The last line is unfinished.

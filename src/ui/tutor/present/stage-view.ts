@@ -1,8 +1,8 @@
 /** What the projector shows at this moment of a talk. The terminal and the page only draw it. */
 import { debriefParts } from '../lessons/lesson-frame.ts';
 import { createMemo } from '../memo.ts';
-import type { TutorScene } from '../scene.ts';
 import type { LinkSlide, StageOption } from '../state.ts';
+import type { ViewModel } from '../view-model.ts';
 import { type Slide, type SlidePage, slideOf } from './slide.ts';
 import { votesOn } from './votes.ts';
 
@@ -48,14 +48,14 @@ export interface StageView {
   readonly body: StageBody;
 }
 
-type Staged = Pick<TutorScene, 'isImprovising' | 'lesson' | 'state' | 'text'>;
+type Staged = Pick<ViewModel, 'isImprovising' | 'lesson' | 'state' | 'text'>;
 
-export function stageViewOf(scene: Staged): StageView {
-  const { isPaused = false, isWaiting = false, parts, progress = 0 } = scene.state.stage;
+export function stageViewOf(model: Staged): StageView {
+  const { isPaused = false, isWaiting = false, parts, progress = 0 } = model.state.stage;
   const title = parts?.titles[parts.current];
   const part = parts && title !== undefined ? { title, index: parts.current, count: parts.titles.length } : undefined;
-  const [headline, body] = contentOf(scene);
-  return { part, progress, headline, isPaused: isPaused && !scene.isImprovising, isWaiting, body };
+  const [headline, body] = contentOf(model);
+  return { part, progress, headline, isPaused: isPaused && !model.isImprovising, isWaiting, body };
 }
 
 interface StagePage extends SlidePage, Pick<Slide, 'headline' | 'isTitle'> {}
@@ -82,9 +82,9 @@ export function pagesOfStep({ lesson, text: words }: Pick<Staged, 'lesson' | 'te
   });
 }
 
-function contentOf(scene: Staged): [string, StageBody] {
-  const { isImprovising, lesson } = scene;
-  const [{ stage }, { present }] = [scene.state, scene.text];
+function contentOf(model: Staged): [string, StageBody] {
+  const { isImprovising, lesson } = model;
+  const [{ stage }, { present }] = [model.state, model.text];
   const { cover, encore, markedPart, pane, parts, reveal, speaker } = stage;
   if (parts && markedPart !== undefined)
     return [present.parts, { layout: 'parts', parts: parts.titles, marked: markedPart, current: parts.current }];
@@ -93,12 +93,12 @@ function contentOf(scene: Staged): [string, StageBody] {
       ? [present.tryIt, { layout: 'link', slide: cover, speaker, encore }]
       : [present.join, { layout: 'link', slide: cover, speaker, encore: undefined }];
   if (cover || !lesson) return ['', { layout: 'black' }];
-  const pages = pagesOfStep(scene);
+  const pages = pagesOfStep(model);
   const page = Math.min(stage.page ?? 0, pages.length - 1);
   const { headline = '', isTitle, needsRoom, text = '' } = pages[page] ?? {};
   if (isImprovising) return [headline, { layout: 'improvise' }];
   // A change that is played slowly has its sentence in the picture.
-  if (pane === 'cluster' || pane === 'trace' || scene.state.isSlowly) return [headline, { layout: 'scene', text: '' }];
+  if (pane === 'cluster' || pane === 'trace' || model.state.isSlowly) return [headline, { layout: 'scene', text: '' }];
   if (reveal) {
     const count = (options: readonly StageOption[]) => options.reduce((sum, { votes }) => sum + votes, 0);
     const [right, all] = [count(reveal.options.filter(({ isRight }) => isRight)), count(reveal.options)];

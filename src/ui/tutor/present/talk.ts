@@ -5,9 +5,9 @@ import type { Lesson } from '../../../lessons/lesson.ts';
 import { soon } from '../../../platform/next-turn.ts';
 import { PACKAGE_ADDRESS } from '../../../sim/lib/project-address.ts';
 import { neutralise } from '../line.ts';
-import type { Session } from '../session.ts';
 import { replaceLines } from '../shell/scrollback.ts';
 import type { LinkSlide } from '../state.ts';
+import type { Tutor } from '../tutor.ts';
 import { type Beat, type Script, scriptOf } from './beats.ts';
 import { keepRehearsal, type Presentation, readBoard, rehearsalOf, writeBoard } from './board.ts';
 import { startEncore } from './encore.ts';
@@ -47,9 +47,9 @@ export interface Talk {
   readonly isUnsaved?: boolean;
 }
 
-export function present(session: Session, talk: Talk): Presenter {
+export function present(tutor: Tutor, talk: Talk): Presenter {
   const { directory, lessonOf, now, resumed } = talk;
-  const { platform } = session.options;
+  const { platform } = tutor.options;
   const { files } = platform;
   const link = talk.link ?? PACKAGE_ADDRESS;
   const clock = createTalkClock(now, resumed);
@@ -80,7 +80,7 @@ export function present(session: Session, talk: Talk): Presenter {
     for (const id of ended) {
       const lesson = lessonOf(id);
       const seconds = spent[id] ?? [];
-      if (lesson && isRehearsal(lesson, session.state.language, seconds)) keepRehearsal(files, directory, id, seconds);
+      if (lesson && isRehearsal(lesson, tutor.state.language, seconds)) keepRehearsal(files, directory, id, seconds);
     }
   };
   const tell = (script: Script, beat: number) => {
@@ -103,13 +103,13 @@ export function present(session: Session, talk: Talk): Presenter {
     board = {
       version: 2,
       pid: platform.program.id,
-      language: session.state.language,
-      title: lesson.texts[session.state.language].title,
+      language: tutor.state.language,
+      title: lesson.texts[tutor.state.language].title,
       step,
       stepCount: lesson.steps.length,
       beat,
       beatCount: beats.length,
-      notes: notesFor(lesson, step, session),
+      notes: notesFor(lesson, step, tutor),
       next: nextWords(lesson, beats[beat + 1]),
       startedAtMs: clock.startedAtMs,
       stepAtMs: clock.stepAtMs,
@@ -120,29 +120,29 @@ export function present(session: Session, talk: Talk): Presenter {
   };
   const lessonAfter = (id: string) => program[program.indexOf(id) + 1];
   const nextWords = (lesson: Lesson, beat: Beat | undefined): string => {
-    const { present: words } = session.text();
-    const { steps, title } = lesson.texts[session.state.language];
+    const { present: words } = tutor.text();
+    const { steps, title } = lesson.texts[tutor.state.language];
     if (beat?.kind === 'command') return `$ ${beat.line}`;
     if (beat?.kind === 'answer') return beat.question === beat.step ? words.room : words.verdict;
     const step = beat && lesson.steps[beat.step];
     if (step) return slideOf(steps[step.id] ?? '', step.ask !== undefined).headline.replace(/[*`]/g, '') || title;
     const following = lessonOf(lessonAfter(lesson.id) ?? '');
-    return following ? words.nextLesson(following.texts[session.state.language].title) : words.end;
+    return following ? words.nextLesson(following.texts[tutor.state.language].title) : words.end;
   };
 
   // Also record the last step's time, however the program exits.
   platform.program.onExit(keepRehearsals);
 
-  const file = shareTalkFile(files, directory, (name) => session.say(session.text().save.otherTutor.otherTalk(name)));
+  const file = shareTalkFile(files, directory, (name) => tutor.say(tutor.text().save.otherTutor.otherTalk(name)));
   platform.program.onExit(() => {
     const name = file.keepIfReplaced();
-    if (name !== undefined) platform.program.complain(`${session.text().save.otherTutor.ownTalk(name)}\n`);
+    if (name !== undefined) platform.program.complain(`${tutor.text().save.otherTutor.ownTalk(name)}\n`);
   });
 
-  const presenter = createPresenter(session, {
+  const presenter = createPresenter(tutor, {
     scriptOf(id) {
       const lesson = lessonOf(id);
-      if (lesson && !scripts.has(id)) scripts.set(id, scriptOf(lesson, session.state.language));
+      if (lesson && !scripts.has(id)) scripts.set(id, scriptOf(lesson, tutor.state.language));
       return scripts.get(id);
     },
     isAuto: talk.isAuto,
@@ -151,9 +151,9 @@ export function present(session: Session, talk: Talk): Presenter {
       if (talk.isUnsaved) return;
       const { id } = script.lesson;
       if (progress.beat === script.beats.length - 1 && lessonAfter(id) === undefined) return file.forget();
-      const { cluster } = session;
+      const { cluster } = tutor;
       const keep = () => {
-        if (session.cluster !== cluster) return;
+        if (tutor.cluster !== cluster) return;
         file.save({
           version: 1,
           lessons: talk.lessons,
@@ -163,7 +163,7 @@ export function present(session: Session, talk: Talk): Presenter {
           lesson: id,
           progress,
           steps: stepsOfBeats(script),
-          screen: session.shell?.terminal.scrollback.lines.filter((line) => typeof line === 'string') ?? [''],
+          screen: tutor.shell?.terminal.scrollback.lines.filter((line) => typeof line === 'string') ?? [''],
           // A talk with fresh parts plays its part again, and needs no exact state.
           session: cluster.save(script.lesson.presenter.freshParts ? undefined : { files, directory }),
         });
@@ -172,10 +172,10 @@ export function present(session: Session, talk: Talk): Presenter {
       soon(() => soon(keep));
     },
     onRemark,
-    onEncore: () => startEncore(session, talk.room),
+    onEncore: () => startEncore(tutor, talk.room),
     speaker: talk.speaker === undefined ? undefined : neutralise(talk.speaker.replace(/\s+/g, ' ').trim()),
     lastWords({ lesson }) {
-      const { encore, packagePage } = session.text().present;
+      const { encore, packagePage } = tutor.text().present;
       const sentences = [talk.link === undefined && packagePage, lesson.presenter.encore && encore];
       return sentences.filter(Boolean).join(' ') || undefined;
     },
@@ -187,13 +187,12 @@ export function present(session: Session, talk: Talk): Presenter {
       const script = scripts.get(id);
       if (!before || !script) return undefined;
       const progress = progressIn(script, before, lastBoard);
-      if (progress.bookmarks.length > 0 && session.shell)
-        replaceLines(session.shell.terminal.scrollback, 0, before.screen);
+      if (progress.bookmarks.length > 0 && tutor.shell) replaceLines(tutor.shell.terminal.scrollback, 0, before.screen);
       return { ...progress, votes: before.progress.votes };
     },
   });
   if (!talk.room) return presenter;
-  return withRoom(presenter, session, talk.room, {
+  return withRoom(presenter, tutor, talk.room, {
     onAudience(counted) {
       audience = counted;
       updateBoard();
@@ -202,11 +201,11 @@ export function present(session: Session, talk: Talk): Presenter {
 }
 
 /** @returns the step's speaker notes, or its text if it has none; for a question, also the answer */
-function notesFor(lesson: Lesson, step: number, session: Session): string {
-  const { notes, steps } = lesson.texts[session.state.language];
+function notesFor(lesson: Lesson, step: number, tutor: Tutor): string {
+  const { notes, steps } = lesson.texts[tutor.state.language];
   const { id = '', ask } = lesson.steps[step] ?? {};
-  const options = session.state.lesson?.question?.options ?? [];
+  const options = tutor.state.lesson?.question?.options ?? [];
   const shownAt = options.findIndex((option) => option.id === ask?.answer);
-  const answer = ask && session.text().present.rightAnswer(shownAt + 1, options[shownAt]?.text ?? '');
+  const answer = ask && tutor.text().present.rightAnswer(shownAt + 1, options[shownAt]?.text ?? '');
   return [answer, notes[id] ?? steps[id]].filter((part) => part !== undefined && part !== '').join('\n\n');
 }

@@ -3,14 +3,14 @@
 import { InputError } from '../../../platform/input-error.ts';
 import { loadLazyFiles } from '../../../platform/lazy-files.ts';
 import { laptopPrompt } from '../../../shell/laptop/machine/laptop-prompt.ts';
-import type { ShellSession } from '../view.ts';
+import type { TutorShell } from '../view.ts';
 
 /** Load the shell in the background after this delay, so that loading does not block the first keys. */
 const warmUpAfterMs = 400;
 
-type Shell = ShellSession & { warmUp?(): Promise<void> };
+type Shell = TutorShell & { warmUp?(): Promise<void> };
 
-export function laptopShell(load: () => Promise<Shell>): ShellSession {
+export function laptopShell(load: () => Promise<Shell>): TutorShell {
   let shell: Shell | undefined;
   let loading: Promise<Shell> | undefined;
   const open = () => {

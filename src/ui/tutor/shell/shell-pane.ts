@@ -3,7 +3,7 @@ import { CLEAR_SCREEN } from '../../../shell/laptop/clean-text.ts';
 import { continuedPrompt as continued, shellPrompt } from '../coach/place.ts';
 import { withoutColours } from '../line.ts';
 import type { Text } from '../text/en.ts';
-import type { ShellSession } from '../view.ts';
+import type { TutorShell } from '../view.ts';
 import { commandsOfLine } from '../words.ts';
 import {
   createEditor,
@@ -82,7 +82,7 @@ export interface ShellPane {
   suggest(command: string, cursor?: number): void;
   /** Like `suggest`, followed by Enter. */
   submit(line: string): void;
-  complete(line: string, cursor: number): ReturnType<ShellSession['complete']>;
+  complete(line: string, cursor: number): ReturnType<TutorShell['complete']>;
   tell(note: Note): void;
   takeBack(key: string): void;
   /** @param offset  rows above the end. @param column  cells to the right */
@@ -112,12 +112,12 @@ export interface ShellHost {
   readonly echo?: ((output: Note | string) => void) | undefined;
 }
 
-export function createShellPane(session: ShellSession, history: readonly string[], host: ShellHost): ShellPane {
+export function createShellPane(shell: TutorShell, history: readonly string[], host: ShellHost): ShellPane {
   const { text, onChange } = host;
   const terminal: TerminalState = {
     scrollback: createScrollback(),
     editor: createEditor(history),
-    prompt: session.prompt(),
+    prompt: shell.prompt(),
     isBusy: false,
   };
   let running: AbortController | undefined;
@@ -131,7 +131,7 @@ export function createShellPane(session: ShellSession, history: readonly string[
     host.echo?.(note);
     onChange();
   };
-  if (session.lost?.length) write(`${text().save.notCarriedOver(session.lost)}\n`);
+  if (shell.lost?.length) write(`${text().save.notCarriedOver(shell.lost)}\n`);
   const isAtShell = () => terminal.prompt === home || shellPrompt.test(terminal.prompt);
 
   /** Keys typed while a command or completion runs; handled afterwards, in order. */
@@ -175,7 +175,7 @@ export function createShellPane(session: ShellSession, history: readonly string[
     try {
       const commands = isAtShell() ? commandsOfLine(line) : [line];
       for (const command of commands) {
-        if (commands.length === 1 || !host.obey(command)) exitCode = await session.run(command, onOutput, signal);
+        if (commands.length === 1 || !host.obey(command)) exitCode = await shell.run(command, onOutput, signal);
         if (signal.aborted) break;
       }
     } catch (error) {
@@ -186,13 +186,13 @@ export function createShellPane(session: ShellSession, history: readonly string[
     terminal.isWaiting = false;
     terminal.isBusy = false;
     running = undefined;
-    terminal.prompt = session.prompt();
+    terminal.prompt = shell.prompt();
     host.onEnd({ line, prompt, output: terminal.lastOutput, exitCode });
     catchUp();
   };
 
   const candidatesFor: ShellPane['complete'] = async (line, cursor) => {
-    const found = await session.complete(line, cursor);
+    const found = await shell.complete(line, cursor);
     const typed = line.slice(0, cursor).trimStart();
     const words = isAtShell() && /^\S+$/.test(typed) ? host.words(typed) : [];
     if (words.length === 0) return found;
@@ -229,13 +229,13 @@ export function createShellPane(session: ShellSession, history: readonly string[
   };
 
   const giveUp = async () => {
-    if (terminal.prompt !== home) await session.run('', () => {}, AbortSignal.abort()).then(showPrompt);
+    if (terminal.prompt !== home) await shell.run('', () => {}, AbortSignal.abort()).then(showPrompt);
   };
   const showPrompt = () => {
-    terminal.prompt = session.prompt();
+    terminal.prompt = shell.prompt();
     onChange();
   };
-  void session.returning?.then(showPrompt);
+  void shell.returning?.then(showPrompt);
 
   const effects: Readonly<Record<Exclude<Effect, 'interrupt'>, () => void>> = {
     submit: () => {
@@ -255,7 +255,7 @@ export function createShellPane(session: ShellSession, history: readonly string[
     end: () => {
       // As in bash, Ctrl-D ends the innermost level: a here-document, a nested shell or an ssh session.
       if (terminal.prompt === continued) void giveUp();
-      else if (session.isNested?.() || userAndHostOf(terminal.prompt) !== userAndHostOf(home)) void run('exit');
+      else if (shell.isNested?.() || userAndHostOf(terminal.prompt) !== userAndHostOf(home)) void run('exit');
       else host.onLeave();
     },
   };

@@ -4,10 +4,10 @@ import type { SkillStanding, SkillState } from '../../../lessons/skills/learner.
 import { SKILL_AREAS, type SkillArea } from '../../../lessons/skills/skill.ts';
 import { isOpen } from '../lessons/lesson-order.ts';
 import { practiceOf } from '../practice/ids.ts';
-import type { TutorScene } from '../scene.ts';
 import type { Text } from '../text/en.ts';
 import type { Language } from '../text/language.ts';
 import type { LessonSummary } from '../view.ts';
+import type { ViewModel } from '../view-model.ts';
 
 export interface MappedSkill extends Pick<SkillStanding, 'dueInDays' | 'misses' | 'state'> {
   readonly id: string;
@@ -65,12 +65,12 @@ export function skillMapOf(
   return { ...countSolid(standings), areas, weakest, exams, rows };
 }
 
-export function skillMapOn({ allLessons, overview, state }: TutorScene): SkillMap {
+export function skillMapOn({ allLessons, overview, state }: ViewModel): SkillMap {
   return skillMapOf(overview().standings, allLessons, state.language);
 }
 
-export function selectedSkill(scene: TutorScene): MappedSkill | undefined {
-  return skillMapOn(scene).rows[scene.state.skills.row];
+export function selectedSkill(model: ViewModel): MappedSkill | undefined {
+  return skillMapOn(model).rows[model.state.skills.row];
 }
 
 /** Among the new skills, those of the recommended lesson come first, then those that build on nothing new. */

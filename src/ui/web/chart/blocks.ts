@@ -4,7 +4,7 @@ import { chartsOfTab } from '../../tutor/charts/chart-of.ts';
 import { describeChart } from '../../tutor/charts/describe-chart.ts';
 import type { MachineTab } from '../../tutor/xray/machine.ts';
 import type { Block } from '../frame/frame.ts';
-import { type PageScene, widePixels } from '../frame/parts.ts';
+import { type PageModel, widePixels } from '../frame/parts.ts';
 import { element } from '../frame/rich.ts';
 import { columnLayout } from './column-layout.ts';
 import { rowLayout } from './row-layout.ts';
@@ -22,7 +22,7 @@ export function staticChart(graph: Graph, description: string, width: number): C
   return laidOut({ ...graph, tokens: [] }, description, width);
 }
 
-export function chartBlocks(tab: MachineTab, { pixels, state }: PageScene): Block[] {
+export function chartBlocks(tab: MachineTab, { pixels, state }: PageModel): Block[] {
   // On a wide page, the X-ray shares the window with the step's text.
   const width = pixels < widePixels ? pixels - 32 : Math.min(900, pixels / 2);
   return chartsOfTab(tab, state.language).flatMap((chart, index): Block[] => {

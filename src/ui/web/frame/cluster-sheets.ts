@@ -1,38 +1,49 @@
 /** The views of the whole cluster, of one machine, of the trace and of the causes of a problem. */
 
+import {
+  type Content,
+  dim,
+  key,
+  line,
+  linked,
+  signed,
+  strong,
+  subtitle,
+  table,
+  tree,
+} from '../../tutor/blocks/data-blocks.ts';
 import { clusterRemark } from '../../tutor/cluster/cluster-map.ts';
 import { stateIn } from '../../tutor/cluster/state-words.ts';
 import { traceInSight } from '../../tutor/cluster/trace-scroll.ts';
 import { formatMoment, formatTime } from '../../tutor/format-time.ts';
 import { pageText } from '../../tutor/text/page.ts';
 import { paneText } from '../../tutor/text/pane.ts';
-import { type Content, dim, key, line, linked, signed, strong, subtitle, table, tree } from './data-blocks.ts';
 import { wholeFigureOf } from './figure.ts';
 import type { Block, Sheet } from './frame.ts';
-import { backButton, filterField, type PageScene, xrayOf } from './parts.ts';
+import { backButton, filterField, type PageModel, xrayOf } from './parts.ts';
 
 /** The filter finds older rows. */
 const maxRows = 200;
 
-export function mapSheet(scene: PageScene): Sheet {
-  const { cluster, state, text } = scene;
-  if (state.closeUp !== '') return machineSheet(scene);
+export function mapSheet(model: PageModel): Sheet {
+  const { cluster, state, text } = model;
+  if (state.closeUp !== '') return machineSheet(model);
   return {
     id: 'map',
     title: text.places.map,
     remark: clusterRemark(cluster.cluster(), text),
-    field: filterField(scene),
-    blocks: [wholeCluster(scene)],
+    field: filterField(model),
+    blocks: [wholeCluster(model)],
   };
 }
 
-export function wholeCluster(scene: PageScene): Block {
-  return { kind: 'figure', blocks: wholeFigureOf(scene) };
+export function wholeCluster(model: PageModel): Block {
+  return { kind: 'figure', blocks: wholeFigureOf(model) };
 }
 
 /** All processes and pods of one machine. */
-function machineSheet(scene: PageScene): Sheet {
-  const { cluster, state, text } = scene;
+function machineSheet(model: PageModel): Sheet {
+  const { cluster, state, text } = model;
   const node = state.closeUp;
   const { columns } = paneText[state.language];
   const processes = cluster.processes(node);
@@ -41,7 +52,7 @@ function machineSheet(scene: PageScene): Sheet {
     id: `map ${node}`,
     title: node,
     remark: text.map.processes(processes.length),
-    buttons: [backButton(scene), { label: paneText[state.language].tabs.xray, action: xrayOf(`node/${node}`) }],
+    buttons: [backButton(model), { label: paneText[state.language].tabs.xray, action: xrayOf(`node/${node}`) }],
     blocks: [
       tree(
         processes.map((each) => [
@@ -71,8 +82,8 @@ const traceStyles = {
 } as const;
 
 /** Begins at the learner's last change, if there is one. A filter searches all rows. */
-export function traceSheet(scene: PageScene): Sheet {
-  const { cluster, state, text } = scene;
+export function traceSheet(model: PageModel): Sheet {
+  const { cluster, state, text } = model;
   const { columns } = paneText[state.language];
   const top = state.find.filters.trace ? undefined : state.trace;
   const nameOf = (name: string) => (name === 'you' ? text.trace.yours : name.replace(/^kube-(?!proxy)/, ''));
@@ -84,7 +95,7 @@ export function traceSheet(scene: PageScene): Sheet {
   return {
     id: top ? `trace ${top.atUs}` : 'trace',
     title: text.panes.trace,
-    field: filterField(scene),
+    field: filterField(model),
     buttons: top ? [{ label: pageText[state.language].newest, action: { kind: 'newest' } }] : [],
     blocks: [rows.length > 0 ? table([columns.time, columns.who, columns.message], rows) : line(dim(text.trace.none))],
     startsAtEnd: !top,
@@ -92,7 +103,7 @@ export function traceSheet(scene: PageScene): Sheet {
 }
 
 /** Each cause stands below what it explains. Its time leads to that moment on the timeline. */
-export function whySheet({ state: { why }, text }: PageScene): Sheet {
+export function whySheet({ state: { why }, text }: PageModel): Sheet {
   const rows = why.lines.map(({ atUs, command, depth, hop, isRoot, text: sentence }, index): [number, Content] => [
     depth,
     [

@@ -4,25 +4,25 @@ import type { Picture } from '../../tutor/pictures/picture.ts';
 import { chartBlock } from '../chart/blocks.ts';
 import { drawPicture, drawStrip } from '../drawing/draw-picture.ts';
 import type { Block } from './frame.ts';
-import { type PageScene, widePixels } from './parts.ts';
+import { type PageModel, widePixels } from './parts.ts';
 
 /** The lesson's subject; the whole cluster in the sandbox, and where a step asks for it. */
-export function figureOf(scene: PageScene): Block[] {
-  const { lesson, screen } = scene;
-  if (screen === 'exam' || lesson?.hasPicture === false) return [];
-  return pictureBlocks(scene, pictureOf(scene, lesson?.show.includes('map') === true));
+export function figureOf(model: PageModel): Block[] {
+  const { lesson, policy } = model;
+  if (!policy.hasScene || lesson?.hasPicture === false) return [];
+  return pictureBlocks(model, pictureOf(model, lesson?.show.includes('map') === true));
 }
 
-export function wholeFigureOf(scene: PageScene): Block[] {
-  return pictureBlocks(scene, scene.cluster.picture(scene.state.language, true));
+export function wholeFigureOf(model: PageModel): Block[] {
+  return pictureBlocks(model, model.cluster.picture(model.state.language, true));
 }
 
-function pictureOf({ cluster, follower, state }: PageScene, isWhole: boolean): Picture {
+function pictureOf({ cluster, follower, state }: PageModel, isWhole: boolean): Picture {
   return follower?.picture() ?? cluster.picture(state.language, isWhole);
 }
 
 /** The drawing is scaled to its pane, so a smaller width gives larger print. */
-function widthOf({ pixels, screen }: PageScene): number {
+function widthOf({ pixels, screen }: PageModel): number {
   if (pixels < widePixels) return Math.min(pixels - 24, 720);
   return screen === 'sandbox' && pixels >= 1_200 ? 900 : 720;
 }
@@ -31,11 +31,11 @@ export function stripBlocks({ language, requests }: Picture, width: number): Blo
   return requests ? [{ kind: 'drawing', drawing: drawStrip(requests, width, language) }] : [];
 }
 
-export function pictureBlocks(scene: PageScene, picture: Picture, width = widthOf(scene)): Block[] {
+export function pictureBlocks(model: PageModel, picture: Picture, width = widthOf(model)): Block[] {
   if (picture.chart) return [...stripBlocks(picture, width), chartBlock(picture.chart, width)];
   const { closeUp } = picture;
   return [
-    { kind: 'drawing', drawing: drawPicture(picture, { width, traffic: scene.cluster.traffic() }) },
+    { kind: 'drawing', drawing: drawPicture(picture, { width, traffic: model.cluster.traffic() }) },
     ...(closeUp ? [{ kind: 'closeUp', closeUp, isCompact: true } as const] : []),
   ];
 }

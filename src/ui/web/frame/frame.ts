@@ -1,5 +1,6 @@
 /** All that the page shows, as plain data. The worker computes it from the tutor's actor, and the static pages are drawn from the same type. */
 
+import type { DataBlock } from '../../tutor/blocks/data-blocks.ts';
 import type { StageBody } from '../../tutor/present/stage-view.ts';
 import type { Note } from '../../tutor/shell/scrollback.ts';
 import type { GoalView } from '../../tutor/task-view.ts';
@@ -10,7 +11,6 @@ import type { CloseUpBlock } from '../close-ups/blocks.ts';
 import type { Drawing } from '../drawing/drawing.ts';
 import type { Link } from '../link.ts';
 import type { Action, Button, Card, Field, PaneTab } from './controls.ts';
-import type { DataBlock } from './data-blocks.ts';
 import type { Heading } from './heading.ts';
 import type { Tool } from './menu.ts';
 import type { PageBlock } from './page-blocks.ts';

@@ -5,7 +5,7 @@ import { type ExamRun, stateOfTask } from '../../tutor/exam/exam-state.ts';
 import { positionOf } from '../../tutor/lessons/to-do.ts';
 import { withoutColours } from '../../tutor/line.ts';
 import type { Chip } from './page-blocks.ts';
-import type { PageScene } from './parts.ts';
+import type { PageModel } from './parts.ts';
 
 export interface Heading {
   readonly title: string;
@@ -24,14 +24,14 @@ export interface ExamHeading {
   readonly chips: readonly Chip[];
 }
 
-export function headingOf(scene: PageScene): Heading {
-  const { exam, screen } = scene;
-  const { title, subject, clock } = headingOfWork(scene);
-  if (screen === 'exam' && exam) return { title, subject, clock: '', exam: examHeadingOf(exam, scene) };
-  return { title, subject, step: positionOf(scene), clock: withoutColours(clock) };
+export function headingOf(model: PageModel): Heading {
+  const { exam, screen } = model;
+  const { title, subject, clock } = headingOfWork(model);
+  if (screen === 'exam' && exam) return { title, subject, clock: '', exam: examHeadingOf(exam, model) };
+  return { title, subject, step: positionOf(model), clock: withoutColours(clock) };
 }
 
-function examHeadingOf({ leftMs, tasks }: ExamRun, { state, text: { exam } }: PageScene): ExamHeading {
+function examHeadingOf({ leftMs, tasks }: ExamRun, { state, text: { exam } }: PageModel): ExamHeading {
   return {
     time: clockTime(leftMs()),
     timeLabel: exam.timeLeft,

@@ -1,9 +1,10 @@
 /** The tutor's items in the page's menu. */
-import type { Session } from '../../tutor/session.ts';
+
 import { pageText } from '../../tutor/text/page.ts';
-import { type WordCommand, wordsOn } from '../../tutor/words.ts';
+import type { Tutor } from '../../tutor/tutor.ts';
+import { type WordCommand, wordsOf } from '../../tutor/words.ts';
 import type { Button } from './controls.ts';
-import { capitalized, commandButton, type PageScene, wordButton } from './parts.ts';
+import { capitalized, commandButton, type PageModel, wordButton } from './parts.ts';
 
 /** `task` is the lesson, the talk or the exam. `more` is folded: it has what is rare, or throws work away. */
 export type MenuGroup = 'task' | 'cluster' | 'site' | 'more';
@@ -20,23 +21,23 @@ const inMenu: readonly (readonly [MenuGroup, readonly WordCommand[]])[] = [
   ['more', ['zoom', 'restart']],
 ];
 
-export function toolsOf({ options }: Session, scene: PageScene): Tool[] {
-  const { allLessons, lesson, screen, state, text } = scene;
+export function toolsOf({ options }: Tutor, model: PageModel): Tool[] {
+  const { allLessons, lesson, policy, screen, state, text } = model;
   const { keys } = text;
   const words = pageText[state.language];
   const tools: Tool[] = [];
   const add = (group: MenuGroup, name: string, button: Button) => tools.push({ ...button, group, name });
-  const available = wordsOn(screen).map(({ command }) => command);
+  const available = wordsOf(policy).map(({ command }) => command);
   for (const [group, commands] of inMenu)
     for (const command of commands.filter((each) => available.includes(each)))
-      add(screen === 'sandbox' && group === 'task' ? 'cluster' : group, command, wordButton(command, scene));
+      add(screen === 'sandbox' && group === 'task' ? 'cluster' : group, command, wordButton(command, model));
   if (screen === 'talk') {
     add('task', 'map', commandButton('stagePane', keys.stagePane, '4'));
     add('task', 'next', commandButton('checkpoint', keys.checkpoint));
     add('task', 'invite', commandButton('invite', keys.invite));
   }
   if (screen === 'exam') {
-    add('task', 'goal', flagButton(scene));
+    add('task', 'goal', flagButton(model));
     add('task', 'end', commandButton('examEnd', keys.examEnd));
   } else {
     add('site', 'search', { label: capitalized(keys.search), action: { kind: 'key', name: 'f3' } });
@@ -45,9 +46,9 @@ export function toolsOf({ options }: Session, scene: PageScene): Tool[] {
         label: text.skills.title,
         action: { kind: 'open', link: { view: 'skills', lang: state.language } },
       });
-    add('site', 'word', wordButton('word', scene));
+    add('site', 'word', wordButton('word', model));
   }
-  add('site', 'help', wordButton('help', scene));
+  add('site', 'help', wordButton('help', model));
   if (options.talk) add('task', 'end', { label: words.endTalk, action: { kind: 'endTalk' } });
   else if (!options.isOnlyLesson && allLessons.some(({ id }) => id === lesson?.id)) {
     const link = { present: lesson?.id, lang: state.language };
@@ -56,6 +57,6 @@ export function toolsOf({ options }: Session, scene: PageScene): Tool[] {
   return tools;
 }
 
-export function flagButton({ exam, state, text }: PageScene): Button {
+export function flagButton({ exam, state, text }: PageModel): Button {
   return commandButton('examFlag', exam?.tasks[state.exam.page]?.isFlagged ? text.exam.unflag : text.keys.examFlag);
 }

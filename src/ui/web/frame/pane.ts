@@ -1,13 +1,13 @@
 /** The pane beside the shell. Its tabs are the tutor's overlays; without an overlay it shows the scene. */
 
-import { type ClusterOverlay, isClusterOverlay, type TutorScene } from '../../tutor/scene.ts';
 import { pageText } from '../../tutor/text/page.ts';
 import { paneText } from '../../tutor/text/pane.ts';
+import { type ClusterOverlay, isClusterOverlay, type ViewModel } from '../../tutor/view-model.ts';
 import { mapSheet, traceSheet, whySheet } from './cluster-sheets.ts';
 import type { Button } from './controls.ts';
 import type { Clock, Pane, Sheet } from './frame.ts';
 import { bindingsOn } from './keys.ts';
-import { commandButton, type PageScene, widePixels } from './parts.ts';
+import { commandButton, type PageModel, widePixels } from './parts.ts';
 import { timelineSheet } from './timeline.ts';
 import { xraySheet } from './xray/xray.ts';
 
@@ -15,10 +15,10 @@ const tabs = ['scene', 'xray', 'timeline', 'trace', 'why'] as const;
 
 const sheets = { map: mapSheet, timeline: timelineSheet, trace: traceSheet, why: whySheet, xray: xraySheet };
 
-export function paneOf(scene: PageScene): Pane {
-  const { lesson, overlay, state } = scene;
+export function paneOf(model: PageModel): Pane {
+  const { lesson, overlay, state } = model;
   const words = paneText[state.language];
-  const shown = shownView(scene);
+  const shown = shownView(model);
   const tab = shown === undefined || shown === 'map' ? 'scene' : shown;
   const scope: Button =
     shown === 'map'
@@ -28,33 +28,33 @@ export function paneOf(scene: PageScene): Pane {
     tab,
     tabs: tabs.map((id) => ({ id, label: words.tabs[id] })),
     scope: tab === 'scene' && (lesson || shown) ? scope : undefined,
-    keys: isClusterOverlay(overlay) ? bindingsOn(scene).flatMap(({ keys }) => keys) : [],
+    keys: isClusterOverlay(overlay) ? bindingsOn(model).flatMap(({ keys }) => keys) : [],
   };
 }
 
 /** @returns the view that the learner has opened, else the trace if a step or a presenter asks for it */
-function shownView(scene: PageScene): ClusterOverlay | undefined {
-  return scene.state.overlays.findLast(isClusterOverlay) ?? (asksForTrace(scene) ? 'trace' : undefined);
+function shownView(model: PageModel): ClusterOverlay | undefined {
+  return model.state.overlays.findLast(isClusterOverlay) ?? (asksForTrace(model) ? 'trace' : undefined);
 }
 
-export function asksForTrace({ lesson, pixels, screen, state }: PageScene): boolean {
+export function asksForTrace({ lesson, pixels, screen, state }: PageModel): boolean {
   if (state.isSlowly) return false;
   if (screen === 'talk' && state.stage.pane === 'trace') return true;
   return pixels >= widePixels && lesson?.show.includes('trace') === true;
 }
 
 /** @returns undefined while the pane shows the scene */
-export function viewOf(scene: PageScene): Sheet | undefined {
-  const overlay = shownView(scene);
+export function viewOf(model: PageModel): Sheet | undefined {
+  const overlay = shownView(model);
   if (!overlay) return undefined;
-  const isOnTop = overlay === scene.overlay && !scene.window;
-  if (isOnTop) return sheets[overlay](scene);
+  const isOnTop = overlay === model.overlay && !model.window;
+  if (isOnTop) return sheets[overlay](model);
   // Only the view on top can be filtered.
-  const { field: _, ...sheet } = sheets[overlay]({ ...scene, overlay });
+  const { field: _, ...sheet } = sheets[overlay]({ ...model, overlay });
   return sheet;
 }
 
-export function clockOf({ cluster, state, text }: TutorScene): Clock {
+export function clockOf({ cluster, state, text }: ViewModel): Clock {
   const { isPaused, speed } = cluster.clock();
   const words = pageText[state.language];
   const button = (command: Exclude<keyof Clock['buttons'], 'pause'>) => commandButton(command, text.keys[command]);

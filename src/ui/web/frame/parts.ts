@@ -1,14 +1,14 @@
 /** Small parts that several screens have. */
 
-import type { Scene } from '../../ink/scene.ts';
+import type { TerminalModel } from '../../ink/terminal-model.ts';
 import type { CommandId } from '../../tutor/commands/commands.ts';
 import { filterTarget } from '../../tutor/find.ts';
 import type { Follower } from '../../tutor/present/follow.ts';
-import type { TutorScene } from '../../tutor/scene.ts';
+import type { ViewModel } from '../../tutor/view-model.ts';
 import { nameOf, type WordCommand } from '../../tutor/words.ts';
 import type { Action, Button, Field } from './controls.ts';
 
-export interface PageScene extends Scene {
+export interface PageModel extends TerminalModel {
   /** Of the window, in CSS pixels. */
   readonly pixels: number;
   /** Set in a room. */
@@ -32,7 +32,7 @@ export function commandButton(command: CommandId, label: string, how = capitaliz
   return { label: capitalized(label), action: { kind: 'command', command, how } };
 }
 
-export function wordButton(command: WordCommand, { state, text }: TutorScene): Button {
+export function wordButton(command: WordCommand, { state, text }: ViewModel): Button {
   const word = nameOf(command, state.language);
   const labels: Partial<Record<WordCommand, string>> = {
     xray: text.keys.xray,
@@ -44,7 +44,7 @@ export function wordButton(command: WordCommand, { state, text }: TutorScene): B
   return commandButton(command, labels[command] ?? word, word);
 }
 
-export function backButton({ text }: TutorScene): Button {
+export function backButton({ text }: ViewModel): Button {
   return commandButton('close', text.keys.close);
 }
 
@@ -52,11 +52,11 @@ export function xrayOf(id: string): Action {
   return { kind: 'command', command: 'xray', argument: id };
 }
 
-export function filterField(scene: TutorScene): Field {
-  const { asking, filters } = scene.state.find;
+export function filterField(model: ViewModel): Field {
+  const { asking, filters } = model.state.find;
   return {
-    label: capitalized(scene.text.keys.filter),
-    value: filters[filterTarget(scene)] ?? '',
+    label: capitalized(model.text.keys.filter),
+    value: filters[filterTarget(model)] ?? '',
     wantsFocus: asking?.kind === 'filter',
   };
 }

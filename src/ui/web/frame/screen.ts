@@ -1,5 +1,5 @@
 /** Makes the frame for the state that the tutor's actor is in. */
-import type { Session } from '../../tutor/session.ts';
+import type { Tutor } from '../../tutor/tutor.ts';
 import { figureOf } from './figure.ts';
 import type { Frame, Home } from './frame.ts';
 import { headingOf } from './heading.ts';
@@ -9,7 +9,7 @@ import { examResultOf, examStartOf } from './pages/exam.ts';
 import { listOf } from './pages/list.ts';
 import { skillsOf } from './pages/skills.ts';
 import { clockOf, paneOf, viewOf } from './pane.ts';
-import type { PageScene } from './parts.ts';
+import type { PageModel } from './parts.ts';
 import { sheetOf } from './sheets.ts';
 import { outputOf, promptOf } from './shell.ts';
 import { followedTalkOf, talkOf } from './talk.ts';
@@ -27,51 +27,51 @@ const noScreen = {
   prompt: undefined,
 };
 
-export function frameOf(session: Session, scene: PageScene, home: () => Home): Frame {
-  const { language, message, sticky } = scene.state;
-  const screen = screenOf(session, scene, home);
-  const view = (screen.work ?? screen.talk?.speaker) ? screen.view : scene.overlay && viewOf(scene);
+export function frameOf(tutor: Tutor, model: PageModel, home: () => Home): Frame {
+  const { language, message, sticky } = model.state;
+  const screen = screenOf(tutor, model, home);
+  const view = (screen.work ?? screen.talk?.speaker) ? screen.view : model.overlay && viewOf(model);
   return {
     language,
     status: (message || sticky).replaceAll('`', ''),
-    keys: [...screenBindings(scene).flatMap(({ keys }) => keys), ...(hasViewBeside(scene) ? ['esc'] : [])],
-    tools: toolsOf(session, scene),
+    keys: [...screenBindings(model).flatMap(({ keys }) => keys), ...(hasViewBeside(model) ? ['esc'] : [])],
+    tools: toolsOf(tutor, model),
     ...noScreen,
     ...screen,
     view,
-    clock: (screen.pane ?? screen.talk?.speaker ?? view) && clockOf(scene),
-    sheet: sheetOf(scene),
+    clock: (screen.pane ?? screen.talk?.speaker ?? view) && clockOf(model),
+    sheet: sheetOf(model),
   };
 }
 
-function screenOf({ shell }: Session, scene: PageScene, home: () => Home): Partial<Frame> {
-  const { lesson, screen } = scene;
-  const followed = followedTalkOf(scene);
+function screenOf({ shell }: Tutor, model: PageModel, home: () => Home): Partial<Frame> {
+  const { lesson, screen } = model;
+  const followed = followedTalkOf(model);
   if (followed) return followed;
   // The room's invitation is shown while the cluster starts.
-  if (screen === 'talk' || (scene.isLoading && scene.state.stage.cover)) return talkOf(scene, shell);
+  if (screen === 'talk' || (model.isLoading && model.state.stage.cover)) return talkOf(model, shell);
   switch (screen) {
     case 'welcome':
       return { home: home() };
     case 'list':
-      return { page: listOf(scene) };
+      return { page: listOf(model) };
     case 'skills':
-      return { page: skillsOf(scene) };
+      return { page: skillsOf(model) };
     case 'examStart':
-      return { page: examStartOf(scene) };
+      return { page: examStartOf(model) };
     case 'examResult':
-      return { page: examResultOf(scene) };
+      return { page: examResultOf(model) };
     default: {
-      const hasPane = screen !== 'exam' && (lesson?.hasPicture !== false || scene.overlay !== undefined);
-      const view = hasPane ? viewOf(scene) : undefined;
+      const hasPane = model.policy.hasScene && (lesson?.hasPicture !== false || model.overlay !== undefined);
+      const view = hasPane ? viewOf(model) : undefined;
       return {
-        heading: headingOf(scene),
-        work: workOf(scene, screen),
-        pane: hasPane ? paneOf(scene) : undefined,
+        heading: headingOf(model),
+        work: workOf(model, screen),
+        pane: hasPane ? paneOf(model) : undefined,
         view,
-        figure: view ? undefined : figureOf(scene),
-        output: outputOf(scene),
-        prompt: shell && promptOf(shell, scene),
+        figure: view ? undefined : figureOf(model),
+        output: outputOf(model),
+        prompt: shell && promptOf(shell, model),
       };
     }
   }

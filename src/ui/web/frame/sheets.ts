@@ -10,23 +10,23 @@ import { pageText } from '../../tutor/text/page.ts';
 import type { Card } from './controls.ts';
 import type { Sheet } from './frame.ts';
 import { pageKeymap } from './keys.ts';
-import { capitalized, filterField, type PageScene } from './parts.ts';
+import { capitalized, filterField, type PageModel } from './parts.ts';
 import { definitions, element } from './rich.ts';
 
 const maxMatches = 30;
 
-export function sheetOf(scene: PageScene): Sheet | undefined {
-  const { overlay, state, window } = scene;
+export function sheetOf(model: PageModel): Sheet | undefined {
+  const { overlay, state, window } = model;
   const { asking } = state.find;
-  if (asking?.kind === 'palette') return paletteSheet(scene, asking);
-  if (asking?.kind === 'name') return nameSheet(scene, asking);
-  if (window) return windowSheet(scene, window);
-  return overlay === 'menu' ? menuSheet(scene) : undefined;
+  if (asking?.kind === 'palette') return paletteSheet(model, asking);
+  if (asking?.kind === 'name') return nameSheet(model, asking);
+  if (window) return windowSheet(model, window);
+  return overlay === 'menu' ? menuSheet(model) : undefined;
 }
 
-function paletteSheet(scene: PageScene, asking: InputLine): Sheet {
-  const { find, keys } = scene.text;
-  const rows = paletteRows(scene, asking, pageKeymap);
+function paletteSheet(model: PageModel, asking: InputLine): Sheet {
+  const { find, keys } = model.text;
+  const rows = paletteRows(model, asking, pageKeymap);
   const cards = rows
     .slice(0, maxMatches)
     .map(({ click, label, remark }, index) => ({ label, remark, action: click, isPrimary: index === 0 }));
@@ -39,7 +39,7 @@ function paletteSheet(scene: PageScene, asking: InputLine): Sheet {
   };
 }
 
-function nameSheet({ state, text: { sandbox } }: PageScene, { editor: { line } }: InputLine): Sheet {
+function nameSheet({ state, text: { sandbox } }: PageModel, { editor: { line } }: InputLine): Sheet {
   return {
     id: 'name',
     title: sandbox.save,
@@ -49,14 +49,14 @@ function nameSheet({ state, text: { sandbox } }: PageScene, { editor: { line } }
   };
 }
 
-function windowSheet(scene: PageScene, window: Window): Sheet {
-  const { state, text } = scene;
-  const field = filterField(scene);
+function windowSheet(model: PageModel, window: Window): Sheet {
+  const { state, text } = model;
+  const field = filterField(model);
   const { browserKeys, inBrowser } = pageText[state.language];
   const sections =
     window === 'help'
-      ? [[inBrowser, browserKeys] as const, ...helpSections(scene, pageKeymap)]
-      : glossarySections(scene);
+      ? [[inBrowser, browserKeys] as const, ...helpSections(model, pageKeymap)]
+      : glossarySections(model);
   const content = sections.flatMap(([title, all]) => {
     const entries = all.filter((entry) => holds(entry.join(' '), field.value));
     return entries.length === 0 ? [] : [element('h3', title), definitions(entries)];
@@ -69,10 +69,10 @@ function windowSheet(scene: PageScene, window: Window): Sheet {
   };
 }
 
-function menuSheet(scene: PageScene): Sheet {
-  const { cluster, state, text } = scene;
+function menuSheet(model: PageModel): Sheet {
+  const { cluster, state, text } = model;
   const { kind, path } = state.menu;
-  const cards = menuRows(scene).map(
+  const cards = menuRows(model).map(
     ({ about, choice, label }, index): Card => ({
       label,
       about: choice.kind === 'open' ? '' : about,
@@ -83,7 +83,7 @@ function menuSheet(scene: PageScene): Sheet {
     id: `menu ${kind} ${path}`,
     title: kind === 'faults' ? [text.sandbox.faultMenu, ...path].join(' ▸ ') : text.sandbox.title,
     remark: (path.length > 0 && text.sandbox.asks[cluster.faults.next(path).asks]) || '',
-    field: filterField(scene),
+    field: filterField(model),
     blocks: [{ kind: 'cards', cards }],
   };
 }

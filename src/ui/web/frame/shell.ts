@@ -1,7 +1,7 @@
 /** The shell's output and its prompt. */
 import { laptopPrompt } from '../../../shell/laptop/machine/laptop-prompt.ts';
 import { columnsOf } from '../../ink/parts/wide-output.ts';
-import type { Scene } from '../../ink/scene.ts';
+import type { TerminalModel } from '../../ink/terminal-model.ts';
 import { neutralise, withoutColours } from '../../tutor/line.ts';
 import { holds } from '../../tutor/matching.ts';
 import { createMemo } from '../../tutor/memo.ts';
@@ -22,7 +22,7 @@ const noteBlocks = new WeakMap<Note, OutputBlock>();
 const lastOutput = createMemo<OutputBlock[]>();
 
 /** @returns the same array until the output has changed */
-export function outputOf({ state, terminal }: Scene, firstLine = 0): OutputBlock[] {
+export function outputOf({ state, terminal }: TerminalModel, firstLine = 0): OutputBlock[] {
   const { lines = [], revision } = terminal?.scrollback ?? {};
   const query = state.find.filters.shell ?? '';
   // A command may have cleared the screen.
@@ -62,16 +62,16 @@ function noteBlock(note: Note): OutputBlock {
   return block;
 }
 
-export function promptOf({ hasWaitingKeys, terminal }: ShellPane, scene: Scene): Prompt {
+export function promptOf({ hasWaitingKeys, terminal }: ShellPane, model: TerminalModel): Prompt {
   const { editor, isBusy, menu, prompt } = terminal;
-  const { isImprovising, screen, state, text } = scene;
+  const { isImprovising, policy, state, text } = model;
   const completions = menu?.candidates.slice(0, maxCompletions).map((label, index): Button => {
     const { line, cursor } = replaceWord(editor, menu.from, label);
     return { label, action: { kind: 'setLine', line, cursor }, isPrimary: index === menu.marked };
   });
   const found = searchResult(editor) ?? '';
   const isFiltering =
-    !scene.overlay && !scene.window && (state.find.asking?.kind === 'filter' || state.find.filters.shell);
+    !model.overlay && !model.window && (state.find.asking?.kind === 'filter' || state.find.filters.shell);
   return {
     ...(editor.search
       ? {
@@ -84,7 +84,7 @@ export function promptOf({ hasWaitingKeys, terminal }: ShellPane, scene: Scene):
     isBusy,
     isCurrent: !hasWaitingKeys,
     completions: completions ?? [],
-    filter: isFiltering ? filterField(scene) : undefined,
-    isScripted: screen === 'talk' && !isImprovising,
+    filter: isFiltering ? filterField(model) : undefined,
+    isScripted: policy.isScripted && !isImprovising,
   };
 }

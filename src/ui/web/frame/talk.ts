@@ -13,7 +13,7 @@ import type { Action, Button } from './controls.ts';
 import { pictureBlocks, stripBlocks } from './figure.ts';
 import type { Block, Frame, Option, Sheet, Talk, Verdict } from './frame.ts';
 import { viewOf } from './pane.ts';
-import { commandButton, type PageScene, widePixels } from './parts.ts';
+import { commandButton, type PageModel, widePixels } from './parts.ts';
 import { element, inlineOf, type Rich, richOf } from './rich.ts';
 import { blocksOf, outputOf, promptOf } from './shell.ts';
 
@@ -22,41 +22,41 @@ const margin = 3;
 /** The widths for which the scene is laid out on a projector. It is then scaled to its place. */
 const widths = { alone: 800, beside: 600 };
 
-export function talkOf(scene: PageScene, shell: ShellPane | undefined): Partial<Frame> {
-  const { cluster, state, text } = scene;
-  const { body, headline, isPaused, isWaiting, part, progress } = stageViewOf(scene);
+export function talkOf(model: PageModel, shell: ShellPane | undefined): Partial<Frame> {
+  const { cluster, state, text } = model;
+  const { body, headline, isPaused, isWaiting, part, progress } = stageViewOf(model);
   const { layout } = body;
   const hasShell = layout === 'command' || layout === 'improvise';
-  const view = viewOf(scene);
+  const view = viewOf(model);
   return {
     talk: {
       layout: view && !hasShell ? 'scene' : layout,
       headline: inlineOf(headline),
-      ...contentOf(body, scene),
+      ...contentOf(body, model),
       remark: isPaused ? text.present.paused : undefined,
-      speaker: { part: part?.title.replaceAll('`', '') ?? '', progress, isWaiting, buttons: buttonsOf(scene) },
+      speaker: { part: part?.title.replaceAll('`', '') ?? '', progress, isWaiting, buttons: buttonsOf(model) },
     },
     view,
     figure: view
       ? undefined
-      : figureFor(layout, cluster.picture(state.language, state.stage.pane === 'cluster'), scene),
-    output: hasShell ? outputOf(scene, layout === 'command' ? state.stage.firstLine : 0) : undefined,
-    prompt: hasShell && shell ? promptOf(shell, scene) : undefined,
+      : figureFor(layout, cluster.picture(state.language, state.stage.pane === 'cluster'), model),
+    output: hasShell ? outputOf(model, layout === 'command' ? state.stage.firstLine : 0) : undefined,
+    prompt: hasShell && shell ? promptOf(shell, model) : undefined,
   };
 }
 
 /** @returns undefined unless this is a follower who watches the speaker */
-export function followedTalkOf(scene: PageScene): Partial<Frame> | undefined {
-  const beat = scene.follower?.watched();
+export function followedTalkOf(model: PageModel): Partial<Frame> | undefined {
+  const beat = model.follower?.watched();
   if (!beat) return undefined;
   const { headline, layout, options, output, picture, text, vote } = beat;
-  const words = pageText[scene.state.language].vote;
+  const words = pageText[model.state.language].vote;
   const [right, all] = [countOf(options.filter(({ isRight }) => isRight)), countOf(options)];
   const isRight = options.find(({ id }) => id === vote)?.isRight;
   const own: Verdict = isRight
     ? { tone: 'right', text: [`✓ ${words.right}`] }
     : { tone: 'wrong', text: [`✗ ${words.wrong}`] };
-  const room: Verdict = { tone: 'hint', text: [scene.text.present.howManyRight(right, all)] };
+  const room: Verdict = { tone: 'hint', text: [model.text.present.howManyRight(right, all)] };
   return {
     talk: {
       layout,
@@ -64,26 +64,26 @@ export function followedTalkOf(scene: PageScene): Partial<Frame> | undefined {
       text: captionOf(text),
       options: optionsOf(options, vote, (option) => ({ kind: 'guess', option })),
       verdicts: layout === 'answer' ? [...(vote === undefined ? [] : [own]), ...(all > 0 ? [room] : [])] : [],
-      remark: beat.isPaused ? scene.text.present.paused : undefined,
+      remark: beat.isPaused ? model.text.present.paused : undefined,
     },
-    figure: picture && figureFor(layout, picture, scene),
+    figure: picture && figureFor(layout, picture, model),
     output: output.length > 0 ? blocksOf(output, '') : undefined,
   };
 }
 
-function figureFor(layout: StageBody['layout'], picture: Picture, scene: PageScene): Block[] {
+function figureFor(layout: StageBody['layout'], picture: Picture, model: PageModel): Block[] {
   if (layout === 'black' || layout === 'link') return [];
   const hasCloseUp = picture.closeUp !== undefined && (layout === 'scene' || layout === 'command');
   const shown = hasCloseUp ? picture : { ...picture, closeUp: undefined };
-  if (scene.pixels < widePixels) return pictureBlocks(scene, shown);
+  if (model.pixels < widePixels) return pictureBlocks(model, shown);
   if (layout === 'vote') return stripBlocks(picture, widths.alone);
   const isBeside = hasCloseUp || layout === 'answer' || layout === 'parts' || layout === 'table';
-  return pictureBlocks(scene, shown, isBeside ? widths.beside : widths.alone);
+  return pictureBlocks(model, shown, isBeside ? widths.beside : widths.alone);
 }
 
 function contentOf(
   body: StageBody,
-  { text: { present } }: PageScene,
+  { text: { present } }: PageModel,
 ): Pick<Talk, 'code' | 'options' | 'text' | 'verdicts'> {
   const signed = (speaker: string | undefined) => (speaker ? [element('address', speaker)] : []);
   switch (body.layout) {
@@ -177,7 +177,7 @@ function optionsOf(
   });
 }
 
-function buttonsOf({ isImprovising, state, text: { keys, present } }: PageScene): Button[] {
+function buttonsOf({ isImprovising, state, text: { keys, present } }: PageModel): Button[] {
   const forward = isImprovising ? pageText[state.language].toScript : keys.beatForward;
   return [
     ...(state.stage.parts ? [commandButton('parts', present.parts)] : []),

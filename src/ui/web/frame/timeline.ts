@@ -1,5 +1,16 @@
 /** The timeline: a track with marks, and the cluster at the chosen moment or what has changed since. */
 
+import {
+  type DataBlock,
+  definitionList,
+  dim,
+  disclosure,
+  key,
+  line,
+  strong,
+  subtitle,
+  table,
+} from '../../tutor/blocks/data-blocks.ts';
 import { shownSpan } from '../../tutor/commands/timeline.ts';
 import { formatTime } from '../../tutor/format-time.ts';
 import { clip, neutralise } from '../../tutor/line.ts';
@@ -7,9 +18,8 @@ import { paneText } from '../../tutor/text/pane.ts';
 import type { MarkKind, MarkView } from '../../tutor/view.ts';
 import { wholeCluster } from './cluster-sheets.ts';
 import type { Button } from './controls.ts';
-import { type DataBlock, definitionList, dim, disclosure, key, line, strong, subtitle, table } from './data-blocks.ts';
 import type { Pin, Sheet, TrackBlock } from './frame.ts';
-import { capitalized, commandButton, type PageScene, widePixels } from './parts.ts';
+import { capitalized, commandButton, type PageModel, widePixels } from './parts.ts';
 import { changeOf } from './xray/object.ts';
 
 type PlacedMark = MarkView & Pick<Pin, 'share'>;
@@ -20,8 +30,8 @@ const maxListed = 40;
 const maxDifferences = 100;
 const secondUs = 1_000_000;
 
-export function timelineSheet(scene: PageScene): Sheet {
-  const { cluster, state, text } = scene;
+export function timelineSheet(model: PageModel): Sheet {
+  const { cluster, state, text } = model;
   const { lookingAtUs, others, travelled } = cluster.history;
   const isPast = lookingAtUs !== undefined;
   const isComparing = isPast && state.timeline.isComparing;
@@ -38,15 +48,15 @@ export function timelineSheet(scene: PageScene): Sheet {
       ...(isPast ? past : []),
       ...(others.length > 0 ? [commandButton('otherCourse', text.keys.otherCourse)] : []),
     ],
-    blocks: [trackOf(scene), ...(isComparing ? differenceBlocks(scene) : [wholeCluster(scene)]), markList(scene)],
+    blocks: [trackOf(model), ...(isComparing ? differenceBlocks(model) : [wholeCluster(model)]), markList(model)],
   };
 }
 
-function trackOf(scene: PageScene): TrackBlock {
-  const { cluster, pixels, state, text } = scene;
+function trackOf(model: PageModel): TrackBlock {
+  const { cluster, pixels, state, text } = model;
   const { lookingAtUs } = cluster.history;
   const words = paneText[state.language];
-  const { fromUs, toUs: endUs } = shownSpan(scene);
+  const { fromUs, toUs: endUs } = shownSpan(model);
   // While time runs, the track changes once a second and not with every frame.
   const toUs = Math.max(fromUs + secondUs, Math.ceil(endUs / secondUs) * secondUs);
   const marks = cluster.history
@@ -67,7 +77,7 @@ function trackOf(scene: PageScene): TrackBlock {
       lookingAtUs === undefined ? text.time.now : formatTime(lookingAtUs, true),
       formatTime(endUs, false),
     ],
-    pins: pinsOf(marks, pixels < widePixels ? 45 / (pixels - 68) : 30 / (0.63 * pixels - 84), scene),
+    pins: pinsOf(marks, pixels < widePixels ? 45 / (pixels - 68) : 30 / (0.63 * pixels - 84), model),
     ticks: [...ticks].map(([place, kind]) => ({ kind, share: place / tickPlaces })),
     zoom: [
       commandButton('timelineWider', text.keys.timelineWider),
@@ -77,7 +87,7 @@ function trackOf(scene: PageScene): TrackBlock {
 }
 
 /** @param gap  the width of a pin, as a share of the track */
-function pinsOf(marks: readonly PlacedMark[], gap: number, { state, text }: PageScene): Pin[] {
+function pinsOf(marks: readonly PlacedMark[], gap: number, { state, text }: PageModel): Pin[] {
   let groups = groupsOf(marks, gap);
   for (let reach = 2 * gap; (groups.length - 1) * gap > 1 && reach < 2; reach *= 2) groups = groupsOf(marks, reach);
   let place = -gap;
@@ -115,7 +125,7 @@ function wordsOf({ subject, what }: MarkView): string {
 }
 
 /** The marks around the chosen moment. */
-function markList({ cluster: { history }, state, text }: PageScene): DataBlock {
+function markList({ cluster: { history }, state, text }: PageModel): DataBlock {
   const { allMarks, columns } = paneText[state.language];
   const marks = history.marks();
   if (marks.length === 0) return line(dim(text.time.noMarks));
@@ -131,9 +141,9 @@ function markList({ cluster: { history }, state, text }: PageScene): DataBlock {
   return disclosure(strong(allMarks(marks.length)), [table([columns.time, columns.event, columns.message], rows)]);
 }
 
-function differenceBlocks(scene: PageScene): DataBlock[] {
-  const { history } = scene.cluster;
-  const words = scene.text.time;
+function differenceBlocks(model: PageModel): DataBlock[] {
+  const { history } = model.cluster;
+  const words = model.text.time;
   const all = history.differences();
   if (all.length === 0) return history.travelled === undefined ? [line(dim(words.noDifferences))] : [];
   const signs = { added: ['+', 'good'], changed: ['~', 'warning'], removed: ['−', 'broken'] } as const;
@@ -144,7 +154,7 @@ function differenceBlocks(scene: PageScene): DataBlock[] {
       .flatMap(({ change, fields, subject }) => [
         subtitle({ text: `${signs[change][0]} ${words.change[change]}`, style: signs[change][1] }, strong(subject)),
         ...(fields.length > 0
-          ? [definitionList(fields.map((field) => [key(field.path), changeOf(field, scene)]))]
+          ? [definitionList(fields.map((field) => [key(field.path), changeOf(field, model)]))]
           : []),
       ]),
     ...(all.length > maxDifferences ? [line(dim(words.more(all.length - maxDifferences)))] : []),

@@ -20,43 +20,43 @@ import { shownAs, type WordCommand } from '../../tutor/words.ts';
 import type { Button } from './controls.ts';
 import type { Option, Question, Verdict, Work } from './frame.ts';
 import { flagButton } from './menu.ts';
-import { capitalized, commandButton, type PageScene, wordButton } from './parts.ts';
+import { capitalized, commandButton, type PageModel, wordButton } from './parts.ts';
 import { definitions, inlineOf, richOf } from './rich.ts';
 
-export function workOf(scene: PageScene, screen: Work['screen']): Work {
-  const { lesson, state, text } = scene;
+export function workOf(model: PageModel, screen: Work['screen']): Work {
+  const { lesson, state, text } = model;
   const { explanations, nameOf } = text.glossary;
-  const terms = termsToExplain(scene).map((term) => [nameOf(term), explanations[term] ?? ''] as const);
+  const terms = termsToExplain(model).map((term) => [nameOf(term), explanations[term] ?? ''] as const);
   return {
     screen,
     id: [lesson?.id, lesson?.stepIndex, lesson?.showsMore, state.exam.page].join(),
-    text: richOf(markdownOf(scene)),
+    text: richOf(markdownOf(model)),
     terms: terms.length > 0 ? [definitions(terms)] : [],
-    ...(lesson && taskOf(lesson, scene)),
-    buttons: [...otherButtons(scene), ...mainButton(scene)],
+    ...(lesson && taskOf(lesson, model)),
+    buttons: [...otherButtons(model), ...mainButton(model)],
     isZoomed: state.isZoomed,
   };
 }
 
-function taskOf(lesson: LessonView, scene: PageScene): Pick<Work, 'goals' | 'question' | 'verdicts'> {
+function taskOf(lesson: LessonView, model: PageModel): Pick<Work, 'goals' | 'question' | 'verdicts'> {
   const { isFinished, keep, question, stepAfterRepair } = lesson;
-  const success = successOf(scene);
+  const success = successOf(model);
   return {
-    question: question && stepAfterRepair === undefined ? questionOf(lesson, question, scene) : undefined,
+    question: question && stepAfterRepair === undefined ? questionOf(lesson, question, model) : undefined,
     goals: lesson.goals.map((goal) => ({
       state: goal.state,
       sign: goalSigns[goal.state][0],
       text: inlineOf(goal.text),
-      status: statusOf(goal, scene),
+      status: statusOf(goal, model),
     })),
     verdicts: [
-      ...obstaclesOf(lesson, scene).map((reason): Verdict => ({ tone: 'wrong', text: richOf(`✗ ${reason}`) })),
+      ...obstaclesOf(lesson, model).map((reason): Verdict => ({ tone: 'wrong', text: richOf(`✗ ${reason}`) })),
       ...(success ? [{ tone: 'right', text: richOf(`**${success}**\n\n${isFinished ? keep : ''}`) } as const] : []),
     ],
   };
 }
 
-function questionOf(lesson: LessonView, question: QuestionView, scene: PageScene): Question {
+function questionOf(lesson: LessonView, question: QuestionView, model: PageModel): Question {
   const { answer, chosen, isOpen } = question;
   const options = question.options.map(({ id, text }, index): Option => {
     const how = String(index + 1);
@@ -69,39 +69,39 @@ function questionOf(lesson: LessonView, question: QuestionView, scene: PageScene
     };
   });
   return {
-    text: inlineOf(splitQuestion(lesson.text)[1] || usualQuestion(question, scene)),
+    text: inlineOf(splitQuestion(lesson.text)[1] || usualQuestion(question, model)),
     options,
-    isDue: scene.step === 'question',
+    isDue: model.step === 'question',
   };
 }
 
 /** Does what Enter does, but runs a command at once. If the tutor has asked to give a command again, it does that. */
-function mainButton(scene: PageScene): Button[] {
-  const { state, step, text } = scene;
+function mainButton(model: PageModel): Button[] {
+  const { state, step, text } = model;
   const words = pageText[state.language];
   const main = (label: string, action: Button['action']) => [{ label: capitalized(label), action, isPrimary: true }];
   const asked = (['solution', 'restart', 'next', 'examEnd'] as const).find((command) => command === state.asking);
   if (asked) return main(words.confirm[asked], { kind: 'command', command: asked });
-  const next = nextActionOf(scene);
+  const next = nextActionOf(model);
   if (next?.kind === 'wayOut') return main(`${next.label} (${shownAs(next.key)})`, { kind: 'key', name: next.key });
-  if (isCommandInPrompt(scene)) return main(words.run, { kind: 'key', name: 'enter' });
+  if (isCommandInPrompt(model)) return main(words.run, { kind: 'key', name: 'enter' });
   if (next?.kind === 'command') return main(`${words.run}: ${next.line}`, { kind: 'line', line: next.line });
   // A follower who taps “Next step” after a vote would leave the speaker.
-  if ((step === 'read' || step === 'solved') && scene.follower?.isFollowing()) return [];
+  if ((step === 'read' || step === 'solved') && model.follower?.isFollowing()) return [];
   return next?.kind === 'enter' ? main(step === 'read' ? text.prompt.step.read : next.label, { kind: 'enter' }) : [];
 }
 
-function otherButtons(scene: PageScene): Button[] {
-  const { lesson, screen, state, step, text } = scene;
+function otherButtons(model: PageModel): Button[] {
+  const { lesson, screen, state, step, text } = model;
   const words = (...commands: readonly (WordCommand | false)[]) =>
-    commands.flatMap((command) => (command ? wordButton(command, scene) : []));
+    commands.flatMap((command) => (command ? wordButton(command, model) : []));
   // A phone has no Esc.
   if (state.isSlowly) return [commandButton('endSlowly', text.keys.cancelFind)];
   if (screen === 'exam')
-    return [...words('back', 'next'), flagButton(scene), commandButton('examEnd', text.keys.examEnd)];
+    return [...words('back', 'next'), flagButton(model), commandButton('examEnd', text.keys.examEnd)];
   if (!lesson) return words('faults', 'slowly', 'undo');
   const { hasMore, isSolved, needsHelp = !isSolved, practice } = lesson;
-  if (practice) return practiceButtons(lesson, practice, scene);
+  if (practice) return practiceButtons(lesson, practice, model);
   return words(
     'back',
     needsHelp && 'hint',
@@ -110,13 +110,13 @@ function otherButtons(scene: PageScene): Button[] {
   );
 }
 
-function practiceButtons({ stepIndex }: LessonView, practice: PracticeView, scene: PageScene): Button[] {
-  const { state, step, text } = scene;
+function practiceButtons({ stepIndex }: LessonView, practice: PracticeView, model: PageModel): Button[] {
+  const { state, step, text } = model;
   if (practice.explainedBy) return [commandButton('study', text.practice.studyButton)];
   if (step !== 'task' && step !== 'question')
-    return practice.canSkip && stepIndex > 0 ? [wordButton('back', scene)] : [];
+    return practice.canSkip && stepIndex > 0 ? [wordButton('back', model)] : [];
   if (practice.series === PLACEMENT) return [commandButton('skip', text.practice.placement.dontKnow)];
   // Beside a question, a phone has no room for this button. The menu has it.
-  const solution = step === 'task' && state.asking !== 'solution' ? [wordButton('solution', scene)] : [];
-  return [wordButton('hint', scene), ...solution, wordButton('skip', scene)];
+  const solution = step === 'task' && state.asking !== 'solution' ? [wordButton('solution', model)] : [];
+  return [wordButton('hint', model), ...solution, wordButton('skip', model)];
 }

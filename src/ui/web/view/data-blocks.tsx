@@ -1,6 +1,6 @@
 /** Draws the general blocks of data. */
 import { Fragment, type ReactNode } from 'react';
-import type { Cell, DataBlock, Span, TreeItem } from '../frame/data-blocks.ts';
+import type { Cell, DataBlock, Span, TreeItem } from '../../tutor/blocks/data-blocks.ts';
 import { Control } from './controls.tsx';
 
 export function DataBlockView({ block }: { readonly block: DataBlock }) {

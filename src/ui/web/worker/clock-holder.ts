@@ -1,5 +1,5 @@
 /** In the page the cluster runs on beside its timeline, so that new marks can be watched. Its clock stops only while the past or a menu is shown. */
-import type { Session } from '../../tutor/session.ts';
+import type { Tutor } from '../../tutor/tutor.ts';
 import type { ClusterProvider } from '../../tutor/view.ts';
 
 export interface ClockHolder {
@@ -9,26 +9,26 @@ export interface ClockHolder {
   follow(): void;
 }
 
-export function createClockHolder(session: () => Session): ClockHolder {
+export function createClockHolder(tutor: () => Tutor): ClockHolder {
   /** The cluster that was running when it was stopped. */
   let held: ClusterProvider | undefined;
   let wasInPast = false;
   const hold = () => {
-    const { cluster } = session();
+    const { cluster } = tutor();
     if (cluster.clock().isPaused) return;
     held = cluster;
     cluster.setPaused(true);
   };
   const release = () => {
-    session().cluster.history.look(undefined);
+    tutor().cluster.history.look(undefined);
     held?.setPaused(false);
     held = undefined;
     wasInPast = false;
   };
   return {
-    commands: { holdClock: () => void (session().scene().overlay === 'menu' && hold()), releaseClock: release },
+    commands: { holdClock: () => void (tutor().model().overlay === 'menu' && hold()), releaseClock: release },
     follow() {
-      const { cluster } = session();
+      const { cluster } = tutor();
       const isInPast = cluster.history.lookingAtUs !== undefined;
       if (wasInPast && !(isInPast && cluster.clock().isPaused)) release();
       else if (isInPast) {

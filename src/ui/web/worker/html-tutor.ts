@@ -1,4 +1,4 @@
-/** The page's view of a session: it carries out the page's actions in their order, and answers with frames. */
+/** The page's view of the tutor: it carries out the page's actions in their order, and answers with frames. */
 
 import { readBuildOutput } from '../../../lessons/start/build-output.ts';
 import { areLazyFilesLoaded, loadLazyFiles } from '../../../platform/lazy-files.ts';
@@ -13,11 +13,11 @@ import { openFirstScreen, startClock, startTalk } from '../../tutor/main-loop.ts
 import type { TutorOptions } from '../../tutor/options.ts';
 import type { Follower } from '../../tutor/present/follow.ts';
 import { type Remote, until } from '../../tutor/remote.ts';
-import { createSession, type Session } from '../../tutor/session.ts';
-import { remoteOf } from '../../tutor/session-remote.ts';
+import { createTutor, type Tutor } from '../../tutor/tutor.ts';
+import { remoteOf } from '../../tutor/tutor-remote.ts';
 import type { Action } from '../frame/controls.ts';
 import { homeOf } from '../frame/home.ts';
-import { type PageScene, sheetPixels } from '../frame/parts.ts';
+import { type PageModel, sheetPixels } from '../frame/parts.ts';
 import { frameOf } from '../frame/screen.ts';
 import type { Start } from '../messages.ts';
 import { createActions } from './actions.ts';
@@ -44,12 +44,12 @@ export function startHtmlTutor(
   /** Until the linked lesson is open, the page shows its static first step. */
   let isStarting = true;
 
-  const look = (): PageScene => ({ ...session.scene(), theme, pixels, follower: follower() });
+  const look = (): PageModel => ({ ...tutor.model(), theme, pixels, follower: follower() });
   const loadDemo = () => {
     openingDemo ??= openDemo(files).then((opened) => {
       demo = opened;
       // A scene keeps its cluster until the next event.
-      session.send({ type: 'frame' });
+      tutor.send({ type: 'frame' });
       draw(true);
       return opened;
     });
@@ -57,44 +57,44 @@ export function startHtmlTutor(
   };
   const home = () => {
     void loadDemo();
-    const { language } = session.state;
+    const { language } = tutor.state;
     const view = demo?.view(language) ?? (readBuildOutput(files, DEMO_ASSET) as DemoViews)[language];
     const cluster = areLazyFilesLoaded() ? demo?.cluster : undefined;
     return homeOf(view, look(), language, pixels, cluster);
   };
   const paint = () => {
-    session.refresh();
-    const scene = look();
-    isStarting &&= scene.isLoading && !options.talk;
-    if (isStarting) return show({ status: scene.state.sticky });
+    tutor.refresh();
+    const model = look();
+    isStarting &&= model.isLoading && !options.talk;
+    if (isStarting) return show({ status: model.state.sticky });
     syncOutput();
     show({
-      ...frameOf(session, scene, home),
-      place: scene.isLoading ? undefined : placeOf(session, places, start.link),
+      ...frameOf(tutor, model, home),
+      place: model.isLoading ? undefined : placeOf(tutor, places, start.link),
       handled,
     });
   };
   const copy = () => {
     const text = textInSight(look());
-    const words = session.text().copy;
+    const words = tutor.text().copy;
     if (text !== '') send({ type: 'copy', text });
-    session.say(text === '' ? words.nothing : words.done);
+    tutor.say(text === '' ? words.nothing : words.done);
   };
-  const draw = createFrameGate(paint, () => session.state.isSlowly || session.cluster.clock().speed < 1);
-  const holder = createClockHolder(() => session);
-  const session: Session = createSession(options, {
+  const draw = createFrameGate(paint, () => tutor.state.isSlowly || tutor.cluster.clock().speed < 1);
+  const holder = createClockHolder(() => tutor);
+  const tutor: Tutor = createTutor(options, {
     pages: () => [0],
     hidesCluster: ({ overlay, screen }) => (screen === 'list' || screen === 'skills') && !overlay,
     onChange: () => draw(false),
     onLoaded: () => draw(true),
     welcomeCluster: () => demo?.cluster ?? noCluster,
-    commands: { ...holder.commands, copy, mouse: (word) => session.say(session.text().prompt.notHere(word)) },
+    commands: { ...holder.commands, copy, mouse: (word) => tutor.say(tutor.text().prompt.notHere(word)) },
   });
-  const syncOutput = keepOutput(session, start.link);
-  const act = createActions(session, look, loadDemo, (link) => goTo(link, session, places));
+  const syncOutput = keepOutput(tutor, start.link);
+  const act = createActions(tutor, look, loadDemo, (link) => goTo(link, tutor, places));
   const resize = (width: number) => {
     pixels = width;
-    session.set({
+    tutor.set({
       width: Math.max(44, Math.floor(sheetPixels(width) / cellPixels)),
     });
   };
@@ -113,17 +113,17 @@ export function startHtmlTutor(
     });
   };
 
-  options.platform.program.onExit((status) => status === bugStatus || session.keepAtExit());
-  session.actor.subscribe(() => draw(false));
-  session.set({ hasViewsBeside: true });
+  options.platform.program.onExit((status) => status === bugStatus || tutor.keepAtExit());
+  tutor.actor.subscribe(() => draw(false));
+  tutor.set({ hasViewsBeside: true });
   resize(start.width);
-  openFirstScreen(session);
+  openFirstScreen(tutor);
   const { view, path, practice, incident, level, area } = start.link;
-  if ((view ?? incident) !== undefined) goTo({ view, path, practice, incident, level, area }, session, places);
-  if (options.talk) void startTalk(session, options.talk);
+  if ((view ?? incident) !== undefined) goTo({ view, path, practice, incident, level, area }, tutor, places);
+  if (options.talk) void startTalk(tutor, options.talk);
   onMessage('resize', ({ width }) => resize(width));
   onMessage('action', ({ action }) => handle(action));
-  startClock(session);
+  startClock(tutor);
   draw(true);
-  return remoteOf(session);
+  return remoteOf(tutor);
 }

@@ -4,9 +4,9 @@ import { fields, text, texts } from '../../../shell/laptop/sessions/json-shape.t
 import { createMemo } from '../../tutor/memo.ts';
 import { readJson } from '../../tutor/present/board.ts';
 import { isLastMoment } from '../../tutor/saving/sandbox-files.ts';
-import type { Session } from '../../tutor/session.ts';
 import { createEditor } from '../../tutor/shell/line-editor.ts';
 import { insertLines } from '../../tutor/shell/scrollback.ts';
+import type { Tutor } from '../../tutor/tutor.ts';
 import type { Link } from '../link.ts';
 
 interface KeptOutput {
@@ -21,20 +21,20 @@ const isKeptOutput = (value: unknown): value is KeptOutput => shape(value) === u
 const maxLines = 500;
 
 /** @returns a function to call before each frame: it restores the output the first time, and then saves each change */
-export function keepOutput(session: Session, first: Link): () => void {
-  const { platform, progressPath } = session.options;
+export function keepOutput(tutor: Tutor, first: Link): () => void {
+  const { platform, progressPath } = tutor.options;
   const folder = folderOf(progressPath);
   let isRestored = false;
   const onChange = createMemo<void>();
   return () => {
-    const { lesson: open, screen, terminal } = session.scene();
+    const { lesson: open, screen, terminal } = tutor.model();
     if (!terminal || terminal.isBusy || (screen !== 'lesson' && screen !== 'sandbox')) return;
     // An exercise has no saved cluster to come back to.
     if (open?.practice) return;
     const lesson = open?.id ?? '';
     // Each saved cluster has its own output, because other tabs may show other clusters.
-    const path = joinPath(folder, 'output', open ? `lessons/${lesson}.json` : `${session.lastCluster?.name}.json`);
-    const isSameCluster = open ? session.run?.arrival === 'back' : isLastMoment(first.saved);
+    const path = joinPath(folder, 'output', open ? `lessons/${lesson}.json` : `${tutor.lastCluster?.name}.json`);
+    const isSameCluster = open ? tutor.run?.arrival === 'back' : isLastMoment(first.saved);
     if (!isRestored && isSameCluster) {
       // Earlier versions had one file for all clusters.
       const kept = readJson(platform.files, path) ?? readJson(platform.files, joinPath(folder, 'output.json'));
@@ -47,7 +47,7 @@ export function keepOutput(session: Session, first: Link): () => void {
     const { editor, lastOutput, scrollback } = terminal;
     if (lastOutput === undefined) return;
     onChange([scrollback, scrollback.revision, editor.history, path], () => {
-      if (open ? session.run?.isContinuedElsewhere?.() : session.lastCluster?.isReplaced()) return;
+      if (open ? tutor.run?.isContinuedElsewhere?.() : tutor.lastCluster?.isReplaced()) return;
       // The tutor prints its notes again by itself.
       const lines = scrollback.lines.slice(-maxLines, -1).filter((line) => typeof line === 'string');
       platform.files.save(path, JSON.stringify({ lesson, lines, history: editor.history } satisfies KeptOutput));

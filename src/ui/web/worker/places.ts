@@ -4,8 +4,8 @@ import type { OpenedLessons } from '../../../lessons/open-lessons.ts';
 import { withFilter } from '../../tutor/find.ts';
 import { ARRANGEMENTS } from '../../tutor/lessons/lesson-order.ts';
 import { PLACEMENT, practiceOf, skillOfPractice, TODAY } from '../../tutor/practice/ids.ts';
-import type { Session } from '../../tutor/session.ts';
 import { pageText } from '../../tutor/text/page.ts';
+import type { Tutor } from '../../tutor/tutor.ts';
 import type { Link } from '../link.ts';
 import { send } from './scope.ts';
 
@@ -16,10 +16,10 @@ export interface Places {
 }
 
 /** @param first  the link with which the page started. A talk keeps it, without the secret, because the audience may see the address */
-export function placeOf(session: Session, { lessonOf, sandboxLink }: Places, first: Link): Link {
-  const { lesson, screen, state } = session.scene();
+export function placeOf(tutor: Tutor, { lessonOf, sandboxLink }: Places, first: Link): Link {
+  const { lesson, screen, state } = tutor.model();
   const lang = state.language;
-  if (session.options.talk) return { ...first, key: undefined, lang };
+  if (tutor.options.talk) return { ...first, key: undefined, lang };
   if (screen === 'welcome') return { lang };
   if (screen === 'sandbox') return { ...sandboxLink(), lang };
   if (screen === 'skills') return { view: 'skills', lang };
@@ -40,37 +40,37 @@ export function seriesOf({ practice, view }: Link): string | undefined {
   return view === 'placement' ? PLACEMENT : undefined;
 }
 
-export function goTo(link: Link, session: Session, { lessonOf, sandboxLink }: Places) {
+export function goTo(link: Link, tutor: Tutor, { lessonOf, sandboxLink }: Places) {
   const { lang, lesson, moment, path, present, saved, view } = link;
-  const { screen, state } = session.scene();
-  if (screen === 'exam') return session.say(pageText[state.language].inExam);
+  const { policy, state } = tutor.model();
+  if (!policy.canNavigate) return tutor.say(pageText[state.language].inExam);
   const isMoment = (moment ?? saved) !== undefined;
   const isOtherMoment = isMoment && (moment !== sandboxLink().moment || saved !== sandboxLink().saved);
-  const isOtherLesson = lesson !== undefined && (session.options.isOnlyLesson || !lessonOf(lesson));
+  const isOtherLesson = lesson !== undefined && (tutor.options.isOnlyLesson || !lessonOf(lesson));
   if (present !== undefined || view === 'notes' || isOtherMoment || isOtherLesson) {
-    session.options.lessons.keep();
+    tutor.options.lessons.keep();
     return send({ type: 'reopen', link: { ...link, lang: lang ?? state.language } });
   }
-  if (lang === 'en' || lang === 'es') session.set({ language: lang });
-  if (lesson !== undefined) return session.begin(lesson);
-  if (link.incident !== undefined) return beginIncident(link, session);
-  session.leave();
-  if (session.options.isOnlyLesson) return;
-  if (isMoment || view === 'sandbox') session.begin(undefined);
-  else if (view === 'exam') session.exam.show();
-  else if (view === 'skills') session.give('skills');
-  else if (seriesOf(link)) session.begin(seriesOf(link));
-  else if (view !== 'lessons') session.send({ type: 'screen.open', screen: 'welcome' });
+  if (lang === 'en' || lang === 'es') tutor.set({ language: lang });
+  if (lesson !== undefined) return tutor.begin(lesson);
+  if (link.incident !== undefined) return beginIncident(link, tutor);
+  tutor.leave();
+  if (tutor.options.isOnlyLesson) return;
+  if (isMoment || view === 'sandbox') tutor.begin(undefined);
+  else if (view === 'exam') tutor.exam.show();
+  else if (view === 'skills') tutor.give('skills');
+  else if (seriesOf(link)) tutor.begin(seriesOf(link));
+  else if (view !== 'lessons') tutor.send({ type: 'screen.open', screen: 'welcome' });
   else {
     const arrangement = ARRANGEMENTS.find((each) => each === path) ?? 'start';
-    session.move({ arrangement, find: withFilter(session.state.find, 'lessons', '') });
+    tutor.move({ arrangement, find: withFilter(tutor.state.find, 'lessons', '') });
   }
 }
 
-function beginIncident({ incident, level, area }: Link, session: Session): void {
+function beginIncident({ incident, level, area }: Link, tutor: Tutor): void {
   const isNew = incident === 'new';
   const seed = isNew ? 0 : incident === 'today' ? seedOfDay(Date.now()) : incident;
   const plan = planOfId(['incident', seed, level ?? 1, ...(area ? [area] : [])].join('-'));
-  if (plan === undefined) session.say(pageText[session.state.language].badIncident);
-  else session.begin(isNew ? session.options.lessons.nextIncident?.(level ? plan.level : undefined) : incidentId(plan));
+  if (plan === undefined) tutor.say(pageText[tutor.state.language].badIncident);
+  else tutor.begin(isNew ? tutor.options.lessons.nextIncident?.(level ? plan.level : undefined) : incidentId(plan));
 }

@@ -4,15 +4,15 @@ import { nextTurn } from '../../../../src/platform/next-turn.ts';
 import { openTutor } from '../open-tutor.ts';
 
 test('a key is one event, its result another, and the lesson is built only if it has changed', async () => {
-  const { bug, close, press, session, settled } = await openTutor(1, 'en', { lessonId: 'service-selector' });
+  const { bug, close, press, tutor, settled } = await openTutor(1, 'en', { lessonId: 'service-selector' });
   await settled();
   // A running clock would change the lesson between two keys.
   close();
-  const { actor, run } = session;
+  const { actor, run } = tutor;
   if (!run) throw new Error('the lesson is not open');
   const [send, view] = [vi.spyOn(actor, 'send'), vi.spyOn(run, 'view')];
   const costOf = async (...keys: readonly string[]) => {
-    const before = session.state.lesson;
+    const before = tutor.state.lesson;
     send.mockClear();
     view.mockClear();
     press(...keys);
@@ -21,7 +21,7 @@ test('a key is one event, its result another, and the lesson is built only if it
     return `${send.mock.calls.map(([{ type }]) => type).join(' ')}; views: ${views.size}`;
   };
   const enterAfterCommands = () => {
-    for (const line of session.state.lesson?.commands ?? []) session.send({ type: 'command.run', line });
+    for (const line of tutor.state.lesson?.commands ?? []) tutor.send({ type: 'command.run', line });
     return costOf('enter');
   };
   await costOf('home');

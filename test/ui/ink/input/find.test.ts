@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { nodeFiles } from '../../../../src/host/nodejs/files.ts';
 import { openLessons } from '../../../../src/lessons/open-lessons.ts';
-import { filterLessons } from '../../../../src/ui/tutor/filtered-scene.ts';
+import { filterLessons } from '../../../../src/ui/tutor/filtered-model.ts';
 import { holds, rank } from '../../../../src/ui/tutor/matching.ts';
 import { type Language, textFor } from '../../../../src/ui/tutor/text/language.ts';
 import type { LessonSummary } from '../../../../src/ui/tutor/view.ts';
@@ -10,9 +10,9 @@ import { fakeLesson } from '../fake-cluster.ts';
 import { openFake, openStep } from '../open-fake.ts';
 
 function open(language: Language = 'en') {
-  const tutor = openFake({ language });
-  tutor.resize(120, 40);
-  return tutor;
+  const app = openFake({ language });
+  app.resize(120, 40);
+  return app;
 }
 const esc = '\x1b';
 

@@ -1,14 +1,14 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { type ActionId, type KeyContext, keymap } from '../../../../src/ui/ink/input/keymap.ts';
 import { footerRow } from '../../../../src/ui/ink/parts/footer.ts';
+import { type ActionId, type KeyContext, keymap } from '../../../../src/ui/tutor/input/keymap.ts';
 import { cells, withoutColours } from '../../../../src/ui/tutor/line.ts';
 import { OVERLAYS } from '../../../../src/ui/tutor/state.ts';
 import type { Text } from '../../../../src/ui/tutor/text/en.ts';
 import { decideLanguage, textFor } from '../../../../src/ui/tutor/text/language.ts';
 import { words } from '../../../../src/ui/tutor/words.ts';
-import { fakeScene } from '../fake-cluster.ts';
+import { fakeModel } from '../fake-cluster.ts';
 import { keysPage } from './keys-page.ts';
 
 const places = [...new Set(keymap.flatMap((binding) => binding.places))];
@@ -102,7 +102,7 @@ test('the footer fits the width, and shows the help key wherever nothing is type
   ];
   for (const language of ['en', 'es'] as const)
     for (const view of views) {
-      const footer = (width: number) => withoutColours(footerRow(fakeScene({ language, width }, view)).text);
+      const footer = (width: number) => withoutColours(footerRow(fakeModel({ language, width }, view)).text);
       for (const width of [40, 60, 80, 120]) {
         expect(cells(footer(width))).toBeLessThanOrEqual(width);
         expect(footer(width)).toMatch(/ \? (help|ayuda) $/);

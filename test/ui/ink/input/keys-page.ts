@@ -1,8 +1,10 @@
 /** Writes the text of docs/KEYS.md and docs/KEYS.es.md from the tutor's words and the keymap. */
-import { type KeyContext, keymap } from '../../../../src/ui/ink/input/keymap.ts';
+
+import { type KeyContext, keymap } from '../../../../src/ui/tutor/input/keymap.ts';
 import type { Screen } from '../../../../src/ui/tutor/machine.ts';
+import { POLICIES } from '../../../../src/ui/tutor/policy.ts';
 import { type Language, textFor } from '../../../../src/ui/tutor/text/language.ts';
-import { type Word, type WordCommand, words } from '../../../../src/ui/tutor/words.ts';
+import { type Word, type WordCommand, words, wordsOf } from '../../../../src/ui/tutor/words.ts';
 
 type Place = KeyContext | Screen;
 
@@ -114,6 +116,7 @@ junto al archivo de progreso.`,
   placeName: (place) => spanishPlaces[place],
 };
 
+const WITH_PROMPT = ['lesson', 'sandbox', 'talk', 'exam'] as const;
 const AT_PROMPT: readonly KeyContext[] = ['prompt', 'anywhere'];
 const IN_TALK: readonly KeyContext[] = ['presented', 'talkParts', 'improvising'];
 const IN_EXAM: readonly KeyContext[] = ['examStart', 'exam', 'examResult'];
@@ -122,10 +125,12 @@ export function keysPage(language: Language): string {
   const text = textFor(language);
   const page = { en, es }[language];
   const { key, word, effect, where } = page.head;
-  const wordRows = words.map(({ command, takes, screens, ...names }: Word & { command: WordCommand }) => [
+  const wordRows = words.map(({ command, takes, ...names }: Word & { command: WordCommand }) => [
     `\`${names[language]}${takes ? ` ${text.help.takes[takes]}` : ''}\``,
     text.wordsAbout[command],
-    screens.map(page.placeName).join(', '),
+    WITH_PROMPT.filter((mode) => wordsOf(POLICIES[mode]).some((word) => word.command === command))
+      .map(page.placeName)
+      .join(', '),
   ]);
   const keyTable = (isListed: (place: KeyContext) => boolean) => {
     // The keymap repeats a key whose rank in the footer differs by screen. The page has one row for it.

@@ -46,30 +46,30 @@ const options: Partial<TutorOptions> = {
   lessons: { ...fakeLessonProvider(), list: () => lessons },
 };
 
-const views: Record<string, (tutor: OpenTutor) => unknown> = {
-  'the output': (tutor) => tutor.run('sls'),
-  'the trace': (tutor) => tutor.run('strace'),
-  'the X-ray': (tutor) => tutor.run('sxray etcd'),
-  'a menu': (tutor) => tutor.run('sfaults'),
-  'the causes': (tutor) => tutor.type('mw'),
-  'the search': (tutor) => tutor.type(':item'),
-  'a list of lessons': ({ session }) => {
-    session.give('list');
-    session.move({ arrangement: 'tracks' });
+const views: Record<string, (app: OpenTutor) => unknown> = {
+  'the output': (app) => app.run('sls'),
+  'the trace': (app) => app.run('strace'),
+  'the X-ray': (app) => app.run('sxray etcd'),
+  'a menu': (app) => app.run('sfaults'),
+  'the causes': (app) => app.type('mw'),
+  'the search': (app) => app.type(':item'),
+  'a list of lessons': ({ tutor }) => {
+    tutor.give('list');
+    tutor.move({ arrangement: 'tracks' });
   },
-  'the editor': ({ session }) => {
-    session.begin(undefined);
-    session.send({ type: 'document.change', document: openDocument(names.join('\n'), 'notes') });
-    session.send({ type: 'overlay.open', overlay: 'editor' });
+  'the editor': ({ tutor }) => {
+    tutor.begin(undefined);
+    tutor.send({ type: 'document.change', document: openDocument(names.join('\n'), 'notes') });
+    tutor.send({ type: 'overlay.open', overlay: 'editor' });
   },
 };
 
 /** @returns all that the screen showed while pressing the key until nothing moves */
-function pageThrough(tutor: OpenTutor, key: string): string {
-  const screens = [tutor.screen()];
+function pageThrough(app: OpenTutor, key: string): string {
+  const screens = [app.screen()];
   while (screens.at(-1) !== screens.at(-2)) {
-    tutor.press(key);
-    screens.push(tutor.screen());
+    app.press(key);
+    screens.push(app.screen());
   }
   return screens.join('\n');
 }
@@ -79,34 +79,34 @@ describe.each([
   [80, 40],
 ])('at %i×%i', (width, height) => {
   test.each(Object.entries(views))('paging shows every row of %s, in both directions', async (_name, open) => {
-    const tutor = openFake(options);
-    tutor.resize(width, height);
-    await open(tutor);
-    tutor.press(...names.map(() => 'pageup'));
+    const app = openFake(options);
+    app.resize(width, height);
+    await open(app);
+    app.press(...names.map(() => 'pageup'));
     for (const key of ['pagedown', 'pageup']) {
-      const seen = pageThrough(tutor, key);
+      const seen = pageThrough(app, key);
       expect([key, names.filter((name) => !seen.includes(name))]).toEqual([key, []]);
     }
   });
 
   test('paging shows every term of the glossary', () => {
-    const tutor = openFake();
-    tutor.resize(width, height);
-    tutor.type('W');
-    const seen = pageThrough(tutor, 'pagedown');
-    expect(
-      Object.keys(tutor.session.text().glossary.explanations).filter((term) => !seen.includes(`│ ${term} `)),
-    ).toEqual([]);
+    const app = openFake();
+    app.resize(width, height);
+    app.type('W');
+    const seen = pageThrough(app, 'pagedown');
+    expect(Object.keys(app.tutor.text().glossary.explanations).filter((term) => !seen.includes(`│ ${term} `))).toEqual(
+      [],
+    );
   });
 });
 
 test('↑ in the trace goes back by one row, and PageUp by a page', async () => {
   const rows = names.map((what, atUs) => ({ atUs, from: 'a', to: 'b', what, kind: 'call' as const }));
-  const tutor = openFake({ openCluster: () => ({ ...crowdedCluster(), trace: (count) => rows.slice(-count) }) });
-  await tutor.run('strace');
+  const app = openFake({ openCluster: () => ({ ...crowdedCluster(), trace: (count) => rows.slice(-count) }) });
+  await app.run('strace');
   const topAfter = (...keys: string[]) => {
-    tutor.press(...keys);
-    return /item\d+/.exec(tutor.screen())?.[0];
+    app.press(...keys);
+    return /item\d+/.exec(app.screen())?.[0];
   };
   expect([topAfter(), topAfter('up'), topAfter('pageup'), topAfter('end')]).toEqual([
     'item50',

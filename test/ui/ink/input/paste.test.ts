@@ -8,19 +8,19 @@ afterEach(() => vi.useRealTimers());
 
 const pod = 'metadata:\n  name: p\n\nspec:\n  containers:\n  - name: a\n    args: ["\tx"]\n';
 const marked = (text: string) => `\x1b[200~${text}\x1b[201~`;
-const edited = ({ session }: OpenStep) => session.state.document?.text;
+const edited = ({ tutor }: OpenStep) => tutor.state.document?.text;
 
 async function openEditor(): Promise<OpenStep> {
-  const tutor = await openStep(fakeLesson);
-  tutor.session.send({ type: 'document.change', document: openDocument('', '/p.yaml') });
-  tutor.session.send({ type: 'overlay.open', overlay: 'editor' });
-  return tutor;
+  const app = await openStep(fakeLesson);
+  app.tutor.send({ type: 'document.change', document: openDocument('', '/p.yaml') });
+  app.tutor.send({ type: 'overlay.open', overlay: 'editor' });
+  return app;
 }
 
-async function send(tutor: OpenStep, reads: readonly string[], pauseMs: number): Promise<void> {
+async function send(app: OpenStep, reads: readonly string[], pauseMs: number): Promise<void> {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
   for (const read of reads) {
-    tutor.read(read);
+    app.read(read);
     await vi.advanceTimersByTimeAsync(pauseMs);
   }
   await vi.advanceTimersByTimeAsync(200);
@@ -34,9 +34,9 @@ test.each<[string, (text: string) => string[], number]>([
   ['a character in each read', (text) => [...text], 1],
 ])('the editor takes a paste without markers %s', async (_name, split, pauseMs) => {
   for (const newline of ['\r', '\n', '\r\n']) {
-    const tutor = await openEditor();
-    await send(tutor, split(pod.replaceAll('\n', newline)), pauseMs);
-    expect([newline, edited(tutor)]).toEqual([newline, pod]);
+    const app = await openEditor();
+    await send(app, split(pod.replaceAll('\n', newline)), pauseMs);
+    expect([newline, edited(app)]).toEqual([newline, pod]);
   }
 });
 
@@ -45,15 +45,15 @@ test.each([
   ['with two keys in one read', ['spec', ':\r', 'a', ':\r', '\t', 'b'], 60],
   ['a line at a time', ['spec:\r', 'a:\r', '\tb'], 300],
 ])('the editor keeps the indentation that is typed %s', async (_name, reads, pauseMs) => {
-  const tutor = await openEditor();
-  await send(tutor, reads, pauseMs);
-  expect(edited(tutor)).toBe('spec:\na:\n  b');
+  const app = await openEditor();
+  await send(app, reads, pauseMs);
+  expect(edited(app)).toBe('spec:\na:\n  b');
 });
 
 test('keys right after a paste act after it, and a search is not pasted', async () => {
-  const tutor = await openEditor();
-  await send(tutor, ['a:\rb:\r\x17b\rx'], 0);
-  expect(edited(tutor)).toBe('a:\nxb:\n');
+  const app = await openEditor();
+  await send(app, ['a:\rb:\r\x17b\rx'], 0);
+  expect(edited(app)).toBe('a:\nxb:\n');
 });
 
 test.each([
@@ -72,24 +72,24 @@ test.each([
 });
 
 test('the editor has its own advice for a paste that is too long', async () => {
-  const tutor = await openEditor();
-  tutor.type(marked('x'.repeat(3_000_000)));
-  expect([edited(tutor), tutor.screen()]).toEqual(['', expect.stringContaining('Paste it in parts.')]);
+  const app = await openEditor();
+  app.type(marked('x'.repeat(3_000_000)));
+  expect([edited(app), app.screen()]).toEqual(['', expect.stringContaining('Paste it in parts.')]);
 });
 
 test('at the prompt the lines run in order with their tabs, and an empty one does not move the lesson on', async () => {
-  const tutor = await openStep({ ...fakeLesson, kind: 'read', goals: [], commands: [] });
-  await send(tutor, ['a\tb\r', '\r\tc\rd'], 10);
-  await tutor.settled();
-  expect(tutor.session.shell?.terminal.editor).toMatchObject({ history: ['a\tb', '\n\tc'], line: 'd' });
-  expect(tutor.calls).toEqual([]);
+  const app = await openStep({ ...fakeLesson, kind: 'read', goals: [], commands: [] });
+  await send(app, ['a\tb\r', '\r\tc\rd'], 10);
+  await app.settled();
+  expect(app.tutor.shell?.terminal.editor).toMatchObject({ history: ['a\tb', '\n\tc'], line: 'd' });
+  expect(app.calls).toEqual([]);
 });
 
 test('a line and Enter in one read run, and so do several words of the tutor', async () => {
-  const tutor = await openStep(fakeQuestion);
-  await send(tutor, ['ls\r'], 0);
-  await tutor.sees('you said ls');
-  await send(tutor, ['2\rmap\rq'], 0);
-  expect([tutor.calls, tutor.session.scene().overlay]).toEqual([['answer selector'], undefined]);
-  expect(tutor.session.shell?.terminal.editor.line).toBe('');
+  const app = await openStep(fakeQuestion);
+  await send(app, ['ls\r'], 0);
+  await app.sees('you said ls');
+  await send(app, ['2\rmap\rq'], 0);
+  expect([app.calls, app.tutor.model().overlay]).toEqual([['answer selector'], undefined]);
+  expect(app.tutor.shell?.terminal.editor.line).toBe('');
 });

@@ -15,16 +15,16 @@ function opening(lessonId = 'next') {
     await begun;
     return lessons.start(id);
   };
-  const tutor = openFake({ lessons: { ...lessons, start }, lessonId });
+  const app = openFake({ lessons: { ...lessons, start }, lessonId });
   return {
-    ...tutor,
+    ...app,
     finish() {
       finish();
-      return tutor.settled();
+      return app.settled();
     },
-    line: () => tutor.session.shell?.terminal.editor.line,
+    line: () => app.tutor.shell?.terminal.editor.line,
     place() {
-      const { overlay, screen, state, window } = tutor.session.scene();
+      const { overlay, screen, state, window } = app.tutor.model();
       return { screen, above: overlay ?? window ?? state.find.asking, language: state.language };
     },
   };
@@ -33,21 +33,21 @@ function opening(lessonId = 'next') {
 test.each(['kubectl logs web', 'ls', 'cat quota.yaml', 'o'])(
   '%j reaches the shell and changes nothing before',
   async (line) => {
-    const tutor = opening();
-    const before = tutor.place();
-    tutor.type(line);
-    expect(tutor.place()).toEqual(before);
-    await tutor.finish();
-    expect(tutor.place()).toEqual({ screen: 'lesson', language: 'en', above: undefined });
-    expect(tutor.line()).toBe(line);
+    const app = opening();
+    const before = app.place();
+    app.type(line);
+    expect(app.place()).toEqual(before);
+    await app.finish();
+    expect(app.place()).toEqual({ screen: 'lesson', language: 'en', above: undefined });
+    expect(app.line()).toBe(line);
   },
 );
 
 test('keys that edit the text wait with it; alone, they are ignored', async () => {
-  const tutor = opening();
-  tutor.type('\r\x1b[B ');
-  await tutor.finish();
-  expect([tutor.place().screen, tutor.line()]).toEqual(['lesson', '']);
+  const app = opening();
+  app.type('\r\x1b[B ');
+  await app.finish();
+  expect([app.place().screen, app.line()]).toEqual(['lesson', '']);
 
   const other = opening();
   other.type('lsx\x7f');
@@ -56,14 +56,14 @@ test('keys that edit the text wait with it; alone, they are ignored', async () =
 });
 
 test.each([['qq'], ['\x03\x03'], ['\x11'], ['ls\x03\x03'], ['ls', '\x1b', 'q', 'q']])('%j still quits', (...keys) => {
-  const tutor = opening();
-  for (const key of keys) tutor.type(key);
-  expect(tutor.quits()).toBe(1);
+  const app = opening();
+  for (const key of keys) app.type(key);
+  expect(app.quits()).toBe(1);
 });
 
 test('text for a lesson that cannot be opened does nothing on the first screen', async () => {
-  const tutor = opening('no-such-lesson');
-  tutor.type('lo');
-  await tutor.finish();
-  expect(tutor.place()).toEqual({ screen: 'welcome', language: 'en', above: undefined });
+  const app = opening('no-such-lesson');
+  app.type('lo');
+  await app.finish();
+  expect(app.place()).toEqual({ screen: 'welcome', language: 'en', above: undefined });
 });

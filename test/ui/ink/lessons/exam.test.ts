@@ -24,11 +24,11 @@ function examOf(tasks: number) {
 }
 
 async function open(language: Language, opening: TutorOpening) {
-  const tutor = await openTutor(1, language, opening);
-  onTestFinished(tutor.close);
+  const app = await openTutor(1, language, opening);
+  onTestFinished(app.close);
   const reader = createKeyReader();
-  const screen = () => withoutColours(tutor.frame().join('\n'));
-  const type = (bytes: string) => tutor.input([...reader.push(bytes), ...reader.flush()]);
+  const screen = () => withoutColours(app.frame().join('\n'));
+  const type = (bytes: string) => app.input([...reader.push(bytes), ...reader.flush()]);
   const sees = (words: string) =>
     vi.waitFor(() => expect(screen()).toContain(words), { timeout: 100_000, interval: 200 });
   /** Checks that the frame fills a terminal of each size and shows these words. */
@@ -39,19 +39,19 @@ async function open(language: Language, opening: TutorOpening) {
       [120, 40],
       [80, 24],
     ] as const) {
-      tutor.resize(width, height);
-      expect(tutor.frame()).toHaveLength(height);
+      app.resize(width, height);
+      expect(app.frame()).toHaveLength(height);
       // The last column may be a margin.
-      expect([width - 1, width]).toContain(Math.max(...tutor.frame().map(cells)));
+      expect([width - 1, width]).toContain(Math.max(...app.frame().map(cells)));
       expect(screen()).toContain(words);
     }
   };
-  return { tutor, screen, type, sees, fitsEverywhere };
+  return { app, screen, type, sees, fitsEverywhere };
 }
 
 test('an exam tells nothing before its end, then gives the score, the solutions and the lessons', async () => {
   const { exam, task } = examOf(3);
-  const { fitsEverywhere, screen, sees, tutor, type } = await open('en', { exam });
+  const { fitsEverywhere, screen, sees, app, type } = await open('en', { exam });
   await fitsEverywhere('This is not the real exam');
   type('\r');
   await sees('Cluster 1 · context kubernetes-admin@kubernetes');
@@ -61,7 +61,7 @@ test('an exam tells nothing before its end, then gives the score, the solutions 
   await fitsEverywhere('Weight 40 %');
   type('why\r');
   await sees('not available in an exam');
-  await expectNoRemarks(tutor);
+  await expectNoRemarks(app);
   type(`${task.solutions[0]!.replaceAll('\n', '\r')}echo fixed $?\r`);
   await sees('fixed 0');
   expect(screen()).not.toMatch(new RegExp(`${task.texts.en.title}|Solved|✓`));
@@ -69,7 +69,7 @@ test('an exam tells nothing before its end, then gives the score, the solutions 
   type(F7 + F6);
   await sees('Task 2 of 3');
   expect(screen()).not.toContain('fixed 0');
-  await tutor.run('exam');
+  await app.run('exam');
   expect(screen()).toMatch(/1 +flagged.*\n.*▸ +2 +begun.*\n.*3 +not begun/);
   type('back\r');
   await sees('Task 1 of 3 · flagged');
@@ -92,91 +92,91 @@ test('an exam tells nothing before its end, then gives the score, the solutions 
   await sees('100 % · Task 1');
   type('qq');
   await sees('For you now');
-  expect(tutor.bug()).toBeUndefined();
+  expect(app.bug()).toBeUndefined();
 }, 600_000);
 
 test('an exam opens from the first screen, and ends when its time is up', async () => {
-  const { sees, tutor, type } = await open('es', {});
+  const { sees, app, type } = await open('es', {});
   type('EC--');
   await sees('Práctica para CKAD: 14 tareas, 105 min');
   type('\r');
   await sees('Tarea 1 de 14');
   type('\x11');
   await sees('El examen no se guarda');
-  expect(tutor.quits()).toBe(0);
+  expect(app.quits()).toBe(0);
   const now = Date.now.bind(Date);
   const clock = vi.spyOn(Date, 'now').mockImplementation(() => now() + 105 * 60_000);
   onTestFinished(() => clock.mockRestore());
   await sees('Se acabó el tiempo.');
   await sees('Por dominio:');
-  expect(tutor.bug()).toBeUndefined();
+  expect(app.bug()).toBeUndefined();
 }, 600_000);
 
 test('no word and no key gives an aid', async () => {
   const { exam } = examOf(2);
-  const { screen, sees, tutor } = await open('en', { exam });
-  tutor.press('enter');
+  const { screen, sees, app } = await open('en', { exam });
+  app.press('enter');
   await sees('Cluster 1 · context');
   const expectNoAid = () => {
-    const { lesson, overlay, screen: name, state, window } = tutor.session.scene();
+    const { lesson, overlay, screen: name, state, window } = app.tutor.model();
     expect([name, lesson, overlay, window, state.find.asking]).toEqual(['exam', ...Array(4).fill(undefined)]);
     expect(screen()).not.toMatch(/Hint|One solution|set selector/);
   };
   const allowed = ['next', 'back', 'copy', 'filter', 'zoom', 'mouse', 'language', 'help', 'quit'];
   for (const name of words.filter(({ en }) => !allowed.includes(en)).flatMap(({ en, es }) => [en, es])) {
-    await tutor.run('clear');
-    await tutor.run(`true; ${name}`);
-    await tutor.run(name);
+    await app.run('clear');
+    await app.run(`true; ${name}`);
+    await app.run(name);
     expect(screen().split(`${name} does not work here`)).toHaveLength(3);
     expectNoAid();
   }
-  for (const line of ['1', 'xray service/web', 'trace web', 'word service']) await tutor.run(line);
+  for (const line of ['1', 'xray service/web', 'trace web', 'word service']) await app.run(line);
   for (const line of ['$(echo why)', 'ssh cp-1 explain pod a', 'rewind 1m']) {
-    await tutor.run('clear');
-    await tutor.run(line);
+    await app.run('clear');
+    await app.run(line);
     expect(screen()).toContain('is not available in an exam');
   }
-  await tutor.run('cat <<EOF | tr a-z A-Z\nwhy not\nEOF');
+  await app.run('cat <<EOF | tr a-z A-Z\nwhy not\nEOF');
   expect(screen()).toContain('WHY NOT');
-  tutor.press('f3', 'f5', 'f8', 'f10', 'enter');
+  app.press('f3', 'f5', 'f8', 'f10', 'enter');
   expectNoAid();
-  tutor.press('f1', 'f3', ':', 'W', 'm', 'q');
+  app.press('f1', 'f3', ':', 'W', 'm', 'q');
   expectNoAid();
-  expect(tutor.session.exam.run?.clusterOf(0)?.clock().isPaused).toBe(false);
-  await tutor.run('siguiente');
+  expect(app.tutor.exam.run?.clusterOf(0)?.clock().isPaused).toBe(false);
+  await app.run('siguiente');
   await sees('Task 2 of 2');
-  await tutor.run('next');
+  await app.run('next');
   await sees('Task 1 of 2');
 });
 
 test('the task and the clock stay in view in the editor, and what is not saved when the time is up does not count', async () => {
   const { exam, task } = examOf(1);
-  const [, service, app] = /service (\w+) app=(\w+)/.exec(task.solutions[0]!) ?? [];
-  const { screen, sees, tutor, type } = await open('en', { exam });
-  tutor.press('enter');
+  const [, service, label] = /service (\w+) app=(\w+)/.exec(task.solutions[0]!) ?? [];
+  const { screen, sees, app, type } = await open('en', { exam });
+  app.press('enter');
   await sees('Cluster 1 · context');
   type(`kubectl -n ${task.namespace} edit service ${service}\r`);
   await sees('Ctrl-S save');
   expect(screen()).toMatch(/\d left[\s\S]*Weight 100 %[\s\S]*The request must succeed[\s\S]*apiVersion/);
-  type(`\x17selector:\r\x1b[B\x1b[F${'\x7f'.repeat(service!.length)}${app}`);
-  await sees(`app: ${app}`);
+  type(`\x17selector:\r\x1b[B\x1b[F${'\x7f'.repeat(service!.length)}${label}`);
+  await sees(`app: ${label}`);
   const now = Date.now.bind(Date);
   const clock = vi.spyOn(Date, 'now').mockImplementation(() => now() + 60 * 60_000);
   onTestFinished(() => clock.mockRestore());
   await sees('Time is up.');
   await sees(' 0 %. The real exam');
-  expect(tutor.bug()).toBeUndefined();
+  expect(app.bug()).toBeUndefined();
 });
 
 test('the line of results always shows the open one', async () => {
-  const { screen, sees, tutor } = await open('en', { exam: { certificate: 'CKA', tasks: 20, seed: 1 } });
-  tutor.resize(40, 16);
-  tutor.press('enter');
+  const { screen, sees, app } = await open('en', { exam: { certificate: 'CKA', tasks: 20, seed: 1 } });
+  app.resize(40, 16);
+  app.press('enter');
   await sees('Task 1 of 20');
-  tutor.press('f9', 'f9');
+  app.press('f9', 'f9');
   await sees('▸Result 1✗');
   for (let task = 1; task <= 20; task++) {
-    tutor.press('right');
+    app.press('right');
     expect(screen()).toContain(`▸${task}✗`);
   }
 });
@@ -192,15 +192,15 @@ test('only whole commands are taken for those of the exam', () => {
 });
 
 test('exit leaves a nested shell, and asks before it ends the exam; so does Ctrl-D', async () => {
-  const { sees, tutor } = await open('en', { exam: examOf(2).exam });
-  tutor.press('enter');
+  const { sees, app } = await open('en', { exam: examOf(2).exam });
+  app.press('enter');
   await sees('Cluster 1 · context');
-  for (const line of ['export A=kept', 'next', 'bash', 'echo "<$A>"']) await tutor.run(line);
+  for (const line of ['export A=kept', 'next', 'bash', 'echo "<$A>"']) await app.run(line);
   await sees('<kept>');
-  tutor.press('ctrl+d');
-  await tutor.run('exit');
+  app.press('ctrl+d');
+  await app.run('exit');
   await sees('exit again ends the exam');
-  expect(tutor.session.scene().screen).toBe('exam');
-  tutor.press('ctrl+d');
+  expect(app.tutor.model().screen).toBe('exam');
+  app.press('ctrl+d');
   await sees('By domain:');
 }, 600_000);

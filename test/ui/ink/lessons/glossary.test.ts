@@ -11,17 +11,17 @@ test('terms are found as whole words, also in the plural', () => {
 });
 
 test('the words of the open page come first', async () => {
-  const tutor = await openStep({ ...fakeLesson, text: 'The Service has no endpoints.' });
-  await tutor.run('word');
-  expect(tutor.screen()).toMatch(/│ On this page +│\n│ Service /);
+  const app = await openStep({ ...fakeLesson, text: 'The Service has no endpoints.' });
+  await app.run('word');
+  expect(app.screen()).toMatch(/│ On this page +│\n│ Service /);
 });
 
 test('the glossary can be searched in both languages', () => {
-  const tutor = openFake({ language: 'es' });
-  tutor.type('W/node');
-  expect(tutor.screen()).toMatch(/│ nodo /);
-  tutor.type('zzz');
-  expect(tutor.screen()).toContain(tutor.session.text().find.none);
+  const app = openFake({ language: 'es' });
+  app.type('W/node');
+  expect(app.screen()).toMatch(/│ nodo /);
+  app.type('zzz');
+  expect(app.screen()).toContain(app.tutor.text().find.none);
 });
 
 test('leaving a filtered glossary returns to the screen below, and opens no lesson', async () => {
@@ -29,24 +29,24 @@ test('leaving a filtered glossary returns to the screen below, and opens no less
     ['W', 'welcome'],
     ['jW', 'list'],
   ]) {
-    const tutor = openFake();
-    tutor.type(`${keys}/taint`);
-    expect(tutor.screen()).toContain('/ Glossary: taint');
-    tutor.type('\r');
-    expect(tutor.screen()).toContain('keeps pods away');
-    tutor.type('q');
-    await tutor.settled();
-    expect(tutor.session.scene()).toMatchObject({ screen, window: undefined, lesson: undefined });
+    const app = openFake();
+    app.type(`${keys}/taint`);
+    expect(app.screen()).toContain('/ Glossary: taint');
+    app.type('\r');
+    expect(app.screen()).toContain('keeps pods away');
+    app.type('q');
+    await app.settled();
+    expect(app.tutor.model()).toMatchObject({ screen, window: undefined, lesson: undefined });
   }
 });
 
 test('a step explains its new words below the text, or names them if there is no room', async () => {
   const step = { ...fakeLesson, text: 'Un nodo.', newTerms: ['node'] };
-  const tutor = await openStep(step, { language: 'es' });
-  expect(tutor.screen()).toMatch(/Un nodo\.\s+nodo: /);
-  tutor.resize(60, 14);
-  expect(tutor.screen()).toMatch(/Un nodo\.[\s\S]*palabra nodo/);
-  expect(tutor.session.state.reading.pages).toHaveLength(1);
+  const app = await openStep(step, { language: 'es' });
+  expect(app.screen()).toMatch(/Un nodo\.\s+nodo: /);
+  app.resize(60, 14);
+  expect(app.screen()).toMatch(/Un nodo\.[\s\S]*palabra nodo/);
+  expect(app.tutor.state.reading.pages).toHaveLength(1);
 });
 
 test('a request is a term only where the text is about resources', () => {

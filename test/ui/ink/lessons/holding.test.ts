@@ -16,28 +16,28 @@ const speed = 5;
 const keysPressed = 20;
 
 const lessons = (await openLessons(nodeFiles, [])).lessons();
-const tutor = await openTutor(speed);
-afterAll(tutor.close);
-tutor.resize(200, 60);
+const app = await openTutor(speed);
+afterAll(app.close);
+app.resize(200, 60);
 
 const pause = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
-const step = () => tutor.session.state.lesson?.stepIndex ?? 0;
+const step = () => app.tutor.state.lesson?.stepIndex ?? 0;
 
 for (const id of played) {
   const lesson = lessons.find((each) => each.id === id)!;
   test(`${lesson.id}: is solved, whatever keys are pressed while the goal has to hold`, async () => {
-    tutor.session.begin(lesson.id);
-    await tutor.settled();
+    app.tutor.begin(lesson.id);
+    await app.settled();
     const task = lesson.steps.findIndex(({ goals }) => goals.length > 0);
-    while (step() < task) tutor.press('f6');
-    for (const line of lesson.solutions[0] ?? []) await tutor.run(line);
+    while (step() < task) app.press('f6');
+    for (const line of lesson.solutions[0] ?? []) await app.run(line);
     const wander = createWanderer(seed);
-    for (let press = 0; press < keysPressed && !tutor.session.state.lesson?.isFinished; press++) {
-      for (const key of wander()) tutor.type(bytesOf(key));
+    for (let press = 0; press < keysPressed && !app.tutor.state.lesson?.isFinished; press++) {
+      for (const key of wander()) app.type(bytesOf(key));
       await pause(50);
     }
-    while (step() < lesson.steps.length - 1) tutor.press('f6');
-    await tutor.sees('✓ Lesson complete');
-    expect(tutor.bug()).toBeUndefined();
+    while (step() < lesson.steps.length - 1) app.press('f6');
+    await app.sees('✓ Lesson complete');
+    expect(app.bug()).toBeUndefined();
   }, 400_000);
 }

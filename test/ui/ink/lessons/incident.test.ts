@@ -20,12 +20,12 @@ async function openWith(cause: string, home: string, language: 'en' | 'es' = 'en
     causes: all.causes.filter(({ id }) => id === cause),
   };
   const asset = (name: string) => (name === CATALOGUE_ASSET ? JSON.stringify(catalogue) : assets[name]);
-  const tutor = await openTutor(20, language, {}, { XDG_STATE_HOME: home }, { asset, lessonSources: undefined });
-  onTestFinished(tutor.close);
-  tutor.resize(100, 40);
-  tutor.press('i');
-  await tutor.settled();
-  return tutor;
+  const app = await openTutor(20, language, {}, { XDG_STATE_HOME: home }, { asset, lessonSources: undefined });
+  onTestFinished(app.close);
+  app.resize(100, 40);
+  app.press('i');
+  await app.settled();
+  return app;
 }
 
 const newHome = () => mkdtempSync(join(tmpdir(), 'k8sd-incident-'));
@@ -40,23 +40,23 @@ test('an incident continues after quitting, whatever the catalogue has become, a
   await first.sees('rewind is off in an incident');
   await first.run('kubectl delete pod ledger-0');
   await first.run('kubectl get ingress -o yaml');
-  first.session.options.lessons.keep();
+  first.tutor.options.lessons.keep();
   first.close();
 
   const second = await openWith('cordoned', home);
-  expect(second.session.run).toMatchObject({ id: first.session.run?.id, arrival: 'back' });
+  expect(second.tutor.run).toMatchObject({ id: first.tutor.run?.id, arrival: 'back' });
   await second.run('kubectl get ingress tickets -o yaml | sed s/Exact/Prefix/ | kubectl replace -f -');
-  await expect.poll(() => second.session.state.lesson?.result, { timeout: 120_000 }).toBeDefined();
-  while (!second.session.state.lesson?.isFinished) second.session.give('nextStep');
+  await expect.poll(() => second.tutor.state.lesson?.result, { timeout: 120_000 }).toBeDefined();
+  while (!second.tutor.state.lesson?.isFinished) second.tutor.give('nextStep');
   await second.sees('Incident closed');
-  const { text } = second.session.state.lesson;
+  const { text } = second.tutor.state.lesson;
   expect(text).toMatch(/4 commands\. Visitors lost \d+ request/);
   expect(text).toMatch(/3\. The path `\/` of the Ingress had the type `Exact`.*you got here at \d+:\d\d/);
   expect(text).toMatch(/does not need\*\*\n\n- `kubectl delete pod ledger-0`\n\n/);
   // The scene shows the broken start, now with its cause.
   expect(second.screen()).toMatch(/Ingress tickets.*the cause/);
-  expect(textInSight(second.tutor.scene())).toMatch(/^npx \S+ incident --seed \d+ # \d+:\d\d, 4 commands, no help$/);
-  expect(second.session.scene().following?.id).toMatch(/^incident-\d+-1$/);
+  expect(textInSight(second.app.model())).toMatch(/^npx \S+ incident --seed \d+ # \d+:\d\d, 4 commands, no help$/);
+  expect(second.tutor.model().following?.id).toMatch(/^incident-\d+-1$/);
   expect([first.bug(), second.bug()]).toEqual([undefined, undefined]);
 });
 
@@ -65,13 +65,13 @@ test('an incident whose saved draft is damaged is set aside, and the sandbox get
   const first = await openWith('ingress-exact', home, 'es');
   await first.sees('La portada va bien');
   await first.run('kubectl create configmap mine');
-  first.session.options.lessons.keep();
+  first.tutor.options.lessons.keep();
   first.close();
-  const path = join(home, 'k8s-descompuesto/lessons', `${first.session.run?.id}.json`);
+  const path = join(home, 'k8s-descompuesto/lessons', `${first.tutor.run?.id}.json`);
   writeFileSync(path, readFileSync(path, 'utf8').replace('\\"causes\\":[', '\\"causes\\":7,\\"x\\":['));
   const second = await openWith('ingress-exact', home, 'es');
-  const id = first.session.run?.id;
-  expect(second.session.run?.arrivalNotes?.keptAside).toMatchObject({
+  const id = first.tutor.run?.id;
+  expect(second.tutor.run?.arrivalNotes?.keptAside).toMatchObject({
     place: 'lesson.run.incident.incident.causes',
     file: `${id}.json.damaged-1`,
     moment: id,

@@ -37,21 +37,21 @@ for (const [index, lesson] of lessons.entries())
     await played.sees(textFor(language).lesson.step(1, lesson.steps.length));
     await played.settled();
 
-    await played.session.run?.observe();
-    const atStart = readingOf(played.session.cluster);
+    await played.tutor.run?.observe();
+    const atStart = readingOf(played.tutor.cluster);
     const seen = new Set<number | undefined>();
     const troubled = new Set<number | undefined>();
     await playByScreen(played, language, (frame) => {
-      const { cluster, state } = played.session;
+      const { cluster, state } = played.tutor;
       const step = state.lesson?.stepIndex;
       if (state.lesson) expectPictureHidesAnswer(lesson, state.lesson, cluster);
       expectWholeScreen(played, frame, !seen.has(step));
       if (!seen.has(step) && lesson.presenter.freshParts && readingOf(cluster).problems.length > 0) troubled.add(step);
       seen.add(step);
     });
-    expect(played.session.state.lesson).toMatchObject({ id: lesson.id, isFinished: true });
+    expect(played.tutor.state.lesson).toMatchObject({ id: lesson.id, isFinished: true });
     expect(seen).toContain(lesson.steps.length - 1);
-    const atEnd = readingOf(played.session.cluster);
+    const atEnd = readingOf(played.tutor.cluster);
     // Fresh parts leave the cluster as they found it, so their changes show on the way.
     if (lesson.presenter.freshParts) expect(troubled.size).toBeGreaterThanOrEqual(lesson.presenter.checkpoints.length);
     else expect(atEnd.sentences).not.toEqual(atStart.sentences);

@@ -88,10 +88,10 @@ function homeWith(attempts: readonly Attempt[] = [], solved: Progress['lessons']
         .map(({ id, outcome }) => `${id} ${outcome}`),
     async open(id: string, language: 'en' | 'es' = 'en') {
       const own = { asset: (name: string) => assets[name], lessonSources: undefined };
-      const tutor = await openTutor(20, language, { lessonId: id }, { XDG_STATE_HOME: home }, own);
-      onTestFinished(tutor.close);
-      await tutor.settled();
-      return tutor;
+      const app = await openTutor(20, language, { lessonId: id }, { XDG_STATE_HOME: home }, own);
+      onTestFinished(app.close);
+      await app.settled();
+      return app;
     },
   };
 }
@@ -101,22 +101,22 @@ function solvedEarlier(skill: string, daysAgo: number): Attempt {
   return { id: `exercise-earlier-${skill}`, kind: 'drill', skills: [skill], outcome: 'unaided', at, minutes: 1 };
 }
 
-async function answer(tutor: OpenTutor, option: string) {
-  const options = tutor.session.state.lesson?.question?.options ?? [];
-  await tutor.run(String(options.findIndex(({ text }) => text === option) + 1));
+async function answer(app: OpenTutor, option: string) {
+  const options = app.tutor.state.lesson?.question?.options ?? [];
+  await app.run(String(options.findIndex(({ text }) => text === option) + 1));
 }
 
-async function solve(tutor: OpenTutor, name: string) {
-  await tutor.run(`kubectl create configmap ${name}`);
-  await tutor.sees(/Solved|Resuelto/);
-  await tutor.run('');
+async function solve(app: OpenTutor, name: string) {
+  await app.run(`kubectl create configmap ${name}`);
+  await app.sees(/Solved|Resuelto/);
+  await app.run('');
 }
 
-async function expectNoOffer(tutor: OpenTutor) {
-  await tutor.run('');
-  tutor.session.give('takeCommand');
-  expect(tutor.session.shell?.terminal.editor.line).toBe('');
-  expect(tutor.screen()).not.toContain('kubectl');
+async function expectNoOffer(app: OpenTutor) {
+  await app.run('');
+  app.tutor.give('takeCommand');
+  expect(app.tutor.shell?.terminal.editor.line).toBe('');
+  expect(app.screen()).not.toContain('kubectl');
 }
 
 test('a day continues after quitting, passes over what cannot be proved, and ends with what became solid', async () => {
@@ -132,7 +132,7 @@ test('a day continues after quitting, passes over what cannot be proved, and end
   expect(first.screen()).toMatch(/Title guess.* 2 of 3/);
   await answer(first, 'Bound');
   expect(home.results()).toEqual(['exercise-one unaided', 'exercise-guess wrong']);
-  first.session.options.lessons.keep();
+  first.tutor.options.lessons.keep();
   first.close();
 
   const second = await home.open('practice');
@@ -146,7 +146,7 @@ test('a day continues after quitting, passes over what cannot be proved, and end
   expect(second.screen()).toMatch(/Done for today.*• Skill look-around.*Come back tomorrow/s);
   expect(second.screen()).not.toContain('Skill labels');
   await second.run('');
-  expect(second.session.scene().screen).toBe('list');
+  expect(second.tutor.model().screen).toBe('list');
   expect(home.progress().lessons).toEqual({});
   expect(readdirSync(home.folder)).toEqual(['progress.json', 'progress.json.bak']);
   expect([first.bug(), second.bug()]).toEqual([undefined, undefined]);
@@ -154,14 +154,14 @@ test('a day continues after quitting, passes over what cannot be proved, and end
 
 test('a skipped exercise proves nothing, and its end leads to its lesson', async () => {
   const home = homeWith();
-  const tutor = await home.open('practice:look-around', 'es');
-  await tutor.run('saltar');
-  await tutor.sees('no demuestra nada');
-  await tutor.run('atrás');
-  await solve(tutor, 'one');
+  const app = await home.open('practice:look-around', 'es');
+  await app.run('saltar');
+  await app.sees('no demuestra nada');
+  await app.run('atrás');
+  await solve(app, 'one');
   expect(home.results()).toEqual(['exercise-one skipped']);
-  await tutor.run('estudiar');
-  expect(tutor.session.state.lesson?.id).toBe('first-pod');
+  await app.run('estudiar');
+  expect(app.tutor.state.lesson?.id).toBe('first-pod');
 });
 
 test.each([
@@ -172,82 +172,82 @@ test.each([
   { how: 'a look at the next step', lines: ['next', 'next', 'back', 'back'], outcome: 'skipped' },
 ])('a prediction with $how counts as $outcome', async ({ lines, outcome }) => {
   const home = homeWith();
-  const tutor = await home.open('practice:pods');
-  await expectNoOffer(tutor);
-  for (const line of lines) await tutor.run(line);
-  await answer(tutor, 'Active');
+  const app = await home.open('practice:pods');
+  await expectNoOffer(app);
+  for (const line of lines) await app.run(line);
+  await answer(app, 'Active');
   expect(home.results()).toEqual([`exercise-guess ${outcome}`]);
 });
 
 test('the solution of a prediction names the answer, and then the cluster shows it', async () => {
   const home = homeWith();
-  const tutor = await home.open('practice:pods');
-  for (const line of ['solution', 'solution']) await tutor.run(line);
-  expect(tutor.screen()).toMatch(/The answer: Active.*Enter ▸ kubectl get namespace default/s);
+  const app = await home.open('practice:pods');
+  for (const line of ['solution', 'solution']) await app.run(line);
+  expect(app.screen()).toMatch(/The answer: Active.*Enter ▸ kubectl get namespace default/s);
   expect(home.results()).toEqual(['exercise-guess solution']);
 });
 
 test('the solution of a hardening drill is offered as one command, and the drill stays on the path', async () => {
   const home = homeWith();
-  const tutor = await home.open('practice:hardening');
-  for (const line of ['solution', 'solution', '', '']) await tutor.run(line);
-  await tutor.sees('Solved');
-  for (const line of ['', '']) await tutor.run(line);
-  await tutor.sees('Enter ▸ the next hardening drills');
+  const app = await home.open('practice:hardening');
+  for (const line of ['solution', 'solution', '', '']) await app.run(line);
+  await app.sees('Solved');
+  for (const line of ['', '']) await app.run(line);
+  await app.sees('Enter ▸ the next hardening drills');
   expect(home.results()).toEqual(['exercise-two solution']);
 });
 
 test('a repair from the incidents keeps whole commands out of its hints', async () => {
   const home = homeWith([], { 'first-pod': { step: 0, done: true, unaided: [] } });
-  const tutor = await home.open('practice:ingress');
-  await tutor.run('');
-  for (const line of ['hint', 'true', 'hint', 'true', 'hint']) await tutor.run(line);
-  await tutor.sees('shows the way');
-  await expectNoOffer(tutor);
-  await tutor.run('skip');
-  await tutor.sees('Skipped');
+  const app = await home.open('practice:ingress');
+  await app.run('');
+  for (const line of ['hint', 'true', 'hint', 'true', 'hint']) await app.run(line);
+  await app.sees('shows the way');
+  await expectNoOffer(app);
+  await app.run('skip');
+  await app.sees('Skipped');
   expect(home.results()).toEqual(['repair-ingress-exact skipped']);
   expect(readdirSync(home.folder)).toEqual(['progress.json', 'progress.json.bak']);
 });
 
 test('with nothing to practise, one sentence says what to do', async () => {
-  const tutor = await homeWith().open('practice');
-  await tutor.sees('finish a lesson first');
+  const app = await homeWith().open('practice');
+  await app.sees('finish a lesson first');
   for (const [id, sentence] of [
     ['practice:lables', 'did you mean labels?'],
     ['practice:logs', 'No exercise could be prepared'],
   ] as const) {
-    tutor.session.begin(id);
-    await tutor.sees(sentence);
+    app.tutor.begin(id);
+    await app.sees(sentence);
   }
-  expect(tutor.session.run).toBeUndefined();
+  expect(app.tutor.run).toBeUndefined();
 });
 
 test('the placement marks what was solved, and Enter opens the lesson to begin with', async () => {
   const home = homeWith();
-  const tutor = await home.open('placement');
-  expect(tutor.screen()).toContain('I know some Kubernetes');
-  expect(tutor.screen()).not.toContain('×');
-  await tutor.run('');
-  expect(tutor.screen()).toMatch(/1 of 8.*Create the ConfigMap one.*if you do not know this one/s);
-  await expectNoRemarks(tutor);
-  await solve(tutor, 'one');
-  for (const line of ['', 'skip', '']) await tutor.run(line);
-  expect(tutor.screen()).toMatch(/Where to begin.*• Skill look-around/s);
+  const app = await home.open('placement');
+  expect(app.screen()).toContain('I know some Kubernetes');
+  expect(app.screen()).not.toContain('×');
+  await app.run('');
+  expect(app.screen()).toMatch(/1 of 8.*Create the ConfigMap one.*if you do not know this one/s);
+  await expectNoRemarks(app);
+  await solve(app, 'one');
+  for (const line of ['', 'skip', '']) await app.run(line);
+  expect(app.screen()).toMatch(/Where to begin.*• Skill look-around/s);
   expect(home.results()).toEqual(['exercise-one unaided', 'exercise-three skipped']);
   expect(home.progress().placed).toEqual(['first-look']);
-  await tutor.run('');
-  expect(tutor.session.state.lesson?.id).toBe('first-pod');
+  await app.run('');
+  expect(app.tutor.state.lesson?.id).toBe('first-pod');
 });
 
 test('the placement begins no drill after ten minutes', async () => {
-  const tutor = await homeWith().open('placement');
-  await tutor.run('');
-  await solve(tutor, 'one');
+  const app = await homeWith().open('placement');
+  await app.run('');
+  await solve(app, 'one');
   vi.setSystemTime(Date.now() + 600_000);
   onTestFinished(() => void vi.useRealTimers());
-  await tutor.run('');
-  expect(tutor.screen()).toContain('Where to begin');
+  await app.run('');
+  expect(app.screen()).toContain('Where to begin');
 });
 
 test('an exercise that was prepared ahead is not proved again', async () => {

@@ -16,13 +16,13 @@ afterEach(() => vi.restoreAllMocks());
 
 const read = (path: string) => readFileSync(join(home, 'k8s-descompuesto', path), 'utf8');
 const copies = () => readdirSync(join(home, 'k8s-descompuesto/sandbox'));
-const keep = (tutor: OpenTutor) => tutor.session.options.lessons.keep();
+const keep = (app: OpenTutor) => app.tutor.options.lessons.keep();
 
 async function open(opening: TutorOpening = { lessonId: 'first-look' }) {
-  const tutor = await openTutor(1, 'en', opening, { XDG_STATE_HOME: home });
-  onTestFinished(tutor.close);
-  await tutor.settled();
-  return tutor;
+  const app = await openTutor(1, 'en', opening, { XDG_STATE_HOME: home });
+  onTestFinished(app.close);
+  await app.settled();
+  return app;
 }
 
 test("a forgotten tutor leaves the other's cluster and step, says so, and can continue with them", async () => {
@@ -32,8 +32,8 @@ test("a forgotten tutor leaves the other's cluster and step, says so, and can co
   keep(first);
   await forgotten.run('kubectl create configmap from-b');
   await forgotten.sees('Another tutor has continued this lesson');
-  forgotten.session.run?.next();
-  forgotten.session.run?.next();
+  forgotten.tutor.run?.next();
+  forgotten.tutor.run?.next();
   keep(forgotten);
 
   expect(read('lessons/first-look.json')).toContain('from-a');
@@ -41,11 +41,11 @@ test("a forgotten tutor leaves the other's cluster and step, says so, and can co
   expect(copies()).toEqual(['first-look.k8sd']);
   expect(read('sandbox/first-look.k8sd')).toContain('from-b');
 
-  forgotten.session.leave();
-  forgotten.session.begin('first-look');
+  forgotten.tutor.leave();
+  forgotten.tutor.begin('first-look');
   await forgotten.settled();
   await forgotten.run('kubectl get configmaps -o name');
-  expect(forgotten.session.shell?.terminal.lastOutput).toContain('configmap/from-a');
+  expect(forgotten.tutor.shell?.terminal.lastOutput).toContain('configmap/from-a');
 }, 60_000);
 
 test('a tutor that has only looked at the cluster does not take the lesson from the other', async () => {
@@ -62,11 +62,11 @@ test('a tutor that has only looked at the cluster does not take the lesson from 
 test('both sandboxes are kept, and the second tutor prints the name of its own', async () => {
   const openSandbox = async () => open({ world: await bootedWorld(NAMED_CLUSTERS.single, 1), isOld: true });
   const [a, b] = [await openSandbox(), await openSandbox()];
-  const complain = vi.spyOn(a.session.options.platform.program, 'complain').mockImplementation(() => {});
+  const complain = vi.spyOn(a.tutor.options.platform.program, 'complain').mockImplementation(() => {});
   await a.run('kubectl create configmap from-a');
   await b.run('kubectl create configmap from-b');
-  a.session.keepAtExit();
-  b.session.keepAtExit();
+  a.tutor.keepAtExit();
+  b.tutor.keepAtExit();
   expect(read('sandbox/last-cluster.k8sd')).toContain('from-a');
   expect(read('sandbox/last-cluster-2.k8sd')).toContain('from-b');
   expect(complain.mock.calls).toEqual([[expect.stringContaining('as last-cluster-2.')]]);

@@ -7,13 +7,13 @@ async function open(lessonId: string, step = 0) {
   const app = await openTutor(1, 'en', { lessonId });
   onTestFinished(app.close);
   await app.settled();
-  for (let index = 0; index < step; index++) app.session.give('nextStep');
+  for (let index = 0; index < step; index++) app.tutor.give('nextStep');
   /** The rows between the last rule and the prompt. */
   const pinned = () => {
     const rows = app.screen().split('\n').slice(0, -2);
     return rows.slice(rows.findLastIndex((row) => /[─━]{2}$/.test(row))).join('\n');
   };
-  const toLastPage = () => app.session.send({ type: 'page.turn', page: Number.POSITIVE_INFINITY });
+  const toLastPage = () => app.tutor.send({ type: 'page.turn', page: Number.POSITIVE_INFINITY });
   return { ...app, pinned, toLastPage };
 }
 
@@ -52,7 +52,7 @@ test('the question stays in view after its command has run, and a digit answers 
   await app.run('kubectl describe nodes');
   for (const option of options) expect(app.pinned()).toContain(option);
   await app.run('2');
-  expect(app.session.state.lesson?.question?.chosen).toBe(app.session.state.lesson?.question?.options[1]?.id);
+  expect(app.tutor.state.lesson?.question?.chosen).toBe(app.tutor.state.lesson?.question?.options[1]?.id);
   expect(app.screen()).not.toContain('command not found');
 });
 
@@ -64,7 +64,7 @@ test('only the picture gives way to the output while the learner works', async (
       .screen()
       .split('\n')
       .findIndex((row) => row.startsWith(' ──'));
-  const fixed = () => [workPanes(app.tutor.scene()).text, app.pinned().split('\n').length];
+  const fixed = () => [workPanes(app.app.model()).text, app.pinned().split('\n').length];
   const [before, rule] = [fixed(), above()];
   await app.run('kubectl describe node node-2');
   expect(above()).toBeLessThan(rule);

@@ -2,7 +2,7 @@
 import { expect } from 'vitest';
 import { composeMarkdown } from '../../../../src/ui/ink/parts/markdown.ts';
 import type { Row } from '../../../../src/ui/ink/rows.ts';
-import type { Scene } from '../../../../src/ui/ink/scene.ts';
+import type { TerminalModel } from '../../../../src/ui/ink/terminal-model.ts';
 import { splitQuestion } from '../../../../src/ui/ink/work/pages.ts';
 import { workPanes } from '../../../../src/ui/ink/work/panes.ts';
 import { cells, withoutColours } from '../../../../src/ui/tutor/line.ts';
@@ -19,13 +19,14 @@ const sizes = [
 /** Without spaces, so that it does not matter where a line was broken. */
 const letters = (text: string) => withoutColours(text).replace(/\s/g, '');
 const lettersOf = (rows: readonly Row[]) => letters(rows.map(({ text }) => text).join(''));
-const rendered = (markdown: string, { theme }: Scene) => letters(composeMarkdown(markdown, 10_000, theme).join(''));
+const rendered = (markdown: string, { theme }: TerminalModel) =>
+  letters(composeMarkdown(markdown, 10_000, theme).join(''));
 
 /** @returns what must be pinned, from the lesson's data */
-function mustBePinned(scene: Scene): string[] {
-  const { lesson, state, step, terminal } = scene;
+function mustBePinned(model: TerminalModel): string[] {
+  const { lesson, state, step, terminal } = model;
   // A here-document is offered by its first line.
-  const [offered = ''] = (commandOnOffer(scene) ?? '?').split('\n');
+  const [offered = ''] = (commandOnOffer(model) ?? '?').split('\n');
   const command = step === 'command' && terminal?.editor.line === '' ? [letters(offered)] : [];
   if (!lesson || !isLastPage(state)) return [...command, 'Enter▸'];
   const question = lesson.stepAfterRepair === undefined ? lesson.question : undefined;
@@ -34,32 +35,32 @@ function mustBePinned(scene: Scene): string[] {
     ...(question ? [splitQuestion(lesson.text)[1], ...question.options.map(({ text }) => text)] : []),
     lesson.isFinished ? lesson.keep : '',
   ];
-  return [...command, ...markdown.map((text) => rendered(text, scene))];
+  return [...command, ...markdown.map((text) => rendered(text, model))];
 }
 
 /** @param frame  what Ink has made of these panes; without it, their own rows are checked */
-function expectPinned({ tutor }: OpenTutor, frame?: readonly string[]): void {
-  const scene = tutor.scene();
-  const { height, width } = scene.state;
-  const { main, picture, pinned, prompt } = workPanes(scene);
-  const where = `${width}×${height} ${scene.state.language}:\n${withoutColours(main.map((row) => row.text).join('\n'))}`;
+function expectPinned({ app }: OpenTutor, frame?: readonly string[]): void {
+  const model = app.model();
+  const { height, width } = model.state;
+  const { main, picture, pinned, prompt } = workPanes(model);
+  const where = `${width}×${height} ${model.state.language}:\n${withoutColours(main.map((row) => row.text).join('\n'))}`;
   expect(main.length, where).toBe(height - 2);
   expect(Math.max(...main.map((row) => cells(row.text))), where).toBeLessThanOrEqual(width);
   const rows = frame?.slice(-1 - prompt.length - pinned.length, -1 - prompt.length);
   const shown = rows ? letters(rows.map((row) => withoutColours(row)).join('')) : lettersOf(pinned);
-  for (const wanted of mustBePinned(scene)) expect(shown, where).toContain(wanted);
+  for (const wanted of mustBePinned(model)) expect(shown, where).toContain(wanted);
   if (height >= 24) expect(picture.length, where).toBeGreaterThan(1);
 }
 
 /** The pages of a step, as the screen shows them one after the other, are its whole text. */
-function expectWholeText({ session, tutor }: OpenTutor): void {
-  const { lesson, reading, width, height } = session.state;
+function expectWholeText({ tutor, app }: OpenTutor): void {
+  const { lesson, reading, width, height } = tutor.state;
   if (!lesson) return;
   const pages = reading.pages.map((_, page) => {
-    session.send({ type: 'page.turn', page });
-    return lettersOf(workPanes(tutor.scene()).text);
+    tutor.send({ type: 'page.turn', page });
+    return lettersOf(workPanes(app.model()).text);
   });
-  const whole = rendered(lesson.question ? splitQuestion(lesson.text)[0] : lesson.text, tutor.scene());
+  const whole = rendered(lesson.question ? splitQuestion(lesson.text)[0] : lesson.text, app.model());
   // A table's cells are cut to its columns.
   if (!/^\|/m.test(lesson.text))
     expect(pages.join(''), `step ${lesson.stepIndex + 1} at ${width}×${height}`).toContain(whole);
@@ -70,15 +71,15 @@ function expectWholeText({ session, tutor }: OpenTutor): void {
  * @param isNewStep  also check the step's text, and where Ink places the rows of a large screen
  */
 export function expectWholeScreen(played: OpenTutor, frame: readonly string[], isNewStep: boolean): void {
-  const { session } = played;
-  const { language: spoken, reading } = session.state;
+  const { tutor } = played;
+  const { language: spoken, reading } = tutor.state;
   expectPinned(played, frame);
   for (const language of ['en', 'es'] as const)
     for (const size of sizes) {
-      session.set({ language, ...size });
+      tutor.set({ language, ...size });
       if (isNewStep) expectWholeText(played);
       expectPinned(played, isNewStep && language === spoken && size.width === 120 ? played.frame() : undefined);
     }
-  session.set({ language: spoken, width: 80, height: 24 });
-  session.send({ type: 'page.turn', page: reading.page });
+  tutor.set({ language: spoken, width: 80, height: 24 });
+  tutor.send({ type: 'page.turn', page: reading.page });
 }

@@ -2,9 +2,9 @@ import { expect, test } from 'vitest';
 import { cells } from '../../../../src/ui/tutor/line.ts';
 import type { Language } from '../../../../src/ui/tutor/text/language.ts';
 import type { TabView } from '../../../../src/ui/tutor/xray/inspection.ts';
-import { fakeProvider, fakeScene } from '../fake-cluster.ts';
+import { fakeModel, fakeProvider } from '../fake-cluster.ts';
 import { expectGolden, onTerminal } from '../golden.ts';
-import { frameOfScene } from '../open-fake.ts';
+import { frameOfModel } from '../open-fake.ts';
 import { fakeTabs } from './fake-tabs.ts';
 
 const tabs = fakeTabs.slice(0, 9).map(({ kind }) => kind);
@@ -19,7 +19,7 @@ function frame(view: TabView, width: number, height: number, language: Language)
     view,
   };
   const cluster = { ...fakeProvider(), inspect: () => inspection };
-  return frameOfScene(fakeScene({ partId: id, width, height, language }, { overlay: 'xray', cluster }));
+  return frameOfModel(fakeModel({ partId: id, width, height, language }, { overlay: 'xray', cluster }));
 }
 
 for (const language of ['en', 'es'] as const) {

@@ -13,48 +13,48 @@ beforeAll(() => {
 });
 
 function open() {
-  const tutor = openFake({
+  const app = openFake({
     openCluster: () => createWorldProvider({ world, openShell: () => fakeProvider().shell(), speed: 1, earliestUs: 0 }),
   });
-  tutor.resize(100, 30);
-  return tutor;
+  app.resize(100, 30);
+  return app;
 }
 const [left, right] = ['\x1b[D', '\x1b[C'];
 
 test('digits and arrows switch tabs; the key Tab opens the next component at the same tab', () => {
-  const tutor = open();
-  tutor.type(':cp-1/etcd\r');
-  expect(tutor.screen()).toContain('┤ 1 close-up ├');
-  expect(tutor.screen()).toContain('cp-1 leads alone');
-  tutor.type('3');
-  expect(tutor.screen()).toContain('┤ 3 raft log ├');
-  tutor.type(right);
-  expect(tutor.screen()).toContain('┤ 4 config ├');
-  tutor.type(left + left + left + left);
-  expect(tutor.screen()).toContain('┤ 5 log ├');
-  tutor.type('\t');
-  expect(tutor.screen()).toMatch(/kube-apiserver.*\n.*┤ \d log ├/);
+  const app = open();
+  app.type(':cp-1/etcd\r');
+  expect(app.screen()).toContain('┤ 1 close-up ├');
+  expect(app.screen()).toContain('cp-1 leads alone');
+  app.type('3');
+  expect(app.screen()).toContain('┤ 3 raft log ├');
+  app.type(right);
+  expect(app.screen()).toContain('┤ 4 config ├');
+  app.type(left + left + left + left);
+  expect(app.screen()).toContain('┤ 5 log ├');
+  app.type('\t');
+  expect(app.screen()).toMatch(/kube-apiserver.*\n.*┤ \d log ├/);
 });
 
 test('Enter opens the selected row, and back returns step by step', () => {
-  const tutor = open();
-  tutor.type('m:node/node-1\r');
-  expect(tutor.screen()).toContain('X-ray: node/node-1');
-  expect(tutor.screen()).toMatch(/❯ pod\/kube-system\/kube-proxy-/);
-  tutor.type('\r');
-  expect(tutor.screen()).toMatch(/pod\/kube-system\/kube-proxy-\S+ {2}● Running/);
-  tutor.type('7');
-  expect(tutor.screen()).toContain('DaemonSet kube-proxy');
-  tutor.type('q');
-  expect(tutor.screen()).toContain('X-ray: node/node-1');
-  tutor.type('q');
-  expect(tutor.screen()).toContain('● well');
+  const app = open();
+  app.type('m:node/node-1\r');
+  expect(app.screen()).toContain('X-ray: node/node-1');
+  expect(app.screen()).toMatch(/❯ pod\/kube-system\/kube-proxy-/);
+  app.type('\r');
+  expect(app.screen()).toMatch(/pod\/kube-system\/kube-proxy-\S+ {2}● Running/);
+  app.type('7');
+  expect(app.screen()).toContain('DaemonSet kube-proxy');
+  app.type('q');
+  expect(app.screen()).toContain('X-ray: node/node-1');
+  app.type('q');
+  expect(app.screen()).toContain('● well');
 });
 
 test('/ filters the rows of the open tab', () => {
-  const tutor = open();
-  tutor.type(':cp-1/kube-apiserver\r5/kubelet-client\r');
-  const rows = tutor.screen().split('\n');
+  const app = open();
+  app.type(':cp-1/kube-apiserver\r5/kubelet-client\r');
+  const rows = app.screen().split('\n');
   expect(rows.some((row) => row.includes('--kubelet-client-key'))).toBe(true);
   expect(rows.some((row) => row.includes('--secure-port'))).toBe(false);
 });

@@ -1,4 +1,5 @@
 /** The coach's remarks, for outputs that the shell prints. */
+
 import { expect, test } from 'vitest';
 import { findKind } from '../../../../src/sim/k8s/api/kinds.ts';
 import { conveniencesIn, errorIn, statesIn } from '../../../../src/ui/tutor/coach/explanations.ts';
@@ -6,6 +7,7 @@ import { mistakeIn } from '../../../../src/ui/tutor/coach/mistakes.ts';
 import { openingIn } from '../../../../src/ui/tutor/coach/open-input.ts';
 import { hostAfter, placeOf, wayTo } from '../../../../src/ui/tutor/coach/place.ts';
 import { coachWords, type Situation } from '../../../../src/ui/tutor/coach/situation.ts';
+import { POLICIES } from '../../../../src/ui/tutor/policy.ts';
 
 const machines = ['laptop', 'cp-1', 'node-1'];
 const objects: Record<string, { name: string; namespace?: string }[]> = {
@@ -32,7 +34,7 @@ function situation(line: string, output?: string, more: Partial<Situation> = {})
     output: output ?? `bash: ${line.split(' ')[0]}: command not found\n`,
     hasFailed: true,
     ...at('kubernetes-admin@laptop:~$ '),
-    screen: 'lesson',
+    policy: POLICIES.lesson,
     language: 'en',
     cluster: {
       machines: () => machines,

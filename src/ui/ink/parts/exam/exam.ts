@@ -5,7 +5,7 @@ import { EXAMS, type ExamPlan, minutesOf } from '../../../../lessons/exam/plan.t
 import type { GradedTask } from '../../../../lessons/exam/result.ts';
 import { cells, clip, firstAround, toWidth, wrap } from '../../../tutor/line.ts';
 import type { Text } from '../../../tutor/text/en.ts';
-import type { Scene } from '../../scene.ts';
+import type { TerminalModel } from '../../terminal-model.ts';
 import type { Style, Theme } from '../../theme.ts';
 import { bigLetters } from '../big-letters.ts';
 import { inside, type PaneView, scrolled } from '../pane.ts';
@@ -27,7 +27,7 @@ const wide = 110;
 const listWidth = 42;
 
 /** @returns the whole text of the open page, and its pane */
-export function examPage({ exam, screen, state, text, theme }: Scene): PaneView {
+export function examPage({ exam, screen, state, text, theme }: TerminalModel): PaneView {
   const hasList = screen === 'examResult' && state.width >= wide;
   const size = {
     width: state.width - (hasList ? listWidth : 0),
@@ -43,15 +43,15 @@ export function examPage({ exam, screen, state, text, theme }: Scene): PaneView 
   return { ...size, title: text.exam.score, lines: result ? scoreLines(result, name, look) : [text.exam.grading] };
 }
 
-export function examPanes(scene: Scene): {
+export function examPanes(model: TerminalModel): {
   title: string;
   right: string;
   page: PaneView;
   strip?: string;
   list?: PaneView;
 } {
-  const { exam, screen, state, text, theme } = scene;
-  const page = scrolled(examPage(scene), state.exam.top);
+  const { exam, screen, state, text, theme } = model;
+  const page = scrolled(examPage(model), state.exam.top);
   if (screen === 'examStart') return { title: text.exam.title, right: state.language.toUpperCase(), page };
   const result = exam?.result(state.language);
   const rows = resultRows(result?.tasks ?? [], text);

@@ -9,7 +9,7 @@ import {
   skillMapOn,
 } from '../../../tutor/skills/skill-map.ts';
 import { type Click, joined, type Row, rowsFrom } from '../../rows.ts';
-import type { Scene } from '../../scene.ts';
+import type { TerminalModel } from '../../terminal-model.ts';
 import { standingSigns } from '../lesson-list.ts';
 import { offerRow } from '../offers.ts';
 import { inside, type PaneView, plainPane } from '../pane.ts';
@@ -23,16 +23,16 @@ const leastDetail = 4;
 type RowPane = Omit<PaneView, 'lines' | 'width'> & { readonly rows: readonly Row[] };
 
 /** @returns the rows between the header and the footer */
-export function skillRows(scene: Scene): Row[] {
-  const { width, height } = scene.state;
-  const map = skillMapOn(scene);
+export function skillRows(model: TerminalModel): Row[] {
+  const { width, height } = model.state;
+  const map = skillMapOn(model);
   const panes =
-    width >= fullFrom.width && height >= fullFrom.height ? [weakPane(map, scene), areasPane(map, scene)] : [];
-  if (panes.length === 0) panes.push(listPane(map, height - 2 - (height >= 14 ? leastDetail : 0), scene));
+    width >= fullFrom.width && height >= fullFrom.height ? [weakPane(map, model), areasPane(map, model)] : [];
+  if (panes.length === 0) panes.push(listPane(map, height - 2 - (height >= 14 ? leastDetail : 0), model));
   const free = height - 2 - panes.reduce((sum, pane) => sum + pane.height, 0);
-  if (free > 0) panes.push(detailPane(map.rows[scene.state.skills.row], free, scene));
+  if (free > 0) panes.push(detailPane(map.rows[model.state.skills.row], free, model));
   return panes.flatMap(({ rows, ...pane }) =>
-    plainPane({ ...pane, width, lines: rows.map(({ text }) => text) }, scene.theme).map((text, at) => ({
+    plainPane({ ...pane, width, lines: rows.map(({ text }) => text) }, model.theme).map((text, at) => ({
       text,
       spots: joined('  ', rows[at - 1] ?? '').spots,
     })),
@@ -41,12 +41,12 @@ export function skillRows(scene: Scene): Row[] {
 
 const select = (row: number): Click => ({ kind: 'command', command: 'skillSelect', argument: String(row) });
 
-function weakPane(map: SkillMap, scene: Scene): RowPane {
-  const { state, text, theme } = scene;
+function weakPane(map: SkillMap, model: TerminalModel): RowPane {
+  const { state, text, theme } = model;
   const { width } = inside(state.width, 0);
   const column = Math.max(...map.weakest.map(({ title }) => cells(title))) + 7;
   const rows = map.weakest.map((skill, row) =>
-    skillRow(map, row, width, scene, (left, paint) =>
+    skillRow(map, row, width, model, (left, paint) =>
       toWidth(`${toWidth(left, column)}${paint('dim', neutralise(adviceFor(skill, text)))}`, width),
     ),
   );
@@ -59,8 +59,8 @@ function weakPane(map: SkillMap, scene: Scene): RowPane {
   };
 }
 
-function areasPane(map: SkillMap, scene: Scene): RowPane {
-  const { state, text, theme } = scene;
+function areasPane(map: SkillMap, model: TerminalModel): RowPane {
+  const { state, text, theme } = model;
   const { width } = inside(state.width, 0);
   const isFocused = state.skills.row >= map.weakest.length;
   const open = map.areas.find(({ area }) => area === map.rows[state.skills.row]?.area);
@@ -80,7 +80,7 @@ function areasPane(map: SkillMap, scene: Scene): RowPane {
     ...rowsFrom([...space, ...map.exams.map((exam) => `  ${examBar(exam, leftWidth - 2, theme)}`)]),
   ];
   const right = (open?.skills ?? []).map((skill) =>
-    skillRow(map, map.rows.indexOf(skill), rightWidth, scene, (line, paint) =>
+    skillRow(map, map.rows.indexOf(skill), rightWidth, model, (line, paint) =>
       ends(line, rightWidth >= 70 ? paint('dim', ` ${describeState(skill, text)}`) : '', rightWidth),
     ),
   );
@@ -91,8 +91,8 @@ function areasPane(map: SkillMap, scene: Scene): RowPane {
   return { title: text.skills.byArea, remark: legendOf(text), height: 2 + rows.length, isFocused, rows };
 }
 
-function listPane(map: SkillMap, height: number, scene: Scene): RowPane {
-  const { state, text, theme } = scene;
+function listPane(map: SkillMap, height: number, model: TerminalModel): RowPane {
+  const { state, text, theme } = model;
   const room = inside(state.width, height);
   const groups = [
     { name: text.skills.weakest, count: '', skills: map.weakest },
@@ -113,7 +113,7 @@ function listPane(map: SkillMap, height: number, scene: Scene): RowPane {
     .map((row) =>
       typeof row === 'string'
         ? { text: row }
-        : skillRow(map, row, room.width, scene, (line) => toWidth(line, room.width)),
+        : skillRow(map, row, room.width, model, (line) => toWidth(line, room.width)),
     );
   return { title: text.skills.title, remark: text.skills.solid(map.solid, map.all), height, isFocused: true, rows };
 }
@@ -123,8 +123,8 @@ function skillRow(
   map: SkillMap,
   row: number,
   width: number,
-  { state, theme }: Scene,
-  complete: (line: string, paint: Scene['theme']['paint']) => string,
+  { state, theme }: TerminalModel,
+  complete: (line: string, paint: TerminalModel['theme']['paint']) => string,
 ): Row {
   const skill = map.rows[row];
   if (!skill) return { text: '' };
@@ -135,15 +135,15 @@ function skillRow(
   return { text: isMarked ? theme.paint('selected', line) : line, spots: [{ from: 0, to: width, click }] };
 }
 
-function detailPane(skill: MappedSkill | undefined, height: number, scene: Scene): RowPane {
+function detailPane(skill: MappedSkill | undefined, height: number, model: TerminalModel): RowPane {
   if (!skill) return { title: '', height, rows: [] };
-  const { state, text, theme } = scene;
+  const { state, text, theme } = model;
   const room = inside(state.width, height);
   const { lessonFirst, lessons, nextLesson } = skill;
   const lesson = nextLesson ? text.skills.lesson(neutralise(nextLesson.title)) : '';
   const offers = lessonFirst
-    ? [offerRow('enter', lesson, scene), offerRow('p', text.skills.practise, scene)]
-    : [offerRow('enter', text.skills.practise, scene), ...(nextLesson ? [offerRow('n', lesson, scene)] : [])];
+    ? [offerRow('enter', lesson, model), offerRow('p', text.skills.practise, model)]
+    : [offerRow('enter', text.skills.practise, model), ...(nextLesson ? [offerRow('n', lesson, model)] : [])];
   const named = lessons.map(({ id, standing, subject, title }) => {
     const [sign, style] = standingSigns[standing];
     const click: Click = { kind: 'lesson', id };

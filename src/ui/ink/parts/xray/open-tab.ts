@@ -2,7 +2,7 @@
 import { holds } from '../../../tutor/matching.ts';
 import type { Text } from '../../../tutor/text/en.ts';
 import type { Inspection } from '../../../tutor/xray/inspection.ts';
-import type { Scene } from '../../scene.ts';
+import type { TerminalModel } from '../../terminal-model.ts';
 import type { Theme } from '../../theme.ts';
 import { markedPart } from '../map.ts';
 import { inside, type PaneSize } from '../pane.ts';
@@ -18,9 +18,9 @@ export interface OpenTab {
 }
 
 /** @returns undefined if the subject no longer exists */
-export function openTab(scene: Scene): OpenTab | undefined {
-  const { state, theme, text, cluster } = scene;
-  const inspection = cluster.inspect(markedPart(scene), state.xray.tab);
+export function openTab(model: TerminalModel): OpenTab | undefined {
+  const { state, theme, text, cluster } = model;
+  const inspection = cluster.inspect(markedPart(model), state.xray.tab);
   if (!inspection) return undefined;
   const height = state.height - 2;
   const whole = wholeTab(withMemoryAsAsked(inspection.view, state), inside(state.width, height), theme, text);

@@ -4,7 +4,7 @@ import { EXAMS, minutesOf } from '../../../../lessons/exam/plan.ts';
 import type { ExamResult, GradedTask } from '../../../../lessons/exam/result.ts';
 import { clockTime } from '../../../ink/parts/exam/exam.ts';
 import { commandToRepeat, costliestSkills, remarkOn } from '../../../ink/parts/exam/exam-pages.ts';
-import type { Scene } from '../../../ink/scene.ts';
+import type { TerminalModel } from '../../../ink/terminal-model.ts';
 import type { Card } from '../controls.ts';
 import type { Block, Sheet } from '../frame.ts';
 import type { GradedRow, Outcome } from '../page-blocks.ts';
@@ -14,7 +14,7 @@ import { element, inlineOf, richOf } from '../rich.ts';
 /** No shell is open, so commands are only text, as in the docs. */
 const withoutShell = { resolve: () => undefined };
 
-export function examStartOf({ state, text: { exam, keys } }: Scene): Sheet {
+export function examStartOf({ state, text: { exam, keys } }: TerminalModel): Sheet {
   const { plan } = state.exam;
   const bars = curricula[plan.certificate].map(({ name, weight }) => ({ name, percent: weight }));
   const begin = commandButton('examBegin', keys.examBegin);
@@ -44,28 +44,28 @@ export function examStartOf({ state, text: { exam, keys } }: Scene): Sheet {
   };
 }
 
-export function examResultOf(scene: Scene): Sheet {
-  const { exam, state, text } = scene;
+export function examResultOf(model: TerminalModel): Sheet {
+  const { exam, state, text } = model;
   const result = exam?.result(state.language);
   const task = result?.tasks[state.exam.page - 1];
-  if (result && task) return taskSheet(task, result, scene);
+  if (result && task) return taskSheet(task, result, model);
   return {
     id: 'result',
     title: text.exam.score,
     remark: text.exam.practiceFor(state.exam.plan.certificate),
-    blocks: result ? scoreBlocks(result, scene) : [{ kind: 'text', text: [text.exam.grading] }],
+    blocks: result ? scoreBlocks(result, model) : [{ kind: 'text', text: [text.exam.grading] }],
   };
 }
 
-function scoreBlocks(result: ExamResult, scene: Scene): Block[] {
+function scoreBlocks(result: ExamResult, model: TerminalModel): Block[] {
   const { competences, domains, needed, percent, tasks } = result;
-  const { exam } = scene.text;
+  const { exam } = model.text;
   const weakest = competences.map(({ name, percent }) => ({ name: capitalized(name), percent }));
   const costly = costliestSkills(result).map(
     ({ id, lost, name }): Card => ({
       label: name,
       about: `${exam.pointsLost(lost)} · ${exam.practise}`,
-      action: { kind: 'open', link: { view: 'practice', practice: id, lang: scene.state.language } },
+      action: { kind: 'open', link: { view: 'practice', practice: id, lang: model.state.language } },
     }),
   );
   const command = { tag: 'pre', children: [commandToRepeat(result)], attributes: { tabIndex: 0 } };
@@ -80,17 +80,17 @@ function scoreBlocks(result: ExamResult, scene: Scene): Block[] {
       domains: { title: headline(exam.byDomain), bars: domains, full: 100, needed },
     },
     ...(costly.length > 0 ? [{ kind: 'cards', title: headline(exam.bySkill), cards: costly } as const] : []),
-    { kind: 'gradedTasks', title: exam.tasks, tasks: tasks.map((task) => rowOf(task, scene)) },
+    { kind: 'gradedTasks', title: exam.tasks, tasks: tasks.map((task) => rowOf(task, model)) },
     { kind: 'bars', title: headline(exam.byCompetence), bars: weakest, full: 100, needed },
     { kind: 'text', text: [element('p', exam.again), command] },
     { kind: 'buttons', buttons: [commandButton('examClose', exam.closeResult, `“${exam.closeResult}”`)] },
   ];
 }
 
-function rowOf(task: GradedTask, scene: Scene): GradedRow {
+function rowOf(task: GradedTask, model: TerminalModel): GradedRow {
   const { credit, domain, isBegun, task: number, title, weight } = task;
-  const { exam } = scene.text;
-  const [lesson] = studyCards(task, scene);
+  const { exam } = model.text;
+  const [lesson] = studyCards(task, model);
   return {
     number,
     outcome: outcomeOf(task),
@@ -102,19 +102,19 @@ function rowOf(task: GradedTask, scene: Scene): GradedRow {
   };
 }
 
-function taskSheet(task: GradedTask, { tasks }: ExamResult, scene: Scene): Sheet {
-  const { exam } = scene.text;
+function taskSheet(task: GradedTask, { tasks }: ExamResult, model: TerminalModel): Sheet {
+  const { exam } = model.text;
   const chips = tasks.map((each) => ({
     number: each.task,
     state: outcomeOf(each),
     label: `${exam.taskNumber(each.task)}: ${Math.round(100 * each.credit)} %`,
     isCurrent: each === task,
   }));
-  const cards = studyCards(task, scene);
+  const cards = studyCards(task, model);
   return {
     id: `result ${task.task}`,
     title: `${exam.taskNumber(task.task)}: ${task.title}`,
-    remark: remarkOn(task, scene.text),
+    remark: remarkOn(task, model.text),
     blocks: [
       { kind: 'chips', label: exam.tasks, back: { label: exam.score, action: { kind: 'examPage', index: 0 } }, chips },
       {
@@ -128,7 +128,7 @@ function taskSheet(task: GradedTask, { tasks }: ExamResult, scene: Scene): Sheet
   };
 }
 
-function studyCards({ study }: GradedTask, { allLessons, state }: Scene): Card[] {
+function studyCards({ study }: GradedTask, { allLessons, state }: TerminalModel): Card[] {
   return study.map(({ id, title }) => ({
     label: title,
     about: allLessons.find((lesson) => lesson.id === id)?.subject ?? '',

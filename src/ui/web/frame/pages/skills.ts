@@ -4,15 +4,15 @@ import { pageText } from '../../../tutor/text/page.ts';
 import type { Button } from '../controls.ts';
 import type { Sheet } from '../frame.ts';
 import type { SkillCard } from '../page-blocks.ts';
-import { capitalized, type PageScene, widePixels } from '../parts.ts';
+import { capitalized, type PageModel, widePixels } from '../parts.ts';
 import { shortCard } from './list.ts';
 
-export function skillsOf(scene: PageScene): Sheet {
-  const { skills: words } = scene.text;
-  const lang = scene.state.language;
-  const map = skillMapOn(scene);
+export function skillsOf(model: PageModel): Sheet {
+  const { skills: words } = model.text;
+  const lang = model.state.language;
+  const map = skillMapOn(model);
   const all = map.areas.flatMap(({ skills }) => skills);
-  const card = (skill: MappedSkill) => skillCard(skill, scene);
+  const card = (skill: MappedSkill) => skillCard(skill, model);
   return {
     id: 'skills',
     title: words.title,
@@ -38,7 +38,7 @@ export function skillsOf(scene: PageScene): Sheet {
       {
         kind: 'skillAreas',
         title: words.byArea,
-        isOpen: scene.pixels >= widePixels,
+        isOpen: model.pixels >= widePixels,
         areas: map.areas.map(({ all: of, area, skills, solid }) => ({
           title: words.areas[area],
           remark: words.solid(solid, of),
@@ -49,7 +49,7 @@ export function skillsOf(scene: PageScene): Sheet {
   };
 }
 
-function skillCard(skill: MappedSkill, { state: { language: lang }, text }: PageScene): SkillCard {
+function skillCard(skill: MappedSkill, { state: { language: lang }, text }: PageModel): SkillCard {
   const { id, lessonFirst, lessons, nextLesson, state, title } = skill;
   const practise: Button = {
     label: capitalized(text.skills.practise),

@@ -1,11 +1,6 @@
 /** The X-ray's tabs that one component has: the API server's watchers, etcd's log, the scheduler's decisions and a node's iptables. */
 
 import { marks } from '../../../ink/parts/xray/raft.ts';
-import { formatMoment } from '../../../tutor/format-time.ts';
-import type { TutorScene } from '../../../tutor/scene.ts';
-import type { Text } from '../../../tutor/text/en.ts';
-import { paneText } from '../../../tutor/text/pane.ts';
-import type { TabView } from '../../../tutor/xray/inspection.ts';
 import {
   type Content,
   code,
@@ -21,7 +16,12 @@ import {
   subtitle,
   table,
   tree,
-} from '../data-blocks.ts';
+} from '../../../tutor/blocks/data-blocks.ts';
+import { formatMoment } from '../../../tutor/format-time.ts';
+import type { Text } from '../../../tutor/text/en.ts';
+import { paneText } from '../../../tutor/text/pane.ts';
+import type { ViewModel } from '../../../tutor/view-model.ts';
+import type { TabView } from '../../../tutor/xray/inspection.ts';
 import { capitalized } from '../parts.ts';
 
 type WatchersView = Extract<TabView, { kind: 'watchers' }>;
@@ -34,7 +34,7 @@ type IptablesView = Extract<TabView, { kind: 'iptables' }>;
 /** The newest decisions have their tables, up to about this many rows in all. */
 const decisionRows = 120;
 
-export function watcherBlocks({ clients, revision }: WatchersView, { text }: TutorScene): DataBlock[] {
+export function watcherBlocks({ clients, revision }: WatchersView, { text }: ViewModel): DataBlock[] {
   const words = text.xray.watchers;
   if (clients.length === 0) return [line(dim(words.none))];
   const entries = clients.map(({ name, opens, watches }): [Content, Content] => [
@@ -54,7 +54,7 @@ const entryStyles = {
 const signOf = (state: keyof typeof marks) => ({ text: marks[state][0], style: entryStyles[state] });
 
 /** The newest entry comes first, so that the members stay in view. */
-export function raftBlocks({ members, rows }: RaftView, { text }: TutorScene): DataBlock[] {
+export function raftBlocks({ members, rows }: RaftView, { text }: ViewModel): DataBlock[] {
   const words = text.xray.raft;
   const entries = rows
     .toReversed()
@@ -104,8 +104,8 @@ function progressAt(index: number, member: RaftMember | undefined): Content {
   return index === next ? key('next') : index === match && match < member.last && key('match');
 }
 
-export function decisionBlocks({ decisions }: DecisionsView, scene: TutorScene): DataBlock[] {
-  const words = scene.text.xray.decisions;
+export function decisionBlocks({ decisions }: DecisionsView, model: ViewModel): DataBlock[] {
+  const words = model.text.xray.decisions;
   if (decisions.length === 0) return [line(dim(words.none))];
   return decisions.flatMap((decision, index) => {
     const { atUs, attempt, message, node, nodes, nominatedNode, pod, victims } = decision;
@@ -114,12 +114,12 @@ export function decisionBlocks({ decisions }: DecisionsView, scene: TutorScene):
       subtitle(linked(pod, `pod/${pod}`), '→', where, dim(`${formatMoment(atUs)} · ${words.attempt(attempt)}`)),
       ...(nominatedNode === '' ? [] : [line(signed('warning', words.makesRoom(nominatedNode, victims.join(', '))))]),
       ...(message === '' ? [] : [line(dim(message))]),
-      ...(index * nodes.length < decisionRows ? verdictBlocks(decision, scene) : []),
+      ...(index * nodes.length < decisionRows ? verdictBlocks(decision, model) : []),
     ];
   });
 }
 
-function verdictBlocks({ filters, node, nodes, scorers }: DecisionView, { state, text }: TutorScene): DataBlock[] {
+function verdictBlocks({ filters, node, nodes, scorers }: DecisionView, { state, text }: ViewModel): DataBlock[] {
   const words = text.xray.decisions;
   const { columns } = paneText[state.language];
   const nameOf = (name: string) => (name === node ? strong(`${name} ◆`) : name);
@@ -141,7 +141,7 @@ function verdictBlocks({ filters, node, nodes, scorers }: DecisionView, { state,
   return [definitionList(verdicts), disclosure(dim(paneText[state.language].plugins), details)];
 }
 
-export function iptablesBlocks({ others, services }: IptablesView, { text }: TutorScene): DataBlock[] {
+export function iptablesBlocks({ others, services }: IptablesView, { text }: ViewModel): DataBlock[] {
   const words = text.xray.iptables;
   const rows = services.flatMap(({ address, chain, endpoints, port, state }): (readonly [number, Content])[] => [
     [

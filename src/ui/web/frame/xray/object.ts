@@ -2,14 +2,6 @@
 import { storyOf } from '../../../../shell/why/then-and-now.ts';
 import { formatDuration } from '../../../ink/parts/xray/format-duration.ts';
 import { oldLeaseUs } from '../../../ink/parts/xray/node.ts';
-import { formatMoment } from '../../../tutor/format-time.ts';
-import type { TutorScene } from '../../../tutor/scene.ts';
-import { paneText } from '../../../tutor/text/pane.ts';
-import type { EventsTab } from '../../../tutor/xray/events.ts';
-import type { FieldsTab, HistoryTab } from '../../../tutor/xray/history.ts';
-import type { NodeTab } from '../../../tutor/xray/node.ts';
-import type { OwnersTab } from '../../../tutor/xray/owners.ts';
-import type { YamlTab } from '../../../tutor/xray/yaml.ts';
 import {
   type Content,
   type DataBlock,
@@ -25,15 +17,23 @@ import {
   table,
   tree,
   yaml,
-} from '../data-blocks.ts';
+} from '../../../tutor/blocks/data-blocks.ts';
+import { formatMoment } from '../../../tutor/format-time.ts';
+import { paneText } from '../../../tutor/text/pane.ts';
+import type { ViewModel } from '../../../tutor/view-model.ts';
+import type { EventsTab } from '../../../tutor/xray/events.ts';
+import type { FieldsTab, HistoryTab } from '../../../tutor/xray/history.ts';
+import type { NodeTab } from '../../../tutor/xray/node.ts';
+import type { OwnersTab } from '../../../tutor/xray/owners.ts';
+import type { YamlTab } from '../../../tutor/xray/yaml.ts';
 
 const longestValue = 200;
 
-export function yamlBlocks({ retired = [], text: source }: YamlTab, { text }: TutorScene): DataBlock[] {
+export function yamlBlocks({ retired = [], text: source }: YamlTab, { text }: ViewModel): DataBlock[] {
   return [...retired.map((each) => line(signed('warning', storyOf(each, text.why)))), yaml(source)];
 }
 
-export function ownerBlocks({ nodes }: OwnersTab, { text }: TutorScene): DataBlock[] {
+export function ownerBlocks({ nodes }: OwnersTab, { text }: ViewModel): DataBlock[] {
   const rows = nodes.flatMap(({ depth, id, isSelf, kind, name, state, unlisted }): [number, Content][] => {
     const word = id === '' ? signed('broken', text.xray.ownerGone) : state && signed(state.health, state.word);
     const label = [dim(kind), linked(name, isSelf ? '' : id), word, isSelf && key(`◆ ${text.xray.thisOne}`)];
@@ -47,7 +47,7 @@ export function ownerBlocks({ nodes }: OwnersTab, { text }: TutorScene): DataBlo
   return [tree(rows), ...(nodes.length === 1 ? [line(dim(text.xray.alone))] : [])];
 }
 
-export function eventBlocks({ events }: EventsTab, { state, text }: TutorScene): DataBlock[] {
+export function eventBlocks({ events }: EventsTab, { state, text }: ViewModel): DataBlock[] {
   if (events.length === 0) return [line(dim(text.xray.noEvents))];
   const { columns } = paneText[state.language];
   const rows = events.map(({ atUs, count, isWarning, message, reason, source }) => [
@@ -58,8 +58,8 @@ export function eventBlocks({ events }: EventsTab, { state, text }: TutorScene):
   return [table([columns.time, columns.reason, columns.message], rows)];
 }
 
-export function historyBlocks({ compacted, steps }: HistoryTab, scene: TutorScene): DataBlock[] {
-  const words = scene.text.xray.history;
+export function historyBlocks({ compacted, steps }: HistoryTab, model: ViewModel): DataBlock[] {
+  const words = model.text.xray.history;
   const blocks = steps.flatMap(({ fields, revision, what, writer }) => [
     subtitle(
       strong(`${revision}`),
@@ -67,20 +67,20 @@ export function historyBlocks({ compacted, steps }: HistoryTab, scene: TutorScen
       writer ? [words.by(writer.manager, writer.host), dim(formatMoment(writer.atUs))] : dim(words.byUnknown),
       what === 'changed' && fields.length === 0 && dim(words.onlyTimes),
     ),
-    ...(fields.length > 0 ? [definitionList(fields.map((field) => [key(field.path), changeOf(field, scene)]))] : []),
+    ...(fields.length > 0 ? [definitionList(fields.map((field) => [key(field.path), changeOf(field, model)]))] : []),
   ]);
   return compacted > 0 ? [...blocks, line(dim(words.compacted(compacted)))] : blocks;
 }
 
 /** `0 → 3` */
-export function changeOf({ after, before }: Record<'after' | 'before', string>, { text }: TutorScene): Content {
+export function changeOf({ after, before }: Record<'after' | 'before', string>, { text }: ViewModel): Content {
   return [
     dim(`${before.slice(0, longestValue)} →`.trimStart()),
     after === '' ? dim(text.xray.history.removed) : strong(after.slice(0, longestValue)),
   ];
 }
 
-export function fieldBlocks({ owners }: FieldsTab, { text }: TutorScene): DataBlock[] {
+export function fieldBlocks({ owners }: FieldsTab, { text }: ViewModel): DataBlock[] {
   const words = text.xray.history;
   const managers = owners.map(({ fields, manager }) =>
     disclosure(
@@ -92,7 +92,7 @@ export function fieldBlocks({ owners }: FieldsTab, { text }: TutorScene): DataBl
   return [...managers, line(dim(words.managed))];
 }
 
-export function nodeBlocks(tab: NodeTab, { state: { language }, text }: TutorScene): DataBlock[] {
+export function nodeBlocks(tab: NodeTab, { state: { language }, text }: ViewModel): DataBlock[] {
   const words = text.xray.node;
   const { columns } = paneText[language];
   const { conditions, leaseRenewedUs: renewed, pods, resources, taints } = tab;

@@ -3,14 +3,6 @@ import { storyOf } from '../../../../shell/why/then-and-now.ts';
 import { soonUs } from '../../../ink/parts/xray/config.ts';
 import { formatDuration } from '../../../ink/parts/xray/format-duration.ts';
 import { healthOf } from '../../../ink/parts/xray/queue.ts';
-import { formatMoment } from '../../../tutor/format-time.ts';
-import type { TutorScene } from '../../../tutor/scene.ts';
-import type { Text } from '../../../tutor/text/en.ts';
-import { paneText } from '../../../tutor/text/pane.ts';
-import type { CertificateView, ConfigTab, FileView } from '../../../tutor/xray/config.ts';
-import type { TabView } from '../../../tutor/xray/inspection.ts';
-import type { LogTab } from '../../../tutor/xray/log.ts';
-import type { MachineTab } from '../../../tutor/xray/machine.ts';
 import {
   type Content,
   code,
@@ -28,7 +20,15 @@ import {
   table,
   tree,
   yaml,
-} from '../data-blocks.ts';
+} from '../../../tutor/blocks/data-blocks.ts';
+import { formatMoment } from '../../../tutor/format-time.ts';
+import type { Text } from '../../../tutor/text/en.ts';
+import { paneText } from '../../../tutor/text/pane.ts';
+import type { ViewModel } from '../../../tutor/view-model.ts';
+import type { CertificateView, ConfigTab, FileView } from '../../../tutor/xray/config.ts';
+import type { TabView } from '../../../tutor/xray/inspection.ts';
+import type { LogTab } from '../../../tutor/xray/log.ts';
+import type { MachineTab } from '../../../tutor/xray/machine.ts';
 import { capitalized } from '../parts.ts';
 
 type CachesView = Extract<TabView, { kind: 'caches' }>;
@@ -38,7 +38,7 @@ type QueuesView = Extract<TabView, { kind: 'queue' }>;
 const differencesShown = 12;
 
 /** What stands below the statecharts. */
-export function machineBlocks({ memory, recent }: MachineTab, { state, text }: TutorScene): DataBlock[] {
+export function machineBlocks({ memory, recent }: MachineTab, { state, text }: ViewModel): DataBlock[] {
   const { columns } = paneText[state.language];
   const moves = recent.map(({ atUs, causes, event, from, sender, to }) => [
     dim(formatMoment(atUs)),
@@ -54,7 +54,7 @@ export function machineBlocks({ memory, recent }: MachineTab, { state, text }: T
   ];
 }
 
-export function logBlocks({ command, lines, retired = [] }: LogTab, { text }: TutorScene): DataBlock[] {
+export function logBlocks({ command, lines, retired = [] }: LogTab, { text }: ViewModel): DataBlock[] {
   const styles = { plain: undefined, dim: 'dim', warn: 'warning', bad: 'broken' } as const;
   return [
     line(dim(`$ ${command}`)),
@@ -65,7 +65,7 @@ export function logBlocks({ command, lines, retired = [] }: LogTab, { text }: Tu
   ];
 }
 
-export function configBlocks({ files, flags, source }: ConfigTab, { text }: TutorScene): DataBlock[] {
+export function configBlocks({ files, flags, source }: ConfigTab, { text }: ViewModel): DataBlock[] {
   const words = text.xray.config;
   const entries = flags.map(({ name, retired, value, written }): [Content, Content] => [
     key(name),
@@ -107,7 +107,7 @@ function certificateOf({ expiresInUs, isCa, issuer, subject }: CertificateView, 
   ];
 }
 
-export function cacheBlocks({ caches, revision }: CachesView, { state, text }: TutorScene): DataBlock[] {
+export function cacheBlocks({ caches, revision }: CachesView, { state, text }: ViewModel): DataBlock[] {
   const words = text.xray.caches;
   const { columns } = paneText[state.language];
   const rows = caches.flatMap((cache): Content[][] => {
@@ -140,7 +140,7 @@ function freshnessOf({ differences, revision, state }: CacheView, storeRevision:
     : signed('warning', words.notWatching(revision));
 }
 
-export function queueBlocks({ atUs, idle, items }: QueuesView, { state: { language }, text }: TutorScene): DataBlock[] {
+export function queueBlocks({ atUs, idle, items }: QueuesView, { state: { language }, text }: ViewModel): DataBlock[] {
   const words = text.xray.queue;
   const { columns } = paneText[language];
   const rows = items.map(({ dueUs, error, failures, key: name, opens, queue, state }): Content[] => [

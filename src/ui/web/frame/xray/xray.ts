@@ -1,77 +1,77 @@
 /** The X-ray of a component, a node or an object. */
 import { markedPart } from '../../../ink/parts/map.ts';
 import { glyphs } from '../../../ink/theme.ts';
+import { type DataBlock, dim, line, matching } from '../../../tutor/blocks/data-blocks.ts';
 import type { TabView } from '../../../tutor/xray/inspection.ts';
 import { chartBlocks } from '../../chart/blocks.ts';
 import { closeUpBlocks } from '../../close-ups/blocks.ts';
-import { type DataBlock, dim, line, matching } from '../data-blocks.ts';
 import type { Block, Sheet } from '../frame.ts';
-import { backButton, filterField, type PageScene } from '../parts.ts';
+import { backButton, filterField, type PageModel } from '../parts.ts';
 import { decisionBlocks, iptablesBlocks, raftBlocks, watcherBlocks } from './components.ts';
 import { eventBlocks, fieldBlocks, historyBlocks, nodeBlocks, ownerBlocks, yamlBlocks } from './object.ts';
 import { cacheBlocks, configBlocks, logBlocks, machineBlocks, queueBlocks } from './process.ts';
 
-export function xraySheet(scene: PageScene): Sheet {
-  const { cluster, state, text } = scene;
-  const id = markedPart(scene);
+export function xraySheet(model: PageModel): Sheet {
+  const { cluster, state, text } = model;
+  const id = markedPart(model);
   const inspection = cluster.inspect(id, state.xray.tab);
-  const head = { title: text.xray.title(id), buttons: state.xray.opened.length > 0 ? [backButton(scene)] : [] };
+  const head = { title: text.xray.title(id), buttons: state.xray.opened.length > 0 ? [backButton(model)] : [] };
   if (!inspection) return { ...head, id: `xray ${id}`, blocks: [line(dim(text.xray.none))] };
   const { health, tabs, view } = inspection;
   return {
     ...head,
     id: `xray ${id} ${view.kind}`,
     remark: `${glyphs[health]} ${inspection.state}`,
-    ...(view.kind !== 'closeUp' && { field: filterField(scene) }),
+    ...(view.kind !== 'closeUp' && { field: filterField(model) }),
     tabs: tabs.map((tab) => ({
       label: text.xray.tabs[tab],
       action: { kind: 'tab', tab },
       isPrimary: tab === view.kind,
     })),
-    blocks: closeUpBlocks(view, scene) ?? tabBlocks(view, scene),
+    blocks: closeUpBlocks(view, model) ?? tabBlocks(view, model),
     startsAtEnd: view.kind === 'log',
   };
 }
 
-function tabBlocks(view: TabView, scene: PageScene): Block[] {
-  const query = scene.state.find.filters.xray ?? '';
-  const found = matching(dataOf(view, scene), query);
-  const charts = view.kind === 'machine' && query === '' ? chartBlocks(view, scene) : [];
-  return found.length > 0 ? [...charts, ...found] : [line(dim(scene.text.find.none))];
+function tabBlocks(view: TabView, model: PageModel): Block[] {
+  const query = model.state.find.filters.xray ?? '';
+  const found = matching(dataOf(view, model), query);
+  const charts = view.kind === 'machine' && query === '' ? chartBlocks(view, model) : [];
+  return found.length > 0 ? [...charts, ...found] : [line(dim(model.text.find.none))];
 }
 
-function dataOf(view: TabView, scene: PageScene): DataBlock[] {
+function dataOf(view: TabView, model: PageModel): DataBlock[] {
   switch (view.kind) {
     case 'caches':
-      return cacheBlocks(view, scene);
+      return cacheBlocks(view, model);
     case 'config':
-      return configBlocks(view, scene);
+      return configBlocks(view, model);
     case 'decisions':
-      return decisionBlocks(view, scene);
+      return decisionBlocks(view, model);
     case 'events':
-      return eventBlocks(view, scene);
+      return eventBlocks(view, model);
     case 'fields':
-      return fieldBlocks(view, scene);
+      return fieldBlocks(view, model);
     case 'history':
-      return historyBlocks(view, scene);
+      return historyBlocks(view, model);
     case 'iptables':
-      return iptablesBlocks(view, scene);
+      return iptablesBlocks(view, model);
     case 'log':
-      return logBlocks(view, scene);
+      return logBlocks(view, model);
     case 'machine':
-      return machineBlocks(view, scene);
+      return machineBlocks(view, model);
     case 'node':
-      return nodeBlocks(view, scene);
+      return nodeBlocks(view, model);
     case 'owners':
-      return ownerBlocks(view, scene);
+      return ownerBlocks(view, model);
     case 'queue':
-      return queueBlocks(view, scene);
+      return queueBlocks(view, model);
     case 'raft':
-      return raftBlocks(view, scene);
+      return raftBlocks(view, model);
     case 'watchers':
-      return watcherBlocks(view, scene);
+      return watcherBlocks(view, model);
     case 'yaml':
-      return yamlBlocks(view, scene);
+      return yamlBlocks(view, model);
     default:
       return [];
   }

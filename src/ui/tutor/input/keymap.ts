@@ -3,8 +3,8 @@
  * specific place wins. At the prompt every key that types or edits goes to the shell, and the words in `ui/tutor/words.ts` do the rest.
  * Alt is never the only way, because a Mac's terminal types characters with it.
  */
-import type { CommandId } from '../../tutor/commands/commands.ts';
-import type { Text } from '../../tutor/text/en.ts';
+import type { CommandId } from '../commands/commands.ts';
+import type { Text } from '../text/en.ts';
 
 export type KeyContext = keyof Text['places'];
 type Label = keyof Text['keys'];

@@ -1,9 +1,9 @@
 /** The general blocks that show a cluster's data: a line, a table, a definition list, a tree, code and a disclosure. */
 import { glyphs } from '../../ink/theme.ts';
-import type { Health } from '../../tutor/health.ts';
-import { neutralise } from '../../tutor/line.ts';
-import { holds } from '../../tutor/matching.ts';
-import type { Action } from './controls.ts';
+import type { Action } from '../../web/frame/controls.ts';
+import type { Health } from '../health.ts';
+import { neutralise } from '../line.ts';
+import { holds } from '../matching.ts';
 
 export interface Span {
   readonly text: string;

@@ -1,4 +1,4 @@
-/** The tutor on a full-screen terminal: connects a session to the keys, the mouse and the frame rate. */
+/** The tutor on a full-screen terminal: connects it to the keys, the mouse and the frame rate. */
 
 import { loadLazyFiles } from '../../platform/lazy-files.ts';
 import type { Device } from '../../platform/terminal.ts';
@@ -7,9 +7,9 @@ import type { TutorSnapshot } from '../tutor/machine.ts';
 import { openFirstScreen, startClock, startTalk } from '../tutor/main-loop.ts';
 import type { TutorOptions } from '../tutor/options.ts';
 import type { Remote } from '../tutor/remote.ts';
-import type { TutorScene } from '../tutor/scene.ts';
-import { createSession, type Session } from '../tutor/session.ts';
-import { remoteOf } from '../tutor/session-remote.ts';
+import { createTutor, type Tutor } from '../tutor/tutor.ts';
+import { remoteOf } from '../tutor/tutor-remote.ts';
+import type { ViewModel } from '../tutor/view-model.ts';
 import { createFrameGate } from './frame-gate.ts';
 import { copyInSight } from './input/copy.ts';
 import { createEarlyInput } from './input/early-input.ts';
@@ -18,80 +18,80 @@ import { listenForKeys } from './input/key-input.ts';
 import type { Input } from './input/keys.ts';
 import { createTypedAhead } from './input/typed-ahead.ts';
 import { detectUnmarkedPaste, type PasteTarget } from './input/unmarked-paste.ts';
-import { isTyping, keyContextOf, type Scene } from './scene.ts';
 import { stageOf, stagePages } from './stage/stage.ts';
+import { isTyping, keyContextOf, type TerminalModel } from './terminal-model.ts';
 import type { Theme } from './theme.ts';
 import { commandsByPage } from './work/step-text.ts';
 
-export interface Tutor {
-  readonly session: Session;
+export interface TerminalApp {
+  readonly tutor: Tutor;
   readonly remote: Remote;
   /** @returns what the screens show for a snapshot of the machine (default: the current one) */
-  scene(snapshot?: TutorSnapshot): Scene;
+  model(snapshot?: TutorSnapshot): TerminalModel;
   input(inputs: readonly Input[]): void;
   /** Connects the terminal and starts the clock. @param redraw  repaints everything. @returns a function that stops the clock */
   start(device: Device, redraw: (width: number, height: number) => void): () => void;
 }
 
-export function createTutor(options: TutorOptions, theme: Theme): Tutor {
+export function createTerminalApp(options: TutorOptions, theme: Theme): TerminalApp {
   let device: Device | undefined;
-  const themed = new WeakMap<TutorScene, Scene>();
-  const scene = (snapshot?: TutorSnapshot): Scene => {
-    const plain = session.scene(snapshot);
+  const themed = new WeakMap<ViewModel, TerminalModel>();
+  const model = (snapshot?: TutorSnapshot): TerminalModel => {
+    const plain = tutor.model(snapshot);
     const known = themed.get(plain) ?? { ...plain, theme };
     themed.set(plain, known);
     return known;
   };
   const draw = createFrameGate(
     () => {
-      if (!session.refresh()) session.send({ type: 'frame' });
+      if (!tutor.refresh()) tutor.send({ type: 'frame' });
     },
-    () => session.state.isSlowly || session.cluster.clock().speed < 1,
+    () => tutor.state.isSlowly || tutor.cluster.clock().speed < 1,
   );
-  const session: Session = createSession(options, {
+  const tutor: Tutor = createTutor(options, {
     hasEditor: true,
-    commands: { copy: () => copyInSight(session, scene(), (sequence) => device?.write(sequence)) },
+    commands: { copy: () => copyInSight(tutor, model(), (sequence) => device?.write(sequence)) },
     pages: (plain) => (plain.screen === 'talk' ? stagePages : commandsByPage)({ ...plain, theme }),
     overflow: (plain) => stageOf({ ...plain, theme }).scroll,
     onChange: () => draw(false),
     onLoaded: () => input(typedAhead.release()),
   });
-  const typedAhead = createTypedAhead(scene);
-  const early = createEarlyInput(scene, (inputs) => input(inputs), options.onBug);
-  const handle = createInput(session, scene, () => device);
+  const typedAhead = createTypedAhead(model);
+  const early = createEarlyInput(model, (inputs) => input(inputs), options.onBug);
+  const handle = createInput(tutor, model, () => device);
   const input = (inputs: readonly Input[]) => {
     for (const item of inputs) if (!typedAhead.holds(item) && !early.holds(item)) handle(item);
     draw(true);
   };
   const pasteTarget = (): PasteTarget => {
-    const now = scene();
+    const now = model();
     if (keyContextOf(now) === 'editor') return now.state.document?.prompt ? undefined : 'editor';
-    return isTyping(now) && !session.shell?.isSearching ? 'prompt' : undefined;
+    return isTyping(now) && !tutor.shell?.isSearching ? 'prompt' : undefined;
   };
 
-  openFirstScreen(session);
+  openFirstScreen(tutor);
   return {
-    session,
-    remote: remoteOf(session),
-    scene,
+    tutor,
+    remote: remoteOf(tutor),
+    model,
     input,
     start(terminal, redraw) {
       device = terminal;
       const resize = () => {
-        session.set({ width: terminal.width, height: terminal.height });
+        tutor.set({ width: terminal.width, height: terminal.height });
         redraw(terminal.width, terminal.height);
       };
       listenForKeys(terminal, detectUnmarkedPaste(pasteTarget, input));
-      terminal.listenToMouse(session.state.hasMouse);
-      session.actor.subscribe(({ context }) => terminal.listenToMouse(context.hasMouse));
+      terminal.listenToMouse(tutor.state.hasMouse);
+      tutor.actor.subscribe(({ context }) => terminal.listenToMouse(context.hasMouse));
       terminal.onResize(resize);
       terminal.onResume(resize);
-      if (options.talk) startTalk(session, options.talk).catch(options.onBug);
+      if (options.talk) startTalk(tutor, options.talk).catch(options.onBug);
       else if (options.isAuto)
         loadLazyFiles()
-          .then(() => autoplay(session))
+          .then(() => autoplay(tutor))
           .catch(options.onBug);
-      return startClock(session);
+      return startClock(tutor);
     },
   };
 }

@@ -1,5 +1,5 @@
 /**
- * Runs the tutor's machine. The session holds what is not plain data (the cluster, the lesson's run, the shell), carries out the effects that the
+ * Runs the tutor's machine. `Tutor` holds what is not plain data (the cluster, the lesson's run, the shell), carries out the effects that the
  * machine emits, and reports back what they changed. README.md follows a key through it.
  */
 
@@ -11,7 +11,7 @@ import { lastChange } from './cluster/trace-scroll.ts';
 import { type CommandId, type Commands, createCommands } from './commands/commands.ts';
 import { say } from './decisions/outcome.ts';
 import { createExamSession, type ExamSession } from './exam/exam-session.ts';
-import { filteredScene, filterLessons } from './filtered-scene.ts';
+import { filteredModel, filterLessons } from './filtered-model.ts';
 import { withFilter } from './find.ts';
 import { createLessonAnnouncer } from './lesson-announcer.ts';
 import { aboutArrival } from './lessons/arrival.ts';
@@ -19,22 +19,23 @@ import { arrange, lessonAfter, searchedIn } from './lessons/lesson-order.ts';
 import { activeStatesOf, type EffectEvent, type TutorEvent, type TutorSnapshot, tutorMachine } from './machine.ts';
 import { createMemo } from './memo.ts';
 import type { TutorOptions, ViewPort } from './options.ts';
+import { policyOf } from './policy.ts';
 import { isSeries } from './practice/ids.ts';
 import type { SkillsOverview } from './practice/overview.ts';
 import type { Presenter } from './present/presenter.ts';
 import { type LastCluster, openLastCluster } from './saving/last-cluster.ts';
 import { hasLastMoment, lastMoment, sandboxDirectory, savedMoments } from './saving/sandbox-files.ts';
 import { keepLastAside } from './saving/unopened-session.ts';
-import type { TutorScene } from './scene.ts';
 import { openPrompt } from './shell/prompt.ts';
 import type { EndedLine, ShellPane } from './shell/shell-pane.ts';
 import { createState, type Positions, type Settings, type TutorState } from './state.ts';
 import type { Text } from './text/en.ts';
 import { type Language, textFor } from './text/language.ts';
-import type { ClusterProvider, LessonRun, LessonSummary, LessonView, ShellSession } from './view.ts';
+import type { ClusterProvider, LessonRun, LessonSummary, LessonView, TutorShell } from './view.ts';
+import type { ViewModel } from './view-model.ts';
 import { nameOf } from './words.ts';
 
-export interface Session {
+export interface Tutor {
   readonly options: TutorOptions;
   readonly view: ViewPort;
   readonly actor: Actor<typeof tutorMachine>;
@@ -52,7 +53,7 @@ export interface Session {
   presenter: Presenter | undefined;
   text(): Text;
   overview(): SkillsOverview;
-  scene(snapshot?: TutorSnapshot): TutorScene;
+  model(snapshot?: TutorSnapshot): ViewModel;
   /** Sends an event to the machine, carries out the effects that it emits, and reports their result. */
   send(event: TutorEvent): void;
   /** These three send the events `move`, `set` and `command`. @param how  the key or word that gave the command */
@@ -81,7 +82,7 @@ export interface Session {
   /** Runs a long operation; until it is done, nothing else can be opened. */
   load(work: Promise<void>, sticky?: string): Promise<void>;
   /** Creates a prompt for a shell, at which the tutor's words work. */
-  openShell(shell: ShellSession): ShellPane;
+  openShell(shell: TutorShell): ShellPane;
 }
 
 /** Helps a learner who is lost; see `coach/`. */
@@ -101,7 +102,7 @@ interface Workspace {
   readonly run?: LessonRun;
 }
 
-export function createSession(options: TutorOptions, view: ViewPort): Session {
+export function createTutor(options: TutorOptions, view: ViewPort): Tutor {
   const { files } = options.platform;
   const directory = sandboxDirectory(options.progressPath);
   const actor = createActor(tutorMachine, {
@@ -133,14 +134,14 @@ export function createSession(options: TutorOptions, view: ViewPort): Session {
   const lastList = createMemo<readonly LessonSummary[]>();
   const lessonsIn = (language: Language) => lastList([language, progress], () => options.lessons.list(language));
   let history: readonly string[] = [];
-  const scenes = new WeakMap<TutorSnapshot, TutorScene>();
+  const models = new WeakMap<TutorSnapshot, ViewModel>();
 
   const shownLessons = (state: TutorState) => {
     const isSearching = (state.find.filters.lessons ?? '') !== '';
     const arrangement = isSearching ? searchedIn(state.arrangement) : state.arrangement;
     return filterLessons(arrange(lessonsIn(state.language), arrangement, textFor(state.language)), state.find);
   };
-  const sceneOf = (snapshot: TutorSnapshot): TutorScene => {
+  const modelOf = (snapshot: TutorSnapshot): ViewModel => {
     const { context: state } = snapshot;
     const text = textFor(state.language);
     const where = activeStatesOf(snapshot);
@@ -152,17 +153,18 @@ export function createSession(options: TutorOptions, view: ViewPort): Session {
       if (plan) return { id: incidentId(planAfter(plan)), title: text.incident.next };
       return lessonAfter(lessons, id, state.arrangement, text);
     };
-    return filteredScene({
+    return filteredModel({
       ...where,
+      policy: policyOf(where.screen, lesson),
       state,
       text,
-      cluster: session.cluster,
+      cluster: tutor.cluster,
       lessons: where.screen === 'welcome' || where.screen === 'list' ? shownLessons(state) : [],
       allLessons: lessons,
-      overview: session.overview,
+      overview: tutor.overview,
       lesson,
       following: lesson?.isFinished ? after(lesson) : undefined,
-      terminal: session.shell?.terminal,
+      terminal: tutor.shell?.terminal,
       exam: exam.run,
       progressPath: options.platform.download ? text.help.browser : options.progressPath,
       savedMoments: () => savedMoments(files, directory),
@@ -174,38 +176,37 @@ export function createSession(options: TutorOptions, view: ViewPort): Session {
   const carryOut = ({ effect, how, argument }: EffectEvent) => commands[effect]?.(how, argument);
   /** @returns whether the event had effects */
   const dispatch = (event: TutorEvent): boolean => {
-    const { language } = session.state;
+    const { language } = tutor.state;
     actor.send(event);
-    if (session.state.language !== language) options.onLanguage?.(session.state.language);
+    if (tutor.state.language !== language) options.onLanguage?.(tutor.state.language);
     const emitted = effects.splice(0);
     for (const effect of emitted) carryOut(effect);
     return emitted.length > 0;
   };
 
   const lastPages = createMemo<readonly number[]>();
-  const pagesOf = (scene: TutorScene) => {
-    const { exam: place, height, isLarge, isZoomed, language, stage, width } = scene.state;
-    const content = [scene.screen, scene.lesson, scene.exam, place.page, stage, language];
-    return lastPages([...content, width, height, isLarge, isZoomed], () => view.pages(scene));
+  const pagesOf = (model: ViewModel) => {
+    const { exam: place, height, isLarge, isZoomed, language, stage, width } = model.state;
+    const content = [model.screen, model.lesson, model.exam, place.page, stage, language];
+    return lastPages([...content, width, height, isLarge, isZoomed], () => view.pages(model));
   };
 
   const enter = (workspace: Workspace) => {
-    session.shell?.interrupt();
+    tutor.shell?.interrupt();
     open = workspace;
     const { run } = workspace;
     // An exercise cannot be presented.
     const screen = !run ? 'sandbox' : options.talk?.lessonOf(run.id) ? 'talk' : 'lesson';
-    session.send({ type: 'workspace.open', screen });
+    tutor.send({ type: 'workspace.open', screen });
   };
   const enterLesson = (run: LessonRun) => {
-    kept = { run, cluster: run.cluster, shell: session.openShell(run.cluster.shell()) };
+    kept = { run, cluster: run.cluster, shell: tutor.openShell(run.cluster.shell()) };
     enter(kept);
-    if (run.arrival !== 'new')
-      session.say(aboutArrival(run, session.text(), nameOf('restart', session.state.language)));
+    if (run.arrival !== 'new') tutor.say(aboutArrival(run, tutor.text(), nameOf('restart', tutor.state.language)));
   };
   const enterSandbox = () => {
     const isNew = sandbox === undefined;
-    sandbox ??= { cluster: home(), shell: session.openShell(home().shell()) };
+    sandbox ??= { cluster: home(), shell: tutor.openShell(home().shell()) };
     enter(sandbox);
     if (!isNew) return;
     // The first screen runs fast; the sandbox runs at 1×, so that a fault is visible before the cluster repairs it.
@@ -215,17 +216,17 @@ export function createSession(options: TutorOptions, view: ViewPort): Session {
     lastCluster ??= openLastCluster(files, options.progressPath, options.sandboxName ?? lastMoment, (name) =>
       sandboxCopies.push(name),
     );
-    const { save } = session.text();
-    if (aside) session.say(`${save.lastCluster} ${save.keptAside(aside)}`);
+    const { save } = tutor.text();
+    if (aside) tutor.say(`${save.lastCluster} ${save.keptAside(aside)}`);
   };
   const practise = (id: string) => {
-    const request = { isContinued: open?.run?.id === id, language: session.state.language, cluster: home };
+    const request = { isContinued: open?.run?.id === id, language: tutor.state.language, cluster: home };
     const opening = options.lessons.practise?.(id, request).then((run) => run && enterLesson(run));
-    if (opening) void session.load(opening, session.text().practice.preparing);
+    if (opening) void tutor.load(opening, tutor.text().practice.preparing);
   };
-  const fail = (error: unknown) => (error instanceof InputError ? session.say(error.message) : options.onBug(error));
+  const fail = (error: unknown) => (error instanceof InputError ? tutor.say(error.message) : options.onBug(error));
 
-  const session: Session = {
+  const tutor: Tutor = {
     options,
     view,
     actor,
@@ -252,64 +253,64 @@ export function createSession(options: TutorOptions, view: ViewPort): Session {
     get lastCluster() {
       return lastCluster;
     },
-    text: () => textFor(session.state.language),
+    text: () => textFor(tutor.state.language),
     overview: () => options.lessons.overview(),
-    scene(snapshot = actor.getSnapshot()) {
-      const scene = scenes.get(snapshot) ?? sceneOf(snapshot);
-      scenes.set(snapshot, scene);
-      return scene;
+    model(snapshot = actor.getSnapshot()) {
+      const model = models.get(snapshot) ?? modelOf(snapshot);
+      models.set(snapshot, model);
+      return model;
     },
     send(event) {
       if (isInTurn) return void dispatch(event);
       isInTurn = true;
       try {
         const hadEffects = dispatch(event);
-        if (!session.refresh() && hadEffects) dispatch({ type: 'frame' });
+        if (!tutor.refresh() && hadEffects) dispatch({ type: 'frame' });
       } finally {
         isInTurn = false;
       }
     },
-    move: (to) => session.send({ type: 'move', to }),
-    set: (settings) => session.send({ type: 'set', settings }),
-    give: (command, how = '', argument = '') => session.send({ type: 'command', command, how, argument }),
+    move: (to) => tutor.send({ type: 'move', to }),
+    set: (settings) => tutor.send({ type: 'set', settings }),
+    give: (command, how = '', argument = '') => tutor.send({ type: 'command', command, how, argument }),
     confirms(command, question) {
-      if (session.state.isConfirmed) return true;
-      session.send({ type: 'ask', command });
-      session.say(question);
+      if (tutor.state.isConfirmed) return true;
+      tutor.send({ type: 'ask', command });
+      tutor.say(question);
       return false;
     },
     say(message) {
-      const outcome = say(session.scene(), message);
+      const outcome = say(tutor.model(), message);
       if (outcome.type === 'effect') carryOut(outcome);
-      else session.send(outcome);
+      else tutor.send(outcome);
     },
     refresh() {
-      const before = session.scene();
+      const before = tutor.model();
       const lesson = open?.run?.view(before.state.language);
       const pages = pagesOf({ ...before, lesson });
       if (lesson === before.lesson && pages.join() === before.state.reading.pages.join()) return false;
       if (lesson?.isFinished && !before.lesson?.isFinished) progress++;
       // A step about the trace shows it from the learner's last change on.
       const opensTrace = lesson?.stepIndex !== before.lesson?.stepIndex && lesson?.show.includes('trace');
-      dispatch({ type: 'lesson.change', lesson, pages, trace: opensTrace ? lastChange(session.cluster) : undefined });
+      dispatch({ type: 'lesson.change', lesson, pages, trace: opensTrace ? lastChange(tutor.cluster) : undefined });
       announceNews();
       coach?.afterChange();
       return true;
     },
     begin(id) {
-      if (session.scene().isLoading) return;
-      if (options.isOnlyLesson && open) return session.say(session.text().lesson.onlyLesson);
+      if (tutor.model().isLoading) return;
+      if (options.isOnlyLesson && open) return tutor.say(tutor.text().lesson.onlyLesson);
       if (id === undefined) {
         const isFirstVisit = !sandbox && !options.isSandbox;
         enterSandbox();
-        if (isFirstVisit && hasLastMoment(files, directory)) session.say(session.text().sandbox.lastKept);
+        if (isFirstVisit && hasLastMoment(files, directory)) tutor.say(tutor.text().sandbox.lastKept);
       } else if (kept?.run?.id === id && !kept.run.isFinished && !kept.run.isContinuedElsewhere?.()) enter(kept);
-      else if (isSeries(id) && !session.scene().allLessons.some((lesson) => lesson.id === id)) practise(id);
+      else if (isSeries(id) && !tutor.model().allLessons.some((lesson) => lesson.id === id)) practise(id);
       else {
         const onShare = (share: number) =>
-          session.send({ type: 'loading.progress', sticky: session.text().lesson.comingBack(Math.floor(100 * share)) });
+          tutor.send({ type: 'loading.progress', sticky: tutor.text().lesson.comingBack(Math.floor(100 * share)) });
         const opening = options.lessons.start(id, onShare).then((run) => run && enterLesson(run));
-        void session.load(opening, planOfId(id) && session.text().incident.preparing);
+        void tutor.load(opening, planOfId(id) && tutor.text().incident.preparing);
       }
     },
     openSandbox(world, isOld, lost = []) {
@@ -319,58 +320,57 @@ export function createSession(options: TutorOptions, view: ViewPort): Session {
     },
     keepSandbox: () => lastCluster?.save(home()),
     keepAtExit() {
-      if (homeCluster?.history.marks().some(({ kind }) => kind === 'command' || kind === 'fault'))
-        session.keepSandbox();
-      for (const sentence of session.takeCopies()) options.platform.program.complain(`${sentence}\n`);
+      if (homeCluster?.history.marks().some(({ kind }) => kind === 'command' || kind === 'fault')) tutor.keepSandbox();
+      for (const sentence of tutor.takeCopies()) options.platform.program.complain(`${sentence}\n`);
     },
     takeCopies() {
-      const { otherTutor } = session.text().save;
+      const { otherTutor } = tutor.text().save;
       const aboutLesson = (name: string) =>
-        session.run?.isContinuedElsewhere?.() ? otherTutor.openLesson(name) : otherTutor.leftLesson(name);
+        tutor.run?.isContinuedElsewhere?.() ? otherTutor.openLesson(name) : otherTutor.leftLesson(name);
       const lessonCopies = options.lessons.takeCopies?.() ?? [];
       return [...lessonCopies.map(aboutLesson), ...sandboxCopies.splice(0).map(otherTutor.sandbox)];
     },
     restart() {
-      const { run } = session;
-      if (!run || session.scene().isLoading) return;
-      session.shell?.interrupt();
-      void session.load(
+      const { run } = tutor;
+      if (!run || tutor.model().isLoading) return;
+      tutor.shell?.interrupt();
+      void tutor.load(
         run.restart().then(() => {
-          if (session.run !== run) return;
+          if (tutor.run !== run) return;
           enterLesson(run);
-          session.say(session.text().lesson.restarted);
+          tutor.say(tutor.text().lesson.restarted);
         }),
       );
     },
     leave() {
-      if (options.isOnlyLesson) return session.say(session.text().lesson.onlyLesson);
-      const { arrangement, find, language, lesson } = session.state;
-      session.shell?.interrupt();
+      if (options.isOnlyLesson) return tutor.say(tutor.text().lesson.onlyLesson);
+      const { arrangement, find, language, lesson } = tutor.state;
+      tutor.shell?.interrupt();
       options.lessons.keep();
       history = open?.shell.terminal.editor.history ?? history;
       progress++;
       open = undefined;
       const unfiltered = withFilter(find, 'lessons', '');
       const after = lesson?.isFinished
-        ? lessonAfter(lessonsIn(language), lesson.id, arrangement, session.text())
+        ? lessonAfter(lessonsIn(language), lesson.id, arrangement, tutor.text())
         : lesson;
-      const row = shownLessons({ ...session.state, find: unfiltered }).findIndex(({ id, isNext }) =>
+      const row = shownLessons({ ...tutor.state, find: unfiltered }).findIndex(({ id, isNext }) =>
         after ? id === after.id : isNext,
       );
-      session.send({ type: 'screen.open', screen: 'list', to: { find: unfiltered, homeRow: Math.max(0, row) } });
+      tutor.send({ type: 'screen.open', screen: 'list', to: { find: unfiltered, homeRow: Math.max(0, row) } });
     },
-    load(work, sticky = session.text().lesson.preparing) {
-      session.send({ type: 'loading.begin', sticky });
+    load(work, sticky = tutor.text().lesson.preparing) {
+      tutor.send({ type: 'loading.begin', sticky });
       return work.catch(fail).finally(() => {
-        session.send({ type: 'loading.end' });
+        tutor.send({ type: 'loading.end' });
         view.onLoaded?.();
       });
     },
-    openShell: (shell) => openPrompt(session, shell, session.shell?.terminal.editor.history ?? history),
+    openShell: (shell) => openPrompt(tutor, shell, tutor.shell?.terminal.editor.history ?? history),
   };
-  const exam = createExamSession(session, fail);
-  const commands: Partial<Commands> = { ...createCommands(session), ...view.commands };
-  const announceNews = createLessonAnnouncer(session);
-  const coach = options.createCoach?.(session);
-  return session;
+  const exam = createExamSession(tutor, fail);
+  const commands: Partial<Commands> = { ...createCommands(tutor), ...view.commands };
+  const announceNews = createLessonAnnouncer(tutor);
+  const coach = options.createCoach?.(tutor);
+  return tutor;
 }

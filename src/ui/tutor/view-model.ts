@@ -1,6 +1,7 @@
 /** Everything that a view of the tutor may read: the machine's snapshot, and the cluster and the shell at that moment. */
 import type { ExamRun } from './exam/exam-state.ts';
 import type { ActiveStates } from './machine.ts';
+import type { Policy } from './policy.ts';
 import type { SkillsOverview } from './practice/overview.ts';
 import type { SavedMoment } from './saving/sandbox-files.ts';
 import type { TerminalState } from './shell/shell-pane.ts';
@@ -8,7 +9,8 @@ import type { Overlay, TutorState } from './state.ts';
 import type { Text } from './text/en.ts';
 import type { ClusterProvider, LessonSummary, LessonView } from './view.ts';
 
-export interface TutorScene extends ActiveStates {
+export interface ViewModel extends ActiveStates {
+  readonly policy: Policy;
   readonly state: TutorState;
   readonly text: Text;
   readonly cluster: ClusterProvider;
@@ -32,7 +34,7 @@ export interface TutorScene extends ActiveStates {
 }
 
 /** What says which view the user sees. */
-export type OnScreen = Pick<TutorScene, 'isImprovising' | 'overlay' | 'screen' | 'state' | 'window'>;
+export type OnScreen = Pick<ViewModel, 'isImprovising' | 'overlay' | 'policy' | 'screen' | 'state' | 'window'>;
 
 /** The overlays that show the cluster. */
 export type ClusterOverlay = Exclude<Overlay, 'editor' | 'menu'>;
@@ -42,7 +44,7 @@ export function isClusterOverlay(overlay: Overlay | undefined): overlay is Clust
 }
 
 /** Whether the user sees a prompt and types in it. */
-export function isAtPrompt({ screen, overlay, window, isImprovising, state }: OnScreen): boolean {
+export function isAtPrompt({ overlay, policy, window, isImprovising, state }: OnScreen): boolean {
   if (window || (overlay && !(state.hasViewsBeside && isClusterOverlay(overlay)))) return false;
-  return screen === 'lesson' || screen === 'sandbox' || screen === 'exam' || isImprovising;
+  return policy.isScripted ? isImprovising : policy.words.length > 0;
 }

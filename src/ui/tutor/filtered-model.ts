@@ -7,9 +7,9 @@ import { createMemo } from './memo.ts';
 import { composePicture } from './pictures/compose.ts';
 import type { Picture } from './pictures/picture.ts';
 import { emptySubject } from './pictures/subject.ts';
-import type { TutorScene } from './scene.ts';
 import type { Language } from './text/language.ts';
 import type { ClusterProvider, LessonSummary } from './view.ts';
+import type { ViewModel } from './view-model.ts';
 
 /** Maximum number of trace rows to search for matches. */
 const traceReach = 5_000;
@@ -30,14 +30,14 @@ export function filterLessons(lessons: readonly LessonSummary[], { filters }: Fi
   return [...new Set([...whole, ...byTitle, ...found])];
 }
 
-export function filteredScene(scene: TutorScene): TutorScene {
-  const { state, cluster, text } = scene;
-  if (!scene.overlay) return scene;
+export function filteredModel(model: ViewModel): ViewModel {
+  const { state, cluster, text } = model;
+  if (!model.overlay) return model;
   const { map = '', trace = '' } = state.find.filters;
-  if (map + trace === '') return scene;
+  if (map + trace === '') return model;
   const { none } = text.find;
   return {
-    ...scene,
+    ...model,
     cluster: filteredCluster(cluster, { map, trace }),
     text: {
       ...text,

@@ -1,0 +1,87 @@
+/**
+ * The modes of the tutor, as data: which aids, clock, scene and grading apply. Screens and commands read the policy, and never ask which mode is open.
+ * A new mode is a new entry here.
+ */
+import type { Screen } from './machine.ts';
+import { PLACEMENT } from './practice/ids.ts';
+import type { LessonView } from './view.ts';
+import type { WordCommand } from './words.ts';
+
+export interface Policy {
+  /** The key of the texts that describe this mode, as in the help and the menu. */
+  readonly texts: 'exam' | 'lesson' | 'sandbox' | 'talk';
+  /** The tutor's words that work at the prompt. */
+  readonly words: readonly WordCommand[];
+  /** The coach remarks on a line that went wrong, and names the way out of an unfinished command. */
+  readonly hasCoach: boolean;
+  /** Hints, verdicts and remarks are printed between the shell's lines. Otherwise, the tutor speaks only in the last row. */
+  readonly hasNotes: boolean;
+  /** The search and the page's links may open another lesson or screen. */
+  readonly canNavigate: boolean;
+  /** The drawing of the cluster is shown. */
+  readonly hasScene: boolean;
+  /** The header shows the cluster's simulated time, or the real time that is left. */
+  readonly clock: 'countdown' | 'simulated';
+  /** When goals are checked. With `atEnd`, the learner sees no result meanwhile, and `exit` asks to hand the work in. */
+  readonly grading: 'atEnd' | 'continuous' | 'none';
+  /** A script types the commands and goes from lesson to lesson. */
+  readonly isScripted: boolean;
+}
+
+const everywhere = ['zoom', 'copy', 'filter', 'mouse', 'language', 'help', 'quit'] as const;
+const aboutCluster = ['slowly', 'map', 'trace', 'xray', 'timeline', 'pause', 'speed', 'word', 'attach'] as const;
+const aboutTask = ['next', 'back', 'hint', 'solution', 'goal', 'more', 'skip', 'study', 'restart'] as const;
+
+const lesson: Policy = {
+  texts: 'lesson',
+  words: [...everywhere, ...aboutCluster, ...aboutTask, 'undo', 'lessons', 'skills'],
+  hasCoach: true,
+  hasNotes: true,
+  canNavigate: true,
+  hasScene: true,
+  clock: 'simulated',
+  grading: 'continuous',
+  isScripted: false,
+};
+
+const sandbox: Policy = {
+  ...lesson,
+  texts: 'sandbox',
+  words: [...everywhere, ...aboutCluster, 'undo', 'faults', 'sandboxMenu', 'lessons', 'skills'],
+  grading: 'none',
+};
+
+export const POLICIES = {
+  lesson,
+  sandbox,
+  /** It measures what the learner knows, so nobody coaches. */
+  placement: { ...lesson, hasCoach: false },
+  /** The audience hears hints and verdicts from the speaker. */
+  talk: {
+    ...lesson,
+    texts: 'talk',
+    words: [...everywhere, ...aboutCluster, 'faults', 'lessons'],
+    hasCoach: false,
+    hasNotes: false,
+    grading: 'none',
+    isScripted: true,
+  },
+  /** The scene would show the fault, and the search would lead to the lessons that the tasks come from. */
+  exam: {
+    ...lesson,
+    texts: 'exam',
+    words: [...everywhere, 'next', 'back'],
+    hasCoach: false,
+    canNavigate: false,
+    hasScene: false,
+    clock: 'countdown',
+    grading: 'atEnd',
+  },
+  /** The screens without a prompt: the first screen, the lists, and the pages around an exam. */
+  browsing: { ...sandbox, words: [], hasCoach: false },
+} as const satisfies Readonly<Record<string, Policy>>;
+
+export function policyOf(screen: Screen, open: LessonView | undefined): Policy {
+  if (screen === 'lesson') return open?.practice?.series === PLACEMENT ? POLICIES.placement : POLICIES.lesson;
+  return screen === 'sandbox' || screen === 'talk' || screen === 'exam' ? POLICIES[screen] : POLICIES.browsing;
+}

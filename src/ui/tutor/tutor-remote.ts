@@ -1,0 +1,40 @@
+/** The `Remote` of a session. */
+import { type Remote, until } from './remote.ts';
+import type { Tutor } from './tutor.ts';
+
+export function remoteOf(tutor: Tutor): Remote {
+  const untilLoaded = () => until(() => !tutor.model().isLoading);
+  const untilFree = () => until(() => tutor.shell?.terminal.isBusy !== true);
+  return {
+    language: () => tutor.state.language,
+    run: () => tutor.run,
+    cluster: () => tutor.cluster,
+    shell: () => tutor.shell,
+    isInSandbox: () => tutor.model().screen === 'sandbox',
+    keepSandbox() {
+      tutor.keepSandbox();
+      return tutor.lastCluster?.name;
+    },
+    isSandboxReplaced: () => tutor.lastCluster?.isReplaced() === true,
+    typed: () => tutor.shell?.terminal.editor.history ?? [],
+    async open(id) {
+      await untilLoaded();
+      if (tutor.state.lesson?.id !== id) tutor.begin(id);
+      await untilLoaded();
+    },
+    turn: (direction) => tutor.give(direction === 'next' ? 'nextStep' : 'previousStep'),
+    say: tutor.say,
+    redraw: () => tutor.view.onChange(),
+    replaceNote(key, note) {
+      tutor.shell?.takeBack(key);
+      if (note) tutor.shell?.tell({ ...note, key });
+    },
+    async type(line) {
+      tutor.shell?.interrupt();
+      await untilFree();
+      tutor.view.echo?.(`$ ${line}\n`);
+      tutor.shell?.submit(line);
+      await untilFree();
+    },
+  };
+}
