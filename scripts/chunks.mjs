@@ -8,7 +8,7 @@ const PAGE = [
   ...WORKER,
   'ui/web/worker/page-tutor.ts',
   'lessons/run.ts',
-  'ui/ink/plain.ts',
+  'ui/plain/plain.ts',
   'ui/tutor/lessons/incidents.ts',
 ];
 const CLUSTER = ['sim/cluster/world.ts'];

@@ -8,9 +8,10 @@ import { isSlowly } from '../../src/lessons/texts/slowly.ts';
 import { isHypothesis } from '../../src/lessons/verdicts.ts';
 import type { TerminalModel } from '../../src/ui/ink/terminal-model.ts';
 import { createTheme } from '../../src/ui/ink/theme.ts';
-import { markdownRows, splitQuestion } from '../../src/ui/ink/work/pages.ts';
+import { markdownRows } from '../../src/ui/ink/work/pages.ts';
 import { stepTextOf } from '../../src/ui/ink/work/step-text.ts';
 import { debriefParts } from '../../src/ui/tutor/lessons/lesson-frame.ts';
+import { splitQuestion } from '../../src/ui/tutor/lessons/step-markdown.ts';
 import { POLICIES } from '../../src/ui/tutor/policy.ts';
 import { textFor } from '../../src/ui/tutor/text/language.ts';
 

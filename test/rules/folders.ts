@@ -110,7 +110,8 @@ export const PORTABLE: readonly Folder[] = [
     content: 'the tutor without a screen: statechart, texts, pictures',
     imports: [...READER, 'k8s/kubectl'],
   },
-  { path: 'ui/ink', content: 'Ink on a full screen, and plain lines for screen readers', imports: READER },
+  { path: 'ui/ink', content: 'Ink on a full screen', imports: READER },
+  { path: 'ui/plain', content: 'plain lines for screen readers, in a terminal and in the page', imports: READER },
 ];
 
 /** Code for one platform. */

@@ -9,7 +9,6 @@ import { loadSkills } from '../../lessons/skills/load-skills.ts';
 import { InputError } from '../../platform/input-error.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import { debriefLines, type PageLook, scoreLines } from '../../ui/ink/parts/exam/exam-pages.ts';
-import { composeMarkdown } from '../../ui/ink/parts/markdown.ts';
 import { createTheme } from '../../ui/ink/theme.ts';
 import {
   disabledAids,
@@ -20,6 +19,7 @@ import {
   taskMarkdown,
 } from '../../ui/tutor/exam/exam-commands.ts';
 import { neutralise } from '../../ui/tutor/line.ts';
+import { composeMarkdown } from '../../ui/tutor/medium/markdown-lines.ts';
 import { closeProgress } from '../../ui/tutor/saving/progress-notices.ts';
 import { openProgress } from '../../ui/tutor/saving/progress-store.ts';
 import { type Language, textFor } from '../../ui/tutor/text/language.ts';

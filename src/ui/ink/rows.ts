@@ -1,22 +1,15 @@
 /** Painted rows of the screen, with what a click on them does. */
-import type { CommandId } from '../tutor/commands/commands.ts';
+import type { Action } from '../tutor/input/action.ts';
 import { cells } from '../tutor/line.ts';
-
-export type Click =
-  /** Runs a line in the shell. */
-  | { readonly kind: 'line'; readonly line: string }
-  | { readonly kind: 'command'; readonly command: CommandId; readonly how?: string; readonly argument?: string }
-  | { readonly kind: 'lesson'; readonly id: string }
-  | { readonly kind: 'key'; readonly name: string };
 
 export interface Row {
   readonly text: string;
   /** `to` is the first cell after the spot. */
-  readonly spots?: readonly { readonly from: number; readonly to: number; readonly click: Click }[] | undefined;
+  readonly spots?: readonly { readonly from: number; readonly to: number; readonly click: Action }[] | undefined;
 }
 
 /** @param click  for the whole of each row */
-export function rowsFrom(lines: readonly string[], click?: Click): Row[] {
+export function rowsFrom(lines: readonly string[], click?: Action): Row[] {
   return lines.map((text) => ({ text, spots: click && [{ from: 0, to: cells(text), click }] }));
 }
 
@@ -38,6 +31,6 @@ export function toHeight(rows: readonly Row[], height: number): Row[] {
   return Array.from({ length: Math.max(0, height) }, (_, row) => rows[row] ?? { text: '' });
 }
 
-export function clickAt(row: Row | undefined, column: number): Click | undefined {
+export function clickAt(row: Row | undefined, column: number): Action | undefined {
   return row?.spots?.find(({ from, to }) => column >= from && column < to)?.click;
 }

@@ -3,9 +3,9 @@
 import type { OutsideEditor } from '../../platform/outside-editor.ts';
 import type { Platform } from '../../platform/platform.ts';
 import { crashText } from '../tutor/cluster/crash-report.ts';
+import { bugReporter, bugStatus } from '../tutor/medium/bug-report.ts';
 import type { TutorOptions } from '../tutor/options.ts';
 import { until } from '../tutor/remote.ts';
-import { bugReporter, bugStatus } from './bug-report.ts';
 import type { Painter } from './mount.tsx';
 import { plainFrame } from './plain-frame.ts';
 import type { TerminalApp } from './terminal-app.ts';

@@ -3,14 +3,15 @@
 import { loadLazyFiles } from '../../platform/lazy-files.ts';
 import type { Device } from '../../platform/terminal.ts';
 import { autoplay } from '../tutor/autoplay.ts';
+import { isTyping, keyContextOf } from '../tutor/input/key-context.ts';
 import type { TutorSnapshot } from '../tutor/machine.ts';
 import { openFirstScreen, startClock, startTalk } from '../tutor/main-loop.ts';
+import { createFrameGate } from '../tutor/medium/frame-gate.ts';
 import type { TutorOptions } from '../tutor/options.ts';
 import type { Remote } from '../tutor/remote.ts';
 import { createTutor, type Tutor } from '../tutor/tutor.ts';
 import { remoteOf } from '../tutor/tutor-remote.ts';
 import type { ViewModel } from '../tutor/view-model.ts';
-import { createFrameGate } from './frame-gate.ts';
 import { copyInSight } from './input/copy.ts';
 import { createEarlyInput } from './input/early-input.ts';
 import { createInput } from './input/input.ts';
@@ -19,7 +20,7 @@ import type { Input } from './input/keys.ts';
 import { createTypedAhead } from './input/typed-ahead.ts';
 import { detectUnmarkedPaste, type PasteTarget } from './input/unmarked-paste.ts';
 import { stageOf, stagePages } from './stage/stage.ts';
-import { isTyping, keyContextOf, type TerminalModel } from './terminal-model.ts';
+import type { TerminalModel } from './terminal-model.ts';
 import type { Theme } from './theme.ts';
 import { commandsByPage } from './work/step-text.ts';
 

@@ -1,8 +1,8 @@
 /**
- * Colours and glyphs. A state always has a glyph, a word and a colour, never only a colour. Only the terminal's sixteen colours are used, so that the
+ * The terminal's colours. A state always has a glyph, a word and a colour, never only a colour. Only the terminal's sixteen colours are used, so that the
  * user's palette works on dark and light backgrounds.
  */
-import type { Health } from '../tutor/health.ts';
+import { glyphs, type Health } from '../tutor/health.ts';
 
 export type Style =
   | 'accent'
@@ -43,16 +43,6 @@ export interface Theme extends ThemeOptions {
   state(health: Health, word: string): string;
   glyph(health: Health): string;
 }
-
-export const glyphs: Readonly<Record<Health, string>> = {
-  good: '●',
-  working: '◐',
-  warning: '▲',
-  broken: '✗',
-  off: '○',
-  unknown: '?',
-  unrevealed: '•',
-};
 
 export const healthStyle: Readonly<Record<Health, Style>> = {
   good: 'good',

@@ -157,3 +157,8 @@ function isPlain(text: string): boolean {
 export function withoutColours(text: string): string {
   return text.replace(/\x1b\[[0-9;]*m|[\x00-\x08\x0b-\x1f\x7f-\x9f]/g, '');
 }
+
+/** @returns the columns of a table row without colours, which at least two spaces separate */
+export function columnsOf(plain: string): readonly string[] {
+  return plain.trim().split(/ {2,}/);
+}

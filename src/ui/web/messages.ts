@@ -4,7 +4,7 @@
  */
 import type { Language } from '../tutor/text/language.ts';
 import type { Problem } from '../tutor/text-editor/syntax.ts';
-import type { Action } from './frame/controls.ts';
+import type { PageAction } from './frame/controls.ts';
 import type { Frame } from './frame/frame.ts';
 import type { Link } from './link.ts';
 
@@ -51,7 +51,7 @@ export type AfterSaving = 'apply' | 'close' | 'stay';
 
 export type ToWorker =
   | ({ readonly type: 'start' } & Start)
-  | { readonly type: 'action'; readonly action: Action }
+  | { readonly type: 'action'; readonly action: PageAction }
   | { readonly type: 'resize'; readonly width: number }
   /** For screen readers: a whole line, whether one is being typed, and Ctrl-C. */
   | { readonly type: 'line'; readonly text: string }

@@ -8,7 +8,7 @@ import { createOutsideEditor } from '../../../src/host/nodejs/outside-editor.ts'
 import { createNodePlatform } from '../../../src/host/nodejs/platform.ts';
 import type { Platform } from '../../../src/platform/platform.ts';
 import type { ConversationOptions } from '../../../src/platform/terminal.ts';
-import { startPlainTutor } from '../../../src/ui/ink/plain.ts';
+import { startPlainTutor } from '../../../src/ui/plain/plain.ts';
 import type { Language } from '../../../src/ui/tutor/text/language.ts';
 
 const patience = { timeout: 120_000, interval: 10 };

@@ -1,9 +1,9 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { nodeFiles } from '../../../src/host/nodejs/files.ts';
 import { loadLibrary } from '../../../src/lessons/library.ts';
-import { composeMarkdown } from '../../../src/ui/ink/parts/markdown.ts';
 import { composeNotes } from '../../../src/ui/ink/parts/notes-screen.ts';
 import { createTheme } from '../../../src/ui/ink/theme.ts';
+import { composeMarkdown } from '../../../src/ui/tutor/medium/markdown-lines.ts';
 import { beatsOf, scriptOf } from '../../../src/ui/tutor/present/beats.ts';
 import type { Presentation } from '../../../src/ui/tutor/present/board.ts';
 import { readBoard } from '../../../src/ui/tutor/present/board.ts';

@@ -4,7 +4,7 @@ import { nodeFiles } from '../../../src/host/nodejs/files.ts';
 import { headOf } from '../../../src/lessons/lesson.ts';
 import { readSkills } from '../../../src/lessons/skills/read-skills.ts';
 import { skillRows } from '../../../src/ui/ink/parts/skills/skills.ts';
-import { skillLines } from '../../../src/ui/ink/plain-screen.ts';
+import { skillLines } from '../../../src/ui/plain/plain-screen.ts';
 import { listLessons } from '../../../src/ui/tutor/lessons/lesson-list.ts';
 import { overviewOf } from '../../../src/ui/tutor/practice/overview.ts';
 import { skillMapOn } from '../../../src/ui/tutor/skills/skill-map.ts';

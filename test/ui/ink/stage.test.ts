@@ -2,11 +2,11 @@ import { encode } from 'uqr';
 import { expect, test } from 'vitest';
 import { titleLetters } from '../../../src/ui/ink/parts/big-letters.ts';
 import { composeLastSlide } from '../../../src/ui/ink/parts/last-slide.ts';
-import { inlineLines } from '../../../src/ui/ink/parts/markdown.ts';
 import { captionPages } from '../../../src/ui/ink/stage/caption.ts';
 import { answerLines, voteLines } from '../../../src/ui/ink/stage/options.ts';
 import { asciiLine, createTheme } from '../../../src/ui/ink/theme.ts';
 import { cells } from '../../../src/ui/tutor/line.ts';
+import { inlineLines } from '../../../src/ui/tutor/medium/markdown-lines.ts';
 import { textFor } from '../../../src/ui/tutor/text/language.ts';
 
 const theme = createTheme({ hasColour: false, isAscii: false, isPlain: true });

@@ -1,11 +1,11 @@
 /** Opens the tutor; without a terminal, prints how to use the program. */
 
 import type { OutsideEditor } from '../../../platform/outside-editor.ts';
-import { bugReporter } from '../../../ui/ink/bug-report.ts';
 import { type FirstFrame, firstFrame } from '../../../ui/ink/first-frame.ts';
 import { plainFrame } from '../../../ui/ink/plain-frame.ts';
 import { startTutor } from '../../../ui/ink/start.ts';
 import { createTheme, decideAscii, decideColour, type Theme } from '../../../ui/ink/theme.ts';
+import { bugReporter } from '../../../ui/tutor/medium/bug-report.ts';
 import type { SetUpTutor, TutorOpening } from '../../../ui/tutor/set-up.ts';
 import { decideLanguage, type Language, textFor } from '../../../ui/tutor/text/language.ts';
 import { firstFrameVariable } from '../../dev/bench/first-frame-variable.ts';
@@ -122,7 +122,7 @@ async function openPlainTutor(tutor: SetUpTutor, outside: OutsideEditor): Promis
   outside.tell = (problem, command) => {
     process.stdout.write(`${textFor(language).outsideEditor[problem](command)}\n`);
   };
-  const { startPlainTutor } = await import('../../../ui/ink/plain.ts');
+  const { startPlainTutor } = await import('../../../ui/plain/plain.ts');
   await startPlainTutor({
     ...tutor,
     onBug: bugReporter(tutor.platform.program, () => undefined),

@@ -1,10 +1,11 @@
 /** Draws etcd's members in a ring, and below it their logs with the newest entries. */
 import type { EtcdCloseUp, LogCell, Member, Wire } from '../../tutor/close-ups/close-up.ts';
 import { notableEntries } from '../../tutor/close-ups/notable-entries.ts';
+import { glyphs } from '../../tutor/health.ts';
 import { cells, clip, toWidth } from '../../tutor/line.ts';
 import type { PaneSize } from '../parts/pane.ts';
 import { cellsAlong, createCanvas, type Point } from '../picture/canvas.ts';
-import { glyphs, healthStyle, type Style, solidStyle, type Theme } from '../theme.ts';
+import { healthStyle, type Style, solidStyle, type Theme } from '../theme.ts';
 import { flow, ink, row, widthOf } from './shapes.ts';
 
 const boxHeight = 4;

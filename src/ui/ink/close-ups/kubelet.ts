@@ -1,9 +1,10 @@
 /** Draws the stations of a pod's start as a track, with the pod above its station and what holds it there below. */
 import type { BackOff, KubeletCloseUp, Station } from '../../tutor/close-ups/close-up.ts';
+import { glyphs } from '../../tutor/health.ts';
 import { cells, clip, toWidth, wrap } from '../../tutor/line.ts';
 import type { PaneSize } from '../parts/pane.ts';
 import { createCanvas } from '../picture/canvas.ts';
-import { glyphs, healthStyle, type Style, type Theme } from '../theme.ts';
+import { healthStyle, type Style, type Theme } from '../theme.ts';
 import { box, flow, ink, podTile, widthOf } from './shapes.ts';
 
 export function drawKubelet(kubelet: KubeletCloseUp, { width, height }: PaneSize, theme: Theme): string[] {

@@ -1,7 +1,8 @@
 /** The shapes that the close-ups share. All take text from the cluster, and neutralise it. */
 import type { PodTile, Some } from '../../tutor/close-ups/close-up.ts';
+import { glyphs } from '../../tutor/health.ts';
 import { cells, neutralise, toWidth } from '../../tutor/line.ts';
-import { glyphs, healthStyle, type Style, type Theme } from '../theme.ts';
+import { healthStyle, type Style, type Theme } from '../theme.ts';
 
 /** Paints text from the cluster on one line. */
 export function ink(theme: Theme, style: Style | undefined, text: string): string {

@@ -1,8 +1,8 @@
 /** A message that does not fit in the footer, over the last rows of the screen. The editor has no footer, so it shows every message so. */
 import { Box } from 'ink';
+import { screenContextOf } from '../../tutor/input/key-context.ts';
 import { toWidth, wrap } from '../../tutor/line.ts';
 import { useTutor } from '../hooks/use-model.ts';
-import { screenContextOf } from '../terminal-model.ts';
 import { Lines } from './lines.tsx';
 
 /** For each line of the message. */

@@ -1,10 +1,10 @@
 /** Copies the content in view to the clipboard. Nothing is ever copied automatically. */
 
+import { markedPart } from '../../tutor/cluster/marked-part.ts';
 import { formatMoment } from '../../tutor/format-time.ts';
 import { withoutColours } from '../../tutor/line.ts';
 import { copyLimit } from '../../tutor/shell/shell-pane.ts';
 import type { Tutor } from '../../tutor/tutor.ts';
-import { markedPart } from '../parts/map.ts';
 import { openTab } from '../parts/xray/open-tab.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import { copySequence } from './clipboard.ts';

@@ -1,17 +1,17 @@
 /** Keys of the input line of a filter, of the palette, and of the question for a name. */
 import { filterTarget, type InputLine, withFilter, withInputLine } from '../../tutor/find.ts';
+import type { Action } from '../../tutor/input/action.ts';
 import { keymap } from '../../tutor/input/keymap.ts';
 import { createEditor, insert, pressKey } from '../../tutor/shell/line-editor.ts';
 import type { Tutor } from '../../tutor/tutor.ts';
 import { paletteRows } from '../parts/palette.ts';
-import type { Click } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 
 /** @param bindings  the keys that the palette lists */
 export function findActions(
   tutor: Tutor,
   look: () => TerminalModel,
-  follow: (click: Click) => void,
+  follow: (click: Action) => void,
   bindings = keymap,
 ) {
   const closeLine = () => tutor.move({ find: { ...tutor.state.find, asking: undefined } });

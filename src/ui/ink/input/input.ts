@@ -1,6 +1,8 @@
 /** Turns keys, pasted text and the mouse into commands of the tutor, or passes them to the shell or the editor. */
 
 import type { Device } from '../../../platform/terminal.ts';
+import type { Action } from '../../tutor/input/action.ts';
+import { isTyping, keyContextOf } from '../../tutor/input/key-context.ts';
 import { type ActionId, bindingFor, type ViewAction } from '../../tutor/input/keymap.ts';
 import { lineLimit } from '../../tutor/shell/shell-pane.ts';
 import { smallestScreen } from '../../tutor/state.ts';
@@ -8,8 +10,7 @@ import type { Text } from '../../tutor/text/en.ts';
 import { pasteInDocument, pressInDocument, type TextDocument } from '../../tutor/text-editor/document.ts';
 import { editorWords } from '../../tutor/text-editor/words.ts';
 import type { Tutor } from '../../tutor/tutor.ts';
-import type { Click } from '../rows.ts';
-import { isTyping, keyContextOf, type TerminalModel } from '../terminal-model.ts';
+import type { TerminalModel } from '../terminal-model.ts';
 import { documentRows } from '../text-editor/draw-document.ts';
 import { editorPanes } from '../work/editor-panes.ts';
 import { followClick } from './click.ts';
@@ -85,7 +86,7 @@ export function createInput(
     } else if (place === 'presented') tutor.say(model.text.present.noKey);
   };
 
-  const follow = (click: Click): void =>
+  const follow = (click: Action): void =>
     click.kind === 'key' ? press(click.name, click.name.length === 1 ? click.name : '') : followClick(tutor, click);
 
   const refusePaste = (size: number): void =>

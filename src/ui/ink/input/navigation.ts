@@ -1,6 +1,7 @@
 /** Moves the selection or scrolls, in whichever view is on top. */
 
 import type { TraceRow } from '../../../sim/cluster/observe/trace.ts';
+import { markedPart, nodeOf } from '../../tutor/cluster/marked-part.ts';
 import { moveTrace, traceInSight } from '../../tutor/cluster/trace-scroll.ts';
 import { homeChoices } from '../../tutor/lessons/home-choices.ts';
 import { menuRows } from '../../tutor/menu.ts';
@@ -8,8 +9,7 @@ import { skillMapOn } from '../../tutor/skills/skill-map.ts';
 import type { Tutor } from '../../tutor/tutor.ts';
 import { examPage } from '../parts/exam/exam.ts';
 import { homeLayout } from '../parts/home.ts';
-import { nodeOf } from '../parts/machine.ts';
-import { markedPart, pictureOf } from '../parts/map.ts';
+import { pictureOf } from '../parts/map.ts';
 import { paletteLayout, paletteRows } from '../parts/palette.ts';
 import { inside } from '../parts/pane.ts';
 import { traceLines } from '../parts/trace.ts';

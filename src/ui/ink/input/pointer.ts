@@ -1,5 +1,6 @@
 /** Finds what a click or a tap means, from the same layout that the screens are drawn from. */
 
+import type { Action } from '../../tutor/input/action.ts';
 import { firstAround, withoutColours } from '../../tutor/line.ts';
 import { menuRows } from '../../tutor/menu.ts';
 import { moveCursor } from '../../tutor/text-editor/document.ts';
@@ -13,19 +14,19 @@ import { skillRows } from '../parts/skills/skills.ts';
 import { openIndex, openTab } from '../parts/xray/open-tab.ts';
 import { tabBorder } from '../parts/xray/tab-pane.ts';
 import type { MapItem } from '../picture/sketch.ts';
-import { type Click, clickAt } from '../rows.ts';
+import { clickAt } from '../rows.ts';
 import { stageFooter } from '../stage/edges.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import { documentClick } from '../text-editor/draw-document.ts';
 import { editorPanes } from '../work/editor-panes.ts';
 import { workPanes } from '../work/panes.ts';
 
-const enter: Click = { kind: 'key', name: 'enter' };
+const enter: Action = { kind: 'key', name: 'enter' };
 /** The first cell inside a pane below the header. */
 const corner = { row: 2, column: 2 };
 
 /** A click on a row of a list also selects it. @returns what else it does */
-export function clickOn(tutor: Tutor, model: TerminalModel, row: number, column: number): Click | undefined {
+export function clickOn(tutor: Tutor, model: TerminalModel, row: number, column: number): Action | undefined {
   const { overlay, screen, state, window } = model;
   const { asking } = state.find;
   if (overlay === 'editor' && !window) return inEditor(tutor, model, row, column);
@@ -71,13 +72,13 @@ export function clickOn(tutor: Tutor, model: TerminalModel, row: number, column:
   return undefined;
 }
 
-function onMap(items: readonly MapItem[], row: number, column: number): Click | undefined {
+function onMap(items: readonly MapItem[], row: number, column: number): Action | undefined {
   const item = items.find(({ x, y, width }) => y === row && column >= x && column < x + width);
   return item && { kind: 'command', command: 'xray', argument: item.id };
 }
 
 /** Each tab begins with its number. */
-function onTab(model: TerminalModel, column: number): Click | undefined {
+function onTab(model: TerminalModel, column: number): Action | undefined {
   const inspection = openTab(model)?.inspection;
   if (!inspection) return undefined;
   const titles = inspection.tabs.map((name) => model.text.xray.tabs[name]);
@@ -89,7 +90,7 @@ function onTab(model: TerminalModel, column: number): Click | undefined {
   return name === undefined ? undefined : { kind: 'key', name };
 }
 
-function inEditor(tutor: Tutor, model: TerminalModel, row: number, column: number): Click | undefined {
+function inEditor(tutor: Tutor, model: TerminalModel, row: number, column: number): Action | undefined {
   const { document, language } = model.state;
   const { height, top, width } = editorPanes(model);
   if (!document || row < top) return undefined;

@@ -1,8 +1,8 @@
 /** Keys of the X-ray: switch tabs, move between rows, open a row's subject. */
 
+import { markedPart } from '../../tutor/cluster/marked-part.ts';
 import { beginning } from '../../tutor/state.ts';
 import type { Tutor } from '../../tutor/tutor.ts';
-import { markedPart } from '../parts/map.ts';
 import { openIndex, openTab } from '../parts/xray/open-tab.ts';
 import { moveBy, pageBy, windowOf } from '../parts/xray/tab-lines.ts';
 import type { TerminalModel } from '../terminal-model.ts';

@@ -1,11 +1,13 @@
 /** The last row of every screen: an open filter, a message, or the most useful words or keys, always in the same order. */
 import { filterTarget } from '../../tutor/find.ts';
+import type { Action } from '../../tutor/input/action.ts';
+import { keyContextOf } from '../../tutor/input/key-context.ts';
 import { footerBindings, type KeyContext } from '../../tutor/input/keymap.ts';
 import { cells, toWidth } from '../../tutor/line.ts';
 import type { PracticeView } from '../../tutor/practice/practice-view.ts';
 import { nameOf, type WordCommand } from '../../tutor/words.ts';
-import { type Click, joined, type Row, rowsFrom } from '../rows.ts';
-import { keyContextOf, type TerminalModel } from '../terminal-model.ts';
+import { joined, type Row, rowsFrom } from '../rows.ts';
+import type { TerminalModel } from '../terminal-model.ts';
 import { withCursor } from '../work/output.ts';
 
 const footerWords: Readonly<Partial<Record<TerminalModel['screen'], readonly WordCommand[]>>> = {
@@ -35,7 +37,7 @@ export function footerRow(model: TerminalModel): Row {
   return place === 'prompt' || place === 'exam' ? wordsRow(model) : keysRow('', place, model);
 }
 
-function button(text: string, click: Click): Row {
+function button(text: string, click: Action): Row {
   return rowsFrom([text], click)[0] ?? { text };
 }
 

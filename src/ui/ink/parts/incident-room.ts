@@ -4,12 +4,12 @@ import { chainsOf, shortestWay } from '../../../lessons/incidents/post-mortem.ts
 import { inRequestOrder, LINKS, linkNumber } from '../../../lessons/incidents/trail.ts';
 import { incidentWords } from '../../../lessons/incidents/words.ts';
 import { block, cells, ends, toWidth, wrap } from '../../tutor/line.ts';
+import { composeMarkdown } from '../../tutor/medium/markdown-lines.ts';
 import type { Tally } from '../../tutor/present/room.ts';
 import type { LinkSlide } from '../../tutor/state.ts';
 import { type Language, textFor } from '../../tutor/text/language.ts';
 import type { Theme } from '../theme.ts';
 import { composeLastSlide } from './last-slide.ts';
-import { composeMarkdown } from './markdown.ts';
 
 export interface RoomScreen {
   readonly incident: Incident;

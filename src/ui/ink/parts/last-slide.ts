@@ -1,10 +1,10 @@
 /** Draws a slide with a link as text and QR code: the last one of a talk, or the one that invites the audience to its room. */
 import { beside, cells, neutralise, toWidth, wrap } from '../../tutor/line.ts';
+import { composeMarkdown } from '../../tutor/medium/markdown-lines.ts';
 import type { LinkSlide } from '../../tutor/state.ts';
 import type { Text } from '../../tutor/text/en.ts';
 import type { Style, Theme } from '../theme.ts';
 import { titleLetters } from './big-letters.ts';
-import { composeMarkdown } from './markdown.ts';
 
 /** Light border that scanners need to find the code. */
 const margin = 3;

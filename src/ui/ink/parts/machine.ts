@@ -1,8 +1,8 @@
 /** Draws one machine from the inside: its process tree and all its pods. */
 
-import type { ClusterView, NodeView } from '../../tutor/cluster/parts-view.ts';
+import type { NodeView } from '../../tutor/cluster/parts-view.ts';
 import { stateIn } from '../../tutor/cluster/state-words.ts';
-import { isPlain } from '../../tutor/health.ts';
+import { glyphs, isPlain } from '../../tutor/health.ts';
 import { linkTroubles } from '../../tutor/pictures/link-faults.ts';
 import { stageOf } from '../../tutor/pictures/tiles.ts';
 import { createCanvas } from '../picture/canvas.ts';
@@ -10,7 +10,7 @@ import type { DrawnPicture } from '../picture/draw-picture.ts';
 import { podSign } from '../picture/labels.ts';
 import { type MapItem, mark } from '../picture/sketch.ts';
 import type { TerminalModel } from '../terminal-model.ts';
-import { glyphs, healthStyle, type Style } from '../theme.ts';
+import { healthStyle, type Style } from '../theme.ts';
 
 /** Minimum width to show processes and pods side by side. */
 const twoColumns = 70;
@@ -91,12 +91,4 @@ export function drawMachine(
 function shorten(name: string, width: number): string {
   const tail = Math.min(5, Math.floor((width - 1) / 2));
   return name.length <= width ? name : `${name.slice(0, width - 1 - tail)}…${name.slice(-tail)}`;
-}
-
-/** @returns the node of a part or pod, or the node with this id */
-export function nodeOf({ nodes, pods }: ClusterView, id: string): NodeView | undefined {
-  const [kind = '', namespace, name] = id.split('/');
-  const pod = kind === 'pod' ? pods.find((one) => one.namespace === namespace && one.name === name) : undefined;
-  const host = kind === 'node' ? namespace : pod ? pod.node : kind;
-  return nodes.find((node) => node.name === host && node.parts.some((part) => part.name === 'kubelet'));
 }

@@ -1,5 +1,6 @@
 /** The map: the scene of the whole cluster with a selected item, and the latest messages below it. */
 
+import { markedPart } from '../../tutor/cluster/marked-part.ts';
 import type { Health } from '../../tutor/health.ts';
 import { block } from '../../tutor/line.ts';
 import { type DrawnPicture, drawPicture } from '../picture/draw-picture.ts';
@@ -43,14 +44,6 @@ export function mapInPane(model: MapModel, width: number, height: number): Drawn
     lines: block([...Array<string>(above).fill(''), ...lines], width, height),
     items: items.map((item) => ({ ...item, y: item.y + above })),
   };
-}
-
-/** @returns the id of the selected item (default: the first API server) */
-export function markedPart({ state, cluster }: Pick<TerminalModel, 'state' | 'cluster'>): string {
-  if (state.partId !== '') return state.partId;
-  const { nodes } = cluster.cluster();
-  const parts = nodes.flatMap((node) => node.parts);
-  return (parts.find(({ name }) => name === 'kube-apiserver') ?? parts[0])?.id ?? '';
 }
 
 /** Whether there is space to explain the signs below the map. */

@@ -2,6 +2,8 @@
 import { partsInOrder } from '../../tutor/cluster/cluster-map.ts';
 import { stateIn } from '../../tutor/cluster/state-words.ts';
 import type { InputLine } from '../../tutor/find.ts';
+import type { Action } from '../../tutor/input/action.ts';
+import { screenContextOf } from '../../tutor/input/key-context.ts';
 import { keymap } from '../../tutor/input/keymap.ts';
 import { findTerms } from '../../tutor/lessons/home-choices.ts';
 import { ends, firstAround, neutralise } from '../../tutor/line.ts';
@@ -9,13 +11,12 @@ import { rank } from '../../tutor/matching.ts';
 import { textFor } from '../../tutor/text/language.ts';
 import { isAtPrompt } from '../../tutor/view-model.ts';
 import { wordsOf } from '../../tutor/words.ts';
-import type { Click } from '../rows.ts';
-import { screenContextOf, type TerminalModel } from '../terminal-model.ts';
+import type { TerminalModel } from '../terminal-model.ts';
 import { withCursor } from '../work/output.ts';
 import { inside, type PaneView } from './pane.ts';
 
 export interface PaletteRow {
-  readonly click: Click;
+  readonly click: Action;
   readonly label: string;
   /** The word or key of an action, or the kind of any other item. */
   readonly remark: string;

@@ -1,7 +1,7 @@
 /**
  * Handles output wider than the pane: tables are cut and can be scrolled sideways, because wrapped rows are hard to read; sentences are wrapped.
  */
-import { cells, clip, splitAt, withoutColours } from '../../tutor/line.ts';
+import { cells, clip, columnsOf, splitAt, withoutColours } from '../../tutor/line.ts';
 
 /** A last column with at least this many words counts as a sentence, such as the message of an Event. */
 const sentenceWords = 3;
@@ -57,10 +57,6 @@ export function breakAnywhere(line: string, width: number): string[] {
 
 function isTableRow(plain: string): boolean {
   return /^\s*[+|]/.test(plain) || (columnsOf(plain).length > 2 && startOfSentence(plain) === 0);
-}
-
-export function columnsOf(plain: string): readonly string[] {
-  return plain.trim().split(/ {2,}/);
 }
 
 /** @returns the start of the last column if it is a sentence, otherwise 0 */

@@ -1,6 +1,7 @@
 /** The lines of the help and of the glossary. */
 import { mentions } from '../../../lessons/texts/terms.ts';
 import type { Health } from '../../tutor/health.ts';
+import { screenContextOf } from '../../tutor/input/key-context.ts';
 import { type KeyContext, keymap } from '../../tutor/input/keymap.ts';
 import { cells, toWidth, wrap } from '../../tutor/line.ts';
 import { holds } from '../../tutor/matching.ts';
@@ -8,7 +9,7 @@ import { wordsIn } from '../../tutor/pictures/words.ts';
 import { textFor } from '../../tutor/text/language.ts';
 import { wordsOf } from '../../tutor/words.ts';
 import { missingSign, podSign } from '../picture/labels.ts';
-import { screenContextOf, type TerminalModel } from '../terminal-model.ts';
+import type { TerminalModel } from '../terminal-model.ts';
 import { inside } from './pane.ts';
 
 /** A name, what it means, and more text by which a filter finds it. */

@@ -1,4 +1,6 @@
 /** The things of a picture as text. Each label has several forms, so that a row gives up its least important words first. */
+
+import { glyphs } from '../../tutor/health.ts';
 import { cells, clip, neutralise } from '../../tutor/line.ts';
 import {
   type Card,
@@ -11,7 +13,7 @@ import {
   type Thing,
   type Workload,
 } from '../../tutor/pictures/picture.ts';
-import { glyphs, healthStyle, type Style } from '../theme.ts';
+import { healthStyle, type Style } from '../theme.ts';
 
 /** With an id, it can be selected by itself. */
 export type Piece = readonly [text: string, style?: Style | undefined, id?: string | undefined];

@@ -1,6 +1,8 @@
 /** Lays out the nodes side by side with their pods, and the wires that lead to these pods. */
+
+import { glyphs } from '../../tutor/health.ts';
 import { type Card, isTrouble, type NodeBox, type Thing, type Wire } from '../../tutor/pictures/picture.ts';
-import { glyphs, healthStyle, type Style } from '../theme.ts';
+import { healthStyle, type Style } from '../theme.ts';
 import type { Point } from './canvas.ts';
 import { type Label, labelOf, podInTwoRows, podLabels, thingLabel, widthOf } from './labels.ts';
 import { type Sketch, writeOnLine, writeRow } from './sketch.ts';

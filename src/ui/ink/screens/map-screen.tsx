@@ -1,12 +1,13 @@
 /** The map screen: the whole cluster, with parts, nodes and pods to select and open. */
 import { Box } from 'ink';
 import { clusterRemark } from '../../tutor/cluster/cluster-map.ts';
+import { markedPart } from '../../tutor/cluster/marked-part.ts';
 import { Footer } from '../components/footer.tsx';
 import { Header } from '../components/header.tsx';
 import { Line } from '../components/lines.tsx';
 import { Pane } from '../components/pane.tsx';
 import { useModel } from '../hooks/use-model.ts';
-import { hasLegend, legendLine, mapSize, markedPart, pictureOf } from '../parts/map.ts';
+import { hasLegend, legendLine, mapSize, pictureOf } from '../parts/map.ts';
 import { inside, type PaneSize } from '../parts/pane.ts';
 import { composeStatechart } from '../parts/statechart.ts';
 

@@ -1,5 +1,6 @@
 /** The X-ray screen: the tabs of a part, a node or an object. */
 
+import { markedPart } from '../../tutor/cluster/marked-part.ts';
 import { cells, neutralise } from '../../tutor/line.ts';
 import { BorderedBox } from '../components/bordered-box.tsx';
 import { Footer } from '../components/footer.tsx';
@@ -7,7 +8,6 @@ import { Header } from '../components/header.tsx';
 import { Pane } from '../components/pane.tsx';
 import { useModel } from '../hooks/use-model.ts';
 import { composeClock } from '../parts/clock.ts';
-import { markedPart } from '../parts/map.ts';
 import { type OpenTab, openIndex, openTab } from '../parts/xray/open-tab.ts';
 import { windowOf } from '../parts/xray/tab-lines.ts';
 import { placeInTab, tabBorder, tabLinesInSight } from '../parts/xray/tab-pane.ts';

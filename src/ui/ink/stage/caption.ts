@@ -2,8 +2,8 @@
 import type { Token, Tokens } from 'marked';
 import { blockTokensOf } from '../../../lessons/schema/markdown-tokens.ts';
 import { cells, neutralise, toWidth, withoutColours } from '../../tutor/line.ts';
+import { composeTokens, inlineLines } from '../../tutor/medium/markdown-lines.ts';
 import { createMemo } from '../../tutor/memo.ts';
-import { composeTokens, inlineLines } from '../parts/markdown.ts';
 import type { Theme } from '../theme.ts';
 import { type Room, wholeSceneRows } from './scenery.ts';
 

@@ -1,9 +1,9 @@
 /** The first and the last rows of the stage. */
 import { filterTarget } from '../../tutor/find.ts';
 import { cells, clip, neutralise, toWidth, withoutColours } from '../../tutor/line.ts';
+import { inlineLines } from '../../tutor/medium/markdown-lines.ts';
 import { type StageView, stageViewOf } from '../../tutor/present/stage-view.ts';
 import { footerRow } from '../parts/footer.ts';
-import { inlineLines } from '../parts/markdown.ts';
 import type { Row } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import { blank } from './scenery.ts';

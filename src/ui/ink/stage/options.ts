@@ -1,8 +1,8 @@
 /** Draws the options of a vote with the room's bars, as large as the screen allows. */
 import { cells, toWidth, withoutColours } from '../../tutor/line.ts';
+import { inlineLines } from '../../tutor/medium/markdown-lines.ts';
 import type { StageOption } from '../../tutor/present/stage-view.ts';
 import { bigLetters, lowLetters } from '../parts/big-letters.ts';
-import { inlineLines } from '../parts/markdown.ts';
 import type { Style, Theme } from '../theme.ts';
 import { blank, type Room, wholeSceneRows } from './scenery.ts';
 

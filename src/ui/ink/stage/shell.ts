@@ -1,10 +1,11 @@
 /** Draws a command and its output on the stage. The output comes first, then the caption; the scene has the rest. */
 import { laptopPrompt } from '../../../shell/laptop/machine/laptop-prompt.ts';
+import { isTyping } from '../../tutor/input/key-context.ts';
 import { cells, clip } from '../../tutor/line.ts';
 import { createScrollback, type Scrollback } from '../../tutor/shell/scrollback.ts';
 import type { ViewModel } from '../../tutor/view-model.ts';
 import { menuRows } from '../parts/completion-menu.ts';
-import { isTyping, type TerminalModel } from '../terminal-model.ts';
+import type { TerminalModel } from '../terminal-model.ts';
 import { type Output, outputOf, promptRows } from '../work/output.ts';
 import { blank, type Room, sceneLines, usualSceneRows, wholeSceneRows } from './scenery.ts';
 

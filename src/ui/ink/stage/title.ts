@@ -1,8 +1,8 @@
 /** Draws a title slide: the scene, and below it the heading in large letters, the text and the speaker, centred. */
 import { cells, neutralise, withoutColours, wrap } from '../../tutor/line.ts';
+import { composeMarkdown, inlineLines } from '../../tutor/medium/markdown-lines.ts';
 import type { StageBody } from '../../tutor/present/stage-view.ts';
 import { titleLetters } from '../parts/big-letters.ts';
-import { composeMarkdown, inlineLines } from '../parts/markdown.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import { blank, sceneLines, usualSceneRows, wholeSceneRows } from './scenery.ts';
 

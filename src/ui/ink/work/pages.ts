@@ -1,14 +1,13 @@
 /** Splits the Markdown of a step into pages that fit, between paragraphs, items, commands or sentences. Nothing is left out. */
+
 import type { Token, Tokens } from 'marked';
 import { blockTokensOf } from '../../../lessons/schema/markdown-tokens.ts';
 import { commandsIn } from '../../../lessons/texts/commands-in.ts';
+import { sentencesOf } from '../../tutor/lessons/step-markdown.ts';
 import { neutralise } from '../../tutor/line.ts';
-import { codeLines, composeMarkdown, composeTokens } from '../parts/markdown.ts';
+import { codeLines, composeMarkdown, composeTokens } from '../../tutor/medium/markdown-lines.ts';
 import { type Row, rowsFrom } from '../rows.ts';
 import type { Theme } from '../theme.ts';
-
-/** A paragraph of at most this many characters stays in one piece with its question. */
-const shortParagraph = 110;
 
 /** A part of a text that stays on one page. */
 interface Piece {
@@ -65,17 +64,6 @@ export function markdownRows(markdown: string, width: number, theme: Theme): rea
   return pageOf(piecesOf(markdown, width, Number.POSITIVE_INFINITY, theme)).rows;
 }
 
-/** Takes the question off the end of a step's text, to stand above its options. @returns the text before it, and the question; that may be empty */
-export function splitQuestion(markdown: string): [string, string] {
-  const last = blockTokensOf(markdown).findLast(({ type }) => type !== 'space');
-  if (last?.type !== 'paragraph') return [markdown, ''];
-  const sentences = sentencesOf(last.raw.trim());
-  const questionIndex = sentences.findLastIndex((sentence) => /\?\W*$/.test(sentence));
-  const first = last.raw.trim().length <= shortParagraph ? 0 : questionIndex < 0 ? sentences.length - 1 : questionIndex;
-  const before = markdown.slice(0, markdown.lastIndexOf(last.raw.trim()));
-  return [`${before}${sentences.slice(0, first).join(' ')}`.trim(), sentences.slice(first).join(' ')];
-}
-
 function pageOf(pieces: readonly Piece[]): Page {
   return {
     rows: pieces.flatMap(({ rows, hasGap }, index) => (hasGap && index > 0 ? [{ text: '' }, ...rows] : rows)),
@@ -129,19 +117,4 @@ function piecesOfBlock(token: Token, width: number, most: number, theme: Theme):
     else groups.push(sentence);
   }
   return groups.map((group) => piece(composeMarkdown(group, width, theme), group));
-}
-
-/** Splits a paragraph after each sentence that ends outside code and emphasis. */
-function sentencesOf(paragraph: string): string[] {
-  const sentences: string[] = [];
-  const isOpen = (text: string) => {
-    const prose = text.replace(/`[^`]*`/g, '');
-    return prose.includes('`') || prose.split('**').length % 2 === 0 || prose.split('*').length % 2 === 0;
-  };
-  for (const part of paragraph.split(/(?<=[.!?][*”»)]{0,3})\s+(?=[\p{Lu}¿¡`*“«(])/u)) {
-    const last = sentences.at(-1);
-    if (last !== undefined && isOpen(last)) sentences[sentences.length - 1] = `${last} ${part}`;
-    else sentences.push(part);
-  }
-  return sentences;
 }

@@ -1,12 +1,14 @@
 /** Lays out the screen of a lesson, the sandbox and an exam: text, picture, output, what to do now, and the prompt. */
 
+import type { Action } from '../../tutor/input/action.ts';
+import { isTyping } from '../../tutor/input/key-context.ts';
 import { successOf } from '../../tutor/lessons/to-do.ts';
 import { cells, clip } from '../../tutor/line.ts';
 import { nameOf } from '../../tutor/words.ts';
 import { menuRows } from '../parts/completion-menu.ts';
 import { footerRow } from '../parts/footer.ts';
-import { type Click, joined, type Row, rowsFrom, toHeight } from '../rows.ts';
-import { isTyping, type TerminalModel } from '../terminal-model.ts';
+import { joined, type Row, rowsFrom, toHeight } from '../rows.ts';
+import type { TerminalModel } from '../terminal-model.ts';
 import type { Style } from '../theme.ts';
 import { geometryOf } from './geometry.ts';
 import { workHeader } from './header.ts';
@@ -132,7 +134,7 @@ function lowerRule(model: TerminalModel, { offset, cutCells }: Omit<Output, 'row
   return { text: theme.paint('success', label) + theme.paint('good', '━'.repeat(Math.max(0, width - cells(label)))) };
 }
 
-function rule(label: string, style: Style, { theme }: TerminalModel, width: number, click?: Click): Row {
+function rule(label: string, style: Style, { theme }: TerminalModel, width: number, click?: Action): Row {
   if (label === '') return { text: theme.paint(style, '─'.repeat(width)) };
   const shown = clip(` ${label} `, width - 4);
   const line = theme.paint(style, `${'─'.repeat(Math.max(0, width - cells(shown) - 2))}${shown}──`);

@@ -1,24 +1,26 @@
 /** Draws what to do now, which stands directly above the prompt: the question, the goals, and what Enter does. */
+
 import { wayOutOf } from '../../tutor/coach/way-out.ts';
+import type { Action } from '../../tutor/input/action.ts';
+import { goalSigns, splitQuestion } from '../../tutor/lessons/step-markdown.ts';
 import { isCommandInPrompt, nextActionOf, obstaclesOf, statusOf, usualQuestion } from '../../tutor/lessons/to-do.ts';
 import { cells, neutralise, wrap } from '../../tutor/line.ts';
+import { composeMarkdown } from '../../tutor/medium/markdown-lines.ts';
 import { literal } from '../../tutor/notes.ts';
 import { PLACEMENT } from '../../tutor/practice/ids.ts';
 import { isLastPage } from '../../tutor/step.ts';
 import type { GoalView, QuestionView } from '../../tutor/task-view.ts';
 import type { LessonView } from '../../tutor/view.ts';
-import { composeMarkdown } from '../parts/markdown.ts';
-import { type Click, type Row, rowsFrom } from '../rows.ts';
+import { type Row, rowsFrom } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import type { Style } from '../theme.ts';
-import { splitQuestion } from './pages.ts';
 
-const enter: Click = { kind: 'key', name: 'enter' };
-export const goalSigns: Readonly<Record<GoalView['state'], readonly [string, Style]>> = {
-  open: ['○', 'bold'],
-  holding: ['◐', 'info'],
-  kept: ['•', 'dim'],
-  met: ['✓', 'good'],
+const enter: Action = { kind: 'key', name: 'enter' };
+const goalStyles: Readonly<Record<GoalView['state'], Style>> = {
+  open: 'bold',
+  holding: 'info',
+  kept: 'dim',
+  met: 'good',
 };
 
 export function pinnedRows(model: TerminalModel, width: number): Row[] {
@@ -69,7 +71,7 @@ export function commandRows(command: string, { text, theme }: TerminalModel, wid
 }
 
 /** Markdown after a sign, with the following rows indented to match. */
-function hanging(sign: string, markdown: string, { theme }: TerminalModel, width: number, click?: Click): Row[] {
+function hanging(sign: string, markdown: string, { theme }: TerminalModel, width: number, click?: Action): Row[] {
   const lines = composeMarkdown(markdown, width - cells(sign), theme);
   return rowsFrom(
     lines.map((line, row) => (row === 0 ? sign : ' '.repeat(cells(sign))) + line),
@@ -103,8 +105,8 @@ function questionRows(lesson: LessonView, question: QuestionView, model: Termina
 
 /** The status stands beside the goal if there is room; if not, `statusWithoutRoom` places it. */
 function goalRows(goal: GoalView, model: TerminalModel, width: number): Row[] {
-  const [sign, style] = goalSigns[goal.state];
-  const rows = hanging(`${model.theme.paint(style, sign)} `, goal.text, model, width);
+  const sign = model.theme.paint(goalStyles[goal.state], goalSigns[goal.state]);
+  const rows = hanging(`${sign} `, goal.text, model, width);
   const last = `${rows.at(-1)?.text}   ${model.theme.paint('dim', statusOf(goal, model))}`;
   return statusOf(goal, model) !== '' && cells(last) <= width ? [...rows.slice(0, -1), { text: last }] : rows;
 }

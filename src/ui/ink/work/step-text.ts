@@ -1,13 +1,11 @@
 /** The text of a step or of an exam's task, in pages that leave room for the picture, the shell and what is pinned. */
 
-import { withoutCommands } from '../../../lessons/texts/commands-in.ts';
-import { mentions } from '../../../lessons/texts/terms.ts';
-import { taskMarkdown } from '../../tutor/exam/exam-commands.ts';
+import { markdownOf, termsToExplain } from '../../tutor/lessons/step-markdown.ts';
 import { wrap } from '../../tutor/line.ts';
 import { rowsFrom } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import { geometryOf } from './geometry.ts';
-import { type Page, type PageSize, paginate, splitQuestion } from './pages.ts';
+import { type Page, type PageSize, paginate } from './pages.ts';
 import { commandRows, taskRows } from './pinned.ts';
 
 export interface StepText {
@@ -38,13 +36,6 @@ export function commandsByPage(model: TerminalModel): readonly number[] {
   });
 }
 
-export function markdownOf(model: TerminalModel): string {
-  const { exam, lesson, screen, state, text } = model;
-  const task = screen === 'exam' ? exam?.tasks[state.exam.page] : undefined;
-  if (task) return taskMarkdown(task, state.language, text);
-  return lesson?.question ? splitQuestion(lesson.text)[0] : (lesson?.text ?? '');
-}
-
 function pageSizeOf(model: TerminalModel): PageSize {
   const { lesson, state } = model;
   const { gap, mainWidth, pictureRows, roomForText, textWidth: width } = geometryOf(model);
@@ -62,15 +53,6 @@ function pageSizeOf(model: TerminalModel): PageSize {
     : roomForText - action - output;
   const rows = Math.max(2, room);
   return { width, rows, lastRows: task === 0 ? rows : room - task };
-}
-
-/** @returns the terms that the learner meets for the first time here. A term in bold is explained by the text itself */
-export function termsToExplain({ lesson, screen, text: { glossary } }: TerminalModel): string[] {
-  const prose = withoutCommands(lesson?.text ?? '');
-  const bold = prose.match(/\*\*[^*]+\*\*/g)?.join(' ') ?? '';
-  const isUnexplained = (term: string) =>
-    mentions(prose, glossary.nameOf(term)) && !mentions(bold, glossary.nameOf(term));
-  return screen === 'lesson' ? (lesson?.newTerms ?? []).filter(isUnexplained) : [];
 }
 
 /** Explains the new terms below a text that leaves room for that. */

@@ -1,7 +1,8 @@
 /** The general blocks that show a cluster's data: a line, a table, a definition list, a tree, code and a disclosure. */
-import { glyphs } from '../../ink/theme.ts';
-import type { Action } from '../../web/frame/controls.ts';
+
 import type { Health } from '../health.ts';
+import { glyphs } from '../health.ts';
+import type { Action } from '../input/action.ts';
 import { neutralise } from '../line.ts';
 import { holds } from '../matching.ts';
 

@@ -1,5 +1,5 @@
 /** Draws the components of the control plane, each with what it holds: waiting pods, workloads, or members. */
-import { glyphs } from '../../ink/theme.ts';
+import { glyphs } from '../../tutor/health.ts';
 import {
   type Component,
   type ControlPlane,

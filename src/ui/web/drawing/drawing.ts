@@ -1,10 +1,10 @@
 /** A drawing as plain data, which one component turns into SVG. Text is fitted by the usual width of its letters, so that no browser is needed. */
 
-import { glyphs } from '../../ink/theme.ts';
 import type { Health } from '../../tutor/health.ts';
+import { glyphs } from '../../tutor/health.ts';
 import { clip, neutralise } from '../../tutor/line.ts';
 import type { State } from '../../tutor/pictures/picture.ts';
-import type { Action } from '../frame/controls.ts';
+import type { PageAction } from '../frame/controls.ts';
 
 export interface Drawing {
   readonly width: number;
@@ -57,9 +57,9 @@ export interface Shape extends Rectangle {
   readonly from?: Point | undefined;
   /** All that it says, uncut. */
   readonly name?: string | undefined;
-  readonly action?: Action | undefined;
+  readonly action?: PageAction | undefined;
   /** It takes the last `targetSize` of the width. */
-  readonly toggle?: { readonly name: string; readonly isOn: boolean; readonly action: Action } | undefined;
+  readonly toggle?: { readonly name: string; readonly isOn: boolean; readonly action: PageAction } | undefined;
 }
 
 export interface Label {

@@ -1,5 +1,5 @@
 /** Lays out the nodes side by side: a title, the pods, and the kubelet and kube-proxy or the room that is left. */
-import { glyphs } from '../../ink/theme.ts';
+import { glyphs } from '../../tutor/health.ts';
 import { isTrouble, type NodeBox, type Thing } from '../../tutor/pictures/picture.ts';
 import {
   column,

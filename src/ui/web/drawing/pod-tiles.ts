@@ -1,5 +1,5 @@
 /** Lays out pods as hexagons that fill as they start. */
-import { glyphs } from '../../ink/theme.ts';
+import { glyphs } from '../../tutor/health.ts';
 import { isTrouble, type PodStage, type PodTile } from '../../tutor/pictures/picture.ts';
 import { fitted, type Label, type Rectangle } from './drawing.ts';
 import { plainShape, type Sketch, shapeOf } from './sketch.ts';

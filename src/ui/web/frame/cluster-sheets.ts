@@ -109,7 +109,7 @@ export function whySheet({ state: { why }, text }: PageModel): Sheet {
     [
       hop && (hop.isOk ? { text: '✓', style: 'good' } : { text: '✗', style: 'broken' }),
       isRoot ? [strong(sentence), signed('broken', text.why.root)] : sentence,
-      atUs !== undefined && { text: formatTime(atUs, false), action: { kind: 'whyRow', index } },
+      atUs !== undefined && { text: formatTime(atUs, false), action: { kind: 'row', list: 'why', index } },
       command && key(`$ ${command}`),
     ],
   ]);

@@ -1,6 +1,7 @@
 /** All that the page shows, as plain data. The worker computes it from the tutor's actor, and the static pages are drawn from the same type. */
 
 import type { DataBlock } from '../../tutor/blocks/data-blocks.ts';
+import type { PaneTab } from '../../tutor/input/action.ts';
 import type { StageBody } from '../../tutor/present/stage-view.ts';
 import type { Note } from '../../tutor/shell/scrollback.ts';
 import type { GoalView } from '../../tutor/task-view.ts';
@@ -10,7 +11,7 @@ import type { ChartBlock } from '../chart/shapes.ts';
 import type { CloseUpBlock } from '../close-ups/blocks.ts';
 import type { Drawing } from '../drawing/drawing.ts';
 import type { Link } from '../link.ts';
-import type { Action, Button, Card, Field, PaneTab } from './controls.ts';
+import type { Button, Card, Field, PageAction } from './controls.ts';
 import type { Heading } from './heading.ts';
 import type { Tool } from './menu.ts';
 import type { PageBlock } from './page-blocks.ts';
@@ -193,7 +194,7 @@ export interface Option {
   /** Set in a talk once a vote is counted. */
   readonly votes?: number | undefined;
   /** Undefined once the question is closed. */
-  readonly action: Action | undefined;
+  readonly action: PageAction | undefined;
 }
 
 /** A command with its output, a further piece of a long output, or a note of the tutor. */

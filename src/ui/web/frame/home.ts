@@ -8,7 +8,7 @@ import { type Language, textFor } from '../../tutor/text/language.ts';
 import { pageText } from '../../tutor/text/page.ts';
 import type { ClusterProvider } from '../../tutor/view.ts';
 import { drawPicture } from '../drawing/draw-picture.ts';
-import type { Action } from './controls.ts';
+import type { PageAction } from './controls.ts';
 import type { Home } from './frame.ts';
 import { capitalized, commandButton } from './parts.ts';
 
@@ -58,7 +58,7 @@ function offersTo(learner: Learner, lang: Language): Pick<Home, 'begin' | 'secon
   const next = learner.allLessons.find(({ isNext }) => isNext);
   const today = todayOn(learner);
   const isNew = isNewLearner(learner);
-  const action: Action = { kind: 'open', link: next ? { lesson: next.id, lang } : { view: 'lessons', lang } };
+  const action: PageAction = { kind: 'open', link: next ? { lesson: next.id, lang } : { view: 'lessons', lang } };
   if (today)
     return {
       begin: {

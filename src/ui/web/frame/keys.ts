@@ -1,8 +1,8 @@
 /** The terminal's keys that also work in the page. The browser keeps those that scroll, move the focus, press a button or reload. */
 
-import { screenContextOf } from '../../ink/terminal-model.ts';
+import { hasViewBeside, screenContextOf } from '../../tutor/input/key-context.ts';
 import { type Binding, keymap } from '../../tutor/input/keymap.ts';
-import { isAtPrompt, isClusterOverlay, type ViewModel } from '../../tutor/view-model.ts';
+import type { ViewModel } from '../../tutor/view-model.ts';
 
 /** They act on a marked row, which the page does not have, or do what a browser does by itself. */
 const leftOut = [
@@ -41,11 +41,6 @@ export function bindingsOn(model: ViewModel): typeof pageKeymap {
     // The page's map of skills has no selected skill whose lesson a key could open.
     pageKeymap.filter(({ label, places }) => places.includes(place) && label !== 'skillLesson'),
   );
-}
-
-/** Whether an open view leaves the keys to the prompt or the talk. */
-export function hasViewBeside(model: ViewModel): boolean {
-  return isClusterOverlay(model.overlay) && !model.window && (isAtPrompt(model) || model.policy.isScripted);
 }
 
 /** @returns the bindings that apply unless the focus is in the pane's view */

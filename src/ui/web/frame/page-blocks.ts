@@ -2,7 +2,7 @@
 import type { SkillState } from '../../../lessons/skills/learner.ts';
 import type { Station } from '../../tutor/lessons/stations.ts';
 import type { ChartBlock } from '../chart/shapes.ts';
-import type { Action, Button, Card } from './controls.ts';
+import type { Button, Card, PageAction } from './controls.ts';
 import type { Rich } from './rich.ts';
 import type { Thumbnail } from './thumbnail.ts';
 
@@ -141,7 +141,7 @@ export interface GradedRow {
   readonly title: string;
   readonly domain: string;
   readonly points: string;
-  readonly action: Action;
+  readonly action: PageAction;
   readonly lesson?: Button | undefined;
 }
 

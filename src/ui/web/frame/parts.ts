@@ -6,7 +6,7 @@ import { filterTarget } from '../../tutor/find.ts';
 import type { Follower } from '../../tutor/present/follow.ts';
 import type { ViewModel } from '../../tutor/view-model.ts';
 import { nameOf, type WordCommand } from '../../tutor/words.ts';
-import type { Action, Button, Field } from './controls.ts';
+import type { Button, Field, PageAction } from './controls.ts';
 
 export interface PageModel extends TerminalModel {
   /** Of the window, in CSS pixels. */
@@ -48,7 +48,7 @@ export function backButton({ text }: ViewModel): Button {
   return commandButton('close', text.keys.close);
 }
 
-export function xrayOf(id: string): Action {
+export function xrayOf(id: string): PageAction {
   return { kind: 'command', command: 'xray', argument: id };
 }
 

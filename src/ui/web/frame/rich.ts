@@ -2,7 +2,7 @@
 import type { MarkedToken, Token, Tokens } from 'marked';
 import { blockTokensOf, inlineTokensOf } from '../../../lessons/schema/markdown-tokens.ts';
 import { plainText } from '../../../lessons/schema/plain-text.ts';
-import { decoded } from '../../ink/parts/markdown.ts';
+import { decoded } from '../../tutor/medium/markdown-lines.ts';
 import { splitYamlLine } from '../../tutor/text-editor/yaml-lines.ts';
 import { fileFor, meaningOf, type Use } from './code.ts';
 

@@ -1,9 +1,11 @@
 /** Makes the frame for the state that the tutor's actor is in. */
+
+import { hasViewBeside } from '../../tutor/input/key-context.ts';
 import type { Tutor } from '../../tutor/tutor.ts';
 import { figureOf } from './figure.ts';
 import type { Frame, Home } from './frame.ts';
 import { headingOf } from './heading.ts';
-import { hasViewBeside, screenBindings } from './keys.ts';
+import { screenBindings } from './keys.ts';
 import { toolsOf } from './menu.ts';
 import { examResultOf, examStartOf } from './pages/exam.ts';
 import { listOf } from './pages/list.ts';

@@ -76,7 +76,7 @@ function menuSheet(model: PageModel): Sheet {
     ({ about, choice, label }, index): Card => ({
       label,
       about: choice.kind === 'open' ? '' : about,
-      action: { kind: 'menuRow', index },
+      action: { kind: 'row', list: 'menu', index },
     }),
   );
   return {

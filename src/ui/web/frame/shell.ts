@@ -1,13 +1,12 @@
 /** The shell's output and its prompt. */
 import { laptopPrompt } from '../../../shell/laptop/machine/laptop-prompt.ts';
-import { columnsOf } from '../../ink/parts/wide-output.ts';
-import type { TerminalModel } from '../../ink/terminal-model.ts';
-import { neutralise, withoutColours } from '../../tutor/line.ts';
+import { columnsOf, neutralise, withoutColours } from '../../tutor/line.ts';
 import { holds } from '../../tutor/matching.ts';
 import { createMemo } from '../../tutor/memo.ts';
 import { replaceWord, searchResult } from '../../tutor/shell/line-editor.ts';
 import type { Note } from '../../tutor/shell/scrollback.ts';
 import type { ShellPane } from '../../tutor/shell/shell-pane.ts';
+import type { ViewModel } from '../../tutor/view-model.ts';
 import type { Button } from './controls.ts';
 import type { OutputBlock, Prompt } from './frame.ts';
 import { filterField } from './parts.ts';
@@ -22,7 +21,7 @@ const noteBlocks = new WeakMap<Note, OutputBlock>();
 const lastOutput = createMemo<OutputBlock[]>();
 
 /** @returns the same array until the output has changed */
-export function outputOf({ state, terminal }: TerminalModel, firstLine = 0): OutputBlock[] {
+export function outputOf({ state, terminal }: ViewModel, firstLine = 0): OutputBlock[] {
   const { lines = [], revision } = terminal?.scrollback ?? {};
   const query = state.find.filters.shell ?? '';
   // A command may have cleared the screen.
@@ -62,7 +61,7 @@ function noteBlock(note: Note): OutputBlock {
   return block;
 }
 
-export function promptOf({ hasWaitingKeys, terminal }: ShellPane, model: TerminalModel): Prompt {
+export function promptOf({ hasWaitingKeys, terminal }: ShellPane, model: ViewModel): Prompt {
   const { editor, isBusy, menu, prompt } = terminal;
   const { isImprovising, policy, state, text } = model;
   const completions = menu?.candidates.slice(0, maxCompletions).map((label, index): Button => {

@@ -9,7 +9,7 @@ import { type StageBody, type StageOption, stageViewOf } from '../../tutor/prese
 import type { ShellPane } from '../../tutor/shell/shell-pane.ts';
 import { type Language, textFor } from '../../tutor/text/language.ts';
 import { pageText } from '../../tutor/text/page.ts';
-import type { Action, Button } from './controls.ts';
+import type { Button, PageAction } from './controls.ts';
 import { pictureBlocks, stripBlocks } from './figure.ts';
 import type { Block, Frame, Option, Sheet, Talk, Verdict } from './frame.ts';
 import { viewOf } from './pane.ts';
@@ -161,7 +161,7 @@ function countOf(options: readonly StageOption[]): number {
 function optionsOf(
   options: readonly StageOption[],
   chosen?: string,
-  voteFor?: (id: string, digit: string) => Action,
+  voteFor?: (id: string, digit: string) => PageAction,
 ): Option[] {
   return options.map(({ id, isRight, text, votes }, index) => {
     const digit = String(index + 1);

@@ -1,8 +1,6 @@
 /** The screen of a lesson, the sandbox and an exam's task: the text, and what to do now. */
 
-import { splitQuestion } from '../../ink/work/pages.ts';
-import { goalSigns } from '../../ink/work/pinned.ts';
-import { markdownOf, termsToExplain } from '../../ink/work/step-text.ts';
+import { goalSigns, markdownOf, splitQuestion, termsToExplain } from '../../tutor/lessons/step-markdown.ts';
 import {
   isCommandInPrompt,
   nextActionOf,
@@ -45,7 +43,7 @@ function taskOf(lesson: LessonView, model: PageModel): Pick<Work, 'goals' | 'que
     question: question && stepAfterRepair === undefined ? questionOf(lesson, question, model) : undefined,
     goals: lesson.goals.map((goal) => ({
       state: goal.state,
-      sign: goalSigns[goal.state][0],
+      sign: goalSigns[goal.state],
       text: inlineOf(goal.text),
       status: statusOf(goal, model),
     })),

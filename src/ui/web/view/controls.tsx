@@ -1,12 +1,12 @@
 /** Buttons, links and fields, which send their actions to the tutor. */
 import { type MouseEvent, type ReactNode, useEffect, useRef } from 'react';
-import type { Action, Button, Field } from '../frame/controls.ts';
+import type { Button, Field, PageAction } from '../frame/controls.ts';
 import { addressOf } from '../link.ts';
 import { useHost } from './host.ts';
 import { Icon, type IconName } from './icons.tsx';
 
 interface ControlProps {
-  readonly action: Action;
+  readonly action: PageAction;
   readonly className?: string | undefined;
   readonly isCurrent?: boolean | undefined;
   readonly children: ReactNode;

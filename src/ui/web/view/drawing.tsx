@@ -10,7 +10,7 @@ import {
   useState,
 } from 'react';
 import { type Drawing, type Flight, hexagon, type Label, type Shape, targetSize } from '../drawing/drawing.ts';
-import type { Action } from '../frame/controls.ts';
+import type { PageAction } from '../frame/controls.ts';
 import { useHost } from './host.ts';
 
 /** Flights that have ended are invisible, and are dropped when newer ones come. */
@@ -170,7 +170,7 @@ function LabelView({
   );
 }
 
-function usePressing(action: Action) {
+function usePressing(action: PageAction) {
   const { act } = useHost();
   return {
     tabIndex: 0,
@@ -195,7 +195,7 @@ function Target({
   height,
   name,
   width,
-}: Pick<Shape, 'height' | 'name' | 'width'> & { readonly action: Action }) {
+}: Pick<Shape, 'height' | 'name' | 'width'> & { readonly action: PageAction }) {
   return (
     <rect
       className="target"

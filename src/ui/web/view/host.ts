@@ -2,7 +2,7 @@
 import { createContext, useContext } from 'react';
 import { pageText } from '../../tutor/text/page.ts';
 import { pageEditorWords } from '../../tutor/text-editor/page-words.ts';
-import type { Action } from '../frame/controls.ts';
+import type { PageAction } from '../frame/controls.ts';
 import type { Frame } from '../frame/frame.ts';
 import type { Editing, ToWorker } from '../messages.ts';
 
@@ -27,7 +27,7 @@ export interface PageState {
 export interface Host {
   /** The address of the site, with its last slash; relative in a static page. */
   readonly root: string;
-  act(action: Action): void;
+  act(action: PageAction): void;
   /** Whether the frame with this count shows the effect of every action so far. */
   hasAnswered(handled: number | undefined): boolean;
   send(message: ToWorker): void;

@@ -7,13 +7,15 @@ import { xrayActions } from '../../ink/input/xray.ts';
 import type { CommandId } from '../../tutor/commands/commands.ts';
 import type { Demo } from '../../tutor/demo/demo.ts';
 import { withInputLine } from '../../tutor/find.ts';
+import type { PaneTab } from '../../tutor/input/action.ts';
+import { hasViewBeside } from '../../tutor/input/key-context.ts';
 import { lineLimit } from '../../tutor/shell/shell-pane.ts';
 import { beginning } from '../../tutor/state.ts';
 import { paneText } from '../../tutor/text/pane.ts';
 import type { Tutor } from '../../tutor/tutor.ts';
 import { isAtPrompt } from '../../tutor/view-model.ts';
-import type { Action, PaneTab } from '../frame/controls.ts';
-import { bindingsOn, hasViewBeside, pageKeymap, screenBindings } from '../frame/keys.ts';
+import type { PageAction } from '../frame/controls.ts';
+import { bindingsOn, pageKeymap, screenBindings } from '../frame/keys.ts';
 import { asksForTrace } from '../frame/pane.ts';
 import type { PageModel } from '../frame/parts.ts';
 import type { Link } from '../link.ts';
@@ -27,7 +29,7 @@ export function createActions(
   look: () => PageModel,
   demo: () => Promise<Demo>,
   open: (link: Link) => void,
-): (action: Action) => void {
+): (action: PageAction) => void {
   const find = findActions(tutor, look, (click) => act(click), pageKeymap);
 
   const command = (id: CommandId, how?: string, argument?: string) => {
@@ -93,7 +95,7 @@ export function createActions(
     tutor.give(overlay === 'menu' && !window ? 'menuBack' : 'close');
   };
 
-  const act = (action: Action): unknown => {
+  const act = (action: PageAction): unknown => {
     const { shell, state } = tutor;
     if (state.message !== '') tutor.send({ type: 'say', message: '' });
     if (action.kind === 'field')

@@ -2,20 +2,20 @@
 
 import { readBuildOutput } from '../../../lessons/start/build-output.ts';
 import { areLazyFilesLoaded, loadLazyFiles } from '../../../platform/lazy-files.ts';
-import { bugStatus } from '../../ink/bug-report.ts';
-import { createFrameGate } from '../../ink/frame-gate.ts';
 import { textInSight } from '../../ink/input/copy.ts';
 import { createTheme } from '../../ink/theme.ts';
 import { noCluster } from '../../tutor/cluster/static-cluster.ts';
 import { type Demo, type DemoViews, openDemo } from '../../tutor/demo/demo.ts';
 import { DEMO_ASSET } from '../../tutor/demo/demo-world.ts';
 import { openFirstScreen, startClock, startTalk } from '../../tutor/main-loop.ts';
+import { bugStatus } from '../../tutor/medium/bug-report.ts';
+import { createFrameGate } from '../../tutor/medium/frame-gate.ts';
 import type { TutorOptions } from '../../tutor/options.ts';
 import type { Follower } from '../../tutor/present/follow.ts';
 import { type Remote, until } from '../../tutor/remote.ts';
 import { createTutor, type Tutor } from '../../tutor/tutor.ts';
 import { remoteOf } from '../../tutor/tutor-remote.ts';
-import type { Action } from '../frame/controls.ts';
+import type { PageAction } from '../frame/controls.ts';
 import { homeOf } from '../frame/home.ts';
 import { type PageModel, sheetPixels } from '../frame/parts.ts';
 import { frameOf } from '../frame/screen.ts';
@@ -100,7 +100,7 @@ export function startHtmlTutor(
   };
 
   let queue = Promise.resolve();
-  const handle = (action: Action) => {
+  const handle = (action: PageAction) => {
     // A second click on "next lesson" must not act in that lesson.
     const isStale = !isStarting && look().isLoading && (action.kind === 'enter' || action.kind === 'command');
     queue = queue.then(async () => {

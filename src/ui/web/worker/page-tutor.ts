@@ -1,6 +1,6 @@
 /** Starts the tutor for the page, as HTML or as plain lines, and connects it to the course page and the room. */
 import { openLessons } from '../../../lessons/open-lessons.ts';
-import { bugStatus } from '../../ink/bug-report.ts';
+import { bugStatus } from '../../tutor/medium/bug-report.ts';
 import { readBoard } from '../../tutor/present/board.ts';
 import type { Follower } from '../../tutor/present/follow.ts';
 import type { Remote } from '../../tutor/remote.ts';
@@ -38,7 +38,7 @@ export async function startPageTutor(
   program.onExit((status) => options.close(status === bugStatus));
   let follower: Follower | undefined;
   const remote: Remote = isPlain
-    ? await (await import('../../ink/plain.ts')).startPlainTutor({
+    ? await (await import('../../plain/plain.ts')).startPlainTutor({
         ...options,
         isSandbox: options.isSandbox || link.view === 'sandbox',
         lessonId: options.lessonId ?? seriesOf(link),

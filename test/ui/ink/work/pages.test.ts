@@ -1,10 +1,11 @@
 /** Long steps are split into pages, never cut. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { composeMarkdown } from '../../../../src/ui/ink/parts/markdown.ts';
 import { createTheme } from '../../../../src/ui/ink/theme.ts';
-import { paginate, splitQuestion } from '../../../../src/ui/ink/work/pages.ts';
+import { paginate } from '../../../../src/ui/ink/work/pages.ts';
+import { splitQuestion } from '../../../../src/ui/tutor/lessons/step-markdown.ts';
 import { cells } from '../../../../src/ui/tutor/line.ts';
+import { composeMarkdown } from '../../../../src/ui/tutor/medium/markdown-lines.ts';
 
 const theme = createTheme({ hasColour: false, isAscii: false, isPlain: true });
 const pagesOf = (markdown: string, rows: number, lastRows = rows, width = 40) =>

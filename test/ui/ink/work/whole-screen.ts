@@ -1,11 +1,11 @@
 /** Checks that what to do now stands whole above the prompt, at every size and in both languages. */
 import { expect } from 'vitest';
-import { composeMarkdown } from '../../../../src/ui/ink/parts/markdown.ts';
 import type { Row } from '../../../../src/ui/ink/rows.ts';
 import type { TerminalModel } from '../../../../src/ui/ink/terminal-model.ts';
-import { splitQuestion } from '../../../../src/ui/ink/work/pages.ts';
 import { workPanes } from '../../../../src/ui/ink/work/panes.ts';
+import { splitQuestion } from '../../../../src/ui/tutor/lessons/step-markdown.ts';
 import { cells, withoutColours } from '../../../../src/ui/tutor/line.ts';
+import { composeMarkdown } from '../../../../src/ui/tutor/medium/markdown-lines.ts';
 import { commandOnOffer, isLastPage } from '../../../../src/ui/tutor/step.ts';
 import type { OpenTutor } from '../open-tutor.ts';
 

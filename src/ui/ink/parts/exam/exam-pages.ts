@@ -1,11 +1,11 @@
 /** The texts of a practice exam as lines: the score, and the result of a task. The plain shell and the tutor's screen show the same. */
 import type { CostlySkill, ExamResult, GradedTask, Score } from '../../../../lessons/exam/result.ts';
 import { cells, toWidth, wrap } from '../../../tutor/line.ts';
+import { composeMarkdown } from '../../../tutor/medium/markdown-lines.ts';
 import { literal } from '../../../tutor/notes.ts';
 import type { Text } from '../../../tutor/text/en.ts';
 import type { Style, Theme } from '../../theme.ts';
 import { bigLetters } from '../big-letters.ts';
-import { composeMarkdown } from '../markdown.ts';
 
 export interface PageLook {
   readonly width: number;

@@ -1,4 +1,6 @@
 /** Lays out the map of skills: what to do next, the areas beside the skills of one of them, and the selected skill. */
+
+import type { Action } from '../../../tutor/input/action.ts';
 import { cells, ends, firstAround, neutralise, toWidth } from '../../../tutor/line.ts';
 import {
   adviceFor,
@@ -8,7 +10,7 @@ import {
   type SkillMap,
   skillMapOn,
 } from '../../../tutor/skills/skill-map.ts';
-import { type Click, joined, type Row, rowsFrom } from '../../rows.ts';
+import { joined, type Row, rowsFrom } from '../../rows.ts';
 import type { TerminalModel } from '../../terminal-model.ts';
 import { standingSigns } from '../lesson-list.ts';
 import { offerRow } from '../offers.ts';
@@ -39,7 +41,7 @@ export function skillRows(model: TerminalModel): Row[] {
   );
 }
 
-const select = (row: number): Click => ({ kind: 'command', command: 'skillSelect', argument: String(row) });
+const select = (row: number): Action => ({ kind: 'command', command: 'skillSelect', argument: String(row) });
 
 function weakPane(map: SkillMap, model: TerminalModel): RowPane {
   const { state, text, theme } = model;
@@ -131,7 +133,7 @@ function skillRow(
   const isMarked = row === state.skills.row;
   const own = isMarked ? { paint: (_style: string, words: string) => words } : theme;
   const line = complete(`${isMarked ? '▸' : ' '} ${signOf(skill.state, own)} ${skill.title}`, own.paint);
-  const click: Click = isMarked ? { kind: 'key', name: 'enter' } : select(row);
+  const click: Action = isMarked ? { kind: 'key', name: 'enter' } : select(row);
   return { text: isMarked ? theme.paint('selected', line) : line, spots: [{ from: 0, to: width, click }] };
 }
 
@@ -146,7 +148,7 @@ function detailPane(skill: MappedSkill | undefined, height: number, model: Termi
     : [offerRow('enter', text.skills.practise, model), ...(nextLesson ? [offerRow('n', lesson, model)] : [])];
   const named = lessons.map(({ id, standing, subject, title }) => {
     const [sign, style] = standingSigns[standing];
-    const click: Click = { kind: 'lesson', id };
+    const click: Action = { kind: 'lesson', id };
     return { name: `${theme.paint(style, sign)} ${neutralise(title)}`, subject: neutralise(subject), click };
   });
   const head = joined(...offers.flatMap((offer, at) => (at === 0 ? [offer] : ['   ', offer])));

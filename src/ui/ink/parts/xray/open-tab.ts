@@ -1,10 +1,11 @@
 /** The open X-ray tab of the current scene. */
+
+import { markedPart } from '../../../tutor/cluster/marked-part.ts';
 import { holds } from '../../../tutor/matching.ts';
 import type { Text } from '../../../tutor/text/en.ts';
 import type { Inspection } from '../../../tutor/xray/inspection.ts';
 import type { TerminalModel } from '../../terminal-model.ts';
 import type { Theme } from '../../theme.ts';
-import { markedPart } from '../map.ts';
 import { inside, type PaneSize } from '../pane.ts';
 import { composeTab } from './compose-tab.ts';
 import { withMemoryAsAsked } from './machine.ts';

@@ -1,8 +1,10 @@
 /** The layout of the stage in characters. Its places depend only on its size, so nothing jumps when the cluster changes. */
+
+import { glyphs } from '../../../tutor/health.ts';
 import { cells } from '../../../tutor/line.ts';
 import { isTrouble, type Picture, type Wire } from '../../../tutor/pictures/picture.ts';
 import { cardsOfStage, stationsOf } from '../../../tutor/pictures/stage-places.ts';
-import { glyphs, healthStyle, type Style } from '../../theme.ts';
+import { healthStyle, type Style } from '../../theme.ts';
 import type { Point } from '../canvas.ts';
 import { cardLabel } from '../labels.ts';
 import { type RowSpace, type Sketch, writeRow } from '../sketch.ts';

@@ -1,8 +1,10 @@
 /** The nodes on the stage, with their pods, their kubelet and their kube-proxy. */
+
+import { glyphs } from '../../../tutor/health.ts';
 import { cells } from '../../../tutor/line.ts';
 import { isTrouble, type NodeBox, type PodTile } from '../../../tutor/pictures/picture.ts';
 import { captionsOfPods } from '../../../tutor/pictures/stage-places.ts';
-import { glyphs, healthStyle } from '../../theme.ts';
+import { healthStyle } from '../../theme.ts';
 import { podSign } from '../labels.ts';
 import type { RowSpace, Sketch } from '../sketch.ts';
 import { type Area, drawBlock, drawOutline, middleOf, place, writeCentred } from './blocks.ts';

@@ -1,5 +1,5 @@
 /** The shapes of the stage in SVG. What runs is solid, and what is absent is a dashed outline. */
-import { glyphs } from '../../../ink/theme.ts';
+import { glyphs } from '../../../tutor/health.ts';
 import type { PodTile, Thing } from '../../../tutor/pictures/picture.ts';
 import { type Font, fitted, type Label, type Rectangle, type ShapeKind } from '../drawing.ts';
 import { fills } from '../pod-tiles.ts';

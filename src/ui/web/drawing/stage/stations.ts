@@ -1,5 +1,5 @@
 /** A component of the control plane on the stage: a box with its copies, or with what is held up at it. */
-import { glyphs } from '../../../ink/theme.ts';
+import { glyphs } from '../../../tutor/health.ts';
 import { type Component, type Copy, isTrouble } from '../../../tutor/pictures/picture.ts';
 import type { Station } from '../../../tutor/pictures/stage-places.ts';
 import { fitted, type Label, type Point, pathOf, type Rectangle, stateWords } from '../drawing.ts';

@@ -19,7 +19,7 @@ import { groupsOf, type LessonGroup, stationsOf } from '../../../tutor/lessons/s
 import { type Language, textFor } from '../../../tutor/text/language.ts';
 import { pageText } from '../../../tutor/text/page.ts';
 import type { LessonSummary } from '../../../tutor/view.ts';
-import type { Action, Button, Card } from '../controls.ts';
+import type { Button, Card, PageAction } from '../controls.ts';
 import type { Block, Sheet } from '../frame.ts';
 import type { Fold, LessonCard, PathCard } from '../page-blocks.ts';
 import { capitalized } from '../parts.ts';
@@ -88,7 +88,7 @@ function overview(lists: HomeLists): Block[] {
   const today = todayOn(lists);
   const cards = homeChoices(lists).flatMap((choice) => {
     const [label, facts] = describeChoice(choice, text);
-    const card = (icon: string, action: Action, name = label) => ({
+    const card = (icon: string, action: PageAction, name = label) => ({
       label: name,
       about: capitalized(facts),
       icon,
@@ -113,7 +113,7 @@ function overview(lists: HomeLists): Block[] {
   ];
 }
 
-function actionFor(place: Place, lang: Language): Action {
+function actionFor(place: Place, lang: Language): PageAction {
   if (place === 'hardening') return { kind: 'open', link: { view: 'practice', practice: place, lang } };
   const isList = place === 'paths' || place === 'incidents';
   return { kind: 'open', link: isList ? { view: 'lessons', path: place, lang } : { view: place, lang } };
@@ -236,7 +236,7 @@ export function shortCard(lesson: LessonSummary, lang: Language): LessonCard {
   const progress = standing === 'new' ? '' : text.learning.standing[standing];
   const size = [text.home.level(level), text.home.minutes(minutes)].map((fact) => fact.replace(' ', '\u00a0'));
   const facts = [capitalized(wordFor(lesson, text) || progress), subject, ...size];
-  const action: Action = { kind: 'open', link: { lesson: id, lang } };
+  const action: PageAction = { kind: 'open', link: { lesson: id, lang } };
   return {
     label: title,
     remark: facts.filter(Boolean).join(' · '),

@@ -1,7 +1,8 @@
 /** The X-ray of a component, a node or an object. */
-import { markedPart } from '../../../ink/parts/map.ts';
-import { glyphs } from '../../../ink/theme.ts';
+
 import { type DataBlock, dim, line, matching } from '../../../tutor/blocks/data-blocks.ts';
+import { markedPart } from '../../../tutor/cluster/marked-part.ts';
+import { glyphs } from '../../../tutor/health.ts';
 import type { TabView } from '../../../tutor/xray/inspection.ts';
 import { chartBlocks } from '../../chart/blocks.ts';
 import { closeUpBlocks } from '../../close-ups/blocks.ts';

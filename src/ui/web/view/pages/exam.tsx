@@ -1,6 +1,6 @@
 /** The blocks of a practice exam's pages, and the numbered tasks that its header has too. */
 import { useEffect, useRef } from 'react';
-import type { Action, Button } from '../../frame/controls.ts';
+import type { Button, PageAction } from '../../frame/controls.ts';
 import type { Bars, BlockOf, Chip } from '../../frame/page-blocks.ts';
 import { Control, keepFocus } from '../controls.tsx';
 import { useHost } from '../host.ts';
@@ -149,7 +149,7 @@ export function ResultChips({ back, chips, label }: BlockOf<'chips'>) {
 interface ChipsProps {
   readonly label: string;
   readonly chips: readonly Chip[];
-  readonly actionOf: (number: number) => Action;
+  readonly actionOf: (number: number) => PageAction;
 }
 
 export function Chips({ actionOf, chips, label }: ChipsProps) {

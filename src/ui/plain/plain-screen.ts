@@ -1,9 +1,13 @@
 /** What the screen shows, as statements for a screen reader. The plain tutor says those that are new. */
 
+import { createTheme } from '../ink/theme.ts';
+import { pinnedRows } from '../ink/work/pinned.ts';
 import { describeCluster } from '../tutor/cluster/cluster-words.ts';
 import { describeChoice } from '../tutor/lessons/describe-choice.ts';
 import { type HomeChoice, homeChoices, progressIn } from '../tutor/lessons/home-choices.ts';
+import { splitQuestion } from '../tutor/lessons/step-markdown.ts';
 import { positionOf, successOf } from '../tutor/lessons/to-do.ts';
+import { composeMarkdown } from '../tutor/medium/markdown-lines.ts';
 import { literal } from '../tutor/notes.ts';
 import { describePicture } from '../tutor/pictures/describe-picture.ts';
 import type { Note } from '../tutor/shell/scrollback.ts';
@@ -12,10 +16,6 @@ import type { GoalView } from '../tutor/task-view.ts';
 import { plainTexts } from '../tutor/text/plain.ts';
 import type { LessonView } from '../tutor/view.ts';
 import type { ViewModel } from '../tutor/view-model.ts';
-import { composeMarkdown } from './parts/markdown.ts';
-import { createTheme } from './theme.ts';
-import { splitQuestion } from './work/pages.ts';
-import { pinnedRows } from './work/pinned.ts';
 
 export interface Statement {
   /** `picture` and `detail` change often, so they are said only after input or together with other news. */

@@ -1,5 +1,6 @@
 /** Says in sentences what the overlays show: the map, the trace, the timeline and the X-ray. */
 
+import { composeTab } from '../ink/parts/xray/compose-tab.ts';
 import { partsInOrder } from '../tutor/cluster/cluster-map.ts';
 import { describeChanges, describeCluster } from '../tutor/cluster/cluster-words.ts';
 import type { ClusterView } from '../tutor/cluster/parts-view.ts';
@@ -10,7 +11,6 @@ import { holds } from '../tutor/matching.ts';
 import { plainTexts } from '../tutor/text/plain.ts';
 import type { Tutor } from '../tutor/tutor.ts';
 import type { ClusterProvider } from '../tutor/view.ts';
-import { composeTab } from './parts/xray/compose-tab.ts';
 import { plainTheme } from './plain-screen.ts';
 
 const listedRows = 10;

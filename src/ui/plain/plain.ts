@@ -3,16 +3,16 @@
  * what the screen shows, but only appends lines and never redraws them.
  */
 import { loadLazyFiles } from '../../platform/lazy-files.ts';
+import { windowLines } from '../ink/parts/window.ts';
 import { shellPrompt } from '../tutor/coach/place.ts';
 import { wayOutOf } from '../tutor/coach/way-out.ts';
 import { neutralise } from '../tutor/line.ts';
 import { openFirstScreen, startClock } from '../tutor/main-loop.ts';
+import { bugStatus } from '../tutor/medium/bug-report.ts';
 import type { TutorOptions } from '../tutor/options.ts';
 import { type Remote, until } from '../tutor/remote.ts';
 import { createTutor, type Tutor } from '../tutor/tutor.ts';
 import { remoteOf } from '../tutor/tutor-remote.ts';
-import { bugStatus } from './bug-report.ts';
-import { windowLines } from './parts/window.ts';
 import { createClusterAnnouncer } from './plain-cluster.ts';
 import { handleLine, plainCommands } from './plain-commands.ts';
 import { createNews } from './plain-news.ts';

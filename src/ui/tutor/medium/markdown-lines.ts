@@ -1,81 +1,87 @@
-/** Renders Markdown as screen lines. */
+/** Renders Markdown as lines of text, for the terminal and for screen readers. */
 import type { Token, Tokens } from 'marked';
 import { blockTokensOf } from '../../../lessons/schema/markdown-tokens.ts';
 import { plainText } from '../../../lessons/schema/plain-text.ts';
-import { cells, neutralise, splitAt, toWidth, wrap } from '../../tutor/line.ts';
-import type { Style, Theme } from '../theme.ts';
+import { cells, neutralise, splitAt, toWidth, wrap } from '../line.ts';
+
+type MarkdownStyle = 'accent' | 'bold' | 'border' | 'code' | 'dim' | 'heading' | 'italic';
+
+/** Gives a text its style. The terminal's theme is a painter; plain lines have one that changes nothing. */
+export interface Painter {
+  paint(style: MarkdownStyle, text: string): string;
+}
 
 interface Span {
   readonly text: string;
-  readonly style: Style | undefined;
+  readonly style: MarkdownStyle | undefined;
 }
 
 /** @returns the lines at `width` cells; none for empty text */
-export function composeMarkdown(markdown: string, width: number, theme: Theme): string[] {
-  return composeTokens(blockTokensOf(neutralise(markdown)), width, theme);
+export function composeMarkdown(markdown: string, width: number, painter: Painter): string[] {
+  return composeTokens(blockTokensOf(neutralise(markdown)), width, painter);
 }
 
 /** For text without blocks, in which `1.` or `#` at the start is no mark. @returns at least one line */
-export function inlineLines(markdown: string, width: number, theme: Theme): string[] {
+export function inlineLines(markdown: string, width: number, painter: Painter): string[] {
   const escaped = neutralise(markdown).replace(/^(\d*)([#>+.)-])(?= |$)/, '$1\\$2');
   const spans = blockTokensOf(escaped).flatMap((token) => spansOf([token]));
-  return wrapSpans(spans, width, theme);
+  return wrapSpans(spans, width, painter);
 }
 
-export function composeTokens(tokens: readonly Token[], width: number, theme: Theme): string[] {
-  return withoutLastBlank(blockLines(tokens, width, theme));
+export function composeTokens(tokens: readonly Token[], width: number, painter: Painter): string[] {
+  return withoutLastBlank(blockLines(tokens, width, painter));
 }
 
-function blockLines(tokens: readonly Token[], width: number, theme: Theme): string[] {
-  return tokens.flatMap((token) => oneBlock(token, Math.max(8, width), theme));
+function blockLines(tokens: readonly Token[], width: number, painter: Painter): string[] {
+  return tokens.flatMap((token) => oneBlock(token, Math.max(8, width), painter));
 }
 
-function oneBlock(token: Token, width: number, theme: Theme): string[] {
+function oneBlock(token: Token, width: number, painter: Painter): string[] {
   switch (token.type) {
     case 'heading':
-      return [...wrapSpans(spansOf(token.tokens, 'heading'), width, theme), ''];
+      return [...wrapSpans(spansOf(token.tokens, 'heading'), width, painter), ''];
     case 'paragraph':
-      return [...wrapSpans(spansOf(token.tokens), width, theme), ''];
+      return [...wrapSpans(spansOf(token.tokens), width, painter), ''];
     case 'text':
-      return wrapSpans(spansOf(token.tokens ?? [token]), width, theme);
+      return wrapSpans(spansOf(token.tokens ?? [token]), width, painter);
     case 'code':
-      return [...(token as Tokens.Code).text.split('\n').flatMap((line) => codeLines(line, width, theme)), ''];
+      return [...(token as Tokens.Code).text.split('\n').flatMap((line) => codeLines(line, width, painter)), ''];
     case 'blockquote':
       return [
-        ...withoutLastBlank(blockLines(trimmed(token.tokens), width - 2, theme)).map((line) =>
-          line === '' ? line : `${theme.paint('border', '▌')} ${line}`,
+        ...withoutLastBlank(blockLines(trimmed(token.tokens), width - 2, painter)).map((line) =>
+          line === '' ? line : `${painter.paint('border', '▌')} ${line}`,
         ),
         '',
       ];
     case 'list':
-      return [...listLines(token as Tokens.List, width, theme), ''];
+      return [...listLines(token as Tokens.List, width, painter), ''];
     case 'table':
-      return [...tableLines(token as Tokens.Table, width, theme), ''];
+      return [...tableLines(token as Tokens.Table, width, painter), ''];
     case 'hr':
-      return [theme.paint('border', '─'.repeat(width)), ''];
+      return [painter.paint('border', '─'.repeat(width)), ''];
     default:
       return [];
   }
 }
 
 /** Long commands are wrapped and indented, never cut, because the learner has to type them. */
-export function codeLines(line: string, width: number, theme: Theme): string[] {
+export function codeLines(line: string, width: number, painter: Painter): string[] {
   const rows = cells(line) <= width - 2 ? [line] : wrap(line, width - 4);
-  return rows.map((row, index) => `${index === 0 ? '  ' : '    '}${theme.paint('code', row)}`);
+  return rows.map((row, index) => `${index === 0 ? '  ' : '    '}${painter.paint('code', row)}`);
 }
 
-function listLines(list: Tokens.List, width: number, theme: Theme): string[] {
+function listLines(list: Tokens.List, width: number, painter: Painter): string[] {
   const start = Number(list.start) || 1;
   return list.items.flatMap((item, index) => {
     const mark = list.ordered ? `${start + index}. ` : '• ';
-    const lines = blockLines(trimmed(item.tokens), width - cells(mark), theme).filter(
+    const lines = blockLines(trimmed(item.tokens), width - cells(mark), painter).filter(
       (line, row, all) => line !== '' || row < all.length - 1,
     );
-    return lines.map((line, row) => (row === 0 ? theme.paint('accent', mark) : ' '.repeat(cells(mark))) + line);
+    return lines.map((line, row) => (row === 0 ? painter.paint('accent', mark) : ' '.repeat(cells(mark))) + line);
   });
 }
 
-function tableLines(table: Tokens.Table, width: number, theme: Theme): string[] {
+function tableLines(table: Tokens.Table, width: number, painter: Painter): string[] {
   const plain = (cell: Tokens.TableCell) =>
     spansOf(cell.tokens)
       .map((span) => span.text)
@@ -86,7 +92,7 @@ function tableLines(table: Tokens.Table, width: number, theme: Theme): string[] 
   const shown = fits ? widths : widths.map(() => Math.max(4, Math.floor(width / widths.length) - 2));
   return rows.map((row, index) => {
     const line = row.map((cell, column) => toWidth(cell, shown[column] ?? 4)).join('  ');
-    return index === 0 ? theme.paint('bold', line) : line;
+    return index === 0 ? painter.paint('bold', line) : line;
   });
 }
 
@@ -98,7 +104,7 @@ function trimmed(tokens: readonly Token[] | undefined): readonly Token[] {
   return (tokens ?? []).filter((token) => token.type !== 'space');
 }
 
-function spansOf(tokens: readonly Token[] | undefined, style?: Style): Span[] {
+function spansOf(tokens: readonly Token[] | undefined, style?: MarkdownStyle): Span[] {
   return (tokens ?? []).flatMap((token): Span[] => {
     switch (token.type) {
       case 'strong':
@@ -131,7 +137,7 @@ export function decoded(text: string): string {
 }
 
 /** Wraps styled text between words; words longer than a line are split. */
-export function wrapSpans(spans: readonly Span[], width: number, theme: Theme): string[] {
+export function wrapSpans(spans: readonly Span[], width: number, painter: Painter): string[] {
   const lines: string[] = [];
   let line = '';
   let filled = 0;
@@ -163,11 +169,11 @@ export function wrapSpans(spans: readonly Span[], width: number, theme: Theme): 
       while (filled + cells(rest) > width) {
         const [head, tail] = splitAt(rest, width - filled);
         if (head === '' && filled === 0) break;
-        line += painted(head, piece.style, theme);
+        line += painted(head, piece.style, painter);
         endLine();
         rest = tail;
       }
-      line += painted(rest, piece.style, theme);
+      line += painted(rest, piece.style, painter);
       filled += cells(rest);
     }
   }
@@ -207,6 +213,6 @@ function wordsOf(spans: readonly Span[]): Word[] {
   return words;
 }
 
-function painted(text: string, style: Style | undefined, theme: Theme): string {
-  return style ? theme.paint(style, text) : text;
+function painted(text: string, style: MarkdownStyle | undefined, painter: Painter): string {
+  return style ? painter.paint(style, text) : text;
 }

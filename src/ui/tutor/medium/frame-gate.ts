@@ -1,5 +1,5 @@
 /** Limits the frame rate: immediate after a key, smooth while the user is active, low when idle. */
-import { soon } from '../../platform/next-turn.ts';
+import { soon } from '../../../platform/next-turn.ts';
 
 const smoothMs = 33;
 const calmMs = 200;

@@ -1,0 +1,47 @@
+/** What a view offers the user to do: plain data, which `Dispatcher` carries out for every medium. */
+import type { CommandId } from '../commands/commands.ts';
+import type { TabId } from '../xray/inspection.ts';
+
+/** The views of the cluster that can stand beside the shell. */
+export type PaneTab = 'scene' | 'timeline' | 'trace' | 'why' | 'xray';
+
+export type Action =
+  /** Does what the key does. */
+  | { readonly kind: 'key'; readonly name: string }
+  /** A short cut of the view beside the shell. At the prompt, the same key would type. */
+  | { readonly kind: 'viewKey'; readonly name: string }
+  /** `how` is the word or key for which the action stands; `argument` is what would follow the word. */
+  | { readonly kind: 'command'; readonly command: CommandId; readonly how?: string; readonly argument?: string }
+  /** Opens a lesson, an incident or a series of exercises. */
+  | { readonly kind: 'lesson'; readonly id: string }
+  /** Does what Enter does on an empty prompt. */
+  | { readonly kind: 'enter' }
+  /** Runs a line in the shell. */
+  | { readonly kind: 'line'; readonly line: string }
+  /** Inserts text at the prompt's cursor. */
+  | { readonly kind: 'type'; readonly text: string }
+  /** Replaces the prompt's line. */
+  | { readonly kind: 'setLine'; readonly line: string; readonly cursor: number }
+  /** Inserts text into the editor, the input line or the prompt, whichever has the keys. */
+  | { readonly kind: 'paste'; readonly text: string }
+  /** Places the editor's cursor. */
+  | { readonly kind: 'cursor'; readonly line: number; readonly column: number }
+  /** Replaces the text of the input line; without an open line, of the filter. */
+  | { readonly kind: 'field'; readonly text: string }
+  /** Does what Enter does in the input line. */
+  | { readonly kind: 'submit' }
+  /** Closes the view on top, with its filter. */
+  | { readonly kind: 'close' }
+  /** Scrolls the view on top; positive is down. */
+  | { readonly kind: 'scroll'; readonly rows: number }
+  /** Selects a row and chooses it. */
+  | { readonly kind: 'row'; readonly list: 'lessons' | 'menu' | 'palette' | 'why'; readonly index: number }
+  | { readonly kind: 'examPage'; readonly index: number }
+  | { readonly kind: 'tab'; readonly tab: TabId }
+  | { readonly kind: 'paneTab'; readonly tab: PaneTab }
+  /** Shows this node in detail on the map. */
+  | { readonly kind: 'closeUp'; readonly id: string }
+  /** Follows the newest rows of the trace. */
+  | { readonly kind: 'newest' }
+  /** Shows the cluster as it was at this moment. */
+  | { readonly kind: 'lookAt'; readonly atUs: number };
