@@ -72,7 +72,7 @@ export async function startTutor({ platform, outside, ...options }: StartOptions
   }
   const endMs = performance.now() + (options.lessonWaitMs ?? 0);
   await until(() => !tutor.model().isLoading || performance.now() >= endMs);
-  tutor.set({ width: device.width, height: device.height });
+  tutor.send({ type: 'terminal.resized', width: device.width, height: device.height });
   painter = mountApp(device, created, fail);
   created.start(device, painter.redraw);
   return created;

@@ -14,9 +14,10 @@ import { remoteOf } from '../tutor/tutor-remote.ts';
 import type { ViewModel } from '../tutor/view-model.ts';
 import { copyInSight } from './input/copy.ts';
 import { createEarlyInput } from './input/early-input.ts';
-import { createInput } from './input/input.ts';
+import { TerminalInput } from './input/input.ts';
 import { listenForKeys } from './input/key-input.ts';
 import type { Input } from './input/keys.ts';
+import { terminalMeasures } from './input/measures.ts';
 import { createTypedAhead } from './input/typed-ahead.ts';
 import { detectUnmarkedPaste, type PasteTarget } from './input/unmarked-paste.ts';
 import { stageOf, stagePages } from './stage/stage.ts';
@@ -45,12 +46,13 @@ export function createTerminalApp(options: TutorOptions, theme: Theme): Terminal
   };
   const draw = createFrameGate(
     () => {
-      if (!tutor.refresh()) tutor.send({ type: 'frame' });
+      if (!tutor.refresh()) tutor.send({ type: 'frame.requested' });
     },
     () => tutor.state.isSlowly || tutor.cluster.clock().speed < 1,
   );
   const tutor: Tutor = createTutor(options, {
     hasEditor: true,
+    measures: terminalMeasures(model),
     commands: { copy: () => copyInSight(tutor, model(), (sequence) => device?.write(sequence)) },
     pages: (plain) => (plain.screen === 'talk' ? stagePages : commandsByPage)({ ...plain, theme }),
     overflow: (plain) => stageOf({ ...plain, theme }).scroll,
@@ -59,9 +61,9 @@ export function createTerminalApp(options: TutorOptions, theme: Theme): Terminal
   });
   const typedAhead = createTypedAhead(model);
   const early = createEarlyInput(model, (inputs) => input(inputs), options.onBug);
-  const handle = createInput(tutor, model, () => device);
+  const terminalInput = new TerminalInput(tutor, model, () => device);
   const input = (inputs: readonly Input[]) => {
-    for (const item of inputs) if (!typedAhead.holds(item) && !early.holds(item)) handle(item);
+    for (const item of inputs) if (!typedAhead.holds(item) && !early.holds(item)) terminalInput.handle(item);
     draw(true);
   };
   const pasteTarget = (): PasteTarget => {
@@ -79,7 +81,7 @@ export function createTerminalApp(options: TutorOptions, theme: Theme): Terminal
     start(terminal, redraw) {
       device = terminal;
       const resize = () => {
-        tutor.set({ width: terminal.width, height: terminal.height });
+        tutor.send({ type: 'terminal.resized', width: terminal.width, height: terminal.height });
         redraw(terminal.width, terminal.height);
       };
       listenForKeys(terminal, detectUnmarkedPaste(pasteTarget, input));

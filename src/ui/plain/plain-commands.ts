@@ -82,7 +82,7 @@ function atHome(line: string, tutor: Tutor, { news }: PlainView): void {
   // After an unknown input, repeat the list of choices.
   if (homeRow === undefined && line !== 'b') news.forget();
   else news.forget('action');
-  if (homeRow !== undefined) tutor.move({ homeRow });
+  if (homeRow !== undefined) tutor.send({ type: 'row.selected', list: 'lessons', row: homeRow });
   tutor.give(homeRow === undefined ? (homeKeys.get(line) ?? 'list') : 'choose');
 }
 

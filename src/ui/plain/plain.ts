@@ -86,8 +86,8 @@ export async function startPlainTutor(options: Omit<TutorOptions, 'onQuit'>): Pr
     const model = tutor.model();
     const { state, window } = model;
     const reference = window ? windowLines({ ...model, theme: plainTheme, state: { ...state, width: unwrapped } }) : [];
-    if (state.message !== '') tutor.send({ type: 'say', message: '' });
-    if (window) tutor.send({ type: 'window.close' });
+    if (state.message !== '') tutor.send({ type: 'message.dismissed' });
+    if (window) tutor.send({ type: 'window.closed' });
     const message = state.message === '' ? [] : [state.message.replaceAll('`', '')];
     return [...message, ...reference, ...view.news.take(tutor.model(), isAsked)];
   };

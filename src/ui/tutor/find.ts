@@ -19,9 +19,9 @@ export interface FindState {
   readonly filters: Readonly<Partial<Record<FilterTarget, string>>>;
 }
 
-export function withInputLine(find: FindState, kind: InputLine['kind'], proposed = ''): FindState {
+export function createInputLine(kind: InputLine['kind'], proposed = ''): InputLine {
   const editor = { ...createEditor(), line: proposed, cursor: proposed.length };
-  return { ...find, asking: { kind, editor, isProposal: proposed !== '', row: 0 } };
+  return { kind, editor, isProposal: proposed !== '', row: 0 };
 }
 
 export function withFilter(find: FindState, target: FilterTarget, query: string): FindState {

@@ -1,26 +1,20 @@
 /**
- * The tutor as a statechart, with five regions: the screen, the overlay above it, the reference window above both, whether something is loading, and
- * the input, which takes commands. In a lesson, the state of the step says what Enter does; views name that in the line above the prompt.
+ * The tutor as a statechart, with six regions: the screen, the overlay above it, the reference window above both, whether something is loading, the
+ * view's selections and settings, and the input, which takes commands.
+ * In a lesson, the state of the step says what Enter does; views name that in the line above the prompt.
  *
  * The machine is pure. It emits the effects on a lesson, a cluster or a shell, and `Tutor` carries them out and reports what changed.
  */
+
 import { castDraft, type Draft, produce } from 'immer';
-import { assign, emit, enqueueActions, type SnapshotFrom, setup, stateIn } from 'xstate';
+import { assign, emit, enqueueActions, raise, type SnapshotFrom, setup, stateIn } from 'xstate';
 import type { TraceTop } from './cluster/trace-scroll.ts';
 import type { CommandId } from './commands/commands.ts';
 import { decide } from './decisions/decide.ts';
 import { effect } from './decisions/outcome.ts';
+import { applyViewEvent, isViewEvent, type ViewEvent } from './input/view-events.ts';
 import { policyOf } from './policy.ts';
-import {
-  beginning,
-  type Overlay,
-  type Positions,
-  type Settings,
-  type StageState,
-  type TutorState,
-  WINDOWS,
-  type Window,
-} from './state.ts';
+import { OVERLAYS, type Overlay, type StageState, type TutorState, WINDOWS, type Window } from './state.ts';
 import {
   commandRunBy,
   dueCommand,
@@ -31,30 +25,19 @@ import {
   needsOnlyTime,
 } from './step.ts';
 import { textFor } from './text/language.ts';
-import type { TextDocument } from './text-editor/document.ts';
 import type { LessonView } from './view.ts';
 
 const SCREENS = ['welcome', 'list', 'skills', 'sandbox', 'lesson', 'talk', 'examStart', 'exam', 'examResult'] as const;
 export type Screen = (typeof SCREENS)[number];
 
-/** What is selected in a view when it opens. */
-interface Opening {
-  readonly to?: Partial<Positions>;
-}
-
 export type TutorEvent =
   /** `how` is the word, or the key as the keymap names it; `argument` is what followed the word. */
-  | { readonly type: 'command'; readonly command: CommandId; readonly how: string; readonly argument: string }
-  | { readonly type: 'frame' }
-  | { readonly type: 'set'; readonly settings: Partial<Settings> }
-  | { readonly type: 'move'; readonly to: Partial<Positions> }
-  | { readonly type: 'say'; readonly message: string }
-  | { readonly type: 'ask'; readonly command: string | undefined }
-  | { readonly type: 'loading.begin' | 'loading.progress'; readonly sticky: string }
-  | { readonly type: 'loading.end' }
-  | ({ readonly type: 'screen.open'; readonly screen: Screen } & Opening)
+  | { readonly type: 'command.given'; readonly command: CommandId; readonly how: string; readonly argument: string }
+  | { readonly type: 'loading.began' | 'loading.progressed'; readonly sticky: string }
+  | { readonly type: 'loading.ended' }
+  | { readonly type: 'screen.opened'; readonly screen: Screen }
   /** Opens a screen with another cluster and shell. */
-  | { readonly type: 'workspace.open'; readonly screen: Screen }
+  | { readonly type: 'workspace.opened'; readonly screen: Screen }
   /** `trace` is where the trace begins, if this is another step. */
   | {
       readonly type: 'lesson.change';
@@ -62,20 +45,17 @@ export type TutorEvent =
       readonly pages: readonly number[];
       readonly trace?: TraceTop | undefined;
     }
-  | { readonly type: 'enter' }
+  | { readonly type: 'enter.pressed' }
   | { readonly type: 'page.turn'; readonly page: number }
   | { readonly type: 'command.offer' }
   | { readonly type: 'command.run'; readonly line: string }
   /** The step's command with this index has failed by accident, so it is due again. */
   | { readonly type: 'command.fail'; readonly index: number }
-  | { readonly type: 'slowly.begin' | 'slowly.end' }
+  | { readonly type: 'slowly.began' | 'slowly.ended' }
   | { readonly type: 'stage.change'; readonly stage: Partial<StageState> }
   | { readonly type: 'talk.improvise' | 'talk.resume' }
-  | ({ readonly type: 'overlay.open'; readonly overlay: Overlay } & Opening)
-  | { readonly type: 'overlay.close' | 'overlay.closeAll' }
-  | ({ readonly type: 'window.open'; readonly window: Window } & Opening)
-  | { readonly type: 'window.close' }
-  | { readonly type: 'document.change'; readonly document: TextDocument };
+  | { readonly type: 'overlay.closed' | 'overlays.closed' | 'window.closed' }
+  | ViewEvent;
 
 /** Asks `Tutor` to carry out a command of `commands/`, or of the view. */
 export interface EffectEvent {
@@ -105,6 +85,9 @@ const tutor = setup({
     change: assign(({ context }, recipe: (draft: Draft<TutorState>) => void) =>
       produce(context, (draft) => void recipe(draft)),
     ),
+    updateView: assign(({ context, event }) =>
+      isViewEvent(event) ? produce(context, (draft) => applyViewEvent(draft, event)) : context,
+    ),
   },
   guards: {
     isSlowly: ({ context }) => context.isSlowly,
@@ -125,9 +108,11 @@ const tutor = setup({
     hasSkippedTask: ({ context }) => context.lesson?.kind === 'debrief',
     hasOpenTask: ({ context }) => hasOpenTask(context.lesson),
     isTask: ({ context }) => context.lesson?.kind === 'do',
-    isScreen: ({ event }, screen: Screen) => event.type === 'screen.open' && event.screen === screen,
-    isOnTop: ({ context }, overlay: Overlay | undefined) => context.overlays.at(-1) === overlay,
-    isCovered: ({ context }, overlay: Overlay | undefined) => context.overlays.at(-1) !== overlay,
+    isScreen: ({ event }, screen: Screen) => event.type === 'screen.opened' && event.screen === screen,
+    isViewEvent: ({ event }) => isViewEvent(event),
+    comesOnTop: ({ context, event }, overlay: Overlay) =>
+      event.type === 'overlay.opened' && event.overlay === overlay && context.overlays.at(-1) !== overlay,
+    liesBelow: ({ context }, overlay: Overlay) => context.overlays.at(-2) === overlay,
   },
 });
 
@@ -144,10 +129,18 @@ function change<Type extends TutorEvent['type']>(recipe: (draft: Draft<TutorStat
 
 const run = (name: CommandId) => ({ type: 'run', params: name }) as const;
 const opens = (screen: Screen) => ({ guard: { type: 'isScreen', params: screen }, target: `.${screen}` }) as const;
-/** An overlay stays until another one, or none, is on top of the list. */
-const staysWhile = (overlay: Overlay | undefined) =>
-  ({ guard: { type: 'isCovered', params: overlay }, target: 'choosing' }) as const;
-const shows = (overlay: Overlay) => ({ guard: { type: 'isOnTop', params: overlay }, target: overlay }) as const;
+
+/** Returning to an open overlay drops those above it, so that closing does not loop. */
+const pushOverlay = change<'overlay.opened'>((draft, { overlay }) => {
+  const at = draft.overlays.indexOf(overlay);
+  draft.overlays = [...draft.overlays.slice(0, at < 0 ? undefined : at), overlay];
+});
+const popOverlay = change<'overlay.closed'>(({ overlays }) => overlays.pop());
+const dropOverlays = change<'overlays.closed' | 'screen.opened'>(({ overlays }) => overlays.splice(0));
+const covers = (overlay: Overlay) =>
+  ({ guard: { type: 'comesOnTop', params: overlay }, target: `.${overlay}`, actions: pushOverlay }) as const;
+const uncovers = (overlay: Overlay) =>
+  ({ guard: { type: 'liesBelow', params: overlay }, target: `.${overlay}`, actions: popOverlay }) as const;
 
 const nextHop = { guard: 'isSlowly', actions: run('nextHop') } as const;
 const endSlowly = { guard: 'isSlowly', actions: run('endSlowly') } as const;
@@ -176,7 +169,9 @@ const turnPage = change<'page.turn'>(({ reading }, { page }) => {
   reading.page = Math.max(0, Math.min(page, reading.pages.length - 1));
 });
 
-const placeWindow = change<'window.open'>((draft, { to }) => Object.assign(draft, to));
+const showProgress = change<'loading.began' | 'loading.progressed'>((draft, { sticky }) => {
+  draft.sticky = sticky;
+});
 
 const offerCommand = (draft: Draft<TutorState>) => {
   draft.reading.offered = dueCommand(draft);
@@ -192,28 +187,23 @@ export const tutorMachine = tutor.createMachine({
   type: 'parallel',
   context: ({ input }) => input,
   on: {
-    'workspace.open': {
+    'workspace.opened': {
       actions: enqueueActions(({ enqueue, event: { screen } }) => {
         enqueue.raise({ type: 'lesson.change', lesson: undefined, pages: [0] });
-        enqueue.raise({ type: 'screen.open', screen, to: { partId: '', closeUp: '' } });
-        enqueue.raise({ type: 'set', settings: { isZoomed: false } });
+        enqueue.raise({ type: 'screen.opened', screen });
+        enqueue.raise({ type: 'part.selected', id: '' });
+        enqueue.raise({ type: 'closeUp.chosen', node: '' });
+        enqueue.raise({ type: 'zoom.changed', isZoomed: false });
       }),
     },
-    frame: { actions: change<'frame'>((draft) => draft.frame++) },
-    set: { actions: change<'set'>((draft, { settings }) => Object.assign(draft, settings)) },
-    move: { actions: change<'move'>((draft, { to }) => Object.assign(draft, to)) },
     'stage.change': { actions: change<'stage.change'>((draft, { stage }) => Object.assign(draft.stage, stage)) },
-    say: { actions: change<'say'>((draft, { message }) => Object.assign(draft, { message })) },
-    ask: { actions: change<'ask'>((draft, { command }) => Object.assign(draft, { asking: command })) },
-    'loading.progress': {
-      actions: change<'loading.progress'>((draft, { sticky }) => Object.assign(draft, { sticky })),
-    },
+    'loading.progressed': { actions: showProgress },
   },
   states: {
     screen: {
       initial: 'welcome',
       on: {
-        'screen.open': SCREENS.map(opens),
+        'screen.opened': SCREENS.map(opens),
         'lesson.change': { actions: takeLesson },
       },
       states: {
@@ -222,14 +212,14 @@ export const tutorMachine = tutor.createMachine({
         skills: { description: 'What the learner can do, and what to do next.' },
         sandbox: {
           description: 'A cluster and a shell without a task.',
-          on: { enter: [nextHop, { actions: run('takeCommand') }] },
+          on: { 'enter.pressed': [nextHop, { actions: run('takeCommand') }] },
         },
         lesson: {
           initial: 'choosing',
           on: {
             'lesson.change': { target: '.choosing', actions: takeLesson },
             'page.turn': { target: '.choosing', actions: turnPage },
-            'slowly.begin': '.slowly',
+            'slowly.began': '.slowly',
             'command.offer': { actions: change<'command.offer'>(offerCommand) },
             'command.run': {
               target: '.choosing',
@@ -265,35 +255,43 @@ export const tutorMachine = tutor.createMachine({
             slowly: {
               description: 'The consequences of the last change are being played.',
               always: { guard: 'isSlowlyOver', target: 'choosing' },
-              on: { enter: nextHop },
+              on: { 'enter.pressed': nextHop },
             },
             command: {
               description: 'A command of this page has not run.',
-              on: { enter: { actions: [change<'enter'>(offerCommand), run('takeCommand')] } },
+              on: { 'enter.pressed': { actions: [change<'enter.pressed'>(offerCommand), run('takeCommand')] } },
             },
             page: {
               description: 'The step has another page.',
-              on: { enter: { target: 'choosing', actions: change<'enter'>(({ reading }) => reading.page++) } },
+              on: {
+                'enter.pressed': {
+                  target: 'choosing',
+                  actions: change<'enter.pressed'>(({ reading }) => reading.page++),
+                },
+              },
             },
             question: { description: 'A digit answers; Enter does not skip the question.' },
             task: { description: 'A goal is open; Enter does not skip it.' },
             waiting: {
               description: 'The goals will be met by waiting.',
-              on: { enter: { actions: run('fastForward') } },
+              on: { 'enter.pressed': { actions: run('fastForward') } },
             },
-            solved: { description: 'The goals of this step are met.', on: { enter: { actions: run('nextStep') } } },
-            read: { description: 'Nothing is left to do here.', on: { enter: { actions: run('nextStep') } } },
+            solved: {
+              description: 'The goals of this step are met.',
+              on: { 'enter.pressed': { actions: run('nextStep') } },
+            },
+            read: { description: 'Nothing is left to do here.', on: { 'enter.pressed': { actions: run('nextStep') } } },
             repairedEarly: {
               description: 'The lesson was solved before it asked for that.',
-              on: { enter: { actions: run('skipRepaired') } },
+              on: { 'enter.pressed': { actions: run('skipRepaired') } },
             },
             skippedTask: {
               description: 'The last step, with a goal still open.',
-              on: { enter: { actions: run('goToTask') } },
+              on: { 'enter.pressed': { actions: run('goToTask') } },
             },
             finished: {
               description: 'The last page of a solved lesson.',
-              on: { enter: { actions: run('nextLesson') } },
+              on: { 'enter.pressed': { actions: run('nextLesson') } },
             },
           },
         },
@@ -301,7 +299,7 @@ export const tutorMachine = tutor.createMachine({
           initial: 'scripted',
           on: {
             'page.turn': { actions: turnPage },
-            enter: nextHop,
+            'enter.pressed': nextHop,
           },
           states: {
             scripted: { description: 'Each key shows the next beat.', on: { 'talk.improvise': 'improvising' } },
@@ -312,8 +310,8 @@ export const tutorMachine = tutor.createMachine({
         exam: {
           description: 'A task against the clock.',
           on: {
-            enter: {
-              actions: change<'enter'>(({ exam, reading }) => {
+            'enter.pressed': {
+              actions: change<'enter.pressed'>(({ exam, reading }) => {
                 exam.top = (exam.top + 1) % reading.pages.length;
               }),
             },
@@ -325,68 +323,51 @@ export const tutorMachine = tutor.createMachine({
     overlay: {
       initial: 'closed',
       on: {
-        'overlay.open': {
-          actions: change<'overlay.open'>((draft, { overlay, to }) => {
-            // Returning to an open overlay drops those above it, so that closing does not loop.
-            const at = draft.overlays.indexOf(overlay);
-            draft.overlays = [...draft.overlays.slice(0, at < 0 ? undefined : at), overlay];
-            draft.xray = { tab: draft.xray.tab, reading: beginning, opened: [] };
-            Object.assign(draft, to);
-          }),
-        },
-        'overlay.close': { actions: change<'overlay.close'>(({ overlays }) => overlays.pop()) },
-        'overlay.closeAll': { actions: change<'overlay.closeAll'>(({ overlays }) => overlays.splice(0)) },
-        'screen.open': {
-          actions: change<'screen.open'>((draft, { to }) => Object.assign(draft, to, { overlays: [] })),
-        },
-        'document.change': {
-          actions: change<'document.change'>((draft, { document }) => {
-            Object.assign(draft, { document });
-            if (document.closed) draft.overlays.pop();
-          }),
-        },
+        'overlay.opened': OVERLAYS.map(covers),
+        'overlay.closed': [...OVERLAYS.map(uncovers), { target: '.closed', actions: popOverlay }],
+        'overlays.closed': { target: '.closed', actions: dropOverlays },
+        'screen.opened': { target: '.closed', actions: dropOverlays },
       },
       states: {
-        choosing: {
-          always: [
-            shows('map'),
-            shows('xray'),
-            shows('trace'),
-            shows('timeline'),
-            shows('why'),
-            shows('menu'),
-            shows('editor'),
-            { target: 'closed' },
-          ],
+        closed: {},
+        map: {},
+        xray: {},
+        trace: {},
+        why: {},
+        timeline: { entry: run('holdClock'), exit: run('releaseClock') },
+        menu: { entry: run('holdClock'), exit: run('releaseClock') },
+        editor: {
+          exit: run('endEditing'),
+          on: {
+            'document.changed': {
+              guard: ({ event }) => event.document.closed !== undefined,
+              actions: raise({ type: 'overlay.closed' }),
+            },
+          },
         },
-        closed: { always: staysWhile(undefined) },
-        map: { always: staysWhile('map') },
-        xray: { always: staysWhile('xray') },
-        trace: { always: staysWhile('trace') },
-        why: { always: staysWhile('why') },
-        timeline: { always: staysWhile('timeline'), entry: run('holdClock'), exit: run('releaseClock') },
-        menu: { always: staysWhile('menu'), entry: run('holdClock'), exit: run('releaseClock') },
-        editor: { always: staysWhile('editor'), exit: run('endEditing') },
       },
     },
     window: {
       initial: 'closed',
       on: {
-        'window.open': [
-          { guard: ({ event }) => event.window === 'help', target: '.help', actions: placeWindow },
-          { target: '.glossary', actions: placeWindow },
-        ],
-        'window.close': '.closed',
-        'screen.open': '.closed',
+        'window.opened': [{ guard: ({ event }) => event.window === 'help', target: '.help' }, { target: '.glossary' }],
+        'window.closed': '.closed',
+        'screen.opened': '.closed',
       },
       states: { closed: {}, help: {}, glossary: {} },
     },
+    view: { on: { '*': { guard: 'isViewEvent', actions: 'updateView' } } },
     input: {
       on: {
-        command: {
+        'command.given': {
           actions: enqueueActions(({ check, context: state, enqueue, event: { argument, command, how } }) => {
             const isConfirmed = state.asking === command;
-            enqueue(change<'command'>((draft) => Object.assign(draft, { asking: undefined, isConfirmed })));
+            enqueue(
+              change<'command.given'>((draft) => {
+                draft.asking = undefined;
+                draft.isConfirmed = isConfirmed;
+              }),
+            );
             const screen = SCREENS.find((screen) => check(stateIn({ screen }))) ?? 'welcome';
             const outcomes = decide(command, argument, {
               screen,
@@ -405,12 +386,20 @@ export const tutorMachine = tutor.createMachine({
             }
           }),
         },
-        enter: { actions: change<'enter'>(dropQuestion) },
+        'enter.pressed': { actions: change<'enter.pressed'>(dropQuestion) },
         'command.run': { actions: change<'command.run'>(dropQuestion) },
-        'slowly.begin': { actions: change<'slowly.begin'>((draft) => Object.assign(draft, { isSlowly: true })) },
-        'slowly.end': { actions: change<'slowly.end'>((draft) => Object.assign(draft, { isSlowly: false })) },
-        'screen.open': endSlowly,
-        'overlay.open': endSlowly,
+        'slowly.began': {
+          actions: change<'slowly.began'>((draft) => {
+            draft.isSlowly = true;
+          }),
+        },
+        'slowly.ended': {
+          actions: change<'slowly.ended'>((draft) => {
+            draft.isSlowly = false;
+          }),
+        },
+        'screen.opened': endSlowly,
+        'overlay.opened': endSlowly,
         'talk.resume': endSlowly,
       },
     },
@@ -419,18 +408,20 @@ export const tutorMachine = tutor.createMachine({
       states: {
         idle: {
           on: {
-            'loading.begin': {
+            'loading.began': {
               target: 'busy',
-              actions: change<'loading.begin'>((draft, { sticky }) => Object.assign(draft, { sticky })),
+              actions: showProgress,
             },
           },
         },
         busy: {
           description: 'A cluster boots or a file opens; nothing else can be opened meanwhile.',
           on: {
-            'loading.end': {
+            'loading.ended': {
               target: 'idle',
-              actions: change<'loading.end'>((draft) => Object.assign(draft, { sticky: '' })),
+              actions: change<'loading.ended'>((draft) => {
+                draft.sticky = '';
+              }),
             },
           },
         },
@@ -462,7 +453,7 @@ export function activeStatesOf({ value: { screen, overlay, window, loading } }: 
     screen: typeof screen === 'string' ? screen : step ? 'lesson' : 'talk',
     step: step === 'choosing' ? undefined : step,
     isImprovising: inner !== undefined && 'talk' in inner && inner.talk === 'improvising',
-    overlay: overlay === 'closed' || overlay === 'choosing' ? undefined : overlay,
+    overlay: overlay === 'closed' ? undefined : overlay,
     window: window === 'closed' ? undefined : window,
     isLoading: loading === 'busy',
   };

@@ -60,7 +60,7 @@ function sayNews(tutor: Tutor): void {
 export function openFirstScreen(tutor: Tutor): void {
   const { exam, isSandbox, lessonId, message, talk } = tutor.options;
   if (exam) {
-    tutor.move({ exam: { ...tutor.state.exam, plan: exam } });
+    tutor.send({ type: 'exam.planned', plan: exam });
     tutor.exam.show();
   }
   if (talk) tutor.send({ type: 'stage.change', stage: { cover: talk.firstSlide ?? 'black' } });

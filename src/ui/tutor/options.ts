@@ -3,11 +3,14 @@
 import type { ExamPlan } from '../../lessons/exam/plan.ts';
 import type { Edit } from '../../platform/edit.ts';
 import type { TutorPlatform } from '../../platform/platform.ts';
+import type { TraceRow } from '../../sim/cluster/observe/trace.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import type { Commands } from './commands/commands.ts';
 import type { ExamRun } from './exam/exam-state.ts';
+import type { InputLine } from './find.ts';
 import type { Talk } from './present/talk.ts';
 import type { Note } from './shell/scrollback.ts';
+import type { TabPosition } from './state.ts';
 import type { Language } from './text/language.ts';
 import type { Coach, Tutor } from './tutor.ts';
 import type { ClusterProvider, LessonProvider } from './view.ts';
@@ -57,7 +60,7 @@ export interface ViewPort {
   pages(model: ViewModel): readonly number[];
   /** @returns the height of the output's pane, and how many rows of the last command's output are above it unless it is scrolled */
   readonly overflow?: (model: ViewModel) => { readonly height: number; readonly above: number };
-  /** Called when the cluster or the shell has changed; the view sends `frame` when it is ready to draw. */
+  /** Called when the cluster or the shell has changed; the view sends `frame.requested` when it is ready to draw. */
   onChange(): void;
   /** Called when a long operation is done. */
   onLoaded?(): void;
@@ -69,6 +72,40 @@ export interface ViewPort {
   readonly hidesCluster?: (model: ViewModel) => boolean;
   /** Whether it can show the tutor's own editor. */
   readonly hasEditor?: boolean;
+  /** The views of the cluster stand beside the shell, as in the page. */
+  readonly hasViewsBeside?: boolean;
+  /** @returns whether the pane beside the shell shows the trace instead of the scene */
+  readonly showsTraceAsScene?: () => boolean;
+  /** Without them, the medium scrolls and selects by itself. */
+  readonly measures?: Measures;
   /** Commands that this view carries out in its own way. */
   readonly commands?: Partial<Commands>;
+}
+
+/** How much of each view fits on the screen now, and where its items are, for the keys that move and scroll. */
+export interface Measures {
+  /** Rows inside a pane that fills the screen. */
+  paneRows(): number;
+  editorRows(): number;
+  /** Matches in view. */
+  paletteRows(line: InputLine): number;
+  /** All lines of the help or the glossary. */
+  windowLines(): number;
+  /** Lines of the page before or after an exam, and how many of them are in view. */
+  examPage(): { readonly lines: number; readonly inView: number };
+  /** @returns the indexes of the list's choices that are in view while this choice is selected */
+  choicesInView(selected: number): readonly number[];
+  /** Rows that each line of `why` takes. */
+  whyHeights(): readonly number[];
+  traceHeights(rows: readonly TraceRow[]): readonly number[];
+  /** Height and scroll position of the shell's output. */
+  output(): { readonly column: number; readonly height: number; readonly offset: number };
+  /** Ids of the map's items, in order. */
+  partsOnMap(): readonly string[];
+  /** @returns the id of the map's item beside the selected item */
+  partBeside(direction: 'down' | 'left' | 'right' | 'up'): string;
+  /** @returns the position in the X-ray's tab after a move by one row, or by a page for more rows; positive is down */
+  tabPositionAfter(rows: number): TabPosition;
+  /** @returns the subject of the selected link in the X-ray's tab */
+  markedLink(): string | undefined;
 }

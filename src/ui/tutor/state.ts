@@ -97,7 +97,7 @@ export interface XRayState {
 }
 
 /** What is selected and how far it is scrolled, in each view. */
-export interface Positions {
+interface Positions {
   readonly arrangement: Arrangement;
   readonly homeRow: number;
   /** The selected row of the map of skills, and the screen to which it returns. */
@@ -121,7 +121,7 @@ export interface Positions {
   readonly find: FindState;
 }
 
-export interface Settings {
+interface Settings {
   readonly language: Language;
   readonly width: number;
   readonly height: number;

@@ -28,7 +28,7 @@ import { hasLastMoment, lastMoment, sandboxDirectory, savedMoments } from './sav
 import { keepLastAside } from './saving/unopened-session.ts';
 import { openPrompt } from './shell/prompt.ts';
 import type { EndedLine, ShellPane } from './shell/shell-pane.ts';
-import { createState, type Positions, type Settings, type TutorState } from './state.ts';
+import { createState, type TutorState } from './state.ts';
 import type { Text } from './text/en.ts';
 import { type Language, textFor } from './text/language.ts';
 import type { ClusterProvider, LessonRun, LessonSummary, LessonView, TutorShell } from './view.ts';
@@ -56,9 +56,8 @@ export interface Tutor {
   model(snapshot?: TutorSnapshot): ViewModel;
   /** Sends an event to the machine, carries out the effects that it emits, and reports their result. */
   send(event: TutorEvent): void;
-  /** These three send the events `move`, `set` and `command`. @param how  the key or word that gave the command */
-  move(to: Partial<Positions>): void;
-  set(settings: Partial<Settings>): void;
+  /** Sends the event `command.given`. @param how  the key or word that gave the command */
+
   give(command: CommandId, how?: string, argument?: string): void;
   /** For an effect: asks to give the same command again before something is lost. @returns true the second time */
   confirms(command: CommandId, question: string): boolean;
@@ -109,6 +108,7 @@ export function createTutor(options: TutorOptions, view: ViewPort): Tutor {
     input: {
       ...createState(options.language),
       isLarge: options.isLarge === true,
+      hasViewsBeside: view.hasViewsBeside === true,
       viewCommands: Object.keys(view.commands ?? {}),
     },
   });
@@ -197,7 +197,7 @@ export function createTutor(options: TutorOptions, view: ViewPort): Tutor {
     const { run } = workspace;
     // An exercise cannot be presented.
     const screen = !run ? 'sandbox' : options.talk?.lessonOf(run.id) ? 'talk' : 'lesson';
-    tutor.send({ type: 'workspace.open', screen });
+    tutor.send({ type: 'workspace.opened', screen });
   };
   const enterLesson = (run: LessonRun) => {
     kept = { run, cluster: run.cluster, shell: tutor.openShell(run.cluster.shell()) };
@@ -265,17 +265,16 @@ export function createTutor(options: TutorOptions, view: ViewPort): Tutor {
       isInTurn = true;
       try {
         const hadEffects = dispatch(event);
-        if (!tutor.refresh() && hadEffects) dispatch({ type: 'frame' });
+        if (!tutor.refresh() && hadEffects) dispatch({ type: 'frame.requested' });
       } finally {
         isInTurn = false;
       }
     },
-    move: (to) => tutor.send({ type: 'move', to }),
-    set: (settings) => tutor.send({ type: 'set', settings }),
-    give: (command, how = '', argument = '') => tutor.send({ type: 'command', command, how, argument }),
+
+    give: (command, how = '', argument = '') => tutor.send({ type: 'command.given', command, how, argument }),
     confirms(command, question) {
       if (tutor.state.isConfirmed) return true;
-      tutor.send({ type: 'ask', command });
+      tutor.send({ type: 'confirmation.asked', command });
       tutor.say(question);
       return false;
     },
@@ -308,7 +307,7 @@ export function createTutor(options: TutorOptions, view: ViewPort): Tutor {
       else if (isSeries(id) && !tutor.model().allLessons.some((lesson) => lesson.id === id)) practise(id);
       else {
         const onShare = (share: number) =>
-          tutor.send({ type: 'loading.progress', sticky: tutor.text().lesson.comingBack(Math.floor(100 * share)) });
+          tutor.send({ type: 'loading.progressed', sticky: tutor.text().lesson.comingBack(Math.floor(100 * share)) });
         const opening = options.lessons.start(id, onShare).then((run) => run && enterLesson(run));
         void tutor.load(opening, planOfId(id) && tutor.text().incident.preparing);
       }
@@ -357,12 +356,13 @@ export function createTutor(options: TutorOptions, view: ViewPort): Tutor {
       const row = shownLessons({ ...tutor.state, find: unfiltered }).findIndex(({ id, isNext }) =>
         after ? id === after.id : isNext,
       );
-      tutor.send({ type: 'screen.open', screen: 'list', to: { find: unfiltered, homeRow: Math.max(0, row) } });
+      tutor.send({ type: 'screen.opened', screen: 'list' });
+      tutor.send({ type: 'list.arranged', arrangement, row: Math.max(0, row) });
     },
     load(work, sticky = tutor.text().lesson.preparing) {
-      tutor.send({ type: 'loading.begin', sticky });
+      tutor.send({ type: 'loading.began', sticky });
       return work.catch(fail).finally(() => {
-        tutor.send({ type: 'loading.end' });
+        tutor.send({ type: 'loading.ended' });
         view.onLoaded?.();
       });
     },

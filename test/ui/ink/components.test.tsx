@@ -74,7 +74,7 @@ test('MenuScreen marks the selected row and keeps it in sight', () => {
   app.resize(80, 10);
   const marked = () => rowsOf(<MenuScreen />, app).filter((line) => line.startsWith('│ ▸'));
   expect(marked()).toEqual([expect.stringContaining('Save this moment')]);
-  app.tutor.move({ menu: { kind: 'sandbox', path: [], row: 6 } });
+  app.tutor.send({ type: 'row.selected', list: 'menu', row: 6 });
   expect(marked()).toEqual([expect.stringContaining('big')]);
 });
 
@@ -82,9 +82,9 @@ test('the first screen follows the language, and gives way to the list', async (
   const app = openFake();
   const mounted = mount(app);
   await mounted.shows('Enter ▸ continue: Losing the leader');
-  app.tutor.send({ type: 'set', settings: { language: 'es' } });
+  app.tutor.send({ type: 'language.chosen', language: 'es' });
   await mounted.shows('Enter ▸ continuar');
-  app.tutor.send({ type: 'screen.open', screen: 'list' });
+  app.tutor.send({ type: 'screen.opened', screen: 'list' });
   await mounted.shows('─ Lecciones ─');
 });
 
@@ -96,7 +96,7 @@ test('the lesson screen follows the lesson, the prompt and the size', async () =
   await mounted.shows('Enter ▸ kubectl get endpointslices');
   app.press('enter');
   await mounted.shows(/Enter ▸ run it\n laptop:~\$ kubectl get endpointslices/);
-  app.tutor.set({ height: 30 });
+  app.tutor.send({ type: 'terminal.resized', width: 80, height: 30 });
   await mounted.shows(/^(.*\n){29}.*$/);
 });
 
@@ -112,21 +112,21 @@ test('an overlay covers the lesson, the help covers both, and each gives the scr
   const app = await openStep(fakeLesson);
   const mounted = mount(app);
   const { send } = app.tutor;
-  send({ type: 'overlay.open', overlay: 'map' });
+  send({ type: 'overlay.opened', overlay: 'map' });
   await mounted.shows('Cluster · small');
-  send({ type: 'window.open', window: 'help' });
+  send({ type: 'window.opened', window: 'help' });
   await mounted.shows('─ Help ─');
-  send({ type: 'window.close' });
+  send({ type: 'window.closed' });
   await mounted.shows('Cluster · small');
-  send({ type: 'overlay.close' });
+  send({ type: 'overlay.closed' });
   await mounted.shows('step 3 of 4');
 });
 
 test('the editor shows the document of the actor below the goal', async () => {
   const app = await openStep(fakeLesson);
   const mounted = mount(app);
-  app.tutor.send({ type: 'document.change', document: openDocument('replicas: 1\n', 'web.yaml') });
-  app.tutor.send({ type: 'overlay.open', overlay: 'editor' });
+  app.tutor.send({ type: 'document.changed', document: openDocument('replicas: 1\n', 'web.yaml') });
+  app.tutor.send({ type: 'overlay.opened', overlay: 'editor' });
   await mounted.shows(/○ The client pod[\s\S]*1 replicas: 1[\s\S]*Ctrl-X leave/);
   app.press('end', '0');
   await mounted.shows('replicas: 10');
@@ -139,12 +139,12 @@ test('while nothing on a lesson screen changes, the running cluster causes no ne
   const before = mounted.frames.length;
   for (let tick = 0; tick < 3; tick++) {
     app.tutor.cluster.step();
-    app.tutor.send({ type: 'frame' });
+    app.tutor.send({ type: 'frame.requested' });
     await drawn();
   }
   expect(mounted.frames).toHaveLength(before);
   app.tutor.cluster.setPaused(true);
-  app.tutor.send({ type: 'frame' });
+  app.tutor.send({ type: 'frame.requested' });
   await mounted.shows('■ paused');
   expect(mounted.frames).toHaveLength(before + 1);
 });
@@ -158,6 +158,6 @@ test('App stops reading the actor when it is unmounted', async () => {
   await drawn();
   expect(model).toHaveBeenCalled();
   model.mockClear();
-  app.tutor.send({ type: 'frame' });
+  app.tutor.send({ type: 'frame.requested' });
   expect(model).not.toHaveBeenCalled();
 });

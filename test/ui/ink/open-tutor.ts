@@ -143,7 +143,7 @@ export function drive(
   const frame = () => {
     // The frame gate would do this a moment later.
     tutor.refresh();
-    tutor.send({ type: 'frame' });
+    tutor.send({ type: 'frame.requested' });
     return frameOf(app);
   };
   const screen = () => withoutColours(frame().join('\n'));

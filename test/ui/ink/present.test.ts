@@ -118,7 +118,7 @@ describe('a talk', () => {
     async (language, width, height, isLarge) => {
       const talk = await give(language);
       talk.resize(width, height);
-      talk.tutor.set({ isLarge });
+      talk.tutor.send({ type: 'printSize.chosen', isLarge });
       const screens = await talk.goTo(() => talk.layout() === 'link');
       const shown = lettersOf(screens.join(''));
       const markdown = Object.values(lesson.texts[language].steps).join('\n\n');
@@ -231,7 +231,7 @@ describe('a talk', () => {
   test('in large print, a long output is shown from its start, page by page', async () => {
     const talk = await give('en', { lessonId: 'inside-a-pod', talk: { lessons: ['inside-a-pod'] } });
     talk.resize(80, 24);
-    talk.tutor.set({ isLarge: true });
+    talk.tutor.send({ type: 'printSize.chosen', isLarge: true });
     await talk.goTo('the output goes on');
     const { lastOutput = '' } = talk.tutor.shell?.terminal ?? {};
     const screens = [talk.screen()];

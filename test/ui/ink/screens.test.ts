@@ -128,7 +128,7 @@ test('an error in a component is reported as a bug', async () => {
   cluster.picture = () => {
     throw wrong;
   };
-  tutor.send({ type: 'frame' });
+  tutor.send({ type: 'frame.requested' });
   expect(await bug).toBe(wrong);
 });
 

@@ -1,7 +1,9 @@
 /** The tutor's machine alone, without a session, a cluster or a screen. */
+
 import { describe, expect, test } from 'vitest';
 import { createActor } from 'xstate';
 import type { CommandId } from '../../../src/ui/tutor/commands/commands.ts';
+import type { OverlayOpening } from '../../../src/ui/tutor/input/view-events.ts';
 import { activeStatesOf, type StepState, type TutorEvent, tutorMachine } from '../../../src/ui/tutor/machine.ts';
 import { createState, type Overlay } from '../../../src/ui/tutor/state.ts';
 import type { LessonView } from '../../../src/ui/tutor/view.ts';
@@ -29,20 +31,29 @@ const change = (lesson: LessonView, pages = [lesson.commands.length]): TutorEven
   lesson,
   pages,
 });
-const enter: TutorEvent = { type: 'enter' };
+const enter: TutorEvent = { type: 'enter.pressed' };
 const run = (line: string): TutorEvent => ({ type: 'command.run', line });
-const open = (overlay: Overlay): TutorEvent => ({ type: 'overlay.open', overlay });
+const openings: Readonly<Record<Overlay, OverlayOpening>> = {
+  editor: { overlay: 'editor' },
+  map: { overlay: 'map' },
+  menu: { overlay: 'menu', kind: 'faults' },
+  timeline: { overlay: 'timeline' },
+  trace: { overlay: 'trace', top: undefined },
+  why: { overlay: 'why', name: '', lines: [] },
+  xray: { overlay: 'xray', partId: '' },
+};
+const open = (overlay: Overlay): TutorEvent => ({ type: 'overlay.opened', ...openings[overlay] });
 const give = (command: CommandId, how: string = command): TutorEvent => ({
-  type: 'command',
+  type: 'command.given',
   command,
   how,
   argument: '',
 });
-const close: TutorEvent = { type: 'overlay.close' };
+const close: TutorEvent = { type: 'overlay.closed' };
 
 function at(lesson: LessonView, pages?: number[]) {
   const app = start();
-  app.send({ type: 'screen.open', screen: 'lesson' }, change(lesson, pages));
+  app.send({ type: 'screen.opened', screen: 'lesson' }, change(lesson, pages));
   return app;
 }
 
@@ -73,10 +84,10 @@ describe('in a lesson', () => {
 
   test('while `slowly` plays, Enter goes to its next hop, and afterwards to the next step again', () => {
     const app = at(text);
-    app.send({ type: 'slowly.begin' }, change({ ...text }));
+    app.send({ type: 'slowly.began' }, change({ ...text }));
     expect([app.where().step, app.send(enter)]).toEqual(['slowly', ['nextHop']]);
     expect(app.send(open('timeline'))).toContain('endSlowly');
-    app.send(close, { type: 'slowly.end' });
+    app.send(close, { type: 'slowly.ended' });
     expect([app.where().step, app.send(enter)]).toEqual(['read', ['nextStep']]);
   });
 
@@ -134,13 +145,13 @@ test.each([
   ['talk', []],
 ] as const)('Enter on the screen %s emits %j', (screen, effects) => {
   const app = start();
-  expect(app.send({ type: 'screen.open', screen }, enter)).toEqual(effects);
+  expect(app.send({ type: 'screen.opened', screen }, enter)).toEqual(effects);
   expect(app.where()).toMatchObject({ screen, step: undefined });
 });
 
 test('Enter in an exam turns the pages of the task, and after the last one comes the first', () => {
   const app = start();
-  app.send({ type: 'screen.open', screen: 'exam' }, { type: 'lesson.change', lesson: undefined, pages: [0, 0] });
+  app.send({ type: 'screen.opened', screen: 'exam' }, { type: 'lesson.change', lesson: undefined, pages: [0, 0] });
   expect([1, 2, 3].map(() => app.send(enter) && app.state().exam.top)).toEqual([1, 0, 1]);
 });
 
@@ -169,7 +180,7 @@ test('only a talk can be improvised', () => {
   const app = at(text);
   const isImprovising = (...events: TutorEvent[]) => app.send(...events) && app.where().isImprovising;
   expect(isImprovising({ type: 'talk.improvise' })).toBe(false);
-  expect(isImprovising({ type: 'screen.open', screen: 'talk' }, { type: 'talk.improvise' })).toBe(true);
+  expect(isImprovising({ type: 'screen.opened', screen: 'talk' }, { type: 'talk.improvise' })).toBe(true);
   expect(isImprovising({ type: 'talk.resume' })).toBe(false);
 });
 
@@ -189,9 +200,9 @@ describe('overlays', () => {
 
   test('stay below a window, and both close when another screen opens', () => {
     const app = start();
-    app.send(open('map'), { type: 'window.open', window: 'glossary' });
+    app.send(open('map'), { type: 'window.opened', window: 'glossary' });
     expect(app.where()).toMatchObject({ overlay: 'map', window: 'glossary' });
-    app.send({ type: 'screen.open', screen: 'list' });
+    app.send({ type: 'screen.opened', screen: 'list' });
     expect(app.where()).toMatchObject({ screen: 'list', overlay: undefined, window: undefined });
   });
 
@@ -201,11 +212,13 @@ describe('overlays', () => {
     ['editor', [], ['endEditing']],
     ['map', [], []],
   ] as const)('%s emits %j when it opens, and %j however it ends', (overlay, onOpen, onEnd) => {
-    const ends: TutorEvent[] = [close, { type: 'overlay.closeAll' }, { type: 'screen.open', screen: 'list' }];
+    const ends: TutorEvent[] = [close, { type: 'overlays.closed' }, { type: 'screen.opened', screen: 'list' }];
     for (const end of ends) {
       const app = start();
       expect(app.send(open(overlay))).toEqual(onOpen);
-      expect(app.send({ type: 'frame' }, open(overlay), { type: 'window.open', window: 'help' })).toEqual([]);
+      expect(app.send({ type: 'frame.requested' }, open(overlay), { type: 'window.opened', window: 'help' })).toEqual(
+        [],
+      );
       expect(app.send(end)).toEqual(onEnd);
     }
   });
@@ -213,9 +226,9 @@ describe('overlays', () => {
 
 test('a second operation cannot begin to load while one does', () => {
   const app = start();
-  app.send({ type: 'loading.begin', sticky: 'first' }, { type: 'loading.begin', sticky: 'second' });
+  app.send({ type: 'loading.began', sticky: 'first' }, { type: 'loading.began', sticky: 'second' });
   expect([app.where().isLoading, app.state().sticky]).toEqual([true, 'first']);
-  app.send({ type: 'loading.end' });
+  app.send({ type: 'loading.ended' });
   expect([app.where().isLoading, app.state().sticky]).toEqual([false, '']);
 });
 
@@ -227,11 +240,11 @@ test('the data of a snapshot is frozen, no event changes an earlier one, and unc
     run('kubectl get endpointslices'),
     open('map'),
     close,
-    { type: 'move', to: { homeRow: 2 } },
-    { type: 'set', settings: { width: 100 } },
-    { type: 'say', message: 'Saved.' },
+    { type: 'row.selected', list: 'lessons', row: 2 },
+    { type: 'terminal.resized', width: 100, height: 24 },
+    { type: 'message.shown', message: 'Saved.' },
     change(question),
-    { type: 'frame' },
+    { type: 'frame.requested' },
   ];
   for (const event of events) {
     const before = app.state();

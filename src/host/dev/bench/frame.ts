@@ -50,7 +50,7 @@ async function measureFrames(workers: number, pods: number): Promise<{ cpuMs: nu
     view = withOneChange(view);
     const before = written;
     const spent = await cpuMs(async () => {
-      app.tutor.send({ type: 'frame' });
+      app.tutor.send({ type: 'frame.requested' });
       await new Promise((resolve) => setTimeout(resolve, settleMs));
     });
     if (frame <= warmUpFrames) continue;

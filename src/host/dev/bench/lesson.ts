@@ -65,7 +65,7 @@ function inLesson(measure: Measure): Promise<number> {
 
 /** Follows the screen at 80×24: presses Enter, and answers right. */
 async function wordsToFirstRepair({ remote, model, tutor }: TerminalApp): Promise<number> {
-  tutor.set({ width: 80, height: 24 });
+  tutor.send({ type: 'terminal.resized', width: 80, height: 24 });
   const { above, below } = welcomeLayout(model());
   const lines = new Set([...above, ...below.map(({ text }) => text)]);
   tutor.give('start');

@@ -34,7 +34,7 @@ export function openMap(cluster: ClusterProvider): TerminalApp {
     },
     theme,
   );
-  app.tutor.set(size);
+  app.tutor.send({ type: 'terminal.resized', ...size });
   app.tutor.give('map');
   return app;
 }
@@ -58,7 +58,7 @@ export function connect(app: TerminalApp): { written: () => Promise<void>; stopC
     handOver: (action) => action(),
     leave: () => {},
   };
-  app.tutor.set(size);
+  app.tutor.send({ type: 'terminal.resized', ...size });
   const painter = mountApp(device, app, fail);
   const stopClock = app.start(device, painter.redraw);
   return {

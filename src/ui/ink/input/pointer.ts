@@ -3,8 +3,6 @@
 import type { Action } from '../../tutor/input/action.ts';
 import { firstAround, withoutColours } from '../../tutor/line.ts';
 import { menuRows } from '../../tutor/menu.ts';
-import { moveCursor } from '../../tutor/text-editor/document.ts';
-import type { Tutor } from '../../tutor/tutor.ts';
 import { footerRow } from '../parts/footer.ts';
 import { homeLayout, welcomeLayout } from '../parts/home.ts';
 import { pictureOf } from '../parts/map.ts';
@@ -25,17 +23,15 @@ const enter: Action = { kind: 'key', name: 'enter' };
 /** The first cell inside a pane below the header. */
 const corner = { row: 2, column: 2 };
 
-/** A click on a row of a list also selects it. @returns what else it does */
-export function clickOn(tutor: Tutor, model: TerminalModel, row: number, column: number): Action | undefined {
+export function actionAt(model: TerminalModel, row: number, column: number): Action | undefined {
   const { overlay, screen, state, window } = model;
   const { asking } = state.find;
-  if (overlay === 'editor' && !window) return inEditor(tutor, model, row, column);
+  if (overlay === 'editor' && !window) return inEditor(model, row, column);
   const isOnStage = screen === 'talk' && !overlay && !window;
   if (row === state.height - 1) return clickAt((isOnStage ? stageFooter : footerRow)(model), column);
   if (asking?.kind === 'palette') {
     const index = paletteLayout(model, asking).indexes[row - corner.row];
-    if (index !== undefined) tutor.move({ find: { ...state.find, asking: { ...asking, row: index } } });
-    return index === undefined ? undefined : enter;
+    return index === undefined ? undefined : { kind: 'row', list: 'palette', index };
   }
   if (window || asking?.kind === 'name') return undefined;
   if (overlay === 'map') return onMap(pictureOf(model).items, row - corner.row, column - corner.column);
@@ -45,8 +41,7 @@ export function clickOn(tutor: Tutor, model: TerminalModel, row: number, column:
     const { height } = inside(state.width, state.height - 2);
     const index = firstAround(state.menu.row, length, height) + row - corner.row;
     if (row < corner.row || row >= corner.row + height || index >= length) return undefined;
-    tutor.move({ menu: { ...state.menu, row: index } });
-    return enter;
+    return { kind: 'row', list: 'menu', index };
   }
   if (overlay || screen === 'examStart' || screen === 'examResult') return undefined;
   if (screen === 'welcome') {
@@ -59,17 +54,15 @@ export function clickOn(tutor: Tutor, model: TerminalModel, row: number, column:
   if (screen === 'skills') return clickAt(skillRows(model)[row - 1], column);
   if (screen === 'list') {
     const { indexes, list } = homeLayout(model);
-    const homeRow = column < list.width ? indexes[row - corner.row] : undefined;
-    if (homeRow !== undefined) tutor.move({ homeRow });
-    return homeRow === undefined ? undefined : enter;
+    const index = column < list.width ? indexes[row - corner.row] : undefined;
+    return index === undefined ? undefined : { kind: 'row', list: 'lessons', index };
   }
   // A presenter's stray click must not change the cluster.
   if (screen === 'talk') return undefined;
   const click = clickAt(workPanes(model).main[row - 1], column);
   if (click?.kind !== 'key' || click.name !== 'enter' || model.step === 'command') return click;
   // The row names what Enter does on an empty prompt; the key itself would run a half-typed command.
-  tutor.send({ type: 'enter' });
-  return undefined;
+  return { kind: 'enter' };
 }
 
 function onMap(items: readonly MapItem[], row: number, column: number): Action | undefined {
@@ -90,12 +83,11 @@ function onTab(model: TerminalModel, column: number): Action | undefined {
   return name === undefined ? undefined : { kind: 'key', name };
 }
 
-function inEditor(tutor: Tutor, model: TerminalModel, row: number, column: number): Action | undefined {
+function inEditor(model: TerminalModel, row: number, column: number): Action | undefined {
   const { document, language } = model.state;
   const { height, top, width } = editorPanes(model);
   if (!document || row < top) return undefined;
   const hit = documentClick(document, width, height, row - top, column, language);
   if (hit && 'key' in hit) return { kind: 'key', name: hit.key };
-  if (hit) tutor.send({ type: 'document.change', document: moveCursor(document, hit.line, hit.column) });
-  return undefined;
+  return hit && { kind: 'cursor', line: hit.line, column: hit.column };
 }

@@ -1,5 +1,5 @@
 /** The part, node or object that is selected on the map and open in the X-ray. */
-import type { ClusterView, NodeView } from '../view.ts';
+import type { ClusterView, NodeView } from '../../tutor/cluster/parts-view.ts';
 import type { ViewModel } from '../view-model.ts';
 
 /** @returns the id of the selected item (default: the first API server) */

@@ -67,7 +67,7 @@ export function createCoach(tutor: Tutor): Coach {
     if (!mayScroll && (tutor.view.overflow?.(tutor.model()).above ?? 0) > 0) {
       shell.takeBack(key);
       if (cells(markdown.replaceAll('`', '')) > tutor.state.width - 3) return false;
-      tutor.send({ type: 'say', message: markdown });
+      tutor.send({ type: 'message.shown', message: markdown });
     }
     Object.assign(memoryOf(shell), { hasSpoken: true, spokeAtUs: tutor.cluster.clock().atUs });
     return true;

@@ -11,16 +11,16 @@ export function editorCommands(tutor: Tutor) {
       (text, path, _asked, save) =>
         new Promise((onClosed) => {
           open = { save, onClosed };
-          tutor.send({ type: 'document.change', document: openDocument(text, path) });
-          tutor.send({ type: 'window.close' });
-          tutor.send({ type: 'overlay.open', overlay: 'editor' });
+          tutor.send({ type: 'document.changed', document: openDocument(text, path) });
+          tutor.send({ type: 'window.closed' });
+          tutor.send({ type: 'overlay.opened', overlay: 'editor' });
         }),
     );
   return {
     saveDocument() {
       const { document } = tutor.state;
       if (open && document?.saving)
-        tutor.send({ type: 'document.change', document: afterSaving(document, open.save(document.saving.file)) });
+        tutor.send({ type: 'document.changed', document: afterSaving(document, open.save(document.saving.file)) });
     },
     endEditing: () => open?.onClosed(tutor.state.document?.closed?.text),
   };

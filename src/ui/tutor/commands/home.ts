@@ -1,5 +1,3 @@
-/** Commands of the first screen and the lists of lessons. */
-import { openWindow } from '../decisions/views.ts';
 import { withFilter } from '../find.ts';
 import { homeChoices, type Place, todayOn } from '../lessons/home-choices.ts';
 import { type Arrangement, arrange, isOpen, nextCertificate } from '../lessons/lesson-order.ts';
@@ -10,17 +8,15 @@ import { shownAs } from '../words.ts';
 
 export function homeCommands(tutor: Tutor) {
   const lessonsOf = (arrangement: Arrangement) => arrange(tutor.model().allLessons, arrangement, tutor.text());
-  const unfiltered = (arrangement: Arrangement) => ({
-    arrangement,
-    find: withFilter(tutor.state.find, 'lessons', ''),
-  });
+
   /** Opens a list and selects its recommended or first unsolved lesson. */
   const show = (arrangement: Arrangement, whenEmpty = '') => {
     const lessons = lessonsOf(arrangement);
     if (lessons.length === 0 && whenEmpty !== '') return tutor.say(whenEmpty);
     const next = lessons.findIndex(({ isNext }) => isNext);
-    const homeRow = Math.max(0, next >= 0 ? next : lessons.findIndex(isOpen));
-    tutor.send({ type: 'screen.open', screen: 'list', to: { ...unfiltered(arrangement), homeRow } });
+    const row = Math.max(0, next >= 0 ? next : lessons.findIndex(isOpen));
+    tutor.send({ type: 'screen.opened', screen: 'list' });
+    tutor.send({ type: 'list.arranged', arrangement, row });
   };
   const beginIncident = (level?: number) => {
     const id = tutor.options.lessons.nextIncident?.(level);
@@ -51,24 +47,24 @@ export function homeCommands(tutor: Tutor) {
     /** Goes up to the list that leads to this one, with its row selected, and at last to the first screen. */
     listBack() {
       const left = tutor.state.arrangement;
-      if (left === 'start') return tutor.send({ type: 'screen.open', screen: 'welcome' });
+      if (left === 'start') return tutor.send({ type: 'screen.opened', screen: 'welcome' });
       const rowIn = (arrangement: Arrangement) =>
         homeChoices({
           ...tutor.model(),
-          state: { ...tutor.state, ...unfiltered(arrangement) },
+          state: { ...tutor.state, arrangement, find: withFilter(tutor.state.find, 'lessons', '') },
           lessons: lessonsOf(arrangement),
         }).findIndex(
           (choice) => (choice.kind === 'path' ? choice.path : choice.kind === 'place' && choice.place) === left,
         );
       const above = rowIn('start') < 0 ? 'paths' : 'start';
-      tutor.move({ ...unfiltered(above), homeRow: Math.max(0, rowIn(above)) });
+      tutor.send({ type: 'list.arranged', arrangement: above, row: Math.max(0, rowIn(above)) });
     },
     choose() {
       const choice = homeChoices(tutor.model())[tutor.state.homeRow];
       if (choice?.kind === 'path') show(choice.path);
       else if (choice?.kind === 'incident') beginIncident(choice.level);
       else if (choice?.kind === 'place') goTo[choice.place]();
-      else if (choice?.kind === 'word') tutor.send(openWindow(tutor.state, 'glossary', choice.name));
+      else if (choice?.kind === 'word') tutor.send({ type: 'window.opened', window: 'glossary', query: choice.name });
       else if (choice) tutor.begin(choice.kind === 'lesson' ? choice.lesson.id : TODAY);
     },
     certificate() {

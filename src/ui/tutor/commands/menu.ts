@@ -5,9 +5,8 @@ import { keyFolderBeside } from '../../../shell/laptop/sessions/exact-state.ts';
 import { sessionFromText } from '../../../shell/laptop/sessions/session-text.ts';
 import { tryToOpen } from '../../../shell/laptop/sessions/try-session.ts';
 import { createWorld, NAMED_CLUSTERS } from '../../../sim/cluster/world.ts';
-import { withFilter, withInputLine } from '../find.ts';
 import { formatTime } from '../format-time.ts';
-import { type MenuChoice, type MenuKind, type MenuState, menuRows } from '../menu.ts';
+import { type MenuChoice, type MenuKind, menuRows } from '../menu.ts';
 import { lastMomentPath, sandboxDirectory, saveLesson, saveMoment } from '../saving/sandbox-files.ts';
 import { keepLastAside } from '../saving/unopened-session.ts';
 import type { Tutor } from '../tutor.ts';
@@ -16,18 +15,18 @@ export function menuCommands(tutor: Tutor) {
   const { brotli, download, files } = tutor.options.platform;
   const keyFolder = () => keyFolderBeside(files, tutor.options.progressPath);
   const directory = () => sandboxDirectory(tutor.options.progressPath);
-  const unfiltered = (menu: MenuState) => ({ menu, find: withFilter(tutor.state.find, 'menu', '') });
+
   const open = (kind: MenuKind) => {
     if (tutor.run) {
       if (kind !== 'faults' || !tutor.presenter) return tutor.say(tutor.text().sandbox.onlyThere);
       // A presenter may inject a fault to answer a question; the presentation then continues where it was.
       if (!tutor.presenter.interrupt()) return;
     }
-    tutor.send({ type: 'overlay.open', overlay: 'menu', to: unfiltered({ kind, path: [], row: 0 }) });
+    tutor.send({ type: 'overlay.opened', overlay: 'menu', kind });
   };
   /** Types the command into the shell, so that the learner sees how to do it by hand. */
   const type = (line: string, isWhole: boolean) => {
-    tutor.send({ type: 'overlay.closeAll' });
+    tutor.send({ type: 'overlays.closed' });
     if (!tutor.shell) tutor.begin(undefined);
     tutor.send({ type: 'talk.improvise' });
     tutor.shell?.[isWhole ? 'submit' : 'suggest'](line);
@@ -38,7 +37,7 @@ export function menuCommands(tutor: Tutor) {
     const line = `fault inject ${path.join(' ')}`;
     if (asks === '') return type(line, true);
     if (words.length === 0) return type(`${line} `, false);
-    tutor.move(unfiltered({ ...tutor.state.menu, path, row: 0 }));
+    tutor.send({ type: 'menu.navigated', path });
   };
   const timeNow = () => formatTime(tutor.cluster.clock().atUs, false).replaceAll(':', '-');
   const makeLesson = async () => {
@@ -71,7 +70,7 @@ export function menuCommands(tutor: Tutor) {
     const opened = await tryToOpen(await sessionFromText(files.read(path) ?? '', brotli), {
       keyFolder: keyFolder(),
       onShare: (share) =>
-        tutor.send({ type: 'loading.progress', sticky: tutor.text().sandbox.opening(Math.floor(100 * share)) }),
+        tutor.send({ type: 'loading.progressed', sticky: tutor.text().sandbox.opening(Math.floor(100 * share)) }),
     });
     const { sandbox, save } = tutor.text();
     if (!opened.ok) {
@@ -101,7 +100,7 @@ export function menuCommands(tutor: Tutor) {
       case 'lesson':
         return void tell(makeLesson());
       case 'save':
-        return tutor.move({ find: withInputLine(tutor.state.find, 'name', proposedName()) });
+        return tutor.send({ type: 'inputLine.opened', kind: 'name', proposal: proposedName() });
       case 'share':
         return share();
     }

@@ -16,13 +16,13 @@ export function slowlyCommands(tutor: Tutor) {
       };
       const end = () => {
         playing = undefined;
-        tutor.send({ type: 'slowly.end' });
+        tutor.send({ type: 'slowly.ended' });
       };
       playing?.stop();
       // A screen reader reads at its own pace, and new output would interrupt it.
       if (tutor.view.echo || !cluster.slowly) return tell(allNotes(cluster.slowly?.story(), language()));
-      tutor.send({ type: 'overlay.closeAll' });
-      tutor.send({ type: 'slowly.begin' });
+      tutor.send({ type: 'overlays.closed' });
+      tutor.send({ type: 'slowly.began' });
       playing = cluster.slowly;
       playing.play({
         language,

@@ -32,7 +32,7 @@ export function timelineCommands(tutor: Tutor) {
   /** The line has the screen's width, less its frame. */
   const scrubBy = (cells: number) => lookAt(atUs() + (cells * spanUs()) / Math.max(1, tutor.state.width - 5));
   const zoomBy = (factor: number) =>
-    tutor.move({ timeline: { ...tutor.state.timeline, spanUs: Math.max(shortestSpanUs, spanUs() * factor) } });
+    tutor.send({ type: 'timeline.zoomed', spanUs: Math.max(shortestSpanUs, spanUs() * factor) });
   return {
     scrub: (key: string) => scrubBy(key === 'left' ? -1 : 1),
     scrubFar: (key: string) => scrubBy(/left|up/.test(key) ? -farCells : farCells),
@@ -52,7 +52,7 @@ export function timelineCommands(tutor: Tutor) {
       if (lookingAtUs === undefined) return tutor.say(tutor.text().time.cannotFork);
       tutor.shell?.interrupt();
       history.fork();
-      tutor.send({ type: 'overlay.close' });
+      tutor.send({ type: 'overlay.closed' });
       tutor.say(tutor.text().time.forked(formatTime(lookingAtUs, true)));
     },
     otherCourse() {

@@ -1,9 +1,7 @@
 /** Opens the views that first look something up: the trace, the X-ray and the glossary. Filters and copies what a view shows. */
 import { lastChange } from '../cluster/trace-scroll.ts';
-import { openWindow } from '../decisions/views.ts';
-import { filterTarget, withFilter, withInputLine } from '../find.ts';
+import { filterTarget } from '../find.ts';
 import { findTerms } from '../lessons/home-choices.ts';
-import { beginning } from '../state.ts';
 import type { Tutor } from '../tutor.ts';
 import { isAtPrompt } from '../view-model.ts';
 import { memoryLink } from '../xray/machine.ts';
@@ -11,11 +9,11 @@ import { memoryLink } from '../xray/machine.ts';
 export function viewCommands(tutor: Tutor) {
   return {
     /** Opens at the learner's last change, whose effects follow it. */
-    trace: () => tutor.send({ type: 'overlay.open', overlay: 'trace', to: { trace: lastChange(tutor.cluster) } }),
+    trace: () => tutor.send({ type: 'overlay.opened', overlay: 'trace', top: lastChange(tutor.cluster) }),
     /** @param name  an id such as `cp-1/etcd`, or its end; without one, the part selected on the map, or the lesson's component */
     xray(_how: string, name: string) {
       const { cluster, overlay, state, text } = tutor.model();
-      if (name === memoryLink) return tutor.move({ xray: { ...state.xray, showsMemory: !state.xray.showsMemory } });
+      if (name === memoryLink) return tutor.send({ type: 'memory.toggled' });
       const id =
         name === ''
           ? overlay === 'map'
@@ -23,25 +21,22 @@ export function viewCommands(tutor: Tutor) {
             : (tutor.run?.component() ?? state.partId)
           : findSubject(cluster.subjects(), name);
       if (id === undefined) return tutor.say(text.lesson.noSubject(name));
-      const { opened, reading, tab } = state.xray;
-      if (overlay !== 'xray') return tutor.send({ type: 'overlay.open', overlay: 'xray', to: { partId: id } });
-      tutor.move({
-        partId: id,
-        xray: { tab, reading: beginning, opened: [...opened, { id: state.partId, tab, reading }] },
-      });
+      if (overlay === 'xray') tutor.send({ type: 'link.followed', id });
+      else tutor.send({ type: 'overlay.opened', overlay: 'xray', partId: id });
     },
     /** @param text  what to look for; without it, the tutor asks */
     filter(_how: string, text: string) {
       const target = filterTarget(tutor.model());
       if (tutor.model().screen === 'welcome' && target === 'lessons') tutor.give('list');
-      const find = withFilter(tutor.state.find, target, text);
-      tutor.move({ find: text === '' ? withInputLine(find, 'filter') : find });
+      tutor.send({ type: 'filter.changed', target, query: text });
+      if (text === '') tutor.send({ type: 'inputLine.opened', kind: 'filter' });
     },
     /** A view that has a clipboard replaces this. */
     copy: () => tutor.say(tutor.text().copy.refused),
     word(_how: string, term: string) {
       const model = tutor.model();
-      if (term === '' || !isAtPrompt(model)) return tutor.send(openWindow(model.state, 'glossary', term));
+      if (term === '' || !isAtPrompt(model))
+        return tutor.send({ type: 'window.opened', window: 'glossary', query: term });
       const [found] = findTerms(model.text, term);
       const markdown = found ? `**${found.name}:** ${found.about}` : tutor.coach?.meaningOf(term);
       if (markdown !== undefined) tutor.shell?.tell({ tone: 'info', markdown });

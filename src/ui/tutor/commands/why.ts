@@ -1,6 +1,5 @@
 /** Commands of the `why` overlay, which explains a problem, and the jump to the moment it began. */
 
-import { wholeTimeline } from '../state.ts';
 import type { Tutor } from '../tutor.ts';
 
 export function whyCommands(tutor: Tutor) {
@@ -17,7 +16,7 @@ export function whyCommands(tutor: Tutor) {
         lines: cluster.why(undefined, text.why),
       };
       if (isOpen) tutor.run?.nameCause(best.lines.find(({ isRoot }) => isRoot)?.text ?? '');
-      tutor.send({ type: 'overlay.open', overlay: 'why', to: { why: { ...best, row: 0 } } });
+      tutor.send({ type: 'overlay.opened', overlay: 'why', name: best.name, lines: best.lines });
     },
     toRoot() {
       const { lines, row } = tutor.state.why;
@@ -25,8 +24,8 @@ export function whyCommands(tutor: Tutor) {
       const atUs = lines.slice(row).find((line) => line.atUs !== undefined)?.atUs;
       if (atUs === undefined) return;
       if (atUs < tutor.cluster.clock().earliestUs) return tutor.say(tutor.text().time.why.beforeYou);
-      tutor.send({ type: 'overlay.close' });
-      tutor.send({ type: 'overlay.open', overlay: 'timeline', to: { timeline: wholeTimeline } });
+      tutor.send({ type: 'overlay.closed' });
+      tutor.send({ type: 'overlay.opened', overlay: 'timeline' });
       tutor.cluster.history.look(atUs);
     },
   };

@@ -88,7 +88,7 @@ function back({ showsMore, stepIndex }: LessonView, now: Situation): Outcome[] {
 
 /** Asks to give the same command again before something is lost. */
 function ask(command: CommandId, question: string, now: Situation): Outcome[] {
-  return [{ type: 'ask', command }, say(now, question)];
+  return [{ type: 'confirmation.asked', command }, say(now, question)];
 }
 
 /** @returns the question to ask before skipping something on this step; empty when nothing is skipped */

@@ -2,7 +2,7 @@
 import type { CommandId } from '../commands/commands.ts';
 import type { EffectEvent, TutorEvent } from '../machine.ts';
 import { literal } from '../notes.ts';
-import type { Positions, TutorState } from '../state.ts';
+import type { TutorState } from '../state.ts';
 import type { Text } from '../text/en.ts';
 import { isAtPrompt, type OnScreen } from '../view-model.ts';
 
@@ -27,11 +27,9 @@ export const effect = (name: CommandId, argument = ''): EffectEvent => ({
   argument,
 });
 
-export const move = (to: Partial<Positions>): Outcome => ({ type: 'move', to });
-
 /** @returns a note above the prompt if there is one, else a message in the last row. Backticks mark what can be typed */
 export function say(where: OnScreen, message: string, teller: CommandId = 'tell'): Outcome {
-  if (!isAtPrompt(where) || !where.policy.hasNotes) return { type: 'say', message };
+  if (!isAtPrompt(where) || !where.policy.hasNotes) return { type: 'message.shown', message };
   const parts = message.split('`').map((part, at) => (at % 2 === 0 ? literal(part) : part));
   return effect(teller, parts.join('`'));
 }

@@ -1,11 +1,7 @@
 /** The commands that change only what is shown: overlays, reference windows, settings and the plan of an exam. */
 import { EXAMS, type ExamPlan, MAX_TASKS } from '../../../lessons/exam/plan.ts';
-import { withFilter } from '../find.ts';
-import type { TutorEvent } from '../machine.ts';
-import { type Settings, type TutorState, type Window, wholeTimeline } from '../state.ts';
-import { type Decision, effect, move, type Outcome, say } from './outcome.ts';
-
-const set = (settings: Partial<Settings>): Outcome => ({ type: 'set', settings });
+import type { TutorState } from '../state.ts';
+import { type Decision, effect, type Outcome, say } from './outcome.ts';
 
 export type ViewCommand =
   | 'blank'
@@ -25,28 +21,25 @@ export type ViewCommand =
   | 'zoom';
 
 export const viewDecisions: Readonly<Record<ViewCommand, Decision>> = {
-  map: () => [{ type: 'overlay.open', overlay: 'map' }],
-  timeline: () => [{ type: 'overlay.open', overlay: 'timeline', to: { timeline: wholeTimeline } }],
-  compare: ({ state: { timeline } }) => [move({ timeline: { ...timeline, isComparing: !timeline.isComparing } })],
-  help: ({ state, window }) => [window === 'help' ? { type: 'window.close' } : openWindow(state, 'help')],
+  map: () => [{ type: 'overlay.opened', overlay: 'map' }],
+  timeline: () => [{ type: 'overlay.opened', overlay: 'timeline' }],
+  compare: () => [{ type: 'comparison.toggled' }],
+  help: ({ window }) => [window === 'help' ? { type: 'window.closed' } : { type: 'window.opened', window: 'help' }],
   close({ overlay, state, window }) {
-    const before = state.xray.opened.at(-1);
-    if (window) return [{ type: 'window.close' }];
-    if (overlay === 'map' && state.closeUp !== '') return [move({ closeUp: '' })];
-    if (overlay !== 'xray' || !before) return [{ type: 'overlay.close' }];
-    return [move({ partId: before.id, xray: { ...before, opened: state.xray.opened.slice(0, -1) } })];
+    if (window) return [{ type: 'window.closed' }];
+    if (overlay === 'map' && state.closeUp !== '') return [{ type: 'closeUp.chosen', node: '' }];
+    return [{ type: overlay === 'xray' && state.xray.opened.length > 0 ? 'link.left' : 'overlay.closed' }];
   },
-  menuBack({ state: { find, menu } }) {
-    if (menu.path.length === 0) return [{ type: 'overlay.close' }];
-    return [move({ menu: { ...menu, path: menu.path.slice(0, -1), row: 0 }, find: withFilter(find, 'menu', '') })];
-  },
+  menuBack: ({ state: { menu } }) => [
+    menu.path.length === 0 ? { type: 'overlay.closed' } : { type: 'menu.navigated', path: menu.path.slice(0, -1) },
+  ],
 
-  language: ({ state }) => [set({ language: state.language === 'en' ? 'es' : 'en' })],
-  large: ({ state }) => [set({ isLarge: !state.isLarge })],
-  zoom: ({ state }) => [set({ isZoomed: !state.isZoomed })],
+  language: ({ state }) => [{ type: 'language.chosen', language: state.language === 'en' ? 'es' : 'en' }],
+  large: ({ state }) => [{ type: 'printSize.chosen', isLarge: !state.isLarge }],
+  zoom: ({ state }) => [{ type: 'zoom.changed', isZoomed: !state.isZoomed }],
   mouse(now) {
     const hasMouse = !now.state.hasMouse;
-    return [set({ hasMouse }), say(now, now.text.prompt[hasMouse ? 'mouseOn' : 'mouseOff'])];
+    return [{ type: 'mouse.switched', hasMouse }, say(now, now.text.prompt[hasMouse ? 'mouseOn' : 'mouseOff'])];
   },
 
   blank: ({ state }) => [
@@ -60,15 +53,6 @@ export const viewDecisions: Readonly<Record<ViewCommand, Decision>> = {
   examShorter: ({ state }) => replan(state, { tasks: Math.max(1, state.exam.plan.tasks - 1) }),
 };
 
-/** @returns the event that opens a reference window at its top, filtered by the query */
-export function openWindow({ find }: TutorState, window: Window, query = ''): TutorEvent {
-  return {
-    type: 'window.open',
-    window,
-    to: { windowTop: 0, find: { ...withFilter(find, window, query), asking: undefined } },
-  };
-}
-
 function replan({ exam }: TutorState, change: Partial<ExamPlan>): Outcome[] {
-  return [move({ exam: { ...exam, plan: { ...exam.plan, ...change } } })];
+  return [{ type: 'exam.planned', plan: { ...exam.plan, ...change } }];
 }

@@ -49,7 +49,7 @@ export function createExamSession(tutor: Tutor, onError: (error: unknown) => voi
     get shell() {
       return shell;
     },
-    show: () => tutor.send({ type: 'screen.open', screen: run ? 'examResult' : 'examStart' }),
+    show: () => tutor.send({ type: 'screen.opened', screen: run ? 'examResult' : 'examStart' }),
     begin() {
       const { plan } = tutor.state.exam;
       const enter = (begun: ExamRun) => {
@@ -57,7 +57,7 @@ export function createExamSession(tutor: Tutor, onError: (error: unknown) => voi
         if (tutor.model().screen !== 'examStart') return;
         if (begun.tasks.length === 0) return tutor.say(tutor.text().learning.noLessonsFor(plan.certificate));
         run = begun;
-        tutor.send({ type: 'screen.open', screen: 'exam' });
+        tutor.send({ type: 'screen.opened', screen: 'exam' });
         exam.turnTo(0);
       };
       const { beginExam, lessons } = tutor.options;
@@ -71,24 +71,23 @@ export function createExamSession(tutor: Tutor, onError: (error: unknown) => voi
       const page = (wanted + count) % count;
       shell?.interrupt();
       shell = isResult ? undefined : shellOfTask(run, page);
-      tutor.move({ exam: { ...tutor.state.exam, page, top: 0 } });
+      tutor.send({ type: 'exam.turned', page });
     },
     end() {
       shells.clear();
-      tutor.send({
-        type: 'screen.open',
-        screen: 'examResult',
-        to: { find: { ...tutor.state.find, asking: undefined } },
-      });
+      tutor.send({ type: 'screen.opened', screen: 'examResult' });
+      tutor.send({ type: 'inputLine.closed' });
       exam.turnTo(0);
       run?.end().then(draw, onError);
     },
     close() {
       const { plan } = tutor.state.exam;
       // The next exam has other tasks.
-      const next = { plan: run ? { ...plan, seed: undefined } : plan, page: 0, top: 0 };
+      const next = run ? { ...plan, seed: undefined } : plan;
       run = undefined;
-      tutor.send({ type: 'screen.open', screen: 'list', to: { exam: next } });
+      tutor.send({ type: 'screen.opened', screen: 'list' });
+      tutor.send({ type: 'exam.planned', plan: next });
+      tutor.send({ type: 'exam.turned', page: 0 });
     },
     pass(elapsedMs, budgetMs) {
       if (!run) return;
@@ -116,7 +115,7 @@ function withExamCommands(shell: TutorShell, tutor: Tutor): TutorShell {
     if (word === 'end' && !isEnding) return [endQuestion(run.tasks, endCommandOf(line), text())];
     if (word === 'end') exam.end();
     else if (word === 'flag') run.toggleFlag(page);
-    else if (word === 'task') tutor.set({ isZoomed: false });
+    else if (word === 'task') tutor.send({ type: 'zoom.changed', isZoomed: false });
     else if (word === 'next') exam.turnTo(page + 1);
     else if (word === 'back') exam.turnTo(page - 1);
     else if (run.tasks[Number(word) - 1]) exam.turnTo(Number(word) - 1);

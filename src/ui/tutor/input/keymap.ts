@@ -9,7 +9,7 @@ import type { Text } from '../text/en.ts';
 export type KeyContext = keyof Text['places'];
 type Label = keyof Text['keys'];
 
-/** What only a terminal can do, because it depends on where things are drawn. */
+/** Actions on the selection or the input line of the view on top. The dispatcher carries them out itself. */
 export type ViewAction =
   | 'cancelFind'
   | 'closeUp'
@@ -183,10 +183,10 @@ export const keymap: readonly Binding[] = [
 ];
 
 /** @returns the binding of `key` in `place`, if any */
-export function bindingFor(key: string, place: KeyContext): Binding | undefined {
+export function bindingFor(key: string, place: KeyContext, bindings = keymap): Binding | undefined {
   return (
-    keymap.find((binding) => binding.places.includes(place) && binding.keys.includes(key)) ??
-    keymap.find((binding) => binding.places.includes('anywhere') && binding.keys.includes(key))
+    bindings.find((binding) => binding.places.includes(place) && binding.keys.includes(key)) ??
+    bindings.find((binding) => binding.places.includes('anywhere') && binding.keys.includes(key))
   );
 }
 

@@ -105,7 +105,7 @@ export function createPresenter(tutor: Tutor, options: PresenterOptions): Presen
         if (open !== play) return;
         if (activity === 'waiting') play.goesOn = false;
         // The warning is no longer true, and would cover the last row of the output.
-        if (before === 'running' && tutor.state.message === words().busy) tutor.send({ type: 'say', message: '' });
+        if (before === 'running' && tutor.state.message === words().busy) tutor.send({ type: 'message.dismissed' });
         if (before === 'running' && activity !== 'travelling') projector.scrollToStart();
         stage({ isWaiting: activity === 'waiting' || activity === 'unseen' });
       },
@@ -160,7 +160,7 @@ export function createPresenter(tutor: Tutor, options: PresenterOptions): Presen
   };
   const closeViews = () => {
     tutor.cluster.slowly?.stop();
-    tutor.send({ type: 'overlay.closeAll' });
+    tutor.send({ type: 'overlays.closed' });
   };
   const goToPart = (play: Play, index: number) => {
     const first = play.script.checkpoints[index];

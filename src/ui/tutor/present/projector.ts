@@ -75,7 +75,7 @@ export function createProjector(tutor: Tutor, script: Script, savedVotes?: VoteC
       const answer = isAnswered ? lesson.steps[now.step]?.ask?.answer : undefined;
       if (answer !== undefined) tutor.run?.answer(answer);
       tutor.send({ type: 'talk.resume' });
-      tutor.set({ isZoomed: false });
+      tutor.send({ type: 'zoom.changed', isZoomed: false });
       // The pages of the new step must be known before one is turned to.
       tutor.refresh();
       stage({

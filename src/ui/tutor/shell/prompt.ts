@@ -20,7 +20,7 @@ export function openPrompt(tutor: Tutor, shell: TutorShell, history: readonly st
     const { lesson, policy, text } = tutor.model();
     const typed = line.trim();
     if (typed === '') {
-      tutor.send({ type: 'enter' });
+      tutor.send({ type: 'enter.pressed' });
       return !policy.isScripted;
     }
     tutor.cluster.slowly?.stop();

@@ -13,10 +13,12 @@ export function skillCommands(tutor: Tutor) {
       const from = tutor.model().screen === 'welcome' ? 'welcome' : 'list';
       // A lesson or the sandbox is left as for the list, so that its cluster is kept.
       if (tutor.shell) tutor.leave();
-      if (!tutor.shell) tutor.send({ type: 'screen.open', screen: 'skills', to: { skills: { row: 0, from } } });
+      if (tutor.shell) return;
+      tutor.send({ type: 'screen.opened', screen: 'skills' });
+      tutor.send({ type: 'skills.entered', from });
     },
-    skillsBack: () => tutor.send({ type: 'screen.open', screen: tutor.state.skills.from }),
-    skillSelect: (_how: string, row: string) => tutor.move({ skills: { ...tutor.state.skills, row: Number(row) } }),
+    skillsBack: () => tutor.send({ type: 'screen.opened', screen: tutor.state.skills.from }),
+    skillSelect: (_how: string, row: string) => tutor.send({ type: 'row.selected', list: 'skills', row: Number(row) }),
     skillNext: withSelected((skill) => tutor.begin(nextStepOf(skill))),
     skillPractice: withSelected(({ id }) => tutor.begin(practiceOf(id))),
     /** Selects the first skill of the next or the previous area. The weakest skills count as the first area. */
@@ -26,7 +28,7 @@ export function skillCommands(tutor: Tutor) {
       const starts = [0, ...map.areas.map(({ area }) => firstRowOf(area, map))];
       const at = starts.findLastIndex((start) => start <= skills.row);
       const step = key === 'left' || key === 'shift+tab' ? -1 : 1;
-      tutor.move({ skills: { ...skills, row: starts.at((at + step) % starts.length) ?? 0 } });
+      tutor.send({ type: 'row.selected', list: 'skills', row: starts.at((at + step) % starts.length) ?? 0 });
     },
   };
 }

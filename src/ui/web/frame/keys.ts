@@ -1,11 +1,11 @@
-/** The terminal's keys that also work in the page. The browser keeps those that scroll, move the focus, press a button or reload. */
+/** The keys of the keymap that also work in the page. The browser keeps those that scroll, move the focus, press a button or reload. */
 
 import { hasViewBeside, screenContextOf } from '../../tutor/input/key-context.ts';
-import { type Binding, keymap } from '../../tutor/input/keymap.ts';
+import { type ActionId, type KeyContext, keymap } from '../../tutor/input/keymap.ts';
 import type { ViewModel } from '../../tutor/view-model.ts';
 
 /** They act on a marked row, which the page does not have, or do what a browser does by itself. */
-const leftOut = [
+const leftOut: readonly ActionId[] = [
   'cancelFind',
   'choose',
   'closeUp',
@@ -27,23 +27,20 @@ const leftOut = [
   'skillsBack',
   'toRoot',
   'xray',
-] as const;
+];
 
-export type PageAction = Exclude<Binding['action'], (typeof leftOut)[number]>;
+/** The page's map of skills has no selected skill whose lesson a key could open. */
+export const pageKeymap = keymap.filter(({ action, label }) => !leftOut.includes(action) && label !== 'skillLesson');
 
-export const pageKeymap = keymap.filter(
-  (binding): binding is Binding & { action: PageAction } => !leftOut.some((action) => action === binding.action),
-);
-
-/** @returns the bindings of the view on top, the most specific first */
-export function bindingsOn(model: ViewModel): typeof pageKeymap {
-  return [screenContextOf(model), 'anywhere' as const].flatMap((place) =>
-    // The page's map of skills has no selected skill whose lesson a key could open.
-    pageKeymap.filter(({ label, places }) => places.includes(place) && label !== 'skillLesson'),
+/** @returns the keys that are bound in this place */
+export function keysIn(place: KeyContext): string[] {
+  return [place, 'anywhere' as const].flatMap((each) =>
+    pageKeymap.filter(({ places }) => places.includes(each)).flatMap(({ keys }) => keys),
   );
 }
 
-/** @returns the bindings that apply unless the focus is in the pane's view */
-export function screenBindings(model: ViewModel): typeof pageKeymap {
-  return bindingsOn(hasViewBeside(model) ? { ...model, overlay: undefined } : model);
+/** @returns the keys that the tutor takes, unless the focus is in the pane's view */
+export function screenKeys(model: ViewModel): string[] {
+  if (!hasViewBeside(model)) return keysIn(screenContextOf(model));
+  return [...keysIn(screenContextOf({ ...model, overlay: undefined })), 'esc'];
 }

@@ -1,12 +1,13 @@
 /** The pane beside the shell. Its tabs are the tutor's overlays; without an overlay it shows the scene. */
 
+import { screenContextOf } from '../../tutor/input/key-context.ts';
 import { pageText } from '../../tutor/text/page.ts';
 import { paneText } from '../../tutor/text/pane.ts';
 import { type ClusterOverlay, isClusterOverlay, type ViewModel } from '../../tutor/view-model.ts';
 import { mapSheet, traceSheet, whySheet } from './cluster-sheets.ts';
 import type { Button } from './controls.ts';
 import type { Clock, Pane, Sheet } from './frame.ts';
-import { bindingsOn } from './keys.ts';
+import { keysIn } from './keys.ts';
 import { commandButton, type PageModel, widePixels } from './parts.ts';
 import { timelineSheet } from './timeline.ts';
 import { xraySheet } from './xray/xray.ts';
@@ -28,7 +29,7 @@ export function paneOf(model: PageModel): Pane {
     tab,
     tabs: tabs.map((id) => ({ id, label: words.tabs[id] })),
     scope: tab === 'scene' && (lesson || shown) ? scope : undefined,
-    keys: isClusterOverlay(overlay) ? bindingsOn(model).flatMap(({ keys }) => keys) : [],
+    keys: isClusterOverlay(overlay) ? keysIn(screenContextOf(model)) : [],
   };
 }
 

@@ -1,11 +1,10 @@
 /** Makes the frame for the state that the tutor's actor is in. */
 
-import { hasViewBeside } from '../../tutor/input/key-context.ts';
 import type { Tutor } from '../../tutor/tutor.ts';
 import { figureOf } from './figure.ts';
 import type { Frame, Home } from './frame.ts';
 import { headingOf } from './heading.ts';
-import { screenBindings } from './keys.ts';
+import { screenKeys } from './keys.ts';
 import { toolsOf } from './menu.ts';
 import { examResultOf, examStartOf } from './pages/exam.ts';
 import { listOf } from './pages/list.ts';
@@ -36,7 +35,7 @@ export function frameOf(tutor: Tutor, model: PageModel, home: () => Home): Frame
   return {
     language,
     status: (message || sticky).replaceAll('`', ''),
-    keys: [...screenBindings(model).flatMap(({ keys }) => keys), ...(hasViewBeside(model) ? ['esc'] : [])],
+    keys: screenKeys(model),
     tools: toolsOf(tutor, model),
     ...noScreen,
     ...screen,

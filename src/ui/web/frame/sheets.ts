@@ -1,8 +1,8 @@
 /** The tutor's dialogs: search, help, glossary and menus. */
 
-import { paletteRows } from '../../ink/parts/palette.ts';
 import { glossarySections, helpSections } from '../../ink/parts/window.ts';
 import type { InputLine } from '../../tutor/find.ts';
+import { paletteRows } from '../../tutor/input/palette.ts';
 import { holds } from '../../tutor/matching.ts';
 import { menuRows } from '../../tutor/menu.ts';
 import type { Window } from '../../tutor/state.ts';
@@ -29,7 +29,7 @@ function paletteSheet(model: PageModel, asking: InputLine): Sheet {
   const rows = paletteRows(model, asking, pageKeymap);
   const cards = rows
     .slice(0, maxMatches)
-    .map(({ click, label, remark }, index) => ({ label, remark, action: click, isPrimary: index === 0 }));
+    .map(({ action, label, remark }, index) => ({ label, remark, action, isPrimary: index === 0 }));
   return {
     id: 'palette',
     title: find.palette,

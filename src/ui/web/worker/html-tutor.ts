@@ -7,6 +7,7 @@ import { createTheme } from '../../ink/theme.ts';
 import { noCluster } from '../../tutor/cluster/static-cluster.ts';
 import { type Demo, type DemoViews, openDemo } from '../../tutor/demo/demo.ts';
 import { DEMO_ASSET } from '../../tutor/demo/demo-world.ts';
+import { Dispatcher } from '../../tutor/input/dispatcher.ts';
 import { openFirstScreen, startClock, startTalk } from '../../tutor/main-loop.ts';
 import { bugStatus } from '../../tutor/medium/bug-report.ts';
 import { createFrameGate } from '../../tutor/medium/frame-gate.ts';
@@ -17,10 +18,12 @@ import { createTutor, type Tutor } from '../../tutor/tutor.ts';
 import { remoteOf } from '../../tutor/tutor-remote.ts';
 import type { PageAction } from '../frame/controls.ts';
 import { homeOf } from '../frame/home.ts';
+import { pageKeymap } from '../frame/keys.ts';
+import { asksForTrace } from '../frame/pane.ts';
 import { type PageModel, sheetPixels } from '../frame/parts.ts';
 import { frameOf } from '../frame/screen.ts';
 import type { Start } from '../messages.ts';
-import { createActions } from './actions.ts';
+import { performOnPage } from './actions.ts';
 import { createClockHolder } from './clock-holder.ts';
 import { keepOutput } from './kept-output.ts';
 import { goTo, type Places, placeOf } from './places.ts';
@@ -49,7 +52,7 @@ export function startHtmlTutor(
     openingDemo ??= openDemo(files).then((opened) => {
       demo = opened;
       // A scene keeps its cluster until the next event.
-      tutor.send({ type: 'frame' });
+      tutor.send({ type: 'frame.requested' });
       draw(true);
       return opened;
     });
@@ -84,6 +87,8 @@ export function startHtmlTutor(
   const holder = createClockHolder(() => tutor);
   const tutor: Tutor = createTutor(options, {
     pages: () => [0],
+    hasViewsBeside: true,
+    showsTraceAsScene: () => asksForTrace(look()),
     hidesCluster: ({ overlay, screen }) => (screen === 'list' || screen === 'skills') && !overlay,
     onChange: () => draw(false),
     onLoaded: () => draw(true),
@@ -91,12 +96,19 @@ export function startHtmlTutor(
     commands: { ...holder.commands, copy, mouse: (word) => tutor.say(tutor.text().prompt.notHere(word)) },
   });
   const syncOutput = keepOutput(tutor, start.link);
-  const act = createActions(tutor, look, loadDemo, (link) => goTo(link, tutor, places));
+  const dispatcher = new Dispatcher(tutor, pageKeymap);
+  const act = (action: PageAction) =>
+    performOnPage(action, {
+      tutor,
+      dispatcher,
+      follower: follower(),
+      loadDemo,
+      open: (link) => goTo(link, tutor, places),
+    });
   const resize = (width: number) => {
     pixels = width;
-    tutor.set({
-      width: Math.max(44, Math.floor(sheetPixels(width) / cellPixels)),
-    });
+    const cells = Math.max(44, Math.floor(sheetPixels(width) / cellPixels));
+    tutor.send({ type: 'terminal.resized', width: cells, height: tutor.state.height });
   };
 
   let queue = Promise.resolve();
@@ -115,7 +127,7 @@ export function startHtmlTutor(
 
   options.platform.program.onExit((status) => status === bugStatus || tutor.keepAtExit());
   tutor.actor.subscribe(() => draw(false));
-  tutor.set({ hasViewsBeside: true });
+
   resize(start.width);
   openFirstScreen(tutor);
   const { view, path, practice, incident, level, area } = start.link;

@@ -1,7 +1,6 @@
 /** Translates between the tutor's screens and the browser's addresses, for links, Back and reload. */
 import { incidentId, planOfId, seedOfDay } from '../../../lessons/incidents/plan.ts';
 import type { OpenedLessons } from '../../../lessons/open-lessons.ts';
-import { withFilter } from '../../tutor/find.ts';
 import { ARRANGEMENTS } from '../../tutor/lessons/lesson-order.ts';
 import { PLACEMENT, practiceOf, skillOfPractice, TODAY } from '../../tutor/practice/ids.ts';
 import { pageText } from '../../tutor/text/page.ts';
@@ -51,7 +50,7 @@ export function goTo(link: Link, tutor: Tutor, { lessonOf, sandboxLink }: Places
     tutor.options.lessons.keep();
     return send({ type: 'reopen', link: { ...link, lang: lang ?? state.language } });
   }
-  if (lang === 'en' || lang === 'es') tutor.set({ language: lang });
+  if (lang === 'en' || lang === 'es') tutor.send({ type: 'language.chosen', language: lang });
   if (lesson !== undefined) return tutor.begin(lesson);
   if (link.incident !== undefined) return beginIncident(link, tutor);
   tutor.leave();
@@ -60,10 +59,10 @@ export function goTo(link: Link, tutor: Tutor, { lessonOf, sandboxLink }: Places
   else if (view === 'exam') tutor.exam.show();
   else if (view === 'skills') tutor.give('skills');
   else if (seriesOf(link)) tutor.begin(seriesOf(link));
-  else if (view !== 'lessons') tutor.send({ type: 'screen.open', screen: 'welcome' });
+  else if (view !== 'lessons') tutor.send({ type: 'screen.opened', screen: 'welcome' });
   else {
     const arrangement = ARRANGEMENTS.find((each) => each === path) ?? 'start';
-    tutor.move({ arrangement, find: withFilter(tutor.state.find, 'lessons', '') });
+    tutor.send({ type: 'list.arranged', arrangement, row: tutor.state.homeRow });
   }
 }
 

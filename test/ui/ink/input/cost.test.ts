@@ -26,7 +26,7 @@ test('a key is one event, its result another, and the lesson is built only if it
   };
   await costOf('home');
 
-  // The last `frame` comes from the frame gate.
+  // The last `frame.requested` comes from the frame gate.
   expect({
     letter: await costOf('k'),
     backspace: await costOf('backspace'),
@@ -40,17 +40,17 @@ test('a key is one event, its result another, and the lesson is built only if it
     xray: await costOf('x'),
     close: await costOf('q'),
   }).toEqual({
-    letter: 'frame; views: 0',
-    backspace: 'frame; views: 0',
-    nextStep: 'enter lesson.change frame; views: 1',
-    back: 'command lesson.change frame; views: 1',
-    takeCommand: 'command frame frame; views: 0',
-    zoom: 'command frame; views: 0',
-    language: 'command lesson.change frame; views: 1',
-    map: 'command frame; views: 0',
-    move: 'move frame; views: 0',
-    xray: 'command overlay.open frame frame; views: 0',
-    close: 'command frame; views: 0',
+    letter: 'frame.requested; views: 0',
+    backspace: 'frame.requested; views: 0',
+    nextStep: 'enter.pressed lesson.change frame.requested; views: 1',
+    back: 'command.given lesson.change frame.requested; views: 1',
+    takeCommand: 'command.given frame.requested frame.requested; views: 0',
+    zoom: 'command.given frame.requested; views: 0',
+    language: 'command.given lesson.change frame.requested; views: 1',
+    map: 'command.given frame.requested; views: 0',
+    move: 'part.selected frame.requested; views: 0',
+    xray: 'command.given overlay.opened frame.requested frame.requested; views: 0',
+    close: 'command.given frame.requested; views: 0',
   });
   expect(bug()).toBeUndefined();
 });

@@ -92,7 +92,7 @@ test('each item of the map and of a close-up of a real cluster opens its own X-r
   await app.run('pause');
   await app.run('map');
   for (const closeUp of ['', 'node-1']) {
-    app.tutor.move({ closeUp });
+    app.tutor.send({ type: 'closeUp.chosen', node: closeUp });
     const { items } = pictureOf(app.app.model());
     expect(items.length).toBeGreaterThan(5);
     for (const { id, x, y } of items) {

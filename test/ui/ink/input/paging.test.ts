@@ -55,12 +55,12 @@ const views: Record<string, (app: OpenTutor) => unknown> = {
   'the search': (app) => app.type(':item'),
   'a list of lessons': ({ tutor }) => {
     tutor.give('list');
-    tutor.move({ arrangement: 'tracks' });
+    tutor.send({ type: 'list.arranged', arrangement: 'tracks', row: 0 });
   },
   'the editor': ({ tutor }) => {
     tutor.begin(undefined);
-    tutor.send({ type: 'document.change', document: openDocument(names.join('\n'), 'notes') });
-    tutor.send({ type: 'overlay.open', overlay: 'editor' });
+    tutor.send({ type: 'document.changed', document: openDocument(names.join('\n'), 'notes') });
+    tutor.send({ type: 'overlay.opened', overlay: 'editor' });
   },
 };
 

@@ -12,8 +12,8 @@ const edited = ({ tutor }: OpenStep) => tutor.state.document?.text;
 
 async function openEditor(): Promise<OpenStep> {
   const app = await openStep(fakeLesson);
-  app.tutor.send({ type: 'document.change', document: openDocument('', '/p.yaml') });
-  app.tutor.send({ type: 'overlay.open', overlay: 'editor' });
+  app.tutor.send({ type: 'document.changed', document: openDocument('', '/p.yaml') });
+  app.tutor.send({ type: 'overlay.opened', overlay: 'editor' });
   return app;
 }
 

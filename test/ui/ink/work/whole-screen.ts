@@ -76,10 +76,12 @@ export function expectWholeScreen(played: OpenTutor, frame: readonly string[], i
   expectPinned(played, frame);
   for (const language of ['en', 'es'] as const)
     for (const size of sizes) {
-      tutor.set({ language, ...size });
+      tutor.send({ type: 'language.chosen', language });
+      tutor.send({ type: 'terminal.resized', ...size });
       if (isNewStep) expectWholeText(played);
       expectPinned(played, isNewStep && language === spoken && size.width === 120 ? played.frame() : undefined);
     }
-  tutor.set({ language: spoken, width: 80, height: 24 });
+  tutor.send({ type: 'language.chosen', language: spoken });
+  tutor.send({ type: 'terminal.resized', width: 80, height: 24 });
   tutor.send({ type: 'page.turn', page: reading.page });
 }

@@ -1,0 +1,53 @@
+/** Measures the terminal's screens for the keys that move and scroll, with the layouts from which the screens are drawn. */
+import { markedPart } from '../../tutor/cluster/marked-part.ts';
+import type { Measures } from '../../tutor/options.ts';
+import { examPage } from '../parts/exam/exam.ts';
+import { homeLayout } from '../parts/home.ts';
+import { pictureOf } from '../parts/map.ts';
+import { paletteLayout } from '../parts/palette.ts';
+import { inside } from '../parts/pane.ts';
+import { traceLines } from '../parts/trace.ts';
+import { whyLines } from '../parts/why.ts';
+import { windowLines } from '../parts/window.ts';
+import { openTab } from '../parts/xray/open-tab.ts';
+import { moveBy, pageBy, windowOf } from '../parts/xray/tab-lines.ts';
+import { walk } from '../picture/walk.ts';
+import { stageOf } from '../stage/stage.ts';
+import type { TerminalModel } from '../terminal-model.ts';
+import { documentRows } from '../text-editor/draw-document.ts';
+import { editorPanes } from '../work/editor-panes.ts';
+import { workPanes } from '../work/panes.ts';
+
+const paneOf = ({ state }: TerminalModel) => inside(state.width, state.height - 2);
+const heightsOf = (items: readonly (readonly string[])[]) => items.map((lines) => lines.length);
+const shown = (indexes: readonly (number | undefined)[]) => indexes.filter((index) => index !== undefined);
+
+/** @param look  returns what the screen shows now */
+export function terminalMeasures(look: () => TerminalModel): Measures {
+  return {
+    paneRows: () => paneOf(look()).height,
+    editorRows: () => documentRows(editorPanes(look()).height),
+    paletteRows: (line) => shown(paletteLayout(look(), line).indexes).length,
+    windowLines: () => windowLines(look()).length,
+    examPage() {
+      const { lines, height } = examPage(look());
+      return { lines: lines.length, inView: height - 2 };
+    },
+    choicesInView: (homeRow) => shown(homeLayout({ ...look(), state: { ...look().state, homeRow } }).indexes),
+    whyHeights: () => heightsOf(whyLines(look(), paneOf(look()).width)),
+    traceHeights: (rows) => heightsOf(traceLines(rows, paneOf(look()).width, look().theme, look().text)),
+    output: () => (look().screen === 'talk' ? stageOf : workPanes)(look()).scroll,
+    partsOnMap: () => pictureOf(look()).items.map(({ id }) => id),
+    partBeside: (direction) => walk(pictureOf(look()).items, markedPart(look()), direction),
+    tabPositionAfter(rows) {
+      const open = openTab(look());
+      const { reading } = look().state.xray;
+      return open ? (Math.abs(rows) > 1 ? pageBy : moveBy)(open.tab, reading, open.rows, rows > 0 ? 1 : -1) : reading;
+    },
+    markedLink() {
+      const open = openTab(look());
+      const marked = open && windowOf(open.tab, look().state.xray.reading, open.rows).marked;
+      return marked === undefined ? undefined : open?.tab.links?.get(marked);
+    },
+  };
+}

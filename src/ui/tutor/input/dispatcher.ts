@@ -1,0 +1,236 @@
+/** Carries out keys and actions. A medium decodes its bytes or DOM events into them, and supplies its measures through `ViewPort`. */
+import type { CommandId } from '../commands/commands.ts';
+import { filterTarget } from '../find.ts';
+import { lineLimit } from '../shell/shell-pane.ts';
+import { moveCursor, pasteInDocument, pressInDocument, type TextDocument } from '../text-editor/document.ts';
+import type { Tutor } from '../tutor.ts';
+import { isAtPrompt } from '../view-model.ts';
+import type { Action } from './action.ts';
+import { cancelInputLine, clearFilter, replaceInputLine, togglePalette, typeInInputLine } from './input-line.ts';
+import { hasViewBeside, isTyping, keyContextOf, screenContextOf } from './key-context.ts';
+import { type ActionId, type Binding, bindingFor, keymap, type ViewAction } from './keymap.ts';
+import { chooseTab, followLink, move, moveBy, nextPart, scrollSideways, toggleCloseUp } from './navigation.ts';
+import { paletteRows } from './palette.ts';
+import { closeTopView, selectPaneTab, showPresent } from './pane.ts';
+import { pasteTooLong } from './paste-size.ts';
+
+/** The tutor's keys that also work in the editor. */
+const keysBesideEditor: ReadonlySet<string> = new Set(['f1', 'f2', 'ctrl+q']);
+
+/** These commands choose what the audience sees, so the view that the speaker has opened gives way. */
+const stageCommands: ReadonlySet<CommandId> = new Set([
+  'beatBack',
+  'beatForward',
+  'checkpoint',
+  'parts',
+  'previousPart',
+  'stagePane',
+] as const);
+
+/** The command that chooses the selected row of each list. */
+const chooseCommands = { lessons: 'choose', menu: 'menuChoose', why: 'toRoot' } as const;
+
+type ActionByKind = { [Each in Action as Each['kind']]: Each };
+
+export class Dispatcher {
+  readonly #tutor: Tutor;
+  readonly #bindings: readonly Binding[];
+  /** nano asks for the file's name after its question, so its users press Enter once more. */
+  #hasConfirmedSaving = false;
+  #lastClickedLine = '';
+
+  readonly #actions: { readonly [Kind in keyof ActionByKind]: (action: ActionByKind[Kind], tutor: Tutor) => void } = {
+    key: ({ name }) => this.press(name, name.length === 1 ? name : ''),
+    viewKey: ({ name }) => this.#pressInView(name),
+    command: ({ command, how, argument }) => this.#give(command, how, argument),
+    lesson: ({ id }, tutor) => tutor.begin(id),
+    enter: (_, tutor) => tutor.send({ type: 'enter.pressed' }),
+    line: ({ line }) => this.#runLine(line),
+    type: ({ text }) => this.#type(text),
+    setLine: ({ line, cursor }, tutor) => this.#fitsInLine(line) && tutor.shell?.suggest(line, cursor),
+    paste: ({ text }) => this.#paste(text),
+    cursor: ({ line, column }) => this.#edit((document) => moveCursor(document, line, column)),
+    field: ({ text }, tutor) => replaceInputLine(tutor, text),
+    submit: () => this.#submitInputLine(),
+    close: (_, tutor) => closeTopView(tutor),
+    scroll: ({ rows }) => this.#scroll(rows),
+    row: ({ list, index }, tutor) => {
+      tutor.send({ type: 'row.selected', list, row: index });
+      if (list === 'palette' || tutor.state.find.asking) this.#act('runMarked', 'enter');
+      else tutor.give(chooseCommands[list]);
+    },
+    examPage: ({ index }, tutor) => tutor.exam.turnTo(index),
+    tab: ({ tab }, tutor) => tutor.send({ type: 'tab.chosen', tab }),
+    paneTab: ({ tab }, tutor) => selectPaneTab(tutor, tab),
+    closeUp: ({ id }, tutor) => {
+      tutor.give('map');
+      tutor.send({ type: 'closeUp.chosen', node: id });
+    },
+    newest: (_, tutor) => tutor.send({ type: 'trace.scrolled', top: undefined }),
+    lookAt: ({ atUs }, { cluster }) => cluster.history.look(Math.max(atUs, cluster.clock().earliestUs)),
+  };
+
+  readonly #viewActions: Readonly<Record<ViewAction, (tutor: Tutor, key: string) => void>> = {
+    cancelFind: cancelInputLine,
+    closeUp: toggleCloseUp,
+    escape: escapeAtPrompt,
+    followLink,
+    move,
+    nextPart,
+    palette: togglePalette,
+    runMarked: () => this.#submitInputLine(),
+    sideways: scrollSideways,
+    tab: chooseTab,
+  };
+
+  /** @param bindings  the part of the keymap that works in this medium */
+  constructor(tutor: Tutor, bindings = keymap) {
+    this.#tutor = tutor;
+    this.#bindings = bindings;
+  }
+
+  /** A message stays until the next input, so a medium calls this before each one. */
+  dismissMessage(): void {
+    if (this.#tutor.state.message !== '') this.#tutor.send({ type: 'message.dismissed' });
+  }
+
+  perform<Kind extends keyof ActionByKind>(action: ActionByKind[Kind] & { readonly kind: Kind }): void {
+    this.#actions[action.kind](action, this.#tutor);
+  }
+
+  /**
+   * Gives a key to the first that takes it: the editor, the shell's search, the keymap, the input line, the prompt.
+   * @param text  what the key types
+   * @returns whether the key has a meaning here
+   */
+  press(name: string, text: string): boolean {
+    const tutor = this.#tutor;
+    const model = tutor.model();
+    const { asking } = model.state.find;
+    const place = keyContextOf(model);
+    const shell = isTyping(model) ? tutor.shell : undefined;
+    const isLeftOver = name === 'enter' && this.#hasConfirmedSaving;
+    this.#hasConfirmedSaving = false;
+    if (isLeftOver || (shell?.isSearching && shell.press(name, text))) return true;
+    const isBlank = !shell?.terminal.editor.line;
+    if (name === 'enter' && !isBlank) showPresent(tutor);
+    const action = bindingFor(name, place, this.#bindings)?.action;
+    if (place === 'editor' && !keysBesideEditor.has(name)) this.#pressInEditor(name, text);
+    else if (name === 'esc' && isBlank && hasViewBeside(model)) closeTopView(tutor);
+    else if (name === 'esc' && !asking && clearFilter(tutor)) return true;
+    else if (action) this.#act(action, name);
+    else if (asking) typeInInputLine(tutor, asking, name, text);
+    else return shell?.press(name, text) === true;
+    return true;
+  }
+
+  #pressInView(name: string): void {
+    const binding = bindingFor(name, screenContextOf(this.#tutor.model()), this.#bindings);
+    if (binding) this.#act(binding.action, name);
+  }
+
+  /** Carries out what a key is bound to. */
+  #act(action: ActionId, key: string): void {
+    if (this.#isViewAction(action)) {
+      // Esc is its own confirmation, so it leaves the question open.
+      if (action !== 'escape') this.#dropConfirmation();
+      this.#viewActions[action](this.#tutor, key);
+    } else this.#give(action, key);
+  }
+
+  #isViewAction(action: ActionId): action is ViewAction {
+    return action in this.#viewActions;
+  }
+
+  /** Like a command, an action of the view ends a question for confirmation. */
+  #dropConfirmation(): void {
+    if (this.#tutor.state.asking !== undefined) this.#tutor.send({ type: 'confirmation.dropped' });
+  }
+
+  #give(command: CommandId, how?: string, argument?: string): void {
+    if (stageCommands.has(command) && this.#tutor.model().overlay) this.#tutor.send({ type: 'overlays.closed' });
+    this.#tutor.give(command, how, argument);
+  }
+
+  /** Neither a presenter's stray click nor a second click on a command that has not ended runs anything. */
+  #runLine(line: string): void {
+    const tutor = this.#tutor;
+    const isRepeated = line === this.#lastClickedLine && tutor.shell?.terminal.isBusy;
+    this.#lastClickedLine = line;
+    if (isRepeated || !isAtPrompt(tutor.model())) return;
+    showPresent(tutor);
+    tutor.shell?.submit(line);
+  }
+
+  #type(text: string): void {
+    if (!this.#fitsInLine(text)) return;
+    if (text.includes('\n')) this.#tutor.shell?.paste(text);
+    else this.#tutor.shell?.press('', text);
+  }
+
+  #paste(text: string): void {
+    const tutor = this.#tutor;
+    const model = tutor.model();
+    const { asking } = model.state.find;
+    if (keyContextOf(model) === 'editor') this.#edit((document) => pasteInDocument(document, text));
+    else if (!this.#fitsInLine(text)) return;
+    else if (asking) typeInInputLine(tutor, asking, 'paste', text);
+    else if (isTyping(model)) tutor.shell?.paste(text);
+  }
+
+  /** Tells the user if the text is too long. */
+  #fitsInLine(text: string): boolean {
+    if (text.length > lineLimit) this.#tutor.say(pasteTooLong(text.length, this.#tutor.text()));
+    return text.length <= lineLimit;
+  }
+
+  /** The editor, the timeline and the X-ray move by their arrow keys, once for each row. */
+  #scroll(rows: number): void {
+    const place = keyContextOf(this.#tutor.model());
+    if (place === 'editor' || place === 'timeline' || place === 'xray') {
+      const [back, forward] = place === 'timeline' ? ['left', 'right'] : ['up', 'down'];
+      for (let row = 0; row < Math.abs(rows); row++) this.press(rows > 0 ? forward : back, '');
+    } else {
+      this.#dropConfirmation();
+      moveBy(this.#tutor, () => rows);
+    }
+  }
+
+  #pressInEditor(name: string, text: string): void {
+    const tutor = this.#tutor;
+    const wasAskedToSave = tutor.state.document?.prompt?.kind === 'leave';
+    this.#edit((document) => pressInDocument(document, { name, text }, tutor.view.measures?.editorRows() ?? 1));
+    this.#hasConfirmedSaving = text !== '' && wasAskedToSave && !tutor.state.document?.prompt;
+  }
+
+  #edit(change: (document: TextDocument) => TextDocument): void {
+    const tutor = this.#tutor;
+    const { document } = tutor.state;
+    if (document) tutor.send({ type: 'document.changed', document: change(document) });
+    if (tutor.state.document?.saving) tutor.give('saveDocument');
+  }
+
+  #submitInputLine(): void {
+    const tutor = this.#tutor;
+    const model = tutor.model();
+    const { asking } = model.state.find;
+    const row = asking?.kind === 'palette' ? paletteRows(model, asking, this.#bindings)[asking.row] : undefined;
+    if (!asking || (asking.kind === 'palette' && !row)) return;
+    tutor.send({ type: 'inputLine.closed' });
+    if (row) {
+      tutor.send({ type: 'window.closed' });
+      this.perform(row.action);
+    } else if (asking.kind === 'name') tutor.give('saveAs', '', asking.editor.line.trim());
+    else {
+      // After a search, Enter also chooses the selected row.
+      const target = filterTarget(model);
+      if (target === 'lessons' || target === 'menu') tutor.give(chooseCommands[target]);
+    }
+  }
+}
+
+/** On an empty prompt, Esc leaves the lesson. */
+function escapeAtPrompt(tutor: Tutor): void {
+  const { shell } = tutor;
+  if (!shell?.press('esc', '') && shell?.terminal.editor.line === '') tutor.give('lessons', 'esc');
+}

@@ -1,0 +1,141 @@
+/** Moves the selection or scrolls, in whichever view is on top. A medium without measures scrolls by itself. */
+import { markedPart, nodeOf } from '../cluster/marked-part.ts';
+import { moveTrace, traceInSight } from '../cluster/trace-scroll.ts';
+import { homeChoices } from '../lessons/home-choices.ts';
+import { menuRows } from '../menu.ts';
+import type { Measures } from '../options.ts';
+import { skillMapOn } from '../skills/skill-map.ts';
+import type { Tutor } from '../tutor.ts';
+import type { ViewModel } from '../view-model.ts';
+import { paletteRows } from './palette.ts';
+import type { ViewEvent } from './view-events.ts';
+
+/** Given the number of items in view, how many to move down. */
+type Distance = (inView: number) => number;
+
+const within = (value: number, last: number) => Math.max(0, Math.min(last, value));
+
+export function move(tutor: Tutor, key: string): void {
+  const sign = /up|^k$|home|\+p/.test(key) ? -1 : 1;
+  if (key === 'left' || key === 'right')
+    tutor.send({ type: 'part.selected', id: tutor.view.measures?.partBeside(key) ?? tutor.state.partId });
+  else if (key === 'home' || key === 'end') moveBy(tutor, () => sign * Number.MAX_SAFE_INTEGER);
+  else moveBy(tutor, (inView) => sign * (key.startsWith('page') ? Math.max(1, inView - 1) : 1));
+}
+
+export function moveBy(tutor: Tutor, distance: Distance): void {
+  const { measures } = tutor.view;
+  if (!measures) return;
+  const model = tutor.model();
+  const event = eventOfMove(model, measures, distance);
+  if (event) tutor.send(event);
+  else if (model.screen !== 'welcome' && !model.overlay) {
+    const { column, height, offset } = measures.output();
+    tutor.shell?.scrollTo(Math.max(0, offset - distance(height)), column);
+  }
+}
+
+/** @returns undefined if the view on top has neither a selection nor a scroll position in the tutor's state */
+function eventOfMove(model: ViewModel, measures: Measures, distance: Distance): ViewEvent | undefined {
+  const { overlay, screen, state, window } = model;
+  const { asking } = state.find;
+  const paneRows = measures.paneRows();
+  const rows = distance(paneRows);
+  const select = (list: ViewEvent<'row.selected'>['list'], row: number, count: number) =>
+    ({ type: 'row.selected', list, row: within(row, count - 1) }) as const;
+  if (asking?.kind === 'palette')
+    return select('palette', asking.row + distance(measures.paletteRows(asking)), paletteRows(model, asking).length);
+  if (window)
+    return {
+      type: 'text.scrolled',
+      text: 'window',
+      top: within(state.windowTop + rows, measures.windowLines() - paneRows),
+    };
+  if (overlay === 'map') return { type: 'part.selected', id: measures.partBeside(rows > 0 ? 'down' : 'up') };
+  if (overlay === 'xray') return { type: 'tab.scrolled', reading: measures.tabPositionAfter(rows) };
+  if (overlay === 'trace') return { type: 'trace.scrolled', top: scrolledTrace(model, measures, distance) };
+  if (overlay === 'why') {
+    const { row } = state.why;
+    const heights = measures.whyHeights();
+    const ahead = rows > 0 ? heights.slice(row) : heights.slice(0, row).toReversed();
+    return select('why', row + distance(fitting(ahead, paneRows)), heights.length);
+  }
+  if (overlay === 'menu') return select('menu', state.menu.row + rows, menuRows(model).length);
+  if (screen === 'list') return { type: 'row.selected', list: 'lessons', row: movedInList(model, measures, distance) };
+  if (screen === 'skills') return select('skills', state.skills.row + rows, skillMapOn(model).rows.length);
+  if (screen !== 'examStart' && screen !== 'examResult') return undefined;
+  const { lines, inView } = measures.examPage();
+  return { type: 'text.scrolled', text: 'exam', top: within(state.exam.top + distance(inView), lines - inView) };
+}
+
+/** @param heights  the rows that each item takes. @returns how many of the first items fit whole */
+function fitting(heights: readonly number[], rows: number): number {
+  const owners = heights.flatMap((height, index) => Array<number>(height).fill(index));
+  return owners[rows] ?? heights.length;
+}
+
+/** The rows of the trace differ in height, so a page is as many as fit in the direction of the move. */
+function scrolledTrace({ cluster, state }: ViewModel, measures: Measures, distance: Distance) {
+  const height = measures.paneRows();
+  const atEnd = fitting(measures.traceHeights(cluster.trace(height).toReversed()), height);
+  const fromTop = state.trace ? traceInSight(cluster, state.trace, 0).below : atEnd;
+  const ahead =
+    distance(height) > 0
+      ? cluster.trace(fromTop).slice(0, height)
+      : cluster
+          .trace(fromTop + height)
+          .toReversed()
+          .slice(fromTop);
+  return moveTrace(cluster, state.trace, atEnd, distance(fitting(measures.traceHeights(ahead), height)));
+}
+
+/** Headings take rows too, so a page ends before it would leave out a choice. */
+function movedInList(model: ViewModel, measures: Measures, distance: Distance): number {
+  const { homeRow } = model.state;
+  const rowAfter = (inView: number) => within(homeRow + distance(inView), homeChoices(model).length - 1);
+  const before = measures.choicesInView(homeRow);
+  const skips = (row: number) =>
+    !measures.choicesInView(row).some((index) => before.some((seen) => Math.abs(seen - index) <= 1));
+  let inView = before.length;
+  while (inView > 1 && skips(rowAfter(inView))) inView--;
+  return rowAfter(inView);
+}
+
+export function scrollSideways(tutor: Tutor, key: string): void {
+  const output = tutor.view.measures?.output();
+  const cells = (key.endsWith('left') ? -1 : 1) * Math.floor(tutor.state.width / 3);
+  if (output) tutor.shell?.scrollTo(output.offset, output.column + cells);
+}
+
+/** Selects the next or the previous item of the map; in the X-ray, the next subject of the same kind. */
+export function nextPart(tutor: Tutor, key: string): void {
+  const model = tutor.model();
+  const marked = markedPart(model);
+  const isXRay = model.overlay === 'xray';
+  const ids = isXRay ? model.cluster.subjects(marked) : (tutor.view.measures?.partsOnMap() ?? []);
+  const id = ids[(ids.indexOf(marked) + (key === 'tab' ? 1 : -1) + ids.length) % ids.length];
+  tutor.send({ type: 'part.selected', id: id ?? (isXRay ? marked : '') });
+}
+
+export function toggleCloseUp(tutor: Tutor): void {
+  const model = tutor.model();
+  const node = model.state.closeUp === '' ? nodeOf(model.cluster.cluster(), markedPart(model))?.name : '';
+  if (node === undefined) tutor.say(model.text.map.noNode);
+  else tutor.send({ type: 'closeUp.chosen', node });
+}
+
+/** @param key  an arrow, or the number of a tab of the X-ray */
+export function chooseTab(tutor: Tutor, key: string): void {
+  const model = tutor.model();
+  const inspection = model.cluster.inspect(markedPart(model), model.state.xray.tab);
+  if (!inspection) return;
+  const { tabs, view } = inspection;
+  const step = { left: -1, right: 1 }[key];
+  const tab = tabs[step === undefined ? Number(key) - 1 : (tabs.indexOf(view.kind) + step + tabs.length) % tabs.length];
+  if (tab) tutor.send({ type: 'tab.chosen', tab });
+}
+
+export function followLink(tutor: Tutor): void {
+  const id = tutor.view.measures?.markedLink();
+  if (id !== undefined) tutor.give('xray', '', id);
+}

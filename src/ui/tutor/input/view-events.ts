@@ -1,0 +1,228 @@
+/** The events that change a setting, a selection or a scroll position, and the fields of the context that each of them changes. */
+import { castDraft, type Draft } from 'immer';
+import type { ExamPlan } from '../../../lessons/exam/plan.ts';
+import type { TraceTop } from '../cluster/trace-scroll.ts';
+import { createInputLine, type FilterTarget, type InputLine } from '../find.ts';
+import type { Arrangement } from '../lessons/lesson-order.ts';
+import type { MenuKind } from '../menu.ts';
+import { beginning, type TabPosition, type TutorState, type Window, wholeTimeline } from '../state.ts';
+import type { Language } from '../text/language.ts';
+import type { TextDocument } from '../text-editor/document.ts';
+import type { WhyLineView } from '../view.ts';
+import type { TabId } from '../xray/inspection.ts';
+
+/** An overlay, with what it shows first. */
+export type OverlayOpening =
+  | { overlay: 'editor' | 'map' | 'timeline' }
+  | { overlay: 'menu'; kind: MenuKind }
+  | { overlay: 'trace'; top: TraceTop | undefined }
+  | { overlay: 'why'; name: string; lines: readonly WhyLineView[] }
+  | { overlay: 'xray'; partId: string };
+
+/** The data of each event; `unknown` stands for none. */
+interface EventData {
+  'terminal.resized': { width: number; height: number };
+  'language.chosen': { language: Language };
+  'printSize.chosen': { isLarge: boolean };
+  'zoom.changed': { isZoomed: boolean };
+  'mouse.switched': { hasMouse: boolean };
+
+  /** The cluster or the shell has changed, so views read them again. */
+  'frame.requested': unknown;
+  'message.shown': { message: string };
+  'message.dismissed': unknown;
+  'confirmation.asked': { command: string };
+  'confirmation.dropped': unknown;
+
+  'overlay.opened': OverlayOpening;
+  /** `query` filters the window. */
+  'window.opened': { window: Window; query?: string };
+  'list.arranged': { arrangement: Arrangement; row: number };
+  'skills.entered': { from: TutorState['skills']['from'] };
+  'row.selected': { list: 'lessons' | 'menu' | 'palette' | 'skills' | 'why'; row: number };
+  'text.scrolled': { text: 'exam' | 'window'; top: number };
+  /** Undefined follows the newest rows. */
+  'trace.scrolled': { top: TraceTop | undefined };
+  'menu.navigated': { path: readonly string[] };
+  'timeline.zoomed': { spanUs: number };
+  'comparison.toggled': unknown;
+  'document.changed': { document: TextDocument };
+  'exam.planned': { plan: ExamPlan };
+  'exam.turned': { page: number };
+
+  'part.selected': { id: string };
+  /** An empty name shows all nodes. */
+  'closeUp.chosen': { node: string };
+  'tab.chosen': { tab: TabId };
+  'tab.scrolled': { reading: TabPosition };
+  'memory.toggled': unknown;
+  'link.followed': { id: string };
+  /** The X-ray has gone back to the subject whose link was followed last. */
+  'link.left': unknown;
+
+  'inputLine.opened': { kind: InputLine['kind']; proposal?: string };
+  'inputLine.edited': { line: InputLine };
+  'inputLine.closed': unknown;
+  'filter.changed': { target: FilterTarget; query: string };
+  /** The user has typed in a filter, so the view goes to the first match. */
+  'filter.typed': { target: FilterTarget; query: string };
+}
+
+type EventType = keyof EventData;
+export type ViewEvent<Type extends EventType = EventType> = {
+  [Each in Type]: { readonly type: Each } & EventData[Each];
+}[Type];
+
+const handlers: { readonly [Type in EventType]: (draft: Draft<TutorState>, event: ViewEvent<Type>) => void } = {
+  'terminal.resized'(draft, { width, height }) {
+    draft.width = width;
+    draft.height = height;
+  },
+  'language.chosen'(draft, { language }) {
+    draft.language = language;
+  },
+  'printSize.chosen'(draft, { isLarge }) {
+    draft.isLarge = isLarge;
+  },
+  'zoom.changed'(draft, { isZoomed }) {
+    draft.isZoomed = isZoomed;
+  },
+  'mouse.switched'(draft, { hasMouse }) {
+    draft.hasMouse = hasMouse;
+  },
+
+  'frame.requested'(draft) {
+    draft.frame++;
+  },
+  'message.shown'(draft, { message }) {
+    draft.message = message;
+  },
+  'message.dismissed'(draft) {
+    draft.message = '';
+  },
+  'confirmation.asked'(draft, { command }) {
+    draft.asking = command;
+  },
+  'confirmation.dropped'(draft) {
+    draft.asking = undefined;
+  },
+
+  'overlay.opened'(draft, opening) {
+    resetXRay(draft);
+    if (opening.overlay === 'xray') draft.partId = opening.partId;
+    else if (opening.overlay === 'trace') draft.trace = opening.top;
+    else if (opening.overlay === 'timeline') draft.timeline = wholeTimeline;
+    else if (opening.overlay === 'why') draft.why = { name: opening.name, lines: castDraft(opening.lines), row: 0 };
+    else if (opening.overlay === 'menu') {
+      draft.menu = { kind: opening.kind, path: [], row: 0 };
+      draft.find.filters.menu = '';
+    }
+  },
+  'window.opened'(draft, { window, query = '' }) {
+    draft.windowTop = 0;
+    draft.find.filters[window] = query;
+    draft.find.asking = undefined;
+  },
+  'list.arranged'(draft, { arrangement, row }) {
+    draft.arrangement = arrangement;
+    draft.homeRow = row;
+    draft.find.filters.lessons = '';
+  },
+  'skills.entered'(draft, { from }) {
+    draft.skills = { row: 0, from };
+  },
+  'row.selected'(draft, { list, row }) {
+    if (list === 'lessons') draft.homeRow = row;
+    else if (list !== 'palette') draft[list].row = row;
+    else if (draft.find.asking) draft.find.asking.row = row;
+  },
+  'text.scrolled'(draft, { text, top }) {
+    if (text === 'window') draft.windowTop = top;
+    else draft.exam.top = top;
+  },
+  'trace.scrolled'(draft, { top }) {
+    draft.trace = top;
+  },
+  'menu.navigated'({ find, menu }, { path }) {
+    menu.path = [...path];
+    menu.row = 0;
+    find.filters.menu = '';
+  },
+  'timeline.zoomed'({ timeline }, { spanUs }) {
+    timeline.spanUs = spanUs;
+  },
+  'comparison.toggled'({ timeline }) {
+    timeline.isComparing = !timeline.isComparing;
+  },
+  'document.changed'(draft, { document }) {
+    draft.document = castDraft(document);
+  },
+  'exam.planned'({ exam }, { plan }) {
+    exam.plan = castDraft(plan);
+  },
+  'exam.turned'({ exam }, { page }) {
+    exam.page = page;
+    exam.top = 0;
+  },
+
+  'part.selected'(draft, { id }) {
+    draft.partId = id;
+    resetXRay(draft);
+  },
+  'closeUp.chosen'(draft, { node }) {
+    draft.closeUp = node;
+  },
+  'tab.chosen'({ xray }, { tab }) {
+    xray.tab = tab;
+    xray.reading = beginning;
+  },
+  'tab.scrolled'({ xray }, { reading }) {
+    xray.reading = reading;
+  },
+  'memory.toggled'({ xray }) {
+    xray.showsMemory = !xray.showsMemory;
+  },
+  'link.followed'(draft, { id }) {
+    const { opened, reading, tab } = draft.xray;
+    draft.xray = { tab, reading: beginning, opened: [...opened, { id: draft.partId, tab, reading }] };
+    draft.partId = id;
+  },
+  'link.left'(draft) {
+    const before = draft.xray.opened.pop();
+    if (!before) return;
+    draft.partId = before.id;
+    draft.xray = { tab: before.tab, reading: before.reading, opened: draft.xray.opened };
+  },
+
+  'inputLine.opened'({ find }, { kind, proposal }) {
+    find.asking = castDraft(createInputLine(kind, proposal));
+  },
+  'inputLine.edited'({ find }, { line }) {
+    find.asking = castDraft(line);
+  },
+  'inputLine.closed'({ find }) {
+    find.asking = undefined;
+  },
+  'filter.changed'({ find }, { target, query }) {
+    find.filters[target] = query;
+  },
+  'filter.typed'(draft, { target, query }) {
+    draft.find.filters[target] = query;
+    draft.windowTop = 0;
+    draft.menu.row = 0;
+    if (target === 'lessons') draft.homeRow = 0;
+  },
+};
+
+/** Only the selected tab is kept for the next subject. */
+function resetXRay(draft: Draft<TutorState>): void {
+  draft.xray = { tab: draft.xray.tab, reading: beginning, opened: [] };
+}
+
+export function isViewEvent(event: { readonly type: string }): event is ViewEvent {
+  return event.type in handlers;
+}
+
+export function applyViewEvent<Type extends EventType>(draft: Draft<TutorState>, event: ViewEvent<Type>): void {
+  handlers[event.type](draft, event);
+}
