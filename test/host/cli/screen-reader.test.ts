@@ -11,6 +11,8 @@ import type { ConversationOptions } from '../../../src/platform/terminal.ts';
 import { startPlainTutor } from '../../../src/ui/plain/plain.ts';
 import type { Language } from '../../../src/ui/tutor/text/language.ts';
 
+/** On a busy machine, the tutor says this about any command. */
+const stillRunning = /^(The command is still running|El comando sigue en marcha)\..*\n/m;
 const patience = { timeout: 120_000, interval: 10 };
 
 async function listen(lessonId?: string, language: Language = 'en', speed = 20) {
@@ -58,7 +60,7 @@ async function listen(lessonId?: string, language: Language = 'en', speed = 20) 
         user?.onLine(line);
         await vi.waitUntil(() => prompts > before, patience);
       }
-      return said().slice(from);
+      return said().slice(from).replace(stillRunning, '');
     },
   };
 }
