@@ -1,6 +1,7 @@
 /** Explains a pod that fails because of something it needs: a Service, the API server's token, its first probe, or an image that is still being pulled. */
 
 import { isTrue, objectNamed, objectsOf } from '../../../sim/cluster/observe/objects.ts';
+import { workerOfPod } from '../../../sim/cluster/observe/processes.ts';
 import { matchesSelector, selectorOfMap } from '../../../sim/k8s/api/selector.ts';
 import type { Pod, Service } from '../../../sim/k8s/api/types.ts';
 import { decodeBase64 } from '../../../sim/lib/base64.ts';
@@ -122,9 +123,7 @@ function whyNoToken(context: Investigation, pod: Pod, message: string): Finding 
 
 /** A probe waits for its initial delay, and then for the next tick of its period. */
 export function whyNotProbed(context: Investigation, pod: Pod): Finding | undefined {
-  // The kubelet knows a static pod by the hash in its mirror pod.
-  const uid = pod.metadata.annotations?.['kubernetes.io/config.mirror'] ?? pod.metadata.uid ?? '';
-  const worker = kubeletOf(context, machineOfNode(context, pod.spec.nodeName))?.pods.get(uid);
+  const worker = workerOfPod(kubeletOf(context, machineOfNode(context, pod.spec.nodeName)), pod);
   for (const { name, started, probes } of worker?.containers ?? []) {
     const kind = started ? 'readiness' : 'startup';
     const state = probes.get(kind);

@@ -11,6 +11,7 @@ import type { EtcdMemory } from '../../k8s/etcd/server-memory.ts';
 import { containerMachine } from '../../k8s/kubelet/containers/container.machine.ts';
 import type { KubeletMemory } from '../../k8s/kubelet/memory.ts';
 import { podMachine } from '../../k8s/kubelet/pods/pod.machine.ts';
+import type { PodWorker } from '../../k8s/kubelet/pods/worker.ts';
 import type { KubeProxy } from '../../k8s/proxy/memory.ts';
 import type { Scheduler } from '../../k8s/scheduler/memory.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
@@ -103,14 +104,18 @@ export interface RunningChart {
   readonly state: string;
 }
 
+/** The kubelet knows a static pod by the hash in its mirror pod, and any other pod by its UID. */
+export function workerOfPod(kubelet: KubeletMemory | undefined, { metadata }: Pod): PodWorker | undefined {
+  return kubelet?.pods.get(metadata.annotations?.['kubernetes.io/config.mirror'] ?? metadata.uid ?? '');
+}
+
 /**
  * The kubelet's statecharts for a pod's containers and for the pod, then those of the programs in it.
  * @returns undefined if no kubelet runs the pod
  */
 export function chartsOfPod({ state, programs }: Kernel, pod: Pod): RunningChart[] | undefined {
-  const { annotations, uid } = pod.metadata;
   const kubelet = memoryOf(processOf(state, `${pod.spec.nodeName}/kubelet`), 'kubelet');
-  const worker = kubelet?.pods.get(annotations?.['kubernetes.io/config.mirror'] ?? uid ?? '');
+  const worker = workerOfPod(kubelet, pod);
   if (!worker) return undefined;
   return [
     ...worker.containers.map((one) => ({ title: one.name, machine: containerMachine, state: one.state })),

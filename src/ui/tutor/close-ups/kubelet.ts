@@ -1,5 +1,5 @@
 /** The close-up of the kubelet: the stations from a pod's admission to Ready, and where one pod is. */
-import { memoryOf, processOf } from '../../../sim/cluster/observe/processes.ts';
+import { memoryOf, processOf, workerOfPod } from '../../../sim/cluster/observe/processes.ts';
 import { type KernelState, wallMs } from '../../../sim/cluster/world.ts';
 import type { Pod } from '../../../sim/k8s/api/types.ts';
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
@@ -99,16 +99,15 @@ export function kubeletCloseUp(
 }
 
 function subjectOn(state: KernelState, host: string, own: Pod | undefined): PodProgress | undefined {
-  const workers = memoryOf(processOf(state, `${host}/kubelet`), 'kubelet')?.pods;
-  const workerOf = ({ metadata }: Pod) =>
-    workers?.get(metadata.annotations?.['kubernetes.io/config.mirror'] ?? metadata.uid ?? '');
+  const kubelet = memoryOf(processOf(state, `${host}/kubelet`), 'kubelet');
+  const workerOf = (pod: Pod) => workerOfPod(kubelet, pod);
   if (own) {
     const worker = workerOf(own);
     return worker ? progressIn(worker) : reportedProgress(own);
   }
   const pods = storedPods(state);
   const assigned = lastPods([pods, host], () => pods.filter(({ spec }) => spec.nodeName === host).sort(byAge));
-  const known = [...(workers?.values() ?? [])].filter(({ cleaned, removed }) => !(cleaned && removed));
+  const known = [...(kubelet?.pods.values() ?? [])].filter(({ cleaned, removed }) => !(cleaned && removed));
   const names = new Set(known.map(({ key }) => key));
   const all = [
     ...known.sort((a, b) => a.startedAtMs - b.startedAtMs).map(progressIn),

@@ -3,6 +3,7 @@
 import type { Io } from '../../../kernel/io.ts';
 import { goQuote } from '../../../lib/go-quote.ts';
 import { formatGoDuration } from '../../../lib/time/time.ts';
+import { MILLISECOND } from '../../../lib/units.ts';
 import { environmentView, fetchObjects } from '../objects.ts';
 import { type ContainerEvent, type ContainerWorker, POST_START_ERROR, type PodWorker, specOf } from '../pods/worker.ts';
 import { logSkippedPod, recordContainerEvent } from '../record.ts';
@@ -11,11 +12,10 @@ import { containerConfig, writeHostsFile } from './container-config.ts';
 import type { ContainerContext } from './container-context.ts';
 import { environmentObjects } from './environment.ts';
 import { ensureImages } from './images.ts';
-import { beginProbes, endProbes, isStillProbed, requestSync } from './probe-timers.ts';
+import { beginProbes, endProbes, isStillProbed, requestSync, SYNC_FREQUENCY_US } from './probe-timers.ts';
 
 const FIRST_BACK_OFF_MS = 10_000;
 const RESYNC_MS = 10_000;
-const SYNC_FREQUENCY_MS = 60_000;
 
 export function requestImage(context: ContainerContext): void {
   ensureImages(context, specOf(context));
@@ -149,7 +149,7 @@ export function reportBackOff({ me, io, pod, container }: ContainerContext): voi
 
 /** Time until the next check: the rest of the back-off, at most a minute, plus up to 50 % jitter. */
 export function backOffDelayMs({ me, io, container }: ContainerContext): number {
-  const rest = Math.min(Math.max(0, remainingMs(container, io.wallMs(), capMs(me))), SYNC_FREQUENCY_MS);
+  const rest = Math.min(Math.max(0, remainingMs(container, io.wallMs(), capMs(me))), SYNC_FREQUENCY_US / MILLISECOND);
   return rest * (1 + io.random() / 2);
 }
 

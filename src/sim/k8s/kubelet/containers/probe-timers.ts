@@ -20,7 +20,7 @@ import {
 import { setTimer } from '../timers.ts';
 
 const KINDS: readonly ProbeKind[] = ['startup', 'liveness', 'readiness'];
-const SYNC_FREQUENCY_US = 60 * SECOND;
+export const SYNC_FREQUENCY_US = 60 * SECOND;
 /** A sync waits for a list of containers that is newer than the sync before, and the kubelet makes one each second. */
 const SYNC_GAP_US = SECOND;
 /** The real kubelet counts as just started for a whole period. Here that would also delay the first pods of every new cluster. */
