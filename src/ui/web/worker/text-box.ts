@@ -32,134 +32,174 @@ interface OpenFile {
 const laptopHome = '/root';
 
 export function editInTextBox(remote: () => Remote, drafts: Drafts): Edit {
-  let open: OpenFile | undefined;
-  /** What the page shows. While a file is applied, no command waits for it. */
-  let shown: Editing | undefined;
-  let count = 0;
-  /** What the editor starts with when the command that we have typed opens it. */
-  let expected: { readonly path: string; readonly news: Partial<Editing> } | undefined;
-  const words = () => pageEditorWords[remote().language()];
+  const box = new TextBox(remote, drafts);
+  onMessage('saveEdited', ({ after, text }) => box.save(text, after));
+  onMessage('edited', ({ text }) => box.keepDraft(text));
+  onMessage('closeEdited', () => box.close());
+  onMessage('openFile', ({ mayCreate, path, pattern }) => box.openFromPage(path, pattern, mayCreate === true));
+  return (saved, path, _asked, save) => new Promise((resolve) => box.openForCommand(saved, path, save, resolve));
+}
 
-  const show = (editing: Editing | undefined, news: Partial<Editing> = {}) => {
-    shown = editing;
-    send({ type: 'edit', editing: editing && { ...editing, ...news } });
-  };
+class TextBox {
+  readonly #remote: () => Remote;
+  readonly #drafts: Drafts;
+  #open: OpenFile | undefined;
+  /** The file that the page shows. While a file is applied, no command waits for it. */
+  #shown: Editing | undefined;
+  #lastId = 0;
+  /** The editor starts with these notices and offers when the command that we have typed opens it. */
+  #expected: { readonly path: string; readonly news: Partial<Editing> } | undefined;
 
-  const release = (file: OpenFile, result: string | undefined) => {
-    open = undefined;
-    file.resolve(result);
-  };
+  constructor(remote: () => Remote, drafts: Drafts) {
+    this.#remote = remote;
+    this.#drafts = drafts;
+  }
 
-  /** The learner can leave the lesson or stop the command while the editor is open. */
-  const closeWhenAbandoned = async (file: OpenFile) => {
-    await until(() => open !== file || remote().shell() !== file.shell || file.shell.isInterrupted);
-    if (open !== file) return;
-    release(file, undefined);
-    show(undefined);
-    if (drafts.get(file.draftKey) !== undefined) remote().say(words().draftKept(file.editing.name));
-  };
+  /** The learner has clicked on a file's name. */
+  async openFromPage(path: string, pattern: string | undefined, mayCreate: boolean): Promise<void> {
+    const shell = this.#remote().shell();
+    const offers: Offer[] = pattern === undefined ? [] : [{ kind: 'pattern', text: pattern }];
+    if (this.#open) {
+      const editing = { ...this.#open.editing, calls: ++this.#lastId };
+      this.#open.editing = editing;
+      this.#show(
+        editing,
+        isSameFile(editing.path, path) ? { offers } : { notice: this.#words.closeFirst(editing.name) },
+      );
+    } else if (!shell || (!mayCreate && !(await exists(shell, path)))) this.#remote().say(this.#words.noFile(path));
+    // The second tap of a double tap opens nothing.
+    else if (!this.#expected && !this.#shown) await this.#typeNano(shell, path, { offers });
+  }
 
-  /** Types `nano FILE`; resolves when that has ended. */
-  const openByCommand = async (shell: ShellPane, path: string, news: Partial<Editing>) => {
-    const mine = { path, news };
-    expected = mine;
-    shell.submit(`nano ${quote(path)}`);
-    await until(() => !shell.terminal.isBusy);
-    if (expected !== mine) return;
-    expected = undefined;
-    if (!open) show(undefined);
-  };
-
-  /** The editor stays in the page meanwhile, so that it keeps its undo history if the file is refused. */
-  const apply = async ({ editing, saved, shell }: OpenFile) => {
-    const { terminal } = shell;
-    const isGone = async () => {
-      await until(() => !terminal.isBusy || open !== undefined);
-      return open !== undefined || remote().shell() !== shell;
+  openForCommand(saved: string, path: string, save: SaveEdited, resolve: OpenFile['resolve']): void {
+    const remote = this.#remote();
+    const shell = remote.shell();
+    // A background job may ask for a second editor.
+    if (!shell || this.#open) {
+      resolve(undefined);
+      return;
+    }
+    const { isYaml, newline, problems, text } = openDocument(saved, path);
+    const news = this.#expected && isSameFile(path, this.#expected.path) ? this.#expected.news : {};
+    this.#expected = undefined;
+    const [machine = ''] = shell.terminal.prompt.split(':', 1);
+    const isOnLaptop = laptopPrompt.startsWith(`${machine}:`) && !/^\s*ssh /.test(remote.typed().at(-1) ?? '');
+    const editing: Editing = {
+      id: news.id ?? ++this.#lastId,
+      calls: ++this.#lastId,
+      path,
+      name: fileNameOf(path),
+      // A text field of a browser turns every carriage return into a newline.
+      text: text.replace(/\r\n?/g, '\n'),
+      isYaml,
+      canApply: news.id !== undefined || isAppliedOnClosing(path) || (isOnLaptop && isManifest(text, path)),
     };
-    const end = () => open ?? show(undefined);
-    show(editing, { isApplying: true });
-    if (await isGone()) return end();
-    const path = asTyped(editing.path, terminal.prompt);
-    const line = `kubectl apply -f ${quote(path)}`;
-    await remote().type(line);
-    // The last output is of another command if one was typed ahead.
-    if ((await isGone()) || remote().typed().at(-1) !== line) return end();
-    const problems = applyProblems(openDocument(saved, path).text, terminal.lastOutput ?? '');
-    if (problems.length === 0) return end();
-    return openByCommand(shell, path, { id: editing.id, problems, notice: words().refused });
-  };
+    const draftKey = draftKeyOf(editing, machine, remote);
+    const draft = this.#drafts.get(draftKey) ?? editing.text;
+    const offers: Offer[] = draft === editing.text ? [] : [{ kind: 'draft', text: draft }];
+    // The text that `kubectl edit` shows again after a refusal is the learner's work.
+    const isRefused = problems.length > 0;
+    if (isRefused) this.#drafts.set(draftKey, editing.text);
+    const untouched = isRefused ? '' : editing.text;
+    this.#open = { editing, saved, untouched, ended: editing.text, newline, shell, draftKey, save, resolve };
+    this.#show(editing, { problems, ...news, offers: [...offers, ...(news.offers ?? [])] });
+    void this.#closeWhenAbandoned(this.#open);
+  }
 
-  const saveAs = (file: OpenFile, text: string, after: AfterSaving) => {
+  keepDraft(text: string): void {
+    if (this.#open) this.#drafts.set(this.#open.draftKey, text === this.#open.untouched ? undefined : text);
+  }
+
+  save(text: string, after: AfterSaving): void {
+    const file = this.#open;
+    // A double click sends a second message after the file is closed.
+    if (!file) return;
     const { path } = file.editing;
     const written = textToSave(text, file.ended).replaceAll('\n', file.newline);
     const refused = file.save(written);
-    const notice = aboutSaving(path, refused, remote().language());
-    if (refused !== undefined) return show(file.editing, { problems: [{ message: notice, at: undefined }] });
+    const notice = aboutSaving(path, refused, this.#remote().language());
+    if (refused !== undefined) {
+      this.#show(file.editing, { problems: [{ message: notice, at: undefined }] });
+      return;
+    }
     file.saved = written;
     if (text.endsWith('\n')) file.ended = text;
     file.editing = { ...file.editing, text };
     if (!isAppliedOnClosing(path)) file.untouched = text;
-    drafts.set(file.draftKey, after === 'stay' && text !== file.untouched ? text : undefined);
-    if (after === 'stay') return show(file.editing, { notice });
-    release(file, written);
-    if (after === 'apply' && !isAppliedOnClosing(path)) void apply(file);
-    else show(undefined);
-  };
-
-  // A double click sends a second message after the file is closed.
-  onMessage('saveEdited', ({ after, text }) => open && saveAs(open, text, after));
-  onMessage('edited', ({ text }) => open && drafts.set(open.draftKey, text === open.untouched ? undefined : text));
-  onMessage('closeEdited', () => {
-    if (!open) return;
-    drafts.set(open.draftKey, undefined);
-    release(open, open.saved);
-    show(undefined);
-  });
-  onMessage('openFile', async ({ mayCreate, path, pattern }) => {
-    const shell = remote().shell();
-    const offers: Offer[] = pattern === undefined ? [] : [{ kind: 'pattern', text: pattern }];
-    if (open) {
-      open.editing = { ...open.editing, calls: ++count };
-      const news = isSameFile(open.editing.path, path) ? { offers } : { notice: words().closeFirst(open.editing.name) };
-      return show(open.editing, news);
+    this.#drafts.set(file.draftKey, after === 'stay' && text !== file.untouched ? text : undefined);
+    if (after === 'stay') {
+      this.#show(file.editing, { notice });
+      return;
     }
-    if (!shell || (!mayCreate && !(await exists(shell, path)))) return remote().say(words().noFile(path));
-    // The second tap of a double tap opens nothing.
-    if (!expected && !shown) await openByCommand(shell, path, { offers });
-  });
+    this.#release(file, written);
+    if (after === 'apply' && !isAppliedOnClosing(path)) void this.#apply(file);
+    else this.#show(undefined);
+  }
 
-  return (saved, path, _asked, save) =>
-    new Promise((resolve) => {
-      const shell = remote().shell();
-      // A background job may ask for a second editor.
-      if (!shell || open) return resolve(undefined);
-      const { isYaml, newline, problems, text } = openDocument(saved, path);
-      const news = expected && isSameFile(path, expected.path) ? expected.news : {};
-      expected = undefined;
-      const [machine = ''] = shell.terminal.prompt.split(':', 1);
-      const isOnLaptop = laptopPrompt.startsWith(`${machine}:`) && !/^\s*ssh /.test(remote().typed().at(-1) ?? '');
-      const editing: Editing = {
-        id: news.id ?? ++count,
-        calls: ++count,
-        path,
-        name: fileNameOf(path),
-        // A text field of a browser turns every carriage return into a newline.
-        text: text.replace(/\r\n?/g, '\n'),
-        isYaml,
-        canApply: news.id !== undefined || isAppliedOnClosing(path) || (isOnLaptop && isManifest(text, path)),
-      };
-      const draftKey = draftKeyOf(editing, machine, remote());
-      const draft = drafts.get(draftKey) ?? editing.text;
-      const offers: Offer[] = draft === editing.text ? [] : [{ kind: 'draft', text: draft }];
-      // What `kubectl edit` shows again after a refusal is the learner's work.
-      const isRefused = problems.length > 0;
-      if (isRefused) drafts.set(draftKey, editing.text);
-      const untouched = isRefused ? '' : editing.text;
-      open = { editing, saved, untouched, ended: editing.text, newline, shell, draftKey, save, resolve };
-      show(editing, { problems, ...news, offers: [...offers, ...(news.offers ?? [])] });
-      void closeWhenAbandoned(open);
-    });
+  close(): void {
+    if (!this.#open) return;
+    this.#drafts.set(this.#open.draftKey, undefined);
+    this.#release(this.#open, this.#open.saved);
+    this.#show(undefined);
+  }
+
+  get #words() {
+    return pageEditorWords[this.#remote().language()];
+  }
+
+  #show(editing: Editing | undefined, news: Partial<Editing> = {}): void {
+    this.#shown = editing;
+    send({ type: 'edit', editing: editing && { ...editing, ...news } });
+  }
+
+  #hideUnlessOpen(): void {
+    if (!this.#open) this.#show(undefined);
+  }
+
+  /** Lets the waiting command continue. */
+  #release(file: OpenFile, result: string | undefined): void {
+    this.#open = undefined;
+    file.resolve(result);
+  }
+
+  /** The learner can leave the lesson or stop the command while the editor is open. */
+  async #closeWhenAbandoned(file: OpenFile): Promise<void> {
+    await until(() => this.#open !== file || this.#remote().shell() !== file.shell || file.shell.isInterrupted);
+    if (this.#open !== file) return;
+    this.#release(file, undefined);
+    this.#show(undefined);
+    if (this.#drafts.get(file.draftKey) !== undefined) this.#remote().say(this.#words.draftKept(file.editing.name));
+  }
+
+  /** Types `nano FILE`; resolves when that command has ended. */
+  async #typeNano(shell: ShellPane, path: string, news: Partial<Editing>): Promise<void> {
+    const expected = { path, news };
+    this.#expected = expected;
+    shell.submit(`nano ${quote(path)}`);
+    await until(() => !shell.terminal.isBusy);
+    if (this.#expected !== expected) return;
+    this.#expected = undefined;
+    this.#hideUnlessOpen();
+  }
+
+  /** The editor stays in the page meanwhile, so that it keeps its undo history if the file is refused. */
+  async #apply({ editing, saved, shell }: OpenFile): Promise<void> {
+    const { terminal } = shell;
+    const isGone = async () => {
+      await until(() => !terminal.isBusy || this.#open !== undefined);
+      return this.#open !== undefined || this.#remote().shell() !== shell;
+    };
+    this.#show(editing, { isApplying: true });
+    if (await isGone()) return this.#hideUnlessOpen();
+    const path = asTyped(editing.path, terminal.prompt);
+    const line = `kubectl apply -f ${quote(path)}`;
+    await this.#remote().type(line);
+    // The last output is of another command if one was typed ahead.
+    if ((await isGone()) || this.#remote().typed().at(-1) !== line) return this.#hideUnlessOpen();
+    const problems = applyProblems(openDocument(saved, path).text, terminal.lastOutput ?? '');
+    if (problems.length === 0) return this.#hideUnlessOpen();
+    return this.#typeNano(shell, path, { id: editing.id, problems, notice: this.#words.refused });
+  }
 }
 
 /** The name of a temporary file differs between two edits of one object. */
