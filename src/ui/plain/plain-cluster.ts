@@ -1,6 +1,7 @@
 /** Says in sentences what the overlays show: the map, the trace, the timeline and the X-ray. */
 
-import { composeTab } from '../ink/parts/xray/compose-tab.ts';
+import { chartsOfTab } from '../tutor/charts/chart-of.ts';
+import { describeChart } from '../tutor/charts/describe-chart.ts';
 import { partsInOrder } from '../tutor/cluster/cluster-map.ts';
 import { describeChanges, describeCluster } from '../tutor/cluster/cluster-words.ts';
 import type { ClusterView } from '../tutor/cluster/parts-view.ts';
@@ -11,12 +12,12 @@ import { holds } from '../tutor/matching.ts';
 import { plainTexts } from '../tutor/text/plain.ts';
 import type { Tutor } from '../tutor/tutor.ts';
 import type { ClusterProvider } from '../tutor/view.ts';
-import { plainTheme } from './plain-screen.ts';
+import { tabContent } from '../tutor/xray/tabs/tab-content.ts';
+import { plainLines } from './plain-lines.ts';
 
 const listedRows = 10;
 /** Wait until nothing has changed for this long, then report all changes together. */
 const settleMs = 1_500;
-const tableWidth = 80;
 
 export type ClusterAnnouncer = ReturnType<typeof createClusterAnnouncer>;
 
@@ -76,8 +77,11 @@ export function createClusterAnnouncer(tutor: () => Tutor, say: (...lines: reado
         say(`${state.name}${state.name === xray.current ? ` (${words.now})` : ''}: ${ways}`);
       }
     } else if (inspection) {
-      const { head = [], lines } = composeTab(inspection.view, tableWidth, plainTheme, text());
-      say(...[...head, ...lines].map((line) => line.trimEnd()));
+      const { view } = inspection;
+      if (view.kind === 'machine')
+        for (const [index, chart] of chartsOfTab(view, tutor().state.language).entries())
+          say(neutralise([view.charts[index]?.title, describeChart(chart).join(' ')].filter(Boolean).join(': ')));
+      say(...plainLines(tabContent(view, text()).blocks));
     }
   };
 

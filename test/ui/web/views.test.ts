@@ -1,9 +1,10 @@
 /** The views of the cluster as blocks, without a browser. */
 import { expect, test } from 'vitest';
-import { disclosure, line, matching, table, tree } from '../../../src/ui/tutor/blocks/data-blocks.ts';
+import { disclosure, line, table, tree } from '../../../src/ui/tutor/blocks/data-blocks.ts';
+import { matching } from '../../../src/ui/tutor/blocks/filter.ts';
 import type { MarkView } from '../../../src/ui/tutor/view.ts';
 import { timelineSheet } from '../../../src/ui/web/frame/timeline.ts';
-import { xraySheet } from '../../../src/ui/web/frame/xray/xray.ts';
+import { xraySheet } from '../../../src/ui/web/frame/xray.ts';
 import { fakeModel } from '../ink/fake-cluster.ts';
 import { fakeTabs } from '../ink/xray/fake-tabs.ts';
 
@@ -41,7 +42,7 @@ test('a filter keeps the matching rows with their head and their parents, and op
           [1, 'web'],
         ]),
       ],
-      true,
+      { isOpen: true },
     ),
   ]);
 });

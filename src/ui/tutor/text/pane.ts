@@ -1,4 +1,7 @@
 /** Texts of the page's pane: its tabs, and the heads of its tables. */
+import type { Text } from './en.ts';
+import { languageOf } from './language.ts';
+
 const english = {
   tabs: { scene: 'Scene', xray: 'X-ray', timeline: 'Timeline', trace: 'Trace', why: 'Why?' },
   wholeCluster: 'Whole cluster',
@@ -44,3 +47,7 @@ const spanish: typeof english = {
 };
 
 export const paneText = { en: english, es: spanish };
+
+export function paneTextOf(text: Text): typeof english {
+  return paneText[languageOf(text)];
+}

@@ -1,4 +1,4 @@
-/** Data types of the X-ray, with one view per tab; `parts/xray` draws them. */
+/** Data types of the X-ray, with one view per tab; `tabs/` turns them into blocks. */
 
 import type { CachesView } from '../../../sim/cluster/observe/caches.ts';
 import type { IptablesView } from '../../../sim/cluster/observe/netfilter.ts';

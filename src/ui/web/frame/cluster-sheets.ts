@@ -1,17 +1,7 @@
 /** The views of the whole cluster, of one machine, of the trace and of the causes of a problem. */
 
-import {
-  type Content,
-  dim,
-  key,
-  line,
-  linked,
-  signed,
-  strong,
-  subtitle,
-  table,
-  tree,
-} from '../../tutor/blocks/data-blocks.ts';
+import { line, subtitle, table, tree } from '../../tutor/blocks/data-blocks.ts';
+import { type Content, dim, key, linked, signed, strong } from '../../tutor/blocks/spans.ts';
 import { clusterRemark } from '../../tutor/cluster/cluster-map.ts';
 import { stateIn } from '../../tutor/cluster/state-words.ts';
 import { traceInSight } from '../../tutor/cluster/trace-scroll.ts';
@@ -57,7 +47,7 @@ function machineSheet(model: PageModel): Sheet {
       tree(
         processes.map((each) => [
           each.depth,
-          [linked(each.name, each.id), signed(each.health, stateIn(text, each.state))],
+          [linked(strong(each.name), each.id), signed(each.health, stateIn(text, each.state))],
         ]),
       ),
       subtitle(strong(text.cluster.pods(pods.length))),
@@ -72,7 +62,7 @@ function machineSheet(model: PageModel): Sheet {
   };
 }
 
-const traceStyles = {
+const traceTones = {
   call: undefined,
   event: 'dim',
   fault: 'broken',
@@ -90,7 +80,7 @@ export function traceSheet(model: PageModel): Sheet {
   const rows = traceInSight(cluster, top, maxRows).rows.map(({ atUs, from, kind, to, what }): Content[] => [
     dim(formatMoment(atUs)),
     [strong(nameOf(from)), to !== '' && to !== from && `→\u00a0${nameOf(to)}`],
-    { text: `${kind === 'fault' ? '✗ ' : ''}${text.trace.said(what)}`, style: traceStyles[kind] },
+    { text: `${kind === 'fault' ? '✗ ' : ''}${text.trace.said(what)}`, tone: traceTones[kind] },
   ]);
   return {
     id: top ? `trace ${top.atUs}` : 'trace',
@@ -107,7 +97,7 @@ export function whySheet({ state: { why }, text }: PageModel): Sheet {
   const rows = why.lines.map(({ atUs, command, depth, hop, isRoot, text: sentence }, index): [number, Content] => [
     depth,
     [
-      hop && (hop.isOk ? { text: '✓', style: 'good' } : { text: '✗', style: 'broken' }),
+      hop && (hop.isOk ? { text: '✓', tone: 'good' } : { text: '✗', tone: 'broken' }),
       isRoot ? [strong(sentence), signed('broken', text.why.root)] : sentence,
       atUs !== undefined && { text: formatTime(atUs, false), action: { kind: 'row', list: 'why', index } },
       command && key(`$ ${command}`),

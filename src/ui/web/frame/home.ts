@@ -4,13 +4,14 @@ import { demoSwitches } from '../../tutor/demo/demo-world.ts';
 import { sizeOf } from '../../tutor/lessons/describe-choice.ts';
 import { type HomeLists, isNewLearner, todayOn } from '../../tutor/lessons/home-choices.ts';
 import { clip, withoutColours } from '../../tutor/line.ts';
+import { capitalized } from '../../tutor/text/capitalized.ts';
 import { type Language, textFor } from '../../tutor/text/language.ts';
 import { pageText } from '../../tutor/text/page.ts';
 import type { ClusterProvider } from '../../tutor/view.ts';
 import { drawPicture } from '../drawing/draw-picture.ts';
 import type { PageAction } from './controls.ts';
 import type { Home } from './frame.ts';
-import { capitalized, commandButton } from './parts.ts';
+import { commandButton } from './parts.ts';
 
 type Learner = Pick<HomeLists, 'allLessons' | 'overview'>;
 

@@ -1,10 +1,11 @@
 /** The tutor's items in the page's menu. */
 
+import { capitalized } from '../../tutor/text/capitalized.ts';
 import { pageText } from '../../tutor/text/page.ts';
 import type { Tutor } from '../../tutor/tutor.ts';
 import { type WordCommand, wordsOf } from '../../tutor/words.ts';
 import type { Button } from './controls.ts';
-import { capitalized, commandButton, type PageModel, wordButton } from './parts.ts';
+import { commandButton, type PageModel, wordButton } from './parts.ts';
 
 /** `task` is the lesson, the talk or the exam. `more` is folded: it has what is rare, or throws work away. */
 export type MenuGroup = 'task' | 'cluster' | 'site' | 'more';

@@ -10,7 +10,7 @@ import type { Clock, Pane, Sheet } from './frame.ts';
 import { keysIn } from './keys.ts';
 import { commandButton, type PageModel, widePixels } from './parts.ts';
 import { timelineSheet } from './timeline.ts';
-import { xraySheet } from './xray/xray.ts';
+import { xraySheet } from './xray.ts';
 
 const tabs = ['scene', 'xray', 'timeline', 'trace', 'why'] as const;
 

@@ -4,6 +4,7 @@ import type { TerminalModel } from '../../ink/terminal-model.ts';
 import type { CommandId } from '../../tutor/commands/commands.ts';
 import { filterTarget } from '../../tutor/find.ts';
 import type { Follower } from '../../tutor/present/follow.ts';
+import { capitalized } from '../../tutor/text/capitalized.ts';
 import type { ViewModel } from '../../tutor/view-model.ts';
 import { nameOf, type WordCommand } from '../../tutor/words.ts';
 import type { Button, Field, PageAction } from './controls.ts';
@@ -21,10 +22,6 @@ export const widePixels = 900;
 /** @returns the width of the content of a page or a dialog */
 export function sheetPixels(pixels: number): number {
   return Math.min(pixels - (pixels < widePixels ? 32 : 112), 1_040);
-}
-
-export function capitalized(text: string): string {
-  return text.replace(/\p{L}/u, (letter) => letter.toUpperCase());
 }
 
 /** @param how  the key or word for which the button stands */

@@ -6,11 +6,12 @@ import { paletteRows } from '../../tutor/input/palette.ts';
 import { holds } from '../../tutor/matching.ts';
 import { menuRows } from '../../tutor/menu.ts';
 import type { Window } from '../../tutor/state.ts';
+import { capitalized } from '../../tutor/text/capitalized.ts';
 import { pageText } from '../../tutor/text/page.ts';
 import type { Card } from './controls.ts';
 import type { Sheet } from './frame.ts';
 import { pageKeymap } from './keys.ts';
-import { capitalized, filterField, type PageModel } from './parts.ts';
+import { filterField, type PageModel } from './parts.ts';
 import { definitions, element } from './rich.ts';
 
 const maxMatches = 30;

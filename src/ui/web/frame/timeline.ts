@@ -1,26 +1,18 @@
 /** The timeline: a track with marks, and the cluster at the chosen moment or what has changed since. */
 
-import {
-  type DataBlock,
-  definitionList,
-  dim,
-  disclosure,
-  key,
-  line,
-  strong,
-  subtitle,
-  table,
-} from '../../tutor/blocks/data-blocks.ts';
+import { type DataBlock, definitionList, disclosure, line, subtitle, table } from '../../tutor/blocks/data-blocks.ts';
+import { dim, key, strong } from '../../tutor/blocks/spans.ts';
 import { shownSpan } from '../../tutor/commands/timeline.ts';
 import { formatTime } from '../../tutor/format-time.ts';
 import { clip, neutralise } from '../../tutor/line.ts';
+import { capitalized } from '../../tutor/text/capitalized.ts';
 import { paneText } from '../../tutor/text/pane.ts';
 import type { MarkKind, MarkView } from '../../tutor/view.ts';
+import { changeOf } from '../../tutor/xray/tabs/history.ts';
 import { wholeCluster } from './cluster-sheets.ts';
 import type { Button } from './controls.ts';
 import type { Pin, Sheet, TrackBlock } from './frame.ts';
-import { capitalized, commandButton, type PageModel, widePixels } from './parts.ts';
-import { changeOf } from './xray/object.ts';
+import { commandButton, type PageModel, widePixels } from './parts.ts';
 
 type PlacedMark = MarkView & Pick<Pin, 'share'>;
 
@@ -152,9 +144,9 @@ function differenceBlocks(model: PageModel): DataBlock[] {
     ...all
       .slice(0, maxDifferences)
       .flatMap(({ change, fields, subject }) => [
-        subtitle({ text: `${signs[change][0]} ${words.change[change]}`, style: signs[change][1] }, strong(subject)),
+        subtitle({ text: `${signs[change][0]} ${words.change[change]}`, tone: signs[change][1] }, strong(subject)),
         ...(fields.length > 0
-          ? [definitionList(fields.map((field) => [key(field.path), changeOf(field, model)]))]
+          ? [definitionList(fields.map((field) => [key(field.path), changeOf(field, model.text)]))]
           : []),
       ]),
     ...(all.length > maxDifferences ? [line(dim(words.more(all.length - maxDifferences)))] : []),

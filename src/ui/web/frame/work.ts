@@ -12,13 +12,14 @@ import {
 import { PLACEMENT } from '../../tutor/practice/ids.ts';
 import type { PracticeView } from '../../tutor/practice/practice-view.ts';
 import type { QuestionView } from '../../tutor/task-view.ts';
+import { capitalized } from '../../tutor/text/capitalized.ts';
 import { pageText } from '../../tutor/text/page.ts';
 import type { LessonView } from '../../tutor/view.ts';
 import { shownAs, type WordCommand } from '../../tutor/words.ts';
 import type { Button } from './controls.ts';
 import type { Option, Question, Verdict, Work } from './frame.ts';
 import { flagButton } from './menu.ts';
-import { capitalized, commandButton, type PageModel, wordButton } from './parts.ts';
+import { commandButton, type PageModel, wordButton } from './parts.ts';
 import { definitions, inlineOf, richOf } from './rich.ts';
 
 export function workOf(model: PageModel, screen: Work['screen']): Work {

@@ -34,6 +34,7 @@ function BlockView({ block }: { readonly block: Block }) {
     case 'tree':
     case 'code':
     case 'disclosure':
+    case 'matrix':
       return <DataBlockView block={block} />;
     case 'chart':
       return <ChartView block={block} />;

@@ -1,23 +1,24 @@
-/** Draws the general blocks of data. */
+/** Paints blocks as HTML. */
 import { Fragment, type ReactNode } from 'react';
-import type { Cell, DataBlock, Span, TreeItem } from '../../tutor/blocks/data-blocks.ts';
+import { type DataBlock, matrixAsList, type Table, type TreeItem } from '../../tutor/blocks/data-blocks.ts';
+import type { Cell, Span } from '../../tutor/blocks/spans.ts';
 import { Control } from './controls.tsx';
 
-export function DataBlockView({ block }: { readonly block: DataBlock }) {
+export function DataBlockView({ block }: { readonly block: DataBlock }): ReactNode {
   switch (block.kind) {
     case 'line':
-      return <p className="data">{spans(block.text)}</p>;
+      return paragraph(block.text);
     case 'subtitle':
       return <h3 className="data">{spans(block.text)}</h3>;
     case 'table':
-      return <Table {...block} />;
+      return <TableView {...block} />;
     case 'definitions':
       return (
         <dl className="data">
-          {block.entries.map(([name, value], index) => (
+          {block.rows.map(({ cells: [name = [], value = []], details }, index) => (
             <div key={index}>
               <dt>{spans(name)}</dt>
-              <dd>{spans(value)}</dd>
+              <dd>{withDetails(value, details)}</dd>
             </div>
           ))}
         </dl>
@@ -36,44 +37,56 @@ export function DataBlockView({ block }: { readonly block: DataBlock }) {
       return (
         <details className="data" open={block.isOpen}>
           <summary>{spans(block.summary)}</summary>
-          {block.blocks.map((inner, index) => (
-            <DataBlockView key={index} block={inner} />
-          ))}
+          {nested(block.blocks)}
         </details>
       );
+    case 'matrix':
+      return nested(matrixAsList(block));
   }
 }
 
-function Table({ head, rows }: Extract<DataBlock, { kind: 'table' }>) {
-  if (rows.length === 0) return null;
+function nested(blocks: readonly DataBlock[]): ReactNode {
+  return blocks.map((block, index) => <DataBlockView key={index} block={block} />);
+}
+
+function paragraph(cell: Cell = []): ReactNode {
+  return cell.length > 0 && <p className="data">{spans(cell)}</p>;
+}
+
+function TableView({ caption, growsAtEnd, head, legend, rows }: Table) {
+  if (rows.length === 0) return paragraph(caption);
   return (
-    <table className="data" data-columns={head.length}>
-      <thead>
-        <tr>
-          {head.map((name, index) => (
-            <th key={index}>{name}</th>
-          ))}
-        </tr>
-      </thead>
-      <tbody>
-        {rows.map((row, index) => (
-          <tr key={index}>
-            {row.map((cell, column) => (
-              <td key={column}>{spans(cell)}</td>
+    <>
+      {paragraph(caption)}
+      {paragraph(legend)}
+      <table className="data" data-columns={head.length}>
+        <thead>
+          <tr>
+            {head.map((name, index) => (
+              <th key={index}>{name}</th>
             ))}
           </tr>
-        ))}
-      </tbody>
-    </table>
+        </thead>
+        <tbody>
+          {(growsAtEnd ? [...rows].reverse() : rows).map(({ cells, details }, index) => (
+            <tr key={index}>
+              {cells.map((cell, column) => (
+                <td key={column}>{withDetails(cell, column === cells.length - 1 ? details : [])}</td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </>
   );
 }
 
 function Tree({ className, items }: { readonly className?: string; readonly items: readonly TreeItem[] }) {
   return (
     <ul className={className}>
-      {items.map(({ children, label }, index) => (
+      {items.map(({ children, details, label }, index) => (
         <li key={index}>
-          <div>{spans(label)}</div>
+          <div>{withDetails(label, details)}</div>
           {children.length > 0 && <Tree items={children} />}
         </li>
       ))}
@@ -81,7 +94,18 @@ function Tree({ className, items }: { readonly className?: string; readonly item
   );
 }
 
-function spans(cell: Cell, between = ' '): ReactNode {
+function withDetails(cell: Cell, details: readonly Cell[]): ReactNode {
+  return (
+    <>
+      {spans(cell)}
+      {details.map((detail, index) => (
+        <div key={index}>{spans(detail)}</div>
+      ))}
+    </>
+  );
+}
+
+export function spans(cell: Cell, between = ' '): ReactNode {
   return cell.map((span, index) => (
     <Fragment key={index}>
       {index > 0 && between}
@@ -90,13 +114,14 @@ function spans(cell: Cell, between = ' '): ReactNode {
   ));
 }
 
-function spanOf({ action, share, style, text }: Span): ReactNode {
-  if (action) return <Control action={action}>{text}</Control>;
-  if (!style) return text;
+function spanOf({ action, share, sign, text, tone }: Span): ReactNode {
+  const words = sign === undefined ? text : `${sign}\u00a0${text}`;
+  if (action) return <Control action={action}>{words}</Control>;
+  if (!tone) return words;
   return (
-    <span className={style}>
+    <span className={tone}>
       {share !== undefined && <progress value={share} aria-hidden="true" />}
-      {text}
+      {words}
     </span>
   );
 }

@@ -1,9 +1,9 @@
 /** The index of the docs. It follows from the README's tables, so a new page needs only its row there. */
 import { posix } from 'node:path';
+import { capitalized } from '../../../../ui/tutor/text/capitalized.ts';
 import type { Language } from '../../../../ui/tutor/text/language.ts';
 import type { Block } from '../../../../ui/web/frame/frame.ts';
 import type { DocsLink, PageBlock } from '../../../../ui/web/frame/page-blocks.ts';
-import { capitalized } from '../../../../ui/web/frame/parts.ts';
 import { inlineOf, textOf } from '../../../../ui/web/frame/rich.ts';
 import { docsAddress } from '../../../../ui/web/link.ts';
 import { docsWords } from './words.ts';

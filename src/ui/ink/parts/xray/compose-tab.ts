@@ -1,59 +1,47 @@
-/** Draws any X-ray tab. */
+/** Draws any X-ray tab: a close-up, or the tab's statecharts and blocks. */
+import { chartsOfTab } from '../../../tutor/charts/chart-of.ts';
+import { neutralise } from '../../../tutor/line.ts';
 import type { Text } from '../../../tutor/text/en.ts';
+import { languageOf } from '../../../tutor/text/language.ts';
 import type { TabView } from '../../../tutor/xray/inspection.ts';
+import type { MachineTab } from '../../../tutor/xray/machine.ts';
+import { tabContent } from '../../../tutor/xray/tabs/tab-content.ts';
+import { type PaintedLine, terminalLines } from '../../blocks/terminal-lines.ts';
+import { drawChart } from '../../charts/draw-chart.ts';
 import { composeCloseUp } from '../../close-ups/compose-close-up.ts';
 import type { Theme } from '../../theme.ts';
-import { composeCaches } from './caches.ts';
-import { composeConfig } from './config.ts';
-import { composeDecisions } from './decisions.ts';
-import { composeFields, composeHistory } from './history.ts';
-import { composeIptables } from './iptables.ts';
-import { composeLog } from './log.ts';
-import { composeMachine } from './machine.ts';
-import { composeNode } from './node.ts';
-import { composeEvents, composeOwners, composeYaml } from './object.ts';
-import { composeQueue } from './queue.ts';
-import { composeRaft } from './raft.ts';
 import type { TabLines } from './tab-lines.ts';
-import { composeWatchers } from './watchers.ts';
+
+/** The cells before each line, for the mark of the selected link. */
+export const markWidth = 2;
 
 /**
  * @param width   width of a line in cells
  * @param height  visible rows, to which a close-up adapts
  */
-export function composeTab(view: TabView, width: number, theme: Theme, text: Text, height = 24): TabLines {
-  switch (view.kind) {
-    case 'caches':
-      return composeCaches(view, theme, text);
-    case 'closeUp':
-      return composeCloseUp(view.describe(text.xray.closeUps), { width, height }, theme);
-    case 'decisions':
-      return composeDecisions(view, width, theme, text);
-    case 'queue':
-      return composeQueue(view, theme, text);
-    case 'config':
-      return composeConfig(view, theme, text);
-    case 'events':
-      return composeEvents(view, theme, text);
-    case 'fields':
-      return composeFields(view, theme, text);
-    case 'history':
-      return composeHistory(view, theme, text);
-    case 'iptables':
-      return composeIptables(view, theme, text);
-    case 'log':
-      return composeLog(view, theme, text);
-    case 'node':
-      return composeNode(view, theme, text);
-    case 'owners':
-      return composeOwners(view, theme, text);
-    case 'watchers':
-      return composeWatchers(view, theme, text);
-    case 'yaml':
-      return composeYaml(view, theme, text);
-    case 'machine':
-      return composeMachine(view, width, theme, text);
-    case 'raft':
-      return composeRaft(view, theme, text);
-  }
+export function composeTab(view: TabView, width: number, theme: Theme, text: Text, height: number): TabLines {
+  if (view.kind === 'closeUp') return composeCloseUp(view.describe(text.xray.closeUps), { width, height }, theme);
+  const { blocks, keepsColumns, startsAtEnd } = tabContent(view, text);
+  const painted = terminalLines(blocks, width - markWidth, theme);
+  const charts = view.kind === 'machine' ? chartLines(view, width - markWidth, theme, text) : [];
+  const body = [...charts, ...painted.filter(({ isPinned }) => !isPinned)];
+  const links = new Map<number, string>();
+  for (const [row, { action }] of body.entries())
+    if (action?.kind === 'command' && action.argument !== undefined) links.set(row, action.argument);
+  return {
+    head: painted.filter(({ isPinned }) => isPinned).map((line) => line.text),
+    lines: body.map((line) => line.text),
+    links,
+    isTable: keepsColumns,
+    start: startsAtEnd || blocks.some((block) => block.kind === 'table' && block.growsAtEnd) ? 'end' : 0,
+  };
+}
+
+function chartLines(tab: MachineTab, width: number, theme: Theme, text: Text): PaintedLine[] {
+  const lines = chartsOfTab(tab, languageOf(text)).flatMap((chart, index) => [
+    ...(tab.charts[index]?.title ? [theme.paint('heading', neutralise(tab.charts[index].title))] : []),
+    ...drawChart(chart, width, Number.POSITIVE_INFINITY, theme),
+    '',
+  ]);
+  return lines.map((line) => ({ text: line }));
 }

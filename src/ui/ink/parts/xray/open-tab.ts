@@ -1,14 +1,14 @@
-/** The open X-ray tab of the current scene. */
+/** The lines of the X-ray's open tab. */
 
 import { markedPart } from '../../../tutor/cluster/marked-part.ts';
 import { holds } from '../../../tutor/matching.ts';
 import type { Text } from '../../../tutor/text/en.ts';
 import type { Inspection } from '../../../tutor/xray/inspection.ts';
+import { withMemoryAsAsked } from '../../../tutor/xray/tabs/tab-content.ts';
 import type { TerminalModel } from '../../terminal-model.ts';
 import type { Theme } from '../../theme.ts';
 import { inside, type PaneSize } from '../pane.ts';
-import { composeTab } from './compose-tab.ts';
-import { withMemoryAsAsked } from './machine.ts';
+import { composeTab, markWidth } from './compose-tab.ts';
 import { filterLines, foldLines, rowsOf, type TabLines } from './tab-lines.ts';
 
 export interface OpenTab {
@@ -37,7 +37,7 @@ function wholeTab(view: Inspection['view'], { width, height }: PaneSize, theme: 
   const key = [view, width, height, theme, text];
   if (last?.key.every((part, at) => part === key[at])) return last.tab;
   const composed = composeTab(view, width, theme, text, height);
-  const tab = foldLines(composed, composed.links && composed.links.size > 0 ? width - 2 : width);
+  const tab = foldLines(composed, composed.links && composed.links.size > 0 ? width - markWidth : width);
   last = { key, tab };
   return tab;
 }

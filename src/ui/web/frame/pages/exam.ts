@@ -5,10 +5,11 @@ import type { ExamResult, GradedTask } from '../../../../lessons/exam/result.ts'
 import { clockTime } from '../../../ink/parts/exam/exam.ts';
 import { commandToRepeat, costliestSkills, remarkOn } from '../../../ink/parts/exam/exam-pages.ts';
 import type { TerminalModel } from '../../../ink/terminal-model.ts';
+import { capitalized } from '../../../tutor/text/capitalized.ts';
 import type { Card } from '../controls.ts';
 import type { Block, Sheet } from '../frame.ts';
 import type { GradedRow, Outcome } from '../page-blocks.ts';
-import { capitalized, commandButton } from '../parts.ts';
+import { commandButton } from '../parts.ts';
 import { element, inlineOf, richOf } from '../rich.ts';
 
 /** No shell is open, so commands are only text, as in the docs. */

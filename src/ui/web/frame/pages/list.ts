@@ -16,13 +16,13 @@ import {
 } from '../../../tutor/lessons/home-choices.ts';
 import { isOpen } from '../../../tutor/lessons/lesson-order.ts';
 import { groupsOf, type LessonGroup, stationsOf } from '../../../tutor/lessons/stations.ts';
+import { capitalized } from '../../../tutor/text/capitalized.ts';
 import { type Language, textFor } from '../../../tutor/text/language.ts';
 import { pageText } from '../../../tutor/text/page.ts';
 import type { LessonSummary } from '../../../tutor/view.ts';
 import type { Button, Card, PageAction } from '../controls.ts';
 import type { Block, Sheet } from '../frame.ts';
 import type { Fold, LessonCard, PathCard } from '../page-blocks.ts';
-import { capitalized } from '../parts.ts';
 import { inlineOf, textOf } from '../rich.ts';
 import { thumbnailOf } from '../thumbnail.ts';
 

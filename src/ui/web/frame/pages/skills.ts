@@ -1,10 +1,11 @@
 /** The map of skills as a page. */
 import { describeState, type MappedSkill, SKILL_STATES, skillMapOn } from '../../../tutor/skills/skill-map.ts';
+import { capitalized } from '../../../tutor/text/capitalized.ts';
 import { pageText } from '../../../tutor/text/page.ts';
 import type { Button } from '../controls.ts';
 import type { Sheet } from '../frame.ts';
 import type { SkillCard } from '../page-blocks.ts';
-import { capitalized, type PageModel, widePixels } from '../parts.ts';
+import { type PageModel, widePixels } from '../parts.ts';
 import { shortCard } from './list.ts';
 
 export function skillsOf(model: PageModel): Sheet {

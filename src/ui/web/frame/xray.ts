@@ -1,0 +1,43 @@
+/** The X-ray of a component, a node or an object. */
+
+import { line } from '../../tutor/blocks/data-blocks.ts';
+import { matching } from '../../tutor/blocks/filter.ts';
+import { dim } from '../../tutor/blocks/spans.ts';
+import { markedPart } from '../../tutor/cluster/marked-part.ts';
+import { glyphs } from '../../tutor/health.ts';
+import type { TabView } from '../../tutor/xray/inspection.ts';
+import { type TabContent, tabContent } from '../../tutor/xray/tabs/tab-content.ts';
+import { chartBlocks } from '../chart/blocks.ts';
+import { closeUpBlocks } from '../close-ups/blocks.ts';
+import type { Block, Sheet } from './frame.ts';
+import { backButton, filterField, type PageModel } from './parts.ts';
+
+export function xraySheet(model: PageModel): Sheet {
+  const { cluster, state, text } = model;
+  const id = markedPart(model);
+  const inspection = cluster.inspect(id, state.xray.tab);
+  const head = { title: text.xray.title(id), buttons: state.xray.opened.length > 0 ? [backButton(model)] : [] };
+  if (!inspection) return { ...head, id: `xray ${id}`, blocks: [line(dim(text.xray.none))] };
+  const { health, tabs, view } = inspection;
+  const content = tabContent(view, text);
+  return {
+    ...head,
+    id: `xray ${id} ${view.kind}`,
+    remark: `${glyphs[health]} ${inspection.state}`,
+    ...(view.kind !== 'closeUp' && { field: filterField(model) }),
+    tabs: tabs.map((tab) => ({
+      label: text.xray.tabs[tab],
+      action: { kind: 'tab', tab },
+      isPrimary: tab === view.kind,
+    })),
+    blocks: closeUpBlocks(view, model) ?? tabBlocks(view, content, model),
+    startsAtEnd: content.startsAtEnd,
+  };
+}
+
+function tabBlocks(view: TabView, { blocks }: TabContent, model: PageModel): readonly Block[] {
+  const query = model.state.find.filters.xray ?? '';
+  if (query === '') return view.kind === 'machine' ? [...chartBlocks(view, model), ...blocks] : blocks;
+  const found = matching(blocks, query);
+  return found.length > 0 ? found : [line(dim(model.text.find.none))];
+}
