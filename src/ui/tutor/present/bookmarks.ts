@@ -48,7 +48,8 @@ export function createBookmarks(
   });
   const [start = now(), ...later] = saved.map(
     ({ atUs, inputs, lines }): Bookmark => ({
-      ...{ atUs, inputs },
+      atUs,
+      inputs,
       output: [...scrollback.lines.slice(0, Math.min(lines, scrollback.lines.length) - 1), ''],
     }),
   );

@@ -2,7 +2,7 @@
 import { planOfId } from '../../../lessons/incidents/plan.ts';
 import type { OpenedLessons } from '../../../lessons/open-lessons.ts';
 import { loadLazyFiles } from '../../../platform/lazy-files.ts';
-import { createFollower, type Follower } from '../../tutor/present/follow.ts';
+import { Follower } from '../../tutor/present/follow.ts';
 import {
   type FollowerReport,
   nameOfSeat,
@@ -29,7 +29,7 @@ export function followSpeaker(
   seat: string,
   isWatching: boolean,
 ): Follower {
-  const follower = createFollower(remote, lessonOf, isWatching);
+  const follower = new Follower(remote, lessonOf, isWatching);
   let speaker: SpeakerPosition | undefined;
   let isFull = false;
   let reported = '';
