@@ -7,13 +7,15 @@
  */
 
 import { castDraft, type Draft, produce } from 'immer';
-import { assign, emit, enqueueActions, raise, type SnapshotFrom, setup, stateIn } from 'xstate';
+import { assertEvent, assign, emit, enqueueActions, raise, type SnapshotFrom, setup, stateIn } from 'xstate';
 import type { TraceTop } from './cluster/trace-scroll.ts';
 import type { CommandId } from './commands/commands.ts';
 import { decide } from './decisions/decide.ts';
 import { effect } from './decisions/outcome.ts';
 import { applyViewEvent, isViewEvent, type ViewEvent } from './input/view-events.ts';
 import { policyOf } from './policy.ts';
+import { stageStateOf, talkMachine } from './present/talk.machine.ts';
+import type { TalkInput } from './present/talk-state.ts';
 import { OVERLAYS, type Overlay, type StageState, type TutorState, WINDOWS, type Window } from './state.ts';
 import {
   commandRunBy,
@@ -52,8 +54,9 @@ export type TutorEvent =
   /** The step's command with this index has failed by accident, so it is due again. */
   | { readonly type: 'command.fail'; readonly index: number }
   | { readonly type: 'slowly.began' | 'slowly.ended' }
-  | { readonly type: 'stage.change'; readonly stage: Partial<StageState> }
-  | { readonly type: 'talk.improvise' | 'talk.resume' }
+  /** `cover` hides the screen until the talk's code is loaded. */
+  | { readonly type: 'talk.requested'; readonly cover: StageState['cover'] }
+  | { readonly type: 'talk.loaded'; readonly talk: TalkInput }
   | { readonly type: 'overlay.closed' | 'overlays.closed' | 'window.closed' }
   | ViewEvent;
 
@@ -79,7 +82,9 @@ const tutor = setup({
     input: TutorState;
     events: TutorEvent;
     emitted: EffectEvent;
+    children: { talk: 'talk' };
   },
+  actors: { talk: talkMachine },
   actions: {
     run: emit((_, name: CommandId) => effect(name)),
     change: assign(({ context }, recipe: (draft: Draft<TutorState>) => void) =>
@@ -196,7 +201,6 @@ export const tutorMachine = tutor.createMachine({
         enqueue.raise({ type: 'zoom.changed', isZoomed: false });
       }),
     },
-    'stage.change': { actions: change<'stage.change'>((draft, { stage }) => Object.assign(draft.stage, stage)) },
     'loading.progressed': { actions: showProgress },
   },
   states: {
@@ -296,14 +300,10 @@ export const tutorMachine = tutor.createMachine({
           },
         },
         talk: {
-          initial: 'scripted',
+          description: 'The stage. The region `talk` says what it shows.',
           on: {
             'page.turn': { actions: turnPage },
             'enter.pressed': nextHop,
-          },
-          states: {
-            scripted: { description: 'Each key shows the next beat.', on: { 'talk.improvise': 'improvising' } },
-            improvising: { description: 'The presenter types in the shell.', on: { 'talk.resume': 'scripted' } },
           },
         },
         examStart: { description: 'The rules and the size of a practice exam.' },
@@ -372,7 +372,7 @@ export const tutorMachine = tutor.createMachine({
             const outcomes = decide(command, argument, {
               screen,
               policy: policyOf(screen, state.lesson),
-              isImprovising: check(stateIn({ screen: { talk: 'improvising' } })),
+              isImprovising: screen === 'talk' && state.stage.isImprovising,
               overlay: state.overlays.at(-1),
               window: WINDOWS.find((window) => check(stateIn({ window }))),
               state,
@@ -400,7 +400,6 @@ export const tutorMachine = tutor.createMachine({
         },
         'screen.opened': endSlowly,
         'overlay.opened': endSlowly,
-        'talk.resume': endSlowly,
       },
     },
     loading: {
@@ -427,6 +426,35 @@ export const tutorMachine = tutor.createMachine({
         },
       },
     },
+    talk: {
+      initial: 'none',
+      states: {
+        none: {
+          on: {
+            'talk.requested': {
+              target: 'loading',
+              actions: change<'talk.requested'>(({ stage }, { cover }) => {
+                stage.cover = castDraft(cover);
+              }),
+            },
+          },
+        },
+        loading: { on: { 'talk.loaded': 'given' } },
+        given: {
+          description: 'A talk outlasts its lessons: the speaker may open others from the list.',
+          invoke: {
+            id: 'talk',
+            src: 'talk',
+            input({ event }) {
+              assertEvent(event, 'talk.loaded');
+              return event.talk;
+            },
+            onSnapshot: { actions: assign({ stage: ({ event }) => stageStateOf(event.snapshot) }) },
+          },
+          on: { 'screen.opened': { actions: run('updateStage') } },
+        },
+      },
+    },
   },
 });
 
@@ -446,13 +474,12 @@ export interface ActiveStates {
   readonly isLoading: boolean;
 }
 
-export function activeStatesOf({ value: { screen, overlay, window, loading } }: TutorSnapshot): ActiveStates {
-  const inner = typeof screen === 'string' ? undefined : screen;
-  const step = inner && 'lesson' in inner ? inner.lesson : undefined;
+export function activeStatesOf({ context, value: { screen, overlay, window, loading } }: TutorSnapshot): ActiveStates {
+  const step = typeof screen === 'string' ? undefined : screen.lesson;
   return {
-    screen: typeof screen === 'string' ? screen : step ? 'lesson' : 'talk',
+    screen: typeof screen === 'string' ? screen : 'lesson',
     step: step === 'choosing' ? undefined : step,
-    isImprovising: inner !== undefined && 'talk' in inner && inner.talk === 'improvising',
+    isImprovising: screen === 'talk' && context.stage.isImprovising,
     overlay: overlay === 'closed' ? undefined : overlay,
     window: window === 'closed' ? undefined : window,
     isLoading: loading === 'busy',

@@ -63,21 +63,15 @@ export function openFirstScreen(tutor: Tutor): void {
     tutor.send({ type: 'exam.planned', plan: exam });
     tutor.exam.show();
   }
-  if (talk) tutor.send({ type: 'stage.change', stage: { cover: talk.firstSlide ?? 'black' } });
+  if (talk) tutor.send({ type: 'talk.requested', cover: talk.firstSlide ?? 'black' });
   if (isSandbox) tutor.begin(undefined);
   if (message !== '') tutor.say(message);
   if (lessonId !== undefined)
     tutor.begin(lessonId === 'next' ? tutor.model().allLessons.find(({ isNext }) => isNext)?.id : lessonId);
 }
 
-/** Loads the presenter, and lets it type and wait. */
+/** Loads the code of a talk, and starts the talk. */
 export async function startTalk(tutor: Tutor, talk: Talk): Promise<void> {
-  const [{ present }, { tickMs }] = await Promise.all([
-    import('./present/talk.ts'),
-    import('./present/presenter.ts'),
-    loadLazyFiles(),
-  ]);
-  const presenter = present(tutor, talk);
-  tutor.presenter = presenter;
-  setInterval(() => presenter.tick() && tutor.view.onChange(), tickMs);
+  const [{ present }] = await Promise.all([import('./present/presenter.ts'), loadLazyFiles()]);
+  present(tutor, talk);
 }

@@ -39,7 +39,7 @@ export interface StageOption {
   readonly isRight: boolean | undefined;
 }
 
-/** What the audience of a talk sees. Views read it through `stageViewOf`. */
+/** What the audience of a talk sees. `stageStateOf` derives it from the talk's machine, and views read it through `stageViewOf`. */
 export interface StageState {
   /** The titles of the lesson's parts, and the index of the current one. */
   readonly parts?: { readonly titles: readonly string[]; readonly current: number } | undefined;
@@ -53,6 +53,8 @@ export interface StageState {
   readonly isWaiting?: boolean;
   /** The requests have stopped, because no key was pressed for long. */
   readonly isPaused?: boolean;
+  /** The speaker types in the shell. */
+  readonly isImprovising: boolean;
   /** The question whose answer is shown, with the room's votes. */
   readonly reveal?:
     | { readonly step: number; readonly question: string; readonly options: readonly StageOption[] }
@@ -208,7 +210,7 @@ export function createState(language: Language): TutorState {
     lesson: undefined,
     reading: { pages: [0], page: 0, ran: [], offered: undefined },
     overlays: [],
-    stage: { pane: 'lesson', votes: {}, answer: undefined, cover: undefined },
+    stage: { pane: 'lesson', isImprovising: false, votes: {}, answer: undefined, cover: undefined },
     document: undefined,
   };
 }

@@ -22,7 +22,7 @@ import type { TutorOptions, ViewPort } from './options.ts';
 import { policyOf } from './policy.ts';
 import { isSeries } from './practice/ids.ts';
 import type { SkillsOverview } from './practice/overview.ts';
-import type { Presenter } from './present/presenter.ts';
+import type { TalkActor } from './present/talk.machine.ts';
 import { type LastCluster, openLastCluster } from './saving/last-cluster.ts';
 import { hasLastMoment, lastMoment, sandboxDirectory, savedMoments } from './saving/sandbox-files.ts';
 import { keepLastAside } from './saving/unopened-session.ts';
@@ -49,8 +49,8 @@ export interface Tutor {
   readonly coach: Coach | undefined;
   /** Undefined until the sandbox is opened. */
   readonly lastCluster: LastCluster | undefined;
-  /** Set while presenting. */
-  presenter: Presenter | undefined;
+  /** Undefined unless a talk is given. */
+  readonly talk: TalkActor | undefined;
   text(): Text;
   overview(): SkillsOverview;
   model(snapshot?: TutorSnapshot): ViewModel;
@@ -230,7 +230,9 @@ export function createTutor(options: TutorOptions, view: ViewPort): Tutor {
     options,
     view,
     actor,
-    presenter: undefined,
+    get talk() {
+      return actor.getSnapshot().children.talk;
+    },
     get state() {
       return actor.getSnapshot().context;
     },

@@ -11,6 +11,7 @@ import { nodeFiles } from '../../../src/host/nodejs/files.ts';
 import { readTalk } from '../../../src/ui/tutor/present/saved-talk.ts';
 import type { TutorOpening } from '../../../src/ui/tutor/set-up.ts';
 import { openTutor } from '../../ui/ink/open-tutor.ts';
+import { activityOf } from '../../ui/tutor/talk-activity.ts';
 
 /** @param files  for each path in the tutor's folder, its saved file */
 async function openWith(files: Readonly<Record<string, string>>, opening: (folder: string) => TutorOpening) {
@@ -51,7 +52,7 @@ test('an interrupted talk continues at its step, although the steps before have 
     lessonId: 'first-look',
     talk: { lessons, resumed: readTalk(nodeFiles, folder, lessons, 0) },
   }));
-  await expect.poll(() => app.tutor.presenter?.activity(), { timeout: 120_000 }).toBe('resting');
+  await expect.poll(() => activityOf(app.tutor), { timeout: 120_000 }).toBe('resting');
   expect(app.tutor.state.lesson?.stepIndex).toBe(3);
   expect(app.tutor.shell?.terminal.scrollback.lines.join('\n')).toContain('No resources found');
   app.press(' ');

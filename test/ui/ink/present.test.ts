@@ -11,6 +11,7 @@ import type { Room } from '../../../src/ui/tutor/present/room.ts';
 import { stageViewOf } from '../../../src/ui/tutor/present/stage-view.ts';
 import type { TutorOpening } from '../../../src/ui/tutor/set-up.ts';
 import { textFor } from '../../../src/ui/tutor/text/language.ts';
+import { activityOf } from '../tutor/talk-activity.ts';
 import { openTutor } from './open-tutor.ts';
 
 const theme = createTheme({ hasColour: false, isAscii: false, isPlain: true });
@@ -199,7 +200,7 @@ describe('a talk', () => {
     talk.press('i', ...'echo typed-$((1 + 1))', 'enter');
     await talk.sees(/UP-TO-DATE[\s\S]*typed-2/);
     talk.press('f9');
-    await expect.poll(() => talk.tutor.presenter?.activity(), { timeout: 60_000 }).toBe('resting');
+    await expect.poll(() => activityOf(talk.tutor), { timeout: 60_000 }).toBe('resting');
     expect(talk.screen()).toContain('UP-TO-DATE');
     expect(talk.screen()).not.toContain('typed-2');
   });
@@ -236,7 +237,7 @@ describe('a talk', () => {
     const { lastOutput = '' } = talk.tutor.shell?.terminal ?? {};
     const screens = [talk.screen()];
     while (talk.screen().includes('the output goes on')) {
-      await expect.poll(() => talk.tutor.presenter?.activity(), { timeout: 60_000 }).toBe('resting');
+      await expect.poll(() => activityOf(talk.tutor), { timeout: 60_000 }).toBe('resting');
       expect(talk.screen()).not.toContain('still running');
       screens.push(talk.screen());
       if (talk.screen().includes('the output goes on')) talk.press(' ');

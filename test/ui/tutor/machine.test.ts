@@ -176,14 +176,6 @@ describe('a command', () => {
   });
 });
 
-test('only a talk can be improvised', () => {
-  const app = at(text);
-  const isImprovising = (...events: TutorEvent[]) => app.send(...events) && app.where().isImprovising;
-  expect(isImprovising({ type: 'talk.improvise' })).toBe(false);
-  expect(isImprovising({ type: 'screen.opened', screen: 'talk' }, { type: 'talk.improvise' })).toBe(true);
-  expect(isImprovising({ type: 'talk.resume' })).toBe(false);
-});
-
 describe('overlays', () => {
   test('close in the reverse order, and leave the step as it was', () => {
     const app = at(question);

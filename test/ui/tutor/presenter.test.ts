@@ -13,6 +13,7 @@ import { stageViewOf } from '../../../src/ui/tutor/present/stage-view.ts';
 import type { TutorOpening } from '../../../src/ui/tutor/set-up.ts';
 import { lessons } from '../../lessons/all-lessons.ts';
 import { openTutor } from '../ink/open-tutor.ts';
+import { activityOf } from './talk-activity.ts';
 
 const talkId = 'descomponiendo';
 const scriptFor = (id: string) => scriptOf(lessons.find((lesson) => lesson.id === id)!, 'en');
@@ -23,7 +24,7 @@ async function give(id: string, talk: Partial<TutorOpening['talk']> = {}) {
   onTestFinished(app.close);
   const { tutor } = app;
   const directory = tutor.options.talk?.directory ?? '';
-  const activity = () => tutor.presenter?.activity();
+  const activity = () => activityOf(tutor);
   const board = () => readBoard(nodeFiles, directory);
   /** Hurries the beat as a speaker does, but never goes on to the next. */
   const rested = async () => {

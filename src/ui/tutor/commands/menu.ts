@@ -10,6 +10,7 @@ import { type MenuChoice, type MenuKind, menuRows } from '../menu.ts';
 import { lastMomentPath, sandboxDirectory, saveLesson, saveMoment } from '../saving/sandbox-files.ts';
 import { keepLastAside } from '../saving/unopened-session.ts';
 import type { Tutor } from '../tutor.ts';
+import { interruptTalk } from './present.ts';
 
 export function menuCommands(tutor: Tutor) {
   const { brotli, download, files } = tutor.options.platform;
@@ -18,9 +19,9 @@ export function menuCommands(tutor: Tutor) {
 
   const open = (kind: MenuKind) => {
     if (tutor.run) {
-      if (kind !== 'faults' || !tutor.presenter) return tutor.say(tutor.text().sandbox.onlyThere);
-      // A presenter may inject a fault to answer a question; the presentation then continues where it was.
-      if (!tutor.presenter.interrupt()) return;
+      if (kind !== 'faults' || !tutor.talk) return tutor.say(tutor.text().sandbox.onlyThere);
+      // The speaker may inject a fault to answer a question; the talk then continues where it was.
+      if (!interruptTalk(tutor)) return;
     }
     tutor.send({ type: 'overlay.opened', overlay: 'menu', kind });
   };
@@ -28,7 +29,7 @@ export function menuCommands(tutor: Tutor) {
   const type = (line: string, isWhole: boolean) => {
     tutor.send({ type: 'overlays.closed' });
     if (!tutor.shell) tutor.begin(undefined);
-    tutor.send({ type: 'talk.improvise' });
+    tutor.talk?.send({ type: 'shell.opened' });
     tutor.shell?.[isWhole ? 'submit' : 'suggest'](line);
   };
   const chooseWord = (word: string) => {

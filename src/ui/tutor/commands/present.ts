@@ -1,33 +1,44 @@
-/** Commands of `learn --present`; they do nothing in other modes. */
-
+/** Commands of `learn --present`. They become events of the talk's machine, and do nothing without a talk. */
+import type { TalkEvent } from '../present/talk-state.ts';
 import { STAGE_PANES } from '../state.ts';
 import type { Tutor } from '../tutor.ts';
 
 export function presentCommands(tutor: Tutor) {
+  const send = (event: TalkEvent) => tutor.talk?.send(event);
   return {
-    beatForward: () => (tutor.state.isSlowly ? tutor.cluster.slowly?.next() : tutor.presenter?.forward()),
-    beatBack: () => tutor.presenter?.back(),
-    checkpoint: () => tutor.presenter?.jump(1),
-    previousPart: () => tutor.presenter?.jump(-1),
-    parts: () => tutor.presenter?.listParts(),
-    markPart: (key: string) => tutor.presenter?.markPart(['up', 'left', 'pageup'].includes(key) ? -1 : 1),
-    /** A digit or the argument is the number of the part; any other key takes the marked one. */
+    beatForward: () => (tutor.state.isSlowly ? tutor.cluster.slowly?.next() : send({ type: 'forward.pressed' })),
+    beatBack: () => send({ type: 'back.pressed' }),
+    checkpoint: () => send({ type: 'nextPart.pressed' }),
+    previousPart: () => send({ type: 'previousPart.pressed' }),
+    parts: () => send({ type: 'parts.pressed' }),
+    markPart: (key: string) => send({ type: 'mark.moved', by: ['up', 'left', 'pageup'].includes(key) ? -1 : 1 }),
+    /** A digit or the argument is the number of the part; any other key takes the marked part. */
     goToPart(key: string, argument: string) {
       const number = Number(argument || key);
-      tutor.presenter?.goToPart(number > 0 ? number - 1 : undefined);
+      send({ type: 'part.chosen', index: number > 0 ? number - 1 : undefined });
     },
-    encore: () => tutor.presenter?.encore(),
-    vote: (key: string) => tutor.presenter?.vote(Number(key) - 1),
-    invite: () => (tutor.presenter?.invite ? tutor.presenter.invite() : tutor.say(tutor.text().present.noRoom)),
-    /** `v` shows the next pane except the shell, a key with a digit the pane of that number, and any other the shell. */
+    blank: () => send({ type: 'blank.pressed' }),
+    encore: () => send({ type: 'encore.pressed' }),
+    vote: (key: string) => send({ type: 'hand.counted', option: Number(key) - 1 }),
+    invite: () => send({ type: 'invite.pressed' }),
+    /** `v` shows the next pane except the shell, a key with a digit the pane of that number, and any other key the shell. */
     stagePane(key: string) {
       const next = (STAGE_PANES.indexOf(tutor.state.stage.pane) + 1) % STAGE_PANES.indexOf('shell');
       const pane = STAGE_PANES[key === 'v' ? next : Number(key.slice(-1)) - 1] ?? 'shell';
-      if (pane !== 'shell') tutor.send({ type: 'stage.change', stage: { pane } });
-      else if (tutor.presenter?.interrupt()) tutor.send({ type: 'talk.improvise' });
+      if (pane !== 'shell') send({ type: 'pane.chosen', pane });
+      else if (interruptTalk(tutor)) send({ type: 'shell.opened' });
     },
+    leaveShell: () => (tutor.state.isSlowly ? tutor.cluster.slowly?.stop() : send({ type: 'shell.closed' })),
     leaveTalk() {
       if (tutor.confirms('leaveTalk', tutor.text().present.leaveAgain)) tutor.leave();
     },
+    /** The tutor's machine emits this effect whenever it opens a screen during a talk. */
+    updateStage: () => send({ type: 'screen.changed' }),
   };
+}
+
+/** Call before the speaker types or injects a fault. @returns false without a talk, and while its commands run unseen */
+export function interruptTalk({ talk }: Tutor): boolean {
+  talk?.send({ type: 'speaker.interrupted' });
+  return talk?.getSnapshot().hasTag('offstage') === false;
 }

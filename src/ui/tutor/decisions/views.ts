@@ -1,10 +1,9 @@
 /** The commands that change only what is shown: overlays, reference windows, settings and the plan of an exam. */
 import { EXAMS, type ExamPlan, MAX_TASKS } from '../../../lessons/exam/plan.ts';
 import type { TutorState } from '../state.ts';
-import { type Decision, effect, type Outcome, say } from './outcome.ts';
+import { type Decision, type Outcome, say } from './outcome.ts';
 
 export type ViewCommand =
-  | 'blank'
   | 'close'
   | 'compare'
   | 'examLonger'
@@ -13,7 +12,6 @@ export type ViewCommand =
   | 'help'
   | 'language'
   | 'large'
-  | 'leaveShell'
   | 'map'
   | 'menuBack'
   | 'mouse'
@@ -41,11 +39,6 @@ export const viewDecisions: Readonly<Record<ViewCommand, Decision>> = {
     const hasMouse = !now.state.hasMouse;
     return [{ type: 'mouse.switched', hasMouse }, say(now, now.text.prompt[hasMouse ? 'mouseOn' : 'mouseOff'])];
   },
-
-  blank: ({ state }) => [
-    { type: 'stage.change', stage: { cover: state.stage.cover === 'black' ? undefined : 'black' } },
-  ],
-  leaveShell: ({ state }) => [state.isSlowly ? effect('endSlowly') : { type: 'talk.resume' }],
 
   examOther: ({ state }) =>
     replan(state, { certificate: EXAMS.find((name) => name !== state.exam.plan.certificate) ?? 'CKA' }),

@@ -9,30 +9,21 @@ import { freshLine, print } from '../shell/scrollback.ts';
 import type { ShellPane } from '../shell/shell-pane.ts';
 import { readWord } from '../words.ts';
 import { type Beat, linesOf } from './beats.ts';
-
-/** `unseen`: a command runs offstage. `holding`: nothing is missing, and only the time to look at it passes. */
-export type Phase = 'typing' | 'running' | 'unseen' | 'waiting' | 'holding';
-
-/** One performance, which a key can hurry or cancel. */
-export interface Take {
-  readonly signal: AbortSignal;
-  readonly isHurried: boolean;
-  /** Resolves at the presenter's next tick, or when the take is hurried or cancelled. */
-  tick(): Promise<void>;
-  onPhase(phase: Phase): void;
-}
+import type { Take } from './take.ts';
 
 export interface Workspace {
   readonly lesson: Lesson;
   readonly cluster: WorldProvider;
   readonly shell: ShellPane;
+  /** Called when the shell's line has changed. */
+  onChange(): void;
 }
 
 /** Ticks between two characters: about eighteen characters per second. */
 const keystrokes = [1, 1, 0, 1, 2, 1, 2] as const;
 /** Simulated seconds per real second for a command that nobody watches. */
 const unseenSpeed = 100;
-/** Such a command is interrupted after this time, because it may be one that never ends. */
+/** Such a command is interrupted after this time, because it may never end. */
 const unseenLimitUs = 300 * SECOND;
 
 /**
@@ -44,7 +35,7 @@ export async function perform(workspace: Workspace, beat: Beat, take: Take, isSe
   const lines = linesOf(beat);
   for (const [index, line] of lines.entries()) {
     if (index > 0) await pass(cluster, take, readingSeconds * SECOND, 2);
-    if (isSeen && beat.kind === 'command') await typeAndRun(workspace.shell, line, take);
+    if (isSeen && beat.kind === 'command') await typeAndRun(workspace, line, take);
     else await runUnseen(workspace, line, take, beat.kind === 'command');
   }
   const state = 'awaits' in beat ? awaitedAt(lesson, beat.step) : nothingAwaited;
@@ -54,7 +45,7 @@ export async function perform(workspace: Workspace, beat: Beat, take: Take, isSe
     lines.length > 0 ? readingSeconds : 0,
     (us, waited, holds) => {
       take.signal.throwIfAborted();
-      take.onPhase(holds ? 'holding' : 'waiting');
+      take.enter(holds ? 'goals.met' : 'wait.began');
       // The first seconds pass as they would in a real cluster. A long wait gets faster.
       return pass(cluster, take, us, waited < 5 ? Number.POSITIVE_INFINITY : waited < 20 ? 4 : 1);
     },
@@ -63,7 +54,7 @@ export async function perform(workspace: Workspace, beat: Beat, take: Take, isSe
   return isReached;
 }
 
-/** @param ticks  after so many, the rest passes at once */
+/** @param ticks  after this many ticks, the rest of the time passes at once */
 async function pass(cluster: WorldProvider, take: Take, us: number, ticks: number): Promise<void> {
   const endUs = cluster.world.now + us;
   cluster.letPass(us);
@@ -77,16 +68,17 @@ async function pass(cluster: WorldProvider, take: Take, us: number, ticks: numbe
   take.signal.throwIfAborted();
 }
 
-async function typeAndRun(shell: ShellPane, line: string, take: Take): Promise<void> {
-  take.onPhase('typing');
+async function typeAndRun({ onChange, shell }: Workspace, line: string, take: Take): Promise<void> {
+  take.enter('typing.began');
   for (let typed = 1; typed <= line.length && !take.isHurried; typed++) {
     shell.suggest(line.slice(0, typed));
+    onChange();
     for (let pause = keystrokes[typed % keystrokes.length] ?? 0; pause > 0 && !take.isHurried; pause--) {
       await take.tick();
       take.signal.throwIfAborted();
     }
   }
-  take.onPhase('running');
+  take.enter('command.submitted');
   shell.submit(line);
   while (shell.terminal.isBusy) {
     await take.tick();
@@ -110,7 +102,7 @@ export async function runUnseen({ cluster, shell: { terminal } }: Workspace, lin
       cluster.setPaused(false);
     }
   };
-  take.onPhase('unseen');
+  take.enter('command.hidden');
   write(`${shell.prompt()}${line}\n`);
   void watch();
   await shell.run(line, write, limit.signal);

@@ -1,285 +1,232 @@
-/** Presents lessons to an audience: says what each key of the speaker does. `player.ts` moves the cluster, and `projector.ts` the screen. */
+/** Connects the talk's machine to the tutor: puts each lesson on the stage with a player and a projector, and saves the talk between beats. */
+import { encode } from 'uqr';
+import { soon } from '../../../platform/next-turn.ts';
+import { PACKAGE_ADDRESS } from '../../../sim/lib/project-address.ts';
 import type { WorldProvider } from '../cluster/provider.ts';
-import type { LinkSlide, StageState } from '../state.ts';
+import { neutralise } from '../line.ts';
+import { replaceLines } from '../shell/scrollback.ts';
+import type { ShellPane } from '../shell/shell-pane.ts';
 import type { Tutor } from '../tutor.ts';
 import type { ClusterProvider } from '../view.ts';
-import { partOf, type Script } from './beats.ts';
+import { type Script, scriptOf } from './beats.ts';
+import { readBoard } from './board.ts';
 import type { Progress } from './bookmarks.ts';
-import { type Activity, createPlayer, type Player } from './player.ts';
-import { createProjector, type Projector } from './projector.ts';
+import { startEncore } from './encore.ts';
+import { Player } from './player.ts';
+import { Projector } from './projector.ts';
+import { progressIn, stepsOfBeats } from './resume.ts';
+import { invitationTo, RoomLink } from './room-stage.ts';
+import { type SavedTalk, shareTalkFile, type TalkFile } from './saved-talk.ts';
+import { SpeakerNotes } from './speaker-notes.ts';
+import { everyTick } from './take.ts';
+import type { Talk } from './talk.ts';
+import type { PresenterPort, Remark, Report, StagedLesson, Stop, TalkEvent } from './talk-state.ts';
 
-export interface PresenterOptions {
-  /** @returns undefined if there is no such lesson */
-  readonly scriptOf: (lessonId: string) => Script | undefined;
-  /** Continue automatically, with time to read. */
-  readonly isAuto: boolean;
-  /** Called when a beat is shown. */
-  readonly onBeat: (script: Script, beat: number) => void;
-  /** Called when a beat is complete and the state can be saved. */
-  readonly onRest: (script: Script, progress: Progress) => void;
-  /** Called with a sentence for the speaker, which the audience must not see. */
-  readonly onRemark: (sentence: string) => void;
-  /** Starts what the last slide offers. */
-  readonly onEncore: () => void;
-  /** @returns the lesson that follows this one in the talk */
-  readonly lessonAfter: (lessonId: string) => string | undefined;
-  /** Shown after the last beat of the last lesson. */
-  readonly lastSlide: LinkSlide;
-  /** @returns what the last slide says below its link, Markdown */
-  readonly lastWords: (script: Script) => string | undefined;
-  readonly speaker: string | undefined;
-  /** @returns the saved progress of an interrupted presentation, when its lesson is opened */
-  readonly resume: (lessonId: string) => Progress | undefined;
+/** Lets the tutor's machine invoke the talk. */
+export function present(tutor: Tutor, talk: Talk): void {
+  const link = talk.link ?? PACKAGE_ADDRESS;
+  tutor.send({
+    type: 'talk.loaded',
+    talk: {
+      presenter: new Presenter(tutor, talk),
+      firstCover: talk.firstSlide ?? 'black',
+      lastSlide: { link, code: encode(link, { border: 0 }).data },
+      invitation: talk.room && invitationTo(talk.room),
+      speaker: talk.speaker === undefined ? undefined : neutralise(talk.speaker.replace(/\s+/g, ' ').trim()),
+    },
+  });
+  let page = tutor.talk?.getSnapshot().context.page;
+  // The view divides the stage's page into pieces that fit, so a piece can be chosen only after the tutor has the new stage.
+  tutor.talk?.subscribe(({ context }) => {
+    tutor.refresh();
+    if (context.page === page) return;
+    page = context.page;
+    tutor.send({ type: 'page.turn', page: page.isAtEnd ? Number.POSITIVE_INFINITY : 0 });
+  });
+  tutor.talk?.send({ type: 'screen.changed' });
 }
 
-export interface Presenter {
-  forward(): void;
-  back(): void;
-  /** Goes to the beginning of the next part, or of the previous one. */
-  jump(by: 1 | -1): void;
-  /** Opens or closes the list of parts. */
-  listParts(): void;
-  /** Moves the mark in that list. */
-  markPart(by: number): void;
-  /** @param index  from 0; by default the marked one */
-  goToPart(index?: number): void;
-  /** Counts a vote of the audience for an option, numbered from 0 as shown. */
-  vote(option: number): void;
-  /** On the last slide, starts what it offers. */
-  encore(): void;
-  /** Call before the presenter types or injects a fault by hand. @returns false while scripted commands run unseen */
-  interrupt(): boolean;
-  /** Tells the speaker something in the notes. */
-  remark(sentence: string): void;
-  /** @returns undefined unless a lesson is being presented */
-  activity(): Activity | undefined;
-  /** Shows or hides the address of the room; absent without one. */
-  invite?(): void;
-  /** Call every `tickMs`. @returns whether the shell or the cluster changed */
-  tick(): boolean;
-}
-
-export const tickMs = 50;
-/** Time to read a text, in ticks per character, with a minimum and a maximum. */
-const readingTicks = { perCharacter: 0.3, fewest: 30, most: 400 };
-/** Pause after a command's output, in ticks. */
-const lookingTicks = 50;
-
-/** A lesson being presented. */
-interface Play {
-  readonly script: Script;
+interface OpenedLesson extends StagedLesson {
+  readonly id: string;
   readonly player: Player;
-  readonly projector: Projector;
-  /** The last slide is shown. */
-  isOver: boolean;
-  /** The forward key was pressed while only the time to look was passing. */
-  goesOn: boolean;
-  /** The speaker left the script before the beat's command ran. */
-  wasTyping: boolean;
 }
 
 const hasWorld = (cluster: ClusterProvider): cluster is WorldProvider => 'world' in cluster;
 
-export function createPresenter(tutor: Tutor, options: PresenterOptions): Presenter {
-  const plays = new WeakMap<ClusterProvider, Play>();
-  let open: Play | undefined;
-  let { language } = tutor.state;
-  let restedTicks = 0;
+class Presenter implements PresenterPort {
+  readonly #tutor: Tutor;
+  readonly #talk: Talk;
+  readonly #notes: SpeakerNotes;
+  readonly #file: TalkFile;
+  /** The ids of the talk's lessons, and of others that were opened from the list. */
+  readonly #program: string[];
+  /** A lesson that is opened again with the same cluster continues where it was. */
+  readonly #lessons = new WeakMap<ClusterProvider, OpenedLesson>();
+  /** The lesson on the stage, or the last one that was. */
+  #last: OpenedLesson | undefined;
+  #isOpen = false;
 
-  const stage = (change: Partial<StageState>) => tutor.send({ type: 'stage.change', stage: change });
-  const words = () => tutor.text().present;
+  constructor(tutor: Tutor, talk: Talk) {
+    const { files, program } = tutor.options.platform;
+    const words = () => tutor.text().save.otherTutor;
+    this.#tutor = tutor;
+    this.#talk = talk;
+    this.#program = [...talk.lessons];
+    this.#notes = new SpeakerNotes(tutor, talk);
+    this.#file = shareTalkFile(files, talk.directory, (name) => tutor.say(words().otherTalk(name)));
+    // Also record the last step's time, however the program exits.
+    program.onExit(() => this.#notes.keepRehearsals());
+    program.onExit(() => {
+      const name = this.#file.keepIfReplaced();
+      if (name !== undefined) program.complain(`${words().ownTalk(name)}\n`);
+    });
+  }
 
-  const begin = (script: Script, cluster: WorldProvider, shell: NonNullable<Tutor['shell']>): Play => {
-    const { speed } = cluster.clock();
-    const saved = options.resume(script.lesson.id);
-    const projector = createProjector(tutor, script, saved?.votes);
-    const player = createPlayer(script, { lesson: script.lesson, cluster, shell }, saved, {
-      onShow(beat, isAtEnd, firstLine) {
-        Object.assign(play, { isOver: false, goesOn: false });
-        if (script.beats[beat]?.kind === 'text') cluster.setSpeed(speed);
-        projector.show(beat, isAtEnd, firstLine);
-        stage({ speaker: beat === 0 ? options.speaker : undefined, encore: undefined, isPaused: false });
-        options.onBeat(script, beat);
+  followScreen(): void {
+    const event = this.#lessonOnScreen();
+    if (event) this.#tutor.talk?.send(event);
+  }
+
+  hasNextLesson(): boolean {
+    return this.#lessonAfter(this.#last?.id) !== undefined;
+  }
+
+  openNextLesson(): void {
+    this.#tutor.begin(this.#lessonAfter(this.#last?.id));
+  }
+
+  startEncore(): void {
+    startEncore(this.#tutor, this.#talk.room);
+  }
+
+  closeViews(): void {
+    this.#tutor.cluster.slowly?.stop();
+    this.#tutor.send({ type: 'overlays.closed' });
+  }
+
+  remark(name: Remark): void {
+    this.#notes.remark(this.#words[name]);
+  }
+
+  describeRoom(): void {
+    this.#notes.remark(this.#talk.room?.isPublic ? this.#words.roomIsPublic : this.#words.roomIsLocal);
+  }
+
+  say(name: 'busy' | 'noRoom'): void {
+    this.#tutor.say(this.#words[name]);
+  }
+
+  /** The message is no longer true, and would cover the last row of the output. */
+  clearBusyMessage(): void {
+    if (this.#tutor.state.message === this.#words.busy) this.#tutor.send({ type: 'message.dismissed' });
+  }
+
+  isShellBusy(): boolean {
+    return this.#tutor.shell?.terminal.isBusy === true;
+  }
+
+  stopCommand(): void {
+    if (this.#tutor.confirms('beatForward', this.#words.busy)) this.#tutor.shell?.interrupt();
+  }
+
+  watchRoom(report: Report): Stop | undefined {
+    const { room } = this.#talk;
+    const link = room && new RoomLink(this.#tutor, room, this.#notes);
+    return link && everyTick(() => link.tick(report));
+  }
+
+  get #words() {
+    return this.#tutor.text().present;
+  }
+
+  #lessonAfter(id = ''): string | undefined {
+    return this.#program[this.#program.indexOf(id) + 1];
+  }
+
+  /** @returns undefined if the lesson on the stage is still the same */
+  #lessonOnScreen(): TalkEvent | undefined {
+    const { cluster, run, shell } = this.#tutor;
+    const lesson = this.#tutor.model().screen === 'talk' && run ? this.#talk.lessonOf(run.id) : undefined;
+    const wasOpen = this.#isOpen;
+    this.#isOpen = lesson !== undefined;
+    if (!lesson || !shell || !hasWorld(cluster)) return { type: 'lesson.closed' };
+    const known = this.#lessons.get(cluster);
+    if (!known) return this.#open(scriptOf(lesson, this.#tutor.state.language), cluster, shell);
+    if (wasOpen && known === this.#last) return undefined;
+    this.#last = known;
+    return { type: 'lesson.opened', lesson: known, beat: known.player.beat, isPlayed: true };
+  }
+
+  #open(script: Script, cluster: WorldProvider, shell: ShellPane): TalkEvent {
+    const tutor = this.#tutor;
+    const { beats, checkpoints, lesson } = script;
+    const { resumed } = this.#talk;
+    // Only the first lesson that is opened continues an interrupted talk.
+    const saved = !this.#last && resumed?.lesson === lesson.id ? this.#resume(script, resumed, shell) : undefined;
+    if (!this.#program.includes(lesson.id))
+      this.#program.splice(this.#program.indexOf(this.#last?.id ?? '') + 1, 0, lesson.id);
+    const projector = new Projector(tutor, this.#talk, script, saved?.votes);
+    const player = new Player({
+      script,
+      lesson,
+      cluster,
+      shell,
+      saved: saved?.bookmarks ?? [],
+      show: (beat, isAtEnd, firstLine) => {
+        const shown = projector.show(beat, isAtEnd, firstLine);
+        this.#notes.showBeat(script, beat, this.#program);
+        return shown;
       },
-      onActivity(activity, before) {
-        if (open !== play) return;
-        if (activity === 'waiting') play.goesOn = false;
-        // The warning is no longer true, and would cover the last row of the output.
-        if (before === 'running' && tutor.state.message === words().busy) tutor.send({ type: 'message.dismissed' });
-        if (before === 'running' && activity !== 'travelling') projector.scrollToStart();
-        stage({ isWaiting: activity === 'waiting' || activity === 'unseen' });
-      },
-      onRest(progress, isReached) {
-        restedTicks = 0;
-        if (!isReached) options.onRemark(words().notMet);
-        options.onRest(script, { ...progress, votes: projector.voteCounts() });
-        if (play.goesOn) goOn(play);
+      onRest: (progress) => {
+        this.#save(script, { ...progress, votes: projector.voteCounts() });
         tutor.view.onChange();
       },
-      onBlind: () => stage({ cover: 'black', markedPart: undefined }),
+      onChange: () => tutor.view.onChange(),
       onBug: tutor.options.onBug,
     });
-    const play: Play = { script, player, projector, isOver: false, goesOn: false, wasTyping: false };
-    open = play;
-    plays.set(cluster, play);
+    const hasEncore = Boolean(lesson.presenter.encore);
+    this.#last = { id: lesson.id, beatCount: beats.length, checkpoints, hasEncore, player, projector };
+    this.#lessons.set(cluster, this.#last);
     // Without bookmarks, an interrupted talk has a fresh cluster.
-    if (saved && (saved.bookmarks.length > 0 || !script.checkpoints.includes(saved.beat))) player.revisit(saved.beat);
-    else player.play(saved?.beat ?? 0);
-    return play;
-  };
+    const isPlayed = saved !== undefined && (saved.bookmarks.length > 0 || !checkpoints.includes(saved.beat));
+    return { type: 'lesson.opened', lesson: this.#last, beat: saved?.beat ?? 0, isPlayed };
+  }
 
-  /** @returns the lesson on screen; a reopened lesson continues where it was */
-  const playNow = (): Play | undefined => {
-    const { cluster, run, shell } = tutor;
-    const isTalk = tutor.model().screen === 'talk';
-    const known = isTalk ? plays.get(cluster) : undefined;
-    if (known && known === open) return known;
-    open?.player.leave();
-    open = known;
-    known?.player.revisit(known.player.beat);
-    const script = isTalk && !known && run ? options.scriptOf(run.id) : undefined;
-    return script && shell && hasWorld(cluster) ? begin(script, cluster, shell) : known;
-  };
+  /** Call before the first beat, which overwrites the board of the interrupted talk. */
+  #resume(script: Script, resumed: SavedTalk, shell: ShellPane): Progress {
+    const board = readBoard(this.#tutor.options.platform.files, this.#talk.directory);
+    const progress = progressIn(script, resumed, board);
+    if (progress.bookmarks.length > 0) replaceLines(shell.terminal.scrollback, 0, resumed.screen);
+    return { ...progress, votes: resumed.progress.votes };
+  }
 
-  const showLastSlide = ({ script }: Play) =>
-    stage({ cover: options.lastSlide, speaker: options.speaker, encore: options.lastWords(script), progress: 1 });
-  const endLesson = (play: Play) => {
-    const following = options.lessonAfter(play.script.lesson.id);
-    if (following !== undefined) return tutor.begin(following);
-    play.isOver = true;
-    showLastSlide(play);
-    if (play.script.lesson.presenter.encore) options.onRemark(words().encoreKey);
-  };
-  const goOn = (play: Play) => {
-    const { player, projector, script } = play;
-    play.goesOn = false;
-    restedTicks = 0;
-    if (projector.pageOn()) return player.stream();
-    if (player.beat + 1 < script.beats.length) player.play(player.beat + 1);
-    else endLesson(play);
-  };
-  const closeViews = () => {
-    tutor.cluster.slowly?.stop();
-    tutor.send({ type: 'overlays.closed' });
-  };
-  const goToPart = (play: Play, index: number) => {
-    const first = play.script.checkpoints[index];
-    if (first === undefined) return;
-    closeViews();
-    play.player.play(first);
-  };
-
-  /** @returns the lesson; undefined if the key only removed a cover or returned from improvising */
-  const atScript = (): Play | undefined => {
-    const play = playNow();
-    const { cover, markedPart } = tutor.state.stage;
-    if (play?.player.activity === 'travelling') return play;
-    if (markedPart !== undefined) stage({ markedPart: undefined });
-    else if (cover && cover !== options.lastSlide) stage({ cover: undefined });
-    else if (play?.player.activity !== 'away') return play;
-    else {
-      closeViews();
-      play.player[play.wasTyping ? 'play' : 'revisit'](play.player.beat);
-      options.onRemark(words().cameBack);
+  #save(script: Script, progress: Progress): void {
+    const { directory, isUnsaved, lessons, now } = this.#talk;
+    const { cluster, options, shell } = this.#tutor;
+    const { clock } = this.#notes;
+    const { beats, lesson } = script;
+    if (isUnsaved) return;
+    if (progress.beat === beats.length - 1 && !this.hasNextLesson()) {
+      this.#file.forget();
+      return;
     }
-    return undefined;
-  };
-
-  const autoplay = (play: Play) => {
-    const length = play.projector.lengthToRead();
-    const { fewest, most, perCharacter } = readingTicks;
-    const ticks = length === undefined ? lookingTicks : Math.max(fewest, Math.min(most, length * perCharacter));
-    if (restedTicks++ < ticks || tutor.state.isSlowly) return false;
-    restedTicks = 0;
-    if (play.player.beat + 1 < play.script.beats.length) goOn(play);
-    else play.projector.pageOn();
-    return true;
-  };
-
-  return {
-    forward() {
-      const play = atScript();
-      if (!play || play.isOver) return;
-      const { activity } = play.player;
-      if (activity === 'resting') return goOn(play);
-      if (activity === 'running' && tutor.shell?.terminal.isBusy) {
-        if (tutor.confirms('beatForward', words().busy)) tutor.shell.interrupt();
-        return;
-      }
-      play.goesOn = activity === 'holding';
-      play.player.hurry();
-    },
-    back() {
-      const play = atScript();
-      if (!play) return;
-      const { player, projector } = play;
-      if (play.isOver) player.revisit(player.beat);
-      else if (player.activity !== 'travelling' && projector.pageBack()) player.stream();
-      else if (player.beat > 0) player.revisit(player.beat - 1);
-      else options.onRemark(words().beginning);
-    },
-    jump(by) {
-      const play = playNow();
-      if (!play) return;
-      const { player, script } = play;
-      const index = partOf(script, player.beat) + by;
-      if (index < script.checkpoints.length) return goToPart(play, Math.max(0, index));
-      const following = options.lessonAfter(script.lesson.id);
-      if (following === undefined) options.onRemark(words().noCheckpoint);
-      else tutor.begin(following);
-    },
-    listParts() {
-      const play = playNow();
-      const isOpen = tutor.state.stage.markedPart !== undefined;
-      stage({ markedPart: play && !isOpen ? partOf(play.script, play.player.beat) : undefined });
-    },
-    markPart(by) {
-      const { markedPart, parts } = tutor.state.stage;
-      if (markedPart !== undefined && parts)
-        stage({ markedPart: Math.max(0, Math.min(markedPart + by, parts.titles.length - 1)) });
-    },
-    goToPart(index = tutor.state.stage.markedPart) {
-      const play = playNow();
-      if (play && index !== undefined) goToPart(play, index);
-    },
-    vote: (index) => playNow()?.projector.vote(index),
-    encore() {
-      const play = playNow();
-      if (play?.isOver && play.script.lesson.presenter.encore) options.onEncore();
-    },
-    interrupt() {
-      const play = playNow();
-      if (!play || play.player.activity === 'away') return true;
-      if (play.player.isOffstage) {
-        tutor.say(words().busy);
-        return false;
-      }
-      play.wasTyping = play.player.activity === 'typing';
-      play.isOver = false;
-      play.player.leave();
-      stage({ cover: undefined, markedPart: undefined, isPaused: false });
-      // Let time run, so that the effect of the change is visible.
-      tutor.cluster.setPaused(false);
-      return true;
-    },
-    remark: options.onRemark,
-    activity: () => open?.player.activity,
-    tick() {
-      const play = playNow();
-      if (!play) return false;
-      play.player.tick();
-      const { activity } = play.player;
-      const { cover, isPaused = false } = tutor.state.stage;
-      if (language !== tutor.state.language) {
-        ({ language } = tutor.state);
-        play.projector.translate();
-        if (cover === options.lastSlide) showLastSlide(play);
-      }
-      if (play.isOver && !cover) showLastSlide(play);
-      const hasStream = play.script.lesson.requests !== undefined;
-      const hasStopped = hasStream && activity === 'resting' && tutor.cluster.clock().isPaused;
-      if (hasStopped !== isPaused) stage({ isPaused: hasStopped });
-      return activity === 'typing' || (activity === 'resting' && options.isAuto && !play.isOver && autoplay(play));
-    },
-  };
+    const write = () => {
+      if (this.#tutor.cluster !== cluster) return;
+      this.#file.save({
+        version: 1,
+        lessons,
+        keptAtMs: now(),
+        startedAtMs: clock.startedAtMs,
+        spent: clock.spent(),
+        lesson: lesson.id,
+        progress,
+        steps: stepsOfBeats(script),
+        screen: shell?.terminal.scrollback.lines.filter((line) => typeof line === 'string') ?? [''],
+        // A talk with fresh parts plays its part again, and needs no exact state.
+        session: cluster.save(lesson.presenter.freshParts ? undefined : { files: options.platform.files, directory }),
+      });
+    };
+    // Draw the frame first, because saving the cluster takes a moment.
+    soon(() => soon(write));
+  }
 }

@@ -1,127 +1,193 @@
-/** Puts a beat into the tutor's state, from which `stageViewOf` makes the screen, and turns the pages of its text and its output. */
-
-import type { StageState } from '../state.ts';
+/** Opens the step of a beat in the tutor's lesson, and turns the pages of its text and its output. */
 import { isLastPage } from '../step.ts';
+import type { Language } from '../text/language.ts';
 import type { Tutor } from '../tutor.ts';
 import { partOf, partTitles, type Script } from './beats.ts';
 import { pagesOfStep } from './stage-view.ts';
-import { createBallots, type VoteCounts } from './votes.ts';
+import { everyTick } from './take.ts';
+import type { Talk } from './talk.ts';
+import type { ProjectorPort, Report, ShownBeat, Stop, TalkEvent } from './talk-state.ts';
+import { type Ballots, createBallots, type VoteCounts } from './votes.ts';
 
-export interface Projector {
-  show(beat: number, isAtEnd: boolean, firstLine: number): void;
-  /** Call when the language has changed. */
-  translate(): void;
-  /** Both return false if there is no page in that direction. */
-  pageOn(): boolean;
-  pageBack(): boolean;
-  /** Shows an output that is longer than its pane from its beginning. */
-  scrollToStart(): void;
-  /** @param index  of the option as shown, from 0 */
-  vote(index: number): void;
-  voteCounts(): VoteCounts;
-  /** @returns the number of characters on the page; undefined if the beat is not one to read */
-  lengthToRead(): number | undefined;
-}
+/** Time to read a text, in ticks per character, with a minimum and a maximum. */
+const readingTicks = { perCharacter: 0.3, fewest: 30, most: 400 };
+/** Pause after a command's output, in ticks. */
+const lookingTicks = 50;
 
-export function createProjector(tutor: Tutor, script: Script, savedVotes?: VoteCounts): Projector {
-  const { beats, lesson } = script;
-  const ballots = createBallots(lesson, savedVotes);
-  let shown = 0;
-  const stage = (change: Partial<StageState>) => tutor.send({ type: 'stage.change', stage: change });
-  const pages = () => pagesOfStep(tutor.model());
-  const page = () => Math.min(tutor.state.stage.page ?? 0, pages().length - 1);
-  const isText = () => beats[shown]?.kind === 'text';
-  const overflow = () => tutor.view.overflow?.(tutor.model());
+type Turn = () => void;
 
-  /** On a small screen, the view divides a page further. */
-  const turnPage = (to: number, isAtEnd: boolean) => {
-    stage({ page: to, pane: beats[shown]?.kind === 'command' ? 'shell' : 'lesson' });
+export class Projector implements ProjectorPort {
+  readonly #tutor: Tutor;
+  readonly #talk: Talk;
+  readonly #script: Script;
+  readonly #ballots: Ballots;
+  #shown: { readonly beat: number; readonly firstLine: number } | undefined;
+
+  constructor(tutor: Tutor, talk: Talk, script: Script, savedVotes: VoteCounts | undefined) {
+    this.#tutor = tutor;
+    this.#talk = talk;
+    this.#script = script;
+    this.#ballots = createBallots(script.lesson, savedVotes);
+  }
+
+  /** @param firstLine  of the step's output. @returns the event `beat.shown` */
+  show(beat: number, isAtEnd: boolean, firstLine: number): TalkEvent {
+    const tutor = this.#tutor;
+    const { lesson: left, stage } = tutor.state;
+    if (this.#shown && left?.question && stage.answer === undefined)
+      this.#ballots.keep(left.stepIndex, left.question, stage);
+    this.#shown = { beat, firstLine };
+    this.#openStep();
+    if (tutor.state.isSlowly) tutor.cluster.slowly?.stop();
+    tutor.send({ type: 'zoom.changed', isZoomed: false });
+    // The pages of the new step must be known before one is chosen.
     tutor.refresh();
-    tutor.send({ type: 'page.turn', page: isAtEnd ? Number.POSITIVE_INFINITY : 0 });
-  };
-  const turnWithin = (by: number) => tutor.send({ type: 'page.turn', page: tutor.state.reading.page + by });
+    const shown = this.#describe(tutor.state.language);
+    const page = this.#isText && !isAtEnd ? { index: 0, isAtEnd: false } : { index: shown.lastPage, isAtEnd: true };
+    return { type: 'beat.shown', shown, page, hands: this.#ballots.handsAt(this.#step) };
+  }
 
-  const translate = () => {
-    const [now, { language }] = [beats[shown], tutor.state];
-    stage({
-      parts: { titles: partTitles(script, language), current: partOf(script, shown) },
-      reveal: now?.kind === 'answer' ? ballots.reveal(now.question, language) : undefined,
+  voteCounts(): VoteCounts {
+    return this.#ballots.counts();
+  }
+
+  hasNextPage(): boolean {
+    return this.#nextTurn() !== undefined;
+  }
+
+  hasPreviousPage(): boolean {
+    return this.#previousTurn() !== undefined;
+  }
+
+  turnOn(): void {
+    this.#nextTurn()?.();
+  }
+
+  turnBack(): void {
+    this.#previousTurn()?.();
+  }
+
+  scrollToStart(): void {
+    this.#tutor.shell?.scrollTo(this.#overflow?.above ?? 0, 0);
+  }
+
+  watchReading(report: Report): Stop {
+    let ticks = 0;
+    return everyTick(() => {
+      if (!this.#talk.isAuto || ticks++ < this.#ticksToRead() || this.#tutor.state.isSlowly) return;
+      ticks = 0;
+      report({ type: 'page.read' });
+      this.#tutor.view.onChange();
     });
-  };
-  const turnTo = (step: number) => {
-    const { run } = tutor;
-    let index = run?.view(tutor.state.language).stepIndex ?? step;
+  }
+
+  watchLanguage(report: Report): Stop {
+    let { language } = this.#tutor.state;
+    return everyTick(() => {
+      if (language === this.#tutor.state.language || !this.#shown) return;
+      language = this.#tutor.state.language;
+      report({ type: 'language.changed', shown: this.#describe(language) });
+    });
+  }
+
+  get #beat() {
+    return this.#script.beats[this.#shown?.beat ?? 0];
+  }
+
+  get #step(): number {
+    return this.#beat?.step ?? 0;
+  }
+
+  get #isText(): boolean {
+    return this.#beat?.kind === 'text';
+  }
+
+  get #pages() {
+    return pagesOfStep(this.#tutor.model());
+  }
+
+  get #page(): number {
+    return Math.min(this.#tutor.state.stage.page ?? 0, this.#pages.length - 1);
+  }
+
+  get #overflow() {
+    return this.#tutor.view.overflow?.(this.#tutor.model());
+  }
+
+  /** The right option of the step's question, once a beat has shown it. */
+  get #answer(): string | undefined {
+    const played = this.#script.beats.slice(0, (this.#shown?.beat ?? 0) + 1);
+    const isAnswered = played.some((beat) => beat.kind === 'answer' && beat.question === this.#step);
+    return isAnswered ? this.#script.lesson.steps[this.#step]?.ask?.answer : undefined;
+  }
+
+  #openStep(): void {
+    const { run, state } = this.#tutor;
+    const [step, answer] = [this.#step, this.#answer];
+    let index = run?.view(state.language).stepIndex ?? step;
     for (; index < step; index++) run?.next();
     for (; index > step; index--) run?.back();
-  };
-  /** After the pages of a debrief come those that a learner opens with `more`. */
-  const showMore = (isShown: boolean) => {
-    tutor.run?.showMore(isShown);
-    tutor.refresh();
-    turnPage(isShown ? 0 : pages().length - 1, !isShown);
-  };
-  let isOpened = false;
+    if (answer !== undefined) run?.answer(answer);
+  }
 
-  return {
-    show(beat, isAtEnd, firstLine) {
-      const now = beats[beat];
-      if (!now) return;
-      const { lesson: left, stage: cast } = tutor.state;
-      if (isOpened && left?.question && cast.answer === undefined) ballots.keep(left.stepIndex, left.question, cast);
-      isOpened = true;
-      shown = beat;
-      turnTo(now.step);
-      const isAnswered = beats.slice(0, beat + 1).some((each) => each.kind === 'answer' && each.question === now.step);
-      const answer = isAnswered ? lesson.steps[now.step]?.ask?.answer : undefined;
-      if (answer !== undefined) tutor.run?.answer(answer);
-      tutor.send({ type: 'talk.resume' });
-      tutor.send({ type: 'zoom.changed', isZoomed: false });
-      // The pages of the new step must be known before one is turned to.
-      tutor.refresh();
-      stage({
-        ...{ answer, firstLine, cover: undefined, guesses: undefined, markedPart: undefined },
-        progress: beat / Math.max(1, beats.length - 1),
-        votes: ballots.handsAt(now.step),
-      });
-      translate();
-      if (now.kind === 'text' && !isAtEnd) turnPage(0, false);
-      else turnPage(pages().length - 1, true);
-    },
-    translate,
-    pageOn() {
-      const below = tutor.shell?.terminal.scrollback.offset ?? 0;
-      if (below > 0 && tutor.state.stage.pane === 'shell')
-        tutor.shell?.scrollTo(Math.max(0, below - Math.max(1, overflow()?.height ?? below)), 0);
-      else if (!isText()) return false;
-      else if (!isLastPage(tutor.state)) turnWithin(1);
-      else if (page() < pages().length - 1) turnPage(page() + 1, false);
-      else if (tutor.state.lesson?.hasMore) showMore(true);
-      else return false;
-      return true;
-    },
-    pageBack() {
-      if (!isText()) return false;
-      if (tutor.state.reading.page > 0) turnWithin(-1);
-      else if (page() > 0) turnPage(page() - 1, true);
-      else if (tutor.state.lesson?.showsMore) showMore(false);
-      else return false;
-      return true;
-    },
-    scrollToStart: () => tutor.shell?.scrollTo(overflow()?.above ?? 0, 0),
-    vote(index) {
-      const option = tutor.state.lesson?.question?.options[index];
-      const { answer, cover, reveal, votes } = tutor.state.stage;
-      if (!option || answer !== undefined || reveal || cover) return;
-      stage({ votes: { ...votes, [option.id]: (votes[option.id] ?? 0) + 1 } });
-      turnPage(pages().length - 1, true);
-      // A hypothesis has commands between its question and its answer.
-      stage({ pane: 'lesson' });
-    },
-    voteCounts: ballots.counts,
-    lengthToRead() {
-      const { headline = '', text = '' } = pages()[page()] ?? {};
-      const options = tutor.state.lesson?.question?.options.map((option) => option.text) ?? [];
-      return isText() ? [headline, text, ...options].join('').length : undefined;
-    },
-  };
+  #describe(language: Language): ShownBeat {
+    const [tutor, script, now] = [this.#tutor, this.#script, this.#beat];
+    const { beat = 0, firstLine } = this.#shown ?? {};
+    const { encore, packagePage } = tutor.text().present;
+    const lastWords = [this.#talk.link === undefined && packagePage, script.lesson.presenter.encore && encore];
+    return {
+      beat,
+      firstLine,
+      pane: now?.kind === 'command' ? 'shell' : 'lesson',
+      lastPage: this.#pages.length - 1,
+      parts: { titles: partTitles(script, language), current: partOf(script, beat) },
+      options: tutor.state.lesson?.question?.options.map(({ id }) => id) ?? [],
+      answer: this.#answer,
+      reveal: now?.kind === 'answer' ? this.#ballots.reveal(now.question, language) : undefined,
+      encore: lastWords.filter(Boolean).join(' ') || undefined,
+    };
+  }
+
+  /** The rest of a long output comes first, then the rest of a divided page, the next page, and the rest of a debrief. */
+  #nextTurn(): Turn | undefined {
+    const { shell, state } = this.#tutor;
+    const below = shell?.terminal.scrollback.offset ?? 0;
+    if (below > 0 && state.stage.pane === 'shell')
+      return () => shell?.scrollTo(Math.max(0, below - Math.max(1, this.#overflow?.height ?? below)), 0);
+    if (!this.#isText) return undefined;
+    if (!isLastPage(state)) return () => this.#turnWithinPage(1);
+    if (this.#page < this.#pages.length - 1) return () => this.#turnTo(this.#page + 1, false);
+    return state.lesson?.hasMore ? () => this.#showMore(true) : undefined;
+  }
+
+  #previousTurn(): Turn | undefined {
+    const { lesson, reading } = this.#tutor.state;
+    if (!this.#isText) return undefined;
+    if (reading.page > 0) return () => this.#turnWithinPage(-1);
+    if (this.#page > 0) return () => this.#turnTo(this.#page - 1, true);
+    return lesson?.showsMore ? () => this.#showMore(false) : undefined;
+  }
+
+  #turnWithinPage(by: number): void {
+    this.#tutor.send({ type: 'page.turn', page: this.#tutor.state.reading.page + by });
+  }
+
+  #turnTo(index: number, isAtEnd: boolean): void {
+    this.#tutor.talk?.send({ type: 'page.turned', page: { index, isAtEnd } });
+  }
+
+  /** After the pages of a debrief come the pages that a learner opens with `more`. */
+  #showMore(isShown: boolean): void {
+    this.#tutor.run?.showMore(isShown);
+    this.#tutor.refresh();
+    this.#turnTo(isShown ? 0 : this.#pages.length - 1, !isShown);
+  }
+
+  #ticksToRead(): number {
+    if (!this.#isText) return lookingTicks;
+    const { headline = '', text = '' } = this.#pages[this.#page] ?? {};
+    const options = this.#tutor.state.lesson?.question?.options.map((option) => option.text) ?? [];
+    const { fewest, most, perCharacter } = readingTicks;
+    return Math.max(fewest, Math.min(most, [headline, text, ...options].join('').length * perCharacter));
+  }
 }

@@ -1,4 +1,4 @@
-/** Connects a presentation to its room: tells the followers the step, and shows their number and guesses. */
+/** Connects a talk to its room: tells the followers the step, and counts them and their guesses. */
 
 import { encode } from 'uqr';
 import { laptopPrompt } from '../../../shell/laptop/machine/laptop-prompt.ts';
@@ -7,22 +7,18 @@ import { createMemo } from '../memo.ts';
 import type { Picture } from '../pictures/picture.ts';
 import type { LinkSlide } from '../state.ts';
 import type { Tutor } from '../tutor.ts';
+import type { LessonView } from '../view.ts';
 import type { ViewModel } from '../view-model.ts';
-import type { Presentation } from './board.ts';
-import type { Presenter } from './presenter.ts';
-import type { Room, SpeakerBeat } from './room.ts';
+import type { Room, SpeakerBeat, SpeakerPosition } from './room.ts';
+import type { SpeakerNotes } from './speaker-notes.ts';
 import { stageViewOf } from './stage-view.ts';
-
-export interface RoomStageOptions {
-  /** Called with the figures for the speaker's notes when they change. */
-  readonly onAudience: (audience: NonNullable<Presentation['room']>) => void;
-}
+import type { Report } from './talk-state.ts';
 
 /** Count the audience twice a second, however many messages it sends. */
 const ticksPerCount = 10;
-/** Every follower gets each picture, so within a beat there is only one a second. */
+/** Every follower gets each picture, so within a beat only one picture a second is sent. */
 const ticksPerPicture = 20;
-/** Of the output that every follower gets. */
+/** Limits of the output that every follower gets. */
 const maxLines = 60;
 const maxColumns = 240;
 
@@ -31,58 +27,58 @@ export function invitationTo({ address, otherAddresses = [] }: Pick<Room, 'addre
   return { link: address, otherLinks: otherAddresses, code: encode(address, { border: 0 }).data, followers: 0 };
 }
 
-export function withRoom(presenter: Presenter, tutor: Tutor, room: Room, options: RoomStageOptions): Presenter {
-  const empty = invitationTo(room);
-  let mustInvite = true;
-  let ticks = 0;
-  let counted = '';
-  const lastPicture = createMemo<Picture>();
+export class RoomLink {
+  readonly #tutor: Tutor;
+  readonly #room: Room;
+  readonly #notes: SpeakerNotes;
+  readonly #lastPicture = createMemo<Picture>();
+  #ticks = 0;
+  /** The last count, as JSON. */
+  #counted = '';
 
-  const slide = () => (typeof tutor.state.stage.cover === 'object' ? tutor.state.stage.cover : undefined);
-  const isInviting = () => slide()?.followers !== undefined;
-  const invitation = () => ({ ...empty, followers: room.tally().followers });
-  const invite = () => {
-    tutor.send({ type: 'stage.change', stage: { cover: isInviting() ? undefined : invitation() } });
-    const { roomIsLocal, roomIsPublic } = tutor.text().present;
-    if (isInviting()) presenter.remark(room.isPublic ? roomIsPublic : roomIsLocal);
-  };
+  constructor(tutor: Tutor, room: Room, notes: SpeakerNotes) {
+    this.#tutor = tutor;
+    this.#room = room;
+    this.#notes = notes;
+  }
 
-  const pictureFor = (beat: string) =>
-    lastPicture([beat, Math.floor(ticks / ticksPerPicture)], () => tutor.cluster.picture(tutor.state.language));
+  tick(report: Report): void {
+    const { guesses } = this.#tutor.state.stage;
+    // Each beat clears the guesses, so the followers learn of a new beat at once.
+    if (this.#ticks++ % ticksPerCount !== 0 && guesses) return;
+    const model = this.#tutor.model();
+    if (!model.lesson || !model.policy.isScripted) return;
+    this.#sendPosition(model, model.lesson);
+    this.#count(model.lesson, report);
+  }
 
-  /** @returns whether the screen changed */
-  const exchange = (): boolean => {
-    const { lesson: view, screen } = tutor.model();
-    if (!view || screen !== 'talk') return false;
-    if (mustInvite) invite();
-    mustInvite = false;
-    const isOver = slide() !== undefined && !isInviting();
-    const { answer, reveal } = tutor.state.stage;
-    const optionCount = answer === undefined && !reveal ? (view.question?.options.length ?? 0) : 0;
-    const place = { lesson: view.id, step: view.stepIndex, stepCount: view.stepCount, isOver };
-    const shown = { ...place, output: outputOfStep(tutor), revealed: reveal?.step, beat: beatOf(tutor.model()) };
-    room.moveTo({ ...shown, picture: pictureFor(JSON.stringify(shown)) }, optionCount);
-    const { followers, guesses, solved } = room.tally();
-    const audience = { followers, solved: view.goals.length > 0 ? solved : undefined };
-    const now = JSON.stringify([audience, guesses]);
-    // Each beat clears the guesses.
-    if (now === counted && tutor.state.stage.guesses) return false;
-    if (now !== counted) options.onAudience(audience);
-    counted = now;
-    const cover = isInviting() ? invitation() : tutor.state.stage.cover;
-    tutor.send({ type: 'stage.change', stage: { guesses, cover } });
-    return true;
-  };
+  #sendPosition(model: ViewModel, { id, question, stepCount, stepIndex }: LessonView): void {
+    const { answer, cover, reveal } = model.state.stage;
+    const position: SpeakerPosition = {
+      lesson: id,
+      step: stepIndex,
+      stepCount,
+      isOver: typeof cover === 'object' && cover.followers === undefined,
+      output: outputOfStep(this.#tutor),
+      revealed: reveal?.step,
+      beat: beatOf(model),
+    };
+    const second = Math.floor(this.#ticks / ticksPerPicture);
+    const picture = this.#lastPicture([JSON.stringify(position), second], () =>
+      this.#tutor.cluster.picture(model.state.language),
+    );
+    this.#room.moveTo({ ...position, picture }, answer === undefined && !reveal ? (question?.options.length ?? 0) : 0);
+  }
 
-  return {
-    ...presenter,
-    invite,
-    tick() {
-      const hasMoved = presenter.tick();
-      const isDue = ticks++ % ticksPerCount === 0 || !tutor.state.stage.guesses;
-      return (isDue && exchange()) || hasMoved;
-    },
-  };
+  #count({ goals }: LessonView, report: Report): void {
+    const { followers, guesses, solved } = this.#room.tally();
+    const audience = { followers, solved: goals.length > 0 ? solved : undefined };
+    const counted = JSON.stringify([audience, guesses]);
+    const hasChanged = counted !== this.#counted;
+    this.#counted = counted;
+    if (hasChanged) this.#notes.showAudience(audience);
+    if (hasChanged || !this.#tutor.state.stage.guesses) report({ type: 'vote.counted', guesses, followers });
+  }
 }
 
 /** Followers keep the step while an invitation, the list of parts or a black screen covers it. */

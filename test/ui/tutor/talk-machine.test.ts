@@ -1,0 +1,153 @@
+/** The talk's machine alone, without a tutor, a cluster or a screen. */
+import { expect, test, vi } from 'vitest';
+import { createActor } from 'xstate';
+import { stageStateOf, talkMachine } from '../../../src/ui/tutor/present/talk.machine.ts';
+import type { PlayerPort, PresenterPort, Report, TalkEvent } from '../../../src/ui/tutor/present/talk-state.ts';
+import { activityOf } from './talk-activity.ts';
+
+const lastSlide = { link: 'https://example.org', code: [] };
+const forward = { type: 'forward.pressed' } as const;
+const played = { type: 'beat.played', isReached: true } as const;
+const interrupted = { type: 'speaker.interrupted' } as const;
+const nothing = () => {};
+
+/** Three beats in two parts; the second beat asks a question. The test reports how each performance goes. */
+function start() {
+  const work: string[] = [];
+  const show = (beat: number, report: Report) => {
+    const shown = {
+      beat,
+      pane: 'lesson',
+      lastPage: 0,
+      answer: undefined,
+      options: beat === 1 ? ['a', 'b'] : [],
+    } as const;
+    report({ type: 'beat.shown', shown, page: { index: 0, isAtEnd: false }, hands: {} });
+  };
+  const player: PlayerPort = {
+    travel(beat, isAtEnd, report) {
+      work.push(`${isAtEnd ? 'end' : 'beginning'} of ${beat}`);
+      show(beat, report);
+      return nothing;
+    },
+    perform: () => () => work.push('performance stopped'),
+    hurry: () => work.push('hurried'),
+    rest: nothing,
+    stream: nothing,
+    watchStream: () => nothing,
+    leave: nothing,
+    letTimeRun: nothing,
+  };
+  const projector = {
+    hasNextPage: () => false,
+    hasPreviousPage: () => false,
+    turnOn: nothing,
+    turnBack: nothing,
+    scrollToStart: nothing,
+    watchReading: () => nothing,
+    watchLanguage: () => nothing,
+  };
+  const presenter: PresenterPort = {
+    followScreen: nothing,
+    hasNextLesson: () => false,
+    openNextLesson: nothing,
+    startEncore: nothing,
+    closeViews: nothing,
+    remark: vi.fn(),
+    describeRoom: nothing,
+    say: vi.fn(),
+    clearBusyMessage: nothing,
+    isShellBusy: () => false,
+    stopCommand: nothing,
+    watchRoom: () => undefined,
+  };
+  const input = { presenter, firstCover: 'black', lastSlide, invitation: undefined, speaker: 'Ada' } as const;
+  const talk = createActor(talkMachine, { input }).start();
+  const lesson = { beatCount: 3, checkpoints: [0, 2], hasEncore: false, player, projector };
+  /** @returns what these events asked of the player */
+  const send = (...events: readonly TalkEvent[]) => {
+    for (const event of events) talk.send(event);
+    return work.splice(0);
+  };
+  return {
+    presenter,
+    send,
+    open: () => send({ type: 'lesson.opened', lesson, beat: 0, isPlayed: false }, played),
+    stage: () => stageStateOf(talk.getSnapshot()),
+    activity: () => activityOf({ talk }),
+  };
+}
+
+test('a talk begins covered, goes through its beats, and stays on its last slide', () => {
+  const { open, send, stage } = start();
+  expect(stage().cover).toBe('black');
+  open();
+  expect(stage()).toMatchObject({ cover: undefined, speaker: 'Ada', progress: 0 });
+  send(forward, played, forward, played, forward, forward);
+  expect(stage()).toMatchObject({ cover: lastSlide, speaker: 'Ada', progress: 1 });
+  expect(send({ type: 'back.pressed' })).toEqual(['end of 2']);
+  expect(stage().cover).toBeUndefined();
+});
+
+test('the forward key hurries a beat, and also goes on if only the time to look was left', () => {
+  const { open, send } = start();
+  open();
+  expect(send(forward, forward, played)).toEqual(['beginning of 1', 'hurried', 'performance stopped']);
+  send({ type: 'part.chosen', index: 0 });
+  expect(send({ type: 'goals.met' }, forward, played)).toEqual(['hurried', 'performance stopped', 'beginning of 1']);
+});
+
+test('the back key cancels the performance and shows the end of the previous beat', () => {
+  const { activity, open, send } = start();
+  open();
+  send(forward);
+  expect(send({ type: 'back.pressed' })).toEqual(['performance stopped', 'end of 0']);
+  expect(activity()).toBe('resting');
+});
+
+test.each(['blank.pressed', 'parts.pressed'] as const)('after %s, the forward key only uncovers the beat', (type) => {
+  const { open, send, stage } = start();
+  open();
+  const before = stage();
+  send({ type });
+  expect(stage()).not.toEqual(before);
+  expect(send(forward)).toEqual([]);
+  expect(stage()).toEqual(before);
+});
+
+test.each([
+  ['typing.began', 'beginning of 1'],
+  ['command.submitted', 'end of 1'],
+] as const)('an interruption after %s returns to the %s', (type, moment) => {
+  const { open, send, stage } = start();
+  open();
+  send(forward, { type }, interrupted, { type: 'shell.opened' });
+  expect(stage().isImprovising).toBe(true);
+  expect(send(forward)).toEqual([moment]);
+  expect(stage().isImprovising).toBe(false);
+});
+
+test('the speaker cannot interrupt a command that runs unseen', () => {
+  const { activity, open, presenter, send } = start();
+  open();
+  send(forward, { type: 'command.hidden' }, interrupted);
+  expect(activity()).toBe('unseen');
+  expect(presenter.say).toHaveBeenCalledWith('busy');
+});
+
+test('only a lesson on the stage can be improvised', () => {
+  const { open, send, stage } = start();
+  const isImprovising = (event: TalkEvent) => send(event) && stage().isImprovising;
+  expect(isImprovising({ type: 'shell.opened' })).toBe(false);
+  open();
+  expect(isImprovising({ type: 'shell.opened' })).toBe(true);
+  expect(isImprovising({ type: 'shell.closed' })).toBe(false);
+});
+
+test('hands count only while a question is in sight', () => {
+  const { open, send, stage } = start();
+  const hand = (option: number) => ({ type: 'hand.counted', option }) as const;
+  open();
+  send(hand(0), forward, hand(1), hand(1), hand(5), { type: 'blank.pressed' }, hand(0));
+  expect(stage().votes).toEqual({ b: 2 });
+});
