@@ -1,12 +1,11 @@
 /** What the screen shows, as statements for a screen reader. The plain tutor says those that are new. */
 
 import { createTheme } from '../ink/theme.ts';
-import { pinnedRows } from '../ink/work/pinned.ts';
 import { describeCluster } from '../tutor/cluster/cluster-words.ts';
 import { describeChoice } from '../tutor/lessons/describe-choice.ts';
 import { type HomeChoice, homeChoices, progressIn } from '../tutor/lessons/home-choices.ts';
 import { splitQuestion } from '../tutor/lessons/step-markdown.ts';
-import { positionOf, successOf } from '../tutor/lessons/to-do.ts';
+import { nextActionOf, positionOf, successOf } from '../tutor/lessons/to-do.ts';
 import { composeMarkdown } from '../tutor/medium/markdown-lines.ts';
 import { literal } from '../tutor/notes.ts';
 import { describePicture } from '../tutor/pictures/describe-picture.ts';
@@ -31,7 +30,7 @@ export const plainTheme = createTheme({ hasColour: false, isAscii: false, isPlai
 
 /** @returns the lines of a text, without Markdown syntax, empty lines and the signs that stand for a colour */
 export function spoken(markdown: string): string[] {
-  return composeMarkdown(markdown, unwrapped, plainTheme)
+  return composeMarkdown(markdown, unwrapped, { paint: (_style, text) => text })
     .map((line) => line.replace(/^[✓✗▌] /, '').trimEnd())
     .filter((line) => line !== '');
 }
@@ -54,10 +53,8 @@ export function statementsOn(model: ViewModel): readonly [above: Statement[], pi
   const words = plainTexts[state.language];
   if (!terminal)
     return [statements('text', [text.home.sentence, words.intro], ''), statements('action', choiceLines(model))];
-  const themed = { ...model, theme: plainTheme };
-  const action = pinnedRows(themed, unwrapped)
-    .slice(-1)
-    .map((row) => row.text.replace(' ▸ ', ': '));
+
+  const action = actionLines(model);
   const greeting = statements('text', [words.atPrompt], '');
   if (!lesson) {
     // Its changes are reported one by one.
@@ -72,7 +69,7 @@ export function statementsOn(model: ViewModel): readonly [above: Statement[], pi
     ];
   }
   const picture = lesson.hasPicture ? describePicture(model.cluster.picture(state.language)) : [];
-  const success = successOf(themed);
+  const success = successOf(model);
   return [
     [
       ...greeting,
@@ -136,6 +133,15 @@ function choiceLines(model: ViewModel): string[] {
       return `${sentence(title)} ${sentence(facts.filter(Boolean).join(', '))}`;
     });
   return lines.map((line, index) => `${index + 1}. ${line}`);
+}
+
+/** What Enter does now, or what the learner is to do instead. */
+function actionLines(model: ViewModel): string[] {
+  const action = nextActionOf(model);
+  const { enter } = model.text.prompt;
+  if (!action) return [];
+  if (action.kind === 'command') return [`${enter}: ${action.line.replace(/\n.*/s, ' …')}`];
+  return spoken(action.kind === 'enter' ? literal(`${enter}: ${action.label}`) : action.markdown).slice(-1);
 }
 
 function stepLines(lesson: LessonView, model: ViewModel): string[] {
