@@ -1,10 +1,8 @@
 /** The stage of a talk: on the projector, on a follower's phone, and the speaker's notes. */
 
-import { audienceLines, clockLines } from '../../ink/parts/notes-screen.ts';
-import { createTheme } from '../../ink/theme.ts';
-import { withoutColours } from '../../tutor/line.ts';
 import type { Picture } from '../../tutor/pictures/picture.ts';
 import type { Presentation } from '../../tutor/present/board.ts';
+import { notesClock } from '../../tutor/present/notes-clock.ts';
 import { type StageBody, type StageOption, stageViewOf } from '../../tutor/present/stage-view.ts';
 import type { ShellPane } from '../../tutor/shell/shell-pane.ts';
 import { type Language, textFor } from '../../tutor/text/language.ts';
@@ -192,14 +190,13 @@ export function notesOf(board: Presentation | undefined, nowMs: number, language
   const { present } = text;
   if (!board)
     return { id: 'notes', title: present.notes, blocks: [{ kind: 'text', text: [pageText[language].noTalk] }] };
-  const room = { width: 80, height: 0, theme: createTheme({ hasColour: false, isAscii: false }), text };
-  const clock = [...clockLines(board, nowMs, room, room.width), ...audienceLines(board, room)];
+  const clock = notesClock(board, nowMs, text).map((line) => line.map((piece) => piece.text).join(''));
   const content = [
     ...richOf(board.notes || present.noNotes),
     element('h2', present.next),
     element('p', board.next),
     element('h2', present.clock),
-    element('ul', ...clock.map((line) => element('li', withoutColours(line)))),
+    element('ul', ...clock.map((line) => element('li', line))),
   ];
   return {
     id: 'notes',
