@@ -1,7 +1,7 @@
 /** Types, clicks and scrolls at random in the tutor. K8SD_MONKEY=100000 sets the number of keys. */
 import { expect, onTestFinished, test } from 'vitest';
 import { createWorld, NAMED_CLUSTERS } from '../../../src/sim/cluster/world.ts';
-import { createKeyReader } from '../../../src/ui/ink/input/keys.ts';
+import { KeyReader } from '../../../src/ui/ink/input/keys.ts';
 import { cells } from '../../../src/ui/tutor/line.ts';
 import type { TutorOpening } from '../../../src/ui/tutor/set-up.ts';
 import { isAtPrompt } from '../../../src/ui/tutor/view-model.ts';
@@ -29,7 +29,7 @@ test(name, { timeout: timeoutMs }, async () => {
   const open = (visit: number) => openTutor(100, 'en', openings[(seed + visit) % openings.length]!());
   let app = await open(0);
   onTestFinished(() => app.close());
-  const reader = createKeyReader();
+  const reader = new KeyReader();
   const type = (bytes: string, isAlone = true) => {
     app.input(reader.push(bytes));
     if (isAlone) app.input(reader.flush());

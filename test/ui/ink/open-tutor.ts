@@ -7,7 +7,7 @@ import { createOutsideEditor } from '../../../src/host/nodejs/outside-editor.ts'
 import { createNodePlatform } from '../../../src/host/nodejs/platform.ts';
 import { lessonAssets } from '../../../src/lessons/start/build-output.ts';
 import type { Files } from '../../../src/platform/files.ts';
-import { createKeyReader, type Input } from '../../../src/ui/ink/input/keys.ts';
+import { type Input, KeyReader } from '../../../src/ui/ink/input/keys.ts';
 import { createTerminalApp, type TerminalApp } from '../../../src/ui/ink/terminal-app.ts';
 import { createTheme } from '../../../src/ui/ink/theme.ts';
 import { withoutColours } from '../../../src/ui/tutor/line.ts';
@@ -99,7 +99,7 @@ export function drive(
   let quits = 0;
   let bug: unknown;
   let hasMouse = false;
-  const reader = createKeyReader();
+  const reader = new KeyReader();
   const app = createTerminalApp(
     {
       ...options,

@@ -1,6 +1,6 @@
 /** Reads keys from the terminal, with timeouts: a lone Esc and the start of an escape sequence are the same byte. */
 import type { Device } from '../../../platform/terminal.ts';
-import { createKeyReader, type Input } from './keys.ts';
+import { type Input, KeyReader } from './keys.ts';
 
 /** Wait this long for the rest of an escape sequence before treating Esc as a key. */
 const escapeWaitMs = 40;
@@ -8,7 +8,7 @@ const escapeWaitMs = 40;
 const pasteWaitMs = 1_500;
 
 export function listenForKeys(device: Pick<Device, 'onTyped'>, onInput: (inputs: readonly Input[]) => void): void {
-  const reader = createKeyReader();
+  const reader = new KeyReader();
   /** A long paste arrives in many pieces, of which only the last completes an input. */
   const tell = (inputs: readonly Input[]) => {
     if (inputs.length > 0) onInput(inputs);

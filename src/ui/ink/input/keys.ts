@@ -54,85 +54,76 @@ const tildes: Readonly<Record<string, string>> = {
   '24': 'f12',
 };
 
-export interface KeyReader {
-  /** @returns the keys that are complete so far */
-  push(chunk: string): Input[];
+export class KeyReader {
+  /** The start of an escape sequence whose end has not arrived. */
+  #pending = '';
+  /** The pieces of a paste whose end marker has not arrived. */
+  #pasted: string[] | undefined;
+  #pastedSize = 0;
+  #endedInReturn = false;
+
   /** True while an Esc may still be the start of a sequence. */
-  readonly isWaiting: boolean;
+  get isWaiting(): boolean {
+    return this.#pending !== '' && !isBegun(this.#pending) && !this.isPasting;
+  }
+
   /** True until the end marker of pasted text arrives. */
-  readonly isPasting: boolean;
-  /** Call when nothing followed. @returns the Esc key, or pasted text without an end marker */
-  flush(): Input[];
-}
+  get isPasting(): boolean {
+    return this.#pasted !== undefined;
+  }
 
-export function createKeyReader(): KeyReader {
-  let pending = '';
-  let pasted: string[] | undefined;
-  let pastedSize = 0;
-  let endedInReturn = false;
-
-  const takePaste = (chunk: string): { rest: string; inputs: Input[] } => {
-    const text = (pasted?.pop() ?? '') + chunk;
-    const end = text.indexOf(pasteEnd);
-    // The end marker may be split between two chunks, so the last piece is short and is searched again.
-    const body = text.slice(0, end === -1 ? -pasteEnd.length : end);
-    pastedSize += body.length;
-    if (pastedSize <= pasteLimit) pasted?.push(body);
-    if (end === -1) {
-      pasted?.push(text.slice(body.length));
-      return { rest: '', inputs: [] };
-    }
-    const whole = (pasted ?? []).join('');
-    const size = pastedSize;
-    pasted = undefined;
-    pastedSize = 0;
-    const input: Input = size > pasteLimit ? { kind: 'pasteTooLong', size } : { kind: 'paste', text: whole };
-    return { rest: text.slice(end + pasteEnd.length), inputs: [input] };
-  };
-
-  const push = (chunk: string): Input[] => {
+  /** @returns the keys that are complete so far */
+  push(chunk: string): Input[] {
     const inputs: Input[] = [];
     // CR LF is one line break, also if it is split between two chunks.
-    let text = endedInReturn && pasted === undefined ? chunk.replace(/^\n/, '') : chunk;
-    endedInReturn = chunk.endsWith('\r');
+    let text = this.#endedInReturn && !this.isPasting ? chunk.replace(/^\n/, '') : chunk;
+    this.#endedInReturn = chunk.endsWith('\r');
     for (;;) {
-      if (pasted !== undefined) {
-        const taken = takePaste(text);
-        inputs.push(...taken.inputs);
-        text = taken.rest;
-        if (pasted !== undefined) return inputs;
+      if (this.#pasted) {
+        const ended = this.#takePaste(this.#pasted, text);
+        if (!ended) return inputs;
+        inputs.push(ended.input);
+        text = ended.rest;
       }
-      const all = pending + text;
-      pending = '';
+      const all = this.#pending + text;
       const start = all.indexOf(pasteStart);
       const { inputs: keys, rest } = readKeys(start === -1 ? all : all.slice(0, start));
       inputs.push(...keys);
-      if (start === -1) {
-        pending = rest;
-        return inputs;
-      }
-      pasted = [];
+      this.#pending = start === -1 ? rest : '';
+      if (start === -1) return inputs;
+      this.#pasted = [];
       text = all.slice(start + pasteStart.length);
     }
-  };
+  }
 
-  return {
-    push,
-    get isWaiting() {
-      return pending !== '' && !isBegun(pending) && pasted === undefined;
-    },
-    get isPasting() {
-      return pasted !== undefined;
-    },
-    flush() {
-      if (pasted !== undefined) return takePaste(pasteEnd).inputs;
-      if (isBegun(pending)) return [];
-      const waiting = pending;
-      pending = '';
-      if (waiting === '') return [];
-      return readUnfinished(waiting);
-    },
-  };
+  /** Call when nothing followed. @returns the Esc key, or pasted text without an end marker */
+  flush(): Input[] {
+    const ended = this.#pasted && this.#takePaste(this.#pasted, pasteEnd);
+    if (ended) return [ended.input];
+    if (!this.isWaiting) return [];
+    const unfinished = this.#pending;
+    this.#pending = '';
+    return readUnfinished(unfinished);
+  }
+
+  /** @returns the paste and the text after it, once the end marker has arrived */
+  #takePaste(pieces: string[], chunk: string): { input: Input; rest: string } | undefined {
+    const text = (pieces.pop() ?? '') + chunk;
+    const end = text.indexOf(pasteEnd);
+    // The end marker may be split between two chunks, so the last piece is short and is searched again.
+    const body = text.slice(0, end === -1 ? -pasteEnd.length : end);
+    const size = this.#pastedSize + body.length;
+    if (size <= pasteLimit) pieces.push(body);
+    if (end === -1) {
+      pieces.push(text.slice(body.length));
+      this.#pastedSize = size;
+      return undefined;
+    }
+    this.#pasted = undefined;
+    this.#pastedSize = 0;
+    const input: Input = size > pasteLimit ? { kind: 'pasteTooLong', size } : { kind: 'paste', text: pieces.join('') };
+    return { input, rest: text.slice(end + pasteEnd.length) };
+  }
 }
 
 /** Nothing followed, so what looked like the start of a sequence is Esc, or a key with Alt. */

@@ -4,7 +4,7 @@
  */
 import { lineLimit } from '../../tutor/shell/shell-pane.ts';
 import { readWord } from '../../tutor/words.ts';
-import { createKeyReader, type Input, pasteLimit } from './keys.ts';
+import { type Input, KeyReader, pasteLimit } from './keys.ts';
 
 /** Where text goes now; undefined where its characters are keys, as in a list or a search. */
 export type PasteTarget = 'editor' | 'prompt' | undefined;
@@ -98,5 +98,5 @@ function characterOf(input: Input): string {
 }
 
 function keysOf(text: string): Input[] {
-  return createKeyReader().push(text);
+  return new KeyReader().push(text);
 }

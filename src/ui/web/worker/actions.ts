@@ -10,22 +10,22 @@ import { send } from './scope.ts';
 export interface Site {
   readonly tutor: Tutor;
   readonly dispatcher: Dispatcher;
-  /** Undefined outside a room. */
-  readonly follower: Follower | undefined;
+  /** @returns undefined outside a room */
+  follower(): Follower | undefined;
   loadDemo(): Promise<Demo>;
   open(link: Link): void;
 }
 
 export function performOnPage(action: PageAction, site: Site): void {
-  const { dispatcher, follower, tutor } = site;
+  const { dispatcher, tutor } = site;
   const changeDemo = (change: (demo: Demo) => unknown) => void site.loadDemo().then(change).then(tutor.view.onChange);
   dispatcher.dismissMessage();
   if (action.kind !== 'field' && action.kind !== 'submit' && action.kind !== 'close') leaveField(tutor);
   if (action.kind === 'open') site.open(action.link);
   else if (action.kind === 'flip') changeDemo((demo) => demo.flip(action.id));
   else if (action.kind === 'deletePod') changeDemo((demo) => demo.deletePod());
-  else if (action.kind === 'guess') follower?.vote(action.option);
-  else if (action.kind === 'watch') follower?.watch(action.isWatching);
+  else if (action.kind === 'guess') site.follower()?.vote(action.option);
+  else if (action.kind === 'watch') site.follower()?.watch(action.isWatching);
   else if (action.kind === 'endTalk') void endTalk(tutor);
   else dispatcher.perform(action);
 }

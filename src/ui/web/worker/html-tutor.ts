@@ -11,20 +11,22 @@ import { Dispatcher } from '../../tutor/input/dispatcher.ts';
 import { openFirstScreen, startClock, startTalk } from '../../tutor/main-loop.ts';
 import { bugStatus } from '../../tutor/medium/bug-report.ts';
 import { createFrameGate } from '../../tutor/medium/frame-gate.ts';
-import type { TutorOptions } from '../../tutor/options.ts';
+import type { TutorOptions, ViewPort } from '../../tutor/options.ts';
 import type { Follower } from '../../tutor/present/follow.ts';
 import { type Remote, until } from '../../tutor/remote.ts';
 import { createTutor, type Tutor } from '../../tutor/tutor.ts';
 import { remoteOf } from '../../tutor/tutor-remote.ts';
 import type { PageAction } from '../frame/controls.ts';
+import type { Home } from '../frame/frame.ts';
 import { homeOf } from '../frame/home.ts';
 import { pageKeymap } from '../frame/keys.ts';
 import { asksForTrace } from '../frame/pane.ts';
 import { type PageModel, sheetPixels } from '../frame/parts.ts';
 import { frameOf } from '../frame/screen.ts';
+import type { Link } from '../link.ts';
 import type { Start } from '../messages.ts';
-import { performOnPage } from './actions.ts';
-import { createClockHolder } from './clock-holder.ts';
+import { performOnPage, type Site } from './actions.ts';
+import { type ClockHolder, createClockHolder } from './clock-holder.ts';
 import { keepOutput } from './kept-output.ts';
 import { goTo, type Places, placeOf } from './places.ts';
 import { onMessage, send, show } from './scope.ts';
@@ -39,103 +41,142 @@ export function startHtmlTutor(
   places: Places,
   follower: () => Follower | undefined,
 ): Remote {
-  const { files } = options.platform;
-  let pixels = start.width;
-  let handled = 0;
-  let demo: Demo | undefined;
-  let openingDemo: Promise<Demo> | undefined;
-  /** Until the linked lesson is open, the page shows its static first step. */
-  let isStarting = true;
-
-  const look = (): PageModel => ({ ...tutor.model(), theme, pixels, follower: follower() });
-  const loadDemo = () => {
-    openingDemo ??= openDemo(files).then((opened) => {
-      demo = opened;
-      // A scene keeps its cluster until the next event.
-      tutor.send({ type: 'frame.requested' });
-      draw(true);
-      return opened;
-    });
-    return openingDemo;
-  };
-  const home = () => {
-    void loadDemo();
-    const { language } = tutor.state;
-    const view = demo?.view(language) ?? (readBuildOutput(files, DEMO_ASSET) as DemoViews)[language];
-    const cluster = areLazyFilesLoaded() ? demo?.cluster : undefined;
-    return homeOf(view, look(), language, pixels, cluster);
-  };
-  const paint = () => {
-    tutor.refresh();
-    const model = look();
-    isStarting &&= model.isLoading && !options.talk;
-    if (isStarting) return show({ status: model.state.sticky });
-    syncOutput();
-    show({
-      ...frameOf(tutor, model, home),
-      place: model.isLoading ? undefined : placeOf(tutor, places, start.link),
-      handled,
-    });
-  };
-  const copy = () => {
-    const text = textInSight(look());
-    const words = tutor.text().copy;
-    if (text !== '') send({ type: 'copy', text });
-    tutor.say(text === '' ? words.nothing : words.done);
-  };
-  const draw = createFrameGate(paint, () => tutor.state.isSlowly || tutor.cluster.clock().speed < 1);
-  const holder = createClockHolder(() => tutor);
-  const tutor: Tutor = createTutor(options, {
-    pages: () => [0],
-    hasViewsBeside: true,
-    showsTraceAsScene: () => asksForTrace(look()),
-    hidesCluster: ({ overlay, screen }) => (screen === 'list' || screen === 'skills') && !overlay,
-    onChange: () => draw(false),
-    onLoaded: () => draw(true),
-    welcomeCluster: () => demo?.cluster ?? noCluster,
-    commands: { ...holder.commands, copy, mouse: (word) => tutor.say(tutor.text().prompt.notHere(word)) },
-  });
-  const syncOutput = keepOutput(tutor, start.link);
-  const dispatcher = new Dispatcher(tutor, pageKeymap);
-  const act = (action: PageAction) =>
-    performOnPage(action, {
-      tutor,
-      dispatcher,
-      follower: follower(),
-      loadDemo,
-      open: (link) => goTo(link, tutor, places),
-    });
-  const resize = (width: number) => {
-    pixels = width;
-    const cells = Math.max(44, Math.floor(sheetPixels(width) / cellPixels));
-    tutor.send({ type: 'terminal.resized', width: cells, height: tutor.state.height });
-  };
-
-  let queue = Promise.resolve();
-  const handle = (action: PageAction) => {
-    // A second click on "next lesson" must not act in that lesson.
-    const isStale = !isStarting && look().isLoading && (action.kind === 'enter' || action.kind === 'command');
-    queue = queue.then(async () => {
-      await until(() => !look().isLoading);
-      await loadLazyFiles();
-      if (!isStale) act(action);
-      holder.follow();
-      handled++;
-      draw(true);
-    });
-  };
-
+  const page = new HtmlTutor(options, start, places, follower);
+  const { tutor } = page;
   options.platform.program.onExit((status) => status === bugStatus || tutor.keepAtExit());
-  tutor.actor.subscribe(() => draw(false));
-
-  resize(start.width);
+  tutor.actor.subscribe(() => page.draw(false));
+  page.resize(start.width);
   openFirstScreen(tutor);
   const { view, path, practice, incident, level, area } = start.link;
-  if ((view ?? incident) !== undefined) goTo({ view, path, practice, incident, level, area }, tutor, places);
+  if ((view ?? incident) !== undefined) page.open({ view, path, practice, incident, level, area });
   if (options.talk) void startTalk(tutor, options.talk);
-  onMessage('resize', ({ width }) => resize(width));
-  onMessage('action', ({ action }) => handle(action));
+  onMessage('resize', ({ width }) => page.resize(width));
+  onMessage('action', ({ action }) => page.enqueue(action));
   startClock(tutor);
-  draw(true);
+  page.draw(true);
   return remoteOf(tutor);
+}
+
+class HtmlTutor implements Site {
+  readonly tutor: Tutor;
+  readonly dispatcher: Dispatcher;
+  readonly follower: () => Follower | undefined;
+  /** Requests a frame. */
+  readonly draw = createFrameGate(
+    () => this.#paint(),
+    () => this.tutor.state.isSlowly || this.tutor.cluster.clock().speed < 1,
+  );
+  readonly #clockHolder: ClockHolder = createClockHolder(() => this.tutor);
+  readonly #firstLink: Link;
+  readonly #places: Places;
+  readonly #syncOutput: () => void;
+  /** Width of the window. */
+  #pixels: number;
+  /** Resolves when all actions so far are carried out. */
+  #queue = Promise.resolve();
+  #handledActions = 0;
+  #demo: Demo | undefined;
+  #openingDemo: Promise<Demo> | undefined;
+  /** Until the linked lesson is open, the page shows its static first step. */
+  #isStarting = true;
+
+  constructor(options: TutorOptions, start: Start, places: Places, follower: () => Follower | undefined) {
+    this.follower = follower;
+    this.#firstLink = start.link;
+    this.#places = places;
+    this.#pixels = start.width;
+    this.tutor = createTutor(options, this.#viewPort());
+    this.dispatcher = new Dispatcher(this.tutor, pageKeymap);
+    this.#syncOutput = keepOutput(this.tutor, start.link);
+  }
+
+  enqueue(action: PageAction): void {
+    const isLoading = () => this.tutor.model().isLoading;
+    // A second click on "next lesson" must not act in that lesson.
+    const isStale = !this.#isStarting && isLoading() && (action.kind === 'enter' || action.kind === 'command');
+    this.#queue = this.#queue.then(async () => {
+      await until(() => !isLoading());
+      await loadLazyFiles();
+      if (!isStale) performOnPage(action, this);
+      this.#clockHolder.follow();
+      this.#handledActions++;
+      this.draw(true);
+    });
+  }
+
+  resize(pixels: number): void {
+    this.#pixels = pixels;
+    const width = Math.max(44, Math.floor(sheetPixels(pixels) / cellPixels));
+    this.tutor.send({ type: 'terminal.resized', width, height: this.tutor.state.height });
+  }
+
+  open(link: Link): void {
+    goTo(link, this.tutor, this.#places);
+  }
+
+  loadDemo(): Promise<Demo> {
+    this.#openingDemo ??= openDemo(this.tutor.options.platform.files).then((demo) => {
+      this.#demo = demo;
+      // A view model keeps its cluster until the next event.
+      this.tutor.send({ type: 'frame.requested' });
+      this.draw(true);
+      return demo;
+    });
+    return this.#openingDemo;
+  }
+
+  #viewPort(): ViewPort {
+    return {
+      pages: () => [0],
+      hasViewsBeside: true,
+      showsTraceAsScene: () => asksForTrace(this.#model()),
+      hidesCluster: ({ overlay, screen }) => (screen === 'list' || screen === 'skills') && !overlay,
+      onChange: () => this.draw(false),
+      onLoaded: () => this.draw(true),
+      welcomeCluster: () => this.#demo?.cluster ?? noCluster,
+      commands: {
+        ...this.#clockHolder.commands,
+        copy: () => this.#copy(),
+        mouse: (word) => this.tutor.say(this.tutor.text().prompt.notHere(word)),
+      },
+    };
+  }
+
+  #model(): PageModel {
+    return { ...this.tutor.model(), theme, pixels: this.#pixels, follower: this.follower() };
+  }
+
+  #paint(): void {
+    const { tutor } = this;
+    tutor.refresh();
+    const model = this.#model();
+    this.#isStarting &&= model.isLoading && !tutor.options.talk;
+    if (this.#isStarting) {
+      show({ status: model.state.sticky });
+      return;
+    }
+    this.#syncOutput();
+    show({
+      ...frameOf(tutor, model, () => this.#home()),
+      place: model.isLoading ? undefined : placeOf(tutor, this.#places, this.#firstLink),
+      handled: this.#handledActions,
+    });
+  }
+
+  #home(): Home {
+    void this.loadDemo();
+    const { options, state } = this.tutor;
+    const { language } = state;
+    const view =
+      this.#demo?.view(language) ?? (readBuildOutput(options.platform.files, DEMO_ASSET) as DemoViews)[language];
+    const cluster = areLazyFilesLoaded() ? this.#demo?.cluster : undefined;
+    return homeOf(view, this.#model(), language, this.#pixels, cluster);
+  }
+
+  #copy(): void {
+    const text = textInSight(this.#model());
+    const words = this.tutor.text().copy;
+    if (text !== '') send({ type: 'copy', text });
+    this.tutor.say(text === '' ? words.nothing : words.done);
+  }
 }

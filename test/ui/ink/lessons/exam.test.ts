@@ -3,7 +3,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { nodeFiles } from '../../../../src/host/nodejs/files.ts';
 import { composeExam } from '../../../../src/lessons/exam/composition.ts';
 import { openExamLibrary } from '../../../../src/lessons/exam/library.ts';
-import { createKeyReader } from '../../../../src/ui/ink/input/keys.ts';
+import { KeyReader } from '../../../../src/ui/ink/input/keys.ts';
 import { examWordOf } from '../../../../src/ui/tutor/exam/exam-commands.ts';
 import { cells, withoutColours } from '../../../../src/ui/tutor/line.ts';
 import type { TutorOpening } from '../../../../src/ui/tutor/set-up.ts';
@@ -26,7 +26,7 @@ function examOf(tasks: number) {
 async function open(language: Language, opening: TutorOpening) {
   const app = await openTutor(1, language, opening);
   onTestFinished(app.close);
-  const reader = createKeyReader();
+  const reader = new KeyReader();
   const screen = () => withoutColours(app.frame().join('\n'));
   const type = (bytes: string) => app.input([...reader.push(bytes), ...reader.flush()]);
   const sees = (words: string) =>

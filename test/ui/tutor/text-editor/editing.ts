@@ -1,6 +1,6 @@
 /** Types into the built-in editor as a terminal would, and reads its screen. */
 
-import { createKeyReader } from '../../../../src/ui/ink/input/keys.ts';
+import { KeyReader } from '../../../../src/ui/ink/input/keys.ts';
 import { documentRows, drawDocument } from '../../../../src/ui/ink/text-editor/draw-document.ts';
 import { createTheme } from '../../../../src/ui/ink/theme.ts';
 import type { Language } from '../../../../src/ui/tutor/text/language.ts';
@@ -31,7 +31,7 @@ export const ctrl = (letter: string) => String.fromCharCode(letter.charCodeAt(0)
 
 /** @param bursts  input with a pause after each, so that a lone Esc is a key */
 export function type(start: TextDocument, ...bursts: readonly string[]): TextDocument {
-  const reader = createKeyReader();
+  const reader = new KeyReader();
   return bursts
     .flatMap((burst) => [...reader.push(burst), ...reader.flush()])
     .reduce((document, input) => {
