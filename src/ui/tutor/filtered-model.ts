@@ -1,7 +1,8 @@
 /** Applies the filters to the scene before it is drawn, so that screens need not know about filters. */
 
 import type { ClusterView } from './cluster/parts-view.ts';
-import type { FindState } from './find.ts';
+import type { FilterTarget, FindState } from './find.ts';
+import type { ActiveStates } from './machine.ts';
 import { holds, holdsPhrase, rank } from './matching.ts';
 import { createMemo } from './memo.ts';
 import { composePicture } from './pictures/compose.ts';
@@ -92,4 +93,12 @@ function filterCluster(view: ClusterView, query: string): ClusterView {
     )
     .filter(({ name, parts }) => whole.has(name) || parts.length > 0 || hosts.has(name));
   return { ...view, nodes, pods };
+}
+
+/** @returns what `/` filters in the visible view */
+export function filterTarget({ overlay, screen, window }: ActiveStates): FilterTarget {
+  if (window) return window;
+  if (overlay === 'timeline' || overlay === 'why') return 'map';
+  if (overlay && overlay !== 'editor') return overlay;
+  return screen === 'welcome' || screen === 'list' ? 'lessons' : 'shell';
 }

@@ -1,5 +1,3 @@
-/** State of the filter (`/`) and of the search for anything (F3). */
-import type { ActiveStates } from './machine.ts';
 import { createEditor, type Editor } from './shell/line-editor.ts';
 
 export type FilterTarget = 'glossary' | 'help' | 'lessons' | 'map' | 'menu' | 'shell' | 'trace' | 'xray';
@@ -26,12 +24,4 @@ export function createInputLine(kind: InputLine['kind'], proposed = ''): InputLi
 
 export function withFilter(find: FindState, target: FilterTarget, query: string): FindState {
   return { ...find, filters: { ...find.filters, [target]: query } };
-}
-
-/** @returns what `/` filters in the visible view */
-export function filterTarget({ overlay, screen, window }: ActiveStates): FilterTarget {
-  if (window) return window;
-  if (overlay === 'timeline' || overlay === 'why') return 'map';
-  if (overlay && overlay !== 'editor') return overlay;
-  return screen === 'welcome' || screen === 'list' ? 'lessons' : 'shell';
 }

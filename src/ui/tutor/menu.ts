@@ -4,15 +4,6 @@ import { formatTime } from './format-time.ts';
 import { holds } from './matching.ts';
 import type { ViewModel } from './view-model.ts';
 
-export type MenuKind = 'faults' | 'sandbox';
-
-export interface MenuState {
-  readonly kind: MenuKind;
-  /** The choices so far, such as `['cut', 'node-1']`. */
-  readonly path: readonly string[];
-  readonly row: number;
-}
-
 export type MenuChoice =
   /** The next word of a fault command. */
   | { readonly kind: 'word'; readonly word: string }

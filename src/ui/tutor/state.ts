@@ -3,7 +3,6 @@ import { type ExamPlan, USUAL_TASKS } from '../../lessons/exam/plan.ts';
 import type { TraceTop } from './cluster/trace-scroll.ts';
 import type { FindState } from './find.ts';
 import type { Arrangement } from './lessons/lesson-order.ts';
-import type { MenuState } from './menu.ts';
 import type { Language } from './text/language.ts';
 import type { TextDocument } from './text-editor/document.ts';
 import type { LessonView, WhyLineView } from './view.ts';
@@ -75,6 +74,15 @@ export interface StageState {
   readonly firstLine?: number | undefined;
   /** Covers the lesson with a black screen, so that the audience looks at the speaker, or with a slide. */
   readonly cover: 'black' | LinkSlide | undefined;
+}
+
+export type MenuKind = 'faults' | 'sandbox';
+
+export interface MenuState {
+  readonly kind: MenuKind;
+  /** The choices so far, such as `['cut', 'node-1']`. */
+  readonly path: readonly string[];
+  readonly row: number;
 }
 
 /** Scroll position and selected link in an X-ray tab; undefined until the user moves. */

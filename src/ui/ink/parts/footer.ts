@@ -1,5 +1,5 @@
 /** The last row of every screen: an open filter, a message, or the most useful words or keys, always in the same order. */
-import { filterTarget } from '../../tutor/find.ts';
+import { filterTarget } from '../../tutor/filtered-model.ts';
 import type { Action } from '../../tutor/input/action.ts';
 import { keyContextOf } from '../../tutor/input/key-context.ts';
 import { footerBindings, type KeyContext } from '../../tutor/input/keymap.ts';

@@ -1,5 +1,5 @@
 /** The first and the last rows of the stage. */
-import { filterTarget } from '../../tutor/find.ts';
+import { filterTarget } from '../../tutor/filtered-model.ts';
 import { cells, clip, neutralise, toWidth, withoutColours } from '../../tutor/line.ts';
 import { inlineLines } from '../../tutor/medium/markdown-lines.ts';
 import { type StageView, stageViewOf } from '../../tutor/present/stage-view.ts';

@@ -6,9 +6,10 @@ import { sessionFromText } from '../../../shell/laptop/sessions/session-text.ts'
 import { tryToOpen } from '../../../shell/laptop/sessions/try-session.ts';
 import { createWorld, NAMED_CLUSTERS } from '../../../sim/cluster/world.ts';
 import { formatTime } from '../format-time.ts';
-import { type MenuChoice, type MenuKind, menuRows } from '../menu.ts';
+import { type MenuChoice, menuRows } from '../menu.ts';
 import { lastMomentPath, sandboxDirectory, saveLesson, saveMoment } from '../saving/sandbox-files.ts';
 import { keepLastAside } from '../saving/unopened-session.ts';
+import type { MenuKind } from '../state.ts';
 import type { Tutor } from '../tutor.ts';
 import { interruptTalk } from './present.ts';
 

@@ -1,6 +1,6 @@
 /** Opens the views that first look something up: the trace, the X-ray and the glossary. Filters and copies what a view shows. */
 import { lastChange } from '../cluster/trace-scroll.ts';
-import { filterTarget } from '../find.ts';
+import { filterTarget } from '../filtered-model.ts';
 import { findTerms } from '../lessons/home-choices.ts';
 import type { Tutor } from '../tutor.ts';
 import { isAtPrompt } from '../view-model.ts';

@@ -1,6 +1,6 @@
 /** Carries out keys and actions. A medium decodes its bytes or DOM events into them, and supplies its measures through `ViewPort`. */
 import type { CommandId } from '../commands/commands.ts';
-import { filterTarget } from '../find.ts';
+import { filterTarget } from '../filtered-model.ts';
 import { lineLimit } from '../shell/shell-pane.ts';
 import { moveCursor, pasteInDocument, pressInDocument, type TextDocument } from '../text-editor/document.ts';
 import type { Tutor } from '../tutor.ts';

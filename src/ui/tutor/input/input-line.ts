@@ -1,5 +1,7 @@
 /** Opens, edits and closes the input line of a filter, of the palette, and of the question for a name. */
-import { createInputLine, filterTarget, type InputLine } from '../find.ts';
+
+import { filterTarget } from '../filtered-model.ts';
+import { createInputLine, type InputLine } from '../find.ts';
 import { createEditor, insert, pressKey } from '../shell/line-editor.ts';
 import type { Tutor } from '../tutor.ts';
 

@@ -4,7 +4,7 @@ import type { ExamPlan } from '../../../lessons/exam/plan.ts';
 import type { TraceTop } from '../cluster/trace-scroll.ts';
 import { createInputLine, type FilterTarget, type InputLine } from '../find.ts';
 import type { Arrangement } from '../lessons/lesson-order.ts';
-import type { MenuKind } from '../menu.ts';
+import type { MenuKind } from '../state.ts';
 import { beginning, type TabPosition, type TutorState, type Window, wholeTimeline } from '../state.ts';
 import type { Language } from '../text/language.ts';
 import type { TextDocument } from '../text-editor/document.ts';

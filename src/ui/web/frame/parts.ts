@@ -2,7 +2,7 @@
 
 import type { TerminalModel } from '../../ink/terminal-model.ts';
 import type { CommandId } from '../../tutor/commands/commands.ts';
-import { filterTarget } from '../../tutor/find.ts';
+import { filterTarget } from '../../tutor/filtered-model.ts';
 import type { Follower } from '../../tutor/present/follow.ts';
 import { capitalized } from '../../tutor/text/capitalized.ts';
 import type { ViewModel } from '../../tutor/view-model.ts';
