@@ -5,17 +5,18 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { brotliCompress, constants } from 'node:zlib';
 import { nodeFiles } from '../src/host/nodejs/files.ts';
-import { TASKS_ASSET, taskFiles } from '../src/lessons/exam/library.ts';
+import { EXAM_FOLDER } from '../src/lessons/exam/library.ts';
 import { CATALOGUE_ASSET, loadCatalogue } from '../src/lessons/incidents/catalogue.ts';
 import { healthyWorld } from '../src/lessons/incidents/system-world.ts';
 import type { Lesson } from '../src/lessons/lesson.ts';
 import { formatSchemaError, loadLessons } from '../src/lessons/load.ts';
-import { EXERCISES_ASSET, exerciseFiles } from '../src/lessons/skills/exercise-yaml.ts';
+import { EXERCISE_FOLDER, exerciseFiles } from '../src/lessons/skills/exercise-yaml.ts';
 import { SKILLS_ASSET } from '../src/lessons/skills/load-skills.ts';
 import { readSkills } from '../src/lessons/skills/read-skills.ts';
 import { lessonAssets } from '../src/lessons/start/build-output.ts';
 import { makeSnapshot } from '../src/lessons/start/make-snapshot.ts';
 import { lessonRecipe } from '../src/lessons/start/recipe.ts';
+import { taskFiles } from '../src/lessons/task/task-file.ts';
 import { InputError } from '../src/platform/input-error.ts';
 import { snapshotName } from '../src/platform/snapshot-name.ts';
 import { DEFAULT_SNAPSHOT } from '../src/shell/boot/booted-world.ts';
@@ -69,10 +70,10 @@ function lessonData(root: string): Data {
   if (complaints.length > 0) throw new InputError(complaints.map(formatSchemaError).join('\n'), 1);
   return {
     ...lessonAssets(libraryAt(root).lessons),
-    [TASKS_ASSET]: JSON.stringify(taskFiles(nodeFiles, folder)),
+    [EXAM_FOLDER.asset]: JSON.stringify(taskFiles({ ...nodeFiles, lessonSources: folder }, EXAM_FOLDER)),
     [CATALOGUE_ASSET]: JSON.stringify(catalogue),
     [SKILLS_ASSET]: JSON.stringify(skills),
-    [EXERCISES_ASSET]: JSON.stringify(exerciseFiles({ ...nodeFiles, lessonSources: folder })),
+    [EXERCISE_FOLDER.asset]: JSON.stringify(exerciseFiles({ ...nodeFiles, lessonSources: folder })),
   };
 }
 

@@ -1,7 +1,7 @@
 area: configuration
 causes:
   secret-key:
-    lesson: config-error
+    study: [config-error]
     skills: [secrets]
     subject: Secret/<namespace>/<app>
     draw: { key: [db-password, dbPassword] }
@@ -11,9 +11,9 @@ causes:
     shows: <key>
     en: The pods of `<app>` read the key `password` from their Secret, and it had only `<key>`. The old pods had read it before; the new ones could not start.
     es: Los pods de `<app>` leen la clave `password` de su Secret, y este solo tenía `<key>`. Los pods antiguos ya la habían leído; los nuevos no podían arrancar.
-    cure: ["k get secret <app> -o yaml | sed 's/<key>:/password:/' | kubectl replace -f -"]
+    solutions: [["k get secret <app> -o yaml | sed 's/<key>:/password:/' | kubectl replace -f -"]]
   secret-newline:
-    lesson: right-password
+    study: [right-password]
     skills: [secrets]
     subject: Secret/<namespace>/<app>
     log: { en: "<app>: Secret encoded anew, with the same password", es: "<app>: Secret codificado de nuevo, con la misma contraseña" }
@@ -22,9 +22,9 @@ causes:
     shows: \n
     en: The password in the Secret `<app>` ended in a line break, because it was encoded with `echo`. The database refused it.
     es: La contraseña del Secret `<app>` terminaba en un salto de línea, porque se codificó con `echo`. La base de datos la rechazaba.
-    cure: ["k patch secret <app> -p 'stringData: {password: <password>}'", k rollout restart deployment <app>]
+    solutions: [["k patch secret <app> -p 'stringData: {password: <password>}'", k rollout restart deployment <app>]]
   password-half-changed:
-    lesson: right-password
+    study: [right-password]
     skills: [secrets]
     subject: Secret/<namespace>/<app>
     draw: { new: [winter-2026, s3cond-try] }
@@ -34,9 +34,9 @@ causes:
     shows: <new>
     en: The Secret `<app>` had a new password, and the database still had the one in the Secret `<store>`.
     es: El Secret `<app>` tenía una contraseña nueva, y la base de datos seguía con la del Secret `<store>`.
-    cure: ["k patch secret <app> -p 'stringData: {password: <password>}'", k rollout restart deployment <app>]
+    solutions: [["k patch secret <app> -p 'stringData: {password: <password>}'", k rollout restart deployment <app>]]
   wrong-namespace:
-    lesson: db-not-found
+    study: [db-not-found]
     skills: [service-names]
     subject: ConfigMap/<namespace>/<app>
     draw: { other: [default, staging, data] }
@@ -46,9 +46,9 @@ causes:
     shows: <store>.<other>.svc
     en: "`<app>` looked for `<store>` in the namespace `<other>`, and it is in `<namespace>`. A container reads its variables only when it starts."
     es: "`<app>` buscaba `<store>` en el namespace `<other>`, y está en `<namespace>`. Un contenedor solo lee sus variables al arrancar."
-    cure: ["k patch configmap <app> -p 'data: {DB_HOST: <store>}'", k rollout restart deployment <app>]
+    solutions: [["k patch configmap <app> -p 'data: {DB_HOST: <store>}'", k rollout restart deployment <app>]]
   localhost:
-    lesson: db-not-found
+    study: [db-not-found]
     skills: [service-names]
     subject: Deployment/<namespace>/<front>
     log: { en: "<front>: a developer's settings merged", es: "<front>: integrados los ajustes de un desarrollador" }
@@ -57,9 +57,9 @@ causes:
     shows: http://localhost
     en: "`<front>` called `<app>` at `localhost`. In a pod, that is the pod itself; another workload is reached through its Service."
     es: "`<front>` llamaba a `<app>` en `localhost`. En un pod, eso es el propio pod; a otra carga se llega por su Service."
-    cure: ["k set env deployment <front> <appUrl>=http://<app>:<appPort>"]
+    solutions: [["k set env deployment <front> <appUrl>=http://<app>:<appPort>"]]
   configmap-deleted:
-    lesson: config-error
+    study: [config-error]
     skills: [configmaps]
     subject: ConfigMap/<namespace>/<app>
     log: { en: "clean-up: ConfigMaps that no volume mounts deleted", es: "limpieza: eliminados los ConfigMaps que no monta ningún volumen" }
@@ -68,9 +68,9 @@ causes:
     shows: '"<app>" not found'
     en: The ConfigMap `<app>` was deleted. Its pods take `DB_HOST` from it, so the new ones could not start.
     es: Se eliminó el ConfigMap `<app>`. Sus pods toman de él `DB_HOST`, así que los nuevos no podían arrancar.
-    cure: [k create configmap <app> --from-literal=DB_HOST=<store>]
+    solutions: [[k create configmap <app> --from-literal=DB_HOST=<store>]]
   proxy-port:
-    lesson: wrong-door
+    study: [wrong-door]
     skills: [configmaps]
     subject: ConfigMap/<namespace>/<proxyConfig>
     draw: { port: [8000, 3000] }
@@ -80,9 +80,9 @@ causes:
     shows: <app>:<port>
     en: nginx passed requests to port <port> of the Service `<app>`, which has only port <appPort>.
     es: nginx pasaba las peticiones al puerto <port> del Service `<app>`, que solo tiene el <appPort>.
-    cure: ["k get configmap <proxyConfig> -o yaml | sed 's/<app>:<port>/<app>:<appPort>/' | kubectl replace -f -", k rollout restart deployment <front>]
+    solutions: [["k get configmap <proxyConfig> -o yaml | sed 's/<app>:<port>/<app>:<appPort>/' | kubectl replace -f -", k rollout restart deployment <front>]]
   proxy-path:
-    lesson: only-the-root
+    study: [only-the-root]
     skills: [configmaps]
     weight: 2
     subject: ConfigMap/<namespace>/<proxyConfig>
@@ -93,9 +93,9 @@ causes:
     shows: /<prefix>/
     en: The `proxy_pass` of nginx ended in `/<prefix>/`, so nginx put that before every path. `<app>` has no such paths, and answered 404.
     es: El `proxy_pass` de nginx terminaba en `/<prefix>/`, así que nginx lo anteponía a cada ruta. `<app>` no tiene esas rutas y respondía 404.
-    cure: ["k get configmap <proxyConfig> -o yaml | sed 's|/<prefix>/||' | kubectl replace -f -", k rollout restart deployment <front>]
+    solutions: [["k get configmap <proxyConfig> -o yaml | sed 's|/<prefix>/||' | kubectl replace -f -", k rollout restart deployment <front>]]
   admin-open:
-    lesson: too-open
+    study: [too-open]
     skills: [configmaps]
     weight: 2
     subject: ConfigMap/<namespace>/<proxyConfig>
@@ -105,9 +105,9 @@ causes:
     shows: location /Admin
     en: nginx refused `/Admin` instead of `/admin`. Its locations are case-sensitive, so it passed `/admin` on to `<app>`.
     es: nginx rechazaba `/Admin` en vez de `/admin`. Sus locations distinguen mayúsculas, así que pasaba `/admin` a `<app>`.
-    cure: ["k get configmap <proxyConfig> -o yaml | sed 's|/Admin|/admin|' | kubectl replace -f -", k rollout restart deployment <front>]
+    solutions: [["k get configmap <proxyConfig> -o yaml | sed 's|/Admin|/admin|' | kubectl replace -f -", k rollout restart deployment <front>]]
   ingress-bypass:
-    lesson: too-open
+    study: [too-open]
     skills: [ingress]
     weight: 2
     subject: Ingress/<namespace>/<name>
@@ -121,9 +121,9 @@ causes:
     shows: /<name>
     en: A second Ingress, `<name>`, sent `/admin` straight to `<app>`, and a NetworkPolicy of that name let it through. So the proxy that refuses this path never saw it.
     es: Un segundo Ingress, `<name>`, enviaba `/admin` directamente a `<app>`, y una NetworkPolicy con ese nombre lo dejaba pasar. El proxy que rechaza esa ruta no llegaba a verla.
-    cure: ["k delete ingress,networkpolicy <name>"]
+    solutions: [["k delete ingress,networkpolicy <name>"]]
   quota-pods:
-    lesson: two-of-eight
+    study: [two-of-eight]
     skills: [quotas]
     subject: ResourceQuota/<namespace>/fair-share
     log: { en: "finance: a budget for each namespace", es: "finanzas: un presupuesto para cada namespace" }
@@ -132,9 +132,9 @@ causes:
     shows: /3
     en: The ResourceQuota `fair-share` allowed three pods, fewer than were running. It left those alone, and refused every new one.
     es: La ResourceQuota `fair-share` permitía tres pods, menos de los que ya había. No tocó los existentes, y rechazaba todos los nuevos.
-    cure: ["k patch quota fair-share -p 'spec: {hard: {pods: 20}}'", k rollout restart deployment]
+    solutions: [["k patch quota fair-share -p 'spec: {hard: {pods: 20}}'", k rollout restart deployment]]
   must-specify:
-    lesson: must-specify
+    study: [must-specify]
     skills: [quotas]
     subject: ResourceQuota/<namespace>/compute
     log: { en: "finance: generous limits for all teams", es: "finanzas: límites generosos para todos los equipos" }
@@ -143,9 +143,9 @@ causes:
     shows: limits.cpu
     en: The ResourceQuota `compute` counted CPU limits. Such a quota refuses every new pod without a CPU limit, however much room is left.
     es: La ResourceQuota `compute` contaba límites de CPU. Una cuota así rechaza todo pod nuevo sin límite de CPU, aunque sobre espacio.
-    cure: ["k patch quota compute -p 'spec: {hard: {limits.cpu: null, requests.cpu: 40}}'", k rollout restart deployment]
+    solutions: [["k patch quota compute -p 'spec: {hard: {limits.cpu: null, requests.cpu: 40}}'", k rollout restart deployment]]
   limit-range:
-    lesson: must-specify
+    study: [must-specify]
     skills: [quotas]
     subject: LimitRange/<namespace>/defaults
     log: { en: "platform: sensible defaults for containers", es: "plataforma: valores por defecto razonables para los contenedores" }
@@ -154,9 +154,9 @@ causes:
     shows: 100Mi
     en: The LimitRange `defaults` allowed a container at most 100Mi, and `<app>` has a limit of 128Mi. The API server refused its new pods.
     es: El LimitRange `defaults` permitía como mucho 100Mi por contenedor, y `<app>` tiene un límite de 128Mi. El API server rechazaba sus pods nuevos.
-    cure: ["k patch limitrange defaults -p 'spec: {limits: [{type: Container, max: {memory: 1Gi}}]}'", k rollout restart deployment]
+    solutions: [["k patch limitrange defaults -p 'spec: {limits: [{type: Container, max: {memory: 1Gi}}]}'", k rollout restart deployment]]
   pod-security:
-    lesson: who-runs-this
+    study: [who-runs-this]
     skills: [pod-security]
     subject: Namespace/<namespace>
     log: { en: "security review: warnings about unsafe pods switched on", es: "revisión de seguridad: activados los avisos sobre pods inseguros" }
@@ -165,9 +165,9 @@ causes:
     shows: enforce=restricted
     en: The namespace enforced the level `restricted` of Pod Security, where only a warning was meant. The API server refused every new pod.
     es: El namespace imponía el nivel `restricted` de Pod Security, cuando solo se quería un aviso. El API server rechazaba todos los pods nuevos.
-    cure: [kubectl label namespace <namespace> pod-security.kubernetes.io/enforce- pod-security.kubernetes.io/warn=restricted, k rollout restart deployment]
+    solutions: [[kubectl label namespace <namespace> pod-security.kubernetes.io/enforce- pod-security.kubernetes.io/warn=restricted, k rollout restart deployment]]
   account-deleted:
-    lesson: nameless-pods
+    study: [nameless-pods]
     skills: [service-accounts]
     subject: ServiceAccount/<namespace>/<app>
     log: { en: "security review: accounts without any permission deleted", es: "revisión de seguridad: eliminadas las cuentas sin ningún permiso" }
@@ -176,4 +176,4 @@ causes:
     shows: '"<app>" not found'
     en: The ServiceAccount `<app>` was deleted. The API server refuses a pod whose ServiceAccount does not exist.
     es: Se eliminó la ServiceAccount `<app>`. El API server rechaza un pod cuya ServiceAccount no existe.
-    cure: [k create serviceaccount <app>, k rollout restart deployment <app>]
+    solutions: [[k create serviceaccount <app>, k rollout restart deployment <app>]]

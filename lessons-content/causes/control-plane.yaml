@@ -1,81 +1,81 @@
 area: control-plane
 causes:
   scheduler-flag:
-    lesson: two-of-eight
+    study: [two-of-eight]
     skills: [controllers]
     subject: Pod/kube-system/kube-scheduler-cp-1
     draw: { flag: [--algorithm-provider=DefaultProvider, --policy-config-file=/etc/policy.json] }
     log: { en: "cp-1: tuning from an old talk applied", es: "cp-1: aplicados unos ajustes de una charla antigua" }
     breaks: ssh cp-1 "sed -i 's|- --leader-elect=true|&\n    - <flag>|' /etc/kubernetes/manifests/kube-scheduler.yaml"
-    wait: 20s
+    settle: 20s
     look: ssh cp-1 cat /etc/kubernetes/manifests/kube-scheduler.yaml
     shows: <flag>
     en: The scheduler got the flag `<flag>`, which no longer exists, and exited. Without it, new pods get no node.
     es: El scheduler recibía el flag `<flag>`, que ya no existe, y terminaba. Sin él, los pods nuevos no reciben nodo.
-    cure: ["ssh cp-1 \"sed -i '\\|<flag>|d' /etc/kubernetes/manifests/kube-scheduler.yaml\""]
+    solutions: [["ssh cp-1 \"sed -i '\\|<flag>|d' /etc/kubernetes/manifests/kube-scheduler.yaml\""]]
   scheduler-manifest:
-    lesson: static-pod-typo
+    study: [static-pod-typo]
     skills: [static-pods]
     subject: Pod/kube-system/kube-scheduler-cp-1
     draw: { kind: [Pdo, Pot] }
     log: { en: "cp-1: manifests read through, nothing changed", es: "cp-1: manifiestos revisados, sin cambios" }
     breaks: "ssh cp-1 \"sed -i 's/^kind: Pod/kind: <kind>/' /etc/kubernetes/manifests/kube-scheduler.yaml\""
-    wait: 20s
+    settle: 20s
     look: ssh cp-1 head /etc/kubernetes/manifests/kube-scheduler.yaml
     shows: <kind>
     en: "The scheduler's manifest said `kind: <kind>`. The kubelet could not parse it and stopped the scheduler, so new pods got no node."
     es: "El manifiesto del scheduler decía `kind: <kind>`. El kubelet no podía leerlo y detuvo el scheduler, así que los pods nuevos no recibían nodo."
-    cure: ["ssh cp-1 \"sed -i 's/^kind: <kind>/kind: Pod/' /etc/kubernetes/manifests/kube-scheduler.yaml\""]
+    solutions: [["ssh cp-1 \"sed -i 's/^kind: <kind>/kind: Pod/' /etc/kubernetes/manifests/kube-scheduler.yaml\""]]
   scheduler-kubeconfig:
-    lesson: since-the-move
+    study: [since-the-move]
     skills: [controllers]
     subject: Pod/kube-system/kube-scheduler-cp-1
     log: { en: "cp-1: first step towards a load balancer for the API", es: "cp-1: primer paso hacia un balanceador para la API" }
     breaks: ssh cp-1 'sed -i s/:6443/:16443/ /etc/kubernetes/scheduler.conf; pkill kube-scheduler'
-    wait: 20s
+    settle: 20s
     look: "ssh cp-1 grep server: /etc/kubernetes/scheduler.conf"
     shows: :16443
     en: The scheduler's kubeconfig named port 16443, where nothing listens yet. The scheduler ran, but saw no pod.
     es: El kubeconfig del scheduler indicaba el puerto 16443, donde aún no escucha nada. El scheduler funcionaba, pero no veía ningún pod.
-    cure: ["ssh cp-1 'sed -i s/:16443/:6443/ /etc/kubernetes/scheduler.conf; pkill kube-scheduler'"]
+    solutions: [["ssh cp-1 'sed -i s/:16443/:6443/ /etc/kubernetes/scheduler.conf; pkill kube-scheduler'"]]
   manager-kubeconfig:
-    lesson: no-control-pods
+    study: [no-control-pods]
     skills: [controllers]
     subject: Pod/kube-system/kube-controller-manager-cp-1
     log: { en: "cp-1: file names in the manifests unified", es: "cp-1: unificados los nombres de archivo en los manifiestos" }
     breaks: ssh cp-1 "sed -i 's|--kubeconfig=/etc/kubernetes/controller-manager.conf|--kubeconfig=/etc/kubernetes/manager.conf|' /etc/kubernetes/manifests/kube-controller-manager.yaml"
-    wait: 20s
+    settle: 20s
     look: ssh cp-1 grep kubeconfig /etc/kubernetes/manifests/kube-controller-manager.yaml
     shows: /kubernetes/manager.conf
     en: The controller manager looked for its kubeconfig in `manager.conf`, which does not exist, and exited. No controller acted on the release.
     es: El controller manager buscaba su kubeconfig en `manager.conf`, que no existe, y terminaba. Ningún controlador atendió el despliegue.
-    cure: ["ssh cp-1 \"sed -i 's|/manager.conf|/controller-manager.conf|' /etc/kubernetes/manifests/kube-controller-manager.yaml\""]
+    solutions: [["ssh cp-1 \"sed -i 's|/manager.conf|/controller-manager.conf|' /etc/kubernetes/manifests/kube-controller-manager.yaml\""]]
   no-endpoints-controller:
-    lesson: new-namespace
+    study: [new-namespace]
     skills: [controllers]
     subject: Pod/kube-system/kube-controller-manager-cp-1
     log: { en: "cp-1: a deprecated controller switched off", es: "cp-1: desactivado un controlador obsoleto" }
     breaks: ssh cp-1 "sed -i 's/tokencleaner/&,-endpointslice-controller/' /etc/kubernetes/manifests/kube-controller-manager.yaml"
-    wait: 40s
+    settle: 40s
     look: ssh cp-1 grep controllers= /etc/kubernetes/manifests/kube-controller-manager.yaml
     shows: -endpointslice-controller
     en: The EndpointSlice controller was switched off. After the release, the Services still listed the addresses of the old pods.
     es: El controlador de EndpointSlices estaba desactivado. Tras el despliegue, los Services seguían con las direcciones de los pods antiguos.
-    cure: ["ssh cp-1 sed -i s/,-endpointslice-controller// /etc/kubernetes/manifests/kube-controller-manager.yaml"]
+    solutions: [["ssh cp-1 sed -i s/,-endpointslice-controller// /etc/kubernetes/manifests/kube-controller-manager.yaml"]]
   no-replicaset-controller:
-    lesson: new-namespace
+    study: [new-namespace]
     skills: [controllers]
     subject: Pod/kube-system/kube-controller-manager-cp-1
     log: { en: "cp-1: controllers for kinds that nobody writes switched off", es: "cp-1: desactivados los controladores de tipos que nadie escribe" }
     breaks: ssh cp-1 "sed -i 's/tokencleaner/&,-replicaset-controller/' /etc/kubernetes/manifests/kube-controller-manager.yaml"
-    wait: 40s
+    settle: 40s
     look: ssh cp-1 grep controllers= /etc/kubernetes/manifests/kube-controller-manager.yaml
     shows: -replicaset-controller
     en: The ReplicaSet controller was switched off. A Deployment only writes ReplicaSets, so nobody created or deleted a pod.
     es: El controlador de ReplicaSets estaba desactivado. Un Deployment solo escribe ReplicaSets, así que nadie creaba ni borraba pods.
-    cure: ["ssh cp-1 sed -i s/,-replicaset-controller// /etc/kubernetes/manifests/kube-controller-manager.yaml"]
+    solutions: [["ssh cp-1 sed -i s/,-replicaset-controller// /etc/kubernetes/manifests/kube-controller-manager.yaml"]]
   dead-webhook:
-    lesson: absent-guard
+    study: [absent-guard]
     skills: [admission]
     subject: ValidatingWebhookConfiguration/image-scanner
     log: { en: "security: trial of an image scanner ended, its namespace deleted", es: "seguridad: terminó la prueba de un escáner de imágenes y se borró su namespace" }
@@ -95,87 +95,87 @@ causes:
     shows: image-scanner
     en: The webhook `image-scanner` had to approve every new pod, and its Service was gone. With the default `failurePolicy`, the API server then refuses the pod.
     es: El webhook `image-scanner` debía aprobar cada pod nuevo, y su Service ya no existía. Con la `failurePolicy` por defecto, el API server rechaza entonces el pod.
-    cure: [kubectl delete validatingwebhookconfiguration image-scanner, k rollout restart deployment]
+    solutions: [[kubectl delete validatingwebhookconfiguration image-scanner, k rollout restart deployment]]
   api-flag:
-    lesson: port-6443
+    study: [port-6443]
     skills: [api-server]
     subject: Pod/kube-system/kube-apiserver-cp-1
     stopsApi: true
     draw: { flag: [--event-tll=2h, --events-ttl=2h] }
     log: { en: "cp-1: events are now kept for two hours", es: "cp-1: los eventos se guardan ahora dos horas" }
     breaks: ssh cp-1 "sed -i 's|- --secure-port=6443|&\n    - <flag>|' /etc/kubernetes/manifests/kube-apiserver.yaml"
-    wait: 30s
+    settle: 30s
     look: ssh cp-1 grep event /etc/kubernetes/manifests/kube-apiserver.yaml
     shows: <flag>
     en: The API server got the flag `<flag>` instead of `--event-ttl=2h`, and exits on an unknown flag. Running pods do not need it, so they went on.
     es: El API server recibía el flag `<flag>` en vez de `--event-ttl=2h`, y termina ante un flag desconocido. Los pods en marcha no lo necesitan, así que siguieron.
-    cure: ["ssh cp-1 sed -i s/<flag>/--event-ttl=2h/ /etc/kubernetes/manifests/kube-apiserver.yaml"]
+    solutions: [["ssh cp-1 sed -i s/<flag>/--event-ttl=2h/ /etc/kubernetes/manifests/kube-apiserver.yaml"]]
   api-etcd-port:
-    lesson: etcd-is-fine
+    study: [etcd-is-fine]
     skills: [api-server]
     subject: Pod/kube-system/kube-apiserver-cp-1
     stopsApi: true
     draw: { port: [2397, 4001, 23790] }
     log: { en: "cp-1: manifests regenerated by a script", es: "cp-1: manifiestos regenerados por un script" }
     breaks: ssh cp-1 sed -i s/127.0.0.1:2379/127.0.0.1:<port>/ /etc/kubernetes/manifests/kube-apiserver.yaml
-    wait: 30s
+    settle: 30s
     look: ssh cp-1 grep etcd-servers /etc/kubernetes/manifests/kube-apiserver.yaml
     shows: :<port>
     en: The API server looked for etcd on port <port>, and etcd listens on 2379. Without its storage, the API server does not start.
     es: El API server buscaba etcd en el puerto <port>, y etcd escucha en el 2379. Sin su almacenamiento, el API server no arranca.
-    cure: ["ssh cp-1 sed -i s/127.0.0.1:<port>/127.0.0.1:2379/ /etc/kubernetes/manifests/kube-apiserver.yaml"]
+    solutions: [["ssh cp-1 sed -i s/127.0.0.1:<port>/127.0.0.1:2379/ /etc/kubernetes/manifests/kube-apiserver.yaml"]]
   api-certificate:
-    lesson: not-valid-for
+    study: [not-valid-for]
     skills: [certificates]
     subject: Pod/kube-system/kube-apiserver-cp-1
     stopsApi: true
     log: { en: "cp-1: paths for the next certificates entered", es: "cp-1: anotadas las rutas de los próximos certificados" }
     breaks: ssh cp-1 sed -i s/apiserver.crt/apiserver-2027.crt/ /etc/kubernetes/manifests/kube-apiserver.yaml
-    wait: 30s
+    settle: 30s
     look: ssh cp-1 grep tls- /etc/kubernetes/manifests/kube-apiserver.yaml
     shows: apiserver-2027.crt
     en: The API server's manifest named the certificate `apiserver-2027.crt`, which has not been issued yet. So the API server exited at every start.
     es: El manifiesto del API server nombraba el certificado `apiserver-2027.crt`, que aún no se ha emitido. El API server terminaba en cada arranque.
-    cure: [ssh cp-1 sed -i s/apiserver-2027/apiserver/ /etc/kubernetes/manifests/kube-apiserver.yaml]
+    solutions: [[ssh cp-1 sed -i s/apiserver-2027/apiserver/ /etc/kubernetes/manifests/kube-apiserver.yaml]]
   etcd-moved:
-    lesson: static-pod-typo
+    study: [static-pod-typo]
     skills: [static-pods]
     subject: Pod/kube-system/etcd-cp-1
     stopsApi: true
     log: { en: "cp-1: backup of etcd's directory made by hand", es: "cp-1: copia manual del directorio de etcd" }
     breaks: ssh cp-1 mv /etc/kubernetes/manifests/etcd.yaml /root/etcd.yaml
-    wait: 30s
+    settle: 30s
     look: ssh cp-1 ls /root /etc/kubernetes/manifests -m
     shows: ":\nkube-apiserver.yaml"
     en: etcd's manifest was moved to `/root` to stop it for a backup, and never moved back. The API server had no storage.
     es: El manifiesto de etcd se movió a `/root` para pararlo durante una copia, y nadie lo devolvió. El API server no tenía almacenamiento.
-    cure: [ssh cp-1 mv /root/etcd.yaml /etc/kubernetes/manifests/]
+    solutions: [[ssh cp-1 mv /root/etcd.yaml /etc/kubernetes/manifests/]]
   etcd-client-port:
-    lesson: etcd-is-fine
+    study: [etcd-is-fine]
     skills: [etcd]
     subject: Pod/kube-system/etcd-cp-1
     stopsApi: true
     log: { en: "cp-1: etcd listens on fewer addresses", es: "cp-1: etcd escucha en menos direcciones" }
     breaks: ssh cp-1 "sed -i 's|listen-client-urls=https://127.0.0.1:2379,|listen-client-urls=|' /etc/kubernetes/manifests/etcd.yaml"
-    wait: 30s
+    settle: 30s
     look: ssh cp-1 grep listen-client /etc/kubernetes/manifests/etcd.yaml
     shows: listen-client-urls=https://192
     en: etcd no longer listened on 127.0.0.1, which is the address that the API server uses. etcd itself was healthy.
     es: etcd ya no escuchaba en 127.0.0.1, que es la dirección que usa el API server. El propio etcd estaba sano.
-    cure: ["ssh cp-1 \"sed -i 's|listen-client-urls=|&https://127.0.0.1:2379,|' /etc/kubernetes/manifests/etcd.yaml\""]
+    solutions: [["ssh cp-1 \"sed -i 's|listen-client-urls=|&https://127.0.0.1:2379,|' /etc/kubernetes/manifests/etcd.yaml\""]]
   etcd-quota:
-    lesson: etcd-full
+    study: [etcd-full]
     skills: [etcd]
     subject: Pod/kube-system/etcd-cp-1
     stopsApi: true
     log: { en: "cp-1: etcd's quota raised to 8 GB", es: "cp-1: cuota de etcd aumentada a 8 GB" }
     breaks: ssh cp-1 "sed -i 's|- --name=cp-1|&\n    - --quota-backend-bytes=8192|' /etc/kubernetes/manifests/etcd.yaml"
-    wait: 40s
+    settle: 40s
     look: ssh cp-1 grep -e quota -e name= /etc/kubernetes/manifests/etcd.yaml
     shows: "bytes=8192\n"
     en: etcd's quota was 8192 bytes, not megabytes. etcd raised the alarm `NOSPACE` and refused every write. The alarm stays until somebody disarms it.
     es: La cuota de etcd era de 8192 bytes, no megabytes. etcd activó la alarma `NOSPACE` y rechazaba toda escritura. La alarma sigue hasta que alguien la desactiva.
-    cure:
-      - ssh cp-1 sed -i s/bytes=8192/bytes=8589934592/ /etc/kubernetes/manifests/etcd.yaml
-      - sleep 40
-      - ssh cp-1 'cd /etc/kubernetes/pki/etcd; etcdctl --cacert ca.crt --cert server.crt --key server.key alarm disarm'
+    solutions:
+      - - ssh cp-1 sed -i s/bytes=8192/bytes=8589934592/ /etc/kubernetes/manifests/etcd.yaml
+        - sleep 40
+        - ssh cp-1 'cd /etc/kubernetes/pki/etcd; etcdctl --cacert ca.crt --cert server.crt --key server.key alarm disarm'

@@ -1,7 +1,7 @@
 area: network
 causes:
   service-selector:
-    lesson: service-selector
+    study: [service-selector]
     skills: [services]
     subject: Service/<namespace>/<app>
     draw: { suffix: [v2, next, blue] }
@@ -11,9 +11,9 @@ causes:
     shows: <app>-<suffix>
     en: The Service `<app>` selected `app=<app>-<suffix>`, and its pods have the label `app=<app>`. So it had no endpoints.
     es: El Service `<app>` seleccionaba `app=<app>-<suffix>`, y sus pods tienen la etiqueta `app=<app>`. Por eso no tenía endpoints.
-    cure: [k set selector service <app> app=<app>]
+    solutions: [[k set selector service <app> app=<app>]]
   selector-too-narrow:
-    lesson: service-selector
+    study: [service-selector]
     skills: [services]
     subject: Service/<namespace>/<front>
     draw: { tier: [frontend, public, edge] }
@@ -23,9 +23,9 @@ causes:
     shows: <tier>
     en: The Service `<front>` also asked for the label `tier=<tier>`. A pod must have every label of a selector, and none had this one.
     es: El Service `<front>` pedía además la etiqueta `tier=<tier>`. Un pod debe tener todas las etiquetas del selector, y ninguno tenía esa.
-    cure: [k set selector service <front> app=<front>]
+    solutions: [[k set selector service <front> app=<front>]]
   store-selector:
-    lesson: service-selector
+    study: [service-selector]
     skills: [services]
     subject: Service/<namespace>/<store>
     log: { en: "<store>: first step towards a standby replica", es: "<store>: primer paso hacia una réplica de reserva" }
@@ -34,9 +34,9 @@ causes:
     shows: primary
     en: The Service `<store>` selected only pods with `role=primary`, and nobody had given that label to `<store>-0`.
     es: El Service `<store>` solo seleccionaba pods con `role=primary`, y nadie le había puesto esa etiqueta a `<store>-0`.
-    cure: [k set selector service <store> app=<store>]
+    solutions: [[k set selector service <store> app=<store>]]
   target-port:
-    lesson: wrong-door
+    study: [wrong-door]
     skills: [services]
     subject: Service/<namespace>/<app>
     draw: { port: [8081, 8443, 9091] }
@@ -46,9 +46,9 @@ causes:
     shows: <port>
     en: The Service `<app>` sent requests to port <port> of its pods, which listen on <appPort>. Kubernetes does not check a `targetPort`.
     es: El Service `<app>` enviaba las peticiones al puerto <port> de sus pods, que escuchan en el <appPort>. Kubernetes no comprueba un `targetPort`.
-    cure: ["k patch service <app> -p 'spec: {ports: [{port: <appPort>, targetPort: <appPort>}]}'"]
+    solutions: [["k patch service <app> -p 'spec: {ports: [{port: <appPort>, targetPort: <appPort>}]}'"]]
   named-port:
-    lesson: wrong-door
+    study: [wrong-door]
     skills: [services]
     subject: Service/<namespace>/<front>
     draw: { name: [http-main, http-public] }
@@ -58,9 +58,9 @@ causes:
     shows: <name>
     en: The `targetPort` of the Service `<front>` was the name `<name>`, and no container has a port of that name. So its endpoints had no port.
     es: El `targetPort` del Service `<front>` era el nombre `<name>`, y ningún contenedor tiene un puerto con ese nombre. Sus endpoints no tenían puerto.
-    cure: ["k patch service <front> -p 'spec: {ports: [{port: <frontPort>, targetPort: <frontPort>}]}'"]
+    solutions: [["k patch service <front> -p 'spec: {ports: [{port: <frontPort>, targetPort: <frontPort>}]}'"]]
   service-port:
-    lesson: wrong-door
+    study: [wrong-door]
     skills: [services]
     subject: Service/<namespace>/<app>
     draw: { port: [8000, 8888] }
@@ -70,9 +70,9 @@ causes:
     shows: <port>/TCP
     en: The Service `<app>` moved to port <port>, and `<front>` still calls port <appPort>. No rule on a node matches that port, so nothing answered.
     es: El Service `<app>` pasó al puerto <port>, y `<front>` sigue llamando al <appPort>. Ninguna regla de los nodos cubre ese puerto, así que nadie respondía.
-    cure: ["k patch service <app> --type=json -p '[{op: replace, path: /spec/ports/0/port, value: <appPort>}]'"]
+    solutions: [["k patch service <app> --type=json -p '[{op: replace, path: /spec/ports/0/port, value: <appPort>}]'"]]
   service-protocol:
-    lesson: wrong-door
+    study: [wrong-door]
     skills: [services]
     subject: Service/<namespace>/<store>
     log: { en: "<store>: Service written anew, from the example of a metrics agent", es: "<store>: Service reescrito a partir del ejemplo de un agente de métricas" }
@@ -81,9 +81,9 @@ causes:
     shows: <storePort>/UDP
     en: The port of the Service `<store>` had the protocol UDP. kube-proxy wrote rules only for UDP, and `<app>` connects with TCP.
     es: El puerto del Service `<store>` tenía el protocolo UDP. kube-proxy solo escribió reglas para UDP, y `<app>` se conecta por TCP.
-    cure: ["k patch service <store> --type=json -p '[{op: replace, path: /spec/ports/0/protocol, value: TCP}]'"]
+    solutions: [["k patch service <store> --type=json -p '[{op: replace, path: /spec/ports/0/protocol, value: TCP}]'"]]
   service-deleted:
-    lesson: init-0-of-1
+    study: [init-0-of-1]
     skills: [services]
     subject: Service/<namespace>/<store>
     log: { en: "clean-up: objects without an owner label removed", es: "limpieza: eliminados los objetos sin etiqueta de responsable" }
@@ -92,9 +92,9 @@ causes:
     shows: services "<store>" not found
     en: The Service `<store>` was deleted. Its pod kept running, but the name `<store>` no longer resolved.
     es: Se eliminó el Service `<store>`. Su pod siguió funcionando, pero el nombre `<store>` ya no se resolvía.
-    cure: [k create service clusterip <store> --tcp=<storePort>]
+    solutions: [[k create service clusterip <store> --tcp=<storePort>]]
   foreign-pods:
-    lesson: half-blue
+    study: [half-blue]
     skills: [labels]
     weight: 2
     subject: Deployment/<namespace>/<name>
@@ -118,9 +118,9 @@ causes:
     shows: draft=<name>
     en: The pods of the Deployment `<name>` had the label `app=<front>` too. The Service `<front>` selects by that label, so it sent them a share of the visitors.
     es: Los pods del Deployment `<name>` también tenían la etiqueta `app=<front>`. El Service `<front>` selecciona por ella, así que les enviaba parte de los visitantes.
-    cure: [k delete deployment <name>]
+    solutions: [[k delete deployment <name>]]
   ingress-class:
-    lesson: ingress-404
+    study: [ingress-404]
     skills: [ingress]
     weight: 2
     subject: Ingress/<namespace>/<ingress>
@@ -131,9 +131,9 @@ causes:
     shows: <class>
     en: The Ingress had the class `<class>`. The only controller serves the class `<ingressClass>`, so it ignored the Ingress and answered 404.
     es: El Ingress tenía la clase `<class>`. El único controlador atiende la clase `<ingressClass>`, así que lo ignoraba y respondía 404.
-    cure: ["k patch ingress <ingress> -p 'spec: {ingressClassName: <ingressClass>}'"]
+    solutions: [["k patch ingress <ingress> -p 'spec: {ingressClassName: <ingressClass>}'"]]
   ingress-backend:
-    lesson: ingress-404
+    study: [ingress-404]
     skills: [ingress]
     subject: Ingress/<namespace>/<ingress>
     log: { en: "ingress: now generated from a chart", es: "ingress: ahora se genera con un chart" }
@@ -142,9 +142,9 @@ causes:
     shows: <front>-svc
     en: The Ingress sent requests to the Service `<front>-svc`, which does not exist. The API server does not check such references.
     es: El Ingress enviaba las peticiones al Service `<front>-svc`, que no existe. El API server no comprueba esas referencias.
-    cure: ["k patch ingress <ingress> --type=json -p '[{op: replace, path: /spec/rules/0/http/paths/0/backend/service/name, value: <front>}]'"]
+    solutions: [["k patch ingress <ingress> --type=json -p '[{op: replace, path: /spec/rules/0/http/paths/0/backend/service/name, value: <front>}]'"]]
   ingress-host:
-    lesson: ingress-404
+    study: [ingress-404]
     skills: [ingress]
     weight: 2
     subject: Ingress/<namespace>/<ingress>
@@ -155,9 +155,9 @@ causes:
     shows: <prefix>.<host>
     en: The only rule of the Ingress was for the host `<prefix>.<host>`. Visitors ask for `<host>`, so no rule matched.
     es: La única regla del Ingress era para el host `<prefix>.<host>`. Los visitantes piden `<host>`, así que ninguna regla coincidía.
-    cure: ["k patch ingress <ingress> --type=json -p '[{op: replace, path: /spec/rules/0/host, value: <host>}]'"]
+    solutions: [["k patch ingress <ingress> --type=json -p '[{op: replace, path: /spec/rules/0/host, value: <host>}]'"]]
   ingress-exact:
-    lesson: only-the-root
+    study: [only-the-root]
     skills: [ingress]
     weight: 2
     subject: Ingress/<namespace>/<ingress>
@@ -167,9 +167,9 @@ causes:
     shows: "pathType: Exact"
     en: The path `/` of the Ingress had the type `Exact`, so it matched only the home page.
     es: La ruta `/` del Ingress era de tipo `Exact`, así que solo coincidía con la portada.
-    cure: ["k patch ingress <ingress> --type=json -p '[{op: replace, path: /spec/rules/0/http/paths/0/pathType, value: Prefix}]'"]
+    solutions: [["k patch ingress <ingress> --type=json -p '[{op: replace, path: /spec/rules/0/http/paths/0/pathType, value: Prefix}]'"]]
   route-hostname:
-    lesson: gateway-no-address
+    study: [gateway-no-address]
     skills: [gateways]
     weight: 2
     subject: HTTPRoute/<namespace>/<route>
@@ -179,9 +179,9 @@ causes:
     shows: "*.<host>"
     en: The HTTPRoute had only the hostname `*.<host>`. A wildcard matches subdomains, but not `<host>` itself.
     es: El HTTPRoute solo tenía el hostname `*.<host>`. Un comodín cubre los subdominios, pero no `<host>`.
-    cure: ["k patch httproute <route> --type=merge -p 'spec: {hostnames: [<host>]}'"]
+    solutions: [["k patch httproute <route> --type=merge -p 'spec: {hostnames: [<host>]}'"]]
   route-parent:
-    lesson: gateway-no-address
+    study: [gateway-no-address]
     skills: [gateways]
     weight: 2
     subject: HTTPRoute/<namespace>/<route>
@@ -192,9 +192,9 @@ causes:
     shows: <name>
     en: The HTTPRoute named the Gateway `<name>`, which does not exist. The Gateway `<gateway>` had no route left, and answered 404.
     es: El HTTPRoute nombraba el Gateway `<name>`, que no existe. El Gateway `<gateway>` se quedó sin rutas y respondía 404.
-    cure: ["k patch httproute <route> --type=merge -p 'spec: {parentRefs: [{name: <gateway>}]}'"]
+    solutions: [["k patch httproute <route> --type=merge -p 'spec: {parentRefs: [{name: <gateway>}]}'"]]
   route-canary:
-    lesson: nine-of-ten
+    study: [nine-of-ten]
     skills: [gateways]
     weight: 2
     subject: HTTPRoute/<namespace>/<route>
@@ -206,9 +206,9 @@ causes:
     shows: <front>-canary
     en: The HTTPRoute had a second backend, `<front>-canary`, which has no pods yet. The default weight is 1, so it got half of the requests.
     es: El HTTPRoute tenía un segundo backend, `<front>-canary`, que aún no tiene pods. El peso por defecto es 1, así que recibía la mitad de las peticiones.
-    cure: ["k patch httproute <route> --type=json -p '[{op: remove, path: /spec/rules/0/backendRefs/1}]'"]
+    solutions: [["k patch httproute <route> --type=json -p '[{op: remove, path: /spec/rules/0/backendRefs/1}]'"]]
   gateway-class:
-    lesson: gateway-no-address
+    study: [gateway-no-address]
     skills: [gateways]
     subject: Gateway/<namespace>/<gateway>
     draw: { class: [istio, envoy, cilium] }
@@ -218,9 +218,9 @@ causes:
     shows: <class>
     en: The Gateway had the class `<class>`, which no controller in this cluster serves. So its routes led nowhere.
     es: El Gateway tenía la clase `<class>`, que ningún controlador de este clúster atiende. Sus rutas no llevaban a ninguna parte.
-    cure: ["k patch gateway <gateway> --type=merge -p 'spec: {gatewayClassName: <gatewayClass>}'"]
+    solutions: [["k patch gateway <gateway> --type=merge -p 'spec: {gatewayClassName: <gatewayClass>}'"]]
   door-scaled-to-zero:
-    lesson: first-look
+    study: [first-look]
     skills: [deployments]
     subject: Deployment/<doorNamespace>/<door>
     log: { en: "savings: a script now stops idle workloads", es: "ahorro: un script detiene ahora las cargas inactivas" }
@@ -229,9 +229,9 @@ causes:
     shows: 0/0
     en: The Deployment `<door>` was scaled to zero. It is the proxy that takes all requests from outside, so its address had no pod behind it.
     es: El Deployment `<door>` se escaló a cero. Es el proxy que recibe todas las peticiones de fuera, así que su dirección no tenía ningún pod detrás.
-    cure: [kubectl -n <doorNamespace> scale deployment <door> --replicas=1]
+    solutions: [[kubectl -n <doorNamespace> scale deployment <door> --replicas=1]]
   door-not-exposed:
-    lesson: local-only
+    study: [local-only]
     skills: [node-ports]
     subject: Service/<doorNamespace>/<door>
     log: { en: "security review: fewer Services are exposed", es: "revisión de seguridad: hay menos Services expuestos" }
@@ -240,9 +240,9 @@ causes:
     shows: NodePort
     en: The Service `<door>` got the type `NodePort`. MetalLB then took back its external address, to which `<host>` points.
     es: El Service `<door>` pasó al tipo `NodePort`. MetalLB le retiró entonces la dirección externa a la que apunta `<host>`.
-    cure: ["kubectl -n <doorNamespace> patch service <door> -p 'spec: {type: LoadBalancer}'"]
+    solutions: [["kubectl -n <doorNamespace> patch service <door> -p 'spec: {type: LoadBalancer}'"]]
   policy-label:
-    lesson: nothing-resolves
+    study: [nothing-resolves]
     skills: [network-policies]
     subject: NetworkPolicy/<namespace>/<appPolicy>
     draw: { label: [frontend, proxy, nginx] }
@@ -252,9 +252,9 @@ causes:
     shows: app=<label>
     en: The NetworkPolicy `<appPolicy>` admitted only pods with `app=<label>`. The pods of `<front>` have `app=<front>`, so their packets were dropped.
     es: La NetworkPolicy `<appPolicy>` solo admitía pods con `app=<label>`. Los de `<front>` tienen `app=<front>`, así que sus paquetes se descartaban.
-    cure: ["k patch networkpolicy <appPolicy> --type=json -p '[{op: replace, path: /spec/ingress/0/from/0/podSelector/matchLabels/app, value: <front>}]'"]
+    solutions: [["k patch networkpolicy <appPolicy> --type=json -p '[{op: replace, path: /spec/ingress/0/from/0/podSelector/matchLabels/app, value: <front>}]'"]]
   policy-namespace:
-    lesson: too-open
+    study: [too-open]
     skills: [network-policies]
     subject: NetworkPolicy/<namespace>/<frontPolicy>
     log: { en: "network policies: one naming scheme for all teams", es: "políticas de red: un mismo esquema de nombres para todos los equipos" }
@@ -263,9 +263,9 @@ causes:
     shows: ingress-system
     en: The NetworkPolicy `<frontPolicy>` admitted only the namespace `ingress-system`. The proxy `<door>` runs in `<doorNamespace>`, so its packets were dropped.
     es: La NetworkPolicy `<frontPolicy>` solo admitía el namespace `ingress-system`. El proxy `<door>` está en `<doorNamespace>`, así que sus paquetes se descartaban.
-    cure: ["k patch networkpolicy <frontPolicy> --type=json -p '[{op: replace, path: /spec/ingress/0/from/0/namespaceSelector/matchLabels, value: {kubernetes.io/metadata.name: <doorNamespace>}}]'"]
+    solutions: [["k patch networkpolicy <frontPolicy> --type=json -p '[{op: replace, path: /spec/ingress/0/from/0/namespaceSelector/matchLabels, value: {kubernetes.io/metadata.name: <doorNamespace>}}]'"]]
   policy-dns:
-    lesson: nothing-resolves
+    study: [nothing-resolves]
     skills: [network-policies]
     subject: NetworkPolicy/<namespace>/<egressPolicy>
     log: { en: "security review: outgoing traffic limited to what is documented", es: "revisión de seguridad: tráfico de salida limitado a lo documentado" }
@@ -274,9 +274,9 @@ causes:
     shows: "5353"
     en: The NetworkPolicy `<egressPolicy>` allowed UDP only to port 5353. DNS lookups go to port 53, so no pod could resolve a name.
     es: La NetworkPolicy `<egressPolicy>` solo permitía UDP al puerto 5353. Las consultas DNS van al 53, así que ningún pod podía resolver nombres.
-    cure: ["k patch networkpolicy <egressPolicy> --type=json -p '[{op: replace, path: /spec/egress/1/ports/0/port, value: 53}]'"]
+    solutions: [["k patch networkpolicy <egressPolicy> --type=json -p '[{op: replace, path: /spec/egress/1/ports/0/port, value: 53}]'"]]
   policy-port:
-    lesson: nothing-resolves
+    study: [nothing-resolves]
     skills: [network-policies]
     subject: NetworkPolicy/<namespace>/<storePolicy>
     log: { en: "<store>: preparations for a connection pool", es: "<store>: preparativos para un pool de conexiones" }
@@ -285,9 +285,9 @@ causes:
     shows: "6432"
     en: The NetworkPolicy `<storePolicy>` opened only port 6432, and `<store>` listens on <storePort>.
     es: La NetworkPolicy `<storePolicy>` solo abría el puerto 6432, y `<store>` escucha en el <storePort>.
-    cure: ["k patch networkpolicy <storePolicy> --type=json -p '[{op: replace, path: /spec/ingress/0/ports/0/port, value: <storePort>}]'"]
+    solutions: [["k patch networkpolicy <storePolicy> --type=json -p '[{op: replace, path: /spec/ingress/0/ports/0/port, value: <storePort>}]'"]]
   policy-too-open:
-    lesson: too-open
+    study: [too-open]
     skills: [network-policies]
     weight: 2
     subject: NetworkPolicy/<namespace>/<storePolicy>
@@ -297,9 +297,9 @@ causes:
     shows: "- namespaceSelector: {}"
     en: "In the NetworkPolicy `<storePolicy>`, `namespaceSelector: {}` was an item of its own. Each item of `from` admits on its own, and this one admitted every pod."
     es: "En la NetworkPolicy `<storePolicy>`, `namespaceSelector: {}` era un elemento aparte. Cada elemento de `from` admite por sí solo, y este admitía a todos los pods."
-    cure: ["k patch networkpolicy <storePolicy> --type=json -p '[{op: remove, path: /spec/ingress/0/from/1}]'"]
+    solutions: [["k patch networkpolicy <storePolicy> --type=json -p '[{op: remove, path: /spec/ingress/0/from/1}]'"]]
   policy-left-over:
-    lesson: too-open
+    study: [too-open]
     skills: [network-policies]
     weight: 2
     subject: NetworkPolicy/<namespace>/<name>
@@ -311,9 +311,9 @@ causes:
     shows: <name>
     en: The NetworkPolicy `<name>` admitted everybody to `<app>`. Policies only add up, so the stricter ones could not take that back.
     es: La NetworkPolicy `<name>` admitía a todo el mundo en `<app>`. Las políticas solo suman, así que las más estrictas no podían anularlo.
-    cure: [k delete networkpolicy <name>]
+    solutions: [[k delete networkpolicy <name>]]
   dns-scaled-to-zero:
-    lesson: db-not-found
+    study: [db-not-found]
     skills: [cluster-dns]
     subject: Deployment/kube-system/coredns
     log: { en: "savings: replicas in kube-system reduced", es: "ahorro: menos réplicas en kube-system" }
@@ -322,9 +322,9 @@ causes:
     shows: 0/0
     en: CoreDNS was scaled to zero, so no pod could resolve the name of a Service.
     es: CoreDNS se escaló a cero, así que ningún pod podía resolver el nombre de un Service.
-    cure: [kubectl -n kube-system scale deployment coredns --replicas=2]
+    solutions: [[kubectl -n kube-system scale deployment coredns --replicas=2]]
   dns-zone:
-    lesson: full-names-only
+    study: [full-names-only]
     skills: [cluster-dns]
     subject: ConfigMap/kube-system/coredns
     draw: { zone: [cluster.lan, corp.internal] }
@@ -336,11 +336,11 @@ causes:
     shows: kubernetes <zone>
     en: CoreDNS served the zone `<zone>`, and the pods look for Services in `cluster.local`.
     es: CoreDNS servía la zona `<zone>`, y los pods buscan los Services en `cluster.local`.
-    cure:
-      - kubectl -n kube-system get configmap coredns -o yaml | sed 's/<zone>/cluster.local/' | kubectl replace -f -
-      - kubectl -n kube-system rollout restart deployment coredns
+    solutions:
+      - - kubectl -n kube-system get configmap coredns -o yaml | sed 's/<zone>/cluster.local/' | kubectl replace -f -
+        - kubectl -n kube-system rollout restart deployment coredns
   corefile-typo:
-    lesson: sleeping-typo
+    study: [sleeping-typo]
     skills: [cluster-dns]
     subject: ConfigMap/kube-system/coredns
     draw: { typo: [loadbalancer, loadbalnce] }
@@ -352,11 +352,11 @@ causes:
     shows: <typo>
     en: The Corefile named the plugin `<typo>` instead of `loadbalance`. CoreDNS exits on an unknown plugin, so no name resolved.
     es: El Corefile nombraba el plugin `<typo>` en vez de `loadbalance`. CoreDNS termina ante un plugin desconocido, así que no se resolvía ningún nombre.
-    cure:
-      - kubectl -n kube-system get configmap coredns -o yaml | sed 's/<typo>/loadbalance/' | kubectl replace -f -
-      - kubectl -n kube-system rollout restart deployment coredns
+    solutions:
+      - - kubectl -n kube-system get configmap coredns -o yaml | sed 's/<typo>/loadbalance/' | kubectl replace -f -
+        - kubectl -n kube-system rollout restart deployment coredns
   dns-selector:
-    lesson: mended-and-still
+    study: [mended-and-still]
     skills: [cluster-dns]
     subject: Service/kube-system/kube-dns
     log: { en: "kube-system: old names replaced by the current ones", es: "kube-system: nombres antiguos sustituidos por los actuales" }
@@ -365,9 +365,9 @@ causes:
     shows: k8s-app=coredns
     en: The Service `kube-dns` selected `k8s-app=coredns`. The pods of CoreDNS still have the label `k8s-app=kube-dns`, so lookups reached none of them.
     es: El Service `kube-dns` seleccionaba `k8s-app=coredns`. Los pods de CoreDNS siguen con la etiqueta `k8s-app=kube-dns`, así que las consultas no llegaban a ninguno.
-    cure: [kubectl -n kube-system set selector service kube-dns k8s-app=kube-dns]
+    solutions: [[kubectl -n kube-system set selector service kube-dns k8s-app=kube-dns]]
   dns-rights:
-    lesson: behind-the-first
+    study: [behind-the-first]
     skills: [rbac]
     subject: ClusterRole/system:coredns
     log: { en: "security review: permissions that seemed unused removed", es: "revisión de seguridad: retirados los permisos que parecían no usarse" }
@@ -378,9 +378,9 @@ causes:
     shows: may list EndpointSlices? no
     en: The ClusterRole `system:coredns` no longer allowed reading EndpointSlices. CoreDNS could not fill its cache, and never became Ready.
     es: El ClusterRole `system:coredns` ya no permitía leer EndpointSlices. CoreDNS no podía llenar su caché y nunca llegaba a estar Ready.
-    cure: ["kubectl patch clusterrole system:coredns --type=json -p '[{op: add, path: /rules/-, value: {apiGroups: [discovery.k8s.io], resources: [endpointslices], verbs: [list, watch]}}]'"]
+    solutions: [["kubectl patch clusterrole system:coredns --type=json -p '[{op: add, path: /rules/-, value: {apiGroups: [discovery.k8s.io], resources: [endpointslices], verbs: [list, watch]}}]'"]]
   dns-policy:
-    lesson: wrong-nameserver
+    study: [wrong-nameserver]
     skills: [cluster-dns]
     subject: Deployment/<namespace>/<app>
     log: { en: "<app>: default values written out in the manifest", es: "<app>: valores por defecto escritos en el manifiesto" }
@@ -389,9 +389,9 @@ causes:
     shows: "dnsPolicy: Default"
     en: "The pods of `<app>` had `dnsPolicy: Default`, which is not the default. They used the node's name server, which knows no Service."
     es: "Los pods de `<app>` tenían `dnsPolicy: Default`, que no es el valor por defecto. Usaban el servidor de nombres del nodo, que no conoce ningún Service."
-    cure: ["k patch deployment <app> -p 'spec: {template: {spec: {dnsPolicy: ClusterFirst}}}'"]
+    solutions: [["k patch deployment <app> -p 'spec: {template: {spec: {dnsPolicy: ClusterFirst}}}'"]]
   host-alias:
-    lesson: stale-record
+    study: [stale-record]
     skills: [service-names]
     subject: Deployment/<namespace>/<app>
     draw: { address: [10.96.40.17, 10.96.77.3] }
@@ -401,9 +401,9 @@ causes:
     shows: <address>
     en: "`hostAliases` wrote `<store>` into the `/etc/hosts` of `<app>`, with the address <address>. That file wins over DNS, and no Service has that address."
     es: "`hostAliases` escribía `<store>` en el `/etc/hosts` de `<app>`, con la dirección <address>. Ese archivo tiene prioridad sobre el DNS, y ningún Service tiene esa dirección."
-    cure: ["k patch deployment <app> --type=json -p '[{op: remove, path: /spec/template/spec/hostAliases}]'"]
+    solutions: [["k patch deployment <app> --type=json -p '[{op: remove, path: /spec/template/spec/hostAliases}]'"]]
   proxy-gone:
-    lesson: frozen-rules
+    study: [frozen-rules]
     skills: [kube-proxy]
     subject: DaemonSet/kube-system/kube-proxy
     draw: { os: [linus, Linux, ubuntu] }
@@ -413,9 +413,9 @@ causes:
     shows: os=<os>
     en: The `nodeSelector` of kube-proxy asked for the system `<os>`, so it left all nodes. Its old rules stayed, and led to the pods from before the release.
     es: El `nodeSelector` de kube-proxy pedía el sistema `<os>`, así que desapareció de todos los nodos. Sus reglas antiguas siguieron llevando a los pods anteriores al despliegue.
-    cure: ["kubectl -n kube-system patch daemonset kube-proxy -p 'spec: {template: {spec: {nodeSelector: {kubernetes.io/os: linux}}}}'"]
+    solutions: [["kubectl -n kube-system patch daemonset kube-proxy -p 'spec: {template: {spec: {nodeSelector: {kubernetes.io/os: linux}}}}'"]]
   proxy-server:
-    lesson: since-the-move
+    study: [since-the-move]
     skills: [kube-proxy]
     subject: ConfigMap/kube-system/kube-proxy
     draw: { port: [8443, 7443] }
@@ -427,11 +427,11 @@ causes:
     shows: :<port>
     en: kube-proxy looked for the API server on port <port> instead of 6443. It learned of no new pod, so the rules on the nodes went out of date.
     es: kube-proxy buscaba el API server en el puerto <port> en vez del 6443. No se enteraba de los pods nuevos, y las reglas de los nodos quedaron desactualizadas.
-    cure:
-      - kubectl -n kube-system get configmap kube-proxy -o yaml | sed 's/:<port>/:6443/' | kubectl replace -f -
-      - kubectl -n kube-system delete pods -l k8s-app=kube-proxy
+    solutions:
+      - - kubectl -n kube-system get configmap kube-proxy -o yaml | sed 's/:<port>/:6443/' | kubectl replace -f -
+        - kubectl -n kube-system delete pods -l k8s-app=kube-proxy
   proxy-rights:
-    lesson: rbac-forbidden
+    study: [rbac-forbidden]
     skills: [rbac]
     subject: ClusterRoleBinding/kubeadm:node-proxier
     log: { en: "security review: bindings that no person uses deleted", es: "revisión de seguridad: eliminados los bindings que no usa ninguna persona" }
@@ -442,4 +442,4 @@ causes:
     shows: '"kubeadm:node-proxier" not found'
     en: The ClusterRoleBinding that gives kube-proxy the role `system:node-proxier` was deleted. kube-proxy could not read Services, so its rules went out of date.
     es: Se eliminó el ClusterRoleBinding que da a kube-proxy el rol `system:node-proxier`. kube-proxy no podía leer los Services, y sus reglas quedaron desactualizadas.
-    cure: [kubectl create clusterrolebinding kubeadm:node-proxier --clusterrole=system:node-proxier --serviceaccount=kube-system:kube-proxy]
+    solutions: [[kubectl create clusterrolebinding kubeadm:node-proxier --clusterrole=system:node-proxier --serviceaccount=kube-system:kube-proxy]]

@@ -1,69 +1,69 @@
 area: nodes
 causes:
   kubelet-stopped:
-    lesson: two-faults
+    study: [two-faults]
     skills: [kubelet]
     subject: Node/<node>
     log: { en: "<node>: packages updated", es: "<node>: paquetes actualizados" }
     breaks: ssh <node> systemctl stop kubelet
-    wait: 60s
+    settle: 60s
     look: ssh <node> systemctl status kubelet
     shows: inactive (dead)
     en: The kubelet of `<node>` was stopped. The node became NotReady, its pods left their Services, and no new pod could start there.
     es: El kubelet de `<node>` estaba parado. El nodo pasó a NotReady, sus pods salieron de sus Services y allí no podía arrancar ningún pod nuevo.
-    cure: [ssh <node> systemctl start kubelet]
+    solutions: [[ssh <node> systemctl start kubelet]]
   kubelet-threshold:
-    lesson: kubelet-exits
+    study: [kubelet-exits]
     skills: [kubelet]
     subject: Node/<node>
     log: { en: "<node>: old images are now removed sooner", es: "<node>: las imágenes antiguas se borran ahora antes" }
     breaks: "ssh <node> 'echo imageGCHighThresholdPercent: 70 >> /var/lib/kubelet/config.yaml; systemctl restart kubelet'"
-    wait: 60s
+    settle: 60s
     look: ssh <node> cat /var/lib/kubelet/config.yaml
     shows: imageGCHighThresholdPercent
     en: On `<node>`, `imageGCHighThresholdPercent` was 70, below the low threshold of 80. The kubelet refuses such a configuration, and exited at every start.
     es: En `<node>`, `imageGCHighThresholdPercent` era 70, menos que el umbral bajo de 80. El kubelet rechaza esa configuración y terminaba en cada arranque.
-    cure: ["ssh <node> 'sed -i /imageGCHighThresholdPercent/d /var/lib/kubelet/config.yaml; systemctl restart kubelet'"]
+    solutions: [["ssh <node> 'sed -i /imageGCHighThresholdPercent/d /var/lib/kubelet/config.yaml; systemctl restart kubelet'"]]
   kubelet-flag:
-    lesson: after-the-upgrade
+    study: [after-the-upgrade]
     skills: [kubelet]
     subject: Node/<node>
     draw: { flag: [--network-plugin=cni, --allow-privileged=true] }
     log: { en: "<node>: set-up script run again", es: "<node>: ejecutado de nuevo el script de instalación" }
     breaks: ssh <node> 'echo KUBELET_EXTRA_ARGS=<flag> > /etc/default/kubelet; systemctl restart kubelet'
-    wait: 60s
+    settle: 60s
     look: ssh <node> cat /etc/default/kubelet
     shows: <flag>
     en: The kubelet of `<node>` got the flag `<flag>` from `/etc/default/kubelet`. That flag was removed years ago, so the kubelet exited at every start.
     es: El kubelet de `<node>` recibía el flag `<flag>` desde `/etc/default/kubelet`. Ese flag se eliminó hace años, así que el kubelet terminaba en cada arranque.
-    cure: ["ssh <node> 'echo KUBELET_EXTRA_ARGS= > /etc/default/kubelet; systemctl restart kubelet'"]
+    solutions: [["ssh <node> 'echo KUBELET_EXTRA_ARGS= > /etc/default/kubelet; systemctl restart kubelet'"]]
   kubelet-server:
-    lesson: since-the-move
+    study: [since-the-move]
     skills: [kubelet]
     subject: Node/<node>
     draw: { port: [8443, 6444] }
     log: { en: "<node>: /etc restored from a backup", es: "<node>: /etc restaurado desde una copia de seguridad" }
     breaks: ssh <node> 'sed -i s/:6443/:<port>/ /etc/kubernetes/kubelet.conf; systemctl restart kubelet'
-    wait: 60s
+    settle: 60s
     look: "ssh <node> grep server: /etc/kubernetes/kubelet.conf"
     shows: :<port>
     en: The kubeconfig of the kubelet on `<node>` named port <port> instead of 6443. The kubelet ran, but could not report to the API server.
     es: El kubeconfig del kubelet de `<node>` indicaba el puerto <port> en vez del 6443. El kubelet funcionaba, pero no podía informar al API server.
-    cure: ["ssh <node> 'sed -i s/:<port>/:6443/ /etc/kubernetes/kubelet.conf; systemctl restart kubelet'"]
+    solutions: [["ssh <node> 'sed -i s/:<port>/:6443/ /etc/kubernetes/kubelet.conf; systemctl restart kubelet'"]]
   containerd-stopped:
-    lesson: kubelet-is-fine
+    study: [kubelet-is-fine]
     skills: [kubelet]
     subject: Node/<node>
     log: { en: "<node>: leftovers of Docker removed", es: "<node>: eliminados los restos de Docker" }
     breaks: ssh <node> systemctl stop containerd
-    wait: 60s
+    settle: 60s
     look: ssh <node> systemctl status containerd
     shows: inactive (dead)
     en: containerd was stopped on `<node>`. It is the runtime through which the kubelet starts containers, so the node became NotReady.
     es: containerd estaba parado en `<node>`. Es el runtime con el que el kubelet arranca los contenedores, así que el nodo pasó a NotReady.
-    cure: [ssh <node> systemctl start containerd]
+    solutions: [[ssh <node> systemctl start containerd]]
   cluster-dns:
-    lesson: wrong-nameserver
+    study: [wrong-nameserver]
     skills: [cluster-dns]
     weight: 2
     subject: Node/<node>
@@ -74,9 +74,9 @@ causes:
     shows: <address>
     en: The kubelet of `<node>` gave new pods the name server <address>, where none answers. A pod keeps its `resolv.conf`, so those pods had to be replaced.
     es: El kubelet de `<node>` daba a los pods nuevos el servidor de nombres <address>, donde no responde nadie. Un pod conserva su `resolv.conf`, así que había que sustituirlos.
-    cure: ["ssh <node> 'sed -i s/<address>/10.96.0.10/ /var/lib/kubelet/config.yaml; systemctl restart kubelet'", k rollout restart deployment]
+    solutions: [["ssh <node> 'sed -i s/<address>/10.96.0.10/ /var/lib/kubelet/config.yaml; systemctl restart kubelet'", k rollout restart deployment]]
   cluster-domain:
-    lesson: full-names-only
+    study: [full-names-only]
     skills: [cluster-dns]
     weight: 2
     subject: Node/<node>
@@ -87,9 +87,9 @@ causes:
     shows: <domain>
     en: The kubelet of `<node>` had the `clusterDomain` `<domain>`, and CoreDNS serves `cluster.local`. New pods on that node could not resolve short names.
     es: El kubelet de `<node>` tenía el `clusterDomain` `<domain>`, y CoreDNS sirve `cluster.local`. Los pods nuevos de ese nodo no podían resolver nombres cortos.
-    cure: ["ssh <node> 'sed -i s/<domain>/cluster.local/ /var/lib/kubelet/config.yaml; systemctl restart kubelet'", k rollout restart deployment]
+    solutions: [["ssh <node> 'sed -i s/<domain>/cluster.local/ /var/lib/kubelet/config.yaml; systemctl restart kubelet'", k rollout restart deployment]]
   ip-forward:
-    lesson: after-the-reboot
+    study: [after-the-reboot]
     skills: [pod-network]
     subject: Node/<node>
     log: { en: "<node>: hardening guide for servers applied", es: "<node>: aplicada la guía de seguridad para servidores" }
@@ -98,9 +98,9 @@ causes:
     shows: ip_forward = 0
     en: "`net.ipv4.ip_forward` was 0 on `<node>`. A node is the router of its pods, so no packet from another machine reached them."
     es: "`net.ipv4.ip_forward` valía 0 en `<node>`. Un nodo es el router de sus pods, así que no les llegaba ningún paquete de otra máquina."
-    cure: ["ssh <node> 'rm /etc/sysctl.d/99-hardening.conf; sysctl -w net.ipv4.ip_forward=1'"]
+    solutions: [["ssh <node> 'rm /etc/sysctl.d/99-hardening.conf; sysctl -w net.ipv4.ip_forward=1'"]]
   firewall:
-    lesson: logs-time-out
+    study: [logs-time-out]
     skills: [pod-network]
     subject: Node/<node>
     log: { en: "<node>: ports that a scanner found closed", es: "<node>: cerrados los puertos que encontró un escáner" }
@@ -109,9 +109,9 @@ causes:
     shows: --dport <appPort> -j DROP
     en: A firewall rule on `<node>` dropped forwarded packets to port <appPort>. Requests to the pods of `<app>` that passed this node were lost.
     es: Una regla de firewall en `<node>` descartaba los paquetes reenviados al puerto <appPort>. Se perdían las peticiones a los pods de `<app>` que pasaban por ese nodo.
-    cure: [ssh <node> iptables -D FORWARD -p tcp --dport <appPort> -j DROP]
+    solutions: [[ssh <node> iptables -D FORWARD -p tcp --dport <appPort> -j DROP]]
   blackhole-route:
-    lesson: some-requests
+    study: [some-requests]
     skills: [pod-network]
     subject: Node/<routedNode>
     log: { en: "<routedNode>: route to the new office added", es: "<routedNode>: añadida la ruta a la nueva oficina" }
@@ -120,21 +120,21 @@ causes:
     shows: via 192.168.56.254
     en: New routes on `<routedNode>` overlapped with the pod network. The longest prefix wins, so packets for pods went to a router that does not exist.
     es: Unas rutas nuevas de `<routedNode>` se solapaban con la red de los pods. Gana el prefijo más largo, así que los paquetes para los pods iban a un router que no existe.
-    cure: ["ssh <routedNode> 'for net in 0 1 2 3; do ip route del 10.244.$net.0/25; done'"]
+    solutions: [["ssh <routedNode> 'for net in 0 1 2 3; do ip route del 10.244.$net.0/25; done'"]]
   cni-renamed:
-    lesson: lost-network
+    study: [lost-network]
     skills: [pod-network]
     subject: Node/<routedNode>
     log: { en: "<routedNode>: files that belong to no package set aside", es: "<routedNode>: apartados los archivos que no pertenecen a ningún paquete" }
     breaks: ssh <routedNode> 'cd /etc/cni/net.d; for file in *; do mv $file $file.old; done'
-    wait: 30s
+    settle: 30s
     look: ssh <routedNode> ls /etc/cni/net.d
     shows: .old
     en: The CNI configuration of `<routedNode>` was renamed to `.old`. The runtime ignores such a file, so the node became NotReady and new pods got no network.
     es: La configuración CNI de `<routedNode>` se renombró a `.old`. El runtime ignora ese archivo, así que el nodo pasó a NotReady y los pods nuevos no tenían red.
-    cure: ["ssh <routedNode> 'cd /etc/cni/net.d; for file in *.old; do mv $file ${file%.old}; done'"]
+    solutions: [["ssh <routedNode> 'cd /etc/cni/net.d; for file in *.old; do mv $file ${file%.old}; done'"]]
   no-execute:
-    lesson: pods-sent-away
+    study: [pods-sent-away]
     skills: [placement]
     subject: Node/<node>
     draw: { team: [ml, analytics] }
@@ -144,9 +144,9 @@ causes:
     shows: team=<team>:NoExecute
     en: All workers had the taint `team=<team>:NoExecute`. It evicts every pod that does not tolerate it, and keeps new ones away.
     es: Todos los workers tenían el taint `team=<team>:NoExecute`. Desaloja todo pod que no lo tolera, y no deja entrar a los nuevos.
-    cure: [kubectl taint nodes -l pool=apps team-]
+    solutions: [[kubectl taint nodes -l pool=apps team-]]
   cordoned:
-    lesson: press-enter
+    study: [press-enter]
     skills: [draining]
     subject: Node/<node>
     log: { en: "nodes: maintenance postponed at the last minute", es: "nodos: mantenimiento aplazado en el último momento" }
@@ -155,9 +155,9 @@ causes:
     shows: SchedulingDisabled
     en: All workers were cordoned. Their pods kept running, but the scheduler had no node for a new one.
     es: Todos los workers estaban acordonados. Sus pods seguían funcionando, pero el scheduler no tenía ningún nodo para uno nuevo.
-    cure: [kubectl uncordon -l pool=apps]
+    solutions: [[kubectl uncordon -l pool=apps]]
   pool-renamed:
-    lesson: zero-of-four
+    study: [zero-of-four]
     skills: [placement]
     subject: Node/<node>
     draw: { pool: [general, applications] }
@@ -167,4 +167,4 @@ causes:
     shows: <pool>
     en: The workers' label `pool` changed from `apps` to `<pool>`. The pods select nodes with `pool=apps`, so new ones stayed Pending.
     es: La etiqueta `pool` de los workers pasó de `apps` a `<pool>`. Los pods seleccionan nodos con `pool=apps`, así que los nuevos se quedaban en Pending.
-    cure: [kubectl label nodes -l pool=<pool> --overwrite pool=apps]
+    solutions: [[kubectl label nodes -l pool=<pool> --overwrite pool=apps]]

@@ -1,49 +1,49 @@
 area: storage
 causes:
   mount-path:
-    lesson: data-gone
+    study: [data-gone]
     skills: [keeping-data]
     weight: 2
     subject: StatefulSet/<namespace>/<store>
     draw: { path: [/mnt/data, /srv/storage] }
     log: { en: "<store>: paths follow the company's convention", es: "<store>: las rutas siguen la convención de la empresa" }
     breaks: "k patch statefulset <store> --type=json -p '[{op: replace, path: /spec/template/spec/containers/0/volumeMounts/0/mountPath, value: <path>}]'"
-    wait: 30s
+    settle: 30s
     look: k describe statefulset <store>
     shows: <path>
     en: The volume of `<store>` was mounted at `<path>`, and the database keeps its files in `<storeData>`. It began anew in an empty directory; the data stayed on the volume.
     es: El volumen de `<store>` se montaba en `<path>`, y la base de datos guarda sus archivos en `<storeData>`. Empezó de cero en un directorio vacío; los datos seguían en el volumen.
-    cure: ["k patch statefulset <store> --type=json -p '[{op: replace, path: /spec/template/spec/containers/0/volumeMounts/0/mountPath, value: <storeData>}]'"]
+    solutions: [["k patch statefulset <store> --type=json -p '[{op: replace, path: /spec/template/spec/containers/0/volumeMounts/0/mountPath, value: <storeData>}]'"]]
   sub-path:
-    lesson: data-gone
+    study: [data-gone]
     skills: [keeping-data]
     weight: 2
     subject: StatefulSet/<namespace>/<store>
     draw: { folder: [files, primary] }
     log: { en: "<store>: its volume can now hold backups too", es: "<store>: su volumen puede guardar ahora también copias de seguridad" }
     breaks: "k patch statefulset <store> --type=json -p '[{op: add, path: /spec/template/spec/containers/0/volumeMounts/0/subPath, value: <folder>}]'"
-    wait: 30s
+    settle: 30s
     look: k get statefulset <store> -o yaml
     shows: "subPath: <folder>"
     en: "With `subPath: <folder>`, `<store>` saw only a new, empty folder of its volume. The old files were one level above."
     es: "Con `subPath: <folder>`, `<store>` solo veía una carpeta nueva y vacía de su volumen. Los archivos antiguos estaban un nivel más arriba."
-    cure: ["k patch statefulset <store> --type=json -p '[{op: remove, path: /spec/template/spec/containers/0/volumeMounts/0/subPath}]'"]
+    solutions: [["k patch statefulset <store> --type=json -p '[{op: remove, path: /spec/template/spec/containers/0/volumeMounts/0/subPath}]'"]]
   empty-dir:
-    lesson: data-gone
+    study: [data-gone]
     skills: [keeping-data]
     weight: 2
     subject: StatefulSet/<namespace>/<store>
     log: { en: "<store>: a setting from the load test made it much faster", es: "<store>: un ajuste de la prueba de carga lo ha hecho mucho más rápido" }
     breaks: |
       k patch statefulset <store> -p 'spec: {template: {spec: {volumes: [{name: scratch, emptyDir: {}}], containers: [{name: <store>, volumeMounts: [{name: scratch, mountPath: <storeData>}]}]}}}'
-    wait: 30s
+    settle: 30s
     look: k describe statefulset <store>
     shows: from scratch
     en: "`<store>` mounted the `emptyDir` volume `scratch` instead of its claim `data`. Such a volume begins empty in every pod."
     es: "`<store>` montaba el volumen `emptyDir` `scratch` en vez de su claim `data`. Un volumen así empieza vacío en cada pod."
-    cure: ["k patch statefulset <store> -p 'spec: {template: {spec: {containers: [{name: <store>, volumeMounts: [{name: data, mountPath: <storeData>}]}]}}}'"]
+    solutions: [["k patch statefulset <store> -p 'spec: {template: {spec: {containers: [{name: <store>, volumeMounts: [{name: data, mountPath: <storeData>}]}]}}}'"]]
   read-only-mount:
-    lesson: last-words
+    study: [last-words]
     skills: [volumes]
     subject: StatefulSet/<namespace>/<store>
     log: { en: "security review: mounts of <store> restricted", es: "revisión de seguridad: restringidos los montajes de <store>" }
@@ -52,9 +52,9 @@ causes:
     shows: from data (ro)
     en: The data volume of `<store>` was mounted read-only, so the database could not start. A StatefulSet does not replace a pod that is not Ready, so you delete it.
     es: El volumen de datos de `<store>` se montaba en solo lectura, y la base de datos no podía arrancar. Un StatefulSet no sustituye un pod que no está Ready, así que hay que borrarlo.
-    cure: ["k patch statefulset <store> --type=json -p '[{op: remove, path: /spec/template/spec/containers/0/volumeMounts/0/readOnly}]'", k delete pod <store>-0]
+    solutions: [["k patch statefulset <store> --type=json -p '[{op: remove, path: /spec/template/spec/containers/0/volumeMounts/0/readOnly}]'", k delete pod <store>-0]]
   host-path:
-    lesson: one-node-refuses
+    study: [one-node-refuses]
     skills: [volumes]
     subject: Deployment/<namespace>/<app>
     draw: { path: [/var/log/apps, /srv/audit] }
@@ -64,9 +64,9 @@ causes:
     shows: '"Directory"'
     en: "`<app>` mounted `<path>` from its node with the type `Directory`. That type needs the directory to exist, and no node has it."
     es: "`<app>` montaba `<path>` de su nodo con el tipo `Directory`. Ese tipo exige que el directorio exista, y ningún nodo lo tiene."
-    cure: ["k patch deployment <app> -p 'spec: {template: {spec: {volumes: [{name: logs, hostPath: {path: <path>, type: DirectoryOrCreate}}]}}}'"]
+    solutions: [["k patch deployment <app> -p 'spec: {template: {spec: {volumes: [{name: logs, hostPath: {path: <path>, type: DirectoryOrCreate}}]}}}'"]]
   claim-missing:
-    lesson: claim-pending
+    study: [claim-pending]
     skills: [pending-claims]
     subject: StatefulSet/<namespace>/<store>
     log: { en: "<store>: gets a volume for its backups", es: "<store>: recibe un volumen para sus copias de seguridad" }
@@ -77,9 +77,9 @@ causes:
     shows: backup-<store>
     en: "`<store>` asked for the claim `backup-<store>`, and the claim is called `backups`. The scheduler places no pod whose claim is missing."
     es: "`<store>` pedía el claim `backup-<store>`, y el claim se llama `backups`. El scheduler no coloca un pod al que le falta un claim."
-    cure: ["k patch statefulset <store> -p 'spec: {template: {spec: {volumes: [{name: backup, persistentVolumeClaim: {claimName: backups}}]}}}'", k delete pod <store>-0]
+    solutions: [["k patch statefulset <store> -p 'spec: {template: {spec: {volumes: [{name: backup, persistentVolumeClaim: {claimName: backups}}]}}}'", k delete pod <store>-0]]
   claim-class:
-    lesson: database-waits
+    study: [database-waits]
     skills: [pending-claims]
     subject: StatefulSet/<namespace>/<store>
     draw: { class: [gp3, fast-ssd, premium] }
@@ -91,6 +91,6 @@ causes:
     shows: <class>
     en: The new claim `archive` of `<store>` asked for the StorageClass `<class>`, which this cluster lacks. The class of a claim cannot be changed, so you replace the claim.
     es: El nuevo claim `archive` de `<store>` pedía la StorageClass `<class>`, que este clúster no tiene. La clase de un claim no se puede cambiar, así que hay que sustituirlo.
-    cure:
-      - k delete pvc archive
-      - "k create -f - <<< '{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: archive}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}'"
+    solutions:
+      - - k delete pvc archive
+        - "k create -f - <<< '{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: archive}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}'"

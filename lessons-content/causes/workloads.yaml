@@ -1,7 +1,7 @@
 area: workloads
 causes:
   scaled-to-zero:
-    lesson: first-look
+    study: [first-look]
     skills: [deployments]
     subject: Deployment/<namespace>/<app>
     log: { en: "savings: the night schedule of the test cluster rolled out everywhere", es: "ahorro: el horario nocturno del clúster de pruebas, aplicado en todas partes" }
@@ -10,9 +10,9 @@ causes:
     shows: 0/0
     en: The Deployment `<app>` was scaled to zero. Kubernetes reported no error, because zero pods was what it had been asked for.
     es: El Deployment `<app>` se escaló a cero. Kubernetes no avisó de ningún error, porque cero pods era lo que se le había pedido.
-    cure: [k scale deployment <app> --replicas=2]
+    solutions: [[k scale deployment <app> --replicas=2]]
   store-scaled-to-zero:
-    lesson: first-look
+    study: [first-look]
     skills: [deployments]
     subject: StatefulSet/<namespace>/<store>
     log: { en: "<store>: cold backup made", es: "<store>: hecha una copia de seguridad en frío" }
@@ -21,9 +21,9 @@ causes:
     shows: 0/0
     en: The StatefulSet `<store>` was scaled to zero for a backup, and nobody scaled it up again. Its claim kept the data.
     es: El StatefulSet `<store>` se escaló a cero para una copia de seguridad, y nadie volvió a subirlo. Su claim conservó los datos.
-    cure: [k scale statefulset <store> --replicas=1]
+    solutions: [[k scale statefulset <store> --replicas=1]]
   image-tag:
-    lesson: first-rollout
+    study: [first-rollout]
     skills: [rollouts]
     subject: Deployment/<namespace>/<app>
     draw: { tag: ['1.50', v1.5, '15'] }
@@ -33,9 +33,9 @@ causes:
     shows: <appImage>:<tag>
     en: The image of `<app>` had the tag `<tag>` instead of `1.5`. The registry has no such tag, so the kubelet could not pull it.
     es: La imagen de `<app>` tenía la etiqueta `<tag>` en vez de `1.5`. El registro no la tiene, así que el kubelet no podía descargarla.
-    cure: [k set image deployment <app> <app>=<appImage>:1.5]
+    solutions: [[k set image deployment <app> <app>=<appImage>:1.5]]
   pull-never:
-    lesson: first-rollout
+    study: [first-rollout]
     skills: [rollouts]
     subject: Deployment/<namespace>/<app>
     log: { en: "<app>: version 1.5, tested on a laptop", es: "<app>: versión 1.5, probada en un portátil" }
@@ -44,9 +44,9 @@ causes:
     shows: "imagePullPolicy: Never"
     en: "The container of `<app>` had `imagePullPolicy: Never`, and no node had the new image yet."
     es: "El contenedor de `<app>` tenía `imagePullPolicy: Never`, y ningún nodo tenía aún la imagen nueva."
-    cure: ["k patch deployment <app> -p 'spec: {template: {spec: {containers: [{name: <app>, imagePullPolicy: IfNotPresent}]}}}'"]
+    solutions: [["k patch deployment <app> -p 'spec: {template: {spec: {containers: [{name: <app>, imagePullPolicy: IfNotPresent}]}}}'"]]
   probe-port:
-    lesson: impatient-probe
+    study: [impatient-probe]
     skills: [probes]
     subject: Deployment/<namespace>/<app>
     draw: { port: [8081, 9102] }
@@ -56,9 +56,9 @@ causes:
     shows: :<port>/healthz
     en: The readiness probe of `<app>` asked port <port>, and the program listens on <appPort>. The new pods ran, but never became Ready.
     es: La readiness probe de `<app>` consultaba el puerto <port>, y el programa escucha en el <appPort>. Los pods nuevos funcionaban, pero nunca estaban Ready.
-    cure: ["k patch deployment <app> -p 'spec: {template: {spec: {containers: [{name: <app>, readinessProbe: {httpGet: {port: <appPort>}}}]}}}'"]
+    solutions: [["k patch deployment <app> -p 'spec: {template: {spec: {containers: [{name: <app>, readinessProbe: {httpGet: {port: <appPort>}}}]}}}'"]]
   impatient-probe:
-    lesson: impatient-probe
+    study: [impatient-probe]
     skills: [probes]
     subject: Deployment/<namespace>/<app>
     log: { en: "<app>: hung processes are now detected faster", es: "<app>: los procesos colgados se detectan ahora antes" }
@@ -67,9 +67,9 @@ causes:
     shows: "#failure=1"
     en: The liveness probe of `<app>` gave up after one failure, a second or two after the start. The program needs four seconds, so the kubelet killed it every time.
     es: La liveness probe de `<app>` se rendía al primer fallo, uno o dos segundos después del arranque. El programa necesita cuatro, así que el kubelet lo mataba siempre.
-    cure: ["k patch deployment <app> -p 'spec: {template: {spec: {containers: [{name: <app>, livenessProbe: {failureThreshold: 20}}]}}}'"]
+    solutions: [["k patch deployment <app> -p 'spec: {template: {spec: {containers: [{name: <app>, livenessProbe: {failureThreshold: 20}}]}}}'"]]
   memory-limit:
-    lesson: exit-137
+    study: [exit-137]
     skills: [resources]
     subject: Deployment/<namespace>/<app>
     draw: { limit: [32Mi, 40Mi, 48Mi] }
@@ -79,9 +79,9 @@ causes:
     shows: <limit>
     en: The memory limit of `<app>` was <limit>, and the program needs about 60Mi. The kernel killed it at every start.
     es: El límite de memoria de `<app>` era de <limit>, y el programa necesita unos 60Mi. El kernel lo mataba en cada arranque.
-    cure: [k set resources deployment <app> --requests=memory=128Mi --limits=memory=128Mi]
+    solutions: [[k set resources deployment <app> --requests=memory=128Mi --limits=memory=128Mi]]
   args-as-command:
-    lesson: exit-128
+    study: [exit-128]
     skills: [crashing-pods]
     subject: Deployment/<namespace>/<app>
     log: { en: "<app>: logs are now written as JSON", es: "<app>: los logs se escriben ahora en JSON" }
@@ -90,9 +90,9 @@ causes:
     shows: echo log format
     en: "`command` replaced the program of `<app>` with a shell that printed one line and exited with 0. The kubelet restarted it again and again."
     es: "`command` sustituía el programa de `<app>` por una shell que escribía una línea y terminaba con 0. El kubelet la reiniciaba una y otra vez."
-    cure: ["k patch deployment <app> --type=json -p '[{op: remove, path: /spec/template/spec/containers/0/command}]'"]
+    solutions: [["k patch deployment <app> --type=json -p '[{op: remove, path: /spec/template/spec/containers/0/command}]'"]]
   init-waits:
-    lesson: init-0-of-1
+    study: [init-0-of-1]
     skills: [sidecars]
     subject: Deployment/<namespace>/<app>
     draw: { name: [database, storage, backend-db] }
@@ -102,9 +102,9 @@ causes:
     shows: nc -z <name>
     en: An init container of `<app>` waited for the host `<name>`. The database's Service is called `<store>`, so it waited for ever.
     es: Un init container de `<app>` esperaba al host `<name>`. El Service de la base de datos se llama `<store>`, así que esperaba para siempre.
-    cure: ["k get deployment <app> -o yaml | sed 's/nc -z <name>/nc -z <store>/' | kubectl replace -f -"]
+    solutions: [["k get deployment <app> -o yaml | sed 's/nc -z <name>/nc -z <store>/' | kubectl replace -f -"]]
   run-as-non-root:
-    lesson: who-runs-this
+    study: [who-runs-this]
     skills: [pod-security]
     subject: Deployment/<namespace>/<app>
     log: { en: "security review: first finding for <app> closed", es: "revisión de seguridad: cerrado el primer hallazgo de <app>" }
@@ -113,9 +113,9 @@ causes:
     shows: '{"runAsNonRoot":true}'
     en: "`<app>` had `runAsNonRoot: true`, and its image runs as root. That field checks the user, but does not choose one."
     es: "`<app>` tenía `runAsNonRoot: true`, y su imagen se ejecuta como root. Ese campo comprueba el usuario, pero no lo elige."
-    cure: ["k patch deployment <app> -p 'spec: {template: {spec: {securityContext: {runAsUser: 1000}}}}'"]
+    solutions: [["k patch deployment <app> -p 'spec: {template: {spec: {securityContext: {runAsUser: 1000}}}}'"]]
   read-only-root:
-    lesson: last-words
+    study: [last-words]
     skills: [pod-security]
     subject: Deployment/<namespace>/<app>
     log: { en: "security review: containers of <app> hardened", es: "revisión de seguridad: reforzados los contenedores de <app>" }
@@ -124,9 +124,9 @@ causes:
     shows: "read-only: true, mounts: []"
     en: The root file system of `<app>` was read-only, and the program writes a file in `/tmp` when it starts. It needs a volume there.
     es: El sistema de archivos raíz de `<app>` era de solo lectura, y el programa escribe un archivo en `/tmp` al arrancar. Necesita un volumen ahí.
-    cure: ["k patch deployment <app> -p 'spec: {template: {spec: {volumes: [{name: tmp, emptyDir: {}}], containers: [{name: <app>, volumeMounts: [{name: tmp, mountPath: /tmp}]}]}}}'"]
+    solutions: [["k patch deployment <app> -p 'spec: {template: {spec: {volumes: [{name: tmp, emptyDir: {}}], containers: [{name: <app>, volumeMounts: [{name: tmp, mountPath: /tmp}]}]}}}'"]]
   cpu-request:
-    lesson: fits-nowhere
+    study: [fits-nowhere]
     skills: [pending-pods]
     subject: Deployment/<namespace>/<app>
     draw: { cpu: [200, 250, 500] }
@@ -136,9 +136,9 @@ causes:
     shows: 'cpu: "<cpu>"'
     en: Each pod of `<app>` requested <cpu> CPUs instead of `<cpu>m`. No node has that many, so the pods stayed Pending.
     es: Cada pod de `<app>` pedía <cpu> CPU en vez de `<cpu>m`. Ningún nodo tiene tantas, así que los pods se quedaban en Pending.
-    cure: [k set resources deployment <app> --requests=cpu=<cpu>m]
+    solutions: [[k set resources deployment <app> --requests=cpu=<cpu>m]]
   scheduler-name:
-    lesson: nobodys-pod
+    study: [nobodys-pod]
     skills: [pending-pods]
     subject: Deployment/<namespace>/<app>
     draw: { name: [volcano, green-scheduler] }
@@ -148,9 +148,9 @@ causes:
     shows: "schedulerName: <name>"
     en: The pods of `<app>` named the scheduler `<name>`, which is not installed. The default scheduler ignores such pods, so they got neither a node nor an event.
     es: Los pods de `<app>` nombraban el scheduler `<name>`, que no está instalado. El scheduler por defecto ignora esos pods, así que no recibían ni nodo ni eventos.
-    cure: ["k patch deployment <app> -p 'spec: {template: {spec: {schedulerName: default-scheduler}}}'"]
+    solutions: [["k patch deployment <app> -p 'spec: {template: {spec: {schedulerName: default-scheduler}}}'"]]
   store-node-selector:
-    lesson: zero-of-four
+    study: [zero-of-four]
     skills: [placement]
     subject: StatefulSet/<namespace>/<store>
     draw: { disk: [nvme, ssd] }
@@ -160,9 +160,9 @@ causes:
     shows: disk=<disk>
     en: The pod of `<store>` required a node with the label `disk=<disk>`, and no node has it. A StatefulSet does not replace a pod that never started, so you delete it.
     es: El pod de `<store>` exigía un nodo con la etiqueta `disk=<disk>`, y ninguno la tiene. Un StatefulSet no sustituye un pod que nunca arrancó, así que hay que borrarlo.
-    cure: ["k patch statefulset <store> --type=json -p '[{op: remove, path: /spec/template/spec/nodeSelector}]'", k delete pod <store>-0]
+    solutions: [["k patch statefulset <store> --type=json -p '[{op: remove, path: /spec/template/spec/nodeSelector}]'", k delete pod <store>-0]]
   store-memory-limit:
-    lesson: exit-137
+    study: [exit-137]
     skills: [resources]
     subject: StatefulSet/<namespace>/<store>
     log: { en: "<store>: resources copied from the test cluster", es: "<store>: recursos copiados del clúster de pruebas" }
@@ -171,9 +171,9 @@ causes:
     shows: " 6Mi"
     en: The memory limit of `<store>` was 6Mi, so the kernel killed it at every start. A StatefulSet does not replace a pod that is not Ready, so you delete it.
     es: El límite de memoria de `<store>` era de 6Mi, y el kernel lo mataba en cada arranque. Un StatefulSet no sustituye un pod que no está Ready, así que hay que borrarlo.
-    cure: [k set resources statefulset <store> --requests=memory=512Mi --limits=memory=1Gi, k delete pod <store>-0]
+    solutions: [[k set resources statefulset <store> --requests=memory=512Mi --limits=memory=1Gi, k delete pod <store>-0]]
   store-on-loopback:
-    lesson: no-shell
+    study: [no-shell]
     skills: [services]
     subject: StatefulSet/<namespace>/<redis>
     log: { en: "security review: <redis> configured as its manual recommends", es: "revisión de seguridad: <redis> configurado como recomienda su manual" }
@@ -182,11 +182,11 @@ causes:
     shows: --bind
     en: Redis was started with `--bind 127.0.0.1`. Requests and probes arrive at the pod's own address, where nothing listened.
     es: Redis arrancaba con `--bind 127.0.0.1`. Las peticiones y las probes llegan a la dirección del pod, donde no escuchaba nadie.
-    cure:
-      - "k patch statefulset <redis> --type=json -p '[{op: remove, path: /spec/template/spec/containers/0/args/0}, {op: remove, path: /spec/template/spec/containers/0/args/0}]'"
-      - k delete pod <redis>-0
+    solutions:
+      - - "k patch statefulset <redis> --type=json -p '[{op: remove, path: /spec/template/spec/containers/0/args/0}, {op: remove, path: /spec/template/spec/containers/0/args/0}]'"
+        - k delete pod <redis>-0
   store-read-only:
-    lesson: last-words
+    study: [last-words]
     skills: [crashing-pods]
     weight: 2
     subject: StatefulSet/<namespace>/<redis>
@@ -196,17 +196,17 @@ causes:
     shows: --replicaof
     en: Redis was started with `--replicaof`, as the replica of a server that does not exist. A replica answers reads, and refuses every write.
     es: Redis arrancaba con `--replicaof`, como réplica de un servidor que no existe. Una réplica responde a las lecturas, y rechaza todas las escrituras.
-    cure: ["k patch statefulset <redis> --type=json -p '[{op: remove, path: /spec/template/spec/containers/0/args/0}, {op: remove, path: /spec/template/spec/containers/0/args/0}, {op: remove, path: /spec/template/spec/containers/0/args/0}]'"]
+    solutions: [["k patch statefulset <redis> --type=json -p '[{op: remove, path: /spec/template/spec/containers/0/args/0}, {op: remove, path: /spec/template/spec/containers/0/args/0}, {op: remove, path: /spec/template/spec/containers/0/args/0}]'"]]
   store-frozen:
-    lesson: last-words
+    study: [last-words]
     skills: [crashing-pods]
     weight: 2
     subject: StatefulSet/<namespace>/<mysql>
     log: { en: "<mysql>: consistent export made for the auditors", es: "<mysql>: hecha una exportación coherente para los auditores" }
     breaks: "k patch statefulset <mysql> -p 'spec: {template: {spec: {containers: [{name: <mysql>, args: [--read-only]}]}}}'"
-    wait: 20s
+    settle: 20s
     look: k describe statefulset <mysql>
     shows: --read-only
     en: MySQL was started with `--read-only` for an export, and nobody removed the flag. It answered reads, and refused every write.
     es: MySQL se arrancó con `--read-only` para una exportación, y nadie quitó el flag. Respondía a las lecturas, y rechazaba todas las escrituras.
-    cure: ["k patch statefulset <mysql> --type=json -p '[{op: remove, path: /spec/template/spec/containers/0/args}]'"]
+    solutions: [["k patch statefulset <mysql> --type=json -p '[{op: remove, path: /spec/template/spec/containers/0/args}]'"]]

@@ -1,6 +1,6 @@
 title: { en: A Deployment without pods, es: Un Deployment sin pods }
 skills: [admission]
-lesson: absent-guard
+study: [absent-guard]
 minutes: 3
 draw: { key: [owner, team, cost-center], field: [labels, annotations] }
 settle: 3s

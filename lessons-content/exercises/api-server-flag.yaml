@@ -1,6 +1,6 @@
 title: { en: Give the API server a flag, es: Dar un flag al API server }
 skills: [api-server]
-lesson: port-6443
+study: [port-6443]
 minutes: 3
 draw: { low: [20000, 22000, 25000], port: 26000..26099 }
 settle: 6s

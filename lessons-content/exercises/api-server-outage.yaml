@@ -1,6 +1,6 @@
 title: { en: A crash while the API is down, es: Una caída mientras no hay API }
 skills: [api-server]
-lesson: port-6443
+study: [port-6443]
 draw: { policy: [Always, Never], host: 100..199 }
 settle: 35s
 setup: |

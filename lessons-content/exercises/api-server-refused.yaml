@@ -1,6 +1,6 @@
 title: { en: Connection refused, es: Conexión rechazada }
 skills: [api-server]
-lesson: port-6443
+study: [port-6443]
 minutes: 3
 draw: { wrong: [RBCA, rbac, RABC] }
 settle: 35s

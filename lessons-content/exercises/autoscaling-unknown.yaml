@@ -1,6 +1,6 @@
 title: { en: An autoscaler without a number, es: Un autoescalado sin cifra }
 skills: [autoscaling]
-lesson: hpa-unknown
+study: [hpa-unknown]
 minutes: 3
 draw: { bare given: [web, helper] }
 cluster: "{ workers: 1, addons: { metricsServer: true } }"

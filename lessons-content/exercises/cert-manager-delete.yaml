@@ -1,6 +1,6 @@
 title: { en: What becomes of the Secret?, es: ¿Qué pasa con el Secret? }
 skills: [cert-manager]
-lesson: first-certificate
+study: [first-certificate]
 draw: { what: [secret/<app>-tls, certificate/<app>, clusterissuer/<issuer>, clusterissuer/<issuer> secret/<app>-tls] }
 setup: |
   kubectl apply -f https://github.com/cert-manager/cert-manager/releases/download/v1.19.2/cert-manager.yaml

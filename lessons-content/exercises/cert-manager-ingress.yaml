@@ -1,6 +1,6 @@
 title: { en: A certificate for an Ingress, es: Un certificado para un Ingress }
 skills: [cert-manager]
-lesson: first-certificate
+study: [first-certificate]
 minutes: 2
 setup: |
   kubectl apply -f https://github.com/cert-manager/cert-manager/releases/download/v1.19.2/cert-manager.yaml

@@ -1,6 +1,6 @@
 title: { en: A certificate that does not come, es: Un certificado que no llega }
 skills: [cert-manager]
-lesson: overdue-renewal
+study: [overdue-renewal]
 minutes: 3
 draw: { wrong: [<ca>, <ca>-key, ca-<ca>] }
 setup: |

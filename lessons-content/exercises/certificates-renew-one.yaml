@@ -1,6 +1,6 @@
 title: { en: Renew one certificate, es: Renovar un certificado }
 skills: [certificates]
-lesson: expired-certificates
+study: [expired-certificates]
 minutes: 1
 draw: { name: [apiserver-kubelet-client, front-proxy-client, apiserver] }
 settle: 2s

@@ -1,6 +1,6 @@
 title: { en: kubectl does not trust the server, es: kubectl no confía en el servidor }
 skills: [certificates]
-lesson: expired-certificates
+study: [expired-certificates]
 minutes: 2
 draw: { wrong: [etcd/ca, front-proxy-ca] }
 settle: 0s

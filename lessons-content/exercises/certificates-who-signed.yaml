@@ -1,6 +1,6 @@
 title: { en: "Who are you, and what may you do?", es: ¿Quién eres y qué puedes hacer? }
 skills: [certificates]
-lesson: hand-api-server
+study: [hand-api-server]
 draw: { ca: [pki/ca, pki/ca, pki/etcd/ca], group: ["kubeadm:cluster-admins", "<team>"] }
 settle: 0s
 setup: |

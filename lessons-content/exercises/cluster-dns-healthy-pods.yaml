@@ -1,6 +1,6 @@
 title: { en: CoreDNS runs and knows no Service, es: CoreDNS corre y no conoce ningún Service }
 skills: [cluster-dns]
-lesson: full-names-only
+study: [full-names-only]
 minutes: 3
 draw: { domain: [cluster.lan, "<other>.local", k8s.local] }
 breaks: |

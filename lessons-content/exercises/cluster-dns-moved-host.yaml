@@ -1,6 +1,6 @@
 title: { en: The database has moved, es: La base de datos se mudó }
 skills: [cluster-dns]
-lesson: sleeping-typo
+study: [sleeping-typo]
 minutes: 2
 draw: { old new kept: 10..99 }
 setup: |

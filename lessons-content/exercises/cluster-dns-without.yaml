@@ -1,6 +1,6 @@
 title: { en: A cluster without CoreDNS, es: Un clúster sin CoreDNS }
 skills: [cluster-dns]
-lesson: sleeping-typo
+study: [sleeping-typo]
 draw: { address: 20..99, called: ["<app>", "<app>.default.svc.cluster.local", "10.96.0.<address>", "10.96.0.<address>"] }
 setup: |
   k create deployment <app> --image=hashicorp/http-echo:1.0 -- /http-echo -text='page of <app>'

@@ -1,6 +1,6 @@
 title: { en: Who did that?, es: ¿Quién hizo eso? }
 skills: [components]
-lesson: press-enter
+study: [press-enter]
 minutes: 2
 draw: { first: [SuccessfulCreate, ScalingReplicaSet], second: [Scheduled, Started] }
 settle: 6s

@@ -1,6 +1,6 @@
 title: { en: One component stands still, es: Un componente se detiene }
 skills: [components]
-lesson: press-enter
+study: [press-enter]
 draw: { component: [kube-scheduler, kube-controller-manager, kubelet, kube-proxy] }
 settle: 0s
 setup: |

@@ -1,6 +1,6 @@
 title: { en: Where does it stop?, es: ¿Dónde se detiene? }
 skills: [components]
-lesson: press-enter
+study: [press-enter]
 minutes: 3
 draw: { wrong: [default, kube-scheduler, batch-scheduler], count: 2..3 }
 settle: 3s

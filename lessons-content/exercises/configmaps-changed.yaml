@@ -1,6 +1,6 @@
 title: { en: "Old value or new value?", es: "¿Valor viejo o valor nuevo?" }
 skills: [configmaps]
-lesson: first-configmap
+study: [first-configmap]
 draw:
   old new: [blue, green, orange, purple]
   action:

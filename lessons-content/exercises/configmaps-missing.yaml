@@ -1,6 +1,6 @@
 title: { en: It ran on the other cluster, es: En el otro clúster funcionaba }
 skills: [configmaps]
-lesson: first-configmap
+study: [first-configmap]
 minutes: 2
 draw: { key: [THEME, REGION, SHOP_NAME] }
 breaks: |

@@ -1,6 +1,6 @@
 title: { en: A setting outside the image, es: Un ajuste fuera de la imagen }
 skills: [configmaps]
-lesson: first-configmap
+study: [first-configmap]
 minutes: 2
 draw: { key: [THEME, REGION, SHOP_NAME] }
 setup: |

@@ -1,6 +1,6 @@
 title: { en: A new Deployment does not start, es: Un Deployment nuevo no arranca }
 skills: [controllers]
-lesson: frozen-manager
+study: [frozen-manager]
 minutes: 3
 draw: { component: [scheduler, controller-manager], wrong: [cfg, config, yaml] }
 settle: 3s

@@ -1,6 +1,6 @@
 title: { en: Switch one controller off, es: Desactivar un controlador }
 skills: [controllers]
-lesson: new-namespace
+study: [new-namespace]
 minutes: 2
 draw: { kind: [cronjob, statefulset, job] }
 settle: 0s

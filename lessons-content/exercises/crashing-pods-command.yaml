@@ -1,6 +1,6 @@
 title: { en: A server that does not stay up, es: Un servidor que no se mantiene }
 skills: [crashing-pods]
-lesson: exit-128
+study: [exit-128]
 minutes: 3
 draw: { command: ["[ngnix, -g, 'daemon off;']", "[-g, 'daemon off;']", "[sh, -c, start-server]", "[nginx, -v]"] }
 breaks: |

@@ -1,6 +1,6 @@
 title: { en: "Which exit code?", es: "¿Qué código de salida?" }
 skills: [crashing-pods]
-lesson: exit-128
+study: [exit-128]
 draw: { command: ["[echo, <word>]", "[cat, <word>]", "[sh, -c, <word>]", "[<word>]"] }
 setup: |
   cat > <app>.yaml <<EOF

@@ -1,6 +1,6 @@
 title: { en: "What stopped it?", es: "¿Qué lo detuvo?" }
 skills: [crashing-pods]
-lesson: last-words
+study: [last-words]
 minutes: 1
 draw: { bad good next: 1000..9999 }
 setup: |

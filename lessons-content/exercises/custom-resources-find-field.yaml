@@ -1,6 +1,6 @@
 title: { en: A kind that you have never seen, es: Un tipo que nunca has visto }
 skills: [custom-resources]
-lesson: unknown-spec-field
+study: [unknown-spec-field]
 minutes: 2
 draw: { kind: [Archive, Dump, Export], field other: [window, horizon, span, period], days: 10..60 }
 settle: 2s

@@ -1,6 +1,6 @@
 title: { en: A correct manifest is refused, es: Un manifiesto correcto rechazado }
 skills: [custom-resources]
-lesson: unknown-spec-field
+study: [unknown-spec-field]
 minutes: 3
 draw: { count: 4..9, schema: ["retries: { type: string }", "retries: { type: integer, maximum: 3 }", "retry: { type: integer }"] }
 settle: 2s

@@ -1,6 +1,6 @@
 title: { en: A kind without an operator, es: Un tipo sin operador }
 skills: [custom-resources]
-lesson: unknown-spec-field
+study: [unknown-spec-field]
 draw: { field: ["size: 3", "size: 9", "replicas: 3"] }
 settle: 2s
 setup: |

@@ -1,6 +1,6 @@
 title: { en: "How many are left?", es: "¿Cuántos quedan?" }
 skills: [deployments]
-lesson: first-deployment
+study: [first-deployment]
 draw:
   action:
     - kubectl delete pods -l app=<app>

@@ -1,6 +1,6 @@
 title: { en: Pods that stay, es: Pods que se mantienen }
 skills: [deployments]
-lesson: first-deployment
+study: [first-deployment]
 minutes: 1
 draw: { count: 2..4, image: ["nginx:1.28", "redis:7", "httpd:2.4"] }
 settle: 0s

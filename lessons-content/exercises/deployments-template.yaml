@@ -1,6 +1,6 @@
 title: { en: Each new pod fails too, es: Cada pod nuevo falla también }
 skills: [deployments]
-lesson: first-deployment
+study: [first-deployment]
 minutes: 2
 draw: { typo: [ngnix, ngix, nginz], count: 2..3 }
 breaks: |

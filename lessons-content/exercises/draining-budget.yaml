@@ -1,6 +1,6 @@
 title: { en: A drain with nowhere to go, es: Un drain sin destino }
 skills: [draining]
-lesson: drain-hangs
+study: [drain-hangs]
 draw: { budget: [min-available=1, min-available=2, max-unavailable=1, max-unavailable=2, max-unavailable=0] }
 settle: 8s
 setup: |

@@ -1,6 +1,6 @@
 title: { en: A drain that stopped halfway, es: Un drain a medias }
 skills: [draining]
-lesson: drain-hangs
+study: [drain-hangs]
 minutes: 3
 cluster: small
 draw: { node second third: [node-1, node-2, node-3] }

@@ -1,6 +1,6 @@
 title: { en: Empty a node, es: Vaciar un nodo }
 skills: [draining]
-lesson: drain-hangs
+study: [drain-hangs]
 minutes: 2
 cluster: small
 draw: { node: [node-1, node-2, node-3], count: 2..3 }

@@ -1,6 +1,6 @@
 title: { en: Go back no further than needed, es: No retroceder más de lo necesario }
 skills: [etcd-backup]
-lesson: etcd-yesterday
+study: [etcd-yesterday]
 minutes: 5
 draw: { older newer: [a, b, c, d] }
 settle: 1s

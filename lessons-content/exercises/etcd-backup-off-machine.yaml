@@ -1,6 +1,6 @@
 title: { en: A backup that outlives its machine, es: Una copia que sobrevive a su máquina }
 skills: [etcd-backup]
-lesson: etcd-yesterday
+study: [etcd-yesterday]
 minutes: 2
 settle: 1s
 setup: k create configmap <marker>

@@ -1,6 +1,6 @@
 title: { en: A restore beside a running etcd, es: Restaurar junto a un etcd en marcha }
 skills: [etcd-backup]
-lesson: etcd-yesterday
+study: [etcd-yesterday]
 draw: { directory: [/var/lib/etcd, /var/lib/restored, /var/lib/etcd-new] }
 settle: 1s
 setup: |

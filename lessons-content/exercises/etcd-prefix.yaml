@@ -1,6 +1,6 @@
 title: { en: Delete the right keys, es: Borrar las claves correctas }
 skills: [etcd]
-lesson: etcd-lost-pages
+study: [etcd-lost-pages]
 minutes: 1
 settle: 0s
 setup: |

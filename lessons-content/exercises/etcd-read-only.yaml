@@ -1,6 +1,6 @@
 title: { en: "Reads work, writes fail", es: "Se puede leer, pero no escribir" }
 skills: [etcd]
-lesson: etcd-full
+study: [etcd-full]
 minutes: 3
 draw: { quota: [2048, 4096, 8192] }
 settle: 35s

@@ -1,6 +1,6 @@
 title: { en: A Gateway with an address and no page, es: Un Gateway con dirección y sin página }
 skills: [gateways]
-lesson: gateway-no-address
+study: [gateway-no-address]
 minutes: 3
 draw:
   port: 8001..8099

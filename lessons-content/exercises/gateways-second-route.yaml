@@ -1,6 +1,6 @@
 title: { en: A second site at the Gateway, es: Otro sitio en el Gateway }
 skills: [gateways]
-lesson: gateway-no-address
+study: [gateway-no-address]
 minutes: 3
 draw: { port: 8001..8099 }
 cluster: "{ workers: 1, addons: { traefik: true, metallb: true } }"

@@ -1,6 +1,6 @@
 title: { en: Weights of zero and one, es: Pesos de cero y uno }
 skills: [gateways]
-lesson: nine-of-ten
+study: [nine-of-ten]
 draw: { blueWeight greenWeight: [0, 1, 1] }
 cluster: "{ workers: 1, addons: { traefik: true, metallb: true } }"
 setup: |

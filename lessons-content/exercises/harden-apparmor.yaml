@@ -1,6 +1,6 @@
 title: { en: An AppArmor profile, es: Un perfil de AppArmor }
 skills: [pod-security]
-lesson: one-node-refuses
+study: [one-node-refuses]
 hardening: 8
 minutes: 4
 settle: 6s

@@ -1,6 +1,6 @@
 title: { en: Who read the Secrets?, es: ¿Quién leyó los Secrets? }
 skills: [hardening]
-lesson: full-diary
+study: [full-diary]
 hardening: 12
 minutes: 5
 draw: { days: 7..30 }

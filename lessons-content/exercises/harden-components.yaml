@@ -1,6 +1,6 @@
 title: { en: Three findings of an audit, es: Tres hallazgos de una auditoría }
 skills: [hardening]
-lesson: leaked-secrets
+study: [leaked-secrets]
 hardening: 10
 minutes: 5
 draw:

@@ -1,6 +1,6 @@
 title: { en: Closed unless it is allowed, es: Cerrado salvo que se permita }
 skills: [network-policies]
-lesson: too-open
+study: [too-open]
 hardening: 6
 minutes: 4
 cluster: "{ workers: 1, addons: { calico: true } }"

@@ -1,6 +1,6 @@
 title: { en: Encrypt the Secrets in etcd, es: Cifrar los Secrets en etcd }
 skills: [hardening]
-lesson: lost-key
+study: [lost-key]
 hardening: 11
 minutes: 4
 settle: 1s

@@ -1,6 +1,6 @@
 title: { en: Images from one registry, es: Imágenes de un solo registry }
 skills: [admission]
-lesson: absent-guard
+study: [absent-guard]
 hardening: 9
 minutes: 4
 namespace: <ns>

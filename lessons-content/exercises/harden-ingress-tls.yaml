@@ -1,6 +1,6 @@
 title: { en: HTTPS for an Ingress, es: HTTPS para un Ingress }
 skills: [ingress]
-lesson: ingress-404
+study: [ingress-404]
 hardening: 5
 minutes: 3
 cluster: "{ workers: 1, addons: { traefik: true, metallb: true } }"

@@ -1,6 +1,6 @@
 title: { en: One Secret and no more, es: Un Secret y nada más }
 skills: [rbac]
-lesson: rbac-forbidden
+study: [rbac-forbidden]
 hardening: 3
 minutes: 3
 draw: { wide: [cluster-admin, admin, edit] }

@@ -1,6 +1,6 @@
 title: { en: A container that cannot be changed, es: Un contenedor que no se puede cambiar }
 skills: [pod-security]
-lesson: who-runs-this
+study: [who-runs-this]
 hardening: 4
 minutes: 3
 draw: { parent: [/var/cache, /var/lib, /run] }

@@ -1,6 +1,6 @@
 title: { en: A kernel of its own, es: Un kernel propio }
 skills: [pod-security]
-lesson: one-node-refuses
+study: [one-node-refuses]
 hardening: 7
 minutes: 3
 settle: 6s

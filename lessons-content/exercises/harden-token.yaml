@@ -1,6 +1,6 @@
 title: { en: No token where none is needed, es: Sin token donde no hace falta }
 skills: [service-accounts]
-lesson: after-an-hour
+study: [after-an-hour]
 hardening: 1
 minutes: 2
 settle: 6s

@@ -1,6 +1,6 @@
 title: { en: What does etcd hold now?, es: ¿Qué guarda etcd ahora? }
 skills: [hardening]
-lesson: lost-key
+study: [lost-key]
 draw: { first second: [aescbc, identity] }
 settle: 40s
 setup: |

@@ -1,6 +1,6 @@
 title: { en: One release in and one out, es: Entra una release y sale otra }
 skills: [helm]
-lesson: first-chart
+study: [first-chart]
 minutes: 2
 draw: { count: 2..4, countKey: [copies, podCount, instances], textKey: [greeting, message, banner] }
 setup: |

@@ -1,6 +1,6 @@
 title: { en: The number after a rollback, es: El número tras un rollback }
 skills: [helm]
-lesson: first-chart
+study: [first-chart]
 draw: { count: 2..3 }
 settle: 5s
 setup: |

@@ -1,6 +1,6 @@
 title: { en: The last one that worked, es: La última que funcionaba }
 skills: [helm]
-lesson: first-chart
+study: [first-chart]
 minutes: 2
 draw: { good: 2..3, bad: 1..2 }
 settle: 6s

@@ -1,6 +1,6 @@
 title: { en: Two names at one door, es: Dos nombres en una puerta }
 skills: [ingress]
-lesson: first-ingress
+study: [first-ingress]
 minutes: 2
 draw: { frontPort backPort: 8001..8099 }
 cluster: "{ workers: 1, addons: { traefik: true, metallb: true } }"

@@ -1,6 +1,6 @@
 title: { en: Which rule takes the request?, es: ¿Qué regla toma la petición? }
 skills: [ingress]
-lesson: first-ingress
+study: [first-ingress]
 draw: { url: ["<site>.example/api/users", "<site>.example/docs/api", "www.<site>.example/api/users"] }
 cluster: "{ workers: 1, addons: { traefik: true, metallb: true } }"
 setup: |

@@ -1,6 +1,6 @@
 title: { en: Open inside and closed outside, es: Abierto por dentro y cerrado por fuera }
 skills: [ingress]
-lesson: first-ingress
+study: [first-ingress]
 minutes: 2
 draw:
   port target: 8001..8099

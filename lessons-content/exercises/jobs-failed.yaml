@@ -1,6 +1,6 @@
 title: { en: A Job that has given up, es: Un Job que se rindió }
 skills: [jobs]
-lesson: first-job
+study: [first-job]
 minutes: 2
 draw: { minor: 1..9 }
 cluster: |

@@ -1,6 +1,6 @@
 title: { en: When the work is done, es: Cuando el trabajo termina }
 skills: [jobs]
-lesson: first-job
+study: [first-job]
 draw: { kind: [job, deployment] }
 cluster: |
   workers: 1

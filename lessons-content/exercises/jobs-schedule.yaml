@@ -1,6 +1,6 @@
 title: { en: Every day at the same time, es: Cada día a la misma hora }
 skills: [jobs]
-lesson: first-job
+study: [first-job]
 minutes: 1
 draw: { hour: 13..23, minute: [10, 25, 40, 55] }
 cluster: |

@@ -1,6 +1,6 @@
 title: { en: Clean up and keep one volume, es: Limpiar y conservar un volumen }
 skills: [keeping-data]
-lesson: data-gone
+study: [data-gone]
 minutes: 2
 cluster: "{ workers: 1, addons: { localPath: true } }"
 settle: 2s

@@ -1,6 +1,6 @@
 title: { en: Installed again and still waiting, es: Reinstalado y sigue esperando }
 skills: [keeping-data]
-lesson: data-gone
+study: [data-gone]
 minutes: 2
 settle: 3s
 setup: |

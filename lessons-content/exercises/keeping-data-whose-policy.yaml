@@ -1,6 +1,6 @@
 title: { en: The volume after its claim, es: El volumen después de su claim }
 skills: [keeping-data]
-lesson: data-gone
+study: [data-gone]
 draw: { before after: [Delete, Retain] }
 cluster: "{ workers: 1, addons: { localPath: true } }"
 settle: 2s

@@ -1,6 +1,6 @@
 title: { en: A Service that one node does not know, es: Un Service que un nodo no conoce }
 skills: [kube-proxy]
-lesson: hand-services
+study: [hand-services]
 minutes: 3
 draw: { key: [network, pool, managed-by] }
 settle: 6s

@@ -1,6 +1,6 @@
 title: { en: Services without kube-proxy, es: Services sin kube-proxy }
 skills: [kube-proxy]
-lesson: hand-services
+study: [hand-services]
 draw: { change: ["scale deployment <app> --replicas=2", "rollout restart deployment <app>"] }
 settle: 5s
 setup: |

@@ -1,6 +1,6 @@
 title: { en: What does a node need after joining?, es: ¿Qué necesita un nodo tras unirse? }
 skills: [kubeadm]
-lesson: cannot-join
+study: [cannot-join]
 draw: { loss: ["ssh cp-1 kubeadm token delete join01", "ssh node-1 rm /var/lib/kubelet/pki/kubelet-client-current.pem"] }
 setup: |
   kubectl delete node node-1

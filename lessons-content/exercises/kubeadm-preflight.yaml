@@ -1,6 +1,6 @@
 title: { en: A machine that kubeadm refuses, es: Una máquina que kubeadm rechaza }
 skills: [kubeadm]
-lesson: cannot-join
+study: [cannot-join]
 minutes: 3
 draw: { host: 100..199 }
 settle: 2s

@@ -1,6 +1,6 @@
 title: { en: Two kinds of NotReady, es: Dos clases de NotReady }
 skills: [kubelet]
-lesson: kubelet-is-fine
+study: [kubelet-is-fine]
 draw: { unit: [kubelet, containerd] }
 settle: 60s
 setup: ssh node-1 systemctl stop <unit>

@@ -1,6 +1,6 @@
 title: { en: Change a kubelet's configuration, es: Cambiar la configuración de un kubelet }
 skills: [kubelet]
-lesson: kubelet-exits
+study: [kubelet-exits]
 minutes: 2
 draw: { count: 40..90 }
 settle: 0s

@@ -1,6 +1,6 @@
 title: { en: A worker has gone quiet, es: Un worker se ha callado }
 skills: [kubelet]
-lesson: kubelet-exits
+study: [kubelet-exits]
 minutes: 3
 draw: { wrong: [Webhok, RBAC, webhooks] }
 settle: 55s

@@ -1,6 +1,6 @@
 title: { en: Applied without an error, es: Aplicado sin errores }
 skills: [kustomize]
-lesson: nothing-restarts
+study: [nothing-restarts]
 minutes: 3
 draw: { fault: ["/service.yaml/d", "/deployment.yaml/d", "s/name: <config>/name: <config>-env/"] }
 breaks: |

@@ -1,6 +1,6 @@
 title: { en: How many ConfigMaps?, es: ¿Cuántos ConfigMaps? }
 skills: [kustomize]
-lesson: nothing-restarts
+study: [nothing-restarts]
 draw: { count: 2..3, disabled: ["false", "false", "true"] }
 settle: 1s
 setup: |

@@ -1,6 +1,6 @@
 title: { en: Clean up after one team, es: Limpia lo de un equipo }
 skills: [labels]
-lesson: first-labels
+study: [first-labels]
 minutes: 1
 draw: { env kept: [test, demo, dev] }
 setup: |

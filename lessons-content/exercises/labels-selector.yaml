@@ -1,6 +1,6 @@
 title: { en: "How many does it find?", es: "¿Cuántos encuentra?" }
 skills: [labels]
-lesson: first-labels
+study: [first-labels]
 draw: { selector: ["app=<app>,env=prod", "app=<other>,env=test", "app=<app>,env=test", env=prod] }
 setup: |
   k run <first> --image=nginx:1.27 --labels=app=<app>,env=prod

@@ -1,6 +1,6 @@
 title: { en: It says why it stops, es: Dice por qué se detiene }
 skills: [logs]
-lesson: inside-a-pod
+study: [inside-a-pod]
 minutes: 2
 draw: { variable: [SHOP_NAME, ADMIN_USER, QUEUE_NAME, REGION], tag: ["1.4", "2.1", "3.2"] }
 cluster: |

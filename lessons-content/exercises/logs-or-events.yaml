@@ -1,6 +1,6 @@
 title: { en: "What is in the log?", es: "¿Qué hay en el log?" }
 skills: [logs]
-lesson: inside-a-pod
+study: [inside-a-pod]
 draw: { tag: ["1.0", "2.0"] }
 cluster: |
   workers: 1

@@ -1,6 +1,6 @@
 title: { en: "What is it waiting for?", es: "¿Qué está esperando?" }
 skills: [logs]
-lesson: inside-a-pod
+study: [inside-a-pod]
 minutes: 2
 setup: |
   k run <app> --image=busybox:1.37 -- sh -c 'echo waiting for the file /tmp/<file>; until [ -f /tmp/<file> ]; do sleep 1; done; echo import finished; sleep infinity'

@@ -1,6 +1,6 @@
 title: { en: "How many pods?", es: "¿Cuántos pods?" }
 skills: [look-around]
-lesson: first-look
+study: [first-look]
 draw: { count: [1, 3] }
 setup: k create deployment <app> --image=nginx:1.27 --replicas=2
 picture: [deployment/<app>]

@@ -1,6 +1,6 @@
 title: { en: As many as the other one, es: Tantos como el otro }
 skills: [look-around]
-lesson: first-look
+study: [first-look]
 minutes: 1
 draw: { now wanted: 1..4 }
 setup: |

@@ -1,6 +1,6 @@
 title: { en: One of three is down, es: Uno de tres está caído }
 skills: [look-around]
-lesson: first-look
+study: [first-look]
 minutes: 1
 draw: { count: 2..4, down up spare: [<first>, <second>, <third>] }
 setup: for name in <first> <second> <third>; do k create deployment $name --image=nginx:1.27; done

@@ -1,6 +1,6 @@
 title: { en: A second file, es: Un segundo archivo }
 skills: [manifests]
-lesson: first-manifest
+study: [first-manifest]
 draw: { name: [<app>, <app>, <app>-2], tag: ["1.27", "1.28"] }
 setup: |
   cat > first.yaml <<EOF

@@ -1,6 +1,6 @@
 title: { en: A manifest that is refused, es: Un manifiesto rechazado }
 skills: [manifests]
-lesson: first-manifest
+study: [first-manifest]
 minutes: 2
 draw: { mistake: [s/containers/container/, s/image/img/, s/^spec/specs/, s/^  name/name/] }
 breaks: |

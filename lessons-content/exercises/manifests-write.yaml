@@ -1,6 +1,6 @@
 title: { en: A pod from a file, es: Un pod desde un archivo }
 skills: [manifests]
-lesson: first-manifest
+study: [first-manifest]
 minutes: 2
 draw: { image: ["nginx:1.28", "redis:7", "httpd:2.4"] }
 settle: 0s

@@ -1,6 +1,6 @@
 title: { en: A second copy, es: Una segunda copia }
 skills: [namespaces]
-lesson: first-namespace
+study: [first-namespace]
 minutes: 1
 setup: |
   cat > <app>.yaml <<EOF

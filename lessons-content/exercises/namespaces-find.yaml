@@ -1,6 +1,6 @@
 title: { en: Somewhere in this cluster, es: En algún lugar del clúster }
 skills: [namespaces]
-lesson: first-namespace
+study: [first-namespace]
 minutes: 1
 draw: { count: 2..3 }
 setup: |

@@ -1,6 +1,6 @@
 title: { en: "Which of the two answers?", es: "¿Cuál de los dos responde?" }
 skills: [namespaces]
-lesson: first-namespace
+study: [first-namespace]
 draw: { name: [<app>, <app>, <app>.default, <app>.<team>, default.<app>] }
 setup: |
   kubectl create namespace <team>

@@ -1,6 +1,6 @@
 title: { en: A policy that stops nobody, es: Una política que no frena a nadie }
 skills: [network-policies]
-lesson: first-policy
+study: [first-policy]
 minutes: 3
 draw:
   spec:

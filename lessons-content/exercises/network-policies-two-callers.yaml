@@ -1,6 +1,6 @@
 title: { en: Two may call, es: Dos pueden llamar }
 skills: [network-policies]
-lesson: first-policy
+study: [first-policy]
 minutes: 3
 draw: { key: [team, role, group] }
 cluster: "{ workers: 1, addons: { calico: true } }"

@@ -1,6 +1,6 @@
 title: { en: Does the call get through?, es: ¿Pasa la llamada? }
 skills: [network-policies]
-lesson: first-policy
+study: [first-policy]
 draw: { protected: ["<app>", "<app>", "<app>", client], allowed: ["<other>", "<other>", client] }
 cluster: "{ workers: 1, addons: { calico: true } }"
 setup: |

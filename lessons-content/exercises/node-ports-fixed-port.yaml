@@ -1,6 +1,6 @@
 title: { en: The port that the firewall allows, es: El puerto que permite el firewall }
 skills: [node-ports]
-lesson: local-only
+study: [local-only]
 minutes: 2
 draw: { port: 8001..8099, nodePort: 30010..30090 }
 setup: |

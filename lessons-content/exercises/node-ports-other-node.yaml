@@ -1,6 +1,6 @@
 title: { en: A node without the pod, es: Un nodo sin el pod }
 skills: [node-ports]
-lesson: local-only
+study: [local-only]
 draw: { port: 8001..8070, nodePort: 30010..30090, policy: [Cluster, Local], called: ["<nodePort>", "<nodePort>", "<port>"] }
 setup: |
   k create deployment <app> --image=hashicorp/http-echo:1.0 -- /http-echo -text='page of <app>'

@@ -1,6 +1,6 @@
 title: { en: Somebody else's page, es: La página de otro }
 skills: [node-ports]
-lesson: local-only
+study: [local-only]
 minutes: 3
 draw: { nodePort spare: 30010..30090 }
 breaks: |

@@ -1,6 +1,6 @@
 title: { en: A claim for one of three volumes, es: Un claim para uno de tres volúmenes }
 skills: [pending-claims]
-lesson: claim-pending
+study: [claim-pending]
 minutes: 3
 draw: { size: 3..8, class otherClass: [fast, slow, archive] }
 settle: 2s

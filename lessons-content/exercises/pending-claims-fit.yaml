@@ -1,6 +1,6 @@
 title: { en: Does the claim fit?, es: ¿Encaja el claim? }
 skills: [pending-claims]
-lesson: claim-pending
+study: [claim-pending]
 draw: { size: [2, 3, 4, 7], mode: [ReadWriteOnce, ReadWriteOnce, ReadWriteOnce, ReadWriteMany] }
 settle: 2s
 setup: |

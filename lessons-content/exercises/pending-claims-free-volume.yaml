@@ -1,6 +1,6 @@
 title: { en: A free volume and a waiting pod, es: Un volumen libre y un pod que espera }
 skills: [pending-claims]
-lesson: claim-pending
+study: [claim-pending]
 minutes: 2
 draw:
   size: 2..9

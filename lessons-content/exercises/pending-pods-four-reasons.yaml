@@ -1,6 +1,6 @@
 title: { en: Four pods and four reasons, es: Cuatro pods y cuatro motivos }
 skills: [pending-pods]
-lesson: nobodys-pod
+study: [nobodys-pod]
 minutes: 2
 draw: { resource other: [cpu, memory] }
 settle: 3s

@@ -1,6 +1,6 @@
 title: { en: No room on an idle node, es: Sin sitio en un nodo ocioso }
 skills: [pending-pods]
-lesson: fits-nowhere
+study: [fits-nowhere]
 minutes: 3
 draw: { requests: ["cpu=3,memory=128Mi", "cpu=100m,memory=6Gi"] }
 settle: 5s

@@ -1,6 +1,6 @@
 title: { en: Locked out of their own node, es: Fuera de su propio nodo }
 skills: [placement]
-lesson: zero-of-four
+study: [zero-of-four]
 minutes: 3
 draw: { wrong: ["key: teams, value: <team>", "key: team, value: <other>", "key: team, value: <team>, effect: NoExecute"] }
 settle: 3s

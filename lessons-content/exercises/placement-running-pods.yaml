@@ -1,6 +1,6 @@
 title: { en: The node changes under a pod, es: El nodo cambia bajo un pod }
 skills: [placement]
-lesson: zero-of-four
+study: [zero-of-four]
 draw: { change: ["label node node-1 disk-", "label node node-1 rack=<rack>", "label node node-1 ssd=false", "taint node node-1 team=<team>:NoSchedule"] }
 settle: 5s
 setup: |

@@ -1,6 +1,6 @@
 title: { en: Only on the right hardware, es: Solo en el hardware adecuado }
 skills: [placement]
-lesson: zero-of-four
+study: [zero-of-four]
 minutes: 2
 cluster: small
 draw: { node: [node-1, node-2, node-3], count: 2..3, key: [gpu, rack, storage] }

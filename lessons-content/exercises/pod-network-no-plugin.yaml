@@ -1,6 +1,6 @@
 title: { en: A node without its CNI file, es: Un nodo sin su archivo CNI }
 skills: [pod-network]
-lesson: lost-network
+study: [lost-network]
 draw: { shared: ["true", "false"] }
 settle: 6s
 setup: |

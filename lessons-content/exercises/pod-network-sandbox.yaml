@@ -1,6 +1,6 @@
 title: { en: Pods without an address, es: Pods sin dirección }
 skills: [pod-network]
-lesson: lost-network
+study: [lost-network]
 minutes: 3
 draw: { wrong: [brigde, bridged, linux-bridge] }
 settle: 6s

@@ -1,6 +1,6 @@
 title: { en: "Does it come back?", es: "¿Vuelve?" }
 skills: [pods]
-lesson: first-pod
+study: [first-pod]
 draw: { action: [sh crash.sh, kubectl delete pod <app>] }
 setup: |
   k run <app> --image=nginx:1.27

@@ -1,6 +1,6 @@
 title: { en: The pod that never started, es: El pod que nunca arrancó }
 skills: [pods]
-lesson: first-pod
+study: [first-pod]
 minutes: 2
 draw: { typo: ["ngnix:1.27", "ngix:1.27", "nginz:1.27"] }
 setup: for name in <first> <second>; do k run $name --image=nginx:1.27; done

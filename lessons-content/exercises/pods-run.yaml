@@ -1,6 +1,6 @@
 title: { en: "One pod comes, one goes", es: Un pod llega y otro se va }
 skills: [pods]
-lesson: first-pod
+study: [first-pod]
 minutes: 1
 draw: { image: ["nginx:1.28", "redis:7", "httpd:2.4"] }
 setup: k run <old> --image=nginx:1.27

@@ -1,6 +1,6 @@
 title: { en: "What does the probe do?", es: "¿Qué hace la probe?" }
 skills: [probes]
-lesson: first-probes
+study: [first-probes]
 draw: { probe: [readinessProbe, livenessProbe], path: [/ready, /health, /status] }
 cluster: |
   workers: 1

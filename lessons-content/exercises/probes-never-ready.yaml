@@ -1,6 +1,6 @@
 title: { en: "Running, but never Ready", es: "Running, pero nunca Ready" }
 skills: [probes]
-lesson: first-probes
+study: [first-probes]
 minutes: 2
 draw: { port other: 8001..8099, mistake: [s/<port>/<other>/, s/healthz/status/] }
 cluster: |

@@ -1,6 +1,6 @@
 title: { en: Ready only when it answers, es: Ready solo cuando responde }
 skills: [probes]
-lesson: first-probes
+study: [first-probes]
 minutes: 2
 draw: { port: 8001..8099, path: [/ready, /health, /status] }
 cluster: |

@@ -1,6 +1,6 @@
 title: { en: Down without an alert, es: Caído y sin alerta }
 skills: [prometheus]
-lesson: silent-alert
+study: [silent-alert]
 minutes: 3
 draw: { wrong: ['up{job="<app>s"}', 'up{app="<app>"}', 'Up{job="<app>"}'] }
 setup: |

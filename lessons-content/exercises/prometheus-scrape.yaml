@@ -1,6 +1,6 @@
 title: { en: A new target, es: Un target nuevo }
 skills: [prometheus]
-lesson: first-target
+study: [first-target]
 minutes: 2
 draw: { port: 9101..9199 }
 setup: |

@@ -1,6 +1,6 @@
 title: { en: One target of three, es: Un target de tres }
 skills: [prometheus]
-lesson: silent-alert
+study: [silent-alert]
 draw: { query: ['up{job="<app>"}', 'up{job="<app>"} == 0', 'up{job="<app>"} == 1', 'up{job="<app>s"} == 0', 'absent(up{job="<app>"})'] }
 setup: |
   k create deployment <app> --image=ghcr.io/stefanprodan/podinfo:6.9.2

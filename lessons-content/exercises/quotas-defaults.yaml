@@ -1,6 +1,6 @@
 title: { en: Defaults for the forgetful, es: Valores por defecto para despistados }
 skills: [quotas]
-lesson: must-specify
+study: [must-specify]
 minutes: 3
 draw: { request: [32, 64, 96], limit: [128, 192, 256] }
 namespace: <ns>

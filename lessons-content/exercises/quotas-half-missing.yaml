@@ -1,6 +1,6 @@
 title: { en: Two pods of four, es: Dos pods de cuatro }
 skills: [quotas]
-lesson: must-specify
+study: [must-specify]
 minutes: 2
 draw: { requests: ["cpu=350m,memory=128Mi", "cpu=100m,memory=350Mi"] }
 namespace: <ns>

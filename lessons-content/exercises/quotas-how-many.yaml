@@ -1,6 +1,6 @@
 title: { en: A quota that comes late, es: Una cuota que llega tarde }
 skills: [quotas]
-lesson: must-specify
+study: [must-specify]
 draw: { most: [2, 4, 6] }
 namespace: <ns>
 setup: k create deployment <app> --image=nginx:1.27 --replicas=3

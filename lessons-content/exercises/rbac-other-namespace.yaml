@@ -1,6 +1,6 @@
 title: { en: A right in another namespace, es: Un permiso en otro namespace }
 skills: [rbac]
-lesson: first-role
+study: [first-role]
 minutes: 2
 draw: { kind: [configmaps, services, pods], verb: [create, delete, patch] }
 settle: 1s

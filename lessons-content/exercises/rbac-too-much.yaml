@@ -1,6 +1,6 @@
 title: { en: More rights than it needs, es: Más permisos de los necesarios }
 skills: [rbac]
-lesson: first-role
+study: [first-role]
 minutes: 2
 draw: { kind: [pods, services, configmaps] }
 settle: 1s

@@ -1,6 +1,6 @@
 title: { en: Where does the right count?, es: ¿Dónde vale el permiso? }
 skills: [rbac]
-lesson: first-role
+study: [first-role]
 draw: { where: [default, "<ns>"], home: [default, default, "<ns>"] }
 settle: 1s
 setup: |

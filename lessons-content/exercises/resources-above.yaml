@@ -1,6 +1,6 @@
 title: { en: More than it asked for, es: Más de lo que pidió }
 skills: [resources]
-lesson: requests-and-limits
+study: [requests-and-limits]
 draw: { request: [32, 64, 96], limit: [128, 192, 384, 512] }
 cluster: |
   workers: 1

@@ -1,6 +1,6 @@
 title: { en: A small pod without a node, es: Un pod pequeño sin nodo }
 skills: [resources]
-lesson: requests-and-limits
+study: [requests-and-limits]
 minutes: 2
 draw: { cpu: [100, 200, 250], memory: [96, 128, 160], mistake: [s/<cpu>m/<cpu>/, s/<memory>Mi/<memory>Gi/] }
 breaks: |

@@ -1,6 +1,6 @@
 title: { en: "Reserve some, allow more", es: "Reserva algo, permite más" }
 skills: [resources]
-lesson: requests-and-limits
+study: [requests-and-limits]
 minutes: 2
 draw: { cpu: [50, 150, 250], request: [32, 64, 96], limit: [128, 192, 256] }
 setup: |

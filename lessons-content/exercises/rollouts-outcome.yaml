@@ -1,6 +1,6 @@
 title: { en: "Which pods run afterwards?", es: "¿Qué pods corren después?" }
 skills: [rollouts]
-lesson: rolling-update
+study: [rolling-update]
 draw: { tag: ["2.0", "2.1", "3.0"] }
 cluster: |
   workers: 1

@@ -1,6 +1,6 @@
 title: { en: Release the next version, es: Publica la siguiente versión }
 skills: [rollouts]
-lesson: rolling-update
+study: [rolling-update]
 minutes: 2
 draw: { minor: 1..9, container: [server, main, site] }
 cluster: |

@@ -1,6 +1,6 @@
 title: { en: A release that does not finish, es: Un despliegue que no termina }
 skills: [rollouts]
-lesson: rolling-update
+study: [rolling-update]
 minutes: 2
 draw: { good: 1..9, bad: ["2.0", "2.1"] }
 cluster: |

@@ -1,6 +1,6 @@
 title: { en: A forgotten password, es: Una contraseña olvidada }
 skills: [secrets]
-lesson: first-secret
+study: [first-secret]
 minutes: 1
 draw: { encoded: [cmVkLWtldHRsZS00, b2xkLWxhZGRlci03, d2V0LXBlbmNpbC0y, YmlnLXdpbmRvdy05, aG90LWJ1dHRvbi01, ZHJ5LWNhcnBldC0z] }
 setup: k create secret generic <secret> --from-literal=user=<user> --from-literal=password=$(echo <encoded> | base64 -d)

@@ -1,6 +1,6 @@
 title: { en: "The password is there, the pod is not", es: "La contraseña está, el pod no" }
 skills: [secrets]
-lesson: first-secret
+study: [first-secret]
 minutes: 2
 draw: { key wrong: [password, PASSWORD, db-password, passwd] }
 setup: k create secret generic <secret> --from-literal=<key>=<word>

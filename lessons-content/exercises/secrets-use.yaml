@@ -1,6 +1,6 @@
 title: { en: A token for a pod, es: Un token para un pod }
 skills: [secrets]
-lesson: first-secret
+study: [first-secret]
 minutes: 3
 draw: { code: 100..999, key: [token, api-key, access] }
 setup: |

@@ -1,6 +1,6 @@
 title: { en: "How does the password look?", es: "¿Cómo se ve la contraseña?" }
 skills: [secrets]
-lesson: first-secret
+study: [first-secret]
 draw: { action: [kubectl exec deployment/<app> -- printenv PASSWORD, kubectl get secret <secret> -o yaml, kubectl get deployment <app> -o yaml | grep -A 4 PASSWORD] }
 setup: |
   k create secret generic <secret> --from-literal=password=lantern

@@ -1,6 +1,6 @@
 title: { en: A pod that the API refuses, es: Un pod al que la API rechaza }
 skills: [service-accounts]
-lesson: after-an-hour
+study: [after-an-hour]
 minutes: 3
 draw:
   fault:

@@ -1,6 +1,6 @@
 title: { en: Does the token still work?, es: ¿Sigue sirviendo el token? }
 skills: [service-accounts]
-lesson: after-an-hour
+study: [after-an-hour]
 draw:
   change:
     - delete rolebinding <binding>

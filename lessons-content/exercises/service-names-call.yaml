@@ -1,6 +1,6 @@
 title: { en: Call it from a pod, es: Llámalo desde un pod }
 skills: [service-names]
-lesson: service-names
+study: [service-names]
 minutes: 2
 draw: { port: 8001..8099, code: 100..999 }
 cluster: |

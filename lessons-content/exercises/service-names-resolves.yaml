@@ -1,6 +1,6 @@
 title: { en: "Does that name work?", es: "¿Funciona ese nombre?" }
 skills: [service-names]
-lesson: service-names
+study: [service-names]
 draw: { name: [<app>, <service>, <service>.default.svc.cluster.local, "<service>:5000"] }
 cluster: |
   workers: 1

@@ -1,6 +1,6 @@
 title: { en: A caller that gets nothing, es: Un cliente que no recibe nada }
 skills: [service-names]
-lesson: service-names
+study: [service-names]
 minutes: 2
 draw: { wrong: [<app>, "<service>:5000", 10.96.0.77] }
 cluster: |

@@ -1,6 +1,6 @@
 title: { en: "Who is behind the Service?", es: "¿Quién está detrás del Service?" }
 skills: [services]
-lesson: first-service
+study: [first-service]
 draw: { target: 8001..8099, label: ["app=<app>", "app=<app>", "tier=<app>", "app=<other>"] }
 setup: |
   k create deployment <app> --image=hashicorp/http-echo:1.0 --replicas=2 -- /http-echo -text=<app> -listen=:<target>

@@ -1,6 +1,6 @@
 title: { en: An address for the pods, es: Una dirección para los pods }
 skills: [services]
-lesson: first-service
+study: [first-service]
 minutes: 1
 draw: { port target: 8001..8099 }
 setup: |

@@ -1,6 +1,6 @@
 title: { en: Healthy pods without requests, es: Pods sanos sin peticiones }
 skills: [services]
-lesson: first-service
+study: [first-service]
 minutes: 2
 draw: { target: 8001..8099, selector: ["app=<app>s", "name=<app>", "app=<app>-v1"] }
 setup: |

@@ -1,6 +1,6 @@
 title: { en: A log that nobody sees, es: Un log que nadie ve }
 skills: [sidecars]
-lesson: silent-log
+study: [silent-log]
 minutes: 3
 settle: 5s
 setup: |

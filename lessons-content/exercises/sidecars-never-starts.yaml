@@ -1,6 +1,6 @@
 title: { en: A web server without a log, es: Un servidor web sin log }
 skills: [sidecars]
-lesson: init-0-of-1
+study: [init-0-of-1]
 minutes: 3
 draw: { copy: ["/source/index.htm /page/index.html", "/source/index.html /pages/index.html", "/src/index.html /page/index.html"] }
 breaks: |

@@ -1,6 +1,6 @@
 title: { en: How many containers count?, es: ¿Cuántos contenedores cuentan? }
 skills: [sidecars]
-lesson: first-call
+study: [first-call]
 draw: { init: ["args: [sleep, infinity]", "args: [echo, done]", "args: [sleep, infinity], restartPolicy: Always"] }
 settle: 0s
 setup: |

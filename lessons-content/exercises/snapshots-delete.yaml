@@ -1,6 +1,6 @@
 title: { en: What is left of the snapshot?, es: ¿Qué queda del snapshot? }
 skills: [snapshots]
-lesson: first-snapshot
+study: [first-snapshot]
 cluster: "{ workers: 1, addons: { csiHostPath: true } }"
 draw: { size: 1..5, policy: [Delete, Retain], what: [pvc <claim>, volumesnapshot <name>, volumesnapshot <name>] }
 setup: |

@@ -1,6 +1,6 @@
 title: { en: A restore that waits, es: Una restauración que espera }
 skills: [snapshots]
-lesson: first-snapshot
+study: [first-snapshot]
 minutes: 3
 cluster: "{ workers: 1, addons: { csiHostPath: true } }"
 draw: { size: 2..5, fault: ["s/storage: .Gi/storage: 1Gi/", "s/name: <name>/name: <claim>/"] }

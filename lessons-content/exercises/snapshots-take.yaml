@@ -1,6 +1,6 @@
 title: { en: A snapshot that stays, es: Un snapshot que se queda }
 skills: [snapshots]
-lesson: first-snapshot
+study: [first-snapshot]
 minutes: 2
 cluster: "{ workers: 1, addons: { csiHostPath: true } }"
 draw: { size: 1..5 }

@@ -1,6 +1,6 @@
 title: { en: Which files does the kubelet read?, es: ¿Qué archivos lee el kubelet? }
 skills: [static-pods]
-lesson: no-effect
+study: [no-effect]
 draw: { second: [cache.yaml.bak, cache.txt, .cache.yaml], third: [queue.yaml.off, .queue.yaml] }
 settle: 0s
 setup: |

@@ -1,6 +1,6 @@
 title: { en: A manifest without a pod, es: Un manifiesto sin pod }
 skills: [static-pods]
-lesson: pod-from-nowhere
+study: [pod-from-nowhere]
 minutes: 3
 draw: { wrong: [/etc/kubernetes/manifest, /etc/kubelet.d, /etc/kubernetes/pods] }
 settle: 5s

@@ -1,6 +1,6 @@
 title: { en: A pod that keeps coming back, es: Un pod que siempre vuelve }
 skills: [static-pods]
-lesson: static-pod-typo
+study: [static-pod-typo]
 minutes: 2
 draw: { first second: [10-agent, 20-agent, 30-agent] }
 settle: 8s

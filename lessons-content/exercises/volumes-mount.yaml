@@ -1,6 +1,6 @@
 title: { en: Give it the disk, es: Dale el disco }
 skills: [volumes]
-lesson: first-volume
+study: [first-volume]
 minutes: 3
 draw: { dir: [/data, /uploads, /var/files] }
 cluster: "{ workers: 1, addons: { localPath: true } }"

@@ -1,6 +1,6 @@
 title: { en: "Is the file still there?", es: "¿Sigue ahí el archivo?" }
 skills: [volumes]
-lesson: first-volume
+study: [first-volume]
 draw: { file: [/data/note, /data/old/note, /tmp/note, /var/data/note] }
 cluster: "{ workers: 1, addons: { localPath: true } }"
 setup: |

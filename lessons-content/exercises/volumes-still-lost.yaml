@@ -1,6 +1,6 @@
 title: { en: "A disk, and still no data", es: "Un disco, y aun así sin datos" }
 skills: [volumes]
-lesson: first-volume
+study: [first-volume]
 minutes: 2
 draw: { dir wrong: [/data, /uploads, /var/files, /srv/store] }
 cluster: "{ workers: 1, addons: { localPath: true } }"

@@ -1,5 +1,5 @@
 /**
- * Creates a lesson skeleton from a sandbox session: objects from before the first fault become manifests, faults become the timeline, later
+ * Creates a lesson skeleton from a sandbox session: objects from before the first fault become manifests, faults become the backstory, later
  * commands the first solution. The author writes the texts.
  */
 import { dump } from 'js-yaml';
@@ -53,7 +53,7 @@ export function lessonFromSession(id: string, world: World, typed: readonly Type
   const before = first === undefined ? world : world.fork(first.atUs);
   const objects = userObjects(before);
   const goal = goalFor(objects, before);
-  const timeline = breaks.map(({ atUs, fault, run }) => ({
+  const backstory = breaks.map(({ atUs, fault, run }) => ({
     at: `${Math.round((atUs - (first?.atUs ?? 0)) / SECOND) + BEFORE_FIRST_SECONDS}s`,
     ...(fault === undefined ? { run } : faultFields(fault)),
   }));
@@ -68,7 +68,7 @@ export function lessonFromSession(id: string, world: World, typed: readonly Type
       cluster: name in NAMED_CLUSTERS ? name : dump(world.spec),
       seed: world.seed,
       manifests: objects.length === 0 ? [] : ['world.yaml'],
-      timeline,
+      breaks: backstory,
     },
     steps: [{ id: 'look', show: ['cluster', 'shell'] }, { id: 'fix', goals: ['mended'] }, { id: 'debrief' }],
     goals: { mended: { ...goal, stableFor: '5s' } },

@@ -3,11 +3,12 @@
  * restarted the pods, but the rules are still the old ones", come first. After the lesson's own hints, each open goal tells all that it found.
  */
 import type { World } from '../sim/cluster/world.ts';
-import { disclosed, type LocalizedText } from './goals/findings.ts';
+import { disclosed } from './goals/findings.ts';
 import type { GoalState } from './goals/goal-state.ts';
 import { check, checkPassive } from './goals/goals.ts';
-import type { Hint, HintCondition, PassivePredicate, Predicate, WeakCondition } from './lesson.ts';
-import type { Assignment } from './tasks.ts';
+import type { Hint, HintCondition, PassivePredicate, Predicate, WeakCondition } from './task/goal.ts';
+import type { Work } from './task/task.ts';
+import type { LocalizedText } from './texts/localized-text.ts';
 
 /** State that hint conditions can use. */
 export interface Situation {
@@ -32,7 +33,7 @@ export function findingIn(world: World): Pick<Situation, 'finds' | 'tries'> {
 }
 
 /** @returns the next hint; undefined when the lesson has no more */
-export function nextHint({ hints }: Assignment, situation: Situation): Hint | undefined {
+export function nextHint({ hints = [] }: Work, situation: Situation): Hint | undefined {
   const left = hints.filter(
     (hint) => !hint.unasked && !situation.given.includes(hint.say) && !isOutdated(hint, situation),
   );
@@ -54,7 +55,7 @@ export interface FindingHint {
  * @returns        undefined when only the solution is left
  */
 export function nextFindingHint(
-  { goals }: Assignment,
+  { goals }: Work,
   states: Readonly<Record<string, GoalState>>,
   given: readonly string[],
   changes: number,
@@ -69,7 +70,7 @@ export function nextFindingHint(
 }
 
 /** @returns the keys of the hints given so far, without those about something that is repaired by now */
-export function currentHints({ hints }: Assignment, situation: Situation): readonly string[] {
+export function currentHints({ hints = [] }: Work, situation: Situation): readonly string[] {
   return situation.given.filter((say) => hints.some((hint) => hint.say === say && !isOutdated(hint, situation)));
 }
 
@@ -86,14 +87,14 @@ export function allHold(conditions: readonly HintCondition[], situation: Situati
 }
 
 /** @returns hints for the current situation that are shown without being requested */
-export function unaskedHints({ hints }: Assignment, situation: Situation): readonly string[] {
+export function unaskedHints({ hints = [] }: Work, situation: Situation): readonly string[] {
   return hints
     .filter((hint) => hint.unasked && allHold(hint.when, situation) && !isOutdated(hint, situation))
     .map(({ say }) => say);
 }
 
 /** @returns keys of the remarks on a working but weak solution */
-export async function weakFixRemarks({ weak }: Assignment, situation: Situation): Promise<readonly string[]> {
+export async function weakFixRemarks({ weak = [] }: Work, situation: Situation): Promise<readonly string[]> {
   const left: string[] = [];
   for (const { say, when, keepsOpen } of weak) {
     let conditionHolds = keepsOpen === undefined;

@@ -1,8 +1,9 @@
 /** A lesson or an incident in progress, as the tutor sees it. */
 import type { World } from '../sim/cluster/world.ts';
-import type { HintCondition, Lesson, LessonLanguage, Question } from './lesson.ts';
+import type { Lesson, LessonLanguage, Question } from './lesson.ts';
 import type { RunState, SavedRun } from './run-state.ts';
 import type { Prepared } from './start/prepare.ts';
+import type { HintCondition } from './task/goal.ts';
 import type { Assignment } from './tasks.ts';
 
 export interface ClusterAtStart extends Pick<RunState, 'goals'> {

@@ -4,13 +4,14 @@
  */
 import type { Files } from '../platform/files.ts';
 import { fileNameOf, joinPath } from '../platform/path.ts';
-import { type Lesson, type LessonLanguage, type LessonText, type LessonWorld, TRACKS } from './lesson.ts';
+import { type LessonLanguage, type LessonText, TRACKS, type WrittenLesson } from './lesson.ts';
 import { withIncludedText } from './schema/included-text.ts';
 import { readLessonText } from './schema/lesson-text.ts';
 import { type LessonData, readLessonYaml } from './schema/lesson-yaml.ts';
 import { plainText } from './schema/plain-text.ts';
 import type { SchemaError } from './schema/yaml-position.ts';
 import { releasedStepIds } from './step-after-edit.ts';
+import type { Start, TaskWorld } from './task/task.ts';
 
 const maxBytes = 256 * 1024;
 /** Maximum depth of lesson folders: `<root>/<track>/<lesson>` plus one or two levels. */
@@ -18,7 +19,7 @@ const deepest = 3;
 
 export interface LoadedLessons {
   /** Sorted by track and folder name. */
-  readonly lessons: readonly Lesson[];
+  readonly lessons: readonly WrittenLesson[];
   readonly complaints: readonly SchemaError[];
 }
 
@@ -26,7 +27,11 @@ export interface LoadedLessons {
  * Loads all lessons below these roots; lessons with errors are left out.
  * @param known  lessons already loaded
  */
-export function loadLessons(files: Files, roots: readonly string[], known: readonly Lesson[] = []): LoadedLessons {
+export function loadLessons(
+  files: Files,
+  roots: readonly string[],
+  known: readonly WrittenLesson[] = [],
+): LoadedLessons {
   const complaints: SchemaError[] = [];
   const lessons = [...known];
   for (const root of roots) {
@@ -53,7 +58,7 @@ export function loadLessons(files: Files, roots: readonly string[], known: reado
   }
   // A pack's own chapters follow the built-in ones, in the order of their folders.
   const tracks = [...new Set([...TRACKS, ...lessons.map(({ track }) => track)])];
-  const order = (lesson: Lesson) => tracks.indexOf(lesson.track);
+  const order = (lesson: WrittenLesson) => tracks.indexOf(lesson.track);
   lessons.sort((a, b) => order(a) - order(b) || (fileNameOf(a.folder) < fileNameOf(b.folder) ? -1 : 1));
   return { lessons, complaints };
 }
@@ -63,8 +68,8 @@ export function loadLesson(
   files: Files,
   folder: string,
   complaints: SchemaError[],
-  earlier: readonly Lesson[] = [],
-): Lesson | undefined {
+  earlier: readonly Start[] = [],
+): WrittenLesson | undefined {
   const before = complaints.length;
   const yamlFile = joinPath(folder, 'lesson.yaml');
   const data = readLessonYaml(yamlFile, readText(files, yamlFile, complaints) ?? '', complaints);
@@ -91,7 +96,7 @@ export function loadLesson(
   return { ...data, world: first === undefined ? own : joined(first, own), folder, texts };
 }
 
-function joined(first: LessonWorld, own: LessonWorld): LessonWorld {
+function joined(first: TaskWorld, own: TaskWorld): TaskWorld {
   return {
     ...own,
     cluster: first.cluster,
@@ -106,7 +111,7 @@ export function formatSchemaError({ file, line, field, message }: SchemaError): 
   return plainText(`${file}${line === 0 ? '' : `:${line}`}: ${field === '' ? '' : `${field}: `}${message}`);
 }
 
-/** Lesson folders below a root, sorted; does not follow links. */
+/** WrittenLesson folders below a root, sorted; does not follow links. */
 function lessonFolders(files: Files, root: string, depth = 0): string[] {
   const folders: string[] = [];
   for (const name of files.list(root) ?? []) {
@@ -123,7 +128,7 @@ function isLesson(files: Files, folder: string): boolean {
 }
 
 /** A lesson in one language shows that one to everybody. */
-function textsIn(files: Files, folder: string, data: LessonData, complaints: SchemaError[]): Lesson['texts'] {
+function textsIn(files: Files, folder: string, data: LessonData, complaints: SchemaError[]): WrittenLesson['texts'] {
   const has = (language: LessonLanguage) => files.stat(joinPath(folder, `${language}.md`)) !== undefined;
   const read = (language: LessonLanguage) => textIn(files, folder, language, data, complaints);
   if (has('en') && has('es')) return { en: read('en'), es: read('es') };

@@ -1,14 +1,14 @@
 /** Loads the lessons for the UI, fast enough for the first frame. */
 import type { Files } from '../platform/files.ts';
-import { headOf, type Lesson, type LessonHead } from './lesson.ts';
+import { headOf, type LessonHead, type WrittenLesson } from './lesson.ts';
 import { builtInLesson, builtInLessonHeads } from './start/build-output.ts';
 import { withShortVersions } from './texts/short-version.ts';
 
 export interface OpenedLessons {
   readonly heads: readonly LessonHead[];
-  readonly lessons: () => readonly Lesson[];
+  readonly lessons: () => readonly WrittenLesson[];
   /** Reads only this lesson; also finds short versions. */
-  readonly lessonOf: (id: string) => Lesson | undefined;
+  readonly lessonOf: (id: string) => WrittenLesson | undefined;
   /** The first error in the additional lessons; empty if there is none. */
   readonly complaint: string;
 }
@@ -22,7 +22,7 @@ export interface OpenedLessons {
 export async function openLessons(files: Files, extra: readonly string[], isFresh = false): Promise<OpenedLessons> {
   if (extra.length === 0 && !isFresh) {
     const heads = builtInLessonHeads(files);
-    const kept = new Map<string, Lesson>();
+    const kept = new Map<string, WrittenLesson>();
     const lessonOf = withShortVersions((id) => {
       const head = heads?.find((each) => each.id === id);
       if (head && !kept.has(id)) kept.set(id, builtInLesson(files, head));

@@ -1,13 +1,13 @@
 /** The state of a lesson in progress, as plain data: steps, predictions, goals, hints. */
 import type { KeptActivity } from './goals/activity.ts';
 import type { SavedEvidence } from './goals/evidence.ts';
-import type { LocalizedText } from './goals/findings.ts';
 import { type GoalState, unseen } from './goals/goal-state.ts';
 import type { FindingHint } from './hints.ts';
 import type { Lesson } from './lesson.ts';
 import type { Inventory } from './short-cuts/inventory.ts';
 import { stepAfterEdit, stepIdsOf } from './step-after-edit.ts';
 import { type Assignment, assignmentAt, goalsUpTo, hasGoals, lastTask } from './tasks.ts';
+import type { LocalizedText } from './texts/localized-text.ts';
 
 export interface RunState {
   readonly stepIndex: number;

@@ -22,7 +22,7 @@ import {
   unaskedHints,
   weakFixRemarks,
 } from './hints.ts';
-import type { HintCondition, Lesson, Question } from './lesson.ts';
+import type { Lesson, Question } from './lesson.ts';
 import type { LessonPlay } from './lesson-play.ts';
 import { watchRewinds } from './rewinds.ts';
 import {
@@ -41,6 +41,7 @@ import { refusalAmong, type TakenShortCut } from './short-cuts/notice.ts';
 import { watchShortCuts } from './short-cuts/watch.ts';
 import type { Prepared } from './start/prepare.ts';
 import { releasedStepIds, stepIdsOf } from './step-after-edit.ts';
+import type { HintCondition } from './task/goal.ts';
 import { type Assignment, hasGoals, lastTask, taskFor, tasksOf } from './tasks.ts';
 import { awaitedPredictions, showingCommand } from './verdicts.ts';
 

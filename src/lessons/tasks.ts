@@ -5,16 +5,16 @@
  */
 import type { Lesson, Step } from './lesson.ts';
 import { overridden } from './short-cuts/rules.ts';
+import type { Work } from './task/task.ts';
 
-/** What the learner has to achieve, with the help for it. */
-export interface Assignment
-  extends Pick<Lesson, 'goals' | 'solutions' | 'decoys' | 'forbid' | 'shortCuts' | 'weak' | 'hints'> {
+/** The work that concerns the learner at one step. */
+export interface Assignment extends Work {
   /** Names it in saved runs and in the checks of `verify`; undefined if it is the whole lesson. */
   readonly stepId?: string | undefined;
 }
 
-/** Steps are given by their index. */
-export interface Task extends Assignment {
+/** A task with its place among the steps of a lesson, which are given by their index. */
+export interface LessonTask extends Assignment {
   /** The step that sets it and shows its solution; -1 in a lesson without goals. */
   readonly step: number;
   /** The steps between the previous task and `step`. */
@@ -32,19 +32,19 @@ export interface Task extends Assignment {
   readonly answersAfterOutcome: boolean;
 }
 
-const noAssignment: Assignment = { goals: {}, solutions: [], decoys: [], forbid: [], weak: [], hints: [] };
+const noAssignment: Assignment = { goals: {}, solutions: [] };
 
-/** The tutor asks at every frame and every observation. */
-const derived = new WeakMap<Lesson, readonly Task[]>();
+/** A cache, because the tutor asks for the tasks at every frame. */
+const derived = new WeakMap<Lesson, readonly LessonTask[]>();
 
 /** @returns at least one task, in the order of the steps */
-export function tasksOf(lesson: Lesson): readonly Task[] {
+export function tasksOf(lesson: Lesson): readonly LessonTask[] {
   const tasks = derived.get(lesson) ?? deriveTasks(lesson);
   derived.set(lesson, tasks);
   return tasks;
 }
 
-function deriveTasks(lesson: Lesson): readonly Task[] {
+function deriveTasks(lesson: Lesson): readonly LessonTask[] {
   const setting = [...lesson.steps.entries()].filter(([, step]) => hasGoals(step));
   if (setting.every(([, { solution }]) => solution === undefined)) return [wholeLesson(lesson)];
   return setting.map(([index, step], number) => ({
@@ -58,10 +58,16 @@ function deriveTasks(lesson: Lesson): readonly Task[] {
   }));
 }
 
-function wholeLesson({ goals, solutions, decoys, forbid, shortCuts, weak, hints, steps }: Lesson): Task {
+function wholeLesson({ goals, solutions, decoys, forbid, shortCuts, weak, hints, steps }: Lesson): LessonTask {
   const step = steps.findIndex(hasGoals);
   return {
-    ...{ goals, solutions, decoys, forbid, weak, hints, step },
+    goals,
+    solutions,
+    decoys,
+    forbid,
+    weak,
+    hints,
+    step,
     shortCuts: overridden(shortCuts, steps[step]?.shortCuts),
     leadIn: stepsBetween(-1, step),
     openFrom: 0,
@@ -71,18 +77,18 @@ function wholeLesson({ goals, solutions, decoys, forbid, shortCuts, weak, hints,
   };
 }
 
-/** What names no goal belongs to the last task. */
+/** Hints, weak fixes and solutions that name no goal belong to the last task. */
 function assignmentOf(lesson: Lesson, step: Step, isLast: boolean): Assignment {
   const isHere = (goal: string | undefined) => (goal === undefined ? isLast : step.goals.includes(goal));
   return {
     stepId: step.id,
     goals: Object.fromEntries(Object.entries(lesson.goals).filter(([id]) => isHere(id))),
     solutions: [...(step.solution ? [step.solution] : []), ...(isLast ? lesson.solutions : [])],
-    decoys: [...(step.decoys ?? []), ...(isLast ? lesson.decoys : [])],
+    decoys: [...(step.decoys ?? []), ...((isLast && lesson.decoys) || [])],
     forbid: isLast ? lesson.forbid : [],
     shortCuts: overridden(lesson.shortCuts, step.shortCuts),
-    weak: lesson.weak.filter(({ keepsOpen }) => isHere(keepsOpen)),
-    hints: lesson.hints.filter(({ goals }) => goals?.some(isHere) ?? isLast),
+    weak: lesson.weak?.filter(({ keepsOpen }) => isHere(keepsOpen)),
+    hints: lesson.hints?.filter(({ goals }) => goals?.some(isHere) ?? isLast),
   };
 }
 
@@ -95,17 +101,17 @@ export function hasGoals({ goals }: Step): boolean {
   return goals.length > 0;
 }
 
-export function lastTask(lesson: Lesson): Task {
+export function lastTask(lesson: Lesson): LessonTask {
   return tasksOf(lesson).at(-1)!;
 }
 
 /** @returns the task that is open at this step or opens next; undefined after the last one */
-export function taskAhead(lesson: Lesson, index: number): Task | undefined {
+export function taskAhead(lesson: Lesson, index: number): LessonTask | undefined {
   return tasksOf(lesson).find(({ openTo }) => index <= openTo);
 }
 
 /** @returns the task that this step belongs to: the one ahead, or else the last */
-export function taskFor(lesson: Lesson, index: number): Task {
+export function taskFor(lesson: Lesson, index: number): LessonTask {
   return taskAhead(lesson, index) ?? lastTask(lesson);
 }
 
@@ -116,7 +122,7 @@ export function assignmentAt(lesson: Lesson, index: number): Assignment {
 }
 
 /** @returns the lesson's task, if it can be solved without the commands of the steps */
-export function standaloneTask(lesson: Lesson): Task | undefined {
+export function standaloneTask(lesson: Lesson): LessonTask | undefined {
   return tasksOf(lesson).find(({ needsEarlierSteps }) => !needsEarlierSteps);
 }
 

@@ -1,8 +1,9 @@
 /** Reloads a lesson when one of its files changes, for authors. */
 import type { Files } from '../platform/files.ts';
-import type { Lesson } from './lesson.ts';
+import type { WrittenLesson } from './lesson.ts';
 import { formatSchemaError, loadLesson } from './load.ts';
 import type { SchemaError } from './schema/yaml-position.ts';
+import type { Start } from './task/task.ts';
 
 /** Debounce, because editors write a file in several steps. */
 const settleMs = 120;
@@ -11,8 +12,8 @@ const settleMs = 120;
 export function watchLesson(
   files: Files,
   folder: string,
-  onRead: (read: Lesson | string) => void,
-  others: readonly Lesson[] = [],
+  onRead: (read: WrittenLesson | string) => void,
+  others: readonly Start[] = [],
 ): void {
   let timer: ReturnType<typeof setTimeout> | undefined;
   files.watch?.(folder, () => {

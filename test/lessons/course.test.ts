@@ -1,6 +1,6 @@
 /** The built-in lessons as a course: each follows the rules of style, and each path teaches a command or a term before it needs it. */
 import { describe, expect, test } from 'vitest';
-import { headOf, type Lesson, TRACKS } from '../../src/lessons/lesson.ts';
+import { headOf, TRACKS, type WrittenLesson } from '../../src/lessons/lesson.ts';
 import { listLessons } from '../../src/ui/tutor/lessons/lesson-list.ts';
 import { type Arrangement, arrange, PATHS } from '../../src/ui/tutor/lessons/lesson-order.ts';
 import { textFor } from '../../src/ui/tutor/text/language.ts';
@@ -11,7 +11,7 @@ import { declarationFaults, orderFaults } from './vocabulary.ts';
 const listed = listLessons(lessons.map(headOf), { version: 1, lessons: {} }, 'en');
 const lessonsOn = (path: Arrangement) =>
   arrange(listed, path, textFor('en')).flatMap(({ id }) => lessons.filter((lesson) => lesson.id === id));
-const faultsOf = (check: (lesson: Lesson) => string[]) =>
+const faultsOf = (check: (lesson: WrittenLesson) => string[]) =>
   lessons.flatMap((lesson) => check(lesson).map((fault) => `${lesson.id}: ${fault}`));
 const paths = [...PATHS.filter((path) => path !== 'pack'), 'tracks' as const];
 const firstSteps = lessonsOn('first-steps');

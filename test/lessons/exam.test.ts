@@ -3,17 +3,18 @@ import { nodeFiles } from '../../src/host/nodejs/files.ts';
 import { curricula, domainOf } from '../../src/lessons/exam/certificates.ts';
 import { composeExam } from '../../src/lessons/exam/composition.ts';
 import { grade, unmetGoals } from '../../src/lessons/exam/grade.ts';
-import { loadTasks, openExamLibrary, taskFiles } from '../../src/lessons/exam/library.ts';
+import { EXAM_FOLDER, loadTasks, openExamLibrary } from '../../src/lessons/exam/library.ts';
 import { EXAMS, MAX_TASKS, USUAL_TASKS } from '../../src/lessons/exam/plan.ts';
 import { attemptsOfExam, resultOf } from '../../src/lessons/exam/result.ts';
 import { beginSitting } from '../../src/lessons/exam/sitting.ts';
-import { prepareTask } from '../../src/lessons/exam/task.ts';
+import { readExamTask } from '../../src/lessons/exam/task.ts';
 import { runTaskTrial } from '../../src/lessons/exam/verify.ts';
-import { readTask } from '../../src/lessons/exam/yaml.ts';
 import { headOf, LANGUAGES } from '../../src/lessons/lesson.ts';
 import { formatSchemaError } from '../../src/lessons/load.ts';
 import type { SchemaError } from '../../src/lessons/schema/yaml-position.ts';
 import { enter, prepare } from '../../src/lessons/start/prepare.ts';
+import { setUp } from '../../src/lessons/start/set-up.ts';
+import { taskFiles } from '../../src/lessons/task/task-file.ts';
 import { markdownRows } from '../../src/ui/ink/work/pages.ts';
 import { plainTheme } from '../../src/ui/plain/plain-screen.ts';
 import { taskMarkdown } from '../../src/ui/tutor/exam/exam-commands.ts';
@@ -25,7 +26,7 @@ import { skills } from './skills/scripted-learner.ts';
 const complaints: SchemaError[] = [];
 const templates = loadTasks(nodeFiles, complaints);
 const tasks = templates.map(({ draw }) => draw(1));
-const files = taskFiles(nodeFiles, nodeFiles.lessonSources ?? '');
+const files = taskFiles(nodeFiles, EXAM_FOLDER);
 const seeds = Array.from({ length: 20 }, (_, index) => index);
 const sum = (numbers: readonly number[]) => numbers.reduce((all, each) => all + each, 0);
 
@@ -83,7 +84,7 @@ describe('the tasks', () => {
 
   test('draw their values from the seed', () => {
     const same = templates.filter(({ draw }) =>
-      seeds.every((seed) => draw(seed).solutions[0] === draw(0).solutions[0]),
+      seeds.every((seed) => draw(seed).solutions[0]?.join() === draw(0).solutions[0]?.join()),
     );
     // The simulator knows only one upgrade, and a pod network has no name.
     expect(same.map(({ id }) => id)).toEqual(['exam-pod-network', 'exam-upgrade-control-plane']);
@@ -166,8 +167,8 @@ goals:
 solutions: [kubectl create configmap a]
 decoys: ["kubectl create configmap a; echo b a > /opt/answer"]`,
   };
-  const task = readTask(file, 1, [])!;
-  const { shell, world } = await prepareTask(task, 1);
+  const task = readExamTask(file, 1, [])!;
+  const { shell, world } = enter((await setUp(task)).world);
   const creditAfter = async (line: string) => {
     await shell.runScript(line);
     return (await grade(world, task, ['map', 'names'], { patienceSeconds: 5 })).credit;
@@ -198,7 +199,7 @@ test('a lesson is graded by its goals, after the last change took effect', async
 test('the tasks share aliases, variables and functions, and etcdctl needs its certificates', async () => {
   const task = loadTasks(nodeFiles, [], ['exam-etcd-backup'])[0]!.draw(1);
   const options = { shared: {} };
-  const { shell, world } = await prepareTask(task, 1, options);
+  const { shell, world } = enter((await setUp(task)).world, options);
   const next = enter(world.fork(), options).shell;
   await say(shell, "export do='-o yaml'; alias e=echo; f() { echo f; }; cd /tmp");
   expect(await say(next, 'e $do $(f) $PWD; unset do')).toBe('-o yaml f /root');

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { nodeFiles } from '../../src/host/nodejs/files.ts';
-import type { Lesson } from '../../src/lessons/lesson.ts';
+import type { WrittenLesson } from '../../src/lessons/lesson.ts';
 import { formatSchemaError, loadLessons } from '../../src/lessons/load.ts';
 import { createLessonReload } from '../../src/ui/tutor/lessons/lesson-reload.ts';
 import type { LessonView } from '../../src/ui/tutor/view.ts';
@@ -80,10 +80,10 @@ test('a missing folder is reported', () => {
 });
 
 test('a saved lesson is reloaded; errors are shown above the text', () => {
-  const [lesson] = loadLessons(nodeFiles, [original]).lessons as [Lesson];
-  let save: (read: Lesson | string) => void = () => {};
-  const taken: Lesson[] = [];
-  const run = { rewrite: (next: Lesson) => taken.push(next) };
+  const [lesson] = loadLessons(nodeFiles, [original]).lessons as [WrittenLesson];
+  let save: (read: WrittenLesson | string) => void = () => {};
+  const taken: WrittenLesson[] = [];
+  const run = { rewrite: (next: WrittenLesson) => taken.push(next) };
   const rewriting = createLessonReload(lesson, run, (_folder, onRead) => {
     save = onRead;
   });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Lesson, Step } from '../../src/lessons/lesson.ts';
+import type { Step, WrittenLesson } from '../../src/lessons/lesson.ts';
 import { enter, prepare } from '../../src/lessons/start/prepare.ts';
 import { proveTalk } from '../../src/lessons/verify/prove-talk.ts';
 import { lessons } from './all-lessons.ts';
@@ -13,7 +13,7 @@ test('verify finds a waitFor that holds before its step, unless its part begins 
   const { world } = await prepare(base, base.world.seed);
   const failed = async (freshParts: boolean) => {
     const presenter = { notes: false, checkpoints: ['one', 'two'], freshParts };
-    const lesson: Lesson = { ...base, steps: [step('one'), step('two')], presenter, texts: { en, es: en } };
+    const lesson: WrittenLesson = { ...base, steps: [step('one'), step('two')], presenter, texts: { en, es: en } };
     const checks = await proveTalk(lesson, () => enter(world.fork()));
     expect(checks).not.toEqual([]);
     return checks.filter(({ ok }) => !ok).map(({ name }) => name);

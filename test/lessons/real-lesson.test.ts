@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest';
-import type { Lesson } from '../../src/lessons/lesson.ts';
+import type { WrittenLesson } from '../../src/lessons/lesson.ts';
 import { realLessonOf } from '../../src/lessons/real/real-lesson.ts';
 import { lessons } from './all-lessons.ts';
 
 const named = (id: string) => lessons.find((lesson) => lesson.id === id)!;
-const verdict = (lesson: Lesson) => {
+const verdict = (lesson: WrittenLesson) => {
   const real = realLessonOf(lesson, 'mine');
   return typeof real === 'string' ? real : 'runs';
 };
-const changed = (world: Partial<Lesson['world']>): Lesson => ({
+const changed = (world: Partial<WrittenLesson['world']>): WrittenLesson => ({
   ...named('first-look'),
   world: { ...named('first-look').world, ...world },
 });

@@ -36,7 +36,7 @@ test('AUTHORING.md lists every kind of goal, short cut and fault', () => {
   const reference = [
     `### Goals\n\n${table(['Kind', 'Holds when', 'Fields'], kindsOf(goal.schema))}`,
     `### Short cuts, for \`forbid\`\n\n${table(['Kind', 'Is taken when', 'Fields'], kindsOf(forbidden.schema))}`,
-    `### Faults, for \`world.timeline\`\n\n${table(['`fault`', 'What happens', 'Fields'], faults)}`,
+    `### Faults, for \`world.breaks\`\n\n${table(['`fault`', 'What happens', 'Fields'], faults)}`,
   ].join('\n');
   const file = new URL('../../docs/AUTHORING.md', import.meta.url);
   const made = `${readFileSync(file, 'utf8').split(marker)[0]}${marker}${reference}`;

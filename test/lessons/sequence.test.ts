@@ -4,7 +4,7 @@ import { expect, test, vi } from 'vitest';
 import { handoutPage } from '../../src/host/cli/commands/handout.ts';
 import { exportLessons } from '../../src/host/cli/export/export.ts';
 import { nodeFiles } from '../../src/host/nodejs/files.ts';
-import type { Lesson } from '../../src/lessons/lesson.ts';
+import type { WrittenLesson } from '../../src/lessons/lesson.ts';
 import { loadLibrary } from '../../src/lessons/library.ts';
 import { realLessonOf } from '../../src/lessons/real/real-lesson.ts';
 import { createRun } from '../../src/lessons/run.ts';
@@ -18,8 +18,8 @@ import { taskOf, viewOf } from '../../src/ui/tutor/lessons/lesson-view.ts';
 vi.setConfig({ testTimeout: 120_000 });
 
 const { lessons, complaints } = loadLibrary(nodeFiles, [fileURLToPath(new URL('packs', import.meta.url))]);
-const [moved, sequence] = lessons.slice(-2) as [Lesson, Lesson];
-const failures = async (lesson: Lesson) =>
+const [moved, sequence] = lessons.slice(-2) as [WrittenLesson, WrittenLesson];
+const failures = async (lesson: WrittenLesson) =>
   (await verifyLesson(lesson, 1)).checks.filter(({ ok }) => !ok).map(({ name }) => name);
 
 async function open() {

@@ -1,10 +1,11 @@
 /** The general wrong fixes: what the tutor says about them, and how `verify` finds the goals that let them pass. */
 import { expect, test } from 'vitest';
 import { grade } from '../../src/lessons/exam/grade.ts';
-import type { Lesson, Predicate } from '../../src/lessons/lesson.ts';
+import type { WrittenLesson } from '../../src/lessons/lesson.ts';
 import { createRun } from '../../src/lessons/run.ts';
 import { inventoryOf } from '../../src/lessons/short-cuts/inventory.ts';
 import { enter, prepare } from '../../src/lessons/start/prepare.ts';
+import type { Predicate } from '../../src/lessons/task/goal.ts';
 import { runTrial } from '../../src/lessons/verify/verify.ts';
 import { viewOf } from '../../src/ui/tutor/lessons/lesson-view.ts';
 import { lessons } from './all-lessons.ts';
@@ -23,7 +24,7 @@ const hasEndpoint = script(
 );
 const REPAIR = 'kubectl set selector service web app=web';
 
-function lessonWith(predicate: Predicate, solution: string, more: Partial<Lesson> = {}): Lesson {
+function lessonWith(predicate: Predicate, solution: string, more: Partial<WrittenLesson> = {}): WrittenLesson {
   const base = lessons[0]!;
   const step = { show: [], creates: [], goals: [] };
   const text = { ...base.texts.en, success: '', steps: { fix: 'See db.yaml.', end: '' }, goals: { done: 'It works.' } };
@@ -44,7 +45,7 @@ function lessonWith(predicate: Predicate, solution: string, more: Partial<Lesson
 
 const start = prepare(lessonWith(hasEndpoint, REPAIR));
 
-async function played(lesson: Lesson, line: string) {
+async function played(lesson: WrittenLesson, line: string) {
   const run = createRun(lesson, enter((await start).world.fork()));
   const { world, shell } = run.prepared;
   const moment = [world.now, world.inputs.length] as const;
@@ -101,7 +102,7 @@ test('a refused short cut keeps the task open, also in a saved lesson and in an 
   expect(await type(REPAIR)).toMatchObject({ isSolved: true, shortCut: '', remarks: [] });
 });
 
-async function faultsOf(lesson: Lesson) {
+async function faultsOf(lesson: WrittenLesson) {
   const checks = await runTrial({ lesson, seed: 1, withTexts: true });
   return checks.filter(({ ok }) => !ok).map(({ name }) => name.replace(/^general wrong fix | is answered$/g, ''));
 }

@@ -1,7 +1,7 @@
 /** The rules of style that a program can check. */
 
 import { sentenceToKeep } from '../../src/lessons/cure.ts';
-import { LANGUAGES, type Lesson, type LessonLanguage } from '../../src/lessons/lesson.ts';
+import { LANGUAGES, type LessonLanguage, type WrittenLesson } from '../../src/lessons/lesson.ts';
 import { tasksOf } from '../../src/lessons/tasks.ts';
 import { commandsIn, withoutCommands } from '../../src/lessons/texts/commands-in.ts';
 import { isSlowly } from '../../src/lessons/texts/slowly.ts';
@@ -24,7 +24,7 @@ const wordsIn = (text: string) =>
     .split(/\s+/)
     .filter((word) => /[\p{L}\d]/u.test(word)).length;
 
-export function styleFaults(lesson: Lesson): string[] {
+export function styleFaults(lesson: WrittenLesson): string[] {
   const commands = (language: LessonLanguage) =>
     Object.values(lesson.texts[language].steps)
       .flatMap(commandsIn)
@@ -38,7 +38,7 @@ export function styleFaults(lesson: Lesson): string[] {
   ];
 }
 
-function textFaults(lesson: Lesson, language: LessonLanguage): string[] {
+function textFaults(lesson: WrittenLesson, language: LessonLanguage): string[] {
   const text = lesson.texts[language];
   const faults = lesson.steps.flatMap(({ id }, index) => {
     const isLast = index === lesson.steps.length - 1;
@@ -57,7 +57,7 @@ function textFaults(lesson: Lesson, language: LessonLanguage): string[] {
 }
 
 /** Lays the step out as the screen does at 80×24, with its question or goals pinned. */
-function rowsTooMany(lesson: Lesson, index: number, markdown: string, language: LessonLanguage): number {
+function rowsTooMany(lesson: WrittenLesson, index: number, markdown: string, language: LessonLanguage): number {
   const text = lesson.texts[language];
   const { id = '', ask, goals = [] } = lesson.steps[index] ?? {};
   const isLast = index === lesson.steps.length - 1;
@@ -87,11 +87,11 @@ function rowsTooMany(lesson: Lesson, index: number, markdown: string, language: 
   );
 }
 
-export function givesSymptomAlone({ mode, steps }: Lesson): boolean {
+export function givesSymptomAlone({ mode, steps }: WrittenLesson): boolean {
   return mode === 'symptom' || mode === 'incident' || steps.some(({ symptomOnly }) => symptomOnly);
 }
 
-function shapeFaults(lesson: Lesson): string[] {
+function shapeFaults(lesson: WrittenLesson): string[] {
   const { decoys, mode, steps, texts } = lesson;
   const questions = steps.flatMap(({ ask }) => ask ?? []);
   const faults: string[] = [];
@@ -110,9 +110,9 @@ function shapeFaults(lesson: Lesson): string[] {
 const TOOL =
   /\b(nano|sed|mv|cp|rm|scp|ln|mkdir|chmod|echo|git|sysctl|modprobe|swapoff|truncate|kill|iptables|conntrack|openssl|ip|date|timedatectl|apt|apt-get|cloud|etcdutl|etcd|kubelet|kube-[\w-]+|(kubectl|helm|systemctl|crictl|kubeadm|etcdctl)( -\S+( [\w-]+)?)* (?!get|describe|logs|status|list|ps|top|events|explain)[a-z-]+)[ `]/;
 
-function hintFaults(lesson: Lesson): string[] {
+function hintFaults(lesson: WrittenLesson): string[] {
   const { hints, steps } = lesson.texts.en;
-  return tasksOf(lesson).flatMap(({ step, hints: own }) => {
+  return tasksOf(lesson).flatMap(({ step, hints: own = [] }) => {
     const id = lesson.steps[step]?.id;
     if (id === undefined) return [];
     const text = [steps[id] ?? '', ...own.map(({ say }) => hints[say] ?? '')].join('\n');
@@ -124,7 +124,7 @@ function hintFaults(lesson: Lesson): string[] {
 }
 
 /** @returns the ids of three lessons in a row of which none gives the symptom alone */
-export function guidedRuns(path: readonly Lesson[]): string[] {
+export function guidedRuns(path: readonly WrittenLesson[]): string[] {
   return path.slice(2).flatMap((_, at) => {
     const three = path.slice(at, at + 3);
     return three.some(givesSymptomAlone) ? [] : [three.map(({ id }) => id).join(', ')];

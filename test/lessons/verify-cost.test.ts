@@ -1,10 +1,12 @@
 /** `verify` copies the world and runs commands only where that can tell it something new. */
 import { beforeAll, expect, type MockInstance, test, vi } from 'vitest';
 import { unmetIn } from '../../src/lessons/goals/goals-in-copy.ts';
-import type { Lesson, Predicate, WeakFix } from '../../src/lessons/lesson.ts';
+import type { Lesson } from '../../src/lessons/lesson.ts';
 import { boot, enter, type Prepared } from '../../src/lessons/start/prepare.ts';
+import type { Predicate, WeakFix } from '../../src/lessons/task/goal.ts';
 import { proveTask } from '../../src/lessons/verify/prove-task.ts';
 import { runScripts } from '../../src/lessons/verify/proving.ts';
+import { tutorGrader } from '../../src/lessons/verify/tutor-grader.ts';
 import { typistsFor } from '../../src/lessons/verify/typist.ts';
 import { wallMs } from '../../src/sim/cluster/world.ts';
 import { lessons } from './all-lessons.ts';
@@ -70,7 +72,8 @@ async function proveDecoy(fromSeconds: number, forSeconds: number) {
     forks.push(vi.spyOn(prepared.world, 'fork'));
     return prepared;
   };
-  const { results } = await proveTask(lesson, { start, copy, type: runScripts });
+  const arrival = { start: start.world, copy, type: runScripts };
+  const { results } = await proveTask(lesson, arrival, tutorGrader(lesson, arrival));
   return { isRefused: results.at(-1)?.ok, copies: forks.at(-1)?.mock.calls.length };
 }
 

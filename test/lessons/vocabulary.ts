@@ -1,6 +1,6 @@
 /** Finds the commands and terms that a lesson uses, to compare them with what it declares. */
 
-import type { Lesson, Vocabulary } from '../../src/lessons/lesson.ts';
+import type { Vocabulary, WrittenLesson } from '../../src/lessons/lesson.ts';
 import { commandsIn } from '../../src/lessons/texts/commands-in.ts';
 import { termsIn } from '../../src/lessons/texts/terms.ts';
 
@@ -25,7 +25,7 @@ const codeIn = (markdown: string) => [
 ];
 
 /** What the learner reads on the way to the last page: steps, goals and hints. */
-export function shownIn({ steps, texts: { en } }: Lesson): Vocabulary {
+export function shownIn({ steps, texts: { en } }: WrittenLesson): Vocabulary {
   const read = [...steps.slice(0, -1).map(({ id }) => en.steps[id] ?? ''), ...Object.values(en.goals)];
   return {
     commands: [...new Set([...read, ...Object.values(en.hints)].flatMap(codeIn).flatMap(toolsIn))],
@@ -34,7 +34,7 @@ export function shownIn({ steps, texts: { en } }: Lesson): Vocabulary {
 }
 
 /** A lesson for beginners also uses the commands of its solutions. Others may show a shorter way there than their hints name. */
-export function usedIn(lesson: Lesson): Vocabulary {
+export function usedIn(lesson: WrittenLesson): Vocabulary {
   const { commands, terms } = shownIn(lesson);
   const solutions = [...lesson.steps.flatMap(({ solution = [] }) => solution), ...(lesson.solutions[0] ?? [])];
   const solving = ['basics', 'by-hand'].includes(lesson.track) ? solutions.flatMap(toolsIn) : [];
@@ -42,7 +42,7 @@ export function usedIn(lesson: Lesson): Vocabulary {
 }
 
 /** @returns what the lesson uses without declaring it, and what it claims to teach without showing it */
-export function declarationFaults(lesson: Lesson): string[] {
+export function declarationFaults(lesson: WrittenLesson): string[] {
   const [used, shown] = [usedIn(lesson), shownIn(lesson)];
   const text = [...Object.values(lesson.texts.en.steps), ...Object.values(lesson.texts.en.hints)].join('\n');
   return (['commands', 'terms'] as const).flatMap((kind) => [
@@ -56,7 +56,7 @@ export function declarationFaults(lesson: Lesson): string[] {
 }
 
 /** @returns what each lesson of a path needs although nothing before it has taught it */
-export function orderFaults(path: readonly Lesson[], before: readonly Lesson[] = []): string[] {
+export function orderFaults(path: readonly WrittenLesson[], before: readonly WrittenLesson[] = []): string[] {
   const all = ({ commands, terms }: Vocabulary) => [...commands, ...terms];
   const taught = new Set(before.flatMap(({ teaches }) => all(teaches)));
   return path.flatMap(({ id, needs, teaches }) => {

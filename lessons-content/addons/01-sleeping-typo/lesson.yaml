@@ -15,7 +15,7 @@ world:
   cluster: small
   manifests: [web.yaml, client.yaml]
   files: [coredns.yaml]
-  timeline:
+  breaks:
     - { at: 5s, clock: "Tue 16:20", run: "kubectl apply -f coredns.yaml" }
     - { at: 150s, clock: "Wed 03:00", run: "kubectl delete pod -n kube-system -l k8s-app=kube-dns" }
     - { at: 180s, run: "kubectl get pods -n kube-system" }

@@ -18,7 +18,7 @@ world:
   cluster: small
   manifests: [labels.yaml]
   files: [plain.yaml, host.yaml]
-  timeline:
+  breaks:
     - { at: 5s, clock: "11:10", run: "ssh node-2 mv /etc/cni/net.d/10-bridge.conflist /etc/cni/net.d/10-bridge.conflist.old" }
     - { at: 30s, clock: "11:12", run: "kubectl rollout restart deployment labels" }
 changeLog:

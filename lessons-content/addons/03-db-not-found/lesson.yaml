@@ -15,7 +15,7 @@ world:
   settle: 8s
   clock: "07:50"
   manifests: [db.yaml, board.yaml]
-  timeline:
+  breaks:
     - { at: 5s, run: "kubectl create namespace kitchen && kubectl delete -f db.yaml && kubectl apply -n kitchen -f db.yaml" }
     - { at: 22s, clock: "08:05" }
 picture: [deployment/board, cause:service/kitchen/db]

@@ -16,7 +16,7 @@ world:
   settle: 5s
   clock: "10:30"
   manifests: [radio.yaml]
-  timeline:
+  breaks:
     - { at: 1s, run: "kubectl apply -f https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml" }
     - { at: 40s, clock: "10:45" }
 picture: [kubectl, apiservice/v1beta1.metrics.k8s.io, pods/kube-system/k8s-app=metrics-server]

@@ -15,7 +15,7 @@ world:
   settle: 5s
   clock: "08:10"
   manifests: [oven.yaml]
-  timeline:
+  breaks:
     - { at: 1s, run: "kubectl autoscale deployment oven --cpu=80% --min=1 --max=3" }
     - { at: 50s, clock: "08:29" }
     # The first measurement after the jump is an average over the time skipped. Wait for two fresh ones.

@@ -15,7 +15,7 @@ world:
   settle: 20s
   clock: "09:00"
   manifests: [flowers.yaml, gardener.yaml]
-  timeline:
+  breaks:
     - { at: 30s, clock: "09:30" }
     # The first CPU sample after the clock jumps covers the whole half hour and reads almost 0. The lesson opens after it.
     - { at: 60s, run: "true" }

@@ -16,7 +16,7 @@ world:
   settle: 8s
   clock: "09:00"
   files: [render.yaml]
-  timeline:
+  breaks:
     - { at: 1s, run: "kubectl patch deployment cluster-autoscaler -n kube-system --type=json -p '[{\"op\":\"add\",\"path\":\"/spec/template/spec/containers/0/command/-\",\"value\":\"--nodes=0:3:general\"}]'" }
     - { at: 20s, clock: "09:40", run: "kubectl apply -f render.yaml" }
     - { at: 50s, clock: "09:50" }

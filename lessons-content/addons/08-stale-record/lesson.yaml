@@ -16,7 +16,7 @@ world:
   settle: 6s
   clock: "08:00"
   files: [museum.yaml]
-  timeline:
+  breaks:
     - { at: 1s, run: "sed 's/Welcome.*00\\./We are moving. Back at noon!/; s/code=200/code=503/' museum.yaml | kubectl --context west apply -f -" }
     - { at: 9s, run: "kubectl --context west rollout restart deployment external-dns -n kube-system" }
     - { at: 20s, clock: "10:30", run: "kubectl --context west scale deployment external-dns -n kube-system --replicas=0" }

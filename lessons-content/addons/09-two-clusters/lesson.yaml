@@ -16,7 +16,7 @@ world:
   settle: 25s
   clock: "14:00"
   manifests: [tickets.yaml, visitor.yaml]
-  timeline:
+  breaks:
     - { at: 1s, run: "sed 's/identifier: east/identifier: west/' tickets.yaml | kubectl --context west apply -f -" }
     - { at: 60s, clock: "14:10", fault: partition, hosts: [west-cp-1, west-node-1] }
     - { at: 80s, clock: "14:20" }

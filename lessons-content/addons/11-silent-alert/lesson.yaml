@@ -17,7 +17,7 @@ world:
   clock: "07:00"
   settle: 15s
   manifests: [rules.yaml, prometheus.yaml, menu.yaml, orders.yaml]
-  timeline:
+  breaks:
     - { at: 1s, clock: "07:30", run: "kubectl scale deployment orders --replicas=0" }
     - { at: 15s, clock: "08:30" }
 changeLog:

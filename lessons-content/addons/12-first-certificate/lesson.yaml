@@ -18,7 +18,7 @@ world:
   settle: 5s
   manifests: [cafe.yaml]
   files: [issuer.yaml, web.yaml, menu.yaml]
-  timeline:
+  breaks:
     - { at: 0s, run: "echo '192.168.56.240 cafe.example menu.cafe.example' >> /etc/hosts" }
     - { at: 0s, run: "kubectl apply -f https://github.com/cert-manager/cert-manager/releases/download/v1.19.2/cert-manager.yaml" }
     - { at: 1s, run: "openssl req -x509 -newkey rsa:2048 -nodes -days 3650 -subj /CN=cafe-ca -keyout ca.key -out ca.crt" }

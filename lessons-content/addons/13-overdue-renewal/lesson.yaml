@@ -13,7 +13,7 @@ world:
   clock: "10:00"
   settle: 3s
   files: [issuer.yaml, payments.yaml]
-  timeline:
+  breaks:
     - { at: 0s, run: "kubectl apply -f https://github.com/cert-manager/cert-manager/releases/download/v1.19.2/cert-manager.yaml" }
     - { at: 1s, run: "openssl req -x509 -newkey rsa:2048 -nodes -days 3650 -subj /CN=cafe-ca -keyout ca.key -out ca.crt" }
     - { at: 1s, run: "kubectl create secret tls cafe-ca -n cert-manager --cert=ca.crt --key=ca.key" }

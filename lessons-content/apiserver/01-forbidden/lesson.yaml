@@ -15,7 +15,7 @@ sources:
 world:
   cluster: small
   manifests: [shop.yaml]
-  timeline:
+  breaks:
     - { at: 5s, clock: "16:45", run: "kubectl delete rolebinding robot-reads-pods -n shop" }
 changeLog:
   - { en: "16:45 unused RoleBindings removed", es: "16:45 eliminados los RoleBindings que nadie usaba" }

@@ -18,7 +18,7 @@ world:
   cluster: small
   manifests: [web.yaml]
   settle: 40s
-  timeline:
+  breaks:
     - { at: 5s, clock: "2026-12-31 09:00", fault: expire-certificate, host: cp-1, path: /etc/kubernetes/pki/apiserver.crt }
     - { at: 5s, fault: expire-certificate, host: cp-1, path: /etc/kubernetes/pki/apiserver-kubelet-client.crt }
     - { at: 5s, fault: expire-certificate, host: cp-1, path: /etc/kubernetes/pki/apiserver-etcd-client.crt }

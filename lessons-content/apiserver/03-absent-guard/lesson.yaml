@@ -17,7 +17,7 @@ world:
   manifests: [guard.yaml, web.yaml]
   files: [rules.yaml]
   settle: 30s
-  timeline:
+  breaks:
     - { at: 5s, clock: "10:00", run: "kubectl apply -f rules.yaml" }
     - { at: 8s, clock: "10:05", run: "kubectl scale deployment guard -n guard --replicas=0" }
     - { at: 16s, run: "kubectl scale deployment guard -n guard --replicas=1" }

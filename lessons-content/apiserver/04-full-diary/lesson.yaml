@@ -17,7 +17,7 @@ world:
   cluster: small
   files: [enable-audit.sh]
   settle: 70s
-  timeline:
+  breaks:
     - { at: 4s, clock: "09:30", fault: small-disk, host: cp-1, path: /var/log/kubernetes, kilobytes: 1048576 }
     - { at: 4s, run: "ssh cp-1 'mkdir -p /var/log/kubernetes; echo audit logs of 2025 > /var/log/kubernetes/2025.tar.gz; fallocate -l 1047976K /var/log/kubernetes/2025.tar.gz'" }
     - { at: 5s, run: "ssh cp-1 bash < enable-audit.sh" }

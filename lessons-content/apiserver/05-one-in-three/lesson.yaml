@@ -16,7 +16,7 @@ world:
   cluster: ha
   seed: 75
   settle: 60s
-  timeline:
+  breaks:
     - { at: 4s, clock: "08:40", run: "ssh lb 'sed -i s/.check.inter.*// /etc/haproxy/haproxy.cfg; systemctl reload haproxy'" }
     - { at: 10s, clock: "09:10", fault: power, host: cp-3 }
     - { at: 100s, clock: "09:20" }

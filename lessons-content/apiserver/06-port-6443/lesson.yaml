@@ -15,7 +15,7 @@ sources:
 world:
   cluster: small
   manifests: [timetable.yaml]
-  timeline:
+  breaks:
     - { at: 2s, clock: "07:25", fault: edit-file, host: cp-1, path: /etc/kubernetes/manifests/kube-apiserver.yaml, find: "    - --secure-port=6443", replace: "    - --event-tll=72h\n    - --secure-port=6443" }
     - { at: 50s, clock: "07:26" }
 changeLog:

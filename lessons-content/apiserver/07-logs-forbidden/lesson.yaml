@@ -14,7 +14,7 @@ sources:
 world:
   cluster: small
   manifests: [paper.yaml]
-  timeline:
+  breaks:
     - { at: 2s, clock: "16:10", run: "kubectl create role night-editor -n paper --verb=get,list,watch --resource=pods" }
     - { at: 3s, run: "kubectl create rolebinding ines -n paper --role=night-editor --user=ines" }
     - { at: 6s, clock: "23:40" }

@@ -12,7 +12,7 @@ sources: ["kubernetes-sigs/external-dns#4003: container has runAsNonRoot and ima
 world:
   cluster: small
   manifests: [orders.yaml]
-  timeline:
+  breaks:
     - { at: 2s, clock: "18:30", run: "kubectl patch deployment orders -p '{\"spec\":{\"template\":{\"spec\":{\"securityContext\":{\"runAsNonRoot\":true}}}}}'" }
     - { at: 20s, clock: "05:10" }
 picture: [deployment/orders, containers]

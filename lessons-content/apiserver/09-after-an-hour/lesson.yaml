@@ -15,7 +15,7 @@ world:
   cluster: small
   manifests: [zoo.yaml]
   files: [gate.yaml]
-  timeline:
+  breaks:
     - { at: 2s, clock: "08:55", run: "kubectl create secret generic gate-token --from-literal=token=$(kubectl create token gatekeeper)" }
     - { at: 3s, run: "kubectl apply -f gate.yaml" }
     - { at: 30s, clock: "09:50" }

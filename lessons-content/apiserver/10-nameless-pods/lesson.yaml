@@ -17,7 +17,7 @@ world:
   cluster: small
   settle: 30s
   manifests: [library.yaml]
-  timeline:
+  breaks:
     - { at: 2s, clock: "Fri 17:50", fault: edit-file, host: cp-1, path: /etc/kubernetes/manifests/kube-apiserver.yaml, find: "    - --enable-admission-plugins=NodeRestriction", replace: "    - --disable-admission-plugins=ServiceAccount\n    - --enable-admission-plugins=NodeRestriction" }
     - { at: 45s, clock: "Mon 09:10", run: "kubectl scale deployment search --replicas=4" }
 picture: [pods/app=search, api-server]

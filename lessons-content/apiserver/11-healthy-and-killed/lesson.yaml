@@ -16,7 +16,7 @@ sources:
 world:
   cluster: small
   files: [health-only.yaml]
-  timeline:
+  breaks:
     - { at: 2s, clock: "14:00", fault: edit-file, host: cp-1, path: /etc/kubernetes/manifests/kube-apiserver.yaml, find: "    - --authorization-mode", replace: "    - --anonymous-auth=false\n    - --authorization-mode" }
     - { at: 265s, clock: "14:05" }
 changeLog:

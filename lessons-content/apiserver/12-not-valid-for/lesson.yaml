@@ -17,7 +17,7 @@ sources:
 world:
   cluster: small
   files: [new-certificate.sh]
-  timeline:
+  breaks:
     - { at: 2s, clock: "11:40", run: "scp -q new-certificate.sh cp-1:/root/ && ssh cp-1 'cd /root && bash new-certificate.sh 2> /dev/null && cp api.crt /etc/kubernetes/pki/apiserver.crt'" }
     - { at: 10s, clock: "11:55", run: "echo '192.168.56.11 api.radio.example' >> /etc/hosts; kubectl config set-cluster kubernetes --server=https://api.radio.example:6443" }
 changeLog:

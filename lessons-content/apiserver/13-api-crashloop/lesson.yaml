@@ -18,7 +18,7 @@ sources:
   - "kubernetes/kubeadm#1651: failure loading apiserver-etcd-client certificate"
 world:
   cluster: small
-  timeline:
+  breaks:
     - { at: 2s, clock: "21:10", fault: expire-certificate, host: cp-1, path: /etc/kubernetes/pki/apiserver-etcd-client.crt }
     - { at: 3s, run: "ssh cp-1 'crictl stop $(crictl ps -q --name kube-apiserver)'" }
     - { at: 50s, clock: "21:25" }

@@ -17,7 +17,7 @@ sources:
 world:
   cluster: ha
   seed: 68
-  timeline:
+  breaks:
     - { at: 2s, clock: "05:30", fault: pause, process: cp-2/kubelet }
     - { at: 2s, fault: pause, process: cp-2/kube-apiserver }
     - { at: 2s, fault: pause, process: cp-2/etcd }

@@ -17,7 +17,7 @@ world:
   cluster: small
   settle: 25s
   manifests: [kiosk.yaml]
-  timeline:
+  breaks:
     - { at: 2s, clock: "02:15", run: "ssh cp-1 'ip addr add 10.0.2.15/24 dev eth0; sed -i s/--advertise-address=.*/--advertise-address=10.0.2.15/ /etc/kubernetes/manifests/kube-apiserver.yaml'" }
     - { at: 60s, clock: "06:50" }
 picture: [pods/app=kiosk, service/kubernetes]

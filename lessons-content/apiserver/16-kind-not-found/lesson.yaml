@@ -17,7 +17,7 @@ world:
   clock: "Tue 23:02"
   manifests: [cheese.yaml]
   settle: 20s
-  timeline:
+  breaks:
     - { at: 5s, clock: "Tue 23:10" }
     - { at: 105s, fault: edit-file, host: cp-1, path: /etc/kubernetes/manifests/kube-apiserver.yaml, find: "    - --secure-port=6443", replace: "    - --runtime-config=batch/v1=false\n    - --secure-port=6443" }
     - { at: 145s, clock: "Wed 06:30" }

@@ -17,7 +17,7 @@ world:
   cluster: small
   manifests: [museum.yaml]
   files: [enable-audit.sh, open-figures.sh]
-  timeline:
+  breaks:
     - { at: 2s, clock: "Mon 17:30", run: "ssh cp-1 bash < enable-audit.sh" }
     - { at: 40s, clock: "Mon 18:00", run: "for n in 1 2 3; do ssh node-$n bash < open-figures.sh; done" }
     - { at: 65s, clock: "Tue 09:00" }

@@ -16,7 +16,7 @@ world:
   cluster: single
   files: [encryption.yaml]
   clock: "Mon 08:50"
-  timeline:
+  breaks:
     - { at: 2s, run: "scp encryption.yaml cp-1:/etc/kubernetes/pki/; rm encryption.yaml; ssh cp-1 'sed -i \"s,- kube-apiserver$,&\\n    - --encryption-provider-config=/etc/kubernetes/pki/encryption.yaml,\" /etc/kubernetes/manifests/kube-apiserver.yaml'" }
     - { at: 40s, clock: "Mon 09:00", run: "kubectl create secret generic database --from-literal=password=tulip; kubectl create secret generic mail --from-literal=password=daisy" }
     - { at: 45s, clock: "Tue 02:00", run: "ssh cp-1 'mkdir -p /var/backups; cp /etc/kubernetes/pki/encryption.yaml /var/backups/'" }

@@ -21,7 +21,7 @@ world:
       cafe/web:1.0: { listens: [8080], logs: [listening on port 8080], http: { /: "Welcome to Cafe Luna\n" } }
   manifests: [cafe.yaml]
   files: [ports.sh]
-  timeline:
+  breaks:
     - { at: 0s, run: "echo '192.168.56.240 cafe.example menu.cafe.example' >> /etc/hosts" }
 picture: [laptop, ingress/menu, service/menu]
 steps:

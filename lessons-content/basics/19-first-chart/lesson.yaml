@@ -16,7 +16,7 @@ world:
   cluster: single
   manifests: [client.yaml]
   files: [Chart.yaml, values.yaml, deployment.yaml, service.yaml]
-  timeline:
+  breaks:
     - { at: 0s, run: "mkdir -p site/templates && mv Chart.yaml values.yaml site && mv deployment.yaml service.yaml site/templates && helm install menu ./site --set text=espresso" }
 picture: [release/menu, deployment/menu]
 steps:

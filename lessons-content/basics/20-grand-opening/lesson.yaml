@@ -26,7 +26,7 @@ world:
         http: { /: "Your table at Cafe Luna is booked. See you tonight!\n", /ready: "ok\n" }
   manifests: [web.yaml]
   files: [opening-night.sh]
-  timeline:
+  breaks:
     - { at: 0s, run: "kubectl create secret generic wifi --from-literal=password=moonlight" }
     - { at: 0s, run: "echo '192.168.56.240 book.cafe.example' >> /etc/hosts" }
 picture: [laptop, ingress/shop/booking, service/shop/booking]

@@ -17,7 +17,7 @@ world:
   cluster: bare
   settle: 2s
   files: [hello.yaml, kubelet.service]
-  timeline:
+  breaks:
     - at: 0s
       run: |
         for machine in cp-1 node-1 node-2; do

@@ -18,7 +18,7 @@ world:
   after: hand-kubelet
   settle: 2s
   files: [etcd.service]
-  timeline:
+  breaks:
     - at: 0s
       run: |
         ssh node-1 <<'END'

@@ -18,7 +18,7 @@ world:
   after: hand-etcd
   settle: 2s
   files: [kube-apiserver.service, cert.sh, kubeconfig.sh, renew.sh]
-  timeline:
+  breaks:
     - at: 0s
       run: |
         ssh cp-1 "sed -i '/^Exec/s|$| --data-dir=/var/lib/etcd|' /etc/systemd/system/etcd.service; systemctl enable --now etcd"

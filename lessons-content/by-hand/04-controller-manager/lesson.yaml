@@ -18,7 +18,7 @@ world:
   after: hand-api-server
   settle: 2s
   files: [kube-controller-manager.service]
-  timeline:
+  breaks:
     - at: 0s
       run: |
         ssh cp-1 <<'END'

@@ -18,7 +18,7 @@ world:
   after: hand-controller-manager
   settle: 2s
   files: [bridge.conf]
-  timeline:
+  breaks:
     - at: 0s
       run: |
         ssh cp-1 <<'END'

@@ -18,7 +18,7 @@ world:
   after: hand-node
   settle: 2s
   files: [kube-scheduler.service, client.yaml, binding.yaml, where.sh, maintenance.sh]
-  timeline:
+  breaks:
     - at: 0s
       run: |
         scp kube-scheduler.service cp-1:/etc/systemd/system

@@ -17,7 +17,7 @@ world:
   after: hand-scheduler
   settle: 2s
   files: [far.yaml]
-  timeline:
+  breaks:
     - at: 0s
       run: |
         scp far.yaml cp-1:

@@ -18,7 +18,7 @@ world:
   after: hand-pod-network
   settle: 2s
   files: [kube-proxy.service, coredns.yaml, release.sh]
-  timeline:
+  breaks:
     - at: 0s
       run: |
         scp coredns.yaml release.sh cp-1:

@@ -17,7 +17,7 @@ sources:
 world:
   cluster: small
   manifests: [web.yaml]
-  timeline:
+  breaks:
     - { at: 5s, clock: "22:07", run: "ssh cp-1 systemctl stop kubelet" }
     - { at: 7s, fault: pause, process: cp-1/kube-controller-manager }
     - { at: 9s, run: "kubectl scale deployment web --replicas=4" }

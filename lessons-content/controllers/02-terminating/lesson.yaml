@@ -13,7 +13,7 @@ sources:
 world:
   cluster: small
   manifests: [trial.yaml]
-  timeline:
+  breaks:
     - { at: 5s, clock: "Tue 10:00", run: "kubectl delete namespace trial --wait=false" }
     - { at: 45s, clock: "Tue 10:55", run: "kubectl get namespace trial" }
 picture: [namespace/trial, cause:service/trial/front]

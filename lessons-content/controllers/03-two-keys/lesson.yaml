@@ -17,7 +17,7 @@ world:
   cluster: small
   manifests: [web.yaml]
   settle: 45s
-  timeline:
+  breaks:
     - { at: 5s, clock: "09:00", run: "ssh cp-1 'openssl genrsa -out /root/sa-2026.key 2048; openssl rsa -in /root/sa-2026.key -pubout -out /etc/kubernetes/pki/sa.pub'" }
     - { at: 8s, run: "ssh cp-1 'crictl stop $(crictl ps -q --name kube-apiserver)'" }
     - { at: 40s, run: "kubectl scale deployment web --replicas=4" }

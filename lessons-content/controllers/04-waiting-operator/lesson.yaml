@@ -15,7 +15,7 @@ sources:
 world:
   cluster: small
   settle: 15s
-  timeline:
+  breaks:
     - { at: 0s, run: "kubectl apply -f /usr/share/doc/etcd-operator/examples/operator.yaml" }
     - { at: 5s, run: "kubectl apply -f /usr/share/doc/etcd-operator/examples/cluster.yaml" }
     - { at: 60s, clock: "10:15", run: "kubectl patch etcdcluster db --type=merge -p '{\"spec\":{\"version\":\"3.6.80\"}}'" }

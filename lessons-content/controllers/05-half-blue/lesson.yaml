@@ -15,7 +15,7 @@ world:
   settle: 12s
   manifests: [menu.yaml, guests.yaml]
   files: [new-menu.yaml]
-  timeline:
+  breaks:
     - { at: 0s, clock: "19:00", run: "kubectl apply -f new-menu.yaml" }
     - { at: 8s, clock: "19:05" }
 picture: [pods/app=guest, service/menu]

@@ -15,7 +15,7 @@ world:
   clock: "Thu 20:00"
   settle: 2s
   manifests: [bread.yaml]
-  timeline:
+  breaks:
     - { at: 0s, clock: "Fri 03:00", run: "kubectl label cronjob bread shop=harbour" }
     - { at: 4s, clock: "Sat 00:59" }
 changeLog:

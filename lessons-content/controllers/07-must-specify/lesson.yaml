@@ -15,7 +15,7 @@ world:
   settle: 5s
   manifests: [songs.yaml]
   files: [quota.yaml]
-  timeline:
+  breaks:
     - { at: 0s, clock: "Fri 18:00", run: "kubectl scale deployment songs calendar -n choir --replicas=0" }
     - { at: 2s, clock: "Fri 18:10", run: "kubectl apply -f quota.yaml" }
     - { at: 4s, clock: "Mon 08:00", run: "kubectl scale deployment songs calendar -n choir --replicas=1" }

@@ -16,7 +16,7 @@ world:
   settle: 4s
   manifests: [hamlet.yaml]
   files: [macbeth.yaml]
-  timeline:
+  breaks:
     - { at: 0s, clock: "08:30", run: "ssh cp-1 sed -i 's/--controllers=/--controllers=-root-ca-certificate-publisher-controller,/' /etc/kubernetes/manifests/kube-controller-manager.yaml" }
     - { at: 30s, clock: "11:00", run: "kubectl apply -f macbeth.yaml" }
     - { at: 40s, clock: "11:05" }

@@ -16,7 +16,7 @@ world:
   cluster: ha
   seed: 3
   manifests: [web.yaml]
-  timeline:
+  breaks:
     - { at: 5s, clock: "14:02", run: "ssh cp-2 mv /etc/kubernetes/manifests/etcd.yaml /root/etcd.yaml" }
     - { at: 40s, clock: "14:40", run: "ssh cp-3 mv /etc/kubernetes/manifests/etcd.yaml /root/etcd.yaml" }
 changeLog:

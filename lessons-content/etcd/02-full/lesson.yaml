@@ -15,7 +15,7 @@ sources:
 world:
   cluster: small
   manifests: [web.yaml]
-  timeline:
+  breaks:
     - { at: 0s, fault: edit-file, host: cp-1, path: /etc/kubernetes/manifests/etcd.yaml, find: "    - --snapshot-count", replace: "    - --quota-backend-bytes=8388608\n    - --snapshot-count" }
     - { at: 45s, clock: "Mon 09:00", run: "seq 60000 > catalog; seq 5000 > prices; seq 700 > stock; for name in catalog prices stock; do kubectl create configmap $name --from-file=$name; rm $name; done" }
     - { at: 46s, clock: "Tue 11:20", run: "stamp() { for run in $(seq $2); do kubectl annotate configmap $1 --overwrite exporter-run=$run || break; done; }; stamp catalog 21; stamp prices 4; stamp stock 60" }

@@ -16,7 +16,7 @@ sources:
 world:
   cluster: small
   manifests: [shop.yaml]
-  timeline:
+  breaks:
     - { at: 5s, clock: "13:45", run: "ssh cp-1 etcdctl snapshot save /root/etcd.db" }
     - { at: 8s, clock: "13:50", run: "kubectl create deployment promo --image=nginx --replicas=3; for i in $(seq 300); do kubectl annotate deployment promo note=$i --overwrite; done" }
     - { at: 40s, clock: "14:20", run: "ssh cp-1 'mv /etc/kubernetes/manifests/etcd.yaml /root; sleep 40; mv /var/lib/etcd /root/broken; etcdutl snapshot restore /root/etcd.db --data-dir /var/lib/etcd; mv /root/etcd.yaml /etc/kubernetes/manifests; sleep 30; crictl stop $(crictl ps -q --name kube-apiserver); sleep 45'" }

@@ -17,7 +17,7 @@ sources:
   - "etcd-io/etcd#4820"
 world:
   cluster: small
-  timeline:
+  breaks:
     - at: 0s
       run: |
         cat > member <<'END'

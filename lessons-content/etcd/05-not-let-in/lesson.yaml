@@ -15,7 +15,7 @@ sources:
 world:
   cluster: ha
   seed: 81
-  timeline:
+  breaks:
     - { at: 5s, clock: "03:10", fault: expire-certificate, host: cp-2, path: /etc/kubernetes/pki/etcd/peer.crt }
     - { at: 10s, run: "ssh cp-2 'crictl stop $(crictl ps -q --name etcd)'" }
     - { at: 30s, clock: "03:12", run: "kubectl get nodes" }

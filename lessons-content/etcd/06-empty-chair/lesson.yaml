@@ -13,7 +13,7 @@ sources:
   - "etcd-io/etcd#3505"
 world:
   cluster: small
-  timeline:
+  breaks:
     - { at: 3s, clock: "10:00", run: "ssh cp-1 etcdctl snapshot save /root/etcd.db" }
     - { at: 10s, clock: "10:05", run: "ssh cp-1 etcdctl member add cp-2 --peer-urls=https://192.168.56.12:2380" }
     - { at: 15s, run: "kubectl get nodes" }

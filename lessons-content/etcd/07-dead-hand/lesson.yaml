@@ -13,7 +13,7 @@ sources:
   - "etcd-io/etcd#9395"
 world:
   cluster: small
-  timeline:
+  breaks:
     - at: 3s
       clock: "Sun 06:00"
       run: |

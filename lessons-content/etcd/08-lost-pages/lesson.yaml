@@ -13,7 +13,7 @@ sources:
   - "cilium/cilium#3011"
 world:
   cluster: small
-  timeline:
+  breaks:
     - at: 3s
       clock: "Fri 17:00"
       run: |

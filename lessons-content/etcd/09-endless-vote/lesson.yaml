@@ -15,7 +15,7 @@ sources:
 world:
   cluster: ha
   seed: 121
-  timeline:
+  breaks:
     - { at: 5s, clock: "09:00", fault: slow-disk, host: cp-1, fsyncMs: 1200 }
     - { at: 5s, fault: slow-disk, host: cp-2, fsyncMs: 1200 }
     - { at: 5s, fault: slow-disk, host: cp-3, fsyncMs: 1200 }

@@ -17,7 +17,7 @@ sources:
 world:
   cluster: small
   files: [etcd-gateway.service]
-  timeline:
+  breaks:
     - { at: 2s, clock: "03:00", run: "scp -q etcd-gateway.service cp-1:/etc/systemd/system/ && ssh cp-1 'systemctl daemon-reload; systemctl enable --now etcd-gateway 2> /dev/null; sed -i s#--etcd-servers=.*#--etcd-servers=https://127.0.0.1:23790# /etc/kubernetes/manifests/kube-apiserver.yaml'" }
     - { at: 50s, clock: "03:20" }
 changeLog:

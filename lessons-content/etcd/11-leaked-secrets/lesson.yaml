@@ -16,7 +16,7 @@ sources:
 world:
   cluster: small
   manifests: [quiz.yaml]
-  timeline:
+  breaks:
     - { at: 2s, clock: "Mon 16:00", run: "ssh cp-1 sed -i -e s/--client-cert-auth=true/--client-cert-auth=false/ -e /--trusted-ca-file/d /etc/kubernetes/manifests/etcd.yaml" }
     - { at: 50s, clock: "Thu 21:40" }
 picture: [kubectl, api-server, etcd]

@@ -16,7 +16,7 @@ sources:
 world:
   cluster: small
   manifests: [web.yaml, client.yaml]
-  timeline:
+  breaks:
     - { at: 5s, clock: "13:40", run: "kubectl -n kube-system patch daemonset kube-proxy -p '{\"spec\":{\"template\":{\"spec\":{\"nodeSelector\":{\"kubernetes.io/os\":\"linus\"}}}}}'" }
     - { at: 60s, clock: "14:02", run: "kubectl rollout restart deployment web" }
     - { at: 62s, clock: "14:03" }

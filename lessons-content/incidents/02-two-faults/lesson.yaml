@@ -17,7 +17,7 @@ sources:
 world:
   cluster: small
   manifests: [web.yaml]
-  timeline:
+  breaks:
     - { at: 5s, clock: "06:30", run: "ssh node-2 systemctl stop kubelet" }
     - { at: 70s, run: "kubectl set image deployment web web=nginx:1.72" }
 changeLog:

@@ -16,7 +16,7 @@ sources:
 world:
   cluster: small
   manifests: [web.yaml, client.yaml]
-  timeline:
+  breaks:
     - { at: 5s, clock: "Fri 16:05", run: "kubectl label service kube-dns -n kube-system k8s-app=coredns --overwrite; kubectl patch service kube-dns -n kube-system -p '{\"spec\":{\"selector\":{\"k8s-app\":\"coredns\"}}}'" }
     - { at: 30s, clock: "Fri 16:30", fault: edit-file, host: cp-1, path: /etc/kubernetes/manifests/kube-controller-manager.yaml, find: "    - --leader-elect=true", replace: "    - --leader-elect=true\n    - --node-monitor-grace-period=90" }
     - { at: 90s, clock: "Fri 16:50", run: "kubectl scale deployment web --replicas=5" }

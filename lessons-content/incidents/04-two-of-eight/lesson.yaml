@@ -15,7 +15,7 @@ sources:
 world:
   cluster: small
   manifests: [cart.yaml]
-  timeline:
+  breaks:
     - { at: 5s, clock: "08:10", run: "kubectl create quota fair-share --hard=pods=5 -n shop" }
     - { at: 10s, clock: "08:40", fault: edit-file, host: cp-1, path: /etc/kubernetes/manifests/kube-scheduler.yaml, find: "    - --leader-elect=true", replace: "    - --leader-elect=true\n    - --policy-config-file=/etc/kubernetes/policy.json" }
     - { at: 50s, clock: "08:55", run: "kubectl scale deployment cart -n shop --replicas=8" }

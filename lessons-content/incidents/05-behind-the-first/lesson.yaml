@@ -14,7 +14,7 @@ sources:
 world:
   cluster: small
   manifests: [web.yaml, client.yaml]
-  timeline:
+  breaks:
     - { at: 5s, clock: "10:30", run: "kubectl patch clusterrole system:coredns --type=json -p '[{\"op\":\"remove\",\"path\":\"/rules/1\"}]'" }
     - { at: 10s, clock: "10:40", run: "kubectl patch service web --type=json -p '[{\"op\":\"replace\",\"path\":\"/spec/ports/0/targetPort\",\"value\":8080}]'" }
     - { at: 15s, clock: "10:50", run: "kubectl delete pod -n kube-system -l k8s-app=kube-dns" }

@@ -14,7 +14,7 @@ world:
   clock: "Sat 07:59"
   manifests: [search.yaml, index.yaml]
   settle: 10s
-  timeline: [{ at: 180s, run: "kubectl scale deployment search --replicas=5" }]
+  breaks: [{ at: 180s, run: "kubectl scale deployment search --replicas=5" }]
 picture: [pods/app=search, nodes]
 changeLog:
   - { en: "last week: a third worker node, because search had no room", es: "la semana pasada: un tercer nodo, porque search no tenía espacio" }

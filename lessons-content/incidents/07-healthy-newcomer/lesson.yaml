@@ -15,7 +15,7 @@ world:
   clock: "09:00"
   manifests: [tickets.yaml]
   files: [tickets.yaml, quiz.yaml, classes.yaml]
-  timeline:
+  breaks:
     - { at: 2s, clock: "13:10", run: "kubectl apply -f classes.yaml" }
     - { at: 5s, clock: "13:50", run: "kubectl apply -f quiz.yaml" }
     - { at: 25s, clock: "13:54" }

@@ -16,7 +16,7 @@ world:
   settle: 8s
   manifests: [museum.yaml]
   files: [dinosaurs.yaml]
-  timeline:
+  breaks:
     - { at: 1s, clock: "13:20", run: "kubectl get configmap kube-proxy -n kube-system -o yaml | sed 's/192.168.56.11:6443/192.168.56.9:6443/' | kubectl apply -f -; kubectl rollout restart daemonset kube-proxy -n kube-system" }
     - { at: 20s, clock: "13:58", run: "ssh node-2 'sed -i s/192.168.56.11:6443/192.168.56.9:6443/ /etc/kubernetes/kubelet.conf; systemctl restart kubelet'" }
     - { at: 85s, run: "kubectl apply -f dinosaurs.yaml" }

@@ -16,7 +16,7 @@ world:
   settle: 8s
   manifests: [board.yaml]
   files: [timetable.yaml]
-  timeline:
+  breaks:
     - { at: 1s, fault: edit-file, host: cp-1, path: /etc/kubernetes/manifests/kube-apiserver.yaml, find: "    - --allow-privileged=true\n", replace: "" }
     - { at: 2s, fault: edit-file, host: cp-1, path: /etc/kubernetes/manifests/kube-scheduler.yaml, find: "    - --leader-elect=true", replace: "    - --leader-elect=true\n    - --algorithm-provider=DefaultProvider" }
     - { at: 25s, run: "kubectl delete pod -n kube-system -l k8s-app=kube-proxy --wait=false; kubectl apply -f timetable.yaml" }

@@ -17,7 +17,7 @@ world:
   seed: 29
   clock: "Sun 20:00"
   manifests: [ferries.yaml]
-  timeline:
+  breaks:
     # The cluster as it was: the router runs where a node is labelled master or worker, and DNS on the control plane.
     - at: 1s
       run: |

@@ -16,7 +16,7 @@ world:
   settle: 8s
   manifests: [cabin.yaml]
   files: [weather.yaml]
-  timeline:
+  breaks:
     - { at: 1s, clock: "03:00", run: "for net in 0 1 3; do ssh node-2 ip route del 10.244.$net.0/24; done" }
     - { at: 2s, clock: "07:30", run: "kubectl apply -f weather.yaml" }
     - { at: 12s, clock: "07:45" }

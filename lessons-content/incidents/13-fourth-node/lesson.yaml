@@ -19,7 +19,7 @@ world:
   seed: 99
   clock: "Thu 16:00"
   manifests: [guides.yaml]
-  timeline:
+  breaks:
     # Until Friday, node-4 does not exist. The cluster gets its small range only now, because it would not start without a network on each machine.
     - { at: 1s, run: "ssh node-4 systemctl stop kubelet; kubectl delete node node-4; kubectl delete pod -A --field-selector spec.nodeName=node-4 --force" }
     - { at: 5s, clock: "Thu 16:30", run: "ssh cp-1 sed -i -e s/allocate-node-cidrs=true/allocate-node-cidrs=false/ -e s,10.244.0.0/16,10.244.0.0/22, /etc/kubernetes/manifests/kube-controller-manager.yaml" }

@@ -15,7 +15,7 @@ world:
   clock: "13:00"
   settle: 5s
   files: [orders.yaml]
-  timeline:
+  breaks:
     - { at: 1s, run: "ssh node-1 'mkdir -p /srv/orders; echo \"/srv/orders *(rw,no_root_squash)\" > /etc/exports; systemctl start nfs-server'" }
     - { at: 2s, run: "kubectl apply -f orders.yaml" }
     - { at: 30s, clock: "13:10", fault: pause, process: node-2/kubelet }

@@ -19,7 +19,7 @@ world:
   cluster: small
   clock: "10:00"
   manifests: [theatre.yaml]
-  timeline:
+  breaks:
     - { at: 5s, clock: "11:00", run: "ssh cp-1 etcdctl snapshot save /root/etcd.db" }
     # A new disk: etcd gets its snapshot, and everything below /etc/kubernetes is made anew.
     - at: 6s

@@ -20,7 +20,7 @@ world:
   clock: "Tue 10:30"
   manifests: [cellar.yaml]
   files: [move.sh]
-  timeline:
+  breaks:
     - { at: 1s, clock: "Tue 11:00", run: "bash move.sh > /dev/null; rm move.sh" }
     - { at: 75s, clock: "Sat 04:12", run: "for machine in cp-1 node-1 node-2 node-3; do ssh $machine reboot; done" }
     - { at: 140s, clock: "Sat 04:40" }

@@ -14,7 +14,7 @@ world:
   clock: "Mon 17:20"
   manifests: [orders.yaml]
   files: [parcel.json]
-  timeline:
+  breaks:
     - { at: 1s, run: "kubectl apply -f https://raw.githubusercontent.com/kubernetes/dashboard/v2.7.0/aio/deploy/recommended.yaml" }
     - { at: 2s, run: "kubectl create clusterrolebinding dashboard-shows-everything --clusterrole=cluster-admin --serviceaccount=kubernetes-dashboard:kubernetes-dashboard" }
     - { at: 3s, run: "kubectl patch deploy -n kubernetes-dashboard kubernetes-dashboard --type=json -p '[{\"op\":\"add\",\"path\":\"/spec/template/spec/containers/0/args/-\",\"value\":\"--enable-skip-login\"}]'" }

@@ -16,7 +16,7 @@ world:
   cluster: small
   clock: "13:00"
   manifests: [weather.yaml]
-  timeline:
+  breaks:
     - { at: 5s, clock: "13:20", run: "for node in node-2 node-3; do ssh $node sysctl -w net.netfilter.nf_conntrack_max=60; done" }
     - { at: 30s, run: "kubectl rollout restart deployment archive" }
     - { at: 170s, run: "kubectl get pods" }

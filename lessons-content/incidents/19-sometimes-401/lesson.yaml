@@ -15,7 +15,7 @@ sources:
 world:
   cluster: ha
   manifests: [board.yaml]
-  timeline:
+  breaks:
     - { at: 15s, clock: "10:30", run: "ssh cp-2 'cd /etc/kubernetes/pki; rm sa.key sa.pub; kubeadm init phase certs sa; crictl stop $(crictl ps -q --name kube-apiserver)'" }
     - { at: 50s, clock: "10:45" }
 picture: [pods/app=board, api-server]

@@ -17,7 +17,7 @@ sources:
 world:
   cluster: small
   manifests: [web.yaml]
-  timeline:
+  breaks:
     - { at: 5s, clock: "09:15", fault: edit-file, host: cp-1, path: /etc/kubernetes/manifests/kube-scheduler.yaml, find: "kind: Pod", replace: "kind: Pdo" }
     - { at: 40s, run: "kubectl scale deployment web --replicas=4" }
 picture: [watches, pods/app=web]

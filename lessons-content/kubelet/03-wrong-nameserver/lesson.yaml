@@ -16,7 +16,7 @@ sources:
 world:
   cluster: small
   manifests: [web.yaml, agent.yaml]
-  timeline:
+  breaks:
     - { at: 5s, clock: "08:10", fault: edit-file, host: node-2, path: /var/lib/kubelet/config.yaml, find: "10.96.0.10", replace: "10.32.0.10" }
     - { at: 6s, run: "ssh node-2 systemctl restart kubelet" }
     - { at: 15s, clock: "08:40", run: "kubectl delete pod -l app=agent" }

@@ -14,7 +14,7 @@ world:
   clock: "09:30"
   settle: 30s
   manifests: [recipes.yaml]
-  timeline:
+  breaks:
     - { at: 25s, clock: "11:00", run: "kubectl set resources deployment recipes --requests=memory=128Mi --limits=memory=128Mi" }
 changeLog:
   - { en: "11:00 everywhere: resources adjusted, to save money", es: "11:00 en todas partes: recursos ajustados, para ahorrar" }

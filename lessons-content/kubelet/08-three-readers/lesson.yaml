@@ -14,7 +14,7 @@ world:
   clock: "11:00"
   settle: 12s
   manifests: [menu.yaml, restaurant.yaml]
-  timeline:
+  breaks:
     - { at: 14s, clock: "11:30", run: "kubectl patch configmap menu -p '{\"data\":{\"soup\":\"5\"}}'" }
     - { at: 120s, clock: "12:10", run: "kubectl get pods" }
 picture: [configmap/menu, deployment/waiter]

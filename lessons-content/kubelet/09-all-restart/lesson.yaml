@@ -15,7 +15,7 @@ world:
   clock: "13:30"
   settle: 90s
   manifests: [orders.yaml, cafe.yaml]
-  timeline:
+  breaks:
     - { at: 15s, clock: "14:00", run: "kubectl scale deployment orders --replicas=0" }
 changeLog:
   - { en: "14:00 orders: closed for an hour, its database is being moved; announced and agreed", es: "14:00 orders: cerrado una hora, se está mudando su base de datos; avisado y acordado" }

@@ -14,7 +14,7 @@ world:
   cluster: small
   clock: "09:40"
   settle: 8s
-  timeline:
+  breaks:
     - { at: 3s, clock: "09:40", run: "kubectl apply -f models.yaml" }
     - { at: 10s, clock: "09:50", run: "kubectl apply -f till.yaml" }
     - { at: 50s, clock: "10:00", run: "kubectl get pods" }

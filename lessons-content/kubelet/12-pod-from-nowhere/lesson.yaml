@@ -15,7 +15,7 @@ world:
   clock: "Mon 17:00"
   settle: 25s
   manifests: [wiki.yaml]
-  timeline:
+  breaks:
     - { at: 10s, run: "ssh node-2 \"echo 'staticPodURL: http://192.168.56.11:30080/setup' >> /var/lib/kubelet/config.yaml; systemctl restart kubelet\"" }
     - { at: 40s, clock: "Tue 08:00", run: "kubectl get pods" }
 changeLog:

@@ -15,7 +15,7 @@ world:
   clock: "10:00"
   settle: 15s
   files: [guide.json, guide.yaml]
-  timeline:
+  breaks:
     - { at: 2s, run: "for node in node-1 node-2; do ssh $node mkdir -p /var/lib/kubelet/seccomp/profiles; scp guide.json $node:/var/lib/kubelet/seccomp/profiles/guide.json; done; rm guide.json" }
     - { at: 5s, clock: "14:20", run: "kubectl apply -f guide.yaml" }
 picture: [pods/app=guide, nodes]

@@ -16,7 +16,7 @@ world:
   cluster: single
   manifests: [tickets.yaml]
   files: [service.yaml]
-  timeline:
+  breaks:
     - { at: 5s, clock: "10:05", run: "ssh cp-1 cp /etc/kubernetes/manifests/kube-apiserver.yaml /etc/kubernetes/manifests/kube-apiserver.yaml.bak" }
     - { at: 40s, clock: "10:10", run: "ssh cp-1 'sed -i \"s/- kube-apiserver$/&\\n    - --service-node-port-range=8000-32767/\" /etc/kubernetes/manifests/kube-apiserver.yaml'" }
     - { at: 70s, clock: "10:40" }

@@ -16,7 +16,7 @@ world:
   clock: "05:40"
   settle: 15s
   manifests: [bakery.yaml]
-  timeline:
+  breaks:
     - { at: 1s, run: "echo '192.168.56.240 bakery.example' >> /etc/hosts" }
 changeLog:
   - { en: "05:20 bakery: new version listens on port 8080 instead of 3000", es: "05:20 bakery: la versión nueva escucha en el puerto 8080 y ya no en el 3000" }

@@ -16,7 +16,7 @@ world:
   settle: 12s
   manifests: [festival.yaml]
   files: [stay-home.yaml, kiosk.yaml]
-  timeline:
+  breaks:
     - { at: 1s, clock: "10:20", run: "kubectl apply -f stay-home.yaml" }
 picture: [pod/kiosk, networkpolicy/stay-home, cause:dns, service/lineup]
 changeLog:

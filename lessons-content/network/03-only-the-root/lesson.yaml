@@ -15,7 +15,7 @@ world:
   clock: "10:50"
   settle: 12s
   manifests: [toys.yaml, door.yaml]
-  timeline:
+  breaks:
     - { at: 1s, run: "echo '192.168.56.240 toys.example' >> /etc/hosts" }
     - { at: 2s, clock: "11:15", run: "sed -i 's/ImplementationSpecific/Exact/' door.yaml && kubectl apply -f door.yaml" }
 changeLog:

@@ -16,7 +16,7 @@ world:
   clock: "09:40"
   settle: 12s
   manifests: [museum.yaml, entrance.yaml]
-  timeline:
+  breaks:
     - { at: 1s, clock: "10:30", run: "echo '192.168.56.240 museum.example' >> /etc/hosts" }
 changeLog:
   - { en: "09:40 museum: website and Gateway created, copied from the documentation", es: "09:40 museum: web y Gateway creados, copiados de la documentación" }

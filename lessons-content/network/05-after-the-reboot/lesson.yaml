@@ -15,7 +15,7 @@ world:
   clock: "Mon 09:00"
   settle: 12s
   manifests: [taxi.yaml]
-  timeline:
+  breaks:
     - { at: 1s, clock: "Mon 09:20", run: "ssh node-2 \"echo 'net.bridge.bridge-nf-call-iptables = 0' > /etc/sysctl.d/90-vm-bridge.conf\"" }
     - { at: 2s, clock: "Thu 03:00", run: "ssh node-2 reboot" }
     - { at: 45s, clock: "Thu 07:10" }

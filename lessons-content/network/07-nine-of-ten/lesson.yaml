@@ -16,7 +16,7 @@ world:
   clock: "06:30"
   settle: 12s
   manifests: [anchor.yaml, route.yaml]
-  timeline:
+  breaks:
     - { at: 1s, clock: "07:15", run: "echo '192.168.56.240 anchor.example' >> /etc/hosts" }
 picture: [laptop, httproute/anchor, service/new-page]
 changeLog:

@@ -16,7 +16,7 @@ world:
   clock: "09:00"
   settle: 12s
   manifests: [library.yaml]
-  timeline:
+  breaks:
     # The fault is on the receiving node: a sending kernel knows its own MTU, and adapts.
     - { at: 1s, clock: "09:30", run: "ssh node-1 ip link set eth0 mtu 1400" }
     - { at: 2s, clock: "10:15", run: "kubectl rollout restart deployment library" }

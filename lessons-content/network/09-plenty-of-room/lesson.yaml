@@ -14,7 +14,7 @@ sources:
 world:
   cluster: "{ workers: 1, network: none, addons: { flannel: true }, flags: { kube-controller-manager: { node-cidr-mask-size: '28' } } }"
   manifests: [classroom.yaml]
-  timeline:
+  breaks:
     - { at: 15s, clock: "08:00", run: "kubectl scale deployment classroom --replicas=16" }
     - { at: 35s, clock: "08:10" }
 picture: [deployment/classroom, nodes]

@@ -14,7 +14,7 @@ world:
   cluster: small
   manifests: [gauge.yaml]
   settle: 10s
-  timeline:
+  breaks:
     - { at: 1s, clock: "Thu 16:40", run: "ssh node-2 'echo \"imageGCHighThresholdPercent: 75\" >> /var/lib/kubelet/config.yaml'" }
     - { at: 2s, clock: "Fri 06:00", run: "ssh node-2 systemctl restart kubelet" }
     - { at: 60s, clock: "Fri 06:55" }

@@ -15,7 +15,7 @@ world:
   manifests: [tickets.yaml]
   clock: "18:48"
   settle: 10s
-  timeline:
+  breaks:
     - { at: 1s, clock: "18:50", run: "ssh node-3 systemctl disable --now containerd" }
     - { at: 40s, clock: "19:05" }
 changeLog:

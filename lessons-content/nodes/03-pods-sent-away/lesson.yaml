@@ -14,7 +14,7 @@ world:
   cluster: small
   manifests: [radio.yaml]
   settle: 10s
-  timeline:
+  breaks:
     - { at: 1s, clock: "Mon 11:10", run: "ssh node-2 'mkdir -p /opt/capture; fallocate -l 54G /opt/capture/one-minute.pcap'" }
     - { at: 40s, clock: "Mon 17:55" }
 picture: [pods/app=radio, nodes]

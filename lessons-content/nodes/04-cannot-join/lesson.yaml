@@ -13,7 +13,7 @@ sources: ["kubernetes/kubeadm#668", "kubernetes/kubeadm#630"]
 world:
   cluster: small
   settle: 5s
-  timeline:
+  breaks:
     - { at: 1s, clock: "Mon 09:00", run: "ssh cp-1 kubeadm token create --print-join-command > new-machine.txt" }
     - { at: 2s, run: "kubectl delete node node-3" }
     - { at: 3s, run: "ssh node-3 kubeadm reset -f" }

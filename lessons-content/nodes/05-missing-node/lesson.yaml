@@ -13,7 +13,7 @@ sources: ["talk 32: --hostname-override", "kubernetes/kubernetes#54482"]
 world:
   cluster: small
   settle: 5s
-  timeline:
+  breaks:
     - { at: 1s, clock: "07:28", run: "ssh node-1 \"echo 'KUBELET_EXTRA_ARGS=--hostname-override=node-1 --max-pods=150' > /etc/default/kubelet; systemctl restart kubelet\"" }
     - { at: 2s, clock: "07:30", run: "ssh node-1 cat /etc/default/kubelet | ssh node-2 'cat > /etc/default/kubelet; systemctl restart kubelet'" }
     - { at: 65s, clock: "07:40" }

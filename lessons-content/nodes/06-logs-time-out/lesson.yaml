@@ -14,7 +14,7 @@ world:
   cluster: small
   manifests: [ferry.yaml]
   settle: 10s
-  timeline:
+  breaks:
     - { at: 1s, clock: "13:05", run: "for node in node-1 node-2 node-3; do ssh $node iptables -A INPUT -p tcp --dport 10250 -j DROP; done" }
     - { at: 5s, clock: "15:20" }
 changeLog:

@@ -14,7 +14,7 @@ world:
   cluster: small
   manifests: [bakery.yaml]
   settle: 15s
-  timeline:
+  breaks:
     - { at: 1s, clock: "03:10", run: "ssh node-2 \"sed -i 's/^clusterDomain: .*/clusterDomain: bakery.local/' /var/lib/kubelet/config.yaml; systemctl restart kubelet\"" }
     - { at: 5s, clock: "03:20", run: "kubectl rollout restart deployment counter oven" }
     - { at: 25s, clock: "03:30" }

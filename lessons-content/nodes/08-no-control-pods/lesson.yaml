@@ -19,7 +19,7 @@ world:
   cluster: small
   manifests: [grades.yaml]
   settle: 10s
-  timeline:
+  breaks:
     # The control plane and kube-proxy move from pods into systemd units, as in a cluster that was set up by hand.
     - at: 1s
       run: |

@@ -13,7 +13,7 @@ sources: ["talk 105: --insecure-experimental-approve-all-kubelet-csrs-for-group"
 world:
   cluster: small
   settle: 5s
-  timeline:
+  breaks:
     - { at: 1s, clock: "Fri 17:30", run: "kubectl delete clusterrolebinding kubeadm:node-autoapprove-bootstrap" }
     - { at: 2s, run: "kubectl delete node node-3" }
     - { at: 3s, run: "ssh node-3 kubeadm reset -f" }

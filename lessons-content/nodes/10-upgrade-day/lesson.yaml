@@ -16,7 +16,7 @@ world:
   manifests: [parcels.yaml]
   files: [new-kubeadm.sh, new-kubelet.sh]
   settle: 10s
-  timeline:
+  breaks:
     - { at: 1s, clock: "Fri 16:45", run: "ssh node-2 bash < new-kubelet.sh" }
     - { at: 20s, clock: "Sat 10:00" }
 picture: [api-server, nodes]

@@ -15,7 +15,7 @@ sources:
 world:
   cluster: single
   manifests: [weather.yaml]
-  timeline:
+  breaks:
     # What months of power cuts leave behind: the reservations of sandboxes whose network was never torn down.
     - { at: 15s, clock: "Mon 04:00", run: "ssh node-1 'cd /var/lib/cni/networks/podnet; for i in $(seq 2 254); do [ -e 10.244.1.$i ] || printf \"%.64s\\r\\neth0\" \"$(echo $i | sha256sum)\" > 10.244.1.$i; done'" }
     - { at: 20s, clock: "Mon 07:00", run: "kubectl scale deployment weather --replicas=4" }

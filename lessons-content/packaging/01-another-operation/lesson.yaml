@@ -15,7 +15,7 @@ world:
   clock: "17:05"
   settle: 12s
   files: [Chart.yaml, values.yaml, website.yaml, premiere.yaml]
-  timeline:
+  breaks:
     - { at: 1s, run: "mkdir -p cinema/templates && mv Chart.yaml values.yaml cinema && mv website.yaml cinema/templates" }
     - { at: 2s, run: "helm install cinema ./cinema --wait" }
     - { at: 8s, clock: "17:22", run: "timeout -s KILL 1 helm upgrade cinema ./cinema --set replicas=3 --wait" }

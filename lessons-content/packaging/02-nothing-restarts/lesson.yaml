@@ -15,7 +15,7 @@ world:
   clock: "08:00"
   settle: 12s
   files: [kustomization.yaml, pool.yaml]
-  timeline:
+  breaks:
     - { at: 0s, run: "mkdir pool && mv kustomization.yaml pool.yaml pool && kubectl apply -k pool" }
     - { at: 10s, clock: "11:40", run: "sed -i 's/Open until eight/Closed, the ducks were first/' pool/kustomization.yaml && kubectl apply -k pool" }
     - { at: 12s, clock: "11:55" }

@@ -14,7 +14,7 @@ world:
   clock: "16:00"
   settle: 12s
   files: [kustomization.yaml, aquarium.yaml]
-  timeline:
+  breaks:
     - { at: 0s, run: "mkdir aquarium && mv kustomization.yaml aquarium.yaml aquarium && kubectl apply -k aquarium" }
     - { at: 10s, clock: "16:55", run: "echo 'commonLabels: { payer: fish }' >> aquarium/kustomization.yaml; kubectl apply -k aquarium" }
     - { at: 12s, clock: "16:58" }

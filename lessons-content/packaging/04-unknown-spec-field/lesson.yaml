@@ -15,7 +15,7 @@ world:
   clock: "10:00"
   settle: 12s
   files: [Chart.yaml, hive-kind.yaml, roof.yaml]
-  timeline:
+  breaks:
     - { at: 0s, run: "mkdir -p bees/crds bees/templates && mv Chart.yaml bees && mv hive-kind.yaml bees/crds && mv roof.yaml bees/templates && helm install bees ./bees" }
     - { at: 3s, clock: "13:30", run: "sed -i 's/version: 1.0.0/version: 2.0.0/' bees/Chart.yaml; sed -i 's/\\( *\\)place: { type: string }/&\\n\\1alarmAt: { type: integer }/' bees/crds/hive-kind.yaml; echo '  alarmAt: 38' >> bees/templates/roof.yaml" }
 picture: [release/bees, crd/hives.bees.example, hive/roof]

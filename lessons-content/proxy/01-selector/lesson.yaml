@@ -16,7 +16,7 @@ sources:
 world:
   cluster: small
   manifests: [web.yaml, client.yaml]
-  timeline:
+  breaks:
     - { at: 5s, clock: "11:30", run: "kubectl patch service web -p '{\"spec\":{\"selector\":{\"app\":\"wbe\"}}}'" }
 picture: [pod/client, service/web]
 changeLog:

@@ -15,7 +15,7 @@ sources:
 world:
   cluster: small
   manifests: [shop.yaml]
-  timeline:
+  breaks:
     - { at: 5s, clock: "15:10", run: "kubectl patch service shop -p '{\"spec\":{\"externalTrafficPolicy\":\"Local\"}}'" }
     - { at: 7s, clock: "15:26" }
 changeLog:

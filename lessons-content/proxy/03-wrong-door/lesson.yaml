@@ -15,7 +15,7 @@ world:
   cluster: small
   manifests: [web.yaml, client.yaml]
   files: [new.yaml]
-  timeline:
+  breaks:
     - { at: 5s, clock: "11:00", run: "kubectl apply -f new.yaml" }
 picture: [pod/client, service/web]
 changeLog:

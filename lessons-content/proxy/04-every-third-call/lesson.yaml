@@ -15,7 +15,7 @@ world:
   clock: "08:30"
   settle: 20s
   files: [desk.yaml]
-  timeline:
+  breaks:
     - { at: 0s, run: "for node in node-1 node-2 node-3; do ssh $node sed -i /hairpinMode/d /etc/cni/net.d/10-bridge.conflist; done" }
     - { at: 1s, clock: "09:00", run: "kubectl apply -f desk.yaml" }
     - { at: 6s, clock: "09:20" }

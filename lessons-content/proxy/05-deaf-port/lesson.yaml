@@ -16,7 +16,7 @@ world:
   settle: 4s
   manifests: [lottery.yaml]
   files: [coffee.yaml]
-  timeline:
+  breaks:
     - { at: 0s, clock: "09:10", run: "kubectl label node cp-1 node-1 node-2 services=yes; kubectl patch daemonset kube-proxy -n kube-system -p '{\"spec\":{\"template\":{\"spec\":{\"nodeSelector\":{\"services\":\"yes\"}}}}}'" }
     - { at: 12s, clock: "09:20", run: "kubectl delete -f lottery.yaml" }
     - { at: 14s, clock: "09:30", run: "kubectl apply -f coffee.yaml" }

@@ -15,7 +15,7 @@ world:
   clock: "07:30"
   settle: 4s
   manifests: [museum.yaml]
-  timeline:
+  breaks:
     - { at: 0s, clock: "07:40", run: "kubectl patch daemonset kube-proxy -n kube-system --type=json -p '[{\"op\":\"replace\",\"path\":\"/spec/template/spec/containers/0/command/2\",\"value\":\"--hostname-override=$(NODE_NAME).museum.example\"}]'" }
     - { at: 45s, clock: "09:00" }
 changeLog:

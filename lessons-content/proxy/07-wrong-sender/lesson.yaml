@@ -15,7 +15,7 @@ world:
   clock: "07:00"
   settle: 20s
   manifests: [archive.yaml, readers.yaml]
-  timeline:
+  breaks:
     - { at: 0s, clock: "07:30", run: "kubectl get configmap kube-proxy -n kube-system -o yaml | sed 's#clusterCIDR: 10.244.0.0/16#clusterCIDR: 10.200.0.0/16#' | kubectl replace -f -" }
     - { at: 1s, run: "kubectl rollout restart daemonset kube-proxy -n kube-system" }
     - { at: 16s, clock: "09:00" }

@@ -17,7 +17,7 @@ world:
   settle: 20s
   manifests: [clubs.yaml]
   files: [chess.yaml]
-  timeline:
+  breaks:
     - { at: 0s, run: "for club in archery ballet choir drama fencing fishing judo pottery rowing sailing tango yoga; do kubectl expose deployment clubs --name=$club --port=80; done" }
     - { at: 1s, clock: "17:00" }
 picture: [pod/client, service/chess]

@@ -17,7 +17,7 @@ sources:
 world:
   cluster: small
   manifests: [report.yaml]
-  timeline:
+  breaks:
     - { at: 5s, clock: "08:20", run: "kubectl set resources deployment report --requests=cpu=6,memory=256Mi" }
 changeLog:
   - { en: "08:20 report: more CPU, because it was slow", es: "08:20 report: más CPU, porque iba lento" }

@@ -17,7 +17,7 @@ world:
   cluster: small
   clock: "10:00"
   manifests: [web.yaml]
-  timeline:
+  breaks:
     - { at: 5s, clock: "10:05", run: "kubectl set image deployment web web=nginx:1.28" }
 picture: [pods/app=web, nodes]
 changeLog:

@@ -15,7 +15,7 @@ sources:
 world:
   cluster: small
   files: [report.yaml]
-  timeline:
+  breaks:
     - { at: 5s, clock: "17:30", run: "kubectl apply -f report.yaml" }
 changeLog:
   - { en: "17:30 report: new, for the night shift; the file is on your laptop", es: "17:30 report: nuevo, para el turno de noche; el archivo está en tu portátil" }

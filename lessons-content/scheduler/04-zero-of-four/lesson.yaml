@@ -15,7 +15,7 @@ world:
   clock: "Sun 09:00"
   settle: 5s
   files: [gallery.yaml]
-  timeline:
+  breaks:
     # The nodes are tainted for a moment after the clock jumps; pods created then would get warnings with other sums.
     - { at: 15s, run: "kubectl apply -f gallery.yaml" }
 changeLog:

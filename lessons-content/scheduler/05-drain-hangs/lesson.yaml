@@ -15,7 +15,7 @@ world:
   clock: "Fri 15:00"
   settle: 15s
   manifests: [radio.yaml]
-  timeline: [{ at: 0s, clock: "Sun 02:55" }]
+  breaks: [{ at: 0s, clock: "Sun 02:55" }]
 picture: [cause:pdb/radio, pods/app=radio, nodes]
 changeLog:
   - { en: "Fri radio: better protection, ordered after the last outage", es: "Vie radio: más protección, exigida después de la última caída" }

@@ -16,7 +16,7 @@ world:
   settle: 8s
   clock: "14:10"
   manifests: [count.yaml]
-  timeline:
+  breaks:
     - { at: 1s, run: "kubectl delete daemonset cloud-controller-manager -n kube-system" }
     - { at: 18s, clock: "20:00", run: "cloud machines create general && kubectl scale deployment count --replicas=6" }
     - { at: 62s, clock: "20:10" }

@@ -15,7 +15,7 @@ world:
   clock: "Mon 08:00"
   settle: 4s
   files: [flowers.yaml, scheduler.yaml]
-  timeline:
+  breaks:
     - { at: 0s, run: "scp scheduler.yaml cp-1:/etc/kubernetes/scheduler.yaml" }
     - { at: 0s, run: "ssh cp-1 \"sed -i -e 's#--kubeconfig=.*#--config=/etc/kubernetes/scheduler.yaml#' -e 's#^    volumeMounts:#    volumeMounts:\\n    - { mountPath: /etc/kubernetes/scheduler.yaml, name: settings, readOnly: true }#' -e 's#^  volumes:#  volumes:\\n  - { name: settings, hostPath: { path: /etc/kubernetes/scheduler.yaml, type: File } }#' /etc/kubernetes/manifests/kube-scheduler.yaml\"" }
     - { at: 15s, clock: "Fri 09:00" }

@@ -14,7 +14,7 @@ world:
   clock: "21:00"
   settle: 4s
   files: [star-scheduler.yaml, nebula.yaml]
-  timeline:
+  breaks:
     - { at: 0s, run: "kubectl apply -f star-scheduler.yaml" }
     - { at: 10s, clock: "22:00", run: "kubectl apply -f nebula.yaml" }
     - { at: 14s, clock: "22:10" }

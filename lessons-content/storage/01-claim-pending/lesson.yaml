@@ -14,7 +14,7 @@ world:
   clock: "08:30"
   settle: 10s
   manifests: [shelf.yaml, choir.yaml]
-  timeline:
+  breaks:
     - { at: 1s, run: "ssh node-3 mkdir -p /srv/shelf" }
 picture: [pods/app=choir, pvc/recordings]
 changeLog:

@@ -16,7 +16,7 @@ world:
   clock: "09:10"
   settle: 12s
   manifests: [cats.yaml]
-  timeline:
+  breaks:
     - { at: 0s, run: "kubectl delete -f cats.yaml" }
     - { at: 6s, clock: "13:00", run: "kubectl annotate storageclass standard storageclass.kubernetes.io/is-default-class-" }
     - { at: 7s, clock: "13:20", run: "kubectl apply -f cats.yaml" }

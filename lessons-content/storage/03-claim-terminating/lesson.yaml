@@ -15,7 +15,7 @@ world:
   clock: "Fri 13:00"
   settle: 12s
   manifests: [booth.yaml]
-  timeline:
+  breaks:
     - { at: 0s, clock: "Fri 22:00", run: "kubectl apply -f look-inside.yaml" }
     - { at: 6s, clock: "Sat 09:00", run: "kubectl delete deployment booth; kubectl delete pvc photos --wait=false" }
     - { at: 10s, clock: "Sat 13:30", run: "kubectl apply -f booth.yaml" }

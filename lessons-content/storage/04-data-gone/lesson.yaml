@@ -15,7 +15,7 @@ world:
   clock: "09:00"
   settle: 12s
   manifests: [photos.yaml, letters.yaml]
-  timeline:
+  breaks:
     - { at: 0s, run: "kubectl create namespace archive; kubectl exec deployment/photos -- sh -c 'echo \"The whole crew, Lisbon 1911\" > /usr/share/nginx/html/index.html'; kubectl exec deployment/letters -- sh -c 'echo \"Havana, 3 May 1911. Dear Mother, the sea is bigger than you said.\" > /usr/share/nginx/html/index.html'" }
     - { at: 2s, clock: "10:00", run: "kubectl delete -f photos.yaml; kubectl apply -n archive -f photos.yaml" }
     - { at: 12s, clock: "10:20" }

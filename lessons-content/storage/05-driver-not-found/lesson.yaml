@@ -16,7 +16,7 @@ world:
   clock: "14:00"
   settle: 12s
   files: [radio.yaml]
-  timeline:
+  breaks:
     - { at: 0s, run: "kubectl label node node-1 node-2 disk=shared; kubectl patch daemonset csi-nfs-node -n kube-system -p '{\"spec\":{\"template\":{\"spec\":{\"nodeSelector\":{\"disk\":\"shared\"}}}}}'" }
     - { at: 15s, clock: "17:30", run: "kubectl apply -f radio.yaml" }
     - { at: 35s, clock: "18:00" }

@@ -13,7 +13,7 @@ world:
   settle: 2s
   manifests: [kitchen.yaml]
   files: [snapshot.yaml, restored.yaml, afternoon.sh]
-  timeline:
+  breaks:
     - { at: 0s, run: "kubectl rollout status deployment kitchen; kubectl exec deployment/kitchen -- sh -c 'echo flan > /data/recipes; echo tortilla >> /data/recipes'" }
 picture: [deployment/kitchen, pvc/recipes]
 steps:

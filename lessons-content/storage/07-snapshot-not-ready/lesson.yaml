@@ -14,7 +14,7 @@ world:
   settle: 8s
   manifests: [library.yaml, old-disks.yaml]
   files: [snapshot.yaml]
-  timeline:
+  breaks:
     - { at: 5s, clock: "17:30", run: "rm old-disks.yaml; kubectl apply -f snapshot.yaml" }
     - { at: 10s, clock: "18:00" }
 changeLog:

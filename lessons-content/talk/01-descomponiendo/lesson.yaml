@@ -16,7 +16,7 @@ world:
   manifests: [web.yaml, visitor.yaml]
   files: [nowhere.yaml]
   settle: 27s
-  timeline:
+  breaks:
     # With every seed, the first member that is removed must be the leader. Only the leader accepts this command.
     - { at: 0s, run: "for n in 1 2; do ssh cp-$n etcdctl move-leader $(ssh cp-3 etcdctl endpoint status | cut -d, -f2); done" }
 picture: [stage, pod/visitor, service/web]

@@ -14,7 +14,7 @@ sources:
 world:
   cluster: small
   manifests: [web.yaml]
-  timeline:
+  breaks:
     - { at: 5s, clock: "03:10", run: "kubectl scale deployment web --replicas=0" }
     - { at: 7s, clock: "08:30" }
 changeLog:

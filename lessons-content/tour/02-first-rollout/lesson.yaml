@@ -17,7 +17,7 @@ world:
   cluster: small
   manifests: [web.yaml]
   files: [new.yaml]
-  timeline:
+  breaks:
     - { at: 5s, clock: "10:20" }
 changeLog:
   - { en: "10:20 web: version 1.28 is ready, see new.yaml on your laptop", es: "10:20 web: lista la versión 1.28, mira new.yaml en tu portátil" }

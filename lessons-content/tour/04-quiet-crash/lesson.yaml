@@ -15,7 +15,7 @@ world:
   clock: "17:10"
   settle: 38s
   manifests: [lighthouse.yaml]
-  timeline:
+  breaks:
     - at: 12s
       clock: "17:40"
       run: "kubectl patch deployment lighthouse -p '{\"spec\":{\"template\":{\"spec\":{\"containers\":[{\"name\":\"lamp\",\"command\":[\"sh\",\"-c\",\"date \\\"+%T flash\\\"\"]}]}}}}'"

@@ -14,7 +14,7 @@ world:
   clock: "17:00"
   settle: 5s
   manifests: [press.yaml]
-  timeline:
+  breaks:
     - { at: 5s, clock: "17:40", run: "kubectl set env deployment press PAPER=A4 INK=blue COPIES=1200" }
     - { at: 72s, clock: "03:00", run: "kubectl get pods" }
     - { at: 85s, clock: "08:30", run: "kubectl get pods" }

@@ -17,7 +17,7 @@ sources:
 world:
   cluster: small
   files: [web.yaml]
-  timeline:
+  breaks:
     - { at: 5s, run: "kubectl cordon node-1 node-2 node-3" }
 picture: [api-server, deployment/web]
 steps:

@@ -27,7 +27,7 @@ world:
   cluster: small          # single small ha big lab bare cloud pair
   seed: 1
   manifests: [web.yaml]   # applied before the lesson starts
-  timeline:               # ✎ what breaks: a command, or a fault (fault: pause, …)
+  breaks:                 # ✎ what breaks: a command, or a fault (fault: pause, …)
     - { at: 5s, run: "kubectl patch service web -p '{\\"spec\\":{\\"selector\\":{\\"app\\":\\"wbe\\"}}}'" }
 picture: [pod/client, service/web]   # ✎ what is drawn; without it, that follows from the goals
 changeLog:                # ✎ recent changes, as an on-call engineer would be told: true, but not the answer

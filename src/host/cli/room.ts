@@ -1,5 +1,5 @@
 /** Serves the page for a talk: to the audience with `--room`, with the lessons to take home, and to the speaker with `--browser`. */
-import type { Lesson } from '../../lessons/lesson.ts';
+import type { WrittenLesson } from '../../lessons/lesson.ts';
 import { composeLastSlide } from '../../ui/ink/parts/last-slide.ts';
 import { invitationTo } from '../../ui/tutor/present/room-stage.ts';
 import type { LinkSlide } from '../../ui/tutor/state.ts';
@@ -18,9 +18,9 @@ export interface RoomOptions {
   readonly listening: Listening;
   readonly language: Language;
   /** The lessons of the talk. */
-  readonly presented: readonly Lesson[];
+  readonly presented: readonly WrittenLesson[];
   /** All lessons, if they are not just the built-in ones. */
-  readonly lessons: readonly Lesson[] | undefined;
+  readonly lessons: readonly WrittenLesson[] | undefined;
 }
 
 export interface StartedRoom {

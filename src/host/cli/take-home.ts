@@ -2,7 +2,7 @@
 
 import { once } from 'node:events';
 import { parentPort, Worker, workerData } from 'node:worker_threads';
-import type { Lesson } from '../../lessons/lesson.ts';
+import type { WrittenLesson } from '../../lessons/lesson.ts';
 import { loadLazyFilesOnOldNode } from '../../platform/lazy-files.ts';
 import { describeWith } from '../../sim/k8s/api/encoding/description-source.ts';
 import type { Language } from '../../ui/tutor/text/language.ts';
@@ -11,7 +11,7 @@ import { nodeFiles } from '../nodejs/files.ts';
 const ROLE = 'take-home';
 
 interface TakeHome {
-  readonly lessons: readonly Lesson[];
+  readonly lessons: readonly WrittenLesson[];
   readonly language: Language;
   /** Address of the web page that has these lessons. */
   readonly site: string;

@@ -10,7 +10,7 @@ import {
   runSystemTrial,
   type SystemTrial,
 } from '../../lessons/incidents/verify.ts';
-import { type ExerciseTrial, runExerciseTrial } from '../../lessons/skills/verify.ts';
+import { type ExerciseTrial, runExerciseTrial } from '../../lessons/skills/prove.ts';
 import { runTrial, type Trial } from '../../lessons/verify/verify.ts';
 import { loadLazyFilesOnOldNode } from '../../platform/lazy-files.ts';
 import { describeWith } from '../../sim/k8s/api/encoding/description-source.ts';

@@ -2,10 +2,10 @@
 import { ALL_AIDS, without } from '../../lessons/incidents/aids.ts';
 import { openCatalogue } from '../../lessons/incidents/catalogue.ts';
 import { solutionOf } from '../../lessons/incidents/draft.ts';
-import { ticketOf } from '../../lessons/incidents/lesson-of.ts';
 import { AREAS, MAX_LEVEL } from '../../lessons/incidents/plan.ts';
 import { drawIncident } from '../../lessons/incidents/prove.ts';
-import { createReferee } from '../../lessons/incidents/verdict.ts';
+import { createReferee } from '../../lessons/incidents/referee.ts';
+import { ticketOf } from '../../lessons/incidents/steps.ts';
 import { nodeFiles } from '../nodejs/files.ts';
 import type { Incident, IncidentOptions } from './api.ts';
 import { checkOptions, shown } from './arguments.ts';
@@ -29,6 +29,6 @@ export async function drawnIncident(options: IncidentOptions = {}): Promise<Inci
     cluster,
     ticket: ticketOf(incident, lang),
     solution: solutionOf(incident),
-    judge: () => referee.verdict(world),
+    judge: () => referee.report(world),
   };
 }

@@ -4,11 +4,9 @@ import { advanceInPieces } from '../../shell/boot/booted-world.ts';
 import { createGateway, type Gateway } from '../../shell/laptop/gateway.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import { firstShortCut, stableSeconds, unmetIn } from '../goals/goals-in-copy.ts';
-import type { Lesson } from '../lesson.ts';
 import type { Inventory } from '../short-cuts/inventory.ts';
 import { refusalAmong, shortCutsTaken } from '../short-cuts/notice.ts';
-
-type Graded = Pick<Lesson, 'goals' | 'weak' | 'forbid' | 'shortCuts'>;
+import type { Work } from '../task/task.ts';
 
 export interface Grade {
   /** Share of the task that is done, 0…1. */
@@ -31,12 +29,12 @@ const PATIENCE_SECONDS = 300;
 const LOOK_SECONDS = 5;
 
 /** @returns the ids of the unmet goals; the world does not change */
-export function unmetGoals(world: World, task: Graded): Promise<string[]> {
+export function unmetGoals(world: World, task: Work): Promise<string[]> {
   return unmetForAWhile(createGateway(world.fork()), task);
 }
 
 /** A goal counts only if it holds for the whole time that the goals demand: a pod that keeps crashing is Ready now and then. */
-async function unmetForAWhile(copy: Gateway, task: Graded): Promise<string[]> {
+async function unmetForAWhile(copy: Gateway, task: Work): Promise<string[]> {
   const end = copy.world.now + stableSeconds(task) * SECOND;
   const unmet = new Set<string>();
   for (;;) {
@@ -55,7 +53,7 @@ async function unmetForAWhile(copy: Gateway, task: Graded): Promise<string[]> {
  */
 export async function grade(
   left: World,
-  task: Graded,
+  task: Work,
   unmetAtStart: readonly string[],
   { patienceSeconds = PATIENCE_SECONDS, before }: GradeOptions = {},
 ): Promise<Grade> {

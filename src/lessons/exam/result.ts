@@ -94,7 +94,7 @@ export function resultOf(
       unmet: parts.filter(({ isMet }) => !isMet).map(({ text }) => text),
       situation,
       parts,
-      debrief: `\`\`\`sh\n${task.solutions[0]?.trimEnd()}\n\`\`\`\n\n${note}`.trim(),
+      debrief: `\`\`\`sh\n${task.solutions[0]?.join('\n')}\n\`\`\`\n\n${note}`.trim(),
     };
   });
   const domains = curricula[certificate].flatMap(({ name }) => {

@@ -1,13 +1,15 @@
 /** A practice exam that is under way: its clock, its tasks and their clusters. The plain shell and the tutor's screen both use it. */
+
+import type { Files } from '../../platform/files.ts';
 import { InputError } from '../../platform/input-error.ts';
 import type { ShellOptions } from '../../shell/laptop/shell.ts';
 import { type Inventory, inventoryOf } from '../short-cuts/inventory.ts';
-import type { Prepared } from '../start/prepare.ts';
+import { enter, type Prepared } from '../start/prepare.ts';
+import { setUp } from '../start/set-up.ts';
 import { type ChosenTask, composeExam } from './composition.ts';
 import { type Grade, grade, unmetGoals } from './grade.ts';
 import type { ExamLibrary } from './library.ts';
 import { type ExamPlan, minutesOf } from './plan.ts';
-import { prepareTask } from './task.ts';
 
 export interface SittingTask extends ChosenTask {
   /** The learner wants to come back to it. */
@@ -31,7 +33,7 @@ export interface Sitting {
 
 /** @param nowMs  the real clock, in epoch milliseconds */
 export function beginSitting(
-  { templates, heads }: ExamLibrary,
+  { templates, heads, files }: ExamLibrary,
   plan: ExamPlan,
   nowMs: () => number,
   shellOptions: ShellOptions = {},
@@ -43,19 +45,22 @@ export function beginSitting(
     certificate,
     seed,
     minutes,
-    tasks: composeExam(templates, certificate, plan.tasks, seed).map((task) => sittingTask(task, shellOptions)),
+    tasks: composeExam(templates, certificate, plan.tasks, seed).map((task) => sittingTask(task, shellOptions, files)),
     heads,
     leftMs: () => Math.max(0, endsAtMs - nowMs()),
   };
 }
 
-function sittingTask(chosen: ChosenTask, shellOptions: ShellOptions): SittingTask {
-  const { task, seed } = chosen;
+function sittingTask(chosen: ChosenTask, shellOptions: ShellOptions, files?: Files): SittingTask {
+  const { task } = chosen;
   let opening: Promise<Prepared> | undefined;
   let unmetAtStart: readonly string[] = [];
   let before: Inventory | undefined;
   const start = async () => {
-    const prepared = await prepareTask(task, seed, shellOptions);
+    const { world } = await setUp(task, task.isWorldShared ? files : undefined);
+    const prepared = enter(world, shellOptions);
+    // The learner cannot rewind into the set-up.
+    prepared.shell.forgetHistory();
     unmetAtStart = await unmetGoals(prepared.world, task);
     before = inventoryOf(prepared.world.kernel.state);
     return prepared;
@@ -70,7 +75,7 @@ function sittingTask(chosen: ChosenTask, shellOptions: ShellOptions): SittingTas
       return opening;
     },
     async grade() {
-      // A task that could not be staged has said so, and must not cost the result of the others.
+      // A task that could not be set up has reported that, and must not cost the result of the others.
       const prepared = await opening?.catch((error) =>
         error instanceof InputError ? undefined : Promise.reject(error),
       );

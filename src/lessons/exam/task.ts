@@ -1,43 +1,26 @@
-/** A task of the practice exam: one of `lessons-content/exam` with its drawn values, or a lesson of a pack. */
+/** A task of the practice exam: a file of `lessons-content/exam` with its drawn values, or the task of a pack's lesson. */
 
-import type { Files } from '../../platform/files.ts';
-import { InputError } from '../../platform/input-error.ts';
-import type { ShellOptions } from '../../shell/laptop/shell.ts';
-import type { Lesson, LessonLanguage, Predicate } from '../lesson.ts';
-import { type Prepared, prepare } from '../start/prepare.ts';
+import type { LessonLanguage, WrittenLesson } from '../lesson.ts';
+import { fields, list, number, text } from '../schema/shape.ts';
+import type { SchemaError } from '../schema/yaml-position.ts';
+import type { Rulings } from '../short-cuts/rules.ts';
+import type { Predicate } from '../task/goal.ts';
+import { withClusterSeed } from '../task/task.ts';
+import {
+  readDrawn,
+  START_FIELDS,
+  type StatedTask,
+  type TaskFile,
+  type TaskText,
+  taskOf,
+  WORK_FIELDS,
+} from '../task/task-file.ts';
 import { standaloneTask } from '../tasks.ts';
 
-export interface ExamTask
-  extends Pick<Lesson, 'id' | 'certs' | 'skills' | 'world' | 'goals' | 'weak' | 'forbid' | 'shortCuts'> {
+export interface ExamTask extends StatedTask {
+  readonly certs: readonly string[];
   /** Its size beside the other tasks of its domain. */
   readonly weight: number;
-  /** Ids of the lessons to study. */
-  readonly study: readonly string[];
-  /** Where to work; the namespace may be empty. */
-  readonly host: string;
-  readonly namespace: string;
-  /** Scripts that run on the laptop once `world` is staged. */
-  readonly scripts: readonly string[];
-  /** The learner gives etcdctl its certificates, as on a real node. Not for lessons and exercises, whose commands rely on `ETCDCTL_*`. */
-  readonly lacksEtcdctlSettings?: boolean;
-  /** Takes the place of `world` and `scripts`. */
-  readonly stage?: (options: ShellOptions) => Promise<Prepared>;
-  /** Scripts, as a learner types them line by line. The result shows the first solution. */
-  readonly solutions: readonly string[];
-  readonly decoys: readonly string[];
-  readonly texts: Readonly<Record<LessonLanguage, TaskText>>;
-}
-
-/** Markdown, except for the title. */
-export interface TaskText {
-  /** Shown only in the result. */
-  readonly title: string;
-  readonly situation: string;
-  /** What to do, by goal id. */
-  readonly goals: Readonly<Record<string, string>>;
-  readonly changes: readonly string[];
-  /** Shown in the result, after the solution; may be empty. */
-  readonly note: string;
 }
 
 /** A task before its names and values are drawn. */
@@ -47,70 +30,61 @@ export interface TaskTemplate extends Pick<ExamTask, 'id' | 'certs'> {
 }
 
 const LESSON_WEIGHT = 5;
-const FAILED_STATUS = 1;
+/** As in the real exams, only the final state counts. */
+const EXAM_RULINGS: Rulings = { recreate: 'right' };
 
-/** Only a repair with one task can be set without its pages. */
-export function isUsableAsTask(lesson: Lesson): boolean {
-  const isRepair = lesson.mode !== 'learn' && lesson.mode !== 'worked';
-  return isRepair && Object.keys(standaloneTask(lesson)?.goals ?? {}).length > 0;
+const examTaskShape = fields('A task of the practice exam', {
+  ...START_FIELDS,
+  certs: list('Competences; the first one of a certificate decides the domain', text('CKA/rbac'), 1),
+  weight: number('Its size beside the other tasks of its domain', 2, 9),
+  ...WORK_FIELDS,
+});
+
+/** @returns the task with the values of this seed; undefined if the file has errors */
+export function readExamTask(file: TaskFile, seed: number, complaints: SchemaError[]): ExamTask | undefined {
+  return readDrawn(file, seed, complaints, (root) => {
+    const { certs, weight, ...read } = examTaskShape.read(root);
+    return { ...taskOf(read, file.id, seed, EXAM_RULINGS), certs, weight, lacksEtcdctlSettings: true };
+  });
 }
 
-export function templateOfLesson(lesson: Lesson): TaskTemplate {
-  const { id, certs, skills, world, goals, weak, forbid, steps, changeLog } = lesson;
-  const textIn = (language: LessonLanguage): TaskText => {
-    const words = lesson.texts[language];
-    const sentences = Object.entries(goals).map(([name, { predicate }]) => [
-      name,
-      `${words.goals[name] ?? name}${requestOf(predicate)}`,
-    ]);
-    return {
-      title: words.title,
-      situation: words.summary,
-      goals: Object.fromEntries(sentences),
-      changes: changeLog.map((entry) => entry[language]),
-      note: words.steps[steps.at(-1)?.id ?? ''] ?? '',
-    };
-  };
+/** Only a repair with one task can be set without the lesson's steps. @returns undefined for other lessons */
+export function templateOfLesson(lesson: WrittenLesson): TaskTemplate | undefined {
+  const { id, certs, skills, world, mode } = lesson;
+  const work = standaloneTask(lesson);
+  if (mode === 'learn' || mode === 'worked' || !work || Object.keys(work.goals).length === 0) return undefined;
+  const texts = { en: textOf(lesson, 'en'), es: textOf(lesson, 'es') };
   const task: ExamTask = {
-    ...{ id, certs, world, goals, weak, forbid, weight: LESSON_WEIGHT, study: [id], host: 'laptop', namespace: '' },
+    ...work,
+    id,
+    certs,
     skills,
-    shortCuts: standaloneTask(lesson)?.shortCuts,
-    scripts: [],
-    solutions: lesson.solutions.map((commands) => commands.join('\n')),
-    decoys: [],
-    texts: { en: textIn('en'), es: textIn('es') },
+    world,
+    texts,
+    weight: LESSON_WEIGHT,
+    study: [id],
+    host: 'laptop',
   };
-  return { id, certs, draw: () => task };
+  return { id, certs, draw: (seed) => withClusterSeed(task, seed) };
 }
 
-/** A lesson's goal speaks of its story. Without the lesson's pages, the learner needs the request that tests it. */
+function textOf({ goals, steps, changeLog, texts }: WrittenLesson, language: LessonLanguage): TaskText {
+  const words = texts[language];
+  const sentences = Object.entries(goals).map(([name, { predicate }]) => [
+    name,
+    `${words.goals[name] ?? name}${requestOf(predicate)}`,
+  ]);
+  return {
+    title: words.title,
+    situation: words.summary,
+    goals: Object.fromEntries(sentences),
+    changes: changeLog.map((entry) => entry[language]),
+    note: words.steps[steps.at(-1)?.id ?? ''] ?? '',
+  };
+}
+
+/** A lesson's goal speaks of its story. Without the lesson's steps, the learner needs the request that tests it. */
 function requestOf(predicate: Predicate): string {
   const isRequest = predicate.kind === 'reach' || predicate.kind === 'share';
   return isRequest ? ` (\`${predicate.from}\` → \`${predicate.to}\`)` : '';
-}
-
-/** @throws InputError if the task cannot be staged */
-export async function prepareTask(
-  task: ExamTask,
-  seed: number,
-  options: ShellOptions = {},
-  files?: Files,
-): Promise<Prepared> {
-  const prepared = await (task.stage ? task.stage(options) : prepare(task, seed, options, files));
-  for (const script of task.scripts) {
-    const { exitCode, stderr } = await prepared.shell.runScript(script);
-    if (exitCode !== 0) throw new InputError(`${task.id} cannot be set up: ${stderr.trim()}`, FAILED_STATUS);
-  }
-  if (task.lacksEtcdctlSettings) removeEtcdctlSettings(prepared);
-  prepared.shell.forgetHistory();
-  return prepared;
-}
-
-function removeEtcdctlSettings({ gateway, world }: Prepared): void {
-  const path = '/root/.bashrc';
-  for (const [host, { files }] of [...world.kernel.state.hosts]) {
-    const before = files.get(path)?.content ?? '';
-    const content = before.replace(/^export ETCDCTL_.*\n/gm, '');
-    if (content !== before) gateway.inject({ type: 'write-file', host, path, content });
-  }
 }

@@ -1,34 +1,25 @@
-/** Verifies an exam task with the exam's own grading: doing nothing earns nothing, each solution full credit, no decoy does. */
+/** Proves an exam task or an exercise with the exam's own grading. */
 
 import type { Files } from '../../platform/files.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import { inventoryOf } from '../short-cuts/inventory.ts';
-import { enter } from '../start/prepare.ts';
-import { withinLimit } from '../time-limit.ts';
-import { GENERAL_WATCH_SECONDS, type GeneralTrial, proveGeneral } from '../verify/general/prove-general.ts';
-import {
-  type Check,
-  crashCheck,
-  failedStart,
-  result,
-  type Seeds,
-  seedList,
-  WATCH_SECONDS,
-  withSeed,
-} from '../verify/proving.ts';
+import type { Work } from '../task/task.ts';
+import type { StatedTask } from '../task/task-file.ts';
+import { GENERAL_WATCH_SECONDS } from '../verify/general/prove-general.ts';
+import { type Arrival, afterFix, type Grader } from '../verify/grader.ts';
+import { proveTask } from '../verify/prove-task.ts';
+import { type Check, type Seeds, seedList, typeScript, WATCH_SECONDS, withSeed } from '../verify/proving.ts';
+import { inCopiesOf } from '../verify/trial.ts';
 import { grade, unmetGoals } from './grade.ts';
-import { type ExamTask, prepareTask, type TaskTemplate } from './task.ts';
+import type { TaskTemplate } from './task.ts';
 
-/** One task with one seed. */
+/** One task with the values of one seed. */
 export interface TaskTrial {
-  readonly task: ExamTask;
+  readonly task: StatedTask;
   readonly seed: number;
   /** Also try the general wrong fixes and other spellings; they do not depend on the seed. */
   readonly withGeneral?: boolean;
 }
-
-/** A script that still runs after this time is interrupted, as with Ctrl-C. */
-const MAX_SCRIPT_SECONDS = 1_800;
 
 export function taskTrialsOf(template: TaskTemplate, seeds: Seeds): TaskTrial[] {
   return seedList(seeds, 1).map((seed, index) => ({ task: template.draw(seed), seed, withGeneral: index === 0 }));
@@ -36,63 +27,41 @@ export function taskTrialsOf(template: TaskTemplate, seeds: Seeds): TaskTrial[] 
 
 /** @param files  see `bootedWorld` */
 export async function runTaskTrial({ task, seed, withGeneral }: TaskTrial, files?: Files): Promise<readonly Check[]> {
-  let start: World;
-  try {
-    start = (await prepareTask(task, seed, {}, files)).world;
-  } catch (problem) {
-    return withSeed(seed, [failedStart(problem)]);
-  }
-  const open = await unmetGoals(start, task);
-  const results = [result('unsolved at the start', open.length > 0, 'every goal is met')];
-  const { unmet } = await grade(start, task, open, { patienceSeconds: WATCH_SECONDS });
-  const changed = Object.keys(task.goals).filter((id) => open.includes(id) !== unmet.includes(id));
-  results.push(
-    result(
-      'doing nothing earns nothing',
-      changed.length === 0,
-      `these goals change by themselves: ${changed.join(', ')}`,
-    ),
-  );
-  const crashes = [...start.crashes];
-  const before = inventoryOf(start.kernel.state);
-  const attempt = async (script: string, patienceSeconds?: number) => {
-    const world = start.fork();
-    const errors = await typeScript(world, script);
-    crashes.push(...world.crashes);
-    return { world, errors, ...(await grade(world, task, open, { patienceSeconds, before })) };
-  };
-  const solved: (World | undefined)[] = [];
-  for (const [index, script] of task.solutions.entries()) {
-    const { world, credit, errors, unmet: left } = await attempt(script);
-    solved.push(left.length === 0 ? world : undefined);
-    const problem = [...left.map((id) => `${id} is not met`), ...errors].join('; ');
-    results.push(result(`solution ${index + 1} earns full credit`, credit === 1 && errors.length === 0, problem));
-  }
-  for (const [index, script] of task.decoys.entries()) {
-    const { credit } = await attempt(script, WATCH_SECONDS);
-    results.push(
-      result(`decoy ${index + 1} does not earn full credit`, credit < 1, script.trim().replaceAll('\n', '; ')),
-    );
-  }
-  if (withGeneral) results.push(...(await proveGeneral(generalTrial(task, start, open, solved))));
-  return withSeed(seed, [...results, ...crashCheck(crashes)]);
+  const { situation, goals } = task.texts.en;
+  const checks = await inCopiesOf(task, files, async (start, copyOf) => {
+    const arrival: Arrival = { start, copy: async () => copyOf(start), type: typeScript };
+    const { results, general } = await proveTask(task, arrival, await examGrader(task, arrival));
+    return [...results, ...(withGeneral ? await general([situation, ...Object.values(goals)].join('\n')) : [])];
+  });
+  return withSeed(seed, checks);
 }
 
-function generalTrial(
-  task: ExamTask,
-  start: World,
-  open: readonly string[],
-  solved: GeneralTrial['solved'],
-): GeneralTrial {
-  const { situation, goals } = task.texts.en;
+/** A fix passes if its final state earns full credit. No command of a solution may fail. */
+export async function examGrader(task: Work, arrival: Arrival): Promise<Grader> {
+  const { start } = arrival;
+  const open = await unmetGoals(start, task);
+  const before = inventoryOf(start.kernel.state);
+  const gradeFix = (world: World, patienceSeconds?: number) => grade(world, task, open, { patienceSeconds, before });
   return {
-    ...{ task, start, solved, text: [situation, ...Object.values(goals)].join('\n') },
-    async play(fix, prepare) {
-      const world = start.fork();
-      prepare?.(world);
-      await typeScript(world, typeof fix === 'number' ? (task.solutions[fix] ?? '') : fix.join('\n'));
-      return world;
+    names: {
+      start: 'unsolved at the start',
+      idle: 'doing nothing earns nothing',
+      passes: 'earns full credit',
+      fails: 'does not earn full credit',
     },
+    problemAtStart: async () => (open.length > 0 ? undefined : 'every goal is met at the start'),
+    async problemWhenIdle() {
+      const { unmet } = await grade(start, task, open, { patienceSeconds: WATCH_SECONDS });
+      const changed = Object.keys(task.goals).filter((id) => open.includes(id) !== unmet.includes(id));
+      return changed.length === 0 ? undefined : `these goals change by themselves: ${changed.join(', ')}`;
+    },
+    async gradeSolution({ world }, errors) {
+      const { credit, unmet } = await gradeFix(world);
+      const problems = [...unmet.map((id) => `${id} is not met`), ...(errors === '' ? [] : [errors])];
+      const isPassed = credit === 1 && errors === '';
+      return { areGoalsMet: unmet.length === 0, problem: isPassed ? undefined : problems.join('; ') };
+    },
+    acceptsDecoy: async (decoy) => (await gradeFix((await afterFix(arrival, decoy)).world, WATCH_SECONDS)).credit === 1,
     async objection(world, _typed, isRight) {
       const { credit, unmet } = await grade(
         world,
@@ -103,20 +72,4 @@ function generalTrial(
       return credit === 1 ? undefined : `${unmet.join(', ')} not met`;
     },
   };
-}
-
-/** Types a script line by line, so that `ssh` and `exit` work as for a learner. @returns the commands that failed */
-export function typeScript(world: World, script: string, write = (_text: string) => {}): Promise<string[]> {
-  const { gateway, shell } = enter(world);
-  return withinLimit(gateway, MAX_SCRIPT_SECONDS, async (signal) => {
-    const errors: string[] = [];
-    for (const line of script.trimEnd().split('\n')) {
-      const output: string[] = [];
-      const exitCode = await shell.run(line, (text) => output.push(text), signal);
-      write(output.join(''));
-      if (exitCode !== 0 && shell.prompt() !== '> ')
-        errors.push(`${line}: ${output.join('').trim().split('\n').at(-1)} (exit ${exitCode})`);
-    }
-    return errors;
-  });
 }

@@ -7,7 +7,7 @@ import {
   etcdServersOf,
 } from '../../sim/cluster/observe/etcd.ts';
 import type { World } from '../../sim/cluster/world.ts';
-import type { PredicateOf } from '../lesson.ts';
+import type { PredicateOf } from '../task/goal.ts';
 import { excerpt, type Lack, lack } from './findings.ts';
 
 export function unmetEncryption({ kernel: { state } }: World, { keys, prefix }: PredicateOf<'encrypted'>) {

@@ -3,7 +3,7 @@ import { fileOn } from '../../sim/cluster/observe/machines.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import { encodeBase64 } from '../../sim/lib/base64.ts';
 import { baseName, normalPath } from '../../sim/lib/paths.ts';
-import type { PredicateOf } from '../lesson.ts';
+import type { PredicateOf } from '../task/goal.ts';
 import { isTarget, viewOf } from './cluster-view.ts';
 import { excerpt, joined, type Lack, lack, type Sentence } from './findings.ts';
 import { isApplied, readManifest } from './manifest-file.ts';

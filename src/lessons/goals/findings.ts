@@ -1,9 +1,7 @@
 /** What an unmet goal says, in each language and in three degrees of detail. Each fits two rows of 80 columns. */
-import type { LessonLanguage } from '../lesson.ts';
+import type { LocalizedText } from '../texts/localized-text.ts';
 import { english, type Words } from './words/en.ts';
 import { spanish } from './words/es.ts';
-
-export type LocalizedText = Readonly<Record<LessonLanguage, string>>;
 
 export type Sentence = (words: Words) => string;
 
@@ -43,7 +41,7 @@ export function lack(symptom: Sentence, found?: Sentence, compared?: Sentence): 
 }
 
 /** @returns a function that builds a sentence from these words in both languages */
-export function localizer<W>(words: Readonly<Record<LessonLanguage, W>>) {
+export function localizer<W>(words: Readonly<Record<keyof LocalizedText, W>>) {
   return (sentence: (words: W) => string): LocalizedText => ({ en: sentence(words.en), es: sentence(words.es) });
 }
 

@@ -1,6 +1,7 @@
 /** Decides whether a goal's sentence is true. The tutor, `verify`, the exam and `learn --on` all ask here. */
 
-import { isPassive, type Lesson, type Predicate, type WeakCondition } from '../lesson.ts';
+import { isPassive, type Predicate, type WeakCondition } from '../task/goal.ts';
+import type { Work } from '../task/task.ts';
 import { lack, MET, type PredicateResult, resultOf } from './findings.ts';
 import { commandThatShows } from './words/look.ts';
 
@@ -16,31 +17,31 @@ export interface GoalFinding extends PredicateResult {
 /** Checks one predicate, in a simulated cluster or a real one. */
 export type Checker = (predicate: Predicate) => Promise<PredicateResult>;
 
-type Goals = Pick<Lesson, 'goals' | 'weak'>;
+type Goals = Pick<Work, 'goals' | 'weak'>;
 
-export async function checkGoal(lesson: Goals, id: string, check: Checker): Promise<GoalFinding> {
-  for (const [passed, predicate] of predicatesOf(lesson, id).entries()) {
+export async function checkGoal(task: Goals, id: string, check: Checker): Promise<GoalFinding> {
+  for (const [passed, predicate] of predicatesOf(task, id).entries()) {
     const finding = await check(predicate);
     if (!finding.met) return { ...finding, look: commandThatShows(predicate), passed };
   }
-  for (const { say, when, keepsOpen } of lesson.weak)
+  for (const { say, when, keepsOpen } of task.weak ?? [])
     if (keepsOpen === id && (await allHold(when, check)))
       return { ...resultOf(lack((words) => words.weakFix)), reason: say };
   return MET;
 }
 
 /** False if reading the cluster shows that the goal is unmet, whatever its requests would bring. */
-export async function mayBeMet({ goals, weak }: Goals, id: string, check: Checker): Promise<boolean> {
+export async function mayBeMet({ goals, weak = [] }: Goals, id: string, check: Checker): Promise<boolean> {
   const readable = weak.filter(({ when }) => when.every(({ kind }) => kind !== 'tried'));
   const read: Checker = async (predicate) => (isPassive(predicate) ? check(predicate) : MET);
   return (await checkGoal({ goals, weak: readable }, id, read)).met;
 }
 
 /** True if checking the goal may send requests, which costs a copy of the cluster. */
-export function sendsRequests(lesson: Goals, id: string): boolean {
+export function sendsRequests(task: Goals, id: string): boolean {
   return (
-    !predicatesOf(lesson, id).every(isPassive) ||
-    lesson.weak.some(({ when, keepsOpen }) => keepsOpen === id && when.some(({ kind }) => kind === 'tried'))
+    !predicatesOf(task, id).every(isPassive) ||
+    (task.weak ?? []).some(({ when, keepsOpen }) => keepsOpen === id && when.some(({ kind }) => kind === 'tried'))
   );
 }
 

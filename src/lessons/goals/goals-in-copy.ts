@@ -1,9 +1,10 @@
-/** Checks all goals of a lesson in a copy of its cluster that the learner never sees, for `verify` and for grading an exam. */
+/** Checks all goals of a task in a copy of its cluster that the learner never sees, for `verify` and for grading an exam. */
 
 import type { Gateway } from '../../shell/laptop/gateway.ts';
 import type { World } from '../../sim/cluster/world.ts';
-import type { Lesson, Predicate } from '../lesson.ts';
-import type { LocalizedText } from './findings.ts';
+import type { Predicate } from '../task/goal.ts';
+import type { Work } from '../task/task.ts';
+import type { LocalizedText } from '../texts/localized-text.ts';
 import { type Checker, checkGoal, mayBeMet, sendsRequests } from './goal-check.ts';
 import { check, checkByRequest, violation } from './goals.ts';
 
@@ -14,26 +15,26 @@ const READING_REQUESTS: readonly Predicate['kind'][] = ['reach', 'answers', 'can
  * Yields the ids of the unmet goals, first those that reading reveals, so that a caller who needs only one can stop early.
  * @param copy  connected to a world that nobody else uses; requests let its time pass
  */
-export async function* unmetIn(copy: Gateway, lesson: Pick<Lesson, 'goals' | 'weak'>): AsyncGenerator<string, void> {
+export async function* unmetIn(copy: Gateway, task: Pick<Work, 'goals' | 'weak'>): AsyncGenerator<string, void> {
   const checker: Checker = (predicate) =>
     READING_REQUESTS.includes(predicate.kind) ? checkByRequest(copy, predicate) : check(copy.world, predicate);
   const undecided: string[] = [];
-  for (const id of Object.keys(lesson.goals)) {
-    if (!(await mayBeMet(lesson, id, checker))) yield id;
-    else if (sendsRequests(lesson, id)) undecided.push(id);
+  for (const id of Object.keys(task.goals)) {
+    if (!(await mayBeMet(task, id, checker))) yield id;
+    else if (sendsRequests(task, id)) undecided.push(id);
   }
-  for (const id of undecided) if (!(await checkGoal(lesson, id, checker)).met) yield id;
+  for (const id of undecided) if (!(await checkGoal(task, id, checker)).met) yield id;
 }
 
 /** How long all goals must hold together. */
-export function stableSeconds({ goals }: Pick<Lesson, 'goals'>): number {
+export function stableSeconds({ goals }: Pick<Work, 'goals'>): number {
   return Math.max(0, ...Object.values(goals).map(({ stableForSeconds }) => stableForSeconds));
 }
 
 /** Describes the first forbidden shortcut that was taken; undefined if none was. */
 export async function firstShortCut(
   world: World,
-  { forbid }: Pick<Lesson, 'forbid'>,
+  { forbid = [] }: Pick<Work, 'forbid'>,
 ): Promise<LocalizedText | undefined> {
   for (const forbidden of forbid) {
     const taken = await violation(world, forbidden);

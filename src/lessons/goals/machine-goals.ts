@@ -2,7 +2,7 @@
 import { hasRoom, wrongReservationsOn } from '../../sim/cluster/observe/machines.ts';
 import { isTrue } from '../../sim/cluster/observe/objects.ts';
 import type { World } from '../../sim/cluster/world.ts';
-import type { PredicateOf } from '../lesson.ts';
+import type { PredicateOf } from '../task/goal.ts';
 import { type ClusterView, podsIn, viewOf } from './cluster-view.ts';
 import { excerpt, joined, type Lack, lack, type Sentence } from './findings.ts';
 import { firstTrouble } from './pod-goals.ts';

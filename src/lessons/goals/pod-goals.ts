@@ -4,7 +4,7 @@ import { summarizePod } from '../../sim/k8s/api/pods/pod-row.ts';
 import { matchesSelector, parseSelector } from '../../sim/k8s/api/selector.ts';
 import type { Pod } from '../../sim/k8s/api/types.ts';
 import { at, objects, record, text, texts } from '../../sim/lib/fields.ts';
-import type { PredicateOf } from '../lesson.ts';
+import type { PredicateOf } from '../task/goal.ts';
 import { belongsTo, type ClusterView, podsIn } from './cluster-view.ts';
 import { excerpt, joined, type Lack, lack, type Sentence } from './findings.ts';
 import { portOfContainers, shortImage, urlPath, withoutRegistry } from './spellings.ts';

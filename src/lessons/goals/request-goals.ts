@@ -6,7 +6,7 @@ import { objectNamed, partsOfTarget } from '../../sim/cluster/observe/objects.ts
 import type { World } from '../../sim/cluster/world.ts';
 import type { HttpRequest, HttpResponse } from '../../sim/k8s/api/http.ts';
 import type { Pod } from '../../sim/k8s/api/types.ts';
-import type { PredicateOf } from '../lesson.ts';
+import type { PredicateOf } from '../task/goal.ts';
 import { withinLimit } from '../time-limit.ts';
 import { isTarget, podsIn, viewOf } from './cluster-view.ts';
 import { type FetchResult, fetchUrl, type RequestOrigin } from './fetch-url.ts';

@@ -2,9 +2,10 @@
 import { allKinds, findKind, kindOfResource } from '../../sim/k8s/api/kinds.ts';
 import type { KubeObject } from '../../sim/k8s/api/types.ts';
 import { objects, text, texts } from '../../sim/lib/fields.ts';
-import type { Grant, PredicateOf } from '../lesson.ts';
+import type { Grant, PredicateOf } from '../task/goal.ts';
+import type { LocalizedText } from '../texts/localized-text.ts';
 import type { ClusterView } from './cluster-view.ts';
-import { type Lack, type LocalizedText, lack, localized } from './findings.ts';
+import { type Lack, lack, localized } from './findings.ts';
 import type { Words } from './words/en.ts';
 
 export type Access = Readonly<Record<'as' | 'verb' | 'resource' | 'namespace', string>>;

@@ -1,18 +1,7 @@
 /** The fields of the files in `systems/` and `causes/`. docs/INCIDENTS.md describes them for authors. */
-import {
-  choice,
-  fields,
-  flag,
-  list,
-  mapped,
-  named,
-  number,
-  optional,
-  type Shape,
-  seconds,
-  text,
-} from '../schema/shape.ts';
+import { choice, fields, flag, list, mapped, named, number, optional, type Shape, text } from '../schema/shape.ts';
 import type { YamlPosition } from '../schema/yaml-position.ts';
+import { choicesShape, drawField, settleField, solutionsField, studyField } from '../task/fields.ts';
 import type { Catalogue, System, SystemSource } from './incident.ts';
 import { AREAS } from './plan.ts';
 
@@ -29,12 +18,6 @@ function translated<T extends { readonly en: string | undefined; readonly es: st
 
 const localized = (description: string) => translated(fields(description, languages));
 const texts = (description: string, least = 0) => list(description, text('A text'), least);
-
-const oneOrMore: Shape<string[]> = {
-  schema: { description: 'A value, or a list from which one is drawn' },
-  isOptional: false,
-  read: (place) => (Array.isArray(place.value) ? texts('Values', 1).read(place) : [text('A value').read(place)]),
-};
 
 const anything: Shape<unknown> = { schema: {}, isOptional: false, read: ({ value }) => value ?? {} };
 
@@ -70,7 +53,7 @@ const systemShape = fields('A healthy system', {
   namespace: text('Its namespace'),
   host: text('The name that visitors ask for'),
   cluster: text('As in a lesson'),
-  roles: named('The values of the placeholders of causes', oneOrMore),
+  roles: named('The values of the placeholders of causes', choicesShape),
   released: texts('The Deployments that a release restarts', 1),
   picture: texts('As in a lesson'),
   journeys: valuesOf(named('What visitors do', translated(journey))),
@@ -102,23 +85,27 @@ export function sourceOfSystem(root: YamlPosition): SystemSource {
 
 const entry = {
   needs: texts('Roles that a system must have, besides those that the placeholders name'),
-  draw: named('Placeholders of its own', oneOrMore),
+  draw: drawField,
   log: localized('Its line in the change log'),
 };
 
 const cause = fields('A cause', {
   ...entry,
   ...languages,
-  lesson: text('The id of the lesson that explains it'),
+  study: studyField('The lesson that explains it', 'the post-mortem names that lesson'),
   skills: texts('The skills that its repair takes'),
   weight: number('How many lots it has in the draw', 1, 10, 1),
   subject: text('The object or node that is wrong: Service/<namespace>/<app>'),
   breaks: text('A script that causes it'),
-  wait: seconds('How long the cluster runs afterwards', 5),
+  settle: settleField('How long the cluster runs afterwards', 5),
   stopsApi: flag('Nothing can be changed through the API afterwards', false),
   look: text('A command that shows it'),
   shows: text('What that command prints only while the cause is there'),
-  cure: texts('The commands that cure it', 1),
+  solutions: solutionsField(
+    'The fix that cures it',
+    1,
+    'the hints give that solution; write its commands as [[first, second]]',
+  ),
 });
 
 const innocent = fields('A harmless change', {
@@ -137,7 +124,13 @@ export function readEntries(root: YamlPosition): Pick<Catalogue, 'causes' | 'inn
   const { area, causes, innocent } = entriesShape.read(root);
   if (area === undefined && causes.length > 0) root.at('area').complain('is missing');
   return {
-    causes: causes.map(({ wait, ...rest }) => ({ ...rest, area: area ?? AREAS[0], waitSeconds: wait })),
+    causes: causes.map(({ study, settle, solutions, ...rest }) => ({
+      ...rest,
+      area: area ?? AREAS[0],
+      lesson: study[0] ?? '',
+      waitSeconds: settle,
+      cure: solutions[0] ?? [],
+    })),
     innocent,
   };
 }

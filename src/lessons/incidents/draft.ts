@@ -2,14 +2,11 @@
 
 import { hashText } from '../../sim/kernel/hash.ts';
 import { nextInt, type RandomStream, randomStream } from '../../sim/kernel/random.ts';
-import { PLACEHOLDER } from '../exam/values.ts';
 import { shuffle } from '../shuffle.ts';
-import type { Catalogue, Cause, Change, Choices, Draft, Entry, InnocentChange, System } from './incident.ts';
+import { type Choices, drawValues, placeholdersIn, withKubectl, withValues } from '../task/values.ts';
+import type { Catalogue, Cause, Draft, Entry, InnocentChange, StoryChange, System } from './incident.ts';
 import { type Area, type IncidentPlan, incidentId } from './plan.ts';
 import { localized } from './words.ts';
-
-/** `k` at the start of a command is kubectl in the system's namespace. */
-const K = /(^|[\n|;]\s*)k /g;
 
 /** Cures of these areas come first, because the others may need the control plane and the nodes. */
 const CURED_FIRST: readonly Area[] = ['control-plane', 'nodes'];
@@ -20,11 +17,10 @@ function rolesOf({ roles, namespace, host }: System): Choices {
   return { ...roles, namespace: [namespace], host: [host] };
 }
 
-/** An entry fits a system that lacks none. */
+/** @returns the roles that the entry needs and the system does not have */
 export function lackedRoles(system: System, entry: Entry): string[] {
-  const known = { ...rolesOf(system), ...entry.draw };
-  const named = [...JSON.stringify(entry).matchAll(PLACEHOLDER)].map(([, name = '']) => name);
-  return [...entry.needs, ...named].filter((name) => !Object.hasOwn(known, name));
+  const known = Object.keys({ ...rolesOf(system), ...entry.draw }).flatMap((key) => key.split(' '));
+  return [...entry.needs, ...placeholdersIn(JSON.stringify(entry))].filter((name) => !known.includes(name));
 }
 
 const fits = (system: System, entry: Entry) => lackedRoles(system, entry).length === 0;
@@ -35,19 +31,14 @@ function pick<T>(items: readonly T[], random: RandomStream): T | undefined {
 
 /** Replaces the placeholders in all of its texts. */
 function filled<T extends Entry>(entry: T, system: System, random: RandomStream): T {
-  const choices = Object.entries({ ...rolesOf(system), ...entry.draw });
-  const values = new Map(choices.map(([name, among]) => [name, pick(among, random) ?? '']));
-  const fill = (_: string, name: string) => JSON.stringify(values.get(name) ?? '').slice(1, -1);
-  return JSON.parse(JSON.stringify(entry).replace(PLACEHOLDER, fill));
-}
-
-function withKubectl(script: string, { namespace }: System): string {
-  return script.replace(K, `$1kubectl -n ${namespace} `);
+  const values = drawValues({ ...rolesOf(system), ...entry.draw }, random);
+  const escaped = (name: string) => JSON.stringify(values(name) ?? `<${name}>`).slice(1, -1);
+  return JSON.parse(withValues(JSON.stringify(entry), escaped));
 }
 
 function drawnCause(cause: Cause, system: System, random: RandomStream): Cause {
   const { breaks, look, cure, ...rest } = filled(cause, system, random);
-  const whole = (script: string) => withKubectl(script, system);
+  const whole = (script: string) => withKubectl(script, system.namespace);
   return { ...rest, breaks: whole(breaks), look: whole(look), cure: cure.map(whole) };
 }
 
@@ -81,7 +72,7 @@ export function draftOfCause({ systems }: Catalogue, cause: Cause, seed: number)
   return system && storyOf(system, [drawnCause(cause, system, random)], [], random);
 }
 
-/** What one of a draft's causes does without the others. */
+/** A draft with only this one of its causes. */
 export function aloneIn({ system }: Draft, cause: Cause): Draft {
   return storyOf(system, [cause], [], randomStream(1, cause.id));
 }
@@ -97,14 +88,16 @@ function storyOf(
   innocent: readonly InnocentChange[],
   random: RandomStream,
 ): Draft {
-  const change = (script: string, log: Change['log'], waitSeconds: number): Change => ({
-    ...{ script, log, waitSeconds },
+  const change = (script: string, log: StoryChange['log'], waitSeconds: number): StoryChange => ({
+    script,
+    log,
+    waitSeconds,
     minutesBefore: nextInt(random, 2, 8),
   });
   const ofCause = (cause: Cause) => change(cause.breaks + restartAfter(cause), cause.log, cause.waitSeconds);
   const before = [
     ...causes.filter(({ stopsApi }) => !stopsApi).map(ofCause),
-    ...innocent.map(({ run, log }) => change(withKubectl(run, system), log, INNOCENT_WAIT_SECONDS)),
+    ...innocent.map(({ run, log }) => change(withKubectl(run, system.namespace), log, INNOCENT_WAIT_SECONDS)),
   ];
   const releaseLog = localized((words) => words.released(system.released.join(', ')));
   const rank = ({ area, stopsApi }: Cause) => (stopsApi ? -1 : [...CURED_FIRST, area].indexOf(area));

@@ -1,6 +1,9 @@
 /** Data types of incidents: the catalogue, a draft that is drawn from it, and the proved incident. All of them are plain data. */
-import type { LocalizedText } from '../goals/findings.ts';
+
 import type { YamlPlace } from '../schema/yaml-position.ts';
+import type { Change } from '../task/task.ts';
+import type { Choices } from '../task/values.ts';
+import type { LocalizedText } from '../texts/localized-text.ts';
 import type { Area, IncidentPlan } from './plan.ts';
 
 export interface Catalogue {
@@ -13,9 +16,6 @@ export interface Catalogue {
 
 /** Where the fields of a system are written, by names such as `after`, `roles.door` and `journeys.0`. */
 export type SystemSource = Readonly<Record<string, YamlPlace>>;
-
-/** Values of placeholders, by name. One of each list is drawn. */
-export type Choices = Readonly<Record<string, readonly string[]>>;
 
 /** A healthy application with its cluster. */
 export interface System {
@@ -66,9 +66,10 @@ export interface Entry {
   readonly log: LocalizedText;
 }
 
-/** Its own sentences say what was wrong, in Markdown. */
+/** `en` and `es` say what was wrong, in Markdown. Saved incidents contain its fields, so they keep the names of release 1.1.0. */
 export interface Cause extends Entry, LocalizedText {
   readonly area: Area;
+  /** `study` in its file. */
   readonly lesson: string;
   /** The skills that its repair takes. */
   readonly skills: readonly string[];
@@ -77,12 +78,14 @@ export interface Cause extends Entry, LocalizedText {
   /** `Service/shop/api`, `Node/node-1` */
   readonly subject: string;
   readonly breaks: string;
+  /** `settle` in its file. */
   readonly waitSeconds: number;
   /** Nothing can be changed through the API after it, so it comes last and is cured first. */
   readonly stopsApi: boolean;
   /** A command that prints `shows` as long as the cause is there. */
   readonly look: string;
   readonly shows: string;
+  /** The solution in its file. */
   readonly cure: readonly string[];
 }
 
@@ -92,20 +95,15 @@ export interface InnocentChange extends Entry {
   readonly stays: { readonly target: string; readonly has: unknown };
 }
 
-/** One change in the story. */
-export interface Change {
-  readonly script: string;
-  readonly log: LocalizedText;
-  readonly minutesBefore: number;
-  readonly waitSeconds: number;
-}
+/** A cause, a harmless change or the release, as the story tells it. */
+export type StoryChange = Required<Change>;
 
 export interface Draft {
   readonly system: System;
   /** In the order of their cures. */
   readonly causes: readonly Cause[];
   readonly innocent: readonly InnocentChange[];
-  readonly changes: readonly Change[];
+  readonly changes: readonly StoryChange[];
 }
 
 export type VisitorsSymptom =

@@ -1,11 +1,11 @@
 /** Judges a repair by behaviour, in copies of the cluster. It never asks what was changed, so any fix counts that has the right effect. */
 import { objectNamed } from '../../sim/cluster/observe/objects.ts';
 import type { World } from '../../sim/cluster/world.ts';
-import type { LocalizedText } from '../goals/findings.ts';
 import { isLike } from '../goals/object-pattern.ts';
+import { letPass, runIn } from '../start/unseen.ts';
+import type { LocalizedText } from '../texts/localized-text.ts';
 import { releaseCommand } from './draft.ts';
 import type { Cause, Draft } from './incident.ts';
-import { letPass, runIn } from './stage.ts';
 import { failedVisit, hangingDeployment, isApiWritable, openFence } from './visit.ts';
 import { localized } from './words.ts';
 

@@ -13,8 +13,8 @@ import type { SavedRun } from '../run-state.ts';
 import type { Prepared } from '../start/prepare.ts';
 import type { Incident } from './incident.ts';
 import { causesLeft } from './judge.ts';
-import { lessonOfIncident, wordsAfter } from './lesson-of.ts';
 import { resultLine } from './post-mortem.ts';
+import { lessonOfIncident, wordsAfter } from './steps.ts';
 import { requestsLost } from './system-world.ts';
 import { afterCommand, type Trail, withGone } from './trail.ts';
 

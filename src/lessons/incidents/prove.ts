@@ -3,13 +3,19 @@ import type { Files } from '../../platform/files.ts';
 import { InputError } from '../../platform/input-error.ts';
 import { loadLazyFiles } from '../../platform/lazy-files.ts';
 import type { World } from '../../sim/cluster/world.ts';
-import { aloneIn, draftOf, solutionOf } from './draft.ts';
+import { enter } from '../start/prepare.ts';
+import { setUp } from '../start/set-up.ts';
+import { letPass, runIn } from '../start/unseen.ts';
+import type { Fix } from '../task/task.ts';
+import type { Arrival } from '../verify/grader.ts';
+import { proveBeforePlay, type QuickGrader } from '../verify/prove-task.ts';
+import { aloneIn, draftOf } from './draft.ts';
 import { hopOf } from './hop.ts';
 import type { Catalogue, Draft, Hop, Incident, System } from './incident.ts';
 import { judge, judgeChanges } from './judge.ts';
 import type { IncidentPlan } from './plan.ts';
-import { letPass, runIn, stageDraft } from './stage.ts';
 import { proveSystem, type SystemProof } from './system-proof/prove-system.ts';
+import { taskOfDraft } from './task.ts';
 import { touchedBy } from './touched.ts';
 import { symptomIn } from './visit.ts';
 
@@ -65,18 +71,19 @@ async function problemOfOwnSystem({ sources }: Catalogue, system: System, files?
 export async function proveDraft(draft: Draft, plan: IncidentPlan, files?: Files): Promise<Proved> {
   await loadLazyFiles();
   const { system, causes } = draft;
-  const { world, changeLog } = await stageDraft(draft, files);
+  const task = taskOfDraft(draft);
+  const { world, changeLog } = await setUp(task, files);
   if (judgeChanges(world, draft)) throw refuse('a cause undoes a harmless change');
   const untouched = world.fork();
   const seen = await symptomIn(untouched, system);
   if (seen === undefined) throw refuse('nobody notices it');
   const hops = causes.length === 1 ? [hopOf(untouched, system, seen)] : await hopsAlone(draft, files);
-  await letPass(untouched, STAY_SECONDS);
-  if ((await symptomIn(untouched, system)) === undefined) throw refuse('it ends by itself');
-
-  const cured = await afterCure(world, draft);
-  const [failure] = await judge(cured, draft);
-  if (failure) throw refuse(`after the cure: ${failure.detail.en}`);
+  const arrival: Arrival = {
+    start: world,
+    copy: async () => enter(world.fork()),
+    type: (copy, cure) => runCure(copy.world, cure),
+  };
+  const cured = await proveBeforePlay(task, arrival, judgeAsGrader(draft, untouched));
   const [crash] = [world, untouched, cured].flatMap(({ crashes }) => crashes);
   if (crash) throw refuse(`${crash.process} crashed: ${crash.error}`);
 
@@ -85,21 +92,35 @@ export async function proveDraft(draft: Draft, plan: IncidentPlan, files?: Files
   return { world, incident: { ...draft, plan, symptom, hops, changeLog, touched } };
 }
 
-/** @returns a copy in which the solution has run */
-export async function afterCure(world: World, draft: Draft): Promise<World> {
-  const cured = world.fork();
-  for (const line of solutionOf(draft)) {
-    const { exitCode, stderr } = await runIn(cured, line);
+/** @param untouched  a copy of the start, in which time passes */
+function judgeAsGrader(draft: Draft, untouched: World): QuickGrader {
+  return {
+    solutionName: 'cure',
+    async problemWhenIdle() {
+      await letPass(untouched, STAY_SECONDS);
+      return (await symptomIn(untouched, draft.system)) === undefined ? 'it ends by itself' : undefined;
+    },
+    async gradeSolution({ world }) {
+      const [failure] = await judge(world, draft);
+      return { areGoalsMet: failure === undefined, problem: failure?.detail.en };
+    },
+  };
+}
+
+/** @returns no errors, because it throws an InputError at the first command that fails */
+export async function runCure(world: World, cure: Fix): Promise<''> {
+  for (const line of cure) {
+    const { exitCode, stderr } = await runIn(world, line);
     if (exitCode !== 0) throw refuse(`the cure fails: ${line}: ${stderr.trim().split('\n')[0]}`);
   }
-  return cured;
+  return '';
 }
 
 /** Each cause must matter, and its hints must tell of its own trouble, which another cause may hide. */
 async function hopsAlone(draft: Draft, files?: Files): Promise<Hop[]> {
   const hops: Hop[] = [];
   for (const cause of draft.causes) {
-    const { world } = await stageDraft(aloneIn(draft, cause), files);
+    const { world } = await setUp(taskOfDraft(aloneIn(draft, cause)), files);
     const seen = await symptomIn(world, draft.system);
     if (seen === undefined) throw refuse(`nobody notices ${cause.id} alone`);
     hops.push(hopOf(world, draft.system, seen));

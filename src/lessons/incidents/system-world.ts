@@ -3,7 +3,7 @@
 import { objectsOf } from '../../sim/cluster/observe/objects.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import type { Service } from '../../sim/k8s/api/types.ts';
-import type { LessonWorld } from '../lesson.ts';
+import type { TaskWorld } from '../task/task.ts';
 import type { Journey, System } from './incident.ts';
 
 const UNIT = 'visitors.service';
@@ -73,7 +73,7 @@ export function setUpOf(system: System): readonly { readonly field: string; read
   ];
 }
 
-export function healthyWorld(system: System): LessonWorld {
+export function healthyWorld(system: System): TaskWorld {
   const setUp = setUpOf(system).map(({ script }) => script);
   return {
     cluster: system.cluster,

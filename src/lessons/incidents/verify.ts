@@ -2,12 +2,13 @@
 import type { Files } from '../../platform/files.ts';
 import { InputError } from '../../platform/input-error.ts';
 import type { World } from '../../sim/cluster/world.ts';
+import { letPass, runIn } from '../start/unseen.ts';
 import type { Check } from '../verify/proving.ts';
+import { solutionOf } from './draft.ts';
 import type { Catalogue, Draft, Symptom, System, SystemSource } from './incident.ts';
 import { causesLeft, judge } from './judge.ts';
 import type { IncidentPlan } from './plan.ts';
-import { afterCure, drawIncident, proveDraft } from './prove.ts';
-import { letPass, runIn } from './stage.ts';
+import { drawIncident, proveDraft, runCure } from './prove.ts';
 import { proveSystem } from './system-proof/prove-system.ts';
 
 export type IncidentTrial = { readonly plan: IncidentPlan } & (
@@ -42,7 +43,7 @@ const CURED_SECONDS = 20;
 const everywhere = (verb: string) =>
   `for n in $(kubectl get namespaces -o name); do for w in $(kubectl -n \${n#*/} get deployments,statefulsets,daemonsets -o name); do kubectl -n \${n#*/} rollout ${verb} $w; done; done`;
 
-/** What somebody does who has not looked. */
+/** Fixes that somebody tries without looking for the cause. */
 const BLIND_CURES: Readonly<Record<string, string>> = {
   'restart all': everywhere('restart'),
   'undo all': everywhere('undo'),
@@ -98,7 +99,8 @@ async function evidenceProblem(world: World, draft: Draft): Promise<string> {
   const [{ look, shows } = { look: '', shows: '' }] = draft.causes;
   const { stdout, stderr } = await runIn(world.fork(), look);
   if (!(stdout + stderr).includes(shows)) return `${look}: does not print ${JSON.stringify(shows)}`;
-  const cured = await afterCure(world, draft);
+  const cured = world.fork();
+  await runCure(cured, solutionOf(draft));
   await letPass(cured, CURED_SECONDS);
   return (await causesLeft(cured, draft)).length > 0 ? `${look}: prints ${JSON.stringify(shows)} after the cure` : '';
 }

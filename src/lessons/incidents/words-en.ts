@@ -1,4 +1,4 @@
-import type { LocalizedText } from '../goals/findings.ts';
+import type { LocalizedText } from '../texts/localized-text.ts';
 import type { Hop, Symptom, System } from './incident.ts';
 
 export const capital = (text: string) => text.charAt(0).toUpperCase() + text.slice(1);

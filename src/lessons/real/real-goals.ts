@@ -4,14 +4,15 @@ import { partsOfTarget } from '../../sim/cluster/observe/objects.ts';
 import type { KubeObject, Pod } from '../../sim/k8s/api/types.ts';
 import { at, objects, text } from '../../sim/lib/fields.ts';
 import { type ClusterView, viewOfObjects } from '../goals/cluster-view.ts';
-import { type Lack, type LocalizedText, lack, localized } from '../goals/findings.ts';
+import { type Lack, lack, localized } from '../goals/findings.ts';
 import { orphanAmong } from '../goals/goals.ts';
 import { missingLine } from '../goals/machine-goals.ts';
 import { unmetExistence, unmetField, unmetPattern, unmetSet } from '../goals/object-goals.ts';
 import { unmetEndpoints, unmetPods } from '../goals/pod-goals.ts';
 import { accessReview } from '../goals/request-goals.ts';
 import { tooMuchAccess, unmetAccess, unmetRights } from '../goals/rights.ts';
-import type { Forbidden, Predicate, PredicateOf } from '../lesson.ts';
+import type { Forbidden, Predicate, PredicateOf } from '../task/goal.ts';
+import type { LocalizedText } from '../texts/localized-text.ts';
 
 /** Runs kubectl in the lesson's context and namespace. @returns its output @throws with its message if it fails */
 export type Kubectl = (words: readonly string[], stdin?: string) => Promise<string>;

@@ -12,7 +12,8 @@ import { KubectlError } from '../../sim/k8s/kubectl/errors.ts';
 import { parseManifests } from '../../sim/k8s/kubectl/manifest.ts';
 import { at, record, text } from '../../sim/lib/fields.ts';
 import { isRecord } from '../../sim/lib/is-record.ts';
-import type { Forbidden, Lesson, Predicate } from '../lesson.ts';
+import type { WrittenLesson } from '../lesson.ts';
+import type { Forbidden, Predicate } from '../task/goal.ts';
 import { standaloneTask } from '../tasks.ts';
 import { commandsIn } from '../texts/commands-in.ts';
 import { isContainedChange, isContainedKind, isReading, type Scope, simulatedCommandIn, wordsOf } from './commands.ts';
@@ -24,7 +25,7 @@ export type Obstacle = 'machines' | 'cluster' | 'outside' | 'nodes' | 'script' |
 
 export interface RealLesson {
   /** With the new namespace in its goals, commands and texts. */
-  readonly lesson: Lesson;
+  readonly lesson: WrittenLesson;
   readonly namespace: string;
   /** Those of the lesson's own Namespace object, and those with which the cluster enforces Pod Security. */
   readonly namespaceLabels: Readonly<Record<string, unknown>>;
@@ -47,7 +48,7 @@ const NODE_BOUND = /\b(nodeName|nodeSelector|nodeAffinity|podAntiAffinity|topolo
 const MADE_UP_IMAGE = /\bimage"?: *"?[\w.]*\bexample(\.\w+)?\//;
 
 /** @param namespace  a new name for the lesson's namespace */
-export function realLessonOf(given: Lesson, namespace: string): RealLesson | Obstacle {
+export function realLessonOf(given: WrittenLesson, namespace: string): RealLesson | Obstacle {
   if (!standaloneTask(given)) return 'sequence';
   const { cluster, timeline } = given.world;
   const solution = given.solutions[0] ?? [];
@@ -100,12 +101,12 @@ function isPlainCluster(cluster: string): boolean {
   return parsed.ok && shape(parsed.spec) === shape(SMALL);
 }
 
-function filesOf({ world }: Lesson): (readonly [name: string, content: string])[] {
+function filesOf({ world }: WrittenLesson): (readonly [name: string, content: string])[] {
   return [...Object.entries(world.files), ...world.manifests.map(({ name, text }) => [name, text] as const)];
 }
 
 /** The objects in all files; undefined if one is no manifest, or does not lie directly in the learner's folder. */
-function documentsOf(lesson: Lesson): readonly unknown[] | undefined {
+function documentsOf(lesson: WrittenLesson): readonly unknown[] | undefined {
   if (!filesOf(lesson).every(([name]) => /^\w[\w.-]*$/.test(name))) return undefined;
   try {
     const documents = filesOf(lesson).flatMap(([, content]) => documentsIn(content));
@@ -141,7 +142,7 @@ function isContained(object: unknown, namespace: string): boolean {
 }
 
 /** The commands that the texts and the first solution suggest to the learner. */
-function shownCommands({ texts, solutions }: Lesson): string[] {
+function shownCommands({ texts, solutions }: WrittenLesson): string[] {
   const pages = Object.values(texts).flatMap(({ steps, hints }) => [...Object.values(steps), ...Object.values(hints)]);
   return [
     ...pages.flatMap(commandsIn).filter((line) => simulatedCommandIn(line) === undefined),
@@ -163,13 +164,13 @@ function staysInside(line: string, scope: Scope): boolean {
   );
 }
 
-function hasRealGoals({ goals, forbid }: Lesson, namespace: string): boolean {
+function hasRealGoals({ goals, forbid }: WrittenLesson, namespace: string): boolean {
   const conditions = [...Object.values(goals).map(({ predicate }) => predicate), ...forbid];
   return Object.keys(goals).length > 0 && conditions.every((condition) => isObservable(condition, namespace));
 }
 
 /** Leaves out the further conditions of goals, and the weak fixes, that kubectl cannot check. */
-function withObservableConditions(lesson: Lesson, namespace: string): Lesson {
+function withObservableConditions(lesson: WrittenLesson, namespace: string): WrittenLesson {
   const canSee = (predicate: Predicate) => isObservable(predicate, namespace);
   const goals = Object.entries(lesson.goals).map(([id, goal]) => [id, { ...goal, and: goal.and?.filter(canSee) }]);
   const weak = lesson.weak.filter(({ when }) => when.every((each) => !('predicate' in each) || canSee(each.predicate)));

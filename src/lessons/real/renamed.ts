@@ -2,9 +2,9 @@
 
 import { isRecord } from '../../sim/lib/is-record.ts';
 import { steadyRegex } from '../../sim/lib/regex/steady-regex.ts';
-import type { Lesson } from '../lesson.ts';
+import type { WrittenLesson } from '../lesson.ts';
 
-export function renamed(lesson: Lesson, from: string, to: string): Lesson {
+export function renamed(lesson: WrittenLesson, from: string, to: string): WrittenLesson {
   const old = from.replace(/[^\w-]/g, '');
   // Only where the word means the namespace, because a Deployment may have the same name.
   const inText = steadyRegex(
@@ -23,16 +23,16 @@ export function renamed(lesson: Lesson, from: string, to: string): Lesson {
     const [name, namespace = 'default'] = rest.reverse();
     return name !== undefined && namespace === old ? `${kind}/${to}/${name}` : value;
   };
-  return withOwnUsers(mapStrings(lesson, '', inField) as Lesson, to);
+  return withOwnUsers(mapStrings(lesson, '', inField) as WrittenLesson, to);
 }
 
 /** The people whom the goals impersonate are made up, but a real user may have the same name. So `ines` becomes `NAMESPACE:ines`. */
-function withOwnUsers(lesson: Lesson, namespace: string): Lesson {
+function withOwnUsers(lesson: WrittenLesson, namespace: string): WrittenLesson {
   const users = Object.values(lesson.goals).flatMap(({ predicate }) => ('as' in predicate ? [predicate.as] : []));
   const own = (user: string) => (users.includes(user) && /^[\w-]+$/.test(user) ? `${namespace}:${user}` : user);
   const inField = (field: string, value: string) =>
     field === 'as' ? own(value) : value.replace(/(?<=--(?:as|user)[ =]|kind: User,?\s{1,20}name: )[\w@.:-]+/g, own);
-  return mapStrings(lesson, '', inField) as Lesson;
+  return mapStrings(lesson, '', inField) as WrittenLesson;
 }
 
 function mapStrings(value: unknown, field: string, change: (field: string, value: string) => string): unknown {

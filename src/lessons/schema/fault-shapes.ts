@@ -2,7 +2,7 @@
 import { type FaultDefinition, type FaultField, host } from '../../sim/cluster/faults/define.ts';
 import { definitionOf } from '../../sim/cluster/faults/faults.ts';
 import { FAULTS, type Fault } from '../../sim/cluster/world.ts';
-import type { TimelineEntry } from '../lesson.ts';
+import type { TimelineEntry } from '../task/task.ts';
 import { CLOCK } from '../texts/story-clock.ts';
 import {
   choice,

@@ -1,24 +1,11 @@
 /** Schema of `lesson.yaml`. Editors use it as JSON Schema: `lessons-content/lesson.schema.json`. */
 
 import { MODES, TRACKS } from '../lesson.ts';
-import { clock, timelineEntry } from './fault-shapes.ts';
+import { breaksField, fixShape, settleField, solutionsField } from '../task/fields.ts';
+import { clock } from './fault-shapes.ts';
 import { awaited, conditions, forbidden, goal, hint, weakFix } from './predicate-shapes.ts';
-import {
-  choice,
-  fields,
-  flag,
-  type JsonSchema,
-  list,
-  mapped,
-  named,
-  number,
-  optional,
-  seconds,
-  text,
-} from './shape.ts';
+import { choice, fields, flag, type JsonSchema, list, mapped, named, number, optional, text } from './shape.ts';
 import { rulingsShape } from './short-cut-shapes.ts';
-
-const commands = list('Commands, as a learner types them', text('A command'), 1);
 
 const vocabulary = (description: string) =>
   fields(description, {
@@ -97,8 +84,8 @@ export const lessonShape = fields('A lesson', {
       'Files in the folder of the lesson, which the learner finds on the laptop',
       text('A file name: notes.txt'),
     ),
-    settle: seconds('How long the cluster runs before the backstory, and again after it', 20),
-    timeline: list('The backstory: the faults and commands that run before the learner arrives', timelineEntry),
+    settle: settleField('How long the cluster runs before the backstory, and again after it', 20),
+    breaks: breaksField,
   }),
   picture: list(
     'What the picture shows; by default, the objects of the goals',
@@ -136,7 +123,7 @@ export const lessonShape = fields('A lesson', {
         ),
       ),
       decoys: optional(
-        list('Wrong fixes, which must not meet the goals of this step; the step needs a solution', commands),
+        list('Wrong fixes, which must not meet the goals of this step; the step needs a solution', fixShape),
       ),
       shortCuts: rulingsShape(),
       symptomOnly: optional(
@@ -154,12 +141,12 @@ export const lessonShape = fields('A lesson', {
   forbid: list('Short cuts that do not count', forbidden),
   shortCuts: rulingsShape(),
   hints: list('Hints, from general to specific', hint),
-  solutions: list(
+  solutions: solutionsField(
     'Fixes; verify checks that each one works. If steps have solutions, these are further ones for the last task',
-    commands,
+    0,
   ),
   weak: list('Fixes that work, but are poor practice', weakFix),
-  decoys: list('Wrong fixes; verify checks that none of them works', commands),
+  decoys: list('Wrong fixes; verify checks that none of them works', fixShape),
   presenter: fields('Settings for talks', {
     notes: flag('It has speaker notes, under the headings ## notes <step>', false),
     checkpoints: list('The steps that begin the parts of a talk', text('A step')),

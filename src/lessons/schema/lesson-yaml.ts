@@ -1,14 +1,15 @@
 /** Parses `lesson.yaml`, or returns complaints that say what is wrong, where, and how to fix it. */
 
-import type { Goal, Lesson, Question, WeakCondition } from '../lesson.ts';
+import type { Question, WrittenLesson } from '../lesson.ts';
+import type { Goal, WeakCondition } from '../task/goal.ts';
 import { hasGoals } from '../tasks.ts';
 import { didYouMean } from './did-you-mean.ts';
 import { lessonShape } from './lesson-schema.ts';
 import { readYaml, type SchemaError, type YamlPosition } from './yaml-position.ts';
 
 /** A lesson without its texts and the contents of referenced files. */
-export type LessonData = Omit<Lesson, 'texts' | 'folder' | 'world'> & {
-  readonly world: Omit<Lesson['world'], 'manifests' | 'files'> & {
+export type LessonData = Omit<WrittenLesson, 'texts' | 'folder' | 'world'> & {
+  readonly world: Omit<WrittenLesson['world'], 'manifests' | 'files'> & {
     readonly manifests: readonly string[];
     readonly files: readonly string[];
   };
@@ -18,12 +19,12 @@ export function readLessonYaml(file: string, text: string, complaints: SchemaErr
   const root = readYaml(file, text, complaints);
   if (root === undefined) return undefined;
   const { world, goals: namedGoals, forbid, ...read } = lessonShape.read(root);
-  const { settle: settleSeconds, ...restOfWorld } = world;
+  const { breaks, settle, ...restOfWorld } = world;
   const goals: Record<string, Goal> = {};
   for (const [name, goal] of Object.entries(namedGoals)) if (goal) goals[name] = goal;
   const data: LessonData = {
     ...read,
-    world: { ...restOfWorld, settleSeconds },
+    world: { ...restOfWorld, timeline: breaks, settleSeconds: settle },
     goals,
     forbid: forbid.filter((short) => short !== undefined),
   };

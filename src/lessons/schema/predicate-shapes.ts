@@ -11,7 +11,7 @@ import {
   type Predicate,
   type WeakCondition,
   type WeakFix,
-} from '../lesson.ts';
+} from '../task/goal.ts';
 import { fields, flag, list, mapped, number, optional, type ReadAll, type Shape, seconds, text } from './shape.ts';
 import type { YamlPosition } from './yaml-position.ts';
 

@@ -1,4 +1,4 @@
-/** Schema of a lesson's fields. One definition parses files with helpful error messages and generates the JSON Schema for editors. */
+/** Shapes of the fields in a YAML file. One definition parses files with helpful error messages and generates the JSON Schema for editors. */
 
 import { parseGoDuration } from '../../sim/lib/time/time.ts';
 import { booleanOf } from '../../sim/lib/yaml/settings.ts';
@@ -13,6 +13,11 @@ export interface Shape<T> {
   read(place: YamlPosition): T;
   readonly schema: JsonSchema;
   readonly isOptional: boolean;
+}
+
+/** A field that also has another name, see `aliased`. */
+export interface Field<T> extends Shape<T> {
+  readonly alias?: { readonly name: string; readonly shape: Shape<T> };
 }
 
 type Read<S> = S extends Shape<infer T> ? T : never;
@@ -124,13 +129,32 @@ export function named<T>(description: string, each: Shape<T>): Shape<Record<stri
   };
 }
 
-export type Shapes = Readonly<Record<string, Shape<unknown>>>;
+/** Also accepts a single text in the place of this list. */
+export function textOr<T>(shape: Shape<T>, fromText: (text: string, place: YamlPosition) => T): Shape<T> {
+  const isText = ({ value }: YamlPosition) => typeof value === 'string' || typeof value === 'number';
+  return {
+    schema: { ...shape.schema, type: ['array', 'string'] },
+    isOptional: shape.isOptional,
+    read: (place) => (isText(place) ? fromText(plainText(place.typed), place) : shape.read(place)),
+  };
+}
+
+/** Also reads a field under the name that an earlier release gave it. @param released  its shape under that name */
+export function aliased<T>(shape: Shape<T>, name: string, released = shape): Field<T> {
+  return { ...shape, alias: { name, shape: released } };
+}
+
+export type Shapes = Readonly<Record<string, Field<unknown>>>;
 export type ReadAll<F extends Shapes> = { readonly [Name in keyof F]: Read<F[Name]> };
 
 export function fields<F extends Shapes>(description: string, shapes: F): Shape<ReadAll<F>> {
   const names = Object.keys(shapes);
   const required = names.filter((name) => shapes[name]?.isOptional === false);
-  const properties = Object.fromEntries(names.map((name) => [name, shapes[name]?.schema]));
+  const aliases = Object.entries(shapes).flatMap(([name, { alias }]) => (alias ? [{ ...alias, of: name }] : []));
+  const properties = Object.fromEntries([
+    ...names.map((name) => [name, shapes[name]?.schema]),
+    ...aliases.map(({ name, of, shape }) => [name, { ...shape.schema, description: `An earlier name of ${of}` }]),
+  ]);
   return {
     schema: {
       type: 'object',
@@ -142,24 +166,37 @@ export function fields<F extends Shapes>(description: string, shapes: F): Shape<
     isOptional: required.length === 0,
     read(place) {
       complainUnlessMap(place);
-      onlyKnown(place, names);
+      onlyKnown(
+        place,
+        names,
+        aliases.map(({ name }) => name),
+      );
       return readAll(shapes, place);
     },
   };
 }
 
-export function onlyKnown(place: YamlPosition, names: readonly string[]): void {
+export function onlyKnown(place: YamlPosition, names: readonly string[], aliases: readonly string[] = []): void {
+  const known = [...names, ...aliases];
   for (const name of Object.keys(place.fields)) {
-    if (names.includes(name)) continue;
-    place.at(name).complain(`unknown field${didYouMean(name, names) || `; known here: ${names.join(', ')}`}`);
+    if (known.includes(name)) continue;
+    place.at(name).complain(`unknown field${didYouMean(name, known) || `; known here: ${names.join(', ')}`}`);
   }
 }
 
 /** Parses these fields and ignores others. */
 export function readAll<F extends Shapes>(shapes: F, place: YamlPosition): ReadAll<F> {
   return Object.fromEntries(
-    Object.entries(shapes).map(([name, shape]) => [name, shape.read(place.at(name))]),
+    Object.entries(shapes).map(([name, shape]) => [name, readField(name, shape, place)]),
   ) as ReadAll<F>;
+}
+
+function readField<T>(name: string, field: Field<T>, map: YamlPosition): T {
+  const { alias } = field;
+  if (alias === undefined || map.at(alias.name).value === undefined) return field.read(map.at(name));
+  if (map.at(name).value !== undefined)
+    map.at(alias.name).complain(`is an earlier name of ${name}; write only one of them`);
+  return alias.shape.read(map.at(alias.name));
 }
 
 export function optional<T>(shape: Shape<T>): Shape<T | undefined> {

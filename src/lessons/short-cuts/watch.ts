@@ -23,7 +23,9 @@ export function watchShortCuts(world: World, kept?: Inventory): ShortCutWatch {
   const taken = (task: Assignment) => shortCutsTaken(world.kernel.state, keep(), task, read(world.kernel.state));
   const beginTask = () => void starts.push(take());
   return {
-    ...{ taken, beginTask, keep },
+    taken,
+    beginTask,
+    keep,
     beforeText(task) {
       const [from, isClean] = [world.inputCount, taken(task).length === 0];
       return () => {

@@ -7,17 +7,17 @@ import type { ShellOptions } from '../../shell/laptop/shell.ts';
 import { TIME_TRAVEL, without } from '../incidents/aids.ts';
 import { openCatalogue } from '../incidents/catalogue.ts';
 import { draftOf } from '../incidents/draft.ts';
-import { lessonOfIncident } from '../incidents/lesson-of.ts';
 import { IncidentRun } from '../incidents/play.ts';
 import { proveDraft } from '../incidents/prove.ts';
+import { lessonOfIncident } from '../incidents/steps.ts';
 import type { Lesson } from '../lesson.ts';
 import type { LessonPlay } from '../lesson-play.ts';
 import { createRun } from '../run.ts';
 import { enter } from '../start/prepare.ts';
 import { exerciseFiles, readExercise } from './exercise-yaml.ts';
-import { lessonOfExercise } from './lesson-of.ts';
 import { proveExercise } from './prove.ts';
 import { causeOfExercise, type Skill } from './skill.ts';
+import { lessonOfExercise } from './steps.ts';
 
 export interface DrawnExercise {
   /** A repair from the catalogue has the id of its incident. */

@@ -1,13 +1,15 @@
-/** Proves an exercise with its values before a learner sees it, in copies of its cluster. */
+/** Proves an exercise in copies of its cluster: briefly before each play, and fully for `verify`. */
 import type { Files } from '../../platform/files.ts';
 import { InputError } from '../../platform/input-error.ts';
 import type { World } from '../../sim/cluster/world.ts';
-import { grade, unmetGoals } from '../exam/grade.ts';
-import { prepareTask } from '../exam/task.ts';
-import { typeScript } from '../exam/verify.ts';
-import { CLUSTER_SEED, type Exercise, type Prediction } from './exercise-yaml.ts';
-
-const FAILED_STATUS = 1;
+import { examGrader, runTaskTrial } from '../exam/verify.ts';
+import { enter } from '../start/prepare.ts';
+import { setUp } from '../start/set-up.ts';
+import { letPass } from '../start/unseen.ts';
+import type { Arrival } from '../verify/grader.ts';
+import { proveBeforePlay } from '../verify/prove-task.ts';
+import { type Check, crashCheck, result, typeScript, withSeed } from '../verify/proving.ts';
+import type { Exercise, Prediction } from './exercise-yaml.ts';
 
 export interface ProvedExercise {
   /** The cluster at the start, which nobody has used. */
@@ -16,29 +18,47 @@ export interface ProvedExercise {
   readonly answer?: string;
 }
 
-const refuse = (why: string) => new InputError(why, FAILED_STATUS);
+export interface ExerciseTrial {
+  readonly exercise: Exercise;
+}
+
+const THINKING_SECONDS = 60;
+const FAILED_STATUS = 1;
 
 /** @throws InputError with the part of the proof that fails */
 export async function proveExercise({ task, prediction }: Exercise, files?: Files): Promise<ProvedExercise> {
-  const { world } = await prepareTask(task, CLUSTER_SEED, {}, files);
+  const { world } = await setUp(task, files);
   if (prediction) return { world, answer: await outcomeOf(prediction, world.fork()) };
-  const open = await unmetGoals(world, task);
-  if (open.length === 0) throw refuse('every goal is met at the start');
-  const solved = world.fork();
-  const errors = await typeScript(solved, task.solutions[0] ?? '');
-  const { unmet } = await grade(solved, task, open);
-  const problems = [...errors, ...unmet.map((id) => `${id} is not met`)];
-  if (problems.length > 0) throw refuse(`after the solution: ${problems.join('; ')}`);
+  const arrival: Arrival = { start: world, copy: async () => enter(world.fork()), type: typeScript };
+  const { problemAtStart, gradeSolution } = await examGrader(task, arrival);
+  await proveBeforePlay(task, arrival, { problemAtStart, gradeSolution, solutionName: 'solution' });
   return { world };
 }
 
+/** The checks of an exam task; or, for a prediction, that it has one outcome, however long the learner thinks. */
+export async function runExerciseTrial({ exercise }: ExerciseTrial, files?: Files): Promise<readonly Check[]> {
+  const { prediction, seed, task } = exercise;
+  if (!prediction) return runTaskTrial({ task, seed, withGeneral: true }, files);
+  try {
+    const { world, answer } = await proveExercise(exercise, files);
+    await letPass(world, THINKING_SECONDS);
+    const later = await outcomeOf(prediction, world);
+    const name = `the outcome is ${answer}, also a minute later`;
+    return withSeed(seed, [result(name, later === answer, `then it is ${later}`), ...crashCheck(world.crashes)]);
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    return withSeed(seed, [result('exactly one option comes true', false, error.message)]);
+  }
+}
+
 /** Runs the commands in this world. @returns the option that they show. @throws InputError unless there is exactly one */
-export async function outcomeOf({ options, run }: Prediction, world: World): Promise<string> {
+async function outcomeOf({ options, run }: Prediction, world: World): Promise<string> {
   const output: string[] = [];
-  await typeScript(world, run.join('\n'), (text) => output.push(text));
+  await typeScript(enter(world), run, (text) => output.push(text));
   const printed = output.join('');
   const shown = Object.entries(options).flatMap(([id, { shows }]) => (printed.includes(shows) ? [id] : []));
   const [answer] = shown;
   if (answer !== undefined && shown.length === 1) return answer;
-  throw refuse(`the commands show ${shown.join(' and ') || 'no option'}: ${JSON.stringify(printed.slice(-400))}`);
+  const message = `the commands show ${shown.join(' and ') || 'no option'}: ${JSON.stringify(printed.slice(-400))}`;
+  throw new InputError(message, FAILED_STATUS);
 }

@@ -2,12 +2,12 @@
 import type { Files } from '../../platform/files.ts';
 import { joinPath } from '../../platform/path.ts';
 import { loadTasks } from '../exam/library.ts';
-import { languages } from '../exam/yaml.ts';
 import { loadCatalogue } from '../incidents/catalogue.ts';
 import type { Cause } from '../incidents/incident.ts';
-import type { Lesson } from '../lesson.ts';
+import type { WrittenLesson } from '../lesson.ts';
 import { choice, fields, list, named, text } from '../schema/shape.ts';
 import { readYaml, type SchemaError } from '../schema/yaml-position.ts';
+import { languages } from '../task/task-file.ts';
 import { exerciseFiles, readExercise } from './exercise-yaml.ts';
 import { unknownIn, unknownSkills } from './load-skills.ts';
 import { type ExerciseHead, exerciseOfCause, SKILL_AREAS, type Skill } from './skill.ts';
@@ -25,7 +25,7 @@ const skillsShape = named(
 );
 
 /** Also reads the exam's tasks, the causes and the exercises, and complains about their errors. @param files  with `lessonSources` */
-export function readSkills(files: Files, lessons: readonly Lesson[], complaints: SchemaError[]): Skill[] {
+export function readSkills(files: Files, lessons: readonly WrittenLesson[], complaints: SchemaError[]): Skill[] {
   const root = readYaml(FILE, files.read(joinPath(files.lessonSources ?? '.', FILE)) ?? '', complaints);
   const skills = Object.entries(root ? skillsShape.read(root) : {}).map(([id, skill]) => ({ id, ...skill }));
   const tasks = loadTasks(files, complaints).map((template) => template.draw(1));
@@ -39,15 +39,19 @@ export function readSkills(files: Files, lessons: readonly Lesson[], complaints:
     ...written.flatMap(({ id, skill }) => unknownIn(id, [skill], skills)),
     ...written
       .filter(({ lesson }) => !lessons.some(({ id }) => id === lesson))
-      .map(({ id, lesson }) => ({ file: id, line: 1, field: 'lesson', message: `there is no lesson '${lesson}'` })),
+      .map(({ id, lesson }) => ({ file: id, line: 1, field: 'study', message: `there is no lesson '${lesson}'` })),
   );
   return skills.map(({ id, area, buildsOn, en, es }) => {
-    const isNamed = ({ skills: own }: Pick<Lesson, 'skills'>) => own.includes(id);
-    const isMain = ({ skills: own }: Pick<Lesson, 'skills'>) => own[0] === id;
+    const isNamed = ({ skills: own }: Pick<WrittenLesson, 'skills'>) => own.includes(id);
+    const isMain = ({ skills: own }: Pick<WrittenLesson, 'skills'>) => own[0] === id;
     const own = lessons.filter(isNamed);
-    const rank = (lesson: Lesson) => 10 * lesson.level + (isMain(lesson) ? 0 : 5) + (lesson.track === 'talk' ? 1 : 0);
+    const rank = (lesson: WrittenLesson) =>
+      10 * lesson.level + (isMain(lesson) ? 0 : 5) + (lesson.track === 'talk' ? 1 : 0);
     return {
-      ...{ id, area, buildsOn, title: { en, es } },
+      id,
+      area,
+      buildsOn,
+      title: { en, es },
       lessons: own.toSorted((a, b) => rank(a) - rank(b)).map((lesson) => lesson.id),
       certs: [...new Set([...own.filter(isMain), ...tasks.filter(isNamed)].flatMap(({ certs }) => certs))],
       exercises: exercises.filter(({ skill }) => skill === id),

@@ -1,7 +1,7 @@
 /** Data that the build precomputes and ships with the program. */
 import type { Files } from '../../platform/files.ts';
 import { fileNameOf } from '../../platform/path.ts';
-import { joinLesson, type Lesson, type LessonBody, type LessonHead, splitLesson } from '../lesson.ts';
+import { joinLesson, type LessonBody, type LessonHead, splitLesson, type WrittenLesson } from '../lesson.ts';
 
 /** @returns the document; undefined in a source tree without a build, where it is computed at run time */
 export function readBuildOutput(files: Files, name: string): unknown {
@@ -15,16 +15,19 @@ export function builtInLessonHeads(files: Files): readonly LessonHead[] | undefi
 }
 
 /** @returns the built-in lessons, parsed and checked */
-export function builtInLessons(files: Files): readonly Lesson[] | undefined {
+export function builtInLessons(files: Files): readonly WrittenLesson[] | undefined {
   return builtInLessonHeads(files)?.map((head) => builtInLesson(files, head));
 }
 
-export function builtInLesson(files: Files, head: LessonHead): Lesson {
+export function builtInLesson(files: Files, head: LessonHead): WrittenLesson {
   return joinLesson(head, readBuildOutput(files, bodyName(head.id)) as LessonBody);
 }
 
 /** @returns the files from which the functions above read these lessons, by name. Each lesson has its own, so that a browser loads only the one it opens */
-export function lessonAssets(lessons: readonly Lesson[], builtIn?: readonly LessonHead[]): Record<string, string> {
+export function lessonAssets(
+  lessons: readonly WrittenLesson[],
+  builtIn?: readonly LessonHead[],
+): Record<string, string> {
   // The author's paths are useless later; only the folder name is needed, for sorting.
   const split = lessons.map((lesson) => splitLesson({ ...lesson, folder: fileNameOf(lesson.folder) }));
   const marked = (head: LessonHead) =>

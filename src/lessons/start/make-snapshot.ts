@@ -8,7 +8,7 @@ import type { Recipe } from './recipe.ts';
 
 /**
  * @param files  see `bootedWorld`
- * @throws       if the cluster does not come up or the lesson cannot be staged, and if a process crashed, which a snapshot would not report
+ * @throws       if the cluster does not come up or the lesson cannot be set up, and if a process crashed, which a snapshot would not report
  */
 export async function makeSnapshot(text: string, files?: Files): Promise<string> {
   const recipe: Recipe = JSON.parse(text);

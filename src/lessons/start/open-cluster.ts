@@ -17,7 +17,7 @@ let last: { readonly recipe: string; readonly opened: Booted } | undefined;
 
 /**
  * Like `prepare`, but from a snapshot if there is one. The shell is new either way, so the learner cannot tell.
- * @throws InputError if the lesson cannot be staged
+ * @throws InputError if the lesson cannot be set up
  */
 export async function openCluster(
   lesson: Pick<Lesson, 'id' | 'world'>,

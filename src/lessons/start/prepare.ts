@@ -1,4 +1,4 @@
-/** Prepares a lesson's cluster for the learner: boots it, applies the manifests and runs the timeline of faults. */
+/** Builds the `world` of a task: boots its cluster, applies the manifests and runs the backstory. */
 
 import type { Files } from '../../platform/files.ts';
 import { InputError } from '../../platform/input-error.ts';
@@ -7,8 +7,8 @@ import { createGateway, type Gateway } from '../../shell/laptop/gateway.ts';
 import { createShell } from '../../shell/laptop/shell.lazy.ts';
 import type { Shell, ShellOptions } from '../../shell/laptop/shell.ts';
 import { parseClusterSpec, type World } from '../../sim/cluster/world.ts';
-import type { Lesson } from '../lesson.ts';
 import { plainText } from '../schema/plain-text.ts';
+import type { Start } from '../task/task.ts';
 import { sleepUntil } from '../texts/story-clock.ts';
 
 export interface Prepared {
@@ -22,21 +22,21 @@ const SECOND = 1_000_000;
 const FAILED_STATUS = 1;
 
 /**
- * Boots the lesson's cluster with this seed, as fast as possible.
+ * Builds the world with this seed, as fast as possible.
  * @param files  see `bootedWorld`
- * @throws       InputError if the lesson cannot be staged
+ * @throws       InputError if it cannot be built
  */
 export async function prepare(
-  lesson: Pick<Lesson, 'id' | 'world'>,
-  seed = lesson.world.seed,
+  task: Pick<Start, 'id' | 'world'>,
+  seed = task.world.seed,
   options: ShellOptions = {},
   files?: Files,
 ): Promise<Prepared> {
   try {
-    return await stage(lesson, await boot(lesson.world.cluster, seed, files), options);
+    return await runBackstory(task, await boot(task.world.cluster, seed, files), options);
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
-    throw new InputError(`${lesson.id}: ${plainText(error.message).replace(/\s+/g, ' ')}`, error.status);
+    throw new InputError(`${task.id}: ${plainText(error.message).replace(/\s+/g, ' ')}`, error.status);
   }
 }
 
@@ -49,22 +49,22 @@ export async function boot(cluster: string, seed: number, files?: Files): Promis
   throw new InputError(`world.cluster: ${problem}`, FAILED_STATUS);
 }
 
-/** Applies the lesson's manifests to a booted world and runs its timeline. */
-async function stage(lesson: Pick<Lesson, 'world'>, world: World, options: ShellOptions = {}): Promise<Prepared> {
+/** Applies the manifests to a booted world, and runs the faults and commands of the timeline. */
+async function runBackstory(task: Pick<Start, 'world'>, world: World, options: ShellOptions = {}): Promise<Prepared> {
   const prepared = enter(world, options);
   const { gateway, shell } = prepared;
-  if (lesson.world.clock !== undefined) await sleepUntil(lesson.world.clock, gateway, shell);
-  for (const [name, text] of Object.entries(lesson.world.files)) {
+  if (task.world.clock !== undefined) await sleepUntil(task.world.clock, gateway, shell);
+  for (const [name, text] of Object.entries(task.world.files)) {
     gateway.inject({ type: 'write-file', host: 'laptop', path: `/root/${name}`, content: text });
   }
-  for (const { name, text } of lesson.world.manifests) {
+  for (const { name, text } of task.world.manifests) {
     gateway.inject({ type: 'write-file', host: 'laptop', path: `/root/${name}`, content: text });
     const { exitCode, stderr } = await shell.runScript(`kubectl apply -f /root/${name}`);
     if (exitCode !== 0) throw new InputError(`${name} cannot be applied: ${stderr.trim()}`, FAILED_STATUS);
   }
-  await advanceInPieces(world, lesson.world.settleSeconds * SECOND);
+  await advanceInPieces(world, task.world.settleSeconds * SECOND);
   const from = world.now;
-  for (const { atSeconds, clock, fault, run } of lesson.world.timeline) {
+  for (const { atSeconds, clock, fault, run } of task.world.timeline) {
     const at = from + atSeconds * SECOND;
     if (at > world.now) await advanceInPieces(world, at - world.now);
     if (clock !== undefined) await sleepUntil(clock, gateway, shell);
@@ -75,7 +75,7 @@ async function stage(lesson: Pick<Lesson, 'world'>, world: World, options: Shell
     }
     if (run !== undefined) await shell.runScript(run);
   }
-  await advanceInPieces(world, lesson.world.settleSeconds * SECOND);
+  await advanceInPieces(world, task.world.settleSeconds * SECOND);
   shell.forgetHistory();
   return prepared;
 }

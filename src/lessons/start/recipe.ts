@@ -1,8 +1,9 @@
 /** Recipes say what a snapshot holds. Whoever makes the snapshot gets nothing else, so that it cannot depend on anything that its name does not cover. */
 import type { BootRecipe } from '../../shell/boot/booted-world.ts';
-import type { Lesson, LessonWorld } from '../lesson.ts';
+import type { Lesson } from '../lesson.ts';
+import type { TaskWorld } from '../task/task.ts';
 
-export type Recipe = BootRecipe | { readonly world: LessonWorld; readonly seed: number };
+export type Recipe = BootRecipe | { readonly world: TaskWorld; readonly seed: number };
 
 /** For a lesson's cluster as the learner first sees it. */
 export function lessonRecipe({ world }: Pick<Lesson, 'world'>, seed = world.seed): string {

@@ -1,11 +1,11 @@
 /** The short version of a lesson: the steps that its `short` lists, as a lesson of its own with the id `ID-short`. */
-import type { Lesson, Step } from '../lesson.ts';
+import type { Step, WrittenLesson } from '../lesson.ts';
 import { hasGoals } from '../tasks.ts';
 
 const suffix = '-short';
 
 /** @returns undefined if the lesson has none */
-export function shortVersionOf(lesson: Lesson): Lesson | undefined {
+export function shortVersionOf(lesson: WrittenLesson): WrittenLesson | undefined {
   const { short, presenter } = lesson;
   if (!short) return undefined;
   const steps = lesson.steps.filter(({ id }) => short.steps.includes(id));
@@ -13,7 +13,7 @@ export function shortVersionOf(lesson: Lesson): Lesson | undefined {
   const isKept = (goal: string | undefined) => goal === undefined || !dropped.includes(goal);
   const ofSteps = (texts: Readonly<Record<string, string>>) =>
     Object.fromEntries(Object.entries(texts).filter(([id]) => short.steps.includes(id)));
-  const textIn = (language: keyof Lesson['texts']) => {
+  const textIn = (language: keyof WrittenLesson['texts']) => {
     const text = lesson.texts[language];
     return { ...text, steps: ofSteps(text.steps), notes: ofSteps(text.notes) };
   };
@@ -39,7 +39,7 @@ export function shortVersionOf(lesson: Lesson): Lesson | undefined {
 }
 
 /** @returns a function that also finds short versions by their ids */
-export function withShortVersions(lessonOf: (id: string) => Lesson | undefined): typeof lessonOf {
+export function withShortVersions(lessonOf: (id: string) => WrittenLesson | undefined): typeof lessonOf {
   return (id) => {
     const lesson = lessonOf(id);
     const whole = !lesson && id.endsWith(suffix) ? lessonOf(id.slice(0, -suffix.length)) : undefined;
@@ -48,9 +48,9 @@ export function withShortVersions(lessonOf: (id: string) => Lesson | undefined):
 }
 
 /** @returns the versions whose length together is nearer to `minutes`: all short ones that there are, or all whole ones */
-export function versionsFor(lessons: readonly Lesson[], minutes: number): readonly Lesson[] {
+export function versionsFor(lessons: readonly WrittenLesson[], minutes: number): readonly WrittenLesson[] {
   const short = lessons.map((lesson) => shortVersionOf(lesson) ?? lesson);
-  const distance = (versions: readonly Lesson[]) =>
+  const distance = (versions: readonly WrittenLesson[]) =>
     Math.abs(versions.reduce((sum, lesson) => sum + lesson.minutes, 0) - minutes);
   return distance(short) <= distance(lessons) ? short : lessons;
 }

@@ -1,13 +1,13 @@
 /** Plays a lesson as its presenter does, and proves each `waitFor` and, with `freshParts`, each part from the lesson's start. */
 import { awaitedAt, awaitState, missingOf, waitForOf } from '../awaited.ts';
 import { demonstrationOf, readingSeconds } from '../demonstration.ts';
-import type { Lesson } from '../lesson.ts';
+import type { WrittenLesson } from '../lesson.ts';
 import type { Prepared } from '../start/prepare.ts';
 import { shortVersionOf } from '../texts/short-version.ts';
 import { type CheckResult, result, typeLine } from './proving.ts';
 
 /** @param again  gives a new copy of the lesson's start */
-export async function proveTalk(lesson: Lesson, again: () => Prepared): Promise<CheckResult[]> {
+export async function proveTalk(lesson: WrittenLesson, again: () => Prepared): Promise<CheckResult[]> {
   if (!lesson.presenter.freshParts && lesson.steps.every(({ waitFor }) => !waitFor)) return [];
   const results: CheckResult[] = [];
   const played = new Set<string>();
@@ -28,7 +28,7 @@ export async function proveTalk(lesson: Lesson, again: () => Prepared): Promise<
 }
 
 /** @returns the indexes of the steps, in groups that each begin at the lesson's start */
-function runsOf({ presenter: { checkpoints, freshParts }, steps }: Lesson): number[][] {
+function runsOf({ presenter: { checkpoints, freshParts }, steps }: WrittenLesson): number[][] {
   const runs: number[][] = [];
   for (const [index, { id }] of steps.entries()) {
     if (index === 0 || (freshParts && checkpoints.includes(id))) runs.push([]);
@@ -37,7 +37,7 @@ function runsOf({ presenter: { checkpoints, freshParts }, steps }: Lesson): numb
   return runs;
 }
 
-async function proveSteps(lesson: Lesson, steps: readonly number[], prepared: Prepared): Promise<CheckResult[]> {
+async function proveSteps(lesson: WrittenLesson, steps: readonly number[], prepared: Prepared): Promise<CheckResult[]> {
   const { world } = prepared;
   const commands = demonstrationOf(lesson, 'en');
   const results: CheckResult[] = [];

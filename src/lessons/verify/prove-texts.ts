@@ -123,7 +123,7 @@ function allCommands(lesson: Lesson, lang: LessonLanguage): readonly string[] {
   if (standaloneTask(lesson)) return [...new Set(commandsOf(lesson, lang).flat())];
   const { hints, notes } = lesson.texts[lang];
   return lesson.steps.flatMap(({ id }, index) => [
-    ...assignmentAt(lesson, index).hints.flatMap(({ say }) => commandsIn(hints[say] ?? '')),
+    ...(assignmentAt(lesson, index).hints ?? []).flatMap(({ say }) => commandsIn(hints[say] ?? '')),
     ...commandsAt(lesson, index, lang),
     ...commandsIn(notes[id] ?? ''),
     ...waitAfter(lesson, index),

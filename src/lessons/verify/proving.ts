@@ -1,10 +1,11 @@
-/** What the proofs of lessons and exam tasks share: their results, and typing commands as a learner does. */
+/** What all proofs share: their results, and typing commands as a learner does. */
 import { InputError } from '../../platform/input-error.ts';
 import type { Crash } from '../../sim/cluster/world.ts';
 import { SECOND } from '../../sim/lib/units.ts';
 import { readingSeconds } from '../demonstration.ts';
 import type { LessonLanguage } from '../lesson.ts';
 import type { Prepared } from '../start/prepare.ts';
+import type { Fix } from '../task/task.ts';
 import { isSlowly } from '../texts/slowly.ts';
 import { withinLimit } from '../time-limit.ts';
 
@@ -21,7 +22,7 @@ export interface Check extends CheckResult {
   readonly seed: number;
 }
 
-/** A typed line, and what it gave. */
+/** A typed line with its result. */
 export interface Typed {
   readonly line: string;
   readonly exitCode: number;
@@ -35,6 +36,8 @@ export type Seeds = number | readonly number[];
 export const WATCH_SECONDS = 120;
 /** A command that still runs after this time is interrupted, as with Ctrl-C. */
 const MAX_COMMAND_SECONDS = 3_600;
+/** The same for a whole script. */
+const MAX_SCRIPT_SECONDS = 1_800;
 
 export function seedList(seeds: Seeds, first: number): readonly number[] {
   return typeof seeds === 'number' ? Array.from({ length: seeds }, (_, index) => first + index) : seeds;
@@ -77,7 +80,7 @@ export async function runScripts({ gateway, shell }: Prepared, script: readonly 
   return lastError;
 }
 
-/** The same in the learner's shell. @param log  gets each line */
+/** Runs the commands in the learner's shell, with a pause after each. @param log  gets each line @returns the last error */
 export async function typeLines(prepared: Prepared, script: readonly string[], log: Typed[] = []): Promise<string> {
   let lastError = '';
   for (const line of script) {
@@ -86,6 +89,21 @@ export async function typeLines(prepared: Prepared, script: readonly string[], l
     if (typed.exitCode !== 0) lastError = errorOf(line, typed.output, typed.exitCode);
   }
   return lastError;
+}
+
+/** Types a script line by line and without pauses, so that `ssh` and `exit` work as for a learner. @returns the lines that failed; '' if none did */
+export function typeScript({ gateway, shell }: Prepared, script: Fix, write = (_text: string) => {}): Promise<string> {
+  return withinLimit(gateway, MAX_SCRIPT_SECONDS, async (signal) => {
+    const errors: string[] = [];
+    for (const line of script.join('\n').trimEnd().split('\n')) {
+      const output: string[] = [];
+      const exitCode = await shell.run(line, (text) => output.push(text), signal);
+      write(output.join(''));
+      if (exitCode !== 0 && shell.prompt() !== '> ')
+        errors.push(`${line}: ${output.join('').trim().split('\n').at(-1)} (exit ${exitCode})`);
+    }
+    return errors.join('; ');
+  });
 }
 
 function errorOf(line: string, output: string, exitCode: number): string {

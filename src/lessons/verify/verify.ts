@@ -1,19 +1,20 @@
 /** Verifies a lesson: its tasks (prove-task.ts) and its texts (prove-texts.ts), with several seeds. */
 
 import type { Files } from '../../platform/files.ts';
+import type { World } from '../../sim/cluster/world.ts';
 import { afterText, movesShell, requiredCommandsAt, scriptOf } from '../demonstration.ts';
-import type { Lesson } from '../lesson.ts';
-import { enter, type Prepared, prepare } from '../start/prepare.ts';
-import { type Assignment, lastTask, stepsBetween, type Task, tasksOf } from '../tasks.ts';
+import type { WrittenLesson } from '../lesson.ts';
+import type { Prepared } from '../start/prepare.ts';
+import { type Work, withClusterSeed } from '../task/task.ts';
+import { type LessonTask, lastTask, stepsBetween, tasksOf } from '../tasks.ts';
+import type { Arrival } from './grader.ts';
 import { proveTalk } from './prove-talk.ts';
-import { proveTask, type Stage, type TaskProof } from './prove-task.ts';
+import { proveTask, type TaskProof } from './prove-task.ts';
 import { proveTexts } from './prove-texts.ts';
 import {
   asWarning,
   type Check,
   type CheckResult,
-  crashCheck,
-  failedStart,
   runScripts,
   type Seeds,
   seedList,
@@ -21,6 +22,8 @@ import {
   typeLines,
   withSeed,
 } from './proving.ts';
+import { type Copier, inCopiesOf } from './trial.ts';
+import { tutorGrader } from './tutor-grader.ts';
 import { type Play, WAIT } from './typist.ts';
 
 export interface LessonProof {
@@ -31,22 +34,22 @@ export interface LessonProof {
 
 /** One lesson with one seed. Trials do not depend on each other. */
 export interface Trial {
-  readonly lesson: Lesson;
+  readonly lesson: WrittenLesson;
   readonly seed: number;
   /** Also run every command of the texts, and the general checks; these do not depend on the seed. */
   readonly withTexts: boolean;
 }
 
 /** @param seeds  a number of them begins with the lesson's own */
-export function trialsOf(lesson: Lesson, seeds: Seeds): Trial[] {
+export function trialsOf(lesson: WrittenLesson, seeds: Seeds): Trial[] {
   return seedList(seeds, lesson.world.seed).map((seed, index) => ({ lesson, seed, withTexts: index === 0 }));
 }
 
-export function proofOf({ id }: Pick<Lesson, 'id'>, checks: readonly Check[]): LessonProof {
+export function proofOf({ id }: Pick<WrittenLesson, 'id'>, checks: readonly Check[]): LessonProof {
   return { id, ok: checks.every(({ ok }) => ok), checks };
 }
 
-export async function verifyLesson(lesson: Lesson, seeds: Seeds): Promise<LessonProof> {
+export async function verifyLesson(lesson: WrittenLesson, seeds: Seeds): Promise<LessonProof> {
   const checks: Check[] = [];
   for (const trial of trialsOf(lesson, seeds)) checks.push(...(await runTrial(trial)));
   return proofOf(lesson, checks);
@@ -54,44 +57,32 @@ export async function verifyLesson(lesson: Lesson, seeds: Seeds): Promise<Lesson
 
 /** @param files  see `bootedWorld` */
 export async function runTrial({ lesson, seed, withTexts }: Trial, files?: Files): Promise<readonly Check[]> {
-  let start: Prepared;
-  try {
-    start = await prepare(lesson, seed, {}, files);
-  } catch (problem) {
-    return withSeed(seed, [failedStart(problem)]);
-  }
-  // Each world adds to its list; the worlds themselves need not stay in memory.
-  const crashLists = [start.world.crashes];
-  const copyOf = ({ world }: Prepared) => {
-    const prepared = enter(world.fork());
-    crashLists.push(prepared.world.crashes);
-    return prepared;
-  };
-  const again = () => copyOf(start);
-  const play: Play = { prepared: again(), done: [] };
-  const trial = { lesson, start, play, copyOf, withGeneral: withTexts };
-  const results: CheckResult[] = [];
-  for (const task of tasksOf(lesson)) results.push(...(await proveTaskOf(trial, task)));
-  await typeSteps(trial, stepsBetween(lastTask(lesson).openTo, lesson.steps.length));
-  results.push(...(await proveTexts(lesson, again, play, withTexts)));
-  // A presenter always has the lesson's own seed.
-  if (withTexts) results.push(...(await proveTalk(lesson, again)));
-  return withSeed(seed, [...results, ...crashCheck(crashLists.flat())]);
+  const checks = await inCopiesOf(withClusterSeed(lesson, seed), files, async (start, copyOf) => {
+    const again = () => copyOf(start);
+    const play: Play = { prepared: again(), done: [] };
+    const trial = { lesson, start, play, copyOf, withGeneral: withTexts };
+    const results: CheckResult[] = [];
+    for (const task of tasksOf(lesson)) results.push(...(await proveTaskOf(trial, task)));
+    await typeSteps(trial, stepsBetween(lastTask(lesson).openTo, lesson.steps.length));
+    results.push(...(await proveTexts(lesson, again, play, withTexts)));
+    // A presenter always has the lesson's own seed.
+    if (withTexts) results.push(...(await proveTalk(lesson, again)));
+    return results;
+  });
+  return withSeed(seed, checks);
 }
 
-type Copier = (prepared: Prepared) => Prepared;
-
 interface StartedTrial {
-  readonly lesson: Lesson;
+  readonly lesson: WrittenLesson;
   /** It does not change. */
-  readonly start: Prepared;
+  readonly start: World;
   /** Goes through the steps in order, in one shell, as far as a task needs them. */
   readonly play: Play;
   readonly copyOf: Copier;
   readonly withGeneral: boolean;
 }
 
-async function proveTaskOf(trial: StartedTrial, task: Task): Promise<CheckResult[]> {
+async function proveTaskOf(trial: StartedTrial, task: LessonTask): Promise<CheckResult[]> {
   const { lesson, withGeneral } = trial;
   const { results, general } = await proveInPlace(trial, task);
   const { steps, goals } = lesson.texts.en;
@@ -106,11 +97,12 @@ async function proveTaskOf(trial: StartedTrial, task: Task): Promise<CheckResult
 }
 
 /** Proves a task from the start of the lesson if it is meant to work there. Otherwise, or if that fails, the earlier steps run first. */
-async function proveInPlace(trial: StartedTrial, task: Task): Promise<TaskProof> {
+async function proveInPlace(trial: StartedTrial, task: LessonTask): Promise<TaskProof> {
   const { lesson, start, copyOf } = trial;
   // The command of success belongs to the last task.
   const texts = task === lastTask(lesson) ? lesson.texts : undefined;
-  const prove = (stage: Stage) => proveTask(withRepeats(lesson, task), stage, texts);
+  const work = withRepeats(lesson, task);
+  const prove = (arrival: Arrival) => proveTask(work, arrival, tutorGrader(work, arrival), texts);
   const holds = ({ results }: TaskProof) => results.every(({ ok }) => ok);
   if (task.needsEarlierSteps) return prove(await playUpTo(trial, task));
   const alone = await prove({ start, copy: async () => copyOf(start), type: runScripts });
@@ -119,13 +111,13 @@ async function proveInPlace(trial: StartedTrial, task: Task): Promise<TaskProof>
   return holds(after) ? after : alone;
 }
 
-/** @returns the stage at the task, in which its first solution continues the play */
-async function playUpTo(trial: StartedTrial, task: Task): Promise<Stage> {
+/** @returns the cluster at the task, in which its first solution continues the play */
+async function playUpTo(trial: StartedTrial, task: LessonTask): Promise<Arrival> {
   const { lesson, play, copyOf } = trial;
   await typeSteps(trial, task.leadIn);
   const arrival = await copyAt(play.prepared, copyOf);
   return {
-    start: arrival,
+    start: arrival.world,
     first: play.prepared,
     copy: () => copyAt(arrival, copyOf),
     async type(prepared, fix) {
@@ -143,7 +135,7 @@ async function typeSteps({ lesson, play }: StartedTrial, steps: readonly number[
 }
 
 /** A learner may run all commands of a step before asking for its solution, which then repeats some of them. That must work too. */
-function withRepeats(lesson: Lesson, task: Task): Assignment {
+function withRepeats(lesson: WrittenLesson, task: LessonTask): Work {
   const [shown, [solution = []]] = [requiredCommandsAt(lesson, task.step, 'en'), task.solutions];
   const isMixed = solution.some((line) => shown.includes(line)) && solution.some((line) => !shown.includes(line));
   return isMixed ? { ...task, solutions: [...task.solutions, [...shown, ...solution]] } : task;
@@ -151,7 +143,7 @@ function withRepeats(lesson: Lesson, task: Task): Assignment {
 
 /** A copy of a world has a new shell. This one goes to the same machine and directory, and sets the same variables. */
 async function copyAt(played: Prepared, copyOf: Copier): Promise<Prepared> {
-  const copy = copyOf(played);
+  const copy = copyOf(played.world);
   for (const line of played.shell.history().filter(movesShell)) await typeLine(copy, line, 0);
   return copy;
 }

@@ -47,7 +47,7 @@ describe.each([
 
   test('predicts nothing after a wrong repair', async () => {
     const run = await begin(track, id);
-    await type(run, run.lesson.decoys[0]);
+    await type(run, run.lesson.decoys?.[0]);
     await run.lookAhead(() => true);
     expect(comesIn(run)).toContain(undefined);
   });

@@ -2,15 +2,17 @@
 import { expect, test } from 'vitest';
 import { nodeFiles } from '../../../src/host/nodejs/files.ts';
 import { grade, unmetGoals } from '../../../src/lessons/exam/grade.ts';
-import { prepareTask } from '../../../src/lessons/exam/task.ts';
+import { repairTemplates } from '../../../src/lessons/exam/repairs.ts';
 import { openCatalogue } from '../../../src/lessons/incidents/catalogue.ts';
 import { draftOf, draftOfCause } from '../../../src/lessons/incidents/draft.ts';
-import { incidentTemplates } from '../../../src/lessons/incidents/exam-tasks.ts';
 import type { Catalogue, Cause } from '../../../src/lessons/incidents/incident.ts';
 import { judge } from '../../../src/lessons/incidents/judge.ts';
-import { wordsAfter } from '../../../src/lessons/incidents/lesson-of.ts';
 import { drawIncident, proveDraft } from '../../../src/lessons/incidents/prove.ts';
-import { runIn, stageDraft } from '../../../src/lessons/incidents/stage.ts';
+import { wordsAfter } from '../../../src/lessons/incidents/steps.ts';
+import { taskOfDraft } from '../../../src/lessons/incidents/task.ts';
+import { enter } from '../../../src/lessons/start/prepare.ts';
+import { setUp } from '../../../src/lessons/start/set-up.ts';
+import { runIn } from '../../../src/lessons/start/unseen.ts';
 
 const all = openCatalogue(nodeFiles);
 const causeOf = (id: string) => all.causes.find((cause) => cause.id === id)!;
@@ -75,18 +77,18 @@ test('hints follow the request, also to a cause that another one hides, and leav
 });
 
 test('a repair in the exam comes from the catalogue, and its solution earns full credit', async () => {
-  const [template] = incidentTemplates(shopWith(causeOf('ingress-class')), nodeFiles);
+  const [template] = repairTemplates(shopWith(causeOf('ingress-class')));
   const task = template!.draw(1, 42);
-  const { world, shell } = await prepareTask(task, 1);
+  const { world, shell } = enter((await setUp(task, nodeFiles)).world);
   const unmet = await unmetGoals(world, task);
   expect(unmet).toEqual(['served', 'release']);
-  await shell.runScript(task.solutions[0]!);
+  await shell.runScript(task.solutions[0]!.join('\n'));
   expect(await grade(world, task, unmet)).toMatchObject({ credit: 1 });
 });
 
 test.each([1, 2, 3])('a database with a read-only data volume says so and exits, in system %i', async (seed) => {
   const draft = draftOfCause(all, causeOf('read-only-mount'), seed)!;
-  const { world } = await stageDraft(draft);
+  const { world } = await setUp(taskOfDraft(draft));
   const { stdout } = await runIn(world, `kubectl logs ${draft.system.roles['store']}-0; kubectl get statefulsets`);
   expect(stdout).toMatch(/(Read-only file system|must be writable)[\s\S]* 0\/1 /);
 });

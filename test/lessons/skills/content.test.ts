@@ -1,7 +1,6 @@
 /** The built-in skills and exercises follow the rules of `lessons-content/exercises/README.md`. `verify` proves that they can be solved. */
 import { expect, test } from 'vitest';
 import { nodeFiles } from '../../../src/host/nodejs/files.ts';
-import type { TaskFile } from '../../../src/lessons/exam/yaml.ts';
 import { openCatalogue } from '../../../src/lessons/incidents/catalogue.ts';
 import { LANGUAGES } from '../../../src/lessons/lesson.ts';
 import { formatSchemaError } from '../../../src/lessons/load.ts';
@@ -9,6 +8,7 @@ import type { SchemaError } from '../../../src/lessons/schema/yaml-position.ts';
 import { type Exercise, exerciseFiles, readExercise } from '../../../src/lessons/skills/exercise-yaml.ts';
 import { readSkills } from '../../../src/lessons/skills/read-skills.ts';
 import type { Skill } from '../../../src/lessons/skills/skill.ts';
+import type { TaskFile } from '../../../src/lessons/task/task-file.ts';
 import { lessons } from '../all-lessons.ts';
 import { toolsIn } from '../vocabulary.ts';
 
@@ -47,7 +47,7 @@ test('no skill builds on itself', () => {
 test('each exercise differs with other seeds', () => {
   const wordsOf = (file: TaskFile, seed: number) => JSON.stringify(readExercise(file, seed, [])?.task.texts.en);
   const isFixed = (file: TaskFile) => [2, 3, 4, 5, 6].every((seed) => wordsOf(file, seed) === wordsOf(file, 1));
-  const scriptsOf = (file: TaskFile, seed: number) => readExercise(file, seed, [])?.task.scripts.join();
+  const scriptsOf = (file: TaskFile, seed: number) => JSON.stringify(readExercise(file, seed, [])?.task.changes);
   const isSame = (file: TaskFile) =>
     isFixed(file) && [2, 3, 4, 5, 6].every((seed) => scriptsOf(file, seed) === scriptsOf(file, 1));
   expect(idsOf(files.filter(isSame))).toEqual([]);
@@ -60,7 +60,8 @@ test('no task or hint gives a whole command that solves it', () => {
       ...Object.values(task.texts[language].goals),
       ...hints.map((hint) => hint[language]),
     ]);
-    const lines = (task.solutions[0] ?? '')
+    const lines = (task.solutions[0] ?? [])
+      .join('\n')
       .split('\n')
       .filter((line) => /^(kubectl|helm) (?!get|describe)\w+ \S+ \S/.test(line));
     return lines.some((line) => texts.some((text) => text.includes(line)));

@@ -1,11 +1,11 @@
 /** A learner gets only an exercise that is proved, and `verify` notices one that is wrong. */
 import { expect, test } from 'vitest';
 import { nodeFiles } from '../../../src/host/nodejs/files.ts';
-import type { TaskFile } from '../../../src/lessons/exam/yaml.ts';
 import { drawExercise } from '../../../src/lessons/skills/draw.ts';
-import { EXERCISES_ASSET, exerciseFiles, readExercise } from '../../../src/lessons/skills/exercise-yaml.ts';
+import { EXERCISE_FOLDER, exerciseFiles, readExercise } from '../../../src/lessons/skills/exercise-yaml.ts';
+import { runExerciseTrial } from '../../../src/lessons/skills/prove.ts';
 import type { Skill } from '../../../src/lessons/skills/skill.ts';
-import { runExerciseTrial } from '../../../src/lessons/skills/verify.ts';
+import type { TaskFile } from '../../../src/lessons/task/task-file.ts';
 
 const title = { en: 'Services', es: 'Services' };
 const skill: Skill = { id: 'services', area: 'network', title, buildsOn: [], lessons: [], certs: [], exercises: [] };
@@ -18,7 +18,7 @@ const edited = (id: string, from: RegExp, to: string) => {
 const filesWith = (file: TaskFile) => ({
   ...nodeFiles,
   lessonSources: undefined,
-  asset: (name: string) => (name === EXERCISES_ASSET ? JSON.stringify([file]) : nodeFiles.asset(name)),
+  asset: (name: string) => (name === EXERCISE_FOLDER.asset ? JSON.stringify([file]) : nodeFiles.asset(name)),
 });
 
 test('an exercise whose solution does not work is refused', async () => {

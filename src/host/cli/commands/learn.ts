@@ -2,7 +2,7 @@
 
 import { closeSync, existsSync, openSync, statSync } from 'node:fs';
 import { join, parse } from 'node:path';
-import type { Lesson } from '../../../lessons/lesson.ts';
+import type { WrittenLesson } from '../../../lessons/lesson.ts';
 import { openLessons } from '../../../lessons/open-lessons.ts';
 import { versionsFor } from '../../../lessons/texts/short-version.ts';
 import { systemReason } from '../../../platform/save-problem.ts';
@@ -112,7 +112,11 @@ export const runLearn = withPlainOutput(async (parsed, context) => {
   return (await import('../export/transcript.ts')).transcribe(played, settled.language, context);
 });
 
-function misuseOfMinutes(parsed: Parsed, minutes: number | undefined, [lesson]: readonly Lesson[]): string | undefined {
+function misuseOfMinutes(
+  parsed: Parsed,
+  minutes: number | undefined,
+  [lesson]: readonly WrittenLesson[],
+): string | undefined {
   if (!parsed.values.has('minutes')) return undefined;
   if (minutes === undefined) return '--minutes takes a whole number from 1 to 600.';
   if (parsed.switches.has('present') || lesson?.short) return undefined;
@@ -122,7 +126,7 @@ function misuseOfMinutes(parsed: Parsed, minutes: number | undefined, [lesson]: 
 }
 
 /** @returns a sentence if a talk of one lesson is longer than asked for and cannot be shortened */
-function aboutLength([lesson, ...others]: readonly Lesson[], minutes: number | undefined, language: Language) {
+function aboutLength([lesson, ...others]: readonly WrittenLesson[], minutes: number | undefined, language: Language) {
   if (!lesson || others.length > 0 || minutes === undefined || minutes >= lesson.minutes) return undefined;
   return lesson.short ? undefined : textFor(language).present.noShortVersion(lesson.id);
 }
@@ -170,7 +174,7 @@ function freeName(path: string): string {
 /** Asks whether to continue an interrupted talk. */
 async function talkToResume(
   ids: readonly string[],
-  lessonOf: (id: string) => Lesson | undefined,
+  lessonOf: (id: string) => WrittenLesson | undefined,
   language: Language,
   { environment, platform }: CommandContext,
 ): Promise<SavedTalk | undefined> {

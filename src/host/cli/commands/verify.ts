@@ -7,7 +7,7 @@ import { taskTrialsOf } from '../../../lessons/exam/verify.ts';
 import { openCatalogue } from '../../../lessons/incidents/catalogue.ts';
 import type { Catalogue } from '../../../lessons/incidents/incident.ts';
 import type { IncidentFacts, SystemTrial } from '../../../lessons/incidents/verify.ts';
-import type { Lesson } from '../../../lessons/lesson.ts';
+import type { WrittenLesson } from '../../../lessons/lesson.ts';
 import { loadLibrary } from '../../../lessons/library.ts';
 import { formatSchemaError } from '../../../lessons/load.ts';
 import type { SchemaError } from '../../../lessons/schema/yaml-position.ts';
@@ -131,7 +131,7 @@ function misuseOfKind({ values }: Parsed): string | undefined {
 function lessonsToProve(
   parsed: Parsed,
   seeds: Seeds,
-  lessons: readonly Lesson[],
+  lessons: readonly WrittenLesson[],
   complaints: SchemaError[],
   context: CommandContext,
 ): readonly Subject[] | string {
@@ -142,7 +142,7 @@ function lessonsToProve(
   const known = [...lessons, ...loadTasks(files, complaints, named)];
   // The tutor proves each exercise again with the seed that a learner gets.
   const exercises = exerciseSubjects(files, parsed.values.has('seeds') ? seeds : 1, named, complaints);
-  const chosen: (Lesson | TaskTemplate)[] = [];
+  const chosen: (WrittenLesson | TaskTemplate)[] = [];
   for (const id of parsed.operands) {
     const subject = known.find((candidate) => candidate.id === id);
     if (subject) chosen.push(subject);
@@ -160,7 +160,7 @@ function lessonsToProve(
   }
   const inPacks = lessons.filter(({ isFromPack }) => isFromPack);
   if (inPacks.some(({ skills }) => skills.length > 0)) complaints.push(...unknownSkills(inPacks, loadSkills(files)));
-  const trialsFor = (subject: Lesson | TaskTemplate) =>
+  const trialsFor = (subject: WrittenLesson | TaskTemplate) =>
     'world' in subject ? trialsOf(subject, seeds) : taskTrialsOf(subject, seeds);
   return [...proved.map((subject) => ({ id: subject.id, trials: trialsFor(subject) })), ...exercises];
 }

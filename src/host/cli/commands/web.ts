@@ -3,7 +3,7 @@
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { openCatalogue } from '../../../lessons/incidents/catalogue.ts';
-import type { Lesson } from '../../../lessons/lesson.ts';
+import type { WrittenLesson } from '../../../lessons/lesson.ts';
 import { openLessons } from '../../../lessons/open-lessons.ts';
 import { explainSaveProblem } from '../../../platform/save-problem.ts';
 import { isWebAddress } from '../../../ui/web/link.ts';
@@ -79,7 +79,7 @@ const threadCount = () => Math.min(MAX_THREADS, availableParallelism());
 
 async function writeSite(
   site: Site,
-  lessons: readonly Lesson[],
+  lessons: readonly WrittenLesson[],
   folder: string,
   context: CommandContext,
 ): Promise<number> {
@@ -109,7 +109,11 @@ async function writeSite(
 }
 
 /** Last, because the site already works without them. */
-async function writeSnapshots(lessons: readonly Lesson[], folder: string, context: CommandContext): Promise<number> {
+async function writeSnapshots(
+  lessons: readonly WrittenLesson[],
+  folder: string,
+  context: CommandContext,
+): Promise<number> {
   const { stdout } = context;
   stdout.write(
     `Preparing ${lessons.length} lessons so that they open at once. The site works without that: Ctrl-C skips the rest.\n`,

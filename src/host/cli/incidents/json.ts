@@ -1,7 +1,7 @@
 /** The output of `incident --json`. docs/FORMATS.md promises its fields. */
 import { solutionOf } from '../../../lessons/incidents/draft.ts';
 import type { Incident } from '../../../lessons/incidents/incident.ts';
-import { ticketOf } from '../../../lessons/incidents/lesson-of.ts';
+import { ticketOf } from '../../../lessons/incidents/steps.ts';
 import type { LessonLanguage } from '../../../lessons/lesson.ts';
 import { openLessons } from '../../../lessons/open-lessons.ts';
 import type { Files } from '../../../platform/files.ts';

@@ -1,9 +1,9 @@
 /** `serve --incident`: the broken cluster of a seed, and the routes with which an agent works in it and is judged. */
 import { ALL_AIDS, without } from '../../../lessons/incidents/aids.ts';
 import { openCatalogue } from '../../../lessons/incidents/catalogue.ts';
-import { ticketOf } from '../../../lessons/incidents/lesson-of.ts';
 import { drawIncident } from '../../../lessons/incidents/prove.ts';
-import { createReferee } from '../../../lessons/incidents/verdict.ts';
+import { createReferee } from '../../../lessons/incidents/referee.ts';
+import { ticketOf } from '../../../lessons/incidents/steps.ts';
 import { withinLimit } from '../../../lessons/time-limit.ts';
 import { createGateway } from '../../../shell/laptop/gateway.ts';
 import { createShell } from '../../../shell/laptop/shell.lazy.ts';
@@ -56,7 +56,7 @@ export async function openServedIncident(parsed: Parsed, context: CommandContext
   return {
     world,
     ticket,
-    routes: { '/run': run, '/judge': { run: ({ live }) => referee.verdict(live.snapshot()) } },
+    routes: { '/run': run, '/judge': { run: ({ live }) => referee.report(live.snapshot()) } },
     greeting({ address, agentToken }) {
       const post = `curl -X POST -H 'Authorization: Bearer ${agentToken}' ${address}`;
       return `${ticket}

@@ -8,6 +8,7 @@ import type { Lesson } from '../../../lessons/lesson.ts';
 import { didYouMean } from '../../../lessons/schema/did-you-mean.ts';
 import type { SchemaError, YamlPosition } from '../../../lessons/schema/yaml-position.ts';
 import { loadSkills } from '../../../lessons/skills/load-skills.ts';
+import { placeOfStudy } from '../../../lessons/task/fields.ts';
 import type { Files } from '../../../platform/files.ts';
 import type { Parsed } from '../flags.ts';
 import { levelAndArea } from './plan.ts';
@@ -31,7 +32,7 @@ export function catalogueToVerify(
   };
   const misspelt: SchemaError[] = [];
   const catalogue = loadCatalogue(files, packs, complaints, ({ lesson, skills }, place) => {
-    if (lesson !== '') check('lesson', lesson, place.at('lesson'));
+    if (lesson !== '') check('lesson', lesson, placeOfStudy(place));
     // A source tree without a build has no list of skills.
     for (const skill of known.skill.length > 0 ? skills : []) check('skill', skill, place.at('skills'));
   });

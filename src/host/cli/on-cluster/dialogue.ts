@@ -3,11 +3,11 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { disclosed } from '../../../lessons/goals/findings.ts';
 import { nextHint, type Situation, weakFixRemarks } from '../../../lessons/hints.ts';
-import type { Predicate } from '../../../lessons/lesson.ts';
 import { optionOrder } from '../../../lessons/option-order.ts';
 import { simulatedCommandIn } from '../../../lessons/real/commands.ts';
 import { type Kubectl, unmetOn } from '../../../lessons/real/real-goals.ts';
 import { isObservable, type RealLesson } from '../../../lessons/real/real-lesson.ts';
+import type { Predicate } from '../../../lessons/task/goal.ts';
 import { createTheme } from '../../../ui/ink/theme.ts';
 import { composeMarkdown } from '../../../ui/tutor/medium/markdown-lines.ts';
 import { type Language, textFor } from '../../../ui/tutor/text/language.ts';

@@ -1,8 +1,9 @@
 /** Follows the goals of a lesson on a real cluster. */
-import { type LocalizedText, resultOf } from '../../../lessons/goals/findings.ts';
+import { resultOf } from '../../../lessons/goals/findings.ts';
 import { type Checker, checkGoal, type GoalFinding } from '../../../lessons/goals/goal-check.ts';
-import type { Lesson } from '../../../lessons/lesson.ts';
+import type { WrittenLesson } from '../../../lessons/lesson.ts';
 import { type Kubectl, unmetOn, violationOn } from '../../../lessons/real/real-goals.ts';
+import type { LocalizedText } from '../../../lessons/texts/localized-text.ts';
 
 export interface GoalWatch {
   /** Checks all goals once. Calls that overlap run one after the other. */
@@ -18,7 +19,7 @@ export interface GoalWatch {
   isSolved(): boolean;
 }
 
-export function watchGoals(lesson: Lesson, kubectl: Kubectl): GoalWatch {
+export function watchGoals(lesson: WrittenLesson, kubectl: Kubectl): GoalWatch {
   const { goals, forbid, texts } = lesson;
   const lacks = new Map<string, LocalizedText | undefined>();
   const findings = new Map<string, GoalFinding>();

@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto';
 import { mkdirSync, mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
-import type { Lesson } from '../../../lessons/lesson.ts';
+import type { WrittenLesson } from '../../../lessons/lesson.ts';
 import { type RealLesson, realLessonOf } from '../../../lessons/real/real-lesson.ts';
 import { explainSaveProblem } from '../../../platform/save-problem.ts';
 import { quote } from '../../../shell/laptop/bash-text.ts';
@@ -39,7 +39,7 @@ interface Visit {
 /** @returns 0 if the lesson was solved */
 export async function learnOn(
   parsed: Parsed,
-  lessons: readonly Lesson[],
+  lessons: readonly WrittenLesson[],
   language: Language,
   given: CommandContext,
 ): Promise<number> {
@@ -64,7 +64,11 @@ export async function learnOn(
 }
 
 /** @returns the lesson with a new namespace, or why it cannot run and which ones can */
-function chosenLesson(ids: readonly string[], lessons: readonly Lesson[], language: Language): RealLesson | string {
+function chosenLesson(
+  ids: readonly string[],
+  lessons: readonly WrittenLesson[],
+  language: Language,
+): RealLesson | string {
   const words = ON_CLUSTER_TEXT[language];
   const lesson = ids.length === 1 ? lessons.find(({ id }) => id === ids[0]) : undefined;
   const namespace = `k8sd-${randomBytes(4).toString('hex')}`;

@@ -3,7 +3,7 @@
 import { createHash } from 'node:crypto';
 import { CATALOGUE_ASSET } from '../../../lessons/incidents/catalogue.ts';
 import type { Catalogue } from '../../../lessons/incidents/incident.ts';
-import type { Lesson } from '../../../lessons/lesson.ts';
+import type { WrittenLesson } from '../../../lessons/lesson.ts';
 import {
   builtInLessonHeads,
   builtInLessons,
@@ -31,7 +31,7 @@ export type Site = ReadonlyMap<string, Content | (() => Content)>;
 
 export interface SiteOptions extends DocumentOptions {
   /** Replace the built-in lessons. */
-  readonly lessons?: readonly Lesson[] | undefined;
+  readonly lessons?: readonly WrittenLesson[] | undefined;
   /** Replaces the built-in systems and causes. */
   readonly catalogue?: Catalogue | undefined;
 }

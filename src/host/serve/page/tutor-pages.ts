@@ -1,5 +1,5 @@
 /** The static pages of the tutor in both languages: the first page, the list, and the first step of each lesson. */
-import { headOf, type Lesson } from '../../../lessons/lesson.ts';
+import { headOf, type WrittenLesson } from '../../../lessons/lesson.ts';
 import { shortVersionOf } from '../../../lessons/texts/short-version.ts';
 import type { DemoView, DemoViews } from '../../../ui/tutor/demo/demo.ts';
 import { listLessons } from '../../../ui/tutor/lessons/lesson-list.ts';
@@ -16,13 +16,17 @@ import { addressOf, type Link } from '../../../ui/web/link.ts';
 import type { DocumentOptions, Page } from './document.ts';
 
 /** @returns the pages; the last one is the site's root */
-export function tutorPages(lessons: readonly Lesson[], demo: DemoViews, { language, lesson }: DocumentOptions): Page[] {
+export function tutorPages(
+  lessons: readonly WrittenLesson[],
+  demo: DemoViews,
+  { language, lesson }: DocumentOptions,
+): Page[] {
   const pages = (['en', 'es'] as const).flatMap((each) => pagesIn(each, lessons, demo[each]));
   const atRoot = pages.filter(({ path }) => path === addressOf({ lesson, lang: language }));
   return [...pages, ...atRoot.map((page) => ({ ...page, path: 'index.html' }))];
 }
 
-function pagesIn(language: Language, lessons: readonly Lesson[], demo: DemoView): Page[] {
+function pagesIn(language: Language, lessons: readonly WrittenLesson[], demo: DemoView): Page[] {
   const [text, words] = [textFor(language), pageText[language]];
   const allLessons = listLessons(lessons.map(headOf), emptyProgress, language);
   const page = (
@@ -57,7 +61,7 @@ function pagesIn(language: Language, lessons: readonly Lesson[], demo: DemoView)
 }
 
 /** The summary stands where the picture will be. */
-function firstStep({ id, steps, texts }: Lesson, language: Language): Partial<Frame> {
+function firstStep({ id, steps, texts }: WrittenLesson, language: Language): Partial<Frame> {
   const { lesson: words } = textFor(language);
   const { steps: stepTexts, subject, summary, title } = texts[language];
   return {

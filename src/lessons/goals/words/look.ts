@@ -1,6 +1,6 @@
 /** The command with which a learner can see what a predicate reads. */
 import { partsOfTarget } from '../../../sim/cluster/observe/objects.ts';
-import type { Predicate } from '../../lesson.ts';
+import type { Predicate } from '../../task/goal.ts';
 
 /** @returns undefined if no single command shows it */
 export function commandThatShows(predicate: Predicate): string | undefined {

@@ -6,25 +6,23 @@ import { quote } from '../../../shell/laptop/bash-text.ts';
 import { fileOn } from '../../../sim/cluster/observe/machines.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import { SECOND } from '../../../sim/lib/units.ts';
-import type { Lesson } from '../../lesson.ts';
 import { inventoryOf } from '../../short-cuts/inventory.ts';
 import { shortCutsTaken } from '../../short-cuts/notice.ts';
 import { enter } from '../../start/prepare.ts';
+import type { Work } from '../../task/task.ts';
 import { type CheckResult, result, runScripts } from '../proving.ts';
 import { hasOtherSpelling, respellRequests } from './respell.ts';
 import { solvedBetween } from './solved.ts';
 import { type WrongFix, wrongFixesFor } from './wrong-fixes.ts';
 
 export interface GeneralTrial {
-  readonly task: Pick<Lesson, 'goals' | 'shortCuts'>;
+  readonly task: Work;
   /** What the learner is asked to do, in English. */
   readonly text: string;
   /** It does not change. */
   readonly start: World;
   /** The cluster after each solution that passes. */
   readonly solved: readonly (World | undefined)[];
-  /** The commands of each solution, if a remark can depend on what was typed. */
-  readonly scripts?: readonly (readonly string[])[];
   /** Types a script or a solution in a new copy of the start. @param prepare  is called before the first command */
   play(fix: readonly string[] | number, prepare?: (world: World) => void): Promise<World>;
   /** Lets time pass in the world. @param isRight  a right fix is given more time @returns why it does not pass, or the task's own remark on it; else undefined */
@@ -58,7 +56,7 @@ async function proveRight(trial: GeneralTrial, solved: World, index: number): Pr
   const world = await trial.play(index, (copy) => {
     used = respellRequests(copy);
   });
-  const objection = await trial.objection(world, trial.scripts?.[index] ?? [], true);
+  const objection = await trial.objection(world, task.solutions[index] ?? [], true);
   const problem = `with ${[...used].join(', ')}: ${objection}. Let the goal accept that, or write shortCuts: { respelled: refuse }`;
   return [...results, result(`solution ${index + 1} passes in other spellings`, objection === undefined, problem)];
 }
@@ -72,7 +70,7 @@ async function proveWrong(trial: GeneralTrial, solved: World, fix: WrongFix): Pr
   const ruling = trial.task.shortCuts?.[kind];
   const taken = shortCutsTaken(world.kernel.state, inventoryOf(trial.start.kernel.state), trial.task);
   const isNoticed = taken.some((each) => each.kind === kind);
-  const typed = [...((isAfterSolution && trial.scripts?.[0]) || []), ...script];
+  const typed = [...((isAfterSolution && trial.task.solutions[0]) || []), ...script];
   const isAnswered = (isNoticed && ruling !== undefined) || (await trial.objection(world, typed, false)) !== undefined;
   const rulings = isNoticed ? 'refuse, remark or right' : 'right';
   const problem = `${what} passes. Let a goal check that, or write shortCuts: { ${kind}: ${rulings} }`;

@@ -1,5 +1,5 @@
 /** The cluster on the first page of the site: a website whose pods answer with their names, and a visitor that keeps asking for it. */
-import type { LessonWorld } from '../../../lessons/lesson.ts';
+import type { TaskWorld } from '../../../lessons/task/task.ts';
 
 /** The pods leave a lost node after 10 s instead of five minutes, so that visitors see it. */
 const website = `apiVersion: v1
@@ -58,7 +58,7 @@ spec:
           done
 `;
 
-export const demoLesson: { readonly id: string; readonly world: LessonWorld } = {
+export const demoLesson: { readonly id: string; readonly world: TaskWorld } = {
   id: 'demo',
   world: {
     cluster: 'small',

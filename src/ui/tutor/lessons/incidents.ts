@@ -2,14 +2,15 @@
 import { TIME_TRAVEL, without } from '../../../lessons/incidents/aids.ts';
 import { openCatalogue } from '../../../lessons/incidents/catalogue.ts';
 import type { Incident } from '../../../lessons/incidents/incident.ts';
-import { lessonOfIncident } from '../../../lessons/incidents/lesson-of.ts';
 import { type IncidentPlan, incidentId } from '../../../lessons/incidents/plan.ts';
 import { IncidentRun, savedIncident } from '../../../lessons/incidents/play.ts';
 import { drawIncident, type Proved } from '../../../lessons/incidents/prove.ts';
-import { stageDraft } from '../../../lessons/incidents/stage.ts';
+import { lessonOfIncident } from '../../../lessons/incidents/steps.ts';
+import { taskOfDraft } from '../../../lessons/incidents/task.ts';
 import type { Lesson } from '../../../lessons/lesson.ts';
 import type { LessonPlay } from '../../../lessons/lesson-play.ts';
 import { enter } from '../../../lessons/start/prepare.ts';
+import { setUp } from '../../../lessons/start/set-up.ts';
 import type { Files } from '../../../platform/files.ts';
 import { loadLazyFiles } from '../../../platform/lazy-files.ts';
 import type { ShellOptions } from '../../../shell/laptop/shell.ts';
@@ -47,7 +48,7 @@ export function createIncidents(
       await loadLazyFiles();
       const saved = unfinished(plan);
       const { incident, world } = saved ? { incident: saved, world: undefined } : await draw(plan);
-      const broken = async () => world?.fork() ?? (await stageDraft(incident, files)).world;
+      const broken = async () => world?.fork() ?? (await setUp(taskOfDraft(incident), files)).world;
       return {
         lesson: lessonOfIncident(incident),
         async begin(left) {

@@ -1,5 +1,5 @@
 /** What a presenter and the browsers of the audience tell each other. `src/host/serve/page/room.ts` carries it. */
-import { NAMES } from '../../../lessons/exam/values.ts';
+import { NAMES } from '../../../lessons/task/values.ts';
 import { hashText } from '../../../sim/kernel/hash.ts';
 import type { Picture } from '../pictures/picture.ts';
 import type { StageBody, StageOption } from './stage-view.ts';

@@ -62,7 +62,7 @@ test('an exam tells nothing before its end, then gives the score, the solutions 
   type('why\r');
   await sees('not available in an exam');
   await expectNoRemarks(app);
-  type(`${task.solutions[0]!.replaceAll('\n', '\r')}echo fixed $?\r`);
+  type(`${task.solutions[0]!.join('\n').replaceAll('\n', '\r')}echo fixed $?\r`);
   await sees('fixed 0');
   expect(screen()).not.toMatch(new RegExp(`${task.texts.en.title}|Solved|✓`));
 
@@ -151,7 +151,7 @@ test('no word and no key gives an aid', async () => {
 
 test('the task and the clock stay in view in the editor, and what is not saved when the time is up does not count', async () => {
   const { exam, task } = examOf(1);
-  const [, service, label] = /service (\w+) app=(\w+)/.exec(task.solutions[0]!) ?? [];
+  const [, service, label] = /service (\w+) app=(\w+)/.exec(task.solutions[0]!.join('\n')) ?? [];
   const { screen, sees, app, type } = await open('en', { exam });
   app.press('enter');
   await sees('Cluster 1 · context');

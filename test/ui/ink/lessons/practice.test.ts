@@ -6,7 +6,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { nodeFiles } from '../../../../src/host/nodejs/files.ts';
 import { CATALOGUE_ASSET, openCatalogue } from '../../../../src/lessons/incidents/catalogue.ts';
 import { type Attempt, attemptsIn } from '../../../../src/lessons/skills/attempt.ts';
-import { EXERCISES_ASSET, readExercise } from '../../../../src/lessons/skills/exercise-yaml.ts';
+import { EXERCISE_FOLDER, readExercise } from '../../../../src/lessons/skills/exercise-yaml.ts';
 import { SKILLS_ASSET } from '../../../../src/lessons/skills/load-skills.ts';
 import type { Skill } from '../../../../src/lessons/skills/skill.ts';
 import { lessonAssets } from '../../../../src/lessons/start/build-output.ts';
@@ -69,7 +69,7 @@ const assets: Record<string, string> = {
   ...lessonAssets(lessons),
   [SKILLS_ASSET]: JSON.stringify([...skills, repairs]),
   [CATALOGUE_ASSET]: JSON.stringify(openCatalogue(nodeFiles)),
-  [EXERCISES_ASSET]: JSON.stringify(files),
+  [EXERCISE_FOLDER.asset]: JSON.stringify(files),
 };
 
 function homeWith(attempts: readonly Attempt[] = [], solved: Progress['lessons'] = {}) {

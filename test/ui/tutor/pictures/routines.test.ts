@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Predicate } from '../../../../src/lessons/lesson.ts';
+import type { Predicate } from '../../../../src/lessons/task/goal.ts';
 import { describePicture } from '../../../../src/ui/tutor/pictures/describe-picture.ts';
 import { componentOf } from '../../../../src/ui/tutor/pictures/subject-id.ts';
 import { inspect } from '../../../../src/ui/tutor/xray/inspect.ts';

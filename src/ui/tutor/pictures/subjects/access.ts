@@ -1,6 +1,6 @@
 /** The chain user → binding → role → verb, by RBAC's own rules. */
 
-import type { Predicate } from '../../../../lessons/lesson.ts';
+import type { Predicate } from '../../../../lessons/task/goal.ts';
 import { rulesAllow } from '../../../../sim/cluster/observe/components.ts';
 import type { RbacSubject, RoleBindingObject } from '../../../../sim/k8s/api/types.ts';
 import { type Card, unrevealed } from '../picture.ts';

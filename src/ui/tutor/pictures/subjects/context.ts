@@ -1,8 +1,9 @@
 /** What the routines of one picture share: the cluster's objects, the lesson's goals, what may be told, and what is lit so far. */
 
 import { checkPassive } from '../../../../lessons/goals/goals.ts';
-import { isPassive, type Lesson, type Predicate } from '../../../../lessons/lesson.ts';
+import type { Lesson } from '../../../../lessons/lesson.ts';
 import type { RunState } from '../../../../lessons/run-state.ts';
+import { isPassive, type Predicate } from '../../../../lessons/task/goal.ts';
 import { objectsOf, partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
 import { findKind } from '../../../../sim/k8s/api/kinds.ts';

@@ -1,6 +1,7 @@
 /** What a lesson lights: the entries of its `picture`, then each goal that these do not show. A lesson of the mode `learn` lights only what it lists. */
 
-import type { Lesson, Predicate } from '../../../../lessons/lesson.ts';
+import type { Lesson } from '../../../../lessons/lesson.ts';
+import type { Predicate } from '../../../../lessons/task/goal.ts';
 import { claimNameOf } from '../../../../sim/k8s/api/pods/pod-claims.ts';
 import { type Card, isTrouble } from '../picture.ts';
 import { light, type Subject } from '../subject.ts';

@@ -1,45 +1,37 @@
-/** An exercise as a lesson, so that it runs in the lesson's engine and on its screen. No step before the answer shows a command. */
+/** Puts steps around the task of an exercise, so that it runs like a lesson. No step before the answer shows a command. */
 import { randomStream } from '../../sim/kernel/random.ts';
-import type { Lesson, LessonLanguage, LessonText, Step } from '../lesson.ts';
+import { type Lesson, type LessonLanguage, type LessonText, plainStep, type Step } from '../lesson.ts';
 import { shuffle } from '../shuffle.ts';
 import type { Exercise } from './exercise-yaml.ts';
 import type { Skill } from './skill.ts';
 
-const step = { show: ['cluster', 'shell'], goals: [], creates: [] };
-const none = { commands: [], terms: [] };
-
 /** @param answer  of a prediction, from its proof */
 export function lessonOfExercise(exercise: Exercise, skill: Pick<Skill, 'title'>, answer = ''): Lesson {
   const { head, task, hints, picture } = exercise;
-  const { goals, world, solutions, namespace, shortCuts } = task;
   return {
-    ...{ id: head.id, track: 'practice', level: 1, minutes: head.minutes, skills: [head.skill], folder: '' },
+    ...task,
+    track: 'practice',
+    minutes: head.minutes,
     // A repair's picture must not give its cause away.
     mode: head.kind === 'repair' ? 'symptom' : 'fix',
-    ...{ prerequisites: [head.lesson], concepts: [], certs: [], sources: [], teaches: none, needs: none },
-    ...{ goals, world, picture, shortCuts, changeLog: [], forbid: [], weak: [], decoys: [] },
-    ...(namespace !== '' && { namespace }),
-    solutions: solutions.slice(0, 1).map(commandsOf),
-    steps: [...stepsOf(exercise, answer), { ...step, id: 'debrief' }],
+    picture,
+    steps: [...stepsOf(exercise, answer), plainStep('debrief')],
     hints: hints.map((_, index) => ({ when: [], say: String(index), unasked: false })),
-    presenter: { notes: false, checkpoints: [] },
     texts: { en: textOf(exercise, skill, 'en'), es: textOf(exercise, skill, 'es') },
+    changeLog: [],
+    folder: '',
+    presenter: { notes: false, checkpoints: [] },
   };
 }
 
-/** A here-document or a continued line stays one command, so that Enter offers it whole. */
-function commandsOf(script: string): string[] {
-  return script.match(/^.*<<-? *['"]?(\w+)[\s\S]*?^\s*\1$|^(?:.*\\\n)*.+$/gm) ?? [];
-}
-
 function stepsOf({ prediction, seed, task }: Exercise, answer: string): Step[] {
-  if (!prediction) return [{ ...step, id: 'task', goals: Object.keys(task.goals) }];
+  if (!prediction) return [plainStep('task', task.goals)];
   // The cluster's seed is the same at each play, so it cannot vary the order.
   const options = shuffle(Object.keys(prediction.options), randomStream(seed, task.id));
   const shownBy = [prediction.options[answer]?.shows ?? ''];
   return [
-    { ...step, id: 'task', ask: { options, answer, observeAt: 'try', shownBy, evidence: [], also: [] } },
-    { ...step, id: 'try' },
+    { ...plainStep('task'), ask: { options, answer, observeAt: 'try', shownBy, evidence: [], also: [] } },
+    plainStep('try'),
   ];
 }
 
@@ -67,7 +59,13 @@ function textOf(
     spelled(option[language], language),
   ]);
   return {
-    ...{ title, goals, subject: skill.title[language], summary: situation, success: '', weak: {}, notes: {} },
+    title,
+    goals,
+    subject: skill.title[language],
+    summary: situation,
+    success: '',
+    weak: {},
+    notes: {},
     steps: {
       task: situation,
       ...(prediction && { try: [`${TRY_IT[language]}\n`, '```sh', ...commands, '```'].join('\n') }),

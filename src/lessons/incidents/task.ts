@@ -1,17 +1,36 @@
-/** The judge's checks as the goals of a lesson or of an exam task. */
+/** The task that a draft sets: its system with the changes of its story, and the judge's checks as goals. */
 import { isChange, type LoggedInput, type World } from '../../sim/cluster/world.ts';
 import { SECOND } from '../../sim/lib/units.ts';
-import type { Goal, Predicate } from '../lesson.ts';
+import { rulingForAll } from '../short-cuts/rules.ts';
+import type { Goal, Predicate } from '../task/goal.ts';
+import type { Task } from '../task/task.ts';
+import { solutionOf } from './draft.ts';
 import type { Draft } from './incident.ts';
 import { type Failure, judgeChanges, judgeFences, judgeLastRelease, judgeNextRelease, judgeVisitors } from './judge.ts';
-import { mainJourney, urlOf } from './system-world.ts';
+import { healthyWorld, mainJourney, urlOf } from './system-world.ts';
 import { localized } from './words.ts';
 
 const noDetail = localized(() => '');
 const FIRST_RETRY_US = 10 * SECOND;
 const LAST_RETRY_US = 160 * SECOND;
 
-export function goalsOf(draft: Draft): Record<'served' | 'release' | 'intact', Goal> {
+export function taskOfDraft(draft: Draft): Task {
+  const { system, causes, changes } = draft;
+  return {
+    id: system.id,
+    skills: [...new Set(causes.flatMap(({ skills }) => skills))],
+    namespace: system.namespace,
+    world: healthyWorld(system),
+    isWorldShared: true,
+    changes,
+    goals: goalsOf(draft),
+    solutions: [solutionOf(draft)],
+    // The judge tries the repair's behaviour, and the post-mortem compares it with the cure.
+    shortCuts: rulingForAll('right'),
+  };
+}
+
+function goalsOf(draft: Draft): Record<'served' | 'release' | 'intact', Goal> {
   const journey = mainJourney(draft.system);
   const nextRelease = rememberedRelease(draft);
   return {
@@ -48,7 +67,7 @@ function judged(find: (world: World) => Promise<Failure | undefined>): Predicate
   };
 }
 
-interface Trial {
+interface TriedRelease {
   readonly change: LoggedInput | undefined;
   readonly atUs: number;
   readonly retryUs: number;
@@ -57,7 +76,7 @@ interface Trial {
 
 /** Goals are checked every second. A release is tried again only after a change, or, if it failed, after ever longer pauses. */
 function rememberedRelease(draft: Draft): (world: World) => Promise<Failure | undefined> {
-  const trials = new WeakMap<World, Trial>();
+  const trials = new WeakMap<World, TriedRelease>();
   return async (world) => {
     const [change, atUs] = [world.inputs.findLast(({ input }) => isChange(input)), world.now];
     const known = trials.get(world);

@@ -1,4 +1,4 @@
-/** The judge's answer for programs. docs/INCIDENTS.md promises its fields. */
+/** Counts the scripts of a program that plays an incident, and gives it the judge's report. */
 import type { ScriptResult } from '../../shell/laptop/shell.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import { SECOND } from '../../sim/lib/units.ts';
@@ -6,7 +6,8 @@ import type { Incident } from './incident.ts';
 import { type CheckName, causesLeft, judge } from './judge.ts';
 import { requestsLost } from './system-world.ts';
 
-export interface Verdict {
+/** docs/INCIDENTS.md promises its fields. */
+export interface JudgeReport {
   readonly solved: boolean;
   readonly failed: readonly CheckName[];
   readonly details: readonly string[];
@@ -20,7 +21,7 @@ export interface Verdict {
 export interface Referee {
   /** Counts a script that the program has run. */
   count(result: ScriptResult): void;
-  verdict(world: World): Promise<Verdict>;
+  report(world: World): Promise<JudgeReport>;
 }
 
 export function createReferee(incident: Incident, beganAtUs: number): Referee {
@@ -30,7 +31,7 @@ export function createReferee(incident: Incident, beganAtUs: number): Referee {
       commands++;
       notSimulated += (stdout + stderr).split('not simulated').length - 1;
     },
-    async verdict(world) {
+    async report(world) {
       const failures = await judge(world, incident);
       return {
         solved: failures.length === 0,

@@ -1,19 +1,17 @@
-/** An incident as a lesson, so that the tutor, the page, undo and saving come with it. Its hints and its debrief follow the learner's trail. */
+/** Puts steps around the task of an incident, so that it runs like a lesson. Its hints and its last step follow the learner's trail. */
 
-import type { Hint, Lesson, LessonLanguage, LessonText } from '../lesson.ts';
-import { rulingForAll } from '../short-cuts/rules.ts';
-import { solutionOf } from './draft.ts';
-import { goalsOf } from './goals.ts';
+import { type Lesson, type LessonLanguage, type LessonText, plainStep, type WrittenLesson } from '../lesson.ts';
+import type { Hint } from '../task/goal.ts';
 import type { Hop, Incident } from './incident.ts';
 import { incidentId } from './plan.ts';
 import { code, objectOf, postMortemOf } from './post-mortem.ts';
-import { healthyWorld } from './system-world.ts';
+import { taskOfDraft } from './task.ts';
 import { inRequestOrder, partsOfSubject, type Trail } from './trail.ts';
 import { incidentWords } from './words.ts';
 
 const MINUTES_PER_CAUSE = 8;
 
-/** All that somebody on call is told, as plain text. */
+/** The ticket, the change log and the goals, as plain text. */
 export function ticketOf({ changeLog, plan, symptom, system }: Incident, language: LessonLanguage): string {
   const words = incidentWords[language];
   const paragraphs = [
@@ -27,30 +25,24 @@ export function ticketOf({ changeLog, plan, symptom, system }: Incident, languag
 
 export function lessonOfIncident(incident: Incident): Lesson {
   const { plan, system, changeLog, causes } = incident;
-  const way = ['laptop', ...system.picture];
-  const goals = goalsOf(incident);
-  const step = { show: ['cluster', 'shell'], goals: [], creates: [] };
-  const none = { commands: [], terms: [] };
+  const task = taskOfDraft(incident);
   return {
-    ...{ id: incidentId(plan), track: 'incidents', mode: 'incident', level: plan.level, folder: '' },
-    ...{ prerequisites: [], concepts: [], certs: [], sources: [], teaches: none, needs: none },
-    ...{ changeLog, goals, forbid: [], weak: [], decoys: [], solutions: [solutionOf(incident)] },
-    // The judge tries the repair's behaviour, and the post-mortem compares it with the cure.
-    shortCuts: rulingForAll('right'),
-    skills: [...new Set(causes.flatMap(({ skills }) => skills))],
+    ...task,
+    id: incidentId(plan),
+    track: 'incidents',
+    mode: 'incident',
     minutes: MINUTES_PER_CAUSE * causes.length,
-    // The cluster comes from the proof. This tells a saved lesson whether its system has changed.
-    world: healthyWorld(system),
-    picture: way,
-    namespace: system.namespace,
+    changeLog,
+    picture: ['laptop', ...system.picture],
     requests: 'laptop',
     steps: [
-      { ...step, id: 'ticket' },
-      { ...step, id: 'repair', goals: Object.keys(goals) },
-      { ...step, id: 'post-mortem', picture: chainOf(incident) },
+      plainStep('ticket'),
+      plainStep('repair', task.goals),
+      { ...plainStep('post-mortem'), picture: chainOf(incident) },
     ],
-    presenter: { notes: false, checkpoints: [] },
     ...wordsAfter(incident, undefined),
+    folder: '',
+    presenter: { notes: false, checkpoints: [] },
   };
 }
 
@@ -71,7 +63,7 @@ function chainOf({ system, hops, causes }: Incident): string[] {
 }
 
 /** The parts of the lesson that change while it is played. */
-export function wordsAfter(incident: Incident, trail: Trail | undefined): Pick<Lesson, 'hints' | 'texts'> {
+export function wordsAfter(incident: Incident, trail: Trail | undefined): Pick<WrittenLesson, 'hints' | 'texts'> {
   const gone = trail?.gone ?? [];
   const texts = { en: textOf(incident, trail, 'en'), es: textOf(incident, trail, 'es') };
   const left = inRequestOrder(incident).filter(({ cause }) => !gone.includes(cause.id));
@@ -112,6 +104,8 @@ function textOf(incident: Incident, trail: Trail | undefined, language: LessonLa
     },
     hints: { ...Object.fromEntries(hints), gone: words.causesGone(trail?.gone.length ?? 0) },
     goals: words.goals,
-    ...{ options: {}, weak: {}, notes: {} },
+    options: {},
+    weak: {},
+    notes: {},
   };
 }

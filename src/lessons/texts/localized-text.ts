@@ -1,0 +1,5 @@
+/** A text in each language of the lessons. */
+export interface LocalizedText {
+  readonly en: string;
+  readonly es: string;
+}

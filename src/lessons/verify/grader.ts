@@ -1,0 +1,43 @@
+/** What the proof of a task needs besides the task: the cluster in which the learner arrives, and the rules by which fixes are graded. */
+import type { World } from '../../sim/cluster/world.ts';
+import type { Prepared } from '../start/prepare.ts';
+import type { Fix } from '../task/task.ts';
+
+/** The cluster in which a learner arrives at a task. */
+export interface Arrival {
+  /** It does not change. */
+  readonly start: World;
+  /** Where the first solution runs, if later steps build on it; otherwise it runs in a copy. */
+  readonly first?: Prepared;
+  copy(): Promise<Prepared>;
+  /** Runs a fix. @returns its errors, for reports; '' if no command failed */
+  type(prepared: Prepared, fix: Fix): Promise<string>;
+}
+
+export interface GradedSolution {
+  readonly areGoalsMet: boolean;
+  /** Why it does not pass; undefined if it does. */
+  readonly problem: string | undefined;
+}
+
+/** The tutor watches the goals as time passes, an exam grades the final state, and an incident has its judge. */
+export interface Grader {
+  /** The names of the checks, which `verify --json` prints. `passes` follows "solution 1", and `fails` follows "decoy 1". */
+  readonly names: { readonly start: string; readonly idle: string; readonly passes: string; readonly fails: string };
+  /** @returns why the task is not open at its start; undefined if it is */
+  problemAtStart(): Promise<string | undefined>;
+  /** The same after some time in which nobody does anything. */
+  problemWhenIdle(): Promise<string | undefined>;
+  /** @param errors  from typing the solution */
+  gradeSolution(prepared: Prepared, errors: string): Promise<GradedSolution>;
+  acceptsDecoy(decoy: Fix): Promise<boolean>;
+  /** Grades a fix that the general checks have derived, see `GeneralTrial`. */
+  objection(world: World, typed: Fix, isRight: boolean): Promise<string | undefined>;
+}
+
+/** @returns a copy of the start in which this fix has run */
+export async function afterFix(arrival: Arrival, fix: Fix): Promise<Prepared> {
+  const prepared = await arrival.copy();
+  await arrival.type(prepared, fix);
+  return prepared;
+}

@@ -1,0 +1,31 @@
+/** The frame of every trial of `verify`: it sets the cluster up, hands out copies of it, and reports crashes in any of them. */
+import type { Files } from '../../platform/files.ts';
+import type { World } from '../../sim/cluster/world.ts';
+import { enter, type Prepared } from '../start/prepare.ts';
+import { setUp } from '../start/set-up.ts';
+import type { Start } from '../task/task.ts';
+import { type CheckResult, crashCheck, failedStart } from './proving.ts';
+
+export type Copier = (world: World) => Prepared;
+
+/** @param files  see `bootedWorld` */
+export async function inCopiesOf(
+  task: Start,
+  files: Files | undefined,
+  prove: (start: World, copyOf: Copier) => Promise<readonly CheckResult[]>,
+): Promise<CheckResult[]> {
+  let start: World;
+  try {
+    start = (await setUp(task, files)).world;
+  } catch (problem) {
+    return [failedStart(problem)];
+  }
+  // Each world adds to its list; the worlds themselves need not stay in memory.
+  const crashLists = [start.crashes];
+  const results = await prove(start, (world) => {
+    const copy = enter(world.fork());
+    crashLists.push(copy.world.crashes);
+    return copy;
+  });
+  return [...results, ...crashCheck(crashLists.flat())];
+}
