@@ -7,7 +7,7 @@ import { expect, test } from 'vitest';
 import { nodeFiles } from '../../src/host/nodejs/files.ts';
 import type { WrittenLesson } from '../../src/lessons/lesson.ts';
 import { formatSchemaError, loadLessons } from '../../src/lessons/load.ts';
-import { createLessonReload } from '../../src/ui/tutor/lessons/lesson-reload.ts';
+import { LessonReload } from '../../src/ui/tutor/lessons/lesson-reload.ts';
 import type { LessonView } from '../../src/ui/tutor/view.ts';
 import { fakeLesson } from '../ui/ink/fake-cluster.ts';
 import { lessons as builtIn } from './all-lessons.ts';
@@ -84,19 +84,19 @@ test('a saved lesson is reloaded; errors are shown above the text', () => {
   let save: (read: WrittenLesson | string) => void = () => {};
   const taken: WrittenLesson[] = [];
   const run = { rewrite: (next: WrittenLesson) => taken.push(next) };
-  const rewriting = createLessonReload(lesson, run, (_folder, onRead) => {
+  const reload = new LessonReload(lesson, rewrite, (_folder, onRead) => {
     save = onRead;
   });
-  const shown = (): LessonView => rewriting.remark(fakeLesson, 'en');
+  const shown = (): LessonView => reload.withRemark(fakeLesson, 'en');
   expect(shown()).toBe(fakeLesson);
   save('lesson.yaml:9: steps: is missing');
-  expect([rewriting.hasChanged(), rewriting.hasChanged()]).toEqual([true, false]);
+  expect([reload.takeChange(), reload.takeChange()]).toEqual([true, false]);
   expect(shown().text).toMatch(/^> lesson\.yaml:9: steps: is missing\n\nThe web team/);
   save({ ...lesson, minutes: 7 });
   expect(shown()).toBe(fakeLesson);
   save({ ...lesson, world: { ...lesson.world, seed: 99 } });
   expect(shown().text).toContain('`restart` starts it again');
-  rewriting.restarted();
+  reload.restart();
   expect(shown()).toBe(fakeLesson);
   expect(taken.length).toBe(2);
 });

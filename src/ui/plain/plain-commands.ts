@@ -99,7 +99,7 @@ function afterColon(line: string, tutor: Tutor, { cluster, news, say }: PlainVie
     peek: () => (tutor.state.lesson?.solution.length ? tutor.give('solution') : run?.peek()),
     restart() {
       news.forget();
-      tutor.restart();
+      tutor.send({ type: 'restart.confirmed' });
     },
     home: () => tutor.leave(),
     lang: () => tutor.give('language'),

@@ -46,7 +46,7 @@ export function remarksOn({ lesson }: ViewModel): string[] {
 
 /** @returns what stands above the shell's output, and what is pinned below it */
 export function statementsOn(model: ViewModel): readonly [above: Statement[], pinned: Statement[]] {
-  const { lesson, screen, state, terminal, text } = model;
+  const { lesson, screen, state, terminal, text, textPage } = model;
   const place = `${state.language} ${screen} ${lesson?.id} ${lesson?.stepIndex}`;
   const statements = (kind: Statement['kind'], lines: readonly string[], scope = place) =>
     lines.map((line) => ({ kind, line, key: `${scope} ${line.replace(/\d+ s\b/g, '')}` }));
@@ -56,6 +56,10 @@ export function statementsOn(model: ViewModel): readonly [above: Statement[], pi
 
   const action = actionLines(model);
   const greeting = statements('text', [words.atPrompt], '');
+  if (textPage) {
+    const lines = [`${textPage.title}.`, ...spoken(textPage.text)];
+    return [[...greeting, ...statements('text', lines)], statements('action', action)];
+  }
   if (!lesson) {
     // Its changes are reported one by one.
     const cluster: Statement = {
@@ -68,7 +72,7 @@ export function statementsOn(model: ViewModel): readonly [above: Statement[], pi
       statements('action', action),
     ];
   }
-  const picture = lesson.hasPicture ? describePicture(model.cluster.picture(state.language)) : [];
+  const picture = describePicture(model.cluster.picture(state.language));
   const success = successOf(model);
   return [
     [

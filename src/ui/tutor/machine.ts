@@ -1,35 +1,37 @@
 /**
- * The tutor as a statechart, with six regions: the screen, the overlay above it, the reference window above both, whether something is loading, the
+ * The tutor as a statechart, with seven regions: the screen, the open lesson, the overlay above it, the reference window above both, whether something is loading, the
  * view's selections and settings, and the input, which takes commands.
- * In a lesson, the state of the step says what Enter does; views name that in the line above the prompt.
  *
  * The machine is pure. It emits the effects on a lesson, a cluster or a shell, and `Tutor` carries them out and reports what changed.
  */
 
 import { castDraft, type Draft, produce } from 'immer';
-import { assertEvent, assign, emit, enqueueActions, raise, type SnapshotFrom, setup, stateIn } from 'xstate';
+import { assertEvent, assign, emit, enqueueActions, forwardTo, raise, type SnapshotFrom, setup, stateIn } from 'xstate';
 import type { TraceTop } from './cluster/trace-scroll.ts';
 import type { CommandId } from './commands/commands.ts';
 import { decide } from './decisions/decide.ts';
 import { effect } from './decisions/outcome.ts';
 import { applyViewEvent, isViewEvent, type ViewEvent } from './input/view-events.ts';
+import { type EffectRequest, type LessonEvent, lessonMachine, stepStateOf } from './lessons/lesson.machine.ts';
 import { policyOf } from './policy.ts';
 import { stageStateOf, talkMachine } from './present/talk.machine.ts';
 import type { TalkInput } from './present/talk-state.ts';
 import { OVERLAYS, type Overlay, type StageState, type TutorState, WINDOWS, type Window } from './state.ts';
-import {
-  commandRunBy,
-  dueCommand,
-  hasOpenTask,
-  haveSameCommands,
-  isLastPage,
-  isUnanswered,
-  needsOnlyTime,
-} from './step.ts';
+import { isLastPage, type StepState } from './step.ts';
 import { textFor } from './text/language.ts';
-import type { LessonView } from './view.ts';
 
-const SCREENS = ['welcome', 'list', 'skills', 'sandbox', 'lesson', 'talk', 'examStart', 'exam', 'examResult'] as const;
+const SCREENS = [
+  'welcome',
+  'list',
+  'skills',
+  'sandbox',
+  'lesson',
+  'textPage',
+  'talk',
+  'examStart',
+  'exam',
+  'examResult',
+] as const;
 export type Screen = (typeof SCREENS)[number];
 
 export type TutorEvent =
@@ -41,18 +43,9 @@ export type TutorEvent =
   /** Opens a screen with another cluster and shell. */
   | { readonly type: 'workspace.opened'; readonly screen: Screen }
   /** `trace` is where the trace begins, if this is another step. */
-  | {
-      readonly type: 'lesson.change';
-      readonly lesson: LessonView | undefined;
-      readonly pages: readonly number[];
-      readonly trace?: TraceTop | undefined;
-    }
+  | (LessonEvent & { readonly trace?: TraceTop | undefined })
+  | EffectRequest
   | { readonly type: 'enter.pressed' }
-  | { readonly type: 'page.turn'; readonly page: number }
-  | { readonly type: 'command.offer' }
-  | { readonly type: 'command.run'; readonly line: string }
-  /** The step's command with this index has failed by accident, so it is due again. */
-  | { readonly type: 'command.fail'; readonly index: number }
   | { readonly type: 'slowly.began' | 'slowly.ended' }
   /** `cover` hides the screen until the talk's code is loaded. */
   | { readonly type: 'talk.requested'; readonly cover: StageState['cover'] }
@@ -82,11 +75,13 @@ const tutor = setup({
     input: TutorState;
     events: TutorEvent;
     emitted: EffectEvent;
-    children: { talk: 'talk' };
+    children: { lesson: 'lesson'; talk: 'talk' };
   },
-  actors: { talk: talkMachine },
+  actors: { lesson: lessonMachine, talk: talkMachine },
   actions: {
     run: emit((_, name: CommandId) => effect(name)),
+    tellLesson: forwardTo('lesson'),
+    turnPage: raise(({ context }) => ({ type: 'page.turned' as const, page: context.reading.page + 1 })),
     change: assign(({ context }, recipe: (draft: Draft<TutorState>) => void) =>
       produce(context, (draft) => void recipe(draft)),
     ),
@@ -96,23 +91,7 @@ const tutor = setup({
   },
   guards: {
     isSlowly: ({ context }) => context.isSlowly,
-    isSlowlyOver: ({ context }) => !context.isSlowly,
-    isRepairedEarly: ({ context }) => context.lesson?.stepAfterRepair !== undefined,
-    // The first command of a solution may meet the goals only for a while, so the others come before any wait.
-    needsOnlyTime: ({ context }) =>
-      isLastPage(context) &&
-      needsOnlyTime(context.lesson) &&
-      !(context.lesson?.solution.length && dueCommand(context) !== undefined),
-    hasDueCommand: ({ context: state }) =>
-      dueCommand(state) !== undefined &&
-      state.lesson?.kind !== 'debrief' &&
-      !(state.lesson?.kind === 'do' && state.lesson.isStepDone),
     hasMorePages: ({ context }) => !isLastPage(context),
-    isUnanswered: ({ context }) => isUnanswered(context.lesson),
-    isFinished: ({ context }) => context.lesson?.isFinished === true,
-    hasSkippedTask: ({ context }) => context.lesson?.kind === 'debrief',
-    hasOpenTask: ({ context }) => hasOpenTask(context.lesson),
-    isTask: ({ context }) => context.lesson?.kind === 'do',
     isScreen: ({ event }, screen: Screen) => event.type === 'screen.opened' && event.screen === screen,
     isViewEvent: ({ event }) => isViewEvent(event),
     comesOnTop: ({ context, event }, overlay: Overlay) =>
@@ -150,37 +129,14 @@ const uncovers = (overlay: Overlay) =>
 const nextHop = { guard: 'isSlowly', actions: run('nextHop') } as const;
 const endSlowly = { guard: 'isSlowly', actions: run('endSlowly') } as const;
 
-const takeLesson = change<'lesson.change'>((draft, { lesson, pages, trace }) => {
-  const before = draft.lesson;
-  if (before?.stepIndex !== lesson?.stepIndex) draft.trace = trace;
-  const isOtherStep = before?.id !== lesson?.id || before?.stepIndex !== lesson?.stepIndex;
-  if (isOtherStep || !haveSameCommands(before, lesson)) draft.reading.ran = [...(lesson?.ranBefore ?? [])];
-  // A command of a solution stays in the prompt when the goals are met without it.
-  if (isOtherStep) draft.reading.offered = undefined;
-  // The commands of a solution, and goals that were just met, are pinned on the last page.
-  const isDecided =
-    lesson?.kind === 'do' &&
-    (lesson.solution.length !== before?.solution.length || (lesson.isStepDone && !before.isStepDone));
-  const last = pages.length - 1;
-  // Stay on the last page, with its question, when the terminal shrinks and the text needs more pages.
-  const wasAtEnd =
-    before?.text === lesson?.text && isLastPage(draft) && lesson?.kind !== 'read' && lesson?.kind !== 'debrief';
-  draft.reading.page = isOtherStep ? 0 : isDecided || wasAtEnd ? last : Math.min(draft.reading.page, last);
-  draft.reading.pages = [...pages];
-  draft.lesson = castDraft(lesson);
-});
-
-const turnPage = change<'page.turn'>(({ reading }, { page }) => {
-  reading.page = Math.max(0, Math.min(page, reading.pages.length - 1));
+const toLesson = { actions: 'tellLesson' } as const;
+const placeTrace = change<'lesson.changed'>((draft, { lesson, trace }) => {
+  if (draft.lesson?.stepIndex !== lesson?.stepIndex) draft.trace = trace;
 });
 
 const showProgress = change<'loading.began' | 'loading.progressed'>((draft, { sticky }) => {
   draft.sticky = sticky;
 });
-
-const offerCommand = (draft: Draft<TutorState>) => {
-  draft.reading.offered = dueCommand(draft);
-};
 
 /** A question for confirmation does not outlast the next action. */
 const dropQuestion = (draft: Draft<TutorState>) => {
@@ -194,7 +150,7 @@ export const tutorMachine = tutor.createMachine({
   on: {
     'workspace.opened': {
       actions: enqueueActions(({ enqueue, event: { screen } }) => {
-        enqueue.raise({ type: 'lesson.change', lesson: undefined, pages: [0] });
+        enqueue.raise({ type: 'lesson.changed', lesson: undefined, pages: [0] });
         enqueue.raise({ type: 'screen.opened', screen });
         enqueue.raise({ type: 'part.selected', id: '' });
         enqueue.raise({ type: 'closeUp.chosen', node: '' });
@@ -206,10 +162,7 @@ export const tutorMachine = tutor.createMachine({
   states: {
     screen: {
       initial: 'welcome',
-      on: {
-        'screen.opened': SCREENS.map(opens),
-        'lesson.change': { actions: takeLesson },
-      },
+      on: { 'screen.opened': SCREENS.map(opens) },
       states: {
         welcome: { description: 'One sentence, the running cluster, and Enter to begin.' },
         list: { description: 'One thing to do, and the ways to all lessons, the exam and the sandbox.' },
@@ -219,90 +172,25 @@ export const tutorMachine = tutor.createMachine({
           on: { 'enter.pressed': [nextHop, { actions: run('takeCommand') }] },
         },
         lesson: {
-          initial: 'choosing',
+          description: 'A step of a lesson or an exercise above the prompt. The lesson decides what Enter does.',
           on: {
-            'lesson.change': { target: '.choosing', actions: takeLesson },
-            'page.turn': { target: '.choosing', actions: turnPage },
-            'slowly.began': '.slowly',
-            'command.offer': { actions: change<'command.offer'>(offerCommand) },
-            'command.run': {
-              target: '.choosing',
-              actions: change<'command.run'>((draft, { line }) => {
-                const index = commandRunBy(draft, line);
-                if (index !== undefined) draft.reading.ran.push(index);
-                draft.reading.offered = undefined;
-              }),
-            },
-            'command.fail': {
-              target: '.choosing',
-              actions: change<'command.fail'>(({ reading }, { index }) => {
-                reading.ran = reading.ran.filter((each) => each !== index);
-              }),
-            },
+            'enter.pressed': toLesson,
+            'command.offered': toLesson,
+            'command.entered': toLesson,
+            'command.failed': toLesson,
+            'restart.confirmed': toLesson,
           },
-          states: {
-            choosing: {
-              always: [
-                { guard: 'isSlowly', target: 'slowly' },
-                { guard: 'isRepairedEarly', target: 'repairedEarly' },
-                { guard: 'needsOnlyTime', target: 'waiting' },
-                { guard: 'hasDueCommand', target: 'command' },
-                { guard: 'hasMorePages', target: 'page' },
-                { guard: 'isUnanswered', target: 'question' },
-                { guard: 'isFinished', target: 'finished' },
-                { guard: 'hasSkippedTask', target: 'skippedTask' },
-                { guard: 'hasOpenTask', target: 'task' },
-                { guard: 'isTask', target: 'solved' },
-                { target: 'read' },
-              ],
-            },
-            slowly: {
-              description: 'The consequences of the last change are being played.',
-              always: { guard: 'isSlowlyOver', target: 'choosing' },
-              on: { 'enter.pressed': nextHop },
-            },
-            command: {
-              description: 'A command of this page has not run.',
-              on: { 'enter.pressed': { actions: [change<'enter.pressed'>(offerCommand), run('takeCommand')] } },
-            },
-            page: {
-              description: 'The step has another page.',
-              on: {
-                'enter.pressed': {
-                  target: 'choosing',
-                  actions: change<'enter.pressed'>(({ reading }) => reading.page++),
-                },
-              },
-            },
-            question: { description: 'A digit answers; Enter does not skip the question.' },
-            task: { description: 'A goal is open; Enter does not skip it.' },
-            waiting: {
-              description: 'The goals will be met by waiting.',
-              on: { 'enter.pressed': { actions: run('fastForward') } },
-            },
-            solved: {
-              description: 'The goals of this step are met.',
-              on: { 'enter.pressed': { actions: run('nextStep') } },
-            },
-            read: { description: 'Nothing is left to do here.', on: { 'enter.pressed': { actions: run('nextStep') } } },
-            repairedEarly: {
-              description: 'The lesson was solved before it asked for that.',
-              on: { 'enter.pressed': { actions: run('skipRepaired') } },
-            },
-            skippedTask: {
-              description: 'The last step, with a goal still open.',
-              on: { 'enter.pressed': { actions: run('goToTask') } },
-            },
-            finished: {
-              description: 'The last page of a solved lesson.',
-              on: { 'enter.pressed': { actions: run('nextLesson') } },
-            },
+        },
+        textPage: {
+          description: 'A page of text before or after the exercises of a series.',
+          on: {
+            'enter.pressed': [nextHop, { guard: 'hasMorePages', actions: 'turnPage' }, { actions: run('nextLesson') }],
+            'restart.confirmed': { actions: run('restartLesson') },
           },
         },
         talk: {
           description: 'The stage. The region `talk` says what it shows.',
           on: {
-            'page.turn': { actions: turnPage },
             'enter.pressed': nextHop,
           },
         },
@@ -318,6 +206,28 @@ export const tutorMachine = tutor.createMachine({
           },
         },
         examResult: { description: 'The score, and an explanation of each task.' },
+      },
+    },
+    lesson: {
+      description: 'Runs the lesson, also during a talk, and publishes its step and reading position for the views.',
+      invoke: {
+        id: 'lesson',
+        src: 'lesson',
+        onSnapshot: {
+          guard: ({ context, event: { snapshot } }) =>
+            context.lesson !== snapshot.context.lesson ||
+            context.reading !== snapshot.context.reading ||
+            context.step !== stepStateOf(snapshot),
+          actions: assign(({ event: { snapshot } }) => ({ ...snapshot.context, step: stepStateOf(snapshot) })),
+        },
+      },
+      on: {
+        'lesson.changed': { actions: [placeTrace, 'tellLesson'] },
+        'page.turned': toLesson,
+        'slowly.began': toLesson,
+        'slowly.ended': toLesson,
+        'loading.ended': toLesson,
+        'effect.requested': { actions: { type: 'run', params: ({ event }) => event.effect } },
       },
     },
     overlay: {
@@ -387,7 +297,7 @@ export const tutorMachine = tutor.createMachine({
           }),
         },
         'enter.pressed': { actions: change<'enter.pressed'>(dropQuestion) },
-        'command.run': { actions: change<'command.run'>(dropQuestion) },
+        'command.entered': { actions: change<'command.entered'>(dropQuestion) },
         'slowly.began': {
           actions: change<'slowly.began'>((draft) => {
             draft.isSlowly = true;
@@ -460,9 +370,6 @@ export const tutorMachine = tutor.createMachine({
 
 export type TutorSnapshot = SnapshotFrom<typeof tutorMachine>;
 
-/** The states of a step. */
-export type StepState = Exclude<Extract<TutorSnapshot['value']['screen'], { lesson: unknown }>['lesson'], 'choosing'>;
-
 /** Where the machine is, by region. */
 export interface ActiveStates {
   readonly screen: Screen;
@@ -475,10 +382,9 @@ export interface ActiveStates {
 }
 
 export function activeStatesOf({ context, value: { screen, overlay, window, loading } }: TutorSnapshot): ActiveStates {
-  const step = typeof screen === 'string' ? undefined : screen.lesson;
   return {
-    screen: typeof screen === 'string' ? screen : 'lesson',
-    step: step === 'choosing' ? undefined : step,
+    screen,
+    step: screen === 'lesson' ? context.step : undefined,
     isImprovising: screen === 'talk' && context.stage.isImprovising,
     overlay: overlay === 'closed' ? undefined : overlay,
     window: window === 'closed' ? undefined : window,

@@ -3,7 +3,7 @@
  * A new mode is a new entry here.
  */
 import type { Screen } from './machine.ts';
-import { PLACEMENT } from './practice/ids.ts';
+import type { TextPageView } from './practice/practice-view.ts';
 import type { LessonView } from './view.ts';
 import type { WordCommand } from './words.ts';
 
@@ -24,6 +24,16 @@ export interface Policy {
   readonly clock: 'countdown' | 'simulated';
   /** When goals are checked. With `atEnd`, the learner sees no result meanwhile, and `exit` asks to hand the work in. */
   readonly grading: 'atEnd' | 'continuous' | 'none';
+  /** The cluster, the step and the output are saved, so that the learner can come back to them. */
+  readonly isSaved: boolean;
+  /** New terms of the glossary are explained below the text. */
+  readonly explainsTerms: boolean;
+  /** The task can be given up: `skip` records that, and goes to its end. */
+  readonly canSkip: boolean;
+  /** The line above the prompt and the page's buttons offer hints and the solution. Otherwise they say how to pass on the task. */
+  readonly offersHelp: boolean;
+  /** The last hint names `undo` and `restart`. */
+  readonly suggestsUndo: boolean;
   /** A script types the commands and goes from lesson to lesson. */
   readonly isScripted: boolean;
 }
@@ -41,8 +51,19 @@ const lesson: Policy = {
   hasScene: true,
   clock: 'simulated',
   grading: 'continuous',
+  isSaved: true,
+  explainsTerms: true,
+  canSkip: false,
+  offersHelp: true,
+  suggestsUndo: true,
   isScripted: false,
 };
+
+/** A term's explanation may be the very thing to recall. An exercise may be an incident, which cannot be undone. */
+const exercise: Policy = { ...lesson, isSaved: false, explainsTerms: false, canSkip: true, suggestsUndo: false };
+
+/** A page of text before or after the exercises, with a prompt below it. */
+const textPage: Policy = { ...lesson, hasScene: false, isSaved: false, explainsTerms: false };
 
 const sandbox: Policy = {
   ...lesson,
@@ -54,8 +75,11 @@ const sandbox: Policy = {
 export const POLICIES = {
   lesson,
   sandbox,
-  /** It measures what the learner knows, so nobody coaches. */
-  placement: { ...lesson, hasCoach: false },
+  exercise,
+  textPage,
+  /** The placement measures what the learner knows, so nobody coaches. */
+  placement: { ...exercise, hasCoach: false, offersHelp: false },
+  placementPage: { ...textPage, hasCoach: false },
   /** The audience hears hints and verdicts from the speaker. */
   talk: {
     ...lesson,
@@ -64,6 +88,8 @@ export const POLICIES = {
     hasCoach: false,
     hasNotes: false,
     grading: 'none',
+    isSaved: false,
+    explainsTerms: false,
     isScripted: true,
   },
   /** The scene would show the fault, and the search would lead to the lessons that the tasks come from. */
@@ -76,12 +102,14 @@ export const POLICIES = {
     hasScene: false,
     clock: 'countdown',
     grading: 'atEnd',
+    isSaved: false,
   },
   /** The screens without a prompt: the first screen, the lists, and the pages around an exam. */
-  browsing: { ...sandbox, words: [], hasCoach: false },
+  browsing: { ...sandbox, words: [], hasCoach: false, isSaved: false },
 } as const satisfies Readonly<Record<string, Policy>>;
 
-export function policyOf(screen: Screen, open: LessonView | undefined): Policy {
-  if (screen === 'lesson') return open?.practice?.series === PLACEMENT ? POLICIES.placement : POLICIES.lesson;
+export function policyOf(screen: Screen, open: LessonView | undefined, page?: TextPageView): Policy {
+  if (screen === 'lesson') return POLICIES[open?.place?.mode ?? 'lesson'];
+  if (screen === 'textPage') return page?.mode === 'placement' ? POLICIES.placementPage : POLICIES.textPage;
   return screen === 'sandbox' || screen === 'talk' || screen === 'exam' ? POLICIES[screen] : POLICIES.browsing;
 }

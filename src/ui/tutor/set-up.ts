@@ -160,7 +160,7 @@ export async function setUpTutor(settings: TutorSettings, opening: TutorOpening)
         incidents ??= createIncidents(files, path, settings.lessonFolders, shellOptions);
         return incidents;
       },
-      practice: async (own) => (await import('./practice/practice.ts')).createPractice(own, shellOptions),
+      practice: async (own) => new (await import('./practice/practice.ts')).PracticeSeries(own, shellOptions),
       openShell: (_gateway, prepared) => laptopShell(async () => prepared.shell),
       now: () => new Date().toISOString(),
       watch: opening.isWatched ? await watchIn(files, lessons()) : undefined,

@@ -3,9 +3,10 @@ import { type ExamPlan, USUAL_TASKS } from '../../lessons/exam/plan.ts';
 import type { TraceTop } from './cluster/trace-scroll.ts';
 import type { FindState } from './find.ts';
 import type { Arrangement } from './lessons/lesson-order.ts';
+import { type AtStep, NO_LESSON, type StepState } from './step.ts';
 import type { Language } from './text/language.ts';
 import type { TextDocument } from './text-editor/document.ts';
-import type { LessonView, WhyLineView } from './view.ts';
+import type { WhyLineView } from './view.ts';
 import type { TabId } from './xray/inspection.ts';
 
 /** Views that open over a screen. */
@@ -145,18 +146,7 @@ interface Settings {
   readonly hasViewsBeside: boolean;
 }
 
-/** The learner's place within a step. */
-export interface Reading {
-  /** For each page, how many of the step's commands stand on it and before it. */
-  readonly pages: readonly number[];
-  readonly page: number;
-  /** Indexes of the step's commands that have run. */
-  readonly ran: readonly number[];
-  /** Index of the command that Enter put into the prompt: it counts as run even if the learner edits it. */
-  readonly offered: number | undefined;
-}
-
-export interface TutorState extends Positions, Settings {
+export interface TutorState extends AtStep, Positions, Settings {
   /** Counts the changes of the cluster and the shell, so that views read them again. */
   readonly frame: number;
   /** Message in the last row, until the next key. */
@@ -171,8 +161,8 @@ export interface TutorState extends Positions, Settings {
   readonly viewCommands: readonly string[];
   /** `slowly` is playing, so Enter goes to its next hop. */
   readonly isSlowly: boolean;
-  readonly lesson: LessonView | undefined;
-  readonly reading: Reading;
+  /** The state of the lesson's machine. Only that machine changes it, `lesson` and `reading`. */
+  readonly step: StepState | undefined;
   /** The open overlays, the visible one last. */
   readonly overlays: readonly Overlay[];
   readonly stage: StageState;
@@ -215,8 +205,8 @@ export function createState(language: Language): TutorState {
     isConfirmed: false,
     viewCommands: [],
     isSlowly: false,
-    lesson: undefined,
-    reading: { pages: [0], page: 0, ran: [], offered: undefined },
+    ...NO_LESSON,
+    step: undefined,
     overlays: [],
     stage: { pane: 'lesson', isImprovising: false, votes: {}, answer: undefined, cover: undefined },
     document: undefined,

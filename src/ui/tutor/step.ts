@@ -1,11 +1,40 @@
-/** What is left to do at a step. The machine's guards and the views ask the same questions. */
+/** The learner's place at a step, and the work that is left there. The guards of the lesson's machine and the views ask the same questions. */
 import { isSlowly } from '../../lessons/texts/slowly.ts';
 import { placeOf, wayTo } from './coach/place.ts';
-import type { TutorState } from './state.ts';
-import type { LessonView } from './view.ts';
-import type { ViewModel } from './view-model.ts';
+import type { ClusterProvider, LessonView } from './view.ts';
 
-type AtStep = Pick<TutorState, 'lesson' | 'reading'>;
+/** The learner's place within a step. */
+export interface Reading {
+  /** For each page, how many of the step's commands stand on it and before it. */
+  readonly pages: readonly number[];
+  readonly page: number;
+  /** Indexes of the step's commands that have run. */
+  readonly ran: readonly number[];
+  /** Index of the command that Enter put into the prompt: it counts as run even if the learner edits it. */
+  readonly offered: number | undefined;
+}
+
+/** The context of the lesson's machine. */
+export interface AtStep {
+  readonly lesson: LessonView | undefined;
+  readonly reading: Reading;
+}
+
+export const NO_LESSON: AtStep = { lesson: undefined, reading: { pages: [0], page: 0, ran: [], offered: undefined } };
+
+/** The states of the lesson's machine that say what Enter does. */
+export type StepState =
+  | 'command'
+  | 'finished'
+  | 'question'
+  | 'read'
+  | 'reading'
+  | 'repairedEarly'
+  | 'skippedTask'
+  | 'slowly'
+  | 'solved'
+  | 'task'
+  | 'waiting';
 
 export function isLastPage({ reading }: AtStep): boolean {
   return reading.page >= reading.pages.length - 1;
@@ -35,13 +64,6 @@ export function commandRunBy({ lesson, reading }: AtStep, line: string): number 
     : undefined;
 }
 
-/** `slowly` and `despacio` are one command, so a change of language does not make it due again. */
-export function haveSameCommands(a: LessonView | undefined, b: LessonView | undefined): boolean {
-  const textOf = (lesson: LessonView | undefined) =>
-    lesson?.commands.map((line) => (isSlowly(line) ? 'slowly' : line)).join('\n');
-  return textOf(a) === textOf(b);
-}
-
 export function isUnanswered(lesson: LessonView | undefined): boolean {
   return lesson?.question?.isOpen === true && lesson.question.chosen === undefined;
 }
@@ -61,8 +83,17 @@ export function needsOnlyTime(lesson: LessonView | undefined): boolean {
   return coming.length > 0 && lesson.goals.every((goal) => goal.state !== 'open' || coming.includes(goal));
 }
 
-/** @returns the command that Enter offers: the step's next one or the way to its machine, or in the sandbox a first one until the user has run any */
-export function commandOnOffer({ cluster, lesson, screen, state, terminal }: ViewModel): string | undefined {
+/** The parts of the `ViewModel` that `commandOnOffer` reads. */
+interface AtPrompt {
+  readonly screen: string;
+  readonly state: AtStep;
+  readonly lesson: LessonView | undefined;
+  readonly cluster: ClusterProvider;
+  readonly terminal?: { readonly prompt: string; readonly lastOutput?: string | undefined } | undefined;
+}
+
+/** @returns the command that Enter offers: the step's next command or the way to its machine, or a first command in an unused sandbox */
+export function commandOnOffer({ cluster, lesson, screen, state, terminal }: AtPrompt): string | undefined {
   if (screen === 'lesson') {
     const index = dueCommand(state) ?? -1;
     const command = lesson?.commands[index];

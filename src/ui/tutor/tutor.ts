@@ -31,7 +31,7 @@ import type { EndedLine, ShellPane } from './shell/shell-pane.ts';
 import { createState, type TutorState } from './state.ts';
 import type { Text } from './text/en.ts';
 import { type Language, textFor } from './text/language.ts';
-import type { ClusterProvider, LessonRun, LessonSummary, LessonView, TutorShell } from './view.ts';
+import type { ClusterProvider, LessonRun, LessonSummary, LessonView, TextPage, TutorShell } from './view.ts';
 import type { ViewModel } from './view-model.ts';
 import { nameOf } from './words.ts';
 
@@ -63,7 +63,7 @@ export interface Tutor {
   confirms(command: CommandId, question: string): boolean;
   /** Tells the user something: above the prompt if there is one, else in the last row. Backticks mark what can be typed. */
   say(sentence: string): void;
-  /** Sends `lesson.change` if the lesson or its pages have changed, as they do while the cluster runs. @returns whether it did */
+  /** Sends `lesson.changed` if the lesson or its pages have changed, as they do while the cluster runs. @returns whether it did */
   refresh(): boolean;
   /** Opens a lesson, an incident or a series of exercises; without an id, the sandbox. */
   begin(id: string | undefined): void;
@@ -99,6 +99,7 @@ interface Workspace {
   readonly cluster: ClusterProvider;
   readonly shell: ShellPane;
   readonly run?: LessonRun;
+  readonly page?: TextPage;
 }
 
 export function createTutor(options: TutorOptions, view: ViewPort): Tutor {
@@ -146,16 +147,17 @@ export function createTutor(options: TutorOptions, view: ViewPort): Tutor {
     const text = textFor(state.language);
     const where = activeStatesOf(snapshot);
     const { lesson } = state;
+    const textPage = open?.page?.view(state.language);
     const lessons = lessonsIn(state.language);
-    const after = ({ id, practice }: LessonView) => {
-      if (practice) return practice.following;
+    const after = ({ following, id }: LessonView) => {
+      if (following) return following;
       const plan = planOfId(id);
       if (plan) return { id: incidentId(planAfter(plan)), title: text.incident.next };
       return lessonAfter(lessons, id, state.arrangement, text);
     };
     return filteredModel({
       ...where,
-      policy: policyOf(where.screen, lesson),
+      policy: policyOf(where.screen, lesson, textPage),
       state,
       text,
       cluster: tutor.cluster,
@@ -163,7 +165,8 @@ export function createTutor(options: TutorOptions, view: ViewPort): Tutor {
       allLessons: lessons,
       overview: tutor.overview,
       lesson,
-      following: lesson?.isFinished ? after(lesson) : undefined,
+      textPage,
+      following: lesson?.isFinished ? after(lesson) : textPage?.following,
       terminal: tutor.shell?.terminal,
       exam: exam.run,
       progressPath: options.platform.download ? text.help.browser : options.progressPath,
@@ -187,22 +190,26 @@ export function createTutor(options: TutorOptions, view: ViewPort): Tutor {
   const lastPages = createMemo<readonly number[]>();
   const pagesOf = (model: ViewModel) => {
     const { exam: place, height, isLarge, isZoomed, language, stage, width } = model.state;
-    const content = [model.screen, model.lesson, model.exam, place.page, stage, language];
+    const content = [model.screen, model.lesson, model.textPage?.text, model.exam, place.page, stage, language];
     return lastPages([...content, width, height, isLarge, isZoomed], () => view.pages(model));
   };
 
   const enter = (workspace: Workspace) => {
     tutor.shell?.interrupt();
     open = workspace;
-    const { run } = workspace;
+    const { page, run } = workspace;
     // An exercise cannot be presented.
-    const screen = !run ? 'sandbox' : options.talk?.lessonOf(run.id) ? 'talk' : 'lesson';
+    const screen = page ? 'textPage' : !run ? 'sandbox' : options.talk?.lessonOf(run.id) ? 'talk' : 'lesson';
     tutor.send({ type: 'workspace.opened', screen });
   };
   const enterLesson = (run: LessonRun) => {
     kept = { run, cluster: run.cluster, shell: tutor.openShell(run.cluster.shell()) };
     enter(kept);
     if (run.arrival !== 'new') tutor.say(aboutArrival(run, tutor.text(), nameOf('restart', tutor.state.language)));
+  };
+  const enterPage = (page: TextPage) => {
+    kept = undefined;
+    enter({ page, cluster: page.cluster, shell: tutor.openShell(page.cluster.shell()) });
   };
   const enterSandbox = () => {
     const isNew = sandbox === undefined;
@@ -220,8 +227,14 @@ export function createTutor(options: TutorOptions, view: ViewPort): Tutor {
     if (aside) tutor.say(`${save.lastCluster} ${save.keptAside(aside)}`);
   };
   const practise = (id: string) => {
-    const request = { isContinued: open?.run?.id === id, language: tutor.state.language, cluster: home };
-    const opening = options.lessons.practise?.(id, request).then((run) => run && enterLesson(run));
+    const request = {
+      isContinued: (open?.run?.id ?? open?.page?.series) === id,
+      language: tutor.state.language,
+      cluster: home,
+    };
+    const opening = options.lessons
+      .practise?.(id, request)
+      .then((next) => next && ('series' in next ? enterPage(next) : enterLesson(next)));
     if (opening) void tutor.load(opening, tutor.text().practice.preparing);
   };
   const fail = (error: unknown) => (error instanceof InputError ? tutor.say(error.message) : options.onBug(error));
@@ -293,7 +306,7 @@ export function createTutor(options: TutorOptions, view: ViewPort): Tutor {
       if (lesson?.isFinished && !before.lesson?.isFinished) progress++;
       // A step about the trace shows it from the learner's last change on.
       const opensTrace = lesson?.stepIndex !== before.lesson?.stepIndex && lesson?.show.includes('trace');
-      dispatch({ type: 'lesson.change', lesson, pages, trace: opensTrace ? lastChange(tutor.cluster) : undefined });
+      dispatch({ type: 'lesson.changed', lesson, pages, trace: opensTrace ? lastChange(tutor.cluster) : undefined });
       announceNews();
       coach?.afterChange();
       return true;
@@ -332,8 +345,13 @@ export function createTutor(options: TutorOptions, view: ViewPort): Tutor {
       return [...lessonCopies.map(aboutLesson), ...sandboxCopies.splice(0).map(otherTutor.sandbox)];
     },
     restart() {
-      const { run } = tutor;
-      if (!run || tutor.model().isLoading) return;
+      const { page, run } = open ?? {};
+      if (tutor.model().isLoading) return;
+      if (page) {
+        enterPage(page);
+        tutor.say(tutor.text().lesson.restarted);
+      }
+      if (!run) return;
       tutor.shell?.interrupt();
       void tutor.load(
         run.restart().then(() => {
@@ -349,12 +367,11 @@ export function createTutor(options: TutorOptions, view: ViewPort): Tutor {
       tutor.shell?.interrupt();
       options.lessons.keep();
       history = open?.shell.terminal.editor.history ?? history;
+      const finished = lesson?.isFinished ? lesson.id : open?.page?.series;
       progress++;
       open = undefined;
       const unfiltered = withFilter(find, 'lessons', '');
-      const after = lesson?.isFinished
-        ? lessonAfter(lessonsIn(language), lesson.id, arrangement, tutor.text())
-        : lesson;
+      const after = finished ? lessonAfter(lessonsIn(language), finished, arrangement, tutor.text()) : lesson;
       const row = shownLessons({ ...tutor.state, find: unfiltered }).findIndex(({ id, isNext }) =>
         after ? id === after.id : isNext,
       );

@@ -3,6 +3,7 @@ import type { ExamRun } from './exam/exam-state.ts';
 import type { ActiveStates } from './machine.ts';
 import type { Policy } from './policy.ts';
 import type { SkillsOverview } from './practice/overview.ts';
+import type { TextPageView } from './practice/practice-view.ts';
 import type { SavedMoment } from './saving/sandbox-files.ts';
 import type { TerminalState } from './shell/shell-pane.ts';
 import type { Overlay, TutorState } from './state.ts';
@@ -20,8 +21,10 @@ export interface ViewModel extends ActiveStates {
   readonly allLessons: readonly LessonSummary[];
   /** The learner's skills and today's exercises. */
   overview(): SkillsOverview;
-  /** The open lesson, and the one that follows it. */
   readonly lesson: LessonView | undefined;
+  /** The page of text before or after exercises. */
+  readonly textPage?: TextPageView | undefined;
+  /** The lesson or series that Enter opens at the end of the lesson or the page. */
   readonly following?: Pick<LessonSummary, 'id' | 'title'> | undefined;
   /** The shell of the lesson, the sandbox or the exam's task. */
   readonly terminal?: TerminalState | undefined;
@@ -35,6 +38,11 @@ export interface ViewModel extends ActiveStates {
 
 /** What says which view the user sees. */
 export type OnScreen = Pick<ViewModel, 'isImprovising' | 'overlay' | 'policy' | 'screen' | 'state' | 'window'>;
+
+/** @returns the id of the series whose exercise or page is open */
+export function openSeriesOf({ lesson, textPage }: ViewModel): string | undefined {
+  return (lesson?.place ?? textPage)?.series;
+}
 
 /** The overlays that show the cluster. */
 export type ClusterOverlay = Exclude<Overlay, 'editor' | 'menu'>;

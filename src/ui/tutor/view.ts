@@ -14,7 +14,7 @@ import type { TrafficView } from './cluster/traffic-view.ts';
 import type { ClusterFacts } from './coach/cluster-facts.ts';
 import type { Picture } from './pictures/picture.ts';
 import type { SkillsOverview } from './practice/overview.ts';
-import type { PracticeView } from './practice/practice-view.ts';
+import type { Following, SeriesPlace, TextPageView } from './practice/practice-view.ts';
 import type { ProgressNotice } from './saving/progress-store.ts';
 import type { KeptAside } from './saving/unopened-session.ts';
 import type { Slowly } from './slowly/player.ts';
@@ -121,7 +121,7 @@ export interface StepView {
 
 /** An open lesson at its current step. */
 export interface LessonView extends StepView {
-  /** Markdown; absent on the pages around exercises. */
+  /** Markdown. */
   readonly summary?: string;
   readonly subject: string;
   /** One sentence to remember, Markdown; may be empty. */
@@ -135,12 +135,13 @@ export interface LessonView extends StepView {
   readonly taskStep: number;
   /** Set if the lesson was solved before it asked for that: the step to go on with. */
   readonly stepAfterRepair: number | undefined;
-  /** False on the pages around exercises, which are not about a cluster. */
-  readonly hasPicture: boolean;
   /** Of a solved incident: one line to share. */
   readonly result?: string | undefined;
-  /** Set in practice and in the placement. */
-  readonly practice?: PracticeView;
+  /** Set for an exercise. */
+  readonly place?: SeriesPlace;
+  /** On the last step of an exercise: the id of the lesson that explains it, and the next exercise or page. */
+  readonly explainedBy?: string | undefined;
+  readonly following?: Following;
 }
 
 /** The laptop's shell. Output arrives in pieces, and simulated time passes while a command runs. */
@@ -360,7 +361,15 @@ export interface LessonProvider {
    * @returns   its next exercise or page
    * @throws    InputError with what to do instead, if there is nothing to practise
    */
-  practise?(id: string, request: SeriesRequest): Promise<LessonRun | undefined>;
+  practise?(id: string, request: SeriesRequest): Promise<LessonRun | TextPage | undefined>;
+}
+
+/** A page of text before or after the exercises of a series. */
+export interface TextPage {
+  readonly series: string;
+  /** For the prompt below the page. */
+  readonly cluster: ClusterProvider;
+  view(language: Language): TextPageView;
 }
 
 export interface SeriesRequest {

@@ -395,7 +395,6 @@ export const fakeLesson: LessonView = {
   allGoals: ['The client pod reaches http://web with status 200', 'It holds for 10 seconds'],
   taskStep: 2,
   stepAfterRepair: undefined,
-  hasPicture: true,
 };
 
 export const fakeQuestion: LessonView = {

@@ -30,8 +30,11 @@ async function play(
   { folder, files }: Disk = { folder: newFolder(), files: nodeFiles },
 ) {
   const store = openProgress(files, folder, () => nowMs);
-  const open = await openLesson(lesson, {
-    ...{ files, heads: [], lessons: () => [], lessonOf: () => undefined, store, speed: 1, ...own },
+  const run = await openLesson(lesson, {
+    ...own,
+    files,
+    store,
+    speed: 1,
     progressPath: join(folder, 'progress.json'),
     openShell: (_gateway, { shell }) => shell,
     now: () => new Date(nowMs++).toISOString(),
@@ -40,10 +43,11 @@ async function play(
     knownTerms: new Set(),
     standings: () => standingsOf(learnerOf(store.progress, skills, nowMs), nowMs),
   });
-  const { run } = open;
   const type = (line: string) => run.cluster.shell().run(line, () => {}, new AbortController().signal);
   return {
-    ...{ open, run, folder, type },
+    run,
+    folder,
+    type,
     progress: () => store.progress,
     attempts: () => attemptsIn(store.progress),
     async solve(lines: readonly string[]) {
@@ -113,7 +117,7 @@ describe('a lesson', () => {
     }
     first.run.next();
     await first.solve(typed);
-    first.open.keep();
+    first.run.keep();
     for (let count = 0; count < 2; count++) {
       const again = await play(lesson, { begin }, { folder, files: nodeFiles });
       expect(again.attempts()).toEqual(first.attempts());
@@ -133,17 +137,17 @@ describe('an exercise', () => {
   async function playExercise(name: string) {
     const exercise = skill.exercises.find(({ id }) => id === `exercise-services-${name}`)!;
     const { lesson, begin } = await drawExercise(nodeFiles, skill, exercise.id, 1);
-    const played = await play(lesson, { exercise, begin: async () => begin({}) });
+    const played = await play(lesson, { exercise: { ...exercise, mode: 'exercise' }, begin: async () => begin({}) });
     return { ...played, solution: lesson.solutions[0] ?? [], answer: lesson.steps[0]?.ask?.answer ?? '' };
   }
 
   test('records one result, and saves neither a cluster nor a lesson', async () => {
-    const { attempts, folder, open, progress, run, solution, solve } = await playExercise('expose');
-    expect(open.attempt()).toBeUndefined();
+    const { attempts, folder, progress, run, solution, solve } = await playExercise('expose');
+    expect(run.attempt).toBeUndefined();
     await solve(solution);
     run.peek();
-    open.keep();
-    expect(attempts()).toEqual([open.giveUp()]);
+    run.keep();
+    expect(attempts()).toEqual([run.giveUp()]);
     expect(attempts()).toMatchObject([{ kind: 'drill', skills: ['services'], outcome: 'unaided', minutes: 1 }]);
     expect([readdirSync(folder), progress().lessons]).toEqual([['progress.json', 'progress.json.bak'], {}]);
   });
@@ -159,7 +163,7 @@ describe('an exercise', () => {
   test('is a miss as soon as its solution is shown, or when the learner moves on', async () => {
     const [peeked, left] = [await playExercise('expose'), await playExercise('expose')];
     peeked.run.peek();
-    left.open.giveUp();
+    left.run.giveUp();
     expect([...peeked.attempts(), ...left.attempts()].map(({ outcome }) => outcome)).toEqual(['solution', 'skipped']);
   });
 

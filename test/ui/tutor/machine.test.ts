@@ -4,8 +4,9 @@ import { describe, expect, test } from 'vitest';
 import { createActor } from 'xstate';
 import type { CommandId } from '../../../src/ui/tutor/commands/commands.ts';
 import type { OverlayOpening } from '../../../src/ui/tutor/input/view-events.ts';
-import { activeStatesOf, type StepState, type TutorEvent, tutorMachine } from '../../../src/ui/tutor/machine.ts';
+import { activeStatesOf, type TutorEvent, tutorMachine } from '../../../src/ui/tutor/machine.ts';
 import { createState, type Overlay } from '../../../src/ui/tutor/state.ts';
+import type { StepState } from '../../../src/ui/tutor/step.ts';
 import type { LessonView } from '../../../src/ui/tutor/view.ts';
 import { fakeLesson, fakeQuestion } from '../ink/fake-cluster.ts';
 
@@ -27,12 +28,12 @@ function start(viewCommands: readonly CommandId[] = []) {
 }
 
 const change = (lesson: LessonView, pages = [lesson.commands.length]): TutorEvent => ({
-  type: 'lesson.change',
+  type: 'lesson.changed',
   lesson,
   pages,
 });
 const enter: TutorEvent = { type: 'enter.pressed' };
-const run = (line: string): TutorEvent => ({ type: 'command.run', line });
+const run = (line: string): TutorEvent => ({ type: 'command.entered', line });
 const openings: Readonly<Record<Overlay, OverlayOpening>> = {
   editor: { overlay: 'editor' },
   map: { overlay: 'map' },
@@ -65,7 +66,7 @@ const holding: LessonView = { ...task, goals: [{ text: 'It answers.', state: 'ho
 describe('in a lesson', () => {
   const steps: Record<Exclude<StepState, 'slowly'>, readonly [LessonView, readonly CommandId[], number[]?]> = {
     command: [fakeLesson, ['takeCommand']],
-    page: [text, [], [0, 0, 0]],
+    reading: [text, [], [0, 0, 0]],
     question: [question, []],
     task: [task, []],
     waiting: [holding, ['fastForward']],
@@ -95,7 +96,7 @@ describe('in a lesson', () => {
     const app = at({ ...question, commands: ['one', 'two'] }, [1, 2]);
     const placeAfter = (...events: TutorEvent[]) => app.send(...events) && [app.where().step, app.state().reading.page];
     expect(placeAfter(run('ls'))).toEqual(['command', 0]);
-    expect(placeAfter(run(' one '))).toEqual(['page', 0]);
+    expect(placeAfter(run(' one '))).toEqual(['reading', 0]);
     expect(placeAfter(enter)).toEqual(['command', 1]);
     expect(placeAfter(run('two'))).toEqual(['question', 1]);
     expect(placeAfter(enter, enter)).toEqual(['question', 1]);
@@ -103,15 +104,15 @@ describe('in a lesson', () => {
 
   test('an offered command counts as run if the learner edits its end, but not if another one replaces it', () => {
     const app = at({ ...text, commands: ['kubectl get pods'] });
-    app.send(run('kubectl get nodes'), { type: 'command.offer' }, run('ls -l'));
+    app.send(run('kubectl get nodes'), { type: 'command.offered' }, run('ls -l'));
     expect(app.where().step).toBe('command');
-    app.send({ type: 'command.offer' }, run('kubectl get pods -o wide'));
+    app.send({ type: 'command.offered' }, run('kubectl get pods -o wide'));
     expect(app.where().step).toBe('read');
   });
 
   test('an offered command stays offered when the commands of its step change, but not at another step', () => {
     const app = at({ ...text, commands: ['kubectl get pods'] });
-    app.send({ type: 'command.offer' }, change({ ...text, commands: [] }, [0]));
+    app.send({ type: 'command.offered' }, change({ ...text, commands: [] }, [0]));
     expect(app.state().reading.offered).toBe(0);
     app.send(change({ ...text, stepIndex: 3 }, [0]));
     expect(app.state().reading.offered).toBeUndefined();
@@ -123,7 +124,7 @@ describe('in a lesson', () => {
 
   test('the page stays while the step changes, and is the first one at another step', () => {
     const app = at(text, [0, 0, 0]);
-    app.send({ type: 'page.turn', page: 9 }, change({ ...text, hints: [] }, [0, 0, 0]));
+    app.send({ type: 'page.turned', page: 9 }, change({ ...text, hints: [] }, [0, 0, 0]));
     expect(app.state().reading.page).toBe(2);
     app.send(change(text, [0, 0]));
     expect(app.state().reading.page).toBe(1);
@@ -151,7 +152,7 @@ test.each([
 
 test('Enter in an exam turns the pages of the task, and after the last one comes the first', () => {
   const app = start();
-  app.send({ type: 'screen.opened', screen: 'exam' }, { type: 'lesson.change', lesson: undefined, pages: [0, 0] });
+  app.send({ type: 'screen.opened', screen: 'exam' }, { type: 'lesson.changed', lesson: undefined, pages: [0, 0] });
   expect([1, 2, 3].map(() => app.send(enter) && app.state().exam.top)).toEqual([1, 0, 1]);
 });
 
@@ -228,7 +229,7 @@ test('the data of a snapshot is frozen, no event changes an earlier one, and unc
   const app = at({ ...fakeLesson }, [0, 1]);
   const events: TutorEvent[] = [
     enter,
-    { type: 'command.offer' },
+    { type: 'command.offered' },
     run('kubectl get endpointslices'),
     open('map'),
     close,

@@ -36,6 +36,7 @@ const views: Readonly<Record<Overlay | Screen | 'tooSmall' | 'window', Component
   list: ListScreen,
   skills: SkillsScreen,
   lesson: WorkScreen,
+  textPage: WorkScreen,
   sandbox: WorkScreen,
   talk: StageScreen,
   examStart: ExamPageScreen,

@@ -4,7 +4,7 @@ import type { Action } from '../../tutor/input/action.ts';
 import { keyContextOf } from '../../tutor/input/key-context.ts';
 import { footerBindings, type KeyContext } from '../../tutor/input/keymap.ts';
 import { cells, toWidth } from '../../tutor/line.ts';
-import type { PracticeView } from '../../tutor/practice/practice-view.ts';
+import type { LessonView } from '../../tutor/view.ts';
 import { nameOf, type WordCommand } from '../../tutor/words.ts';
 import { joined, type Row, rowsFrom } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
@@ -12,6 +12,7 @@ import { withCursor } from '../work/output.ts';
 
 const footerWords: Readonly<Partial<Record<TerminalModel['screen'], readonly WordCommand[]>>> = {
   lesson: ['back', 'hint', 'undo', 'map', 'lessons', 'help', 'quit', 'word'],
+  textPage: ['lessons', 'help', 'quit'],
   sandbox: ['faults', 'sandboxMenu', 'map', 'undo', 'help', 'quit'],
   exam: ['next', 'back', 'help'],
 };
@@ -67,16 +68,14 @@ function keysRow(start: string, place: KeyContext, { state, text, theme }: Termi
   return filled(filled({ text: start }, others, state.width - cells(help.text)), [help], state.width);
 }
 
-function practiceWords({ canSkip, explainedBy }: PracticeView, needsHelp: boolean): readonly WordCommand[] {
-  if (canSkip)
+function exerciseWords({ explainedBy, kind, needsHelp }: LessonView): readonly WordCommand[] {
+  if (kind !== 'debrief')
     return [...(needsHelp ? (['hint', 'solution'] as const) : []), 'skip', 'undo', 'lessons', 'help', 'quit'];
   return [...(explainedBy ? (['study'] as const) : []), 'lessons', 'help', 'quit'];
 }
 
-function wordsRow({ lesson, screen, state, text, theme }: TerminalModel): Row {
-  const usual = lesson?.practice
-    ? practiceWords(lesson.practice, lesson.needsHelp === true)
-    : (footerWords[screen] ?? []);
+function wordsRow({ lesson, policy, screen, state, text, theme }: TerminalModel): Row {
+  const usual = lesson && policy.canSkip ? exerciseWords(lesson) : (footerWords[screen] ?? []);
   const commands = [...usual, ...(lesson?.hasMore ? (['more'] as const) : [])];
   const words = commands.map((command) => {
     const how = nameOf(command, state.language);

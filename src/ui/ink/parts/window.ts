@@ -60,7 +60,11 @@ export function helpSections(
   const isPrompt = here === 'prompt' || here === 'exam' || here === 'improvising';
   const prompt: Section = [
     text.help.atPrompt,
-    [...(screen === 'lesson' ? text.help.basics : screen === 'exam' ? text.help.exam : []), ...words, text.help.shell],
+    [
+      ...(policy.texts === 'lesson' ? text.help.basics : screen === 'exam' ? text.help.exam : []),
+      ...words,
+      text.help.shell,
+    ],
   ];
   if (!theme) return [prompt];
   const { missing, ...stages } = wordsIn[state.language].signs;
@@ -82,12 +86,12 @@ export function helpSections(
 }
 
 /** The terms of the lesson's page come first. */
-export function glossarySections({ lesson, text }: TerminalModel): Section[] {
+export function glossarySections({ lesson, text, textPage }: TerminalModel): Section[] {
   const { explanations, nameOf, onThisPage, others } = text.glossary;
   const entries = Object.entries(explanations)
     .map(([term, about]): Entry => [nameOf(term), about, `${term} ${textFor('es').glossary.nameOf(term)}`])
     .sort(([a], [b]) => a.localeCompare(b, 'en'));
-  const isHere = ([name]: Entry) => lesson !== undefined && mentions(lesson.text, name);
+  const isHere = ([name]: Entry) => mentions((lesson ?? textPage)?.text ?? '', name);
   return [
     [onThisPage, entries.filter(isHere)],
     [others, entries.filter((entry) => !isHere(entry))],

@@ -27,7 +27,7 @@ export function usualSceneRows({ height }: Room): number {
 /** @returns at most `height` lines; the trace, if the speaker has asked for it */
 export function sceneLines({ width, height }: Room, model: TerminalModel): readonly string[] {
   const { cluster, lesson, state, text, theme } = model;
-  if (height <= 0 || lesson?.hasPicture === false) return [];
+  if (height <= 0) return [];
   const { pane } = state.stage;
   const traffic = cluster.traffic();
   if (pane === 'trace' && !traffic.beat) {

@@ -18,10 +18,9 @@ export interface Geometry {
   readonly roomForText: number;
 }
 
-export function geometryOf({ policy, state, lesson }: Pick<TerminalModel, 'lesson' | 'policy' | 'state'>): Geometry {
+export function geometryOf({ policy, state }: Pick<TerminalModel, 'policy' | 'state'>): Geometry {
   const { width, height, isZoomed } = state;
-  const hasPicture = policy.hasScene && lesson?.hasPicture !== false;
-  const pictureRows = hasPicture ? pictureRowsFor(height) : 0;
+  const pictureRows = policy.hasScene ? pictureRowsFor(height) : 0;
   const gap = height >= 22 && pictureRows > 0 && !isZoomed ? 1 : 0;
   return {
     textWidth: Math.min(width - 2, widestText),

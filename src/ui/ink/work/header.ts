@@ -37,10 +37,11 @@ export function headingOfWork(model: TerminalModel): Readonly<Record<'clock' | '
       clock: examClock(exam.leftMs(), theme, text),
     };
   }
+  if (model.textPage) return { title: model.textPage.title, subject: '', clock: '' };
   const clock = cluster.clock();
   if (!lesson)
     return { title: text.home.sandbox, subject: cluster.cluster().name, clock: composeClock(clock, theme, text) };
   const isUsual = !clock.isPaused && clock.speed === 1;
   const pace = theme.paint('warn', clock.isPaused ? `■ ${text.clock.paused}` : text.clock.speed(clock.speed));
-  return { title: lesson.title, subject: lesson.subject, clock: isUsual || !lesson.hasPicture ? '' : pace };
+  return { title: lesson.title, subject: lesson.subject, clock: isUsual ? '' : pace };
 }

@@ -116,9 +116,9 @@ export function textRows(model: TerminalModel): readonly Row[] {
 
 /** Says that the output begins further up, or names the new terms that the page has no room to explain. */
 function upperRule(model: TerminalModel, beginsAbove: boolean, width: number): Row {
-  const { screen, state, text } = model;
+  const { policy, state, text } = model;
   if (beginsAbove) return rule(text.shell.above, 'border', model, width, { kind: 'key', name: 'pageup' });
-  const terms = screen === 'lesson' ? stepTextOf(model).unexplained : [];
+  const terms = policy.explainsTerms ? stepTextOf(model).unexplained : [];
   const label =
     terms.length === 0 ? '' : text.glossary.newWords(terms.join(', '), `${nameOf('word', state.language)} ${terms[0]}`);
   return rule(label, 'border', model, width, { kind: 'command', command: 'word' });

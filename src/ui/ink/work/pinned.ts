@@ -7,7 +7,6 @@ import { isCommandInPrompt, nextActionOf, obstaclesOf, statusOf, usualQuestion }
 import { cells, neutralise, wrap } from '../../tutor/line.ts';
 import { composeMarkdown } from '../../tutor/medium/markdown-lines.ts';
 import { literal } from '../../tutor/notes.ts';
-import { PLACEMENT } from '../../tutor/practice/ids.ts';
 import { isLastPage } from '../../tutor/step.ts';
 import type { GoalView, QuestionView } from '../../tutor/task-view.ts';
 import type { LessonView } from '../../tutor/view.ts';
@@ -35,10 +34,9 @@ export function pinnedRows(model: TerminalModel, width: number): Row[] {
 
 /** The first status that does not fit beside its goal. It stands under that goal, and replaces the row of advice. */
 function statusWithoutRoom(model: TerminalModel, width: number): { at: number; rows: Row[] } | undefined {
-  if (model.screen !== 'lesson' || model.step !== 'task' || isCommandInPrompt(model) || wayOutOf(model))
-    return undefined;
+  if (model.step !== 'task' || isCommandInPrompt(model) || wayOutOf(model)) return undefined;
   // Until the learner has tried something, the advice says how to pass on a drill of the placement.
-  if (model.lesson?.practice?.series === PLACEMENT && model.terminal?.lastOutput === undefined) return undefined;
+  if (!model.policy.offersHelp && model.terminal?.lastOutput === undefined) return undefined;
   let at = 0;
   for (const goal of model.lesson?.goals ?? []) {
     const rows = goalRows(goal, model, width);

@@ -151,7 +151,7 @@ export function createCoach(tutor: Tutor): Coach {
       const accident = isOffered && !isMisplaced ? accidentOf(situation, memory) : undefined;
       const isOpen = shell.terminal.prompt === continuedPrompt;
       const isAstray = (hasFailed || isOpen) && (isMisplaced || !isOffered);
-      if (index !== undefined && (isAstray || accident !== undefined)) tutor.send({ type: 'command.fail', index });
+      if (index !== undefined && (isAstray || accident !== undefined)) tutor.send({ type: 'command.failed', index });
       // Verdicts come first, and the room for a remark depends on them.
       isJudging = true;
       tutor.refresh();

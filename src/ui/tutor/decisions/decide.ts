@@ -3,7 +3,7 @@
  * file, so the machine emits them as they are.
  */
 import type { CommandId } from '../commands/commands.ts';
-import { type LessonCommand, lessonDecisions } from './lesson.ts';
+import { type LessonCommand, lessonDecisions, textPageDecisions } from './lesson.ts';
 import type { Decision, Outcome, Situation } from './outcome.ts';
 import { type ViewCommand, viewDecisions } from './views.ts';
 
@@ -13,6 +13,7 @@ export type DecidedCommand = LessonCommand | ViewCommand;
 
 /** @param argument  what followed the word */
 export function decide(command: CommandId, argument: string, situation: Situation): Outcome[] {
-  const decision = situation.state.viewCommands.includes(command) ? undefined : decisions[command];
+  const onPage = situation.screen === 'textPage' ? textPageDecisions[command] : undefined;
+  const decision = situation.state.viewCommands.includes(command) ? undefined : (onPage ?? decisions[command]);
   return decision?.(situation) ?? [{ type: 'effect', effect: command, how: situation.how, argument }];
 }

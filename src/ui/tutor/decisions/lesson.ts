@@ -6,7 +6,7 @@ import type { LessonView } from '../view.ts';
 import { shownAs } from '../words.ts';
 import { type Decision, effect, type Outcome, type Situation, say } from './outcome.ts';
 
-const turnPage = (page: number): Outcome => ({ type: 'page.turn', page });
+const turnPage = (page: number): Outcome => ({ type: 'page.turned', page });
 
 /** @returns a decision that does nothing outside a lesson */
 function inLesson(decision: (lesson: LessonView, now: Situation) => Outcome[]): Decision {
@@ -31,7 +31,7 @@ export const lessonDecisions: Readonly<Record<LessonCommand, Decision>> = {
   back: (now) => (now.screen === 'exam' ? [effect('examPrevious')] : inLesson(back)(now)),
   takeCommand: ({ screen, state }) =>
     screen === 'lesson' && dueCommand(state) !== undefined
-      ? [{ type: 'command.offer' }, effect('takeCommand')]
+      ? [{ type: 'command.offered' }, effect('takeCommand')]
       : [effect('takeCommand')],
   answer: inLesson(({ question }, now) => {
     const option = question?.options[Number(now.how) - 1];
@@ -41,35 +41,62 @@ export const lessonDecisions: Readonly<Record<LessonCommand, Decision>> = {
     if (!isLastPage(now.state)) return [turnPage(now.state.reading.pages.length - 1)];
     return [option ? effect('chooseOption', option.id) : say(now, chooseFrom(question.options.length))];
   }),
-  hint: inLesson(({ canHint, hintInSeconds, id, isSolved, needsHelp = !isSolved, practice }, now) => {
+  hint: inLesson(({ canHint, hintInSeconds, id, isSolved, needsHelp = !isSolved }, now) => {
     const { hintPause, lastHint, noHintNeeded, wayBack } = now.text.lesson;
     if (canHint) return [effect('showHint')];
     if (!needsHelp) return [say(now, noHintNeeded)];
     if (hintInSeconds !== undefined) return [say(now, hintPause(hintInSeconds), 'tellPause')];
-    // An incident cannot be undone, and an exercise may be one.
-    return [say(now, practice || planOfId(id) ? lastHint : `${lastHint} ${wayBack}`)];
+    // An incident cannot be undone.
+    return [say(now, now.policy.suggestsUndo && !planOfId(id) ? `${lastHint} ${wayBack}` : lastHint)];
   }),
-  solution: inLesson(({ allGoals, isSolved, kind, needsHelp = !isSolved, practice, solution }, now) => {
+  solution: inLesson(({ allGoals, isSolved, kind, needsHelp = !isSolved, solution }, now) => {
     const { learning, lesson } = now.text;
-    if (practice?.place && allGoals.length === 0 && !needsHelp) return [say(now, now.text.practice.settled)];
+    if (now.policy.canSkip && allGoals.length === 0 && !needsHelp) return [say(now, now.text.practice.settled)];
     if (solution.length > 0) return [effect('printSolution')];
     if (!needsHelp && kind !== 'do') return [say(now, isSolved ? learning.otherWay : lesson.noGoal)];
     return !needsHelp || now.isConfirmed
       ? [effect('showSolution')]
       : ask('solution', learning.ask.solution(now.how), now);
   }),
-  skip: inLesson((lesson, now) => (lesson.practice?.canSkip ? [effect('skipExercise')] : next(lesson, now, 'skip'))),
-  study: inLesson(({ practice }, now) => [
-    practice?.explainedBy ? effect('openLesson', practice.explainedBy) : say(now, now.text.practice.nothingToStudy),
+  skip: inLesson((lesson, now) =>
+    now.policy.canSkip && lesson.kind !== 'debrief' ? [effect('skipExercise')] : next(lesson, now, 'skip'),
+  ),
+  study: inLesson(({ explainedBy }, now) => [
+    explainedBy ? effect('openLesson', explainedBy) : say(now, now.text.practice.nothingToStudy),
   ]),
   goal: inLesson(() => [effect('printGoals')]),
   more: inLesson(({ hasMore }, now) =>
     hasMore ? [turnPage(0), effect('showMore')] : [say(now, now.text.lesson.noMore)],
   ),
-  restart: inLesson((_lesson, now) =>
-    now.isConfirmed ? [effect('restartLesson')] : ask('restart', now.text.learning.ask.restart(now.how), now),
-  ),
+  restart: inLesson((_lesson, now) => restart(now)),
 };
+
+/** A page of text has no task, so most words only say that. */
+export const textPageDecisions: Readonly<Partial<Record<CommandId, Decision>>> = {
+  next: leavePage,
+  skip: leavePage,
+  back: (now) => [
+    now.state.reading.page > 0 ? turnPage(now.state.reading.page - 1) : say(now, now.text.lesson.firstStep),
+  ],
+  takeCommand: (now) => [say(now, now.text.lesson.noCommand)],
+  answer: (now) => [say(now, now.text.lesson.noQuestion)],
+  hint: (now) => [say(now, now.text.lesson.noHintNeeded)],
+  solution: (now) => [say(now, now.text.lesson.noGoal)],
+  goal: () => [effect('printGoals')],
+  study: (now) => [say(now, now.text.practice.nothingToStudy)],
+  more: (now) => [say(now, now.text.lesson.noMore)],
+  restart,
+};
+
+function leavePage({ state }: Situation): Outcome[] {
+  return [isLastPage(state) ? effect('nextLesson') : turnPage(state.reading.page + 1)];
+}
+
+function restart(now: Situation): Outcome[] {
+  return now.isConfirmed
+    ? [{ type: 'restart.confirmed' }]
+    : ask('restart', now.text.learning.ask.restart(now.how), now);
+}
 
 function next(lesson: LessonView, now: Situation, command: CommandId = 'next'): Outcome[] {
   if (!isLastPage(now.state)) return [turnPage(now.state.reading.page + 1)];

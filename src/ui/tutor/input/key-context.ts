@@ -8,7 +8,7 @@ export function screenContextOf({ isImprovising, overlay, screen, state, window 
   if (overlay) return overlay;
   if (isImprovising) return 'improvising';
   if (screen === 'talk') return state.stage.markedPart === undefined ? 'presented' : 'talkParts';
-  return screen === 'lesson' || screen === 'sandbox' ? 'prompt' : screen;
+  return screen === 'lesson' || screen === 'textPage' || screen === 'sandbox' ? 'prompt' : screen;
 }
 
 /** @returns the place that gets the next key */

@@ -5,19 +5,20 @@ import type { LessonPlay } from '../../../lessons/lesson-play.ts';
 import type { Attempt } from '../../../lessons/skills/attempt.ts';
 import { attemptOf, helpUntilNow, NO_HELP, type Played } from '../../../lessons/skills/attempt-of.ts';
 import type { ExerciseHead } from '../../../lessons/skills/skill.ts';
+import type { ExerciseMode } from '../practice/practice-view.ts';
 
 export interface PlayedExercise extends ExerciseHead {
-  readonly isPlacement?: boolean | undefined;
+  readonly mode: ExerciseMode;
 }
 
 export interface AttemptKeeper {
   /** Undefined while there is no result. */
   readonly attempt: Attempt | undefined;
-  /** Call before and after the learner acts. Records the result as soon as there is one. */
+  /** Call before and after the learner acts. Records the result as soon as it is decided. */
   notice(run: LessonPlay): void;
   /** Records what happened so far, unless there is a result. */
   giveUp(run: LessonPlay): Attempt;
-  /** A lesson that has its result is played anew. An exercise keeps it. */
+  /** A lesson that has its result is played anew. An exercise keeps its result. */
   restart(): void;
 }
 
@@ -77,6 +78,12 @@ function hasNewAnswer(run: LessonPlay, { answers = {} }: Attempt): boolean {
 
 function playedOf({ id, skills, isFromPack }: Lesson, exercise: PlayedExercise | undefined): Played {
   if (exercise === undefined) return { id, skills, kind: planOfId(id) && !isFromPack ? 'incident' : 'lesson' };
-  const { kind, minutes, isPlacement } = exercise;
-  return { id: exercise.id, kind, skills: [exercise.skill], minutes, ...(isPlacement && { isPlacement }) };
+  const { kind, minutes, mode } = exercise;
+  return {
+    id: exercise.id,
+    kind,
+    skills: [exercise.skill],
+    minutes,
+    ...(mode === 'placement' && { isPlacement: true }),
+  };
 }

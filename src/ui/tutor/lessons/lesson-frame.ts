@@ -1,4 +1,4 @@
-/** What surrounds a step on screen: the lesson's subject, its picture, and what is left to read at the end. */
+/** Adds to a step the lesson's subject, the focus of its scene, and the text that is left to read at the end. */
 import { sentenceToKeep } from '../../../lessons/cure.ts';
 import type { LessonPlay } from '../../../lessons/lesson-play.ts';
 import { assignmentAt, lastTask } from '../../../lessons/tasks.ts';
@@ -14,7 +14,7 @@ export function debriefParts(markdown: string): string[] {
 
 /**
  * @param showsMore  the learner has asked for the whole debrief
- * @param ending     what the last page says about this play, Markdown
+ * @param ending     the last page's paragraph about this play, Markdown
  */
 export function framed(
   step: StepView,
@@ -42,12 +42,11 @@ export function framed(
     allGoals: Object.keys(run.focus().goals).map((id) => texts.goals[id] ?? id),
     taskStep: Math.max(0, openStep),
     stepAfterRepair: stepAfterRepair(run),
-    hasPicture: true,
     ...(run.resultLine && { result: run.resultLine(language) }),
   };
 }
 
-/** What the picture shows at this step: the latest `picture` of a step, and the goals of this step or, after the last task, its goals. */
+/** The focus of the scene at this step: the latest `picture` of a step, and the goals of this step or, after the last task, its goals. */
 export function focusOf(run: LessonPlay, language: Language): Focus {
   const { lesson, state } = run;
   const { stepIndex } = state;

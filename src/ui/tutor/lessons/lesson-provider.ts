@@ -1,61 +1,38 @@
 /** Loads lessons, starts them on a new cluster and saves progress after every step. */
 
-import { freshSeed, incidentId, planOfId } from '../../../lessons/incidents/plan.ts';
+import { freshSeed, type IncidentPlan, incidentId, planOfId } from '../../../lessons/incidents/plan.ts';
 import type { Lesson, LessonHead } from '../../../lessons/lesson.ts';
-import type { LessonPlay } from '../../../lessons/lesson-play.ts';
 import { seedOf } from '../../../lessons/seeds.ts';
-import type { Attempt } from '../../../lessons/skills/attempt.ts';
 import { loadSkills } from '../../../lessons/skills/load-skills.ts';
 import { dayOf } from '../../../lessons/skills/memory.ts';
 import type { Skill } from '../../../lessons/skills/skill.ts';
-import type { Prepared } from '../../../lessons/start/prepare.ts';
 import { lessonRecipe } from '../../../lessons/start/recipe.ts';
 import type { Files } from '../../../platform/files.ts';
 import { withLazyFilesIfNeeded } from '../../../platform/lazy-files.ts';
 import { nextTurn } from '../../../platform/next-turn.ts';
-import type { Gateway } from '../../../shell/laptop/gateway.ts';
-import type { Attach } from '../cluster/provider.ts';
 import { createMemo } from '../memo.ts';
 import { isSeries } from '../practice/ids.ts';
 import { overviewOf, type SkillsOverview } from '../practice/overview.ts';
 import { emptyProgress, explainedIn, type Progress } from '../saving/progress-file.ts';
-import type { ProgressStore } from '../saving/progress-store.ts';
-import type { OpenedLesson } from '../saving/saved-lesson.ts';
-import type { LessonProvider, LessonRun, SeriesRequest, TutorShell } from '../view.ts';
+import type { LessonProvider, LessonRun, SeriesRequest, TextPage } from '../view.ts';
 import { nextIncident } from './incident-choice.ts';
 import type { Incidents } from './incidents.ts';
 import { listLessons } from './lesson-list.ts';
-import type { Watch } from './lesson-reload.ts';
-import { type OpenLesson, type OpenLessonOptions, openLesson } from './open-lesson.ts';
+import { type LessonServices, type OpenLesson, type OpenLessonOptions, openLesson } from './open-lesson.ts';
 
-export interface LessonProviderOptions {
-  readonly files: Files;
+export interface LessonProviderOptions extends LessonServices {
   /** Metadata for the list of lessons. */
   readonly heads: readonly LessonHead[];
   /** The full lessons, loaded only when they are needed. */
   readonly lessons: () => readonly Lesson[];
   readonly lessonOf: (id: string) => Lesson | undefined;
-  /** Undefined for presentations: every lesson starts from the beginning, and nothing is saved. */
-  readonly store: ProgressStore | undefined;
-  readonly progressPath: string;
-  /** Initial speed of a lesson, in simulated seconds per real second. */
-  readonly speed: number;
-  /** Boots the lesson's cluster and prepares the lesson, or restores it from `left`. */
-  readonly begin: (lesson: Lesson, seed: number, left?: OpenedLesson) => Promise<LessonPlay>;
   /** Loads the code of incidents. */
   readonly incidents?: () => Promise<Incidents>;
   /** Loads the code of exercises. */
   readonly practice?: (options: PracticeOptions) => Promise<Practice>;
-  /** Gives real clients access to the cluster; absent in a browser. */
-  readonly attach?: Attach | undefined;
-  readonly openShell: (gateway: Gateway, prepared: Prepared) => TutorShell;
-  /** For authors: reloads an open lesson when its files change. */
-  readonly watch?: Watch | undefined;
-  /** Current real time in RFC 3339, to schedule reviews. */
-  readonly now: () => string;
 }
 
-/** What a series of exercises needs from the provider. */
+/** The provider's services for a series of exercises. */
 export interface PracticeOptions {
   readonly files: Files;
   readonly heads: readonly LessonHead[];
@@ -69,54 +46,49 @@ export interface PracticeOptions {
 
 export interface Practice {
   /** @returns the next exercise or page of the series. @throws InputError with what to do instead, if it has no exercise */
-  next(id: string, request: SeriesRequest): Promise<LessonRun>;
+  next(id: string, request: SeriesRequest): Promise<LessonRun | TextPage>;
   /** Proves its first exercise in the background. */
   prepare(id: string): void;
 }
 
-/** What differs between a lesson, an incident and an exercise. */
-type OwnOptions = Partial<Pick<OpenLessonOptions, 'begin' | 'exercise' | 'onShare' | 'watch'>>;
+/** The options that differ between a lesson, an incident and an exercise. */
+type OwnOptions = Partial<Pick<OpenLessonOptions, 'begin' | 'exercise' | 'frame' | 'onShare' | 'watch'>>;
 
 /** Handles keys typed while the cluster booted before the lesson opens, because they were meant for the previous screen. */
 const keysRead = () => new Promise<void>((resolve) => setTimeout(resolve, 0)).then(nextTurn);
 
 export function createLessonProvider(options: LessonProviderOptions): LessonProvider {
-  const { store } = options;
+  const { files, heads, store } = options;
   const progress = () => store?.progress ?? emptyProgress;
   let open: OpenLesson | undefined;
   const copies: string[] = [];
   const isKnown = ({ id }: LessonHead) => progress().lessons[id]?.done === true || progress().placed?.includes(id);
   const firstSeed = freshSeed(Date.parse(options.now()));
-  /** A pack may have a lesson with the id of an incident. */
-  const incidentPlanOf = (id: string) => (options.lessonOf(id) ? undefined : planOfId(id));
   const nowMs = () => Date.parse(options.now());
-  let skills: readonly Skill[] | undefined;
-  const lastOverview = createMemo<SkillsOverview>();
-  const overview = () =>
-    lastOverview([progress(), dayOf(nowMs())], () => {
-      skills ??= loadSkills(options.files);
-      return overviewOf(progress(), skills, nowMs());
-    });
-  const record = (attempts: readonly Attempt[]) => store?.record(attempts);
+  const overview = rememberOverview(files, progress, nowMs);
   const openWith = async (lesson: Lesson, own: OwnOptions): Promise<OpenLesson> => {
     open = await openLesson(lesson, {
       ...options,
       onShare: () => {},
-      knownTerms: new Set(options.heads.filter(isKnown).flatMap(({ glossaryTerms }) => glossaryTerms)),
+      knownTerms: new Set(heads.filter(isKnown).flatMap(({ glossaryTerms }) => glossaryTerms)),
       onCopy: (name) => copies.push(name),
       standings: () => overview().standings,
       ...own,
     });
     const opened = open;
     // The lesson is shown before the lazy files are loaded, unless its first screen needs one.
-    await withLazyFilesIfNeeded(() => [opened.run.view('en'), opened.run.cluster.cluster()]);
+    await withLazyFilesIfNeeded(() => [opened.view('en'), opened.cluster.cluster()]);
     await keysRead();
     return opened;
   };
   let practice: Promise<Practice> | undefined;
   const loadPractice = () => {
     practice ??= options.practice?.({
-      ...{ files: options.files, heads: options.heads, nowMs, overview, progress },
+      files,
+      heads,
+      nowMs,
+      overview,
+      progress,
       open: (lesson, own) => openWith(lesson, { ...own, watch: undefined }),
       place: (lessons) => store?.add('placed', lessons),
     });
@@ -125,7 +97,7 @@ export function createLessonProvider(options: LessonProviderOptions): LessonProv
   return {
     nextIncident: (level) => incidentId(nextIncident(progress(), level, firstSeed)),
     overview,
-    record,
+    record: (attempts) => store?.record(attempts),
     explained: () => explainedIn(progress()),
     keepExplained: (id) => store?.add('explained', [id]),
     async practise(id, request) {
@@ -134,35 +106,18 @@ export function createLessonProvider(options: LessonProviderOptions): LessonProv
       store?.refresh();
       return (await loadPractice())?.next(id, request);
     },
-    list: (language) => listLessons(options.heads, progress(), language),
+    list: (language) => listLessons(heads, progress(), language),
     async start(id, onShare = () => {}) {
-      const plan = incidentPlanOf(id);
+      const plan = incidentPlanOf(id, options);
       open?.keep();
       const incident = plan && (await (await options.incidents?.())?.open(plan));
       const lesson = incident?.lesson ?? options.lessonOf(id);
       if (!lesson) return undefined;
       const own =
         incident && ({ begin: (_lesson, _seed, left) => incident.begin(left), watch: undefined } satisfies OwnOptions);
-      return (await openWith(lesson, { ...own, onShare })).run;
+      return openWith(lesson, { ...own, onShare });
     },
-    prepare(ids) {
-      const plan = ids.map(incidentPlanOf).at(-1);
-      if (plan)
-        options.incidents?.().then(
-          (incidents) => incidents.prepare(plan),
-          () => {},
-        );
-      const series = ids.find((id) => isSeries(id) && !options.lessonOf(id));
-      if (series)
-        loadPractice()?.then(
-          (loaded) => loaded.prepare(series),
-          () => {},
-        );
-      const lessons = ids.flatMap((id) => options.lessonOf(id) ?? []);
-      void options.files.snapshots?.prepare?.(
-        lessons.map((lesson) => lessonRecipe(lesson, seedOf(lesson, progress().lessons[lesson.id]))),
-      );
-    },
+    prepare: (ids) => prepareInBackground(ids, options, loadPractice),
     keep() {
       const problem = open?.keep();
       store?.save();
@@ -175,4 +130,38 @@ export function createLessonProvider(options: LessonProviderOptions): LessonProv
     takeNotices: () => store?.takeNotices() ?? [],
     takeCopies: () => copies.splice(0),
   };
+}
+
+/** A pack may have a lesson with the id of an incident. */
+function incidentPlanOf(id: string, { lessonOf }: LessonProviderOptions): IncidentPlan | undefined {
+  return lessonOf(id) ? undefined : planOfId(id);
+}
+
+/** @returns a function that gives the same overview until the progress or the day changes */
+function rememberOverview(files: Files, progress: () => Progress, nowMs: () => number): () => SkillsOverview {
+  let skills: readonly Skill[] | undefined;
+  const lastOverview = createMemo<SkillsOverview>();
+  return () =>
+    lastOverview([progress(), dayOf(nowMs())], () => {
+      skills ??= loadSkills(files);
+      return overviewOf(progress(), skills, nowMs());
+    });
+}
+
+/** Errors are ignored here, and show when the learner opens the lesson. */
+function prepareInBackground(
+  ids: readonly string[],
+  options: LessonProviderOptions,
+  loadPractice: () => Promise<Practice> | undefined,
+): void {
+  const { files, lessonOf, store } = options;
+  const ignore = () => {};
+  const plan = ids.map((id) => incidentPlanOf(id, options)).at(-1);
+  if (plan) options.incidents?.().then((incidents) => incidents.prepare(plan), ignore);
+  const series = ids.find((id) => isSeries(id) && !lessonOf(id));
+  if (series) loadPractice()?.then((practice) => practice.prepare(series), ignore);
+  const lessons = ids.flatMap((id) => lessonOf(id) ?? []);
+  void files.snapshots?.prepare?.(
+    lessons.map((lesson) => lessonRecipe(lesson, seedOf(lesson, store?.progress.lessons[lesson.id]))),
+  );
 }

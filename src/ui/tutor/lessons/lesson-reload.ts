@@ -1,63 +1,50 @@
 /** Reloads an open lesson when its files change, for `learn --watch`. Errors are shown above the text. */
 import type { Lesson } from '../../../lessons/lesson.ts';
-import type { LessonPlay } from '../../../lessons/lesson-play.ts';
 import { type Language, textFor } from '../text/language.ts';
 import type { LessonView } from '../view.ts';
 
 /** Calls `onRead` after each change with the new lesson, or with its errors. */
 export type Watch = (folder: string, onRead: (read: Lesson | string) => void) => void;
 
-export interface Rewriting {
+export class LessonReload {
   /** The latest version of the lesson. */
-  readonly lesson: Lesson;
+  lesson: Lesson;
   /** Counts the changes of the files, and the restarts. */
-  readonly revision: number;
-  /** @returns whether something changed since the last call */
-  hasChanged(): boolean;
-  /** Call after the cluster was recreated from the latest version. */
-  restarted(): void;
-  remark(view: LessonView, language: Language): LessonView;
-}
-
-export function createLessonReload(
-  first: Lesson,
-  run: Pick<LessonPlay, 'rewrite'>,
-  watch: Watch | undefined,
-): Rewriting {
-  let lesson = first;
-  let complaint = '';
-  let isNew = false;
-  let revision = 0;
+  revision = 0;
+  #errors = '';
+  #hasChanged = false;
   /** The `world` section from which the open cluster was created. */
-  let currentWorld = JSON.stringify(first.world);
-  watch?.(first.folder, (read) => {
-    isNew = true;
-    revision++;
-    complaint = typeof read === 'string' ? read : '';
-    if (typeof read === 'string') return;
-    lesson = read;
-    run.rewrite(read);
-  });
-  return {
-    get lesson() {
-      return lesson;
-    },
-    get revision() {
-      return revision;
-    },
-    hasChanged() {
-      const had = isNew;
-      isNew = false;
-      return had;
-    },
-    restarted() {
-      revision++;
-      currentWorld = JSON.stringify(lesson.world);
-    },
-    remark(view, language) {
-      const isOld = JSON.stringify(lesson.world) !== currentWorld;
-      const remark = complaint || (isOld ? textFor(language).learning.otherWorld : '');
-      return remark === '' ? view : { ...view, text: `> ${remark}\n\n${view.text}` };
-    },
-  };
+  #openWorld: string;
+
+  constructor(lesson: Lesson, onRewrite: (lesson: Lesson) => void, watch: Watch | undefined) {
+    this.lesson = lesson;
+    this.#openWorld = JSON.stringify(lesson.world);
+    watch?.(lesson.folder, (read) => {
+      this.#hasChanged = true;
+      this.revision++;
+      this.#errors = typeof read === 'string' ? read : '';
+      if (typeof read === 'string') return;
+      this.lesson = read;
+      onRewrite(read);
+    });
+  }
+
+  /** @returns whether the files have changed since the last call */
+  takeChange(): boolean {
+    const hasChanged = this.#hasChanged;
+    this.#hasChanged = false;
+    return hasChanged;
+  }
+
+  /** Call after the cluster was recreated from the latest version. */
+  restart(): void {
+    this.revision++;
+    this.#openWorld = JSON.stringify(this.lesson.world);
+  }
+
+  withRemark(view: LessonView, language: Language): LessonView {
+    const isOld = JSON.stringify(this.lesson.world) !== this.#openWorld;
+    const remark = this.#errors || (isOld ? textFor(language).learning.otherWorld : '');
+    return remark === '' ? view : { ...view, text: `> ${remark}\n\n${view.text}` };
+  }
 }

@@ -2,7 +2,7 @@
 import { incidentId, planAfter, planOfId } from '../../../lessons/incidents/plan.ts';
 import { TODAY } from '../practice/ids.ts';
 import type { Tutor } from '../tutor.ts';
-import type { ViewModel } from '../view-model.ts';
+import { openSeriesOf, type ViewModel } from '../view-model.ts';
 import { homeChoices } from './home-choices.ts';
 import { lessonAfter, nextLesson } from './lesson-order.ts';
 
@@ -41,10 +41,10 @@ export function lessonsAhead(
     if (choice?.kind === 'incident' && incidentOf) return [incidentOf(choice.level)];
     return choice?.kind === 'lesson' ? [choice.lesson.id] : [];
   }
-  if (lesson === undefined) return [];
   // A series prepares its own exercises.
-  if (lesson.practice)
-    return model.following && model.following.id !== lesson.practice.series ? [model.following.id] : [];
+  const series = openSeriesOf(model);
+  if (series !== undefined) return model.following && model.following.id !== series ? [model.following.id] : [];
+  if (lesson === undefined) return [];
   const plan = planOfId(lesson.id);
   // An incident is proved in this thread, so not while the learner works.
   if (plan) return lesson.isSolved ? [incidentId(planAfter(plan))] : [];

@@ -1,381 +1,398 @@
-/** An open lesson: its run and its cluster. Both are saved continuously, so that nothing is lost when the learner leaves. */
+/** An open lesson, incident or exercise: its run and its cluster. It carries out the effects of `lesson.machine.ts`, and saves after each of them. */
 
 import { showCure } from '../../../lessons/cure.ts';
 import { commandsBeforeAnswer } from '../../../lessons/demonstration.ts';
 import type { Lesson } from '../../../lessons/lesson.ts';
 import type { LessonPlay } from '../../../lessons/lesson-play.ts';
-import { afterSuccess } from '../../../lessons/review.ts';
-import type { SavedRun } from '../../../lessons/run-state.ts';
+import type { RunState } from '../../../lessons/run-state.ts';
 import { seedOf } from '../../../lessons/seeds.ts';
-import { type Attempt, attemptsIn, keyOf } from '../../../lessons/skills/attempt.ts';
+import type { Attempt } from '../../../lessons/skills/attempt.ts';
 import type { SkillStanding } from '../../../lessons/skills/learner.ts';
+import type { Prepared } from '../../../lessons/start/prepare.ts';
 import { savedStep } from '../../../lessons/step-after-edit.ts';
-import { goalsUpTo, standaloneTask } from '../../../lessons/tasks.ts';
+import { standaloneTask } from '../../../lessons/tasks.ts';
 import { newTermsByStep } from '../../../lessons/texts/terms.ts';
+import type { Files } from '../../../platform/files.ts';
 import type { SaveProblem } from '../../../platform/save-problem.ts';
-import { isChange } from '../../../sim/cluster/world.ts';
-import { hashText } from '../../../sim/kernel/hash.ts';
+import type { Gateway } from '../../../shell/laptop/gateway.ts';
+import type { Attach, WorldProvider } from '../cluster/provider.ts';
 import { createMemo } from '../memo.ts';
 import { componentOf } from '../pictures/subject-id.ts';
 import type { Focus } from '../pictures/subjects/context.ts';
-import type { Progress } from '../saving/progress-file.ts';
-import { type OpenedLesson, openSavedLesson, type SavedLesson, shareLessonFile } from '../saving/saved-lesson.ts';
+import { POLICIES, type Policy } from '../policy.ts';
+import { type ExerciseFrame, exerciseView } from '../practice/exercise-view.ts';
+import { ClusterSaver } from '../saving/cluster-saver.ts';
+import { ProgressRecorder, progressOf } from '../saving/progress-recorder.ts';
+import type { ProgressStore } from '../saving/progress-store.ts';
+import { type LessonFile, type OpenedLesson, openSavedLesson, shareLessonFile } from '../saving/saved-lesson.ts';
+import type { KeptAside } from '../saving/unopened-session.ts';
 import type { Language } from '../text/language.ts';
-import type { Autoplay, LessonRun, LessonView } from '../view.ts';
-import { createAttemptKeeper, type PlayedExercise } from './attempt-keeper.ts';
+import type { Autoplay, LessonRun, LessonView, TutorShell } from '../view.ts';
+import { type AttemptKeeper, createAttemptKeeper, type PlayedExercise } from './attempt-keeper.ts';
+import { GoalPredictor } from './goal-predictor.ts';
 import { clusterOf } from './lesson-cluster.ts';
 import { describeEnd } from './lesson-end.ts';
 import { focusOf, framed } from './lesson-frame.ts';
-import type { LessonProviderOptions } from './lesson-provider.ts';
-import { createLessonReload } from './lesson-reload.ts';
+import { LessonReload, type Watch } from './lesson-reload.ts';
 import { taskOf, viewOf } from './lesson-view.ts';
-import type { WhyGuard } from './why-guard.ts';
 
-export interface OpenLessonOptions extends LessonProviderOptions {
+/** The options that all lessons of a tutor share. */
+export interface LessonServices {
+  readonly files: Files;
+  /** Undefined for presentations: every lesson starts from the beginning, and nothing is saved. */
+  readonly store: ProgressStore | undefined;
+  readonly progressPath: string;
+  /** Initial speed of a lesson, in simulated seconds per real second. */
+  readonly speed: number;
+  /** Boots the lesson's cluster and prepares the lesson, or restores it from `left`. */
+  readonly begin: (lesson: Lesson, seed: number, left?: OpenedLesson) => Promise<LessonPlay>;
+  /** Gives real clients access to the cluster; absent in a browser. */
+  readonly attach?: Attach | undefined;
+  readonly openShell: (gateway: Gateway, prepared: Prepared) => TutorShell;
+  /** For authors: reloads an open lesson when its files change. */
+  readonly watch?: Watch | undefined;
+  /** Current real time in RFC 3339, to schedule reviews. */
+  readonly now: () => string;
+}
+
+export interface OpenLessonOptions extends LessonServices {
   /** Called with the progress of restoring a saved cluster, 0…1. */
   readonly onShare: (share: number) => void;
   /** The glossary's terms in the lessons that the learner has solved or may skip. */
   readonly knownTerms: ReadonlySet<string>;
   /** Called with the name of this cluster in the sandbox's menu, if another tutor has continued the lesson. */
   readonly onCopy: (name: string) => void;
-  /** Set for an exercise, which has no saved cluster and no entry among the lessons of the progress. */
+  /** Set for an exercise: the facts that its result records, and the words of its series. */
   readonly exercise?: PlayedExercise | undefined;
+  readonly frame?: ExerciseFrame | undefined;
   readonly standings?: () => readonly SkillStanding[];
 }
 
-export interface OpenLesson {
-  readonly run: LessonRun;
-  /** Saves the result and the cluster now. @returns the problem if the cluster cannot be saved */
-  keep(): SaveProblem | undefined;
-  /** The recorded result. An exercise has one once it is solved or answered, or its solution is shown. */
-  attempt(): Attempt | undefined;
-  /** Call when the learner moves on: an exercise without a result is recorded as skipped. */
-  giveUp(): Attempt;
+/** The results of opening a lesson. */
+interface Opened {
+  readonly policy: Policy;
+  readonly run: LessonPlay;
+  readonly seed: number;
+  /** The lesson's entry in the progress. */
+  readonly known: ReturnType<typeof progressOf>;
+  readonly file: LessonFile | undefined;
+  /** The saved lesson that is continued, or else the saved file that could not be opened. */
+  readonly left: OpenedLesson | undefined;
+  readonly keptAside: KeptAside | undefined;
 }
 
-/** Saving the cluster may take at most 1/20 of the time, so that it is not noticeable. */
-const keepingShare = 20;
-/** Goals are predicted by running a copy of the cluster; afterwards, wait this many times as long before the next prediction. */
+/** A check of the goals may run a copy of the cluster. Afterwards, wait this many times as long before the next check. */
 const restingShare = 4;
-/** Interval for saving changes made outside the tutor's shell, such as by the user's own kubectl. */
-const keepEveryMs = 30_000;
-/** Interval for trying again after a save has failed. */
-const keepAgainMs = 3_000;
-/** How far ahead to predict, in virtual time: a goal not met by then will not be met without further action. */
-const longestWaitUs = 600_000_000;
 
-export async function openLesson(first: Lesson, options: OpenLessonOptions): Promise<OpenLesson> {
-  const { files, exercise, store } = options;
-  const keepsProgress = store !== undefined && exercise === undefined;
-  const progress = () => {
-    store?.refresh();
-    return store?.progress.lessons[first.id];
-  };
-  const known = exercise ? undefined : progress();
-  const file = shareLessonFile(files, options.progressPath, first.id, options.onCopy);
-  const opened = keepsProgress
-    ? await openSavedLesson(files, options.progressPath, first.id, options.onShare)
-    : undefined;
-  const left = opened && 'world' in opened ? opened : undefined;
-  const keptAside = opened && 'file' in opened ? opened : undefined;
-  // Without its cluster, a task that needs the earlier steps has nothing to build on.
-  const resumeAt = known && !known.done && standaloneTask(first) ? savedStep(first, known) : 0;
-  // A file that does not open because of our bug stays, so that a later version can continue from it.
-  const keepsCluster = keepsProgress && keptAside?.bug === undefined;
+export async function openLesson(lesson: Lesson, options: OpenLessonOptions): Promise<OpenLesson> {
+  const { exercise, files, onCopy, onShare, progressPath } = options;
+  const policy = POLICIES[exercise?.mode ?? 'lesson'];
+  const store = policy.isSaved ? options.store : undefined;
+  const known = progressOf(store, lesson.id);
+  // The file counts as read from now on, so a save of another tutor during the opening is noticed.
+  const file = store && shareLessonFile(files, progressPath, lesson.id, onCopy);
+  const saved = store && (await openSavedLesson(files, progressPath, lesson.id, onShare));
+  const left = saved && 'world' in saved ? saved : undefined;
+  const keptAside = saved && 'file' in saved ? saved : undefined;
+  const seed = left?.lesson.seed ?? seedOf(lesson, known);
+  const run = await options.begin(lesson, seed, left);
+  return new OpenLesson(lesson, options, { policy, run, seed, known, file, left, keptAside });
+}
 
-  let seed = left?.lesson.seed ?? seedOf(first, known);
-  let run = await options.begin(first, seed, left);
-  const rewriting = createLessonReload(first, { rewrite: (lesson) => run.rewrite(lesson) }, options.watch);
-  const task = () => taskOf(run, run.state.farthest);
-  const lastFocus = createMemo<Focus>();
-  const focus = (language: Language) => lastFocus([run.state, run.lesson, language], () => focusOf(run, language));
-  let commandsEnded = 0;
-  /** Number of pieces of output; each may be the evidence for a question. */
-  let outputs = 0;
-  const onOutput = () => outputs++;
-  /** Number of commands that may have changed something; each makes the last prediction obsolete. */
-  let changes = 0;
-  let predicted = { changes: 0, page: 0 };
-  let lastSeenUs = 0;
-  /** After a change, predicts whether the open goals of this page will be met by waiting. */
-  const predict = () => {
-    // The audience of a talk sees no goals, and each of its beats takes time back.
-    if (store === undefined && run.lesson.requests !== undefined && run.lesson.mode !== 'incident') return;
-    const { now } = run.prepared.world;
-    // Time went back: a rewind or undo.
-    if (now < lastSeenUs) changes++;
-    lastSeenUs = now;
-    const { farthest: page, goals, solved } = run.state;
-    const isWaiting = goalsUpTo(run.lesson, page).some((id) => !solved.includes(id) && goals[id]?.since === undefined);
-    if (changes === 0 || !isWaiting || (predicted.changes === changes && predicted.page === page)) return;
-    predicted = { changes, page };
-    const looking = run;
-    void looking.lookAhead(() => run === looking && predicted.changes === changes && predicted.page === page);
-  };
-  const onCommandEnd = (inputsBefore: number) => {
-    commandsEnded++;
-    attempts.notice(run);
-    const { inputCount, inputsSince } = run.prepared.world;
-    if (inputCount < inputsBefore || inputsSince(inputsBefore).some(({ input }) => isChange(input))) changes++;
-  };
-  const whyGuard: WhyGuard = {
-    isOpen: () => !run.isSolved(),
-    onCause: (cause) => run.nameCause(cause),
-    language: () => spoken,
-  };
-  const openCluster = (back?: OpenedLesson) =>
-    clusterOf(run, options, back, { task, focus, whyGuard, onOutput, onCommandEnd });
-  let begun = beginningOf(run, left);
-  let cluster = openCluster(left);
-  let isObserving = false;
-  let restUntilMs = 0;
-  let reported = run.state;
-  let saveProblem: SaveProblem | undefined;
-  let spoken: Language = 'en';
-  let showsMore = false;
-  if (!left) for (let step = 0; step < resumeAt; step++) run.next();
-  /** Whether this success is already in the progress. */
-  let isCounted = left !== undefined && store !== undefined && isSuccessIn(store.progress, first.id, left.lesson);
-  /** Whether the lesson was read to its end; next time, it starts from the beginning. */
-  let isOver = false;
-  const attempts = createAttemptKeeper(first, {
-    exercise,
-    now: options.now,
-    solvedAt: left?.lesson.solvedAt ?? (isCounted ? known?.finishedAt : undefined),
-    isRecorded: isCounted,
-    record: (attempt) => store?.record([attempt]),
-  });
+/** `LessonRun` describes the methods that the tutor calls. */
+export class OpenLesson implements LessonRun {
+  readonly id: string;
+  readonly typedBefore: readonly string[];
+  readonly arrivalNotes: NonNullable<LessonRun['arrivalNotes']>;
+  arrival: LessonRun['arrival'];
+  cluster: WorldProvider;
+  #run: LessonPlay;
+  #seed: number;
+  readonly #options: OpenLessonOptions;
+  readonly #policy: Policy;
+  readonly #reload: LessonReload;
+  readonly #saver: ClusterSaver;
+  readonly #progress: ProgressRecorder;
+  readonly #attempts: AttemptKeeper;
+  readonly #predictor = new GoalPredictor(() => this.#run);
+  readonly #newTerms: readonly (readonly string[])[];
+  /** The goals that have a mark on the timeline. */
+  readonly #markedGoals: Set<string>;
+  /** The language of the last view, which the shell and the timeline use too. */
+  #language: Language = 'en';
+  #showsMore = false;
+  /** Counts the pieces of output and the ends of commands, because each may be the evidence for a question. */
+  #shellRevision = 0;
+  /** Infinite while the goals are being checked. */
+  #restUntilMs = 0;
+  /** The state at the end of the last `observe`. */
+  #observed: RunState;
+  readonly #lastView = createMemo<LessonView>();
+  readonly #lastFocus = createMemo<Focus>();
+  readonly #lastEnding = createMemo<string>();
 
-  const marked = new Set(left ? run.state.solved : []);
-  /** Adds a mark to the timeline for each goal that is met, in the current language. */
-  const markGoals = () => {
-    for (const [id, { met }] of Object.entries(run.state.goals)) {
-      if (met && !marked.has(id))
-        cluster.history.note('goal', (run.lesson.texts[spoken].goals[id] ?? id).replaceAll('`', ''));
-      if (met) marked.add(id);
-      else marked.delete(id);
+  constructor(lesson: Lesson, options: OpenLessonOptions, opened: Opened) {
+    const { exercise, now, store } = options;
+    const { file, keptAside, known, left, policy, run, seed } = opened;
+    this.id = options.frame?.place.series ?? lesson.id;
+    this.#run = run;
+    this.#seed = seed;
+    this.#options = options;
+    this.#policy = policy;
+    this.#reload = new LessonReload(lesson, (rewritten) => this.#run.rewrite(rewritten), options.watch);
+    this.cluster = this.#openCluster(left);
+    this.#observed = run.state;
+    // Without its cluster, a task that needs the earlier steps has nothing to build on.
+    const resumeAt = !left && known && !known.done && standaloneTask(lesson) ? savedStep(lesson, known) : 0;
+    for (let step = 0; step < resumeAt; step++) run.next();
+    // A file that does not open because of our bug stays, so that a later version can continue from it.
+    this.#saver = new ClusterSaver(keptAside?.bug === undefined ? file : undefined, run, left?.lesson);
+    this.#progress = new ProgressRecorder(lesson.id, policy.isSaved ? store : undefined, now, left?.lesson);
+    const { isCounted } = this.#progress;
+    this.#attempts = createAttemptKeeper(lesson, {
+      exercise,
+      now,
+      solvedAt: left?.lesson.solvedAt ?? (isCounted ? known?.finishedAt : undefined),
+      isRecorded: isCounted,
+      record: (attempt) => store?.record([attempt]),
+    });
+    this.#markedGoals = new Set(left ? run.state.solved : []);
+    this.#newTerms = policy.explainsTerms ? newTermsByStep(lesson, options.knownTerms) : [];
+    this.arrival = left ? 'back' : keptAside || resumeAt > 0 ? 'lost' : 'new';
+    this.arrivalNotes = { keptAside, lost: left?.lost ?? [], hasOldCluster: this.#saver.hasOtherCluster(lesson) };
+    this.typedBefore = left?.lesson.run.typed ?? [];
+    this.#recordProgress();
+  }
+
+  get isFinished(): boolean {
+    return this.#policy.canSkip ? this.#stepKind() === 'debrief' : this.#run.isFinished();
+  }
+
+  get autoplay(): Autoplay {
+    const { lesson, state } = this.#run;
+    const answer = lesson.steps[state.stepIndex]?.ask?.answer;
+    return { answer, commands: commandsBeforeAnswer(lesson, state.stepIndex, this.#language) };
+  }
+
+  get saveProblem(): SaveProblem | undefined {
+    return this.#saver.problem;
+  }
+
+  /** The recorded result. An exercise has a result once it is solved or answered, or its solution is shown. */
+  get attempt(): Attempt | undefined {
+    return this.#attempts.attempt;
+  }
+
+  isContinuedElsewhere(): boolean {
+    return this.#saver.isTaken();
+  }
+
+  view(language: Language): LessonView {
+    this.#language = language;
+    const run = this.#run;
+    // The pause between two hints passes in real time.
+    const hintInSeconds = run.state.hints.length > 0 && Math.ceil(run.hintInMs() / 1_000);
+    const ofLesson = [run.state, this.#reload.revision, language, this.#showsMore, hintInSeconds, this.attempt];
+    return this.#lastView([...ofLesson, this.cluster.revision, this.#shellRevision], () => {
+      const step = {
+        ...viewOf(run, run.state.farthest, language),
+        newTerms: this.#newTerms[run.state.stepIndex] ?? [],
+      };
+      const view = this.#reload.withRemark(
+        framed(step, run, language, this.#showsMore, this.#ending(language)),
+        language,
+      );
+      const { frame } = this.#options;
+      return frame ? exerciseView(view, run.lesson, this.attempt, frame, language) : view;
+    });
+  }
+
+  next(): void {
+    // The step after a question shows its commands, so nobody gets there and back without a result.
+    if (this.#policy.canSkip && !this.attempt && this.#stepKind() !== 'read') this.skip();
+    else this.#openNextStep();
+  }
+
+  back(): void {
+    this.#showsMore = false;
+    this.#run.back();
+  }
+
+  skip(): void {
+    this.giveUp();
+    while (this.#run.state.stepIndex < this.#run.lesson.steps.length - 1) this.#openNextStep();
+  }
+
+  /** Call when the learner moves on: an exercise without a result is recorded as skipped. */
+  giveUp(): Attempt {
+    return this.#attempts.giveUp(this.#run);
+  }
+
+  showMore(isShown = true): void {
+    this.#showsMore = isShown;
+  }
+
+  answer(option: string): void {
+    this.#attempts.notice(this.#run);
+    this.#run.answer(option);
+    this.#recordProgress();
+  }
+
+  hint(): void {
+    this.#run.hint();
+  }
+
+  peek(): void {
+    this.#attempts.notice(this.#run);
+    this.#run.peek();
+    this.#attempts.notice(this.#run);
+    // The solution of an exercise's question stands on the step after it.
+    if (this.#policy.canSkip && this.#stepKind() === 'predict') this.#openNextStep();
+  }
+
+  nameCause(cause: string): void {
+    this.#run.nameCause(cause);
+  }
+
+  component(): string | undefined {
+    return componentOf(this.#run.prepared.world, this.#run.lesson);
+  }
+
+  linksFound(): readonly number[] {
+    return this.#run.linksFound?.() ?? [];
+  }
+
+  cure(language: Language): ReturnType<LessonRun['cure']> {
+    return showCure(this.#run.lesson, this.#run.prepared.world, language);
+  }
+
+  async restart(): Promise<void> {
+    const { begin, store, watch } = this.#options;
+    const { lesson } = this.#reload;
+    const { stepIndex } = this.#run.state;
+    this.#attempts.notice(this.#run);
+    this.#seed = seedOf(lesson, progressOf(store, lesson.id));
+    this.#run = await begin(lesson, this.#seed);
+    this.#reload.restart();
+    this.#attempts.restart();
+    this.#saver.restart(this.#run);
+    this.#progress.restart();
+    this.cluster = this.#openCluster(undefined);
+    this.#showsMore = false;
+    this.arrival = 'new';
+    this.#markedGoals.clear();
+    // With --watch, the author continues at the same step.
+    if (watch) for (let step = 0; step < stepIndex; step++) this.#run.next();
+  }
+
+  async goToGoal(): Promise<void> {
+    await this.#predictor.skipToGoals();
+    // Makes the clock continue from the current moment instead of catching up.
+    this.cluster.setSpeed(this.cluster.clock().speed);
+  }
+
+  async observe(): Promise<boolean> {
+    const beganMs = performance.now();
+    if (beganMs < this.#restUntilMs) return false;
+    this.#restUntilMs = Number.POSITIVE_INFINITY;
+    try {
+      const run = this.#run;
+      await run.observe();
+      // `goToGoal` also checks goals, so compare with the last observed state.
+      const hasChanged = this.#run.state !== this.#observed;
+      this.#observed = this.#run.state;
+      if (run === this.#run) this.#afterCheck(hasChanged);
+      return this.#reload.takeChange() || hasChanged;
+    } finally {
+      const nowMs = performance.now();
+      this.#restUntilMs = nowMs + restingShare * (nowMs - beganMs);
     }
-  };
+  }
 
-  /** @returns a value that changes with every action of the learner in the lesson or its shell */
-  const achieved = () => {
-    const { goals: _, ...state } = run.state;
-    return JSON.stringify([state, commandsEnded]);
-  };
-  // Until the learner does something, the lesson can be opened again as it was now.
-  let kept = { what: achieved(), inputs: run.prepared.world.inputCount, atMs: 0, tookMs: 0 };
-  file.begin(run.prepared.world, run.state);
-  const isTaken = () => keepsCluster && file.isTaken();
-  const keepCluster = () => {
-    if (!keepsCluster || (isOver && store?.problem === undefined)) return;
-    const { world } = run.prepared;
-    const startMs = performance.now();
-    const { commands } = cluster.history;
-    saveProblem = file.save(world, { ...begun, seed, run: run.keep(), commands, solvedAt: attempts.attempt?.at });
-    const atMs = performance.now();
-    kept = { what: achieved(), inputs: world.inputCount, atMs, tookMs: atMs - startMs };
-  };
-  /** Saves soon after the learner did something. Events of the cluster itself need no save, because the simulation repeats them. */
-  const keepSometimes = () => {
-    const sinceMs = performance.now() - kept.atMs;
-    const isOld = sinceMs > keepEveryMs && run.prepared.world.inputCount !== kept.inputs;
-    const isOwed = saveProblem !== undefined && sinceMs > keepAgainMs;
-    if (sinceMs > kept.tookMs * keepingShare && (isOld || isOwed || achieved() !== kept.what)) keepCluster();
-  };
-  const keepProgress = () => {
-    attempts.notice(run);
-    if (exercise) return;
-    isOver ||= run.isFinished();
-    const isNew = !isCounted && (isOver || run.isSolved());
-    isCounted ||= isNew;
-    const success = () => {
-      const before = progress();
-      const { outcome, at = options.now() } = attempts.attempt ?? {};
-      return afterSuccess(before?.done ? before : undefined, seed, outcome === 'unaided', at);
-    };
-    const step = isOver ? 0 : run.state.stepIndex;
-    // The step belongs to the cluster in the lesson's file.
-    const place = !isTaken() && { step, stepId: run.lesson.steps[step]?.id };
-    store?.changeLesson(first.id, { ...place, ...(isNew && success()) });
-    removeFinished();
-  };
-  /** The solved cluster stays until the success is saved, because the next start can count it from there. */
-  const removeFinished = () => {
-    if (!isOver || !keepsCluster || store?.problem) return;
-    file.remove();
-    saveProblem = undefined;
-  };
-  const keep = () => {
-    if (exercise || (!isCounted && run.isSolved())) keepProgress();
-    store?.save();
-    removeFinished();
-    keepCluster();
-    return saveProblem;
-  };
-  keepProgress();
+  /** Saves the result and the cluster now. @returns the problem if the cluster cannot be saved */
+  keep(): SaveProblem | undefined {
+    this.#recordResult();
+    this.#options.store?.save();
+    if (this.#progress.needsCluster) this.#saveCluster();
+    else this.#saver.remove();
+    return this.saveProblem;
+  }
 
-  // An exercise teaches no term, and needs the rows for its task.
-  const newTerms = exercise ? [] : newTermsByStep(first, options.knownTerms);
-  let arrival: LessonRun['arrival'] = left ? 'back' : keptAside || resumeAt > 0 ? 'lost' : 'new';
-  const lastEnding = createMemo<string>();
-  const ending = (language: Language) => {
-    const { attempt } = attempts;
-    if (!keepsProgress || !attempt || !run.isFinished()) return '';
-    return lastEnding([attempt, language], () =>
-      describeEnd(run.lesson, attempt, options.standings?.() ?? [], language),
+  #afterCheck(hasChanged: boolean): void {
+    if (hasChanged) this.#markGoals();
+    this.#recordResult();
+    if (this.#progress.needsCluster && this.#saver.isDue()) this.#saveCluster();
+    // The audience of a talk sees no goals, and each of its beats takes time back.
+    const { mode, requests } = this.#run.lesson;
+    if (this.#options.store !== undefined || requests === undefined || mode === 'incident') this.#predictor.predict();
+  }
+
+  #stepKind(): LessonView['kind'] {
+    return this.view(this.#language).kind;
+  }
+
+  #openNextStep(): void {
+    this.#run.next();
+    this.#recordProgress();
+  }
+
+  /** An exercise may have a result before it is solved. */
+  #recordResult(): void {
+    if (this.#options.exercise || (!this.#progress.isCounted && this.#run.isSolved())) this.#recordProgress();
+  }
+
+  #recordProgress(): void {
+    this.#attempts.notice(this.#run);
+    this.#progress.record({
+      run: this.#run,
+      seed: this.#seed,
+      attempt: this.attempt,
+      ownsFile: !this.#saver.isTaken(),
+    });
+    if (!this.#progress.needsCluster) this.#saver.remove();
+  }
+
+  #saveCluster(): void {
+    this.#saver.save({ seed: this.#seed, commands: this.cluster.history.commands, solvedAt: this.attempt?.at });
+  }
+
+  /** Adds a mark to the timeline for each goal that is met. */
+  #markGoals(): void {
+    const { goals: texts } = this.#run.lesson.texts[this.#language];
+    for (const [id, { met }] of Object.entries(this.#run.state.goals)) {
+      if (met && !this.#markedGoals.has(id)) this.cluster.history.note('goal', (texts[id] ?? id).replaceAll('`', ''));
+      if (met) this.#markedGoals.add(id);
+      else this.#markedGoals.delete(id);
+    }
+  }
+
+  /** @returns the paragraph of the last page about this play, Markdown */
+  #ending(language: Language): string {
+    const { attempt } = this;
+    const { standings, store } = this.#options;
+    if (!store || !this.#policy.isSaved || !attempt || !this.#run.isFinished()) return '';
+    return this.#lastEnding([attempt, language], () =>
+      describeEnd(this.#run.lesson, attempt, standings?.() ?? [], language),
     );
-  };
-  const lastView = createMemo<LessonView>();
-  const lessonRun: LessonRun = {
-    id: first.id,
-    get isFinished() {
-      return run.isFinished();
-    },
-    get arrival() {
-      return arrival;
-    },
-    arrivalNotes: { keptAside, lost: left?.lost ?? [], hasOldCluster: begun.describedAs !== describe(first) },
-    typedBefore: left?.lesson.run.typed ?? [],
-    get autoplay() {
-      return autoplayOf(run, spoken);
-    },
-    get saveProblem() {
-      return saveProblem;
-    },
-    isContinuedElsewhere: isTaken,
-    get cluster() {
-      return cluster;
-    },
-    view(language) {
-      spoken = language;
-      // The pause between two hints passes in real time.
-      const hintInSeconds = run.state.hints.length > 0 && Math.ceil(run.hintInMs() / 1_000);
-      const ofLesson = [run.state, rewriting.revision, language, showsMore, hintInSeconds, attempts.attempt];
-      return lastView([...ofLesson, cluster.revision, outputs, commandsEnded], () => {
-        const view = viewOf(run, run.state.farthest, language);
-        const step = { ...view, newTerms: newTerms[view.stepIndex] ?? [] };
-        return rewriting.remark(framed(step, run, language, showsMore, ending(language)), language);
-      });
-    },
-    next() {
-      run.next();
-      keepProgress();
-    },
-    back() {
-      showsMore = false;
-      run.back();
-    },
-    showMore(isShown = true) {
-      showsMore = isShown;
-    },
-    component: () => componentOf(run.prepared.world, run.lesson),
-    linksFound: () => run.linksFound?.() ?? [],
-    cure: (language) => showCure(run.lesson, run.prepared.world, language),
-    answer: (option) => {
-      attempts.notice(run);
-      run.answer(option);
-      keepProgress();
-    },
-    hint: () => {
-      run.hint();
-    },
-    peek() {
-      attempts.notice(run);
-      run.peek();
-      attempts.notice(run);
-    },
-    nameCause: (cause) => run.nameCause(cause),
-    async restart() {
-      attempts.notice(run);
-      seed = seedOf(rewriting.lesson, progress());
-      const { stepIndex } = run.state;
-      run = await options.begin(rewriting.lesson, seed);
-      rewriting.restarted();
-      attempts.restart();
-      file.leaveCopy();
-      begun = beginningOf(run);
-      cluster = openCluster();
-      isCounted = false;
-      isOver = false;
-      showsMore = false;
-      arrival = 'new';
-      marked.clear();
-      // With --watch, the author continues at the same step.
-      if (options.watch) for (let step = 0; step < stepIndex; step++) run.next();
-    },
-    async goToGoal() {
-      const [here, { world, gateway }] = [run, run.prepared];
-      const latest = world.now + longestWaitUs;
-      const isComing = () =>
-        Object.entries(here.state.goals).some(
-          ([id, { expectedAt, since }]) =>
-            !here.state.solved.includes(id) && (since !== undefined || expectedAt !== undefined),
-        );
-      while (run === here && here.state.shortCut === undefined && isComing() && world.now < latest) {
-        await gateway.skip(1_000);
-        await here.observe();
-      }
-      // Makes the clock continue from the current moment instead of catching up.
-      cluster.setSpeed(cluster.clock().speed);
-    },
-    async observe() {
-      const begunMs = performance.now();
-      if (isObserving || begunMs < restUntilMs) return false;
-      isObserving = true;
-      try {
-        const observed = run;
-        await observed.observe();
-        // `goToGoal` also checks goals, so compare with the last reported state.
-        const changed = run.state !== reported;
-        reported = run.state;
-        if (observed === run) {
-          if (changed) markGoals();
-          if (exercise || (!isCounted && run.isSolved())) keepProgress();
-          keepSometimes();
-          predict();
-        }
-        return rewriting.hasChanged() || changed;
-      } finally {
-        isObserving = false;
-        const nowMs = performance.now();
-        restUntilMs = nowMs + restingShare * (nowMs - begunMs);
-      }
-    },
-  };
-  return { run: lessonRun, keep, attempt: () => attempts.attempt, giveUp: () => attempts.giveUp(run) };
-}
+  }
 
-function describe({ world }: Lesson): string {
-  return hashText(JSON.stringify(world)).toString(16);
-}
-
-/** The cluster may have been saved while the progress could not be. */
-function isSuccessIn(progress: Progress, id: string, { run, solvedAt }: SavedLesson): boolean {
-  if (!wasSolved(run) || progress.lessons[id]?.done !== true) return false;
-  return (
-    solvedAt === undefined || attemptsIn(progress).some((attempt) => keyOf(attempt) === keyOf({ id, at: solvedAt }))
-  );
-}
-
-/** Whether it was solved with the goals that it had then. */
-function wasSolved({ state: { goals, solved } }: SavedRun): boolean {
-  return solved.length > 0 && Object.keys(goals).every((id) => solved.includes(id));
-}
-
-/** @returns when, and in which cluster, the learner started */
-function beginningOf(
-  { lesson, prepared: { world } }: LessonPlay,
-  left?: OpenedLesson,
-): Pick<SavedLesson, 'beganAtUs' | 'inputsBefore' | 'describedAs'> {
-  const { beganAtUs = world.now, inputsBefore = world.inputCount, describedAs = describe(lesson) } = left?.lesson ?? {};
-  return { beganAtUs, inputsBefore, describedAs };
-}
-
-/** @returns the answer and commands that solve this step */
-function autoplayOf({ lesson, state }: LessonPlay, language: Language): Autoplay {
-  const ask = lesson.steps[state.stepIndex]?.ask;
-  return {
-    answer: ask?.answer,
-    commands: commandsBeforeAnswer(lesson, state.stepIndex, language),
-  };
+  #openCluster(left: OpenedLesson | undefined): WorldProvider {
+    return clusterOf(this.#run, this.#options, left, {
+      task: () => taskOf(this.#run, this.#run.state.farthest),
+      focus: (language) =>
+        this.#lastFocus([this.#run.state, this.#run.lesson, language], () => focusOf(this.#run, language)),
+      whyGuard: {
+        isOpen: () => !this.#run.isSolved(),
+        onCause: (cause) => this.nameCause(cause),
+        language: () => this.#language,
+      },
+      onOutput: () => this.#shellRevision++,
+      onCommandEnd: (inputsBefore) => {
+        this.#shellRevision++;
+        this.#saver.noticeCommand();
+        this.#attempts.notice(this.#run);
+        this.#predictor.noticeCommand(inputsBefore);
+      },
+    });
+  }
 }

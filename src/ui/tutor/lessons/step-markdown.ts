@@ -11,21 +11,21 @@ const shortParagraph = 110;
 
 export const goalSigns: Readonly<Record<GoalView['state'], string>> = { open: '○', holding: '◐', kept: '•', met: '✓' };
 
-/** @returns the text of the open step without its question, or of the open task */
+/** @returns the text of the open step without its question, or of the open task or page */
 export function markdownOf(model: ViewModel): string {
-  const { exam, lesson, screen, state, text } = model;
+  const { exam, lesson, screen, state, text, textPage } = model;
   const task = screen === 'exam' ? exam?.tasks[state.exam.page] : undefined;
   if (task) return taskMarkdown(task, state.language, text);
-  return lesson?.question ? splitQuestion(lesson.text)[0] : (lesson?.text ?? '');
+  return lesson?.question ? splitQuestion(lesson.text)[0] : ((lesson ?? textPage)?.text ?? '');
 }
 
 /** @returns the terms that the learner meets for the first time here. A term in bold is explained by the text itself */
-export function termsToExplain({ lesson, screen, text: { glossary } }: ViewModel): string[] {
+export function termsToExplain({ lesson, policy, text: { glossary } }: ViewModel): string[] {
   const prose = withoutCommands(lesson?.text ?? '');
   const bold = prose.match(/\*\*[^*]+\*\*/g)?.join(' ') ?? '';
   const isUnexplained = (term: string) =>
     mentions(prose, glossary.nameOf(term)) && !mentions(bold, glossary.nameOf(term));
-  return screen === 'lesson' ? (lesson?.newTerms ?? []).filter(isUnexplained) : [];
+  return policy.explainsTerms ? (lesson?.newTerms ?? []).filter(isUnexplained) : [];
 }
 
 /** Takes the question off the end of a step's text, to stand above its options. @returns the text before it, and the question; that may be empty */

@@ -3,8 +3,7 @@ import { planOfId } from '../../../lessons/incidents/plan.ts';
 import { type WayOut, wayOutOf } from '../coach/way-out.ts';
 import { neutralise } from '../line.ts';
 import { literal } from '../notes.ts';
-import { PLACEMENT } from '../practice/ids.ts';
-import { commandOnOffer, isUnanswered } from '../step.ts';
+import { commandOnOffer, isLastPage, isUnanswered } from '../step.ts';
 import type { GoalView, QuestionView } from '../task-view.ts';
 import type { LessonView } from '../view.ts';
 import type { ViewModel } from '../view-model.ts';
@@ -18,7 +17,7 @@ export type NextAction =
   | WayOut;
 
 export function nextActionOf(model: ViewModel): NextAction | undefined {
-  const { following, lesson, screen, state, step, text } = model;
+  const { following, lesson, policy, screen, state, step, text } = model;
   const words = text.prompt;
   const { page, pages } = state.reading;
   const onEnter = (label: string): NextAction => ({ kind: 'enter', label });
@@ -30,20 +29,22 @@ export function nextActionOf(model: ViewModel): NextAction | undefined {
   if (screen === 'sandbox') return line === undefined ? undefined : { kind: 'command', line };
   if (screen === 'exam')
     return pages.length > 1 ? onEnter(words.otherPage(state.exam.top + 1, pages.length)) : undefined;
+  const readOn = onEnter(words.readOn(page + 1, pages.length));
+  if (screen === 'textPage') return isLastPage(state) ? onEnter(following?.title ?? words.toList) : readOn;
   // This holds also when the goals are met while the command stands in the prompt.
   if (isCommandInPrompt(model)) return onEnter(words.runIt);
   switch (step) {
     case 'command':
       return { kind: 'command', line: line ?? '' };
-    case 'page':
-      return onEnter(words.readOn(page + 1, pages.length));
+    case 'reading':
+      return readOn;
     case 'question':
       return advice(words.answer(lesson?.question?.options.length ?? 0));
     case 'task':
-      if (lesson?.practice?.series === PLACEMENT) return advice(text.practice.placement.yourTurn);
-      return advice(lesson?.practice ? text.practice.yourTurn : words.yourTurn);
+      if (!policy.offersHelp) return advice(text.practice.placement.yourTurn);
+      return advice(policy.canSkip ? text.practice.yourTurn : words.yourTurn);
     case 'finished':
-      if (following && (lesson?.practice || planOfId(following.id))) return onEnter(following.title);
+      if (following && (lesson?.following || planOfId(following.id))) return onEnter(following.title);
       return onEnter(following ? words.nextLesson(following.title) : words.toList);
     case 'read':
       return onEnter(lesson?.question?.isOpen && !isUnanswered(lesson) ? words.goOnOrChange : words.step.read);
@@ -59,16 +60,14 @@ export function isCommandInPrompt({ state, terminal }: ViewModel): boolean {
 /** @returns the place that the header shows: of the step in its lesson, or of the exercise in its series */
 export function positionOf({ lesson, text }: ViewModel): { index: number; count: number; label: string } | undefined {
   if (!lesson) return undefined;
-  const { practice, stepCount, stepIndex } = lesson;
-  if (!practice) return { index: stepIndex, count: stepCount, label: text.lesson.step(stepIndex + 1, stepCount) };
-  const { place } = practice;
-  return place && { ...place, label: text.practice.place(place.index + 1, place.count) };
+  const { index, count } = lesson.place ?? { index: lesson.stepIndex, count: lesson.stepCount };
+  return { index, count, label: (lesson.place ? text.practice.place : text.lesson.step)(index + 1, count) };
 }
 
 /** @returns the announcement of success, if there is one */
-export function successOf({ lesson, step, text }: ViewModel): string | undefined {
+export function successOf({ lesson, policy, step, text }: ViewModel): string | undefined {
   // The end of an exercise says itself how it counted.
-  if (lesson?.isFinished && lesson.practice) return undefined;
+  if (lesson?.isFinished && policy.canSkip) return undefined;
   if (lesson?.isFinished && lesson.isSolved) return `✓ ${lesson.result ? text.incident.solved : text.lesson.complete}`;
   if (step !== 'solved' && step !== 'repairedEarly') return undefined;
   return `✓ ${lesson?.isSolved ? text.lesson.solved : text.lesson.goalMet}`;

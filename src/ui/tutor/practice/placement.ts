@@ -11,8 +11,7 @@ import {
 import type { Skill } from '../../../lessons/skills/skill.ts';
 import { type Language, textFor } from '../text/language.ts';
 import { PLACEMENT } from './ids.ts';
-import type { Page } from './page-run.ts';
-import type { Series } from './series.ts';
+import type { Page, Series } from './series.ts';
 
 export interface PlacementOptions {
   readonly skills: readonly Skill[];
@@ -29,6 +28,7 @@ export function placementSeries({ heads, nowMs, place, skills }: PlacementOption
   const without = (unproved: ReadonlySet<string>) =>
     skills.map((skill) => ({ ...skill, exercises: skill.exercises.filter(({ id }) => !unproved.has(id)) }));
   return {
+    mode: 'placement',
     opening(language) {
       const { begin, opening, title } = textFor(language).practice.placement;
       return { title, paragraphs: opening(PLACEMENT_DRILLS), following: { id: PLACEMENT, title: begin } };

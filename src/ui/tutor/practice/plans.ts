@@ -9,8 +9,7 @@ import type { Progress } from '../saving/progress-file.ts';
 import { type Language, textFor } from '../text/language.ts';
 import { HARDENING, skillOfPractice, TODAY } from './ids.ts';
 import type { SkillsOverview } from './overview.ts';
-import type { Page } from './page-run.ts';
-import type { Series } from './series.ts';
+import type { Page, Series } from './series.ts';
 
 /** A link may name anything. */
 const LONGEST_NAME = 60;
@@ -42,6 +41,7 @@ export function plannedSeries(id: string, overview: () => SkillsOverview, progre
       .reduce((rest, result) => rest.slice(rest.findIndex((exercise) => exercise.id === result.id) + 1), plan)
       .filter((exercise) => !unproved.has(exercise.id));
   return {
+    mode: 'exercise',
     leadsToLessons: true,
     next: (done, unproved) => left(done, unproved)[0],
     count: (done, unproved) => done.length + left(done, unproved).length,

@@ -1,14 +1,31 @@
-/** What the screen of a lesson shows in addition while it belongs to a series of exercises. */
+/** The data that the screens show of a series of exercises. */
 
-export interface PracticeView {
+/** The names of the policies under which an exercise is played. */
+export type ExerciseMode = 'exercise' | 'placement';
+
+/** An exercise's place in its series. */
+export interface SeriesPlace {
   /** The id of the series; see `ids.ts`. */
   readonly series: string;
-  /** The exercise's place in the series, from 0. Absent on the pages before and after the exercises. */
-  readonly place?: { readonly index: number; readonly count: number };
-  /** The exercise has not reached its last step. */
-  readonly canSkip: boolean;
-  /** On the last step of an exercise: the id of the lesson that explains it. */
-  readonly explainedBy?: string | undefined;
-  /** What Enter opens at the end, with the words for that. Without it, Enter leads to the list of lessons. */
-  readonly following?: { readonly id: string; readonly title: string } | undefined;
+  readonly mode: ExerciseMode;
+  /** From 0. */
+  readonly index: number;
+  readonly count: number;
+}
+
+/** The lesson or series that Enter opens at the end, and the words that offer it. */
+export interface Following {
+  readonly id: string;
+  readonly title: string;
+}
+
+/** A page of text before or after the exercises. */
+export interface TextPageView {
+  readonly series: string;
+  readonly mode: ExerciseMode;
+  readonly title: string;
+  /** Markdown. */
+  readonly text: string;
+  /** Without it, Enter leads to the list of lessons. */
+  readonly following?: Following | undefined;
 }

@@ -1,105 +1,135 @@
-/** Plays a series of exercises one after the other, and proves the next while one is open. */
+/** Plays a series of exercises one after the other, and proves the next exercise in the background. */
 import type { Attempt, Outcome } from '../../../lessons/skills/attempt.ts';
 import type { PlannedExercise } from '../../../lessons/skills/day.ts';
-import { drawExercise } from '../../../lessons/skills/draw.ts';
+import { type DrawnExercise, drawExercise } from '../../../lessons/skills/draw.ts';
+import type { Skill } from '../../../lessons/skills/skill.ts';
 import { InputError } from '../../../platform/input-error.ts';
 import type { ShellOptions } from '../../../shell/laptop/shell.ts';
 import type { Practice, PracticeOptions } from '../lessons/lesson-provider.ts';
 import type { OpenLesson } from '../lessons/open-lesson.ts';
-import { type Language, textFor } from '../text/language.ts';
-import type { LessonRun } from '../view.ts';
-import { createExerciseRun } from './exercise-run.ts';
+import { textFor } from '../text/language.ts';
+import type { ClusterProvider, LessonRun, SeriesRequest, TextPage } from '../view.ts';
+import type { ExerciseFrame } from './exercise-view.ts';
 import { PLACEMENT } from './ids.ts';
-import { createPageRun } from './page-run.ts';
 import { placementSeries } from './placement.ts';
 import { plannedSeries, planOf, whyNoPlan } from './plans.ts';
 import { type ChooseExercise, createProofs, type ProvedExercise } from './proofs.ts';
-import type { Series } from './series.ts';
+import type { PageIn, Series } from './series.ts';
 
 /** A series that is being played. */
 interface Sitting {
   readonly id: string;
   readonly series: Series;
-  /** The results of the exercises before the open one. */
+  /** The results of the exercises before the open exercise. */
   readonly done: Attempt[];
   open?: OpenLesson | undefined;
 }
 
 const FAILED_STATUS = 1;
 
-export function createPractice(options: PracticeOptions, shellOptions: ShellOptions): Practice {
-  const { files, heads, nowMs, overview } = options;
-  const { skills } = overview();
-  const proofs = createProofs(async ({ id, seed, skill: skillId }) => {
-    const skill = skills.find((each) => each.id === skillId);
+export class PracticeSeries implements Practice {
+  readonly #options: PracticeOptions;
+  readonly #shellOptions: ShellOptions;
+  readonly #skills: readonly Skill[];
+  readonly #proofs = createProofs((planned) => this.#draw(planned));
+  #sitting: Sitting | undefined;
+
+  constructor(options: PracticeOptions, shellOptions: ShellOptions) {
+    this.#options = options;
+    this.#shellOptions = shellOptions;
+    this.#skills = options.overview().skills;
+  }
+
+  async next(id: string, { cluster, isContinued, language }: SeriesRequest): Promise<LessonRun | TextPage> {
+    if (!isContinued || this.#sitting?.id !== id) {
+      const overview = this.#options.overview();
+      if (id !== PLACEMENT && planOf(id, overview).length === 0)
+        throw new InputError(whyNoPlan(id, overview, language), FAILED_STATUS);
+      const series = this.#seriesOf(id);
+      this.#sitting = { id, series, done: [] };
+      if (series.opening) {
+        this.#proofs.prepare([after(series, [])]);
+        return textPage(this.#sitting, series.opening, cluster());
+      }
+    }
+    const sitting = this.#sitting;
+    const { done, open, series } = sitting;
+    if (open) {
+      done.push(open.giveUp());
+      series.keep?.(done);
+    }
+    sitting.open = undefined;
+    const exercise = await this.#proofs.first(after(series, done));
+    if (exercise) return this.#play(sitting, exercise);
+    this.#sitting = undefined;
+    if (!open) throw new InputError(textFor(language).practice.nothing.proved, FAILED_STATUS);
+    return textPage(sitting, series.lastPage(done), open.cluster);
+  }
+
+  prepare(id: string): void {
+    this.#proofs.prepare([after(this.#seriesOf(id), [])]);
+  }
+
+  #seriesOf(id: string): Series {
+    const options = this.#options;
+    if (id === PLACEMENT) return placementSeries({ ...options, skills: this.#skills });
+    return plannedSeries(id, options.overview, options.progress);
+  }
+
+  async #draw({ id, seed, skill: skillId }: PlannedExercise): Promise<DrawnExercise> {
+    const skill = this.#skills.find((each) => each.id === skillId);
     if (!skill) throw new InputError(`there is no skill ${skillId}`, FAILED_STATUS);
-    return drawExercise(files, skill, id, seed);
-  });
-  let sitting: Sitting | undefined;
+    return drawExercise(this.#options.files, skill, id, seed);
+  }
 
-  const seriesOf = (id: string) =>
-    id === PLACEMENT ? placementSeries({ ...options, skills }) : plannedSeries(id, overview, options.progress);
-  const after =
-    (series: Series, done: readonly Attempt[]): ChooseExercise =>
-    (unproved) =>
-      series.next(done, unproved);
-
-  const play = async (current: Sitting, { begin, lesson, planned }: ProvedExercise): Promise<LessonRun> => {
-    const { done, id, series } = current;
-    const open = await options.open(lesson, {
-      begin: async () => begin(shellOptions),
-      exercise: { ...planned, ...(id === PLACEMENT && { isPlacement: true }) },
+  async #play(sitting: Sitting, { begin, lesson, planned }: ProvedExercise): Promise<LessonRun> {
+    const { done, series } = sitting;
+    const { nowMs, open } = this.#options;
+    sitting.open = await open(lesson, {
+      begin: async () => begin(this.#shellOptions),
+      exercise: { ...planned, mode: series.mode },
+      frame: this.#frameOf(sitting, planned),
     });
-    current.open = open;
     const outcomes = likelyOutcomes(done);
-    proofs.prepare(outcomes.map((outcome) => after(series, [...done, imagined(planned, outcome, nowMs())])));
-    const explaining = series.leadsToLessons ? heads.find((head) => head.id === planned.lesson) : undefined;
-    return createExerciseRun(lesson, open, {
-      series: id,
-      place: { index: done.length, count: series.count(done, proofs.unproved) },
-      explainedBy: explaining?.id,
-      end(result: Attempt, language: Language) {
+    this.#proofs.prepare(outcomes.map((outcome) => after(series, [...done, imagined(planned, outcome, nowMs())])));
+    return sitting.open;
+  }
+
+  #frameOf({ done, id, series }: Sitting, planned: PlannedExercise): ExerciseFrame {
+    const { unproved } = this.#proofs;
+    const lesson = series.leadsToLessons ? this.#options.heads.find((head) => head.id === planned.lesson) : undefined;
+    return {
+      place: { series: id, mode: series.mode, index: done.length, count: series.count(done, unproved) },
+      explainedBy: lesson?.id,
+      end(result, language) {
         const words = textFor(language).practice;
-        const isLast = series.next([...done, result], proofs.unproved) === undefined;
+        const isLast = series.next([...done, result], unproved) === undefined;
         return {
           counted: series.counted(result, language),
-          study: explaining ? words.study(explaining.texts[language].title) : '',
+          study: lesson ? words.study(lesson.texts[language].title) : '',
           following: { id, title: isLast ? words.toEnd : words.next },
         };
       },
-    });
-  };
+    };
+  }
+}
 
+function after(series: Series, done: readonly Attempt[]): ChooseExercise {
+  return (unproved) => series.next(done, unproved);
+}
+
+function textPage({ id, series }: Sitting, pageIn: PageIn, cluster: ClusterProvider): TextPage {
   return {
-    async next(id, { cluster, isContinued, language }) {
-      if (!isContinued || sitting?.id !== id) {
-        if (id !== PLACEMENT && planOf(id, overview()).length === 0)
-          throw new InputError(whyNoPlan(id, overview(), language), FAILED_STATUS);
-        const series = seriesOf(id);
-        sitting = { id, series, done: [] };
-        if (series.opening) {
-          proofs.prepare([after(series, [])]);
-          return createPageRun(id, series.opening, cluster());
-        }
-      }
-      const current = sitting;
-      const { done, open, series } = current;
-      if (open) {
-        done.push(open.giveUp());
-        series.keep?.(done);
-      }
-      current.open = undefined;
-      const exercise = await proofs.first(after(series, done));
-      if (exercise) return play(current, exercise);
-      sitting = undefined;
-      if (!open) throw new InputError(textFor(language).practice.nothing.proved, FAILED_STATUS);
-      return createPageRun(id, series.lastPage(done), open.run.cluster);
+    series: id,
+    cluster,
+    view(language) {
+      const { following, paragraphs, title } = pageIn(language);
+      return { series: id, mode: series.mode, title, text: paragraphs.join('\n\n'), following };
     },
-    prepare: (id) => proofs.prepare([after(seriesOf(id), [])]),
   };
 }
 
-/** Whoever has missed the last exercise will more likely miss this one too. */
+/** A learner who has missed the last exercise will more likely miss this exercise too. */
 function likelyOutcomes(done: readonly Attempt[]): Outcome[] {
   return (done.at(-1)?.outcome ?? 'unaided') === 'unaided' ? ['unaided', 'skipped'] : ['skipped', 'unaided'];
 }

@@ -1,11 +1,19 @@
-/** A series of exercises: which one comes next, and what is said before and after them. */
+/** A series of exercises: which exercise comes next, and the pages before and after them. */
 import type { Attempt } from '../../../lessons/skills/attempt.ts';
 import type { PlannedExercise } from '../../../lessons/skills/day.ts';
 import type { Language } from '../text/language.ts';
-import type { PageIn } from './page-run.ts';
+import type { ExerciseMode, TextPageView } from './practice-view.ts';
+
+export interface Page extends Pick<TextPageView, 'following' | 'title'> {
+  /** Markdown. */
+  readonly paragraphs: readonly string[];
+}
+
+export type PageIn = (language: Language) => Page;
 
 /** `done` has the results of this series so far, and `unproved` the ids of the exercises to pass over. */
 export interface Series {
+  readonly mode: ExerciseMode;
   readonly opening?: PageIn;
   /** Whether the end of an exercise leads to the lesson that explains it. */
   readonly leadsToLessons: boolean;
@@ -14,7 +22,7 @@ export interface Series {
   count(done: readonly Attempt[], unproved: ReadonlySet<string>): number;
   /** @returns how the result counted, Markdown */
   counted(result: Attempt, language: Language): string;
-  /** Saves what follows from the results, after each of them. */
+  /** Called after each exercise, to save the conclusions from the results. */
   keep?(done: readonly Attempt[]): void;
   lastPage(done: readonly Attempt[]): PageIn;
 }

@@ -41,7 +41,7 @@ export function present(tutor: Tutor, talk: Talk): void {
     tutor.refresh();
     if (context.page === page) return;
     page = context.page;
-    tutor.send({ type: 'page.turn', page: page.isAtEnd ? Number.POSITIVE_INFINITY : 0 });
+    tutor.send({ type: 'page.turned', page: page.isAtEnd ? Number.POSITIVE_INFINITY : 0 });
   });
   tutor.talk?.send({ type: 'screen.changed' });
 }

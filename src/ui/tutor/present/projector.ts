@@ -169,7 +169,7 @@ export class Projector implements ProjectorPort {
   }
 
   #turnWithinPage(by: number): void {
-    this.#tutor.send({ type: 'page.turn', page: this.#tutor.state.reading.page + by });
+    this.#tutor.send({ type: 'page.turned', page: this.#tutor.state.reading.page + by });
   }
 
   #turnTo(index: number, isAtEnd: boolean): void {

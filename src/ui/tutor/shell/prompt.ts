@@ -17,14 +17,14 @@ export function openPrompt(tutor: Tutor, shell: TutorShell, history: readonly st
   const slowlyOnOffer = () => tutor.state.lesson?.commands.find(isSlowly);
 
   const obey = (line: string): boolean => {
-    const { lesson, policy, text } = tutor.model();
+    const { lesson, policy, text, textPage } = tutor.model();
     const typed = line.trim();
     if (typed === '') {
       tutor.send({ type: 'enter.pressed' });
       return !policy.isScripted;
     }
     tutor.cluster.slowly?.stop();
-    if (/^\d$/.test(typed) && lesson) {
+    if (/^\d$/.test(typed) && (lesson || textPage)) {
       tutor.give('answer', typed);
       return true;
     }
@@ -32,7 +32,7 @@ export function openPrompt(tutor: Tutor, shell: TutorShell, history: readonly st
     if (!word) return false;
     const [name = ''] = typed.split(/\s/, 1);
     // A step may offer this word like a command.
-    if (word.command === 'slowly') tutor.send({ type: 'command.run', line: slowlyOnOffer() ?? line });
+    if (word.command === 'slowly') tutor.send({ type: 'command.entered', line: slowlyOnOffer() ?? line });
     if (policy.words.includes(word.command)) tutor.give(word.command, name, argument);
     else tutor.say(text.prompt.notHere(name));
     return true;
@@ -63,7 +63,7 @@ export function openPrompt(tutor: Tutor, shell: TutorShell, history: readonly st
         step: tutor.state.lesson?.stepIndex,
         index: isRead ? commandRunBy(tutor.state, line) : undefined,
       };
-      tutor.send({ type: 'command.run', line: isRead ? line : '' });
+      tutor.send({ type: 'command.entered', line: isRead ? line : '' });
     },
     onEnd(ended) {
       if (tutor.shell !== pane) return;

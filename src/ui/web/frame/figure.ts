@@ -9,7 +9,7 @@ import { type PageModel, widePixels } from './parts.ts';
 /** The lesson's subject; the whole cluster in the sandbox, and where a step asks for it. */
 export function figureOf(model: PageModel): Block[] {
   const { lesson, policy } = model;
-  if (!policy.hasScene || lesson?.hasPicture === false) return [];
+  if (!policy.hasScene) return [];
   return pictureBlocks(model, pictureOf(model, lesson?.show.includes('map') === true));
 }
 

@@ -46,7 +46,7 @@ export function frameOf(tutor: Tutor, model: PageModel, home: () => Home): Frame
 }
 
 function screenOf({ shell }: Tutor, model: PageModel, home: () => Home): Partial<Frame> {
-  const { lesson, screen } = model;
+  const { policy, screen } = model;
   const followed = followedTalkOf(model);
   if (followed) return followed;
   // The room's invitation is shown while the cluster starts.
@@ -63,11 +63,11 @@ function screenOf({ shell }: Tutor, model: PageModel, home: () => Home): Partial
     case 'examResult':
       return { page: examResultOf(model) };
     default: {
-      const hasPane = model.policy.hasScene && (lesson?.hasPicture !== false || model.overlay !== undefined);
+      const hasPane = policy.hasScene || (model.overlay !== undefined && policy.words.includes('map'));
       const view = hasPane ? viewOf(model) : undefined;
       return {
         heading: headingOf(model),
-        work: workOf(model, screen),
+        work: workOf(model, screen === 'textPage' ? 'lesson' : screen),
         pane: hasPane ? paneOf(model) : undefined,
         view,
         figure: view ? undefined : figureOf(model),

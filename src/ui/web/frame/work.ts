@@ -9,8 +9,6 @@ import {
   successOf,
   usualQuestion,
 } from '../../tutor/lessons/to-do.ts';
-import { PLACEMENT } from '../../tutor/practice/ids.ts';
-import type { PracticeView } from '../../tutor/practice/practice-view.ts';
 import type { QuestionView } from '../../tutor/task-view.ts';
 import { capitalized } from '../../tutor/text/capitalized.ts';
 import { pageText } from '../../tutor/text/page.ts';
@@ -28,7 +26,7 @@ export function workOf(model: PageModel, screen: Work['screen']): Work {
   const terms = termsToExplain(model).map((term) => [nameOf(term), explanations[term] ?? ''] as const);
   return {
     screen,
-    id: [lesson?.id, lesson?.stepIndex, lesson?.showsMore, state.exam.page].join(),
+    id: [lesson?.id ?? model.textPage?.series, lesson?.stepIndex, lesson?.showsMore, state.exam.page].join(),
     text: richOf(markdownOf(model)),
     terms: terms.length > 0 ? [definitions(terms)] : [],
     ...(lesson && taskOf(lesson, model)),
@@ -98,9 +96,10 @@ function otherButtons(model: PageModel): Button[] {
   if (state.isSlowly) return [commandButton('endSlowly', text.keys.cancelFind)];
   if (screen === 'exam')
     return [...words('back', 'next'), flagButton(model), commandButton('examEnd', text.keys.examEnd)];
+  if (model.textPage) return [];
   if (!lesson) return words('faults', 'slowly', 'undo');
-  const { hasMore, isSolved, needsHelp = !isSolved, practice } = lesson;
-  if (practice) return practiceButtons(lesson, practice, model);
+  const { hasMore, isSolved, needsHelp = !isSolved } = lesson;
+  if (model.policy.canSkip) return exerciseButtons(lesson, model);
   return words(
     'back',
     needsHelp && 'hint',
@@ -109,12 +108,12 @@ function otherButtons(model: PageModel): Button[] {
   );
 }
 
-function practiceButtons({ stepIndex }: LessonView, practice: PracticeView, model: PageModel): Button[] {
-  const { state, step, text } = model;
-  if (practice.explainedBy) return [commandButton('study', text.practice.studyButton)];
+function exerciseButtons({ explainedBy, kind, stepIndex }: LessonView, model: PageModel): Button[] {
+  const { policy, state, step, text } = model;
+  if (explainedBy) return [commandButton('study', text.practice.studyButton)];
   if (step !== 'task' && step !== 'question')
-    return practice.canSkip && stepIndex > 0 ? [wordButton('back', model)] : [];
-  if (practice.series === PLACEMENT) return [commandButton('skip', text.practice.placement.dontKnow)];
+    return kind !== 'debrief' && stepIndex > 0 ? [wordButton('back', model)] : [];
+  if (!policy.offersHelp) return [commandButton('skip', text.practice.placement.dontKnow)];
   // Beside a question, a phone has no room for this button. The menu has it.
   const solution = step === 'task' && state.asking !== 'solution' ? [wordButton('solution', model)] : [];
   return [wordButton('hint', model), ...solution, wordButton('skip', model)];

@@ -27,10 +27,8 @@ export function keepOutput(tutor: Tutor, first: Link): () => void {
   let isRestored = false;
   const onChange = createMemo<void>();
   return () => {
-    const { lesson: open, screen, terminal } = tutor.model();
-    if (!terminal || terminal.isBusy || (screen !== 'lesson' && screen !== 'sandbox')) return;
-    // An exercise has no saved cluster to come back to.
-    if (open?.practice) return;
+    const { lesson: open, policy, terminal } = tutor.model();
+    if (!terminal || terminal.isBusy || !policy.isSaved) return;
     const lesson = open?.id ?? '';
     // Each saved cluster has its own output, because other tabs may show other clusters.
     const path = joinPath(folder, 'output', open ? `lessons/${lesson}.json` : `${tutor.lastCluster?.name}.json`);

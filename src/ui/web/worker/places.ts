@@ -5,6 +5,7 @@ import { ARRANGEMENTS } from '../../tutor/lessons/lesson-order.ts';
 import { PLACEMENT, practiceOf, skillOfPractice, TODAY } from '../../tutor/practice/ids.ts';
 import { pageText } from '../../tutor/text/page.ts';
 import type { Tutor } from '../../tutor/tutor.ts';
+import { openSeriesOf } from '../../tutor/view-model.ts';
 import type { Link } from '../link.ts';
 import { send } from './scope.ts';
 
@@ -24,10 +25,10 @@ export function placeOf(tutor: Tutor, { lessonOf, sandboxLink }: Places, first: 
   if (screen === 'skills') return { view: 'skills', lang };
   if (screen === 'list')
     return { view: 'lessons', path: state.arrangement === 'start' ? undefined : state.arrangement, lang };
-  if (screen !== 'lesson') return { view: 'exam', lang };
-  const series = lesson?.practice?.series;
+  const series = openSeriesOf(tutor.model());
   if (series === PLACEMENT) return { view: 'placement', lang };
   if (series) return { view: 'practice', practice: skillOfPractice(series), lang };
+  if (screen !== 'lesson') return { view: 'exam', lang };
   if (lessonOf(lesson?.id ?? '')) return { lesson: lesson?.id, lang };
   const plan = planOfId(lesson?.id ?? '');
   return plan ? { incident: String(plan.seed), level: String(plan.level), area: plan.area, lang } : { lang };

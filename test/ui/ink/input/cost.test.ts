@@ -21,7 +21,7 @@ test('a key is one event, its result another, and the lesson is built only if it
     return `${send.mock.calls.map(([{ type }]) => type).join(' ')}; views: ${views.size}`;
   };
   const enterAfterCommands = () => {
-    for (const line of tutor.state.lesson?.commands ?? []) tutor.send({ type: 'command.run', line });
+    for (const line of tutor.state.lesson?.commands ?? []) tutor.send({ type: 'command.entered', line });
     return costOf('enter');
   };
   await costOf('home');
@@ -42,11 +42,11 @@ test('a key is one event, its result another, and the lesson is built only if it
   }).toEqual({
     letter: 'frame.requested; views: 0',
     backspace: 'frame.requested; views: 0',
-    nextStep: 'enter.pressed lesson.change frame.requested; views: 1',
-    back: 'command.given lesson.change frame.requested; views: 1',
+    nextStep: 'enter.pressed lesson.changed frame.requested; views: 1',
+    back: 'command.given lesson.changed frame.requested; views: 1',
     takeCommand: 'command.given frame.requested frame.requested; views: 0',
     zoom: 'command.given frame.requested; views: 0',
-    language: 'command.given lesson.change frame.requested; views: 1',
+    language: 'command.given lesson.changed frame.requested; views: 1',
     map: 'command.given frame.requested; views: 0',
     move: 'part.selected frame.requested; views: 0',
     xray: 'command.given overlay.opened frame.requested frame.requested; views: 0',

@@ -26,6 +26,7 @@ const spanishPlaces: Record<Place, string> = {
   list: 'lista',
   skills: 'habilidades',
   lesson: 'lección',
+  textPage: 'página de texto',
   sandbox: 'modo libre',
   talk: 'charla',
   prompt: 'línea de comandos',

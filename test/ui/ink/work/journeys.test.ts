@@ -13,7 +13,7 @@ async function open(lessonId: string, step = 0) {
     const rows = app.screen().split('\n').slice(0, -2);
     return rows.slice(rows.findLastIndex((row) => /[─━]{2}$/.test(row))).join('\n');
   };
-  const toLastPage = () => app.tutor.send({ type: 'page.turn', page: Number.POSITIVE_INFINITY });
+  const toLastPage = () => app.tutor.send({ type: 'page.turned', page: Number.POSITIVE_INFINITY });
   return { ...app, pinned, toLastPage };
 }
 

@@ -57,7 +57,7 @@ function expectWholeText({ tutor, app }: OpenTutor): void {
   const { lesson, reading, width, height } = tutor.state;
   if (!lesson) return;
   const pages = reading.pages.map((_, page) => {
-    tutor.send({ type: 'page.turn', page });
+    tutor.send({ type: 'page.turned', page });
     return lettersOf(workPanes(app.model()).text);
   });
   const whole = rendered(lesson.question ? splitQuestion(lesson.text)[0] : lesson.text, app.model());
@@ -83,5 +83,5 @@ export function expectWholeScreen(played: OpenTutor, frame: readonly string[], i
     }
   tutor.send({ type: 'language.chosen', language: spoken });
   tutor.send({ type: 'terminal.resized', width: 80, height: 24 });
-  tutor.send({ type: 'page.turn', page: reading.page });
+  tutor.send({ type: 'page.turned', page: reading.page });
 }

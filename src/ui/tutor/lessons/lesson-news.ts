@@ -1,0 +1,82 @@
+/** Compares two views of a lesson: which events lie between them, and where the learner reads on. */
+import { isSlowly } from '../../../lessons/texts/slowly.ts';
+import { type AtStep, hasOpenTask, isLastPage, isUnanswered, needsOnlyTime, type Reading } from '../step.ts';
+import type { LessonView } from '../view.ts';
+
+type GoalNews = 'goals.expected' | 'goals.met' | 'goals.reopened' | 'lesson.finished';
+
+export type LessonNews =
+  | GoalNews
+  | 'answer.chosen'
+  | 'lesson.closed'
+  /** The learner solved the lesson before reaching its task. */
+  | 'lesson.repaired'
+  | 'solution.shown'
+  | 'step.opened'
+  /** The same step has other pages or commands, as after a change of the language, the terminal's size or the lesson's files. */
+  | 'step.rewritten';
+
+interface Change {
+  readonly lesson: LessonView | undefined;
+  readonly pages: readonly number[];
+}
+
+/** @returns the events in the order in which the machine takes them; none if only a countdown or a remark has changed */
+export function newsBetween({ lesson: before, reading }: AtStep, { lesson, pages }: Change): LessonNews[] {
+  if (!lesson) return before ? ['lesson.closed'] : [];
+  if (!before || isOtherStep(before, lesson)) return ['step.opened'];
+  const isRewritten =
+    before.kind !== lesson.kind ||
+    reading.pages.join() !== pages.join() ||
+    !haveSameCommands(before, lesson) ||
+    lesson.solution.length < before.solution.length ||
+    (isUnanswered(lesson) && !isUnanswered(before)) ||
+    (before.stepAfterRepair !== undefined && lesson.stepAfterRepair === undefined);
+  const happened: readonly (readonly [LessonNews, boolean])[] = [
+    ['answer.chosen', isUnanswered(before) && !isUnanswered(lesson)],
+    [goalNewsOf(lesson), goalNewsOf(lesson) !== goalNewsOf(before)],
+    ['solution.shown', lesson.solution.length > before.solution.length],
+    ['step.rewritten', isRewritten],
+    ['lesson.repaired', before.stepAfterRepair === undefined && lesson.stepAfterRepair !== undefined],
+  ];
+  return happened.flatMap(([news, isSo]) => (isSo ? [news] : []));
+}
+
+export function readingAfter(at: AtStep, { lesson, pages }: Change): Reading {
+  const { lesson: before, reading } = at;
+  const ranBefore = lesson?.ranBefore ?? [];
+  if (isOtherStep(before, lesson)) return { pages, page: 0, ran: ranBefore, offered: undefined };
+  // The commands of a solution, and goals that were just met, are pinned on the last page.
+  const isDecided =
+    lesson?.kind === 'do' &&
+    (lesson.solution.length !== before?.solution.length || (lesson.isStepDone && !before.isStepDone));
+  // Stay on the last page, with its question, when the terminal shrinks and the text needs more pages.
+  const wasAtEnd =
+    before?.text === lesson?.text && isLastPage(at) && (lesson?.kind === 'do' || lesson?.kind === 'predict');
+  const last = pages.length - 1;
+  return {
+    pages,
+    page: isDecided || wasAtEnd ? last : Math.min(reading.page, last),
+    ran: haveSameCommands(before, lesson) ? reading.ran : ranBefore,
+    // A command of a solution stays in the prompt when the goals are met without it.
+    offered: reading.offered,
+  };
+}
+
+/** @returns the event that leads to the present state of the goals */
+function goalNewsOf(lesson: LessonView): GoalNews {
+  if (lesson.isFinished) return 'lesson.finished';
+  if (!hasOpenTask(lesson)) return 'goals.met';
+  return needsOnlyTime(lesson) ? 'goals.expected' : 'goals.reopened';
+}
+
+function isOtherStep(a: LessonView | undefined, b: LessonView | undefined): boolean {
+  return a?.id !== b?.id || a?.stepIndex !== b?.stepIndex;
+}
+
+/** `slowly` and `despacio` are one command, so a change of language does not make it due again. */
+function haveSameCommands(a: LessonView | undefined, b: LessonView | undefined): boolean {
+  const textOf = (lesson: LessonView | undefined) =>
+    lesson?.commands.map((line) => (isSlowly(line) ? 'slowly' : line)).join('\n');
+  return textOf(a) === textOf(b);
+}

@@ -1,0 +1,37 @@
+/** The view of an exercise: it offers no command before it has a result, and it ends with how the result counted. */
+import type { Lesson } from '../../../lessons/lesson.ts';
+import type { Attempt } from '../../../lessons/skills/attempt.ts';
+import { type Language, textFor } from '../text/language.ts';
+import type { LessonView } from '../view.ts';
+import type { Following, SeriesPlace } from './practice-view.ts';
+
+/** The words of a series about its open exercise. */
+export interface ExerciseFrame {
+  readonly place: SeriesPlace;
+  /** The id of the lesson that explains the exercise. */
+  readonly explainedBy: string | undefined;
+  /** The last step begins with how the result counted, and ends with the way to the lesson. Both are Markdown. */
+  end(result: Attempt, language: Language): { counted: string; study: string; following: Following };
+}
+
+export function exerciseView(
+  step: LessonView,
+  lesson: Lesson,
+  result: Attempt | undefined,
+  { end, explainedBy, place }: ExerciseFrame,
+  language: Language,
+): LessonView {
+  const view = { ...step, place };
+  if (!result) return { ...view, commands: [] };
+  const ask = lesson.steps[0]?.ask;
+  const settled = ask ? { ...view, needsHelp: false, canHint: false } : view;
+  const answer = textFor(language).practice.answer(lesson.texts[language].options[`task/${ask?.answer}`] ?? '');
+  if (view.kind !== 'debrief') {
+    const showsAnswer = ask !== undefined && result.outcome === 'solution' && view.stepIndex > 0;
+    return showsAnswer ? { ...settled, text: `${answer}\n\n${view.text}` } : settled;
+  }
+  const { counted, following, study } = end(result, language);
+  const hasMissed = ask !== undefined && result.outcome !== 'unaided' && result.outcome !== 'hint';
+  const text = [counted, hasMissed ? `${answer} ${view.text}` : view.text, study].join('\n\n').trim();
+  return { ...settled, text, goals: [], shortCut: '', isFinished: true, explainedBy, following };
+}
