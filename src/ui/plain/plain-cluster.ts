@@ -1,19 +1,17 @@
 /** Says in sentences what the overlays show: the map, the trace, the timeline and the X-ray. */
 
-import { chartsOfTab } from '../tutor/charts/chart-of.ts';
-import { describeChart } from '../tutor/charts/describe-chart.ts';
 import { partsInOrder } from '../tutor/cluster/cluster-map.ts';
 import { describeChanges, describeCluster } from '../tutor/cluster/cluster-words.ts';
 import type { ClusterView } from '../tutor/cluster/parts-view.ts';
 import { findSubject } from '../tutor/commands/views.ts';
 import { formatMoment, formatTime } from '../tutor/format-time.ts';
-import { neutralise } from '../tutor/line.ts';
 import { holds } from '../tutor/matching.ts';
 import { plainTexts } from '../tutor/text/plain.ts';
 import type { Tutor } from '../tutor/tutor.ts';
 import type { ClusterProvider } from '../tutor/view.ts';
 import { tabContent } from '../tutor/xray/tabs/tab-content.ts';
 import { plainLines } from './plain-lines.ts';
+import { drawingLines } from './plain-tab.ts';
 
 const listedRows = 10;
 /** Wait until nothing has changed for this long, then report all changes together. */
@@ -66,8 +64,7 @@ export function createClusterAnnouncer(tutor: () => Tutor, say: (...lines: reado
     if (tab === undefined) say(words.title(`${id}: ${tabs.map((each) => words.tabs[each]).join(', ')}`));
     const inspection = cluster.inspect(id, tab);
     if (inspection?.view.kind === 'closeUp') {
-      const { headline, notes } = inspection.view.describe(words.closeUps);
-      say(...[headline, ...notes].map((each) => neutralise(each.text)));
+      say(...drawingLines(inspection.view, tutor().model()));
       if (tab !== undefined || !xray) return;
     }
     if (xray && (tab === undefined || tab === 'machine')) {
@@ -78,9 +75,7 @@ export function createClusterAnnouncer(tutor: () => Tutor, say: (...lines: reado
       }
     } else if (inspection) {
       const { view } = inspection;
-      if (view.kind === 'machine')
-        for (const [index, chart] of chartsOfTab(view, tutor().state.language).entries())
-          say(neutralise([view.charts[index]?.title, describeChart(chart).join(' ')].filter(Boolean).join(': ')));
+      if (view.kind === 'machine') say(...drawingLines(view, tutor().model()));
       say(...plainLines(tabContent(view, text()).blocks));
     }
   };

@@ -6,7 +6,8 @@ export function plainLines(blocks: readonly DataBlock[]): string[] {
   return blocks.flatMap((block) => (block.isExtra ? [] : blockLines(block))).filter((line) => line !== '');
 }
 
-function blockLines(block: DataBlock): string[] {
+/** @returns also the empty lines, which matter in code */
+export function blockLines(block: DataBlock): string[] {
   switch (block.kind) {
     case 'line':
     case 'subtitle':

@@ -2,12 +2,13 @@
 
 import { readBuildOutput } from '../../../lessons/start/build-output.ts';
 import { areLazyFilesLoaded, loadLazyFiles } from '../../../platform/lazy-files.ts';
-import { textInSight } from '../../ink/input/copy.ts';
 import { createTheme } from '../../ink/theme.ts';
+import { openTabLines } from '../../plain/plain-tab.ts';
 import { noCluster } from '../../tutor/cluster/static-cluster.ts';
 import { type Demo, type DemoViews, openDemo } from '../../tutor/demo/demo.ts';
 import { DEMO_ASSET } from '../../tutor/demo/demo-world.ts';
 import { Dispatcher } from '../../tutor/input/dispatcher.ts';
+import { textInSight } from '../../tutor/input/text-in-sight.ts';
 import { openFirstScreen, startClock, startTalk } from '../../tutor/main-loop.ts';
 import { bugStatus } from '../../tutor/medium/bug-report.ts';
 import { createFrameGate } from '../../tutor/medium/frame-gate.ts';
@@ -174,7 +175,8 @@ class HtmlTutor implements Site {
   }
 
   #copy(): void {
-    const text = textInSight(this.#model());
+    const model = this.tutor.model();
+    const text = textInSight(model, () => openTabLines(model));
     const words = this.tutor.text().copy;
     if (text !== '') send({ type: 'copy', text });
     this.tutor.say(text === '' ? words.nothing : words.done);

@@ -6,7 +6,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { nodeFiles } from '../../../../src/host/nodejs/files.ts';
 import { CATALOGUE_ASSET, openCatalogue } from '../../../../src/lessons/incidents/catalogue.ts';
 import { lessonAssets } from '../../../../src/lessons/start/build-output.ts';
-import { textInSight } from '../../../../src/ui/ink/input/copy.ts';
+import { textInSight } from '../../../../src/ui/tutor/input/text-in-sight.ts';
 import { lessons } from '../../../lessons/all-lessons.ts';
 import { openTutor } from '../open-tutor.ts';
 
@@ -55,7 +55,9 @@ test('an incident continues after quitting, whatever the catalogue has become, a
   expect(text).toMatch(/does not need\*\*\n\n- `kubectl delete pod ledger-0`\n\n/);
   // The scene shows the broken start, now with its cause.
   expect(second.screen()).toMatch(/Ingress tickets.*the cause/);
-  expect(textInSight(second.app.model())).toMatch(/^npx \S+ incident --seed \d+ # \d+:\d\d, 4 commands, no help$/);
+  expect(textInSight(second.app.model(), () => [])).toMatch(
+    /^npx \S+ incident --seed \d+ # \d+:\d\d, 4 commands, no help$/,
+  );
   expect(second.tutor.model().following?.id).toMatch(/^incident-\d+-1$/);
   expect([first.bug(), second.bug()]).toEqual([undefined, undefined]);
 });

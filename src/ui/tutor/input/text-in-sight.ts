@@ -1,0 +1,19 @@
+/** The text that `copy` takes from the view on top. */
+import { markedPart } from '../cluster/marked-part.ts';
+import { formatMoment } from '../format-time.ts';
+import type { ViewModel } from '../view-model.ts';
+
+/** Maximum number of trace rows to copy. */
+const traceRows = 500;
+
+/** @param xrayLines  returns the X-ray's open tab as the medium lays it out, without colours */
+export function textInSight(model: ViewModel, xrayLines: () => readonly string[]): string {
+  if (model.overlay === 'map') return markedPart(model);
+  if (model.overlay === 'xray') return `${xrayLines().join('\n').trimEnd()}\n`.trimStart();
+  if (model.overlay === 'trace')
+    return model.cluster
+      .trace(traceRows)
+      .map(({ atUs, from, to, what }) => `${formatMoment(atUs)}\t${from}\t${to}\t${what}\n`)
+      .join('');
+  return (model.lesson?.isFinished && model.lesson.result) || (model.terminal?.lastOutput ?? '');
+}
