@@ -83,7 +83,7 @@ test('a saved lesson is reloaded; errors are shown above the text', () => {
   const [lesson] = loadLessons(nodeFiles, [original]).lessons as [WrittenLesson];
   let save: (read: WrittenLesson | string) => void = () => {};
   const taken: WrittenLesson[] = [];
-  const run = { rewrite: (next: WrittenLesson) => taken.push(next) };
+  const rewrite = (next: WrittenLesson) => taken.push(next);
   const reload = new LessonReload(lesson, rewrite, (_folder, onRead) => {
     save = onRead;
   });
