@@ -15,8 +15,8 @@ import type { SchemaError } from '../../src/lessons/schema/yaml-position.ts';
 import { enter, prepare } from '../../src/lessons/start/prepare.ts';
 import { setUp } from '../../src/lessons/start/set-up.ts';
 import { taskFiles } from '../../src/lessons/task/task-file.ts';
+import { createTheme } from '../../src/ui/ink/theme.ts';
 import { markdownRows } from '../../src/ui/ink/work/pages.ts';
-import { plainTheme } from '../../src/ui/plain/plain-screen.ts';
 import { taskMarkdown } from '../../src/ui/tutor/exam/exam-commands.ts';
 import { textFor } from '../../src/ui/tutor/text/language.ts';
 import { say } from '../shell/laptop/story.ts';
@@ -70,11 +70,12 @@ describe('the tasks', () => {
   });
 
   test('leave half of an 80×24 screen to the shell or the editor', () => {
+    const theme = createTheme({ hasColour: false, isAscii: false, isPlain: true });
     const tooLong = templates.flatMap(({ id, draw }) =>
       LANGUAGES.flatMap((language) => {
         const heights = seeds.slice(0, 5).map((seed) => {
           const view = { task: draw(seed), weight: 10, isBegun: true, isFlagged: false };
-          return markdownRows(taskMarkdown(view, language, textFor(language)), 78, plainTheme).length;
+          return markdownRows(taskMarkdown(view, language, textFor(language)), 78, theme).length;
         });
         return Math.max(...heights) > 9 ? [`${id} ${language}`] : [];
       }),

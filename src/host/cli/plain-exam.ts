@@ -8,7 +8,7 @@ import { openLessons } from '../../lessons/open-lessons.ts';
 import { loadSkills } from '../../lessons/skills/load-skills.ts';
 import { InputError } from '../../platform/input-error.ts';
 import type { World } from '../../sim/cluster/world.ts';
-import { debriefLines, type PageLook, scoreLines } from '../../ui/ink/parts/exam/exam-pages.ts';
+import { examPageLines, type PageLook } from '../../ui/ink/parts/exam/exam-pages.ts';
 import { createTheme } from '../../ui/ink/theme.ts';
 import {
   disabledAids,
@@ -22,7 +22,10 @@ import { neutralise } from '../../ui/tutor/line.ts';
 import { composeMarkdown } from '../../ui/tutor/medium/markdown-lines.ts';
 import { closeProgress } from '../../ui/tutor/saving/progress-notices.ts';
 import { openProgress } from '../../ui/tutor/saving/progress-store.ts';
+import type { Text } from '../../ui/tutor/text/en.ts';
 import { type Language, textFor } from '../../ui/tutor/text/language.ts';
+import { debriefOf, scoreOf } from '../../ui/tutor/views/exam.ts';
+import { examTaskItems } from '../../ui/tutor/views/header.ts';
 import { progressDirectory } from '../nodejs/state-folder.ts';
 import { type CommandContext, exitStatus } from './command.ts';
 import { runInteractiveShell, type ShellHost } from './interactive-shell.ts';
@@ -35,7 +38,7 @@ export interface PlainExamOptions {
 
 interface Output {
   readonly language: Language;
-  readonly look: PageLook;
+  readonly look: PageLook & { readonly text: Text };
   readonly say: (...lines: readonly string[]) => void;
 }
 
@@ -84,7 +87,10 @@ function createHost({ leftMs, tasks }: Sitting, { language, look, say }: Output)
     const world = await worldOf(task, say);
     if (world === undefined) return index + 1 < tasks.length ? open(index + 1) : undefined;
     at = index;
-    const heading = `── ${text.task(at + 1, tasks.length)} · ${timeLeft()} ${'─'.repeat(30)}`;
+    const items = examTaskItems(tasks, at, leftMs(), look.text).map((item) =>
+      item.role === 'countdown' ? item.rounded : item.text,
+    );
+    const heading = `── ${items.join(' · ')} ${'─'.repeat(30)}`;
     say('', heading, ...composeMarkdown(taskMarkdown(task, language, look.text), look.width, look.theme));
     return world;
   };
@@ -127,12 +133,12 @@ async function worldOf(task: Sitting['tasks'][number], say: Output['say']): Prom
   }
 }
 
-function reportLines(result: ExamResult, look: PageLook): string[] {
+function reportLines(result: ExamResult, look: Output['look']): string[] {
   const debriefs = result.tasks.flatMap((task) => [
     '',
     `── ${look.text.exam.task(task.task, result.tasks.length)}: ${task.title} · ${Math.round(100 * task.credit)} % ${'─'.repeat(20)}`,
-    ...debriefLines(task, look),
+    ...examPageLines(debriefOf(task, look.text), look),
   ]);
   const howToRepeat = ({ lesson, title }: GradedTask) => `${title}: k8s-descompuesto learn ${lesson}`;
-  return [...debriefs, '', ...scoreLines(result, howToRepeat, look)];
+  return [...debriefs, '', ...examPageLines(scoreOf(result, look.text, howToRepeat), look)];
 }

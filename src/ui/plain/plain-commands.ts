@@ -1,8 +1,10 @@
 /** What a line means to the plain tutor: a key of the first screen, a command after a colon, or a line for the prompt. */
+
 import type { CommandId, Commands } from '../tutor/commands/commands.ts';
 import { commandOnOffer } from '../tutor/step.ts';
 import { plainTexts } from '../tutor/text/plain.ts';
 import type { Tutor } from '../tutor/tutor.ts';
+import { wordEntries } from '../tutor/views/reference.ts';
 import { readWord, wordsOf } from '../tutor/words.ts';
 import type { ClusterAnnouncer } from './plain-cluster.ts';
 import type { News } from './plain-news.ts';
@@ -58,14 +60,15 @@ export function plainCommands(tutor: () => Tutor, { cluster, say }: PlainView): 
     mouse: needsScreen,
     zoom: needsScreen,
     help() {
-      const { policy, state, text } = tutor().model();
-      const entries = wordsOf(policy)
-        .filter(({ command }) => !['copy', 'filter', 'mouse', 'sandboxMenu', 'zoom'].includes(command))
-        .map((word) => [
-          `${word[state.language]} ${word.takes ? text.help.takes[word.takes] : ''}`.trim(),
-          text.wordsAbout[word.command],
-        ]);
-      say(...[...text.help.basics, ...entries, text.help.shell].map((entry) => entry.join(': ')), words().more);
+      const model = tutor().model();
+      const { basics, shell } = model.text.help;
+      const usable = wordsOf(model.policy).filter(
+        ({ command }) => !['copy', 'filter', 'mouse', 'sandboxMenu', 'zoom'].includes(command),
+      );
+      say(
+        ...[...basics, ...wordEntries(usable, model), shell].map(([name, about]) => `${name}: ${about}`),
+        words().more,
+      );
     },
     // A line cannot be put into this prompt, so Enter runs the command.
     takeCommand() {

@@ -1,20 +1,22 @@
-/** What the screen shows, as statements for a screen reader. The plain tutor says those that are new. */
+/** What the screen shows, as statements for a screen reader. The plain tutor says the new statements. */
 
-import { createTheme } from '../ink/theme.ts';
 import { describeCluster } from '../tutor/cluster/cluster-words.ts';
-import { describeChoice } from '../tutor/lessons/describe-choice.ts';
-import { type HomeChoice, homeChoices, progressIn } from '../tutor/lessons/home-choices.ts';
+import { type HomeChoice, homeChoices } from '../tutor/lessons/home-choices.ts';
 import { splitQuestion } from '../tutor/lessons/step-markdown.ts';
-import { nextActionOf, positionOf, successOf } from '../tutor/lessons/to-do.ts';
+import { nextActionOf, successOf } from '../tutor/lessons/to-do.ts';
 import { composeMarkdown } from '../tutor/medium/markdown-lines.ts';
 import { literal } from '../tutor/notes.ts';
 import { describePicture } from '../tutor/pictures/describe-picture.ts';
 import type { Note } from '../tutor/shell/scrollback.ts';
-import { adviceFor, describeState, skillMapOn } from '../tutor/skills/skill-map.ts';
+import { skillMapOn } from '../tutor/skills/skill-map.ts';
 import type { GoalView } from '../tutor/task-view.ts';
 import { plainTexts } from '../tutor/text/plain.ts';
 import type { LessonView } from '../tutor/view.ts';
 import type { ViewModel } from '../tutor/view-model.ts';
+import { headerOf } from '../tutor/views/header.ts';
+import { listViewOf } from '../tutor/views/list.ts';
+import { referenceOf } from '../tutor/views/reference.ts';
+import { skillsViewOf } from '../tutor/views/skills.ts';
 
 export interface Statement {
   /** `picture` and `detail` change often, so they are said only after input or together with other news. */
@@ -25,8 +27,8 @@ export interface Statement {
 }
 
 /** Lines are not wrapped here; the screen reader or terminal does it. */
-export const unwrapped = 10_000;
-export const plainTheme = createTheme({ hasColour: false, isAscii: false, isPlain: true });
+const unwrapped = 10_000;
+const nameCells = 22;
 
 /** @returns the lines of a text, without Markdown syntax, empty lines and the signs that stand for a colour */
 export function spoken(markdown: string): string[] {
@@ -57,7 +59,7 @@ export function statementsOn(model: ViewModel): readonly [above: Statement[], pi
   const action = actionLines(model);
   const greeting = statements('text', [words.atPrompt], '');
   if (textPage) {
-    const lines = [`${textPage.title}.`, ...spoken(textPage.text)];
+    const lines = [headerLine(model), ...spoken(textPage.text)];
     return [[...greeting, ...statements('text', lines)], statements('action', action)];
   }
   if (!lesson) {
@@ -68,7 +70,7 @@ export function statementsOn(model: ViewModel): readonly [above: Statement[], pi
       line: describeCluster(model.cluster.cluster(), text, false).join(' '),
     };
     return [
-      [...statements('text', spoken(text.home.sandboxAbout)), ...greeting, cluster],
+      [...statements('text', [headerLine(model), ...spoken(text.home.sandboxAbout)]), ...greeting, cluster],
       statements('action', action),
     ];
   }
@@ -108,35 +110,43 @@ function isNumbered(choice: HomeChoice): boolean {
 
 /** @returns the map of skills in sentences, the weakest first */
 export function skillLines(model: ViewModel): string[] {
-  const { skills: words } = model.text;
-  const { areas, exams, weakest } = skillMapOn(model);
+  const { areas, exams, weakest } = skillsViewOf(skillMapOn(model), model.text);
   return [
-    ...weakest.map(
-      (skill) =>
-        `${skill.title}, ${describeState(skill, model.text)}. ${words.weakest}: ${sentence(adviceFor(skill, model.text))}`,
+    ...weakest.skills.map(
+      ({ next, remark, title }) => `${title}, ${remark}. ${weakest.title}: ${sentence(next.label)}`,
     ),
-    ...exams.map(({ all, name, solid }) => `${name}: ${words.solid(solid, all)}.`),
+    ...exams.map(({ name, remark }) => `${name}: ${remark}.`),
     ...areas.map(
-      ({ area, skills }) =>
-        `${words.areas[area]}: ${skills.map(({ state, title }) => `${title}, ${words.states[state]}`).join('; ')}.`,
+      ({ name, skills }) => `${name}: ${skills.map(({ stateName, title }) => `${title}, ${stateName}`).join('; ')}.`,
     ),
   ];
 }
 
+/** @returns the glossary, with the explanations in a column */
+export function referenceLines(model: ViewModel): string[] {
+  const { none, sections } = referenceOf(model);
+  const lines = sections.flatMap(([title, entries]) => [
+    title,
+    ...entries.map(([name, about]) => `${name.padEnd(nameCells)}  ${about}`),
+    '',
+  ]);
+  return lines.length > 0 ? lines : [none];
+}
+
 function choiceLines(model: ViewModel): string[] {
-  const { home, learning } = model.text;
-  const lines = homeChoices(model)
-    .filter(isNumbered)
-    .map((choice) => {
-      if (choice.kind === 'path')
-        return `${learning.arrangements[choice.path]}: ${home.done(progressIn(choice.lessons).done, choice.lessons.length)}.`;
-      if (choice.kind !== 'lesson')
-        return sentence(describeChoice(choice, model.text).slice(0, 2).filter(Boolean).join(': '));
-      const { title, subject, minutes, standing, isNext } = choice.lesson;
-      const facts = [subject, home.minutes(minutes), isNext ? home.startHere : learning.standing[standing]];
-      return `${sentence(title)} ${sentence(facts.filter(Boolean).join(', '))}`;
-    });
-  return lines.map((line, index) => `${index + 1}. ${line}`);
+  const rows = listViewOf(model).rows.filter(isNumbered);
+  return rows.map(({ facts, name, spoken }, index) => {
+    const sentences = spoken ?? [[name, facts].filter(Boolean).join(': ')];
+    return `${index + 1}. ${sentences.map(sentence).join(' ')}`;
+  });
+}
+
+/** The title and the facts make one sentence. The subject follows, unless an earlier step has said it. */
+function headerLine(model: ViewModel): string {
+  const { items } = headerOf(model);
+  const facts = items.filter(({ role }) => role !== 'subject' && role !== 'clock').map(({ text }) => text);
+  const subjects = model.lesson?.stepIndex ? [] : items.filter(({ role }) => role === 'subject');
+  return [`${facts.join(', ')}.`, ...subjects.map(({ text }) => sentence(text))].join(' ');
 }
 
 /** What Enter does now, or what the learner is to do instead. */
@@ -150,10 +160,9 @@ function actionLines(model: ViewModel): string[] {
 
 function stepLines(lesson: LessonView, model: ViewModel): string[] {
   const { glossary } = model.text;
-  const { newTerms = [], question, stepIndex, subject, text, title } = lesson;
-  const heading = [title, positionOf(model)?.label].filter(Boolean).join(', ');
+  const { newTerms = [], question, text } = lesson;
   return [
-    stepIndex > 0 || subject === '' ? `${heading}.` : `${heading}. ${sentence(subject)}`,
+    headerLine(model),
     ...spoken(question ? splitQuestion(text)[0] : text),
     ...newTerms.map((term) => `${glossary.nameOf(term)}: ${glossary.explanations[term]}`),
   ];

@@ -5,7 +5,6 @@
 
 import { loadLazyFiles } from '../../platform/lazy-files.ts';
 import type { Conversation } from '../../platform/terminal.ts';
-import { windowLines } from '../ink/parts/window.ts';
 import { shellPrompt } from '../tutor/coach/place.ts';
 import { wayOutOf } from '../tutor/coach/way-out.ts';
 import { neutralise } from '../tutor/line.ts';
@@ -18,7 +17,7 @@ import { remoteOf } from '../tutor/tutor-remote.ts';
 import { type ClusterAnnouncer, createClusterAnnouncer } from './plain-cluster.ts';
 import { handleLine, plainCommands } from './plain-commands.ts';
 import { createNews, type News } from './plain-news.ts';
-import { plainTheme, spoken, unwrapped } from './plain-screen.ts';
+import { referenceLines, spoken } from './plain-screen.ts';
 
 type PlainOptions = Omit<TutorOptions, 'onQuit'>;
 
@@ -138,7 +137,7 @@ class PlainTutor {
     tutor.refresh();
     const model = tutor.model();
     const { state, window } = model;
-    const reference = window ? windowLines({ ...model, theme: plainTheme, state: { ...state, width: unwrapped } }) : [];
+    const reference = window ? referenceLines(model) : [];
     if (state.message !== '') tutor.send({ type: 'message.dismissed' });
     if (window) tutor.send({ type: 'window.closed' });
     const message = state.message === '' ? [] : [state.message.replaceAll('`', '')];

@@ -1,4 +1,4 @@
-/** Simulated time as text. */
+/** Time as text. */
 
 /** @returns for example `0:01:23.4` */
 export function formatTime(atUs: number, hasTenths: boolean): string {
@@ -23,4 +23,9 @@ export function formatDuration(us: number): string {
   if (seconds < 90 * 60) return `${Math.round(seconds / 60)} min`;
   if (seconds < 36 * 3_600) return `${Math.round(seconds / 3_600)} h`;
   return `${Math.round(seconds / 86_400)} d`;
+}
+
+/** @returns real time that is left, rounded up to seconds, such as `1:59:30` */
+export function formatCountdown(leftMs: number): string {
+  return formatTime(Math.ceil(leftMs / 1_000) * 1_000_000, false);
 }

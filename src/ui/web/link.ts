@@ -2,6 +2,8 @@
  * Places in the site. The first page, the list and each lesson have a static page in each language. Everything can also be named in the fragment,
  * as in `#lesson=ID&lang=es`, which browsers do not send to the server.
  */
+import { PLACEMENT, skillOfPractice, TODAY } from '../tutor/practice/ids.ts';
+
 const fields = [
   'lesson',
   /** `lessons`, `sandbox`, `exam`, `notes`, or one of `shortViews`. */
@@ -65,6 +67,13 @@ export function addressOf({ lang = 'en', lesson, view, ...rest }: Link): string 
   return view === 'lessons'
     ? `${lang}/lessons.html${formatLink(rest)}`
     : `${lang}/index.html${formatLink({ view, ...rest })}`;
+}
+
+/** @param id  of a lesson or of a series of exercises */
+export function linkToLesson(id: string, lang?: string): Link {
+  const practice = skillOfPractice(id);
+  if (practice !== undefined || id === TODAY) return { view: 'practice', practice, lang };
+  return id === PLACEMENT ? { view: 'placement', lang } : { lesson: id, lang };
 }
 
 /** @returns the start page of the docs, relative to the site's root */

@@ -1,4 +1,5 @@
 /** `skills`: prints the map of skills. */
+
 import { openLessons } from '../../../lessons/open-lessons.ts';
 import { learnerOf, standingsOf } from '../../../lessons/skills/learner.ts';
 import { loadSkills } from '../../../lessons/skills/load-skills.ts';
@@ -9,6 +10,7 @@ import { cells, toWidth, wrap } from '../../../ui/tutor/line.ts';
 import { type SkillMap, skillMapOf } from '../../../ui/tutor/skills/skill-map.ts';
 import type { Text } from '../../../ui/tutor/text/en.ts';
 import { decideLanguage, textFor } from '../../../ui/tutor/text/language.ts';
+import { skillsViewOf } from '../../../ui/tutor/views/skills.ts';
 import { type CommandRun, complain, exitStatus } from '../command.ts';
 import { readProgressOrWarn } from './read-progress.ts';
 
@@ -48,6 +50,7 @@ export const runSkills: CommandRun = async (parsed, context) => {
 /** Skills are named by their ids, which `practice` takes. */
 function mapLines(map: SkillMap, text: Text, theme: Theme): string[] {
   const { skills: words } = text;
+  const view = skillsViewOf(map, text);
   const areas = map.areas.flatMap(({ area, skills }) => {
     const named = skills.map(({ id, state }) => `${signOf(state, theme)}\u00a0${id}`).join(' ');
     return wrap(named, WIDTH - NAME_CELLS).map(
@@ -62,10 +65,10 @@ function mapLines(map: SkillMap, text: Text, theme: Theme): string[] {
   });
   const heading = toWidth(theme.paint('bold', words.weakest), column + 2);
   return [
-    `${theme.paint('bold', words.solid(map.solid, map.all))}   ${map.exams.map((exam) => examBar(exam, 27, theme)).join('   ')}`,
+    `${theme.paint('bold', view.total.remark)}   ${view.exams.map((exam) => examBar(exam, 27, theme)).join('   ')}`,
     '',
     ...areas,
-    `${' '.repeat(NAME_CELLS)}${theme.paint('dim', `(${legendOf(text)})`)}`,
+    `${' '.repeat(NAME_CELLS)}${theme.paint('dim', `(${legendOf(view)})`)}`,
     ...(weakest.length > 0 ? [`${heading}${theme.paint('dim', 'k8s-descompuesto …')}`, ...weakest] : [words.allSolid]),
   ];
 }

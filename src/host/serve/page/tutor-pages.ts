@@ -1,4 +1,5 @@
 /** The static pages of the tutor in both languages: the first page, the list, and the first step of each lesson. */
+
 import { headOf, type WrittenLesson } from '../../../lessons/lesson.ts';
 import { shortVersionOf } from '../../../lessons/texts/short-version.ts';
 import type { DemoView, DemoViews } from '../../../ui/tutor/demo/demo.ts';
@@ -8,6 +9,7 @@ import { emptyProgress } from '../../../ui/tutor/saving/progress-file.ts';
 import { createState } from '../../../ui/tutor/state.ts';
 import { type Language, textFor } from '../../../ui/tutor/text/language.ts';
 import { pageText } from '../../../ui/tutor/text/page.ts';
+import { firstStepHeader } from '../../../ui/tutor/views/header.ts';
 import type { Frame } from '../../../ui/web/frame/frame.ts';
 import { homeOf } from '../../../ui/web/frame/home.ts';
 import { listOf } from '../../../ui/web/frame/pages/list.ts';
@@ -62,13 +64,13 @@ function pagesIn(language: Language, lessons: readonly WrittenLesson[], demo: De
 
 /** The summary stands where the picture will be. */
 function firstStep({ id, steps, texts }: WrittenLesson, language: Language): Partial<Frame> {
-  const { lesson: words } = textFor(language);
+  const text = textFor(language);
   const { steps: stepTexts, subject, summary, title } = texts[language];
   return {
-    heading: { title, subject, step: { index: 0, count: steps.length, label: words.step(1, steps.length) }, clock: '' },
+    header: firstStepHeader(title, subject, steps.length, text),
     work: { screen: 'lesson', id, text: richOf(stepTexts[steps[0]?.id ?? ''] ?? ''), buttons: [] },
     figure: [{ kind: 'text', text: richOf(summary) }],
-    output: [{ text: words.preparing, isTable: false }],
+    output: [{ text: text.lesson.preparing, isTable: false }],
     prompt: { label: '$', line: '', cursor: 0, isCurrent: false },
   };
 }

@@ -8,7 +8,7 @@ import { paletteLayout } from '../parts/palette.ts';
 import { inside } from '../parts/pane.ts';
 import { traceLines } from '../parts/trace.ts';
 import { whyLines } from '../parts/why.ts';
-import { windowLines } from '../parts/window.ts';
+import { windowPane } from '../parts/window.ts';
 import { openTab } from '../parts/xray/open-tab.ts';
 import { moveBy, pageBy, windowOf } from '../parts/xray/tab-lines.ts';
 import { walk } from '../picture/walk.ts';
@@ -28,7 +28,7 @@ export function terminalMeasures(look: () => TerminalModel): Measures {
     paneRows: () => paneOf(look()).height,
     editorRows: () => documentRows(editorPanes(look()).height),
     paletteRows: (line) => shown(paletteLayout(look(), line).indexes).length,
-    windowLines: () => windowLines(look()).length,
+    windowLines: () => windowPane(look()).lines.length,
     examPage() {
       const { lines, height } = examPage(look());
       return { lines: lines.length, inView: height - 2 };

@@ -1,23 +1,25 @@
 /** Lays out the first screen and the lists of lessons. */
-import { describeChoice, sizeOf } from '../../tutor/lessons/describe-choice.ts';
-import { type HomeChoice, homeChoices, isNewLearner, progressIn, todayOn } from '../../tutor/lessons/home-choices.ts';
+import { groupsOf } from '../../tutor/lessons/stations.ts';
 import { cells, firstAround, neutralise, wrap } from '../../tutor/line.ts';
-import type { Text } from '../../tutor/text/en.ts';
+import { type ListView, listViewOf, outlookOf } from '../../tutor/views/list.ts';
+import type { ListRow } from '../../tutor/views/list-rows.ts';
+import { type WelcomeOffer, type WelcomeView, welcomeOf } from '../../tutor/views/welcome.ts';
 import type { DrawnPicture } from '../picture/draw-picture.ts';
 import { joined, type Row, rowsFrom, toHeight } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import { footerRow } from './footer.ts';
 import { headerLine } from './header.ts';
-import { choiceLine, groupLine } from './lesson-list.ts';
+import { groupLine, rowLine } from './lesson-list.ts';
 import { mapInPane } from './map.ts';
 import { offerRow } from './offers.ts';
-import { inside, type PaneView } from './pane.ts';
+import { inside, type PaneSize, type PaneView } from './pane.ts';
+import { progressBar } from './progress-bar.ts';
 
 /** From this width on, the description stands beside the list. */
 const besideFrom = 130;
 const progressCells = 20;
 
-/** One sentence, the running cluster, and what Enter does. @param hasOffers  false leaves the rows of the offers empty */
+/** One sentence, the running cluster, and the offers. @param hasOffers  false leaves the rows of the offers empty */
 export function welcomeLayout(
   model: TerminalModel,
   hasOffers = true,
@@ -26,36 +28,23 @@ export function welcomeLayout(
   const width = state.width - 2;
   const space = state.height >= 20 ? [''] : [];
   const above = [...space, ...wrap(text.home.sentence, width).map((line) => theme.paint('bold', line)), ...space];
-  const offers = hasOffers ? offerRows(model, width) : [];
+  const offers = hasOffers ? offerRows(welcomeOf(model, text), width, model) : [];
   const below = [...rowsFrom(space), ...toHeight(offers, state.height >= 14 ? 2 : 1)];
   const height = Math.max(0, state.height - 2 - above.length - below.length);
   return { above, map: mapInPane(model, width, height), below };
 }
 
 /** The second offer stands beside the first, or else below it in the place of the progress. An incident is offered if there is room. */
-function offerRows(model: TerminalModel, width: number): Row[] {
-  const { allLessons, text } = model;
-  const next = allLessons.find(({ isNext }) => isNext);
-  const title = neutralise(next?.title ?? '');
-  const today = todayOn(model);
-  const isNew = isNewLearner(model);
-  const lesson = next ? text.home[isNew ? 'begin' : 'goOn'](title) : text.prompt.toList;
-  const first = offerRow('enter', today ? text.skills.today.offer(sizeOf(today, text)) : lesson, model);
-  const second = isNew
-    ? offerRow('a', text.keys.placement, model)
-    : today && next && offerRow('n', text.prompt.nextLesson(title), model);
-  const withOffer = (row: Row, offer: Row) =>
-    cells(row.text + offer.text) + 3 <= width ? joined(row, '   ', offer) : row;
-  const both = second ? withOffer(first, second) : first;
-  if (second && both === first) return [first, joined(' ', second)];
-  return [withOffer(both, offerRow('i', text.incident.offer, model)), { text: isNew ? '' : progressLine(model) }];
-}
-
-function progressLine({ allLessons, text, theme }: TerminalModel): string {
-  const { done } = progressIn(allLessons);
-  const full = Math.ceil((progressCells * done) / allLessons.length);
-  const bar = theme.paint('good', '█'.repeat(full)) + theme.paint('dim', '░'.repeat(progressCells - full));
-  return `${bar} ${text.home.done(done, allLessons.length)}`;
+function offerRows({ first, incident, progress, second }: WelcomeView, width: number, model: TerminalModel): Row[] {
+  const rowOf = (offer: WelcomeOffer | undefined) =>
+    offer?.key && offerRow(offer.key[0], neutralise(offer.key[1]), model);
+  const withOffer = (row: Row, offer: Row | undefined) =>
+    offer && cells(row.text + offer.text) + 3 <= width ? joined(row, '   ', offer) : row;
+  const [main, other] = [rowOf(first) ?? { text: '' }, rowOf(second)];
+  const both = withOffer(main, other);
+  if (other && both === main) return [main, joined(' ', other)];
+  const bar = progress && `${progressBar(progress.done, progress.all, progressCells, model.theme)} ${progress.label}`;
+  return [withOffer(both, rowOf(incident)), { text: bar ?? '' }];
 }
 
 /** @returns all rows of the first screen; they are also shown before Ink is loaded */
@@ -71,16 +60,21 @@ export function welcomeLines(model: TerminalModel, hasOffers = true): string[] {
 
 export interface HomeLayout {
   readonly list: PaneView;
-  /** For each visible line of the list, the index of its choice; undefined for a heading. */
+  /** For each visible line of the list, the index of its row; undefined for a heading. */
   readonly indexes: readonly (number | undefined)[];
   /** Describes the selected row; absent on a small terminal. */
   readonly about: PaneView | undefined;
   readonly isBeside: boolean;
 }
 
+interface ListLine {
+  readonly line: string;
+  readonly index?: number;
+}
+
 export function homeLayout(model: TerminalModel): HomeLayout {
   const { state } = model;
-  const choices = homeChoices(model);
+  const view = listViewOf(model);
   const isBeside = state.width >= besideFrom;
   const height = state.height - 2;
   const aboutHeight = isBeside ? height : height >= 30 ? 8 : height >= 18 ? 5 : 0;
@@ -89,79 +83,64 @@ export function homeLayout(model: TerminalModel): HomeLayout {
     : { width: state.width, height: height - aboutHeight };
   const aboutWidth = isBeside ? state.width - listSize.width : state.width;
   return {
-    ...listPane(model, choices, listSize.width, listSize.height),
-    about: aboutHeight > 0 ? aboutPane(model, choices[state.homeRow], aboutWidth, aboutHeight) : undefined,
+    ...listPane(view, listSize, model),
+    about: aboutHeight > 0 ? aboutPane(view.rows[state.homeRow], aboutWidth, aboutHeight, model) : undefined,
     isBeside,
   };
 }
 
-function listPane(model: TerminalModel, choices: readonly HomeChoice[], width: number, height: number) {
-  const { state, theme, text, lessons, allLessons } = model;
-  const room = inside(width, height);
-  const rows: { readonly line: string; readonly index?: number }[] = [];
-  let heading = '';
-  const title = text.learning.arrangements[state.arrangement];
-  // Search results are sorted by relevance, not grouped.
-  const isFiltered = (state.find.filters.lessons ?? '') !== '';
-  const isStart = state.arrangement === 'start' && !isFiltered;
-  // The first row of the first list is the one thing to do, so it stands apart.
-  const hasLead = isStart && (choices[0]?.kind === 'today' || choices[0]?.kind === 'lesson');
-  const space = room.height >= choices.length + 3 ? [{ line: '' }] : [];
-  if (hasLead) rows.push(...space, { line: theme.paint('bold', text.learning.forYou) });
-  if (choices.length === 1 && choices[0]?.kind === 'place')
-    rows.push({ line: theme.paint('dim', isFiltered ? text.find.none : text.home.none) });
-  for (const [index, choice] of choices.entries()) {
-    const itsHeading = isFiltered || isStart ? '' : headingOf(choice, text);
-    if (itsHeading !== '' && itsHeading !== heading && itsHeading !== title) {
-      heading = itsHeading;
-      rows.push({ line: headingLine(heading, model, room.width) });
-    }
-    rows.push({ line: choiceLine(choice, index === state.homeRow, room.width, model), index });
-    if (hasLead && index === 0) rows.push(...space);
-  }
-  const first = firstAround(
-    rows.findIndex(({ index }) => index === state.homeRow),
-    rows.length,
-    room.height,
-  );
-  const shown = rows.slice(first, first + room.height);
-  const counted = isStart ? allLessons : lessons;
-  const hidden = rows.length - first - shown.length;
-  const remarks = [
-    ...(counted.length > 0 ? [text.home.done(progressIn(counted).done, counted.length)] : []),
-    ...(first > 0 ? [`↑ ${first}`] : []),
-    ...(hidden > 0 ? [`↓ ${hidden}`] : []),
-  ];
-  const list = {
-    title,
-    remark: remarks.join(' · '),
-    width,
-    height,
-    isFocused: true,
-    lines: shown.map(({ line }) => line),
+function listPane(view: ListView, size: PaneSize, model: TerminalModel): Pick<HomeLayout, 'indexes' | 'list'> {
+  const room = inside(size.width, size.height);
+  const all = listLines(view, room, model);
+  const marked = all.findIndex(({ index }) => index === model.state.homeRow);
+  const first = firstAround(marked, all.length, room.height);
+  const shown = all.slice(first, first + room.height);
+  const hidden = all.length - first - shown.length;
+  const remark = [view.progress, first > 0 && `↑ ${first}`, hidden > 0 && `↓ ${hidden}`].filter(Boolean).join(' · ');
+  const outlook = outlookLines(view, room.width, room.height - shown.length, model);
+  const lines = [...shown.map(({ line }) => line), ...outlook];
+  return {
+    list: { ...size, title: view.title, remark, isFocused: true, lines },
+    indexes: shown.map(({ index }) => index),
   };
-  return { list, indexes: shown.map(({ index }) => index) };
 }
 
-function headingOf(choice: HomeChoice, text: Text): string {
-  if (choice.kind !== 'lesson') return '';
-  const { heading, track } = choice.lesson;
-  return heading ?? text.tracks[track] ?? track;
+function listLines(view: ListView, room: PaneSize, model: TerminalModel): ListLine[] {
+  const { layout, lead, none, rows, title, titles } = view;
+  const { lessons, state, text, theme } = model;
+  const lines: ListLine[] = [];
+  const hasLead = layout === 'start' && lead !== undefined;
+  const space = room.height >= rows.length + 3 ? [{ line: '' }] : [];
+  if (hasLead) lines.push(...space, { line: theme.paint('bold', titles.lead) });
+  if (none !== undefined && rows.length === 1) lines.push({ line: theme.paint('dim', none) });
+  const groups = layout === 'path' ? groupsOf(lessons, text) : [];
+  let heading = '';
+  for (const [index, row] of rows.entries()) {
+    const group = groups.find((each) => each.title === row.group);
+    if (group && group.title !== heading && group.title !== title) {
+      heading = group.title;
+      lines.push({ line: groupLine(heading, group.lessons, room.width, theme) });
+    }
+    lines.push({ line: rowLine(row, index === state.homeRow, room.width, model), index });
+    if (hasLead && index === 0) lines.push(...space);
+  }
+  return lines;
 }
 
-function headingLine(heading: string, { lessons, text, theme }: TerminalModel, width: number): string {
-  const same = lessons.filter((lesson) => headingOf({ kind: 'lesson', lesson }, text) === heading);
-  return groupLine(heading, same, width, theme);
+/** The rows that the paths leave free show the next lessons of the marked path. */
+function outlookLines({ layout, rows }: ListView, width: number, freeRows: number, model: TerminalModel): string[] {
+  if (layout !== 'paths' || freeRows < 5) return [];
+  const outlook = outlookOf(rows[model.state.homeRow], model, model.text);
+  const coming = outlook.rows.slice(0, freeRows - 2).map((row) => rowLine(row, false, width, model));
+  return coming.length === 0 ? [] : ['', model.theme.paint('bold', outlook.title), ...coming];
 }
 
-function aboutPane(model: TerminalModel, choice: HomeChoice | undefined, width: number, height: number): PaneView {
-  const { theme, text } = model;
-  const room = inside(width, height);
-  const [title, facts, about] = choice ? describeChoice(choice, text) : ['', '', ''];
+function aboutPane(row: ListRow | undefined, width: number, height: number, { theme }: TerminalModel): PaneView {
+  const { about = '', facts = '', kind, name = '' } = row ?? {};
   const lines = [
-    ...wrap(neutralise(about).replaceAll('`', '').replace(/\s+/g, ' '), room.width),
+    ...wrap(neutralise(about).replaceAll('`', '').replace(/\s+/g, ' '), inside(width, height).width),
     // The facts of a place stand in its row.
-    choice?.kind === 'place' ? '' : theme.paint('dim', facts),
+    kind === 'place' ? '' : theme.paint('dim', facts),
   ];
-  return { title: neutralise(title), width, height, lines };
+  return { title: neutralise(name), width, height, lines };
 }

@@ -7,12 +7,12 @@ import {
   type Component,
   type Copy,
   isTrouble,
-  type PodStage,
   type PodTile,
   type State,
   type Thing,
   type Workload,
 } from '../../tutor/pictures/picture.ts';
+import { missingSign, stageSigns } from '../../tutor/pictures/signs.ts';
 import { healthStyle, type Style } from '../theme.ts';
 
 /** With an id, it can be selected by itself. */
@@ -103,9 +103,6 @@ export function cardLabel(card: Card): Label {
     form(title, sign),
   );
 }
-
-const stageSigns: Partial<Record<PodStage, string>> = { waiting: '○', starting: '◐', running: '◕', leaving: '◑' };
-export const missingSign = '◌';
 
 /** The sign fills as a pod starts. */
 export function podSign({ health, stage }: Pick<PodTile, 'health' | 'stage'>): Piece {

@@ -6,22 +6,17 @@ import { Lines } from '../components/lines.tsx';
 import { Pane } from '../components/pane.tsx';
 import { useTutor } from '../hooks/use-model.ts';
 import { homeLayout, welcomeLines } from '../parts/home.ts';
-import { withOutlook } from '../parts/lesson-list.ts';
 
 export function WelcomeScreen() {
   return <Lines lines={useTutor(welcomeLines)} />;
 }
 
 export function ListScreen() {
-  const { title, language, list, about, isBeside } = useTutor((model) => {
-    const layout = homeLayout(model);
-    return {
-      ...layout,
-      list: withOutlook(layout.list, model),
-      title: model.theme.paint('dim', model.text.tagline),
-      language: model.state.language.toUpperCase(),
-    };
-  });
+  const { title, language, list, about, isBeside } = useTutor((model) => ({
+    ...homeLayout(model),
+    title: model.theme.paint('dim', model.text.tagline),
+    language: model.state.language.toUpperCase(),
+  }));
   return (
     <>
       <Header title={title} right={language} />

@@ -1,47 +1,25 @@
-/** The first row of the work screen. It has a clock only where time does not run as usual. */
-
-import { positionOf } from '../../tutor/lessons/to-do.ts';
+/** Paints the first row of the work screen: the title and the subject at the left, and the other items at the right. */
 import { ends, neutralise } from '../../tutor/line.ts';
-import { composeClock } from '../parts/clock.ts';
-import { examClock } from '../parts/exam/exam.ts';
+import { type HeaderItem, headerOf } from '../../tutor/views/header.ts';
+import { paintCell } from '../blocks/terminal-lines.ts';
 import type { Row } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 
 const phoneWidth = 60;
 
 export function workHeader(model: TerminalModel): Row {
-  const { screen, state, theme } = model;
-  const { title, subject, clock } = headingOfWork(model);
-  const position = screen === 'exam' ? undefined : positionOf(model);
-  const label = position && (state.width < phoneWidth ? `${position.index + 1}/${position.count}` : position.label);
-  const right = [clock, label ? theme.paint('dim', label) : ''];
-  return {
-    text: ends(
-      ` ${theme.paint('heading', neutralise(title))}${subject === '' ? '' : theme.paint('dim', ` · ${neutralise(subject)}`)}`,
-      ` ${right.filter((part) => part !== '').join('  ')} `,
-      state.width,
-    ),
-  };
+  const { items } = headerOf(model);
+  const isLeft = ({ role }: HeaderItem) => role === 'title' || role === 'subject';
+  const left = items.filter(isLeft).map((item) => paintItem(item, model));
+  const right = items.filter((item) => !isLeft(item)).map((item) => paintItem(item, model));
+  return { text: ends(` ${left.join('')}`, ` ${right.join('  ')} `, model.state.width) };
 }
 
-/** `clock` is painted, and may be empty. */
-export function headingOfWork(model: TerminalModel): Readonly<Record<'clock' | 'subject' | 'title', string>> {
-  const { cluster, exam, lesson, screen, state, text, theme } = model;
-  if (screen === 'exam' && exam) {
-    const { page } = state.exam;
-    const context = exam.contextOf(page);
-    const flag = exam.tasks[page]?.isFlagged ? ` · ${text.exam.state.flagged}` : '';
-    return {
-      title: `${text.exam.task(page + 1, exam.tasks.length)}${flag}`,
-      subject: context === undefined ? text.exam.preparing : text.exam.context(page + 1, context),
-      clock: examClock(exam.leftMs(), theme, text),
-    };
-  }
-  if (model.textPage) return { title: model.textPage.title, subject: '', clock: '' };
-  const clock = cluster.clock();
-  if (!lesson)
-    return { title: text.home.sandbox, subject: cluster.cluster().name, clock: composeClock(clock, theme, text) };
-  const isUsual = !clock.isPaused && clock.speed === 1;
-  const pace = theme.paint('warn', clock.isPaused ? `■ ${text.clock.paused}` : text.clock.speed(clock.speed));
-  return { title: lesson.title, subject: lesson.subject, clock: isUsual ? '' : pace };
+function paintItem(item: HeaderItem, { state, theme }: TerminalModel): string {
+  if (item.role === 'clock') return paintCell(item.cell, theme);
+  if (item.role === 'countdown') return theme.paint(item.isUrgent ? 'warn' : 'bold', item.text);
+  const text = neutralise(state.width < phoneWidth ? (item.short ?? item.text) : item.text);
+  return item.role === 'title'
+    ? theme.paint('heading', text)
+    : theme.paint('dim', item.role === 'subject' ? ` · ${text}` : text);
 }

@@ -35,10 +35,14 @@ function longStops(lessons: readonly LessonSummary[], most: number, text: Text):
 }
 
 /** @returns the lessons by their heading or track, in their order */
-export function groupsOf(lessons: readonly LessonSummary[], { tracks }: Text): LessonGroup[] {
-  const titleOf = ({ heading, track }: LessonSummary) => heading ?? tracks[track] ?? track;
+export function groupsOf(lessons: readonly LessonSummary[], text: Text): LessonGroup[] {
+  const titleOf = (lesson: LessonSummary) => groupTitleOf(lesson, text);
   return [...new Set(lessons.map(titleOf))].map((title) => ({
     title,
     lessons: lessons.filter((lesson) => titleOf(lesson) === title),
   }));
+}
+
+export function groupTitleOf({ heading, track }: LessonSummary, { tracks }: Text): string {
+  return heading ?? tracks[track] ?? track;
 }

@@ -4,7 +4,6 @@ import type { SkillStanding, SkillState } from '../../../lessons/skills/learner.
 import { SKILL_AREAS, type SkillArea } from '../../../lessons/skills/skill.ts';
 import { isOpen } from '../lessons/lesson-order.ts';
 import { practiceOf } from '../practice/ids.ts';
-import type { Text } from '../text/en.ts';
 import type { Language } from '../text/language.ts';
 import type { LessonSummary } from '../view.ts';
 import type { ViewModel } from '../view-model.ts';
@@ -97,16 +96,4 @@ export function firstRowOf(area: SkillArea, { rows, weakest }: SkillMap): number
 /** @returns the id that `session.begin` takes for what to do next with this skill */
 export function nextStepOf({ id, lessonFirst }: MappedSkill): string {
   return lessonFirst?.id ?? practiceOf(id);
-}
-
-/** @returns `practise`, or `lesson: …` */
-export function adviceFor({ lessonFirst }: MappedSkill, { skills }: Text): string {
-  return lessonFirst ? skills.lesson(lessonFirst.title) : skills.practise;
-}
-
-/** @returns its state and when it is due, such as `learning · due tomorrow` */
-export function describeState({ dueInDays, misses, state }: MappedSkill, { skills }: Text): string {
-  if (dueInDays === undefined) return skills.states[state];
-  const when = dueInDays > 0 ? skills.back(dueInDays) : skills.dueToday;
-  return [...(state === 'due' ? [] : [skills.states[state]]), ...(misses > 0 ? [skills.missed] : []), when].join(' · ');
 }

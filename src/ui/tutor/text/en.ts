@@ -41,6 +41,12 @@ export const en = {
     sentence: 'A whole Kubernetes cluster runs here: learn it by fixing it.',
     begin: (title: string) => `begin: ${title}`,
     goOn: (title: string) => `continue: ${title}`,
+    buttons: {
+      begin: 'Start your first repair',
+      goOn: 'Continue learning',
+      lessons: 'Lessons',
+      incident: 'Or be on call for an incident',
+    },
     sandbox: 'Sandbox',
     sandboxAbout:
       'A cluster of your own with no task: type commands, break things with `fault inject`, watch every part, rewind and try again. There, `menu` chooses its size and opens what was saved.',

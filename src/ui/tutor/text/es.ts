@@ -52,6 +52,12 @@ export const es: Text = {
     sentence: 'Aquí corre un clúster de Kubernetes entero: apréndelo arreglándolo.',
     begin: (title) => `empezar: ${title}`,
     goOn: (title) => `continuar: ${title}`,
+    buttons: {
+      begin: 'Haz tu primera reparación',
+      goOn: 'Seguir aprendiendo',
+      lessons: 'Lecciones',
+      incident: 'O atiende un incidente',
+    },
     sandbox: 'Modo libre',
     sandboxAbout:
       'Un clúster propio y sin tarea: escribe comandos, rompe cosas con `fault inject`, mira cada pieza, vuelve atrás y prueba otra vez. Allí, con `menú` eliges su tamaño o abres lo guardado.',

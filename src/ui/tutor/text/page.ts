@@ -5,8 +5,6 @@ const english = {
   description:
     'A whole Kubernetes cluster, simulated in your browser. Break it, find out why, and fix it, with lessons in English and Spanish. Nothing to install.',
   facts: 'Every component is simulated live, so no outcome is scripted. No account, no server. Also in your terminal:',
-  begin: 'Start your first repair',
-  goOn: 'Continue learning',
   demo: {
     invitation: 'Switch something off. Does the website notice? Time runs four times as fast here.',
     deletePod: 'Delete a pod',
@@ -55,7 +53,6 @@ const english = {
   speakerNotes: 'Speaker notes',
   noTalk:
     'No talk has begun in this browser. Open a lesson in another window, and choose “Present this lesson” in its menu.',
-  toIncident: 'Or be on call for an incident',
   badIncident:
     'In the link to an incident, “incident” takes a whole number, “today” or “new”, “level” 1, 2 or 3, and “area” a name such as network.',
   badTalk: 'In the link to a talk, “minutes” takes a whole number, and “link” an address such as https://example.org.',
@@ -119,8 +116,6 @@ const spanish: typeof english = {
     'Un clúster de Kubernetes entero, simulado en tu navegador. Rómpelo, averigua por qué falla y arréglalo, con lecciones en español e inglés. Sin instalar nada.',
   facts:
     'Cada componente se simula en vivo: ningún resultado sigue un guion. Sin cuenta ni servidor. También en tu terminal:',
-  begin: 'Haz tu primera reparación',
-  goOn: 'Seguir aprendiendo',
   demo: {
     invitation: 'Apaga algo. ¿Lo nota el sitio web? Aquí el tiempo corre cuatro veces más rápido.',
     deletePod: 'Borrar un pod',
@@ -168,7 +163,6 @@ const spanish: typeof english = {
   speakerNotes: 'Notas de la charla',
   noTalk:
     'No ha empezado ninguna charla en este navegador. Abre una lección en otra ventana y elige «Presentar esta lección» en su menú.',
-  toIncident: 'O atiende un incidente',
   badIncident:
     'En el enlace a un incidente, «incident» lleva un número entero, «today» o «new»; «level», 1, 2 o 3; y «area», un nombre como network.',
   badTalk:

@@ -7,12 +7,12 @@ import type { Note } from '../../tutor/shell/scrollback.ts';
 import type { GoalView } from '../../tutor/task-view.ts';
 import type { Language } from '../../tutor/text/language.ts';
 import type { MarkKind } from '../../tutor/view.ts';
+import type { Header } from '../../tutor/views/header.ts';
 import type { ChartBlock } from '../chart/shapes.ts';
 import type { CloseUpBlock } from '../close-ups/blocks.ts';
 import type { Drawing } from '../drawing/drawing.ts';
 import type { Link } from '../link.ts';
 import type { Button, Card, Field, PageAction } from './controls.ts';
-import type { Heading } from './heading.ts';
 import type { Tool } from './menu.ts';
 import type { PageBlock } from './page-blocks.ts';
 import type { Rich } from './rich.ts';
@@ -39,7 +39,7 @@ export interface Frame {
   readonly work?: Work | undefined;
 
   /** These belong to `work`, and some also to `talk`. */
-  readonly heading?: Heading | undefined;
+  readonly header?: Header | undefined;
   readonly pane?: Pane | undefined;
   /** The pane's scene. */
   readonly figure?: readonly Block[] | undefined;

@@ -1,19 +1,17 @@
 /** The first page. */
+
 import type { DemoView } from '../../tutor/demo/demo.ts';
 import { demoSwitches } from '../../tutor/demo/demo-world.ts';
-import { sizeOf } from '../../tutor/lessons/describe-choice.ts';
-import { type HomeLists, isNewLearner, todayOn } from '../../tutor/lessons/home-choices.ts';
 import { clip, withoutColours } from '../../tutor/line.ts';
-import { capitalized } from '../../tutor/text/capitalized.ts';
 import { type Language, textFor } from '../../tutor/text/language.ts';
 import { pageText } from '../../tutor/text/page.ts';
 import type { ClusterProvider } from '../../tutor/view.ts';
+import { type Learner, type WelcomeOffer, welcomeOf } from '../../tutor/views/welcome.ts';
 import { drawPicture } from '../drawing/draw-picture.ts';
-import type { PageAction } from './controls.ts';
+import type { Card } from './controls.ts';
 import type { Home } from './frame.ts';
+import { open } from './pages/list.ts';
 import { commandButton } from './parts.ts';
-
-type Learner = Pick<HomeLists, 'allLessons' | 'overview'>;
 
 const longestOutput = 110;
 
@@ -29,6 +27,7 @@ export function homeOf(
   cluster?: ClusterProvider,
 ): Home {
   const words = pageText[language];
+  const { first, incident, second } = welcomeOf(learner, textFor(language));
   // A machine without power has no kubelet to switch.
   const all = demoSwitches.filter((id) => !demo.off.some((machine) => id.startsWith(`${machine}/`)));
   const draw = (width: number) =>
@@ -36,8 +35,9 @@ export function homeOf(
   const stopped = demo.off.at(-1);
   const lastLine = withoutColours(demo.output).trim().split('\n').at(-1) ?? '';
   return {
-    ...offersTo(learner, language),
-    incident: { label: words.toIncident, action: { kind: 'open', link: { incident: 'new', lang: language } } },
+    begin: cardOf(first, language),
+    second: second && cardOf(second, language),
+    incident: cardOf(incident, language),
     narrow: pixels === undefined || !isWide(pixels) ? draw(358) : undefined,
     wide: pixels === undefined || isWide(pixels) ? draw(640) : undefined,
     buttons: [
@@ -54,29 +54,6 @@ function isWide(pixels: number): boolean {
   return (pixels >= 660 && pixels < 900) || pixels >= 1_200;
 }
 
-function offersTo(learner: Learner, lang: Language): Pick<Home, 'begin' | 'second'> {
-  const [text, words] = [textFor(lang), pageText[lang]];
-  const next = learner.allLessons.find(({ isNext }) => isNext);
-  const today = todayOn(learner);
-  const isNew = isNewLearner(learner);
-  const action: PageAction = { kind: 'open', link: next ? { lesson: next.id, lang } : { view: 'lessons', lang } };
-  if (today)
-    return {
-      begin: {
-        label: text.skills.today.title,
-        about: sizeOf(today, text),
-        action: { kind: 'open', link: { view: 'practice', lang } },
-      },
-      second: next && { label: capitalized(text.prompt.nextLesson(next.title)), action },
-    };
-  if (!next) return { begin: { label: words.lessons, action } };
-  const [label] = text.skills.places[isNew ? 'placement' : 'skills'];
-  return {
-    begin: {
-      label: isNew ? words.begin : words.goOn,
-      about: `${next.title} · ${text.home.minutes(next.minutes)}`,
-      action,
-    },
-    second: { label, action: { kind: 'open', link: { view: isNew ? 'placement' : 'skills', lang } } },
-  };
+function cardOf({ about = '', label, leadsTo }: WelcomeOffer, language: Language): Card {
+  return { label, about, action: open(leadsTo, language) };
 }

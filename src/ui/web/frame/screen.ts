@@ -1,14 +1,14 @@
 /** Makes the frame for the state that the tutor's actor is in. */
 
 import type { Tutor } from '../../tutor/tutor.ts';
+import { headerOf } from '../../tutor/views/header.ts';
 import { figureOf } from './figure.ts';
 import type { Frame, Home } from './frame.ts';
-import { headingOf } from './heading.ts';
 import { screenKeys } from './keys.ts';
 import { toolsOf } from './menu.ts';
-import { examResultOf, examStartOf } from './pages/exam.ts';
+import { examResultSheet, examStartSheet } from './pages/exam.ts';
 import { listOf } from './pages/list.ts';
-import { skillsOf } from './pages/skills.ts';
+import { skillsSheet } from './pages/skills.ts';
 import { clockOf, paneOf, viewOf } from './pane.ts';
 import type { PageModel } from './parts.ts';
 import { sheetOf } from './sheets.ts';
@@ -21,7 +21,7 @@ const noScreen = {
   page: undefined,
   talk: undefined,
   work: undefined,
-  heading: undefined,
+  header: undefined,
   pane: undefined,
   figure: undefined,
   output: undefined,
@@ -57,16 +57,16 @@ function screenOf({ shell }: Tutor, model: PageModel, home: () => Home): Partial
     case 'list':
       return { page: listOf(model) };
     case 'skills':
-      return { page: skillsOf(model) };
+      return { page: skillsSheet(model) };
     case 'examStart':
-      return { page: examStartOf(model) };
+      return { page: examStartSheet(model) };
     case 'examResult':
-      return { page: examResultOf(model) };
+      return { page: examResultSheet(model) };
     default: {
       const hasPane = policy.hasScene || (model.overlay !== undefined && policy.words.includes('map'));
       const view = hasPane ? viewOf(model) : undefined;
       return {
-        heading: headingOf(model),
+        header: headerOf(model),
         work: workOf(model, screen === 'textPage' ? 'lesson' : screen),
         pane: hasPane ? paneOf(model) : undefined,
         view,

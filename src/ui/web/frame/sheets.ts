@@ -1,13 +1,12 @@
 /** The tutor's dialogs: search, help, glossary and menus. */
 
-import { glossarySections, helpSections } from '../../ink/parts/window.ts';
 import type { InputLine } from '../../tutor/find.ts';
 import { paletteRows } from '../../tutor/input/palette.ts';
-import { holds } from '../../tutor/matching.ts';
 import { menuRows } from '../../tutor/menu.ts';
 import type { Window } from '../../tutor/state.ts';
 import { capitalized } from '../../tutor/text/capitalized.ts';
 import { pageText } from '../../tutor/text/page.ts';
+import { referenceOf } from '../../tutor/views/reference.ts';
 import type { Card } from './controls.ts';
 import type { Sheet } from './frame.ts';
 import { pageKeymap } from './keys.ts';
@@ -51,22 +50,14 @@ function nameSheet({ state, text: { sandbox } }: PageModel, { editor: { line } }
 }
 
 function windowSheet(model: PageModel, window: Window): Sheet {
-  const { state, text } = model;
-  const field = filterField(model);
-  const { browserKeys, inBrowser } = pageText[state.language];
-  const sections =
-    window === 'help'
-      ? [[inBrowser, browserKeys] as const, ...helpSections(model, pageKeymap)]
-      : glossarySections(model);
-  const content = sections.flatMap(([title, all]) => {
-    const entries = all.filter((entry) => holds(entry.join(' '), field.value));
-    return entries.length === 0 ? [] : [element('h3', title), definitions(entries)];
-  });
+  const { browserKeys, inBrowser } = pageText[model.state.language];
+  const { none, sections, title } = referenceOf(model, pageKeymap, [[inBrowser, browserKeys]]);
+  const content = sections.flatMap(([heading, entries]) => [element('h3', heading), definitions(entries)]);
   return {
     id: window,
-    title: text[window].title,
-    field,
-    blocks: [{ kind: 'text', text: content.length > 0 ? content : [text.find.none] }],
+    title,
+    field: filterField(model),
+    blocks: [{ kind: 'text', text: content.length > 0 ? content : [none] }],
   };
 }
 

@@ -16,9 +16,9 @@ export function App(state: PageState) {
   const { dialog, editing, ended, plain } = state;
   const { language, room, tools } = state.frame;
   const frame: Frame = ended || plain ? { language, room } : state.frame;
-  const { clock, heading, page, sheet, status, talk, work } = frame;
+  const { clock, header, page, sheet, status, talk, work } = frame;
   const view = (work ?? talk?.speaker) ? undefined : frame.view;
-  const title = heading?.title ?? page?.title ?? pageText[language].motto;
+  const title = header?.items[0]?.text ?? page?.title ?? pageText[language].motto;
   const fillsWindow = Boolean(work ?? talk ?? plain);
   useEffect(() => {
     document.title = `${title} · k8s-descompuesto`;

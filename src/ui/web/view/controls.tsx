@@ -1,8 +1,10 @@
 /** Buttons, links and fields, which send their actions to the tutor. */
+
 import { type MouseEvent, type ReactNode, useEffect, useRef } from 'react';
+import type { LessonOffer } from '../../tutor/views/offer.ts';
 import type { Button, Field, PageAction } from '../frame/controls.ts';
-import { addressOf } from '../link.ts';
-import { useHost } from './host.ts';
+import { addressOf, linkToLesson } from '../link.ts';
+import { useHost, useLanguage } from './host.ts';
 import { Icon, type IconName } from './icons.tsx';
 
 interface ControlProps {
@@ -35,6 +37,11 @@ export function Control({ action, children, className, isCurrent }: ControlProps
       {children}
     </button>
   );
+}
+
+/** A lesson or a series of exercises has an address, so its offer is a link. */
+export function LessonLink({ action, ...rest }: Omit<ControlProps, 'action'> & Pick<LessonOffer, 'action'>) {
+  return <Control {...rest} action={{ kind: 'open', link: linkToLesson(action.id, useLanguage()) }} />;
 }
 
 /** @param props.isToggle  `isPrimary` says whether it is pressed */

@@ -1,8 +1,8 @@
 /** The bar at the top, the line that says where the speaker is, and the links at the bottom. */
 import { PACKAGE_ADDRESS } from '../../../sim/lib/project-address.ts';
 import type { Language } from '../../tutor/text/language.ts';
+import type { Countdown, HeaderItem } from '../../tutor/views/header.ts';
 import type { RoomBanner } from '../frame/frame.ts';
-import type { ExamHeading, Heading } from '../frame/heading.ts';
 import { addressOf, docsAddress } from '../link.ts';
 import { logo } from '../logo.ts';
 import { Control, isPlainClick } from './controls.tsx';
@@ -13,11 +13,10 @@ import { VerdictView } from './text.tsx';
 export function Header({ ended, frame, isEmbedded, plain }: PageState) {
   const { act, ask, root, switchScreen } = useHost();
   const words = useWords();
-  const { heading, language: lang, page, place, room } = frame;
+  const { header, language: lang, page, place, room } = frame;
   const other = lang === 'en' ? 'es' : 'en';
   const hasTutor = !ended && !['docs', 'notes', 'notFound'].includes(page?.id ?? '');
-  const exam = heading?.exam;
-  const hasLinks = !isEmbedded && !plain && !ended && !exam && !frame.talk;
+  const hasLinks = !isEmbedded && !plain && !ended && !header?.taskBar && !frame.talk;
   return (
     <header>
       <div className="bar">
@@ -33,16 +32,15 @@ export function Header({ ended, frame, isEmbedded, plain }: PageState) {
                 <polygon key={index} points={half.join(' ')} />
               ))}
             </svg>
-            <span className={heading && 'hidden'}>k8s-descompuesto</span>
+            <span className={header && 'hidden'}>k8s-descompuesto</span>
           </Control>
         )}
-        {heading && <Title {...heading} />}
-        {exam && <ExamClock {...exam} />}
+        {header && <Items items={header.items} />}
         <nav>
-          {hasLinks && <SiteLinks language={lang} className="wide-only" isShort={heading !== undefined} />}
+          {hasLinks && <SiteLinks language={lang} className="wide-only" isShort={header !== undefined} />}
           {hasTutor && !plain && (
             <a
-              className={heading && 'wide-only'}
+              className={header && 'wide-only'}
               href={root + addressOf({ ...place, lang: other })}
               lang={other}
               onClick={(event) =>
@@ -59,26 +57,33 @@ export function Header({ ended, frame, isEmbedded, plain }: PageState) {
           )}
         </nav>
       </div>
-      {exam && <Chips {...exam} actionOf={(number) => ({ kind: 'examPage', index: number - 1 })} />}
-      {heading?.step && <progress value={heading.step.index + 1} max={heading.step.count} aria-hidden="true" />}
+      {header?.taskBar && <Chips {...header.taskBar} />}
+      {header?.progress && (
+        <progress value={header.progress.index + 1} max={header.progress.count} aria-hidden="true" />
+      )}
       {room && <Room {...room} />}
     </header>
   );
 }
 
-function Title({ clock, step, subject, title }: Heading) {
+/** A phone cuts off the end of the second line, so that line begins with the last items. */
+function Items({ items: [title, ...others] }: { readonly items: readonly HeaderItem[] }) {
+  const inLine = others.filter(({ role }) => role !== 'countdown').map(({ text }) => text);
   return (
-    <div className="title">
-      <h1>{title}</h1>
-      <p>{[step?.label, clock, subject].filter(Boolean).join(' · ')}</p>
-    </div>
+    <>
+      <div className="title">
+        <h1>{title?.text}</h1>
+        <p>{inLine.reverse().join(' · ')}</p>
+      </div>
+      {others.map((item, index) => item.role === 'countdown' && <CountdownView key={index} {...item} />)}
+    </>
   );
 }
 
-function ExamClock({ isUrgent, time, timeLabel }: ExamHeading) {
+function CountdownView({ isUrgent, label, time }: Countdown) {
   return (
     <p className={isUrgent ? 'exam-clock urgent' : 'exam-clock'} role="timer">
-      <small>{timeLabel}</small> <b>{time}</b>
+      <small>{label}</small> <b>{time}</b>
     </p>
   );
 }

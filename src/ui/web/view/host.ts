@@ -58,5 +58,6 @@ export const ShellContext = createContext<'absent' | 'editing' | 'ready'>('absen
 
 export const useHost = () => useContext(HostContext);
 export const useWords = () => useContext(WordsContext);
-export const useEditorWords = () => pageEditorWords[useWords() === pageText.es ? 'es' : 'en'];
+export const useLanguage = () => (useWords() === pageText.es ? 'es' : 'en');
+export const useEditorWords = () => pageEditorWords[useLanguage()];
 export const useShell = () => useContext(ShellContext);

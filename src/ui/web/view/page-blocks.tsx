@@ -3,9 +3,9 @@ import type { Card } from '../frame/controls.ts';
 import type { PageBlock } from '../frame/page-blocks.ts';
 import { Buttons, Control } from './controls.tsx';
 import { DocsCards, DocsChart, DocsIndex, DocsSearch, LostRequest } from './pages/docs.tsx';
-import { BarList, ExamPlan, GradedTasks, Parts, ResultChips, Score } from './pages/exam.tsx';
+import { ExamPlan, GradedTasks, Parts, ResultChips, Score } from './pages/exam.tsx';
 import { Continue, Folds, Lessons, Paths, Places } from './pages/list.tsx';
-import { SkillAreas, SkillTotals, WeakSkills } from './pages/skills.tsx';
+import { Skills } from './pages/skills.tsx';
 
 export function PageBlockView({ block }: { readonly block: PageBlock }) {
   switch (block.kind) {
@@ -15,12 +15,8 @@ export function PageBlockView({ block }: { readonly block: PageBlock }) {
       return <Continue {...block} />;
     case 'places':
       return <Places {...block} />;
-    case 'skillTotals':
-      return <SkillTotals {...block} />;
-    case 'weakSkills':
-      return <WeakSkills {...block} />;
-    case 'skillAreas':
-      return <SkillAreas {...block} />;
+    case 'skills':
+      return <Skills {...block} />;
     case 'paths':
       return <Paths {...block} />;
     case 'lessons':
@@ -31,8 +27,6 @@ export function PageBlockView({ block }: { readonly block: PageBlock }) {
       return <ExamPlan {...block} />;
     case 'score':
       return <Score {...block} />;
-    case 'bars':
-      return <BarList {...block} />;
     case 'gradedTasks':
       return <GradedTasks {...block} />;
     case 'chips':

@@ -1,6 +1,6 @@
 /** The first page of the docs, for a reader who is in a browser and has installed nothing. */
 import { posix } from 'node:path';
-import type { Language } from '../../../../ui/tutor/text/language.ts';
+import { type Language, textFor } from '../../../../ui/tutor/text/language.ts';
 import { pageText } from '../../../../ui/tutor/text/page.ts';
 import type { Block } from '../../../../ui/web/frame/frame.ts';
 import { richOf } from '../../../../ui/web/frame/rich.ts';
@@ -16,7 +16,11 @@ export function startBlocks(lang: Language, chapters: readonly Chapter[]): Block
     {
       kind: 'buttons',
       buttons: [
-        { label: words.begin, action: { kind: 'open', link: { lesson: 'first-look', lang } }, isPrimary: true },
+        {
+          label: textFor(lang).home.buttons.begin,
+          action: { kind: 'open', link: { lesson: 'first-look', lang } },
+          isPrimary: true,
+        },
         { label: words.lessons, action: { kind: 'open', link: { view: 'lessons', lang } } },
       ],
     },

@@ -1,80 +1,84 @@
-/** The texts of a practice exam as lines: the score, and the result of a task. The plain shell and the tutor's screen show the same. */
-import type { CostlySkill, ExamResult, GradedTask, Score } from '../../../../lessons/exam/result.ts';
-import { cells, toWidth, wrap } from '../../../tutor/line.ts';
+/** Paints the blocks of a practice exam's pages as lines, for the tutor's screen and for the plain shell. */
+import { cells, clip, toWidth, wrap } from '../../../tutor/line.ts';
 import { composeMarkdown } from '../../../tutor/medium/markdown-lines.ts';
-import { literal } from '../../../tutor/notes.ts';
-import type { Text } from '../../../tutor/text/en.ts';
-import type { Style, Theme } from '../../theme.ts';
+import type { Bars, ExamBlock, ExamPage, PlanBlock, ScoreBlock, TaskPart } from '../../../tutor/views/exam-blocks.ts';
+import { healthStyle, type Style, type Theme } from '../../theme.ts';
 import { bigLetters } from '../big-letters.ts';
 
 export interface PageLook {
   readonly width: number;
   readonly theme: Theme;
-  readonly text: Text;
   /** Rows of the screen. The plain shell has none, and gets no bars, because a screen reader may read it. */
   readonly height?: number;
 }
 
-/** From this height on, the score stands in large digits. */
+/** From this height on, the exam's name and the score stand in large letters. */
 const tall = 30;
 /** A narrower page has no room for a bar beside a name. */
 const barsFrom = 70;
-/** More than these are no longer a place to begin. */
-const costlySkillsShown = 6;
 
-/** The task again with the parts that were missed, a solution, and what to study. */
-export function debriefLines(task: GradedTask, look: PageLook): string[] {
-  const { debrief, parts, situation, study } = task;
-  const { width, theme, text } = look;
-  const partLines = parts.flatMap(({ text: part, isMet }) =>
-    composeMarkdown(part, width - 2, theme).map(
-      (line, row) => `${row > 0 ? ' ' : isMet ? theme.paint('good', '✓') : theme.paint('bad', '✗')} ${line}`,
-    ),
+export function examPageLines({ blocks, remark }: ExamPage, look: PageLook): string[] {
+  const sections = blocks.flatMap((block) => sectionsOf(block, remark, look)).filter((lines) => lines.length > 0);
+  return sections.flatMap((lines, index) => (index === 0 ? lines : ['', ...lines]));
+}
+
+/** @param remark  of the page. The pane's border has no room for it, so it stands in the first block */
+function sectionsOf(block: ExamBlock, remark: string, look: PageLook): string[][] {
+  const { width, theme } = look;
+  switch (block.kind) {
+    case 'examPlan':
+      return [planLines(block, remark, look), weightLines(block.weights, look)];
+    case 'rules':
+      return [[...spaceIn(look), theme.paint('bold', block.title), ...wrap(block.text, Math.min(width, 100))]];
+    case 'score':
+      return [scoreBar(block, look), wrap(`${block.summary} ${block.remark}`, width), barLines(block.domains, look)];
+    case 'gradedTasks':
+      return [barLines(block.competences, { width, theme }), listLines(block.repeat.title, block.repeat.items, look)];
+    case 'parts': {
+      const parts = block.parts.flatMap((part) => partLines(part, look));
+      return [[...wrap(remark, width), ...composeMarkdown(block.situation, width, theme), ...parts]];
+    }
+    case 'advice': {
+      const items = block.items.map(({ line }) => line);
+      return [listLines(block.title, items, look)];
+    }
+    case 'markdown':
+      return [titled(block.title, composeMarkdown(block.text, width, theme), theme)];
+    case 'command':
+      return [titled(block.title, wrap(block.text, width), theme)];
+    case 'notice':
+      return [[block.text]];
+  }
+}
+
+function planLines({ certificates, summary, warning }: PlanBlock, remark: string, look: PageLook): string[] {
+  const { width, theme } = look;
+  const choices = certificates.choices.map(({ isPrimary, label }) =>
+    isPrimary ? theme.paint('selected', ` ● ${label} `) : theme.paint('dim', ` ○ ${label} `),
   );
-  const lessons = study.map(({ id, title }) => `${literal(title)} (\`learn ${id}\`)`);
   return [
-    ...wrap(remarkOn(task, text), width),
-    ...composeMarkdown(situation, width, theme),
-    ...partLines,
-    '',
-    theme.paint('bold', text.exam.solution),
-    ...composeMarkdown(debrief, width, theme),
-    '',
-    ...listLines(text.exam.study, lessons, look),
+    ...largeLines(certificates.choices.find(({ isPrimary }) => isPrimary)?.label ?? '', 'accent', look),
+    clip(`${choices.join(' ')}  ${theme.paint('dim', certificates.name)}`, width),
+    ...spaceIn(look),
+    theme.paint('heading', summary),
+    ...wrap(remark, width),
+    ...wrap(warning.forKey, width).map((line) => theme.paint('accent', line)),
   ];
 }
 
-/** @returns the points of a task, and why it has none */
-export function remarkOn({ credit, isBegun, isShortCut, weight }: GradedTask, { exam }: Text): string {
-  const reason = isBegun ? (isShortCut ? exam.shortCut : '') : exam.notBegun;
-  return `${exam.earned(credit * weight, weight)} ${reason}`.trim();
+function weightLines({ bars, full, title }: Bars, look: PageLook): string[] {
+  const barWidth = barWidthIn(look);
+  const rows = bars.flatMap(({ name, percent }) => {
+    const bar = barWidth > 0 ? `${barOf((100 * percent) / full, barWidth, 'accent', look.theme)} ` : '';
+    return [...spaceIn(look), clip(`${bar}${percentCell(percent)}  ${name}`, look.width)];
+  });
+  return titled(title, rows, look.theme);
 }
 
-export function commandToRepeat({ certificate, minutes, seed, tasks }: ExamResult): string {
-  return `k8s-descompuesto exam ${certificate.toLowerCase()} --tasks ${tasks.length} --minutes ${minutes} --seed ${seed}`;
-}
-
-export function costliestSkills({ skills }: ExamResult): readonly CostlySkill[] {
-  return skills.slice(0, costlySkillsShown);
-}
-
-/** @param repeat  how to repeat a task that was not solved, Markdown */
-export function scoreLines(result: ExamResult, repeat: (task: GradedTask) => string, look: PageLook): string[] {
-  const { competences, domains, needed, percent, tasks } = result;
-  const { width, theme, text } = look;
-  const costly = costliestSkills(result).map(
-    ({ id, lost, name }) => `${literal(name)}: ${text.exam.pointsLost(lost)} (\`practice ${id}\`)`,
+function partLines({ sign, text, tone }: TaskPart<string>, { width, theme }: PageLook): string[] {
+  return composeMarkdown(text, width - 2, theme).map(
+    (line, row) => `${row > 0 ? ' ' : theme.paint(healthStyle[tone], sign)} ${line}`,
   );
-  const sections = [
-    scoreBar(result, look),
-    wrap(`${text.exam.result(percent, needed)} ${text.exam.onlyPractice}`, width),
-    tableLines(text.exam.byDomain, domains, needed, look),
-    listLines(text.exam.bySkill, costly, look),
-    tableLines(text.exam.byCompetence, competences, needed, { width, theme, text }),
-    listLines(text.exam.repeat, tasks.filter(({ credit }) => credit < 1).map(repeat), look),
-    [theme.paint('bold', text.exam.again), ...wrap(commandToRepeat(result), width)],
-  ];
-  return sections.filter((lines) => lines.length > 0).flatMap((lines, index) => (index === 0 ? lines : ['', ...lines]));
 }
 
 /** `  50 %`, always of the same width. */
@@ -83,18 +87,26 @@ export function percentCell(percent: number): string {
 }
 
 /** The score on a bar across the page, with the pass mark. */
-function scoreBar({ needed, percent }: ExamResult, { height, width, theme, text }: PageLook): string[] {
+function scoreBar({ distance, mark, needed, percent, tone }: ScoreBlock, look: PageLook): string[] {
+  const { height, width, theme } = look;
   if (height === undefined) return [];
-  const style = percent >= needed ? 'good' : 'warn';
-  const digits = (height >= tall && bigLetters(`${percent} %`, width, 5)) || [];
-  const label = text.exam.passMark(needed);
-  const indent = Math.min(cellOf(needed, width) - Math.floor(label.length / 2), width - label.length);
+  const indent = Math.min(cellOf(needed, width) - Math.floor(mark.length / 2), width - mark.length);
   return [
-    ...(digits.length > 0 ? ['', ...digits.map((row) => theme.paint(style, row)), ''] : []),
-    theme.paint('bold', toWidth(`${percent >= needed ? '✓' : '▲'} ${text.exam.verdict(percent - needed)}`, width)),
-    barOf(percent, width, style, theme, needed),
-    ' '.repeat(Math.max(0, indent)) + theme.paint('dim', label),
+    ...largeLines(`${percent} %`, healthStyle[tone], look),
+    theme.paint('bold', toWidth(distance, width)),
+    barOf(percent, width, healthStyle[tone], theme, needed),
+    ' '.repeat(Math.max(0, indent)) + theme.paint('dim', mark),
   ];
+}
+
+function largeLines(words: string, style: Style, { height = 0, width, theme }: PageLook): string[] {
+  const rows = height >= tall && bigLetters(words, width, 5);
+  return rows ? ['', ...rows.map((row) => theme.paint(style, row)), ''] : [];
+}
+
+/** A tall page has more empty rows. */
+function spaceIn({ height = 0 }: PageLook): string[] {
+  return height >= tall ? [''] : [];
 }
 
 /** @param needed  where the pass mark stands, in per cent */
@@ -114,25 +126,28 @@ function cellOf(percent: number, width: number): number {
 }
 
 /** @returns the width of the bar in a row of a table; 0 for none */
-export function barWidthIn({ height, width }: PageLook): number {
+function barWidthIn({ height, width }: PageLook): number {
   return height === undefined || width < barsFrom ? 0 : Math.min(40, width - 58);
 }
 
-function tableLines(heading: string, scores: readonly Score[], needed: number, look: PageLook): string[] {
+function barLines({ bars, needed, title }: Bars, look: PageLook): string[] {
   const { width, theme } = look;
   const barWidth = barWidthIn(look);
-  const rows = scores.flatMap(({ name, percent }) => {
-    const style = percent >= needed ? 'good' : 'warn';
-    const bar = barWidth > 0 ? `${barOf(percent, barWidth, style, theme, needed)} ` : '';
-    const figure = `${bar}${theme.paint(style, percentCell(percent))}  `;
+  const rows = bars.flatMap(({ name, percent, tone }) => {
+    const bar = barWidth > 0 ? `${barOf(percent, barWidth, healthStyle[tone], theme, needed)} ` : '';
+    const figure = `${bar}${theme.paint(healthStyle[tone], percentCell(percent))}  `;
     return wrap(name, width - cells(figure)).map(
       (line, row) => (row === 0 ? figure : ' '.repeat(cells(figure))) + line,
     );
   });
-  return rows.length === 0 ? [] : [theme.paint('bold', heading), ...rows];
+  return titled(title, rows, theme);
 }
 
-function listLines(heading: string, items: readonly string[], { width, theme }: PageLook): string[] {
-  const list = items.map((item) => `- ${item}`).join('\n');
-  return items.length === 0 ? [] : [theme.paint('bold', heading), ...composeMarkdown(list, width, theme)];
+function listLines(title: string, items: readonly string[], { width, theme }: PageLook): string[] {
+  return titled(title, composeMarkdown(items.map((item) => `- ${item}`).join('\n'), width, theme), theme);
+}
+
+/** @returns nothing for a section without lines */
+function titled(title: string, lines: readonly string[], theme: Theme): string[] {
+  return lines.length === 0 ? [] : [theme.paint('bold', `${title}:`), ...lines];
 }

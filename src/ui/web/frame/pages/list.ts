@@ -1,58 +1,27 @@
-/** The lists of lessons: the overview, one path, and the results of a search. */
-
+/** Lays out the lists of lessons as cards, with links and thumbnails. */
 import { CERTIFICATES } from '../../../../lessons/exam/certificates.ts';
-import { LEVELS } from '../../../../lessons/incidents/plan.ts';
-import { standingSigns, wordFor } from '../../../ink/parts/lesson-list.ts';
-import { describeChoice } from '../../../tutor/lessons/describe-choice.ts';
-import {
-  findTerms,
-  type HomeLists,
-  homeChoices,
-  type PathChoice,
-  type Place,
-  progressIn,
-  type TodayChoice,
-  todayOn,
-} from '../../../tutor/lessons/home-choices.ts';
-import { isOpen } from '../../../tutor/lessons/lesson-order.ts';
+import type { HomeLists, Place } from '../../../tutor/lessons/home-choices.ts';
 import { groupsOf, type LessonGroup, stationsOf } from '../../../tutor/lessons/stations.ts';
+import { HARDENING, TODAY } from '../../../tutor/practice/ids.ts';
 import { capitalized } from '../../../tutor/text/capitalized.ts';
+import type { Text } from '../../../tutor/text/en.ts';
 import { type Language, textFor } from '../../../tutor/text/language.ts';
 import { pageText } from '../../../tutor/text/page.ts';
 import type { LessonSummary } from '../../../tutor/view.ts';
+import { lessonCardOf } from '../../../tutor/views/lesson-card.ts';
+import { type ListView, listViewOf } from '../../../tutor/views/list.ts';
+import { countOf, type ListRow } from '../../../tutor/views/list-rows.ts';
+import type { Destination } from '../../../tutor/views/welcome.ts';
+import { type Link, linkToLesson } from '../../link.ts';
 import type { Button, Card, PageAction } from '../controls.ts';
 import type { Block, Sheet } from '../frame.ts';
-import type { Fold, LessonCard, PathCard } from '../page-blocks.ts';
+import type { Fold, PathCard, PicturedLesson } from '../page-blocks.ts';
 import { inlineOf, textOf } from '../rich.ts';
 import { thumbnailOf } from '../thumbnail.ts';
 
 /** So many stations fit on a phone: across a card, and beside the name of a group. */
 const stationsInCard = 24;
 const stationsInFold = 14;
-
-export function listOf(lists: HomeLists): Sheet {
-  const { allLessons, lessons, state } = lists;
-  const { arrangement, find, language } = state;
-  const text = textFor(language);
-  const query = find.filters.lessons ?? '';
-  const isStart = arrangement === 'start';
-  const isNew = isStart && progressIn(allLessons).done === 0;
-  const progress = isNew
-    ? text.learning.invitation
-    : countOf(lessons.length === 0 || isStart ? allLessons : lessons, language);
-  const back: Button = {
-    label: `‹ ${pageText[language].lessons}`,
-    action: { kind: 'open', link: { view: 'lessons', lang: language } },
-  };
-  return {
-    id: `list ${arrangement}`,
-    title: text.learning.arrangements[arrangement],
-    remark: query !== '' ? text.find.found(lessons.length) : arrangement === 'incidents' ? '' : progress,
-    field: { label: text.learning.search, value: query, wantsFocus: find.asking?.kind === 'filter' },
-    buttons: isStart ? [] : [back],
-    blocks: query !== '' ? found(lists, query) : blocksOf(lists),
-  };
-}
 
 const icons: Readonly<Record<Place, string>> = {
   exam: 'timeline',
@@ -64,185 +33,136 @@ const icons: Readonly<Record<Place, string>> = {
   skills: 'skills',
 };
 
-function blocksOf(lists: HomeLists): Block[] {
-  const { arrangement, language: lang } = lists.state;
-  if (arrangement === 'start') return overview(lists);
-  if (arrangement === 'paths') return allPaths(lists);
-  if (arrangement !== 'incidents') return onePath(lists);
-  const { incident } = textFor(lang);
-  const cards = LEVELS.map(
-    (level): Card => ({
-      label: incident.level(level),
-      about: incident.about(level),
-      action: { kind: 'open', link: { incident: 'new', level: String(level), lang } },
-    }),
-  );
-  return [{ kind: 'cards', cards }];
+const layouts = { start: overview, paths: allPaths, path: onePath, incidents, found };
+
+export function listOf(lists: HomeLists): Sheet {
+  const { arrangement, find, language } = lists.state;
+  const view = listViewOf(lists);
+  return {
+    id: `list ${arrangement}`,
+    title: view.title,
+    remark: view.remark,
+    field: { ...view.search, wantsFocus: find.asking?.kind === 'filter' },
+    buttons: arrangement === 'start' ? [] : [backToLessons(language)],
+    blocks: layouts[view.layout](view, lists),
+  };
 }
 
-/** One thing to do, and below it the ways to everything else. */
-function overview(lists: HomeLists): Block[] {
-  const { allLessons, lessons } = lists;
-  const lang = lists.state.language;
-  const text = textFor(lang);
-  const today = todayOn(lists);
-  const cards = homeChoices(lists).flatMap((choice) => {
-    const [label, facts] = describeChoice(choice, text);
-    const card = (icon: string, action: PageAction, name = label) => ({
-      label: name,
-      about: capitalized(facts),
-      icon,
-      action,
-    });
-    if (choice.kind === 'place') return card(icons[choice.place], actionFor(choice.place, lang));
-    if (choice.kind === 'path' && choice.path !== 'tracks') return card('lessons', pathCard(choice, lang).action);
-    if (choice.kind !== 'lesson' || !today) return [];
-    return card('next', shortCard(choice.lesson, lang).action, capitalized(text.prompt.nextLesson(label)));
-  });
+export function backToLessons(lang: Language): Button {
+  return { label: `‹ ${pageText[lang].lessons}`, action: open({ kind: 'path', path: 'start' }, lang) };
+}
+
+export function open(destination: Destination, lang: Language): PageAction {
+  return { kind: 'open', link: { ...linkTo(destination), lang } };
+}
+
+function linkTo(to: Destination): Link {
+  if (to.kind === 'today') return linkToLesson(TODAY);
+  if (to.kind === 'lesson') return linkToLesson(to.lesson.id);
+  if (to.kind === 'incident') return { incident: 'new', level: to.level?.toString() };
+  if (to.kind === 'path') return { view: 'lessons', path: to.path === 'start' ? undefined : to.path };
+  if (to.place === 'hardening') return linkToLesson(HARDENING);
+  return to.place === 'paths' || to.place === 'incidents' ? { view: 'lessons', path: to.place } : { view: to.place };
+}
+
+/** One thing to do, and below it the ways to everything else. The list of all lessons unfolds in place. */
+function overview(view: ListView, lists: HomeLists): Block[] {
+  const { allLessons, state } = lists;
+  const text = textFor(state.language);
+  const isAll = (row: ListRow) => row.kind === 'path' && row.path === 'tracks';
+  const cards = view.rows
+    .filter((row) => row !== view.lead?.row && !isAll(row))
+    .map((row) => ({
+      ...cardOf(row, state.language),
+      label: row.asSecond ? capitalized(row.asSecond) : row.name,
+      about: capitalized(row.facts),
+      icon: row.kind === 'place' ? icons[row.place] : row.kind === 'path' ? 'lessons' : 'next',
+    }));
   const folds = groupsOf(allLessons, text).map(
     (group): Fold => ({
-      ...foldOf(group, lang),
-      ...(group.lessons[0] && { thumbnail: thumbnailOf(group.lessons[0]) }),
-      lessons: group.lessons.map((lesson) => shortCard(lesson, lang)),
+      ...foldOf(group, text),
+      thumbnail: group.lessons[0] && thumbnailOf(group.lessons[0]),
+      lessons: group.lessons.map((lesson) => lessonCardOf(lesson, text)),
     }),
   );
-  const all = { title: text.learning.arrangements.tracks, remark: countOf(allLessons, lang), folds };
-  return [
-    ...(today ? [practiceToday(today, lists)] : continueWith(lessons[0], allLessons, lang)),
-    { kind: 'places', cards, all },
-  ];
+  const all = { title: view.rows.find(isAll)?.name ?? '', remark: countOf(allLessons, text), folds };
+  return [...leadBlocks(view, lists), { kind: 'places', cards, all }];
 }
 
-function actionFor(place: Place, lang: Language): PageAction {
-  if (place === 'hardening') return { kind: 'open', link: { view: 'practice', practice: place, lang } };
-  const isList = place === 'paths' || place === 'incidents';
-  return { kind: 'open', link: isList ? { view: 'lessons', path: place, lang } : { view: place, lang } };
+function incidents({ rows }: ListView, { state }: HomeLists): Block[] {
+  return [{ kind: 'cards', cards: rows.map((row) => cardOf(row, state.language)) }];
 }
 
-/** It has the picture of the lesson that explains its first exercise. */
-function practiceToday(today: TodayChoice, { allLessons, overview, state }: HomeLists): Block {
-  const text = textFor(state.language);
-  const [label, remark, about] = describeChoice(today, text);
-  const first = allLessons.find(({ id }) => id === overview().today[0]?.lesson);
-  const card: Card = {
-    label,
-    remark,
-    about,
-    action: { kind: 'open', link: { view: 'practice', lang: state.language } },
-  };
-  return {
-    kind: 'continue',
-    reason: text.learning.forYou,
-    lesson: { ...card, ...(first && { thumbnail: thumbnailOf(first) }), state: 'new', sign: '' },
-    button: text.learning.begin,
-  };
-}
-
-function allPaths(lists: HomeLists): Block[] {
-  const lang = lists.state.language;
-  const paths = homeChoices(lists).filter((choice) => choice.kind === 'path');
-  const isForExam = ({ path }: PathChoice) => CERTIFICATES.some((name) => name === path);
-  const cards = (its: readonly PathChoice[]) => its.map((path) => pathCard(path, lang));
-  const forExams = cards(paths.filter(isForExam));
-  return [
-    { kind: 'paths', paths: cards(paths.filter((path) => !isForExam(path))) },
-    ...(forExams.length > 0
-      ? [{ kind: 'paths', title: textFor(lang).learning.forExams, paths: forExams } as const]
-      : []),
-  ];
-}
-
-/** A long path shows only the group that the learner has reached. */
-function onePath({ lessons, state: { arrangement, language } }: HomeLists): Block[] {
+function allPaths({ rows, titles }: ListView, { state: { language } }: HomeLists): Block[] {
   const text = textFor(language);
-  const groups = groupsOf(lessons, text);
-  const next = lessons.find(isOpen);
-  const reached = next ?? lessons[0];
-  const about = text.learning.about[arrangement];
-  const folds = groups.map((group) => ({
-    ...foldOf(group, language),
-    isOpen: lessons.length <= stationsInCard || group.lessons.some((lesson) => lesson === reached),
+  const cards = (areForExams: boolean) =>
+    rows
+      .filter((row) => row.kind === 'path')
+      .filter(({ path }) => CERTIFICATES.some((name) => name === path) === areForExams)
+      .map(
+        (row): PathCard => ({
+          ...cardOf(row, language),
+          remark: countOf(row.lessons, text),
+          stations: stationsOf(row.lessons, stationsInCard, text),
+        }),
+      );
+  const general: Block = { kind: 'paths', paths: cards(false) };
+  const forExams = cards(true);
+  return forExams.length > 0 ? [general, { kind: 'paths', title: titles.exams, paths: forExams }] : [general];
+}
+
+/** A long path opens only the group that the learner has reached. */
+function onePath(view: ListView, lists: HomeLists): Block[] {
+  const { lessons, state } = lists;
+  const text = textFor(state.language);
+  const reached = (view.lead?.row ?? view.rows[0])?.group;
+  const folds = groupsOf(lessons, text).map((group) => ({
+    ...foldOf(group, text),
+    isOpen: lessons.length <= stationsInCard || group.title === reached,
+    lessons: group.lessons.map((lesson) => pictured(lesson, text)),
   }));
   return [
-    ...(about === '' ? [] : [{ kind: 'text', text: [about] } as const]),
-    ...continueWith(next, lessons, language),
+    ...(view.about === '' ? [] : [{ kind: 'text', text: [view.about] } as const]),
+    ...leadBlocks(view, lists),
     folds.length === 1
       ? { kind: 'lessons', lessons: folds.flatMap((fold) => fold.lessons), isLine: true }
       : { kind: 'folds', folds, columns: 1 },
   ];
 }
 
-function found({ lessons, state: { language } }: HomeLists, query: string): Block[] {
-  const text = textFor(language);
-  const terms = findTerms(text, query).map(
-    ({ about, name }): Card => ({
-      label: name,
-      about: textOf(inlineOf(about)),
-      action: { kind: 'command', command: 'word', argument: name },
-    }),
-  );
+function found({ none, rows, titles }: ListView, { lessons, state: { language } }: HomeLists): Block[] {
+  const terms = rows.filter(({ kind }) => kind === 'word').map((row) => cardOf(row, language));
   return [
-    lessons.length === 0
-      ? { kind: 'text', text: [text.find.none] }
-      : { kind: 'lessons', lessons: lessons.map((lesson) => lessonCard(lesson, language)), isLine: false },
-    ...(terms.length > 0 ? [{ kind: 'cards', title: text.glossary.title, cards: terms } as const] : []),
+    none === undefined
+      ? { kind: 'lessons', lessons: lessons.map((lesson) => pictured(lesson, textFor(language))), isLine: false }
+      : { kind: 'text', text: [none] },
+    ...(terms.length > 0 ? [{ kind: 'cards', title: titles.terms, cards: terms } as const] : []),
   ];
 }
 
-function continueWith(next: LessonSummary | undefined, among: readonly LessonSummary[], lang: Language): Block[] {
-  if (!next) return [];
-  const { home, learning } = textFor(lang);
-  const isNew = among.every(({ standing }) => standing === 'new');
-  const reason = isNew ? home.startHere : home.continueHere;
-  const lesson = lessonCard({ ...next, isNext: false }, lang);
-  return [{ kind: 'continue', reason, lesson, button: isNew ? learning.begin : learning.goOn }];
+/** Today's practice has the thumbnail of the lesson that explains its first exercise. */
+function leadBlocks({ lead }: ListView, { allLessons, overview, state: { language } }: HomeLists): Block[] {
+  if (!lead) return [];
+  const { button, reason, row } = lead;
+  const lesson = row.kind === 'lesson' ? row.lesson : allLessons.find(({ id }) => id === overview().today[0]?.lesson);
+  const { remark } =
+    row.kind === 'lesson' ? lessonCardOf({ ...row.lesson, isNext: false }, textFor(language)) : { remark: row.facts };
+  const card = { ...cardOf(row, language), remark, thumbnail: lesson && thumbnailOf(lesson) };
+  return [{ kind: 'continue', reason, lesson: card, button }];
 }
 
-function pathCard({ lessons, path }: PathChoice, lang: Language): PathCard {
-  const text = textFor(lang);
-  const { about, arrangements, briefly } = text.learning;
+function cardOf(row: ListRow, lang: Language): Card {
   return {
-    label: arrangements[path],
-    about: briefly[path] ?? about[path],
-    remark: countOf(lessons, lang),
-    stations: stationsOf(lessons, stationsInCard, text),
-    action: { kind: 'open', link: { view: 'lessons', path, lang } },
+    label: row.name,
+    about: textOf(inlineOf(row.brief ?? row.about)),
+    action: row.kind === 'word' ? { kind: 'command', command: 'word', argument: row.name } : open(row, lang),
   };
 }
 
-function foldOf({ lessons, title }: LessonGroup, lang: Language): Fold {
-  return {
-    title,
-    remark: countOf(lessons, lang),
-    stations: stationsOf(lessons, stationsInFold, textFor(lang)),
-    isOpen: false,
-    lessons: lessons.map((lesson) => lessonCard(lesson, lang)),
-  };
+function foldOf({ lessons, title }: LessonGroup, text: Text): Omit<Fold, 'lessons'> {
+  return { title, remark: countOf(lessons, text), stations: stationsOf(lessons, stationsInFold, text), isOpen: false };
 }
 
-function countOf(lessons: readonly LessonSummary[], lang: Language): string {
-  const { home, learning } = textFor(lang);
-  const { done } = progressIn(lessons);
-  return done === 0 ? learning.count(lessons.length) : home.done(done, lessons.length);
-}
-
-function lessonCard(lesson: LessonSummary, lang: Language): LessonCard {
-  return { ...shortCard(lesson, lang), about: textOf(inlineOf(lesson.summary)), thumbnail: thumbnailOf(lesson) };
-}
-
-export function shortCard(lesson: LessonSummary, lang: Language): LessonCard {
-  const text = textFor(lang);
-  const { id, isNext, level, minutes, standing, subject, title } = lesson;
-  const progress = standing === 'new' ? '' : text.learning.standing[standing];
-  const size = [text.home.level(level), text.home.minutes(minutes)].map((fact) => fact.replace(' ', '\u00a0'));
-  const facts = [capitalized(wordFor(lesson, text) || progress), subject, ...size];
-  const action: PageAction = { kind: 'open', link: { lesson: id, lang } };
-  return {
-    label: title,
-    remark: facts.filter(Boolean).join(' · '),
-    state: standing === 'new' || standing === 'started' ? standing : 'done',
-    sign: isOpen(lesson) ? '' : standingSigns[standing][0],
-    isPrimary: isNext,
-    action,
-  };
+function pictured(lesson: LessonSummary, text: Text): PicturedLesson {
+  return { ...lessonCardOf(lesson, text), about: textOf(inlineOf(lesson.summary)), thumbnail: thumbnailOf(lesson) };
 }

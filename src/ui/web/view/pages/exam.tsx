@@ -1,17 +1,16 @@
-/** The blocks of a practice exam's pages, and the numbered tasks that its header has too. */
+/** Draws the blocks of a practice exam's pages, and the numbered tasks, which the header also has. */
 import { useEffect, useRef } from 'react';
-import type { Button, PageAction } from '../../frame/controls.ts';
-import type { Bars, BlockOf, Chip } from '../../frame/page-blocks.ts';
-import { Control, keepFocus } from '../controls.tsx';
+import type { Bars, TaskChip } from '../../../tutor/views/exam-blocks.ts';
+import type { Offer } from '../../../tutor/views/offer.ts';
+import type { BlockOf } from '../../frame/page-blocks.ts';
+import { Control, keepFocus, LessonLink } from '../controls.tsx';
 import { useHost } from '../host.ts';
 import { rich } from '../text.tsx';
 import { Icon } from './icon.tsx';
 
-const signs: Partial<Record<Chip['state'], string>> = { good: '✓', warning: '◐', broken: '✗' };
-
 export function ExamPlan({ begin, certificates, summary, tasks, time, warning, weights }: BlockOf<'examPlan'>) {
   const { act } = useHost();
-  const stepper = ({ action, label }: Button, sign: string) => (
+  const stepper = ({ action, label }: Offer, sign: string) => (
     <button type="button" className="button" aria-label={label} onMouseDown={keepFocus} onClick={() => act(action)}>
       {sign}
     </button>
@@ -51,22 +50,20 @@ export function ExamPlan({ begin, certificates, summary, tasks, time, warning, w
         <Control className="button primary" action={begin.action}>
           {begin.label}
         </Control>
-        <p className="remark">{warning}</p>
+        <p className="remark">{warning.forButton}</p>
       </div>
       <BarList {...weights} />
     </div>
   );
 }
 
-export function Score({ domains, mark, needed, percent, remark, verdict }: BlockOf<'score'>) {
+export function Score({ distance, domains, mark, needed, percent, remark, tone }: BlockOf<'score'>) {
   useTopOfPage();
   return (
     <div className="halves">
-      <div className={percent >= needed ? 'score good' : 'score warning'}>
+      <div className={`score ${tone}`}>
         <b>{percent} %</b>
-        <strong>
-          {percent >= needed ? '✓' : '▲'} {verdict}
-        </strong>
+        <strong>{distance}</strong>
         <svg role="img" aria-label={`${percent} %, ${mark}`}>
           <rect className="whole" y={6} width="100%" height={20} rx={10} />
           <rect y={6} width={`${percent}%`} height={20} rx={10} />
@@ -87,13 +84,13 @@ function useTopOfPage(): void {
   useEffect(() => void scrollTo(0, 0), []);
 }
 
-export function BarList({ bars, full, needed, title }: Bars) {
+function BarList({ bars, full, needed, title }: Bars) {
   return (
     <section className="bars">
       <h2>{title}</h2>
       <ul>
-        {bars.map(({ name, percent }) => (
-          <li key={name} className={needed === undefined ? 'working' : percent >= needed ? 'good' : 'warning'}>
+        {bars.map(({ name, percent, tone }) => (
+          <li key={name} className={tone}>
             <span>{name}</span>
             <b>{percent} %</b>
             <svg aria-hidden="true">
@@ -108,29 +105,32 @@ export function BarList({ bars, full, needed, title }: Bars) {
   );
 }
 
-export function GradedTasks({ tasks, title }: BlockOf<'gradedTasks'>) {
+export function GradedTasks({ competences, tasks, title }: BlockOf<'gradedTasks'>) {
   return (
-    <section className="graded">
-      <h2>{title}</h2>
-      <ol>
-        {tasks.map(({ action, domain, lesson, number, outcome, points, title: name }) => (
-          <li key={number} className={outcome}>
-            <Control action={action}>
-              <span className="task-chip">
-                {number}
-                <i aria-hidden="true">{signs[outcome]}</i>
-              </span>
-              <span>
-                <strong>{name}</strong>
-                <small>{domain}</small>
-              </span>
-              <b>{points}</b>
-            </Control>
-            {lesson && <Control action={lesson.action}>{lesson.label}</Control>}
-          </li>
-        ))}
-      </ol>
-    </section>
+    <>
+      <section className="graded">
+        <h2>{title}</h2>
+        <ol>
+          {tasks.map(({ action, domain, lesson, number, points, sign, state, title: name }) => (
+            <li key={number} className={state}>
+              <Control action={action}>
+                <span className="task-chip">
+                  {number}
+                  <i aria-hidden="true">{sign}</i>
+                </span>
+                <span>
+                  <strong>{name}</strong>
+                  <small>{domain}</small>
+                </span>
+                <b>{points}</b>
+              </Control>
+              {lesson && <LessonLink action={lesson.action}>{lesson.label}</LessonLink>}
+            </li>
+          ))}
+        </ol>
+      </section>
+      <BarList {...competences} />
+    </>
   );
 }
 
@@ -141,18 +141,12 @@ export function ResultChips({ back, chips, label }: BlockOf<'chips'>) {
       <Control className="button" action={back.action}>
         ‹ {back.label}
       </Control>
-      <Chips chips={chips} label={label} actionOf={(number) => ({ kind: 'examPage', index: number })} />
+      <Chips chips={chips} label={label} />
     </div>
   );
 }
 
-interface ChipsProps {
-  readonly label: string;
-  readonly chips: readonly Chip[];
-  readonly actionOf: (number: number) => PageAction;
-}
-
-export function Chips({ actionOf, chips, label }: ChipsProps) {
+export function Chips({ chips, label }: { readonly label: string; readonly chips: readonly TaskChip[] }) {
   const { act } = useHost();
   const row = useRef<HTMLDivElement>(null);
   const current = chips.findIndex(({ isCurrent }) => isCurrent);
@@ -161,7 +155,7 @@ export function Chips({ actionOf, chips, label }: ChipsProps) {
   }, [current]);
   return (
     <div ref={row} className="task-chips" role="group" aria-label={label}>
-      {chips.map(({ isCurrent, label: name, number, state }) => (
+      {chips.map(({ action, isCurrent, label: name, number, sign, state }) => (
         <button
           key={number}
           type="button"
@@ -170,7 +164,7 @@ export function Chips({ actionOf, chips, label }: ChipsProps) {
           aria-label={name}
           aria-current={isCurrent}
           onMouseDown={keepFocus}
-          onClick={() => act(actionOf(number))}
+          onClick={() => act(action)}
         >
           <span className="task-chip">
             {number}
@@ -179,7 +173,7 @@ export function Chips({ actionOf, chips, label }: ChipsProps) {
                 <Icon name="goal" />
               </i>
             ) : (
-              signs[state] && <i aria-hidden="true">{signs[state]}</i>
+              sign && <i aria-hidden="true">{sign}</i>
             )}
           </span>
         </button>
@@ -193,9 +187,9 @@ export function Parts({ parts, situation }: BlockOf<'parts'>) {
     <div className="prose task-parts">
       {rich(situation)}
       <ul>
-        {parts.map(({ isMet, text }, index) => (
-          <li key={index} className={isMet ? 'good' : 'broken'}>
-            <b>{isMet ? '✓' : '✗'}</b> <span>{rich(text)}</span>
+        {parts.map(({ sign, text, tone }, index) => (
+          <li key={index} className={tone}>
+            <b>{sign}</b> <span>{rich(text)}</span>
           </li>
         ))}
       </ul>

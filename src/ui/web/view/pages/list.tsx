@@ -1,7 +1,9 @@
 /** The blocks of the lists of lessons. */
+
 import type { Station } from '../../../tutor/lessons/stations.ts';
-import type { BlockOf, Fold, LessonCard } from '../../frame/page-blocks.ts';
-import { Control } from '../controls.tsx';
+import { standingSigns } from '../../../tutor/views/lesson-card.ts';
+import type { BlockOf, Fold, PicturedLesson } from '../../frame/page-blocks.ts';
+import { Control, LessonLink } from '../controls.tsx';
 import { Icon } from './icon.tsx';
 import { ThumbnailView } from './thumbnail.tsx';
 
@@ -102,23 +104,24 @@ export function Lessons({ isLine, lessons }: Omit<BlockOf<'lessons'>, 'kind'>) {
   );
 }
 
-function LessonRow({ about, action, isPrimary, label, remark, sign, state, thumbnail }: LessonCard) {
+function LessonRow({ about, action, isPrimary, label, remark, standing, thumbnail }: PicturedLesson) {
+  const state = standing === 'new' || standing === 'started' ? standing : 'done';
   return (
     <li className={isPrimary ? `${state} next` : state}>
-      <i aria-hidden="true">{sign}</i>
-      <Control action={action}>
+      <i aria-hidden="true">{state === 'done' && standingSigns[standing]}</i>
+      <LessonLink action={action}>
         {thumbnail && <ThumbnailView {...thumbnail} />}
         <span>
           <strong>{label}</strong>
           {about && <span>{about}</span>}
           <small>{remark}</small>
         </span>
-      </Control>
+      </LessonLink>
     </li>
   );
 }
 
-/** The columns are separate lists, so that a group which opens moves only those below it. */
+/** The columns are separate lists, so that a group which opens moves only the groups below it. */
 export function Folds({ columns, folds }: Omit<BlockOf<'folds'>, 'kind'>) {
   const size = Math.ceil(folds.length / columns);
   return (

@@ -1,17 +1,29 @@
-/** The blocks of the map of skills. A state has a shape as well as a colour. */
-import type { BlockOf, SkillCard } from '../../frame/page-blocks.ts';
-import { Buttons, Control } from '../controls.tsx';
+/** Draws the map of skills. A state has a shape as well as a colour. */
+import { capitalized } from '../../../tutor/text/capitalized.ts';
+import type { AreaView, SkillsView, SkillView } from '../../../tutor/views/skills.ts';
+import type { BlockOf } from '../../frame/page-blocks.ts';
+import { LessonLink } from '../controls.tsx';
 import { Lessons } from './list.tsx';
 
-function Sign({ state }: Pick<SkillCard, 'state'>) {
+export function Skills({ areAreasOpen, view }: BlockOf<'skills'>) {
+  return (
+    <>
+      <Totals {...view} />
+      <Weakest {...view.weakest} />
+      <Areas {...view} areOpen={areAreasOpen} />
+    </>
+  );
+}
+
+function Sign({ state }: Pick<SkillView, 'state'>) {
   return <i className="skill-sign" data-state={state} aria-hidden="true" />;
 }
 
-export function SkillTotals({ exams, states }: BlockOf<'skillTotals'>) {
+function Totals({ exams, legend }: SkillsView) {
   return (
     <section className="skill-totals">
       <ul>
-        {states.map(({ count, label, state }) => (
+        {legend.map(({ count, label, state }) => (
           <li key={state}>
             <b>{count}</b>
             <span>
@@ -22,13 +34,13 @@ export function SkillTotals({ exams, states }: BlockOf<'skillTotals'>) {
         ))}
       </ul>
       <div>
-        {exams.map(({ name, remark, share }) => (
+        {exams.map(({ all, name, remark, solid }) => (
           <p key={name}>
             <strong>{name}</strong>
             <small>{remark}</small>
             <svg aria-hidden="true">
               <rect width="100%" height={8} rx={4} />
-              <rect className="share" width={`${100 * share}%`} height={8} rx={4} />
+              <rect className="share" width={`${100 * (solid / Math.max(1, all))}%`} height={8} rx={4} />
             </svg>
           </p>
         ))}
@@ -37,19 +49,20 @@ export function SkillTotals({ exams, states }: BlockOf<'skillTotals'>) {
   );
 }
 
-export function WeakSkills({ skills, title }: BlockOf<'weakSkills'>) {
+function Weakest({ none, skills, title }: SkillsView['weakest']) {
+  if (skills.length === 0) return <div className="prose">{none}</div>;
   return (
     <section className="weak-skills">
       <h2>{title}</h2>
       <ul>
         {skills.map(({ next, remark, state, title: name }, index) => (
           <li key={name}>
-            <Control className="card" action={next.action}>
+            <LessonLink className="card" action={next.action}>
               <Sign state={state} />
               <strong>{name}</strong>
-              <span>{remark}</span>
-              <b className={index === 0 ? 'button primary' : 'button'}>{next.label}</b>
-            </Control>
+              <span>{capitalized(remark)}</span>
+              <b className={index === 0 ? 'button primary' : 'button'}>{capitalized(next.label)}</b>
+            </LessonLink>
           </li>
         ))}
       </ul>
@@ -59,17 +72,17 @@ export function WeakSkills({ skills, title }: BlockOf<'weakSkills'>) {
 
 const COLUMNS = [0, 1, 2];
 
-/** The columns are separate lists of about as many skills, so that a skill which opens moves only those below it. */
-export function SkillAreas({ areas, isOpen, title }: BlockOf<'skillAreas'>) {
+/** The columns are separate lists of about as many skills, so that a skill which opens moves only the skills below it. */
+function Areas({ areas, areasTitle, areOpen }: SkillsView & { readonly areOpen: boolean }) {
   const before = (index: number) => areas.slice(0, index).reduce((sum, { skills }) => sum + skills.length, 0);
   const columnOf = (index: number) => Math.floor((COLUMNS.length * before(index)) / before(areas.length));
   return (
     <section className="skill-areas">
-      <h2>{title}</h2>
+      <h2>{areasTitle}</h2>
       <div>
         {COLUMNS.map((column) => (
           <div key={column}>
-            {areas.map((area, index) => columnOf(index) === column && <Area key={index} {...area} isOpen={isOpen} />)}
+            {areas.map((area, index) => columnOf(index) === column && <Area key={index} {...area} isOpen={areOpen} />)}
           </div>
         ))}
       </div>
@@ -77,17 +90,12 @@ export function SkillAreas({ areas, isOpen, title }: BlockOf<'skillAreas'>) {
   );
 }
 
-function Area({
-  isOpen,
-  remark,
-  skills,
-  title,
-}: BlockOf<'skillAreas'>['areas'][number] & { readonly isOpen: boolean }) {
+function Area({ isOpen, name, remark, skills }: AreaView & { readonly isOpen: boolean }) {
   return (
     <details className="skill-area" open={isOpen}>
       <summary>
         <span>
-          <strong>{title}</strong>
+          <strong>{name}</strong>
           <small>{remark}</small>
           <span>
             {skills.map(({ state }, index) => (
@@ -103,7 +111,7 @@ function Area({
   );
 }
 
-function SkillRow({ lessons, practise, remark, state, stateName, title }: SkillCard) {
+function SkillRow({ lessons, practise, remark, state, stateName, title }: SkillView) {
   return (
     <details className="skill" name="skill">
       <summary>
@@ -111,8 +119,12 @@ function SkillRow({ lessons, practise, remark, state, stateName, title }: SkillC
         {title} <span className="hidden">({stateName})</span>
       </summary>
       <div>
-        <p>{remark}</p>
-        <Buttons buttons={[practise]} />
+        <p>{capitalized(remark)}</p>
+        <div className="buttons">
+          <LessonLink className={practise.isPrimary ? 'button primary' : 'button'} action={practise.action}>
+            {capitalized(practise.label)}
+          </LessonLink>
+        </div>
       </div>
       <Lessons lessons={lessons} isLine />
     </details>

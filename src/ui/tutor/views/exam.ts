@@ -1,0 +1,193 @@
+/** The pages of a practice exam: the plan before it, the score, and the debrief of each task. */
+import { curricula } from '../../../lessons/exam/certificates.ts';
+import { EXAMS, type ExamPlan, minutesOf } from '../../../lessons/exam/plan.ts';
+import type { ExamResult, GradedTask, Score } from '../../../lessons/exam/result.ts';
+import type { CommandId } from '../commands/commands.ts';
+import { formatCountdown } from '../format-time.ts';
+import { literal } from '../notes.ts';
+import { practiceOf } from '../practice/ids.ts';
+import { capitalized } from '../text/capitalized.ts';
+import type { Text } from '../text/en.ts';
+import type { LessonSummary } from '../view.ts';
+import type { ViewModel } from '../view-model.ts';
+import type { Advice, Bars, ExamPage, GradedRow, PlanBlock, ScoreBlock } from './exam-blocks.ts';
+import { lessonOffer, type Offer } from './offer.ts';
+
+export interface ExamResultView {
+  /** `Practice for CKA` */
+  readonly title: string;
+  /** `40 %`; empty while the tasks are graded. */
+  readonly score: string;
+  readonly tasksTitle: string;
+  readonly tasks: readonly GradedRow[];
+  readonly toScore: Offer;
+  /** Undefined while the tasks are graded. */
+  readonly close: Offer | undefined;
+  /** The score, or the debrief of the current task. */
+  readonly page: ExamPage;
+}
+
+/** A longer list of skills would no longer say where to begin. */
+const costlySkillsShown = 6;
+
+export function examStartOf({ state, text }: ViewModel): ExamPage {
+  const { howItWorks, isPractice, rules, title } = text.exam;
+  return {
+    id: 'exam',
+    title,
+    remark: isPractice,
+    blocks: [planBlock(state.exam.plan, text), { kind: 'rules', title: howItWorks, text: rules }],
+  };
+}
+
+export function examResultOf({ allLessons, exam, state, text }: ViewModel): ExamResultView {
+  const { closeResult, grading, practiceFor, score, tasks } = text.exam;
+  const title = practiceFor(state.exam.plan.certificate);
+  const result = exam?.result(state.language);
+  const current = result?.tasks[state.exam.page - 1];
+  const waiting: ExamPage = { id: 'result', title: score, remark: title, blocks: [{ kind: 'notice', text: grading }] };
+  return {
+    title,
+    score: result ? `${result.percent} %` : '',
+    tasksTitle: tasks,
+    tasks: result?.tasks.map((task) => gradedRow(task, task === current, text)) ?? [],
+    toScore: { label: score, action: { kind: 'examPage', index: 0 } },
+    close: result && commandOffer('examClose', closeResult, `“${closeResult}”`),
+    page: current ? debriefOf(current, text, allLessons) : result ? scoreOf(result, text) : waiting,
+  };
+}
+
+/** @param howToRepeat  Markdown for a task that lost points */
+export function scoreOf(
+  result: ExamResult,
+  text: Text,
+  howToRepeat = (task: GradedTask) => nameOf(task, text),
+): ExamPage {
+  const { certificate, competences, minutes, needed, seed, skills, tasks } = result;
+  const { exam } = text;
+  const costly = skills.slice(0, costlySkillsShown).map(
+    ({ id, lost, name }): Advice => ({
+      ...lessonOffer(name, practiceOf(id)),
+      about: `${exam.pointsLost(lost)} · ${exam.practise}`,
+      line: `${literal(name)}: ${exam.pointsLost(lost)} (\`practice ${id}\`)`,
+    }),
+  );
+  const again = `k8s-descompuesto exam ${certificate.toLowerCase()} --tasks ${tasks.length} --minutes ${minutes} --seed ${seed}`;
+  return {
+    id: 'result',
+    title: exam.score,
+    remark: exam.practiceFor(certificate),
+    blocks: [
+      scoreBlock(result, text),
+      { kind: 'advice', title: exam.bySkill, items: costly },
+      {
+        kind: 'gradedTasks',
+        title: exam.tasks,
+        tasks: tasks.map((task) => gradedRow(task, false, text)),
+        competences: scoreBars(exam.byCompetence, competences, needed),
+        repeat: { title: exam.repeat, items: tasks.filter(({ credit }) => credit < 1).map(howToRepeat) },
+      },
+      { kind: 'command', title: exam.again, text: again },
+    ],
+  };
+}
+
+/** The task again with the parts that were missed, a solution, and the lessons to study. */
+export function debriefOf(task: GradedTask, text: Text, lessons: readonly LessonSummary[] = []): ExamPage {
+  const { credit, debrief, isBegun, isShortCut, situation, weight } = task;
+  const { exam } = text;
+  const reason = isBegun ? (isShortCut ? exam.shortCut : '') : exam.notBegun;
+  const parts = task.parts.map(
+    (part) => ({ text: part.text, tone: part.isMet ? 'good' : 'broken', sign: part.isMet ? '✓' : '✗' }) as const,
+  );
+  const study = task.study.map(
+    ({ id, title }): Advice => ({
+      ...lessonOffer(title, id),
+      about: lessons.find((lesson) => lesson.id === id)?.subject ?? '',
+      line: `${literal(title)} (\`learn ${id}\`)`,
+    }),
+  );
+  return {
+    id: `result ${task.task}`,
+    title: nameOf(task, text),
+    remark: `${exam.earned(credit * weight, weight)} ${reason}`.trim(),
+    blocks: [
+      { kind: 'parts', situation, parts },
+      { kind: 'markdown', title: exam.solution, text: debrief },
+      { kind: 'advice', title: exam.study, items: study },
+    ],
+  };
+}
+
+function planBlock(plan: ExamPlan, { exam, keys }: Text): PlanBlock {
+  const { certificate, tasks } = plan;
+  const begin = commandOffer('examBegin', keys.examBegin);
+  const choices = EXAMS.map((name) => ({ ...commandOffer('examOther', name), isPrimary: name === certificate }));
+  const bars = curricula[certificate].map(({ name, weight }) => ({ name, percent: weight, tone: 'working' }) as const);
+  return {
+    kind: 'examPlan',
+    summary: exam.size(certificate, tasks, minutesOf(plan)),
+    certificates: { label: exam.certificate, name: exam.names[certificate], choices },
+    tasks: {
+      label: exam.tasks,
+      value: String(tasks),
+      fewer: commandOffer('examShorter', keys.examShorter),
+      more: commandOffer('examLonger', keys.examLonger),
+    },
+    time: { label: exam.time, value: formatCountdown(minutesOf(plan) * 60_000) },
+    begin,
+    warning: { forKey: exam.pressToBegin('⏎'), forButton: exam.pressToBegin(`“${begin.label}”`) },
+    weights: { title: exam.weights, bars, full: Math.max(...bars.map(({ percent }) => percent)) },
+  };
+}
+
+function scoreBlock({ domains, needed, percent }: ExamResult, { exam }: Text): ScoreBlock {
+  return {
+    kind: 'score',
+    percent,
+    needed,
+    tone: toneOf(percent, needed),
+    mark: exam.passMark(needed),
+    distance: `${percent >= needed ? '✓' : '▲'} ${exam.distance(percent - needed)}`,
+    summary: exam.result(percent, needed),
+    remark: exam.onlyPractice,
+    domains: scoreBars(exam.byDomain, domains, needed),
+  };
+}
+
+function scoreBars(title: string, scores: readonly Score[], needed: number): Bars {
+  const bars = scores.map(({ name, percent }) => ({ name, percent, tone: toneOf(percent, needed) }));
+  return { title, bars, full: 100, needed };
+}
+
+function gradedRow(task: GradedTask, isCurrent: boolean, { exam }: Text): GradedRow {
+  const { credit, domain, isBegun, task: number, title, weight } = task;
+  const [lesson] = task.study;
+  const percent = Math.round(100 * credit);
+  return {
+    number,
+    state: credit === 1 ? 'good' : credit > 0 ? 'warning' : 'broken',
+    sign: credit === 1 ? '✓' : credit > 0 ? '◐' : '✗',
+    label: `${exam.taskNumber(number)}: ${percent} %`,
+    isCurrent,
+    action: { kind: 'examPage', index: number },
+    percent,
+    title,
+    domain: isBegun ? domain : `${domain} · ${exam.state.new}`,
+    points: exam.points(credit * weight, weight),
+    lesson: lesson && lessonOffer(exam.lesson(lesson.title), lesson.id),
+  };
+}
+
+function toneOf(percent: number, needed: number): 'good' | 'warning' {
+  return percent >= needed ? 'good' : 'warning';
+}
+
+function nameOf({ task, title }: GradedTask, { exam }: Text): string {
+  return `${exam.taskNumber(task)}: ${title}`;
+}
+
+/** @param how  names the button in a request to confirm */
+function commandOffer(command: CommandId, label: string, how = capitalized(label)): Offer {
+  return { label: capitalized(label), action: { kind: 'command', command, how } };
+}
