@@ -7,6 +7,7 @@ import type { OverlayOpening } from '../../../src/ui/tutor/input/view-events.ts'
 import { activeStatesOf, type TutorEvent, tutorMachine } from '../../../src/ui/tutor/machine.ts';
 import { createState, type Overlay } from '../../../src/ui/tutor/state.ts';
 import type { StepState } from '../../../src/ui/tutor/step.ts';
+import { openDocument } from '../../../src/ui/tutor/text-editor/document.ts';
 import type { LessonView } from '../../../src/ui/tutor/view.ts';
 import { fakeLesson, fakeQuestion } from '../ink/fake-cluster.ts';
 
@@ -191,6 +192,23 @@ describe('overlays', () => {
     expect(app.state().overlays).toEqual(['trace', 'map']);
   });
 
+  test('stop holding the clock while they are covered, and hold it again when they are uncovered', () => {
+    const app = start();
+    app.send(open('timeline'));
+    expect(app.send(open('why'))).toEqual(['releaseClock']);
+    expect(app.send(close)).toEqual(['holdClock']);
+  });
+
+  test('end with the editor when its document is closed', () => {
+    const app = start();
+    const document = openDocument('', 'web.yaml');
+    app.send(open('map'), open('editor'), { type: 'document.changed', document });
+    expect(app.where().overlay).toBe('editor');
+    const closed = { ...document, closed: { text: '' } };
+    expect(app.send({ type: 'document.changed', document: closed })).toEqual(['endEditing']);
+    expect([app.where().overlay, app.state().document]).toEqual(['map', closed]);
+  });
+
   test('stay below a window, and both close when another screen opens', () => {
     const app = start();
     app.send(open('map'), { type: 'window.opened', window: 'glossary' });
@@ -215,6 +233,15 @@ describe('overlays', () => {
       expect(app.send(end)).toEqual(onEnd);
     }
   });
+});
+
+test('the X-ray goes back along the links that were followed, to the tab that was open', () => {
+  const app = start();
+  app.send({ type: 'overlay.opened', overlay: 'xray', partId: 'node/a' }, { type: 'tab.chosen', tab: 'events' });
+  app.send({ type: 'link.followed', id: 'pod/default/web' }, { type: 'tab.chosen', tab: 'yaml' }, give('close'));
+  expect(app.state()).toMatchObject({ partId: 'node/a', overlays: ['xray'], xray: { tab: 'events', opened: [] } });
+  app.send(give('close'));
+  expect(app.where().overlay).toBeUndefined();
 });
 
 test('a second operation cannot begin to load while one does', () => {

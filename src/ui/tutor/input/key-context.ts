@@ -20,8 +20,8 @@ export function keyContextOf(model: ViewModel): KeyContext {
 
 /** Whether the open view of the cluster leaves the keys to the prompt or the talk beside it. */
 export function hasViewBeside(model: ViewModel): boolean {
-  const { overlay, screen, state, window } = model;
-  return state.hasViewsBeside && isClusterOverlay(overlay) && !window && (isAtPrompt(model) || screen === 'talk');
+  const { overlay, policy, state, window } = model;
+  return state.hasViewsBeside && isClusterOverlay(overlay) && !window && (isAtPrompt(model) || policy.isScripted);
 }
 
 /** Whether typed text goes to the shell. */
