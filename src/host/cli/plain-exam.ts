@@ -21,7 +21,7 @@ import {
 import { neutralise } from '../../ui/tutor/line.ts';
 import { composeMarkdown } from '../../ui/tutor/medium/markdown-lines.ts';
 import { closeProgress } from '../../ui/tutor/saving/progress-notices.ts';
-import { openProgress } from '../../ui/tutor/saving/progress-store.ts';
+import { ProgressStore } from '../../ui/tutor/saving/progress-store.ts';
 import type { Text } from '../../ui/tutor/text/en.ts';
 import { type Language, textFor } from '../../ui/tutor/text/language.ts';
 import { debriefOf, scoreOf } from '../../ui/tutor/views/exam.ts';
@@ -65,7 +65,7 @@ export async function runPlainExam(
     await runInteractiveShell(first, talk, { ...host, output, replacements: disabledAids(() => text) });
   say(grading);
   const grades = await gradeAll(sitting);
-  const store = openProgress(files, progressDirectory(context.environment));
+  const store = new ProgressStore(files, progressDirectory(context.environment));
   store.record(attemptsOfExam(sitting, grades, new Date().toISOString()));
   const result = resultOf(sitting, grades, language, loadSkills(files));
   if (isJson) context.stdout.write(`${JSON.stringify(result, undefined, 2)}\n`);

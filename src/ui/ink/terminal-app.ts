@@ -9,7 +9,7 @@ import { openFirstScreen, startClock, startTalk } from '../tutor/main-loop.ts';
 import { createFrameGate } from '../tutor/medium/frame-gate.ts';
 import type { TutorOptions } from '../tutor/options.ts';
 import type { Remote } from '../tutor/remote.ts';
-import { createTutor, type Tutor } from '../tutor/tutor.ts';
+import { Tutor } from '../tutor/tutor.ts';
 import { remoteOf } from '../tutor/tutor-remote.ts';
 import type { ViewModel } from '../tutor/view-model.ts';
 import { copyInSight } from './input/copy.ts';
@@ -50,7 +50,7 @@ export function createTerminalApp(options: TutorOptions, theme: Theme): Terminal
     },
     () => tutor.state.isSlowly || tutor.cluster.clock().speed < 1,
   );
-  const tutor: Tutor = createTutor(options, {
+  const tutor: Tutor = new Tutor(options, {
     hasEditor: true,
     measures: terminalMeasures(model),
     commands: { copy: () => copyInSight(tutor, model(), (sequence) => device?.write(sequence)) },

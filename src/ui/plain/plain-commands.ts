@@ -104,7 +104,7 @@ function afterColon(line: string, tutor: Tutor, { cluster, news, say }: PlainVie
       news.forget();
       tutor.send({ type: 'restart.confirmed' });
     },
-    home: () => tutor.leave(),
+    home: () => tutor.workspaces.leave(),
     lang: () => tutor.give('language'),
     cluster: () => cluster.describe(argument !== ''),
     changes: cluster.changes,

@@ -12,7 +12,7 @@ import { openFirstScreen, startClock } from '../tutor/main-loop.ts';
 import { bugStatus } from '../tutor/medium/bug-report.ts';
 import type { TutorOptions } from '../tutor/options.ts';
 import { type Remote, until } from '../tutor/remote.ts';
-import { createTutor, type Tutor } from '../tutor/tutor.ts';
+import { Tutor } from '../tutor/tutor.ts';
 import { remoteOf } from '../tutor/tutor-remote.ts';
 import { type ClusterAnnouncer, createClusterAnnouncer } from './plain-cluster.ts';
 import { handleLine, plainCommands } from './plain-commands.ts';
@@ -69,7 +69,7 @@ class PlainTutor {
 
   constructor(options: PlainOptions, conversation: Conversation) {
     this.#conversation = conversation;
-    this.tutor = createTutor(
+    this.tutor = new Tutor(
       { ...options, onQuit: () => conversation.end() },
       {
         pages: () => [0],

@@ -1,6 +1,7 @@
 /**
- * The tutor as a statechart, with seven regions: the screen, the open lesson, the overlay above it, the reference window above both, whether something is loading, the
- * view's selections and settings, and the input, which takes commands.
+ * The tutor as a statechart with parallel regions. `screen`, `overlay` and `window` say what is shown, one above the other. `lesson`, `exam` and `talk`
+ * each invoke a machine, and publish its snapshot for the views. `view` has the selections and settings, `input` takes commands, and `loading` blocks
+ * other screens while a cluster boots.
  *
  * The machine is pure. It emits the effects on a lesson, a cluster or a shell, and `Tutor` carries them out and reports what changed.
  */
@@ -11,6 +12,7 @@ import type { TraceTop } from './cluster/trace-scroll.ts';
 import type { CommandId } from './commands/commands.ts';
 import { decide } from './decisions/decide.ts';
 import { effect } from './decisions/outcome.ts';
+import { type ExamEffectRequest, type ExamEvent, examMachine } from './exam/exam.machine.ts';
 import { applyViewEvent, isViewEvent, type ViewEvent } from './input/view-events.ts';
 import { type EffectRequest, type LessonEvent, lessonMachine, stepStateOf } from './lessons/lesson.machine.ts';
 import { policyOf } from './policy.ts';
@@ -44,7 +46,9 @@ export type TutorEvent =
   | { readonly type: 'workspace.opened'; readonly screen: Screen }
   /** `trace` is where the trace begins, if this is another step. */
   | (LessonEvent & { readonly trace?: TraceTop | undefined })
+  | ExamEvent
   | EffectRequest
+  | ExamEffectRequest
   | { readonly type: 'enter.pressed' }
   | { readonly type: 'slowly.began' | 'slowly.ended' }
   /** `cover` hides the screen until the talk's code is loaded. */
@@ -75,11 +79,16 @@ const tutor = setup({
     input: TutorState;
     events: TutorEvent;
     emitted: EffectEvent;
-    children: { lesson: 'lesson'; talk: 'talk' };
+    children: { exam: 'exam'; lesson: 'lesson'; talk: 'talk' };
   },
-  actors: { lesson: lessonMachine, talk: talkMachine },
+  actors: { exam: examMachine, lesson: lessonMachine, talk: talkMachine },
   actions: {
     run: emit((_, name: CommandId) => effect(name)),
+    tellExam: forwardTo('exam'),
+    turnExamPage: raise(({ context: { exam, reading } }) => ({
+      type: 'exam.scrolled' as const,
+      top: (exam.top + 1) % reading.pages.length,
+    })),
     tellLesson: forwardTo('lesson'),
     turnPage: raise(({ context }) => ({ type: 'page.turned' as const, page: context.reading.page + 1 })),
     change: assign(({ context }, recipe: (draft: Draft<TutorState>) => void) =>
@@ -138,8 +147,8 @@ const showProgress = change<'loading.began' | 'loading.progressed'>((draft, { st
   draft.sticky = sticky;
 });
 
-/** A question for confirmation does not outlast the next action. */
-const dropQuestion = (draft: Draft<TutorState>) => {
+/** A request for confirmation does not outlast the next action. */
+const dropConfirmation = (draft: Draft<TutorState>) => {
   draft.asking = undefined;
 };
 
@@ -158,6 +167,7 @@ export const tutorMachine = tutor.createMachine({
       }),
     },
     'loading.progressed': { actions: showProgress },
+    'effect.requested': { actions: { type: 'run', params: ({ event }) => event.effect } },
   },
   states: {
     screen: {
@@ -197,13 +207,7 @@ export const tutorMachine = tutor.createMachine({
         examStart: { description: 'The rules and the size of a practice exam.' },
         exam: {
           description: 'A task against the clock.',
-          on: {
-            'enter.pressed': {
-              actions: change<'enter.pressed'>(({ exam, reading }) => {
-                exam.top = (exam.top + 1) % reading.pages.length;
-              }),
-            },
-          },
+          on: { 'enter.pressed': { actions: 'turnExamPage' } },
         },
         examResult: { description: 'The score, and an explanation of each task.' },
       },
@@ -227,8 +231,18 @@ export const tutorMachine = tutor.createMachine({
         'slowly.began': toLesson,
         'slowly.ended': toLesson,
         'loading.ended': toLesson,
-        'effect.requested': { actions: { type: 'run', params: ({ event }) => event.effect } },
       },
+    },
+    exam: {
+      description: 'Runs the practice exam, whose result outlasts its screens.',
+      invoke: {
+        id: 'exam',
+        src: 'exam',
+        onSnapshot: {
+          actions: assign({ exam: ({ event: { snapshot } }) => ({ ...snapshot.context, phase: snapshot.value }) }),
+        },
+      },
+      on: { 'exam.*': { actions: 'tellExam' } },
     },
     overlay: {
       initial: 'closed',
@@ -296,8 +310,8 @@ export const tutorMachine = tutor.createMachine({
             }
           }),
         },
-        'enter.pressed': { actions: change<'enter.pressed'>(dropQuestion) },
-        'command.entered': { actions: change<'command.entered'>(dropQuestion) },
+        'enter.pressed': { actions: change<'enter.pressed'>(dropConfirmation) },
+        'command.entered': { actions: change<'command.entered'>(dropConfirmation) },
         'slowly.began': {
           actions: change<'slowly.began'>((draft) => {
             draft.isSlowly = true;

@@ -19,7 +19,7 @@ export function startClock(tutor: Tutor): () => void {
   let seen = -1;
   const clock = setInterval(() => {
     const now = performance.now();
-    const { isLoading, screen } = tutor.model();
+    const { isLoading, policy } = tutor.model();
     if (now - savedAt > saveAgainEveryMs) {
       savedAt = now;
       tutor.options.lessons.saveProgress?.();
@@ -32,7 +32,7 @@ export function startClock(tutor: Tutor): () => void {
     }
     // While a lesson is being opened, the cluster on the screen stands still, so that the new one boots as fast as possible.
     // After a suspend (Ctrl-Z, a sleeping laptop), do not catch up.
-    const running = screen === 'exam' ? tutor.exam : tutor.cluster;
+    const running = policy.clock === 'countdown' ? tutor.exam : tutor.cluster;
     if (!isLoading && !tutor.view.hidesCluster?.(tutor.model()))
       running.pass(Math.min(now - passedAt, 4 * passEveryMs), passBudgetMs);
     passedAt = now;

@@ -5,14 +5,15 @@ import type { Edit } from '../../platform/edit.ts';
 import type { TutorPlatform } from '../../platform/platform.ts';
 import type { TraceRow } from '../../sim/cluster/observe/trace.ts';
 import type { World } from '../../sim/cluster/world.ts';
+import type { Coach } from './coach/coach.ts';
 import type { Commands } from './commands/commands.ts';
-import type { ExamRun } from './exam/exam-state.ts';
+import type { ExamRun } from './exam/exam-run.ts';
 import type { InputLine } from './find.ts';
 import type { Talk } from './present/talk.ts';
 import type { Note } from './shell/scrollback.ts';
 import type { TabPosition } from './state.ts';
 import type { Language } from './text/language.ts';
-import type { Coach, Tutor } from './tutor.ts';
+import type { Tutor } from './tutor.ts';
 import type { ClusterProvider, LessonProvider } from './view.ts';
 import type { ViewModel } from './view-model.ts';
 

@@ -14,8 +14,8 @@ import type { TutorPlatform } from '../../platform/platform.ts';
 import type { OpenedSession } from '../../shell/laptop/sessions/open-session.ts';
 import { createShell } from '../../shell/laptop/shell.lazy.ts';
 import { allHostsOf, createWorld, NAMED_CLUSTERS, rememberKubeadmFiles, type World } from '../../sim/cluster/world.ts';
-import { type Attach, createWorldProvider } from './cluster/provider.ts';
-import { createCoach } from './coach/coach.ts';
+import { type Attach, WorldProvider } from './cluster/provider.ts';
+import { Coach } from './coach/coach.ts';
 import type { Incidents } from './lessons/incidents.ts';
 import { createLessonProvider } from './lessons/lesson-provider.ts';
 import type { Watch } from './lessons/lesson-reload.ts';
@@ -24,7 +24,7 @@ import type { OpenedTalk } from './present/saved-talk.ts';
 import type { Talk } from './present/talk.ts';
 import { progressPath } from './saving/progress-file.ts';
 import { closeProgress } from './saving/progress-notices.ts';
-import { openProgress } from './saving/progress-store.ts';
+import { ProgressStore } from './saving/progress-store.ts';
 import type { KeptAside } from './saving/unopened-session.ts';
 import { laptopShell } from './shell/laptop-shell.ts';
 import { homeSpeed } from './state.ts';
@@ -92,7 +92,7 @@ export async function setUpTutor(settings: TutorSettings, opening: TutorOpening)
   const { attach, directory, outside, platform, speed } = settings;
   const { brotli, examples, files } = platform;
   const path = progressPath(directory);
-  const store = opening.talk ? undefined : openProgress(files, directory);
+  const store = opening.talk ? undefined : new ProgressStore(files, directory);
   const { heads, lessons, lessonOf, complaint } = await openLessons(files, settings.lessonFolders, opening.isWatched);
   let { language } = settings;
   if (outside) outside.aboutVi = () => textFor(language).outsideEditor.aboutVi;
@@ -122,7 +122,7 @@ export async function setUpTutor(settings: TutorSettings, opening: TutorOpening)
       for (const line of lines) platform.program.complain(`${line}\n`);
     },
     platform,
-    createCoach,
+    createCoach: (tutor) => new Coach(tutor),
     language,
     onLanguage: (chosen) => {
       language = chosen;
@@ -169,7 +169,7 @@ export async function setUpTutor(settings: TutorSettings, opening: TutorOpening)
       const written = readBuildOutput(files, 'small-cluster.json');
       if (written !== undefined)
         rememberKubeadmFiles(NAMED_CLUSTERS.small, written as Record<string, Record<string, string>>);
-      const provider = createWorldProvider({
+      const provider = new WorldProvider({
         world: world ?? createWorld(NAMED_CLUSTERS.small, seedOfHome),
         attach,
         hasBooted: isOld,
@@ -185,8 +185,8 @@ export async function setUpTutor(settings: TutorSettings, opening: TutorOpening)
       return provider;
     },
     async beginExam(plan, record) {
-      const [{ beginExamRun }] = await Promise.all([import('./exam/exam-run.ts'), loadLazyFiles()]);
-      return beginExamRun(plan, { files, lessons: { heads, lessonOf }, record, shellOptions, speed: speed ?? 1 });
+      const [{ ExamRun }] = await Promise.all([import('./exam/exam-run.ts'), loadLazyFiles()]);
+      return new ExamRun(plan, { files, lessons: { heads, lessonOf }, record, shellOptions, speed: speed ?? 1 });
     },
     exam: opening.exam,
     progressPath: path,

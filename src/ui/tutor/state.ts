@@ -1,6 +1,6 @@
 /** The context of the tutor's machine: plain, frozen data. Which screen is open is the machine's state; the cluster and the shell are in `Tutor`. */
-import { type ExamPlan, USUAL_TASKS } from '../../lessons/exam/plan.ts';
 import type { TraceTop } from './cluster/trace-scroll.ts';
+import { type ExamState, NO_EXAM } from './exam/exam-view.ts';
 import type { FindState } from './find.ts';
 import type { Arrangement } from './lessons/lesson-order.ts';
 import { type AtStep, NO_LESSON, type StepState } from './step.ts';
@@ -125,8 +125,6 @@ interface Positions {
   /** `name` is empty for all problems. */
   readonly why: { readonly name: string; readonly lines: readonly WhyLineView[]; readonly row: number };
   readonly menu: MenuState;
-  /** `page`: the open task from 0, or of the result 0 for the score and then the debriefs. `top`: page of a task, first line of a result. */
-  readonly exam: { readonly plan: ExamPlan; readonly page: number; readonly top: number };
   /** First visible line of the help or the glossary. */
   readonly windowTop: number;
   readonly find: FindState;
@@ -165,6 +163,8 @@ export interface TutorState extends AtStep, Positions, Settings {
   readonly step: StepState | undefined;
   /** The open overlays, the visible one last. */
   readonly overlays: readonly Overlay[];
+  /** Only the exam's machine changes it. */
+  readonly exam: ExamState;
   readonly stage: StageState;
   /** The text in the editor. */
   readonly document: TextDocument | undefined;
@@ -195,7 +195,7 @@ export function createState(language: Language): TutorState {
     timeline: wholeTimeline,
     why: { name: '', lines: [], row: 0 },
     menu: { kind: 'sandbox', path: [], row: 0 },
-    exam: { plan: { certificate: 'CKA', tasks: USUAL_TASKS }, page: 0, top: 0 },
+    exam: { ...NO_EXAM, phase: 'planning' },
     windowTop: 0,
     find: { asking: undefined, filters: {} },
     frame: 0,

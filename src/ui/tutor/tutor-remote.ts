@@ -12,10 +12,10 @@ export function remoteOf(tutor: Tutor): Remote {
     shell: () => tutor.shell,
     isInSandbox: () => tutor.model().screen === 'sandbox',
     keepSandbox() {
-      tutor.keepSandbox();
-      return tutor.lastCluster?.name;
+      tutor.sandbox.save();
+      return tutor.sandbox.file?.name;
     },
-    isSandboxReplaced: () => tutor.lastCluster?.isReplaced() === true,
+    isSandboxReplaced: () => tutor.sandbox.file?.isReplaced() === true,
     typed: () => tutor.shell?.terminal.editor.history ?? [],
     async open(id) {
       await untilLoaded();
@@ -23,7 +23,7 @@ export function remoteOf(tutor: Tutor): Remote {
       await untilLoaded();
     },
     turn: (direction) => tutor.give(direction === 'next' ? 'nextStep' : 'previousStep'),
-    say: tutor.say,
+    say: (sentence) => tutor.say(sentence),
     redraw: () => tutor.view.onChange(),
     replaceNote(key, note) {
       tutor.shell?.takeBack(key);

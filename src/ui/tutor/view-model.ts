@@ -1,5 +1,5 @@
 /** Everything that a view of the tutor may read: the machine's snapshot, and the cluster and the shell at that moment. */
-import type { ExamRun } from './exam/exam-state.ts';
+import type { ExamView } from './exam/exam-view.ts';
 import type { ActiveStates } from './machine.ts';
 import type { Policy } from './policy.ts';
 import type { SkillsOverview } from './practice/overview.ts';
@@ -29,7 +29,7 @@ export interface ViewModel extends ActiveStates {
   /** The shell of the lesson, the sandbox or the exam's task. */
   readonly terminal?: TerminalState | undefined;
   /** The practice exam, from its start until its result is closed. */
-  readonly exam?: ExamRun | undefined;
+  readonly exam?: ExamView | undefined;
   /** Where progress is kept. */
   readonly progressPath: string;
   /** @returns the clusters saved in the sandbox */

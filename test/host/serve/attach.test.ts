@@ -5,7 +5,7 @@ import { afterAll, expect, it } from 'vitest';
 import { attach } from '../../../src/host/serve/attach.ts';
 import { bootedWorld } from '../../../src/shell/boot/booted-world.ts';
 import { NAMED_CLUSTERS } from '../../../src/sim/cluster/world.ts';
-import { createWorldProvider } from '../../../src/ui/tutor/cluster/provider.ts';
+import { WorldProvider } from '../../../src/ui/tutor/cluster/provider.ts';
 import { runReal } from './real-tools.ts';
 import { wordsOf } from './served-cluster.ts';
 
@@ -19,7 +19,7 @@ it("lets the learner's own kubectl use the tutor's cluster, even while it is pau
     run: async () => 0,
     complete: async () => ({ from: 0, candidates: [] }),
   });
-  const tutor = createWorldProvider({ world, openShell, speed: 10, earliestUs: 0, hasBooted: true });
+  const tutor = new WorldProvider({ world, openShell, speed: 10, earliestUs: 0, hasBooted: true });
   let isShown = true;
   const attached = await attach(tutor.gateway, directory, () => isShown);
   if (typeof attached === 'string') throw new Error(attached);

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { grade } from '../../../src/lessons/exam/grade.ts';
 import { createRun } from '../../../src/lessons/run.ts';
 import { prepare } from '../../../src/lessons/start/prepare.ts';
-import { createHistory } from '../../../src/ui/tutor/cluster/history.ts';
+import { History } from '../../../src/ui/tutor/cluster/history.ts';
 import { viewOf } from '../../../src/ui/tutor/lessons/lesson-view.ts';
 import { lessons } from '../all-lessons.ts';
 
@@ -114,12 +114,7 @@ test('hints leave a fault as soon as it is repaired', async () => {
 
 test("the timeline drops what came after the moment that the shell's rewind went back to", async () => {
   const { world, type } = await atTheTask('service-selector');
-  const history = createHistory(
-    world,
-    world.now,
-    () => {},
-    () => undefined,
-  );
+  const history = new History(world, { earliestUs: world.now, onBranchChange: () => {}, playedWorld: () => undefined });
   await type('sleep 30');
   history.typed('kubectl delete deploy web');
   await type('kubectl delete deploy web; sleep 5');

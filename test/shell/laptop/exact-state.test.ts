@@ -13,7 +13,7 @@ import {
   worldFromSavedState,
 } from '../../../src/sim/cluster/world.ts';
 import { SECOND } from '../../../src/sim/lib/units.ts';
-import { createWorldProvider } from '../../../src/ui/tutor/cluster/provider.ts';
+import { WorldProvider } from '../../../src/ui/tutor/cluster/provider.ts';
 
 function newKeyFolder(): KeyFolder {
   const texts = new Map<string, string>();
@@ -96,7 +96,7 @@ test('Ctrl-C ends a rewind that has to rebuild the past, and the cluster stays a
 test('the tutor rebuilds the past while its clock is paused, so that going back need not', async () => {
   const { world } = await open(saved);
   const openShell = () => expect.unreachable();
-  const tutor = createWorldProvider({ world, speed: 1, earliestUs: 0, hasBooted: true, openShell });
+  const tutor = new WorldProvider({ world, speed: 1, earliestUs: 0, hasBooted: true, openShell });
   tutor.setPaused(true);
   tutor.pass(0, Number.POSITIVE_INFINITY);
   expect([...world.rebuildPast(0)]).toEqual([]);

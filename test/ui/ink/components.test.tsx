@@ -10,6 +10,7 @@ import { Pane } from '../../../src/ui/ink/components/pane.tsx';
 import { AppContext } from '../../../src/ui/ink/hooks/use-model.ts';
 import { MenuScreen } from '../../../src/ui/ink/screens/menu-screen.tsx';
 import { withoutColours } from '../../../src/ui/tutor/line.ts';
+import type { TutorEvent } from '../../../src/ui/tutor/machine.ts';
 import { openDocument } from '../../../src/ui/tutor/text-editor/document.ts';
 import { fakeLesson, fakeQuestion } from './fake-cluster.ts';
 import { openFake, openStep } from './open-fake.ts';
@@ -111,7 +112,7 @@ test('Enter still runs the command in the prompt when the goals are met meanwhil
 test('an overlay covers the lesson, the help covers both, and each gives the screen back', async () => {
   const app = await openStep(fakeLesson);
   const mounted = mount(app);
-  const { send } = app.tutor;
+  const send = (event: TutorEvent) => app.tutor.send(event);
   send({ type: 'overlay.opened', overlay: 'map' });
   await mounted.shows('Cluster · small');
   send({ type: 'window.opened', window: 'help' });

@@ -8,7 +8,7 @@ import { outputOf } from '../../../src/ui/ink/work/output.ts';
 import { clusterRemark } from '../../../src/ui/tutor/cluster/cluster-map.ts';
 import { cells, clip, neutralise, toWidth, wrap } from '../../../src/ui/tutor/line.ts';
 import { composeMarkdown } from '../../../src/ui/tutor/medium/markdown-lines.ts';
-import { openProgress, readProgress } from '../../../src/ui/tutor/saving/progress-store.ts';
+import { ProgressStore, readProgress } from '../../../src/ui/tutor/saving/progress-store.ts';
 import { createScrollback, print, type Scrollback } from '../../../src/ui/tutor/shell/scrollback.ts';
 import { textFor } from '../../../src/ui/tutor/text/language.ts';
 
@@ -169,12 +169,12 @@ const someProgress = {
 test('progress is saved and read back, including unknown fields', () => {
   const directory = join(mkdtempSync(join(tmpdir(), 'k8sd-')), 'deep', 'state');
   expect(readProgress(nodeFiles, directory).state).toBe('new');
-  openProgress(nodeFiles, directory).join(someProgress);
+  new ProgressStore(nodeFiles, directory).join(someProgress);
   expect(readProgress(nodeFiles, directory)).toEqual({ state: 'read', progress: someProgress });
 });
 
 test('a directory that cannot be written gives an error message, not an exception', () => {
-  const store = openProgress(nodeFiles, '/proc/nowhere');
+  const store = new ProgressStore(nodeFiles, '/proc/nowhere');
   store.join(someProgress);
   const { problem } = store;
   expect(problem && textFor('en').save.problem(problem)).toMatch(

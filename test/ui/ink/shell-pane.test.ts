@@ -2,7 +2,7 @@
 import { expect, test, vi } from 'vitest';
 import { workPanes } from '../../../src/ui/ink/work/panes.ts';
 import { withoutColours } from '../../../src/ui/tutor/line.ts';
-import { createShellPane } from '../../../src/ui/tutor/shell/shell-pane.ts';
+import { ShellPane } from '../../../src/ui/tutor/shell/shell-pane.ts';
 import { textFor } from '../../../src/ui/tutor/text/language.ts';
 import type { TutorShell } from '../../../src/ui/tutor/view.ts';
 import { fakeModel } from './fake-cluster.ts';
@@ -26,7 +26,7 @@ function open(changes: Partial<TutorShell> = {}) {
     },
     ...changes,
   };
-  const pane = createShellPane(session, [], {
+  const pane = new ShellPane(session, [], {
     text: () => text,
     obey: () => false,
     words: () => [],
@@ -38,7 +38,7 @@ function open(changes: Partial<TutorShell> = {}) {
   return {
     ran,
     left: () => left,
-    suggest: pane.suggest,
+    suggest: pane.suggest.bind(pane),
     line: () => pane.terminal.editor.line,
     type: (letters: string) => {
       for (const letter of letters) pane.press(letter === ' ' ? 'space' : letter, letter);

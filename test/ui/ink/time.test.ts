@@ -3,14 +3,14 @@ import { enter } from '../../../src/lessons/start/prepare.ts';
 import { oneSlice } from '../../../src/shell/laptop/run-in-slices.ts';
 import { objectNamed } from '../../../src/sim/cluster/observe/objects.ts';
 import { createWorld, NAMED_CLUSTERS, type World } from '../../../src/sim/cluster/world.ts';
-import { createWorldProvider, type WorldProvider } from '../../../src/ui/tutor/cluster/provider.ts';
+import { WorldProvider } from '../../../src/ui/tutor/cluster/provider.ts';
 
 const SECOND = 1_000_000;
 
 /** A cluster as in the tutor, with its clock paused; commands run to their end. */
 function open(world: World): WorldProvider & { type(line: string): Promise<string> } {
   const { gateway, shell } = enter(world);
-  const cluster = createWorldProvider({ world, gateway, openShell: () => shell, speed: 1, earliestUs: world.now });
+  const cluster = new WorldProvider({ world, gateway, openShell: () => shell, speed: 1, earliestUs: world.now });
   cluster.setPaused(true);
   const type = async (line: string) => {
     let output = '';

@@ -12,7 +12,7 @@ import { learnerOf, standingsOf } from '../../../src/lessons/skills/learner.ts';
 import { enter, prepare } from '../../../src/lessons/start/prepare.ts';
 import type { Files } from '../../../src/platform/files.ts';
 import { type OpenLessonOptions, openLesson } from '../../../src/ui/tutor/lessons/open-lesson.ts';
-import { openProgress } from '../../../src/ui/tutor/saving/progress-store.ts';
+import { ProgressStore } from '../../../src/ui/tutor/saving/progress-store.ts';
 import { lessons } from '../../lessons/all-lessons.ts';
 import { skills, timeOf } from '../../lessons/skills/scripted-learner.ts';
 
@@ -29,7 +29,7 @@ async function play(
   own: Pick<OpenLessonOptions, 'begin' | 'exercise'>,
   { folder, files }: Disk = { folder: newFolder(), files: nodeFiles },
 ) {
-  const store = openProgress(files, folder, () => nowMs);
+  const store = new ProgressStore(files, folder, () => nowMs);
   const run = await openLesson(lesson, {
     ...own,
     files,
@@ -109,7 +109,7 @@ describe('a lesson', () => {
     const save: Files['save'] = (path, text) =>
       path.includes('progress.json') ? { path, cause: 'full', detail: '' } : nodeFiles.save(path, text);
     // The lesson was solved before, so `done` does not tell whether this success is counted.
-    openProgress(nodeFiles, folder).changeLesson(lesson.id, { done: true, streak: 1 });
+    new ProgressStore(nodeFiles, folder).changeLesson(lesson.id, { done: true, streak: 1 });
     const first = await play(lesson, { begin }, { folder, files: { ...nodeFiles, save } });
     for (const answer of ['wanted', 'pods-start']) {
       first.run.next();

@@ -8,7 +8,7 @@ import type { Files } from '../../../src/platform/files.ts';
 import { packProgress, unpackProgress } from '../../../src/ui/tutor/saving/portable-progress.ts';
 import type { Progress } from '../../../src/ui/tutor/saving/progress-file.ts';
 import { closeProgress } from '../../../src/ui/tutor/saving/progress-notices.ts';
-import { openProgress, type ProgressStore, readProgress } from '../../../src/ui/tutor/saving/progress-store.ts';
+import { ProgressStore, readProgress } from '../../../src/ui/tutor/saving/progress-store.ts';
 import { textFor } from '../../../src/ui/tutor/text/language.ts';
 import { skills, timeOf } from '../../lessons/skills/scripted-learner.ts';
 
@@ -53,7 +53,7 @@ function createMachine(content?: object): Machine {
     disk,
     isFull: false,
     nowMs: timeOf(0),
-    open: () => openProgress(files, '/state', () => machine.nowMs),
+    open: () => new ProgressStore(files, '/state', () => machine.nowMs),
     read: () => readProgress(files, '/state').progress,
     json: () => JSON.parse(disk.read(PATH) ?? ''),
     attempt: (outcome, id = `drill-${machine.nowMs}`, skill = 'services') => ({

@@ -4,7 +4,7 @@ import { solvedCounts } from '../../../ui/tutor/lessons/incident-choice.ts';
 import { packProgress, unpackProgress } from '../../../ui/tutor/saving/portable-progress.ts';
 import { isEmpty } from '../../../ui/tutor/saving/progress-file.ts';
 import { describeNotice } from '../../../ui/tutor/saving/progress-notices.ts';
-import { openProgress } from '../../../ui/tutor/saving/progress-store.ts';
+import { ProgressStore } from '../../../ui/tutor/saving/progress-store.ts';
 import { progressWords } from '../../../ui/tutor/saving/progress-words.ts';
 import { decideLanguage, type Language, textFor } from '../../../ui/tutor/text/language.ts';
 import { readText } from '../../nodejs/read-text.ts';
@@ -41,7 +41,7 @@ function importProgress(source: string | undefined, language: Language, context:
   if (text === undefined) return complain(context, words.noFile(source ?? '-'), exitStatus.usage);
   const other = unpackProgress(text);
   if (other === 'damaged' || other === 'newer') return complain(context, words.refused[other], exitStatus.failed);
-  const store = openProgress(context.platform.files, progressDirectory(context.environment));
+  const store = new ProgressStore(context.platform.files, progressDirectory(context.environment));
   store.join(other);
   for (const notice of store.takeNotices())
     if ('keptAs' in notice) complain(context, describeNotice(notice, textFor(language)), exitStatus.good);

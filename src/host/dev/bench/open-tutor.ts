@@ -5,7 +5,7 @@ import type { World } from '../../../sim/cluster/world.ts';
 import { mountApp } from '../../../ui/ink/mount.tsx';
 import { createTerminalApp, type TerminalApp } from '../../../ui/ink/terminal-app.ts';
 import { createTheme } from '../../../ui/ink/theme.ts';
-import { createWorldProvider } from '../../../ui/tutor/cluster/provider.ts';
+import { WorldProvider } from '../../../ui/tutor/cluster/provider.ts';
 import { emptyOverview } from '../../../ui/tutor/practice/empty-overview.ts';
 import type { ClusterProvider } from '../../../ui/tutor/view.ts';
 import { createNodePlatform } from '../../nodejs/platform.ts';
@@ -41,7 +41,7 @@ export function openMap(cluster: ClusterProvider): TerminalApp {
 
 export function clusterOf(world: World, speed: number): ClusterProvider {
   const shell = { prompt: () => '', run: async () => 0, complete: async () => ({ from: 0, candidates: [] }) };
-  return createWorldProvider({ world, openShell: () => shell, speed, earliestUs: 0 });
+  return new WorldProvider({ world, openShell: () => shell, speed, earliestUs: 0 });
 }
 
 /** Draws the tutor at 120×40 and starts its clock. `written` resolves at the next output. */

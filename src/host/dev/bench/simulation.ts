@@ -5,7 +5,7 @@ import { enter } from '../../../lessons/start/prepare.ts';
 import { bootUntilReady } from '../../../shell/boot/booted-world.ts';
 import { createGateway } from '../../../shell/laptop/gateway.ts';
 import { type ClusterSpec, createWorld, NAMED_CLUSTERS, type World } from '../../../sim/cluster/world.ts';
-import { createWorldProvider } from '../../../ui/tutor/cluster/provider.ts';
+import { WorldProvider } from '../../../ui/tutor/cluster/provider.ts';
 import type { TutorShell } from '../../../ui/tutor/view.ts';
 import { fuzzSeed } from '../fuzz/fuzzer.ts';
 import { atLeast, atMost, type Benchmark, cpuMs, median, round, withoutGoal } from './benchmark.ts';
@@ -73,7 +73,7 @@ const rewindMinutes: Benchmark = {
   async run() {
     const world = createWorld(NAMED_CLUSTERS.small, 1);
     const { gateway } = enter(world);
-    const tutor = createWorldProvider({ world, gateway, openShell: () => noShell, speed: 100, earliestUs: 0 });
+    const tutor = new WorldProvider({ world, gateway, openShell: () => noShell, speed: 100, earliestUs: 0 });
     const times: number[] = [];
     for (let i = 0; i < 7; i++) {
       while (world.now < (20 * 60 + i) * SECOND) tutor.pass(50, 1_000);

@@ -82,7 +82,9 @@ function wordsRow({ lesson, policy, screen, state, text, theme }: TerminalModel)
     return button(how, { kind: 'command', command, how });
   });
   const lines =
-    screen === 'exam' ? ['exam', 'exam flag', 'exam end'].map((line) => button(line, { kind: 'line', line })) : [];
+    policy.grading === 'atEnd'
+      ? ['exam', 'exam flag', 'exam end'].map((line) => button(line, { kind: 'line', line }))
+      : [];
   const [first = { text: '' }, ...others] = [...words, ...lines];
   const dot = theme.paint('dim', ' · ');
   const row = filled(

@@ -105,7 +105,7 @@ export function textRows(model: TerminalModel): readonly Row[] {
   // On a small screen, a change that is played slowly needs these rows.
   if (state.isSlowly && state.height < slowlyBesideTextFrom) return [];
   const { pages, size } = stepTextOf(model);
-  const index = Math.min(screen === 'exam' ? state.exam.top : state.reading.page, pages.length - 1);
+  const index = Math.min(model.exam?.openTask ? state.exam.top : state.reading.page, pages.length - 1);
   const { rows = [] } = pages[index] ?? {};
   const most = index === pages.length - 1 ? size.lastRows : size.rows;
   // In large print, empty rows separate the lines if the whole picture still has room.

@@ -10,25 +10,9 @@ import type { BranchView, DifferenceView, HistoryProvider, MarkView } from '../v
 
 /** Maximum number of marks; those about pods are dropped first. */
 const markLimit = 2_000;
-const courseLimit = 5;
+const branchLimit = 5;
 /** Replaying to a past moment takes at most this long in one go; if it needs longer, progress is shown. */
 const atOnceMs = 40;
-
-export interface History extends HistoryProvider {
-  /** The world on screen: a past one while the user looks back or `slowly` plays, else the current one. */
-  readonly shown: World;
-  /** Continues replaying to the requested moment until `endMs` (`performance.now()`). @returns false when nothing was left to do */
-  travel(endMs: number): boolean;
-  readonly commands: readonly TypedCommand[];
-  /** Records a shell command, so that it can be undone. */
-  typed(line: string): void;
-  /** Adds marks for new events. Call it before the trace's ring buffer overwrites them. @returns the first new mark */
-  catchUp(): MarkView | undefined;
-  /** Removes and returns the last command that may have changed something. */
-  lastChange(): TypedCommand | undefined;
-  /** Call after the world was rewound. */
-  wentBack(): void;
-}
 
 /** A shell command and the moment it was typed. */
 export interface TypedCommand {
@@ -44,172 +28,198 @@ interface Branch extends BranchView {
   readonly commands: readonly TypedCommand[];
 }
 
-/**
- * @param earliestUs  earlier events get no marks: in a lesson, they would reveal the cause
- * @param onTurn      called when the world is replaced
- * @param played      gives the world that `slowly` shows, if it is playing
- * @param earlier     commands typed before the world was saved
- */
-export function createHistory(
-  world: World,
-  earliestUs: number,
-  onTurn: () => void,
-  played: () => World | undefined,
-  earlier: readonly TypedCommand[] = [],
-): History {
-  const reader = createTraceReader();
+export interface HistoryOptions {
+  /** Earlier events get no marks: in a lesson, they would reveal the cause. */
+  readonly earliestUs: number;
+  /** Called when the world continues from a past moment or another branch. */
+  readonly onBranchChange: () => void;
+  /** @returns the world that `slowly` shows, if it is playing */
+  readonly playedWorld: () => World | undefined;
+  /** Commands typed before the world was saved. */
+  readonly commands?: readonly TypedCommand[] | undefined;
+}
+
+/** The past moment that the user looks at. */
+interface Look {
+  readonly atUs: number;
+  /** While the replay is under way, the world of the moment that was shown before. */
+  world: World | undefined;
+  replay: { readonly pieces: WorldInSteps; share: number } | undefined;
+}
+
+export class History implements HistoryProvider {
+  readonly #world: World;
+  readonly #options: HistoryOptions;
+  readonly #reader = createTraceReader();
+  readonly #takeRewind: ReturnType<typeof watchRewinds>;
   /** Marks from components and the lesson; those of faults and commands are derived from the input log. */
-  let pastMarks: MarkView[] = [];
-  let commands: TypedCommand[] = [...earlier];
-  let others: Branch[] = [];
+  #pastMarks: MarkView[] = [];
   /** Marks from the lesson since the last `catchUp`. */
-  let noted: MarkView[] = [];
-  let past: World | undefined;
-  let replay: { readonly pieces: WorldInSteps; share: number } | undefined;
-  let lookingAtUs: number | undefined;
-  let compared: { readonly key: string; readonly differences: readonly DifferenceView[] } | undefined;
-  let cached: { readonly key: string; readonly marks: readonly MarkView[] } | undefined;
-  if (earliestUs > 0 && earliestUs >= world.now) reader.skip(world.kernel.trace);
+  #noted: MarkView[] = [];
+  #commands: TypedCommand[];
+  #others: Branch[] = [];
+  #look: Look | undefined;
+  #lastDifferences: { readonly key: string; readonly differences: readonly DifferenceView[] } | undefined;
+  #lastMarks: { readonly key: string; readonly marks: readonly MarkView[] } | undefined;
 
-  const travel = (endMs: number) => {
-    if (!replay) return false;
-    const piece = oneSlice(replay.pieces, endMs);
+  constructor(world: World, options: HistoryOptions) {
+    this.#world = world;
+    this.#options = options;
+    this.#commands = [...(options.commands ?? [])];
+    this.#takeRewind = watchRewinds(world);
+    if (options.earliestUs > 0 && options.earliestUs >= world.now) this.#reader.skip(world.kernel.trace);
+  }
+
+  get commands(): readonly TypedCommand[] {
+    this.#dropRewound();
+    return this.#commands;
+  }
+
+  get nowUs(): number {
+    return this.#world.now;
+  }
+
+  get lookingAtUs(): number | undefined {
+    return this.#look?.atUs;
+  }
+
+  get others(): readonly BranchView[] {
+    return this.#others;
+  }
+
+  /** The world on screen: a past world while the user looks back or `slowly` plays, else the current world. */
+  get shown(): World {
+    return (this.#look ? this.#look.world : this.#options.playedWorld()) ?? this.#world;
+  }
+
+  get travelled(): number | undefined {
+    return this.#look?.replay?.share;
+  }
+
+  /** Continues replaying to the requested moment until `endMs` (`performance.now()`). @returns false when nothing was left to do */
+  travel(endMs: number): boolean {
+    const look = this.#look;
+    if (!look?.replay) return false;
+    const piece = oneSlice(look.replay.pieces, endMs);
     if (piece.done === true) {
-      past = piece.value;
-      replay = undefined;
-    } else replay.share = piece.value;
+      look.world = piece.value;
+      look.replay = undefined;
+    } else look.replay.share = piece.value;
     return true;
-  };
-  /** While replaying to a moment, the previously shown world. */
-  const shownNow = () => (lookingAtUs === undefined ? played() : past) ?? world;
-  const rewound = watchRewinds(world);
-  /** Drops what came after the moment that the world was rewound to. The shell's `rewind` does not announce itself. */
-  const forget = () => {
-    const rewind = rewound();
-    if (!rewind) return;
-    pastMarks = pastMarks.filter(({ atUs }) => atUs <= rewind.atUs);
-    noted = noted.filter(({ atUs }) => atUs <= rewind.atUs);
-    commands = commands.filter(({ atUs, inputs }) => atUs <= rewind.atUs && inputs <= rewind.inputs);
-    reader.skip(world.kernel.trace);
-    cached = undefined;
-  };
-  const present = (): Branch => ({
-    endUs: world.now,
-    forkedAtUs: lookingAtUs ?? world.now,
-    world: world.fork(),
-    pastMarks,
-    commands,
-  });
-  const turnTo = (next: World) => {
-    world.become(next);
-    past = undefined;
-    replay = undefined;
-    lookingAtUs = undefined;
-    forget();
-    onTurn();
-  };
+  }
 
-  return {
-    get commands() {
-      forget();
-      return commands;
-    },
-    get nowUs() {
-      return world.now;
-    },
-    get lookingAtUs() {
-      return lookingAtUs;
-    },
-    get others() {
-      return others;
-    },
-    get shown() {
-      return shownNow();
-    },
-    get travelled() {
-      return replay?.share;
-    },
-    travel,
-    look(atUs) {
-      const wanted = atUs === undefined || atUs >= world.now ? undefined : Math.max(earliestUs, Math.round(atUs));
-      if (wanted === lookingAtUs) return;
-      lookingAtUs = wanted;
-      replay = wanted === undefined ? undefined : { pieces: world.forkInPieces(wanted), share: 0 };
-      if (wanted === undefined) past = undefined;
-      travel(performance.now() + atOnceMs);
-    },
-    marks() {
-      forget();
-      const key = `${pastMarks.length} ${world.inputCount} ${commands.length}`;
-      if (cached?.key !== key) {
-        const all = [...pastMarks, ...faultMarks(world), ...commandMarks(world, commands)];
-        cached = { key, marks: all.filter(({ atUs }) => atUs >= earliestUs).sort((a, b) => a.atUs - b.atUs) };
-      }
-      return cached.marks;
-    },
-    differences() {
-      if (lookingAtUs === undefined || replay) return [];
-      const key = `${lookingAtUs} ${world.kernel.state.steps}`;
-      if (compared?.key !== key)
-        compared = { key, differences: compareStates(shownNow().kernel.state, world.kernel.state) };
-      return compared.differences;
-    },
-    fork() {
-      if (lookingAtUs === undefined) return;
-      travel(Number.POSITIVE_INFINITY);
-      const next = shownNow();
-      others = [present(), ...others].slice(0, courseLimit);
-      turnTo(next);
-    },
-    takeOther(index) {
-      const other = others[index];
-      if (!other) return;
-      lookingAtUs = undefined;
-      const left = { ...present(), forkedAtUs: other.forkedAtUs };
-      others = [left, ...others.filter((each) => each !== other)];
-      turnTo(other.world);
-      pastMarks = [...other.pastMarks];
-      commands = [...other.commands];
-    },
-    note(kind, what) {
-      forget();
-      noted.push({ atUs: world.now, kind, subject: '', what });
-    },
-    typed(line) {
-      forget();
-      commands.push({ line, atUs: world.now, inputs: world.inputCount });
-    },
-    catchUp() {
-      forget();
-      const fresh = [
-        ...noted,
-        ...reader.read(world.kernel.trace).flatMap((row) => milestonesOf(row, world.kernel.state)),
-      ];
-      noted.length = 0;
-      pastMarks.push(...fresh);
-      if (pastMarks.length > markLimit) {
-        const pods = pastMarks.length - markLimit / 2;
-        pastMarks = pastMarks.filter(({ kind }, index) => kind !== 'pod' || index >= pods).slice(-markLimit);
-      }
-      return fresh[0];
-    },
-    lastChange() {
-      forget();
-      const at = commands.findLastIndex(
-        ({ inputs }) =>
-          inputs >= (world.forgotten?.count ?? 0) && world.inputsSince(inputs).some(({ input }) => isChange(input)),
-      );
-      const found = commands[at];
-      if (found) commands.length = at;
-      return found;
-    },
-    wentBack() {
-      past = undefined;
-      replay = undefined;
-      lookingAtUs = undefined;
-      forget();
-    },
-  };
+  look(wantedUs: number | undefined): void {
+    const isNow = wantedUs === undefined || wantedUs >= this.#world.now;
+    const atUs = isNow ? undefined : Math.max(this.#options.earliestUs, Math.round(wantedUs));
+    if (atUs === this.lookingAtUs) return;
+    this.#look =
+      atUs === undefined
+        ? undefined
+        : { atUs, world: this.#look?.world, replay: { pieces: this.#world.forkInPieces(atUs), share: 0 } };
+    this.travel(performance.now() + atOnceMs);
+  }
+
+  marks(): readonly MarkView[] {
+    const { commands } = this;
+    const key = `${this.#pastMarks.length} ${this.#world.inputCount} ${commands.length}`;
+    if (this.#lastMarks?.key !== key) {
+      const all = [...this.#pastMarks, ...faultMarks(this.#world), ...commandMarks(this.#world, commands)];
+      const marks = all.filter(({ atUs }) => atUs >= this.#options.earliestUs).sort((a, b) => a.atUs - b.atUs);
+      this.#lastMarks = { key, marks };
+    }
+    return this.#lastMarks.marks;
+  }
+
+  differences(): readonly DifferenceView[] {
+    if (!this.#look || this.#look.replay) return [];
+    const { state } = this.#world.kernel;
+    const key = `${this.#look.atUs} ${state.steps}`;
+    if (this.#lastDifferences?.key !== key)
+      this.#lastDifferences = { key, differences: compareStates(this.shown.kernel.state, state) };
+    return this.#lastDifferences.differences;
+  }
+
+  fork(): void {
+    if (!this.#look) return;
+    this.travel(Number.POSITIVE_INFINITY);
+    const next = this.shown;
+    this.#others = [this.#currentBranch(this.#look.atUs), ...this.#others].slice(0, branchLimit);
+    this.#continueIn(next);
+  }
+
+  takeOther(index: number): void {
+    const other = this.#others[index];
+    if (!other) return;
+    this.#others = [this.#currentBranch(other.forkedAtUs), ...this.#others.filter((each) => each !== other)];
+    this.#continueIn(other.world);
+    this.#pastMarks = [...other.pastMarks];
+    this.#commands = [...other.commands];
+  }
+
+  note(kind: 'goal', what: string): void {
+    this.#dropRewound();
+    this.#noted.push({ atUs: this.#world.now, kind, subject: '', what });
+  }
+
+  /** Records a shell command, so that it can be undone. */
+  typed(line: string): void {
+    this.#dropRewound();
+    this.#commands.push({ line, atUs: this.#world.now, inputs: this.#world.inputCount });
+  }
+
+  /** Adds marks for new events. Call it before the trace's ring buffer overwrites them. @returns the first new mark */
+  catchUp(): MarkView | undefined {
+    this.#dropRewound();
+    const { state, trace } = this.#world.kernel;
+    const fresh = [...this.#noted.splice(0), ...this.#reader.read(trace).flatMap((row) => milestonesOf(row, state))];
+    this.#pastMarks.push(...fresh);
+    if (this.#pastMarks.length > markLimit) {
+      const firstKeptPod = this.#pastMarks.length - markLimit / 2;
+      const kept = this.#pastMarks.filter(({ kind }, index) => kind !== 'pod' || index >= firstKeptPod);
+      this.#pastMarks = kept.slice(-markLimit);
+    }
+    return fresh[0];
+  }
+
+  /** Removes and returns the last command that may have changed something. */
+  lastChange(): TypedCommand | undefined {
+    const world = this.#world;
+    const at = this.commands.findLastIndex(
+      ({ inputs }) =>
+        inputs >= (world.forgotten?.count ?? 0) && world.inputsSince(inputs).some(({ input }) => isChange(input)),
+    );
+    const found = this.#commands[at];
+    if (found) this.#commands.length = at;
+    return found;
+  }
+
+  /** Call after the world was rewound. */
+  wentBack(): void {
+    this.#look = undefined;
+    this.#dropRewound();
+  }
+
+  /** Drops the marks and commands after the moment that the world was rewound to. The shell's `rewind` does not announce itself. */
+  #dropRewound(): void {
+    const rewind = this.#takeRewind();
+    if (!rewind) return;
+    this.#pastMarks = this.#pastMarks.filter(({ atUs }) => atUs <= rewind.atUs);
+    this.#noted = this.#noted.filter(({ atUs }) => atUs <= rewind.atUs);
+    this.#commands = this.#commands.filter(({ atUs, inputs }) => atUs <= rewind.atUs && inputs <= rewind.inputs);
+    this.#reader.skip(this.#world.kernel.trace);
+    this.#lastMarks = undefined;
+  }
+
+  #currentBranch(forkedAtUs: number): Branch {
+    const world = this.#world;
+    return { endUs: world.now, forkedAtUs, world: world.fork(), pastMarks: this.#pastMarks, commands: this.#commands };
+  }
+
+  #continueIn(next: World): void {
+    this.#world.become(next);
+    this.wentBack();
+    this.#options.onBranchChange();
+  }
 }
 
 function faultMarks({ inputs }: World): MarkView[] {

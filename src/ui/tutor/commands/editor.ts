@@ -30,6 +30,6 @@ export function editorCommands(tutor: Tutor) {
 function keepCluster(tutor: Tutor): void {
   const { run } = tutor;
   if (run) tutor.options.lessons.keep();
-  else if (tutor.model().screen === 'sandbox') tutor.keepSandbox();
+  else if (tutor.model().screen === 'sandbox') tutor.sandbox.save();
   if (run?.saveProblem) tutor.say(tutor.text().save.problem(run.saveProblem));
 }

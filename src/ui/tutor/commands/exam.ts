@@ -1,27 +1,39 @@
-/** Commands of the practice exam. */
+/** Commands of the practice exam, and the effects that its statechart asks for. */
+import { EXAMS, type ExamPlan, MAX_TASKS } from '../../../lessons/exam/plan.ts';
 import { endQuestion } from '../exam/exam-commands.ts';
 import type { Tutor } from '../tutor.ts';
 import { shownAs } from '../words.ts';
 
 export function examCommands(tutor: Tutor) {
-  const { exam } = tutor;
-  const place = () => tutor.state.exam;
+  const exam = () => tutor.state.exam;
+  const replan = (change: Partial<ExamPlan>) =>
+    tutor.send({ type: 'exam.planned', plan: { ...exam().plan, ...change } });
   return {
-    exam: () => exam.show(),
-    examBegin: () => exam.begin(),
-    examNext: () => exam.turnTo(place().page + 1),
-    examPrevious: () => exam.turnTo(place().page - 1),
-    examFlag: () => exam.run?.toggleFlag(place().page),
+    exam: () => tutor.exam.show(),
+    examOther: () => replan({ certificate: EXAMS.find((name) => name !== exam().plan.certificate) ?? 'CKA' }),
+    examLonger: () => replan({ tasks: Math.min(MAX_TASKS, exam().plan.tasks + 1) }),
+    examShorter: () => replan({ tasks: Math.max(1, exam().plan.tasks - 1) }),
+    examBegin: () => tutor.send({ type: 'exam.started' }),
+    examNext: () => tutor.send({ type: 'exam.turned', page: exam().page + 1 }),
+    examPrevious: () => tutor.send({ type: 'exam.turned', page: exam().page - 1 }),
+    examFlag: () => tutor.send({ type: 'exam.flagged' }),
     examEnd(key: string) {
-      if (tutor.confirms('examEnd', endQuestion(exam.run?.tasks ?? [], shownAs(key), tutor.text()))) exam.end();
+      const warning = endQuestion(tutor.model().exam?.tasks ?? [], shownAs(key), tutor.text());
+      if (tutor.confirms('examEnd', warning)) tutor.send({ type: 'exam.handedIn' });
     },
     examRepeat() {
-      const task = exam.run?.result(tutor.state.language)?.tasks[place().page - 1];
+      const task = tutor.model().exam?.result(tutor.state.language)?.tasks[exam().page - 1];
       if (task) tutor.begin(task.lesson);
       else tutor.say(tutor.text().exam.chooseTask);
     },
     examClose(key: string) {
-      if (!exam.run || tutor.confirms('examClose', tutor.text().exam.closeAgain(shownAs(key)))) exam.close();
+      if (!tutor.model().exam || tutor.confirms('examClose', tutor.text().exam.closeAgain(shownAs(key))))
+        tutor.send({ type: 'exam.closed' });
     },
+
+    examPrepare: () => void tutor.exam.prepare(),
+    examOpenTask: () => tutor.exam.openTask(),
+    examGrade: () => void tutor.exam.grade(),
+    examDiscard: () => tutor.exam.discard(),
   };
 }

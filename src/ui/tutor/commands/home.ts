@@ -75,7 +75,7 @@ export function homeCommands(tutor: Tutor) {
     sandbox: goTo.sandbox,
     /** Esc is also pressed out of habit, so it asks first. */
     lessons(how: string) {
-      if (how !== 'esc' || tutor.confirms('lessons', tutor.text().prompt.escAgain)) tutor.leave();
+      if (how !== 'esc' || tutor.confirms('lessons', tutor.text().prompt.escAgain)) tutor.workspaces.leave();
     },
     /** The word and Ctrl-Q quit at once, unless that ends a talk or an exam; a key that may be a slip asks first. */
     quit(how: string) {
@@ -83,7 +83,7 @@ export function homeCommands(tutor: Tutor) {
       const question = tutor.options.lessons.saveProgress?.() === false ? quitUnsaved : quitAgain;
       const warning = tutor.options.talk
         ? present.quitAgain
-        : tutor.model().screen === 'exam'
+        : tutor.model().exam?.openTask
           ? exam.quitAgain
           : undefined;
       const isSlip = ['q', 'ctrl+c', 'ctrl+d'].includes(how);

@@ -40,7 +40,7 @@ export function lessonCommands(tutor: Tutor) {
     nextLesson() {
       const { following } = tutor.model();
       if (following) tutor.begin(following.id);
-      else tutor.leave();
+      else tutor.workspaces.leave();
     },
     openLesson: (_how: string, id: string) => tutor.begin(id),
     skipExercise() {
@@ -48,7 +48,7 @@ export function lessonCommands(tutor: Tutor) {
       tutor.run?.skip?.();
       sayIfUnsaved();
     },
-    restartLesson: () => tutor.restart(),
+    restartLesson: () => tutor.workspaces.restart(),
     takeCommand() {
       const command = commandOnOffer(tutor.model());
       if (command !== undefined) tutor.shell?.suggest(command);

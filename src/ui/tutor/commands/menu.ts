@@ -80,7 +80,7 @@ export function menuCommands(tutor: Tutor) {
       return tutor.say(aside ? save.keptAside(aside) : sandbox.unopened(opened));
     }
     const { world, continued, lost } = opened;
-    tutor.openSandbox(world, true, lost);
+    tutor.workspaces.openSandbox(world, true, lost);
     tutor.say(continued ? sandbox.continued(lost, continued.isTooLong) : sandbox.opened(formatTime(world.now, false)));
   };
   const tell = (work: Promise<void>) =>
@@ -96,7 +96,10 @@ export function menuCommands(tutor: Tutor) {
       case 'command':
         return type(choice.line, choice.isWhole);
       case 'cluster':
-        return tutor.openSandbox(createWorld(NAMED_CLUSTERS[choice.name as keyof typeof NAMED_CLUSTERS], 1), false);
+        return tutor.workspaces.openSandbox(
+          createWorld(NAMED_CLUSTERS[choice.name as keyof typeof NAMED_CLUSTERS], 1),
+          false,
+        );
       case 'open':
         return void tell(openFile(choice.path));
       case 'lesson':

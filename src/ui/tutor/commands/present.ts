@@ -30,7 +30,7 @@ export function presentCommands(tutor: Tutor) {
     },
     leaveShell: () => (tutor.state.isSlowly ? tutor.cluster.slowly?.stop() : send({ type: 'shell.closed' })),
     leaveTalk() {
-      if (tutor.confirms('leaveTalk', tutor.text().present.leaveAgain)) tutor.leave();
+      if (tutor.confirms('leaveTalk', tutor.text().present.leaveAgain)) tutor.workspaces.leave();
     },
     /** The tutor's machine emits this effect whenever it opens a screen during a talk. */
     updateStage: () => send({ type: 'screen.changed' }),

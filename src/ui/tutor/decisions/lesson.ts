@@ -27,8 +27,8 @@ export type LessonCommand =
   | 'takeCommand';
 
 export const lessonDecisions: Readonly<Record<LessonCommand, Decision>> = {
-  next: (now) => (now.screen === 'exam' ? [effect('examNext')] : inLesson(next)(now)),
-  back: (now) => (now.screen === 'exam' ? [effect('examPrevious')] : inLesson(back)(now)),
+  next: (now) => (now.state.exam.phase === 'working' ? [effect('examNext')] : inLesson(next)(now)),
+  back: (now) => (now.state.exam.phase === 'working' ? [effect('examPrevious')] : inLesson(back)(now)),
   takeCommand: ({ screen, state }) =>
     screen === 'lesson' && dueCommand(state) !== undefined
       ? [{ type: 'command.offered' }, effect('takeCommand')]

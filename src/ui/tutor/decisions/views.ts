@@ -1,14 +1,9 @@
-/** The commands that change only what is shown: overlays, reference windows, settings and the plan of an exam. */
-import { EXAMS, type ExamPlan, MAX_TASKS } from '../../../lessons/exam/plan.ts';
-import type { TutorState } from '../state.ts';
-import { type Decision, type Outcome, say } from './outcome.ts';
+/** The commands that change only what is shown: overlays, reference windows and settings. */
+import { type Decision, say } from './outcome.ts';
 
 export type ViewCommand =
   | 'close'
   | 'compare'
-  | 'examLonger'
-  | 'examOther'
-  | 'examShorter'
   | 'help'
   | 'language'
   | 'large'
@@ -39,13 +34,4 @@ export const viewDecisions: Readonly<Record<ViewCommand, Decision>> = {
     const hasMouse = !now.state.hasMouse;
     return [{ type: 'mouse.switched', hasMouse }, say(now, now.text.prompt[hasMouse ? 'mouseOn' : 'mouseOff'])];
   },
-
-  examOther: ({ state }) =>
-    replan(state, { certificate: EXAMS.find((name) => name !== state.exam.plan.certificate) ?? 'CKA' }),
-  examLonger: ({ state }) => replan(state, { tasks: Math.min(MAX_TASKS, state.exam.plan.tasks + 1) }),
-  examShorter: ({ state }) => replan(state, { tasks: Math.max(1, state.exam.plan.tasks - 1) }),
 };
-
-function replan({ exam }: TutorState, change: Partial<ExamPlan>): Outcome[] {
-  return [{ type: 'exam.planned', plan: { ...exam.plan, ...change } }];
-}

@@ -1,7 +1,7 @@
 /** The switches of the first page. Each runs the command that an administrator would type; the rest follows from the simulation. */
 import { openCluster } from '../../../lessons/start/open-cluster.ts';
 import type { Files } from '../../../platform/files.ts';
-import { createWorldProvider } from '../cluster/provider.ts';
+import { WorldProvider } from '../cluster/provider.ts';
 import type { Picture } from '../pictures/picture.ts';
 import type { Focus } from '../pictures/subjects/context.ts';
 import type { Language } from '../text/language.ts';
@@ -43,7 +43,7 @@ const focus: Focus = {
 /** @param files  without them, the cluster is booted instead of read from its snapshot */
 export async function openDemo(files?: Files): Promise<Demo> {
   const { world, gateway, shell } = await openCluster(demoLesson, demoLesson.world.seed, {}, files);
-  const cluster = createWorldProvider({
+  const cluster = new WorldProvider({
     world,
     gateway,
     openShell: () => shell,

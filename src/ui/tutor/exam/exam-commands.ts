@@ -4,7 +4,7 @@ import { fail, type ShellCommand } from '../../../shell/laptop/command.ts';
 import { literal } from '../notes.ts';
 import type { Text } from '../text/en.ts';
 import { readWord } from '../words.ts';
-import { type ExamTaskView, stateOfTask } from './exam-state.ts';
+import { type ExamTaskView, stateOfTask } from './exam-view.ts';
 
 /**
  * @param isOutermost  whether the line is typed at the prompt of the first shell, where `exit` asks to end the exam

@@ -2,17 +2,16 @@
 import type { Grade } from '../../../lessons/exam/grade.ts';
 import { openExamLibrary } from '../../../lessons/exam/library.ts';
 import type { ExamPlan } from '../../../lessons/exam/plan.ts';
-import { attemptsOfExam, resultOf } from '../../../lessons/exam/result.ts';
-import { beginSitting, gradeAll } from '../../../lessons/exam/sitting.ts';
+import { attemptsOfExam, type ExamResult, resultOf } from '../../../lessons/exam/result.ts';
+import { beginSitting, gradeAll, type Sitting } from '../../../lessons/exam/sitting.ts';
 import type { OpenedLessons } from '../../../lessons/open-lessons.ts';
 import type { Attempt } from '../../../lessons/skills/attempt.ts';
 import { loadSkills } from '../../../lessons/skills/load-skills.ts';
 import type { Files } from '../../../platform/files.ts';
 import type { ShellOptions } from '../../../shell/laptop/shell.ts';
-import { createWorldProvider, type WorldProvider } from '../cluster/provider.ts';
-import { textFor } from '../text/language.ts';
+import { WorldProvider } from '../cluster/provider.ts';
+import { type Language, textFor } from '../text/language.ts';
 import { disabledAids } from './exam-commands.ts';
-import type { ExamRun } from './exam-state.ts';
 
 export interface ExamRunOptions {
   readonly files: Files;
@@ -24,39 +23,62 @@ export interface ExamRunOptions {
   readonly record: (attempts: readonly Attempt[]) => void;
 }
 
-export function beginExamRun(plan: ExamPlan, options: ExamRunOptions): ExamRun {
-  const { files, lessons, record, shellOptions, speed } = options;
-  const skills = loadSkills(files);
-  const withoutAids = { ...shellOptions, replacements: disabledAids(textFor), shared: {} };
-  const sitting = beginSitting(openExamLibrary(files, lessons), plan, () => Date.now(), withoutAids);
-  const { tasks } = sitting;
-  const clusters = new Map<number, WorldProvider>();
-  let grades: readonly (Grade | undefined)[] | undefined;
-  return {
-    tasks,
-    leftMs: sitting.leftMs,
-    toggleFlag(index) {
-      const task = tasks[index];
-      if (task) task.isFlagged = !task.isFlagged;
-    },
-    async open(index) {
-      const { gateway, shell, world } = await tasks[index]!.open();
-      const cluster =
-        clusters.get(index) ??
-        createWorldProvider({ world, gateway, openShell: () => shell, speed, earliestUs: world.now });
-      clusters.set(index, cluster);
-      return cluster;
-    },
-    clusterOf: (index) => clusters.get(index),
-    contextOf(index) {
-      const laptop = clusters.get(index)?.world.kernel.state.hosts.get('laptop');
-      const kubeconfig = laptop?.files.get('/root/.kube/config')?.content ?? '';
-      return laptop && (/^current-context: *"?([^"\n]*)/m.exec(kubeconfig)?.[1] ?? '');
-    },
-    async end() {
-      grades = await gradeAll(sitting);
-      record(attemptsOfExam(sitting, grades, new Date().toISOString()));
-    },
-    result: (language) => grades && resultOf(sitting, grades, language, skills),
-  };
+export class ExamRun {
+  readonly #options: ExamRunOptions;
+  readonly #sitting: Sitting;
+  readonly #skills: ReturnType<typeof loadSkills>;
+  readonly #clusters = new Map<number, WorldProvider>();
+  #grades: readonly (Grade | undefined)[] | undefined;
+
+  /** Starts the clock. */
+  constructor(plan: ExamPlan, options: ExamRunOptions) {
+    const { files, lessons, shellOptions } = options;
+    const withoutAids = { ...shellOptions, replacements: disabledAids(textFor), shared: {} };
+    this.#options = options;
+    this.#skills = loadSkills(files);
+    this.#sitting = beginSitting(openExamLibrary(files, lessons), plan, () => Date.now(), withoutAids);
+  }
+
+  get tasks(): Sitting['tasks'] {
+    return this.#sitting.tasks;
+  }
+
+  /** Real time that is left; 0 when it is up. */
+  leftMs(): number {
+    return this.#sitting.leftMs();
+  }
+
+  /** Starts the task's cluster if necessary. */
+  async open(index: number): Promise<WorldProvider> {
+    const { gateway, shell, world } = await this.tasks[index]!.open();
+    const { speed } = this.#options;
+    const cluster =
+      this.#clusters.get(index) ??
+      new WorldProvider({ world, gateway, openShell: () => shell, speed, earliestUs: world.now });
+    this.#clusters.set(index, cluster);
+    return cluster;
+  }
+
+  /** @returns undefined until the cluster has started */
+  clusterOf(index: number): WorldProvider | undefined {
+    return this.#clusters.get(index);
+  }
+
+  /** @returns the current context of kubectl on the task's laptop; undefined until its cluster has started */
+  contextOf(index: number): string | undefined {
+    const laptop = this.#clusters.get(index)?.world.kernel.state.hosts.get('laptop');
+    const kubeconfig = laptop?.files.get('/root/.kube/config')?.content ?? '';
+    return laptop && (/^current-context: *"?([^"\n]*)/m.exec(kubeconfig)?.[1] ?? '');
+  }
+
+  /** Grades the tasks, and records them as attempts. */
+  async grade(): Promise<void> {
+    this.#grades = await gradeAll(this.#sitting);
+    this.#options.record(attemptsOfExam(this.#sitting, this.#grades, new Date().toISOString()));
+  }
+
+  /** @returns undefined until the tasks are graded */
+  result(language: Language): ExamResult | undefined {
+    return this.#grades && resultOf(this.#sitting, this.#grades, language, this.#skills);
+  }
 }

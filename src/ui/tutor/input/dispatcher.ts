@@ -59,7 +59,7 @@ export class Dispatcher {
       if (list === 'palette' || tutor.state.find.asking) this.#act('runMarked', 'enter');
       else tutor.give(chooseCommands[list]);
     },
-    examPage: ({ index }, tutor) => tutor.exam.turnTo(index),
+    examPage: ({ index }, tutor) => tutor.send({ type: 'exam.turned', page: index }),
     tab: ({ tab }, tutor) => tutor.send({ type: 'tab.chosen', tab }),
     paneTab: ({ tab }, tutor) => selectPaneTab(tutor, tab),
     closeUp: ({ id }, tutor) => {

@@ -2,6 +2,7 @@
 import { markedPart, nodeOf } from '../cluster/marked-part.ts';
 import { moveTrace, traceInSight } from '../cluster/trace-scroll.ts';
 import { homeChoices } from '../lessons/home-choices.ts';
+import type { TutorEvent } from '../machine.ts';
 import { menuRows } from '../menu.ts';
 import type { Measures } from '../options.ts';
 import { skillMapOn } from '../skills/skill-map.ts';
@@ -36,7 +37,7 @@ export function moveBy(tutor: Tutor, distance: Distance): void {
 }
 
 /** @returns undefined if the view on top has neither a selection nor a scroll position in the tutor's state */
-function eventOfMove(model: ViewModel, measures: Measures, distance: Distance): ViewEvent | undefined {
+function eventOfMove(model: ViewModel, measures: Measures, distance: Distance): TutorEvent | undefined {
   const { overlay, screen, state, window } = model;
   const { asking } = state.find;
   const paneRows = measures.paneRows();
@@ -47,8 +48,7 @@ function eventOfMove(model: ViewModel, measures: Measures, distance: Distance): 
     return select('palette', asking.row + distance(measures.paletteRows(asking)), paletteRows(model, asking).length);
   if (window)
     return {
-      type: 'text.scrolled',
-      text: 'window',
+      type: 'window.scrolled',
       top: within(state.windowTop + rows, measures.windowLines() - paneRows),
     };
   if (overlay === 'map') return { type: 'part.selected', id: measures.partBeside(rows > 0 ? 'down' : 'up') };
@@ -65,7 +65,7 @@ function eventOfMove(model: ViewModel, measures: Measures, distance: Distance): 
   if (screen === 'skills') return select('skills', state.skills.row + rows, skillMapOn(model).rows.length);
   if (screen !== 'examStart' && screen !== 'examResult') return undefined;
   const { lines, inView } = measures.examPage();
-  return { type: 'text.scrolled', text: 'exam', top: within(state.exam.top + distance(inView), lines - inView) };
+  return { type: 'exam.scrolled', top: within(state.exam.top + distance(inView), lines - inView) };
 }
 
 /** @param heights  the rows that each item takes. @returns how many of the first items fit whole */

@@ -1,6 +1,5 @@
 /** The events that change a setting, a selection or a scroll position, and the fields of the context that each of them changes. */
 import { castDraft, type Draft } from 'immer';
-import type { ExamPlan } from '../../../lessons/exam/plan.ts';
 import type { TraceTop } from '../cluster/trace-scroll.ts';
 import { createInputLine, type FilterTarget, type InputLine } from '../find.ts';
 import type { Arrangement } from '../lessons/lesson-order.ts';
@@ -40,15 +39,13 @@ interface EventData {
   'list.arranged': { arrangement: Arrangement; row: number };
   'skills.entered': { from: TutorState['skills']['from'] };
   'row.selected': { list: 'lessons' | 'menu' | 'palette' | 'skills' | 'why'; row: number };
-  'text.scrolled': { text: 'exam' | 'window'; top: number };
+  'window.scrolled': { top: number };
   /** Undefined follows the newest rows. */
   'trace.scrolled': { top: TraceTop | undefined };
   'menu.navigated': { path: readonly string[] };
   'timeline.zoomed': { spanUs: number };
   'comparison.toggled': unknown;
   'document.changed': { document: TextDocument };
-  'exam.planned': { plan: ExamPlan };
-  'exam.turned': { page: number };
 
   'part.selected': { id: string };
   /** An empty name shows all nodes. */
@@ -136,9 +133,8 @@ const handlers: { readonly [Type in EventType]: (draft: Draft<TutorState>, event
     else if (list !== 'palette') draft[list].row = row;
     else if (draft.find.asking) draft.find.asking.row = row;
   },
-  'text.scrolled'(draft, { text, top }) {
-    if (text === 'window') draft.windowTop = top;
-    else draft.exam.top = top;
+  'window.scrolled'(draft, { top }) {
+    draft.windowTop = top;
   },
   'trace.scrolled'(draft, { top }) {
     draft.trace = top;
@@ -156,13 +152,6 @@ const handlers: { readonly [Type in EventType]: (draft: Draft<TutorState>, event
   },
   'document.changed'(draft, { document }) {
     draft.document = castDraft(document);
-  },
-  'exam.planned'({ exam }, { plan }) {
-    exam.plan = castDraft(plan);
-  },
-  'exam.turned'({ exam }, { page }) {
-    exam.page = page;
-    exam.top = 0;
   },
 
   'part.selected'(draft, { id }) {

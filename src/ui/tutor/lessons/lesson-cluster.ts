@@ -4,7 +4,7 @@ import type { LessonPlay } from '../../../lessons/lesson-play.ts';
 import type { Prepared } from '../../../lessons/start/prepare.ts';
 import type { Gateway } from '../../../shell/laptop/gateway.ts';
 import type { Shell } from '../../../shell/laptop/shell.ts';
-import { type Attach, createWorldProvider, type WorldProvider } from '../cluster/provider.ts';
+import { type Attach, WorldProvider } from '../cluster/provider.ts';
 import type { Focus } from '../pictures/subjects/context.ts';
 import type { ProgressStore } from '../saving/progress-store.ts';
 import type { OpenedLesson } from '../saving/saved-lesson.ts';
@@ -37,7 +37,7 @@ export function clusterOf(
   { task, focus, whyGuard, onOutput, onCommandEnd }: LessonHooks,
 ): WorldProvider {
   const { world, gateway } = prepared;
-  const cluster = createWorldProvider({
+  const cluster = new WorldProvider({
     attach: options.attach,
     world,
     gateway,

@@ -13,8 +13,8 @@ export const goalSigns: Readonly<Record<GoalView['state'], string>> = { open: 'â
 
 /** @returns the text of the open step without its question, or of the open task or page */
 export function markdownOf(model: ViewModel): string {
-  const { exam, lesson, screen, state, text, textPage } = model;
-  const task = screen === 'exam' ? exam?.tasks[state.exam.page] : undefined;
+  const { exam, lesson, state, text, textPage } = model;
+  const task = exam?.openTask;
   if (task) return taskMarkdown(task, state.language, text);
   return lesson?.question ? splitQuestion(lesson.text)[0] : ((lesson ?? textPage)?.text ?? '');
 }

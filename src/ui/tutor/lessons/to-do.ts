@@ -27,7 +27,7 @@ export function nextActionOf(model: ViewModel): NextAction | undefined {
   if (wayOut) return wayOut;
   if (state.isSlowly) return onEnter(words.step.slowly);
   if (screen === 'sandbox') return line === undefined ? undefined : { kind: 'command', line };
-  if (screen === 'exam')
+  if (model.exam?.openTask)
     return pages.length > 1 ? onEnter(words.otherPage(state.exam.top + 1, pages.length)) : undefined;
   const readOn = onEnter(words.readOn(page + 1, pages.length));
   if (screen === 'textPage') return isLastPage(state) ? onEnter(following?.title ?? words.toList) : readOn;

@@ -39,28 +39,6 @@ export type ProgressNotice =
   | { readonly kind: 'unsaved'; readonly problem: SaveProblem }
   | { readonly kind: 'saved' };
 
-export interface ProgressStore {
-  /** With the changes that are not written yet. The same object until something changes. */
-  readonly progress: Progress;
-  /** Set while changes are not written. */
-  readonly problem: SaveProblem | undefined;
-  /** Takes in what another tutor has saved. */
-  refresh(): void;
-  /** The lesson becomes the last opened one. */
-  changeLesson(id: string, change: Partial<LessonProgress>): void;
-  record(attempts: readonly Attempt[]): void;
-  /** Adds ids to one of the lists. */
-  add(list: 'placed' | 'explained', ids: readonly string[]): void;
-  /** Merges the progress of another machine. */
-  join(other: Progress): void;
-  /** Writes what is not written yet, if anything. */
-  save(): void;
-  /** @returns the results that the file lacks */
-  unsaved(): Progress;
-  /** @returns the notices since the last call */
-  takeNotices(): readonly ProgressNotice[];
-}
-
 /** Each incident has an id of its own. The attempts keep the results of the older ones. */
 const KEPT_SOLVED_INCIDENTS = 100;
 
@@ -85,108 +63,155 @@ function copyPath(path: string): string {
   return `${path}.bak`;
 }
 
-/** A damaged or newer file is set aside at once, and a damaged one is restored. */
-export function openProgress(files: Files, directory: string, nowMs: () => number = Date.now): ProgressStore {
-  const path = progressPath(directory);
-  let progress = emptyProgress;
+export class ProgressStore {
+  readonly #files: Files;
+  readonly #path: string;
+  readonly #nowMs: () => number;
+  #progress = emptyProgress;
   /** The file as it was last read or written. */
-  let file: ReadProgress & { readonly text: string | undefined } = { state: 'new', progress, text: undefined };
-  let isUnsaved = false;
-  let hasWritten = false;
-  let problem: SaveProblem | undefined;
-  /** For these lessons our step is newer than the file's. The last opened one comes last. */
-  const unsavedLessons = new Set<string>();
-  const notices: ProgressNotice[] = [];
-
-  const refresh = () => {
-    const text = readOwnFile(files, path);
-    if (text === file.text) return;
-    file = { ...progressIn(text, files, path), text };
-    progress = progress === emptyProgress ? file.progress : merge(file.progress, progress, unsavedLessons);
-    // Browser tabs and older releases take no lock, so they may have overwritten our last write.
-    const isOverwritten = hasWritten && file.state === 'read' && resultsMissingIn(file.progress, progress);
-    isUnsaved ||= isOverwritten || file.state === 'damaged' || file.state === 'newer';
+  #file: ReadProgress & { readonly text: string | undefined } = {
+    state: 'new',
+    progress: emptyProgress,
+    text: undefined,
   };
-  /** The unusable file gets its name back if the new one cannot be written, so that the next start still finds its entries. */
-  const replaceUnusable = (kind: 'damaged' | 'newer', text: string): SaveProblem | undefined => {
+  #isUnsaved = false;
+  #hasWritten = false;
+  #problem: SaveProblem | undefined;
+  /** For these lessons our step is newer than the file's. The last opened lesson comes last. */
+  readonly #unsavedLessons = new Set<string>();
+  readonly #notices: ProgressNotice[] = [];
+
+  /** A damaged or newer file is set aside at once, and a damaged file is restored. */
+  constructor(files: Files, directory: string, nowMs: () => number = Date.now) {
+    this.#files = files;
+    this.#path = progressPath(directory);
+    this.#nowMs = nowMs;
+    this.save();
+  }
+
+  /** With the changes that are not written yet. The same object until something changes. */
+  get progress(): Progress {
+    return this.#progress;
+  }
+
+  /** Set while changes are not written. */
+  get problem(): SaveProblem | undefined {
+    return this.#problem;
+  }
+
+  /** Takes in what another tutor has saved. */
+  refresh(): void {
+    const text = readOwnFile(this.#files, this.#path);
+    if (text === this.#file.text) return;
+    this.#file = { ...progressIn(text, this.#files, this.#path), text };
+    const { progress: inFile, state } = this.#file;
+    this.#progress = this.#progress === emptyProgress ? inFile : merge(inFile, this.#progress, this.#unsavedLessons);
+    // Browser tabs and older releases take no lock, so they may have overwritten our last write.
+    const isOverwritten = this.#hasWritten && state === 'read' && resultsMissingIn(inFile, this.#progress);
+    this.#isUnsaved ||= isOverwritten || isUnusable(state);
+  }
+
+  /** Writes the changes that are not written yet, if there are any. */
+  save(): void {
+    this.refresh();
+    if (this.#isUnsaved) this.#update();
+  }
+
+  /** The lesson becomes the last opened lesson. */
+  changeLesson(id: string, change: Partial<LessonProgress>): void {
+    this.#update((all) => {
+      this.#unsavedLessons.delete(id);
+      this.#unsavedLessons.add(id);
+      const { [id]: before = { step: 0, done: false, unaided: [] }, ...others } = all.lessons;
+      return withoutOldIncidents({ ...all, lessons: { ...others, [id]: { ...before, ...change } } });
+    });
+  }
+
+  record(attempts: readonly Attempt[]): void {
+    // Attempts that were recorded earlier must come before these, whatever the clock showed then.
+    const lastMs = Math.min(this.#nowMs(), ...attempts.map(({ at }) => Date.parse(at))) - 1;
+    this.#update((before) => withAttempts(notLaterThan(before, this.#nowMs(), lastMs), attempts));
+    // Every result that cannot be saved gets a notice.
+    if (this.#problem && this.#notices.at(-1)?.kind !== 'unsaved')
+      this.#notices.push({ kind: 'unsaved', problem: this.#problem });
+  }
+
+  /** Adds ids to one of the lists. */
+  add(list: 'placed' | 'explained', ids: readonly string[]): void {
+    this.#update((before) => joinProgress(before, { ...emptyProgress, [list]: ids }));
+  }
+
+  /** Merges the progress of another machine. */
+  join(other: Progress): void {
+    this.#update((own) => joinProgress(notLaterThan(own, this.#nowMs()), notLaterThan(other, this.#nowMs())));
+  }
+
+  /** @returns the results that the file lacks */
+  unsaved(): Progress {
+    const [own, inFile] = [this.#progress, this.#file.progress];
+    const saved = new Set(attemptsIn(inFile).map((attempt) => JSON.stringify(attempt)));
+    const attempts = attemptsIn(own).filter((attempt) => !saved.has(JSON.stringify(attempt)));
+    const lessons = Object.entries(own.lessons).filter(([id, { done }]) => done && this.#unsavedLessons.has(id));
+    const placed = own.placed?.filter((id) => !inFile.placed?.includes(id)) ?? [];
+    return withAttempts(
+      { ...emptyProgress, lessons: Object.fromEntries(lessons), ...(placed.length > 0 && { placed }) },
+      attempts,
+    );
+  }
+
+  /** @returns the notices since the last call */
+  takeNotices(): readonly ProgressNotice[] {
+    return this.#notices.splice(0);
+  }
+
+  #update(change?: (before: Progress) => Progress): void {
+    if (this.#files.whileLocked) this.#files.whileLocked(this.#path, () => this.#refreshAndWrite(change));
+    else this.#refreshAndWrite(change);
+  }
+
+  #refreshAndWrite(change?: (before: Progress) => Progress): void {
+    this.refresh();
+    if (change) this.#progress = change(this.#progress);
+    else if (!this.#isUnsaved) return;
+    const failure = this.#write();
+    const { state } = this.#file;
+    if (failure && !this.#problem) {
+      if (isUnusable(state)) this.#notices.push({ kind: state, keptAs: fileNameOf(this.#path) });
+      this.#notices.push({ kind: 'unsaved', problem: failure });
+    }
+    if (!failure && this.#problem) this.#notices.push({ kind: 'saved' });
+    this.#problem = failure;
+    this.#isUnsaved = failure !== undefined;
+    this.#hasWritten = true;
+    if (!failure) this.#unsavedLessons.clear();
+  }
+
+  #write(): SaveProblem | undefined {
+    const text = `${progressToJson(this.#progress, 2)}\n`;
+    const { state } = this.#file;
+    if (text === this.#file.text) return undefined;
+    const failure = isUnusable(state) ? this.#replaceUnusable(state, text) : this.#files.save(this.#path, text, true);
+    if (failure) return failure;
+    this.#file = { state: 'read', progress: this.#progress, text };
+    // If this fails, the earlier copy stays.
+    this.#files.save(copyPath(this.#path), text, true);
+    return undefined;
+  }
+
+  /** The unusable file gets its name back if the new file cannot be written, so that the next start still finds its entries. */
+  #replaceUnusable(kind: 'damaged' | 'newer', text: string): SaveProblem | undefined {
+    const [files, path] = [this.#files, this.#path];
     const keptAs = setAside(files, path, kind);
     if (keptAs === fileNameOf(path)) return { path, cause: 'forbidden', detail: '' };
     const failure = files.save(path, text, true);
     if (failure) files.rename(joinPath(folderOf(path), keptAs), path);
-    else notices.push({ kind, keptAs });
+    else this.#notices.push({ kind, keptAs });
     return failure;
-  };
-  const write = () => {
-    const text = `${progressToJson(progress, 2)}\n`;
-    const { state } = file;
-    if (text === file.text) return undefined;
-    const failure =
-      state === 'damaged' || state === 'newer' ? replaceUnusable(state, text) : files.save(path, text, true);
-    if (failure) return failure;
-    file = { state: 'read', progress, text };
-    // If this fails, the earlier copy stays.
-    files.save(copyPath(path), text, true);
-    return undefined;
-  };
-  const refreshAndWrite = (change?: (before: Progress) => Progress) => {
-    refresh();
-    if (change) progress = change(progress);
-    else if (!isUnsaved) return;
-    const failure = write();
-    if (failure && !problem && (file.state === 'damaged' || file.state === 'newer'))
-      notices.push({ kind: file.state, keptAs: fileNameOf(path) });
-    if (failure && !problem) notices.push({ kind: 'unsaved', problem: failure });
-    if (!failure && problem) notices.push({ kind: 'saved' });
-    problem = failure;
-    isUnsaved = failure !== undefined;
-    hasWritten = true;
-    if (!failure) unsavedLessons.clear();
-  };
-  const update = (change?: (before: Progress) => Progress) =>
-    files.whileLocked ? files.whileLocked(path, () => refreshAndWrite(change)) : refreshAndWrite(change);
-  const save = () => {
-    refresh();
-    if (isUnsaved) update();
-  };
-  save();
+  }
+}
 
-  return {
-    get progress() {
-      return progress;
-    },
-    get problem() {
-      return problem;
-    },
-    refresh,
-    save,
-    changeLesson: (id, change) =>
-      update((all) => {
-        unsavedLessons.delete(id);
-        unsavedLessons.add(id);
-        const { [id]: before = { step: 0, done: false, unaided: [] }, ...others } = all.lessons;
-        return withoutOldIncidents({ ...all, lessons: { ...others, [id]: { ...before, ...change } } });
-      }),
-    record(attempts) {
-      // What was recorded earlier must come before these, whatever the clock showed then.
-      const lastMs = Math.min(nowMs(), ...attempts.map(({ at }) => Date.parse(at))) - 1;
-      update((before) => withAttempts(notLaterThan(before, nowMs(), lastMs), attempts));
-      // Every result that cannot be saved gets a notice.
-      if (problem && notices.at(-1)?.kind !== 'unsaved') notices.push({ kind: 'unsaved', problem });
-    },
-    add: (list, ids) => update((before) => joinProgress(before, { ...emptyProgress, [list]: ids })),
-    join: (other) => update((own) => joinProgress(notLaterThan(own, nowMs()), notLaterThan(other, nowMs()))),
-    unsaved() {
-      const saved = new Set(attemptsIn(file.progress).map((attempt) => JSON.stringify(attempt)));
-      const attempts = attemptsIn(progress).filter((attempt) => !saved.has(JSON.stringify(attempt)));
-      const lessons = Object.entries(progress.lessons).filter(([id, { done }]) => done && unsavedLessons.has(id));
-      const placed = progress.placed?.filter((id) => !file.progress.placed?.includes(id)) ?? [];
-      return withAttempts(
-        { ...emptyProgress, lessons: Object.fromEntries(lessons), ...(placed.length > 0 && { placed }) },
-        attempts,
-      );
-    },
-    takeNotices: () => notices.splice(0),
-  };
+function isUnusable(state: ReadProgress['state']): state is 'damaged' | 'newer' {
+  return state === 'damaged' || state === 'newer';
 }
 
 /** A lesson's step belongs to its saved cluster, so the step that was set last wins, not the farthest. */

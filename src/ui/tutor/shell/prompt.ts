@@ -6,7 +6,7 @@ import { commandRunBy } from '../step.ts';
 import type { Tutor } from '../tutor.ts';
 import type { ClockView, TutorShell } from '../view.ts';
 import { readWord, wordsOf } from '../words.ts';
-import { createShellPane, type ShellPane } from './shell-pane.ts';
+import { ShellPane } from './shell-pane.ts';
 
 export function openPrompt(tutor: Tutor, shell: TutorShell, history: readonly string[]): ShellPane {
   let clockBefore: ClockView | undefined;
@@ -38,8 +38,8 @@ export function openPrompt(tutor: Tutor, shell: TutorShell, history: readonly st
     return true;
   };
 
-  const pane: ShellPane = createShellPane(withHelp(shell), history, {
-    text: tutor.text,
+  const pane: ShellPane = new ShellPane(withHelp(shell), history, {
+    text: () => tutor.text(),
     echo: tutor.view.echo,
     onChange: tutor.view.onChange,
     obey,

@@ -5,16 +5,8 @@ import { withoutColours } from '../line.ts';
 import type { Text } from '../text/en.ts';
 import type { TutorShell } from '../view.ts';
 import { commandsOfLine } from '../words.ts';
-import {
-  createEditor,
-  type Editor,
-  type Effect,
-  insert,
-  pressKey,
-  remember,
-  rememberMore,
-  replaceWord,
-} from './line-editor.ts';
+import { type CompletionMenu, withCandidates, withNextCandidate } from './completion.ts';
+import { createEditor, type Editor, insert, pressKey, remember, rememberMore } from './line-editor.ts';
 import {
   addNote,
   clear,
@@ -33,14 +25,6 @@ export const lineLimit = 64 * 1024;
 const completionLimitMs = 1_500;
 /** After this time, show how to stop the command. */
 const longMs = 1_500;
-
-export interface CompletionMenu {
-  /** Index in the line at which the completed word starts. */
-  readonly from: number;
-  readonly candidates: readonly string[];
-  /** Index of the selected candidate, which is inserted in the line; -1 for none. */
-  readonly marked: number;
-}
 
 export interface TerminalState {
   readonly scrollback: Scrollback;
@@ -67,31 +51,6 @@ export interface EndedLine {
   readonly exitCode: number;
 }
 
-export interface ShellPane {
-  readonly terminal: TerminalState;
-  /** True while a search or menu is open, which Esc and Shift-Tab then control. */
-  readonly isSearching: boolean;
-  /** True while keys wait for a command or a completion to end. */
-  readonly hasWaitingKeys: boolean;
-  /** True from Ctrl-C until the command has ended. One that waits for an editor does not end by itself. */
-  readonly isInterrupted: boolean;
-  /** @returns false if the shell does not use the key */
-  press(name: string, text: string): boolean;
-  paste(text: string): void;
-  /** Replaces the command line with this command as soon as no command is running; does not run it. */
-  suggest(command: string, cursor?: number): void;
-  /** Like `suggest`, followed by Enter. */
-  submit(line: string): void;
-  complete(line: string, cursor: number): ReturnType<TutorShell['complete']>;
-  tell(note: Note): void;
-  takeBack(key: string): void;
-  /** @param offset  rows above the end. @param column  cells to the right */
-  scrollTo(offset: number, column: number): void;
-  interrupt(): void;
-  /** Discards an unfinished command, or interrupts a program that reads input. Resolves when the prompt is up to date. */
-  cancelInput(): Promise<void>;
-}
-
 /** What a pane needs from the tutor. */
 export interface ShellHost {
   readonly text: () => Text;
@@ -112,243 +71,265 @@ export interface ShellHost {
   readonly echo?: ((output: Note | string) => void) | undefined;
 }
 
-export function createShellPane(shell: TutorShell, history: readonly string[], host: ShellHost): ShellPane {
-  const { text, onChange } = host;
-  const terminal: TerminalState = {
-    scrollback: createScrollback(),
-    editor: createEditor(history),
-    prompt: shell.prompt(),
-    isBusy: false,
-  };
-  let running: AbortController | undefined;
-  const home = terminal.prompt;
-  const write = (output: string) => {
-    print(terminal.scrollback, output);
-    host.echo?.(output);
-  };
-  const tell = (note: Note) => {
-    addNote(terminal.scrollback, note);
-    host.echo?.(note);
-    onChange();
-  };
-  if (shell.lost?.length) write(`${text().save.notCarriedOver(shell.lost)}\n`);
-  const isAtShell = () => terminal.prompt === home || shellPrompt.test(terminal.prompt);
-
+export class ShellPane {
+  readonly terminal: TerminalState;
+  readonly #shell: TutorShell;
+  readonly #host: ShellHost;
+  /** The prompt of the outermost shell. */
+  readonly #homePrompt: string;
+  #running: AbortController | undefined;
+  /** Set while a completion is under way. */
+  #stopCompleting: (() => void) | undefined;
   /** Keys typed while a command or completion runs; handled afterwards, in order. */
-  const typedAhead: (() => void)[] = [];
-  let isCompleting = false;
-  let stopCompleting = () => {};
-  const catchUp = () => {
-    while (typedAhead.length > 0 && !terminal.isBusy && !isCompleting) typedAhead.shift()?.();
-    onChange();
-  };
+  readonly #typedAhead: (() => void)[] = [];
 
-  const whenFree = (act: () => void) => {
-    if (terminal.isBusy || isCompleting) typedAhead.push(act);
-    else act();
-  };
+  constructor(shell: TutorShell, history: readonly string[], host: ShellHost) {
+    this.#shell = shell;
+    this.#host = host;
+    this.#homePrompt = shell.prompt();
+    this.terminal = {
+      scrollback: createScrollback(),
+      editor: createEditor(history),
+      prompt: this.#homePrompt,
+      isBusy: false,
+    };
+    if (shell.lost?.length) this.#write(`${host.text().save.notCarriedOver(shell.lost)}\n`);
+    void shell.returning?.then(() => this.#showPrompt());
+  }
 
-  const run = async (line: string) => {
-    running = new AbortController();
+  /** True while a search or menu is open, which Esc and Shift-Tab then control. */
+  get isSearching(): boolean {
+    return this.terminal.editor.search !== undefined || this.terminal.menu !== undefined;
+  }
+
+  /** True while keys wait for a command or a completion to end. */
+  get hasWaitingKeys(): boolean {
+    return this.#typedAhead.length > 0;
+  }
+
+  /** True from Ctrl-C until the command has ended. A command that waits for an editor does not end by itself. */
+  get isInterrupted(): boolean {
+    return this.#running?.signal.aborted === true;
+  }
+
+  /** @returns false if the shell does not use the key */
+  press(name: string, typed: string): boolean {
+    if (this.#isFree) return this.#pressNow(name, typed);
+    if (name === 'ctrl+c') {
+      this.#typedAhead.length = 0;
+      this.#stopCompleting?.();
+      this.interrupt();
+    } else this.#typedAhead.push(() => this.#pressNow(name, typed));
+    return true;
+  }
+
+  paste(pasted: string): void {
+    this.#whenFree(() => {
+      const { terminal } = this;
+      const room = lineLimit - terminal.editor.line.length;
+      terminal.menu = undefined;
+      terminal.editor = insert({ ...terminal.editor, search: undefined }, pasted.slice(0, room));
+    });
+  }
+
+  /** Replaces the command line with this command as soon as no command is running; does not run it. */
+  suggest(command: string, cursor?: number): void {
+    this.#whenFree(() => this.#replaceLine(command, cursor));
+  }
+
+  /** Like `suggest`, followed by Enter. */
+  submit(line: string): void {
+    this.#whenFree(() => {
+      this.#replaceLine(line);
+      this.#pressNow('enter', '');
+    });
+  }
+
+  /** Offers the tutor's words before the shell's candidates. */
+  async complete(line: string, cursor: number): ReturnType<TutorShell['complete']> {
+    const found = await this.#shell.complete(line, cursor);
+    const typed = line.slice(0, cursor).trimStart();
+    const words = this.#isAtShell && /^\S+$/.test(typed) ? this.#host.words(typed) : [];
+    if (words.length === 0) return found;
+    return { from: cursor - typed.length, candidates: [...new Set([...words, ...found.candidates])] };
+  }
+
+  tell(note: Note): void {
+    addNote(this.terminal.scrollback, note);
+    this.#host.echo?.(note);
+    this.#host.onChange();
+  }
+
+  takeBack(key: string): void {
+    removeNote(this.terminal.scrollback, key);
+  }
+
+  /** @param offset  rows above the end. @param column  cells to the right */
+  scrollTo(offset: number, column: number): void {
+    this.terminal.scrollback.offset = offset;
+    this.terminal.scrollback.column = column;
+  }
+
+  interrupt(): void {
+    this.#running?.abort();
+  }
+
+  /** Discards an unfinished command, or interrupts a program that reads input. Resolves when the prompt is up to date. */
+  async cancelInput(): Promise<void> {
+    if (this.terminal.prompt === this.#homePrompt) return;
+    await this.#shell.run('', () => {}, AbortSignal.abort());
+    this.#showPrompt();
+  }
+
+  get #isFree(): boolean {
+    return !this.terminal.isBusy && !this.#stopCompleting;
+  }
+
+  /** False at the prompt of a program, and within an unfinished command. */
+  get #isAtShell(): boolean {
+    return this.terminal.prompt === this.#homePrompt || shellPrompt.test(this.terminal.prompt);
+  }
+
+  get #isOnHomeMachine(): boolean {
+    return userAndHostOf(this.terminal.prompt) === userAndHostOf(this.#homePrompt);
+  }
+
+  #whenFree(action: () => void): void {
+    if (this.#isFree) action();
+    else this.#typedAhead.push(action);
+  }
+
+  #handleTypedAhead(): void {
+    while (this.#typedAhead.length > 0 && this.#isFree) this.#typedAhead.shift()?.();
+    this.#host.onChange();
+  }
+
+  #write(output: string): void {
+    print(this.terminal.scrollback, output);
+    this.#host.echo?.(output);
+  }
+
+  #showPrompt(): void {
+    this.terminal.prompt = this.#shell.prompt();
+    this.#host.onChange();
+  }
+
+  #replaceLine(line: string, cursor = line.length): void {
+    this.terminal.menu = undefined;
+    this.terminal.editor = { ...this.terminal.editor, line, cursor, search: undefined };
+  }
+
+  #pressNow(name: string, typed: string): boolean {
+    const { terminal } = this;
+    const { editor, menu } = terminal;
+    if (menu && (name === 'tab' || name === 'shift+tab')) {
+      [terminal.editor, terminal.menu] = withNextCandidate(editor, menu, name === 'tab' ? 1 : -1);
+      return true;
+    }
+    terminal.menu = undefined;
+    if (menu && name === 'esc') return true;
+    if ((name === 'esc' || name === 'ctrl+c') && this.#host.onCancel?.() && editor.line === '') return true;
+    const pressed = pressKey(terminal.editor, name, typed);
+    if (!pressed) return false;
+    this.scrollTo(0, 0);
+    if (pressed.editor.line.length <= lineLimit) terminal.editor = pressed.editor;
+    if (pressed.effect === 'interrupt') this.#discardLine(editor.line);
+    else if (pressed.effect === 'submit') this.#submitLine();
+    else if (pressed.effect === 'complete') void this.#completeWord();
+    else if (pressed.effect === 'clear') clear(terminal.scrollback);
+    else if (pressed.effect === 'end') this.#endInput();
+    return true;
+  }
+
+  #discardLine(line: string): void {
+    const { prompt, scrollback } = this.terminal;
+    const { howToQuit, interrupted } = this.#host.text().shell;
+    print(scrollback, `${prompt}${line}${interrupted}\n`);
+    if (line === '' && prompt === this.#homePrompt) this.tell({ tone: 'info', markdown: howToQuit });
+    void this.cancelInput();
+  }
+
+  #submitLine(): void {
+    const { terminal } = this;
+    const { editor, prompt } = terminal;
+    const { line } = editor;
+    // A digit or a word of the tutor leaves no line in the output; an answer is not worth recalling either.
+    terminal.editor =
+      prompt === continued ? rememberMore(editor, line) : remember(editor, /^\s*\d\s*$/.test(line) ? '' : line);
+    if (this.#isAtShell && this.#host.obey(line)) return;
+    print(terminal.scrollback, `${prompt}${line}\n`);
+    if (line.trim() !== '' || !this.#isOnHomeMachine) void this.#run(line);
+  }
+
+  /** As in bash, Ctrl-D ends the innermost level: a here-document, a nested shell or an ssh login. */
+  #endInput(): void {
+    if (this.terminal.prompt === continued) void this.cancelInput();
+    else if (this.#shell.isNested?.() || !this.#isOnHomeMachine) void this.#run('exit');
+    else this.#host.onLeave();
+  }
+
+  /** Completion may query the cluster, so it gives up after a timeout instead of blocking the input. */
+  async #completeWord(): Promise<void> {
+    const { terminal } = this;
+    const tooLate = new Promise<undefined>((resolve) => {
+      this.#stopCompleting = () => resolve(undefined);
+    });
+    const timer = setTimeout(() => this.#stopCompleting?.(), completionLimitMs);
+    const completing = this.complete(terminal.editor.line, terminal.editor.cursor).catch(() => undefined);
+    const found = await Promise.race([completing, tooLate]);
+    clearTimeout(timer);
+    this.#stopCompleting = undefined;
+    if (found) [terminal.editor, terminal.menu] = withCandidates(terminal.editor, found.from, found.candidates);
+    this.#handleTypedAhead();
+  }
+
+  async #run(line: string): Promise<void> {
+    const { terminal } = this;
+    const { prompt } = terminal;
+    const host = this.#host;
+    this.#running = new AbortController();
+    const { signal } = this.#running;
     terminal.isBusy = true;
     terminal.lastOutput = '';
-    const { prompt } = terminal;
     terminal.unfinished = prompt === continued ? `${terminal.unfinished}\n${line}` : line;
-    let exitCode = 0;
-    const { signal } = running;
     const longer = setTimeout(() => {
       terminal.isWaiting = true;
-      onChange();
+      host.onChange();
     }, longMs);
-    const onOutput = (output: string) => {
-      if (output === CLEAR_SCREEN) {
-        clear(terminal.scrollback);
-        return;
-      }
-      write(output);
-      const kept = terminal.lastOutput ?? '';
-      // One character over the limit is enough to detect that the output is too long to copy.
-      if (kept.length <= copyLimit) terminal.lastOutput = (kept + withoutColours(output)).slice(0, copyLimit + 1);
-      onChange();
-    };
     host.onRun(line);
+    let exitCode = 0;
     try {
-      const commands = isAtShell() ? commandsOfLine(line) : [line];
+      const commands = this.#isAtShell ? commandsOfLine(line) : [line];
       for (const command of commands) {
-        if (commands.length === 1 || !host.obey(command)) exitCode = await shell.run(command, onOutput, signal);
+        if (commands.length === 1 || !host.obey(command))
+          exitCode = await this.#shell.run(command, (output) => this.#takeOutput(output), signal);
         if (signal.aborted) break;
       }
     } catch (error) {
-      write(`${text().shell.crashed(error instanceof Error ? error.message : String(error))}\n`);
+      this.#write(`${host.text().shell.crashed(error instanceof Error ? error.message : String(error))}\n`);
     }
     freshLine(terminal.scrollback);
     clearTimeout(longer);
     terminal.isWaiting = false;
     terminal.isBusy = false;
-    running = undefined;
-    terminal.prompt = shell.prompt();
+    this.#running = undefined;
+    terminal.prompt = this.#shell.prompt();
     host.onEnd({ line, prompt, output: terminal.lastOutput, exitCode });
-    catchUp();
-  };
-
-  const candidatesFor: ShellPane['complete'] = async (line, cursor) => {
-    const found = await shell.complete(line, cursor);
-    const typed = line.slice(0, cursor).trimStart();
-    const words = isAtShell() && /^\S+$/.test(typed) ? host.words(typed) : [];
-    if (words.length === 0) return found;
-    return { from: cursor - typed.length, candidates: [...new Set([...words, ...found.candidates])] };
-  };
-  /** Completion may query the cluster, so give up after a timeout instead of blocking the input. */
-  const complete = async () => {
-    isCompleting = true;
-    const { line, cursor } = terminal.editor;
-    const tooLate = new Promise<undefined>((resolve) => {
-      stopCompleting = () => resolve(undefined);
-    });
-    const timer = setTimeout(stopCompleting, completionLimitMs);
-    const found = await Promise.race([candidatesFor(line, cursor).catch(() => undefined), tooLate]);
-    clearTimeout(timer);
-    isCompleting = false;
-    if (found) offer(found.from, found.candidates);
-    catchUp();
-  };
-  const offer = (from: number, candidates: readonly string[]) => {
-    const { editor } = terminal;
-    const common = commonStart(candidates);
-    if (candidates.length === 1)
-      terminal.editor = replaceWord(editor, from, /[/=]$/.test(common) ? common : `${common} `);
-    else if (candidates.length > 1) {
-      if (common.length > editor.cursor - from) terminal.editor = replaceWord(editor, from, common);
-      terminal.menu = { from, candidates, marked: -1 };
-    }
-  };
-  const takeCandidate = (menu: CompletionMenu, step: -1 | 1) => {
-    const count = menu.candidates.length;
-    terminal.menu = { ...menu, marked: (Math.max(menu.marked, step < 0 ? 0 : -1) + step + count) % count };
-    terminal.editor = replaceWord(terminal.editor, menu.from, menu.candidates[terminal.menu.marked] ?? '');
-  };
-
-  const giveUp = async () => {
-    if (terminal.prompt !== home) await shell.run('', () => {}, AbortSignal.abort()).then(showPrompt);
-  };
-  const showPrompt = () => {
-    terminal.prompt = shell.prompt();
-    onChange();
-  };
-  void shell.returning?.then(showPrompt);
-
-  const effects: Readonly<Record<Exclude<Effect, 'interrupt'>, () => void>> = {
-    submit: () => {
-      const { line } = terminal.editor;
-      const { prompt } = terminal;
-      // A digit or a word of the tutor leaves no line in the output; an answer is not worth recalling either.
-      terminal.editor =
-        prompt === continued
-          ? rememberMore(terminal.editor, line)
-          : remember(terminal.editor, /^\s*\d\s*$/.test(line) ? '' : line);
-      if (isAtShell() && host.obey(line)) return;
-      print(terminal.scrollback, `${prompt}${line}\n`);
-      if (line.trim() !== '' || userAndHostOf(prompt) !== userAndHostOf(home)) void run(line);
-    },
-    complete: () => void complete(),
-    clear: () => clear(terminal.scrollback),
-    end: () => {
-      // As in bash, Ctrl-D ends the innermost level: a here-document, a nested shell or an ssh session.
-      if (terminal.prompt === continued) void giveUp();
-      else if (shell.isNested?.() || userAndHostOf(terminal.prompt) !== userAndHostOf(home)) void run('exit');
-      else host.onLeave();
-    },
-  };
-
-  const pressNow = (name: string, typed: string): boolean => {
-    const typedLine = terminal.editor.line;
-    const { menu } = terminal;
-    if (menu && (name === 'tab' || name === 'shift+tab')) {
-      takeCandidate(menu, name === 'tab' ? 1 : -1);
-      return true;
-    }
-    terminal.menu = undefined;
-    if (menu && name === 'esc') return true;
-    if ((name === 'esc' || name === 'ctrl+c') && host.onCancel?.() && typedLine === '') return true;
-    const pressed = pressKey(terminal.editor, name, typed);
-    if (!pressed) return false;
-    terminal.scrollback.offset = 0;
-    terminal.scrollback.column = 0;
-    if (pressed.editor.line.length <= lineLimit) terminal.editor = pressed.editor;
-    if (pressed.effect === 'interrupt') {
-      print(terminal.scrollback, `${terminal.prompt}${typedLine}${text().shell.interrupted}\n`);
-      if (typedLine === '' && terminal.prompt === home) tell({ tone: 'info', markdown: text().shell.howToQuit });
-      void giveUp();
-    } else if (pressed.effect) {
-      effects[pressed.effect]();
-    }
-    return true;
-  };
-
-  const suggest = (line: string, cursor = line.length) => {
-    terminal.menu = undefined;
-    terminal.editor = { ...terminal.editor, line, cursor, search: undefined };
-  };
-
-  return {
-    terminal,
-    get isSearching() {
-      return terminal.editor.search !== undefined || terminal.menu !== undefined;
-    },
-    get hasWaitingKeys() {
-      return typedAhead.length > 0;
-    },
-    get isInterrupted() {
-      return running?.signal.aborted === true;
-    },
-    press(name, typed) {
-      if (terminal.isBusy || isCompleting) {
-        if (name !== 'ctrl+c') typedAhead.push(() => pressNow(name, typed));
-        else {
-          typedAhead.length = 0;
-          stopCompleting();
-          running?.abort();
-        }
-        return true;
-      }
-      return pressNow(name, typed);
-    },
-    paste(pasted) {
-      whenFree(() => {
-        terminal.menu = undefined;
-        terminal.editor = insert(
-          { ...terminal.editor, search: undefined },
-          pasted.slice(0, lineLimit - terminal.editor.line.length),
-        );
-      });
-    },
-    suggest: (command, cursor) => whenFree(() => suggest(command, cursor)),
-    submit(line) {
-      whenFree(() => {
-        suggest(line);
-        pressNow('enter', '');
-      });
-    },
-    complete: candidatesFor,
-    cancelInput: giveUp,
-    tell,
-    takeBack: (key) => removeNote(terminal.scrollback, key),
-    scrollTo(offset, column) {
-      Object.assign(terminal.scrollback, { offset, column });
-    },
-    interrupt() {
-      running?.abort();
-    },
-  };
-}
-
-function commonStart(words: readonly string[]): string {
-  const [first = ''] = words;
-  let length = first.length;
-  for (const word of words) {
-    while (!word.startsWith(first.slice(0, length))) length--;
+    this.#handleTypedAhead();
   }
-  return first.slice(0, length);
+
+  #takeOutput(output: string): void {
+    const { terminal } = this;
+    if (output === CLEAR_SCREEN) {
+      clear(terminal.scrollback);
+      return;
+    }
+    this.#write(output);
+    const kept = terminal.lastOutput ?? '';
+    // One character over the limit is enough to detect that the output is too long to copy.
+    if (kept.length <= copyLimit) terminal.lastOutput = (kept + withoutColours(output)).slice(0, copyLimit + 1);
+    this.#host.onChange();
+  }
 }
 
 /** @returns the `user@host` part of a prompt */

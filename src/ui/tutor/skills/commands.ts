@@ -12,7 +12,7 @@ export function skillCommands(tutor: Tutor) {
     skills() {
       const from = tutor.model().screen === 'welcome' ? 'welcome' : 'list';
       // A lesson or the sandbox is left as for the list, so that its cluster is kept.
-      if (tutor.shell) tutor.leave();
+      if (tutor.shell) tutor.workspaces.leave();
       if (tutor.shell) return;
       tutor.send({ type: 'screen.opened', screen: 'skills' });
       tutor.send({ type: 'skills.entered', from });

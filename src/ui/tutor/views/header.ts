@@ -1,6 +1,6 @@
 /** The header of a lesson, the sandbox and an exam's task, as a list of items. The terminal, the page and the screen reader paint an item by its role. */
 import { type Cell, dim, key, textOfCell, toned } from '../blocks/spans.ts';
-import { type ExamRun, stateOfTask } from '../exam/exam-state.ts';
+import { type ExamView, stateOfTask } from '../exam/exam-view.ts';
 import { formatCountdown, formatTime } from '../format-time.ts';
 import { positionOf } from '../lessons/to-do.ts';
 import type { Text } from '../text/en.ts';
@@ -79,7 +79,7 @@ export function firstStepHeader(title: string, subject: string, stepCount: numbe
   };
 }
 
-function examHeader(exam: ExamRun, { state, text }: ViewModel): Header {
+function examHeader(exam: ExamView, { state, text }: ViewModel): Header {
   const { page } = state.exam;
   const words = text.exam;
   const context = exam.contextOf(page);

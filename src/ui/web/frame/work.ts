@@ -89,17 +89,17 @@ function mainButton(model: PageModel): Button[] {
 }
 
 function otherButtons(model: PageModel): Button[] {
-  const { lesson, screen, state, step, text } = model;
+  const { lesson, policy, state, step, text } = model;
   const words = (...commands: readonly (WordCommand | false)[]) =>
     commands.flatMap((command) => (command ? wordButton(command, model) : []));
   // A phone has no Esc.
   if (state.isSlowly) return [commandButton('endSlowly', text.keys.cancelFind)];
-  if (screen === 'exam')
+  if (policy.grading === 'atEnd')
     return [...words('back', 'next'), flagButton(model), commandButton('examEnd', text.keys.examEnd)];
   if (model.textPage) return [];
   if (!lesson) return words('faults', 'slowly', 'undo');
   const { hasMore, isSolved, needsHelp = !isSolved } = lesson;
-  if (model.policy.canSkip) return exerciseButtons(lesson, model);
+  if (policy.canSkip) return exerciseButtons(lesson, model);
   return words(
     'back',
     needsHelp && 'hint',

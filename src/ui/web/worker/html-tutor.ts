@@ -15,7 +15,7 @@ import { createFrameGate } from '../../tutor/medium/frame-gate.ts';
 import type { TutorOptions, ViewPort } from '../../tutor/options.ts';
 import type { Follower } from '../../tutor/present/follow.ts';
 import { type Remote, until } from '../../tutor/remote.ts';
-import { createTutor, type Tutor } from '../../tutor/tutor.ts';
+import { Tutor } from '../../tutor/tutor.ts';
 import { remoteOf } from '../../tutor/tutor-remote.ts';
 import type { PageAction } from '../frame/controls.ts';
 import type { Home } from '../frame/frame.ts';
@@ -86,7 +86,7 @@ class HtmlTutor implements Site {
     this.#firstLink = start.link;
     this.#places = places;
     this.#pixels = start.width;
-    this.tutor = createTutor(options, this.#viewPort());
+    this.tutor = new Tutor(options, this.#viewPort());
     this.dispatcher = new Dispatcher(this.tutor, pageKeymap);
     this.#syncOutput = keepOutput(this.tutor, start.link);
   }

@@ -31,7 +31,7 @@ export function keepOutput(tutor: Tutor, first: Link): () => void {
     if (!terminal || terminal.isBusy || !policy.isSaved) return;
     const lesson = open?.id ?? '';
     // Each saved cluster has its own output, because other tabs may show other clusters.
-    const path = joinPath(folder, 'output', open ? `lessons/${lesson}.json` : `${tutor.lastCluster?.name}.json`);
+    const path = joinPath(folder, 'output', open ? `lessons/${lesson}.json` : `${tutor.sandbox.file?.name}.json`);
     const isSameCluster = open ? tutor.run?.arrival === 'back' : isLastMoment(first.saved);
     if (!isRestored && isSameCluster) {
       // Earlier versions had one file for all clusters.
@@ -45,7 +45,7 @@ export function keepOutput(tutor: Tutor, first: Link): () => void {
     const { editor, lastOutput, scrollback } = terminal;
     if (lastOutput === undefined) return;
     onChange([scrollback, scrollback.revision, editor.history, path], () => {
-      if (open ? tutor.run?.isContinuedElsewhere?.() : tutor.lastCluster?.isReplaced()) return;
+      if (open ? tutor.run?.isContinuedElsewhere?.() : tutor.sandbox.file?.isReplaced()) return;
       // The tutor prints its notes again by itself.
       const lines = scrollback.lines.slice(-maxLines, -1).filter((line) => typeof line === 'string');
       platform.files.save(path, JSON.stringify({ lesson, lines, history: editor.history } satisfies KeptOutput));

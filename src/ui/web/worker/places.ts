@@ -54,7 +54,7 @@ export function goTo(link: Link, tutor: Tutor, { lessonOf, sandboxLink }: Places
   if (lang === 'en' || lang === 'es') tutor.send({ type: 'language.chosen', language: lang });
   if (lesson !== undefined) return tutor.begin(lesson);
   if (link.incident !== undefined) return beginIncident(link, tutor);
-  tutor.leave();
+  tutor.workspaces.leave();
   if (tutor.options.isOnlyLesson) return;
   if (isMoment || view === 'sandbox') tutor.begin(undefined);
   else if (view === 'exam') tutor.exam.show();

@@ -10,7 +10,7 @@ import { noCluster } from '../../tutor/cluster/static-cluster.ts';
 import { type Remote, until } from '../../tutor/remote.ts';
 import { packProgress, unpackProgress } from '../../tutor/saving/portable-progress.ts';
 import { progressPath } from '../../tutor/saving/progress-file.ts';
-import { openProgress, readProgress } from '../../tutor/saving/progress-store.ts';
+import { ProgressStore, readProgress } from '../../tutor/saving/progress-store.ts';
 import { momentName, sandboxDirectory, saveMoment } from '../../tutor/saving/sandbox-files.ts';
 import type { TutorSettings } from '../../tutor/set-up.ts';
 import { type Language, textFor } from '../../tutor/text/language.ts';
@@ -39,7 +39,7 @@ export function handleTransfers(remote: Remote, { platform: { files }, directory
 async function importText(text: string, files: Files, directory: string, language: Language): Promise<ToPage> {
   const progress = unpackProgress(text);
   if (typeof progress !== 'string') {
-    openProgress(files, directory).join(progress);
+    new ProgressStore(files, directory).join(progress);
     return { type: 'reopen', link: { lang: language } };
   }
   const words = pageText[language];

@@ -62,7 +62,7 @@ test('an exam tells nothing before its end, then gives the score, the solutions 
   type('why\r');
   await sees('not available in an exam');
   await expectNoRemarks(app);
-  type(`${task.solutions[0]!.join('\n').replaceAll('\n', '\r')}echo fixed $?\r`);
+  type(`${task.solutions[0]!.join('\n').replaceAll('\n', '\r')}\recho fixed $?\r`);
   await sees('fixed 0');
   expect(screen()).not.toMatch(new RegExp(`${task.texts.en.title}|Solved|✓`));
 

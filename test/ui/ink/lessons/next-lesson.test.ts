@@ -11,7 +11,7 @@ import { createRun } from '../../../../src/lessons/run.ts';
 import { prepare } from '../../../../src/lessons/start/prepare.ts';
 import { createLessonProvider } from '../../../../src/ui/tutor/lessons/lesson-provider.ts';
 import type { Progress } from '../../../../src/ui/tutor/saving/progress-file.ts';
-import { openProgress } from '../../../../src/ui/tutor/saving/progress-store.ts';
+import { ProgressStore } from '../../../../src/ui/tutor/saving/progress-store.ts';
 
 test('the first screen selects the most recent lesson, not the first', async () => {
   const { lessons } = loadLessons(nodeFiles, [
@@ -28,7 +28,7 @@ test('the first screen selects the most recent lesson, not the first', async () 
       heads: lessons.map(headOf),
       lessons: () => lessons,
       lessonOf: (id) => lessons.find((lesson) => lesson.id === id),
-      store: openProgress(nodeFiles, folder),
+      store: new ProgressStore(nodeFiles, folder),
       progressPath,
       speed: 1,
       begin: async (lesson) => {

@@ -41,7 +41,7 @@ test("a forgotten tutor leaves the other's cluster and step, says so, and can co
   expect(copies()).toEqual(['first-look.k8sd']);
   expect(read('sandbox/first-look.k8sd')).toContain('from-b');
 
-  forgotten.tutor.leave();
+  forgotten.tutor.workspaces.leave();
   forgotten.tutor.begin('first-look');
   await forgotten.settled();
   await forgotten.run('kubectl get configmaps -o name');

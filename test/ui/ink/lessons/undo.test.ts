@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { enter } from '../../../../src/lessons/start/prepare.ts';
 import { createWorld, NAMED_CLUSTERS } from '../../../../src/sim/cluster/world.ts';
-import { createWorldProvider } from '../../../../src/ui/tutor/cluster/provider.ts';
+import { WorldProvider } from '../../../../src/ui/tutor/cluster/provider.ts';
 
 test('undo removes a created directory together with its file', async () => {
   const world = createWorld(NAMED_CLUSTERS.single, 1);
   world.advance(60_000_000);
   const { gateway, shell } = enter(world);
-  const cluster = createWorldProvider({ world, gateway, openShell: () => shell, speed: 1, earliestUs: world.now });
+  const cluster = new WorldProvider({ world, gateway, openShell: () => shell, speed: 1, earliestUs: world.now });
   const type = async (line: string) => {
     let output = '';
     await cluster.shell().run(line, (text) => (output += text), new AbortController().signal);

@@ -4,7 +4,7 @@ import { createGateway } from '../../../../src/shell/laptop/gateway.ts';
 import { createShell } from '../../../../src/shell/laptop/shell.ts';
 import type { Hop, HopAct } from '../../../../src/sim/cluster/observe/hops.ts';
 import { createWorld, NAMED_CLUSTERS, type World } from '../../../../src/sim/cluster/world.ts';
-import { createWorldProvider, type WorldProvider } from '../../../../src/ui/tutor/cluster/provider.ts';
+import { WorldProvider } from '../../../../src/ui/tutor/cluster/provider.ts';
 
 const bootedUs = 60_000_000;
 const passMs = 50;
@@ -29,7 +29,7 @@ async function watch(world: World, command: string, isEnough: (hop: Hop) => bool
 async function slowCluster(world: World): Promise<{ provider: WorldProvider; run: (line: string) => Promise<number> }> {
   const gateway = createGateway(world);
   const shell = await createShell(gateway, {});
-  const provider = createWorldProvider({ world, gateway, openShell: () => shell, speed: 0.1, earliestUs: 0 });
+  const provider = new WorldProvider({ world, gateway, openShell: () => shell, speed: 0.1, earliestUs: 0 });
   provider.pass(0, 1);
   return { provider, run: (line) => provider.shell().run(line, () => {}, new AbortController().signal) };
 }

@@ -2,7 +2,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import { createWorld, NAMED_CLUSTERS, type World } from '../../../../src/sim/cluster/world.ts';
 import { closeUpsEnglish } from '../../../../src/ui/tutor/close-ups/words-en.ts';
-import { createWorldProvider } from '../../../../src/ui/tutor/cluster/provider.ts';
+import { WorldProvider } from '../../../../src/ui/tutor/cluster/provider.ts';
 import { fakeProvider } from '../fake-cluster.ts';
 import { openFake } from '../open-fake.ts';
 
@@ -14,7 +14,7 @@ beforeAll(() => {
 
 function open() {
   const app = openFake({
-    openCluster: () => createWorldProvider({ world, openShell: () => fakeProvider().shell(), speed: 1, earliestUs: 0 }),
+    openCluster: () => new WorldProvider({ world, openShell: () => fakeProvider().shell(), speed: 1, earliestUs: 0 }),
   });
   app.resize(100, 30);
   return app;
@@ -60,7 +60,7 @@ test('/ filters the rows of the open tab', () => {
 });
 
 test('a close-up shows the moment that the timeline has selected', () => {
-  const cluster = createWorldProvider({ world, openShell: () => fakeProvider().shell(), speed: 1, earliestUs: 0 });
+  const cluster = new WorldProvider({ world, openShell: () => fakeProvider().shell(), speed: 1, earliestUs: 0 });
   const headline = () => {
     const view = cluster.inspect('cp-1/kube-controller-manager')?.view;
     return view?.kind === 'closeUp' ? view.describe(closeUpsEnglish).headline.text : '';

@@ -1,0 +1,143 @@
+/**
+ * How a practice exam goes: the learner plans it, works on its tasks in any order until the time is up, and then reads the result.
+ *
+ * The tutor invokes this machine. It is pure: `OpenExam` carries out the effects that it asks for, and reports their results as events.
+ */
+import { castDraft, type Draft, produce } from 'immer';
+import { assertEvent, assign, sendParent, setup } from 'xstate';
+import type { ExamPlan } from '../../../lessons/exam/plan.ts';
+import { type ExamContext, NO_EXAM } from './exam-view.ts';
+
+export type ExamEvent =
+  | { readonly type: 'exam.planned'; readonly plan: ExamPlan }
+  | { readonly type: 'exam.started' }
+  | { readonly type: 'exam.prepared'; readonly taskCount: number }
+  /** The learner has left the page meanwhile, or there are no tasks for the plan. */
+  | { readonly type: 'exam.cancelled' }
+  /** After the last page comes the first. */
+  | { readonly type: 'exam.turned'; readonly page: number }
+  | { readonly type: 'exam.scrolled'; readonly top: number }
+  | { readonly type: 'exam.flagged' }
+  | { readonly type: 'exam.handedIn' }
+  | { readonly type: 'exam.timedOut' }
+  | { readonly type: 'exam.graded' }
+  | { readonly type: 'exam.closed' };
+
+/** The commands of `commands/exam.ts` that the exam asks the tutor for. */
+type ExamEffect = 'examDiscard' | 'examGrade' | 'examOpenTask' | 'examPrepare';
+
+export interface ExamEffectRequest {
+  readonly type: 'effect.requested';
+  readonly effect: ExamEffect;
+}
+
+const request = (effect: ExamEffect): ExamEffectRequest => ({ type: 'effect.requested', effect });
+const change = (context: ExamContext, recipe: (draft: Draft<ExamContext>) => void) => produce(context, recipe);
+
+function turned(context: ExamContext, page: number, pageCount: number): ExamContext {
+  return change(context, (draft) => {
+    draft.page = (page + pageCount) % pageCount;
+    draft.top = 0;
+  });
+}
+
+const exam = setup({
+  types: {} as { context: ExamContext; events: ExamEvent },
+  actions: {
+    takePlan: assign(({ context, event }) => {
+      assertEvent(event, 'exam.planned');
+      return change(context, (draft) => {
+        draft.plan = castDraft(event.plan);
+      });
+    }),
+    takeTasks: assign(({ context, event }) => {
+      assertEvent(event, 'exam.prepared');
+      return change(context, (draft) => {
+        draft.marks = Array.from({ length: event.taskCount }, () => ({ isBegun: false, isFlagged: false }));
+      });
+    }),
+    turnToFirstPage: assign(({ context }) => turned(context, 0, 1)),
+    turnToTask: assign(({ context, event }) => {
+      assertEvent(event, 'exam.turned');
+      return turned(context, event.page, context.marks.length);
+    }),
+    turnToDebrief: assign(({ context, event }) => {
+      assertEvent(event, 'exam.turned');
+      return turned(context, event.page, context.marks.length + 1);
+    }),
+    scroll: assign(({ context, event }) => {
+      assertEvent(event, 'exam.scrolled');
+      return change(context, (draft) => {
+        draft.top = event.top;
+      });
+    }),
+    markBegun: assign(({ context }) =>
+      change(context, ({ marks, page }) => {
+        if (marks[page]) marks[page].isBegun = true;
+      }),
+    ),
+    toggleFlag: assign(({ context }) =>
+      change(context, ({ marks, page }) => {
+        if (marks[page]) marks[page].isFlagged = !marks[page].isFlagged;
+      }),
+    ),
+    forgetTasks: assign(({ context }) =>
+      change(context, (draft) => {
+        // The next exam has other tasks.
+        if (draft.marks.length > 0) draft.plan.seed = undefined;
+        draft.marks = [];
+      }),
+    ),
+    drawTasks: sendParent(request('examPrepare')),
+    openTaskCluster: sendParent(request('examOpenTask')),
+    gradeTasks: sendParent(request('examGrade')),
+    dropClusters: sendParent(request('examDiscard')),
+  },
+});
+
+const closed = { target: 'planning', actions: ['forgetTasks', 'turnToFirstPage', 'dropClusters'] } as const;
+
+export const examMachine = exam.createMachine({
+  id: 'exam',
+  context: NO_EXAM,
+  initial: 'planning',
+  on: { 'exam.scrolled': { actions: 'scroll' } },
+  states: {
+    planning: {
+      description: 'The learner reads the rules, and chooses the certificate and the number of tasks.',
+      on: {
+        'exam.planned': { actions: 'takePlan' },
+        'exam.started': 'preparing',
+        'exam.closed': { actions: closed.actions },
+      },
+    },
+    preparing: {
+      description: 'The tasks are drawn.',
+      entry: 'drawTasks',
+      on: {
+        'exam.prepared': { target: 'working', actions: ['takeTasks', 'turnToFirstPage'] },
+        'exam.cancelled': 'planning',
+        'exam.closed': closed,
+      },
+    },
+    working: {
+      description: 'The clock runs. One task is open, with its own cluster and shell; the other clusters stand still.',
+      entry: ['markBegun', 'openTaskCluster'],
+      on: {
+        'exam.turned': { target: 'working', reenter: true, actions: 'turnToTask' },
+        'exam.flagged': { actions: 'toggleFlag' },
+        'exam.handedIn': 'grading',
+        'exam.timedOut': 'grading',
+      },
+    },
+    grading: {
+      description: 'The goals of each task are checked, and the attempts are recorded.',
+      entry: ['turnToFirstPage', 'gradeTasks'],
+      on: { 'exam.graded': 'result', 'exam.turned': { actions: 'turnToDebrief' }, 'exam.closed': closed },
+    },
+    result: {
+      description: 'The score, and a debrief for each task. The result stays while the learner repeats a lesson.',
+      on: { 'exam.turned': { actions: 'turnToDebrief' }, 'exam.closed': closed },
+    },
+  },
+});

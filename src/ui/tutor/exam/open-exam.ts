@@ -1,0 +1,118 @@
+/** Carries out the effects of the exam's statechart, and holds what is not plain data: the clusters and a shell for each task. */
+
+import { createMemo } from '../memo.ts';
+import { laptopShell } from '../shell/laptop-shell.ts';
+import type { ShellPane } from '../shell/shell-pane.ts';
+import type { Tutor } from '../tutor.ts';
+import type { ExamRun } from './exam-run.ts';
+import { withExamCommand } from './exam-shell.ts';
+import type { ExamState, ExamView } from './exam-view.ts';
+
+export class OpenExam {
+  readonly #tutor: Tutor;
+  #run: ExamRun | undefined;
+  readonly #shells = new Map<number, ShellPane>();
+  #shell: ShellPane | undefined;
+  #shownSeconds = 0;
+  readonly #lastView = createMemo<ExamView>();
+
+  constructor(tutor: Tutor) {
+    this.#tutor = tutor;
+  }
+
+  /** Undefined before an exam begins and after its result is closed. */
+  get run(): ExamRun | undefined {
+    return this.#run;
+  }
+
+  /** The shell of the open task. */
+  get shell(): ShellPane | undefined {
+    return this.#shell;
+  }
+
+  /** @returns the same object for the same state; undefined before an exam begins and after its result is closed */
+  viewOf({ marks, page, phase }: ExamState): ExamView | undefined {
+    const run = this.#run;
+    if (!run) return undefined;
+    return this.#lastView([marks, page, phase, run], () => {
+      const tasks = run.tasks.map(({ task, weight }, index) => {
+        const { isBegun = false, isFlagged = false } = marks[index] ?? {};
+        return { task, weight, isBegun, isFlagged };
+      });
+      return {
+        tasks,
+        openTask: phase === 'working' ? tasks[page] : undefined,
+        leftMs: () => run.leftMs(),
+        contextOf: (index) => run.contextOf(index),
+        result: (language) => (phase === 'result' ? run.result(language) : undefined),
+      };
+    });
+  }
+
+  /** Shows the page before an exam, or the last result if it was not closed. */
+  show(): void {
+    this.#tutor.send({ type: 'screen.opened', screen: this.#run ? 'examResult' : 'examStart' });
+  }
+
+  async prepare(): Promise<void> {
+    const tutor = this.#tutor;
+    const { plan } = tutor.state.exam;
+    const { beginExam, lessons } = tutor.options;
+    const run = await beginExam?.(plan, (attempts) => lessons.record(attempts)).catch((error) => tutor.fail(error));
+    const isWanted = tutor.model().screen === 'examStart' && tutor.state.exam.phase === 'preparing';
+    if (run && isWanted && run.tasks.length > 0) {
+      this.#run = run;
+      tutor.send({ type: 'exam.prepared', taskCount: run.tasks.length });
+      return;
+    }
+    tutor.send({ type: 'exam.cancelled' });
+    if (run && isWanted) tutor.say(tutor.text().learning.noLessonsFor(plan.certificate));
+  }
+
+  openTask(): void {
+    const tutor = this.#tutor;
+    const { exam } = tutor.state;
+    const opening = this.#run?.open(exam.page);
+    if (!opening) return;
+    opening.then(
+      () => tutor.view.onChange(),
+      (error) => tutor.fail(error),
+    );
+    const laptop = () => laptopShell(async () => (await opening).shell());
+    this.#shell?.interrupt();
+    this.#shell = this.#shells.get(exam.page) ?? tutor.workspaces.openShell(withExamCommand(laptop(), tutor));
+    this.#shells.set(exam.page, this.#shell);
+    if (tutor.model().screen === 'examStart') tutor.send({ type: 'screen.opened', screen: 'exam' });
+  }
+
+  async grade(): Promise<void> {
+    const [tutor, run] = [this.#tutor, this.#run];
+    this.#shell?.interrupt();
+    this.#shell = undefined;
+    this.#shells.clear();
+    tutor.send({ type: 'screen.opened', screen: 'examResult' });
+    tutor.send({ type: 'inputLine.closed' });
+    await run?.grade().catch((error) => tutor.fail(error));
+    if (run === this.#run) tutor.send({ type: 'exam.graded' });
+    tutor.view.onChange();
+  }
+
+  discard(): void {
+    this.#run = undefined;
+    this.#tutor.send({ type: 'screen.opened', screen: 'list' });
+  }
+
+  /** Lets real time pass in the exam and in the cluster of the open task. */
+  pass(elapsedMs: number, budgetMs: number): void {
+    const tutor = this.#tutor;
+    if (!this.#run) return;
+    this.#run.clusterOf(tutor.state.exam.page)?.pass(elapsedMs, budgetMs);
+    const seconds = Math.ceil(this.#run.leftMs() / 1_000);
+    if (seconds === 0) {
+      tutor.send({ type: 'exam.timedOut' });
+      tutor.say(tutor.text().exam.timeIsUp);
+    }
+    if (seconds !== this.#shownSeconds) tutor.view.onChange();
+    this.#shownSeconds = seconds;
+  }
+}

@@ -1,0 +1,76 @@
+/** The cluster of the first screen and the sandbox, and its saved file. The cluster stands still while a lesson is open. */
+import type { World } from '../../../sim/cluster/world.ts';
+import type { TutorOptions } from '../options.ts';
+import { type LastCluster, openLastCluster } from '../saving/last-cluster.ts';
+import {
+  hasLastMoment,
+  lastMoment,
+  type SavedMoment,
+  sandboxDirectory,
+  savedMoments,
+} from '../saving/sandbox-files.ts';
+import { type KeptAside, keepLastAside } from '../saving/unopened-session.ts';
+import type { ClusterProvider } from '../view.ts';
+
+export class Sandbox {
+  readonly #options: TutorOptions;
+  readonly #directory: string;
+  #cluster: ClusterProvider | undefined;
+  #file: LastCluster | undefined;
+  /** The names under which the cluster was saved, because another tutor had taken its file. */
+  readonly #copies: string[] = [];
+
+  constructor(options: TutorOptions) {
+    this.#options = options;
+    this.#directory = sandboxDirectory(options.progressPath);
+  }
+
+  get cluster(): ClusterProvider {
+    this.#cluster ??= this.#options.openCluster();
+    return this.#cluster;
+  }
+
+  /** Undefined until the learner has entered the sandbox. */
+  get file(): LastCluster | undefined {
+    return this.#file;
+  }
+
+  /** Whether a cluster was saved when the learner last left the sandbox. */
+  get hasLastCluster(): boolean {
+    return hasLastMoment(this.#options.platform.files, this.#directory);
+  }
+
+  savedMoments(): readonly SavedMoment[] {
+    return savedMoments(this.#options.platform.files, this.#directory);
+  }
+
+  /** @param isOld  true for a saved world, which starts paused */
+  replaceCluster(world: World, isOld: boolean, lost: readonly string[]): void {
+    this.#cluster = this.#options.openCluster(world, isOld, lost);
+  }
+
+  /** Call when the learner first gets a prompt in this cluster. @returns the saved file, if it had to be set aside */
+  claimFile(): KeptAside | undefined {
+    const { platform, progressPath, sandboxName = lastMoment } = this.#options;
+    // The first screen runs fast; the sandbox runs at 1×, so that a fault is visible before the cluster repairs it.
+    this.cluster.setSpeed(1);
+    const aside = keepLastAside(platform.files, this.#directory);
+    this.#file?.leaveCopy();
+    this.#file ??= openLastCluster(platform.files, progressPath, sandboxName, (name) => this.#copies.push(name));
+    return aside;
+  }
+
+  /** Saves the cluster for the next start. */
+  save(): void {
+    this.#file?.save(this.cluster);
+  }
+
+  saveIfChanged(): void {
+    if (this.#cluster?.history.marks().some(({ kind }) => kind === 'command' || kind === 'fault')) this.save();
+  }
+
+  /** @returns the names of the copies since the last call */
+  takeCopies(): readonly string[] {
+    return this.#copies.splice(0);
+  }
+}

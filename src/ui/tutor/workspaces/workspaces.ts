@@ -1,0 +1,165 @@
+/** Opens and leaves the workspaces: a lesson, a page of text or the sandbox, each with its cluster and its shell. */
+import { planOfId } from '../../../lessons/incidents/plan.ts';
+import type { World } from '../../../sim/cluster/world.ts';
+import { withFilter } from '../find.ts';
+import { aboutArrival } from '../lessons/arrival.ts';
+import { lessonAfter } from '../lessons/lesson-order.ts';
+import { isSeries } from '../practice/ids.ts';
+import { openPrompt } from '../shell/prompt.ts';
+import type { ShellPane } from '../shell/shell-pane.ts';
+import type { Tutor } from '../tutor.ts';
+import type { ClusterProvider, LessonRun, TextPage, TutorShell } from '../view.ts';
+import { nameOf } from '../words.ts';
+
+export interface Workspace {
+  readonly cluster: ClusterProvider;
+  readonly shell: ShellPane;
+  readonly run?: LessonRun;
+  readonly page?: TextPage;
+}
+
+export class Workspaces {
+  readonly #tutor: Tutor;
+  #open: Workspace | undefined;
+  #sandbox: Workspace | undefined;
+  /** The last lesson stays in memory until another lesson is opened. */
+  #lastLesson: Workspace | undefined;
+  /** The lines of the last shell, which the next shell can recall. */
+  #typedLines: readonly string[] = [];
+
+  constructor(tutor: Tutor) {
+    this.#tutor = tutor;
+  }
+
+  /** Undefined on the first screen and in the lists. */
+  get open(): Workspace | undefined {
+    return this.#open;
+  }
+
+  /** Creates a prompt for a shell, at which the tutor's words work. */
+  openShell(shell: TutorShell): ShellPane {
+    return openPrompt(this.#tutor, shell, this.#tutor.shell?.terminal.editor.history ?? this.#typedLines);
+  }
+
+  /** Opens a lesson, an incident or a series of exercises; without an id, the sandbox. */
+  begin(id: string | undefined): void {
+    const tutor = this.#tutor;
+    const { allLessons, isLoading, text } = tutor.model();
+    const last = this.#lastLesson;
+    if (isLoading) return;
+    if (tutor.options.isOnlyLesson && this.#open) tutor.say(text.lesson.onlyLesson);
+    else if (id === undefined) {
+      const isFirstVisit = !this.#sandbox && !tutor.options.isSandbox;
+      this.#enterSandbox();
+      if (isFirstVisit && tutor.sandbox.hasLastCluster) tutor.say(text.sandbox.lastKept);
+    } else if (last?.run?.id === id && !last.run.isFinished && !last.run.isContinuedElsewhere?.()) this.#enter(last);
+    else if (isSeries(id) && !allLessons.some((lesson) => lesson.id === id)) this.#loadSeries(id);
+    else this.#loadLesson(id);
+  }
+
+  /** Opens the sandbox with this world. @param isOld  true for a saved world, which starts paused */
+  openSandbox(world: World, isOld: boolean, lost: readonly string[] = []): void {
+    this.#tutor.sandbox.replaceCluster(world, isOld, lost);
+    this.#sandbox = undefined;
+    this.#enterSandbox();
+  }
+
+  restart(): void {
+    const tutor = this.#tutor;
+    const { page, run } = this.#open ?? {};
+    if (tutor.model().isLoading) return;
+    if (page) {
+      this.#enterPage(page);
+      tutor.say(tutor.text().lesson.restarted);
+    }
+    if (!run) return;
+    tutor.shell?.interrupt();
+    void tutor.load(
+      run.restart().then(() => {
+        if (tutor.run !== run) return;
+        this.#enterLesson(run);
+        tutor.say(tutor.text().lesson.restarted);
+      }),
+    );
+  }
+
+  /** Goes to the list of lessons, and selects the lesson that was left, or the lesson after it if it is finished. */
+  leave(): void {
+    const tutor = this.#tutor;
+    const { lessonList, options, state } = tutor;
+    const { arrangement, find, language, lesson } = state;
+    if (options.isOnlyLesson) {
+      tutor.say(tutor.text().lesson.onlyLesson);
+      return;
+    }
+    tutor.shell?.interrupt();
+    options.lessons.keep();
+    const finished = lesson?.isFinished ? lesson.id : this.#open?.page?.series;
+    this.#typedLines = this.#open?.shell.terminal.editor.history ?? this.#typedLines;
+    this.#open = undefined;
+    lessonList.invalidate();
+    const selected = finished ? lessonAfter(lessonList.all(language), finished, arrangement, tutor.text()) : lesson;
+    const row = lessonList
+      .shown({ ...state, find: withFilter(find, 'lessons', '') })
+      .findIndex(({ id, isNext }) => (selected ? id === selected.id : isNext));
+    tutor.send({ type: 'screen.opened', screen: 'list' });
+    tutor.send({ type: 'list.arranged', arrangement, row: Math.max(0, row) });
+  }
+
+  #loadLesson(id: string): void {
+    const tutor = this.#tutor;
+    const onShare = (share: number) =>
+      tutor.send({ type: 'loading.progressed', sticky: tutor.text().lesson.comingBack(Math.floor(100 * share)) });
+    const opening = tutor.options.lessons.start(id, onShare).then((run) => run && this.#enterLesson(run));
+    void tutor.load(opening, planOfId(id) && tutor.text().incident.preparing);
+  }
+
+  #loadSeries(id: string): void {
+    const tutor = this.#tutor;
+    const request = {
+      isContinued: (this.#open?.run?.id ?? this.#open?.page?.series) === id,
+      language: tutor.state.language,
+      cluster: () => tutor.sandbox.cluster,
+    };
+    const opening = tutor.options.lessons
+      .practise?.(id, request)
+      .then((next) => next && ('series' in next ? this.#enterPage(next) : this.#enterLesson(next)));
+    if (opening) void tutor.load(opening, tutor.text().practice.preparing);
+  }
+
+  #enter(workspace: Workspace): void {
+    const tutor = this.#tutor;
+    const { page, run } = workspace;
+    tutor.shell?.interrupt();
+    this.#open = workspace;
+    // An exercise cannot be presented.
+    const screen = page ? 'textPage' : !run ? 'sandbox' : tutor.options.talk?.lessonOf(run.id) ? 'talk' : 'lesson';
+    tutor.send({ type: 'workspace.opened', screen });
+  }
+
+  #withShell(cluster: ClusterProvider): Workspace {
+    return { cluster, shell: this.openShell(cluster.shell()) };
+  }
+
+  #enterLesson(run: LessonRun): void {
+    const tutor = this.#tutor;
+    this.#lastLesson = { ...this.#withShell(run.cluster), run };
+    this.#enter(this.#lastLesson);
+    if (run.arrival !== 'new') tutor.say(aboutArrival(run, tutor.text(), nameOf('restart', tutor.state.language)));
+  }
+
+  #enterPage(page: TextPage): void {
+    this.#lastLesson = undefined;
+    this.#enter({ ...this.#withShell(page.cluster), page });
+  }
+
+  #enterSandbox(): void {
+    const tutor = this.#tutor;
+    const isNew = this.#sandbox === undefined;
+    this.#sandbox ??= this.#withShell(tutor.sandbox.cluster);
+    this.#enter(this.#sandbox);
+    const aside = isNew ? tutor.sandbox.claimFile() : undefined;
+    const { save } = tutor.text();
+    if (aside) tutor.say(`${save.lastCluster} ${save.keptAside(aside)}`);
+  }
+}
