@@ -11,10 +11,16 @@ import { drawCards, wiredCard } from './card-band.ts';
 import { drawStrip } from './draw-requests.ts';
 import { drawMessages, drawTrip } from './flights.ts';
 import { columnsOf, drawFoldedNodes, drawNodeBoxes, drawOtherNodes, drawWires } from './node-band.ts';
+import {
+  drawPanorama,
+  heightOfPanorama,
+  planPanorama,
+  rowsWithNodes,
+  smallestPanorama,
+} from './panorama/draw-panorama.ts';
 import { planRows, type RowPlan } from './plan-rows.ts';
 import { drawFoldedPlane, drawMembers, drawPlane, planeRows } from './plane-band.ts';
 import { type MapItem, mark, type Sketch } from './sketch.ts';
-import { drawStage, heightOfStage, planStage, rowsWithNodes, smallestStage } from './stage/draw-stage.ts';
 
 export interface DrawOptions {
   readonly width: number;
@@ -66,7 +72,7 @@ function withCloseUp(picture: Picture, options: DrawOptions): DrawnPicture {
 }
 
 function draw(picture: Picture, { height, marked, theme, traffic, width }: DrawOptions): DrawnPicture {
-  const { chart, isStage, language, requests, trips } = picture;
+  const { chart, isPanorama, language, requests, trips } = picture;
   const words = wordsIn[language];
   const strip = (rows: number) => (requests ? drawStrip(requests, { width, height: rows }, theme, words) : []);
   if (chart) {
@@ -92,10 +98,10 @@ function draw(picture: Picture, { height, marked, theme, traffic, width }: DrawO
     mark(sketch.canvas, sketch.items, marked, theme);
     return { lines: [...strip(stripRows), ...sketch.canvas.rows(theme).slice(stripRows)], items: sketch.items };
   };
-  if (isStage && width >= smallestStage.width && height >= smallestStage.height) {
-    const rows = planStage(picture, height);
-    const sketch = sketchOf(heightOfStage(rows));
-    drawStage(sketch, picture, rows);
+  if (isPanorama && width >= smallestPanorama.width && height >= smallestPanorama.height) {
+    const rows = planPanorama(picture, height);
+    const sketch = sketchOf(heightOfPanorama(rows));
+    drawPanorama(sketch, picture, rows);
     return finished(sketch, rows.requests);
   }
   const plan = planRows(picture, width, height);

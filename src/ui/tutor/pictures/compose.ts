@@ -25,7 +25,7 @@ export interface Showing {
   readonly isWhole: boolean;
 }
 
-interface Stage extends Showing {
+interface Composition extends Showing {
   readonly view: ClusterView;
   readonly subject: Subject;
 }
@@ -36,9 +36,9 @@ const boxesOfLargeCluster = 3;
 const mostTiles = 24;
 
 export function composePicture(view: ClusterView, subject: Subject, showing: Showing): Picture {
-  const stage = { ...showing, view, subject };
-  const podsOn = podsByNode(stage);
-  const machines = view.nodes.map((node) => ({ node, thing: machineOf(stage, node), ...podsOn(node.name) }));
+  const composition = { ...showing, view, subject };
+  const podsOn = podsByNode(composition);
+  const machines = view.nodes.map((node) => ({ node, thing: machineOf(composition, node), ...podsOn(node.name) }));
   const hasWorkers = view.nodes.some(({ role }) => role === 'worker');
   const brokenOnWorkers = new Set(
     view.nodes.flatMap(({ parts, role }) => (role === 'worker' ? parts.filter(isBroken).map(({ name }) => name) : [])),
@@ -48,11 +48,11 @@ export function composePicture(view: ClusterView, subject: Subject, showing: Sho
   const isNode = ({ node, shown }: (typeof machines)[number]) =>
     node.role === 'worker' ||
     (node.parts.some(({ name }) => name === 'kubelet') &&
-      !(subject.isStage && hasWorkers) &&
+      !(subject.isPanorama && hasWorkers) &&
       (!hasWorkers ||
         shown.length > 0 ||
         subject.nodes.has(node.name) ||
-        partsOf(stage, node).some(
+        partsOf(composition, node).some(
           (part) =>
             subject.parts.has(part.key) || (isBroken(part) && !brokenOnWorkers.has(part.name) && !onCards.has(part.id)),
         )));
@@ -70,7 +70,7 @@ export function composePicture(view: ClusterView, subject: Subject, showing: Sho
           .slice(0, boxesOfLargeCluster)
           .map(({ each }) => each);
   const { shown: waiting } = podsOn('');
-  const component = (program: string, name: string) => componentOf(stage, program, name);
+  const component = (program: string, name: string) => componentOf(composition, program, name);
   const words = wordsIn[showing.language];
   return {
     language: showing.language,
@@ -78,19 +78,19 @@ export function composePicture(view: ClusterView, subject: Subject, showing: Sho
     chains: subject.chains,
     nodes: nodes
       .filter((each) => boxed.includes(each))
-      .map(({ node, shown, count, thing }) => nodeBox(stage, node, thing, shown, count)),
+      .map(({ node, shown, count, thing }) => nodeBox(composition, node, thing, shown, count)),
     otherNodes: nodes.filter((each) => !boxed.includes(each)).map(({ thing }) => thing),
     plane: {
       apiServer: component('kube-apiserver', 'API server'),
       etcd: component('etcd', 'etcd'),
       scheduler: component('kube-scheduler', 'scheduler'),
       controllers: component('kube-controller-manager', words.controllers),
-      you: marked(stage, subject.parts.get('kubectl'), {
+      you: marked(composition, subject.parts.get('kubectl'), {
         key: 'laptop',
         name: subject.parts.get('kubectl')?.word ? 'kubectl' : words.you,
         ...unrevealed,
       }),
-      waiting: tilesOf(stage, waiting),
+      waiting: tilesOf(composition, waiting),
       moreWaiting: Math.max(0, waiting.length - mostTiles),
       workloads: [...subject.workloads.values()],
       machines: machines.filter((each) => !isNode(each)).map(({ thing }) => thing),
@@ -105,7 +105,7 @@ const isBroken = ({ health }: Pick<State, 'health'>) => health === 'broken' || h
 
 /** A fault is never dimmed. */
 function marked(
-  { isWhole }: Stage,
+  { isWhole }: Composition,
   mark: Partial<Thing> | undefined,
   own: Omit<Thing, 'detail' | 'isLit'> & Partial<Thing>,
 ): Thing {
@@ -113,7 +113,7 @@ function marked(
   return { ...thing, isLit: isWhole || mark !== undefined || isBroken(thing) };
 }
 
-function podsByNode({ subject, view }: Stage): (node: string) => { shown: PodView[]; count: number } {
+function podsByNode({ subject, view }: Composition): (node: string) => { shown: PodView[]; count: number } {
   const byNode = new Map<string, { shown: PodView[]; count: number }>();
   const hasMarks = subject.pods.size + subject.visitors.size > 0;
   for (const pod of view.pods) {
@@ -125,7 +125,7 @@ function podsByNode({ subject, view }: Stage): (node: string) => { shown: PodVie
     if (
       subject.showsSystem ||
       !isOfSystem(pod.namespace) ||
-      (isBroken(pod) && !subject.isStage) ||
+      (isBroken(pod) && !subject.isPanorama) ||
       subject.pods.has(key)
     )
       here.shown.push(pod);
@@ -134,8 +134,8 @@ function podsByNode({ subject, view }: Stage): (node: string) => { shown: PodVie
 }
 
 /** The pods keep their order. Beyond the limit, those that are in trouble or lit stay. */
-function tilesOf(stage: Stage, pods: readonly PodView[]): PodTile[] {
-  const { isWhole, language, subject } = stage;
+function tilesOf(composition: Composition, pods: readonly PodView[]): PodTile[] {
+  const { isWhole, language, subject } = composition;
   const weight = (pod: PodView) => 2 * Number(isTrouble(pod)) + Number(subject.pods.has(podKey(pod)));
   const kept = new Set(pods.length > mostTiles ? pods.toSorted((a, b) => weight(b) - weight(a)) : pods);
   const chosen = new Set([...kept].slice(0, mostTiles));
@@ -153,8 +153,8 @@ function tilesOf(stage: Stage, pods: readonly PodView[]): PodTile[] {
     });
 }
 
-function machineOf(stage: Stage, { health, name, parts, state }: NodeView): Thing {
-  const { language, subject, view } = stage;
+function machineOf(composition: Composition, { health, name, parts, state }: NodeView): Thing {
+  const { language, subject, view } = composition;
   const text = textFor(language);
   const word = state.includes('SchedulingDisabled')
     ? state.replace(/^Ready,/, '').replace('SchedulingDisabled', wordsIn[language].cordoned)
@@ -169,29 +169,35 @@ function machineOf(stage: Stage, { health, name, parts, state }: NodeView): Thin
   const { used: _, ...mark } = subject.nodes.get(name) ?? {};
   const id = parts.some((part) => part.name === 'kubelet') ? `node/${name}` : parts[0]?.id;
   const isLit = subject.nodes.has(name) || (own.health === 'off' && state !== 'not yet');
-  return marked(stage, isLit ? mark : undefined, { key: `node/${name}`, name, id, ...own });
+  return marked(composition, isLit ? mark : undefined, { key: `node/${name}`, name, id, ...own });
 }
 
-function partOf(stage: Stage, { health, id, state }: PartView, name: string): Thing {
-  const word = stateIn(textFor(stage.language), state);
-  return marked(stage, stage.subject.parts.get(id), { key: id, id, name, health, word });
+function partOf(composition: Composition, { health, id, state }: PartView, name: string): Thing {
+  const word = stateIn(textFor(composition.language), state);
+  return marked(composition, composition.subject.parts.get(id), { key: id, id, name, health, word });
 }
 
-function partsOf(stage: Stage, { parts }: NodeView): Thing[] {
+function partsOf(composition: Composition, { parts }: NodeView): Thing[] {
   return parts
     .filter((part) => /^kube(let|-proxy)$/.test(part.name) || (part.name === 'containerd' && isBroken(part)))
-    .map((part) => partOf(stage, part, part.name));
+    .map((part) => partOf(composition, part, part.name));
 }
 
-function nodeBox(stage: Stage, node: NodeView, own: Thing, shown: readonly PodView[], count: number): NodeBox {
-  const { language, subject, view } = stage;
+function nodeBox(
+  composition: Composition,
+  node: NodeView,
+  own: Thing,
+  shown: readonly PodView[],
+  count: number,
+): NodeBox {
+  const { language, subject, view } = composition;
   // The API still lists the pods of a machine that has lost power.
   const isDark = node.health === 'off' && !view.task?.isSecret;
-  const listed = tilesOf(stage, shown).map(
+  const listed = tilesOf(composition, shown).map(
     (tile): PodTile => (isDark ? { ...tile, health: 'off', word: wordsIn[language].noPower, stage: 'done' } : tile),
   );
   const pods = [...listed, ...subject.strays.filter((stray) => stray.node === node.name).map(strayTile)];
-  const parts = partsOf(stage, node);
+  const parts = partsOf(composition, node);
   return {
     ...own,
     // The pods of a workload may come to any node.
@@ -203,11 +209,13 @@ function nodeBox(stage: Stage, node: NodeView, own: Thing, shown: readonly PodVi
   };
 }
 
-function componentOf(stage: Stage, program: string, name: string): Component {
-  const { language, subject, view } = stage;
+function componentOf(composition: Composition, program: string, name: string): Component {
+  const { language, subject, view } = composition;
   const words = wordsIn[language];
   const parts = view.nodes.flatMap((node) => node.parts.filter((part) => part.name === program));
-  const own = parts.map((part): Copy => ({ ...partOf(stage, part, part.host), isLeader: part.isLeader === true }));
+  const own = parts.map(
+    (part): Copy => ({ ...partOf(composition, part, part.host), isLeader: part.isLeader === true }),
+  );
   const copies = (program === 'etcd' && subject.members) || own;
   const up = copies.filter(({ health }) => health === 'good');
   const { health, word } = copies.find(isBroken) ?? copies[0] ?? unrevealed;
@@ -223,7 +231,7 @@ function componentOf(stage: Stage, program: string, name: string): Component {
           ? { health: 'good', word: count }
           : { health, word };
   const id = (copies.find(({ isLeader }) => isLeader) ?? up[0] ?? copies[0])?.id;
-  const thing = marked(stage, subject.parts.get(program), { key: program, name, id, ...state });
+  const thing = marked(composition, subject.parts.get(program), { key: program, name, id, ...state });
   const namesCopies = copies === subject.members && copies.length > 1;
   return { ...thing, isLit: thing.isLit || copies.some(({ isLit }) => isLit), copies, namesCopies };
 }

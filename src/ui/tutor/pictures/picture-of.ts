@@ -6,8 +6,8 @@ import { chartOf } from '../charts/chart-of.ts';
 import { isPart } from '../cluster/cluster-map.ts';
 import type { ClusterView } from '../cluster/parts-view.ts';
 import { composePicture, type Showing } from './compose.ts';
+import { asPanorama } from './panorama.ts';
 import { hasTrouble, type Picture } from './picture.ts';
-import { staged } from './stage.ts';
 import { emptySubject } from './subject.ts';
 import { addCauses, addErrorsOfParts } from './subjects/causes.ts';
 import { closeUpOf } from './subjects/close-up.ts';
@@ -29,7 +29,7 @@ const noLesson: Focus = { lesson: { goals: {}, mode: 'fix', picture: [], track: 
 /** @param focus  without it, the picture shows the whole cluster */
 export function pictureOf(world: World, view: ClusterView, focus: Focus | undefined, showing: Showing): Picture {
   const { language } = showing;
-  // A stage, a close-up and a statechart would all show a cause.
+  // A panorama, a close-up and a statechart would all show a cause.
   const entries = focus && !focus.isSecret && !showing.isWhole ? focus.lesson.picture : [];
   const after = (start: string) => entries.find((entry) => entry.startsWith(start))?.slice(start.length);
   const [program, closeUp] = [after('chart/'), after('close-up/')];
@@ -37,18 +37,18 @@ export function pictureOf(world: World, view: ClusterView, focus: Focus | undefi
   if (program !== undefined) context.subject.chart = chartOf(world, program, language, focus?.stepText ?? '');
   const picture =
     focus && entries.includes('stage')
-      ? stageOf(context, view, focus, showing)
+      ? panoramaOf(context, view, focus, showing)
       : sceneOf(context, view, focus, showing);
   return closeUp === undefined ? picture : { ...picture, closeUp: closeUpOf(context, closeUp, picture) };
 }
 
-/** A room sees no goals, and no notes that would move the rest. */
-function stageOf(withGoals: PictureContext, view: ClusterView, { lesson }: Focus, showing: Showing): Picture {
+/** Lessons ask for it with the entry `stage`. An audience sees no goals, and no notes that would move the other shapes. */
+function panoramaOf(withGoals: PictureContext, view: ClusterView, { lesson }: Focus, showing: Showing): Picture {
   const context: PictureContext = { ...withGoals, goals: [], isBuilding: false };
   const { subject, world } = context;
   const asked = emptySubject();
   lightEntries({ ...context, subject: asked }, lesson.picture);
-  subject.isStage = true;
+  subject.isPanorama = true;
   if (lesson.requests !== undefined && lesson.requests !== 'laptop') lightClient(context, lesson.requests);
   lightWhole(context);
   // Its pods stay off the nodes, also while they start or end.
@@ -57,7 +57,7 @@ function stageOf(withGoals: PictureContext, view: ClusterView, { lesson }: Focus
   addStrays(context, view.pods);
   subject.requests = lesson.requests === undefined ? recentRequests(context) : requestsOf(world, lesson.requests);
   subject.trips = tripsOf(context);
-  return staged(composePicture(view, subject, showing), world, asked);
+  return asPanorama(composePicture(view, subject, showing), world, asked);
 }
 
 function sceneOf(context: PictureContext, view: ClusterView, focus: Focus | undefined, showing: Showing): Picture {

@@ -22,8 +22,8 @@ export interface Picture {
   readonly trips: readonly Trip[];
   /** A step can ask for a statechart instead of the cluster. */
   readonly chart: Chart | undefined;
-  /** It is drawn for a room: large, and with a fixed place for everything. */
-  readonly isStage?: boolean;
+  /** The scene is drawn for a projector: large, and with a fixed place for everything. */
+  readonly isPanorama?: boolean;
   /** Explains the subject, below or beside the scene. */
   readonly closeUp?: CloseUp | undefined;
 }

@@ -22,7 +22,7 @@ export interface Subject {
   /** The cluster's own pods get dimmed tiles. */
   showsSystem?: boolean;
   /** Only workers get a box, whatever happens on the other machines. */
-  isStage?: boolean;
+  isPanorama?: boolean;
   /** The members of an etcd by its own list. */
   members?: readonly Copy[];
   requests?: Requests | undefined;

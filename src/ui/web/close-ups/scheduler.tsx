@@ -15,8 +15,8 @@ export function Scheduler(scheduler: SchedulerCloseUp) {
           </p>
         </div>
       )}
-      <div className="cu-stages">
-        <div className="cu-stage">
+      <div className="cu-phases">
+        <div className="cu-phase">
           <p className="cu-title">{filterTitle}</p>
           {refusals.map(({ plugin, why, reason, nodes }) => (
             <div key={plugin + reason} className="cu-refusal">
@@ -49,7 +49,7 @@ export function Scheduler(scheduler: SchedulerCloseUp) {
         </div>
         {scoreTitle !== '' && <Ranking {...scheduler} />}
         {queue.items.length > 0 && (
-          <div className="cu-stage">
+          <div className="cu-phase">
             <p className="cu-title">{queue.title}</p>
             <div className="cu-pods">
               {queue.items.map((each) => (
@@ -67,7 +67,7 @@ export function Scheduler(scheduler: SchedulerCloseUp) {
 function Ranking({ scoreTitle, ranking, plugins }: SchedulerCloseUp) {
   const best = Math.max(1, ...ranking.items.map(({ total }) => total ?? 0));
   return (
-    <div className="cu-stage">
+    <div className="cu-phase">
       <p className="cu-title">{scoreTitle}</p>
       <ol className="cu-ranking">
         {ranking.items.map(({ name, isWinner, scores, total }) => (

@@ -7,9 +7,9 @@ import { drawCards, drawRequests } from './card-band.ts';
 import { bottomOf, type Drawing, elbow, pathOf, type Shape, topOf } from './drawing.ts';
 import { drawWires, flightOfTrip, flightsOfMessages } from './flights.ts';
 import { drawNodes, drawOtherNodes } from './node-band.ts';
+import { drawPanorama } from './panorama/draw-panorama.ts';
 import { drawPlane } from './plane-band.ts';
 import { createSketch, type Sketch, type Switches } from './sketch.ts';
-import { drawStage } from './stage/draw-stage.ts';
 
 export interface DrawOptions {
   /** The drawing is scaled to its pane, so a smaller width gives larger print. */
@@ -30,8 +30,8 @@ export function drawStrip(requests: Requests, width: number, language: Language)
 export function drawPicture(picture: Picture, { switches, traffic, width }: DrawOptions): Drawing {
   const { chains, language, plane, trips } = picture;
   const sketch = createSketch(width, language, switches);
-  const { height, nodesTop } = (picture.isStage ? drawStage : drawBands)(sketch, picture);
-  const wired = picture.isStage ? chains.flat().map(withDimmedWires) : chains.flat();
+  const { height, nodesTop } = (picture.isPanorama ? drawPanorama : drawBands)(sketch, picture);
+  const wired = picture.isPanorama ? chains.flat().map(withDimmedWires) : chains.flat();
   drawWires(sketch, wired, nodesTop);
 
   const flights = traffic

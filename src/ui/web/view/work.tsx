@@ -25,7 +25,7 @@ export function WorkView({
   return (
     <main className="work" data-zoomed={work.isZoomed || undefined}>
       <Step work={work} />
-      <div className="stage">
+      <div className="workspace">
         <PaneView editing={editing} frame={frame} />
         <div className="shell">
           <Output blocks={output} />

@@ -1,6 +1,7 @@
-/** The stage: the whole cluster stays drawn, only the subject is lit, and a component that was removed leaves an empty place. */
+/** The panorama, a scene for a projector: the whole cluster stays drawn, only the subject is lit, and a component that was removed leaves an empty place. */
 import { isRemoved, podsThatRun } from '../../../sim/cluster/observe/machines.ts';
 import type { World } from '../../../sim/cluster/world.ts';
+import { cardsOfPanorama } from './panorama-places.ts';
 import {
   type Card,
   type Component,
@@ -10,13 +11,12 @@ import {
   type PodTile,
   type Thing,
 } from './picture.ts';
-import { cardsOfStage } from './stage-places.ts';
 import type { Subject } from './subject.ts';
 import { broken, good } from './subjects/context.ts';
 import { wordsIn } from './words.ts';
 
-/** @param asked  what the step's own entries light; if that is nothing, nothing is dimmed */
-export function staged(picture: Picture, world: World, asked: Subject): Picture {
+/** @param asked  the subject of the step's own entries; if it is empty, nothing is dimmed */
+export function asPanorama(picture: Picture, world: World, asked: Subject): Picture {
   const { chains, language, nodes, plane, requests } = picture;
   const words = wordsIn[language];
   const cards = asked.chains.flat().map(({ key }) => key);
@@ -51,13 +51,13 @@ export function staged(picture: Picture, world: World, asked: Subject): Picture 
   const hasApi = apiServer.health === 'good' && !etcd.isRemoved && etcd.health !== 'broken';
 
   // Requests go on without the control plane, which is the point of taking it away.
-  if (!hasApi && keys.size > 0) keys.add(cardsOfStage(picture).service?.key ?? '');
+  if (!hasApi && keys.size > 0) keys.add(cardsOfPanorama(picture).service?.key ?? '');
 
   const running = podsThatRun(world.kernel.state);
   const nodeOf = (node: NodeBox): NodeBox => {
     const parts = node.parts.map((part) => lit(partOf(part)));
     const isReported = hasApi && parts.some(({ name, health }) => name === 'kubelet' && health === 'good');
-    // Nobody updates the stored status of these pods, so the node's processes tell.
+    // Nobody updates the stored status of these pods, so their state comes from the node's processes.
     const unreported = (pod: PodTile): PodTile =>
       running.has(`${node.name} ${pod.key}`)
         ? { ...pod, ...good(words.stillRuns('')), detail: words.stillRuns(''), stage: 'ready', isLit: true }
@@ -71,12 +71,12 @@ export function staged(picture: Picture, world: World, asked: Subject): Picture 
   const waiting = plane.waiting.map((pod) => lit(isUnserved ? { ...pod, health: 'warning' as const } : pod, true));
   const workloads = plane.workloads.map((workload) => lit(workload));
   const lacksPods = workloads.some(({ missing }) => missing > 0);
-  // A step that names the Service gets the one that the visitor sees.
+  // A step that names the Service gets the card that the visitor sees.
   const isFirst = (card: Card) => chains.flat().find(({ key }) => key === card.key) === card;
   const cardOf = (card: Card): Card => lit(card.key === 'dns' && card.word === words.pods(0) ? emptied(card) : card);
   return {
     ...picture,
-    isStage: true,
+    isPanorama: true,
     // The strip counts what it shows, so the count of lost requests belongs to this moment of the talk.
     requests: requests && { ...requests, caption: '' },
     chains: chains.map((chain) => chain.filter(isFirst).map(cardOf)).filter((chain) => chain.length > 0),

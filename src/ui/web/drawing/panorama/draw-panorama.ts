@@ -1,7 +1,7 @@
-/** The layout of the stage for SVG. Its places depend only on its width, so nothing jumps when the cluster changes. */
+/** The layout of the panorama for SVG. Its places depend only on its width, so nothing jumps when the cluster changes. */
 import type { Health } from '../../../tutor/health.ts';
+import { captionsOfPods, cardsOfPanorama, stationsOf } from '../../../tutor/pictures/panorama-places.ts';
 import { isTrouble, type NodeBox, type Picture } from '../../../tutor/pictures/picture.ts';
-import { captionsOfPods, cardsOfStage, stationsOf } from '../../../tutor/pictures/stage-places.ts';
 import { drawCards, drawRequests } from '../card-band.ts';
 import {
   arrowhead,
@@ -26,7 +26,7 @@ const cardHeight = 40;
 const partHeight = 26;
 const stationHeight = 100;
 
-export function drawStage(sketch: Sketch, picture: Picture): { readonly nodesTop: number; readonly height: number } {
+export function drawPanorama(sketch: Sketch, picture: Picture): { readonly nodesTop: number; readonly height: number } {
   const { isNarrow, width } = sketch;
   const { nodes, requests } = picture;
   const cardsTop = requests ? drawRequests(sketch, requests, !isNarrow) - 4 : 0;
@@ -38,14 +38,14 @@ export function drawStage(sketch: Sketch, picture: Picture): { readonly nodesTop
     drawNode(sketch, node, { ...place, y: nodesTop, height: nodeHeight });
   }
   const bottom = drawPlane(sketch, picture, nodesTop + nodeHeight);
-  const { others } = cardsOfStage(picture);
+  const { others } = cardsOfPanorama(picture);
   return { nodesTop, height: others.length === 0 ? bottom : drawCards(sketch, others, bottom + 12) };
 }
 
 /** The visitor stands between the DNS, which it needs for names, and the Service. */
 function drawWay(sketch: Sketch, picture: Picture, y: number): void {
   const { isNarrow, shapes, width, wires, words } = sketch;
-  const { dns, service, visitor } = cardsOfStage(picture);
+  const { dns, service, visitor } = cardsOfPanorama(picture);
   const [, font] = fontsOf(sketch);
   const [small, toName, toAddress] = isNarrow ? [62, 24, 24] : [80, 92, 60];
   const names = { x: 0, y, width: small, height: cardHeight };

@@ -1,7 +1,7 @@
-/** A component of the control plane on the stage: a box with its copies, or with what is held up at it. */
+/** A component of the control plane in the panorama: a box with its copies, or with the pods that wait for it. */
 import { glyphs } from '../../../tutor/health.ts';
+import type { Station } from '../../../tutor/pictures/panorama-places.ts';
 import { type Component, type Copy, isTrouble } from '../../../tutor/pictures/picture.ts';
-import type { Station } from '../../../tutor/pictures/stage-places.ts';
 import { fitted, type Label, type Point, pathOf, type Rectangle, stateWords } from '../drawing.ts';
 import { plainShape, type Sketch, shapeOf } from '../sketch.ts';
 import { centred, drawPod, fontsOf, looksOf, tilesIn } from './shapes.ts';
@@ -31,7 +31,8 @@ export function drawStation(sketch: Sketch, { backlog, component, missing, waiti
   for (const [index, tile] of tilesIn(inner, Math.min(mostHeld, waiting.length + missing)).entries()) {
     const pod = waiting[index];
     if (pod) drawPod(sketch, pod, tile);
-    else sketch.shapes.push(plainShape(`missing ${index}`, 'pod', tile, { health: 'warning', looks: 'staged gone' }));
+    else
+      sketch.shapes.push(plainShape(`missing ${index}`, 'pod', tile, { health: 'warning', looks: 'panoramic gone' }));
   }
   if (backlog !== '' || isRemoved) return;
   if (key === 'etcd' && copies.length > 2) drawRing(sketch, component, area);

@@ -1,4 +1,4 @@
-/** The shapes of the stage in characters. What runs is a solid block, and what is absent is a dashed outline. */
+/** The shapes of the panorama in characters. A running component is a solid block, and an absent component is a dashed outline. */
 import { cells, clip } from '../../../tutor/line.ts';
 import type { Thing } from '../../../tutor/pictures/picture.ts';
 import { type Style, solidStyle } from '../../theme.ts';

@@ -1,4 +1,4 @@
-/** The shapes of the stage in SVG. What runs is solid, and what is absent is a dashed outline. */
+/** The shapes of the panorama in SVG. A running component is solid, and an absent component is a dashed outline. */
 import { glyphs } from '../../../tutor/health.ts';
 import type { PodTile, Thing } from '../../../tutor/pictures/picture.ts';
 import { type Font, fitted, type Label, type Rectangle, type ShapeKind } from '../drawing.ts';
@@ -11,7 +11,7 @@ export function fontsOf({ isNarrow }: Sketch): readonly [name: Font, state: Font
 }
 
 export function looksOf({ isLit, isRemoved }: Thing): string {
-  return isRemoved ? 'staged removed' : isLit ? 'staged lit' : 'staged dimmed';
+  return isRemoved ? 'panoramic removed' : isLit ? 'panoramic lit' : 'panoramic dimmed';
 }
 
 /** One line in the middle of `area`: the first of the texts that fits. */
@@ -46,5 +46,5 @@ export function drawPod(sketch: Sketch, pod: PodTile, area: Rectangle): void {
   const label =
     stage === 'gone' || area.width < 40 ? sign : centred({ ...area }, area.width < 50 ? 'small' : 'medium', name);
   const shape = shapeOf(sketch, pod, 'pod', area, [label], `pod ${group === '' ? name : `${group}-${name}`}`);
-  sketch.shapes.push({ ...shape, fill: fills[stage], looks: `${shape.looks} staged ${stage}` });
+  sketch.shapes.push({ ...shape, fill: fills[stage], looks: `${shape.looks} panoramic ${stage}` });
 }

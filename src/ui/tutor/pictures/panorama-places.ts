@@ -1,9 +1,9 @@
-/** What stands where on the stage, for the terminal and the page. It reads only the picture, so drawing does not load the simulation. */
+/** The places of the panorama's shapes, for the terminal and the page. It reads only the picture, so drawing does not load the simulation. */
 import type { Component, Picture, PodTile, State } from './picture.ts';
 import { wordsIn } from './words.ts';
 
-/** The cards of a stage by their places: the visitor's way to a Service, the cluster's DNS, and the others. */
-export function cardsOfStage({ chains }: Picture) {
+/** The cards of a panorama by their places: the visitor's way to a Service, the cluster's DNS, and the others. */
+export function cardsOfPanorama({ chains }: Picture) {
   const cards = chains.flat();
   const service = cards.find(({ kind, shape }) => kind === 'Service' && shape === 'pill');
   const visitor = cards.find(({ shape }) => shape === 'visitor');
@@ -13,18 +13,18 @@ export function cardsOfStage({ chains }: Picture) {
   return { dns, service, visitor, others: others.filter((chain) => chain.length > 0) };
 }
 
-/** What stands below the pods of a node: one caption if they all say the same, else one for each. */
+/** The captions below the pods of a node: one if all pods have the same caption, else one for each pod. */
 export function captionsOfPods(pods: readonly PodTile[]): State[] {
   const captions = pods.map(({ detail, health, word }) => ({ health, word: health === 'good' ? detail : word }));
   return captions.every(({ word }) => word === captions[0]?.word) ? captions.slice(0, 1) : captions;
 }
 
-/** A component with what is held up at it: pods without a node, or wanted pods that do not exist. */
+/** A component and the pods that wait for it: pods without a node, or wanted pods that do not exist. */
 export interface Station {
   readonly component: Component;
   readonly waiting: readonly PodTile[];
   readonly missing: number;
-  /** Says what is held up; empty if nothing is. */
+  /** Describes the waiting pods; empty if there are none. */
   readonly backlog: string;
 }
 

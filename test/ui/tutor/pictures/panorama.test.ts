@@ -13,11 +13,11 @@ const placesOf = (picture: Picture) =>
   drawSvg(picture, { width: 800 }).frames.map(({ key, x, y, width, height }) => [key, x, y, width, height]);
 const takeOut = (program: string) => `ssh cp-1 mv /etc/kubernetes/manifests/${program}.yaml /root/`;
 
-describe('the stage', () => {
+describe('the panorama', () => {
   let scene: Awaited<ReturnType<typeof openScene>>;
   let whole: Picture;
   const lessonOf = (...picture: string[]) => lessonWith([], { mode: 'learn', picture: ['stage', ...picture] });
-  const stage = (...entries: string[]) => pictureNow(scene.world, lessonOf(...entries));
+  const panorama = (...entries: string[]) => pictureNow(scene.world, lessonOf(...entries));
 
   beforeAll(async () => {
     scene = await openScene();
@@ -25,24 +25,24 @@ describe('the stage', () => {
       'kubectl create deployment web --image=nginx:1.27 --replicas=2',
       'kubectl expose deployment web --port=80',
     );
-    whole = await stage();
+    whole = await panorama();
   });
 
   it('lights only what the step names, and keeps the rest in its place', async () => {
-    const picture = await stage('etcd');
+    const picture = await panorama('etcd');
     expect([picture.plane.etcd.isLit, picture.plane.scheduler.isLit, whole.plane.scheduler.isLit]).toEqual([
       true,
       false,
       true,
     ]);
     expect(placesOf(picture)).toEqual(placesOf(whole));
-    expect(textOf(await stage('addons'))).toContain('● coredns · 2 pods');
+    expect(textOf(await panorama('addons'))).toContain('● coredns · 2 pods');
   });
 
   it.each(['etcd', 'kubelet', 'packet', 'scheduler', 'controller'])(
     'fits the close-up %s below the scene',
     async (name) => {
-      const picture = await stage(`close-up/${name}`);
+      const picture = await panorama(`close-up/${name}`);
       expect(picture.closeUp?.of).toBe(name);
       expect(textOf(picture)).toContain(picture.closeUp?.headline.text.slice(0, 30));
       for (let height = 1; height <= 20; height++) {
@@ -56,9 +56,9 @@ describe('the stage', () => {
   it('shows pods that wait at a removed scheduler, unless the cause is secret', async () => {
     await scene.run(takeOut('kube-scheduler'));
     await scene.run('kubectl scale deployment web --replicas=3');
-    const picture = await stage('close-up/scheduler');
+    const picture = await panorama('close-up/scheduler');
     expect(picture.plane.scheduler).toMatchObject({ isRemoved: true, word: 'removed' });
-    expect(textOf(await stage())).toMatch(/╭ scheduler ╌.*1 Pending/s);
+    expect(textOf(await panorama())).toMatch(/╭ scheduler ╌.*1 Pending/s);
     const secret = await pictureNow(scene.world, lessonOf('close-up/scheduler'), true);
     expect(JSON.stringify(secret)).not.toMatch(/removed|closeUp/i);
   });
@@ -68,7 +68,7 @@ describe('the stage', () => {
       "ssh cp-1 sed -i 's/--leader-elect=/--no-such-flag=/' /etc/kubernetes/manifests/kube-controller-manager.yaml",
     );
     await scene.run('kubectl scale deployment web --replicas=5');
-    const picture = await stage();
+    const picture = await panorama();
     expect(picture.plane.controllers.health).toBe('broken');
     expect(textOf(picture)).toMatch(/2 pods missing.*─ down ─/s);
   });
@@ -79,7 +79,7 @@ describe('the stage', () => {
       'ssh node-1 systemctl stop kubelet',
       ...['kube-controller-manager', 'kube-apiserver', 'etcd'].map(takeOut),
     );
-    const picture = await stage();
+    const picture = await panorama();
     expect(picture.nodes.flatMap(({ pods }) => pods.map(({ word }) => word))).toEqual([
       'still running',
       'still running',

@@ -1,9 +1,9 @@
-/** The nodes on the stage, with their pods, their kubelet and their kube-proxy. */
+/** The nodes in the panorama, with their pods, their kubelet and their kube-proxy. */
 
 import { glyphs } from '../../../tutor/health.ts';
 import { cells } from '../../../tutor/line.ts';
+import { captionsOfPods } from '../../../tutor/pictures/panorama-places.ts';
 import { isTrouble, type NodeBox, type PodTile } from '../../../tutor/pictures/picture.ts';
-import { captionsOfPods } from '../../../tutor/pictures/stage-places.ts';
 import { healthStyle } from '../../theme.ts';
 import { podSign } from '../labels.ts';
 import type { RowSpace, Sketch } from '../sketch.ts';

@@ -1,9 +1,9 @@
-/** The layout of the stage in characters. Its places depend only on its size, so nothing jumps when the cluster changes. */
+/** The layout of the panorama in characters. Its places depend only on its size, so nothing jumps when the cluster changes. */
 
 import { glyphs } from '../../../tutor/health.ts';
 import { cells } from '../../../tutor/line.ts';
+import { cardsOfPanorama, stationsOf } from '../../../tutor/pictures/panorama-places.ts';
 import { isTrouble, type Picture, type Wire } from '../../../tutor/pictures/picture.ts';
-import { cardsOfStage, stationsOf } from '../../../tutor/pictures/stage-places.ts';
 import { healthStyle, type Style } from '../../theme.ts';
 import type { Point } from '../canvas.ts';
 import { cardLabel } from '../labels.ts';
@@ -12,11 +12,11 @@ import { drawBlock, middleOf, place, writeCentred } from './blocks.ts';
 import { drawNode } from './nodes.ts';
 import { drawStation } from './stations.ts';
 
-/** A smaller stage folds as any picture does. */
-export const smallestStage = { width: 72, height: 2 };
+/** A smaller panorama folds as any picture does. */
+export const smallestPanorama = { width: 72, height: 2 };
 /** With fewer rows, the nodes are left out. */
 export const rowsWithNodes = 5;
-const widestStage = 120;
+const widestPanorama = 120;
 const mostOthers = 6;
 
 const fewestRows = {
@@ -32,16 +32,17 @@ const fewestRows = {
   plane: 1,
   others: 0,
 };
-type StageRows = typeof fewestRows;
+type PanoramaRows = typeof fewestRows;
 
-export const heightOfStage = (rows: StageRows): number => Object.values(rows).reduce((sum, each) => sum + each, 0);
+export const heightOfPanorama = (rows: PanoramaRows): number =>
+  Object.values(rows).reduce((sum, each) => sum + each, 0);
 
-export function planStage(picture: Picture, height: number): StageRows {
+export function planPanorama(picture: Picture, height: number): PanoramaRows {
   const strip = Number(picture.requests !== undefined);
-  const wishes: readonly (readonly [keyof StageRows, number])[] = [
+  const wishes: readonly (readonly [keyof PanoramaRows, number])[] = [
     ['requests', strip],
     ['cards', 1],
-    ['others', Math.min(1, cardsOfStage(picture).others.length)],
+    ['others', Math.min(1, cardsOfPanorama(picture).others.length)],
     ['wires', 1],
     ['plane', 3],
     ['plane', 4],
@@ -56,13 +57,13 @@ export function planStage(picture: Picture, height: number): StageRows {
   ];
   const rows = { ...fewestRows, ...(height < rowsWithNodes && { frame: 0, tile: 0 }) };
   for (const [band, count] of wishes.slice(0, rows.frame === 0 ? 3 : undefined))
-    if (heightOfStage({ ...rows, [band]: count }) <= height) rows[band] = count;
+    if (heightOfPanorama({ ...rows, [band]: count }) <= height) rows[band] = count;
   return rows;
 }
 
-export function drawStage(sketch: Sketch, picture: Picture, rows: StageRows): void {
+export function drawPanorama(sketch: Sketch, picture: Picture, rows: PanoramaRows): void {
   const { nodes, plane } = picture;
-  const width = Math.min(widestStage, sketch.canvas.width);
+  const width = Math.min(widestPanorama, sketch.canvas.width);
   const x = Math.floor((sketch.canvas.width - width) / 2);
   const columns = (count: number, index: number) => {
     const step = Math.floor((width + 1) / count);
@@ -77,7 +78,7 @@ export function drawStage(sketch: Sketch, picture: Picture, rows: StageRows): vo
     drawNode(sketch, node, { ...columns(nodes.length, index), y: nodesY, height }, rows);
   if (rows.cards > 0) drawWay(sketch, picture, { x, y: cardsY, width }, rows.wires > 0);
   else sketch.wires.clear();
-  const others = rows.others === 0 ? [] : cardsOfStage(picture).others.flat().slice(0, mostOthers);
+  const others = rows.others === 0 ? [] : cardsOfPanorama(picture).others.flat().slice(0, mostOthers);
   for (const [index, card] of others.entries()) {
     const title = `${glyphs[card.health]} ${card.name}`;
     const area = { ...columns(others.length, index), y: planeY + rows.plane, height: 1 };
@@ -120,7 +121,7 @@ export function drawStage(sketch: Sketch, picture: Picture, rows: StageRows): vo
 /** `DNS ◂─ by name ─ visitor ─ by IP ─▸ Service`, and the Service's wires down to the pods. */
 function drawWay(sketch: Sketch, picture: Picture, { x, y, width }: RowSpace, hasWires: boolean): void {
   const { canvas, wires, words } = sketch;
-  const { dns, service, visitor } = cardsOfStage(picture);
+  const { dns, service, visitor } = cardsOfPanorama(picture);
   const at = (share: number) => x + Math.round(share * width);
   const [names, caller, address, target] = [at(0.12), at(0.345), at(0.45), at(0.58)];
   const arrow = (from: number, to: number, text: string, style: Style, isDashed = false) => {

@@ -1,6 +1,7 @@
-/** A component of the control plane on the stage: a box with its copies, or with what is held up at it. */
+/** A component of the control plane in the panorama: a box with its copies, or with the pods that wait for it. */
+
+import type { Station } from '../../../tutor/pictures/panorama-places.ts';
 import { type Component, type Copy, isTrouble } from '../../../tutor/pictures/picture.ts';
-import type { Station } from '../../../tutor/pictures/stage-places.ts';
 import { healthStyle } from '../../theme.ts';
 import { copySign } from '../labels.ts';
 import type { RowSpace, Sketch } from '../sketch.ts';
