@@ -57,8 +57,8 @@ export function actionAt(model: TerminalModel, row: number, column: number): Act
     const index = column < list.width ? indexes[row - corner.row] : undefined;
     return index === undefined ? undefined : { kind: 'row', list: 'lessons', index };
   }
-  // A presenter's stray click must not change the cluster.
-  if (screen === 'talk') return undefined;
+  // A speaker's stray click must not change the cluster.
+  if (model.policy.isScripted) return undefined;
   const click = clickAt(workPanes(model).main[row - 1], column);
   if (click?.kind !== 'key' || click.name !== 'enter' || model.step === 'command') return click;
   // The row names what Enter does on an empty prompt; the key itself would run a half-typed command.

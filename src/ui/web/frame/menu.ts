@@ -32,7 +32,7 @@ export function toolsOf({ options }: Tutor, model: PageModel): Tool[] {
   for (const [group, commands] of inMenu)
     for (const command of commands.filter((each) => available.includes(each)))
       add(screen === 'sandbox' && group === 'task' ? 'cluster' : group, command, wordButton(command, model));
-  if (screen === 'talk') {
+  if (model.policy.isScripted) {
     add('task', 'map', commandButton('stagePane', keys.stagePane, '4'));
     add('task', 'next', commandButton('checkpoint', keys.checkpoint));
     add('task', 'invite', commandButton('invite', keys.invite));

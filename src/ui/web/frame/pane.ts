@@ -38,9 +38,9 @@ function shownView(model: PageModel): ClusterOverlay | undefined {
   return model.state.overlays.findLast(isClusterOverlay) ?? (asksForTrace(model) ? 'trace' : undefined);
 }
 
-export function asksForTrace({ lesson, pixels, screen, state }: PageModel): boolean {
+export function asksForTrace({ lesson, pixels, policy, state }: PageModel): boolean {
   if (state.isSlowly) return false;
-  if (screen === 'talk' && state.stage.pane === 'trace') return true;
+  if (policy.isScripted && state.stage.pane === 'trace') return true;
   return pixels >= widePixels && lesson?.show.includes('trace') === true;
 }
 
