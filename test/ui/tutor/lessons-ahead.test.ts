@@ -1,5 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { lessonsAhead } from '../../../src/ui/tutor/lessons/lessons-ahead.ts';
+import { POLICIES } from '../../../src/ui/tutor/policy.ts';
 import { openTutor } from '../ink/open-tutor.ts';
 
 test('the lessons to prepare are the recommended one, the marked one, and the one that follows the open one', async () => {
@@ -16,5 +17,8 @@ test('the lessons to prepare are the recommended one, the marked one, and the on
   await app.settled();
   expect(lessonsAhead(tutor.model())).toEqual(['inside-a-pod', 'first-manifest']);
   const talk = ['first-look', 'inside-a-pod', 'first-job'];
-  expect(lessonsAhead({ ...tutor.model(), screen: 'talk' }, talk)).toEqual(['inside-a-pod', 'first-job']);
+  expect(lessonsAhead({ ...tutor.model(), screen: 'talk', policy: POLICIES.talk }, talk)).toEqual([
+    'inside-a-pod',
+    'first-job',
+  ]);
 });

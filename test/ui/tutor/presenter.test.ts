@@ -42,7 +42,12 @@ async function give(id: string, talk: Partial<TutorOpening['talk']> = {}) {
   const view = () => stageViewOf(tutor.model());
   await rested();
   return {
-    ...{ ...app, activity, board, rested, step, view },
+    ...app,
+    activity,
+    board,
+    rested,
+    step,
+    view,
     saved: () => readTalk(nodeFiles, directory, [id], Date.now()),
     world: () => (tutor.cluster as WorldProvider).world,
     output: () => tutor.shell?.terminal.scrollback.lines.join('\n'),
@@ -149,8 +154,16 @@ describe('the talk', () => {
     const progress = { beat: 7, bookmarks: [{ atUs: 1, inputs: 0, lines: 1 }] };
     const startedAtMs = Date.now() - 600_000;
     const resumed: SavedTalk = {
-      ...{ version: 1, lessons: [talkId], lesson: talkId, keptAtMs: Date.now(), startedAtMs, spent: {} },
-      ...{ progress, steps, screen: ['old output', ''], session: '' },
+      version: 1,
+      lessons: [talkId],
+      lesson: talkId,
+      keptAtMs: Date.now(),
+      startedAtMs,
+      spent: {},
+      progress,
+      steps,
+      screen: ['old output', ''],
+      session: '',
     };
     const talk = await give(talkId, { resumed });
     expect(talk.board()).toMatchObject({ beat: stepsOfBeats(script).indexOf('kubelet'), startedAtMs });

@@ -49,7 +49,7 @@ export function lessonsAhead(
   // An incident is proved in this thread, so not while the learner works.
   if (plan) return lesson.isSolved ? [incidentId(planAfter(plan))] : [];
   const later = talk.slice(talk.indexOf(lesson.id) + 1);
-  const next = screen === 'talk' ? later[0] : (model.following?.id ?? afterSolving(model, lesson.id));
+  const next = model.policy.isScripted ? later[0] : (model.following?.id ?? afterSolving(model, lesson.id));
   // The open one too, for the next time that it starts from its beginning.
   return next === undefined ? [lesson.id] : [lesson.id, next];
 }

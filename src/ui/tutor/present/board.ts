@@ -1,6 +1,6 @@
 /**
- * Files shared with the command `notes` in the presenter's second terminal, beside the progress file. The presenting process writes one at every beat.
- * Another has the times of the last rehearsal, by step.
+ * The two files that a talk shares with the command `notes` in the speaker's second terminal. They are beside the progress file. The presenting process
+ * writes the board, `presentation.json`, at every beat. `rehearsals.json` has the times of the last rehearsal, by step.
  */
 import type { Files } from '../../../platform/files.ts';
 import { joinPath } from '../../../platform/path.ts';

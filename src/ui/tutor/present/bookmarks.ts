@@ -8,9 +8,9 @@ import { freshBeatOf, type Script } from './beats.ts';
 /** How far a lesson has been presented, as it is saved. */
 export interface Progress {
   readonly beat: number;
-  /** The moments at which the beats began, followed by the current one, each with the number of shell lines. */
+  /** The moments at which the beats began, followed by the current moment, each with the number of shell lines. */
   readonly bookmarks: readonly (Moment & { readonly lines: number })[];
-  /** What the room has voted, by step id and option id. Absent in older files. */
+  /** The audience's votes, by step id and option id. Absent in older files. */
   readonly votes?: Readonly<Record<string, Readonly<Record<string, number>>>> | undefined;
 }
 
@@ -26,14 +26,14 @@ export interface Bookmarks {
   after(beat: number): Bookmark | undefined;
   /** Records the end of a beat: now, or the given bookmark. */
   keep(beat: number, bookmark?: Bookmark): void;
-  /** Forgets the ends of this beat and all later ones. */
+  /** Forgets the ends of this beat and all later beats. */
   forgetFrom(beat: number): void;
   /** Restores the cluster, which is then paused, and the output. */
   restore(bookmark: Bookmark): void;
   progressAt(beat: number): Progress;
 }
 
-/** @param saved  of an interrupted talk, whose output is in the scrollback */
+/** @param saved  the bookmarks of an interrupted talk, whose output is in the scrollback */
 export function createBookmarks(
   script: Script,
   cluster: WorldProvider,
@@ -63,7 +63,7 @@ export function createBookmarks(
     keep(beat, bookmark) {
       if (!bookmark) latest = now();
       ends.set(beat, bookmark ?? latest);
-      // Copies are large, so only this part and the one before keep theirs.
+      // Copies are large, so only this part and the previous part keep their copies.
       const oldest = freshBeatOf(script, Math.max(0, freshBeatOf(script, beat) - 1));
       for (const each of ends.keys()) if (each < oldest) ends.delete(each);
     },

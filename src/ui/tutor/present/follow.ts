@@ -24,7 +24,7 @@ export interface WatchedBeat extends Pick<SpeakerBeat, 'isPaused' | 'layout'> {
   readonly output: readonly string[];
 }
 
-export interface VoteVerdict {
+export interface VoteResult {
   /** Markdown. */
   readonly answer: string;
   /** Undefined if the follower did not vote in time. */
@@ -82,7 +82,7 @@ export class Follower {
   }
 
   /** @returns undefined unless the speaker is showing the answer to a question */
-  verdict(): VoteVerdict | undefined {
+  voteResult(): VoteResult | undefined {
     const speaker = this.#speaker;
     const lesson = speaker && this.#lessonOf(speaker.lesson);
     const step = lesson?.steps[speaker?.revealed ?? -1];

@@ -5,14 +5,14 @@ import type { Presentation } from './board.ts';
 import type { Progress } from './bookmarks.ts';
 import type { SavedTalk } from './saved-talk.ts';
 
-/** @returns the ids that `steps` of a saved talk has */
+/** @returns the id of each beat's step, for `steps` of a saved talk */
 export function stepsOfBeats({ beats, lesson }: Script): readonly string[] {
   return beats.map(({ step }) => lesson.steps[step]?.id ?? '');
 }
 
 /**
  * The same beat of the same step. A lesson with fresh parts gets no bookmarks, because it continues in a fresh cluster.
- * @param board  what the interrupted talk last told `notes`
+ * @param board  the last board that the interrupted talk wrote for `notes`
  */
 export function progressIn(
   script: Script,
@@ -45,7 +45,7 @@ function firstOfPart(script: Script, { progress, steps }: Pick<SavedTalk, 'progr
   return script.checkpoints[partOf(script, beats.findLast((beat) => beat !== undefined) ?? estimate)] ?? 0;
 }
 
-/** An older file has only the number of its beat, in a list that had one more for the goals of a step. */
+/** An older file has only the number of its beat, in a list that had an extra beat for the goals of a step. */
 function beatByBoard(script: Script, beat: number, board: Presentation | undefined): number {
   const now = stepsOfBeats(script);
   const before = script.lesson.steps.flatMap(({ goals, id }) => [

@@ -1,37 +1,37 @@
-/** What a presenter and the browsers of the audience tell each other. `src/host/serve/page/room.ts` carries it. */
+/** The messages between the speaker and the browsers of the audience. `src/host/serve/page/room.ts` carries them. */
 import { NAMES } from '../../../lessons/task/values.ts';
 import { hashText } from '../../../sim/kernel/hash.ts';
 import type { Picture } from '../pictures/picture.ts';
 import type { StageBody, StageOption } from './stage-view.ts';
 
-/** The only thing that followers learn. */
+/** The only message that followers get. */
 export interface SpeakerPosition {
   readonly lesson: string;
   /** From 0. */
   readonly step: number;
   readonly stepCount: number;
-  /** The last slide is on the wall. */
+  /** The last slide is on the stage. */
   readonly isOver: boolean;
-  /** The end of what this step has printed on the wall. */
+  /** The last lines of this step's output. */
   readonly output?: readonly string[] | undefined;
   /** The speaker's scene. */
   readonly picture?: Picture | undefined;
-  /** The step whose question is answered on the wall now. */
+  /** The step whose question is answered on the stage now. */
   readonly revealed?: number | undefined;
   readonly beat?: SpeakerBeat | undefined;
 }
 
-/** What is on the wall, without its words: followers take those from the lesson in their own language. */
+/** The beat on the stage, without its texts: followers take the texts from the lesson in their own language. */
 export interface SpeakerBeat {
   readonly layout: StageBody['layout'];
   /** Of the step's caption, from 0. */
   readonly page: number;
-  /** In the wall's order. They have votes only with the answer, so that nobody copies the majority from their phone. */
+  /** In the order of the stage. They have votes only with the answer, so that nobody copies the majority from their phone. */
   readonly options: readonly Omit<StageOption, 'text'>[];
   readonly isPaused: boolean;
 }
 
-/** The only thing that followers send. */
+/** The only message that followers send. */
 export interface FollowerReport {
   readonly lesson: string;
   readonly step: number;
@@ -48,7 +48,7 @@ export interface Tally {
   readonly solved: number;
   /** By option. */
   readonly guesses: readonly number[];
-  /** In an incident: by link, how many have seen it; and the drawn names of those who have finished, in that order. */
+  /** In an incident: by link, how many followers have seen it; and the drawn names of the followers who have finished, in that order. */
   readonly found?: readonly number[];
   readonly finished?: readonly string[];
 }

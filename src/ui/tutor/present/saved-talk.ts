@@ -78,7 +78,7 @@ export interface TalkFile {
 }
 
 /**
- * Unlike a lesson, the talk that went on last gets the file: it is the one with an audience, and must be able to continue after a crash.
+ * Unlike a lesson, the talk that went on last gets the file: that talk has an audience, and must be able to continue after a crash.
  * @param onCopy  called with the name in the sandbox's menu of another tutor's cluster that was in the file
  */
 export function shareTalkFile(files: Files, directory: string, onCopy: (name: string) => void): TalkFile {
@@ -169,7 +169,7 @@ export async function openTalk(
   return opened.ok ? { talk: withReachableBookmarks(resumed, opened), opened } : refuse(opened, false);
 }
 
-/** Going back to a beat keeps the cluster as it is now, if the moment of that beat is not in its history. */
+/** If the moment of a beat is not in the cluster's history, going back to that beat keeps the cluster as it is now. */
 function withReachableBookmarks(talk: SavedTalk, { world, continued }: OpenedSession): SavedTalk {
   const now = { atUs: world.now, inputs: world.inputCount };
   const bookmarks = talk.progress.bookmarks.map((mark) =>

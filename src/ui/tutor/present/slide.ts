@@ -23,7 +23,7 @@ export interface Slide {
 const rows = { withScene: 4, alone: 15 };
 const columns = 76;
 
-/** The commands are left out, because the presenter types them. */
+/** The commands are left out, because the player types them. */
 export function slideOf(markdown: string, isQuestion: boolean): Slide {
   const blocks = blockTokensOf(markdown).filter(
     ({ raw, type }) => type !== 'space' && !(type === 'code' && commandsIn(raw).length > 0),
@@ -35,7 +35,7 @@ export function slideOf(markdown: string, isQuestion: boolean): Slide {
   return { isTitle: heading?.[1] === '#', headline, pages: pagesOf(rest) };
 }
 
-/** @returns the first sentence, or of a question the last one that asks; and the blocks without it */
+/** @returns the first sentence, or for a question the last sentence with a question mark; and the blocks without it */
 function takeSentence(blocks: readonly Token[], isQuestion: boolean): [string, readonly Token[]] {
   const asking = isQuestion ? blocks.findLastIndex(({ raw, type }) => type === 'paragraph' && raw.includes('?')) : -1;
   const at = asking >= 0 ? asking : blocks[0]?.type === 'paragraph' ? 0 : -1;

@@ -1,4 +1,4 @@
-/** What the projector shows at this moment of a talk. The terminal and the page only draw it. */
+/** The content of the stage at this moment of a talk. The terminal and the page only draw it. */
 import { debriefParts } from '../lessons/lesson-frame.ts';
 import { createMemo } from '../memo.ts';
 import type { LinkSlide, StageOption } from '../state.ts';
@@ -48,9 +48,9 @@ export interface StageView {
   readonly body: StageBody;
 }
 
-type Staged = Pick<ViewModel, 'isImprovising' | 'lesson' | 'state' | 'text'>;
+type StageModel = Pick<ViewModel, 'isImprovising' | 'lesson' | 'state' | 'text'>;
 
-export function stageViewOf(model: Staged): StageView {
+export function stageViewOf(model: StageModel): StageView {
   const { isPaused = false, isWaiting = false, parts, progress = 0 } = model.state.stage;
   const title = parts?.titles[parts.current];
   const part = parts && title !== undefined ? { title, index: parts.current, count: parts.titles.length } : undefined;
@@ -62,8 +62,8 @@ interface StagePage extends SlidePage, Pick<Slide, 'headline' | 'isTitle'> {}
 
 const lastPages = createMemo<readonly StagePage[]>();
 
-/** A lesson that has no title slide gets one, with its summary. Each part of a debrief has its own headline. */
-export function pagesOfStep({ lesson, text: words }: Pick<Staged, 'lesson' | 'text'>): readonly StagePage[] {
+/** A lesson without a title slide gets a slide with its title and summary. Each part of a debrief has its own headline. */
+export function pagesOfStep({ lesson, text: words }: Pick<StageModel, 'lesson' | 'text'>): readonly StagePage[] {
   const { changeLog = [], kind, question, stepIndex, summary = '', text = '', title = '' } = lesson ?? {};
   const changes = changeLog.map((change) => `- ${change}`).join('\n');
   return lastPages([text, changes, kind, stepIndex, title], () => {
@@ -82,7 +82,7 @@ export function pagesOfStep({ lesson, text: words }: Pick<Staged, 'lesson' | 'te
   });
 }
 
-function contentOf(model: Staged): [string, StageBody] {
+function contentOf(model: StageModel): [string, StageBody] {
   const { isImprovising, lesson } = model;
   const [{ stage }, { present }] = [model.state, model.text];
   const { cover, encore, markedPart, pane, parts, reveal, speaker } = stage;

@@ -1,4 +1,4 @@
-/** Counts what the audience answered, by hands and from its browsers, and keeps it for the answer. */
+/** Counts the audience's votes, by hands and from its browsers, and keeps them until the answer is shown. */
 import type { Lesson } from '../../../lessons/lesson.ts';
 import { optionOrder } from '../../../lessons/option-order.ts';
 import type { StageState } from '../state.ts';

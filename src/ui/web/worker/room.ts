@@ -80,7 +80,7 @@ function bannerOf({ isOver, step, stepCount }: SpeakerPosition, follower: Follow
 }
 
 function verdictOf(follower: Follower, { vote }: PageText): Verdict | undefined {
-  const { answer, isRight } = follower.verdict() ?? {};
+  const { answer, isRight } = follower.voteResult() ?? {};
   if (answer === undefined) return undefined;
   const own = isRight === undefined ? '' : isRight ? `✓ ${vote.right} ` : `✗ ${vote.wrong} `;
   const tone = isRight === undefined ? 'hint' : isRight ? 'right' : 'wrong';
