@@ -262,7 +262,8 @@ test('a new built-in lesson passes the checks that new-lesson names, and is list
   const checks = [...lessonAdvice.matchAll(/^(?:Test it|Check the course): +(.+)$/gm)].map(([, line = '']) => line);
   expect(checks.map(run)).toEqual([expect.stringContaining('ok  my-id'), expect.stringContaining('passed')]);
   expect(readFileSync(join(copy, 'docs/LESSONS.md'), 'utf8')).toContain('`my-id`');
-});
+  // The check of the course is a test run of its own.
+}, 600_000);
 
 test('a new fault can be injected, why names it, and the generated lists have it', () => {
   const script = 'fault inject lose-config node-1; ssh node-1 sudo systemctl restart kubelet; sleep 90';

@@ -9,7 +9,11 @@ import { FAULTS } from '../../src/sim/cluster/faults/faults.ts';
 import { findStatechart, machineMermaid, statecharts } from '../../src/sim/cluster/observe/statecharts.ts';
 import { optionalAddons } from '../../src/sim/cluster/spec/addons.ts';
 import { entriesOf } from '../../src/sim/lib/flags/support.ts';
+import { examMachine } from '../../src/ui/tutor/exam/exam.machine.ts';
+import { lessonMachine } from '../../src/ui/tutor/lessons/lesson.machine.ts';
+import { talkMachine } from '../../src/ui/tutor/present/talk.machine.ts';
 import { textFor } from '../../src/ui/tutor/text/language.ts';
+import { chartSections } from './support/chart-page.ts';
 import { COMPONENT_TABLES } from './support/component-tables.ts';
 import { supportSections } from './support/support-page.ts';
 import { TOOL_TABLES } from './support/tool-tables.ts';
@@ -66,6 +70,11 @@ test.each([
     return [`## ${textFor(language).tracks[track]}\n`, `| ${head} |`, '|---|---|---|--:|', ...rows].join('\n');
   });
   expectGenerated(path, 'lessons', `\n\n${[total.replace('N', String(lessons.length)), ...sections].join('\n\n')}\n\n`);
+});
+
+test("TUTOR.md draws the tutor's statecharts as they are", () => {
+  for (const machine of [lessonMachine, examMachine, talkMachine])
+    expectGenerated('docs/TUTOR.md', machine.id, chartSections(machine));
 });
 
 test('COMPONENTS.md draws the statecharts as they are', () => {
