@@ -35,7 +35,7 @@ const acts = [
     en: 'Kubernetes replaces its pod',
     es: 'Kubernetes reemplaza su pod',
     seconds: 2,
-    until: (picture, first) => pods(picture).some((pod) => isNew(pod, first) && pod.stage === 'ready'),
+    until: (picture, first) => pods(picture).some((pod) => isNew(pod, first) && pod.lifecycle === 'ready'),
   },
   {
     flips: true,

@@ -69,7 +69,7 @@ test("without kube-proxy a wire stays on a deleted pod, and the visitor's reques
   after(40, demo);
   const { chains, nodes } = demo.view('en').picture;
   const pods = nodes.flatMap((node) => node.pods);
-  const gone = pods.filter(({ stage }) => stage === 'gone').map(({ key }) => key);
+  const gone = pods.filter(({ lifecycle }) => lifecycle === 'gone').map(({ key }) => key);
   const wires = chains.flat().flatMap((card) => card.wires ?? []);
   expect([pods.length, gone.length, wires.length]).toEqual([4, 1, 3]);
   expect(wires.filter(({ health }) => health === 'broken').map(({ to }) => to)).toEqual(gone);

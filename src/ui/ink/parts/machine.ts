@@ -4,7 +4,7 @@ import type { NodeView } from '../../tutor/cluster/parts-view.ts';
 import { stateIn } from '../../tutor/cluster/state-words.ts';
 import { glyphs, isPlain } from '../../tutor/health.ts';
 import { linkTroubles } from '../../tutor/pictures/link-faults.ts';
-import { stageOf } from '../../tutor/pictures/tiles.ts';
+import { lifecycleOf } from '../../tutor/pictures/tiles.ts';
 import { createCanvas } from '../picture/canvas.ts';
 import type { DrawnPicture } from '../picture/draw-picture.ts';
 import { podSign } from '../picture/labels.ts';
@@ -63,7 +63,7 @@ export function drawMachine(
     .filter((pod) => pod.node === node.name)
     .map((pod): Entry => {
       const { health, name, namespace, ready, restarts, state } = pod;
-      const [sign, own] = podSign({ health, stage: stageOf(pod) });
+      const [sign, own] = podSign({ health, lifecycle: lifecycleOf(pod) });
       const words = `${ready} ${state}${restarts > 0 ? ` ↺${restarts}` : ''}`;
       return {
         id: `pod/${namespace}/${name}`,

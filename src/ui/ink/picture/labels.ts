@@ -12,7 +12,7 @@ import {
   type Thing,
   type Workload,
 } from '../../tutor/pictures/picture.ts';
-import { missingSign, stageSigns } from '../../tutor/pictures/signs.ts';
+import { lifecycleSigns, missingSign } from '../../tutor/pictures/signs.ts';
 import { healthStyle, type Style } from '../theme.ts';
 
 /** With an id, it can be selected by itself. */
@@ -105,9 +105,9 @@ export function cardLabel(card: Card): Label {
 }
 
 /** The sign fills as a pod starts. */
-export function podSign({ health, stage }: Pick<PodTile, 'health' | 'stage'>): Piece {
-  const isFault = health === 'broken' || (health === 'warning' && stage !== 'running' && stage !== 'waiting');
-  return [(isFault ? undefined : stageSigns[stage]) ?? glyphs[health], healthStyle[health]];
+export function podSign({ health, lifecycle }: Pick<PodTile, 'health' | 'lifecycle'>): Piece {
+  const isFault = health === 'broken' || (health === 'warning' && lifecycle !== 'running' && lifecycle !== 'waiting');
+  return [(isFault ? undefined : lifecycleSigns[lifecycle]) ?? glyphs[health], healthStyle[health]];
 }
 
 /** A long name without a generated end is cut before it is left out. */

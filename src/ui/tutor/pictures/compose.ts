@@ -194,7 +194,7 @@ function nodeBox(
   // The API still lists the pods of a machine that has lost power.
   const isDark = node.health === 'off' && !view.task?.isSecret;
   const listed = tilesOf(composition, shown).map(
-    (tile): PodTile => (isDark ? { ...tile, health: 'off', word: wordsIn[language].noPower, stage: 'done' } : tile),
+    (tile): PodTile => (isDark ? { ...tile, health: 'off', word: wordsIn[language].noPower, lifecycle: 'done' } : tile),
   );
   const pods = [...listed, ...subject.strays.filter((stray) => stray.node === node.name).map(strayTile)];
   const parts = partsOf(composition, node);

@@ -60,8 +60,8 @@ export function asPanorama(picture: Picture, world: World, asked: Subject): Pict
     // Nobody updates the stored status of these pods, so their state comes from the node's processes.
     const unreported = (pod: PodTile): PodTile =>
       running.has(`${node.name} ${pod.key}`)
-        ? { ...pod, ...good(words.stillRuns('')), detail: words.stillRuns(''), stage: 'ready', isLit: true }
-        : lit(pod.id && pod.stage === 'ready' ? { ...pod, ...broken(words.down), stage: 'running' } : pod);
+        ? { ...pod, ...good(words.stillRuns('')), detail: words.stillRuns(''), lifecycle: 'ready', isLit: true }
+        : lit(pod.id && pod.lifecycle === 'ready' ? { ...pod, ...broken(words.down), lifecycle: 'running' } : pod);
     const pods = node.pods.map((pod) => (isReported ? lit(pod, isTrouble(pod)) : unreported(pod)));
     const hasLit = [...parts, ...pods].some(({ isLit }) => isLit);
     return { ...lit(node, hasLit), parts, pods };

@@ -67,14 +67,14 @@ export interface Wire {
   readonly health: Health;
 }
 
-/** `gone`: a rule still leads to its address. */
-export type PodStage = 'done' | 'gone' | 'leaving' | 'ready' | 'running' | 'starting' | 'waiting';
+/** Where a pod is in its life. `gone`: a rule still leads to its address. */
+export type PodLifecycle = 'done' | 'gone' | 'leaving' | 'ready' | 'running' | 'starting' | 'waiting';
 
 /** Its `name` is the end that tells replicas apart. */
 export interface PodTile extends Thing {
   /** The name without its generated end; empty if it has none. */
   readonly group: string;
-  readonly stage: PodStage;
+  readonly lifecycle: PodLifecycle;
   readonly restarts: number;
   /** A NetworkPolicy of the picture selects it. */
   readonly isFenced: boolean;

@@ -1,7 +1,7 @@
 /** The signs of pods that the terminal's scene draws and the help explains. */
-import type { PodStage } from './picture.ts';
+import type { PodLifecycle } from './picture.ts';
 
-export const stageSigns: Partial<Record<PodStage, string>> = {
+export const lifecycleSigns: Partial<Record<PodLifecycle, string>> = {
   waiting: '○',
   starting: '◐',
   running: '◕',

@@ -1,6 +1,6 @@
 /** What a picture is about: the things that are lit, and what is known about them beyond the `ClusterView`. */
 import type { Chart } from '../charts/chart.ts';
-import type { Chain, Copy, PodStage, Requests, State, Trip, Workload } from './picture.ts';
+import type { Chain, Copy, PodLifecycle, Requests, State, Trip, Workload } from './picture.ts';
 
 /** Replaces these fields of a thing. An empty mark only lights it. */
 export type Mark = Partial<State> & { readonly detail?: string };
@@ -9,7 +9,7 @@ export interface Subject {
   readonly chains: Chain[];
   readonly access: Chain[];
   /** By `pod/NAMESPACE/NAME`. */
-  readonly pods: Map<string, Mark & { readonly stage?: PodStage }>;
+  readonly pods: Map<string, Mark & { readonly lifecycle?: PodLifecycle }>;
   /** Pods that are drawn as visitors, and not on their nodes. */
   readonly visitors: Set<string>;
   readonly fenced: Set<string>;
@@ -34,7 +34,7 @@ export interface Stray extends State {
   readonly key: string;
   readonly node: string;
   readonly name: string;
-  readonly stage: PodStage;
+  readonly lifecycle: PodLifecycle;
 }
 
 export function emptySubject(): Subject {

@@ -1,6 +1,6 @@
 /** The tile of a pod: the end of its name, and how far it has come. */
 import type { PodView } from '../cluster/parts-view.ts';
-import type { PodStage, PodTile } from './picture.ts';
+import type { PodLifecycle, PodTile } from './picture.ts';
 import { podKey, type Stray } from './subject.ts';
 import type { Words } from './words.ts';
 
@@ -19,7 +19,7 @@ function namesOf(fullName: string): Pick<PodTile, 'group' | 'name'> {
   return { group, name };
 }
 
-export function stageOf({ health, node, state }: Pick<PodView, 'health' | 'node' | 'state'>): PodStage {
+export function lifecycleOf({ health, node, state }: Pick<PodView, 'health' | 'node' | 'state'>): PodLifecycle {
   if (state === 'Terminating') return 'leaving';
   if (node === '') return 'waiting';
   if (/^(Completed|Succeeded|Failed|Evicted)$/.test(state)) return 'done';
@@ -38,13 +38,13 @@ export function podTile(pod: PodView, words: Words): PodTile {
     health,
     word: health === 'unrevealed' ? '' : word,
     detail: '',
-    stage: stageOf(pod),
+    lifecycle: lifecycleOf(pod),
     restarts,
     isLit: false,
     isFenced: false,
   };
 }
 
-export function strayTile({ health, key, name, stage, word }: Stray): PodTile {
-  return { ...namesOf(name), key, health, word, stage, detail: '', restarts: 0, isLit: true, isFenced: false };
+export function strayTile({ health, key, name, lifecycle, word }: Stray): PodTile {
+  return { ...namesOf(name), key, health, word, lifecycle, detail: '', restarts: 0, isLit: true, isFenced: false };
 }

@@ -4,7 +4,7 @@ import { glyphs, type Health } from '../health.ts';
 import { screenContextOf } from '../input/key-context.ts';
 import { type Binding, type KeyContext, keymap } from '../input/keymap.ts';
 import { holds } from '../matching.ts';
-import { missingSign, stageSigns } from '../pictures/signs.ts';
+import { lifecycleSigns, missingSign } from '../pictures/signs.ts';
 import { wordsIn } from '../pictures/words.ts';
 import { textFor } from '../text/language.ts';
 import type { ViewModel } from '../view-model.ts';
@@ -28,7 +28,7 @@ export type Entry = readonly [
 ];
 
 const legendOrder: readonly Health[] = ['good', 'working', 'warning', 'broken', 'off', 'unknown', 'unrevealed'];
-const podStages = ['waiting', 'starting', 'running', 'leaving'] as const;
+const lifecycles = ['waiting', 'starting', 'running', 'leaving'] as const;
 
 /**
  * @param bindings  the keys that work in this medium
@@ -84,7 +84,7 @@ function legendEntries({ state, text }: ViewModel): Entry[] {
   return [
     ...legendOrder.map((tone): Entry => [glyphs[tone], text.cluster.legend[tone], { tone }]),
     [missingSign, signs.missing, { tone: 'warning' }],
-    ...podStages.map((stage): Entry => [stageSigns[stage] ?? '', signs[stage], { tone: 'working' }]),
+    ...lifecycles.map((lifecycle): Entry => [lifecycleSigns[lifecycle] ?? '', signs[lifecycle], { tone: 'working' }]),
   ];
 }
 

@@ -1,6 +1,6 @@
 /** Lays out pods as hexagons that fill as they start. */
 import { glyphs } from '../../tutor/health.ts';
-import { isTrouble, type PodStage, type PodTile } from '../../tutor/pictures/picture.ts';
+import { isTrouble, type PodLifecycle, type PodTile } from '../../tutor/pictures/picture.ts';
 import { fitted, type Label, type Rectangle } from './drawing.ts';
 import { plainShape, type Sketch, shapeOf } from './sketch.ts';
 
@@ -9,7 +9,7 @@ export const smallTile = { width: 24, height: 27 };
 const captionLine = 12;
 const narrowestCell = 54;
 
-export const fills: Readonly<Record<PodStage, number>> = {
+export const fills: Readonly<Record<PodLifecycle, number>> = {
   gone: 0,
   waiting: 0,
   starting: 0.3,
@@ -90,10 +90,10 @@ export function drawPods(
 
 /** @param captionWidth  0 for none */
 export function drawPod(sketch: Sketch, pod: PodTile, area: Rectangle, captionWidth: number): void {
-  const { group, health, isFenced, key, name, stage } = pod;
+  const { group, health, isFenced, key, name, lifecycle } = pod;
   const [x, y] = [area.width / 2, area.height / 2];
   const sign = isTrouble(pod) && health !== 'working' ? glyphs[health] : '';
-  const end = stage === 'gone' ? '' : name.length > 6 ? `…${name.slice(-4)}` : name;
+  const end = lifecycle === 'gone' ? '' : name.length > 6 ? `…${name.slice(-4)}` : name;
   const inside: Label[] =
     area.width < largeTile.width
       ? [{ x, y, text: sign, font: 'small', anchor: 'middle' }]
@@ -116,5 +116,5 @@ export function drawPod(sketch: Sketch, pod: PodTile, area: Rectangle, captionWi
     const fence = { x: area.x - 6, y: area.y - 5, width: area.width + 12, height: area.height + 9 };
     sketch.shapes.push(plainShape(`fence ${key}`, 'fence', fence, { looks: 'around' }));
   }
-  sketch.shapes.push({ ...shape, fill: fills[stage], looks: `${shape.looks} ${stage}` });
+  sketch.shapes.push({ ...shape, fill: fills[lifecycle], looks: `${shape.looks} ${lifecycle}` });
 }

@@ -30,7 +30,7 @@ function staleRule(name = 'web'): Picture {
     key: 'gone',
     node: 'node-3',
     name: '10.244.3.2',
-    stage: 'gone',
+    lifecycle: 'gone',
     health: 'broken',
     word: 'gone',
   });

@@ -183,11 +183,11 @@ test('a pod waits at the scheduler, and one that is wanted and does not exist is
   await run(stop('cp-1', 'kube-controller-manager'));
   await run('kubectl scale deployment web --replicas=5');
   const { nodes, plane } = await pictureNow(world);
-  expect(nodes.flatMap(({ pods }) => pods.flatMap(({ isLit, stage }) => (isLit ? stage : [])))).toEqual([
+  expect(nodes.flatMap(({ pods }) => pods.flatMap(({ isLit, lifecycle }) => (isLit ? lifecycle : [])))).toEqual([
     'ready',
     'ready',
   ]);
-  expect(plane.waiting.map(({ group, stage }) => [group, stage])).toEqual([['web', 'waiting']]);
+  expect(plane.waiting.map(({ group, lifecycle }) => [group, lifecycle])).toEqual([['web', 'waiting']]);
   expect(plane.workloads).toMatchObject([{ name: 'web', missing: 2, word: 'wants 5, has 3' }]);
 });
 

@@ -59,9 +59,9 @@ function drawPods(sketch: Sketch, all: readonly PodTile[], space: RowSpace, rows
 }
 
 export function drawPod(sketch: Sketch, pod: PodTile, area: Area, caption = ''): void {
-  const { name, stage } = pod;
+  const { name, lifecycle } = pod;
   const [sign] = podSign(pod);
-  if (stage !== 'gone') {
+  if (lifecycle !== 'gone') {
     drawBlock(sketch, pod, area, `${sign} ${name} ${caption}`.trim(), `${sign} ${name}`, name, sign);
     return;
   }

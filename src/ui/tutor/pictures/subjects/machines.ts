@@ -63,6 +63,6 @@ export function addStrays({ subject, words, world }: PictureContext, pods: reado
     if (listed.has(key) || isOfSystem(namespace) || isPart({ namespace, name, node })) continue;
     // A static pod needs no API server.
     const state = name.endsWith(`-${node}`) ? good(words.staticPod) : warning(words.stillRuns(''));
-    subject.strays.push({ key, node, name, stage: 'ready', ...state });
+    subject.strays.push({ key, node, name, lifecycle: 'ready', ...state });
   }
 }

@@ -138,7 +138,7 @@ function wiresOfRules(context: PictureContext, { endpoints }: ServiceRules): Wir
     const [node, key] = [nodeWithAddress(context, ip), goneKey(ip)];
     if (state === 'current' || node === undefined) return [];
     if (!subject.strays.some((stray) => stray.key === key))
-      subject.strays.push({ key, node, name: ip, stage: 'gone', ...broken(words.gone) });
+      subject.strays.push({ key, node, name: ip, lifecycle: 'gone', ...broken(words.gone) });
     return [{ to: key, health }];
   });
 }

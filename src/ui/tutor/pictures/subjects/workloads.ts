@@ -94,15 +94,15 @@ export function isRefused({ status }: Pod): boolean {
 
 /** While the cause is secret, a pod that has a node shows only whether it is Ready: the reason in its status often names the cause. */
 export function podState({ isSecret, words }: PictureContext, pod: Pod) {
-  const { health, stage, word } = podTile(podView(pod), words);
-  if (stage === 'waiting' && isRefused(pod)) return { ...warning(word), stage };
+  const { health, lifecycle, word } = podTile(podView(pod), words);
+  if (lifecycle === 'waiting' && isRefused(pod)) return { ...warning(word), lifecycle };
   // On a node that does not answer, the containers keep their last status, and only the pod's condition changes.
-  if (health === 'good' && !isTrue(pod, 'Ready')) return { ...warning(words.notReady), stage: 'running' as const };
-  const isHidden = isSecret && isTrouble({ health }) && stage !== 'waiting' && stage !== 'leaving';
-  if (!isHidden) return { health, word, stage };
+  if (health === 'good' && !isTrue(pod, 'Ready')) return { ...warning(words.notReady), lifecycle: 'running' as const };
+  const isHidden = isSecret && isTrouble({ health }) && lifecycle !== 'waiting' && lifecycle !== 'leaving';
+  if (!isHidden) return { health, word, lifecycle };
   return health === 'working'
-    ? { health, word: words.notReady, stage }
-    : { ...warning(words.notReady), stage: 'running' as const };
+    ? { health, word: words.notReady, lifecycle }
+    : { ...warning(words.notReady), lifecycle: 'running' as const };
 }
 
 export function lightPods(context: PictureContext, pods: readonly Pod[]): void {

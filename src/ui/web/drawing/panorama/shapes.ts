@@ -41,10 +41,10 @@ export function tilesIn({ x, y, width, height }: Rectangle, count: number): Rect
 }
 
 export function drawPod(sketch: Sketch, pod: PodTile, area: Rectangle): void {
-  const { group, health, name, stage } = pod;
+  const { group, health, name, lifecycle } = pod;
   const sign = centred(area, 'large', health === 'good' ? '' : glyphs[health]);
   const label =
-    stage === 'gone' || area.width < 40 ? sign : centred({ ...area }, area.width < 50 ? 'small' : 'medium', name);
+    lifecycle === 'gone' || area.width < 40 ? sign : centred({ ...area }, area.width < 50 ? 'small' : 'medium', name);
   const shape = shapeOf(sketch, pod, 'pod', area, [label], `pod ${group === '' ? name : `${group}-${name}`}`);
-  sketch.shapes.push({ ...shape, fill: fills[stage], looks: `${shape.looks} panoramic ${stage}` });
+  sketch.shapes.push({ ...shape, fill: fills[lifecycle], looks: `${shape.looks} panoramic ${lifecycle}` });
 }
