@@ -17,106 +17,128 @@ const listedRows = 10;
 /** Wait until nothing has changed for this long, then report all changes together. */
 const settleMs = 1_500;
 
-export type ClusterAnnouncer = ReturnType<typeof createClusterAnnouncer>;
+type Say = (...lines: readonly string[]) => void;
 
-export function createClusterAnnouncer(tutor: () => Tutor, say: (...lines: readonly string[]) => void) {
-  /** The cluster as last reported, and as last seen. */
-  let known: { readonly of: ClusterProvider; announced: ClusterView; seen: ClusterView } | undefined;
-  let settledAt = 0;
-  let isQuiet = false;
-  const text = () => tutor().text();
-  const plain = () => plainTexts[tutor().state.language];
-  const knownNow = () => {
-    const { cluster } = tutor();
-    if (known?.of !== cluster) known = { of: cluster, announced: cluster.cluster(), seen: cluster.cluster() };
-    return known;
-  };
-  /** @returns the changes since the last call */
-  const changes = () => {
-    const state = knownNow();
-    const before = state.announced;
-    state.announced = state.of.cluster();
-    return describeChanges(before, state.announced, text());
-  };
-  const announceCluster = (isWhole: boolean) => {
-    changes();
-    say(...describeCluster(tutor().cluster.cluster(), text(), isWhole));
-  };
-  const announceClock = () => {
-    const { atUs, speed, isPaused } = tutor().cluster.clock();
-    say(plain().clock(formatTime(atUs, isPaused), speed, isPaused));
-  };
+/** A cluster as it was last reported, and as it was last seen. */
+interface KnownCluster {
+  readonly of: ClusterProvider;
+  announced: ClusterView;
+  seen: ClusterView;
+}
+
+export class ClusterAnnouncer {
+  readonly #tutor: () => Tutor;
+  readonly #say: Say;
+  #known: KnownCluster | undefined;
+  #settledAtMs = 0;
+  #isQuiet = false;
+
+  constructor(tutor: () => Tutor, say: Say) {
+    this.#tutor = tutor;
+    this.#say = say;
+  }
+
+  /** Later changes are compared with a cluster that was just opened. */
+  meet(): KnownCluster {
+    const { cluster } = this.#tutor();
+    if (this.#known?.of !== cluster)
+      this.#known = { of: cluster, announced: cluster.cluster(), seen: cluster.cluster() };
+    return this.#known;
+  }
+
+  /** @returns the changes that have not been reported, once the cluster has settled */
+  settledChanges(): string[] {
+    if (this.#isQuiet || !this.#tutor().shell) return [];
+    const known = this.meet();
+    const now = known.of.cluster();
+    if (now !== known.seen && describeChanges(known.seen, now, this.#text).length > 0)
+      this.#settledAtMs = performance.now() + settleMs;
+    known.seen = now;
+    return performance.now() > this.#settledAtMs ? this.#takeChanges() : [];
+  }
+
+  changes(): void {
+    const found = this.#takeChanges();
+    this.#say(...(found.length > 0 ? found : [this.#text.words.noChange]));
+  }
+
+  toggleQuiet(): void {
+    this.#isQuiet = !this.#isQuiet;
+    this.#say(this.#isQuiet ? this.#text.words.quiet : this.#text.words.aloud);
+  }
+
+  describe(isWhole: boolean): void {
+    this.#takeChanges();
+    this.#say(...describeCluster(this.#tutor().cluster.cluster(), this.#text, isWhole));
+  }
+
+  clock(): void {
+    const { cluster, state } = this.#tutor();
+    const { atUs, speed, isPaused } = cluster.clock();
+    this.#say(plainTexts[state.language].clock(formatTime(atUs, isPaused), speed, isPaused));
+  }
+
   /** @param query  subject and optional tab: `cp-1/etcd`, `etcd raft`, `pod/default/web-…` */
-  const announceXRay = (query: string) => {
-    const { cluster } = tutor();
-    const [name = '', wanted = ''] = query.split(' ');
-    const words = text().xray;
-    const id = name === '' ? undefined : findSubject(cluster.subjects(), name);
-    if (id === undefined)
-      return say(
-        partsInOrder(cluster.cluster())
-          .map((part) => part.id)
-          .join(', '),
-      );
-    const tabs = cluster.inspect(id)?.tabs ?? [];
-    const xray = cluster.xray(id);
-    const tab = tabs.find((each) => wanted !== '' && (each === wanted || words.tabs[each].startsWith(wanted)));
-    if (tab === undefined) say(words.title(`${id}: ${tabs.map((each) => words.tabs[each]).join(', ')}`));
-    const inspection = cluster.inspect(id, tab);
-    if (inspection?.view.kind === 'closeUp') {
-      say(...drawingLines(inspection.view, tutor().model()));
-      if (tab !== undefined || !xray) return;
-    }
-    if (xray && (tab === undefined || tab === 'machine')) {
-      say(plain().xray(id, xray.current));
-      for (const state of xray.states) {
-        const ways = state.transitions.map((way) => `${way.label} → ${way.target}`).join(', ');
-        say(`${state.name}${state.name === xray.current ? ` (${words.now})` : ''}: ${ways}`);
-      }
-    } else if (inspection) {
-      const { view } = inspection;
-      if (view.kind === 'machine') say(...drawingLines(view, tutor().model()));
-      say(...plainLines(tabContent(view, text()).blocks));
-    }
-  };
+  xray(query: string): void {
+    this.#say(...xrayLines(query, this.#tutor()));
+  }
 
-  return {
-    /** Takes a cluster that was just opened as the one that later changes are compared with. */
-    meet: () => void knownNow(),
-    /** @returns the changes that have not been reported, once the cluster has settled */
-    settledChanges(): string[] {
-      if (isQuiet || !tutor().shell) return [];
-      const state = knownNow();
-      const now = state.of.cluster();
-      if (now !== state.seen && describeChanges(state.seen, now, text()).length > 0)
-        settledAt = performance.now() + settleMs;
-      state.seen = now;
-      return performance.now() > settledAt ? changes() : [];
-    },
-    changes() {
-      const found = changes();
-      say(...(found.length > 0 ? found : [text().words.noChange]));
-    },
-    toggleQuiet() {
-      isQuiet = !isQuiet;
-      say(isQuiet ? text().words.quiet : text().words.aloud);
-    },
-    describe: announceCluster,
-    clock: announceClock,
-    xray: announceXRay,
-    trace(word: string) {
-      const rows = tutor()
-        .cluster.trace(5_000)
-        .filter(({ from, to, what }) => holds(`${from} ${to} ${what}`, word));
-      for (const { atUs, from, to, what } of rows.slice(-listedRows))
-        say(`${formatMoment(atUs)} ${from}${to === '' ? '' : ` → ${to}`}: ${what}`);
-      if (rows.length === 0) say(text().trace.none);
-    },
-    marks() {
-      const marks = tutor().cluster.history.marks().slice(-listedRows);
-      for (const { atUs, kind, subject, what } of marks)
-        say(`${formatTime(atUs, false)} ${text().time.marks[kind]}: ${subject} ${what}`);
-      if (marks.length === 0) say(text().time.noMarks);
-    },
-  };
+  trace(word: string): void {
+    const { cluster } = this.#tutor();
+    const rows = cluster.trace(5_000).filter(({ from, to, what }) => holds(`${from} ${to} ${what}`, word));
+    for (const { atUs, from, to, what } of rows.slice(-listedRows))
+      this.#say(`${formatMoment(atUs)} ${from}${to === '' ? '' : ` → ${to}`}: ${what}`);
+    if (rows.length === 0) this.#say(this.#text.trace.none);
+  }
+
+  marks(): void {
+    const marks = this.#tutor().cluster.history.marks().slice(-listedRows);
+    for (const { atUs, kind, subject, what } of marks)
+      this.#say(`${formatTime(atUs, false)} ${this.#text.time.marks[kind]}: ${subject} ${what}`);
+    if (marks.length === 0) this.#say(this.#text.time.noMarks);
+  }
+
+  get #text() {
+    return this.#tutor().text();
+  }
+
+  /** @returns the changes since the last call */
+  #takeChanges(): string[] {
+    const known = this.meet();
+    const before = known.announced;
+    known.announced = known.of.cluster();
+    return describeChanges(before, known.announced, this.#text);
+  }
+}
+
+function xrayLines(query: string, tutor: Tutor): string[] {
+  const { cluster } = tutor;
+  const model = tutor.model();
+  const words = model.text.xray;
+  const [name = '', wanted = ''] = query.split(' ');
+  const id = name === '' ? undefined : findSubject(cluster.subjects(), name);
+  if (id === undefined) {
+    const parts = partsInOrder(cluster.cluster());
+    return [parts.map((part) => part.id).join(', ')];
+  }
+  const tabs = cluster.inspect(id)?.tabs ?? [];
+  const chart = cluster.xray(id);
+  const tab = tabs.find((each) => wanted !== '' && (each === wanted || words.tabs[each].startsWith(wanted)));
+  const lines = tab === undefined ? [words.title(`${id}: ${tabs.map((each) => words.tabs[each]).join(', ')}`)] : [];
+  const view = cluster.inspect(id, tab)?.view;
+  if (view?.kind === 'closeUp') {
+    lines.push(...drawingLines(view, model));
+    if (tab !== undefined || !chart) return lines;
+  }
+  if (chart && (tab === undefined || tab === 'machine')) {
+    lines.push(plainTexts[model.state.language].xray(id, chart.current));
+    for (const state of chart.states) {
+      const ways = state.transitions.map((way) => `${way.label} → ${way.target}`).join(', ');
+      lines.push(`${state.name}${state.name === chart.current ? ` (${words.now})` : ''}: ${ways}`);
+    }
+  } else if (view) {
+    if (view.kind === 'machine') lines.push(...drawingLines(view, model));
+    lines.push(...plainLines(tabContent(view, model.text).blocks));
+  }
+  return lines;
 }

@@ -47,7 +47,7 @@ export function plainCommands(tutor: () => Tutor, { cluster, say }: PlainView): 
     map: () => cluster.describe(true),
     xray: (_how, name) => cluster.xray(name || (tutor().run?.component() ?? '')),
     trace: (_how, word) => cluster.trace(word),
-    timeline: cluster.marks,
+    timeline: () => cluster.marks(),
     skills: () => say(...skillLines(tutor().model())),
     pause() {
       tutor().cluster.setPaused(!tutor().cluster.clock().isPaused);
@@ -107,10 +107,10 @@ function afterColon(line: string, tutor: Tutor, { cluster, news, say }: PlainVie
     home: () => tutor.workspaces.leave(),
     lang: () => tutor.give('language'),
     cluster: () => cluster.describe(argument !== ''),
-    changes: cluster.changes,
-    quiet: cluster.toggleQuiet,
-    clock: cluster.clock,
-    marks: cluster.marks,
+    changes: () => cluster.changes(),
+    quiet: () => cluster.toggleQuiet(),
+    clock: () => cluster.clock(),
+    marks: () => cluster.marks(),
     xray: () => cluster.xray(argument),
     why: () => shell?.submit(`why ${argument}`),
     speed: () => argument !== '' && tutor.give('speed', ':speed', argument),

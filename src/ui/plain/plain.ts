@@ -14,7 +14,7 @@ import type { TutorOptions } from '../tutor/options.ts';
 import { type Remote, until } from '../tutor/remote.ts';
 import { Tutor } from '../tutor/tutor.ts';
 import { remoteOf } from '../tutor/tutor-remote.ts';
-import { type ClusterAnnouncer, createClusterAnnouncer } from './plain-cluster.ts';
+import { ClusterAnnouncer } from './plain-cluster.ts';
 import { handleLine, plainCommands } from './plain-commands.ts';
 import { createNews, type News } from './plain-news.ts';
 import { referenceLines, spoken } from './plain-screen.ts';
@@ -57,7 +57,7 @@ class PlainTutor {
   readonly say = (...lines: readonly string[]): void => {
     if (lines.length > 0) this.#write(`${this.#isInLine ? '\n' : ''}${neutralise(lines.join('\n'))}\n`);
   };
-  readonly cluster: ClusterAnnouncer = createClusterAnnouncer(() => this.tutor, this.say);
+  readonly cluster: ClusterAnnouncer = new ClusterAnnouncer(() => this.tutor, this.say);
   readonly #conversation: Conversation;
   /** Input is read while a command runs, for Ctrl-C; lines typed meanwhile are queued here. */
   #work = Promise.resolve();

@@ -1,7 +1,6 @@
 /** What a tutor is made of, and what it needs from the view that shows it. */
 
 import type { ExamPlan } from '../../lessons/exam/plan.ts';
-import type { Edit } from '../../platform/edit.ts';
 import type { TutorPlatform } from '../../platform/platform.ts';
 import type { TraceRow } from '../../sim/cluster/observe/trace.ts';
 import type { World } from '../../sim/cluster/world.ts';
@@ -13,6 +12,7 @@ import type { Talk } from './present/talk.ts';
 import type { Note } from './shell/scrollback.ts';
 import type { TabPosition } from './state.ts';
 import type { Language } from './text/language.ts';
+import type { Editors } from './text-editor/editors.ts';
 import type { Tutor } from './tutor.ts';
 import type { ClusterProvider, LessonProvider } from './view.ts';
 import type { ViewModel } from './view-model.ts';
@@ -23,10 +23,8 @@ export interface TutorOptions {
   readonly language: Language;
   /** Called when the user switches the language. */
   readonly onLanguage?: ((language: Language) => void) | undefined;
-  /** Makes the shells use the tutor's own editor. */
-  readonly lendEditor?: ((edit: Edit) => void) | undefined;
-  /** Sets what happens each time that any editor has written a file. */
-  readonly whenEditorSaves?: ((listener: () => void) => void) | undefined;
+  /** The editors that the shells open. */
+  readonly editors?: Editors | undefined;
   readonly lessons: LessonProvider;
   /** Creates a cluster for the first screen and the sandbox. */
   readonly openCluster: (world?: World, isOld?: boolean, lost?: readonly string[]) => ClusterProvider;

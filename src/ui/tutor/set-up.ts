@@ -2,7 +2,7 @@
 
 import type { ExamPlan } from '../../lessons/exam/plan.ts';
 import type { Lesson } from '../../lessons/lesson.ts';
-import { openLessons } from '../../lessons/open-lessons.ts';
+import { type OpenedLessons, openLessons } from '../../lessons/open-lessons.ts';
 import { readBuildOutput } from '../../lessons/start/build-output.ts';
 import { openCluster } from '../../lessons/start/open-cluster.ts';
 import { enter } from '../../lessons/start/prepare.ts';
@@ -13,6 +13,7 @@ import type { OutsideEditor } from '../../platform/outside-editor.ts';
 import type { TutorPlatform } from '../../platform/platform.ts';
 import type { OpenedSession } from '../../shell/laptop/sessions/open-session.ts';
 import { createShell } from '../../shell/laptop/shell.lazy.ts';
+import type { ShellOptions } from '../../shell/laptop/shell.ts';
 import { allHostsOf, createWorld, NAMED_CLUSTERS, rememberKubeadmFiles, type World } from '../../sim/cluster/world.ts';
 import { type Attach, WorldProvider } from './cluster/provider.ts';
 import { Coach } from './coach/coach.ts';
@@ -29,6 +30,8 @@ import type { KeptAside } from './saving/unopened-session.ts';
 import { laptopShell } from './shell/laptop-shell.ts';
 import { homeSpeed } from './state.ts';
 import { type Language, textFor } from './text/language.ts';
+import { Editors } from './text-editor/editors.ts';
+import type { LessonProvider } from './view.ts';
 
 /** Time spent booting the cluster before the first frame; the rest of the boot is visible. */
 const bootBeforeFirstFrameMs = 1;
@@ -88,36 +91,31 @@ export interface SetUpTutor extends Omit<TutorOptions, 'onBug' | 'onQuit'> {
   close(isAfterBug: boolean): void;
 }
 
+/** The parts that the lessons, the sandbox and the exam share. */
+interface Shared {
+  readonly settings: TutorSettings;
+  readonly opening: TutorOpening;
+  readonly library: OpenedLessons;
+  readonly shellOptions: ShellOptions;
+}
+
 export async function setUpTutor(settings: TutorSettings, opening: TutorOpening): Promise<SetUpTutor> {
-  const { attach, directory, outside, platform, speed } = settings;
+  const { directory, outside, platform, speed = 1 } = settings;
   const { brotli, examples, files } = platform;
-  const path = progressPath(directory);
   const store = opening.talk ? undefined : new ProgressStore(files, directory);
-  const { heads, lessons, lessonOf, complaint } = await openLessons(files, settings.lessonFolders, opening.isWatched);
+  const library = await openLessons(files, settings.lessonFolders, opening.isWatched);
   let { language } = settings;
   if (outside) outside.aboutVi = () => textFor(language).outsideEditor.aboutVi;
-  let editInside = settings.edit;
-  let onEditorSave = () => {};
-  const edit: Edit = async (text, path, command, save) => {
-    const editor = editInside && !outside?.wants(command) ? editInside : outside?.edit;
-    return editor?.(text, path, command, (edited) => {
-      const problem = save(edited);
-      if (problem === undefined) onEditorSave();
-      return problem;
-    });
-  };
-  const shellOptions = { brotli, examples, edit, language: () => language };
-  const saved = opening.talk?.resumed;
-  const hasFreshParts = saved && lessonOf(saved.lesson)?.presenter.freshParts;
-  const interrupted =
-    opening.talk && (await (await import('./present/saved-talk.ts')).openTalk(files, directory, saved, hasFreshParts));
-  /** The cluster of an interrupted talk, used once: if its lesson is opened again, it starts with a new cluster. */
-  let resumed = interrupted && 'talk' in interrupted ? interrupted : undefined;
-  let incidents: Incidents | undefined;
-  const tutor: SetUpTutor = {
+  const editors = new Editors(settings.edit, outside);
+  const shellOptions = { brotli, examples, edit: editors.edit, language: () => language };
+  const shared = { settings, opening, library, shellOptions };
+  const interrupted = await openInterruptedTalk(shared);
+  const resumed = interrupted && 'talk' in interrupted ? interrupted : undefined;
+  const lessons = await lessonProviderOf(shared, store, resumed);
+  return {
     close(isAfterBug) {
       const text = textFor(language);
-      const problem = isAfterBug ? undefined : tutor.lessons.keep();
+      const problem = isAfterBug ? undefined : lessons.keep();
       const lines = [...(problem ? [text.save.problem(problem)] : []), ...(store ? closeProgress(store, text) : [])];
       for (const line of lines) platform.program.complain(`${line}\n`);
     },
@@ -127,70 +125,17 @@ export async function setUpTutor(settings: TutorSettings, opening: TutorOpening)
     onLanguage: (chosen) => {
       language = chosen;
     },
-    lendEditor(own) {
-      editInside = own;
-    },
-    whenEditorSaves(listener) {
-      onEditorSave = listener;
-    },
-    lessons: createLessonProvider({
-      files,
-      attach,
-      heads,
-      lessons,
-      lessonOf,
-      store,
-      progressPath: path,
-      speed: speed ?? 1,
-      // Load the goals and hints only when a lesson is opened.
-      begin: async (lesson, seed, left) => {
-        const before = left?.world ?? (resumed?.talk.lesson === lesson.id ? resumed.opened?.world : undefined);
-        resumed = undefined;
-        const earlier = left && { history: left.lesson.run.typed, inputsBefore: left.lesson.inputsBefore };
-        const { createRun } = await import('../../lessons/run.ts');
-        const prepared = before
-          ? enter(before, { ...shellOptions, earlier })
-          : await openCluster(lesson, seed, shellOptions, files);
-        // The machines of some clusters follow from their add-ons.
-        await withLazyFilesIfNeeded(() => allHostsOf(prepared.world.spec));
-        return createRun(lesson, prepared, undefined, left?.lesson.run);
-      },
-      async incidents() {
-        const { createIncidents } = await import('./lessons/incidents.ts');
-        incidents ??= createIncidents(files, path, settings.lessonFolders, shellOptions);
-        return incidents;
-      },
-      practice: async (own) => new (await import('./practice/practice.ts')).PracticeSeries(own, shellOptions),
-      openShell: (_gateway, prepared) => laptopShell(async () => prepared.shell),
-      now: () => new Date().toISOString(),
-      watch: opening.isWatched ? await watchIn(files, lessons()) : undefined,
-    }),
-    openCluster: (world = opening.world, isOld = opening.isOld === true, lost = opening.lost) => {
-      const written = readBuildOutput(files, 'small-cluster.json');
-      if (written !== undefined)
-        rememberKubeadmFiles(NAMED_CLUSTERS.small, written as Record<string, Record<string, string>>);
-      const provider = new WorldProvider({
-        world: world ?? createWorld(NAMED_CLUSTERS.small, seedOfHome),
-        attach,
-        hasBooted: isOld,
-        openShell: (gateway) => ({
-          ...laptopShell(async () => createShell(gateway, shellOptions)),
-          lost,
-        }),
-        speed: speed ?? homeSpeed,
-        earliestUs: 0,
-      });
-      if (isOld) provider.setPaused(world !== opening.world || opening.isRunning !== true);
-      else provider.pass(0, bootBeforeFirstFrameMs);
-      return provider;
-    },
+    editors,
+    lessons,
+    openCluster: (world, isOld, lost) => openSandboxCluster(shared, world, isOld, lost),
     async beginExam(plan, record) {
       const [{ ExamRun }] = await Promise.all([import('./exam/exam-run.ts'), loadLazyFiles()]);
-      return new ExamRun(plan, { files, lessons: { heads, lessonOf }, record, shellOptions, speed: speed ?? 1 });
+      return new ExamRun(plan, { files, lessons: library, record, shellOptions, speed });
     },
     exam: opening.exam,
-    progressPath: path,
-    message: aboutTalk(interrupted, language) || complaint || opening.talk?.notice || aboutWorld(opening, language),
+    progressPath: progressPath(directory),
+    message:
+      aboutTalk(interrupted, language) || library.complaint || opening.talk?.notice || aboutWorld(opening, language),
     lessonId: opening.lessonId,
     isAuto: opening.isAuto === true,
     talk: opening.talk && {
@@ -198,7 +143,7 @@ export async function setUpTutor(settings: TutorSettings, opening: TutorOpening)
       resumed: resumed?.talk,
       isUnsaved: interrupted !== undefined && 'file' in interrupted && interrupted.bug !== undefined,
       isAuto: opening.isAuto === true,
-      lessonOf,
+      lessonOf: library.lessonOf,
       directory,
       now: () => Date.now(),
     },
@@ -206,7 +151,85 @@ export async function setUpTutor(settings: TutorSettings, opening: TutorOpening)
     sandboxName: opening.sandboxName,
     isLarge: settings.isLarge === true,
   };
-  return tutor;
+}
+
+async function openInterruptedTalk({
+  library,
+  opening,
+  settings,
+}: Shared): Promise<OpenedTalk | KeptAside | undefined> {
+  if (!opening.talk) return undefined;
+  const saved = opening.talk.resumed;
+  const hasFreshParts = saved && library.lessonOf(saved.lesson)?.presenter.freshParts;
+  const { openTalk } = await import('./present/saved-talk.ts');
+  return openTalk(settings.platform.files, settings.directory, saved, hasFreshParts);
+}
+
+/** @param resumed  an interrupted talk. Its cluster is used once: if its lesson is opened again, it starts with a new cluster */
+async function lessonProviderOf(
+  { library, opening, settings, shellOptions }: Shared,
+  store: ProgressStore | undefined,
+  resumed: OpenedTalk | undefined,
+): Promise<LessonProvider> {
+  const { files } = settings.platform;
+  const path = progressPath(settings.directory);
+  let unused = resumed;
+  let incidents: Incidents | undefined;
+  return createLessonProvider({
+    files,
+    attach: settings.attach,
+    heads: library.heads,
+    lessons: library.lessons,
+    lessonOf: library.lessonOf,
+    store,
+    progressPath: path,
+    speed: settings.speed ?? 1,
+    // Load the goals and hints only when a lesson is opened.
+    begin: async (lesson, seed, left) => {
+      const before = left?.world ?? (unused?.talk.lesson === lesson.id ? unused.opened?.world : undefined);
+      unused = undefined;
+      const earlier = left && { history: left.lesson.run.typed, inputsBefore: left.lesson.inputsBefore };
+      const { createRun } = await import('../../lessons/run.ts');
+      const prepared = before
+        ? enter(before, { ...shellOptions, earlier })
+        : await openCluster(lesson, seed, shellOptions, files);
+      // The machines of some clusters follow from their add-ons.
+      await withLazyFilesIfNeeded(() => allHostsOf(prepared.world.spec));
+      return createRun(lesson, prepared, undefined, left?.lesson.run);
+    },
+    async incidents() {
+      const { createIncidents } = await import('./lessons/incidents.ts');
+      incidents ??= createIncidents(files, path, settings.lessonFolders, shellOptions);
+      return incidents;
+    },
+    practice: async (own) => new (await import('./practice/practice.ts')).PracticeSeries(own, shellOptions),
+    openShell: (_gateway, prepared) => laptopShell(async () => prepared.shell),
+    now: () => new Date().toISOString(),
+    watch: opening.isWatched ? await watchIn(files, library.lessons()) : undefined,
+  });
+}
+
+/** Without a world, it opens the world of the command line, or else a new small cluster. */
+function openSandboxCluster(
+  { opening, settings, shellOptions }: Shared,
+  world = opening.world,
+  isOld = opening.isOld === true,
+  lost = opening.lost,
+): WorldProvider {
+  const written = readBuildOutput(settings.platform.files, 'small-cluster.json');
+  if (written !== undefined)
+    rememberKubeadmFiles(NAMED_CLUSTERS.small, written as Record<string, Record<string, string>>);
+  const provider = new WorldProvider({
+    world: world ?? createWorld(NAMED_CLUSTERS.small, seedOfHome),
+    attach: settings.attach,
+    hasBooted: isOld,
+    openShell: (gateway) => ({ ...laptopShell(async () => createShell(gateway, shellOptions)), lost }),
+    speed: settings.speed ?? homeSpeed,
+    earliestUs: 0,
+  });
+  if (isOld) provider.setPaused(world !== opening.world || opening.isRunning !== true);
+  else provider.pass(0, bootBeforeFirstFrameMs);
+  return provider;
 }
 
 function aboutTalk(interrupted: OpenedTalk | KeptAside | undefined, language: Language): string {

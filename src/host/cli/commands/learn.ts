@@ -90,8 +90,14 @@ export const runLearn = withPlainOutput(async (parsed, context) => {
     if (typeof opened === 'string') return complain(context, opened, exitStatus.failed);
     const talk = isPresented
       ? {
-          ...{ lessons: chosenIds, link: link ?? opened?.link, minutes, resumed, speaker },
-          ...{ room: opened?.room, firstSlide: opened?.invitation, notice: aboutLength(named, minutes, language) },
+          lessons: chosenIds,
+          link: link ?? opened?.link,
+          minutes,
+          resumed,
+          speaker,
+          room: opened?.room,
+          firstSlide: opened?.invitation,
+          notice: aboutLength(named, minutes, language),
         }
       : undefined;
     return openTutor(settled, context, {

@@ -5,17 +5,16 @@ import type { Tutor } from '../tutor.ts';
 
 export function editorCommands(tutor: Tutor) {
   let open: { readonly save: SaveEdited; readonly onClosed: (text: string | undefined) => void } | undefined;
-  tutor.options.whenEditorSaves?.(() => keepCluster(tutor));
-  if (tutor.view.hasEditor)
-    tutor.options.lendEditor?.(
-      (text, path, _asked, save) =>
-        new Promise((onClosed) => {
-          open = { save, onClosed };
-          tutor.send({ type: 'document.changed', document: openDocument(text, path) });
-          tutor.send({ type: 'window.closed' });
-          tutor.send({ type: 'overlay.opened', overlay: 'editor' });
-        }),
-    );
+  const { editors } = tutor.options;
+  if (editors) editors.onSave = () => keepCluster(tutor);
+  if (editors && tutor.view.hasEditor)
+    editors.inside = (text, path, _asked, save) =>
+      new Promise((onClosed) => {
+        open = { save, onClosed };
+        tutor.send({ type: 'document.changed', document: openDocument(text, path) });
+        tutor.send({ type: 'window.closed' });
+        tutor.send({ type: 'overlay.opened', overlay: 'editor' });
+      });
   return {
     saveDocument() {
       const { document } = tutor.state;

@@ -18,7 +18,17 @@ export function listLessons(lessons: readonly LessonHead[], progress: Progress, 
     const { id, track, level, minutes, certs, cluster, concepts, commands, mode, sources, standing, texts } = lesson;
     const { title, subject, summary } = texts[language];
     return {
-      ...{ id, track, level, minutes, title, subject, summary, certs, cluster, mode, standing },
+      id,
+      track,
+      level,
+      minutes,
+      title,
+      subject,
+      summary,
+      certs,
+      cluster,
+      mode,
+      standing,
       words: `${texts.en.title} ${texts.es.title} ${texts.en.subject} ${texts.es.subject}`,
       terms: [...concepts, ...commands].join(' '),
       talk: sources.flatMap((source) => /^talk (\d+):/.exec(source)?.[1] ?? []).map(Number),

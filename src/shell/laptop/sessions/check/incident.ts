@@ -50,16 +50,36 @@ const languages = { en: text, es: text };
 const localized = fields(languages);
 
 const system = fields({
-  ...{ id: text, title: localized, about: localized, namespace: text, host: text, cluster: text },
-  ...{ roles: mapOf(texts), released: texts, picture: texts, manifests: text, before: text, after: text },
+  id: text,
+  title: localized,
+  about: localized,
+  namespace: text,
+  host: text,
+  cluster: text,
+  roles: mapOf(texts),
+  released: texts,
+  picture: texts,
+  manifests: text,
+  before: text,
+  after: text,
   journeys: listOf(fields({ ...languages, path: text, send: text, says: text, isOldData: flag })),
   fences: listOf(fields({ ...languages, path: text, pods: text, port: number })),
 });
 
 const cause = fields({
   ...languages,
-  ...{ id: text, log: localized, area: text, lesson: text, skills: texts, subject: text },
-  ...{ breaks: text, waitSeconds: number, stopsApi: flag, look: text, shows: text, cure: texts },
+  id: text,
+  log: localized,
+  area: text,
+  lesson: text,
+  skills: texts,
+  subject: text,
+  breaks: text,
+  waitSeconds: number,
+  stopsApi: flag,
+  look: text,
+  shows: text,
+  cure: texts,
 });
 
 const place = { at: text, depth: number };
