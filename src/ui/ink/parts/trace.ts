@@ -1,19 +1,11 @@
 /** Draws the trace: messages between components, newest at the bottom. */
 
 import type { TraceRow } from '../../../sim/cluster/observe/trace.ts';
-import { formatMoment } from '../../tutor/format-time.ts';
-import { cells, neutralise, wrap } from '../../tutor/line.ts';
+import { type TraceWords, traceWords } from '../../tutor/cluster/trace-words.ts';
+import { cells, wrap } from '../../tutor/line.ts';
 import type { Text } from '../../tutor/text/en.ts';
-import type { Style, Theme } from '../theme.ts';
-
-const kindStyle: Readonly<Record<TraceRow['kind'], Style | undefined>> = {
-  call: undefined,
-  event: 'dim',
-  fault: 'bad',
-  input: 'accent',
-  note: 'dim',
-  state: 'good',
-};
+import { paintCell } from '../blocks/terminal-lines.ts';
+import type { Theme } from '../theme.ts';
 
 /** From this width on, the messages stand in a column. */
 const columnsFrom = 110;
@@ -36,13 +28,13 @@ export function composeTrace(
 
 /** @returns the lines of each row: `0:04.200 kubelet@node-1 → apiserver@cp-1: PUT /api/v1/…`, wrapped where one line would cut it */
 export function traceLines(rows: readonly TraceRow[], width: number, theme: Theme, text: Text): string[][] {
-  const whoWidth = width < columnsFrom ? 0 : Math.min(widestWho, Math.max(...rows.map((row) => cells(who(row, text)))));
-  return rows.map((row) => {
-    const description = `${row.kind === 'fault' ? '✗ ' : ''}${neutralise(text.trace.said(row.what)).replaceAll('\n', ' ')}`;
-    const [time, names] = [formatMoment(row.atUs), `${who(row, text)}:`.padEnd(whoWidth + 1)];
-    const style = kindStyle[row.kind];
-    const paint = (words: string) => (style ? theme.paint(style, words) : words);
-    const [first = '', ...rest] = wrap(`${names} ${description}`, width - time.length - 1).slice(0, maxLines);
+  const said = rows.map((row) => traceWords(row, text));
+  const whoWidth = width < columnsFrom ? 0 : Math.min(widestWho, Math.max(...said.map((row) => cells(who(row)))));
+  return said.map((row) => {
+    const { message, time } = row;
+    const names = `${who(row)}:`.padEnd(whoWidth + 1);
+    const paint = (words: string) => paintCell([{ ...message, text: words }], theme);
+    const [first = '', ...rest] = wrap(`${names} ${message.text}`, width - time.length - 1).slice(0, maxLines);
     const head = theme.paint('bold', first.slice(0, names.length)) + paint(first.slice(names.length));
     return [
       `${theme.paint('dim', time)} ${head}`,
@@ -51,8 +43,6 @@ export function traceLines(rows: readonly TraceRow[], width: number, theme: Them
   });
 }
 
-function who(row: TraceRow, text: Text): string {
-  const [from, to] = [row.from, row.to].map((name) => (name === 'you' ? text.trace.yours : name));
-  const names = row.to === '' || row.to === row.from ? `${from}` : `${from} → ${to}`;
-  return names.replace(/\bkube-/g, '').replace(/\bcontroller-manager/g, 'controllers');
+function who({ receiver, sender }: TraceWords): string {
+  return `${sender} ${receiver}`.trimEnd();
 }

@@ -5,7 +5,8 @@ import { type Content, dim, key, linked, signed, strong } from '../../tutor/bloc
 import { clusterRemark } from '../../tutor/cluster/cluster-map.ts';
 import { stateIn } from '../../tutor/cluster/state-words.ts';
 import { traceInSight } from '../../tutor/cluster/trace-scroll.ts';
-import { formatMoment, formatTime } from '../../tutor/format-time.ts';
+import { traceWords } from '../../tutor/cluster/trace-words.ts';
+import { formatTime } from '../../tutor/format-time.ts';
 import { pageText } from '../../tutor/text/page.ts';
 import { paneText } from '../../tutor/text/pane.ts';
 import { wholeFigureOf } from './figure.ts';
@@ -62,26 +63,15 @@ function machineSheet(model: PageModel): Sheet {
   };
 }
 
-const traceTones = {
-  call: undefined,
-  event: 'dim',
-  fault: 'broken',
-  input: 'key',
-  note: 'dim',
-  state: 'good',
-} as const;
-
 /** Begins at the learner's last change, if there is one. A filter searches all rows. */
 export function traceSheet(model: PageModel): Sheet {
   const { cluster, state, text } = model;
   const { columns } = paneText[state.language];
   const top = state.find.filters.trace ? undefined : state.trace;
-  const nameOf = (name: string) => (name === 'you' ? text.trace.yours : name.replace(/^kube-(?!proxy)/, ''));
-  const rows = traceInSight(cluster, top, maxRows).rows.map(({ atUs, from, kind, to, what }): Content[] => [
-    dim(formatMoment(atUs)),
-    [strong(nameOf(from)), to !== '' && to !== from && `→\u00a0${nameOf(to)}`],
-    { text: `${kind === 'fault' ? '✗ ' : ''}${text.trace.said(what)}`, tone: traceTones[kind] },
-  ]);
+  const rows = traceInSight(cluster, top, maxRows).rows.map((row) => {
+    const { message, receiver, sender, time } = traceWords(row, text);
+    return [dim(time), [strong(sender), receiver], message];
+  });
   return {
     id: top ? `trace ${top.atUs}` : 'trace',
     title: text.panes.trace,
