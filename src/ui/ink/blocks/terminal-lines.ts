@@ -43,7 +43,7 @@ function blockLines(block: Exclude<DataBlock, Matrix>, width: number, theme: The
       return block.isProse ? proseLines(block.text, width, theme) : [lineOf('', block.text, theme)];
     case 'table':
     case 'definitions':
-      return rowLines(block, theme);
+      return rowLines(block, width, theme);
     case 'tree':
       return treeLines(block.items, 0, block.levelIndent, theme);
     case 'code':
@@ -82,18 +82,19 @@ function proseLines(cell: Cell, width: number, theme: Theme): PaintedLine[] {
   return wrap(textOfCell(cell), width).map((text) => lineOf('', [{ text, tone: cell[0]?.tone }], theme));
 }
 
-function rowLines(block: Definitions | Table, theme: Theme): PaintedLine[] {
-  const { detailIndent = 3, isRagged, rows } = block;
+function rowLines(block: Definitions | Table, width: number, theme: Theme): PaintedLine[] {
+  const { detailIndent = 3, isRagged, maxColumnShare = Number.POSITIVE_INFINITY, rows } = block;
+  const widest = Math.ceil(width * maxColumnShare);
   const { caption, labels, legend }: Partial<Table> = block.kind === 'table' ? block : {};
   const widths: number[] = [];
   for (const row of isRagged ? [] : [labels ?? [], ...rows.map((each) => each.cells)])
     for (const [column, cell] of row.slice(0, -1).entries())
-      widths[column] = Math.max(widths[column] ?? 0, cells(paintCell(cell, theme)));
+      widths[column] = Math.min(widest, Math.max(widths[column] ?? 0, cells(paintCell(cell, theme))));
   const inColumns = (row: readonly Cell[]) =>
     row
       .map((cell, column) => {
-        const [text, width] = [paintCell(cell, theme), widths[column]];
-        return (column === 0 ? '' : gapBefore(cell[0])) + (width === undefined ? text : toWidth(text, width));
+        const [text, room] = [paintCell(cell, theme), widths[column]];
+        return (column === 0 ? '' : gapBefore(cell[0])) + (room === undefined ? text : toWidth(text, room));
       })
       .join('');
   const head = labels && inColumns(labels).trimEnd() + (caption ? `  ${paintCell(caption, theme)}` : '');

@@ -35,6 +35,8 @@ export interface Row {
 interface RowOptions {
   /** The terminal does not align the cells in columns, because their widths differ too much. */
   readonly isRagged?: boolean;
+  /** The terminal cuts an aligned column that would take more than this share of its width. */
+  readonly maxColumnShare?: number;
   /** In cells; 3 by default. */
   readonly detailIndent?: number;
 }

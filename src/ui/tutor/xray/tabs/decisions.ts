@@ -27,7 +27,8 @@ export function decisionBlocks({ decisions }: DecisionsView, text: Text): Blocks
   const words = text.xray.decisions;
   const [newest] = decisions;
   if (!newest) return line(dim(words.none));
-  const headRows = columnsOf(newest, text).length;
+  // The terminal's head has a row per column.
+  let rowsAbove = columnsOf(newest, text).length;
   return decisions.map((decision, index) => {
     const { atUs, attempt, message, node, nodes, nominatedNode, pod, victims } = decision;
     const where = node === '' ? signed('broken', words.nowhere) : signed('good', node);
@@ -38,7 +39,8 @@ export function decisionBlocks({ decisions }: DecisionsView, text: Text): Blocks
       message !== '' && prose(dim(message)),
       blank,
     );
-    const fitsTerminal = index === 0 || headRows + (index + 1) * (nodes.length + 2) <= terminalRows;
+    const fitsTerminal = index === 0 || rowsAbove + 1 + nodes.length < terminalRows;
+    rowsAbove += fitsTerminal ? nodes.length + 2 : 1;
     return [
       subtitle(linked(strong(pod), `pod/${pod}`), arrow, where, apart(when)),
       details.map((block) => (fitsTerminal ? indented(2, block) : extra(block))),

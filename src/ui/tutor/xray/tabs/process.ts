@@ -44,7 +44,8 @@ import { type MachineTab, memoryLink } from '../machine.ts';
 
 /** The blocks below the statecharts. */
 export function machineBlocks({ charts, memory, recent, showsMemory = false }: MachineTab, text: Text): Blocks {
-  const fields = definitionList(memory.map((field) => [clipped(key(field.key), 32), apart(field.value)]));
+  const rows = memory.map((field) => [key(field.key), apart(field.value)]);
+  const fields = definitionList(rows, { maxColumnShare: 1 / 3 });
   const toggle = xrayAction(memoryLink);
   return [
     memory.length > 0 && [
