@@ -4,6 +4,7 @@ import { whyEnglish } from '../../../shell/why/words-en.ts';
 import { practiceEnglish } from '../practice/words.ts';
 import type { KeptAside } from '../saving/unopened-session.ts';
 import { skillsEnglish } from '../skills/words.ts';
+import { xrayEnglish } from '../xray/words-en.ts';
 import { examEnglish } from './exam-en.ts';
 import { incidentEnglish } from './incident.ts';
 import { learningEnglish } from './learning-en.ts';
@@ -12,7 +13,6 @@ import { presentEnglish } from './present-en.ts';
 import { promptEnglish } from './prompt-en.ts';
 import { sandboxEnglish } from './sandbox-en.ts';
 import { timeEnglish } from './time-en.ts';
-import { xrayEnglish } from './xray-en.ts';
 
 /** All texts of the screens in English. `es.ts` must have the same type, so a missing translation is a type error. */
 export const en = {

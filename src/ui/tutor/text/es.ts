@@ -4,6 +4,7 @@ import { traceInSpanish } from '../../../shell/why/trace-es.ts';
 import { whySpanish } from '../../../shell/why/words-es.ts';
 import { practiceSpanish } from '../practice/words.ts';
 import { skillsSpanish } from '../skills/words.ts';
+import { xraySpanish } from '../xray/words-es.ts';
 import type { Text } from './en.ts';
 import { examSpanish } from './exam-es.ts';
 import { incidentSpanish } from './incident.ts';
@@ -13,7 +14,6 @@ import { presentSpanish } from './present-es.ts';
 import { promptSpanish } from './prompt-es.ts';
 import { sandboxSpanish } from './sandbox-es.ts';
 import { timeSpanish } from './time-es.ts';
-import { xraySpanish } from './xray-es.ts';
 
 const saveAdvice: Readonly<Record<SaveCause, (detail: string) => string>> = {
   full: () => 'el disco está lleno; libera espacio e inténtalo otra vez',

@@ -1,5 +1,5 @@
 import { closeUpsSpanish } from '../close-ups/words-es.ts';
-import type { xrayEnglish } from './xray-en.ts';
+import type { xrayEnglish } from './words-en.ts';
 
 export const xraySpanish: typeof xrayEnglish = {
   title: (id) => `Radiografía: ${id}`,
