@@ -218,6 +218,21 @@ function run(line: string): string {
   return stdout;
 }
 
+/** Follows "change a screen". */
+function addHintsToHeader(): void {
+  const insertBefore = (file: string, anchor: string, line: string) => {
+    const path = join(copy, 'src/ui/tutor', file);
+    const source = readFileSync(path, 'utf8');
+    expect(source).toContain(anchor);
+    writeFileSync(
+      path,
+      source.replace(anchor, () => `${line}\n${anchor}`),
+    );
+  };
+  for (const file of ['text/en.ts', 'text/es.ts']) insertBefore(file, '    step: (index', printed(/hintCount: .*?`,/));
+  insertBefore('views/header.ts', '  return { items, progress: position };', printed(/items\.push\([^`]+/));
+}
+
 let lessonAdvice = '';
 
 beforeAll(() => {
@@ -228,6 +243,7 @@ beforeAll(() => {
   for (const name of readdirSync(join(root, 'node_modules')).filter((each) => !/^\.(cache|vite)/.test(each)))
     symlinkSync(join(root, 'node_modules', name), join(copy, 'node_modules', name));
   for (const recipe of recipes) add(recipe);
+  addHintsToHeader();
   const tools = join(copy, 'src/sim/apps/catalogue/images/tools.ts');
   writeFileSync(
     tools,
@@ -264,6 +280,10 @@ test('a new built-in lesson passes the checks that new-lesson names, and is list
   expect(readFileSync(join(copy, 'docs/LESSONS.md'), 'utf8')).toContain('`my-id`');
   // The check of the course is a test run of its own.
 }, 600_000);
+
+test('a new item of the header reaches the terminal, the page and the screen reader', () => {
+  expect(run(printed(/npx vitest run \S+header\.test\.ts/))).toContain('passed');
+});
 
 test('a new fault can be injected, why names it, and the generated lists have it', () => {
   const script = 'fault inject lose-config node-1; ssh node-1 sudo systemctl restart kubelet; sleep 90';
