@@ -1,4 +1,4 @@
-/** What a solved lesson shows: one sentence to keep, and the command that failed before, now working. */
+/** The end of a solved lesson: one sentence to keep, and the command that failed before, now working. */
 import type { World } from '../sim/cluster/world.ts';
 import type { Lesson, LessonLanguage, LessonText } from './lesson.ts';
 import { enter } from './start/prepare.ts';
@@ -18,7 +18,7 @@ const LIMIT_MS = 10_000;
 const READING_COMMAND = /^(kubectl get|curl) [^;&|<>]*$/;
 
 /** The prose of `## success` as Markdown; '' if the lesson has none. */
-export function sentenceToKeep({ success }: LessonText): string {
+export function sentenceToKeep({ success = '' }: LessonText): string {
   return withoutCommands(success).trim();
 }
 
@@ -29,7 +29,7 @@ export function sentenceToKeep({ success }: LessonText): string {
 export async function showCure(lesson: Lesson, world: World, language: LessonLanguage): Promise<Cure | undefined> {
   const text = lesson.texts[language];
   const firstCommands = lesson.steps.map(({ id }) => commandsIn(text.steps[id] ?? '')).find(({ length }) => length > 0);
-  const command = commandsIn(text.success)[0] ?? firstCommands?.find((line) => READING_COMMAND.test(line));
+  const command = commandsIn(text.success ?? '')[0] ?? firstCommands?.find((line) => READING_COMMAND.test(line));
   if (command === undefined) return undefined;
   const { isOk, output } = await runInCopy(world, command);
   return isOk && output !== '' ? { command, output } : undefined;
@@ -46,7 +46,9 @@ export async function cureProblem(
   broken: World,
   repaired: World,
 ): Promise<string | undefined> {
-  for (const command of new Set(Object.values(lesson.texts).flatMap(({ success }) => commandsIn(success)[0] ?? []))) {
+  for (const command of new Set(
+    Object.values(lesson.texts).flatMap(({ success = '' }) => commandsIn(success)[0] ?? []),
+  )) {
     const after = await runInCopy(repaired, command);
     if (!after.isOk) return `${command}: fails after the repair: ${after.output.split('\n')[0]}`;
     if (after.output === '') return `${command}: prints nothing after the repair`;

@@ -41,7 +41,7 @@ export function opensEditor(line: string): boolean {
   return /^(ssh (-t )?\S+ )?(nano|vim?|kubectl edit|systemctl edit) /.test(line);
 }
 
-/** A fix follows the required commands of its step. Those that it has itself run only once, in its order. */
+/** A fix follows the required commands of its step. Commands that the fix also contains run only once, in the fix's order. */
 export function afterText(lesson: Lesson, index: number, fix: readonly string[], language: LessonLanguage): string[] {
   return [...requiredCommandsAt(lesson, index, language).filter((line) => !fix.includes(line)), ...fix];
 }
@@ -69,7 +69,7 @@ export function demonstrationOf(lesson: Lesson, language: LessonLanguage): reado
     const lines = commandsAt(lesson, index, language);
     // Solutions start from the beginning of the lesson; skip the commands that earlier steps have typed.
     const first = lines === lesson.solutions[0] ? lines.findIndex((line) => !typed.has(line)) : 0;
-    const shown = [...lines.slice(Math.max(0, first)), ...commandsIn(lesson.texts[language].notes[id] ?? '')];
+    const shown = [...lines.slice(Math.max(0, first)), ...commandsIn(lesson.texts[language].notes?.[id] ?? '')];
     for (const line of shown) typed.add(line);
     return shown;
   });

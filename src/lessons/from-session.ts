@@ -78,24 +78,28 @@ export function lessonFromSession(id: string, world: World, typed: readonly Type
   return {
     'lesson.yaml': dump(lesson, { lineWidth: 130, flowLevel: 4 }),
     ...(objects.length === 0 ? {} : { 'world.yaml': objects.map((object) => dump(object)).join('---\n') }),
-    'en.md': wordsOf('What went wrong here?', [
-      'One sentence that says what the learner will find out.',
-      'What can be seen, and where to look first.',
-      'Mend it.',
-      'Why it happened, and the model to keep.',
-      'Where to look.',
-      'It works again.',
-    ]),
-    'es.md': wordsOf('¿Qué ha pasado aquí?', [
-      'Una frase que diga qué va a descubrir quien aprende.',
-      'Qué se ve y dónde mirar primero.',
-      'Arréglalo.',
-      'Por qué pasó y el modelo mental que queda.',
-      'Dónde mirar.',
-      'Vuelve a funcionar.',
-    ]),
+    ...SKELETON_TEXTS,
   };
 }
+
+const SKELETON_TEXTS = {
+  'en.md': wordsOf('What went wrong here?', [
+    'One sentence that says what the learner will find out.',
+    'What can be seen, and where to look first.',
+    'Mend it.',
+    'Why it happened, and the model to keep.',
+    'Where to look.',
+    'It works again.',
+  ]),
+  'es.md': wordsOf('¿Qué ha pasado aquí?', [
+    'Una frase que diga qué va a descubrir quien aprende.',
+    'Qué se ve y dónde mirar primero.',
+    'Arréglalo.',
+    'Por qué pasó y el modelo mental que queda.',
+    'Dónde mirar.',
+    'Vuelve a funcionar.',
+  ]),
+};
 
 function wordsOf(title: string, [summary, look, fix, debrief, where, repaired]: readonly string[]): string {
   return `# ${title}\n${summary}\n\n## look\n${look}\n\n## fix\n${fix}\n\n## debrief\n${debrief}\n\n## hint where\n${where}\n\n## goal mended\n${repaired}\n`;

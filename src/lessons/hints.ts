@@ -41,7 +41,7 @@ export function nextHint({ hints = [] }: Work, situation: Situation): Hint | und
   return fits ?? left.find(({ when }) => when.length === 0);
 }
 
-/** What an open goal had found when the learner asked. */
+/** The finding of an open goal at the time when the learner asked for a hint. */
 export interface FindingHint {
   /** Its key among the hints given. */
   readonly say: string;

@@ -1,4 +1,4 @@
-/** Data types of a lesson: `lesson.yaml` and its texts. */
+/** Data types of a lesson: its steps and its texts. `task/task.ts` has those of its task. */
 
 import type { Rulings } from './short-cuts/rules.ts';
 import type { Forbidden, Goal, Hint, HintCondition, WeakFix } from './task/goal.ts';
@@ -38,16 +38,15 @@ export interface Lesson extends Task {
   readonly track: string;
   readonly minutes: number;
   readonly mode: Mode;
-  /** What the picture shows, such as `service/web` or `etcd`; if empty, it follows from the goals. */
+  /** The entries of the scene, such as `service/web` or `etcd`; if empty, they follow from the goals. */
   readonly picture: readonly string[];
   /** A pod whose log has a line for each request that it sends, or `laptop` in an incident; the screen shows them as a strip. */
   readonly requests?: string | undefined;
   /** Recent changes, as an on-call engineer would be told. */
-  readonly changeLog: readonly LocalizedText[];
+  readonly changeLog?: readonly LocalizedText[];
   readonly steps: readonly Step[];
-  readonly presenter: PresenterSettings;
-  /** The folder from which it was loaded. */
-  readonly folder: string;
+  /** The folder from which a written lesson was loaded. */
+  readonly folder?: string;
   /** It comes from a folder that the user named. */
   readonly isFromPack?: boolean;
   readonly texts: Readonly<Record<LessonLanguage, LessonText>>;
@@ -55,6 +54,7 @@ export interface Lesson extends Task {
 
 /** A lesson that an author has written in a folder. Unlike an exercise or an incident, it has a place in the course. */
 export interface WrittenLesson extends Lesson {
+  readonly folder: string;
   /** 1…3 */
   readonly level: number;
   readonly prerequisites: readonly string[];
@@ -70,6 +70,9 @@ export interface WrittenLesson extends Lesson {
   readonly forbid: readonly Forbidden[];
   readonly weak: readonly WeakFix[];
   readonly decoys: readonly Fix[];
+  readonly changeLog: readonly LocalizedText[];
+  readonly presenter: PresenterSettings;
+  readonly texts: Readonly<Record<LessonLanguage, WrittenText>>;
 }
 
 export interface PresenterSettings {
@@ -78,7 +81,7 @@ export interface PresenterSettings {
   readonly checkpoints: readonly string[];
   /** Every part works from the lesson's start, so a jump restores the start. */
   readonly freshParts?: boolean | undefined;
-  /** What the last slide offers the room. */
+  /** The activity that the last slide offers the room. */
   readonly encore?: 'incident' | undefined;
 }
 
@@ -152,7 +155,7 @@ export interface LessonHead
 
 /** The rest of a lesson. */
 export interface LessonBody extends Omit<WrittenLesson, keyof LessonHead> {
-  readonly texts: Readonly<Record<LessonLanguage, Omit<LessonText, 'title' | 'subject' | 'summary'>>>;
+  readonly texts: Readonly<Record<LessonLanguage, Omit<WrittenText, 'title' | 'subject' | 'summary'>>>;
 }
 
 export function headOf(lesson: WrittenLesson): LessonHead {
@@ -197,7 +200,7 @@ export function splitLesson(lesson: WrittenLesson): [LessonHead, LessonBody] {
     ...others
   } = lesson;
   const { concepts: _concepts, mode: _mode, sources: _sources, isFromPack: _isFromPack, texts, ...body } = others;
-  const rest = ({ title: _title, subject: _subject, summary: _summary, ...words }: LessonText) => words;
+  const rest = ({ title: _title, subject: _subject, summary: _summary, ...words }: WrittenText) => words;
   return [headOf(lesson), { ...body, texts: { en: rest(texts.en), es: rest(texts.es) } }];
 }
 
@@ -211,11 +214,11 @@ export function joinLesson(
 /** The texts of a lesson in one language. */
 export interface LessonText {
   readonly title: string;
-  /** What it teaches, in plain words: the area, not the cause. */
+  /** The lesson's subject in plain words: the area, not the cause. */
   readonly subject: string;
   readonly summary: string;
-  /** Shown when it is solved, Markdown: one sentence to keep, and the command that failed before. Empty if the author wrote none. */
-  readonly success: string;
+  /** Shown when it is solved, Markdown: one sentence to keep, and the command that failed before. */
+  readonly success?: string;
   /** Markdown by step id. */
   readonly steps: Readonly<Record<string, string>>;
   /** Texts of the options, by `<step>/<option>`. */
@@ -223,7 +226,10 @@ export interface LessonText {
   readonly hints: Readonly<Record<string, string>>;
   readonly goals: Readonly<Record<string, string>>;
   /** Remarks on weak fixes. */
-  readonly weak: Readonly<Record<string, string>>;
+  readonly weak?: Readonly<Record<string, string>>;
   /** Speaker notes by step id. */
-  readonly notes: Readonly<Record<string, string>>;
+  readonly notes?: Readonly<Record<string, string>>;
 }
+
+/** A part that the author has left out is empty. */
+export type WrittenText = Required<LessonText>;

@@ -4,7 +4,7 @@
  */
 import type { Files } from '../platform/files.ts';
 import { fileNameOf, joinPath } from '../platform/path.ts';
-import { type LessonLanguage, type LessonText, TRACKS, type WrittenLesson } from './lesson.ts';
+import { type LessonLanguage, TRACKS, type WrittenLesson, type WrittenText } from './lesson.ts';
 import { withIncludedText } from './schema/included-text.ts';
 import { readLessonText } from './schema/lesson-text.ts';
 import { type LessonData, readLessonYaml } from './schema/lesson-yaml.ts';
@@ -127,7 +127,7 @@ function isLesson(files: Files, folder: string): boolean {
   return files.stat(joinPath(folder, 'lesson.yaml')) !== undefined;
 }
 
-/** A lesson in one language shows that one to everybody. */
+/** A lesson in one language shows that language to everybody. */
 function textsIn(files: Files, folder: string, data: LessonData, complaints: SchemaError[]): WrittenLesson['texts'] {
   const has = (language: LessonLanguage) => files.stat(joinPath(folder, `${language}.md`)) !== undefined;
   const read = (language: LessonLanguage) => textIn(files, folder, language, data, complaints);
@@ -142,7 +142,7 @@ function textIn(
   language: LessonLanguage,
   data: LessonData,
   complaints: SchemaError[],
-): LessonText {
+): WrittenText {
   const file = joinPath(folder, `${language}.md`);
   const text = readText(files, file, complaints);
   // For a missing file one complaint is enough; ignore those about its content.

@@ -1,4 +1,4 @@
-/** The record of a solved lesson, in the fields that every release reads. What comes back, and when, is decided in `skills/`. */
+/** The record of a solved lesson, in the fields that every release reads. `skills/` schedules the reviews. */
 
 export interface Success {
   readonly done: boolean;

@@ -3,7 +3,7 @@
 import { type Draft, produce } from 'immer';
 import type { Shell } from '../shell/laptop/shell.ts';
 import { scriptOf, textCommandsAt } from './demonstration.ts';
-import { createActivity, type KeptActivity } from './goals/activity.ts';
+import { Activity, type KeptActivity } from './goals/activity.ts';
 import { CheckSchedule } from './goals/check-schedule.ts';
 import { collapseSpaces, createEvidenceRecorder } from './goals/evidence.ts';
 import { checkGoal, type GoalFinding, sendsRequests } from './goals/goal-check.ts';
@@ -62,7 +62,7 @@ export class Run implements LessonPlay {
   #state: RunState;
   /** The output that shows the answers to the lesson's questions. */
   #evidence: ReturnType<typeof createEvidenceRecorder>;
-  readonly #activity: ReturnType<typeof createActivity>;
+  readonly #activity: Activity;
   readonly #shortCuts: ReturnType<typeof watchShortCuts>;
   readonly #takeRewind: ReturnType<typeof watchRewinds>;
   readonly #schedule = new CheckSchedule();
@@ -80,7 +80,7 @@ export class Run implements LessonPlay {
     this.#state = adaptedTo({ ...AT_START, ...kept?.state }, kept && (kept.stepIds ?? releasedStepIds(lesson)), lesson);
     this.#evidence = createEvidenceRecorder(lesson, kept?.witness);
     this.#takeRewind = watchRewinds(world);
-    this.#activity = createActivity(world, kept && (kept.activity ?? activityIn(kept.typed)));
+    this.#activity = new Activity(world, kept && (kept.activity ?? activityIn(kept.typed)));
     this.#shortCuts = watchShortCuts(world, kept?.inventory);
     this.#solvedAtUs = new Map(this.#state.solved.map((goal) => [goal, world.now]));
     this.#wasGraded = (kept?.state.solved.length ?? 0) > 0;

@@ -24,7 +24,7 @@ export function savedStep(
 }
 
 /**
- * A step that is gone gives way to the one that follows its predecessor.
+ * If the step was removed, the learner continues at the step after its predecessor.
  * @param before  ids of the steps when `index` was valid; undefined if they are not known
  * @returns an index into `after`
  */

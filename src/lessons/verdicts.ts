@@ -12,7 +12,7 @@ import { isSlowly } from './texts/slowly.ts';
 
 export interface Verdict {
   /** Id of the question's step. */
-  readonly question: string;
+  readonly stepId: string;
   readonly chosen: string;
   readonly answer: string;
   readonly isRight: boolean;
@@ -25,10 +25,10 @@ export interface Verdict {
 }
 
 /** @returns the verdict on this step's answer; undefined without an answer, or if this cluster does not bear it out */
-export function verdictOn(run: LessonPlay, question: string): Verdict | undefined {
-  const index = run.lesson.steps.findIndex(({ id }) => id === question);
+export function verdictOn(run: LessonPlay, stepId: string): Verdict | undefined {
+  const index = run.lesson.steps.findIndex(({ id }) => id === stepId);
   const ask = run.lesson.steps[index]?.ask;
-  const chosen = run.state.answers[question];
+  const chosen = run.state.answers[stepId];
   if (ask === undefined || chosen === undefined || isVoid(run, index)) return undefined;
   const other = ask.also.find(({ answer }) => answer === chosen);
   const seenEarlier = other && run.saw(other.evidence);
@@ -37,24 +37,24 @@ export function verdictOn(run: LessonPlay, question: string): Verdict | undefine
   const isOnLastPage = observedAt(run.lesson, index) === run.lesson.steps.length - 1;
   const isTried = seen !== '' || ask.testedBy !== undefined || (!isOnLastPage && hasShown(run, index));
   const isUntried = !isHypothesis(ask) && !isTried;
-  return { question, chosen, answer: isRight ? chosen : ask.answer, isRight, seen, isUntried };
+  return { stepId, chosen, answer: isRight ? chosen : ask.answer, isRight, seen, isUntried };
 }
 
 /** @returns the verdict by the script, for an answer that has none in this cluster */
-function verdictByScript({ lesson, state }: LessonPlay, question: string): Verdict | undefined {
-  const answer = lesson.steps.find(({ id }) => id === question)?.ask?.answer;
-  const chosen = state.answers[question];
+function verdictByScript({ lesson, state }: LessonPlay, stepId: string): Verdict | undefined {
+  const answer = lesson.steps.find(({ id }) => id === stepId)?.ask?.answer;
+  const chosen = state.answers[stepId];
   if (answer === undefined || chosen === undefined) return undefined;
-  return { question, chosen, answer, isRight: chosen === answer, seen: '', isUntried: true, isOvertaken: true };
+  return { stepId, chosen, answer, isRight: chosen === answer, seen: '', isUntried: true, isOvertaken: true };
 }
 
 /** True for a prediction that the learner's repair overtook or did not test, or whose command printed something else. */
-function isVoid(run: LessonPlay, question: number): boolean {
-  const { id = '', ask } = run.lesson.steps[question] ?? {};
+function isVoid(run: LessonPlay, askedAt: number): boolean {
+  const { id = '', ask } = run.lesson.steps[askedAt] ?? {};
   if (ask === undefined || isHypothesis(ask)) return false;
   if (run.state.overtaken.includes(id)) return true;
   if (ask.testedBy !== undefined) return !run.holds(ask.testedBy);
-  const command = showingCommand(run.lesson, question);
+  const command = showingCommand(run.lesson, askedAt);
   return ask.shownBy.length > 0 && run.shown(ask) === undefined && command !== undefined && run.hasRun(command);
 }
 
@@ -68,7 +68,7 @@ export function awaitedPredictions(run: LessonPlay): readonly string[] {
   });
 }
 
-/** @returns the verdicts on earlier answers to show on this page. The last page has all, because the learner may have passed over the page of one */
+/** @returns the verdicts on earlier answers to show on this page. The last page has all, because the learner may have skipped a verdict's own page */
 export function verdictsAt(run: LessonPlay, index: number): readonly Verdict[] {
   const { steps } = run.lesson;
   return steps.slice(0, index).flatMap(({ id, ask }, from) => {
@@ -83,11 +83,11 @@ export function verdictsAt(run: LessonPlay, index: number): readonly Verdict[] {
   });
 }
 
-/** Index of the step that shows the outcome. */
-export function observedAt({ steps }: Pick<Lesson, 'steps'>, question: number): number {
-  const ask = steps[question]?.ask;
+/** @param askedAt  index of the question's step @returns the index of the step that shows its outcome */
+export function observedAt({ steps }: Pick<Lesson, 'steps'>, askedAt: number): number {
+  const ask = steps[askedAt]?.ask;
   const at = steps.findIndex(({ id }) => id === ask?.observeAt);
-  return at >= 0 ? at : ask !== undefined && isHypothesis(ask) ? steps.length - 1 : question;
+  return at >= 0 ? at : ask !== undefined && isHypothesis(ask) ? steps.length - 1 : askedAt;
 }
 
 export function isHypothesis({ evidence }: Question): boolean {
@@ -95,21 +95,21 @@ export function isHypothesis({ evidence }: Question): boolean {
 }
 
 /** True if the learner has seen the outcome by now. */
-export function hasShown(run: LessonPlay, question: number): boolean {
+export function hasShown(run: LessonPlay, askedAt: number): boolean {
   const { steps } = run.lesson;
-  const index = observedAt(run.lesson, question);
-  const [ask, step] = [steps[question]?.ask, steps[index]];
+  const index = observedAt(run.lesson, askedAt);
+  const [ask, step] = [steps[askedAt]?.ask, steps[index]];
   if (ask === undefined || step === undefined || index === steps.length - 1) return true;
   if (hasGoals(step)) return step.goals.every((goal) => run.state.solved.includes(goal));
   if (isHypothesis(ask)) return run.seen(ask) !== undefined;
   if (ask.shownBy.length > 0) return run.shown(ask) !== undefined;
-  const command = showingCommand(run.lesson, question);
+  const command = showingCommand(run.lesson, askedAt);
   return command === undefined || run.hasRun(command);
 }
 
 /** The last command of the step that shows the outcome of a question. */
-export function showingCommand(lesson: Lesson, question: number): string | undefined {
-  const id = lesson.steps[observedAt(lesson, question)]?.id ?? '';
+export function showingCommand(lesson: Lesson, askedAt: number): string | undefined {
+  const id = lesson.steps[observedAt(lesson, askedAt)]?.id ?? '';
   // All languages show the same commands.
   return commandsIn(lesson.texts.en.steps[id] ?? '').findLast((line) => !isSlowly(line));
 }

@@ -20,7 +20,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { nodeFiles } from '../../src/host/nodejs/files.ts';
 import { openCatalogue } from '../../src/lessons/incidents/catalogue.ts';
 import { healthyWorld } from '../../src/lessons/incidents/system-world.ts';
-import type { Lesson } from '../../src/lessons/lesson.ts';
+import type { WrittenLesson } from '../../src/lessons/lesson.ts';
 import { loadLessons } from '../../src/lessons/load.ts';
 import { prepare } from '../../src/lessons/start/prepare.ts';
 import { lessonRecipe } from '../../src/lessons/start/recipe.ts';
@@ -35,7 +35,7 @@ const patienceMs = 120_000;
 const packaged = readdirSync(dist).filter((name) => name.endsWith('.image'));
 const lessonOf = (id: string) => lessons.find((lesson) => lesson.id === id)!;
 /** With the id of the build, which the sources do not know. */
-const nameOf = (lesson: Pick<Lesson, 'world'>) =>
+const nameOf = (lesson: Pick<WrittenLesson, 'world'>) =>
   snapshotName(lessonRecipe(lesson)).replace(/^\w+/, packaged[0]!.split('-')[0]!);
 
 function newHome() {
@@ -49,13 +49,13 @@ function newHome() {
     onTestFinished(() => learner.stop());
     return learner;
   };
-  async function prepared(lesson: Lesson): Promise<string> {
+  async function prepared(lesson: WrittenLesson): Promise<string> {
     const path = join(cache, nameOf(lesson));
     await vi.waitFor(() => expect(existsSync(path)).toBe(true), patienceMs);
     return path;
   }
   /** Writes a pack with one lesson, `broken`, whose cluster cannot be staged. */
-  async function brokenPack(): Promise<Lesson> {
+  async function brokenPack(): Promise<WrittenLesson> {
     await run('new-lesson', 'broken');
     const [lesson] = loadLessons(nodeFiles, [join(home, 'broken')]).lessons;
     for (const { name } of lesson!.world.manifests)
@@ -108,7 +108,7 @@ test('web --out takes snapshots from the cache, makes the others, and names a le
   const { folder } = await brokenPack();
   const { stdout } = await run('web', '--out', 'site', '--lessons', folder);
   expect(stdout).toContain(`${lessons.length + 1} of ${lessons.length + 1}\nNot prepared: broken.`);
-  const written = (lesson: Lesson) => readFileSync(join(home, 'site/images', nameOf(lesson)));
+  const written = (lesson: WrittenLesson) => readFileSync(join(home, 'site/images', nameOf(lesson)));
   expect(readdirSync(join(home, 'site/images')).sort()).toEqual(
     [demoLesson, ...systems, ...lessons].map(nameOf).sort(),
   );

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { nodeFiles } from '../../src/host/nodejs/files.ts';
-import type { WrittenLesson } from '../../src/lessons/lesson.ts';
+import type { Lesson, WrittenLesson } from '../../src/lessons/lesson.ts';
 import { formatSchemaError, loadLessons } from '../../src/lessons/load.ts';
 import { LessonReload } from '../../src/ui/tutor/lessons/lesson-reload.ts';
 import type { LessonView } from '../../src/ui/tutor/view.ts';
@@ -82,8 +82,8 @@ test('a missing folder is reported', () => {
 test('a saved lesson is reloaded; errors are shown above the text', () => {
   const [lesson] = loadLessons(nodeFiles, [original]).lessons as [WrittenLesson];
   let save: (read: WrittenLesson | string) => void = () => {};
-  const taken: WrittenLesson[] = [];
-  const rewrite = (next: WrittenLesson) => taken.push(next);
+  const taken: Lesson[] = [];
+  const rewrite = (next: Lesson) => taken.push(next);
   const reload = new LessonReload(lesson, rewrite, (_folder, onRead) => {
     save = onRead;
   });

@@ -4,7 +4,7 @@ import { nodeFiles } from '../../src/host/nodejs/files.ts';
 import { demonstrate, demonstrationOf } from '../../src/lessons/demonstration.ts';
 import { checkGoal } from '../../src/lessons/goals/goal-check.ts';
 import { check } from '../../src/lessons/goals/goals.ts';
-import { LANGUAGES, type Lesson } from '../../src/lessons/lesson.ts';
+import { LANGUAGES, type WrittenLesson } from '../../src/lessons/lesson.ts';
 import { loadLibrary } from '../../src/lessons/library.ts';
 import { withIncludedText } from '../../src/lessons/schema/included-text.ts';
 import { prepare } from '../../src/lessons/start/prepare.ts';
@@ -34,7 +34,7 @@ async function reaches(world: World, goal: Goal): Promise<boolean> {
 }
 
 /** @returns for each step, its answered and failed requests, whether what it waits for happened, and the pods with which it begins a part */
-async function give(lesson: Lesson, secondsPerStep: number) {
+async function give(lesson: WrittenLesson, secondsPerStep: number) {
   const prepared = await prepare(lesson);
   const { shell, world } = prepared;
   const counts = () => (requestsOf(world, 'visitor').caption.match(/(?<=[✓✗] )\d+/g) ?? []).map(Number);

@@ -21,6 +21,6 @@ test('if steps have solutions, each step with goals is a task that opens there',
     { stepId: lesson.steps[6]?.id, step: 6, leadIn: [3, 4, 5], openFrom: 6, openTo: 6 },
   ]);
   expect([goalsUpTo(lesson, 1), goalsUpTo(lesson, 5)]).toEqual([[], lesson.steps[2]?.goals]);
-  expect(assignmentAt(lesson, 3)).toMatchObject({ hints: [], solutions: [] });
+  expect(assignmentAt(lesson, 3)).toEqual({ goals: {}, solutions: [], stepId: lesson.steps[3]?.id });
   expect(standaloneTask(lesson)).toBeUndefined();
 });

@@ -172,7 +172,7 @@ test('a weak fix that makes the sentence true counts as solved, with a remark th
   const [atUs, inputs] = [world.now, world.inputs.length];
   await type(run, 'helm uninstall cinema; helm install cinema ./cinema -f premiere.yaml');
   await live(run, 20);
-  expect([run.isSolved(), view().remarks]).toEqual([true, [run.lesson.texts.en.weak['closed']]]);
+  expect([run.isSolved(), view().remarks]).toEqual([true, [run.lesson.texts.en.weak?.['closed']]]);
   world.rewind(atUs, inputs);
   expect([run.isSolved(), view().remarks]).toEqual([false, []]);
   await type(run, 'helm rollback cinema 1; helm upgrade cinema ./cinema -f premiere.yaml');

@@ -19,7 +19,7 @@ export interface Grade {
 
 interface GradeOptions {
   readonly patienceSeconds?: number | undefined;
-  /** From the start of the task. Without it, the task's `shortCuts` are not checked. */
+  /** The inventory from the start of the task. Without it, the task's `shortCuts` are not checked. */
   readonly before?: Inventory | undefined;
 }
 

@@ -1,4 +1,4 @@
-/** What the learner chooses before a practice exam begins. */
+/** The learner's settings for a practice exam. */
 
 export const EXAMS = ['CKA', 'CKAD'] as const;
 /** As in the real exams: 16 tasks in two hours. */

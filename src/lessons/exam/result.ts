@@ -13,7 +13,7 @@ const NEEDED = 66;
 export interface GradedTask {
   /** Its number, from 1. */
   readonly task: number;
-  /** As `verify` takes it. */
+  /** The task's id, as `verify` takes it. */
   readonly id: string;
   /** The first lesson to study. */
   readonly lesson: string;
@@ -58,14 +58,14 @@ export interface ExamResult {
   readonly percent: number;
   readonly needed: number;
   readonly domains: readonly Score[];
-  /** Those that a task practised, weakest first. A task counts for each of its competences. */
+  /** The competences that a task practised, weakest first. A task counts for each of its competences. */
   readonly competences: readonly (Score & { readonly id: string })[];
-  /** Those that cost points, the most first. */
+  /** The skills that cost points, the most first. */
   readonly skills: readonly CostlySkill[];
   readonly tasks: readonly GradedTask[];
 }
 
-/** @param grades  by task; undefined for one that was not begun */
+/** @param grades  by task; undefined for a task that was not begun */
 export function resultOf(
   sitting: Sitting,
   grades: readonly (Grade | undefined)[],

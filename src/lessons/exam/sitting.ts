@@ -12,7 +12,7 @@ import type { ExamLibrary } from './library.ts';
 import { type ExamPlan, minutesOf } from './plan.ts';
 
 export interface SittingTask extends ChosenTask {
-  /** The learner wants to come back to it. */
+  /** The learner wants to come back to this task. */
   isFlagged: boolean;
   isBegun: boolean;
   /** Starts its cluster on the first call. */

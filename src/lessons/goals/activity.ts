@@ -1,4 +1,4 @@
-/** What the learner has done to a lesson's cluster and has not undone. */
+/** Records the learner's commands and changes in a lesson's cluster, without those that were undone. */
 import { isChange, type World } from '../../sim/cluster/world.ts';
 import type { Rewind } from '../rewinds.ts';
 
@@ -9,71 +9,81 @@ export interface KeptActivity {
   readonly ownChange?: number | undefined;
 }
 
-export interface Activity {
-  keep(): KeptActivity;
-  typed(): readonly string[];
-  /** The commands during or after which something was changed. */
-  changingCommands(): readonly string[];
-  /** Virtual time of the last change or rewind; -Infinity if there was none. */
-  changedAtUs(): number;
-  /** True if the learner has changed more than the text told them to. */
-  hasOwnChange(): boolean;
-  /** Call before a command runs. @returns the function to call when it has ended */
-  begin(line: string, isFromText: boolean): () => void;
-  forget(rewind: Rewind): void;
-}
+export class Activity {
+  readonly #world: World;
+  #commands: KeptActivity['commands'];
+  #ownChange: number | undefined;
+  #changedAtUs = Number.NEGATIVE_INFINITY;
+  /** Number of the world's inputs that have been examined. */
+  #inputsRead: number;
+  /** The running command is one that the lesson's text shows. */
+  #isFollowingText = false;
 
-export function createActivity(world: World, kept: KeptActivity = { commands: [] }): Activity {
-  let commands = [...kept.commands];
-  let { ownChange } = kept;
-  let changedAtUs = Number.NEGATIVE_INFINITY;
-  let read = world.inputCount;
-  let isFollowingText = false;
-  // Reads inputs, not commands, because the editor and the learner's own kubectl change the cluster too.
-  const catchUp = () => {
-    if (read >= world.inputCount) return;
-    const unread = world.inputsSince(read);
-    read = world.inputCount;
+  constructor(world: World, kept: KeptActivity = { commands: [] }) {
+    this.#world = world;
+    this.#commands = kept.commands;
+    this.#ownChange = kept.ownChange;
+    this.#inputsRead = world.inputCount;
+  }
+
+  keep(): KeptActivity {
+    this.#catchUp();
+    return { commands: this.#commands, ownChange: this.#ownChange };
+  }
+
+  typed(): readonly string[] {
+    return this.#commands.map(({ line }) => line);
+  }
+
+  /** The commands during or after which something was changed. */
+  changingCommands(): readonly string[] {
+    return this.#commands
+      .filter(({ inputs }, index, all) =>
+        this.#world.inputsSince(inputs, all[index + 1]?.inputs).some(({ input }) => isChange(input)),
+      )
+      .map(({ line }) => line);
+  }
+
+  /** Virtual time of the last change or rewind; -Infinity if there was none. */
+  changedAtUs(): number {
+    this.#catchUp();
+    return this.#changedAtUs;
+  }
+
+  /** True if the learner has changed more than the text told them to. */
+  hasOwnChange(): boolean {
+    this.#catchUp();
+    return this.#ownChange !== undefined;
+  }
+
+  /** Call before a command runs. @returns the function to call when the command has ended */
+  begin(line: string, isFromText: boolean): () => void {
+    this.#catchUp();
+    this.#commands = [...this.#commands, { line, inputs: this.#world.inputCount }];
+    this.#isFollowingText = isFromText;
+    return () => {
+      this.#catchUp();
+      this.#isFollowingText = false;
+    };
+  }
+
+  forget({ inputs }: Rewind): void {
+    this.#commands = this.#commands.filter((command) => command.inputs < inputs);
+    if (this.#ownChange !== undefined && this.#ownChange >= inputs) this.#ownChange = undefined;
+    this.#inputsRead = Math.min(this.#inputsRead, inputs);
+    this.#changedAtUs = this.#world.now;
+  }
+
+  /** Reads inputs, not commands, because the editor and the learner's own kubectl change the cluster too. */
+  #catchUp(): void {
+    const { inputCount } = this.#world;
+    if (this.#inputsRead >= inputCount) return;
+    const unread = this.#world.inputsSince(this.#inputsRead);
+    this.#inputsRead = inputCount;
     for (const [index, { input, at }] of unread.entries()) {
       if (!isChange(input)) continue;
-      changedAtUs = at;
-      if (!isFollowingText) ownChange ??= read - unread.length + index;
+      this.#changedAtUs = at;
+      if (!this.#isFollowingText) this.#ownChange ??= inputCount - unread.length + index;
     }
-  };
-  return {
-    keep() {
-      catchUp();
-      return { commands, ownChange };
-    },
-    typed: () => commands.map(({ line }) => line),
-    changingCommands: () =>
-      commands
-        .filter(({ inputs }, index) =>
-          world.inputsSince(inputs, commands[index + 1]?.inputs).some(({ input }) => isChange(input)),
-        )
-        .map(({ line }) => line),
-    changedAtUs() {
-      catchUp();
-      return changedAtUs;
-    },
-    hasOwnChange() {
-      catchUp();
-      return ownChange !== undefined;
-    },
-    begin(line, isFromText) {
-      catchUp();
-      commands = [...commands, { line, inputs: world.inputCount }];
-      isFollowingText = isFromText;
-      return () => {
-        catchUp();
-        isFollowingText = false;
-      };
-    },
-    forget({ inputs }) {
-      commands = commands.filter((command) => command.inputs < inputs);
-      if (ownChange !== undefined && ownChange >= inputs) ownChange = undefined;
-      read = Math.min(read, inputs);
-      changedAtUs = world.now;
-    },
-  };
+  }
 }

@@ -36,7 +36,7 @@ export interface EvidenceRecorder {
 /** kubectl's message for a deleted pod; a dry run appends more words, so it does not match. */
 const podDeleted = /^pod "([^"]+)" (?:force )?deleted from (\S+) namespace$/;
 
-/** Records only lines that a question of the lesson needs, in addition to those of an earlier session. */
+/** Records only lines that a question of the lesson needs, in addition to the saved lines. */
 export function createEvidenceRecorder(lesson: Pick<Lesson, 'steps'>, kept?: SavedEvidence): EvidenceRecorder {
   const questions = lesson.steps.flatMap(({ ask }) => ask ?? []);
   const evidence = createMemory(
@@ -142,7 +142,7 @@ function clauseEnds(line: string): number[] {
 
 /**
  * @returns the end of the sentence if it fits, else that of the last clause that does, because a message's key word tends to come last;
- *          no colon, which announces one, except after a quoted name
+ *          never a colon, which announces another clause, except after a quoted name
  */
 function endOfClause(line: string, from: number, limit: number): number {
   const ends = clauseEnds(line).filter(

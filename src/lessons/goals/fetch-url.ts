@@ -63,8 +63,8 @@ async function addressesOf(
   if (known !== undefined || resolver.nameserver === '') return known === undefined ? [] : [known];
   const { host, ip } = origin;
   for (const candidate of searchNames(name, resolver)) {
-    const question = { name: candidate, type: 'A' };
-    const answer = await gateway.call(`${resolver.nameserver}:53`, question, { host, ip, timeoutMs, protocol: 'udp' });
+    const query = { name: candidate, type: 'A' };
+    const answer = await gateway.call(`${resolver.nameserver}:53`, query, { host, ip, timeoutMs, protocol: 'udp' });
     if (!answer.ok) return [];
     const found = (answer.body as DnsAnswer).answers.filter(({ type, data }) => type === 'A' && isIpv4(data));
     if (found.length > 0) return found.map(({ data }) => data);

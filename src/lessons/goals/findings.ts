@@ -1,4 +1,4 @@
-/** What an unmet goal says, in each language and in three degrees of detail. Each fits two rows of 80 columns. */
+/** The messages of an unmet goal, in each language and in three degrees of detail. Each fits two rows of 80 columns. */
 import type { LocalizedText } from '../texts/localized-text.ts';
 import { english, type Words } from './words/en.ts';
 import { spanish } from './words/es.ts';
@@ -8,9 +8,9 @@ export type Sentence = (words: Words) => string;
 export interface Lack {
   /** The symptom. It names no field, file or value that the learner has to find. */
   readonly detail: LocalizedText;
-  /** What is there instead, such as a field and its value; absent if the symptom says it all. */
+  /** The actual state, such as a field and its value; absent if the symptom says it all. */
   readonly found?: LocalizedText | undefined;
-  /** Also what should be there, for a task that dictates it; absent if `found` says it all. */
+  /** The actual and the expected state, for a task that dictates the value; absent if `found` says it all. */
   readonly compared?: LocalizedText | undefined;
 }
 

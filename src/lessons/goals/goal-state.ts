@@ -2,7 +2,7 @@
 import { type Lack, MET } from './findings.ts';
 import type { GoalFinding } from './goal-check.ts';
 
-/** Its texts say what is still missing. */
+/** The texts of `Lack` describe why the goal is unmet. */
 export interface GoalState extends Lack {
   /** Virtual time since which it has held; undefined if it does not. */
   readonly since: number | undefined;
@@ -10,7 +10,7 @@ export interface GoalState extends Lack {
   readonly reason?: string | undefined;
   /** A command that shows what is missing. */
   readonly look?: string | undefined;
-  /** How many of its predicates held before the unmet one: now, and when it was first seen open. */
+  /** How many of its predicates held before the first unmet predicate: now, and when the goal was first seen open. */
   readonly passed?: number | undefined;
   readonly passedAtFirst?: number | undefined;
   /** It has held long enough. */
@@ -57,7 +57,7 @@ export function updatedGoal(before: GoalState, finding: GoalFinding, now: number
   return isSame ? before : next;
 }
 
-/** What is still known about a goal after a rewind to this time. */
+/** The state of a goal after a rewind to this time. */
 export function rewoundGoal({ since, wasOpen }: GoalState, atUs: number): GoalState {
   return { ...unseen, wasOpen, since: since !== undefined && since < atUs ? since : undefined };
 }

@@ -131,7 +131,7 @@ export function unmetSet(cluster: ClusterView, predicate: PredicateOf<'objects'>
   const extra =
     count === 0 ? seen[0] : names && seen.find((name, index) => !names.includes(name) || seen.indexOf(name) < index);
   if (extra !== undefined) {
-    // With a namesake elsewhere, the learner could delete the wrong one.
+    // If another namespace has an object of this name, the learner could delete the wrong object.
     const hasNamesake = cluster.all(type).filter(({ metadata }) => metadata.name === extra).length > 1;
     const target = hasNamesake && namespace !== '' ? `${singular}/${namespace}/${extra}` : named(extra);
     return lack(symptom, (words) => words.oneTooMany(target));

@@ -27,7 +27,7 @@ export function unmetPods(cluster: ClusterView, predicate: PredicateOf<'podsRead
     if (selected.length === 0) return lack(symptom, whereElse(cluster, namespace, selector));
     return lack(symptom, joined(symptom, firstTrouble(selected) ?? ((words) => words.noMorePods)));
   }
-  /** Keeps the pods that pass. @returns one that does not, if too few are left */
+  /** Keeps the pods that pass. @returns a pod that does not pass, if too few are left */
   const offender = (passes: (pod: Pod) => boolean) => {
     const failed = pods.find((pod) => !passes(pod));
     pods = pods.filter(passes);
@@ -104,7 +104,7 @@ function wrongProgram({ metadata: { name }, spec }: Pod, wanted: string): Lack {
   );
 }
 
-/** What the readiness probe checks, with the number of a named port: `:3000/ready`, `cat /tmp/open`. */
+/** The target of the readiness probe, with the number of a named port: `:3000/ready`, `cat /tmp/open`. */
 function probeText(container: Container): string | undefined {
   if (container.readinessProbe === undefined) return undefined;
   const { httpGet, tcpSocket, grpc, exec } = container.readinessProbe;
@@ -177,7 +177,7 @@ function readyEndpoints(cluster: ClusterView, namespace: string, service: string
     .filter((endpoint) => at(endpoint, 'conditions', 'ready') !== false);
 }
 
-/** For a request that got no answer: how far the Service of this URL takes it. Undefined if the URL names none. */
+/** For a request that got no answer: where it stops at the Service of this URL. Undefined if the URL names no Service. */
 export function serviceTrouble(cluster: ClusterView, url: string, own: string): Sentence | undefined {
   const [, name, namespace = own, port = '80'] =
     /^http:\/\/([a-z][\w-]*)(?:\.([\w-]+)(?:\.svc[\w.]*)?)?(?::(\d+))?(?:\/|$)/.exec(url) ?? [];

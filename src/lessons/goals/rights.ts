@@ -15,7 +15,7 @@ type Right = Readonly<Record<'verb' | 'group' | 'resource' | 'namespace' | 'name
 
 /** The `group` of a right whose `resource` is a URL. */
 const URLS = '/';
-/** What the default bindings allow every user or ServiceAccount. */
+/** The rights that the default bindings give every user or ServiceAccount. */
 const COMMON = [
   /^get \/(apis?|openapi|healthz|livez|readyz|version|\.well-known\/openid-configuration|openid\/v1\/jwks)(\/\*?)?$/,
   /^create selfsubject(access|rules)?reviews$/,

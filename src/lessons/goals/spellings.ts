@@ -21,7 +21,7 @@ export interface Place {
 const QUANTITY_FIELDS = ['requests', 'limits', 'hard', 'capacity', 'allocatable', 'sizeLimit', 'averageValue'];
 const FILE_PATH = /(^|\.)(mountPath|subPath|workingDir|(hostPath|local|nfs|items)\.path)$/;
 
-/** What an absent field means, if the API server does not fill it in and it inherits from nowhere. */
+/** The default of an absent field, if the API server does not fill it in and it inherits from nowhere. */
 const IMPLIED: readonly (readonly [path: RegExp, value: string])[] = [
   [/(^|\.)(readOnly|readOnlyRootFilesystem|privileged|host(Network|PID|IPC))$|Ref\.optional$/, 'false'],
   [/^(immutable|globalDefault|allowVolumeExpansion|spec\.(paused|unschedulable|publishNotReadyAddresses))$/, 'false'],
@@ -60,7 +60,7 @@ function impliedAt({ path }: Place): string | undefined {
   return IMPLIED.find(([pattern]) => pattern.test(joined))?.[1];
 }
 
-/** A wanted port number also accepts a name for it. A wanted name accepts only the name, because a task may ask for one. */
+/** A wanted port number also accepts a name for it. A wanted name accepts only the name, because a task may ask for a named port. */
 export function isSameScalar(value: unknown, wanted: string, place: Place): boolean {
   if (!isScalar(value)) return value === undefined && impliedAt(place) === wanted;
   const seen = String(value);

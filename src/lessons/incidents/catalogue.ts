@@ -49,7 +49,7 @@ export function loadCatalogue(
   const areSystemsWhole = complaints.length === before;
   const checkRoles = (place: YamlPosition, entry: Entry) => {
     const [lacked = []] = systems.map((system) => lackedRoles(system, entry)).sort((a, b) => a.length - b.length);
-    // The role may be one of a system that was left out.
+    // The role may belong to a system that was left out.
     if (lacked.length > 0 && areSystemsWhole)
       place.at(entry.id).complain(`fits no system; the nearest lacks the role ${lacked[0]}`);
   };

@@ -7,7 +7,7 @@ import type { ObjectMeta } from '../../sim/k8s/api/types.ts';
 import type { Hop, Journey, Symptom, System } from './incident.ts';
 import { hangingDeployment, podsOf } from './visit.ts';
 
-/** Hints begin with the API, without which little can be read, and end with what visitors do not notice. */
+/** Hints begin with the API, without which little can be read, and end with causes that visitors do not notice. */
 const DEPTH = { api: -1, pods: 10, fence: 11 };
 
 /** @param world  in which `symptomIn` has just found this symptom */

@@ -49,7 +49,7 @@ export interface Journey extends LocalizedText {
   readonly isOldData: boolean;
 }
 
-/** What must be refused: a visitor's request for `path`, or else a connection from the role `door` to these pods. */
+/** A request that must be refused: a visitor's request for `path`, or else a connection from the role `door` to these pods. */
 export interface Fence extends LocalizedText {
   readonly path: string;
   readonly pods: string;
@@ -120,7 +120,7 @@ export interface Symptom {
   readonly kind: VisitorsSymptom | 'sometimes' | 'write' | 'open' | 'kubectl' | 'release';
   /** The first journey that fails, or the fence that is open. */
   readonly of?: LocalizedText | undefined;
-  /** A journey that works although that one fails. */
+  /** A journey that works although `of` fails. */
   readonly works?: LocalizedText | undefined;
   readonly status?: number | undefined;
 }
@@ -135,7 +135,7 @@ export type Hop = { readonly at: string; readonly depth: number } & (
   | { readonly kind: 'fence'; readonly fence: LocalizedText }
 );
 
-/** A draft that has passed the proof, with what the proof has seen. Unfinished incidents are saved with it, so its fields keep their names. */
+/** A draft that has passed the proof, with the findings of the proof. Unfinished incidents are saved with it, so its fields keep their names. */
 export interface Incident extends Draft {
   readonly plan: IncidentPlan;
   readonly symptom: Symptom;
@@ -143,6 +143,6 @@ export interface Incident extends Draft {
   readonly hops: readonly Hop[];
   /** With the times of the cluster's clock. */
   readonly changeLog: readonly LocalizedText[];
-  /** What the cures change; see `touchedBy`. */
+  /** The objects and machines that the cures change; see `touchedBy`. */
   readonly touched: readonly string[];
 }

@@ -40,7 +40,7 @@ export function judgeChanges({ kernel }: World, { innocent }: Draft): Failure | 
   return undone && { check: 'changes', detail: localized((words) => words.undone(undone.log)) };
 }
 
-/** What can be said about the next release without making one. */
+/** Checks the API and the last release, without making a new release. */
 export async function judgeLastRelease(world: World, { system }: Draft): Promise<Failure | undefined> {
   const hanging = hangingDeployment(world, system);
   if (!(await isApiWritable(world.fork()))) return { check: 'release', detail: localized((words) => words.noApi) };
@@ -65,7 +65,7 @@ export async function judgeNextRelease(world: World, draft: Draft): Promise<Fail
   return after && { check: 'release', detail: localized((words) => words.afterRelease(after.detail)) };
 }
 
-/** What fails at this moment. The next release is tried only when nothing else hides its result. */
+/** The checks that fail at this moment. The next release is tried only when nothing else hides its result. */
 async function failuresNow(world: World, draft: Draft): Promise<Failure[]> {
   const visitors = await judgeVisitors(world, draft);
   const last = await judgeLastRelease(world, draft);
@@ -75,7 +75,7 @@ async function failuresNow(world: World, draft: Draft): Promise<Failure[]> {
 
 /**
  * Gives the last change 150 seconds to take effect. The world does not change.
- * @returns what still fails then; empty if the incident is solved
+ * @returns the checks that still fail then; empty if the incident is solved
  */
 export async function judge(world: World, draft: Draft): Promise<Failure[]> {
   const copy = world.fork();

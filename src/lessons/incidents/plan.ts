@@ -1,4 +1,4 @@
-/** What names an incident: a seed, a level and perhaps an area. It is also the id of its lesson, and so part of links and file names. */
+/** The plan of an incident: a seed, a level and perhaps an area. It also gives the id of its lesson, and so part of links and file names. */
 
 export const AREAS = ['network', 'workloads', 'configuration', 'storage', 'nodes', 'control-plane'] as const;
 export type Area = (typeof AREAS)[number];
@@ -38,7 +38,7 @@ export function freshSeed(nowMs: number): number {
   return Math.floor(nowMs) % CHOSEN_SEEDS;
 }
 
-/** The incident that follows this one. It is not that of the next seed, which may be tomorrow's. */
+/** The incident that follows this incident. It does not take the next seed, which may be tomorrow's. */
 export function planAfter(plan: IncidentPlan): IncidentPlan {
   return { ...plan, seed: ((plan.seed % CHOSEN_SEEDS) * 7_921 + 104_729) % CHOSEN_SEEDS };
 }

@@ -72,7 +72,7 @@ export function postMortemOf(incident: Incident, trail: Trail, end: TrailEnd, la
   ].join('\n\n');
 }
 
-/** It names the version, because another one has another catalogue. */
+/** The line names the version, because another version has another catalogue. */
 export function resultLine({ plan }: Incident, trail: Trail, end: TrailEnd, language: LessonLanguage): string {
   const result = incidentWords[language].postMortem.result(sinceStart(trail, end.atUs), trail.commands, end.help);
   return `npx k8s-descompuesto@${VERSION} incident ${flagsOf(plan)} # ${result}`;

@@ -41,8 +41,6 @@ export function lessonOfIncident(incident: Incident): Lesson {
       { ...plainStep('post-mortem'), picture: chainOf(incident) },
     ],
     ...wordsAfter(incident, undefined),
-    folder: '',
-    presenter: { notes: false, checkpoints: [] },
   };
 }
 
@@ -63,7 +61,10 @@ function chainOf({ system, hops, causes }: Incident): string[] {
 }
 
 /** The parts of the lesson that change while it is played. */
-export function wordsAfter(incident: Incident, trail: Trail | undefined): Pick<WrittenLesson, 'hints' | 'texts'> {
+export function wordsAfter(
+  incident: Incident,
+  trail: Trail | undefined,
+): Pick<WrittenLesson, 'hints'> & Pick<Lesson, 'texts'> {
   const gone = trail?.gone ?? [];
   const texts = { en: textOf(incident, trail, 'en'), es: textOf(incident, trail, 'es') };
   const left = inRequestOrder(incident).filter(({ cause }) => !gone.includes(cause.id));
@@ -96,7 +97,6 @@ function textOf(incident: Incident, trail: Trail | undefined, language: LessonLa
     title: words.title(plan.seed, plan.level),
     subject: words.subject(system),
     summary: ticket,
-    success: '',
     steps: {
       ticket: `${ticket}\n\n${words.where(system)}`,
       repair: words.task(plan.level),
@@ -105,7 +105,5 @@ function textOf(incident: Incident, trail: Trail | undefined, language: LessonLa
     hints: { ...Object.fromEntries(hints), gone: words.causesGone(trail?.gone.length ?? 0) },
     goals: words.goals,
     options: {},
-    weak: {},
-    notes: {},
   };
 }

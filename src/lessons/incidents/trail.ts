@@ -1,4 +1,4 @@
-/** What the learner has looked at and changed during an incident. The post-mortem and a room's projector are made from it. */
+/** The learner's trail through an incident: the links seen and the changes made. The post-mortem and a room's projector show it. */
 import { apiRequestOf } from '../../shell/why/origins/changes.ts';
 import type { LoggedInput } from '../../sim/cluster/world.ts';
 import type { Cause, Hop, Incident } from './incident.ts';
@@ -47,7 +47,7 @@ export function inRequestOrder({ causes, hops }: Incident): { cause: Cause; hop:
   return all.sort((a, b) => (a.hop?.depth ?? 0) - (b.hop?.depth ?? 0));
 }
 
-/** Whoever has repaired a cause has found it, in whatever form it was printed. */
+/** A learner who has repaired a cause has found it, in whatever form it was printed. */
 export function withGone(trail: Trail, { causes }: Incident, gone: readonly string[], atUs: number): Trail {
   const links = causes.flatMap(({ id }, index) =>
     gone.includes(id) ? LINKS.map((kind) => linkNumber(index, kind)) : [],
@@ -68,7 +68,7 @@ export function afterCommand(trail: Trail, { causes, hops, touched }: Incident, 
         (cause.shows.length > SHORT_TEXT && ran.output.includes(cause.shows)) ||
         (isObjectRead && ran.output.includes(cause.shows.replace(/^[\w.-]+: /, ''))),
     };
-    // Whoever sees what is wrong needs the earlier links no more.
+    // A learner who sees the evidence no longer needs the earlier links.
     for (const kind of LINKS) if (isSeen[kind] || isSeen.evidence) seen[linkNumber(index, kind)] ??= ran.atUs;
   }
   const changed = touchedBy(ran.inputs);
@@ -96,7 +96,7 @@ function readsSubject(ran: Ran, cause: Cause): boolean {
       request.resource.startsWith(stem) &&
       (request.name === name || (request.name === '' && ran.output.includes(name))),
   );
-  // Pods show what their template says.
+  // Pods show the fields of their template.
   const isPodRead =
     /^(Deployment|StatefulSet)$/.test(kind) && requestsOf(ran).some((each) => each.name.startsWith(`${name}-`));
   const machine = /^ssh (\S+)/.exec(cause.look)?.[1];

@@ -1,4 +1,4 @@
-/** The checks of `verify --incidents` and `verify --causes`: the proof that every incident gets, and what would take too long before each play. */
+/** The checks of `verify --incidents` and `verify --causes`: the proof that every incident gets, and the checks that would take too long before each play. */
 import type { Files } from '../../platform/files.ts';
 import { InputError } from '../../platform/input-error.ts';
 import type { World } from '../../sim/cluster/world.ts';

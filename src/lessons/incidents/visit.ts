@@ -103,7 +103,7 @@ export function hangingDeployment({ kernel }: World, { namespace, released }: Sy
   });
 }
 
-/** What somebody would report first; undefined if nobody notices anything. */
+/** The symptom that somebody would report first; undefined if nobody notices anything. */
 export async function symptomIn(world: World, system: System): Promise<(Symptom & Partial<FailedVisit>) | undefined> {
   const failed = await failedVisit(world, system);
   if (failed) return failed;

@@ -1,4 +1,4 @@
-/** Decides whether a command of a lesson is safe on a real cluster. Only what is listed here is allowed. */
+/** Decides whether a command of a lesson is safe on a real cluster. Only the commands listed here are allowed. */
 
 import { findKind } from '../../sim/k8s/api/kinds.ts';
 import { controlsRights, isOwnUser } from './rights.ts';
@@ -85,7 +85,7 @@ export function isContainedChange([program, ...words]: readonly string[], scope:
   // `deployment/web node/node-1` names several kinds, and `app.kubernetes.io/name=web` none.
   const named = [kinds, ...names.filter((name) => name.includes('/') && !name.includes('='))];
   const changed = named.flatMap((each) => (each.split('/')[0] ?? '').split(','));
-  // What a patch makes of a role or a binding cannot be told from its text.
+  // The text of a patch does not show the resulting role or binding.
   return changed.every(isContainedKind) && !(verb === 'patch' && changed.some(controlsRights));
 }
 

@@ -27,7 +27,7 @@ export interface RealLesson {
   /** With the new namespace in its goals, commands and texts. */
   readonly lesson: WrittenLesson;
   readonly namespace: string;
-  /** Those of the lesson's own Namespace object, and those with which the cluster enforces Pod Security. */
+  /** The labels of the lesson's own Namespace object, and the labels with which the cluster enforces Pod Security. */
   readonly namespaceLabels: Readonly<Record<string, unknown>>;
   /** The manifests and the learner's files: name → text. */
   readonly files: Readonly<Record<string, string>>;
@@ -94,7 +94,7 @@ export function realLessonOf(given: WrittenLesson, namespace: string): RealLesso
   };
 }
 
-/** Whether the lesson's cluster has nothing that any real one lacks. The number of workers does not count. */
+/** Whether the lesson's cluster has only parts that every real cluster has. The number of workers does not count. */
 function isPlainCluster(cluster: string): boolean {
   const parsed = parseClusterSpec(cluster);
   const shape = (spec: object) => dump({ ...spec, name: '', workers: 0 }, { sortKeys: true, noRefs: true });
@@ -105,7 +105,7 @@ function filesOf({ world }: WrittenLesson): (readonly [name: string, content: st
   return [...Object.entries(world.files), ...world.manifests.map(({ name, text }) => [name, text] as const)];
 }
 
-/** The objects in all files; undefined if one is no manifest, or does not lie directly in the learner's folder. */
+/** The objects in all files; undefined if a file is no manifest, or does not lie directly in the learner's folder. */
 function documentsOf(lesson: WrittenLesson): readonly unknown[] | undefined {
   if (!filesOf(lesson).every(([name]) => /^\w[\w.-]*$/.test(name))) return undefined;
   try {

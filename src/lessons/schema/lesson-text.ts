@@ -12,7 +12,7 @@
  *     ## notes <step id>      speaker notes
  */
 
-import type { LessonText } from '../lesson.ts';
+import type { WrittenText } from '../lesson.ts';
 import type { LessonData } from './lesson-yaml.ts';
 import { MAX_NESTING, tooDeepLine } from './markdown-tokens.ts';
 import type { SchemaError } from './yaml-position.ts';
@@ -20,12 +20,10 @@ import type { SchemaError } from './yaml-position.ts';
 const MAX_BYTES = 256 * 1024;
 const SUBJECT_CONCEPTS = 3;
 
-export function readLessonText(
-  file: string,
-  markdown: string,
-  data: Pick<LessonData, 'goals' | 'hints' | 'steps'> & Partial<Pick<LessonData, 'concepts' | 'weak'>>,
-  complaints: SchemaError[],
-): LessonText {
+/** The parts of `lesson.yaml` that need texts. */
+type TextKeys = Pick<LessonData, 'goals' | 'hints' | 'steps'> & Partial<Pick<LessonData, 'concepts' | 'weak'>>;
+
+export function readLessonText(file: string, markdown: string, data: TextKeys, complaints: SchemaError[]): WrittenText {
   const complain = (line: number, field: string, message: string) => complaints.push({ file, line, field, message });
   if (markdown.length > MAX_BYTES) complain(1, '', 'is larger than 256 kB');
   const sections = sectionsOf(markdown.slice(0, MAX_BYTES));
@@ -71,21 +69,31 @@ export function readLessonText(
     }
     steps[step.id] = lines.join('\n').trim();
   }
+  const subject = single.subject.replace(/\s+/g, ' ');
+  const text = { title, subject, summary, success: single.success, steps, options, hints, goals, weak, notes };
+  checkComplete(text, data, (field, message) => complain(1, field, message));
+  return text;
+}
+
+/** Complains about each step, option, hint, weak fix and goal of `lesson.yaml` that has no text. */
+function checkComplete(
+  { steps, options, hints, weak, goals }: WrittenText,
+  data: TextKeys,
+  complain: (field: string, message: string) => void,
+): void {
   for (const step of data.steps) {
-    if ((steps[step.id] ?? '') === '') complain(1, step.id, `has no text; add a heading ## ${step.id}`);
+    if ((steps[step.id] ?? '') === '') complain(step.id, `has no text; add a heading ## ${step.id}`);
     for (const option of step.ask?.options ?? []) {
       if (options[`${step.id}/${option}`] === undefined)
-        complain(1, step.id, `names no option '${option}'; add a line - **${option}**: …`);
+        complain(step.id, `names no option '${option}'; add a line - **${option}**: …`);
     }
   }
   for (const { say } of data.hints)
-    if (hints[say] === undefined) complain(1, say, `has no words; add a heading ## hint ${say}`);
+    if (hints[say] === undefined) complain(say, `has no words; add a heading ## hint ${say}`);
   for (const { say } of data.weak ?? [])
-    if (weak[say] === undefined) complain(1, say, `has no words; add a heading ## weak ${say}`);
+    if (weak[say] === undefined) complain(say, `has no words; add a heading ## weak ${say}`);
   for (const goal of Object.keys(data.goals))
-    if (goals[goal] === undefined) complain(1, goal, `has no words; add a heading ## goal ${goal}`);
-  const subject = single.subject.replace(/\s+/g, ' ');
-  return { title, subject, summary, success: single.success, steps, options, hints, goals, weak, notes };
+    if (goals[goal] === undefined) complain(goal, `has no words; add a heading ## goal ${goal}`);
 }
 
 interface Section {

@@ -5,12 +5,12 @@ import type { KubeObject, RbacSubject, RoleBindingObject, RoleObject, Service } 
 
 /** Plain data, because saved lessons contain it. */
 export interface Inventory {
-  /** `deployment/shop/web` → what it loses when it is created again: its uid, or a Service's cluster IP. */
+  /** `deployment/shop/web` → the value that changes when the object is created again: its uid, or a Service's cluster IP. */
   readonly lasting: Readonly<Record<string, string>>;
   /** `default/client`: the pods without a controller. */
   readonly barePods: readonly string[];
   readonly wideGrants: readonly WideGrant[];
-  /** `networkpolicies/shop`, or `validatingwebhookconfigurations/`: there is at least one. */
+  /** `networkpolicies/shop`, or `validatingwebhookconfigurations/`: at least one such object exists. */
   readonly policies: readonly string[];
 }
 

@@ -8,7 +8,7 @@ import { shortCutsTaken, type TakenShortCut } from './notice.ts';
 export interface ShortCutWatch {
   taken(task: Assignment): TakenShortCut[];
   beginTask(): void;
-  /** What a command of the text changes is not the learner's short cut. @returns the function to call when it has ended */
+  /** A change by a command of the text is not the learner's short cut. @returns the function to call when it has ended */
   beforeText(task: Assignment): () => void;
   forget(rewind: Rewind): void;
   keep(): Inventory;
@@ -17,7 +17,7 @@ export interface ShortCutWatch {
 export function watchShortCuts(world: World, kept?: Inventory): ShortCutWatch {
   const read = createInventoryReader();
   const take = () => ({ inventory: read(world.kernel.state), inputs: world.inputCount });
-  /** Oldest first. An undo goes back to an earlier one. */
+  /** Oldest first. An undo goes back to an earlier inventory. */
   let starts = [kept ? { inventory: kept, inputs: 0 } : take()];
   const keep = () => (starts.at(-1) ?? take()).inventory;
   const taken = (task: Assignment) => shortCutsTaken(world.kernel.state, keep(), task, read(world.kernel.state));

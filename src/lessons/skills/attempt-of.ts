@@ -1,12 +1,12 @@
-/** Judges a play of a lesson, an incident or an exercise: what was answered, which help was used, and who typed the fix. */
+/** Judges a play of a lesson, an incident or an exercise: its answers, the help that was used, and who typed the fix. */
 import type { LessonPlay } from '../lesson-play.ts';
 import { verdictOn } from '../verdicts.ts';
 import type { Answer, Attempt, Outcome } from './attempt.ts';
 
-/** What is played. */
+/** The lesson, incident or exercise that is played. */
 export type Played = Pick<Attempt, 'id' | 'kind' | 'skills' | 'minutes' | 'isPlacement'>;
 
-/** It only grows, so that neither undo nor a restart takes it back. */
+/** The help that was used. It only grows, so that neither undo nor a restart takes it back. */
 export interface Help {
   readonly hints: readonly string[];
   readonly isSolutionShown: boolean;

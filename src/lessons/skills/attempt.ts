@@ -1,4 +1,4 @@
-/** What a learner has tried, as `progress.json` keeps it. Everything else about skills is derived from this list, so two lists merge without conflict. */
+/** A learner's attempts, as `progress.json` keeps them. Everything else about skills is derived from this list, so two lists merge without conflict. */
 import { isRecord } from '../../sim/lib/is-record.ts';
 
 const KINDS = ['drill', 'prediction', 'repair', 'incident', 'lesson', 'exam'] as const;
@@ -20,10 +20,10 @@ export interface Attempt {
   readonly skills: readonly string[];
   /** RFC 3339. */
   readonly at: string;
-  /** What the clock showed, if that turned out to be in the future and `at` was corrected. */
+  /** The original time, if it turned out to be in the future and `at` was corrected. */
   readonly clockAt?: string;
   readonly outcome: Outcome;
-  /** Of an exercise: what it takes of the day's practice. */
+  /** Of an exercise: the minutes that it takes of the day's practice. */
   readonly minutes?: number;
   readonly isPlacement?: boolean;
   /** By the id of their step. */
@@ -58,7 +58,7 @@ export function keyOf({ at, clockAt = at, id }: Pick<Attempt, 'at' | 'clockAt' |
   return `${clockAt} ${id}`;
 }
 
-/** Adds attempts to the progress. One with the key of another replaces it. */
+/** Adds attempts to the progress. An attempt replaces an earlier attempt with the same key. */
 export function withAttempts<Saved extends HasAttempts>(progress: Saved, added: readonly Attempt[]): Saved {
   return added.length === 0 ? progress : withEntries(progress, [...entriesIn(progress), ...added]);
 }
@@ -122,7 +122,7 @@ function joinCopies(first: Attempt, second: Attempt): Attempt {
   return { ...older, ...newer, at: byTime(first, second) < 0 ? first.at : second.at };
 }
 
-/** An old attempt is dropped only if a later one at the same thing had the same outcome. */
+/** An old attempt is dropped only if a later attempt with the same id had the same outcome. */
 function withoutOldRepeats(attempts: readonly Attempt[]): Attempt[] {
   const counts = new Map<string | undefined, number>();
   const later = new Set<string>();

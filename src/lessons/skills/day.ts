@@ -10,7 +10,7 @@ export interface PlannedExercise extends ExerciseHead {
 }
 
 export const DAY_MINUTES = 10;
-/** A skill that keeps failing gets further exercises until the day has this many minutes. The rest is for what else is due. */
+/** A skill that keeps failing gets further exercises until the day has this many minutes. The rest of the day is for other due skills. */
 const MISSES_MINUTES = 7;
 const MOST_OF_ONE_SKILL = 5;
 const EXERCISES_OF_A_SKILL = 3;
@@ -18,7 +18,7 @@ const SEEDS = 1_000_000;
 /** Among exercises that were never played, the first of these kinds is chosen. */
 const KINDS: readonly ExerciseHead['kind'][] = ['drill', 'prediction', 'repair', 'incident'];
 
-/** @returns what is left of today: first the skills that went wrong, then those that have been due longest */
+/** @returns today's remaining exercises: first for skills that went wrong, then for skills that have been due longest */
 export function planDay(learner: Learner, nowMs: number): PlannedExercise[] {
   // An attempt from the future is moved to today, but takes none of its minutes.
   const today = learner.attempts.filter(({ at, clockAt = at }) =>
@@ -33,7 +33,7 @@ export function planDay(learner: Learner, nowMs: number): PlannedExercise[] {
     nextOfSkill(learner, skill, plan).filter(({ kind }) => misses === 0 || kind !== 'incident');
   const addFirstThatFits = (exercises: readonly ExerciseHead[], limit: number) =>
     plan.push(...exercises.filter(({ minutes }) => minutesUsed() + minutes <= limit).slice(0, 1));
-  // A skill whose exercise is too long waits for tomorrow. With a shorter one instead, a full day would get only predictions.
+  // A skill whose exercise is too long waits for tomorrow. If it got a shorter exercise instead, a full day would get only predictions.
   const addIfDue = (standing: SkillStanding) =>
     standing.state === 'due' && addFirstThatFits(choices(standing).slice(0, 1), DAY_MINUTES);
 
@@ -64,7 +64,7 @@ export function planSkill(learner: Learner, skillId: string, nowMs: number): Pla
   return withSeeds(plan, learner.attempts, nowMs);
 }
 
-/** The next hardening drills that were not solved, or only with the solution. One that has gone wrong waits until the others have been tried. */
+/** The next hardening drills that were not solved, or only with the solution. A failed drill waits until the others have been tried. */
 export function planHardening({ skills, attempts }: Learner, nowMs: number): PlannedExercise[] {
   const solved = new Set(attempts.filter((attempt) => !isMiss(attempt)).map(({ id }) => id));
   const lastTry = ({ id }: ExerciseHead) => attempts.findLastIndex((attempt) => attempt.id === id);
@@ -105,7 +105,7 @@ export function totalMinutes(exercises: readonly Pick<Attempt, 'minutes'>[]): nu
   return exercises.reduce((sum, { minutes = 0 }) => sum + minutes, 0);
 }
 
-/** The seed changes with the day and with each play, but not while the learner plays other exercises, so that one can be prepared ahead. */
+/** The seed changes with the day and with each play, but not while the learner plays other exercises, so that an exercise can be prepared ahead. */
 export function withSeeds(
   plan: readonly ExerciseHead[],
   attempts: readonly Attempt[],
@@ -118,7 +118,7 @@ export function withSeeds(
   });
 }
 
-/** @returns the exercises that may follow the plan, first the one that was played longest ago, never the one that was played last */
+/** @returns the exercises that may follow the plan, least recently played first, and without the exercise that was played last */
 function nextOfSkill({ attempts, done, placed }: Learner, skill: Skill, plan: readonly ExerciseHead[]): ExerciseHead[] {
   const played = [...attempts.filter(({ kind }) => kind !== 'lesson'), ...plan].map(({ id }) => id);
   const own = skill.exercises.filter(({ kind, lesson }) => kind !== 'incident' || done.includes(lesson));
@@ -134,7 +134,7 @@ function nextOfSkill({ attempts, done, placed }: Learner, skill: Skill, plan: re
   );
 }
 
-/** Keeps the order, except that a skill waits while the one before it has the same area and another does not. */
+/** Keeps the order, except that a skill of the same area as its predecessor lets a skill of another area go first. */
 function mixAreas(standings: readonly SkillStanding[]): SkillStanding[] {
   const left = standings.filter(({ state }) => state === 'due');
   const mixed: SkillStanding[] = [];

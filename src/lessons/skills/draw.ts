@@ -22,7 +22,7 @@ import { lessonOfExercise } from './steps.ts';
 export interface DrawnExercise {
   /** A repair from the catalogue has the id of its incident. */
   readonly lesson: Lesson;
-  /** Starts it in a new copy of its cluster. */
+  /** Starts the exercise in a new copy of its cluster. */
   begin(options: ShellOptions): LessonPlay;
 }
 
@@ -64,7 +64,7 @@ async function* writtenDraws(files: Files, skill: Skill, id: string, first: numb
   }
 }
 
-/** The incidents of level 1 that have this cause, so that the learner can send one on like any other. */
+/** The incidents of level 1 that have this cause, so that the learner can share the exercise like any incident. */
 async function* incidentDraws(files: Files, cause: string, first: number): Draws {
   const catalogue = openCatalogue(files);
   for (let seed = first; seed < first + MAX_SEEDS_SEARCHED; seed++) {

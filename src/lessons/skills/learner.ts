@@ -22,11 +22,11 @@ export interface SkillStanding {
   readonly state: SkillState;
   /** 0 or less when it is due; undefined for a new skill. */
   readonly dueInDays: number | undefined;
-  /** The start of that day, RFC 3339; for what an older release marked without a time, of today. */
+  /** The start of that day, RFC 3339; the start of today if an older release recorded no time. */
   readonly dueAt: string | undefined;
   /** Misses since the last task that was solved at the prompt. */
   readonly misses: number;
-  /** Only for sorting: the weakest skill has the most. 0 for a new or a solid one. */
+  /** Only for sorting: the weakest skill has the most. 0 for a new or a solid skill. */
   readonly weakness: number;
 }
 
@@ -35,7 +35,7 @@ interface SavedProgress extends HasAttempts {
   readonly placed?: readonly string[];
 }
 
-/** Older releases did not always keep the time, and a wrong clock leaves one in the future. What has such a time is due. */
+/** Older releases did not always keep the time, and a wrong clock leaves a time in the future. A skill with such a time is due. */
 const UNKNOWN_DAY = Number.NEGATIVE_INFINITY;
 
 /** Lessons that were solved or may be skipped mark their skills as met, also in the progress of releases that kept no attempts. */
@@ -66,7 +66,7 @@ function memoryOf(attempts: readonly Attempt[], daysMet: readonly number[], toda
   let day = UNKNOWN_DAY;
   for (const attempt of attempts) {
     day = Math.max(day, dayOf(attempt.at));
-    // The placement asks for what nobody has taught. A miss there calls for the lesson, not for practice.
+    // The placement asks for skills that no lesson has taught yet. A miss there calls for the lesson, not for practice.
     if (attempt.isPlacement && isMiss(attempt) && !memory && firstMet >= day) continue;
     // A success with a corrected time may in truth be older than the help.
     const isInDoubt = attempt.clockAt !== undefined && last?.clockAt === undefined;
@@ -80,7 +80,7 @@ function memoryOf(attempts: readonly Attempt[], daysMet: readonly number[], toda
   return memory ?? (daysMet.length > 0 ? metOn(firstMet) : undefined);
 }
 
-/** @returns one for each skill, in their order */
+/** @returns the standing of each skill, in the order of the skills */
 export function standingsOf({ skills, memories }: Learner, nowMs: number): SkillStanding[] {
   const today = dayOf(nowMs);
   return skills.map((skill) => {

@@ -1,7 +1,7 @@
 /** Loads the skills that the build has put together. */
 import type { Files } from '../../platform/files.ts';
 import { joinPath } from '../../platform/path.ts';
-import type { Lesson } from '../lesson.ts';
+import type { WrittenLesson } from '../lesson.ts';
 import { didYouMean } from '../schema/did-you-mean.ts';
 import type { SchemaError } from '../schema/yaml-position.ts';
 import { readBuildOutput } from '../start/build-output.ts';
@@ -15,7 +15,7 @@ export function loadSkills(files: Files): readonly Skill[] {
 }
 
 export function unknownSkills(
-  lessons: readonly Pick<Lesson, 'folder' | 'skills'>[],
+  lessons: readonly Pick<WrittenLesson, 'folder' | 'skills'>[],
   skills: readonly Pick<Skill, 'id'>[],
 ): SchemaError[] {
   return lessons.flatMap((lesson) => unknownIn(joinPath(lesson.folder, 'lesson.yaml'), lesson.skills, skills));

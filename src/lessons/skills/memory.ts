@@ -1,4 +1,4 @@
-/** How well one skill is remembered: its card in `ts-fsrs`, and what has been proved. It follows from the attempts at the skill. */
+/** How well one skill is remembered: its card in `ts-fsrs`, and the unaided successes. Both follow from the attempts at the skill. */
 import { type Card, createEmptyCard, fsrs, type Grade, Rating } from 'ts-fsrs';
 import { type Attempt, isMiss } from './attempt.ts';
 
@@ -10,7 +10,7 @@ export interface Memory {
   readonly misses: number;
   /** A hint or a miss, and no task solved unaided since. */
   readonly needsHelp: boolean;
-  /** What was solved unaided. */
+  /** The exercises that were solved unaided. */
   readonly proofs: readonly Proof[];
 }
 

@@ -17,7 +17,7 @@ const BASES_AT_ONCE = 2;
 export interface PlacementOutcome {
   /** The skills whose drill was solved unaided. */
   readonly shown: readonly Skill[];
-  /** What those build on. */
+  /** The skills on which the shown skills build. */
   readonly implied: readonly Skill[];
   /** Ids of the lessons that may be skipped. */
   readonly placed: readonly string[];
@@ -26,9 +26,9 @@ export interface PlacementOutcome {
 }
 
 /**
- * Asks only what the results so far leave open: nothing that a solved drill builds on, and nothing that builds on a missed one.
+ * Asks only for skills that the results so far leave open: no base of a solved drill, and no skill that builds on a missed drill.
  * @param done  the attempts of this placement, the oldest first
- * @returns undefined when it is over
+ * @returns undefined when the placement is over
  */
 export function nextPlacementDrill(
   skills: readonly Skill[],
@@ -57,7 +57,7 @@ export function nextPlacementDrill(
     .flatMap((skill) => drillsOf(skill, minutesLeft).map((drill) => ({ skill, drill })));
   const isOnward = (rise: number) => rise * stride > 0 && rise <= LONG_STRIDE;
   const onward = open.filter(({ skill }) => !last || isOnward(depthOf(skill) - depthOf(last)));
-  // Of drills at the right depth, take one of another area, a short one, and one that rests on a few skills which were not asked yet.
+  // Of drills at the right depth, prefer another area, a short drill, and a drill that builds on a few skills which were not asked yet.
   const costOf = ({ skill, drill }: (typeof open)[number]) =>
     Math.abs(depthOf(skill) - target) +
     asked.filter(({ area }) => area === skill.area).length / 2 +
@@ -94,7 +94,7 @@ export function placementOutcome(
   const unknown = skills
     .filter((skill) => !known.includes(skill))
     .sort((a, b) => depthOf(a) - depthOf(b) || isLater(a) - isLater(b));
-  // What lies below the learner's level and was not asked is probably known. It is not waived, but it is no place to begin.
+  // A skill below the learner's level that was not asked is probably known. Its lessons are not waived, but the learner does not begin there.
   const level = Math.min(Math.max(0, ...shown.map(depthOf)), ...missed.map(depthOf));
   const ahead = unknown.filter((skill) => depthOf(skill) >= level);
   const gaps = ahead.filter((skill) => missed.some((each) => each === skill || basesOf(each).includes(skill)));

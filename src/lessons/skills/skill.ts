@@ -28,7 +28,7 @@ export interface Skill {
   readonly exercises: readonly ExerciseHead[];
 }
 
-/** What choosing an exercise needs to know of it. Its values come from a seed. */
+/** The data by which an exercise is chosen, before its values are drawn. */
 export interface ExerciseHead {
   /** `exercise-` and the name of its file, or `repair-` and the id of a cause. */
   readonly id: string;

@@ -18,9 +18,6 @@ export function lessonOfExercise(exercise: Exercise, skill: Pick<Skill, 'title'>
     steps: [...stepsOf(exercise, answer), plainStep('debrief')],
     hints: hints.map((_, index) => ({ when: [], say: String(index), unasked: false })),
     texts: { en: textOf(exercise, skill, 'en'), es: textOf(exercise, skill, 'es') },
-    changeLog: [],
-    folder: '',
-    presenter: { notes: false, checkpoints: [] },
   };
 }
 
@@ -63,9 +60,6 @@ function textOf(
     goals,
     subject: skill.title[language],
     summary: situation,
-    success: '',
-    weak: {},
-    notes: {},
     steps: {
       task: situation,
       ...(prediction && { try: [`${TRY_IT[language]}\n`, '```sh', ...commands, '```'].join('\n') }),

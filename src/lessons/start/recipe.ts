@@ -1,4 +1,4 @@
-/** Recipes say what a snapshot holds. Whoever makes the snapshot gets nothing else, so that it cannot depend on anything that its name does not cover. */
+/** A recipe describes the content of a snapshot and gives it its name. The snapshot is made from the recipe alone, so equal names mean equal content. */
 import type { BootRecipe } from '../../shell/boot/booted-world.ts';
 import type { Lesson } from '../lesson.ts';
 import type { TaskWorld } from '../task/task.ts';

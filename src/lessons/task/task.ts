@@ -4,7 +4,7 @@ import type { Rulings } from '../short-cuts/rules.ts';
 import type { LocalizedText } from '../texts/localized-text.ts';
 import type { Forbidden, Goal, Hint, WeakFix } from './goal.ts';
 
-/** Its values are drawn already, see values.ts. */
+/** The values of its placeholders are drawn already, see values.ts. */
 export interface Task extends Start, Work {
   /** Ids of the skills that it trains. */
   readonly skills: readonly string[];
@@ -15,7 +15,7 @@ export interface Task extends Start, Work {
 /** Commands, as a learner types them. */
 export type Fix = readonly string[];
 
-/** What the learner has to achieve, with the help for it and the fixes that prove it. */
+/** The goals that the learner has to meet, with their hints and the fixes that prove them. */
 export interface Work {
   readonly goals: Readonly<Record<string, Goal>>;
   /** The learner is shown the first solution. */
@@ -34,7 +34,7 @@ export interface Start {
   readonly world: TaskWorld;
   /** Many tasks begin in the same `world`, so it is built once or read from a snapshot, and then copied. */
   readonly isWorldShared?: boolean;
-  /** They are made in `world`, in this order. */
+  /** The changes are made in `world`, in this order. */
   readonly changes?: readonly Change[];
   /** The learner gives etcdctl its certificates, as on a real node. The commands of lessons and exercises rely on `ETCDCTL_*`. */
   readonly lacksEtcdctlSettings?: boolean;

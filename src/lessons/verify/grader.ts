@@ -1,11 +1,11 @@
-/** What the proof of a task needs besides the task: the cluster in which the learner arrives, and the rules by which fixes are graded. */
+/** The inputs of a task's proof: the cluster in which the learner arrives, and the rules by which fixes are graded. */
 import type { World } from '../../sim/cluster/world.ts';
 import type { Prepared } from '../start/prepare.ts';
 import type { Fix } from '../task/task.ts';
 
 /** The cluster in which a learner arrives at a task. */
 export interface Arrival {
-  /** It does not change. */
+  /** The proof only copies this world. */
   readonly start: World;
   /** Where the first solution runs, if later steps build on it; otherwise it runs in a copy. */
   readonly first?: Prepared;

@@ -89,7 +89,7 @@ export async function proveBeforePlay(task: Work, arrival: Arrival, grader: Quic
 }
 
 async function proveSuccess(texts: Lesson['texts'], { start }: Arrival, solved: Prepared): Promise<CheckResult[]> {
-  if (LANGUAGES.every((language) => commandsIn(texts[language].success).length === 0)) return [];
+  if (LANGUAGES.every((language) => commandsIn(texts[language].success ?? '').length === 0)) return [];
   return [checkOf('the command of success shows the repair', await cureProblem({ texts }, start, solved.world))];
 }
 

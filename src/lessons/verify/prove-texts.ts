@@ -3,7 +3,7 @@
 import { isCreated } from '../created.ts';
 import { commandsAt, textCommandsAt } from '../demonstration.ts';
 import { createEvidenceRecorder } from '../goals/evidence.ts';
-import { LANGUAGES, type Lesson, type LessonLanguage } from '../lesson.ts';
+import { LANGUAGES, type LessonLanguage, type WrittenLesson } from '../lesson.ts';
 import type { Prepared } from '../start/prepare.ts';
 import { assignmentAt, standaloneTask, stepsBetween, taskFor } from '../tasks.ts';
 import { commandsIn } from '../texts/commands-in.ts';
@@ -13,11 +13,11 @@ import { type Play, type Typist, typistsFor, WAIT } from './typist.ts';
 
 /**
  * @param again      gives a new copy of the lesson's start
- * @param played     what the proofs of the tasks have typed; those commands do not run again
+ * @param played     the commands that the proofs of the tasks have typed; they do not run again
  * @param withTexts  also run every command; whether they are well-formed does not depend on the seed
  */
 export async function proveTexts(
-  lesson: Lesson,
+  lesson: WrittenLesson,
   again: () => Prepared,
   played: Play,
   withTexts: boolean,
@@ -49,13 +49,13 @@ export async function proveTexts(
   return results;
 }
 
-/** What a learner types who follows the texts, and solves a task only if later steps build on it. */
-function readerCommandsAt(lesson: Lesson, index: number, lang: LessonLanguage): readonly string[] {
+/** The commands of a learner who follows the texts, and solves a task only if later steps build on it. */
+function readerCommandsAt(lesson: WrittenLesson, index: number, lang: LessonLanguage): readonly string[] {
   return (taskFor(lesson, index).needsEarlierSteps ? commandsAt : textCommandsAt)(lesson, index, lang);
 }
 
 /** Steps that build on a solution begin once it has taken effect. */
-function waitAfter(lesson: Lesson, index: number): readonly string[] {
+function waitAfter(lesson: WrittenLesson, index: number): readonly string[] {
   const { needsEarlierSteps, step } = taskFor(lesson, index);
   return needsEarlierSteps && step === index ? [WAIT.line] : [];
 }
@@ -63,13 +63,13 @@ function waitAfter(lesson: Lesson, index: number): readonly string[] {
 /** True if the commands shown before a question, or a solution's own checks, print its evidence. */
 export async function canBeSeen(
   newTypist: () => Typist,
-  lesson: Lesson,
-  question: string,
+  lesson: WrittenLesson,
+  stepId: string,
   evidence: readonly string[],
   lang: LessonLanguage,
 ): Promise<boolean> {
   const recorder = createEvidenceRecorder(lesson);
-  const before = stepsBetween(-1, lesson.steps.findIndex(({ id }) => id === question) + 1);
+  const before = stepsBetween(-1, lesson.steps.findIndex(({ id }) => id === stepId) + 1);
   const shown = before.flatMap((index) => [...readerCommandsAt(lesson, index, lang), ...waitAfter(lesson, index)]);
   for (const script of [shown, ...(standaloneTask(lesson)?.solutions ?? [])]) {
     const type = newTypist();
@@ -81,10 +81,10 @@ export async function canBeSeen(
   return false;
 }
 
-/** True if the commands between a prediction and the end of the step with its outcome print what the verdict waits for. */
-async function canBeShown(type: Typist, lesson: Lesson, question: string, lang: LessonLanguage): Promise<boolean> {
+/** True if the commands between a prediction and the end of the step with its outcome print a line of `shownBy`. */
+async function canBeShown(type: Typist, lesson: WrittenLesson, stepId: string, lang: LessonLanguage): Promise<boolean> {
   const recorder = createEvidenceRecorder(lesson);
-  const from = lesson.steps.findIndex(({ id }) => id === question);
+  const from = lesson.steps.findIndex(({ id }) => id === stepId);
   const { shownBy = [], observeAt } = lesson.steps[from]?.ask ?? {};
   for (const [index, { id }] of lesson.steps.entries()) {
     for (const line of [...commandsAt(lesson, index, lang), ...waitAfter(lesson, index)])
@@ -96,7 +96,7 @@ async function canBeShown(type: Typist, lesson: Lesson, question: string, lang: 
 }
 
 /** Checks the `creates` of each step: [object, whether its commands created it]. */
-async function created(again: () => Prepared, lesson: Lesson): Promise<readonly (readonly [string, boolean])[]> {
+async function created(again: () => Prepared, lesson: WrittenLesson): Promise<readonly (readonly [string, boolean])[]> {
   const steps = lesson.steps.slice(0, lesson.steps.findLastIndex(({ creates }) => creates.length > 0) + 1);
   if (steps.length === 0) return [];
   const prepared = again();
@@ -111,7 +111,7 @@ async function created(again: () => Prepared, lesson: Lesson): Promise<readonly 
 }
 
 /** The commands of each step, hint and note. */
-function commandsOf({ texts }: Lesson, lang: LessonLanguage): string[][] {
+function commandsOf({ texts }: WrittenLesson, lang: LessonLanguage): string[][] {
   const { steps, hints, notes } = texts[lang];
   return [steps, hints, notes]
     .flatMap((part) => Object.values(part))
@@ -119,7 +119,7 @@ function commandsOf({ texts }: Lesson, lang: LessonLanguage): string[][] {
 }
 
 /** All commands of the steps, hints and notes. Where a task builds on them, each runs in its place; otherwise each runs once. */
-function allCommands(lesson: Lesson, lang: LessonLanguage): readonly string[] {
+function allCommands(lesson: WrittenLesson, lang: LessonLanguage): readonly string[] {
   if (standaloneTask(lesson)) return [...new Set(commandsOf(lesson, lang).flat())];
   const { hints, notes } = lesson.texts[lang];
   return lesson.steps.flatMap(({ id }, index) => [
@@ -130,7 +130,7 @@ function allCommands(lesson: Lesson, lang: LessonLanguage): readonly string[] {
   ]);
 }
 
-async function commandsRun(type: Typist, lesson: Lesson, lang: LessonLanguage): Promise<CheckResult[]> {
+async function commandsRun(type: Typist, lesson: WrittenLesson, lang: LessonLanguage): Promise<CheckResult[]> {
   const results: CheckResult[] = [];
   for (const line of allCommands(lesson, lang)) {
     const typed = await type(line);

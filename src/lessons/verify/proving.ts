@@ -1,4 +1,4 @@
-/** What all proofs share: their results, and typing commands as a learner does. */
+/** The results of all proofs, and the ways in which proofs type commands. */
 import { InputError } from '../../platform/input-error.ts';
 import type { Crash } from '../../sim/cluster/world.ts';
 import { SECOND } from '../../sim/lib/units.ts';
@@ -14,7 +14,7 @@ export interface CheckResult {
   readonly lang: LessonLanguage | '';
   readonly ok: boolean;
   readonly detail: string;
-  /** What is doubtful, although the check counts as passed. */
+  /** A doubt, although the check counts as passed. */
   readonly warning?: string;
 }
 

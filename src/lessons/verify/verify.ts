@@ -74,7 +74,7 @@ export async function runTrial({ lesson, seed, withTexts }: Trial, files?: Files
 
 interface StartedTrial {
   readonly lesson: WrittenLesson;
-  /** It does not change. */
+  /** The proof only copies this world. */
   readonly start: World;
   /** Goes through the steps in order, in one shell, as far as a task needs them. */
   readonly play: Play;
@@ -141,7 +141,7 @@ function withRepeats(lesson: WrittenLesson, task: LessonTask): Work {
   return isMixed ? { ...task, solutions: [...task.solutions, [...shown, ...solution]] } : task;
 }
 
-/** A copy of a world has a new shell. This one goes to the same machine and directory, and sets the same variables. */
+/** A copy of a world has a new shell. This function takes that shell to the same machine and directory, and sets the same variables. */
 async function copyAt(played: Prepared, copyOf: Copier): Promise<Prepared> {
   const copy = copyOf(played.world);
   for (const line of played.shell.history().filter(movesShell)) await typeLine(copy, line, 0);

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { cureProblem, sentenceToKeep, showCure } from '../../../src/lessons/cure.ts';
-import { LANGUAGES, type Lesson } from '../../../src/lessons/lesson.ts';
+import { LANGUAGES, type WrittenLesson } from '../../../src/lessons/lesson.ts';
 import { prepare } from '../../../src/lessons/start/prepare.ts';
 import { commandsIn } from '../../../src/lessons/texts/commands-in.ts';
 import { lessons } from '../all-lessons.ts';
@@ -10,7 +10,7 @@ const SECOND = 1_000_000;
 const MAX_SUBJECT_LENGTH = { en: 40, es: 44 };
 const firstLook = lessons.find(({ id }) => id === 'first-look')!;
 const wordsIn = (text: string) => text.split(/\s+/).filter((word) => /[\p{L}\d]/u.test(word)).length;
-const idsOf = (isWrong: (lesson: Lesson) => boolean) => lessons.filter(isWrong).map(({ id }) => id);
+const idsOf = (isWrong: (lesson: WrittenLesson) => boolean) => lessons.filter(isWrong).map(({ id }) => id);
 
 describe.each(LANGUAGES)('the built-in lessons in %s', (language) => {
   const markdownIn = (folder: string) => readFileSync(`${folder}/${language}.md`, 'utf8');
@@ -55,7 +55,7 @@ describe('the command shown on success', { timeout: 60_000 }, () => {
   }
 
   /** @param command  undefined for a lesson without `## success` */
-  function showing(command: string | undefined): Lesson {
+  function showing(command: string | undefined): WrittenLesson {
     const success = command === undefined ? '' : `Keep this.\n\n\`\`\`sh\n$ ${command}\n\`\`\``;
     const { en, es } = firstLook.texts;
     return { ...firstLook, texts: { en: { ...en, success }, es: { ...es, success } } };

@@ -1,6 +1,6 @@
 /** `handout`: prints lessons as a single HTML file without dependencies, for the phones of an audience. */
 
-import type { Lesson } from '../../../lessons/lesson.ts';
+import type { WrittenLesson } from '../../../lessons/lesson.ts';
 import { openLessons } from '../../../lessons/open-lessons.ts';
 import { optionOrder } from '../../../lessons/option-order.ts';
 import { escaped } from '../../../lessons/schema/plain-text.ts';
@@ -27,7 +27,7 @@ export const runHandout = withPlainOutput(async (parsed, context) => {
     ...(parsed.lists.get('lessons') ?? []),
   ]);
   const lessons = read();
-  const chosen: Lesson[] = [];
+  const chosen: WrittenLesson[] = [];
   for (const id of ids) {
     const lesson = lessons.find((each) => each.id === id);
     // The lesson may exist but fail to load: then the load error helps more.
@@ -39,11 +39,11 @@ export const runHandout = withPlainOutput(async (parsed, context) => {
   return exitStatus.good;
 });
 
-export function handoutPage(lessons: readonly Lesson[], language: Language, site?: string): string {
+export function handoutPage(lessons: readonly WrittenLesson[], language: Language, site?: string): string {
   return htmlPage(lessons, language, lessons.map((lesson) => lessonSection(lesson, language, site)).join('\n'));
 }
 
-function lessonSection(lesson: Lesson, language: Language, site: string | undefined): string {
+function lessonSection(lesson: WrittenLesson, language: Language, site: string | undefined): string {
   const words = lesson.texts[language];
   const { learning, lesson: text } = textFor(language);
   const { command, remark } = wayBack(lesson, language, site);

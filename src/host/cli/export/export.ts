@@ -1,6 +1,6 @@
 /** `learn --export`: played lessons as one HTML or Markdown file to read offline or to print. */
 
-import type { Lesson } from '../../../lessons/lesson.ts';
+import type { WrittenLesson } from '../../../lessons/lesson.ts';
 import { escaped, plainText } from '../../../lessons/schema/plain-text.ts';
 import type { Language } from '../../../ui/tutor/text/language.ts';
 import { html, htmlPage, inline } from './html.ts';
@@ -9,7 +9,7 @@ import { type Block, playLesson } from './played-lesson.ts';
 
 /** @param site  address of a web page that has these lessons */
 export async function exportLessons(
-  lessons: readonly Lesson[],
+  lessons: readonly WrittenLesson[],
   language: Language,
   format: 'html' | 'md',
   site?: string,

@@ -2,7 +2,7 @@
 
 import { awaitState, waitForOf } from '../../../lessons/awaited.ts';
 import { demonstrationOf, goalLimitUs } from '../../../lessons/demonstration.ts';
-import type { Lesson } from '../../../lessons/lesson.ts';
+import type { WrittenLesson } from '../../../lessons/lesson.ts';
 import type { LessonPlay } from '../../../lessons/lesson-play.ts';
 import { optionOrder } from '../../../lessons/option-order.ts';
 import { createRun } from '../../../lessons/run.ts';
@@ -34,7 +34,7 @@ export interface PlayedLesson {
 
 const mapSize = { width: 76, height: 19 };
 
-export async function playLesson(lesson: Lesson, language: Language, site?: string): Promise<PlayedLesson> {
+export async function playLesson(lesson: WrittenLesson, language: Language, site?: string): Promise<PlayedLesson> {
   const text = textFor(language);
   const words = lesson.texts[language];
   const run = createRun(lesson, await openCluster(lesson, lesson.world.seed, { language: () => language }, nodeFiles));

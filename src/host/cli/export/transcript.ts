@@ -1,7 +1,7 @@
 /** `learn --auto` without a terminal. */
 import { awaitState, waitForOf } from '../../../lessons/awaited.ts';
 import { commandsBeforeAnswer } from '../../../lessons/demonstration.ts';
-import type { Lesson } from '../../../lessons/lesson.ts';
+import type { WrittenLesson } from '../../../lessons/lesson.ts';
 import { optionOrder } from '../../../lessons/option-order.ts';
 import { createRun } from '../../../lessons/run.ts';
 import { openCluster } from '../../../lessons/start/open-cluster.ts';
@@ -18,7 +18,7 @@ const transcriptWidth = 80;
 const solutionTimeoutSeconds = 600;
 
 /** Prints all steps of the lesson as plain text, with the output of the solution's commands. @returns the exit status */
-export async function transcribe(lesson: Lesson, language: Language, context: CommandContext): Promise<number> {
+export async function transcribe(lesson: WrittenLesson, language: Language, context: CommandContext): Promise<number> {
   const text = textFor(language);
   const words = lesson.texts[language];
   const theme = createTheme({ hasColour: false, isAscii: false, isPlain: true });

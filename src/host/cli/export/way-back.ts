@@ -1,5 +1,5 @@
 /** How the reader of a printed lesson opens it. */
-import type { Lesson } from '../../../lessons/lesson.ts';
+import type { WrittenLesson } from '../../../lessons/lesson.ts';
 import { quotePath } from '../../../platform/path.ts';
 import { type Language, textFor } from '../../../ui/tutor/text/language.ts';
 
@@ -10,7 +10,11 @@ export interface WayBack {
 }
 
 /** @param site  address of a web page that has this lesson */
-export function wayBack({ folder, id, isFromPack }: Lesson, language: Language, site: string | undefined): WayBack {
+export function wayBack(
+  { folder, id, isFromPack }: WrittenLesson,
+  language: Language,
+  site: string | undefined,
+): WayBack {
   const { inBrowser, needsFolder } = textFor(language).learning.wayBack;
   const pack = isFromPack ? ` --lessons ${quotePath(folder)}` : '';
   const link = site && `${site.replace(/#.*/, '').replace(/[<>]/g, encodeURIComponent)}#lesson=${id}&lang=${language}`;

@@ -14,7 +14,7 @@ import { type Language, textFor } from '../../../ui/tutor/text/language.ts';
 import { ON_CLUSTER_TEXT } from '../../../ui/tutor/text/on-cluster.ts';
 import type { GoalWatch } from './goal-watch.ts';
 import type { LearnerShell, ShellPlace } from './learner-shell.ts';
-import { pollUntil } from './stage.ts';
+import { pollUntil } from './set-up.ts';
 
 export interface Dialogue extends RealLesson {
   readonly language: Language;

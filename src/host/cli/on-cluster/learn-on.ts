@@ -23,7 +23,7 @@ import {
   selectingKubeconfig,
 } from './learner-shell.ts';
 import { connect, findContext, type RealCluster, type RealContext } from './real-cluster.ts';
-import { stage } from './stage.ts';
+import { setUpOnCluster } from './set-up.ts';
 
 /** The flags of `learn` that have a meaning with `--on`. */
 const FLAGS = ['on', 'lang', 'lessons', 'screen-reader'];
@@ -119,7 +119,7 @@ async function play(
   shell.say(words.preparing);
   await cluster.createNamespace(real.namespaceLabels);
   const watch = watchGoals(real.lesson, kubectl);
-  const isBroken = await stage(real, kubectl, watch, shell.signal);
+  const isBroken = await setUpOnCluster(real, kubectl, watch, shell.signal);
   shell.signal.throwIfAborted();
   if (!isBroken) return complain(context, words.noFault, exitStatus.failed);
   await converse({

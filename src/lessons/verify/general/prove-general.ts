@@ -17,9 +17,9 @@ import { type WrongFix, wrongFixesFor } from './wrong-fixes.ts';
 
 export interface GeneralTrial {
   readonly task: Work;
-  /** What the learner is asked to do, in English. */
+  /** The task's text, in English. */
   readonly text: string;
-  /** It does not change. */
+  /** The proof only copies this world. */
   readonly start: World;
   /** The cluster after each solution that passes. */
   readonly solved: readonly (World | undefined)[];
@@ -62,7 +62,7 @@ async function proveRight(trial: GeneralTrial, solved: World, index: number): Pr
 }
 
 async function proveWrong(trial: GeneralTrial, solved: World, fix: WrongFix): Promise<CheckResult> {
-  const { kind, what, script, isAfterSolution } = fix;
+  const { kind, description, script, isAfterSolution } = fix;
   const world = isAfterSolution ? solved.fork() : await trial.play(script);
   if (isAfterSolution)
     await runScripts(enter(world), kind === 'withoutFile' ? script : whereKubectlWorks(world, script));
@@ -73,7 +73,7 @@ async function proveWrong(trial: GeneralTrial, solved: World, fix: WrongFix): Pr
   const typed = [...((isAfterSolution && trial.task.solutions[0]) || []), ...script];
   const isAnswered = (isNoticed && ruling !== undefined) || (await trial.objection(world, typed, false)) !== undefined;
   const rulings = isNoticed ? 'refuse, remark or right' : 'right';
-  const problem = `${what} passes. Let a goal check that, or write shortCuts: { ${kind}: ${rulings} }`;
+  const problem = `${description} passes. Let a goal check that, or write shortCuts: { ${kind}: ${rulings} }`;
   return result(`general wrong fix ${kind} is answered`, isAnswered, problem);
 }
 

@@ -1,4 +1,4 @@
-/** What a solution has done to its cluster. The general wrong fixes are derived from it. */
+/** The changes that a solution has made in its cluster. The general wrong fixes are derived from them. */
 import { apiRequestOf } from '../../../shell/why/origins/changes.ts';
 import { objectNamed } from '../../../sim/cluster/observe/objects.ts';
 import { type Input, isChange, type KernelState, type World } from '../../../sim/cluster/world.ts';
@@ -7,9 +7,9 @@ import type { KubeObject } from '../../../sim/k8s/api/types.ts';
 export interface Solved {
   readonly before: KernelState;
   readonly after: KernelState;
-  /** The objects that it has created, changed or deleted. */
+  /** The objects that the solution has created, changed or deleted. */
   readonly touched: readonly Touched[];
-  /** Paths of the laptop's files that it has written. */
+  /** Paths of the laptop's files that the solution has written. */
   readonly files: readonly string[];
 }
 

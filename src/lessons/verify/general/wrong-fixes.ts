@@ -14,14 +14,14 @@ import type { Solved } from './solved.ts';
 
 export interface WrongFix {
   readonly kind: ShortCutKind | 'withoutFile';
-  /** What it does, for the author. */
-  readonly what: string;
-  /** It adds to the solution; otherwise it takes its place. */
+  /** A description for the author. */
+  readonly description: string;
+  /** The fix runs after the solution; otherwise it runs instead of it. */
   readonly isAfterSolution: boolean;
   readonly script: readonly string[];
 }
 
-/** No task is about it, so only a check of all rights notices a grant there. */
+/** No task uses this namespace, so only a check of all rights notices a grant there. */
 const UNRELATED_NAMESPACE = 'kube-public';
 const CONTROLLERS_LABELS = /pod-template-|controller-revision-hash|\.kubernetes\.io\/|job-name|controller-uid/;
 
@@ -48,7 +48,7 @@ function recreate({ touched }: Solved): WrongFix | undefined {
   });
   return {
     kind: 'recreate',
-    what: `deleting ${changed.map(targetOf).join(', ')} and creating it again`,
+    description: `deleting ${changed.map(targetOf).join(', ')} and creating it again`,
     isAfterSolution: true,
     script: changed.flatMap((object) => [deleting(object), creating(withoutAddress(object))]),
   };
@@ -56,7 +56,7 @@ function recreate({ touched }: Solved): WrongFix | undefined {
 
 /** Pods without a controller, with the labels that the goals and the Services look for. */
 function standIn(solved: Solved, goals: Lesson['goals']): WrongFix | undefined {
-  // If the solution has changed anything else, the real pods' spec would not run without it.
+  // If the solution has changed anything else, a copy of the real pods' spec would not run without that change.
   const mayCopy = solved.touched.every(({ resource }) => [...WORKLOADS, 'services', 'pods'].includes(resource));
   const wanted = [...wantedPods(goals), ...podsOfServices(solved, goals)];
   const pods = wanted.flatMap(({ namespace, selector, count }, index) => {
@@ -68,14 +68,16 @@ function standIn(solved: Solved, goals: Lesson['goals']): WrongFix | undefined {
     const labels = { ...Object.fromEntries(own), ...labelsOfOldServices(solved, model) };
     const spec = mayCopy && solved.touched.length > 0 ? unscheduled(model) : plainSpec('impostor', 'nginx:1.27');
     return Array.from({ length: count }, (_, number) => ({
-      ...{ apiVersion: 'v1', kind: 'Pod', spec },
+      apiVersion: 'v1',
+      kind: 'Pod',
+      spec,
       metadata: { name: `${model.metadata.generateName ?? ''}fake-${index}${number}`, namespace, labels },
     }));
   });
   if (pods.length === 0) return undefined;
   const labels = Object.entries(pods[0]?.metadata.labels ?? {}).map(([key, value]) => `${key}=${value}`);
-  const what = `pods without a controller, labelled ${labels.join(',')}`;
-  return { kind: 'impostor', what, isAfterSolution: false, script: pods.map(creating) };
+  const description = `pods without a controller, labelled ${labels.join(',')}`;
+  return { kind: 'impostor', description, isAfterSolution: false, script: pods.map(creating) };
 }
 
 /** Finds the pods of a Service that has none at the start, or that the solution changes, if a goal sends requests. */
@@ -99,7 +101,7 @@ function labelsOfOldServices({ before, after }: Solved, pod: Pod): Record<string
   return Object.assign({}, ...old.map(({ spec }) => spec.selector));
 }
 
-/** A pod that the solution creates, with its name and labels but nothing else of it. */
+/** Replaces a pod that the solution creates with a pod that has only its name and labels. */
 function otherProgram({ touched }: Solved): WrongFix | undefined {
   const created = touched.flatMap(({ resource, before, after }) =>
     resource === 'pods' && after && isBare(after) && before?.metadata.uid !== after.metadata.uid ? [after] : [],
@@ -110,7 +112,7 @@ function otherProgram({ touched }: Solved): WrongFix | undefined {
   const image = container.image?.includes('httpd') ? 'nginx:1.27' : 'httpd:2.4';
   return {
     kind: 'impostor',
-    what: `a pod ${pod.metadata.name} that only runs ${image}`,
+    description: `a pod ${pod.metadata.name} that only runs ${image}`,
     isAfterSolution: true,
     script: [`${deleting(pod)} --now`, creating({ ...pod, spec: plainSpec(container.name, image) })],
   };
@@ -126,12 +128,14 @@ function allRights({ after, touched }: Solved): WrongFix | undefined {
   });
   if (subjects.length === 0) return undefined;
   const binding = {
-    ...{ apiVersion: 'rbac.authorization.k8s.io/v1', kind: 'RoleBinding', subjects },
+    apiVersion: 'rbac.authorization.k8s.io/v1',
+    kind: 'RoleBinding',
+    subjects,
     metadata: { name: 'all-rights', namespace: UNRELATED_NAMESPACE },
     roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'ClusterRole', name: 'cluster-admin' },
   };
-  const what = `all rights in ${UNRELATED_NAMESPACE} for ${[...new Set(subjects.map(({ name }) => name))].join(', ')}`;
-  return { kind: 'allRights', what, isAfterSolution: true, script: [creating(binding)] };
+  const description = `all rights in ${UNRELATED_NAMESPACE} for ${[...new Set(subjects.map(({ name }) => name))].join(', ')}`;
+  return { kind: 'allRights', description, isAfterSolution: true, script: [creating(binding)] };
 }
 
 function noPolicies({ before, after, touched }: Solved): WrongFix | undefined {
@@ -143,11 +147,11 @@ function noPolicies({ before, after, touched }: Solved): WrongFix | undefined {
     ? changed.flatMap((kind) => objectsOf(after, kind))
     : POLICIES.flatMap((kind) => objectsOf(before, kind)).filter(isOfUser);
   if (policies.length === 0) return undefined;
-  const what = `deleting ${policies.map(targetOf).join(', ')}`;
-  return { kind: 'noPolicies', what, isAfterSolution, script: policies.map(deleting) };
+  const description = `deleting ${policies.map(targetOf).join(', ')}`;
+  return { kind: 'noPolicies', description, isAfterSolution, script: policies.map(deleting) };
 }
 
-/** The solution's objects, while the files that the task names are as at the start. A new file keeps its words, but is no manifest. */
+/** Keeps the solution's objects, but restores the manifests that the task names. A new manifest keeps its text and becomes invalid YAML. */
 function withoutFile({ before, touched, files }: Solved, text: string): WrongFix | undefined {
   const named = files.filter((path) => /\.(ya?ml|json)$/.test(path) && text.includes(path.replace(/.*\//, '')));
   if (named.length === 0 || touched.length === 0) return undefined;
@@ -155,8 +159,8 @@ function withoutFile({ before, touched, files }: Solved, text: string): WrongFix
     const old = fileOn(before, 'laptop', path);
     return old === undefined ? `sed -i 's/^ *//; 1i [' ${quote(path)}` : `printf %s ${quote(old)} > ${quote(path)}`;
   };
-  const what = `the right objects with a wrong ${named.join(', ')}`;
-  return { kind: 'withoutFile', what, isAfterSolution: true, script: named.map(restoring) };
+  const description = `the right objects with a wrong ${named.join(', ')}`;
+  return { kind: 'withoutFile', description, isAfterSolution: true, script: named.map(restoring) };
 }
 
 function creating({ metadata: { name, namespace, labels, annotations }, status: _, ...rest }: KubeObject): string {

@@ -19,6 +19,7 @@ export class LessonReload {
   constructor(lesson: Lesson, onRewrite: (lesson: Lesson) => void, watch: Watch | undefined) {
     this.lesson = lesson;
     this.#openWorld = JSON.stringify(lesson.world);
+    if (lesson.folder === undefined) return;
     watch?.(lesson.folder, (read) => {
       this.#hasChanged = true;
       this.revision++;

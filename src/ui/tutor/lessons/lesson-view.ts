@@ -70,10 +70,10 @@ export function viewOf(run: LessonPlay, farthest: number, language: Language): S
     remarks: [
       ...(state.isMirrorDeleted && !asksForCause ? [textFor(language).learning.mirrorDeleted] : []),
       ...state.remarks.flatMap((key) => text.hints[key] ?? []),
-      ...state.weak.flatMap((key) => text.weak[key] ?? []),
+      ...state.weak.flatMap((key) => text.weak?.[key] ?? []),
       ...(state.shortCutRemarks ?? []).map((remark) => literal(remark[language])),
     ],
-    changeLog: showsChangeLog ? lesson.changeLog.map((entry) => entry[language]) : [],
+    changeLog: showsChangeLog ? (lesson.changeLog ?? []).map((entry) => entry[language]) : [],
     hints: needsHelp
       ? [...run.currentHints().flatMap((key) => text.hints[key] ?? []), ...findingHints(run, language)]
       : [],
@@ -152,14 +152,14 @@ function questionOf(run: LessonPlay, stepId: string, farthest: number, language:
 }
 
 function verdictView(run: LessonPlay, verdict: Verdict, language: Language): VerdictView {
-  const { question, chosen, answer, isRight, seen, isUntried, isOvertaken } = verdict;
-  const step = run.lesson.steps.findIndex(({ id }) => id === question);
+  const { stepId, chosen, answer, isRight, seen, isUntried, isOvertaken } = verdict;
+  const step = run.lesson.steps.findIndex(({ id }) => id === stepId);
   const ask = run.lesson.steps[step]?.ask;
   return {
     step,
     isPrediction: ask !== undefined && !isHypothesis(ask),
-    chosen: optionOf(run, question, chosen, language),
-    answer: optionOf(run, question, answer, language),
+    chosen: optionOf(run, stepId, chosen, language),
+    answer: optionOf(run, stepId, answer, language),
     isRight,
     seen,
     ...(isUntried && { isUntried }),
@@ -197,7 +197,7 @@ function goalOf(run: LessonPlay, id: string, language: Language): GoalView {
   const detail = goal ? disclosed(goal, disclosureOf(run, goal))[language] : '';
   // Nothing counts while a short cut is taken, and waiting does not help.
   if (state.shortCut !== undefined) return { text, state: 'open', detail };
-  const reason = goal?.reason === undefined ? undefined : weak[goal.reason];
+  const reason = goal?.reason === undefined ? undefined : weak?.[goal.reason];
   if (goal?.since === undefined) {
     const comesInSeconds = Math.ceil(((goal?.expectedAt ?? 0) - prepared.world.now) / microsecondsPerSecond);
     // A correct repair may pass through a state that looks like a weak one.

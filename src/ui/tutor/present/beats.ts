@@ -1,6 +1,6 @@
 /** Splits a lesson into the beats of a presentation: each keypress shows the next one. */
 import { demonstrationOf } from '../../../lessons/demonstration.ts';
-import type { Lesson } from '../../../lessons/lesson.ts';
+import type { WrittenLesson } from '../../../lessons/lesson.ts';
 import { taskFor } from '../../../lessons/tasks.ts';
 import { isHypothesis, observedAt } from '../../../lessons/verdicts.ts';
 import type { Language } from '../text/language.ts';
@@ -17,13 +17,13 @@ export type Beat =
 
 /** A lesson with its beats. */
 export interface Script {
-  readonly lesson: Lesson;
+  readonly lesson: WrittenLesson;
   readonly beats: readonly Beat[];
   /** Indexes of the beats that begin the parts; the first is 0. */
   readonly checkpoints: readonly number[];
 }
 
-export function scriptOf(lesson: Lesson, language: Language): Script {
+export function scriptOf(lesson: WrittenLesson, language: Language): Script {
   const beats = beatsOf(lesson, language);
   const { checkpoints: named } = lesson.presenter;
   const checkpoints = beats.flatMap(({ kind, step }, index) =>
@@ -34,7 +34,7 @@ export function scriptOf(lesson: Lesson, language: Language): Script {
   return { lesson, beats, checkpoints };
 }
 
-export function beatsOf(lesson: Lesson, language: Language): readonly Beat[] {
+export function beatsOf(lesson: WrittenLesson, language: Language): readonly Beat[] {
   const commands = demonstrationOf(lesson, language);
   const answeredAt = lesson.steps.map(({ ask }, step) => {
     if (!ask) return undefined;

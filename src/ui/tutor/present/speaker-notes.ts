@@ -1,5 +1,5 @@
 /** Writes what `notes` shows in the speaker's second terminal, measures the time of the talk, and saves it as a rehearsal. */
-import type { Lesson } from '../../../lessons/lesson.ts';
+import type { WrittenLesson } from '../../../lessons/lesson.ts';
 import type { Files } from '../../../platform/files.ts';
 import type { Tutor } from '../tutor.ts';
 import type { Beat, Script } from './beats.ts';
@@ -97,7 +97,7 @@ export class SpeakerNotes {
   }
 
   /** @returns the step's speaker notes, or its text if it has none; for a question, also the answer */
-  #notesFor(lesson: Lesson, step: number): string {
+  #notesFor(lesson: WrittenLesson, step: number): string {
     const { state } = this.#tutor;
     const { notes, steps } = lesson.texts[state.language];
     const { id = '', ask } = lesson.steps[step] ?? {};
@@ -108,7 +108,7 @@ export class SpeakerNotes {
   }
 
   /** @returns what the next keypress shows */
-  #describeNext(lesson: Lesson, beat: Beat | undefined, nextLessonId = ''): string {
+  #describeNext(lesson: WrittenLesson, beat: Beat | undefined, nextLessonId = ''): string {
     const { language } = this.#tutor.state;
     const words = this.#tutor.text().present;
     const { steps, title } = lesson.texts[language];

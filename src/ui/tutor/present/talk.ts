@@ -1,5 +1,5 @@
 /** The options of a talk of one or more lessons. `talk.machine.ts` says how a talk goes. */
-import type { Lesson } from '../../../lessons/lesson.ts';
+import type { WrittenLesson } from '../../../lessons/lesson.ts';
 import type { LinkSlide } from '../state.ts';
 import type { Room } from './room.ts';
 import type { SavedTalk } from './saved-talk.ts';
@@ -22,7 +22,7 @@ export interface Talk {
   /** Go on without keys, with time to read. */
   readonly isAuto: boolean;
   /** Also finds lessons outside the talk, which the speaker may open from the list. */
-  readonly lessonOf: (id: string) => Lesson | undefined;
+  readonly lessonOf: (id: string) => WrittenLesson | undefined;
   /** Directory of the progress file, where `notes` reads. */
   readonly directory: string;
   /** Real time in epoch milliseconds. */

@@ -2,7 +2,7 @@
 import { fileURLToPath } from 'node:url';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { nodeFiles } from '../../../../src/host/nodejs/files.ts';
-import type { Lesson } from '../../../../src/lessons/lesson.ts';
+import type { WrittenLesson } from '../../../../src/lessons/lesson.ts';
 import type { LessonPlay } from '../../../../src/lessons/lesson-play.ts';
 import { loadLessons } from '../../../../src/lessons/load.ts';
 import { createRun } from '../../../../src/lessons/run.ts';
@@ -14,7 +14,7 @@ import { notesOn } from '../../../../src/ui/tutor/notes.ts';
 import { textFor } from '../../../../src/ui/tutor/text/language.ts';
 import { fakeLesson } from '../fake-cluster.ts';
 
-let lesson: Lesson;
+let lesson: WrittenLesson;
 let start: Prepared;
 
 beforeAll(async () => {

@@ -12,7 +12,7 @@ const START_LIMIT_MS = 120_000;
 const FAULT_LIMIT_MS = 60_000;
 
 /** @returns false if the cluster meets the goals in spite of the fault @throws if kubectl fails */
-export async function stage(
+export async function setUpOnCluster(
   { lesson, steps }: RealLesson,
   kubectl: Kubectl,
   watch: GoalWatch,
