@@ -9,6 +9,8 @@ export interface Folder {
    * Folders that are not part of the simulation may also import each other, upwards.
    */
   readonly imports?: readonly string[];
+  /** Folders above it that it must not import. */
+  readonly never?: readonly string[];
 }
 
 /** Paths that several folders may import. */
@@ -110,13 +112,18 @@ export const PORTABLE: readonly Folder[] = [
     content: 'the tutor without a screen: statechart, texts, pictures',
     imports: [...READER, 'k8s/kubectl'],
   },
-  { path: 'ui/ink', content: 'Ink on a full screen', imports: READER },
   { path: 'ui/plain', content: 'plain lines for screen readers, in a terminal and in the page', imports: READER },
+  { path: 'ui/ink', content: 'Ink on a full screen', imports: READER },
 ];
 
 /** Code for one platform. */
 export const HOSTED: readonly Folder[] = [
-  { path: 'ui/web', content: 'the web page, and the platform in a Web Worker', imports: ['k8s/api'] },
+  {
+    path: 'ui/web',
+    content: 'the web page, and the platform in a Web Worker',
+    imports: ['k8s/api'],
+    never: ['ui/ink'],
+  },
   { path: 'host/nodejs', content: 'the platform on Node', imports: [] },
   {
     path: 'host/check',

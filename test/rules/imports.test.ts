@@ -154,7 +154,7 @@ function mayImport(from: string, to: string): boolean {
   const [importer, imported] = [folderOf(from), folderOf(to)];
   if (importer === undefined || imported === undefined) return false;
   if (isBelow(to, importer.path) || imported.path === 'sim/lib') return true;
-  if (FOLDERS.indexOf(imported) > FOLDERS.indexOf(importer)) return false;
+  if (FOLDERS.indexOf(imported) > FOLDERS.indexOf(importer) || importer.never?.includes(imported.path)) return false;
   if (!SIMULATION.includes(imported) || importer.imports === undefined) return true;
   return importer.imports.flatMap((name) => GROUPS[name] ?? name).some((path) => isBelow(to, `sim/${path}`));
 }
@@ -171,12 +171,14 @@ function uses(among: readonly string[], patterns: Readonly<Record<string, RegExp
 
 function foldersInMarkdown(): string {
   const names = (paths: readonly string[]) => paths.map((name) => (name in GROUPS ? name : `\`${name}\``)).join(', ');
+  const contentOf = ({ content, never = [] }: Folder) =>
+    [content, ...never.map((path) => `never imports \`src/${path}\``)].join('; ');
   const table = (title: string, folders: readonly Folder[]) => [
     `| ${title} | content | may import of the simulation, besides \`lib\` |`,
     '|---|---|---|',
     ...folders.map(
-      ({ path, content, imports: allowed }) =>
-        `| \`src/${path}\` | ${content} | ${allowed === undefined ? 'all above it' : names(allowed) || 'nothing'} |`,
+      (folder) =>
+        `| \`src/${folder.path}\` | ${contentOf(folder)} | ${folder.imports === undefined ? 'all above it' : names(folder.imports) || 'nothing'} |`,
     ),
     '',
   ];

@@ -36,7 +36,7 @@ export function terminalMeasures(look: () => TerminalModel): Measures {
     choicesInView: (homeRow) => shown(homeLayout({ ...look(), state: { ...look().state, homeRow } }).indexes),
     whyHeights: () => heightsOf(whyLines(look(), paneOf(look()).width)),
     traceHeights: (rows) => heightsOf(traceLines(rows, paneOf(look()).width, look().theme, look().text)),
-    output: () => (look().screen === 'talk' ? stageOf : workPanes)(look()).scroll,
+    output: () => (look().policy.isScripted ? stageOf : workPanes)(look()).scroll,
     partsOnMap: () => pictureOf(look()).items.map(({ id }) => id),
     partBeside: (direction) => walk(pictureOf(look()).items, markedPart(look()), direction),
     tabPositionAfter(rows) {

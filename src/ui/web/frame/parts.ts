@@ -1,6 +1,5 @@
 /** Small parts that several screens have. */
 
-import type { TerminalModel } from '../../ink/terminal-model.ts';
 import type { CommandId } from '../../tutor/commands/commands.ts';
 import { filterTarget } from '../../tutor/filtered-model.ts';
 import type { Follower } from '../../tutor/present/follow.ts';
@@ -9,7 +8,7 @@ import type { ViewModel } from '../../tutor/view-model.ts';
 import { nameOf, type WordCommand } from '../../tutor/words.ts';
 import type { Button, Field, PageAction } from './controls.ts';
 
-export interface PageModel extends TerminalModel {
+export interface PageModel extends ViewModel {
   /** Of the window, in CSS pixels. */
   readonly pixels: number;
   /** Set in a room. */

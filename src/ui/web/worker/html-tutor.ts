@@ -2,7 +2,6 @@
 
 import { readBuildOutput } from '../../../lessons/start/build-output.ts';
 import { areLazyFilesLoaded, loadLazyFiles } from '../../../platform/lazy-files.ts';
-import { createTheme } from '../../ink/theme.ts';
 import { openTabLines } from '../../plain/plain-tab.ts';
 import { noCluster } from '../../tutor/cluster/static-cluster.ts';
 import { type Demo, type DemoViews, openDemo } from '../../tutor/demo/demo.ts';
@@ -34,7 +33,6 @@ import { onMessage, send, show } from './scope.ts';
 
 /** The tutor counts its width in letters. */
 const cellPixels = 8;
-const theme = createTheme({ hasColour: true, isAscii: false });
 
 export function startHtmlTutor(
   options: TutorOptions,
@@ -144,7 +142,7 @@ class HtmlTutor implements Site {
   }
 
   #model(): PageModel {
-    return { ...this.tutor.model(), theme, pixels: this.#pixels, follower: this.follower() };
+    return { ...this.tutor.model(), pixels: this.#pixels, follower: this.follower() };
   }
 
   #paint(): void {
