@@ -1,4 +1,4 @@
-/** Splits a lesson into the beats of a presentation: each keypress shows the next one. */
+/** Splits a lesson into the beats of a presentation: each keypress shows the next beat. */
 import { demonstrationOf } from '../../../lessons/demonstration.ts';
 import type { WrittenLesson } from '../../../lessons/lesson.ts';
 import { taskFor } from '../../../lessons/tasks.ts';
@@ -68,7 +68,7 @@ export function partOf({ checkpoints }: Script, beat: number): number {
   return checkpoints.findLastIndex((first) => first <= beat);
 }
 
-/** @returns the last beat up to this one that begins in the cluster as the lesson opens it */
+/** @returns the last beat, up to the given beat, that begins in a fresh cluster */
 export function freshBeatOf(script: Script, beat: number): number {
   const { checkpoints, freshParts } = script.lesson.presenter;
   return freshParts && checkpoints.length > 0 ? (script.checkpoints[partOf(script, beat)] ?? 0) : 0;
