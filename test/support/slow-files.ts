@@ -128,7 +128,6 @@ export const SLOW_FILES = [
   'test/ui/ink/map/traffic.test.ts',
   'test/ui/ink/monkey.test.ts',
   'test/ui/ink/present.test.ts',
-  'test/ui/ink/screens.test.ts',
   'test/ui/ink/time.test.ts',
   'test/ui/ink/work/journeys.test.ts',
   'test/ui/tutor/demo.test.ts',

@@ -178,8 +178,8 @@ export function whyAnything(world: World, words: WhyWords): readonly WhyLine[] {
   ];
 }
 
-/** A fault of one stage would also make the tests of the later ones fail. */
-const STAGES: readonly Question[] = [
+/** A fault that one layer finds would also make the tests of the later layers fail. */
+const LAYERS: readonly Question[] = [
   (context) => [whyNoCluster(context) ?? whyEmptyData(context)],
   whyVisible,
   whyLostPackets,
@@ -190,11 +190,11 @@ const STAGES: readonly Question[] = [
 /** @param told  a finding whose causes need not be told again */
 function problemsIn(world: World, context: Investigation, told?: Finding): readonly Finding[] {
   const known = told === undefined ? [] : leavesOf(told);
-  for (const [index, stage] of STAGES.entries()) {
-    const answers = stage(context);
+  for (const [index, layer] of LAYERS.entries()) {
+    const answers = layer(context);
     const shown = distinct(answers, MAX_FINDINGS);
     if (shown.length === 0) continue;
-    const question: Question = (other) => STAGES.slice(0, index + 1).flatMap((each) => each(other));
+    const question: Question = (other) => LAYERS.slice(0, index + 1).flatMap((each) => each(other));
     return [
       ...withOrigins(
         world,

@@ -1,4 +1,4 @@
-/** Applies the filters to the scene before it is drawn, so that screens need not know about filters. */
+/** Applies the filters to the view model before it is drawn, so that screens need not know about filters. */
 
 import type { ClusterView } from './cluster/parts-view.ts';
 import type { FilterTarget, FindState } from './find.ts';

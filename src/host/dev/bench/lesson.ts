@@ -6,7 +6,7 @@ import { welcomeLayout } from '../../../ui/ink/parts/home.ts';
 import { createTerminalApp, type TerminalApp } from '../../../ui/ink/terminal-app.ts';
 import { workPanes } from '../../../ui/ink/work/panes.ts';
 import { withoutColours } from '../../../ui/tutor/line.ts';
-import { until } from '../../../ui/tutor/remote.ts';
+import { until } from '../../../ui/tutor/medium/remote.ts';
 import { setUpTutor } from '../../../ui/tutor/set-up.ts';
 import { createNodePlatform } from '../../nodejs/platform.ts';
 import { atMost, type Benchmark } from './benchmark.ts';

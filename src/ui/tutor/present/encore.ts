@@ -1,5 +1,5 @@
 /** Starts an incident after a talk: on the projector, and in the browser of each follower. */
-import { until } from '../remote.ts';
+import { until } from '../medium/remote.ts';
 import type { Tutor } from '../tutor.ts';
 import type { Room } from './room.ts';
 

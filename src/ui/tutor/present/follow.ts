@@ -6,7 +6,7 @@
 import { demonstrationOf, goalLimitUs, readingSeconds } from '../../../lessons/demonstration.ts';
 import type { Lesson } from '../../../lessons/lesson.ts';
 import { isSlowly } from '../../../lessons/texts/slowly.ts';
-import { type Remote, until } from '../remote.ts';
+import { type Remote, until } from '../medium/remote.ts';
 import { textFor } from '../text/language.ts';
 import type { LessonRun, LessonView } from '../view.ts';
 import type { FollowerReport, SpeakerBeat, SpeakerPosition } from './room.ts';

@@ -93,7 +93,7 @@ export function firstRowOf(area: SkillArea, { rows, weakest }: SkillMap): number
   return rows.findIndex((skill, row) => row >= weakest.length && skill.area === area);
 }
 
-/** @returns the id that `session.begin` takes for what to do next with this skill */
+/** @returns the id that `Tutor.begin` takes for what to do next with this skill */
 export function nextStepOf({ id, lessonFirst }: MappedSkill): string {
   return lessonFirst?.id ?? practiceOf(id);
 }

@@ -23,7 +23,7 @@ const inMenu: readonly (readonly [MenuGroup, readonly WordCommand[]])[] = [
 ];
 
 export function toolsOf({ options }: Tutor, model: PageModel): Tool[] {
-  const { allLessons, lesson, policy, screen, state, text } = model;
+  const { allLessons, lesson, policy, state, text } = model;
   const { keys } = text;
   const words = pageText[state.language];
   const tools: Tool[] = [];
@@ -31,16 +31,17 @@ export function toolsOf({ options }: Tutor, model: PageModel): Tool[] {
   const available = wordsOf(policy).map(({ command }) => command);
   for (const [group, commands] of inMenu)
     for (const command of commands.filter((each) => available.includes(each)))
-      add(screen === 'sandbox' && group === 'task' ? 'cluster' : group, command, wordButton(command, model));
-  if (model.policy.isScripted) {
+      add(policy.texts === 'sandbox' && group === 'task' ? 'cluster' : group, command, wordButton(command, model));
+  if (policy.isScripted) {
     add('task', 'map', commandButton('stagePane', keys.stagePane, '4'));
     add('task', 'next', commandButton('checkpoint', keys.checkpoint));
     add('task', 'invite', commandButton('invite', keys.invite));
   }
-  if (screen === 'exam') {
+  if (policy.grading === 'atEnd') {
     add('task', 'goal', flagButton(model));
     add('task', 'end', commandButton('examEnd', keys.examEnd));
-  } else {
+  }
+  if (policy.canNavigate) {
     add('site', 'search', { label: capitalized(keys.search), action: { kind: 'key', name: 'f3' } });
     if (!options.talk && !options.isOnlyLesson)
       add('site', 'skills', {

@@ -1,9 +1,9 @@
 /** Starts the tutor for the page, as HTML or as plain lines, and connects it to the course page and the room. */
 import { openLessons } from '../../../lessons/open-lessons.ts';
 import { bugStatus } from '../../tutor/medium/bug-report.ts';
+import type { Remote } from '../../tutor/medium/remote.ts';
 import { readBoard } from '../../tutor/present/board.ts';
 import type { Follower } from '../../tutor/present/follow.ts';
-import type { Remote } from '../../tutor/remote.ts';
 import { setUpTutor, type TutorSettings } from '../../tutor/set-up.ts';
 import { pageText } from '../../tutor/text/page.ts';
 import { widePixels } from '../frame/parts.ts';

@@ -2,6 +2,7 @@
 import { planOfId } from '../../../lessons/incidents/plan.ts';
 import type { OpenedLessons } from '../../../lessons/open-lessons.ts';
 import { loadLazyFiles } from '../../../platform/lazy-files.ts';
+import type { Remote } from '../../tutor/medium/remote.ts';
 import { Follower } from '../../tutor/present/follow.ts';
 import {
   type FollowerReport,
@@ -11,7 +12,6 @@ import {
   type SpeakerPosition,
   type Tally,
 } from '../../tutor/present/room.ts';
-import type { Remote } from '../../tutor/remote.ts';
 import { type Language, textFor } from '../../tutor/text/language.ts';
 import { type PageText, pageText } from '../../tutor/text/page.ts';
 import type { RoomBanner, Verdict } from '../frame/frame.ts';

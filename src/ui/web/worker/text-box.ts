@@ -3,7 +3,7 @@ import type { Edit, SaveEdited } from '../../../platform/edit.ts';
 import { fileNameOf } from '../../../platform/path.ts';
 import { quote } from '../../../shell/laptop/bash-text.ts';
 import { laptopPrompt } from '../../../shell/laptop/machine/laptop-prompt.ts';
-import { type Remote, until } from '../../tutor/remote.ts';
+import { type Remote, until } from '../../tutor/medium/remote.ts';
 import type { ShellPane } from '../../tutor/shell/shell-pane.ts';
 import { applyProblems, isManifest, objectIn } from '../../tutor/text-editor/apply.ts';
 import { openDocument, textToSave } from '../../tutor/text-editor/document.ts';

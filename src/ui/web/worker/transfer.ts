@@ -7,7 +7,7 @@ import {
   sessionToText,
 } from '../../../shell/laptop/sessions/session-text.ts';
 import { noCluster } from '../../tutor/cluster/static-cluster.ts';
-import { type Remote, until } from '../../tutor/remote.ts';
+import { type Remote, until } from '../../tutor/medium/remote.ts';
 import { packProgress, unpackProgress } from '../../tutor/saving/portable-progress.ts';
 import { progressPath } from '../../tutor/saving/progress-file.ts';
 import { ProgressStore, readProgress } from '../../tutor/saving/progress-store.ts';

@@ -1,6 +1,7 @@
-/** The `Remote` of a session. */
+/** The `Remote` of a tutor. */
+
+import type { Tutor } from '../tutor.ts';
 import { type Remote, until } from './remote.ts';
-import type { Tutor } from './tutor.ts';
 
 export function remoteOf(tutor: Tutor): Remote {
   const untilLoaded = () => until(() => !tutor.model().isLoading);

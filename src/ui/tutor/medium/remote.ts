@@ -1,8 +1,8 @@
 /** What a program around the tutor, such as the web page, can see and do. Both the full-screen tutor and the plain one offer it. */
-import type { Note } from './shell/scrollback.ts';
-import type { ShellPane } from './shell/shell-pane.ts';
-import type { Language } from './text/language.ts';
-import type { ClusterProvider, LessonRun } from './view.ts';
+import type { Note } from '../shell/scrollback.ts';
+import type { ShellPane } from '../shell/shell-pane.ts';
+import type { Language } from '../text/language.ts';
+import type { ClusterProvider, LessonRun } from '../view.ts';
 
 export interface Remote {
   language(): Language;
@@ -23,7 +23,7 @@ export interface Remote {
   turn(direction: 'back' | 'next'): void;
   /** Types a line into the shell; resolves when it has run. */
   type(line: string): Promise<void>;
-  /** Tells the user something, as `Session.say` does. */
+  /** Tells the user something, as `Tutor.say` does. */
   say(sentence: string): void;
   /** Draws the screen again, because something outside the tutor has changed. */
   redraw(): void;
