@@ -13,7 +13,7 @@ import { createTheme } from '../../ui/ink/theme.ts';
 import {
   disabledAids,
   endCommandOf,
-  endQuestion,
+  endWarning,
   examWordOf,
   taskListLines,
   taskMarkdown,
@@ -97,7 +97,7 @@ function createHost({ leftMs, tasks }: Sitting, { language, look, say }: Output)
   const obey = async (word: string, line: string): Promise<World | undefined> => {
     const task = tasks[at];
     if (word === '') say(...taskListLines(tasks, at, look.text), timeLeft());
-    else if (word === 'end') say(endQuestion(tasks, endCommandOf(line), look.text));
+    else if (word === 'end') say(endWarning(tasks, endCommandOf(line), look.text));
     else if (word === 'task') return open(at);
     else if (word === 'flag' && task) {
       task.isFlagged = !task.isFlagged;

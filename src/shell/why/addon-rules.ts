@@ -9,9 +9,9 @@ export const POD_NETWORKS = DIAGNOSES.flatMap(({ podNetwork }) => podNetwork ?? 
 export const ROUTE_CONTROLLERS = DIAGNOSES.flatMap(({ routeController }) => routeController ?? []);
 
 /** The first answer of an add-on. */
-export function askAddons(question: (diagnosis: Diagnosis) => Finding | undefined): Finding | undefined {
+export function askAddons(inquiry: (diagnosis: Diagnosis) => Finding | undefined): Finding | undefined {
   for (const diagnosis of DIAGNOSES) {
-    const found = question(diagnosis);
+    const found = inquiry(diagnosis);
     if (found !== undefined) return found;
   }
   return undefined;

@@ -63,7 +63,7 @@ import { limitsOfService, whyMasqueraded, whyNoAddress } from './network/service
 import { whyKubeletFails, whyRequestsFail } from './network/test-requests.ts';
 import { whyOldManifests } from './old-manifests.ts';
 import { stemOf } from './origins/other-history.ts';
-import { type Question, withOrigins } from './origins/proof.ts';
+import { type Inquiry, withOrigins } from './origins/proof.ts';
 import { whyApiService, whyAutoscaler, whyCronJob, whyJob, whyNotReady, whyReleases } from './other-objects.ts';
 import { whyRepeatedErrors } from './repeated-errors.ts';
 import {
@@ -98,7 +98,7 @@ export function why(world: World, name: string, words: WhyWords): readonly WhyLi
     const texts = stories.length > 0 ? stories : [words.unknown(name)];
     return texts.map((text) => ({ depth: 0, text, atUs: undefined, isRoot: false }));
   }
-  const answers = subject.question(context);
+  const answers = subject.inquiry(context);
   const { object } = subject;
   const request =
     object && defined(answers).length === 0
@@ -108,7 +108,7 @@ export function why(world: World, name: string, words: WhyWords): readonly WhyLi
   const [found = subject.healthy()] = withOrigins(
     world,
     context,
-    subject.question,
+    subject.inquiry,
     answers,
     defined(answers).slice(0, 1),
   );
@@ -150,10 +150,10 @@ export function inNamespace(name: string, namespace: string | undefined): string
 function answerTo(
   world: World,
   context: Investigation,
-  { answer, question }: AskedRequest,
+  { answer, inquiry }: AskedRequest,
   words: WhyWords,
 ): readonly WhyLine[] {
-  const [found = answer] = answer.isRemark === true ? [] : withOrigins(world, context, question, [answer], [answer]);
+  const [found = answer] = answer.isRemark === true ? [] : withOrigins(world, context, inquiry, [answer], [answer]);
   return requestLines(context, found, words);
 }
 
@@ -179,7 +179,7 @@ export function whyAnything(world: World, words: WhyWords): readonly WhyLine[] {
 }
 
 /** A fault that one layer finds would also make the tests of the later layers fail. */
-const LAYERS: readonly Question[] = [
+const LAYERS: readonly Inquiry[] = [
   (context) => [whyNoCluster(context) ?? whyEmptyData(context)],
   whyVisible,
   whyLostPackets,
@@ -194,12 +194,12 @@ function problemsIn(world: World, context: Investigation, told?: Finding): reado
     const answers = layer(context);
     const shown = distinct(answers, MAX_FINDINGS);
     if (shown.length === 0) continue;
-    const question: Question = (other) => LAYERS.slice(0, index + 1).flatMap((each) => each(other));
+    const inquiry: Inquiry = (other) => LAYERS.slice(0, index + 1).flatMap((each) => each(other));
     return [
       ...withOrigins(
         world,
         context,
-        question,
+        inquiry,
         answers,
         shown.filter((each) => leavesOf(each).some((one) => !known.includes(one))),
       ),
@@ -381,8 +381,8 @@ function isSystemObject({ kind, metadata: { namespace = '' } }: KubeObject): boo
 
 /** What the user has asked about. */
 interface Subject {
-  readonly question: Question;
-  /** The answer if the question finds nothing. */
+  readonly inquiry: Inquiry;
+  /** The answer if the inquiry finds nothing. */
   healthy(): Finding;
   readonly retired: readonly Retired[];
   readonly object?: KubeObject;
@@ -397,7 +397,7 @@ function subjectCalled(context: Investigation, name: string): Subject | undefine
     const [, program] = first;
     const isServer = program === 'kube-apiserver';
     return {
-      question: (each) => [
+      inquiry: (each) => [
         isServer ? (whyUndecryptable(each) ?? whyServersDiffer(each)) : undefined,
         ...components.map(([host]) => whyComponent(each, host, program) ?? whyStaticPod(each, host, program)),
         program === 'etcd' ? whyEmptyData(each) : undefined,
@@ -415,7 +415,7 @@ function subjectCalled(context: Investigation, name: string): Subject | undefine
   const object = objectCalled(context, host === undefined ? name : `node/${nodeOfMachine(context, host.name)}`);
   if (object !== undefined)
     return {
-      question: (each) =>
+      inquiry: (each) =>
         (each === context ? [object] : counterpartsOf(each, object)).map((one) => whyNamedObject(each, one)),
       healthy: () => healthyFinding(context, object),
       retired: retiredIn(object),
@@ -423,7 +423,7 @@ function subjectCalled(context: Investigation, name: string): Subject | undefine
     };
   return (
     host && {
-      question: (each) => [whyNode(each, host.name)],
+      inquiry: (each) => [whyNode(each, host.name)],
       healthy: () => finding((words) => words.well(host.name)),
       retired: [],
     }

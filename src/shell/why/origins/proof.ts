@@ -29,7 +29,7 @@ import {
 import { stemOf, worldWithout } from './other-history.ts';
 import { createsHarmlessService, createsSubject, objectsMeantBy, subjectOf } from './subjects.ts';
 
-/** Events that all experiments of one question may run: three quarters of an hour of a small cluster, or a few seconds of work. */
+/** Events that all experiments of one inquiry may run: three quarters of an hour of a small cluster, or a few seconds of work. */
 const MAX_EVENTS = 90_000;
 /** Copying a world and examining it take as long as this many events. */
 const EVENTS_PER_COPY = 7_000;
@@ -38,8 +38,8 @@ const MAX_SUSPECTS = 12;
 /** The topic of a request that gets its answer. */
 const WORKS = 'requestWorks';
 
-/** The rules that answer one question. */
-export type Question = (context: Investigation) => Findings;
+/** The rules that look for the cause of one symptom. */
+export type Inquiry = (context: Investigation) => Findings;
 
 /** The present of another history, and the topics of its problems. */
 interface Outcome {
@@ -50,7 +50,7 @@ interface Outcome {
 interface Laboratory {
   readonly world: World;
   readonly context: Investigation;
-  readonly question: Question;
+  readonly inquiry: Inquiry;
   /** The topics of all problems that the world has. */
   readonly present: ReadonlySet<string>;
   /** By the index of the omitted input; undefined if the experiment shows nothing. */
@@ -59,18 +59,18 @@ interface Laboratory {
 }
 
 /**
- * @param answers  everything that `question` has found
+ * @param answers  everything that `inquiry` has found
  * @param shown  the findings whose origins are wanted
  */
 export function withOrigins(
   world: World,
   context: Investigation,
-  question: Question,
+  inquiry: Inquiry,
   answers: Findings,
   shown: readonly Finding[],
 ): readonly Finding[] {
   const present = topicsOf(answers);
-  const laboratory = { world, context, question, present, results: new Map(), eventsLeft: MAX_EVENTS };
+  const laboratory = { world, context, inquiry, present, results: new Map(), eventsLeft: MAX_EVENTS };
   // The rules' own suspects get the time first.
   for (const symptom of shown)
     for (const index of suspectsOf(context, symptom, symptom)) outcomeWithout(laboratory, index);
@@ -221,7 +221,7 @@ function outcomeWithout(laboratory: Laboratory, index: number): Outcome | undefi
 }
 
 function experiment(laboratory: Laboratory, index: number): Outcome | undefined {
-  const { world, context, question } = laboratory;
+  const { world, context, inquiry } = laboratory;
   const { steps, hosts } = context.state;
   const cost = steps - context.inputs[index]!.step + EVENTS_PER_COPY;
   if (cost > laboratory.eventsLeft || hosts.size > MAX_MACHINES_TO_FORK) return undefined;
@@ -229,7 +229,7 @@ function experiment(laboratory: Laboratory, index: number): Outcome | undefined 
   const copy = worldWithout(world, index);
   if (copy === undefined) return undefined;
   const other = investigationOf(copy, context.examine);
-  const topics = topicsOf(question(other));
+  const topics = topicsOf(inquiry(other));
   // Without an API server the rules examine no objects, and so find nothing wrong with them.
   const isServed = (each: Investigation) => whyNoInstance(each, 'kube-apiserver') === undefined;
   return isServed(context) && !isServed(other) ? undefined : { state: other.state, topics };

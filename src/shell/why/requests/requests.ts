@@ -7,7 +7,7 @@ import { hostsEntry } from '../../../sim/lib/network/resolver.ts';
 import { SECOND } from '../../../sim/lib/units.ts';
 import { causesOf, type Finding, finding, type Investigation, MAX_MACHINES_TO_FORK } from '../finding.ts';
 import { apiRequestOf, isRealChange } from '../origins/changes.ts';
-import type { Question } from '../origins/proof.ts';
+import type { Inquiry } from '../origins/proof.ts';
 import { lastChangeUs } from '../past-inputs.ts';
 import { causeOf, failingCalls, lastCallOf } from './causes.ts';
 import { hopsOf, resultOf } from './hops.ts';
@@ -19,7 +19,7 @@ export interface AskedRequest {
   /** A remark if the request works. */
   readonly answer: Finding;
   /** Asks the same in another history. */
-  readonly question: Question;
+  readonly inquiry: Inquiry;
 }
 
 /** @returns undefined if the client does not run */
@@ -29,7 +29,7 @@ export function askAbout(context: Investigation, request: TestRequest): AskedReq
     return followed && tell(each, followed);
   };
   const answer = ask(context);
-  return answer && { answer, question: (other) => [ask(other)] };
+  return answer && { answer, inquiry: (other) => [ask(other)] };
 }
 
 /** The request with its hops, and with the cause if it fails. */
@@ -74,13 +74,13 @@ export function lastFailedRequest(
   }
   if (!isStillTrue(context, way)) return undefined;
   // Another history repeats the user's commands, and so has a record of its own.
-  const question: Question = (other) => {
+  const inquiry: Inquiry = (other) => {
     const same = waysOf(other.state).findLast(
       (each) => each.from.pod?.name === way.from.pod?.name && isOfUser(other, each),
     );
     return [same && tell(other, { way: same, state: other.state })];
   };
-  return { answer: tell(context, { way, state: context.state }), question };
+  return { answer: tell(context, { way, state: context.state }), inquiry };
 }
 
 /** `kubectl port-forward` ends when the pod refuses a connection. */

@@ -28,14 +28,14 @@ export interface DecisionView {
   readonly filters: readonly string[];
   readonly scorers: readonly string[];
   /** Best first, then the rejected ones. */
-  readonly nodes: readonly NodeVerdict[];
+  readonly nodes: readonly NodeRating[];
   /** Message of the pod's Event; empty if it was scheduled. */
   readonly message: string;
   readonly nominatedNode: string;
   readonly victims: readonly string[];
 }
 
-export interface NodeVerdict {
+export interface NodeRating {
   readonly name: string;
   /** Number of filters passed before the first rejection. */
   readonly passed: number;

@@ -119,13 +119,13 @@ function subjectOn(state: KernelState, host: string, own: Pod | undefined): PodP
 }
 
 function positionOf(progress: PodProgress, warning: Warnings): Position {
-  const { state, verdict, containers, pod } = progress;
-  if (progress.isRejected) return { station: 'admitted', mood: 'failed', obstacle: verdict };
+  const { state, failure, containers, pod } = progress;
+  if (progress.isRejected) return { station: 'admitted', mood: 'failed', obstacle: failure };
   if (state === '') return { station: 'admitted', mood: 'moving' };
   if (/^(Terminat|FailedKillPod)/.test(state)) {
     const failed = containers.find((each) => each.state === 'Error');
     const station = failed?.isInit ? 'init' : 'containers';
-    if (verdict) return { station, mood: 'failed', obstacle: verdict };
+    if (failure) return { station, mood: 'failed', obstacle: failure };
     if (pod.metadata.deletionTimestamp !== undefined || containers.some((each) => each.state === 'Stopping'))
       return { station, mood: 'stopping', obstacle: state === 'FailedKillPod' ? warning(/^FailedKillPod/) : undefined };
     return failed ? { station, mood: 'failed', obstacle: exitOf(failed) } : { station, mood: 'completed' };

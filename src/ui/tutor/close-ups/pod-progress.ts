@@ -12,7 +12,7 @@ export interface PodProgress {
   readonly ip: string;
   readonly hasMountFailed: boolean;
   /** Set if the kubelet has rejected or ended the pod. */
-  readonly verdict: { readonly reason: string; readonly message: string } | undefined;
+  readonly failure: { readonly reason: string; readonly message: string } | undefined;
   readonly isRejected: boolean;
   readonly isReady: boolean;
   readonly containers: readonly ContainerProgress[];
@@ -42,7 +42,7 @@ function specsOf({ spec }: Pod) {
 }
 
 export function progressIn(worker: PodWorker): PodProgress {
-  const { pod, state, ip, verdict, rejected, mounted, mountFailures, status, settled } = worker;
+  const { pod, state, ip, verdict: failure, rejected, mounted, mountFailures, status, settled } = worker;
   if (settled) return reportedProgress(pod);
   const containers = specsOf(pod).flatMap((own): ContainerProgress[] => {
     const container = worker.containers.find(({ name }) => name === own.spec.name);
@@ -69,7 +69,7 @@ export function progressIn(worker: PodWorker): PodProgress {
   });
   const isReady = status?.conditions?.some((each) => each.type === 'Ready' && each.status === 'True') === true;
   const hasMountFailed = state === 'FailedMount' || (!mounted && mountFailures > 0);
-  return { pod, state, ip, hasMountFailed, verdict, isRejected: rejected, isReady, containers };
+  return { pod, state, ip, hasMountFailed, failure, isRejected: rejected, isReady, containers };
 }
 
 export function reportedProgress(pod: Pod): PodProgress {
@@ -99,14 +99,14 @@ export function reportedProgress(pod: Pod): PodProgress {
     if (!has('PodReadyToStartContainers')) return 'ContainerCreating';
     return has('Initialized') ? 'Running' : 'PodInitializing';
   };
-  const verdict = phase === 'Failed' && reason ? { reason, message } : undefined;
-  const isRejected = verdict !== undefined && message.startsWith('Pod was rejected');
+  const failure = phase === 'Failed' && reason ? { reason, message } : undefined;
+  const isRejected = failure !== undefined && message.startsWith('Pod was rejected');
   return {
     pod,
     state: state(),
     ip: podIP,
     hasMountFailed: false,
-    verdict,
+    failure,
     isRejected,
     isReady: has('ContainersReady'),
     containers,

@@ -1,7 +1,7 @@
 /** The close-up of the scheduler: one pod, the nodes that the filters refuse, and the scores of the others. */
 import { lastChangeIn } from '../../../sim/cluster/observe/changes.ts';
 import { isOver, objectsOf } from '../../../sim/cluster/observe/objects.ts';
-import { type DecisionView, decisionsViewOf, type NodeVerdict } from '../../../sim/cluster/observe/scheduler.ts';
+import { type DecisionView, decisionsViewOf, type NodeRating } from '../../../sim/cluster/observe/scheduler.ts';
 import type { KernelState } from '../../../sim/cluster/world.ts';
 import { podRequests } from '../../../sim/k8s/api/pods/pod-resources.ts';
 import type { Pod } from '../../../sim/k8s/api/types.ts';
@@ -105,7 +105,7 @@ function decisionAbout(state: KernelState, pod: Pod, decisions: readonly Decisio
 function headlineOf(
   pending: Pod | undefined,
   decision: DecisionView | undefined,
-  [winner, second]: readonly NodeVerdict[],
+  [winner, second]: readonly NodeRating[],
   stopped: string | undefined,
   words: Words,
 ): Statement {
@@ -132,7 +132,7 @@ function remark(text: string): Statement {
   return { health: 'off', text };
 }
 
-function notesOn(decision: DecisionView, left: readonly NodeVerdict[], nodeCount: number, words: Words): Statement[] {
+function notesOn(decision: DecisionView, left: readonly NodeRating[], nodeCount: number, words: Words): Statement[] {
   const { node, nodes, nominatedNode, victims, scorers, message } = decision;
   const [winner, second] = left;
   const leads = scorers.map((_, at) => (winner?.scores[at] ?? 0) - (second?.scores[at] ?? 0));
@@ -148,7 +148,7 @@ function notesOn(decision: DecisionView, left: readonly NodeVerdict[], nodeCount
 }
 
 /** The plugins that gave points. Those that gave all nodes the same come first, so that the bars differ at their ends. */
-function columnsOf(decision: DecisionView | undefined, left: readonly NodeVerdict[]) {
+function columnsOf(decision: DecisionView | undefined, left: readonly NodeRating[]) {
   const differs = (at: number) => Number(left.some(({ scores }) => scores[at] !== left[0]?.scores[at]));
   return (decision?.scorers ?? [])
     .map((plugin, at) => ({ plugin, at }))

@@ -1,6 +1,6 @@
 /** Commands of the practice exam, and the effects that its statechart asks for. */
 import { EXAMS, type ExamPlan, MAX_TASKS } from '../../../lessons/exam/plan.ts';
-import { endQuestion } from '../exam/exam-commands.ts';
+import { endWarning } from '../exam/exam-commands.ts';
 import type { Tutor } from '../tutor.ts';
 import { shownAs } from '../words.ts';
 
@@ -18,7 +18,7 @@ export function examCommands(tutor: Tutor) {
     examPrevious: () => tutor.send({ type: 'exam.turned', page: exam().page - 1 }),
     examFlag: () => tutor.send({ type: 'exam.flagged' }),
     examEnd(key: string) {
-      const warning = endQuestion(tutor.model().exam?.tasks ?? [], shownAs(key), tutor.text());
+      const warning = endWarning(tutor.model().exam?.tasks ?? [], shownAs(key), tutor.text());
       if (tutor.confirms('examEnd', warning)) tutor.send({ type: 'exam.handedIn' });
     },
     examRepeat() {

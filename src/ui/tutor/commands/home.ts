@@ -80,14 +80,14 @@ export function homeCommands(tutor: Tutor) {
     /** The word and Ctrl-Q quit at once, unless that ends a talk or an exam; a key that may be a slip asks first. */
     quit(how: string) {
       const { exam, present, quitAgain, quitUnsaved } = tutor.text();
-      const question = tutor.options.lessons.saveProgress?.() === false ? quitUnsaved : quitAgain;
+      const usualWarning = tutor.options.lessons.saveProgress?.() === false ? quitUnsaved : quitAgain;
       const warning = tutor.options.talk
         ? present.quitAgain
         : tutor.model().exam?.openTask
           ? exam.quitAgain
           : undefined;
       const isSlip = ['q', 'ctrl+c', 'ctrl+d'].includes(how);
-      if ((warning === undefined && !isSlip) || tutor.confirms('quit', warning ?? question(shownAs(how))))
+      if ((warning === undefined && !isSlip) || tutor.confirms('quit', warning ?? usualWarning(shownAs(how))))
         tutor.options.onQuit(0);
     },
   };

@@ -45,7 +45,7 @@ export function taskListLines(tasks: readonly ExamTaskView[], at: number, { exam
 export const endCommandOf = (line: string): string => /^\s*(exit|logout)/.exec(line)?.[1] ?? 'exam end';
 
 /** @param how  the key or command that ends the exam when it is used again */
-export function endQuestion(tasks: readonly ExamTaskView[], how: string, { exam }: Text): string {
+export function endWarning(tasks: readonly ExamTaskView[], how: string, { exam }: Text): string {
   const untouched = tasks.filter(({ isBegun }) => !isBegun);
   return exam.endAgain(untouched.length, tasks.filter(({ isFlagged }) => isFlagged).length, how);
 }

@@ -1,7 +1,7 @@
 /** Adds the command `exam` to the shell of a task. */
 import type { Tutor } from '../tutor.ts';
 import type { TutorShell } from '../view.ts';
-import { endCommandOf, endQuestion, examWordOf, taskListLines } from './exam-commands.ts';
+import { endCommandOf, endWarning, examWordOf, taskListLines } from './exam-commands.ts';
 import type { ExamView } from './exam-view.ts';
 
 export function withExamCommand(shell: TutorShell, tutor: Tutor): TutorShell {
@@ -17,7 +17,7 @@ export function withExamCommand(shell: TutorShell, tutor: Tutor): TutorShell {
       const { exam, text } = tutor.model();
       if (!exam) return 0;
       const answers =
-        word === 'end' && !isConfirmed ? [endQuestion(exam.tasks, endCommandOf(line), text)] : obey(word, exam, tutor);
+        word === 'end' && !isConfirmed ? [endWarning(exam.tasks, endCommandOf(line), text)] : obey(word, exam, tutor);
       for (const answer of answers) write(`${answer}\n`);
       return 0;
     },

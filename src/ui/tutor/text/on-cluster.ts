@@ -2,7 +2,7 @@
 import type { Obstacle } from '../../../lessons/real/real-lesson.ts';
 import type { Language } from './language.ts';
 
-export interface Question {
+export interface ConsentFacts {
   readonly context: string;
   readonly server: string;
   readonly namespace: string;
@@ -13,7 +13,7 @@ export interface Question {
 
 const indented = (lines: readonly string[]) => lines.map((line) => `    ${line}\n`).join('');
 
-const labelText = (labels: Question['namespaceLabels']) =>
+const labelText = (labels: ConsentFacts['namespaceLabels']) =>
   Object.entries(labels)
     .map(([name, value]) => `${name}=${value}`)
     .join(`\n${' '.repeat(13)}`);
@@ -47,7 +47,7 @@ const en = {
     namespaceLabels,
     objects,
     commands,
-  }: Question) => `This lesson will run on a real cluster.
+  }: ConsentFacts) => `This lesson will run on a real cluster.
   Context:   ${context}
   Server:    ${server}
   Creates:   the namespace ${namespace}, and in it ${objects.join(', ')}

@@ -30,12 +30,12 @@ export function accessChain(context: PictureContext, goal: Extract<Predicate, { 
     return [{ binding, role, isOwn, allows: rulesAllow(role?.rules ?? [], request) }];
   });
   const { binding, role, allows = false } = held.find((each) => each.allows) ?? held.find(({ isOwn }) => isOwn) ?? {};
-  const verdict = (allows === goal.allowed ? good : broken)(allows ? words.allowed : words.forbidden);
+  const outcome = (allows === goal.allowed ? good : broken)(allows ? words.allowed : words.forbidden);
   const who = card('visitor', account ? 'ServiceAccount' : words.user, account ?? user, {
     id: account && `serviceaccount/${accountNamespace}/${account}`,
   });
   const what = card('pill', '', `${verb} ${path}`, {
-    ...verdict,
+    ...outcome,
     detail: isSecret ? '' : words.inNamespace(namespace),
   });
   if (isSecret) return linked([who, card('tag', '', 'RBAC'), what]);

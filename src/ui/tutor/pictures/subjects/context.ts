@@ -38,13 +38,13 @@ export interface PictureContext {
   readonly home: string | undefined;
   /** The learner builds what the picture lists: it shows what exists, and what does not exist yet is no fault. */
   readonly isBuilding: boolean;
-  readonly goals: readonly Verdict[];
+  readonly goals: readonly ShownGoal[];
   /** The goals that the picture shows already. Each of the others adds its own entries. */
-  readonly drawn: Set<Verdict>;
+  readonly drawn: Set<ShownGoal>;
   all<Kind extends keyof Kinds>(kind: Kind, namespace?: string): readonly Kinds[Kind][];
 }
 
-export interface Verdict<Of extends Predicate = Predicate> {
+export interface ShownGoal<Of extends Predicate = Predicate> {
   readonly predicate: Of;
   /** Undefined until the goal's request has been sent. */
   readonly isMet: boolean | undefined;
@@ -92,7 +92,7 @@ export function pictureContextOf(world: World, { goals, isSecret, lesson }: Focu
     isSecret,
     home: lesson.namespace,
     drawn: new Set(),
-    goals: shown.map(([id, { predicate, and = [] }]): Verdict => {
+    goals: shown.map(([id, { predicate, and = [] }]): ShownGoal => {
       const { since, wasOpen = false, detail, reason } = goals[id] ?? {};
       const isKeptOpen = reason !== undefined;
       const hasFailed = since === undefined && wasOpen;
@@ -120,15 +120,15 @@ export function take<Kind extends Predicate['kind']>(
   context: PictureContext,
   kind: Kind,
   isAbout: (predicate: PredicateOf<Kind>) => boolean = () => true,
-): Verdict<PredicateOf<Kind>>[] {
+): ShownGoal<PredicateOf<Kind>>[] {
   const taken = context.goals
-    .filter((goal): goal is Verdict<PredicateOf<Kind>> => goal.predicate.kind === kind)
+    .filter((goal): goal is ShownGoal<PredicateOf<Kind>> => goal.predicate.kind === kind)
     .filter(({ predicate }) => isAbout(predicate));
   for (const goal of taken) context.drawn.add(goal);
   return taken;
 }
 
-export const isUnmet = ({ isMet }: Verdict): boolean => isMet === false;
+export const isUnmet = ({ isMet }: ShownGoal): boolean => isMet === false;
 export const good = (word: string): State => ({ health: 'good', word });
 export const warning = (word: string): State => ({ health: 'warning', word });
 export const broken = (word: string): State => ({ health: 'broken', word });

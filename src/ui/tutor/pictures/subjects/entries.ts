@@ -42,7 +42,7 @@ import { isOfSystem } from '../tiles.ts';
 import { accessChain } from './access.ts';
 import { addonCards } from './addons.ts';
 import { explained } from './close-up.ts';
-import { broken, card, fullTarget, linked, type PictureContext, type Verdict } from './context.ts';
+import { broken, card, fullTarget, linked, type PictureContext, type ShownGoal } from './context.ts';
 import { keysCard, lightComponent, lightCopies, lightEtcd, lightKubectl, lightWatches } from './control-plane.ts';
 import { lightMachine, lightPodNetwork } from './machines.ts';
 import { lightNode, lightNodes, lightPlacement } from './nodes.ts';
@@ -163,7 +163,7 @@ function cardsOf(context: PictureContext, entries: readonly string[], index: num
   }
   switch (kind) {
     case 'pod': {
-      const isSender = ({ predicate }: Verdict) =>
+      const isSender = ({ predicate }: ShownGoal) =>
         'from' in predicate && fullTarget(predicate.from) === fullTarget(entry);
       const isVisitor = isCaller || (next !== '' && !aboutPods.has(next) && context.goals.some(isSender));
       return isVisitor ? [visitorCard(context, entry)] : singlePod(context, entry);

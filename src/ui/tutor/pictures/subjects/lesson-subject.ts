@@ -12,8 +12,8 @@ import {
   good,
   off,
   type PictureContext,
+  type ShownGoal,
   targetOf,
-  type Verdict,
   warning,
 } from './context.ts';
 import { lightEntries } from './entries.ts';
@@ -50,7 +50,7 @@ function isEmpty({ access, chains, nodes, parts, pods, workloads }: Subject): bo
 }
 
 /** A goal that no object and no component shows. */
-function noteOn({ isBuilding, isSecret, words }: PictureContext, { isMet, predicate }: Verdict): Card | undefined {
+function noteOn({ isBuilding, isSecret, words }: PictureContext, { isMet, predicate }: ShownGoal): Card | undefined {
   const state = isMet === undefined ? {} : isMet ? good(words.asWanted) : (isBuilding ? off : warning)(words.goalOpen);
   if (isSecret) return undefined;
   switch (predicate.kind) {

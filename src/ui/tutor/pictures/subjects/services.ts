@@ -164,12 +164,12 @@ export function rulesCard(context: PictureContext, node: string, target: string 
       ? rulesOn(context, node)?.find((each) => each.state === 'deleted')
       : rulesFor(context, node, target);
   const proxy = processOf(state, id);
-  const verdict = worstOf(
+  const outcome = worstOf(
     rules?.state === 'unknown' && broken(words.noRule),
     rules && isStale(rules) && broken(words.outOfDate),
     rules && good(words.upToDate),
   );
   const detail = !proxy ? words.down : proxy.paused ? words.frozen : '';
   const wires = rules && target === undefined ? wiresOfRules(context, rules) : undefined;
-  return { ...own, id, detail, wires, ...verdict };
+  return { ...own, id, detail, wires, ...outcome };
 }

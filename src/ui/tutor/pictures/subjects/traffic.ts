@@ -11,9 +11,9 @@ import {
   listAt,
   named,
   type PictureContext,
+  type ShownGoal,
   targetOf,
   textAt,
-  type Verdict,
   worstOf,
 } from './context.ts';
 import { objectCard } from './objects.ts';
@@ -38,11 +38,11 @@ export function visitorCard(context: PictureContext, from: string): Card {
   return { ...own, kind: '', detail, health, word, link: state.health };
 }
 
-function mustBeBlocked(predicate: Verdict['predicate']): boolean {
+function mustBeBlocked(predicate: ShownGoal['predicate']): boolean {
   return predicate.kind === 'reach' && predicate.status === 0;
 }
 
-function requestState({ words, isSecret }: PictureContext, { predicate, isMet, detail }: Verdict): State {
+function requestState({ words, isSecret }: PictureContext, { predicate, isMet, detail }: ShownGoal): State {
   if (isMet === undefined) return unrevealed;
   if (mustBeBlocked(predicate)) return isMet ? good(words.blocked) : broken(words.getsThrough);
   if (isMet) return good(words.answers);

@@ -1,6 +1,6 @@
 /** The tab of the scheduler's decisions: a row per node, a column per filter and score, and the reason why a node was rejected. */
 
-import type { DecisionsView, DecisionView, NodeVerdict } from '../../../../sim/cluster/observe/scheduler.ts';
+import type { DecisionsView, DecisionView, NodeRating } from '../../../../sim/cluster/observe/scheduler.ts';
 import {
   type Blocks,
   blank,
@@ -67,8 +67,8 @@ function columnsOf({ filters, nodes, scorers }: DecisionView, text: Text): Matri
   ];
 }
 
-function nodeRow(verdict: NodeVerdict, { filters, node }: DecisionView, text: Text): MatrixRow {
-  const { name, passed, refusal, scores, total } = verdict;
+function nodeRow(rating: NodeRating, { filters, node }: DecisionView, text: Text): MatrixRow {
+  const { name, passed, refusal, scores, total } = rating;
   const words = text.xray.decisions;
   const marks = filters.map((_, index) =>
     cellOf(index < passed ? toned('good', '✓') : refusal && index === passed ? toned('broken', '✗') : dim('·')),

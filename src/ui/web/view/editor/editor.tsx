@@ -4,9 +4,9 @@ import type { AfterSaving, Editing, Offer } from '../../messages.ts';
 import { keepFocus } from '../controls.tsx';
 import { useEditorWords, useHost } from '../host.ts';
 import { keyName } from '../key-name.ts';
+import { type Answer, type Confirmation, ConfirmationView } from './confirmation.tsx';
 import { KeysView } from './keys.tsx';
 import { findLines, isWhole } from './pattern.ts';
-import { type Answer, type Question, QuestionView } from './question.tsx';
 import { useField } from './use-field.ts';
 
 export function EditorView({ editing }: { readonly editing: Editing }) {
@@ -32,7 +32,7 @@ function OpenEditor({ editing }: { readonly editing: Editing }) {
   });
   const isModified = text !== editing.text;
   const [offer] = offers;
-  /** An empty file takes a pattern without a question. A step may also quote lines that the file has: the cursor goes there. */
+  /** An empty file takes a pattern without confirmation. A step may also quote lines that the file has: the cursor goes there. */
   const quotedAt = offer?.kind === 'pattern' ? findLines(text, offer.text) : undefined;
   const isTakenUnasked = offer?.kind === 'pattern' && (text.trim() === '' || quotedAt !== undefined);
 
@@ -53,7 +53,7 @@ function OpenEditor({ editing }: { readonly editing: Editing }) {
       action?.();
     },
   });
-  const questionNow = (): Question | undefined => {
+  const confirmationNow = (): Confirmation | undefined => {
     if (isLeaving)
       return {
         text: words.saveFirst,
@@ -81,8 +81,8 @@ function OpenEditor({ editing }: { readonly editing: Editing }) {
       ],
     };
   };
-  const question = questionNow();
-  const isLocked = question !== undefined || isApplying === true;
+  const confirmation = confirmationNow();
+  const isLocked = confirmation !== undefined || isApplying === true;
 
   /** It runs before CodeMirror's own handler, which ignores a key whose default is prevented. */
   const onKey = (event: KeyboardEvent) => {
@@ -131,7 +131,7 @@ function OpenEditor({ editing }: { readonly editing: Editing }) {
 
   return (
     <section className="file-editor" aria-label={name} onKeyDownCapture={onKey}>
-      <div className="file-bar" inert={isLocked} hidden={question !== undefined}>
+      <div className="file-bar" inert={isLocked} hidden={confirmation !== undefined}>
         <p title={path}>
           <code>
             <span className="folder">{path.slice(0, -name.length)}</span>
@@ -146,7 +146,7 @@ function OpenEditor({ editing }: { readonly editing: Editing }) {
           ✕
         </button>
       </div>
-      {question && <QuestionView key={question.text} {...question} />}
+      {confirmation && <ConfirmationView key={confirmation.text} {...confirmation} />}
       <div ref={parent} className="file-text" inert={isLocked} />
       <div className="file-news" role="status">
         {hasFailed && <p>{words.notLoaded}</p>}
@@ -158,7 +158,7 @@ function OpenEditor({ editing }: { readonly editing: Editing }) {
           </p>
         ))}
       </div>
-      {!question && <KeysView field={field} canApply={canApply} tabMovesFocus={tabMovesFocus} />}
+      {!confirmation && <KeysView field={field} canApply={canApply} tabMovesFocus={tabMovesFocus} />}
     </section>
   );
 }

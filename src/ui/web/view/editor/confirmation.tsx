@@ -1,4 +1,4 @@
-/** A question that the editor asks before any text is lost. */
+/** The editor asks for confirmation before any text is lost. */
 import { type KeyboardEvent, useEffect, useId, useRef } from 'react';
 
 export interface Answer {
@@ -8,13 +8,13 @@ export interface Answer {
   readonly choose: () => void;
 }
 
-export interface Question {
+export interface Confirmation {
   readonly text: string;
   /** The first is the usual one. */
   readonly answers: readonly Answer[];
 }
 
-export function QuestionView({ answers, text }: Question) {
+export function ConfirmationView({ answers, text }: Confirmation) {
   const id = useId();
   const first = useRef<HTMLButtonElement>(null);
   useEffect(() => {
