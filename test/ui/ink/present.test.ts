@@ -189,7 +189,7 @@ describe('a talk', () => {
     const talk = await give('en');
     await talk.goTo(() => talk.layout() === 'command');
     const terminal = talk.tutor.shell?.terminal;
-    const { submit } = talk.tutor.shell!;
+    const submit = talk.tutor.shell!.submit.bind(talk.tutor.shell);
     await new Promise<void>((resolve) => {
       vi.spyOn(talk.tutor.shell!, 'submit').mockImplementationOnce((line) => {
         submit(line);
