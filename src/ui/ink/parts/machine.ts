@@ -55,8 +55,12 @@ export function drawMachine(
   const processes = cluster.processes(node.name).map(
     ({ depth, health, id, name, state }): Entry => ({
       id: node.parts.some((part) => part.id === id) ? id : undefined,
-      ...{ indent: 2 * depth, sign: glyphs[health], name, state: stateIn(text, state) },
-      ...{ style: healthStyle[health], isWell: isPlain(health) },
+      indent: 2 * depth,
+      sign: glyphs[health],
+      name,
+      state: stateIn(text, state),
+      style: healthStyle[health],
+      isWell: isPlain(health),
     }),
   );
   const pods = view.pods
