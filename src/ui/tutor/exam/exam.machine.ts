@@ -3,7 +3,7 @@
  *
  * The tutor invokes this machine. It is pure: `OpenExam` carries out the effects that it asks for, and reports their results as events.
  */
-import { castDraft, type Draft, produce } from 'immer';
+import { castDraft, produce } from 'immer';
 import { assertEvent, assign, sendParent, setup } from 'xstate';
 import type { ExamPlan } from '../../../lessons/exam/plan.ts';
 import { type ExamContext, NO_EXAM } from './exam-view.ts';
@@ -32,10 +32,9 @@ export interface ExamEffectRequest {
 }
 
 const request = (effect: ExamEffect): ExamEffectRequest => ({ type: 'effect.requested', effect });
-const change = (context: ExamContext, recipe: (draft: Draft<ExamContext>) => void) => produce(context, recipe);
 
 function turned(context: ExamContext, page: number, pageCount: number): ExamContext {
-  return change(context, (draft) => {
+  return produce(context, (draft) => {
     draft.page = (page + pageCount) % pageCount;
     draft.top = 0;
   });
@@ -46,13 +45,13 @@ const exam = setup({
   actions: {
     takePlan: assign(({ context, event }) => {
       assertEvent(event, 'exam.planned');
-      return change(context, (draft) => {
+      return produce(context, (draft) => {
         draft.plan = castDraft(event.plan);
       });
     }),
     takeTasks: assign(({ context, event }) => {
       assertEvent(event, 'exam.prepared');
-      return change(context, (draft) => {
+      return produce(context, (draft) => {
         draft.marks = Array.from({ length: event.taskCount }, () => ({ isBegun: false, isFlagged: false }));
       });
     }),
@@ -67,22 +66,22 @@ const exam = setup({
     }),
     scroll: assign(({ context, event }) => {
       assertEvent(event, 'exam.scrolled');
-      return change(context, (draft) => {
+      return produce(context, (draft) => {
         draft.top = event.top;
       });
     }),
     markBegun: assign(({ context }) =>
-      change(context, ({ marks, page }) => {
+      produce(context, ({ marks, page }) => {
         if (marks[page]) marks[page].isBegun = true;
       }),
     ),
     toggleFlag: assign(({ context }) =>
-      change(context, ({ marks, page }) => {
+      produce(context, ({ marks, page }) => {
         if (marks[page]) marks[page].isFlagged = !marks[page].isFlagged;
       }),
     ),
     forgetTasks: assign(({ context }) =>
-      change(context, (draft) => {
+      produce(context, (draft) => {
         // The next exam has other tasks.
         if (draft.marks.length > 0) draft.plan.seed = undefined;
         draft.marks = [];

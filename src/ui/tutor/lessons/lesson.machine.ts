@@ -4,7 +4,7 @@
  *
  * The tutor invokes this machine. It is pure: it asks the tutor for effects on the `LessonRun`, and the tutor reports the run's new view.
  */
-import { castDraft, type Draft, produce } from 'immer';
+import { castDraft, produce } from 'immer';
 import { assertEvent, assign, enqueueActions, type SnapshotFrom, sendParent, setup } from 'xstate';
 import {
   type AtStep,
@@ -50,7 +50,6 @@ export interface EffectRequest {
   readonly effect: LessonEffect;
 }
 
-const change = (context: AtStep, recipe: (draft: Draft<AtStep>) => void) => produce(context, recipe);
 const request = (effect: LessonEffect): EffectRequest => ({ type: 'effect.requested', effect });
 
 const lesson = setup({
@@ -80,33 +79,33 @@ const lesson = setup({
     }),
     takeView: assign(({ context, event }) => {
       assertEvent(event, 'lesson.changed');
-      return change(context, (draft) => {
+      return produce(context, (draft) => {
         draft.reading = castDraft(readingAfter(context, event));
         draft.lesson = castDraft(event.lesson);
       });
     }),
     turnPage: assign(({ context, event }) =>
-      change(context, ({ reading }) => {
+      produce(context, ({ reading }) => {
         const page = event.type === 'page.turned' ? event.page : reading.page + 1;
         reading.page = Math.max(0, Math.min(page, reading.pages.length - 1));
       }),
     ),
     offerCommand: assign(({ context }) =>
-      change(context, ({ reading }) => {
+      produce(context, ({ reading }) => {
         reading.offered = dueCommand(context);
       }),
     ),
     markCommandRun: assign(({ context, event }) => {
       assertEvent(event, 'command.entered');
       const index = commandRunBy(context, event.line);
-      return change(context, ({ reading }) => {
+      return produce(context, ({ reading }) => {
         if (index !== undefined) reading.ran.push(index);
         reading.offered = undefined;
       });
     }),
     markCommandDue: assign(({ context, event }) => {
       assertEvent(event, 'command.failed');
-      return change(context, ({ reading }) => {
+      return produce(context, ({ reading }) => {
         reading.ran = reading.ran.filter((index) => index !== event.index);
       });
     }),

@@ -208,7 +208,7 @@ export class OpenLesson implements LessonRun {
   }
 
   next(): void {
-    // The step after a question shows its commands, so nobody gets there and back without a result.
+    // The next step shows the commands that answer the question, so leaving it unanswered skips the exercise.
     if (this.#policy.canSkip && !this.attempt && this.#stepKind() !== 'read') this.skip();
     else this.#openNextStep();
   }

@@ -57,7 +57,7 @@ export function asPanorama(picture: Picture, world: World, asked: Subject): Pict
   const nodeOf = (node: NodeBox): NodeBox => {
     const parts = node.parts.map((part) => lit(partOf(part)));
     const isReported = hasApi && parts.some(({ name, health }) => name === 'kubelet' && health === 'good');
-    // Nobody updates the stored status of these pods, so their state comes from the node's processes.
+    // The stored status of these pods is out of date, so the scene reads their state from the node's processes.
     const unreported = (pod: PodTile): PodTile =>
       running.has(`${node.name} ${pod.key}`)
         ? { ...pod, ...good(words.stillRuns('')), detail: words.stillRuns(''), lifecycle: 'ready', isLit: true }
