@@ -17,6 +17,7 @@ import type { SkillsOverview } from './practice/overview.ts';
 import type { Following, SeriesPlace, TextPageView } from './practice/practice-view.ts';
 import type { ProgressNotice } from './saving/progress-store.ts';
 import type { KeptAside } from './saving/unopened-session.ts';
+import type { Scene } from './scene/scene.ts';
 import type { Slowly } from './slowly/player.ts';
 import type { GoalView, QuestionView, VerdictView } from './task-view.ts';
 import type { Text } from './text/en.ts';
@@ -271,6 +272,8 @@ export interface ClusterProvider {
   cluster(): ClusterView;
   /** @param isWhole  also shows what a lesson's subject leaves out, and dims nothing. @returns the same object until the picture changes */
   picture(language: Language, isWhole?: boolean): Picture;
+  /** @param isSwitched  gives the other scene, as `map` does: the machines instead of the path, or the reverse. @returns the same object until it changes */
+  scene(language: Language, isSwitched?: boolean): Scene;
   /** Newest last. */
   trace(count: number): readonly TraceRow[];
   traffic(): TrafficView;

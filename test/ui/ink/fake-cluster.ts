@@ -298,6 +298,7 @@ export function fakeProvider(): ClusterProvider & { view: ClusterView } {
     } satisfies HistoryProvider as HistoryProvider,
     seek: () => {},
     why: () => fakeWhy,
+    scene: staticCluster((): ClusterView => provider.view).scene,
     picture: staticCluster((): ClusterView => provider.view).picture,
     faults: {
       broken: () => ['power node-2'],

@@ -11,7 +11,9 @@ import { type TraceRow, traceRowsOf } from '../../../sim/cluster/observe/trace.t
 import { describeFault, FAULTS, type World } from '../../../sim/cluster/world.ts';
 import { type ClusterFacts, factsOf } from '../coach/cluster-facts.ts';
 import { createPictureReader, inThePast } from '../pictures/picture-reader.ts';
-import type { Focus } from '../pictures/subjects/context.ts';
+import type { Focus } from '../scene/focus.ts';
+import type { Scene } from '../scene/scene.ts';
+import { SceneReader } from '../scene/scene-reader.ts';
 import { createSlowlyPlayer } from '../slowly/player.ts';
 import type { TaskView } from '../task-view.ts';
 import type { Text } from '../text/en.ts';
@@ -71,6 +73,7 @@ export class WorldProvider implements ClusterProvider {
   readonly #options: WorldProviderOptions;
   readonly #clock: ClusterClock;
   readonly #traffic: Traffic;
+  readonly #scenes: SceneReader;
   readonly #picture: ClusterProvider['picture'];
   /** Undo and a talk's step back cannot show progress, so a resumed cluster's past is rebuilt a little in each pass. */
   readonly #missingPast: ReturnType<World['rebuildPast']> | undefined;
@@ -103,6 +106,13 @@ export class WorldProvider implements ClusterProvider {
     const hasBooted = options.hasBooted === true || earliestUs > 0;
     this.#clock = new ClusterClock({ world, gateway, history, traffic: this.#traffic }, options.speed, hasBooted);
     this.cluster = createClusterReader(() => history.shown, options.task);
+    this.#scenes = new SceneReader(
+      () => history.shown,
+      (language) => {
+        const focus = options.focus?.(language);
+        return focus && history.shown !== world ? inThePast(focus) : focus;
+      },
+    );
     this.#picture = createPictureReader(
       () => history.shown,
       this.cluster,
@@ -135,6 +145,10 @@ export class WorldProvider implements ClusterProvider {
   picture(language: Language, isWhole?: boolean) {
     // A change that is played slowly may reach every part of the cluster.
     return this.#picture(language, isWhole || this.slowly.isPlaying);
+  }
+
+  scene(language: Language, isSwitched = false): Scene {
+    return this.#scenes.read(language, isSwitched);
   }
 
   trace(count: number): readonly TraceRow[] {

@@ -3,11 +3,13 @@ import { createMemo } from '../memo.ts';
 import { composePicture } from '../pictures/compose.ts';
 import type { Picture } from '../pictures/picture.ts';
 import { emptySubject } from '../pictures/subject.ts';
+import { emptyScene, type Scene } from '../scene/scene.ts';
 import type { ClusterProvider } from '../view.ts';
 import type { ClusterView } from './parts-view.ts';
 
 export function staticCluster(view: () => ClusterView): ClusterProvider {
   const lastPicture = createMemo<Picture>();
+  const lastScene = createMemo<Scene>();
   return {
     revision: 0,
     repro: '',
@@ -15,6 +17,7 @@ export function staticCluster(view: () => ClusterView): ClusterProvider {
     cluster: view,
     picture: (language) =>
       lastPicture([view(), language], () => composePicture(view(), emptySubject(), { language, isWhole: true })),
+    scene: (language) => lastScene([language], () => emptyScene(language)),
     trace: () => [],
     processes: () => [],
     traffic: () => ({ flying: [], progress: 1, arrived: [], busy: new Set<string>() }),

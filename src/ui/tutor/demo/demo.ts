@@ -3,7 +3,7 @@ import { openCluster } from '../../../lessons/start/open-cluster.ts';
 import type { Files } from '../../../platform/files.ts';
 import { WorldProvider } from '../cluster/provider.ts';
 import type { Picture } from '../pictures/picture.ts';
-import type { Focus } from '../pictures/subjects/context.ts';
+import type { Focus } from '../scene/focus.ts';
 import type { Language } from '../text/language.ts';
 import type { ClusterProvider } from '../view.ts';
 import { demoLesson, demoSpeed } from './demo-world.ts';

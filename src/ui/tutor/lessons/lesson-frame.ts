@@ -2,7 +2,7 @@
 import { sentenceToKeep } from '../../../lessons/cure.ts';
 import type { LessonPlay } from '../../../lessons/lesson-play.ts';
 import { assignmentAt, lastTask } from '../../../lessons/tasks.ts';
-import type { Focus } from '../pictures/subjects/context.ts';
+import type { Focus } from '../scene/focus.ts';
 import { type Language, textFor } from '../text/language.ts';
 import type { LessonView, StepView } from '../view.ts';
 import { stepAfterRepair, taskOf } from './lesson-view.ts';

@@ -4,11 +4,11 @@ import type { World } from '../../../sim/cluster/world.ts';
 import { createClusterReader } from '../cluster/cluster-view.ts';
 import type { ClusterView } from '../cluster/parts-view.ts';
 import { createMemo } from '../memo.ts';
+import type { Focus } from '../scene/focus.ts';
 import type { Language } from '../text/language.ts';
 import type { ClusterProvider } from '../view.ts';
 import type { Picture } from './picture.ts';
 import { pictureOf } from './picture-of.ts';
-import type { Focus } from './subjects/context.ts';
 
 /**
  * @param shown  the world on screen, which may be a past one

@@ -1,32 +1,17 @@
 /** What the routines of one picture share: the cluster's objects, the lesson's goals, what may be told, and what is lit so far. */
 
 import { checkPassive } from '../../../../lessons/goals/goals.ts';
-import type { Lesson } from '../../../../lessons/lesson.ts';
-import type { RunState } from '../../../../lessons/run-state.ts';
 import { isPassive, type Predicate } from '../../../../lessons/task/goal.ts';
 import { objectsOf, partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
 import { findKind } from '../../../../sim/k8s/api/kinds.ts';
 import type * as Api from '../../../../sim/k8s/api/types.ts';
+import type { Focus } from '../../scene/focus.ts';
 import type { Language } from '../../text/language.ts';
 import { subjectId } from '../../xray/subjects.ts';
 import { type Card, isTrouble, type State, unrevealed } from '../picture.ts';
 import { emptySubject, type Subject } from '../subject.ts';
 import { type Words, wordsIn } from '../words.ts';
-
-/** A lesson at one of its steps, as far as its picture depends on it. */
-export interface Focus {
-  /** Drawn instead of the cluster on screen: that of an incident, as the learner found it. */
-  readonly world?: World | undefined;
-  /** The objects of its causes. */
-  readonly blamed?: readonly string[];
-  readonly lesson: Pick<Lesson, 'namespace' | 'goals' | 'mode' | 'picture' | 'requests' | 'track'>;
-  /** The learner has not named a suspect yet: show the symptom, and nothing that explains it. */
-  readonly isSecret: boolean;
-  readonly goals: RunState['goals'];
-  /** A statechart shows the states that this text names. */
-  readonly stepText?: string;
-}
 
 export interface PictureContext {
   readonly world: World;

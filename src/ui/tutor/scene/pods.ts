@@ -1,0 +1,63 @@
+/** Pods as the scene shows them: a stage, a tone, and the status in kubectl's words. */
+import type { PodView } from '../cluster/parts-view.ts';
+import { isTrouble, type Pod, type PodCount, type PodStage, type Pods, type Tone } from './scene.ts';
+
+const mostListed = 8;
+
+/** Kubernetes generates the end of a name, and a template's hash, without vowels. */
+const generatedName = /^(.+?)(-[bcdfghj-np-tv-z2-9]{6,10}|-\d{8})?(-[bcdfghj-np-tv-z\d]{5}|-\d+)$/;
+
+const tones: Readonly<Record<PodStage, Tone>> = {
+  ready: 'well',
+  done: 'plain',
+  leaving: 'plain',
+  unready: 'waiting',
+  failing: 'failing',
+  waiting: 'waiting',
+  wanted: 'waiting',
+};
+
+/** The order in which counts are shown. */
+const stages: readonly PodStage[] = ['ready', 'done', 'leaving', 'unready', 'failing', 'waiting', 'wanted'];
+
+function stageOf({ health, state }: PodView): PodStage {
+  if (state === 'Terminating') return 'leaving';
+  if (health === 'good') return 'ready';
+  if (health === 'off') return 'done';
+  if (health === 'working') return state === 'Running' ? 'unready' : 'waiting';
+  return 'failing';
+}
+
+/** @param view  from `podView`, which hides nothing that `kubectl get pods` prints */
+export function podOf(view: PodView): Pod {
+  const { name, namespace, node, state } = view;
+  const [, owner = name, hash, end = ''] = generatedName.exec(name) ?? [];
+  const key = `pod/${namespace}/${name}`;
+  const stage = stageOf(view);
+  return { key, id: key, owner, suffix: hash ? `-…${end}` : end, stage, tone: tones[stage], status: state, node };
+}
+
+/** @param wanted  the number of further pods that their owner wants and that do not exist */
+export function podsOf(pods: readonly Pod[], wanted?: { readonly owner: string; readonly count: number }): Pods {
+  const { owner = '', count: lacking = 0 } = wanted ?? {};
+  const outlines = Array.from(
+    { length: Math.min(lacking, mostListed) },
+    (_, index): Pod => ({
+      key: `wanted/${owner}/${index}`,
+      owner,
+      suffix: '',
+      stage: 'wanted',
+      tone: tones.wanted,
+      status: '',
+      node: '',
+    }),
+  );
+  const sorted = [...pods, ...outlines].sort((a, b) => stages.indexOf(a.stage) - stages.indexOf(b.stage));
+  const kept = new Set(sorted.toSorted((a, b) => Number(isTrouble(b)) - Number(isTrouble(a))).slice(0, mostListed));
+  const counts = stages.flatMap((stage): PodCount[] => {
+    const ofStage = sorted.filter((pod) => pod.stage === stage);
+    const tone = (ofStage.find(isTrouble) ?? ofStage[0])?.tone;
+    return tone === undefined ? [] : [{ stage, tone, count: stage === 'wanted' ? lacking : ofStage.length }];
+  });
+  return { listed: sorted.filter((pod) => kept.has(pod)), counts, total: pods.length + lacking };
+}

@@ -1,0 +1,189 @@
+/**
+ * The scene as plain data: the path of a request, or the machines. It holds only the subject, and its size does not grow with the cluster.
+ * `ink/scene` draws it in characters, `web/scene` on the page, and `describe-scene.ts` says it in sentences.
+ */
+import type { Chart } from '../charts/chart.ts';
+import type { CloseUp } from '../close-ups/close-up.ts';
+import type { Language } from '../text/language.ts';
+
+export type Scene = PathScene | MachinesScene | CloseUpScene | ChartScene | EmptyScene;
+
+/** The colour of a state: `failing` is red, `waiting` yellow and `well` green. `plain` claims nothing. */
+export type Tone = 'failing' | 'plain' | 'waiting' | 'well';
+
+interface WithNotes {
+  readonly language: Language;
+  /** The most important note comes first. A medium drops the notes that do not fit, and never cuts one. */
+  readonly notes: readonly Note[];
+}
+
+export interface Note {
+  /**
+   * A `symptom` is what `kubectl get` prints, and a `fact` is neutral, such as `cart: 2 of 8 Ready`. A `cause` and what `mended` it also mark their place.
+   * A `beat` is the sentence of `slowly`, and lights its place.
+   */
+  readonly moment: 'beat' | 'cause' | 'fact' | 'mended' | 'symptom';
+  readonly tone: Tone;
+  /** The key of a place. A note without a drawn place names its subject in its text. */
+  readonly at: string | undefined;
+  /** Without a sign. It is empty for a repair that is not one short value. */
+  readonly text: string;
+  /** Of a repair: the words of the cause that it has removed. */
+  readonly was?: string | undefined;
+}
+
+/** Something that is drawn with its name. */
+export interface Place {
+  /** Unique in the scene, and the same while the thing changes. */
+  readonly key: string;
+  /** It can be typed as it stands, or shows its gap: `web-…-2jx9q`. */
+  readonly name: string;
+  /** What the X-ray opens for it. */
+  readonly id?: string | undefined;
+  readonly tone: Tone;
+  /** It does not exist, or has no power. It gets a dashed outline. */
+  readonly isMissing?: boolean | undefined;
+  /** The targets whose notes belong here besides its `id`, such as the ConfigMaps that a workload uses. See `moments/places.ts`. */
+  readonly standsFor?: readonly string[] | undefined;
+}
+
+/** Where a pod is in its life. `wanted`: it does not exist yet. `waiting`: it has no node or does not run yet. `unready`: it runs and is not Ready. */
+export type PodStage = 'done' | 'failing' | 'leaving' | 'ready' | 'unready' | 'waiting' | 'wanted';
+
+export interface Pod {
+  readonly key: string;
+  readonly id?: string | undefined;
+  /** The name of its workload, or its whole name. */
+  readonly owner: string;
+  /** The rest of its name, such as `-…-2jx9q` or `-0`. */
+  readonly suffix: string;
+  readonly stage: PodStage;
+  readonly tone: Tone;
+  /** As in kubectl's STATUS column. */
+  readonly status: string;
+  /** Empty if it has none. */
+  readonly node: string;
+}
+
+export interface PodCount {
+  readonly stage: PodStage;
+  readonly tone: Tone;
+  readonly count: number;
+}
+
+/** The pods in a box. `pods.ts` makes them. */
+export interface Pods {
+  /** All pods if they are few. Otherwise some, and among them those in trouble. */
+  readonly listed: readonly Pod[];
+  readonly counts: readonly PodCount[];
+  readonly total: number;
+}
+
+export interface PathScene extends WithNotes {
+  readonly kind: 'path';
+  /** The most important path comes first. */
+  readonly paths: readonly Path[];
+  /** The subject is placement, so each pod is shown with its node. */
+  readonly showsNodes: boolean;
+}
+
+/** From left to right, in the order of a request. */
+export interface Path {
+  readonly visitor?: Visitor | undefined;
+  readonly tiers: readonly Tier[];
+}
+
+/** Who sends requests: the laptop, a machine or a pod. Its tone is that of its last request. */
+export interface Visitor extends Place {
+  /** Whether each of its latest requests was answered, oldest first. It is empty if the visitor does not keep sending. */
+  readonly answered: readonly boolean[];
+  /** Grows with each request, so that a medium can move a dot for a new one. */
+  readonly sent: number;
+  /** What it asks for, such as `/orders`; may be empty. */
+  readonly request: string;
+  /** A few words, such as `200 OK` or `no answer`; empty before the first request. */
+  readonly result: string;
+}
+
+/** A column of a path. It has a pill, a box, or a pill with a box below it. */
+export interface Tier {
+  /** The wire that leads here from the left; undefined if this tier only stands beside the one before. It is `broken` where a request really ended. */
+  readonly wire: 'broken' | 'meant' | 'mended' | undefined;
+  readonly pill?: Pill | undefined;
+  readonly box?: Workload | undefined;
+}
+
+/** An object without pods: a Service, an Ingress, a claim, a Certificate, a Role. */
+export interface Pill extends Place {
+  /** `Service`; empty if the name says it. */
+  readonly kind: string;
+}
+
+/** A workload with its pods, or a pod without an owner. */
+export interface Workload extends Place {
+  readonly kind: string;
+  /** As in kubectl's READY column: `2/2`. May be empty. */
+  readonly ready: string;
+  readonly pods: Pods;
+}
+
+export interface MachinesScene extends WithNotes {
+  readonly kind: 'machines';
+  /** The learner's kubectl. It is `failing` if the API does not answer it. */
+  readonly you: Place;
+  readonly apiServer: Component;
+  readonly etcd: Component;
+  /** Its pods are wanted and do not exist. */
+  readonly controllers: Component & { readonly pods: Pods };
+  /** Its pods have no node. */
+  readonly scheduler: Component & { readonly pods: Pods };
+  /** At most three. Of a larger cluster, the third stands for all others and is named `97 more`. */
+  readonly nodes: readonly (Place & { readonly pods: Pods })[];
+}
+
+export interface Component extends Place {
+  /** Empty if there is only one copy. */
+  readonly copies: readonly { readonly tone: Tone; readonly isLeader: boolean }[];
+}
+
+export interface CloseUpScene extends WithNotes {
+  readonly kind: 'closeUp';
+  readonly closeUp: CloseUp;
+}
+
+export interface ChartScene extends WithNotes {
+  readonly kind: 'chart';
+  readonly chart: Chart;
+}
+
+/** Nothing is drawn. Its notes, if it has any, take one row. */
+export interface EmptyScene extends WithNotes {
+  readonly kind: 'empty';
+}
+
+export function emptyScene(language: Language): EmptyScene {
+  return { kind: 'empty', language, notes: [] };
+}
+
+export function isTrouble({ tone }: { readonly tone: Tone }): boolean {
+  return tone === 'failing' || tone === 'waiting';
+}
+
+export function placesOfTier({ pill, box }: Tier): (Pill | Workload)[] {
+  return [pill ?? [], box ?? []].flat();
+}
+
+/** From left to right. */
+export function placesOf(scene: Scene): Place[] {
+  switch (scene.kind) {
+    case 'path':
+      return scene.paths.flatMap(({ visitor, tiers }) => [
+        ...(visitor ? [visitor] : []),
+        ...tiers.flatMap(placesOfTier),
+      ]);
+    case 'machines':
+      return [scene.you, scene.apiServer, scene.etcd, scene.controllers, scene.scheduler, ...scene.nodes];
+    default:
+      return [];
+  }
+}

@@ -1,0 +1,14 @@
+/** What a builder of a scene is given. */
+import type { World } from '../../../sim/cluster/world.ts';
+import type { Language } from '../text/language.ts';
+import type { Focus } from './focus.ts';
+
+export interface Subject {
+  /** The cluster on screen, which may be a past one. */
+  readonly world: World;
+  readonly language: Language;
+  /** Undefined outside a lesson. */
+  readonly focus: Focus | undefined;
+  /** The entries of `picture` that may be shown now, without `cause:`. If there are none, the subject is what the user has made. */
+  readonly entries: readonly string[];
+}
