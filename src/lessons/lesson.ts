@@ -2,6 +2,7 @@
 
 import type { Rulings } from './short-cuts/rules.ts';
 import type { Forbidden, Goal, Hint, HintCondition, WeakFix } from './task/goal.ts';
+import type { Mark } from './task/mark.ts';
 import type { Fix, Task } from './task/task.ts';
 import { commandsIn } from './texts/commands-in.ts';
 import type { LocalizedText } from './texts/localized-text.ts';
@@ -40,6 +41,8 @@ export interface Lesson extends Task {
   readonly mode: Mode;
   /** The entries of the scene, such as `service/web` or `etcd`; if empty, they follow from the goals. */
   readonly picture: readonly string[];
+  /** The causes that the scene shows once they are no secret. `tasks.ts` gives each to its task. */
+  readonly marks?: readonly Mark[] | undefined;
   /** A pod whose log has a line for each request that it sends, or `laptop` in an incident; the screen shows them as a strip. */
   readonly requests?: string | undefined;
   /** Recent changes, as an on-call engineer would be told. */
@@ -103,6 +106,7 @@ export interface Step {
   /** Commands that meet its goals after the earlier steps. With it, each step with goals is a task of its own, see tasks.ts. */
   readonly solution?: Fix | undefined;
   readonly decoys?: readonly Fix[] | undefined;
+  readonly marks?: readonly Mark[] | undefined;
   /** For this task, they override the lesson's. */
   readonly shortCuts?: Rulings | undefined;
   /** The steps since the previous task give only the symptom of this one. */

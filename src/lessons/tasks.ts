@@ -5,6 +5,7 @@
  */
 import type { Lesson, Step } from './lesson.ts';
 import { overridden } from './short-cuts/rules.ts';
+import type { Mark } from './task/mark.ts';
 import type { Work } from './task/task.ts';
 
 /** The work that concerns the learner at one step. */
@@ -17,6 +18,7 @@ export interface Assignment extends Work {
 export interface LessonTask extends Assignment {
   /** The step that sets it and shows its solution; -1 in a lesson without goals. */
   readonly step: number;
+  readonly marks: readonly Mark[];
   /** The steps between the previous task and `step`. */
   readonly leadIn: readonly number[];
   /** Its goals count once the learner has reached this step. */
@@ -50,6 +52,7 @@ function deriveTasks(lesson: Lesson): readonly LessonTask[] {
   return setting.map(([index, step], number) => ({
     ...assignmentOf(lesson, step, number === setting.length - 1),
     step: index,
+    marks: marksOf(lesson, step, number === setting.length - 1),
     leadIn: stepsBetween(setting[number - 1]?.[0] ?? -1, index),
     openFrom: index,
     openTo: index,
@@ -58,7 +61,8 @@ function deriveTasks(lesson: Lesson): readonly LessonTask[] {
   }));
 }
 
-function wholeLesson({ goals, solutions, decoys, forbid, shortCuts, weak, hints, steps }: Lesson): LessonTask {
+function wholeLesson(lesson: Lesson): LessonTask {
+  const { goals, solutions, decoys, forbid, shortCuts, weak, hints, steps } = lesson;
   const step = steps.findIndex(hasGoals);
   return {
     goals,
@@ -68,6 +72,7 @@ function wholeLesson({ goals, solutions, decoys, forbid, shortCuts, weak, hints,
     weak,
     hints,
     step,
+    marks: [lesson, ...steps].flatMap(({ marks = [] }) => marks),
     shortCuts: overridden(shortCuts, steps[step]?.shortCuts),
     leadIn: stepsBetween(-1, step),
     openFrom: 0,
@@ -90,6 +95,12 @@ function assignmentOf(lesson: Lesson, step: Step, isLast: boolean): Assignment {
     weak: lesson.weak?.filter(({ keepsOpen }) => isHere(keepsOpen)),
     hints: lesson.hints?.filter(({ goals }) => goals?.some(isHere) ?? isLast),
   };
+}
+
+/** A mark of the lesson belongs to the task of its goal, or else to the last task. */
+function marksOf({ marks = [] }: Lesson, step: Step, isLast: boolean): Mark[] {
+  const ofLesson = marks.filter(({ goal }) => (goal === undefined ? isLast : step.goals.includes(goal)));
+  return [...ofLesson, ...(step.marks ?? [])];
 }
 
 /** @returns the indexes between these two, without them */

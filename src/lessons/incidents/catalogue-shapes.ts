@@ -2,6 +2,7 @@
 import { choice, fields, flag, list, mapped, named, number, optional, type Shape, text } from '../schema/shape.ts';
 import type { YamlPosition } from '../schema/yaml-position.ts';
 import { choicesShape, drawField, settleField, solutionsField, studyField } from '../task/fields.ts';
+import { causeMarksField } from '../task/mark.ts';
 import type { Catalogue, System, SystemSource } from './incident.ts';
 import { AREAS } from './plan.ts';
 
@@ -96,6 +97,7 @@ const cause = fields('A cause', {
   skills: texts('The skills that its repair takes'),
   weight: number('How many lots it has in the draw', 1, 10, 1),
   subject: text('The object or node that is wrong: Service/<namespace>/<app>'),
+  marks: causeMarksField,
   breaks: text('A script that causes it'),
   settle: settleField('How long the cluster runs afterwards', 5),
   stopsApi: flag('Nothing can be changed through the API afterwards', false),
@@ -124,8 +126,9 @@ export function readEntries(root: YamlPosition): Pick<Catalogue, 'causes' | 'inn
   const { area, causes, innocent } = entriesShape.read(root);
   if (area === undefined && causes.length > 0) root.at('area').complain('is missing');
   return {
-    causes: causes.map(({ study, settle, solutions, ...rest }) => ({
+    causes: causes.map(({ study, settle, solutions, marks, ...rest }) => ({
       ...rest,
+      ...(marks && { marks: marks.map((mark) => ({ ...mark, at: mark.at || rest.subject })) }),
       area: area ?? AREAS[0],
       lesson: study[0] ?? '',
       waitSeconds: settle,

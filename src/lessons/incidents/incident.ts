@@ -1,6 +1,7 @@
 /** Data types of incidents: the catalogue, a draft that is drawn from it, and the proved incident. All of them are plain data. */
 
 import type { YamlPlace } from '../schema/yaml-position.ts';
+import type { Mark } from '../task/mark.ts';
 import type { Change } from '../task/task.ts';
 import type { Choices } from '../task/values.ts';
 import type { LocalizedText } from '../texts/localized-text.ts';
@@ -77,6 +78,8 @@ export interface Cause extends Entry, LocalizedText {
   readonly weight: number;
   /** `Service/shop/api`, `Node/node-1` */
   readonly subject: string;
+  /** A pack may have none, and an incident saved by release 1.1.0 has none. */
+  readonly marks?: readonly Mark[] | undefined;
   readonly breaks: string;
   /** `settle` in its file. */
   readonly waitSeconds: number;

@@ -2,6 +2,7 @@
 
 import { MODES, TRACKS } from '../lesson.ts';
 import { breaksField, fixShape, settleField, solutionsField } from '../task/fields.ts';
+import { marksField } from '../task/mark.ts';
 import { clock } from './fault-shapes.ts';
 import { awaited, conditions, forbidden, goal, hint, weakFix } from './predicate-shapes.ts';
 import { choice, fields, flag, type JsonSchema, list, mapped, named, number, optional, text } from './shape.ts';
@@ -91,6 +92,7 @@ export const lessonShape = fields('A lesson', {
     'What the picture shows; by default, the objects of the goals',
     text('An object or a component: service/web, etcd'),
   ),
+  marks: marksField('The causes, which the scene shows at their places once they are no secret'),
   requests: optional(
     text('A pod that logs a line for each request, beginning with ok or failed; a strip shows them at every step'),
   ),
@@ -125,6 +127,7 @@ export const lessonShape = fields('A lesson', {
       decoys: optional(
         list('Wrong fixes, which must not meet the goals of this step; the step needs a solution', fixShape),
       ),
+      marks: marksField('The causes of the task that this step sets'),
       shortCuts: rulingsShape(),
       symptomOnly: optional(
         flag('The picture hides the cause, from the previous task until this one is solved', false),

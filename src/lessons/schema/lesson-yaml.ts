@@ -2,6 +2,7 @@
 
 import type { Question, WrittenLesson } from '../lesson.ts';
 import type { Goal, WeakCondition } from '../task/goal.ts';
+import type { Mark } from '../task/mark.ts';
 import { hasGoals } from '../tasks.ts';
 import { didYouMean } from './did-you-mean.ts';
 import { lessonShape } from './lesson-schema.ts';
@@ -30,6 +31,7 @@ export function readLessonYaml(file: string, text: string, complaints: SchemaErr
   };
   if (!/^[a-z][a-z0-9-]*$/.test(data.id)) root.at('id').complain('must be lower-case words joined by dashes');
   checkReferences(root, data, Object.keys(namedGoals));
+  checkMarks(root, data, Object.keys(namedGoals));
   if (data.steps.some(({ solution }) => solution !== undefined)) checkStepSolutions(root, data);
   else checkLessonSolutions(root, data);
   return data;
@@ -56,6 +58,23 @@ function checkStepSolutions(root: YamlPosition, { goals, solutions, steps }: Les
       root.at('goals').at(goal).complain('must belong to exactly one step, because steps have solutions');
 }
 
+/** A mark belongs to a task, and names only a goal of it. */
+function checkMarks(root: YamlPosition, { marks, steps }: LessonData, goals: readonly string[]): void {
+  const check = (place: YamlPosition, written: readonly Mark[] | undefined, known: readonly string[]) => {
+    if (written && known.length === 0) return place.complain('needs goals, which tell when a cause is gone');
+    for (const [index, { goal }] of written?.entries() ?? [])
+      if (goal !== undefined)
+        must((Array.isArray(place.value) ? place.item(index) : place).at('goal'), 'goal', goal, known);
+  };
+  check(root.at('marks'), marks, goals);
+  for (const [index, step] of steps.entries()) check(root.at('steps').item(index).at('marks'), step.marks, step.goals);
+}
+
+function must(place: YamlPosition, kind: string, name: string, known: readonly string[]): void {
+  if (known.includes(name)) return;
+  place.complain(`there is no ${kind} '${name}'${didYouMean(name, known) || `; there is: ${known.join(', ')}`}`);
+}
+
 /** Checks that all references within the file exist. */
 function checkReferences(
   root: YamlPosition,
@@ -63,10 +82,6 @@ function checkReferences(
   goals: readonly string[],
 ): void {
   const ids = steps.map(({ id }) => id);
-  const must = (place: YamlPosition, kind: string, name: string, known: readonly string[]) => {
-    if (known.includes(name)) return;
-    place.complain(`there is no ${kind} '${name}'${didYouMean(name, known) || `; there is: ${known.join(', ')}`}`);
-  };
   const checkGoals = (place: YamlPosition, conditions: readonly WeakCondition[] = []) => {
     for (const condition of conditions) if (condition.kind === 'goal') must(place, 'goal', condition.goal, goals);
   };
@@ -75,7 +90,7 @@ function checkReferences(
     if (shortCuts && wanted.length === 0) place.at('shortCuts').complain('needs goals in the same step');
     if (ids.indexOf(id) !== index) place.at('id').complain(`there are two steps '${id}'`);
     for (const goal of wanted) must(place.at('goals'), 'goal', goal, goals);
-    if (ask) checkQuestion(place.at('ask'), ask, ids, must);
+    if (ask) checkQuestion(place.at('ask'), ask, ids);
     checkGoals(place.at('ask').at('testedBy'), ask?.testedBy);
   }
   for (const [index, hint] of hints.entries()) {
@@ -102,7 +117,6 @@ function checkQuestion(
   place: YamlPosition,
   { options, answer, observeAt, evidence, shownBy, also }: Question,
   steps: readonly string[],
-  must: (place: YamlPosition, kind: string, name: string, known: readonly string[]) => void,
 ): void {
   must(place.at('answer'), 'option', answer, options);
   if (observeAt !== undefined) must(place.at('observeAt'), 'step', observeAt, steps);

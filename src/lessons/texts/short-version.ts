@@ -32,6 +32,7 @@ export function shortVersionOf(lesson: WrittenLesson): WrittenLesson | undefined
     goals: Object.fromEntries(Object.entries(lesson.goals).filter(([id]) => isKept(id))),
     hints: lesson.hints.filter(({ goals }) => goals?.every(isKept) ?? hasLastTask),
     weak: lesson.weak.filter(({ keepsOpen }) => (keepsOpen === undefined ? hasLastTask : isKept(keepsOpen))),
+    marks: lesson.marks?.filter(({ goal }) => (goal === undefined ? hasLastTask : isKept(goal))),
     ...(!hasLastTask && { solutions: [], decoys: [], forbid: [] }),
     presenter: { ...presenter, checkpoints },
     texts: { en: textIn('en'), es: textIn('es') },

@@ -74,6 +74,7 @@ const cause = fields({
   lesson: text,
   skills: texts,
   subject: text,
+  marks: optional(listOf(fields({ ...languages, at: text }))),
   breaks: text,
   waitSeconds: number,
   stopsApi: flag,
