@@ -12,7 +12,7 @@ import type { Goal } from '../../src/lessons/task/goal.ts';
 import { shortVersionOf, versionsFor, withShortVersions } from '../../src/lessons/texts/short-version.ts';
 import { accountsIn } from '../../src/shell/laptop/accounts/accounts.ts';
 import type { World } from '../../src/sim/cluster/world.ts';
-import { requestsOf } from '../../src/ui/tutor/pictures/subjects/requests.ts';
+import { requestsOf } from '../../src/ui/tutor/panorama/subjects/requests.ts';
 import { beatsOf } from '../../src/ui/tutor/present/beats.ts';
 import { slideOf } from '../../src/ui/tutor/present/slide.ts';
 

@@ -6,7 +6,7 @@ import { splitQuestion } from '../tutor/lessons/step-markdown.ts';
 import { nextActionOf, successOf } from '../tutor/lessons/to-do.ts';
 import { composeMarkdown } from '../tutor/medium/markdown-lines.ts';
 import { literal } from '../tutor/notes.ts';
-import { describePicture } from '../tutor/pictures/describe-picture.ts';
+import { describePicture } from '../tutor/panorama/describe-picture.ts';
 import type { Note } from '../tutor/shell/scrollback.ts';
 import { skillMapOn } from '../tutor/skills/skill-map.ts';
 import type { GoalView } from '../tutor/task-view.ts';
@@ -74,7 +74,7 @@ export function statementsOn(model: ViewModel): readonly [above: Statement[], pi
       statements('action', action),
     ];
   }
-  const picture = describePicture(model.cluster.picture(state.language));
+  const picture = describePicture(model.cluster.panorama(state.language));
   const success = successOf(model);
   return [
     [

@@ -5,9 +5,9 @@ import type { FilterTarget, FindState } from './find.ts';
 import type { ActiveStates } from './machine.ts';
 import { holds, holdsPhrase, rank } from './matching.ts';
 import { createMemo } from './memo.ts';
-import { composePicture } from './pictures/compose.ts';
-import type { Picture } from './pictures/picture.ts';
-import { emptySubject } from './pictures/subject.ts';
+import { composePicture } from './panorama/compose.ts';
+import type { Panorama } from './panorama/panorama.ts';
+import { emptySubject } from './panorama/subject.ts';
 import type { Language } from './text/language.ts';
 import type { ClusterProvider, LessonSummary } from './view.ts';
 import type { ViewModel } from './view-model.ts';
@@ -52,10 +52,10 @@ function filteredCluster(
   cluster: ClusterProvider,
   { map, trace }: Readonly<Record<'map' | 'trace', string>>,
 ): ClusterProvider {
-  const filtered: Pick<ClusterProvider, 'cluster' | 'picture' | 'trace'> = {
+  const filtered: Pick<ClusterProvider, 'cluster' | 'panorama' | 'trace'> = {
     cluster: () => filterCluster(cluster.cluster(), map),
-    picture: (language, isWhole) =>
-      map === '' ? cluster.picture(language, isWhole) : pictureOfMatches(cluster.cluster(), map, language),
+    panorama: (language, isWhole) =>
+      map === '' ? cluster.panorama(language, isWhole) : pictureOfMatches(cluster.cluster(), map, language),
     trace: (count) =>
       trace === ''
         ? cluster.trace(count)
@@ -67,9 +67,9 @@ function filteredCluster(
   return Object.setPrototypeOf(filtered, cluster);
 }
 
-const lastPicture = createMemo<Picture>();
+const lastPicture = createMemo<Panorama>();
 
-function pictureOfMatches(view: ClusterView, query: string, language: Language): Picture {
+function pictureOfMatches(view: ClusterView, query: string, language: Language): Panorama {
   return lastPicture([view, query, language], () =>
     composePicture(filterCluster(view, query), { ...emptySubject(), showsSystem: true }, { language, isWhole: true }),
   );

@@ -12,7 +12,7 @@ import type { Crash } from '../../sim/cluster/world.ts';
 import type { ClusterView, ProcessView, XRayView } from './cluster/parts-view.ts';
 import type { TrafficView } from './cluster/traffic-view.ts';
 import type { ClusterFacts } from './coach/cluster-facts.ts';
-import type { Picture } from './pictures/picture.ts';
+import type { Panorama } from './panorama/panorama.ts';
 import type { SkillsOverview } from './practice/overview.ts';
 import type { Following, SeriesPlace, TextPageView } from './practice/practice-view.ts';
 import type { ProgressNotice } from './saving/progress-store.ts';
@@ -271,7 +271,7 @@ export interface ClusterProvider {
   readonly crashes: readonly Crash[];
   cluster(): ClusterView;
   /** @param isWhole  also shows what a lesson's subject leaves out, and dims nothing. @returns the same object until the picture changes */
-  picture(language: Language, isWhole?: boolean): Picture;
+  panorama(language: Language, isWhole?: boolean): Panorama;
   /** @param isSwitched  gives the other scene, as `map` does: the machines instead of the path, or the reverse. @returns the same object until it changes */
   scene(language: Language, isSwitched?: boolean): Scene;
   /** Newest last. */

@@ -299,7 +299,7 @@ export function fakeProvider(): ClusterProvider & { view: ClusterView } {
     seek: () => {},
     why: () => fakeWhy,
     scene: staticCluster((): ClusterView => provider.view).scene,
-    picture: staticCluster((): ClusterView => provider.view).picture,
+    panorama: staticCluster((): ClusterView => provider.view).panorama,
     faults: {
       broken: () => ['power node-2'],
       next: () => ({ asks: 'KIND', words: ['kill', 'power', 'cut'] }),

@@ -125,7 +125,7 @@ test('an error in a component is reported as a bug', async () => {
   const { app, tutor } = openFake({ openCluster: () => cluster });
   const wrong = new Error('made up');
   const bug = new Promise((resolve) => mountApp({ width: 80, height: 24, write: () => {} }, app, resolve));
-  cluster.picture = () => {
+  cluster.panorama = () => {
     throw wrong;
   };
   tutor.send({ type: 'frame.requested' });

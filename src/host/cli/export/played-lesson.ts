@@ -8,12 +8,12 @@ import { optionOrder } from '../../../lessons/option-order.ts';
 import { createRun } from '../../../lessons/run.ts';
 import { openCluster } from '../../../lessons/start/open-cluster.ts';
 import { solutionAt } from '../../../lessons/tasks.ts';
-import { drawPicture } from '../../../ui/ink/picture/draw-picture.ts';
+import { drawPanorama } from '../../../ui/ink/panorama/draw-panorama.ts';
 import { createTheme } from '../../../ui/ink/theme.ts';
 import { createClusterReader } from '../../../ui/tutor/cluster/cluster-view.ts';
 import { focusOf } from '../../../ui/tutor/lessons/lesson-frame.ts';
 import { neutralise, withoutColours } from '../../../ui/tutor/line.ts';
-import { pictureOf } from '../../../ui/tutor/pictures/picture-of.ts';
+import { pictureOf } from '../../../ui/tutor/panorama/panorama-of.ts';
 import { createDemonstrator } from '../../../ui/tutor/slowly/demonstrator.ts';
 import { type Language, textFor } from '../../../ui/tutor/text/language.ts';
 import { nodeFiles } from '../../nodejs/files.ts';
@@ -114,6 +114,6 @@ function mapOf(run: LessonPlay, language: Language): Block {
   const theme = createTheme({ hasColour: false, isAscii: false, isPlain: true });
   const focus = { ...focusOf(run, language), isSecret: false };
   const picture = pictureOf(world, createClusterReader(() => world)(), focus, { language, isWhole: false });
-  const { lines } = drawPicture(picture, { ...mapSize, theme });
+  const { lines } = drawPanorama(picture, { ...mapSize, theme });
   return { kind: 'map', text: lines.map((line) => line.trimEnd()).join('\n') };
 }

@@ -1,6 +1,6 @@
 /** The image that chats and social networks show for a link: the page's title and its subject, beside the scene of the first page. */
 import { wrap } from '../../../ui/tutor/line.ts';
-import type { Picture } from '../../../ui/tutor/pictures/picture.ts';
+import type { Panorama } from '../../../ui/tutor/panorama/panorama.ts';
 import { drawPicture } from '../../../ui/web/drawing/draw-picture.ts';
 import { logo } from '../../../ui/web/logo.ts';
 import { type Polygon, pngOf } from './png.ts';
@@ -13,7 +13,7 @@ const size = { width: 1_200, height: 630 };
 const margin = 64;
 const scene = { left: 650, width: 500, drawnWidth: 560 };
 
-export function drawPreview(title: string, subject: string, font: Font, picture: Picture): Uint8Array {
+export function drawPreview(title: string, subject: string, font: Font, picture: Panorama): Uint8Array {
   const lettersOf = (text: string) => [...text].flatMap((letter) => font[letter] ?? font['?'] ?? []);
   const widthOf = (text: string) => lettersOf(text).reduce((sum, { advance }) => sum + advance, 0) / 1_000;
   /** A line that is too long for the room left of the scene gets smaller. */

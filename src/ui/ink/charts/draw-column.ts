@@ -1,7 +1,7 @@
 /** Draws states from top to bottom, with their tokens beside them and a row for each arrow. */
 import type { Chart } from '../../tutor/charts/chart.ts';
 import { columnOf } from '../../tutor/charts/column.ts';
-import { createCanvas } from '../picture/canvas.ts';
+import { Canvas } from '../canvas.ts';
 import type { Theme } from '../theme.ts';
 import { arrowStyle, stateStyle, tokenText } from './tokens.ts';
 
@@ -9,7 +9,7 @@ const laneWidth = 2;
 
 export function drawColumn(chart: Chart, width: number, theme: Theme): string[] {
   const { rows, lanes } = columnOf(chart);
-  const canvas = createCanvas(width, rows.length);
+  const canvas = new Canvas(width, rows.length);
   const left = lanes === 0 ? 0 : lanes * laneWidth + 1;
   const spine = left + 2;
   const nameWidth = Math.max(...chart.states.map(({ length }) => length));

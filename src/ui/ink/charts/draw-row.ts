@@ -4,7 +4,7 @@
  */
 import { type Arrow, type Chart, isStraight, isTaken, lanesOf } from '../../tutor/charts/chart.ts';
 import { wrap } from '../../tutor/line.ts';
-import { type Canvas, createCanvas } from '../picture/canvas.ts';
+import { Canvas } from '../canvas.ts';
 import type { Theme } from '../theme.ts';
 import { arrowStyle, stateStyle, tokenText } from './tokens.ts';
 
@@ -42,7 +42,7 @@ export function drawRow(states: readonly string[], chart: Chart, width: number, 
   const spare = height - boxRows;
   const below = Math.min(wanted.below, spare - Math.min(wanted.above, 2, Math.max(0, spare - 1)));
   const top = Math.min(wanted.above, mostLabelRows, spare - below);
-  const canvas = createCanvas(width, top + boxRows + below);
+  const canvas = new Canvas(width, top + boxRows + below);
   const labelStyle = (arrow: Arrow) => (isTaken(chart, arrow) ? 'accent' : undefined);
 
   for (const [state, { x, width: wide }] of boxes) {

@@ -3,8 +3,8 @@ import type { EtcdCloseUp, LogCell, Member, Wire } from '../../tutor/close-ups/c
 import { notableEntries } from '../../tutor/close-ups/notable-entries.ts';
 import { glyphs } from '../../tutor/health.ts';
 import { cells, clip, toWidth } from '../../tutor/line.ts';
+import { Canvas, cellsAlong, type Point } from '../canvas.ts';
 import type { PaneSize } from '../parts/pane.ts';
-import { cellsAlong, createCanvas, type Point } from '../picture/canvas.ts';
 import { healthStyle, type Style, solidStyle, type Theme } from '../theme.ts';
 import { flow, ink, row, widthOf } from './shapes.ts';
 
@@ -45,7 +45,7 @@ export function drawSmallEtcd(etcd: EtcdCloseUp, { width, height }: PaneSize, th
   if (members.length !== 3 || height < 5 || width < 2 * smallRing.width)
     return drawEtcd(etcd, { width, height }, theme);
   const bottom = Math.min(height, 7) - 2;
-  const canvas = createCanvas(smallRing.width, bottom + 2);
+  const canvas = new Canvas(smallRing.width, bottom + 2);
   const corners: Point[] = [
     { x: 18, y: 0 },
     { x: 31, y: bottom },
@@ -104,7 +104,7 @@ function ring({ members, wires, majority }: EtcdCloseUp, room: number, height: n
   const across = Math.max(upper, count - upper);
   const width = Math.min(room, across * (boxWidth + 16) - 16);
   const wide = Math.min(boxWidth, Math.floor((width - 3 * (across - 1)) / across));
-  const canvas = createCanvas(width, height);
+  const canvas = new Canvas(width, height);
   const corners = members.map((_, at): Point => {
     if (at >= upper)
       return { x: Math.round(((count - 1 - at) * (width - wide)) / (count - upper - 1)), y: height - boxHeight };

@@ -2,8 +2,8 @@
 import type { BackOff, KubeletCloseUp, Station } from '../../tutor/close-ups/close-up.ts';
 import { glyphs } from '../../tutor/health.ts';
 import { cells, clip, toWidth, wrap } from '../../tutor/line.ts';
+import { Canvas } from '../canvas.ts';
 import type { PaneSize } from '../parts/pane.ts';
-import { createCanvas } from '../picture/canvas.ts';
 import { healthStyle, type Style, type Theme } from '../theme.ts';
 import { box, flow, ink, podTile, widthOf } from './shapes.ts';
 
@@ -36,7 +36,7 @@ function across(kubelet: KubeletCloseUp, width: number, theme: Theme): { lines: 
   const even = Math.floor(width / stations.length);
   const isEven = stations.every(({ name }) => cells(name) <= even) && even >= 11;
   const spare = (width - stations.reduce((sum, { name }) => sum + cells(name), 0)) / stations.length;
-  const canvas = createCanvas(width, isEven ? 6 : 4);
+  const canvas = new Canvas(width, isEven ? 6 : 4);
   let left = 0;
   const middles = stations.map(({ name }) => {
     const slot = isEven ? even : cells(name) + spare;

@@ -1,6 +1,7 @@
 /** Measures the terminal's screens for the keys that move and scroll, with the layouts from which the screens are drawn. */
 import { markedPart } from '../../tutor/cluster/marked-part.ts';
 import type { Measures } from '../../tutor/options.ts';
+import { walk } from '../panorama/walk.ts';
 import { examPage } from '../parts/exam/exam.ts';
 import { homeLayout } from '../parts/home.ts';
 import { pictureOf } from '../parts/map.ts';
@@ -11,7 +12,6 @@ import { whyLines } from '../parts/why.ts';
 import { windowPane } from '../parts/window.ts';
 import { openTab } from '../parts/xray/open-tab.ts';
 import { moveBy, pageBy, windowOf } from '../parts/xray/tab-lines.ts';
-import { walk } from '../picture/walk.ts';
 import { stageOf } from '../stage/stage.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import { documentRows } from '../text-editor/draw-document.ts';

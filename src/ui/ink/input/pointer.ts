@@ -3,6 +3,7 @@
 import type { Action } from '../../tutor/input/action.ts';
 import { firstAround, withoutColours } from '../../tutor/line.ts';
 import { menuRows } from '../../tutor/menu.ts';
+import type { MapItem } from '../panorama/sketch.ts';
 import { footerRow } from '../parts/footer.ts';
 import { homeLayout, welcomeLayout } from '../parts/home.ts';
 import { pictureOf } from '../parts/map.ts';
@@ -11,7 +12,6 @@ import { inside } from '../parts/pane.ts';
 import { skillRows } from '../parts/skills/skills.ts';
 import { openIndex, openTab } from '../parts/xray/open-tab.ts';
 import { tabBorder } from '../parts/xray/tab-pane.ts';
-import type { MapItem } from '../picture/sketch.ts';
 import { clickAt } from '../rows.ts';
 import { stageFooter } from '../stage/edges.ts';
 import type { TerminalModel } from '../terminal-model.ts';

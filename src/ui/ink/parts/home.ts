@@ -4,7 +4,7 @@ import { cells, firstAround, neutralise, wrap } from '../../tutor/line.ts';
 import { type ListView, listViewOf, outlookOf } from '../../tutor/views/list.ts';
 import type { ListRow } from '../../tutor/views/list-rows.ts';
 import { type WelcomeOffer, type WelcomeView, welcomeOf } from '../../tutor/views/welcome.ts';
-import type { DrawnPicture } from '../picture/draw-picture.ts';
+import type { DrawnPanorama } from '../panorama/draw-panorama.ts';
 import { joined, type Row, rowsFrom, toHeight } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import { footerRow } from './footer.ts';
@@ -23,7 +23,7 @@ const progressCells = 20;
 export function welcomeLayout(
   model: TerminalModel,
   hasOffers = true,
-): { above: string[]; map: DrawnPicture; below: Row[] } {
+): { above: string[]; map: DrawnPanorama; below: Row[] } {
   const { state, text, theme } = model;
   const width = state.width - 2;
   const space = state.height >= 20 ? [''] : [];

@@ -3,12 +3,12 @@
 import type { NodeView } from '../../tutor/cluster/parts-view.ts';
 import { stateIn } from '../../tutor/cluster/state-words.ts';
 import { glyphs, isPlain } from '../../tutor/health.ts';
-import { linkTroubles } from '../../tutor/pictures/link-faults.ts';
-import { lifecycleOf } from '../../tutor/pictures/tiles.ts';
-import { createCanvas } from '../picture/canvas.ts';
-import type { DrawnPicture } from '../picture/draw-picture.ts';
-import { podSign } from '../picture/labels.ts';
-import { type MapItem, mark } from '../picture/sketch.ts';
+import { linkTroubles } from '../../tutor/panorama/link-faults.ts';
+import { lifecycleOf } from '../../tutor/panorama/tiles.ts';
+import { Canvas } from '../canvas.ts';
+import type { DrawnPanorama } from '../panorama/draw-panorama.ts';
+import { podSign } from '../panorama/labels.ts';
+import { type MapItem, mark } from '../panorama/sketch.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import { healthStyle, type Style } from '../theme.ts';
 
@@ -29,9 +29,9 @@ export function drawMachine(
   { cluster, text, theme }: Pick<TerminalModel, 'cluster' | 'text' | 'theme'>,
   node: NodeView,
   { width, height, marked }: { readonly width: number; readonly height: number; readonly marked: string },
-): DrawnPicture {
+): DrawnPanorama {
   const view = cluster.cluster();
-  const canvas = createCanvas(width, height);
+  const canvas = new Canvas(width, height);
   const style = healthStyle[node.health];
   canvas.frame(0, 0, width, height, node.health === 'good' ? 'border' : style);
   const title = ` ${glyphs[node.health]} ${node.name} ${stateIn(text, node.state)} `;

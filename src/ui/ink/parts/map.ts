@@ -3,7 +3,7 @@
 import { markedPart } from '../../tutor/cluster/marked-part.ts';
 import type { Health } from '../../tutor/health.ts';
 import { block } from '../../tutor/line.ts';
-import { type DrawnPicture, drawPicture } from '../picture/draw-picture.ts';
+import { type DrawnPanorama, drawPanorama } from '../panorama/draw-panorama.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import { drawMachine } from './machine.ts';
 import { messageLines } from './message-list.ts';
@@ -18,7 +18,7 @@ const widest = 160;
 type MapModel = Pick<TerminalModel, 'cluster' | 'state' | 'text' | 'theme'>;
 
 /** @returns the current map: its lines and the positions of its items */
-export function pictureOf(model: MapModel): DrawnPicture {
+export function pictureOf(model: MapModel): DrawnPanorama {
   const { state, cluster, text, theme } = model;
   if (cluster.cluster().nodes.length === 0) return { lines: [theme.paint('dim', text.cluster.noNodes)], items: [] };
   const size = mapSize(model);
@@ -33,11 +33,11 @@ export function pictureOf(model: MapModel): DrawnPicture {
 }
 
 function wholePicture({ cluster, state, theme }: MapModel, room: { width: number; height: number; marked?: string }) {
-  return drawPicture(cluster.picture(state.language, true), { ...room, theme, traffic: cluster.traffic() });
+  return drawPanorama(cluster.panorama(state.language, true), { ...room, theme, traffic: cluster.traffic() });
 }
 
 /** @returns the whole cluster in the middle of exactly `height` lines, without a selection */
-export function mapInPane(model: MapModel, width: number, height: number): DrawnPicture {
+export function mapInPane(model: MapModel, width: number, height: number): DrawnPanorama {
   const { items, lines } = wholePicture(model, { width, height });
   const above = Math.floor((height - lines.length) / 2);
   return {

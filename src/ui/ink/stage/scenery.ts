@@ -1,7 +1,7 @@
 /** The scene on the stage. It begins below the headline, and folds when the beat needs its rows. */
 import { traceInSight } from '../../tutor/cluster/trace-scroll.ts';
+import { drawPanorama } from '../panorama/draw-panorama.ts';
 import { composeTrace } from '../parts/trace.ts';
-import { drawPicture } from '../picture/draw-picture.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 
 export interface Room {
@@ -34,8 +34,8 @@ export function sceneLines({ width, height }: Room, model: TerminalModel): reado
     const { rows } = traceInSight(cluster, state.trace, height);
     return composeTrace(rows, width, height, theme, text, state.trace !== undefined);
   }
-  const picture = cluster.picture(state.language, pane === 'cluster' || lesson?.show.includes('map') === true);
-  return drawPicture(picture, { width, height, theme, traffic }).lines;
+  const picture = cluster.panorama(state.language, pane === 'cluster' || lesson?.show.includes('map') === true);
+  return drawPanorama(picture, { width, height, theme, traffic }).lines;
 }
 
 /** @returns the scene in the rows that `lines` leave, and `lines` below it. A change that is played slowly comes first */

@@ -63,7 +63,7 @@ function layOut(view: StageView, model: TerminalModel): Stage {
     case 'black':
       return whole([]);
     case 'link': {
-      const hasStrip = model.lesson && state.height > 20 && model.cluster.picture(state.language).requests;
+      const hasStrip = model.lesson && state.height > 20 && model.cluster.panorama(state.language).requests;
       const strip = hasStrip ? sceneLines({ ...room, height: 1 }, model).map(indented) : [];
       const height = state.height - 1 - strip.length;
       return whole([

@@ -3,8 +3,8 @@
 import { laptopPrompt } from '../../../shell/laptop/machine/laptop-prompt.ts';
 import { traceInSight } from '../../tutor/cluster/trace-scroll.ts';
 import { createScrollback } from '../../tutor/shell/scrollback.ts';
+import { drawPanorama } from '../panorama/draw-panorama.ts';
 import { composeTrace } from '../parts/trace.ts';
-import { drawPicture } from '../picture/draw-picture.ts';
 import { type Row, rowsFrom, toHeight } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import { geometryOf } from './geometry.ts';
@@ -26,8 +26,8 @@ export function pictureRowsIn(model: TerminalModel, width: number, room: number)
     const { rows } = traceInSight(cluster, state.trace, height);
     return toHeight(rowsFrom(composeTrace(rows, width, height, theme, text, state.trace !== undefined)), height);
   }
-  const picture = cluster.picture(state.language, lesson?.show.includes('map') === true);
-  const { items, lines } = drawPicture(picture, { width, height, theme, traffic });
+  const picture = cluster.panorama(state.language, lesson?.show.includes('map') === true);
+  const { items, lines } = drawPanorama(picture, { width, height, theme, traffic });
   // The rows that it cannot use go to the earlier output.
   return lines.map(
     (line, row): Row => ({

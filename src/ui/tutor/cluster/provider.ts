@@ -10,7 +10,7 @@ import { compareStates } from '../../../sim/cluster/observe/compare.ts';
 import { type TraceRow, traceRowsOf } from '../../../sim/cluster/observe/trace.ts';
 import { describeFault, FAULTS, type World } from '../../../sim/cluster/world.ts';
 import { type ClusterFacts, factsOf } from '../coach/cluster-facts.ts';
-import { createPictureReader, inThePast } from '../pictures/picture-reader.ts';
+import { createPictureReader, inThePast } from '../panorama/panorama-reader.ts';
 import type { Focus } from '../scene/focus.ts';
 import type { Scene } from '../scene/scene.ts';
 import { SceneReader } from '../scene/scene-reader.ts';
@@ -74,7 +74,7 @@ export class WorldProvider implements ClusterProvider {
   readonly #clock: ClusterClock;
   readonly #traffic: Traffic;
   readonly #scenes: SceneReader;
-  readonly #picture: ClusterProvider['picture'];
+  readonly #panorama: ClusterProvider['panorama'];
   /** Undo and a talk's step back cannot show progress, so a resumed cluster's past is rebuilt a little in each pass. */
   readonly #missingPast: ReturnType<World['rebuildPast']> | undefined;
   #shell: TutorShell | undefined;
@@ -113,7 +113,7 @@ export class WorldProvider implements ClusterProvider {
         return focus && history.shown !== world ? inThePast(focus) : focus;
       },
     );
-    this.#picture = createPictureReader(
+    this.#panorama = createPictureReader(
       () => history.shown,
       this.cluster,
       (language) => {
@@ -142,9 +142,9 @@ export class WorldProvider implements ClusterProvider {
     return this.world.crashes;
   }
 
-  picture(language: Language, isWhole?: boolean) {
+  panorama(language: Language, isWhole?: boolean) {
     // A change that is played slowly may reach every part of the cluster.
-    return this.#picture(language, isWhole || this.slowly.isPlaying);
+    return this.#panorama(language, isWhole || this.slowly.isPlaying);
   }
 
   scene(language: Language, isSwitched = false): Scene {

@@ -2,14 +2,14 @@
 import { openCluster } from '../../../lessons/start/open-cluster.ts';
 import type { Files } from '../../../platform/files.ts';
 import { WorldProvider } from '../cluster/provider.ts';
-import type { Picture } from '../pictures/picture.ts';
+import type { Panorama } from '../panorama/panorama.ts';
 import type { Focus } from '../scene/focus.ts';
 import type { Language } from '../text/language.ts';
 import type { ClusterProvider } from '../view.ts';
 import { demoLesson, demoSpeed } from './demo-world.ts';
 
 export interface DemoView {
-  readonly picture: Picture;
+  readonly picture: Panorama;
   /** The switches that are off, the latest last: parts such as `cp-1/etcd`, and machines such as `node-1`. */
   readonly off: readonly string[];
   /** The last command and what it has printed. */
@@ -76,7 +76,7 @@ export async function openDemo(files?: Files): Promise<Demo> {
   };
   return {
     cluster,
-    view: (language) => ({ picture: cluster.picture(language, true), off: off(), line, output }),
+    view: (language) => ({ picture: cluster.panorama(language, true), off: off(), line, output }),
     flip(id) {
       const isOn = off().includes(id);
       // A machine starts its kubelet when it boots.

@@ -17,7 +17,7 @@ import type { SaveProblem } from '../../../platform/save-problem.ts';
 import type { Gateway } from '../../../shell/laptop/gateway.ts';
 import type { Attach, WorldProvider } from '../cluster/provider.ts';
 import { createMemo } from '../memo.ts';
-import { componentOf } from '../pictures/subject-id.ts';
+import { componentOf } from '../panorama/subject-id.ts';
 import { POLICIES, type Policy } from '../policy.ts';
 import { type ExerciseFrame, exerciseView } from '../practice/exercise-view.ts';
 import { ClusterSaver } from '../saving/cluster-saver.ts';

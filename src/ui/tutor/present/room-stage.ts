@@ -4,7 +4,7 @@ import { encode } from 'uqr';
 import { laptopPrompt } from '../../../shell/laptop/machine/laptop-prompt.ts';
 import { clip, withoutColours } from '../line.ts';
 import { createMemo } from '../memo.ts';
-import type { Picture } from '../pictures/picture.ts';
+import type { Panorama } from '../panorama/panorama.ts';
 import type { LinkSlide } from '../state.ts';
 import type { Tutor } from '../tutor.ts';
 import type { LessonView } from '../view.ts';
@@ -31,7 +31,7 @@ export class RoomLink {
   readonly #tutor: Tutor;
   readonly #room: Room;
   readonly #notes: SpeakerNotes;
-  readonly #lastPicture = createMemo<Picture>();
+  readonly #lastPicture = createMemo<Panorama>();
   #ticks = 0;
   /** The last count, as JSON. */
   #counted = '';
@@ -65,7 +65,7 @@ export class RoomLink {
     };
     const second = Math.floor(this.#ticks / ticksPerPicture);
     const picture = this.#lastPicture([JSON.stringify(position), second], () =>
-      this.#tutor.cluster.picture(model.state.language),
+      this.#tutor.cluster.panorama(model.state.language),
     );
     this.#room.moveTo({ ...position, picture }, answer === undefined && !reveal ? (question?.options.length ?? 0) : 0);
   }

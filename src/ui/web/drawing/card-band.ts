@@ -1,5 +1,5 @@
 /** Lays out a visitor's requests, and chains of cards in rows. */
-import { type Card, type Chain, isTrouble, type Requests } from '../../tutor/pictures/picture.ts';
+import { type Card, type Chain, isTrouble, type Requests } from '../../tutor/panorama/panorama.ts';
 import {
   arrowhead,
   bottomOf,

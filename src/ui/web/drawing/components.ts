@@ -7,7 +7,7 @@ import {
   isTrouble,
   type Thing,
   type Workload,
-} from '../../tutor/pictures/picture.ts';
+} from '../../tutor/panorama/panorama.ts';
 import {
   column,
   fitted,

@@ -1,7 +1,7 @@
 /** The layout of the scene for SVG. */
 import type { TrafficView } from '../../tutor/cluster/traffic-view.ts';
-import { describePicture, describeRequests } from '../../tutor/pictures/describe-picture.ts';
-import type { Card, Picture, Requests } from '../../tutor/pictures/picture.ts';
+import { describePicture, describeRequests } from '../../tutor/panorama/describe-picture.ts';
+import type { Card, Panorama, Requests } from '../../tutor/panorama/panorama.ts';
 import type { Language } from '../../tutor/text/language.ts';
 import { drawCards, drawRequests } from './card-band.ts';
 import { bottomOf, type Drawing, elbow, pathOf, type Shape, topOf } from './drawing.ts';
@@ -27,7 +27,7 @@ export function drawStrip(requests: Requests, width: number, language: Language)
   return { width, height, description, frames: [], wires: [], shapes: sketch.shapes, flights: [] };
 }
 
-export function drawPicture(picture: Picture, { switches, traffic, width }: DrawOptions): Drawing {
+export function drawPicture(picture: Panorama, { switches, traffic, width }: DrawOptions): Drawing {
   const { chains, language, plane, trips } = picture;
   const sketch = createSketch(width, language, switches);
   const { height, nodesTop } = (picture.isPanorama ? drawPanorama : drawBands)(sketch, picture);
@@ -63,7 +63,7 @@ export function drawPicture(picture: Picture, { switches, traffic, width }: Draw
   };
 }
 
-function drawBands(sketch: Sketch, { access, chains, nodes, otherNodes, plane, requests }: Picture) {
+function drawBands(sketch: Sketch, { access, chains, nodes, otherNodes, plane, requests }: Panorama) {
   const cardsBottom = drawCards(sketch, chains, requests ? drawRequests(sketch, requests) : 0);
   const nodesTop = chains.length === 0 ? cardsBottom : cardsBottom + (sketch.isNarrow ? 24 : 42);
   const nodesBottom = drawOtherNodes(sketch, otherNodes, drawNodes(sketch, nodes, nodesTop));

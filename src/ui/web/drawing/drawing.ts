@@ -3,7 +3,7 @@
 import type { Health } from '../../tutor/health.ts';
 import { glyphs } from '../../tutor/health.ts';
 import { clip, neutralise } from '../../tutor/line.ts';
-import type { State } from '../../tutor/pictures/picture.ts';
+import type { State } from '../../tutor/panorama/panorama.ts';
 import type { PageAction } from '../frame/controls.ts';
 
 export interface Drawing {

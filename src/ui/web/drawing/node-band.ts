@@ -1,6 +1,6 @@
 /** Lays out the nodes side by side: a title, the pods, and the kubelet and kube-proxy or the room that is left. */
 import { glyphs } from '../../tutor/health.ts';
-import { isTrouble, type NodeBox, type Thing } from '../../tutor/pictures/picture.ts';
+import { isTrouble, type NodeBox, type Thing } from '../../tutor/panorama/panorama.ts';
 import {
   column,
   fitted,

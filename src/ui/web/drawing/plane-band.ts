@@ -5,7 +5,7 @@ import {
   isTrouble,
   type NodeBox,
   type Thing,
-} from '../../tutor/pictures/picture.ts';
+} from '../../tutor/panorama/panorama.ts';
 import {
   controllersHeight,
   drawChip,

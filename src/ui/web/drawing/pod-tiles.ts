@@ -1,6 +1,6 @@
 /** Lays out pods as hexagons that fill as they start. */
 import { glyphs } from '../../tutor/health.ts';
-import { isTrouble, type PodLifecycle, type PodTile } from '../../tutor/pictures/picture.ts';
+import { isTrouble, type PodLifecycle, type PodTile } from '../../tutor/panorama/panorama.ts';
 import { fitted, type Label, type Rectangle } from './drawing.ts';
 import { plainShape, type Sketch, shapeOf } from './sketch.ts';
 

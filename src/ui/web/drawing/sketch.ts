@@ -1,6 +1,6 @@
 /** A drawing while its bands are being laid out from top to bottom. */
-import { isTrouble, type Thing } from '../../tutor/pictures/picture.ts';
-import { type Words, wordsIn } from '../../tutor/pictures/words.ts';
+import { isTrouble, type Thing } from '../../tutor/panorama/panorama.ts';
+import { type Words, wordsIn } from '../../tutor/panorama/words.ts';
 import type { Language } from '../../tutor/text/language.ts';
 import { xrayOf } from '../frame/parts.ts';
 import type { Label, Point, Rectangle, Shape, ShapeKind, Wire } from './drawing.ts';

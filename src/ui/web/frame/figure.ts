@@ -1,6 +1,6 @@
 /** The scene as blocks of the page. */
 
-import type { Picture } from '../../tutor/pictures/picture.ts';
+import type { Panorama } from '../../tutor/panorama/panorama.ts';
 import { chartBlock } from '../chart/blocks.ts';
 import { drawPicture, drawStrip } from '../drawing/draw-picture.ts';
 import type { Block } from './frame.ts';
@@ -14,11 +14,11 @@ export function figureOf(model: PageModel): Block[] {
 }
 
 export function wholeFigureOf(model: PageModel): Block[] {
-  return pictureBlocks(model, model.cluster.picture(model.state.language, true));
+  return pictureBlocks(model, model.cluster.panorama(model.state.language, true));
 }
 
-function pictureOf({ cluster, follower, state }: PageModel, isWhole: boolean): Picture {
-  return follower?.picture() ?? cluster.picture(state.language, isWhole);
+function pictureOf({ cluster, follower, state }: PageModel, isWhole: boolean): Panorama {
+  return follower?.picture() ?? cluster.panorama(state.language, isWhole);
 }
 
 /** The drawing is scaled to its pane, so a smaller width gives larger print. */
@@ -27,11 +27,11 @@ function widthOf({ pixels, screen }: PageModel): number {
   return screen === 'sandbox' && pixels >= 1_200 ? 900 : 720;
 }
 
-export function stripBlocks({ language, requests }: Picture, width: number): Block[] {
+export function stripBlocks({ language, requests }: Panorama, width: number): Block[] {
   return requests ? [{ kind: 'drawing', drawing: drawStrip(requests, width, language) }] : [];
 }
 
-export function pictureBlocks(model: PageModel, picture: Picture, width = widthOf(model)): Block[] {
+export function pictureBlocks(model: PageModel, picture: Panorama, width = widthOf(model)): Block[] {
   if (picture.chart) return [...stripBlocks(picture, width), chartBlock(picture.chart, width)];
   const { closeUp } = picture;
   return [

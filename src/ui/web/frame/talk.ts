@@ -1,6 +1,6 @@
 /** The stage of a talk: on the projector, on a follower's phone, and the speaker's notes. */
 
-import type { Picture } from '../../tutor/pictures/picture.ts';
+import type { Panorama } from '../../tutor/panorama/panorama.ts';
 import type { Presentation } from '../../tutor/present/board.ts';
 import { notesClock } from '../../tutor/present/notes-clock.ts';
 import { type StageBody, type StageOption, stageViewOf } from '../../tutor/present/stage-view.ts';
@@ -37,7 +37,7 @@ export function talkOf(model: PageModel, shell: ShellPane | undefined): Partial<
     view,
     figure: view
       ? undefined
-      : figureFor(layout, cluster.picture(state.language, state.stage.pane === 'cluster'), model),
+      : figureFor(layout, cluster.panorama(state.language, state.stage.pane === 'cluster'), model),
     output: hasShell ? outputOf(model, layout === 'command' ? state.stage.firstLine : 0) : undefined,
     prompt: hasShell && shell ? promptOf(shell, model) : undefined,
   };
@@ -69,7 +69,7 @@ export function followedTalkOf(model: PageModel): Partial<Frame> | undefined {
   };
 }
 
-function figureFor(layout: StageBody['layout'], picture: Picture, model: PageModel): Block[] {
+function figureFor(layout: StageBody['layout'], picture: Panorama, model: PageModel): Block[] {
   if (layout === 'black' || layout === 'link') return [];
   const hasCloseUp = picture.closeUp !== undefined && (layout === 'scene' || layout === 'command');
   const shown = hasCloseUp ? picture : { ...picture, closeUp: undefined };

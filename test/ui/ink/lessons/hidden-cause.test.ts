@@ -2,14 +2,14 @@
 import { expect, test } from 'vitest';
 import { createRun } from '../../../../src/lessons/run.ts';
 import { prepare } from '../../../../src/lessons/start/prepare.ts';
-import { drawPicture } from '../../../../src/ui/ink/picture/draw-picture.ts';
+import { drawPanorama } from '../../../../src/ui/ink/panorama/draw-panorama.ts';
 import { createTheme } from '../../../../src/ui/ink/theme.ts';
 import { clusterRemark } from '../../../../src/ui/tutor/cluster/cluster-map.ts';
 import { createClusterReader } from '../../../../src/ui/tutor/cluster/cluster-view.ts';
 import { describeCluster } from '../../../../src/ui/tutor/cluster/cluster-words.ts';
 import { focusOf } from '../../../../src/ui/tutor/lessons/lesson-frame.ts';
 import { taskOf } from '../../../../src/ui/tutor/lessons/lesson-view.ts';
-import { pictureOf } from '../../../../src/ui/tutor/pictures/picture-of.ts';
+import { pictureOf } from '../../../../src/ui/tutor/panorama/panorama-of.ts';
 import { textFor } from '../../../../src/ui/tutor/text/language.ts';
 import { lessons } from '../../../lessons/all-lessons.ts';
 
@@ -25,7 +25,7 @@ async function open(id: string) {
   );
   const map = () => {
     const picture = pictureOf(run.prepared.world, look(), focusOf(run, 'en'), { language: 'en', isWhole: true });
-    return drawPicture(picture, { width: 110, height: 34, theme }).lines.join('\n');
+    return drawPanorama(picture, { width: 110, height: 34, theme }).lines.join('\n');
   };
   return { run, map, remark: () => clusterRemark(look(), text), spoken: () => describeCluster(look(), text, false) };
 }

@@ -13,7 +13,7 @@ import {
   expectPictureHidesAnswer,
   expectPictureShowsProblem,
   readingOf,
-} from '../../tutor/pictures/before-and-after.ts';
+} from '../../tutor/panorama/before-and-after.ts';
 import { openTutor } from '../open-tutor.ts';
 import { playByScreen } from '../screen-player.ts';
 import { expectWholeScreen } from '../work/whole-screen.ts';

@@ -1,7 +1,7 @@
 /** The layout of the panorama for SVG. Its places depend only on its width, so nothing jumps when the cluster changes. */
 import type { Health } from '../../../tutor/health.ts';
-import { captionsOfPods, cardsOfPanorama, stationsOf } from '../../../tutor/pictures/panorama-places.ts';
-import { isTrouble, type NodeBox, type Picture } from '../../../tutor/pictures/picture.ts';
+import { isTrouble, type NodeBox, type Panorama } from '../../../tutor/panorama/panorama.ts';
+import { captionsOfPods, cardsOfPanorama, stationsOf } from '../../../tutor/panorama/places.ts';
 import { drawCards, drawRequests } from '../card-band.ts';
 import {
   arrowhead,
@@ -26,7 +26,10 @@ const cardHeight = 40;
 const partHeight = 26;
 const stationHeight = 100;
 
-export function drawPanorama(sketch: Sketch, picture: Picture): { readonly nodesTop: number; readonly height: number } {
+export function drawPanorama(
+  sketch: Sketch,
+  picture: Panorama,
+): { readonly nodesTop: number; readonly height: number } {
   const { isNarrow, width } = sketch;
   const { nodes, requests } = picture;
   const cardsTop = requests ? drawRequests(sketch, requests, !isNarrow) - 4 : 0;
@@ -43,7 +46,7 @@ export function drawPanorama(sketch: Sketch, picture: Picture): { readonly nodes
 }
 
 /** The visitor stands between the DNS, which it needs for names, and the Service. */
-function drawWay(sketch: Sketch, picture: Picture, y: number): void {
+function drawWay(sketch: Sketch, picture: Panorama, y: number): void {
   const { isNarrow, shapes, width, wires, words } = sketch;
   const { dns, service, visitor } = cardsOfPanorama(picture);
   const [, font] = fontsOf(sketch);
@@ -109,7 +112,7 @@ function drawNode(sketch: Sketch, node: NodeBox, area: Rectangle): void {
 }
 
 /** A phone has two rows, with the API server and etcd in the first. @returns the y below it */
-function drawPlane(sketch: Sketch, picture: Picture, nodesBottom: number): number {
+function drawPlane(sketch: Sketch, picture: Panorama, nodesBottom: number): number {
   const { nodes, plane } = picture;
   const { isNarrow, places, ways, width, wires } = sketch;
   const { apiServer, controllers, etcd, scheduler, you } = plane;

@@ -1,6 +1,6 @@
 /** The shapes of the panorama in SVG. A running component is solid, and an absent component is a dashed outline. */
 import { glyphs } from '../../../tutor/health.ts';
-import type { PodTile, Thing } from '../../../tutor/pictures/picture.ts';
+import type { PodTile, Thing } from '../../../tutor/panorama/panorama.ts';
 import { type Font, fitted, type Label, type Rectangle, type ShapeKind } from '../drawing.ts';
 import { fills } from '../pod-tiles.ts';
 import { type Sketch, shapeOf } from '../sketch.ts';
