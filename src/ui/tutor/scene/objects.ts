@@ -1,0 +1,91 @@
+/** Reads the cluster's objects for a scene. A list is read again only after an object of its kind has changed. */
+import { objectsOf, partsOfTarget, untilChanged } from '../../../sim/cluster/observe/objects.ts';
+import type { World } from '../../../sim/cluster/world.ts';
+import { findKind } from '../../../sim/k8s/api/kinds.ts';
+import type * as Api from '../../../sim/k8s/api/types.ts';
+import { subjectId } from '../xray/subjects.ts';
+
+interface Kinds {
+  ClusterRole: Api.RoleObject;
+  ClusterRoleBinding: Api.RoleBindingObject;
+  CronJob: Api.CronJob;
+  DaemonSet: Api.DaemonSet;
+  Deployment: Api.Deployment;
+  EndpointSlice: Api.EndpointSlice;
+  HorizontalPodAutoscaler: Api.KubeObject;
+  Ingress: Api.Ingress;
+  Job: Api.Job;
+  LimitRange: Api.KubeObject;
+  NetworkPolicy: Api.NetworkPolicy;
+  Node: Api.Node;
+  PersistentVolume: Api.PersistentVolume;
+  Pod: Api.Pod;
+  PodDisruptionBudget: Api.KubeObject;
+  ReplicaSet: Api.ReplicaSet;
+  ResourceQuota: Api.KubeObject;
+  Role: Api.RoleObject;
+  RoleBinding: Api.RoleBindingObject;
+  Secret: Api.Secret;
+  Service: Api.Service;
+  StatefulSet: Api.StatefulSet;
+}
+
+type Index = ReadonlyMap<string, readonly Api.KubeObject[]>;
+
+const indexes = new Map<string, (state: World['kernel']['state']) => Index>();
+
+/** Lists each object under '', under its namespace, and under the uid of each owner. */
+function indexOf(objects: readonly Api.KubeObject[]): Index {
+  const index = new Map<string, Api.KubeObject[]>();
+  for (const object of objects) {
+    const { namespace = '', ownerReferences = [] } = object.metadata;
+    for (const key of new Set(['', namespace, ...ownerReferences.map(({ uid }) => uid)])) {
+      const list = index.get(key) ?? [];
+      list.push(object);
+      index.set(key, list);
+    }
+  }
+  return index;
+}
+
+/** @param within  a namespace, or the uid of an owner */
+export function all<Kind extends keyof Kinds>({ kernel }: World, kind: Kind, within = ''): Kinds[Kind][] {
+  const read = indexes.get(kind) ?? untilChanged([kind], (state) => indexOf(objectsOf(state, kind)));
+  indexes.set(kind, read);
+  return (read(kernel.state).get(within) ?? []).filter((object): object is Kinds[Kind] => object.kind === kind);
+}
+
+export function named<Item extends Api.KubeObject>(objects: readonly Item[], name: unknown): Item | undefined {
+  return objects.find(({ metadata }) => metadata.name === name);
+}
+
+/** `deploy/web` → `deployment/default/web`, the same for every way to name an object. An object without a namespace has `default`. */
+export function fullTarget(target: string): string {
+  const { kind, namespace, name } = partsOfTarget(target);
+  return `${findKind(kind)?.singular ?? kind.toLowerCase()}/${namespace}/${name}`;
+}
+
+export function targetOf({ kind, metadata }: Api.KubeObject): string {
+  return `${kind.toLowerCase()}/${metadata.namespace ?? 'default'}/${metadata.name}`;
+}
+
+/** The X-ray does not open custom resources. */
+export function idOf(object: Api.KubeObject): string | undefined {
+  const kind = findKind(object.kind);
+  return kind?.apiVersion === object.apiVersion ? subjectId(kind, object) : undefined;
+}
+
+/** The values at `spec.volumes.secret.secretName`, in an object of any shape. A list on the way gives one for each item. */
+export function valuesAt(object: unknown, path: string): unknown[] {
+  const step = (values: unknown[], key: string): unknown[] =>
+    values.flatMap((value) => (typeof value === 'object' && value !== null ? (Reflect.get(value, key) ?? []) : []));
+  return path.split('.').reduce(step, [object]);
+}
+
+export function textsAt(object: unknown, path: string): string[] {
+  return valuesAt(object, path).flatMap((value) => (typeof value === 'object' ? [] : String(value)));
+}
+
+export function textAt(object: unknown, path: string): string {
+  return textsAt(object, path)[0] ?? '';
+}

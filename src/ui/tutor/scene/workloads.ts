@@ -1,0 +1,79 @@
+/** Finds the workloads and the pods that an entry of `picture` names. */
+import { partsOfTarget } from '../../../sim/cluster/observe/objects.ts';
+import type { World } from '../../../sim/cluster/world.ts';
+import { matchesSelector, parseSelector } from '../../../sim/k8s/api/selector.ts';
+import type { CronJob, DaemonSet, Deployment, Job, Pod, StatefulSet } from '../../../sim/k8s/api/types.ts';
+import { all, fullTarget, named } from './objects.ts';
+
+export type WorkloadObject = CronJob | DaemonSet | Deployment | Job | StatefulSet;
+
+const workloadKinds = ['Deployment', 'StatefulSet', 'DaemonSet', 'CronJob', 'Job'] as const;
+
+/** Without the Jobs of CronJobs, for which their CronJob stands. */
+export function workloadsIn(world: World, namespace?: string): WorkloadObject[] {
+  return workloadKinds
+    .flatMap((kind) => all(world, kind, namespace))
+    .filter(({ metadata }) => metadata.ownerReferences?.[0]?.kind !== 'CronJob');
+}
+
+export function workloadKindOf(entry: string): WorkloadObject['kind'] | undefined {
+  return workloadKinds.find((kind) => fullTarget(entry).startsWith(`${kind.toLowerCase()}/`));
+}
+
+export function workloadNamed(world: World, entry: string): WorkloadObject | undefined {
+  const [kind, { namespace, name }] = [workloadKindOf(entry), partsOfTarget(entry)];
+  return kind && named(all(world, kind, namespace), name);
+}
+
+export function templateOf(workload: WorkloadObject): Deployment['spec']['template'] {
+  return (workload.kind === 'CronJob' ? workload.spec.jobTemplate : workload).spec.template;
+}
+
+/** The ReplicaSets of a Deployment, or the Jobs of a CronJob. */
+export function childrenOf(world: World, { kind, metadata }: WorkloadObject) {
+  return all(world, kind === 'CronJob' ? 'Job' : 'ReplicaSet', metadata.uid ?? '-');
+}
+
+export function podsOfWorkload(world: World, workload: WorkloadObject): Pod[] {
+  return [workload, ...childrenOf(world, workload)].flatMap(({ metadata }) => all(world, 'Pod', metadata.uid ?? '-'));
+}
+
+export function ownerOf(world: World, { metadata }: Pod): WorkloadObject | undefined {
+  const uid = metadata.ownerReferences?.[0]?.uid;
+  if (uid === undefined) return undefined;
+  return workloadsIn(world, metadata.namespace).find((workload) =>
+    [workload, ...childrenOf(world, workload)].some((each) => each.metadata.uid === uid),
+  );
+}
+
+/** @param pattern  a selector such as `app=web`, or the beginning of a name */
+export function matchesPattern(pattern: string, name: string, labels: Pod['metadata']['labels']): boolean {
+  if (!pattern.includes('=')) return name.startsWith(pattern);
+  const parsed = parseSelector(pattern);
+  return parsed.ok && matchesSelector(parsed.selector, labels);
+}
+
+/** @param entry  a workload, a pod, `pods/shop/app=web` or `pods/shop/web-`; any other has no pods */
+export function podsOfEntry(world: World, entry: string): Pod[] {
+  const { kind, namespace, name } = partsOfEntry(entry);
+  if (kind === 'pod' || kind === 'pods')
+    return all(world, 'Pod', namespace).filter(({ metadata }) =>
+      kind === 'pod' ? metadata.name === name : matchesPattern(name, metadata.name, metadata.labels),
+    );
+  const workload = workloadNamed(world, entry);
+  return workload ? podsOfWorkload(world, workload) : [];
+}
+
+/** The kind is in the singular, except for `pods`. The key of a label may hold a slash. */
+export function partsOfEntry(entry: string): ReturnType<typeof partsOfTarget> {
+  if (!entry.startsWith('pods/')) return partsOfTarget(fullTarget(entry));
+  const [, namespace = 'default', name = ''] = /^pods\/(?:([a-z\d-]+)\/)?(.*)$/s.exec(entry) ?? [];
+  return { kind: 'pods', namespace, name };
+}
+
+/** The cluster's own namespaces, and those of its add-ons. */
+export function isOfSystem(namespace = ''): boolean {
+  return /^kube-|-system$|-operator$|^(cert-manager|ingress-nginx|local-path-storage|nginx-gateway|traefik)$/.test(
+    namespace,
+  );
+}
