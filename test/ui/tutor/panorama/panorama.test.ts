@@ -3,7 +3,7 @@ import { drawPanorama } from '../../../../src/ui/ink/panorama/draw-panorama.ts';
 import { createTheme } from '../../../../src/ui/ink/theme.ts';
 import { cells } from '../../../../src/ui/tutor/line.ts';
 import type { Panorama } from '../../../../src/ui/tutor/panorama/panorama.ts';
-import { drawPanorama as drawSvg } from '../../../../src/ui/web/drawing/draw-picture.ts';
+import { drawPicture as drawSvg } from '../../../../src/ui/web/drawing/draw-picture.ts';
 import { lessonWith, openScene, pictureNow } from './scene.ts';
 
 const theme = createTheme({ hasColour: false, isPlain: true, isAscii: false });
