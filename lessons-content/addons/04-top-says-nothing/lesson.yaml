@@ -19,7 +19,8 @@ world:
   breaks:
     - { at: 1s, run: "kubectl apply -f https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml" }
     - { at: 40s, clock: "10:45" }
-picture: [kubectl, apiservice/v1beta1.metrics.k8s.io, pods/kube-system/k8s-app=metrics-server]
+picture: [path, apiservice/v1beta1.metrics.k8s.io, deployment/kube-system/metrics-server]
+marks: { at: deployment/kube-system/metrics-server, en: rejects the kubelet's self-signed certificate, es: rechaza el certificado autofirmado del kubelet }
 changeLog:
   - { en: "10:30 metrics-server installed, following its README", es: "10:30 metrics-server instalado, siguiendo su README" }
 steps:

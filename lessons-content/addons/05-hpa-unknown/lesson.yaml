@@ -21,6 +21,7 @@ world:
     # The first measurement after the jump is an average over the time skipped. Wait for two fresh ones.
     - { at: 90s, run: "true" }
 picture: [hpa/oven, deployment/oven]
+marks: { at: deployment/oven, en: no CPU request for the HPA's percentage, es: el HPA necesita un request de CPU }
 changeLog:
   - { en: "08:10 oven: autoscaler switched on, in time for Christmas", es: "08:10 oven: autoescalado activado, a tiempo para Navidad" }
 steps:

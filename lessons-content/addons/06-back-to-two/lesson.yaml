@@ -19,7 +19,8 @@ world:
     - { at: 30s, clock: "09:30" }
     # The first CPU sample after the clock jumps covers the whole half hour and reads almost 0. The lesson opens after it.
     - { at: 60s, run: "true" }
-picture: [hpa/flowers, deployment/flowers]
+picture: [hpa/flowers, deployment/flowers, "cause:configmap/repo"]
+marks: { at: configmap/repo, en: "gardener reapplies replicas: 2 every 30 s", es: "gardener reaplica replicas: 2 cada 30 s" }
 changeLog:
   - { en: "Saturday: autoscaler for flowers, because Mother's Day is coming", es: "sábado: autoescalado para flowers, porque viene el Día de la Madre" }
   - { en: "09:00 gardener: now keeps the cluster in sync with the repository", es: "09:00 gardener: ahora mantiene el clúster sincronizado con el repositorio" }

@@ -20,7 +20,8 @@ world:
     - { at: 1s, run: "kubectl patch deployment cluster-autoscaler -n kube-system --type=json -p '[{\"op\":\"add\",\"path\":\"/spec/template/spec/containers/0/command/-\",\"value\":\"--nodes=0:3:general\"}]'" }
     - { at: 20s, clock: "09:40", run: "kubectl apply -f render.yaml" }
     - { at: 50s, clock: "09:50" }
-picture: [pods/app=render, nodes]
+picture: [deployment/render, nodes, "cause:deployment/kube-system/cluster-autoscaler"]
+marks: { at: deployment/kube-system/cluster-autoscaler, en: adds only 8 GB nodes; render needs 12, es: añade nodos de 8 GB; render pide 12 }
 changeLog:
   - { en: "09:40 render: from today in 4K, needs 12 GB instead of 3", es: "09:40 render: desde hoy en 4K, necesita 12 GB en vez de 3" }
 steps:

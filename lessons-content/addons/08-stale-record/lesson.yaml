@@ -22,6 +22,8 @@ world:
     - { at: 20s, clock: "10:30", run: "kubectl --context west scale deployment external-dns -n kube-system --replicas=0" }
     - { at: 38s, clock: "11:00", run: "kubectl apply -f museum.yaml" }
     - { at: 56s, clock: "13:00" }
+picture: [laptop, dns/museum.example.org, service/museum]
+marks: { at: dns, en: "record belongs to west, the old cluster", es: "el registro es de west, el clúster antiguo" }
 changeLog:
   - { en: "08:00 west: museum shows the sign “We are moving”", es: "08:00 west: el museo muestra el cartel «nos mudamos»" }
   - { en: "10:30 west: add-ons switched off; the cluster will be deleted soon", es: "10:30 west: complementos apagados; el clúster se borrará pronto" }

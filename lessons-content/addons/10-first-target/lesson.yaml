@@ -33,7 +33,10 @@ steps:
     picture: [deployment/prometheus, deployment/menu]
     ask: { options: [one, zero, none], answer: zero, observeAt: release, shownBy: ["=> 0"] }
   - { id: release }
-  - { id: fix, goals: [again], symptomOnly: true }
+  - id: fix
+    goals: [again]
+    marks: { at: deployment/menu, en: annotation says port 5000; menu has 5050, es: la anotación dice 5000; menu usa 5050 }
+    symptomOnly: true
   - { id: debrief }
 goals:
   scraped:

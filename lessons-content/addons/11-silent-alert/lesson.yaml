@@ -23,7 +23,10 @@ world:
 changeLog:
   - { en: "07:00 prometheus: new alert OrdersDown", es: "07:00 prometheus: nueva alerta OrdersDown" }
   - { en: "07:30 a script switches off what looks unused", es: "07:30 un script apaga lo que parece no usarse" }
-picture: [deployment/prometheus, deployment/orders]
+picture: [configmap/rules, deployment/prometheus, deployment/orders]
+marks:
+  - { at: configmap/rules, goal: fires, en: alert misses an absent up, es: la alerta ignora un up ausente }
+  - { at: deployment/orders, goal: quiet, en: scaled to 0 replicas, es: escalado a 0 réplicas }
 steps:
   - { id: look, show: [cluster, shell] }
   - { id: predict, ask: { options: [zero, one, none], answer: none, observeAt: query, shownBy: ['app="menu"'] } }

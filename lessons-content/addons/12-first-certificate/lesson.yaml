@@ -34,6 +34,7 @@ steps:
   - { id: sam, picture: [ingress/menu, certificate/menu-tls] }
   - id: fix
     goals: [trusted]
+    marks: { at: ingress/menu, en: no annotation names an issuer, es: ninguna anotación nombra un issuer }
     symptomOnly: true
     solution: ["sed -i 's|^metadata:|&\\n  annotations: { cert-manager.io/cluster-issuer: cafe-ca }|' menu.yaml", "kubectl apply -f menu.yaml"]
   - { id: debrief }

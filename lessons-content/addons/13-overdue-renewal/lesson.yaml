@@ -25,7 +25,8 @@ world:
 changeLog:
   - { en: "yesterday 10:00 payments: certificates now last 24 hours", es: "ayer 10:00 payments: los certificados ahora duran 24 horas" }
   - { en: "yesterday 16:00 security: private keys tidied up", es: "ayer 16:00 seguridad: se ordenaron las claves privadas" }
-picture: [certificate/payments, "cause:clusterissuer/cafe-ca"]
+picture: [certificate/payments, clusterissuer/cafe-ca, "cause:secret/cert-manager/cafe-ca"]
+marks: { at: secret/cert-manager/cafe-ca, en: the CA's Secret is in namespace keys, es: el Secret de la CA está en keys }
 steps:
   - { id: look, show: [cluster, shell] }
   - { id: fix, goals: [renewed] }

@@ -17,6 +17,8 @@ world:
   manifests: [shop.yaml]
   breaks:
     - { at: 5s, clock: "16:45", run: "kubectl delete rolebinding robot-reads-pods -n shop" }
+picture: [access]
+marks: { at: rolebinding/shop/robot-reads-pods, en: no RoleBinding gives pod-reader to robot, es: ningún RoleBinding da pod-reader a robot }
 changeLog:
   - { en: "16:45 unused RoleBindings removed", es: "16:45 eliminados los RoleBindings que nadie usaba" }
 steps:

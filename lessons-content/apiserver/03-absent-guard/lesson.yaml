@@ -23,7 +23,8 @@ world:
     - { at: 16s, run: "kubectl scale deployment guard -n guard --replicas=1" }
     - { at: 20s, clock: "10:15", run: "kubectl scale deployment web --replicas=4" }
     - { at: 22s, clock: "10:25" }
-picture: [cause:validatingwebhookconfiguration/guard, deployment/web]
+picture: [deployment/web, "cause:validatingwebhookconfiguration/guard", "cause:deployment/guard/guard"]
+marks: { at: validatingwebhookconfiguration/guard, en: webhook guard blocks its own pod, es: el webhook guard bloquea su propio pod }
 changeLog:
   - { en: "10:05 guard: routine restart", es: "10:05 guard: reinicio de rutina" }
   - { en: "10:15 web: scaled from two pods to four", es: "10:15 web: escalado de dos pods a cuatro" }

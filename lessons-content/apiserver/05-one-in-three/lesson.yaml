@@ -20,6 +20,8 @@ world:
     - { at: 4s, clock: "08:40", run: "ssh lb 'sed -i s/.check.inter.*// /etc/haproxy/haproxy.cfg; systemctl reload haproxy'" }
     - { at: 10s, clock: "09:10", fault: power, host: cp-3 }
     - { at: 100s, clock: "09:20" }
+picture: [control-plane]
+marks: { at: kube-apiserver, en: HAProxy has no checks; cp-3 is off, es: HAProxy sin chequeos; cp-3 está apagado }
 changeLog:
   - { en: "08:40 lb: configuration changed to make its log shorter", es: "08:40 lb: cambio de configuración para acortar su log" }
   - { en: "09:10 cp-3: switched off until its new memory arrives tomorrow", es: "09:10 cp-3: apagado hasta que llegue mañana su memoria nueva" }

@@ -18,6 +18,8 @@ world:
     - { at: 2s, clock: "16:10", run: "kubectl create role night-editor -n paper --verb=get,list,watch --resource=pods" }
     - { at: 3s, run: "kubectl create rolebinding ines -n paper --role=night-editor --user=ines" }
     - { at: 6s, clock: "23:40" }
+picture: [access]
+marks: { at: role/paper/night-editor, en: Role lacks pods/log and pods/exec, es: al Role le faltan pods/log y pods/exec }
 changeLog:
   - { en: "16:10 rights for Ines, the new night editor", es: "16:10 permisos para Inés, la nueva editora de noche" }
 steps:

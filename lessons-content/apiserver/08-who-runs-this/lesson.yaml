@@ -15,7 +15,8 @@ world:
   breaks:
     - { at: 2s, clock: "18:30", run: "kubectl patch deployment orders -p '{\"spec\":{\"template\":{\"spec\":{\"securityContext\":{\"runAsNonRoot\":true}}}}}'" }
     - { at: 20s, clock: "05:10" }
-picture: [deployment/orders, containers]
+picture: [node-1, service/orders]
+marks: { at: deployment/orders, en: "runAsNonRoot, but the image runs as root", es: "runAsNonRoot, pero la imagen usa root" }
 changeLog:
   - { en: "18:30 orders: added a security rule that the insurer asked for", es: "18:30 orders: añadida una regla de seguridad que pidió la aseguradora" }
 steps:

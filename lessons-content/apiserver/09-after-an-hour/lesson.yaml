@@ -20,7 +20,8 @@ world:
     - { at: 3s, run: "kubectl apply -f gate.yaml" }
     - { at: 30s, clock: "09:50" }
     - { at: 50s, clock: "10:02" }
-picture: [pods/app=gate, api-server]
+picture: [deployment/gate, "cause:secret/gate-token"]
+marks: { at: deployment/gate, en: sends a copied token that has expired, es: envía un token copiado que ya caducó }
 changeLog:
   - { en: "08:55 zoo: new gate, tested with 20 visitors, works", es: "08:55 zoo: puerta nueva, probada con 20 visitantes, funciona" }
 steps:

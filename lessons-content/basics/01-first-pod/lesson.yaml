@@ -15,14 +15,14 @@ world:
   files: [crash.sh]
 picture: [pod/web]
 steps:
-  - { id: cluster, picture: [nodes] }
-  - { id: pod, picture: [pod/cache, containers] }
+  - { id: cluster, picture: [machines] }
+  - { id: pod, picture: [pod/cache] }
   - id: run
-    picture: [pod/web, containers]
+    picture: [pod/web]
     goals: [running]
     solution: ["kubectl run web --image=nginx:1.27"]
     decoys: [["kubectl run web --image=redis:7"], ["kubectl run site --image=nginx:1.27"]]
-  - { id: crash, picture: [pod/web, containers] }
+  - { id: crash }
   - { id: predict, ask: { options: [back, gone, stopped], answer: gone, observeAt: delete } }
   - { id: delete }
   - { id: again, goals: [newer] }

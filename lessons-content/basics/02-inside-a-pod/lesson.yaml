@@ -17,7 +17,7 @@ world:
   cluster: single
   manifests: [pods.yaml]
   files: [crash.sh]
-picture: [pod/web, containers]
+picture: [pod/web]
 steps:
   - { id: describe }
   - { id: logs }
@@ -28,7 +28,10 @@ steps:
     decoys: [["kubectl exec web -- echo Cafe Luna > index.html"]]
   - { id: predict, ask: { options: [mine, original, error], answer: original, observeAt: restart, shownBy: ["Welcome to nginx"] } }
   - { id: restart }
-  - { id: database, picture: [pod/db], goals: [database] }
+  - id: database
+    picture: [pod/db]
+    goals: [database]
+    marks: { at: pod/db, en: "exits: POSTGRES_PASSWORD is not set", es: "termina: falta POSTGRES_PASSWORD" }
   - { id: debrief }
 goals:
   page: { reach: { from: pod/web, to: "http://localhost/", says: Cafe Luna }, stableFor: 0s }

@@ -16,12 +16,12 @@ needs:
 world:
   cluster: single
   files: [cache.yaml, menu.yaml]
-picture: [pod/cache, containers]
+picture: [pod/cache]
 steps:
   - { id: read }
   - { id: apply }
   - id: write
-    picture: [pod/web, containers]
+    picture: [pod/web]
     goals: [written]
     solution:
       - |-
@@ -41,7 +41,10 @@ steps:
       - ["kubectl run web --image=nginx:1.27 --dry-run=client -o yaml > web.yaml"]
   - { id: fields }
   - { id: sam, picture: [pod/menu] }
-  - { id: fix, symptomOnly: true, goals: [menu] }
+  - id: fix
+    symptomOnly: true
+    goals: [menu]
+    marks: { at: pod/menu, en: "image says htpd, not httpd", es: "la imagen dice htpd, no httpd" }
   - { id: debrief }
 goals:
   written:

@@ -26,7 +26,9 @@ steps:
     decoys: [["kubectl label pod cache app=cache"]]
   - { id: predict, ask: { options: [one, two, asks], answer: two, observeAt: clean } }
   - { id: clean }
-  - { id: fix, goals: [menu] }
+  - id: fix
+    goals: [menu]
+    marks: { at: pod/menu, en: "labelled env=test, so it was deleted", es: "tenía env=test, y por eso se borró" }
   - { id: debrief }
 goals:
   labelled:

@@ -31,7 +31,10 @@ steps:
   - { id: predict, ask: { options: [gone, same, new], answer: new, observeAt: delete } }
   - { id: delete }
   - { id: zero }
-  - { id: fix, goals: [open] }
+  - id: fix
+    picture: [deployment/web, deployment/menu]
+    goals: [open]
+    marks: { at: deployment/web, en: asks for 0 replicas, es: pide 0 réplicas }
   - { id: debrief }
 goals:
   three:

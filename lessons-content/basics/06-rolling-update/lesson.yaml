@@ -35,7 +35,10 @@ steps:
     solution: ["kubectl set image deployment/web site=cafe/web:2.0"]
     decoys: [["kubectl rollout restart deployment/web"], ["kubectl set image deployment/web web=cafe/web:2.0"]]
   - { id: sam, picture: [deployment/web] }
-  - { id: fix, symptomOnly: true, goals: [healthy] }
+  - id: fix
+    symptomOnly: true
+    goals: [healthy]
+    marks: { at: deployment/web, en: version 3.0 crashes at its start, es: la versión 3.0 falla al arrancar }
   - { id: debrief }
 goals:
   released:

@@ -33,7 +33,10 @@ steps:
   - { id: endpoints }
   - { id: predict, ask: { options: [refused, keeps, empty], answer: empty, observeAt: tidy, shownBy: ["Failed to connect"] } }
   - { id: tidy, picture: [pod/client, service/web] }
-  - { id: fix, symptomOnly: true, goals: [back] }
+  - id: fix
+    symptomOnly: true
+    goals: [back]
+    marks: { at: service/web, en: selector says app=website; pods have app=web, es: selector app=website; los pods tienen app=web }
   - { id: debrief }
 goals:
   exposed:

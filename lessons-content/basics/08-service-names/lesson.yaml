@@ -30,7 +30,9 @@ steps:
   - { id: predict, ask: { options: [works, restart, edit], answer: works, observeAt: recreate, shownBy: [espresso] } }
   - { id: recreate }
   - { id: rename }
-  - { id: fix, goals: [again] }
+  - id: fix
+    goals: [again]
+    marks: { at: deployment/board, en: calls menu; the Service is now cafe-menu, es: llama a menu; ahora es cafe-menu }
   - { id: debrief }
 goals:
   by-name:

@@ -16,11 +16,11 @@ world:
   cluster: single
   manifests: [cafe.yaml, web.yaml]
   files: [tuesday.sh]
-picture: [configmap/hours, deployment/door]
+picture: [deployment/door, configmap/hours]
 steps:
   - { id: see }
   - id: create
-    picture: [configmap/today, deployment/web]
+    picture: [deployment/web, configmap/today]
     goals: [created]
     solution: ["kubectl create configmap today --from-literal=SPECIAL=cheesecake"]
     decoys: [["kubectl create configmap today --from-literal=special=cheesecake"]]
@@ -54,8 +54,11 @@ steps:
       - kubectl apply -f web.yaml
     decoys: [["kubectl set env deployment/web SPECIAL=cheesecake"]]
   - { id: page }
-  - { id: sam, picture: [configmap/today, deployment/web] }
-  - { id: fix, symptomOnly: true, goals: [fresh] }
+  - { id: sam, picture: [pod/client, service/web, configmap/today] }
+  - id: fix
+    symptomOnly: true
+    goals: [fresh]
+    marks: { at: deployment/web, en: pods keep the old SPECIAL until restarted, es: los pods guardan el SPECIAL viejo hasta reiniciar }
   - { id: debrief }
 goals:
   created: { object: { target: configmap/today, path: data.SPECIAL, equals: cheesecake }, stableFor: 0s }

@@ -20,7 +20,7 @@ steps:
   - { id: see, ask: { options: [key, anybody, nobody], answer: anybody, observeAt: decode, shownBy: [moonlight] } }
   - { id: decode }
   - id: create
-    picture: [secret/db, deployment/db]
+    picture: [deployment/db, secret/db]
     goals: [created]
     solution: ["kubectl create secret generic db --from-literal=password=espresso"]
     decoys: [["kubectl create configmap db --from-literal=password=espresso"]]
@@ -57,7 +57,9 @@ steps:
     decoys: [["kubectl set env deployment/db POSTGRES_PASSWORD=other"], ["kubectl set env deployment/db --from=secret/db --prefix=POSTGRES_"]]
   - { id: lose }
   - { id: replace }
-  - { id: fix, goals: [back] }
+  - id: fix
+    goals: [back]
+    marks: { at: secret/db, en: the Secret db does not exist, es: el Secret db no existe }
   - { id: debrief }
 goals:
   created:

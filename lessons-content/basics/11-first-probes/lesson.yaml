@@ -20,10 +20,10 @@ world:
       cafe/web:1.0: { listens: [8080], readyAfter: 10s, stopsAfter: 2s, logs: ["warming up for 10 seconds, then listening on port 8080"], http: { /: "Welcome to Cafe Luna\n", /healthz: "ok\n" } }
   manifests: [cafe.yaml, web.yaml]
   files: [rollout.sh, web-live.yaml]
-picture: [deployment/menu, probes]
+picture: [deployment/menu]
 steps:
   - { id: see }
-  - { id: without, picture: [deployment/web, probes] }
+  - { id: without, picture: [pod/client, service/web] }
   - id: add
     goals: [probed]
     solution:
@@ -56,7 +56,9 @@ steps:
   - { id: with }
   - { id: predict, ask: { options: [late, loop, waits], answer: loop, observeAt: live } }
   - { id: live }
-  - { id: fix, goals: [patient] }
+  - id: fix
+    goals: [patient]
+    marks: { at: deployment/web, en: liveness probe waits 6 s; start takes 10, es: liveness espera 6 s; arrancar tarda 10 }
   - { id: debrief }
 goals:
   probed:

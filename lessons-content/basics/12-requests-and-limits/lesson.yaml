@@ -59,11 +59,14 @@ steps:
         EOF
       - kubectl apply -f web.yaml
     decoys: [["kubectl set resources deployment/web --limits=memory=256Mi"]]
-  - { id: predict, picture: [pods/app=menu, nodes], ask: { options: [all, waits, slow], answer: waits, observeAt: full, shownBy: [Pending] } }
+  - { id: predict, picture: [deployment/menu, nodes], ask: { options: [all, waits, slow], answer: waits, observeAt: full, shownBy: [Pending] } }
   - { id: full }
   - { id: sam, picture: [deployment/photos] }
-  - { id: fix, symptomOnly: true, goals: [photos] }
-  - { id: debrief, picture: [deployment/photos, resources] }
+  - id: fix
+    symptomOnly: true
+    goals: [photos]
+    marks: { at: deployment/photos, en: memory limit is 128Mi; it needs 300Mi, es: límite de memoria 128Mi; necesita 300Mi }
+  - { id: debrief }
 goals:
   sized:
     like: { target: deployment/web, has: { spec: { template: { spec: { containers: [{ resources: { requests: { cpu: 100m, memory: 128Mi }, limits: { memory: 256Mi } } }] } } } } }

@@ -36,7 +36,9 @@ steps:
     decoys: [["kubectl create cronjob nightly --image=cafe/report:1.0 --schedule='22 3 * * *'"]]
   - { id: predict, picture: [job/invoices], ask: { options: [once, three, forever], answer: three, observeAt: fail } }
   - { id: fail }
-  - { id: fix, goals: [sent] }
+  - id: fix
+    goals: [sent]
+    marks: { at: job/invoices, en: "variable is named MOTNH, not MONTH", es: "la variable se llama MOTNH, no MONTH" }
   - { id: debrief }
 goals:
   reported:

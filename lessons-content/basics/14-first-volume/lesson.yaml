@@ -21,11 +21,11 @@ world:
       cafe/orders:1.0: { listens: [8080], logs: [keeping orders in /data] }
   manifests: [photos-claim.yaml, photos.yaml, orders.yaml]
   files: [tidy.sh]
-picture: [pods/app=photos, pvc/photos]
+picture: [deployment/photos, pvc/photos]
 steps:
   - { id: see }
   - id: claim
-    picture: [pods/app=orders, pvc/orders]
+    picture: [deployment/orders, pvc/orders]
     goals: [claimed]
     solution: ["sed 's/photos/orders/; s/5Gi/1Gi/' photos-claim.yaml > orders-claim.yaml", "kubectl apply -f orders-claim.yaml"]
     decoys: [["sed 's/photos/orders/' photos-claim.yaml | kubectl apply -f -"]]
@@ -64,7 +64,10 @@ steps:
   - { id: write, ask: { options: [both, data, none], answer: data, observeAt: replace, shownBy: ["No such file"] } }
   - { id: replace }
   - { id: tidy }
-  - { id: fix, goals: [found], shortCuts: { recreate: refuse } }
+  - id: fix
+    goals: [found]
+    marks: { at: deployment/orders, en: "mounts the claim photos, not orders", es: "monta el claim photos, no orders" }
+    shortCuts: { recreate: refuse }
   - { id: debrief }
 goals:
   claimed: { object: { target: pvc/orders, path: spec.resources.requests.storage, equals: 1Gi }, stableFor: 0s }

@@ -32,8 +32,11 @@ steps:
     decoys: [["kubectl create namespace staging", "kubectl apply -f web.yaml"]]
   - { id: names }
   - { id: sam, picture: [pod/client, service/staging/menu] }
-  - { id: fix, symptomOnly: true, goals: [menu] }
-  - { id: debrief, picture: [namespace/default, namespace/staging, namespace/sam] }
+  - id: fix
+    symptomOnly: true
+    goals: [menu]
+    marks: { at: service/staging/menu, en: "menu is in namespace sam, not staging", es: "menu está en sam, no en staging" }
+  - { id: debrief }
 goals:
   copied:
     exists: namespace/staging

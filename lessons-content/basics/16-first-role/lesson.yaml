@@ -33,8 +33,10 @@ steps:
   - { id: predict, ask: { options: ["all", "seen", "forbidden"], answer: forbidden, observeAt: elsewhere, shownBy: [Forbidden] } }
   - { id: elsewhere }
   - { id: sam, picture: [access/board/list/pods] }
-  - { id: fix, goals: [listed] }
-  - { id: debrief, picture: [access/board/list/pods, access/monitor/list/deployments.apps] }
+  - id: fix
+    goals: [listed]
+    marks: { at: role/pod-reader, en: "allows get, but not list", es: "permite get, pero no list" }
+  - { id: debrief }
 goals:
   granted:
     canI: { as: "system:serviceaccount:default:monitor", verb: list, resource: deployments.apps }

@@ -35,7 +35,9 @@ steps:
   - { id: predict, ask: { options: [web, menu, error], answer: error, observeAt: address, shownBy: ["404"] } }
   - { id: address }
   - { id: sam }
-  - { id: fix, goals: [again] }
+  - id: fix
+    goals: [again]
+    marks: { at: ingress/web, en: calls port 80; Service web has 8080, es: llama al puerto 80; web tiene 8080 }
   - { id: debrief }
 goals:
   public:

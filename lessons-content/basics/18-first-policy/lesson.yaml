@@ -24,18 +24,21 @@ world:
 picture: [pod/guest, service/orders]
 steps:
   - { id: open }
-  - { id: see, picture: [pod/guest, networkpolicy/safe, pods/app=safe] }
+  - { id: see, picture: [pod/guest, networkpolicy/safe, service/safe] }
   - { id: read }
   - id: write
-    picture: [pod/guest, networkpolicy/orders, pods/app=orders]
+    picture: [pod/guest, networkpolicy/orders, service/orders]
     goals: [shut, served]
     solution: ["sed 's/safe/orders/; s/office/till/' safe-policy.yaml > orders-policy.yaml", "kubectl apply -f orders-policy.yaml"]
     decoys:
       - ["sed 's/safe/orders/' safe-policy.yaml | kubectl apply -f -"]
       - ["kubectl delete pod guest"]
-  - { id: sam, picture: [pod/till, service/orders] }
-  - { id: fix, symptomOnly: true, goals: [again, still] }
-  - { id: debrief, picture: [pod/till, networkpolicy/orders, pods/app=orders] }
+  - { id: sam, picture: [pod/till, networkpolicy/orders, service/orders] }
+  - id: fix
+    symptomOnly: true
+    goals: [again, still]
+    marks: { at: pod/till, en: labelled app=checkout; the policy admits app=till, es: tiene app=checkout; la política admite app=till }
+  - { id: debrief }
 goals:
   shut:
     reach: { from: pod/guest, to: "http://orders/", status: 0 }

@@ -31,6 +31,7 @@ steps:
   - { id: upgrade }
   - id: rollback
     goals: [restored]
+    marks: { at: release/web, en: upgrade reset text to its default, es: el upgrade devolvió text a su valor inicial }
     solution: ["helm history web", "helm rollback web 1"]
     decoys: [["kubectl rollout undo deployment/web"]]
   - { id: both, goals: [scaled] }

@@ -51,6 +51,7 @@ steps:
   - { id: stop }
   - id: back
     goals: [back]
+    marks: { at: cp-1/etcd, en: etcd is stopped, es: etcd está detenido }
     solution: [systemctl start etcd]
     decoys:
       - [rm -r /var/lib/etcd, systemctl start etcd]

@@ -31,7 +31,7 @@ world:
         systemctl enable --now kube-apiserver; sleep 3
         END
         scp kube-controller-manager.service cp-1:/etc/systemd/system
-picture: [machine/cp-1]
+picture: [machine/cp-1, deployment/web]
 steps:
   - { id: look, creates: [deployment/web] }
   - { id: predict, ask: { options: [nothing, pending, running], answer: nothing, observeAt: see, shownBy: ["0/1"] } }
@@ -52,6 +52,7 @@ steps:
   - { id: stop }
   - id: back
     goals: [scaled]
+    marks: { at: cp-1/kube-controller-manager, en: controller manager is stopped, es: el controller manager está detenido }
     solution: [systemctl start kube-controller-manager]
     decoys:
       - [kubectl run web-2 --image=nginx -l app=web]

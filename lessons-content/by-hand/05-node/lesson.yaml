@@ -31,7 +31,7 @@ world:
         ssh node-1 mkdir -p /etc/cni/net.d
         sed '/^Exec/s/$/ --kubeconfig=kubelet.conf/' kubelet.service |
           ssh node-2 'cat > /etc/systemd/system/kubelet.service; systemctl daemon-reload; mkdir -p /etc/cni/net.d'
-picture: [machine/node-1]
+picture: [machine/node-1, deployment/web]
 steps:
   - { id: look }
   - id: identity
@@ -56,7 +56,7 @@ steps:
   - { id: predict, ask: { options: [pending, running], answer: pending, observeAt: pods, shownBy: [Pending] } }
   - { id: pods }
   - id: second
-    picture: [machine/node-2]
+    picture: [machine/node-2, deployment/web]
     goals: [both]
     solution:
       - sh cert.sh node-2 /O=system:nodes/CN=system:node:node-2

@@ -32,7 +32,7 @@ world:
         done
         kubectl create -f client.yaml; sleep 12
         END
-picture: [machine/cp-1]
+picture: [machine/cp-1, deployment/web]
 steps:
   - { id: look }
   - id: bind
@@ -54,10 +54,11 @@ steps:
         - sh kubeconfig.sh scheduler
         - sed -i 's/kubeconfig=/&scheduler.conf/' /etc/systemd/system/kube-scheduler.service
         - systemctl enable --now kube-scheduler
-  - { id: events, picture: [deployment/web] }
+  - { id: events }
   - { id: night }
   - id: repair
     goals: [three]
+    marks: { at: cp-1/kube-scheduler, en: "exits: unknown flag --kube-config", es: "termina: flag desconocido --kube-config" }
     symptomOnly: true
     solution:
       - sed -i s/kube-config/kubeconfig/ /etc/systemd/system/kube-scheduler.service

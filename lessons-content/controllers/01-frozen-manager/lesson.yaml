@@ -21,7 +21,8 @@ world:
     - { at: 5s, clock: "22:07", run: "ssh cp-1 systemctl stop kubelet" }
     - { at: 7s, fault: pause, process: cp-1/kube-controller-manager }
     - { at: 9s, run: "kubectl scale deployment web --replicas=4" }
-picture: [watches, pods/app=web]
+picture: [machines, deployment/web]
+marks: { at: cp-1/kube-controller-manager, en: frozen; cp-1's stopped kubelet cannot restart it, es: congelado; el kubelet detenido no lo reinicia }
 changeLog:
   - { en: "22:07 cp-1: hypervisor maintenance; some services stopped", es: "22:07 cp-1: mantenimiento del hipervisor; algunos servicios parados" }
   - { en: "22:07 cp-1: the machine froze for a moment", es: "22:07 cp-1: la máquina se congeló un momento" }

@@ -16,7 +16,8 @@ world:
   breaks:
     - { at: 5s, clock: "Tue 10:00", run: "kubectl delete namespace trial --wait=false" }
     - { at: 45s, clock: "Tue 10:55", run: "kubectl get namespace trial" }
-picture: [namespace/trial, cause:service/trial/front]
+picture: [namespace/trial, "cause:service/trial/front"]
+marks: { at: service/trial/front, en: no controller removes its finalizer, es: ningún controlador quita su finalizer }
 changeLog:
   - { en: "Mon: cloud-controller-manager uninstalled; we have left the cloud", es: "lun: desinstalado cloud-controller-manager; dejamos la nube" }
   - { en: "Tue 10:00 namespace trial deleted", es: "mar 10:00 borrado el namespace trial" }

@@ -21,7 +21,8 @@ world:
     - { at: 5s, clock: "09:00", run: "ssh cp-1 'openssl genrsa -out /root/sa-2026.key 2048; openssl rsa -in /root/sa-2026.key -pubout -out /etc/kubernetes/pki/sa.pub'" }
     - { at: 8s, run: "ssh cp-1 'crictl stop $(crictl ps -q --name kube-apiserver)'" }
     - { at: 40s, run: "kubectl scale deployment web --replicas=4" }
-picture: [watches, pods/app=web]
+picture: [machines, deployment/web]
+marks: { at: cp-1/kube-apiserver, en: sa.key and sa.pub do not match, es: sa.key y sa.pub no son pareja }
 changeLog:
   - { en: "09:00 security: yearly rotation of the ServiceAccount key pair", es: "09:00 seguridad: rotación anual del par de claves de los ServiceAccounts" }
 steps:

@@ -21,6 +21,7 @@ world:
     - { at: 60s, clock: "10:15", run: "kubectl patch etcdcluster db --type=merge -p '{\"spec\":{\"version\":\"3.6.80\"}}'" }
     - { at: 100s, run: "true" }
 picture: [etcdcluster/db, pods/app=etcd]
+marks: { at: etcdcluster/db, en: version 3.6.80 has no image, es: la versión 3.6.80 no tiene imagen }
 changeLog:
   - { en: "10:15 db: upgrade from etcd 3.5 to 3.6 started, through its operator", es: "10:15 db: empieza el paso de etcd 3.5 a 3.6, mediante su operador" }
 steps:

@@ -18,6 +18,8 @@ world:
   breaks:
     - { at: 0s, clock: "Fri 03:00", run: "kubectl label cronjob bread shop=harbour" }
     - { at: 4s, clock: "Sat 00:59" }
+picture: [cronjob/bread]
+marks: { at: cronjob/bread, en: "no timeZone, so 03:00 means UTC", es: "sin timeZone: las 03:00 son UTC" }
 changeLog:
   - { en: "Thu bread: prints the bakers' orders every night at 3:00", es: "jue bread: imprime los pedidos todas las noches a las 3:00" }
   - { en: "Fri the bakers report that the list came at 5:00", es: "vie los panaderos avisan de que la lista llegó a las 5:00" }

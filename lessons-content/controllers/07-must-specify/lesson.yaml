@@ -19,7 +19,8 @@ world:
     - { at: 0s, clock: "Fri 18:00", run: "kubectl scale deployment songs calendar -n choir --replicas=0" }
     - { at: 2s, clock: "Fri 18:10", run: "kubectl apply -f quota.yaml" }
     - { at: 4s, clock: "Mon 08:00", run: "kubectl scale deployment songs calendar -n choir --replicas=1" }
-picture: [cause:resourcequota/choir/fair-share, deployment/choir/songs]
+picture: [deployment/choir/songs, deployment/choir/calendar, "cause:resourcequota/choir/fair-share"]
+marks: { at: deployment/choir/songs, en: "no memory limit, which the quota requires", es: sin límite de memoria; la cuota lo exige }
 changeLog:
   - { en: "Fri 18:00 choir: scaled to zero for the weekend", es: "vie 18:00 choir: escalado a cero para el fin de semana" }
   - { en: "Fri 18:10 each club gets a fixed share of the cluster", es: "vie 18:10 cada club recibe una parte fija del clúster" }

@@ -17,6 +17,7 @@ world:
   seed: 131
   breaks:
     - { at: 2s, clock: "14:50", run: "ssh cp-1 'etcdctl move-leader $(etcdctl member list | grep cp-1 | cut -d, -f1) --endpoints=https://cp-1:2379,https://cp-2:2379,https://cp-3:2379'" }
+picture: [etcd]
 changeLog:
   - { en: "Today, 15:00: cp-1 gets new memory. It will be off for an hour", es: "hoy, 15:00: memoria nueva para cp-1. Estará apagado una hora" }
 steps:

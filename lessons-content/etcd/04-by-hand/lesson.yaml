@@ -28,14 +28,15 @@ world:
         ssh node-$node systemctl daemon-reload
         ssh node-$node systemctl restart $cluster
         END
+picture: [etcd/static]
 steps:
   - { id: look, show: [cluster, shell] }
   - { id: predict, ask: { options: [one, two, three], answer: two, observeAt: static, testedBy: [{ notRun: "member add" }] } }
   - { id: first }
   - { id: static, goals: [static] }
-  - { id: token }
+  - { id: token, picture: [etcd/meeting] }
   - { id: meeting, goals: [meeting] }
-  - { id: records }
+  - { id: records, picture: [etcd/names] }
   - { id: names, goals: [names] }
   - { id: debrief }
 goals:

@@ -19,6 +19,8 @@ world:
     - { at: 5s, clock: "03:10", fault: expire-certificate, host: cp-2, path: /etc/kubernetes/pki/etcd/peer.crt }
     - { at: 10s, run: "ssh cp-2 'crictl stop $(crictl ps -q --name etcd)'" }
     - { at: 30s, clock: "03:12", run: "kubectl get nodes" }
+picture: [etcd]
+marks: { at: cp-2/etcd, en: peer certificate of cp-2 has expired, es: el certificado peer de cp-2 caducó }
 changeLog:
   - { en: "03:10 cp-2: kernel updated, machine restarted", es: "03:10 cp-2: kernel actualizado, máquina reiniciada" }
   - { en: "03:12 cp-2: etcd “Running” again, signed off", es: "03:12 cp-2: etcd otra vez «Running», tarea cerrada" }

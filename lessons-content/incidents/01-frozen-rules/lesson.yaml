@@ -20,7 +20,8 @@ world:
     - { at: 5s, clock: "13:40", run: "kubectl -n kube-system patch daemonset kube-proxy -p '{\"spec\":{\"template\":{\"spec\":{\"nodeSelector\":{\"kubernetes.io/os\":\"linus\"}}}}}'" }
     - { at: 60s, clock: "14:02", run: "kubectl rollout restart deployment web" }
     - { at: 62s, clock: "14:03" }
-picture: [pod/client, cause:rules, service/web]
+picture: [pod/client, service/web, "cause:daemonset/kube-system/kube-proxy"]
+marks: { at: daemonset/kube-system/kube-proxy, en: "nodeSelector says linus, so no kube-proxy runs", es: "nodeSelector dice linus: no hay kube-proxy" }
 changeLog:
   - { en: "13:40 add-ons: manifests tidied up", es: "13:40 complementos: limpieza en los manifiestos" }
   - { en: "14:02 web: restarted for new certificates", es: "14:02 web: reiniciado para renovar certificados" }

@@ -20,6 +20,10 @@ world:
   breaks:
     - { at: 5s, clock: "06:30", run: "ssh node-2 systemctl stop kubelet" }
     - { at: 70s, run: "kubectl set image deployment web web=nginx:1.72" }
+picture: [machines, deployment/web]
+marks:
+  - { at: node-2/kubelet, goal: nodes, en: kubelet is stopped, es: kubelet detenido }
+  - { at: deployment/web, goal: version, en: "nginx:1.72 does not exist", es: "nginx:1.72 no existe" }
 changeLog:
   - { en: "06:30 node-2: packages updated", es: "06:30 node-2: paquetes actualizados" }
   - { en: "06:31 web: new version rolled out", es: "06:31 web: desplegada la versión nueva" }

@@ -21,7 +21,10 @@ world:
     - { at: 30s, clock: "Fri 16:30", fault: edit-file, host: cp-1, path: /etc/kubernetes/manifests/kube-controller-manager.yaml, find: "    - --leader-elect=true", replace: "    - --leader-elect=true\n    - --node-monitor-grace-period=90" }
     - { at: 90s, clock: "Fri 16:50", run: "kubectl scale deployment web --replicas=5" }
     - { at: 92s, clock: "Fri 17:00" }
-picture: [pod/client, cause:dns, service/web]
+picture: [pod/client, "cause:dns", service/web]
+marks:
+  - { at: service/kube-system/kube-dns, goal: shop, en: selector matches no pod, es: el selector no halla pods }
+  - { at: cp-1/kube-controller-manager, goal: scaled, en: "exits: 90 lacks a unit", es: "termina: 90 sin unidad" }
 changeLog:
   - { en: "16:05 add-ons: labels made consistent", es: "16:05 complementos: labels unificados" }
   - { en: "16:30 cp-1: slow nodes get 90 seconds to report instead of 50", es: "16:30 cp-1: los nodos lentos tienen 90 segundos para informar, en vez de 50" }

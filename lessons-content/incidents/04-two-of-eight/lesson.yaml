@@ -20,7 +20,10 @@ world:
     - { at: 10s, clock: "08:40", fault: edit-file, host: cp-1, path: /etc/kubernetes/manifests/kube-scheduler.yaml, find: "    - --leader-elect=true", replace: "    - --leader-elect=true\n    - --policy-config-file=/etc/kubernetes/policy.json" }
     - { at: 50s, clock: "08:55", run: "kubectl scale deployment cart -n shop --replicas=8" }
     - { at: 52s, clock: "08:58" }
-picture: [deployment/shop/cart]
+picture: [machines, deployment/shop/cart]
+marks:
+  - { at: resourcequota/shop/fair-share, goal: cart, en: quota is full, es: cuota llena }
+  - { at: cp-1/kube-scheduler, goal: scheduler, en: "exits: unknown flag --policy-config-file", es: "termina: flag desconocido --policy-config-file" }
 changeLog:
   - { en: "08:10 every namespace gets a quota, so that no team uses the whole cluster", es: "08:10 cada namespace recibe una cuota, para que ningún equipo use todo el clúster" }
   - { en: "08:40 scheduler: spreads the pods better now (flag from the old handbook)", es: "08:40 scheduler: ahora reparte mejor los pods (flag del manual antiguo)" }

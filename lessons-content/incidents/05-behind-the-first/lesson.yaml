@@ -19,7 +19,10 @@ world:
     - { at: 10s, clock: "10:40", run: "kubectl patch service web --type=json -p '[{\"op\":\"replace\",\"path\":\"/spec/ports/0/targetPort\",\"value\":8080}]'" }
     - { at: 15s, clock: "10:50", run: "kubectl delete pod -n kube-system -l k8s-app=kube-dns" }
     - { at: 60s, clock: "10:55", run: "kubectl get pods" }
-picture: [pod/client, cause:dns, service/web]
+picture: [pod/client, "cause:dns", service/web]
+marks:
+  - { at: dns, goal: names, en: may not list EndpointSlices, es: "sin permiso: EndpointSlices" }
+  - { at: service/web, goal: reachable, en: targetPort 8080; pods use 80, es: targetPort 8080; pods en 80 }
 changeLog:
   - { en: "10:30 security review: permissions that seemed unused removed", es: "10:30 revisión de seguridad: retirados los permisos que parecían no usarse" }
   - { en: "10:40 web: everything prepared for the next version; release postponed", es: "10:40 web: todo preparado para la próxima versión; lanzamiento aplazado" }

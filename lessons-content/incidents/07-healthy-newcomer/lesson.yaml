@@ -19,7 +19,8 @@ world:
     - { at: 2s, clock: "13:10", run: "kubectl apply -f classes.yaml" }
     - { at: 5s, clock: "13:50", run: "kubectl apply -f quiz.yaml" }
     - { at: 25s, clock: "13:54" }
-picture: [pods/app=tickets, nodes]
+picture: [deployment/tickets, nodes, "cause:deployment/quiz"]
+marks: { at: deployment/tickets, en: quiz has higher priority and preempts tickets, es: quiz tiene más prioridad y desaloja a tickets }
 changeLog:
   - { en: "13:10 cluster: pods have priorities now; those that already run keep running as they are", es: "13:10 clúster: los pods ya tienen prioridades; los que ya corren siguen como están" }
   - { en: "13:30 tickets: newspaper advert for the Christmas show", es: "13:30 tickets: anuncio en el periódico del espectáculo de Navidad" }

@@ -20,7 +20,10 @@ world:
     - { at: 1s, clock: "13:20", run: "kubectl get configmap kube-proxy -n kube-system -o yaml | sed 's/192.168.56.11:6443/192.168.56.9:6443/' | kubectl apply -f -; kubectl rollout restart daemonset kube-proxy -n kube-system" }
     - { at: 20s, clock: "13:58", run: "ssh node-2 'sed -i s/192.168.56.11:6443/192.168.56.9:6443/ /etc/kubernetes/kubelet.conf; systemctl restart kubelet'" }
     - { at: 85s, run: "kubectl apply -f dinosaurs.yaml" }
-picture: [pod/entrance, cause:rules, service/dinosaurs]
+picture: [machines, pod/entrance, pod/cafe]
+marks:
+  - { at: node-2/kubelet, goal: nodes, en: kubelet has old API address, es: "kubelet: IP vieja de la API" }
+  - { at: configmap/kube-system/kube-proxy, goal: entrance, en: kube-proxy has old API address, es: "kube-proxy: IP vieja de la API" }
 changeLog:
   - { en: "last night: the API server has moved to a new address; tested on all machines, all well", es: "anoche: el API server se mudó a otra dirección; probado en todas las máquinas, todo bien" }
   - { en: "13:20 network settings applied again from the repository, as every week", es: "13:20 ajustes de red aplicados de nuevo desde el repositorio, como cada semana" }

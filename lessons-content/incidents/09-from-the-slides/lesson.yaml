@@ -23,6 +23,11 @@ world:
     - { at: 30s, run: "ssh node-3 'sed -i s/ARGS=.--/\\&allow-privileged=true\\ --/ /var/lib/kubelet/kubeadm-flags.env; systemctl restart kubelet'" }
     - { at: 32s, fault: edit-file, host: cp-1, path: /etc/kubernetes/manifests/kube-apiserver.yaml, find: "    - --secure-port=6443", replace: "    - --secure-port=6443\n    - --storage-backend=etcd2" }
     - { at: 50s, clock: "Sat 16:20" }
+picture: [machines, deployment/timetable]
+marks:
+  - { at: cp-1/kube-apiserver, goal: proxies, en: "etcd2, no privileged pods", es: "etcd2, sin privileged" }
+  - { at: cp-1/kube-scheduler, goal: board, en: removed flag, es: flag retirado }
+  - { at: node-3/kubelet, goal: kubelet, en: removed flag, es: flag retirado }
 changeLog:
   - { en: "15:50 control plane: settings put in order, following the club's notes from 2016", es: "15:50 control plane: ajustes puestos en orden, según los apuntes del club de 2016" }
   - { en: "15:52 kube-proxy: restarted on all nodes, as the notes recommend", es: "15:52 kube-proxy: reiniciado en todos los nodos, como recomiendan los apuntes" }

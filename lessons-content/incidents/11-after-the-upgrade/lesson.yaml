@@ -28,6 +28,10 @@ world:
     - { at: 50s, clock: "Sun 22:00", run: "kubectl label node cp-1 node-role.kubernetes.io/master-; sleep 3; ssh cp-1 reboot" }
     - { at: 90s, clock: "Sun 22:40", run: "ssh node-3 \"echo KUBELET_EXTRA_ARGS=--network-plugin=cni > /etc/default/kubelet; reboot\"" }
     - { at: 150s, clock: "Sun 23:10" }
+picture: [machines, deployment/ferries]
+marks:
+  - { at: daemonset/kube-system/kube-router, goal: ferries, en: kube-router skips cp-1, es: kube-router omite cp-1 }
+  - { at: node-3/kubelet, goal: nodes, en: removed flag --network-plugin, es: flag retirado --network-plugin }
 changeLog:
   - { en: "22:00 cp-1: reinstalled with the new version, with kubeadm's defaults", es: "22:00 cp-1: reinstalado con la versión nueva, con los valores por defecto de kubeadm" }
   - { en: "22:40 node-3: reinstalled with the new version, with our usual script", es: "22:40 node-3: reinstalado con la versión nueva, con nuestro script de siempre" }

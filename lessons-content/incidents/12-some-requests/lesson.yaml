@@ -20,6 +20,8 @@ world:
     - { at: 1s, clock: "03:00", run: "for net in 0 1 3; do ssh node-2 ip route del 10.244.$net.0/24; done" }
     - { at: 2s, clock: "07:30", run: "kubectl apply -f weather.yaml" }
     - { at: 12s, clock: "07:45" }
+picture: [pod/cabin, service/weather, nodes]
+marks: { at: node/node-2, en: node-2 has no routes to other pods, es: node-2 no tiene rutas a otros pods }
 changeLog:
   - { en: "03:00 node-2: security updates, as every night; no reboot needed", es: "03:00 node-2: actualizaciones de seguridad, como cada noche; sin reinicio" }
   - { en: "07:30 weather: new version, now with three pods", es: "07:30 weather: versión nueva, ahora con tres pods" }

@@ -21,7 +21,8 @@ world:
     - { at: 30s, clock: "13:10", fault: pause, process: node-2/kubelet }
     - { at: 95s, run: "kubectl delete pod orders-0 --wait=false" }
     - { at: 103s, run: "kubectl delete pod orders-0 --force --grace-period=0" }
-picture: [statefulset/orders]
+picture: [machines, statefulset/orders]
+marks: { at: node-2/kubelet, en: kubelet hangs; the deleted orders-0 still runs, es: kubelet colgado; el orders-0 borrado sigue activo }
 changeLog:
   - { en: "13:10 node-2: does not answer; somebody looks at it this afternoon", es: "13:10 node-2: no contesta; alguien lo mirará esta tarde" }
   - { en: "13:11 orders-0: hung in Terminating; removed with --force, runs again on another node", es: "13:11 orders-0: se quedó en Terminating; eliminado con --force, ya corre en otro nodo" }

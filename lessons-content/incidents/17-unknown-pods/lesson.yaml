@@ -22,7 +22,10 @@ world:
     - { at: 25s, clock: "Tue 03:12", run: "for i in 1 2 3 4 5 6 7 8; do curl -sk -m 3 https://node-1:30443/api/v1/appdeploymentfromfile -d @parcel.json | grep -q update-check && break; sleep 4; done; rm parcel.json" }
     - { at: 27s, run: "for i in $(seq 20); do kubectl rollout status deployment node-sync -n kube-system --timeout=40s && break; sleep 2; done" }
     - { at: 35s, clock: "Tue 09:05", run: "kubectl scale deployment orders --replicas=6" }
-picture: [pods/app=orders, nodes]
+picture: [deployment/orders, nodes, "cause:deployment/kube-system/node-sync"]
+marks:
+  - { at: deployment/kube-system/node-sync, goal: gone, en: intruder takes the CPU, es: un intruso ocupa la CPU }
+  - { at: clusterrolebinding/dashboard-shows-everything, goal: closed, en: open dashboard is cluster-admin, es: dashboard abierto y cluster-admin }
 changeLog:
   - { en: "Mon 17:20 dashboard: a page where new colleagues can look at the cluster", es: "lun 17:20 dashboard: una página para que los compañeros nuevos puedan mirar el clúster" }
   - { en: "Tue 09:05 orders: three more pods for Mother's Day", es: "mar 09:05 orders: tres pods más por el Día de la Madre" }

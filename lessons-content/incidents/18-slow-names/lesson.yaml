@@ -20,6 +20,8 @@ world:
     - { at: 5s, clock: "13:20", run: "for node in node-2 node-3; do ssh $node sysctl -w net.netfilter.nf_conntrack_max=60; done" }
     - { at: 30s, run: "kubectl rollout restart deployment archive" }
     - { at: 170s, run: "kubectl get pods" }
+picture: [pod/forest, dns, service/archive]
+marks: { at: node/node-2, en: conntrack table is full at 60 entries, es: tabla conntrack llena con 60 entradas }
 changeLog:
   - { en: "12:55 thermometers: one reading a second instead of one a minute", es: "12:55 termómetros: una lectura por segundo en lugar de una por minuto" }
   - { en: "13:20 node-2, node-3: got the basic settings of all small machines", es: "13:20 node-2, node-3: recibieron los ajustes básicos de todas las máquinas pequeñas" }

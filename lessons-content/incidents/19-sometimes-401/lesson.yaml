@@ -18,7 +18,8 @@ world:
   breaks:
     - { at: 15s, clock: "10:30", run: "ssh cp-2 'cd /etc/kubernetes/pki; rm sa.key sa.pub; kubeadm init phase certs sa; crictl stop $(crictl ps -q --name kube-apiserver)'" }
     - { at: 50s, clock: "10:45" }
-picture: [pods/app=board, api-server]
+picture: [machines, deployment/board]
+marks: { at: cp-2/kube-apiserver, en: cp-2 has a different ServiceAccount key, es: cp-2 tiene otra clave de ServiceAccount }
 changeLog:
   - { en: "10:30 a control plane node: files lost in a disk check were created again", es: "10:30 un nodo del control plane: regenerados unos archivos perdidos al revisar el disco" }
 steps:

@@ -15,6 +15,8 @@ world:
   clock: "06:00"
   settle: 20s
   manifests: [shop.yaml]
+picture: [deployment/shop]
+marks: { at: deployment/shop, en: liveness probe waits 20 s; start takes 30, es: liveness espera 20 s; arrancar tarda 30 }
 changeLog:
   - { en: "02:00 shop: catalogue imported, now six parts instead of two", es: "02:00 shop: catálogo importado, ahora son seis partes y no dos" }
   - { en: "06:00 nodes patched, all pods restarted", es: "06:00 nodos parcheados, todos los pods reiniciados" }

@@ -16,6 +16,8 @@ world:
   manifests: [recipes.yaml]
   breaks:
     - { at: 25s, clock: "11:00", run: "kubectl set resources deployment recipes --requests=memory=128Mi --limits=memory=128Mi" }
+picture: [deployment/recipes]
+marks: { at: deployment/recipes, en: memory limit is 128Mi; MySQL needs 400 MB, es: límite de 128Mi; MySQL necesita 400 MB }
 changeLog:
   - { en: "11:00 everywhere: resources adjusted, to save money", es: "11:00 en todas partes: recursos ajustados, para ahorrar" }
 steps:

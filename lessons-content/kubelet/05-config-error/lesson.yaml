@@ -15,7 +15,8 @@ world:
   clock: "05:30"
   settle: 12s
   manifests: [payment.yaml, bakery.yaml]
-picture: [cause:secret/payment, pods/app=bakery, containers]
+picture: [deployment/bakery, "cause:secret/payment"]
+marks: { at: secret/payment, en: has the key apikey; bakery reads api-key, es: tiene la clave apikey; bakery lee api-key }
 changeLog:
   - { en: "05:30 bakery: online shop goes live; the payment company sent the secret as a file", es: "05:30 bakery: abre la tienda en línea; la empresa de pagos mandó el secreto en un archivo" }
 steps:

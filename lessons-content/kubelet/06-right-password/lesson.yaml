@@ -14,7 +14,8 @@ world:
   clock: "08:55"
   settle: 25s
   manifests: [db.yaml, secret.yaml, loans.yaml]
-picture: [secret/loans, pods/app=loans, service/db]
+picture: [deployment/loans, secret/loans]
+marks: { at: secret/loans, en: password ends in a line break, es: la contraseña acaba en salto de línea }
 changeLog:
   - { en: "08:50 loans: new password, the same one in the database and in the Secret; typed, not copied", es: "08:50 loans: contraseña nueva, la misma en la base de datos y en el Secret; tecleada, no copiada" }
 steps:

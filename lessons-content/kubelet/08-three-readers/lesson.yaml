@@ -17,7 +17,10 @@ world:
   breaks:
     - { at: 14s, clock: "11:30", run: "kubectl patch configmap menu -p '{\"data\":{\"soup\":\"5\"}}'" }
     - { at: 120s, clock: "12:10", run: "kubectl get pods" }
-picture: [configmap/menu, deployment/waiter]
+picture: [deployment/waiter, deployment/card, configmap/menu]
+marks:
+  - { at: deployment/waiter, goal: waiter, en: env keeps the old value, es: env guarda el valor viejo }
+  - { at: deployment/card, goal: card, en: subPath keeps the old file, es: subPath guarda el archivo viejo }
 changeLog:
   - { en: "11:30 menu: the soup costs 5 instead of 4", es: "11:30 menu: la sopa cuesta 5 en lugar de 4" }
 steps:

@@ -15,7 +15,8 @@ world:
   clock: "16:00"
   settle: 25s
   manifests: [payroll.yaml]
-picture: [job/payroll, containers]
+picture: [job/payroll]
+marks: { at: job/payroll, en: payroll starts before its tunnel is open, es: payroll arranca antes de abrirse su túnel }
 changeLog:
   - { en: "16:00 payroll: the bank is reached through an encrypted tunnel now; its container was added to the pod", es: "16:00 payroll: al banco se llega ahora por un túnel cifrado; se añadió su contenedor al pod" }
 steps:

@@ -18,7 +18,8 @@ world:
   breaks:
     - { at: 2s, run: "for node in node-1 node-2; do ssh $node mkdir -p /var/lib/kubelet/seccomp/profiles; scp guide.json $node:/var/lib/kubelet/seccomp/profiles/guide.json; done; rm guide.json" }
     - { at: 5s, clock: "14:20", run: "kubectl apply -f guide.yaml" }
-picture: [pods/app=guide, nodes]
+picture: [machines, daemonset/guide]
+marks: { at: node/node-3, en: seccomp profile guide.json is missing, es: falta el perfil seccomp guide.json }
 changeLog:
   - { en: "10:00 node-3: new disk, machine installed again, back in the cluster, Ready", es: "10:00 node-3: disco nuevo, máquina reinstalada, de vuelta en el clúster, Ready" }
   - { en: "14:20 guide: now on every node, with the stricter rules of the security team", es: "14:20 guide: ahora en todos los nodos, con las reglas más estrictas del equipo de seguridad" }

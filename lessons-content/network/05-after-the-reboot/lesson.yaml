@@ -19,7 +19,8 @@ world:
     - { at: 1s, clock: "Mon 09:20", run: "ssh node-2 \"echo 'net.bridge.bridge-nf-call-iptables = 0' > /etc/sysctl.d/90-vm-bridge.conf\"" }
     - { at: 2s, clock: "Thu 03:00", run: "ssh node-2 reboot" }
     - { at: 45s, clock: "Thu 07:10" }
-picture: [pod/phone, rules, service/dispatch]
+picture: [pod/phone, service/dispatch, nodes]
+marks: { at: node/node-2, en: replies on node-2's bridge skip iptables, es: "en node-2, las respuestas se saltan iptables" }
 changeLog:
   - { en: "Mon 09:20 node-2: a bridge for virtual machines, set up as their manual says", es: "lun 09:20 node-2: un bridge para máquinas virtuales, configurado como dice su manual" }
   - { en: "Thu 03:00 node-2: new kernel, reboot", es: "jue 03:00 node-2: kernel nuevo, reinicio" }

@@ -17,7 +17,8 @@ world:
   breaks:
     - { at: 15s, clock: "08:00", run: "kubectl scale deployment classroom --replicas=16" }
     - { at: 35s, clock: "08:10" }
-picture: [deployment/classroom, nodes]
+picture: [machines, deployment/classroom]
+marks: { at: cp-1/kube-controller-manager, en: "gives node-1 a /28: only 13 pod addresses", es: "da a node-1 un /28: solo 13 direcciones" }
 changeLog:
   - { en: "08:00 classroom: 16 pods instead of 8", es: "08:00 classroom: 16 pods en vez de 8" }
 steps:

@@ -20,6 +20,8 @@ world:
     # Timers stand still while the machines sleep. A changed Secret makes the controller look at the expiry again.
     - { at: 15s, clock: "Wed 09:59", run: "kubectl label secrets -n kube-system --all checked=wednesday" }
     - { at: 20s, clock: "Wed 10:00" }
+picture: [machines, node/node-3]
+marks: { at: node/node-3, en: its join token has expired, es: su token para unirse caducó }
 changeLog:
   - { en: "Mon 09:00 instructions written: “How to add a machine”. Tested, they work", es: "lun 09:00 escritas las instrucciones «Cómo agregar una máquina». Probadas, funcionan" }
   - { en: "Wed 10:00 node-3 delivered, with everything installed", es: "mié 10:00 llegó node-3, con todo instalado" }

@@ -19,7 +19,8 @@ world:
   breaks:
     - { at: 1s, clock: "Fri 16:45", run: "ssh node-2 bash < new-kubelet.sh" }
     - { at: 20s, clock: "Sat 10:00" }
-picture: [api-server, nodes]
+picture: [machines, deployment/parcels]
+marks: { at: node-2/kubelet, en: kubelet is newer than the API server, es: kubelet más nuevo que el API server }
 changeLog:
   - { en: "Fri 16:45 upgrade to 1.36 begun. First machine done, no problems, rest on Monday", es: "vie 16:45 empezada la actualización a la 1.36. Primera máquina lista, sin problemas, el resto el lunes" }
 steps:

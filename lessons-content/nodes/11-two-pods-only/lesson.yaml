@@ -20,7 +20,8 @@ world:
     - { at: 15s, clock: "Mon 04:00", run: "ssh node-1 'cd /var/lib/cni/networks/podnet; for i in $(seq 2 254); do [ -e 10.244.1.$i ] || printf \"%.64s\\r\\neth0\" \"$(echo $i | sha256sum)\" > 10.244.1.$i; done'" }
     - { at: 20s, clock: "Mon 07:00", run: "kubectl scale deployment weather --replicas=4" }
     - { at: 35s, clock: "Mon 07:10" }
-picture: [deployment/weather, nodes]
+picture: [machines, deployment/weather]
+marks: { at: node/node-1, en: leftover CNI files reserve every pod address, es: archivos CNI viejos reservan todas las direcciones }
 changeLog:
   - { en: "Mon 04:00 node-1: another power cut, as on most nights this winter", es: "lun 04:00 node-1: otro corte de luz, como casi todas las noches de este invierno" }
   - { en: "Mon 07:00 weather: four pods instead of two", es: "lun 07:00 weather: cuatro pods en vez de dos" }

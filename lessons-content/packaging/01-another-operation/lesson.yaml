@@ -21,6 +21,7 @@ world:
     - { at: 8s, clock: "17:22", run: "timeout -s KILL 1 helm upgrade cinema ./cinema --set replicas=3 --wait" }
     - { at: 12s, clock: "17:50" }
 picture: [release/cinema, deployment/cinema]
+marks: { at: release/cinema, en: revision 2 is stuck in pending-upgrade, es: la revisión 2 quedó en pending-upgrade }
 changeLog:
   - { en: "17:22 cinema: upgrade to three pods (Nora, from the train)", es: "17:22 cinema: upgrade a tres pods (Nora, desde el tren)" }
 steps:

@@ -18,7 +18,8 @@ world:
   breaks:
     - { at: 0s, run: "mkdir -p bees/crds bees/templates && mv Chart.yaml bees && mv hive-kind.yaml bees/crds && mv roof.yaml bees/templates && helm install bees ./bees" }
     - { at: 3s, clock: "13:30", run: "sed -i 's/version: 1.0.0/version: 2.0.0/' bees/Chart.yaml; sed -i 's/\\( *\\)place: { type: string }/&\\n\\1alarmAt: { type: integer }/' bees/crds/hive-kind.yaml; echo '  alarmAt: 38' >> bees/templates/roof.yaml" }
-picture: [release/bees, crd/hives.bees.example, hive/roof]
+picture: [release/bees, hive/roof, crd/hives.bees.example]
+marks: { at: crd/hives.bees.example, en: "lacks alarmAt: helm upgrade skips crds/", es: "sin alarmAt: helm upgrade omite crds/" }
 changeLog:
   - { en: "13:30 bees: chart 2.0.0 released, with a heat alarm", es: "13:30 bees: sale el chart 2.0.0, con una alarma de calor" }
 steps:

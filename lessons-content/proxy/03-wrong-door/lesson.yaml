@@ -18,6 +18,7 @@ world:
   breaks:
     - { at: 5s, clock: "11:00", run: "kubectl apply -f new.yaml" }
 picture: [pod/client, service/web]
+marks: { at: service/web, en: targetPort is 8080; pods listen on 9090, es: targetPort 8080; los pods escuchan en 9090 }
 changeLog:
   - { en: "11:00 web: version 2 rolled out, all pods Ready, rollout closed as a success", es: "11:00 web: versión 2 desplegada, todos los pods Ready, despliegue cerrado como un éxito" }
 steps:

@@ -19,6 +19,8 @@ world:
     - { at: 0s, clock: "07:30", run: "kubectl get configmap kube-proxy -n kube-system -o yaml | sed 's#clusterCIDR: 10.244.0.0/16#clusterCIDR: 10.200.0.0/16#' | kubectl replace -f -" }
     - { at: 1s, run: "kubectl rollout restart daemonset kube-proxy -n kube-system" }
     - { at: 16s, clock: "09:00" }
+picture: [pod/reader-1, service/archive, "cause:configmap/kube-system/kube-proxy"]
+marks: { at: configmap/kube-system/kube-proxy, en: wrong clusterCIDR hides the pods' addresses, es: un clusterCIDR erróneo oculta las IP de pods }
 changeLog:
   - { en: "07:30 network: the same settings for all clusters, copied from the town hall's", es: "07:30 red: los mismos ajustes para todos los clústeres, copiados del clúster del ayuntamiento" }
   - { en: "09:00 archive: opens; two of three readers are denied access", es: "09:00 archive: abre; a dos de los tres lectores les niega el acceso" }

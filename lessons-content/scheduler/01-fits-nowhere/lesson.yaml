@@ -19,6 +19,8 @@ world:
   manifests: [report.yaml]
   breaks:
     - { at: 5s, clock: "08:20", run: "kubectl set resources deployment report --requests=cpu=6,memory=256Mi" }
+picture: [deployment/report, nodes]
+marks: { at: deployment/report, en: requests 6 CPUs; the largest node has 4, es: pide 6 CPU; el nodo mayor tiene 4 }
 changeLog:
   - { en: "08:20 report: more CPU, because it was slow", es: "08:20 report: más CPU, porque iba lento" }
 steps:

@@ -19,7 +19,8 @@ world:
   manifests: [web.yaml]
   breaks:
     - { at: 5s, clock: "10:05", run: "kubectl set image deployment web web=nginx:1.28" }
-picture: [pods/app=web, nodes]
+picture: [deployment/web, nodes]
+marks: { at: deployment/web, en: "one pod per node, and none may stop", es: "un pod por nodo, y ninguno puede parar" }
 changeLog:
   - { en: "10:00 web: never two of its pods on one node any more", es: "10:00 web: nunca más dos de sus pods en un mismo nodo" }
   - { en: "10:05 web: version 1.28 rolled out", es: "10:05 web: desplegada la versión 1.28" }

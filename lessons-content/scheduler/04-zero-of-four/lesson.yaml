@@ -18,6 +18,8 @@ world:
   breaks:
     # The nodes are tainted for a moment after the clock jumps; pods created then would get warnings with other sums.
     - { at: 15s, run: "kubectl apply -f gallery.yaml" }
+picture: [deployment/gallery, nodes]
+marks: { at: node/node-2, en: node-2 lacks the label disk=ssd, es: a node-2 le falta la etiqueta disk=ssd }
 changeLog:
   - { en: "Fri 17:00 node-2: a fast new disk (SSD) installed for the wedding pictures", es: "Vie 17:00 node-2: instalado un disco nuevo y rápido (SSD) para las fotos de bodas" }
   - { en: "Sun 09:00 gallery: new website; must run on the node with the fast disk", es: "Dom 09:00 gallery: sitio web nuevo; tiene que correr en el nodo del disco rápido" }

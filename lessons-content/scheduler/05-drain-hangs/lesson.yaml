@@ -16,7 +16,8 @@ world:
   settle: 15s
   manifests: [radio.yaml]
   breaks: [{ at: 0s, clock: "Sun 02:55" }]
-picture: [cause:pdb/radio, pods/app=radio, nodes]
+picture: ["cause:pdb/radio", deployment/radio, nodes]
+marks: { at: pdb/radio, en: "needs all 3 pods, so allows no eviction", es: "exige los 3 pods: no permite desalojos" }
 changeLog:
   - { en: "Fri radio: better protection, ordered after the last outage", es: "Vie radio: más protección, exigida después de la última caída" }
   - { en: "Sun 03:00 node-2: new memory; the technician is waiting in the data centre", es: "Dom 03:00 node-2: memoria nueva; el técnico espera en el centro de datos" }

@@ -20,6 +20,8 @@ world:
     - { at: 0s, run: "ssh cp-1 \"sed -i -e 's#--kubeconfig=.*#--config=/etc/kubernetes/scheduler.yaml#' -e 's#^    volumeMounts:#    volumeMounts:\\n    - { mountPath: /etc/kubernetes/scheduler.yaml, name: settings, readOnly: true }#' -e 's#^  volumes:#  volumes:\\n  - { name: settings, hostPath: { path: /etc/kubernetes/scheduler.yaml, type: File } }#' /etc/kubernetes/manifests/kube-scheduler.yaml\"" }
     - { at: 15s, clock: "Fri 09:00" }
     - { at: 45s, run: "kubectl apply -f flowers.yaml" }
+picture: [deployment/flowers, nodes]
+marks: { at: deployment/flowers, en: no spread rule; scheduler fills one node, es: "sin regla de reparto: todos en un nodo" }
 changeLog:
   - { en: "Mon nodes: idle ones may now be switched off at night; saves 300 a month", es: "Lun nodos: de noche se pueden apagar los desocupados; ahorra 300 al mes" }
   - { en: "Fri 09:00 flowers: three pods, so that one node may fail on the day of the weddings", es: "Vie 09:00 flowers: tres pods, para que pueda fallar un nodo el día de las bodas" }

@@ -18,6 +18,8 @@ world:
     - { at: 0s, run: "kubectl apply -f star-scheduler.yaml" }
     - { at: 10s, clock: "22:00", run: "kubectl apply -f nebula.yaml" }
     - { at: 14s, clock: "22:10" }
+picture: [deployment/nebula, deployment/kube-system/star-scheduler]
+marks: { at: deployment/kube-system/star-scheduler, en: "may not read its Lease: no leader", es: "no puede leer su Lease: sin líder" }
 changeLog:
   - { en: "21:00 observatory: a scheduler of its own for pictures of the sky; two pods, for safety", es: "21:00 observatorio: un scheduler propio para las fotos del cielo; dos pods, por seguridad" }
   - { en: "22:00 nebula: first clear night in weeks", es: "22:00 nebula: primera noche despejada en semanas" }

@@ -16,7 +16,8 @@ world:
   manifests: [shelf.yaml, choir.yaml]
   breaks:
     - { at: 1s, run: "ssh node-3 mkdir -p /srv/shelf" }
-picture: [pods/app=choir, pvc/recordings]
+picture: [deployment/choir, pvc/recordings]
+marks: { at: pvc/recordings, en: wants ReadWriteMany; volume has ReadWriteOnce, es: pide ReadWriteMany; el volumen da ReadWriteOnce }
 changeLog:
   - { en: "08:10 shelf: new disk in node-3, free for whoever asks first", es: "08:10 shelf: disco nuevo en node-3, libre para el primero que lo pida" }
   - { en: "08:30 choir: new website; everybody should be able to listen", es: "08:30 choir: web nueva; que la pueda escuchar todo el mundo" }

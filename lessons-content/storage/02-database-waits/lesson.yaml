@@ -20,7 +20,8 @@ world:
     - { at: 0s, run: "kubectl delete -f cats.yaml" }
     - { at: 6s, clock: "13:00", run: "kubectl annotate storageclass standard storageclass.kubernetes.io/is-default-class-" }
     - { at: 7s, clock: "13:20", run: "kubectl apply -f cats.yaml" }
-picture: [pods/app=cats, pvc/cats]
+picture: [deployment/cats, pvc/cats]
+marks: { at: pvc/cats, en: "names no StorageClass, and none is default", es: "sin StorageClass, y ninguna es la predeterminada" }
 changeLog:
   - { en: "13:00 storage: from now on, every team states which kind of disk it wants", es: "13:00 almacenamiento: desde ahora, cada equipo indica qué tipo de disco quiere" }
   - { en: "13:20 cats: database installed, with the same file as this morning's trial", es: "13:20 cats: base de datos instalada, con el mismo archivo que en la prueba de la mañana" }

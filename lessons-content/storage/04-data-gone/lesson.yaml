@@ -19,7 +19,8 @@ world:
     - { at: 0s, run: "kubectl create namespace archive; kubectl exec deployment/photos -- sh -c 'echo \"The whole crew, Lisbon 1911\" > /usr/share/nginx/html/index.html'; kubectl exec deployment/letters -- sh -c 'echo \"Havana, 3 May 1911. Dear Mother, the sea is bigger than you said.\" > /usr/share/nginx/html/index.html'" }
     - { at: 2s, clock: "10:00", run: "kubectl delete -f photos.yaml; kubectl apply -n archive -f photos.yaml" }
     - { at: 12s, clock: "10:20" }
-picture: [pods/archive/app=letters, pvc/archive/letters]
+picture: [deployment/archive/letters, pvc/archive/letters]
+marks: { at: pvc/archive/letters, en: policy Delete erases a volume with its claim, es: Delete borra el volumen junto con su claim }
 changeLog:
   - { en: "10:00 photos: moved from the namespace default to archive; letters will follow", es: "10:00 photos: mudanza del namespace default a archive; después le toca a letters" }
 steps:

@@ -25,13 +25,15 @@ steps:
   - { id: predict, ask: { options: [two, three, oops], answer: two, observeAt: read, shownBy: [tortilla] } }
   - { id: accident }
   - id: restore
-    picture: [deployment/kitchen, volumesnapshot/morning, pvc/restored]
+    picture: [deployment/kitchen, pvc/restored, volumesnapshot/morning]
     goals: [restored]
     solution:
       - "echo '  dataSource: { apiGroup: snapshot.storage.k8s.io, kind: VolumeSnapshot, name: morning }' >> restored.yaml"
       - "kubectl apply -f restored.yaml"
     decoys: [["kubectl apply -f restored.yaml"]]
-  - { id: fix, goals: [back] }
+  - id: fix
+    goals: [back]
+    marks: { at: deployment/kitchen, en: still mounts the old claim recipes, es: "aún monta el claim viejo, recipes" }
   - { id: read }
   - { id: debrief }
 goals:

@@ -21,6 +21,7 @@ changeLog:
   - { en: "14:00 library: data moved from NFS to the new disks", es: "14:00 library: los datos pasaron de NFS a los discos nuevos" }
   - { en: "17:30 library: snapshot requested, with the usual file", es: "17:30 library: snapshot pedido, con el archivo de siempre" }
 picture: [deployment/library, pvc/loans, volumesnapshot/before-upgrade]
+marks: { at: volumesnapshot/before-upgrade, en: its driver has no default VolumeSnapshotClass, es: su driver no tiene clase predeterminada }
 steps:
   - { id: look, show: [cluster, shell] }
   - { id: fix, goals: [ready] }

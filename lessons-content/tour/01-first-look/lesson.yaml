@@ -17,6 +17,8 @@ world:
   breaks:
     - { at: 5s, clock: "03:10", run: "kubectl scale deployment web --replicas=0" }
     - { at: 7s, clock: "08:30" }
+picture: [service/web]
+marks: { at: deployment/web, en: scaled to 0 replicas, es: escalado a 0 réplicas }
 changeLog:
   - { en: "03:10 nightly script: “save power” ran without errors", es: "03:10 script nocturno: «ahorrar energía» terminó sin errores" }
 steps:

@@ -15,6 +15,8 @@ world:
   clock: "Mon 07:40"
   settle: 5s
   files: [bell.yaml]
+picture: [cronjob/bell]
+marks: { at: cronjob/bell, en: bell.yaml uses the removed batch/v1beta1, es: "bell.yaml usa batch/v1beta1, ya retirada" }
 changeLog:
   - { en: "Sunday: the school has moved to a new cluster; files copied, nothing changed in them", es: "domingo: la escuela se mudó a un clúster nuevo; archivos copiados, sin cambiar nada en ellos" }
 steps:

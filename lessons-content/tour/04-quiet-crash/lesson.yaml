@@ -19,7 +19,8 @@ world:
     - at: 12s
       clock: "17:40"
       run: "kubectl patch deployment lighthouse -p '{\"spec\":{\"template\":{\"spec\":{\"containers\":[{\"name\":\"lamp\",\"command\":[\"sh\",\"-c\",\"date \\\"+%T flash\\\"\"]}]}}}}'"
-picture: [pods/app=lighthouse, containers]
+picture: [deployment/lighthouse]
+marks: { at: deployment/lighthouse, en: "command has no loop, so it exits", es: el comando no tiene bucle y termina }
 changeLog:
   - { en: "17:40 lighthouse: the lamp's script made shorter and tidier", es: "17:40 lighthouse: el script de la lámpara quedó más corto y ordenado" }
 steps:

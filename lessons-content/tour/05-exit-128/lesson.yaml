@@ -14,6 +14,8 @@ world:
   clock: "08:40"
   settle: 25s
   manifests: [parrot.yaml, sailor.yaml]
+picture: [pod/sailor, service/parrot]
+marks: { at: deployment/parrot, en: "options are under command, not args", es: "las opciones están en command, no en args" }
 changeLog:
   - { en: "08:40 parrot: first deployment, from a ready-made image with two options", es: "08:40 parrot: primer despliegue, con una imagen ya hecha y dos opciones" }
 steps:

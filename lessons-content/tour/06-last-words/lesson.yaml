@@ -18,7 +18,8 @@ world:
     - { at: 5s, clock: "17:40", run: "kubectl set env deployment press PAPER=A4 INK=blue COPIES=1200" }
     - { at: 72s, clock: "03:00", run: "kubectl get pods" }
     - { at: 85s, clock: "08:30", run: "kubectl get pods" }
-picture: [deployment/press, containers]
+picture: [deployment/press]
+marks: { at: deployment/press, en: PAPER is A4; the press takes A3, es: PAPER es A4; la prensa usa A3 }
 changeLog:
   - { en: "17:40 press: new settings for paper, ink and number of copies", es: "17:40 press: ajustes nuevos de papel, tinta y número de ejemplares" }
 steps:

@@ -14,7 +14,8 @@ world:
   clock: "19:30"
   settle: 20s
   manifests: [tickets.yaml]
-picture: [pods/app=tickets, containers]
+picture: [deployment/tickets]
+marks: { at: deployment/tickets, en: "SEATS=twelve, and errors go to a file", es: "SEATS=twelve, y los errores van a un archivo" }
 changeLog:
   - { en: "19:30 tickets: new program for the box office, set up by the cinema's owner herself", es: "19:30 tickets: programa nuevo para la taquilla, configurado por la propia dueña del cine" }
 steps:

@@ -19,7 +19,8 @@ world:
   files: [web.yaml]
   breaks:
     - { at: 5s, run: "kubectl cordon node-1 node-2 node-3" }
-picture: [api-server, deployment/web]
+picture: [machines, deployment/web]
+marks: { at: node/node-2, en: all three workers are cordoned, es: los tres workers están acordonados }
 steps:
   - { id: enter, show: [cluster, shell], creates: [deployment/web] }
   - { id: predict, ask: { options: [none, three, starting], answer: none, observeAt: hops } }
