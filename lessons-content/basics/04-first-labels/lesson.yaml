@@ -16,7 +16,7 @@ needs:
 world:
   cluster: single
   manifests: [pods.yaml, menu.yaml]
-picture: [labels]
+picture: [pod/web, pod/web-test, pod/cache, pod/menu]
 steps:
   - { id: labels }
   - { id: select }
@@ -27,6 +27,7 @@ steps:
   - { id: predict, ask: { options: [one, two, asks], answer: two, observeAt: clean } }
   - { id: clean }
   - id: fix
+    picture: [pod/menu]
     goals: [menu]
     marks: { at: pod/menu, en: "labelled env=test, so it was deleted", es: "tenía env=test, y por eso se borró" }
   - { id: debrief }

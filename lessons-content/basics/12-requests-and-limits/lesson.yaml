@@ -23,12 +23,12 @@ world:
       cafe/photos:1.0: { listens: [8080], logs: [photos loaded], memory: 300Mi }
   manifests: [menu.yaml, web.yaml]
   files: [photos.yaml]
-picture: [deployment/menu, resources]
+picture: [deployment/menu]
 steps:
   - { id: see }
   - { id: top }
   - id: set
-    picture: [deployment/web, resources]
+    picture: [deployment/web]
     goals: [sized]
     solution:
       - |-
