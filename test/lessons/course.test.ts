@@ -1,6 +1,7 @@
 /** The built-in lessons as a course: each follows the rules of style, and each path teaches a command or a term before it needs it. */
 import { describe, expect, test } from 'vitest';
 import { headOf, TRACKS, type WrittenLesson } from '../../src/lessons/lesson.ts';
+import { tasksOf } from '../../src/lessons/tasks.ts';
 import { listLessons } from '../../src/ui/tutor/lessons/lesson-list.ts';
 import { type Arrangement, arrange, PATHS } from '../../src/ui/tutor/lessons/lesson-order.ts';
 import { textFor } from '../../src/ui/tutor/text/language.ts';
@@ -22,6 +23,18 @@ test('every lesson follows the rules of style', () => {
 
 test('every lesson declares the commands and terms that it uses', () => {
   expect(faultsOf(declarationFaults)).toEqual([]);
+});
+
+test('every lesson names the subject of its scene', () => {
+  expect(lessons.filter(({ picture }) => picture.length === 0).map(({ id }) => id)).toEqual([]);
+});
+
+test('every repair marks its cause', () => {
+  const unmarked = (lesson: WrittenLesson) =>
+    tasksOf(lesson)
+      .filter(({ step, marks }) => marks.length === 0 && (lesson.mode !== 'learn' || lesson.steps[step]?.symptomOnly))
+      .map(({ step }) => `step ${lesson.steps[step]?.id} has no marks`);
+  expect(faultsOf(unmarked)).toEqual([]);
 });
 
 test.each(paths)('the path %s teaches each command and term before a lesson needs it', (path) => {

@@ -24,7 +24,9 @@ world:
     - { at: 80s, clock: "Tue 09:10", run: "kubectl create secret generic payments --from-literal=password=poppy" }
     - { at: 85s, clock: "Tue 09:30" }
 picture: [control-plane]
-marks: { at: cp-1/kube-apiserver, goal: readable, en: "lacks key1, which decrypts older Secrets", es: "falta key1, que descifra los Secrets viejos" }
+marks:
+  - { at: cp-1/kube-apiserver, goal: readable, en: "key1 is missing: Secrets unreadable", es: "falta key1: Secrets ilegibles" }
+  - { at: etcd, goal: rotated, en: older Secrets still use key1, es: Secrets viejos aún usan key1 }
 changeLog:
   - { en: "Tue 02:00 nightly backup of the configuration to /var/backups on cp-1", es: "mar 02:00 copia nocturna de la configuración en /var/backups de cp-1" }
   - { en: "Tue 09:00 yearly change of the key that encrypts Secrets", es: "mar 09:00 cambio anual de la clave que cifra los Secrets" }

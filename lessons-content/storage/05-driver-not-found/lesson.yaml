@@ -20,7 +20,7 @@ world:
     - { at: 0s, run: "kubectl label node node-1 node-2 disk=shared; kubectl patch daemonset csi-nfs-node -n kube-system -p '{\"spec\":{\"template\":{\"spec\":{\"nodeSelector\":{\"disk\":\"shared\"}}}}}'" }
     - { at: 15s, clock: "17:30", run: "kubectl apply -f radio.yaml" }
     - { at: 35s, clock: "18:00" }
-picture: [deployment/radio, nodes, pvc/records, "cause:daemonset/kube-system/csi-nfs-node"]
+picture: [deployment/radio, nodes, volumes]
 marks: { at: daemonset/kube-system/csi-nfs-node, en: driver needs label disk=shared; node-3 lacks it, es: el driver pide disk=shared; falta en node-3 }
 changeLog:
   - { en: "14:00 nodes: to save memory, system pods run only where they are needed", es: "14:00 nodos: para ahorrar memoria, los pods del sistema corren solo donde hacen falta" }
