@@ -40,12 +40,7 @@ export function compactCloseUp(closeUp: CloseUp, { width: all, height }: PaneSiz
   const width = Math.min(widest, all);
   const [title = '', ...more] = hanging(closeUp.headline, width, theme, (line) => theme.paint('bold', line));
   const room = { width, height: height - 2 - more.length };
-  const drawing =
-    closeUp.of === 'etcd'
-      ? drawSmallEtcd(closeUp, room, theme)
-      : closeUp.of === 'packet'
-        ? drawPacket(closeUp, room, theme, true)
-        : draw(closeUp, room, theme);
+  const drawing = drawSmall(closeUp, room, theme);
   const dense = drawing.length > room.height ? drawing.filter((line) => line.trim() !== '') : drawing;
   // The rule gives way to the drawing.
   const lines = [
@@ -56,6 +51,18 @@ export function compactCloseUp(closeUp: CloseUp, { width: all, height }: PaneSiz
   ];
   const margin = ' '.repeat(Math.floor((all - width) / 2));
   return Array.from({ length: height }, (_, y) => `${margin}${clip(lines[y] ?? '', width)}`);
+}
+
+/** The headline and as much of the drawing as the rows of a scene hold. */
+export function closeUpInScene(closeUp: CloseUp, { width, height }: PaneSize, theme: Theme): string[] {
+  const title = hanging(closeUp.headline, width, theme, (line) => theme.paint('bold', line));
+  const drawing = drawSmall(closeUp, { width, height: height - title.length }, theme);
+  return [...title, ...drawing.filter((line) => line.trim() !== '')].slice(0, height).map((line) => clip(line, width));
+}
+
+function drawSmall(closeUp: CloseUp, room: PaneSize, theme: Theme): string[] {
+  if (closeUp.of === 'etcd') return drawSmallEtcd(closeUp, room, theme);
+  return closeUp.of === 'packet' ? drawPacket(closeUp, room, theme, true) : draw(closeUp, room, theme);
 }
 
 function draw(closeUp: CloseUp, room: PaneSize, theme: Theme): string[] {

@@ -1,0 +1,98 @@
+/** Lays out the machines: kubectl, the API server and etcd at the top, and below them the boxes that hang on the API server. */
+import {
+  type Component,
+  isTrouble,
+  type MachinesScene,
+  type Note,
+  type Place,
+  type Pods,
+} from '../../tutor/scene/scene.ts';
+import { toneSigns } from '../../tutor/scene/signs.ts';
+import { withNotes } from './notes.ts';
+import { boxOf, jointOf, lookOf, nameOf, pillOf, signsOf, toneStyles, wireOf } from './shapes.ts';
+import { type Cell, type Phrase, Sheet, sceneSize, separated, span, widthOf } from './sheet.ts';
+
+type Holder = Place & Partial<Component> & { readonly pods: Pods };
+
+const boxRow = 2;
+const noteRow = 5;
+/** The column of a box's joint, and that of the API server's. */
+const [jointColumn, apiColumn] = [3, 7];
+/** A node has room for four pods, if the other names leave it. */
+const nodeWidths = [11, 0];
+
+export function drawMachines(scene: MachinesScene): Sheet {
+  const sheet = new Sheet();
+  const anchors = new Map<string, Cell>();
+  const { head, joint } = headOf(scene);
+  sheet.write({ x: 0, y: 0 }, head);
+  const { boxes, hidden } = boxesThatFit(scene);
+  const joints: number[] = [];
+  let x = 0;
+  for (const { key, rows } of boxes) {
+    for (const [down, row] of rows.entries()) sheet.write({ x, y: boxRow + down }, row);
+    anchors.set(key, { x, y: noteRow });
+    joints.push(x + jointColumn);
+    x += widthOf(rows[0] ?? []) + 1;
+  }
+  sheet.write({ x: jointColumn, y: 1 }, [span(busOf(joints, joint) + (hidden > 0 ? ` +${hidden}` : ''), 'border')]);
+  return withNotes({ sheet, anchors, spareRows: [noteRow, 0] }, scene);
+}
+
+/** Each copy of a component is a sign, and the leader's is `◆`. */
+export function copiesOf({ copies = [] }: Partial<Component>): Phrase {
+  return copies.map(({ isLeader, tone }) => span(isLeader ? '◆' : toneSigns[tone] || '○', toneStyles[tone]));
+}
+
+function headOf({ apiServer, etcd, notes, you }: MachinesScene): { head: Phrase; joint: number } {
+  const pill = (component: Component) => {
+    const look = lookOf(component, notes);
+    return pillOf(component, look, component.copies.length > 0 ? copiesOf(component) : [span(look.sign, look.style)]);
+  };
+  const start = separated([nameOf(you, lookOf(you, notes)), wireOf(you.tone === 'failing' ? 'broken' : 'meant', 2)]);
+  const head = separated([start, pill(apiServer), wireOf('meant', 2), pill(etcd)]);
+  return { head, joint: widthOf(start) + 1 + apiColumn };
+}
+
+/** If the nodes are too wide, the last one that has nothing to tell is left out. */
+function boxesThatFit({ controllers, nodes, notes, scheduler }: MachinesScene) {
+  const tells = (node: Holder) => isTrouble(node) || notes.some(({ at }) => at === node.key);
+  for (
+    let shown = [...nodes];
+    ;
+    shown = shown.toSpliced(
+      shown.findLastIndex((node) => !tells(node)),
+      1,
+    )
+  )
+    for (const narrowest of nodeWidths) {
+      const boxes = [controllers, scheduler, ...shown].map((each) => ({
+        key: each.key,
+        rows: boxRows(each, notes, narrowest),
+      }));
+      const width = boxes.reduce((sum, { rows }) => sum + widthOf(rows[0] ?? []) + 1, -1);
+      if (width <= sceneSize.width || shown.length === 0) return { boxes, hidden: nodes.length - shown.length };
+    }
+}
+
+function boxRows(holder: Holder, notes: readonly Note[], narrowest: number): Phrase[] {
+  const look = lookOf(holder, notes);
+  const isDashed = holder.isMissing === true || holder.tone === 'failing';
+  const label = nameOf(holder, look);
+  const copies = copiesOf(holder);
+  const title = [...jointOf(look, isDashed), ...(copies.length > 0 ? [span(' '), ...copies, span(' ')] : [])];
+  const spaced = signsOf(holder.pods);
+  const fits = widthOf(spaced) <= Math.max(narrowest - 4, widthOf(label));
+  return boxOf({ title, inside: [fits ? spaced : signsOf(holder.pods, '')], label, isDashed, narrowest });
+}
+
+/** The wire from the API server to the joint of every box. */
+function busOf(joints: readonly number[], apiJoint: number): string {
+  const [first = 0, last = 0] = [joints[0], joints.at(-1)];
+  return Array.from({ length: last - first + 1 }, (_, offset) => {
+    const x = first + offset;
+    if (x === first || x === last) return x === first ? '╭' : '╮';
+    if (x === apiJoint) return joints.includes(x) ? '┼' : '┴';
+    return joints.includes(x) ? '┬' : '─';
+  }).join('');
+}

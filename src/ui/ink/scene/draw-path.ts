@@ -1,0 +1,91 @@
+/** Lays out the paths of a scene from left to right. Of a path that is too long, it shows the tiers around the trouble. */
+import { isTrouble, type Path, type PathScene, placesOfTier, type Tier } from '../../tutor/scene/scene.ts';
+import { type Column, tierColumn, visitorColumn } from './columns.ts';
+import { type Drawing, withNotes } from './notes.ts';
+import { pathInRow } from './one-row.ts';
+import { wireOf } from './shapes.ts';
+import { type Cell, Sheet, sceneSize, span, widthOf } from './sheet.ts';
+import { focusOfPath, windowsAround } from './window.ts';
+
+const wireRow = 1;
+/** A wire, with an empty cell at each end. */
+const shortestWire = 4;
+/** The first tier begins after the usual results of a request, so that it stays in its place when they change. */
+const visitorWidth = 13;
+const gapBetweenPaths = 4;
+
+export function drawPaths(scene: PathScene): Sheet {
+  const [first, ...others] = scene.paths;
+  let drawing: Drawing = { sheet: new Sheet(), anchors: new Map(), spareRows: [] };
+  const rest = [...others];
+  if (first) drawing = fitted(drawing, first, scene) ?? drawing;
+  for (let next = rest[0]; next; next = rest[0]) {
+    const wider = withColumns(drawing, columnsOf(next, scene, false, 0, next.tiers.length));
+    if (wider.sheet.width > sceneSize.width) break;
+    drawing = wider;
+    rest.shift();
+  }
+  const sheet = withNotes({ ...drawing, spareRows: spareRowsOf(drawing) }, scene);
+  addAsRows(sheet, rest, scene);
+  return sheet;
+}
+
+/** The empty rows, then the rooms beside the drawing. */
+function spareRowsOf({ sheet }: Drawing): number[] {
+  const rows = [2, 3, 4, 5];
+  return [...rows.filter((y) => sheet.endOf(y) === 0), ...rows.toReversed()];
+}
+
+function fitted(drawing: Drawing, path: Path, scene: PathScene): Drawing | undefined {
+  for (const [from, to] of windowsAround(focusOfPath(path, scene.notes), path.tiers.length))
+    for (const isCompact of [false, true]) {
+      const drawn = withColumns(drawing, columnsOf(path, scene, isCompact, from, to));
+      if (drawn.sheet.width <= sceneSize.width) return drawn;
+    }
+  return path.visitor && fitted(drawing, { tiers: path.tiers }, scene);
+}
+
+/** The visitor and the tiers from `from` up to `to`. The other tiers are counted. */
+function columnsOf({ tiers, visitor }: Path, scene: PathScene, isCompact: boolean, from: number, to: number): Column[] {
+  const counted = (hidden: readonly Tier[], text: string): Column[] => {
+    const hasTrouble = hidden.flatMap(placesOfTier).some(isTrouble);
+    const label = span(text, hasTrouble ? 'warn' : 'dim');
+    return hidden.length === 0 ? [] : [{ rows: [[], [label]], wire: undefined, keys: [] }];
+  };
+  const [before] = counted(tiers.slice(0, from), `+${from}`);
+  return [
+    ...(visitor ? [visitorColumn(visitor, scene.notes)] : []),
+    ...(before ? [{ ...before, wire: tiers[0]?.wire }] : []),
+    ...tiers.slice(from, to).map((tier) => tierColumn(tier, scene, isCompact)),
+    ...counted(tiers.slice(to), `+${tiers.length - to} ▸`),
+  ];
+}
+
+/** Adds the columns on the right, each as far to the left as its rows allow. */
+function withColumns(drawing: Drawing, columns: readonly Column[]): Drawing {
+  const sheet = drawing.sheet.copy();
+  const anchors = new Map<string, Cell>(drawing.anchors);
+  let least = sheet.width === 0 ? 0 : sheet.width + gapBetweenPaths;
+  for (const [index, { keys, rows, wire }] of columns.entries()) {
+    const wireStart = sheet.endOf(wireRow) + 1;
+    const hasWire = index > 0 && wire !== undefined;
+    const ends = rows.flatMap((row, y) => (widthOf(row) > 0 && sheet.endOf(y) > 0 ? [sheet.endOf(y) + 2] : []));
+    const x = Math.max(least, ...ends, hasWire ? wireStart - 1 + shortestWire : 0);
+    if (hasWire) sheet.write({ x: wireStart, y: wireRow }, wireOf(wire, x - wireStart - 1));
+    for (const [y, row] of rows.entries()) sheet.write({ x, y }, row);
+    for (const key of keys) anchors.set(key, { x, y: rows.length });
+    const isVisitor = index === 0 && keys.length > 0 && rows[0]?.length === 0;
+    least = x + (isVisitor ? visitorWidth : 0);
+  }
+  return { ...drawing, sheet, anchors };
+}
+
+/** The paths that have no room for their boxes take the empty rows at the bottom. */
+function addAsRows(sheet: Sheet, paths: readonly Path[], scene: PathScene): void {
+  const empty = [2, 3, 4, 5].filter((y) => sheet.endOf(y) === 0);
+  const rows = empty.slice(empty.length > paths.length ? 1 : 0);
+  for (const [index, path] of paths.entries()) {
+    const y = rows[index];
+    if (y !== undefined) sheet.write({ x: 0, y }, pathInRow(path, scene, sceneSize.width));
+  }
+}

@@ -1,0 +1,39 @@
+/** The words that the media add to a scene. kubectl's own words, such as `Ready` and `Pending`, are the same in both languages. */
+import type { Language } from '../text/language.ts';
+import type { Pod } from './scene.ts';
+
+const en = {
+  was: (cause: string) => `was: ${cause}`,
+  status: ({ stage, status }: Pick<Pod, 'stage' | 'status'>): string =>
+    stage === 'wanted' ? 'not created' : stage === 'unready' ? 'not Ready' : stage === 'ready' ? 'Ready' : status,
+  problem: 'Problem',
+  cause: 'Cause',
+  mended: 'Mended',
+  path: 'Path',
+  leadsTo: ', then ',
+  missing: 'missing',
+  noPods: 'no pods',
+  requestEnds: (name: string) => `the request does not reach ${name}`,
+  requestsFail: 'some requests fail',
+  requestsAnswered: 'Requests are answered',
+};
+
+const es: typeof en = {
+  was: (cause) => `antes: ${cause}`,
+  status: ({ stage, status }) =>
+    stage === 'wanted' ? 'sin crear' : stage === 'unready' ? 'no Ready' : stage === 'ready' ? 'Ready' : status,
+  problem: 'Problema',
+  cause: 'Causa',
+  mended: 'Arreglado',
+  path: 'Camino',
+  leadsTo: ', luego ',
+  missing: 'falta',
+  noPods: 'sin pods',
+  requestEnds: (name) => `la petición no llega a ${name}`,
+  requestsFail: 'algunas peticiones fallan',
+  requestsAnswered: 'Las peticiones reciben respuesta',
+};
+
+export type SpokenWords = typeof en;
+
+export const sceneWordsIn: Readonly<Record<Language, SpokenWords>> = { en, es };
