@@ -23,7 +23,7 @@ describe.each(sizes)('$width×$height', ({ width, height, languages }) => {
   test.each(languages)(
     'a lesson can be opened, used and left, in %s',
     async (language) => {
-      const { home, keys, learning, lesson, prompt, time } = textFor(language);
+      const { home, learning, lesson, prompt, time } = textFor(language);
       const state = mkdtempSync(join(tmpdir(), 'k8sd-size-'));
       const env = { XDG_CACHE_HOME: state, XDG_STATE_HOME: state };
       const app = openTerminal(process.execPath, [bin, '--lang', language], { width, height, env });
@@ -41,8 +41,6 @@ describe.each(sizes)('$width×$height', ({ width, height, languages }) => {
       await app.sees(time.title);
       app.press('q');
       app.enters(nameOf('map', language));
-      await app.sees(keys.map);
-      app.press('q');
       app.enters(nameOf('lessons', language));
       await app.sees(learning.forYou);
       app.press('q', 'q', 'q');

@@ -2,7 +2,6 @@
 import { matching } from '../tutor/blocks/filter.ts';
 import { chartsOfTab } from '../tutor/charts/chart-of.ts';
 import { describeChart } from '../tutor/charts/describe-chart.ts';
-import { markedPart } from '../tutor/cluster/marked-part.ts';
 import { neutralise } from '../tutor/line.ts';
 import type { ViewModel } from '../tutor/view-model.ts';
 import type { TabView } from '../tutor/xray/inspection.ts';
@@ -24,7 +23,7 @@ export function drawingLines(view: TabView, { state, text }: ViewModel): string[
 /** @returns the open tab, or the part of it that matches the filter */
 export function openTabLines(model: ViewModel): string[] {
   const { cluster, state, text } = model;
-  const view = cluster.inspect(markedPart(model), state.xray.tab)?.view;
+  const view = cluster.inspect(state.partId, state.xray.tab)?.view;
   if (!view) return [];
   const { blocks } = tabContent(view, text);
   const query = state.find.filters.xray ?? '';

@@ -1,6 +1,6 @@
 import { createEditor, type Editor } from './shell/line-editor.ts';
 
-export type FilterTarget = 'glossary' | 'help' | 'lessons' | 'map' | 'menu' | 'shell' | 'trace' | 'xray';
+export type FilterTarget = 'glossary' | 'help' | 'lessons' | 'menu' | 'shell' | 'trace' | 'xray';
 
 /** An open input line. `name` asks for the name of a saved moment. */
 export interface InputLine {

@@ -71,7 +71,7 @@ export interface ViewPort {
   readonly hidesCluster?: (model: ViewModel) => boolean;
   /** Whether it can show the tutor's own editor. */
   readonly hasEditor?: boolean;
-  /** The views of the cluster stand beside the shell, as in the page. */
+  /** All views of the cluster stand beside the shell, as in the page. */
   readonly hasViewsBeside?: boolean;
   /** @returns whether the pane beside the shell shows the trace instead of the scene */
   readonly showsTraceAsScene?: () => boolean;
@@ -99,12 +99,8 @@ export interface Measures {
   traceHeights(rows: readonly TraceRow[]): readonly number[];
   /** Height and scroll position of the shell's output. */
   output(): { readonly column: number; readonly height: number; readonly offset: number };
-  /** Ids of the map's items, in order. */
-  partsOnMap(): readonly string[];
-  /** @returns the id of the map's item beside the selected item */
-  partBeside(direction: 'down' | 'left' | 'right' | 'up'): string;
-  /** @returns the position in the X-ray's tab after a move by one row, or by a page for more rows; positive is down */
-  tabPositionAfter(rows: number): TabPosition;
+  /** @param distance  gives the rows to move down, from the rows in view. @returns the position in the X-ray's tab after that move */
+  tabPositionAfter(distance: (inView: number) => number): TabPosition;
   /** @returns the subject of the selected link in the X-ray's tab */
   markedLink(): string | undefined;
 }

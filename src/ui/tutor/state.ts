@@ -9,7 +9,7 @@ import type { TextDocument } from './text-editor/document.ts';
 import type { WhyLineView } from './view.ts';
 import type { TabId } from './xray/inspection.ts';
 
-/** Views that open over a screen. */
+/** Views that open over a screen. `map` only switches the screen's scene between the path and the machines. */
 export const OVERLAYS = ['map', 'xray', 'trace', 'timeline', 'why', 'menu', 'editor'] as const;
 export type Overlay = (typeof OVERLAYS)[number];
 
@@ -113,14 +113,14 @@ interface Positions {
   readonly homeRow: number;
   /** The selected row of the map of skills, and the screen to which it returns. */
   readonly skills: { readonly row: number; readonly from: 'list' | 'welcome' };
-  /** Id of the part, node or object that is selected on the map and open in the X-ray. */
+  /** Id of the part, node or object that is open in the X-ray. */
   readonly partId: string;
-  /** The node that the map shows in detail; empty for all nodes. */
+  /** The node that the page's map shows in detail; empty for all nodes. */
   readonly closeUp: string;
   readonly xray: XRayState;
   /** Undefined follows the newest rows. */
   readonly trace: TraceTop | undefined;
-  /** `spanUs`: length of the visible past, undefined for all of it. `isComparing`: differences to now replace the map. */
+  /** `spanUs`: length of the visible past, undefined for all of it. `isComparing`: differences to now replace the scene. */
   readonly timeline: { readonly spanUs: number | undefined; readonly isComparing: boolean };
   /** `name` is empty for all problems. */
   readonly why: { readonly name: string; readonly lines: readonly WhyLineView[]; readonly row: number };
@@ -140,7 +140,7 @@ interface Settings {
   readonly isZoomed: boolean;
   /** False leaves the mouse to the terminal, for selecting text. */
   readonly hasMouse: boolean;
-  /** The views of the cluster stand beside the shell, as in the page, so the prompt stays while one is open. */
+  /** All views of the cluster stand beside the shell, as in the page. Otherwise only the map and the X-ray do. */
   readonly hasViewsBeside: boolean;
 }
 

@@ -2,9 +2,10 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { welcomeLayout } from '../../../ui/ink/parts/home.ts';
+import { welcomeLines } from '../../../ui/ink/parts/home.ts';
 import { createTerminalApp, type TerminalApp } from '../../../ui/ink/terminal-app.ts';
 import { workPanes } from '../../../ui/ink/work/panes.ts';
+import { noCluster } from '../../../ui/tutor/cluster/static-cluster.ts';
 import { withoutColours } from '../../../ui/tutor/line.ts';
 import { until } from '../../../ui/tutor/medium/remote.ts';
 import { setUpTutor } from '../../../ui/tutor/set-up.ts';
@@ -66,8 +67,7 @@ function inLesson(measure: Measure): Promise<number> {
 /** Follows the screen at 80×24: presses Enter, and answers right. */
 async function wordsToFirstRepair({ remote, model, tutor }: TerminalApp): Promise<number> {
   tutor.send({ type: 'terminal.resized', width: 80, height: 24 });
-  const { above, below } = welcomeLayout(model());
-  const lines = new Set([...above, ...below.map(({ text }) => text)]);
+  const lines = new Set(welcomeLines({ ...model(), cluster: noCluster }).slice(1, -1));
   tutor.give('start');
   await until(() => model().lesson !== undefined && !model().isLoading);
   for (;;) {

@@ -11,7 +11,7 @@ import type { KernelEvent, QueueRow } from '../../kernel/queue.ts';
 import type { KernelState } from '../../kernel/state.ts';
 import { isRecord } from '../../lib/is-record.ts';
 
-/** The action of a message; `text.map.hops` has the texts. */
+/** The action of a message. */
 export type HopAct =
   | 'acknowledge'
   | 'answer'

@@ -7,7 +7,6 @@ import { AppContext, useTutor } from '../hooks/use-model.ts';
 import { EditorScreen } from '../screens/editor-screen.tsx';
 import { ExamPageScreen } from '../screens/exam-screen.tsx';
 import { ListScreen, WelcomeScreen } from '../screens/home-screen.tsx';
-import { MapScreen } from '../screens/map-screen.tsx';
 import { MenuScreen } from '../screens/menu-screen.tsx';
 import { SkillsScreen } from '../screens/skills-screen.tsx';
 import { StageScreen } from '../screens/stage-screen.tsx';
@@ -31,7 +30,7 @@ export function App({ app }: { readonly app: Pick<TerminalApp, 'model' | 'tutor'
   );
 }
 
-const views: Readonly<Record<Overlay | Screen | 'tooSmall' | 'window', ComponentType>> = {
+const views: Readonly<Record<Exclude<Overlay, 'map'> | Screen | 'tooSmall' | 'window', ComponentType>> = {
   welcome: WelcomeScreen,
   list: ListScreen,
   skills: SkillsScreen,
@@ -43,7 +42,6 @@ const views: Readonly<Record<Overlay | Screen | 'tooSmall' | 'window', Component
   exam: WorkScreen,
   examResult: ExamPageScreen,
   editor: EditorScreen,
-  map: MapScreen,
   menu: MenuScreen,
   timeline: TimelineScreen,
   trace: TraceScreen,
@@ -56,7 +54,9 @@ const views: Readonly<Record<Overlay | Screen | 'tooSmall' | 'window', Component
 function viewOf({ isLoading, overlay, screen, state, window }: TerminalModel): keyof typeof views {
   if (state.width < smallestScreen.width || state.height < smallestScreen.height) return 'tooSmall';
   const isCovered = isLoading && state.stage.cover !== undefined;
-  return window ? 'window' : (overlay ?? (isCovered ? 'talk' : screen));
+  if (window) return 'window';
+  if (overlay && overlay !== 'map') return overlay;
+  return isCovered ? 'talk' : screen;
 }
 
 function TopView() {

@@ -1,17 +1,14 @@
 /** Measures the terminal's screens for the keys that move and scroll, with the layouts from which the screens are drawn. */
-import { markedPart } from '../../tutor/cluster/marked-part.ts';
 import type { Measures } from '../../tutor/options.ts';
-import { walk } from '../panorama/walk.ts';
 import { examPage } from '../parts/exam/exam.ts';
 import { homeLayout } from '../parts/home.ts';
-import { pictureOf } from '../parts/map.ts';
 import { paletteLayout } from '../parts/palette.ts';
 import { inside } from '../parts/pane.ts';
 import { traceLines } from '../parts/trace.ts';
 import { whyLines } from '../parts/why.ts';
 import { windowPane } from '../parts/window.ts';
 import { openTab } from '../parts/xray/open-tab.ts';
-import { moveBy, pageBy, windowOf } from '../parts/xray/tab-lines.ts';
+import { moveBy, windowOf } from '../parts/xray/tab-lines.ts';
 import { stageOf } from '../stage/stage.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import { documentRows } from '../text-editor/draw-document.ts';
@@ -37,12 +34,10 @@ export function terminalMeasures(look: () => TerminalModel): Measures {
     whyHeights: () => heightsOf(whyLines(look(), paneOf(look()).width)),
     traceHeights: (rows) => heightsOf(traceLines(rows, paneOf(look()).width, look().theme, look().text)),
     output: () => (look().policy.isScripted ? stageOf : workPanes)(look()).scroll,
-    partsOnMap: () => pictureOf(look()).items.map(({ id }) => id),
-    partBeside: (direction) => walk(pictureOf(look()).items, markedPart(look()), direction),
-    tabPositionAfter(rows) {
+    tabPositionAfter(distance) {
       const open = openTab(look());
       const { reading } = look().state.xray;
-      return open ? (Math.abs(rows) > 1 ? pageBy : moveBy)(open.tab, reading, open.rows, rows > 0 ? 1 : -1) : reading;
+      return open ? moveBy(open.tab, reading, open.rows, distance(open.rows)) : reading;
     },
     markedLink() {
       const open = openTab(look());

@@ -3,10 +3,8 @@
 import type { Action } from '../../tutor/input/action.ts';
 import { firstAround, withoutColours } from '../../tutor/line.ts';
 import { menuRows } from '../../tutor/menu.ts';
-import type { MapItem } from '../panorama/sketch.ts';
 import { footerRow } from '../parts/footer.ts';
-import { homeLayout, welcomeLayout } from '../parts/home.ts';
-import { pictureOf } from '../parts/map.ts';
+import { homeLayout, welcomeRows } from '../parts/home.ts';
 import { paletteLayout } from '../parts/palette.ts';
 import { inside } from '../parts/pane.ts';
 import { skillRows } from '../parts/skills/skills.ts';
@@ -24,7 +22,8 @@ const enter: Action = { kind: 'key', name: 'enter' };
 const corner = { row: 2, column: 2 };
 
 export function actionAt(model: TerminalModel, row: number, column: number): Action | undefined {
-  const { overlay, screen, state, window } = model;
+  const { screen, state, window } = model;
+  const overlay = model.overlay === 'map' ? undefined : model.overlay;
   const { asking } = state.find;
   if (overlay === 'editor' && !window) return inEditor(model, row, column);
   const isOnStage = screen === 'talk' && !overlay && !window;
@@ -34,7 +33,6 @@ export function actionAt(model: TerminalModel, row: number, column: number): Act
     return index === undefined ? undefined : { kind: 'row', list: 'palette', index };
   }
   if (window || asking?.kind === 'name') return undefined;
-  if (overlay === 'map') return onMap(pictureOf(model).items, row - corner.row, column - corner.column);
   if (overlay === 'xray') return row === 1 ? onTab(model, column) : undefined;
   if (overlay === 'menu') {
     const { length } = menuRows(model);
@@ -44,13 +42,7 @@ export function actionAt(model: TerminalModel, row: number, column: number): Act
     return { kind: 'row', list: 'menu', index };
   }
   if (overlay || screen === 'examStart' || screen === 'examResult') return undefined;
-  if (screen === 'welcome') {
-    const { above, below, map } = welcomeLayout(model);
-    const mapRow = row - 1 - above.length;
-    return mapRow < map.lines.length
-      ? onMap(map.items, mapRow, column - 1)
-      : (clickAt(below[mapRow - map.lines.length], column - 1) ?? enter);
-  }
+  if (screen === 'welcome') return clickAt(welcomeRows(model)[row - 1], column - 1) ?? enter;
   if (screen === 'skills') return clickAt(skillRows(model)[row - 1], column);
   if (screen === 'list') {
     const { indexes, list } = homeLayout(model);
@@ -63,11 +55,6 @@ export function actionAt(model: TerminalModel, row: number, column: number): Act
   if (click?.kind !== 'key' || click.name !== 'enter' || model.step === 'command') return click;
   // The row names what Enter does on an empty prompt; the key itself would run a half-typed command.
   return { kind: 'enter' };
-}
-
-function onMap(items: readonly MapItem[], row: number, column: number): Action | undefined {
-  const item = items.find(({ x, y, width }) => y === row && column >= x && column < x + width);
-  return item && { kind: 'command', command: 'xray', argument: item.id };
 }
 
 /** Each tab begins with its number. */

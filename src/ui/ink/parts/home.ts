@@ -4,13 +4,12 @@ import { cells, firstAround, neutralise, wrap } from '../../tutor/line.ts';
 import { type ListView, listViewOf, outlookOf } from '../../tutor/views/list.ts';
 import type { ListRow } from '../../tutor/views/list-rows.ts';
 import { type WelcomeOffer, type WelcomeView, welcomeOf } from '../../tutor/views/welcome.ts';
-import type { DrawnPanorama } from '../panorama/draw-panorama.ts';
+import { drawPanorama } from '../panorama/draw-panorama.ts';
 import { joined, type Row, rowsFrom, toHeight } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import { footerRow } from './footer.ts';
 import { headerLine } from './header.ts';
 import { groupLine, rowLine } from './lesson-list.ts';
-import { mapInPane } from './map.ts';
 import { offerRow } from './offers.ts';
 import { inside, type PaneSize, type PaneView } from './pane.ts';
 import { progressBar } from './progress-bar.ts';
@@ -20,10 +19,7 @@ const besideFrom = 130;
 const progressCells = 20;
 
 /** One sentence, the running cluster, and the offers. @param hasOffers  false leaves the rows of the offers empty */
-export function welcomeLayout(
-  model: TerminalModel,
-  hasOffers = true,
-): { above: string[]; map: DrawnPanorama; below: Row[] } {
+export function welcomeRows(model: TerminalModel, hasOffers = true): Row[] {
   const { state, text, theme } = model;
   const width = state.width - 2;
   const space = state.height >= 20 ? [''] : [];
@@ -31,7 +27,18 @@ export function welcomeLayout(
   const offers = hasOffers ? offerRows(welcomeOf(model, text), width, model) : [];
   const below = [...rowsFrom(space), ...toHeight(offers, state.height >= 14 ? 2 : 1)];
   const height = Math.max(0, state.height - 2 - above.length - below.length);
-  return { above, map: mapInPane(model, width, height), below };
+  return [...rowsFrom(above), ...panoramaRows(model, width, height), ...below];
+}
+
+/** @returns exactly `height` rows, with the panorama in their middle */
+function panoramaRows({ cluster, state, theme }: TerminalModel, width: number, height: number): Row[] {
+  const { lines } = drawPanorama(cluster.panorama(state.language, true), {
+    width,
+    height,
+    theme,
+    traffic: cluster.traffic(),
+  });
+  return toHeight([...toHeight([], Math.floor((height - lines.length) / 2)), ...rowsFrom(lines)], height);
 }
 
 /** The second offer stands beside the first, or else below it in the place of the progress. An incident is offered if there is room. */
@@ -50,10 +57,9 @@ function offerRows({ first, incident, progress, second }: WelcomeView, width: nu
 /** @returns all rows of the first screen; they are also shown before Ink is loaded */
 export function welcomeLines(model: TerminalModel, hasOffers = true): string[] {
   const { state, theme } = model;
-  const { above, map, below } = welcomeLayout(model, hasOffers);
   return [
     headerLine('', '', state.width, theme),
-    ...[...above, ...map.lines, ...below.map(({ text }) => text)].map((line) => ` ${line}`),
+    ...welcomeRows(model, hasOffers).map(({ text }) => ` ${text}`),
     footerRow(model).text,
   ];
 }

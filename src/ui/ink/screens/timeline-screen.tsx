@@ -1,35 +1,31 @@
 /** The timeline screen: the cluster at the selected moment, with the timeline below. */
-import { Box } from 'ink';
+import { clusterRemark } from '../../tutor/cluster/cluster-map.ts';
 import { shownSpan } from '../../tutor/commands/timeline.ts';
 import { formatTime } from '../../tutor/format-time.ts';
 import { Footer } from '../components/footer.tsx';
 import { Header } from '../components/header.tsx';
-import { MapPane } from '../components/map-pane.tsx';
 import { Pane } from '../components/pane.tsx';
 import { useModel } from '../hooks/use-model.ts';
 import { inside, type PaneSize } from '../parts/pane.ts';
 import { composeDifferences, composeTimeline } from '../parts/timeline.ts';
 import { composeTrace } from '../parts/trace.ts';
+import { drawScene, drawSceneRow, sceneSize } from '../scene/draw-scene.ts';
 
-/** Minimum width to show the trace beside the cluster. */
-const wide = 110;
+/** The scene with the border and the padding of its pane. */
+const scenePane = { width: sceneSize.width + 4, height: sceneSize.height + 2 };
 
 export function TimelineScreen() {
   const { state, text } = useModel();
   const { width, height, timeline } = state;
   const lineHeight = Math.min(14, Math.max(6, Math.floor(height * 0.35)));
   const momentHeight = height - 2 - lineHeight;
-  const mapWidth = width >= wide ? Math.floor(width * 0.58) : width;
   return (
     <>
       <Header title={text.time.title} />
       {timeline.isComparing ? (
         <Differences width={width} height={momentHeight} />
       ) : (
-        <Box>
-          <MomentMap width={mapWidth} height={momentHeight} />
-          {mapWidth < width && <MomentTrace width={width - mapWidth} height={momentHeight} />}
-        </Box>
+        <Moment width={width} height={momentHeight} />
       )}
       <Timeline width={width} height={lineHeight} />
       <Footer />
@@ -65,8 +61,20 @@ function Differences({ width, height }: PaneSize) {
   );
 }
 
-function MomentMap({ width, height }: PaneSize) {
-  const { cluster, text } = useModel();
+/** The scene, and the trace in the rows that it leaves. */
+function Moment({ width, height }: PaneSize) {
+  const traceHeight = height - scenePane.height;
+  const hasTrace = traceHeight >= 3;
+  return (
+    <>
+      <MomentScene width={width} height={hasTrace ? scenePane.height : height} />
+      {hasTrace && <MomentTrace width={width} height={traceHeight} />}
+    </>
+  );
+}
+
+function MomentScene({ width, height }: PaneSize) {
+  const { cluster, state, text, theme } = useModel();
   const { lookingAtUs, travelled } = cluster.history;
   const time = formatTime(lookingAtUs ?? 0, true);
   const title =
@@ -75,7 +83,13 @@ function MomentMap({ width, height }: PaneSize) {
       : travelled === undefined
         ? text.time.asItWas(time)
         : text.time.goingTo(time);
-  return <MapPane title={title} width={width} height={height} />;
+  const scene = cluster.scene(state.language, state.overlays.includes('map'));
+  const isWhole = width >= scenePane.width && height >= scenePane.height;
+  const rows = isWhole ? drawScene(scene, theme) : [drawSceneRow(scene, inside(width, height).width, theme)];
+  const lines = rows.map((row) => row?.text ?? '');
+  return (
+    <Pane title={title} remark={clusterRemark(cluster.cluster(), text)} width={width} height={height} lines={lines} />
+  );
 }
 
 function MomentTrace({ width, height }: PaneSize) {

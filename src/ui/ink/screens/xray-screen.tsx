@@ -1,6 +1,5 @@
 /** The X-ray screen: the tabs of a part, a node or an object. */
 
-import { markedPart } from '../../tutor/cluster/marked-part.ts';
 import { cells, neutralise } from '../../tutor/line.ts';
 import { BorderedBox } from '../components/bordered-box.tsx';
 import { Footer } from '../components/footer.tsx';
@@ -16,7 +15,7 @@ import type { TerminalModel } from '../terminal-model.ts';
 export function XRayScreen() {
   const model = useModel();
   const { state, text } = model;
-  const id = neutralise(markedPart(model));
+  const id = neutralise(state.partId);
   const open = openTab(model);
   return (
     <>

@@ -10,18 +10,17 @@ export function viewCommands(tutor: Tutor) {
   return {
     /** Opens at the learner's last change, whose effects follow it. */
     trace: () => tutor.send({ type: 'overlay.opened', overlay: 'trace', top: lastChange(tutor.cluster) }),
-    /** @param name  an id such as `cp-1/etcd`, or its end; without one, the part selected on the map, or the lesson's component */
-    xray(_how: string, name: string) {
+    /**
+     * @param how   empty for a link, to whose source the X-ray can return
+     * @param name  an id such as `cp-1/etcd`, or its end; without one, the lesson's component, the last subject or the API server
+     */
+    xray(how: string, name: string) {
       const { cluster, overlay, state, text } = tutor.model();
       if (name === memoryLink) return tutor.send({ type: 'memory.toggled' });
-      const id =
-        name === ''
-          ? overlay === 'map'
-            ? state.partId
-            : (tutor.run?.component() ?? state.partId)
-          : findSubject(cluster.subjects(), name);
+      const wanted = name || tutor.run?.component() || state.partId || 'kube-apiserver';
+      const id = findSubject(cluster.subjects(), wanted) ?? (name === '' ? wanted : undefined);
       if (id === undefined) return tutor.say(text.lesson.noSubject(name));
-      if (overlay === 'xray') tutor.send({ type: 'link.followed', id });
+      if (overlay === 'xray' && how === '') tutor.send({ type: 'link.followed', id });
       else tutor.send({ type: 'overlay.opened', overlay: 'xray', partId: id });
     },
     /** @param text  what to look for; without it, the tutor asks */

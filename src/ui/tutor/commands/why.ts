@@ -8,8 +8,7 @@ export function whyCommands(tutor: Tutor) {
       const { cluster, lesson, overlay, state, text } = tutor.model();
       const isOpen = lesson !== undefined && !lesson.isSolved;
       if (isOpen && !tutor.confirms('why', text.time.why.answerAhead(key))) return;
-      const hasMark = (overlay === 'map' || overlay === 'xray') && state.partId !== '';
-      const marked = hasMark ? [state.partId, state.partId.split('/')[0] ?? ''] : [];
+      const marked = overlay === 'xray' ? [state.partId, state.partId.split('/')[0] ?? ''] : [];
       const found = marked.map((name) => ({ name, lines: cluster.why(name, text.why) }));
       const best = found.find(({ lines }) => lines.some(({ isRoot }) => isRoot)) ?? {
         name: '',

@@ -14,7 +14,11 @@ export type ViewCommand =
   | 'zoom';
 
 export const viewDecisions: Readonly<Record<ViewCommand, Decision>> = {
-  map: () => [{ type: 'overlay.opened', overlay: 'map' }],
+  map: ({ overlay }) => [
+    { type: 'closeUp.chosen', node: '' },
+    { type: 'zoom.changed', isZoomed: false },
+    overlay === 'map' ? { type: 'overlay.closed' } : { type: 'overlay.opened', overlay: 'map' },
+  ],
   timeline: () => [{ type: 'overlay.opened', overlay: 'timeline' }],
   compare: () => [{ type: 'comparison.toggled' }],
   help: ({ window }) => [window === 'help' ? { type: 'window.closed' } : { type: 'window.opened', window: 'help' }],

@@ -9,7 +9,7 @@ import type { Action } from './action.ts';
 import { cancelInputLine, clearFilter, replaceInputLine, togglePalette, typeInInputLine } from './input-line.ts';
 import { hasViewBeside, isTyping, keyContextOf, screenContextOf } from './key-context.ts';
 import { type ActionId, type Binding, bindingFor, keymap, type ViewAction } from './keymap.ts';
-import { chooseTab, followLink, move, moveBy, nextPart, scrollSideways, toggleCloseUp } from './navigation.ts';
+import { chooseTab, followLink, move, moveBy, nextPart, scrollSideways } from './navigation.ts';
 import { paletteRows } from './palette.ts';
 import { closeTopView, selectPaneTab, showPresent } from './pane.ts';
 import { pasteTooLong } from './paste-size.ts';
@@ -38,6 +38,8 @@ export class Dispatcher {
   /** nano asks for the file's name after its question, so its users press Enter once more. */
   #hasConfirmedSaving = false;
   #lastClickedLine = '';
+  /** The last key went to the X-ray beside the prompt. */
+  #isInXRay = false;
 
   readonly #actions: { readonly [Kind in keyof ActionByKind]: (action: ActionByKind[Kind], tutor: Tutor) => void } = {
     key: ({ name }) => this.press(name, name.length === 1 ? name : ''),
@@ -63,7 +65,7 @@ export class Dispatcher {
     tab: ({ tab }, tutor) => tutor.send({ type: 'tab.chosen', tab }),
     paneTab: ({ tab }, tutor) => selectPaneTab(tutor, tab),
     closeUp: ({ id }, tutor) => {
-      tutor.give('map');
+      tutor.send({ type: 'overlay.opened', overlay: 'map' });
       tutor.send({ type: 'closeUp.chosen', node: id });
     },
     newest: (_, tutor) => tutor.send({ type: 'trace.scrolled', top: undefined }),
@@ -72,7 +74,6 @@ export class Dispatcher {
 
   readonly #viewActions: Readonly<Record<ViewAction, (tutor: Tutor, key: string) => void>> = {
     cancelFind: cancelInputLine,
-    closeUp: toggleCloseUp,
     escape: escapeAtPrompt,
     followLink,
     move,
@@ -99,7 +100,7 @@ export class Dispatcher {
   }
 
   /**
-   * Gives a key to the first that takes it: the editor, the shell's search, the keymap, the input line, the prompt.
+   * Gives a key to the first that takes it: the editor, the shell's search, the X-ray beside an empty prompt, the keymap, the input line, the prompt.
    * @param text  what the key types
    * @returns whether the key has a meaning here
    */
@@ -114,7 +115,9 @@ export class Dispatcher {
     if (isLeftOver || (shell?.isSearching && shell.press(name, text))) return true;
     const isBlank = !shell?.terminal.editor.line;
     if (name === 'enter' && !isBlank) showPresent(tutor);
-    const action = bindingFor(name, place, this.#bindings)?.action;
+    const inXRay = shell && isBlank && model.overlay === 'xray' ? this.#actionInXRay(name) : undefined;
+    this.#isInXRay = inXRay !== undefined;
+    const action = inXRay ?? bindingFor(name, place, this.#bindings)?.action;
     if (place === 'editor' && !keysBesideEditor.has(name)) this.#pressInEditor(name, text);
     else if (name === 'esc' && isBlank && hasViewBeside(model)) closeTopView(tutor);
     else if (name === 'esc' && !asking && clearFilter(tutor)) return true;
@@ -122,6 +125,13 @@ export class Dispatcher {
     else if (asking) typeInInputLine(tutor, asking, name, text);
     else return shell?.press(name, text) === true;
     return true;
+  }
+
+  /** ↑ recalls the last command unless the learner is just reading the X-ray, and Enter is the prompt's unless a link is selected. */
+  #actionInXRay(name: string): ActionId | undefined {
+    if (name === 'up' && !this.#isInXRay) return undefined;
+    if (name === 'enter' && this.#tutor.view.measures?.markedLink() === undefined) return undefined;
+    return bindingFor(name, 'xray', this.#bindings)?.action;
   }
 
   #pressInView(name: string): void {
@@ -184,10 +194,10 @@ export class Dispatcher {
     return text.length <= lineLimit;
   }
 
-  /** The editor, the timeline and the X-ray move by their arrow keys, once for each row. */
+  /** The editor and the timeline move by their arrow keys, once for each row. */
   #scroll(rows: number): void {
     const place = keyContextOf(this.#tutor.model());
-    if (place === 'editor' || place === 'timeline' || place === 'xray') {
+    if (place === 'editor' || place === 'timeline') {
       const [back, forward] = place === 'timeline' ? ['left', 'right'] : ['up', 'down'];
       for (let row = 0; row < Math.abs(rows); row++) this.press(rows > 0 ? forward : back, '');
     } else {

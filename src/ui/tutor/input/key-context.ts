@@ -5,7 +5,7 @@ import type { KeyContext } from './keymap.ts';
 /** @returns the place of the view on top, whether or not an input line is open */
 export function screenContextOf({ isImprovising, overlay, screen, state, window }: ViewModel): KeyContext {
   if (window) return 'window';
-  if (overlay) return overlay;
+  if (overlay && overlay !== 'map') return overlay;
   if (isImprovising) return 'improvising';
   if (screen === 'talk') return state.stage.markedPart === undefined ? 'presented' : 'talkParts';
   return screen === 'lesson' || screen === 'textPage' || screen === 'sandbox' ? 'prompt' : screen;
@@ -21,7 +21,7 @@ export function keyContextOf(model: ViewModel): KeyContext {
 /** Whether the open view of the cluster leaves the keys to the prompt or the talk beside it. */
 export function hasViewBeside(model: ViewModel): boolean {
   const { overlay, policy, state, window } = model;
-  return state.hasViewsBeside && isClusterOverlay(overlay) && !window && (isAtPrompt(model) || policy.isScripted);
+  return isClusterOverlay(overlay) && !window && (isAtPrompt(model) || (policy.isScripted && state.hasViewsBeside));
 }
 
 /** Whether typed text goes to the shell. */

@@ -1,6 +1,7 @@
 /**
  * All key bindings of the tutor. The footer, the help and docs/KEYS.md are generated from this table. `places` says where a key works; the most
  * specific place wins. At the prompt every key that types or edits goes to the shell, and the words in `ui/tutor/words.ts` do the rest.
+ * The X-ray stands beside the prompt, so it has no letters, and gets its keys only while the line is empty.
  * Alt is never the only way, because a Mac's terminal types characters with it.
  */
 import type { CommandId } from '../commands/commands.ts';
@@ -12,7 +13,6 @@ type Label = keyof Text['keys'];
 /** Actions on the selection or the input line of the view on top. The dispatcher carries them out itself. */
 export type ViewAction =
   | 'cancelFind'
-  | 'closeUp'
   | 'escape'
   | 'followLink'
   | 'move'
@@ -47,11 +47,10 @@ function bind(keys: string, shown: string, named: Named, places: readonly KeyCon
 
 const digits = '1 2 3 4 5 6 7 8 9';
 const home: readonly KeyContext[] = ['welcome', 'list'];
-const viewing: readonly KeyContext[] = ['map', 'xray', 'trace'];
 const examPages: readonly KeyContext[] = ['examStart', 'examResult'];
 /** Places where letters are short cuts, because nothing is typed there. */
-const withLetters: readonly KeyContext[] = [...home, 'skills', ...viewing, 'timeline', 'why', 'menu', 'window'];
-const scrolling: readonly KeyContext[] = ['list', 'skills', ...viewing, 'why', 'menu', 'window', ...examPages];
+const withLetters: readonly KeyContext[] = [...home, 'skills', 'trace', 'timeline', 'why', 'menu', 'window'];
+const scrolling: readonly KeyContext[] = ['list', 'skills', 'trace', 'why', 'menu', 'window', ...examPages];
 const typing: readonly KeyContext[] = ['prompt', 'exam', 'improvising'];
 const finding: readonly KeyContext[] = ['filter', 'palette'];
 
@@ -70,7 +69,9 @@ export const keymap: readonly Binding[] = [
   bind('E', 'E', 'exam', ['welcome']),
   bind('a', 'a', 'placement', home),
   bind('C', 'C', 'certificate', home),
-  bind('S', 'S', 'sandboxMenu', [...home, 'map', 'xray']),
+  bind('S', 'S', 'sandboxMenu', home),
+  bind('L', 'L', 'large', home),
+  bind('W', 'W', ['word', 'glossary'], home, 8),
   bind('q esc left', 'q', ['listBack', 'close'], ['list'], 6),
   bind('q', 'q', 'quit', ['welcome'], 6),
 
@@ -90,28 +91,23 @@ export const keymap: readonly Binding[] = [
   bind('alt+w', 'Alt-W', 'copy', typing),
   bind('alt+/', 'Alt-/', 'filter', typing),
 
-  bind('enter x', '⏎', 'xray', ['map'], 1),
-  bind('e', 'e', 'closeUp', ['map'], 3),
-  bind('left right', '← →', ['move', 'leftRight'], ['map']),
-  bind('enter', '⏎', ['followLink', 'open'], ['xray'], 3),
   bind('left right', '← →', 'tab', ['xray'], 1),
-  bind(digits, '1–9', 'tab', ['xray']),
-  bind('tab shift+tab', 'Tab', 'nextPart', ['map', 'xray'], 7),
-  bind('m', 'm', 'map', [...home, 'xray', 'trace']),
-  bind('t', 't', 'timeline', viewing, 8),
-  bind('w', 'w', 'why', [...viewing, 'timeline'], 17),
-  bind('f', 'f', 'faults', ['map', 'xray']),
-  bind('K', 'K', 'attach', ['map', 'xray']),
-  bind('y', 'y', 'copy', viewing),
-  bind('L', 'L', 'large', [...home, 'map', 'xray']),
-  bind('W', 'W', ['word', 'glossary'], viewing, 4),
-  bind('W', 'W', ['word', 'glossary'], home, 8),
-  bind('space f8', '␣', 'pause', viewing, 5),
-  bind('.', '.', 'oneEvent', viewing, 9),
-  bind('>', '>', 'seek', viewing, 10),
-  bind('+ =', '+', 'faster', viewing, 11),
-  bind('-', '-', 'slower', viewing, 12),
-  bind(',', ',', 'rewind', viewing, 13),
+  bind('up down', '↑ ↓', ['move', 'upDown'], ['xray'], 2),
+  bind('enter', '⏎', ['followLink', 'open'], ['xray']),
+  bind('tab shift+tab', 'Tab', 'nextPart', ['xray'], 3),
+  bind('home end', 'Home End', ['move', 'ends'], ['xray']),
+  bind('esc', 'Esc', 'close', ['xray'], 0),
+
+  bind('t', 't', 'timeline', ['trace'], 8),
+  bind('w', 'w', 'why', ['trace', 'timeline'], 17),
+  bind('y', 'y', 'copy', ['trace']),
+  bind('W', 'W', ['word', 'glossary'], ['trace'], 4),
+  bind('space f8', '␣', 'pause', ['trace'], 5),
+  bind('.', '.', 'oneEvent', ['trace'], 9),
+  bind('>', '>', 'seek', ['trace'], 10),
+  bind('+ =', '+', 'faster', ['trace'], 11),
+  bind('-', '-', 'slower', ['trace'], 12),
+  bind(',', ',', 'rewind', ['trace'], 13),
   bind('enter right', '⏎', ['menuChoose', 'choose'], ['menu'], 1),
   bind('q esc left', 'q', ['menuBack', 'close'], ['menu'], 0),
   bind('enter t', '⏎', 'toRoot', ['why'], 1),
@@ -166,14 +162,14 @@ export const keymap: readonly Binding[] = [
   bind('up down ctrl+p ctrl+n', '↑ ↓', ['move', 'upDown'], [...finding, 'presented']),
   bind('home end', 'Home End', ['move', 'ends'], scrolling),
   bind('pageup pagedown', 'PgUp PgDn', ['move', 'scroll'], ['anywhere']),
-  bind('q esc', 'q', 'close', [...viewing, 'why', 'window'], 0),
+  bind('q esc', 'q', 'close', ['trace', 'why', 'window'], 0),
   bind('/', '/', ['filter', 'search'], home, 2),
-  bind('/', '/', 'filter', [...viewing, 'timeline', 'menu', 'window'], 16),
+  bind('/', '/', 'filter', ['trace', 'menu', 'window'], 16),
   bind(':', ':', 'palette', withLetters),
   bind('enter', '⏎', 'runMarked', finding, 1),
   bind('esc ctrl+c ctrl+g', 'Esc', 'cancelFind', finding, 4),
   bind('l', 'l', ['language', 'otherLanguage'], [...home, 'skills'], 5),
-  bind('l', 'l', ['language', 'otherLanguage'], [...viewing, 'timeline', 'why', 'menu', 'window', ...examPages]),
+  bind('l', 'l', ['language', 'otherLanguage'], ['trace', 'timeline', 'why', 'menu', 'window', ...examPages]),
   bind('?', '?', 'help', [...withLetters, ...examPages, 'presented'], 6),
   bind('f1', 'F1', 'help', ['anywhere']),
   bind('f2', 'F2', ['language', 'otherLanguage'], ['anywhere']),

@@ -1,5 +1,4 @@
 /** Moves the selection or scrolls, in whichever view is on top. A medium without measures scrolls by itself. */
-import { markedPart, nodeOf } from '../cluster/marked-part.ts';
 import { moveTrace, traceInSight } from '../cluster/trace-scroll.ts';
 import { homeChoices } from '../lessons/home-choices.ts';
 import type { TutorEvent } from '../machine.ts';
@@ -18,9 +17,7 @@ const within = (value: number, last: number) => Math.max(0, Math.min(last, value
 
 export function move(tutor: Tutor, key: string): void {
   const sign = /up|^k$|home|\+p/.test(key) ? -1 : 1;
-  if (key === 'left' || key === 'right')
-    tutor.send({ type: 'part.selected', id: tutor.view.measures?.partBeside(key) ?? tutor.state.partId });
-  else if (key === 'home' || key === 'end') moveBy(tutor, () => sign * Number.MAX_SAFE_INTEGER);
+  if (key === 'home' || key === 'end') moveBy(tutor, () => sign * Number.MAX_SAFE_INTEGER);
   else moveBy(tutor, (inView) => sign * (key.startsWith('page') ? Math.max(1, inView - 1) : 1));
 }
 
@@ -30,7 +27,7 @@ export function moveBy(tutor: Tutor, distance: Distance): void {
   const model = tutor.model();
   const event = eventOfMove(model, measures, distance);
   if (event) tutor.send(event);
-  else if (model.screen !== 'welcome' && !model.overlay) {
+  else if (model.screen !== 'welcome' && (!model.overlay || model.overlay === 'map')) {
     const { column, height, offset } = measures.output();
     tutor.shell?.scrollTo(Math.max(0, offset - distance(height)), column);
   }
@@ -51,8 +48,7 @@ function eventOfMove(model: ViewModel, measures: Measures, distance: Distance): 
       type: 'window.scrolled',
       top: within(state.windowTop + rows, measures.windowLines() - paneRows),
     };
-  if (overlay === 'map') return { type: 'part.selected', id: measures.partBeside(rows > 0 ? 'down' : 'up') };
-  if (overlay === 'xray') return { type: 'tab.scrolled', reading: measures.tabPositionAfter(rows) };
+  if (overlay === 'xray') return { type: 'tab.scrolled', reading: measures.tabPositionAfter(distance) };
   if (overlay === 'trace') return { type: 'trace.scrolled', top: scrolledTrace(model, measures, distance) };
   if (overlay === 'why') {
     const { row } = state.why;
@@ -107,31 +103,21 @@ export function scrollSideways(tutor: Tutor, key: string): void {
   if (output) tutor.shell?.scrollTo(output.offset, output.column + cells);
 }
 
-/** Selects the next or the previous item of the map; in the X-ray, the next subject of the same kind. */
+/** Opens the X-ray of the next or the previous subject of the same kind. */
 export function nextPart(tutor: Tutor, key: string): void {
-  const model = tutor.model();
-  const marked = markedPart(model);
-  const isXRay = model.overlay === 'xray';
-  const ids = isXRay ? model.cluster.subjects(marked) : (tutor.view.measures?.partsOnMap() ?? []);
-  const id = ids[(ids.indexOf(marked) + (key === 'tab' ? 1 : -1) + ids.length) % ids.length];
-  tutor.send({ type: 'part.selected', id: id ?? (isXRay ? marked : '') });
+  const { partId } = tutor.state;
+  const ids = tutor.cluster.subjects(partId);
+  const id = ids.at((ids.indexOf(partId) + (key === 'tab' ? 1 : -1)) % ids.length);
+  tutor.send({ type: 'part.selected', id: id ?? partId });
 }
 
-export function toggleCloseUp(tutor: Tutor): void {
-  const model = tutor.model();
-  const node = model.state.closeUp === '' ? nodeOf(model.cluster.cluster(), markedPart(model))?.name : '';
-  if (node === undefined) tutor.say(model.text.map.noNode);
-  else tutor.send({ type: 'closeUp.chosen', node });
-}
-
-/** @param key  an arrow, or the number of a tab of the X-ray */
+/** Opens the X-ray's tab on the left or on the right. */
 export function chooseTab(tutor: Tutor, key: string): void {
   const model = tutor.model();
-  const inspection = model.cluster.inspect(markedPart(model), model.state.xray.tab);
+  const inspection = model.cluster.inspect(model.state.partId, model.state.xray.tab);
   if (!inspection) return;
   const { tabs, view } = inspection;
-  const step = { left: -1, right: 1 }[key];
-  const tab = tabs[step === undefined ? Number(key) - 1 : (tabs.indexOf(view.kind) + step + tabs.length) % tabs.length];
+  const tab = tabs.at((tabs.indexOf(view.kind) + (key === 'left' ? -1 : 1)) % tabs.length);
   if (tab) tutor.send({ type: 'tab.chosen', tab });
 }
 

@@ -79,7 +79,7 @@ function clusterRows({ cluster, text }: ViewModel, query: string): PaletteRow[] 
   return [...new Set([...states.keys(), ...(query === '' ? [] : cluster.subjects())])].map((id) => ({
     action: { kind: 'command', command: 'xray', argument: id },
     label: neutralise(id),
-    remark: [states.get(id), text.keys.xray].filter(Boolean).join(' · '),
+    remark: [states.get(id), text.places.xray].filter(Boolean).join(' · '),
     letters: '',
   }));
 }

@@ -1,5 +1,4 @@
 /** The text that `copy` takes from the view on top. */
-import { markedPart } from '../cluster/marked-part.ts';
 import { formatMoment } from '../format-time.ts';
 import type { ViewModel } from '../view-model.ts';
 
@@ -8,7 +7,6 @@ const traceRows = 500;
 
 /** @param xrayLines  returns the X-ray's open tab as the medium lays it out, without colours */
 export function textInSight(model: ViewModel, xrayLines: () => readonly string[]): string {
-  if (model.overlay === 'map') return markedPart(model);
   if (model.overlay === 'xray') return `${xrayLines().join('\n').trimEnd()}\n`.trimStart();
   if (model.overlay === 'trace')
     return model.cluster

@@ -82,7 +82,7 @@ export const en = {
     firstStep: 'This is the first step.',
     lastStep: 'This is the last step, and its task is still open.',
     noMore: 'There is nothing more to read here.',
-    noSubject: (name: string) => `No component or object is called ${name}. \`map\` shows what there is.`,
+    noSubject: (name: string) => `No component or object is called ${name}. F3 finds all of them by name.`,
     restarted: 'The lesson starts over.',
     comingBack: (percent: number) => `Your cluster is coming back as you left it: ${percent} %`,
     arrival: {
@@ -112,7 +112,6 @@ export const en = {
     nothingEarlier: 'This is the beginning: there is nothing earlier to go back to.',
   },
   cluster: {
-    noNodes: 'No node has registered yet.',
     pods: (count: number) => (count === 1 ? '1 pod' : `${count} pods`),
     nodes: (count: number) => (count === 1 ? '1 node' : `${count} nodes`),
     services: (count: number) => (count === 1 ? '1 service' : `${count} services`),
@@ -151,7 +150,6 @@ export const en = {
       glossary: 'Glossary',
       help: 'Help',
       lessons: 'Lessons',
-      map: 'Cluster',
       menu: 'Menu',
       shell: 'Output',
       trace: 'Trace',

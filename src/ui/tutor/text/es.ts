@@ -93,7 +93,7 @@ export const es: Text = {
     firstStep: 'Este es el primer paso.',
     lastStep: 'Este es el último paso, y su tarea sigue pendiente.',
     noMore: 'Aquí no hay nada más que leer.',
-    noSubject: (name) => `Ningún componente ni objeto se llama ${name}. Con \`mapa\` ves qué hay.`,
+    noSubject: (name) => `Ningún componente ni objeto se llama ${name}. Con F3 los buscas por su nombre.`,
     restarted: 'La lección empieza de nuevo.',
     comingBack: (percent) => `Tu clúster vuelve tal como lo dejaste: ${percent} %`,
     arrival: {
@@ -121,7 +121,6 @@ export const es: Text = {
     nothingEarlier: 'Esto es el principio: no hay nada anterior a lo que volver.',
   },
   cluster: {
-    noNodes: 'Ningún nodo se ha registrado todavía.',
     pods: (count) => (count === 1 ? '1 pod' : `${count} pods`),
     nodes: (count) => (count === 1 ? '1 nodo' : `${count} nodos`),
     services: (count) => (count === 1 ? '1 Service' : `${count} Services`),
@@ -160,7 +159,6 @@ export const es: Text = {
       glossary: 'Glosario',
       help: 'Ayuda',
       lessons: 'Lecciones',
-      map: 'Clúster',
       menu: 'Menú',
       shell: 'Salida',
       trace: 'Traza',

@@ -1,6 +1,4 @@
-import type { HopAct } from '../../../sim/cluster/observe/hops.ts';
-
-/** Texts of the map and its messages. */
+/** Texts about machines and their components. */
 export const mapEnglish = {
   /** Translated states; all others are shown in Kubernetes' own terms. */
   states: {
@@ -17,38 +15,9 @@ export const mapEnglish = {
     starting: 'starting',
     up: 'up',
   } as Record<string, string>,
-  leads: 'leads',
-  you: 'you',
-  controllers: 'controllers',
   alone: 'cut off',
   cut: (others: string) => `cut: ${others}`,
   slow: (other: string, ms: number) => `+${ms} ms: ${other}`,
   lossy: (other: string, percent: number) => `${percent} % lost: ${other}`,
-  quiet: 'No recent messages between the components.',
-  noNode: 'What is marked is on no node yet.',
   processes: (count: number) => (count === 1 ? '1 process' : `${count} processes`),
-  hops: {
-    acknowledge: (object: string) => `has ${object} on disk`,
-    answer: (object: string) => `done: ${object}`,
-    bind: (object: string) => `binds ${object}`,
-    canvass: (term: string) => `asks for a vote in term ${term}`,
-    create: (object: string) => `creates ${object}`,
-    delete: (object: string) => `deletes ${object}`,
-    exec: (object: string) => `runs a command in ${object}`,
-    fail: (error: string) => `fails: ${error}`,
-    forward: (object: string) => `hands ${object} to the leader`,
-    isChanged: (object: string) => `watch: ${object} has changed`,
-    isGone: (object: string) => `watch: ${object} is gone`,
-    isNew: (object: string) => `watch: ${object} is new`,
-    isStored: (object: string) => `a majority has ${object}`,
-    pulse: () => 'is alive',
-    read: (object: string) => `asks for ${object}`,
-    refuse: (object: string) => `refused: ${object}`,
-    replicate: (object: string) => `copies ${object}`,
-    report: (object: string) => `says how ${object} is`,
-    runtime: (call: string) => call,
-    store: (object: string) => `writes ${object}`,
-    update: (object: string) => `changes ${object}`,
-    vote: (term: string) => `votes in term ${term}`,
-  } satisfies Record<HopAct, (object: string) => string>,
 };

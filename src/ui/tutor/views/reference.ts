@@ -1,7 +1,7 @@
 /** The help and the glossary, as sections of names and their meanings. */
 import { mentions } from '../../../lessons/texts/terms.ts';
 import { glyphs, type Health } from '../health.ts';
-import { screenContextOf } from '../input/key-context.ts';
+import { hasViewBeside, screenContextOf } from '../input/key-context.ts';
 import { type Binding, type KeyContext, keymap } from '../input/keymap.ts';
 import { holds } from '../matching.ts';
 import { lifecycleSigns, missingSign } from '../panorama/signs.ts';
@@ -55,20 +55,23 @@ export function referenceOf(
 function helpSections(model: ViewModel, bindings: readonly Binding[]): Section[] {
   const { policy, progressPath, text } = model;
   const { help } = text;
-  const context = screenContextOf({ ...model, window: undefined });
+  const below = { ...model, window: undefined };
+  const view = screenContextOf(below);
+  const context = hasViewBeside(below) ? screenContextOf({ ...below, overlay: undefined }) : view;
   const keysOf = (place: KeyContext): Section => [
     text.places[place],
     bindings.filter(({ places }) => places.includes(place)).map(({ label, shown }) => [shown, text.keys[label]]),
   ];
+  const beside = view === context ? [] : [keysOf(view)];
   const keys = [keysOf(context), keysOf('anywhere')];
   const general: Section[] = [
     [help.legend, legendEntries(model)],
     [help.files, [[help.progress, progressPath]]],
   ];
-  if (context !== 'prompt' && context !== 'exam' && context !== 'improvising') return [...keys, ...general];
+  if (context !== 'prompt' && context !== 'exam' && context !== 'improvising') return [...beside, ...keys, ...general];
   const basics = { lesson: help.basics, exam: help.exam, sandbox: [], talk: [] }[policy.texts];
   const prompt = [...basics, ...wordEntries(wordsOf(policy), model), help.shell];
-  return [[help.atPrompt, prompt], ...keys, [help.editor, text.editorKeys], ...general];
+  return [...beside, [help.atPrompt, prompt], ...keys, [help.editor, text.editorKeys], ...general];
 }
 
 export function wordEntries(words: readonly KnownWord[], { policy, state, text }: ViewModel): Entry[] {

@@ -21,9 +21,8 @@ export function mapSheet(model: PageModel): Sheet {
   if (state.closeUp !== '') return machineSheet(model);
   return {
     id: 'map',
-    title: text.places.map,
+    title: paneText[state.language].wholeCluster,
     remark: clusterRemark(cluster.cluster(), text),
-    field: filterField(model),
     blocks: [wholeCluster(model)],
   };
 }

@@ -8,7 +8,6 @@ import type { ViewModel } from '../../tutor/view-model.ts';
 const leftOut: readonly ActionId[] = [
   'cancelFind',
   'choose',
-  'closeUp',
   'escape',
   'followLink',
   'hint',
@@ -26,7 +25,6 @@ const leftOut: readonly ActionId[] = [
   'skillPractice',
   'skillsBack',
   'toRoot',
-  'xray',
 ];
 
 /** The page's map of skills has no selected skill whose lesson a key could open. */

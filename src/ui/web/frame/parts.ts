@@ -31,7 +31,7 @@ export function commandButton(command: CommandId, label: string, how = capitaliz
 export function wordButton(command: WordCommand, { state, text }: ViewModel): Button {
   const word = nameOf(command, state.language);
   const labels: Partial<Record<WordCommand, string>> = {
-    xray: text.keys.xray,
+    xray: text.places.xray,
     word: text.keys.glossary,
     faults: text.keys.faults,
     sandboxMenu: text.keys.sandboxMenu,

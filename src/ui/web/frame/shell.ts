@@ -1,5 +1,7 @@
 /** The shell's output and its prompt. */
+
 import { laptopPrompt } from '../../../shell/laptop/machine/laptop-prompt.ts';
+import { filterTarget } from '../../tutor/filtered-model.ts';
 import { columnsOf, neutralise, withoutColours } from '../../tutor/line.ts';
 import { holds } from '../../tutor/matching.ts';
 import { createMemo } from '../../tutor/memo.ts';
@@ -70,7 +72,7 @@ export function promptOf({ hasWaitingKeys, terminal }: ShellPane, model: ViewMod
   });
   const found = searchResult(editor) ?? '';
   const isFiltering =
-    !model.overlay && !model.window && (state.find.asking?.kind === 'filter' || state.find.filters.shell);
+    filterTarget(model) === 'shell' && (state.find.asking?.kind === 'filter' || state.find.filters.shell);
   return {
     ...(editor.search
       ? {

@@ -3,7 +3,6 @@
 import { line } from '../../tutor/blocks/data-blocks.ts';
 import { matching } from '../../tutor/blocks/filter.ts';
 import { dim } from '../../tutor/blocks/spans.ts';
-import { markedPart } from '../../tutor/cluster/marked-part.ts';
 import { glyphs } from '../../tutor/health.ts';
 import type { TabView } from '../../tutor/xray/inspection.ts';
 import { type TabContent, tabContent } from '../../tutor/xray/tabs/tab-content.ts';
@@ -14,7 +13,7 @@ import { backButton, filterField, type PageModel } from './parts.ts';
 
 export function xraySheet(model: PageModel): Sheet {
   const { cluster, state, text } = model;
-  const id = markedPart(model);
+  const id = state.partId;
   const inspection = cluster.inspect(id, state.xray.tab);
   const head = { title: text.xray.title(id), buttons: state.xray.opened.length > 0 ? [backButton(model)] : [] };
   if (!inspection) return { ...head, id: `xray ${id}`, blocks: [line(dim(text.xray.none))] };

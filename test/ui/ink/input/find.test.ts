@@ -60,10 +60,10 @@ test('the palette finds actions by words of the other language', () => {
   const app = open();
   app.type(':');
   expect(app.screen()).toContain('Find anything');
-  app.type('mapa');
-  expect(app.screen()).toMatch(/▸ cluster map/);
+  app.type('habilidades');
+  expect(app.screen()).toMatch(/▸ skills/);
   app.type('\r');
-  expect(app.screen()).toContain('● well');
+  expect(app.tutor.model().screen).toBe('skills');
 });
 
 test('the palette offers only what works here: the words at a prompt, and the keys elsewhere', async () => {
@@ -133,10 +133,10 @@ test('filtering the shell output keeps the prompt', async () => {
 
 test('the help lists the keys of the current place first, and can be searched', () => {
   const app = open('es');
-  app.type('m?');
-  expect(app.screen().split('\n')[2]).toContain(textFor('es').places.map);
-  app.type('/radiograf\r');
-  expect(app.screen()).toMatch(/⏎ +radiografía/);
+  app.type('sxray etcd\rayuda\r');
+  expect(app.screen().split('\n')[2]).toContain(textFor('es').places.xray);
+  app.type('/pestaña\r');
+  expect(app.screen()).toMatch(/← → +pestaña/);
   expect(app.screen()).not.toContain('F2');
 });
 

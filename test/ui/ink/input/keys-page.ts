@@ -30,7 +30,6 @@ const spanishPlaces: Record<Place, string> = {
   sandbox: 'modo libre',
   talk: 'charla',
   prompt: 'línea de comandos',
-  map: 'mapa',
   xray: 'radiografía',
   trace: 'traza',
   timeline: 'cronología',

@@ -1,6 +1,5 @@
 /** Clicks and the wheel, on the frames that the tutor draws. */
 import { expect, onTestFinished, test } from 'vitest';
-import { pictureOf } from '../../../../src/ui/ink/parts/map.ts';
 import { fakeLesson, fakeQuestion } from '../fake-cluster.ts';
 import { openFake, openStep } from '../open-fake.ts';
 import { type OpenTutor, openTutor } from '../open-tutor.ts';
@@ -84,23 +83,12 @@ test('a click on a component opens its X-ray, on the first screen and on the map
   expect(opened(app)).toEqual(['xray', 'cp-1/kube-scheduler']);
 });
 
-test('each item of the map and of a close-up of a real cluster opens its own X-ray', async () => {
-  const app = await openTutor(1, 'en', { lessonId: 'service-selector' });
+test('a click on a name in the scene opens its X-ray', async () => {
+  const app = await openTutor(1, 'en', { lessonId: 'two-of-eight' });
   onTestFinished(app.close);
   await app.settled();
-  app.resize(120, 40);
-  await app.run('pause');
-  await app.run('map');
-  for (const closeUp of ['', 'node-1']) {
-    app.tutor.send({ type: 'closeUp.chosen', node: closeUp });
-    const { items } = pictureOf(app.app.model());
-    expect(items.length).toBeGreaterThan(5);
-    for (const { id, x, y } of items) {
-      app.type(clickAt(y + 2, x + 3));
-      expect(opened(app)).toEqual(['xray', id]);
-      app.type('q');
-    }
-  }
+  app.click('etcd');
+  expect(opened(app)).toEqual(['xray', 'cp-1/etcd']);
 });
 
 test('a click chooses a tab of the X-ray', () => {

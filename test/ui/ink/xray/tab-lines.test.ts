@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { fold } from '../../../../src/ui/ink/parts/xray/fold.ts';
-import { foldLines, moveBy, pageBy, type TabLines, windowOf } from '../../../../src/ui/ink/parts/xray/tab-lines.ts';
+import { foldLines, moveBy, type TabLines, windowOf } from '../../../../src/ui/ink/parts/xray/tab-lines.ts';
 import { cells } from '../../../../src/ui/tutor/line.ts';
 import { beginning, type TabPosition } from '../../../../src/ui/tutor/state.ts';
 
@@ -28,7 +28,7 @@ test('arrow keys move between links as in a text browser, and every row can be r
   }
   expect(marked).toEqual([0, 2, 40, 41, 99]);
   expect(seen.size).toBe(100);
-  expect(windowOf(tab, pageBy(tab, place, 10, -1), 10)).toEqual({ top: 81, marked: undefined });
+  expect(windowOf(tab, moveBy(tab, place, 10, -9), 10)).toEqual({ top: 81, marked: undefined });
 });
 
 test('the scroll position is corrected if the content becomes shorter', () => {

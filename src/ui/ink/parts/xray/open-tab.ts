@@ -1,6 +1,5 @@
 /** The lines of the X-ray's open tab. */
 
-import { markedPart } from '../../../tutor/cluster/marked-part.ts';
 import { holds } from '../../../tutor/matching.ts';
 import type { Text } from '../../../tutor/text/en.ts';
 import type { Inspection } from '../../../tutor/xray/inspection.ts';
@@ -21,7 +20,7 @@ export interface OpenTab {
 /** @returns undefined if the subject no longer exists */
 export function openTab(model: TerminalModel): OpenTab | undefined {
   const { state, theme, text, cluster } = model;
-  const inspection = cluster.inspect(markedPart(model), state.xray.tab);
+  const inspection = cluster.inspect(state.partId, state.xray.tab);
   if (!inspection) return undefined;
   const height = state.height - 2;
   const whole = wholeTab(withMemoryAsAsked(inspection.view, state), inside(state.width, height), theme, text);

@@ -51,7 +51,7 @@ export function rowsOf({ head = [] }: TabLines, width: number, height: number): 
 /** The visible part of the lines. */
 export interface Window {
   readonly top: number;
-  /** The selected link, always visible; undefined if there is none. */
+  /** The selected link, always visible; undefined until the user selects one. */
   readonly marked: number | undefined;
 }
 
@@ -61,8 +61,7 @@ export function windowOf({ lines, links, start }: TabLines, place: TabPosition, 
   const wanted = place.top ?? (start === 'end' ? last : firstFor(start ?? 0, height));
   const top = Math.max(0, Math.min(wanted, last));
   const inSight = [...(links?.keys() ?? [])].filter((row) => row >= top && row < top + height);
-  const marked = inSight.findLast((row) => row <= (place.marked ?? -1)) ?? inSight[0];
-  return { top, marked };
+  return { top, marked: inSight.find((row) => row === place.marked) };
 }
 
 /** @returns the first row to show so that `row` is visible with some lines below it */
@@ -70,9 +69,10 @@ function firstFor(row: number, height: number): number {
   return row < height * 0.7 ? 0 : row - Math.floor(height / 4);
 }
 
-/** Moves to the next link if it is visible, otherwise scrolls by one row, as text browsers do. */
-export function moveBy(tab: TabLines, place: TabPosition, height: number, step: 1 | -1): TabPosition {
+/** Scrolls. A step of one row goes to the next link instead if that is visible, as in text browsers. */
+export function moveBy(tab: TabLines, place: TabPosition, height: number, step: number): TabPosition {
   const { top, marked } = windowOf(tab, place, height);
+  if (Math.abs(step) !== 1) return { top: scrollTo(tab, top + step, height), marked };
   const next = (first: number) => {
     const rows = [...(tab.links?.keys() ?? [])].filter((row) => row >= first && row < first + height);
     return step === 1
@@ -83,13 +83,6 @@ export function moveBy(tab: TabLines, place: TabPosition, height: number, step: 
   if (near !== undefined) return { top: place.top, marked: near };
   const scrolled = scrollTo(tab, top + step, height);
   return { top: scrolled, marked: next(scrolled ?? top + step) ?? marked };
-}
-
-/** Scrolls by a page and moves the selection with it. */
-export function pageBy(tab: TabLines, place: TabPosition, height: number, step: 1 | -1): TabPosition {
-  const { top } = windowOf(tab, place, height);
-  const to = scrollTo(tab, top + step * Math.max(1, height - 1), height);
-  return { top: to, marked: step === 1 ? tab.lines.length : -1 };
 }
 
 /** @returns the scroll position; undefined at the end of a followed tab, to follow new lines again */
