@@ -46,16 +46,16 @@ export function createNews(): News {
       const isNew = ({ key }: Statement) => !keys.has(key);
       const all = [...above, ...pinned];
       const noted = [...takenBack(model), ...notes.splice(0).flatMap(noteLines)];
-      const isWorthSaying = (each: Statement) => isNew(each) && each.kind !== 'picture' && each.kind !== 'detail';
+      const isWorthSaying = (each: Statement) => isNew(each) && each.kind !== 'scene' && each.kind !== 'detail';
       if (!isAsked && noted.length === 0 && !all.some(isWorthSaying)) return [];
       known = all;
       if (!isAsked) for (const { key } of all.filter(isNew)) unasked.add(key);
       const linesOf = (statements: readonly Statement[]) => statements.filter(isNew).map(({ line }) => line);
-      const sentences = linesOf(above.filter(({ kind }) => kind === 'picture'));
-      const picture = sentences.length === 0 ? [] : [sentences.join(' ')];
-      const text = linesOf(above.filter(({ kind }) => kind !== 'picture'));
-      // The picture belongs to a new step's text. Within a step a verdict comes first, because the picture then reveals the answer.
-      return [...(text.length > 0 ? [...text, ...picture, ...noted] : [...noted, ...picture]), ...linesOf(pinned)];
+      const sentences = linesOf(above.filter(({ kind }) => kind === 'scene'));
+      const scene = sentences.length === 0 ? [] : [sentences.join(' ')];
+      const text = linesOf(above.filter(({ kind }) => kind !== 'scene'));
+      // The scene belongs to a new step's text. Within a step a verdict comes first, because the scene then reveals the answer.
+      return [...(text.length > 0 ? [...text, ...scene, ...noted] : [...noted, ...scene]), ...linesOf(pinned)];
     },
     forget(...kinds) {
       known = known.filter(({ kind }) => kinds.length > 0 && !kinds.includes(kind));

@@ -6,7 +6,7 @@ import { splitQuestion } from '../tutor/lessons/step-markdown.ts';
 import { nextActionOf, successOf } from '../tutor/lessons/to-do.ts';
 import { composeMarkdown } from '../tutor/medium/markdown-lines.ts';
 import { literal } from '../tutor/notes.ts';
-import { describePicture } from '../tutor/panorama/describe-picture.ts';
+import { describeScene } from '../tutor/scene/describe-scene.ts';
 import type { Note } from '../tutor/shell/scrollback.ts';
 import { skillMapOn } from '../tutor/skills/skill-map.ts';
 import type { GoalView } from '../tutor/task-view.ts';
@@ -19,8 +19,8 @@ import { referenceOf } from '../tutor/views/reference.ts';
 import { skillsViewOf } from '../tutor/views/skills.ts';
 
 export interface Statement {
-  /** `picture` and `detail` change often, so they are said only after input or together with other news. */
-  readonly kind: 'action' | 'detail' | 'goal' | 'picture' | 'text';
+  /** `scene` and `detail` change often, so they are said only after input or together with other news. */
+  readonly kind: 'action' | 'detail' | 'goal' | 'scene' | 'text';
   /** The same for statements that differ only in a countdown. */
   readonly key: string;
   readonly line: string;
@@ -74,13 +74,13 @@ export function statementsOn(model: ViewModel): readonly [above: Statement[], pi
       statements('action', action),
     ];
   }
-  const picture = describePicture(model.cluster.panorama(state.language));
+  const scene = describeScene(model.cluster.scene(state.language));
   const success = successOf(model);
   return [
     [
       ...greeting,
       ...statements('text', stepLines(lesson, model)),
-      ...statements('picture', picture, `${state.language} ${lesson.id}`),
+      ...statements('scene', scene, `${state.language} ${lesson.id}`),
     ],
     [
       ...lesson.goals.flatMap((goal) => [

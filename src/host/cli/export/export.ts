@@ -37,7 +37,7 @@ function asHtml(block: Block): string {
     case 'list':
       return `<ul>${block.items.map((item) => `<li>${inline(item)}</li>`).join('')}</ul>`;
     case 'terminal':
-    case 'map':
+    case 'scene':
       return `<pre class="${block.kind}">${escaped(block.text)}</pre>`;
   }
 }
@@ -56,7 +56,7 @@ function asMarkdown(block: Block): string {
       return block.items.map((item) => `- ${safeLine(item)}`).join('\n');
     case 'terminal':
       return fenced(block.text, 'console');
-    case 'map':
+    case 'scene':
       return fenced(block.text, 'text');
   }
 }

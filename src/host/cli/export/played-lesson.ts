@@ -8,12 +8,11 @@ import { optionOrder } from '../../../lessons/option-order.ts';
 import { createRun } from '../../../lessons/run.ts';
 import { openCluster } from '../../../lessons/start/open-cluster.ts';
 import { solutionAt } from '../../../lessons/tasks.ts';
-import { drawPanorama } from '../../../ui/ink/panorama/draw-panorama.ts';
+import { drawScene } from '../../../ui/ink/scene/draw-scene.ts';
 import { createTheme } from '../../../ui/ink/theme.ts';
-import { createClusterReader } from '../../../ui/tutor/cluster/cluster-view.ts';
 import { focusOf } from '../../../ui/tutor/lessons/lesson-frame.ts';
 import { neutralise, withoutColours } from '../../../ui/tutor/line.ts';
-import { pictureOf } from '../../../ui/tutor/panorama/panorama-of.ts';
+import { sceneOf } from '../../../ui/tutor/scene/scene-of.ts';
 import { createDemonstrator } from '../../../ui/tutor/slowly/demonstrator.ts';
 import { type Language, textFor } from '../../../ui/tutor/text/language.ts';
 import { nodeFiles } from '../../nodejs/files.ts';
@@ -24,15 +23,13 @@ export type Block =
   | { readonly kind: 'markdown'; readonly text: string }
   /** Items are Markdown. */
   | { readonly kind: 'list'; readonly items: readonly string[] }
-  | { readonly kind: 'terminal' | 'map'; readonly text: string };
+  | { readonly kind: 'terminal' | 'scene'; readonly text: string };
 
 export interface PlayedLesson {
   readonly blocks: readonly Block[];
   /** False if the solution did not meet the goals. */
   readonly isSolved: boolean;
 }
-
-const mapSize = { width: 76, height: 19 };
 
 export async function playLesson(lesson: WrittenLesson, language: Language, site?: string): Promise<PlayedLesson> {
   const text = textFor(language);
@@ -47,7 +44,7 @@ export async function playLesson(lesson: WrittenLesson, language: Language, site
     { kind: 'terminal', text: `$ ${command}` },
     ...(remark === '' ? [] : [{ kind: 'markdown', text: remark } as const]),
   ];
-  const add = (label: string, block: Block) => blocks.push({ kind: 'label', text: label }, block);
+  const add = (label: string, block: Block | undefined) => block && blocks.push({ kind: 'label', text: label }, block);
   let isSolved = true;
   for (const [index, { id, ask, goals, waitFor }] of lesson.steps.entries()) {
     blocks.push({ kind: 'heading', text: text.lesson.step(index + 1, lesson.steps.length) });
@@ -56,14 +53,14 @@ export async function playLesson(lesson: WrittenLesson, language: Language, site
       add(text.lesson.changeLog, { kind: 'list', items: lesson.changeLog.map((entry) => entry[language]) });
     if (index === 0) {
       await run.observe();
-      add(text.panes.cluster, mapOf(run, language));
+      add(text.panes.cluster, sceneBlock(run, language));
     }
     const shown = await runLines(demonstrate, commands[index] ?? []);
     if (shown !== '')
       add(solutionAt(lesson, index) ? text.learning.solution : text.panes.shell, { kind: 'terminal', text: shown });
     if (waitFor) {
       isSolved = (await awaitState(run.prepared.world, waitForOf({ waitFor }), 0)) && isSolved;
-      if (goals.length === 0) add(text.panes.cluster, mapOf(run, language));
+      if (goals.length === 0) add(text.panes.cluster, sceneBlock(run, language));
     }
     if (ask) {
       const option = (name: string) => words.options[`${id}/${name}`] ?? name;
@@ -79,7 +76,7 @@ export async function playLesson(lesson: WrittenLesson, language: Language, site
       isSolved = (await waitUntilMet(run, goalLimitUs / 1_000_000)) && isSolved;
       const line = (goal: string) => `${run.state.goals[goal]?.met ? '✓' : '✗'} ${words.goals[goal] ?? goal}`;
       blocks.push({ kind: 'list', items: goals.map(line) });
-      add(text.panes.cluster, mapOf(run, language));
+      add(text.panes.cluster, sceneBlock(run, language));
     }
     run.next();
   }
@@ -108,12 +105,10 @@ async function runLines(demonstrate: ReturnType<typeof createDemonstrator>, line
   return withoutColours(neutralise(shown, true)).trimEnd();
 }
 
-/** An export shows the answers, so its pictures keep no secret. */
-function mapOf(run: LessonPlay, language: Language): Block {
-  const { world } = run.prepared;
+/** @returns undefined if the lesson has no scene */
+function sceneBlock(run: LessonPlay, language: Language): Block | undefined {
   const theme = createTheme({ hasColour: false, isAscii: false, isPlain: true });
-  const focus = { ...focusOf(run, language), isSecret: false };
-  const picture = pictureOf(world, createClusterReader(() => world)(), focus, { language, isWhole: false });
-  const { lines } = drawPanorama(picture, { ...mapSize, theme });
-  return { kind: 'map', text: lines.map((line) => line.trimEnd()).join('\n') };
+  const rows = drawScene(sceneOf(run.prepared.world, focusOf(run, language), language), theme);
+  const text = rows.map((row) => row.text.trimEnd()).join('\n');
+  return rows.length === 0 ? undefined : { kind: 'scene', text: text.trimEnd() };
 }

@@ -1,5 +1,5 @@
 /**
- * Every lesson as a learner meets it. Staging its cluster is the expensive part, so one test checks all that needs it: its snapshot, its picture, and a
+ * Every lesson as a learner meets it. Staging its cluster is the expensive part, so one test checks all that needs it: its snapshot, its scene, and a
  * play at 80×24 from the list to the end. `verify` proves the solutions and decoys.
  */
 import { expect, onTestFinished, test, vi } from 'vitest';
@@ -10,10 +10,11 @@ import { textFor } from '../../../../src/ui/tutor/text/language.ts';
 import { lessons } from '../../../lessons/all-lessons.ts';
 import { checkedSnapshot } from '../../../lessons/same-run.ts';
 import {
-  expectPictureHidesAnswer,
-  expectPictureShowsProblem,
-  readingOf,
-} from '../../tutor/panorama/before-and-after.ts';
+  expectSceneFits,
+  expectSceneHidesAnswer,
+  expectSceneShowsRepair,
+  expectSceneShowsSymptom,
+} from '../../tutor/scene/every-lesson.ts';
 import { openTutor } from '../open-tutor.ts';
 import { playByScreen } from '../screen-player.ts';
 import { expectWholeScreen } from '../work/whole-screen.ts';
@@ -24,7 +25,6 @@ for (const [index, lesson] of lessons.entries())
   test(`${lesson.id}: opens from its snapshot, is drawn right, and can be finished with what the screen shows`, async () => {
     const staged = await prepare(lesson);
     const snapshot = checkedSnapshot(staged.world);
-    if (standaloneTask(lesson)) await expectPictureShowsProblem(lesson, staged);
 
     // The tutor measures its own work and rests after it, which would make the play depend on the machine.
     vi.useFakeTimers({ toFake: ['performance'] });
@@ -38,24 +38,19 @@ for (const [index, lesson] of lessons.entries())
     await played.settled();
 
     await played.tutor.run?.observe();
-    const atStart = readingOf(played.tutor.cluster);
+    if (standaloneTask(lesson)) expectSceneShowsSymptom(played.tutor.cluster);
+    expect(played.tutor.cluster.inspect(played.tutor.run?.component() ?? '')).toBeDefined();
     const seen = new Set<number | undefined>();
-    const troubled = new Set<number | undefined>();
     await playByScreen(played, language, (frame) => {
       const { cluster, state } = played.tutor;
       const step = state.lesson?.stepIndex;
-      if (state.lesson) expectPictureHidesAnswer(lesson, state.lesson, cluster);
+      if (state.lesson) expectSceneHidesAnswer(lesson, state.lesson, cluster);
       expectWholeScreen(played, frame, !seen.has(step));
-      if (!seen.has(step) && lesson.presenter.freshParts && readingOf(cluster).problems.length > 0) troubled.add(step);
+      expectSceneFits(cluster);
       seen.add(step);
     });
     expect(played.tutor.state.lesson).toMatchObject({ id: lesson.id, isFinished: true });
     expect(seen).toContain(lesson.steps.length - 1);
-    const atEnd = readingOf(played.tutor.cluster);
-    // Fresh parts leave the cluster as they found it, so their changes show on the way.
-    if (lesson.presenter.freshParts) expect(troubled.size).toBeGreaterThanOrEqual(lesson.presenter.checkpoints.length);
-    else expect(atEnd.sentences).not.toEqual(atStart.sentences);
-    // A repair may leave a part broken for good, such as a machine that is lost, but it ends a problem.
-    if (standaloneTask(lesson)) expect(atEnd.problems).not.toEqual(expect.arrayContaining(atStart.problems));
+    if (standaloneTask(lesson)) expectSceneShowsRepair(played.tutor.cluster);
     expect(played.bug()).toBeUndefined();
   }, 300_000);

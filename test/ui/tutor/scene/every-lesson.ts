@@ -1,0 +1,64 @@
+/** What must hold for the scene of every lesson. */
+import { expect } from 'vitest';
+import { LANGUAGES, type Lesson } from '../../../../src/lessons/lesson.ts';
+import { isHypothesis } from '../../../../src/lessons/verdicts.ts';
+import { drawScene, drawSceneRow, sceneSize } from '../../../../src/ui/ink/scene/draw-scene.ts';
+import { createTheme } from '../../../../src/ui/ink/theme.ts';
+import { cells } from '../../../../src/ui/tutor/line.ts';
+import { placesOf, type Scene } from '../../../../src/ui/tutor/scene/scene.ts';
+import type { ClusterProvider, LessonView } from '../../../../src/ui/tutor/view.ts';
+
+const theme = createTheme({ hasColour: true, isAscii: false });
+const [red, yellow] = ['\x1b[31m', '\x1b[33m'];
+
+const linesOf = (scene: Scene) => drawScene(scene, theme).map(({ text }) => text);
+
+/** The strip of requests tells the past, so it may keep its failures. */
+function presentOf(scene: Scene): string {
+  if (scene.kind !== 'path') return linesOf(scene).join('\n');
+  const paths = scene.paths.map((path) => ({ ...path, visitor: path.visitor && { ...path.visitor, answered: [] } }));
+  return linesOf({ ...scene, paths }).join('\n');
+}
+
+/** In both languages, the scene has one of its sizes and cuts no word. Only a name may show a gap. */
+export function expectSceneFits(cluster: ClusterProvider): void {
+  for (const language of LANGUAGES) {
+    const scene = cluster.scene(language);
+    const lines = linesOf(scene);
+    const drawn = lines.join('\n');
+    expect([0, 1, sceneSize.height], drawn).toContain(lines.length);
+    for (const line of [...lines, drawSceneRow(scene, sceneSize.width, theme)?.text ?? ''])
+      expect(cells(line), drawn).toBeLessThanOrEqual(sceneSize.width);
+    expect(drawn).not.toMatch(/…(?![-\w])|undefined|NaN/);
+  }
+}
+
+/** A repair that has a scene begins with a mark that is not green, and each thing in it can be opened. */
+export function expectSceneShowsSymptom(cluster: ClusterProvider): void {
+  const scene = cluster.scene('en');
+  const drawn = presentOf(scene);
+  if (scene.kind !== 'empty') expect(drawn.includes(red) || drawn.includes(yellow), drawn).toBe(true);
+  expect(drawn).not.toContain('✓');
+  for (const { id, isMissing } of placesOf(scene))
+    if (id !== undefined && !isMissing) expect(cluster.inspect(id), id).toBeDefined();
+}
+
+export function expectSceneShowsRepair(cluster: ClusterProvider): void {
+  for (const language of LANGUAGES) {
+    const drawn = presentOf(cluster.scene(language));
+    expect(drawn).toContain('✓');
+    expect(drawn).not.toContain(red);
+  }
+}
+
+/** While the learner is asked for a suspect, neither scene has a cause, the evidence, or the wire at which requests end. */
+export function expectSceneHidesAnswer(lesson: Lesson, view: LessonView, cluster: ClusterProvider): void {
+  const ask = lesson.steps[view.stepIndex]?.ask;
+  if (!ask || !isHypothesis(ask) || view.question?.chosen !== undefined || view.isSolved) return;
+  for (const scene of [cluster.scene('en'), cluster.scene('en', true)]) {
+    expect(scene.notes.filter(({ moment }) => moment === 'cause')).toEqual([]);
+    for (const evidence of ask.evidence) expect(presentOf(scene)).not.toContain(evidence);
+    const tiers = scene.kind === 'path' ? scene.paths.flatMap((path) => path.tiers) : [];
+    expect(tiers.filter(({ wire }) => wire === 'broken')).toEqual([]);
+  }
+}
