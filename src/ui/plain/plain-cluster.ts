@@ -3,7 +3,7 @@
 import { partsInOrder } from '../tutor/cluster/cluster-map.ts';
 import { describeChanges, describeCluster } from '../tutor/cluster/cluster-words.ts';
 import type { ClusterView } from '../tutor/cluster/parts-view.ts';
-import { findSubject } from '../tutor/commands/views.ts';
+import { subjectNamed } from '../tutor/commands/views.ts';
 import { formatMoment, formatTime } from '../tutor/format-time.ts';
 import { holds } from '../tutor/matching.ts';
 import { plainTexts } from '../tutor/text/plain.ts';
@@ -116,7 +116,8 @@ function xrayLines(query: string, tutor: Tutor): string[] {
   const model = tutor.model();
   const words = model.text.xray;
   const [name = '', wanted = ''] = query.split(' ');
-  const id = name === '' ? undefined : findSubject(cluster.subjects(), name);
+  const named = name === '' ? undefined : subjectNamed(cluster, name);
+  const id = named && (cluster.inspect(named)?.id ?? named);
   if (id === undefined) {
     const parts = partsInOrder(cluster.cluster());
     return [parts.map((part) => part.id).join(', ')];

@@ -113,7 +113,7 @@ interface Positions {
   readonly homeRow: number;
   /** The selected row of the map of skills, and the screen to which it returns. */
   readonly skills: { readonly row: number; readonly from: 'list' | 'welcome' };
-  /** Id of the part, node or object that is open in the X-ray. */
+  /** Id of the part, node or object that is open in the X-ray. A program's name alone stands for the copy that matters now. */
   readonly partId: string;
   /** The node that the page's map shows in detail; empty for all nodes. */
   readonly closeUp: string;

@@ -281,7 +281,7 @@ export interface ClusterProvider {
   processes(host: string): readonly ProcessView[];
   clock(): ClockView;
   xray(partId: string): XRayView | undefined;
-  /** An X-ray tab of a part (`cp-1/etcd`), a node (`node/node-1`) or an object (`pod/default/web-…`). */
+  /** An X-ray tab of a part (`cp-1/etcd`, or `etcd` for the copy that matters), a node (`node/node-1`) or an object (`pod/default/web-…`). */
   inspect(id: string, tab?: TabId): Inspection | undefined;
   /** Ids of all subjects of the same kind as `like`, or of all subjects that the X-ray can open. */
   subjects(like?: string): readonly string[];

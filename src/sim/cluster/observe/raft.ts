@@ -45,9 +45,6 @@ export interface RaftCell {
   readonly state: 'applied' | 'committed' | 'conflict' | 'unwritten' | 'written';
 }
 
-/** Maximum number of rows; older entries are already applied. */
-const rowsShown = 120;
-
 /** A member's state, read from its memory if it is running, otherwise from its disk. */
 interface MemberLog {
   readonly member: Omit<RaftMember, 'conflicts'>;
@@ -56,8 +53,11 @@ interface MemberLog {
   readonly stable: number;
 }
 
-/** @param host  machine of any member of the etcd cluster */
-export function raftOf(state: KernelState, host: string): RaftView {
+/**
+ * @param host      machine of any member of the etcd cluster
+ * @param mostRows  older entries are left out
+ */
+export function raftOf(state: KernelState, host: string, mostRows = 120): RaftView {
   const processes = new Map(processesRunning(state, 'etcd').map((process) => [process.host, process]));
   const own = etcdDiskOf(state, state.hosts.get(host)!)?.clusterId;
   const disks = [...state.hosts.values()].flatMap((one) => {
@@ -73,7 +73,7 @@ export function raftOf(state: KernelState, host: string): RaftView {
     .sort((a, b) => b.term - a.term)[0];
   const logs = disks.map(({ name, disk, server }) => readMember(name, disk, server, names, leader));
   const last = Math.max(0, ...logs.map(({ member }) => member.last));
-  const first = Math.max(1, last - rowsShown + 1, Math.min(...logs.map(({ offset }) => offset + 1)));
+  const first = Math.max(1, last - mostRows + 1, Math.min(...logs.map(({ offset }) => offset + 1)));
   const reference = logs.find(({ member }) => member.role === 'leader' && member.term === leader?.term);
   const rows: RaftRow[] = [];
   for (let index = first; index <= last; index++) rows.push(rowAt(index, logs, reference));

@@ -27,7 +27,8 @@ export function composeCloseUp(closeUp: CloseUp, size: PaneSize, theme: Theme): 
   const below = [...remarks, ...links.map(({ label }) => `→ ${neutralise(label)}`)];
   const height = size.height - top.length - below.length;
   const drawing = draw(closeUp, { width, height: height - Math.sign(below.length) }, theme);
-  const lines = [...top, ...drawing, ...(below.length > 0 && drawing.length !== height ? [''] : []), ...below];
+  const spaced = [...top, ...drawing, ...(below.length > 0 && drawing.length !== height ? [''] : []), ...below];
+  const lines = spaced.length > size.height ? spaced.filter((line) => line.trim() !== '') : spaced;
   return {
     lines: lines.map((line) => `${indent}${clip(line, width)}`),
     isTable: true,

@@ -15,8 +15,8 @@ import type { TerminalModel } from '../terminal-model.ts';
 export function XRayScreen() {
   const model = useModel();
   const { state, text } = model;
-  const id = neutralise(state.partId);
   const open = openTab(model);
+  const id = neutralise(open?.inspection.id ?? state.partId);
   return (
     <>
       <Header title={titleOf(id, open, model)} />

@@ -8,6 +8,10 @@ import type { EtcdCloseUp, LogCell, Member, Statement, Wire } from './close-up.t
 import type { CloseUpWords } from './words-en.ts';
 
 const entriesShown = 24;
+/** Several minutes of a quiet cluster. */
+const entriesSearched = 600;
+/** The end of the log is always shown, because that is where members differ. */
+const newestShown = 3;
 
 interface Seat extends Omit<RaftMember, 'role'> {
   readonly role: RaftMember['role'] | 'frozen' | 'unstarted';
@@ -28,7 +32,7 @@ const healthOf: Readonly<Record<Seat['role'], Health>> = {
 };
 
 export function etcdCloseUp(state: KernelState, host: string, { etcd: words }: CloseUpWords): EtcdCloseUp {
-  const raft = raftOf(state, host);
+  const raft = raftOf(state, host, entriesSearched);
   const seats = seatsOf(state, raft.members);
   const isCut = (a: Seat, b: Seat) =>
     [`${a.name}>${b.name}`, `${b.name}>${a.name}`].some((link) => state.network.links.get(link)?.cut === true);
@@ -38,7 +42,7 @@ export function etcdCloseUp(state: KernelState, host: string, { etcd: words }: C
   const [leader] = seats.filter(({ role }) => role === 'leader').sort((a, b) => b.term - a.term);
   const able = leader ? reach(leader) : Math.max(0, ...voters.map(reach));
   const health = able < needed ? 'broken' : able < voters.length ? 'warning' : 'good';
-  const rows = raft.rows.slice(-entriesShown);
+  const rows = withoutRoutine(raft.rows).slice(-entriesShown);
   const pairs = seats.flatMap((a, from) => seats.slice(from + 1).map((b) => [a, b] as const));
 
   const headline = (): Statement => {
@@ -76,13 +80,26 @@ export function etcdCloseUp(state: KernelState, host: string, { etcd: words }: C
     wires: pairs.map(wireOf),
     majority: { health, text: words.canVote(able, voters.length), rule: words.needs(needed) },
     logTitle: words.log,
-    entries: rows.map(({ index, what }) => ({
-      index,
-      what: what.replace(/^(put events\/.*)\.[0-9a-f]+$/, '$1') || words.opensTerm,
-      isRoutine: /^(put (masterleases|leases|events)\/|Lease(Grant|Revoke) )/.test(what),
+    entries: rows.map((row) => ({
+      index: row.index,
+      what: isRoutine(row) ? words.routine : row.what || words.opensTerm,
+      isRoutine: isRoutine(row),
     })),
     legend: words.legend,
   };
+}
+
+function isRoutine({ what }: RaftRow): boolean {
+  return /^(put (masterleases|leases|events)\/|Lease(Grant|Revoke) )/.test(what);
+}
+
+/** Drops the routine entries and the repeated writes that would push the last changes out of sight. */
+function withoutRoutine(rows: readonly RaftRow[]): RaftRow[] {
+  const changes = new Map(rows.filter((row) => !isRoutine(row)).map((row) => [row.what, row]));
+  const first = rows.findIndex((row) => !isRoutine(row));
+  return rows.filter(
+    (row, at) => first < 0 || at < first || at >= rows.length - newestShown || changes.get(row.what) === row,
+  );
 }
 
 function isUp({ role }: Seat): boolean {

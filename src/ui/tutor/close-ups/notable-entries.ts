@@ -1,13 +1,14 @@
 import type { LogEntry } from './close-up.ts';
 
 /**
- * Chooses the entries to name: the newest, then those that are not routine, because routine ones would soon push all others out.
+ * Chooses the entries to name: the changes, and in the room that they leave one line for all routine entries.
  * @returns their positions, newest first
  */
 export function notableEntries(entries: readonly LogEntry[], most: number): number[] {
-  const isDull = (at: number) => Number(entries[at]?.isRoutine === true && at < entries.length - 1);
-  return [...entries.keys()]
-    .sort((a, b) => isDull(a) - isDull(b) || b - a)
-    .slice(0, most)
-    .sort((a, b) => b - a);
+  const changes = [...entries.keys()].filter((at) => !entries[at]?.isRoutine);
+  const routine = entries.findLastIndex(({ isRoutine }) => isRoutine);
+  const hasRoutine = routine >= 0 && (most > 2 || changes.length < most);
+  return [...changes.reverse().slice(0, most - Number(hasRoutine)), ...(hasRoutine ? [routine] : [])].sort(
+    (a, b) => b - a,
+  );
 }

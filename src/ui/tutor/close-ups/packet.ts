@@ -17,6 +17,7 @@ import type { CloseUpWords } from './words-en.ts';
 type Words = CloseUpWords['packet'];
 
 const branchesShown = 5;
+const recentUs = 60_000_000;
 const lastAges = memoizeLast<readonly string[]>();
 const lastWorker = memoizeLast<string | undefined>();
 
@@ -91,6 +92,12 @@ export function packetCloseUp(state: KernelState, host: string, all: CloseUpWord
     branches: { items: branches, more: rules.endpoints.length - branches.length },
     request: isLit && way && result ? { ...result, id: way.id } : undefined,
   };
+}
+
+/** @returns the node whose rules the latest request has met, unless that was long ago */
+export function hostOfRecentRequest(state: KernelState): string | undefined {
+  const [way] = requestsIn(state);
+  return way && state.now - way.at < recentUs ? hostOf(way) : undefined;
 }
 
 function withoutRules(headline: Statement, notes: readonly Statement[]): PacketCloseUp {

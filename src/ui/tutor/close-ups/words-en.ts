@@ -66,6 +66,7 @@ export const closeUpsEnglish = {
     votedFor: (name: string) => `voted ${name}`,
     votes: (votes: number, needed: number) => `${votes} of ${count(needed, 'vote')}`,
     log: 'Log',
+    routine: '… lease renewals and Events',
     opensTerm: '(empty: a leader opens its term)',
     behind: (entries: number) => `${count(entries, 'entry', 'entries')} behind`,
     conflicts: (entries: number) => `${count(entries, 'entry', 'entries')} must go`,

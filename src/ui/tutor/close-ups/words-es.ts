@@ -36,6 +36,7 @@ export const closeUpsSpanish: CloseUpWords = {
     votedFor: (name) => `votó ${name}`,
     votes: (votes, needed) => `${votes} de ${count(needed, 'voto')}`,
     log: 'Log',
+    routine: '… renovaciones de leases y Events',
     opensTerm: '(vacía: un líder abre su mandato)',
     behind: (entries) => `${count(entries, 'entrada')} de retraso`,
     conflicts: (entries) => `${verb(entries, 'sobra')} ${count(entries, 'entrada')}`,

@@ -19,6 +19,7 @@ import type { TaskView } from '../task-view.ts';
 import type { Text } from '../text/en.ts';
 import type { Language } from '../text/language.ts';
 import type { Attached, ClockView, ClusterProvider, FaultProvider, Moment, TutorShell } from '../view.ts';
+import { copyThatMatters } from '../xray/copy-that-matters.ts';
 import { inspect } from '../xray/inspect.ts';
 import type { TabId } from '../xray/inspection.ts';
 import { xrayViewOf } from '../xray/machine.ts';
@@ -183,7 +184,9 @@ export class WorldProvider implements ClusterProvider {
   }
 
   inspect(id: string, tab?: TabId) {
-    return inspect(this.history.shown, id, tab, this.#isSecret);
+    const { shown } = this.history;
+    const copy = id.includes('/') ? undefined : copyThatMatters(id, this.cluster(), shown.kernel.state);
+    return inspect(shown, copy ?? id, tab, this.#isSecret);
   }
 
   subjects(like?: string) {

@@ -1,8 +1,10 @@
 /** Opens the views that first look something up: the trace, the X-ray and the glossary. Filters and copies what a view shows. */
+import { partsInOrder } from '../cluster/cluster-map.ts';
 import { lastChange } from '../cluster/trace-scroll.ts';
 import { filterTarget } from '../filtered-model.ts';
 import { findTerms } from '../lessons/home-choices.ts';
 import type { Tutor } from '../tutor.ts';
+import type { ClusterProvider } from '../view.ts';
 import { isAtPrompt } from '../view-model.ts';
 import { memoryLink } from '../xray/machine.ts';
 
@@ -18,7 +20,7 @@ export function viewCommands(tutor: Tutor) {
       const { cluster, overlay, state, text } = tutor.model();
       if (name === memoryLink) return tutor.send({ type: 'memory.toggled' });
       const wanted = name || tutor.run?.component() || state.partId || 'kube-apiserver';
-      const id = findSubject(cluster.subjects(), wanted) ?? (name === '' ? wanted : undefined);
+      const id = subjectNamed(cluster, wanted) ?? (name === '' ? wanted : undefined);
       if (id === undefined) return tutor.say(text.lesson.noSubject(name));
       if (overlay === 'xray' && how === '') tutor.send({ type: 'link.followed', id });
       else tutor.send({ type: 'overlay.opened', overlay: 'xray', partId: id });
@@ -44,8 +46,15 @@ export function viewCommands(tutor: Tutor) {
   };
 }
 
+/** A program without a machine stays so, and its X-ray follows the copy that matters. */
+export function subjectNamed(cluster: ClusterProvider, name: string): string | undefined {
+  const id = findSubject(cluster.subjects(), name);
+  const program = partsInOrder(cluster.cluster()).find((part) => part.id === id)?.name;
+  return program?.includes(name.toLowerCase()) && cluster.inspect(program) ? program : id;
+}
+
 /** `etcd` finds `cp-1/etcd`, `scheduler` finds `cp-1/kube-scheduler`, and `service/web` or `service web` finds `service/default/web`. */
-export function findSubject(ids: readonly string[], name: string): string | undefined {
+function findSubject(ids: readonly string[], name: string): string | undefined {
   const parts = name.toLowerCase().split(/[\s/]+/);
   const hasAll = (isSame: (own: string, part: string) => boolean) =>
     ids.find((id) => parts.every((part) => id.split('/').some((own) => isSame(own, part))));

@@ -8,7 +8,8 @@ export function whyCommands(tutor: Tutor) {
       const { cluster, lesson, overlay, state, text } = tutor.model();
       const isOpen = lesson !== undefined && !lesson.isSolved;
       if (isOpen && !tutor.confirms('why', text.time.why.answerAhead(key))) return;
-      const marked = overlay === 'xray' ? [state.partId, state.partId.split('/')[0] ?? ''] : [];
+      const id = overlay === 'xray' ? cluster.inspect(state.partId)?.id : undefined;
+      const marked = id === undefined ? [] : [id, id.split('/')[0] ?? ''];
       const found = marked.map((name) => ({ name, lines: cluster.why(name, text.why) }));
       const best = found.find(({ lines }) => lines.some(({ isRoot }) => isRoot)) ?? {
         name: '',

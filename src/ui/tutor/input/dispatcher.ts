@@ -9,7 +9,7 @@ import type { Action } from './action.ts';
 import { cancelInputLine, clearFilter, replaceInputLine, togglePalette, typeInInputLine } from './input-line.ts';
 import { hasViewBeside, isTyping, keyContextOf, screenContextOf } from './key-context.ts';
 import { type ActionId, type Binding, bindingFor, keymap, type ViewAction } from './keymap.ts';
-import { chooseTab, followLink, move, moveBy, nextPart, scrollSideways } from './navigation.ts';
+import { chooseTab, followLink, move, moveBy, nextPart, openTab, scrollSideways } from './navigation.ts';
 import { paletteRows } from './palette.ts';
 import { closeTopView, selectPaneTab, showPresent } from './pane.ts';
 import { pasteTooLong } from './paste-size.ts';
@@ -62,7 +62,7 @@ export class Dispatcher {
       else tutor.give(chooseCommands[list]);
     },
     examPage: ({ index }, tutor) => tutor.send({ type: 'exam.turned', page: index }),
-    tab: ({ tab }, tutor) => tutor.send({ type: 'tab.chosen', tab }),
+    tab: ({ tab }, tutor) => openTab(tutor, tab),
     paneTab: ({ tab }, tutor) => selectPaneTab(tutor, tab),
     closeUp: ({ id }, tutor) => {
       tutor.send({ type: 'overlay.opened', overlay: 'map' });

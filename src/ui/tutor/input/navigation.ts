@@ -7,6 +7,7 @@ import type { Measures } from '../options.ts';
 import { skillMapOn } from '../skills/skill-map.ts';
 import type { Tutor } from '../tutor.ts';
 import type { ViewModel } from '../view-model.ts';
+import type { TabId } from '../xray/inspection.ts';
 import { paletteRows } from './palette.ts';
 import type { ViewEvent } from './view-events.ts';
 
@@ -105,7 +106,7 @@ export function scrollSideways(tutor: Tutor, key: string): void {
 
 /** Opens the X-ray of the next or the previous subject of the same kind. */
 export function nextPart(tutor: Tutor, key: string): void {
-  const { partId } = tutor.state;
+  const partId = shownSubject(tutor);
   const ids = tutor.cluster.subjects(partId);
   const id = ids.at((ids.indexOf(partId) + (key === 'tab' ? 1 : -1)) % ids.length);
   tutor.send({ type: 'part.selected', id: id ?? partId });
@@ -118,7 +119,16 @@ export function chooseTab(tutor: Tutor, key: string): void {
   if (!inspection) return;
   const { tabs, view } = inspection;
   const tab = tabs.at((tabs.indexOf(view.kind) + (key === 'left' ? -1 : 1)) % tabs.length);
-  if (tab) tutor.send({ type: 'tab.chosen', tab });
+  if (tab) openTab(tutor, tab);
+}
+
+/** The X-ray stays with the copy on screen from now on, so that a log does not change its machine while it is read. */
+export function openTab(tutor: Tutor, tab: TabId): void {
+  tutor.send({ type: 'tab.chosen', tab, id: shownSubject(tutor) });
+}
+
+function shownSubject({ cluster, state }: Tutor): string {
+  return cluster.inspect(state.partId, state.xray.tab)?.id ?? state.partId;
 }
 
 export function followLink(tutor: Tutor): void {

@@ -50,7 +50,7 @@ interface EventData {
   'part.selected': { id: string };
   /** An empty name shows all nodes. */
   'closeUp.chosen': { node: string };
-  'tab.chosen': { tab: TabId };
+  'tab.chosen': { tab: TabId; id?: string };
   'tab.scrolled': { reading: TabPosition };
   'memory.toggled': unknown;
   'link.followed': { id: string };
@@ -106,8 +106,10 @@ const handlers: { readonly [Type in EventType]: (draft: Draft<TutorState>, event
 
   'overlay.opened'(draft, opening) {
     resetXRay(draft);
-    if (opening.overlay === 'xray') draft.partId = opening.partId;
-    else if (opening.overlay === 'trace') draft.trace = opening.top;
+    if (opening.overlay === 'xray') {
+      if (opening.partId !== draft.partId) draft.xray.tab = undefined;
+      draft.partId = opening.partId;
+    } else if (opening.overlay === 'trace') draft.trace = opening.top;
     else if (opening.overlay === 'timeline') draft.timeline = wholeTimeline;
     else if (opening.overlay === 'why') draft.why = { name: opening.name, lines: castDraft(opening.lines), row: 0 };
     else if (opening.overlay === 'menu') {
@@ -161,9 +163,10 @@ const handlers: { readonly [Type in EventType]: (draft: Draft<TutorState>, event
   'closeUp.chosen'(draft, { node }) {
     draft.closeUp = node;
   },
-  'tab.chosen'({ xray }, { tab }) {
-    xray.tab = tab;
-    xray.reading = beginning;
+  'tab.chosen'(draft, { id = draft.partId, tab }) {
+    draft.partId = id;
+    draft.xray.tab = tab;
+    draft.xray.reading = beginning;
   },
   'tab.scrolled'({ xray }, { reading }) {
     xray.reading = reading;

@@ -13,8 +13,8 @@ import { backButton, filterField, type PageModel } from './parts.ts';
 
 export function xraySheet(model: PageModel): Sheet {
   const { cluster, state, text } = model;
-  const id = state.partId;
-  const inspection = cluster.inspect(id, state.xray.tab);
+  const inspection = cluster.inspect(state.partId, state.xray.tab);
+  const id = inspection?.id ?? state.partId;
   const head = { title: text.xray.title(id), buttons: state.xray.opened.length > 0 ? [backButton(model)] : [] };
   if (!inspection) return { ...head, id: `xray ${id}`, blocks: [line(dim(text.xray.none))] };
   const { health, tabs, view } = inspection;

@@ -7,8 +7,11 @@ import { createWorld, type Fault, NAMED_CLUSTERS, type World } from '../../../..
 import { composeCloseUp } from '../../../../src/ui/ink/close-ups/compose-close-up.ts';
 import { asciiLine, createTheme } from '../../../../src/ui/ink/theme.ts';
 import type { CloseUp } from '../../../../src/ui/tutor/close-ups/close-up.ts';
+import { notableEntries } from '../../../../src/ui/tutor/close-ups/notable-entries.ts';
+import { createClusterReader } from '../../../../src/ui/tutor/cluster/cluster-view.ts';
 import { cells } from '../../../../src/ui/tutor/line.ts';
 import { textFor } from '../../../../src/ui/tutor/text/language.ts';
+import { copyThatMatters } from '../../../../src/ui/tutor/xray/copy-that-matters.ts';
 import { inspect } from '../../../../src/ui/tutor/xray/inspect.ts';
 import { subjectsOf } from '../../../../src/ui/tutor/xray/subjects.ts';
 
@@ -47,9 +50,19 @@ function leaderOf(program: string): string {
   return `${/holderIdentity: (cp-\d)/.exec(lease?.kind === 'yaml' ? lease.text : '')?.[1]}/${program}`;
 }
 
+/** What `xray PROGRAM` opens. */
+function copyOf(program: string, isSecret = false): string {
+  const view = createClusterReader(
+    () => world,
+    () => ({ isSecret, isOpen: true }),
+  )();
+  return copyThatMatters(program, view, world.kernel.state) ?? '';
+}
+
 describe('the scheduler', () => {
   test('ranks the nodes for the pod that it placed last, by the sum of their scores', async () => {
     await type('kubectl create deployment web --image=nginx:1.27 --replicas=3', 15);
+    expect(copyOf('kube-scheduler')).toBe(leaderOf('kube-scheduler'));
     const { headline, ranking, refusals, pod } = look('cp-1/kube-scheduler', 'scheduler');
     const [winner] = ranking.items;
     expect(pod?.name).toMatch(/^web-/);
@@ -105,6 +118,7 @@ describe('the kubelet', () => {
       { volumes: [{ name: 'v', configMap: { name: 'absent' } }] },
     );
     world.advance(25 * SECOND);
+    expect([copyOf('kubelet'), copyOf('kubelet', true)]).toEqual(['node-1/kubelet', 'cp-1/kubelet']);
     expect(stationOf('late')).toMatchObject({ station: 'Ready', obstacle: undefined });
     expect(stationOf('typo')).toMatchObject({
       station: 'image',
@@ -146,6 +160,7 @@ describe('a packet', () => {
     await type('kubectl expose deployment web --port=80', 3);
     expect(look('node-2/kube-proxy', 'packet').request).toBeUndefined();
     await call();
+    expect(copyOf('kube-proxy')).toBe('node-2/kube-proxy');
     const { headline, branches, request } = look('service/default/web', 'packet');
     expect(headline.text).toBe('node-2 spreads connections for web over 3 endpoints');
     expect(branches.items.map(({ chance, share }) => `${chance} ${share}`)).toEqual([
@@ -226,6 +241,14 @@ describe('a controller', () => {
 });
 
 describe('etcd', () => {
+  test("still names the user's write after a minute of lease renewals, which take one line", async () => {
+    await type('kubectl create configmap mine', 60);
+    const { entries } = look('cp-1/etcd', 'etcd');
+    const named = notableEntries(entries, entries.length).map((at) => entries[at]?.what);
+    expect(named).toContain('put configmaps/default/mine');
+    expect(named.filter((what) => /lease/i.test(what ?? ''))).toEqual(['… lease renewals and Events']);
+  });
+
   test('shows a leader that is cut off, the election, and a lost majority', () => {
     const before = look('cp-1/etcd', 'etcd');
     const old = before.members.find(({ isLeader }) => isLeader)?.name ?? '';
@@ -274,11 +297,9 @@ describe('in the terminal', () => {
 
   test('every close-up fits a window of 80×24 and of 120×40 without scrolling', () => {
     for (const closeUp of seen) {
-      expect(
-        composeCloseUp(closeUp, { width: 76, height: 20 }, theme).lines.length,
-        closeUp.headline.text,
-      ).toBeLessThanOrEqual(20);
-      expect(composeCloseUp(closeUp, { width: 116, height: 36 }, theme).lines.length).toBeLessThanOrEqual(36);
+      const { lines } = composeCloseUp(closeUp, { width: 76, height: 15 }, theme);
+      expect(lines.length, lines.join('\n')).toBeLessThanOrEqual(15);
+      expect(composeCloseUp(closeUp, { width: 116, height: 31 }, theme).lines.length).toBeLessThanOrEqual(31);
     }
   });
 
