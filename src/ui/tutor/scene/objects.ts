@@ -20,7 +20,7 @@ interface Kinds {
   Node: Api.Node;
   PersistentVolume: Api.PersistentVolume;
   Pod: Api.Pod;
-  PodDisruptionBudget: Api.KubeObject;
+  PodDisruptionBudget: Api.PodDisruptionBudget;
   ReplicaSet: Api.ReplicaSet;
   ResourceQuota: Api.KubeObject;
   Role: Api.RoleObject;

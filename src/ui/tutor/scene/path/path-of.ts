@@ -1,7 +1,124 @@
-/** The path of a request, or of another subject in the application. */
-import type { PathScene } from '../scene.ts';
+/** The path of a request, or of another subject in the application. A lesson's entries name it; without any, it is what the user has made. */
+import { all } from '../objects.ts';
+import { isTrouble, type Note, type Path, type PathScene, type Place, placesOfTier, type Tier } from '../scene.ts';
 import type { Subject } from '../subject.ts';
+import { partsOfEntry } from '../workloads.ts';
+import { accessPaths } from './access.ts';
+import { applicationsIn } from './applications.ts';
+import { boxOf, isBox } from './boxes.ts';
+import { contextOf, failing, type Noted, noted, type PathContext } from './context.ts';
+import { pillOf, statusOf } from './pills.ts';
+import { type Route, routesOf, type Stop } from './routes.ts';
+import { hasEndpoints, meantFor, selectedBy, serviceNamed } from './services.ts';
+import { visitOf } from './visitor.ts';
 
-export function pathOf({ language }: Subject): PathScene {
-  return { kind: 'path', language, paths: [], notes: [], showsNodes: false };
+const mostPaths = 3;
+const mostNames = 3;
+const byUrgency: readonly Note['tone'][] = ['failing', 'waiting', 'well', 'plain'];
+
+export function pathOf(subject: Subject): PathScene {
+  const context = contextOf(subject);
+  const { entries, language, world } = context;
+  const ofLesson = [...routesOf(context).map((route) => pathOfRoute(context, route)), ...accessPaths(context)];
+  const applications = ofLesson.length > 0 ? [] : applicationsIn(world);
+  const paths = withoutRepeats(
+    ofLesson.length > 0
+      ? ofLesson.toSorted((a, b) => Number(isFailing(b)) - Number(isFailing(a)))
+      : applications.slice(0, mostPaths).map((route) => pathOfRoute(context, route)),
+  );
+  const showsNodes = entries.includes('nodes');
+  const notes = [
+    ...paths.flatMap(({ notes }) => notes.toSorted((a, b) => byUrgency.indexOf(a.tone) - byUrgency.indexOf(b.tone))),
+    ...(showsNodes ? notesOnNodes(context) : []),
+    ...notesOnOthers(context, paths.length, applications.slice(mostPaths)),
+  ];
+  return {
+    kind: 'path',
+    language,
+    paths: paths.map(({ part }) => part),
+    notes: [...notes.filter(isTrouble), ...notes.filter((note) => !isTrouble(note))],
+    showsNodes,
+  };
+}
+
+function isFailing({ part }: Noted<Path>): boolean {
+  return part.visitor?.tone === 'failing';
+}
+
+/** A thing is drawn once, so of two paths to it only the first stays. */
+function withoutRepeats(paths: readonly Noted<Path>[]): Noted<Path>[] {
+  const keysOf = ({ part: { visitor, tiers } }: Noted<Path>) =>
+    [...(visitor ? [visitor] : []), ...tiers.flatMap(placesOfTier)].map(({ key }) => key);
+  const kept: Noted<Path>[] = [];
+  for (const path of paths) if (!kept.flatMap(keysOf).some((key) => keysOf(path).includes(key))) kept.push(path);
+  return kept.slice(0, mostPaths);
+}
+
+function pathOfRoute(context: PathContext, route: Route): Noted<Path> {
+  const stops = withBoxes(context, route);
+  const drawn = stops.flatMap(({ target, box }) => [target, box]);
+  const tiers = stops.map((stop, index) => tierOf(context, stop, index > 0 || route.visitor !== undefined, drawn));
+  const parts = tiers.map(({ part }) => part);
+  const visit = route.visitor === undefined ? undefined : visitOf(context, route.visitor, route, parts);
+  const lost = context.isSecret ? -1 : visit?.lostBefore;
+  const marked = parts.map((tier, index): Tier => (index === lost && tier.wire ? { ...tier, wire: 'broken' } : tier));
+  return {
+    part: { visitor: visit?.part, tiers: marked },
+    notes: [...(visit?.notes ?? []), ...tiers.flatMap(({ notes }) => notes)],
+  };
+}
+
+interface StopWithBox extends Stop {
+  readonly box?: string | undefined;
+}
+
+/** Gives each Service its box, and drops what is drawn already. Once that is no secret, other pods that a Service selects stand beside it. */
+function withBoxes({ isSecret, world }: PathContext, { stops, visitor }: Route): StopWithBox[] {
+  const seen = new Set([visitor]);
+  const isNew = (target: string | undefined) => !seen.has(target) && seen.add(target) !== undefined;
+  return stops.flatMap((stop, index): StopWithBox[] => {
+    if (!isNew(stop.target)) return [];
+    if (!stop.target.startsWith('service/')) return [stop];
+    const meant = meantFor(world, stop.target);
+    const box = isNew(meant) ? meant : undefined;
+    const others = isSecret || index < stops.length - 1 ? [] : selectedBy(world, stop.target).filter(isNew);
+    return [{ ...stop, box }, ...others.map((target) => ({ target, isBeside: true }))];
+  });
+}
+
+/** @param drawn  the targets that have a place of their own, for which no other place stands */
+function tierOf(context: PathContext, stop: StopWithBox, isLed: boolean, drawn: readonly unknown[]): Noted<Tier> {
+  const { isBuilding, isSecret, words, world } = context;
+  const own = <Part extends Place>({ part }: Noted<Part>): Part => ({
+    ...part,
+    standsFor: part.standsFor?.filter((target) => !drawn.includes(target)),
+  });
+  const wire = isLed && !stop.isBeside ? 'meant' : undefined;
+  const boxed = isBox(stop.target) ? stop.target : stop.box;
+  const box = boxed === undefined ? undefined : boxOf(context, boxed);
+  if (box && boxed === stop.target) return { part: { wire, box: own(box) }, notes: box.notes };
+  const service = serviceNamed(world, stop.target);
+  // The box says why a Service has no endpoints, unless it has Ready pods.
+  const isExplained = box?.part.pods.counts.every(({ stage }) => stage !== 'ready') === true && box.part.pods.total > 0;
+  const isEmpty = service && !isSecret && !isExplained && !(isBuilding && !box) && !hasEndpoints(world, service);
+  const plain = pillOf(context, stop.target);
+  const pill = isEmpty ? noted(plain.part, failing(words.without('endpoints'))) : plain;
+  return { part: { wire, pill: own(pill), box: box && own(box) }, notes: [...pill.notes, ...(box?.notes ?? [])] };
+}
+
+function notesOnNodes(context: PathContext): Note[] {
+  const notes = all(context.world, 'Node').flatMap((node): Note[] => {
+    const status = statusOf(context, node);
+    return status
+      ? [{ ...status, moment: 'symptom', at: undefined, text: `${node.metadata.name} ${status.text}` }]
+      : [];
+  });
+  return notes.slice(0, mostNames);
+}
+
+/** Names the applications that are cut off, or says that there is none at all. */
+function notesOnOthers({ words }: PathContext, drawn: number, others: readonly Route[]): Note[] {
+  const names = others.slice(0, mostNames).map(({ stops }) => partsOfEntry(stops[0]?.target ?? '').name);
+  const text = drawn === 0 ? words.noApplication : words.alsoRunning(names, others.length - names.length);
+  return drawn > 0 && others.length === 0 ? [] : [{ moment: 'fact', tone: 'plain', at: undefined, text }];
 }

@@ -1,0 +1,113 @@
+/** The user's applications as routes, the last changed first. Who is meant to call whom follows from settings and from real requests. */
+import { customObjects, objectNamed } from '../../../../sim/cluster/observe/objects.ts';
+import type { Way } from '../../../../sim/cluster/observe/requests/ways.ts';
+import type { World } from '../../../../sim/cluster/world.ts';
+import type { KubeObject } from '../../../../sim/k8s/api/types.ts';
+import { all, targetOf, textAt, textsAt, valuesAt } from '../objects.ts';
+import { isOfSystem, podsOfEntry, templateOf, workloadNamed, workloadsIn } from '../workloads.ts';
+import { boxKeyOf } from './boxes.ts';
+import { referencesOf } from './references.ts';
+import { calleeOf, callerOf, recentWays } from './requests.ts';
+import type { Route, Stop } from './routes.ts';
+import { meantFor, targetsOfUrl } from './services.ts';
+
+/** Only so many objects are looked at, so that the cost does not grow with the cluster. */
+const mostObjects = 24;
+
+/** A host in a URL, before a port, after curl or wget, or as the value of a setting that names one. */
+const hostInText =
+  /(?:\/\/|@|(?:curl|wget)(?: +-\S+)* +|(?:HOST|ADDR|SERVER|SERVICE|ENDPOINT|URL)\w*[=:] ?)(?!\w+:\/\/)([a-z\d][a-z\d.-]*)|\b([a-z][a-z\d.-]*):\d/gi;
+
+/** By the target of a tier, the tiers that it is meant to call. */
+type Calls = ReadonlyMap<string, readonly string[]>;
+
+export function applicationsIn(world: World): Route[] {
+  const targets = ownObjects(world).map(targetOf);
+  const boxes = new Map(
+    targets.map((target) => [target, target.startsWith('service/') ? meantFor(world, target) : undefined]),
+  );
+  // A workload is drawn below its Service.
+  const tierOf = (target: string) => targets.find((each) => boxes.get(each) === target) ?? target;
+  const tiers = [...new Set(targets.map((target) => (boxes.get(target) ? target : tierOf(target))))];
+  const requests = recentWays(world)
+    .flatMap(withCalls)
+    .flatMap((way) => requestOf(world, way));
+  const calls = new Map(
+    tiers.map((tier) => {
+      const own = boxes.get(tier) ?? tier;
+      const asked = requests.filter(({ from }) => from === own).map(({ to }) => to);
+      const callees = [...new Set([...calleesOf(world, own), ...asked].map(tierOf))];
+      const isDoor = /^(ingress|httproute)\//.test(tier);
+      return [tier, callees.filter((each) => each !== tier && (tiers.includes(each) || isDoor))];
+    }),
+  );
+  const isCalled = (tier: string) => [...calls.values()].some((callees) => callees.includes(tier));
+  const seen = new Set<string>();
+  const routes = [...tiers.filter((tier) => !isCalled(tier)), ...tiers].flatMap((root): Route[] => {
+    const stops = stopsFrom(root, calls, seen, false);
+    const isClient = root.startsWith('pod/') && stops.length > 1;
+    const machine = requests.findLast(({ from, to }) => tierOf(to) === root && !from.includes('/'))?.from;
+    return stops.length === 0
+      ? []
+      : [isClient ? { visitor: root, stops: stops.slice(1) } : { visitor: machine, stops }];
+  });
+  const rank = ({ stops }: Route) =>
+    Math.min(...stops.map(({ target }) => tiers.indexOf(target) + 1 || mostObjects + 1));
+  return routes.sort((a, b) => rank(a) - rank(b));
+}
+
+/** The last changed first. */
+function ownObjects(world: World): KubeObject[] {
+  const objects = [
+    ...all(world, 'Ingress'),
+    ...customObjects(world.kernel.state, 'httproute'),
+    ...all(world, 'Service').filter((service) => targetOf(service) !== 'service/default/kubernetes'),
+    ...workloadsIn(world),
+    ...all(world, 'Pod').filter(({ metadata }) => !metadata.ownerReferences?.length),
+  ];
+  return objects
+    .filter(({ metadata }) => !isOfSystem(metadata.namespace))
+    .sort((a, b) => Number(b.metadata.resourceVersion) - Number(a.metadata.resourceVersion))
+    .slice(0, mostObjects);
+}
+
+function withCalls(way: Way): Way[] {
+  return [way, ...way.calls.flatMap(withCalls)];
+}
+
+/** From a machine or a box, to the target that it has called. */
+function requestOf(world: World, way: Way): { readonly from: string; readonly to: string }[] {
+  const [caller, to] = [callerOf(way), calleeOf(world, way)];
+  const [pod] = podsOfEntry(world, caller);
+  return to === undefined ? [] : [{ from: pod ? boxKeyOf(world, pod) : caller, to }];
+}
+
+/** The backends of an Ingress or a route, or the Services that a workload names in its variables, its command and its ConfigMaps. */
+function calleesOf(world: World, target: string): string[] {
+  const { state } = world.kernel;
+  const [object, workload] = [objectNamed(state, target), workloadNamed(world, target)];
+  if (!object) return [];
+  const { namespace } = object.metadata;
+  if (!workload && object.kind !== 'Pod')
+    return referencesOf(object.kind, object, namespace).filter((each) => each.startsWith('service/'));
+  const pod = workload ? templateOf(workload) : object;
+  const maps = referencesOf('Pod', pod, namespace).filter((each) => each.startsWith('configmap/'));
+  const texts = [
+    ...valuesAt(pod, 'spec.containers.env').map((each) => `${textAt(each, 'name')}=${textAt(each, 'value')}`),
+    [...textsAt(pod, 'spec.containers.command'), ...textsAt(pod, 'spec.containers.args')].join(' '),
+    ...maps.flatMap((map) =>
+      Object.entries(valuesAt(objectNamed(state, map), 'data')[0] ?? {}).map((pair) => pair.join('=')),
+    ),
+  ];
+  const hosts = [...texts.join('\n').slice(0, 8_000).matchAll(hostInText)].map(([, one, other]) => one ?? other ?? '');
+  return [...new Set(hosts)].slice(0, mostObjects).flatMap((host) => targetsOfUrl(world, host, target).slice(0, 1));
+}
+
+/** A tier and all that it calls. Its first callee follows it, and the others stand beside. Each is drawn once. */
+function stopsFrom(target: string, calls: Calls, seen: Set<string>, isBeside: boolean): Stop[] {
+  if (seen.has(target)) return [];
+  seen.add(target);
+  const stops: Stop[] = [{ target, isBeside }];
+  for (const callee of calls.get(target) ?? []) stops.push(...stopsFrom(callee, calls, seen, stops.length > 1));
+  return stops;
+}

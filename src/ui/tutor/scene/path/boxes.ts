@@ -1,0 +1,193 @@
+/** The box of a workload, or of pods without an owner, with the worst thing that `kubectl get` prints about them. */
+import { isOver, isTrue } from '../../../../sim/cluster/observe/objects.ts';
+import type { World } from '../../../../sim/cluster/world.ts';
+import { summarizePod } from '../../../../sim/k8s/api/pods/pod-row.ts';
+import { matchesSelector, selectorOf } from '../../../../sim/k8s/api/selector.ts';
+import type { Pod as PodObject } from '../../../../sim/k8s/api/types.ts';
+import { byAge } from '../../close-ups/pieces.ts';
+import { podView } from '../../cluster/cluster-view.ts';
+import { all, idOf, targetOf, textAt, textsAt } from '../objects.ts';
+import { podOf, podsOf } from '../pods.ts';
+import { isTrouble, type Pod, type Workload } from '../scene.ts';
+import {
+  childrenOf,
+  matchesPattern,
+  ownerOf,
+  partsOfEntry,
+  podsOfEntry,
+  podsOfWorkload,
+  templateOf,
+  type WorkloadObject,
+  workloadKindOf,
+  workloadNamed,
+  workloadsIn,
+} from '../workloads.ts';
+import {
+  absence,
+  fact,
+  failing,
+  isRecent,
+  type Noted,
+  noted,
+  type PathContext,
+  type Status,
+  secondsSince,
+  waiting,
+} from './context.ts';
+import { factOfPod } from './facts.ts';
+import { referencesOf } from './references.ts';
+
+const mostBoxes = 4;
+const mostNamedPods = 12;
+/** A restart counts as a symptom for this long. */
+const restartSeconds = 60;
+
+export function isBox(target: string): boolean {
+  return /^pods?\//.test(target) || workloadKindOf(target) !== undefined;
+}
+
+/** The boxes for `pods/shop/app=web`: the workloads of these pods, and the pods without one. Many such pods share a box. */
+export function boxesOfPods(world: World, entry: string): string[] {
+  const { namespace, name } = partsOfEntry(entry);
+  const workloads = workloadsIn(world, namespace).filter((workload) =>
+    matchesPattern(name, `${workload.metadata.name}-`, templateOf(workload).metadata?.labels),
+  );
+  const bare = barePodsOf(world, entry);
+  const isShared = name === '' ? false : bare.length > 1;
+  const targets = [...workloads.map(targetOf), ...(isShared ? [`pods/${namespace}/${name}`] : bare.map(targetOf))];
+  return targets.length > 0 || name === '' ? targets.slice(0, mostBoxes) : [`pods/${namespace}/${name}`];
+}
+
+function barePodsOf(world: World, entry: string): PodObject[] {
+  const hasWorkload = ({ metadata }: PodObject) => /Set$|^Job$/.test(metadata.ownerReferences?.[0]?.kind ?? '');
+  return podsOfEntry(world, entry).filter((pod) => !hasWorkload(pod));
+}
+
+/** The box in which a pod is drawn. */
+export function boxKeyOf(world: World, pod: PodObject): string {
+  return targetOf(ownerOf(world, pod) ?? pod);
+}
+
+export function boxOf(context: PathContext, target: string): Noted<Workload> {
+  const { isSecret, world } = context;
+  const { kind, namespace, name: pattern } = partsOfEntry(target);
+  const name = kind === 'pods' ? (/[^=]*?(?=-?(,|$))/.exec(pattern)?.[0] ?? '') : pattern;
+  const workload = workloadNamed(world, target);
+  const objects = workload ? shownPodsOf(world, workload) : podsOfEntry(world, target);
+  const isComplete = workload?.kind === 'Job' && isTrue(workload, 'Complete');
+  const pods = objects.map((pod): Pod => ({ ...podNow(context, pod), ...(isComplete && { tone: 'plain' }) }));
+  const alive = objects.filter((pod) => !isOver(pod) && !pod.metadata.deletionTimestamp);
+  const lacking = Math.max(0, (wantedBy(workload) ?? 0) - alive.length);
+  const object = workload ?? (kind === 'pod' ? objects[0] : undefined);
+  const isMissing = !workload && objects.length === 0;
+  const box: Workload = {
+    key: target,
+    id: object && idOf(object),
+    kind: workloadKindOf(target) ?? (kind === 'pod' ? 'Pod' : 'Pods'),
+    name,
+    tone: pods.some(({ tone }) => tone === 'well') ? 'well' : 'plain',
+    isMissing,
+    ready: workload ? readyOf(workload) : kind === 'pod' && objects[0] ? podView(objects[0]).ready : '',
+    pods: podsOf(pods, { owner: name, count: lacking }),
+    standsFor: standsForOf(world, namespace, workload, objects),
+  };
+  return noted(
+    box,
+    isMissing && absence(context),
+    troubleOfPods(context, pods),
+    workload && troubleOfWorkload(context, workload, lacking, pods),
+    restartsOf(context, alive),
+    pods.some(isComing) && fact(pods.find(isComing)?.status.replace('Running', '') ?? ''),
+    !isSecret && factOfPod(context, name, workload ? templateOf(workload) : objects[0]),
+  );
+}
+
+function isComing({ stage }: Pod): boolean {
+  return stage === 'waiting' || stage === 'unready';
+}
+
+/** Finished pods matter only to a Job, or while no others exist. A CronJob shows its newest Job. */
+function shownPodsOf(world: World, workload: WorkloadObject): PodObject[] {
+  const born = ({ metadata }: Pick<PodObject, 'metadata'>) => metadata.creationTimestamp ?? '';
+  if (workload.kind === 'CronJob') {
+    const [newest] = childrenOf(world, workload).toSorted((a, b) => born(b).localeCompare(born(a)));
+    return newest?.kind === 'Job' ? podsOfWorkload(world, newest) : [];
+  }
+  const pods = podsOfWorkload(world, workload).sort(byAge);
+  return workload.kind === 'Job' || pods.every(isOver) ? pods : pods.filter((pod) => !isOver(pod));
+}
+
+/** A pod that has only just begun to start or to stop is not in trouble yet, unless the scheduler has refused it. */
+export function podNow(context: PathContext, object: PodObject): Pod {
+  const pod = podOf(podView(object));
+  const { creationTimestamp, deletionTimestamp } = object.metadata;
+  // On a node that does not answer, the containers keep their last status, and only the pod's condition changes.
+  if (pod.stage === 'ready') return isTrue(object, 'Ready') ? pod : { ...pod, stage: 'unready', tone: 'waiting' };
+  const isStuck = secondsSince(context, deletionTimestamp) > 0 && !isRecent(context, deletionTimestamp);
+  if (isStuck) return { ...pod, tone: 'waiting' };
+  const isRefused = textsAt(object, 'status.conditions.reason').includes('Unschedulable');
+  return isComing(pod) && !isRefused && isRecent(context, creationTimestamp) ? { ...pod, tone: 'plain' } : pod;
+}
+
+export function troubleOfPods({ words }: PathContext, pods: readonly Pod[]): Status | undefined {
+  const worst = pods.findLast(({ tone }) => tone === 'failing') ?? pods.findLast(isTrouble);
+  if (!worst) return undefined;
+  const count = pods.filter((pod) => isTrouble(pod) && pod.status === worst.status).length;
+  const status = worst.status === 'Running' ? words.not('Ready') : worst.status;
+  return { tone: worst.tone, text: count > 1 ? `${count} ${status}` : status };
+}
+
+function troubleOfWorkload(context: PathContext, workload: WorkloadObject, lacking: number, pods: readonly Pod[]) {
+  const { words } = context;
+  if (workload.kind === 'Job') return isTrue(workload, 'Failed') ? failing('Failed') : undefined;
+  if (workload.kind === 'CronJob') return fact(workload.spec.suspend ? 'SUSPEND True' : workload.spec.schedule);
+  if (isRecent(context, workload.metadata.creationTimestamp) || pods.some(isComing)) return undefined;
+  if (lacking > 0) return waiting(words.notCreated(lacking));
+  const field = workload.kind === 'DaemonSet' ? 'updatedNumberScheduled' : 'updatedReplicas';
+  const [updated, wanted = 0] = [Number(textAt(workload, `status.${field}`)), wantedBy(workload)];
+  const isRolling = pods.some(({ stage }) => stage === 'leaving');
+  return updated < wanted && (isRolling ? fact : waiting)(words.upToDate(updated, wanted));
+}
+
+function restartsOf(context: PathContext, pods: readonly PodObject[]): Status | undefined {
+  const hasRestarted = (pod: PodObject) =>
+    textsAt(pod, 'status.containerStatuses.lastState.terminated.finishedAt').some(
+      (time) => Math.abs(secondsSince(context, time)) < restartSeconds,
+    );
+  const pod = pods.find(hasRestarted);
+  return pod && waiting(context.words.restarts(summarizePod(pod).restarts));
+}
+
+function wantedBy(workload: WorkloadObject | undefined): number | undefined {
+  if (!workload || workload.kind === 'Job' || workload.kind === 'CronJob') return undefined;
+  return Number(textAt(workload, workload.kind === 'DaemonSet' ? 'status.desiredNumberScheduled' : 'spec.replicas'));
+}
+
+/** kubectl's column READY, or COMPLETIONS. */
+function readyOf(workload: WorkloadObject): string {
+  const count = (field: string) => Number(textAt(workload, `status.${field}`));
+  if (workload.kind === 'CronJob') return '';
+  if (workload.kind === 'Job') return `${count('succeeded')}/${workload.spec.completions ?? 1}`;
+  return `${count(workload.kind === 'DaemonSet' ? 'numberReady' : 'readyReplicas')}/${wantedBy(workload)}`;
+}
+
+/** The box's own objects, what they use, and what applies to them. */
+function standsForOf(world: World, namespace: string, workload: WorkloadObject | undefined, own: PodObject[]) {
+  const pods = own.slice(-mostNamedPods);
+  const samples = [...(workload ? [templateOf(workload)] : []), ...pods];
+  const selects = (selector: Parameters<typeof selectorOf>[0]) =>
+    samples.some(({ metadata }) => matchesSelector(selectorOf(selector), metadata?.labels));
+  const scaled = workload && targetOf(workload);
+  const objects = [
+    ...pods,
+    ...(workload ? childrenOf(world, workload) : []),
+    ...all(world, 'NetworkPolicy', namespace).filter(({ spec }) => selects(spec.podSelector ?? {})),
+    ...all(world, 'PodDisruptionBudget', namespace).filter(({ spec }) => selects(spec?.selector)),
+    ...all(world, 'HorizontalPodAutoscaler', namespace).filter(
+      (scaler) => referencesOf(scaler.kind, scaler, namespace)[0] === scaled,
+    ),
+    ...all(world, 'ResourceQuota', namespace),
+    ...all(world, 'LimitRange', namespace),
+  ];
+  return [...new Set([...objects.map(targetOf), ...samples.flatMap((each) => referencesOf('Pod', each, namespace))])];
+}

@@ -1,0 +1,60 @@
+/** What the parts of a path share. */
+import { wallMs } from '../../../../sim/kernel/kernel.ts';
+import type { Note, Place, Tone } from '../scene.ts';
+import type { Subject } from '../subject.ts';
+import { type PathWords, pathWords } from './words.ts';
+
+export interface PathContext extends Subject {
+  readonly words: PathWords;
+  /** Nothing is shown that `kubectl get` does not print. */
+  readonly isSecret: boolean;
+  /** The learner builds the subject, so what does not exist yet is no fault. */
+  readonly isBuilding: boolean;
+}
+
+/** A part of the scene, with the notes about it. */
+export interface Noted<Part> {
+  readonly part: Part;
+  readonly notes: readonly Note[];
+}
+
+/** A few words about one thing. */
+export interface Status {
+  readonly tone: Tone;
+  readonly text: string;
+}
+
+/** Pods and other objects may take this long to come or go before they count as waiting. */
+const patienceSeconds = 10;
+
+export function contextOf(subject: Subject): PathContext {
+  const { focus, language } = subject;
+  const [isSecret, isBuilding] = [focus?.isSecret === true, focus?.lesson.mode === 'learn'];
+  return { ...subject, words: pathWords[language], isSecret, isBuilding };
+}
+
+export const fact = (text: string): Status => ({ tone: 'plain', text });
+export const waiting = (text: string): Status => ({ tone: 'waiting', text });
+export const failing = (text: string): Status => ({ tone: 'failing', text });
+
+export function absence({ isBuilding, words }: PathContext): Status {
+  return isBuilding ? fact(words.notYet) : failing(words.missing);
+}
+
+/** The place takes the tone of its first status, which also becomes its note. */
+export function noted<Part extends Place>(part: Part, ...statuses: (Status | false | undefined)[]): Noted<Part> {
+  const status = statuses.find((each) => each && each.text !== '');
+  if (!status) return { part, notes: [] };
+  const isFact = status.tone === 'plain';
+  const note: Note = { ...status, moment: isFact ? 'fact' : 'symptom', at: part.key };
+  return { part: isFact ? part : { ...part, tone: status.tone }, notes: [note] };
+}
+
+/** @returns NaN without a time */
+export function secondsSince({ world }: Subject, time: string | undefined): number {
+  return (wallMs(world.kernel.state, 'laptop') - Date.parse(time ?? '')) / 1_000;
+}
+
+export function isRecent(subject: Subject, time: string | undefined): boolean {
+  return Math.abs(secondsSince(subject, time)) < patienceSeconds;
+}

@@ -1,0 +1,82 @@
+/** What a workload or another object holds, in a few words. None of it is shown while the cause is secret. */
+import { processesOfPod } from '../../../../sim/cluster/observe/processes.ts';
+import type { KubeObject, Pod } from '../../../../sim/k8s/api/types.ts';
+import { decodeBase64 } from '../../../../sim/lib/base64.ts';
+import { all, targetOf, textAt, valuesAt } from '../objects.ts';
+import { fact, type PathContext, type Status, waiting } from './context.ts';
+import { referencesOf } from './references.ts';
+
+const longestFact = 40;
+
+/** A map of texts as `app=web,env=prod`; only its keys if that is too long. */
+function pairsAt(object: unknown, path: string, hasValues = true): string {
+  const pairs = Object.entries(valuesAt(object, path)[0] ?? {}).filter(([key]) => !key.endsWith('-hash'));
+  const forms = [pairs.map((pair) => pair.join('=')), pairs.map(([key]) => key)].slice(hasValues ? 0 : 1);
+  return forms.map((form) => form.join(',')).find((text) => text.length <= longestFact && !/\p{C}/u.test(text)) ?? '';
+}
+
+/** What the entries `labels`, `probes`, `resources`, `containers` and `env/…` ask about a pod or a template. */
+export function factOfPod({ entries, isBuilding, words }: PathContext, name: string, pod: unknown): Status {
+  const [container] = valuesAt(pod, 'spec.containers');
+  const fields = (names: readonly string[], textOf: (field: string) => string | undefined) => {
+    const found = names.flatMap((field) => (textOf(field) === undefined ? [] : `${field} ${textOf(field)}`.trim()));
+    return fact(found.join('; ') || words.without(names[0] ?? ''));
+  };
+  const variable = entries.find((entry) => entry.startsWith(`env/${name}/`))?.split('/')[2];
+  if (variable !== undefined) return fact(`${variable}=${variableOf(pod, variable)}`);
+  if (entries.includes('labels')) return fact(pairsAt(pod, 'metadata.labels') || words.without('labels'));
+  if (entries.includes('resources'))
+    return fields(['requests', 'limits'], (field) => pairsAt(container, `resources.${field}`) || undefined);
+  if (entries.includes('probes'))
+    return fields(
+      ['readinessProbe', 'livenessProbe'],
+      (field) => valuesAt(container, field).map((probe) => textAt(probe, 'httpGet.path'))[0],
+    );
+  const showsImage = entries.includes('containers') || (isBuilding && entries.length === 1);
+  return fact(showsImage ? textAt(container, 'image') : '');
+}
+
+export function variableOf(pod: unknown, name: string): string {
+  const variable = valuesAt(pod, 'spec.containers.env').find((each) => textAt(each, 'name') === name);
+  return textAt(variable, 'value');
+}
+
+export function usersOf({ world }: PathContext, object: KubeObject): Pod[] {
+  const { namespace } = object.metadata;
+  return all(world, 'Pod', namespace).filter(
+    (pod) => !pod.metadata.deletionTimestamp && referencesOf('Pod', pod, namespace).includes(targetOf(object)),
+  );
+}
+
+export function factOf(context: PathContext, object: KubeObject): Status | undefined {
+  const { isBuilding, words, world } = context;
+  const { kind, metadata } = object;
+  if (kind === 'Namespace') return fact(words.pods(all(world, 'Pod', metadata.name).length));
+  if (kind === 'Service' && isBuilding && valuesAt(object, 'spec.selector').length > 0)
+    return fact(`selector ${pairsAt(object, 'spec.selector')}`);
+  if (kind !== 'ConfigMap' && kind !== 'Secret') return undefined;
+  const [user] = usersOf(context, object);
+  if (user && hasOldValue(context, user, object)) return waiting(words.outdated);
+  if (!isBuilding || textAt(object, 'type') === 'kubernetes.io/tls') return undefined;
+  return fact(user ? pairsAt(object, 'data', kind === 'ConfigMap') : words.notUsed);
+}
+
+/** A variable keeps the value that it had when its container started. */
+function hasOldValue({ world }: PathContext, pod: Pod, object: KubeObject): boolean {
+  const source = object.kind === 'Secret' ? 'secret' : 'configMap';
+  const isOwn = (use: unknown, field: string) => textAt(use, `${field}.name`) === object.metadata.name;
+  const keyRef = `valueFrom.${source}KeyRef`;
+  const variablesFor = (key: string) => [
+    ...valuesAt(pod, 'spec.containers.envFrom')
+      .filter((use) => isOwn(use, `${source}Ref`))
+      .map((use) => textAt(use, 'prefix') + key),
+    ...valuesAt(pod, 'spec.containers.env')
+      .filter((use) => isOwn(use, keyRef) && textAt(use, `${keyRef}.key`) === key)
+      .map((use) => textAt(use, 'name')),
+  ];
+  const processes = processesOfPod(world.kernel.state, pod).filter(({ exitCode }) => exitCode === undefined);
+  return Object.entries(valuesAt(object, 'data')[0] ?? {}).some(([key, stored]) => {
+    const found = variablesFor(key).flatMap((name) => processes.flatMap(({ env }) => env[name] ?? []));
+    return found.length > 0 && !found.includes(source === 'secret' ? decodeBase64(String(stored)) : stored);
+  });
+}

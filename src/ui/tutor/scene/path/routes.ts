@@ -1,0 +1,100 @@
+/** Turns the entries of `picture` into routes: who sends requests, and the objects that follow from left to right. */
+import { objectNamed } from '../../../../sim/cluster/observe/objects.ts';
+import { fullTarget, valuesAt } from '../objects.ts';
+import { partsOfEntry, podsOfEntry, templateOf, workloadNamed } from '../workloads.ts';
+import { boxesOfPods } from './boxes.ts';
+import type { PathContext } from './context.ts';
+import { variableOf } from './facts.ts';
+import { nextAfter, referencesOf } from './references.ts';
+import { partsOfUrl, targetsOfUrl } from './services.ts';
+
+export interface Route {
+  /** A machine, or the target of a pod. */
+  readonly visitor?: string | undefined;
+  readonly url?: string | undefined;
+  readonly stops: readonly Stop[];
+}
+
+export interface Stop {
+  readonly target: string;
+  /** No wire leads to it. */
+  readonly isBeside?: boolean;
+}
+
+/** The entries that have no place on a path, or that only say more about its pods. */
+const withoutPlace =
+  /^(access|addons|api-server|chart|close-up|containers|control-plane|copies|etcd|keys|kubectl|machines?|nodes|none|path|pod-network|probes|resources|rules|stage|watches)(\/|$)/;
+const called = /^(dns|gateway|httproute|ing|ingress|netpol|networkpolicy|rules|service|svc)(\/|$)|:\/\//;
+const mostFollowed = 3;
+
+/** Each visitor begins a route. */
+export function routesOf(context: PathContext): Route[] {
+  const { entries } = context;
+  const starts = entries.flatMap((_, index) => (index === 0 || isVisitor(context, index) ? index : []));
+  return starts.flatMap((start, at): Route[] => {
+    const [first = '', ...rest] = entries.slice(start, starts[at + 1]);
+    const visitor = !isVisitor(context, start) ? undefined : first.includes('/') ? fullTarget(first) : first;
+    const own = visitor === undefined ? [first, ...rest] : rest;
+    const listed = own.flatMap((entry, index) => stopsOf(context, entry, own[index - 1] ?? first));
+    const stops = [...listed, ...followed(context, listed)];
+    return stops.length === 0 ? [] : [{ visitor, url: rest.find((entry) => entry.includes('://')), stops }];
+  });
+}
+
+function isVisitor({ entries, focus, world }: PathContext, index: number): boolean {
+  const [entry = '', next = ''] = entries.slice(index);
+  const goals = Object.values(focus?.lesson.goals ?? {});
+  const isSender = goals.some(({ predicate }) => 'from' in predicate && predicate.from === entry);
+  const isCalling = called.test(next) || (isSender && next !== '' && !withoutPlace.test(next));
+  return world.kernel.state.hosts.has(entry) || (entry.startsWith('pod/') && isCalling);
+}
+
+/** @param before  the entry before this one */
+function stopsOf(context: PathContext, entry: string, before: string): Stop[] {
+  const { world } = context;
+  const { kind, namespace, name } = partsOfEntry(entry);
+  const inRow = (targets: readonly string[]) => targets.map((target) => ({ target }));
+  const stacked = (targets: readonly string[]) => targets.map((target, index) => ({ target, isBeside: index > 0 }));
+  if (entry.includes('://')) return inRow(withoutHidden(context, targetsOfUrl(world, entry, before)));
+  if (withoutPlace.test(entry)) return [];
+  if (entry === 'labels') return stacked(boxesOfPods(world, 'pods/default/'));
+  if (entry === 'volumes') return inRow(claimsOf(context, before).slice(0, 1));
+  if (kind === 'pods') return stacked(boxesOfPods(world, entry));
+  if (kind === 'env') return inRow(targetsOfVariable(context, `deployment/default/${namespace}`, name));
+  if (kind !== 'dns' && !/^[\w.:@-]+$/.test(name)) return [];
+  const isOfSameKind = partsOfEntry(before).kind === kind && before !== entry;
+  return [{ target: fullTarget(entry), isBeside: isOfSameKind && !/^(service|deployment|pod)$/.test(kind) }];
+}
+
+/** While the cause is secret, a backend that does not exist would give it away. */
+function withoutHidden({ isSecret, world }: PathContext, targets: readonly string[]): string[] {
+  return targets.filter((target, index) => !isSecret || index === 0 || objectNamed(world.kernel.state, target));
+}
+
+function claimsOf({ world }: PathContext, entry: string): string[] {
+  const [pod] = podsOfEntry(world, entry).filter((each) => valuesAt(each, 'spec.volumes.persistentVolumeClaim')[0]);
+  return referencesOf('Pod', pod, pod?.metadata.namespace).filter((each) => each.startsWith('persistentvolumeclaim/'));
+}
+
+/** A Deployment, and the way to the URL in one of its variables. */
+function targetsOfVariable({ world }: PathContext, deployment: string, name: string): string[] {
+  const workload = workloadNamed(world, deployment);
+  const url = variableOf(workload && templateOf(workload), name);
+  const isNamed = /[a-z]/i.test(partsOfUrl(url).host);
+  return [deployment, ...(isNamed ? ['dns/default/'] : []), ...targetsOfUrl(world, url, deployment)];
+}
+
+/** What the last stop refers to, and so on. While the cause is secret, that ends before what is missing or withheld. */
+function followed({ focus, isSecret, world }: PathContext, listed: readonly Stop[]): Stop[] {
+  const withheld = (focus?.lesson.picture ?? []).flatMap((entry) =>
+    entry.startsWith('cause:') ? fullTarget(entry.slice('cause:'.length)) : [],
+  );
+  const stops = [...listed];
+  while (stops.length > 0 && stops.length < listed.length + mostFollowed) {
+    const target = nextAfter(world, stops.at(-1)?.target ?? '');
+    if (target === undefined || stops.some((stop) => stop.target === target)) break;
+    if (isSecret && (withheld.includes(target) || !objectNamed(world.kernel.state, target))) break;
+    stops.push({ target });
+  }
+  return stops.slice(listed.length);
+}

@@ -1,0 +1,132 @@
+/** Who sends requests along a path, and what came of them: those of a goal, of a client that keeps a log, or of the user. */
+import { unseen } from '../../../../lessons/goals/goal-state.ts';
+import { visitorsLog } from '../../../../lessons/incidents/system-world.ts';
+import { partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
+import { hasFailed, type Way } from '../../../../sim/cluster/observe/requests/ways.ts';
+import { fullTarget } from '../objects.ts';
+import { isTrouble, placesOfTier, type Tier, type Visitor } from '../scene.ts';
+import { boxOf } from './boxes.ts';
+import type { Noted, PathContext } from './context.ts';
+import {
+  calleeOf,
+  callerOf,
+  lostBefore,
+  lostByOutcome,
+  type Outcome,
+  outcomeOf,
+  recentWays,
+  textOfOutcome,
+} from './requests.ts';
+import type { Route } from './routes.ts';
+import { partsOfUrl, targetsOfUrl } from './services.ts';
+
+export interface Visit extends Noted<Visitor> {
+  /** The index of the tier before which its last request was lost, or -1. */
+  readonly lostBefore: number;
+}
+
+interface LastRequest {
+  readonly request: string;
+  readonly result: string;
+  readonly isWell: boolean;
+  readonly lostBefore: number;
+}
+
+const longestStrip = 20;
+/** Fewer requests make no strip. */
+const shortestStrip = 3;
+
+/** How a goal words the end of its request. */
+const outcomes: readonly (readonly [RegExp, Outcome])[] = [
+  [/refused/, 'refused'],
+  [/resolve/, 'unknownName'],
+  [/Nobody answers/, 'noAnswer'],
+  [/page|%/, 'wrongPage'],
+];
+
+export function visitOf(context: PathContext, from: string, route: Route, tiers: readonly Tier[]): Visit {
+  const { isBuilding, world } = context;
+  const keys = tiers.flatMap(placesOfTier).map(({ key }) => key);
+  const log = logOf(context, from);
+  const own = recentWays(world).filter((way) => callerOf(way) === from);
+  const ways = own.filter((way) =>
+    log && from === 'laptop' ? way.from.program === 'visitors' : keys.includes(calleeOf(world, way) ?? ''),
+  );
+  const answered = log?.answered ?? (ways.length < shortestStrip ? [] : ways.map((way) => !hasFailed(way)));
+  const way = ways.at(-1);
+  const last =
+    lastOfGoals(context, from, route, tiers) ?? (way && lastOfWay(context, way, tiers, log?.answered.at(-1)));
+  const { request = '', result = '', isWell = false, lostBefore = -1 } = last ?? {};
+  const isEarly = isBuilding && tiers.some(({ pill }) => pill?.isMissing);
+  const pod = from.includes('/') ? boxOf(context, from) : undefined;
+  const visitor: Visitor = {
+    key: from,
+    name: pod ? partsOfTarget(from).name : from,
+    id: pod?.part.id,
+    standsFor: pod?.part.standsFor,
+    isMissing: pod?.part.isMissing,
+    tone: !last || isEarly ? 'plain' : isWell ? 'well' : 'failing',
+    answered: answered.slice(-longestStrip),
+    sent: log?.sent ?? way?.id ?? 0,
+    request,
+    result: isEarly ? '' : result,
+  };
+  return { part: visitor, notes: pod?.notes.filter(isTrouble) ?? [], lostBefore: isEarly ? -1 : lostBefore };
+}
+
+/** The client that a lesson names in `requests` logs a line for each, which begins with `ok` or `failed`. Its node has the log also while the API is down. */
+function logOf({ focus, world }: PathContext, from: string) {
+  const client = focus?.lesson.requests;
+  if (client === undefined || (client !== from && fullTarget(`pod/${client}`) !== from)) return undefined;
+  const { namespace, name } = partsOfTarget(from);
+  const logsOfPod = () =>
+    [...world.kernel.state.hosts.values()].flatMap(({ logs }) =>
+      [...logs].flatMap(([path, log]) => (path.startsWith(`/var/log/pods/${namespace}_${name}_`) ? [log] : [])),
+    );
+  const lines = (from === 'laptop' ? [visitorsLog(world)] : logsOfPod())
+    .flatMap((log) => log.slice(-2 * longestStrip))
+    .filter(({ text }) => /^(ok|failed)\b/.test(text))
+    .sort((a, b) => a.at - b.at);
+  return { answered: lines.map(({ text }) => text.startsWith('ok')), sent: lines.at(-1)?.at ?? 0 };
+}
+
+/** @param isLoggedWell  the client's own judgement, which also knows a wrong page */
+function lastOfWay({ words, world }: PathContext, way: Way, tiers: readonly Tier[], isLoggedWell = true): LastRequest {
+  const isWell = !hasFailed(way) && isLoggedWell;
+  return {
+    request: 'path' in way.asked ? way.asked.path.replace(/\?.*/s, '') : '',
+    result: textOfOutcome(isWell || hasFailed(way) ? outcomeOf(way) : 'wrongPage', words),
+    isWell,
+    lostBefore: isWell ? -1 : lostBefore(world, tiers, way),
+  };
+}
+
+/** Of the goals that send a request from here along this path, the first whose request fails, or else the first. */
+function lastOfGoals(context: PathContext, from: string, { url }: Route, tiers: readonly Tier[]) {
+  const { focus, isBuilding, words, world } = context;
+  const keys = tiers.flatMap(placesOfTier).map(({ key }) => key);
+  const goals = Object.entries(focus?.lesson.goals ?? {}).flatMap(([id, { predicate }]) => {
+    const state = focus?.goals[id] ?? unseen;
+    const isSent = state.wasOpen || state.since !== undefined;
+    const isOwn = 'from' in predicate && [predicate.from, fullTarget(predicate.from)].includes(from);
+    return isOwn && isSent && (url ?? predicate.to) === predicate.to ? { predicate, state } : [];
+  });
+  const onPath = goals.filter(({ predicate }) => keys.includes(targetsOfUrl(world, predicate.to, from).at(-1) ?? ''));
+  const requests = (onPath.length > 0 || isBuilding ? onPath : goals).map(({ predicate, state }): LastRequest => {
+    const { host, port, path } = partsOfUrl(predicate.to);
+    const request = path === '/' && world.kernel.state.hosts.has(host) ? `${host}:${port || 80}` : path;
+    // A goal stays open for its further conditions, or for a weak fix, although its request succeeds.
+    const isWell = state.since !== undefined || state.reason !== undefined || (state.passed ?? 0) > 0;
+    const status = predicate.kind === 'reach' ? predicate.status : 200;
+    if (status === 0) return { request, result: isWell ? words.blocked : words.getsThrough, isWell, lostBefore: -1 };
+    const outcome = isWell ? status : outcomeIn(state.detail.en);
+    const lostBefore = isWell ? -1 : lostByOutcome(tiers, outcome);
+    return { request, result: textOfOutcome(outcome, words), isWell, lostBefore };
+  });
+  return requests.find(({ isWell }) => !isWell) ?? requests[0];
+}
+
+function outcomeIn(detail: string): Outcome {
+  const status = /HTTP (\d+)/.exec(detail)?.[1];
+  return status ? Number(status) : (outcomes.find(([pattern]) => pattern.test(detail))?.[1] ?? 'fails');
+}

@@ -1,0 +1,61 @@
+/** The words of the path. Kubernetes' own terms (kinds, fields, statuses) are not translated. */
+import type { Language } from '../../text/language.ts';
+
+const english = {
+  missing: 'does not exist',
+  notYet: 'not there yet',
+  not: (condition: string) => `not ${condition}`,
+  notCreated: (count: number) => `${count} not created`,
+  upToDate: (updated: number, wanted: number) => `${updated} of ${wanted} up to date`,
+  restarts: (count: number) => (count === 1 ? '1 restart' : `${count} restarts`),
+  pods: (count: number) => (count === 0 ? 'no pods' : count === 1 ? '1 pod' : `${count} pods`),
+  without: (field: string) => `no ${field}`,
+  overdue: 'renewal overdue',
+  noDisruptions: '0 allowed disruptions',
+  notUsed: 'no pod uses it',
+  outdated: 'pods have an old value',
+  revision: (number: string) => `revision ${number}`,
+  noApplication: 'No application runs in this cluster yet',
+  alsoRunning: (names: readonly string[], more: number) => `also: ${names.join(', ')}${more > 0 ? ` +${more}` : ''}`,
+  // The results of requests
+  answered: 'answered',
+  fails: 'fails',
+  refused: 'refused',
+  noAnswer: 'no answer',
+  unknownName: 'unknown name',
+  wrongPage: 'wrong page',
+  blocked: 'blocked',
+  getsThrough: 'gets through',
+  allowed: 'allowed',
+};
+
+export type PathWords = typeof english;
+
+const spanish: PathWords = {
+  missing: 'no existe',
+  notYet: 'aún no existe',
+  not: (condition) => `sin ${condition}`,
+  notCreated: (count) => `${count} sin crear`,
+  upToDate: (updated, wanted) => `${updated} de ${wanted} al día`,
+  restarts: (count) => (count === 1 ? '1 reinicio' : `${count} reinicios`),
+  pods: (count) => (count === 0 ? 'sin pods' : count === 1 ? '1 pod' : `${count} pods`),
+  without: (field) => `sin ${field}`,
+  overdue: 'renovación atrasada',
+  noDisruptions: '0 interrupciones permitidas',
+  notUsed: 'ningún pod lo usa',
+  outdated: 'hay pods con un valor viejo',
+  revision: (number) => `revisión ${number}`,
+  noApplication: 'Aún no hay ninguna aplicación en este clúster',
+  alsoRunning: (names, more) => `además: ${names.join(', ')}${more > 0 ? ` +${more}` : ''}`,
+  answered: 'responde',
+  fails: 'falla',
+  refused: 'rechazada',
+  noAnswer: 'no responde',
+  unknownName: 'no resuelve',
+  wrongPage: 'otra página',
+  blocked: 'bloqueada',
+  getsThrough: 'logra pasar',
+  allowed: 'permitido',
+};
+
+export const pathWords: Readonly<Record<Language, PathWords>> = { en: english, es: spanish };
