@@ -10,8 +10,10 @@ import { compareStates } from '../../../sim/cluster/observe/compare.ts';
 import { type TraceRow, traceRowsOf } from '../../../sim/cluster/observe/trace.ts';
 import { describeFault, FAULTS, type World } from '../../../sim/cluster/world.ts';
 import { type ClusterFacts, factsOf } from '../coach/cluster-facts.ts';
+import { createMemo } from '../memo.ts';
 import { createPictureReader, inThePast } from '../panorama/panorama-reader.ts';
 import type { Focus } from '../scene/focus.ts';
+import { sceneAtBeat } from '../scene/machines/beat.ts';
 import type { Scene } from '../scene/scene.ts';
 import { SceneReader } from '../scene/scene-reader.ts';
 import { createSlowlyPlayer } from '../slowly/player.ts';
@@ -75,6 +77,7 @@ export class WorldProvider implements ClusterProvider {
   readonly #clock: ClusterClock;
   readonly #traffic: Traffic;
   readonly #scenes: SceneReader;
+  readonly #sceneOfBeat = createMemo<Scene>();
   readonly #panorama: ClusterProvider['panorama'];
   /** Undo and a talk's step back cannot show progress, so a resumed cluster's past is rebuilt a little in each pass. */
   readonly #missingPast: ReturnType<World['rebuildPast']> | undefined;
@@ -149,7 +152,13 @@ export class WorldProvider implements ClusterProvider {
   }
 
   scene(language: Language, isSwitched = false): Scene {
-    return this.#scenes.read(language, isSwitched);
+    const { beat } = this.slowly;
+    if (!beat) return this.#scenes.read(language, isSwitched);
+    return this.#sceneOfBeat([beat.story, beat.index, language], () => {
+      const focus = this.#options.focus?.(language);
+      const subject = { world: beat.story.start, language, focus: focus && { ...focus, goals: {} } };
+      return sceneAtBeat(subject, beat.story, beat.index);
+    });
   }
 
   trace(count: number): readonly TraceRow[] {

@@ -1,9 +1,9 @@
 /** Puts a subject into the cluster: every machine, pod and component gets its place in the scene, lit or dimmed. */
 import { isPart } from '../cluster/cluster-map.ts';
+import { linkTroubles } from '../cluster/link-faults.ts';
 import type { ClusterView, NodeView, PartView, PodView } from '../cluster/parts-view.ts';
 import { stateIn } from '../cluster/state-words.ts';
 import { type Language, textFor } from '../text/language.ts';
-import { linkTroubles } from './link-faults.ts';
 import {
   type Component,
   type Copy,

@@ -16,6 +16,7 @@ interface Kinds {
   Ingress: Api.Ingress;
   Job: Api.Job;
   LimitRange: Api.KubeObject;
+  MutatingWebhookConfiguration: Api.KubeObject;
   NetworkPolicy: Api.NetworkPolicy;
   Node: Api.Node;
   PersistentVolume: Api.PersistentVolume;
@@ -28,6 +29,7 @@ interface Kinds {
   Secret: Api.Secret;
   Service: Api.Service;
   StatefulSet: Api.StatefulSet;
+  ValidatingWebhookConfiguration: Api.KubeObject;
 }
 
 type Index = ReadonlyMap<string, readonly Api.KubeObject[]>;

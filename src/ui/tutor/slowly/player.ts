@@ -33,6 +33,8 @@ export interface SlowlyPlayer extends Slowly {
   readonly revision: number;
   /** The world at the current beat. */
   readonly shown: World | undefined;
+  /** The beat on screen. */
+  readonly beat: { readonly story: Story; readonly index: number } | undefined;
   traffic(): TrafficView | undefined;
   /** Works until `endMs` at most (`performance.now()`). */
   pass(elapsedMs: number, endMs: number): void;
@@ -90,6 +92,9 @@ export function createSlowlyPlayer(world: World, typed: () => readonly Typed[], 
     },
     get shown() {
       return play && play.index >= 0 ? play.story?.start : undefined;
+    },
+    get beat() {
+      return play?.story && play.index >= 0 ? { story: play.story, index: play.index } : undefined;
     },
     play(listener) {
       play = { listener, work: undefined, story: undefined, index: -1, shownMs: 0, skips: 1 };

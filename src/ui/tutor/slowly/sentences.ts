@@ -4,7 +4,7 @@ import type { LessonLanguage } from '../../../lessons/lesson.ts';
 import { type Fact, VERBS } from '../../../sim/cluster/observe/consequences/fact.ts';
 import { describeFault, FAULTS } from '../../../sim/cluster/world.ts';
 import { text } from '../../../sim/lib/fields.ts';
-import { clip, neutralise } from '../line.ts';
+import { cells, clip, neutralise } from '../line.ts';
 import type { Beat } from './beats.ts';
 import type { Change } from './change.ts';
 import type { Story } from './story.ts';
@@ -15,14 +15,35 @@ const longestQuote = 110;
 /** A shorter wait is not mentioned. */
 const noticeableUs = 2_000_000;
 
+/** The width of the scene's row of notes. */
+const longestCaption = 66;
+
+/** How much a sentence says: all `names`; of several objects and machines only their `counts`; or only the `kinds` of objects. */
+type Detail = 'counts' | 'kinds' | 'names';
+
+/** @returns the beat's number, and the fullest sentence that fits into the scene */
+export function captionAt(story: Story, index: number, language: LessonLanguage): string {
+  const { beats } = story;
+  const numbered = (sentence: string) => `${index + 1}/${beats.length} ${sentence}`;
+  const fitting = (['names', 'counts', 'kinds'] as const)
+    .map((detail) => numbered(sentenceAt(story, index, language, detail)))
+    .find((caption) => cells(caption) <= longestCaption);
+  return fitting ?? numbered(slowlyWords[language].brief[beats[index]?.kind ?? 'again']);
+}
+
 /** @returns plain text */
-export function sentenceAt({ beats, change }: Story, index: number, language: LessonLanguage): string {
+export function sentenceAt(
+  { beats, change }: Story,
+  index: number,
+  language: LessonLanguage,
+  level: Detail = 'names',
+): string {
   const [before, beat] = [beats[index - 1], beats[index]];
   if (!beat) return '';
   const words = slowlyWords[language];
-  const sentence = beat.kind === 'direct' ? directSentence(change, language) : factSentence(beat, words);
+  const sentence = beat.kind === 'direct' ? directSentence(change, language) : factSentence(beat, words, level);
   const waitUs = before && beat.kind !== 'again' ? (beat.facts[0]?.atUs ?? 0) - before.atUs : 0;
-  if (waitUs < noticeableUs) return neutralise(sentence);
+  if (waitUs < noticeableUs || level === 'kinds') return neutralise(sentence);
   const seconds = Math.round(waitUs / 1_000_000);
   const wait = words.later(seconds < 120 ? `${seconds} s` : `${Math.round(seconds / 60)} min`);
   return neutralise(`${wait} ${sentence.charAt(0).toLowerCase()}${sentence.slice(1)}`);
@@ -42,17 +63,18 @@ function directSentence({ direct, hosts: touched }: Change, language: LessonLang
   return path === '' ? words.machine(hosts) : words.file(path, hosts);
 }
 
-function factSentence({ kind, facts }: Beat, words: SlowlyWords): string {
+function factSentence({ kind, facts }: Beat, words: SlowlyWords, level: Detail): string {
   const [first] = facts;
   if (!first) return '';
   const { detail } = first;
-  const what = objectsOf(facts, words);
+  const what = objectsOf(facts, words, level);
   const hostNames = unique(facts.map(({ actor }) => actor.split('/', 1).join()));
-  const hosts = hostNames.length > mostNames ? words.nodes(hostNames.length) : listOf(hostNames.sort(), words);
+  const mostHosts = level === 'names' ? mostNames : 1;
+  const hosts = hostNames.length > mostHosts ? words.nodes(hostNames.length) : listOf(hostNames.sort(), words);
   const program = first.actor.slice(first.actor.indexOf('/') + 1);
   const actors = program === 'kubelet' ? hostNames.length : 1;
   const usual: Readonly<Record<string, string>> = {
-    kubelet: words.kubelets(hosts, actors),
+    kubelet: words.kubelets(level === 'names' ? hosts : '', actors),
     'kube-apiserver': words.server,
     'kube-controller-manager': words.manager,
     'kube-scheduler': words.scheduler,
@@ -79,7 +101,7 @@ function factSentence({ kind, facts }: Beat, words: SlowlyWords): string {
       const [from = '', to = ''] = detail.split(' ');
       return words.scaled(
         controller(first.subject.kind === 'ReplicaSet' ? 'Deployment' : ''),
-        objectsOf([first], words),
+        objectsOf([first], words, level),
         from,
         to,
       );
@@ -87,7 +109,9 @@ function factSentence({ kind, facts }: Beat, words: SlowlyWords): string {
     case 'phase':
       return words.phase(who, what, detail);
     case 'bound':
-      return words.bound(choicesOf(facts, words));
+      return words.bound(
+        level === 'names' ? choicesOf(facts, words) : words.choice(level === 'counts' ? details : words.aNode, what),
+      );
     case 'pulling':
       return words.pulling(who, details, actors);
     case 'unready':
@@ -132,10 +156,12 @@ function choicesOf(facts: readonly Fact[], words: SlowlyWords): string {
 }
 
 /** `Deployment web and Services a and b` */
-function objectsOf(facts: readonly Fact[], words: SlowlyWords): string {
+function objectsOf(facts: readonly Fact[], words: SlowlyWords, level: Detail): string {
   const groups = unique(facts.map(({ subject }) => subject.kind)).map((kind) => {
     const names = unique(facts.filter(({ subject }) => subject.kind === kind).map(shortName));
-    return words.objects(/^(Pod|Node)$/.test(kind) ? kind.toLowerCase() : kind, listOf(names, words), names.length);
+    const noun = /^(Pod|Node)$/.test(kind) ? kind.toLowerCase() : kind;
+    const isNamed = level === 'names' || (level === 'counts' && names.length === 1);
+    return isNamed ? words.objects(noun, listOf(names, words), names.length) : words.counted(noun, names.length);
   });
   return listOf(groups, words);
 }

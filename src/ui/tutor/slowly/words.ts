@@ -3,6 +3,8 @@
 import type { LessonLanguage } from '../../../lessons/lesson.ts';
 import type { Verb } from '../../../sim/cluster/observe/consequences/fact.ts';
 
+const englishPlural = (kind: string) => `${kind.replace(/s$/, 'se').replace(/(?<=[^ae])y$/, 'ie')}s`;
+
 const english = {
   nothing: 'There is nothing to play yet: change something first, for example with `kubectl scale` or `kubectl run`.',
   title: 'Slowly:',
@@ -11,21 +13,15 @@ const english = {
   later: (time: string) => `After ${time},`,
   and: 'and',
   more: (count: number) => `${count} more`,
-  objects: (kind: string, names: string, count: number) =>
-    `${
-      count === 1
-        ? kind
-        : kind
-            .replace(/s$/, 'se')
-            .replace(/(?<=[^ae])y$/, 'ie')
-            .concat('s')
-    } ${names}`,
+  objects: (kind: string, names: string, count: number) => `${count === 1 ? kind : englishPlural(kind)} ${names}`,
+  counted: (kind: string, count: number) => (count === 1 ? `the ${kind}` : `${count} ${englishPlural(kind)}`),
+  aNode: 'a node',
   nodes: (count: number) => `${count} nodes`,
   controller: (kind: string) => `The ${kind} controller`,
   manager: 'The controller manager',
   scheduler: 'The scheduler',
   server: 'The API server',
-  kubelets: (hosts: string, count: number) => `The ${count === 1 ? 'kubelet' : 'kubelets'} of ${hosts}`,
+  kubelets: (hosts: string, count: number) => `The ${count === 1 ? 'kubelet' : 'kubelets'}${hosts && ` of ${hosts}`}`,
   program: (name: string, hosts: string) => `${name} on ${hosts}`,
 
   fault: (fault: string, what: string) => `You inject the fault “${fault}”: ${what}.`,
@@ -71,6 +67,36 @@ const english = {
   balanced: (hosts: string, isUp: boolean) =>
     `The load balancer ${isUp ? `sends requests to ${hosts} again` : `stops sending requests to ${hosts}`}.`,
   again: (what: string) => `The same steps follow for ${what}.`,
+
+  /** For the scene, if no other sentence fits. The lit place shows who acts. */
+  brief: {
+    direct: 'You change something on a machine.',
+    asked: 'You send your request to the API server.',
+    stored: 'The API server stores it in etcd, and answers you.',
+    refused: 'The API server refuses your request.',
+    unanswered: 'You get no answer.',
+    created: 'It creates what is missing.',
+    deleted: 'It deletes what is no longer wanted.',
+    removed: 'What was deleted is removed from the API for good.',
+    scaled: 'The number of replicas changes.',
+    phase: 'An object enters a new phase.',
+    bound: 'The scheduler chooses a node for each pod.',
+    pulling: 'The kubelet has to pull the image first.',
+    started: 'The containers start.',
+    stopping: 'The containers are stopped.',
+    ended: 'A container ends.',
+    ready: 'The status changes to Ready.',
+    unready: 'The status changes to not Ready.',
+    joined: "A controller adds the pods to the Service's endpoints.",
+    left: "A controller takes the pods out of the Service's endpoints.",
+    rules: 'kube-proxy rewrites its rules.',
+    warning: 'It reports a problem in an event.',
+    leader: 'Another copy becomes the leader.',
+    programEnded: 'Its process ends.',
+    programStarted: 'A new process starts.',
+    balanced: 'The load balancer changes its list of API servers.',
+    again: 'The same steps follow for the other pods.',
+  },
 };
 
 const spanishVerbs: Readonly<Record<Verb, string>> = {
@@ -85,6 +111,9 @@ const spanishVerbs: Readonly<Record<Verb, string>> = {
 /** The ending of a Spanish verb in the third person. */
 const n = (actors: number) => (actors === 1 ? '' : 'n');
 
+const spanishNoun = (kind: string, count: number) =>
+  `${kind === 'node' ? 'nodo' : kind}${count > 1 && !kind.endsWith('s') ? 's' : ''}`;
+
 const spanish: SlowlyWords = {
   nothing: 'Todavía no hay nada que mostrar: cambia algo primero, por ejemplo con `kubectl scale` o `kubectl run`.',
   title: 'Despacio:',
@@ -93,14 +122,15 @@ const spanish: SlowlyWords = {
   later: (time) => `Tras ${time},`,
   and: 'y',
   more: (count) => `${count} más`,
-  objects: (kind, names, count) =>
-    `${count === 1 ? 'el' : 'los'} ${kind === 'node' ? 'nodo' : kind}${count > 1 && !kind.endsWith('s') ? 's' : ''} ${names}`,
+  objects: (kind, names, count) => `${count === 1 ? 'el' : 'los'} ${spanishNoun(kind, count)} ${names}`,
+  counted: (kind, count) => `${count === 1 ? 'el' : count} ${spanishNoun(kind, count)}`,
+  aNode: 'un nodo',
   nodes: (count) => `${count} nodos`,
   controller: (kind) => `El controlador de ${kind}`,
   manager: 'El controller manager',
   scheduler: 'El scheduler',
   server: 'El API server',
-  kubelets: (hosts, count) => `${count === 1 ? 'El kubelet' : 'Los kubelets'} de ${hosts}`,
+  kubelets: (hosts, count) => `${count === 1 ? 'El kubelet' : 'Los kubelets'}${hosts && ` de ${hosts}`}`,
   program: (name, hosts) => `${name} en ${hosts}`,
 
   fault: (fault, what) => `Provocas la avería «${fault}»: ${what}.`,
@@ -140,6 +170,35 @@ const spanish: SlowlyWords = {
   programStarted: (who) => `Arranca un proceso nuevo de ${who}.`,
   balanced: (hosts, isUp) => `El balanceador ${isUp ? 'vuelve a' : 'deja de'} enviar peticiones a ${hosts}.`,
   again: (what) => `Los mismos pasos se repiten con ${what}.`,
+
+  brief: {
+    direct: 'Cambias algo en una máquina.',
+    asked: 'Envías tu petición al API server.',
+    stored: 'El API server lo guarda en etcd y te responde.',
+    refused: 'El API server rechaza tu petición.',
+    unanswered: 'No recibes respuesta.',
+    created: 'Crea lo que falta.',
+    deleted: 'Borra lo que sobra.',
+    removed: 'Lo borrado sale de la API para siempre.',
+    scaled: 'Cambia el número de réplicas.',
+    phase: 'Un objeto cambia de fase.',
+    bound: 'El scheduler elige un nodo para cada pod.',
+    pulling: 'El kubelet tiene que descargar primero la imagen.',
+    started: 'Arrancan los contenedores.',
+    stopping: 'Se detienen los contenedores.',
+    ended: 'Termina un contenedor.',
+    ready: 'El estado pasa a Ready.',
+    unready: 'El estado deja de ser Ready.',
+    joined: 'Un controlador añade los pods a los endpoints del Service.',
+    left: 'Un controlador saca los pods de los endpoints del Service.',
+    rules: 'kube-proxy reescribe sus reglas.',
+    warning: 'Avisa de un problema en un evento.',
+    leader: 'Otra copia pasa a ser el líder.',
+    programEnded: 'Termina su proceso.',
+    programStarted: 'Arranca un proceso nuevo.',
+    balanced: 'El balanceador cambia su lista de API servers.',
+    again: 'Los mismos pasos se repiten con los demás pods.',
+  },
 };
 
 export type SlowlyWords = typeof english;

@@ -1,7 +1,7 @@
 /** Describes the network faults of a machine. */
 
-import type { ClusterView, LinkView } from '../cluster/parts-view.ts';
 import type { Text } from '../text/en.ts';
+import type { ClusterView, LinkView } from './parts-view.ts';
 
 /** @returns one sentence per kind of fault: cut, slow and lossy links */
 export function linkTroubles({ links = [], nodes }: ClusterView, host: string, text: Text): string[] {

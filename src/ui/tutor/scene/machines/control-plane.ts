@@ -1,0 +1,135 @@
+/** The components of the control plane, and what the learner's kubectl gets from them. */
+import { hasUnsyncedCache } from '../../../../sim/cluster/observe/components.ts';
+import { etcdDiskOf, etcdServersOf } from '../../../../sim/cluster/observe/etcd.ts';
+import { memoryOf, processesRunning } from '../../../../sim/cluster/observe/processes.ts';
+import { hasKubeconfig, kubectlConnectionError } from '../../../../sim/cluster/observe/requests/kubectl-connection.ts';
+import type { Process } from '../../../../sim/cluster/world.ts';
+import type { PartView } from '../../cluster/parts-view.ts';
+import { hostsOf } from '../close-up-of.ts';
+import { type Component, isTrouble, type Place } from '../scene.ts';
+import { type Context, failedRequests, type Noted, namesIn, noteOf, type State, stateOfPart } from './context.ts';
+
+interface Copy extends State {
+  readonly host: string;
+  readonly isLeader: boolean;
+}
+
+export function youOf(context: Context): Noted<Place> {
+  const { isBeingBuilt, view, words, world } = context;
+  const you: Place = { key: 'kubectl', name: words.you, tone: 'plain', standsFor: ['kubectl'] };
+  const servers = partsOf(context, 'kube-apiserver');
+  const isBooting = view.pods.length === 0 && servers.every(({ state }) => state === 'not yet');
+  if (isBooting || (isBeingBuilt && !hasKubeconfig(world.kernel.state))) return { place: you, notes: [] };
+  const hasFailed = failedRequests(context).some(
+    (goal) => goal.kind === 'apiWritable' || (goal.kind === 'answers' && !goal.path.includes('/nodes/')),
+  );
+  const error =
+    shortError(kubectlConnectionError(world.kernel)) ??
+    (servers.some(({ state }) => state === 'refuses') && servers.every(({ health }) => health !== 'good')
+      ? 'Error from server'
+      : hasFailed && words.fails);
+  if (!error) return { place: you, notes: [] };
+  return { place: { ...you, tone: 'failing' }, notes: [noteOf({ tone: 'failing', text: `kubectl: ${error}` })] };
+}
+
+/** Without the dates, addresses and guesses in an error about a certificate. */
+function shortError(error: string | undefined): string | undefined {
+  return error
+    ?.replace(/^.*(?=x509: )/, '')
+    .replace(/(?<=is )valid for .*, not /, 'not valid for ')
+    .replace(/(: current time| \(possibly| because).*/, '');
+}
+
+export function apiServerOf(context: Context): Noted<Component> {
+  const { words, world } = context;
+  const server = componentOf(context, 'kube-apiserver', 'API server');
+  const isUnready = processesRunning(world.kernel.state, 'kube-apiserver').filter(isAlive).some(hasUnsyncedCache);
+  // `kubectl get pods` shows this, so it is no secret.
+  return isUnready && !isTrouble(server.place) ? withState(server, { tone: 'waiting', text: words.notReady }) : server;
+}
+
+/** The scheduler or the controller manager. Each is useless without a watch, even if it runs. */
+export function watcherOf(context: Context, program: string, name: string): Noted<Component> {
+  const { entries, words, world } = context;
+  const { state } = world.kernel;
+  const component = componentOf(context, program, name);
+  if (component.place.tone !== 'well' || !entries.includes('watches')) return component;
+  const hasWatch = [...state.processes.values()].filter(isAlive).some((server) =>
+    [...(memoryOf(server, 'kube-apiserver')?.watchers.values() ?? [])].some(({ call }) => {
+      const caller = state.calls.get(call)?.caller;
+      return caller?.program === program && isAlive(caller);
+    }),
+  );
+  return hasWatch ? component : withState(component, { tone: 'waiting', text: words.noWatch });
+}
+
+/** The cluster's etcd, or that of the systemd unit in the entry `etcd/UNIT`. Its copies are the members in its own list. */
+export function etcdOf(context: Context): Noted<Component> {
+  const { entries, isSecret, words, world } = context;
+  const { state } = world.kernel;
+  const [unit] = namesIn(context, 'etcd');
+  const hosts = hostsOf(world, 'controlPlane');
+  const servers = etcdServersOf(state).filter(
+    ({ host, name, isPaused, isInPod }) => !isPaused && !isInPod && (unit ? name === unit : hosts.includes(host)),
+  );
+  const leader = servers.find(({ role }) => role === 'leader');
+  const firstHost = unit ? undefined : state.hosts.get(hosts[0] ?? '');
+  const store = (leader ?? servers[0])?.disk.store ?? (firstHost && etcdDiskOf(state, firstHost)?.store);
+  const members = [...(store?.members.values() ?? [])].map(({ id, name }): Copy => {
+    const server = servers.find(({ disk }) => disk.memberId === id);
+    // A member has no name until it has started.
+    const host = server?.host ?? (name || words.newMember);
+    const tone = !server ? 'failing' : server.leader === undefined ? 'waiting' : 'well';
+    return { host, tone, text: server ? words.noLeader : words.notRunning, isLeader: !!server && server === leader };
+  });
+  const unstarted: Copy = { host: '', tone: 'plain', text: words.notStarted, isMissing: true, isLeader: false };
+  const listed = members.sort((a, b) => a.host.localeCompare(b.host));
+  const copies = unit && listed.length === 0 ? [unstarted] : unit || listed.length > 1 ? listed : undefined;
+  const etcd = componentOf(context, 'etcd', 'etcd', copies);
+  if (isSecret || servers.length === 0) return etcd;
+  const alarm = store?.alarms[0]?.alarm;
+  if (!leader) return withState({ ...etcd, notes: [] }, { tone: 'failing', text: words.noLeader });
+  if (alarm !== undefined) return withState(etcd, { tone: 'failing', text: `alarm ${alarm}` });
+  if (listed.length < 2 || !entries.some((entry) => /^(etcd|copies\/etcd)(\/|$)/.test(entry))) return etcd;
+  const text = words.votes(listed.filter(({ tone }) => tone === 'well').length, listed.length, leader.host);
+  return { ...etcd, notes: [...etcd.notes, noteOf({ tone: 'plain', text }, 'etcd')] };
+}
+
+function isAlive({ exitCode, ownNetwork, paused }: Process): boolean {
+  return exitCode === undefined && !paused && !ownNetwork;
+}
+
+function partsOf({ view }: Context, program: string): PartView[] {
+  return view.nodes.flatMap(({ parts }) => parts.filter(({ name }) => name === program));
+}
+
+function withState({ notes, place }: Noted<Component>, state: State): Noted<Component> {
+  return { place: { ...place, tone: state.tone }, notes: [noteOf(state, place.key), ...notes] };
+}
+
+/** The other copies take over, so a component is well while one of them is. */
+function componentOf(context: Context, program: string, name: string, members?: readonly Copy[]): Noted<Component> {
+  const parts = partsOf(context, program);
+  const standsFor = [program, ...parts.flatMap(({ host, id }) => [id, `pod/kube-system/${program}-${host}`])];
+  const plain: Component = { key: program, name, id: parts[0]?.id, tone: 'plain', copies: [], standsFor };
+  if (context.isSecret) return { place: plain, notes: [] };
+  const copies =
+    members ??
+    parts.map((part): Copy => ({ ...stateOfPart(context, part), host: part.host, isLeader: !!part.isLeader }));
+  const well = copies.filter(({ tone }) => tone === 'well');
+  const troubled = copies.filter(isTrouble);
+  const first = well.find(({ isLeader }) => isLeader) ?? well[0] ?? troubled[0];
+  const alike = troubled.filter(({ text }) => text === troubled[0]?.text);
+  const hosts = alike.length === copies.length ? '' : `${alike.map(({ host }) => host).join(', ')} `;
+  return {
+    place: {
+      ...plain,
+      id: parts.find(({ host }) => host === first?.host)?.id ?? plain.id,
+      tone: first?.tone ?? 'plain',
+      isMissing: copies.every(({ isMissing }) => isMissing),
+      copies:
+        copies.length > 1 ? copies.map(({ isLeader, tone }) => ({ tone, isLeader: isLeader && tone === 'well' })) : [],
+    },
+    notes: troubled.slice(0, 1).map(({ text, tone }) => noteOf({ tone, text: hosts + text }, program)),
+  };
+}

@@ -1,0 +1,63 @@
+/** The words of the machines. Kubernetes' own terms and kubectl's errors are not translated. */
+import type { Language } from '../../text/language.ts';
+
+const english = {
+  you: 'you',
+  more: (count: number) => `${count} more`,
+  nodes: (count: number) => `${count} nodes`,
+  // Pods
+  notCreated: (count: number) => `${count} not created`,
+  notReady: 'not Ready',
+  readyOf: (ready: number, wanted: number) => `${ready} of ${wanted} Ready`,
+  stillRuns: 'still running',
+  withoutPod: (name: string) => `${name} runs without a pod`,
+  // Programs
+  notStarted: 'not started',
+  notRunning: 'not running',
+  starting: 'starting',
+  frozen: 'frozen',
+  running: 'running',
+  refuses: 'answers only with errors',
+  noWatch: 'has no watch on the API server',
+  noLeader: 'no leader',
+  newMember: 'new member',
+  votes: (up: number, all: number, leader: string) => `${up} of ${all} vote, ${leader} leads`,
+  fails: 'the request fails',
+  // Nodes
+  noPower: 'no power',
+  notRegistered: 'not registered',
+  nodesReady: (ready: number, all: number) => `${ready} of ${all} nodes Ready`,
+  sameRange: (range: string) => `${range} is used twice`,
+  noRouteTo: (nodes: string) => `no route to ${nodes}`,
+};
+
+export type MachineWords = typeof english;
+
+const spanish: MachineWords = {
+  you: 'tú',
+  more: (count) => `${count} más`,
+  nodes: (count) => `${count} nodos`,
+  notCreated: (count) => `${count} sin crear`,
+  notReady: 'sin Ready',
+  readyOf: (ready, wanted) => `${ready} de ${wanted} Ready`,
+  stillRuns: 'aún en marcha',
+  withoutPod: (name) => `${name} sigue en marcha sin pod`,
+  notStarted: 'sin arrancar',
+  notRunning: 'caído',
+  starting: 'arrancando',
+  frozen: 'congelado',
+  running: 'en marcha',
+  refuses: 'solo responde errores',
+  noWatch: 'sin watch en el API server',
+  noLeader: 'sin líder',
+  newMember: 'miembro nuevo',
+  votes: (up, all, leader) => `votan ${up} de ${all}, lidera ${leader}`,
+  fails: 'la petición falla',
+  noPower: 'apagado',
+  notRegistered: 'sin registrar',
+  nodesReady: (ready, all) => `${ready} de ${all} nodos Ready`,
+  sameRange: (range) => `${range} está repetido`,
+  noRouteTo: (nodes) => `sin ruta a ${nodes}`,
+};
+
+export const machineWordsIn: Readonly<Record<Language, MachineWords>> = { en: english, es: spanish };
