@@ -3,7 +3,7 @@
 import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server.edge';
 import { openDemo } from '../src/ui/tutor/demo/demo.ts';
-import { drawPicture } from '../src/ui/web/drawing/draw-picture.ts';
+import { drawPanorama } from '../src/ui/web/drawing/draw-panorama.ts';
 import { DrawingView } from '../src/ui/web/view/drawing.tsx';
 
 const NODE = 'node-2';
@@ -66,7 +66,7 @@ async function record() {
     const { picture } = view(language);
     // A note that appears above the visitor would make everything jump.
     const chains = picture.chains.filter((cards) => cards.some(({ shape }) => shape === 'visitor'));
-    return drawPicture({ ...picture, chains }, { width: WIDTH, traffic: cluster.traffic() });
+    return drawPanorama({ ...picture, chains }, { width: WIDTH, traffic: cluster.traffic() });
   };
   // This fills the visitor's strip.
   pass(30 * FRAME_US);

@@ -1,7 +1,7 @@
 /** The image that chats and social networks show for a link: the page's title and its subject, beside the scene of the first page. */
 import { wrap } from '../../../ui/tutor/line.ts';
 import type { Panorama } from '../../../ui/tutor/panorama/panorama.ts';
-import { drawPicture } from '../../../ui/web/drawing/draw-picture.ts';
+import { drawPanorama } from '../../../ui/web/drawing/draw-panorama.ts';
 import { logo } from '../../../ui/web/logo.ts';
 import { type Polygon, pngOf } from './png.ts';
 import { polygonsOf } from './preview-scene.ts';
@@ -25,7 +25,7 @@ export function drawPreview(title: string, subject: string, font: Font, picture:
       return placed(outline, x - advance * scale, baseline, scale);
     });
   };
-  const drawing = drawPicture(picture, { width: scene.drawnWidth });
+  const drawing = drawPanorama(picture, { width: scene.drawnWidth });
   const { alive, labels, outlines } = polygonsOf(drawing);
   const names = labels.flatMap(({ anchor, font: own, text, x, y }) => {
     const pixels = own === 'title' ? 14 : 11;

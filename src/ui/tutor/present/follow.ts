@@ -10,6 +10,7 @@ import { type Remote, until } from '../medium/remote.ts';
 import { textFor } from '../text/language.ts';
 import type { LessonRun, LessonView } from '../view.ts';
 import type { FollowerReport, SpeakerBeat, SpeakerPosition } from './room.ts';
+import type { Scenery } from './scenery.ts';
 import { slideOf } from './slide.ts';
 import type { StageOption } from './stage-view.ts';
 
@@ -20,7 +21,7 @@ export interface WatchedBeat extends Pick<SpeakerBeat, 'isPaused' | 'layout'> {
   readonly options: readonly StageOption[];
   /** The option that the follower has chosen. */
   readonly vote: string | undefined;
-  readonly picture: SpeakerPosition['picture'];
+  readonly scenery: Scenery;
   readonly output: readonly string[];
 }
 
@@ -76,9 +77,9 @@ export class Follower {
     return this.#moving !== undefined || this.#isAtSpeaker;
   }
 
-  /** @returns the speaker's picture, while the follower only watches the commands of this step */
-  picture(): SpeakerPosition['picture'] {
-    return this.#isAtSpeaker && this.#typedHere.length === 0 ? this.#speaker?.picture : undefined;
+  /** @returns the speaker's scenery, while the follower only watches the commands of this step */
+  scenery(): Scenery | undefined {
+    return this.#isAtSpeaker && this.#typedHere.length === 0 ? this.#speaker?.scenery : undefined;
   }
 
   /** @returns undefined unless the speaker is showing the answer to a question */
@@ -115,7 +116,7 @@ export class Follower {
       text: hasOutput || layout === 'answer' ? '' : (pages[Math.min(page, pages.length - 1)]?.text ?? ''),
       options: options.map((option) => ({ ...option, text: texts.options[`${step.id}/${option.id}`] ?? '' })),
       vote: this.#votes.get(`${lesson.id}/${index}`),
-      picture: speaker.picture,
+      scenery: speaker.scenery ?? {},
       output: hasOutput ? (speaker.output ?? []) : [],
     };
   }

@@ -4,20 +4,20 @@ import { encode } from 'uqr';
 import { laptopPrompt } from '../../../shell/laptop/machine/laptop-prompt.ts';
 import { clip, withoutColours } from '../line.ts';
 import { createMemo } from '../memo.ts';
-import type { Panorama } from '../panorama/panorama.ts';
 import type { LinkSlide } from '../state.ts';
 import type { Tutor } from '../tutor.ts';
 import type { LessonView } from '../view.ts';
 import type { ViewModel } from '../view-model.ts';
 import type { Room, SpeakerBeat, SpeakerPosition } from './room.ts';
+import { type Scenery, sceneryOf } from './scenery.ts';
 import type { SpeakerNotes } from './speaker-notes.ts';
 import { stageViewOf } from './stage-view.ts';
 import type { Report } from './talk-state.ts';
 
 /** Count the audience twice a second, however many messages it sends. */
 const ticksPerCount = 10;
-/** Every follower gets each picture, so within a beat only one picture a second is sent. */
-const ticksPerPicture = 20;
+/** Every follower gets each change of the scenery, so within a beat only one a second is sent. */
+const ticksPerScenery = 20;
 /** Limits of the output that every follower gets. */
 const maxLines = 60;
 const maxColumns = 240;
@@ -31,7 +31,7 @@ export class RoomLink {
   readonly #tutor: Tutor;
   readonly #room: Room;
   readonly #notes: SpeakerNotes;
-  readonly #lastPicture = createMemo<Panorama>();
+  readonly #lastScenery = createMemo<Scenery>();
   #ticks = 0;
   /** The last count, as JSON. */
   #counted = '';
@@ -63,11 +63,9 @@ export class RoomLink {
       revealed: reveal?.step,
       beat: beatOf(model),
     };
-    const second = Math.floor(this.#ticks / ticksPerPicture);
-    const picture = this.#lastPicture([JSON.stringify(position), second], () =>
-      this.#tutor.cluster.panorama(model.state.language),
-    );
-    this.#room.moveTo({ ...position, picture }, answer === undefined && !reveal ? (question?.options.length ?? 0) : 0);
+    const second = Math.floor(this.#ticks / ticksPerScenery);
+    const scenery = this.#lastScenery([JSON.stringify(position), second], () => sceneryOf(model));
+    this.#room.moveTo({ ...position, scenery }, answer === undefined && !reveal ? (question?.options.length ?? 0) : 0);
   }
 
   #count({ goals }: LessonView, report: Report): void {

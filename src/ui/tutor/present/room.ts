@@ -1,7 +1,7 @@
 /** The messages between the speaker and the browsers of the audience. `src/host/serve/page/room.ts` carries them. */
 import { NAMES } from '../../../lessons/task/values.ts';
 import { hashText } from '../../../sim/kernel/hash.ts';
-import type { Panorama } from '../panorama/panorama.ts';
+import type { Scenery } from './scenery.ts';
 import type { StageBody, StageOption } from './stage-view.ts';
 
 /** The only message that followers get. */
@@ -14,8 +14,7 @@ export interface SpeakerPosition {
   readonly isOver: boolean;
   /** The last lines of this step's output. */
   readonly output?: readonly string[] | undefined;
-  /** The speaker's scene. */
-  readonly picture?: Panorama | undefined;
+  readonly scenery?: Scenery | undefined;
   /** The step whose question is answered on the stage now. */
   readonly revealed?: number | undefined;
   readonly beat?: SpeakerBeat | undefined;

@@ -4,7 +4,9 @@ import { languageOf } from './language.ts';
 
 const english = {
   tabs: { scene: 'Scene', xray: 'X-ray', timeline: 'Timeline', trace: 'Trace', why: 'Why?' },
-  wholeCluster: 'Whole cluster',
+  showMachines: 'show the machines',
+  showPath: 'show the path',
+  otherScene: 'The other scene',
   clock: 'The cluster’s clock',
   moment: 'Moment',
   plugins: 'Filters and scores, one by one',
@@ -26,7 +28,9 @@ const english = {
 
 const spanish: typeof english = {
   tabs: { scene: 'Escena', xray: 'Radiografía', timeline: 'Cronología', trace: 'Traza', why: '¿Por qué?' },
-  wholeCluster: 'Todo el clúster',
+  showMachines: 'ver las máquinas',
+  showPath: 'ver el camino',
+  otherScene: 'La otra escena',
   clock: 'El reloj del clúster',
   moment: 'Momento',
   plugins: 'Filtros y puntuaciones, uno por uno',

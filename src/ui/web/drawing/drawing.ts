@@ -28,7 +28,6 @@ export interface Rectangle {
 }
 
 export type ShapeKind =
-  | 'bar'
   | 'component'
   | 'copy'
   | 'fence'
@@ -51,14 +50,14 @@ export interface Shape extends Rectangle {
   readonly looks: string;
   /** Their positions are relative to the shape. */
   readonly labels: readonly Label[];
-  /** How much of a pod or a bar is filled, 0…1. */
+  /** How much of a pod is filled, 0…1. */
   readonly fill?: number | undefined;
   /** Where a new pod comes from. */
   readonly from?: Point | undefined;
   /** All that it says, uncut. */
   readonly name?: string | undefined;
   readonly action?: PageAction | undefined;
-  /** It takes the last `targetSize` of the width. */
+  /** It stands in the upper right corner. */
   readonly toggle?: { readonly name: string; readonly isOn: boolean; readonly action: PageAction } | undefined;
 }
 
@@ -96,10 +95,9 @@ export type Point = readonly [x: number, y: number];
 /** The least size of what a finger taps. */
 export const targetSize = 44;
 export const lineHeight = 16;
-export const padding = 10;
 
 /** `drawing.css` has the sizes of these fonts. */
-const letterWidths = { large: 10.6, medium: 8.4, title: 8.2, text: 6.7, small: 6.1, mono: 6.4 };
+const letterWidths = { large: 10.6, medium: 8.4, title: 8.2, text: 6.7, mono: 7.3 };
 export type Font = keyof typeof letterWidths;
 
 export function widthOf(text: string, font: Font): number {

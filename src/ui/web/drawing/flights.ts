@@ -33,22 +33,19 @@ export function drawWires(sketch: Sketch, cards: readonly Card[], nodesTop: numb
     }
 }
 
+/** A request passes the cards from its caller on, and then takes the wire to its pod. Without such wires it is not shown. */
 export function flightOfTrip({ places }: Sketch, chains: readonly Chain[], trip: Trip, nodesTop: number): Flight[] {
   const { from = '', isAnswered, key, to = '', via = '' } = trip;
-  const [caller, card, pod] = [places.get(from), places.get(via), places.get(to)];
-  const chain = chains.find((cards) => cards.some((each) => each.key === via)) ?? [];
-  const keys = chain.map((each) => each.key);
-  const passed = keys.includes(from) ? keys.slice(keys.indexOf(from), keys.indexOf(via) + 1) : [];
-  const points = passed.flatMap((each) => places.get(each) ?? []).map(middleOf);
-  const start = points.length > 0 ? undefined : (caller ?? card);
-  const last = card ?? caller;
-  if (!last || (!pod && points.length < 2 && (!caller || !card))) return [];
-  const toCard = start
-    ? pathOf([middleOf(start)]) + (caller && card ? curveTo(middleOf(caller), middleOf(card)) : '')
-    : pathOf(points, 0);
-  const onward = !pod ? '' : last.y < nodesTop ? wireBetween(last, pod, nodesTop) : curveTo(middleOf(last), topOf(pod));
-  const lostAt = isAnswered ? undefined : pod ? topOf(pod) : bottomOf(last);
-  return [{ key, path: toCard + onward, health: isAnswered ? 'good' : 'broken', turn: 0, lostAt }];
+  const [caller, card] = [places.get(from), places.get(via)];
+  if (!card) return [];
+  const isWired = chains.flat().some((each) => each.key === via && each.wires?.some((wire) => wire.to === to));
+  const pod = isWired ? places.get(to) : undefined;
+  const isBeside = caller !== undefined && middleOf(caller)[1] === middleOf(card)[1];
+  if (!isBeside && !pod) return [];
+  const toCard = pathOf([...(isBeside ? [middleOf(caller)] : []), middleOf(card)]);
+  const path = toCard + (pod ? wireBetween(card, pod, nodesTop) : '');
+  const lostAt = isAnswered ? undefined : pod ? topOf(pod) : bottomOf(card);
+  return [{ key, path, health: isAnswered ? 'good' : 'broken', turn: 0, lostAt }];
 }
 
 /** All messages pass the API server, except those between the members of etcd. */

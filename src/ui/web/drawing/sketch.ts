@@ -1,4 +1,4 @@
-/** A drawing while its bands are being laid out from top to bottom. */
+/** The panorama while it is being laid out from top to bottom. */
 import { isTrouble, type Thing } from '../../tutor/panorama/panorama.ts';
 import { type Words, wordsIn } from '../../tutor/panorama/words.ts';
 import type { Language } from '../../tutor/text/language.ts';
@@ -14,8 +14,9 @@ export interface Switches {
 
 export interface Sketch {
   readonly width: number;
-  /** On a phone, what is dimmed is left out. */
   readonly isNarrow: boolean;
+  /** It is drawn for a talk. Elsewhere its print is smaller, and its pods carry the name of their workload. */
+  readonly isStage: boolean;
   readonly words: Words;
   readonly switches: Switches | undefined;
   readonly frames: Shape[];
@@ -30,9 +31,9 @@ export interface Sketch {
 const narrowBelow = 560;
 const smallestTarget = 28;
 
-export function createSketch(width: number, language: Language, switches?: Switches): Sketch {
+export function createSketch(width: number, language: Language, isStage: boolean, switches?: Switches): Sketch {
   const empty = { frames: [], wires: [], shapes: [], places: new Map(), ways: new Map() };
-  return { ...empty, width, isNarrow: width < narrowBelow, words: wordsIn[language], switches };
+  return { ...empty, width, isNarrow: width < narrowBelow, isStage, words: wordsIn[language], switches };
 }
 
 /** The room that a switch takes from a line of text. */
@@ -63,7 +64,7 @@ export function shapeOf(
     looks: !isLit ? 'dimmed' : isTrouble(thing) ? 'troubled' : '',
     labels: labels.filter(({ text }) => text !== ''),
     name: [title, word, detail].filter(Boolean).join(' '),
-    // On a phone, small shapes are too close together for a finger. Their node lists them.
+    // On a phone, small shapes are too close together for a finger.
     action: id === undefined || (sketch.isNarrow && area.height < smallestTarget) ? undefined : xrayOf(id),
     toggle: toggleOf(sketch, thing, title),
   };

@@ -1,64 +1,38 @@
-/** The views of the whole cluster, of one machine, of the trace and of the causes of a problem. */
+/** The views of the scene, of the trace and of the causes of a problem. */
 
-import { line, subtitle, table, tree } from '../../tutor/blocks/data-blocks.ts';
-import { type Content, dim, key, linked, signed, strong } from '../../tutor/blocks/spans.ts';
+import { line, table, tree } from '../../tutor/blocks/data-blocks.ts';
+import { type Content, dim, key, signed, strong } from '../../tutor/blocks/spans.ts';
 import { clusterRemark } from '../../tutor/cluster/cluster-map.ts';
-import { stateIn } from '../../tutor/cluster/state-words.ts';
 import { traceInSight } from '../../tutor/cluster/trace-scroll.ts';
 import { traceWords } from '../../tutor/cluster/trace-words.ts';
 import { formatTime } from '../../tutor/format-time.ts';
 import { pageText } from '../../tutor/text/page.ts';
 import { paneText } from '../../tutor/text/pane.ts';
-import { wholeFigureOf } from './figure.ts';
+import { sceneBlocks } from './figure.ts';
 import type { Block, Sheet } from './frame.ts';
-import { backButton, filterField, type PageModel, xrayOf } from './parts.ts';
+import { filterField, type PageModel } from './parts.ts';
 
 /** The filter finds older rows. */
 const maxRows = 200;
 
+/** For the screens that have no pane. */
 export function mapSheet(model: PageModel): Sheet {
   const { cluster, state, text } = model;
-  if (state.closeUp !== '') return machineSheet(model);
   return {
     id: 'map',
-    title: paneText[state.language].wholeCluster,
+    title: paneText[state.language].tabs.scene,
     remark: clusterRemark(cluster.cluster(), text),
-    blocks: [wholeCluster(model)],
+    blocks: [clusterFigure(model)],
   };
 }
 
-export function wholeCluster(model: PageModel): Block {
-  return { kind: 'figure', blocks: wholeFigureOf(model) };
-}
-
-/** All processes and pods of one machine. */
-function machineSheet(model: PageModel): Sheet {
-  const { cluster, state, text } = model;
-  const node = state.closeUp;
-  const { columns } = paneText[state.language];
-  const processes = cluster.processes(node);
-  const pods = cluster.cluster().pods.filter((pod) => pod.node === node);
+/** The scene inside a view. It shows the machines if the lesson has no scene. */
+export function clusterFigure(model: PageModel): Block {
+  const { cluster, state } = model;
+  const own = cluster.scene(state.language, state.overlays.includes('map'));
   return {
-    id: `map ${node}`,
-    title: node,
-    remark: text.map.processes(processes.length),
-    buttons: [backButton(model), { label: paneText[state.language].tabs.xray, action: xrayOf(`node/${node}`) }],
-    blocks: [
-      tree(
-        processes.map((each) => [
-          each.depth,
-          [linked(strong(each.name), each.id), signed(each.health, stateIn(text, each.state))],
-        ]),
-      ),
-      subtitle(strong(text.cluster.pods(pods.length))),
-      table(
-        [columns.name, columns.state],
-        pods.map(({ health, name, namespace, ready, state: word }) => [
-          linked(`${namespace}/${name}`, `pod/${namespace}/${name}`),
-          [signed(health, word), ready],
-        ]),
-      ),
-    ],
+    kind: 'figure',
+    blocks: sceneBlocks(model, own.kind === 'empty' ? cluster.scene(state.language, true) : own),
   };
 }
 

@@ -1,41 +1,101 @@
 /** The scene as blocks of the page. */
 
 import type { Panorama } from '../../tutor/panorama/panorama.ts';
+import { describeScene } from '../../tutor/scene/describe-scene.ts';
+import type { MachinesScene, Note, Scene } from '../../tutor/scene/scene.ts';
+import { paneText } from '../../tutor/text/pane.ts';
 import { chartBlock } from '../chart/blocks.ts';
-import { drawPicture, drawStrip } from '../drawing/draw-picture.ts';
+import { drawPanorama } from '../drawing/draw-panorama.ts';
+import type { Drawing } from '../drawing/drawing.ts';
+import type { Button } from './controls.ts';
 import type { Block } from './frame.ts';
-import { type PageModel, widePixels } from './parts.ts';
+import { commandButton, type PageModel, widePixels } from './parts.ts';
 
-/** The lesson's subject; the whole cluster in the sandbox, and where a step asks for it. */
+/** Below this width the machines are cards. */
+const narrowestPanorama = 600;
+const widestPanorama = 900;
+
+const markedMoments: Readonly<Partial<Record<Note['moment'], string>>> = {
+  cause: 'marked cause',
+  mended: 'marked mended',
+  beat: 'marked lit-by-beat',
+};
+
+/** The scene of the pane. A follower sees the speaker's until they run a command. */
 export function figureOf(model: PageModel): Block[] {
-  const { lesson, policy } = model;
-  if (!policy.hasScene) return [];
-  return pictureBlocks(model, pictureOf(model, lesson?.show.includes('map') === true));
+  const { cluster, follower, policy, state } = model;
+  const isSwitched = state.overlays.includes('map');
+  if (!policy.hasScene && !isSwitched) return [];
+  const speakers = isSwitched ? undefined : follower?.scenery();
+  if (speakers?.panorama) return stageBlocks(model, speakers.panorama, widthOf(model));
+  if (speakers?.scene) return sceneBlocks(model, speakers.scene, { hasPanorama: false });
+  const scene = cluster.scene(state.language, isSwitched);
+  return sceneBlocks(model, scene, { link: switchButton(scene, model) });
 }
 
-export function wholeFigureOf(model: PageModel): Block[] {
-  return pictureBlocks(model, model.cluster.panorama(model.state.language, true));
+function switchButton({ kind }: Scene, { state }: PageModel): Button {
+  const { showMachines, showPath } = paneText[state.language];
+  return commandButton('map', kind === 'machines' ? showPath : showMachines);
 }
 
-function pictureOf({ cluster, follower, state }: PageModel, isWhole: boolean): Panorama {
-  return follower?.picture() ?? cluster.panorama(state.language, isWhole);
-}
-
-/** The drawing is scaled to its pane, so a smaller width gives larger print. */
+/** @returns the width inside the pane, in CSS pixels. `work.css` gives the pane its share of the window */
 function widthOf({ pixels, screen }: PageModel): number {
-  if (pixels < widePixels) return Math.min(pixels - 24, 720);
-  return screen === 'sandbox' && pixels >= 1_200 ? 900 : 720;
+  const pane = pixels < widePixels || screen === 'sandbox' ? pixels : 0.63 * pixels;
+  return Math.min(widestPanorama, Math.floor(pane - (pixels < widePixels ? 30 : 60)));
 }
 
-export function stripBlocks({ language, requests }: Panorama, width: number): Block[] {
-  return requests ? [{ kind: 'drawing', drawing: drawStrip(requests, width, language) }] : [];
+interface SceneOptions {
+  readonly link?: Button;
+  /** False if the machines must be cards, such as those of the speaker's cluster. */
+  readonly hasPanorama?: boolean;
 }
 
-export function pictureBlocks(model: PageModel, picture: Panorama, width = widthOf(model)): Block[] {
-  if (picture.chart) return [...stripBlocks(picture, width), chartBlock(picture.chart, width)];
-  const { closeUp } = picture;
+export function sceneBlocks(model: PageModel, scene: Scene, { hasPanorama = true, link }: SceneOptions = {}): Block[] {
+  const { language, notes } = scene;
+  const description = describeScene(scene).join(' ');
+  const width = widthOf(model);
+  const onlyNotes: Block[] =
+    notes.length === 0 ? [] : [{ kind: 'scene', scene: { kind: 'empty', language, notes }, description }];
+  switch (scene.kind) {
+    case 'path':
+      return scene.paths.length === 0 && !link ? onlyNotes : [{ kind: 'scene', scene, description, link }];
+    case 'machines': {
+      const drawing = hasPanorama && width >= narrowestPanorama ? machinesDrawing(model, scene, width) : undefined;
+      return [{ kind: 'scene', scene, description, drawing, link }];
+    }
+    case 'closeUp':
+      return [{ kind: 'closeUp', closeUp: scene.closeUp, isCompact: true }, ...onlyNotes];
+    case 'chart':
+      return [chartBlock(scene.chart, width), ...onlyNotes];
+    case 'empty':
+      return onlyNotes;
+  }
+}
+
+function machinesDrawing({ cluster }: PageModel, scene: MachinesScene, width: number): Drawing {
+  const panorama = cluster.panorama(scene.language, true);
+  const { nodes, plane } = panorama;
+  const keys = new Map([
+    ...(['you', 'apiServer', 'etcd', 'controllers', 'scheduler'] as const).map(
+      (name) => [scene[name].key, plane[name].key] as const,
+    ),
+    ...scene.nodes.map(({ key, name }) => [key, nodes.find((node) => node.name === name)?.key] as const),
+  ]);
+  const marks = new Map(
+    scene.notes.toReversed().flatMap(({ at = '', moment }) => {
+      const [key, looks] = [keys.get(at), markedMoments[moment]];
+      return key && looks ? [[key, looks] as const] : [];
+    }),
+  );
+  // The scene has the sentence of `slowly` as a note.
+  return { ...drawPanorama(panorama, { width, marks, traffic: cluster.traffic() }), caption: undefined };
+}
+
+/** The stage of a talk, with the close-up of its step. */
+export function stageBlocks(model: PageModel, panorama: Panorama, width = widthOf(model)): Block[] {
+  const { closeUp } = panorama;
   return [
-    { kind: 'drawing', drawing: drawPicture(picture, { width, traffic: model.cluster.traffic() }) },
+    { kind: 'drawing', drawing: drawPanorama(panorama, { width, isStage: true, traffic: model.cluster.traffic() }) },
     ...(closeUp ? [{ kind: 'closeUp', closeUp, isCompact: true } as const] : []),
   ];
 }

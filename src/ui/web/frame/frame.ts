@@ -12,6 +12,7 @@ import type { ChartBlock } from '../chart/shapes.ts';
 import type { CloseUpBlock } from '../close-ups/blocks.ts';
 import type { Drawing } from '../drawing/drawing.ts';
 import type { Link } from '../link.ts';
+import type { SceneBlock } from '../scene/block.ts';
 import type { Button, Card, Field, PageAction } from './controls.ts';
 import type { Tool } from './menu.ts';
 import type { PageBlock } from './page-blocks.ts';
@@ -55,6 +56,7 @@ export interface Frame {
 export type Block =
   | { readonly kind: 'text'; readonly text: readonly Rich[] }
   | { readonly kind: 'drawing'; readonly drawing: Drawing }
+  | SceneBlock
   | PageBlock
   | ChartBlock
   | CloseUpBlock
@@ -130,7 +132,7 @@ export interface Work {
 export interface Pane {
   readonly tab: PaneTab;
   readonly tabs: readonly { readonly id: PaneTab; readonly label: string }[];
-  /** Switches between a lesson's scene and the whole cluster. */
+  /** Switches between the path and the machines. */
   readonly scope: Button | undefined;
   /** The short cuts of the open view, as the keymap names them. */
   readonly keys: readonly string[];

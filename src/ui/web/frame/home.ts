@@ -7,7 +7,7 @@ import { type Language, textFor } from '../../tutor/text/language.ts';
 import { pageText } from '../../tutor/text/page.ts';
 import type { ClusterProvider } from '../../tutor/view.ts';
 import { type Learner, type WelcomeOffer, welcomeOf } from '../../tutor/views/welcome.ts';
-import { drawPicture } from '../drawing/draw-picture.ts';
+import { drawPanorama } from '../drawing/draw-panorama.ts';
 import type { Card } from './controls.ts';
 import type { Home } from './frame.ts';
 import { open } from './pages/list.ts';
@@ -31,14 +31,14 @@ export function homeOf(
   // A machine without power has no kubelet to switch.
   const all = demoSwitches.filter((id) => !demo.off.some((machine) => id.startsWith(`${machine}/`)));
   const draw = (width: number) =>
-    drawPicture(demo.picture, { width, traffic: cluster?.traffic(), switches: { all, off: demo.off } });
+    drawPanorama(demo.picture, { width, traffic: cluster?.traffic(), switches: { all, off: demo.off } });
   const stopped = demo.off.at(-1);
   const lastLine = withoutColours(demo.output).trim().split('\n').at(-1) ?? '';
   return {
     begin: cardOf(first, language),
     second: second && cardOf(second, language),
     incident: cardOf(incident, language),
-    narrow: pixels === undefined || !isWide(pixels) ? draw(358) : undefined,
+    narrow: pixels === undefined || !isWide(pixels) ? draw(352) : undefined,
     wide: pixels === undefined || isWide(pixels) ? draw(640) : undefined,
     buttons: [
       { label: words.demo.deletePod, action: { kind: 'deletePod' } },

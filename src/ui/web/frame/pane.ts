@@ -5,7 +5,6 @@ import { pageText } from '../../tutor/text/page.ts';
 import { paneText } from '../../tutor/text/pane.ts';
 import { type ClusterOverlay, isClusterOverlay, type ViewModel } from '../../tutor/view-model.ts';
 import { mapSheet, traceSheet, whySheet } from './cluster-sheets.ts';
-import type { Button } from './controls.ts';
 import type { Clock, Pane, Sheet } from './frame.ts';
 import { keysIn } from './keys.ts';
 import { commandButton, type PageModel, widePixels } from './parts.ts';
@@ -17,18 +16,14 @@ const tabs = ['scene', 'xray', 'timeline', 'trace', 'why'] as const;
 const sheets = { map: mapSheet, timeline: timelineSheet, trace: traceSheet, why: whySheet, xray: xraySheet };
 
 export function paneOf(model: PageModel): Pane {
-  const { lesson, overlay, state } = model;
+  const { overlay, state } = model;
   const words = paneText[state.language];
   const shown = shownView(model);
   const tab = shown === undefined || shown === 'map' ? 'scene' : shown;
-  const scope: Button =
-    shown === 'map'
-      ? { label: words.wholeCluster, action: { kind: 'paneTab', tab: 'scene' }, isPrimary: true }
-      : commandButton('map', words.wholeCluster);
   return {
     tab,
     tabs: tabs.map((id) => ({ id, label: words.tabs[id] })),
-    scope: tab === 'scene' && (lesson || shown) ? scope : undefined,
+    scope: tab === 'scene' ? { ...commandButton('map', words.otherScene), isPrimary: shown === 'map' } : undefined,
     keys: isClusterOverlay(overlay) ? keysIn(screenContextOf(model)) : [],
   };
 }
@@ -44,7 +39,11 @@ export function asksForTrace({ lesson, pixels, policy, state }: PageModel): bool
   return pixels >= widePixels && lesson?.show.includes('trace') === true;
 }
 
-/** @returns undefined while the pane shows the scene */
+/** @returns undefined while a pane or a stage shows the scene, which `map` switches in place */
+export function viewBesideShell(model: PageModel): Sheet | undefined {
+  return shownView(model) === 'map' ? undefined : viewOf(model);
+}
+
 export function viewOf(model: PageModel): Sheet | undefined {
   const overlay = shownView(model);
   if (!overlay) return undefined;

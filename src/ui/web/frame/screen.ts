@@ -9,7 +9,7 @@ import { toolsOf } from './menu.ts';
 import { examResultSheet, examStartSheet } from './pages/exam.ts';
 import { listOf } from './pages/list.ts';
 import { skillsSheet } from './pages/skills.ts';
-import { clockOf, paneOf, viewOf } from './pane.ts';
+import { clockOf, paneOf, viewBesideShell, viewOf } from './pane.ts';
 import type { PageModel } from './parts.ts';
 import { sheetOf } from './sheets.ts';
 import { outputOf, promptOf } from './shell.ts';
@@ -64,7 +64,7 @@ function screenOf({ shell }: Tutor, model: PageModel, home: () => Home): Partial
       return { page: examResultSheet(model) };
     default: {
       const hasPane = policy.hasScene || (model.overlay !== undefined && policy.words.includes('map'));
-      const view = hasPane ? viewOf(model) : undefined;
+      const view = hasPane ? viewBesideShell(model) : undefined;
       return {
         header: headerOf(model),
         work: workOf(model, screen === 'textPage' ? 'lesson' : screen),

@@ -1,16 +1,17 @@
 /** The stage of a talk: on the projector, on a follower's phone, and the speaker's notes. */
 
-import type { Panorama } from '../../tutor/panorama/panorama.ts';
 import type { Presentation } from '../../tutor/present/board.ts';
 import { notesClock } from '../../tutor/present/notes-clock.ts';
+import { type Scenery, sceneryOf } from '../../tutor/present/scenery.ts';
 import { type StageBody, type StageOption, stageViewOf } from '../../tutor/present/stage-view.ts';
 import type { ShellPane } from '../../tutor/shell/shell-pane.ts';
 import { type Language, textFor } from '../../tutor/text/language.ts';
 import { pageText } from '../../tutor/text/page.ts';
+import { drawStrip } from '../drawing/draw-panorama.ts';
 import type { Button, PageAction } from './controls.ts';
-import { pictureBlocks, stripBlocks } from './figure.ts';
+import { sceneBlocks, stageBlocks } from './figure.ts';
 import type { Block, Frame, Option, Sheet, Talk, Verdict } from './frame.ts';
-import { viewOf } from './pane.ts';
+import { viewBesideShell } from './pane.ts';
 import { commandButton, type PageModel, widePixels } from './parts.ts';
 import { element, inlineOf, type Rich, richOf } from './rich.ts';
 import { blocksOf, outputOf, promptOf } from './shell.ts';
@@ -21,11 +22,11 @@ const margin = 3;
 const widths = { alone: 800, beside: 600 };
 
 export function talkOf(model: PageModel, shell: ShellPane | undefined): Partial<Frame> {
-  const { cluster, state, text } = model;
+  const { state, text } = model;
   const { body, headline, isPaused, isWaiting, part, progress } = stageViewOf(model);
   const { layout } = body;
   const hasShell = layout === 'command' || layout === 'improvise';
-  const view = viewOf(model);
+  const view = viewBesideShell(model);
   return {
     talk: {
       layout: view && !hasShell ? 'scene' : layout,
@@ -35,9 +36,7 @@ export function talkOf(model: PageModel, shell: ShellPane | undefined): Partial<
       speaker: { part: part?.title.replaceAll('`', '') ?? '', progress, isWaiting, buttons: buttonsOf(model) },
     },
     view,
-    figure: view
-      ? undefined
-      : figureFor(layout, cluster.panorama(state.language, state.stage.pane === 'cluster'), model),
+    figure: view ? undefined : figureFor(layout, sceneryOf(model), model),
     output: hasShell ? outputOf(model, layout === 'command' ? state.stage.firstLine : 0) : undefined,
     prompt: hasShell && shell ? promptOf(shell, model) : undefined,
   };
@@ -47,7 +46,7 @@ export function talkOf(model: PageModel, shell: ShellPane | undefined): Partial<
 export function followedTalkOf(model: PageModel): Partial<Frame> | undefined {
   const beat = model.follower?.watched();
   if (!beat) return undefined;
-  const { headline, layout, options, output, picture, text, vote } = beat;
+  const { headline, layout, options, output, scenery, text, vote } = beat;
   const words = pageText[model.state.language].vote;
   const [right, all] = [countOf(options.filter(({ isRight }) => isRight)), countOf(options)];
   const isRight = options.find(({ id }) => id === vote)?.isRight;
@@ -64,19 +63,25 @@ export function followedTalkOf(model: PageModel): Partial<Frame> | undefined {
       verdicts: layout === 'answer' ? [...(vote === undefined ? [] : [own]), ...(all > 0 ? [room] : [])] : [],
       remark: beat.isPaused ? model.text.present.paused : undefined,
     },
-    figure: picture && figureFor(layout, picture, model),
+    figure: figureFor(layout, scenery, model),
     output: output.length > 0 ? blocksOf(output, '') : undefined,
   };
 }
 
-function figureFor(layout: StageBody['layout'], picture: Panorama, model: PageModel): Block[] {
+function figureFor(layout: StageBody['layout'], { panorama, scene }: Scenery, model: PageModel): Block[] {
   if (layout === 'black' || layout === 'link') return [];
-  const hasCloseUp = picture.closeUp !== undefined && (layout === 'scene' || layout === 'command');
-  const shown = hasCloseUp ? picture : { ...picture, closeUp: undefined };
-  if (model.pixels < widePixels) return pictureBlocks(model, shown);
-  if (layout === 'vote') return stripBlocks(picture, widths.alone);
+  const isProjected = model.pixels >= widePixels;
+  // The panorama is not scaled with the print of a talk, so the machines are cards there.
+  if (!panorama)
+    return scene && !(isProjected && layout === 'vote') ? sceneBlocks(model, scene, { hasPanorama: false }) : [];
+  const { language, requests } = panorama;
+  const hasCloseUp = panorama.closeUp !== undefined && (layout === 'scene' || layout === 'command');
+  const shown = hasCloseUp ? panorama : { ...panorama, closeUp: undefined };
+  if (!isProjected) return stageBlocks(model, shown);
+  if (layout === 'vote')
+    return requests ? [{ kind: 'drawing', drawing: drawStrip(requests, widths.alone, language) }] : [];
   const isBeside = hasCloseUp || layout === 'answer' || layout === 'parts' || layout === 'table';
-  return pictureBlocks(model, shown, isBeside ? widths.beside : widths.alone);
+  return stageBlocks(model, shown, isBeside ? widths.beside : widths.alone);
 }
 
 function contentOf(

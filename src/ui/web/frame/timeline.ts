@@ -9,7 +9,7 @@ import { capitalized } from '../../tutor/text/capitalized.ts';
 import { paneText } from '../../tutor/text/pane.ts';
 import type { MarkKind, MarkView } from '../../tutor/view.ts';
 import { changeOf } from '../../tutor/xray/tabs/history.ts';
-import { wholeCluster } from './cluster-sheets.ts';
+import { clusterFigure } from './cluster-sheets.ts';
 import type { Button } from './controls.ts';
 import type { Pin, Sheet, TrackBlock } from './frame.ts';
 import { commandButton, type PageModel, widePixels } from './parts.ts';
@@ -40,7 +40,7 @@ export function timelineSheet(model: PageModel): Sheet {
       ...(isPast ? past : []),
       ...(others.length > 0 ? [commandButton('otherCourse', text.keys.otherCourse)] : []),
     ],
-    blocks: [trackOf(model), ...(isComparing ? differenceBlocks(model) : [wholeCluster(model)]), markList(model)],
+    blocks: [trackOf(model), ...(isComparing ? differenceBlocks(model) : [clusterFigure(model)]), markList(model)],
   };
 }
 

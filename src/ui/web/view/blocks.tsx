@@ -3,6 +3,7 @@ import { memo } from 'react';
 import { ChartView } from '../chart/view.tsx';
 import { CloseUpView } from '../close-ups/view.tsx';
 import type { Block } from '../frame/frame.ts';
+import { SceneView } from '../scene/view.tsx';
 import { DataBlockView } from './data-blocks.tsx';
 import { DrawingView } from './drawing.tsx';
 import { PageBlockView } from './page-blocks.tsx';
@@ -19,6 +20,8 @@ function BlockView({ block }: { readonly block: Block }) {
       return <div className="prose">{rich(block.text)}</div>;
     case 'drawing':
       return <DrawingView drawing={block.drawing} />;
+    case 'scene':
+      return <SceneView block={block} />;
     case 'figure':
       return (
         <div className="figure">

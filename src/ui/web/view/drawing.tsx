@@ -122,7 +122,7 @@ const ShapeView = memo(
         ))}
         {name && <title>{name}</title>}
         {action && <Target action={action} name={name} width={width - (toggle ? targetSize : 0)} height={height} />}
-        {toggle && <Switch {...toggle} x={width - targetSize} height={height} isLow={width < 150} />}
+        {toggle && <Switch {...toggle} x={width - targetSize} height={kind === 'row' ? 32 : height} />}
       </g>
     );
   },
@@ -142,14 +142,9 @@ function Body({ shape: { fill = 0, height, kind, width } }: { readonly shape: Sh
   }
   if (kind === 'tag')
     return <path className="body" d={`M0 0H${width - 11}l11 11V${height}H0ZM${width - 11} 0v11h11`} />;
-  const isRound = kind === 'pill' || kind === 'visitor' || kind === 'copy' || kind === 'bar';
+  const isRound = kind === 'pill' || kind === 'visitor' || kind === 'copy';
   const rx = isRound ? Math.min(height / 2, 26) : Math.min(kind === 'part' ? 7 : 11, width / 4);
-  return (
-    <>
-      <rect className="body" width={width} height={height} rx={rx} />
-      {kind === 'bar' && <rect className="level" width={width * fill} height={height} rx={rx} />}
-    </>
-  );
+  return <rect className="body" width={width} height={height} rx={rx} />;
 }
 
 function LabelView({
@@ -210,10 +205,9 @@ function Target({
 type SwitchProps = NonNullable<Shape['toggle']> & {
   readonly x: number;
   readonly height: number;
-  readonly isLow: boolean;
 };
 
-function Switch({ action, height, isLow, isOn, name, x }: SwitchProps) {
+function Switch({ action, height, isOn, name, x }: SwitchProps) {
   return (
     <g
       className="switch"
@@ -224,7 +218,7 @@ function Switch({ action, height, isLow, isOn, name, x }: SwitchProps) {
       {...usePressing(action)}
     >
       <rect className="target" {...useTargetArea(targetSize, height)} />
-      <g transform={`translate(10 ${height / 2 - (isLow ? 0 : 8)})`}>
+      <g transform={`translate(10 ${height / 2 - 8})`}>
         <rect className="track" width={28} height={16} rx={8} />
         <circle cx={8} cy={8} r={6} />
       </g>

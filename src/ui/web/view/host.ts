@@ -1,6 +1,7 @@
 /** What the components get from the page around them. */
 import { createContext, useContext } from 'react';
 import { pageText } from '../../tutor/text/page.ts';
+import { pageSceneText } from '../../tutor/text/page-scene.ts';
 import { pageEditorWords } from '../../tutor/text-editor/page-words.ts';
 import type { PageAction } from '../frame/controls.ts';
 import type { Frame } from '../frame/frame.ts';
@@ -59,5 +60,6 @@ export const ShellContext = createContext<'absent' | 'editing' | 'ready'>('absen
 export const useHost = () => useContext(HostContext);
 export const useWords = () => useContext(WordsContext);
 export const useLanguage = () => (useWords() === pageText.es ? 'es' : 'en');
+export const useSceneWords = () => pageSceneText[useLanguage()];
 export const useEditorWords = () => pageEditorWords[useLanguage()];
 export const useShell = () => useContext(ShellContext);

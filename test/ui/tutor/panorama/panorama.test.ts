@@ -3,14 +3,20 @@ import { drawPanorama } from '../../../../src/ui/ink/panorama/draw-panorama.ts';
 import { createTheme } from '../../../../src/ui/ink/theme.ts';
 import { cells } from '../../../../src/ui/tutor/line.ts';
 import type { Panorama } from '../../../../src/ui/tutor/panorama/panorama.ts';
-import { drawPicture as drawSvg } from '../../../../src/ui/web/drawing/draw-picture.ts';
+import { drawPanorama as drawSvg } from '../../../../src/ui/web/drawing/draw-panorama.ts';
 import { lessonWith, openScene, pictureNow } from './scene.ts';
 
 const theme = createTheme({ hasColour: false, isPlain: true, isAscii: false });
 const linesOf = (picture: Panorama, height = 15) => drawPanorama(picture, { width: 78, height, theme }).lines;
 const textOf = (picture: Panorama, height?: number) => linesOf(picture, height).join('\n');
 const placesOf = (picture: Panorama) =>
-  drawSvg(picture, { width: 800 }).frames.map(({ key, x, y, width, height }) => [key, x, y, width, height]);
+  drawSvg(picture, { width: 800, isStage: true }).frames.map(({ key, x, y, width, height }) => [
+    key,
+    x,
+    y,
+    width,
+    height,
+  ]);
 const takeOut = (program: string) => `ssh cp-1 mv /etc/kubernetes/manifests/${program}.yaml /root/`;
 
 describe('the panorama', () => {

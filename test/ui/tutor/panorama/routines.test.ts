@@ -3,7 +3,7 @@ import type { Predicate } from '../../../../src/lessons/task/goal.ts';
 import { describePicture } from '../../../../src/ui/tutor/panorama/describe-picture.ts';
 import { componentOf } from '../../../../src/ui/tutor/panorama/subject-id.ts';
 import { inspect } from '../../../../src/ui/tutor/xray/inspect.ts';
-import { drawPicture } from '../../../../src/ui/web/drawing/draw-picture.ts';
+import { drawPanorama as drawSvg } from '../../../../src/ui/web/drawing/draw-panorama.ts';
 import { lessonWith, openScene, pictureNow } from './scene.ts';
 
 const web = 'kubectl create deployment web --image=nginx:1.27 --replicas=2';
@@ -161,7 +161,7 @@ test('every entry is drawn when objects are gone and the control plane is down',
     for (const picture of entries.flatMap((entry) => [[entry], [entry, 'nodes'], ['pod/client', 'rules', entry]])) {
       const lesson = lessonWith([twoReady], { picture });
       const drawn = await pictureNow(world, lesson, false, 'es');
-      expect(JSON.stringify(drawPicture(drawn, { width: 720 }))).not.toMatch(/NaN|null/);
+      expect(JSON.stringify(drawSvg(drawn, { width: 720 }))).not.toMatch(/NaN|null/);
       expect(describePicture(drawn).join(' ')).not.toMatch(/undefined|NaN|[\x00-\x1f]/);
       for (const box of drawn.chains.flat()) expect(box.word === '').toBe(box.health === 'unrevealed');
       expect(inspect(world, componentOf(world, lesson))).toBeDefined();

@@ -1,13 +1,23 @@
 /** The shapes of the panorama in SVG. A running component is solid, and an absent component is a dashed outline. */
-import { glyphs } from '../../../tutor/health.ts';
-import type { PodTile, Thing } from '../../../tutor/panorama/panorama.ts';
-import { type Font, fitted, type Label, type Rectangle, type ShapeKind } from '../drawing.ts';
-import { fills } from '../pod-tiles.ts';
-import { type Sketch, shapeOf } from '../sketch.ts';
+import { glyphs } from '../../tutor/health.ts';
+import type { PodLifecycle, PodTile, Thing } from '../../tutor/panorama/panorama.ts';
+import { type Font, fitted, type Label, type Rectangle, type ShapeKind } from './drawing.ts';
+import { type Sketch, shapeOf, switchRoom, toggleOf } from './sketch.ts';
 
-/** For names and for states. A phone is read from nearby. */
-export function fontsOf({ isNarrow }: Sketch): readonly [name: Font, state: Font] {
-  return isNarrow ? ['title', 'text'] : ['large', 'medium'];
+/** A pod fills as it starts. */
+const fills: Readonly<Record<PodLifecycle, number>> = {
+  gone: 0,
+  waiting: 0,
+  starting: 0.3,
+  running: 0.65,
+  ready: 1,
+  leaving: 0.3,
+  done: 0,
+};
+
+/** For names and for states. Only a projector is read from afar. */
+export function fontsOf({ isNarrow, isStage }: Sketch): readonly [name: Font, state: Font] {
+  return isNarrow || !isStage ? ['title', 'text'] : ['large', 'medium'];
 }
 
 export function looksOf({ isLit, isRemoved }: Thing): string {
@@ -24,7 +34,8 @@ export function drawBlock(sketch: Sketch, thing: Thing, kind: ShapeKind, area: R
   const { health, isRemoved, name } = thing;
   const names = [name, name.replace('kube-', '')];
   const texts = names.map(isRemoved ? sketch.words.without : (each) => `${glyphs[health]} ${each}`);
-  const label = centred(area, fontsOf(sketch)[1], ...texts, ...names);
+  const room = { ...area, width: area.width - (toggleOf(sketch, thing, name) ? switchRoom : 0) };
+  const label = centred(room, fontsOf(sketch)[1], ...texts, ...names);
   sketch.shapes.push({ ...shapeOf(sketch, thing, kind, area, [label]), looks: `${looksOf(thing)} solid` });
 }
 
@@ -43,8 +54,8 @@ export function tilesIn({ x, y, width, height }: Rectangle, count: number): Rect
 export function drawPod(sketch: Sketch, pod: PodTile, area: Rectangle): void {
   const { group, health, name, lifecycle } = pod;
   const sign = centred(area, 'large', health === 'good' ? '' : glyphs[health]);
-  const label =
-    lifecycle === 'gone' || area.width < 40 ? sign : centred({ ...area }, area.width < 50 ? 'small' : 'medium', name);
+  const named = centred(area, area.width < 50 || !sketch.isStage ? 'text' : 'medium', name);
+  const label = lifecycle === 'gone' || area.width < 40 || (named.text !== name && !sketch.isStage) ? sign : named;
   const shape = shapeOf(sketch, pod, 'pod', area, [label], `pod ${group === '' ? name : `${group}-${name}`}`);
   sketch.shapes.push({ ...shape, fill: fills[lifecycle], looks: `${shape.looks} panoramic ${lifecycle}` });
 }

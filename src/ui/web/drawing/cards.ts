@@ -24,7 +24,7 @@ const rowGap = 16;
 /** @returns the y below the strip */
 export function drawRequests(sketch: Sketch, { answered, count, name }: Requests, isLarge = false): number {
   const { isNarrow, shapes, width, words } = sketch;
-  const [size, step] = isNarrow ? [10, 12.5] : isLarge ? [22, 25] : [17, 20];
+  const [size, step] = isNarrow ? [12, 14] : isLarge ? [22, 25] : [17, 20];
   const font = isLarge ? 'large' : 'title';
   const title = fitted(width / 5, font, name);
   const left = widthOf(title, font) + 8;
@@ -44,7 +44,7 @@ export function drawRequests(sketch: Sketch, { answered, count, name }: Requests
     const area = { x: left + (slots - shown.length + index) * step, y: y - size / 2, width: size, height: size };
     const cross: Label[] = isAnswered
       ? []
-      : [{ x: size / 2, y: size / 2, text: '✗', font: isLarge ? 'medium' : 'small', anchor: 'middle' }];
+      : [{ x: size / 2, y: size / 2, text: '✗', font: isLarge ? 'medium' : 'text', anchor: 'middle' }];
     shapes.push(
       plainShape(`request ${count - shown.length + index}`, 'mark', area, {
         health: isAnswered ? 'good' : 'broken',
@@ -80,13 +80,12 @@ function cardWidth(sketch: Sketch, card: Card): number {
   );
 }
 
-/** @returns the y below the cards. The chain with a Service comes last, because its wires go down from it */
+/** @returns the y below the cards */
 export function drawCards(sketch: Sketch, chains: readonly Chain[], top: number): number {
   const gap = sketch.isNarrow ? 18 : 36;
-  const rank = (chain: Chain) => Number(chain.some(({ kind }) => kind === 'Service'));
   const widthOfRow = (cards: readonly Card[]) => cards.reduce((sum, card) => sum + cardWidth(sketch, card) + gap, -gap);
   const rows: Card[][] = [];
-  for (const chain of chains.toSorted((a, b) => rank(a) - rank(b)))
+  for (const chain of chains)
     for (const [index, card] of chain.entries()) {
       const row = rows.at(-1);
       if (row && widthOfRow([...row, ...(index === 0 ? chain : [card])]) <= sketch.width) row.push(card);

@@ -1,10 +1,10 @@
 /** A component of the control plane in the panorama: a box with its copies, or with the pods that wait for it. */
-import { glyphs } from '../../../tutor/health.ts';
-import { type Component, type Copy, isTrouble } from '../../../tutor/panorama/panorama.ts';
-import type { Station } from '../../../tutor/panorama/places.ts';
-import { fitted, type Label, type Point, pathOf, type Rectangle, stateWords } from '../drawing.ts';
-import { plainShape, type Sketch, shapeOf } from '../sketch.ts';
+import { glyphs } from '../../tutor/health.ts';
+import { type Component, type Copy, isTrouble } from '../../tutor/panorama/panorama.ts';
+import type { Station } from '../../tutor/panorama/places.ts';
+import { fitted, type Label, type Point, pathOf, type Rectangle, stateWords } from './drawing.ts';
 import { centred, drawPod, fontsOf, looksOf, tilesIn } from './shapes.ts';
+import { plainShape, type Sketch, shapeOf } from './sketch.ts';
 
 const mostHeld = 6;
 
@@ -40,7 +40,7 @@ export function drawStation(sketch: Sketch, { backlog, component, missing, waiti
     for (const [index, copy] of copies.entries()) {
       const step = Math.min(48, inner.width / copies.length);
       const middle: Point = [x + width / 2 + (index - (copies.length - 1) / 2) * step, inner.y + inner.height / 2];
-      drawCopy(sketch, component, copy, middle, step * 0.8);
+      drawCopy(sketch, component, copy, middle, Math.min(step * 0.8, inner.height - 6));
     }
 }
 

@@ -1,0 +1,17 @@
+/** What the stage draws above a beat. */
+import type { Panorama } from '../panorama/panorama.ts';
+import type { Scene } from '../scene/scene.ts';
+import type { ViewModel } from '../view-model.ts';
+
+/** It has one of the two. */
+export interface Scenery {
+  readonly panorama?: Panorama | undefined;
+  readonly scene?: Scene | undefined;
+}
+
+/** A step with `stage` has the panorama, and so has a speaker who asks for the whole cluster. */
+export function sceneryOf({ cluster, state }: ViewModel): Scenery {
+  const isWhole = state.stage.pane === 'cluster' || state.overlays.includes('map');
+  const panorama = cluster.panorama(state.language, isWhole);
+  return isWhole || panorama.isPanorama ? { panorama } : { scene: cluster.scene(state.language) };
+}

@@ -1,0 +1,22 @@
+/** The words that the page adds to a scene. */
+import { sceneWordsIn } from '../scene/spoken-words.ts';
+
+const english = {
+  ...sceneWordsIn.en,
+  ready: (ready: string, wanted: string, failing: number) =>
+    failing > 0 ? `${ready} Ready, ${failing} failing` : `${ready} of ${wanted} Ready`,
+  answered: (count: number) => `${count} answered`,
+  lost: (count: number) => `${count} lost`,
+  oneThen: (first: string, second: string) => `${first}, then ${second}`,
+};
+
+const spanish: typeof english = {
+  ...sceneWordsIn.es,
+  ready: (ready, wanted, failing) =>
+    failing > 0 ? `${ready} Ready, ${failing} ${failing === 1 ? 'falla' : 'fallan'}` : `${ready} de ${wanted} Ready`,
+  answered: (count) => `${count} ${count === 1 ? 'respondida' : 'respondidas'}`,
+  lost: (count) => `${count} ${count === 1 ? 'perdida' : 'perdidas'}`,
+  oneThen: (first, second) => `${first}, luego ${second}`,
+};
+
+export const pageSceneText = { en: english, es: spanish };

@@ -1,0 +1,15 @@
+/** A scene as a block of the page. */
+import type { EmptyScene, MachinesScene, PathScene } from '../../tutor/scene/scene.ts';
+import type { Drawing } from '../drawing/drawing.ts';
+import type { Button } from '../frame/controls.ts';
+
+export interface SceneBlock {
+  readonly kind: 'scene';
+  readonly scene: EmptyScene | MachinesScene | PathScene;
+  /** For screen readers. */
+  readonly description: string;
+  /** The panorama, which stands for the machines where it fits without being scaled down. */
+  readonly drawing?: Drawing | undefined;
+  /** Shows the other scene. */
+  readonly link?: Button | undefined;
+}

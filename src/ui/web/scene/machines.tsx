@@ -1,0 +1,120 @@
+/** The machines: the panorama with the notes below their places, or cards where the panorama does not fit. */
+import {
+  type Component,
+  type MachinesScene,
+  type Note,
+  type Place,
+  type Pods,
+  placesOf,
+} from '../../tutor/scene/scene.ts';
+import { toneSigns } from '../../tutor/scene/signs.ts';
+import { Opener } from '../close-ups/shapes.tsx';
+import { bottomOf, type Drawing, elbow, topOf } from '../drawing/drawing.ts';
+import { DrawingView } from '../view/drawing.tsx';
+import { Notes, notesApartFrom, notesAt } from './notes.tsx';
+import { looksOf, PillView } from './places.tsx';
+import { PodSigns } from './pods.tsx';
+import { type AreaOf, type SceneWire, Wires, wayBetween } from './wires.tsx';
+
+type Holder = Place & Partial<Component> & { readonly pods: Pods };
+
+export function PanoramaView({ drawing, scene }: { readonly drawing: Drawing; readonly scene: MachinesScene }) {
+  const { apiServer, controllers, etcd, scheduler } = scene;
+  const stations = [scheduler, controllers, apiServer, etcd];
+  // The panorama shows the pods that wait for a component, and their number.
+  const isDrawn = ({ at, moment }: Note) => moment === 'symptom' && (at === scheduler.key || at === controllers.key);
+  const notes = scene.notes.filter((note) => !isDrawn(note));
+  const atStations = notes.filter(({ moment }) => moment !== 'beat' && moment !== 'fact');
+  const others = notes.filter((note) => !atStations.includes(note) || notesApartFrom([note], stations).length > 0);
+  return (
+    <div className="sc-panorama" style={{ width: drawing.width + 6 }}>
+      <DrawingView drawing={drawing} />
+      <div className="sc-stations">
+        {stations.map((station) => (
+          <div key={station.key}>
+            <Notes notes={notesAt(atStations, station)} />
+          </div>
+        ))}
+      </div>
+      <Notes className="sc-apart" notes={others} places={placesOf(scene)} />
+    </div>
+  );
+}
+
+export function MachineCards({ scene }: { readonly scene: MachinesScene }) {
+  const { apiServer, controllers, etcd, nodes, notes, scheduler, you } = scene;
+  const holders = [controllers, scheduler, ...nodes];
+  const isInCard = (note: Note) =>
+    note.moment !== 'beat' && note.moment !== 'fact' && holders.some(({ key }) => key === note.at);
+  const cardsOf = (some: readonly Holder[]) =>
+    some.map((place) => (
+      <HolderView
+        key={place.key}
+        place={place}
+        notes={notesAt(notes, place)}
+        shown={notesAt(notes, place).filter(isInCard)}
+      />
+    ));
+  return (
+    <div className="sc-machines">
+      <div className="sc-parts">
+        <Wires measure={(parent, areaOf) => wiresOf(parent, areaOf)} />
+        <div className="sc-plane">
+          <PillView place={you} notes={notesAt(notes, you)} />
+          {[apiServer, etcd].map((place) => (
+            <PillView key={place.key} place={place} notes={notesAt(notes, place)}>
+              <Copies {...place} />
+            </PillView>
+          ))}
+        </div>
+        <div className="sc-holders">{cardsOf([controllers, scheduler])}</div>
+        <div className="sc-holders">{cardsOf(nodes)}</div>
+      </div>
+      <Notes className="sc-apart" notes={notes.filter((note) => !isInCard(note))} places={placesOf(scene)} />
+    </div>
+  );
+}
+
+interface HolderProps {
+  readonly place: Holder;
+  /** All notes at this place, and those of them that stand in its card. */
+  readonly notes: readonly Note[];
+  readonly shown: readonly Note[];
+}
+
+function HolderView({ notes, place, shown }: HolderProps) {
+  const { copies = [], id = '', name, pods } = place;
+  return (
+    <div className={`sc-holder ${looksOf(place, notes)}`}>
+      <Opener id={id} className="sc-title">
+        <strong>
+          {name}
+          <Copies copies={copies} />
+        </strong>
+        <PodSigns pods={pods} />
+      </Opener>
+      <Notes notes={shown} />
+    </div>
+  );
+}
+
+function Copies({ copies }: Pick<Component, 'copies'>) {
+  return copies.map(({ isLeader, tone }, index) => (
+    <i key={index} className={`sc-copy sc-${tone}`}>
+      {isLeader && tone === 'well' ? '◆' : toneSigns[tone] || '○'}
+    </i>
+  ));
+}
+
+/** Every card hangs on the API server, because no component calls another. */
+function wiresOf(parent: Element, areaOf: AreaOf): SceneWire[] {
+  const [you, apiServer, etcd, ...cards] = [...parent.querySelectorAll('.sc-place')].map(areaOf);
+  if (!you || !apiServer || !etcd) return [];
+  return [
+    { state: 'meant', points: wayBetween(you, apiServer) },
+    { state: 'meant', points: wayBetween(apiServer, etcd) },
+    ...cards.map(
+      (card): SceneWire => ({ state: 'plain', points: elbow(bottomOf(apiServer), topOf(card), card.y - 8) }),
+    ),
+  ];
+}

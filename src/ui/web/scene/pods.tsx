@@ -1,0 +1,88 @@
+/** The pods of a card: as rows with their names, or as signs. */
+import { isTrouble, type Pod, type PodStage, type Pods } from '../../tutor/scene/scene.ts';
+import { Opener } from '../close-ups/shapes.tsx';
+import { useSceneWords } from '../view/host.ts';
+
+const mostListed = 5;
+const mostTroubledRows = 2;
+
+const outline = 'M0-11 9.5-5.5v11L0 11l-9.5-5.5v-11z';
+const check = 'M-4 0l3 3 5-6';
+const marks: Readonly<Partial<Record<PodStage, string>>> = {
+  ready: check,
+  done: check,
+  failing: 'M-3.5-3.5l7 7m0-7l-7 7',
+  unready: 'M0-11V11l-9.5-5.5v-11z',
+  leaving: 'M0-11V11l9.5-5.5v-11z',
+};
+
+interface PodsProps {
+  readonly pods: Pods;
+  readonly showsNodes?: boolean;
+}
+
+/** @returns the pods that get a row. Of many pods, the others are only counted */
+export function podsWithRows({ pods: { listed, total }, showsNodes }: PodsProps): readonly Pod[] {
+  if (total <= mostListed || (showsNodes && total === listed.length)) return listed;
+  const troubled = listed.filter(isTrouble);
+  return troubled
+    .filter((pod) => troubled.find(({ status }) => status === pod.status) === pod)
+    .slice(0, mostTroubledRows);
+}
+
+export function PodRows(props: PodsProps) {
+  const rows = podsWithRows(props);
+  return (
+    <div className="sc-rows">
+      {rows.length < props.pods.total && <PodSigns pods={props.pods} />}
+      {rows.map((pod) => (
+        <PodRow key={pod.key} pod={pod} showsNode={props.showsNodes === true} />
+      ))}
+    </div>
+  );
+}
+
+function PodRow({ pod, showsNode }: { readonly pod: Pod; readonly showsNode: boolean }) {
+  const words = useSceneWords();
+  const { id = '', node, owner, stage, suffix, tone } = pod;
+  return (
+    <Opener id={id} className={`sc-pod sc-${tone}`}>
+      <PodSign {...pod} />
+      <code>
+        {owner}
+        <span>{suffix}</span>
+      </code>{' '}
+      {showsNode && node !== '' && <small>{node} </small>}
+      {stage !== 'ready' && <b>{words.status(pod)}</b>}
+    </Opener>
+  );
+}
+
+export function PodSigns(props: PodsProps) {
+  const { counts, listed, total } = props.pods;
+  return (
+    <span className="sc-signs">
+      {podsWithRows(props).length < total
+        ? counts.map((count) => (
+            <span key={count.stage}>
+              <PodSign {...count} />×{count.count}
+            </span>
+          ))
+        : listed.map((pod) => (
+            <span key={pod.key}>
+              <PodSign {...pod} />
+              {props.showsNodes && <small>{pod.node}</small>}
+            </span>
+          ))}
+    </span>
+  );
+}
+
+function PodSign({ stage, tone }: Pick<Pod, 'stage' | 'tone'>) {
+  return (
+    <svg className={`sc-sign sc-${tone}`} data-stage={stage} viewBox="-12 -12 24 24" aria-hidden="true">
+      <path d={outline} />
+      {marks[stage] && <path d={marks[stage]} />}
+    </svg>
+  );
+}

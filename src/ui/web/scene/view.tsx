@@ -1,0 +1,35 @@
+/** Draws a scene in the form that fits its room. */
+import { useRef } from 'react';
+import { placesOf } from '../../tutor/scene/scene.ts';
+import { Control } from '../view/controls.tsx';
+import type { SceneBlock } from './block.ts';
+import { MachineCards, PanoramaView } from './machines.tsx';
+import { Notes, notesApartFrom } from './notes.tsx';
+import { PathView } from './path.tsx';
+import { useLayout } from './use-layout.ts';
+
+export function SceneView({ block }: { readonly block: SceneBlock }) {
+  const { description, drawing, link, scene } = block;
+  const box = useRef<HTMLDivElement>(null);
+  const { form } = useLayout(box, block);
+  return (
+    <div ref={box} className="sc-scene" data-kind={scene.kind} role="group" aria-label={description}>
+      {scene.kind === 'path' &&
+        scene.paths.map((path, index) => (
+          <PathView key={index} form={form} notes={scene.notes} path={path} showsNodes={scene.showsNodes} />
+        ))}
+      {scene.kind === 'machines' && drawing && <PanoramaView drawing={drawing} scene={scene} />}
+      {scene.kind === 'machines' && <MachineCards scene={scene} />}
+      <div className="sc-foot">
+        {link && (
+          <Control className="sc-link" action={link.action}>
+            {link.label}
+          </Control>
+        )}
+        {scene.kind !== 'machines' && (
+          <Notes className="sc-apart" notes={notesApartFrom(scene.notes, placesOf(scene))} />
+        )}
+      </div>
+    </div>
+  );
+}
