@@ -2,7 +2,7 @@
 import { objectNamed } from '../../../../sim/cluster/observe/objects.ts';
 import { fullTarget, valuesAt } from '../objects.ts';
 import { partsOfEntry, podsOfEntry, templateOf, workloadNamed } from '../workloads.ts';
-import { boxesOfPods } from './boxes.ts';
+import { boxesOfPods, isBox } from './boxes.ts';
 import type { PathContext } from './context.ts';
 import { variableOf } from './facts.ts';
 import { nextAfter, referencesOf } from './references.ts';
@@ -25,6 +25,7 @@ export interface Stop {
 const withoutPlace =
   /^(access|addons|api-server|chart|close-up|containers|control-plane|copies|etcd|keys|kubectl|machines?|nodes|none|path|pod-network|probes|resources|rules|stage|watches)(\/|$)/;
 const called = /^(dns|gateway|httproute|ing|ingress|netpol|networkpolicy|rules|service|svc)(\/|$)|:\/\//;
+const used = /^(configmap|persistentvolumeclaim|secret|serviceaccount)\//;
 const mostFollowed = 3;
 
 /** Each visitor begins a route. */
@@ -35,7 +36,9 @@ export function routesOf(context: PathContext): Route[] {
     const [first = '', ...rest] = entries.slice(start, starts[at + 1]);
     const visitor = !isVisitor(context, start) ? undefined : first.includes('/') ? fullTarget(first) : first;
     const own = visitor === undefined ? [first, ...rest] : rest;
-    const listed = own.flatMap((entry, index) => stopsOf(context, entry, own[index - 1] ?? first));
+    const listed = own
+      .flatMap((entry) => targetsOf(context, entry, first))
+      .map((target, index, all) => ({ target, isBeside: !leads(all[index - 1], target) }));
     const stops = [...listed, ...followed(context, listed)];
     return stops.length === 0 ? [] : [{ visitor, url: rest.find((entry) => entry.includes('://')), stops }];
   });
@@ -49,21 +52,26 @@ function isVisitor({ entries, focus, world }: PathContext, index: number): boole
   return world.kernel.state.hosts.has(entry) || (entry.startsWith('pod/') && isCalling);
 }
 
-/** @param before  the entry before this one */
-function stopsOf(context: PathContext, entry: string, before: string): Stop[] {
+/** @param first  the first entry of the route */
+function targetsOf(context: PathContext, entry: string, first: string): string[] {
   const { world } = context;
   const { kind, namespace, name } = partsOfEntry(entry);
-  const inRow = (targets: readonly string[]) => targets.map((target) => ({ target }));
-  const stacked = (targets: readonly string[]) => targets.map((target, index) => ({ target, isBeside: index > 0 }));
-  if (entry.includes('://')) return inRow(withoutHidden(context, targetsOfUrl(world, entry, before)));
+  if (entry.includes('://')) return withoutHidden(context, targetsOfUrl(world, entry, first));
   if (withoutPlace.test(entry)) return [];
-  if (entry === 'labels') return stacked(boxesOfPods(world, 'pods/default/'));
-  if (entry === 'volumes') return inRow(claimsOf(context, before).slice(0, 1));
-  if (kind === 'pods') return stacked(boxesOfPods(world, entry));
-  if (kind === 'env') return inRow(targetsOfVariable(context, `deployment/default/${namespace}`, name));
-  if (kind !== 'dns' && !/^[\w.:@-]+$/.test(name)) return [];
-  const isOfSameKind = partsOfEntry(before).kind === kind && before !== entry;
-  return [{ target: fullTarget(entry), isBeside: isOfSameKind && !/^(service|deployment|pod)$/.test(kind) }];
+  if (entry === 'labels') return boxesOfPods(world, 'pods/default/');
+  if (entry === 'volumes') return claimsOf(context, first).slice(0, 1);
+  if (kind === 'pods') return boxesOfPods(world, entry);
+  if (kind === 'env') return targetsOfVariable(context, `deployment/default/${namespace}`, name);
+  return kind === 'dns' || /^[\w.:@-]+$/.test(name) ? [fullTarget(entry)] : [];
+}
+
+/** Whether an object of this kind is meant to call or to use the next. The kinds alone decide, so that a wire gives nothing away. */
+function leads(from: string | undefined, to: string): boolean {
+  if (from === undefined || called.test(to)) return true;
+  const [one, other] = [partsOfEntry(from), partsOfEntry(to)];
+  if (isBox(from) || one.kind === 'service')
+    return to.includes('webhookconfiguration/') || (used.test(to) && one.namespace === other.namespace);
+  return one.kind !== other.kind && !(used.test(from) && isBox(to));
 }
 
 /** While the cause is secret, a backend that does not exist would give it away. */
