@@ -161,6 +161,12 @@ function kindWith(name: string, { cluster }: Situation): string | undefined {
   return kinds.find((kind) => cluster.objects(kind).some((object) => object.name === name));
 }
 
+/** The scene leaves the hash out of a pod's name: `web-…-2jx9q`. It may be typed so, with three dots, or without the gap. */
+function isShortFor(typed: string, name: string): boolean {
+  const [, owner, end] = /^(.+)-[^-]+-([^-]{5})$/.exec(name) ?? [];
+  return end !== undefined && typed.replace(/-?(…|\.{3})-?/, '-') === `${owner}-${end}`;
+}
+
 /** What kubectl did not find is in another namespace, or has a similar name. */
 const elsewhere: Rule = (situation) => {
   const { cluster, isSecret, language, line, output } = situation;
@@ -173,9 +179,11 @@ const elsewhere: Rule = (situation) => {
   const isHere = ({ namespace }: { namespace?: string | undefined }) =>
     namespace === undefined || namespace === (asked ?? 'default');
   // The end of a pod's name is random, so it gives no cause away.
-  const pod = cluster.objects('pods').find((each) => isHere(each) && each.name.startsWith(`${name}-`));
-  if (isSecret)
-    return resource === 'pods' && pod && line.includes(`${name}`) ? words.wholeName(code(pod.name)) : undefined;
+  const pods = resource === 'pods' && line.includes(`${name}`) ? cluster.objects('pods').filter(isHere) : [];
+  const whole = pods.find((each) => isShortFor(`${name}`, each.name))?.name;
+  if (whole !== undefined) return corrected(situation, `${name}`, whole);
+  const pod = pods.find((each) => each.name.startsWith(`${name}-`));
+  if (isSecret) return pod && words.wholeName(code(pod.name));
   const namespaces = cluster.objects('namespaces').map((each) => each.name);
   if (asked !== undefined && namespaces.length > 0 && !namespaces.includes(asked)) {
     const meant = nearest(asked, namespaces);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Predicate } from '../../../../src/lessons/task/goal.ts';
 import { describePicture } from '../../../../src/ui/tutor/panorama/describe-picture.ts';
-import { componentOf } from '../../../../src/ui/tutor/panorama/subject-id.ts';
+import { componentOf } from '../../../../src/ui/tutor/scene/component-of.ts';
 import { inspect } from '../../../../src/ui/tutor/xray/inspect.ts';
 import { drawPanorama as drawSvg } from '../../../../src/ui/web/drawing/draw-panorama.ts';
 import { lessonWith, openScene, pictureNow } from './scene.ts';

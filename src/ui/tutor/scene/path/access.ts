@@ -36,7 +36,7 @@ function accessPath(context: PathContext, question: Question): Noted<Path> {
     key: id ?? `user/default/${user}`,
     id,
     name: account ?? user,
-    tone: allows === isWanted ? 'well' : isBuilding ? 'plain' : 'failing',
+    tone: allows === isWanted ? 'well' : isBuilding && !binding ? 'plain' : 'failing',
     answered: [],
     sent: 0,
     request: verb,
@@ -50,13 +50,13 @@ function accessPath(context: PathContext, question: Question): Noted<Path> {
     ? [noted({ ...unnamed, name: 'RBAC' })]
     : binding
       ? [pillOf(context, targetOf(binding)), pillOf(context, roleTarget)]
-      : [noted({ ...unnamed, isMissing: true }, isWanted ? absence(context) : fact(words.missing))];
+      : [noted({ ...unnamed, isMissing: true }, isWanted ? absence(context, unnamed.key) : fact(words.missing))];
   const name = resource.replace(/\..*/, '');
   const pills = [
     ...grants.map(({ part }) => part),
     { key: `${user} ${resource}`, kind: '', name, tone: 'plain' } as const,
   ];
-  const lost = isSecret || isBuilding || allows || !isWanted ? -1 : !binding ? 0 : role ? 2 : 1;
+  const lost = isSecret || visitor.tone !== 'failing' || allows ? -1 : !binding ? 0 : role ? 2 : 1;
   const tiers = pills.map((pill, index) => ({ wire: index === lost ? 'broken' : 'meant', pill }) as const);
   return { part: { visitor, tiers }, notes: grants.flatMap(({ notes }) => notes) };
 }

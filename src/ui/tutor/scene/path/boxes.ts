@@ -93,7 +93,7 @@ export function boxOf(context: PathContext, target: string): Noted<Workload> {
   };
   return noted(
     box,
-    isMissing && absence(context),
+    isMissing && absence(context, target),
     troubleOfPods(context, pods),
     workload && troubleOfWorkload(context, workload, lacking, pods),
     restartsOf(context, alive),

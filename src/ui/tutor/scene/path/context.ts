@@ -1,5 +1,6 @@
 /** What the parts of a path share. */
 import { wallMs } from '../../../../sim/kernel/kernel.ts';
+import { fullTarget } from '../objects.ts';
 import type { Note, Place, Tone } from '../scene.ts';
 import type { Subject } from '../subject.ts';
 import { type PathWords, pathWords } from './words.ts';
@@ -29,7 +30,8 @@ const patienceSeconds = 10;
 
 export function contextOf(subject: Subject): PathContext {
   const { focus, language } = subject;
-  const [isSecret, isBuilding] = [focus?.isSecret === true, focus?.lesson.mode === 'learn'];
+  const isSecret = focus?.isSecret === true;
+  const isBuilding = focus?.lesson.mode === 'learn' && !isSecret;
   return { ...subject, words: pathWords[language], isSecret, isBuilding };
 }
 
@@ -37,8 +39,18 @@ export const fact = (text: string): Status => ({ tone: 'plain', text });
 export const waiting = (text: string): Status => ({ tone: 'waiting', text });
 export const failing = (text: string): Status => ({ tone: 'failing', text });
 
-export function absence({ isBuilding, words }: PathContext): Status {
-  return isBuilding ? fact(words.notYet) : failing(words.missing);
+/** The objects that `picture` lists after `cause:`. */
+export function causesOf({ focus }: Subject): string[] {
+  return (focus?.lesson.picture ?? []).flatMap((entry) => /^cause:(.*)/.exec(entry)?.[1] ?? []).map(fullTarget);
+}
+
+/** A cause may be repaired by deleting it, and so may anything else if the goals are met without it. */
+export function absence(context: PathContext, target: string): Status {
+  const { focus, isBuilding, words } = context;
+  if (isBuilding) return fact(words.notYet);
+  const goals = Object.keys(focus?.lesson.goals ?? {});
+  const isSolved = goals.length > 0 && goals.every((id) => focus?.goals[id]?.since !== undefined);
+  return (isSolved || causesOf(context).includes(target) ? fact : failing)(words.missing);
 }
 
 /** The place takes the tone of its first status, which also becomes its note. */

@@ -32,7 +32,9 @@ export function factOfPod({ entries, isBuilding, words }: PathContext, name: str
       ['readinessProbe', 'livenessProbe'],
       (field) => valuesAt(container, field).map((probe) => textAt(probe, 'httpGet.path'))[0],
     );
-  const showsImage = entries.includes('containers') || (isBuilding && entries.length === 1);
+  const showsImage =
+    entries.includes('containers') ||
+    (isBuilding && entries.length === 1 && !/^(env|service)\//.test(entries[0] ?? ''));
   return fact(showsImage ? textAt(container, 'image') : '');
 }
 
@@ -49,10 +51,11 @@ export function usersOf({ world }: PathContext, object: KubeObject): Pod[] {
 }
 
 export function factOf(context: PathContext, object: KubeObject): Status | undefined {
-  const { isBuilding, words, world } = context;
+  const { entries, isBuilding, words, world } = context;
   const { kind, metadata } = object;
   if (kind === 'Namespace') return fact(words.pods(all(world, 'Pod', metadata.name).length));
-  if (kind === 'Service' && isBuilding && valuesAt(object, 'spec.selector').length > 0)
+  const isSubject = entries.every((entry) => /^(pod|service)\//.test(entry));
+  if (kind === 'Service' && isBuilding && isSubject && valuesAt(object, 'spec.selector').length > 0)
     return fact(`selector ${pairsAt(object, 'spec.selector')}`);
   if (kind !== 'ConfigMap' && kind !== 'Secret') return undefined;
   const [user] = usersOf(context, object);

@@ -62,9 +62,12 @@ function pathOfRoute(context: PathContext, route: Route): Noted<Path> {
   const visit = route.visitor === undefined ? undefined : visitOf(context, route.visitor, route, parts);
   const lost = context.isSecret ? -1 : visit?.lostBefore;
   const marked = parts.map((tier, index): Tier => (index === lost && tier.wire ? { ...tier, wire: 'broken' } : tier));
+  const notes = [...(visit?.notes ?? []), ...tiers.flatMap((tier) => tier.notes)];
+  // One note explains all dashed outlines.
+  const firstAbsence = notes.find(({ text }) => text === context.words.notYet);
   return {
     part: { visitor: visit?.part, tiers: marked },
-    notes: [...(visit?.notes ?? []), ...tiers.flatMap(({ notes }) => notes)],
+    notes: notes.filter((note) => note.text !== context.words.notYet || note === firstAbsence),
   };
 }
 

@@ -59,7 +59,7 @@ export function pillOf(context: PathContext, target: string): Noted<Pill> {
     isMissing: !object,
     standsFor: object && referencesOf(object.kind, object, object.metadata.namespace),
   };
-  if (!object) return noted(pill, absence(context));
+  if (!object) return noted(pill, absence(context, target));
   const status = statusOf(context, object);
   const isNew = isRecent(context, object.metadata.creationTimestamp);
   return noted(pill, status && isNew ? fact(status.text) : status, !context.isSecret && factOf(context, object));
@@ -108,7 +108,7 @@ function dnsPill(context: PathContext, name: string): Noted<Pill> {
   const place = { ...pill, id, isMissing: !isSecret && !id, standsFor: [service, ...own, ...objects.map(targetOf)] };
   return noted(
     place,
-    place.isMissing && absence(context),
+    place.isMissing && absence(context, service),
     troubleOfPods(context, pods),
     !isSecret && pods.length === 0 && failing(words.pods(0)),
   );
@@ -123,7 +123,7 @@ function releasePill(context: PathContext, target: string): Noted<Pill> {
   const { status, version = '' } = revisions[0]?.metadata.labels ?? {};
   const standsFor = revisions.map(targetOf);
   const pill: Pill = { key: target, kind: 'Release', name, tone: 'plain', isMissing: !status, standsFor };
-  if (!status) return noted(pill, absence(context));
+  if (!status) return noted(pill, absence(context, target));
   if (status === 'deployed') return noted(pill, fact(context.words.revision(version)));
   return noted(pill, (status === 'failed' ? failing : waiting)(status));
 }

@@ -64,7 +64,7 @@ const references = new Map<string, readonly Reference[]>(
       { field: 'spec.priorityClassName', kind: 'priorityclass' },
     ],
     ValidatingWebhookConfiguration: [toBackend],
-    VolumeSnapshot: [{ field: 'spec.volumeSnapshotClassName', kind: 'volumesnapshotclass', leads: 'always' }],
+    VolumeSnapshot: [{ field: 'spec.volumeSnapshotClassName', kind: 'volumesnapshotclass' }],
   } satisfies Record<string, readonly Reference[]>),
 );
 
@@ -93,7 +93,10 @@ export function nextAfter(world: World, target: string): string | undefined {
       (each) => reference.leads === 'always' || (reference.leads && objectNamed(state, each)),
     ),
   );
-  return freeVolumeFor(world, object) ?? led[0];
+  const next = freeVolumeFor(world, object) ?? led[0];
+  // A volume that a driver has made for a claim says less than that driver, and the path has room for only one.
+  const driver = next?.startsWith('persistentvolume/default/pvc-') ? nextAfter(world, next) : undefined;
+  return driver?.startsWith('csidriver/') ? driver : next;
 }
 
 /** A claim that is not bound is meant for a free volume of its class, and such a class need not exist. */

@@ -48,7 +48,7 @@ export function outcomeOf({ answer, name }: Way): Outcome {
 /** A status with its reason if that is short: `200 OK`, but `HTTP 503`. */
 export function textOfOutcome(outcome: Outcome, words: PathWords): string {
   if (typeof outcome !== 'number') return words[outcome];
-  return statusText(outcome).length < 10 ? `${outcome} ${statusText(outcome)}`.trim() : `HTTP ${outcome}`;
+  return statusText(outcome).length < 8 ? `${outcome} ${statusText(outcome)}`.trim() : `HTTP ${outcome}`;
 }
 
 const isKind = (kinds: RegExp) => (tier: Tier) => kinds.test(tier.pill?.key ?? '');

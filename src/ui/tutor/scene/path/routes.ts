@@ -3,7 +3,7 @@ import { objectNamed } from '../../../../sim/cluster/observe/objects.ts';
 import { fullTarget, valuesAt } from '../objects.ts';
 import { partsOfEntry, podsOfEntry, templateOf, workloadNamed } from '../workloads.ts';
 import { boxesOfPods, isBox } from './boxes.ts';
-import type { PathContext } from './context.ts';
+import { causesOf, type PathContext } from './context.ts';
 import { variableOf } from './facts.ts';
 import { nextAfter, referencesOf } from './references.ts';
 import { partsOfUrl, targetsOfUrl } from './services.ts';
@@ -93,10 +93,9 @@ function targetsOfVariable({ world }: PathContext, deployment: string, name: str
 }
 
 /** What the last stop refers to, and so on. While the cause is secret, that ends before what is missing or withheld. */
-function followed({ focus, isSecret, world }: PathContext, listed: readonly Stop[]): Stop[] {
-  const withheld = (focus?.lesson.picture ?? []).flatMap((entry) =>
-    entry.startsWith('cause:') ? fullTarget(entry.slice('cause:'.length)) : [],
-  );
+function followed(context: PathContext, listed: readonly Stop[]): Stop[] {
+  const { isSecret, world } = context;
+  const withheld = causesOf(context);
   const stops = [...listed];
   while (stops.length > 0 && stops.length < listed.length + mostFollowed) {
     const target = nextAfter(world, stops.at(-1)?.target ?? '');

@@ -68,7 +68,7 @@ export function visitOf(context: PathContext, from: string, route: Route, tiers:
     tone: !last || isEarly ? 'plain' : isWell ? 'well' : 'failing',
     answered: answered.slice(-longestStrip),
     sent: log?.sent ?? way?.id ?? 0,
-    request,
+    request: isEarly ? '' : request.replace(/^\/$/, 'GET /'),
     result: isEarly ? '' : result,
   };
   return { part: visitor, notes: pod?.notes.filter(isTrouble) ?? [], lostBefore: isEarly ? -1 : lostBefore };

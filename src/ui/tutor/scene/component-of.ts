@@ -1,0 +1,50 @@
+/** The component or object that a lesson is about, for the X-ray. */
+import type { Lesson } from '../../../lessons/lesson.ts';
+import { isTrue, objectNamed } from '../../../sim/cluster/observe/objects.ts';
+import { storedObject } from '../../../sim/cluster/observe/revisions.ts';
+import type { World } from '../../../sim/cluster/world.ts';
+import { hostsOf } from './close-up-of.ts';
+import { entriesOf } from './entries.ts';
+import { all, textAt } from './objects.ts';
+import { pathOf } from './path/path-of.ts';
+import { isTrouble, type Place, placesOf, placesOfTier } from './scene.ts';
+
+const programs: Partial<Record<Lesson['track'], string>> = {
+  etcd: 'etcd',
+  apiserver: 'kube-apiserver',
+  scheduler: 'kube-scheduler',
+  controllers: 'kube-controller-manager',
+  kubelet: 'kubelet',
+  nodes: 'kubelet',
+  proxy: 'kube-proxy',
+};
+
+/** The X-ray id of the lesson's component, or of its main object. It follows from the secret path, so it gives nothing away. */
+export function componentOf(world: World, lesson: Lesson): string {
+  const { state } = world.kernel;
+  const focus = { lesson, isSecret: true, goals: {} };
+  const scene = pathOf({ world, language: 'en', focus, entries: entriesOf(focus) });
+  const tiers = scene.paths.flatMap((path) => path.tiers);
+  const [controlPlane] = hostsOf(world, 'controlPlane');
+  const program = programs[lesson.track];
+  if (program === undefined) {
+    const ids = troubleFirst(tiers.flatMap(placesOfTier)).flatMap(({ id }) => id ?? []);
+    return ids.find((id) => storedObject(state, id)) ?? `${controlPlane}/kube-apiserver`;
+  }
+  if (program !== 'kubelet' && program !== 'kube-proxy') {
+    const holder = textAt(objectNamed(state, `lease/kube-system/${program}`), 'spec.holderIdentity').split('_')[0];
+    return `${holder && state.hosts.has(holder) ? holder : controlPlane}/${program}`;
+  }
+  const pods = tiers.flatMap(({ box }) => box?.pods.listed ?? []);
+  const hosts = [
+    ...all(world, 'Node').flatMap((node) => (isTrue(node, 'Ready') ? [] : node.metadata.name)),
+    ...pods.filter(isTrouble).map(({ node }) => node),
+    ...placesOf(scene).map(({ key }) => textAt(objectNamed(state, key), 'spec.nodeName')),
+    ...pods.map(({ node }) => node),
+  ];
+  return `${hosts.find((host) => state.hosts.has(host)) ?? controlPlane}/${program}`;
+}
+
+function troubleFirst(things: readonly Place[]): Place[] {
+  return things.toSorted((a, b) => Number(isTrouble(b)) - Number(isTrouble(a)));
+}
