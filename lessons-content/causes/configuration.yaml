@@ -4,6 +4,7 @@ causes:
     study: [config-error]
     skills: [secrets]
     subject: Secret/<namespace>/<app>
+    marks: { en: "Secret has the key <key>, not password", es: "el Secret tiene <key>, no password" }
     draw: { key: [db-password, dbPassword] }
     log: { en: "<app>: Secret now comes from the vault", es: "<app>: el Secret viene ahora del vault" }
     breaks: k create secret generic <app> --from-literal=<key>=<password> --dry-run=client -o yaml | k replace -f -
@@ -16,6 +17,7 @@ causes:
     study: [right-password]
     skills: [secrets]
     subject: Secret/<namespace>/<app>
+    marks: { en: password in Secret ends in a line break, es: la contraseña acaba en un salto de línea }
     log: { en: "<app>: Secret encoded anew, with the same password", es: "<app>: Secret codificado de nuevo, con la misma contraseña" }
     breaks: "k patch secret <app> -p \"data: {password: $(echo <password> | base64)}\""
     look: k get secret <app> -o jsonpath='{.data.password}' | base64 -d | od -c
@@ -27,6 +29,7 @@ causes:
     study: [right-password]
     skills: [secrets]
     subject: Secret/<namespace>/<app>
+    marks: { en: Secret <app> has a password that <store> lacks, es: "<store> no conoce la contraseña del Secret" }
     draw: { new: [winter-2026, s3cond-try] }
     log: { en: "<app>: yearly change of passwords begun", es: "<app>: iniciado el cambio anual de contraseñas" }
     breaks: "k patch secret <app> -p 'stringData: {password: <new>}'"
@@ -39,6 +42,7 @@ causes:
     study: [db-not-found]
     skills: [service-names]
     subject: ConfigMap/<namespace>/<app>
+    marks: { en: "<app> looks for <store> in namespace <other>", es: "<app> busca <store> en el namespace <other>" }
     draw: { other: [default, staging, data] }
     log: { en: "<app>: short names replaced by full ones", es: "<app>: nombres cortos sustituidos por nombres completos" }
     breaks: "k patch configmap <app> -p 'data: {DB_HOST: <store>.<other>.svc.cluster.local}'"
@@ -51,6 +55,7 @@ causes:
     study: [db-not-found]
     skills: [service-names]
     subject: Deployment/<namespace>/<front>
+    marks: { en: "<front> calls <app> at localhost", es: "<front> llama a <app> en localhost" }
     log: { en: "<front>: a developer's settings merged", es: "<front>: integrados los ajustes de un desarrollador" }
     breaks: k set env deployment <front> <appUrl>=http://localhost:<appPort>
     look: k describe deployment <front>
@@ -62,6 +67,7 @@ causes:
     study: [config-error]
     skills: [configmaps]
     subject: ConfigMap/<namespace>/<app>
+    marks: { en: ConfigMap <app> does not exist, es: el ConfigMap <app> no existe }
     log: { en: "clean-up: ConfigMaps that no volume mounts deleted", es: "limpieza: eliminados los ConfigMaps que no monta ningún volumen" }
     breaks: k delete configmap <app>
     look: k get configmap <app>
@@ -73,6 +79,7 @@ causes:
     study: [wrong-door]
     skills: [configmaps]
     subject: ConfigMap/<namespace>/<proxyConfig>
+    marks: { en: nginx calls port <port>; <app> has <appPort>, es: nginx llama al puerto <port>; <app> tiene <appPort> }
     draw: { port: [8000, 3000] }
     log: { en: "<front>: nginx configuration reformatted", es: "<front>: reformateada la configuración de nginx" }
     breaks: k get configmap <proxyConfig> -o yaml | sed 's/<app>:<appPort>/<app>:<port>/' | kubectl replace -f -
@@ -86,6 +93,7 @@ causes:
     skills: [configmaps]
     weight: 2
     subject: ConfigMap/<namespace>/<proxyConfig>
+    marks: { en: nginx puts /<prefix>/ before every path, es: nginx antepone /<prefix>/ a cada ruta }
     draw: { prefix: [v2, internal] }
     log: { en: "<front>: ready for the next interface of <app>", es: "<front>: listo para la próxima interfaz de <app>" }
     breaks: k get configmap <proxyConfig> -o yaml | sed 's|<app>:<appPort>|&/<prefix>/|' | kubectl replace -f -
@@ -99,6 +107,7 @@ causes:
     skills: [configmaps]
     weight: 2
     subject: ConfigMap/<namespace>/<proxyConfig>
+    marks: { en: "nginx refuses /Admin, not /admin", es: "nginx rechaza /Admin, no /admin" }
     log: { en: "<front>: locations renamed for consistency", es: "<front>: locations renombradas por coherencia" }
     breaks: k get configmap <proxyConfig> -o yaml | sed 's|location /admin|location /Admin|' | kubectl replace -f -
     look: k describe configmap <proxyConfig>
@@ -111,6 +120,7 @@ causes:
     skills: [ingress]
     weight: 2
     subject: Ingress/<namespace>/<name>
+    marks: { en: Ingress <name> sends /admin straight to <app>, es: el Ingress <name> abre /admin de <app> }
     needs: [proxyConfig]
     draw: { name: [monitoring, debug] }
     log: { en: "<app>: reachable for the new monitoring", es: "<app>: accesible para la nueva monitorización" }
@@ -126,6 +136,7 @@ causes:
     study: [two-of-eight]
     skills: [quotas]
     subject: ResourceQuota/<namespace>/fair-share
+    marks: { en: quota fair-share allows only 3 pods, es: la cuota fair-share solo admite 3 pods }
     log: { en: "finance: a budget for each namespace", es: "finanzas: un presupuesto para cada namespace" }
     breaks: k create quota fair-share --hard=pods=3
     look: k get resourcequota
@@ -137,6 +148,7 @@ causes:
     study: [must-specify]
     skills: [quotas]
     subject: ResourceQuota/<namespace>/compute
+    marks: { en: quota compute counts limits.cpu; pods set none, es: la cuota compute exige limits.cpu a cada pod }
     log: { en: "finance: generous limits for all teams", es: "finanzas: límites generosos para todos los equipos" }
     breaks: k create quota compute --hard=limits.cpu=40
     look: k get resourcequota compute -o yaml
@@ -148,6 +160,7 @@ causes:
     study: [must-specify]
     skills: [quotas]
     subject: LimitRange/<namespace>/defaults
+    marks: { en: LimitRange defaults allows 100Mi; <app> asks 128Mi, es: "LimitRange defaults admite 100Mi, no 128Mi" }
     log: { en: "platform: sensible defaults for containers", es: "plataforma: valores por defecto razonables para los contenedores" }
     breaks: "k create -f - <<< '{apiVersion: v1, kind: LimitRange, metadata: {name: defaults}, spec: {limits: [{type: Container, max: {memory: 100Mi}}]}}'"
     look: k describe limitrange
@@ -159,6 +172,7 @@ causes:
     study: [who-runs-this]
     skills: [pod-security]
     subject: Namespace/<namespace>
+    marks: { en: "namespace <namespace> enforces restricted: no new pods", es: "<namespace> impone restricted y rechaza pods nuevos" }
     log: { en: "security review: warnings about unsafe pods switched on", es: "revisión de seguridad: activados los avisos sobre pods inseguros" }
     breaks: kubectl label namespace <namespace> pod-security.kubernetes.io/enforce=restricted
     look: kubectl get namespace <namespace> --show-labels
@@ -170,6 +184,7 @@ causes:
     study: [nameless-pods]
     skills: [service-accounts]
     subject: ServiceAccount/<namespace>/<app>
+    marks: { en: ServiceAccount <app> does not exist, es: la ServiceAccount <app> no existe }
     log: { en: "security review: accounts without any permission deleted", es: "revisión de seguridad: eliminadas las cuentas sin ningún permiso" }
     breaks: k delete serviceaccount <app>
     look: k get serviceaccount <app>

@@ -4,6 +4,7 @@ causes:
     study: [service-selector]
     skills: [services]
     subject: Service/<namespace>/<app>
+    marks: { en: selects app=<app>-<suffix>; pods have app=<app>, es: busca app=<app>-<suffix>; los pods tienen app=<app> }
     draw: { suffix: [v2, next, blue] }
     log: { en: "<app>: labels prepared for the next version", es: "<app>: etiquetas preparadas para la próxima versión" }
     breaks: k set selector service <app> app=<app>-<suffix>
@@ -16,6 +17,7 @@ causes:
     study: [service-selector]
     skills: [services]
     subject: Service/<namespace>/<front>
+    marks: { en: "selects tier=<tier>, which no pod has", es: "busca tier=<tier>, y ningún pod la tiene" }
     draw: { tier: [frontend, public, edge] }
     log: { en: "<front>: manifests adapted to the company's naming rules", es: "<front>: manifiestos adaptados a las normas de nombres de la empresa" }
     breaks: k set selector service <front> app=<front>,tier=<tier>
@@ -28,6 +30,7 @@ causes:
     study: [service-selector]
     skills: [services]
     subject: Service/<namespace>/<store>
+    marks: { en: "selects role=primary, which <store>-0 lacks", es: "busca role=primary, y <store>-0 no la tiene" }
     log: { en: "<store>: first step towards a standby replica", es: "<store>: primer paso hacia una réplica de reserva" }
     breaks: k set selector service <store> app=<store>,role=primary
     look: k get service <store> -o wide
@@ -39,6 +42,7 @@ causes:
     study: [wrong-door]
     skills: [services]
     subject: Service/<namespace>/<app>
+    marks: { en: targetPort is <port>; pods listen on <appPort>, es: targetPort es <port>; los pods escuchan en <appPort> }
     draw: { port: [8081, 8443, 9091] }
     log: { en: "<app>: Service copied from the test cluster", es: "<app>: Service copiado del clúster de pruebas" }
     breaks: "k patch service <app> -p 'spec: {ports: [{port: <appPort>, targetPort: <port>}]}'"
@@ -51,6 +55,7 @@ causes:
     study: [wrong-door]
     skills: [services]
     subject: Service/<namespace>/<front>
+    marks: { en: no container has a port named <name>, es: ningún contenedor tiene el puerto <name> }
     draw: { name: [http-main, http-public] }
     log: { en: "<front>: ports get names instead of numbers", es: "<front>: los puertos pasan a tener nombre en vez de número" }
     breaks: "k patch service <front> -p 'spec: {ports: [{port: <frontPort>, targetPort: <name>}]}'"
@@ -63,6 +68,7 @@ causes:
     study: [wrong-door]
     skills: [services]
     subject: Service/<namespace>/<app>
+    marks: { en: "<front> calls port <appPort>; <app> has <port>", es: "<front> llama al puerto <appPort>; <app> tiene <port>" }
     draw: { port: [8000, 8888] }
     log: { en: "<app>: Service aligned with the template of the platform team", es: "<app>: Service ajustado a la plantilla del equipo de plataforma" }
     breaks: "k patch service <app> --type=json -p '[{op: replace, path: /spec/ports/0/port, value: <port>}]'"
@@ -75,6 +81,7 @@ causes:
     study: [wrong-door]
     skills: [services]
     subject: Service/<namespace>/<store>
+    marks: { en: Service <store> has UDP; <app> uses TCP, es: el Service <store> tiene UDP; <app> usa TCP }
     log: { en: "<store>: Service written anew, from the example of a metrics agent", es: "<store>: Service reescrito a partir del ejemplo de un agente de métricas" }
     breaks: "k patch service <store> --type=json -p '[{op: replace, path: /spec/ports/0/protocol, value: UDP}]'"
     look: k get service <store>
@@ -86,6 +93,7 @@ causes:
     study: [init-0-of-1]
     skills: [services]
     subject: Service/<namespace>/<store>
+    marks: { en: Service <store> does not exist, es: el Service <store> no existe }
     log: { en: "clean-up: objects without an owner label removed", es: "limpieza: eliminados los objetos sin etiqueta de responsable" }
     breaks: k delete service <store>
     look: k get service <store>
@@ -98,6 +106,7 @@ causes:
     skills: [labels]
     weight: 2
     subject: Deployment/<namespace>/<name>
+    marks: { en: pods of <name> also have app=<front>, es: los pods de <name> también tienen app=<front> }
     draw: { name: [preview, mock-up, prototype] }
     log: { en: "design team: a draft of the new look is online for internal use", es: "equipo de diseño: publicado un borrador del nuevo aspecto, para uso interno" }
     breaks: |
@@ -124,6 +133,7 @@ causes:
     skills: [ingress]
     weight: 2
     subject: Ingress/<namespace>/<ingress>
+    marks: { en: no controller serves the class <class>, es: ningún controlador atiende la clase <class> }
     draw: { class: [haproxy, contour, external] }
     log: { en: "ingress: preparations for next year's controller", es: "ingress: preparativos para el controlador del año que viene" }
     breaks: "k patch ingress <ingress> -p 'spec: {ingressClassName: <class>}'"
@@ -136,6 +146,7 @@ causes:
     study: [ingress-404]
     skills: [ingress]
     subject: Ingress/<namespace>/<ingress>
+    marks: { en: "calls Service <front>-svc, which does not exist", es: "llama al Service <front>-svc, que no existe" }
     log: { en: "ingress: now generated from a chart", es: "ingress: ahora se genera con un chart" }
     breaks: "k patch ingress <ingress> --type=json -p '[{op: replace, path: /spec/rules/0/http/paths/0/backend/service/name, value: <front>-svc}]'"
     look: k describe ingress <ingress>
@@ -148,6 +159,7 @@ causes:
     skills: [ingress]
     weight: 2
     subject: Ingress/<namespace>/<ingress>
+    marks: { en: its only host is <prefix>.<host>, es: su único host es <prefix>.<host> }
     draw: { prefix: [www, staging, new] }
     log: { en: "ingress: a request from marketing implemented", es: "ingress: aplicada una petición de marketing" }
     breaks: "k patch ingress <ingress> --type=json -p '[{op: replace, path: /spec/rules/0/host, value: <prefix>.<host>}]'"
@@ -161,6 +173,7 @@ causes:
     skills: [ingress]
     weight: 2
     subject: Ingress/<namespace>/<ingress>
+    marks: { en: pathType Exact matches only /, es: pathType Exact solo coincide con / }
     log: { en: "ingress: a linter's warning fixed", es: "ingress: corregido un aviso del linter" }
     breaks: "k patch ingress <ingress> --type=json -p '[{op: replace, path: /spec/rules/0/http/paths/0/pathType, value: Exact}]'"
     look: k get ingress <ingress> -o yaml
@@ -173,6 +186,7 @@ causes:
     skills: [gateways]
     weight: 2
     subject: HTTPRoute/<namespace>/<route>
+    marks: { en: "*.<host> matches only subdomains", es: "*.<host> solo cubre subdominios" }
     log: { en: "route: subdomains for the branches allowed", es: "ruta: permitidos los subdominios de las sucursales" }
     breaks: "k patch httproute <route> --type=merge -p 'spec: {hostnames: [\"*.<host>\"]}'"
     look: k get httproute <route>
@@ -185,6 +199,7 @@ causes:
     skills: [gateways]
     weight: 2
     subject: HTTPRoute/<namespace>/<route>
+    marks: { en: names <name>; the Gateway is <gateway>, es: nombra <name>; el Gateway es <gateway> }
     draw: { name: [shared-gateway, main-gateway] }
     log: { en: "route: manifest taken over from the central template", es: "ruta: manifiesto tomado de la plantilla central" }
     breaks: "k patch httproute <route> --type=merge -p 'spec: {parentRefs: [{name: <name>}]}'"
@@ -198,6 +213,7 @@ causes:
     skills: [gateways]
     weight: 2
     subject: HTTPRoute/<namespace>/<route>
+    marks: { en: "half goes to <front>-canary, without pods", es: "la mitad va a <front>-canary, sin pods" }
     log: { en: "route: everything is ready for next week's canary", es: "ruta: todo listo para el canary de la semana que viene" }
     breaks: |
       k create service clusterip <front>-canary --tcp=<frontPort>
@@ -211,6 +227,7 @@ causes:
     study: [gateway-no-address]
     skills: [gateways]
     subject: Gateway/<namespace>/<gateway>
+    marks: { en: no controller serves the GatewayClass <class>, es: ningún controlador atiende la GatewayClass <class> }
     draw: { class: [istio, envoy, cilium] }
     log: { en: "gateway: manifest updated from a blog post", es: "gateway: manifiesto actualizado según un artículo de un blog" }
     breaks: "k patch gateway <gateway> --type=merge -p 'spec: {gatewayClassName: <class>}'"
@@ -223,6 +240,7 @@ causes:
     study: [first-look]
     skills: [deployments]
     subject: Deployment/<doorNamespace>/<door>
+    marks: { en: "<door> has 0 replicas", es: "<door> tiene 0 réplicas" }
     log: { en: "savings: a script now stops idle workloads", es: "ahorro: un script detiene ahora las cargas inactivas" }
     breaks: kubectl -n <doorNamespace> scale deployment <door> --replicas=0
     look: kubectl -n <doorNamespace> get deployment <door>
@@ -234,6 +252,7 @@ causes:
     study: [local-only]
     skills: [node-ports]
     subject: Service/<doorNamespace>/<door>
+    marks: { en: "<door> is NodePort: no address", es: "<door> es NodePort: sin IP" }
     log: { en: "security review: fewer Services are exposed", es: "revisión de seguridad: hay menos Services expuestos" }
     breaks: "kubectl -n <doorNamespace> patch service <door> -p 'spec: {type: NodePort}'"
     look: kubectl -n <doorNamespace> get service <door>
@@ -245,6 +264,7 @@ causes:
     study: [nothing-resolves]
     skills: [network-policies]
     subject: NetworkPolicy/<namespace>/<appPolicy>
+    marks: { en: "policy <appPolicy> admits app=<label>, not <front>", es: "política <appPolicy> admite app=<label>, no <front>" }
     draw: { label: [frontend, proxy, nginx] }
     log: { en: "network policies: reviewed and tidied up", es: "políticas de red: revisadas y ordenadas" }
     breaks: "k patch networkpolicy <appPolicy> --type=json -p '[{op: replace, path: /spec/ingress/0/from/0/podSelector/matchLabels/app, value: <label>}]'"
@@ -257,6 +277,7 @@ causes:
     study: [too-open]
     skills: [network-policies]
     subject: NetworkPolicy/<namespace>/<frontPolicy>
+    marks: { en: policy <frontPolicy> admits only ingress-system, es: la política <frontPolicy> solo admite ingress-system }
     log: { en: "network policies: one naming scheme for all teams", es: "políticas de red: un mismo esquema de nombres para todos los equipos" }
     breaks: "k patch networkpolicy <frontPolicy> --type=json -p '[{op: replace, path: /spec/ingress/0/from/0/namespaceSelector/matchLabels, value: {kubernetes.io/metadata.name: ingress-system}}]'"
     look: k describe networkpolicy <frontPolicy>
@@ -268,6 +289,7 @@ causes:
     study: [nothing-resolves]
     skills: [network-policies]
     subject: NetworkPolicy/<namespace>/<egressPolicy>
+    marks: { en: policy <egressPolicy> opens 5353; DNS uses 53, es: la política <egressPolicy> abre 5353; DNS usa 53 }
     log: { en: "security review: outgoing traffic limited to what is documented", es: "revisión de seguridad: tráfico de salida limitado a lo documentado" }
     breaks: "k patch networkpolicy <egressPolicy> --type=json -p '[{op: replace, path: /spec/egress/1/ports/0/port, value: 5353}]'"
     look: k describe networkpolicy <egressPolicy>
@@ -279,6 +301,7 @@ causes:
     study: [nothing-resolves]
     skills: [network-policies]
     subject: NetworkPolicy/<namespace>/<storePolicy>
+    marks: { en: policy <storePolicy> opens 6432; <store> has <storePort>, es: "política <storePolicy> abre 6432, no <storePort>" }
     log: { en: "<store>: preparations for a connection pool", es: "<store>: preparativos para un pool de conexiones" }
     breaks: "k patch networkpolicy <storePolicy> --type=json -p '[{op: replace, path: /spec/ingress/0/ports/0/port, value: 6432}]'"
     look: k describe networkpolicy <storePolicy>
@@ -291,6 +314,7 @@ causes:
     skills: [network-policies]
     weight: 2
     subject: NetworkPolicy/<namespace>/<storePolicy>
+    marks: { en: policy <storePolicy> admits every namespace, es: política <storePolicy> admite todo namespace }
     log: { en: "<store>: access for the coming backup job", es: "<store>: acceso para el futuro job de copias de seguridad" }
     breaks: "k patch networkpolicy <storePolicy> --type=json -p '[{op: add, path: /spec/ingress/0/from/-, value: {namespaceSelector: {}}}, {op: add, path: /spec/ingress/0/from/-, value: {podSelector: {matchLabels: {app: backup}}}}]'"
     look: k get networkpolicy <storePolicy> -o yaml
@@ -303,6 +327,7 @@ causes:
     skills: [network-policies]
     weight: 2
     subject: NetworkPolicy/<namespace>/<name>
+    marks: { en: policy <name> admits everybody to <app>, es: la política <name> abre <app> a todos }
     needs: [appPolicy]
     draw: { name: [debug-session, load-test] }
     log: { en: "<app>: slow answers investigated; nothing found", es: "<app>: investigadas unas respuestas lentas; no se encontró nada" }
@@ -316,6 +341,7 @@ causes:
     study: [db-not-found]
     skills: [cluster-dns]
     subject: Deployment/kube-system/coredns
+    marks: { en: CoreDNS has 0 replicas, es: CoreDNS tiene 0 réplicas }
     log: { en: "savings: replicas in kube-system reduced", es: "ahorro: menos réplicas en kube-system" }
     breaks: kubectl -n kube-system scale deployment coredns --replicas=0
     look: kubectl -n kube-system get deployment coredns
@@ -327,6 +353,7 @@ causes:
     study: [full-names-only]
     skills: [cluster-dns]
     subject: ConfigMap/kube-system/coredns
+    marks: { en: "CoreDNS serves <zone>, not cluster.local", es: "CoreDNS sirve <zone>, no cluster.local" }
     draw: { zone: [cluster.lan, corp.internal] }
     log: { en: "DNS: configuration merged with that of the second site", es: "DNS: configuración unificada con la de la segunda sede" }
     breaks: |
@@ -343,6 +370,7 @@ causes:
     study: [sleeping-typo]
     skills: [cluster-dns]
     subject: ConfigMap/kube-system/coredns
+    marks: { en: "CoreDNS exits: unknown plugin <typo>", es: "CoreDNS termina: plugin desconocido <typo>" }
     draw: { typo: [loadbalancer, loadbalnce] }
     log: { en: "DNS: comments and order of the Corefile tidied up", es: "DNS: ordenados los comentarios y las líneas del Corefile" }
     breaks: |
@@ -359,6 +387,7 @@ causes:
     study: [mended-and-still]
     skills: [cluster-dns]
     subject: Service/kube-system/kube-dns
+    marks: { en: "kube-dns selects k8s-app=coredns: no pods", es: "kube-dns busca k8s-app=coredns: sin pods" }
     log: { en: "kube-system: old names replaced by the current ones", es: "kube-system: nombres antiguos sustituidos por los actuales" }
     breaks: kubectl -n kube-system set selector service kube-dns k8s-app=coredns
     look: kubectl -n kube-system get service kube-dns -o wide
@@ -370,6 +399,7 @@ causes:
     study: [behind-the-first]
     skills: [rbac]
     subject: ClusterRole/system:coredns
+    marks: { en: "system:coredns may not list EndpointSlices", es: "system:coredns no puede listar EndpointSlices" }
     log: { en: "security review: permissions that seemed unused removed", es: "revisión de seguridad: retirados los permisos que parecían no usarse" }
     breaks: |
       kubectl patch clusterrole system:coredns --type=json -p '[{op: remove, path: /rules/1}]'
@@ -383,6 +413,7 @@ causes:
     study: [wrong-nameserver]
     skills: [cluster-dns]
     subject: Deployment/<namespace>/<app>
+    marks: { en: dnsPolicy Default knows no Service, es: dnsPolicy Default no conoce ningún Service }
     log: { en: "<app>: default values written out in the manifest", es: "<app>: valores por defecto escritos en el manifiesto" }
     breaks: "k patch deployment <app> -p 'spec: {template: {spec: {dnsPolicy: Default}}}'"
     look: k get deployment <app> -o yaml
@@ -394,6 +425,7 @@ causes:
     study: [stale-record]
     skills: [service-names]
     subject: Deployment/<namespace>/<app>
+    marks: { en: hostAliases sends <store> to <address>, es: hostAliases envía <store> a <address> }
     draw: { address: [10.96.40.17, 10.96.77.3] }
     log: { en: "<app>: a trick from the old cluster saves DNS lookups", es: "<app>: un truco del clúster antiguo ahorra consultas DNS" }
     breaks: "k patch deployment <app> -p 'spec: {template: {spec: {hostAliases: [{ip: <address>, hostnames: [<store>]}]}}}'"
@@ -406,6 +438,7 @@ causes:
     study: [frozen-rules]
     skills: [kube-proxy]
     subject: DaemonSet/kube-system/kube-proxy
+    marks: { en: "kube-proxy wants os=<os>, so runs nowhere", es: "kube-proxy pide os=<os>: ningún nodo lo tiene" }
     draw: { os: [linus, Linux, ubuntu] }
     log: { en: "add-ons: manifests tidied up", es: "complementos: limpieza en los manifiestos" }
     breaks: "kubectl -n kube-system patch daemonset kube-proxy -p 'spec: {template: {spec: {nodeSelector: {kubernetes.io/os: <os>}}}}'"
@@ -418,6 +451,7 @@ causes:
     study: [since-the-move]
     skills: [kube-proxy]
     subject: ConfigMap/kube-system/kube-proxy
+    marks: { en: "kube-proxy calls API port <port>, not 6443", es: "kube-proxy llama al puerto <port>, no 6443" }
     draw: { port: [8443, 7443] }
     log: { en: "add-ons: configuration restored from the repository", es: "complementos: configuración restaurada desde el repositorio" }
     breaks: |
@@ -434,6 +468,7 @@ causes:
     study: [rbac-forbidden]
     skills: [rbac]
     subject: ClusterRoleBinding/kubeadm:node-proxier
+    marks: { en: "kube-proxy lacks the binding kubeadm:node-proxier", es: "kube-proxy perdió su binding kubeadm:node-proxier" }
     log: { en: "security review: bindings that no person uses deleted", es: "revisión de seguridad: eliminados los bindings que no usa ninguna persona" }
     breaks: |
       kubectl delete clusterrolebinding kubeadm:node-proxier

@@ -4,6 +4,7 @@ causes:
     study: [two-faults]
     skills: [kubelet]
     subject: Node/<node>
+    marks: { at: <node>/kubelet, en: kubelet of <node> is stopped, es: el kubelet de <node> está parado }
     log: { en: "<node>: packages updated", es: "<node>: paquetes actualizados" }
     breaks: ssh <node> systemctl stop kubelet
     settle: 60s
@@ -16,6 +17,7 @@ causes:
     study: [kubelet-exits]
     skills: [kubelet]
     subject: Node/<node>
+    marks: { at: <node>/kubelet, en: "<node> kubelet: imageGCHighThresholdPercent < 80", es: "<node> kubelet: imageGCHighThresholdPercent < 80" }
     log: { en: "<node>: old images are now removed sooner", es: "<node>: las imágenes antiguas se borran ahora antes" }
     breaks: "ssh <node> 'echo imageGCHighThresholdPercent: 70 >> /var/lib/kubelet/config.yaml; systemctl restart kubelet'"
     settle: 60s
@@ -28,6 +30,7 @@ causes:
     study: [after-the-upgrade]
     skills: [kubelet]
     subject: Node/<node>
+    marks: { at: <node>/kubelet, en: kubelet of <node> exits on a removed flag, es: kubelet de <node> termina por un flag retirado }
     draw: { flag: [--network-plugin=cni, --allow-privileged=true] }
     log: { en: "<node>: set-up script run again", es: "<node>: ejecutado de nuevo el script de instalación" }
     breaks: ssh <node> 'echo KUBELET_EXTRA_ARGS=<flag> > /etc/default/kubelet; systemctl restart kubelet'
@@ -41,6 +44,7 @@ causes:
     study: [since-the-move]
     skills: [kubelet]
     subject: Node/<node>
+    marks: { at: <node>/kubelet, en: "kubelet of <node> calls port <port>, not 6443", es: "kubelet de <node> llama a <port>, no 6443" }
     draw: { port: [8443, 6444] }
     log: { en: "<node>: /etc restored from a backup", es: "<node>: /etc restaurado desde una copia de seguridad" }
     breaks: ssh <node> 'sed -i s/:6443/:<port>/ /etc/kubernetes/kubelet.conf; systemctl restart kubelet'
@@ -54,6 +58,7 @@ causes:
     study: [kubelet-is-fine]
     skills: [kubelet]
     subject: Node/<node>
+    marks: { at: <node>/containerd, en: containerd of <node> is stopped, es: containerd está parado en <node> }
     log: { en: "<node>: leftovers of Docker removed", es: "<node>: eliminados los restos de Docker" }
     breaks: ssh <node> systemctl stop containerd
     settle: 60s
@@ -67,6 +72,7 @@ causes:
     skills: [cluster-dns]
     weight: 2
     subject: Node/<node>
+    marks: { at: <node>/kubelet, en: kubelet of <node> has clusterDNS <address>, es: kubelet de <node> tiene clusterDNS <address> }
     draw: { address: [10.32.0.10, 10.96.0.53] }
     log: { en: "<node>: configuration from the new template", es: "<node>: configuración de la nueva plantilla" }
     breaks: ssh <node> 'sed -i s/10.96.0.10/<address>/ /var/lib/kubelet/config.yaml; systemctl restart kubelet'
@@ -80,6 +86,7 @@ causes:
     skills: [cluster-dns]
     weight: 2
     subject: Node/<node>
+    marks: { at: <node>/kubelet, en: kubelet of <node> has clusterDomain <domain>, es: kubelet de <node> tiene clusterDomain <domain> }
     draw: { domain: [corp.local, prod.local] }
     log: { en: "<node>: joined the company's domain", es: "<node>: incorporado al dominio de la empresa" }
     breaks: ssh <node> 'sed -i s/cluster.local/<domain>/ /var/lib/kubelet/config.yaml; systemctl restart kubelet'
@@ -92,6 +99,7 @@ causes:
     study: [after-the-reboot]
     skills: [pod-network]
     subject: Node/<node>
+    marks: { en: "<node> has ip_forward 0: forwards nothing", es: "<node> tiene ip_forward 0: no reenvía nada" }
     log: { en: "<node>: hardening guide for servers applied", es: "<node>: aplicada la guía de seguridad para servidores" }
     breaks: ssh <node> 'echo net.ipv4.ip_forward=0 > /etc/sysctl.d/99-hardening.conf; sysctl -w net.ipv4.ip_forward=0'
     look: ssh <node> sysctl net.ipv4.ip_forward
@@ -103,6 +111,7 @@ causes:
     study: [logs-time-out]
     skills: [pod-network]
     subject: Node/<node>
+    marks: { en: firewall of <node> drops port <appPort>, es: el firewall de <node> descarta el puerto <appPort> }
     log: { en: "<node>: ports that a scanner found closed", es: "<node>: cerrados los puertos que encontró un escáner" }
     breaks: ssh <node> iptables -I FORWARD -p tcp --dport <appPort> -j DROP
     look: ssh <node> iptables -S FORWARD
@@ -114,6 +123,7 @@ causes:
     study: [some-requests]
     skills: [pod-network]
     subject: Node/<routedNode>
+    marks: { en: "<routedNode> routes pods to a missing router", es: "<routedNode> enruta los pods a un router inexistente" }
     log: { en: "<routedNode>: route to the new office added", es: "<routedNode>: añadida la ruta a la nueva oficina" }
     breaks: ssh <routedNode> 'for net in 0 1 2 3; do ip route add 10.244.$net.0/25 via 192.168.56.254; done'
     look: ssh <routedNode> ip route
@@ -125,6 +135,7 @@ causes:
     study: [lost-network]
     skills: [pod-network]
     subject: Node/<routedNode>
+    marks: { en: CNI file of <routedNode> is renamed to .old, es: el archivo CNI de <routedNode> acaba en .old }
     log: { en: "<routedNode>: files that belong to no package set aside", es: "<routedNode>: apartados los archivos que no pertenecen a ningún paquete" }
     breaks: ssh <routedNode> 'cd /etc/cni/net.d; for file in *; do mv $file $file.old; done'
     settle: 30s
@@ -137,6 +148,7 @@ causes:
     study: [pods-sent-away]
     skills: [placement]
     subject: Node/<node>
+    marks: { en: all workers have the taint team=<team>, es: los workers tienen el taint team=<team> }
     draw: { team: [ml, analytics] }
     log: { en: "nodes: reserved for the team <team> from next month on", es: "nodos: reservados para el equipo <team> a partir del mes que viene" }
     breaks: kubectl taint nodes -l pool=apps team=<team>:NoExecute
@@ -149,6 +161,7 @@ causes:
     study: [press-enter]
     skills: [draining]
     subject: Node/<node>
+    marks: { en: all workers are cordoned, es: todos los workers están acordonados }
     log: { en: "nodes: maintenance postponed at the last minute", es: "nodos: mantenimiento aplazado en el último momento" }
     breaks: kubectl cordon -l pool=apps
     look: kubectl get nodes
@@ -160,6 +173,7 @@ causes:
     study: [zero-of-four]
     skills: [placement]
     subject: Node/<node>
+    marks: { en: workers have pool=<pool>; pods want apps, es: "los workers tienen pool=<pool>, no apps" }
     draw: { pool: [general, applications] }
     log: { en: "nodes: inventory labels updated", es: "nodos: actualizadas las etiquetas de inventario" }
     breaks: kubectl label nodes -l pool=apps --overwrite pool=<pool>

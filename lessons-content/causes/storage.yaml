@@ -5,6 +5,7 @@ causes:
     skills: [keeping-data]
     weight: 2
     subject: StatefulSet/<namespace>/<store>
+    marks: { en: volume is at <path>; data goes elsewhere, es: volumen en <path>; los datos van aparte }
     draw: { path: [/mnt/data, /srv/storage] }
     log: { en: "<store>: paths follow the company's convention", es: "<store>: las rutas siguen la convención de la empresa" }
     breaks: "k patch statefulset <store> --type=json -p '[{op: replace, path: /spec/template/spec/containers/0/volumeMounts/0/mountPath, value: <path>}]'"
@@ -19,6 +20,7 @@ causes:
     skills: [keeping-data]
     weight: 2
     subject: StatefulSet/<namespace>/<store>
+    marks: { en: subPath <folder> hides the old data, es: subPath <folder> oculta los datos anteriores }
     draw: { folder: [files, primary] }
     log: { en: "<store>: its volume can now hold backups too", es: "<store>: su volumen puede guardar ahora también copias de seguridad" }
     breaks: "k patch statefulset <store> --type=json -p '[{op: add, path: /spec/template/spec/containers/0/volumeMounts/0/subPath, value: <folder>}]'"
@@ -33,6 +35,7 @@ causes:
     skills: [keeping-data]
     weight: 2
     subject: StatefulSet/<namespace>/<store>
+    marks: { en: "mounts the emptyDir scratch, not its claim", es: "monta el emptyDir scratch, no su claim" }
     log: { en: "<store>: a setting from the load test made it much faster", es: "<store>: un ajuste de la prueba de carga lo ha hecho mucho más rápido" }
     breaks: |
       k patch statefulset <store> -p 'spec: {template: {spec: {volumes: [{name: scratch, emptyDir: {}}], containers: [{name: <store>, volumeMounts: [{name: scratch, mountPath: <storeData>}]}]}}}'
@@ -46,6 +49,7 @@ causes:
     study: [last-words]
     skills: [volumes]
     subject: StatefulSet/<namespace>/<store>
+    marks: { en: data volume is mounted readOnly, es: el volumen de datos se monta con readOnly }
     log: { en: "security review: mounts of <store> restricted", es: "revisión de seguridad: restringidos los montajes de <store>" }
     breaks: "k patch statefulset <store> --type=json -p '[{op: add, path: /spec/template/spec/containers/0/volumeMounts/0/readOnly, value: true}]'"
     look: k describe statefulset <store>
@@ -57,6 +61,7 @@ causes:
     study: [one-node-refuses]
     skills: [volumes]
     subject: Deployment/<namespace>/<app>
+    marks: { en: hostPath <path> exists on no node, es: hostPath <path> no existe en ningún nodo }
     draw: { path: [/var/log/apps, /srv/audit] }
     log: { en: "<app>: also keeps its logs on the node", es: "<app>: guarda sus logs también en el nodo" }
     breaks: "k patch deployment <app> -p 'spec: {template: {spec: {volumes: [{name: logs, hostPath: {path: <path>, type: Directory}}], containers: [{name: <app>, volumeMounts: [{name: logs, mountPath: /logs}]}]}}}'"
@@ -69,6 +74,7 @@ causes:
     study: [claim-pending]
     skills: [pending-claims]
     subject: StatefulSet/<namespace>/<store>
+    marks: { en: wants claim backup-<store>; it is backups, es: pide el claim backup-<store>; se llama backups }
     log: { en: "<store>: gets a volume for its backups", es: "<store>: recibe un volumen para sus copias de seguridad" }
     breaks: |
       k create -f - <<< '{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: backups}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}'
@@ -82,6 +88,7 @@ causes:
     study: [database-waits]
     skills: [pending-claims]
     subject: StatefulSet/<namespace>/<store>
+    marks: { at: PersistentVolumeClaim/<namespace>/archive, en: claim archive wants the missing class <class>, es: el claim archive pide la clase inexistente <class> }
     draw: { class: [gp3, fast-ssd, premium] }
     log: { en: "<store>: a second volume, as in the cloud", es: "<store>: un segundo volumen, como en la nube" }
     breaks: |

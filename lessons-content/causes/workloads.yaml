@@ -4,6 +4,7 @@ causes:
     study: [first-look]
     skills: [deployments]
     subject: Deployment/<namespace>/<app>
+    marks: { en: scaled to 0 replicas, es: escalado a 0 réplicas }
     log: { en: "savings: the night schedule of the test cluster rolled out everywhere", es: "ahorro: el horario nocturno del clúster de pruebas, aplicado en todas partes" }
     breaks: k scale deployment <app> --replicas=0
     look: k get deployment <app>
@@ -15,6 +16,7 @@ causes:
     study: [first-look]
     skills: [deployments]
     subject: StatefulSet/<namespace>/<store>
+    marks: { en: scaled to 0 replicas, es: escalado a 0 réplicas }
     log: { en: "<store>: cold backup made", es: "<store>: hecha una copia de seguridad en frío" }
     breaks: k scale statefulset <store> --replicas=0
     look: k get statefulset <store>
@@ -26,6 +28,7 @@ causes:
     study: [first-rollout]
     skills: [rollouts]
     subject: Deployment/<namespace>/<app>
+    marks: { en: "image has the tag <tag>, not 1.5", es: "la imagen tiene el tag <tag>, no 1.5" }
     draw: { tag: ['1.50', v1.5, '15'] }
     log: { en: "<app>: version 1.5", es: "<app>: versión 1.5" }
     breaks: k set image deployment <app> <app>=<appImage>:<tag>
@@ -38,6 +41,7 @@ causes:
     study: [first-rollout]
     skills: [rollouts]
     subject: Deployment/<namespace>/<app>
+    marks: { en: imagePullPolicy Never; no node has the image, es: imagePullPolicy Never; ningún nodo tiene la imagen }
     log: { en: "<app>: version 1.5, tested on a laptop", es: "<app>: versión 1.5, probada en un portátil" }
     breaks: "k patch deployment <app> -p 'spec: {template: {spec: {containers: [{name: <app>, image: \"<appImage>:1.5\", imagePullPolicy: Never}]}}}'"
     look: k get deployment <app> -o yaml
@@ -49,6 +53,7 @@ causes:
     study: [impatient-probe]
     skills: [probes]
     subject: Deployment/<namespace>/<app>
+    marks: { en: readiness probe asks <port>; <app> has <appPort>, es: la readiness probe usa <port>; <app> tiene <appPort> }
     draw: { port: [8081, 9102] }
     log: { en: "<app>: health checks aligned with the other teams", es: "<app>: comprobaciones de salud unificadas con los demás equipos" }
     breaks: "k patch deployment <app> -p 'spec: {template: {spec: {containers: [{name: <app>, readinessProbe: {httpGet: {port: <port>}}}]}}}'"
@@ -61,6 +66,7 @@ causes:
     study: [impatient-probe]
     skills: [probes]
     subject: Deployment/<namespace>/<app>
+    marks: { en: liveness probe gives up before <app> starts, es: la liveness probe no deja arrancar a <app> }
     log: { en: "<app>: hung processes are now detected faster", es: "<app>: los procesos colgados se detectan ahora antes" }
     breaks: "k patch deployment <app> -p 'spec: {template: {spec: {containers: [{name: <app>, livenessProbe: {tcpSocket: {port: <appPort>}, periodSeconds: 1, failureThreshold: 1}}]}}}'"
     look: k describe deployment <app>
@@ -72,6 +78,7 @@ causes:
     study: [exit-137]
     skills: [resources]
     subject: Deployment/<namespace>/<app>
+    marks: { en: memory limit is <limit>; it needs 60Mi, es: el límite de memoria es <limit>; necesita 60Mi }
     draw: { limit: [32Mi, 40Mi, 48Mi] }
     log: { en: "<app>: resources set as a cost tool recommends", es: "<app>: recursos ajustados según una herramienta de costes" }
     breaks: k set resources deployment <app> --requests=memory=<limit> --limits=memory=<limit>
@@ -84,6 +91,7 @@ causes:
     study: [exit-128]
     skills: [crashing-pods]
     subject: Deployment/<namespace>/<app>
+    marks: { en: "command replaces the program, and exits", es: command sustituye al programa y termina }
     log: { en: "<app>: logs are now written as JSON", es: "<app>: los logs se escriben ahora en JSON" }
     breaks: "k patch deployment <app> -p 'spec: {template: {spec: {containers: [{name: <app>, command: [sh, -c, echo log format is json]}]}}}'"
     look: k describe deployment <app>
@@ -95,6 +103,7 @@ causes:
     study: [init-0-of-1]
     skills: [sidecars]
     subject: Deployment/<namespace>/<app>
+    marks: { en: "init container waits for <name>, not <store>", es: "el init container espera a <name>, no <store>" }
     draw: { name: [database, storage, backend-db] }
     log: { en: "<app>: now starts only after its database", es: "<app>: ahora arranca solo después de su base de datos" }
     breaks: "k patch deployment <app> -p 'spec: {template: {spec: {initContainers: [{name: wait, image: \"busybox:1.36\", command: [sh, -c, \"until nc -z <name> <storePort>; do sleep 5; done\"]}]}}}'"
@@ -107,6 +116,7 @@ causes:
     study: [who-runs-this]
     skills: [pod-security]
     subject: Deployment/<namespace>/<app>
+    marks: { en: "runAsNonRoot, but the image runs as root", es: "runAsNonRoot, pero la imagen usa root" }
     log: { en: "security review: first finding for <app> closed", es: "revisión de seguridad: cerrado el primer hallazgo de <app>" }
     breaks: "k patch deployment <app> -p 'spec: {template: {spec: {securityContext: {runAsNonRoot: true}}}}'"
     look: k get deployment <app> -o jsonpath='{.spec.template.spec.securityContext}'
@@ -118,6 +128,7 @@ causes:
     study: [last-words]
     skills: [pod-security]
     subject: Deployment/<namespace>/<app>
+    marks: { en: "must write in /tmp, which is read-only", es: "escribe en /tmp, que es de solo lectura" }
     log: { en: "security review: containers of <app> hardened", es: "revisión de seguridad: reforzados los contenedores de <app>" }
     breaks: "k patch deployment <app> -p 'spec: {template: {spec: {containers: [{name: <app>, securityContext: {readOnlyRootFilesystem: true}}]}}}'"
     look: "k get deployment <app> -o jsonpath='read-only: {..readOnlyRootFilesystem}, mounts: [{..mountPath}]'"
@@ -129,6 +140,7 @@ causes:
     study: [fits-nowhere]
     skills: [pending-pods]
     subject: Deployment/<namespace>/<app>
+    marks: { en: "requests <cpu> CPUs, not <cpu>m", es: "pide <cpu> CPU, no <cpu>m" }
     draw: { cpu: [200, 250, 500] }
     log: { en: "<app>: a little more CPU for the weekend", es: "<app>: un poco más de CPU para el fin de semana" }
     breaks: k set resources deployment <app> --requests=cpu=<cpu>
@@ -141,6 +153,7 @@ causes:
     study: [nobodys-pod]
     skills: [pending-pods]
     subject: Deployment/<namespace>/<app>
+    marks: { en: scheduler <name> is not installed, es: el scheduler <name> no está instalado }
     draw: { name: [volcano, green-scheduler] }
     log: { en: "<app>: takes part in a trial of the platform team", es: "<app>: participa en una prueba del equipo de plataforma" }
     breaks: "k patch deployment <app> -p 'spec: {template: {spec: {schedulerName: <name>}}}'"
@@ -153,6 +166,7 @@ causes:
     study: [zero-of-four]
     skills: [placement]
     subject: StatefulSet/<namespace>/<store>
+    marks: { en: "needs disk=<disk>, which no node has", es: "exige disk=<disk>, y ningún nodo la tiene" }
     draw: { disk: [nvme, ssd] }
     log: { en: "<store>: prepared for the faster disks that are on order", es: "<store>: preparado para los discos más rápidos que están pedidos" }
     breaks: "k patch statefulset <store> -p 'spec: {template: {spec: {nodeSelector: {disk: <disk>}}}}'"
@@ -165,6 +179,7 @@ causes:
     study: [exit-137]
     skills: [resources]
     subject: StatefulSet/<namespace>/<store>
+    marks: { en: memory limit is only 6Mi, es: el límite de memoria es solo 6Mi }
     log: { en: "<store>: resources copied from the test cluster", es: "<store>: recursos copiados del clúster de pruebas" }
     breaks: k set resources statefulset <store> --requests=memory=6Mi --limits=memory=6Mi
     look: k describe statefulset <store>
@@ -176,6 +191,7 @@ causes:
     study: [no-shell]
     skills: [services]
     subject: StatefulSet/<namespace>/<redis>
+    marks: { en: "--bind 127.0.0.1: nobody else can connect", es: "--bind 127.0.0.1: nadie más puede conectarse" }
     log: { en: "security review: <redis> configured as its manual recommends", es: "revisión de seguridad: <redis> configurado como recomienda su manual" }
     breaks: "k patch statefulset <redis> --type=json -p '[{op: add, path: /spec/template/spec/containers/0/args/0, value: 127.0.0.1}, {op: add, path: /spec/template/spec/containers/0/args/0, value: --bind}]'"
     look: k describe statefulset <redis>
@@ -190,6 +206,7 @@ causes:
     skills: [crashing-pods]
     weight: 2
     subject: StatefulSet/<namespace>/<redis>
+    marks: { en: "--replicaof: it refuses every write", es: "--replicaof: rechaza toda escritura" }
     log: { en: "<redis>: settings shared with the coming second site", es: "<redis>: ajustes compartidos con la futura segunda sede" }
     breaks: "k patch statefulset <redis> --type=json -p '[{op: add, path: /spec/template/spec/containers/0/args/0, value: \"6379\"}, {op: add, path: /spec/template/spec/containers/0/args/0, value: <redis>-primary}, {op: add, path: /spec/template/spec/containers/0/args/0, value: --replicaof}]'"
     look: k describe statefulset <redis>
@@ -202,6 +219,7 @@ causes:
     skills: [crashing-pods]
     weight: 2
     subject: StatefulSet/<namespace>/<mysql>
+    marks: { en: "--read-only: it refuses every write", es: "--read-only: rechaza toda escritura" }
     log: { en: "<mysql>: consistent export made for the auditors", es: "<mysql>: hecha una exportación coherente para los auditores" }
     breaks: "k patch statefulset <mysql> -p 'spec: {template: {spec: {containers: [{name: <mysql>, args: [--read-only]}]}}}'"
     settle: 20s

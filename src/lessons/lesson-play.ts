@@ -1,16 +1,10 @@
 /** A lesson or an incident in progress, as the tutor sees it. */
-import type { World } from '../sim/cluster/world.ts';
 import type { Lesson, LessonLanguage, Question } from './lesson.ts';
+import type { Moment } from './moments/moment.ts';
 import type { RunState, SavedRun } from './run-state.ts';
 import type { Prepared } from './start/prepare.ts';
 import type { HintCondition } from './task/goal.ts';
 import type { Assignment } from './tasks.ts';
-
-export interface ClusterAtStart extends Pick<RunState, 'goals'> {
-  readonly world: World;
-  /** The objects that the incident's causes broke. */
-  readonly blamed: readonly string[];
-}
 
 export interface LessonPlay {
   readonly lesson: Lesson;
@@ -57,6 +51,8 @@ export interface LessonPlay {
    * @param isWanted  false once the result is outdated
    */
   lookAhead(isWanted: () => boolean): Promise<void>;
+  /** The causes and the repairs of the tasks reached so far. It is the same object until one of them changes. */
+  moments(): readonly Moment[];
   /** The lesson's state without the cluster, as plain data. */
   keep(): SavedRun;
   isStepDone(): boolean;
@@ -64,8 +60,7 @@ export interface LessonPlay {
   isSolved(): boolean;
   /** True on the last page with no open goal. */
   isFinished(): boolean;
-  /** Of an incident: the links to its causes that the learner has seen; once it is solved, its broken cluster and the result to share. */
-  atStart?(): ClusterAtStart | undefined;
+  /** Of an incident: the links to its causes that the learner has seen; once it is solved, the result to share. */
   linksFound?(): readonly number[];
   resultLine?(language: LessonLanguage): string | undefined;
 }

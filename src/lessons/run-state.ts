@@ -4,6 +4,7 @@ import type { SavedEvidence } from './goals/evidence.ts';
 import { type GoalState, unseen } from './goals/goal-state.ts';
 import type { FindingHint } from './hints.ts';
 import type { Lesson } from './lesson.ts';
+import type { KeptMoments } from './moments/moment-watch.ts';
 import type { Inventory } from './short-cuts/inventory.ts';
 import { stepAfterEdit, stepIdsOf } from './step-after-edit.ts';
 import { type Assignment, assignmentAt, goalsUpTo, hasGoals, lastTask } from './tasks.ts';
@@ -53,6 +54,8 @@ export interface SavedRun {
   readonly activity?: KeptActivity;
   /** The cluster at the start of the current task. Absent in older files. */
   readonly inventory?: Inventory;
+  /** Absent in older files. */
+  readonly moments?: KeptMoments;
   /** Saved lessons contain this name. */
   readonly witness: SavedEvidence;
   /** An incident, packed, because no file describes it; see incidents/play.ts. */

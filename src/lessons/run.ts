@@ -24,6 +24,9 @@ import {
 } from './hints.ts';
 import type { Lesson, Question } from './lesson.ts';
 import type { LessonPlay } from './lesson-play.ts';
+import type { Moment, Problem } from './moments/moment.ts';
+import { MomentWatch } from './moments/moment-watch.ts';
+import { problemsOf } from './moments/problems.ts';
 import { watchRewinds } from './rewinds.ts';
 import {
   AT_START,
@@ -64,6 +67,7 @@ export class Run implements LessonPlay {
   #evidence: ReturnType<typeof createEvidenceRecorder>;
   readonly #activity: Activity;
   readonly #shortCuts: ReturnType<typeof watchShortCuts>;
+  readonly #moments: MomentWatch;
   readonly #takeRewind: ReturnType<typeof watchRewinds>;
   readonly #schedule = new CheckSchedule();
   /** Solved goal → virtual time since when. */
@@ -82,6 +86,7 @@ export class Run implements LessonPlay {
     this.#takeRewind = watchRewinds(world);
     this.#activity = new Activity(world, kept && (kept.activity ?? activityIn(kept.typed)));
     this.#shortCuts = watchShortCuts(world, kept?.inventory);
+    this.#moments = new MomentWatch(world, kept?.moments);
     this.#solvedAtUs = new Map(this.#state.solved.map((goal) => [goal, world.now]));
     this.#wasGraded = (kept?.state.solved.length ?? 0) > 0;
     this.#clock = clock;
@@ -224,6 +229,10 @@ export class Run implements LessonPlay {
     this.#evidence = createEvidenceRecorder(next);
   }
 
+  moments(): readonly Moment[] {
+    return this.#moments.after([this.state, this.#lesson], () => this.problems());
+  }
+
   keep(): SavedRun {
     return {
       state: this.state,
@@ -231,17 +240,21 @@ export class Run implements LessonPlay {
       typed: this.prepared.shell.history(),
       activity: this.#activity.keep(),
       inventory: this.#shortCuts.keep(),
+      moments: this.#moments.keep(),
       witness: this.#evidence.keep(),
     };
   }
 
   async observe(): Promise<boolean> {
     const before = this.state;
+    this.#moments.catchUp(this.#openTask());
     const [nowUs, changedAtUs] = [this.prepared.world.now, this.#activity.changedAtUs()];
     if (this.#isGraded() && !this.#wasGraded) this.#beginGrading();
     else if (!this.#schedule.isDue(nowUs, changedAtUs)) return false;
     this.#wasGraded = this.#isGraded();
     await this.#grade(this.#schedule.begin(nowUs, changedAtUs), nowUs);
+    // The moments note when a problem goes, also if no screen asks for them.
+    this.moments();
     return this.#state !== before;
   }
 
@@ -255,6 +268,10 @@ export class Run implements LessonPlay {
     });
   }
 
+  protected problems(): readonly Problem[] {
+    return problemsOf(this.#lesson, this.#state);
+  }
+
   /** Runs a line of the learner, and records its output and its changes. */
   protected async runCommand(shell: Shell, ...[line, write, signal]: Parameters<Shell['run']>): Promise<number> {
     this.#noticeRewind();
@@ -265,7 +282,10 @@ export class Run implements LessonPlay {
       write(output);
     };
     const excuse = isInText ? this.#shortCuts.beforeText(this.#task()) : undefined;
-    const exitCode = await shell.run(line, hear, signal).finally(end);
+    // The text's commands on the way to a task set it up, and may break something.
+    const isSetUp = isInText && this.#state.farthest < this.#task().step && !this.hasRun(line);
+    const record = this.#moments.begin(isSetUp ? undefined : this.#openTask());
+    const exitCode = await shell.run(line, hear, signal).finally(end).finally(record);
     excuse?.();
     this.#evidence.ran(line);
     return exitCode;
@@ -282,6 +302,11 @@ export class Run implements LessonPlay {
   /** The task of the farthest step. */
   #task() {
     return taskFor(this.#lesson, this.#state.farthest);
+  }
+
+  /** @returns the step of that task; undefined once it is solved */
+  #openTask(): number | undefined {
+    return isAchieved(this.#task(), this.#state) ? undefined : this.#task().step;
   }
 
   #watched(): readonly string[] {
@@ -318,6 +343,7 @@ export class Run implements LessonPlay {
     if (rewind === undefined) return;
     this.#activity.forget(rewind);
     this.#shortCuts.forget(rewind);
+    this.#moments.forget(rewind);
     this.#evidence.forgetDeletedPods();
     this.#schedule.discardRunning();
     this.#schedule.checkAgain();

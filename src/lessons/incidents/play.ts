@@ -3,20 +3,19 @@
 import { jsonOfIncident, packIncident } from '../../shell/laptop/sessions/check/incident.ts';
 import type { Shell } from '../../shell/laptop/shell.ts';
 import { isChange, type World } from '../../sim/cluster/world.ts';
-import { checkGoal } from '../goals/goal-check.ts';
-import { unseen, updatedGoal } from '../goals/goal-state.ts';
-import { check } from '../goals/goals.ts';
 import type { Lesson, LessonLanguage } from '../lesson.ts';
-import type { ClusterAtStart } from '../lesson-play.ts';
+import type { Problem } from '../moments/moment.ts';
+import { spelledOut } from '../moments/target.ts';
 import { Run } from '../run.ts';
 import type { SavedRun } from '../run-state.ts';
 import type { Prepared } from '../start/prepare.ts';
+import { lastTask } from '../tasks.ts';
 import type { Incident } from './incident.ts';
 import { causesLeft } from './judge.ts';
 import { resultLine } from './post-mortem.ts';
 import { lessonOfIncident, wordsAfter } from './steps.ts';
 import { requestsLost } from './system-world.ts';
-import { afterCommand, type Trail, withGone } from './trail.ts';
+import { afterCommand, inRequestOrder, type Trail, withGone } from './trail.ts';
 
 /** `sessions/check/incident.ts` checks its fields, and has the version of its format. */
 interface SavedIncident {
@@ -32,51 +31,36 @@ export function savedIncident(kept: string | undefined): SavedIncident | undefin
   return kept === undefined ? undefined : JSON.parse(jsonOfIncident(kept));
 }
 
-/** The broken cluster with its unmet goals, for the scene of the post-mortem. */
-async function startOf({ causes }: Incident, lesson: Lesson, world: World): Promise<ClusterAtStart> {
-  const finding = await checkGoal(lesson, 'served', (predicate) => check(world, predicate));
-  return {
-    world,
-    blamed: causes.map(({ subject }) => subject),
-    goals: { served: updatedGoal(unseen, finding, world.now, 0) },
-  };
-}
-
 export class IncidentRun extends Run {
   readonly #incident: Incident;
   /** The incident's lesson without the words about the trail. */
   readonly #bareLesson: Lesson;
-  readonly #broken: () => Promise<World>;
   #trail: Trail;
   /** The last change of the cluster after which the causes were examined. */
   #examined: ReturnType<typeof lastChange>;
-  #start: ClusterAtStart | undefined;
 
-  /** @param broken  gives the cluster as it was at the start */
-  constructor(incident: Incident, entered: Prepared, broken: () => Promise<World>, kept?: SavedRun) {
+  constructor(incident: Incident, entered: Prepared, kept?: SavedRun) {
     const bareLesson = lessonOfIncident(incident);
     const fresh: Trail = { beganAtUs: entered.world.now, commands: 0, seen: {}, needless: [], gone: [] };
     const trail = savedIncident(kept?.incident)?.trail ?? fresh;
     super({ ...bareLesson, ...wordsAfter(incident, trail) }, entered, undefined, kept);
     this.#incident = incident;
     this.#bareLesson = bareLesson;
-    this.#broken = broken;
     this.#trail = trail;
     this.#examined = lastChange(entered.world);
   }
 
   override async observe(): Promise<boolean> {
     const hasChanged = await super.observe();
-    const [before, startBefore] = [this.#trail, this.#start];
-    if (this.isSolved()) this.#start ??= await startOf(this.#incident, this.#bareLesson, await this.#broken());
+    const before = this.#trail;
     // The `look` of a cause may show the effect of a change only later.
     if (lastChange(this.prepared.world) !== this.#examined || (this.isSolved() && this.#trail.end === undefined))
       await this.#examine();
     const trail = { ...this.#trail, end: this.isSolved() ? (this.#trail.end ?? this.#endNow()) : undefined };
     this.#trail = trail;
-    if (this.#start === startBefore && trail.end === before.end && trail.gone.join() === before.gone.join())
-      return hasChanged;
+    if (trail.end === before.end && trail.gone.join() === before.gone.join()) return hasChanged;
     this.rewrite({ ...this.#bareLesson, ...wordsAfter(this.#incident, trail) });
+    this.moments();
     return true;
   }
 
@@ -85,16 +69,29 @@ export class IncidentRun extends Run {
     return { ...super.keep(), incident: packIncident(saved) };
   }
 
-  atStart(): ClusterAtStart | undefined {
-    return this.#trail.end && this.#start;
-  }
-
   linksFound(): readonly number[] {
     return Object.keys(this.#trail.seen).map(Number);
   }
 
   resultLine(language: LessonLanguage): string | undefined {
     return this.#trail.end && resultLine(this.#incident, this.#trail, this.#trail.end, language);
+  }
+
+  /** The `look` of a cause tells whether it is gone. A repair elsewhere may get around it, which shows when the incident is solved. */
+  protected override problems(): readonly Problem[] {
+    const task = lastTask(this.#bareLesson).step;
+    return inRequestOrder(this.#incident).flatMap(({ cause: { id, cure, marks, subject } }) => {
+      const state = this.isSolved() ? 'solved' : this.#trail.gone.includes(id) ? 'fading' : 'present';
+      return (marks ?? [undefined]).map((mark, index) => ({
+        key: `${id} ${index}`,
+        task,
+        at: spelledOut(mark?.at ?? subject),
+        words: mark && { en: mark.en, es: mark.es },
+        state,
+        cure: cure.join('\n'),
+        wanted: '',
+      }));
+    });
   }
 
   protected override async runCommand(shell: Shell, ...[line, write, signal]: Parameters<Shell['run']>) {

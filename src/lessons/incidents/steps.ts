@@ -2,7 +2,7 @@
 
 import { type Lesson, type LessonLanguage, type LessonText, plainStep, type WrittenLesson } from '../lesson.ts';
 import type { Hint } from '../task/goal.ts';
-import type { Hop, Incident } from './incident.ts';
+import type { Incident } from './incident.ts';
 import { incidentId } from './plan.ts';
 import { code, objectOf, postMortemOf } from './post-mortem.ts';
 import { taskOfDraft } from './task.ts';
@@ -35,29 +35,9 @@ export function lessonOfIncident(incident: Incident): Lesson {
     changeLog,
     picture: ['laptop', ...system.picture],
     requests: 'laptop',
-    steps: [
-      plainStep('ticket'),
-      plainStep('repair', task.goals),
-      { ...plainStep('post-mortem'), picture: chainOf(incident) },
-    ],
+    steps: [plainStep('ticket'), plainStep('repair', task.goals), plainStep('post-mortem')],
     ...wordsAfter(incident, undefined),
   };
-}
-
-/** The entries of the scene from the visitor to where the trouble shows, and the objects of the causes. */
-function chainOf({ system, hops, causes }: Incident): string[] {
-  const toHop = (hop: Hop): readonly string[] => {
-    if (hop.kind === 'api') return ['control-plane'];
-    if (hop.kind === 'pods') return [`deployment/${system.namespace}/${hop.at}`];
-    if (hop.kind === 'fence') return [];
-    const last = `/${hop.kind === 'call' ? hop.to.replace(/:\d+$/, '') : hop.at}`;
-    const end = system.picture.findLastIndex((entry) => entry.endsWith(last));
-    return system.picture.slice(0, 1 + Math.max(end, 1));
-  };
-  // Without the API, a component's pod is missing whatever the cause.
-  const drawable = causes.filter(({ stopsApi }) => !stopsApi);
-  const subjects = drawable.map(({ subject }) => subject.replace(/^\w+/, (kind) => kind.toLowerCase()));
-  return [...new Set(['laptop', ...system.picture.slice(0, 2), ...hops.flatMap(toHop), ...subjects])];
 }
 
 /** The parts of the lesson that change while it is played. */

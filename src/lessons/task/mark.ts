@@ -15,7 +15,7 @@ export interface Mark extends LocalizedText {
 export const MOST_MARK_WORDS = 8;
 export const MOST_MARK_CHARACTERS = 50;
 
-const NAMES_WITHOUT_KIND = [
+export const PROGRAMS = [
   'etcd',
   'kube-apiserver',
   'kube-scheduler',
@@ -23,9 +23,8 @@ const NAMES_WITHOUT_KIND = [
   'kubelet',
   'kube-proxy',
   'containerd',
-  'kubectl',
-  'dns',
 ];
+const NAMES_WITHOUT_KIND = [...PROGRAMS, 'kubectl', 'dns'];
 
 const target = mapped(
   text('The thing that is wrong: KIND/NAME, KIND/NAMESPACE/NAME, HOST/PROGRAM, PROGRAM, kubectl or dns'),

@@ -20,6 +20,8 @@ export interface Policy {
   readonly canNavigate: boolean;
   /** The drawing of the cluster is shown. */
   readonly hasScene: boolean;
+  /** The scene is empty until the task is solved. */
+  readonly withholdsScene: boolean;
   /** The header shows the cluster's simulated time, or the real time that is left. */
   readonly clock: 'countdown' | 'simulated';
   /** When goals are checked. With `atEnd`, the learner sees no result meanwhile, and `exit` asks to hand the work in. */
@@ -49,6 +51,7 @@ const lesson: Policy = {
   hasNotes: true,
   canNavigate: true,
   hasScene: true,
+  withholdsScene: false,
   clock: 'simulated',
   grading: 'continuous',
   isSaved: true,
@@ -60,7 +63,14 @@ const lesson: Policy = {
 };
 
 /** A term's explanation may be the very thing to recall. An exercise may be an incident, which cannot be undone. */
-const exercise: Policy = { ...lesson, isSaved: false, explainsTerms: false, canSkip: true, suggestsUndo: false };
+const exercise: Policy = {
+  ...lesson,
+  isSaved: false,
+  explainsTerms: false,
+  canSkip: true,
+  suggestsUndo: false,
+  withholdsScene: true,
+};
 
 /** A page of text before or after the exercises, with a prompt below it. */
 const textPage: Policy = { ...lesson, hasScene: false, isSaved: false, explainsTerms: false };

@@ -4,9 +4,11 @@
  */
 
 import type { Kind } from '../../k8s/api/kind.ts';
-import { allKinds, findKind, storageKey, storageRange } from '../../k8s/api/kinds.ts';
+import { allKinds, findKind, kindOfResource, storageKey, storageRange } from '../../k8s/api/kinds.ts';
+import type { ResourcePath } from '../../k8s/api/path.ts';
 import type { KubeObject, Pod } from '../../k8s/api/types.ts';
 import { withoutEncryption } from '../../k8s/client/encrypted-value.ts';
+import { type StoredKeyValue, valueAt } from '../../k8s/etcd/store/mvcc.ts';
 import type { KernelState } from '../../kernel/state.ts';
 import { clusterStore, type EtcdStore, entriesBelow, entryAt, hasChangedAfter } from './etcd.ts';
 
@@ -73,6 +75,24 @@ export function objectNamed(state: KernelState, target: string): KubeObject | un
   return typeof value === 'object' && value !== null
     ? withKind(kind, withoutEncryption(value) as KubeObject)
     : undefined;
+}
+
+/** The object of an API request at a revision of etcd, and now. `isBeforeLost`: it existed then, and that version has been compacted. */
+export function objectSince(state: KernelState, { group, resource, namespace, name }: ResourcePath, revision: number) {
+  const kind = kindOfResource(group, resource);
+  const key = kind
+    ? storageKey(kind, namespace, name)
+    : ['/registry', group, resource, namespace, name].filter(Boolean).join('/');
+  const store = clusterStore(state);
+  const history = store?.keys.get(key);
+  const [then, now] = [history && valueAt(history, revision), store && entryAt(store, key)];
+  const objectIn = (stored: StoredKeyValue | undefined) => {
+    if (typeof stored?.value !== 'object' || stored.value === null) return undefined;
+    const object = withoutEncryption(stored.value) as KubeObject;
+    return kind ? withKind(kind, object) : object;
+  };
+  const isBeforeLost = then === undefined && now !== undefined && now.createRevision <= revision;
+  return { before: objectIn(then), after: objectIn(now), isBeforeLost };
 }
 
 /** The parts of `deployment/shop/web`, or of `deployment/web` in `default`. */

@@ -48,15 +48,14 @@ export function createIncidents(
       await loadLazyFiles();
       const saved = unfinished(plan);
       const { incident, world } = saved ? { incident: saved, world: undefined } : await draw(plan);
-      const broken = async () => world?.fork() ?? (await setUp(taskOfDraft(incident), files)).world;
       return {
         lesson: lessonOfIncident(incident),
         async begin(left) {
-          const own = left?.world ?? (await broken());
+          const own = left?.world ?? world?.fork() ?? (await setUp(taskOfDraft(incident), files)).world;
           const { inputsBefore = own.inputCount, run } = left?.lesson ?? {};
           const earlier = { history: run?.typed ?? [], inputsBefore };
           const prepared = enter(own, { ...shellOptions, earlier, replacements: without(TIME_TRAVEL) });
-          return new IncidentRun(incident, prepared, broken, run);
+          return new IncidentRun(incident, prepared, run);
         },
       };
     },

@@ -1,7 +1,9 @@
 /** Adds to a step the lesson's subject, the focus of its scene, and the text that is left to read at the end. */
 import { sentenceToKeep } from '../../../lessons/cure.ts';
 import type { LessonPlay } from '../../../lessons/lesson-play.ts';
-import { assignmentAt, lastTask } from '../../../lessons/tasks.ts';
+import type { Moment } from '../../../lessons/moments/moment.ts';
+import { assignmentAt, lastTask, taskFor, tasksOf } from '../../../lessons/tasks.ts';
+import { isHypothesis } from '../../../lessons/verdicts.ts';
 import type { Focus } from '../scene/focus.ts';
 import { type Language, textFor } from '../text/language.ts';
 import type { LessonView, StepView } from '../view.ts';
@@ -52,11 +54,32 @@ export function focusOf(run: LessonPlay, language: Language): Focus {
   const { stepIndex } = state;
   const changed = lesson.steps.slice(0, stepIndex + 1).findLast(({ picture }) => picture !== undefined);
   const { goals } = assignmentAt(lesson, Math.min(stepIndex, lastTask(lesson).openTo));
+  const { isSecret } = taskOf(run, state.farthest);
   return {
     lesson: { ...lesson, goals, picture: changed?.picture ?? lesson.picture },
-    isSecret: taskOf(run, state.farthest).isSecret,
+    isSecret,
     goals: state.goals,
-    ...(stepIndex === lesson.steps.length - 1 && run.atStart?.()),
+    moments: momentsAt(run),
+    showsCauses: !isSecret && (run.isSolutionShown() || hasAskedForSuspect(run)),
     stepText: lesson.texts[language].steps[lesson.steps[stepIndex]?.id ?? ''] ?? '',
   };
+}
+
+/** Those of the task that has opened last. A later step with a `picture` of its own is about something else, unless it ends the lesson. */
+function momentsAt(run: LessonPlay): readonly Moment[] {
+  const { lesson, state } = run;
+  const task = tasksOf(lesson).findLast(({ openFrom }) => openFrom <= state.stepIndex);
+  if (task === undefined) return [];
+  const stepsSince = lesson.steps.slice(task.openTo + 1, state.stepIndex + 1);
+  const hasMovedOn = task !== lastTask(lesson) && stepsSince.some(({ picture }) => picture !== undefined);
+  const isOpen = state.stepIndex <= task.openTo || task === lastTask(lesson);
+  return run.moments().filter((moment) => moment.task === task.step && !hasMovedOn && (isOpen || moment.repair));
+}
+
+/** Without such a question, finding the cause is the task. */
+function hasAskedForSuspect({ lesson, state }: LessonPlay): boolean {
+  const { leadIn, step, openTo } = taskFor(lesson, state.stepIndex);
+  return lesson.steps
+    .slice(leadIn[0] ?? step, openTo + 1)
+    .some(({ ask, id }) => ask !== undefined && isHypothesis(ask) && state.answers[id] !== undefined);
 }

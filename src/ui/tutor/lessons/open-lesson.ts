@@ -376,11 +376,18 @@ export class OpenLesson implements LessonRun {
     );
   }
 
+  #focus(language: Language): Focus {
+    const run = this.#run;
+    return this.#lastFocus([run.state, run.lesson, run.moments(), language], () => ({
+      ...focusOf(run, language),
+      isWithheld: this.#policy.withholdsScene && !run.isSolved() && !run.isFinished(),
+    }));
+  }
+
   #openCluster(left: OpenedLesson | undefined): WorldProvider {
     return clusterOf(this.#run, this.#options, left, {
       task: () => taskOf(this.#run, this.#run.state.farthest),
-      focus: (language) =>
-        this.#lastFocus([this.#run.state, this.#run.lesson, language], () => focusOf(this.#run, language)),
+      focus: (language) => this.#focus(language),
       whyGuard: {
         isOpen: () => !this.#run.isSolved(),
         onCause: (cause) => this.nameCause(cause),

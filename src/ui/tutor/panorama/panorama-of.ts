@@ -14,7 +14,7 @@ import { addCauses, addErrorsOfParts } from './subjects/causes.ts';
 import { closeUpOf } from './subjects/close-up.ts';
 import { fullTarget, type PictureContext, pictureContextOf } from './subjects/context.ts';
 import { lightEntries } from './subjects/entries.ts';
-import { lightLesson, markCause, markOpenGoal } from './subjects/lesson-subject.ts';
+import { lightLesson, markOpenGoal } from './subjects/lesson-subject.ts';
 import { addStrays } from './subjects/machines.ts';
 import { requestsOf } from './subjects/requests.ts';
 import { dnsCard } from './subjects/traffic.ts';
@@ -78,7 +78,6 @@ function sceneOf(context: PictureContext, view: ClusterView, focus: Focus | unde
     addStrays(context, view.pods);
     markLostWires(context);
   }
-  for (const target of focus?.blamed ?? []) markCause(context, target);
   subject.requests = lesson.requests === undefined ? recentRequests(context) : requestsOf(world, lesson.requests);
   subject.trips = tripsOf(context);
   const compose = () => composePicture(view, subject, { language, isWhole });

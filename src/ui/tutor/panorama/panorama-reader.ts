@@ -1,7 +1,6 @@
 /** Keeps the pictures of a running cluster, so that a screen is drawn again only when its picture has changed. */
 
 import type { World } from '../../../sim/cluster/world.ts';
-import { createClusterReader } from '../cluster/cluster-view.ts';
 import type { ClusterView } from '../cluster/parts-view.ts';
 import { createMemo } from '../memo.ts';
 import type { Focus } from '../scene/focus.ts';
@@ -20,14 +19,8 @@ export function createPictureReader(
   focusNow: (language: Language) => Focus | undefined,
 ): ClusterProvider['panorama'] {
   const [ofSubject, ofWhole] = [createKeeper(), createKeeper()];
-  const otherView = createMemo<ClusterView>();
   return (language, isWhole = false) => {
-    const asked = focusNow(language);
-    // The map shows the present.
-    const focus = isWhole && asked?.world ? inThePast(asked) : asked;
-    const other = focus?.world;
-    const world = other ?? shown();
-    const view = other ? otherView([other], () => createClusterReader(() => other)()) : viewNow();
+    const [focus, world, view] = [focusNow(language), shown(), viewNow()];
     const { kernel, inputCount, now } = world;
     // Heartbeats change nothing that cannot wait for the clock's next second.
     const moment = [kernel, Math.floor(now / 1_000_000), kernel.trace.notableCount, inputCount];
@@ -40,7 +33,7 @@ const lastPast = createMemo<Focus>();
 
 /** The goals' requests were sent in the present, and say nothing about an earlier moment. */
 export function inThePast(focus: Focus): Focus {
-  return lastPast([focus], () => ({ ...focus, goals: {}, world: undefined, blamed: [] }));
+  return lastPast([focus], () => ({ ...focus, goals: {} }));
 }
 
 function createKeeper(): (inputs: readonly unknown[], make: () => Panorama) => Panorama {

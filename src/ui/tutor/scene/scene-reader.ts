@@ -3,7 +3,7 @@ import type { World } from '../../../sim/cluster/world.ts';
 import { createMemo } from '../memo.ts';
 import type { Language } from '../text/language.ts';
 import type { Focus } from './focus.ts';
-import type { Scene } from './scene.ts';
+import { emptyScene, type Scene } from './scene.ts';
 import { sceneOf } from './scene-of.ts';
 
 export class SceneReader {
@@ -25,7 +25,7 @@ export class SceneReader {
     // Heartbeats change nothing that cannot wait for the clock's next second.
     const moment = [kernel, Math.floor(now / 1_000_000), kernel.trace.notableCount, inputCount];
     return this.#byInputs([...moment, focus, language, isSwitched], () => {
-      const scene = sceneOf(world, focus, language, isSwitched);
+      const scene = focus?.isWithheld ? emptyScene(language) : sceneOf(world, focus, language, isSwitched);
       return this.#byContent([JSON.stringify(scene)], () => scene);
     });
   }

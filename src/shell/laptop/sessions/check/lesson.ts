@@ -1,5 +1,5 @@
 /** The shape of the learner's progress, which the file of an unfinished lesson has beside the session. */
-import { count, fields, flag, listOf, mapOf, optional, text, textMap, texts } from '../json-shape.ts';
+import { count, fields, flag, listOf, mapOf, number, oneOf, optional, text, textMap, texts } from '../json-shape.ts';
 import { incident } from './incident.ts';
 import { time } from './saved-state.ts';
 
@@ -35,6 +35,24 @@ const witness = fields({ evidence: textMap, outcomes: textMap, commands: texts, 
 
 const activity = fields({ commands: listOf(fields({ line: text, inputs: count })), ownChange: optional(count) });
 
+const moments = fields({
+  edits: listOf(
+    fields({
+      kind: oneOf('action', 'file', 'object', 'rename', 'restart', 'start'),
+      id: text,
+      at: text,
+      name: text,
+      before: optional(text),
+      after: optional(text),
+      isScratch: optional(flag),
+      task: number,
+      inputs: count,
+      atUs: time,
+    }),
+  ),
+  ends: mapOf(fields({ inputs: count, atUs: time })),
+});
+
 export const lesson = fields({
   seed: count,
   describedAs: text,
@@ -45,6 +63,7 @@ export const lesson = fields({
     stepIds: optional(texts),
     typed: texts,
     activity: optional(activity),
+    moments: optional(moments),
     witness,
     incident: optional(incident),
   }),

@@ -1,7 +1,72 @@
-/** Adds the causes and the repairs to a scene. */
-import type { Scene } from '../scene.ts';
+/** Adds to the present state of a scene the causes that are no secret, and what the learner has changed to mend them. */
+import type { Moment, Repair } from '../../../../lessons/moments/moment.ts';
+import { isPartOf, shortName } from '../../../../lessons/moments/target.ts';
+import type { Language } from '../../text/language.ts';
+import type { Note, PathScene, Scene, Tier } from '../scene.ts';
 import type { Subject } from '../subject.ts';
+import { placeFor } from './places.ts';
 
-export function withMoments(scene: Scene, _subject: Subject): Scene {
-  return scene;
+const order: readonly Note['moment'][] = ['beat', 'cause', 'mended', 'symptom', 'fact'];
+
+export function withMoments(scene: Scene, { focus, language, world }: Subject): Scene {
+  const { moments = [], showsCauses = false } = focus ?? {};
+  // The timeline may show a moment before a repair.
+  const isMended = ({ repair }: Moment) => repair !== undefined && repair.atUs <= world.now;
+  const repairs = moments.flatMap((moment) =>
+    moment.repair && isMended(moment) ? noteOfRepair(scene, moment, moment.repair, language) : [],
+  );
+  const open = moments.filter((moment) => !isMended(moment) && moment.words !== undefined);
+  const shown = open.filter(({ isPresent, repair }) => repair !== undefined || (isPresent && showsCauses));
+  const causes = shown.flatMap((moment) => noteOfCause(scene, moment, language));
+  const isReplaced = ({ moment, at }: Note) =>
+    moment === 'symptom' && at !== undefined && causes.some((cause) => cause.at === at);
+  const notes = [...causes, ...withoutRepeats(repairs), ...scene.notes.filter((note) => !isReplaced(note))];
+  const sorted = { ...scene, notes: notes.sort((a, b) => order.indexOf(a.moment) - order.indexOf(b.moment)) };
+  return sorted.kind === 'path' ? withWires(sorted, open.length > 0 && !showsCauses && causes.length === 0) : sorted;
+}
+
+function noteOfCause(scene: Scene, { at = '', words }: Moment, language: Language): Note[] {
+  if (words === undefined) return [];
+  const place = placeFor(scene, at);
+  const [name, text] = [shortName(at), words[language]];
+  // Words that stand at no place would be read as being about the place below which they happen to be.
+  const isNamed = place !== undefined || text.toLowerCase().includes(name.replace(/^kube-/, ''));
+  return [{ moment: 'cause', tone: 'failing', at: place?.key, text: isNamed ? text : `${name}: ${text}` }];
+}
+
+function noteOfRepair(scene: Scene, { at: cause, words }: Moment, repair: Repair, language: Language): Note {
+  const [own, ofCause] = [repair.at, cause].map((target) =>
+    target === undefined ? undefined : placeFor(scene, target),
+  );
+  const isAtCause = repair.at !== undefined && cause !== undefined && isPartOf(repair.at, cause);
+  const text = repair.text[language];
+  const isClear = text === '' || repair.owner === '' || own?.isExact || (own && isAtCause);
+  return {
+    moment: 'mended',
+    tone: 'well',
+    at: (own ?? ofCause)?.key,
+    text: isClear ? text : `${repair.owner}: ${text}`,
+    was: words?.[language],
+  };
+}
+
+/** One change may meet several goals. */
+function withoutRepeats(repairs: readonly Note[]): Note[] {
+  const isSame = (a: Note, b: Note) => a.at === b.at && a.text === b.text && (a.text !== '' || a.was === b.was);
+  return repairs.filter((note, index) => repairs.findIndex((other) => isSame(note, other)) === index);
+}
+
+/** @param isSecret  the place where a request ends would give the cause away */
+function withWires(scene: PathScene, isSecret: boolean): PathScene {
+  const mended = scene.notes.filter(({ moment }) => moment === 'mended').map(({ at }) => at);
+  const wireOf = ({ wire, pill }: Tier): Tier['wire'] => {
+    if (wire === 'broken') return isSecret ? 'meant' : wire;
+    const isEntrance = pill !== undefined && /^(Service|Ingress|HTTPRoute|Gateway)$/.test(pill.kind);
+    return wire === 'meant' && isEntrance && mended.includes(pill.key) ? 'mended' : wire;
+  };
+  const paths = scene.paths.map((path) => ({
+    ...path,
+    tiers: path.tiers.map((tier) => ({ ...tier, wire: wireOf(tier) })),
+  }));
+  return { ...scene, paths };
 }
