@@ -54,6 +54,12 @@ function ofValues(label: string, before: unknown, after: unknown, depth: number)
 type Fields = Readonly<Record<string, unknown>>;
 
 function ofRecords(label: string, before: Fields, after: Fields, depth: number): Difference[] {
+  const sides = [before, after].map((fields) => Object.entries(fields));
+  if (/^(labels|\w*[sS]elector)$/.test(label) && sides.flat().every(([, value]) => typeof value === 'string')) {
+    const [old = [], fresh = []] = sides.map((side) => side.map(([key, value]) => `${key.split('/').at(-1)}=${value}`));
+    const pairs = pairsOf(old, fresh, (pair) => settingIn(pair).label);
+    return pairs.map(([was, is]) => ({ label: label === 'labels' ? 'label' : label, before: was, after: is }));
+  }
   // A variable is called by its name.
   const { name } = { ...before, ...after };
   const own = label === 'env' && typeof name === 'string' ? name : label;

@@ -66,7 +66,7 @@ function isMended({ state, cure }: Problem, chosen: NetEdit | undefined): boolea
   const isAsInCure = ({ before, after }: Difference) =>
     (before !== '' || after !== '') &&
     tokensOf(after).every((token) => [...known, ...tokensOf(before)].includes(token));
-  return cure !== undefined && chosen !== undefined && chosen.differences.every(isAsInCure);
+  return cure !== undefined && chosen?.differences.every(isAsInCure) === true;
 }
 
 /** Whether the words of a cause name a value that this difference has removed. */

@@ -57,8 +57,8 @@ function wordingsOfDifference({ label: whole, before, after }: Difference, words
   if (before === undefined || after === undefined) {
     const [value, verb] = before === undefined ? [after, words.added] : [before, words.removed];
     const isFlag = label.startsWith('--');
-    const setting = [label, value].filter(Boolean).join(isFlag ? '=' : ': ');
-    const forms = isFlag && after === undefined ? [label] : [setting, label, value];
+    const setting = [label, value].filter(Boolean).join(isFlag ? '=' : value?.includes('=') ? ' ' : ': ');
+    const forms = isFlag && after === undefined ? [label] : [setting, value?.includes('=') && value, label, value];
     return forms.flatMap((form) => (form ? `${form} ${verb}` : []));
   }
   if (before === '' || after === '') return label ? [`${label} ${words.changed}`] : [];

@@ -77,7 +77,7 @@ async function* incidentDraws(files: Files, cause: string, first: number): Draws
       const { incident, world } = await proveDraft(draft, plan, files);
       const begin = (options: ShellOptions) => {
         const prepared = enter(world.fork(), { ...options, replacements: without(TIME_TRAVEL) });
-        return new IncidentExercise(incident, prepared, async () => world.fork());
+        return new IncidentExercise(incident, prepared);
       };
       return { lesson: lessonOfIncident(incident), begin };
     };

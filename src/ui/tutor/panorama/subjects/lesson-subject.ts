@@ -3,19 +3,9 @@
 import type { Lesson } from '../../../../lessons/lesson.ts';
 import type { Predicate } from '../../../../lessons/task/goal.ts';
 import { claimNameOf } from '../../../../sim/k8s/api/pods/pod-claims.ts';
-import { type Card, isTrouble } from '../panorama.ts';
+import type { Card } from '../panorama.ts';
 import { light, type Subject } from '../subject.ts';
-import {
-  broken,
-  card,
-  fullTarget,
-  good,
-  off,
-  type PictureContext,
-  type ShownGoal,
-  targetOf,
-  warning,
-} from './context.ts';
+import { card, good, off, type PictureContext, type ShownGoal, targetOf, warning } from './context.ts';
 import { lightEntries } from './entries.ts';
 import { clusterHosts } from './machines.ts';
 import { groupOf, labelsOf, selects, workloadsIn } from './workloads.ts';
@@ -84,16 +74,6 @@ export function markOpenGoal({ goals, isBuilding, subject, words }: PictureConte
   else if (node !== undefined) light(subject.nodes, node, open);
   else subject.chains.push([card('note', '', words.task, open)]);
   return true;
-}
-
-/** An object that causes an outage may look well by itself, as a Service with the wrong port does. */
-export function markCause({ subject, words }: PictureContext, target: string): void {
-  const [key, cause] = [fullTarget(target), broken(words.cause)];
-  for (const [index, chain] of subject.chains.entries())
-    subject.chains[index] = chain.map((each) => (each.key === key && !isTrouble(each) ? { ...each, ...cause } : each));
-  const workload = subject.workloads.get(key);
-  if (workload && !isTrouble(workload)) subject.workloads.set(key, { ...workload, ...cause });
-  if (key.startsWith('node/')) light(subject.nodes, key.slice(key.lastIndexOf('/') + 1), cause);
 }
 
 /** The entries that show a goal. */
