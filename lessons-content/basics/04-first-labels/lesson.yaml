@@ -16,7 +16,7 @@ needs:
 world:
   cluster: single
   manifests: [pods.yaml, menu.yaml]
-picture: [pod/web, pod/web-test, pod/cache, pod/menu]
+picture: [labels]
 steps:
   - { id: labels }
   - { id: select }

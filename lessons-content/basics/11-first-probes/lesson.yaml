@@ -20,10 +20,10 @@ world:
       cafe/web:1.0: { listens: [8080], readyAfter: 10s, stopsAfter: 2s, logs: ["warming up for 10 seconds, then listening on port 8080"], http: { /: "Welcome to Cafe Luna\n", /healthz: "ok\n" } }
   manifests: [cafe.yaml, web.yaml]
   files: [rollout.sh, web-live.yaml]
-picture: [deployment/menu]
+picture: [deployment/menu, probes]
 steps:
   - { id: see }
-  - { id: without, picture: [pod/client, service/web] }
+  - { id: without, picture: [pod/client, service/web, probes] }
   - id: add
     goals: [probed]
     solution:

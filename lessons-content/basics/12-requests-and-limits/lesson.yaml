@@ -23,12 +23,12 @@ world:
       cafe/photos:1.0: { listens: [8080], logs: [photos loaded], memory: 300Mi }
   manifests: [menu.yaml, web.yaml]
   files: [photos.yaml]
-picture: [deployment/menu]
+picture: [deployment/menu, resources]
 steps:
   - { id: see }
   - { id: top }
   - id: set
-    picture: [deployment/web]
+    picture: [deployment/web, resources]
     goals: [sized]
     solution:
       - |-
