@@ -7,9 +7,9 @@ import type { Language } from '../../../ui/tutor/text/language.ts';
 
 const style = `:root{color-scheme:light dark}body{font:17px/1.5 system-ui,sans-serif;max-width:48rem;margin:auto;padding:1rem}
 pre{overflow-x:auto;padding:.7rem;border-radius:.4rem;background:#8882}code{font-size:.9em}
-pre.terminal,pre.map{font-size:.8em;line-height:1.2}
+pre.terminal,pre.scene{font-size:.8em;line-height:1.2}
 h1{margin-top:3rem}h2{font-size:1rem;opacity:.6;margin-top:2rem}h3{font-size:.9rem;margin-bottom:0}li.answer{font-weight:bold}
-@media print{body{font-size:10pt;max-width:none}pre{white-space:pre-wrap;overflow-wrap:anywhere}pre.map{break-inside:avoid}
+@media print{body{font-size:10pt;max-width:none}pre{white-space:pre-wrap;overflow-wrap:anywhere}pre.scene{break-inside:avoid}
 h1,h2,h3{break-after:avoid}h1{margin-top:0}h1:not(:first-child){break-before:page}}`;
 
 export function htmlPage(lessons: readonly Lesson[], language: Language, body: string): string {

@@ -11,9 +11,13 @@ export interface Column {
   readonly wire: Tier['wire'];
   /** The keys of its places. */
   readonly keys: readonly string[];
+  /** The next column begins at least this far to the right. */
+  readonly narrowest?: number;
 }
 
 const stripLength = 8;
+/** The first tier begins after the usual results of a request, so that it stays in its place when they change. */
+const visitorWidth = 13;
 
 /** kubectl's short names. */
 const shortKinds: Readonly<Record<string, string>> = {
@@ -42,7 +46,7 @@ export function visitorColumn(visitor: Visitor, notes: readonly Note[]): Column 
   ].filter((row) => row.length > 0);
   // Its tone is that of its request, which the rows below it say.
   const look = lookOf({ ...visitor, tone: 'plain' }, notes);
-  return { rows: [[], nameOf(visitor, look), ...below], wire: undefined, keys: [visitor.key] };
+  return { rows: [[], nameOf(visitor, look), ...below], wire: undefined, keys: [visitor.key], narrowest: visitorWidth };
 }
 
 /** @param isCompact  leaves out what the signs say too, and abbreviates long kinds */

@@ -10,9 +10,9 @@ import { focusOfPath, windowsAround } from './window.ts';
 const wireRow = 1;
 /** A wire, with an empty cell at each end. */
 const shortestWire = 4;
-/** The first tier begins after the usual results of a request, so that it stays in its place when they change. */
-const visitorWidth = 13;
 const gapBetweenPaths = 4;
+/** Pills without boxes stand apart, so that each has room for its note. */
+const widthWithoutBoxes = 19;
 
 export function drawPaths(scene: PathScene): Sheet {
   const [first, ...others] = scene.paths;
@@ -52,11 +52,12 @@ function columnsOf({ tiers, visitor }: Path, scene: PathScene, isCompact: boolea
     const label = span(text, hasTrouble ? 'warn' : 'dim');
     return hidden.length === 0 ? [] : [{ rows: [[], [label]], wire: undefined, keys: [] }];
   };
+  const narrowest = isCompact || tiers.some(({ box }) => box) ? 0 : widthWithoutBoxes;
   const [before] = counted(tiers.slice(0, from), `+${from}`);
   return [
     ...(visitor ? [visitorColumn(visitor, scene.notes)] : []),
     ...(before ? [{ ...before, wire: tiers[0]?.wire }] : []),
-    ...tiers.slice(from, to).map((tier) => tierColumn(tier, scene, isCompact)),
+    ...tiers.slice(from, to).map((tier) => ({ ...tierColumn(tier, scene, isCompact), narrowest })),
     ...counted(tiers.slice(to), `+${tiers.length - to} ▸`),
   ];
 }
@@ -66,7 +67,7 @@ function withColumns(drawing: Drawing, columns: readonly Column[]): Drawing {
   const sheet = drawing.sheet.copy();
   const anchors = new Map<string, Cell>(drawing.anchors);
   let least = sheet.width === 0 ? 0 : sheet.width + gapBetweenPaths;
-  for (const [index, { keys, rows, wire }] of columns.entries()) {
+  for (const [index, { keys, narrowest = 0, rows, wire }] of columns.entries()) {
     const wireStart = sheet.endOf(wireRow) + 1;
     const hasWire = index > 0 && wire !== undefined;
     const ends = rows.flatMap((row, y) => (widthOf(row) > 0 && sheet.endOf(y) > 0 ? [sheet.endOf(y) + 2] : []));
@@ -74,8 +75,7 @@ function withColumns(drawing: Drawing, columns: readonly Column[]): Drawing {
     if (hasWire) sheet.write({ x: wireStart, y: wireRow }, wireOf(wire, x - wireStart - 1));
     for (const [y, row] of rows.entries()) sheet.write({ x, y }, row);
     for (const key of keys) anchors.set(key, { x, y: rows.length });
-    const isVisitor = index === 0 && keys.length > 0 && rows[0]?.length === 0;
-    least = x + (isVisitor ? visitorWidth : 0);
+    least = x + narrowest;
   }
   return { ...drawing, sheet, anchors };
 }

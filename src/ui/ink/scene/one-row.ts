@@ -41,12 +41,17 @@ export function notesInRow(scene: Scene, width: number, notes = scene.notes): Ph
 export function pathInRow(path: Path, scene: PathScene, width: number): Phrase {
   const { tiers, visitor } = path;
   const windows = windowsAround(focusOfPath(path, scene.notes), tiers.length);
+  // Without boxes, the names are often the same and only the kinds differ.
+  const showsKinds = tiers.every(({ box }) => box === undefined);
   for (const start of visitor ? [visitorInRow(visitor), []] : [[]])
     for (const [from, to] of windows) {
       const before = separated([start, from > 0 ? [span(`+${from}`, 'dim')] : []]);
       const shown = tiers.slice(from, to).flatMap((tier, index) => {
         const isFirst = index === 0 && before.length === 0;
-        return [isFirst ? [] : tier.wire ? wireOf(tier.wire, 2) : [span(' ')], tierInRow(tier, scene.notes)];
+        return [
+          isFirst ? [] : tier.wire ? wireOf(tier.wire, 2) : [span(' ')],
+          tierInRow(tier, scene.notes, showsKinds),
+        ];
       });
       const row = separated([before, ...shown, to < tiers.length ? [span(`+${tiers.length - to} ▸`, 'dim')] : []]);
       if (widthOf(row) <= width) return row;
@@ -62,13 +67,14 @@ function visitorInRow(visitor: Visitor): Phrase {
 }
 
 /** A Service and its workload are one name if they share it. */
-function tierInRow(tier: Tier, notes: readonly Note[]): Phrase {
+function tierInRow(tier: Tier, notes: readonly Note[], showsKind: boolean): Phrase {
   const { box, pill } = tier;
   const places = placesOfTier(tier);
   const note = notes.find(({ at }) => places.some(({ key }) => key === at));
   const named = (place: Place) => nameOf(place, lookOf(place === box ? { ...place, tone: 'plain' } : place, notes));
   const isSaidBySigns = note?.moment === 'symptom' && note.at === box?.key && (box?.pods.total ?? 0) > 0;
   return separated([
+    !box && pill && showsKind ? [span(pill.kind, 'dim')] : [],
     ...(pill && pill.name === box?.name ? [named(note?.at === box.key ? box : pill)] : places.map(named)),
     box ? signsOf(box.pods, '') : [],
     note ? (isSaidBySigns ? [span(note.text, toneStyles[note.tone])] : phraseOfNote(note)) : [],

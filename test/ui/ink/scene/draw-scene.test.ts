@@ -93,7 +93,7 @@ laptop ────▸ ( shop ) ─▸ ( web ) ───▸ ( api ) ───▸
     ✗✗✗✗■■■■                 ╭──┴──────╮  ╭──┴──────╮  ╭──┴─────╮
     ● /orders                │ ● ●     │  │ ● ●     │  │ ●      │
       200 OK                 ╰ web 2/2 ╯  ╰ api 2/2 ╯  ╰ db 1/1 ╯
-            ✓ port 8888 → 8080  was: web calls port 8080; api has 8888"
+    was: web calls port 8080; api has 8888  ✓ port 8888 → 8080"
   `);
   expect(describeScene(mended)).toContain(`Mended: Service api: port 8888 → 8080 (was: ${cause}).`);
 });
@@ -127,9 +127,9 @@ test('a path without boxes shows what is missing, and a box may name the nodes o
   const overdue = note('symptom', 'certificate/payments', 'renewal overdue', { tone: 'waiting' });
   expect(drawn(path(tiers, [note('cause', secret.key, 'does not exist'), overdue]))).toMatchInlineSnapshot(`
     "
-    Certificate     ClusterIssuer  Secret
-    ( payments ) ─▸ ( cafe-ca ) ╌✗ ┆ cafe-ca ┆
-    ▲ renewal overdue              ✗ does not exist
+    Certificate        ClusterIssuer      Secret
+    ( payments ) ────▸ ( cafe-ca ) ╌╌╌╌╌✗ ┆ cafe-ca ┆
+    ▲ renewal overdue                     ✗ does not exist
 
 
     "
