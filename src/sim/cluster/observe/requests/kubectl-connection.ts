@@ -5,6 +5,7 @@ import { isCut } from '../../../kernel/network/network.ts';
 import type { KernelState, Listener } from '../../../kernel/state.ts';
 import { splitHostPort } from '../../../lib/address.ts';
 import { verify } from '../../../lib/certificates/certificate.ts';
+import { hostsEntry } from '../../../lib/network/resolver.ts';
 import { fileOn, parseKubeconfig } from '../machines.ts';
 import { memoryOf } from '../processes.ts';
 
@@ -44,7 +45,8 @@ export function kubectlConnectionError({ hooks, state }: Kernel): string | undef
 /** @returns an error if nothing listens; undefined if the address is not that of a machine */
 function listenerAt(state: KernelState, from: string, address: string): Listener | string | undefined {
   const { host: name, port } = splitHostPort(address);
-  const host = state.hosts.get(name) ?? state.hosts.get(state.hostByIp.get(name) ?? '');
+  const ip = hostsEntry((path) => fileOn(state, from, path), name) ?? name;
+  const host = state.hosts.get(state.hostByIp.get(ip) ?? name);
   if (!host) return undefined;
   if (isCut(state.network, from, host.name) || isCut(state.network, host.name, from)) return 'i/o timeout';
   if (!host.powered) return 'no route to host';

@@ -18,7 +18,12 @@ export function machinesOf(subject: Subject): MachinesScene {
   const [you, apiServer, etcd] = [youOf(context), apiServerOf(context), etcdOf(context)];
   const [controllers, scheduler] = [controllersOf(context, own), schedulerOf(context, own)];
   const nodes = nodesOf(context, [...own.pods, ...own.strays]);
-  const notes = [you, apiServer, etcd, controllers, scheduler, nodes].flatMap((each) => each.notes);
+  // A machine that is lost takes a copy of each component with it, and one note says so.
+  const isRepeated = (note: Note) =>
+    note.tone === 'waiting' && apiServer.notes.some((own) => own !== note && own.text === note.text);
+  const notes = [you, etcd, apiServer, controllers, scheduler, nodes]
+    .flatMap((each) => each.notes)
+    .filter((note) => !isRepeated(note));
   const isSymptom = ({ moment }: Note) => moment === 'symptom';
   const standsFor = [...(apiServer.place.standsFor ?? []), ...unboxedTargets(context, nodes.place)];
   return {

@@ -35,14 +35,26 @@ export function nodesOf(context: Context, pods: readonly Pod[]): Noted<Box[]> {
   const boxed = machines.filter((machine) => chosen.has(machine));
   const boxes = [...boxed.map(boxOf), ...(others.length > 0 ? [boxOfOthers(context, others)] : [])];
   const keyOfHost = (host: string) => (boxed.some(({ view }) => view.name === host) ? keyOf(host) : 'other-nodes');
-  const states = [
-    ...machines.flatMap(({ state, view }) => (state.text === '' ? [] : { host: view.name, state })),
-    ...boxed.flatMap((machine) => detailsOf(context, machine).map((state) => ({ host: machine.view.name, state }))),
-  ];
+  const states = machines.flatMap((machine) => {
+    const state = joined([machine.state, ...(chosen.has(machine) ? detailsOf(context, machine) : [])]);
+    return state.text === '' ? [] : { host: machine.view.name, state };
+  });
+  // The pods of a node that is not Ready are not Ready either, which needs no note.
+  const telling = machines.flatMap(({ pods: own, state }) =>
+    own.filter(({ stage }) => stage !== 'unready' || state.tone !== 'failing'),
+  );
   return {
     place: boxes,
-    notes: [...sharedNotes(context, states, keyOfHost), ...notesOnPods(context, pods, keyOfHost)],
+    notes: [...sharedNotes(context, states, keyOfHost), ...notesOnPods(context, telling, keyOfHost)],
   };
+}
+
+/** A node has one note: its first two troubles, or else its first two facts. */
+function joined(states: readonly State[]): State {
+  const told = states.filter(({ text }) => text !== '');
+  const shown = (told.some(isTrouble) ? told.filter(isTrouble) : told).slice(0, 2);
+  const tone = shown.some((state) => state.tone === 'failing') ? 'failing' : (shown[0]?.tone ?? 'plain');
+  return { tone, text: shown.map(({ text }) => text).join(', ') };
 }
 
 /** The targets of a machine and of the programs that every node runs. */
@@ -79,12 +91,14 @@ function stateOfNode(context: Context, view: NodeView, node: Node | undefined): 
   if (node) {
     const { health, state } = nodeHealth(node, true);
     if (health === 'good') return { tone: 'well', text: '' };
-    return { tone: health === 'broken' && !isBeingBuilt ? 'failing' : 'waiting', text: state };
+    return { tone: health === 'broken' && !isBeingBuilt ? 'failing' : 'waiting', text: state.replace(/^Ready,/, '') };
   }
   const kubelet = view.parts.find(({ name }) => name === 'kubelet');
-  const isUnbuilt = kubelet !== undefined && stateOfPart(context, kubelet).tone === 'plain';
-  if (isSecret) return { tone: 'waiting', text: words.notRegistered };
-  return isUnbuilt ? { tone: 'plain', text: '', isMissing: true } : { tone: 'waiting', text: words.notRegistered };
+  const isMissing = kubelet !== undefined && stateOfPart(context, kubelet).tone === 'plain';
+  if (isBeingBuilt) return { tone: 'plain', text: '', isMissing };
+  return isMissing && !isSecret
+    ? { tone: 'plain', text: '', isMissing }
+    : { tone: 'waiting', text: words.notRegistered };
 }
 
 function urgencyOf({ isSecret }: Context, { isNamed, pods, state, view }: Machine): number {
@@ -122,7 +136,7 @@ function detailsOf(context: Context, machine: Machine): State[] {
   const version = versionOf(node);
   const isOtherVersion = isNamed && version !== '' && all(world, 'Node').some((other) => versionOf(other) !== version);
   const told: State[] = [
-    ...(isUnreachable ? [{ tone: 'failing', text: `kubectl logs: ${words.fails}` } as const] : []),
+    ...(isUnreachable ? [{ tone: 'failing', text: `kubectl logs ${words.fails}` } as const] : []),
     ...(isOtherVersion ? [{ tone: 'plain', text: version } as const] : []),
   ];
   if (isSecret || view.health === 'off') return told;
@@ -139,12 +153,12 @@ function detailsOf(context: Context, machine: Machine): State[] {
 }
 
 /** A program is named if it is in trouble, or if it is the subject. */
-function programsOf(context: Context, { view }: Machine): State[] {
+function programsOf(context: Context, { node, view }: Machine): State[] {
   const isSubject = (program: string) =>
     namesIn(context, 'copies').includes(program) ||
     (program !== 'containerd' && namesIn(context, 'machine').includes(view.name));
   return view.parts
-    .filter(({ name }) => /^(kubelet|kube-proxy|containerd)$/.test(name))
+    .filter(({ name }) => name === 'kubelet' || name === 'containerd' || (name === 'kube-proxy' && node !== undefined))
     .flatMap((part) => {
       const { text, tone } = stateOfPart(context, part);
       return tone === 'failing' || isSubject(part.name) ? { tone, text: `${part.name} ${text}` } : [];
@@ -193,7 +207,7 @@ function sharedNotes(
 
 /** One note for each status that is not as it should be, at its box if all its pods are in one. */
 function notesOnPods({ words }: Context, pods: readonly Pod[], keyOfHost: (host: string) => string): Note[] {
-  const unwell = pods.filter((pod) => pod.node !== '' && (isTrouble(pod) || pod.stage === 'leaving'));
+  const unwell = pods.filter((pod) => isTrouble(pod) || pod.stage === 'leaving');
   return groupedBy(unwell, ({ stage, status }) => `${stage} ${status}`).map((group) => {
     const [{ id, node, owner, stage, status, suffix, tone }] = group;
     const counted = `${group.length} ${stage === 'unready' ? words.notReady : status}`;
