@@ -28,7 +28,7 @@ export function drawNode(sketch: Sketch, node: NodeBox, area: Rectangle): void {
       ? { x: margin, y: 32, text: state, font: stateFont, tone: health }
       : { x: width - 6, y: isStateBelow ? 30 : 15, text: state, font: stateFont, tone: health, anchor: 'end' },
   ];
-  const looks = `${looksOf(node)}${isTrouble(node) ? ' troubled' : ''}`;
+  const looks = `${looksOf(sketch, node)}${isTrouble(node) ? ' troubled' : ''}`;
   sketch.frames.push(plainShape(`frame ${key}`, 'node', area, { health, looks }));
   shapes.push({ ...shapeOf(sketch, node, 'row', { ...area, height: 32 }, labels), looks });
   sketch.places.set(key, area);

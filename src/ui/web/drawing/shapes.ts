@@ -1,6 +1,6 @@
 /** The shapes of the panorama in SVG. A running component is solid, and an absent component is a dashed outline. */
 import { glyphs } from '../../tutor/health.ts';
-import type { PodLifecycle, PodTile, Thing } from '../../tutor/panorama/panorama.ts';
+import { isTrouble, type PodLifecycle, type PodTile, type Thing } from '../../tutor/panorama/panorama.ts';
 import { type Font, fitted, type Label, type Rectangle, type ShapeKind } from './drawing.ts';
 import { type Sketch, shapeOf, switchRoom, toggleOf } from './sketch.ts';
 
@@ -20,8 +20,11 @@ export function fontsOf({ isNarrow, isStage }: Sketch): readonly [name: Font, st
   return isNarrow || !isStage ? ['title', 'text'] : ['large', 'medium'];
 }
 
-export function looksOf({ isLit, isRemoved }: Thing): string {
-  return isRemoved ? 'panoramic removed' : isLit ? 'panoramic lit' : 'panoramic dimmed';
+/** On the stage the subject is lit. Elsewhere only trouble stands out. */
+export function looksOf({ isStage }: Sketch, thing: Thing): string {
+  if (thing.isRemoved) return 'panoramic removed';
+  if (!isStage) return isTrouble(thing) ? 'panoramic troubled' : 'panoramic';
+  return thing.isLit ? 'panoramic lit' : 'panoramic dimmed';
 }
 
 /** One line in the middle of `area`: the first of the texts that fits. */
@@ -33,10 +36,11 @@ export function centred({ width, height }: Pick<Rectangle, 'width' | 'height'>, 
 export function drawBlock(sketch: Sketch, thing: Thing, kind: ShapeKind, area: Rectangle): void {
   const { health, isRemoved, name } = thing;
   const names = [name, name.replace('kube-', '')];
-  const texts = names.map(isRemoved ? sketch.words.without : (each) => `${glyphs[health]} ${each}`);
+  const signed = (each: string) => (health === 'unrevealed' ? each : `${glyphs[health]} ${each}`);
+  const texts = names.map(isRemoved ? sketch.words.without : signed);
   const room = { ...area, width: area.width - (toggleOf(sketch, thing, name) ? switchRoom : 0) };
   const label = centred(room, fontsOf(sketch)[1], ...texts, ...names);
-  sketch.shapes.push({ ...shapeOf(sketch, thing, kind, area, [label]), looks: `${looksOf(thing)} solid` });
+  sketch.shapes.push({ ...shapeOf(sketch, thing, kind, area, [label]), looks: `${looksOf(sketch, thing)} solid` });
 }
 
 /** @returns a place for each of `count` hexagons, side by side in the middle of `area` */
@@ -57,5 +61,9 @@ export function drawPod(sketch: Sketch, pod: PodTile, area: Rectangle): void {
   const named = centred(area, area.width < 50 || !sketch.isStage ? 'text' : 'medium', name);
   const label = lifecycle === 'gone' || area.width < 40 || (named.text !== name && !sketch.isStage) ? sign : named;
   const shape = shapeOf(sketch, pod, 'pod', area, [label], `pod ${group === '' ? name : `${group}-${name}`}`);
-  sketch.shapes.push({ ...shape, fill: fills[lifecycle], looks: `${shape.looks} panoramic ${lifecycle}` });
+  sketch.shapes.push({
+    ...shape,
+    fill: fills[lifecycle],
+    looks: `${sketch.isStage ? shape.looks : ''} panoramic ${lifecycle}`,
+  });
 }

@@ -23,7 +23,7 @@ export function drawStation(sketch: Sketch, { backlog, component, missing, waiti
       tone: backlog === '' ? health : 'warning',
     },
   ];
-  const looks = `${looksOf(component)}${isTrouble(component) ? ' troubled' : ''}`;
+  const looks = `${looksOf(sketch, component)}${isTrouble(component) ? ' troubled' : ''}`;
   sketch.frames.push(plainShape(`frame ${key}`, 'component', area, { health, looks }));
   sketch.shapes.push({ ...shapeOf(sketch, component, 'row', area, labels), looks });
 
@@ -34,7 +34,7 @@ export function drawStation(sketch: Sketch, { backlog, component, missing, waiti
     else
       sketch.shapes.push(plainShape(`missing ${index}`, 'pod', tile, { health: 'warning', looks: 'panoramic gone' }));
   }
-  if (backlog !== '' || isRemoved) return;
+  if (backlog !== '' || isRemoved || (health === 'unrevealed' && copies.length < 2)) return;
   if (key === 'etcd' && copies.length > 2) drawRing(sketch, component, area);
   else
     for (const [index, copy] of copies.entries()) {
@@ -49,7 +49,7 @@ function drawCopy(sketch: Sketch, { name }: Component, copy: Copy, [x, y]: Point
   const area = { x: x - size / 2, y: y - size / 2, width: size, height: size };
   const sign = isRemoved ? '' : health !== 'good' ? glyphs[health] : isLeader ? '◆' : '';
   const shape = shapeOf(sketch, copy, 'copy', area, [centred(area, 'large', sign)], `${name} ${copy.name}`);
-  sketch.shapes.push({ ...shape, looks: looksOf(copy) });
+  sketch.shapes.push({ ...shape, looks: looksOf(sketch, copy), toggle: undefined });
 }
 
 /** Each member has a wire to every other. */

@@ -73,7 +73,8 @@ export function sceneBlocks(model: PageModel, scene: Scene, { hasPanorama = true
 }
 
 function machinesDrawing({ cluster }: PageModel, scene: MachinesScene, width: number): Drawing {
-  const panorama = cluster.panorama(scene.language, true);
+  // Requests belong to the path.
+  const panorama = { ...cluster.panorama(scene.language, true), chains: [], requests: undefined };
   const { nodes, plane } = panorama;
   const keys = new Map([
     ...(['you', 'apiServer', 'etcd', 'controllers', 'scheduler'] as const).map(

@@ -11,7 +11,7 @@ import { toneSigns } from '../../tutor/scene/signs.ts';
 import { Opener } from '../close-ups/shapes.tsx';
 import { bottomOf, type Drawing, elbow, topOf } from '../drawing/drawing.ts';
 import { DrawingView } from '../view/drawing.tsx';
-import { Notes, notesApartFrom, notesAt } from './notes.tsx';
+import { isSentence, Notes, notesApartFrom, notesAt } from './notes.tsx';
 import { looksOf, PillView } from './places.tsx';
 import { PodSigns } from './pods.tsx';
 import { type AreaOf, type SceneWire, Wires, wayBetween } from './wires.tsx';
@@ -23,38 +23,28 @@ export function PanoramaView({ drawing, scene }: { readonly drawing: Drawing; re
   const stations = [scheduler, controllers, apiServer, etcd];
   // The panorama shows the pods that wait for a component, and their number.
   const isDrawn = ({ at, moment }: Note) => moment === 'symptom' && (at === scheduler.key || at === controllers.key);
-  const notes = scene.notes.filter((note) => !isDrawn(note));
-  const atStations = notes.filter(({ moment }) => moment !== 'beat' && moment !== 'fact');
-  const others = notes.filter((note) => !atStations.includes(note) || notesApartFrom([note], stations).length > 0);
+  const notes = scene.notes.filter((note) => !isDrawn(note) && !isSentence(note));
   return (
     <div className="sc-panorama" style={{ width: drawing.width + 6 }}>
       <DrawingView drawing={drawing} />
       <div className="sc-stations">
         {stations.map((station) => (
           <div key={station.key}>
-            <Notes notes={notesAt(atStations, station)} />
+            <Notes notes={notesAt(notes, station)} />
           </div>
         ))}
       </div>
-      <Notes className="sc-apart" notes={others} places={placesOf(scene)} />
+      <Notes className="sc-apart" notes={notesApartFrom(notes, stations)} places={placesOf(scene)} />
     </div>
   );
 }
 
 export function MachineCards({ scene }: { readonly scene: MachinesScene }) {
   const { apiServer, controllers, etcd, nodes, notes, scheduler, you } = scene;
-  const holders = [controllers, scheduler, ...nodes];
-  const isInCard = (note: Note) =>
-    note.moment !== 'beat' && note.moment !== 'fact' && holders.some(({ key }) => key === note.at);
+  const labels = notes.filter((note) => !isSentence(note));
+  const apart = notesApartFrom(labels, [controllers, scheduler, ...nodes]);
   const cardsOf = (some: readonly Holder[]) =>
-    some.map((place) => (
-      <HolderView
-        key={place.key}
-        place={place}
-        notes={notesAt(notes, place)}
-        shown={notesAt(notes, place).filter(isInCard)}
-      />
-    ));
+    some.map((place) => <HolderView key={place.key} place={place} notes={notesAt(notes, place)} />);
   return (
     <div className="sc-machines">
       <div className="sc-parts">
@@ -70,19 +60,12 @@ export function MachineCards({ scene }: { readonly scene: MachinesScene }) {
         <div className="sc-holders">{cardsOf([controllers, scheduler])}</div>
         <div className="sc-holders">{cardsOf(nodes)}</div>
       </div>
-      <Notes className="sc-apart" notes={notes.filter((note) => !isInCard(note))} places={placesOf(scene)} />
+      <Notes className="sc-apart" notes={apart} places={placesOf(scene)} />
     </div>
   );
 }
 
-interface HolderProps {
-  readonly place: Holder;
-  /** All notes at this place, and those of them that stand in its card. */
-  readonly notes: readonly Note[];
-  readonly shown: readonly Note[];
-}
-
-function HolderView({ notes, place, shown }: HolderProps) {
+function HolderView({ notes, place }: { readonly place: Holder; readonly notes: readonly Note[] }) {
   const { copies = [], id = '', name, pods } = place;
   return (
     <div className={`sc-holder ${looksOf(place, notes)}`}>
@@ -93,7 +76,7 @@ function HolderView({ notes, place, shown }: HolderProps) {
         </strong>
         <PodSigns pods={pods} />
       </Opener>
-      <Notes notes={shown} />
+      <Notes notes={notes.filter((note) => !isSentence(note))} />
     </div>
   );
 }

@@ -24,14 +24,18 @@ export function Notes({ className = '', notes, places = [] }: NotesProps) {
 function NoteView({ name, note }: { readonly note: Note; readonly name: string | undefined }) {
   const words = useSceneWords();
   const { moment, text, tone, was } = note;
-  const isSentence = moment === 'fact' || moment === 'beat';
   return (
     <p className={`sc-note sc-${moment} sc-${tone}`}>
-      {name !== undefined && !isSentence && <span className="sc-at">{name} </span>}
+      {name !== undefined && <span className="sc-at">{name} </span>}
       {[signOfNote(note), moment === 'mended' && text === '' ? words.mended : text].join('\u00a0').trim()}
       {was && <small> {words.was(was)}</small>}
     </p>
   );
+}
+
+/** Such a note names its subject itself. */
+export function isSentence({ moment }: Note): boolean {
+  return moment === 'fact' || moment === 'beat';
 }
 
 export function notesAt(notes: readonly Note[], place: Place | undefined): Note[] {

@@ -1,5 +1,6 @@
 /** The path of a request: the visitor, then a column for each tier, with a pill above the card of its pods. */
 import { type Note, type Path, placesOfTier, type Tier } from '../../tutor/scene/scene.ts';
+import { variables } from '../close-ups/shapes.tsx';
 import { useSceneWords } from '../view/host.ts';
 import { Dots } from './dots.tsx';
 import { Notes, notesAt } from './notes.tsx';
@@ -24,7 +25,7 @@ export function PathView({ form, notes, path, showsNodes }: PathProps) {
   return (
     <div className="sc-path">
       {visitor && <Headline visitor={visitor} />}
-      <div className="sc-tiers">
+      <div className="sc-tiers" style={variables({ '--tiers': tiers.length + (visitor ? 0.4 : 0) })}>
         <Wires measure={(parent, areaOf) => (form === 'line' ? [] : wiresOf(tiers, parent, areaOf, form === 'down'))}>
           {(wires) => visitor && <Dots tiers={tiers} visitor={visitor} wires={wires} />}
         </Wires>
@@ -65,7 +66,8 @@ function TierView({ notes, showsNodes, tier }: Pick<PathProps, 'notes' | 'showsN
 function wiresOf(tiers: readonly Tier[], parent: Element, areaOf: AreaOf, isDown: boolean): SceneWire[] {
   const drop = wireDrop * Number.parseFloat(getComputedStyle(parent).fontSize);
   const wires: SceneWire[] = [];
-  let before = parent.querySelector(isDown ? '.sc-visitor' : '.sc-visitor svg');
+  const headline = isDown ? parent.previousElementSibling : null;
+  let before = headline ?? parent.querySelector(isDown ? '.sc-visitor' : '.sc-visitor svg');
   for (const [tier, element] of [...parent.querySelectorAll('.sc-tier')].entries()) {
     const [first, second] = isDown ? [element] : element.querySelectorAll('.sc-place');
     const state = tiers[tier]?.wire;

@@ -4,7 +4,7 @@ import { placesOf } from '../../tutor/scene/scene.ts';
 import { Control } from '../view/controls.tsx';
 import type { SceneBlock } from './block.ts';
 import { MachineCards, PanoramaView } from './machines.tsx';
-import { Notes, notesApartFrom } from './notes.tsx';
+import { isSentence, Notes, notesApartFrom } from './notes.tsx';
 import { PathView } from './path.tsx';
 import { useLayout } from './use-layout.ts';
 
@@ -12,6 +12,8 @@ export function SceneView({ block }: { readonly block: SceneBlock }) {
   const { description, drawing, link, scene } = block;
   const box = useRef<HTMLDivElement>(null);
   const { form } = useLayout(box, block);
+  const apart =
+    scene.kind === 'machines' ? scene.notes.filter(isSentence) : notesApartFrom(scene.notes, placesOf(scene));
   return (
     <div ref={box} className="sc-scene" data-kind={scene.kind} role="group" aria-label={description}>
       {scene.kind === 'path' &&
@@ -26,9 +28,7 @@ export function SceneView({ block }: { readonly block: SceneBlock }) {
             {link.label}
           </Control>
         )}
-        {scene.kind !== 'machines' && (
-          <Notes className="sc-apart" notes={notesApartFrom(scene.notes, placesOf(scene))} />
-        )}
+        <Notes className="sc-apart" notes={apart} />
       </div>
     </div>
   );

@@ -25,11 +25,12 @@ export function VisitorView({ notes, visitor }: { readonly visitor: Visitor; rea
   );
 }
 
-export function Headline({ visitor: { answered, request, result, tone } }: { readonly visitor: Visitor }) {
+export function Headline({ visitor: { answered, name, request, result, tone } }: { readonly visitor: Visitor }) {
   if (result === '' && answered.length === 0) return null;
   return (
     <div className="sc-headline">
       <p>
+        <small>{name} ▸ </small>
         {request}
         {request !== '' && result !== '' && ': '}
         <span className={`sc-${tone}`}>{result}</span>

@@ -9,7 +9,7 @@ const paths = {
   trace: 'M3 6.5h13l-3-3M17 13.5H4l3 3',
   why: 'M6.5 7a3.5 3.5 0 1 1 5.3 3c-1.2.7-1.8 1.3-1.8 2.7M10 16.3v.2',
   editor: 'M3.5 16.5l1-4 9-9 3 3-9 9zM11.5 5.5l3 3',
-  whole: 'M3 7.5V3h4.5M12.5 3H17v4.5M17 12.5V17h-4.5M7.5 17H3v-4.5',
+  machines: 'M3.5 4h13v5h-13zM3.5 11h13v5h-13zM6.5 6.5h.2M6.5 13.5h.2',
   pause: 'M7 4.5v11M13 4.5v11',
   resume: 'M6 4l10 6-10 6z',
   oneEvent: 'M5 5l7 5-7 5zM15 5v10',

@@ -50,7 +50,7 @@ export function PaneView({ editing, frame: { clock, figure = [], pane, view } }:
             )}
           </div>
         )}
-        {pane?.scope && !isInEditor && <IconButton icon="whole" isToggle {...pane.scope} />}
+        {pane?.scope && !isInEditor && <IconButton icon="machines" isToggle {...pane.scope} />}
         {clock && <ClockView clock={clock} />}
       </div>
       <div className="pane-content" {...((pane ?? editing) && { role: 'tabpanel', 'aria-labelledby': `tab-${shown}` })}>
