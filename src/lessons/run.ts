@@ -277,9 +277,9 @@ export class Run implements LessonPlay {
     this.#noticeRewind();
     const isInText = isFromText(this.#lesson, line);
     const end = this.#activity.begin(line, isInText);
-    const hear = (output: string) => {
+    const hear: typeof write = (output, paged) => {
       this.#evidence.hear(output);
-      write(output);
+      write(output, paged);
     };
     const excuse = isInText ? this.#shortCuts.beforeText(this.#task()) : undefined;
     // The text's commands on the way to a task set it up, and may break something.

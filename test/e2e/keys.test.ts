@@ -47,13 +47,24 @@ test('Enter offers each command of a step once, even while one is running', asyn
   await app.sees(textFor('es').lesson.noCommand);
 }, 180_000);
 
-test('a wide table is not wrapped and can be scrolled sideways', async () => {
+test('a wide table is not wrapped, and the pager shows the rest', async () => {
   const app = await openLesson('etcd-farewell', 'en');
   app.type('ssh cp-1 etcdctl endpoint status -w table\r');
-  await app.sees(/\| +ENDPOINT +\| +ID +\|.*…/, timeoutMs);
+  await app.sees(/\| +ENDPOINT +\| +ID +\|.*more columns/s, timeoutMs);
   for (let press = 0; press < 9; press++) app.type('\x1b[1;2C');
   await app.sees('DOWNGRADE ENABLED');
   expect(app.screen()).not.toContain('ENDPOINT');
+}, 180_000);
+
+test('less takes the whole screen, finds a word, and gives the screen back', async () => {
+  const app = await openLesson('first-look', 'en');
+  app.enters('kubectl describe node node-1 | less');
+  await app.sees(/^Name: +node-1/, timeoutMs);
+  app.type('/^Allocatable\r');
+  await app.sees(/^Allocatable:/);
+  app.type('q');
+  await app.sees('$ kubectl describe node node-1 | less');
+  expect(app.screen()).not.toContain('Allocatable');
 }, 180_000);
 
 test('the shell explains how to leave vi before it opens', async () => {

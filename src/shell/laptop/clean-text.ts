@@ -1,5 +1,17 @@
 /** Escapes control characters in output, so that objects and log lines cannot send escape sequences to the terminal. */
 
+import { type PagedPiece, splitPaged } from '../../sim/lib/linux/paged-output.ts';
+
+/** @param paged  set if `less` or `more` has printed the text, for a terminal that has a pager. The text in it is not escaped */
+export type Write = (text: string, paged?: PagedPiece) => void;
+
+export function writeClean(output: string, write: Write): void {
+  for (const part of splitPaged(output)) {
+    if (typeof part === 'string') write(cleanText(part));
+    else write(cleanText(part.text), part);
+  }
+}
+
 /** The only escape sequence that the shell writes, as a piece of its own. */
 export const CLEAR_SCREEN = '\u001b[H\u001b[2J';
 

@@ -4,6 +4,7 @@ import { inputReaderOf } from '../../sim/cluster/observe/streams.ts';
 import type { ExecOutput, StreamInput } from '../../sim/k8s/api/protocols/cri.ts';
 import type { CallResult } from '../../sim/k8s/kubectl/connection.ts';
 import type { CallId } from '../../sim/kernel/io.ts';
+import { endOfPaged } from '../../sim/lib/linux/paged-output.ts';
 import type { Gateway } from './gateway.ts';
 import { resultOf } from './gateway.ts';
 
@@ -53,13 +54,13 @@ export async function openPodTerminal(
       // A password is not echoed; only the newline after it is.
       else if (expected !== '') received = received.replace(/^\n/, '');
       expected = '';
-      const length = isAll ? received.length : received.lastIndexOf('\n') + 1;
+      const length = isAll ? received.length : Math.max(received.lastIndexOf('\n') + 1, endOfPaged(received));
       if (length > 0) show(plain(received.slice(0, length)));
       received = received.slice(length);
     };
     let unfinishedSince: number | undefined;
     const isOver = () => {
-      if (received.includes('\n')) pass(false);
+      if (received.includes('\n') || endOfPaged(received) > 0) pass(false);
       const isUnfinished = received !== '' && expected === '' && inputReaderOf(world.kernel.state, call) === undefined;
       unfinishedSince = isUnfinished ? (unfinishedSince ?? world.now) : undefined;
       if (unfinishedSince !== undefined && world.now - unfinishedSince > PROMPT_US) pass(true);

@@ -6,7 +6,7 @@ import type { Edit } from '../../platform/edit.ts';
 import type { Brotli, Platform } from '../../platform/platform.ts';
 import type { JsonObject } from '../../sim/lib/is-record.ts';
 import { isUnfinished } from '../../sim/sh/parse/parse.ts';
-import { CLEAR_SCREEN, cleanText } from './clean-text.ts';
+import { CLEAR_SCREEN, cleanText, type Write, writeClean } from './clean-text.ts';
 import { INTERRUPTED, type Language, type ShellCommand } from './command.ts';
 import { kubectlReporting } from './commands/kubectl.ts';
 import { commandsFor } from './commands.ts';
@@ -62,7 +62,7 @@ export interface Shell {
    * Runs a line, or asks for more if it is incomplete. If `signal` is already aborted, discards the incomplete lines. @returns the exit status; never
    * rejects
    */
-  run(line: string, write: (text: string) => void, signal: AbortSignal): Promise<number>;
+  run(line: string, write: Write, signal: AbortSignal): Promise<number>;
   complete(line: string, cursor: number): Promise<{ readonly from: number; readonly candidates: readonly string[] }>;
   /** Runs a script in a new shell on the laptop. Output is also sent to `screen` immediately. */
   runScript(text: string, options?: ScriptOptions): Promise<ScriptResult>;
@@ -87,7 +87,7 @@ interface Terminal {
 /** A running line. `write` may change, because another caller may wait for the line later. */
 interface Running {
   readonly result: Promise<RunResult>;
-  write(text: string): void;
+  write: Write;
   readonly controller: AbortController;
 }
 
@@ -147,7 +147,7 @@ export function createShell(gateway: Gateway, options: ShellOptions = {}): Shell
   const notices = { prompt: createSettingNotices(gateway, memory), scripts: createSettingNotices(gateway, memory) };
 
   /** Waits until a line ends or moves the terminal to another place. */
-  async function follow(running: Running, write: (text: string) => void, signal: AbortSignal): Promise<number> {
+  async function follow(running: Running, write: Write, signal: AbortSignal): Promise<number> {
     running.write = write;
     const abort = () => running.controller.abort();
     signal.addEventListener('abort', abort, { once: true });
@@ -187,7 +187,7 @@ export function createShell(gateway: Gateway, options: ShellOptions = {}): Shell
   }
 
   /** Returns to the previous place; the line that was suspended there continues. */
-  async function leave(exitCode: number, write: (text: string) => void, signal: AbortSignal): Promise<number> {
+  async function leave(exitCode: number, write: Write, signal: AbortSignal): Promise<number> {
     if (terminals.length === 1) return exitCode;
     const { machine, pod, question, nested, suspended, leave: left } = last();
     terminals.pop();
@@ -205,7 +205,7 @@ export function createShell(gateway: Gateway, options: ShellOptions = {}): Shell
     await suspended?.result;
   }
 
-  async function runHere(text: string, write: (text: string) => void, signal: AbortSignal): Promise<number> {
+  async function runHere(text: string, write: Write, signal: AbortSignal): Promise<number> {
     const { machine, pod, question, suspended } = last();
     if (gateway.world.kernel.state.hosts.get(machine.host)?.powered === false && suspended !== undefined) {
       write('client_loop: send disconnect: Broken pipe\n');
@@ -217,7 +217,7 @@ export function createShell(gateway: Gateway, options: ShellOptions = {}): Shell
       return leave(0, write, signal);
     }
     if (pod !== undefined) {
-      const end = await pod.terminal.run(text, (output) => write(cleanText(output)), signal);
+      const end = await pod.terminal.run(text, (output) => writeClean(output, write), signal);
       if (end === undefined) return 0;
       pod.ended(end);
       return leave(0, write, signal);
@@ -233,8 +233,8 @@ export function createShell(gateway: Gateway, options: ShellOptions = {}): Shell
     }
     const controller = new AbortController();
     const relay = { write };
-    const show = (piece: string) => relay.write(cleanText(piece));
-    const result = machine.runLine(text, { out: show, err: show }, controller.signal);
+    const show = (piece: string) => writeClean(piece, relay.write);
+    const result = machine.runLine(text, { out: show, err: show, canPage: true }, controller.signal);
     const running: Running = Object.assign(relay, { result, controller });
     return follow(running, write, signal);
   }

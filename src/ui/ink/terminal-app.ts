@@ -52,6 +52,7 @@ export function createTerminalApp(options: TutorOptions, theme: Theme): Terminal
   );
   const tutor: Tutor = new Tutor(options, {
     hasEditor: true,
+    hasPager: true,
     measures: terminalMeasures(model),
     commands: { copy: () => copyInSight(tutor, model(), (sequence) => device?.write(sequence)) },
     pages: (plain) => (plain.screen === 'talk' ? stagePages : commandsByPage)({ ...plain, theme }),

@@ -55,6 +55,6 @@ function memberOf(cluster: ClusterProvider, name: string | symbol): unknown {
 export function filterTarget({ overlay, screen, window }: ActiveStates): FilterTarget {
   if (window) return window;
   if (overlay === 'timeline' || overlay === 'why') return 'trace';
-  if (overlay && overlay !== 'editor' && overlay !== 'map') return overlay;
+  if (overlay && overlay !== 'editor' && overlay !== 'map' && overlay !== 'pager') return overlay;
   return screen === 'welcome' || screen === 'list' ? 'lessons' : 'shell';
 }

@@ -260,6 +260,7 @@ export const tutorMachine = tutor.createMachine({
         why: {},
         timeline: { entry: run('holdClock'), exit: run('releaseClock') },
         menu: { entry: run('holdClock'), exit: run('releaseClock') },
+        pager: { exit: run('endPaging'), on: { 'terminal.resized': { actions: run('fitPager') } } },
         editor: {
           exit: run('endEditing'),
           on: {

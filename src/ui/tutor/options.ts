@@ -71,6 +71,8 @@ export interface ViewPort {
   readonly hidesCluster?: (model: ViewModel) => boolean;
   /** Whether it can show the tutor's own editor. */
   readonly hasEditor?: boolean;
+  /** Without a pager, `less` and `more` print everything. */
+  readonly hasPager?: boolean;
   /** All views of the cluster stand beside the shell, as in the page. */
   readonly hasViewsBeside?: boolean;
   /** @returns whether the pane beside the shell shows the trace instead of the scene */
@@ -98,7 +100,7 @@ export interface Measures {
   whyHeights(): readonly number[];
   traceHeights(rows: readonly TraceRow[]): readonly number[];
   /** Height and scroll position of the shell's output. */
-  output(): { readonly column: number; readonly height: number; readonly offset: number };
+  output(): { readonly height: number; readonly offset: number };
   /** @param distance  gives the rows to move down, from the rows in view. @returns the position in the X-ray's tab after that move */
   tabPositionAfter(distance: (inView: number) => number): TabPosition;
   /** @returns the subject of the selected link in the X-ray's tab */

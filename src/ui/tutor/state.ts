@@ -10,7 +10,7 @@ import type { WhyLineView } from './view.ts';
 import type { TabId } from './xray/inspection.ts';
 
 /** Views that open over a screen. `map` only switches the screen's scene between the path and the machines. */
-export const OVERLAYS = ['map', 'xray', 'trace', 'timeline', 'why', 'menu', 'editor'] as const;
+export const OVERLAYS = ['map', 'xray', 'trace', 'timeline', 'why', 'menu', 'editor', 'pager'] as const;
 export type Overlay = (typeof OVERLAYS)[number];
 
 /** Reference pages, which also open over an overlay. */

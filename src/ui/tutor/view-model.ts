@@ -45,10 +45,10 @@ export function openSeriesOf({ lesson, textPage }: ViewModel): string | undefine
 }
 
 /** The overlays that show the cluster. */
-export type ClusterOverlay = Exclude<Overlay, 'editor' | 'menu'>;
+export type ClusterOverlay = Exclude<Overlay, 'editor' | 'menu' | 'pager'>;
 
 export function isClusterOverlay(overlay: Overlay | undefined): overlay is ClusterOverlay {
-  return overlay !== undefined && overlay !== 'editor' && overlay !== 'menu';
+  return overlay !== undefined && overlay !== 'editor' && overlay !== 'menu' && overlay !== 'pager';
 }
 
 /** Whether the user sees a prompt and types in it. */

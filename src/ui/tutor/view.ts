@@ -6,6 +6,7 @@
 import type { Cure } from '../../lessons/cure.ts';
 import type { Attempt } from '../../lessons/skills/attempt.ts';
 import type { SaveProblem } from '../../platform/save-problem.ts';
+import type { Write } from '../../shell/laptop/clean-text.ts';
 import type { KeyFolder } from '../../shell/laptop/sessions/exact-state.ts';
 import type { TraceRow } from '../../sim/cluster/observe/trace.ts';
 import type { Crash } from '../../sim/cluster/world.ts';
@@ -157,7 +158,7 @@ export interface TutorShell {
   /** Whether `exit` would return to another shell. */
   isNested?(): boolean;
   /** @returns the exit status; never rejects */
-  run(line: string, write: (text: string) => void, signal: AbortSignal): Promise<number>;
+  run(line: string, write: Write, signal: AbortSignal): Promise<number>;
   /** @returns the start of the completed word in the line, and its candidates */
   complete(line: string, cursor: number): Promise<{ readonly from: number; readonly candidates: readonly string[] }>;
 }

@@ -45,32 +45,14 @@ test('the scrollback wraps, scrolls and has a maximum length', () => {
 });
 
 describe('output that is wider than the pane', () => {
-  const shown = (text: string, width: number, column = 0) => {
+  const shown = (text: string, width: number) => {
     const scrollback = createScrollback();
     print(scrollback, text);
-    scrollback.column = column;
     return visibleRows(scrollback, width, 20).map((row) => row.trimEnd());
   };
-  const table = [
-    'NAME     READY   STATUS    NODE     NOMINATED NODE   READINESS GATES',
-    'web-x    1/1     Running   node-2   <none>           <none>',
-    'client   1/1     Running   node-1   <none>           <none>',
-  ].join('\n');
 
-  test('is cut at the edge if it is a table, and can be scrolled sideways', () => {
-    expect(shown(table, 40)).toEqual([
-      'NAME     READY   STATUS    NODE     NOM…',
-      'web-x    1/1     Running   node-2   <no…',
-      'client   1/1     Running   node-1   <no…',
-    ]);
-    const end = ['node-2   <none>           <none>', 'node-1   <none>           <none>'];
-    expect(shown(table, 40, 27).slice(1)).toEqual(end);
-    expect(shown(table, 40, 1_000)).toEqual(shown(table, 40, 28));
-    expect(shown('+------+------+\n| NAME | SIZE |\n+------+------+', 10)).toEqual([
-      '+------+-…',
-      '| NAME | …',
-      '+------+-…',
-    ]);
+  test('is cut at the edge if it has a frame, and its first column alone is too wide', () => {
+    expect(shown('+------------+\n| NAME       |', 10)).toEqual(['+--------…', '| NAME   …']);
   });
 
   test('is wrapped between words if it is a sentence', () => {

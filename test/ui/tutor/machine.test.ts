@@ -39,6 +39,7 @@ const openings: Readonly<Record<Overlay, OverlayOpening>> = {
   editor: { overlay: 'editor' },
   map: { overlay: 'map' },
   menu: { overlay: 'menu', kind: 'faults' },
+  pager: { overlay: 'pager' },
   timeline: { overlay: 'timeline' },
   trace: { overlay: 'trace', top: undefined },
   why: { overlay: 'why', name: '', lines: [] },
@@ -221,6 +222,7 @@ describe('overlays', () => {
     ['timeline', ['holdClock'], ['releaseClock']],
     ['menu', ['holdClock'], ['releaseClock']],
     ['editor', [], ['endEditing']],
+    ['pager', [], ['endPaging']],
     ['map', [], []],
   ] as const)('%s emits %j when it opens, and %j however it ends', (overlay, onOpen, onEnd) => {
     const ends: TutorEvent[] = [close, { type: 'overlays.closed' }, { type: 'screen.opened', screen: 'list' }];

@@ -5,6 +5,7 @@
 
 import { Interrupted } from '../../../sim/k8s/kubectl/errors.ts';
 import { LimitError } from '../../../sim/lib/limit.ts';
+import { withoutPaging } from '../../../sim/lib/linux/paged-output.ts';
 import { environmentOf } from '../../../sim/sh/expansion/variables.ts';
 import { hasEnd } from '../../../sim/sh/interpreter/pipes.ts';
 import { familyOf, reap, spawn } from '../../../sim/sh/interpreter/processes.ts';
@@ -114,7 +115,7 @@ export function commandIo(run: ShellRun, bridge: Bridge, gateway: Gateway, signa
     isInteractive: driver.isForeground(task) && run.io.hasTerminal(me) && input?.k !== 'device',
     isStreamed: output?.k === 'console' || output?.k === 'pipe',
     isOutputFull: () => isFull(run, output),
-    stdout: (text) => print(text, 1),
+    stdout: (text) => print(output?.k === 'console' ? text : withoutPaging(text), 1),
     stderr: (text) => print(text, 2),
     follow() {
       if (output?.k === 'console') driver.follow();

@@ -1,4 +1,5 @@
 /** The screen and the keyboard of a machine's shell. The tutor edits lines itself, so a command gets whole lines, as answers to questions. */
+import { withoutPaging } from '../../../sim/lib/linux/paged-output.ts';
 import { END } from '../../../sim/sh/streams.ts';
 import type { Stream, Task } from '../../../sim/sh/task.ts';
 import type { SessionMemory } from '../session-memory.ts';
@@ -6,6 +7,8 @@ import type { SessionMemory } from '../session-memory.ts';
 export interface Screen {
   out(text: string): void;
   err(text: string): void;
+  /** It takes the marks around what `less` and `more` print. */
+  readonly canPage?: boolean;
   /** Whether its reader is behind. */
   isFull?(): boolean;
   /** Told that the output has no end. */
@@ -33,7 +36,8 @@ export function createConsole(memory: SessionMemory, typed: () => void): Console
     const errors = question + text.slice(0, end);
     question = to === 'stderr' ? text.slice(end) : '';
     if (errors !== '') own.screen.err(errors);
-    if (to === 'stdout' && text !== '') own.screen.out(text);
+    const output = own.screen.canPage === true ? text : withoutPaging(text);
+    if (to === 'stdout' && output !== '') own.screen.out(output);
   }
 
   function answer(text: string): void {

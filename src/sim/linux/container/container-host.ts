@@ -5,6 +5,7 @@ import { ipv6OfPod } from '../../k8s/client/pod-interfaces.ts';
 import type { Io } from '../../kernel/io.ts';
 import { isPipeFull, writePipe } from '../../kernel/pipe.ts';
 import type { FileNode } from '../../kernel/state.ts';
+import { withoutPaging } from '../../lib/linux/paged-output.ts';
 import { parentOf } from '../../lib/paths.ts';
 import { SECOND } from '../../lib/units.ts';
 import { printError } from '../../sh/errors.ts';
@@ -174,6 +175,10 @@ function print(me: ContainerShell, io: Io, text: string, stream: 'stdout' | 'std
     return;
   }
   if (me.config?.screen !== undefined) writePipe(io, me.config.screen, { stream, text });
+  writeLog(me, io, me.config?.screen === undefined ? text : withoutPaging(text), stream);
+}
+
+function writeLog(me: ContainerShell, io: Io, text: string, stream: 'stdout' | 'stderr'): void {
   // Each line of the log is work for the simulator, so a process that floods it must rest.
   if (text.length > 1_024) me.burst += text.length >> 3;
   // A terminal has only one stream.

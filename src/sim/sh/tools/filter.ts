@@ -150,17 +150,7 @@ function readFile<State extends object>(
 }
 
 /** Tools whose error messages say "can't open". */
-const OPENERS: ReadonlySet<string> = new Set([
-  'cat',
-  'less',
-  'more',
-  'tail',
-  'uniq',
-  'md5sum',
-  'sha1sum',
-  'sha256sum',
-  'sha512sum',
-]);
+const OPENERS: ReadonlySet<string> = new Set(['cat', 'tail', 'uniq', 'md5sum', 'sha1sum', 'sha256sum', 'sha512sum']);
 
 function isReadable<State extends object>(
   run: ShellRun,

@@ -8,6 +8,7 @@ import { EditorScreen } from '../screens/editor-screen.tsx';
 import { ExamPageScreen } from '../screens/exam-screen.tsx';
 import { ListScreen, WelcomeScreen } from '../screens/home-screen.tsx';
 import { MenuScreen } from '../screens/menu-screen.tsx';
+import { PagerScreen } from '../screens/pager-screen.tsx';
 import { SkillsScreen } from '../screens/skills-screen.tsx';
 import { StageScreen } from '../screens/stage-screen.tsx';
 import { TimelineScreen } from '../screens/timeline-screen.tsx';
@@ -43,6 +44,7 @@ const views: Readonly<Record<Exclude<Overlay, 'map'> | Screen | 'tooSmall' | 'wi
   examResult: ExamPageScreen,
   editor: EditorScreen,
   menu: MenuScreen,
+  pager: PagerScreen,
   timeline: TimelineScreen,
   trace: TraceScreen,
   why: WhyScreen,

@@ -1,4 +1,4 @@
-/** A message that does not fit in the footer, over the last rows of the screen. The editor has no footer, so it shows every message so. */
+/** A message that does not fit in the footer, over the last rows of the screen. The editor and the pager have no footer, so they show every message so. */
 import { Box } from 'ink';
 import { screenContextOf } from '../../tutor/input/key-context.ts';
 import { toWidth, wrap } from '../../tutor/line.ts';
@@ -16,7 +16,7 @@ export function LongMessage() {
       .flatMap((line) => wrap(line, width - 4).slice(0, maxRows))
       .map((row, index) => toWidth(` ${index === 0 ? theme.paint('warn', '▲') : ' '} ${row}`, width)),
   );
-  const hasFooter = useTutor((model) => screenContextOf(model) !== 'editor' || model.state.message === '');
+  const hasFooter = useTutor((model) => !/^(editor|pager)$/.test(screenContextOf(model)) || model.state.message === '');
   if (lines.length < 2 && hasFooter) return null;
   return (
     <Box position="absolute" bottom={0}>

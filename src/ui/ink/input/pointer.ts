@@ -3,8 +3,10 @@
 import type { Action } from '../../tutor/input/action.ts';
 import { firstAround, withoutColours } from '../../tutor/line.ts';
 import { menuRows } from '../../tutor/menu.ts';
+import { pagerViewOf } from '../../tutor/pager/pager-view.ts';
 import { footerRow } from '../parts/footer.ts';
 import { homeLayout, welcomeRows } from '../parts/home.ts';
+import { pagerStatusRow } from '../parts/pager-status.ts';
 import { paletteLayout } from '../parts/palette.ts';
 import { inside } from '../parts/pane.ts';
 import { skillRows } from '../parts/skills/skills.ts';
@@ -26,6 +28,7 @@ export function actionAt(model: TerminalModel, row: number, column: number): Act
   const overlay = model.overlay === 'map' ? undefined : model.overlay;
   const { asking } = state.find;
   if (overlay === 'editor' && !window) return inEditor(model, row, column);
+  if (overlay === 'pager' && !window) return inPager(model, row, column);
   const isOnStage = screen === 'talk' && !overlay && !window;
   if (row === state.height - 1) return clickAt((isOnStage ? stageFooter : footerRow)(model), column);
   if (asking?.kind === 'palette') {
@@ -68,6 +71,11 @@ function onTab(model: TerminalModel, column: number): Action | undefined {
     .match(/\d(?= |$)/g)
     ?.at(-1);
   return name === undefined ? undefined : { kind: 'key', name };
+}
+
+function inPager({ state, terminal, theme }: TerminalModel, row: number, column: number): Action | undefined {
+  if (!terminal?.pager || row !== state.height - 1) return undefined;
+  return clickAt(pagerStatusRow(pagerViewOf(terminal.pager, state.language), state.width, theme), column);
 }
 
 function inEditor(model: TerminalModel, row: number, column: number): Action | undefined {

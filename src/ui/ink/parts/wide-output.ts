@@ -1,30 +1,113 @@
-/**
- * Handles output wider than the pane: tables are cut and can be scrolled sideways, because wrapped rows are hard to read; sentences are wrapped.
- */
-import { cells, clip, columnsOf, splitAt, withoutColours } from '../../tutor/line.ts';
+/** Handles output wider than the pane: a table loses whole columns, because wrapped rows are hard to read; a sentence is wrapped. */
+import { cells, clip, splitAt, withoutColours } from '../../tutor/line.ts';
+import { isFramedRow, isTableRow, startOfSentence } from '../../tutor/shell/tables.ts';
+import {
+  cellsOf,
+  type FittedTable,
+  fitFramedTable,
+  fitTable,
+  type Header,
+  headerOf,
+  withoutSharedPadding,
+} from './fit-table.ts';
 
-/** A last column with at least this many words counts as a sentence, such as the message of an Event. */
-const sentenceWords = 3;
 /** A wrapped sentence is aligned with its beginning if that leaves half of the width; otherwise it is indented by this much. */
 const shallowIndent = 4;
 
-/**
- * @param column  horizontal scroll position of tables, in cells
- * @returns the rows of one output line
- */
-export function rowsOf(line: string, width: number, column = 0): string[] {
-  if (cells(line) <= width && column === 0) return [line];
-  const plain = withoutColours(line);
-  if (isTableRow(plain)) return [clip(splitAt(line, column)[1], width)];
-  if (cells(line) <= width) return [line];
-  const start = startOfSentence(plain);
-  const below = start || plain.length - plain.trimStart().length;
-  return breakWords(line, width, below <= width / 2 ? below : shallowIndent);
+export interface FittedLine {
+  readonly rows: readonly string[];
+  /** Columns of its table that are left out. */
+  readonly hiddenColumns: number;
 }
 
-/** @returns the width of the widest table row in cells */
-export function widestTable(lines: readonly string[]): number {
-  return lines.reduce((widest, line) => Math.max(widest, isTableRow(withoutColours(line)) ? cells(line) : 0), 0);
+/** Lines with columns that follow each other. */
+interface Table {
+  /** Index of its first line, which may be above the lines that are shown. */
+  readonly first: number;
+  /** Undefined unless the first line names the columns. */
+  readonly header: Header | undefined;
+  readonly shown: number[];
+}
+
+/** The lines with these indexes, in their narrow form. */
+interface Narrowed extends FittedTable {
+  readonly indexes: readonly number[];
+}
+
+type LineAt = (index: number) => string;
+
+/**
+ * @param lineAt  gives any line of the output; empty for anything else
+ * @param shown   the indexes of the lines to fit, ascending
+ * @returns       the rows of each of these lines, by its index
+ */
+export function fitLines(lineAt: LineAt, shown: readonly number[], width: number): ReadonlyMap<number, FittedLine> {
+  const fitted = new Map<number, FittedLine>();
+  const isWide = (index: number) => cells(lineAt(index)) > width;
+  const plainAt = (index: number) => withoutColours(lineAt(index));
+  for (const table of shown.some(isWide) ? tablesOf(plainAt, shown) : []) {
+    if (!table.shown.some(isWide)) continue;
+    const { hiddenColumns, indexes, lines } = withFewerColumns(plainAt, table, width) ?? withLessPadding(lineAt, table);
+    for (const [row, index] of indexes.entries())
+      fitted.set(index, { rows: rowsOf(lines[row] ?? '', width), hiddenColumns });
+  }
+  for (const index of shown)
+    if (!fitted.has(index)) fitted.set(index, { rows: rowsOf(lineAt(index), width), hiddenColumns: 0 });
+  return fitted;
+}
+
+export function outputRows(lines: readonly string[], width: number): string[] {
+  const fitted = fitLines((index) => lines[index] ?? '', [...lines.keys()], width);
+  return lines.flatMap((_, index) => fitted.get(index)?.rows ?? []);
+}
+
+function tablesOf(plainAt: LineAt, shown: readonly number[]): Table[] {
+  const tables: Table[] = [];
+  const hasColumns = (index: number) => /^[+|]|\S {2,}\S/.test(plainAt(index));
+  const headerAt = (index: number) => headerOf(plainAt(index), plainAt(index + 1));
+  for (const index of shown.filter(hasColumns)) {
+    const last = tables.at(-1);
+    const lastShown = last?.shown.at(-1);
+    let first = index;
+    while (first !== lastShown && !headerAt(first) && hasColumns(first - 1)) first--;
+    if (first === lastShown) last?.shown.push(index);
+    else tables.push({ first, header: headerAt(first), shown: [index] });
+  }
+  return tables;
+}
+
+function withFewerColumns(plainAt: LineAt, { first, header, shown }: Table, width: number): Narrowed | undefined {
+  if (!header) {
+    // The rule above the names, and the names.
+    const indexes = [...new Set([first, first + 1, ...shown])];
+    const framed = fitFramedTable(indexes.map(plainAt), width);
+    return framed && { ...framed, indexes };
+  }
+  const rows = shown.flatMap((index) => {
+    const values = index === first ? undefined : cellsOf(header, plainAt(index));
+    return values ? [{ index, values }] : [];
+  });
+  const fitted = fitTable(
+    header,
+    rows.map(({ values }) => values),
+    width,
+  );
+  return { ...fitted, indexes: [first, ...rows.map(({ index }) => index)] };
+}
+
+function withLessPadding(lineAt: LineAt, { shown }: Table): Narrowed {
+  const isPadded = (plain: string) => isTableRow(plain) && !isFramedRow(plain);
+  const indexes = shown.filter((index) => isPadded(withoutColours(lineAt(index))));
+  return { indexes, lines: withoutSharedPadding(indexes.map(lineAt)), hiddenColumns: 0 };
+}
+
+function rowsOf(line: string, width: number): string[] {
+  if (cells(line) <= width) return [line];
+  const plain = withoutColours(line);
+  if (isFramedRow(plain)) return [clip(line, width)];
+  const indent = plain.length - plain.trimStart().length;
+  const below = isTableRow(plain) ? indent + shallowIndent : startOfSentence(plain) || indent;
+  return breakWords(line, width, below <= width / 2 ? below : shallowIndent);
 }
 
 /** Wraps between words; splits words longer than a row. @param indent  indentation of the following rows */
@@ -53,17 +136,4 @@ export function breakAnywhere(line: string, width: number): string[] {
     rest = tail;
   }
   return [...rows, rest];
-}
-
-function isTableRow(plain: string): boolean {
-  return /^\s*[+|]/.test(plain) || (columnsOf(plain).length > 2 && startOfSentence(plain) === 0);
-}
-
-/** @returns the start of the last column if it is a sentence, otherwise 0 */
-function startOfSentence(plain: string): number {
-  const columns = columnsOf(plain);
-  const last = columns.at(-1) ?? '';
-  return columns.length > 1 && last.split(' ').length >= sentenceWords
-    ? cells(plain.slice(0, plain.lastIndexOf(last)))
-    : 0;
 }

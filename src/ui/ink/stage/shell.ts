@@ -9,7 +9,7 @@ import type { TerminalModel } from '../terminal-model.ts';
 import { type Output, outputOf, promptRows } from '../work/output.ts';
 import { blank, type Room, sceneLines, usualSceneRows, wholeSceneRows } from './scenery.ts';
 
-export interface StageScroll extends Pick<Output, 'column' | 'offset'> {
+export interface StageScroll extends Pick<Output, 'offset'> {
   /** Rows of output on the screen. */
   readonly height: number;
   /** Rows of the last command that do not fit. */
@@ -62,7 +62,7 @@ export function shellLayout(caption: readonly string[], room: Room, model: Termi
   const rule = ruleOver(output, isImprovising && above > 0, width, model);
   return {
     lines: [...drawn, ...words, rule, ...output.rows.map(({ text }) => text), ...prompt],
-    scroll: { above, column: output.column, height, offset: output.offset },
+    scroll: { above, height, offset: output.offset },
   };
 }
 
@@ -77,9 +77,18 @@ function promptLines({ width, height }: Room, model: TerminalModel): string[] {
 }
 
 /** Says where there is more output than the screen shows. */
-function ruleOver({ cutCells, offset }: Output, beginsAbove: boolean, width: number, model: TerminalModel): string {
+function ruleOver(
+  { hiddenColumns, offset }: Output,
+  beginsAbove: boolean,
+  width: number,
+  model: TerminalModel,
+): string {
   const { isImprovising, text, theme } = model;
-  const hint = beginsAbove ? text.shell.above : isImprovising && cutCells > 0 ? text.shell.wider : '';
+  const hint = beginsAbove
+    ? text.shell.above
+    : isImprovising && hiddenColumns > 0
+      ? text.shell.wider(hiddenColumns)
+      : '';
   const label = offset > 0 ? `↓ ${text.present.moreOutput}` : hint;
   const shown = label === '' ? '' : `${clip(` ${label} `, width - 4)}──`;
   return theme.paint(offset > 0 ? 'warn' : 'border', '─'.repeat(width - cells(shown)) + shown);

@@ -16,7 +16,7 @@ export interface Stage {
   readonly scroll: StageScroll;
 }
 
-const noOutput: StageScroll = { above: 0, column: 0, height: 0, offset: 0 };
+const noOutput: StageScroll = { above: 0, height: 0, offset: 0 };
 
 export function stageOf(model: TerminalModel): Stage {
   const view = stageViewOf(model);

@@ -6,7 +6,7 @@ import { holds } from '../../tutor/matching.ts';
 import { type Editor, searchResult } from '../../tutor/shell/line-editor.ts';
 import type { Note, Scrollback } from '../../tutor/shell/scrollback.ts';
 import type { TerminalState } from '../../tutor/shell/shell-pane.ts';
-import { breakAnywhere, rowsOf, widestTable } from '../parts/wide-output.ts';
+import { breakAnywhere, fitLines, outputRows } from '../parts/wide-output.ts';
 import { joined, type Row, rowsFrom } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import type { Style, Theme } from '../theme.ts';
@@ -25,42 +25,47 @@ export interface Output {
   readonly rows: readonly Row[];
   /** The scroll position, limited to what there is. */
   readonly offset: number;
-  readonly column: number;
-  /** Width of visible tables beyond the pane, in cells; 0 or less if they fit. */
-  readonly cutCells: number;
+  /** The most columns that a table in view has lost. */
+  readonly hiddenColumns: number;
 }
 
 /** @param filter  shows only lines that contain these words */
 export function outputOf(scrollback: Scrollback, width: number, height: number, theme: Theme, filter = ''): Output {
   const { lines } = scrollback;
-  const inSight: (Note | string)[] = [];
-  const rowsOfEntry = (entry: Note | string, column: number) =>
-    typeof entry === 'string'
-      ? rowsFrom(rowsOf(withShortPrompt(entry, theme), width, column))
-      : noteRows(entry, width, theme);
-  let count = 0;
-  for (
-    let index = lines.length - (lines.at(-1) === '' ? 2 : 1);
-    index >= 0 && count < height + scrollback.offset;
-    index--
-  ) {
+  const lineAt = (index: number) => {
+    const entry = lines[index];
+    return typeof entry === 'string' ? withShortPrompt(entry, theme) : '';
+  };
+  const wanted = height + scrollback.offset;
+  const inSight: number[] = [];
+  for (let index = lines.length - (lines.at(-1) === '' ? 2 : 1); index >= 0 && inSight.length < wanted; index--) {
     const entry = lines[index] ?? '';
     if (filter !== '' && (typeof entry !== 'string' || !holds(withoutColours(entry), filter))) continue;
-    inSight.push(entry);
-    count += rowsOfEntry(entry, 0).length;
+    inSight.push(index);
   }
-  const cutCells = widestTable(inSight.filter((entry) => typeof entry === 'string')) - width;
-  const column = Math.max(0, Math.min(scrollback.column, cutCells));
-  const rows = inSight.reverse().flatMap((entry) => rowsOfEntry(entry, column));
-  const offset = Math.max(0, Math.min(scrollback.offset, rows.length - height));
-  const end = rows.length - offset;
-  return { rows: rows.slice(Math.max(0, end - height), end), offset, column, cutCells };
+  const fitted = fitLines(lineAt, inSight.reverse(), width);
+  const all = inSight.flatMap((index) => {
+    const { hiddenColumns = 0, rows = [] } = fitted.get(index) ?? {};
+    const entry = lines[index] ?? '';
+    const own = typeof entry === 'string' ? rowsFrom(rows) : noteRows(entry, width, theme);
+    return own.map((row) => ({ row, hiddenColumns }));
+  });
+  const offset = Math.max(0, Math.min(scrollback.offset, all.length - height));
+  const shown = all.slice(Math.max(0, all.length - offset - height), all.length - offset);
+  const hiddenColumns = Math.max(0, ...shown.map((each) => each.hiddenColumns));
+  return { rows: shown.map(({ row }) => row), offset, hiddenColumns };
 }
 
 /** Whether the output of a command needs more than `height` rows. */
 export function isLongerThan(output: string, width: number, height: number): boolean {
   const lines = output.trimEnd().split('\n', height + 1);
-  return output !== '' && lines.flatMap((line) => rowsOf(line.slice(0, width * (height + 1)), width)).length > height;
+  return (
+    output !== '' &&
+    outputRows(
+      lines.map((line) => line.slice(0, width * (height + 1))),
+      width,
+    ).length > height
+  );
 }
 
 /** The laptop's whole prompt stands below; in the output it would only push the command into a second row. */
@@ -73,7 +78,10 @@ const drawnNotes = new WeakMap<Note, { readonly width: number; readonly rows: re
 function noteRows(note: Note, width: number, theme: Theme): readonly Row[] {
   const known = drawnNotes.get(note);
   if (known?.width === width) return known.rows;
-  const output = (note.output ?? []).flatMap((line) => rowsOf(neutralise(line, true), width - 2));
+  const output = outputRows(
+    (note.output ?? []).map((line) => neutralise(line, true)),
+    width - 2,
+  );
   const rows = [...markdownRows(note.markdown, width - 2, theme), ...rowsFrom(output)].map((row) =>
     joined(`${theme.paint(toneStyle[note.tone], '▌')} `, row),
   );

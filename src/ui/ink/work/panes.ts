@@ -72,7 +72,7 @@ function lessonPanes(model: TerminalModel): Panes {
   const scrollback = terminal?.scrollback;
   const { rows, ...scroll } = scrollback
     ? outputOf(scrollback, mainWidth, height - menu.length, theme, state.find.filters.shell)
-    : { rows: [], offset: 0, column: 0, cutCells: 0 };
+    : { rows: [], offset: 0, hiddenColumns: 0 };
   const output = [
     upperRule(
       model,
@@ -125,11 +125,15 @@ function upperRule(model: TerminalModel, beginsAbove: boolean, width: number): R
 }
 
 /** Announces success, or says that the output is scrolled or cut. */
-function lowerRule(model: TerminalModel, { offset, cutCells }: Omit<Output, 'rows'>, width: number): Row {
+function lowerRule(model: TerminalModel, { offset, hiddenColumns }: Omit<Output, 'rows'>, width: number): Row {
   const { text, theme } = model;
   if (offset > 0) return rule(text.shell.scrolled(offset), 'warn', model, width);
   const success = successOf(model);
-  if (success === undefined) return rule(cutCells > 0 ? text.shell.wider : '', 'border', model, width);
+  if (success === undefined)
+    return rule(hiddenColumns > 0 ? text.shell.wider(hiddenColumns) : '', 'border', model, width, {
+      kind: 'key',
+      name: 'pageup',
+    });
   const label = ` ${success} `;
   return { text: theme.paint('success', label) + theme.paint('good', '━'.repeat(Math.max(0, width - cells(label)))) };
 }

@@ -9,6 +9,7 @@ import { examCommands } from './exam.ts';
 import { homeCommands } from './home.ts';
 import { lessonCommands } from './lesson.ts';
 import { menuCommands } from './menu.ts';
+import { pagerCommands } from './pager.ts';
 import { presentCommands } from './present.ts';
 import { slowlyCommands } from './slowly.ts';
 import { timelineCommands } from './timeline.ts';
@@ -34,6 +35,7 @@ export function createCommands(tutor: Tutor) {
     ...homeCommands(tutor),
     ...lessonCommands(tutor),
     ...menuCommands(tutor),
+    ...pagerCommands(tutor),
     ...presentCommands(tutor),
     ...skillCommands(tutor),
     ...slowlyCommands(tutor),

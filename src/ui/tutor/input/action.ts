@@ -34,6 +34,14 @@ export type Action =
   | { readonly kind: 'close' }
   /** Scrolls the view on top; positive is down. */
   | { readonly kind: 'scroll'; readonly rows: number }
+  /** Presses these keys in the pager, one after the other. */
+  | { readonly kind: 'pagerKeys'; readonly names: readonly string[] }
+  /** Scrolls the pager sideways; positive is right. */
+  | { readonly kind: 'pagerShift'; readonly columns: number }
+  /** A step of -1 searches upwards. */
+  | { readonly kind: 'pagerSearch'; readonly pattern: string; readonly step: 1 | -1 }
+  /** The medium has measured how much text the pager can show. */
+  | { readonly kind: 'pagerSize'; readonly columns: number; readonly rows: number }
   /** Selects a row and chooses it. */
   | { readonly kind: 'row'; readonly list: 'lessons' | 'menu' | 'palette' | 'why'; readonly index: number }
   | { readonly kind: 'examPage'; readonly index: number }

@@ -1,6 +1,9 @@
 /** Carries out keys and actions. A medium decodes its bytes or DOM events into them, and supplies its measures through `ViewPort`. */
 import type { CommandId } from '../commands/commands.ts';
+import { changePager, pressInPager } from '../commands/pager.ts';
 import { filterTarget } from '../filtered-model.ts';
+import { pasteInPager } from '../pager/keys.ts';
+import { scrollColumns, scrollRows, searchFor } from '../pager/pager.ts';
 import { lineLimit } from '../shell/shell-pane.ts';
 import { moveCursor, pasteInDocument, pressInDocument, type TextDocument } from '../text-editor/document.ts';
 import type { Tutor } from '../tutor.ts';
@@ -9,13 +12,13 @@ import type { Action } from './action.ts';
 import { cancelInputLine, clearFilter, replaceInputLine, togglePalette, typeInInputLine } from './input-line.ts';
 import { hasViewBeside, isTyping, keyContextOf, screenContextOf } from './key-context.ts';
 import { type ActionId, type Binding, bindingFor, keymap, type ViewAction } from './keymap.ts';
-import { chooseTab, followLink, move, moveBy, nextPart, openTab, scrollSideways } from './navigation.ts';
+import { chooseTab, followLink, move, moveBy, nextPart, openTab } from './navigation.ts';
 import { paletteRows } from './palette.ts';
 import { closeTopView, selectPaneTab, showPresent } from './pane.ts';
 import { pasteTooLong } from './paste-size.ts';
 
-/** The tutor's keys that also work in the editor. */
-const keysBesideEditor: ReadonlySet<string> = new Set(['f1', 'f2', 'ctrl+q']);
+/** The tutor's keys that also work in the editor and the pager. */
+const alwaysBoundKeys: ReadonlySet<string> = new Set(['f1', 'f2', 'ctrl+q']);
 
 /** These commands choose what the audience sees, so the view that the speaker has opened gives way. */
 const stageCommands: ReadonlySet<CommandId> = new Set([
@@ -56,6 +59,15 @@ export class Dispatcher {
     submit: () => this.#submitInputLine(),
     close: (_, tutor) => closeTopView(tutor),
     scroll: ({ rows }) => this.#scroll(rows),
+    pagerKeys: ({ names }) => {
+      for (const name of names) this.perform({ kind: 'key', name });
+    },
+    pagerShift: ({ columns }, tutor) => changePager(tutor, (pager) => scrollColumns(pager, columns)),
+    pagerSearch: ({ pattern, step }, tutor) => changePager(tutor, (pager) => searchFor(pager, pattern, step)),
+    pagerSize: ({ columns, rows }, tutor) =>
+      changePager(tutor, (pager) => {
+        pager.size = { columns, rows };
+      }),
     row: ({ list, index }, tutor) => {
       tutor.send({ type: 'row.selected', list, row: index });
       if (list === 'palette' || tutor.state.find.asking) this.#act('runMarked', 'enter');
@@ -77,10 +89,10 @@ export class Dispatcher {
     escape: escapeAtPrompt,
     followLink,
     move,
+    pagerKey: (tutor, key) => pressInPager(tutor, key, ''),
     nextPart,
     palette: togglePalette,
     runMarked: () => this.#submitInputLine(),
-    sideways: scrollSideways,
     tab: chooseTab,
   };
 
@@ -100,7 +112,7 @@ export class Dispatcher {
   }
 
   /**
-   * Gives a key to the first that takes it: the editor, the shell's search, the X-ray beside an empty prompt, the keymap, the input line, the prompt.
+   * Gives a key to the first that takes it: the editor or the pager, the shell's search, the X-ray beside an empty prompt, the keymap, the input line, the prompt.
    * @param text  what the key types
    * @returns whether the key has a meaning here
    */
@@ -118,7 +130,8 @@ export class Dispatcher {
     const inXRay = shell && isBlank && model.overlay === 'xray' ? this.#actionInXRay(name) : undefined;
     this.#isInXRay = inXRay !== undefined;
     const action = inXRay ?? bindingFor(name, place, this.#bindings)?.action;
-    if (place === 'editor' && !keysBesideEditor.has(name)) this.#pressInEditor(name, text);
+    if (place === 'editor' && !alwaysBoundKeys.has(name)) this.#pressInEditor(name, text);
+    else if (place === 'pager' && !alwaysBoundKeys.has(name)) pressInPager(tutor, name, text);
     else if (name === 'esc' && isBlank && hasViewBeside(model)) closeTopView(tutor);
     else if (name === 'esc' && !asking && clearFilter(tutor)) return true;
     else if (action) this.#act(action, name);
@@ -183,6 +196,7 @@ export class Dispatcher {
     const model = tutor.model();
     const { asking } = model.state.find;
     if (keyContextOf(model) === 'editor') this.#edit((document) => pasteInDocument(document, text));
+    else if (keyContextOf(model) === 'pager') changePager(tutor, (pager) => pasteInPager(pager, text));
     else if (!this.#fitsInLine(text)) return;
     else if (asking) typeInInputLine(tutor, asking, 'paste', text);
     else if (isTyping(model)) tutor.shell?.paste(text);
@@ -197,7 +211,8 @@ export class Dispatcher {
   /** The editor and the timeline move by their arrow keys, once for each row. */
   #scroll(rows: number): void {
     const place = keyContextOf(this.#tutor.model());
-    if (place === 'editor' || place === 'timeline') {
+    if (place === 'pager') changePager(this.#tutor, (pager) => scrollRows(pager, rows));
+    else if (place === 'editor' || place === 'timeline') {
       const [back, forward] = place === 'timeline' ? ['left', 'right'] : ['up', 'down'];
       for (let row = 0; row < Math.abs(rows); row++) this.press(rows > 0 ? forward : back, '');
     } else {

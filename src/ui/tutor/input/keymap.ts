@@ -17,9 +17,9 @@ export type ViewAction =
   | 'followLink'
   | 'move'
   | 'nextPart'
+  | 'pagerKey'
   | 'palette'
   | 'runMarked'
-  | 'sideways'
   | 'tab';
 
 export type ActionId = CommandId | ViewAction;
@@ -87,7 +87,8 @@ export const keymap: readonly Binding[] = [
   bind('f7', 'F7', 'takeCommand', ['prompt']),
   bind('f8', 'F8', 'pause', ['prompt', 'improvising', 'presented']),
   bind('f4', 'F4', 'zoom', [...typing, 'presented']),
-  bind('shift+left shift+right', '⇧← ⇧→', 'sideways', [...typing, 'presented']),
+  bind('pageup', 'PgUp', 'pageOutput', typing),
+  bind('shift+left shift+right', '⇧← ⇧→', ['pageOutput', 'sideways'], [...typing, 'presented']),
   bind('alt+w', 'Alt-W', 'copy', typing),
   bind('alt+/', 'Alt-/', 'filter', typing),
 
@@ -122,6 +123,23 @@ export const keymap: readonly Binding[] = [
   bind('+ =', '+', 'timelineCloser', ['timeline'], 8),
   bind('-', '-', 'timelineWider', ['timeline'], 9),
   bind('q esc t enter', 'q', ['close', 'backToNow'], ['timeline'], 0),
+
+  // The keys of less.
+  bind('space f pagedown ctrl+f ctrl+v', '␣ f', ['pagerKey', 'pageDown'], ['pager']),
+  bind('b pageup ctrl+b', 'b', ['pagerKey', 'pageUp'], ['pager']),
+  bind('d ctrl+d', 'd', ['pagerKey', 'halfDown'], ['pager']),
+  bind('u ctrl+u', 'u', ['pagerKey', 'halfUp'], ['pager']),
+  bind('down j enter e ctrl+n', '↓ j ⏎', ['pagerKey', 'lineDown'], ['pager']),
+  bind('up k y ctrl+p', '↑ k', ['pagerKey', 'lineUp'], ['pager']),
+  bind('left right shift+left shift+right', '← →', ['pagerKey', 'leftRight'], ['pager']),
+  bind('g home <', 'g Home', ['pagerKey', 'firstLine'], ['pager']),
+  bind('G end > F', 'G End', ['pagerKey', 'lastLine'], ['pager']),
+  bind('/ ?', '/ ?', ['pagerKey', 'searchText'], ['pager']),
+  bind('n N', 'n N', ['pagerKey', 'nextMatch'], ['pager']),
+  bind(':', ':', ['pagerKey', 'otherFile'], ['pager']),
+  bind('-', '-', ['pagerKey', 'pagerOption'], ['pager']),
+  bind('h H', 'h', 'help', ['pager']),
+  bind('q Q esc ctrl+c', 'q', 'close', ['pager']),
 
   // Presentation remotes send PgDn and PgUp, and `b` or `.` for a black screen. No other letter changes the cluster in front of an audience.
   bind('space right enter pagedown f9', '␣', 'beatForward', ['presented'], 1),

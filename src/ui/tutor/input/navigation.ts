@@ -29,8 +29,8 @@ export function moveBy(tutor: Tutor, distance: Distance): void {
   const event = eventOfMove(model, measures, distance);
   if (event) tutor.send(event);
   else if (model.screen !== 'welcome' && (!model.overlay || model.overlay === 'map')) {
-    const { column, height, offset } = measures.output();
-    tutor.shell?.scrollTo(Math.max(0, offset - distance(height)), column);
+    const { height, offset } = measures.output();
+    tutor.shell?.scrollTo(Math.max(0, offset - distance(height)));
   }
 }
 
@@ -96,12 +96,6 @@ function movedInList(model: ViewModel, measures: Measures, distance: Distance): 
   let inView = before.length;
   while (inView > 1 && skips(rowAfter(inView))) inView--;
   return rowAfter(inView);
-}
-
-export function scrollSideways(tutor: Tutor, key: string): void {
-  const output = tutor.view.measures?.output();
-  const cells = (key.endsWith('left') ? -1 : 1) * Math.floor(tutor.state.width / 3);
-  if (output) tutor.shell?.scrollTo(output.offset, output.column + cells);
 }
 
 /** Opens the X-ray of the next or the previous subject of the same kind. */

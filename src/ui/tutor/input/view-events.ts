@@ -12,7 +12,7 @@ import type { TabId } from '../xray/inspection.ts';
 
 /** An overlay, with what it shows first. */
 export type OverlayOpening =
-  | { overlay: 'editor' | 'map' | 'timeline' }
+  | { overlay: 'editor' | 'map' | 'pager' | 'timeline' }
   | { overlay: 'menu'; kind: MenuKind }
   | { overlay: 'trace'; top: TraceTop | undefined }
   | { overlay: 'why'; name: string; lines: readonly WhyLineView[] }

@@ -49,9 +49,9 @@ export function clusterOf(
         returning: left && typeQuietly(shell, shellMovesUpTo(lesson, state.farthest)),
         run(line, write, signal) {
           const before = world.inputCount;
-          const print = (output: string) => {
+          const print: typeof write = (output, paged) => {
             onOutput();
-            write(output);
+            write(output, paged);
           };
           return shell.run(line, print, signal).finally(() => onCommandEnd(before));
         },

@@ -29,9 +29,9 @@ export function guardWhy(shell: TutorShell, guard: WhyGuard): TutorShell {
       let output = '';
       const exitCode = await shell.run(
         line,
-        (piece) => {
+        (piece, paged) => {
           output += piece;
-          write(piece);
+          write(piece, paged);
         },
         signal,
       );

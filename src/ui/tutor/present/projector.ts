@@ -68,7 +68,7 @@ export class Projector implements ProjectorPort {
   }
 
   scrollToStart(): void {
-    this.#tutor.shell?.scrollTo(this.#overflow?.above ?? 0, 0);
+    this.#tutor.shell?.scrollTo(this.#overflow?.above ?? 0);
   }
 
   watchReading(report: Report): Stop {
@@ -153,7 +153,7 @@ export class Projector implements ProjectorPort {
     const { shell, state } = this.#tutor;
     const below = shell?.terminal.scrollback.offset ?? 0;
     if (below > 0 && state.stage.pane === 'shell')
-      return () => shell?.scrollTo(Math.max(0, below - Math.max(1, this.#overflow?.height ?? below)), 0);
+      return () => shell?.scrollTo(Math.max(0, below - Math.max(1, this.#overflow?.height ?? below)));
     if (!this.#isText) return undefined;
     if (!isLastPage(state)) return () => this.#turnWithinPage(1);
     if (this.#page < this.#pages.length - 1) return () => this.#turnTo(this.#page + 1, false);

@@ -1,6 +1,7 @@
 /** The tutor's one prompt: Enter alone, a digit and the tutor's words go to the tutor, and everything else to the shell. */
 import { isSlowly } from '../../../lessons/texts/slowly.ts';
 import { continuedPrompt } from '../coach/place.ts';
+import { endPagedInput, pressInPager, takePaged } from '../commands/pager.ts';
 import { plainLetters } from '../matching.ts';
 import { commandRunBy } from '../step.ts';
 import type { Tutor } from '../tutor.ts';
@@ -43,6 +44,8 @@ export function openPrompt(tutor: Tutor, shell: TutorShell, history: readonly st
     echo: tutor.view.echo,
     onChange: tutor.view.onChange,
     obey,
+    page: (piece) => takePaged(tutor, pane, piece),
+    pressInPager: (key, text) => pressInPager(tutor, key, text),
     onCancel() {
       const wasPlaying = tutor.state.isSlowly;
       tutor.cluster.slowly?.stop();
@@ -66,6 +69,7 @@ export function openPrompt(tutor: Tutor, shell: TutorShell, history: readonly st
       tutor.send({ type: 'command.entered', line: isRead ? line : '' });
     },
     onEnd(ended) {
+      endPagedInput(tutor, pane);
       if (tutor.shell !== pane) return;
       const { atUs, isPaused } = tutor.cluster.clock();
       const ranUs = clockBefore?.isPaused && isPaused ? atUs - clockBefore.atUs : 0;

@@ -21,12 +21,12 @@ export interface Scrollback {
   revision: number;
   /** Rows scrolled up from the bottom. */
   offset: number;
-  /** Horizontal scroll position of tables, in cells. */
-  column: number;
+  /** Index of the last command's line. */
+  commandAt: number;
 }
 
 export function createScrollback(): Scrollback {
-  return { lines: [''], revision: 0, offset: 0, column: 0 };
+  return { lines: [''], revision: 0, offset: 0, commandAt: 0 };
 }
 
 /** Replaces the lines from this index on; a negative one counts from the end. */
@@ -49,7 +49,9 @@ export function addNote(scrollback: Scrollback, note: Note): void {
 export function removeNote(scrollback: Scrollback, key: string): void {
   const { lines } = scrollback;
   const at = lines.findLastIndex((line) => typeof line !== 'string' && line.key === key);
-  if (at >= 0) replaceLines(scrollback, at, lines.slice(at + 1));
+  if (at < 0) return;
+  replaceLines(scrollback, at, lines.slice(at + 1));
+  if (at < scrollback.commandAt) scrollback.commandAt--;
 }
 
 /** Adds output. A clear-screen sequence clears; other control characters are made visible. */
@@ -62,8 +64,15 @@ export function print(scrollback: Scrollback, text: string): void {
   const [first = '', ...rest] = safe.split('\n');
   lines[lines.length - 1] = cutLong(`${unfinished}${first}`);
   for (const line of rest) lines.push(cutLong(line));
-  if (lines.length > lineLimit) lines.splice(0, lines.length - lineLimit);
+  const dropped = lines.splice(0, Math.max(0, lines.length - lineLimit));
+  scrollback.commandAt = Math.max(0, scrollback.commandAt - dropped.length);
   scrollback.revision++;
+}
+
+/** Adds a command line with its prompt. */
+export function printCommand(scrollback: Scrollback, line: string): void {
+  scrollback.commandAt = scrollback.lines.length - 1;
+  print(scrollback, `${line}\n`);
 }
 
 /** Makes the next output start on a new line. */
@@ -74,7 +83,7 @@ export function freshLine(scrollback: Scrollback): void {
 export function clear(scrollback: Scrollback): void {
   replaceLines(scrollback, 0, ['']);
   scrollback.offset = 0;
-  scrollback.column = 0;
+  scrollback.commandAt = 0;
 }
 
 function cutLong(line: string): string {

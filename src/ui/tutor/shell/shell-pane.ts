@@ -1,7 +1,9 @@
 /** Handles keys in the shell pane: editing, running, completing and interrupting commands. Output is added to the scrollback as it arrives. */
 import { CLEAR_SCREEN } from '../../../shell/laptop/clean-text.ts';
+import type { PagedPiece } from '../../../sim/lib/linux/paged-output.ts';
 import { continuedPrompt as continued, shellPrompt } from '../coach/place.ts';
 import { withoutColours } from '../line.ts';
+import type { Pager } from '../pager/pager.ts';
 import type { Text } from '../text/en.ts';
 import type { TutorShell } from '../view.ts';
 import { commandsOfLine } from '../words.ts';
@@ -14,6 +16,7 @@ import {
   freshLine,
   type Note,
   print,
+  printCommand,
   removeNote,
   type Scrollback,
 } from './scrollback.ts';
@@ -40,6 +43,8 @@ export interface TerminalState {
   /** The lines of the last command. At the prompt `>`, it is not finished yet. */
   unfinished?: string;
   menu?: CompletionMenu | undefined;
+  /** It has the screen while the overlay `pager` is open. */
+  pager?: Pager | undefined;
 }
 
 export interface EndedLine {
@@ -67,6 +72,10 @@ export interface ShellHost {
   /** Called when the shell starts a line, and when it has ended. */
   readonly onRun: (line: string) => void;
   readonly onEnd: (ended: EndedLine) => void;
+  /** Offers what `less` or `more` has printed to the pager. @returns false if it is to be printed like other output */
+  readonly page?: (piece: PagedPiece) => boolean;
+  /** Offers a key that was typed ahead to the pager, which may have opened since. @returns whether it was taken */
+  readonly pressInPager?: (name: string, typed: string) => boolean;
   /** Receives output and notes as they arrive, for a view that only appends. */
   readonly echo?: ((output: Note | string) => void) | undefined;
 }
@@ -119,7 +128,7 @@ export class ShellPane {
       this.#typedAhead.length = 0;
       this.#stopCompleting?.();
       this.interrupt();
-    } else this.#typedAhead.push(() => this.#pressNow(name, typed));
+    } else this.#typedAhead.push(() => this.#host.pressInPager?.(name, typed) || this.#pressNow(name, typed));
     return true;
   }
 
@@ -154,6 +163,16 @@ export class ShellPane {
     return { from: cursor - typed.length, candidates: [...new Set([...words, ...found.candidates])] };
   }
 
+  /** Adds to the output of the last command. */
+  addOutput(output: string): void {
+    const { terminal } = this;
+    this.#write(output);
+    const kept = terminal.lastOutput ?? '';
+    // One character over the limit is enough to detect that the output is too long to copy.
+    if (kept.length <= copyLimit) terminal.lastOutput = (kept + withoutColours(output)).slice(0, copyLimit + 1);
+    this.#host.onChange();
+  }
+
   tell(note: Note): void {
     addNote(this.terminal.scrollback, note);
     this.#host.echo?.(note);
@@ -164,10 +183,9 @@ export class ShellPane {
     removeNote(this.terminal.scrollback, key);
   }
 
-  /** @param offset  rows above the end. @param column  cells to the right */
-  scrollTo(offset: number, column: number): void {
+  /** @param offset  rows above the end */
+  scrollTo(offset: number): void {
     this.terminal.scrollback.offset = offset;
-    this.terminal.scrollback.column = column;
   }
 
   interrupt(): void {
@@ -231,7 +249,7 @@ export class ShellPane {
     if ((name === 'esc' || name === 'ctrl+c') && this.#host.onCancel?.() && editor.line === '') return true;
     const pressed = pressKey(terminal.editor, name, typed);
     if (!pressed) return false;
-    this.scrollTo(0, 0);
+    this.scrollTo(0);
     if (pressed.editor.line.length <= lineLimit) terminal.editor = pressed.editor;
     if (pressed.effect === 'interrupt') this.#discardLine(editor.line);
     else if (pressed.effect === 'submit') this.#submitLine();
@@ -257,7 +275,7 @@ export class ShellPane {
     terminal.editor =
       prompt === continued ? rememberMore(editor, line) : remember(editor, /^\s*\d\s*$/.test(line) ? '' : line);
     if (this.#isAtShell && this.#host.obey(line)) return;
-    print(terminal.scrollback, `${prompt}${line}\n`);
+    printCommand(terminal.scrollback, `${prompt}${line}`);
     if (line.trim() !== '' || !this.#isOnHomeMachine) void this.#run(line);
   }
 
@@ -302,7 +320,7 @@ export class ShellPane {
       const commands = this.#isAtShell ? commandsOfLine(line) : [line];
       for (const command of commands) {
         if (commands.length === 1 || !host.obey(command))
-          exitCode = await this.#shell.run(command, (output) => this.#takeOutput(output), signal);
+          exitCode = await this.#shell.run(command, (output, paged) => this.#takeOutput(output, paged), signal);
         if (signal.aborted) break;
       }
     } catch (error) {
@@ -318,17 +336,10 @@ export class ShellPane {
     this.#handleTypedAhead();
   }
 
-  #takeOutput(output: string): void {
-    const { terminal } = this;
-    if (output === CLEAR_SCREEN) {
-      clear(terminal.scrollback);
-      return;
-    }
-    this.#write(output);
-    const kept = terminal.lastOutput ?? '';
-    // One character over the limit is enough to detect that the output is too long to copy.
-    if (kept.length <= copyLimit) terminal.lastOutput = (kept + withoutColours(output)).slice(0, copyLimit + 1);
-    this.#host.onChange();
+  #takeOutput(output: string, paged: PagedPiece | undefined): void {
+    if (output === CLEAR_SCREEN) clear(this.terminal.scrollback);
+    else if (paged && this.#host.page?.(paged)) this.#host.onChange();
+    else if (output !== '') this.addOutput(output);
   }
 }
 

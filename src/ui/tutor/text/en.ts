@@ -197,7 +197,7 @@ export const en = {
   shell: {
     howToQuit: 'To leave the tutor, type `quit`.',
     above: '↑ PgUp shows the beginning',
-    wider: 'Shift-← Shift-→ show the rest of the table',
+    wider: (columns: number) => `${columns} more ${columns === 1 ? 'column' : 'columns'} · PgUp`,
     search: 'search',
     noMatch: 'nothing found',
     interrupted: '^C',

@@ -202,7 +202,7 @@ export const es: Text = {
   shell: {
     howToQuit: 'Para dejar el tutor, escribe `salir`.',
     above: '↑ PgUp muestra el principio',
-    wider: 'Mayús-← y Mayús-→ muestran el resto de la tabla',
+    wider: (columns) => `${columns} ${columns === 1 ? 'columna' : 'columnas'} más · PgUp`,
     search: 'buscar',
     noMatch: 'no aparece',
     interrupted: '^C',

@@ -2,6 +2,7 @@
 
 import type { DataBlock } from '../../tutor/blocks/data-blocks.ts';
 import type { PaneTab } from '../../tutor/input/action.ts';
+import type { PagerView } from '../../tutor/pager/pager-view.ts';
 import type { StageBody } from '../../tutor/present/stage-view.ts';
 import type { Note } from '../../tutor/shell/scrollback.ts';
 import type { GoalView } from '../../tutor/task-view.ts';
@@ -46,6 +47,8 @@ export interface Frame {
   readonly figure?: readonly Block[] | undefined;
   readonly output?: readonly OutputBlock[] | undefined;
   readonly prompt?: Prompt | undefined;
+  /** It covers the screen. */
+  readonly pager?: PagerView | undefined;
   /** A view of the cluster: in the pane, or in a dialog on a screen that has none. */
   readonly view?: Sheet | undefined;
   readonly clock?: Clock | undefined;

@@ -19,7 +19,6 @@ const leftOut: readonly ActionId[] = [
   'nextPart',
   'quit',
   'runMarked',
-  'sideways',
   'skillArea',
   'skillNext',
   'skillPractice',
@@ -27,8 +26,10 @@ const leftOut: readonly ActionId[] = [
   'toRoot',
 ];
 
-/** The page's map of skills has no selected skill whose lesson a key could open. */
-export const pageKeymap = keymap.filter(({ action, label }) => !leftOut.includes(action) && label !== 'skillLesson');
+/** The page's map of skills has no selected skill whose lesson a key could open, and its tables scroll sideways by themselves. */
+export const pageKeymap = keymap.filter(
+  ({ action, label }) => !leftOut.includes(action) && label !== 'skillLesson' && label !== 'sideways',
+);
 
 /** @returns the keys that are bound in this place */
 export function keysIn(place: KeyContext): string[] {

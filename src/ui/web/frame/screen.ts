@@ -1,5 +1,6 @@
 /** Makes the frame for the state that the tutor's actor is in. */
 
+import { pagerViewOf } from '../../tutor/pager/pager-view.ts';
 import type { Tutor } from '../../tutor/tutor.ts';
 import { headerOf } from '../../tutor/views/header.ts';
 import { figureOf } from './figure.ts';
@@ -32,6 +33,7 @@ export function frameOf(tutor: Tutor, model: PageModel, home: () => Home): Frame
   const { language, message, sticky } = model.state;
   const screen = screenOf(tutor, model, home);
   const view = (screen.work ?? screen.talk?.speaker) ? screen.view : model.overlay && viewOf(model);
+  const pager = model.overlay === 'pager' ? model.terminal?.pager : undefined;
   return {
     language,
     status: (message || sticky).replaceAll('`', ''),
@@ -41,6 +43,7 @@ export function frameOf(tutor: Tutor, model: PageModel, home: () => Home): Frame
     ...screen,
     view,
     clock: (screen.pane ?? screen.talk?.speaker ?? view) && clockOf(model),
+    pager: pager && pagerViewOf(pager, language),
     sheet: sheetOf(model),
   };
 }

@@ -19,6 +19,7 @@ export function listenForKeys({ act, ask }: Host, now: () => PageState): void {
     const isOn = (selector: string) => event.target instanceof Element && event.target.matches(selector);
     if (event.defaultPrevented || dialog) return;
     if (isOn('.editor-slot *') && !/^(f\d+|alt\+\d)$/.test(name)) return;
+    if (frame.pager && !frame.sheet && !/^f\d+$/.test(name)) return;
     const hasDialog = frame.sheet !== undefined || (frame.view !== undefined && !frame.pane && !frame.talk?.speaker);
     const isPresenting = !hasDialog && frame.talk?.speaker !== undefined && frame.talk.layout !== 'improvise';
     const isForBrowser =

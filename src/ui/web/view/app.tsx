@@ -7,6 +7,7 @@ import { EditorSlot } from './editor-slot.tsx';
 import { Footer, Header } from './header.tsx';
 import { HomeView } from './home.tsx';
 import { type PageState, useWords, WordsContext } from './host.ts';
+import { PagerDialog } from './pager/pager.tsx';
 import { PlainView } from './plain.tsx';
 import { ClusterDialog, PageView, SheetDialog } from './sheet.tsx';
 import { TalkView } from './talk/talk.tsx';
@@ -35,6 +36,7 @@ export function App(state: PageState) {
           {!sheet && !view && status}
         </p>
         {view && !sheet && <ClusterDialog sheet={view} clock={clock} status={status} />}
+        {frame.pager && <PagerDialog pager={frame.pager} />}
         {sheet && <SheetDialog sheet={sheet} status={status} />}
         {dialog && <PageDialogView key={dialog.kind} dialog={dialog} tools={tools} state={state} />}
       </div>

@@ -87,12 +87,13 @@ function LineField({ handled, prompt, takesFocus }: PromptProps) {
     const name = keyName(event);
     const isForEditor =
       editorKeys.test(name) ||
+      name === 'pageup' ||
       (name === 'tab' && value !== '') ||
       (name === 'backspace' && (isSearching || isSearchComing.current)) ||
       (name === 'ctrl+c' && selectionStart === selectionEnd);
-    if (name === 'pageup' || name === 'pagedown') {
+    if (name === 'pagedown') {
       const output = document.querySelector('.output');
-      output?.scrollBy(0, (name === 'pageup' ? -0.85 : 0.85) * output.clientHeight);
+      output?.scrollBy(0, 0.85 * output.clientHeight);
     } else if (isForEditor && !event.nativeEvent.isComposing) press(name);
     else return;
     event.preventDefault();

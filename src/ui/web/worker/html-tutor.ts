@@ -127,6 +127,7 @@ class HtmlTutor implements Site {
   #viewPort(): ViewPort {
     return {
       pages: () => [0],
+      hasPager: true,
       hasViewsBeside: true,
       showsTraceAsScene: () => asksForTrace(this.#model()),
       hidesCluster: ({ overlay, screen }) => (screen === 'list' || screen === 'skills') && !overlay,
@@ -136,6 +137,8 @@ class HtmlTutor implements Site {
       commands: {
         ...this.#clockHolder.commands,
         copy: () => this.#copy(),
+        // The pager's dialog reports its own size.
+        fitPager: () => {},
         mouse: (word) => this.tutor.say(this.tutor.text().prompt.notHere(word)),
       },
     };

@@ -21,7 +21,7 @@ test('each key has only one action per place', () => {
   }
 });
 
-test('a letter has the same action everywhere, except while presenting, where remote controls need other keys', () => {
+test('a letter has the same action everywhere, except for the keys of less and of remote controls', () => {
   /** Actions that have the same effect in their place. */
   const same: Readonly<Partial<Record<ActionId, string>>> = {
     close: 'leave',
@@ -43,7 +43,9 @@ test('a letter has the same action everywhere, except while presenting, where re
     examOther: 'certificate',
   };
   const meanings = new Map<string, Set<string>>();
-  for (const { action, keys } of keymap.filter(({ places }) => !places.includes('presented')))
+  for (const { action, keys } of keymap.filter(
+    ({ places }) => !places.includes('presented') && !places.includes('pager'),
+  ))
     for (const key of keys.filter((name) => name.length === 1))
       meanings.set(key, (meanings.get(key) ?? new Set()).add(same[action] ?? action));
   // `t` opens and closes the timeline.
@@ -97,7 +99,7 @@ test('every name of a key is used', () => {
 test('the footer fits the width, and shows the help key wherever nothing is typed', () => {
   const views = [
     ...(['welcome', 'list', 'examStart', 'examResult', 'talk'] as const).map((screen) => ({ screen })),
-    ...OVERLAYS.filter((overlay) => overlay !== 'editor').map((overlay) => ({ overlay })),
+    ...OVERLAYS.filter((overlay) => overlay !== 'editor' && overlay !== 'pager').map((overlay) => ({ overlay })),
     { window: 'help' as const },
   ];
   for (const language of ['en', 'es'] as const)

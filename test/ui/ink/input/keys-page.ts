@@ -36,6 +36,7 @@ const spanishPlaces: Record<Place, string> = {
   why: 'porqué',
   menu: 'menú',
   editor: 'editor',
+  pager: 'paginador',
   window: 'ayuda, glosario',
   filter: 'filtro',
   palette: 'búsqueda',
@@ -75,6 +76,8 @@ The web page has [another editor](WEB.md#the-editor), with other keys.
 beside the progress file.`,
   taken:
     "On a Mac, Alt is Option, which Terminal uses to type characters: type `copy` and `filter` instead.\nVS Code's terminal keeps F1, F5, Ctrl-P and Ctrl-Q for itself: use `help`, `hint`, ↑ and `quit`.",
+  pager:
+    '`less`, `more` and PgUp open the [pager](TERMINAL.md#long-output). A number before a key is a count, as in `40g`. While a command still writes, Ctrl-C stops it and the pager stays.',
   views: '## Lists and views',
   talks: '## Talks',
   exam: '## Practice exam',
@@ -109,6 +112,8 @@ Con \`vi\`, o si defines \`$EDITOR\`, tu propio editor abre una copia, que la m�
 junto al archivo de progreso.`,
   taken:
     'En un Mac, Alt es Option, con la que Terminal escribe caracteres: escribe `copiar` y `filtrar` en su lugar.\nLa terminal de VS Code se queda con F1, F5, Ctrl-P y Ctrl-Q: usa `ayuda`, `pista`, ↑ y `salir`.',
+  pager:
+    '`less`, `more` y RePág abren el [paginador](TERMINAL.es.md#salidas-largas). Un número antes de una tecla es una cantidad, como en `40g`. Mientras un comando escribe, Ctrl-C lo detiene y el paginador sigue abierto.',
   views: '## Listas y vistas',
   talks: '## Charlas',
   exam: '## Examen de práctica',
@@ -136,7 +141,7 @@ export function keysPage(language: Language): string {
     // The keymap repeats a key whose rank in the footer differs by screen. The page has one row for it.
     const placesByRow = new Map<string, readonly KeyContext[]>();
     for (const { keys, label, places, shown } of keymap.filter(({ places }) => isListed(places[0]!))) {
-      const row = `${shown.includes('–') ? shown : keys.map((name) => `\`${name}\``).join(' ')} | ${text.keys[label]}`;
+      const row = `${shown.includes('–') ? shown : named(keys)} | ${text.keys[label]}`;
       placesByRow.set(row, [...(placesByRow.get(row) ?? []), ...places]);
     }
     return table(
@@ -157,14 +162,24 @@ export function keysPage(language: Language): string {
     `## ${text.help.editor}`,
     table([key, effect], text.editorKeys),
     page.editor,
+    `## ${text.places.pager}`,
+    page.pager,
+    table(
+      [key, effect],
+      keymap.filter(({ places }) => places.includes('pager')).map(({ keys, label }) => [named(keys), text.keys[label]]),
+    ),
     page.views,
-    keyTable((place) => ![...AT_PROMPT, ...IN_TALK, ...IN_EXAM].includes(place)),
+    keyTable((place) => !['pager', ...AT_PROMPT, ...IN_TALK, ...IN_EXAM].includes(place)),
     page.talks,
     keyTable((place) => IN_TALK.includes(place)),
     page.exam,
     keyTable((place) => IN_EXAM.includes(place)),
     '<!-- `npm run generate` writes this page, with `test/ui/ink/input/keys-page.ts`. -->\n',
   ].join('\n\n');
+}
+
+function named(keys: readonly string[]): string {
+  return keys.map((name) => `\`${name}\``).join(' ');
 }
 
 function table(head: readonly string[], rows: readonly (readonly string[])[]): string {

@@ -96,10 +96,10 @@ test('the verdict on an earlier answer does not stand between a question and its
 test('a new hint or reply comes into view, also if the output was scrolled', async () => {
   const app = await openStep(fakeQuestion);
   for (let command = 0; command < 20; command++) await app.run(`echo ${command}`);
-  app.press('pageup');
+  app.input([{ kind: 'wheel', rows: -9 }]);
   app.change({ hints: ['Newest.'] });
   expect(app.screen()).toContain('Hint: Newest.');
-  app.press('pageup');
+  app.input([{ kind: 'wheel', rows: -9 }]);
   app.change({ question: { ...fakeQuestion.question!, chosen: 'dns', answer: 'dns', isOpen: false } });
   expect(app.screen()).toContain('✓ As you expected');
 });
@@ -113,16 +113,4 @@ test('a solved lesson is announced on any step, and the goals are in view on a s
   expect(app.screen()).toMatch(/✓ Solved.*\n ✓ Three pods of web are Ready\./);
   app.change({ ...reading, stepIndex: 0, isSolved: true, stepAfterRepair: 3 });
   expect(app.screen()).toContain('✓ Solved');
-});
-
-test('a table that is cut says so, and can be scrolled sideways', async () => {
-  const app = await openStep(reading);
-  await app.run(`NAME   ${'COLUMN   '.repeat(9)}LAST`);
-  await app.run('pause');
-  expect(app.screen()).toContain('Shift-← Shift-→ show the rest of the table');
-  expect(app.screen()).not.toContain('LAST');
-  app.press('shift+right', 'shift+right');
-  expect(app.screen()).toContain('LAST');
-  app.resize(200, 40);
-  expect(app.screen()).not.toContain('show the rest');
 });

@@ -15,11 +15,11 @@ const USAGE = 'usage: ssh [options] destination [command [argument ...]]';
 const ROOT_SHELL = /^(sudo -[is]|(sudo )?(su( -)?|bash( -l)?))$/;
 
 export const SSH_FLAGS: Support = {
-  works: '-f -G -J: -N -n -o: -p: -q -V',
+  works: '-f -G -J: -N -n -o: -p: -q -t -V',
   harmless: {
     'every login is root, and needs no key': '-l: -i: -A -a -K -k',
     'nothing is encrypted or compressed, and there is no display': '-4 -c: -m: -C -X -x -Y',
-    'a command prints the same with and without a terminal': '-t -T',
+    'a command gets no terminal unless it asks for one': '-T',
   },
   ignored: '-6 -B: -b: -D: -E: -e: -F: -g -I: -L: -M -P: -R: -S: -v -y',
   notSimulated: '-O -Q -s -W -w',
@@ -90,7 +90,8 @@ export const ssh: ShellCommand = {
       return io.gateway.waitOutside(enter({ kind: 'host', host, user }));
     }
     const machine = io.memory.open(host, user, io.gateway);
-    const screen: Screen = { out: io.stdout, err: io.stderr, isFull: io.isOutputFull, follow: io.follow };
+    const canPage = flags.has('-t') && io.isTerminal;
+    const screen: Screen = { out: io.stdout, err: io.stderr, isFull: io.isOutputFull, follow: io.follow, canPage };
     const [script, stdin] = command.length === 0 ? [io.stdin, undefined] : [command.join(' '), io.stdin || undefined];
     return (await machine.runScript(script, screen, io.signal, stdin)).exitCode;
   },

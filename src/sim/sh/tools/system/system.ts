@@ -7,7 +7,7 @@ import type { SimpleTool, Tool } from '../../tool.ts';
 import { hasCoreutils } from '../coreutils.ts';
 import { fileSystems } from '../files/file-systems.ts';
 import { fail, notSimulated, readOptions, withoutOptions } from '../options.ts';
-import { cat } from '../text/head-tail.ts';
+import { less, more } from '../text/pagers.ts';
 import { date } from '../time/date.ts';
 import { apt } from './apt.ts';
 import { aptCache, aptMark, dpkg } from './apt-queries.ts';
@@ -111,17 +111,6 @@ const dmesg: SimpleTool = (run, args) => {
   return 0;
 };
 
-/** `less` and `more` print everything at once, so their short options, which are about the screen, are dropped. */
-const pager: typeof cat = {
-  ...cat,
-  start: (run, args, name) =>
-    cat.start(
-      run,
-      args.filter((arg) => !/^(\+.|-[^-])/.test(arg)),
-      name,
-    ),
-};
-
 /** The runtime's AppArmor profile forbids mounts even to those who have the capability. */
 function mayMount(run: ShellRun): boolean {
   const { config } = run.me;
@@ -196,12 +185,12 @@ export const SYSTEM_TOOLS: Readonly<Record<string, Tool>> = {
   hostname: { start: hostname },
   id: { start: id },
   killall: { start: killall },
-  less: pager,
+  less,
   logger: { start: () => 0 },
-  more: pager,
+  more,
   mount: { start: mount },
   nproc: { start: nproc },
-  pager,
+  pager: less,
   pgrep: { start: pgrep },
   pidof: { start: pidof },
   pkill: { start: pkill },

@@ -1,0 +1,128 @@
+/** Narrows the tables of the shell's output by leaving out whole columns. A row always keeps its name and its status. */
+import { cells, columnsOf, toWidth, withoutColours } from '../../tutor/line.ts';
+import { isSentence } from '../../tutor/shell/tables.ts';
+
+type Cells = readonly string[];
+
+export interface Header {
+  readonly names: readonly string[];
+  /** The index at which each column begins. */
+  readonly starts: readonly number[];
+}
+
+export interface FittedTable {
+  /** In the order given, after the header. A line is still too wide if it ends in a sentence, or if name and status alone do not fit. */
+  readonly lines: readonly string[];
+  readonly hiddenColumns: number;
+}
+
+const gap = 2;
+const tabWidth = 8;
+const essentialRank = -1;
+const status = /^(STATUS|STATE)$/i;
+/** After name and status, these columns are kept first. Then come all others, the minor ones, and the empty ones. */
+const ranks = [
+  /^(NAMESPACE|READY|CONTAINER|REASON|OBJECT)$/i,
+  /^(NODE|(INTERNAL-)?IP|CLAIM|POD|CHART|REVISION|IS LEADER)$/i,
+];
+const minor = /^(AGE|CREATED|UPDATED|POD ID|IMAGE ID)$/i;
+const emptyCell = /^(<none>|<unset>|<unknown>|-*)$/;
+
+/** @param below  the next line. @returns undefined unless the line has names in capitals, or is underlined as in `kubectl describe` */
+export function headerOf(line: string, below: string): Header | undefined {
+  if (!/^ *[A-Z]/.test(line) || (/[a-z:]/.test(line) && !/^ *-+( +-+)+ *$/.test(below))) return undefined;
+  // A tab, which helm prints, may have become a single space.
+  const isStart = (at: number) =>
+    /^ *$/.test(line.slice(Math.max(0, at - gap), at)) ||
+    (at % tabWidth === 0 && /^ \S$/.test(below.slice(at - 1, at + 1)));
+  const starts = [...line.matchAll(/\S+/g)].map(({ index }) => index).filter(isStart);
+  const names = starts.map((start, index) => line.slice(start, starts[index + 1]).trim());
+  return names.length > 1 && names.every((name) => /^[A-Z%]/.test(name)) ? { names, starts } : undefined;
+}
+
+/** @returns undefined if the line is no row of this table */
+export function cellsOf({ starts }: Header, line: string): readonly string[] | undefined {
+  const isAligned =
+    starts.every((start) => start === 0 || (line[start - 1] ?? ' ') === ' ') &&
+    starts.filter((start) => (line[start] ?? ' ') !== ' ').length > starts.length / 2;
+  if (isAligned) return starts.map((start, index) => line.slice(start, starts[index + 1]).trim());
+  // A watch widens its columns as it goes.
+  const columns = columnsOf(line);
+  return columns.length === starts.length ? columns : undefined;
+}
+
+export function fitTable({ names, starts }: Header, rows: readonly Cells[], width: number): FittedTable {
+  const all = [names, ...rows];
+  const widths = names.map((_, column) => Math.max(...all.map((row) => cells(row[column] ?? ''))));
+  const indent = ' '.repeat(starts[0] ?? 0);
+  const last = names.length - 1;
+  // A sentence is wrapped, so it needs no room of its own.
+  const endsInSentence = rows.some((row) => isSentence(row[last] ?? ''));
+  const needs = widths.map((own, column) => (endsInSentence && column === last ? 0 : own + gap));
+  const kept = keptColumns(names, rows, needs, width - indent.length + gap);
+  const padded = (row: Cells) => kept.map((column) => toWidth(row[column] ?? '', (widths[column] ?? 0) + gap));
+  return {
+    lines: all.map((row) => (indent + padded(row).join('')).trimEnd()),
+    hiddenColumns: names.length - kept.length,
+  };
+}
+
+/** For a table as etcdctl and database clients print it. Its rules say where the columns are, and its first row of text names them. */
+export function fitFramedTable(lines: readonly string[], width: number): FittedTable | undefined {
+  const rule = lines.find((line) => /^\+(-+\+)+$/.test(line));
+  if (rule === undefined) return undefined;
+  const edges = [...rule.matchAll(/\+/g)].map(({ index }) => index);
+  const piecesOf = (line: string) => edges.slice(1).map((edge, column) => line.slice(edges[column], edge));
+  if (!lines.every((line) => edges.every((edge) => /[+|]/.test(line.charAt(edge))))) return undefined;
+  const [names = [], ...rows] = lines
+    .filter((line) => line.startsWith('|'))
+    .map((line) => piecesOf(line).map((piece) => piece.slice(1).trim()));
+  const needs = piecesOf(rule).map(({ length }) => length);
+  const kept = keptColumns(names, rows, needs, width - 1);
+  const narrowed = (line: string) => piecesOf(line).filter((_, column) => kept.includes(column));
+  return {
+    lines: lines.map((line) => narrowed(line).join('') + line.slice(-1)),
+    hiddenColumns: needs.length - kept.length,
+  };
+}
+
+/** Without a header, nobody knows which column is the status. So the rows only lose the padding that all of them share. */
+export function withoutSharedPadding(lines: readonly string[]): readonly string[] {
+  if (lines.some((line) => line !== withoutColours(line))) return lines;
+  const indent = Math.min(...lines.map((line) => line.search(/\S/)));
+  const isSpare = (at: number) =>
+    at >= indent + gap && lines.every((line) => line.slice(at - gap, at + 1).trim() === '');
+  const spare = Array.from({ length: Math.max(...lines.map(({ length }) => length)) }, (_, at) => isSpare(at));
+  return lines.map((line) => line.replace(/ /g, (space, at: number) => (spare[at] ? '' : space)));
+}
+
+/** @param needs  the cells that each column takes. @returns indexes, ascending */
+function keptColumns(names: Cells, rows: readonly Cells[], needs: readonly number[], room: number): number[] {
+  const nameAt = Math.max(
+    0,
+    names.findIndex((name) => /^NAME$/i.test(name)),
+  );
+  const rankOf = (column: number) =>
+    column === nameAt
+      ? essentialRank
+      : rankOfColumn(
+          names[column] ?? '',
+          rows.map((row) => row[column] ?? ''),
+        );
+  const ranked = needs.map((need, column) => ({ column, need, rank: rankOf(column) })).sort((a, b) => a.rank - b.rank);
+  const kept: number[] = [];
+  let free = room;
+  for (const { column, need, rank } of ranked) {
+    if (rank !== essentialRank && need > Math.max(0, free)) continue;
+    kept.push(column);
+    free -= need;
+  }
+  return kept.sort((a, b) => a - b);
+}
+
+function rankOfColumn(name: string, values: readonly string[]): number {
+  if (status.test(name)) return essentialRank;
+  if (values.every((value) => emptyCell.test(value))) return ranks.length + 2;
+  const rank = ranks.findIndex((names) => names.test(name));
+  return rank >= 0 ? rank : ranks.length + Number(minor.test(name));
+}
