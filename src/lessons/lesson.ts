@@ -216,11 +216,22 @@ export function joinLesson(
 }
 
 /** The texts of a lesson in one language. */
+/** What stays in view of an incident's ticket while the learner works. */
+export interface Ticket {
+  /** `Incident 4711` */
+  readonly title: string;
+  /** `the list of orders does not load` */
+  readonly symptom: string;
+  /** What to do about the recent changes, Markdown. */
+  readonly task: string;
+}
+
 export interface LessonText {
   readonly title: string;
   /** The lesson's subject in plain words: the area, not the cause. */
   readonly subject: string;
   readonly summary: string;
+  readonly ticket?: Ticket;
   /** Shown when it is solved, Markdown: one sentence to keep, and the command that failed before. */
   readonly success?: string;
   /** Markdown by step id. */
@@ -236,4 +247,4 @@ export interface LessonText {
 }
 
 /** A part that the author has left out is empty. */
-export type WrittenText = Required<LessonText>;
+export type WrittenText = Required<Omit<LessonText, 'ticket'>>;

@@ -18,7 +18,7 @@ async function openLesson(id: string, language: 'en' | 'es', env: Record<string,
   person = openTerminal(process.execPath, [bin, 'learn', id, '--lang', language], {
     env: { XDG_CACHE_HOME: home, XDG_STATE_HOME: home, ...env },
   });
-  await person.sees(language === 'en' ? 'step 1 of' : 'paso 1 de', timeoutMs);
+  await person.sees(/ 1\/\d+ · /, timeoutMs);
   return person;
 }
 
@@ -27,14 +27,14 @@ test('a new user can type the shown command, answer with a digit and go on with 
   app.enters('kubectl get deployment web');
   await app.sees('Enter ▸ next step', timeoutMs);
   app.press('enter');
-  app.enters(digitOf(await app.sees('step 2 of 6'), 'nobody asked'));
+  app.enters(digitOf(await app.sees('2/6 · '), 'nobody asked'));
   await app.sees('Right: nobody asked for pods');
   app.type('ls');
   await app.sees('laptop:~$ ls');
   await app.escape();
   app.type('n');
   await app.sees('laptop:~$ lsn');
-  expect(app.screen()).toContain('step 2 of 6');
+  expect(app.screen()).toContain('2/6 · ');
   app.press('ctrl+q');
   expect(await app.ended()).toMatchObject({ status: 0, restored: true });
 }, 180_000);

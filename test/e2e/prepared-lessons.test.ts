@@ -75,11 +75,11 @@ test('the package has the snapshots of the first lessons, the talk, the first pa
 test('the next lesson is prepared while the learner works, and opens from its snapshot', async () => {
   const { tutor, prepared } = newHome();
   const first = tutor('learn', 'first-pod');
-  await first.sees('step 1 of', patienceMs);
+  await first.sees(/ 1\/\d+ · /, patienceMs);
   const path = await prepared(lessonOf('inside-a-pod'));
   await first.stop();
   utimesSync(path, 1, 1);
-  await tutor('learn', 'inside-a-pod').sees('step 1 of', patienceMs);
+  await tutor('learn', 'inside-a-pod').sees(/ 1\/\d+ · /, patienceMs);
   expect(statSync(path).mtimeMs).toBeGreaterThan(1_000);
 });
 

@@ -30,31 +30,31 @@ const progressOf = (id: string) =>
 
 test('a lesson is solved even if the learner continues before the goal has held long enough', async () => {
   const app = open('learn', 'service-selector');
-  await app.sees('step 1 of 5', timeoutMs);
+  await app.sees('1/5 · ', timeoutMs);
   app.press('f6');
-  await app.sees('step 2 of 5');
+  await app.sees('2/5 · ');
   app.press('f6');
   await app.sees('You have not answered yet');
   app.press('f6');
-  await app.sees('step 3 of 5');
+  await app.sees('3/5 · ');
   app.press('f6');
   await app.sees(/(You have not answered yet[\s\S]*){2}/);
   app.press('f6');
-  await app.sees('step 4 of 5');
+  await app.sees('4/5 · ');
   app.press('f6');
   await app.sees('The task is still open');
   app.type('kubectl set selector service web app=web');
   app.press('enter');
   await app.sees('checking', timeoutMs);
   app.press('f6');
-  await app.sees('step 5 of 5');
+  await app.sees('5/5 · ');
   await app.sees('Lesson complete', timeoutMs);
   expect(progressOf('service-selector')).toMatchObject({ done: true });
 }, 180_000);
 
 test('the cluster is restored after quitting and after the program was killed', async () => {
   const app = open('learn', 'first-look', '--lang', 'es');
-  await app.sees('paso 1 de 6', timeoutMs);
+  await app.sees('1/6 · ', timeoutMs);
   app.type('kubectl create namespace mine');
   app.press('enter');
   await app.sees('namespace/mine created', timeoutMs);
@@ -80,11 +80,11 @@ test('the cluster is restored after quitting and after the program was killed', 
 
 test('a step that needs a skipped command names it', async () => {
   const app = open('learn', 'press-enter');
-  await app.sees('step 1 of 6', timeoutMs);
+  await app.sees('1/6 · ', timeoutMs);
   app.press('f6');
   await app.sees('Later pages need deployment/web');
   app.press('f6');
-  await app.sees('step 2 of 6');
+  await app.sees('2/6 · ');
   await app.sees('This page needs deployment/web');
   app.press('f7');
   await app.sees('laptop:~$ kubectl apply -f web.yaml');
@@ -95,7 +95,7 @@ test('a step that needs a skipped command names it', async () => {
 
 test('a single wrong word or key neither restarts the lesson, reveals the answer nor quits', async () => {
   const app = open('learn', 'first-look');
-  await app.sees('step 1 of 6', timeoutMs);
+  await app.sees('1/6 · ', timeoutMs);
   app.enters('restart');
   await app.sees('This throws your cluster away');
   app.enters('solution');

@@ -23,14 +23,14 @@ describe.each(sizes)('$width×$height', ({ width, height, languages }) => {
   test.each(languages)(
     'a lesson can be opened, used and left, in %s',
     async (language) => {
-      const { home, learning, lesson, prompt, time } = textFor(language);
+      const { home, learning, prompt, time } = textFor(language);
       const state = mkdtempSync(join(tmpdir(), 'k8sd-size-'));
       const env = { XDG_CACHE_HOME: state, XDG_STATE_HOME: state };
       const app = openTerminal(process.execPath, [bin, '--lang', language], { width, height, env });
       person = app;
       await app.sees(home.sentence.slice(0, 20), 30_000);
       app.press('enter');
-      await app.sees(lesson.step(1, 6), 60_000);
+      await app.sees('1/6 · ', 60_000);
       app.press('enter');
       // Include the prompt, because the lesson's text has the same words.
       await app.sees('laptop:~$ kubectl get deployment web');

@@ -21,12 +21,12 @@ function learn(lesson: string, ...flags: string[]): TerminalUser {
 
 test('the map does not reveal the cause until the learner has answered', async () => {
   const app = learn('static-pod-typo');
-  await app.sees('step 1 of 5', 30_000);
+  await app.sees('1/5 · ', 30_000);
   expect(app.screen()).not.toMatch(/down|all well/);
   app.enters('map');
   expect(await app.sees('scheduler')).not.toMatch(/scheduler down|all well/);
   app.press('q', 'f6');
-  await app.sees('step 2 of 5');
+  await app.sees('2/5 · ');
   app.enters('2');
   app.enters('map');
   await app.sees('✗ scheduler down', 10_000);
@@ -34,11 +34,11 @@ test('the map does not reveal the cause until the learner has answered', async (
 
 test('a fix that grants too much keeps the goal open, and the screen says what is wrong with it', async () => {
   const app = learn('rbac-forbidden', '--lang', 'es');
-  await app.sees('paso 1 de 5', 30_000);
+  await app.sees('1/5 · ', 30_000);
   for (const step of [2, 3, 4]) {
     if (step > 2) app.enters('2');
     app.enters('siguiente');
-    await app.sees(`paso ${step} de 5`);
+    await app.sees(`${step}/5 · `);
   }
   await app.sees('Ahora: robot no puede hacer list de pods en shop.', 15_000);
   app.enters('kubectl create rolebinding views -n shop --clusterrole=view --serviceaccount=shop:robot');

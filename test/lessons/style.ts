@@ -9,7 +9,7 @@ import { isHypothesis } from '../../src/lessons/verdicts.ts';
 import type { TerminalModel } from '../../src/ui/ink/terminal-model.ts';
 import { createTheme } from '../../src/ui/ink/theme.ts';
 import { markdownRows } from '../../src/ui/ink/work/pages.ts';
-import { stepTextOf } from '../../src/ui/ink/work/step-text.ts';
+import { pageSizeOf } from '../../src/ui/ink/work/step-text.ts';
 import { debriefParts } from '../../src/ui/tutor/lessons/lesson-frame.ts';
 import { splitQuestion } from '../../src/ui/tutor/lessons/step-markdown.ts';
 import { POLICIES } from '../../src/ui/tutor/policy.ts';
@@ -70,7 +70,6 @@ function rowsTooMany(lesson: WrittenLesson, index: number, markdown: string, lan
     solution: [],
     isFinished: isLast,
     keep: sentenceToKeep(text),
-    picture: { requests: lesson.requests },
   };
   const state = { width: 80, height: 24, language };
   const model = {
@@ -81,7 +80,7 @@ function rowsTooMany(lesson: WrittenLesson, index: number, markdown: string, lan
     text: textFor(language),
     theme,
   } as unknown as TerminalModel;
-  const { size } = stepTextOf(model);
+  const size = pageSizeOf(model, true);
   return (
     markdownRows(ask ? splitQuestion(markdown)[0] : markdown, size.width, theme).length - Math.max(0, size.lastRows)
   );

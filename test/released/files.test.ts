@@ -59,7 +59,7 @@ test('new recordings have the same asciicast format as released ones', async () 
     env: { XDG_STATE_HOME: folder, XDG_CACHE_HOME: join(folder, 'cache') },
   });
   try {
-    await person.sees('step 1 of', 60_000);
+    await person.sees(/ 1\/\d+ · /, 60_000);
     person.press('ctrl+q');
     expect((await person.ended()).status).toBe(0);
     for (const path of [join(files, 'recording.cast'), recording]) {

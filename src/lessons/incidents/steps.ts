@@ -77,6 +77,7 @@ function textOf(incident: Incident, trail: Trail | undefined, language: LessonLa
     title: words.title(plan.seed, plan.level),
     subject: words.subject(system),
     summary: ticket,
+    ticket: { title: words.shortTitle(plan.seed), symptom: words.headline(symptom), task: words.task(plan.level) },
     steps: {
       ticket: `${ticket}\n\n${words.where(system)}`,
       repair: words.task(plan.level),

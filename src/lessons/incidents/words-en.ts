@@ -19,6 +19,7 @@ function outcome({ kind, status }: Symptom): string {
 
 export const english = {
   title: (seed: number, level: number) => `Incident ${seed}, level ${level}`,
+  shortTitle: (seed: number) => `Incident ${seed}`,
   subject: ({ title }: System) => `On call for ${title.en}`,
   released: (names: string) => `${names}: routine release`,
 
@@ -59,6 +60,17 @@ export const english = {
         return from('a developer', `Our release of ${title.en} does not finish. Visitors have not complained yet.`);
     }
   },
+  /** The ticket in a few words. */
+  headline(symptom: Symptom): string {
+    const what = symptom.of?.en.replaceAll('`', '') ?? '';
+    const headlines: Partial<Record<Symptom['kind'], string>> = {
+      'no-answer': `${what} does not load`,
+      open: `no longer true: ${what}`,
+      kubectl: 'kubectl cannot change anything',
+      release: 'the release does not finish',
+    };
+    return headlines[symptom.kind] ?? `${what} ${outcome(symptom)}`;
+  },
   somethingBroke: ({ title }: System) => `A recent change has broken something in ${title.en}.`,
   recentChanges: 'Recent changes',
   where: ({ about, namespace, host }: System) =>
@@ -66,7 +78,7 @@ export const english = {
   task: (level: number): string =>
     level === 1
       ? 'One of the recent changes is the cause. Repair it, and keep the others.'
-      : 'Several of the recent changes are wrong, and one may hide another. Repair them, and keep the others.',
+      : 'Several changes are wrong, and one may hide another. Repair them, and keep the others.',
   goals: {
     served: 'All visitors are served, with their old data.',
     release: 'The next release goes out, and works.',

@@ -17,6 +17,7 @@ function outcome({ kind, status }: Symptom): string {
 
 export const spanish: IncidentWords = {
   title: (seed, level) => `Incidente ${seed}, nivel ${level}`,
+  shortTitle: (seed) => `Incidente ${seed}`,
   subject: ({ title }) => `De guardia en ${title.es}`,
   released: (names) => `${names}: despliegue rutinario`,
 
@@ -60,6 +61,16 @@ export const spanish: IncidentWords = {
         );
     }
   },
+  headline(symptom) {
+    const what = symptom.of?.es.replaceAll('`', '') ?? '';
+    const headlines: Partial<Record<Symptom['kind'], string>> = {
+      'no-answer': `${what} no carga`,
+      open: `ya no se cumple: ${what}`,
+      kubectl: 'kubectl no puede cambiar nada',
+      release: 'el despliegue no termina',
+    };
+    return headlines[symptom.kind] ?? `${what} ${outcome(symptom)}`;
+  },
   somethingBroke: ({ title }) => `Un cambio reciente ha roto algo en ${title.es}.`,
   recentChanges: 'Cambios recientes',
   where: ({ about, namespace, host }) =>
@@ -67,7 +78,7 @@ export const spanish: IncidentWords = {
   task: (level) =>
     level === 1
       ? 'Uno de los cambios recientes es la causa. Repáralo y conserva los demás.'
-      : 'Varios de los cambios recientes están mal, y uno puede ocultar a otro. Repáralos y conserva los demás.',
+      : 'Varios cambios están mal, y uno puede ocultar a otro. Repáralos y conserva los demás.',
   goals: {
     served: 'Se atiende a todos los visitantes, con sus datos.',
     release: 'El próximo despliegue sale y funciona.',

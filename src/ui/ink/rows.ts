@@ -13,6 +13,10 @@ export function rowsFrom(lines: readonly string[], click?: Action): Row[] {
   return lines.map((text) => ({ text, spots: click && [{ from: 0, to: cells(text), click }] }));
 }
 
+export function button(text: string, click: Action): Row {
+  return { text, spots: [{ from: 0, to: cells(text), click }] };
+}
+
 /** Joins pieces into one row. */
 export function joined(...pieces: readonly (Row | string)[]): Row {
   let text = '';

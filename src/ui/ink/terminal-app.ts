@@ -24,6 +24,7 @@ import { stageOf, stagePages } from './stage/stage.ts';
 import type { TerminalModel } from './terminal-model.ts';
 import type { Theme } from './theme.ts';
 import { commandsByPage } from './work/step-text.ts';
+import { hasRoomFor, workScroll } from './work/work-layout.ts';
 
 export interface TerminalApp {
   readonly tutor: Tutor;
@@ -56,7 +57,14 @@ export function createTerminalApp(options: TutorOptions, theme: Theme): Terminal
     measures: terminalMeasures(model),
     commands: { copy: () => copyInSight(tutor, model(), (sequence) => device?.write(sequence)) },
     pages: (plain) => (plain.screen === 'talk' ? stagePages : commandsByPage)({ ...plain, theme }),
-    overflow: (plain) => stageOf({ ...plain, theme }).scroll,
+    // A remark may fold the working screen, so it has the room of the folded screen.
+    overflow: (plain) =>
+      plain.screen === 'talk'
+        ? stageOf({ ...plain, theme }).scroll
+        : workScroll({ ...plain, theme, state: { ...plain.state, band: 'folded' } }),
+    hasRoomFor: (plain, lines) => hasRoomFor({ ...plain, theme }, lines),
+    hasPageOfChanges: true,
+    underlinesTerms: true,
     onChange: () => draw(false),
     onLoaded: () => input(typedAhead.release()),
   });

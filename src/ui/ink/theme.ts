@@ -26,6 +26,8 @@ export type Style =
   | 'paper'
   | 'selected'
   | 'success'
+  /** A word that a click explains. */
+  | 'term'
   | 'warn';
 
 export interface ThemeOptions {
@@ -85,6 +87,7 @@ const coloured: Readonly<Record<Style, Sgr>> = {
   paper: ['30;107', '39;49'],
   selected: ['7', '27'],
   success: ['1;7;32', '39;27;22'],
+  term: ['4', '24'],
   warn: ['33', '39'],
 };
 

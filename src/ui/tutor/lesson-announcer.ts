@@ -1,34 +1,60 @@
 /** Prints each note on a lesson once, and takes back those whose cause is gone. */
-import { cureNote, isTakenBack, notesOn } from './notes.ts';
+import { termsToExplain } from './lessons/step-markdown.ts';
+import { changesNote, cureNote, isTakenBack, notesOn } from './notes.ts';
+import { foldFor } from './shell/folding.ts';
 import type { ShellPane } from './shell/shell-pane.ts';
 import type { Tutor } from './tutor.ts';
+import { nameOf } from './words.ts';
 
-/** @returns a function to call whenever the lesson has changed */
-export function createLessonAnnouncer(tutor: Tutor): () => void {
-  const announcedIn = new WeakMap<ShellPane, Set<string>>();
-  return () => {
+/** The id of the remark on underlined terms, among the things that the learner has been told. */
+const underlining = 'underlinedTerms';
+
+export class LessonAnnouncer {
+  readonly #tutor: Tutor;
+  readonly #announcedIn = new WeakMap<ShellPane, Set<string>>();
+  #hasExplainedUnderlining = false;
+
+  constructor(tutor: Tutor) {
+    this.#tutor = tutor;
+  }
+
+  /** Call whenever the lesson has changed. @param isNewStep  its text is not read yet, so no note may fold it away */
+  announce(isNewStep: boolean): void {
+    const tutor = this.#tutor;
     const { run, shell } = tutor;
     const { lesson, policy, text } = tutor.model();
     if (!run || !shell || !lesson || !policy.hasNotes) return;
-    const announced = announcedIn.get(shell) ?? new Set();
-    announcedIn.set(shell, announced);
-    const notes = notesOn(lesson, text);
+    const announced = this.#announcedIn.get(shell) ?? new Set();
+    this.#announcedIn.set(shell, announced);
+    const printsChanges = lesson.changeLog.length > 0 && !tutor.view.hasPageOfChanges;
+    const notes = [...(printsChanges ? [changesNote(lesson.changeLog, text)] : []), ...notesOn(lesson, text)];
     const keys = new Set([...notes.map(({ key }) => key), ...(lesson.isSolved ? ['cure'] : [])]);
     for (const key of announced) {
       if (keys.has(key) || !isTakenBack(key)) continue;
       shell.takeBack(key);
       announced.delete(key);
     }
-    for (const note of notes) {
-      if (announced.has(note.key ?? '')) continue;
-      announced.add(note.key ?? '');
-      shell.tell(note);
-    }
+    if (isNewStep) this.#explainUnderlining(shell);
+    const news = notes.filter(({ key = '' }) => !announced.has(key) && announced.add(key));
+    for (const note of news) shell.tell(note);
+    if (news.length > 0 && !isNewStep) foldFor(tutor, news);
     if (!lesson.isSolved || announced.has('cure')) return;
     announced.add('cure');
     run
       .cure(tutor.state.language)
       .then((cure) => cure && announced.has('cure') && shell.tell(cureNote(cure, text)))
       .catch(tutor.options.onBug);
-  };
+  }
+
+  #explainUnderlining(shell: ShellPane): void {
+    const { options, state, view } = this.#tutor;
+    if (!view.underlinesTerms || this.#hasExplainedUnderlining) return;
+    const [term] = termsToExplain(this.#tutor.model());
+    if (term === undefined || options.lessons.explained?.().includes(underlining)) return;
+    const { glossary } = this.#tutor.text();
+    const example = `${nameOf('word', state.language)} ${glossary.nameOf(term)}`;
+    shell.tell({ tone: 'info', markdown: glossary.underlined(example) });
+    this.#hasExplainedUnderlining = true;
+    options.lessons.keepExplained?.(underlining);
+  }
 }

@@ -18,6 +18,7 @@ import { type EffectRequest, type LessonEvent, lessonMachine, stepStateOf } from
 import { policyOf } from './policy.ts';
 import { stageStateOf, talkMachine } from './present/talk.machine.ts';
 import type { TalkInput } from './present/talk-state.ts';
+import { bandAfter } from './shell/folding.ts';
 import { OVERLAYS, type Overlay, type StageState, type TutorState, WINDOWS, type Window } from './state.ts';
 import { isLastPage, type StepState } from './step.ts';
 import { textFor } from './text/language.ts';
@@ -89,6 +90,7 @@ const tutor = setup({
       type: 'exam.scrolled' as const,
       top: (exam.top + 1) % reading.pages.length,
     })),
+    unfold: assign({ band: 'step' }),
     tellLesson: forwardTo('lesson'),
     turnPage: raise(({ context }) => ({ type: 'page.turned' as const, page: context.reading.page + 1 })),
     change: assign(({ context }, recipe: (draft: Draft<TutorState>) => void) =>
@@ -100,6 +102,7 @@ const tutor = setup({
   },
   guards: {
     isSlowly: ({ context }) => context.isSlowly,
+    isFolded: ({ context }) => context.band === 'folded',
     hasMorePages: ({ context }) => !isLastPage(context),
     isScreen: ({ event }, screen: Screen) => event.type === 'screen.opened' && event.screen === screen,
     isViewEvent: ({ event }) => isViewEvent(event),
@@ -207,7 +210,7 @@ export const tutorMachine = tutor.createMachine({
         examStart: { description: 'The rules and the size of a practice exam.' },
         exam: {
           description: 'A task against the clock.',
-          on: { 'enter.pressed': { actions: 'turnExamPage' } },
+          on: { 'enter.pressed': [{ guard: 'isFolded', actions: 'unfold' }, { actions: 'turnExamPage' }] },
         },
         examResult: { description: 'The score, and an explanation of each task.' },
       },
@@ -222,7 +225,11 @@ export const tutorMachine = tutor.createMachine({
             context.lesson !== snapshot.context.lesson ||
             context.reading !== snapshot.context.reading ||
             context.step !== stepStateOf(snapshot),
-          actions: assign(({ event: { snapshot } }) => ({ ...snapshot.context, step: stepStateOf(snapshot) })),
+          actions: assign(({ context, event: { snapshot } }) => ({
+            ...snapshot.context,
+            step: stepStateOf(snapshot),
+            band: bandAfter(context, snapshot.context),
+          })),
         },
       },
       on: {
@@ -239,7 +246,10 @@ export const tutorMachine = tutor.createMachine({
         id: 'exam',
         src: 'exam',
         onSnapshot: {
-          actions: assign({ exam: ({ event: { snapshot } }) => ({ ...snapshot.context, phase: snapshot.value }) }),
+          actions: assign(({ context: { band, exam }, event: { snapshot } }) => ({
+            exam: { ...snapshot.context, phase: snapshot.value },
+            band: exam.page === snapshot.context.page && exam.phase === snapshot.value ? band : 'step',
+          })),
         },
       },
       on: { 'exam.*': { actions: 'tellExam' } },

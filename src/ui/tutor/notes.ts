@@ -8,10 +8,9 @@ import type { LessonView } from './view.ts';
 
 /** @returns all that there is to say about the lesson now, oldest first; a note's key tells whether it was said already */
 export function notesOn(lesson: LessonView, text: Text): readonly Note[] {
-  const { changeLog, hints, question, remarks, solution, verdicts } = lesson;
+  const { hints, question, remarks, solution, verdicts } = lesson;
   const { learning } = text;
   return [
-    ...(changeLog.length > 0 ? [changesNote(changeLog, text)] : []),
     ...hints.map((hint): Note => ({ key: `hint ${hint}`, tone: 'hint', markdown: titled(text.lesson.hint, hint) })),
     ...(solution.length > 0 ? [solutionNote(solution, text)] : []),
     ...verdicts.map((verdict) => verdictNote(verdict, text)),

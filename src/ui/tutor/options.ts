@@ -59,6 +59,12 @@ export interface ViewPort {
   pages(model: ViewModel): readonly number[];
   /** @returns the height of the output's pane, and how many rows of the last command's output are above it unless it is scrolled */
   readonly overflow?: (model: ViewModel) => { readonly height: number; readonly above: number };
+  /** Whether these lines and notes are whole in the output's pane. If they are not, the screen folds. */
+  readonly hasRoomFor?: (model: ViewModel, lines: readonly (Note | string)[]) => boolean;
+  /** The recent changes are a page of the text, and no note in the output. */
+  readonly hasPageOfChanges?: boolean;
+  /** New terms are underlined in the text, which a remark explains once. */
+  readonly underlinesTerms?: boolean;
   /** Called when the cluster or the shell has changed; the view sends `frame.requested` when it is ready to draw. */
   onChange(): void;
   /** Called when a long operation is done. */

@@ -28,7 +28,7 @@ export interface Policy {
   readonly grading: 'atEnd' | 'continuous' | 'none';
   /** The cluster, the step and the output are saved, so that the learner can come back to them. */
   readonly isSaved: boolean;
-  /** New terms of the glossary are explained below the text. */
+  /** New terms of the glossary are marked in the text, or explained below it. */
   readonly explainsTerms: boolean;
   /** The task can be given up: `skip` records that, and goes to its end. */
   readonly canSkip: boolean;

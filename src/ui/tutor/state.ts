@@ -130,13 +130,19 @@ interface Positions {
   readonly find: FindState;
 }
 
+/**
+ * What stands above the output in a terminal: the step's text and the scene; those and the recent changes, after `goal`; or nothing, since an output
+ * did not fit.
+ */
+export type Band = 'briefing' | 'folded' | 'step';
+
 interface Settings {
   readonly language: Language;
   readonly width: number;
   readonly height: number;
   /** Large print for a projector: fewer items with more space. */
   readonly isLarge: boolean;
-  /** The shell's output takes the room of the text and the picture. */
+  /** The shell's output takes the room of the text and the scene. */
   readonly isZoomed: boolean;
   /** False leaves the mouse to the terminal, for selecting text. */
   readonly hasMouse: boolean;
@@ -147,7 +153,8 @@ interface Settings {
 export interface TutorState extends AtStep, Positions, Settings {
   /** Counts the changes of the cluster and the shell, so that views read them again. */
   readonly frame: number;
-  /** Message in the last row, until the next key. */
+  readonly band: Band;
+  /** A notice that stays until the next key. */
   readonly message: string;
   /** Like `message`, but stays until it no longer applies. */
   readonly sticky: string;
@@ -199,6 +206,7 @@ export function createState(language: Language): TutorState {
     windowTop: 0,
     find: { asking: undefined, filters: {} },
     frame: 0,
+    band: 'step',
     message: '',
     sticky: '',
     asking: undefined,

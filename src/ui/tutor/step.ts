@@ -36,6 +36,10 @@ export type StepState =
   | 'task'
   | 'waiting';
 
+export function isOtherStep(a: LessonView | undefined, b: LessonView | undefined): boolean {
+  return a?.id !== b?.id || a?.stepIndex !== b?.stepIndex;
+}
+
 export function isLastPage({ reading }: AtStep): boolean {
   return reading.page >= reading.pages.length - 1;
 }

@@ -11,14 +11,16 @@ import { type CommandId, type Commands, createCommands } from './commands/comman
 import { say } from './decisions/outcome.ts';
 import { OpenExam } from './exam/open-exam.ts';
 import { filteredModel } from './filtered-model.ts';
-import { createLessonAnnouncer } from './lesson-announcer.ts';
+import { LessonAnnouncer } from './lesson-announcer.ts';
 import { activeStatesOf, type EffectEvent, type TutorEvent, type TutorSnapshot, tutorMachine } from './machine.ts';
 import { createMemo } from './memo.ts';
 import type { TutorOptions, ViewPort } from './options.ts';
 import { policyOf } from './policy.ts';
 import type { TalkActor } from './present/talk.machine.ts';
+import { followOutput } from './shell/folding.ts';
 import type { ShellPane } from './shell/shell-pane.ts';
 import { createState, type TutorState } from './state.ts';
+import { isOtherStep } from './step.ts';
 import type { Text } from './text/en.ts';
 import { textFor } from './text/language.ts';
 import type { ClusterProvider, LessonRun } from './view.ts';
@@ -37,7 +39,7 @@ export class Tutor {
   readonly exam: OpenExam = new OpenExam(this);
   readonly coach: Coach | undefined;
   readonly #commands: Partial<Commands>;
-  readonly #announceLesson: () => void = createLessonAnnouncer(this);
+  readonly #announcer: LessonAnnouncer = new LessonAnnouncer(this);
   readonly #pendingEffects: EffectEvent[] = [];
   /** True from an event until its result is reported; events that are sent meanwhile report on its effects. */
   #isInTurn = false;
@@ -160,6 +162,7 @@ export class Tutor {
 
   /** Sends `lesson.changed` if the lesson or its pages have changed, as they do while the cluster runs. @returns whether it did */
   refresh(): boolean {
+    followOutput(this);
     const before = this.model();
     const lesson = this.run?.view(before.state.language);
     const pages = this.#pagesOf({ ...before, lesson });
@@ -168,7 +171,7 @@ export class Tutor {
     // A step about the trace shows it from the learner's last change on.
     const opensTrace = lesson?.stepIndex !== before.lesson?.stepIndex && lesson?.show.includes('trace');
     this.#dispatch({ type: 'lesson.changed', lesson, pages, trace: opensTrace ? lastChange(this.cluster) : undefined });
-    this.#announceLesson();
+    this.#announcer.announce(isOtherStep(before.lesson, lesson));
     this.coach?.afterChange();
     return true;
   }
@@ -203,9 +206,9 @@ export class Tutor {
   }
 
   #pagesOf(model: ViewModel): readonly number[] {
-    const { height, isLarge, isZoomed, language, stage, width } = model.state;
+    const { band, height, isLarge, isZoomed, language, stage, width } = model.state;
     const content = [model.screen, model.lesson, model.textPage?.text, model.exam?.openTask?.task, stage, language];
-    return this.#lastPages([...content, width, height, isLarge, isZoomed], () => this.view.pages(model));
+    return this.#lastPages([...content, width, height, isLarge, isZoomed, band], () => this.view.pages(model));
   }
 
   #modelOf(snapshot: TutorSnapshot): ViewModel {

@@ -4,6 +4,7 @@
  */
 
 import type { Cure } from '../../lessons/cure.ts';
+import type { Ticket } from '../../lessons/lesson.ts';
 import type { Attempt } from '../../lessons/skills/attempt.ts';
 import type { SaveProblem } from '../../platform/save-problem.ts';
 import type { Write } from '../../shell/laptop/clean-text.ts';
@@ -126,6 +127,8 @@ export interface LessonView extends StepView {
   /** Markdown. */
   readonly summary?: string;
   readonly subject: string;
+  /** Set for an incident. */
+  readonly ticket?: Ticket | undefined;
   /** One sentence to remember, Markdown; may be empty. */
   readonly keep: string;
   /** The debrief goes on, with history and real cases, if the learner asks for it. */

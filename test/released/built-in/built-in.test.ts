@@ -32,7 +32,7 @@ async function openWith(files: Readonly<Record<string, string>>, opening: (folde
 
 test('saved progress continues at the same step', async () => {
   const app = await openWith({ 'progress.json': 'progress.json' }, () => ({ lessonId: 'service-selector' }));
-  await app.sees('step 4 of 5');
+  await app.sees('4/5 · ');
 });
 
 test('Enter on the first screen continues an unfinished lesson at its step, with its answer', async () => {
@@ -40,7 +40,7 @@ test('Enter on the first screen continues an unfinished lesson at its step, with
   const app = await openWith(files, () => ({}));
   await app.sees('continue: Nobody home');
   app.press('enter');
-  await app.sees('step 3 of 6');
+  await app.sees('3/6 · ');
   expect(app.tutor.run?.arrival).toBe('back');
   await app.run('back');
   expect(app.screen()).toMatch(/[▸✓] \d {2}nobody asked for pods/);

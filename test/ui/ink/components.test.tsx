@@ -120,7 +120,7 @@ test('an overlay covers the lesson, the help covers both, and each gives the scr
   send({ type: 'window.closed' });
   await mounted.shows('Cluster · small');
   send({ type: 'overlay.closed' });
-  await mounted.shows('step 3 of 4');
+  await mounted.shows('3/4 · ');
 });
 
 test('the editor shows the document of the actor below the goal', async () => {

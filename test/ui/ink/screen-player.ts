@@ -42,7 +42,7 @@ export async function playByScreen(
   for (let moves = 0, waits = 0; moves < maxMoves; moves++) {
     const frame = played.frame();
     const screen = withoutColours(frame.join('\n'));
-    const step = /\d+( \w+ |\/)\d+ *$/.exec(screen.split('\n')[0] ?? '')?.[0] ?? '';
+    const step = /\d+\/\d+ · \S+ *$/.exec(screen.split('\n')[0] ?? '')?.[0] ?? '';
     const isComplete = screen.includes(`✓ ${lesson.complete}`);
     const offersMove = screen.includes(onEnter) || screen.includes(asksForDigit);
     waits = isComplete || offersMove || solvedStep !== step ? 0 : waits + 1;

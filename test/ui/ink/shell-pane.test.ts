@@ -1,11 +1,11 @@
 /** Typing in the shell: completion, unfinished commands and input typed ahead. */
 import { expect, test, vi } from 'vitest';
-import { workPanes } from '../../../src/ui/ink/work/panes.ts';
 import { withoutColours } from '../../../src/ui/tutor/line.ts';
 import { ShellPane } from '../../../src/ui/tutor/shell/shell-pane.ts';
 import { textFor } from '../../../src/ui/tutor/text/language.ts';
 import type { TutorShell } from '../../../src/ui/tutor/view.ts';
 import { fakeModel } from './fake-cluster.ts';
+import { partsOf } from './work/parts.ts';
 
 const text = textFor('en');
 const soon = () => new Promise((resolve) => setTimeout(resolve, 0));
@@ -48,10 +48,8 @@ function open(changes: Partial<TutorShell> = {}) {
       await soon();
     },
     screen() {
-      const { output, pinned, prompt } = workPanes(fakeModel({}, { screen: 'sandbox', terminal: pane.terminal }));
-      return withoutColours(
-        [...output, ...(pane.terminal.isBusy ? pinned : []), ...prompt].map((row) => row.text).join('\n'),
-      );
+      const { output, prompt, toDo } = partsOf(fakeModel({}, { screen: 'sandbox', terminal: pane.terminal }));
+      return [...output, ...(pane.terminal.isBusy ? toDo : []), ...prompt].join('\n');
     },
   };
 }

@@ -51,7 +51,7 @@ const outcomes: Record<WordCommand, Check> = {
   copy: shows(/nothing to copy yet/),
   filter: (app) => expect(app.tutor.state.find.asking?.kind).toBe('filter'),
   mouse: (app) => expect(app.hasMouse()).toBe(false),
-  language: shows(/paso 3 de 4/),
+  language: shows(/3\/4 · ayuda/),
   restart: shows(/This throws your cluster away/),
   lessons: isAt({ screen: 'list' }),
   skills: isAt({ screen: 'skills' }),

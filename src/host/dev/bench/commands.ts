@@ -26,7 +26,7 @@ const again = (args: readonly string[], screen?: { until: string }) => async (ve
   return async () => (await runProgram(version, args, { cache, ...screen })).cpuMs;
 };
 
-const opening = (lesson: string) => again(['learn', lesson], { until: 'step 1 of' });
+const opening = (lesson: string) => again(['learn', lesson], { until: 'laptop:~$' });
 
 /** By version. One run takes so long that it gives both figures. */
 const dumpRuns = new Map<string, Promise<Usage>>();

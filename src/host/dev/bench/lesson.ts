@@ -4,7 +4,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { welcomeLines } from '../../../ui/ink/parts/home.ts';
 import { createTerminalApp, type TerminalApp } from '../../../ui/ink/terminal-app.ts';
-import { workPanes } from '../../../ui/ink/work/panes.ts';
+import { markedPage } from '../../../ui/ink/work/marked-page.ts';
+import { outputPaneRows } from '../../../ui/ink/work/output-pane.ts';
+import { toDoRows } from '../../../ui/ink/work/to-do.ts';
+import { workLayout } from '../../../ui/ink/work/work-layout.ts';
 import { noCluster } from '../../../ui/tutor/cluster/static-cluster.ts';
 import { withoutColours } from '../../../ui/tutor/line.ts';
 import { until } from '../../../ui/tutor/medium/remote.ts';
@@ -71,9 +74,9 @@ async function wordsToFirstRepair({ remote, model, tutor }: TerminalApp): Promis
   tutor.give('start');
   await until(() => model().lesson !== undefined && !model().isLoading);
   for (;;) {
-    const { text, output, pinned } = workPanes(model());
-    const notes = output.filter((row) => row.text.includes('▌'));
-    for (const row of [...text, ...notes, ...output.slice(0, 1), ...pinned]) lines.add(row.text);
+    const { output, shape } = workLayout(model());
+    const notes = outputPaneRows(model(), output).filter((row) => row.text.includes('▌'));
+    for (const row of [...markedPage(model()), ...notes, ...toDoRows(model(), shape)]) lines.add(row.text);
     const { lesson, step } = model();
     if (lesson?.kind === 'do') break;
     const answer = lesson?.question?.options.findIndex(({ id }) => id === tutor.run?.autoplay.answer) ?? 0;

@@ -22,5 +22,9 @@ export function Lines({ lines }: { readonly lines: readonly string[] }) {
 }
 
 export function Rows({ rows }: { readonly rows: readonly Row[] }) {
-  return <Lines lines={rows.map(({ text }) => text)} />;
+  return <Lines lines={textsOf(rows)} />;
+}
+
+export function textsOf(rows: readonly Row[]): string[] {
+  return rows.map(({ text }) => text);
 }

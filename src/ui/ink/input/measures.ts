@@ -13,7 +13,7 @@ import { stageOf } from '../stage/stage.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import { documentRows } from '../text-editor/draw-document.ts';
 import { editorPanes } from '../work/editor-panes.ts';
-import { workPanes } from '../work/panes.ts';
+import { workScroll } from '../work/work-layout.ts';
 
 const paneOf = ({ state }: TerminalModel) => inside(state.width, state.height - 2);
 const heightsOf = (items: readonly (readonly string[])[]) => items.map((lines) => lines.length);
@@ -33,7 +33,7 @@ export function terminalMeasures(look: () => TerminalModel): Measures {
     choicesInView: (homeRow) => shown(homeLayout({ ...look(), state: { ...look().state, homeRow } }).indexes),
     whyHeights: () => heightsOf(whyLines(look(), paneOf(look()).width)),
     traceHeights: (rows) => heightsOf(traceLines(rows, paneOf(look()).width, look().theme, look().text)),
-    output: () => (look().policy.isScripted ? stageOf : workPanes)(look()).scroll,
+    output: () => (look().policy.isScripted ? stageOf(look()).scroll : workScroll(look())),
     tabPositionAfter(distance) {
       const open = openTab(look());
       const { reading } = look().state.xray;

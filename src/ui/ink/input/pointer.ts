@@ -16,8 +16,9 @@ import { clickAt } from '../rows.ts';
 import { stageFooter } from '../stage/edges.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import { documentClick } from '../text-editor/draw-document.ts';
+import { workClick } from '../work/click.ts';
 import { editorPanes } from '../work/editor-panes.ts';
-import { workPanes } from '../work/panes.ts';
+import { isWorkScreen } from '../work/work-layout.ts';
 
 const enter: Action = { kind: 'key', name: 'enter' };
 /** The first cell inside a pane below the header. */
@@ -30,7 +31,8 @@ export function actionAt(model: TerminalModel, row: number, column: number): Act
   if (overlay === 'editor' && !window) return inEditor(model, row, column);
   if (overlay === 'pager' && !window) return inPager(model, row, column);
   const isOnStage = screen === 'talk' && !overlay && !window;
-  if (row === state.height - 1) return clickAt((isOnStage ? stageFooter : footerRow)(model), column);
+  if (row === state.height - 1 && (asking || !isWorkScreen(model)))
+    return clickAt((isOnStage ? stageFooter : footerRow)(model), column);
   if (asking?.kind === 'palette') {
     const index = paletteLayout(model, asking).indexes[row - corner.row];
     return index === undefined ? undefined : { kind: 'row', list: 'palette', index };
@@ -53,11 +55,7 @@ export function actionAt(model: TerminalModel, row: number, column: number): Act
     return index === undefined ? undefined : { kind: 'row', list: 'lessons', index };
   }
   // A speaker's stray click must not change the cluster.
-  if (model.policy.isScripted) return undefined;
-  const click = clickAt(workPanes(model).main[row - 1], column);
-  if (click?.kind !== 'key' || click.name !== 'enter' || model.step === 'command') return click;
-  // The row names what Enter does on an empty prompt; the key itself would run a half-typed command.
-  return { kind: 'enter' };
+  return model.policy.isScripted ? undefined : workClick(model, row, column);
 }
 
 /** Each tab begins with its number. */

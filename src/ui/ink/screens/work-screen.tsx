@@ -1,19 +1,22 @@
-/** The screen of a lesson, the sandbox and an exam's task. */
-import { Line, Rows } from '../components/lines.tsx';
+/** The screen of a lesson, the sandbox and an exam's task. Each part selects its own content, so a typed letter draws only the prompt again. */
+import { Box } from 'ink';
+import { Band } from '../components/work/band.tsx';
+import { Output } from '../components/work/output.tsx';
+import { Prompt } from '../components/work/prompt.tsx';
+import { ToDo } from '../components/work/to-do.tsx';
+import { WorkHeader } from '../components/work/work-header.tsx';
 import { useTutor } from '../hooks/use-model.ts';
-import { workPanes } from '../work/panes.ts';
+import { workLayout } from '../work/work-layout.ts';
 
 export function WorkScreen() {
-  const { header, text, picture, output, pinned, prompt, footer } = useTutor(workPanes);
+  const layout = useTutor(workLayout);
   return (
-    <>
-      <Line text={header.text} />
-      <Rows rows={text} />
-      <Rows rows={picture} />
-      <Rows rows={output} />
-      <Rows rows={pinned} />
-      <Rows rows={prompt} />
-      <Line text={footer.text} />
-    </>
+    <Box flexDirection="column" paddingX={1}>
+      <WorkHeader isFolded={layout.shape === 'folded'} />
+      {layout.band > 0 && <Band {...layout} />}
+      <Output height={layout.output} isDivided={layout.isDivided} />
+      <ToDo height={layout.toDo} shape={layout.shape} />
+      <Prompt height={layout.prompt} />
+    </Box>
   );
 }

@@ -59,7 +59,7 @@ export function shellLayout(caption: readonly string[], room: Room, model: Termi
   const height = Math.max(0, free - drawn.length);
   const output = outputOf(scrollback, width, height, theme, filter);
   const above = Math.max(0, last - height);
-  const rule = ruleOver(output, isImprovising && above > 0, width, model);
+  const rule = ruleOver(output, isImprovising ? above : 0, width, model);
   return {
     lines: [...drawn, ...words, rule, ...output.rows.map(({ text }) => text), ...prompt],
     scroll: { above, height, offset: output.offset },
@@ -77,18 +77,10 @@ function promptLines({ width, height }: Room, model: TerminalModel): string[] {
 }
 
 /** Says where there is more output than the screen shows. */
-function ruleOver(
-  { hiddenColumns, offset }: Output,
-  beginsAbove: boolean,
-  width: number,
-  model: TerminalModel,
-): string {
+function ruleOver({ hiddenColumns, offset }: Output, above: number, width: number, model: TerminalModel): string {
   const { isImprovising, text, theme } = model;
-  const hint = beginsAbove
-    ? text.shell.above
-    : isImprovising && hiddenColumns > 0
-      ? text.shell.wider(hiddenColumns)
-      : '';
+  const hint =
+    above > 0 ? text.shell.above(above) : isImprovising && hiddenColumns > 0 ? text.shell.wider(hiddenColumns) : '';
   const label = offset > 0 ? `↓ ${text.present.moreOutput}` : hint;
   const shown = label === '' ? '' : `${clip(` ${label} `, width - 4)}──`;
   return theme.paint(offset > 0 ? 'warn' : 'border', '─'.repeat(width - cells(shown)) + shown);

@@ -1,9 +1,8 @@
 /** Lays out the editor below the task that it was opened for. */
-import type { Row } from '../rows.ts';
+import { type Row, rowsFrom } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
-import { geometryOf } from './geometry.ts';
-import { indented, textRows } from './panes.ts';
-import { taskRows } from './pinned.ts';
+import { markedPage } from './marked-page.ts';
+import { goalLines, openGoals, questionRows } from './task.ts';
 
 /** The editor's title, its keys and a few lines. */
 const fewestRows = 7;
@@ -18,13 +17,13 @@ export interface EditorPanes {
 
 export function editorPanes(model: TerminalModel): EditorPanes {
   const { height, width } = model.state;
-  const { mainWidth } = geometryOf(model);
-  const task = taskRows(model, mainWidth).slice(0, Math.max(1, height - 1 - fewestRows));
-  const page = textRows(model);
-  const used = page.slice(0, page.findLastIndex(({ text }) => text !== '') + 1);
-  // Without checked goals nothing is pinned, so the text itself is the task.
-  const isInView = model.policy.grading === 'atEnd' || used.length + task.length <= height * 0.5;
-  const above = isInView ? used.slice(0, Math.max(1, height - 1 - fewestRows)) : [];
-  const top = 1 + above.length + task.length;
-  return { text: indented(above), task: indented(task), top, width, height: height - top };
+  const most = Math.max(1, height - 1 - fewestRows);
+  const goals = openGoals(model).flatMap((goal) => goalLines(goal, model, false, width - 2));
+  const task = [...rowsFrom(goals), ...questionRows(model)].slice(0, most);
+  const page = model.screen === 'sandbox' ? [] : markedPage(model);
+  // Without checked goals, the text itself is the task.
+  const isInView = model.policy.grading === 'atEnd' || page.length + task.length <= height * 0.5;
+  const text = isInView ? page.slice(0, most) : [];
+  const top = 1 + text.length + task.length;
+  return { text, task, top, width, height: height - top };
 }

@@ -1,25 +1,35 @@
-/** Paints the first row of the work screen: the title and the subject at the left, and the other items at the right. */
-import { ends, neutralise } from '../../tutor/line.ts';
+/** The first row of the working screen: the title at the left, and the place in the lesson and `help` at the right. */
+import { cells, clip, neutralise } from '../../tutor/line.ts';
 import { type HeaderItem, headerOf } from '../../tutor/views/header.ts';
 import { paintCell } from '../blocks/terminal-lines.ts';
-import type { Row } from '../rows.ts';
+import { joined, type Row } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
+import { isWide } from './layout.ts';
+import { sceneRowOf } from './scene.ts';
+import { listed, wordButton } from './words.ts';
 
-const phoneWidth = 60;
-
-export function workHeader(model: TerminalModel): Row {
+/** @param isFolded  the scene's one row takes the place of the title */
+export function workHeader(model: TerminalModel, isFolded = false): Row {
   const { items } = headerOf(model);
-  const isLeft = ({ role }: HeaderItem) => role === 'title' || role === 'subject';
-  const left = items.filter(isLeft).map((item) => paintItem(item, model));
-  const right = items.filter((item) => !isLeft(item)).map((item) => paintItem(item, model));
-  return { text: ends(` ${left.join('')}`, ` ${right.join('  ')} `, model.state.width) };
+  const others = items.filter(({ role }) => role !== 'title' && role !== 'subject');
+  const right = listed([...others.map((item) => paintItem(item, model)), wordButton('help', model)], model);
+  const room = model.state.width - 2 - cells(right.text);
+  const scene = isFolded ? sceneRowOf(model, room - 2) : undefined;
+  const left = scene ?? { text: clip(titleOf(items, model), room - 2) };
+  return joined(left, ' '.repeat(Math.max(0, room - cells(left.text))), right);
 }
 
-function paintItem(item: HeaderItem, { state, theme }: TerminalModel): string {
+function titleOf(items: readonly HeaderItem[], { lesson, policy, state, theme }: TerminalModel): string {
+  const textOf = (wanted: HeaderItem['role']) => items.find(({ role }) => role === wanted)?.text ?? '';
+  // A lesson's text says what it is about. The subject of an exam's task is where to work.
+  const hasSubject = policy.texts !== 'lesson' || lesson?.place !== undefined || isWide(state);
+  const { title, symptom } = lesson?.ticket ?? { title: textOf('title'), symptom: hasSubject ? textOf('subject') : '' };
+  const rest = symptom === '' ? '' : ` · ${neutralise(symptom)}`;
+  return theme.paint('heading', neutralise(title)) + (lesson?.ticket ? rest : theme.paint('dim', rest));
+}
+
+function paintItem(item: HeaderItem, { theme }: TerminalModel): string {
   if (item.role === 'clock') return paintCell(item.cell, theme);
   if (item.role === 'countdown') return theme.paint(item.isUrgent ? 'warn' : 'bold', item.text);
-  const text = neutralise(state.width < phoneWidth ? (item.short ?? item.text) : item.text);
-  return item.role === 'title'
-    ? theme.paint('heading', text)
-    : theme.paint('dim', item.role === 'subject' ? ` · ${text}` : text);
+  return theme.paint('dim', neutralise(item.short ?? item.text));
 }

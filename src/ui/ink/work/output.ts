@@ -27,10 +27,24 @@ export interface Output {
   readonly offset: number;
   /** The most columns that a table in view has lost. */
   readonly hiddenColumns: number;
+  /** The lines of the last command's output that are not whole in view. */
+  readonly above: number;
 }
 
-/** @param filter  shows only lines that contain these words */
-export function outputOf(scrollback: Scrollback, width: number, height: number, theme: Theme, filter = ''): Output {
+const shellLine = /^([\w-]+@[\w.-]+:\S*|\/\S* )[$#] /;
+
+/**
+ * @param filter    shows only lines that contain these words
+ * @param isSpaced  sets off each command
+ */
+export function outputOf(
+  scrollback: Scrollback,
+  width: number,
+  height: number,
+  theme: Theme,
+  filter = '',
+  isSpaced = false,
+): Output {
   const { lines } = scrollback;
   const lineAt = (index: number) => {
     const entry = lines[index];
@@ -48,24 +62,21 @@ export function outputOf(scrollback: Scrollback, width: number, height: number, 
     const { hiddenColumns = 0, rows = [] } = fitted.get(index) ?? {};
     const entry = lines[index] ?? '';
     const own = typeof entry === 'string' ? rowsFrom(rows) : noteRows(entry, width, theme);
-    return own.map((row) => ({ row, hiddenColumns }));
+    const space =
+      isSpaced && isSetOff(scrollback, index) ? [{ row: { text: '' }, hiddenColumns, firstWhole: index }] : [];
+    return [...space, ...own.map((row, at) => ({ row, hiddenColumns, firstWhole: index + Number(at > 0) }))];
   });
   const offset = Math.max(0, Math.min(scrollback.offset, all.length - height));
   const shown = all.slice(Math.max(0, all.length - offset - height), all.length - offset);
   const hiddenColumns = Math.max(0, ...shown.map((each) => each.hiddenColumns));
-  return { rows: shown.map(({ row }) => row), offset, hiddenColumns };
+  const above = Math.max(0, (shown[0]?.firstWhole ?? 0) - scrollback.commandAt - 1);
+  return { rows: shown.map(({ row }) => row), offset, hiddenColumns, above };
 }
 
-/** Whether the output of a command needs more than `height` rows. */
-export function isLongerThan(output: string, width: number, height: number): boolean {
-  const lines = output.trimEnd().split('\n', height + 1);
-  return (
-    output !== '' &&
-    outputRows(
-      lines.map((line) => line.slice(0, width * (height + 1))),
-      width,
-    ).length > height
-  );
+/** An empty row separates a command from the output before it. */
+function isSetOff({ lines }: Scrollback, index: number): boolean {
+  const [before = '', line] = [lines[index - 1], lines[index]];
+  return typeof line === 'string' && shellLine.test(line) && before !== '';
 }
 
 /** The laptop's whole prompt stands below; in the output it would only push the command into a second row. */

@@ -4,23 +4,28 @@ import type { Token, Tokens } from 'marked';
 import { blockTokensOf } from '../../../lessons/schema/markdown-tokens.ts';
 import { commandsIn } from '../../../lessons/texts/commands-in.ts';
 import { sentencesOf } from '../../tutor/lessons/step-markdown.ts';
-import { neutralise } from '../../tutor/line.ts';
+import { neutralise, wrap } from '../../tutor/line.ts';
 import { codeLines, composeMarkdown, composeTokens } from '../../tutor/medium/markdown-lines.ts';
 import { type Row, rowsFrom } from '../rows.ts';
 import type { Theme } from '../theme.ts';
 
 /** A part of a text that stays on one page. */
 interface Piece {
-  readonly rows: readonly Row[];
+  readonly rows: readonly PageRow[];
   /** An empty row stands between it and the piece before. */
   readonly hasGap: boolean;
   readonly commands: number;
-  /** It ends with a colon, so it belongs with the next piece. */
+  /** It ends with a colon or is a heading, so it belongs with the next piece. */
   readonly leadsOn?: boolean;
 }
 
+export interface PageRow extends Row {
+  /** Set on the rows of a command. `index` counts the commands of the whole text. */
+  readonly command?: { readonly index: number; readonly line: string; readonly isFirstRow: boolean } | undefined;
+}
+
 export interface Page {
-  readonly rows: readonly Row[];
+  readonly rows: readonly PageRow[];
   readonly commands: number;
 }
 
@@ -45,8 +50,35 @@ export function paginate(markdown: string, size: PageSize, theme: Theme): Page[]
     // Commands stay below the sentence that introduces them, if that can be done.
     if (isAfterColon) while (start < pieces.length && (pieces[start]?.commands ?? 0) > 0) start++;
   }
+  return [...packed(pieces.slice(0, start), most), ...(size.lastRows < most ? [pieces.slice(start)] : [])].map(pageOf);
+}
+
+/** For a list whose items are painted already. The first one introduces the others. */
+export function paginateItems(items: readonly (readonly Row[])[], most: number): Page[] {
+  const pieces = items.map((rows, index) => ({ rows, hasGap: false, commands: 0, leadsOn: index === 0 }));
+  return packed(
+    pieces.flatMap((piece) => cutTo(piece, most)),
+    most,
+  ).map(pageOf);
+}
+
+/** @returns the whole blocks that fit on the first page, and the rest. A heading stays with the block after it. */
+export function splitAfterPage(markdown: string, size: PageSize, theme: Theme): [string, string] {
+  const blocks = blockTokensOf(markdown).map(({ raw }) => raw);
+  const upTo = (end: number) => blocks.slice(0, end).join('').trim();
+  let end = 0;
+  while (end < blocks.length && markdownRows(upTo(end + 1), size.width, theme).length <= size.rows) end++;
+  while (end > 0 && (blocks[end - 1]?.trim() === '' || leadsOn(blocks[end - 1] ?? ''))) end--;
+  return [upTo(end), blocks.slice(end).join('').trim()];
+}
+
+function leadsOn(markdown: string): boolean {
+  return /:$|^\*\*[^*]+\*\*$/.test(markdown.trim());
+}
+
+function packed(pieces: readonly Piece[], most: number): Piece[][] {
   const pages: Piece[][] = [];
-  for (const piece of pieces.slice(0, start)) {
+  for (const piece of pieces) {
     const open = pages.at(-1);
     if (open && pageOf([...open, piece]).rows.length <= most) open.push(piece);
     else {
@@ -56,7 +88,7 @@ export function paginate(markdown: string, size: PageSize, theme: Theme): Page[]
       pages.push([...moved, piece]);
     }
   }
-  return [...pages, ...(size.lastRows < most ? [pieces.slice(start)] : [])].map(pageOf);
+  return pages;
 }
 
 /** @returns the whole text, with commands that a click runs */
@@ -74,34 +106,49 @@ function pageOf(pieces: readonly Piece[]): Page {
 /** @param most  no piece has more rows */
 function piecesOf(markdown: string, width: number, most: number, theme: Theme): Piece[] {
   const tokens = blockTokensOf(neutralise(markdown)).filter(({ type }) => type !== 'space');
-  return tokens
-    .flatMap((token, index) => {
-      // Code stands out by its indentation and colour, and needs no empty rows.
-      const hasGap = token.type !== 'code' && token.type !== 'list' && tokens[index - 1]?.type !== 'code';
-      return piecesOfBlock(token, width, most, theme).map((piece, at) => ({ ...piece, hasGap: hasGap && at === 0 }));
-    })
-    .flatMap((piece) =>
-      Array.from({ length: Math.ceil(piece.rows.length / Math.min(most, piece.rows.length || 1)) }, (_, part) =>
-        part === 0
-          ? { ...piece, rows: piece.rows.slice(0, most) }
-          : { rows: piece.rows.slice(part * most, (part + 1) * most), hasGap: false, commands: 0 },
-      ),
-    );
+  const pieces = tokens.flatMap((token, index) => {
+    // Code stands out by its indentation and colour, and needs no empty rows.
+    const hasGap = token.type !== 'code' && token.type !== 'list' && tokens[index - 1]?.type !== 'code';
+    return piecesOfBlock(token, width, most, theme).map((piece, at) => ({ ...piece, hasGap: hasGap && at === 0 }));
+  });
+  let count = 0;
+  return pieces.flatMap((piece) => {
+    const rows = piece.rows.map((row) => (row.command ? { ...row, command: { ...row.command, index: count } } : row));
+    count += piece.commands;
+    return cutTo({ ...piece, rows }, most);
+  });
+}
+
+function cutTo(piece: Piece, most: number): Piece[] {
+  return Array.from({ length: Math.ceil(piece.rows.length / Math.min(most, piece.rows.length || 1)) }, (_, part) =>
+    part === 0
+      ? { ...piece, rows: piece.rows.slice(0, most) }
+      : { rows: piece.rows.slice(part * most, (part + 1) * most), hasGap: false, commands: 0 },
+  );
+}
+
+/** The `$` is not painted, because a tick may take its place. */
+function rowsOfCommand(line: string, width: number, theme: Theme): PageRow[] {
+  const lines = wrap(line, width - 4).map((part, row) => `  ${row === 0 ? '$' : ' '} ${theme.paint('code', part)}`);
+  return rowsFrom(lines, { kind: 'line', line }).map((row, at) => ({
+    ...row,
+    command: { index: 0, line, isFirstRow: at === 0 },
+  }));
 }
 
 function piecesOfBlock(token: Token, width: number, most: number, theme: Theme): Omit<Piece, 'hasGap'>[] {
   const piece = (lines: readonly string[], raw: string) => ({
     rows: rowsFrom(lines),
     commands: commandsIn(raw).length,
-    leadsOn: raw.trimEnd().endsWith(':'),
+    leadsOn: leadsOn(raw),
   });
   if (token.type === 'code')
     return String(token.text)
       .split('\n')
       .map((line) => {
         const isCommand = token.lang?.trim() === 'sh' && line.startsWith('$ ');
-        const click = isCommand ? ({ kind: 'line', line: line.slice(2) } as const) : undefined;
-        return { rows: rowsFrom(codeLines(line, width, theme), click), commands: Number(isCommand) };
+        const rows = isCommand ? rowsOfCommand(line.slice(2), width, theme) : rowsFrom(codeLines(line, width, theme));
+        return { rows, commands: Number(isCommand) };
       });
   if (token.type === 'list')
     return (token as Tokens.List).items.map((item, index) => {

@@ -1,69 +1,167 @@
-/** The text of a step or of an exam's task, in pages that leave room for the picture, the shell and what is pinned. */
-
-import { markdownOf, termsToExplain } from '../../tutor/lessons/step-markdown.ts';
-import { wrap } from '../../tutor/line.ts';
-import { rowsFrom } from '../rows.ts';
+/** The text of a step or of an exam's task, in pages that leave room for the scene, some output and what to do now. */
+import { markdownOf } from '../../tutor/lessons/step-markdown.ts';
+import { cells, neutralise, wrap } from '../../tutor/line.ts';
+import { createMemo } from '../../tutor/memo.ts';
+import { type Row, rowsFrom } from '../rows.ts';
+import { sceneSize } from '../scene/draw-scene.ts';
 import type { TerminalModel } from '../terminal-model.ts';
-import { geometryOf } from './geometry.ts';
-import { type Page, type PageSize, paginate } from './pages.ts';
-import { commandRows, taskRows } from './pinned.ts';
+import type { Theme } from '../theme.ts';
+import { fitsScene, isWide, wideBand } from './layout.ts';
+import { markdownRows, type Page, type PageSize, paginate, paginateItems, splitAfterPage } from './pages.ts';
+import { commandRows, goalLines, keepRows, questionRows } from './task.ts';
 
-export interface StepText {
-  readonly pages: readonly Page[];
-  readonly size: PageSize;
-  /** New terms whose explanation found no room on the page. */
-  readonly unexplained: readonly string[];
+export interface StepPage extends Page {
+  /** It may take the scene's place too. */
+  readonly isAlone?: boolean;
+  readonly hasOnlyChanges?: boolean;
 }
 
-let last: { readonly key: string; readonly theme: TerminalModel['theme']; readonly stepText: StepText } | undefined;
+interface Content {
+  readonly markdown: string;
+  /** The recent changes, and the Markdown that introduces them. */
+  readonly changes: readonly string[];
+  readonly lead: string;
+  /** What gives way to a text that does not fit beside the scene: nothing, the scene from the second page on, or the scene. */
+  readonly fills: 'laterPages' | 'nothing' | 'screen';
+}
 
-export function stepTextOf(model: TerminalModel): StepText {
-  const { lesson, state, theme } = model;
-  const markdown = markdownOf(model);
-  const size = pageSizeOf(model);
-  const key = JSON.stringify([markdown, size, state.language, lesson?.newTerms]);
-  if (last?.key !== key || last.theme !== theme)
-    last = { key, theme, stepText: withTerms(paginate(markdown, size, theme), size, model) };
-  return last.stepText;
+/** Longer lines are hard to read. */
+const widestText = 100;
+/** The header, two rules and the prompt. */
+const fixedRows = 4;
+const usualHeight = 24;
+/** The empty rows above the text and the scene. Only a text that needs them takes them. */
+const gapRows = 2;
+/** A lower screen plans only the scene's one row. */
+const wholeSceneFrom = 22;
+/** A debrief of more pages takes the scene's rows after its first page. */
+const mostPagesBesideScene = 2;
+
+const byInputs = createMemo<readonly StepPage[]>();
+const byContent = createMemo<readonly StepPage[]>();
+
+/** @returns at least one page */
+export function stepPages(model: TerminalModel): readonly StepPage[] {
+  const { exam, lesson, policy, screen, state, textPage, theme } = model;
+  const inputs = [lesson, textPage?.text, exam?.openTask?.task, screen, policy, theme];
+  const settings = [state.width, state.height, state.isLarge, state.language, state.band === 'briefing'];
+  return byInputs([...inputs, ...settings], () => {
+    const content = contentOf(model);
+    const hasScene = expectsScene(model) && content.fills !== 'screen';
+    const [usual, full] = [pageSizeOf(model, hasScene), pageSizeOf(model, false, content.fills !== 'nothing')];
+    return byContent([JSON.stringify([content, usual, full, hasScene, state.isLarge]), theme], () =>
+      pagesOf(content, usual, full, theme)
+        .map((page) => ({ ...page, isAlone: page.isAlone || !hasScene }))
+        .map((page) => (state.isLarge ? spaced(page, usual.lastRows) : page)),
+    );
+  });
+}
+
+export function openPage(model: TerminalModel): StepPage {
+  const pages = stepPages(model);
+  return pages[Math.min(pageIndexOf(model), pages.length - 1)] ?? { rows: [], commands: 0 };
+}
+
+export function pageIndexOf({ exam, state }: TerminalModel): number {
+  return exam?.openTask ? state.exam.top : state.reading.page;
+}
+
+export function areChangesNext(model: TerminalModel): boolean {
+  return stepPages(model)[pageIndexOf(model) + 1]?.hasOnlyChanges === true;
 }
 
 /** @returns for each page, how many commands stand on it and before it */
 export function commandsByPage(model: TerminalModel): readonly number[] {
   let count = 0;
-  return stepTextOf(model).pages.map(({ commands }) => {
+  return stepPages(model).map(({ commands }) => {
     count += commands;
     return count;
   });
 }
 
-function pageSizeOf(model: TerminalModel): PageSize {
+function contentOf(model: TerminalModel): Content {
+  const { lesson, screen, state, text } = model;
+  const nothing: Content = { markdown: '', changes: [], lead: '', fills: 'nothing' };
+  if (screen === 'sandbox') return isWide(state) ? { ...nothing, markdown: text.sandbox.about } : nothing;
+  const markdown = markdownOf(model);
+  if (!lesson) return { ...nothing, markdown };
+  if (lesson.kind === 'debrief') return { ...nothing, markdown, fills: 'laterPages' };
+  const isFirst = lesson.stepIndex === 0;
+  const isBriefing = isFirst || state.band === 'briefing';
+  const { changeLog: changes, summary = '', ticket } = lesson;
+  if (!ticket)
+    return { ...nothing, markdown, changes: isBriefing ? changes : [], lead: `**${text.lesson.changeLog}**` };
+  // While the learner works on an incident, its ticket is the header.
+  if (!isBriefing && !isWide(state)) return nothing;
+  const fills = isWide(state) ? 'nothing' : 'screen';
+  return { markdown: isFirst ? markdown : isBriefing ? summary : '', changes, lead: ticket.task, fills };
+}
+
+/** It does not ask the cluster, so that no page breaks anew when the scene changes. */
+function expectsScene({ lesson, policy }: TerminalModel): boolean {
+  return policy.hasScene && (!policy.canSkip || lesson?.isSolved === true || lesson?.kind === 'debrief');
+}
+
+/** @param fillsScreen  the text leaves only one row to the scene and one to the output */
+export function pageSizeOf(model: TerminalModel, hasScene: boolean, fillsScreen = false): PageSize {
   const { lesson, state } = model;
-  const { gap, mainWidth, pictureRows, roomForText, textWidth: width } = geometryOf(model);
+  const width = Math.min(state.width - 2, widestText);
+  if (isWide(state))
+    return { width: hasScene ? wideBand.textWidth : width, rows: wideBand.rows, lastRows: wideBand.rows };
+  const hasWholeScene = hasScene && fitsScene(state) && state.height >= wholeSceneFrom;
+  const scene = hasWholeScene ? sceneSize.height : Number(expectsScene(model));
   const commands = lesson?.solution.length ? [] : (lesson?.commands ?? []);
-  const rowsOf = (lines: readonly string[]) =>
-    Math.max(1, ...lines.map((command) => commandRows(command, model, mainWidth).length));
-  const action = rowsOf(commands);
-  const isReading = commands.length === 0 && (lesson?.kind === 'read' || lesson?.kind === 'predict');
-  const output = Math.max(isReading ? 2 : 3, Math.floor(state.height / (isReading ? 6 : 4.5)));
-  const task = taskRows(model, mainWidth).length;
-  // The long command of a solution takes rows from the output and the picture first, and only then from the text.
-  const besideSolution = roomForText + pictureRows + gap - rowsOf(lesson?.solution ?? []) - 1;
-  const room = lesson?.solution.length
-    ? Math.min(roomForText - action - output, besideSolution)
-    : roomForText - action - output;
+  const rowsOf = (lines: readonly string[]) => Math.max(1, ...lines.map((line) => commandRows(line, model).length));
+  const isReading = commands.length === 0 && lesson !== undefined && lesson.kind !== 'do';
+  const spare = state.height - (hasWholeScene ? usualHeight : usualHeight - sceneSize.height - gapRows);
+  const output = fillsScreen ? 1 : (isReading ? 2 : 3) + Math.max(0, Math.floor(spare / 2));
+  const free = state.height - fixedRows;
+  // The long command of a solution takes rows from the output and the scene first, and only then from the text.
+  const room = Math.min(free - rowsOf(commands) - scene - output, free - rowsOf(lesson?.solution ?? []) - 1);
+  const goal = Math.max(1, ...(lesson?.goals ?? []).map((each) => goalLines(each, model, false, width).length));
+  const task = keepRows(model).length + questionRows(model).length + goal - 1;
   const rows = Math.max(2, room);
   return { width, rows, lastRows: task === 0 ? rows : room - task };
 }
 
-/** Explains the new terms below a text that leaves room for that. */
-function withTerms(pages: readonly Page[], size: PageSize, model: TerminalModel): StepText {
-  const { theme } = model;
-  const { glossary } = model.text;
-  const terms = termsToExplain(model);
-  const lines = terms.flatMap((term) => wrap(`${glossary.nameOf(term)}: ${glossary.explanations[term]}`, size.width));
-  const [only] = pages;
-  if (!only || terms.length === 0 || pages.length > 1 || only.rows.length + 1 + lines.length > size.lastRows)
-    return { pages, size, unexplained: terms.map(glossary.nameOf) };
-  const rows = [...only.rows, ...rowsFrom(['', ...lines].map((line) => theme.paint('dim', line)))];
-  return { pages: [{ ...only, rows }], size, unexplained: [] };
+function pagesOf(content: Content, usual: PageSize, full: PageSize, theme: Theme): StepPage[] {
+  const { changes, fills, markdown } = content;
+  const size = fills === 'screen' ? full : usual;
+  if (changes.length > 0)
+    return withChanges(content, size, fills === 'nothing' && size.width > wideBand.textWidth ? gapRows : 0, theme);
+  const pages = paginate(markdown, size, theme);
+  if (fills !== 'laterPages' || pages.length <= mostPagesBesideScene) return pages;
+  const [first, rest] = splitAfterPage(markdown, usual, theme);
+  return [
+    ...(first === '' ? [] : paginate(first, { ...usual, lastRows: usual.rows }, theme)),
+    ...paginate(rest, full, theme).map((page) => ({ ...page, isAlone: true })),
+  ];
+}
+
+/** The changes follow the text: on its last page if they fit there, or else on a page of their own. @param spare  rows to leave free there */
+function withChanges({ changes, lead, markdown }: Content, size: PageSize, spare: number, theme: Theme): StepPage[] {
+  const open = { ...size, lastRows: size.rows };
+  const items = [markdownRows(lead, size.width, theme), ...changes.map((each) => changeRows(each, size.width, theme))];
+  const pages = paginate(markdown, open, theme).filter(({ rows }) => rows.length > 0);
+  const last = pages.at(-1);
+  const together = [...(last ? [...last.rows, { text: '' }] : []), ...items.flat()];
+  if (together.length <= size.lastRows - spare)
+    return [...pages.slice(0, -1), { rows: together, commands: last?.commands ?? 0 }];
+  const own = paginateItems(items, size.rows).map((page) => ({ ...page, hasOnlyChanges: true }));
+  const leavesRoomForTask = (own.at(-1)?.rows.length ?? 0) <= size.lastRows;
+  return [...pages, ...own, ...(leavesRoomForTask ? [] : [{ rows: [], commands: 0 }])];
+}
+
+/** The rows of a change are indented as far as its time is wide. */
+function changeRows(change: string, width: number, theme: Theme): Row[] {
+  const [, time = '', what = ''] = /^([\d:]+ |)(.*)$/s.exec(neutralise(change).replaceAll('\n', ' ')) ?? [];
+  const lines = wrap(what, width - cells(time));
+  return rowsFrom(lines.map((line, row) => (row === 0 ? theme.paint('dim', time) : ' '.repeat(cells(time))) + line));
+}
+
+/** In large print, empty rows separate the lines if there is room. */
+function spaced(page: StepPage, most: number): StepPage {
+  return page.rows.length * 2 - 1 > most
+    ? page
+    : { ...page, rows: page.rows.flatMap((row) => [{ text: '' }, row]).slice(1) };
 }

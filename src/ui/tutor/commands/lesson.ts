@@ -1,6 +1,8 @@
 /** Effects on a lesson and its shell. `decisions/lesson.ts` says which word leads to which. */
+
 import { clip } from '../line.ts';
 import { changesNote, literal, solutionNote } from '../notes.ts';
+import { reply } from '../shell/folding.ts';
 import { commandOnOffer } from '../step.ts';
 import type { Text } from '../text/en.ts';
 import type { Tutor } from '../tutor.ts';
@@ -24,10 +26,9 @@ export function lessonCommands(tutor: Tutor) {
     sayIfUnsaved();
   };
   const stepBy = (steps: 1 | -1) => goTo((tutor.state.lesson?.stepIndex ?? 0) + steps);
-  const tell = (markdown: string) => tutor.shell?.tell({ tone: 'info', markdown });
 
   return {
-    tell: (_how: string, markdown: string) => tell(markdown),
+    tell: (_how: string, markdown: string) => reply(tutor, { tone: 'info', markdown }),
     /** Replaces the note before it, so that asking again does not push the output away. */
     tellPause(_how: string, markdown: string) {
       tutor.shell?.takeBack('pause');
@@ -59,18 +60,19 @@ export function lessonCommands(tutor: Tutor) {
     showSolution: () => tutor.run?.peek(),
     showMore: () => tutor.run?.showMore(),
     showLess: () => tutor.run?.showMore(false),
-    printSolution: () => tutor.shell?.tell(solutionNote(tutor.state.lesson?.solution ?? [], tutor.text())),
+    printSolution: () => reply(tutor, solutionNote(tutor.state.lesson?.solution ?? [], tutor.text())),
     printGoals() {
       const { allGoals = [], changeLog = [], goals: shown = [] } = tutor.state.lesson ?? {};
       const text = tutor.text();
-      if (changeLog.length > 0) tutor.shell?.tell(changesNote(changeLog, text));
-      // Above the prompt there is room for only one long finding.
+      if (tutor.view.hasPageOfChanges) showBriefing(tutor);
+      else if (changeLog.length > 0) tutor.shell?.tell(changesNote(changeLog, text));
       const withFinding = (goal: string) => {
         const { detail = '', state } = shown.find((each) => each.text === goal) ?? {};
         return state === 'open' && detail !== '' ? `${goal} ${text.lesson.now} ${literal(detail)}` : goal;
       };
       const goals = allGoals.map((goal) => `- ${withFinding(goal)}`).join('\n');
-      tell(goals === '' ? text.lesson.noGoal : `**${text.lesson.goals}:**\n${goals}`);
+      const markdown = goals === '' ? text.lesson.noGoal : `**${text.lesson.goals}:**\n${goals}`;
+      tutor.shell?.tell({ tone: 'info', markdown });
     },
     undo() {
       const { cluster, shell } = tutor;
@@ -82,6 +84,16 @@ export function lessonCommands(tutor: Tutor) {
       tutor.say(describeUndone(command, tutor.text()));
     },
   };
+}
+
+/** Brings back the text, and adds the recent changes to it. */
+function showBriefing(tutor: Tutor): void {
+  tutor.send({ type: 'zoom.changed', isZoomed: false });
+  tutor.refresh();
+  const { length } = tutor.state.reading.pages;
+  tutor.send({ type: 'band.changed', band: 'briefing' });
+  tutor.refresh();
+  if (tutor.state.reading.pages.length > length) tutor.send({ type: 'page.turned', page: 0 });
 }
 
 /** @returns the undone command and its most important reverted change, if that is short */

@@ -3,7 +3,7 @@ import { castDraft, type Draft } from 'immer';
 import type { TraceTop } from '../cluster/trace-scroll.ts';
 import { createInputLine, type FilterTarget, type InputLine } from '../find.ts';
 import type { Arrangement } from '../lessons/lesson-order.ts';
-import type { MenuKind } from '../state.ts';
+import type { Band, MenuKind } from '../state.ts';
 import { beginning, type TabPosition, type TutorState, type Window, wholeTimeline } from '../state.ts';
 import type { Language } from '../text/language.ts';
 import type { TextDocument } from '../text-editor/document.ts';
@@ -24,6 +24,7 @@ interface EventData {
   'language.chosen': { language: Language };
   'printSize.chosen': { isLarge: boolean };
   'zoom.changed': { isZoomed: boolean };
+  'band.changed': { band: Band };
   'mouse.switched': { hasMouse: boolean };
 
   /** The cluster or the shell has changed, so views read them again. */
@@ -83,6 +84,10 @@ const handlers: { readonly [Type in EventType]: (draft: Draft<TutorState>, event
   },
   'zoom.changed'(draft, { isZoomed }) {
     draft.isZoomed = isZoomed;
+    if (!isZoomed) draft.band = 'step';
+  },
+  'band.changed'(draft, { band }) {
+    draft.band = band;
   },
   'mouse.switched'(draft, { hasMouse }) {
     draft.hasMouse = hasMouse;

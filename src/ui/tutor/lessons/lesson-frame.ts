@@ -38,6 +38,7 @@ export function framed(
     text: (showsMore && more.length > 0 ? more : [...remarks, cause, ...(ending === '' ? [] : [ending])]).join('\n\n'),
     subject: texts.subject,
     summary: texts.summary,
+    ticket: texts.ticket,
     keep,
     hasMore: more.length > 0 && !showsMore,
     showsMore,

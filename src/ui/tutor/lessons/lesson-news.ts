@@ -1,6 +1,14 @@
 /** Compares two views of a lesson: which events lie between them, and where the learner reads on. */
 import { isSlowly } from '../../../lessons/texts/slowly.ts';
-import { type AtStep, hasOpenTask, isLastPage, isUnanswered, needsOnlyTime, type Reading } from '../step.ts';
+import {
+  type AtStep,
+  hasOpenTask,
+  isLastPage,
+  isOtherStep,
+  isUnanswered,
+  needsOnlyTime,
+  type Reading,
+} from '../step.ts';
 import type { LessonView } from '../view.ts';
 
 type GoalNews = 'goals.expected' | 'goals.met' | 'goals.reopened' | 'lesson.finished';
@@ -68,10 +76,6 @@ function goalNewsOf(lesson: LessonView): GoalNews {
   if (lesson.isFinished) return 'lesson.finished';
   if (!hasOpenTask(lesson)) return 'goals.met';
   return needsOnlyTime(lesson) ? 'goals.expected' : 'goals.reopened';
-}
-
-function isOtherStep(a: LessonView | undefined, b: LessonView | undefined): boolean {
-  return a?.id !== b?.id || a?.stepIndex !== b?.stepIndex;
 }
 
 /** `slowly` and `despacio` are one command, so a change of language does not make it due again. */

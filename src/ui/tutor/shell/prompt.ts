@@ -1,4 +1,5 @@
 /** The tutor's one prompt: Enter alone, a digit and the tutor's words go to the tutor, and everything else to the shell. */
+
 import { isSlowly } from '../../../lessons/texts/slowly.ts';
 import { continuedPrompt } from '../coach/place.ts';
 import { endPagedInput, pressInPager, takePaged } from '../commands/pager.ts';
@@ -7,6 +8,7 @@ import { commandRunBy } from '../step.ts';
 import type { Tutor } from '../tutor.ts';
 import type { ClockView, TutorShell } from '../view.ts';
 import { readWord, wordsOf } from '../words.ts';
+import { foldForLastCommand } from './folding.ts';
 import { ShellPane } from './shell-pane.ts';
 
 export function openPrompt(tutor: Tutor, shell: TutorShell, history: readonly string[]): ShellPane {
@@ -79,6 +81,7 @@ export function openPrompt(tutor: Tutor, shell: TutorShell, history: readonly st
       const index = running?.step === tutor.state.lesson?.stepIndex ? running?.index : undefined;
       if (tutor.coach) tutor.coach.afterLine(ended, index);
       else tutor.refresh();
+      foldForLastCommand(tutor);
     },
   });
   return pane;

@@ -61,6 +61,7 @@ export const en = {
   lesson: {
     step: (index: number, count: number) => `step ${index} of ${count}`,
     goals: 'Goals',
+    moreGoals: (count: number) => `${count} more ${count === 1 ? 'goal' : 'goals'}`,
     changeLog: 'Recent changes',
     goal: { holding: 'checking', kept: 'must stay so', met: 'met', open: 'not yet' },
     now: 'Now:',
@@ -188,7 +189,7 @@ export const en = {
     title: 'Glossary',
     onThisPage: 'On this page',
     others: 'All words',
-    newWords: (terms: string, example: string) => `New words: ${terms} · type ${example}`,
+    underlined: (example: string) => `An underlined word is new: click it, or type \`${example}\`.`,
     unknown: (term: string) => `The glossary has no ${term}. \`word\` alone lists all terms.`,
     explanations: glossaryEnglish as Readonly<Record<string, string>>,
     /** Some terms have a word of their own in Spanish. */
@@ -196,7 +197,7 @@ export const en = {
   },
   shell: {
     howToQuit: 'To leave the tutor, type `quit`.',
-    above: '↑ PgUp shows the beginning',
+    above: (lines: number) => `↑ ${lines} more ${lines === 1 ? 'line' : 'lines'} · PgUp`,
     wider: (columns: number) => `${columns} more ${columns === 1 ? 'column' : 'columns'} · PgUp`,
     search: 'search',
     noMatch: 'nothing found',

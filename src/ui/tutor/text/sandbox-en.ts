@@ -3,6 +3,8 @@ import type { OpenFailure } from '../../../shell/laptop/sessions/session-text.ts
 /** Texts of the sandbox and its menus. */
 export const sandboxEnglish = {
   title: 'Sandbox',
+  about:
+    'This cluster is yours, and has no task. Create something, or break something with `faults`.\n\n`undo` takes your last change back. `menu` saves the cluster, or starts another one.',
   faultMenu: 'Break something',
   heal: 'Repair:',
   healAbout: 'as it was before',

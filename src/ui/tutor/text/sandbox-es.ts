@@ -2,6 +2,8 @@ import type { SandboxText } from './sandbox-en.ts';
 
 export const sandboxSpanish: SandboxText = {
   title: 'Modo libre',
+  about:
+    'Este clúster es tuyo y no tiene tarea. Crea algo, o rompe algo con `averías`.\n\n`deshacer` revierte tu último cambio. `menú` guarda el clúster o empieza otro.',
   faultMenu: 'Romper algo',
   heal: 'Reparar:',
   healAbout: 'como estaba antes',

@@ -150,7 +150,7 @@ test('the footer of a lesson stays the same from step to step', async () => {
     await app.run(line);
     expect(footer()).toBe(first);
   }
-  expect(app.screen()).toContain('step 3 of 4');
+  expect(app.screen()).toContain('3/4 · ');
 });
 
 test('typing replaces a proposed name; editing keys keep it', () => {

@@ -84,7 +84,7 @@ test('a command longer than a row is wrapped, not cut, in the text and above the
 
 test('a long title does not touch the number of the step', async () => {
   const app = await openStep({ ...fakeLesson, title: 'What happens when you press Enter, and long after that' });
-  expect(app.screen().split('\n')[0]).toMatch(/Enter.*… +10× +step 3 of 4/);
+  expect(app.screen().split('\n')[0]).toMatch(/Enter.*… +10× · 3\/4 · help/);
 });
 
 test('the verdict on an earlier answer does not stand between a question and its options', async () => {

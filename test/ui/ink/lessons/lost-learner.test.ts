@@ -5,7 +5,7 @@ import { openTutor } from '../open-tutor.ts';
 async function openInsideAPod() {
   const app = await openTutor(1, 'en', { lessonId: 'inside-a-pod' });
   onTestFinished(app.close);
-  await app.sees('step 1 of');
+  await app.sees(/ 1\/\d+ · /);
   await app.settled();
   return app;
 }
@@ -50,7 +50,7 @@ test('in a container Enter offers exit first, and a prediction that was never tr
 test('`goal` says what each open goal has found, also where the screen has room for only one finding', async () => {
   const app = await openTutor(1, 'en', { lessonId: 'grand-opening' });
   onTestFinished(app.close);
-  await app.sees('step 1 of');
+  await app.sees(/ 1\/\d+ · /);
   while (app.tutor.state.lesson?.kind !== 'do') app.tutor.give('nextStep');
   await app.sees('Now:');
   app.resize(80, 60);

@@ -6,7 +6,6 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { prepare } from '../../../../src/lessons/start/prepare.ts';
 import { lessonRecipe } from '../../../../src/lessons/start/recipe.ts';
 import { standaloneTask } from '../../../../src/lessons/tasks.ts';
-import { textFor } from '../../../../src/ui/tutor/text/language.ts';
 import { lessons } from '../../../lessons/all-lessons.ts';
 import { checkedSnapshot } from '../../../lessons/same-run.ts';
 import {
@@ -34,7 +33,7 @@ for (const [index, lesson] of lessons.entries())
     const played = await openTutor(speed, language, {}, {}, { snapshots: { read } });
     played.close();
     played.press(...`:${lesson.texts[language].title}`, 'enter');
-    await played.sees(textFor(language).lesson.step(1, lesson.steps.length));
+    await played.sees(` 1/${lesson.steps.length} · `);
     await played.settled();
 
     await played.tutor.run?.observe();

@@ -25,7 +25,7 @@ test('Enter alone leads from the first step to the next lesson, and never past a
   await app.run('');
   for (const step of [2, 3]) {
     await app.run('');
-    expect(app.screen()).toContain(`step ${step} of 6`);
+    expect(app.screen()).toContain(`${step}/6 · `);
     await app.run('1');
     await app.run('');
   }
@@ -39,7 +39,7 @@ test('Enter alone leads from the first step to the next lesson, and never past a
   while (!app.pinned().includes('Lesson complete')) await app.run('');
   expect(app.pinned()).toMatch(/You declare how many pods[\s\S]*Enter ▸ next lesson: Your first pod/);
   await app.run('');
-  expect(app.screen()).toMatch(/Your first pod .* step 1 of/);
+  expect(app.screen()).toMatch(/Your first pod .* 1\/\d · help/);
 });
 
 test('the question stays in view after its command has run, and a digit answers it', async () => {
@@ -95,7 +95,7 @@ test('a repair at the first step is noticed, and Enter skips the questions that 
   await app.run('kubectl scale deployment web --replicas=3; sleep 10');
   await app.sees('you have already fixed it');
   await app.run('');
-  expect(app.screen()).toContain('step 5 of 6');
+  expect(app.screen()).toContain('5/6 · ');
 });
 
 test('the last step shows the cause, `more` the rest, and `back` returns', async () => {
@@ -107,7 +107,7 @@ test('the last step shows the cause, `more` the rest, and `back` returns', async
   await app.run('back');
   expect(app.screen()).toContain('Somebody removed a loop');
   await app.run('');
-  expect(app.screen()).toContain('step 5 of 6');
+  expect(app.screen()).toContain('5/6 · ');
 });
 
 test('a status that does not fit beside its goal stands under that goal, not under the last one', async () => {

@@ -1,13 +1,16 @@
 /** Checks that what to do now stands whole above the prompt, at every size and in both languages. */
 import { expect } from 'vitest';
-import type { Row } from '../../../../src/ui/ink/rows.ts';
 import type { TerminalModel } from '../../../../src/ui/ink/terminal-model.ts';
-import { workPanes } from '../../../../src/ui/ink/work/panes.ts';
+import type { Shape } from '../../../../src/ui/ink/work/layout.ts';
+import { wholeSceneOf } from '../../../../src/ui/ink/work/scene.ts';
+import { openPage } from '../../../../src/ui/ink/work/step-text.ts';
+import { openGoals } from '../../../../src/ui/ink/work/task.ts';
 import { splitQuestion } from '../../../../src/ui/tutor/lessons/step-markdown.ts';
 import { cells, withoutColours } from '../../../../src/ui/tutor/line.ts';
 import { composeMarkdown } from '../../../../src/ui/tutor/medium/markdown-lines.ts';
 import { commandOnOffer, isLastPage } from '../../../../src/ui/tutor/step.ts';
 import type { OpenTutor } from '../open-tutor.ts';
+import { partsOf } from './parts.ts';
 
 const sizes = [
   { width: 80, height: 24 },
@@ -18,38 +21,51 @@ const sizes = [
 
 /** Without spaces, so that it does not matter where a line was broken. */
 const letters = (text: string) => withoutColours(text).replace(/\s/g, '');
-const lettersOf = (rows: readonly Row[]) => letters(rows.map(({ text }) => text).join(''));
+const lettersOf = (rows: readonly string[]) => letters(rows.join(''));
+/** A command stands after `$`, a tick, an arrow or nothing. */
+const withoutSigns = (text: string) => text.replace(/[$✓▸]/g, '');
+/** A goal that must keep to one row is cut, but not before this many letters. */
+const leastOfGoal = 40;
 const rendered = (markdown: string, { theme }: TerminalModel) =>
   letters(composeMarkdown(markdown, 10_000, theme).join(''));
 
 /** @returns what must be pinned, from the lesson's data */
-function mustBePinned(model: TerminalModel): string[] {
+function mustBePinned(model: TerminalModel, shape: Shape): string[] {
   const { lesson, state, step, terminal } = model;
   // A here-document is offered by its first line.
   const [offered = ''] = (commandOnOffer(model) ?? '?').split('\n');
   const command = step === 'command' && terminal?.editor.line === '' ? [letters(offered)] : [];
   if (!lesson || !isLastPage(state)) return [...command, 'Enter▸'];
-  const question = lesson.stepAfterRepair === undefined ? lesson.question : undefined;
+  const isFolded = shape === 'folded';
+  const isAsked = lesson.stepAfterRepair === undefined && (!isFolded || lesson.question?.isOpen);
+  const question = isAsked ? lesson.question : undefined;
   const markdown = [
-    ...lesson.goals.flatMap(({ reason, text }) => [text, reason ?? '']),
+    ...lesson.goals.map(({ reason }) => reason ?? ''),
     ...(question ? [splitQuestion(lesson.text)[1], ...question.options.map(({ text }) => text)] : []),
-    lesson.isFinished ? lesson.keep : '',
+    lesson.isFinished && !isFolded ? lesson.keep : '',
   ];
-  return [...command, ...markdown.map((text) => rendered(text, model))];
+  const [first] = step === 'task' || step === 'waiting' ? openGoals(model) : [];
+  const goal = rendered(first?.text.replace(/\.$/, '') ?? '', model);
+  const shownOfGoal = shape === 'stacked' ? goal : goal.slice(0, leastOfGoal);
+  return [...command, shownOfGoal, ...markdown.map((text) => rendered(text, model))];
 }
 
-/** @param frame  what Ink has made of these panes; without it, their own rows are checked */
+/** @param frame  what Ink has made of the parts; without it, their own rows are checked */
 function expectPinned({ app }: OpenTutor, frame?: readonly string[]): void {
   const model = app.model();
   const { height, width } = model.state;
-  const { main, picture, pinned, prompt } = workPanes(model);
-  const where = `${width}×${height} ${model.state.language}:\n${withoutColours(main.map((row) => row.text).join('\n'))}`;
-  expect(main.length, where).toBe(height - 2);
-  expect(Math.max(...main.map((row) => cells(row.text))), where).toBeLessThanOrEqual(width);
-  const rows = frame?.slice(-1 - prompt.length - pinned.length, -1 - prompt.length);
-  const shown = rows ? letters(rows.map((row) => withoutColours(row)).join('')) : lettersOf(pinned);
-  for (const wanted of mustBePinned(model)) expect(shown, where).toContain(wanted);
-  if (height >= 24) expect(picture.length, where).toBeGreaterThan(1);
+  const { layout, output, prompt, scene, text, toDo } = partsOf(model);
+  const all = [...text, ...scene, ...output, ...toDo, ...prompt];
+  const where = `${width}×${height} ${model.state.language}:\n${all.join('\n')}`;
+  expect(1 + layout.band + output.length + toDo.length + prompt.length, where).toBe(height);
+  expect(Math.max(...all.map(cells)), where).toBeLessThanOrEqual(width - 2);
+  const shown = lettersOf(frame?.slice(-prompt.length - toDo.length, -prompt.length) ?? toDo);
+  for (const wanted of mustBePinned(model, layout.shape)) expect(shown, where).toContain(wanted);
+  // Only what the learner has brought on takes the scene's rows: output, a solution, or a fix that does not count.
+  const { lesson } = model;
+  const isCrowded = lesson?.solution.length || lesson?.goals.some(({ reason }) => reason) || prompt.length > 1;
+  if (height >= 24 && layout.shape !== 'folded' && !openPage(model).isAlone && !isCrowded)
+    expect(scene, where).toHaveLength(wholeSceneOf(model).length);
 }
 
 /** The pages of a step, as the screen shows them one after the other, are its whole text. */
@@ -58,12 +74,15 @@ function expectWholeText({ tutor, app }: OpenTutor): void {
   if (!lesson) return;
   const pages = reading.pages.map((_, page) => {
     tutor.send({ type: 'page.turned', page });
-    return lettersOf(workPanes(app.model()).text);
+    tutor.send({ type: 'band.changed', band: 'step' });
+    return lettersOf(partsOf(app.model()).text);
   });
   const whole = rendered(lesson.question ? splitQuestion(lesson.text)[0] : lesson.text, app.model());
+  const where = `step ${lesson.stepIndex + 1} at ${width}×${height}`;
   // A table's cells are cut to its columns.
-  if (!/^\|/m.test(lesson.text))
-    expect(pages.join(''), `step ${lesson.stepIndex + 1} at ${width}×${height}`).toContain(whole);
+  if (!/^\|/m.test(lesson.text)) expect(withoutSigns(pages.join('')), where).toContain(withoutSigns(whole));
+  if (lesson.stepIndex === 0)
+    for (const change of lesson.changeLog) expect(pages.join(''), where).toContain(letters(change));
 }
 
 /**
@@ -72,7 +91,7 @@ function expectWholeText({ tutor, app }: OpenTutor): void {
  */
 export function expectWholeScreen(played: OpenTutor, frame: readonly string[], isNewStep: boolean): void {
   const { tutor } = played;
-  const { language: spoken, reading } = tutor.state;
+  const { band, language: spoken, reading } = tutor.state;
   expectPinned(played, frame);
   for (const language of ['en', 'es'] as const)
     for (const size of sizes) {
@@ -84,4 +103,5 @@ export function expectWholeScreen(played: OpenTutor, frame: readonly string[], i
   tutor.send({ type: 'language.chosen', language: spoken });
   tutor.send({ type: 'terminal.resized', width: 80, height: 24 });
   tutor.send({ type: 'page.turned', page: reading.page });
+  tutor.send({ type: 'band.changed', band });
 }

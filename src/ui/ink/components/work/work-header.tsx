@@ -1,0 +1,9 @@
+/** The first row of the working screen. */
+import { useTutor } from '../../hooks/use-model.ts';
+import { workHeader } from '../../work/header.ts';
+import { Line } from '../lines.tsx';
+
+/** @param isFolded  the scene's one row takes the place of the title */
+export function WorkHeader({ isFolded = false }: { readonly isFolded?: boolean }) {
+  return <Line text={useTutor((model) => workHeader(model, isFolded).text)} />;
+}

@@ -1,0 +1,26 @@
+/** Finds what a click on the working screen means. */
+import type { Action } from '../../tutor/input/action.ts';
+import { clickAt, type Row } from '../rows.ts';
+import type { TerminalModel } from '../terminal-model.ts';
+import { workHeader } from './header.ts';
+import type { Area } from './layout.ts';
+import { markedPage } from './marked-page.ts';
+import { outputPaneRows } from './output-pane.ts';
+import { sceneRows } from './scene.ts';
+import { toDoRows } from './to-do.ts';
+import { workLayout } from './work-layout.ts';
+
+export function workClick(model: TerminalModel, row: number, column: number): Action | undefined {
+  const { band, isDivided, output, scene, shape, text, toDo, width } = workLayout(model);
+  const within = ({ left, rows, top }: Area, content: readonly Row[]) =>
+    row - 1 - top < rows ? clickAt(content[row - 1 - top], column - 1 - left) : undefined;
+  const click =
+    within({ top: -1, left: 0, rows: 1 }, [workHeader(model, shape === 'folded')]) ??
+    within(text, markedPage(model)) ??
+    within(scene, sceneRows(model, scene.rows, width - scene.left)) ??
+    within({ top: band, left: 0, rows: output }, outputPaneRows(model, output, isDivided)) ??
+    within({ top: band + output, left: 0, rows: toDo }, toDoRows(model, shape).slice(-toDo));
+  if (click?.kind !== 'key' || click.name !== 'enter' || model.step === 'command') return click;
+  // The row names what Enter does on an empty prompt; the key itself would run a half-typed command.
+  return { kind: 'enter' };
+}

@@ -1,0 +1,53 @@
+/** The open page with its marks: a sign before each command of the step, and a line under each new term. */
+import { termsToExplain } from '../../tutor/lessons/step-markdown.ts';
+import { cells, splitAt, withoutColours } from '../../tutor/line.ts';
+import { createMemo } from '../../tutor/memo.ts';
+import { dueCommand } from '../../tutor/step.ts';
+import type { Row } from '../rows.ts';
+import type { TerminalModel } from '../terminal-model.ts';
+import type { Theme } from '../theme.ts';
+import type { PageRow } from './pages.ts';
+import { openPage } from './step-text.ts';
+
+const lastPage = createMemo<readonly Row[]>();
+
+export function markedPage(model: TerminalModel): readonly Row[] {
+  const { lesson, state, step, text, theme } = model;
+  const page = openPage(model);
+  return lastPage([page, lesson, state.reading, step], () =>
+    termsToExplain(model)
+      .map(text.glossary.nameOf)
+      .reduce((rows, term) => underlined(rows, term, theme), page.rows)
+      .map((row) => ticked(row, model)),
+  );
+}
+
+/** While a solution is shown, the commands on offer are not those of the text. */
+function ticked(row: PageRow, { lesson, state, step, theme }: TerminalModel): Row {
+  const { command } = row;
+  if (!command?.isFirstRow || lesson?.commands[command.index] !== command.line) return row;
+  const isDue = step === 'command' && dueCommand(state) === command.index;
+  const hasRun = state.reading.ran.includes(command.index);
+  const sign = hasRun ? theme.paint('good', '✓') : isDue ? theme.paint('key', '▸') : ' ';
+  return { ...row, text: row.text.replace('$', sign) };
+}
+
+/** Underlines the first mention of the term outside commands, also if it goes on in the next row. */
+function underlined(rows: readonly PageRow[], term: string, theme: Theme): readonly PageRow[] {
+  const lines = rows.map(({ command, text }) => (command ? '' : withoutColours(text)));
+  const pattern = term.replace(/[^\p{L}\d ]/gu, '.').replaceAll(' ', '\\s+');
+  const found = new RegExp(`(?<![\\p{L}\\d-])${pattern}(?:e?s)?(?![\\p{L}\\d])`, 'iu').exec(lines.join('\n'));
+  if (!found) return rows;
+  let start = found.index;
+  return rows.map((row, index) => {
+    const line = lines[index] ?? '';
+    const indent = line.length - line.trimStart().length;
+    const [from = 0, to = 0] = [start, start + found[0].length].map((at) => cells(line.slice(0, Math.max(indent, at))));
+    start -= line.length + 1;
+    if (from === to) return row;
+    const [before, rest] = splitAt(row.text, from);
+    const [word, after] = splitAt(rest, to - from);
+    const spot = { from, to, click: { kind: 'command', command: 'word', argument: term } } as const;
+    return { ...row, text: before + theme.paint('term', word) + after, spots: [...(row.spots ?? []), spot] };
+  });
+}

@@ -1,0 +1,24 @@
+/** The horizontal lines above and below the output, which also carry short notices. */
+import { cells, clip } from '../../tutor/line.ts';
+import { joined, type Row } from '../rows.ts';
+import type { Theme } from '../theme.ts';
+
+export interface RuleLabels {
+  readonly left?: string | undefined;
+  readonly right?: Row | undefined;
+  /** The cell at which a vertical line ends on the rule. */
+  readonly joint?: number | undefined;
+}
+
+/** A label has two cells of line beside it, and a space at each end. */
+export const labelMargin = 4;
+
+/** The left label is cut if both do not fit. The right one is left out if it does not fit alone. */
+export function ruleRow({ joint, left, right }: RuleLabels, width: number, theme: Theme): Row {
+  const stub = theme.paint('border', '──');
+  const end = right && cells(right.text) + labelMargin <= width ? joined(' ', right, ` ${stub}`) : { text: '' };
+  const room = width - cells(end.text);
+  const start = left && room > labelMargin ? `${stub} ${clip(left, room - labelMargin)} ` : '';
+  const line = Array.from({ length: room - cells(start) }, (_, cell) => (cells(start) + cell === joint ? '┴' : '─'));
+  return joined(start, theme.paint('border', line.join('')), end);
+}

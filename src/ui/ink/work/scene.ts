@@ -1,0 +1,48 @@
+/** The scene of the working screen, in its two sizes. */
+import { traceInSight } from '../../tutor/cluster/trace-scroll.ts';
+import { createMemo } from '../../tutor/memo.ts';
+import type { Scene } from '../../tutor/scene/scene.ts';
+import { composeTrace } from '../parts/trace.ts';
+import { type Row, rowsFrom, toHeight } from '../rows.ts';
+import { drawScene, drawSceneRow } from '../scene/draw-scene.ts';
+import type { TerminalModel } from '../terminal-model.ts';
+import { isWide, wideBand } from './layout.ts';
+
+const lastScene = createMemo<readonly Row[]>();
+const lastRow = createMemo<Row | undefined>();
+
+/** The learner has asked to see the scene, with `map` or `slowly`. */
+export function isSceneFirst({ state }: TerminalModel): boolean {
+  return state.isSlowly || state.overlays.includes('map');
+}
+
+/** @returns the scene in the size for which the layout has these rows */
+export function sceneRows(model: TerminalModel, rows: number, width: number): readonly Row[] {
+  if (rows > 1) return wholeSceneOf(model).slice(0, rows);
+  const row = rows === 1 ? sceneRowOf(model, width) : undefined;
+  return row ? [row] : [];
+}
+
+export function wholeSceneOf(model: TerminalModel): readonly Row[] {
+  const { lesson, state, theme } = model;
+  if (lesson?.show.includes('trace') && isWide(state) && !isSceneFirst(model)) return traceRows(model);
+  const scene = sceneOf(model);
+  return scene ? lastScene([scene, theme], () => drawScene(scene, theme)) : [];
+}
+
+export function sceneRowOf(model: TerminalModel, width: number): Row | undefined {
+  const scene = sceneOf(model);
+  return scene && lastRow([scene, width, model.theme], () => drawSceneRow(scene, width, model.theme));
+}
+
+function sceneOf({ cluster, policy, state }: TerminalModel): Scene | undefined {
+  return policy.hasScene ? cluster.scene(state.language, state.overlays.includes('map')) : undefined;
+}
+
+/** A step about the trace shows it in the place of the scene. */
+function traceRows({ cluster, state, text, theme }: TerminalModel): Row[] {
+  const { rows } = traceInSight(cluster, state.trace, wideBand.rows);
+  const width = state.width - 2 - wideBand.sceneLeft;
+  const lines = composeTrace(rows, width, wideBand.rows, theme, text, state.trace !== undefined);
+  return toHeight(rowsFrom(lines), wideBand.rows);
+}

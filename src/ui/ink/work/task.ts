@@ -1,0 +1,88 @@
+/** The rows of a step's task: its question, its goals, its next command, and the sentence to keep. */
+import type { Action } from '../../tutor/input/action.ts';
+import { goalSigns, splitQuestion } from '../../tutor/lessons/step-markdown.ts';
+import { statusOf, usualQuestion } from '../../tutor/lessons/to-do.ts';
+import { cells, neutralise, wrap } from '../../tutor/line.ts';
+import { composeMarkdown, inlineLines } from '../../tutor/medium/markdown-lines.ts';
+import type { GoalView } from '../../tutor/task-view.ts';
+import { type Row, rowsFrom } from '../rows.ts';
+import type { TerminalModel } from '../terminal-model.ts';
+
+/** Markdown after a sign, with the following rows indented to match. */
+export function hanging(sign: string, markdown: string, { state, theme }: TerminalModel, click?: Action): Row[] {
+  const lines = composeMarkdown(markdown, state.width - 2 - cells(sign), theme);
+  return rowsFrom(
+    lines.map((line, row) => (row === 0 ? sign : ' '.repeat(cells(sign))) + line),
+    click,
+  );
+}
+
+/** @returns the row that offers a command, or several for a long one; of a here-document only the first line */
+export function commandRows(command: string, { state, text, theme }: TerminalModel): Row[] {
+  const lead = `${text.prompt.enter} ▸ `;
+  const lines = wrap(neutralise(command.replace(/\n.*/s, ' …')), state.width - 2 - cells(lead)).map(
+    (line, row) => (row === 0 ? theme.paint('key', lead) : ' '.repeat(cells(lead))) + theme.paint('code', line),
+  );
+  return rowsFrom(lines, { kind: 'line', line: command });
+}
+
+export function keepRows(model: TerminalModel): Row[] {
+  const { lesson, theme } = model;
+  if (!lesson?.isFinished || lesson.keep === '') return [];
+  return hanging(`${theme.paint('good', '◆')} `, `**${lesson.keep.replaceAll('**', '')}**`, model);
+}
+
+export function questionRows(model: TerminalModel): Row[] {
+  const { lesson, theme } = model;
+  if (!lesson?.question || lesson.stepAfterRepair !== undefined) return [];
+  const { answer, chosen, options } = lesson.question;
+  const asked = splitQuestion(lesson.text)[1] || usualQuestion(lesson.question, model);
+  const signOf = (id: string) => {
+    if (id === answer) return theme.paint('good', '✓');
+    return id !== chosen ? ' ' : answer === undefined ? theme.paint('accent', '▸') : theme.paint('bad', '✗');
+  };
+  return [
+    ...hanging('', asked, model).map(({ text }) => ({ text: theme.paint('bold', text) })),
+    ...options.flatMap(({ id, text }, index) => {
+      const how = String(index + 1);
+      const click: Action = { kind: 'command', command: 'answer', how };
+      return hanging(`${signOf(id)} ${theme.paint('key', how)}  `, text, model, click);
+    }),
+  ];
+}
+
+/** A goal that is met, or that has been true from the start, needs no attention. One that time alone will meet comes last. */
+export function openGoals({ lesson }: TerminalModel): GoalView[] {
+  const needsWork = ({ comesInSeconds, state }: GoalView) => state === 'open' && comesInSeconds === undefined;
+  const open = (lesson?.goals ?? []).filter(({ state }) => state === 'open' || state === 'holding');
+  return [...open.filter(needsWork), ...open.filter((goal) => !needsWork(goal))];
+}
+
+/** @returns the goal after its sign, and what is found instead; in one line unless a width is given */
+export function goalLines(goal: GoalView, model: TerminalModel, hasStatus: boolean, width = Number.POSITIVE_INFINITY) {
+  const { theme } = model;
+  const status = hasStatus ? shortStatus(goal, model) : '';
+  const sign = theme.paint(goal.state === 'open' ? 'bold' : 'warn', goalSigns[goal.state]);
+  // Every incident has the same goals, so their first clause is enough beside a finding.
+  const sentence = goal.text.replace(model.lesson?.ticket && status !== '' ? /,.*|\.$/ : /\.$/, '');
+  const lines = inlineLines(status === '' ? sentence : `${sentence}:`, width - 2, theme);
+  const last = lines.at(-1) ?? '';
+  const dim = (text: string) => theme.paint('dim', text);
+  const all =
+    status === ''
+      ? lines
+      : cells(last) + 1 + cells(status) <= width - 2
+        ? [...lines.slice(0, -1), `${last} ${dim(status)}`]
+        : [...lines, ...wrap(status, width - 2).map(dim)];
+  return all.map((line, row) => `${row === 0 ? sign : ' '} ${line}`);
+}
+
+/** @returns the status as the end of the goal's sentence */
+function shortStatus(goal: GoalView, model: TerminalModel): string {
+  const status = statusOf(goal, model).replace(`${model.text.lesson.now} `, '').replace(/\.$/, '');
+  // After `Eight pods are Ready`, the count of `2 of 8 pods are Ready` says it all.
+  const [, count, lastWord] = /^(\d+ \p{L}+ \d+) [\p{L} ]+ (\p{L}+)$/u.exec(status) ?? [];
+  if (count !== undefined && goal.text.endsWith(` ${lastWord}.`)) return count;
+  const isKind = (word: string) => word in model.text.glossary.explanations;
+  return status.replace(/^\p{Lu}\p{Ll}*(?= )/u, (word) => (isKind(word) ? word : word.toLowerCase()));
+}

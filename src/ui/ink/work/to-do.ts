@@ -1,0 +1,139 @@
+/** What to do now, which stands directly above the prompt: the next command, the open question, or the first open goal. */
+import type { Action } from '../../tutor/input/action.ts';
+import { type NextAction, nextActionOf, obstaclesOf, statusOf, successOf } from '../../tutor/lessons/to-do.ts';
+import { cells, clip, wrap } from '../../tutor/line.ts';
+import { literal } from '../../tutor/notes.ts';
+import { hasOpenTask, isLastPage } from '../../tutor/step.ts';
+import type { GoalView } from '../../tutor/task-view.ts';
+import { button, joined, type Row, rowsFrom } from '../rows.ts';
+import type { TerminalModel } from '../terminal-model.ts';
+import type { Shape } from './layout.ts';
+import { labelMargin, type RuleLabels, ruleRow } from './rule.ts';
+import { areChangesNext } from './step-text.ts';
+import { commandRows, goalLines, hanging, keepRows, openGoals, questionRows } from './task.ts';
+import { listed, wordsOnOffer } from './words.ts';
+
+/** What finds no room in the rows stands on the rule above them. */
+interface LastRows extends RuleLabels {
+  readonly rows: readonly Row[];
+}
+
+const enter: Action = { kind: 'key', name: 'enter' };
+/** Cells between two things in one row. */
+const gap = 2;
+const mostMessageRows = 6;
+
+/** @returns the rule, and below it one row unless a question is open or a long sentence must be read whole */
+export function toDoRows(model: TerminalModel, shape: Shape): Row[] {
+  const action = actionOf(model);
+  const goals = showsGoals(action, model) ? openGoals(model) : [];
+  const last = goals.length > 0 ? goalRows(goals, action, shape, model) : actionRows(action, model);
+  return [...ruleRows(last, model), ...taskRows(model, shape), ...last.rows];
+}
+
+function actionOf(model: TerminalModel): NextAction | undefined {
+  const action = nextActionOf(model);
+  const leadsToChanges = action?.kind === 'enter' && model.step === 'reading' && areChangesNext(model);
+  return leadsToChanges ? { kind: 'enter', label: model.text.lesson.changeLog.toLowerCase() } : action;
+}
+
+function showsGoals(action: NextAction | undefined, model: TerminalModel): boolean {
+  const { lesson, step } = model;
+  if (action?.kind === 'wayOut' || action?.kind === 'command') return false;
+  if (step === 'reading') return hasOpenTask(lesson) && areChangesNext(model);
+  return step === 'task' || step === 'waiting' || step === 'skippedTask';
+}
+
+/** The rows above the last one. A folded screen keeps only those that ask for something. */
+function taskRows(model: TerminalModel, shape: Shape): Row[] {
+  const { lesson, theme } = model;
+  if (!lesson || !isLastPage(model.state)) return [];
+  return [
+    ...(shape === 'folded' ? [] : keepRows(model)),
+    ...(shape === 'folded' && !lesson.question?.isOpen ? [] : questionRows(model)),
+    ...obstaclesOf(lesson, model).flatMap((reason) => hanging(`${theme.paint('bad', '✗')} `, reason, model)),
+  ];
+}
+
+function actionRows(action: NextAction | undefined, model: TerminalModel): LastRows {
+  const rows = rowsOfAction(action, model);
+  const words = action?.kind === 'wayOut' ? [] : wordsOnOffer(model);
+  const last = rows.at(-1) ?? { text: '' };
+  const choices = words.map((_, dropped) => atEnds(last, listed(words.slice(0, words.length - dropped), model), model));
+  const fitting = choices.find((row) => row !== undefined);
+  return { rows: [...rows.slice(0, -1), fitting ?? last], right: fitting ? undefined : words[0] };
+}
+
+function rowsOfAction(action: NextAction | undefined, model: TerminalModel): Row[] {
+  switch (action?.kind) {
+    case 'command':
+      return commandRows(action.line, model);
+    case 'wayOut':
+      return hanging('', action.markdown, model, { kind: 'key', name: action.key });
+    case 'enter':
+      return hanging(enterSign(model), literal(action.label), model, enter);
+    default:
+      return action && model.step === 'question' ? hanging('', action.markdown, model) : [];
+  }
+}
+
+function enterSign({ text, theme }: TerminalModel): string {
+  return theme.paint('key', `${text.prompt.enter} ▸ `);
+}
+
+/** Only beside the text may a goal take several rows. A wide screen shows as many goals as fit in one. */
+function goalRows(
+  goals: readonly GoalView[],
+  action: NextAction | undefined,
+  shape: Shape,
+  model: TerminalModel,
+): LastRows {
+  const { state, text, theme } = model;
+  const width = state.width - 2;
+  const offers = action?.kind === 'enter' ? [button(enterSign(model) + action.label, enter)] : wordsOnOffer(model);
+  const wordsAfter = (shown: number) => {
+    const more = theme.paint('dim', text.lesson.moreGoals(goals.length - shown));
+    return listed(
+      shown < goals.length ? [button(more, { kind: 'command', command: 'goal' }), ...offers] : offers,
+      model,
+    );
+  };
+  const lines = goals.slice(0, shape === 'wide' ? undefined : 1).map((goal) => goalLines(goal, model, true).join(' '));
+  for (let shown = lines.length; shown > 0; shown--) {
+    const row = atEnds({ text: lines.slice(0, shown).join('    ') }, wordsAfter(shown), model);
+    if (row) return { rows: [row] };
+  }
+  const [goal] = goals;
+  if (!goal) return { rows: [] };
+  const whole = goalLines(goal, model, true, width);
+  const isWhole = shape === 'stacked' || whole.length === 1;
+  const rows = rowsFrom(isWhole ? whole : [clip(goalLines(goal, model, false).join(' '), width)]);
+  const last = atEnds(rows.at(-1) ?? { text: '' }, wordsAfter(1), model);
+  const left = isWhole ? undefined : theme.paint('dim', statusOf(goal, model));
+  return last ? { rows: [...rows.slice(0, -1), last], left } : { rows, left, right: wordsAfter(1) };
+}
+
+/** @returns undefined if they do not fit in one row */
+function atEnds(left: Row, right: Row, { state }: TerminalModel): Row | undefined {
+  const space = state.width - 2 - cells(left.text) - cells(right.text);
+  return space < gap ? undefined : joined(left, ' '.repeat(space), right);
+}
+
+/** The rule carries a message until the next key, and announces success. */
+function ruleRows(labels: RuleLabels, model: TerminalModel): Row[] {
+  const { state, theme } = model;
+  const width = state.width - 2;
+  const message = (state.message || state.sticky).replaceAll('`', '');
+  if (message !== '') {
+    const sign = theme.paint('warn', '▲');
+    const lines = message.split('\n').flatMap((line) => wrap(line, width - 2));
+    if (lines.length === 1 && cells(message) + 2 + labelMargin <= width)
+      return [ruleRow({ left: `${sign} ${message}` }, width, theme)];
+    const rows = lines.slice(0, mostMessageRows).map((line, row) => `${row === 0 ? sign : ' '} ${line}`);
+    return [ruleRow({}, width, theme), ...rowsFrom(rows)];
+  }
+  const success = successOf(model);
+  if (success === undefined) return [ruleRow(labels, width, theme)];
+  const label = ` ${success} `;
+  return [{ text: theme.paint('success', label) + theme.paint('good', '━'.repeat(Math.max(0, width - cells(label)))) }];
+}

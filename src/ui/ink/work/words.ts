@@ -1,0 +1,39 @@
+/** The tutor's words that the working screen offers at the end of a row. A click on one does what typing it does. */
+import { nameOf, type WordCommand } from '../../tutor/words.ts';
+import { button, joined, type Row } from '../rows.ts';
+import type { TerminalModel } from '../terminal-model.ts';
+
+export function wordButton(command: WordCommand, { state, theme }: TerminalModel): Row {
+  const how = nameOf(command, state.language);
+  return button(theme.paint('code', how), { kind: 'command', command, how });
+}
+
+export function listed(items: readonly (Row | string)[], { theme }: TerminalModel): Row {
+  return joined(...items.flatMap((item, index) => (index === 0 ? [item] : [theme.paint('dim', ' · '), item])));
+}
+
+/** @returns the words that help now, the most useful first */
+export function wordsOnOffer(model: TerminalModel): Row[] {
+  const { policy, state, theme } = model;
+  if (policy.grading !== 'atEnd') return commandsOnOffer(model).map((command) => wordButton(command, model));
+  const line = (text: string) => button(theme.paint('code', text), { kind: 'line', line: text });
+  return [
+    ...(state.band === 'folded' || state.isZoomed ? [line('exam task')] : []),
+    wordButton('next', model),
+    wordButton('back', model),
+    ...['exam', 'exam flag', 'exam end'].map(line),
+  ];
+}
+
+function commandsOnOffer({ lesson, policy, screen, step }: TerminalModel): WordCommand[] {
+  if (screen === 'sandbox') return ['faults', 'sandboxMenu', 'map', 'undo'];
+  if (!lesson || step === 'slowly') return [];
+  const isDebrief = lesson.kind === 'debrief';
+  const offers: readonly (readonly [WordCommand, boolean])[] = [
+    ['hint', policy.offersHelp && lesson.needsHelp !== false && (step === 'task' || (policy.canSkip && !isDebrief))],
+    ['skip', policy.canSkip && !isDebrief],
+    ['study', lesson.explainedBy !== undefined],
+    ['more', lesson.hasMore && step !== 'reading'],
+  ];
+  return offers.flatMap(([command, isOffered]) => (isOffered ? [command] : []));
+}
