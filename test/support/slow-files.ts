@@ -132,7 +132,6 @@ export const SLOW_FILES = [
   'test/ui/ink/work/journeys.test.ts',
   'test/ui/tutor/demo.test.ts',
   'test/ui/tutor/panorama/panorama.test.ts',
-  'test/ui/tutor/panorama/routines.test.ts',
   'test/ui/tutor/presenter.test.ts',
   'test/lessons/prove-talk.test.ts',
   'test/ui/tutor/slowly/playing.test.ts',

@@ -5,6 +5,7 @@ import { storedObject } from '../../../sim/cluster/observe/revisions.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import { hostsOf } from './close-up-of.ts';
 import { entriesOf } from './entries.ts';
+import type { Focus } from './focus.ts';
 import { all, textAt } from './objects.ts';
 import { pathOf } from './path/path-of.ts';
 import { isTrouble, type Place, placesOf, placesOfTier } from './scene.ts';
@@ -20,7 +21,7 @@ const programs: Partial<Record<Lesson['track'], string>> = {
 };
 
 /** The X-ray id of the lesson's component, or of its main object. It follows from the secret path, so it gives nothing away. */
-export function componentOf(world: World, lesson: Lesson): string {
+export function componentOf(world: World, lesson: Focus['lesson']): string {
   const { state } = world.kernel;
   const focus = { lesson, isSecret: true, goals: {} };
   const scene = pathOf({ world, language: 'en', focus, entries: entriesOf(focus) });

@@ -197,3 +197,13 @@ test('the way to the machine of a command leads through the laptop', () => {
   expect([wayTo('cp-1', onNode.place), wayTo('laptop', inPod.place)]).toEqual(['exit', 'exit']);
   expect([wayTo('cp-1', situation('').place), wayTo('node-1', onNode.place)]).toEqual(['ssh cp-1', undefined]);
 });
+
+test.each(['web-qs8sz', 'web-…-qs8sz', 'web-...-qs8sz'])(
+  'the name %s is completed, also while the cause is secret',
+  (name) => {
+    for (const isSecret of [false, true])
+      expect(mistakeIn(situation(`kubectl logs ${name}`, notFound('pods', name), { isSecret }))).toContain(
+        '`kubectl logs web-5df-qs8sz`',
+      );
+  },
+);
