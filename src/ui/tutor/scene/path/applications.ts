@@ -7,7 +7,7 @@ import { all, targetOf, textAt, textsAt, valuesAt } from '../objects.ts';
 import { isOfSystem, podsOfEntry, templateOf, workloadNamed, workloadsIn } from '../workloads.ts';
 import { boxKeyOf } from './boxes.ts';
 import { referencesOf } from './references.ts';
-import { calleeOf, callerOf, recentWays } from './requests.ts';
+import { calleeOf, callerOf, endsOf, recentWays } from './requests.ts';
 import type { Route, Stop } from './routes.ts';
 import { meantFor, targetsOfUrl } from './services.ts';
 
@@ -29,9 +29,12 @@ export function applicationsIn(world: World): Route[] {
   // A workload is drawn below its Service.
   const tierOf = (target: string) => targets.find((each) => boxes.get(each) === target) ?? target;
   const tiers = [...new Set(targets.map((target) => (boxes.get(target) ? target : tierOf(target))))];
-  const requests = recentWays(world)
-    .flatMap(withCalls)
-    .flatMap((way) => requestOf(world, way));
+  const ways = new Map(
+    recentWays(world)
+      .flatMap(withCalls)
+      .map((way) => [endsOf(way), way]),
+  );
+  const requests = [...ways.values()].flatMap((way) => requestOf(world, way));
   const calls = new Map(
     tiers.map((tier) => {
       const own = boxes.get(tier) ?? tier;
@@ -67,8 +70,15 @@ function ownObjects(world: World): KubeObject[] {
   ];
   return objects
     .filter(({ metadata }) => !isOfSystem(metadata.namespace))
-    .sort((a, b) => Number(b.metadata.resourceVersion) - Number(a.metadata.resourceVersion))
-    .slice(0, mostObjects);
+    .map((object) => ({ object, time: changedAt(object) }))
+    .sort((a, b) => b.time - a.time)
+    .slice(0, mostObjects)
+    .map(({ object }) => object);
+}
+
+function changedAt(object: KubeObject): number {
+  const times = [textAt(object, 'metadata.creationTimestamp'), ...textsAt(object, 'metadata.managedFields.time')];
+  return Math.max(...times.map((time) => Date.parse(time) || 0));
 }
 
 function withCalls(way: Way): Way[] {

@@ -146,7 +146,7 @@ function troubleOfWorkload(context: PathContext, workload: WorkloadObject, lacki
   const field = workload.kind === 'DaemonSet' ? 'updatedNumberScheduled' : 'updatedReplicas';
   const [updated, wanted = 0] = [Number(textAt(workload, `status.${field}`)), wantedBy(workload)];
   const isRolling = pods.some(({ stage }) => stage === 'leaving');
-  return updated < wanted && (isRolling ? fact : waiting)(words.upToDate(updated, wanted));
+  return updated < wanted && (isRolling ? fact : waiting)(words.upToDate(updated));
 }
 
 function restartsOf(context: PathContext, pods: readonly PodObject[]): Status | undefined {

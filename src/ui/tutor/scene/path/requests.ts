@@ -26,6 +26,11 @@ export function callerOf({ from: { host, pod } }: Way): string {
   return pod ? `pod/${pod.namespace}/${pod.name}` : host;
 }
 
+/** The same for requests that have the same caller and the same callee. */
+export function endsOf(way: Way): string {
+  return [callerOf(way), way.name?.name, way.ip, way.port, way.route?.object].join(' ');
+}
+
 /** The Ingress, route, Service or box for which a request was meant. */
 export function calleeOf(world: World, way: Way): string | undefined {
   const { asked, ip, name, port, route, server } = way;

@@ -10,6 +10,7 @@ import type { Noted, PathContext } from './context.ts';
 import {
   calleeOf,
   callerOf,
+  endsOf,
   lostBefore,
   lostByOutcome,
   type Outcome,
@@ -49,8 +50,10 @@ export function visitOf(context: PathContext, from: string, route: Route, tiers:
   const keys = tiers.flatMap(placesOfTier).map(({ key }) => key);
   const log = logOf(context, from);
   const own = recentWays(world).filter((way) => callerOf(way) === from);
+  const samples = [...new Map(own.map((way) => [endsOf(way), way])).values()];
+  const onPath = samples.filter((way) => keys.includes(calleeOf(world, way) ?? '')).map(endsOf);
   const ways = own.filter((way) =>
-    log && from === 'laptop' ? way.from.program === 'visitors' : keys.includes(calleeOf(world, way) ?? ''),
+    log && from === 'laptop' ? way.from.program === 'visitors' : onPath.includes(endsOf(way)),
   );
   const answered = log?.answered ?? (ways.length < shortestStrip ? [] : ways.map((way) => !hasFailed(way)));
   const way = ways.at(-1);
