@@ -6,7 +6,7 @@ import { centred, drawBlock, drawPod, fontsOf, looksOf, tilesIn } from './shapes
 import { plainShape, type Sketch, shapeOf } from './sketch.ts';
 
 const partHeight = 26;
-const leastTileStep = 22;
+const leastTileStep = 24;
 
 export function nodeHeightOf({ isNarrow, isStage, switches }: Sketch): number {
   if (isStage) return isNarrow ? 172 : 134;
@@ -85,7 +85,7 @@ function drawWorkloads(sketch: Sketch, key: string, pods: readonly PodTile[], ro
     const most = Math.max(1, Math.floor(width / leastTileStep));
     const shown =
       own.length > most ? own.toSorted((a, b) => Number(isTrouble(b)) - Number(isTrouble(a))).slice(0, most) : own;
-    const tiles = tilesIn({ ...row, x, width }, shown.length);
+    const tiles = tilesIn({ ...row, x, width }, shown.length, 6);
     for (const [index, pod] of shown.entries()) drawPod(sketch, pod, tiles[index] ?? row);
     const area = { x, y: row.y + row.height + 1, width, height: lineHeight };
     const labels: Label[] = [{ ...centred(area, 'text', shown === own ? name : `${name} ×${own.length}`) }];

@@ -44,9 +44,9 @@ export function drawBlock(sketch: Sketch, thing: Thing, kind: ShapeKind, area: R
 }
 
 /** @returns a place for each of `count` hexagons, side by side in the middle of `area` */
-export function tilesIn({ x, y, width, height }: Rectangle, count: number): Rectangle[] {
+export function tilesIn({ x, y, width, height }: Rectangle, count: number, gap = 3): Rectangle[] {
   const step = Math.min(width / count, 2 * height);
-  const wide = Math.min(0.9 * height, step - 3);
+  const wide = Math.min(0.9 * height, step - gap);
   return Array.from({ length: count }, (_, index) => ({
     x: x + width / 2 + (index - (count - 1) / 2) * step - wide / 2,
     y: y + (height - wide / 0.9) / 2,

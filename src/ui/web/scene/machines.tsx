@@ -21,8 +21,8 @@ type Holder = Place & Partial<Component> & { readonly pods: Pods };
 export function PanoramaView({ drawing, scene }: { readonly drawing: Drawing; readonly scene: MachinesScene }) {
   const { apiServer, controllers, etcd, scheduler } = scene;
   const stations = [scheduler, controllers, apiServer, etcd];
-  // The panorama shows the pods that wait for a component, and their number.
-  const isDrawn = ({ at, moment }: Note) => moment === 'symptom' && (at === scheduler.key || at === controllers.key);
+  // The panorama shows the pods that a symptom counts.
+  const isDrawn = ({ moment, text }: Note) => moment === 'symptom' && /^\d+ /.test(text);
   const notes = scene.notes.filter((note) => !isDrawn(note) && !isSentence(note));
   return (
     <div className="sc-panorama" style={{ width: drawing.width + 6 }}>

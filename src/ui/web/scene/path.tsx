@@ -23,9 +23,9 @@ const wireDrop = 1.4;
 export function PathView({ form, notes, path, showsNodes }: PathProps) {
   const { tiers, visitor } = path;
   return (
-    <div className="sc-path">
+    <div className="sc-path" style={variables({ '--tiers': tiers.length + (visitor ? 0.4 : 0) })}>
       {visitor && <Headline visitor={visitor} />}
-      <div className="sc-tiers" style={variables({ '--tiers': tiers.length + (visitor ? 0.4 : 0) })}>
+      <div className="sc-tiers">
         <Wires measure={(parent, areaOf) => (form === 'line' ? [] : wiresOf(tiers, parent, areaOf, form === 'down'))}>
           {(wires) => visitor && <Dots tiers={tiers} visitor={visitor} wires={wires} />}
         </Wires>
@@ -48,7 +48,8 @@ function TierView({ notes, showsNodes, tier }: Pick<PathProps, 'notes' | 'showsN
   const [ofPill, ofBox] = [notesAt(notes, pill), notesAt(notes, box)];
   const rows = box ? podsWithRows({ pods: box.pods, showsNodes }) : [];
   const statuses = rows.map(useSceneWords().status).filter((status) => status !== '');
-  const isInRow = ({ moment, text }: Note) => moment === 'symptom' && statuses.some((status) => text.endsWith(status));
+  const isInRow = ({ moment, text }: Note) =>
+    (moment === 'symptom' || moment === 'fact') && statuses.some((status) => text.endsWith(status));
   return (
     <div className="sc-tier" data-wire={wire}>
       {box && <Notes className="sc-above" notes={ofPill} />}
@@ -65,13 +66,15 @@ function TierView({ notes, showsNodes, tier }: Pick<PathProps, 'notes' | 'showsN
 /** A wire leaves the pods of one tier for the pill of the next. If the path runs downwards, it joins whole tiers. */
 function wiresOf(tiers: readonly Tier[], parent: Element, areaOf: AreaOf, isDown: boolean): SceneWire[] {
   const drop = wireDrop * Number.parseFloat(getComputedStyle(parent).fontSize);
+  // Downwards, the wires run near the left margin, below the names.
+  const endOf = (element: Element) => ({ ...areaOf(element), ...(isDown && { width: 3 * drop }) });
   const wires: SceneWire[] = [];
   const headline = isDown ? parent.previousElementSibling : null;
   let before = headline ?? parent.querySelector(isDown ? '.sc-visitor' : '.sc-visitor svg');
   for (const [tier, element] of [...parent.querySelectorAll('.sc-tier')].entries()) {
     const [first, second] = isDown ? [element] : element.querySelectorAll('.sc-place');
     const state = tiers[tier]?.wire;
-    if (before && first && state) wires.push({ state, tier, points: wayBetween(areaOf(before), areaOf(first), drop) });
+    if (before && first && state) wires.push({ state, tier, points: wayBetween(endOf(before), endOf(first), drop) });
     if (first && second) wires.push({ state: 'meant', tier, points: wayBetween(areaOf(first), areaOf(second)) });
     before = second ?? first ?? null;
   }

@@ -26,7 +26,8 @@ export function useLayout(box: RefObject<HTMLElement | null>, content: unknown):
     refit();
     // Fitting may change the height of the box, which an observer must not do while it reports.
     const observer = new ResizeObserver(() => requestAnimationFrame(refit));
-    for (const watched of [element, document.documentElement]) observer.observe(watched);
+    // Its box does not grow by itself when its neighbours leave more room.
+    for (const watched of [element, ...document.querySelectorAll('main, .step, .shell')]) observer.observe(watched);
     return () => observer.disconnect();
   }, [box, content]);
   return layout;

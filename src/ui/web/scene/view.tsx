@@ -16,10 +16,13 @@ export function SceneView({ block }: { readonly block: SceneBlock }) {
     scene.kind === 'machines' ? scene.notes.filter(isSentence) : notesApartFrom(scene.notes, placesOf(scene));
   return (
     <div ref={box} className="sc-scene" data-kind={scene.kind} role="group" aria-label={description}>
-      {scene.kind === 'path' &&
-        scene.paths.map((path, index) => (
-          <PathView key={index} form={form} notes={scene.notes} path={path} showsNodes={scene.showsNodes} />
-        ))}
+      {scene.kind === 'path' && (
+        <div className="sc-paths">
+          {scene.paths.map((path, index) => (
+            <PathView key={index} form={form} notes={scene.notes} path={path} showsNodes={scene.showsNodes} />
+          ))}
+        </div>
+      )}
       {scene.kind === 'machines' && drawing && <PanoramaView drawing={drawing} scene={scene} />}
       {scene.kind === 'machines' && <MachineCards scene={scene} />}
       <div className="sc-foot">
