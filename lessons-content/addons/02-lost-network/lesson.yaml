@@ -22,7 +22,7 @@ world:
     - { at: 5s, clock: "11:10", run: "ssh node-2 mv /etc/cni/net.d/10-bridge.conflist /etc/cni/net.d/10-bridge.conflist.old" }
     - { at: 30s, clock: "11:12", run: "kubectl rollout restart deployment labels" }
 picture: [machines, deployment/labels]
-marks: { at: node/node-2, en: CNI file is renamed to .old, es: el archivo CNI se renombró a .old }
+marks: { at: node/node-2, en: CNI file is renamed, es: archivo CNI renombrado }
 changeLog:
   - { en: "11:10 node-2: leftover files of the old network plugin renamed", es: "11:10 node-2: renombrados los archivos sobrantes del plugin de red antiguo" }
   - { en: "11:12 labels: restarted (it prints the parcel labels; the printer is connected to node-2)", es: "11:12 labels: reiniciado (imprime las etiquetas de los paquetes; la impresora está conectada a node-2)" }

@@ -19,7 +19,7 @@ world:
     - { at: 5s, run: "kubectl create namespace kitchen && kubectl delete -f db.yaml && kubectl apply -n kitchen -f db.yaml" }
     - { at: 22s, clock: "08:05" }
 picture: [deployment/board, "cause:service/kitchen/db"]
-marks: { at: deployment/board, en: calls db; db is in namespace kitchen, es: llama a db; db está en kitchen }
+marks: { at: deployment/board, en: db moved to the namespace kitchen, es: db pasó al namespace kitchen }
 changeLog:
   - { en: "07:50 kitchen: tidied up, everything that belongs to it is in one place now", es: "07:50 cocina: limpieza general, ahora todo lo suyo está en un solo sitio" }
 steps:

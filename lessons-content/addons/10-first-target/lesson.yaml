@@ -35,7 +35,7 @@ steps:
   - { id: release }
   - id: fix
     goals: [again]
-    marks: { at: deployment/menu, en: annotation says port 5000; menu has 5050, es: la anotación dice 5000; menu usa 5050 }
+    marks: { at: deployment/menu, en: Prometheus scrapes the old port, es: Prometheus consulta el puerto viejo }
     symptomOnly: true
   - { id: debrief }
 goals:

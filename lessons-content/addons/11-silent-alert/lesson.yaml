@@ -25,7 +25,7 @@ changeLog:
   - { en: "07:30 a script switches off what looks unused", es: "07:30 un script apaga lo que parece no usarse" }
 picture: [configmap/rules, deployment/prometheus, deployment/orders]
 marks:
-  - { at: configmap/rules, goal: fires, en: alert misses an absent up, es: la alerta ignora un up ausente }
+  - { at: configmap/rules, goal: fires, en: alert stays silent when orders has no pod, es: la alerta calla si orders no tiene pods }
   - { at: deployment/orders, goal: quiet, en: scaled to 0 replicas, es: escalado a 0 réplicas }
 steps:
   - { id: look, show: [cluster, shell] }

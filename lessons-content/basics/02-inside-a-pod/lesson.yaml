@@ -31,7 +31,7 @@ steps:
   - id: database
     picture: [pod/db]
     goals: [database]
-    marks: { at: pod/db, en: "exits: POSTGRES_PASSWORD is not set", es: "termina: falta POSTGRES_PASSWORD" }
+    marks: { at: pod/db, en: POSTGRES_PASSWORD is not set, es: falta POSTGRES_PASSWORD }
   - { id: debrief }
 goals:
   page: { reach: { from: pod/web, to: "http://localhost/", says: Cafe Luna }, stableFor: 0s }

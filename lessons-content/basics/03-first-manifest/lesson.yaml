@@ -44,7 +44,7 @@ steps:
   - id: fix
     symptomOnly: true
     goals: [menu]
-    marks: { at: pod/menu, en: "image says htpd, not httpd", es: "la imagen dice htpd, no httpd" }
+    marks: { at: pod/menu, en: no image is named htpd, es: ninguna imagen se llama htpd }
   - { id: debrief }
 goals:
   written:

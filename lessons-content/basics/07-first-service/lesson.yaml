@@ -36,7 +36,7 @@ steps:
   - id: fix
     symptomOnly: true
     goals: [back]
-    marks: { at: service/web, en: selector says app=website; pods have app=web, es: selector app=website; los pods tienen app=web }
+    marks: { at: service/web, en: no pod has app=website, es: ninguno tiene app=website }
   - { id: debrief }
 goals:
   exposed:

@@ -32,7 +32,7 @@ steps:
   - { id: rename }
   - id: fix
     goals: [again]
-    marks: { at: deployment/board, en: calls menu; the Service is now cafe-menu, es: llama a menu; ahora es cafe-menu }
+    marks: { at: deployment/board, en: Service was renamed, es: Service renombrado }
   - { id: debrief }
 goals:
   by-name:

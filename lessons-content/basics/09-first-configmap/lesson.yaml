@@ -54,11 +54,11 @@ steps:
       - kubectl apply -f web.yaml
     decoys: [["kubectl set env deployment/web SPECIAL=cheesecake"]]
   - { id: page }
-  - { id: sam, picture: [pod/client, service/web, configmap/today] }
+  - { id: sam, picture: [pod/client, service/web] }
   - id: fix
     symptomOnly: true
     goals: [fresh]
-    marks: { at: deployment/web, en: pods keep the old SPECIAL until restarted, es: los pods guardan el SPECIAL viejo hasta reiniciar }
+    marks: { at: deployment/web, en: pods keep the old ConfigMap value, es: los pods guardan el valor viejo }
   - { id: debrief }
 goals:
   created: { object: { target: configmap/today, path: data.SPECIAL, equals: cheesecake }, stableFor: 0s }

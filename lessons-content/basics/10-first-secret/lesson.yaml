@@ -59,7 +59,7 @@ steps:
   - { id: replace }
   - id: fix
     goals: [back]
-    marks: { at: secret/db, en: the Secret db does not exist, es: el Secret db no existe }
+    marks: { at: secret/db, en: the pod's Secret is deleted, es: falta el Secret del pod }
   - { id: debrief }
 goals:
   created:

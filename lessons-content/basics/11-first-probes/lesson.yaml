@@ -58,7 +58,7 @@ steps:
   - { id: live }
   - id: fix
     goals: [patient]
-    marks: { at: deployment/web, en: liveness probe waits 6 s; start takes 10, es: liveness espera 6 s; arrancar tarda 10 }
+    marks: { at: deployment/web, en: liveness kills it too soon, es: liveness lo mata antes }
   - { id: debrief }
 goals:
   probed:

@@ -65,7 +65,7 @@ steps:
   - id: fix
     symptomOnly: true
     goals: [photos]
-    marks: { at: deployment/photos, en: memory limit is 128Mi; it needs 300Mi, es: límite de memoria 128Mi; necesita 300Mi }
+    marks: { at: deployment/photos, en: "needs 300Mi, above its limit", es: "necesita 300Mi, más que su límite" }
   - { id: debrief }
 goals:
   sized:

@@ -38,7 +38,7 @@ steps:
   - { id: fail }
   - id: fix
     goals: [sent]
-    marks: { at: job/invoices, en: "variable is named MOTNH, not MONTH", es: "la variable se llama MOTNH, no MONTH" }
+    marks: { at: job/invoices, en: the variable MONTH is misspelled, es: la variable MONTH está mal escrita }
   - { id: debrief }
 goals:
   reported:

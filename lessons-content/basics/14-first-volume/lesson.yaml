@@ -63,7 +63,7 @@ steps:
     decoys: [["printf '      volumes: [{ name: disk, persistentVolumeClaim: { claimName: orders } }]\\n' >> orders.yaml", "kubectl apply -f orders.yaml"]]
   - { id: write, ask: { options: [both, data, none], answer: data, observeAt: replace, shownBy: ["No such file"] } }
   - { id: replace }
-  - { id: tidy }
+  - { id: tidy, picture: [deployment/orders, volumes] }
   - id: fix
     goals: [found]
     marks: { at: deployment/orders, en: "mounts the claim photos, not orders", es: "monta el claim photos, no orders" }

@@ -37,7 +37,7 @@ steps:
   - { id: sam }
   - id: fix
     goals: [again]
-    marks: { at: ingress/web, en: calls port 80; Service web has 8080, es: llama al puerto 80; web tiene 8080 }
+    marks: { at: ingress/web, en: Service web has no port 80, es: el Service web no tiene puerto 80 }
   - { id: debrief }
 goals:
   public:

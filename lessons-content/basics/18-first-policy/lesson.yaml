@@ -37,7 +37,7 @@ steps:
   - id: fix
     symptomOnly: true
     goals: [again, still]
-    marks: { at: pod/till, en: labelled app=checkout; the policy admits app=till, es: tiene app=checkout; la política admite app=till }
+    marks: { at: pod/till, en: policy admits only app=till, es: la política exige app=till }
   - { id: debrief }
 goals:
   shut:

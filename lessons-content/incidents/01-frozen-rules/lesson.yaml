@@ -21,7 +21,7 @@ world:
     - { at: 60s, clock: "14:02", run: "kubectl rollout restart deployment web" }
     - { at: 62s, clock: "14:03" }
 picture: [pod/client, service/web, "cause:daemonset/kube-system/kube-proxy"]
-marks: { at: daemonset/kube-system/kube-proxy, en: "nodeSelector says linus, so no kube-proxy runs", es: "nodeSelector dice linus: no hay kube-proxy" }
+marks: { at: daemonset/kube-system/kube-proxy, en: "matches no node, so rules are stale", es: "no halla nodos: quedan reglas viejas" }
 changeLog:
   - { en: "13:40 add-ons: manifests tidied up", es: "13:40 complementos: limpieza en los manifiestos" }
   - { en: "14:02 web: restarted for new certificates", es: "14:02 web: reiniciado para renovar certificados" }

@@ -24,7 +24,7 @@ world:
 picture: [pod/client, "cause:dns", service/web]
 marks:
   - { at: service/kube-system/kube-dns, goal: shop, en: selector matches no pod, es: el selector no halla pods }
-  - { at: cp-1/kube-controller-manager, goal: scaled, en: "exits: 90 lacks a unit", es: "termina: 90 sin unidad" }
+  - { at: cp-1/kube-controller-manager, goal: scaled, en: controller-manager has a bad flag, es: "controller-manager: flag erróneo" }
 changeLog:
   - { en: "16:05 add-ons: labels made consistent", es: "16:05 complementos: labels unificados" }
   - { en: "16:30 cp-1: slow nodes get 90 seconds to report instead of 50", es: "16:30 cp-1: los nodos lentos tienen 90 segundos para informar, en vez de 50" }

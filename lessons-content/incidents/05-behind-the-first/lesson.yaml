@@ -22,7 +22,7 @@ world:
 picture: [pod/client, "cause:dns", service/web]
 marks:
   - { at: dns, goal: names, en: may not list EndpointSlices, es: "sin permiso: EndpointSlices" }
-  - { at: service/web, goal: reachable, en: targetPort 8080; pods use 80, es: targetPort 8080; pods en 80 }
+  - { at: service/web, goal: reachable, en: "pods use port 80, not 8080", es: "los pods usan 80, no 8080" }
 changeLog:
   - { en: "10:30 security review: permissions that seemed unused removed", es: "10:30 revisión de seguridad: retirados los permisos que parecían no usarse" }
   - { en: "10:40 web: everything prepared for the next version; release postponed", es: "10:40 web: todo preparado para la próxima versión; lanzamiento aplazado" }

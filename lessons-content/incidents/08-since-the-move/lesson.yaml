@@ -22,8 +22,8 @@ world:
     - { at: 85s, run: "kubectl apply -f dinosaurs.yaml" }
 picture: [machines, pod/entrance, pod/cafe]
 marks:
-  - { at: node-2/kubelet, goal: nodes, en: kubelet has old API address, es: "kubelet: IP vieja de la API" }
-  - { at: configmap/kube-system/kube-proxy, goal: entrance, en: kube-proxy has old API address, es: "kube-proxy: IP vieja de la API" }
+  - { at: node-2/kubelet, goal: nodes, en: kubelet has old API IP, es: "kubelet: IP vieja de la API" }
+  - { at: configmap/kube-system/kube-proxy, goal: entrance, en: kube-proxy has old API IP, es: "kube-proxy: IP vieja de la API" }
 changeLog:
   - { en: "last night: the API server has moved to a new address; tested on all machines, all well", es: "anoche: el API server se mudó a otra dirección; probado en todas las máquinas, todo bien" }
   - { en: "13:20 network settings applied again from the repository, as every week", es: "13:20 ajustes de red aplicados de nuevo desde el repositorio, como cada semana" }

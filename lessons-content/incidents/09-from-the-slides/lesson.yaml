@@ -25,9 +25,9 @@ world:
     - { at: 50s, clock: "Sat 16:20" }
 picture: [machines, deployment/timetable]
 marks:
-  - { at: cp-1/kube-apiserver, goal: proxies, en: "etcd2, no privileged pods", es: "etcd2, sin privileged" }
-  - { at: cp-1/kube-scheduler, goal: board, en: removed flag, es: flag retirado }
-  - { at: node-3/kubelet, goal: kubelet, en: removed flag, es: flag retirado }
+  - { at: cp-1/kube-apiserver, goal: proxies, en: "exits: etcd2 unsupported", es: "termina: no admite etcd2" }
+  - { at: cp-1/kube-scheduler, goal: board, en: unknown flag, es: flag desconocido }
+  - { at: node-3/kubelet, goal: kubelet, en: "kubelet: unknown flag", es: "kubelet: flag desconocido" }
 changeLog:
   - { en: "15:50 control plane: settings put in order, following the club's notes from 2016", es: "15:50 control plane: ajustes puestos en orden, según los apuntes del club de 2016" }
   - { en: "15:52 kube-proxy: restarted on all nodes, as the notes recommend", es: "15:52 kube-proxy: reiniciado en todos los nodos, como recomiendan los apuntes" }

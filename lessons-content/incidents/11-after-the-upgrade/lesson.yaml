@@ -31,7 +31,7 @@ world:
 picture: [machines, deployment/ferries]
 marks:
   - { at: daemonset/kube-system/kube-router, goal: ferries, en: kube-router skips cp-1, es: kube-router omite cp-1 }
-  - { at: node-3/kubelet, goal: nodes, en: removed flag --network-plugin, es: flag retirado --network-plugin }
+  - { at: node-3/kubelet, goal: nodes, en: "kubelet exits: unknown flag", es: "kubelet: flag desconocido" }
 changeLog:
   - { en: "22:00 cp-1: reinstalled with the new version, with kubeadm's defaults", es: "22:00 cp-1: reinstalado con la versión nueva, con los valores por defecto de kubeadm" }
   - { en: "22:40 node-3: reinstalled with the new version, with our usual script", es: "22:40 node-3: reinstalado con la versión nueva, con nuestro script de siempre" }

@@ -21,7 +21,7 @@ world:
     - { at: 2s, clock: "07:30", run: "kubectl apply -f weather.yaml" }
     - { at: 12s, clock: "07:45" }
 picture: [pod/cabin, service/weather, nodes]
-marks: { at: node/node-2, en: node-2 has no routes to other pods, es: node-2 no tiene rutas a otros pods }
+marks: { at: node/node-2, en: node-2 lost its pod routes, es: node-2 perdió sus rutas }
 changeLog:
   - { en: "03:00 node-2: security updates, as every night; no reboot needed", es: "03:00 node-2: actualizaciones de seguridad, como cada noche; sin reinicio" }
   - { en: "07:30 weather: new version, now with three pods", es: "07:30 weather: versión nueva, ahora con tres pods" }

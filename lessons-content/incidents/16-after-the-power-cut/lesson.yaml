@@ -25,7 +25,7 @@ world:
     - { at: 75s, clock: "Sat 04:12", run: "for machine in cp-1 node-1 node-2 node-3; do ssh $machine reboot; done" }
     - { at: 140s, clock: "Sat 04:40" }
 picture: [machines, deployment/cellar]
-marks: { at: kube-apiserver, en: "is a DaemonSet, so it cannot start itself", es: "es un DaemonSet: no puede arrancarse solo" }
+marks: { at: kube-apiserver, en: a DaemonSet cannot start it, es: un DaemonSet no lo arranca }
 changeLog:
   - { en: "Tue 11:00 control plane: can be updated with kubectl now, like everything else", es: "mar 11:00 control plane: ya se puede actualizar con kubectl, como todo lo demás" }
   - { en: "Sat 04:12 thunderstorm, no power", es: "sáb 04:12 tormenta, sin luz" }

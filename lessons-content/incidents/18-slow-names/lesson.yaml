@@ -21,7 +21,7 @@ world:
     - { at: 30s, run: "kubectl rollout restart deployment archive" }
     - { at: 170s, run: "kubectl get pods" }
 picture: [pod/forest, dns, service/archive]
-marks: { at: node/node-2, en: conntrack table is full at 60 entries, es: tabla conntrack llena con 60 entradas }
+marks: { at: node/node-2, en: conntrack table is full, es: tabla conntrack llena }
 changeLog:
   - { en: "12:55 thermometers: one reading a second instead of one a minute", es: "12:55 termómetros: una lectura por segundo en lugar de una por minuto" }
   - { en: "13:20 node-2, node-3: got the basic settings of all small machines", es: "13:20 node-2, node-3: recibieron los ajustes básicos de todas las máquinas pequeñas" }

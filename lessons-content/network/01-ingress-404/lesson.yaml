@@ -19,7 +19,7 @@ world:
   breaks:
     - { at: 1s, run: "echo '192.168.56.240 bakery.example' >> /etc/hosts" }
 picture: [laptop, ingress/bakery, service/bakery]
-marks: { at: ingress/bakery, en: "class traefik, not nginx; port 3000, not 80", es: "clase traefik, no nginx; puerto 3000, no 80" }
+marks: { at: ingress/bakery, en: "wrong class traefik, wrong port 3000", es: clase traefik y puerto 3000 erróneos }
 changeLog:
   - { en: "05:20 bakery: new version listens on port 8080 instead of 3000", es: "05:20 bakery: la versión nueva escucha en el puerto 8080 y ya no en el 3000" }
   - { en: "05:40 bakery: moved from the Raspberry Pi under the counter to this cluster", es: "05:40 bakery: mudanza de la Raspberry Pi de debajo del mostrador a este clúster" }

@@ -19,7 +19,7 @@ world:
   breaks:
     - { at: 1s, clock: "10:20", run: "kubectl apply -f stay-home.yaml" }
 picture: [pod/kiosk, networkpolicy/stay-home, "cause:dns", service/lineup]
-marks: { at: networkpolicy/stay-home, en: "blocks all egress, including DNS", es: "bloquea toda salida, también el DNS" }
+marks: { at: networkpolicy/stay-home, en: "blocks all egress, even DNS", es: "bloquea todo, hasta el DNS" }
 changeLog:
   - { en: "10:20 data protection: our pods must not connect to the outside", es: "10:20 protección de datos: nuestros pods no deben conectarse al exterior" }
 steps:

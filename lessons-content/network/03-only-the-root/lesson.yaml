@@ -19,7 +19,7 @@ world:
     - { at: 1s, run: "echo '192.168.56.240 toys.example' >> /etc/hosts" }
     - { at: 2s, clock: "11:15", run: "sed -i 's/ImplementationSpecific/Exact/' door.yaml && kubectl apply -f door.yaml" }
 picture: [laptop, ingress/toys, service/toys]
-marks: { at: ingress/toys, en: pathType Exact matches only /, es: pathType Exact solo acepta / }
+marks: { at: ingress/toys, en: Exact matches only /, es: Exact solo acepta / }
 changeLog:
   - { en: "11:15 manifests: the linter complained that they are not portable; fixed", es: "11:15 manifiestos: el linter se quejaba de que no son portables; corregido" }
 steps:

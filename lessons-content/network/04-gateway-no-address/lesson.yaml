@@ -19,7 +19,7 @@ world:
   breaks:
     - { at: 1s, clock: "10:30", run: "echo '192.168.56.240 museum.example' >> /etc/hosts" }
 picture: [laptop, gateway/entrance, httproute/museum, service/museum]
-marks: { at: gateway/entrance, en: no controller serves the class example, es: ningún controlador atiende la clase example }
+marks: { at: gateway/entrance, en: class has no controller, es: clase sin controlador }
 changeLog:
   - { en: "09:40 museum: website and Gateway created, copied from the documentation", es: "09:40 museum: web y Gateway creados, copiados de la documentación" }
 steps:

@@ -20,7 +20,7 @@ world:
     - { at: 2s, clock: "Thu 03:00", run: "ssh node-2 reboot" }
     - { at: 45s, clock: "Thu 07:10" }
 picture: [pod/phone, service/dispatch, nodes]
-marks: { at: node/node-2, en: replies on node-2's bridge skip iptables, es: "en node-2, las respuestas se saltan iptables" }
+marks: { at: node/node-2, en: node-2's bridge skips iptables, es: el bridge de node-2 omite iptables }
 changeLog:
   - { en: "Mon 09:20 node-2: a bridge for virtual machines, set up as their manual says", es: "lun 09:20 node-2: un bridge para máquinas virtuales, configurado como dice su manual" }
   - { en: "Thu 03:00 node-2: new kernel, reboot", es: "jue 03:00 node-2: kernel nuevo, reinicio" }

@@ -16,7 +16,7 @@ world:
   settle: 12s
   manifests: [gelato.yaml, safe.yaml]
 picture: [pod/visitors/tourist, networkpolicy/gelato/safe, service/gelato/recipes]
-marks: { at: networkpolicy/gelato/safe, en: an extra dash admits every pod, es: un guion de más admite cualquier pod }
+marks: { at: networkpolicy/gelato/safe, en: an extra dash in from admits everyone, es: un guion de más admite a todos }
 changeLog:
   - { en: "15:00 gelato: policy for the recipes; only kitchens may read them, in every branch", es: "15:00 gelato: policy para las recetas; solo las pueden leer las cocinas, en todas las sucursales" }
 steps:

@@ -19,7 +19,7 @@ world:
   breaks:
     - { at: 1s, clock: "07:15", run: "echo '192.168.56.240 anchor.example' >> /etc/hosts" }
 picture: [laptop, httproute/anchor, service/new-page]
-marks: { at: httproute/anchor, en: "weights are swapped: new-page gets 90 %", es: "pesos invertidos: new-page recibe el 90 %" }
+marks: { at: httproute/anchor, en: "new-page gets 90 %, not 10 %", es: "new-page recibe 90 %, no 10 %" }
 changeLog:
   - { en: "06:30 anchor: trial of the new front page with one reader in ten", es: "06:30 anchor: prueba de la portada nueva con uno de cada diez lectores" }
 steps:

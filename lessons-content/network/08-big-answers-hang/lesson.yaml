@@ -22,7 +22,7 @@ world:
     - { at: 2s, clock: "10:15", run: "kubectl rollout restart deployment library" }
     - { at: 12s, clock: "10:40" }
 picture: [pod/ana, service/library, nodes]
-marks: { at: node/node-1, en: node-1 has MTU 1400; others send 1500, es: node-1 tiene MTU 1400; los demás envían 1500 }
+marks: { at: node/node-1, en: node-1 drops packets over 1400, es: node-1 solo admite 1400 bytes }
 changeLog:
   - { en: "09:30 node-1: network card prepared for the trial of the new VPN", es: "09:30 node-1: tarjeta de red preparada para la prueba de la VPN nueva" }
   - { en: "10:15 library: new edition of Moby-Dick, with 400 lines", es: "10:15 library: edición nueva de Moby Dick, con 400 líneas" }

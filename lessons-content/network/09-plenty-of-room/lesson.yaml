@@ -18,7 +18,7 @@ world:
     - { at: 15s, clock: "08:00", run: "kubectl scale deployment classroom --replicas=16" }
     - { at: 35s, clock: "08:10" }
 picture: [machines, deployment/classroom]
-marks: { at: cp-1/kube-controller-manager, en: "gives node-1 a /28: only 13 pod addresses", es: "da a node-1 un /28: solo 13 direcciones" }
+marks: { at: cp-1/kube-controller-manager, en: node-1 gets only 13 pod IPs, es: node-1 recibe solo 13 IP }
 changeLog:
   - { en: "08:00 classroom: 16 pods instead of 8", es: "08:00 classroom: 16 pods en vez de 8" }
 steps:

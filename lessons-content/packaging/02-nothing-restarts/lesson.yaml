@@ -20,7 +20,7 @@ world:
     - { at: 10s, clock: "11:40", run: "sed -i 's/Open until eight/Closed, the ducks were first/' pool/kustomization.yaml && kubectl apply -k pool" }
     - { at: 12s, clock: "11:55" }
 picture: [laptop, service/pool]
-marks: { at: deployment/pool, en: "ConfigMap keeps its name, so nothing restarts", es: "el ConfigMap conserva su nombre: nada se reinicia" }
+marks: { at: deployment/pool, en: "same ConfigMap name: no rollout", es: "ConfigMap sin hash: no reinicia" }
 changeLog:
   - { en: "11:40 pool: new text for the website, applied", es: "11:40 pool: texto nuevo para la web, aplicado" }
 steps:

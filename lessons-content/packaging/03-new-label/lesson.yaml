@@ -19,7 +19,7 @@ world:
     - { at: 10s, clock: "16:55", run: "echo 'commonLabels: { payer: fish }' >> aquarium/kustomization.yaml; kubectl apply -k aquarium" }
     - { at: 12s, clock: "16:58" }
 picture: [laptop, service/aquarium]
-marks: { at: service/aquarium, en: selector needs payer=fish; the pods lack it, es: el selector pide payer=fish; los pods no }
+marks: { at: service/aquarium, en: no pod has payer=fish, es: ningún pod tiene payer=fish }
 changeLog:
   - { en: "16:55 accounting: every object gets the label payer=fish", es: "16:55 contabilidad: cada objeto recibe la etiqueta payer=fish" }
 steps:

@@ -19,7 +19,7 @@ world:
   breaks:
     - { at: 5s, clock: "11:30", run: "kubectl patch service web -p '{\"spec\":{\"selector\":{\"app\":\"wbe\"}}}'" }
 picture: [pod/client, service/web]
-marks: { at: service/web, en: selector says app=wbe; pods have app=web, es: selector app=wbe; los pods tienen app=web }
+marks: { at: service/web, en: no pod has the label app=wbe, es: ningún pod tiene app=wbe }
 changeLog:
   - { en: "11:30 service manifests cleaned up", es: "11:30 limpieza en los manifiestos de los Services" }
 steps:

@@ -18,7 +18,7 @@ world:
   breaks:
     - { at: 5s, clock: "11:00", run: "kubectl apply -f new.yaml" }
 picture: [pod/client, service/web]
-marks: { at: service/web, en: targetPort is 8080; pods listen on 9090, es: targetPort 8080; los pods escuchan en 9090 }
+marks: { at: service/web, en: "pods listen on 9090, not 8080", es: "los pods usan 9090, no 8080" }
 changeLog:
   - { en: "11:00 web: version 2 rolled out, all pods Ready, rollout closed as a success", es: "11:00 web: versión 2 desplegada, todos los pods Ready, despliegue cerrado como un éxito" }
 steps:

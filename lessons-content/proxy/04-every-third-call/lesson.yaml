@@ -20,7 +20,7 @@ world:
     - { at: 1s, clock: "09:00", run: "kubectl apply -f desk.yaml" }
     - { at: 6s, clock: "09:20" }
 picture: [pod/desk-0, service/politics]
-marks: { at: node/node-1, en: "no hairpinMode: pods cannot call themselves", es: "sin hairpinMode: el pod no puede llamarse" }
+marks: { at: node/node-1, en: "pod cannot call itself: no hairpinMode", es: sin hairpinMode no puede llamarse }
 changeLog:
   - { en: "08:30 nodes: network files tidied; lines that nobody could explain removed", es: "08:30 nodos: limpieza en los archivos de red; fuera las líneas que nadie supo explicar" }
   - { en: "09:00 desk: new, the three desks of the newspaper pass articles to each other", es: "09:00 desk: nuevo, las tres mesas del periódico se pasan los artículos" }

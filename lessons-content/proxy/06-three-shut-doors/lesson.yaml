@@ -19,7 +19,7 @@ world:
     - { at: 0s, clock: "07:40", run: "kubectl patch daemonset kube-proxy -n kube-system --type=json -p '[{\"op\":\"replace\",\"path\":\"/spec/template/spec/containers/0/command/2\",\"value\":\"--hostname-override=$(NODE_NAME).museum.example\"}]'" }
     - { at: 45s, clock: "09:00" }
 picture: [laptop, service/museum, "cause:daemonset/kube-system/kube-proxy"]
-marks: { at: daemonset/kube-system/kube-proxy, en: --hostname-override matches no node's name, es: --hostname-override no coincide con ningún nodo }
+marks: { at: daemonset/kube-system/kube-proxy, en: has a wrong node name, es: nombre de nodo erróneo }
 changeLog:
   - { en: "07:40 inventory: every program now reports its machine with the full name", es: "07:40 inventario: cada programa da ahora el nombre completo de su máquina" }
   - { en: "09:00 museum: opens; the queue outside does not move", es: "09:00 museum: abre; la fila de la entrada no se mueve" }

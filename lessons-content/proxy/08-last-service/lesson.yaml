@@ -21,7 +21,7 @@ world:
     - { at: 0s, run: "for club in archery ballet choir drama fencing fishing judo pottery rowing sailing tango yoga; do kubectl expose deployment clubs --name=$club --port=80; done" }
     - { at: 1s, clock: "17:00" }
 picture: [pod/client, service/chess]
-marks: { at: service/chess, en: all 14 Service addresses are taken, es: las 14 direcciones de Service están ocupadas }
+marks: { at: service/chess, en: all 14 Service IPs are taken, es: no quedan IP para Services }
 changeLog:
   - { en: "09:00 new cluster, set up by an intern, only for the clubs", es: "09:00 clúster nuevo, instalado por un practicante, solo para los clubes" }
   - { en: "16:00 the websites of all twelve clubs moved in", es: "16:00 migrados los sitios web de los doce clubes" }

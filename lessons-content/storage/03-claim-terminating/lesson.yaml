@@ -21,7 +21,7 @@ world:
     - { at: 10s, clock: "Sat 13:30", run: "kubectl apply -f booth.yaml" }
   files: [look-inside.yaml]
 picture: [deployment/booth, pvc/photos, "cause:pod/look-inside"]
-marks: { at: pvc/photos, en: pod look-inside still uses the deleted claim, es: el pod look-inside aún usa el claim borrado }
+marks: { at: pod/look-inside, en: still uses the deleted claim, es: aún usa el claim borrado }
 changeLog:
   - { en: "Fri 22:00 booth: Sam has copied all the pictures of Ana and Luis", es: "vie 22:00 booth: Sam ya copió todas las fotos de Ana y Luis" }
   - { en: "Sat 09:00 booth: Deployment and claim deleted, for the next couple", es: "sáb 09:00 booth: borrados el Deployment y el claim, para la próxima pareja" }

@@ -21,7 +21,7 @@ world:
     - { at: 15s, clock: "17:30", run: "kubectl apply -f radio.yaml" }
     - { at: 35s, clock: "18:00" }
 picture: [deployment/radio, nodes, volumes]
-marks: { at: daemonset/kube-system/csi-nfs-node, en: driver needs label disk=shared; node-3 lacks it, es: el driver pide disk=shared; falta en node-3 }
+marks: { at: csidriver/nfs.csi.k8s.io, en: driver runs only on nodes with disk=shared, es: el driver solo corre en nodos con disk=shared }
 changeLog:
   - { en: "14:00 nodes: to save memory, system pods run only where they are needed", es: "14:00 nodos: para ahorrar memoria, los pods del sistema corren solo donde hacen falta" }
   - { en: "17:30 radio: three pods for Saturday night, one on each node", es: "17:30 radio: tres pods para el sábado por la noche, uno en cada nodo" }

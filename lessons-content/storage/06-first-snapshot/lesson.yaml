@@ -32,6 +32,7 @@ steps:
       - "kubectl apply -f restored.yaml"
     decoys: [["kubectl apply -f restored.yaml"]]
   - id: fix
+    picture: [deployment/kitchen, volumes]
     goals: [back]
     marks: { at: deployment/kitchen, en: still mounts the old claim recipes, es: "aún monta el claim viejo, recipes" }
   - { id: read }

@@ -20,7 +20,7 @@ world:
   breaks:
     - { at: 5s, clock: "10:20" }
 picture: [service/web]
-marks: { at: deployment/web, en: "image says ngnix, not nginx", es: "la imagen dice ngnix, no nginx" }
+marks: { at: deployment/web, en: no image is named ngnix, es: no hay imagen ngnix }
 changeLog:
   - { en: "10:20 web: version 1.28 is ready, see new.yaml on your laptop", es: "10:20 web: lista la versión 1.28, mira new.yaml en tu portátil" }
 steps:

@@ -15,7 +15,7 @@ world:
   settle: 25s
   manifests: [parrot.yaml, sailor.yaml]
 picture: [pod/sailor, service/parrot]
-marks: { at: deployment/parrot, en: "options are under command, not args", es: "las opciones están en command, no en args" }
+marks: { at: deployment/parrot, en: "options are in command, not args", es: "opciones en command, no en args" }
 changeLog:
   - { en: "08:40 parrot: first deployment, from a ready-made image with two options", es: "08:40 parrot: primer despliegue, con una imagen ya hecha y dos opciones" }
 steps:

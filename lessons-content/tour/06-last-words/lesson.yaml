@@ -19,7 +19,7 @@ world:
     - { at: 72s, clock: "03:00", run: "kubectl get pods" }
     - { at: 85s, clock: "08:30", run: "kubectl get pods" }
 picture: [deployment/press]
-marks: { at: deployment/press, en: PAPER is A4; the press takes A3, es: PAPER es A4; la prensa usa A3 }
+marks: { at: deployment/press, en: "exits, because PAPER is not A3", es: termina porque PAPER no es A3 }
 changeLog:
   - { en: "17:40 press: new settings for paper, ink and number of copies", es: "17:40 press: ajustes nuevos de papel, tinta y número de ejemplares" }
 steps:

@@ -15,7 +15,7 @@ world:
   settle: 20s
   manifests: [tickets.yaml]
 picture: [deployment/tickets]
-marks: { at: deployment/tickets, en: "SEATS=twelve, and errors go to a file", es: "SEATS=twelve, y los errores van a un archivo" }
+marks: { at: deployment/tickets, en: SEATS is not a number, es: SEATS no es un número }
 changeLog:
   - { en: "19:30 tickets: new program for the box office, set up by the cinema's owner herself", es: "19:30 tickets: programa nuevo para la taquilla, configurado por la propia dueña del cine" }
 steps:
