@@ -3,6 +3,8 @@
  * Where the sources run without a build, as in most tests, they are ordinary imports.
  */
 
+import { nextTurn } from './next-turn.ts';
+
 /** Their names in `dist`, set by the build. Those of the library need Node. */
 declare const K8SD_LAZY_FILES: { readonly shared: readonly string[]; readonly library: readonly string[] } | undefined;
 
@@ -70,5 +72,11 @@ export function areLazyFilesLoaded(): boolean {
 
 async function importAll(names: readonly string[]): Promise<void> {
   const missing = names.filter((name) => !loaded.has(name));
-  await Promise.all(missing.map(async (name) => loaded.set(name, await import(new URL(name, import.meta.url).href))));
+  const load = async (name: string) => loaded.set(name, await import(new URL(name, import.meta.url).href));
+  // A browser downloads them side by side. Node would compile them all in one long task.
+  if (!canLoadAtOnce) return void (await Promise.all(missing.map(load)));
+  for (const name of missing) {
+    await load(name);
+    await nextTurn();
+  }
 }

@@ -1,4 +1,6 @@
 /** Judges a repair by behaviour, in copies of the cluster. It never asks what was changed, so any fix counts that has the right effect. */
+
+import { nextTurn } from '../../platform/next-turn.ts';
 import { objectNamed } from '../../sim/cluster/observe/objects.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import { isLike } from '../goals/object-pattern.ts';
@@ -23,15 +25,22 @@ const RELEASE_LOOK_SECONDS = 3;
 /** Until the old pods have ended and the rules on the nodes have followed. */
 const SETTLE_SECONDS = 6;
 
+/** Copying takes long, so it gets a task of its own. */
+async function copyOf(world: World): Promise<World> {
+  const copy = world.fork();
+  await nextTurn();
+  return copy;
+}
+
 export async function judgeVisitors(world: World, { system }: Draft): Promise<Failure | undefined> {
-  const failed = await failedVisit(world.fork(), system);
+  const failed = await failedVisit(await copyOf(world), system);
   return (
     failed && { check: failed.kind === 'data' ? 'data' : 'visitors', detail: localized((words) => words.found(failed)) }
   );
 }
 
 export async function judgeFences(world: World, { system }: Draft): Promise<Failure | undefined> {
-  const fence = await openFence(world.fork(), system);
+  const fence = await openFence(await copyOf(world), system);
   return fence && { check: 'fences', detail: localized((words) => words.found({ kind: 'open', of: fence })) };
 }
 
@@ -43,13 +52,14 @@ export function judgeChanges({ kernel }: World, { innocent }: Draft): Failure | 
 /** Checks the API and the last release, without making a new release. */
 export async function judgeLastRelease(world: World, { system }: Draft): Promise<Failure | undefined> {
   const hanging = hangingDeployment(world, system);
-  if (!(await isApiWritable(world.fork()))) return { check: 'release', detail: localized((words) => words.noApi) };
+  if (!(await isApiWritable(await copyOf(world))))
+    return { check: 'release', detail: localized((words) => words.noApi) };
   return hanging === undefined ? undefined : { check: 'release', detail: localized((words) => words.hangs(hanging)) };
 }
 
 /** Makes a release in a copy, and visits again. It takes about a second. */
 export async function judgeNextRelease(world: World, draft: Draft): Promise<Failure | undefined> {
-  const copy = world.fork();
+  const copy = await copyOf(world);
   // kubectl refuses a second restart within a second.
   const { exitCode } = await runIn(copy, `sleep 1; ${releaseCommand(draft.system)}`);
   if (exitCode !== 0) return { check: 'release', detail: localized((words) => words.releaseRefused) };
@@ -78,7 +88,7 @@ async function failuresNow(world: World, draft: Draft): Promise<Failure[]> {
  * @returns the checks that still fail then; empty if the incident is solved
  */
 export async function judge(world: World, draft: Draft): Promise<Failure[]> {
-  const copy = world.fork();
+  const copy = await copyOf(world);
   const looksWell = async () =>
     judgeChanges(copy, draft) === undefined &&
     hangingDeployment(copy, draft.system) === undefined &&
@@ -98,7 +108,7 @@ export async function judge(world: World, draft: Draft): Promise<Failure[]> {
 
 /** Whether the command that shows a cause still does. While the API is down, kubectl shows nothing, so its causes count as present. */
 export async function isPresent(world: World, { look, shows }: Cause): Promise<boolean> {
-  const copy = world.fork();
+  const copy = await copyOf(world);
   const { stdout, stderr } = await runIn(copy, look);
   return (stdout + stderr).includes(shows) || (look.includes('kubectl') && !(await isApiWritable(copy)));
 }

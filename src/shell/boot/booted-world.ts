@@ -44,7 +44,8 @@ const MAX_CACHED_WORKERS = 100;
 /** Machines in all booted clusters that the process keeps; each takes about 1 MB. */
 const MAX_KEPT_HOSTS = 160;
 const SECOND = 1_000_000;
-const PIECE_US = 250_000;
+/** The first events of a program also compile its code, and then take a millisecond or more each. */
+const PIECE_EVENTS = 24;
 const BOOT_LIMIT_SECONDS = 300;
 /** An add-on may never become ready, for example without a worker. The cluster is then used as it is. */
 const ADDONS_LIMIT_SECONDS = 120;
@@ -86,6 +87,8 @@ async function provide({ spec, seed, recipe, boot }: Order, files?: SnapshotFile
     if (later) await snapshots?.keep?.(recipe, () => writeBootSnapshot({ state, trace }), later);
   }
   keep(recipe, booted);
+  // Reading and copying the state are long tasks, so keys get a turn between them.
+  await nextTurn();
   return worldAfterBoot(spec, seed, booted);
 }
 
@@ -161,11 +164,12 @@ export function isUp({ spec, kernel: { state } }: World): boolean {
   return spec.addons.coredns === false || dns.length >= spec.addons.coredns.replicas;
 }
 
-/** Advances virtual time in steps, so that the UI stays responsive. */
+/** Advances virtual time in pieces of equal work, so that the UI stays responsive. */
 export async function advanceInPieces(world: World, us: number): Promise<void> {
   const end = world.now + us;
-  while (world.now < end) {
-    world.advance(Math.min(PIECE_US, end - world.now));
-    await nextTurn();
+  for (let isOver = us <= 0; !isOver; await nextTurn()) {
+    let events = 0;
+    world.runUntil(end, () => ++events === PIECE_EVENTS);
+    isOver = events < PIECE_EVENTS;
   }
 }

@@ -86,7 +86,7 @@ export interface Gateway {
 /** Longest time to run the world before yielding to the event loop. */
 const SLICE_MS = 8;
 /** The same for a command that makes many calls, each of which is shorter than a slice. */
-const MAX_TURN_MS = 50;
+const MAX_TURN_MS = 20;
 const ABORTED: CallResult = { ok: false, error: 'interrupted' };
 
 /** State shared by all gateways to a world. */
@@ -201,7 +201,7 @@ function gatewayOf(shared: Shared, mine: ShellTask | undefined, command?: TypedC
         done() ||
         tasks.isHeld(world.now, mine) ||
         outside?.isDue() === true ||
-        ((++count & 63) === 0 && performance.now() > sliceEnd);
+        ((++count & 15) === 0 && performance.now() > sliceEnd);
       world.runUntil(next, isOver);
       if (!done() && world.now < next) await nextTurn();
     }

@@ -1,9 +1,6 @@
-/** The lesson screen as a new learner meets it: the words to read before the first repair, the cost of a key, and of doing nothing. */
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+/** The lesson screen as a new learner meets it: the words to read before the first repair, and the cost of doing nothing. */
 import { welcomeLines } from '../../../ui/ink/parts/home.ts';
-import { createTerminalApp, type TerminalApp } from '../../../ui/ink/terminal-app.ts';
+import type { TerminalApp } from '../../../ui/ink/terminal-app.ts';
 import { markedPage } from '../../../ui/ink/work/marked-page.ts';
 import { outputPaneRows } from '../../../ui/ink/work/output-pane.ts';
 import { toDoRows } from '../../../ui/ink/work/to-do.ts';
@@ -11,12 +8,9 @@ import { workLayout } from '../../../ui/ink/work/work-layout.ts';
 import { noCluster } from '../../../ui/tutor/cluster/static-cluster.ts';
 import { withoutColours } from '../../../ui/tutor/line.ts';
 import { until } from '../../../ui/tutor/medium/remote.ts';
-import { setUpTutor } from '../../../ui/tutor/set-up.ts';
-import { createNodePlatform } from '../../nodejs/platform.ts';
 import { atMost, type Benchmark } from './benchmark.ts';
 import { idleShare } from './idle.ts';
-import { connect, fail, theme } from './open-tutor.ts';
-import { slowKeyMs } from './tutor.ts';
+import { inLesson, withTutor } from './open-tutor.ts';
 
 export const lessonBenchmarks: readonly Benchmark[] = [
   {
@@ -27,45 +21,9 @@ export const lessonBenchmarks: readonly Benchmark[] = [
   {
     name: 'lesson-cpu',
     what: 'CPU use while the learner reads a lesson and time runs at 1×, in percent of one core.',
-    run: async () => atMost('lesson-cpu', await inLesson(idleShare), '% of a core', 5),
-  },
-  {
-    name: 'lesson-key',
-    what: 'CPU time from a typed letter to its frame in a lesson at 120×40; 95th percentile.',
-    async run() {
-      const ms = await inLesson((app, written) =>
-        slowKeyMs(() => app.input([{ kind: 'key', name: 'k', text: 'k' }]), written),
-      );
-      return atMost('lesson-key', ms, 'ms CPU', 25);
-    },
+    run: async () => atMost('lesson-cpu', await inLesson(idleShare), '% of a core', 3),
   },
 ];
-
-type Measure = (app: TerminalApp, written: () => Promise<void>) => Promise<number>;
-
-/** Starts the tutor without any saved progress. */
-async function withTutor(measure: Measure): Promise<number> {
-  const directory = mkdtempSync(join(tmpdir(), 'k8sd-bench-'));
-  const options = await setUpTutor(
-    { platform: createNodePlatform({}), directory, language: 'en', lessonFolders: [] },
-    {},
-  );
-  const app = createTerminalApp({ ...options, onQuit: () => {}, onBug: fail }, theme);
-  const { written, close } = connect(app);
-  try {
-    return await measure(app, written);
-  } finally {
-    close();
-    rmSync(directory, { recursive: true, force: true });
-  }
-}
-
-function inLesson(measure: Measure): Promise<number> {
-  return withTutor(async (app, written) => {
-    await app.remote.open('service-selector');
-    return measure(app, written);
-  });
-}
 
 /** Follows the screen at 80×24: presses Enter, and answers right. */
 async function wordsToFirstRepair({ remote, model, tutor }: TerminalApp): Promise<number> {

@@ -1,5 +1,8 @@
 /** Opens the tutor for a benchmark, on a fake terminal. */
 
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import type { Device } from '../../../platform/terminal.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import { mountApp } from '../../../ui/ink/mount.tsx';
@@ -7,18 +10,19 @@ import { createTerminalApp, type TerminalApp } from '../../../ui/ink/terminal-ap
 import { createTheme } from '../../../ui/ink/theme.ts';
 import { WorldProvider } from '../../../ui/tutor/cluster/provider.ts';
 import { emptyOverview } from '../../../ui/tutor/practice/empty-overview.ts';
+import { setUpTutor } from '../../../ui/tutor/set-up.ts';
 import type { ClusterProvider } from '../../../ui/tutor/view.ts';
 import { createNodePlatform } from '../../nodejs/platform.ts';
 
-const size = { width: 120, height: 40 };
-export const theme = createTheme({ hasColour: true, isAscii: false });
+export const size = { width: 120, height: 40 };
+const theme = createTheme({ hasColour: true, isAscii: false });
 
 export function fail(error: unknown): never {
   throw error;
 }
 
-/** The map at 120×40, not yet connected to a terminal. */
-export function openMap(cluster: ClusterProvider): TerminalApp {
+/** The sandbox at 120×40, not yet connected to a terminal. It saves nothing. */
+export function openSandbox(cluster: ClusterProvider): TerminalApp {
   const overview = () => emptyOverview;
   const lessons = { list: () => [], keep: () => undefined, start: async () => undefined, overview, record: () => {} };
   const app = createTerminalApp(
@@ -35,17 +39,43 @@ export function openMap(cluster: ClusterProvider): TerminalApp {
     theme,
   );
   app.tutor.send({ type: 'terminal.resized', ...size });
-  app.tutor.give('map');
+  app.tutor.send({ type: 'screen.opened', screen: 'sandbox' });
   return app;
 }
 
-export function clusterOf(world: World, speed: number): ClusterProvider {
+type Measure = (app: TerminalApp, written: () => Promise<void>) => Promise<number>;
+
+/** Starts the tutor without any saved progress. */
+export async function withTutor(measure: Measure): Promise<number> {
+  const directory = mkdtempSync(join(tmpdir(), 'k8sd-bench-'));
+  const options = await setUpTutor(
+    { platform: createNodePlatform({}), directory, language: 'en', lessonFolders: [] },
+    {},
+  );
+  const app = createTerminalApp({ ...options, onQuit: () => {}, onBug: fail }, theme);
+  const { written, close } = connect(app);
+  try {
+    return await measure(app, written);
+  } finally {
+    close();
+    rmSync(directory, { recursive: true, force: true });
+  }
+}
+
+export function inLesson(measure: Measure): Promise<number> {
+  return withTutor(async (app, written) => {
+    await app.remote.open('service-selector');
+    return measure(app, written);
+  });
+}
+
+export function clusterOf(world: World): ClusterProvider {
   const shell = { prompt: () => '', run: async () => 0, complete: async () => ({ from: 0, candidates: [] }) };
-  return new WorldProvider({ world, openShell: () => shell, speed, earliestUs: 0 });
+  return new WorldProvider({ world, openShell: () => shell, speed: 1, earliestUs: 0 });
 }
 
 /** Draws the tutor at 120×40 and starts its clock. `written` resolves at the next output. */
-export function connect(app: TerminalApp): { written: () => Promise<void>; stopClock: () => void; close: () => void } {
+export function connect(app: TerminalApp): { written: () => Promise<void>; close: () => void } {
   let onWrite = () => {};
   const device: Device = {
     ...size,
@@ -66,7 +96,6 @@ export function connect(app: TerminalApp): { written: () => Promise<void>; stopC
       new Promise((resolve) => {
         onWrite = resolve;
       }),
-    stopClock,
     close() {
       stopClock();
       painter.close();

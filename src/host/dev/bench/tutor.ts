@@ -1,54 +1,73 @@
-/** Delay between a keypress and its frame while the cluster is busy. */
+/** How long a key waits for its frame: while the learner types, and while the tutor loads or judges. */
 
-import { bootedWorld } from '../../../shell/boot/booted-world.ts';
-import { NAMED_CLUSTERS } from '../../../sim/cluster/world.ts';
-import { passBudgetMs, passEveryMs } from '../../../ui/tutor/main-loop.ts';
-import { atMost, type Benchmark, cpuMs } from './benchmark.ts';
-import { clusterOf, connect, openMap } from './open-tutor.ts';
+import type { TerminalApp } from '../../../ui/ink/terminal-app.ts';
+import { until } from '../../../ui/tutor/medium/remote.ts';
+import { HARDENING } from '../../../ui/tutor/practice/ids.ts';
+import { atMost, type Benchmark, cpuMs, pause } from './benchmark.ts';
+import { longestTaskMs, mainThreadCpuMs } from './main-thread.ts';
+import { inLesson, withTutor } from './open-tutor.ts';
 
-const keys = 120;
+const keys = 160;
 /** Long enough for a frame to be written before the next key. */
 const keyEveryMs = 30;
+/** What the tutor does in the background after the prompt has appeared counts too. */
+const afterOpeningMs = 3_000;
+const incident = 'incident-7-1';
 
 export const tutorBenchmarks: readonly Benchmark[] = [
   {
     name: 'key-to-screen',
-    what: 'CPU time from a keypress to its frame at 120×40, when the simulation runs at 100× and has just started a time slice; 95th percentile. If it is longer, typing feels slow.',
-    run: async () => atMost('key-to-screen', await measureKeys(), 'ms CPU', 25),
+    what: 'CPU time of the main thread from a typed letter to its frame, in a lesson at 120×40; 95th percentile. If it is longer, typing feels slow.',
+    run: async () => atMost('key-to-screen', await slowKeyMs(mainThreadCpuMs), 'ms CPU', 16),
   },
+  {
+    name: 'lesson-key',
+    what: 'The same for all threads.',
+    run: async () => atMost('lesson-key', await slowKeyMs(cpuMs), 'ms CPU', 25),
+  },
+  longestTask(
+    'lesson',
+    'CPU time of the longest task of the main thread while a lesson opens; a key waits that long. Run each `longest-task-…` alone, because later ones find the code compiled.',
+    (app) => whileOpening(app, 'service-selector'),
+  ),
+  longestTask('practice', 'The same while the hardening drills open.', (app) => whileOpening(app, HARDENING)),
+  longestTask('incident', 'The same while an incident is proved and opens.', (app) => whileOpening(app, incident)),
+  longestTask('cure', "The same while an incident's cure runs and is judged.", whileCuring),
 ];
 
-async function measureKeys(): Promise<number> {
-  const cluster = clusterOf(await bootedWorld(NAMED_CLUSTERS.small, 1), 100);
-  const app = openMap(cluster);
-  const { close, stopClock, written } = connect(app);
-  // From here on only `cluster.pass` advances the cluster.
-  stopClock();
-  const press = () => {
-    cluster.pass(passEveryMs, passBudgetMs);
-    app.input([{ kind: 'key', name: 'tab', text: '' }]);
-  };
-  return slowKeyMs(press, written).finally(close);
+function longestTask(during: string, what: string, measure: (app: TerminalApp) => Promise<number>): Benchmark {
+  const name = `longest-task-${during}`;
+  return { name, what, run: async () => atMost(name, await withTutor(measure), 'ms CPU', 100) };
 }
 
-/** @returns the 95th percentile of the CPU time from a key to its output */
-export async function slowKeyMs(press: () => void, written: () => Promise<void>): Promise<number> {
-  const waits: number[] = [];
-  for (let key = 0; key < keys; key++) {
-    waits.push(
-      await cpuMs(() => {
-        const output = written();
-        press();
-        return output;
-      }),
-    );
-    await pause(keyEveryMs);
-  }
-  // The first keys are slow because V8 has not yet compiled the code.
-  const sorted = waits.slice(keys / 4).sort((a, b) => a - b);
-  return sorted[Math.floor(sorted.length * 0.95)] ?? Number.NaN;
+function whileOpening({ remote }: TerminalApp, id: string): Promise<number> {
+  return longestTaskMs(async () => {
+    await remote.open(id);
+    await pause(afterOpeningMs);
+  });
 }
 
-function pause(ms: number): Promise<void> {
-  return new Promise((resolve) => setTimeout(resolve, ms));
+async function whileCuring({ remote, tutor }: TerminalApp): Promise<number> {
+  await remote.open(incident);
+  tutor.give('nextStep');
+  tutor.run?.peek();
+  tutor.refresh();
+  return longestTaskMs(async () => {
+    for (const line of tutor.state.lesson?.solution ?? []) await remote.type(line);
+    await until(() => tutor.state.lesson?.isSolved === true);
+  });
+}
+
+function slowKeyMs(measure: typeof cpuMs): Promise<number> {
+  return inLesson(async (app, written) => {
+    const waits: number[] = [];
+    for (let key = 0; key < keys; key++) {
+      const press = () => app.input([{ kind: 'key', name: 'k', text: 'k' }]);
+      waits.push(await measure(() => Promise.all([written(), press()])));
+      await pause(keyEveryMs);
+    }
+    // The first keys are slow because V8 has not yet compiled the code.
+    const sorted = waits.slice(keys / 4).sort((a, b) => a - b);
+    return sorted[Math.floor(sorted.length * 0.95)] ?? Number.NaN;
+  });
 }
