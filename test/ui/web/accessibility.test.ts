@@ -73,7 +73,7 @@ for (const [device, options] of devices)
       await check('Export progress');
       await page.getByRole('button', { name: 'Close', exact: true }).tap();
       const dialogs = {
-        Map: 'Cluster map',
+        Map: 'API server',
         'X-ray': 'X-ray: ',
         Timeline: 'The cluster now',
         Trace: 'who tells whom',

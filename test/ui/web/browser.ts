@@ -115,7 +115,7 @@ export function visitorOf(page: Page, frame: Frame = page.mainFrame()): Visitor 
     enters: (line) => page.keyboard.type(`${line}\n`),
     press: (key) => page.keyboard.press(key),
     taps: (name) => frame.getByRole('button', { name }).or(frame.getByRole('link', { name })).last().tap(),
-    isInLesson: () => frame.locator('.pane-bar .clock-buttons, .talk .figure > *').first().waitFor(),
+    isInLesson: () => frame.locator('.figure > :is(.sc-scene, svg, .close-up)').first().waitFor(),
     async chooses(item) {
       await page.getByRole('button', { name: /^Men[uú]$/ }).click();
       await page.locator('dialog.menu').waitFor();

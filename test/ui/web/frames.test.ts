@@ -14,6 +14,7 @@ import { homeOf } from '../../../src/ui/web/frame/home.ts';
 import { listOf } from '../../../src/ui/web/frame/pages/list.ts';
 import { richOf, textOf } from '../../../src/ui/web/frame/rich.ts';
 import { outputOf } from '../../../src/ui/web/frame/shell.ts';
+import { withTerms, withTicks } from '../../../src/ui/web/frame/step-marks.ts';
 import { addressOf, parseLink } from '../../../src/ui/web/link.ts';
 import { fakeModel } from '../ink/fake-cluster.ts';
 
@@ -38,6 +39,23 @@ test('each command of a block can be run, with its here-document but without pri
     { command: 'ls' },
     { tag: 'pre', children: ['web.yaml'] },
     { command: 'cat <<END\na\nEND' },
+  ]);
+});
+
+test('a command that stands twice in a step is ticked once for each run', () => {
+  const text = richOf('```sh\n$ ls\n$ pwd\n$ ls\n```');
+  const ticks = (...ran: number[]) => withTicks(text, ['ls', 'pwd', 'ls'], ran).map((node) => 'hasRun' in Object(node));
+  expect(ticks(0)).toEqual([true, false, false]);
+  expect(ticks(1, 2)).toEqual([false, true, true]);
+});
+
+test('only the first mention of a new term outside code can be tapped', () => {
+  const text = richOf('`pod` kube-pod: Pods run on a *node*, and a pod stays there.');
+  const marked = withTerms(text, new Set(['node', 'pod']));
+  expect(textOf(marked)).toBe(textOf(text));
+  expect(JSON.stringify(marked).match(/\["\w+"\],"use":\{"kind":"term","term":"\w+"/g)).toEqual([
+    '["Pods"],"use":{"kind":"term","term":"pod"',
+    '["node"],"use":{"kind":"term","term":"node"',
   ]);
 });
 

@@ -98,7 +98,7 @@ inBrowser('a lesson is solved with taps alone, and cause and effect share the sc
     expect([part, y >= 0 && height > 20 && y + height <= 844]).toEqual([part, true]);
   }
   await learner.chooses('Mapa');
-  await learner.sees('Mapa del clúster');
+  await learner.sees(/API server[\s\S]*scheduler[\s\S]*node-1/);
 });
 
 inBrowser(

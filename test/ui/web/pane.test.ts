@@ -66,14 +66,14 @@ inBrowser('the tab for why asks before it gives the answer of a lesson away', as
   await learner.sees(/Why: [\s\S]*selector/);
 });
 
-inBrowser('the pane has the room until output needs it', async () => {
+inBrowser('the scene keeps its height, and the shell has the rest of the window', async () => {
   const learner = await visit(`${await serveWeb()}#view=sandbox`);
   await learner.isInLesson();
-  expect((await boxOf(learner, '.shell')).height).toBeLessThan(140);
+  const scene = await boxOf(learner, '.figure');
   await learner.enters('seq 1001 1100');
   await learner.sees(/^1100$/m);
   expect((await boxOf(learner, '.shell')).height).toBeGreaterThan(250);
-  expect((await boxOf(learner, '.figure')).height).toBeGreaterThan(300);
+  expect(await boxOf(learner, '.figure')).toEqual(scene);
 });
 
 inBrowser('the editor stands below the task on a phone, and keeps its text behind another tab', async () => {

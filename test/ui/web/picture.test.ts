@@ -1,4 +1,4 @@
-/** The first page and the drawings, in a real Chromium. */
+/** The panorama, on the first page and as the machines of the sandbox, in a real Chromium. */
 
 import { expect } from 'vitest';
 import { inBrowser, isMoving, serveWeb, sharedBrowser } from './browser.ts';
@@ -10,7 +10,7 @@ inBrowser('a switch of the first page stops its component, whose close-up opens 
   const { page } = visitor;
   await isMoving(visitor);
   await page.getByRole('switch', { name: 'scheduler' }).click();
-  await page.getByRole('button', { name: 'scheduler down' }).waitFor();
+  await page.getByRole('button', { name: 'scheduler removed' }).waitFor();
   await page.getByRole('button', { name: 'Delete a pod' }).click();
   await visitor.sees('1 Pending');
   await page.getByRole('button', { name: 'etcd running' }).press('Enter');
@@ -33,7 +33,10 @@ inBrowser('a pod that is gone keeps its wire, on which a request is lost', async
 inBrowser('a new pod travels from the scheduler to its node, unless the visitor prefers reduced motion', async () => {
   const visitor = await visit(`${await serveWeb()}#view=sandbox`);
   const { page } = visitor;
-  await visitor.sees('coredns');
+  await visitor.isInLesson();
+  await visitor.enters('kubectl run zero --image=nginx:1.27');
+  await page.getByRole('button', { name: 'Show the machines' }).click();
+  await page.locator('.drawing .owner', { hasText: 'zero' }).waitFor();
   // A pod that a frame has shown at the scheduler glides by a transition. Any other is animated from there.
   await page.evaluate(`const { animate } = Element.prototype;
     window.arrivals = new Set();

@@ -1,5 +1,5 @@
 /** The open page with its marks: a sign before each command of the step, and a line under each new term. */
-import { termsToExplain } from '../../tutor/lessons/step-markdown.ts';
+import { termPattern, termsToExplain } from '../../tutor/lessons/step-markdown.ts';
 import { cells, splitAt, withoutColours } from '../../tutor/line.ts';
 import { createMemo } from '../../tutor/memo.ts';
 import { dueCommand } from '../../tutor/step.ts';
@@ -35,8 +35,7 @@ function ticked(row: PageRow, { lesson, state, step, theme }: TerminalModel): Ro
 /** Underlines the first mention of the term outside commands, also if it goes on in the next row. */
 function underlined(rows: readonly PageRow[], term: string, theme: Theme): readonly PageRow[] {
   const lines = rows.map(({ command, text }) => (command ? '' : withoutColours(text)));
-  const pattern = term.replace(/[^\p{L}\d ]/gu, '.').replaceAll(' ', '\\s+');
-  const found = new RegExp(`(?<![\\p{L}\\d-])${pattern}(?:e?s)?(?![\\p{L}\\d])`, 'iu').exec(lines.join('\n'));
+  const found = termPattern(term).exec(lines.join('\n'));
   if (!found) return rows;
   let start = found.index;
   return rows.map((row, index) => {

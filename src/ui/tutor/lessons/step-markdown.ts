@@ -28,6 +28,12 @@ export function termsToExplain({ lesson, policy, text: { glossary } }: ViewModel
   return policy.explainsTerms ? (lesson?.newTerms ?? []).filter(isUnexplained) : [];
 }
 
+/** Finds a term as a whole word, also in the plural and across lines. */
+export function termPattern(term: string): RegExp {
+  const pattern = term.replace(/[^\p{L}\d ]/gu, '.').replaceAll(' ', '\\s+');
+  return new RegExp(`(?<![\\p{L}\\d-])${pattern}(?:e?s)?(?![\\p{L}\\d])`, 'iu');
+}
+
 /** Takes the question off the end of a step's text, to stand above its options. @returns the text before it, and the question; that may be empty */
 export function splitQuestion(markdown: string): [string, string] {
   const last = blockTokensOf(markdown).findLast(({ type }) => type !== 'space');

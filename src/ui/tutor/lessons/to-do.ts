@@ -75,7 +75,7 @@ export function successOf({ lesson, policy, step, text }: ViewModel): string | u
 
 export function statusOf({ comesInSeconds, detail, reason, state }: GoalView, { text: { lesson } }: ViewModel): string {
   if (state === 'holding') return `${lesson.goal.holding}: ${detail}`;
-  if (state !== 'open') return lesson.goal[state];
+  if (state !== 'open') return '';
   if (comesInSeconds !== undefined) return lesson.comes(comesInSeconds);
   return detail === '' || reason ? '' : `${lesson.now} ${neutralise(detail)}`;
 }

@@ -1,6 +1,7 @@
-/** What a tap on a command, a file or a pattern in a lesson's text does. */
+/** What a tap on a command, a file, a pattern or a new term in a lesson's text does. */
 
 export type Use =
+  | { readonly kind: 'term'; readonly term: string }
   | { readonly kind: 'open'; readonly path: string; readonly mayCreate: boolean }
   /** A command that only opens the editor. */
   | { readonly kind: 'run'; readonly line: string }

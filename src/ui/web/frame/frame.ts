@@ -123,8 +123,8 @@ export interface Work {
   readonly id: string;
   readonly text: readonly Rich[];
   readonly question?: Question | undefined;
-  /** Explains the words that are new in the text. */
-  readonly terms?: readonly Rich[];
+  /** What was changed in the cluster before the trouble began. */
+  readonly changes?: readonly Rich[];
   readonly goals?: readonly Goal[];
   /** Success, or why a fix does not count. */
   readonly verdicts?: readonly Verdict[];

@@ -6,13 +6,13 @@ import { decoded } from '../../tutor/medium/markdown-lines.ts';
 import { splitYamlLine } from '../../tutor/text-editor/yaml-lines.ts';
 import { fileFor, meaningOf, type Use } from './code.ts';
 
-export type Rich = string | RichElement | { readonly command: string };
+export type Rich = string | RichElement | { readonly command: string; readonly hasRun?: boolean };
 
 export interface RichElement {
   readonly tag: string;
   readonly children: readonly Rich[];
   readonly attributes?: Readonly<Record<string, number | string>>;
-  /** What a tap on this code does. */
+  /** What a tap on it does. */
   readonly use?: Use;
 }
 

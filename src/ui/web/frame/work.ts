@@ -1,5 +1,6 @@
 /** The screen of a lesson, the sandbox and an exam's task: the text, and what to do now. */
 
+import { plainText } from '../../../lessons/schema/plain-text.ts';
 import { goalSigns, markdownOf, splitQuestion, termsToExplain } from '../../tutor/lessons/step-markdown.ts';
 import {
   isCommandInPrompt,
@@ -18,21 +19,33 @@ import type { Button } from './controls.ts';
 import type { Option, Question, Verdict, Work } from './frame.ts';
 import { flagButton } from './menu.ts';
 import { commandButton, type PageModel, wordButton } from './parts.ts';
-import { definitions, inlineOf, richOf } from './rich.ts';
+import { element, inlineOf, type Rich, richOf } from './rich.ts';
+import { withTerms, withTicks } from './step-marks.ts';
 
 export function workOf(model: PageModel, screen: Work['screen']): Work {
   const { lesson, state, text } = model;
-  const { explanations, nameOf } = text.glossary;
-  const terms = termsToExplain(model).map((term) => [nameOf(term), explanations[term] ?? ''] as const);
+  const terms = new Set(termsToExplain(model).map(text.glossary.nameOf));
+  const marked = withTicks(withTerms(richOf(markdownOf(model)), terms), lesson?.commands ?? [], state.reading.ran);
+  const task = lesson && taskOf(lesson, model);
   return {
     screen,
     id: [lesson?.id ?? model.textPage?.series, lesson?.stepIndex, lesson?.showsMore, state.exam.page].join(),
-    text: richOf(markdownOf(model)),
-    terms: terms.length > 0 ? [definitions(terms)] : [],
-    ...(lesson && taskOf(lesson, model)),
+    text: marked,
+    ...task,
+    question: task?.question && { ...task.question, text: withTerms(task.question.text, terms) },
+    changes: changesOf(lesson?.changeLog ?? [], text.lesson.changeLog),
     buttons: [...otherButtons(model), ...mainButton(model)],
     isZoomed: state.isZoomed,
   };
+}
+
+/** A change may begin with its time. */
+function changesOf(changes: readonly string[], title: string): Rich[] {
+  const items = changes.map((change) => {
+    const [, time = '', what = ''] = /^([\d:]+ |)(.*)$/s.exec(plainText(change)) ?? [];
+    return element('li', element('time', time), element('span', what));
+  });
+  return items.length === 0 ? [] : [element('strong', title), element('ul', ...items)];
 }
 
 function taskOf(lesson: LessonView, model: PageModel): Pick<Work, 'goals' | 'question' | 'verdicts'> {
@@ -40,12 +53,14 @@ function taskOf(lesson: LessonView, model: PageModel): Pick<Work, 'goals' | 'que
   const success = successOf(model);
   return {
     question: question && stepAfterRepair === undefined ? questionOf(lesson, question, model) : undefined,
-    goals: lesson.goals.map((goal) => ({
-      state: goal.state,
-      sign: goalSigns[goal.state],
-      text: inlineOf(goal.text),
-      status: statusOf(goal, model),
-    })),
+    goals: lesson.goals
+      .filter(({ state }) => state !== 'kept')
+      .map((goal) => ({
+        state: goal.state,
+        sign: goalSigns[goal.state],
+        text: inlineOf(goal.text),
+        status: statusOf(goal, model),
+      })),
     verdicts: [
       ...obstaclesOf(lesson, model).map((reason): Verdict => ({ tone: 'wrong', text: richOf(`✗ ${reason}`) })),
       ...(success ? [{ tone: 'right', text: richOf(`**${success}**\n\n${isFinished ? keep : ''}`) } as const] : []),

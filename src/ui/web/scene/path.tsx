@@ -17,8 +17,8 @@ interface PathProps {
   readonly showsNodes: boolean;
 }
 
-/** Half the height of a pill in `scene.css`, in em. */
-const wireDrop = 1.4;
+/** Half the height of the highest pill in `scene.css`, in em. */
+const wireDrop = 1.6;
 
 export function PathView({ form, notes, path, showsNodes }: PathProps) {
   const { tiers, visitor } = path;

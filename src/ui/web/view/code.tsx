@@ -1,4 +1,4 @@
-/** The commands, files and patterns in a text, which the learner can tap. Without a prompt they are plain code. */
+/** The commands, files, patterns and new terms in a text, which the learner can tap. Without a prompt they are plain code. */
 import { type KeyboardEvent, type ReactNode, useEffect, useState } from 'react';
 import type { Use } from '../frame/code.ts';
 import { keepFocus } from './controls.tsx';
@@ -21,8 +21,10 @@ function Inline({ children, use }: { readonly use: Exclude<Use, { kind: 'pattern
   const { act, send } = useHost();
   const words = useEditorWords();
   const shell = useShell();
-  if (shell === 'absent') return <code>{children}</code>;
+  const shown = use.kind === 'term' ? children : <code>{children}</code>;
+  if (shell === 'absent') return shown;
   const tap = () => {
+    if (use.kind === 'term') return act({ kind: 'command', command: 'word', argument: use.term });
     if (use.kind === 'open') return send({ type: 'openFile', path: use.path, mayCreate: use.mayCreate });
     if (use.kind === 'run') return shell === 'ready' && act({ kind: 'line', line: use.line });
     act({ kind: 'setLine', line: `${use.line} `, cursor: use.line.length + 1 });
@@ -35,14 +37,14 @@ function Inline({ children, use }: { readonly use: Exclude<Use, { kind: 'pattern
   };
   return (
     <span
-      className="usable"
+      className={use.kind === 'term' ? 'term' : 'usable'}
       role="button"
       tabIndex={0}
-      title={use.kind === 'type' ? words.toPrompt : words.open}
+      title={{ term: undefined, type: words.toPrompt, run: words.open, open: words.open }[use.kind]}
       onClick={({ currentTarget }) => isSelecting(currentTarget) || tap()}
       onKeyDown={onKeyDown}
     >
-      <code>{children}</code>
+      {shown}
     </span>
   );
 }

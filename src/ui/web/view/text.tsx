@@ -8,7 +8,7 @@ import { useHost, useWords } from './host.ts';
 export function rich(nodes: readonly Rich[]): ReactNode[] {
   return nodes.map((node, key) => {
     if (typeof node === 'string') return node;
-    if ('command' in node) return <Command key={key} line={node.command} />;
+    if ('command' in node) return <Command key={key} line={node.command} hasRun={node.hasRun === true} />;
     if (node.use)
       return (
         <UsableCode key={key} use={node.use}>
@@ -20,13 +20,14 @@ export function rich(nodes: readonly Rich[]): ReactNode[] {
 }
 
 /** A click runs it; dragging over it selects its text. */
-function Command({ line }: { readonly line: string }) {
+function Command({ hasRun, line }: { readonly line: string; readonly hasRun: boolean }) {
   const { act } = useHost();
   const words = useWords();
   return (
     <button
       type="button"
       className="command"
+      data-ran={hasRun || undefined}
       onClick={({ currentTarget, detail }) => {
         if (isSelecting(currentTarget)) return;
         // After a click, Enter goes on instead of running the command again.

@@ -50,7 +50,7 @@ function showQuestion(): void {
 }
 
 const Step = memo(function Step({
-  work: { goals = [], id, question, screen, terms = [], text, verdicts = [] },
+  work: { changes = [], goals = [], id, question, screen, text, verdicts = [] },
 }: {
   readonly work: Work;
 }) {
@@ -66,7 +66,7 @@ const Step = memo(function Step({
         <div key={id} className="prose">
           {rich(text)}
           {question && <QuestionView {...question} />}
-          {rich(terms)}
+          {changes.length > 0 && <div className="changes">{rich(changes)}</div>}
         </div>
       </div>
       <div className="task" tabIndex={goals.length + verdicts.length > 0 ? 0 : undefined}>

@@ -129,6 +129,8 @@ class HtmlTutor implements Site {
       pages: () => [0],
       hasPager: true,
       hasViewsBeside: true,
+      hasPageOfChanges: true,
+      underlinesTerms: true,
       showsTraceAsScene: () => asksForTrace(this.#model()),
       hidesCluster: ({ overlay, screen }) => (screen === 'list' || screen === 'skills') && !overlay,
       onChange: () => this.draw(false),
