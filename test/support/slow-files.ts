@@ -146,5 +146,6 @@ export const SLOW_FILES = [
   'test/ui/web/picture.test.ts',
   'test/ui/web/pane.test.ts',
   'test/ui/web/room.test.ts',
+  'test/ui/web/scene.test.ts',
   'test/ui/web/static-pages.test.ts',
 ];

@@ -165,7 +165,6 @@ export const tutorMachine = tutor.createMachine({
         enqueue.raise({ type: 'lesson.changed', lesson: undefined, pages: [0] });
         enqueue.raise({ type: 'screen.opened', screen });
         enqueue.raise({ type: 'part.selected', id: '' });
-        enqueue.raise({ type: 'closeUp.chosen', node: '' });
         enqueue.raise({ type: 'zoom.changed', isZoomed: false });
       }),
     },

@@ -115,8 +115,6 @@ interface Positions {
   readonly skills: { readonly row: number; readonly from: 'list' | 'welcome' };
   /** Id of the part, node or object that is open in the X-ray. A program's name alone stands for the copy that matters now. */
   readonly partId: string;
-  /** The node that the page's map shows in detail; empty for all nodes. */
-  readonly closeUp: string;
   readonly xray: XRayState;
   /** Undefined follows the newest rows. */
   readonly trace: TraceTop | undefined;
@@ -196,7 +194,6 @@ export function createState(language: Language): TutorState {
     homeRow: 0,
     skills: { row: 0, from: 'list' },
     partId: '',
-    closeUp: '',
     xray: { tab: undefined, reading: beginning, opened: [] },
     trace: undefined,
     timeline: wholeTimeline,

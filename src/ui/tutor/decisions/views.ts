@@ -15,7 +15,6 @@ export type ViewCommand =
 
 export const viewDecisions: Readonly<Record<ViewCommand, Decision>> = {
   map: ({ overlay }) => [
-    { type: 'closeUp.chosen', node: '' },
     { type: 'zoom.changed', isZoomed: false },
     overlay === 'map' ? { type: 'overlay.closed' } : { type: 'overlay.opened', overlay: 'map' },
   ],
@@ -24,7 +23,6 @@ export const viewDecisions: Readonly<Record<ViewCommand, Decision>> = {
   help: ({ window }) => [window === 'help' ? { type: 'window.closed' } : { type: 'window.opened', window: 'help' }],
   close({ overlay, state, window }) {
     if (window) return [{ type: 'window.closed' }];
-    if (overlay === 'map' && state.closeUp !== '') return [{ type: 'closeUp.chosen', node: '' }];
     return [{ type: overlay === 'xray' && state.xray.opened.length > 0 ? 'link.left' : 'overlay.closed' }];
   },
   menuBack: ({ state: { menu } }) => [

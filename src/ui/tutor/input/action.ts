@@ -47,8 +47,6 @@ export type Action =
   | { readonly kind: 'examPage'; readonly index: number }
   | { readonly kind: 'tab'; readonly tab: TabId }
   | { readonly kind: 'paneTab'; readonly tab: PaneTab }
-  /** Shows this node in detail on the map. */
-  | { readonly kind: 'closeUp'; readonly id: string }
   /** Follows the newest rows of the trace. */
   | { readonly kind: 'newest' }
   /** Shows the cluster as it was at this moment. */

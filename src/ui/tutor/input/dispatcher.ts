@@ -76,10 +76,6 @@ export class Dispatcher {
     examPage: ({ index }, tutor) => tutor.send({ type: 'exam.turned', page: index }),
     tab: ({ tab }, tutor) => openTab(tutor, tab),
     paneTab: ({ tab }, tutor) => selectPaneTab(tutor, tab),
-    closeUp: ({ id }, tutor) => {
-      tutor.send({ type: 'overlay.opened', overlay: 'map' });
-      tutor.send({ type: 'closeUp.chosen', node: id });
-    },
     newest: (_, tutor) => tutor.send({ type: 'trace.scrolled', top: undefined }),
     lookAt: ({ atUs }, { cluster }) => cluster.history.look(Math.max(atUs, cluster.clock().earliestUs)),
   };

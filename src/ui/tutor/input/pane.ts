@@ -13,7 +13,6 @@ export function selectPaneTab(tutor: Tutor, tab: PaneTab): void {
     tutor.send({ type: 'overlay.opened', overlay: 'xray', partId: state.partId });
   else if (tab !== 'scene') tutor.give(tab, `“${paneText[state.language].tabs[tab]}”`);
   else {
-    tutor.send({ type: 'closeUp.chosen', node: '' });
     tutor.send({ type: 'overlays.closed' });
     if (tutor.view.showsTraceAsScene?.() && overlay !== 'map') tutor.give('map');
   }

@@ -49,8 +49,6 @@ interface EventData {
   'document.changed': { document: TextDocument };
 
   'part.selected': { id: string };
-  /** An empty name shows all nodes. */
-  'closeUp.chosen': { node: string };
   'tab.chosen': { tab: TabId; id?: string };
   'tab.scrolled': { reading: TabPosition };
   'memory.toggled': unknown;
@@ -164,9 +162,6 @@ const handlers: { readonly [Type in EventType]: (draft: Draft<TutorState>, event
   'part.selected'(draft, { id }) {
     draft.partId = id;
     resetXRay(draft);
-  },
-  'closeUp.chosen'(draft, { node }) {
-    draft.closeUp = node;
   },
   'tab.chosen'(draft, { id = draft.partId, tab }) {
     draft.partId = id;

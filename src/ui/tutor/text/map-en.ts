@@ -19,5 +19,4 @@ export const mapEnglish = {
   cut: (others: string) => `cut: ${others}`,
   slow: (other: string, ms: number) => `+${ms} ms: ${other}`,
   lossy: (other: string, percent: number) => `${percent} % lost: ${other}`,
-  processes: (count: number) => (count === 1 ? '1 process' : `${count} processes`),
 };

@@ -19,5 +19,4 @@ export const mapSpanish: typeof mapEnglish = {
   cut: (others) => `corte: ${others}`,
   slow: (other, ms) => `+${ms} ms: ${other}`,
   lossy: (other, percent) => `${percent} % perdido: ${other}`,
-  processes: (count) => (count === 1 ? '1 proceso' : `${count} procesos`),
 };
