@@ -33,8 +33,8 @@ world:
     - { at: 5s, fault: expire-certificate, host: laptop, path: /root/.kube/config }
 picture: [machines, deployment/web]
 marks:
-  - { at: kube-apiserver, goal: writable, en: certificates have expired, es: los certificados caducaron }
-  - { at: kube-controller-manager, goal: works, en: runs with an expired certificate, es: usa un certificado caducado }
+  - { at: kube-apiserver, goal: writable, en: certificates have expired, es: certificados caducados }
+  - { at: kube-controller-manager, goal: works, en: has the old certificate, es: usa el certificado viejo }
 changeLog:
   - { en: "09:00 no changes for weeks", es: "09:00 semanas sin ningún cambio" }
 steps:

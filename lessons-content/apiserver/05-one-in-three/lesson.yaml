@@ -21,7 +21,7 @@ world:
     - { at: 10s, clock: "09:10", fault: power, host: cp-3 }
     - { at: 100s, clock: "09:20" }
 picture: [control-plane]
-marks: { at: kube-apiserver, en: HAProxy has no checks; cp-3 is off, es: HAProxy sin chequeos; cp-3 está apagado }
+marks: { at: cp-3/kube-apiserver, en: HAProxy calls dead cp-3, es: "HAProxy llama a cp-3, caído" }
 changeLog:
   - { en: "08:40 lb: configuration changed to make its log shorter", es: "08:40 lb: cambio de configuración para acortar su log" }
   - { en: "09:10 cp-3: switched off until its new memory arrives tomorrow", es: "09:10 cp-3: apagado hasta que llegue mañana su memoria nueva" }

@@ -20,7 +20,7 @@ world:
     - { at: 2s, clock: "14:00", fault: edit-file, host: cp-1, path: /etc/kubernetes/manifests/kube-apiserver.yaml, find: "    - --authorization-mode", replace: "    - --anonymous-auth=false\n    - --authorization-mode" }
     - { at: 265s, clock: "14:05" }
 picture: [control-plane]
-marks: { at: cp-1/kube-apiserver, en: "--anonymous-auth=false: its probes get 401", es: "--anonymous-auth=false: sus sondas reciben 401" }
+marks: { at: cp-1/kube-apiserver, en: its own probes get 401, es: sus sondas reciben 401 }
 changeLog:
   - { en: "14:00 API server: first finding of the security audit fixed", es: "14:00 API server: resuelto el primer punto de la auditoría de seguridad" }
 steps:

@@ -21,7 +21,7 @@ world:
     - { at: 2s, clock: "11:40", run: "scp -q new-certificate.sh cp-1:/root/ && ssh cp-1 'cd /root && bash new-certificate.sh 2> /dev/null && cp api.crt /etc/kubernetes/pki/apiserver.crt'" }
     - { at: 10s, clock: "11:55", run: "echo '192.168.56.11 api.radio.example' >> /etc/hosts; kubectl config set-cluster kubernetes --server=https://api.radio.example:6443" }
 picture: [control-plane]
-marks: { at: cp-1/kube-apiserver, en: "new certificate, but the old private key", es: certificado nuevo con la clave privada vieja }
+marks: { at: cp-1/kube-apiserver, en: "new certificate, old key", es: certificado sin su clave }
 changeLog:
   - { en: "11:40 API server: new certificate that includes the new name", es: "11:40 API server: certificado nuevo, que incluye el nombre nuevo" }
   - { en: "11:55 all kubeconfigs: api.radio.example instead of the IP address", es: "11:55 kubeconfigs: api.radio.example en vez de la dirección IP" }

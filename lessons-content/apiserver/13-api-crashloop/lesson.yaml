@@ -23,7 +23,7 @@ world:
     - { at: 3s, run: "ssh cp-1 'crictl stop $(crictl ps -q --name kube-apiserver)'" }
     - { at: 50s, clock: "21:25" }
 picture: [control-plane]
-marks: { at: cp-1/kube-apiserver, en: its client certificate for etcd has expired, es: su certificado de cliente para etcd caducó }
+marks: { at: cp-1/kube-apiserver, en: expired certificate to etcd, es: etcd rechaza su certificado }
 changeLog:
   - { en: "last week: the API server's certificate renewed for a year", es: "semana pasada: certificado del API server renovado por un año" }
   - { en: "21:10 cp-1 restarted after a kernel update", es: "21:10 cp-1 reiniciado tras actualizar el kernel" }

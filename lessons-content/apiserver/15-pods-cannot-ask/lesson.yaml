@@ -21,7 +21,7 @@ world:
     - { at: 2s, clock: "02:15", run: "ssh cp-1 'ip addr add 10.0.2.15/24 dev eth0; sed -i s/--advertise-address=.*/--advertise-address=10.0.2.15/ /etc/kubernetes/manifests/kube-apiserver.yaml'" }
     - { at: 60s, clock: "06:50" }
 picture: [path, deployment/kiosk, service/kubernetes]
-marks: { at: cp-1/kube-apiserver, en: "advertises 10.0.2.15, which nodes cannot reach", es: "anuncia 10.0.2.15, que los nodos no alcanzan" }
+marks: { at: service/kubernetes, en: "leads to 10.0.2.15, which nodes cannot reach", es: "lleva a 10.0.2.15, que los nodos no alcanzan" }
 changeLog:
   - { en: "02:15 cp-1: also connected to the backup network, 10.0.2.0/24", es: "02:15 cp-1: conectado también a la red de backups, 10.0.2.0/24" }
 steps:

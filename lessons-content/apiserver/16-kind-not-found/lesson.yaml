@@ -22,7 +22,7 @@ world:
     - { at: 105s, fault: edit-file, host: cp-1, path: /etc/kubernetes/manifests/kube-apiserver.yaml, find: "    - --secure-port=6443", replace: "    - --runtime-config=batch/v1=false\n    - --secure-port=6443" }
     - { at: 145s, clock: "Wed 06:30" }
 picture: [machines, pods/app=cheese]
-marks: { at: cp-1/kube-apiserver, en: batch/v1=false switches CronJobs off, es: batch/v1=false desactiva los CronJobs }
+marks: { at: cp-1/kube-apiserver, en: CronJobs' API is off, es: API de CronJobs apagada }
 changeLog:
   - { en: "Tue 23:10 rehearsal for the next cluster upgrade", es: "mar 23:10 ensayo de la próxima actualización del clúster" }
   - { en: "Tue 23:40 rehearsal over, settings restored", es: "mar 23:40 fin del ensayo, configuración restaurada" }

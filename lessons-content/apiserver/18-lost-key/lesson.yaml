@@ -25,7 +25,7 @@ world:
     - { at: 85s, clock: "Tue 09:30" }
 picture: [control-plane]
 marks:
-  - { at: cp-1/kube-apiserver, goal: readable, en: "key1 is missing: Secrets unreadable", es: "falta key1: Secrets ilegibles" }
+  - { at: cp-1/kube-apiserver, goal: readable, en: lacks key1 for old Secrets, es: falta key1 para descifrar }
   - { at: etcd, goal: rotated, en: older Secrets still use key1, es: Secrets viejos aún usan key1 }
 changeLog:
   - { en: "Tue 02:00 nightly backup of the configuration to /var/backups on cp-1", es: "mar 02:00 copia nocturna de la configuración en /var/backups de cp-1" }

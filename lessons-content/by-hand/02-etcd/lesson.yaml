@@ -51,7 +51,7 @@ steps:
   - { id: stop }
   - id: back
     goals: [back]
-    marks: { at: cp-1/etcd, en: etcd is stopped, es: etcd está detenido }
+    marks: { at: cp-1/etcd, en: "stopped: no reads, no writes", es: "detenido: ni lee ni escribe" }
     solution: [systemctl start etcd]
     decoys:
       - [rm -r /var/lib/etcd, systemctl start etcd]

@@ -52,7 +52,7 @@ steps:
   - { id: stop }
   - id: back
     goals: [scaled]
-    marks: { at: cp-1/kube-controller-manager, en: controller manager is stopped, es: el controller manager está detenido }
+    marks: { at: cp-1/kube-controller-manager, en: "stopped: nothing adds pods", es: "detenido: nadie crea pods" }
     solution: [systemctl start kube-controller-manager]
     decoys:
       - [kubectl run web-2 --image=nginx -l app=web]

@@ -58,7 +58,7 @@ steps:
   - { id: night }
   - id: repair
     goals: [three]
-    marks: { at: cp-1/kube-scheduler, en: "exits: unknown flag --kube-config", es: "termina: flag desconocido --kube-config" }
+    marks: { at: cp-1/kube-scheduler, en: "exits: misspelled flag", es: "termina: flag mal escrito" }
     symptomOnly: true
     solution:
       - sed -i s/kube-config/kubeconfig/ /etc/systemd/system/kube-scheduler.service

@@ -34,7 +34,7 @@ steps:
   - { id: look }
   - id: range
     goals: [range]
-    marks: { at: node/node-2, en: has the same pod range as node-1, es: tiene el mismo rango de pods que node-1 }
+    marks: { at: node/node-2, en: same pod range as node-1, es: mismo rango que node-1 }
     solution: ["ssh node-2 sed -i s/244.1.0/244.2.0/ /etc/cni/net.d/bridge.conf"]
     decoys:
       - ["sed -i s/244.1.0/244.2.0/ bridge.conf"]
@@ -50,7 +50,7 @@ steps:
   - { id: try }
   - id: back
     goals: [across]
-    marks: { at: node/node-2, en: no route back to 10.244.1.0/24, es: sin ruta de vuelta a 10.244.1.0/24 }
+    marks: { at: node/node-2, en: no route back to node-1, es: sin ruta de vuelta a node-1 }
     solution: [ssh node-2 ip route add 10.244.1.0/24 via 192.168.56.21]
     decoys:
       - [ip route add 10.244.1.0/24 via 192.168.56.21]

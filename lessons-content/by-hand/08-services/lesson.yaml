@@ -71,7 +71,7 @@ steps:
   - { id: release, picture: [pod/client, service/web] }
   - id: repair
     goals: [again]
-    marks: { at: node-1/kube-proxy, en: kube-proxy on node-1 is stopped, es: kube-proxy está detenido en node-1 }
+    marks: { at: node-1/kube-proxy, en: stopped kube-proxy left old rules, es: kube-proxy dejó reglas viejas }
     symptomOnly: true
     solution: [ssh node-1 systemctl start kube-proxy]
     decoys:

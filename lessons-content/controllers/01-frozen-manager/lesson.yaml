@@ -22,7 +22,7 @@ world:
     - { at: 7s, fault: pause, process: cp-1/kube-controller-manager }
     - { at: 9s, run: "kubectl scale deployment web --replicas=4" }
 picture: [machines, deployment/web]
-marks: { at: cp-1/kube-controller-manager, en: frozen; cp-1's stopped kubelet cannot restart it, es: congelado; el kubelet detenido no lo reinicia }
+marks: { at: cp-1/kube-controller-manager, en: "frozen, and kubelet is off", es: congelado y sin kubelet }
 changeLog:
   - { en: "22:07 cp-1: hypervisor maintenance; some services stopped", es: "22:07 cp-1: mantenimiento del hipervisor; algunos servicios parados" }
   - { en: "22:07 cp-1: the machine froze for a moment", es: "22:07 cp-1: la máquina se congeló un momento" }

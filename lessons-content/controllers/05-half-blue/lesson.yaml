@@ -19,7 +19,7 @@ world:
     - { at: 0s, clock: "19:00", run: "kubectl apply -f new-menu.yaml" }
     - { at: 8s, clock: "19:05" }
 picture: [deployment/guest, service/menu]
-marks: { at: service/menu, en: selector app=menu also matches menu-green, es: el selector app=menu incluye a menu-green }
+marks: { at: service/menu, en: also selects menu-green, es: también elige menu-green }
 changeLog:
   - { en: "19:00 menu-green started, so that grandma can try the new menu", es: "19:00 arrancado menu-green, para que la abuela pruebe el menú nuevo" }
 steps:

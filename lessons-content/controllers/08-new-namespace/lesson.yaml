@@ -21,7 +21,7 @@ world:
     - { at: 30s, clock: "11:00", run: "kubectl apply -f macbeth.yaml" }
     - { at: 40s, clock: "11:05" }
 picture: [machines, deployment/macbeth/tickets]
-marks: { at: cp-1/kube-controller-manager, en: controller that creates kube-root-ca.crt is off, es: el controlador de kube-root-ca.crt está apagado }
+marks: { at: cp-1/kube-controller-manager, en: creates no kube-root-ca.crt, es: no crea kube-root-ca.crt }
 changeLog:
   - { en: "08:30 control plane: recommendations of a security scan applied", es: "08:30 control plane: aplicados los consejos de un escaneo de seguridad" }
   - { en: "11:00 macbeth: ticket office deployed, with the same files as hamlet", es: "11:00 macbeth: taquilla desplegada, con los mismos archivos que hamlet" }

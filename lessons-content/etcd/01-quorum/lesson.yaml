@@ -20,7 +20,7 @@ world:
     - { at: 5s, clock: "14:02", run: "ssh cp-2 mv /etc/kubernetes/manifests/etcd.yaml /root/etcd.yaml" }
     - { at: 40s, clock: "14:40", run: "ssh cp-3 mv /etc/kubernetes/manifests/etcd.yaml /root/etcd.yaml" }
 picture: [etcd]
-marks: { at: etcd, en: "2 of 3 members are stopped: no quorum", es: "2 de 3 miembros detenidos: sin quórum" }
+marks: { at: etcd, en: "2 of 3 members stopped: no quorum", es: "2 de 3 detenidos: sin quórum" }
 changeLog:
   - { en: "14:02 cp-2: etcd stopped for maintenance, manifest moved to /root", es: "14:02 cp-2: etcd parado por mantenimiento, manifiesto movido a /root" }
   - { en: "14:40 cp-3: the same", es: "14:40 cp-3: lo mismo" }

@@ -22,7 +22,7 @@ world:
     - { at: 40s, clock: "14:20", run: "ssh cp-1 'mv /etc/kubernetes/manifests/etcd.yaml /root; sleep 40; mv /var/lib/etcd /root/broken; etcdutl snapshot restore /root/etcd.db --data-dir /var/lib/etcd; mv /root/etcd.yaml /etc/kubernetes/manifests; sleep 30; crictl stop $(crictl ps -q --name kube-apiserver); sleep 45'" }
     - { at: 41s, clock: "14:30", run: "kubectl scale deployment shop --replicas=5" }
 picture: [machines, deployment/shop]
-marks: { at: etcd, en: restore set the revision back; watches stall, es: la revisión retrocedió; los watches no avanzan }
+marks: { at: etcd, en: restore rewound revisions, es: la revisión retrocedió }
 changeLog:
   - { en: "13:50 Deployment promo created", es: "13:50 se crea el Deployment promo" }
   - { en: "14:20 etcd restored from the 13:45 snapshot, API server restarted", es: "14:20 etcd restaurado del snapshot de las 13:45, API server reiniciado" }

@@ -28,15 +28,15 @@ world:
         ssh node-$node systemctl daemon-reload
         ssh node-$node systemctl restart $cluster
         END
-picture: [etcd/static]
+picture: [none]
 steps:
   - { id: look, show: [cluster, shell] }
   - { id: predict, ask: { options: [one, two, three], answer: two, observeAt: static, testedBy: [{ notRun: "member add" }] } }
   - { id: first }
   - { id: static, goals: [static] }
-  - { id: token, picture: [etcd/meeting] }
+  - { id: token }
   - { id: meeting, goals: [meeting] }
-  - { id: records, picture: [etcd/names] }
+  - { id: records }
   - { id: names, goals: [names] }
   - { id: debrief }
 goals:

@@ -20,7 +20,7 @@ world:
     - { at: 10s, run: "ssh cp-2 'crictl stop $(crictl ps -q --name etcd)'" }
     - { at: 30s, clock: "03:12", run: "kubectl get nodes" }
 picture: [etcd]
-marks: { at: cp-2/etcd, en: peer certificate of cp-2 has expired, es: el certificado peer de cp-2 caducó }
+marks: { at: cp-2/etcd, en: cp-2's peer certificate expired, es: certificado peer de cp-2 caducado }
 changeLog:
   - { en: "03:10 cp-2: kernel updated, machine restarted", es: "03:10 cp-2: kernel actualizado, máquina reiniciada" }
   - { en: "03:12 cp-2: etcd “Running” again, signed off", es: "03:12 cp-2: etcd otra vez «Running», tarea cerrada" }

@@ -18,7 +18,7 @@ world:
     - { at: 10s, clock: "10:05", run: "ssh cp-1 etcdctl member add cp-2 --peer-urls=https://192.168.56.12:2380" }
     - { at: 15s, run: "kubectl get nodes" }
 picture: [etcd]
-marks: { at: etcd, en: "added member cp-2 never started: no quorum", es: "el miembro cp-2 nunca arrancó: sin quórum" }
+marks: { at: etcd, en: "new member never started: no quorum", es: "miembro nuevo ausente: sin quórum" }
 changeLog:
   - { en: "10:05 cp-2 added as a member of etcd. The machine arrives on Thursday", es: "10:05 cp-2 añadido como miembro de etcd. La máquina llega el jueves" }
 steps:

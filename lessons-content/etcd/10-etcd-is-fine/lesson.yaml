@@ -21,7 +21,7 @@ world:
     - { at: 2s, clock: "03:00", run: "scp -q etcd-gateway.service cp-1:/etc/systemd/system/ && ssh cp-1 'systemctl daemon-reload; systemctl enable --now etcd-gateway 2> /dev/null; sed -i s#--etcd-servers=.*#--etcd-servers=https://127.0.0.1:23790# /etc/kubernetes/manifests/kube-apiserver.yaml'" }
     - { at: 50s, clock: "03:20" }
 picture: [control-plane]
-marks: { at: cp-1/kube-apiserver, en: its etcd gateway points to the old machine, es: su gateway de etcd apunta al equipo viejo }
+marks: { at: cp-1/etcd, en: gateway has old etcd IP, es: gateway con IP vieja }
 changeLog:
   - { en: "02:30 etcd moved from 192.168.56.31 to cp-1; checked, healthy", es: "02:30 etcd trasladado de 192.168.56.31 a cp-1; revisado, sano" }
   - { en: "03:00 old machine switched off", es: "03:00 máquina vieja apagada" }

@@ -19,8 +19,8 @@ world:
   breaks:
     - { at: 2s, clock: "Mon 16:00", run: "ssh cp-1 sed -i -e s/--client-cert-auth=true/--client-cert-auth=false/ -e /--trusted-ca-file/d /etc/kubernetes/manifests/etcd.yaml" }
     - { at: 50s, clock: "Thu 21:40" }
-picture: [control-plane]
-marks: { at: cp-1/etcd, en: etcd admits clients without a certificate, es: etcd admite clientes sin certificado }
+picture: [none]
+marks: { at: cp-1/etcd, en: etcd asks for no certificate, es: etcd no pide certificado }
 changeLog:
   - { en: "Mon 16:00 backups: the new script works at last", es: "lun 16:00 copias de seguridad: el nuevo script por fin funciona" }
 steps:

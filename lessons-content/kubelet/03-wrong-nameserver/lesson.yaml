@@ -21,7 +21,7 @@ world:
     - { at: 6s, run: "ssh node-2 systemctl restart kubelet" }
     - { at: 15s, clock: "08:40", run: "kubectl delete pod -l app=agent" }
 picture: [machines, daemonset/agent]
-marks: { at: node-2/kubelet, en: kubelet gives pods the wrong DNS server, es: el kubelet da un servidor DNS equivocado }
+marks: { at: node-2/kubelet, en: kubelet has wrong DNS IP, es: "kubelet: IP de DNS errónea" }
 changeLog:
   - { en: "08:10 node-2: new disk, set up again from the old template", es: "08:10 node-2: disco nuevo, reinstalado con la plantilla antigua" }
   - { en: "08:40 agent: pods replaced on all nodes", es: "08:40 agent: pods reemplazados en todos los nodos" }

@@ -16,7 +16,7 @@ world:
   settle: 20s
   manifests: [orchestra.yaml, opera.yaml]
 picture: [deployment/opera, "cause:service/orchestra"]
-marks: { at: service/orchestra, en: init container waits for missing Service orchestra, es: el init container espera al Service orchestra }
+marks: { at: service/orchestra, en: init container waits for it, es: el init container lo espera }
 changeLog:
   - { en: "19:20 opera and orchestra: installed in the new house, from the files of the old one", es: "19:20 opera y orchestra: instalados en el teatro nuevo, con los archivos del viejo" }
 steps:

@@ -21,7 +21,7 @@ world:
     - { at: 40s, clock: "10:10", run: "ssh cp-1 'sed -i \"s/- kube-apiserver$/&\\n    - --service-node-port-range=8000-32767/\" /etc/kubernetes/manifests/kube-apiserver.yaml'" }
     - { at: 70s, clock: "10:40" }
 picture: [laptop, service/tickets]
-marks: { at: cp-1/kube-apiserver, en: a .bak copy overrides the API server's manifest, es: un .bak anula el manifiesto del API server }
+marks: { at: cp-1/kube-apiserver, en: .bak overrides its manifest, es: un .bak anula su manifiesto }
 changeLog:
   - { en: "10:10 API server: node ports from 8000 allowed, with the usual precautions", es: "10:10 API server: node ports permitidos desde 8000, con las precauciones habituales" }
 steps:

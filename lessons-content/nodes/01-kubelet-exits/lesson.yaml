@@ -19,7 +19,7 @@ world:
     - { at: 2s, clock: "Fri 06:00", run: "ssh node-2 systemctl restart kubelet" }
     - { at: 60s, clock: "Fri 06:55" }
 picture: [machines, daemonset/gauge]
-marks: { at: node-2/kubelet, en: "kubelet exits: imageGCHighThresholdPercent < 80", es: "kubelet termina: imageGCHighThresholdPercent < 80" }
+marks: { at: node-2/kubelet, en: "kubelet exits: bad config", es: "kubelet: config inválida" }
 changeLog:
   - { en: "Thu 16:40 node-2: small disk, unused images are to be removed earlier", es: "jue 16:40 node-2: disco pequeño, las imágenes sin uso se borrarán antes" }
   - { en: "Fri 06:00 all huts: weekly updates, services restarted", es: "vie 06:00 todos los refugios: actualizaciones semanales, servicios reiniciados" }

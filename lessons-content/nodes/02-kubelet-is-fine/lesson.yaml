@@ -19,7 +19,7 @@ world:
     - { at: 1s, clock: "18:50", run: "ssh node-3 systemctl disable --now containerd" }
     - { at: 40s, clock: "19:05" }
 picture: [machines, deployment/tickets]
-marks: { at: node-3/containerd, en: containerd is stopped and disabled, es: containerd está detenido y deshabilitado }
+marks: { at: node-3/containerd, en: containerd is stopped, es: containerd está detenido }
 changeLog:
   - { en: "18:50 node-3: we no longer use Docker; what was left of it switched off", es: "18:50 node-3: ya no usamos Docker; desactivado lo que quedaba de él" }
 steps:

@@ -18,7 +18,7 @@ world:
     - { at: 2s, clock: "07:30", run: "ssh node-1 cat /etc/default/kubelet | ssh node-2 'cat > /etc/default/kubelet; systemctl restart kubelet'" }
     - { at: 65s, clock: "07:40" }
 picture: [machines]
-marks: { at: node-2/kubelet, en: kubelet of node-2 calls itself node-1, es: el kubelet de node-2 dice ser node-1 }
+marks: { at: node-2/kubelet, en: kubelet poses as node-1, es: kubelet dice ser node-1 }
 changeLog:
   - { en: "07:28 node-1: may run 150 pods now instead of 110. Works", es: "07:28 node-1: ahora admite 150 pods en vez de 110. Funciona" }
   - { en: "07:30 node-2: the same", es: "07:30 node-2: lo mismo" }

@@ -18,7 +18,7 @@ world:
     - { at: 1s, clock: "13:05", run: "for node in node-1 node-2 node-3; do ssh $node iptables -A INPUT -p tcp --dport 10250 -j DROP; done" }
     - { at: 5s, clock: "15:20" }
 picture: [machines, deployment/ferry]
-marks: { at: kubelet, en: firewall drops the kubelets' port 10250, es: el firewall bloquea el puerto 10250 del kubelet }
+marks: { at: kubelet, en: firewall drops kubelet port 10250, es: el firewall bloquea el puerto 10250 }
 changeLog:
   - { en: "13:05 node-1 to node-3: security review, ports that no application uses closed", es: "13:05 node-1 a node-3: revisión de seguridad, cerrados los puertos que no usa ninguna aplicación" }
 steps:

@@ -18,8 +18,8 @@ world:
     - { at: 1s, clock: "03:10", run: "ssh node-2 \"sed -i 's/^clusterDomain: .*/clusterDomain: bakery.local/' /var/lib/kubelet/config.yaml; systemctl restart kubelet\"" }
     - { at: 5s, clock: "03:20", run: "kubectl rollout restart deployment counter oven" }
     - { at: 25s, clock: "03:30" }
-picture: [deployment/oven, dns, service/orders]
-marks: { at: node-2/kubelet, en: node-2's kubelet has clusterDomain bakery.local, es: kubelet de node-2 con clusterDomain bakery.local }
+picture: [machines, deployment/oven]
+marks: { at: node-2/kubelet, en: "kubelet: wrong DNS domain", es: "kubelet: dominio erróneo" }
 changeLog:
   - { en: "03:10 node-2: new machine for the bakehouse, set up by the bakery's own IT", es: "03:10 node-2: máquina nueva para la sala del horno, configurada por el técnico de la panadería" }
   - { en: "03:20 counter, oven: restarted", es: "03:20 counter, oven: reiniciados" }

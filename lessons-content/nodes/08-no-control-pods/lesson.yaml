@@ -41,7 +41,7 @@ world:
     - { at: 60s, clock: "Tue 16:10", run: "ssh cp-1 \"sed -i 's/leader-elect=true/leader-elect=ture/' /etc/systemd/system/kube-controller-manager.service; systemctl daemon-reload; systemctl restart kube-controller-manager\"" }
     - { at: 65s, clock: "Wed 08:55", run: "kubectl scale deployment grades --replicas=5" }
 picture: [machines, deployment/grades]
-marks: { at: cp-1/kube-controller-manager, en: "exits: its unit says --leader-elect=ture", es: "termina: su unidad dice --leader-elect=ture" }
+marks: { at: cp-1/kube-controller-manager, en: "exits: --leader-elect=ture", es: "termina: --leader-elect=ture" }
 changeLog:
   - { en: "Tue 16:10 control plane: flags written out, so that everybody sees them", es: "mar 16:10 control plane: flags escritos explícitamente, para que todos los vean" }
   - { en: "Wed 08:55 grades: five pods instead of two, results come out at nine", es: "mié 08:55 grades: cinco pods en vez de dos, a las nueve salen las notas" }

@@ -19,7 +19,7 @@ world:
     - { at: 3s, run: "ssh node-3 kubeadm reset -f" }
     - { at: 15s, clock: "Mon 09:10", run: "JOIN=$(ssh cp-1 kubeadm token create --print-join-command); ssh node-3 \"timeout 20 $JOIN\"" }
 picture: [machines, node/node-3]
-marks: { at: node/node-3, en: no ClusterRoleBinding approves its certificate, es: ningún ClusterRoleBinding aprueba su certificado }
+marks: { at: node/node-3, en: nothing approves its CSR, es: nadie aprueba su CSR }
 changeLog:
   - { en: "Fri 17:30 RBAC tidied up: bindings deleted that nobody could explain", es: "vie 17:30 limpieza de RBAC: borrados los bindings que nadie supo explicar" }
   - { en: "Mon 09:10 node-3: kubeadm join started with a new token, no error so far", es: "lun 09:10 node-3: kubeadm join iniciado con un token nuevo, sin errores hasta ahora" }

@@ -21,7 +21,7 @@ world:
     - { at: 20s, clock: "Mon 07:00", run: "kubectl scale deployment weather --replicas=4" }
     - { at: 35s, clock: "Mon 07:10" }
 picture: [machines, deployment/weather]
-marks: { at: node/node-1, en: leftover CNI files reserve every pod address, es: archivos CNI viejos reservan todas las direcciones }
+marks: { at: node/node-1, en: old CNI files hold all pod IPs, es: restos de CNI ocupan las IP }
 changeLog:
   - { en: "Mon 04:00 node-1: another power cut, as on most nights this winter", es: "lun 04:00 node-1: otro corte de luz, como casi todas las noches de este invierno" }
   - { en: "Mon 07:00 weather: four pods instead of two", es: "lun 07:00 weather: cuatro pods en vez de dos" }

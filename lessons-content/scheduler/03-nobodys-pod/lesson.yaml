@@ -17,7 +17,7 @@ world:
   files: [report.yaml]
   breaks:
     - { at: 5s, clock: "17:30", run: "kubectl apply -f report.yaml" }
-picture: [machines, deployment/report]
+picture: [deployment/report, nodes]
 marks: { at: deployment/report, en: "asks for night-scheduler, which does not exist", es: "pide night-scheduler, que no existe" }
 changeLog:
   - { en: "17:30 report: new, for the night shift; the file is on your laptop", es: "17:30 report: nuevo, para el turno de noche; el archivo está en tu portátil" }
