@@ -45,6 +45,9 @@ const shownKinds = new Map(
 /** An object works only if these conditions are true. kubectl has a column for each. */
 const vitalConditions = /^(Ready|Available|Programmed)$/;
 
+/** An HPA ignores a load that is less than a tenth above its target. */
+const tolerance = 1.1;
+
 export function pillOf(context: PathContext, target: string): Noted<Pill> {
   const { kind, name } = partsOfTarget(target);
   if (kind === 'dns') return dnsPill(context, name);
@@ -79,6 +82,7 @@ export function statusOf(context: PathContext, object: KubeObject): Status | und
   if (secondsSince(context, at('status.renewalTime')) > 60) return waiting(words.overdue);
   if (at('spec.type') === 'LoadBalancer' && valuesAt(object, 'status.loadBalancer.ingress').length === 0)
     return waiting('EXTERNAL-IP <pending>');
+  if (kind === 'Gateway' && at('status.addresses.value') === '') return waiting(words.without('ADDRESS'));
   if (kind === 'HorizontalPodAutoscaler') return statusOfAutoscaler(object);
   if (kind === 'PodDisruptionBudget' && at('status.disruptionsAllowed') === '0') return waiting(words.noDisruptions);
   const phase = kind === 'CertificateSigningRequest' && !at('status.conditions.type') ? 'Pending' : at('status.phase');
@@ -92,7 +96,10 @@ export function statusOf(context: PathContext, object: KubeObject): Status | und
 function statusOfAutoscaler(scaler: KubeObject): Status {
   const kind = findKind(scaler.kind);
   const targets = String(kind?.row(scaler, 0)[kind.columns.findIndex(({ name }) => name === 'Targets')] ?? '');
-  return (targets.includes('<unknown>') ? waiting : fact)(targets);
+  const [, load, wanted] = /(\d+)%\/(\d+)%/.exec(targets) ?? [];
+  const canGrow = Number(textAt(scaler, 'status.currentReplicas')) < Number(textAt(scaler, 'spec.maxReplicas'));
+  const isBehind = canGrow && Number(load) > tolerance * Number(wanted);
+  return (isBehind || targets.includes('<unknown>') ? waiting : fact)(targets);
 }
 
 /** @param name  a name in the public DNS; empty for the cluster's DNS */

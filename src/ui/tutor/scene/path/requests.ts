@@ -58,6 +58,7 @@ export function textOfOutcome(outcome: Outcome, words: PathWords): string {
 
 const isKind = (kinds: RegExp) => (tier: Tier) => kinds.test(tier.pill?.key ?? '');
 const isDoor = isKind(/^(ingress|httproute|gateway)\//);
+const isService = isKind(/^service\//);
 const isDns = isKind(/^dns$/);
 /** A request passes these tiers, and is never sent to them. */
 const isPassed = isKind(/^dns$|^networkpolicy\//);
@@ -84,12 +85,12 @@ export function lostBefore(world: World, tiers: readonly Tier[], way: Way, above
 
 /** The same for the request of a goal, which is sent in a copy of the cluster and so leaves only its outcome. */
 export function lostByOutcome(tiers: readonly Tier[], outcome: Outcome): number {
-  const servers = tiers.filter((tier) => !isPassed(tier) && !isDoor(tier));
+  const servers = tiers.filter((tier) => tier.wire && (tier.box || isService(tier)));
   const hasDoor = tiers.some(isDoor);
   if (hasDoor && servers.length === 1 && typeof outcome === 'number' && outcome >= 502)
     return firstCalledAfter(tiers, tiers.findLastIndex(isDoor), outcome);
   const isFirst = outcome === 'refused' || outcome === 'unknownName';
-  return isFirst || (outcome === 'noAnswer' && !hasDoor && servers.length === 1)
+  return isFirst || ((outcome === 'noAnswer' || outcome === 'fails') && !hasDoor && servers.length === 1)
     ? firstCalledAfter(tiers, -1, outcome)
     : -1;
 }

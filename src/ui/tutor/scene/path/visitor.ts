@@ -69,7 +69,8 @@ export function visitOf(context: PathContext, from: string, route: Route, tiers:
     standsFor: pod?.part.standsFor,
     isMissing: pod?.part.isMissing,
     tone: !last || isEarly ? 'plain' : isWell ? 'well' : 'failing',
-    answered: answered.slice(-longestStrip),
+    // Requests that were sent before the last change would contradict the result.
+    answered: log || answered.at(-1) === isWell ? answered.slice(-longestStrip) : [],
     sent: log?.sent ?? way?.id ?? 0,
     request: isEarly ? '' : request.replace(/^\/$/, 'GET /'),
     result: isEarly ? '' : result,
