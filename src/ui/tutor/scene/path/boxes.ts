@@ -39,7 +39,7 @@ import { referencesOf } from './references.ts';
 
 const mostBoxes = 4;
 const mostNamedPods = 12;
-/** A restart counts as a symptom for this long. */
+/** Outside an open task, a restart counts as a symptom for this long. */
 const restartSeconds = 60;
 
 export function isBox(target: string): boolean {
@@ -123,6 +123,7 @@ export function podNow(context: PathContext, object: PodObject): Pod {
   const { creationTimestamp, deletionTimestamp } = object.metadata;
   // On a node that does not answer, the containers keep their last status, and only the pod's condition changes.
   if (pod.stage === 'ready') return isTrue(object, 'Ready') ? pod : { ...pod, stage: 'unready', tone: 'waiting' };
+  if (pod.stage === 'done' && object.spec.restartPolicy === 'Always') return { ...pod, tone: 'waiting' };
   const isStuck = secondsSince(context, deletionTimestamp) > 0 && !isRecent(context, deletionTimestamp);
   if (isStuck) return { ...pod, tone: 'waiting' };
   const isRefused = textsAt(object, 'status.conditions.reason').includes('Unschedulable');
@@ -140,8 +141,12 @@ export function troubleOfPods({ words }: PathContext, pods: readonly Pod[]): Sta
 function troubleOfWorkload(context: PathContext, workload: WorkloadObject, lacking: number, pods: readonly Pod[]) {
   const { words } = context;
   if (workload.kind === 'Job') return isTrue(workload, 'Failed') ? failing('Failed') : undefined;
-  if (workload.kind === 'CronJob') return fact(workload.spec.suspend ? 'SUSPEND True' : workload.spec.schedule);
+  if (workload.kind === 'CronJob')
+    return workload.spec.suspend
+      ? waiting('SUSPEND True')
+      : context.entries.length <= 1 && fact(workload.spec.schedule);
   if (isRecent(context, workload.metadata.creationTimestamp) || pods.some(isComing)) return undefined;
+  if (wantedBy(workload) === 0) return waiting(words.pods(pods.length));
   if (lacking > 0) return waiting(words.notCreated(lacking));
   const field = workload.kind === 'DaemonSet' ? 'updatedNumberScheduled' : 'updatedReplicas';
   const [updated, wanted = 0] = [Number(textAt(workload, `status.${field}`)), wantedBy(workload)];
@@ -154,7 +159,8 @@ function restartsOf(context: PathContext, pods: readonly PodObject[]): Status | 
     textsAt(pod, 'status.containerStatuses.lastState.terminated.finishedAt').some(
       (time) => Math.abs(secondsSince(context, time)) < restartSeconds,
     );
-  const pod = pods.find(hasRestarted);
+  const isOpen = context.focus !== undefined && !context.isSolved;
+  const pod = pods.find((each) => (isOpen ? summarizePod(each).restarts > 0 : hasRestarted(each)));
   return pod && waiting(context.words.restarts(summarizePod(pod).restarts));
 }
 

@@ -11,6 +11,8 @@ export interface PathContext extends Subject {
   readonly isSecret: boolean;
   /** The learner builds the subject, so what does not exist yet is no fault. */
   readonly isBuilding: boolean;
+  /** All goals of the step hold. */
+  readonly isSolved: boolean;
 }
 
 /** A part of the scene, with the notes about it. */
@@ -31,8 +33,11 @@ const patienceSeconds = 10;
 export function contextOf(subject: Subject): PathContext {
   const { focus, language } = subject;
   const isSecret = focus?.isSecret === true;
-  const isBuilding = focus?.lesson.mode === 'learn' && !isSecret;
-  return { ...subject, words: pathWords[language], isSecret, isBuilding };
+  const isRepair = isSecret || focus?.moments?.some(({ words }) => words !== undefined) === true;
+  const isBuilding = focus?.lesson.mode === 'learn' && !isRepair;
+  const goals = Object.keys(focus?.lesson.goals ?? {});
+  const isSolved = goals.length > 0 && goals.every((id) => focus?.goals[id]?.since !== undefined);
+  return { ...subject, words: pathWords[language], isSecret, isBuilding, isSolved };
 }
 
 export const fact = (text: string): Status => ({ tone: 'plain', text });
@@ -45,12 +50,10 @@ export function causesOf({ focus }: Subject): string[] {
 }
 
 /** A cause may be repaired by deleting it, and so may anything else if the goals are met without it. */
-export function absence(context: PathContext, target: string): Status {
-  const { focus, isBuilding, words } = context;
+export function absence(context: PathContext, target: string): Status | undefined {
+  const { isBuilding, isSolved, words } = context;
   if (isBuilding) return fact(words.notYet);
-  const goals = Object.keys(focus?.lesson.goals ?? {});
-  const isSolved = goals.length > 0 && goals.every((id) => focus?.goals[id]?.since !== undefined);
-  return (isSolved || causesOf(context).includes(target) ? fact : failing)(words.missing);
+  return isSolved ? undefined : (causesOf(context).includes(target) ? fact : failing)(words.missing);
 }
 
 /** The place takes the tone of its first status, which also becomes its note. */

@@ -7,6 +7,8 @@ import { fact, type PathContext, type Status, waiting } from './context.ts';
 import { referencesOf } from './references.ts';
 
 const longestFact = 40;
+/** Looking for old values reads the processes of each pod. */
+const mostChecked = 6;
 
 /** A map of texts as `app=web,env=prod`; only its keys if that is too long. */
 function pairsAt(object: unknown, path: string, hasValues = true): string {
@@ -58,10 +60,10 @@ export function factOf(context: PathContext, object: KubeObject): Status | undef
   if (kind === 'Service' && isBuilding && isSubject && valuesAt(object, 'spec.selector').length > 0)
     return fact(`selector ${pairsAt(object, 'spec.selector')}`);
   if (kind !== 'ConfigMap' && kind !== 'Secret') return undefined;
-  const [user] = usersOf(context, object);
-  if (user && hasOldValue(context, user, object)) return waiting(words.outdated);
+  const users = usersOf(context, object).slice(0, mostChecked);
+  if (users.some((user) => hasOldValue(context, user, object))) return waiting(words.outdated);
   if (!isBuilding || textAt(object, 'type') === 'kubernetes.io/tls') return undefined;
-  return fact(user ? pairsAt(object, 'data', kind === 'ConfigMap') : words.notUsed);
+  return fact(users.length > 0 ? pairsAt(object, 'data', kind === 'ConfigMap') : words.notUsed);
 }
 
 /** A variable keeps the value that it had when its container started. */

@@ -90,7 +90,7 @@ export function lostByOutcome(tiers: readonly Tier[], outcome: Outcome): number 
   if (hasDoor && servers.length === 1 && typeof outcome === 'number' && outcome >= 502)
     return firstCalledAfter(tiers, tiers.findLastIndex(isDoor), outcome);
   const isFirst = outcome === 'refused' || outcome === 'unknownName';
-  return isFirst || ((outcome === 'noAnswer' || outcome === 'fails') && !hasDoor && servers.length === 1)
+  return isFirst || (outcome === 'noAnswer' && !hasDoor && servers.length === 1)
     ? firstCalledAfter(tiers, -1, outcome)
     : -1;
 }

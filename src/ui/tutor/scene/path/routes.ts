@@ -69,8 +69,8 @@ function targetsOf(context: PathContext, entry: string, first: string): string[]
 function leads(from: string | undefined, to: string): boolean {
   if (from === undefined || called.test(to)) return true;
   const [one, other] = [partsOfEntry(from), partsOfEntry(to)];
-  if (isBox(from) || one.kind === 'service')
-    return to.includes('webhookconfiguration/') || (used.test(to) && one.namespace === other.namespace);
+  if (one.kind === 'service') return false;
+  if (isBox(from)) return to.includes('webhookconfiguration/') || (used.test(to) && one.namespace === other.namespace);
   return one.kind !== other.kind && !(used.test(from) && isBox(to));
 }
 

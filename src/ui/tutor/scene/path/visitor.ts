@@ -41,7 +41,7 @@ const shortestStrip = 3;
 const outcomes: readonly (readonly [RegExp, Outcome])[] = [
   [/refused/, 'refused'],
   [/resolve/, 'unknownName'],
-  [/Nobody answers/, 'noAnswer'],
+  [/Nobody answers|request fails/, 'noAnswer'],
   [/page|%/, 'wrongPage'],
 ];
 
