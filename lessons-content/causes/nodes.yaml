@@ -148,7 +148,7 @@ causes:
     study: [pods-sent-away]
     skills: [placement]
     subject: Node/<node>
-    marks: { en: all workers have the taint team=<team>, es: los workers tienen el taint team=<team> }
+    marks: { en: "tainted team=<team>, like every worker", es: "taint team=<team>, como todos los workers" }
     draw: { team: [ml, analytics] }
     log: { en: "nodes: reserved for the team <team> from next month on", es: "nodos: reservados para el equipo <team> a partir del mes que viene" }
     breaks: kubectl taint nodes -l pool=apps team=<team>:NoExecute
@@ -161,7 +161,7 @@ causes:
     study: [press-enter]
     skills: [draining]
     subject: Node/<node>
-    marks: { en: all workers are cordoned, es: todos los workers están acordonados }
+    marks: { en: "cordoned, like every worker", es: "acordonado, como todos los workers" }
     log: { en: "nodes: maintenance postponed at the last minute", es: "nodos: mantenimiento aplazado en el último momento" }
     breaks: kubectl cordon -l pool=apps
     look: kubectl get nodes
@@ -173,7 +173,7 @@ causes:
     study: [zero-of-four]
     skills: [placement]
     subject: Node/<node>
-    marks: { en: workers have pool=<pool>; pods want apps, es: "los workers tienen pool=<pool>, no apps" }
+    marks: { en: has pool=<pool>; pods want pool=apps, es: tiene pool=<pool>; los pods piden apps }
     draw: { pool: [general, applications] }
     log: { en: "nodes: inventory labels updated", es: "nodos: actualizadas las etiquetas de inventario" }
     breaks: kubectl label nodes -l pool=apps --overwrite pool=<pool>

@@ -1,65 +1,98 @@
 /** Chooses, among the learner's edits, the one that has removed a cause. */
 import { SECOND } from '../../sim/lib/units.ts';
-import { type Difference, differencesOf } from './differences.ts';
+import { differencesOf } from './differences.ts';
 import type { Edit } from './edit.ts';
-import { isPartOf } from './target.ts';
+import type { Problem } from './moment.ts';
+import { isPartOf, shortName } from './target.ts';
+import type { Difference } from './text-differences.ts';
 
-/** An edit, with what is left of it after the edits before and after it. */
-export interface NetEdit {
+/** An edit as a possible repair of one problem. */
+export interface Candidate {
   /** `before` is from before the first edit of its thing, and `after` from after the last one. */
   readonly edit: Edit;
+  /** What is left of it after the later edits. If the words of the cause name values of its thing, the changes of those. */
   readonly differences: readonly Difference[];
+  /** It is at the place of the cause. */
+  readonly isThere: boolean;
+  /** It has removed a value or an object that the words of the cause name. */
+  readonly isNamed: boolean;
 }
 
-/** If the cause outlasts an edit at its place by this long, and goes after a value is changed elsewhere, that edit did not mend it. */
+/** If the cause outlasts an edit of its object by this long, and goes after a value is changed elsewhere, that edit did not mend it. */
 const PATIENCE_US = 30 * SECOND;
 
-/** Leaves out the edits that later ones have taken back. @param edits  oldest first */
-export function netEdits(edits: readonly Edit[]): NetEdit[] {
-  return edits.flatMap((own): NetEdit[] => {
-    if (!hasContent(own)) return [{ edit: own, differences: [] }];
-    const ofThing = edits.filter(({ id }) => id === own.id);
+export function isAt({ at }: Problem, edit: Edit): boolean {
+  return at !== undefined && isPartOf(edit.at, at);
+}
+
+export function tokensOf(text: string | undefined): string[] {
+  return text?.match(/[\w-]+/g) ?? [];
+}
+
+/** Leaves out the edits that later ones have taken back, and scratch work that the task does not name. @param edits  oldest first */
+export function candidatesFor(problem: Problem, edits: readonly Edit[]): Candidate[] {
+  return edits.flatMap((own) => {
+    const ofThing = own.kind === 'object' || own.kind === 'file' ? edits.filter(({ id }) => id === own.id) : [own];
     const [first = own, last = own] = [ofThing[0], ofThing.at(-1)];
-    const edit = { ...own, before: first.before, after: last.after, isScratch: first.isScratch };
-    if (edit.before === edit.after) return [];
-    if (edit.before === undefined || edit.after === undefined) return [{ edit, differences: [] }];
-    const labels = differencesOf(own).map(({ label }) => label);
-    const isRecreation = own.before === undefined;
-    const differences = differencesOf(edit).filter(
-      ({ label }) => isRecreation || label === '' || labels.includes(label),
-    );
-    return differences.length > 0 ? [{ edit, differences }] : [];
+    const isWanted = isAt(problem, own) || problem.wanted.includes(own.kind === 'file' ? own.name : shortName(own.at));
+    if (first.isScratch && !isWanted) return [];
+    return candidateOf(problem, own, { ...own, before: first.before, after: last.after }) ?? [];
   });
 }
 
+function candidateOf(problem: Problem, own: Edit, edit: Edit): Candidate | undefined {
+  const isThere = isAt(problem, edit);
+  // A small number may be in the words by chance.
+  const words = tokensOf(problem.words?.en).filter((token) => isThere || !/^\d\d?$/.test(token));
+  if (edit.kind !== 'object' && edit.kind !== 'file') return { edit, differences: [], isThere, isNamed: false };
+  if (edit.before === edit.after) return undefined;
+  if (edit.before === undefined || edit.after === undefined) {
+    const isNamed = edit.after === undefined && words.includes(edit.name.split(' ').at(-1) ?? '');
+    return { edit, differences: [], isThere, isNamed };
+  }
+  const all = differencesOf(edit);
+  const named = all.filter((difference) => removedBy(difference).some((token) => words.includes(token)));
+  const labels = differencesOf(own).map(({ label }) => label);
+  const left = all.filter(({ label }) => own.before === undefined || labels.includes(label));
+  // What is added in the place of a removed value belongs to the same change.
+  const isReplaced = named.some((difference) => difference.after === undefined && left.includes(difference));
+  const added = left.filter(({ before }) => isReplaced && before === undefined);
+  const differences = named.length > 0 ? [...added, ...named] : left;
+  return differences.length > 0 ? { edit, differences, isThere, isNamed: named.length > 0 } : undefined;
+}
+
+function removedBy({ label, before, after }: Difference): string[] {
+  const kept = tokensOf(after === undefined ? '' : `${label} ${after}`);
+  return tokensOf(before === undefined ? '' : `${label} ${before}`).filter((token) => !kept.includes(token));
+}
+
 /**
- * A cause goes after its repair, so that is the last edit. An edit at the place of the cause is preferred, because a repair may have further steps.
- * @param edits  those before the cause went, oldest first
- * @param place  of the cause; undefined if the lesson names none
+ * A cause goes after its repair, so that is the last edit. A repair may have further steps, so an edit that the cause names or that is at its place
+ * is preferred. A restart counts only if nothing else explains the repair.
+ * @param candidates  those before the cause went, oldest first
  */
-export function chooseRepair(edits: readonly NetEdit[], place: string | undefined): NetEdit | undefined {
-  const isThere = ({ edit }: NetEdit) => place !== undefined && isPartOf(edit.at, place);
-  const changes = edits.filter(({ edit }) => !isRestart(edit));
-  const [own, last] = [bestOfLastCommand(changes.filter(isThere)), bestOfLastCommand(changes)];
-  const isOverruled = own && last && last.differences.length > 0 && last.edit.atUs - own.edit.atUs > PATIENCE_US;
+export function chooseRepair(candidates: readonly Candidate[]): Candidate | undefined {
+  const changes = candidates.filter(({ edit }) => !isRestart(edit));
+  const there = changes.filter(({ isThere }) => isThere);
+  const named = [there, changes].map((among) => among.findLast(({ isNamed }) => isNamed)).find(Boolean);
+  if (named) return named;
+  const [own, last] = [bestOfLastCommand(there), bestOfLastCommand(changes)];
+  const isOverruled =
+    own?.edit.kind === 'object' && last?.differences.length && last.edit.atUs - own.edit.atUs > PATIENCE_US;
   if (own && !isOverruled) return own;
-  const later = edits.filter(({ edit }) => isRestart(edit) && edit.inputs >= (last?.edit.inputs ?? 0));
+  const later = candidates.filter(({ edit }) => isRestart(edit) && edit.inputs >= (last?.edit.inputs ?? 0));
   const start = later.findLast(({ edit }) => edit.kind === 'start');
   if (start && last?.edit.kind !== 'file') return start;
-  const restart = later.findLast(isThere);
+  const restart = later.findLast(({ isThere }) => isThere);
   return (last && (!restart || isReadAtStart(last.edit)) ? last : restart) ?? later.at(-1);
 }
 
 /** Of the things that one command has changed, a changed value tells most. */
-function bestOfLastCommand(edits: readonly NetEdit[]): NetEdit | undefined {
-  const ofCommand = edits.filter(({ edit }) => edit.inputs === edits.at(-1)?.edit.inputs);
+function bestOfLastCommand(candidates: readonly Candidate[]): Candidate | undefined {
+  const ofCommand = candidates.filter(({ edit }) => edit.inputs === candidates.at(-1)?.edit.inputs);
   const withValues = ofCommand.filter(({ differences }) => differences.length > 0);
   const created = ofCommand.findLast(({ edit }) => edit.after !== undefined);
   return withValues.sort((a, b) => a.differences.length - b.differences.length)[0] ?? created ?? ofCommand.at(-1);
-}
-
-function hasContent({ kind }: Edit): boolean {
-  return kind === 'object' || kind === 'file';
 }
 
 function isRestart({ kind }: Edit): boolean {

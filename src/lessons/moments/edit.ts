@@ -38,3 +38,11 @@ export function hidden(value: string): string {
 export function isHidden(value: string): boolean {
   return value.startsWith(HIDDEN);
 }
+
+export function action(at: string, command: string): Change {
+  return { kind: 'action', id: `${at} ${command}`, at, name: command };
+}
+
+export function restart(at: string, command: string): Change {
+  return { ...action(at, command), kind: 'restart' };
+}

@@ -1,12 +1,12 @@
 /** Records the learner's edits and the moments at which problems went, through undo and saving. */
 import { revisionOf } from '../../sim/cluster/observe/etcd.ts';
-import { isChange, type World } from '../../sim/cluster/world.ts';
+import type { World } from '../../sim/cluster/world.ts';
 import { SECOND } from '../../sim/lib/units.ts';
 import type { Rewind } from '../rewinds.ts';
 import { type Edit, hidden } from './edit.ts';
 import type { Moment, Problem } from './moment.ts';
 import { type End, momentsOf } from './moments-of.ts';
-import { type Before, readChanges, remember } from './read-changes.ts';
+import { type Before, mayChange, readChanges, remember } from './read-changes.ts';
 
 /** `sessions/check/lesson.ts` checks its fields. */
 export interface KeptMoments {
@@ -59,7 +59,7 @@ export class MomentWatch {
   catchUp(task: number | undefined): void {
     if (this.#runningCommands > 0) return;
     const { kernel, now } = this.#world;
-    const last = this.#world.inputsSince(this.#inputsRead).findLast(({ input }) => isChange(input));
+    const last = this.#world.inputsSince(this.#inputsRead).findLast(mayChange);
     if (last && now < last.at + REQUEST_US) return;
     this.#record();
     this.#before = { ...this.#before, revision: revisionOf(kernel.state) };
@@ -111,7 +111,7 @@ export class MomentWatch {
     const [inputs, task] = [this.#inputsRead, this.#task];
     const unread = this.#world.inputsSince(inputs);
     this.#inputsRead = this.#world.inputCount;
-    const first = unread.find(({ input }) => isChange(input));
+    const first = unread.find(mayChange);
     if (first === undefined || task === undefined) return;
     const { state } = this.#world.kernel;
     const changes = readChanges(this.#before, state, unread)

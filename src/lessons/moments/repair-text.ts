@@ -1,9 +1,11 @@
 /** Says a change in a few characters: `port 8888 → 8080`, `--policy-config-file removed`, `Secret cafe-ca created`. */
 import type { LocalizedText } from '../texts/localized-text.ts';
-import type { Difference } from './differences.ts';
 import type { Change } from './edit.ts';
+import type { Difference } from './text-differences.ts';
 
 export const LONGEST_REPAIR = 44;
+/** The most values that may be counted after the first one. */
+const MOST_UNNAMED = 3;
 
 const en = {
   added: 'added',
@@ -25,7 +27,8 @@ const es: typeof en = {
 
 /** @returns empty texts if the change is not one short value */
 export function describeChange(change: Change, differences: readonly Difference[]): LocalizedText {
-  const inWords = (words: typeof en) => wordingsOf(change, differences, words).find(fits) ?? '';
+  const inWords = (words: typeof en) =>
+    wordingsOf(change, differences, words).find((text) => fits(text.replace(/ \(\+\d\)$/, ''))) ?? '';
   return { en: inWords(en), es: inWords(es) };
 }
 
@@ -42,13 +45,23 @@ function wordingsOf({ kind, name, before, after }: Change, differences: readonly
     const [made, gone] = kind === 'file' ? [words.added, words.removed] : [words.created, words.deleted];
     return [name, ...name.split(' ')].map((part) => `${part} ${before === undefined ? made : gone}`);
   }
-  const each = new Set(differences.map((difference) => wordingsOfDifference(difference, words).find(fits)));
-  const labels = [...new Set(differences.map(({ label }) => label))];
-  return [
-    ...(each.has(undefined) ? [] : [[...each].join(', ')]),
-    ...(labels.length <= 2 && !labels.includes('') ? [`${labels.join(', ')} ${words.changed}`] : []),
-    ...(kind === 'file' ? [`${name} ${words.changed}`] : []),
-  ];
+  return [...wordingsOfValues(name, differences, words), ...(kind === 'file' ? [`${name} ${words.changed}`] : [])];
+}
+
+function wordingsOfValues(name: string, differences: readonly Difference[], words: typeof en): string[] {
+  const [{ label = '' } = {}] = differences;
+  if (differences.length > 1 && differences.every((each) => each.label === label && !each.before && !each.after))
+    return [`${label} ${words.changed}`];
+  // A changed value tells most, and a removed one least.
+  const rankOf = ({ before, after }: Difference) => (after === undefined ? 2 : before === undefined ? 1 : 0);
+  const each = differences
+    .toSorted((a, b) => rankOf(a) - rankOf(b))
+    .flatMap(
+      (difference) =>
+        [...wordingsOfDifference(difference, words), `${difference.within ?? name} ${words.changed}`].find(fits) ?? [],
+    );
+  const [first = '', ...others] = new Set(each);
+  return [[first, ...others].join(', '), ...(others.length <= MOST_UNNAMED ? [`${first} (+${others.length})`] : [])];
 }
 
 function wordingsOfDifference({ label: whole, before, after }: Difference, words: typeof en): string[] {

@@ -27,7 +27,7 @@ export function spelledOut(target: string): string {
 
 /** The last part of a target, by which a sentence can call it. */
 export function shortName(target: string): string {
-  return target.slice(target.lastIndexOf('/') + 1);
+  return target.slice(target.lastIndexOf('/') + 1).replace(/^kube-(?=apiserver|scheduler|controller)/, '');
 }
 
 export function isOfDns(target: string): boolean {

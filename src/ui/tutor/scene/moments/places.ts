@@ -1,6 +1,6 @@
 /** Finds the drawn place that stands for the target of a cause or a repair. */
 import { isOfDns, isPartOf, programOf, shortName, spelledOut } from '../../../../lessons/moments/target.ts';
-import { type MachinesScene, type Place, placesOf, type Scene } from '../scene.ts';
+import { isTrouble, type MachinesScene, type Place, placesOf, type Scene } from '../scene.ts';
 
 export interface FoundPlace {
   readonly key: string;
@@ -17,8 +17,11 @@ export function placeFor(scene: Scene, target: string): FoundPlace | undefined {
   const exact = places.find((place) => namesOf(place).includes(target) || isComponent(place));
   if (exact) return { key: exact.key, isExact: true };
   const targetsOf = (place: Place) => [...namesOf(place), ...(place.standsFor ?? []).map(spelledOut)];
+  // Every node stands for `kubelet`.
+  const standing = places.filter((place) => targetsOf(place).includes(target));
   const near =
-    places.find((place) => targetsOf(place).includes(target)) ??
+    (program === target ? standing.find(isTrouble) : undefined) ??
+    standing[0] ??
     places.find((place) => targetsOf(place).some((whole) => isPartOf(target, whole))) ??
     places.find((place) => isOfDns(target) && targetsOf(place).some(isOfDns)) ??
     places.findLast((place) => targetsOf(place).some((other) => isNamesake(target, other))) ??

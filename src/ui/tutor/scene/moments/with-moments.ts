@@ -1,14 +1,18 @@
 /** Adds to the present state of a scene the causes that are no secret, and what the learner has changed to mend them. */
 import type { Moment, Repair } from '../../../../lessons/moments/moment.ts';
-import { isPartOf, shortName } from '../../../../lessons/moments/target.ts';
+import { isPartOf, programOf, shortName } from '../../../../lessons/moments/target.ts';
+import { isChange } from '../../../../sim/cluster/world.ts';
 import type { Language } from '../../text/language.ts';
 import type { Note, PathScene, Scene, Tier } from '../scene.ts';
 import type { Subject } from '../subject.ts';
 import { placeFor } from './places.ts';
+import { withoutRed } from './without-red.ts';
 
 const order: readonly Note['moment'][] = ['beat', 'cause', 'mended', 'symptom', 'fact'];
 
-export function withMoments(scene: Scene, { focus, language, world }: Subject): Scene {
+export function withMoments(present: Scene, subject: Subject): Scene {
+  const { focus, language, world } = subject;
+  const scene = isJustAsSolved(subject) ? withoutRed(present) : present;
   const { moments = [], showsCauses = false } = focus ?? {};
   // The timeline may show a moment before a repair.
   const isMended = ({ repair }: Moment) => repair !== undefined && repair.atUs <= world.now;
@@ -25,12 +29,21 @@ export function withMoments(scene: Scene, { focus, language, world }: Subject): 
   return sorted.kind === 'path' ? withWires(sorted, open.length > 0 && !showsCauses && causes.length === 0) : sorted;
 }
 
+/** All goals hold, and the learner has changed nothing since the last repair. */
+function isJustAsSolved({ focus, world }: Subject): boolean {
+  const { goals = {}, lesson, moments = [] } = focus ?? {};
+  const endUs = Math.max(...moments.map(({ repair }) => repair?.atUs ?? Number.POSITIVE_INFINITY));
+  if (!Number.isFinite(endUs) || Object.keys(lesson?.goals ?? {}).some((id) => !goals[id]?.met)) return false;
+  return (world.inputs.findLast(({ at, input }) => at <= endUs || isChange(input))?.at ?? 0) <= endUs;
+}
+
 function noteOfCause(scene: Scene, { at = '', words }: Moment, language: Language): Note[] {
   if (words === undefined) return [];
   const place = placeFor(scene, at);
   const [name, text] = [shortName(at), words[language]];
   // Words that stand at no place would be read as being about the place below which they happen to be.
-  const isNamed = place !== undefined || text.toLowerCase().includes(name.replace(/^kube-/, ''));
+  const isNamed =
+    place !== undefined || [name, programOf(at)?.host].some((each) => each && text.toLowerCase().includes(each));
   return [{ moment: 'cause', tone: 'failing', at: place?.key, text: isNamed ? text : `${name}: ${text}` }];
 }
 
