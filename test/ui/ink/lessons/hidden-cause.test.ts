@@ -1,20 +1,18 @@
-/** The map does not reveal the cause before the learner has answered, and never says that all is well while the task is open. */
+/** The scene and the map do not reveal the cause before the learner has answered, and never say that all is well while the task is open. */
 import { expect, test } from 'vitest';
 import { createRun } from '../../../../src/lessons/run.ts';
 import { prepare } from '../../../../src/lessons/start/prepare.ts';
-import { drawPanorama } from '../../../../src/ui/ink/panorama/draw-panorama.ts';
-import { createTheme } from '../../../../src/ui/ink/theme.ts';
 import { clusterRemark } from '../../../../src/ui/tutor/cluster/cluster-map.ts';
 import { createClusterReader } from '../../../../src/ui/tutor/cluster/cluster-view.ts';
 import { describeCluster } from '../../../../src/ui/tutor/cluster/cluster-words.ts';
 import { focusOf } from '../../../../src/ui/tutor/lessons/lesson-frame.ts';
 import { taskOf } from '../../../../src/ui/tutor/lessons/lesson-view.ts';
-import { pictureOf } from '../../../../src/ui/tutor/panorama/panorama-of.ts';
+import { describeScene } from '../../../../src/ui/tutor/scene/describe-scene.ts';
+import { sceneOf } from '../../../../src/ui/tutor/scene/scene-of.ts';
 import { textFor } from '../../../../src/ui/tutor/text/language.ts';
 import { lessons } from '../../../lessons/all-lessons.ts';
 
 const text = textFor('en');
-const theme = createTheme({ hasColour: false, isAscii: false, isPlain: true });
 
 async function open(id: string) {
   const lesson = lessons.find((candidate) => candidate.id === id)!;
@@ -23,22 +21,20 @@ async function open(id: string) {
     () => run.prepared.world,
     () => taskOf(run, run.state.stepIndex),
   );
-  const map = () => {
-    const picture = pictureOf(run.prepared.world, look(), focusOf(run, 'en'), { language: 'en', isWhole: true });
-    return drawPanorama(picture, { width: 110, height: 34, theme }).lines.join('\n');
-  };
+  const sceneIn = (isSwitched: boolean) => sceneOf(run.prepared.world, focusOf(run, 'en'), 'en', isSwitched);
+  const map = () => [false, true].flatMap((isSwitched) => describeScene(sceneIn(isSwitched))).join(' ');
   return { run, map, remark: () => clusterRemark(look(), text), spoken: () => describeCluster(look(), text, false) };
 }
 
 test.each([
-  ['static-pod-typo', 'scheduler', 'down'],
-  ['frozen-manager', 'controllers', 'frozen'],
-  ['sleeping-typo', 'file', 'CrashLoopBackOff'],
+  ['static-pod-typo', 'scheduler', 'kind: Pdo'],
+  ['frozen-manager', 'controllers', 'stopped kubelet'],
+  ['sleeping-typo', 'file', 'fowrard'],
 ])(
   '%s: the map shows the problem only after the learner has named a suspect',
   async (id, suspect, culprit) => {
     const { run, map, remark, spoken } = await open(id);
-    expect(map()).not.toMatch(/down|frozen|BackOff|ErrImage|coredns/);
+    expect(map()).not.toMatch(/not running|frozen|BackOff|ErrImage|coredns/);
     expect(remark()).toMatch(/^4 nodes · \d+ pods$/);
     expect(spoken().join(' ')).not.toMatch(/well|down|BackOff/);
     const asked = run.lesson.steps.findIndex(({ ask }) => ask !== undefined && ask.evidence.length > 0);
@@ -51,11 +47,13 @@ test.each([
   60_000,
 );
 
-test('an incident asks for no suspect, so its map hides the problem during the task too', async () => {
+test('an incident asks for no suspect, so only its solution shows the cause', async () => {
   const { run, map } = await open('frozen-rules');
-  expect(map()).not.toMatch(/[✗▲] (kube-)?proxy|down|gone|old rules/);
+  expect(map()).not.toMatch(/proxy|linus/);
   run.next();
-  expect(map()).not.toMatch(/[✗▲] (kube-)?proxy|down|gone|old rules/);
+  expect(map()).not.toMatch(/proxy|linus/);
+  run.peek();
+  expect(map()).toContain('nodeSelector says linus');
 }, 60_000);
 
 test.each([

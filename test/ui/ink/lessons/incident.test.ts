@@ -49,6 +49,9 @@ test('an incident continues after quitting, whatever the catalogue has become, a
   await expect.poll(() => second.tutor.state.lesson?.result, { timeout: 120_000 }).toBeDefined();
   while (!second.tutor.state.lesson?.isFinished) second.tutor.give('nextStep');
   await second.sees('Incident closed');
+  expect(second.tutor.cluster.scene('en').notes).toMatchObject([
+    { moment: 'mended', text: 'pathType Exact → Prefix', was: 'pathType Exact matches only /' },
+  ]);
   const { text } = second.tutor.state.lesson;
   expect(text).toMatch(/4 commands\. Visitors lost \d+ request/);
   expect(text).toMatch(/3\. The path `\/` of the Ingress had the type `Exact`.*you got here at \d+:\d\d/);
