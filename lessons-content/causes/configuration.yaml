@@ -160,7 +160,7 @@ causes:
     study: [must-specify]
     skills: [quotas]
     subject: LimitRange/<namespace>/defaults
-    marks: { en: LimitRange defaults allows 100Mi, not 128Mi, es: "LimitRange defaults admite 100Mi, no 128Mi" }
+    marks: { en: "LimitRange defaults allows 100Mi, not 128Mi", es: "LimitRange defaults admite 100Mi, no 128Mi" }
     log: { en: "platform: sensible defaults for containers", es: "plataforma: valores por defecto razonables para los contenedores" }
     breaks: "k create -f - <<< '{apiVersion: v1, kind: LimitRange, metadata: {name: defaults}, spec: {limits: [{type: Container, max: {memory: 100Mi}}]}}'"
     look: k describe limitrange

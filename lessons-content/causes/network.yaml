@@ -4,7 +4,7 @@ causes:
     study: [service-selector]
     skills: [services]
     subject: Service/<namespace>/<app>
-    marks: { en: selects app=<app>-<suffix>; pods have app=<app>, es: busca app=<app>-<suffix>, no app=<app> }
+    marks: { en: selects app=<app>-<suffix>; pods have app=<app>, es: "busca app=<app>-<suffix>, no app=<app>" }
     draw: { suffix: [v2, next, blue] }
     log: { en: "<app>: labels prepared for the next version", es: "<app>: etiquetas preparadas para la próxima versión" }
     breaks: k set selector service <app> app=<app>-<suffix>

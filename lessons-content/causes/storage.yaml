@@ -88,7 +88,7 @@ causes:
     study: [database-waits]
     skills: [pending-claims]
     subject: StatefulSet/<namespace>/<store>
-    marks: { at: PersistentVolumeClaim/<namespace>/archive, en: claim archive wants the missing class <class>, es: el claim archive pide <class>, que no existe }
+    marks: { at: PersistentVolumeClaim/<namespace>/archive, en: claim archive wants the missing class <class>, es: "el claim archive pide <class>, que no existe" }
     draw: { class: [gp3, fast-ssd, premium] }
     log: { en: "<store>: a second volume, as in the cloud", es: "<store>: un segundo volumen, como en la nube" }
     breaks: |

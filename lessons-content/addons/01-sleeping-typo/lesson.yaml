@@ -19,7 +19,7 @@ world:
     - { at: 5s, clock: "Tue 16:20", run: "kubectl apply -f coredns.yaml" }
     - { at: 150s, clock: "Wed 03:00", run: "kubectl delete pod -n kube-system -l k8s-app=kube-dns" }
     - { at: 180s, run: "kubectl get pods -n kube-system" }
-picture: [pod/client, dns, service/web]
+picture: [pod/client, cause:dns, service/web]
 marks: { at: configmap/kube-system/coredns, en: typo in the Corefile stops CoreDNS, es: errata en el Corefile de CoreDNS }
 changeLog:
   - { en: "Tue 16:20 coredns: names of office.example added (coredns.yaml, on your laptop); tested, web still answers", es: "mar 16:20 coredns: añadidos los nombres de office.example (coredns.yaml, en tu portátil); probado, web sigue respondiendo" }

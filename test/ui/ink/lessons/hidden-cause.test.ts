@@ -27,9 +27,9 @@ async function open(id: string) {
 }
 
 test.each([
-  ['static-pod-typo', 'scheduler', 'kind: Pdo'],
-  ['frozen-manager', 'controllers', 'stopped kubelet'],
-  ['sleeping-typo', 'file', 'fowrard'],
+  ['static-pod-typo', 'scheduler', 'Pdo'],
+  ['frozen-manager', 'controllers', 'frozen'],
+  ['sleeping-typo', 'file', 'Corefile'],
 ])(
   '%s: the map shows the problem only after the learner has named a suspect',
   async (id, suspect, culprit) => {
@@ -53,7 +53,7 @@ test('an incident asks for no suspect, so only its solution shows the cause', as
   run.next();
   expect(map()).not.toMatch(/proxy|linus/);
   run.peek();
-  expect(map()).toContain('nodeSelector says linus');
+  expect(map()).toContain(`Cause: DaemonSet kube-proxy: ${run.lesson.marks?.[0]?.en}`);
 }, 60_000);
 
 test.each([

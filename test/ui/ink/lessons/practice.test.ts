@@ -190,8 +190,12 @@ test('the solution of a prediction names the answer, and then the cluster shows 
 test('the solution of a hardening drill is offered as one command, and the drill stays on the path', async () => {
   const home = homeWith();
   const app = await home.open('practice:hardening');
+  for (const isSwitched of [false, true]) expect(app.tutor.cluster.scene('en', isSwitched).kind).toBe('empty');
   for (const line of ['solution', 'solution', '', '']) await app.run(line);
   await app.sees('Solved');
+  expect(app.tutor.cluster.scene('en').notes).toContainEqual(
+    expect.objectContaining({ text: 'ConfigMap two created' }),
+  );
   for (const line of ['', '']) await app.run(line);
   await app.sees('Enter ▸ the next hardening drills');
   expect(home.results()).toEqual(['exercise-two solution']);
