@@ -63,7 +63,6 @@ export function postMortemOf(incident: Incident, trail: Trail, end: TrailEnd, la
   return [
     [summary, ...(listed.length === 0 ? [words.noneNeedless] : []), words.share].join(' '),
     `\`\`\`\n${resultLine(incident, trail, end, language)}\n\`\`\``,
-    words.scene,
     ...chainsOf(incident, language, markOf),
     ...(listed.length === 0
       ? []

@@ -145,7 +145,6 @@ export const english = {
     andMore: (more: number) => `and ${more} more`,
     shortest: 'The shortest way',
     share: 'This line gives no cause away; type `copy` to share it:',
-    scene: 'The scene shows the cluster as you found it.',
     result: (time: string, commands: number, help: 'none' | 'solution' | number) =>
       `${time}, ${count(commands, 'command')}, ${help === 'none' ? 'no help' : help === 'solution' ? 'with help' : count(help, 'hint')}`,
   },

@@ -144,7 +144,6 @@ export const spanish: IncidentWords = {
     andMore: (more) => `y ${more} más`,
     shortest: 'El camino más corto',
     share: 'Esta línea no revela ninguna causa; escribe `copiar` para compartirla:',
-    scene: 'La escena muestra el clúster tal como lo encontraste.',
     result: (time, commands, help) =>
       `${time}, ${count(commands, 'comando')}, ${help === 'none' ? 'sin ayuda' : help === 'solution' ? 'con ayuda' : count(help, 'pista')}`,
   },

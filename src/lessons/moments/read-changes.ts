@@ -109,7 +109,9 @@ function changeOfFile({ files }: Before, state: KernelState, host: string, path:
   const [before, after] = contents.map((content) => (content !== undefined && isSecret ? hidden(content) : content));
   const [id, at] = [`${host}:${path}`, targetOnHost(host, path)];
   const name = path.endsWith('/.kube/config') ? 'kubeconfig' : path.slice(path.lastIndexOf('/') + 1);
-  return [{ kind: 'file', id, at, name, before, after, isScratch: isScratch(host, path) }];
+  // A program that was started by hand may read a file in a home folder.
+  const isEdited = host !== 'laptop' && before !== undefined && after !== undefined && !path.endsWith('.log');
+  return [{ kind: 'file', id, at, name, before, after, isScratch: !isEdited && isScratch(host, path) }];
 }
 
 /** A file that has only got another name is one change. */

@@ -56,8 +56,7 @@ test('an incident continues after quitting, whatever the catalogue has become, a
   expect(text).toMatch(/4 commands\. Visitors lost \d+ request/);
   expect(text).toMatch(/3\. The path `\/` of the Ingress had the type `Exact`.*you got here at \d+:\d\d/);
   expect(text).toMatch(/does not need\*\*\n\n- `kubectl delete pod ledger-0`\n\n/);
-  // The scene shows the broken start, now with its cause.
-  expect(second.screen()).toMatch(/Ingress tickets.*the cause/);
+  expect(second.screen()).toContain('✓ pathType Exact → Prefix');
   expect(textInSight(second.app.model(), () => [])).toMatch(
     /^npx \S+ incident --seed \d+ # \d+:\d\d, 4 commands, no help$/,
   );

@@ -16,6 +16,9 @@ export function placeFor(scene: Scene, target: string): FoundPlace | undefined {
   const isComponent = (place: Place) => scene.kind === 'machines' && place === componentOf(scene, program ?? target);
   const exact = places.find((place) => namesOf(place).includes(target) || isComponent(place));
   if (exact) return { key: exact.key, isExact: true };
+  // A mark on the controllers would blame them for a wrong workload.
+  if (scene.kind === 'machines' && /^(deployment|replicaset|statefulset|daemonset|(cron)?job)\//.test(target))
+    return undefined;
   const targetsOf = (place: Place) => [...namesOf(place), ...(place.standsFor ?? []).map(spelledOut)];
   // Every node stands for `kubelet`.
   const standing = places.filter((place) => targetsOf(place).includes(target));
@@ -53,8 +56,7 @@ function machineFor(scene: MachinesScene, target: string): Place | undefined {
     const machine = host ?? shortName(target);
     return scene.nodes.find(({ name }) => name === machine);
   }
-  if (/^(resourcequota|limitrange|deployment|replicaset|statefulset|daemonset|(cron)?job)\//.test(target))
-    return scene.controllers;
+  if (/^(resourcequota|limitrange)\//.test(target)) return scene.controllers;
   if (target.startsWith('priorityclass/')) return scene.scheduler;
   return /^(\w*webhookconfiguration|\w*admissionpolicy\w*|(cluster)?role(binding)?)\//.test(target)
     ? scene.apiServer

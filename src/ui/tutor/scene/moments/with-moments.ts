@@ -52,12 +52,14 @@ function noteOfRepair(scene: Scene, { at: cause, words }: Moment, repair: Repair
     target === undefined ? undefined : placeFor(scene, target),
   );
   const isAtCause = repair.at !== undefined && cause !== undefined && isPartOf(repair.at, cause);
+  // The API server also stands for the machines that have no box.
+  const isStandIn = scene.kind === 'machines' && own?.key === scene.apiServer.key && !own.isExact;
   const text = repair.text[language];
   const isClear = text === '' || repair.owner === '' || own?.isExact || (own && isAtCause);
   return {
     moment: 'mended',
     tone: 'well',
-    at: (own ?? ofCause)?.key,
+    at: (isStandIn ? (ofCause ?? own) : (own ?? ofCause))?.key,
     text: isClear ? text : `${repair.owner}: ${text}`,
     was: words?.[language],
   };
