@@ -16,7 +16,7 @@ inBrowser('words select the tabs, and a command changes the view that is shown b
   await isOn(learner, 'X-ray');
   await page.getByRole('button', { name: 'YAML' }).click();
   await learner.sees(/^ {2}replicas: 0$/m);
-  // After a click in the view, letters still type, although `t` and `l` are short cuts there.
+  // After a click in the view, letters still type at the prompt.
   await page.locator('pre.data').click();
   await learner.enters('kubectl scale deployment web --replicas=2');
   expect(await learner.sees(/^ {2}replicas: 2$/m)).toContain('broken on purpose');
@@ -27,7 +27,9 @@ inBrowser('words select the tabs, and a command changes the view that is shown b
   await isOn(learner, 'X-ray');
   await learner.press('Shift+Tab');
   await learner.press('Shift+Tab');
-  await learner.press('t');
+  await learner.press('ArrowRight');
+  await expect.poll(() => page.locator('.view > .tabs .primary').innerText()).not.toBe('YAML');
+  await learner.enters('timeline');
   await isOn(learner, 'Timeline');
   await page.getByRole('tab', { name: 'Scene' }).click();
   await isOn(learner, 'Scene');
