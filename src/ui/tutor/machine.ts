@@ -18,8 +18,16 @@ import { type EffectRequest, type LessonEvent, lessonMachine, stepStateOf } from
 import { policyOf } from './policy.ts';
 import { stageStateOf, talkMachine } from './present/talk.machine.ts';
 import type { TalkInput } from './present/talk-state.ts';
-import { bandAfter } from './shell/folding.ts';
-import { OVERLAYS, type Overlay, type StageState, type TutorState, WINDOWS, type Window } from './state.ts';
+import { bandAfter, isOtherText } from './shell/folding.ts';
+import {
+  isXRayInTheWay,
+  OVERLAYS,
+  type Overlay,
+  type StageState,
+  type TutorState,
+  WINDOWS,
+  type Window,
+} from './state.ts';
 import { isLastPage, type StepState } from './step.ts';
 import { textFor } from './text/language.ts';
 
@@ -224,11 +232,11 @@ export const tutorMachine = tutor.createMachine({
             context.lesson !== snapshot.context.lesson ||
             context.reading !== snapshot.context.reading ||
             context.step !== stepStateOf(snapshot),
-          actions: assign(({ context, event: { snapshot } }) => ({
-            ...snapshot.context,
-            step: stepStateOf(snapshot),
-            band: bandAfter(context, snapshot.context),
-          })),
+          actions: enqueueActions(({ context, enqueue, event: { snapshot } }) => {
+            const now = snapshot.context;
+            if (isXRayInTheWay(context) && isOtherText(context, now)) enqueue.raise({ type: 'overlays.closed' });
+            enqueue.assign({ ...now, step: stepStateOf(snapshot), band: bandAfter(context, now) });
+          }),
         },
       },
       on: {
@@ -264,7 +272,14 @@ export const tutorMachine = tutor.createMachine({
       states: {
         closed: {},
         map: {},
-        xray: {},
+        xray: {
+          on: {
+            'zoom.changed': {
+              guard: ({ context }) => isXRayInTheWay(context),
+              actions: raise({ type: 'overlays.closed' }),
+            },
+          },
+        },
         trace: {},
         why: {},
         timeline: { entry: run('holdClock'), exit: run('releaseClock') },

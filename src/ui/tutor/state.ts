@@ -175,6 +175,11 @@ export interface TutorState extends AtStep, Positions, Settings {
   readonly document: TextDocument | undefined;
 }
 
+/** Whether the X-ray has the rows of the text and the output, so that it must close when the learner asks for those. */
+export function isXRayInTheWay({ hasViewsBeside, overlays }: TutorState): boolean {
+  return overlays.at(-1) === 'xray' && !hasViewsBeside;
+}
+
 /** The smallest terminal in which the tutor works. */
 export const smallestScreen = { width: 40, height: 10 };
 

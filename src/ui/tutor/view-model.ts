@@ -53,7 +53,7 @@ export function isClusterOverlay(overlay: Overlay | undefined): overlay is Clust
 
 /** Whether the user sees a prompt and types in it. */
 export function isAtPrompt({ overlay, policy, window, isImprovising, state }: OnScreen): boolean {
-  const isBeside = overlay === 'map' || (state.hasViewsBeside && isClusterOverlay(overlay));
+  const isBeside = overlay === 'map' || overlay === 'xray' || (state.hasViewsBeside && isClusterOverlay(overlay));
   if (window || (overlay && !isBeside)) return false;
   return policy.isScripted ? isImprovising : policy.words.length > 0;
 }

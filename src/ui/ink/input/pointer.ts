@@ -1,7 +1,7 @@
 /** Finds what a click or a tap means, from the same layout that the screens are drawn from. */
 
 import type { Action } from '../../tutor/input/action.ts';
-import { firstAround, withoutColours } from '../../tutor/line.ts';
+import { firstAround } from '../../tutor/line.ts';
 import { menuRows } from '../../tutor/menu.ts';
 import { pagerViewOf } from '../../tutor/pager/pager-view.ts';
 import { footerRow } from '../parts/footer.ts';
@@ -10,14 +10,15 @@ import { pagerStatusRow } from '../parts/pager-status.ts';
 import { paletteLayout } from '../parts/palette.ts';
 import { inside } from '../parts/pane.ts';
 import { skillRows } from '../parts/skills/skills.ts';
-import { openIndex, openTab } from '../parts/xray/open-tab.ts';
-import { tabBorder } from '../parts/xray/tab-pane.ts';
+import { outputBelowXRay, xrayRows } from '../parts/xray/tab-pane.ts';
+import { xrayLayout } from '../parts/xray/xray-layout.ts';
 import { clickAt } from '../rows.ts';
 import { stageFooter } from '../stage/edges.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import { documentClick } from '../text-editor/draw-document.ts';
-import { workClick } from '../work/click.ts';
+import { withoutTypedLine, workClick } from '../work/click.ts';
 import { editorPanes } from '../work/editor-panes.ts';
+import { toDoRows } from '../work/to-do.ts';
 import { isWorkScreen } from '../work/work-layout.ts';
 
 const enter: Action = { kind: 'key', name: 'enter' };
@@ -38,7 +39,7 @@ export function actionAt(model: TerminalModel, row: number, column: number): Act
     return index === undefined ? undefined : { kind: 'row', list: 'palette', index };
   }
   if (window || asking?.kind === 'name') return undefined;
-  if (overlay === 'xray') return row === 1 ? onTab(model, column) : undefined;
+  if (overlay === 'xray') return inXRay(model, row, column);
   if (overlay === 'menu') {
     const { length } = menuRows(model);
     const { height } = inside(state.width, state.height - 2);
@@ -58,17 +59,11 @@ export function actionAt(model: TerminalModel, row: number, column: number): Act
   return model.policy.isScripted ? undefined : workClick(model, row, column);
 }
 
-/** Each tab begins with its number. */
-function onTab(model: TerminalModel, column: number): Action | undefined {
-  const inspection = openTab(model)?.inspection;
-  if (!inspection) return undefined;
-  const titles = inspection.tabs.map((name) => model.text.xray.tabs[name]);
-  const border = withoutColours(tabBorder(titles, openIndex(inspection), '', model.state.width, model.theme));
-  const name = border
-    .slice(0, column + 1)
-    .match(/\d(?= |$)/g)
-    ?.at(-1);
-  return name === undefined ? undefined : { kind: 'key', name };
+function inXRay(model: TerminalModel, row: number, column: number): Action | undefined {
+  const { output, pane, toDo } = xrayLayout(model);
+  const rows = [...xrayRows(model, pane), ...outputBelowXRay(model, output)];
+  const click = clickAt([...rows, ...(toDo > 0 ? toDoRows(model, 'folded').slice(-toDo) : [])][row - 1], column - 1);
+  return withoutTypedLine(click, model);
 }
 
 function inPager({ state, terminal, theme }: TerminalModel, row: number, column: number): Action | undefined {

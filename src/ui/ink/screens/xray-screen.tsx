@@ -1,56 +1,51 @@
-/** The X-ray screen: the tabs of a part, a node or an object. */
+/** The X-ray of a part, a node or an object, above the prompt. */
 
+import { Box } from 'ink';
 import { cells, neutralise } from '../../tutor/line.ts';
-import { BorderedBox } from '../components/bordered-box.tsx';
 import { Footer } from '../components/footer.tsx';
 import { Header } from '../components/header.tsx';
-import { Pane } from '../components/pane.tsx';
-import { useModel } from '../hooks/use-model.ts';
+import { Lines, textsOf } from '../components/lines.tsx';
+import { Prompt } from '../components/work/prompt.tsx';
+import { ToDo } from '../components/work/to-do.tsx';
+import { useTutor } from '../hooks/use-model.ts';
 import { composeClock } from '../parts/clock.ts';
-import { type OpenTab, openIndex, openTab } from '../parts/xray/open-tab.ts';
-import { windowOf } from '../parts/xray/tab-lines.ts';
-import { placeInTab, tabBorder, tabLinesInSight } from '../parts/xray/tab-pane.ts';
+import { inspectionOf } from '../parts/xray/open-tab.ts';
+import { outputBelowXRay, xrayRows } from '../parts/xray/tab-pane.ts';
+import { xrayLayout } from '../parts/xray/xray-layout.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 
 export function XRayScreen() {
-  const model = useModel();
-  const { state, text } = model;
-  const open = openTab(model);
-  const id = neutralise(open?.inspection.id ?? state.partId);
+  const { footer, output, pane, prompt, toDo } = useTutor(xrayLayout);
   return (
     <>
-      <Header title={titleOf(id, open, model)} />
-      {open ? (
-        <Tab open={open} />
-      ) : (
-        <Pane title={id} width={state.width} height={state.height - 2} lines={[text.xray.none]} />
-      )}
-      <Footer />
+      <Header title={useTutor(titleOf)} />
+      <Box flexDirection="column" paddingX={1}>
+        <OpenTab height={pane} />
+        <LastOutput height={output} />
+        {toDo > 0 && <ToDo height={toDo} shape="folded" />}
+        {prompt > 0 && <Prompt height={prompt} />}
+      </Box>
+      {footer > 0 && <Footer />}
     </>
   );
 }
 
-function Tab({ open: { inspection, rows, tab } }: { readonly open: OpenTab }) {
-  const { state, text, theme } = useModel();
-  const [width, height] = [state.width, state.height - 2];
-  const titles = inspection.tabs.map((name) => text.xray.tabs[name]);
-  const window = windowOf(tab, state.xray.reading, rows);
-  return (
-    <BorderedBox
-      topBorder={tabBorder(titles, openIndex(inspection), placeInTab(tab, window, rows), width, theme)}
-      width={width}
-      height={height}
-      isFocused
-      lines={tabLinesInSight(tab, window, width, height, theme)}
-    />
-  );
+function OpenTab({ height }: { readonly height: number }) {
+  return <Lines lines={useTutor((model) => textsOf(xrayRows(model, height)))} />;
+}
+
+function LastOutput({ height }: { readonly height: number }) {
+  return <Lines lines={useTutor((model) => textsOf(outputBelowXRay(model, height)))} />;
 }
 
 /** @returns the subject with its state, shortened to leave room for the clock */
-function titleOf(id: string, open: OpenTab | undefined, { cluster, state, text, theme }: TerminalModel): string {
+function titleOf(model: TerminalModel): string {
+  const { cluster, state, text, theme } = model;
   const { width } = state;
+  const inspection = inspectionOf(model);
+  const id = neutralise(inspection?.id ?? state.partId);
   const clock = composeClock(cluster.clock(), theme, text);
-  const word = open ? `  ${theme.state(open.inspection.health, open.inspection.state)}` : '';
+  const word = inspection ? `  ${theme.state(inspection.health, inspection.state)}` : '';
   const room = width - cells(clock) - cells(word) - (width < 70 ? 9 : 22);
   const long = text.xray.title(id);
   return `${cells(long) <= room ? long : shortened(id, room)}${word}`;

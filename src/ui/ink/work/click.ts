@@ -20,7 +20,10 @@ export function workClick(model: TerminalModel, row: number, column: number): Ac
     within(scene, sceneRows(model, scene.rows, width - scene.left)) ??
     within({ top: band, left: 0, rows: output }, outputPaneRows(model, output, isDivided)) ??
     within({ top: band + output, left: 0, rows: toDo }, toDoRows(model, shape).slice(-toDo));
-  if (click?.kind !== 'key' || click.name !== 'enter' || model.step === 'command') return click;
-  // The row names what Enter does on an empty prompt; the key itself would run a half-typed command.
-  return { kind: 'enter' };
+  return withoutTypedLine(click, model);
+}
+
+/** A row names what Enter does on an empty prompt; the key itself would run a half-typed command. */
+export function withoutTypedLine(click: Action | undefined, { step }: TerminalModel): Action | undefined {
+  return click?.kind === 'key' && click.name === 'enter' && step !== 'command' ? { kind: 'enter' } : click;
 }

@@ -1,4 +1,5 @@
 /** The commands that change only what is shown: overlays, reference windows and settings. */
+import { isXRayInTheWay } from '../state.ts';
 import { type Decision, say } from './outcome.ts';
 
 export type ViewCommand =
@@ -14,7 +15,8 @@ export type ViewCommand =
   | 'zoom';
 
 export const viewDecisions: Readonly<Record<ViewCommand, Decision>> = {
-  map: ({ overlay }) => [
+  map: ({ overlay, state }) => [
+    ...(isXRayInTheWay(state) ? [{ type: 'overlays.closed' } as const] : []),
     { type: 'zoom.changed', isZoomed: false },
     overlay === 'map' ? { type: 'overlay.closed' } : { type: 'overlay.opened', overlay: 'map' },
   ],

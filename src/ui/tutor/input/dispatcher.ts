@@ -128,8 +128,8 @@ export class Dispatcher {
     const action = inXRay ?? bindingFor(name, place, this.#bindings)?.action;
     if (place === 'editor' && !alwaysBoundKeys.has(name)) this.#pressInEditor(name, text);
     else if (place === 'pager' && !alwaysBoundKeys.has(name)) pressInPager(tutor, name, text);
-    else if (name === 'esc' && isBlank && hasViewBeside(model)) closeTopView(tutor);
     else if (name === 'esc' && !asking && clearFilter(tutor)) return true;
+    else if (name === 'esc' && !asking && isBlank && hasViewBeside(model)) closeTopView(tutor);
     else if (action) this.#act(action, name);
     else if (asking) typeInInputLine(tutor, asking, name, text);
     else return shell?.press(name, text) === true;

@@ -30,10 +30,14 @@ export function followOutput(tutor: Tutor): void {
     tutor.send({ type: 'band.changed', band: 'step' });
 }
 
-/** Another step unfolds the screen, and so does another page, unless the text was only broken anew. */
+/** Another step unfolds the screen, and so does another text. */
 export function bandAfter(before: TutorState, now: AtStep): Band {
   if (isOtherStep(before.lesson, now.lesson)) return 'step';
+  return before.band === 'folded' && isOtherText(before, now) ? 'step' : before.band;
+}
+
+/** A text that was only broken into other pages is the same. */
+export function isOtherText(before: AtStep, now: AtStep): boolean {
   const isTurned = before.reading.page !== now.reading.page && before.reading.pages.join() === now.reading.pages.join();
-  const isOtherText = isTurned || before.lesson?.showsMore !== now.lesson?.showsMore;
-  return before.band === 'folded' && isOtherText ? 'step' : before.band;
+  return isTurned || isOtherStep(before.lesson, now.lesson) || before.lesson?.showsMore !== now.lesson?.showsMore;
 }

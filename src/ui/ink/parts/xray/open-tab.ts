@@ -1,32 +1,44 @@
 /** The lines of the X-ray's open tab. */
 
 import { holds } from '../../../tutor/matching.ts';
+import { createMemo } from '../../../tutor/memo.ts';
 import type { Text } from '../../../tutor/text/en.ts';
 import type { Inspection } from '../../../tutor/xray/inspection.ts';
 import { withMemoryAsAsked } from '../../../tutor/xray/tabs/tab-content.ts';
 import type { TerminalModel } from '../../terminal-model.ts';
 import type { Theme } from '../../theme.ts';
-import { inside, type PaneSize } from '../pane.ts';
+import type { PaneSize } from '../pane.ts';
 import { composeTab, markWidth } from './compose-tab.ts';
-import { filterLines, foldLines, rowsOf, type TabLines } from './tab-lines.ts';
+import { filterLines, foldLines, type TabLines } from './tab-lines.ts';
+import { xrayLayout } from './xray-layout.ts';
 
 export interface OpenTab {
   readonly inspection: Inspection;
   readonly tab: TabLines;
-  /** Number of visible lines. */
+  /** The tab's header, unless it would take more than half of the rows. */
+  readonly head: readonly string[];
+  /** Number of visible lines below the header. */
   readonly rows: number;
+}
+
+const lastInspection = createMemo<Inspection | undefined>();
+
+/** The title and the tab read the cluster once for each frame. */
+export function inspectionOf({ cluster, state }: TerminalModel): Inspection | undefined {
+  return lastInspection([cluster, state], () => cluster.inspect(state.partId, state.xray.tab));
 }
 
 /** @returns undefined if the subject no longer exists */
 export function openTab(model: TerminalModel): OpenTab | undefined {
-  const { state, theme, text, cluster } = model;
-  const inspection = cluster.inspect(state.partId, state.xray.tab);
+  const { state, theme, text } = model;
+  const inspection = inspectionOf(model);
   if (!inspection) return undefined;
-  const height = state.height - 2;
-  const whole = wholeTab(withMemoryAsAsked(inspection.view, state), inside(state.width, height), theme, text);
+  const size = { width: state.width - 2, height: Math.max(0, xrayLayout(model).pane - 1) };
+  const whole = wholeTab(withMemoryAsAsked(inspection.view, state), size, theme, text);
   const query = state.find.filters.xray ?? '';
   const tab = query === '' ? whole : filterLines(whole, (line) => holds(line, query));
-  return { inspection, tab, rows: rowsOf(tab, state.width, height).body };
+  const head = tab.head && tab.head.length <= size.height / 2 ? tab.head : [];
+  return { inspection, tab, head, rows: size.height - head.length };
 }
 
 let last: { readonly key: readonly unknown[]; readonly tab: TabLines } | undefined;
@@ -39,8 +51,4 @@ function wholeTab(view: Inspection['view'], { width, height }: PaneSize, theme: 
   const tab = foldLines(composed, composed.links && composed.links.size > 0 ? width - markWidth : width);
   last = { key, tab };
   return tab;
-}
-
-export function openIndex({ tabs, view }: Inspection): number {
-  return tabs.indexOf(view.kind);
 }

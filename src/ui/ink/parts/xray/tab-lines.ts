@@ -1,6 +1,5 @@
 /** The drawn lines of an X-ray tab with their links, and scrolling through them. */
 import type { TabPosition } from '../../../tutor/state.ts';
-import { inside } from '../pane.ts';
 import { fold } from './fold.ts';
 
 export interface TabLines {
@@ -40,16 +39,8 @@ export function filterLines({ lines, links, ...rest }: TabLines, isWanted: (line
   return { ...rest, lines: rows.map((row) => lines[row] ?? ''), links: new Map(kept) };
 }
 
-/** @returns the number of visible rows of header and body in a pane of this size */
-export function rowsOf({ head = [] }: TabLines, width: number, height: number): { head: number; body: number } {
-  const room = inside(width, height).height;
-  // Omit the header if it would need more than half of the space.
-  const headRows = head.length <= room / 2 ? head.length : 0;
-  return { head: headRows, body: room - headRows };
-}
-
 /** The visible part of the lines. */
-export interface Window {
+interface Window {
   readonly top: number;
   /** The selected link, always visible; undefined until the user selects one. */
   readonly marked: number | undefined;

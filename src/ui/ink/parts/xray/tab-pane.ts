@@ -1,60 +1,82 @@
-/** The parts of the pane of an X-ray: its tabs in the top border, and the visible lines. */
-import { cells, clip, toWidth } from '../../../tutor/line.ts';
-import type { Theme } from '../../theme.ts';
-import { borderPainter, inside } from '../pane.ts';
-import { rowsOf, type TabLines, type Window } from './tab-lines.ts';
+/** The rows of the X-ray: a rule with its tabs, the visible lines of the open tab, and the output below a rule with its keys. */
+import { footerBindings } from '../../../tutor/input/keymap.ts';
+import { cells, toWidth } from '../../../tutor/line.ts';
+import type { Inspection } from '../../../tutor/xray/inspection.ts';
+import { button, joined, type Row, rowsFrom, toHeight } from '../../rows.ts';
+import type { TerminalModel } from '../../terminal-model.ts';
+import { outputPaneRows } from '../../work/output-pane.ts';
+import { labelMargin, ruleRow } from '../../work/rule.ts';
+import { markWidth } from './compose-tab.ts';
+import { type OpenTab, openTab } from './open-tab.ts';
+import { windowOf } from './tab-lines.ts';
 
 /** Minimum length of a shortened title. */
 const shortest = 2;
 
-/** @returns the visible lines, with the selected link highlighted */
-export function tabLinesInSight(tab: TabLines, window: Window, width: number, height: number, theme: Theme): string[] {
-  const rows = rowsOf(tab, width, height);
-  const hasLinks = (tab.links?.size ?? 0) > 0;
-  const body = tab.lines.slice(window.top, window.top + rows.body).map((line, at) => {
-    if (!hasLinks) return line;
-    const isMarked = window.top + at === window.marked;
-    return isMarked
-      ? `${theme.paint('key', '❯')} ${theme.paint('selected', toWidth(line, inside(width, height).width - 2))}`
-      : `  ${line}`;
+/** @returns exactly `height` rows */
+export function xrayRows(model: TerminalModel, height: number): Row[] {
+  const { state, text, theme } = model;
+  const open = openTab(model);
+  if (!open) return toHeight([ruleRow({}, state.width - 2, theme), { text: text.xray.none }], height);
+  const { head, rows, tab } = open;
+  const { marked, top } = windowOf(tab, state.xray.reading, rows);
+  const body = tab.lines.slice(top, top + rows).map((line, at): Row => {
+    if (!tab.links?.size) return { text: line };
+    const argument = tab.links.get(top + at);
+    const selected = () =>
+      `${theme.paint('key', '❯')} ${theme.paint('selected', toWidth(line, state.width - 2 - markWidth))}`;
+    const shown = top + at === marked ? selected() : `  ${line}`;
+    return argument === undefined ? { text: shown } : button(shown, { kind: 'command', command: 'xray', argument });
   });
-  return [...(tab.head ?? []).slice(0, rows.head), ...body];
+  return toHeight([tabRule(open.inspection, placeInTab(open, top, model), model), ...rowsFrom(head), ...body], height);
 }
 
-/** @returns for example `12–30/200`; empty if all lines are visible */
-export function placeInTab(tab: TabLines, { top }: Window, rows: number): string {
-  const total = tab.lines.length;
-  return total > rows ? `${top + 1}–${Math.min(total, top + rows)}/${total}` : '';
+/** @returns the filter, and for example `12–30/200` unless all lines are visible */
+function placeInTab({ rows, tab: { lines } }: OpenTab, top: number, { state, theme }: TerminalModel): string {
+  const filter = state.find.filters.xray;
+  const place = lines.length > rows && `${top + 1}–${Math.min(lines.length, top + rows)}/${lines.length}`;
+  return [filter && theme.paint('bold', `/ ${filter}`), place && theme.paint('dim', place)].filter(Boolean).join('  ');
 }
 
-/** Draws `╭─ 1 machine ─┤ 2 raft log ├─ 3 config ───── 12–30/200 ─╮`. */
-export function tabBorder(titles: readonly string[], open: number, place: string, width: number, theme: Theme): string {
-  const border = borderPainter(theme, true);
-  const { names, isTight } = fitted(titles, open, width - 4);
-  const padding = isTight ? '' : ' ';
-  const tabs = names.map((name, at) => {
-    const number = theme.paint('key', String(at + 1));
-    if (at !== open) return `${padding}${number} ${theme.paint('dim', name)}${padding}`;
-    return `${border('┤')}${padding}${number} ${theme.paint('heading', name)}${padding}${border('├')}`;
+/** Draws `─ states ┤ raft log ├ config ───── 12–30/200 ──`. */
+function tabRule({ tabs, view }: Inspection, place: string, { state, text, theme }: TerminalModel): Row {
+  const width = state.width - 2;
+  const border = (characters: string) => theme.paint('border', characters);
+  const titles = tabs.map((tab) => text.xray.tabs[tab]);
+  const { gap, names } = fitted(titles, tabs.indexOf(view.kind), width - 1);
+  const buttons = tabs.map((tab, at) => {
+    const name = names[at] ?? '';
+    const open = `${border('┤')}${gap}${theme.paint('heading', name)}${gap}${border('├')}`;
+    return button(tab === view.kind ? open : ` ${theme.paint('dim', name)}${gap}`, { kind: 'tab', tab });
   });
-  const left = `${border('╭─')}${isTight ? ' ' : ''}${tabs.join(isTight ? ' ' : border('─'))}${isTight ? ' ' : ''}`;
-  const free = width - cells(left) - 2;
-  const end = place !== '' && free > cells(place) + 3 ? ` ${theme.paint('dim', place)} ` : '';
-  return clip(`${left}${border('─'.repeat(Math.max(0, free - cells(end))))}${end}${border('─╮')}`, width);
+  const start = joined(border('─'), ...buttons);
+  const room = Math.max(0, width - cells(start.text));
+  return joined(start, ruleRow({ right: place === '' ? undefined : { text: place } }, room, theme));
 }
 
-/** Removes the space around the titles, then shortens the longest ones until all fit, the open tab's last. */
-function fitted(titles: readonly string[], open: number, room: number): { names: string[]; isTight: boolean } {
+/** Removes the space around the titles, then shortens the longest ones until all fit, but never that of the open tab. */
+function fitted(titles: readonly string[], open: number, room: number): { names: string[]; gap: string } {
   const names = [...titles];
-  const taken = (around: number) => names.reduce((sum, name) => sum + cells(name) + around, 3);
-  if (taken(5) <= room) return { names, isTight: false };
-  while (taken(3) > room) {
-    let longest = open === 0 ? 1 : 0;
-    for (const [at, name] of names.entries())
-      if (at !== open && cells(name) > cells(names[longest] ?? '')) longest = at;
-    const name = names[longest];
-    if (name === undefined || cells(name) <= shortest) break;
-    names[longest] = name.slice(0, -1);
+  const taken = (around: number) => names.reduce((sum, name) => sum + cells(name) + around, 2);
+  if (taken(2) <= room) return { names, gap: ' ' };
+  while (taken(1) > room) {
+    const lengths = names.map((name, at) => (at === open ? 0 : cells(name)));
+    const longest = lengths.indexOf(Math.max(...lengths));
+    if ((lengths[longest] ?? 0) <= shortest) break;
+    names[longest] = names[longest]?.slice(0, -1) ?? '';
   }
-  return { names, isTight: true };
+  return { names, gap: '' };
+}
+
+/** @param height  with the rule, which names as many of the X-ray's keys as fit */
+export function outputBelowXRay(model: TerminalModel, height: number): Row[] {
+  const { state, text, theme } = model;
+  const width = state.width - 2;
+  const [close = '', ...others] = footerBindings('xray').map(
+    ({ label, shown }) => `${theme.paint('key', shown)} ${theme.paint('dim', text.keys[label])}`,
+  );
+  const choices = others.map((_, dropped) => others.slice(0, others.length - dropped).join('   '));
+  const left = choices.find((keys) => cells(keys + close) + 2 * labelMargin <= width);
+  const rule = ruleRow({ left, right: button(close, { kind: 'close' }) }, width, theme);
+  return [rule, ...outputPaneRows(model, height).slice(1)].slice(0, height);
 }
