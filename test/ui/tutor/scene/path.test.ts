@@ -24,6 +24,25 @@ test('a Service has the workload that it is meant for, and its wire breaks only 
   expect(await line(lessonOf([], [{ ...reach, status: 0 }]))).toContain('client gets through →');
 });
 
+test('a request that the first tier passes on breaks the wire behind it, also if a goal sends it too', async () => {
+  const { line, run, type } = await openCluster();
+  const proxy = 'server { listen 80; location / { proxy_pass http://api:8080; proxy_connect_timeout 1s; } }';
+  const volume = '"volumes":[{"name":"conf","configMap":{"name":"web"}}]';
+  const mount = '"containers":[{"name":"nginx","volumeMounts":[{"name":"conf","mountPath":"/etc/nginx/conf.d"}]}]';
+  await run(
+    client,
+    'kubectl create deployment api --image=nginx:1.27; kubectl expose deployment api --port=8888 --target-port=80',
+    `${web}; kubectl expose deployment web --port=80`,
+    `kubectl create configmap web --from-literal=default.conf='${proxy}'`,
+    `kubectl patch deployment web -p '{"spec":{"template":{"spec":{${volume},${mount}}}}}'`,
+  );
+  await type('! kubectl exec client -- wget -qO- web');
+  const lesson = lessonOf(['pod/client', 'service/web', 'service/api'], [reach]);
+  expect(await line(lesson)).toBe('client HTTP 504 → (web)[web 2/2] ✗ (api)[api 1/1]');
+  expect(await line(lesson, true)).not.toContain('✗');
+  expect(await line()).toBe(await line(lesson));
+});
+
 test('a box counts as kubectl does, and shows the status of its worst pod also while the cause is secret', async () => {
   const { line, run, type, world } = await openCluster();
   const lesson = lessonOf([], [threeReady]);
@@ -39,6 +58,8 @@ test('a box counts as kubectl does, and shows the status of its worst pod also w
   await run('kubectl rollout undo deployment web', 'kubectl create quota few --hard=pods=2', 'sleep 5');
   await run('kubectl scale deployment web --replicas=5');
   expect(await line(lesson, true)).toBe('[web 2/5]; web: ▲ 3 not created');
+  await run('kubectl scale deployment web --replicas=0');
+  expect(await line(lesson, true)).toBe('[web 0/0]; web: ▲ no pods');
 });
 
 test('a box stands for what its pods use and for what applies to them, unless that is drawn itself', async () => {

@@ -46,19 +46,16 @@ const outcomes: readonly (readonly [RegExp, Outcome])[] = [
 ];
 
 export function visitOf(context: PathContext, from: string, route: Route, tiers: readonly Tier[]): Visit {
-  const { isBuilding, world } = context;
-  const keys = tiers.flatMap(placesOfTier).map(({ key }) => key);
+  const { isBuilding } = context;
   const log = logOf(context, from);
-  const own = recentWays(world).filter((way) => callerOf(way) === from);
-  const samples = [...new Map(own.map((way) => [endsOf(way), way])).values()];
-  const onPath = samples.filter((way) => keys.includes(calleeOf(world, way) ?? '')).map(endsOf);
-  const ways = own.filter((way) =>
-    log && from === 'laptop' ? way.from.program === 'visitors' : onPath.includes(endsOf(way)),
-  );
+  const ways = waysAlong(context, from, tiers, log !== undefined);
   const answered = log?.answered ?? (ways.length < shortestStrip ? [] : ways.map((way) => !hasFailed(way)));
   const way = ways.at(-1);
-  const last =
-    lastOfGoals(context, from, route, tiers) ?? (way && lastOfWay(context, way, tiers, log?.answered.at(-1)));
+  const ofGoal = lastOfGoals(context, from, route, tiers);
+  const ofWay = way && lastOfWay(context, way, tiers, log?.answered.at(-1));
+  // A recorded request also tells where it ended, but an old one may have failed for another reason.
+  const failsAlike = ofGoal?.isWell === false && ofWay?.isWell === false && (log || ofWay.result === ofGoal.result);
+  const last = failsAlike ? { ...ofWay, request: ofGoal.request } : (ofGoal ?? ofWay);
   const { request = '', result = '', isWell = false, lostBefore = -1 } = last ?? {};
   const isEarly = isBuilding && tiers.some(({ pill }) => pill?.isMissing);
   const pod = from.includes('/') ? boxOf(context, from) : undefined;
@@ -76,6 +73,16 @@ export function visitOf(context: PathContext, from: string, route: Route, tiers:
     result: isEarly ? '' : result,
   };
   return { part: visitor, notes: pod?.notes.filter(isTrouble) ?? [], lostBefore: isEarly ? -1 : lostBefore };
+}
+
+/** The recorded requests of this visitor to anything on the path. Those of an incident's visitors count wherever they end. */
+function waysAlong({ world }: PathContext, from: string, tiers: readonly Tier[], hasLog: boolean): Way[] {
+  const own = recentWays(world).filter((way) => callerOf(way) === from);
+  if (hasLog && from === 'laptop') return own.filter((way) => way.from.program === 'visitors');
+  const keys = tiers.flatMap(placesOfTier).map(({ key }) => key);
+  const samples = [...new Map(own.map((way) => [endsOf(way), way])).values()];
+  const onPath = samples.filter((way) => keys.includes(calleeOf(world, way) ?? '')).map(endsOf);
+  return own.filter((way) => onPath.includes(endsOf(way)));
 }
 
 /** The client that a lesson names in `requests` logs a line for each, which begins with `ok` or `failed`. Its node has the log also while the API is down. */
