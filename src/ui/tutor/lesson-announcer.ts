@@ -1,7 +1,6 @@
 /** Prints each note on a lesson once, and takes back those whose cause is gone. */
 import { termsToExplain } from './lessons/step-markdown.ts';
 import { changesNote, cureNote, isTakenBack, notesOn } from './notes.ts';
-import { foldFor } from './shell/folding.ts';
 import type { ShellPane } from './shell/shell-pane.ts';
 import type { Tutor } from './tutor.ts';
 import { nameOf } from './words.ts';
@@ -37,7 +36,7 @@ export class LessonAnnouncer {
     if (isNewStep) this.#explainUnderlining(shell);
     const news = notes.filter(({ key = '' }) => !announced.has(key) && announced.add(key));
     for (const note of news) shell.tell(note);
-    if (news.length > 0 && !isNewStep) foldFor(tutor, news);
+    if (news.length > 0 && !isNewStep) tutor.folding.makeRoomFor(news);
     if (!lesson.isSolved || announced.has('cure')) return;
     announced.add('cure');
     run

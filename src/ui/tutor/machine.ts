@@ -18,7 +18,6 @@ import { type EffectRequest, type LessonEvent, lessonMachine, stepStateOf } from
 import { policyOf } from './policy.ts';
 import { stageStateOf, talkMachine } from './present/talk.machine.ts';
 import type { TalkInput } from './present/talk-state.ts';
-import { bandAfter, isOtherText } from './shell/folding.ts';
 import {
   isXRayInTheWay,
   OVERLAYS,
@@ -28,7 +27,7 @@ import {
   WINDOWS,
   type Window,
 } from './state.ts';
-import { isLastPage, type StepState } from './step.ts';
+import { bandAfter, isLastPage, isOtherText, type StepState } from './step.ts';
 import { textFor } from './text/language.ts';
 
 const SCREENS = [
@@ -235,7 +234,7 @@ export const tutorMachine = tutor.createMachine({
           actions: enqueueActions(({ context, enqueue, event: { snapshot } }) => {
             const now = snapshot.context;
             if (isXRayInTheWay(context) && isOtherText(context, now)) enqueue.raise({ type: 'overlays.closed' });
-            enqueue.assign({ ...now, step: stepStateOf(snapshot), band: bandAfter(context, now) });
+            enqueue.assign({ ...now, step: stepStateOf(snapshot), band: bandAfter(context.band, context, now) });
           }),
         },
       },

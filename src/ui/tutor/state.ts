@@ -3,7 +3,7 @@ import type { TraceTop } from './cluster/trace-scroll.ts';
 import { type ExamState, NO_EXAM } from './exam/exam-view.ts';
 import type { FindState } from './find.ts';
 import type { Arrangement } from './lessons/lesson-order.ts';
-import { type AtStep, NO_LESSON, type StepState } from './step.ts';
+import { type AtStep, type Band, NO_LESSON, type StepState } from './step.ts';
 import type { Language } from './text/language.ts';
 import type { TextDocument } from './text-editor/document.ts';
 import type { WhyLineView } from './view.ts';
@@ -127,12 +127,6 @@ interface Positions {
   readonly windowTop: number;
   readonly find: FindState;
 }
-
-/**
- * What stands above the output in a terminal: the step's text and the scene; those and the recent changes, after `goal`; or nothing, since an output
- * did not fit.
- */
-export type Band = 'briefing' | 'folded' | 'step';
 
 interface Settings {
   readonly language: Language;

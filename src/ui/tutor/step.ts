@@ -22,6 +22,12 @@ export interface AtStep {
 
 export const NO_LESSON: AtStep = { lesson: undefined, reading: { pages: [0], page: 0, ran: [], offered: undefined } };
 
+/**
+ * What stands above the output in a terminal: the step's text and the scene; those and the recent changes, after `goal`; or nothing, since an output
+ * did not fit.
+ */
+export type Band = 'briefing' | 'folded' | 'step';
+
 /** The states of the lesson's machine that say what Enter does. */
 export type StepState =
   | 'command'
@@ -38,6 +44,18 @@ export type StepState =
 
 export function isOtherStep(a: LessonView | undefined, b: LessonView | undefined): boolean {
   return a?.id !== b?.id || a?.stepIndex !== b?.stepIndex;
+}
+
+/** A text that was only broken into other pages is the same. */
+export function isOtherText(before: AtStep, now: AtStep): boolean {
+  const isTurned = before.reading.page !== now.reading.page && before.reading.pages.join() === now.reading.pages.join();
+  return isTurned || isOtherStep(before.lesson, now.lesson) || before.lesson?.showsMore !== now.lesson?.showsMore;
+}
+
+/** Another step unfolds the screen, and so does another text. */
+export function bandAfter(band: Band, before: AtStep, now: AtStep): Band {
+  if (isOtherStep(before.lesson, now.lesson)) return 'step';
+  return band === 'folded' && isOtherText(before, now) ? 'step' : band;
 }
 
 export function isLastPage({ reading }: AtStep): boolean {

@@ -17,7 +17,7 @@ import { createMemo } from './memo.ts';
 import type { TutorOptions, ViewPort } from './options.ts';
 import { policyOf } from './policy.ts';
 import type { TalkActor } from './present/talk.machine.ts';
-import { followOutput } from './shell/folding.ts';
+import { Folding } from './shell/folding.ts';
 import type { ShellPane } from './shell/shell-pane.ts';
 import { createState, type TutorState } from './state.ts';
 import { isOtherStep } from './step.ts';
@@ -37,6 +37,13 @@ export class Tutor {
   readonly sandbox: Sandbox;
   readonly workspaces: Workspaces = new Workspaces(this);
   readonly exam: OpenExam = new OpenExam(this);
+  readonly folding: Folding = new Folding({
+    shell: () => this.shell,
+    isFolded: () => this.state.band === 'folded',
+    setFolded: (isFolded) => this.send({ type: 'band.changed', band: isFolded ? 'folded' : 'step' }),
+    // What is said while a lesson opens must not hide its text.
+    hasRoomFor: (lines) => this.model().isLoading || this.view.hasRoomFor?.(this.model(), lines) !== false,
+  });
   readonly coach: Coach | undefined;
   readonly #commands: Partial<Commands>;
   readonly #announcer: LessonAnnouncer = new LessonAnnouncer(this);
@@ -162,7 +169,7 @@ export class Tutor {
 
   /** Sends `lesson.changed` if the lesson or its pages have changed, as they do while the cluster runs. @returns whether it did */
   refresh(): boolean {
-    followOutput(this);
+    this.folding.followOutput();
     const before = this.model();
     const lesson = this.run?.view(before.state.language);
     const pages = this.#pagesOf({ ...before, lesson });

@@ -2,7 +2,6 @@
 
 import { clip } from '../line.ts';
 import { changesNote, literal, solutionNote } from '../notes.ts';
-import { reply } from '../shell/folding.ts';
 import { commandOnOffer } from '../step.ts';
 import type { Text } from '../text/en.ts';
 import type { Tutor } from '../tutor.ts';
@@ -28,7 +27,7 @@ export function lessonCommands(tutor: Tutor) {
   const stepBy = (steps: 1 | -1) => goTo((tutor.state.lesson?.stepIndex ?? 0) + steps);
 
   return {
-    tell: (_how: string, markdown: string) => reply(tutor, { tone: 'info', markdown }),
+    tell: (_how: string, markdown: string) => tutor.folding.reply({ tone: 'info', markdown }),
     /** Replaces the note before it, so that asking again does not push the output away. */
     tellPause(_how: string, markdown: string) {
       tutor.shell?.takeBack('pause');
@@ -60,7 +59,7 @@ export function lessonCommands(tutor: Tutor) {
     showSolution: () => tutor.run?.peek(),
     showMore: () => tutor.run?.showMore(),
     showLess: () => tutor.run?.showMore(false),
-    printSolution: () => reply(tutor, solutionNote(tutor.state.lesson?.solution ?? [], tutor.text())),
+    printSolution: () => tutor.folding.reply(solutionNote(tutor.state.lesson?.solution ?? [], tutor.text())),
     printGoals() {
       const { allGoals = [], changeLog = [], goals: shown = [] } = tutor.state.lesson ?? {};
       const text = tutor.text();

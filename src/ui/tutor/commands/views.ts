@@ -4,7 +4,6 @@ import { partsInOrder } from '../cluster/cluster-map.ts';
 import { lastChange } from '../cluster/trace-scroll.ts';
 import { filterTarget } from '../filtered-model.ts';
 import { findTerms } from '../lessons/home-choices.ts';
-import { reply } from '../shell/folding.ts';
 import type { Tutor } from '../tutor.ts';
 import type { ClusterProvider } from '../view.ts';
 import { isAtPrompt } from '../view-model.ts';
@@ -42,7 +41,7 @@ export function viewCommands(tutor: Tutor) {
         return tutor.send({ type: 'window.opened', window: 'glossary', query: term });
       const [found] = findTerms(model.text, term);
       const markdown = found ? `**${found.name}:** ${found.about}` : tutor.coach?.meaningOf(term);
-      if (markdown !== undefined) reply(tutor, { tone: 'info', markdown });
+      if (markdown !== undefined) tutor.folding.reply({ tone: 'info', markdown });
       else tutor.say(model.text.glossary.unknown(term));
     },
   };

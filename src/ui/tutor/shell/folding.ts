@@ -1,43 +1,43 @@
 /** When the text of a step gives way to the output, and when it comes back. */
-import type { Band, TutorState } from '../state.ts';
-import { type AtStep, isOtherStep } from '../step.ts';
-import type { Tutor } from '../tutor.ts';
 import type { Note } from './scrollback.ts';
+import type { ShellPane } from './shell-pane.ts';
 
-/** Folds the screen if these lines and notes, which the learner has asked for, do not fit below the text. */
-export function foldFor(tutor: Tutor, lines: readonly (Note | string)[]): void {
-  const model = tutor.model();
-  if (model.state.band !== 'folded' && !model.isLoading && tutor.view.hasRoomFor?.(model, lines) === false)
-    tutor.send({ type: 'band.changed', band: 'folded' });
+/** What folding needs from the tutor. */
+export interface FoldingHost {
+  readonly shell: () => ShellPane | undefined;
+  readonly isFolded: () => boolean;
+  readonly setFolded: (isFolded: boolean) => void;
+  /** Whether these lines and notes are whole in the output's pane. */
+  readonly hasRoomFor: (lines: readonly (Note | string)[]) => boolean;
 }
 
-/** Prints the answer to a word of the learner. */
-export function reply(tutor: Tutor, note: Note): void {
-  tutor.shell?.tell(note);
-  foldFor(tutor, [note]);
-}
+export class Folding {
+  readonly #host: FoldingHost;
 
-export function foldForLastCommand(tutor: Tutor): void {
-  const scrollback = tutor.shell?.terminal.scrollback;
-  if (scrollback && tutor.state.band !== 'folded') foldFor(tutor, scrollback.lines.slice(scrollback.commandAt));
-}
+  constructor(host: FoldingHost) {
+    this.#host = host;
+  }
 
-/** Folds the screen as soon as a running command needs it, and unfolds it after Ctrl-L or `clear`. */
-export function followOutput(tutor: Tutor): void {
-  const { isBusy, scrollback } = tutor.shell?.terminal ?? {};
-  if (isBusy) foldForLastCommand(tutor);
-  else if (tutor.state.band === 'folded' && scrollback?.lines.length === 1)
-    tutor.send({ type: 'band.changed', band: 'step' });
-}
+  /** Folds the screen if these lines and notes, which the learner has asked for, do not fit below the text. */
+  makeRoomFor(lines: readonly (Note | string)[]): void {
+    if (!this.#host.isFolded() && !this.#host.hasRoomFor(lines)) this.#host.setFolded(true);
+  }
 
-/** Another step unfolds the screen, and so does another text. */
-export function bandAfter(before: TutorState, now: AtStep): Band {
-  if (isOtherStep(before.lesson, now.lesson)) return 'step';
-  return before.band === 'folded' && isOtherText(before, now) ? 'step' : before.band;
-}
+  makeRoomForLastCommand(): void {
+    const scrollback = this.#host.shell()?.terminal.scrollback;
+    if (scrollback && !this.#host.isFolded()) this.makeRoomFor(scrollback.lines.slice(scrollback.commandAt));
+  }
 
-/** A text that was only broken into other pages is the same. */
-export function isOtherText(before: AtStep, now: AtStep): boolean {
-  const isTurned = before.reading.page !== now.reading.page && before.reading.pages.join() === now.reading.pages.join();
-  return isTurned || isOtherStep(before.lesson, now.lesson) || before.lesson?.showsMore !== now.lesson?.showsMore;
+  /** Prints the answer to a word of the learner. */
+  reply(note: Note): void {
+    this.#host.shell()?.tell(note);
+    this.makeRoomFor([note]);
+  }
+
+  /** Folds the screen as soon as a running command needs it, and unfolds it after Ctrl-L or `clear`. */
+  followOutput(): void {
+    const { isBusy, scrollback } = this.#host.shell()?.terminal ?? {};
+    if (isBusy) this.makeRoomForLastCommand();
+    else if (this.#host.isFolded() && scrollback?.lines.length === 1) this.#host.setFolded(false);
+  }
 }

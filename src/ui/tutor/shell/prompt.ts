@@ -8,7 +8,6 @@ import { commandRunBy } from '../step.ts';
 import type { Tutor } from '../tutor.ts';
 import type { ClockView, TutorShell } from '../view.ts';
 import { readWord, wordsOf } from '../words.ts';
-import { foldForLastCommand } from './folding.ts';
 import { ShellPane } from './shell-pane.ts';
 
 export function openPrompt(tutor: Tutor, shell: TutorShell, history: readonly string[]): ShellPane {
@@ -81,7 +80,7 @@ export function openPrompt(tutor: Tutor, shell: TutorShell, history: readonly st
       const index = running?.step === tutor.state.lesson?.stepIndex ? running?.index : undefined;
       if (tutor.coach) tutor.coach.afterLine(ended, index);
       else tutor.refresh();
-      foldForLastCommand(tutor);
+      tutor.folding.makeRoomForLastCommand();
     },
   });
   return pane;
