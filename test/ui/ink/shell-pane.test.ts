@@ -1,6 +1,5 @@
 /** Typing in the shell: completion, unfinished commands and input typed ahead. */
 import { expect, test, vi } from 'vitest';
-import { withoutColours } from '../../../src/ui/tutor/line.ts';
 import { ShellPane } from '../../../src/ui/tutor/shell/shell-pane.ts';
 import { textFor } from '../../../src/ui/tutor/text/language.ts';
 import type { TutorShell } from '../../../src/ui/tutor/view.ts';
@@ -93,7 +92,7 @@ test('an unfinished command shows `> `, can be cancelled with Ctrl-C, and is one
   });
   shell.type('cat <<E');
   await shell.press('enter');
-  expect(shell.screen()).toMatch(/\n > *$/);
+  expect(shell.screen()).toMatch(/\n> *$/);
   await shell.press('ctrl+c');
   expect(shell.screen()).toMatch(/laptop:~\$ *$/);
   shell.type('cat <<E');

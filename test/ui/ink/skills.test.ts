@@ -111,7 +111,6 @@ test('the word opens the map from a lesson, in both languages', async () => {
 
 test('Esc twice leaves a lesson, but neither with a half-typed command nor after another one', async () => {
   const app = await openStep(fakeLesson);
-  expect(app.screen()).toContain('· lessons ·');
   app.press('x', 'esc', 'esc', 'backspace', 'esc');
   expect(app.screen()).toContain('Esc again goes to the list');
   await app.run('ls');

@@ -25,7 +25,7 @@ function headerOnPage(model: TerminalModel): string {
 }
 
 test.each(Object.entries(screens))('all three media show every item of the header of %s', (_name, screen) => {
-  const model = fakeModel({ width: 200 }, screen);
+  const model = fakeModel({ width: 200, height: 40 }, screen);
   const { items } = headerOf(model);
   const inTerminal = withoutColours(workHeader(model).text);
   const onPage = headerOnPage(model);

@@ -55,13 +55,16 @@ function taskRows(model: TerminalModel, shape: Shape): Row[] {
   ];
 }
 
+/** While a task offers a command, its first open goal stands on the rule. */
 function actionRows(action: NextAction | undefined, model: TerminalModel): LastRows {
   const rows = rowsOfAction(action, model);
   const words = action?.kind === 'wayOut' ? [] : wordsOnOffer(model);
   const last = rows.at(-1) ?? { text: '' };
   const choices = words.map((_, dropped) => atEnds(last, listed(words.slice(0, words.length - dropped), model), model));
   const fitting = choices.find((row) => row !== undefined);
-  return { rows: [...rows.slice(0, -1), fitting ?? last], right: fitting ? undefined : words[0] };
+  const [goal] = model.lesson?.kind === 'do' && isLastPage(model.state) ? openGoals(model) : [];
+  const left = goal && goalLines(goal, model, true).join(' ');
+  return { rows: [...rows.slice(0, -1), fitting ?? last], left, right: fitting ? undefined : words[0] };
 }
 
 function rowsOfAction(action: NextAction | undefined, model: TerminalModel): Row[] {

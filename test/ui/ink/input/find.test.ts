@@ -140,15 +140,11 @@ test('the help lists the keys of the current place first, and can be searched', 
   expect(app.screen()).not.toContain('F2');
 });
 
-test('the footer of a lesson stays the same from step to step', async () => {
+test('the prompt of a lesson stays in the last row from step to step', async () => {
   const app = open();
-  const footer = () => app.screen().split('\n').at(-1);
-  await app.run('/leads');
-  const first = footer();
-  expect(first).toMatch(/hint · undo · map · lessons · help/);
-  for (const line of ['2', 'next', '', '']) {
+  for (const line of ['/leads', '2', 'next', '', '']) {
     await app.run(line);
-    expect(footer()).toBe(first);
+    expect(app.screen().split('\n').at(-1)).toMatch(/^ laptop:~\$/);
   }
   expect(app.screen()).toContain('3/4 · ');
 });

@@ -21,7 +21,7 @@ test('on a phone, taps alone lead from the first screen to a solved lesson, and 
   await tap('Ways through');
   await tap('First steps');
   await tap('Nobody home');
-  await tap('$ kubectl get deployment');
+  await tap('▸ kubectl get deployment');
   await app.sees('0/0');
   await tap('next step');
   await tap('nobody asked for pods');
@@ -32,31 +32,28 @@ test('on a phone, taps alone lead from the first screen to a solved lesson, and 
   // The second row of a wrapped command.
   await tap('--replicas=3');
   await app.sees('✓ Solved');
-  await tap('map ·');
-  // A narrow scene shortens the names of the nodes.
-  await tap('● 3 ─');
-  expect(app.tutor.model()).toMatchObject({ overlay: 'xray', state: { partId: 'node/node-3' } });
+  // A narrow screen has the scene's one row.
+  await tap('web ●●●');
+  expect(app.tutor.model()).toMatchObject({ overlay: 'xray', state: { partId: 'deployment/default/web' } });
 });
 
 test.each([
   [80, 24],
   [140, 40],
-])('at %i×%i, a click runs a command, answers, and opens the X-ray from the picture', async (width, height) => {
+])('at %i×%i, a click runs a command, and answers', async (width, height) => {
   const app = await openStep({
     ...fakeQuestion,
     text: '```sh\n$ ls here\n```\n\nWhy?',
     commands: ['ls here', 'pwd'],
   });
   app.resize(width, height);
-  app.click('$ ls here');
+  app.click('ls here');
   await app.settled();
   app.click('pwd');
   await app.settled();
   expect(app.screen()).toMatch(/you said ls here[\s\S]*you said pwd/);
   app.click('kube-proxy has stopped');
   expect(app.calls).toEqual(['answer proxy']);
-  app.click('etcd');
-  expect(opened(app)).toEqual(['xray', 'cp-1/etcd']);
 });
 
 test('a click on what Enter does never runs a half-typed command', async () => {
@@ -121,16 +118,16 @@ test('a click on the frame of a menu does not choose the row that is hidden belo
   expect(app.tutor.model().overlay).toBe('menu');
 });
 
-test('the entries of the footer are buttons', async () => {
-  const app = await openStep({ ...fakeLesson, hints: [] });
+test('the words of the working screen and the entries of the footer are buttons', async () => {
+  const app = await openStep({ ...fakeLesson, hints: [], commands: [] });
   app.click('hint');
-  app.click('map');
-  expect([app.calls, app.tutor.model().overlay]).toEqual([['hint'], 'map']);
-  app.click('? help');
+  expect(app.calls).toEqual(['hint']);
+  app.click('1 more goal');
+  expect(app.screen()).toContain('• It holds for 10 seconds');
+  app.click('help');
   expect(app.tutor.model().window).toBe('help');
   app.click('q back');
-  app.click('q back');
-  expect(app.tutor.model()).toMatchObject({ overlay: undefined, window: undefined });
+  expect(app.tutor.model().window).toBeUndefined();
 });
 
 test('a click on a message only removes it', () => {

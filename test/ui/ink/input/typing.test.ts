@@ -55,7 +55,7 @@ test('a digit and Enter answer a question; a digit in a command does not', async
   expect(app.calls).toEqual(['answer selector', 'answer dns']);
   // Answers are not recalled by ↑.
   app.press('up');
-  expect(app.screen()).toMatch(/laptop:~\$ sleep 2 *\n.*$/);
+  expect(app.screen()).toMatch(/laptop:~\$ sleep 2 *$/);
 });
 
 test('a digit that answers nothing gets one sentence', async () => {

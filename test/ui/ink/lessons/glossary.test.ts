@@ -40,13 +40,23 @@ test('leaving a filtered glossary returns to the screen below, and opens no less
   }
 });
 
-test('a step explains its new words below the text, or names them if there is no room', async () => {
-  const step = { ...fakeLesson, text: 'Un nodo.', newTerms: ['node'] };
-  const app = await openStep(step, { language: 'es' });
-  expect(app.screen()).toMatch(/Un nodo\.\s+nodo: /);
-  app.resize(60, 14);
-  expect(app.screen()).toMatch(/Un nodo\.[\s\S]*palabra nodo/);
-  expect(app.tutor.state.reading.pages).toHaveLength(1);
+test('a new term is underlined, a click explains it, and only the first one comes with a remark', async () => {
+  const app = await openStep({ ...fakeLesson, text: 'Dos nodos, y otro nodo.', newTerms: ['node'] }, { language: 'es' });
+  expect(app.frame().join('\n')).toContain('Dos \x1b[4mnodos\x1b[24m, y otro nodo.');
+  expect(app.screen()).toContain('Lo subrayado es nuevo: haz clic, o escribe palabra nodo.');
+  expect(app.screen()).not.toContain('nodo: ');
+  app.click('nodos');
+  expect(app.screen()).toContain('▌ nodo: ');
+  app.press('ctrl+l');
+  app.change({ stepIndex: 3, text: 'Un pod.', newTerms: ['pod'] });
+  expect(app.frame().join('\n')).toContain('Un \x1b[4mpod\x1b[24m.');
+  expect(app.screen()).not.toContain('subrayado');
+});
+
+test('a term is underlined across the end of a row, and never in a command', async () => {
+  const text = `\`\`\`sh\n$ echo control plane\n\`\`\`\n\n${'x'.repeat(68)} control plane.`;
+  const app = await openStep({ ...fakeLesson, text, newTerms: ['control plane'] });
+  expect(app.frame().join('\n').match(/\x1b\[4m[^\x1b]*/g)).toEqual(['\x1b[4mcontrol', '\x1b[4mplane']);
 });
 
 test('a request is a term only where the text is about resources', () => {

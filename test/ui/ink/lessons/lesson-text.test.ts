@@ -83,7 +83,7 @@ test('a command longer than a row is wrapped, not cut, in the text and above the
 });
 
 test('a long title does not touch the number of the step', async () => {
-  const app = await openStep({ ...fakeLesson, title: 'What happens when you press Enter, and long after that' });
+  const app = await openStep({ ...fakeLesson, title: 'What happens when you press Enter, and long after that, and later' });
   expect(app.screen().split('\n')[0]).toMatch(/Enter.*… +10× · 3\/4 · help/);
 });
 
@@ -108,9 +108,9 @@ test('a solved lesson is announced on any step, and the goals are in view on a s
   const goal = { text: 'Three pods of `web` are Ready.', detail: '' };
   const app = await openStep({ ...fakeLesson, text: 'Fix it.', goals: [{ ...goal, state: 'open' }], commands: [] });
   app.resize(60, 16);
-  expect(app.screen()).toContain('○ Three pods of web are Ready.');
+  expect(app.screen()).toContain('○ Three pods of web are Ready');
   app.change({ goals: [{ ...goal, state: 'met' }], isStepDone: true, isSolved: true });
-  expect(app.screen()).toMatch(/✓ Solved.*\n ✓ Three pods of web are Ready\./);
+  expect(app.screen()).toMatch(/✓ Solved.*\n Enter ▸ next step/);
   app.change({ ...reading, stepIndex: 0, isSolved: true, stepAfterRepair: 3 });
   expect(app.screen()).toContain('✓ Solved');
 });

@@ -28,7 +28,7 @@ test('an open quote names its way out, a failed command stays on offer, and an e
   await app.run('clear');
   await app.run('kubectl get pod nothing');
   expect(app.screen()).not.toContain('Tutor:');
-  expect(app.tutor.options.lessons.explained?.()).toEqual(['notFound']);
+  expect(app.tutor.options.lessons.explained?.()).toEqual(['underlinedTerms', 'notFound']);
 }, 60_000);
 
 test('in a container Enter offers exit first, and a prediction that was never tried gets its verdict', async () => {
@@ -52,7 +52,7 @@ test('`goal` says what each open goal has found, also where the screen has room 
   onTestFinished(app.close);
   await app.sees(/ 1\/\d+ · /);
   while (app.tutor.state.lesson?.kind !== 'do') app.tutor.give('nextStep');
-  await app.sees('Now:');
+  await app.sees(/○ .*: /);
   app.resize(80, 60);
   await app.run('goal');
   const open = app.tutor.state.lesson.goals.filter(({ state }) => state === 'open');

@@ -1,6 +1,5 @@
 /** What a learner sees on the lesson screen at 80×24. */
 import { expect, onTestFinished, test } from 'vitest';
-import { workPanes } from '../../../../src/ui/ink/work/panes.ts';
 import { openTutor } from '../open-tutor.ts';
 
 async function open(lessonId: string, step = 0) {
@@ -10,7 +9,7 @@ async function open(lessonId: string, step = 0) {
   for (let index = 0; index < step; index++) app.tutor.give('nextStep');
   /** The rows between the last rule and the prompt. */
   const pinned = () => {
-    const rows = app.screen().split('\n').slice(0, -2);
+    const rows = app.screen().split('\n').slice(0, -1);
     return rows.slice(rows.findLastIndex((row) => /[─━]{2}$/.test(row))).join('\n');
   };
   const toLastPage = () => app.tutor.send({ type: 'page.turned', page: Number.POSITIVE_INFINITY });
@@ -56,26 +55,6 @@ test('the question stays in view after its command has run, and a digit answers 
   expect(app.screen()).not.toContain('command not found');
 });
 
-test('only the picture gives way to the output while the learner works', async () => {
-  const app = await open('two-faults', 1);
-  app.toLastPage();
-  const above = () =>
-    app
-      .screen()
-      .split('\n')
-      .findIndex((row) => row.startsWith(' ──'));
-  const fixed = () => [workPanes(app.app.model()).text, app.pinned().split('\n').length];
-  const [before, rule] = [fixed(), above()];
-  await app.run('kubectl describe node node-2');
-  expect(above()).toBeLessThan(rule);
-  expect(fixed()).toEqual(before);
-  for (const line of ['hint', 'clear', 'sleep 30']) {
-    await app.run(line);
-    expect(fixed()).toEqual(before);
-  }
-  expect(above()).toBe(rule);
-});
-
 test('a fix that leaves the lamp dark keeps the goal open and says why, until it is undone', async () => {
   const app = await open('quiet-crash', 4);
   app.toLastPage();
@@ -110,8 +89,10 @@ test('the last step shows the cause, `more` the rest, and `back` returns', async
   expect(app.screen()).toContain('5/6 · ');
 });
 
-test('a status that does not fit beside its goal stands under that goal, not under the last one', async () => {
+test('a goal that has been true from the start is shown only once it is violated', async () => {
   const app = await open('all-restart', 1);
-  await app.sees('Now: ');
-  expect(app.pinned()).toMatch(/○ Three pods of cafe.*\n +Now: \d of 3 pods are Ready\.\n • orders stays/);
+  await app.sees(/○ Three pods of cafe/);
+  expect(app.pinned()).not.toMatch(/orders|more goal/);
+  await app.run('kubectl delete deployment orders; sleep 5');
+  await app.sees(/1 more goal|○ orders stays/);
 });

@@ -1,0 +1,64 @@
+/** Whole frames of a lesson and of an incident on real clusters, at the two sizes for which the working screen is designed. */
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { expectGolden } from '../golden.ts';
+import { type OpenTutor, openTutor } from '../open-tutor.ts';
+
+/** The clock stands, so that only commands let time pass. */
+async function open(lessonId: string): Promise<OpenTutor> {
+  vi.useFakeTimers({ toFake: ['performance'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const app = await openTutor(1, 'en', { lessonId });
+  app.close();
+  await app.settled();
+  await app.tutor.run?.observe();
+  app.press('ctrl+l');
+  return app;
+}
+
+function atBothSizes(app: OpenTutor): string {
+  const narrow = app.screen();
+  app.resize(120, 36);
+  const wide = app.screen();
+  app.resize(80, 24);
+  return `${narrow}\n\n${wide}\n`.replace(/ +$/gm, '');
+}
+
+test('a lesson, while the learner reads and while the learner works', async () => {
+  const app = await open('two-of-eight');
+  await app.run('kubectl get deployment cart -n shop');
+  expectGolden('work-reading', atBothSizes(app));
+  app.tutor.give('nextStep');
+  await app.run('kubectl describe deployment cart -n shop');
+  expectGolden('work-working', atBothSizes(app));
+});
+
+test('an incident, from its ticket to a post-mortem of at most three pages', async () => {
+  const app = await open('incident-4711-2');
+  expectGolden('work-ticket', atBothSizes(app));
+  await app.run('');
+  await app.run('kubectl get services -n shop');
+  await app.run('kubectl get pods -n shop');
+  expectGolden('work-incident', atBothSizes(app));
+
+  await app.run('kubectl describe pods -n shop');
+  await app.run('goal');
+  expect(app.screen()).toMatch(/A ticket from[\s\S]*routine release[\s\S]*Goals:[\s\S]*harmless changes stay/);
+  for (const word of ['solution', 'solution']) await app.run(word);
+  for (const command of app.tutor.state.lesson?.solution ?? []) await app.run(command);
+  for (let wait = 0; wait < 30 && !app.tutor.state.lesson?.isSolved; wait++) {
+    await app.run('sleep 10');
+    await app.tutor.run?.observe();
+    app.tutor.refresh();
+  }
+  app.tutor.give('nextStep');
+  expect(app.screen()).toContain('Incident closed');
+  for (const language of ['en', 'es'] as const)
+    for (const [width, height] of [
+      [80, 24],
+      [120, 36],
+    ] as const) {
+      app.tutor.send({ type: 'language.chosen', language });
+      app.resize(width, height);
+      expect(app.tutor.state.reading.pages.length, `${width} ${language}`).toBeLessThanOrEqual(3);
+    }
+}, 300_000);

@@ -1,0 +1,273 @@
+/** The components of the working screen, and the rows that each part gets. ink-testing-library's terminal has 100 columns. */
+import { Box } from 'ink';
+import { cleanup, render } from 'ink-testing-library';
+import { Profiler, type ReactNode } from 'react';
+import { afterEach, describe, expect, test, vi } from 'vitest';
+import { Band } from '../../../../src/ui/ink/components/work/band.tsx';
+import { Output } from '../../../../src/ui/ink/components/work/output.tsx';
+import { Prompt } from '../../../../src/ui/ink/components/work/prompt.tsx';
+import { SceneView } from '../../../../src/ui/ink/components/work/scene-view.tsx';
+import { StepText } from '../../../../src/ui/ink/components/work/step-text.tsx';
+import { ToDo } from '../../../../src/ui/ink/components/work/to-do.tsx';
+import { WorkHeader } from '../../../../src/ui/ink/components/work/work-header.tsx';
+import { AppContext } from '../../../../src/ui/ink/hooks/use-model.ts';
+import { WorkScreen } from '../../../../src/ui/ink/screens/work-screen.tsx';
+import { cells, withoutColours } from '../../../../src/ui/tutor/line.ts';
+import type { Scene } from '../../../../src/ui/tutor/scene/scene.ts';
+import type { GoalView } from '../../../../src/ui/tutor/task-view.ts';
+import type { LessonView } from '../../../../src/ui/tutor/view.ts';
+import { fakeLesson, fakeQuestion } from '../fake-cluster.ts';
+import { openFake, openStep } from '../open-fake.ts';
+import type { OpenTutor } from '../open-tutor.ts';
+import { partsOf } from './parts.ts';
+
+afterEach(cleanup);
+
+const scene: Scene = {
+  kind: 'path',
+  language: 'en',
+  showsNodes: false,
+  notes: [],
+  paths: [{ tiers: [{ wire: undefined, pill: { key: 'menu', name: 'menu', kind: 'Service', tone: 'well' } }] }],
+};
+const goal = (text: string, detail = '', state: GoalView['state'] = 'open'): GoalView => ({ text, detail, state });
+const task: LessonView = {
+  ...fakeLesson,
+  text: 'Repair it.',
+  hints: [],
+  commands: [],
+  goals: [goal('Eight pods are Ready.', '2 of 8 pods are Ready.'), goal('The site answers.', 'Nobody answers.')],
+};
+
+async function open(step: Partial<LessonView> = {}, width = 80, height = 24) {
+  const app = await openStep({ ...task, ...step });
+  app.tutor.cluster.scene = () => scene;
+  app.tutor.cluster.setSpeed(1);
+  app.resize(width, height);
+  return {
+    ...app,
+    /** The fake shell prints its line again, so this prints `count` lines below a command of one row. */
+    async print(count: number) {
+      const shell = app.tutor.shell;
+      shell?.submit('echo');
+      await app.settled();
+      if (count > 1) shell?.tell({ tone: 'info', markdown: '', output: Array(count - 1).fill('line') });
+      app.tutor.folding.makeRoomForLastCommand();
+    },
+    parts() {
+      app.frame();
+      return partsOf(app.app.model());
+    },
+  };
+}
+
+function mount(component: ReactNode, { app, tutor }: OpenTutor) {
+  const { lastFrame } = render(
+    <AppContext value={app}>
+      <Box flexDirection="column" width={tutor.state.width}>
+        {component}
+      </Box>
+    </AppContext>,
+  );
+  return () =>
+    withoutColours(lastFrame()?.replaceAll('\n', '¶') ?? '')
+      .split('¶')
+      .map((row) => row.trimEnd());
+}
+
+describe('the components', () => {
+  test('WorkHeader shows the title or the scene, the step, and a clock that does not run as usual', async () => {
+    const app = await open({}, 60);
+    expect(mount(<WorkHeader />, app)()).toEqual(['A Service that leads nowhere                    3/4 · help']);
+    await app.run('pause');
+    expect(mount(<WorkHeader isFolded />, app)()).toEqual([expect.stringMatching(/^[^A]*menu.* ■ paused · 3\/4 · help$/)]);
+  });
+
+  test('StepText ticks the commands that have run, and points at the next one', async () => {
+    const text = 'Try:\n\n```sh\n$ ls\n$ pwd\n$ ls\n```';
+    const app = await open({ text, commands: ['ls', 'pwd', 'ls'] });
+    const rows = mount(<StepText height={4} />, app);
+    expect(rows()).toEqual(['Try:', '  ▸ ls', '    pwd', '    ls']);
+    await app.run('ls');
+    await vi.waitFor(() => expect(rows()).toEqual(['Try:', '  ✓ ls', '  ▸ pwd', '    ls']));
+  });
+
+  test('SceneView has six rows or one', async () => {
+    const app = await open();
+    expect(mount(<SceneView height={6} width={78} />, app)()).toHaveLength(6);
+    expect(mount(<SceneView height={1} width={38} />, app)()).toEqual([expect.stringContaining('menu')]);
+  });
+
+  test('Band puts the text and the scene side by side, in ten rows', async () => {
+    const app = await open({}, 120, 36);
+    const rows = mount(<Band {...app.parts().layout} />, app)();
+    expect(rows.map((row) => row.indexOf('│'))).toEqual(Array(10).fill(49));
+    expect(rows[1]).toMatch(/^Repair it\. +│ +Service$/);
+  });
+
+  test('Output counts the lines that are out of sight, and sets off each command', async () => {
+    const app = await open({}, 40);
+    await app.run('x'.repeat(29));
+    await app.print(1);
+    expect(mount(<Output height={5} />, app)().slice(1)).toEqual([
+      `you said ${'x'.repeat(29)}`,
+      '',
+      'laptop:~$ echo',
+      'you said echo',
+    ]);
+    app.tutor.shell?.tell({ tone: 'info', markdown: 'Noted.' });
+    expect(mount(<Output height={2} />, app)()).toEqual(['─────────────── ↑ 1 more line · PgUp ──'.slice(1), '▌ Noted.']);
+  });
+
+  test('ToDo shows the first open goal in one row, and no goal that is met or kept', async () => {
+    const app = await open({ goals: [goal('Met.', '', 'met'), goal('Kept.', '', 'kept'), ...task.goals] }, 60);
+    expect(mount(<ToDo height={2} shape="stacked" />, app)()).toEqual([
+      '─'.repeat(58),
+      '○ Eight pods are Ready: 2 of 8          1 more goal · hint',
+    ]);
+  });
+
+  test('ToDo wraps a long finding beside the text, and puts it on the rule of a folded screen', async () => {
+    const app = await open({ goals: [goal('The site answers every visitor.', 'Service web selects no pods at all.')] }, 60);
+    expect(mount(<ToDo height={3} shape="stacked" />, app)().slice(1)).toEqual([
+      '○ The site answers every visitor:',
+      '  Service web selects no pods at all                  hint',
+    ]);
+    expect(mount(<ToDo height={2} shape="folded" />, app)()).toEqual([
+      '── Now: Service web selects no pods at all. ──────────────',
+      '○ The site answers every visitor                      hint',
+    ]);
+  });
+
+  test('ToDo keeps the goal in view while a command is on offer, and shows a message on its rule', async () => {
+    const app = await open({ commands: ['ls'] }, 44);
+    const rows = mount(<ToDo height={2} shape="stacked" />, app);
+    expect(rows()).toEqual(['── ○ Eight pods are Ready: 2 of 8 ────────', 'Enter ▸ ls']);
+    app.tutor.send({ type: 'message.shown', message: 'Saved.' });
+    await vi.waitFor(() => expect(rows()[0]).toMatch(/^── ▲ Saved\. ─+$/));
+  });
+
+  test('a typed letter draws only Prompt again', async () => {
+    const app = await open();
+    const drawn: string[] = [];
+    const parts = {
+      header: <WorkHeader />,
+      band: <Band {...app.parts().layout} />,
+      output: <Output height={5} />,
+      toDo: <ToDo height={2} shape="stacked" />,
+      prompt: <Prompt height={1} />,
+    };
+    const profiled = Object.entries(parts).map(([id, part]) => (
+      <Profiler key={id} id={id} onRender={() => drawn.push(id)}>
+        {part}
+      </Profiler>
+    ));
+    const [rows, screen] = [mount(profiled, app), mount(<WorkScreen />, app)];
+    drawn.length = 0;
+    app.press('k');
+    await vi.waitFor(() => expect([rows().at(-1), screen().at(-1)]).toEqual(['laptop:~$ k', ' laptop:~$ k']));
+    expect(drawn).toEqual(['prompt']);
+  });
+});
+
+describe('at 80×24', () => {
+  const rowsOf = ({ output, scene, text }: ReturnType<typeof partsOf>) => [text.length, scene.length, output.length - 1];
+
+  test('an output that fits moves nothing, and one more line folds the screen', async () => {
+    const app = await open();
+    await app.print(9);
+    expect(rowsOf(app.parts())).toEqual([1, 6, 10]);
+    await app.print(10);
+    expect(rowsOf(app.parts())).toEqual([0, 0, 19]);
+  });
+
+  test('a long line of a running command folds the screen', async () => {
+    const app = await open();
+    await app.run('word '.repeat(100));
+    expect(rowsOf(app.parts())).toEqual([0, 0, 19]);
+  });
+
+  test.each<[string, (app: Awaited<ReturnType<typeof open>>) => unknown]>([
+    ['the next step', (app) => app.change({ stepIndex: 3 })],
+    ['goal', (app) => app.run('goal')],
+    ['Ctrl-L', (app) => app.press('ctrl+l')],
+    ['map', (app) => app.run('map')],
+  ])('the screen stays folded after a short command, until %s', async (_name, unfold) => {
+    const app = await open();
+    await app.print(30);
+    await app.print(1);
+    app.change({ goals: task.goals.slice(1) });
+    expect(rowsOf(app.parts())).toEqual([0, 0, 19]);
+    await unfold(app);
+    expect([app.parts().text[0], app.parts().scene.length]).toEqual(['Repair it.', 6]);
+  });
+
+  test('a hint that does not fit folds the screen, and a note that comes with a step does not', async () => {
+    const app = await open();
+    app.change({ stepIndex: 3, hints: ['word '.repeat(200)] });
+    expect(app.parts().layout.shape).toBe('stacked');
+    app.change({ hints: ['other '.repeat(200)] });
+    expect(app.parts().layout.shape).toBe('folded');
+  });
+
+  test('an open question keeps its options on a folded screen, and an answered one gives them up', async () => {
+    const app = await open({ ...fakeQuestion, commands: [] });
+    await app.print(30);
+    expect(app.parts().toDo.join('\n')).toMatch(/wrong\?\n +1 .*\n +2 .*\n +3 .*\nType 1–3/);
+    app.change({ question: { ...fakeQuestion.question!, chosen: 'dns', isOpen: false } });
+    expect(rowsOf(app.parts())).toEqual([0, 0, 19]);
+  });
+
+  test('the recent changes are a page of the first step, and `goal` shows them again', async () => {
+    const changeLog = Array.from({ length: 7 }, (_, minute) => `09:0${minute} a change`);
+    const app = await open({ stepIndex: 0, changeLog });
+    expect(app.parts().toDo.at(-1)).toMatch(/^○ Eight pods .* Enter ▸ recent changes$/);
+    app.press('enter');
+    expect(app.parts().text).toEqual(['Recent changes', ...changeLog]);
+    app.change({ stepIndex: 1 });
+    expect(app.screen()).not.toContain('a change');
+    await app.run('goal');
+    app.press('enter');
+    expect(app.parts().text).toEqual(['Recent changes', ...changeLog]);
+    expect(app.parts().output.join('\n')).not.toContain('a change');
+  });
+
+  test('the sandbox folds too, and offers its words', async () => {
+    const app = openFake({ isSandbox: true });
+    await app.run('word '.repeat(200));
+    app.frame();
+    const parts = partsOf(app.app.model());
+    expect([parts.layout.shape, parts.output.length - 1]).toEqual(['folded', 19]);
+    expect(parts.toDo.at(-1)).toMatch(/ faults · menu · map · undo$/);
+  });
+});
+
+test.each([
+  [120, 32, 17],
+  [120, 36, 21],
+  [200, 50, 35],
+])('at %i×%i the output always has %i rows, unless it is zoomed', async (width, height, rows) => {
+  const app = await open({ text: 'A long sentence of the text. '.repeat(30) }, width, height);
+  const before = app.parts();
+  await app.print(100);
+  expect([app.parts().layout, app.parts().text]).toEqual([before.layout, before.text]);
+  expect([before.layout.band, before.output.length - 1]).toEqual([10, rows]);
+  await app.run('zoom');
+  expect(app.parts().output).toHaveLength(rows + 11);
+});
+
+test('the scene has one row below 68 columns, and every window keeps what to do now and the prompt', async () => {
+  const app = await open({ ...fakeQuestion, commands: [] }, 68, 24);
+  expect(app.parts().scene).toHaveLength(6);
+  app.resize(67, 24);
+  expect(app.parts().scene).toHaveLength(1);
+  for (const isLarge of [false, true])
+    for (let height = 10; height <= 40; height += 3) {
+      const width = 40 + (height - 10) * 3;
+      app.tutor.send({ type: 'printSize.chosen', isLarge });
+      app.resize(width, height);
+      const frame = app.frame();
+      expect([frame.length, Math.max(...frame.map(cells)) <= width]).toEqual([height, true]);
+      expect(app.screen()).toMatch(/3 {2}kube-proxy has stopped\n Type 1–3 and Enter\. *\n laptop:~\$ *$/);
+    }
+});
