@@ -31,8 +31,9 @@ test.each(Object.entries(screens))('all three media show every item of the heade
   const onPage = headerOnPage(model);
   const spoken = statementsOn(model)[0].find(({ line }) => line.startsWith(items[0]!.text))?.line;
   expect(items.map(({ role }) => role)).toEqual(expect.arrayContaining(['title', 'subject', 'clock']));
-  for (const { role, text } of items) {
-    expect(inTerminal).toContain(text);
+  for (const item of items) {
+    const { role, text } = item;
+    expect(inTerminal).toContain(('short' in item && item.short) || text);
     expect(onPage).toContain(text);
     // The clock is said on request, which test/host/cli/screen-reader.test.ts checks.
     if (role !== 'clock') expect(spoken).toContain(text);

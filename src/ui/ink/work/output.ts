@@ -31,7 +31,7 @@ export interface Output {
   readonly above: number;
 }
 
-const shellLine = /^([\w-]+@[\w.-]+:\S*|\/\S* )[$#] /;
+const shellLine = /^([\w@.-]+:\S*|\/\S* )[$#] /;
 
 /**
  * @param filter    shows only lines that contain these words

@@ -34,8 +34,8 @@ const usualHeight = 24;
 const gapRows = 2;
 /** A lower screen plans only the scene's one row. */
 const wholeSceneFrom = 22;
-/** A debrief of more pages takes the scene's rows after its first page. */
-const mostPagesBesideScene = 2;
+/** A debrief of more pages takes the rows of the scene and the output after its first page. */
+const mostPagesBesideScene = 3;
 
 const byInputs = createMemo<readonly StepPage[]>();
 const byContent = createMemo<readonly StepPage[]>();
@@ -106,7 +106,7 @@ function expectsScene({ lesson, policy }: TerminalModel): boolean {
 export function pageSizeOf(model: TerminalModel, hasScene: boolean, fillsScreen = false): PageSize {
   const { lesson, state } = model;
   const width = Math.min(state.width - 2, widestText);
-  if (isWide(state))
+  if (isWide(state) && !fillsScreen)
     return { width: hasScene ? wideBand.textWidth : width, rows: wideBand.rows, lastRows: wideBand.rows };
   const hasWholeScene = hasScene && fitsScene(state) && state.height >= wholeSceneFrom;
   const scene = hasWholeScene ? sceneSize.height : Number(expectsScene(model));

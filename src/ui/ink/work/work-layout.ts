@@ -4,7 +4,7 @@ import type { Note } from '../../tutor/shell/scrollback.ts';
 import { footerRow } from '../parts/footer.ts';
 import type { Row } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
-import { isWide, type Layout, layoutOf, type Shape } from './layout.ts';
+import { isWide, type Layout, layoutOf, type Shape, wideBand } from './layout.ts';
 import { type Output, promptRows } from './output.ts';
 import { fitsIn, outputIn } from './output-pane.ts';
 import { isSceneFirst, sceneRowOf, wholeSceneOf } from './scene.ts';
@@ -35,7 +35,7 @@ export function workLayout(model: TerminalModel): Layout {
 
 function shapeOf(model: TerminalModel): Shape {
   const { state } = model;
-  const unfolded = isWide(state) ? 'wide' : 'stacked';
+  const unfolded = isWide(state) && openPage(model).rows.length <= wideBand.rows ? 'wide' : 'stacked';
   if (state.isZoomed && !isSceneFirst(model)) return 'folded';
   return state.band === 'folded' && unfolded === 'stacked' && !state.isSlowly ? 'folded' : unfolded;
 }

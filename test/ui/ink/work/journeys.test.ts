@@ -91,8 +91,8 @@ test('the last step shows the cause, `more` the rest, and `back` returns', async
 
 test('a goal that has been true from the start is shown only once it is violated', async () => {
   const app = await open('all-restart', 1);
-  await app.sees(/○ Three pods of cafe/);
+  await app.sees(/○ Three pods of cafe.*:\s+\d of 3/);
   expect(app.pinned()).not.toMatch(/orders|more goal/);
-  await app.run('kubectl delete deployment orders; sleep 5');
+  await app.run('kubectl scale deployment orders --replicas=1; sleep 5');
   await app.sees(/1 more goal|○ orders stays/);
 });

@@ -1,7 +1,7 @@
 /** The components of the working screen, and the rows that each part gets. ink-testing-library's terminal has 100 columns. */
 import { Box } from 'ink';
 import { cleanup, render } from 'ink-testing-library';
-import { Profiler, type ReactNode } from 'react';
+import { type ReactNode } from 'react';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { Band } from '../../../../src/ui/ink/components/work/band.tsx';
 import { Output } from '../../../../src/ui/ink/components/work/output.tsx';
@@ -46,7 +46,7 @@ async function open(step: Partial<LessonView> = {}, width = 80, height = 24) {
   app.resize(width, height);
   return {
     ...app,
-    /** The fake shell prints its line again, so this prints `count` lines below a command of one row. */
+    /** Runs a command of one row, whose output has `count` rows. */
     async print(count: number) {
       const shell = app.tutor.shell;
       shell?.submit('echo');
@@ -116,7 +116,7 @@ describe('the components', () => {
       'you said echo',
     ]);
     app.tutor.shell?.tell({ tone: 'info', markdown: 'Noted.' });
-    expect(mount(<Output height={2} />, app)()).toEqual(['─────────────── ↑ 1 more line · PgUp ──'.slice(1), '▌ Noted.']);
+    expect(mount(<Output height={2} />, app)()).toEqual(['────────────── ↑ 1 more line · PgUp ──', '▌ Noted.']);
   });
 
   test('ToDo shows the first open goal in one row, and no goal that is met or kept', async () => {
@@ -150,23 +150,26 @@ describe('the components', () => {
   test('a typed letter draws only Prompt again', async () => {
     const app = await open();
     const drawn: string[] = [];
+    const { layout } = app.parts();
+    // A part is called as a function, so its hooks draw `Counted` again.
     const parts = {
-      header: <WorkHeader />,
-      band: <Band {...app.parts().layout} />,
-      output: <Output height={5} />,
-      toDo: <ToDo height={2} shape="stacked" />,
-      prompt: <Prompt height={1} />,
+      header: () => WorkHeader({}),
+      text: () => StepText({ height: layout.text.rows }),
+      scene: () => SceneView({ height: layout.scene.rows, width: layout.width }),
+      output: () => Output({ height: layout.output }),
+      toDo: () => ToDo({ height: layout.toDo, shape: layout.shape }),
+      prompt: () => Prompt({ height: layout.prompt }),
     };
-    const profiled = Object.entries(parts).map(([id, part]) => (
-      <Profiler key={id} id={id} onRender={() => drawn.push(id)}>
-        {part}
-      </Profiler>
-    ));
-    const [rows, screen] = [mount(profiled, app), mount(<WorkScreen />, app)];
+    function Counted({ name, part }: { readonly name: string; readonly part: () => ReactNode }) {
+      drawn.push(name);
+      return part();
+    }
+    const counted = Object.entries(parts).map(([name, part]) => <Counted key={name} name={name} part={part} />);
+    const [rows, screen] = [mount(counted, app), mount(<WorkScreen />, app)];
     drawn.length = 0;
     app.press('k');
     await vi.waitFor(() => expect([rows().at(-1), screen().at(-1)]).toEqual(['laptop:~$ k', ' laptop:~$ k']));
-    expect(drawn).toEqual(['prompt']);
+    expect([drawn, app.parts().layout]).toEqual([['prompt'], layout]);
   });
 });
 
@@ -183,7 +186,7 @@ describe('at 80×24', () => {
 
   test('a long line of a running command folds the screen', async () => {
     const app = await open();
-    await app.run('word '.repeat(100));
+    await app.run('text '.repeat(100));
     expect(rowsOf(app.parts())).toEqual([0, 0, 19]);
   });
 
@@ -204,7 +207,7 @@ describe('at 80×24', () => {
 
   test('a hint that does not fit folds the screen, and a note that comes with a step does not', async () => {
     const app = await open();
-    app.change({ stepIndex: 3, hints: ['word '.repeat(200)] });
+    app.change({ stepIndex: 3, hints: ['text '.repeat(200)] });
     expect(app.parts().layout.shape).toBe('stacked');
     app.change({ hints: ['other '.repeat(200)] });
     expect(app.parts().layout.shape).toBe('folded');
@@ -234,7 +237,7 @@ describe('at 80×24', () => {
 
   test('the sandbox folds too, and offers its words', async () => {
     const app = openFake({ isSandbox: true });
-    await app.run('word '.repeat(200));
+    await app.run('text '.repeat(200));
     app.frame();
     const parts = partsOf(app.app.model());
     expect([parts.layout.shape, parts.output.length - 1]).toEqual(['folded', 19]);
