@@ -41,7 +41,10 @@ test('leaving a filtered glossary returns to the screen below, and opens no less
 });
 
 test('a new term is underlined, a click explains it, and only the first one comes with a remark', async () => {
-  const app = await openStep({ ...fakeLesson, text: 'Dos nodos, y otro nodo.', newTerms: ['node'] }, { language: 'es' });
+  const app = await openStep(
+    { ...fakeLesson, text: 'Dos nodos, y otro nodo.', newTerms: ['node'] },
+    { language: 'es' },
+  );
   expect(app.frame().join('\n')).toContain('Dos \x1b[4mnodos\x1b[24m, y otro nodo.');
   expect(app.screen()).toContain('Lo subrayado es nuevo: haz clic, o escribe palabra nodo.');
   expect(app.screen()).not.toContain('nodo: ');
@@ -56,7 +59,12 @@ test('a new term is underlined, a click explains it, and only the first one come
 test('a term is underlined across the end of a row, and never in a command', async () => {
   const text = `\`\`\`sh\n$ echo control plane\n\`\`\`\n\n${'x'.repeat(68)} control plane.`;
   const app = await openStep({ ...fakeLesson, text, newTerms: ['control plane'] });
-  expect(app.frame().join('\n').match(/\x1b\[4m[^\x1b]*/g)).toEqual(['\x1b[4mcontrol', '\x1b[4mplane']);
+  expect(
+    app
+      .frame()
+      .join('\n')
+      .match(/\x1b\[4m[^\x1b]*/g),
+  ).toEqual(['\x1b[4mcontrol', '\x1b[4mplane']);
 });
 
 test('a request is a term only where the text is about resources', () => {

@@ -83,7 +83,10 @@ test('a command longer than a row is wrapped, not cut, in the text and above the
 });
 
 test('a long title does not touch the number of the step', async () => {
-  const app = await openStep({ ...fakeLesson, title: 'What happens when you press Enter, and long after that, and later' });
+  const app = await openStep({
+    ...fakeLesson,
+    title: 'What happens when you press Enter, and long after that, and later',
+  });
   expect(app.screen().split('\n')[0]).toMatch(/Enter.*… +10× · 3\/4 · help/);
 });
 

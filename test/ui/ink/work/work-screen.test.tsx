@@ -1,7 +1,7 @@
 /** The components of the working screen, and the rows that each part gets. ink-testing-library's terminal has 100 columns. */
 import { Box } from 'ink';
 import { cleanup, render } from 'ink-testing-library';
-import { type ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { Band } from '../../../../src/ui/ink/components/work/band.tsx';
 import { Output } from '../../../../src/ui/ink/components/work/output.tsx';
@@ -80,7 +80,9 @@ describe('the components', () => {
     const app = await open({}, 60);
     expect(mount(<WorkHeader />, app)()).toEqual(['A Service that leads nowhere                    3/4 · help']);
     await app.run('pause');
-    expect(mount(<WorkHeader isFolded />, app)()).toEqual([expect.stringMatching(/^[^A]*menu.* ■ paused · 3\/4 · help$/)]);
+    expect(mount(<WorkHeader isFolded />, app)()).toEqual([
+      expect.stringMatching(/^[^A]*menu.* ■ paused · 3\/4 · help$/),
+    ]);
   });
 
   test('StepText ticks the commands that have run, and points at the next one', async () => {
@@ -128,7 +130,10 @@ describe('the components', () => {
   });
 
   test('ToDo wraps a long finding beside the text, and puts it on the rule of a folded screen', async () => {
-    const app = await open({ goals: [goal('The site answers every visitor.', 'Service web selects no pods at all.')] }, 60);
+    const app = await open(
+      { goals: [goal('The site answers every visitor.', 'Service web selects no pods at all.')] },
+      60,
+    );
     expect(mount(<ToDo height={3} shape="stacked" />, app)().slice(1)).toEqual([
       '○ The site answers every visitor:',
       '  Service web selects no pods at all                  hint',
@@ -174,7 +179,11 @@ describe('the components', () => {
 });
 
 describe('at 80×24', () => {
-  const rowsOf = ({ output, scene, text }: ReturnType<typeof partsOf>) => [text.length, scene.length, output.length - 1];
+  const rowsOf = ({ output, scene, text }: ReturnType<typeof partsOf>) => [
+    text.length,
+    scene.length,
+    output.length - 1,
+  ];
 
   test('an output that fits moves nothing, and one more line folds the screen', async () => {
     const app = await open();
