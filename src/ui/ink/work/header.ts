@@ -12,7 +12,9 @@ import { listed, wordButton } from './words.ts';
 export function workHeader(model: TerminalModel, isFolded = false): Row {
   const { items } = headerOf(model);
   const others = items.filter(({ role }) => role !== 'title' && role !== 'subject');
-  const right = listed([...others.map((item) => paintItem(item, model)), wordButton('help', model)], model);
+  // The header of an exam needs its room for the context and the countdown, so `help` stands above the prompt.
+  const help = model.policy.clock === 'countdown' ? [] : [wordButton('help', model)];
+  const right = listed([...others.map((item) => paintItem(item, model)), ...help], model);
   const room = model.state.width - 2 - cells(right.text);
   const scene = isFolded ? sceneRowOf(model, room - 2) : undefined;
   const left = scene ?? { text: clip(titleOf(items, model), room - 2) };

@@ -28,7 +28,14 @@ export function toDoRows(model: TerminalModel, shape: Shape): Row[] {
   const action = actionOf(model);
   const goals = showsGoals(action, model) ? openGoals(model) : [];
   const last = goals.length > 0 ? goalRows(goals, action, shape, model) : actionRows(action, model);
-  return [...ruleRows(last, model), ...taskRows(model, shape), ...last.rows];
+  const labels = { ...last, left: last.left ?? placementAdvice(action, model) };
+  return [...ruleRows(labels, model), ...taskRows(model, shape), ...last.rows];
+}
+
+/** A task without hints says how to pass on it. */
+function placementAdvice(action: NextAction | undefined, { policy, step, theme }: TerminalModel): string | undefined {
+  if (step !== 'task' || policy.offersHelp || action?.kind !== 'advice') return undefined;
+  return theme.paint('dim', action.markdown.replaceAll('`', ''));
 }
 
 function actionOf(model: TerminalModel): NextAction | undefined {

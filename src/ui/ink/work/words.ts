@@ -22,6 +22,7 @@ export function wordsOnOffer(model: TerminalModel): Row[] {
     wordButton('next', model),
     wordButton('back', model),
     ...['exam', 'exam flag', 'exam end'].map(line),
+    wordButton('help', model),
   ];
 }
 

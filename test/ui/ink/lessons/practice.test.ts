@@ -124,12 +124,12 @@ test('a day continues after quitting, passes over what cannot be proved, and end
     ['look-around', 'logs', 'pods', 'labels'].map((skill, index) => solvedEarlier(skill, 30 - index)),
   );
   const first = await home.open('practice');
-  expect(first.screen()).toMatch(/Title one.* 1 of 4/);
+  expect(first.screen()).toMatch(/Title one.* 1\/4 · /);
   await expectNoOffer(first);
   await solve(first, 'one');
   await first.sees('Solved without help. “Skill look-around” is solid');
   await first.run('');
-  expect(first.screen()).toMatch(/Title guess.* 2 of 3/);
+  expect(first.screen()).toMatch(/Title guess.* 2\/3 · /);
   await answer(first, 'Bound');
   expect(home.results()).toEqual(['exercise-one unaided', 'exercise-guess wrong']);
   first.tutor.options.lessons.keep();
@@ -233,7 +233,7 @@ test('the placement marks what was solved, and Enter opens the lesson to begin w
   expect(app.screen()).toContain('I know some Kubernetes');
   expect(app.screen()).not.toContain('×');
   await app.run('');
-  expect(app.screen()).toMatch(/1 of 8.*Create the ConfigMap one.*if you do not know this one/s);
+  expect(app.screen()).toMatch(/1\/8 · .*Create the ConfigMap one.*if you do not know this one/s);
   await expectNoRemarks(app);
   await solve(app, 'one');
   for (const line of ['', 'skip', '']) await app.run(line);
