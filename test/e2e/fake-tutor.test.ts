@@ -48,13 +48,10 @@ test('the user can open a lesson, answer a question, use the shell and quit', as
   app.type('endp');
   await app.sees("(search) 'endp': kubectl get endpointslices");
   app.press('enter');
-  app.enters('map');
-  await app.sees('● well');
-  app.press('right', 'enter');
+  app.enters('xray etcd');
   await app.sees(/X-ray: cp-1\/etcd[\s\S]*follower.*candidate/);
-  app.press('l');
-  await app.sees('Lo que recuerda');
-  app.press('q', 'q');
+  app.press('f2');
+  await app.sees('Radiografía: cp-1/etcd');
   app.enters('lecciones');
   await app.sees('sigue aquí');
   app.press('q', 'q', 'q');

@@ -28,7 +28,7 @@ test('a fault can be injected from the menu, explained, rewound, forked and shar
   app.press('enter');
   await app.sees('power node-1 (fault heal 1 repairs it)', 15_000);
 
-  app.enters('map');
+  app.enters('trace');
   app.type('>');
   await app.sees('node-1 Ready → NotReady', 60_000);
   app.type('w');
@@ -40,9 +40,11 @@ test('a fault can be injected from the menu, explained, rewound, forked and shar
   await app.sees('powered true → false');
   app.type('g');
   await app.sees('What came after is kept');
-  await app.sees(/╭ ● node-1 ─/);
+  app.press('q');
+  app.enters('xray node/node-1');
+  await app.sees('node/node-1  ● Ready');
 
-  app.type('S');
+  app.enters('menu');
   await app.sees('Save this moment');
   app.press('enter');
   await app.sees('Name: single-0-');
@@ -55,7 +57,8 @@ test('a fault can be injected from the menu, explained, rewound, forked and shar
   const [saved = ''] = readdirSync(sandbox);
   const again = open(['--lang', 'es', '--state', join(sandbox, saved)], home);
   await again.sees('parado', 60_000);
-  await again.sees(/╭ ● node-1 ─/);
+  again.enters('radiografía node/node-1');
+  await again.sees('node/node-1  ● Ready');
   again.press('ctrl+q');
   expect(await again.ended()).toMatchObject({ status: 0, restored: true });
 }, 240_000);

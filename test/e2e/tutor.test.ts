@@ -86,12 +86,11 @@ test('in the sandbox, a component can be inspected, and time paused, stepped and
   app.type('echo hola | tr a-z A-Z');
   app.press('enter');
   await app.sees('HOLA', 15_000);
-  app.enters('mapa');
-  await app.sees('● bien');
-  app.press('right', 'x');
+  app.enters('radiografía etcd');
   await app.sees(/cp-1\/etcd +● leader[\s\S]*◆ cp-1 líder/);
-  app.type(' ');
+  app.enters('pausa');
   await app.sees('parado');
+  app.enters('traza');
   app.type('.');
   app.type(',');
   await app.sees('Retrocediste');

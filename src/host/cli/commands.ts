@@ -42,7 +42,7 @@ const incidentKind: readonly Flag[] = [
 /** Flags of every command that opens the tutor. */
 const screen: readonly Flag[] = [
   { name: 'no-alt-screen', about: "do not switch to the terminal's alternate screen" },
-  { name: 'large', about: 'large print for a projector (the key L toggles it)' },
+  { name: 'large', about: 'large print for a projector (L toggles it on the first screen)' },
   { name: 'screen-reader', about: 'print plain lines of text, for a screen reader' },
 ];
 

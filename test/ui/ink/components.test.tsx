@@ -113,12 +113,12 @@ test('an overlay covers the lesson, the help covers both, and each gives the scr
   const app = await openStep(fakeLesson);
   const mounted = mount(app);
   const send = (event: TutorEvent) => app.tutor.send(event);
-  send({ type: 'overlay.opened', overlay: 'map' });
-  await mounted.shows('Cluster · small');
+  send({ type: 'overlay.opened', overlay: 'timeline' });
+  await mounted.shows('The cluster as it was');
   send({ type: 'window.opened', window: 'help' });
   await mounted.shows('─ Help ─');
   send({ type: 'window.closed' });
-  await mounted.shows('Cluster · small');
+  await mounted.shows('The cluster as it was');
   send({ type: 'overlay.closed' });
   await mounted.shows('3/4 · ');
 });

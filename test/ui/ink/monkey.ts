@@ -142,7 +142,7 @@ export function createMonkey(seed: number): () => MonkeyAction {
 const wandering: readonly (readonly string[])[] = [
   ...['f6', 'f6', 'right', 'left', 'esc', 'pagedown', 'pageup', 'f5', 'f7', 'f4'].map((key) => [key]),
   ...['next', 'back', 'hint', 'goal', '1'].map((word) => ['ctrl+u', ...word, 'enter']),
-  ...['map', 'xray', 'trace', 'help'].map((word) => ['ctrl+u', ...word, 'enter', 'down', 'tab', 'q']),
+  ...['map', 'xray', 'trace', 'help'].map((word) => ['ctrl+u', ...word, 'enter', 'down', 'tab', 'esc']),
 ];
 
 /** Generates random keys that only navigate. @returns the next keys, by name */

@@ -167,7 +167,7 @@ describe('a talk', () => {
     talk.press('i');
     await talk.run('kubectl delete deployment web');
     await talk.run('map');
-    talk.press('q', 'f9');
+    talk.press('f9');
     await expect.poll(withoutFooter).toEqual(before);
   });
 

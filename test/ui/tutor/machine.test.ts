@@ -161,7 +161,7 @@ test('Enter in an exam turns the pages of the task, and after the last one comes
 describe('a command', () => {
   test('that changes only what is shown has no effect', () => {
     const app = at(text, [0, 0]);
-    expect(app.send(give('next'), give('zoom'), give('map'), give('help'))).toEqual([]);
+    expect(app.send(give('next'), give('map'), give('zoom'), give('help'))).toEqual([]);
     expect(app.state()).toMatchObject({ isZoomed: true, reading: { page: 1 } });
     expect(app.where()).toMatchObject({ overlay: 'map', window: 'help' });
   });

@@ -156,7 +156,7 @@ test('speed takes a decimal comma and a ×; + and - go in steps between the limi
     app.type(bytes);
     return app.tutor.cluster.clock().speed;
   };
-  expect(['velocidad 0,5\r', 'speed 1x\r', 'map\r+', '+'.repeat(12), '-'.repeat(12)].map(speedAfter)).toEqual([
+  expect(['velocidad 0,5\r', 'speed 1x\r', 'trace\r+', '+'.repeat(12), '-'.repeat(12)].map(speedAfter)).toEqual([
     0.5, 1, 2, 1000, 0.01,
   ]);
 });

@@ -22,6 +22,7 @@ test('a key is one event, its result another, and the lesson is built only if it
   };
   const enterAfterCommands = () => {
     for (const line of tutor.state.lesson?.commands ?? []) tutor.send({ type: 'command.entered', line });
+    tutor.send({ type: 'page.turned', page: tutor.state.reading.pages.length - 1 });
     return costOf('enter');
   };
   await costOf('home');
@@ -36,9 +37,9 @@ test('a key is one event, its result another, and the lesson is built only if it
     zoom: await costOf('f4'),
     language: await costOf('f2'),
     map: await costOf('ctrl+u', ...'map', 'enter'),
+    xray: await costOf(...'xray', 'enter'),
     move: await costOf('down'),
-    xray: await costOf('x'),
-    close: await costOf('q'),
+    close: await costOf('esc'),
   }).toEqual({
     letter: 'frame.requested; views: 0',
     backspace: 'frame.requested; views: 0',
@@ -48,9 +49,9 @@ test('a key is one event, its result another, and the lesson is built only if it
     zoom: 'command.given frame.requested; views: 0',
     language: 'command.given lesson.changed frame.requested; views: 1',
     map: 'command.given frame.requested; views: 0',
-    move: 'part.selected frame.requested; views: 0',
+    move: 'tab.scrolled frame.requested; views: 0',
     xray: 'command.given overlay.opened frame.requested frame.requested; views: 0',
-    close: 'command.given frame.requested; views: 0',
+    close: 'inputLine.closed command.given frame.requested; views: 0',
   });
   expect(bug()).toBeUndefined();
 });

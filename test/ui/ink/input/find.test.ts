@@ -104,16 +104,12 @@ test('/ filters the lessons, and Enter opens the first match', async () => {
 
 test('an active filter stays visible until Esc clears it', () => {
   const app = open();
-  app.type('m/node-2\r');
-  expect(app.screen()).toContain('/ Cluster: node-2');
-  expect(app.screen()).not.toContain('node-3');
+  app.type('strace\r/zzz\r');
+  expect(app.screen()).toMatch(/Nothing matches\.[\s\S]*\/ Trace: zzz/);
   app.type(esc);
-  expect(app.screen()).toContain('node-3');
-  app.type('/zzz');
-  expect(app.screen()).toContain('Nothing matches.');
-  app.type(esc);
-  app.type(':cp-1/etcd\r/term\r');
-  expect(app.screen()).toContain('term');
+  expect(app.screen()).not.toMatch(/Nothing matches|zzz/);
+  app.type('qxray etcd\rfilter term\r');
+  expect(app.screen()).toMatch(/\/ term[\s\S]*term/);
   expect(app.screen()).not.toContain('votedFor');
 });
 

@@ -83,6 +83,8 @@ test('the shell receives every key that types or edits', () => {
     .filter((binding) => binding.places.some((place) => atPrompt.includes(place)))
     .flatMap((binding) => binding.keys);
   expect(taken.filter((key) => editing.includes(key) || key.length === 1)).toEqual([]);
+  const inXRay = keymap.filter(({ places }) => places.includes('xray')).flatMap(({ keys }) => keys);
+  expect(inXRay.filter((key) => /^(.|space|ctrl\+.)$/.test(key))).toEqual([]);
 });
 
 test('an action with Alt also has a word, or a plain key that the screen shows', () => {
@@ -99,7 +101,9 @@ test('every name of a key is used', () => {
 test('the footer fits the width, and shows the help key wherever nothing is typed', () => {
   const views = [
     ...(['welcome', 'list', 'examStart', 'examResult', 'talk'] as const).map((screen) => ({ screen })),
-    ...OVERLAYS.filter((overlay) => overlay !== 'editor' && overlay !== 'pager').map((overlay) => ({ overlay })),
+    ...OVERLAYS.filter((overlay) => overlay !== 'xray' && overlay !== 'editor' && overlay !== 'pager').map(
+      (overlay) => ({ overlay }),
+    ),
     { window: 'help' as const },
   ];
   for (const language of ['en', 'es'] as const)

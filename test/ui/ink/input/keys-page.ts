@@ -78,7 +78,8 @@ beside the progress file.`,
     "On a Mac, Alt is Option, which Terminal uses to type characters: type `copy` and `filter` instead.\nVS Code's terminal keeps F1, F5, Ctrl-P and Ctrl-Q for itself: use `help`, `hint`, ↑ and `quit`.",
   pager:
     '`less`, `more` and PgUp open the [pager](TERMINAL.md#long-output). A number before a key is a count, as in `40g`. While a command still writes, Ctrl-C stops it and the pager stays.',
-  views: '## Lists and views',
+  views:
+    '## Lists and views\n\n`map` and `xray` keep the prompt, so letters always go to the shell; Esc returns. The X-ray gets its keys while the line is empty.\nThere, ↑ recalls the last command unless it follows another key of the X-ray, and Enter opens a link only after you have selected one.',
   talks: '## Talks',
   exam: '## Practice exam',
   head: { key: 'Key', word: 'Word', effect: 'What it does', where: 'Where' },
@@ -114,7 +115,8 @@ junto al archivo de progreso.`,
     'En un Mac, Alt es Option, con la que Terminal escribe caracteres: escribe `copiar` y `filtrar` en su lugar.\nLa terminal de VS Code se queda con F1, F5, Ctrl-P y Ctrl-Q: usa `ayuda`, `pista`, ↑ y `salir`.',
   pager:
     '`less`, `more` y RePág abren el [paginador](TERMINAL.es.md#salidas-largas). Un número antes de una tecla es una cantidad, como en `40g`. Mientras un comando escribe, Ctrl-C lo detiene y el paginador sigue abierto.',
-  views: '## Listas y vistas',
+  views:
+    '## Listas y vistas\n\n`mapa` y `radiografía` conservan la línea de comandos, así que las letras siempre van a la shell; Esc vuelve. La radiografía recibe sus teclas mientras la línea está vacía.\nAllí, ↑ recupera el último comando salvo que siga a otra tecla de la radiografía, y Enter abre un enlace solo si lo has seleccionado.',
   talks: '## Charlas',
   exam: '## Examen de práctica',
   head: { key: 'Tecla', word: 'Palabra', effect: 'Qué hace', where: 'Dónde' },

@@ -51,7 +51,7 @@ const views: Record<string, (app: OpenTutor) => unknown> = {
   'the trace': (app) => app.run('strace'),
   'the X-ray': (app) => app.run('sxray etcd'),
   'a menu': (app) => app.run('sfaults'),
-  'the causes': (app) => app.type('mw'),
+  'the causes': (app) => app.type('strace\rw'),
   'the search': (app) => app.type(':item'),
   'a list of lessons': ({ tutor }) => {
     tutor.give('list');

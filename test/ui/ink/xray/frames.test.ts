@@ -19,7 +19,9 @@ function frame(view: TabView, width: number, height: number, language: Language)
     view,
   };
   const cluster = { ...fakeProvider(), inspect: () => inspection };
-  return frameOfModel(fakeModel({ partId: id, width, height, language }, { overlay: 'xray', cluster }));
+  return frameOfModel(
+    fakeModel({ partId: id, width, height, language }, { screen: 'sandbox', overlay: 'xray', cluster }),
+  );
 }
 
 for (const language of ['en', 'es'] as const) {
