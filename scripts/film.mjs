@@ -16,8 +16,7 @@ const FRAME_US = 2_000_000;
 const MOST_FRAMES = 100;
 
 const pods = ({ nodes }) => nodes.flatMap((node) => node.pods).filter(({ group }) => group === 'web');
-const wiresOf = ({ chains }) =>
-  chains.flat().flatMap(({ wires = [] }) => wires.filter(({ health }) => health === 'good'));
+const wiresOf = ({ service }) => service.wires.filter(({ health }) => health === 'good');
 const isNew = (pod, first) => !pods(first).some(({ key }) => key === pod.key);
 
 /** Each act lasts until its `until` holds for the picture, and is played in `seconds`. Together they take `SECONDS`. */
@@ -62,12 +61,7 @@ async function record() {
     cluster.letPass(us);
     cluster.arrive();
   };
-  const shoot = (language) => {
-    const { picture } = view(language);
-    // A note that appears above the visitor would make everything jump.
-    const chains = picture.chains.filter((cards) => cards.some(({ shape }) => shape === 'visitor'));
-    return drawPanorama({ ...picture, chains }, { width: WIDTH, traffic: cluster.traffic() });
-  };
+  const shoot = (language) => drawPanorama(view(language).picture, { width: WIDTH, traffic: cluster.traffic() });
   // This fills the visitor's strip.
   pass(30 * FRAME_US);
   const first = view('en').picture;

@@ -12,9 +12,9 @@ import type { Goal } from '../../src/lessons/task/goal.ts';
 import { shortVersionOf, versionsFor, withShortVersions } from '../../src/lessons/texts/short-version.ts';
 import { accountsIn } from '../../src/shell/laptop/accounts/accounts.ts';
 import type { World } from '../../src/sim/cluster/world.ts';
-import { requestsOf } from '../../src/ui/tutor/panorama/subjects/requests.ts';
 import { beatsOf } from '../../src/ui/tutor/present/beats.ts';
 import { slideOf } from '../../src/ui/tutor/present/slide.ts';
+import { clientLogOf } from '../../src/ui/tutor/scene/client-log.ts';
 
 const { lessons } = loadLibrary(nodeFiles);
 const lessonOf = withShortVersions((id) => lessons.find((lesson) => lesson.id === id));
@@ -37,7 +37,6 @@ async function reaches(world: World, goal: Goal): Promise<boolean> {
 async function give(lesson: WrittenLesson, secondsPerStep: number) {
   const prepared = await prepare(lesson);
   const { shell, world } = prepared;
-  const counts = () => (requestsOf(world, 'visitor').caption.match(/(?<=[✓✗] )\d+/g) ?? []).map(Number);
   const commands = demonstrationOf(lesson, 'en');
   const steps = [];
   for (const [index, { id, goals, waitFor }] of lesson.steps.entries()) {
@@ -45,14 +44,16 @@ async function give(lesson: WrittenLesson, secondsPerStep: number) {
     // The goals check the control plane, whose mirror pods return some time after it.
     const listing = 'kubectl get pods -A -l tier!=control-plane --no-headers';
     const pods = isPart ? (await shell.runScript(listing)).stdout : undefined;
-    const [answeredBefore = 0, failedBefore = 0] = counts();
+    const before = clientLogOf(world, 'visitor', 1).count;
     for (const line of commands[index] ?? []) await demonstrate(prepared, line, () => {});
     let isReached = true;
     for (const goal of [waitFor, ...goals.map((name) => lesson.goals[name])])
       if (goal) isReached &&= await reaches(world, goal);
     world.advance(secondsPerStep * SECOND);
-    const [answered = 0, failed = 0] = counts();
-    steps.push({ id, answered: answered - answeredBefore, failed: failed - failedBefore, isReached, pods });
+    const { answered: all, count } = clientLogOf(world, 'visitor', 1_000);
+    const own = count > before ? all.slice(before - count) : [];
+    const answered = own.filter(Boolean).length;
+    steps.push({ id, answered, failed: own.length - answered, isReached, pods });
   }
   return steps;
 }

@@ -67,10 +67,10 @@ test("without kube-proxy a wire stays on a deleted pod, and the visitor's reques
   await demo.flip('cp-1/kube-proxy');
   await demo.deletePod();
   after(40, demo);
-  const { chains, nodes } = demo.view('en').picture;
+  const { nodes, service } = demo.view('en').picture;
   const pods = nodes.flatMap((node) => node.pods);
   const gone = pods.filter(({ lifecycle }) => lifecycle === 'gone').map(({ key }) => key);
-  const wires = chains.flat().flatMap((card) => card.wires ?? []);
+  const wires = service?.wires ?? [];
   expect([pods.length, gone.length, wires.length]).toEqual([4, 1, 3]);
   expect(wires.filter(({ health }) => health === 'broken').map(({ to }) => to)).toEqual(gone);
 
@@ -79,5 +79,5 @@ test("without kube-proxy a wire stays on a deleted pod, and the visitor's reques
     new Set(trips.filter((trip) => trip.isAnswered === isAnswered).map(({ to }) => to));
   expect([...endsOf(false)]).toEqual(gone);
   expect(endsOf(true)).toEqual(new Set(wires.filter(({ health }) => health === 'good').map(({ to }) => to)));
-  expect(trips[0]).toMatchObject({ from: 'pod/default/visitor', via: 'service/default/web' });
+  expect(demo.view('en').picture.proxy).toMatchObject({ id: 'cp-1/kube-proxy', word: 'old rules', detail: 'frozen' });
 });

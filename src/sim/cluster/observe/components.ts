@@ -70,3 +70,13 @@ export function isBaseline({ metadata, spec }: Pod): boolean {
   const pod = { annotations: metadata?.annotations ?? {}, spec };
   return violations(pod, { level: 'baseline', version: 'latest' }).length === 0;
 }
+
+/** Whether a copy of this program has a watch on an API server, and neither of the two is frozen. */
+export function hasWatch({ calls, processes }: KernelState, program: string): boolean {
+  return [...processes.values()].some((server) => {
+    const watchers =
+      server.exitCode === undefined && !server.paused ? memoryOf(server, 'kube-apiserver')?.watchers : undefined;
+    const callers = Array.from(watchers?.values() ?? [], ({ call }) => calls.get(call)?.caller);
+    return callers.some((caller) => caller?.program === program && !caller.paused);
+  });
+}

@@ -29,12 +29,6 @@ export function drawOutline(canvas: Canvas, { x, y, width, height }: Area, style
   }
 }
 
-/** Notes where a thing is, for clicks and for what travels. */
-export function place({ items, places }: Sketch, { id, key }: Thing, { x, y, width }: RowSpace): void {
-  if (id !== undefined) items.push({ id, x, y, width });
-  places.set(key, { id: id ?? key, x, y, width });
-}
-
 /** @param texts  the longest first */
 export function drawBlock(sketch: Sketch, thing: Thing, area: Area, ...texts: string[]): void {
   const { canvas } = sketch;
@@ -44,8 +38,8 @@ export function drawBlock(sketch: Sketch, thing: Thing, area: Area, ...texts: st
     drawOutline(canvas, area, 'bold');
     writeCentred(canvas, { ...middle, x: x + 1, width: width - 2 }, 'bold', ...texts);
   } else {
-    for (let row = 0; row < height; row++) canvas.write(x, y + row, ' '.repeat(width), solidOf(thing));
+    for (let row = 0; row < height; row++) canvas.write(x, y + row, ' '.repeat(Math.max(0, width)), solidOf(thing));
     writeCentred(canvas, middle, solidOf(thing), ...texts);
   }
-  place(sketch, thing, middle);
+  sketch.places.set(thing.key, middle);
 }

@@ -9,23 +9,18 @@ const tickEvery = 10;
 
 /** With two rows, the cells are twice as high and the two counts stand one above the other. */
 export function drawStrip(
-  { answered, caption, count, name }: Requests,
+  { answered, count, name }: Requests,
   { width, height }: { readonly width: number; readonly height: number },
   theme: Theme,
   words: Words,
 ): string[] {
   const title = clip(neutralise(name), Math.floor(width / 6));
-  // A client that keeps its own count says it.
-  const labelWidth =
-    caption === '' ? cells(`${words.answered(99)} ${words.lost(99)}`) : Math.min(cells(caption), Math.floor(width / 2));
+  const labelWidth = cells(`${words.answered(99)} ${words.lost(99)}`);
   const room = Math.max(1, width - cells(title) - labelWidth - 2);
   const shown = answered.slice(-room);
   const lostCount = shown.filter((isAnswered) => !isAnswered).length;
-  const [, said = '', failed = ''] = /^(.*?)(✗ [1-9]\d*)?$/s.exec(neutralise(caption)) ?? [];
-  const [ok, lost] =
-    caption === ''
-      ? [theme.paint('good', words.answered(shown.length - lostCount)), lostCount > 0 ? words.lost(lostCount) : '']
-      : [theme.paint('bold', said.trimEnd()), failed];
+  const ok = theme.paint('good', words.answered(shown.length - lostCount));
+  const lost = lostCount > 0 ? words.lost(lostCount) : '';
   const row = (start: string, [answer, tick]: string, counts: readonly string[]) => {
     const marks = shown.map((isAnswered, index) => {
       const isTick = (count - shown.length + index) % tickEvery === 0;

@@ -2,11 +2,10 @@
 
 import { glyphs } from '../../tutor/health.ts';
 import { cells } from '../../tutor/line.ts';
-import { isTrouble, type NodeBox, type PodTile } from '../../tutor/panorama/panorama.ts';
+import { isTrouble, type NodeBox, type PodLifecycle, type PodTile } from '../../tutor/panorama/panorama.ts';
 import { captionsOfPods } from '../../tutor/panorama/places.ts';
 import { healthStyle } from '../theme.ts';
-import { type Area, drawBlock, drawOutline, middleOf, place, writeCentred } from './blocks.ts';
-import { podSign } from './labels.ts';
+import { type Area, drawBlock, drawOutline, middleOf, writeCentred } from './blocks.ts';
 import type { RowSpace, Sketch } from './sketch.ts';
 
 export interface NodeRows {
@@ -17,6 +16,18 @@ export interface NodeRows {
 }
 
 const widestTile = 13;
+const lifecycleSigns: Partial<Record<PodLifecycle, string>> = {
+  waiting: '○',
+  starting: '◐',
+  running: '◕',
+  leaving: '◑',
+};
+
+/** The sign fills as a pod starts. */
+function signOf({ health, lifecycle }: PodTile): string {
+  const isFault = health === 'broken' || (health === 'warning' && lifecycle !== 'running' && lifecycle !== 'waiting');
+  return (isFault ? undefined : lifecycleSigns[lifecycle]) ?? glyphs[health];
+}
 
 export function drawNode(sketch: Sketch, node: NodeBox, area: Area, rows: NodeRows): void {
   const { canvas } = sketch;
@@ -24,7 +35,7 @@ export function drawNode(sketch: Sketch, node: NodeBox, area: Area, rows: NodeRo
   const style = isTrouble(node) ? healthStyle[node.health] : node.isLit ? 'accent' : 'border';
   canvas.frame(x, y, width, height, style);
   const used = canvas.write(x + 1, y, ` ${node.name} `, node.isLit ? 'bold' : 'dim', width - 2);
-  place(sketch, node, { x: x + 1, y, width: used });
+  sketch.places.set(node.key, { x: x + 1, y, width: used });
   const state = node.health === 'good' ? '' : node.word;
   const room = Math.min(cells(state), width - used - 4);
   canvas.write(x + width - 2 - room, y, state, healthStyle[node.health], room);
@@ -60,7 +71,7 @@ function drawPods(sketch: Sketch, all: readonly PodTile[], space: RowSpace, rows
 
 export function drawPod(sketch: Sketch, pod: PodTile, area: Area, caption = ''): void {
   const { name, lifecycle } = pod;
-  const [sign] = podSign(pod);
+  const sign = signOf(pod);
   if (lifecycle !== 'gone') {
     drawBlock(sketch, pod, area, `${sign} ${name} ${caption}`.trim(), `${sign} ${name}`, name, sign);
     return;

@@ -1,14 +1,18 @@
 /** A component of the control plane in the panorama: a box with its copies, or with the pods that wait for it. */
 
+import { glyphs } from '../../tutor/health.ts';
 import { type Component, type Copy, isTrouble } from '../../tutor/panorama/panorama.ts';
 import type { Station } from '../../tutor/panorama/places.ts';
 import { healthStyle } from '../theme.ts';
-import { type Area, drawBlock, drawOutline, middleOf, place, writeCentred } from './blocks.ts';
-import { copySign } from './labels.ts';
+import { type Area, drawBlock, drawOutline, middleOf, writeCentred } from './blocks.ts';
 import { drawPod } from './nodes.ts';
 import type { RowSpace, Sketch } from './sketch.ts';
 
 const copyWidth = 5;
+
+function copySign({ health, isLeader, isRemoved }: Copy): string {
+  return isRemoved ? '◌' : isLeader && health === 'good' ? '◆' : glyphs[health];
+}
 
 export function drawStation(sketch: Sketch, station: Station, area: Area): void {
   const { canvas } = sketch;
@@ -23,7 +27,7 @@ export function drawStation(sketch: Sketch, station: Station, area: Area): void 
   if (isRemoved) drawOutline(canvas, area, 'bold');
   else canvas.frame(x, y, width, height, isTrouble(component) ? healthStyle[health] : isLit ? 'accent' : 'border');
   const used = canvas.write(x + 1, y, ` ${name} `, isLit ? 'bold' : 'dim', width - 2);
-  place(sketch, component, { x: x + 1, y, width: used });
+  sketch.places.set(component.key, { x: x + 1, y, width: used });
   const inner = { x: x + 1, y: y + 1, width: width - 2, height: height - 2 };
   const foot = { ...inner, y: y + height - 1 };
   if (backlog !== '' && inner.height === 1) writeCentred(canvas, foot, 'warn', ` ${backlog} `, backlog);

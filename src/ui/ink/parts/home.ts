@@ -32,7 +32,7 @@ export function welcomeRows(model: TerminalModel, hasOffers = true): Row[] {
 
 /** @returns exactly `height` rows, with the panorama in their middle */
 function panoramaRows({ cluster, state, theme }: TerminalModel, width: number, height: number): Row[] {
-  const { lines } = drawPanorama(cluster.panorama(state.language, true), {
+  const lines = drawPanorama(cluster.panorama(state.language, true), {
     width,
     height,
     theme,

@@ -1,7 +1,9 @@
-/** The scene on the stage. It begins below the headline, and folds when the beat needs its rows. */
+/** The panorama or the scene on the stage. It begins below the headline, and folds when the beat needs its rows. */
 import { traceInSight } from '../../tutor/cluster/trace-scroll.ts';
+import { sceneryOf } from '../../tutor/present/scenery.ts';
 import { drawPanorama } from '../panorama/draw-panorama.ts';
 import { composeTrace } from '../parts/trace.ts';
+import { drawScene, drawSceneRow, sceneSize } from '../scene/draw-scene.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 
 export interface Room {
@@ -26,7 +28,7 @@ export function usualSceneRows({ height }: Room): number {
 
 /** @returns at most `height` lines; the trace, if the speaker has asked for it */
 export function sceneLines({ width, height }: Room, model: TerminalModel): readonly string[] {
-  const { cluster, lesson, state, text, theme } = model;
+  const { cluster, state, text, theme } = model;
   if (height <= 0) return [];
   const { pane } = state.stage;
   const traffic = cluster.traffic();
@@ -34,8 +36,11 @@ export function sceneLines({ width, height }: Room, model: TerminalModel): reado
     const { rows } = traceInSight(cluster, state.trace, height);
     return composeTrace(rows, width, height, theme, text, state.trace !== undefined);
   }
-  const picture = cluster.panorama(state.language, pane === 'cluster' || lesson?.show.includes('map') === true);
-  return drawPanorama(picture, { width, height, theme, traffic }).lines;
+  const { panorama, scene } = sceneryOf(model);
+  if (panorama) return drawPanorama(panorama, { width, height, theme, traffic });
+  const fits = height >= sceneSize.height && width >= sceneSize.width;
+  const rows = !scene ? [] : fits ? drawScene(scene, theme) : [drawSceneRow(scene, width, theme) ?? []].flat();
+  return rows.map((row) => row.text);
 }
 
 /** @returns the scene in the rows that `lines` leave, and `lines` below it. A change that is played slowly comes first */

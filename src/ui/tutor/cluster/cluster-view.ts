@@ -230,7 +230,16 @@ export function nodeHealth(node: Node | undefined, isPowered: boolean): { health
   return { health: ready === undefined ? 'working' : 'broken', state: `NotReady${cordoned}` };
 }
 
+/** The scene and the panorama ask for every pod once a second. */
+const podViews = new WeakMap<Pod, PodView>();
+
 export function podView(pod: Pod): PodView {
+  const view = podViews.get(pod) ?? readPod(pod);
+  podViews.set(pod, view);
+  return view;
+}
+
+function readPod(pod: Pod): PodView {
   const { ready, total, status, restarts } = summarizePod(pod);
   return {
     namespace: pod.metadata.namespace ?? '',

@@ -11,11 +11,12 @@ import { type TraceRow, traceRowsOf } from '../../../sim/cluster/observe/trace.t
 import { describeFault, FAULTS, type World } from '../../../sim/cluster/world.ts';
 import { type ClusterFacts, factsOf } from '../coach/cluster-facts.ts';
 import { createMemo } from '../memo.ts';
-import { createPictureReader, inThePast } from '../panorama/panorama-reader.ts';
+import type { Panorama } from '../panorama/panorama.ts';
+import { panoramaOf } from '../panorama/panorama-of.ts';
 import type { Focus } from '../scene/focus.ts';
 import { sceneAtBeat } from '../scene/machines/beat.ts';
 import type { Scene } from '../scene/scene.ts';
-import { SceneReader } from '../scene/scene-reader.ts';
+import { sceneOf } from '../scene/scene-of.ts';
 import { createSlowlyPlayer } from '../slowly/player.ts';
 import type { TaskView } from '../task-view.ts';
 import type { Text } from '../text/en.ts';
@@ -28,6 +29,7 @@ import { xrayViewOf } from '../xray/machine.ts';
 import { subjectsOf } from '../xray/subjects.ts';
 import { ClusterClock, hurriedShare } from './cluster-clock.ts';
 import { createClusterReader } from './cluster-view.ts';
+import { DrawingMemo } from './drawing-memo.ts';
 import { History, type TypedCommand } from './history.ts';
 import type { ProcessView } from './parts-view.ts';
 import { processesOf } from './processes.ts';
@@ -59,7 +61,7 @@ export interface WorldProviderOptions {
   readonly attach?: Attach | undefined;
   /** The open task, in a lesson. */
   readonly task?: (() => TaskView) | undefined;
-  /** What the picture is about, in a lesson. */
+  /** What the scene is about, in a lesson. */
   readonly focus?: ((language: Language) => Focus) | undefined;
 }
 
@@ -76,9 +78,10 @@ export class WorldProvider implements ClusterProvider {
   readonly #options: WorldProviderOptions;
   readonly #clock: ClusterClock;
   readonly #traffic: Traffic;
-  readonly #scenes: SceneReader;
-  readonly #sceneOfBeat = createMemo<Scene>();
-  readonly #panorama: ClusterProvider['panorama'];
+  readonly #scene = new DrawingMemo<Scene>();
+  readonly #panorama = new DrawingMemo<Panorama>();
+  readonly #wholePanorama = new DrawingMemo<Panorama>();
+  readonly #pastFocus = createMemo<Focus>();
   /** Undo and a talk's step back cannot show progress, so a resumed cluster's past is rebuilt a little in each pass. */
   readonly #missingPast: ReturnType<World['rebuildPast']> | undefined;
   #shell: TutorShell | undefined;
@@ -110,21 +113,6 @@ export class WorldProvider implements ClusterProvider {
     const hasBooted = options.hasBooted === true || earliestUs > 0;
     this.#clock = new ClusterClock({ world, gateway, history, traffic: this.#traffic }, options.speed, hasBooted);
     this.cluster = createClusterReader(() => history.shown, options.task);
-    this.#scenes = new SceneReader(
-      () => history.shown,
-      (language) => {
-        const focus = options.focus?.(language);
-        return focus && history.shown !== world ? inThePast(focus) : focus;
-      },
-    );
-    this.#panorama = createPictureReader(
-      () => history.shown,
-      this.cluster,
-      (language) => {
-        const focus = options.focus?.(language);
-        return focus && history.shown !== world ? inThePast(focus) : focus;
-      },
-    );
     this.facts = factsOf(world);
     this.faults = faultsOf(world);
     this.attach = attach && ((directory, isShown) => attach(gateway, directory, isShown));
@@ -146,19 +134,19 @@ export class WorldProvider implements ClusterProvider {
     return this.world.crashes;
   }
 
-  panorama(language: Language, isWhole?: boolean) {
-    // A change that is played slowly may reach every part of the cluster.
-    return this.#panorama(language, isWhole || this.slowly.isPlaying);
+  panorama(language: Language, isWhole = false): Panorama {
+    const [{ shown }, view, focus] = [this.history, this.cluster(), this.#focus(language)];
+    const memo = isWhole ? this.#wholePanorama : this.#panorama;
+    return memo.read(shown, [view, focus, language], () => panoramaOf(shown, view, focus, language, isWhole));
   }
 
   scene(language: Language, isSwitched = false): Scene {
-    const { beat } = this.slowly;
-    if (!beat) return this.#scenes.read(language, isSwitched);
-    return this.#sceneOfBeat([beat.story, beat.index, language], () => {
-      const focus = this.#options.focus?.(language);
-      const subject = { world: beat.story.start, language, focus: focus && { ...focus, goals: {} } };
-      return sceneAtBeat(subject, beat.story, beat.index);
-    });
+    const [{ shown: world }, { beat }, focus] = [this.history, this.slowly, this.#focus(language)];
+    return this.#scene.read(world, [focus, language, isSwitched, beat?.index], () =>
+      beat
+        ? sceneAtBeat({ world, language, focus }, beat.story, beat.index)
+        : sceneOf(world, focus, language, isSwitched),
+    );
   }
 
   trace(count: number): readonly TraceRow[] {
@@ -261,6 +249,14 @@ export class WorldProvider implements ClusterProvider {
 
   get #isSecret(): boolean {
     return this.#options.task?.().isSecret === true;
+  }
+
+  /** The goals' requests were sent in the present, and say nothing about an earlier moment. */
+  #focus(language: Language): Focus | undefined {
+    const focus = this.#options.focus?.(language);
+    return focus && this.history.shown !== this.world
+      ? this.#pastFocus([focus], () => ({ ...focus, goals: {} }))
+      : focus;
   }
 
   #rewindTo(atUs: number, inputs?: number): void {

@@ -1,22 +1,20 @@
 /** A `ClusterProvider` in which nothing happens, for the time before the simulator is loaded and for benchmarks. */
 import { createMemo } from '../memo.ts';
-import { composePicture } from '../panorama/compose.ts';
+import { panoramaOfView } from '../panorama/machines.ts';
 import type { Panorama } from '../panorama/panorama.ts';
-import { emptySubject } from '../panorama/subject.ts';
 import { emptyScene, type Scene } from '../scene/scene.ts';
 import type { ClusterProvider } from '../view.ts';
 import type { ClusterView } from './parts-view.ts';
 
 export function staticCluster(view: () => ClusterView): ClusterProvider {
-  const lastPicture = createMemo<Panorama>();
+  const lastPanorama = createMemo<Panorama>();
   const lastScene = createMemo<Scene>();
   return {
     revision: 0,
     repro: '',
     crashes: [],
     cluster: view,
-    panorama: (language) =>
-      lastPicture([view(), language], () => composePicture(view(), emptySubject(), { language, isWhole: true })),
+    panorama: (language) => lastPanorama([view(), language], () => panoramaOfView(view(), language)),
     scene: (language) => lastScene([language], () => emptyScene(language)),
     trace: () => [],
     processes: () => [],

@@ -1,98 +1,85 @@
-/** The panorama, a scene for a projector: the whole cluster stays drawn, only the subject is lit, and a component that was removed leaves an empty place. */
-import { isRemoved, podsThatRun } from '../../../sim/cluster/observe/machines.ts';
-import type { World } from '../../../sim/cluster/world.ts';
-import {
-  type Card,
-  type Component,
-  isTrouble,
-  type NodeBox,
-  type Panorama,
-  type PodTile,
-  type Thing,
-} from './panorama.ts';
-import { cardsOfPanorama } from './places.ts';
-import type { Subject } from './subject.ts';
-import { broken, good } from './subjects/context.ts';
-import { wordsIn } from './words.ts';
+/** Dims what the entries of a step do not name. A fault, an empty place and a pod that outlives its kubelet stay lit. */
 
-/** @param asked  the subject of the step's own entries; if it is empty, nothing is dimmed */
-export function asPanorama(picture: Panorama, world: World, asked: Subject): Panorama {
-  const { chains, language, nodes, plane, requests } = picture;
-  const words = wordsIn[language];
-  const cards = asked.chains.flat().map(({ key }) => key);
-  const keys = new Set([...cards, ...asked.pods.keys(), ...asked.parts.keys(), ...asked.workloads.keys()]);
-  for (const node of asked.nodes.keys()) keys.add(`node/${node}`);
-  if (keys.has('deployment/kube-system/coredns')) keys.add('dns');
-  const isFault = ({ health }: Thing) => health === 'broken' || health === 'warning';
+import { fullTarget, targetOf } from '../scene/objects.ts';
+import { selectedBy } from '../scene/path/services.ts';
+import type { Subject } from '../scene/subject.ts';
+import { podsOfEntry } from '../scene/workloads.ts';
+import { type Component, isFault, isTrouble, type NodeBox, type Panorama, type Thing } from './panorama.ts';
+
+/** The entries that stand for others. */
+const meanings: Readonly<Record<string, readonly string[]>> = {
+  stage: [],
+  kubectl: ['laptop'],
+  'api-server': ['kube-apiserver'],
+  'control-plane': ['laptop', 'kube-apiserver', 'etcd'],
+  watches: ['kube-apiserver', 'kube-scheduler', 'kube-controller-manager'],
+  'close-up/controller': ['kube-controller-manager'],
+  'close-up/packet': ['kube-proxy'],
+  'close-up/scheduler': ['kube-scheduler'],
+};
+
+export function withOnlySubjectLit(panorama: Panorama, subject: Subject): Panorama {
+  const { addons, dns, nodes, plane, proxy, service, visitor } = panorama;
+  const keys = new Set(subject.entries.flatMap((entry) => keysOf(entry, panorama, subject)));
+  if (keys.size === 0) return panorama;
   const lit = <Each extends Thing>(thing: Each, isHeld = false): Each => ({
     ...thing,
-    isLit: keys.size === 0 || keys.has(thing.key) || isHeld || isFault(thing) || thing.isRemoved === true,
+    isLit: isHeld || keys.has(thing.key) || isFault(thing) || thing.isRemoved === true,
   });
-  const emptied = <Each extends Thing>(thing: Each): Each => ({
-    ...thing,
-    health: 'off',
-    word: words.removed,
-    detail: '',
-    isRemoved: true,
-  });
-  const partOf = <Each extends Thing>(part: Each): Each =>
-    part.health === 'broken' && isRemoved(world.kernel, part.key) ? emptied(part) : part;
-
-  const componentOf = (component: Component, isHeld = false): Component => {
-    const copies = component.copies.map(partOf);
-    const left = copies.filter((copy) => !copy.isRemoved);
-    const lacksMajority = component.key === 'etcd' && 2 * left.filter((copy) => !isFault(copy)).length <= copies.length;
-    const whole =
-      left.length === 0 ? emptied(component) : { ...component, ...(lacksMajority && broken(words.noMajority)) };
-    const shown = lit(whole, isHeld || copies.some((copy) => lit(copy).isLit));
-    return { ...shown, copies: copies.map((copy) => ({ ...copy, isLit: shown.isLit })), namesCopies: false };
+  const litComponent = (component: Component, isHeld = false): Component => {
+    const { isLit } = lit(component, isHeld || component.copies.some((copy) => lit(copy).isLit));
+    return { ...component, isLit, copies: component.copies.map((copy) => ({ ...copy, isLit })) };
   };
-  const [apiServer, etcd] = [componentOf(plane.apiServer), componentOf(plane.etcd)];
-  const hasApi = apiServer.health === 'good' && !etcd.isRemoved && etcd.health !== 'broken';
-
-  // Requests go on without the control plane, which is the point of taking it away.
-  if (!hasApi && keys.size > 0) keys.add(cardsOfPanorama(picture).service?.key ?? '');
-
-  const running = podsThatRun(world.kernel.state);
-  const nodeOf = (node: NodeBox): NodeBox => {
-    const parts = node.parts.map((part) => lit(partOf(part)));
-    const isReported = hasApi && parts.some(({ name, health }) => name === 'kubelet' && health === 'good');
-    // The stored status of these pods is out of date, so the scene reads their state from the node's processes.
-    const unreported = (pod: PodTile): PodTile =>
-      running.has(`${node.name} ${pod.key}`)
-        ? { ...pod, ...good(words.stillRuns('')), detail: words.stillRuns(''), lifecycle: 'ready', isLit: true }
-        : lit(pod.id && pod.lifecycle === 'ready' ? { ...pod, ...broken(words.down), lifecycle: 'running' } : pod);
-    const pods = node.pods.map((pod) => (isReported ? lit(pod, isTrouble(pod)) : unreported(pod)));
-    const hasLit = [...parts, ...pods].some(({ isLit }) => isLit);
-    return { ...lit(node, hasLit), parts, pods };
+  const litNode = (node: NodeBox): NodeBox => {
+    const parts = node.parts.map((part) => lit(part, keys.has(part.name)));
+    const pods = node.pods.map((pod) => lit(pod, isTrouble(pod) || pod.detail !== undefined));
+    return {
+      ...lit(
+        node,
+        [...parts, ...pods].some(({ isLit }) => isLit),
+      ),
+      parts,
+      pods,
+    };
   };
-
-  const isUnserved = plane.scheduler.health !== 'good';
-  const waiting = plane.waiting.map((pod) => lit(isUnserved ? { ...pod, health: 'warning' as const } : pod, true));
-  const workloads = plane.workloads.map((workload) => lit(workload));
-  const lacksPods = workloads.some(({ missing }) => missing > 0);
-  // A step that names the Service gets the card that the visitor sees.
-  const isFirst = (card: Card) => chains.flat().find(({ key }) => key === card.key) === card;
-  const cardOf = (card: Card): Card => lit(card.key === 'dns' && card.word === words.pods(0) ? emptied(card) : card);
   return {
-    ...picture,
-    isPanorama: true,
-    // The strip counts what it shows, so the count of lost requests belongs to this moment of the talk.
-    requests: requests && { ...requests, caption: '' },
-    chains: chains.map((chain) => chain.filter(isFirst).map(cardOf)).filter((chain) => chain.length > 0),
-    nodes: nodes.map(nodeOf),
+    ...panorama,
+    visitor: visitor && lit(visitor),
+    proxy: proxy && lit(proxy, keys.has('rules')),
+    // Requests go on without the control plane, which is the point of taking it away.
+    service: service && lit(service, isFault(plane.you)),
+    dns: dns && lit(dns),
+    nodes: nodes.map(litNode),
+    addons: addons.map((addon) => lit(addon)),
     plane: {
       ...plane,
-      apiServer,
-      etcd,
-      scheduler: componentOf(plane.scheduler, waiting.length > 0),
-      controllers: componentOf(plane.controllers, lacksPods),
-      you: lit(
-        { ...plane.you, name: 'kubectl', ...(hasApi ? good(words.works) : broken(words.fails)) },
-        keys.has('kubectl'),
-      ),
-      waiting,
-      workloads,
+      apiServer: litComponent(plane.apiServer),
+      etcd: litComponent(plane.etcd),
+      scheduler: litComponent(plane.scheduler, plane.waitingCount > 0),
+      controllers: litComponent(plane.controllers, plane.missingCount > 0),
+      you: lit(plane.you),
     },
   };
+}
+
+/** @returns the keys of things, or the name of a program for all its copies */
+function keysOf(entry: string, { addons, nodes, plane }: Panorama, { world }: Subject): readonly string[] {
+  const [kind, name] = entry.split('/');
+  const meaning = meanings[entry];
+  if (meaning) return meaning;
+  if (entry === 'addons') return ['dns', ...addons.map(({ key }) => key)];
+  if (entry === 'nodes' || entry === 'pod-network') return nodes.map(({ key }) => key);
+  if (name === undefined || kind === 'node') return [entry];
+  if (kind === 'copies' || kind === 'close-up') return [name];
+  if (kind === 'machine') {
+    const { apiServer, controllers, etcd, scheduler } = plane;
+    const parts = [
+      ...nodes.flatMap((node) => node.parts),
+      ...[apiServer, controllers, etcd, scheduler].flatMap(({ copies }) => copies),
+    ];
+    return parts.flatMap(({ key }) => (key.startsWith(`${name}/`) ? key : []));
+  }
+  const target = fullTarget(entry);
+  const owners = target.startsWith('service/') ? selectedBy(world, target) : [entry];
+  return [target, ...owners.flatMap((owner) => podsOfEntry(world, owner)).map(targetOf)];
 }

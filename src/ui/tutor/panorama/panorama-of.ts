@@ -1,97 +1,117 @@
-/** The one function from a cluster to its scene. */
-
-import { waysOf } from '../../../sim/cluster/observe/requests/ways.ts';
+/** The one function from a cluster to its panorama. */
+import { hasWatch } from '../../../sim/cluster/observe/components.ts';
+import { etcdServersOf } from '../../../sim/cluster/observe/etcd.ts';
+import { isRemoved } from '../../../sim/cluster/observe/machines.ts';
+import { isOver } from '../../../sim/cluster/observe/objects.ts';
+import { processOf } from '../../../sim/cluster/observe/processes.ts';
 import type { World } from '../../../sim/cluster/world.ts';
-import { chartOf } from '../charts/chart-of.ts';
-import { isPart } from '../cluster/cluster-map.ts';
+import type { Pod } from '../../../sim/k8s/api/types.ts';
 import type { ClusterView } from '../cluster/parts-view.ts';
+import { closeUpOf } from '../scene/close-up-of.ts';
+import { entriesOf } from '../scene/entries.ts';
 import type { Focus } from '../scene/focus.ts';
-import { composePicture, type Showing } from './compose.ts';
-import { asPanorama } from './lighting.ts';
-import { hasTrouble, type Panorama } from './panorama.ts';
-import { emptySubject } from './subject.ts';
-import { addCauses, addErrorsOfParts } from './subjects/causes.ts';
-import { closeUpOf } from './subjects/close-up.ts';
-import { fullTarget, type PictureContext, pictureContextOf } from './subjects/context.ts';
-import { lightEntries } from './subjects/entries.ts';
-import { lightLesson, markOpenGoal } from './subjects/lesson-subject.ts';
-import { addStrays } from './subjects/machines.ts';
-import { requestsOf } from './subjects/requests.ts';
-import { dnsCard } from './subjects/traffic.ts';
-import { callerOf, markLostWires, recentRequests, tripsOf } from './subjects/trips.ts';
-import { lightWhole, wayTo } from './subjects/whole.ts';
-import { isOfSystem } from './tiles.ts';
+import { replicasOf } from '../scene/machines/subject-pods.ts';
+import { idOf, targetOf } from '../scene/objects.ts';
+import { serviceNamed } from '../scene/path/services.ts';
+import type { Subject } from '../scene/subject.ts';
+import { isOfSystem, podsOfEntry, podsOfWorkload, workloadsIn } from '../scene/workloads.ts';
+import type { Language } from '../text/language.ts';
+import { withOnlySubjectLit } from './lighting.ts';
+import { panoramaOfView, type Refine } from './machines.ts';
+import { broken, type Component, good, isTrouble, type Panorama, type Thing, unrevealed, warning } from './panorama.ts';
+import { podTilesOf, reportedTile } from './pods.ts';
+import { endpointsOf, websiteOf } from './website.ts';
+import { wordsIn } from './words.ts';
 
-/** Outside a lesson the cluster's own pods are drawn, unless add-ons have brought more than this. */
-const fewSystemPods = 4;
-
-const noLesson: Focus = { lesson: { goals: {}, mode: 'fix', picture: [], track: 'tour' }, isSecret: false, goals: {} };
-
-/** @param focus  without it, the picture shows the whole cluster */
-export function pictureOf(world: World, view: ClusterView, focus: Focus | undefined, showing: Showing): Panorama {
-  const { language } = showing;
-  // A panorama, a close-up and a statechart would all show a cause.
-  const entries = focus && !focus.isSecret && !showing.isWhole ? focus.lesson.picture : [];
-  const after = (start: string) => entries.find((entry) => entry.startsWith(start))?.slice(start.length);
-  const [program, closeUp] = [after('chart/'), after('close-up/')];
-  const context = pictureContextOf(world, focus ?? noLesson, language);
-  if (program !== undefined) context.subject.chart = chartOf(world, program, language, focus?.stepText ?? '');
-  const picture =
-    focus && entries.includes('stage')
-      ? panoramaOf(context, view, focus, showing)
-      : sceneOf(context, view, focus, showing);
-  return closeUp === undefined ? picture : { ...picture, closeUp: closeUpOf(context, closeUp, picture) };
+/**
+ * @param view     it hides the state of the components while the cause is secret
+ * @param isWhole  nothing is dimmed, and there is no close-up
+ */
+export function panoramaOf(
+  world: World,
+  view: ClusterView,
+  focus: Focus | undefined,
+  language: Language,
+  isWhole = false,
+): Panorama {
+  const entries = focus ? entriesOf(focus) : [];
+  const subject: Subject = { world, language, focus, entries };
+  const refine = refinerOf(subject);
+  const { gone, ...website } = websiteOf(subject);
+  const hasApi = panoramaOfView(view, language, [], refine).plane.you.health === 'good';
+  const pods = podTilesOf(subject, view, hasApi).filter(({ key }) => key !== website.visitor?.key);
+  const { plane, ...machines } = panoramaOfView(view, language, [...pods, ...gone], refine);
+  const workloads = workloadsIn(world).filter(({ metadata }) => !isOfSystem(metadata.namespace));
+  const whole: Panorama = {
+    ...machines,
+    ...website,
+    isAskedFor: entries.includes('stage') && !focus?.isSecret,
+    dns: dnsOf(subject),
+    addons: entries.includes('addons') ? addonsOf(subject) : [],
+    plane: {
+      ...plane,
+      scheduler: withWatch(subject, plane.scheduler),
+      controllers: withWatch(subject, plane.controllers),
+      missingCount: workloads.reduce((sum, workload) => sum + replicasOf(world, workload).lacking, 0),
+    },
+  };
+  if (isWhole || !whole.isAskedFor) return whole;
+  const closeUp = entries.find((entry) => entry.startsWith('close-up/'))?.slice('close-up/'.length);
+  return {
+    ...withOnlySubjectLit(whole, subject),
+    closeUp: closeUp === undefined ? undefined : closeUpOf(closeUp, subject),
+  };
 }
 
-/** Lessons ask for it with the entry `stage`. An audience sees no goals, and no notes that would move the other shapes. */
-function panoramaOf(withGoals: PictureContext, view: ClusterView, { lesson }: Focus, showing: Showing): Panorama {
-  const context: PictureContext = { ...withGoals, goals: [], isBuilding: false };
-  const { subject, world } = context;
-  const asked = emptySubject();
-  lightEntries({ ...context, subject: asked }, lesson.picture);
-  subject.isPanorama = true;
-  if (lesson.requests !== undefined && lesson.requests !== 'laptop') lightClient(context, lesson.requests);
-  lightWhole(context);
-  // Its pods stay off the nodes, also while they start or end.
-  subject.chains.push([dnsCard({ ...context, subject: emptySubject() })]);
-  lightEntries(context, lesson.picture);
-  addStrays(context, view.pods);
-  subject.requests = lesson.requests === undefined ? recentRequests(context) : requestsOf(world, lesson.requests);
-  subject.trips = tripsOf(context);
-  return asPanorama(composePicture(view, subject, showing), world, asked);
+const emptyPlace = (word: string) => ({ health: 'off', word, isRemoved: true }) as const;
+
+/** A program that nothing starts leaves an empty place; on bare machines it may never have been there. A member of etcd needs a leader. */
+function refinerOf({ language, world }: Subject): Refine {
+  const words = wordsIn[language];
+  const isBare = world.spec.machines === 'bare';
+  const leaderless = etcdServersOf(world.kernel.state).filter(
+    ({ isInPod, leader }) => !isInPod && leader === undefined,
+  );
+  return ({ health, id, state }) => {
+    if (health === 'good')
+      return leaderless.some(({ host }) => id === `${host}/etcd`) ? { health: 'working' } : undefined;
+    const isAbsent = state === 'down' || (isBare && state === 'not yet');
+    return isAbsent && isRemoved(world.kernel, id) ? emptyPlace(isBare ? words.notStarted : words.removed) : undefined;
+  };
 }
 
-function sceneOf(context: PictureContext, view: ClusterView, focus: Focus | undefined, showing: Showing): Panorama {
-  const { language } = showing;
-  const { lesson, isSecret } = focus ?? noLesson;
-  const isWhole = showing.isWhole || focus === undefined;
-  const { subject, world } = context;
-  if (focus) lightLesson(context, lesson);
-  else
-    subject.showsSystem = view.pods.filter((pod) => isOfSystem(pod.namespace) && !isPart(pod)).length <= fewSystemPods;
-  if (lesson.requests !== undefined && lesson.requests !== 'laptop') lightClient(context, lesson.requests);
-  // Which other objects exist may be the answer.
-  if (!isSecret) {
-    if (isWhole) lightWhole(context);
-    addCauses(context);
-    addErrorsOfParts(context, view);
-    addStrays(context, view.pods);
-    markLostWires(context);
-  }
-  subject.requests = lesson.requests === undefined ? recentRequests(context) : requestsOf(world, lesson.requests);
-  subject.trips = tripsOf(context);
-  const compose = () => composePicture(view, subject, { language, isWhole });
-  const picture = compose();
-  // The picture of an exercise is often only its setting, which an open goal must not blame.
-  return lesson.track !== 'practice' && !hasTrouble(picture) && markOpenGoal(context) ? compose() : picture;
+/** For the entry `watches`, a component that runs without a watch on the API server is broken. */
+function withWatch({ entries, focus, language, world }: Subject, component: Component): Component {
+  const { state } = world.kernel;
+  const isChecked = entries.includes('watches') && !focus?.isSecret;
+  const runs = isChecked && component.copies.some(({ key }) => processOf(state, key)?.paused === false);
+  return runs && !hasWatch(state, component.key) ? { ...component, ...broken(wordsIn[language].noWatch) } : component;
 }
 
-/** The pod that keeps sending requests stays in the picture, with the Service that it calls. */
-function lightClient(context: PictureContext, pod: string): void {
-  const key = fullTarget(`pod/${pod}`);
-  if (context.subject.visitors.has(key)) return;
-  context.subject.visitors.add(key);
-  const called = new Set(waysOf(context.world.kernel.state).flatMap((way) => (callerOf(way) === key ? way.ip : [])));
-  const service = context.all('Service').findLast(({ spec }) => called.has(spec.clusterIP ?? ''));
-  if (service) lightEntries(context, [key, ...wayTo(context, service).slice(-1)]);
+function dnsOf({ focus, language, world }: Subject): Thing | undefined {
+  const words = wordsIn[language];
+  const service = serviceNamed(world, 'service/kube-system/kube-dns');
+  if (!service) return undefined;
+  const dns = { key: 'dns', id: idOf(service), name: 'DNS', isLit: true };
+  if (focus?.isSecret) return { ...dns, ...unrevealed };
+  const pods = podsOfEntry(world, 'pods/kube-system/k8s-app=kube-dns').map((pod) => reportedTile(pod, words));
+  if (pods.length === 0) return { ...dns, ...emptyPlace(words.removed) };
+  const { health, word } =
+    pods.find(isTrouble) ?? (endpointsOf(world, service).length > 0 ? good(words.up) : broken(words.endpoints(0)));
+  return { ...dns, health, word };
+}
+
+/** The workloads in the namespaces of the system. */
+function addonsOf({ focus, language, world }: Subject): Thing[] {
+  const words = wordsIn[language];
+  const isAlive = (pod: Pod) => !isOver(pod) && !pod.metadata.deletionTimestamp;
+  return workloadsIn(world)
+    .filter(({ kind, metadata }) => !kind.endsWith('Job') && isOfSystem(metadata.namespace))
+    .map((workload) => {
+      const pods = podsOfWorkload(world, workload).filter(isAlive);
+      const ready = pods.filter((pod) => reportedTile(pod, words).health === 'good').length;
+      const counted = ready < pods.length ? warning(words.readyOf(ready, pods.length)) : good(words.pods(ready));
+      const state = focus?.isSecret ? unrevealed : pods.length === 0 ? emptyPlace(words.removed) : counted;
+      return { key: targetOf(workload), id: idOf(workload), name: workload.metadata.name, isLit: true, ...state };
+    });
 }

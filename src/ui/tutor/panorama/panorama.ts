@@ -1,34 +1,32 @@
 /**
- * The scene as plain data. From top to bottom: visitors, Services and what pods are given; the nodes with their pods; the control plane.
- * `ink/picture` lays it out in characters, `web/drawing` in SVG, and `describe-picture.ts` in sentences.
+ * The panorama as plain data. From top to bottom: a visitor and its Service, the nodes with their pods, and the control plane.
+ * `ink/panorama` draws it in characters, and `web/drawing` in SVG.
  */
-import type { LessonLanguage } from '../../../lessons/lesson.ts';
-import type { Chart } from '../charts/chart.ts';
 import type { CloseUp } from '../close-ups/close-up.ts';
 import type { Health } from '../health.ts';
+import type { Language } from '../text/language.ts';
 
 export interface Panorama {
-  readonly language: LessonLanguage;
-  readonly requests: Requests | undefined;
-  /** What stands above the nodes, the most important chain first. */
-  readonly chains: readonly Chain[];
+  readonly language: Language;
+  /** The lesson's step asks for it with the entry `stage`. */
+  readonly isAskedFor: boolean;
+  readonly requests?: Requests | undefined;
+  /** The pod that keeps sending requests. It is not drawn on its node. */
+  readonly visitor?: Thing | undefined;
+  /** The kube-proxy on the visitor's node, for the entry `rules`. */
+  readonly proxy?: Thing | undefined;
+  readonly service?: Service | undefined;
+  readonly dns?: Thing | undefined;
   readonly nodes: readonly NodeBox[];
-  /** The nodes of a large cluster that have no box. */
-  readonly otherNodes: readonly Thing[];
   readonly plane: ControlPlane;
-  /** From a user through a binding and a role to a verb. */
-  readonly access: readonly Chain[];
-  /** The requests that have just ended, oldest first. */
+  /** For the entry `addons`. */
+  readonly addons: readonly Thing[];
+  /** The visitor's requests that have just ended, oldest first. */
   readonly trips: readonly Trip[];
-  /** A step can ask for a statechart instead of the cluster. */
-  readonly chart: Chart | undefined;
-  /** The scene is drawn for a projector: large, and with a fixed place for everything. */
-  readonly isPanorama?: boolean;
-  /** Explains the subject, below or beside the scene. */
   readonly closeUp?: CloseUp | undefined;
 }
 
-/** `word` names the state, and is empty if `health` is `unrevealed`: there is no state, or it is not known or not revealed yet. */
+/** `word` names the state, and is empty if `health` is `unrevealed`. */
 export interface State {
   readonly health: Health;
   readonly word: string;
@@ -38,27 +36,18 @@ export interface Thing extends State {
   /** Stays the same while the thing changes and moves. */
   readonly key: string;
   readonly name: string;
-  /** One telling fact, such as `selector app=web`; may be empty. */
-  readonly detail: string;
   /** What the X-ray opens for it. */
   readonly id?: string | undefined;
-  /** It belongs to the subject. The rest is dimmed, folded or left out. */
+  /** One more fact, such as `still running`. */
+  readonly detail?: string | undefined;
+  /** It belongs to the subject, or is in trouble. The rest is dimmed. */
   readonly isLit: boolean;
   /** Nothing starts it any more, so it leaves an empty place. One that is started and fails is `broken` instead. */
   readonly isRemoved?: boolean;
 }
 
-/** From left to right. */
-export type Chain = readonly Card[];
-
-export interface Card extends Thing {
-  /** A `pill` passes requests on, a `tag` is a stored object, a `fence` is a NetworkPolicy, and a `note` is a fact about something else. */
-  readonly shape: 'fence' | 'note' | 'pill' | 'tag' | 'visitor';
-  /** `Service`; empty if the name says it. */
-  readonly kind: string;
-  /** Of the arrow to the next card. Without it the two only stand side by side. */
-  readonly link?: Health | undefined;
-  readonly wires?: readonly Wire[] | undefined;
+export interface Service extends Thing {
+  readonly wires: readonly Wire[];
 }
 
 export interface Wire {
@@ -72,39 +61,26 @@ export type PodLifecycle = 'done' | 'gone' | 'leaving' | 'ready' | 'running' | '
 
 /** Its `name` is the end that tells replicas apart. */
 export interface PodTile extends Thing {
-  /** The name without its generated end; empty if it has none. */
+  /** The name of its workload; empty if its name has no generated end. */
   readonly group: string;
   readonly lifecycle: PodLifecycle;
-  readonly restarts: number;
-  /** A NetworkPolicy of the picture selects it. */
-  readonly isFenced: boolean;
+  /** Empty if it has none. */
+  readonly node: string;
 }
 
 export interface NodeBox extends Thing {
   readonly pods: readonly PodTile[];
-  /** Pods without a tile: those of the system, and those beyond the limit. */
-  readonly morePods: number;
   /** Its kubelet and kube-proxy, and its container runtime if that is in trouble. */
   readonly parts: readonly Thing[];
-  /** The share of its scarcest resource that is requested, 0…1. Set while scheduling is the subject. */
-  readonly used?: number | undefined;
 }
 
 export interface Component extends Thing {
   /** Named by their machines. */
   readonly copies: readonly Copy[];
-  /** Its copies are the subject, so a layout names each of them. */
-  readonly namesCopies: boolean;
 }
 
 export interface Copy extends Thing {
   readonly isLeader: boolean;
-}
-
-export interface Workload extends Thing {
-  readonly kind: string;
-  /** Pods that it wants and that do not exist. */
-  readonly missing: number;
 }
 
 export interface ControlPlane {
@@ -114,12 +90,11 @@ export interface ControlPlane {
   readonly controllers: Component;
   /** Whether the learner's kubectl works. */
   readonly you: Thing;
-  /** Pods without a node. */
+  /** Some of the pods without a node, and the number of all. */
   readonly waiting: readonly PodTile[];
-  readonly moreWaiting: number;
-  readonly workloads: readonly Workload[];
-  /** The load balancer, and the control plane's machines that have no box among the nodes. */
-  readonly machines: readonly Thing[];
+  readonly waitingCount: number;
+  /** Pods that a workload wants and that do not exist. */
+  readonly missingCount: number;
 }
 
 /** The latest requests of a client. */
@@ -129,41 +104,27 @@ export interface Requests {
   readonly answered: readonly boolean[];
   /** Grows with each request. */
   readonly count: number;
-  /** What the client logged about the last one. */
-  readonly caption: string;
 }
 
-/** A real request, by the keys of the things that it passed. */
+/** A real request to the Service. */
 export interface Trip {
   readonly key: string;
-  /** A visitor or a pod; undefined if the caller is not drawn. */
-  readonly from: string | undefined;
-  /** The last card that it reached. */
-  readonly via: string | undefined;
-  /** The pod to which it was sent. */
+  /** The key of the pod to which it was sent. */
   readonly to: string | undefined;
   readonly isAnswered: boolean;
 }
 
 export const unrevealed: State = { health: 'unrevealed', word: '' };
+export const good = (word: string): State => ({ health: 'good', word });
+export const warning = (word: string): State => ({ health: 'warning', word });
+export const broken = (word: string): State => ({ health: 'broken', word });
 
 /** Whether the state is not as it should be. `off` is no trouble: a finished pod, a workload scaled to zero. */
 export function isTrouble(state: Pick<State, 'health'> | undefined): boolean {
   return state !== undefined && state.health !== 'good' && state.health !== 'unrevealed' && state.health !== 'off';
 }
 
-/** The things of the control plane, without the copies of its components. */
-export function thingsOfPlane(plane: ControlPlane): Thing[] {
-  const { apiServer, controllers, etcd, machines, scheduler, waiting, workloads, you } = plane;
-  return [scheduler, ...waiting, controllers, ...workloads, apiServer, etcd, you, ...machines];
-}
-
-export function thingsOfNodes(nodes: readonly NodeBox[]): Thing[] {
-  return nodes.flatMap((node) => [node, ...node.pods, ...node.parts]);
-}
-
-export const isLitTrouble = (thing: Thing): boolean => thing.isLit && isTrouble(thing);
-
-export function hasTrouble({ access, chains, nodes, plane }: Panorama): boolean {
-  return [...chains.flat(), ...thingsOfNodes(nodes), ...thingsOfPlane(plane), ...access.flat()].some(isLitTrouble);
+/** A trouble that is not on its way to being well. */
+export function isFault({ health }: Pick<State, 'health'>): boolean {
+  return health === 'broken' || health === 'warning';
 }

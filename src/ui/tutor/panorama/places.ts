@@ -1,21 +1,10 @@
-/** The places of the panorama's shapes, for the terminal and the page. It reads only the picture, so drawing does not load the simulation. */
+/** What the terminal and the page write at the places of the panorama. */
 import type { Component, Panorama, PodTile, State } from './panorama.ts';
 import { wordsIn } from './words.ts';
 
-/** The cards of a panorama by their places: the visitor's way to a Service, the cluster's DNS, and the others. */
-export function cardsOfPanorama({ chains }: Panorama) {
-  const cards = chains.flat();
-  const service = cards.find(({ kind, shape }) => kind === 'Service' && shape === 'pill');
-  const visitor = cards.find(({ shape }) => shape === 'visitor');
-  const dns = cards.find(({ key }) => key === 'dns');
-  const placed = [service?.key, visitor?.key, dns?.key];
-  const others = chains.map((chain) => chain.filter(({ key }) => !placed.includes(key)));
-  return { dns, service, visitor, others: others.filter((chain) => chain.length > 0) };
-}
-
 /** The captions below the pods of a node: one if all pods have the same caption, else one for each pod. */
 export function captionsOfPods(pods: readonly PodTile[]): State[] {
-  const captions = pods.map(({ detail, health, word }) => ({ health, word: health === 'good' ? detail : word }));
+  const captions = pods.map(({ detail = '', health, word }) => ({ health, word: health === 'good' ? detail : word }));
   return captions.every(({ word }) => word === captions[0]?.word) ? captions.slice(0, 1) : captions;
 }
 
@@ -30,12 +19,10 @@ export interface Station {
 
 /** From left to right. */
 export function stationsOf({ language, plane }: Panorama) {
-  const { apiServer, controllers, etcd, moreWaiting, scheduler, waiting, workloads } = plane;
+  const { apiServer, controllers, etcd, missingCount: missing, scheduler, waiting, waitingCount } = plane;
   const idle = (component: Component): Station => ({ component, waiting: [], missing: 0, backlog: '' });
-  const missing = workloads.reduce((sum, workload) => sum + workload.missing, 0);
-  const pending = waiting.length === 0 ? '' : `${waiting.length + moreWaiting} Pending`;
   return [
-    { ...idle(scheduler), waiting, backlog: pending },
+    { ...idle(scheduler), waiting, backlog: waitingCount === 0 ? '' : `${waitingCount} Pending` },
     { ...idle(controllers), missing, backlog: missing === 0 ? '' : wordsIn[language].lacksPods(missing) },
     idle(apiServer),
     idle(etcd),

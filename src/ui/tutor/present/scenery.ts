@@ -9,9 +9,9 @@ export interface Scenery {
   readonly scene?: Scene | undefined;
 }
 
-/** A step with `stage` has the panorama, and so has a speaker who asks for the whole cluster. */
+/** A step with `stage` has the panorama, and so has a speaker who asks for the whole cluster. `slowly` plays in the scene. */
 export function sceneryOf({ cluster, state }: ViewModel): Scenery {
   const isWhole = state.stage.pane === 'cluster' || state.overlays.includes('map');
-  const panorama = cluster.panorama(state.language, isWhole);
-  return isWhole || panorama.isPanorama ? { panorama } : { scene: cluster.scene(state.language) };
+  const panorama = cluster.traffic().beat ? undefined : cluster.panorama(state.language, isWhole);
+  return panorama && (isWhole || panorama.isAskedFor) ? { panorama } : { scene: cluster.scene(state.language) };
 }

@@ -16,6 +16,14 @@ const en = {
   requestEnds: (name: string) => `the request does not reach ${name}`,
   requestsFail: 'some requests fail',
   requestsAnswered: 'Requests are answered',
+  /** What the signs of a pod mean. */
+  signs: {
+    wanted: 'a pod that is wanted and does not exist',
+    waiting: 'a pod that waits for a node, or starts',
+    unready: 'a pod that runs and is not Ready',
+    leaving: 'a pod that is ending',
+    done: 'a pod that has finished',
+  },
 };
 
 const es: typeof en = {
@@ -32,6 +40,13 @@ const es: typeof en = {
   requestEnds: (name) => `la petición no llega a ${name}`,
   requestsFail: 'algunas peticiones fallan',
   requestsAnswered: 'Las peticiones reciben respuesta',
+  signs: {
+    wanted: 'un pod que debería existir y no existe',
+    waiting: 'un pod que espera un nodo, o que arranca',
+    unready: 'un pod en marcha que no está Ready',
+    leaving: 'un pod que termina',
+    done: 'un pod que ya terminó',
+  },
 };
 
 export type SpokenWords = typeof en;

@@ -81,7 +81,7 @@ function factSentence({ kind, facts }: Beat, words: SlowlyWords, level: Detail):
   };
   const who = usual[program] ?? words.program(program, hosts);
   const controller = (owner: string) => (who === words.manager && owner !== '' ? words.controller(owner) : who);
-  const details = listOf(unique(facts.map((fact) => fact.detail)), words);
+  const details = listOf(unique(facts.map((fact) => fact.detail)).sort(), words);
   const quote = clip(
     detail.replace(/\s+/g, ' ').replace(/\. (no new claims|preemption:).*|\.$/, ''),
     longestQuote,

@@ -4,8 +4,8 @@ import { glyphs, type Health } from '../health.ts';
 import { hasViewBeside, screenContextOf } from '../input/key-context.ts';
 import { type Binding, type KeyContext, keymap } from '../input/keymap.ts';
 import { holds } from '../matching.ts';
-import { lifecycleSigns, missingSign } from '../panorama/signs.ts';
-import { wordsIn } from '../panorama/words.ts';
+import { podSigns } from '../scene/signs.ts';
+import { sceneWordsIn } from '../scene/spoken-words.ts';
 import { textFor } from '../text/language.ts';
 import type { ViewModel } from '../view-model.ts';
 import { type KnownWord, wordsOf } from '../words.ts';
@@ -28,7 +28,7 @@ export type Entry = readonly [
 ];
 
 const legendOrder: readonly Health[] = ['good', 'working', 'warning', 'broken', 'off', 'unknown', 'unrevealed'];
-const lifecycles = ['waiting', 'starting', 'running', 'leaving'] as const;
+const podStages = ['wanted', 'waiting', 'unready', 'leaving', 'done'] as const;
 
 /**
  * @param bindings  the keys that work in this medium
@@ -83,11 +83,16 @@ export function wordEntries(words: readonly KnownWord[], { policy, state, text }
 }
 
 function legendEntries({ state, text }: ViewModel): Entry[] {
-  const { signs } = wordsIn[state.language];
+  const { signs } = sceneWordsIn[state.language];
   return [
     ...legendOrder.map((tone): Entry => [glyphs[tone], text.cluster.legend[tone], { tone }]),
-    [missingSign, signs.missing, { tone: 'warning' }],
-    ...lifecycles.map((lifecycle): Entry => [lifecycleSigns[lifecycle] ?? '', signs[lifecycle], { tone: 'working' }]),
+    ...podStages.map(
+      (stage): Entry => [
+        podSigns[stage],
+        signs[stage],
+        { tone: stage === 'leaving' || stage === 'done' ? 'off' : 'warning' },
+      ],
+    ),
   ];
 }
 

@@ -1,5 +1,5 @@
 /** Lays out a visitor's requests, and chains of cards in rows. */
-import { type Card, type Chain, isTrouble, type Requests } from '../../tutor/panorama/panorama.ts';
+import { isTrouble, type Requests, type Thing } from '../../tutor/panorama/panorama.ts';
 import {
   arrowhead,
   bottomOf,
@@ -18,6 +18,13 @@ import {
   widthOf,
 } from './drawing.ts';
 import { plainShape, type Sketch, shapeOf, switchRoom, toggleOf } from './sketch.ts';
+
+export interface Card extends Thing {
+  /** A `pill` passes requests on, and a `tag` is a stored object. */
+  readonly shape: 'pill' | 'tag' | 'visitor';
+  /** `Service`; empty if the name says it. */
+  readonly kind: string;
+}
 
 const rowGap = 16;
 
@@ -58,7 +65,7 @@ export function drawRequests(sketch: Sketch, { answered, count, name }: Requests
 type Line = readonly [text: string, font: Font, tone?: Card['health']];
 
 function linesOf(card: Card): Line[] {
-  const { detail, health, kind, name } = card;
+  const { detail = '', health, kind, name } = card;
   const lines: Line[] = [
     [`${kind} ${name}`.trim(), 'title'],
     [stateWords(card), 'text', health],
@@ -68,20 +75,19 @@ function linesOf(card: Card): Line[] {
 }
 
 /** Round ends and a folded corner need more room. */
-const marginOf = ({ shape }: Card, { isNarrow }: Sketch) =>
-  (shape === 'note' || shape === 'fence' ? 12 : 17) - 4 * Number(isNarrow);
+const marginOf = ({ isNarrow }: Sketch) => (isNarrow ? 13 : 17);
 
 function cardWidth(sketch: Sketch, card: Card): number {
   const text = Math.max(...linesOf(card).map(([line, font]) => widthOf(line, font)));
   const toggle = toggleOf(sketch, card, '') ? switchRoom : 0;
   return Math.min(
     sketch.isNarrow ? sketch.width : sketch.width * 0.6,
-    Math.max(targetSize, text) + toggle + 2 * marginOf(card, sketch),
+    Math.max(targetSize, text) + toggle + 2 * marginOf(sketch),
   );
 }
 
-/** @returns the y below the cards */
-export function drawCards(sketch: Sketch, chains: readonly Chain[], top: number): number {
+/** An arrow leads from each card of a chain to the next. @returns the y below the cards */
+export function drawCards(sketch: Sketch, chains: readonly (readonly Card[])[], top: number): number {
   const gap = sketch.isNarrow ? 18 : 36;
   const widthOfRow = (cards: readonly Card[]) => cards.reduce((sum, card) => sum + cardWidth(sketch, card) + gap, -gap);
   const rows: Card[][] = [];
@@ -93,7 +99,7 @@ export function drawCards(sketch: Sketch, chains: readonly Chain[], top: number)
     }
 
   let y = top;
-  let previous: { readonly card: Card; readonly area: Rectangle } | undefined;
+  let previous: Rectangle | undefined;
   for (const row of rows) {
     const heightOf = (card: Card) =>
       Math.max(sketch.switches ? targetSize + 2 : 0, 14 + lineHeight * linesOf(card).length);
@@ -107,15 +113,13 @@ export function drawCards(sketch: Sketch, chains: readonly Chain[], top: number)
         height: heightOf(card),
       };
       drawCard(sketch, card, area);
-      if (previous?.card.link !== undefined) {
+      if (previous && !chains.some(([first]) => first === card)) {
         const way =
-          card === row[0]
-            ? elbow(bottomOf(previous.area), topOf(area), y - rowGap / 2)
-            : [rightOf(previous.area), leftOf(area)];
-        sketch.wires.push({ kind: 'request', health: previous.card.link, path: pathOf(way) });
-        sketch.wires.push({ kind: 'head', health: previous.card.link, path: arrowhead(way) });
+          card === row[0] ? elbow(bottomOf(previous), topOf(area), y - rowGap / 2) : [rightOf(previous), leftOf(area)];
+        sketch.wires.push({ kind: 'request', health: 'unrevealed', path: pathOf(way) });
+        sketch.wires.push({ kind: 'head', health: 'unrevealed', path: arrowhead(way) });
       }
-      previous = { card, area };
+      previous = area;
       x += area.width + gap;
     }
     y += rowHeight + rowGap;
@@ -130,7 +134,7 @@ function drawCard(sketch: Sketch, card: Card, area: Rectangle): void {
     ([text, font, tone], row): Label => ({
       x: room / 2,
       y: area.height / 2 + (row - (lines.length - 1) / 2) * lineHeight,
-      text: fitted(room - marginOf(card, sketch), font, text),
+      text: fitted(room - marginOf(sketch), font, text),
       font,
       tone,
       anchor: 'middle',
@@ -138,6 +142,6 @@ function drawCard(sketch: Sketch, card: Card, area: Rectangle): void {
   );
   const title = card.kind === 'kube-proxy' ? card.kind : `${card.kind} ${card.name}`.trim();
   const shape = shapeOf(sketch, card, card.shape, area, labels, title);
-  const isAbsent = card.id === undefined && card.word === sketch.words.missing;
+  const isAbsent = card.word === sketch.words.missing;
   sketch.shapes.push({ ...shape, looks: `${isTrouble(card) ? 'troubled' : ''}${isAbsent ? ' dashed' : ''}` });
 }

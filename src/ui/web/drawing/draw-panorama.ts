@@ -1,7 +1,7 @@
 /** Draws the panorama for SVG. */
 import type { TrafficView } from '../../tutor/cluster/traffic-view.ts';
-import { describePicture, describeRequests } from '../../tutor/panorama/describe-picture.ts';
-import type { Card, Panorama, Requests } from '../../tutor/panorama/panorama.ts';
+import { describePanorama, describeRequests } from '../../tutor/panorama/describe-panorama.ts';
+import type { Panorama, Requests } from '../../tutor/panorama/panorama.ts';
 import type { Language } from '../../tutor/text/language.ts';
 import { drawRequests } from './cards.ts';
 import type { Drawing, Shape } from './drawing.ts';
@@ -24,19 +24,22 @@ export interface DrawOptions {
 export function drawStrip(requests: Requests, width: number, language: Language): Drawing {
   const sketch = createSketch(width, language, true);
   const height = drawRequests(sketch, requests);
-  const description = describeRequests(requests, sketch.words);
+  const description = describeRequests(requests, language);
   return { width, height, description, frames: [], wires: [], shapes: sketch.shapes, flights: [] };
 }
 
 export function drawPanorama(panorama: Panorama, options: DrawOptions): Drawing {
   const { isStage = false, marks, switches, traffic, width } = options;
-  const { chains, language, plane, trips } = panorama;
+  const { language, plane, service, trips } = panorama;
   const sketch = createSketch(width, language, isStage, switches);
   const { height, nodesTop } = layOut(sketch, panorama);
-  drawWires(sketch, chains.flat().map(withDimmedWires), nodesTop);
+  if (service) drawWires(sketch, service, nodesTop);
 
   const flights = traffic
-    ? [...trips.flatMap((trip) => flightOfTrip(sketch, chains, trip, nodesTop)), ...flightsOfMessages(sketch, traffic)]
+    ? [
+        ...trips.flatMap((trip) => flightOfTrip(sketch, panorama, trip, nodesTop)),
+        ...flightsOfMessages(sketch, traffic),
+      ]
     : [];
   const ends = new Set(
     traffic?.beat
@@ -57,25 +60,11 @@ export function drawPanorama(panorama: Panorama, options: DrawOptions): Drawing 
   return {
     width,
     height: Math.ceil(height) + 2,
-    description: describePicture(panorama).join(' '),
+    description: describePanorama(panorama),
     caption: traffic?.beat && `${traffic.beat.index + 1}/${traffic.beat.count} · ${traffic.beat.sentence}`,
     frames: sketch.frames.map(finished),
     wires: sketch.wires,
-    shapes: withOwnKeys(sketch.shapes.map(finished)),
+    shapes: sketch.shapes.map(finished),
     flights,
   };
-}
-
-function withDimmedWires(card: Card): Card {
-  return card.isLit ? card : { ...card, wires: card.wires?.map(({ to }) => ({ to, health: 'unrevealed' })) };
-}
-
-/** Two chains may begin with the same visitor, and the laptop is also "you". React would leave a copy of such a shape behind. */
-function withOwnKeys(shapes: readonly Shape[]): Shape[] {
-  const counts = new Map<string, number>();
-  return shapes.map((shape) => {
-    const before = counts.get(shape.key) ?? 0;
-    counts.set(shape.key, before + 1);
-    return before === 0 ? shape : { ...shape, key: `${shape.key} ${before}` };
-  });
 }

@@ -27,19 +27,7 @@ export interface Rectangle {
   readonly height: number;
 }
 
-export type ShapeKind =
-  | 'component'
-  | 'copy'
-  | 'fence'
-  | 'mark'
-  | 'node'
-  | 'note'
-  | 'part'
-  | 'pill'
-  | 'pod'
-  | 'row'
-  | 'tag'
-  | 'visitor';
+export type ShapeKind = 'component' | 'copy' | 'mark' | 'node' | 'part' | 'pill' | 'pod' | 'row' | 'tag' | 'visitor';
 
 export interface Shape extends Rectangle {
   /** A shape with the same key in the next drawing glides to its new place. */
@@ -74,7 +62,7 @@ export interface Label {
 export interface Wire {
   readonly path: string;
   /** `use` joins an object with the pods that use it; `plane` carries the messages of the components; `head` is an arrowhead. */
-  readonly kind: 'head' | 'plane' | 'request' | 'use';
+  readonly kind: 'head' | 'plane' | 'request';
   readonly health: Health;
 }
 

@@ -1,7 +1,7 @@
 /** The wires from cards to pods, and what travels: real requests along these wires, and real messages between the components. */
 import type { TrafficView } from '../../tutor/cluster/traffic-view.ts';
 import { recentHops } from '../../tutor/panorama/messages.ts';
-import type { Card, Chain, Trip } from '../../tutor/panorama/panorama.ts';
+import type { Panorama, Service, Trip } from '../../tutor/panorama/panorama.ts';
 import { bottomOf, curveTo, type Flight, middleOf, type Point, pathOf, type Rectangle, topOf } from './drawing.ts';
 import type { Sketch } from './sketch.ts';
 
@@ -18,28 +18,26 @@ function wireBetween(card: Rectangle, pod: Rectangle, nodesTop: number): string 
   return `${curveTo(start, door)}L${end.join(' ')}`;
 }
 
-export function drawWires(sketch: Sketch, cards: readonly Card[], nodesTop: number): void {
-  for (const { key, shape, wires = [] } of cards)
-    for (const { health, to } of wires) {
-      const [card, pod] = [sketch.places.get(key), sketch.places.get(to)];
-      // A pod that waits at the scheduler is too far away.
-      const isOnNode = sketch.frames.some(({ kind, y, height }) => kind === 'node' && pod && pod.y < y + height);
-      if (!card || !pod || !isOnNode) continue;
-      sketch.wires.push({
-        kind: shape === 'pill' ? 'request' : 'use',
-        health,
-        path: `M${wireBetween(card, pod, nodesTop).slice(1)}`,
-      });
-    }
+export function drawWires({ places, wires }: Sketch, service: Service, nodesTop: number): void {
+  for (const { health, to } of service.wires) {
+    const [card, pod] = [places.get(service.key), places.get(to)];
+    if (!card || !pod) continue;
+    const path = `M${wireBetween(card, pod, nodesTop).slice(1)}`;
+    wires.push({ kind: 'request', health: service.isLit ? health : 'unrevealed', path });
+  }
 }
 
-/** A request passes the cards from its caller on, and then takes the wire to its pod. Without such wires it is not shown. */
-export function flightOfTrip({ places }: Sketch, chains: readonly Chain[], trip: Trip, nodesTop: number): Flight[] {
-  const { from = '', isAnswered, key, to = '', via = '' } = trip;
-  const [caller, card] = [places.get(from), places.get(via)];
+/** A request goes from the visitor to the Service, and then takes the wire to its pod. Without such wires it is not shown. */
+export function flightOfTrip(
+  { places }: Sketch,
+  { service, visitor }: Panorama,
+  trip: Trip,
+  nodesTop: number,
+): Flight[] {
+  const { isAnswered, key, to = '' } = trip;
+  const [caller, card] = [places.get(visitor?.key ?? ''), places.get(service?.key ?? '')];
   if (!card) return [];
-  const isWired = chains.flat().some((each) => each.key === via && each.wires?.some((wire) => wire.to === to));
-  const pod = isWired ? places.get(to) : undefined;
+  const pod = service?.wires.some((wire) => wire.to === to) ? places.get(to) : undefined;
   const isBeside = caller !== undefined && middleOf(caller)[1] === middleOf(card)[1];
   if (!isBeside && !pod) return [];
   const toCard = pathOf([...(isBeside ? [middleOf(caller)] : []), middleOf(card)]);

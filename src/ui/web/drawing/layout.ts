@@ -1,8 +1,8 @@
 /** The layout of the panorama for SVG. Its places depend only on its width, so nothing jumps when the cluster changes. */
 import type { Health } from '../../tutor/health.ts';
-import type { Chain, Panorama } from '../../tutor/panorama/panorama.ts';
-import { cardsOfPanorama, stationsOf } from '../../tutor/panorama/places.ts';
-import { drawCards, drawRequests } from './cards.ts';
+import type { Panorama } from '../../tutor/panorama/panorama.ts';
+import { stationsOf } from '../../tutor/panorama/places.ts';
+import { type Card, drawCards, drawRequests } from './cards.ts';
 import {
   arrowhead,
   bottomOf,
@@ -36,19 +36,21 @@ export function layOut(sketch: Sketch, panorama: Panorama): { readonly nodesTop:
     drawNode(sketch, node, { ...place, y: nodesTop, height: nodeHeight });
   }
   const bottom = drawPlane(sketch, panorama, nodesTop + nodeHeight);
-  const others = isStage ? cardsOfPanorama(panorama).others : [];
+  const others = isStage ? panorama.addons.map((addon): Card[] => [{ ...addon, shape: 'tag', kind: '' }]) : [];
   return { nodesTop, height: others.length === 0 ? bottom : drawCards(sketch, others, bottom + 12) };
 }
 
 /** Outside a talk, the cards are drawn only if a visitor sends requests over them. */
-function wayOf({ chains }: Panorama): Chain[] {
-  return chains.filter((chain) => chain.length > 1 && chain[0]?.shape === 'visitor').slice(0, 1);
+function wayOf({ proxy, service, visitor }: Panorama): Card[][] {
+  if (!visitor || !service) return [];
+  const between: Card[] = proxy ? [{ ...proxy, shape: 'pill', kind: 'kube-proxy' }] : [];
+  return [[{ ...visitor, shape: 'visitor', kind: '' }, ...between, { ...service, shape: 'pill', kind: 'Service' }]];
 }
 
 /** The visitor stands between the DNS, which it needs for names, and the Service. @returns the y below them */
 function drawWay(sketch: Sketch, panorama: Panorama, y: number): number {
   const { isNarrow, shapes, width, wires, words } = sketch;
-  const { dns, service, visitor } = cardsOfPanorama(panorama);
+  const { dns, service, visitor } = panorama;
   const [, font] = fontsOf(sketch);
   const [small, toName, toAddress] = isNarrow ? [62, 24, 24] : [80, 92, 60];
   const names = { x: 0, y, width: small, height: cardHeight };
@@ -73,10 +75,10 @@ function drawWay(sketch: Sketch, panorama: Panorama, y: number): number {
   if (visitor)
     arrow([rightOf(caller), leftOf(target)], service.isLit || dns?.isLit ? 'good' : 'unrevealed', words.byAddress);
   const labels: Label[] = [
-    { ...centred(target, font, `${service.kind} ${service.name}`), y: 12 },
+    { ...centred(target, font, `Service ${service.name}`), y: 12 },
     { ...centred(target, font, stateWords(service), service.word), y: 28, tone: service.health },
   ];
-  shapes.push(shapeOf(sketch, service, 'pill', target, labels, `${service.kind} ${service.name}`));
+  shapes.push(shapeOf(sketch, service, 'pill', target, labels, `Service ${service.name}`));
   return y + cardHeight;
 }
 

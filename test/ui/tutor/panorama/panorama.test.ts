@@ -1,13 +1,15 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { drawPanorama } from '../../../../src/ui/ink/panorama/draw-panorama.ts';
 import { createTheme } from '../../../../src/ui/ink/theme.ts';
+import { createClusterReader } from '../../../../src/ui/tutor/cluster/cluster-view.ts';
 import { cells } from '../../../../src/ui/tutor/line.ts';
 import type { Panorama } from '../../../../src/ui/tutor/panorama/panorama.ts';
+import { panoramaOf } from '../../../../src/ui/tutor/panorama/panorama-of.ts';
 import { drawPanorama as drawSvg } from '../../../../src/ui/web/drawing/draw-panorama.ts';
-import { lessonWith, openScene, pictureNow } from './scene.ts';
+import { focusOn, lessonOf, openCluster } from '../scene/path-cluster.ts';
 
 const theme = createTheme({ hasColour: false, isPlain: true, isAscii: false });
-const linesOf = (picture: Panorama, height = 15) => drawPanorama(picture, { width: 78, height, theme }).lines;
+const linesOf = (picture: Panorama, height = 15) => drawPanorama(picture, { width: 78, height, theme });
 const textOf = (picture: Panorama, height?: number) => linesOf(picture, height).join('\n');
 const placesOf = (picture: Panorama) =>
   drawSvg(picture, { width: 800, isStage: true }).frames.map(({ key, x, y, width, height }) => [
@@ -20,13 +22,20 @@ const placesOf = (picture: Panorama) =>
 const takeOut = (program: string) => `ssh cp-1 mv /etc/kubernetes/manifests/${program}.yaml /root/`;
 
 describe('the panorama', () => {
-  let scene: Awaited<ReturnType<typeof openScene>>;
+  let scene: Awaited<ReturnType<typeof openCluster>>;
   let whole: Panorama;
-  const lessonOf = (...picture: string[]) => lessonWith([], { mode: 'learn', picture: ['stage', ...picture] });
-  const panorama = (...entries: string[]) => pictureNow(scene.world, lessonOf(...entries));
+  const panoramaFor = async (entries: string[], isSecret = false) => {
+    const { world } = scene;
+    const view = createClusterReader(
+      () => world,
+      () => ({ isSecret, isOpen: true }),
+    )();
+    return panoramaOf(world, view, await focusOn(world, lessonOf(['stage', ...entries]), isSecret), 'en');
+  };
+  const panorama = (...entries: string[]) => panoramaFor(entries);
 
   beforeAll(async () => {
-    scene = await openScene();
+    scene = await openCluster('small');
     await scene.run(
       'kubectl create deployment web --image=nginx:1.27 --replicas=2',
       'kubectl expose deployment web --port=80',
@@ -65,7 +74,7 @@ describe('the panorama', () => {
     const picture = await panorama('close-up/scheduler');
     expect(picture.plane.scheduler).toMatchObject({ isRemoved: true, word: 'removed' });
     expect(textOf(await panorama())).toMatch(/╭ scheduler ╌.*1 Pending/s);
-    const secret = await pictureNow(scene.world, lessonOf('close-up/scheduler'), true);
+    const secret = await panoramaFor(['close-up/scheduler'], true);
     expect(JSON.stringify(secret)).not.toMatch(/removed|closeUp/i);
   });
 

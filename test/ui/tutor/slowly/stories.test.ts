@@ -1,11 +1,13 @@
 /** What `slowly` says about real commands. */
 import { beforeEach, expect, test } from 'vitest';
 import { prepare } from '../../../../src/lessons/start/prepare.ts';
-import { runAllSteps } from '../../../../src/sim/cluster/world.ts';
+import { followInPieces, runAllSteps } from '../../../../src/sim/cluster/world.ts';
+import { sceneAtBeat } from '../../../../src/ui/tutor/scene/machines/beat.ts';
+import { placesOf } from '../../../../src/ui/tutor/scene/scene.ts';
 import type { Typed } from '../../../../src/ui/tutor/slowly/change.ts';
 import { createDemonstrator } from '../../../../src/ui/tutor/slowly/demonstrator.ts';
 import { allNotes } from '../../../../src/ui/tutor/slowly/notes.ts';
-import { sentenceAt } from '../../../../src/ui/tutor/slowly/sentences.ts';
+import { captionAt, sentenceAt } from '../../../../src/ui/tutor/slowly/sentences.ts';
 import { findStory } from '../../../../src/ui/tutor/slowly/story.ts';
 import { lessons } from '../../../lessons/all-lessons.ts';
 
@@ -26,6 +28,7 @@ const kinds = (isSecret = false) =>
     .join(' ');
 function sentences(language: 'en' | 'es' = 'en') {
   const found = story()!;
+  for (const index of found.beats.keys()) expect(captionAt(found, index, language).length).toBeLessThanOrEqual(66);
   return found.beats.map((_, index) => sentenceAt(found, index, language));
 }
 
@@ -82,6 +85,32 @@ test.each([
   expect(kinds()).toMatch(expected);
   expect(story()?.beats.length).toBeLessThanOrEqual(15);
   expect(story()?.beats.length).toBeGreaterThanOrEqual(6);
+});
+
+test('in the scene, each beat lights the place that acts, with a sentence that fits its row', async () => {
+  await withWeb();
+  await type('kubectl scale deployment web --replicas=9');
+  const found = story()!;
+  const beats = found.beats.map(({ atUs }, index) => {
+    runAllSteps(followInPieces(found.start, found.inputs, atUs));
+    const scene = sceneAtBeat({ world: found.start, language: 'es', focus: undefined }, found, index);
+    const [{ at, text } = { at: '', text: '' }] = scene.notes;
+    const place = placesOf(scene).find(({ key }) => key === at);
+    return `${place?.name.replace(/-\d/, '')}: ${text}`;
+  });
+  expect(beats).toMatchInlineSnapshot(`
+    [
+      "tú: 1/9 Pides al API server que escale el Deployment web.",
+      "etcd: 2/9 El API server guarda el cambio en etcd y te responde.",
+      "controllers: 3/9 El controlador de Deployment escala el ReplicaSet de 3 a 9.",
+      "controllers: 4/9 El controlador de ReplicaSet crea 6 pods.",
+      "scheduler: 5/9 El scheduler elige node-1, node-2 y node-3 para 6 pods.",
+      "node: 6/9 Los kubelets arrancan 6 pods.",
+      "node: 7/9 Los kubelets declaran Ready 6 pods.",
+      "controllers: 8/9 El controlador de EndpointSlice añade 6 pods al Service web.",
+      "node: 9/9 kube-proxy reescribe en 4 nodos las reglas para el Service.",
+    ]
+  `);
 });
 
 test('it says where it runs ahead of the cluster', async () => {

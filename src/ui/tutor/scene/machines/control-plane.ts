@@ -1,7 +1,7 @@
 /** The components of the control plane, and what the learner's kubectl gets from them. */
-import { hasUnsyncedCache } from '../../../../sim/cluster/observe/components.ts';
+import { hasUnsyncedCache, hasWatch } from '../../../../sim/cluster/observe/components.ts';
 import { etcdDiskOf, etcdServersOf } from '../../../../sim/cluster/observe/etcd.ts';
-import { memoryOf, processesRunning } from '../../../../sim/cluster/observe/processes.ts';
+import { processesRunning } from '../../../../sim/cluster/observe/processes.ts';
 import { hasKubeconfig, kubectlConnectionError } from '../../../../sim/cluster/observe/requests/kubectl-connection.ts';
 import type { Process } from '../../../../sim/cluster/world.ts';
 import { isPart } from '../../cluster/cluster-map.ts';
@@ -52,18 +52,13 @@ export function apiServerOf(context: Context): Noted<Component> {
 /** The scheduler or the controller manager. Each is useless without a watch, even if it runs. */
 export function watcherOf(context: Context, program: string, name: string): Noted<Component> {
   const { entries, words, world } = context;
-  const { state } = world.kernel;
   const component = componentOf(context, program, name);
   // It waits for the API server or for its lease, which is not its own fault.
   if (component.place.tone === 'waiting') return { place: { ...component.place, tone: 'plain' }, notes: [] };
   if (component.place.tone !== 'well' || !entries.includes('watches')) return component;
-  const hasWatch = [...state.processes.values()].filter(isAlive).some((server) =>
-    [...(memoryOf(server, 'kube-apiserver')?.watchers.values() ?? [])].some(({ call }) => {
-      const caller = state.calls.get(call)?.caller;
-      return caller?.program === program && isAlive(caller);
-    }),
-  );
-  return hasWatch ? component : withState(component, { tone: 'waiting', text: words.noWatch });
+  return hasWatch(world.kernel.state, program)
+    ? component
+    : withState(component, { tone: 'waiting', text: words.noWatch });
 }
 
 /** The members of an etcd by its own list, sorted by their machines. @param unit  without it, the cluster's etcd */

@@ -113,8 +113,8 @@ function straysOf({ words, world }: Context, running: Running): Pod[] {
   });
 }
 
-/** Counts the pods themselves, because the status is written by a controller that may be down. */
-function replicasOf(world: World, workload: WorkloadObject, ready: ReadonlySet<string>): Replicas {
+/** Counts the pods themselves, because the status is written by a controller that may be down. @param ready  the keys of the pods that are */
+export function replicasOf(world: World, workload: WorkloadObject, ready: ReadonlySet<string> = new Set()): Replicas {
   const { kind, metadata } = workload;
   const pods = podsOfWorkload(world, workload);
   const alive = pods.filter((pod) => !isOver(pod) && !pod.metadata.deletionTimestamp);

@@ -1,8 +1,8 @@
 /** Who sends requests along a path, and what came of them: those of a goal, of a client that keeps a log, or of the user. */
 import { unseen } from '../../../../lessons/goals/goal-state.ts';
-import { visitorsLog } from '../../../../lessons/incidents/system-world.ts';
 import { partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
 import { hasFailed, type Way } from '../../../../sim/cluster/observe/requests/ways.ts';
+import { clientLogOf } from '../client-log.ts';
 import { fullTarget } from '../objects.ts';
 import { isTrouble, placesOfTier, type Tier, type Visitor } from '../scene.ts';
 import { boxOf } from './boxes.ts';
@@ -68,7 +68,7 @@ export function visitOf(context: PathContext, from: string, route: Route, tiers:
     tone: !last || isEarly ? 'plain' : isWell ? 'well' : 'failing',
     // Requests that were sent before the last change would contradict the result.
     answered: log || answered.at(-1) === isWell ? answered.slice(-longestStrip) : [],
-    sent: log?.sent ?? way?.id ?? 0,
+    sent: log?.lastUs ?? way?.id ?? 0,
     request: isEarly ? '' : request.replace(/^\/$/, 'GET /'),
     result: isEarly ? '' : result,
   };
@@ -85,20 +85,10 @@ function waysAlong({ world }: PathContext, from: string, tiers: readonly Tier[],
   return own.filter((way) => onPath.includes(endsOf(way)));
 }
 
-/** The client that a lesson names in `requests` logs a line for each, which begins with `ok` or `failed`. Its node has the log also while the API is down. */
 function logOf({ focus, world }: PathContext, from: string) {
   const client = focus?.lesson.requests;
-  if (client === undefined || (client !== from && fullTarget(`pod/${client}`) !== from)) return undefined;
-  const { namespace, name } = partsOfTarget(from);
-  const logsOfPod = () =>
-    [...world.kernel.state.hosts.values()].flatMap(({ logs }) =>
-      [...logs].flatMap(([path, log]) => (path.startsWith(`/var/log/pods/${namespace}_${name}_`) ? [log] : [])),
-    );
-  const lines = (from === 'laptop' ? [visitorsLog(world)] : logsOfPod())
-    .flatMap((log) => log.slice(-2 * longestStrip))
-    .filter(({ text }) => /^(ok|failed)\b/.test(text))
-    .sort((a, b) => a.at - b.at);
-  return { answered: lines.map(({ text }) => text.startsWith('ok')), sent: lines.at(-1)?.at ?? 0 };
+  const isClient = client !== undefined && (client === from || fullTarget(`pod/${client}`) === from);
+  return isClient ? clientLogOf(world, client, longestStrip) : undefined;
 }
 
 /** @param isLoggedWell  the client's own judgement, which also knows a wrong page */

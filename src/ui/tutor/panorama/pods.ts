@@ -1,0 +1,68 @@
+/** The users' pods as tiles. Where their status is out of date, the processes of their node decide. */
+import { podsThatRun } from '../../../sim/cluster/observe/machines.ts';
+import { isTrue } from '../../../sim/cluster/observe/objects.ts';
+import type { Pod } from '../../../sim/k8s/api/types.ts';
+import { podView } from '../cluster/cluster-view.ts';
+import type { ClusterView, PodView } from '../cluster/parts-view.ts';
+import { all } from '../scene/objects.ts';
+import { podOf } from '../scene/pods.ts';
+import type { Subject } from '../scene/subject.ts';
+import { isOfSystem } from '../scene/workloads.ts';
+import { broken, good, type PodLifecycle, type PodTile, warning } from './panorama.ts';
+import { type Words, wordsIn } from './words.ts';
+
+/** @param hasApi  kubelets can report to the API */
+export function podTilesOf({ focus, language, world }: Subject, view: ClusterView, hasApi: boolean): PodTile[] {
+  const words = wordsIn[language];
+  const listed = all(world, 'Pod').flatMap((pod) =>
+    isOfSystem(pod.metadata.namespace) ? [] : reportedTile(pod, words),
+  );
+  if (focus?.isSecret) return listed;
+  const running = podsThatRun(world.kernel.state);
+  const nodes = new Map(view.nodes.map((node) => [node.name, node]));
+  const isReported = (node: string) =>
+    hasApi && nodes.get(node)?.parts.some(({ name, health }) => name === 'kubelet' && health === 'good') !== false;
+  const asItIs = (pod: PodTile): PodTile => {
+    if (nodes.get(pod.node)?.health === 'off') return { ...pod, health: 'off', word: words.noPower, lifecycle: 'done' };
+    if (pod.node === '' || isReported(pod.node)) return pod;
+    if (running.has(`${pod.node} ${pod.key}`))
+      return { ...pod, ...good(words.stillRuns), detail: words.stillRuns, lifecycle: 'ready' };
+    return pod.lifecycle === 'ready' ? { ...pod, ...broken(words.down), lifecycle: 'running' } : pod;
+  };
+  const keys = new Set(listed.map(({ key, node }) => `${node} ${key}`));
+  const strays = [...running].flatMap(([key, own]): PodTile[] => {
+    if (keys.has(key) || isOfSystem(own.namespace)) return [];
+    // A static pod needs no API server.
+    const state = own.name.endsWith(`-${own.node}`) ? good(words.staticPod) : warning(words.stillRuns);
+    const tile = tileOf({ ...own, health: 'good', state: 'Running', ready: '', restarts: 0 });
+    return [{ ...tile, ...state, key, id: undefined }];
+  });
+  return [...listed.map(asItIs), ...strays];
+}
+
+export function reportedTile(pod: Pod, words: Words): PodTile {
+  const tile = tileOf(podView(pod));
+  const isRefused = pod.status?.conditions?.some(({ reason }) => reason === 'Unschedulable') === true;
+  if (tile.lifecycle === 'waiting' && isRefused) return { ...tile, health: 'warning' };
+  if (tile.word !== 'Running') return tile;
+  if (tile.health !== 'good') return { ...tile, word: words.notReady };
+  // On a node that does not answer, the containers keep their last status, and only the pod's condition changes.
+  return isTrue(pod, 'Ready')
+    ? { ...tile, word: 'Ready' }
+    : { ...tile, ...warning(words.notReady), lifecycle: 'running' };
+}
+
+function tileOf(view: PodView): PodTile {
+  const { id, key, node, owner, suffix } = podOf(view);
+  const end = /-(\w{5})$/.exec(suffix)?.[1];
+  const names = end === undefined ? { group: '', name: view.name } : { group: owner, name: end };
+  return { key, id, node, ...names, isLit: true, health: view.health, word: view.state, lifecycle: lifecycleOf(view) };
+}
+
+function lifecycleOf({ health, node, state }: PodView): PodLifecycle {
+  if (state === 'Terminating') return 'leaving';
+  if (node === '') return 'waiting';
+  if (/^(Completed|Succeeded|Failed|Evicted)$/.test(state)) return 'done';
+  if (state === 'Running') return health === 'working' ? 'running' : 'ready';
+  return /^(CrashLoop|Error|OOM)/.test(state) ? 'running' : 'starting';
+}
