@@ -22,7 +22,7 @@ world:
     - { at: 4s, run: "ssh cp-1 'mkdir -p /var/log/kubernetes; echo audit logs of 2025 > /var/log/kubernetes/2025.tar.gz; fallocate -l 1047976K /var/log/kubernetes/2025.tar.gz'" }
     - { at: 5s, run: "ssh cp-1 bash < enable-audit.sh" }
 picture: [control-plane]
-marks: { at: kube-apiserver, en: audit log has filled its disk, es: el log de auditoría llenó su disco }
+marks: { at: kube-apiserver, en: audit log fills its disk, es: audit.log llena su disco }
 changeLog:
   - { en: "Dec 31 security: keep the audit logs in 2025.tar.gz for five years", es: "31 dic seguridad: conservar cinco años los logs de 2025.tar.gz" }
   - { en: "09:30 security: audit log switched on (enable-audit.sh)", es: "09:30 seguridad: log de auditoría activado (enable-audit.sh)" }

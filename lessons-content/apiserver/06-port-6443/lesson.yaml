@@ -19,7 +19,7 @@ world:
     - { at: 2s, clock: "07:25", fault: edit-file, host: cp-1, path: /etc/kubernetes/manifests/kube-apiserver.yaml, find: "    - --secure-port=6443", replace: "    - --event-tll=72h\n    - --secure-port=6443" }
     - { at: 50s, clock: "07:26" }
 picture: [control-plane]
-marks: { at: cp-1/kube-apiserver, en: "exits: unknown flag --event-tll", es: "termina: flag desconocido --event-tll" }
+marks: { at: cp-1/kube-apiserver, en: "exits: no flag --event-tll", es: "termina: flag mal escrito" }
 changeLog:
   - { en: "07:25 Events are now kept for three days, not one hour", es: "07:25 los Events se guardan ahora tres días, no una hora" }
 steps:

@@ -21,7 +21,7 @@ world:
     - { at: 2s, clock: "Fri 17:50", fault: edit-file, host: cp-1, path: /etc/kubernetes/manifests/kube-apiserver.yaml, find: "    - --enable-admission-plugins=NodeRestriction", replace: "    - --disable-admission-plugins=ServiceAccount\n    - --enable-admission-plugins=NodeRestriction" }
     - { at: 45s, clock: "Mon 09:10", run: "kubectl scale deployment search --replicas=4" }
 picture: [machines, deployment/search]
-marks: { at: cp-1/kube-apiserver, en: adds no token to new pods, es: no da token a pods nuevos }
+marks: { at: cp-1/kube-apiserver, en: adds no token to new pods, es: no da token a los pods }
 changeLog:
   - { en: "Fri 17:50 API server: workaround for an import that was refused", es: "vie 17:50 API server: parche para una importación que se rechazaba" }
   - { en: "Mon 09:10 search: scaled from two pods to four", es: "lun 09:10 search: escalado de dos pods a cuatro" }

@@ -25,7 +25,7 @@ world:
     - { at: 2s, fault: pause, process: cp-2/kube-controller-manager }
     - { at: 60s, clock: "05:45" }
 picture: [control-plane]
-marks: { at: cp-2/kube-apiserver, en: HAProxy calls hung cp-2, es: "HAProxy usa cp-2, colgado" }
+marks: { at: cp-2/kube-apiserver, en: HAProxy uses hung cp-2, es: "usa cp-2, colgado" }
 changeLog:
   - { en: "05:30 storage firmware updated; a disk of cp-2 stalls now and then", es: "05:30 firmware de los discos actualizado; uno de cp-2 se atasca a ratos" }
   - { en: "05:40 monitoring: all ports of all machines are open", es: "05:40 monitorización: todos los puertos de todas las máquinas abiertos" }

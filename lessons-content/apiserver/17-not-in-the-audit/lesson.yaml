@@ -22,7 +22,7 @@ world:
     - { at: 40s, clock: "Mon 18:00", run: "for n in 1 2 3; do ssh node-$n bash < open-figures.sh; done" }
     - { at: 65s, clock: "Tue 09:00" }
 picture: [machines, daemonset/gallery]
-marks: { at: kubelet, en: kubelets allow anonymous requests, es: los kubelets permiten peticiones anónimas }
+marks: { at: kubelet, en: kubelets admit anybody, es: kubelets admiten a todos }
 changeLog:
   - { en: "Mon 17:30 audit log for commands in pods (enable-audit.sh)", es: "lun 17:30 log de auditoría para comandos en pods (enable-audit.sh)" }
   - { en: "Mon 18:00 monitoring can read the nodes' metrics (open-figures.sh)", es: "lun 18:00 la monitorización ya lee las métricas (open-figures.sh)" }

@@ -60,7 +60,7 @@ steps:
   - { id: renew }
   - id: repair
     goals: [trusted]
-    marks: { at: cp-1/kube-apiserver, en: "certificate names localhost, not cp-1", es: "el certificado nombra localhost, no cp-1" }
+    marks: { at: cp-1/kube-apiserver, en: certificate lacks name cp-1, es: certificado sin cp-1 }
     symptomOnly: true
     solution: ["sh cert.sh api /CN=api DNS:cp-1,IP:10.96.0.1"]
     decoys:

@@ -50,7 +50,7 @@ steps:
   - { id: try }
   - id: back
     goals: [across]
-    marks: { at: node/node-2, en: no route back to node-1, es: sin ruta de vuelta a node-1 }
+    marks: { at: node/node-2, en: no route back to node-1, es: sin ruta hacia node-1 }
     solution: [ssh node-2 ip route add 10.244.1.0/24 via 192.168.56.21]
     decoys:
       - [ip route add 10.244.1.0/24 via 192.168.56.21]

@@ -21,7 +21,7 @@ world:
         etcdctl put /ci/runners/7 "node-2, since 02:10" --lease=$dead; etcdctl put /ci/locks/release "runner 7" --lease=$dead; etcdctl put /ci/claims/build-4711 "runner 7" --lease=$dead
         etcdctl put /ci/runners/8 "node-3, since 06:00" --lease=$live; etcdctl put /ci/claims/build-4720 "runner 8" --lease=$live'
 picture: [none]
-marks: { at: etcd, en: dead runner's lease holds the lock, es: el lease de un runner caído bloquea }
+marks: { at: etcd, en: dead runner's lease holds the lock, es: lease de un runner caído }
 changeLog:
   - { en: "Friday: the lock expired during long releases; its lifetime was raised", es: "viernes: el lock caducaba en los releases largos; se alargó su duración" }
   - { en: "Sunday, 04:30: runner 7 lost power and will not come back", es: "domingo, 04:30: el runner 7 se quedó sin corriente y no volverá" }

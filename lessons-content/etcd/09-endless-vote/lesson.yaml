@@ -21,7 +21,7 @@ world:
     - { at: 5s, fault: slow-disk, host: cp-3, fsyncMs: 1200 }
     - { at: 70s, clock: "09:50", run: "kubectl get nodes" }
 picture: [etcd]
-marks: { at: etcd, en: disk outlasts the election timeout, es: disco más lento que la elección }
+marks: { at: etcd, en: "slow disk, no leader", es: "disco lento, sin líder" }
 changeLog:
   - { en: "09:00 control plane machines moved to cheaper storage, for good", es: "09:00 el control plane pasa a un almacenamiento más barato, sin vuelta atrás" }
 steps:

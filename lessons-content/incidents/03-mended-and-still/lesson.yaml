@@ -21,7 +21,7 @@ world:
     - { at: 30s, clock: "Fri 16:30", fault: edit-file, host: cp-1, path: /etc/kubernetes/manifests/kube-controller-manager.yaml, find: "    - --leader-elect=true", replace: "    - --leader-elect=true\n    - --node-monitor-grace-period=90" }
     - { at: 90s, clock: "Fri 16:50", run: "kubectl scale deployment web --replicas=5" }
     - { at: 92s, clock: "Fri 17:00" }
-picture: [pod/client, "cause:dns", service/web]
+picture: [pod/client, "cause:dns", deployment/web]
 marks:
   - { at: service/kube-system/kube-dns, goal: shop, en: selector matches no pod, es: el selector no halla pods }
   - { at: cp-1/kube-controller-manager, goal: scaled, en: controller-manager has a bad flag, es: "controller-manager: flag erróneo" }

@@ -28,7 +28,7 @@ world:
     - { at: 60s, clock: "Fri 09:25", run: "kubectl scale deployment guides --replicas=4" }
     - { at: 85s, clock: "Fri 09:40" }
 picture: [machines, deployment/guides]
-marks: { at: cp-1/kube-controller-manager, en: gives node-4 no pod range, es: no da rango de pods a node-4 }
+marks: { at: cp-1/kube-controller-manager, en: gives node-4 no pod range, es: no da rango a node-4 }
 changeLog:
   - { en: "Thu 16:30 control plane: an option switched off that nobody needed", es: "jue 16:30 control plane: desactivada una opción que nadie necesitaba" }
   - { en: "Fri 09:10 node-4 arrived, installed exactly like the others", es: "vie 09:10 llegó node-4, instalado exactamente igual que los demás" }

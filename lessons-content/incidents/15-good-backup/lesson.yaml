@@ -43,7 +43,7 @@ world:
     - { at: 120s, clock: "11:40", run: "kubectl create deployment programme --image=nginx:1.27; kubectl expose deployment programme --port=80" }
     - { at: 130s, clock: "11:45" }
 picture: [machines, deployment/programme]
-marks: { at: cp-1/kube-apiserver, en: nodes do not trust its new CA, es: los nodos rechazan su CA nueva }
+marks: { at: cp-1/kube-apiserver, en: nodes distrust its new CA, es: nadie confía en su CA }
 changeLog:
   - { en: "11:10 cp-1: disk failing, replaced. Control plane installed again, etcd restored from the snapshot of 11:00", es: "11:10 cp-1: disco fallando, reemplazado. Control plane instalado de nuevo, etcd restaurado del snapshot de las 11:00" }
   - { en: "11:15 laptop: new admin.conf from cp-1, kubectl works", es: "11:15 portátil: admin.conf nuevo de cp-1, kubectl funciona" }

@@ -19,7 +19,7 @@ world:
     - { at: 10s, run: "ssh node-2 \"echo 'staticPodURL: http://192.168.56.11:30080/setup' >> /var/lib/kubelet/config.yaml; systemctl restart kubelet\"" }
     - { at: 40s, clock: "Tue 08:00", run: "kubectl get pods" }
 picture: [machines, pods/node-helper]
-marks: { at: node-2/kubelet, en: staticPodURL points to an open wiki, es: staticPodURL apunta a una wiki abierta }
+marks: { at: node-2/kubelet, en: kubelet runs pods from an open wiki, es: ejecuta pods de una wiki abierta }
 changeLog:
   - { en: "Monday 17:00 node-2: set up again by a volunteer, with the club's instructions of 2016", es: "lunes 17:00 node-2: instalado de nuevo por un voluntario, con las instrucciones del club de 2016" }
   - { en: "Monday night: 14 pages of the wiki edited by guests", es: "lunes por la noche: 14 páginas de la wiki editadas por visitantes" }

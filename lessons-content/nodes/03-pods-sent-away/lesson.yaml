@@ -18,7 +18,7 @@ world:
     - { at: 1s, clock: "Mon 11:10", run: "ssh node-2 'mkdir -p /opt/capture; fallocate -l 54G /opt/capture/one-minute.pcap'" }
     - { at: 40s, clock: "Mon 17:55" }
 picture: [machines, deployment/radio]
-marks: { at: node/node-2, en: a 54 GB capture fills the disk, es: una captura de 54 GB llena el disco }
+marks: { at: node/node-2, en: a 54 GB capture fills the disk, es: una captura llena el disco }
 changeLog:
   - { en: "Mon 11:10 node-2: network traffic recorded for a minute, to find a hum in the stream", es: "lun 11:10 node-2: un minuto de tráfico de red grabado, para encontrar un zumbido en la emisión" }
 steps:

@@ -19,7 +19,7 @@ world:
     - { at: 5s, clock: "15:10", run: "kubectl patch service shop -p '{\"spec\":{\"externalTrafficPolicy\":\"Local\"}}'" }
     - { at: 7s, clock: "15:26" }
 picture: [laptop, service/shop, nodes]
-marks: { at: service/shop, en: Local needs a pod on node-3, es: Local exige un pod en node-3 }
+marks: { at: service/shop, en: node-3 has no local pod, es: node-3 sin pod local }
 changeLog:
   - { en: "15:10 shop: access log shows the visitors' own addresses at last", es: "15:10 shop: el log de accesos muestra por fin las direcciones reales de los usuarios" }
   - { en: "15:25 support: “the shop only opens sometimes”", es: "15:25 soporte: «la tienda solo abre a veces»" }
