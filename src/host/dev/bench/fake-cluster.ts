@@ -52,18 +52,6 @@ export function bigCluster(workers: number, podCount: number): ClusterView {
   };
 }
 
-/** @returns the cluster with one changed pod; all other objects are identical by reference, as in a running cluster's view */
-export function withOneChange(view: ClusterView): ClusterView {
-  const changed = 9;
-  const pods = [...view.pods];
-  const { health, ...pod } = pods[changed]!;
-  pods[changed] =
-    health === 'good'
-      ? { ...pod, health: 'working', state: 'ContainerCreating', ready: '0/1' }
-      : { ...pod, health: 'good', state: 'Running', ready: '1/1' };
-  return { ...view, pods };
-}
-
 function podOf(index: number, workers: number): PodView {
   const states: Readonly<Record<number, readonly [Health, string]>> = {
     5: ['broken', 'CrashLoopBackOff'],

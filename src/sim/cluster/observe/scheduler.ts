@@ -1,10 +1,9 @@
 /** The scheduler's decisions, with the result of every filter and score for every node: those that it has made, and those that it would make. */
 
-import type { KubeObject, Node, Pod } from '../../k8s/api/types.ts';
+import type { KubeObject, Pod } from '../../k8s/api/types.ts';
 import { defaultConfiguration, resolveConfiguration } from '../../k8s/scheduler/configuration.ts';
 import type { DecisionRecord } from '../../k8s/scheduler/decision-record.ts';
 import { type Explanation, explain, snapshotOf } from '../../k8s/scheduler/explain.ts';
-import { amounts, podRequests } from '../../k8s/scheduler/resources.ts';
 import { parseConfiguration } from '../../k8s/scheduler/startup.ts';
 import type { KernelState } from '../../kernel/state.ts';
 import { processesRunning } from './processes.ts';
@@ -124,14 +123,4 @@ export function createScheduling(
   if (resolved?.ok === false) return resolved;
   const settings = resolved?.configuration ?? defaultConfiguration();
   return { ok: true, explain: (pod, objects) => explain(pod, snapshotOf(objects), settings) };
-}
-
-/**
- * How much of a resource a pod requests, and how much is free on a node, as the scheduler counts them: CPU in millicores, memory in bytes.
- * @param others  the pods on the node
- */
-export function demandOn(node: Node, others: readonly Pod[], pod: Pod, resource: string) {
-  const requested = (each: Pod) => podRequests(each).get(resource) ?? 0;
-  const allocatable = amounts(node.status?.allocatable).get(resource) ?? 0;
-  return { wanted: requested(pod), free: others.reduce((rest, each) => rest - requested(each), allocatable) };
 }
