@@ -34,6 +34,8 @@ for (const id of played) {
     const wander = createWanderer(seed);
     for (let press = 0; press < keysPressed && !app.tutor.state.lesson?.isFinished; press++) {
       for (const key of wander()) app.type(bytesOf(key));
+      // PgUp opens the pager on a long output, and F6 does not work there.
+      if (app.tutor.model().overlay === 'pager') app.press('q');
       await pause(50);
     }
     while (step() < lesson.steps.length - 1) app.press('f6');
