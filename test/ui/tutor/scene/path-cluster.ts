@@ -11,7 +11,7 @@ import { type Path, type Place, placesOf, type Scene } from '../../../../src/ui/
 import { sceneOf } from '../../../../src/ui/tutor/scene/scene-of.ts';
 import { signOfNote } from '../../../../src/ui/tutor/scene/signs.ts';
 
-export type Sketch = Focus['lesson'];
+type Sketch = Focus['lesson'];
 
 export function lessonOf(picture: string[], goals: readonly Predicate[] = [], rest: Partial<Sketch> = {}): Sketch {
   const entries = goals.map((predicate, index) => [`goal-${index}`, { predicate, stableForSeconds: 0 }]);

@@ -1,5 +1,5 @@
 /** What the parts of a path share. */
-import { wallMs } from '../../../../sim/kernel/kernel.ts';
+import { wallMs } from '../../../../sim/cluster/world.ts';
 import { fullTarget } from '../objects.ts';
 import type { Note, Place, Tone } from '../scene.ts';
 import type { Subject } from '../subject.ts';

@@ -21,7 +21,7 @@ import {
 import type { Route } from './routes.ts';
 import { partsOfUrl, targetsOfUrl } from './services.ts';
 
-export interface Visit extends Noted<Visitor> {
+interface Visit extends Noted<Visitor> {
   /** The index of the tier before which its last request was lost, or -1. */
   readonly lostBefore: number;
 }
