@@ -11,7 +11,7 @@ import type { Write } from '../../shell/laptop/clean-text.ts';
 import type { KeyFolder } from '../../shell/laptop/sessions/exact-state.ts';
 import type { TraceRow } from '../../sim/cluster/observe/trace.ts';
 import type { Crash } from '../../sim/cluster/world.ts';
-import type { ClusterView, ProcessView, XRayView } from './cluster/parts-view.ts';
+import type { ClusterView, XRayView } from './cluster/parts-view.ts';
 import type { TrafficView } from './cluster/traffic-view.ts';
 import type { ClusterFacts } from './coach/cluster-facts.ts';
 import type { Panorama } from './panorama/panorama.ts';
@@ -281,8 +281,6 @@ export interface ClusterProvider {
   /** Newest last. */
   trace(count: number): readonly TraceRow[];
   traffic(): TrafficView;
-  /** All processes of a machine. */
-  processes(host: string): readonly ProcessView[];
   clock(): ClockView;
   xray(partId: string): XRayView | undefined;
   /** An X-ray tab of a part (`cp-1/etcd`, or `etcd` for the copy that matters), a node (`node/node-1`) or an object (`pod/default/web-…`). */

@@ -206,12 +206,6 @@ export function fakeProvider(): ClusterProvider & { view: ClusterView } {
     crashes: [],
     cluster: () => provider.view,
     trace: (count: number) => trace.slice(-count),
-    processes: (host: string) => [
-      { id: `${host}/systemd`, name: 'systemd', health: 'good' as const, state: 'running', depth: 0 },
-      { id: `${host}/containerd`, name: 'containerd', health: 'good' as const, state: 'serving', depth: 1 },
-      { id: `${host}/nginx`, name: 'nginx', health: 'good' as const, state: 'Serving', depth: 2 },
-      { id: `${host}/kubelet`, name: 'kubelet', health: 'good' as const, state: 'syncing', depth: 1 },
-    ],
     traffic: () => traffic,
     clock: () => ({ ...clock }),
     xray: (id: string) => (id === 'cp-1/etcd' ? xray : undefined),

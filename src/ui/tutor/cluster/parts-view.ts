@@ -39,16 +39,6 @@ export interface NodeView {
   readonly parts: readonly PartView[];
 }
 
-/** A process of a machine with its depth in the process tree. */
-export interface ProcessView {
-  /** `node-1/kubelet`. */
-  readonly id: string;
-  readonly name: string;
-  readonly health: Health;
-  readonly state: string;
-  readonly depth: number;
-}
-
 /** Faults of the network link between two machines. */
 export interface LinkView {
   readonly from: string;

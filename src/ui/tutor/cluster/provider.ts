@@ -31,8 +31,6 @@ import { ClusterClock, hurriedShare } from './cluster-clock.ts';
 import { createClusterReader } from './cluster-view.ts';
 import { DrawingMemo } from './drawing-memo.ts';
 import { History, type TypedCommand } from './history.ts';
-import type { ProcessView } from './parts-view.ts';
-import { processesOf } from './processes.ts';
 import { Traffic } from './traffic.ts';
 
 const interruptedStatus = 130;
@@ -158,11 +156,6 @@ export class WorldProvider implements ClusterProvider {
     if (before && (!newest || (newest.atUs === known?.atUs && newest.what === known.what))) return before;
     this.#recentTrace.byCount.set(count, rows);
     return rows;
-  }
-
-  processes(host: string): readonly ProcessView[] {
-    const processes = processesOf(this.history.shown.kernel.state, host);
-    return this.#isSecret ? processes.map((process) => ({ ...process, health: 'unrevealed', state: '' })) : processes;
   }
 
   traffic() {

@@ -17,7 +17,6 @@ export function staticCluster(view: () => ClusterView): ClusterProvider {
     panorama: (language) => lastPanorama([view(), language], () => panoramaOfView(view(), language)),
     scene: (language) => lastScene([language], () => emptyScene(language)),
     trace: () => [],
-    processes: () => [],
     traffic: () => ({ flying: [], progress: 1, arrived: [], busy: new Set<string>() }),
     clock: () => ({ atUs: 0, isPaused: true, speed: 1, earliestUs: 0 }),
     xray: () => undefined,

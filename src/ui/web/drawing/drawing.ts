@@ -61,7 +61,7 @@ export interface Label {
 
 export interface Wire {
   readonly path: string;
-  /** `use` joins an object with the pods that use it; `plane` carries the messages of the components; `head` is an arrowhead. */
+  /** `plane` carries the messages of the components; `head` is an arrowhead. */
   readonly kind: 'head' | 'plane' | 'request';
   readonly health: Health;
 }

@@ -74,7 +74,12 @@ export function sceneBlocks(model: PageModel, scene: Scene, { hasPanorama = true
 
 function machinesDrawing({ cluster }: PageModel, scene: MachinesScene, width: number): Drawing {
   // Requests belong to the path.
-  const panorama = { ...cluster.panorama(scene.language, true), chains: [], requests: undefined };
+  const panorama = {
+    ...cluster.panorama(scene.language, true),
+    visitor: undefined,
+    service: undefined,
+    requests: undefined,
+  };
   const { nodes, plane } = panorama;
   const keys = new Map([
     ...(['you', 'apiServer', 'etcd', 'controllers', 'scheduler'] as const).map(
