@@ -34,7 +34,10 @@ export function candidatesFor(problem: Problem, edits: readonly Edit[]): Candida
   return edits.flatMap((own) => {
     const ofThing = own.kind === 'object' || own.kind === 'file' ? edits.filter(({ id }) => id === own.id) : [own];
     const [first = own, last = own] = [ofThing[0], ofThing.at(-1)];
-    const isWanted = isAt(problem, own) || problem.wanted.includes(own.kind === 'file' ? own.name : shortName(own.at));
+    const isWanted =
+      own.kind === 'file'
+        ? problem.wanted.includes(own.name)
+        : isAt(problem, own) || problem.wanted.includes(shortName(own.at));
     if (first.isScratch && !isWanted) return [];
     return candidateOf(problem, own, { ...own, before: first.before, after: last.after }) ?? [];
   });
@@ -47,7 +50,8 @@ function candidateOf(problem: Problem, own: Edit, edit: Edit): Candidate | undef
   if (edit.kind !== 'object' && edit.kind !== 'file') return { edit, differences: [], isThere, isNamed: false };
   if (edit.before === edit.after) return undefined;
   if (edit.before === undefined || edit.after === undefined) {
-    const isNamed = edit.after === undefined && words.includes(edit.name.split(' ').at(-1) ?? '');
+    const isNamed =
+      edit.after === undefined && problem.words?.en.toLowerCase().includes(edit.name.toLowerCase()) === true;
     return { edit, differences: [], isThere, isNamed };
   }
   const all = differencesOf(edit);

@@ -48,7 +48,7 @@ function remainsOf(before: KubeObject | undefined, after: KubeObject | undefined
 
 /** The annotations, taints and volumes that kubectl, Helm and the control plane add by themselves. */
 const bookkeeping =
-  /^(kubectl|deployment|pv|volume(\.beta)?|node(\.alpha)?)\.kubernetes\.io\/|^(meta\.)?helm\.sh\/|^deprecated\.daemonset|^kube-api-access-/;
+  /^(kubectl|deployment|pv|volume(\.beta)?|node(\.alpha)?)\.kubernetes\.io\/|^(meta\.)?helm\.sh\/|^deprecated\.daemonset|^kube-api-access-|(^|\/)controller-uid$/;
 
 /** @returns as JSON, the fields that users write, with the values of a Secret hidden */
 function writtenPartOf({ apiVersion: _version, status: _status, metadata, ...fields }: KubeObject): string {

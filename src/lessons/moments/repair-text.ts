@@ -52,8 +52,9 @@ function wordingsOfValues(name: string, differences: readonly Difference[], word
   const [{ label = '' } = {}] = differences;
   if (differences.length > 1 && differences.every((each) => each.label === label && !each.before && !each.after))
     return [`${label} ${words.changed}`];
-  // A changed value tells most, and a removed one least.
-  const rankOf = ({ before, after }: Difference) => (after === undefined ? 2 : before === undefined ? 1 : 0);
+  // A changed value tells most, and a removed one least. Replicas and requests often change along with the repair.
+  const rankOf = ({ label: name, before, after }: Difference) =>
+    (after === undefined ? 4 : before === undefined ? 2 : 0) + Number(/^(replicas$|requests\.)/.test(name));
   const each = differences
     .toSorted((a, b) => rankOf(a) - rankOf(b))
     .flatMap(
