@@ -36,7 +36,7 @@ export function drawMachines(scene: MachinesScene): Sheet {
     x += widthOf(rows[0] ?? []) + 1;
   }
   sheet.write({ x: jointColumn, y: 1 }, [span(busOf(joints, joint) + (hidden > 0 ? ` +${hidden}` : ''), 'border')]);
-  return withNotes({ sheet, anchors, spareRows: [noteRow, 0] }, scene);
+  return withNotes({ sheet, anchors, spareRows: [noteRow, 0] }, scene).sheet;
 }
 
 /** Each copy of a component is a sign, and the leader's is `◆`. */

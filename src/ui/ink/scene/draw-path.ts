@@ -1,4 +1,5 @@
 /** Lays out the paths of a scene from left to right. Of a path that is too long, it shows the tiers around the trouble. */
+import { cells } from '../../tutor/line.ts';
 import { isTrouble, type Path, type PathScene, placesOfTier, type Tier } from '../../tutor/scene/scene.ts';
 import { type Column, tierColumn, visitorColumn } from './columns.ts';
 import { type Drawing, withNotes } from './notes.ts';
@@ -25,9 +26,18 @@ export function drawPaths(scene: PathScene): Sheet {
     drawing = wider;
     rest.shift();
   }
-  const sheet = withNotes({ ...drawing, spareRows: spareRowsOf(drawing) }, scene);
+  const sheet = annotated({ ...drawing, spareRows: spareRowsOf(drawing) }, scene);
   addAsRows(sheet, rest, scene);
   return sheet;
+}
+
+/** The row of kinds gives way to a cause or a repair that has no other room. */
+function annotated(drawing: Drawing, scene: PathScene): Sheet {
+  const { hasAllMoments, sheet } = withNotes(drawing, scene);
+  const hasRowOfKinds = scene.paths.every(({ tiers }) => tiers.every(({ pill }) => pill));
+  if (hasAllMoments || !hasRowOfKinds) return sheet;
+  drawing.sheet.erase(0);
+  return withNotes({ ...drawing, spareRows: [...drawing.spareRows, 0] }, scene).sheet;
 }
 
 /** The empty rows, then the rooms beside the drawing. */
@@ -52,12 +62,16 @@ function columnsOf({ tiers, visitor }: Path, scene: PathScene, isCompact: boolea
     const label = span(text, hasTrouble ? 'warn' : 'dim');
     return hidden.length === 0 ? [] : [{ rows: [[], [label]], wire: undefined, keys: [] }];
   };
-  const narrowest = isCompact || tiers.some(({ box }) => box) ? 0 : widthWithoutBoxes;
+  const least = tiers.some(({ box }) => box) ? 0 : widthWithoutBoxes;
+  const withRoom = (column: Column): Column => {
+    const facts = scene.notes.filter(({ at, moment }) => moment === 'fact' && column.keys.includes(at ?? ''));
+    return isCompact ? column : { ...column, narrowest: Math.max(least, ...facts.map(({ text }) => cells(text) + 2)) };
+  };
   const [before] = counted(tiers.slice(0, from), `+${from}`);
   return [
     ...(visitor ? [visitorColumn(visitor, scene.notes)] : []),
     ...(before ? [{ ...before, wire: tiers[0]?.wire }] : []),
-    ...tiers.slice(from, to).map((tier) => ({ ...tierColumn(tier, scene, isCompact), narrowest })),
+    ...tiers.slice(from, to).map((tier) => withRoom(tierColumn(tier, scene, isCompact))),
     ...counted(tiers.slice(to), `+${tiers.length - to} ▸`),
   ];
 }

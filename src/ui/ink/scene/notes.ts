@@ -1,9 +1,10 @@
 /** Places the notes of a scene: below their place if there is room, else with its name wherever they fit. A note that fits nowhere is dropped. */
+import { cells, wrap } from '../../tutor/line.ts';
 import { type Note, placesOf, type Scene } from '../../tutor/scene/scene.ts';
 import { signOfNote } from '../../tutor/scene/signs.ts';
 import { sceneWordsIn } from '../../tutor/scene/spoken-words.ts';
 import { shortName, toneStyles } from './shapes.ts';
-import { type Cell, type Phrase, type Sheet, sceneSize, separated, span, widthOf } from './sheet.ts';
+import { type Cell, type Phrase, type Sheet, sceneSize, span, widthOf } from './sheet.ts';
 
 /** A drawing without its notes. */
 export interface Drawing {
@@ -35,52 +36,94 @@ export function formerCause({ language }: Scene, { was }: Note): Phrase {
   return was ? [span(sceneWordsIn[language].was(was), 'dim')] : [];
 }
 
-/** A repair and its former cause share a row if that leaves room for every other moment. */
-export function withNotes(drawing: Drawing, scene: Scene): Sheet {
-  const moments = scene.notes.filter(isMoment);
-  let sheet = drawing.sheet.copy();
-  const place = (note: Note, suffix: Phrase = []) => placeNote({ ...drawing, sheet }, scene, note, suffix);
-  if (!moments.every((note) => place(note, formerCause(scene, note)))) {
-    sheet = drawing.sheet.copy();
-    const placed = moments.flatMap((note) => {
-      const cell = (note.text === '' && place(note, formerCause(scene, note))) || place(note);
-      return cell && note.text !== '' ? [{ cell, former: formerCause(scene, note) }] : [];
-    });
-    for (const { cell, former } of placed)
-      placeAt(sheet, former, cellsNear(cell.x, [cell.y + 1, ...drawing.spareRows]));
-  }
-  for (const note of scene.notes) if (!isMoment(note)) place(note);
-  return sheet;
+/** A note that has found its room. */
+interface Written extends Cell {
+  readonly note: Note;
+  readonly width: number;
 }
 
-function placeNote({ anchors, sheet, spareRows }: Drawing, scene: Scene, note: Note, suffix: Phrase): Cell | undefined {
+/** Causes and repairs come first, then the former causes, then the symptoms and facts. */
+export function withNotes(drawing: Drawing, scene: Scene): { sheet: Sheet; hasAllMoments: boolean } {
+  const moments = scene.notes.filter(isMoment);
+  const attempts = [placeAtAnchor, placeWithFormerCause, placeLeftmost, placeInLastSpareRow].map((place) => {
+    const sheet = drawing.sheet.copy();
+    const written = moments.flatMap((note) => place({ ...drawing, sheet }, scene, note) ?? []);
+    const told = written.filter((each) => placeFormerCause(sheet, scene, each, written.length === 1));
+    return { sheet, count: written.length, score: moments.length * written.length + told.length / 2 };
+  });
+  const { count, sheet } = attempts.reduce((best, attempt) => (attempt.score > best.score ? attempt : best));
+  for (const note of scene.notes) if (!isMoment(note)) placeAtAnchor({ ...drawing, sheet }, scene, note);
+  return { sheet, hasAllMoments: count === moments.length };
+}
+
+function placeAtAnchor({ anchors, sheet, spareRows }: Drawing, scene: Scene, note: Note): Written | undefined {
   const anchor = note.moment === 'beat' ? undefined : anchors.get(note.at ?? '');
-  const own = phraseOfNote(note);
-  const withSuffix = (phrase: Phrase) => separated([phrase, suffix], span(note.text === '' ? ' ' : '  '));
-  const plain = withSuffix(own);
-  // The former cause goes to the left if that keeps the repair nearer to its place.
-  const overhang = (anchor?.x ?? 0) + widthOf(plain) - sceneSize.width;
-  if (anchor && suffix.length > 0 && note.text !== '' && overhang > widthOf(suffix) + 2 - anchor.x && overhang > 0) {
-    const x = Math.max(0, anchor.x - widthOf(suffix) - 2);
-    const cell = placeAt(sheet, separated([suffix, own], span('  ')), cellsBelow({ ...anchor, x }, widthOf(plain)));
-    if (cell) return cell;
-  }
+  const plain = phraseOfNote(note);
   const near = cellsNear(anchor?.x ?? 0, spareRows);
   // A note that stands apart keeps its distance if it can, so that nobody reads it as a part of its neighbour.
   const anywhere = [...near.filter(({ x, y }) => x === 0 || sheet.isFree({ x: x - 2, y }, 2)), ...near];
   return (
-    (anchor && placeAt(sheet, plain, cellsBelow(anchor, widthOf(plain)))) ??
-    placeAt(sheet, withSuffix(phraseOfNote(note, nameAt(scene, note))), anywhere) ??
+    (anchor && write(sheet, note, plain, cellsBelow(anchor, widthOf(plain)))) ??
     // The place of a moment is marked, so its note is clear without the name.
-    (isMoment(note) ? placeAt(sheet, plain, anywhere) : undefined)
+    write(sheet, note, isMoment(note) ? plain : phraseOfNote(note, nameAt(scene, note)), anywhere)
   );
 }
 
-function placeAt(sheet: Sheet, phrase: Phrase, candidates: readonly Cell[]): Cell | undefined {
+/** Moves a repair to the left, so that its former cause fits after it. */
+function placeWithFormerCause(drawing: Drawing, scene: Scene, note: Note): Written | undefined {
+  const { anchors, sheet, spareRows } = drawing;
+  const phrase = phraseOfNote(note);
+  const width = widthOf(phrase) + gapAfter(note) + widthOf(formerCause(scene, note));
+  const roomy = cellsNear(anchors.get(note.at ?? '')?.x ?? 0, spareRows).filter((cell) => sheet.isFree(cell, width));
+  return write(sheet, note, phrase, roomy) ?? placeAtAnchor(drawing, scene, note);
+}
+
+function placeLeftmost({ sheet, spareRows }: Drawing, _scene: Scene, note: Note): Written | undefined {
+  return write(sheet, note, phraseOfNote(note), cellsNear(0, spareRows));
+}
+
+/** Leaves the best row to the former cause, which is longer than most repairs. */
+function placeInLastSpareRow(drawing: Drawing, scene: Scene, note: Note): Written | undefined {
+  return placeAtAnchor({ ...drawing, anchors: new Map(), spareRows: drawing.spareRows.toReversed() }, scene, note);
+}
+
+const gapAfter = ({ text }: Note) => (text === '' ? 1 : 2);
+
+/**
+ * A former cause stands after its repair or below it. That of the only repair may also be wrapped into any empty corner.
+ * @returns whether it was written
+ */
+function placeFormerCause(sheet: Sheet, scene: Scene, { note, width, x, y }: Written, isAlone: boolean): boolean {
+  const former = formerCause(scene, note);
+  const [{ text } = { text: '' }] = former;
+  if (text === '') return false;
+  const below = { x: Math.min(x + 2, sceneSize.width - widthOf(former)), y: y + 1 };
+  if (write(sheet, note, former, [{ x: x + width + gapAfter(note), y }, below])) return true;
+  return isAlone && [1, 2, 3].some((height) => wrapIntoCorner(sheet, text, height));
+}
+
+/** The corners are to the right of the drawing. Those next to the last row come first. */
+function wrapIntoCorner(sheet: Sheet, text: string, height: number): boolean {
+  for (let top = sceneSize.height - height; top >= 0; top--) {
+    const rows = Array.from({ length: height }, (_, down) => top + down);
+    const end = Math.max(...rows.map((y) => sheet.endOf(y)));
+    const x = end === 0 ? 0 : end + 3;
+    const room = sceneSize.width - x;
+    if (text.split(' ').some((word) => cells(word) > room)) continue;
+    const lines = wrap(text, room);
+    if (lines.length > height) continue;
+    for (const [down, line] of lines.entries()) sheet.write({ x, y: top + down }, [span(line, 'dim')]);
+    return true;
+  }
+  return false;
+}
+
+/** Writes the phrase at the first of these cells that has room for it. */
+function write(sheet: Sheet, note: Note, phrase: Phrase, candidates: readonly Cell[]): Written | undefined {
   const width = widthOf(phrase);
   const cell = candidates.find((each) => sheet.isFree(each, width));
   if (cell) sheet.write(cell, phrase);
-  return cell;
+  return cell && { ...cell, note, width };
 }
 
 /** The cells at which a phrase begins below its place, or reaches below it from the left because the scene ends. */

@@ -75,6 +75,10 @@ export class Sheet {
     return Math.max(...this.#rows.map((_, y) => this.endOf(y)));
   }
 
+  erase(y: number): void {
+    this.#rows[y] = [];
+  }
+
   copy(): Sheet {
     const copy = new Sheet();
     copy.#rows = [...this.#rows];

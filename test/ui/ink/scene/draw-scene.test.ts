@@ -93,7 +93,7 @@ laptop ────▸ ( shop ) ─▸ ( web ) ───▸ ( api ) ───▸
     ✗✗✗✗■■■■                 ╭──┴──────╮  ╭──┴──────╮  ╭──┴─────╮
     ● /orders                │ ● ●     │  │ ● ●     │  │ ●      │
       200 OK                 ╰ web 2/2 ╯  ╰ api 2/2 ╯  ╰ db 1/1 ╯
-    was: web calls port 8080; api has 8888  ✓ port 8888 → 8080"
+            ✓ port 8888 → 8080  was: web calls port 8080; api has 8888"
   `);
   expect(describeScene(mended)).toContain(`Mended: Service api: port 8888 → 8080 (was: ${cause}).`);
 });
