@@ -1,5 +1,5 @@
 /** The open page with its marks: a sign before each command of the step, and a line under each new term. */
-import { termPattern, termsToExplain } from '../../tutor/lessons/step-markdown.ts';
+import { findTerm, termsToExplain } from '../../tutor/lessons/step-markdown.ts';
 import { cells, splitAt, withoutColours } from '../../tutor/line.ts';
 import { createMemo } from '../../tutor/memo.ts';
 import { dueCommand } from '../../tutor/step.ts';
@@ -35,13 +35,15 @@ function ticked(row: PageRow, { lesson, state, step, theme }: TerminalModel): Ro
 /** Underlines the first mention of the term outside commands, also if it goes on in the next row. */
 function underlined(rows: readonly PageRow[], term: string, theme: Theme): readonly PageRow[] {
   const lines = rows.map(({ command, text }) => (command ? '' : withoutColours(text)));
-  const found = termPattern(term).exec(lines.join('\n'));
+  const found = findTerm(lines.join('\n'), term);
   if (!found) return rows;
-  let start = found.index;
+  let { start } = found;
   return rows.map((row, index) => {
     const line = lines[index] ?? '';
     const indent = line.length - line.trimStart().length;
-    const [from = 0, to = 0] = [start, start + found[0].length].map((at) => cells(line.slice(0, Math.max(indent, at))));
+    const [from = 0, to = 0] = [start, start + found.end - found.start].map((at) =>
+      cells(line.slice(0, Math.max(indent, at))),
+    );
     start -= line.length + 1;
     if (from === to) return row;
     const [before, rest] = splitAt(row.text, from);

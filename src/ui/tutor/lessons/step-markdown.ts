@@ -28,10 +28,14 @@ export function termsToExplain({ lesson, policy, text: { glossary } }: ViewModel
   return policy.explainsTerms ? (lesson?.newTerms ?? []).filter(isUnexplained) : [];
 }
 
-/** Finds a term as a whole word, also in the plural and across lines. */
-export function termPattern(term: string): RegExp {
-  const pattern = term.replace(/[^\p{L}\d ]/gu, '.').replaceAll(' ', '\\s+');
-  return new RegExp(`(?<![\\p{L}\\d-])${pattern}(?:e?s)?(?![\\p{L}\\d])`, 'iu');
+/** Finds the first mention of a term as whole words, also in the plural and across lines. `end` is the index after it. */
+export function findTerm(text: string, term: string): { readonly start: number; readonly end: number } | undefined {
+  const wordsOf = (prose: string) => [...prose.matchAll(/[\p{L}\d]+(?:-[\p{L}\d]+)*/gu)];
+  const [words, wanted] = [wordsOf(text), wordsOf(term.toLowerCase())];
+  const isForm = (word = '', singular = '') => ['', 's', 'es'].some((end) => word.toLowerCase() === singular + end);
+  const at = words.findIndex((_, first) => wanted.every(([word], next) => isForm(words[first + next]?.[0], word)));
+  const [first, last] = [words[at], words[at + wanted.length - 1]];
+  return first && last && { start: first.index, end: last.index + last[0].length };
 }
 
 /** Takes the question off the end of a step's text, to stand above its options. @returns the text before it, and the question; that may be empty */

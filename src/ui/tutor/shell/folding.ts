@@ -1,10 +1,14 @@
 /** When the text of a step gives way to the output, and when it comes back. */
-import type { Note } from './scrollback.ts';
-import type { ShellPane } from './shell-pane.ts';
+import type { Note, Scrollback } from './scrollback.ts';
+
+interface Shell {
+  readonly terminal: { readonly isBusy: boolean; readonly scrollback: Scrollback };
+  tell(note: Note): void;
+}
 
 /** What folding needs from the tutor. */
 export interface FoldingHost {
-  readonly shell: () => ShellPane | undefined;
+  readonly shell: () => Shell | undefined;
   readonly isFolded: () => boolean;
   readonly setFolded: (isFolded: boolean) => void;
   /** Whether these lines and notes are whole in the output's pane. */

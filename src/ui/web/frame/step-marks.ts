@@ -1,5 +1,5 @@
 /** The marks in a step's text: a tick at each command that has run, and a line under each new term. */
-import { termPattern } from '../../tutor/lessons/step-markdown.ts';
+import { findTerm } from '../../tutor/lessons/step-markdown.ts';
 import type { Rich } from './rich.ts';
 
 /** @param ran  indexes into `commands` */
@@ -24,13 +24,13 @@ export function withTerms(text: readonly Rich[], open: Set<string>): Rich[] {
 
 function markedWords(text: string, open: Set<string>): Rich[] {
   for (const term of open) {
-    const found = termPattern(term).exec(text);
+    const found = findTerm(text, term);
     if (!found) continue;
     open.delete(term);
     return [
-      ...markedWords(text.slice(0, found.index), open),
-      { tag: 'span', children: [found[0]], use: { kind: 'term', term } },
-      ...markedWords(text.slice(found.index + found[0].length), open),
+      ...markedWords(text.slice(0, found.start), open),
+      { tag: 'span', children: [text.slice(found.start, found.end)], use: { kind: 'term', term } },
+      ...markedWords(text.slice(found.end), open),
     ];
   }
   return [text];
