@@ -15,13 +15,17 @@ const gapBetweenPaths = 4;
 /** Pills without boxes stand apart, so that each has room for its note. */
 const widthWithoutBoxes = 19;
 
+/** From the widest to the narrowest. `compact` has shorter labels, and `tight` also leaves no room for the notes. */
+const forms = ['full', 'compact', 'tight'] as const;
+type Form = (typeof forms)[number];
+
 export function drawPaths(scene: PathScene): Sheet {
   const [first, ...others] = scene.paths;
   let drawing: Drawing = { sheet: new Sheet(), anchors: new Map(), spareRows: [] };
   const rest = [...others];
   if (first) drawing = fitted(drawing, first, scene) ?? drawing;
   for (let next = rest[0]; next; next = rest[0]) {
-    const wider = withColumns(drawing, columnsOf(next, scene, false, 0, next.tiers.length));
+    const wider = withColumns(drawing, columnsOf(next, scene, 'full', 0, next.tiers.length));
     if (wider.sheet.width > sceneSize.width) break;
     drawing = wider;
     rest.shift();
@@ -48,15 +52,15 @@ function spareRowsOf({ sheet }: Drawing): number[] {
 
 function fitted(drawing: Drawing, path: Path, scene: PathScene): Drawing | undefined {
   for (const [from, to] of windowsAround(focusOfPath(path, scene.notes), path.tiers.length))
-    for (const isCompact of [false, true]) {
-      const drawn = withColumns(drawing, columnsOf(path, scene, isCompact, from, to));
+    for (const form of forms) {
+      const drawn = withColumns(drawing, columnsOf(path, scene, form, from, to));
       if (drawn.sheet.width <= sceneSize.width) return drawn;
     }
   return path.visitor && fitted(drawing, { tiers: path.tiers }, scene);
 }
 
 /** The visitor and the tiers from `from` up to `to`. The other tiers are counted. */
-function columnsOf({ tiers, visitor }: Path, scene: PathScene, isCompact: boolean, from: number, to: number): Column[] {
+function columnsOf({ tiers, visitor }: Path, scene: PathScene, form: Form, from: number, to: number): Column[] {
   const counted = (hidden: readonly Tier[], text: string): Column[] => {
     const hasTrouble = hidden.flatMap(placesOfTier).some(isTrouble);
     const label = span(text, hasTrouble ? 'warn' : 'dim');
@@ -65,13 +69,15 @@ function columnsOf({ tiers, visitor }: Path, scene: PathScene, isCompact: boolea
   const least = tiers.some(({ box }) => box) ? 0 : widthWithoutBoxes;
   const withRoom = (column: Column): Column => {
     const facts = scene.notes.filter(({ at, moment }) => moment === 'fact' && column.keys.includes(at ?? ''));
-    return isCompact ? column : { ...column, narrowest: Math.max(least, ...facts.map(({ text }) => cells(text) + 2)) };
+    return form === 'tight'
+      ? column
+      : { ...column, narrowest: Math.max(least, ...facts.map(({ text }) => cells(text) + 2)) };
   };
   const [before] = counted(tiers.slice(0, from), `+${from}`);
   return [
     ...(visitor ? [visitorColumn(visitor, scene.notes)] : []),
     ...(before ? [{ ...before, wire: tiers[0]?.wire }] : []),
-    ...tiers.slice(from, to).map((tier) => withRoom(tierColumn(tier, scene, isCompact))),
+    ...tiers.slice(from, to).map((tier) => withRoom(tierColumn(tier, scene, form !== 'full'))),
     ...counted(tiers.slice(to), `+${tiers.length - to} ▸`),
   ];
 }
