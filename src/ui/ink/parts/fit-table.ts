@@ -23,7 +23,8 @@ const status = /^(STATUS|STATE)$/i;
 /** After name and status, these columns are kept first. Then come all others, the minor ones, and the empty ones. */
 const ranks = [
   /^(NAMESPACE|READY|CONTAINER|REASON|OBJECT)$/i,
-  /^(NODE|(INTERNAL-)?IP|CLAIM|POD|CHART|REVISION|IS LEADER)$/i,
+  /^NODE$/i,
+  /^((INTERNAL-)?IP|CLAIM|POD|CHART|REVISION|IS LEADER)$/i,
 ];
 const minor = /^(AGE|CREATED|UPDATED|POD ID|IMAGE ID)$/i;
 const emptyCell = /^(<none>|<unset>|<unknown>|-*)$/;

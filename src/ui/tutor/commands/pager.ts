@@ -7,12 +7,13 @@ import {
   createPager,
   fitsOnOnePage,
   goTo,
+  layoutOf,
   type Pager,
   rowsInView,
   scrollColumns,
   searchNewLines,
 } from '../pager/pager.ts';
-import type { Size } from '../pager/rows.ts';
+import { rowsFrom, type Size } from '../pager/rows.ts';
 import { scrollbackText } from '../pager/scrollback-text.ts';
 import type { ShellPane, TerminalState } from '../shell/shell-pane.ts';
 import type { Tutor } from '../tutor.ts';
@@ -31,6 +32,8 @@ export function pagerCommands(tutor: Tutor) {
       if (text.lines.length === 0) return;
       const pager = createPager(text, sizeOf(tutor));
       goTo(pager, { line: commandAt, row: 0 });
+      // After a short output, the reader is looking for the ones before it.
+      pager.mayPassEnd = rowsFrom(layoutOf(pager), { line: commandAt, row: 0 }, state.height).length > state.height / 2;
       if (key === 'shift+right') scrollColumns(pager, Math.floor(state.width / 2));
       shell.terminal.pager = pager;
       shell.scrollTo(0);
@@ -130,6 +133,12 @@ function beginText(tutor: Tutor, terminal: TerminalState, { file, options, progr
 function showArrived(tutor: Tutor, shell: ShellPane, pager: Pager): void {
   const { options, text } = pager;
   searchNewLines(pager);
+  const isEmpty = pager.texts.every(({ input, lines }) => input === 'complete' && lines.length === 0);
+  // An empty page would only hide the error message of the command before the pipe.
+  if (isEmpty && shell.terminal.lastOutput) {
+    if (openPagerOf(tutor)) tutor.send({ type: 'overlay.closed' });
+    return;
+  }
   if (isOpen(tutor)) return;
   const printsShortText = text.call?.program === 'more' || options.includes('F');
   if (printsShortText && fitsOnOnePage(pager)) printLines(shell, pager, 0, finishedLines(text));

@@ -3,7 +3,7 @@ import type { PagerCall } from '../../../sim/lib/linux/paged-output.ts';
 import { neutralise } from '../line.ts';
 
 /** Nothing slows down a command that writes to the pager, so the pager takes only this much. */
-export const lineLimit = 50_000;
+const lineLimit = 50_000;
 const characterLimit = 8_000_000;
 /** A longer line continues as another line. */
 const lengthLimit = 10_000;

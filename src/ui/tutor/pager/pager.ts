@@ -26,8 +26,8 @@ export interface Pager {
   options: string;
   /** `end` follows the input while it grows. */
   top: Place | 'end';
-  /** A search puts its match at the top, even if that leaves the last page half empty. */
-  isAtMatch: boolean;
+  /** A match or a long output begins at the top, even if that leaves the last page half empty. */
+  mayPassEnd: boolean;
   /** Cells scrolled to the right. */
   column: number;
   search: { readonly pattern: string; readonly regex: RegExp; readonly step: 1 | -1 } | undefined;
@@ -53,7 +53,7 @@ export function createPager(text: PagedText, size: Size): Pager {
     size,
     options,
     top: start === 'G' || start === 'F' ? 'end' : { line, row: 0 },
-    isAtMatch: false,
+    mayPassEnd: false,
     column: 0,
     search: undefined,
     searchesFrom: undefined,
@@ -102,7 +102,7 @@ export function scrollRows(pager: Pager, count: number): void {
 
 export function goTo(pager: Pager, place: Place): void {
   pager.top = place;
-  pager.isAtMatch = false;
+  pager.mayPassEnd = false;
 }
 
 /** Stops where the widest line in view ends. @param count  cells; positive is right */
@@ -149,11 +149,10 @@ export function searchNewLines(pager: Pager): void {
   if (goesOn) pager.notice = undefined;
 }
 
-/** Only a search goes further than the last page. */
 function topOf(pager: Pager): Place {
-  const { isAtMatch, top } = pager;
+  const { mayPassEnd, top } = pager;
   const last = lastTop(layoutOf(pager));
-  return top !== 'end' && (isAtMatch || isBefore(top, last)) ? top : last;
+  return top !== 'end' && (mayPassEnd || isBefore(top, last)) ? top : last;
 }
 
 /** @returns false if the pattern is invalid */
@@ -178,7 +177,7 @@ function showMatch(pager: Pager, line: number, match: Match): void {
   const rows = rowsOfLine(layout, line);
   const row = rows.findLastIndex(({ from }) => from <= match.from);
   pager.top = { line, row: row < layout.rows ? 0 : row };
-  pager.isAtMatch = true;
+  pager.mayPassEnd = true;
   if (rows.length > 1) return;
   const plain = withoutColours(layout.lines[line] ?? '');
   const [left, right] = [cells(plain.slice(0, match.from)), cells(plain.slice(0, match.to))];

@@ -1,5 +1,6 @@
 /** `less`, `more` and PgUp, with a real shell and cluster. */
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
+import { loadLazyFiles } from '../../../../src/platform/lazy-files.ts';
 import { cells } from '../../../../src/ui/tutor/line.ts';
 import { type OpenTutor, openTutor } from '../open-tutor.ts';
 
@@ -19,7 +20,9 @@ const topAfter = (...keys: string[]) => {
 };
 
 beforeAll(async () => {
-  app = await openTutor(50, 'en', { isSandbox: true });
+  app = await openTutor(50);
+  await loadLazyFiles();
+  app.tutor.begin(undefined);
   await app.settled();
 }, 120_000);
 afterEach(async () => {
@@ -106,6 +109,7 @@ describe('less', { timeout: 120_000 }, () => {
     ['seq 3 | less +v', ['not simulated: less +v']],
     ['seq 3 | more -d', ['not simulated: more -d']],
     ['less', ['Missing filename ("less --help" for help)']],
+    ['cat absent | less', ['cat: absent: No such file or directory']],
     ['less absent', ['absent: No such file or directory']],
   ])('%s prints without the pager', async (line, output) => {
     await app.run(line);
@@ -227,6 +231,15 @@ describe('PgUp', { timeout: 120_000 }, () => {
     },
   );
 
+  test('begins at the top with an output that fills half of the screen, and else shows the last page', async () => {
+    await app.run('seq 101 200');
+    await app.run('seq 20');
+    expect(topAfter('pageup')).toBe('$ seq 20');
+    app.press('q');
+    await app.run('echo last');
+    expect([topAfter('pageup'), rows().at(-2)]).toEqual(['$ seq 20', 'last']);
+  });
+
   test('keeps the line that is being typed', async () => {
     await app.run('seq 100');
     app.press(...'ec', 'pageup', 'j', 'q', ...'ho');
@@ -236,13 +249,13 @@ describe('PgUp', { timeout: 120_000 }, () => {
 
   test('shows the columns that a table has lost', async () => {
     await app.run('kubectl get nodes -o wide');
-    expect(app.screen()).toMatch(/NAME +STATUS .*\d more columns · PgUp/s);
+    expect(app.screen()).toMatch(/\d more columns · PgUp.*NAME +STATUS /s);
     expect(app.screen()).not.toContain('KERNEL-VERSION');
     app.press('pageup');
     expect(status()).toContain('→ more columns');
-    app.press(...Array(2).fill('right'));
+    app.press(...Array(3).fill('right'));
     expect(app.screen()).toContain('KERNEL-VERSION');
-    app.press('q', 'shift+right', 'shift+right');
+    app.press('q', ...Array(3).fill('shift+right'));
     expect(app.screen()).toContain('KERNEL-VERSION');
     app.press('q');
     app.resize(200, 40);
