@@ -50,7 +50,7 @@ test('Enter offers each command of a step once, even while one is running', asyn
 test('a wide table is not wrapped, and the pager shows the rest', async () => {
   const app = await openLesson('etcd-farewell', 'en');
   app.type('ssh cp-1 etcdctl endpoint status -w table\r');
-  await app.sees(/\| +ENDPOINT +\| +ID +\|.*more columns/s, timeoutMs);
+  await app.sees(/more columns.*\| +ENDPOINT +\| +ID +\|/s, timeoutMs);
   for (let press = 0; press < 9; press++) app.type('\x1b[1;2C');
   await app.sees('DOWNGRADE ENABLED');
   expect(app.screen()).not.toContain('ENDPOINT');

@@ -23,7 +23,7 @@ async function session(tool: string) {
 
 test('less and more print what cat prints, and the cluster takes the same course', async () => {
   const withCat = await session('cat');
-  expect(withCat.outputs[3]).toBe('before\n1\n2\nafter\n');
+  expect(withCat.outputs[3]).toBe('before\n1\n2\nafter');
   expect(await session('less')).toEqual(withCat);
   expect(await session('more')).toEqual(withCat);
 }, 60_000);

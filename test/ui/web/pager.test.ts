@@ -10,12 +10,14 @@ const topOf = ({ page }: Visitor) => page.locator('.pager-row').first().textCont
 const isClosed = ({ page }: Visitor) => page.locator('dialog.pager').waitFor({ state: 'detached' });
 
 /** Waits until the rows fill the box: the last one is inside it, and no other would be. */
-const fillsBox = ({ page }: Visitor) =>
-  page.waitForFunction(`(() => {
-    const row = document.querySelector('.pager-row:last-child')?.getBoundingClientRect();
-    const free = document.querySelector('.pager .content')?.getBoundingClientRect().bottom - row?.bottom;
-    return free >= 0 && free < 1.5 * row.height;
-  })()`);
+async function fillsBox({ page }: Visitor): Promise<void> {
+  const freeRows = async () => {
+    const row = (await page.locator('.pager-row').last().boundingBox())!;
+    const box = (await page.locator('.pager .content').boundingBox())!;
+    return (box.y + box.height - row.y - row.height) / row.height;
+  };
+  await expect.poll(freeRows, patiently).toSatisfy((free: number) => free >= 0 && free < 1.5);
+}
 
 inBrowser('less and PgUp open the pager, which takes keys and the wheel and returns to the prompt', async () => {
   const learner = await visit(`${await serveWeb()}#lesson=first-look`);
@@ -29,7 +31,6 @@ inBrowser('less and PgUp open the pager, which takes keys and the wheel and retu
   await learner.enters('/^15.');
   await top.toBe('150');
   expect(await page.locator('.pager mark').count()).toBe(10);
-  await page.screenshot({ path: '/tmp/pager-wide.png' });
   await learner.press('n');
   await top.toBe('151');
   await page.locator('.pager .content').hover();
@@ -63,7 +64,6 @@ inBrowser('on a phone, a finger moves the text, and a button closes the pager', 
     });
   await touch.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
   await expect.poll(() => topOf(learner), patiently).toBe('21');
-  await page.screenshot({ path: '/tmp/pager-phone.png' });
   await learner.taps('Close');
   await isClosed(learner);
 });

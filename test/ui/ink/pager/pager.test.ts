@@ -247,6 +247,11 @@ describe('PgUp', { timeout: 120_000 }, () => {
     app.press('ctrl+u');
   });
 
+  test('is offered for the containers of a node, which keep their state and name', async () => {
+    await app.run('ssh cp-1 crictl ps -a');
+    expect(app.screen()).toMatch(/more columns · PgUp.*STATE +NAME.*Running +kube-controller-manager/s);
+  });
+
   test('shows the columns that a table has lost', async () => {
     await app.run('kubectl get nodes -o wide');
     expect(app.screen()).toMatch(/\d more columns · PgUp.*NAME +STATUS /s);

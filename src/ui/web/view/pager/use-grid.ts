@@ -24,6 +24,11 @@ export function useGrid() {
     return () => observer.disconnect();
   }, [act]);
 
+  // Otherwise Chromium takes a quick swipe for a fling, and spends the next tap on ending it. React's own listener is passive.
+  useEffect(() => {
+    box.current?.addEventListener('touchmove', (event) => event.touches.length === 1 && event.preventDefault());
+  }, []);
+
   /** Only the main direction counts, because lines stop wrapping as soon as the text moves sideways. */
   const move = (x: number, y: number) => {
     const axis = Math.abs(x) > 2 * Math.abs(y) ? 'x' : 'y';
