@@ -19,17 +19,14 @@ function learn(lesson: string, ...flags: string[]): TerminalUser {
   return person;
 }
 
-test('the map does not reveal the cause until the learner has answered', async () => {
+test('the scene does not reveal the cause until the learner has answered', async () => {
   const app = learn('static-pod-typo');
   await app.sees('1/5 · ', 30_000);
-  expect(app.screen()).not.toMatch(/down|all well/);
-  app.enters('map');
-  expect(await app.sees('scheduler')).not.toMatch(/scheduler down|all well/);
-  app.press('q', 'f6');
+  expect(await app.sees('╰ scheduler')).not.toContain('✗');
+  app.press('f6');
   await app.sees('2/5 · ');
   app.enters('2');
-  app.enters('map');
-  await app.sees('✗ scheduler down', 10_000);
+  await app.sees(/╰ scheduler.*\n.*✗ \w/, 10_000);
 }, 60_000);
 
 test('a fix that grants too much keeps the goal open, and the screen says what is wrong with it', async () => {
