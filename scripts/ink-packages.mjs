@@ -4,8 +4,7 @@ import { join } from 'node:path';
 export function inkPackages(root) {
   const own = (name) => join(root, 'src/ui/ink/packages', name);
   function handler(name, importer = '') {
-    if (/^(signal-exit|patch-console|terminal-size)$/.test(name)) return own('unused-package.ts');
-    // Ink's developer tools import a package that is not installed, which stops whoever bundles our program again.
+    if (name === 'signal-exit') return own('unused-package.ts');
     if (name === './devtools.js')
       return /[\\/]ink[\\/]build[\\/]/.test(importer) ? own('unused-package.ts') : undefined;
     if (name === 'string-width') return own('string-width.ts');

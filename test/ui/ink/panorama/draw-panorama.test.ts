@@ -1,6 +1,5 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { bigCluster } from '../../../../src/host/dev/bench/fake-cluster.ts';
 import type { Hop } from '../../../../src/sim/cluster/observe/hops.ts';
 import { type DrawOptions, drawPanorama } from '../../../../src/ui/ink/panorama/draw-panorama.ts';
 import { asciiLine, createTheme } from '../../../../src/ui/ink/theme.ts';
@@ -10,6 +9,7 @@ import { cells } from '../../../../src/ui/tutor/line.ts';
 import { panoramaOfView } from '../../../../src/ui/tutor/panorama/machines.ts';
 import { broken, good, type Panorama, type PodTile, unrevealed } from '../../../../src/ui/tutor/panorama/panorama.ts';
 import { expectGolden } from '../golden.ts';
+import { bigCluster } from './big-cluster.ts';
 
 const theme = createTheme({ hasColour: false, isAscii: false, isPlain: true });
 const quiet: TrafficView = { flying: [], progress: 1, arrived: [], busy: new Set() };
