@@ -37,7 +37,7 @@ for (const [index, lesson] of lessons.entries())
     await played.settled();
 
     await played.tutor.run?.observe();
-    if (standaloneTask(lesson)) expectSceneShowsSymptom(played.tutor.cluster);
+    if (standaloneTask(lesson)) expectSceneShowsSymptom(lesson, played.tutor.cluster);
     expect(played.tutor.cluster.inspect(played.tutor.run?.component() ?? '')).toBeDefined();
     const seen = new Set<number | undefined>();
     await playByScreen(played, language, (frame) => {

@@ -33,11 +33,30 @@ export function expectSceneFits(cluster: ClusterProvider): void {
   }
 }
 
+/** At the start of these repairs `kubectl get` shows nothing wrong, and the scene draws only what is. */
+const beginWell = [
+  // The learner's first command brings the symptom.
+  'drain-hangs',
+  'first-rollout',
+  'kind-not-found',
+  'unknown-spec-field',
+  'upgrade-day',
+  // The symptom comes and goes, or takes time.
+  'healthy-and-killed',
+  'one-node-full',
+  'sometimes-401',
+  // Healthy pods do the wrong thing.
+  'pod-from-nowhere',
+  'three-readers',
+  'two-hours-late',
+];
+
 /** A repair that has a scene begins with a mark that is not green, and each thing in it can be opened. */
-export function expectSceneShowsSymptom(cluster: ClusterProvider): void {
+export function expectSceneShowsSymptom(lesson: Lesson, cluster: ClusterProvider): void {
   const scene = cluster.scene('en');
   const drawn = presentOf(scene);
-  if (scene.kind !== 'empty') expect(drawn.includes(red) || drawn.includes(yellow), drawn).toBe(true);
+  if (scene.kind !== 'empty' && !beginWell.includes(lesson.id))
+    expect(drawn.includes(red) || drawn.includes(yellow), drawn).toBe(true);
   expect(drawn).not.toContain('✓');
   for (const { id, isMissing } of placesOf(scene))
     if (id !== undefined && !isMissing) expect(cluster.inspect(id), id).toBeDefined();
