@@ -4,7 +4,7 @@ import type { Polygon } from './png.ts';
 
 export interface ScenePolygons {
   readonly outlines: readonly Polygon[];
-  /** The pods, the answered requests, and the wires to the pods. */
+  /** The pods, the copies of the components, the answered requests, and the wires to the pods. */
   readonly alive: readonly Polygon[];
   /** Without signs, which the font lacks, and without the text inside the pods. */
   readonly labels: readonly Label[];
@@ -14,7 +14,7 @@ const lineWidth = 2;
 const curveSteps = 12;
 
 export function polygonsOf({ frames, shapes, wires }: Drawing): ScenePolygons {
-  const filled = shapes.filter(({ kind }) => kind === 'pod' || kind === 'mark');
+  const filled = shapes.filter(({ kind }) => kind === 'pod' || kind === 'mark' || kind === 'copy');
   const outlined = [
     ...frames,
     ...shapes.filter(({ kind }) => kind === 'pill' || kind === 'visitor' || kind === 'part'),
@@ -24,17 +24,20 @@ export function polygonsOf({ frames, shapes, wires }: Drawing): ScenePolygons {
   return {
     outlines: [...outlined.flatMap((shape) => stroke(borderOf(shape))), ...strokes(false)],
     alive: [...filled.map(borderOf), ...strokes(true)],
-    labels: shapes.flatMap(({ height, kind, labels, x, y }) =>
-      labels
-        .filter((label) => kind !== 'pod' || label.y > height)
-        .map((label) => ({ ...label, x: x + label.x, y: y + label.y, text: label.text.replace(/^● ?/, '') })),
-    ),
+    labels: shapes
+      .filter((shape) => !filled.includes(shape))
+      .flatMap(({ labels, x, y }) =>
+        labels.map((label) => ({ ...label, x: x + label.x, y: y + label.y, text: label.text.replace(/^● ?/, '') })),
+      ),
   };
 }
 
 /** Clockwise, and back to the first point. */
 function borderOf({ height, kind, width, x, y }: Shape): Point[] {
-  const radius = Math.min(height / 2, kind === 'mark' ? 3 : kind === 'pill' || kind === 'visitor' ? 26 : 9);
+  const radius = Math.min(
+    height / 2,
+    kind === 'mark' ? 3 : kind === 'pill' || kind === 'visitor' || kind === 'copy' ? 26 : 9,
+  );
   const centres = [
     [width - radius, radius],
     [width - radius, height - radius],
