@@ -42,7 +42,7 @@ test('a new user can type the shown command, answer with a digit and go on with 
 test('Enter offers each command of a step once, even while one is running', async () => {
   const app = await openLesson('service-selector', 'es');
   app.press('enter', 'enter', 'enter', 'enter');
-  await app.sees(/Connection refused[\s\S]*Enter ▸ paso siguiente/, timeoutMs);
+  await app.sees(/Connection refused[\s\S]*Enter ▸ cambios recientes/, timeoutMs);
   app.press('f7');
   await app.sees(textFor('es').lesson.noCommand);
 }, 180_000);

@@ -18,7 +18,7 @@ afterEach(() => person?.stop());
 
 function open(...args: readonly string[]): TerminalUser {
   person = openTerminal(process.execPath, [bin, ...args], {
-    width: 120,
+    width: 100,
     height: 40,
     env: { XDG_CACHE_HOME: home, XDG_STATE_HOME: home },
   });

@@ -16,7 +16,7 @@ afterEach(() => person?.stop());
 function open(
   args: readonly string[],
   home: string,
-  size = { width: 120, height: 40 },
+  size = { width: 100, height: 40 },
   env: Record<string, string> = {},
 ): TerminalUser {
   person = openTerminal(process.execPath, [bin, ...args], {

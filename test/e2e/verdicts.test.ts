@@ -12,7 +12,7 @@ afterEach(() => person?.stop());
 function learn(lesson: string, ...flags: string[]): TerminalUser {
   const home = mkdtempSync(join(tmpdir(), 'k8sd-e2e-'));
   person = openTerminal(process.execPath, [bin, 'learn', lesson, ...flags], {
-    width: 120,
+    width: 100,
     height: 40,
     env: { XDG_CACHE_HOME: home, XDG_STATE_HOME: home },
   });
