@@ -19,6 +19,7 @@ import {
   unrevealed,
   warning,
 } from './panorama.ts';
+import { tileOf } from './tile.ts';
 import { wordsIn } from './words.ts';
 
 /** Reads the state of a program that the view does not know, such as that it was removed. */
@@ -38,7 +39,7 @@ const mostTiles = 24;
 export function panoramaOfView(
   view: ClusterView,
   language: Language,
-  pods: readonly PodTile[] = [],
+  pods: readonly PodTile[] = view.pods.filter(({ namespace }) => namespace !== 'kube-system').map(tileOf),
   refine: Refine = () => undefined,
 ): Panorama {
   const source = { view, language, refine };

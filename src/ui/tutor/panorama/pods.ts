@@ -3,12 +3,12 @@ import { podsThatRun } from '../../../sim/cluster/observe/machines.ts';
 import { isTrue } from '../../../sim/cluster/observe/objects.ts';
 import type { Pod } from '../../../sim/k8s/api/types.ts';
 import { podView } from '../cluster/cluster-view.ts';
-import type { ClusterView, PodView } from '../cluster/parts-view.ts';
+import type { ClusterView } from '../cluster/parts-view.ts';
 import { all } from '../scene/objects.ts';
-import { podOf } from '../scene/pods.ts';
 import type { Subject } from '../scene/subject.ts';
 import { isOfSystem } from '../scene/workloads.ts';
-import { broken, good, type PodLifecycle, type PodTile, warning } from './panorama.ts';
+import { broken, good, type PodTile, warning } from './panorama.ts';
+import { tileOf } from './tile.ts';
 import { type Words, wordsIn } from './words.ts';
 
 /** @param hasApi  kubelets can report to the API */
@@ -50,19 +50,4 @@ export function reportedTile(pod: Pod, words: Words): PodTile {
   return isTrue(pod, 'Ready')
     ? { ...tile, word: 'Ready' }
     : { ...tile, ...warning(words.notReady), lifecycle: 'running' };
-}
-
-function tileOf(view: PodView): PodTile {
-  const { id, key, node, owner, suffix } = podOf(view);
-  const end = /-(\w{5})$/.exec(suffix)?.[1];
-  const names = end === undefined ? { group: '', name: view.name } : { group: owner, name: end };
-  return { key, id, node, ...names, isLit: true, health: view.health, word: view.state, lifecycle: lifecycleOf(view) };
-}
-
-function lifecycleOf({ health, node, state }: PodView): PodLifecycle {
-  if (state === 'Terminating') return 'leaving';
-  if (node === '') return 'waiting';
-  if (/^(Completed|Succeeded|Failed|Evicted)$/.test(state)) return 'done';
-  if (state === 'Running') return health === 'working' ? 'running' : 'ready';
-  return /^(CrashLoop|Error|OOM)/.test(state) ? 'running' : 'starting';
 }

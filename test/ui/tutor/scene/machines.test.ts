@@ -59,7 +59,8 @@ test('a container that outlives its kubelet and its pod is still on its node, un
 });
 
 test("the learner's kubectl gets the error that the scene names", async () => {
-  const { notes, type } = await openMachines();
+  const { machines, notes, type } = await openMachines();
+  expect((await machines(['control-plane'])).nodes).toEqual([]);
   const expectError = async (error: string, real = error) => {
     expect((await notes(['control-plane'], true))[0]).toBe(`✗ kubectl: ${error}`);
     await type(`kubectl get nodes 2>&1 | grep -q '${real}'`);

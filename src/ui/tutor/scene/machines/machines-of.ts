@@ -34,9 +34,17 @@ export function machinesOf(subject: Subject): MachinesScene {
     etcd: etcd.place,
     controllers: controllers.place,
     scheduler: scheduler.place,
-    nodes: nodes.place,
+    nodes: areIdle(context, nodes) ? [] : nodes.place,
     notes: [...notes.filter(isSymptom), ...notes.filter((note) => !isSymptom(note)), ...factOf(context, own)],
   };
+}
+
+/** Nodes without pods and notes are left out if the subject is only the way from kubectl to etcd. */
+function areIdle({ entries }: Context, { notes, place }: ReturnType<typeof nodesOf>): boolean {
+  const named = entries.filter((entry) => entry !== 'machines');
+  const isOnlyApi =
+    named.length > 0 && named.every((entry) => /^(api-server|control-plane|etcd|kubectl)(\/|$)/.test(entry));
+  return isOnlyApi && notes.length === 0 && place.every(({ pods }) => pods.total === 0);
 }
 
 /** What stops a pod from being created is shown here, where the pod is missed. */
