@@ -94,7 +94,7 @@ function drawParts(sketch: Sketch, { parts }: NodeBox, { x, y, width }: RowSpace
     const names = [part.name, part.name.replace('kube-', '')];
     const texts = part.isRemoved
       ? [...names.map(sketch.words.without), ...names]
-      : names.map((name) => `${glyphs[part.health]} ${name}`);
+      : [' ', ''].flatMap((gap) => names.map((name) => `${glyphs[part.health]}${gap}${name}`));
     // The sides of an empty place take the gaps between the parts, so that its words fit.
     const side = Number(part.isRemoved === true);
     const [from, to] = [Math.max(0, index * step - side), Math.min(width, (index + 1) * step - 1 + side)];

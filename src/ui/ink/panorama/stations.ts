@@ -26,7 +26,7 @@ export function drawStation(sketch: Sketch, station: Station, area: Area): void 
   }
   if (isRemoved) drawOutline(canvas, area, 'bold');
   else canvas.frame(x, y, width, height, isTrouble(component) ? healthStyle[health] : isLit ? 'accent' : 'border');
-  const used = canvas.write(x + 1, y, ` ${name} `, isLit ? 'bold' : 'dim', width - 2);
+  const used = canvas.write(x + 1, y, name.length + 4 <= width ? ` ${name} ` : name, isLit ? 'bold' : 'dim', width - 2);
   sketch.places.set(component.key, { x: x + 1, y, width: used });
   const inner = { x: x + 1, y: y + 1, width: width - 2, height: height - 2 };
   const foot = { ...inner, y: y + height - 1 };
