@@ -129,8 +129,10 @@ test('an error in a component is reported as a bug', async () => {
   expect(await bug).toBe(wrong);
 });
 
-test('escape sequences in pod names are made harmless', () => {
-  const lines = frameOfModel(fakeModel({ width: 120, height: 40 }, { overlay: 'map' }));
+test('escape sequences in the scene are made harmless', () => {
+  const note = { moment: 'symptom', tone: 'failing', at: undefined, text: 'evil\x1b]52;c;aGk=\x07name' } as const;
+  const cluster = { ...fakeProvider(), scene: () => ({ kind: 'empty', language: 'en', notes: [note] }) as const };
+  const lines = frameOfModel(fakeModel({ width: 120, height: 40 }, { screen: 'sandbox', cluster }));
   const text = lines.join('\n');
   expect(text).toContain('evil␛]52;c;aGk=␇name');
   expect(text.replace(/\x1b\[[0-9;]*m/g, '')).not.toMatch(/[\x00-\x09\x0b-\x1f\x7f-\x9f]/);

@@ -71,15 +71,6 @@ test('a click runs the command that Enter has put into the prompt', async () => 
   await app.sees('you said kubectl get endpointslices');
 });
 
-test('a click on a component opens its X-ray, on the first screen and on the map', () => {
-  const app = openFake();
-  app.click('etcd');
-  expect(opened(app)).toEqual(['xray', 'cp-1/etcd']);
-  app.type('qm');
-  app.click('scheduler');
-  expect(opened(app)).toEqual(['xray', 'cp-1/kube-scheduler']);
-});
-
 test('a click on a name in the scene opens its X-ray', async () => {
   const app = await openTutor(1, 'en', { lessonId: 'two-of-eight' });
   onTestFinished(app.close);
