@@ -37,7 +37,7 @@ test('the learner fixes the first lesson, and progress is saved', async () => {
   const home = mkdtempSync(join(tmpdir(), 'k8sd-e2e-'));
   const app = open([], home);
   await app.sees('Enter ▸ begin: Nobody home');
-  await app.sees(/● node-3/, 30_000);
+  await app.sees(/╭ node-3 ─/, 30_000);
   app.press('enter');
   await app.sees('1/6 · ', 30_000);
   app.enters('next');
@@ -80,7 +80,7 @@ test('in the sandbox, a component can be inspected, and time paused, stepped and
   writeFileSync(join(home, 'k8s-descompuesto/progress.json'), '{"version":');
   const app = open(['--lang', 'es'], home, { width: 100, height: 30 });
   await app.sees('progress.json.damaged-1');
-  await app.sees(/● node-3/, 30_000);
+  await app.sees(/╭ node-3 ─/, 30_000);
   app.press('s');
   await app.sees('kubernetes-admin@laptop:~$');
   app.type('echo hola | tr a-z A-Z');
