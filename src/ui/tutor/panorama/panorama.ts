@@ -2,12 +2,13 @@
  * The panorama as plain data. From top to bottom: a visitor and its Service, the nodes with their pods, and the control plane.
  * `ink/panorama` draws it in characters, and `web/drawing` in SVG.
  */
+
+import type { LessonLanguage } from '../../../lessons/lesson.ts';
 import type { CloseUp } from '../close-ups/close-up.ts';
 import type { Health } from '../health.ts';
-import type { Language } from '../text/language.ts';
 
 export interface Panorama {
-  readonly language: Language;
+  readonly language: LessonLanguage;
   /** The lesson's step asks for it with the entry `stage`. */
   readonly isAskedFor: boolean;
   readonly requests?: Requests | undefined;

@@ -2,9 +2,10 @@
  * The scene as plain data: the path of a request, or the machines. It holds only the subject, and its size does not grow with the cluster.
  * `ink/scene` draws it in characters, `web/scene` on the page, and `describe-scene.ts` says it in sentences.
  */
+
+import type { LessonLanguage } from '../../../lessons/lesson.ts';
 import type { Chart } from '../charts/chart.ts';
 import type { CloseUp } from '../close-ups/close-up.ts';
-import type { Language } from '../text/language.ts';
 
 export type Scene = PathScene | MachinesScene | CloseUpScene | ChartScene | EmptyScene;
 
@@ -12,7 +13,7 @@ export type Scene = PathScene | MachinesScene | CloseUpScene | ChartScene | Empt
 export type Tone = 'failing' | 'plain' | 'waiting' | 'well';
 
 interface WithNotes {
-  readonly language: Language;
+  readonly language: LessonLanguage;
   /** The most important note comes first. A medium drops the notes that do not fit, and never cuts one. */
   readonly notes: readonly Note[];
 }
@@ -161,7 +162,7 @@ export interface EmptyScene extends WithNotes {
   readonly kind: 'empty';
 }
 
-export function emptyScene(language: Language): EmptyScene {
+export function emptyScene(language: LessonLanguage): EmptyScene {
   return { kind: 'empty', language, notes: [] };
 }
 

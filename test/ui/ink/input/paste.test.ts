@@ -89,7 +89,7 @@ test('a line and Enter in one read run, and so do several words of the tutor', a
   const app = await openStep(fakeQuestion);
   await send(app, ['ls\r'], 0);
   await app.sees('you said ls');
-  await send(app, ['2\rmap\rq'], 0);
+  await send(app, ['2\rtrace\rq'], 0);
   expect([app.calls, app.tutor.model().overlay]).toEqual([['answer selector'], undefined]);
   expect(app.tutor.shell?.terminal.editor.line).toBe('');
 });
