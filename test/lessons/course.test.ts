@@ -2,8 +2,9 @@
 import { describe, expect, test } from 'vitest';
 import { headOf, TRACKS, type WrittenLesson } from '../../src/lessons/lesson.ts';
 import { tasksOf } from '../../src/lessons/tasks.ts';
+import { type Arrangement, PATHS } from '../../src/ui/tutor/lessons/arrangements.ts';
 import { listLessons } from '../../src/ui/tutor/lessons/lesson-list.ts';
-import { type Arrangement, arrange, PATHS } from '../../src/ui/tutor/lessons/lesson-order.ts';
+import { arrange } from '../../src/ui/tutor/lessons/lesson-order.ts';
 import { textFor } from '../../src/ui/tutor/text/language.ts';
 import { lessons } from './all-lessons.ts';
 import { givesSymptomAlone, guidedRuns, styleFaults } from './style.ts';

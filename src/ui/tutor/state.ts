@@ -2,7 +2,7 @@
 import type { TraceTop } from './cluster/trace-scroll.ts';
 import { type ExamState, NO_EXAM } from './exam/exam-view.ts';
 import type { FindState } from './find.ts';
-import type { Arrangement } from './lessons/lesson-order.ts';
+import type { Arrangement } from './lessons/arrangements.ts';
 import { type AtStep, type Band, NO_LESSON, type StepState } from './step.ts';
 import type { Language } from './text/language.ts';
 import type { TextDocument } from './text-editor/document.ts';

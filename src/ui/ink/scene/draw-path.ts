@@ -67,8 +67,12 @@ function columnsOf({ tiers, visitor }: Path, scene: PathScene, form: Form, from:
     return hidden.length === 0 ? [] : [{ rows: [[], [label]], wire: undefined, keys: [] }];
   };
   const least = tiers.some(({ box }) => box) ? 0 : widthWithoutBoxes;
+  // Things that only stand side by side are told apart by their facts, such as their labels.
+  const isList = tiers.every(({ wire }) => wire === undefined);
   const withRoom = (column: Column): Column => {
-    const facts = scene.notes.filter(({ at, moment }) => moment === 'fact' && column.keys.includes(at ?? ''));
+    const facts = isList
+      ? scene.notes.filter(({ at, moment }) => moment === 'fact' && column.keys.includes(at ?? ''))
+      : [];
     return form === 'tight'
       ? column
       : { ...column, narrowest: Math.max(least, ...facts.map(({ text }) => cells(text) + 2)) };

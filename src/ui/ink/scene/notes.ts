@@ -60,12 +60,13 @@ function placeAtAnchor({ anchors, sheet, spareRows }: Drawing, scene: Scene, not
   const anchor = note.moment === 'beat' ? undefined : anchors.get(note.at ?? '');
   const plain = phraseOfNote(note);
   const near = cellsNear(anchor?.x ?? 0, spareRows);
-  // A note that stands apart keeps its distance if it can, so that nobody reads it as a part of its neighbour.
-  const anywhere = [...near.filter(({ x, y }) => x === 0 || sheet.isFree({ x: x - 2, y }, 2)), ...near];
+  // The place of a moment is marked, so its note is clear without the name.
+  const apart = isMoment(note) ? plain : phraseOfNote(note, nameAt(scene, note));
+  // A note that stands apart keeps its distance, so that nobody reads it as a part of its neighbour. Only a moment may do without.
+  const distant = near.filter((cell) => sheet.isFree(cell, widthOf(apart), 3));
   return (
     (anchor && write(sheet, note, plain, cellsBelow(anchor, widthOf(plain)))) ??
-    // The place of a moment is marked, so its note is clear without the name.
-    write(sheet, note, isMoment(note) ? plain : phraseOfNote(note, nameAt(scene, note)), anywhere)
+    write(sheet, note, apart, isMoment(note) ? [...distant, ...near] : distant)
   );
 }
 

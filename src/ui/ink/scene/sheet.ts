@@ -60,10 +60,10 @@ export class Sheet {
     if (row && widthOf(phrase) > 0) this.#rows[y] = [...row, { from: x, to: x + widthOf(phrase), phrase }];
   }
 
-  /** Whether a phrase of this width fits here, with an empty cell on each side. */
-  isFree({ x, y }: Cell, width: number): boolean {
+  /** Whether a phrase of this width fits here, with `gap` empty cells on each side. */
+  isFree({ x, y }: Cell, width: number, gap = 1): boolean {
     const isInside = x >= 0 && x + width <= sceneSize.width;
-    return isInside && this.#rows[y]?.every(({ from, to }) => to < x || from > x + width) === true;
+    return isInside && this.#rows[y]?.every(({ from, to }) => to + gap <= x || from >= x + width + gap) === true;
   }
 
   /** @returns the first cell after all that this row holds */

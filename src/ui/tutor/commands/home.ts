@@ -1,6 +1,7 @@
 import { withFilter } from '../find.ts';
+import type { Arrangement } from '../lessons/arrangements.ts';
 import { homeChoices, type Place, todayOn } from '../lessons/home-choices.ts';
-import { type Arrangement, arrange, isOpen, nextCertificate } from '../lessons/lesson-order.ts';
+import { arrange, isOpen, nextCertificate } from '../lessons/lesson-order.ts';
 import { HARDENING, PLACEMENT, TODAY } from '../practice/ids.ts';
 import { selectedSkill } from '../skills/skill-map.ts';
 import type { Tutor } from '../tutor.ts';

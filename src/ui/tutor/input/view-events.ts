@@ -2,7 +2,7 @@
 import { castDraft, type Draft } from 'immer';
 import type { TraceTop } from '../cluster/trace-scroll.ts';
 import { createInputLine, type FilterTarget, type InputLine } from '../find.ts';
-import type { Arrangement } from '../lessons/lesson-order.ts';
+import type { Arrangement } from '../lessons/arrangements.ts';
 import type { MenuKind } from '../state.ts';
 import { beginning, type TabPosition, type TutorState, type Window, wholeTimeline } from '../state.ts';
 import type { Band } from '../step.ts';

@@ -7,7 +7,8 @@ import type { TutorState } from '../state.ts';
 import type { Text } from '../text/en.ts';
 import { textFor } from '../text/language.ts';
 import type { LessonSummary } from '../view.ts';
-import { type Arrangement, arrange, isOpen, PATHS } from './lesson-order.ts';
+import { type Arrangement, PATHS } from './arrangements.ts';
+import { arrange, isOpen } from './lesson-order.ts';
 
 /** A list of lessons that opens from the first screen. */
 export interface PathChoice {

@@ -2,13 +2,7 @@
 import { CERTIFICATES, type Certificate, domainOf } from '../../../lessons/exam/certificates.ts';
 import type { Text } from '../text/en.ts';
 import type { LessonSummary } from '../view.ts';
-
-/** Ways through the lessons, in the order in which they are offered. */
-export const PATHS = ['pack', 'first-steps', 'talk', 'by-hand', 'on-call', ...CERTIFICATES] as const;
-
-/** `start` has only the next lesson. `paths` and `incidents` have none: they are menus. */
-export const ARRANGEMENTS = ['start', 'paths', 'incidents', 'tracks', ...PATHS] as const;
-export type Arrangement = (typeof ARRANGEMENTS)[number];
+import { type Arrangement, PATHS } from './arrangements.ts';
 
 /** A search from a list that is no path finds all lessons. */
 export function searchedIn(arrangement: Arrangement): Arrangement {

@@ -1,5 +1,5 @@
 /** Texts about learning: hypotheses, hints, and the lists of lessons. */
-import type { Arrangement } from '../lessons/lesson-order.ts';
+import type { Arrangement } from '../lessons/arrangements.ts';
 
 export const learningEnglish = {
   suspect: 'What do you suspect?',

@@ -1,7 +1,7 @@
 /** The words of each row of the lists of lessons. */
 import { CERTIFICATES, coverage } from '../../../lessons/exam/certificates.ts';
+import type { Arrangement } from '../lessons/arrangements.ts';
 import { type HomeChoice, type HomeLists, type Place, progressIn, todayOn } from '../lessons/home-choices.ts';
-import type { Arrangement } from '../lessons/lesson-order.ts';
 import { groupTitleOf } from '../lessons/stations.ts';
 import type { Text } from '../text/en.ts';
 import type { LessonSummary } from '../view.ts';

@@ -1,6 +1,7 @@
 /** The offers of the first screen: today's practice or the next lesson, one alternative, and an incident. */
+
+import type { Arrangement } from '../lessons/arrangements.ts';
 import { type HomeLists, isNewLearner, type Place, progressIn, todayOn } from '../lessons/home-choices.ts';
-import type { Arrangement } from '../lessons/lesson-order.ts';
 import { capitalized } from '../text/capitalized.ts';
 import type { Text } from '../text/en.ts';
 import type { LessonSummary } from '../view.ts';

@@ -1,7 +1,7 @@
 /** Translates between the tutor's screens and the browser's addresses, for links, Back and reload. */
 import { incidentId, planOfId, seedOfDay } from '../../../lessons/incidents/plan.ts';
 import type { OpenedLessons } from '../../../lessons/open-lessons.ts';
-import { ARRANGEMENTS } from '../../tutor/lessons/lesson-order.ts';
+import { ARRANGEMENTS } from '../../tutor/lessons/arrangements.ts';
 import { PLACEMENT, practiceOf, skillOfPractice, TODAY } from '../../tutor/practice/ids.ts';
 import { pageText } from '../../tutor/text/page.ts';
 import type { Tutor } from '../../tutor/tutor.ts';

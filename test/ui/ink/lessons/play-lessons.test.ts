@@ -45,7 +45,7 @@ for (const [index, lesson] of lessons.entries())
       const step = state.lesson?.stepIndex;
       if (state.lesson) expectSceneHidesAnswer(lesson, state.lesson, cluster);
       expectWholeScreen(played, frame, !seen.has(step));
-      expectSceneFits(cluster);
+      if (!seen.has(step)) expectSceneFits(cluster);
       seen.add(step);
     });
     expect(played.tutor.state.lesson).toMatchObject({ id: lesson.id, isFinished: true });

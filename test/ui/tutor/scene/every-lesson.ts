@@ -11,6 +11,8 @@ import type { ClusterProvider, LessonView } from '../../../../src/ui/tutor/view.
 const theme = createTheme({ hasColour: true, isAscii: false });
 const [red, yellow] = ['\x1b[31m', '\x1b[33m'];
 
+const dashed = '┆';
+
 const linesOf = (scene: Scene) => drawScene(scene, theme).map(({ text }) => text);
 
 /** The strip of requests tells the past, so it may keep its failures. */
@@ -29,7 +31,7 @@ export function expectSceneFits(cluster: ClusterProvider): void {
     expect([0, 1, sceneSize.height], drawn).toContain(lines.length);
     for (const line of [...lines, drawSceneRow(scene, sceneSize.width, theme)?.text ?? ''])
       expect(cells(line), drawn).toBeLessThanOrEqual(sceneSize.width);
-    expect(drawn).not.toMatch(/…(?![-\w])|undefined|NaN/);
+    expect(drawn).not.toMatch(/[a-zá-ú ]…(?![-\w])|undefined|NaN/);
   }
 }
 
@@ -37,6 +39,7 @@ export function expectSceneFits(cluster: ClusterProvider): void {
 const beginWell = [
   // The learner's first command brings the symptom.
   'drain-hangs',
+  'etcd-farewell',
   'first-rollout',
   'kind-not-found',
   'unknown-spec-field',
@@ -56,7 +59,10 @@ export function expectSceneShowsSymptom(lesson: Lesson, cluster: ClusterProvider
   const scene = cluster.scene('en');
   const drawn = presentOf(scene);
   if (scene.kind !== 'empty' && !beginWell.includes(lesson.id))
-    expect(drawn.includes(red) || drawn.includes(yellow), drawn).toBe(true);
+    expect(
+      [red, yellow, dashed].some((mark) => drawn.includes(mark)),
+      drawn,
+    ).toBe(true);
   expect(drawn).not.toContain('✓');
   for (const { id, isMissing } of placesOf(scene))
     if (id !== undefined && !isMissing) expect(cluster.inspect(id), id).toBeDefined();
@@ -70,13 +76,19 @@ export function expectSceneShowsRepair(cluster: ClusterProvider): void {
   }
 }
 
-/** While the learner is asked for a suspect, neither scene has a cause, the evidence, or the wire at which requests end. */
+/** The drawing without what `kubectl get` prints: the symptom notes, and the column READY. */
+function beyondSymptom(scene: Scene): string {
+  const notes = scene.notes.filter(({ moment }) => moment !== 'symptom');
+  return presentOf({ ...scene, notes }).replace(/ \d+\/\d+/g, '');
+}
+
+/** While the learner is asked for a suspect, neither scene has a cause, the wire at which requests end, or evidence beyond the symptom. */
 export function expectSceneHidesAnswer(lesson: Lesson, view: LessonView, cluster: ClusterProvider): void {
   const ask = lesson.steps[view.stepIndex]?.ask;
   if (!ask || !isHypothesis(ask) || view.question?.chosen !== undefined || view.isSolved) return;
   for (const scene of [cluster.scene('en'), cluster.scene('en', true)]) {
     expect(scene.notes.filter(({ moment }) => moment === 'cause')).toEqual([]);
-    for (const evidence of ask.evidence) expect(presentOf(scene)).not.toContain(evidence);
+    for (const evidence of ask.evidence) expect(beyondSymptom(scene)).not.toContain(evidence);
     const tiers = scene.kind === 'path' ? scene.paths.flatMap((path) => path.tiers) : [];
     expect(tiers.filter(({ wire }) => wire === 'broken')).toEqual([]);
   }

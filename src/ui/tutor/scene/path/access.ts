@@ -32,6 +32,8 @@ function accessPath(context: PathContext, question: Question): Noted<Path> {
   const { binding, role, allows = false } = held.find((each) => each.allows) ?? held.find(({ isOwn }) => isOwn) ?? {};
   const [, home, account] = /^system:serviceaccount:([^:]+):(.+)$/.exec(user) ?? [];
   const id = account && `serviceaccount/${home}/${account}`;
+  // That a request needs a subresource, such as `pods/log`, is often the answer.
+  const hidesResource = isSecret && resource.includes('/');
   const visitor: Visitor = {
     key: id ?? `user/default/${user}`,
     id,
@@ -39,7 +41,7 @@ function accessPath(context: PathContext, question: Question): Noted<Path> {
     tone: allows === isWanted ? 'well' : isBuilding && !binding ? 'plain' : 'failing',
     answered: [],
     sent: 0,
-    request: verb,
+    request: hidesResource ? '' : verb,
     result: allows ? words.allowed : 'Forbidden',
   };
   const standsFor = [...all(world, 'RoleBinding', namespace), ...all(world, 'Role', namespace)].map(targetOf);
@@ -54,7 +56,7 @@ function accessPath(context: PathContext, question: Question): Noted<Path> {
   const name = resource.replace(/\..*/, '');
   const pills = [
     ...grants.map(({ part }) => part),
-    { key: `${user} ${resource}`, kind: '', name, tone: 'plain' } as const,
+    ...(hidesResource ? [] : [{ key: `${user} ${resource}`, kind: '', name, tone: 'plain' } as const]),
   ];
   const lost = isSecret || visitor.tone !== 'failing' || allows ? -1 : !binding ? 0 : role ? 2 : 1;
   const tiers = pills.map((pill, index) => ({ wire: index === lost ? 'broken' : 'meant', pill }) as const);
