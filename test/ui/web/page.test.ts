@@ -61,6 +61,9 @@ inBrowser('a lesson is solved with keys, survives a reload, and its progress goe
 
   await toTask(learner);
   await learner.enters('kubectl edit deployment web');
+  // The editor draws only the lines in and near its view.
+  await learner.page.locator('.cm-content:focus').waitFor();
+  await learner.press('PageDown');
   const replicas = learner.page.locator('.cm-line', { hasText: /^ {2}replicas: 0$/ }).first();
   await replicas.click();
   await learner.press('End');
@@ -172,11 +175,12 @@ inBrowser(
 
 inBrowser('the sandbox breaks a machine from its menu, goes back in time, and saves a moment', async () => {
   const learner = await visit(`${await serveWeb()}#view=sandbox`, phone);
-  await learner.page.getByRole('button', { name: 'node-3 Ready' }).waitFor();
+  const machine = (name: string) => learner.page.locator('.sc-holder', { hasText: name });
+  await machine('node-3').waitFor();
   await learner.taps('Break something');
   await learner.taps('a machine loses power');
   await learner.page.locator('dialog').getByRole('button', { name: 'node-2' }).tap();
-  await learner.page.getByRole('button', { name: 'node-2 powered off' }).waitFor();
+  await machine('node-2').getByText('no power').waitFor();
   await learner.chooses('Save, share');
   await learner.taps('Save this moment');
   await learner.page.getByRole('textbox', { name: 'Name' }).fill('mine');
