@@ -39,10 +39,10 @@ export function workOf(model: PageModel, screen: Work['screen']): Work {
   };
 }
 
-/** A change may begin with its time. */
+/** A change may begin with its time, or with its day and time. */
 function changesOf(changes: readonly string[], title: string): Rich[] {
   const items = changes.map((change) => {
-    const [, time = '', what = ''] = /^([\d:]+ |)(.*)$/s.exec(plainText(change)) ?? [];
+    const [, time = '', what = ''] = /^((?:\S+ )?\d+:\d\d |)(.*)$/s.exec(plainText(change)) ?? [];
     return element('li', element('time', time), element('span', what));
   });
   return items.length === 0 ? [] : [element('strong', title), element('ul', ...items)];

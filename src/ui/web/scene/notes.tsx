@@ -1,4 +1,5 @@
 /** The symptom, the cause and the repair, as labels at their place. */
+import type { ReactNode } from 'react';
 import type { Note, Place } from '../../tutor/scene/scene.ts';
 import { signOfNote } from '../../tutor/scene/signs.ts';
 import { useSceneWords } from '../view/host.ts';
@@ -24,12 +25,26 @@ export function Notes({ className = '', notes, places = [] }: NotesProps) {
 function NoteView({ name, note }: { readonly note: Note; readonly name: string | undefined }) {
   const words = useSceneWords();
   const { moment, text, tone, was } = note;
+  const said = [signOfNote(note), moment === 'mended' && text === '' ? words.mended : text];
   return (
     <p className={`sc-note sc-${moment} sc-${tone}`}>
       {name !== undefined && <span className="sc-at">{name} </span>}
-      {[signOfNote(note), moment === 'mended' && text === '' ? words.mended : text].join('\u00a0').trim()}
-      {was && <small> {words.was(was)}</small>}
+      {withWholeNames(said.join('\u00a0').trim())}
+      {was && <small> {withWholeNames(words.was(was))}</small>}
     </p>
+  );
+}
+
+/** A name or a flag breaks at a hyphen only if it is longer than a line. */
+function withWholeNames(text: string): ReactNode[] {
+  return text.split(/([^ ]*-[^ ]*)/).map((piece, index) =>
+    index % 2 === 0 ? (
+      piece
+    ) : (
+      <span key={index} className="sc-word">
+        {piece}
+      </span>
+    ),
   );
 }
 

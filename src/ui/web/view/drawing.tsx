@@ -41,7 +41,7 @@ export function DrawingView({ className = '', drawing }: { readonly className?: 
   // A frame from the worker is a new object, although most of its shapes are as before.
   const layer = (some: readonly Shape[]) =>
     some.map((shape) => <ShapeView key={shape.key} shape={shape} look={JSON.stringify(shape)} isNew={isShown} />);
-  const kind = frames.length === 0 ? 'strip' : 'scene';
+  const kind = frames.length === 0 ? 'strip' : '';
   return (
     <LeastTarget value={leastTarget}>
       <svg
