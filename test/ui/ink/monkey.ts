@@ -140,7 +140,9 @@ export function createMonkey(seed: number): () => MonkeyAction {
 
 /** Keys that navigate in a lesson and end at its prompt, without changing the cluster or pausing time. */
 const wandering: readonly (readonly string[])[] = [
-  ...['f6', 'f6', 'right', 'left', 'esc', 'pagedown', 'pageup', 'f5', 'f7', 'f4'].map((key) => [key]),
+  ...['f6', 'f6', 'right', 'left', 'esc', 'pagedown', 'f5', 'f7', 'f4'].map((key) => [key]),
+  // The pager has the whole screen.
+  ['pageup', 'esc'],
   ...['next', 'back', 'hint', 'goal', '1'].map((word) => ['ctrl+u', ...word, 'enter']),
   ...['map', 'xray', 'trace', 'help'].map((word) => ['ctrl+u', ...word, 'enter', 'down', 'tab', 'esc']),
 ];

@@ -33,7 +33,10 @@ export function drawScheduler(scheduler: SchedulerCloseUp, { width, height }: Pa
       ...refusals.flatMap((refusal, at) => {
         const nodes = (struck[at] ?? []).map((line) => toWidth(line, column));
         const why = ink(theme, 'bad', refusal.why);
-        if (density === 'lines') return `${nodes[0]}  ${why} ${ink(theme, 'dim', refusal.plugin)}`;
+        if (density === 'lines') {
+          const [short, plugin] = [`${nodes[0]}  ${why}`, ` ${ink(theme, 'dim', refusal.plugin)}`];
+          return cells(stem(isLast)(short + plugin)) <= width ? short + plugin : short;
+        }
         return row([nodes, [ink(theme, 'dim', refusal.plugin), why, ink(theme, 'dim', refusal.reason)]], 2);
       }),
       ...row([

@@ -16,6 +16,7 @@ import type { Subject } from './subject.ts';
  * @param isSwitched  the user has asked for the other one of the path and the machines
  */
 export function sceneOf(world: World, focus: Focus | undefined, language: Language, isSwitched = false): Scene {
+  if (focus?.isWithheld) return emptyScene(language);
   const subject: Subject = { world, language, focus, entries: focus ? entriesOf(focus) : [] };
   const own = ownSceneOf(subject);
   const scene = !isSwitched ? own : own.kind === 'machines' ? pathOf(subject) : machinesOf(subject);
