@@ -143,8 +143,8 @@ const wandering: readonly (readonly string[])[] = [
   ...['f6', 'f6', 'right', 'left', 'esc', 'pagedown', 'f5', 'f7', 'f4'].map((key) => [key]),
   // The pager has the whole screen.
   ['pageup', 'esc'],
-  ...['next', 'back', 'hint', 'goal', '1'].map((word) => ['ctrl+u', ...word, 'enter']),
-  ...['map', 'xray', 'trace', 'help'].map((word) => ['ctrl+u', ...word, 'enter', 'down', 'tab', 'esc']),
+  ...['next', 'back', 'hint', 'goal', 'map', '1'].map((word) => ['ctrl+u', ...word, 'enter']),
+  ...['xray', 'trace', 'help'].map((word) => ['ctrl+u', ...word, 'enter', 'down', 'tab', 'esc']),
 ];
 
 /** Generates random keys that only navigate. @returns the next keys, by name */
