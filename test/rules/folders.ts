@@ -109,7 +109,7 @@ export const PORTABLE: readonly Folder[] = [
   { path: 'lessons', content: 'schema, goals, hints, `verify`, the exam', imports: [...READER, 'k8s/kubectl'] },
   {
     path: 'ui/tutor',
-    content: 'the tutor without a screen: statechart, texts, pictures',
+    content: 'the tutor without a screen: statechart, texts, scenes',
     imports: [...READER, 'k8s/kubectl'],
   },
   { path: 'ui/plain', content: 'plain lines for screen readers, in a terminal and in the page', imports: READER },

@@ -36,6 +36,8 @@ export function formerCause({ language }: Scene, { was }: Note): Phrase {
   return was ? [span(sceneWordsIn[language].was(was), 'dim')] : [];
 }
 
+const farthestPush = 6;
+
 /** A note that has found its room. */
 interface Written extends Cell {
   readonly note: Note;
@@ -66,6 +68,14 @@ function placeAtAnchor({ anchors, sheet, spareRows }: Drawing, scene: Scene, not
   const distant = near.filter((cell) => sheet.isFree(cell, widthOf(apart), 3));
   return (
     (anchor && write(sheet, note, plain, cellsBelow(anchor, widthOf(plain)))) ??
+    // A long note of its neighbour may push it a little to the right.
+    (anchor &&
+      write(
+        sheet,
+        note,
+        plain,
+        distant.filter(({ x, y }) => y === anchor.y && x > anchor.x && x <= anchor.x + farthestPush),
+      )) ??
     write(sheet, note, apart, isMoment(note) ? [...distant, ...near] : distant)
   );
 }

@@ -82,3 +82,12 @@ test('an incident whose saved draft is damaged is set aside, and the sandbox get
   });
   expect(second.bug()).toBeUndefined();
 });
+
+test('the scene does not call a request well if its page lacks the old data', async () => {
+  const app = await openTutor(1, 'en', { lessonId: 'incident-907-1' });
+  onTestFinished(app.close);
+  app.resize(120, 36);
+  await app.sees('lacks the old entries');
+  await app.sees('wrong page');
+  expect(app.screen()).not.toContain('200 OK');
+});

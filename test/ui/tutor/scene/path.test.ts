@@ -106,7 +106,7 @@ test('a permission needs a binding, a role and a rule', async () => {
     [],
     [{ kind: 'canI', as: 'ines', verb: 'get', resource: 'pods/log', namespace: 'default', allowed: true }],
   );
-  expect(await line(lesson, true)).toBe('ines Forbidden → (RBAC) → (pods/log)');
+  expect(await line(lesson, true)).toBe('ines Forbidden → (RBAC)');
   expect(await line(lesson)).toContain('ines Forbidden ✗ (RoleBinding?) →');
   await type('kubectl create rolebinding hers --role=reader --user=ines');
   expect(await line(lesson)).toContain('→ (hers) ✗ (reader?) →');

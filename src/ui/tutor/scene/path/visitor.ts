@@ -55,7 +55,9 @@ export function visitOf(context: PathContext, from: string, route: Route, tiers:
   const ofWay = way && lastOfWay(context, way, tiers, log?.answered.at(-1));
   // A recorded request also tells where it ended, but an old one may have failed for another reason.
   const failsAlike = ofGoal?.isWell === false && ofWay?.isWell === false && (log || ofWay.result === ofGoal.result);
-  const last = failsAlike ? { ...ofWay, request: ofGoal.request } : (ofGoal ?? ofWay);
+  // The visitors of an incident also read the page, so they may be unserved although the goal's request is answered.
+  const isUnserved = from === 'laptop' && log !== undefined && ofWay?.isWell === false;
+  const last = failsAlike ? { ...ofWay, request: ofGoal.request } : isUnserved ? ofWay : (ofGoal ?? ofWay);
   const { request = '', result = '', isWell = false, lostBefore = -1 } = last ?? {};
   const isEarly = isBuilding && tiers.some(({ pill }) => pill?.isMissing);
   const pod = from.includes('/') ? boxOf(context, from) : undefined;
