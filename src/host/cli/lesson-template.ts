@@ -30,6 +30,8 @@ world:
   breaks:                 # ✎ what breaks: a command, or a fault (fault: pause, …)
     - { at: 5s, run: "kubectl patch service web -p '{\\"spec\\":{\\"selector\\":{\\"app\\":\\"wbe\\"}}}'" }
 picture: [pod/client, service/web]   # ✎ what is drawn; without it, that follows from the goals
+marks:                    # ✎ the place of the cause in the scene, and at most eight words about it
+  - { at: service/web, en: selector says app=wbe, es: el selector dice app=wbe }
 changeLog:                # ✎ recent changes, as an on-call engineer would be told: true, but not the answer
   - { en: "11:30 service manifests cleaned up", es: "11:30 limpieza en los manifiestos de los Services" }
 steps:

@@ -8,7 +8,7 @@ const en = {
     stage === 'wanted' ? 'not created' : stage === 'unready' ? 'not Ready' : stage === 'ready' ? 'Ready' : status,
   problem: 'Problem',
   cause: 'Cause',
-  mended: 'Mended',
+  mended: 'Fixed',
   path: 'Path',
   leadsTo: ', then ',
   missing: 'missing',

@@ -95,7 +95,7 @@ laptop ────▸ ( shop ) ─▸ ( web ) ───▸ ( api ) ───▸
       200 OK                 ╰ web 2/2 ╯  ╰ api 2/2 ╯  ╰ db 1/1 ╯
             ✓ port 8888 → 8080  was: web calls port 8080; api has 8888"
   `);
-  expect(describeScene(mended)).toContain(`Mended: Service api: port 8888 → 8080 (was: ${cause}).`);
+  expect(describeScene(mended)).toContain(`Fixed: Service api: port 8888 → 8080 (was: ${cause}).`);
 });
 
 test('a long path keeps the tiers around its trouble, and counts the others', () => {
