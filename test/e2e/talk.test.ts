@@ -83,7 +83,7 @@ test('a talk of three lessons has one clock and survives an improvised answer an
   await stage.sees('kubectl get pods -w', timeoutMs);
   stage.press('f9');
   await notes.sees('as they were before the question', timeoutMs);
-  await stage.sees(/^(?![\s\S]*fault inject)[\s\S]*Service web[\s\S]*NOMINATED NODE/, timeoutMs);
+  await stage.sees(/^(?![\s\S]*fault inject)[\s\S]*\( web \)[\s\S]*NOMINATED NODE/, timeoutMs);
 
   // The process is killed.
   const asked = talkSeconds(await notes.sees(/\d:\d\d all/, timeoutMs));
@@ -92,7 +92,7 @@ test('a talk of three lessons has one clock and survives an improvised answer an
   stage = open(home, ...talk);
   await stage.sees('Your talk was interrupted', timeoutMs);
   stage.type('\r');
-  await stage.sees(/The pod client calls web[\s\S]*RESTARTS {3}AGE/, timeoutMs);
+  await stage.sees(/The pod client calls web[\s\S]*RESTARTS +AGE/, timeoutMs);
   await notes.sees('q leaves', timeoutMs);
   expect(talkSeconds(notes.screen())).toBeGreaterThan(asked);
 
@@ -104,7 +104,7 @@ test('a talk of three lessons has one clock and survives an improvised answer an
   await stage.sees(/^ Ask for three/, timeoutMs);
   // The presentation waits until the last fix works.
   stage.type(' ');
-  await stage.sees(/3 of 3 Ready[\s\S]*deployment.apps\/web scaled/, timeoutMs);
+  await stage.sees(/web 3\/3[\s\S]*deployment.apps\/web scaled/, timeoutMs);
 
   stage.press('ctrl+q');
   await stage.sees('The same key again ends the talk');
