@@ -33,7 +33,7 @@ test('commands are typed, run and undone; the notes follow; progress does not ch
   stage.press('pageup');
   await notes.sees('beat 2 of', 20_000);
   await stage.resize(90, 30);
-  await stage.sees(/RESTARTS.*…/, 20_000);
+  await stage.sees(/NOMINATED NODE *$/m, 20_000);
   stage.press('ctrl+q');
   const shown = await stage.sees('The same key again ends the talk');
   stage.press('ctrl+q');
