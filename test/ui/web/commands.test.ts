@@ -60,12 +60,12 @@ test('--out writes a page with the chosen lesson, and does not overwrite another
   expect(readdirSync(other)).toEqual(['index.html']);
 });
 
-test('--export md has the text, the output, the map, the solution and the debrief', async () => {
+test('--export md has the text, the output, the scene, the solution and the debrief', async () => {
   const { stdout, status } = await run('learn first-look --export md');
   expect(status).toBe(0);
-  expect(stdout).toMatch(/^# Nobody home\n[\s\S]*● node-1[\s\S]*web +0\/0[\s\S]*- ✓ nobody asked for pods/);
+  expect(stdout).toMatch(/^# Nobody home\n[\s\S]*▲ no pods[\s\S]*web +0\/0[\s\S]*- ✓ nobody asked for pods/);
   expect(stdout).toMatch(
-    /~\$ kubectl scale deployment web --replicas=3\ndeployment.apps\/web scaled[\s\S]*● web-[\s\S]*How it works/,
+    /~\$ kubectl scale deployment web --replicas=3\ndeployment.apps\/web scaled[\s\S]*✓ replicas 0 → 3[\s\S]*How it works/,
   );
 });
 
