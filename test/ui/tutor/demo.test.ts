@@ -8,7 +8,7 @@ function after(seconds: number, { cluster, view }: Demo) {
   const { pods, nodes } = cluster.cluster();
   return {
     pods: pods.flatMap(({ name, state }) => (name.startsWith('web-') ? state : [])).sort(),
-    fails: view('en').picture.requests?.answered.slice(-12).includes(false),
+    fails: view('en').picture.requests?.seconds.slice(-12).includes('failed'),
     healthOf: (id: string) => nodes.flatMap(({ parts }) => parts).find((part) => part.id === id)?.health,
   };
 }

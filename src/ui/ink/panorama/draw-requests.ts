@@ -9,7 +9,7 @@ const tickEvery = 10;
 
 /** With two rows, the cells are twice as high and the two counts stand one above the other. */
 export function drawStrip(
-  { answered, count, name }: Requests,
+  { count, name, seconds }: Requests,
   { width, height }: { readonly width: number; readonly height: number },
   theme: Theme,
   words: Words,
@@ -17,14 +17,15 @@ export function drawStrip(
   const title = clip(neutralise(name), Math.floor(width / 6));
   const labelWidth = cells(`${words.answered(99)} ${words.lost(99)}`);
   const room = Math.max(1, width - cells(title) - labelWidth - 2);
-  const shown = answered.slice(-room);
-  const lostCount = shown.filter((isAnswered) => !isAnswered).length;
-  const ok = theme.paint('good', words.answered(shown.length - lostCount));
+  const shown = seconds.slice(-room);
+  const lostCount = shown.filter((outcome) => outcome === 'failed').length;
+  const ok = theme.paint('good', words.answered(shown.filter((outcome) => outcome === 'answered').length));
   const lost = lostCount > 0 ? words.lost(lostCount) : '';
   const row = (start: string, [answer, tick]: string, counts: readonly string[]) => {
-    const marks = shown.map((isAnswered, index) => {
+    const marks = shown.map((outcome, index) => {
+      if (outcome === 'silent') return theme.paint('dim', '·');
       const isTick = (count - shown.length + index) % tickEvery === 0;
-      return isAnswered ? theme.paint('good', (isTick ? tick : answer) ?? '') : theme.paint('failure', '✗');
+      return outcome === 'answered' ? theme.paint('good', (isTick ? tick : answer) ?? '') : theme.paint('failure', '✗');
     });
     const cellsOfRow = `${theme.paint('dim', '·'.repeat(room - marks.length))}${marks.join('')}`;
     return clip([start, cellsOfRow, ...counts.filter(Boolean)].join(' '), width);

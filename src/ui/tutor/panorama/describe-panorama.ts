@@ -36,7 +36,7 @@ export function describePanorama(panorama: Panorama): string {
   return neutralise([...new Set(sentences)].join(' '));
 }
 
-export function describeRequests({ answered }: Requests, language: Language): string {
+export function describeRequests({ seconds }: Requests, language: Language): string {
   const { problem, requestsAnswered, requestsFail } = sceneWordsIn[language];
-  return `${answered.slice(-recentRequests).includes(false) ? `${problem}: ${requestsFail}` : requestsAnswered}.`;
+  return `${seconds.slice(-recentRequests).includes('failed') ? `${problem}: ${requestsFail}` : requestsAnswered}.`;
 }

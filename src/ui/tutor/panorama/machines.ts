@@ -64,6 +64,7 @@ export function panoramaOfView(
       waitingCount: waiting.length,
       missingCount: 0,
     },
+    links: [],
     addons: [],
     trips: [],
   };
@@ -73,6 +74,10 @@ export function panoramaOfView(
 function someOf(pods: readonly PodTile[]): PodTile[] {
   const kept = new Set(pods.toSorted((a, b) => Number(isTrouble(b)) - Number(isTrouble(a))).slice(0, mostTiles));
   return pods.filter((pod) => kept.has(pod));
+}
+
+function tilesOf(pods: readonly PodTile[]): Pick<NodeBox, 'podCount' | 'pods'> {
+  return { pods: someOf(pods), podCount: pods.length };
 }
 
 /** Only workers have a box, unless there are none. */
@@ -93,7 +98,7 @@ function nodesOf(source: Source, pods: readonly PodTile[]): NodeBox[] {
   const name = wordsIn[source.language].moreNodes(others.length);
   return [
     ...nodes.filter((node) => boxed.includes(node)).map((node) => nodeBox(source, node, podsOn(node))),
-    { key: 'other-nodes', name, isLit: true, ...unrevealed, pods: someOf(others.flatMap(podsOn)), parts: [] },
+    { key: 'other-nodes', name, isLit: true, ...unrevealed, ...tilesOf(others.flatMap(podsOn)), parts: [] },
   ];
 }
 
@@ -111,7 +116,7 @@ function nodeBox(source: Source, { health, name, parts, state }: NodeView, pods:
     name,
     isLit: true,
     ...(fault !== undefined && health === 'good' ? warning(fault) : { health, word }),
-    pods: someOf(pods),
+    ...tilesOf(pods),
     parts: shown.map((part) => partOf(source, part, part.name)),
   };
 }

@@ -12,7 +12,7 @@ export interface Panorama {
   /** The lesson's step asks for it with the entry `stage`. */
   readonly isAskedFor: boolean;
   readonly requests?: Requests | undefined;
-  /** The pod that keeps sending requests. It is not drawn on its node. */
+  /** The pod that keeps sending requests. It is not drawn on its node, which its `detail` names. */
   readonly visitor?: Thing | undefined;
   /** The kube-proxy on the visitor's node, for the entry `rules`. */
   readonly proxy?: Thing | undefined;
@@ -20,6 +20,8 @@ export interface Panorama {
   readonly dns?: Thing | undefined;
   readonly nodes: readonly NodeBox[];
   readonly plane: ControlPlane;
+  /** Only those with a fault. */
+  readonly links: readonly Link[];
   /** For the entry `addons`. */
   readonly addons: readonly Thing[];
   /** The visitor's requests that have just ended, oldest first. */
@@ -43,7 +45,7 @@ export interface Thing extends State {
   readonly detail?: string | undefined;
   /** It belongs to the subject, or is in trouble. The rest is dimmed. */
   readonly isLit: boolean;
-  /** Nothing starts it any more, so it leaves an empty place. One that is started and fails is `broken` instead. */
+  /** It leaves a dashed, empty place: it is deleted, has no power, or nothing starts it. One that is started and fails is only `broken`. */
   readonly isRemoved?: boolean;
 }
 
@@ -57,7 +59,7 @@ export interface Wire {
   readonly health: Health;
 }
 
-/** Where a pod is in its life. `gone`: a rule still leads to its address. */
+/** Where a pod is in its life. `gone`: it does not run, but a rule still leads to its address, or the API still lists it on a machine without power. */
 export type PodLifecycle = 'done' | 'gone' | 'leaving' | 'ready' | 'running' | 'starting' | 'waiting';
 
 /** Its `name` is the end that tells replicas apart. */
@@ -70,9 +72,20 @@ export interface PodTile extends Thing {
 }
 
 export interface NodeBox extends Thing {
+  /** Some of its pods, and the number of all. */
   readonly pods: readonly PodTile[];
-  /** Its kubelet and kube-proxy, and its container runtime if that is in trouble. */
+  readonly podCount: number;
+  /** Its kubelet and kube-proxy, and its container runtime if that is in trouble. None without power. */
   readonly parts: readonly Thing[];
+}
+
+/** A fault of the network between machines. `word` names the fault. */
+export interface Link extends State {
+  /** The keys of two nodes, of a node and the API server, or of two copies of etcd. */
+  readonly from: string;
+  readonly to: string;
+  /** The machines at both ends: `node-1 ↔ cp-1 cp-2`. */
+  readonly name: string;
 }
 
 export interface Component extends Thing {
@@ -98,12 +111,15 @@ export interface ControlPlane {
   readonly missingCount: number;
 }
 
-/** The latest requests of a client. */
+/** How a client's requests went in one second. `silent`: it sent none. */
+export type Outcome = 'answered' | 'failed' | 'silent';
+
+/** The latest seconds of a client. */
 export interface Requests {
   readonly name: string;
   /** Oldest first. */
-  readonly answered: readonly boolean[];
-  /** Grows with each request. */
+  readonly seconds: readonly Outcome[];
+  /** Grows by one each second. */
   readonly count: number;
 }
 

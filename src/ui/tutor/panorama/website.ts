@@ -58,7 +58,11 @@ export function websiteOf(subject: Subject): Website {
 
 function requestsOf(world: World, client: string): Requests {
   const { answered, count } = clientLogOf(world, client, longestStrip);
-  return { name: client.slice(client.indexOf('/') + 1), answered, count };
+  return {
+    name: client.slice(client.indexOf('/') + 1),
+    seconds: answered.map((is) => (is ? 'answered' : 'failed')),
+    count,
+  };
 }
 
 /** The Service as a caller on this node finds it. Without a node, its wires are its endpoints. */

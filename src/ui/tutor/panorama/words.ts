@@ -5,6 +5,7 @@ const english = {
   // Requests
   answered: (count: number) => `${count} ok`,
   lost: (count: number) => `${count} lost`,
+  silent: 'silence',
   byName: 'by name',
   byAddress: 'by IP',
   endpoints: (count: number) => (count === 0 ? 'no endpoints' : count === 1 ? '1 endpoint' : `${count} endpoints`),
@@ -45,6 +46,7 @@ export type Words = typeof english;
 const spanish: Words = {
   answered: (count) => `${count} bien`,
   lost: (count) => (count === 1 ? '1 perdida' : `${count} perdidas`),
+  silent: 'silencio',
   byName: 'por nombre',
   byAddress: 'por IP',
   endpoints: (count) => (count === 0 ? 'sin endpoints' : count === 1 ? '1 endpoint' : `${count} endpoints`),

@@ -29,7 +29,7 @@ export interface Card extends Thing {
 const rowGap = 16;
 
 /** @returns the y below the strip */
-export function drawRequests(sketch: Sketch, { answered, count, name }: Requests, isLarge = false): number {
+export function drawRequests(sketch: Sketch, { count, name, seconds }: Requests, isLarge = false): number {
   const { isNarrow, shapes, width, words } = sketch;
   const [size, step] = isNarrow ? [12, 14] : isLarge ? [22, 25] : [17, 20];
   const font = isLarge ? 'large' : 'title';
@@ -38,7 +38,7 @@ export function drawRequests(sketch: Sketch, { answered, count, name }: Requests
   const okWidth = widthOf(words.answered(99), font);
   const right = okWidth + widthOf(words.lost(99), font);
   const slots = Math.floor((width - left - right - 8) / step);
-  const shown = answered.slice(-slots);
+  const shown = seconds.slice(-slots).map((outcome) => outcome === 'answered');
   const lost = shown.filter((isAnswered) => !isAnswered).length;
   const y = 11;
   const labels: Label[] = [

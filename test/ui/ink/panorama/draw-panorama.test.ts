@@ -39,7 +39,7 @@ function staleRule(name = 'web'): Panorama {
   const wires = pods.map(({ health, key }) => ({ to: key, health }));
   return {
     ...panoramaOfView({ ...bigCluster(3, 0), links: [] }, 'en', pods),
-    requests: { name: 'client', answered: [true, true, false, true], count: 4 },
+    requests: { name: 'client', seconds: ['answered', 'answered', 'failed', 'answered'], count: 4 },
     visitor: { key: 'client', name: 'client', isLit: true, ...unrevealed },
     service: { key: 'service', name, isLit: true, ...broken('old rules on node-1'), wires },
     dns: { key: 'dns', name: 'DNS', isLit: true, ...good('running') },
