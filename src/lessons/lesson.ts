@@ -115,6 +115,8 @@ export interface Step {
   readonly picture?: readonly string[] | undefined;
   /** A presenter runs its commands unseen. */
   readonly offstage?: boolean | undefined;
+  /** A presenter types its first command with the key that opens it. */
+  readonly typesAtOnce?: boolean | undefined;
   /** After its commands, a presenter lets time run until this holds. */
   readonly waitFor?: Goal | undefined;
 }
@@ -244,7 +246,9 @@ export interface LessonText {
   readonly weak?: Readonly<Record<string, string>>;
   /** Speaker notes by step id. */
   readonly notes?: Readonly<Record<string, string>>;
+  /** What a presenter shows until the result of a step is there, by step id. */
+  readonly before?: Readonly<Record<string, string>>;
 }
 
 /** A part that the author has left out is empty. */
-export type WrittenText = Required<Omit<LessonText, 'ticket'>>;
+export type WrittenText = Required<Omit<LessonText, 'ticket' | 'before'>> & Pick<LessonText, 'before'>;

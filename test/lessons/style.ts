@@ -50,7 +50,10 @@ function textFaults(lesson: WrittenLesson, language: LessonLanguage): string[] {
       ...(tooMany > 0 ? [`${id} does not fit 80×24: ${tooMany} rows too many`] : []),
     ];
   });
-  const all = [text.summary, ...[text.steps, text.hints, text.weak, text.notes].flatMap(Object.values)].join('\n');
+  const all = [
+    text.summary,
+    ...[text.steps, text.hints, text.weak, text.notes, text.before ?? {}].flatMap(Object.values),
+  ].join('\n');
   const prose = withoutCommands(all).replace(/`[^`]*`/g, 'code');
   const quoted = [...prose.matchAll(/[“«]([^”»]*)[”»]/g)].filter(([, words = '']) => wordsIn(words) > 5);
   return [...faults, ...quoted.map(([sentence]) => `quotes a sentence: ${sentence}`)];

@@ -4,15 +4,17 @@ import { nodeFiles } from '../../src/host/nodejs/files.ts';
 import { demonstrate, demonstrationOf } from '../../src/lessons/demonstration.ts';
 import { checkGoal } from '../../src/lessons/goals/goal-check.ts';
 import { check } from '../../src/lessons/goals/goals.ts';
-import { LANGUAGES, type WrittenLesson } from '../../src/lessons/lesson.ts';
+import { LANGUAGES, plainStep, type Step, type WrittenLesson } from '../../src/lessons/lesson.ts';
 import { loadLibrary } from '../../src/lessons/library.ts';
 import { withIncludedText } from '../../src/lessons/schema/included-text.ts';
+import { readLessonText } from '../../src/lessons/schema/lesson-text.ts';
+import type { SchemaError } from '../../src/lessons/schema/yaml-position.ts';
 import { prepare } from '../../src/lessons/start/prepare.ts';
 import type { Goal } from '../../src/lessons/task/goal.ts';
 import { shortVersionOf, versionsFor, withShortVersions } from '../../src/lessons/texts/short-version.ts';
 import { accountsIn } from '../../src/shell/laptop/accounts/accounts.ts';
 import type { World } from '../../src/sim/cluster/world.ts';
-import { beatsOf } from '../../src/ui/tutor/present/beats.ts';
+import { beatsOf, linesOf } from '../../src/ui/tutor/present/beats.ts';
 import { slideOf } from '../../src/ui/tutor/present/slide.ts';
 import { clientLogOf } from '../../src/ui/tutor/scene/client-log.ts';
 
@@ -75,13 +77,13 @@ describe('the talk', () => {
   }, 300_000);
 
   test.each(LANGUAGES)('in %s, each step has notes, a short headline, and a short caption or table', (language) => {
-    const { notes, steps } = talk.texts[language];
+    const { before = {}, notes, steps } = talk.texts[language];
     expect(Object.keys(notes)).toEqual(talk.steps.map(({ id }) => id));
-    for (const { id, ask } of talk.steps) {
-      const { headline, pages } = slideOf(steps[id] ?? '', ask !== undefined);
+    for (const [id, markdown] of [steps, before].flatMap((texts) => Object.entries(texts))) {
+      const { headline, pages } = slideOf(markdown, false);
       const text = pages.map((page) => page.text).join('');
       const isTable = text.startsWith('|');
-      expect(steps[id], id).toMatch(/^(# |\*\*)/);
+      expect(markdown, id).toMatch(/^(# |\*\*)/);
       expect(headline.length, id).toBeLessThanOrEqual(62);
       // A table has a header, a rule and at most eight rows.
       expect(isTable ? text.split('\n').length : text.length, id).toBeLessThanOrEqual(isTable ? 10 : 2 * 76);
@@ -98,11 +100,73 @@ describe('the talk', () => {
     expect(subjects.filter((subject) => !rows.some((row) => row.includes(subject)))).toEqual([]);
   });
 
-  test('the answer to a prediction follows the command that shows it', () => {
-    const beats = beatsOf(talk, 'en').map((beat) => `${talk.steps[beat.step]?.id} ${beat.kind}`);
-    const from = beats.indexOf('etcd-out text');
-    expect(beats.slice(from + 1, from + 3)).toEqual(['etcd-out command', 'etcd-out answer']);
+  test.each([talk, lessonOf('descomponiendo-short')!])(
+    '$id announces each removal and repair, and types it',
+    (lesson) => {
+      const beats = beatsOf(lesson, 'en');
+      const changes = /\b(mv|systemctl|patch|undo|delete|coredns)\b/;
+      const events = beats.filter((beat) => linesOf(beat).some((line) => changes.test(line)));
+      expect(events.length).toBeGreaterThan(10);
+      for (const { kind, step } of events) {
+        const id = lesson.steps[step]?.id ?? '';
+        expect(kind, id).toBe('command');
+        expect(beats.filter((beat) => beat.step === step)[0], id).toEqual({ kind: 'text', step, result: 'ahead' });
+        for (const language of LANGUAGES) expect(lesson.texts[language].before, id).toHaveProperty([id]);
+      }
+    },
+  );
+
+  test('each verdict comes with the command whose result shows it', () => {
+    const idOf = (step: number) => talk.steps[step]?.id;
+    const verdicts = beatsOf(talk, 'en').flatMap(({ kind, question, step }) =>
+      question === undefined ? [] : `${idOf(question)}: ${idOf(step)} ${kind}`,
+    );
+    expect(verdicts).toEqual([
+      'etcd-predict: etcd-two command',
+      'kubelet-predict: kubelet-out command',
+      'proxy-predict: proxy-out command',
+      'scheduler-predict: scheduler-scale command',
+      'manager-predict: manager-scale command',
+      'manager-quiz: manager-quiz answer',
+      'finale-predict: finale-out command',
+    ]);
   });
+});
+
+describe('the beats of a step', () => {
+  const command = '```sh\n$ date\n```';
+  const beatsWith = (fields: Partial<Step>, markdown: string, before?: string) => {
+    const steps = { title: '# Title', own: markdown };
+    const en = { ...talk.texts.en, steps, notes: {}, before: before === undefined ? {} : { own: before } };
+    const lesson = { ...talk, steps: [plainStep('title'), { ...plainStep('own'), ...fields }], texts: { en, es: en } };
+    return beatsOf(lesson, 'en')
+      .slice(1)
+      .map((beat) => [beat.kind, ...linesOf(beat), beat.result].join(' ').trim());
+  };
+
+  test.each([
+    [{}, undefined, ['text', 'command date']],
+    [{}, 'What if?', ['text ahead', 'command date arrives']],
+    [{ typesAtOnce: true }, undefined, ['command date']],
+    [{ typesAtOnce: true }, 'What if?', ['command date arrives']],
+    [{ offstage: true }, undefined, ['text date']],
+    [{ offstage: true }, 'What if?', ['text ahead', 'text date arrives']],
+  ])('with %o and the text before %s are %o', (fields, before, beats) => {
+    expect(beatsWith(fields, `**So**\n\n${command}`, before)).toEqual(beats);
+  });
+
+  test('end with its text if that does not fit beside the command', () => {
+    const list = `**So**\n\n- one\n- two\n\n${command}`;
+    expect(beatsWith({}, list, 'What if?')).toEqual(['text ahead', 'command date arrives', 'text']);
+    expect(beatsWith({ typesAtOnce: true }, list)).toEqual(['command date', 'text']);
+  });
+});
+
+test('a text before a step that does not exist is refused', () => {
+  const complaints: SchemaError[] = [];
+  const data = { goals: {}, hints: [], steps: talk.steps.slice(0, 1) };
+  readLessonText('en.md', '# Talk\n## title\nHello\n## before titel\nWhat if?', data, complaints);
+  expect(complaints).toMatchObject([{ line: 4, field: 'before titel', message: 'is no step; steps: title' }]);
 });
 
 test('a short version has the goals and hints of its own steps, and is chosen by the nearer length', () => {

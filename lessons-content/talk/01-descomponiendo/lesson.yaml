@@ -31,86 +31,76 @@ short:
     debrief, debrief-thanks]
 steps:
   - { id: title }
-  - { id: site }
+  - { id: site, typesAtOnce: true }
   - { id: machines, picture: [stage, copies/kubelet, copies/kube-proxy] }
   - { id: title-plane, picture: [stage, etcd, copies/kube-apiserver, copies/kube-scheduler, copies/kube-controller-manager] }
 
   - { id: etcd, picture: [stage, etcd] }
-  - { id: etcd-does }
+  - { id: etcd-does, typesAtOnce: true }
   - id: etcd-one
     picture: [stage, etcd, close-up/etcd]
     waitFor: { containers: { pods: kube-system/etcd-, count: 2 }, and: [{ etcdHealthy: 2 }] }
   - id: etcd-predict
-    ask: { options: [all, api, writes], answer: api, observeAt: etcd-out, shownBy: ["Error from server", "Unable to connect to the server"] }
+    ask: { options: [all, api, writes], answer: api, observeAt: etcd-two }
   - id: etcd-two
-    picture: [stage, etcd]
-    offstage: true
+    picture: [stage, control-plane]
     waitFor: { containers: { pods: kube-system/etcd-, count: 1 }, stableFor: 5s }
-  - { id: etcd-out, picture: [stage, control-plane, pod/visitor, service/web] }
+  - { id: etcd-out, typesAtOnce: true, picture: [stage, control-plane, pod/visitor, service/web] }
   - id: etcd-back
     picture: [stage, etcd, close-up/etcd]
-    offstage: true
     goals: [etcd]
     solution: ["for n in 2 3; do ssh cp-$n mv /root/etcd.yaml /etc/kubernetes/manifests/; done"]
     decoys: [["ssh cp-2 systemctl restart kubelet"]]
   - { id: etcd-flags, picture: [stage, etcd] }
 
   - { id: kubelet, picture: [stage, copies/kubelet] }
-  - { id: kubelet-static }
+  - { id: kubelet-static, typesAtOnce: true }
   - id: kubelet-does
     picture: [stage, copies/kubelet, close-up/kubelet]
-    offstage: true
   - id: kubelet-predict
     picture: [stage, node/node-2]
-    ask: { options: [stops, runs, moves], answer: runs, observeAt: kubelet-alive, shownBy: ["nginx -g"] }
+    ask: { options: [stops, runs, moves], answer: runs, observeAt: kubelet-out }
   - id: kubelet-out
-    offstage: true
     waitFor: { object: { target: node/node-2, path: "status.conditions[type=Ready].status", equals: Unknown } }
-  - { id: kubelet-witness }
-  - { id: kubelet-alive }
+  - { id: kubelet-witness, typesAtOnce: true }
+  - { id: kubelet-alive, typesAtOnce: true }
   - id: kubelet-back
-    offstage: true
     goals: [nodes]
     solution: ["ssh node-2 systemctl start kubelet"]
   - { id: kubelet-flags, picture: [stage, copies/kubelet] }
 
   - { id: proxy, picture: [stage, copies/kube-proxy] }
-  - { id: proxy-does, picture: [stage, pod/visitor, service/web] }
+  - { id: proxy-does, typesAtOnce: true, picture: [stage, pod/visitor, service/web] }
   - { id: proxy-chart, picture: [stage, pod/visitor, service/web, copies/kube-proxy, close-up/packet] }
   - id: proxy-predict
     picture: [stage, pod/visitor, service/web, copies/kube-proxy]
     ask: { options: [at-once, later, never], answer: later, observeAt: proxy-out }
   - id: proxy-gone
-    offstage: true
     waitFor: { containers: { pods: kube-system/kube-proxy-, count: 0 }, stableFor: 3s }
   - id: proxy-out
-    offstage: true
     waitFor: { log: { pods: default/visitor, has: failed, within: 10s }, stableFor: 8s }
-  - { id: proxy-pods, picture: [stage, deployment/web] }
+  - { id: proxy-pods, typesAtOnce: true, picture: [stage, deployment/web] }
   - { id: proxy-stale, picture: [stage, pod/visitor, service/web, close-up/packet] }
   - id: proxy-back
     picture: [stage, pod/visitor, service/web, copies/kube-proxy]
-    offstage: true
     goals: [proxies]
     solution: ["kubectl -n kube-system rollout undo daemonset kube-proxy"]
     decoys: [["kubectl scale deployment web --replicas=4"]]
   - { id: proxy-flags, picture: [stage, copies/kube-proxy] }
 
   - { id: api, picture: [stage, copies/kube-apiserver] }
-  - { id: api-guard, picture: [stage, kubectl, api-server] }
+  - { id: api-guard, typesAtOnce: true, picture: [stage, kubectl, api-server] }
   - { id: api-does, picture: [stage, api-server, deployment/web] }
   - id: api-watch
+    typesAtOnce: true
     picture: [stage, api-server, watches, copies/kubelet, copies/kube-proxy]
-    offstage: true
     waitFor: { objects: { kind: pods, selector: app=web, count: 3 }, stableFor: 5s }
   - id: api-out
     picture: [stage, control-plane, watches]
-    offstage: true
     waitFor: { containers: { pods: kube-system/kube-apiserver-, count: 0 } }
-  - { id: api-etcd, picture: [stage, etcd] }
+  - { id: api-etcd, typesAtOnce: true, picture: [stage, etcd] }
   - id: api-back
     picture: [stage, copies/kube-apiserver]
-    offstage: true
     goals: [api]
     solution: ["for n in 1 2 3; do ssh cp-$n mv /root/kube-apiserver.yaml /etc/kubernetes/manifests/; done"]
   - { id: api-flags }
@@ -118,45 +108,39 @@ steps:
   - { id: scheduler, picture: [stage, copies/kube-scheduler] }
   - id: scheduler-does
     picture: [stage, copies/kube-scheduler, close-up/scheduler]
-    offstage: true
     waitFor: { podsReady: { selector: run=hello, count: 1 } }
   - id: scheduler-gone
     picture: [stage, copies/kube-scheduler, deployment/web]
-    offstage: true
     waitFor: { containers: { pods: kube-system/kube-scheduler-, count: 0 } }
   - id: scheduler-predict
-    ask: { options: [refused, pending, none], answer: pending, observeAt: scheduler-out, shownBy: [Pending] }
+    ask: { options: [refused, pending, none], answer: pending, observeAt: scheduler-scale }
   - id: scheduler-scale
     waitFor: { objects: { kind: pods, selector: app=web, where: { status: { phase: Pending } }, count: 2 } }
-  - { id: scheduler-out }
+  - { id: scheduler-out, typesAtOnce: true }
   - id: scheduler-back
-    offstage: true
     goals: [scheduled]
     solution: ["for n in 1 2 3; do ssh cp-$n mv /root/kube-scheduler.yaml /etc/kubernetes/manifests/; done"]
-  - { id: scheduler-tips, offstage: true, waitFor: { objects: { kind: pods, selector: app=web, count: 3 }, stableFor: 5s } }
+  - { id: scheduler-tips, typesAtOnce: true, waitFor: { objects: { kind: pods, selector: app=web, count: 3 }, stableFor: 5s } }
   - { id: scheduler-flags, picture: [stage, copies/kube-scheduler] }
 
   - { id: manager, picture: [stage, copies/kube-controller-manager] }
   - id: manager-does
     picture: [stage, copies/kube-controller-manager, deployment/web, close-up/controller]
-    offstage: true
   - id: manager-gone
     picture: [stage, copies/kube-controller-manager, deployment/web]
-    offstage: true
     waitFor: { containers: { pods: kube-system/kube-controller-manager-, count: 0 } }
   - id: manager-predict
-    ask: { options: [refused, pending, none], answer: none, observeAt: manager-out, shownBy: ["3/5"] }
+    ask: { options: [refused, pending, none], answer: none, observeAt: manager-scale }
   - id: manager-scale
     waitFor: { object: { target: deployment/web, path: spec.replicas, equals: "5" } }
-  - { id: manager-out }
+  - { id: manager-out, typesAtOnce: true }
   - id: manager-back
     picture: [stage, copies/kube-controller-manager, deployment/web, close-up/controller]
-    offstage: true
     goals: [scaled]
     solution: ["for n in 1 2 3; do ssh cp-$n mv /root/kube-controller-manager.yaml /etc/kubernetes/manifests/; done"]
   - id: manager-tips
+    typesAtOnce: true
     picture: [stage, copies/kube-scheduler, copies/kube-controller-manager]
-    offstage: true
     waitFor: { objects: { kind: pods, selector: app=web, count: 3 }, stableFor: 5s }
   - id: manager-quiz
     ask: { options: [scheduler, manager, proxy], answer: manager }
@@ -168,11 +152,9 @@ steps:
   - { id: addons-does, picture: [stage, addons] }
   - id: addons-out
     picture: [stage, dns, pod/visitor, service/web]
-    offstage: true
-    waitFor: { containers: { pods: kube-system/coredns-, count: 0 } }
+    waitFor: { containers: { pods: kube-system/coredns-, count: 0 }, stableFor: 5s }
   - { id: addons-name }
   - id: addons-back
-    offstage: true
     goals: [names]
     solution: ["kubectl -n kube-system scale deployment coredns --replicas=2"]
   - { id: addons-flags, picture: [stage, addons] }
@@ -182,21 +164,17 @@ steps:
   - id: finale-predict
     ask: { options: [seconds, minutes, indefinitely], answer: indefinitely, observeAt: finale-out, shownBy: ["200 OK"] }
   - id: finale-deciders
-    offstage: true
     waitFor:
       containers: { pods: kube-system/kube-scheduler-, count: 0 }
       and: [{ containers: { pods: kube-system/kube-controller-manager-, count: 0 } }]
   - id: finale-api
-    offstage: true
     waitFor: { containers: { pods: kube-system/kube-apiserver-, count: 0 } }
   - id: finale-etcd
-    offstage: true
     waitFor: { containers: { pods: kube-system/etcd-, count: 0 } }
-  - { id: finale-kubectl, picture: [stage, control-plane] }
+  - { id: finale-kubectl, typesAtOnce: true, picture: [stage, control-plane] }
   - { id: finale-out, picture: [stage, pod/visitor, service/web] }
   - id: finale-back
     picture: [stage, etcd, copies/kube-apiserver, copies/kube-scheduler, copies/kube-controller-manager]
-    offstage: true
     goals: [plane]
     solution: ["for n in 1 2 3; do ssh cp-$n 'mv /root/*.yaml /etc/kubernetes/manifests/'; done"]
 

@@ -10,6 +10,7 @@
  *     ## goal <id>            one line: the condition to meet
  *     ## weak <key>           remark on a fix that works but is not a good one
  *     ## notes <step id>      speaker notes
+ *     ## before <step id>     what a presenter shows until the result of the step is there
  */
 
 import type { WrittenText } from '../lesson.ts';
@@ -40,13 +41,17 @@ export function readLessonText(file: string, markdown: string, data: TextKeys, c
   const goals: Record<string, string> = {};
   const weak: Record<string, string> = {};
   const notes: Record<string, string> = {};
+  const before: Record<string, string> = {};
   const single = { subject: (data.concepts ?? []).slice(0, SUBJECT_CONCEPTS).join(', '), success: '' };
-  const places = new Map(Object.entries({ hint: hints, goal: goals, weak, notes }));
+  const places = new Map(Object.entries({ hint: hints, goal: goals, weak, notes, before }));
+  const isNoStep = `is no step; steps: ${data.steps.map(({ id }) => id).join(', ')}`;
   for (const section of sections.slice(1)) {
     const [word = '', rest = ''] = section.heading.split(/\s+(.*)/);
     const place = places.get(word);
     if (place !== undefined && rest !== '') {
       if (place[rest] !== undefined) complain(section.line, section.heading, 'stands here twice');
+      if (place === before && !data.steps.some(({ id }) => id === rest))
+        complain(section.line, section.heading, isNoStep);
       place[rest] = section.text;
       continue;
     }
@@ -56,7 +61,7 @@ export function readLessonText(file: string, markdown: string, data: TextKeys, c
       continue;
     }
     if (step === undefined) {
-      complain(section.line, section.heading, `is no step; steps: ${data.steps.map(({ id }) => id).join(', ')}`);
+      complain(section.line, section.heading, isNoStep);
       continue;
     }
     if (steps[step.id] !== undefined) complain(section.line, section.heading, 'stands here twice');
@@ -72,7 +77,7 @@ export function readLessonText(file: string, markdown: string, data: TextKeys, c
   const subject = single.subject.replace(/\s+/g, ' ');
   const text = { title, subject, summary, success: single.success, steps, options, hints, goals, weak, notes };
   checkComplete(text, data, (field, message) => complain(1, field, message));
-  return text;
+  return Object.keys(before).length > 0 ? { ...text, before } : text;
 }
 
 /** Complains about each step, option, hint, weak fix and goal of `lesson.yaml` that has no text. */

@@ -55,9 +55,16 @@ export interface StageState {
   readonly isPaused?: boolean;
   /** The speaker types in the shell. */
   readonly isImprovising: boolean;
-  /** The question whose answer is shown, with the room's votes. */
+  /** Markdown that stands in for the step's text until its result is there. */
+  readonly before?: string | undefined;
+  /** The question whose answer is shown, with the room's votes: together with a step's result, or on a screen of its own. */
   readonly reveal?:
-    | { readonly step: number; readonly question: string; readonly options: readonly StageOption[] }
+    | {
+        readonly step: number;
+        readonly question: string;
+        readonly options: readonly StageOption[];
+        readonly isWithResult?: boolean;
+      }
     | undefined;
   /** Name and contact, as the user typed them; set on the first and the last slide. */
   readonly speaker?: string | undefined;

@@ -139,6 +139,44 @@ describe('the talk', () => {
     expect(start.mock.calls[0]?.[0]).toMatch(/^incident/);
   });
 
+  test('shows the question, the command, and then the result with its verdict and its close-up', async () => {
+    const talk = await give(talkId);
+    const shown = () => [talk.view().headline, talk.view().body.layout, talk.view().verdict?.count];
+    const sum = () => {
+      const { closeUp } = talk.tutor.cluster.panorama('en');
+      return closeUp?.of === 'controller' ? closeUp.sum.map(({ count }) => count) : [];
+    };
+    await talk.step('p', '7');
+    await talk.step(' ');
+    const question = 'We want three pods. What if we delete one?';
+    expect([...shown(), sum()]).toEqual([question, 'scene', undefined, [3, 3, 0]]);
+    talk.press(' ');
+    expect([talk.activity(), ...shown()]).toEqual(['typing', question, 'command', undefined]);
+    await talk.rested();
+    expect([talk.view().headline, sum()]).toEqual(['A controller compares what is wanted with what exists', [3, 2, 1]]);
+
+    await talk.stepTo(() => talk.view().body.layout === 'vote');
+    talk.press('1', '2', '3');
+    await talk.step(' ');
+    expect(talk.board()?.next).toBe('$ kubectl scale deployment web --replicas=5');
+    const before = shown();
+    talk.press(' ');
+    expect(shown()).toEqual(['The same command, another missing part', 'command', undefined]);
+    await talk.rested();
+    const result = ['This time, the new pods do not even exist', 'command', '1 of 3 was right.'];
+    expect(shown()).toEqual(result);
+    expect(talk.screen()).toMatch(/✓ kubectl succeeds, but no new pod appears +1 of 3[\s\S]*--replicas=5/);
+    await talk.step('left');
+    expect(shown()).toEqual(before);
+    await talk.step(' ');
+    await talk.step(' ');
+    await talk.step('left');
+    expect(shown()).toEqual(result);
+
+    await talk.stepTo(() => talk.view().headline.includes('creates the missing two'));
+    expect(sum()).toEqual([5, 3, 2]);
+  });
+
   test('of an earlier release opens at its part, in a fresh cluster and with its clock', async () => {
     const steps = [
       'title',

@@ -17,6 +17,7 @@ function start() {
   const show = (beat: number, report: Report) => {
     const shown = {
       beat,
+      bringsResult: false,
       pane: 'lesson',
       lastPage: 0,
       answer: undefined,

@@ -116,7 +116,7 @@ inBrowser(
     await first.sees(/\$ kubectl get pods\s+NAME.*\s+visitor/);
 
     await beatsUntil('what stops working?');
-    await first.taps('kubectl and the website');
+    await first.taps('the last member has all the data');
     await second.taps('incluso para leer');
     expect(await first.page.locator('.shell').count()).toBe(0);
     const votesOn = async (screen: Page) => (await screen.locator('.option data').allTextContents()).sort();
@@ -124,14 +124,13 @@ inBrowser(
     expect((await page.locator('.option i').first().boundingBox())?.height).toBeGreaterThan(100);
 
     await beatsUntil('1 of 2 was right');
-    await speaker.sees(/what stops working\?[\s\S]*✓\s+kubectl, even for reading/);
-    await first.sees(/what stops working\?[\s\S]*✓\s+kubectl, even for reading[\s\S]*Your vote was wrong/);
-    await second.sees(/deja de funcionar\?[\s\S]*✓ Acertaste/);
-    expect(await votesOn(first.page)).toEqual(['0', '1', '1']);
+    await speaker.sees(/refuses even reads\s+✓ kubectl, even for reading[\s\S]*ssh cp-2 mv/);
+    await first.sees(/refuses even reads\s+✓ kubectl, even for reading\s+1 of 2 was right[\s\S]*Your vote was wrong/);
+    await second.sees(/no deja ni leer[\s\S]*✓ Acertaste/);
 
     const notes = visitorOf(await page.context().newPage());
     await notes.page.goto(notesLink!);
-    await notes.sees(/step 8 of \d+[\s\S]*planned: 10:00[\s\S]*2 in the room/);
+    await notes.sees(/step 7 of \d+[\s\S]*planned: 10:00[\s\S]*2 in the room/);
     await page.reload();
     await speaker.sees('1 of 2 was right');
     await beatsUntil('The majority is back');

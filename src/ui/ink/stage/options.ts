@@ -1,7 +1,7 @@
 /** Draws the options of a vote with the room's bars, as large as the screen allows. */
 import { cells, toWidth, withoutColours } from '../../tutor/line.ts';
 import { inlineLines } from '../../tutor/medium/markdown-lines.ts';
-import type { StageOption } from '../../tutor/present/stage-view.ts';
+import type { StageOption, StageVerdict } from '../../tutor/present/stage-view.ts';
 import { bigLetters, lowLetters } from '../parts/big-letters.ts';
 import type { Style, Theme } from '../theme.ts';
 import { blank, type Room, wholeSceneRows } from './scenery.ts';
@@ -27,6 +27,16 @@ export function answerLines(
   const below = verdict === '' ? [] : [theme.paint('bold', verdict)];
   const height = room.height - below.length - wholeSceneRows - 3;
   return [...largest(options, { ...room, height }, theme), ...below];
+}
+
+/** A solid band with the right option, and with the count beside it or below it. */
+export function verdictLines({ answer, count }: StageVerdict, width: number, theme: Theme): string[] {
+  const words = inlineLines(answer, width - 4, theme).map(withoutColours);
+  const lines = words.map((line, row) => `${row === 0 ? '✓' : ' '} ${line}`);
+  const last = lines.pop() ?? '';
+  const fits = cells(last) + cells(count) + 4 <= width;
+  const end = fits || count === '' ? [toWidth(last, width - 2 - cells(count)) + count] : [last, `  ${count}`];
+  return [...lines, ...end].map((line) => theme.paint('success', toWidth(` ${line}`, width)));
 }
 
 function largest(options: readonly StageOption[], { width, height }: Room, theme: Theme): string[] {

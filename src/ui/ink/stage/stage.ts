@@ -4,7 +4,7 @@ import { composeLastSlide } from '../parts/last-slide.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import { captionPages } from './caption.ts';
 import { headlineLines, stageFooter } from './edges.ts';
-import { answerLines, voteLines } from './options.ts';
+import { answerLines, verdictLines, voteLines } from './options.ts';
 import { partLines } from './part-list.ts';
 import { belowScene, type Room, sceneLines } from './scenery.ts';
 import { type StageScroll, shellLayout } from './shell.ts';
@@ -29,9 +29,14 @@ export function stageOf(model: TerminalModel): Stage {
 export function stagePages(model: TerminalModel): number[] {
   const view = stageViewOf(model);
   const { layout } = view.body;
-  return layout === 'command'
-    ? [0]
-    : pagesOf(view, roomBelow(headlineLines(view.headline, model), model), model).map(() => 0);
+  return layout === 'command' ? [0] : pagesOf(view, roomBelow(headOf(view, model), model), model).map(() => 0);
+}
+
+/** A verdict takes the gap below the headline. */
+function headOf({ headline, verdict }: StageView, model: TerminalModel): string[] {
+  const head = headlineLines(headline, model);
+  if (!verdict) return head;
+  return [...(head.at(-1) === '' ? head.slice(0, -1) : head), ...verdictLines(verdict, model.state.width, model.theme)];
 }
 
 function roomBelow(head: readonly string[], { state }: TerminalModel): Room {
@@ -48,7 +53,7 @@ function pagesOf({ body }: StageView, room: Room, { theme }: TerminalModel): str
 function layOut(view: StageView, model: TerminalModel): Stage {
   const { body, headline } = view;
   const { state, text, theme } = model;
-  const head = headlineLines(headline, model);
+  const head = headOf(view, model);
   const room = roomBelow(head, model);
   const pages = pagesOf(view, room, model);
   const caption = pages[Math.min(state.reading.page, pages.length - 1)] ?? [];

@@ -11,10 +11,13 @@ type Words = CloseUpWords['controller'];
 
 const tilesShown = 48;
 
-/** @param subject  a manager's machine, or a workload's id; a manager shows a workload in trouble, else the one that changed last */
+/**
+ * @param subject  a manager's machine, or a workload's id; a manager shows a workload in trouble, else the one that changed last.
+ *                 A difference lasts only milliseconds, so with `restsOnCorrection` the sum stays at the last one that was corrected.
+ */
 export function controllerCloseUp(
   state: KernelState,
-  subject: { readonly host?: string; readonly id?: string },
+  subject: { readonly host?: string; readonly id?: string; readonly restsOnCorrection?: boolean },
   all: CloseUpWords,
 ): ControllerCloseUp {
   const words = all.controller;
@@ -33,8 +36,11 @@ export function controllerCloseUp(
   if (isStale) notes.push({ health: 'warning', text: words.stale(stored.wanted, stored.found) });
   if (!cached || !acting) notes.push({ health: 'off', text: words.fromEtcd });
   else if (notes.length === 0) notes.push({ health: 'off', text: words.fromCache(acting.host) });
-  const point = pointOf(tally, words);
-  const difference = wanted - found;
+  const events = eventsAbout(state, namespace, tally.uids);
+  const corrected = subject.restsOnCorrection && !stopped ? lastCorrectionOf(tally, events) : 0;
+  const counted = found - corrected;
+  const point: Statement =
+    corrected === 0 ? pointOf(tally, words) : { health: 'good', text: words.corrected(name, wanted, counted) };
   const nowMs = wallMs(state, acting?.host ?? 'cp-1');
   const troubled = tally.sets.flatMap(({ pods }) => pods).find((pod) => /working|broken/.test(tileOf(pod).health));
   return {
@@ -46,17 +52,13 @@ export function controllerCloseUp(
     ],
     sum: [
       { count: wanted, health: 'unrevealed', text: words.wanted },
-      { count: found, health: 'unrevealed', text: words.found },
-      {
-        count: Math.abs(difference),
-        health: difference === 0 ? 'good' : 'warning',
-        text: difference === 0 ? words.noDifference : difference > 0 ? words.tooFew : words.tooMany,
-      },
+      { count: counted, health: 'unrevealed', text: words.found },
+      differenceOf(wanted - counted, corrected !== 0, words),
     ],
     sets: setsOf(tally, all),
-    actions: eventsAbout(state, namespace, tally.uids)
+    actions: events
       // A failure that repeats differs only in the pod's name.
-      .filter(({ type, reason }, at, events) => type !== 'Warning' || reason !== events[at - 1]?.reason)
+      .filter(({ type, reason }, at) => type !== 'Warning' || reason !== events[at - 1]?.reason)
       .slice(0, 6)
       .map(({ type, message = '', count = 1, lastTimestamp }) => ({
         health: type === 'Warning' ? 'broken' : 'good',
@@ -64,6 +66,29 @@ export function controllerCloseUp(
         when: words.ago(Math.max(0, Math.floor((nowMs - (parseTime(lastTimestamp) ?? nowMs)) / 1_000))),
       })),
   };
+}
+
+function differenceOf(difference: number, isCorrected: boolean, words: Words): ControllerCloseUp['sum'][number] {
+  const count = Math.abs(difference);
+  if (difference === 0) return { count, health: 'good', text: words.noDifference };
+  if (isCorrected) return { count, health: 'good', text: difference > 0 ? words.created(count) : words.deleted(count) };
+  return { count, health: 'warning', text: difference > 0 ? words.tooFew : words.tooMany };
+}
+
+/**
+ * Reads from the newest events what brought the count to the one that is wanted.
+ * @returns the pods that were created, or minus those that were deleted; 0 if that was the first creation, or cannot be told
+ */
+function lastCorrectionOf({ wanted, found, sets }: Tally, events: ReturnType<typeof eventsAbout>): number {
+  const changes = events.filter(({ reason }) => reason === 'SuccessfulCreate' || reason === 'SuccessfulDelete');
+  const [newest] = changes;
+  if (!newest || found !== wanted || sets.length > 1) return 0;
+  // The timestamps are whole seconds, and a pass may span two of them.
+  const sinceMs = (parseTime(newest.lastTimestamp) ?? 0) - 1_000;
+  const pass = changes.filter(({ lastTimestamp }) => (parseTime(lastTimestamp) ?? 0) >= sinceMs);
+  if (pass.some(({ count = 1, message, reason }) => count > 1 || reason !== newest.reason || message?.startsWith('(')))
+    return 0;
+  return newest.reason === 'SuccessfulDelete' ? -pass.length : pass.length < found ? pass.length : 0;
 }
 
 function pointOf({ name, wanted, found, ready, sets, end }: Tally, words: Words): Statement {

@@ -204,6 +204,8 @@ export const closeUpsEnglish = {
     differs: (difference: number) => (difference > 0 ? `${difference} to create` : `${-difference} to delete`),
     unready: (pods: number) => `${pods} not Ready`,
     content: 'nothing to do',
+    corrected: (name: string, wanted: number, found: number) =>
+      `${name} wanted ${count(wanted, 'pod')} and had ${found}: ${Math.abs(wanted - found)} ${wanted > found ? 'created' : 'deleted'}`,
     rollsOut: (name: string, fresh: number, old: number) =>
       `${name} is rolling out: ${count(fresh, 'new pod')}, ${old} old`,
     ended: {
@@ -215,6 +217,8 @@ export const closeUpsEnglish = {
     noDifference: 'difference',
     tooFew: 'too few',
     tooMany: 'too many',
+    created: (_pods: number): string => 'created',
+    deleted: (_pods: number): string => 'deleted',
     missing: 'missing',
     new: 'new',
     old: 'old',

@@ -194,6 +194,8 @@ export const closeUpsSpanish: CloseUpWords = {
     differs: (difference) => (difference > 0 ? `${difference} por crear` : `${-difference} por borrar`),
     unready: (pods) => `${pods} no ${verb(pods, 'está')} Ready`,
     content: 'nada que hacer',
+    corrected: (name, wanted, found) =>
+      `${name} pedía ${count(wanted, 'pod')} y tenía ${found}: ${wanted > found ? 'creó' : 'borró'} ${Math.abs(wanted - found)}`,
     rollsOut: (name, fresh, old) =>
       `${name} se está actualizando: ${count(fresh, 'pod nuevo', 'pods nuevos')}, ${count(old, 'antiguo')}`,
     ended: {
@@ -205,6 +207,8 @@ export const closeUpsSpanish: CloseUpWords = {
     noDifference: 'diferencia',
     tooFew: 'de menos',
     tooMany: 'de más',
+    created: (pods) => (pods === 1 ? 'creado' : 'creados'),
+    deleted: (pods) => (pods === 1 ? 'borrado' : 'borrados'),
     missing: 'falta',
     new: 'nuevo',
     old: 'antiguo',

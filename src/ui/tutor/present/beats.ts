@@ -1,19 +1,31 @@
 /** Splits a lesson into the beats of a presentation: each keypress shows the next beat. */
 import { demonstrationOf } from '../../../lessons/demonstration.ts';
-import type { WrittenLesson } from '../../../lessons/lesson.ts';
+import { LANGUAGES, type WrittenLesson } from '../../../lessons/lesson.ts';
 import { taskFor } from '../../../lessons/tasks.ts';
 import { isHypothesis, observedAt } from '../../../lessons/verdicts.ts';
 import type { Language } from '../text/language.ts';
 import { slideOf } from './slide.ts';
 
-/** With `awaits`, time then runs until the step's goals and its `waitFor` hold. */
-export type Beat =
+interface Played {
+  readonly step: number;
+  /** Time then runs until the step's goals and its `waitFor` hold. */
+  readonly awaits?: true;
+  /** The step's result is still `ahead`, or it `arrives` during this beat. Until it is there, the stage has the text `before`. */
+  readonly result?: 'ahead' | 'arrives';
+  /** The earlier step whose question the result answers. */
+  readonly question?: number;
+}
+
+type PlayedBeat =
   /** Show the text of a step, and run these commands without showing them. */
-  | { readonly kind: 'text'; readonly step: number; readonly unseen?: readonly string[]; readonly awaits?: true }
+  | (Played & { readonly kind: 'text'; readonly unseen?: readonly string[] })
   /** Type a command and run it. */
-  | { readonly kind: 'command'; readonly step: number; readonly line: string; readonly awaits?: true }
-  /** Show the right answer to the question of this or an earlier step. */
-  | { readonly kind: 'answer'; readonly step: number; readonly question: number };
+  | (Played & { readonly kind: 'command'; readonly line: string });
+
+export type Beat =
+  | PlayedBeat
+  /** Show the right answer to the question of this or an earlier step, on a screen of its own. */
+  | { readonly kind: 'answer'; readonly step: number; readonly question: number; readonly result?: never };
 
 /** A lesson with its beats. */
 export interface Script {
@@ -26,8 +38,8 @@ export interface Script {
 export function scriptOf(lesson: WrittenLesson, language: Language): Script {
   const beats = beatsOf(lesson, language);
   const { checkpoints: named } = lesson.presenter;
-  const checkpoints = beats.flatMap(({ kind, step }, index) =>
-    kind === 'text' && (step === 0 || named.length === 0 || named.includes(lesson.steps[step]?.id ?? ''))
+  const checkpoints = beats.flatMap(({ step }, index) =>
+    opensStep(beats, index) && (step === 0 || named.length === 0 || named.includes(lesson.steps[step]?.id ?? ''))
       ? [index]
       : [],
   );
@@ -42,16 +54,59 @@ export function beatsOf(lesson: WrittenLesson, language: Language): readonly Bea
     const isLater = !isHypothesis(ask) && (answersAfterOutcome || lesson.presenter.freshParts);
     return isLater ? Math.max(step, observedAt(lesson, step)) : step;
   });
-  return lesson.steps.flatMap(({ goals, offstage, waitFor }, step): Beat[] => {
-    const lines = commands[step] ?? [];
-    const shown = offstage ? [] : lines;
-    const wait = (isLast: boolean) => isLast && (goals.length > 0 || waitFor) && ({ awaits: true } as const);
-    return [
-      { kind: 'text', step, ...(offstage && lines.length > 0 && { unseen: lines }), ...wait(shown.length === 0) },
-      ...shown.map((line, at): Beat => ({ kind: 'command', step, line, ...wait(at === shown.length - 1) })),
-      ...answeredAt.flatMap((at, question): Beat[] => (at === step ? [{ kind: 'answer', step, question }] : [])),
-    ];
+  return lesson.steps.flatMap(({ ask, id }, step): Beat[] => {
+    const played = playedBeatsOf(lesson, step, commands[step] ?? []);
+    const questions = answeredAt.flatMap((at, question) => (at === step ? [question] : []));
+    // A step that asks a question itself has no room for a verdict.
+    const question = ask ? undefined : questions.shift();
+    const answers = questions.map((each): Beat => ({ kind: 'answer', step, question: each }));
+    if (question === undefined && !hasTextBefore(lesson, id)) return [...played, ...answers];
+    const last = played.some(acts) ? played.findLastIndex(acts) : played.length - 1;
+    const timed = played.map((beat, at): Beat => {
+      if (at !== last) return at < last ? { ...beat, result: 'ahead' } : beat;
+      return { ...beat, result: 'arrives', ...(question !== undefined && { question }) };
+    });
+    return [...timed, ...answers];
   });
+}
+
+function playedBeatsOf(lesson: WrittenLesson, step: number, lines: readonly string[]): PlayedBeat[] {
+  const { ask, goals = [], id = '', offstage, typesAtOnce, waitFor } = lesson.steps[step] ?? {};
+  const wait = (goals.length > 0 || waitFor) && ({ awaits: true } as const);
+  const text = { kind: 'text', step } as const;
+  const hasBefore = hasTextBefore(lesson, id);
+  if (offstage || lines.length === 0)
+    return [...(hasBefore ? [text] : []), { ...text, ...(lines.length > 0 && { unseen: lines }), ...wait }];
+  const commands = lines.map(
+    (line, at): PlayedBeat => ({ kind: 'command', step, line, ...(at === lines.length - 1 && wait) }),
+  );
+  // The first step has the title of the lesson.
+  const opening = typesAtOnce && step > 0 ? [] : [text];
+  const isUnread = hasBefore || opening.length === 0;
+  const closing = isUnread && (ask || !fitsBesideCommand(lesson, id)) ? [text] : [];
+  return [...opening, ...commands, ...closing];
+}
+
+/** The beats are the same in all languages, because the speaker may switch. */
+function hasTextBefore({ texts }: WrittenLesson, id: string): boolean {
+  return LANGUAGES.some((language) => texts[language].before?.[id] !== undefined);
+}
+
+function fitsBesideCommand({ texts }: WrittenLesson, id: string): boolean {
+  return LANGUAGES.map((language) => slideOf(texts[language].steps[id] ?? '', false)).every(
+    ({ isTitle, pages }) => !isTitle && pages.length === 1 && !pages[0]?.needsRoom,
+  );
+}
+
+/** @returns the headline with which the beat begins, as plain text */
+export function openingHeadlineOf({ steps, texts }: WrittenLesson, beat: Beat, language: Language): string {
+  const { ask, id = '' } = steps[beat.step] ?? {};
+  const markdown = (beat.result && texts[language].before?.[id]) ?? texts[language].steps[id] ?? '';
+  return slideOf(markdown, ask !== undefined).headline.replace(/[*`]/g, '');
+}
+
+export function opensStep(beats: readonly Beat[], index: number): boolean {
+  return beats[index]?.step !== beats[index - 1]?.step;
 }
 
 export function linesOf(beat: Beat): readonly string[] {
@@ -75,8 +130,5 @@ export function freshBeatOf(script: Script, beat: number): number {
 }
 
 export function partTitles({ beats, checkpoints, lesson }: Script, language: Language): readonly string[] {
-  return checkpoints.map((first) => {
-    const { id = '', ask } = lesson.steps[beats[first]?.step ?? 0] ?? {};
-    return slideOf(lesson.texts[language].steps[id] ?? '', ask !== undefined).headline.replace(/[*`]/g, '');
-  });
+  return checkpoints.flatMap((first) => beats[first] ?? []).map((beat) => openingHeadlineOf(lesson, beat, language));
 }

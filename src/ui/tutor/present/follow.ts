@@ -102,19 +102,21 @@ export class Follower {
     if (!this.#isWatching || !lesson || !speaker.beat || speaker.isOver) return undefined;
     // An incident that follows the talk is the follower's own.
     if (this.#view && this.#view.id !== lesson.id && !this.#moving) return undefined;
-    const { isPaused, layout, options, page } = speaker.beat;
-    const index = (layout === 'answer' ? speaker.revealed : undefined) ?? speaker.step;
-    const step = lesson.steps[index];
-    if (!step) return undefined;
+    const { isBefore, isPaused, layout, options, page } = speaker.beat;
+    const index = speaker.revealed ?? speaker.step;
+    const asked = lesson.steps[index];
+    const step = layout === 'answer' ? asked : lesson.steps[speaker.step];
+    if (!step || !asked) return undefined;
     const texts = lesson.texts[this.#remote.language()];
-    const { headline, pages } = slideOf(texts.steps[step.id] ?? '', step.ask !== undefined);
+    const before = isBefore ? texts.before?.[step.id] : undefined;
+    const { headline, pages } = slideOf(before ?? texts.steps[step.id] ?? '', step.ask !== undefined);
     const hasOutput = layout === 'command' || layout === 'improvise';
     return {
       layout,
       isPaused,
       headline,
       text: hasOutput || layout === 'answer' ? '' : (pages[Math.min(page, pages.length - 1)]?.text ?? ''),
-      options: options.map((option) => ({ ...option, text: texts.options[`${step.id}/${option.id}`] ?? '' })),
+      options: options.map((option) => ({ ...option, text: texts.options[`${asked.id}/${option.id}`] ?? '' })),
       vote: this.#votes.get(`${lesson.id}/${index}`),
       scenery: speaker.scenery ?? {},
       output: hasOutput ? (speaker.output ?? []) : [],

@@ -4,7 +4,7 @@
  */
 import { movesShell } from '../../../lessons/demonstration.ts';
 import { SECOND } from '../../../sim/lib/units.ts';
-import { acts, freshBeatOf, linesOf, type Script } from './beats.ts';
+import { acts, freshBeatOf, linesOf, opensStep, type Script } from './beats.ts';
 import { type Bookmark, type Bookmarks, createBookmarks, type Progress } from './bookmarks.ts';
 import { perform, runUnseen, type Workspace } from './perform.ts';
 import { everyTick, Take } from './take.ts';
@@ -58,7 +58,7 @@ export class Player implements PlayerPort {
       if (returning) await returning;
       this.#end(take);
       const { kind, step } = script.beats[beat] ?? {};
-      if (kind === 'text') cluster.setSpeed(this.#speed);
+      if (kind === 'text' || opensStep(script.beats, beat)) cluster.setSpeed(this.#speed);
       const stepStart = this.#bookmarks.before(script.beats.findIndex((each) => each.step === step));
       report(this.#options.show(beat, isAtEnd, (stepStart?.output.length ?? 1) - 1));
     });

@@ -2,7 +2,7 @@
 import { isLastPage } from '../step.ts';
 import type { Language } from '../text/language.ts';
 import type { Tutor } from '../tutor.ts';
-import { partOf, partTitles, type Script } from './beats.ts';
+import { opensStep, partOf, partTitles, type Script } from './beats.ts';
 import { pagesOfStep } from './stage-view.ts';
 import { everyTick } from './take.ts';
 import type { Talk } from './talk.ts';
@@ -103,7 +103,8 @@ export class Projector implements ProjectorPort {
   }
 
   get #pages() {
-    return pagesOfStep(this.#tutor.model());
+    const model = this.#tutor.model();
+    return pagesOfStep(model, model.state.stage.before);
   }
 
   get #page(): number {
@@ -117,7 +118,7 @@ export class Projector implements ProjectorPort {
   /** The right option of the step's question, once a beat has shown it. */
   get #answer(): string | undefined {
     const played = this.#script.beats.slice(0, (this.#shown?.beat ?? 0) + 1);
-    const isAnswered = played.some((beat) => beat.kind === 'answer' && beat.question === this.#step);
+    const isAnswered = played.some(({ question }) => question === this.#step);
     return isAnswered ? this.#script.lesson.steps[this.#step]?.ask?.answer : undefined;
   }
 
@@ -135,15 +136,19 @@ export class Projector implements ProjectorPort {
     const { beat = 0, firstLine } = this.#shown ?? {};
     const { encore, packagePage } = tutor.text().present;
     const lastWords = [this.#talk.link === undefined && packagePage, script.lesson.presenter.encore && encore];
+    const before = now?.result && script.lesson.texts[language].before?.[script.lesson.steps[now.step]?.id ?? ''];
+    const reveal = now?.question === undefined ? undefined : this.#ballots.reveal(now.question, language);
     return {
       beat,
       firstLine,
+      before,
+      bringsResult: now?.result === 'arrives',
       pane: now?.kind === 'command' ? 'shell' : 'lesson',
-      lastPage: this.#pages.length - 1,
+      lastPage: pagesOfStep(tutor.model(), now?.result === 'ahead' ? before : undefined).length - 1,
       parts: { titles: partTitles(script, language), current: partOf(script, beat) },
       options: tutor.state.lesson?.question?.options.map(({ id }) => id) ?? [],
       answer: this.#answer,
-      reveal: now?.kind === 'answer' ? this.#ballots.reveal(now.question, language) : undefined,
+      reveal: reveal && { ...reveal, isWithResult: now?.kind !== 'answer' },
       encore: lastWords.filter(Boolean).join(' ') || undefined,
     };
   }
@@ -184,7 +189,8 @@ export class Projector implements ProjectorPort {
   }
 
   #ticksToRead(): number {
-    if (!this.#isText) return lookingTicks;
+    const isRead = this.#beat?.result !== 'arrives' && !opensStep(this.#script.beats, this.#shown?.beat ?? 0);
+    if (!this.#isText && isRead) return lookingTicks;
     const { headline = '', text = '' } = this.#pages[this.#page] ?? {};
     const options = this.#tutor.state.lesson?.question?.options.map((option) => option.text) ?? [];
     const { fewest, most, perCharacter } = readingTicks;

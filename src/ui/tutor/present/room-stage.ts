@@ -82,13 +82,13 @@ export class RoomLink {
 /** Followers keep the step while an invitation, the list of parts or a black screen covers it. */
 function beatOf(model: ViewModel): SpeakerBeat {
   const stage = { ...model.state.stage, cover: undefined, markedPart: undefined };
-  const { body, isPaused } = stageViewOf({ ...model, state: { ...model.state, stage } });
-  const options = ('options' in body ? body.options : []).map(({ id, isRight, votes }) => ({
+  const { body, isPaused, verdict } = stageViewOf({ ...model, state: { ...model.state, stage } });
+  const options = ('options' in body ? body.options : (verdict?.options ?? [])).map(({ id, isRight, votes }) => ({
     id,
     isRight,
-    votes: body.layout === 'answer' ? votes : 0,
+    votes: isRight === undefined ? 0 : votes,
   }));
-  return { layout: body.layout, page: stage.page ?? 0, options, isPaused };
+  return { layout: body.layout, page: stage.page ?? 0, isBefore: stage.before !== undefined, options, isPaused };
 }
 
 function outputOfStep({ shell, state }: Tutor): string[] {

@@ -25,7 +25,9 @@ export interface SpeakerBeat {
   readonly layout: StageBody['layout'];
   /** Of the step's caption, from 0. */
   readonly page: number;
-  /** In the order of the stage. They have votes only with the answer, so that nobody copies the majority from their phone. */
+  /** The stage has the step's text `before`. */
+  readonly isBefore?: boolean | undefined;
+  /** Of the step's question, or of the one that is answered, in the order of the stage. They have votes only with the answer, so that nobody copies the majority from their phone. */
   readonly options: readonly Omit<StageOption, 'text'>[];
   readonly isPaused: boolean;
 }

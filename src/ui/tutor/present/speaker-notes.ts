@@ -2,9 +2,8 @@
 import type { WrittenLesson } from '../../../lessons/lesson.ts';
 import type { Files } from '../../../platform/files.ts';
 import type { Tutor } from '../tutor.ts';
-import type { Beat, Script } from './beats.ts';
+import { type Beat, openingHeadlineOf, type Script } from './beats.ts';
 import { keepRehearsal, type Presentation, rehearsalOf, writeBoard } from './board.ts';
-import { slideOf } from './slide.ts';
 import type { Talk } from './talk.ts';
 import { createTalkClock, isRehearsal, type PlannedLesson, planFor, type TalkClock } from './talk-clock.ts';
 
@@ -111,11 +110,9 @@ export class SpeakerNotes {
   #describeNext(lesson: WrittenLesson, beat: Beat | undefined, nextLessonId = ''): string {
     const { language } = this.#tutor.state;
     const words = this.#tutor.text().present;
-    const { steps, title } = lesson.texts[language];
     if (beat?.kind === 'command') return `$ ${beat.line}`;
     if (beat?.kind === 'answer') return beat.question === beat.step ? words.room : words.verdict;
-    const step = beat && lesson.steps[beat.step];
-    if (step) return slideOf(steps[step.id] ?? '', step.ask !== undefined).headline.replace(/[*`]/g, '') || title;
+    if (beat) return openingHeadlineOf(lesson, beat, language) || lesson.texts[language].title;
     const following = this.#talk.lessonOf(nextLessonId);
     return following ? words.nextLesson(following.texts[language].title) : words.end;
   }

@@ -34,6 +34,15 @@ export type StageBody =
     }
   | { readonly layout: 'black' };
 
+/** The answer to an earlier vote, on the screen whose picture or output shows it. */
+export interface StageVerdict {
+  /** The right option, inline Markdown. */
+  readonly answer: string;
+  /** How many were right; empty if nobody voted. */
+  readonly count: string;
+  readonly options: readonly StageOption[];
+}
+
 export interface StageView {
   /** `index` counts from 0. */
   readonly part: { readonly title: string; readonly index: number; readonly count: number } | undefined;
@@ -46,6 +55,7 @@ export interface StageView {
   /** Time runs until the step's state is reached. */
   readonly isWaiting: boolean;
   readonly body: StageBody;
+  readonly verdict: StageVerdict | undefined;
 }
 
 type StageModel = Pick<ViewModel, 'isImprovising' | 'lesson' | 'state' | 'text'>;
@@ -55,16 +65,36 @@ export function stageViewOf(model: StageModel): StageView {
   const title = parts?.titles[parts.current];
   const part = parts && title !== undefined ? { title, index: parts.current, count: parts.titles.length } : undefined;
   const [headline, body] = contentOf(model);
-  return { part, progress, headline, isPaused: isPaused && !model.isImprovising, isWaiting, body };
+  const verdict = 'text' in body ? verdictOf(model) : undefined;
+  return { part, progress, headline, isPaused: isPaused && !model.isImprovising, isWaiting, body, verdict };
+}
+
+function verdictOf(model: StageModel): StageVerdict | undefined {
+  const { isWithResult, options = [] } = model.state.stage.reveal ?? {};
+  const answer = options.find(({ isRight }) => isRight)?.text ?? '';
+  return isWithResult ? { answer, count: countOf(options, model), options } : undefined;
+}
+
+function countOf(options: readonly StageOption[], { text: { present } }: StageModel): string {
+  const sum = (some: readonly StageOption[]) => some.reduce((all, { votes }) => all + votes, 0);
+  const [right, all] = [sum(options.filter(({ isRight }) => isRight)), sum(options)];
+  return all === 0 ? '' : right === all ? present.roomWasRight : present.howManyRight(right, all);
 }
 
 interface StagePage extends SlidePage, Pick<Slide, 'headline' | 'isTitle'> {}
 
 const lastPages = createMemo<readonly StagePage[]>();
 
-/** A lesson without a title slide gets a slide with its title and summary. Each part of a debrief has its own headline. */
-export function pagesOfStep({ lesson, text: words }: Pick<StageModel, 'lesson' | 'text'>): readonly StagePage[] {
-  const { changeLog = [], kind, question, stepIndex, summary = '', text = '', title = '' } = lesson ?? {};
+/**
+ * A lesson without a title slide gets a slide with its title and summary. Each part of a debrief has its own headline.
+ * @param before  stands in for the step's text
+ */
+export function pagesOfStep(
+  { lesson, text: words }: Pick<StageModel, 'lesson' | 'text'>,
+  before?: string,
+): readonly StagePage[] {
+  const { changeLog = [], kind, question, stepIndex, summary = '', title = '' } = lesson ?? {};
+  const text = before ?? lesson?.text ?? '';
   const changes = changeLog.map((change) => `- ${change}`).join('\n');
   return lastPages([text, changes, kind, stepIndex, title], () => {
     const sections = kind === 'debrief' ? debriefParts(text) : [text];
@@ -93,20 +123,16 @@ function contentOf(model: StageModel): [string, StageBody] {
       ? [present.tryIt, { layout: 'link', slide: cover, speaker, encore }]
       : [present.join, { layout: 'link', slide: cover, speaker, encore: undefined }];
   if (cover || !lesson) return ['', { layout: 'black' }];
-  const pages = pagesOfStep(model);
+  const pages = pagesOfStep(model, stage.before);
   const page = Math.min(stage.page ?? 0, pages.length - 1);
   const { headline = '', isTitle, needsRoom, text = '' } = pages[page] ?? {};
   if (isImprovising) return [headline, { layout: 'improvise' }];
   // A change that is played slowly has its sentence in the picture.
   if (pane === 'cluster' || pane === 'trace' || model.state.isSlowly) return [headline, { layout: 'scene', text: '' }];
-  if (reveal) {
-    const count = (options: readonly StageOption[]) => options.reduce((sum, { votes }) => sum + votes, 0);
-    const [right, all] = [count(reveal.options.filter(({ isRight }) => isRight)), count(reveal.options)];
-    const verdict = all === 0 ? '' : right === all ? present.roomWasRight : present.howManyRight(right, all);
-    return [reveal.question, { layout: 'answer', options: reveal.options, verdict }];
-  }
+  if (reveal && !reveal.isWithResult)
+    return [reveal.question, { layout: 'answer', options: reveal.options, verdict: countOf(reveal.options, model) }];
   if (pane === 'shell') return [headline, { layout: 'command', text }];
-  if (lesson.question && page === pages.length - 1) {
+  if (lesson.question && stage.before === undefined && page === pages.length - 1) {
     const votes = votesOn(lesson.question, stage);
     const options = lesson.question.options.map(({ id, text }) => ({
       id,

@@ -87,6 +87,10 @@ export const talkSetup = setup({
       draft.pane = shown.pane;
       draft.hands = hands;
       draft.guesses = undefined;
+      draft.hasResult = false;
+    }),
+    showResult: change((draft) => {
+      draft.hasResult = true;
     }),
     showPage: changeOn('page.turned', (draft, { page }) => {
       draft.page = page;

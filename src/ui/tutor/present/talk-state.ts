@@ -49,8 +49,10 @@ export interface Page {
 }
 
 /** The beat on the stage, in the tutor's language. */
-export interface ShownBeat extends Pick<StageState, 'answer' | 'encore' | 'firstLine' | 'parts' | 'reveal'> {
+export interface ShownBeat extends Pick<StageState, 'answer' | 'before' | 'encore' | 'firstLine' | 'parts' | 'reveal'> {
   readonly beat: number;
+  /** The step's result arrives during the beat: it ends `before`, and `reveal` waits for it. */
+  readonly bringsResult: boolean;
   /** The pane that the beat needs most. */
   readonly pane: 'lesson' | 'shell';
   readonly lastPage: number;
@@ -76,6 +78,8 @@ export interface TalkContext extends TalkInput {
   readonly shown: ShownBeat | undefined;
   readonly page: Page;
   readonly pane: StageState['pane'];
+  /** What the beat waits for has happened, or the beat has ended. */
+  readonly hasResult: boolean;
   /** The forward key was pressed on the way to the beat. */
   readonly isHurried: boolean;
   /** The stream of requests has stopped, because no key was pressed for long. */

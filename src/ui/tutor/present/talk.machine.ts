@@ -71,7 +71,8 @@ const performing = talkSetup.createStateConfig({
     },
     waiting: { description: "Time runs until the step's goals are met." },
     holding: {
-      description: 'Nothing is missing, and the audience has time to look.',
+      description: 'Nothing is missing: the result has its headline and verdict, and the audience has time to look.',
+      entry: 'showResult',
       on: { 'forward.pressed': { guard: 'isUncovered', target: 'skipping', actions: 'hurry' } },
     },
     skipping: {
@@ -84,7 +85,7 @@ const performing = talkSetup.createStateConfig({
 const resting = talkSetup.createStateConfig({
   id: 'resting',
   description: 'The beat has ended, and the talk is saved.',
-  entry: 'rest',
+  entry: ['showResult', 'rest'],
   exit: 'hidePause',
   invoke: { src: 'watchStream', input },
   initial: 'reading',
@@ -288,6 +289,7 @@ export const talkMachine = talkSetup.createMachine({
     shown: undefined,
     page: { index: 0, isAtEnd: false },
     pane: 'lesson',
+    hasResult: false,
     isHurried: false,
     isPaused: false,
     markedPart: 0,
@@ -305,6 +307,7 @@ export function stageStateOf(talk: TalkSnapshot): StageState {
   const { firstCover, invitation, lastSlide, lesson, shown, speaker } = talk.context;
   const isIn = (performing: 'unseen' | 'waiting') => talk.matches({ script: { open: { onScript: { performing } } } });
   const isOver = talk.matches({ script: { open: { onScript: { resting: 'over' } } } });
+  const [isDue, hasResult] = [shown?.bringsResult === true, talk.context.hasResult];
   const covers = { opening: firstCover, none: isOver ? lastSlide : undefined, black: 'black', invitation } as const;
   return {
     cover: covers[talk.value.cover],
@@ -320,7 +323,8 @@ export function stageStateOf(talk: TalkSnapshot): StageState {
     votes: talk.context.hands,
     guesses: talk.context.guesses,
     answer: shown?.answer,
-    reveal: shown?.reveal,
+    before: isDue && hasResult ? undefined : shown?.before,
+    reveal: isDue && !hasResult ? undefined : shown?.reveal,
     speaker: isOver || shown?.beat === 0 ? speaker : undefined,
     encore: isOver ? shown?.encore : undefined,
   };

@@ -30,7 +30,7 @@ export function closeUpOf(name: string, subject: Subject): CloseUp | undefined {
       return schedulerCloseUp(state, {}, words);
     case 'controller': {
       const [id] = entries.flatMap((entry) => workloadNamed(world, entry) ?? []).map(idOf);
-      return controllerCloseUp(state, id === undefined ? {} : { id }, words);
+      return controllerCloseUp(state, { ...(id !== undefined && { id }), restsOnCorrection: true }, words);
     }
     case 'packet': {
       const services = all(world, 'Service');

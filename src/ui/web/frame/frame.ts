@@ -103,6 +103,8 @@ export interface Talk {
   /** Of a vote, or the parts of the talk. */
   readonly options?: readonly Option[];
   readonly verdicts?: readonly Verdict[];
+  /** The right option of an earlier vote and how many chose it, above the result that shows it. */
+  readonly outcome?: { readonly answer: readonly Rich[]; readonly count: string } | undefined;
   /** A QR code as an SVG path. */
   readonly code?: { readonly size: number; readonly path: string };
   /** Says that the requests are paused. */

@@ -23,7 +23,7 @@ const widths = { alone: 800, beside: 600 };
 
 export function talkOf(model: PageModel, shell: ShellPane | undefined): Partial<Frame> {
   const { state, text } = model;
-  const { body, headline, isPaused, isWaiting, part, progress } = stageViewOf(model);
+  const { body, headline, isPaused, isWaiting, part, progress, verdict } = stageViewOf(model);
   const { layout } = body;
   const hasShell = layout === 'command' || layout === 'improvise';
   const view = viewBesideShell(model);
@@ -32,6 +32,7 @@ export function talkOf(model: PageModel, shell: ShellPane | undefined): Partial<
       layout: view && !hasShell ? 'scene' : layout,
       headline: inlineOf(headline),
       ...contentOf(body, model),
+      ...(verdict && { outcome: { answer: inlineOf(verdict.answer), count: verdict.count } }),
       remark: isPaused ? text.present.paused : undefined,
       speaker: { part: part?.title.replaceAll('`', '') ?? '', progress, isWaiting, buttons: buttonsOf(model) },
     },
@@ -53,14 +54,17 @@ export function followedTalkOf(model: PageModel): Partial<Frame> | undefined {
   const own: Verdict = isRight
     ? { tone: 'right', text: [`✓ ${words.right}`] }
     : { tone: 'wrong', text: [`✗ ${words.wrong}`] };
-  const room: Verdict = { tone: 'hint', text: [model.text.present.howManyRight(right, all)] };
+  const count = all > 0 ? model.text.present.howManyRight(right, all) : '';
+  const room: Verdict[] = layout === 'answer' && all > 0 ? [{ tone: 'hint', text: [count] }] : [];
+  const answer = layout === 'answer' ? undefined : options.find((option) => option.isRight);
   return {
     talk: {
       layout,
       headline: inlineOf(headline),
       text: captionOf(text),
-      options: optionsOf(options, vote, (option) => ({ kind: 'guess', option })),
-      verdicts: layout === 'answer' ? [...(vote === undefined ? [] : [own]), ...(all > 0 ? [room] : [])] : [],
+      options: optionsOf(answer ? [] : options, vote, (option) => ({ kind: 'guess', option })),
+      verdicts: [...(isRight === undefined ? [] : [own]), ...room],
+      outcome: answer && { answer: inlineOf(answer.text), count },
       remark: beat.isPaused ? model.text.present.paused : undefined,
     },
     figure: figureFor(layout, scenery, model),

@@ -15,12 +15,17 @@ const restMs = 2_500;
 
 export function TalkView({ frame, talk }: { readonly frame: Frame; readonly talk: Talk }) {
   const { figure = [], handled, output, prompt, view } = frame;
-  const { code, headline, layout, options = [], remark, speaker, text, verdicts = [] } = talk;
+  const { code, headline, layout, options = [], outcome, remark, speaker, text, verdicts = [] } = talk;
   const closeUps = figure.filter(({ kind }) => kind === 'closeUp');
   return (
     <main className="talk" data-layout={layout}>
-      <FittedText className="headline prose" content={headline}>
+      <FittedText className="headline prose" content={[headline, outcome]}>
         {headline.length > 0 && <h1 aria-live="polite">{rich(headline)}</h1>}
+        {outcome && (
+          <p className="outcome" role="status">
+            <b>✓ {rich(outcome.answer)}</b> {outcome.count}
+          </p>
+        )}
       </FittedText>
       <div className="scenery">
         {view ? (
