@@ -31,7 +31,7 @@ short:
     debrief, debrief-thanks]
 steps:
   - { id: title }
-  - { id: site, typesAtOnce: true }
+  - { id: site }
   - { id: machines, picture: [stage, copies/kubelet, copies/kube-proxy] }
   - { id: title-plane, picture: [stage, etcd, copies/kube-apiserver, copies/kube-scheduler, copies/kube-controller-manager] }
 
