@@ -40,6 +40,8 @@ export interface LessonPlay {
   holds(conditions: readonly HintCondition[]): boolean;
   /** True if the learner has changed more than the steps before the task told them to. */
   hasOwnChange(): boolean;
+  /** Runs the changes of a speaker. They are not the learner's, and at an open task they count as a solution that was shown. */
+  demonstrate(change: () => void): void;
   /** Records that `why` named this cause, which counts as help. */
   nameCause(cause: string): void;
   /** Replaces the lesson after the author changed it, keeping step and cluster. */

@@ -2,6 +2,7 @@
 
 import { type Draft, produce } from 'immer';
 import type { Shell } from '../shell/laptop/shell.ts';
+import { isChange } from '../sim/cluster/world.ts';
 import { scriptOf, textCommandsAt } from './demonstration.ts';
 import { Activity, type KeptActivity } from './goals/activity.ts';
 import { CheckSchedule } from './goals/check-schedule.ts';
@@ -180,6 +181,16 @@ export class Run implements LessonPlay {
       draft.isSolutionShown = true;
       if (stepId !== undefined) draft.solutionsShown = [...(draft.solutionsShown ?? []), stepId];
     });
+  }
+
+  demonstrate(change: () => void): void {
+    const isOpen = unsolved(this.#step().goals, this.state).length > 0;
+    const { inputCount, inputsSince } = this.prepared.world;
+    const [end, excuse] = [this.#activity.attribute(true), this.#shortCuts.beforeText(this.#task())];
+    change();
+    end();
+    excuse();
+    if (isOpen && !this.isSolutionShown() && inputsSince(inputCount).some(({ input }) => isChange(input))) this.peek();
   }
 
   nameCause(cause: string): void {

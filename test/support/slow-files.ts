@@ -133,6 +133,7 @@ export const SLOW_FILES = [
   'test/ui/ink/work/journeys.test.ts',
   'test/ui/ink/work/sketches.test.ts',
   'test/ui/tutor/demo.test.ts',
+  'test/ui/tutor/followers.test.ts',
   'test/ui/tutor/panorama/panorama.test.ts',
   'test/ui/tutor/presenter.test.ts',
   'test/lessons/prove-talk.test.ts',

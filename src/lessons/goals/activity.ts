@@ -58,8 +58,13 @@ export class Activity {
 
   /** Call before a command runs. @returns the function to call when the command has ended */
   begin(line: string, isFromText: boolean): () => void {
-    this.#catchUp();
     this.#commands = [...this.#commands, { line, inputs: this.#world.inputCount }];
+    return this.attribute(isFromText);
+  }
+
+  /** @param isFromText  the coming changes are not the learner's own. @returns the function to call when they are made */
+  attribute(isFromText: boolean): () => void {
+    this.#catchUp();
     this.#isFollowingText = isFromText;
     return () => {
       this.#catchUp();

@@ -66,6 +66,8 @@ export interface TutorOpening {
   readonly talk?:
     | Pick<Talk, 'firstSlide' | 'lessons' | 'link' | 'minutes' | 'notice' | 'resumed' | 'room' | 'speaker'>
     | undefined;
+  /** The learner is in the audience of a talk. */
+  readonly isFollower?: boolean;
   /** Start in the sandbox with this world. */
   readonly world?: World | undefined;
   /** The name under which the sandbox goes on saving that world. */
@@ -183,6 +185,7 @@ async function lessonProviderOf(
     lessonOf: library.lessonOf,
     store,
     progressPath: path,
+    startsAnew: opening.isFollower,
     speed: settings.speed ?? 1,
     // Load the goals and hints only when a lesson is opened.
     begin: async (lesson, seed, left) => {

@@ -11,6 +11,7 @@ import type { Write } from '../../shell/laptop/clean-text.ts';
 import type { KeyFolder } from '../../shell/laptop/sessions/exact-state.ts';
 import type { TraceRow } from '../../sim/cluster/observe/trace.ts';
 import type { Crash } from '../../sim/cluster/world.ts';
+import type { Leader } from './cluster/leader.ts';
 import type { ClusterView, XRayView } from './cluster/parts-view.ts';
 import type { TrafficView } from './cluster/traffic-view.ts';
 import type { ClusterFacts } from './coach/cluster-facts.ts';
@@ -435,6 +436,8 @@ export interface LessonRun {
   linksFound?(): readonly number[];
   /** Runs the command that failed before, in a copy of the cluster. */
   cure(language: Language): Promise<Cure | undefined>;
+  /** Makes the cluster repeat the speaker's, and leaves the answers to questions to the speaker. */
+  follow?(leader: Leader): void;
   /** Restarts the lesson with a new cluster, which replaces `cluster`. */
   restart(): Promise<void>;
   /** Runs at full speed until the goals predicted to be met are met. */

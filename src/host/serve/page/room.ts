@@ -9,7 +9,15 @@ import type { IncomingMessage } from 'node:http';
 import { type WebSocket, WebSocketServer } from 'ws';
 import { planOfId } from '../../../lessons/incidents/plan.ts';
 import { isRecord } from '../../../sim/lib/is-record.ts';
-import { nameOfSeat, type Room, roomIsFull, type SpeakerPosition } from '../../../ui/tutor/present/room.ts';
+import {
+  changeBetween,
+  type InputsChange,
+  inputsAfter,
+  nameOfSeat,
+  type Room,
+  roomIsFull,
+  type SpeakerPosition,
+} from '../../../ui/tutor/present/room.ts';
 import type { PageServer } from './page-server.ts';
 import { createRateLimit } from './rate-limit.ts';
 import { createSeats, type Seat } from './seats.ts';
@@ -17,8 +25,8 @@ import { createSeats, type Seat } from './seats.ts';
 export const roomLimits = {
   followers: 500,
   messageBytes: 512,
-  /** The speaker's messages have the output of a step. */
-  speakerBytes: 256 * 1024,
+  /** The speaker's messages have the output of a step and the inputs of the cluster. */
+  speakerBytes: 16 * 1024 * 1024,
   /** For one connection. A browser sends a few per step. */
   messages: { burst: 20, perSecond: 5 },
   /** For one address, behind which the whole audience may be. */
@@ -42,6 +50,7 @@ export function openRoom({ server, address, otherAddresses, isPublic }: PageServ
   const silent = new Set<WebSocket>();
   let speaker: SpeakerPosition | undefined;
   let placeText = '';
+  let inputs: readonly string[] = [];
   let optionCount = 0;
   const stepKey = () => `${speaker?.lesson}/${speaker?.step}`;
 
@@ -75,15 +84,17 @@ export function openRoom({ server, address, otherAddresses, isPublic }: PageServ
     socket.on('pong', () => admit() && silent.delete(socket));
     socket.on('close', () => seats.leave(name, socket));
     if (!seat) socket.close(roomIsFull);
-    else if (speaker) socket.send(placeText);
+    else if (speaker) socket.send(JSON.stringify({ ...speaker, inputs: changeBetween([], inputs) }));
   };
   const welcomeSpeaker = (socket: WebSocket) => {
     socket.on('error', () => {});
+    let sent: readonly string[] = [];
     socket.on('message', (data) => {
-      const { place, optionCount: count } = parseObject(String(data));
+      const { place, optionCount: count, inputs: change } = parseObject(String(data));
+      if (isInputsChange(change)) sent = inputsAfter(sent, change);
       // If the speaker has two tabs, the newer one leads.
       if (socket !== [...speakers.clients].at(-1) || !isPosition(place) || typeof count !== 'number') return;
-      room.moveTo(place, count);
+      room.moveTo(place, count, sent);
       socket.send(JSON.stringify({ of: stepKey(), tally: room.tally() }));
     });
   };
@@ -117,11 +128,13 @@ export function openRoom({ server, address, otherAddresses, isPublic }: PageServ
     address,
     otherAddresses,
     isPublic,
-    moveTo(place, count) {
-      const text = JSON.stringify(place);
+    moveTo(place, count, now = []) {
+      const [text, change] = [JSON.stringify(place), changeBetween(inputs, now)];
+      const message = change ? JSON.stringify({ ...place, inputs: change }) : text;
+      inputs = now;
       speaker = place;
       optionCount = count;
-      if (text !== placeText) for (const socket of sockets.clients) socket.send(text);
+      if (message !== placeText) for (const socket of sockets.clients) socket.send(message);
       placeText = text;
     },
     tally() {
@@ -153,6 +166,10 @@ export function openRoom({ server, address, otherAddresses, isPublic }: PageServ
 
 function isPosition(value: unknown): value is SpeakerPosition {
   return isRecord(value) && typeof value['lesson'] === 'string' && typeof value['step'] === 'number';
+}
+
+function isInputsChange(value: unknown): value is InputsChange {
+  return isRecord(value) && typeof value['kept'] === 'number' && Array.isArray(value['added']);
 }
 
 /** Other sites that a follower has open must not vote. A proxy passes on the host that the browser asked for. */

@@ -91,6 +91,10 @@ export class ClusterClock {
     return this.#isPaused && this.#runningCommands > 0 && !this.#isHeld;
   }
 
+  get hasCommand(): boolean {
+    return this.#runningCommands > 0;
+  }
+
   /** Counts the changes of the clock that a screen may show. */
   get revision(): number {
     return this.#revision;

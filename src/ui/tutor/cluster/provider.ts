@@ -31,6 +31,8 @@ import { ClusterClock, hurriedShare } from './cluster-clock.ts';
 import { createClusterReader } from './cluster-view.ts';
 import { DrawingMemo } from './drawing-memo.ts';
 import { History, type TypedCommand } from './history.ts';
+import type { Leader, SpeakerMoment } from './leader.ts';
+import { Mirror } from './mirror.ts';
 import { Traffic } from './traffic.ts';
 
 const interruptedStatus = 130;
@@ -83,6 +85,9 @@ export class WorldProvider implements ClusterProvider {
   /** Undo and a talk's step back cannot show progress, so a resumed cluster's past is rebuilt a little in each pass. */
   readonly #missingPast: ReturnType<World['rebuildPast']> | undefined;
   #shell: TutorShell | undefined;
+  #mirror: Mirror | undefined;
+  /** Set while the speaker's cluster moves this one, instead of the clock. */
+  #mirrored: SpeakerMoment | undefined;
   /** Counts the jumps in time, and the passes that have replayed the past. */
   #timeTravels = 0;
   /** The last trace rows, kept because a quiet cluster may send nothing for minutes. */
@@ -163,7 +168,8 @@ export class WorldProvider implements ClusterProvider {
   }
 
   clock(): ClockView {
-    const { isLent, isPaused, isSeeking, speed } = this.#clock;
+    const { isLent, isSeeking, speed } = this.#clock;
+    const { isPaused } = this.#mirrored ?? this.#clock;
     const atUs = this.history.lookingAtUs ?? this.history.shown.now;
     const earliestUs = Math.max(this.#options.earliestUs, this.world.forgotten?.untilUs ?? 0);
     return { atUs, isPaused, isSeeking, isLent, speed, earliestUs };
@@ -208,8 +214,14 @@ export class WorldProvider implements ClusterProvider {
     else if (this.history.travel(hurriedEndMs)) this.#timeTravels++;
     else {
       if (this.#missingPast) oneSlice(this.#missingPast, startMs + budgetMs / 2);
-      this.#clock.pass(elapsedMs, startMs, budgetMs);
+      if (!this.#passWithSpeaker(hurriedEndMs)) this.#clock.pass(elapsedMs, startMs, budgetMs);
     }
+  }
+
+  /** @param demonstrate  runs a replay of the speaker's inputs */
+  follow(leader: Leader, demonstrate: (replay: () => void) => void): void {
+    const { earliestUs, world } = this.#options;
+    this.#mirror = new Mirror({ world, earliestUs, leader, demonstrate, returnTo: (moment) => this.returnTo(moment) });
   }
 
   readonly setPaused = (isPaused: boolean) => this.#clock.setPaused(isPaused);
@@ -242,6 +254,15 @@ export class WorldProvider implements ClusterProvider {
 
   get #isSecret(): boolean {
     return this.#options.task?.().isSecret === true;
+  }
+
+  /** A follower's own command gets the time that it needs. @returns false if the clock must move the cluster */
+  #passWithSpeaker(endMs: number): boolean {
+    const before = this.#mirrored;
+    this.#mirrored = this.#clock.hasCommand ? undefined : this.#mirror?.pass(endMs);
+    if (this.#mirrored?.isPaused !== before?.isPaused) this.#clock.setPaused(false);
+    if (this.#mirrored) this.history.catchUp();
+    return this.#mirrored !== undefined;
   }
 
   /** The goals' requests were sent in the present, and say nothing about an earlier moment. */

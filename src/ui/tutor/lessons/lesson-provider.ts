@@ -52,7 +52,10 @@ export interface Practice {
 }
 
 /** The options that differ between a lesson, an incident and an exercise. */
-type OwnOptions = Partial<Pick<OpenLessonOptions, 'begin' | 'exercise' | 'frame' | 'onShare' | 'watch'>>;
+type OwnOptions = Partial<Pick<OpenLessonOptions, 'begin' | 'exercise' | 'frame' | 'onShare' | 'startsAnew' | 'watch'>>;
+
+/** An incident has no files to watch, and is a follower's own work, which a reload must not lose. */
+const asIncident = { startsAnew: false, watch: undefined } satisfies OwnOptions;
 
 /** Handles keys typed while the cluster booted before the lesson opens, because they were meant for the previous screen. */
 const keysRead = () => new Promise<void>((resolve) => setTimeout(resolve, 0)).then(nextTurn);
@@ -114,7 +117,7 @@ export function createLessonProvider(options: LessonProviderOptions): LessonProv
       const lesson = incident?.lesson ?? options.lessonOf(id);
       if (!lesson) return undefined;
       const own =
-        incident && ({ begin: (_lesson, _seed, left) => incident.begin(left), watch: undefined } satisfies OwnOptions);
+        incident && ({ begin: (_lesson, _seed, left) => incident.begin(left), ...asIncident } satisfies OwnOptions);
       return openWith(lesson, { ...own, onShare });
     },
     prepare: (ids) => prepareInBackground(ids, options, loadPractice),

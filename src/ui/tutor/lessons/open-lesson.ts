@@ -15,6 +15,7 @@ import { newTermsByStep } from '../../../lessons/texts/terms.ts';
 import type { Files } from '../../../platform/files.ts';
 import type { SaveProblem } from '../../../platform/save-problem.ts';
 import type { Gateway } from '../../../shell/laptop/gateway.ts';
+import type { Leader } from '../cluster/leader.ts';
 import type { Attach, WorldProvider } from '../cluster/provider.ts';
 import { createMemo } from '../memo.ts';
 import { POLICIES, type Policy } from '../policy.ts';
@@ -27,7 +28,7 @@ import type { KeptAside } from '../saving/unopened-session.ts';
 import { componentOf } from '../scene/component-of.ts';
 import type { Focus } from '../scene/focus.ts';
 import type { Language } from '../text/language.ts';
-import type { Autoplay, LessonRun, LessonView, TutorShell } from '../view.ts';
+import type { Autoplay, LessonRun, LessonView, StepView, TutorShell } from '../view.ts';
 import { type AttemptKeeper, createAttemptKeeper, type PlayedExercise } from './attempt-keeper.ts';
 import { GoalPredictor } from './goal-predictor.ts';
 import { clusterOf } from './lesson-cluster.ts';
@@ -51,6 +52,8 @@ export interface LessonServices {
   readonly openShell: (gateway: Gateway, prepared: Prepared) => TutorShell;
   /** For authors: reloads an open lesson when its files change. */
   readonly watch?: Watch | undefined;
+  /** A follower's lesson begins as the speaker's does: with the lesson's own seed, and without a saved cluster. */
+  readonly startsAnew?: boolean | undefined;
   /** Current real time in RFC 3339, to schedule reviews. */
   readonly now: () => string;
 }
@@ -85,18 +88,24 @@ interface Opened {
 const restingShare = 4;
 
 export async function openLesson(lesson: Lesson, options: OpenLessonOptions): Promise<OpenLesson> {
-  const { exercise, files, onCopy, onShare, progressPath } = options;
+  const { exercise, files, onCopy, onShare, progressPath, startsAnew } = options;
   const policy = POLICIES[exercise?.mode ?? 'lesson'];
   const store = policy.isSaved ? options.store : undefined;
   const known = progressOf(store, lesson.id);
   // The file counts as read from now on, so a save of another tutor during the opening is noticed.
   const file = store && shareLessonFile(files, progressPath, lesson.id, onCopy);
-  const saved = store && (await openSavedLesson(files, progressPath, lesson.id, onShare));
+  const saved = store && !startsAnew ? await openSavedLesson(files, progressPath, lesson.id, onShare) : undefined;
   const left = saved && 'world' in saved ? saved : undefined;
   const keptAside = saved && 'file' in saved ? saved : undefined;
-  const seed = left?.lesson.seed ?? seedOf(lesson, known);
+  const seed = left?.lesson.seed ?? seedOf(lesson, startsAnew ? undefined : known);
   const run = await options.begin(lesson, seed, left);
   return new OpenLesson(lesson, options, { policy, run, seed, known, file, left, keptAside });
+}
+
+/** A follower learns the answer to a question when the speaker shows it to the room. */
+function withoutAnswers(step: StepView): StepView {
+  const { question } = step;
+  return { ...step, verdicts: [], question: question && { ...question, answer: undefined } };
 }
 
 /** `LessonRun` describes the methods that the tutor calls. */
@@ -121,6 +130,7 @@ export class OpenLesson implements LessonRun {
   /** The language of the last view, which the shell and the timeline use too. */
   #language: Language = 'en';
   #showsMore = false;
+  #leader: Leader | undefined;
   /** Counts the pieces of output and the ends of commands, because each may be the evidence for a question. */
   #shellRevision = 0;
   /** Infinite while the goals are being checked. */
@@ -143,7 +153,8 @@ export class OpenLesson implements LessonRun {
     this.cluster = this.#openCluster(left);
     this.#observed = run.state;
     // Without its cluster, a task that needs the earlier steps has nothing to build on.
-    const resumeAt = !left && known && !known.done && standaloneTask(lesson) ? savedStep(lesson, known) : 0;
+    const isUnfinished = !left && !options.startsAnew && known && !known.done;
+    const resumeAt = isUnfinished && standaloneTask(lesson) ? savedStep(lesson, known) : 0;
     for (let step = 0; step < resumeAt; step++) run.next();
     // A file that does not open because of our bug stays, so that a later version can continue from it.
     this.#saver = new ClusterSaver(keptAside?.bug === undefined ? file : undefined, run, left?.lesson);
@@ -193,13 +204,14 @@ export class OpenLesson implements LessonRun {
     // The pause between two hints passes in real time.
     const hintInSeconds = run.state.hints.length > 0 && Math.ceil(run.hintInMs() / 1_000);
     const ofLesson = [run.state, this.#reload.revision, language, this.#showsMore, hintInSeconds, this.attempt];
-    return this.#lastView([...ofLesson, this.cluster.revision, this.#shellRevision], () => {
+    const isFollowing = this.#leader?.step() === run.state.stepIndex;
+    return this.#lastView([...ofLesson, isFollowing, this.cluster.revision, this.#shellRevision], () => {
       const step = {
         ...viewOf(run, run.state.farthest, language),
         newTerms: this.#newTerms[run.state.stepIndex] ?? [],
       };
       const view = this.#reload.withRemark(
-        framed(step, run, language, this.#showsMore, this.#ending(language)),
+        framed(isFollowing ? withoutAnswers(step) : step, run, language, this.#showsMore, this.#ending(language)),
         language,
       );
       const { frame } = this.#options;
@@ -266,18 +278,24 @@ export class OpenLesson implements LessonRun {
     return showCure(this.#run.lesson, this.#run.prepared.world, language);
   }
 
+  follow(leader: Leader): void {
+    this.#leader = leader;
+    this.cluster.follow(leader, (replay) => this.#run.demonstrate(replay));
+  }
+
   async restart(): Promise<void> {
-    const { begin, store, watch } = this.#options;
+    const { begin, startsAnew, store, watch } = this.#options;
     const { lesson } = this.#reload;
     const { stepIndex } = this.#run.state;
     this.#attempts.notice(this.#run);
-    this.#seed = seedOf(lesson, progressOf(store, lesson.id));
+    this.#seed = seedOf(lesson, startsAnew ? undefined : progressOf(store, lesson.id));
     this.#run = await begin(lesson, this.#seed);
     this.#reload.restart();
     this.#attempts.restart();
     this.#saver.restart(this.#run);
     this.#progress.restart();
     this.cluster = this.#openCluster(undefined);
+    if (this.#leader) this.follow(this.#leader);
     this.#showsMore = false;
     this.arrival = 'new';
     this.#markedGoals.clear();

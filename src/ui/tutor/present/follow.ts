@@ -1,15 +1,22 @@
 /**
- * Keeps a follower's own lesson at the speaker's step. Leaving a step runs the speaker's commands that the follower has not typed, so that both
- * clusters are alike. Followers who turn pages themselves, or are still working on a repair, stay where they are until they ask to catch up.
+ * Keeps a follower's own lesson at the speaker's step, and tells its cluster the speaker's moment (`cluster/mirror.ts`). A follower who changes the cluster
+ * has their own until the next step. Followers who turn pages themselves, or are still working on a repair, stay where they are until they ask to catch up.
  */
 
-import { demonstrationOf, goalLimitUs, readingSeconds } from '../../../lessons/demonstration.ts';
+import { demonstrationOf, movesShell } from '../../../lessons/demonstration.ts';
+import { planOfId } from '../../../lessons/incidents/plan.ts';
 import type { Lesson } from '../../../lessons/lesson.ts';
-import { isSlowly } from '../../../lessons/texts/slowly.ts';
-import { type Remote, until } from '../medium/remote.ts';
+import type { Leader } from '../cluster/leader.ts';
+import type { Remote } from '../medium/remote.ts';
 import { textFor } from '../text/language.ts';
 import type { LessonRun, LessonView } from '../view.ts';
-import type { FollowerReport, SpeakerBeat, SpeakerPosition } from './room.ts';
+import {
+  type FollowerReport,
+  inputsAfter,
+  type SpeakerBeat,
+  type SpeakerMessage,
+  type SpeakerPosition,
+} from './room.ts';
 import type { Scenery } from './scenery.ts';
 import { slideOf } from './slide.ts';
 import type { StageOption } from './stage-view.ts';
@@ -32,23 +39,25 @@ export interface VoteResult {
   readonly isRight: boolean | undefined;
 }
 
-/** Simulated seconds per real second while catching up. */
-const catchUpSpeed = 100;
-
 export class Follower {
   readonly #remote: Remote;
   readonly #lessonOf: (id: string) => Lesson | undefined;
   #isWatching: boolean;
   #speaker: SpeakerPosition | undefined;
+  /** The inputs of the speaker's cluster. */
+  #inputs: readonly string[] = [];
   /** Set while the follower's lesson catches up. */
   #moving: Promise<void> | undefined;
+  /** The follower has changed the cluster at this step. */
+  #hasOwnChange = false;
   /** Length of the shell's history when the follower came to the step. */
   #typedBefore = 0;
-  /** For each cluster, the first step whose commands have not been run yet. */
-  readonly #reached = new WeakMap<object, number>();
+  /** For each lesson that follows the speaker, the first step that the follower has not left yet. */
+  readonly #reached = new WeakMap<LessonRun, number>();
   /** The chosen option by `LESSON/STEP`, as the room has counted it. */
   readonly #votes = new Map<string, string>();
-  #shownOutput = '';
+  /** The speaker's output that stands in the follower's shell, by step. */
+  readonly #shownOutput = new Map<number, string>();
 
   constructor(remote: Remote, lessonOf: (id: string) => Lesson | undefined, isWatching: boolean) {
     this.#remote = remote;
@@ -56,10 +65,14 @@ export class Follower {
     this.#isWatching = isWatching;
   }
 
-  /** Resolves when the follower has arrived, or at once if they stay behind. */
-  async speakerAt(place: SpeakerPosition): Promise<void> {
-    const comesAlong = this.#speaker === undefined || this.#isWatching || (this.#isAtSpeaker && !this.#isRepairing);
+  /** Call with every message, in order. Resolves when the follower's lesson has arrived, or at once if they stay behind. */
+  async hear({ inputs, ...place }: SpeakerMessage): Promise<void> {
+    const before = this.#speaker;
+    const isAlong = this.#isAtSpeaker && !this.#isRepairing;
+    const isNewIncident = isIncident(place) && place.lesson !== before?.lesson;
+    const comesAlong = !before || isNewIncident || (!isIncident(place) && (this.#isWatching || isAlong));
     this.#speaker = place;
+    this.#inputs = inputsAfter(this.#inputs, inputs);
     this.#showOutput();
     this.#remote.redraw();
     await (comesAlong ? this.catchUp() : this.#moving);
@@ -100,7 +113,7 @@ export class Follower {
     const speaker = this.#speaker;
     const lesson = speaker && this.#lessonOf(speaker.lesson);
     if (!this.#isWatching || !lesson || !speaker.beat || speaker.isOver) return undefined;
-    // An incident that follows the talk is the follower's own.
+    // The follower has opened another lesson.
     if (this.#view && this.#view.id !== lesson.id && !this.#moving) return undefined;
     const { isBefore, isPaused, layout, options, page } = speaker.beat;
     const index = speaker.revealed ?? speaker.step;
@@ -126,7 +139,9 @@ export class Follower {
   /** Chooses between the speaker's beat and the follower's own cluster. */
   watch(isWatching: boolean): void {
     this.#isWatching = isWatching;
-    if (isWatching) void this.catchUp();
+    if (!isWatching) return;
+    this.#hasOwnChange = false;
+    void this.catchUp();
   }
 
   /** Counts at once, also while the follower's own cluster is still catching up. */
@@ -137,6 +152,7 @@ export class Follower {
 
   /** @returns undefined while the follower is at another step */
   report(): FollowerReport | undefined {
+    if (this.#speaker && isIncident(this.#speaker)) return this.#incidentReport(this.#speaker);
     const here = this.#isAtSpeaker && !this.#moving ? this.#view : undefined;
     if (!this.#speaker || (!here && !this.#isWatching)) return undefined;
     const { lesson, revealed, step } = this.#speaker;
@@ -144,8 +160,14 @@ export class Follower {
     const chosen = here?.question?.chosen;
     if (chosen && !this.#isWatching && revealed !== step) this.#votes.set(key, chosen);
     const guess = this.#lessonOf(lesson)?.steps[step]?.ask?.options.indexOf(this.#votes.get(key) ?? '') ?? -1;
-    const isSolved = here !== undefined && here.goals.length > 0 && here.isStepDone;
+    const isSolved = here !== undefined && here.goals.length > 0 && here.isStepDone && this.#hasOwnChange;
     return { lesson, step, guess: guess < 0 ? undefined : guess, isSolved };
+  }
+
+  #incidentReport({ lesson, step }: SpeakerPosition): FollowerReport | undefined {
+    const run = this.#remote.run();
+    if (run?.id !== lesson) return undefined;
+    return { lesson, step, isSolved: this.#view?.isSolved === true, found: run.linksFound?.() ?? [] };
   }
 
   get #view(): LessonView | undefined {
@@ -153,8 +175,13 @@ export class Follower {
   }
 
   get #isAtSpeaker(): boolean {
-    const view = this.#view;
-    return view?.id === this.#speaker?.lesson && view?.stepIndex === this.#speaker?.step;
+    const [speaker, view] = [this.#speaker, this.#view];
+    return speaker !== undefined && view?.id === speaker.lesson && view.stepIndex === stepOf(speaker);
+  }
+
+  /** The speaker's fix must not end a repair that the follower has begun. */
+  get #hasOwnCluster(): boolean {
+    return this.#hasOwnChange || (this.#isRepairing && !this.#isWatching);
   }
 
   get #typedHere(): readonly string[] {
@@ -169,63 +196,82 @@ export class Follower {
   /** The speaker may move on meanwhile, so the target is read again for each step. */
   async #travel(): Promise<void> {
     const remote = this.#remote;
-    while (this.#speaker && !this.#isAtSpeaker) {
-      const lesson = this.#lessonOf(this.#speaker.lesson);
-      const [run, here] = [remote.run(), this.#view];
-      if (!lesson || this.#speaker.step >= lesson.steps.length) return;
-      if (!run || here?.id !== lesson.id) await remote.open(lesson.id);
-      else if (here.stepIndex > this.#speaker.step) remote.turn('back');
-      else await this.#leaveStep(run, lesson, here.stepIndex);
+    for (let speaker = this.#speaker; speaker; speaker = this.#speaker) {
+      const [run, here, lesson] = [remote.run(), this.#view, this.#lessonOf(speaker.lesson)];
+      if (!lesson && !isIncident(speaker)) return;
+      if (!run || here?.id !== speaker.lesson) await remote.open(speaker.lesson);
+      // In an incident everybody goes their own way.
+      else if (!lesson) return;
+      else {
+        if (!this.#reached.has(run)) this.#lead(run);
+        if (this.#isAtSpeaker) return;
+        // A command that goes on would keep the cluster from following.
+        remote.shell()?.interrupt();
+        if (here.stepIndex > stepOf(speaker)) remote.turn('back');
+        else await this.#leaveStep(run, lesson, here);
+      }
       this.#typedBefore = remote.typed().length;
-      if (this.#view?.id === here?.id && this.#view?.stepIndex === here?.stepIndex) return;
+      this.#hasOwnChange = false;
+      if (speaker === this.#speaker && this.#view?.id === here?.id && this.#view?.stepIndex === here?.stepIndex) return;
     }
   }
 
-  async #leaveStep(run: LessonRun, lesson: Lesson, step: number): Promise<void> {
-    const { cluster } = run;
-    if (step >= (this.#reached.get(cluster) ?? 0)) {
-      const { speed } = cluster.clock();
-      cluster.setSpeed(catchUpSpeed);
-      cluster.setPaused(false);
-      await this.#runCommands(run, lesson);
-      cluster.setSpeed(speed);
-      this.#reached.set(cluster, step + 1);
-    }
-    if (this.#remote.run() === run && this.#view?.stepIndex === step) this.#remote.turn('next');
+  #lead(run: LessonRun): void {
+    const speaker = () => (this.#speaker?.lesson === run.id && !this.#speaker.isOver ? this.#speaker : undefined);
+    const leader: Leader = {
+      step: () => {
+        const place = speaker();
+        return place && stepOf(place);
+      },
+      cluster: () => {
+        const { moment } = speaker() ?? {};
+        return moment && this.isFollowing() && !this.#hasOwnCluster ? { moment, inputs: this.#inputs } : undefined;
+      },
+      onOwnChange: () => {
+        this.#hasOwnChange = true;
+      },
+    };
+    this.#reached.set(run, 0);
+    this.#shownOutput.clear();
+    run.follow?.(leader);
   }
 
-  /** Runs the speaker's commands of this step that the follower has not typed. */
-  async #runCommands(run: LessonRun, lesson: Lesson): Promise<void> {
+  async #leaveStep(run: LessonRun, lesson: Lesson, { goals, isStepDone, stepIndex }: LessonView): Promise<void> {
     const remote = this.#remote;
-    const { stepIndex, isStepDone } = run.view(remote.language());
-    const hasGoals = (lesson.steps[stepIndex]?.goals.length ?? 0) > 0;
-    if (hasGoals && isStepDone) return;
-    const lines = (demonstrationOf(lesson, remote.language())[stepIndex] ?? []).filter((line) => !isSlowly(line));
-    const typed = this.#typedHere;
-    // The speaker's solution counts as help, like a solution that the learner asks for.
-    if (hasGoals) run.peek();
-    for (const line of hasGoals ? lines : lines.slice(lines.findLastIndex((each) => typed.includes(each)) + 1)) {
-      if (remote.run() !== run) return;
-      await remote.type(line);
-      await this.#letPass(run, readingSeconds * 1_000_000);
+    if (stepIndex >= (this.#reached.get(run) ?? 0)) {
+      this.#reached.set(run, stepIndex + 1);
+      // The speaker's solution counts as help, like a solution that the learner asks for.
+      if (goals.length > 0 && !isStepDone) run.peek();
+      // The cluster does not know the shell's machine and directory, which the commands of later steps may need.
+      const lines = demonstrationOf(lesson, remote.language())[stepIndex] ?? [];
+      const typed = this.#typedHere;
+      for (const line of lines.slice(lines.findLastIndex((each) => typed.includes(each)) + 1).filter(movesShell))
+        if (remote.run() === run) await remote.type(line);
     }
-    if (hasGoals) await this.#letPass(run, goalLimitUs, () => run.view(remote.language()).isStepDone);
+    if (remote.run() === run && this.#view?.stepIndex === stepIndex) remote.turn('next');
   }
 
-  #letPass({ cluster }: LessonRun, us: number, isEnough = () => false): Promise<void> {
-    const endUs = cluster.clock().atUs + us;
-    return until(() => {
-      const { atUs, isPaused } = cluster.clock();
-      return atUs >= endUs || isPaused || this.#remote.cluster() !== cluster || isEnough();
-    });
-  }
-
+  /** The output of earlier steps stays, because a question may be about it. */
   #showOutput(): void {
     const speaker = this.#speaker;
-    const output = (this.#isAtSpeaker && speaker?.beat?.layout !== 'vote' && speaker?.output) || [];
-    if (output.join('\n') === this.#shownOutput) return;
-    this.#shownOutput = output.join('\n');
-    const markdown = `**${textFor(this.#remote.language()).present.speakersOutput}**`;
-    this.#remote.replaceNote('speaker', output.length > 0 ? { tone: 'hint', markdown, output } : undefined);
+    if (!speaker || !this.#isAtSpeaker || isIncident(speaker)) return;
+    for (const step of this.#shownOutput.keys()) if (step > speaker.step) this.#replaceOutput(step, []);
+    if (speaker.beat?.layout !== 'vote') this.#replaceOutput(speaker.step, speaker.output ?? []);
   }
+
+  #replaceOutput(step: number, output: readonly string[]): void {
+    if (output.join('\n') === (this.#shownOutput.get(step) ?? '')) return;
+    this.#shownOutput.set(step, output.join('\n'));
+    const markdown = `**${textFor(this.#remote.language()).present.speakersOutput}**`;
+    this.#remote.replaceNote(`speaker ${step}`, output.length > 0 ? { tone: 'hint', markdown, output } : undefined);
+  }
+}
+
+function isIncident({ lesson }: SpeakerPosition): boolean {
+  return planOfId(lesson) !== undefined;
+}
+
+/** @returns the step at which a follower's lesson belongs */
+function stepOf({ step }: SpeakerPosition): number {
+  return step;
 }

@@ -96,7 +96,7 @@ class Presenter implements PresenterPort {
   }
 
   startEncore(): void {
-    startEncore(this.#tutor, this.#talk.room);
+    startEncore(this.#tutor);
   }
 
   closeViews(): void {

@@ -1,12 +1,16 @@
-/** Connects a talk to its room: tells the followers the step, and counts them and their guesses. */
+/** Connects a talk to its room: tells the followers the step and the moment of the cluster, and counts them and their guesses. */
 
 import { encode } from 'uqr';
+import { planOfId } from '../../../lessons/incidents/plan.ts';
 import { laptopPrompt } from '../../../shell/laptop/machine/laptop-prompt.ts';
+import type { SpeakerMoment } from '../cluster/leader.ts';
+import { textOfInput } from '../cluster/mirror.ts';
+import { WorldProvider } from '../cluster/provider.ts';
 import { clip, withoutColours } from '../line.ts';
 import { createMemo } from '../memo.ts';
 import type { LinkSlide } from '../state.ts';
 import type { Tutor } from '../tutor.ts';
-import type { LessonView } from '../view.ts';
+import type { ClusterProvider, LessonView } from '../view.ts';
 import type { ViewModel } from '../view-model.ts';
 import type { Room, SpeakerBeat, SpeakerPosition } from './room.ts';
 import { type Scenery, sceneryOf } from './scenery.ts';
@@ -16,11 +20,20 @@ import type { Report } from './talk-state.ts';
 
 /** Count the audience twice a second, however many messages it sends. */
 const ticksPerCount = 10;
-/** Every follower gets each change of the scenery, so within a beat only one a second is sent. */
+/** Every follower gets each change of the scenery and of the cluster's moment, so within a beat only one a second is sent. */
 const ticksPerScenery = 20;
 /** Limits of the output that every follower gets. */
 const maxLines = 60;
 const maxColumns = 240;
+/** Limit of the cluster's inputs that every follower gets. Only a script or an attached client makes so many. */
+const maxInputCharacters = 4_000_000;
+
+/** The speaker's cluster as the room sees it. */
+interface ShownCluster {
+  readonly scenery: Scenery;
+  readonly moment?: SpeakerMoment;
+  readonly inputs?: readonly string[];
+}
 
 /** The slide that invites the audience, before anybody has joined. */
 export function invitationTo({ address, otherAddresses = [] }: Pick<Room, 'address' | 'otherAddresses'>): LinkSlide {
@@ -31,7 +44,7 @@ export class RoomLink {
   readonly #tutor: Tutor;
   readonly #room: Room;
   readonly #notes: SpeakerNotes;
-  readonly #lastScenery = createMemo<Scenery>();
+  readonly #lastCluster = createMemo<ShownCluster>();
   #ticks = 0;
   /** The last count, as JSON. */
   #counted = '';
@@ -47,7 +60,11 @@ export class RoomLink {
     // Each beat clears the guesses, so the followers learn of a new beat at once.
     if (this.#ticks++ % ticksPerCount !== 0 && guesses) return;
     const model = this.#tutor.model();
+    if (model.lesson && !model.policy.isScripted && planOfId(model.lesson.id))
+      this.#room.moveTo({ lesson: model.lesson.id, step: 0, stepCount: 1, isOver: false }, 0);
     if (!model.lesson || !model.policy.isScripted) return;
+    // The beats on the way to another beat run behind a black screen, so followers must not see them either.
+    if (this.#tutor.talk?.getSnapshot().matches({ script: { open: 'travelling' } })) return;
     this.#sendPosition(model, model.lesson);
     this.#count(model.lesson, report);
   }
@@ -64,8 +81,12 @@ export class RoomLink {
       beat: beatOf(model),
     };
     const second = Math.floor(this.#ticks / ticksPerScenery);
-    const scenery = this.#lastScenery([JSON.stringify(position), second], () => sceneryOf(model));
-    this.#room.moveTo({ ...position, scenery }, answer === undefined && !reveal ? (question?.options.length ?? 0) : 0);
+    const { inputs, ...shown } = this.#lastCluster([JSON.stringify(position), second], () => ({
+      scenery: sceneryOf(model),
+      ...historyOf(this.#tutor.cluster),
+    }));
+    const optionCount = answer === undefined && !reveal ? (question?.options.length ?? 0) : 0;
+    this.#room.moveTo({ ...position, ...shown }, optionCount, inputs);
   }
 
   #count({ goals }: LessonView, report: Report): void {
@@ -77,6 +98,16 @@ export class RoomLink {
     if (hasChanged) this.#notes.showAudience(audience);
     if (hasChanged || !this.#tutor.state.stage.guesses) report({ type: 'vote.counted', guesses, followers });
   }
+}
+
+/** While `slowly` plays or the speaker looks back, the moment is in the past. @returns undefined if the cluster cannot be repeated */
+function historyOf(cluster: ClusterProvider): Omit<ShownCluster, 'scenery'> | undefined {
+  if (!(cluster instanceof WorldProvider) || cluster.world.forgotten || cluster.world.origin) return undefined;
+  const { history, world } = cluster;
+  const inputs = world.inputs.map(textOfInput);
+  if (inputs.reduce((sum, { length }) => sum + length, 0) > maxInputCharacters) return undefined;
+  const isPaused = cluster.clock().isPaused || history.shown !== world;
+  return { inputs, moment: { atUs: history.shown.now, inputs: history.shown.inputCount, isPaused } };
 }
 
 /** Followers keep the step while an invitation, the list of parts or a black screen covers it. */

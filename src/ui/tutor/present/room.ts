@@ -1,10 +1,10 @@
 /** The messages between the speaker and the browsers of the audience. `src/host/serve/page/room.ts` carries them. */
 import { NAMES } from '../../../lessons/task/values.ts';
 import { hashText } from '../../../sim/kernel/hash.ts';
+import type { SpeakerMoment } from '../cluster/leader.ts';
 import type { Scenery } from './scenery.ts';
 import type { StageBody, StageOption } from './stage-view.ts';
 
-/** The only message that followers get. */
 export interface SpeakerPosition {
   readonly lesson: string;
   /** From 0. */
@@ -18,6 +18,31 @@ export interface SpeakerPosition {
   /** The step whose question is answered on the stage now. */
   readonly revealed?: number | undefined;
   readonly beat?: SpeakerBeat | undefined;
+  /** Absent if followers cannot repeat the speaker's cluster. */
+  readonly moment?: SpeakerMoment | undefined;
+}
+
+/** The only message that followers get. */
+export interface SpeakerMessage extends SpeakerPosition {
+  /** Absent if the inputs of the speaker's cluster are those of the last message. */
+  readonly inputs?: InputsChange | undefined;
+}
+
+/** The first `kept` inputs stay, and `added` follow them. Each input is JSON. */
+export interface InputsChange {
+  readonly kept: number;
+  readonly added: readonly string[];
+}
+
+/** @returns undefined if they are the same */
+export function changeBetween(before: readonly string[], now: readonly string[]): InputsChange | undefined {
+  const other = before.findIndex((input, index) => input !== now[index]);
+  const kept = other < 0 ? before.length : other;
+  return other < 0 && kept === now.length ? undefined : { kept, added: now.slice(kept) };
+}
+
+export function inputsAfter(before: readonly string[], change: InputsChange | undefined): readonly string[] {
+  return change ? [...before.slice(0, change.kept), ...change.added] : before;
 }
 
 /** The beat on the stage, without its texts: followers take the texts from the lesson in their own language. */
@@ -61,8 +86,11 @@ export interface Room {
   readonly otherAddresses?: readonly string[];
   /** Whether other machines can connect. */
   readonly isPublic: boolean;
-  /** @param optionCount  of the step's question, or the links of an incident; 0 if it has none or its answer is shown, so that guesses do not count */
-  moveTo(place: SpeakerPosition, optionCount: number): void;
+  /**
+   * @param optionCount  of the step's question, or the links of an incident; 0 if it has none or its answer is shown, so that guesses do not count
+   * @param inputs       of the speaker's cluster, as JSON
+   */
+  moveTo(place: SpeakerPosition, optionCount: number, inputs?: readonly string[]): void;
   tally(): Tally;
 }
 

@@ -4,7 +4,7 @@ import { bugStatus } from '../../tutor/medium/bug-report.ts';
 import type { Remote } from '../../tutor/medium/remote.ts';
 import { readBoard } from '../../tutor/present/board.ts';
 import type { Follower } from '../../tutor/present/follow.ts';
-import { setUpTutor, type TutorSettings } from '../../tutor/set-up.ts';
+import { setUpTutor, type TutorOpening, type TutorSettings } from '../../tutor/set-up.ts';
 import { pageText } from '../../tutor/text/page.ts';
 import { widePixels } from '../frame/parts.ts';
 import { notesOf } from '../frame/talk.ts';
@@ -30,7 +30,7 @@ export async function startPageTutor(
   const { files, program } = settings.platform;
   const lessons = await openLessons(files, []);
   const opened = await openLink(link, lessons, settings);
-  const opening = typeof opened === 'string' ? {} : opened;
+  const opening: TutorOpening = { ...(typeof opened === 'string' ? {} : opened), isFollower: seat !== undefined };
   if (typeof opened === 'string') send({ type: 'notice', text: opened });
   const isOnlyLesson = isEmbedded && opening.lessonId !== undefined;
   const edit = editInTextBox(() => remote, draftsIn(files, settings.directory));

@@ -5,10 +5,11 @@ import { loadLazyFiles } from '../../../platform/lazy-files.ts';
 import type { Remote } from '../../tutor/medium/remote.ts';
 import { Follower } from '../../tutor/present/follow.ts';
 import {
-  type FollowerReport,
+  changeBetween,
   nameOfSeat,
   type Room,
   roomIsFull,
+  type SpeakerMessage,
   type SpeakerPosition,
   type Tally,
 } from '../../tutor/present/room.ts';
@@ -33,18 +34,16 @@ export function followSpeaker(
   let speaker: SpeakerPosition | undefined;
   let isFull = false;
   let reported = '';
-  let opened = '';
-  const send = connect<SpeakerPosition>(
+  let loading: Promise<unknown> | undefined;
+  const send = connect<SpeakerMessage>(
     `seat=${seat}`,
-    (place) => {
+    (message) => {
       // The speaker may have come back to this step, or started again.
-      if (place.step !== speaker?.step) reported = '';
-      const isNew = place.lesson !== opened;
-      [speaker, opened] = [place, place.lesson];
-      // In an incident everybody goes their own way.
-      if (planOfId(place.lesson)) return void (isNew && remote.open(place.lesson));
-      // These waits may end in any order, so each passes on the newest place.
-      void loadLazyFiles().then(() => speaker && follower.speakerAt(speaker));
+      if (message.step !== speaker?.step) reported = '';
+      speaker = message;
+      // Each message builds on the one before it, so they wait for the same promise, which keeps their order.
+      loading ??= loadLazyFiles();
+      void loading.then(() => follower.hear(message));
     },
     (code) => {
       if (!speaker?.isOver) speaker = undefined;
@@ -54,20 +53,14 @@ export function followSpeaker(
   onMessage('catchUp', () => void loadLazyFiles().then(() => follower.catchUp()));
   setInterval(() => {
     const words = pageText[remote.language()];
-    const incident = speaker && planOfId(speaker.lesson) && speaker;
-    const report = incident ? incidentReport(remote, incident) : follower.report();
+    const report = speaker && follower.report();
     if (report && JSON.stringify(report) !== reported) send(report);
     reported = JSON.stringify(report);
-    if (incident) return show({ room: { text: textFor(remote.language()).incident.room.you(nameOfSeat(seat)) } });
+    if (speaker && planOfId(speaker.lesson))
+      return show({ room: { text: textFor(remote.language()).incident.room.you(nameOfSeat(seat)) } });
     show({ room: speaker ? bannerOf(speaker, follower, words) : { text: isFull ? words.roomFull : words.connecting } });
   }, reportEveryMs);
   return follower;
-}
-
-function incidentReport(remote: Remote, { lesson, step }: SpeakerPosition): FollowerReport | undefined {
-  const run = remote.run();
-  if (run?.id !== lesson) return undefined;
-  return { lesson, step, isSolved: run.view(remote.language()).isSolved, found: run.linksFound?.() ?? [] };
 }
 
 function bannerOf({ isOver, step, stepCount }: SpeakerPosition, follower: Follower, words: PageText): RoomBanner {
@@ -91,6 +84,8 @@ function verdictOf(follower: Follower, { vote }: PageText): Verdict | undefined 
 export function leadRoom(key: string, language: Language): Room {
   const empty: Tally = { followers: 0, solved: 0, guesses: [] };
   let current = '';
+  /** The inputs that the room has got on this connection. */
+  let sent: readonly string[] = [];
   let counted = { of: '', tally: empty };
   const send = connect<typeof counted>(
     `speaker=${encodeURIComponent(key)}`,
@@ -98,20 +93,23 @@ export function leadRoom(key: string, language: Language): Room {
       counted = answer;
       show({ room: undefined });
     },
-    () => show({ room: { text: pageText[language].roomLost } }),
+    () => {
+      sent = [];
+      show({ room: { text: pageText[language].roomLost } });
+    },
   );
   return {
     address: site.href,
     isPublic: !/^(127\.|localhost$|\[::1\]$)/.test(site.hostname),
-    moveTo(place, optionCount) {
+    moveTo(place, optionCount, inputs = []) {
       current = `${place.lesson}/${place.step}`;
-      send({ place, optionCount });
+      if (send({ place, optionCount, inputs: changeBetween(sent, inputs) })) sent = inputs;
     },
     tally: () => (counted.of === current ? counted.tally : { ...empty, followers: counted.tally.followers }),
   };
 }
 
-/** Connects again whenever the connection is lost. @returns a function that sends a message if it is open */
+/** Connects again whenever the connection is lost. @returns a function that sends a message if it is open, and tells whether it did */
 function connect<Message>(query: string, onText: (message: Message) => void, onClose: (code: number) => void) {
   let socket: WebSocket;
   const open = () => {
@@ -124,5 +122,9 @@ function connect<Message>(query: string, onText: (message: Message) => void, onC
     };
   };
   open();
-  return (message: object) => socket.readyState === WebSocket.OPEN && socket.send(JSON.stringify(message));
+  return (message: object) => {
+    const isOpen = socket.readyState === WebSocket.OPEN;
+    if (isOpen) socket.send(JSON.stringify(message));
+    return isOpen;
+  };
 }
