@@ -21,10 +21,10 @@ import { InputError } from '../src/platform/input-error.ts';
 import { snapshotName } from '../src/platform/snapshot-name.ts';
 import { DEFAULT_SNAPSHOT } from '../src/shell/boot/booted-world.ts';
 import { kubeadmFiles } from '../src/sim/cluster/bootstrap/files.ts';
-import { createWorld, NAMED_CLUSTERS } from '../src/sim/cluster/world.ts';
-import { createClusterReader } from '../src/ui/tutor/cluster/cluster-view.ts';
+import { NAMED_CLUSTERS } from '../src/sim/cluster/world.ts';
 import { openDemo } from '../src/ui/tutor/demo/demo.ts';
 import { DEMO_ASSET, demoLesson } from '../src/ui/tutor/demo/demo-world.ts';
+import { STILL_DEMO_ASSET } from '../src/ui/tutor/demo/still-demo.ts';
 import { kubernetesDescriptions } from './descriptions.ts';
 
 /** File contents by name. */
@@ -85,7 +85,7 @@ async function clusterData(): Promise<Data> {
     // The files of kubeadm, because signing their certificates takes a while.
     'small-cluster.json': JSON.stringify(Object.fromEntries(kubeadmFiles(NAMED_CLUSTERS.small))),
     // Shown while the simulator is loading.
-    'first-cluster.json': JSON.stringify(createClusterReader(() => createWorld(NAMED_CLUSTERS.small, 1))()),
+    [STILL_DEMO_ASSET]: JSON.stringify({ en: demo.cluster.panorama('en'), es: demo.cluster.panorama('es') }),
   };
 }
 

@@ -1,11 +1,10 @@
 /**
- * The frame shown while the simulator is loading: the first screen with a cluster that is still off. Loading Ink takes longer than starting Node, so
+ * The frame shown while the simulator is loading: the first screen with a still picture of its cluster. Loading Ink takes longer than starting Node, so
  * this frame is written as plain ANSI text; then Ink takes over.
  */
-import { builtInLessonHeads, readBuildOutput } from '../../lessons/start/build-output.ts';
+import { builtInLessonHeads } from '../../lessons/start/build-output.ts';
 import type { Files } from '../../platform/files.ts';
-import type { ClusterView } from '../tutor/cluster/parts-view.ts';
-import { staticCluster } from '../tutor/cluster/static-cluster.ts';
+import { stillDemo } from '../tutor/demo/still-demo.ts';
 import { listLessons } from '../tutor/lessons/lesson-list.ts';
 import { POLICIES } from '../tutor/policy.ts';
 import { emptyOverview } from '../tutor/practice/empty-overview.ts';
@@ -13,7 +12,7 @@ import { isEmpty, type Progress, progressPath } from '../tutor/saving/progress-f
 import { readProgress } from '../tutor/saving/progress-store.ts';
 import { createState, smallestScreen } from '../tutor/state.ts';
 import { type Language, textFor } from '../tutor/text/language.ts';
-import { welcomeLines } from './parts/home.ts';
+import { welcomeLines } from './parts/welcome.ts';
 import type { TerminalModel } from './terminal-model.ts';
 import { asciiLine, type Theme } from './theme.ts';
 
@@ -24,8 +23,6 @@ export interface FirstFrame {
   readonly theme: Theme;
   readonly language: Language;
 }
-
-const noCluster: ClusterView = { name: '', nodes: [], pods: [], services: 0 };
 
 /** @returns the lines of the first frame; none in a terminal that is too small */
 export function firstFrame(options: FirstFrame, width: number, height: number): string[] {
@@ -43,7 +40,6 @@ function firstModel(
   height: number,
 ): TerminalModel {
   const lessons = listLessons(builtInLessonHeads(files) ?? [], progress, language);
-  const view = (readBuildOutput(files, 'first-cluster.json') as ClusterView | undefined) ?? noCluster;
   const state = { ...createState(language), width, height };
   return {
     state,
@@ -57,7 +53,7 @@ function firstModel(
     window: undefined,
     isLoading: false,
     overview: () => emptyOverview,
-    cluster: staticCluster(() => view),
+    cluster: stillDemo(files),
     lessons: [],
     allLessons: lessons,
     lesson: undefined,

@@ -1,8 +1,9 @@
 /** The tutor on a full-screen terminal: connects it to the keys, the mouse and the frame rate. */
 
-import { loadLazyFiles } from '../../platform/lazy-files.ts';
+import { areLazyFilesLoaded, loadLazyFiles } from '../../platform/lazy-files.ts';
 import type { Device } from '../../platform/terminal.ts';
 import { autoplay } from '../tutor/autoplay.ts';
+import { stillDemo } from '../tutor/demo/still-demo.ts';
 import { isTyping, keyContextOf } from '../tutor/input/key-context.ts';
 import type { TutorSnapshot } from '../tutor/machine.ts';
 import { openFirstScreen, startClock, startTalk } from '../tutor/main-loop.ts';
@@ -47,11 +48,13 @@ export function createTerminalApp(options: TutorOptions, theme: Theme): Terminal
   };
   const draw = createFrameGate(
     () => {
+      if (showsDemo(tutor.model())) tutor.demo?.open().catch(options.onBug);
       if (!tutor.refresh()) tutor.send({ type: 'frame.requested' });
     },
     () => tutor.state.isSlowly || tutor.cluster.clock().speed < 1,
   );
   const tutor: Tutor = new Tutor(options, {
+    demoStandIn: stillDemo(options.platform.files),
     hasEditor: true,
     hasPager: true,
     measures: terminalMeasures(model),
@@ -106,4 +109,9 @@ export function createTerminalApp(options: TutorOptions, theme: Theme): Terminal
       return startClock(tutor);
     },
   };
+}
+
+/** The demo opens after everything else is loaded, so that it delays neither the first keys nor a lesson or a talk. */
+function showsDemo({ isLoading, screen, state }: ViewModel): boolean {
+  return screen === 'welcome' && !isLoading && state.stage.cover === undefined && areLazyFilesLoaded();
 }

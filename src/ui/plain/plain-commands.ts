@@ -81,6 +81,12 @@ export function plainCommands(tutor: () => Tutor, { cluster, say }: PlainView): 
 }
 
 function atHome(line: string, tutor: Tutor, { news }: PlainView): void {
+  if (line === 'x') {
+    news.forget('goal');
+    tutor.send({ type: 'screen.opened', screen: 'welcome' });
+    tutor.give('breakDemo');
+    return;
+  }
   const homeRow = numberedRows(tutor.model())[Number(line) - 1];
   // After an unknown input, repeat the list of choices.
   if (homeRow === undefined && line !== 'b') news.forget();

@@ -1,11 +1,13 @@
 /** What the screen shows, as statements for a screen reader. The plain tutor says the new statements. */
 
 import { describeCluster } from '../tutor/cluster/cluster-words.ts';
+import { demoKeyOf } from '../tutor/demo/demo-key.ts';
 import { type HomeChoice, homeChoices } from '../tutor/lessons/home-choices.ts';
 import { splitQuestion } from '../tutor/lessons/step-markdown.ts';
 import { nextActionOf, successOf } from '../tutor/lessons/to-do.ts';
 import { composeMarkdown } from '../tutor/medium/markdown-lines.ts';
 import { literal } from '../tutor/notes.ts';
+import { describePanorama, describeRequests } from '../tutor/panorama/describe-panorama.ts';
 import { describeScene } from '../tutor/scene/describe-scene.ts';
 import type { Note } from '../tutor/shell/scrollback.ts';
 import { skillMapOn } from '../tutor/skills/skill-map.ts';
@@ -53,8 +55,10 @@ export function statementsOn(model: ViewModel): readonly [above: Statement[], pi
   const statements = (kind: Statement['kind'], lines: readonly string[], scope = place) =>
     lines.map((line) => ({ kind, line, key: `${scope} ${line.replace(/\d+ s\b/g, '')}` }));
   const words = plainTexts[state.language];
-  if (!terminal)
-    return [statements('text', [text.home.sentence, words.intro], ''), statements('action', choiceLines(model))];
+  if (!terminal) {
+    const start = statements('text', [text.home.sentence, words.intro], '');
+    return [start, [...statements('action', choiceLines(model)), ...demoStatements(model)]];
+  }
 
   const action = actionLines(model);
   const greeting = statements('text', [words.atPrompt], '');
@@ -96,6 +100,22 @@ export function statementsOn(model: ViewModel): readonly [above: Statement[], pi
       ...statements('text', taskLines(lesson, model)),
       ...statements('action', action),
     ],
+  ];
+}
+
+/** The cluster of the first screen is described only after the user has broken it. */
+function demoStatements(model: ViewModel): Statement[] {
+  const { cluster, screen, state, text } = model;
+  const { done, offer } = demoKeyOf(model.lastFlip?.(), text);
+  if (screen !== 'welcome' || !done) return [];
+  const { requests, ...panorama } = cluster.panorama(state.language);
+  const statement = (kind: Statement['kind'], line: string): Statement => ({ kind, line, key: line });
+  return [
+    statement('goal', `$ ${done.line}`),
+    statement('goal', done.sentence),
+    statement('goal', plainTexts[state.language].demoKey(offer)),
+    ...(requests ? [statement('goal', describeRequests(requests, state.language))] : []),
+    statement('detail', describePanorama(panorama)),
   ];
 }
 

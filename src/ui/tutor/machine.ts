@@ -183,7 +183,7 @@ export const tutorMachine = tutor.createMachine({
       initial: 'welcome',
       on: { 'screen.opened': SCREENS.map(opens) },
       states: {
-        welcome: { description: 'One sentence, the running cluster, and Enter to begin.' },
+        welcome: { description: 'Enter to begin, and a website whose cluster can be broken.' },
         list: { description: 'One thing to do, and the ways to all lessons, the exam and the sandbox.' },
         skills: { description: 'What the learner can do, and what to do next.' },
         sandbox: {

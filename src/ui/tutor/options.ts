@@ -6,6 +6,7 @@ import type { TraceRow } from '../../sim/cluster/observe/trace.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import type { Coach } from './coach/coach.ts';
 import type { Commands } from './commands/commands.ts';
+import type { Demo } from './demo/demo.ts';
 import type { ExamRun } from './exam/exam-run.ts';
 import type { InputLine } from './find.ts';
 import type { Talk } from './present/talk.ts';
@@ -26,7 +27,9 @@ export interface TutorOptions {
   /** The editors that the shells open. */
   readonly editors?: Editors | undefined;
   readonly lessons: LessonProvider;
-  /** Creates a cluster for the first screen and the sandbox. */
+  /** Opens the cluster of the first screen. Without it, that screen shows the sandbox's cluster. */
+  readonly openDemo?: (() => Promise<Demo>) | undefined;
+  /** Creates a cluster for the sandbox. */
   readonly openCluster: (world?: World, isOld?: boolean, lost?: readonly string[]) => ClusterProvider;
   /** Starts the clock of a practice exam. */
   readonly beginExam?: (plan: ExamPlan, record: LessonProvider['record']) => Promise<ExamRun>;
@@ -71,8 +74,8 @@ export interface ViewPort {
   onLoaded?(): void;
   /** Receives output and notes as they arrive, for a view that only appends. */
   readonly echo?: (output: Note | string) => void;
-  /** @returns a cluster for the first screen, instead of the sandbox's */
-  readonly welcomeCluster?: () => ClusterProvider;
+  /** The cluster of the first screen until the demo is open (default: an empty one). */
+  readonly demoStandIn?: ClusterProvider;
   /** @returns true if the view shows nothing of the cluster now, which then stands still */
   readonly hidesCluster?: (model: ViewModel) => boolean;
   /** Whether it can show the tutor's own editor. */

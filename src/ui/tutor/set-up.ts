@@ -17,6 +17,7 @@ import type { ShellOptions } from '../../shell/laptop/shell.ts';
 import { allHostsOf, createWorld, NAMED_CLUSTERS, rememberKubeadmFiles, type World } from '../../sim/cluster/world.ts';
 import { type Attach, WorldProvider } from './cluster/provider.ts';
 import { Coach } from './coach/coach.ts';
+import { openDemo } from './demo/demo.ts';
 import type { Incidents } from './lessons/incidents.ts';
 import { createLessonProvider } from './lessons/lesson-provider.ts';
 import type { Watch } from './lessons/lesson-reload.ts';
@@ -28,14 +29,13 @@ import { closeProgress } from './saving/progress-notices.ts';
 import { ProgressStore } from './saving/progress-store.ts';
 import type { KeptAside } from './saving/unopened-session.ts';
 import { laptopShell } from './shell/laptop-shell.ts';
-import { homeSpeed } from './state.ts';
 import { type Language, textFor } from './text/language.ts';
 import { Editors } from './text-editor/editors.ts';
 import type { LessonProvider } from './view.ts';
 
 /** Time spent booting the cluster before the first frame; the rest of the boot is visible. */
 const bootBeforeFirstFrameMs = 1;
-const seedOfHome = 1;
+const seedOfSandbox = 1;
 
 export interface TutorSettings {
   readonly platform: TutorPlatform;
@@ -129,6 +129,7 @@ export async function setUpTutor(settings: TutorSettings, opening: TutorOpening)
     },
     editors,
     lessons,
+    openDemo: () => openDemo(files),
     openCluster: (world, isOld, lost) => openSandboxCluster(shared, world, isOld, lost),
     async beginExam(plan, record) {
       const [{ ExamRun }] = await Promise.all([import('./exam/exam-run.ts'), loadLazyFiles()]);
@@ -223,11 +224,11 @@ function openSandboxCluster(
   if (written !== undefined)
     rememberKubeadmFiles(NAMED_CLUSTERS.small, written as Record<string, Record<string, string>>);
   const provider = new WorldProvider({
-    world: world ?? createWorld(NAMED_CLUSTERS.small, seedOfHome),
+    world: world ?? createWorld(NAMED_CLUSTERS.small, seedOfSandbox),
     attach: settings.attach,
     hasBooted: isOld,
     openShell: (gateway) => ({ ...laptopShell(async () => createShell(gateway, shellOptions)), lost }),
-    speed: settings.speed ?? homeSpeed,
+    speed: 1,
     earliestUs: 0,
   });
   if (isOld) provider.setPaused(world !== opening.world || opening.isRunning !== true);

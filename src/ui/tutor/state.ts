@@ -184,9 +184,6 @@ export function isXRayInTheWay({ hasViewsBeside, overlays }: TutorState): boolea
 /** The smallest terminal in which the tutor works. */
 export const smallestScreen = { width: 40, height: 10 };
 
-/** Speed of the cluster on the first screen: fast enough to show activity, slow enough to follow. */
-export const homeSpeed = 10;
-
 export function createState(language: Language): TutorState {
   return {
     language,

@@ -5,10 +5,12 @@
 
 import { type Actor, createActor } from 'xstate';
 import { InputError } from '../../platform/input-error.ts';
+import { noCluster } from './cluster/static-cluster.ts';
 import { lastChange } from './cluster/trace-scroll.ts';
 import type { Coach } from './coach/coach.ts';
 import { type CommandId, type Commands, createCommands } from './commands/commands.ts';
 import { say } from './decisions/outcome.ts';
+import { WelcomeDemo } from './demo/welcome-demo.ts';
 import { OpenExam } from './exam/open-exam.ts';
 import { filteredModel } from './filtered-model.ts';
 import { LessonAnnouncer } from './lesson-announcer.ts';
@@ -35,6 +37,7 @@ export class Tutor {
   readonly actor: Actor<typeof tutorMachine>;
   readonly lessonList: LessonList;
   readonly sandbox: Sandbox;
+  readonly demo: WelcomeDemo | undefined;
   readonly workspaces: Workspaces = new Workspaces(this);
   readonly exam: OpenExam = new OpenExam(this);
   readonly folding: Folding = new Folding({
@@ -58,6 +61,7 @@ export class Tutor {
     this.view = view;
     this.lessonList = new LessonList(options.lessons);
     this.sandbox = new Sandbox(options);
+    this.demo = options.openDemo && new WelcomeDemo(options.openDemo, () => this.#showDemo());
     this.actor = createActor(tutorMachine, {
       input: {
         ...createState(options.language),
@@ -77,12 +81,13 @@ export class Tutor {
     return this.actor.getSnapshot().context;
   }
 
-  /** The cluster of the open workspace, or else that of the first screen. */
+  /** The cluster of the open workspace, or of the first screen, or else of the sandbox. */
   get cluster(): ClusterProvider {
-    const isWelcome = this.actor.getSnapshot().value.screen === 'welcome';
-    return (
-      this.workspaces.open?.cluster ?? (isWelcome ? this.view.welcomeCluster?.() : undefined) ?? this.sandbox.cluster
-    );
+    if (this.workspaces.open) return this.workspaces.open.cluster;
+    const { overlay, screen } = this.actor.getSnapshot().value;
+    // The menu saves and shares the sandbox, also from the first screen.
+    if (!this.demo || screen !== 'welcome' || overlay === 'menu') return this.sandbox.cluster;
+    return this.demo.opened?.cluster ?? this.view.demoStandIn ?? noCluster;
   }
 
   /** Undefined unless a lesson or an exercise is open. */
@@ -198,6 +203,12 @@ export class Tutor {
     return [...lessonCopies.map(aboutLesson), ...this.sandbox.takeCopies().map(otherTutor.sandbox)];
   }
 
+  /** A view model keeps its cluster until the next event. */
+  #showDemo(): void {
+    this.send({ type: 'frame.requested' });
+    this.view.onChange();
+  }
+
   /** @returns whether the event had effects */
   #dispatch(event: TutorEvent): boolean {
     const { language } = this.state;
@@ -240,6 +251,7 @@ export class Tutor {
       terminal: this.shell?.terminal,
       exam: this.exam.viewOf(state.exam),
       progressPath: options.platform.download ? text.help.browser : options.progressPath,
+      lastFlip: () => this.demo?.opened?.lastFlip(),
       savedMoments: () => this.sandbox.savedMoments(),
     });
   }

@@ -1,4 +1,5 @@
 /** Everything that a view of the tutor may read: the machine's snapshot, and the cluster and the shell at that moment. */
+import type { Flip } from './demo/demo-key.ts';
 import type { ExamView } from './exam/exam-view.ts';
 import type { ActiveStates } from './machine.ts';
 import type { Policy } from './policy.ts';
@@ -32,6 +33,8 @@ export interface ViewModel extends ActiveStates {
   readonly exam?: ExamView | undefined;
   /** Where progress is kept. */
   readonly progressPath: string;
+  /** @returns what was last switched off or on in the cluster of the first screen */
+  lastFlip?(): Flip | undefined;
   /** @returns the clusters saved in the sandbox */
   savedMoments(): readonly SavedMoment[];
 }

@@ -62,7 +62,7 @@ test('Header shows the clock at the right end unless told otherwise', () => {
 test('Footer shows an open filter, else a message, else the keys of the place', () => {
   const app = openFake();
   const footer = () => rowsOf(<Footer />, app).join('\n');
-  expect(footer()).toMatch(/^ ↓ lessons {2}h skills {2}\/ search/);
+  expect(footer()).toMatch(/^ ↓ lessons {2}h skills {2}x break .* \/ search/);
   app.tutor.say('Saved.');
   expect(footer()).toBe(' ▲ Saved.');
   app.type('/etcd');

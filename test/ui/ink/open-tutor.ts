@@ -88,7 +88,8 @@ export async function openTutor(
   const options = await setUp(settings, { environment, platform }, opening, outside);
   // The notice about vi waits for Enter on the real terminal.
   outside.aboutVi = () => '';
-  return drive(options);
+  // Without the build's snapshot, the demo would boot in every test that waits on the first screen.
+  return drive({ ...options, openDemo: undefined });
 }
 
 /** Starts a tutor on a terminal of 80×24. */

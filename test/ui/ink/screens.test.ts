@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { mountApp } from '../../../src/ui/ink/mount.tsx';
-import { welcomeLines } from '../../../src/ui/ink/parts/home.ts';
+import { welcomeLines } from '../../../src/ui/ink/parts/welcome.ts';
 import type { TerminalModel } from '../../../src/ui/ink/terminal-model.ts';
 import { asciiLine, createTheme } from '../../../src/ui/ink/theme.ts';
 import { cells, withoutColours } from '../../../src/ui/tutor/line.ts';

@@ -1,5 +1,5 @@
 /** The lesson screen as a new learner meets it: the words to read before the first repair, and the cost of doing nothing. */
-import { welcomeLines } from '../../../ui/ink/parts/home.ts';
+import { welcomeLines } from '../../../ui/ink/parts/welcome.ts';
 import type { TerminalApp } from '../../../ui/ink/terminal-app.ts';
 import { markedPage } from '../../../ui/ink/work/marked-page.ts';
 import { outputPaneRows } from '../../../ui/ink/work/output-pane.ts';

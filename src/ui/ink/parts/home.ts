@@ -1,68 +1,14 @@
-/** Lays out the first screen and the lists of lessons. */
+/** Lays out the lists of lessons. */
 import { groupsOf } from '../../tutor/lessons/stations.ts';
-import { cells, firstAround, neutralise, wrap } from '../../tutor/line.ts';
+import { firstAround, neutralise, wrap } from '../../tutor/line.ts';
 import { type ListView, listViewOf, outlookOf } from '../../tutor/views/list.ts';
 import type { ListRow } from '../../tutor/views/list-rows.ts';
-import { type WelcomeOffer, type WelcomeView, welcomeOf } from '../../tutor/views/welcome.ts';
-import { drawPanorama } from '../panorama/draw-panorama.ts';
-import { joined, type Row, rowsFrom, toHeight } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
-import { footerRow } from './footer.ts';
-import { headerLine } from './header.ts';
 import { groupLine, rowLine } from './lesson-list.ts';
-import { offerRow } from './offers.ts';
 import { inside, type PaneSize, type PaneView } from './pane.ts';
-import { progressBar } from './progress-bar.ts';
 
 /** From this width on, the description stands beside the list. */
 const besideFrom = 130;
-const progressCells = 20;
-
-/** One sentence, the running cluster, and the offers. @param hasOffers  false leaves the rows of the offers empty */
-export function welcomeRows(model: TerminalModel, hasOffers = true): Row[] {
-  const { state, text, theme } = model;
-  const width = state.width - 2;
-  const space = state.height >= 20 ? [''] : [];
-  const above = [...space, ...wrap(text.home.sentence, width).map((line) => theme.paint('bold', line)), ...space];
-  const offers = hasOffers ? offerRows(welcomeOf(model, text), width, model) : [];
-  const below = [...rowsFrom(space), ...toHeight(offers, state.height >= 14 ? 2 : 1)];
-  const height = Math.max(0, state.height - 2 - above.length - below.length);
-  return [...rowsFrom(above), ...panoramaRows(model, width, height), ...below];
-}
-
-/** @returns exactly `height` rows, with the panorama in their middle */
-function panoramaRows({ cluster, state, theme }: TerminalModel, width: number, height: number): Row[] {
-  const lines = drawPanorama(cluster.panorama(state.language, true), {
-    width,
-    height,
-    theme,
-    traffic: cluster.traffic(),
-  });
-  return toHeight([...toHeight([], Math.floor((height - lines.length) / 2)), ...rowsFrom(lines)], height);
-}
-
-/** The second offer stands beside the first, or else below it in the place of the progress. An incident is offered if there is room. */
-function offerRows({ first, incident, progress, second }: WelcomeView, width: number, model: TerminalModel): Row[] {
-  const rowOf = (offer: WelcomeOffer | undefined) =>
-    offer?.key && offerRow(offer.key[0], neutralise(offer.key[1]), model);
-  const withOffer = (row: Row, offer: Row | undefined) =>
-    offer && cells(row.text + offer.text) + 3 <= width ? joined(row, '   ', offer) : row;
-  const [main, other] = [rowOf(first) ?? { text: '' }, rowOf(second)];
-  const both = withOffer(main, other);
-  if (other && both === main) return [main, joined(' ', other)];
-  const bar = progress && `${progressBar(progress.done, progress.all, progressCells, model.theme)} ${progress.label}`;
-  return [withOffer(both, rowOf(incident)), { text: bar ?? '' }];
-}
-
-/** @returns all rows of the first screen; they are also shown before Ink is loaded */
-export function welcomeLines(model: TerminalModel, hasOffers = true): string[] {
-  const { state, theme } = model;
-  return [
-    headerLine('', '', state.width, theme),
-    ...welcomeRows(model, hasOffers).map(({ text }) => ` ${text}`),
-    footerRow(model).text,
-  ];
-}
 
 export interface HomeLayout {
   readonly list: PaneView;

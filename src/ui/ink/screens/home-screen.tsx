@@ -5,7 +5,8 @@ import { Header } from '../components/header.tsx';
 import { Lines } from '../components/lines.tsx';
 import { Pane } from '../components/pane.tsx';
 import { useTutor } from '../hooks/use-model.ts';
-import { homeLayout, welcomeLines } from '../parts/home.ts';
+import { homeLayout } from '../parts/home.ts';
+import { welcomeLines } from '../parts/welcome.ts';
 
 export function WelcomeScreen() {
   return <Lines lines={useTutor(welcomeLines)} />;

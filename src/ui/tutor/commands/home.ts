@@ -40,6 +40,13 @@ export function homeCommands(tutor: Tutor) {
     skills: () => tutor.give('skills'),
   };
   return {
+    breakDemo() {
+      const { demo, options, view } = tutor;
+      const flipNext = () => void demo?.opened?.flipNext().then(view.onChange, options.onBug);
+      if (tutor.model().isLoading) return;
+      if (demo && !demo.opened) void tutor.load(demo.open().then(flipNext));
+      else flipNext();
+    },
     incident: () => beginIncident(),
     start: () => (todayOn(tutor.model()) ? tutor.begin(TODAY) : beginNextLesson()),
     today: () => tutor.begin(TODAY),

@@ -57,6 +57,7 @@ const finding: readonly KeyContext[] = ['filter', 'palette'];
 export const keymap: readonly Binding[] = [
   bind('enter', '⏎', 'start', ['welcome']),
   bind('down tab j', '↓', 'list', ['welcome'], 1),
+  bind('x', 'x', 'breakDemo', ['welcome'], 2),
   bind('enter', '⏎', ['choose', 'open'], ['list'], 1),
   bind('v', 'v', 'today', ['list'], 1),
   bind('v', 'v', 'today', ['welcome', 'skills']),
@@ -181,7 +182,8 @@ export const keymap: readonly Binding[] = [
   bind('home end', 'Home End', ['move', 'ends'], scrolling),
   bind('pageup pagedown', 'PgUp PgDn', ['move', 'scroll'], ['anywhere']),
   bind('q esc', 'q', 'close', ['trace', 'why', 'window'], 0),
-  bind('/', '/', ['filter', 'search'], home, 2),
+  bind('/', '/', ['filter', 'search'], ['list'], 2),
+  bind('/', '/', ['filter', 'search'], ['welcome'], 6),
   bind('/', '/', 'filter', ['trace', 'menu', 'window'], 16),
   bind(':', ':', 'palette', withLetters),
   bind('enter', '⏎', 'runMarked', finding, 1),

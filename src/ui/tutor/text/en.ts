@@ -1,6 +1,7 @@
 import { glossaryEnglish } from '../../../lessons/texts/glossary-en.ts';
 import { explainSaveProblem, type SaveProblem } from '../../../platform/save-problem.ts';
 import { whyEnglish } from '../../../shell/why/words-en.ts';
+import { demoEnglish } from '../demo/words.ts';
 import { practiceEnglish } from '../practice/words.ts';
 import type { KeptAside } from '../saving/unopened-session.ts';
 import { skillsEnglish } from '../skills/words.ts';
@@ -37,6 +38,7 @@ export const en = {
     packaging: 'Packaging',
     incidents: 'Incidents',
   } as Record<string, string>,
+  demo: demoEnglish,
   home: {
     sentence: 'A whole Kubernetes cluster runs here: learn it by fixing it.',
     begin: (title: string) => `begin: ${title}`,

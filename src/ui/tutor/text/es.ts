@@ -2,6 +2,7 @@ import { glossarySpanish, spanishNames } from '../../../lessons/texts/glossary-e
 import type { SaveCause } from '../../../platform/save-problem.ts';
 import { traceInSpanish } from '../../../shell/why/trace-es.ts';
 import { whySpanish } from '../../../shell/why/words-es.ts';
+import { demoSpanish } from '../demo/words.ts';
 import { practiceSpanish } from '../practice/words.ts';
 import { skillsSpanish } from '../skills/words.ts';
 import { xraySpanish } from '../xray/words-es.ts';
@@ -48,6 +49,7 @@ export const es: Text = {
     packaging: 'Empaquetado',
     incidents: 'Incidentes',
   },
+  demo: demoSpanish,
   home: {
     sentence: 'Aquí corre un clúster de Kubernetes entero: apréndelo arreglándolo.',
     begin: (title) => `empezar: ${title}`,

@@ -1,7 +1,8 @@
 /** Texts of the tutor in plain lines. They are separate from the others, because only that view loads them. */
 const english = {
   intro:
-    'Press Enter to begin. Or type a number to open a lesson or a list of lessons, b for the first list, s for a cluster of your own, i for an incident, p for a few tasks that find your level, l for Spanish, q to quit.',
+    'Press Enter to begin. Or type a number to open a lesson or a list of lessons, b for the first list, s for a cluster of your own, i for an incident, p for a few tasks that find your level, x to break the cluster of a website and watch it, l for Spanish, q to quit.',
+  demoKey: (offer: string) => `Type x to ${offer}.`,
   atPrompt: 'Type commands for the shell. The word help lists what else you can type.',
   more: 'Only here: :text repeats the step, :goals tells how the goals stand, :changes lists what has changed, :quiet stops the reports of changes, :clock tells the time.',
   needsScreen: 'That needs the full screen. Here, share prints this moment as text.',
@@ -18,7 +19,8 @@ const english = {
 
 const spanish: typeof english = {
   intro:
-    'Pulsa Enter para empezar. O escribe un número para abrir una lección o una lista de lecciones, b para volver a la primera lista, s para un clúster propio, i para un incidente, p para unas tareas que averiguan tu nivel, l para inglés, q para salir.',
+    'Pulsa Enter para empezar. O escribe un número para abrir una lección o una lista de lecciones, b para volver a la primera lista, s para un clúster propio, i para un incidente, p para unas tareas que averiguan tu nivel, x para romper el clúster de un sitio web y observarlo, l para inglés, q para salir.',
+  demoKey: (offer) => `Escribe x para ${offer}.`,
   atPrompt: 'Escribe comandos para la shell. La palabra ayuda dice qué más puedes escribir.',
   more: 'Solo aquí: :text repite el paso, :goals dice cómo van los objetivos, :changes dice qué cambió, :quiet calla los avisos de cambios, :clock da la hora.',
   needsScreen: 'Eso necesita la pantalla completa. Aquí, share imprime este momento como texto.',

@@ -92,6 +92,7 @@ export const promptEnglish = {
     beatBack: 'beat before',
     beatForward: 'next beat',
     blank: 'black screen',
+    breakDemo: 'break',
     cancelFind: 'cancel',
     certificate: 'lessons for an exam',
     checkpoint: 'next part',

@@ -89,6 +89,7 @@ export const promptSpanish: typeof promptEnglish = {
     beatBack: 'retroceder',
     beatForward: 'avanzar',
     blank: 'pantalla en negro',
+    breakDemo: 'romper',
     cancelFind: 'cancelar',
     certificate: 'lecciones para un examen',
     checkpoint: 'parte siguiente',

@@ -1,4 +1,4 @@
-/** The cluster of the first screen and the sandbox, and its saved file. The cluster stands still while a lesson is open. */
+/** The cluster of the sandbox, and its saved file. The cluster stands still while a lesson is open. */
 import type { World } from '../../../sim/cluster/world.ts';
 import type { TutorOptions } from '../options.ts';
 import { type LastCluster, openLastCluster } from '../saving/last-cluster.ts';
@@ -52,8 +52,6 @@ export class Sandbox {
   /** Call when the learner first gets a prompt in this cluster. @returns the saved file, if it had to be set aside */
   claimFile(): KeptAside | undefined {
     const { platform, progressPath, sandboxName = lastMoment } = this.#options;
-    // The first screen runs fast; the sandbox runs at 1×, so that a fault is visible before the cluster repairs it.
-    this.cluster.setSpeed(1);
     const aside = keepLastAside(platform.files, this.#directory);
     this.#file?.leaveCopy();
     this.#file ??= openLastCluster(platform.files, progressPath, sandboxName, (name) => this.#copies.push(name));

@@ -12,13 +12,13 @@ export interface Site {
   readonly dispatcher: Dispatcher;
   /** @returns undefined outside a room */
   follower(): Follower | undefined;
-  loadDemo(): Promise<Demo>;
   open(link: Link): void;
 }
 
 export function performOnPage(action: PageAction, site: Site): void {
   const { dispatcher, tutor } = site;
-  const changeDemo = (change: (demo: Demo) => unknown) => void site.loadDemo().then(change).then(tutor.view.onChange);
+  const changeDemo = (change: (demo: Demo) => unknown) =>
+    void tutor.demo?.open().then(change).then(tutor.view.onChange);
   dispatcher.dismissMessage();
   if (action.kind !== 'field' && action.kind !== 'submit' && action.kind !== 'close') leaveField(tutor);
   if (action.kind === 'open') site.open(action.link);

@@ -3,8 +3,7 @@
 import { readBuildOutput } from '../../../lessons/start/build-output.ts';
 import { areLazyFilesLoaded, loadLazyFiles } from '../../../platform/lazy-files.ts';
 import { openTabLines } from '../../plain/plain-tab.ts';
-import { noCluster } from '../../tutor/cluster/static-cluster.ts';
-import { type Demo, type DemoViews, openDemo } from '../../tutor/demo/demo.ts';
+import type { DemoViews } from '../../tutor/demo/demo.ts';
 import { DEMO_ASSET } from '../../tutor/demo/demo-world.ts';
 import { Dispatcher } from '../../tutor/input/dispatcher.ts';
 import { textInSight } from '../../tutor/input/text-in-sight.ts';
@@ -74,8 +73,6 @@ class HtmlTutor implements Site {
   /** Resolves when all actions so far are carried out. */
   #queue = Promise.resolve();
   #handledActions = 0;
-  #demo: Demo | undefined;
-  #openingDemo: Promise<Demo> | undefined;
   /** Until the linked lesson is open, the page shows its static first step. */
   #isStarting = true;
 
@@ -113,17 +110,6 @@ class HtmlTutor implements Site {
     goTo(link, this.tutor, this.#places);
   }
 
-  loadDemo(): Promise<Demo> {
-    this.#openingDemo ??= openDemo(this.tutor.options.platform.files).then((demo) => {
-      this.#demo = demo;
-      // A view model keeps its cluster until the next event.
-      this.tutor.send({ type: 'frame.requested' });
-      this.draw(true);
-      return demo;
-    });
-    return this.#openingDemo;
-  }
-
   #viewPort(): ViewPort {
     return {
       pages: () => [0],
@@ -135,7 +121,6 @@ class HtmlTutor implements Site {
       hidesCluster: ({ overlay, screen }) => (screen === 'list' || screen === 'skills') && !overlay,
       onChange: () => this.draw(false),
       onLoaded: () => this.draw(true),
-      welcomeCluster: () => this.#demo?.cluster ?? noCluster,
       commands: {
         ...this.#clockHolder.commands,
         copy: () => this.#copy(),
@@ -168,12 +153,12 @@ class HtmlTutor implements Site {
   }
 
   #home(): Home {
-    void this.loadDemo();
-    const { options, state } = this.tutor;
+    const { demo, options, state } = this.tutor;
     const { language } = state;
+    void demo?.open();
     const view =
-      this.#demo?.view(language) ?? (readBuildOutput(options.platform.files, DEMO_ASSET) as DemoViews)[language];
-    const cluster = areLazyFilesLoaded() ? this.#demo?.cluster : undefined;
+      demo?.opened?.view(language) ?? (readBuildOutput(options.platform.files, DEMO_ASSET) as DemoViews)[language];
+    const cluster = areLazyFilesLoaded() ? demo?.opened?.cluster : undefined;
     return homeOf(view, this.#model(), language, this.#pixels, cluster);
   }
 

@@ -1,0 +1,80 @@
+/** Lays out the first screen: the offers, the stage with a website, and the key that breaks its cluster. */
+import { demoKeyOf } from '../../tutor/demo/demo-key.ts';
+import { demoSpeed } from '../../tutor/demo/demo-world.ts';
+import { cells, neutralise, wrap } from '../../tutor/line.ts';
+import { type WelcomeOffer, type WelcomeView, welcomeOf } from '../../tutor/views/welcome.ts';
+import { drawPanorama } from '../panorama/draw-panorama.ts';
+import { joined, type Row, rowsFrom, toHeight } from '../rows.ts';
+import type { TerminalModel } from '../terminal-model.ts';
+import { footerRow } from './footer.ts';
+import { headerLine } from './header.ts';
+import { offerRow } from './offers.ts';
+import { progressBar } from './progress-bar.ts';
+
+const progressCells = 20;
+/** From these heights on, the offers have two rows, the key keeps its rows while they are empty, and blank rows separate the parts. */
+const heightFor = { secondOffer: 14, fixedRows: 20, spaces: 30 };
+const keyRowCount = 3;
+
+/** @returns all rows of the first screen; they are also shown before Ink is loaded */
+export function welcomeLines(model: TerminalModel, hasOffers = true): string[] {
+  const { state, text, theme } = model;
+  const speed = theme.paint('dim', text.demo.speed(demoSpeed));
+  return [
+    headerLine('', speed, state.width, theme),
+    ...welcomeRows(model, hasOffers).map(({ text }) => ` ${text}`),
+    footerRow(model).text,
+  ];
+}
+
+/** @param hasOffers  false leaves the rows of the offers empty, for somebody who returns */
+export function welcomeRows(model: TerminalModel, hasOffers = true): Row[] {
+  const { state } = model;
+  const width = state.width - 2;
+  const space = toHeight([], state.height >= heightFor.spaces ? 1 : 0);
+  const above = [...space, ...topRows(model, width, hasOffers).flatMap((rows) => [...rows, ...space])];
+  const below = [...space, ...keyRows(model, width), ...space];
+  const height = Math.max(0, state.height - 2 - above.length - below.length);
+  return toHeight([...above, ...panoramaRows(model, width, height), ...below], state.height - 2);
+}
+
+/** A new learner first reads what this is, and somebody who returns what to do today. */
+function topRows(model: TerminalModel, width: number, hasOffers: boolean): Row[][] {
+  const { state, text, theme } = model;
+  const view = hasOffers ? welcomeOf(model, text) : undefined;
+  const offers = toHeight(view ? offerRows(view, width, model) : [], state.height >= heightFor.secondOffer ? 2 : 1);
+  // A small terminal needs these rows to say what the key did.
+  if (state.height < heightFor.fixedRows && model.lastFlip?.()) return [offers];
+  const sentence = (style: 'bold' | 'dim') =>
+    rowsFrom(wrap(text.home.sentence, width).map((line) => theme.paint(style, line)));
+  return view && !view.progress ? [sentence('bold'), offers] : [offers, sentence('dim')];
+}
+
+/** The second offer stands beside the first, or else below it in the place of the progress. An incident is offered if there is room. */
+function offerRows({ first, incident, progress, second }: WelcomeView, width: number, model: TerminalModel): Row[] {
+  const rowOf = (offer: WelcomeOffer | undefined) =>
+    offer?.key && offerRow(offer.key[0], neutralise(offer.key[1]), model);
+  const withOffer = (row: Row, offer: Row | undefined) =>
+    offer && cells(row.text + offer.text) + 3 <= width ? joined(row, '   ', offer) : row;
+  const [main, other] = [rowOf(first) ?? { text: '' }, rowOf(second)];
+  const both = withOffer(main, other);
+  if (other && both === main) return [main, joined(' ', other)];
+  const bar = progress && `${progressBar(progress.done, progress.all, progressCells, model.theme)} ${progress.label}`;
+  return [withOffer(both, rowOf(incident)), { text: bar ?? '' }];
+}
+
+/** @returns exactly `height` rows, with the panorama in their middle */
+function panoramaRows({ cluster, state, theme }: TerminalModel, width: number, height: number): Row[] {
+  const lines = drawPanorama(cluster.panorama(state.language), { width, height, theme, traffic: cluster.traffic() });
+  return toHeight([...toHeight([], Math.floor((height - lines.length) / 2)), ...rowsFrom(lines)], height);
+}
+
+/** What the key does next, and the command and the sentence of its last press. */
+function keyRows(model: TerminalModel, width: number): Row[] {
+  const { state, text, theme } = model;
+  const { done, offer } = demoKeyOf(model.lastFlip?.(), text);
+  const command = done ? wrap(`$ ${done.line}`, width) : [];
+  const sentence = done ? wrap(done.sentence, width).map((line) => theme.paint('bold', line)) : [];
+  const rows = [...rowsFrom([...command, ...sentence]), offerRow('x', offer, model)];
+  return [...toHeight([], state.height >= heightFor.fixedRows ? keyRowCount - rows.length : 0), ...rows];
+}

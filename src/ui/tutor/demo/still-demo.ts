@@ -1,0 +1,22 @@
+/** The demo's first moment as the build has drawn it. It needs no simulator. */
+import { readBuildOutput } from '../../../lessons/start/build-output.ts';
+import type { Files } from '../../../platform/files.ts';
+import { noCluster } from '../cluster/static-cluster.ts';
+import type { Panorama } from '../panorama/panorama.ts';
+import type { Language } from '../text/language.ts';
+import type { ClusterProvider } from '../view.ts';
+
+export const STILL_DEMO_ASSET = 'first-screen.json';
+
+type Panoramas = Readonly<Partial<Record<Language, Panorama>>>;
+
+export function stillDemo(files: Files): ClusterProvider {
+  let built: Panoramas | undefined;
+  return {
+    ...noCluster,
+    panorama(language) {
+      built ??= (readBuildOutput(files, STILL_DEMO_ASSET) as Panoramas | undefined) ?? {};
+      return built[language] ?? noCluster.panorama(language);
+    },
+  };
+}
