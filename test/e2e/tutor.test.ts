@@ -37,7 +37,7 @@ test('the learner fixes the first lesson, and progress is saved', async () => {
   const home = mkdtempSync(join(tmpdir(), 'k8sd-e2e-'));
   const app = open([], home);
   await app.sees('Enter ▸ begin: Nobody home');
-  await app.sees(/╭ node-3 ─/, 30_000);
+  await app.sees(/Service web[\s\S]*node-3/);
   app.press('enter');
   await app.sees('1/6 · ', 30_000);
   app.enters('next');
@@ -80,12 +80,15 @@ test('in the sandbox, a component can be inspected, and time paused, stepped and
   writeFileSync(join(home, 'k8s-descompuesto/progress.json'), '{"version":');
   const app = open(['--lang', 'es'], home, { width: 100, height: 30 });
   await app.sees('progress.json.damaged-1');
-  await app.sees(/╭ node-3 ─/, 30_000);
+  app.press('x');
+  await app.sees('$ fault inject power node-', 30_000);
   app.press('s');
   await app.sees('kubernetes-admin@laptop:~$');
   app.type('echo hola | tr a-z A-Z');
   app.press('enter');
-  await app.sees('HOLA', 15_000);
+  await app.sees('HOLA', 30_000);
+  app.enters('kubectl get nodes,services -o name | xargs');
+  await app.sees(/node\/node-3 service\/kubernetes *$/m, 15_000);
   app.enters('radiografía etcd');
   await app.sees(/cp-1\/etcd +● leader[\s\S]*◆ cp-1 líder/);
   app.enters('pausa');
@@ -102,6 +105,8 @@ test('a lesson works in plain lines, for a screen reader', async () => {
   const home = mkdtempSync(join(tmpdir(), 'k8sd-e2e-'));
   const app = open(['--screen-reader'], home, { width: 100, height: 40 });
   await app.sees('1. Nobody home.');
+  app.enters('x');
+  await app.sees(/\$ fault inject power node-[\s\S]*Type x to switch node-\d on again/, 30_000);
   app.type('s');
   app.press('enter');
   await app.sees('kubernetes-admin@laptop:~$');

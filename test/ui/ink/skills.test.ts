@@ -25,6 +25,7 @@ function open(changes: Partial<LessonProvider> = { overview: returningLearner })
 test("somebody who returns gets today's practice on Enter, and the next lesson on a key of its own", () => {
   const { app, begun } = open();
   expect(app.screen()).toMatch(/Enter ▸ today: \d exercises?, \d minutes\s+n ▸ next lesson: Losing the leader/);
+  expect(app.screen().split('\n')[1]).toContain('Enter ▸ today');
   app.press('enter', 'n', 'v');
   app.click('next lesson');
   expect(begun).toEqual(['practice', 'etcd-quorum', 'practice', 'etcd-quorum']);

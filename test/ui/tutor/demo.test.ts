@@ -1,6 +1,7 @@
-/** The switches of the site's first page, and what follows from them. */
+/** The switches of the first screen and of the site's first page, and what follows from them. */
 import { expect, test } from 'vitest';
 import { type Demo, openDemo } from '../../../src/ui/tutor/demo/demo.ts';
+import { openFake } from '../ink/open-fake.ts';
 
 function after(seconds: number, { cluster, view }: Demo) {
   cluster.letPass(seconds * 1_000_000);
@@ -80,4 +81,35 @@ test("without kube-proxy a wire stays on a deleted pod, and the visitor's reques
   expect([...endsOf(false)]).toEqual(gone);
   expect(endsOf(true)).toEqual(new Set(wires.filter(({ health }) => health === 'good').map(({ to }) => to)));
   expect(demo.view('en').picture.proxy).toMatchObject({ id: 'cp-1/kube-proxy', word: 'old rules', detail: 'frozen' });
+});
+
+test("the terminal's first screen serves the website, and one key breaks and fixes a node and the API server", async () => {
+  const demo = await openDemo();
+  const app = openFake({ openDemo: async () => demo });
+  await app.sees(/^ visitor .*\d+ ok[\s\S]*x ▸ switch a node off/m);
+  const press = async (sentence: RegExp, seconds: number) => {
+    app.press('x');
+    await app.sees(sentence);
+    const { fails, healthOf } = after(seconds, demo);
+    return [fails, demo.cluster.faults.broken().length, healthOf('cp-1/kube-apiserver')];
+  };
+  expect(await press(/\$ fault inject power (node-\d) *\n \1 has no power/, 20)).toEqual([true, 1, 'good']);
+  expect(await press(/\$ fault heal 1 *\n node-\d has power again/, 90)).toEqual([false, 0, 'good']);
+  expect(await press(/The API server is removed/, 40)).toEqual([false, 0, 'broken']);
+  expect(await press(/The manifest is back.*\n x ▸ switch a node off/, 40)).toEqual([false, 0, 'good']);
+});
+
+test('the menu and the sandbox never get the cluster of the first screen', async () => {
+  const demo = await openDemo();
+  const { press, tutor } = openFake({ openDemo: async () => demo });
+  await tutor.demo?.open();
+  const names = new Map([
+    [demo.cluster, 'demo'],
+    [tutor.sandbox.cluster, 'sandbox'],
+  ]);
+  const clusters = ['S', 'q', 's'].map((key) => {
+    press(key);
+    return names.get(tutor.model().cluster);
+  });
+  expect(clusters).toEqual(['sandbox', 'demo', 'sandbox']);
 });
