@@ -10,7 +10,7 @@ export type Style =
   | 'bold'
   | 'border'
   | 'borderFocused'
-  /** Solid, as are `failure`, `muted`, `notice` and `success`. */
+  /** Solid, as are `failure`, `notice` and `success`. */
   | 'caution'
   | 'code'
   | 'dim'
@@ -20,7 +20,6 @@ export type Style =
   | 'info'
   | 'italic'
   | 'key'
-  | 'muted'
   | 'notice'
   /** Black on white with any terminal palette. */
   | 'paper'
@@ -82,7 +81,6 @@ const coloured: Readonly<Record<Style, Sgr>> = {
   info: ['34', '39'],
   italic: ['3', '23'],
   key: ['1', '22'],
-  muted: ['2;7', '27;22'],
   notice: ['1;7;34', '39;27;22'],
   paper: ['30;107', '39;49'],
   selected: ['7', '27'],
@@ -147,6 +145,7 @@ const asciiFor: Readonly<Record<string, string>> = {
   '✓': 'v',
   '◆': '*',
   '▸': '>',
+  '↔': '-',
   '▾': 'v',
   '→': '>',
   '←': '<',

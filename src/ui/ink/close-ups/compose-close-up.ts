@@ -5,7 +5,7 @@ import type { PaneSize } from '../parts/pane.ts';
 import type { TabLines } from '../parts/xray/tab-lines.ts';
 import { healthStyle, type Theme } from '../theme.ts';
 import { drawController } from './controller.ts';
-import { drawEtcd, drawSmallEtcd } from './etcd.ts';
+import { drawEtcd } from './etcd.ts';
 import { drawKubelet } from './kubelet.ts';
 import { drawPacket } from './packet.ts';
 import { drawScheduler } from './scheduler.ts';
@@ -36,34 +36,12 @@ export function composeCloseUp(closeUp: CloseUp, size: PaneSize, theme: Theme): 
   };
 }
 
-/** Only the headline and the drawing, for the rows below a scene. @returns exactly `height` lines */
-export function compactCloseUp(closeUp: CloseUp, { width: all, height }: PaneSize, theme: Theme): string[] {
-  const width = Math.min(widest, all);
-  const [title = '', ...more] = hanging(closeUp.headline, width, theme, (line) => theme.paint('bold', line));
-  const room = { width, height: height - 2 - more.length };
-  const drawing = drawSmall(closeUp, room, theme);
-  const dense = drawing.length > room.height ? drawing.filter((line) => line.trim() !== '') : drawing;
-  // The rule gives way to the drawing.
-  const lines = [
-    ...(dense.length > room.height ? [] : [theme.paint('border', '─'.repeat(width))]),
-    title,
-    ...more,
-    ...dense,
-  ];
-  const margin = ' '.repeat(Math.floor((all - width) / 2));
-  return Array.from({ length: height }, (_, y) => `${margin}${clip(lines[y] ?? '', width)}`);
-}
-
 /** The headline and as much of the drawing as the rows of a scene hold. */
 export function closeUpInScene(closeUp: CloseUp, { width, height }: PaneSize, theme: Theme): string[] {
   const title = hanging(closeUp.headline, width, theme, (line) => theme.paint('bold', line));
-  const drawing = drawSmall(closeUp, { width, height: height - title.length }, theme);
+  const room = { width, height: height - title.length };
+  const drawing = closeUp.of === 'packet' ? drawPacket(closeUp, room, theme, true) : draw(closeUp, room, theme);
   return [...title, ...drawing.filter((line) => line.trim() !== '')].slice(0, height).map((line) => clip(line, width));
-}
-
-function drawSmall(closeUp: CloseUp, room: PaneSize, theme: Theme): string[] {
-  if (closeUp.of === 'etcd') return drawSmallEtcd(closeUp, room, theme);
-  return closeUp.of === 'packet' ? drawPacket(closeUp, room, theme, true) : draw(closeUp, room, theme);
 }
 
 function draw(closeUp: CloseUp, room: PaneSize, theme: Theme): string[] {
@@ -82,7 +60,12 @@ function draw(closeUp: CloseUp, room: PaneSize, theme: Theme): string[] {
 }
 
 /** Wraps a statement beside its glyph. */
-function hanging({ health, text }: Statement, width: number, theme: Theme, paint: (line: string) => string): string[] {
+export function hanging(
+  { health, text }: Statement,
+  width: number,
+  theme: Theme,
+  paint: (line: string) => string,
+): string[] {
   return wrap(neutralise(text), width - 2).map((line, at) => {
     const painted = health === 'broken' ? theme.paint(healthStyle[health], paint(line)) : paint(line);
     return `${at === 0 ? theme.glyph(health) : ' '} ${painted}`;

@@ -2,23 +2,23 @@
 import type { EtcdCloseUp, LogCell, Member, Wire } from '../../tutor/close-ups/close-up.ts';
 import { notableEntries } from '../../tutor/close-ups/notable-entries.ts';
 import { glyphs } from '../../tutor/health.ts';
-import { cells, clip, toWidth } from '../../tutor/line.ts';
+import { cells, toWidth } from '../../tutor/line.ts';
 import { Canvas, cellsAlong, type Point } from '../canvas.ts';
 import type { PaneSize } from '../parts/pane.ts';
-import { healthStyle, type Style, solidStyle, type Theme } from '../theme.ts';
-import { flow, ink, row, widthOf } from './shapes.ts';
+import { healthStyle, type Style, type Theme } from '../theme.ts';
+import { flow, ink, widthOf } from './shapes.ts';
 
 const boxHeight = 4;
 const boxWidth = 29;
 
-const wireStyles: Readonly<Record<Wire['state'], Style>> = {
+export const wireStyles: Readonly<Record<Wire['state'], Style>> = {
   cut: 'bad',
   dead: 'border',
   idle: 'border',
   leads: 'info',
   vote: 'warn',
 };
-const marks: Readonly<Record<LogCell['state'], readonly [string, Style]>> = {
+export const logMarks: Readonly<Record<LogCell['state'], readonly [string, Style]>> = {
   committed: ['■', 'good'],
   written: ['□', 'warn'],
   conflict: ['✗', 'bad'],
@@ -35,50 +35,6 @@ export function drawEtcd(etcd: EtcdCloseUp, { width, height }: PaneSize, theme: 
   const rest = height - top.length;
   const gap = rest > count + 3 ? [''] : [];
   return [...top, ...gap, ...logs(etcd, { width, height: rest - gap.length }, theme)];
-}
-
-const smallRing = { width: 38, member: 17 };
-
-/** The ring beside the logs, in few rows. */
-export function drawSmallEtcd(etcd: EtcdCloseUp, { width, height }: PaneSize, theme: Theme): string[] {
-  const { members, wires, majority } = etcd;
-  if (members.length !== 3 || height < 5 || width < 2 * smallRing.width)
-    return drawEtcd(etcd, { width, height }, theme);
-  const bottom = Math.min(height, 7) - 2;
-  const canvas = new Canvas(smallRing.width, bottom + 2);
-  const corners: Point[] = [
-    { x: 18, y: 0 },
-    { x: 31, y: bottom },
-    { x: 5, y: bottom },
-  ];
-  for (const { from, to, state } of wires) {
-    const [a, b] = [corners[Math.min(from, to)], corners[Math.max(from, to)]];
-    if (a && b) canvas.line([a, { x: b.x, y: a.y }, b], wireStyles[state], state === 'cut' || state === 'dead');
-  }
-  const centred = ({ x, y }: Point, text: string, style: Style) =>
-    canvas.write(Math.max(0, x - Math.floor(cells(text) / 2)), y, text, style, smallRing.member + 6);
-  for (const [at, member] of members.entries()) {
-    const { x, y } = corners[at] ?? { x: 0, y: 0 };
-    centred({ x, y }, ` ${titleOf(member)} `, member.isLeader ? 'notice' : (solidStyle[member.health] ?? 'muted'));
-    centred({ x, y: y + 1 }, member.role, styleOf(member));
-  }
-  centred({ x: 18, y: Math.ceil((bottom + 1) / 2) }, majority.text, healthStyle[majority.health]);
-  const room = { width: width - smallRing.width - 1, height };
-  return row([canvas.rows(theme), smallLogs(etcd, room, theme)]);
-}
-
-/** The end of each member's log, and the newest entries. */
-function smallLogs({ members, entries, logTitle }: EtcdCloseUp, { width, height }: PaneSize, theme: Theme): string[] {
-  const nameWidth = widthOf(members.map(({ name }) => ink(theme, undefined, name)));
-  const rows = members.map(({ name, cells: own, progress }) => {
-    const boxes = own.slice(-8).map(({ state }) => theme.paint(marks[state][1], marks[state][0]));
-    const remark = ink(theme, progress.health === 'good' ? 'dim' : healthStyle[progress.health], progress.text);
-    return `${toWidth(ink(theme, undefined, name), nameWidth)} ${boxes.join(' ')}  ${remark}`;
-  });
-  const newest = notableEntries(entries, height - rows.length - 1).map((at) =>
-    ink(theme, 'dim', `${entries[at]?.index} ${entries[at]?.what}`),
-  );
-  return [theme.paint('bold', logTitle), ...rows, ...newest].map((line) => clip(line, width));
 }
 
 function styleOf({ isLeader, health }: Member): Style {
@@ -189,7 +145,7 @@ function logs(
       at === committed && (at > first || own[at - 1]?.state === 'committed') ? theme.paint('bold', '┃') : ' ';
     const boxes = own
       .slice(first)
-      .map(({ state }, at) => `${bar(first + at)}${theme.paint(marks[state][1], marks[state][0])}`);
+      .map(({ state }, at) => `${bar(first + at)}${theme.paint(logMarks[state][1], logMarks[state][0])}`);
     const remark =
       progress.health === 'good' ? ink(theme, 'dim', progress.text) : theme.state(progress.health, progress.text);
     return `${toWidth(ink(theme, isLeader ? 'info' : undefined, name), nameWidth)}${boxes.join('')}${bar(own.length)} ${remark}`;
@@ -198,7 +154,7 @@ function logs(
     .filter(
       (state) => state !== 'conflict' || members.some((member) => member.cells.some((cell) => cell.state === state)),
     )
-    .map((state) => `${theme.paint(marks[state][1], marks[state][0])} ${theme.paint('dim', legend[state])}`);
+    .map((state) => `${theme.paint(logMarks[state][1], logMarks[state][0])} ${theme.paint('dim', legend[state])}`);
   const [key] = flow(
     [...signs, `${theme.paint('bold', '┃')} ${theme.paint('dim', legend.commit)}`],
     width - nameWidth - 1,

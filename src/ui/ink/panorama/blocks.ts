@@ -1,27 +1,46 @@
-/** The shapes of the panorama in characters. A running component is a solid block, and an absent component is a dashed outline. */
+/** The shapes of the stage. The subject and the trouble are solid, the rest is an outline, and what is absent leaves a dashed, empty place. */
 import { cells, clip } from '../../tutor/line.ts';
 import type { Thing } from '../../tutor/panorama/panorama.ts';
 import type { Canvas } from '../canvas.ts';
 import { type Style, solidStyle } from '../theme.ts';
-import type { RowSpace, Sketch } from './sketch.ts';
+import type { RowSpace } from './sketch.ts';
 
 export interface Area extends RowSpace {
   readonly height: number;
 }
 
-function solidOf({ health, isLit }: Thing): Style {
-  return (isLit && solidStyle[health]) || 'muted';
-}
+export type Look = Pick<Thing, 'health' | 'isLit' | 'isRemoved'>;
+
+/** In a narrower area, an outline would leave no room for a sign. */
+const narrowestOutline = 3;
 
 export const middleOf = ({ x, width }: Pick<Area, 'x' | 'width'>): number => x + Math.floor(width / 2);
 
+/** @returns the first text that fits, or else the last one cut */
+function firstThatFits(texts: readonly string[], width: number): string {
+  return texts.find((each) => cells(each) <= width) ?? clip(texts.at(-1) ?? '', width);
+}
+
 /** Writes the first text that fits, or else the last one cut. */
 export function writeCentred(canvas: Canvas, { x, y, width }: RowSpace, style: Style, ...texts: string[]): void {
-  const text = texts.find((each) => cells(each) <= width) ?? clip(texts.at(-1) ?? '', width);
+  const text = firstThatFits(texts, width);
   canvas.write(x + Math.floor((width - cells(text)) / 2), y, text, style, width);
 }
 
-export function drawOutline(canvas: Canvas, { x, y, width, height }: Area, style: Style): void {
+/** Writes a text with a space at each end, if there is room for that. */
+export function writeLabel(canvas: Canvas, space: RowSpace, style: Style, ...texts: string[]): void {
+  const text = firstThatFits(texts, space.width);
+  if (text !== '') writeCentred(canvas, space, style, ` ${text} `, text);
+}
+
+/** Divides a row into equal columns with a gap between them, and centres them. */
+export function columnsIn({ x, width }: Pick<Area, 'x' | 'width'>, count: number, widest = width, gap = 1) {
+  const step = Math.min(widest + gap, Math.floor((width + gap) / Math.max(1, count)));
+  const left = x + Math.floor((width + gap - step * count) / 2);
+  return (index: number): Pick<Area, 'x' | 'width'> => ({ x: left + index * step, width: step - gap });
+}
+
+export function drawEmptyPlace(canvas: Canvas, { x, y, width, height }: Area, style: Style): void {
   const inner = Math.max(0, width - 2);
   for (let row = 0; row < height; row++) {
     const [left, fill, right] = height === 1 ? '┆ ┆' : row === 0 ? '╭╌╮' : row === height - 1 ? '╰╌╯' : '┆ ┆';
@@ -29,17 +48,28 @@ export function drawOutline(canvas: Canvas, { x, y, width, height }: Area, style
   }
 }
 
+export function fill(canvas: Canvas, { x, y, width, height }: Area, style: Style): void {
+  for (let row = 0; row < height; row++) canvas.write(x, y + row, ' '.repeat(Math.max(0, width)), style);
+}
+
 /** @param texts  the longest first */
-export function drawBlock(sketch: Sketch, thing: Thing, area: Area, ...texts: string[]): void {
-  const { canvas } = sketch;
+export function drawBlock(canvas: Canvas, look: Look, area: Area, ...texts: string[]): void {
   const { x, y, width, height } = area;
   const middle = { x, y: y + Math.floor((height - 1) / 2), width };
-  if (thing.isRemoved) {
-    drawOutline(canvas, area, 'bold');
-    writeCentred(canvas, { ...middle, x: x + 1, width: width - 2 }, 'bold', ...texts);
+  const inner = width < narrowestOutline ? middle : { ...middle, x: x + 1, width: width - 2 };
+  const solid = look.isLit ? solidStyle[look.health] : undefined;
+  if (look.isRemoved) {
+    drawEmptyPlace(canvas, area, 'bad');
+    writeLabel(canvas, inner, 'failure', ...texts);
+  } else if (solid) {
+    fill(canvas, area, solid);
+    writeCentred(canvas, middle, solid, ...texts);
+  } else if (height > 1 && width >= narrowestOutline) {
+    canvas.frame(x, y, width, height);
+    writeLabel(canvas, inner, look.isLit ? 'bold' : 'dim', ...texts);
   } else {
-    for (let row = 0; row < height; row++) canvas.write(x, y + row, ' '.repeat(Math.max(0, width)), solidOf(thing));
-    writeCentred(canvas, middle, solidOf(thing), ...texts);
+    const text = firstThatFits(texts, width);
+    canvas.write(x, middle.y, cells(text) + 2 <= width ? `[${' '.repeat(width - 2)}]` : '', 'border');
+    writeCentred(canvas, middle, look.isLit ? 'bold' : 'dim', text);
   }
-  sketch.places.set(thing.key, middle);
 }

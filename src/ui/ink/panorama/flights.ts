@@ -15,7 +15,6 @@ export function drawMessages(sketch: Sketch, traffic: TrafficView): void {
     const done = way.slice(0, Math.max(2, Math.ceil(progress * way.length)));
     highlight(sketch, done, 'accent');
     drawHead(sketch, done, 'heading');
-    for (const end of [hop.from, hop.to]) underline(sketch, end);
   }
 }
 
@@ -51,11 +50,4 @@ function drawHead({ canvas }: Sketch, way: readonly Point[], style: Style): void
   const [before, cell] = way.filter((each) => canvas.hasLine(each)).slice(-2);
   if (before && cell)
     canvas.put(cell.x, cell.y, heads[`${Math.sign(cell.x - before.x)},${Math.sign(cell.y - before.y)}`] ?? '▸', style);
-}
-
-/** Highlights a sender or a receiver: its own label, or that of its component or node. */
-function underline({ canvas, places }: Sketch, id: string): void {
-  const [host, program = ''] = id.split('/');
-  const place = places.get(id) ?? places.get(program) ?? places.get(`node/${host}`);
-  if (place) canvas.tint(place.x, place.y, place.width, 'selected');
 }

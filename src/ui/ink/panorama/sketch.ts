@@ -1,12 +1,10 @@
-/** The panorama while it is being drawn: the canvas, the places of its things, and the ways along which messages travel. */
+/** The panorama while it is being drawn: the canvas, and the ways along which messages and requests travel. */
 import type { Words } from '../../tutor/panorama/words.ts';
 import type { Canvas, Point } from '../canvas.ts';
 
 export interface Sketch {
   readonly canvas: Canvas;
   readonly words: Words;
-  /** Where the name of each thing is written, by its key. */
-  readonly places: Map<string, RowSpace>;
   /** From a part, a node (`node/node-2`) or `laptop` to the API server, as corner points. */
   readonly ways: Map<string, readonly Point[]>;
   /** From the Service to each pod, by the pod's key. */

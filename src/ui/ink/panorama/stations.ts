@@ -1,94 +1,98 @@
 /** A component of the control plane in the panorama: a box with its copies, or with the pods that wait for it. */
 
 import { glyphs } from '../../tutor/health.ts';
-import { type Component, type Copy, isTrouble } from '../../tutor/panorama/panorama.ts';
+import { type Component, type Copy, isTrouble, type Link } from '../../tutor/panorama/panorama.ts';
 import type { Station } from '../../tutor/panorama/places.ts';
-import { healthStyle } from '../theme.ts';
-import { type Area, drawBlock, drawOutline, middleOf, writeCentred } from './blocks.ts';
+import type { Canvas } from '../canvas.ts';
+import { healthStyle, solidStyle } from '../theme.ts';
+import { type Area, columnsIn, drawBlock, drawEmptyPlace, middleOf, writeCentred, writeLabel } from './blocks.ts';
 import { drawPod } from './nodes.ts';
-import type { RowSpace, Sketch } from './sketch.ts';
+import type { Sketch } from './sketch.ts';
 
-const copyWidth = 5;
+const widestCopy = 8;
+const memberWidth = 5;
 
 function copySign({ health, isLeader, isRemoved }: Copy): string {
-  return isRemoved ? '◌' : isLeader && health === 'good' ? '◆' : glyphs[health];
+  return isRemoved ? glyphs.broken : isLeader && health === 'good' ? '◆' : glyphs[health];
 }
 
-export function drawStation(sketch: Sketch, station: Station, area: Area): void {
-  const { canvas } = sketch;
+export function drawStation({ canvas, words }: Sketch, station: Station, links: readonly Link[], area: Area): void {
   const { backlog, component } = station;
   const { copies, health, isLit, isRemoved, name, word } = component;
   const { x, y, width, height } = area;
   if (height === 1) {
-    const texts = isRemoved ? [sketch.words.without(name)] : [`${name} ${copies.map(copySign).join('')}`];
-    drawBlock(sketch, component, area, ...texts, name);
+    const texts = isRemoved ? [words.without(name)] : [`${name} ${copies.map(copySign).join('')}`];
+    drawBlock(canvas, component, area, ...texts, name);
     return;
   }
-  if (isRemoved) drawOutline(canvas, area, 'bold');
+  if (isRemoved) drawEmptyPlace(canvas, area, 'bad');
   else canvas.frame(x, y, width, height, isTrouble(component) ? healthStyle[health] : isLit ? 'accent' : 'border');
-  const used = canvas.write(x + 1, y, name.length + 4 <= width ? ` ${name} ` : name, isLit ? 'bold' : 'dim', width - 2);
-  sketch.places.set(component.key, { x: x + 1, y, width: used });
+  canvas.write(x + 1, y, name.length + 4 <= width ? ` ${name} ` : name, isLit ? 'bold' : 'dim', width - 2);
   const inner = { x: x + 1, y: y + 1, width: width - 2, height: height - 2 };
   const foot = { ...inner, y: y + height - 1 };
-  if (backlog !== '' && inner.height === 1) writeCentred(canvas, foot, 'warn', ` ${backlog} `, backlog);
-  else if (isRemoved) writeCentred(canvas, foot, 'bold', ` ${word} `);
-  else if (isTrouble(component)) writeCentred(canvas, foot, health === 'broken' ? 'failure' : 'warn', ` ${word} `);
+  if (backlog !== '' && inner.height === 1) writeLabel(canvas, foot, 'caution', backlog);
+  else if (isRemoved) writeLabel(canvas, backlog === '' ? middleRowOf(area) : foot, 'failure', word);
+  else if (isTrouble(component)) writeLabel(canvas, foot, solidStyle[health] ?? 'warn', word);
   else if (isLit && (name === 'etcd' || copies.some((copy) => copy.health !== 'good')))
-    writeCentred(canvas, foot, healthStyle[health], ` ${word} `, word);
+    writeLabel(canvas, foot, healthStyle[health], word);
 
-  if (backlog !== '') drawBacklog(sketch, station, inner);
+  if (backlog !== '') drawBacklog(canvas, station, inner);
   else if (isRemoved) return;
-  else if (name === 'etcd' && copies.length === 3 && inner.height > 1) drawRing(sketch, component, inner);
+  else if (name === 'etcd' && copies.length === 3 && inner.height > 1) drawRing(canvas, component, links, inner);
   else {
-    const step = Math.min(copyWidth + 1, Math.floor((inner.width + 1) / copies.length));
-    const left = middleOf(inner) - Math.floor((copies.length * step - 1) / 2);
-    for (const [index, copy] of copies.entries())
-      drawCopy(sketch, copy, { ...inner, x: left + index * step, width: step - 1 });
+    const column = columnsIn(inner, copies.length, widestCopy);
+    for (const [index, copy] of copies.entries()) drawCopy(canvas, copy, { ...inner, ...column(index) });
   }
 }
 
-function drawCopy(sketch: Sketch, copy: Copy, area: Area): void {
+function middleRowOf({ x, y, width, height }: Area) {
+  return { x: x + 1, y: y + Math.floor((height - 1) / 2), width: width - 2 };
+}
+
+function drawCopy(canvas: Canvas, copy: Copy, area: Area): void {
   const sign = copySign(copy);
-  drawBlock(sketch, copy, area, ...(copy.isRemoved ? [''] : [`${sign}${copy.name}`, sign]));
+  drawBlock(canvas, copy, area, `${sign}${copy.name}`, sign);
 }
 
 /** Each member has a wire to both others. */
-function drawRing(sketch: Sketch, { copies }: Component, { x, y, width, height }: Area): void {
-  const [left, right, bottom] = [x + 2, x + width - 3, y + height - 1];
+function drawRing(canvas: Canvas, { copies }: Component, links: readonly Link[], area: Area): void {
+  const { x, y, width, height } = area;
+  const size = height < 5 ? { width: memberWidth, height: 1 } : { width: memberWidth + 4, height: 2 };
+  const half = Math.floor(size.width / 2);
+  const bottom = y + height - size.height;
   const corners = [
-    { x: middleOf({ x, width }), y },
-    { x: right, y: bottom },
-    { x: left, y: bottom },
+    { x: middleOf(area), y },
+    { x: x + width - 1 - half, y: bottom },
+    { x: x + half, y: bottom },
   ];
   const isUp = ({ health }: Copy) => health === 'good' || health === 'working';
   for (const [index, from] of corners.entries()) {
     const next = (index + 1) % corners.length;
     const to = corners[next] ?? from;
     const ends = copies.filter((_, at) => at === index || at === next);
+    const hasFault = links.some((link) => ends.every(({ key }) => key === link.from || key === link.to));
     const bend = { x: from.y === y ? to.x : from.x, y: Math.min(from.y, to.y) };
-    const isWhole = ends.every(isUp);
-    sketch.canvas.line([from, bend, to], isWhole && ends[0]?.isLit ? 'good' : 'border', !isWhole);
+    const isWhole = ends.every(isUp) && !hasFault;
+    canvas.line([from, bend, to], hasFault ? 'bad' : isWhole && ends[0]?.isLit ? 'good' : 'border', !isWhole);
   }
   for (const [index, copy] of copies.entries()) {
-    const corner = corners[index] ?? { x, y };
-    drawCopy(sketch, copy, { x: corner.x - 2, y: corner.y, width: copyWidth, height: 1 });
+    const corner = corners[index] ?? area;
+    drawCopy(canvas, copy, { x: corner.x - half, y: corner.y, ...size });
   }
 }
 
-function drawBacklog(sketch: Sketch, { backlog, missing, waiting }: Station, inner: Area): void {
-  const { canvas } = sketch;
+function drawBacklog(canvas: Canvas, { backlog, missing, waiting }: Station, inner: Area): void {
   const height = Math.max(1, inner.height - 1);
-  const last: RowSpace = { ...inner, y: inner.y + height };
-  if (inner.height > 1) writeCentred(canvas, last, 'warn', backlog);
+  if (inner.height > 1)
+    writeLabel(canvas, { ...inner, y: inner.y + height }, missing > 0 ? 'caution' : 'warn', backlog);
   const count = Math.min(waiting.length + missing, Math.floor((inner.width + 1) / 3));
-  const step = Math.min(count === 1 ? 12 : 8, Math.floor((inner.width + 1) / count));
-  const left = middleOf(inner) - Math.floor((count * step - 1) / 2);
+  const column = columnsIn(inner, count, count === 1 ? 11 : 9);
   for (let index = 0; index < count; index++) {
-    const area = { x: left + index * step, y: inner.y, width: step - 1, height };
+    const area = { ...column(index), y: inner.y, height };
     const pod = waiting[index];
-    if (pod) drawPod(sketch, pod, area);
+    if (pod) drawPod(canvas, pod, area);
     else {
-      drawOutline(canvas, area, 'warn');
+      drawEmptyPlace(canvas, area, 'warn');
       if (height === 1) writeCentred(canvas, area, 'warn', '◌');
     }
   }

@@ -4,7 +4,7 @@ import { inlineLines } from '../../tutor/medium/markdown-lines.ts';
 import type { StageOption, StageVerdict } from '../../tutor/present/stage-view.ts';
 import { bigLetters, lowLetters } from '../parts/big-letters.ts';
 import type { Style, Theme } from '../theme.ts';
-import { blank, type Room, wholeSceneRows } from './scenery.ts';
+import { blank, type Room } from './scenery.ts';
 
 /** From the largest to the smallest: digits of five and of three rows, a bar below its option, and a bar beside it. */
 const SIZES = ['huge', 'large', 'stacked', 'flat'] as const;
@@ -18,14 +18,13 @@ export function voteLines(caption: readonly string[], options: readonly StageOpt
   return [...above, ...largest(options, { ...room, height: room.height - above.length - 2 }, theme)];
 }
 
-/** The scene shows the answer, so it stays whole if it can. */
 export function answerLines(
   { options, verdict }: { readonly options: readonly StageOption[]; readonly verdict: string },
   room: Room,
   theme: Theme,
 ): string[] {
   const below = verdict === '' ? [] : [theme.paint('bold', verdict)];
-  const height = room.height - below.length - wholeSceneRows - 3;
+  const height = room.height - below.length - 2;
   return [...largest(options, { ...room, height }, theme), ...below];
 }
 

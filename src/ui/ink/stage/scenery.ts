@@ -1,10 +1,16 @@
-/** The panorama or the scene on the stage. It begins below the headline, and folds when the beat needs its rows. */
+/** What the stage draws below the headline: the panorama, a close-up or the scene; or only the visitor's strip, above something that needs the screen. */
 import { traceInSight } from '../../tutor/cluster/trace-scroll.ts';
+import { cells, neutralise, wrap } from '../../tutor/line.ts';
+import type { Panorama } from '../../tutor/panorama/panorama.ts';
 import { sceneryOf } from '../../tutor/present/scenery.ts';
+import { composeCloseUp } from '../close-ups/compose-close-up.ts';
 import { drawPanorama } from '../panorama/draw-panorama.ts';
+import { drawStrip } from '../panorama/draw-requests.ts';
 import { composeTrace } from '../parts/trace.ts';
 import { drawScene, drawSceneRow, sceneSize } from '../scene/draw-scene.ts';
 import type { TerminalModel } from '../terminal-model.ts';
+import type { Theme } from '../theme.ts';
+import { drawLargeCloseUp, smallestLargeCloseUp } from './close-ups/draw-close-up.ts';
 
 export interface Room {
   readonly width: number;
@@ -13,9 +19,11 @@ export interface Room {
 
 /** With fewer rows the scene is folded. */
 export const wholeSceneRows = 9;
-/** The scene leaves these rows to the caption even if that is shorter, so that it keeps its size from beat to beat. */
+/** The scene leaves these rows to the caption and the command even if they are shorter, so that it keeps its size from beat to beat. */
 const captionRows = 5;
-const mostRows = 20;
+const mostRows = 27;
+/** From this height on, the strip has two rows. */
+const tallStripFrom = 16;
 
 export function blank(rows: number): string[] {
   return Array.from({ length: Math.max(0, rows) }, () => '');
@@ -28,25 +36,62 @@ export function usualSceneRows({ height }: Room): number {
 
 /** @returns at most `height` lines; the trace, if the speaker has asked for it */
 export function sceneLines({ width, height }: Room, model: TerminalModel): readonly string[] {
-  const { cluster, state, text, theme } = model;
+  const { cluster, isImprovising, state, text, theme } = model;
   if (height <= 0) return [];
-  const { pane } = state.stage;
   const traffic = cluster.traffic();
-  if (pane === 'trace' && !traffic.beat) {
+  if (state.stage.pane === 'trace' && !traffic.beat) {
     const { rows } = traceInSight(cluster, state.trace, height);
     return composeTrace(rows, width, height, theme, text, state.trace !== undefined);
   }
   const { panorama, scene } = sceneryOf(model);
+  // What the room asks for may change anything, so a speaker who improvises sees the whole cluster.
+  if (panorama?.closeUp && !isImprovising && height >= wholeSceneRows)
+    return closeUpLines(panorama, panorama.closeUp, { width, height }, theme);
   if (panorama) return drawPanorama(panorama, { width, height, theme, traffic });
   const fits = height >= sceneSize.height && width >= sceneSize.width;
   const rows = !scene ? [] : fits ? drawScene(scene, theme) : [drawSceneRow(scene, width, theme) ?? []].flat();
   return rows.map((row) => row.text);
 }
 
-/** @returns the scene in the rows that `lines` leave, and `lines` below it. A change that is played slowly comes first */
-export function belowScene(lines: readonly string[], room: Room, model: TerminalModel): string[] {
+function closeUpLines(panorama: Panorama, closeUp: NonNullable<Panorama['closeUp']>, room: Room, theme: Theme) {
+  const strip = drawStrip(panorama, { ...room, height: room.height >= tallStripFrom ? 2 : 1 }, theme);
+  const rest = { ...room, height: room.height - strip.length };
+  const isLarge = rest.width >= smallestLargeCloseUp.width && rest.height >= smallestLargeCloseUp.height;
+  const lines = isLarge
+    ? drawLargeCloseUp(closeUp, rest, theme)
+    : composeCloseUp({ ...closeUp, notes: [], links: [] }, rest, theme).lines.slice(0, rest.height);
+  return [...strip, ...lines];
+}
+
+/** @returns the scene in the rows that `lines` leave, and `lines` below it. A change that is played slowly has its own sentence */
+export function belowScene(caption: readonly string[], room: Room, model: TerminalModel): string[] {
+  const lines = model.state.isSlowly ? beatLines(room, model) : caption;
   const left = room.height - lines.length;
-  if (model.state.isSlowly && left <= wholeSceneRows + 2) return [...sceneLines(room, model)];
   const drawn = sceneLines({ ...room, height: Math.min(usualSceneRows(room), left > 1 ? left - 1 : left) }, model);
   return [...drawn, ...blank(drawn.length > 0 && drawn.length < left ? 1 : 0), ...lines];
+}
+
+/** The scene has the sentence of a beat among its notes. The panorama has it below. */
+export function beatLines({ width }: Room, model: TerminalModel): string[] {
+  const { theme } = model;
+  const beat = sceneryOf(model).panorama?.beat;
+  if (!beat) return [];
+  const number = ` ${beat.index + 1}/${beat.count} `;
+  return wrap(neutralise(beat.sentence), width - cells(number) - 1).map(
+    (line, row) =>
+      `${row === 0 ? theme.paint('notice', number) : ' '.repeat(cells(number))} ${theme.paint('bold', line)}`,
+  );
+}
+
+/** @returns the visitor's strip, in its usual place; nothing if there is no visitor, or if `neededRows` leave no room */
+export function stripLines(room: Room, neededRows: number, model: TerminalModel): string[] {
+  const { panorama } = sceneryOf(model);
+  const height = Math.min(room.height >= tallStripFrom ? 2 : 1, room.height - neededRows);
+  return panorama ? drawStrip(panorama, { ...room, height }, model.theme) : [];
+}
+
+/** @returns `lines` in the middle of the rows below the strip */
+export function belowStrip(lines: readonly string[], room: Room, model: TerminalModel): string[] {
+  const strip = stripLines(room, lines.length, model);
+  return [...strip, ...blank(Math.floor((room.height - strip.length - lines.length) / 2)), ...lines];
 }

@@ -7,7 +7,7 @@ import type { ViewModel } from '../../tutor/view-model.ts';
 import { menuRows } from '../parts/completion-menu.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import { type Output, outputOf, promptRows } from '../work/output.ts';
-import { blank, type Room, sceneLines, usualSceneRows, wholeSceneRows } from './scenery.ts';
+import { beatLines, blank, type Room, sceneLines, usualSceneRows, wholeSceneRows } from './scenery.ts';
 
 export interface StageScroll extends Pick<Output, 'offset'> {
   /** Rows of output on the screen. */
@@ -20,8 +20,6 @@ export interface StageScroll extends Pick<Output, 'offset'> {
 const maxRows = 100;
 /** The caption goes before the scene has fewer rows than this. */
 const foldedSceneRows = 3;
-/** A smaller scene also takes the empty row above the caption. */
-const roomySceneRows = 13;
 
 /** @returns the output of the current step; all output while the speaker improvises */
 export function stageScrollback({ isImprovising, state, terminal }: ViewModel): Scrollback {
@@ -42,14 +40,19 @@ export function shellLayout(caption: readonly string[], room: Room, model: Termi
       .length;
   // An audience sees all that happened on another machine as one command.
   const last = rowsFrom(scrollback.lines.findLastIndex((line) => String(line).startsWith(laptopPrompt)));
-  const shared = room.height - prompt.length - 1;
+  // The rule says where there is more output. A script's command needs none, and its row keeps the scene from shrinking.
+  const ruleRows = Number(
+    isImprovising || state.isZoomed || scrollback.offset > 0 || last > room.height - prompt.length,
+  );
+  const shared = room.height - prompt.length - ruleRows;
   const isReading = state.isZoomed || (isImprovising && (scrollback.offset > 0 || !!filter));
   const isBetween = state.isSlowly || (!isImprovising && terminal?.editor.line !== '');
   const needed = isReading ? shared : isBetween ? 0 : last;
 
-  const hasCaption = !state.isSlowly && needed + caption.length + 1 + foldedSceneRows <= shared;
-  const gap = blank(Number(shared - needed - caption.length > roomySceneRows));
-  const words = hasCaption && caption.length > 0 ? [...gap, ...caption] : [];
+  const told = state.isSlowly ? beatLines(room, model) : caption;
+  const hasCaption = needed + told.length + 1 + foldedSceneRows <= shared;
+  const gap = blank(Number(shared - needed - told.length > usualSceneRows(room)));
+  const words = hasCaption && told.length > 0 ? [...gap, ...told] : [];
   const free = shared - words.length;
   // The step's earlier commands stay beside a whole scene.
   const wanted =
@@ -59,9 +62,9 @@ export function shellLayout(caption: readonly string[], room: Room, model: Termi
   const height = Math.max(0, free - drawn.length);
   const output = outputOf(scrollback, width, height, theme, filter);
   const above = Math.max(0, last - height);
-  const rule = ruleOver(output, isImprovising ? above : 0, width, model);
+  const rule = ruleRows > 0 ? [ruleOver(output, isImprovising ? above : 0, width, model)] : [];
   return {
-    lines: [...drawn, ...words, rule, ...output.rows.map(({ text }) => text), ...prompt],
+    lines: [...drawn, ...words, ...rule, ...output.rows.map(({ text }) => text), ...prompt],
     scroll: { above, height, offset: output.offset },
   };
 }

@@ -1,12 +1,14 @@
 /** Lays out the projector of a talk: the headline, the scene below it, what the beat adds, and a line with the progress. */
+import { sceneryOf } from '../../tutor/present/scenery.ts';
 import { type StageView, stageViewOf } from '../../tutor/present/stage-view.ts';
 import { composeLastSlide } from '../parts/last-slide.ts';
+import { sceneSize } from '../scene/draw-scene.ts';
 import type { TerminalModel } from '../terminal-model.ts';
-import { captionPages } from './caption.ts';
+import { captionPages, hasTable } from './caption.ts';
 import { headlineLines, stageFooter } from './edges.ts';
 import { answerLines, verdictLines, voteLines } from './options.ts';
 import { partLines } from './part-list.ts';
-import { belowScene, type Room, sceneLines } from './scenery.ts';
+import { belowScene, belowStrip, blank, type Room, stripLines } from './scenery.ts';
 import { type StageScroll, shellLayout } from './shell.ts';
 import { titleLines } from './title.ts';
 
@@ -59,6 +61,7 @@ function layOut(view: StageView, model: TerminalModel): Stage {
   const caption = pages[Math.min(state.reading.page, pages.length - 1)] ?? [];
   const whole = (lines: readonly string[]) => ({ lines, scroll: noOutput });
   const headed = (lines: readonly string[]) => whole([...head, ...lines.map(indented)]);
+  const alone = (lines: readonly string[]) => headed(belowStrip(lines, room, model));
   const withShell = (top: readonly string[], words: readonly string[]) => {
     const { lines, scroll } = shellLayout(words, roomBelow(top, model), model);
     return { lines: [...top, ...lines.map(indented)], scroll };
@@ -68,8 +71,7 @@ function layOut(view: StageView, model: TerminalModel): Stage {
     case 'black':
       return whole([]);
     case 'link': {
-      const hasStrip = model.lesson && state.height > 20 && model.cluster.panorama(state.language).requests;
-      const strip = hasStrip ? sceneLines({ ...room, height: 1 }, model).map(indented) : [];
+      const strip = stripLines({ ...room, height: 1 }, Number(state.height <= 20), model).map(indented);
       const height = state.height - 1 - strip.length;
       return whole([
         ...strip,
@@ -77,7 +79,7 @@ function layOut(view: StageView, model: TerminalModel): Stage {
       ]);
     }
     case 'parts':
-      return headed(belowScene(partLines(body, room, theme), room, model));
+      return alone(partLines(body, room, theme));
     case 'improvise': {
       const below = withShell(head, []);
       return below.scroll.above > 0 ? withShell([], []) : below;
@@ -86,12 +88,19 @@ function layOut(view: StageView, model: TerminalModel): Stage {
       return withShell(head, pages.length === 1 ? caption : []);
     case 'vote':
       if (state.reading.page < pages.length - 1) break;
-      return headed(belowScene(voteLines(caption, body.options, room, theme), room, model));
+      return alone(voteLines(caption, body.options, room, theme));
     case 'answer':
-      return headed(belowScene(answerLines(body, room, theme), room, model));
+      // A lesson's scene is the evidence for its answer. The panorama would only draw the eye away from it.
+      if (sceneryOf(model).panorama) return alone(answerLines(body, room, theme));
+      return headed(
+        belowScene(answerLines(body, { ...room, height: room.height - sceneSize.height - 1 }, theme), room, model),
+      );
+    case 'table':
+      if (hasTable(body.text)) return alone(caption);
+      break;
     case 'title': {
-      const slide = pages.length === 1 ? titleLines(headline, body, head.length, model) : undefined;
-      if (slide) return whole(slide.map(indented));
+      const slide = pages.length === 1 ? titleLines(headline, body, room, theme) : undefined;
+      if (slide) return whole([...blank(head.length), ...belowStrip(slide, room, model).map(indented)]);
     }
   }
   return headed(belowScene(caption, room, model));

@@ -10,6 +10,18 @@ export interface TrafficView {
   readonly arrived: readonly (Hop & { readonly atUs: number })[];
   /** Connections used recently, as `from>to`, at speeds too fast to show single messages. */
   readonly busy: ReadonlySet<string>;
-  /** Set while `slowly` plays. `index` counts from 0; `sentence` is plain text. */
-  readonly beat?: { readonly index: number; readonly count: number; readonly sentence: string };
+  /** Set while `slowly` plays. */
+  readonly beat?: PlayedBeat;
+}
+
+export interface PlayedBeat {
+  /** Counts from 0. */
+  readonly index: number;
+  readonly count: number;
+  /** Plain text. */
+  readonly sentence: string;
+  /** Who acts: `kubectl`, programs as `HOST/PROGRAM` or `PROGRAM`, or the names of machines. */
+  readonly actors: readonly string[];
+  /** The objects on which they act, as `KIND/NAMESPACE/NAME`. */
+  readonly targets: readonly string[];
 }

@@ -1,5 +1,6 @@
 /** Dims what the entries of a step do not name. A fault, an empty place and a pod that outlives its kubelet stay lit. */
 
+import type { PlayedBeat } from '../cluster/traffic-view.ts';
 import { fullTarget, targetOf } from '../scene/objects.ts';
 import { selectedBy } from '../scene/path/services.ts';
 import type { Subject } from '../scene/subject.ts';
@@ -19,9 +20,18 @@ const meanings: Readonly<Record<string, readonly string[]>> = {
 };
 
 export function withOnlySubjectLit(panorama: Panorama, subject: Subject): Panorama {
-  const { addons, dns, nodes, plane, proxy, service, visitor } = panorama;
   const keys = new Set(subject.entries.flatMap((entry) => keysOf(entry, panorama, subject)));
-  if (keys.size === 0) return panorama;
+  return keys.size === 0 ? panorama : withOnlyLit(panorama, keys);
+}
+
+/** While `slowly` plays, the subject is whoever acts, and the object on which they act. */
+export function withBeat(panorama: Panorama, beat: PlayedBeat): Panorama {
+  const actors = beat.actors.flatMap((actor) => [...(meanings[actor] ?? []), actor, `node/${actor}`]);
+  return { ...withOnlyLit(panorama, new Set([...actors, ...beat.targets])), closeUp: undefined, beat };
+}
+
+function withOnlyLit(panorama: Panorama, keys: ReadonlySet<string>): Panorama {
+  const { addons, dns, nodes, plane, proxy, service, visitor } = panorama;
   const lit = <Each extends Thing>(thing: Each, isHeld = false): Each => ({
     ...thing,
     isLit: isHeld || keys.has(thing.key) || isFault(thing) || thing.isRemoved === true,

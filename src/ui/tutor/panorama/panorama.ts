@@ -5,6 +5,7 @@
 
 import type { LessonLanguage } from '../../../lessons/lesson.ts';
 import type { CloseUp } from '../close-ups/close-up.ts';
+import type { PlayedBeat } from '../cluster/traffic-view.ts';
 import type { Health } from '../health.ts';
 
 export interface Panorama {
@@ -27,6 +28,8 @@ export interface Panorama {
   /** The visitor's requests that have just ended, oldest first. */
   readonly trips: readonly Trip[];
   readonly closeUp?: CloseUp | undefined;
+  /** Set while `slowly` plays. */
+  readonly beat?: PlayedBeat | undefined;
 }
 
 /** `word` names the state, and is empty if `health` is `unrevealed`. */

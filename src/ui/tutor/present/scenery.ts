@@ -1,4 +1,5 @@
 /** What the stage draws above a beat. */
+import { withBeat } from '../panorama/lighting.ts';
 import type { Panorama } from '../panorama/panorama.ts';
 import type { Scene } from '../scene/scene.ts';
 import type { ViewModel } from '../view-model.ts';
@@ -9,9 +10,11 @@ export interface Scenery {
   readonly scene?: Scene | undefined;
 }
 
-/** A step with `stage` has the panorama, and so has a speaker who asks for the whole cluster. `slowly` plays in the scene. */
+/** A step with `stage` has the panorama, and so has a speaker who asks for the whole cluster. */
 export function sceneryOf({ cluster, state }: ViewModel): Scenery {
   const isWhole = state.stage.pane === 'cluster' || state.overlays.includes('map');
-  const panorama = cluster.traffic().beat ? undefined : cluster.panorama(state.language, isWhole);
-  return panorama && (isWhole || panorama.isAskedFor) ? { panorama } : { scene: cluster.scene(state.language) };
+  const panorama = cluster.panorama(state.language, isWhole);
+  if (!isWhole && !panorama.isAskedFor) return { scene: cluster.scene(state.language) };
+  const { beat } = cluster.traffic();
+  return { panorama: beat ? withBeat(panorama, beat) : panorama };
 }

@@ -98,6 +98,13 @@ export function createBeats({ direct, atUs }: Change): Beats {
   };
 }
 
+/** @returns `kubectl`, programs as `HOST/PROGRAM` or `PROGRAM`, or the names of machines */
+export function actorsOf({ facts, kind }: Beat, change: Change): readonly string[] {
+  if (kind === 'direct') return change.hosts;
+  if (kind === 'asked' || kind === 'unanswered') return ['kubectl'];
+  return kind === 'stored' ? ['etcd'] : facts.map(({ actor }) => actor);
+}
+
 /** Facts with the same topic fit in one sentence. */
 function topicOf({ kind, subject, actor, detail }: Fact): string {
   const program = actor.slice(actor.indexOf('/') + 1);

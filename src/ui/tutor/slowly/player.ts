@@ -4,6 +4,7 @@ import type { LessonLanguage } from '../../../lessons/lesson.ts';
 import { oneSlice } from '../../../shell/laptop/run-in-slices.ts';
 import { followInPieces, runAllSteps, type World } from '../../../sim/cluster/world.ts';
 import type { TrafficView } from '../cluster/traffic-view.ts';
+import { actorsOf } from './beats.ts';
 import type { Typed } from './change.ts';
 import { sentenceAt } from './sentences.ts';
 import { findStory, type Story } from './story.ts';
@@ -115,7 +116,15 @@ export function createSlowlyPlayer(world: World, typed: () => readonly Typed[], 
         progress: Math.min(1, shownMs / flightMs),
         arrived: [],
         busy: noneBusy,
-        beat: { index, count: story.beats.length, sentence: sentenceAt(story, index, listener.language()) },
+        beat: {
+          index,
+          count: story.beats.length,
+          sentence: sentenceAt(story, index, listener.language()),
+          actors: actorsOf(beat, story.change),
+          targets: beat.facts.map(
+            ({ subject }) => `${subject.kind.toLowerCase()}/${subject.namespace}/${subject.name}`,
+          ),
+        },
       };
     },
     pass(elapsedMs, endMs) {

@@ -30,7 +30,7 @@ export function drawStrip(requests: Requests, width: number, language: Language)
 
 export function drawPanorama(panorama: Panorama, options: DrawOptions): Drawing {
   const { isStage = false, marks, switches, traffic, width } = options;
-  const { language, plane, service, trips } = panorama;
+  const { beat, language, plane, service, trips } = panorama;
   const sketch = createSketch(width, language, isStage, switches);
   const { height, nodesTop } = layOut(sketch, panorama);
   if (service) drawWires(sketch, service, nodesTop);
@@ -61,7 +61,7 @@ export function drawPanorama(panorama: Panorama, options: DrawOptions): Drawing 
     width,
     height: Math.ceil(height) + 2,
     description: describePanorama(panorama),
-    caption: traffic?.beat && `${traffic.beat.index + 1}/${traffic.beat.count} · ${traffic.beat.sentence}`,
+    caption: beat && `${beat.index + 1}/${beat.count} · ${beat.sentence}`,
     frames: sketch.frames.map(finished),
     wires: sketch.wires,
     shapes: sketch.shapes.map(finished),

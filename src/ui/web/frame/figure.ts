@@ -93,8 +93,7 @@ function machinesDrawing({ cluster }: PageModel, scene: MachinesScene, width: nu
       return key && looks ? [[key, looks] as const] : [];
     }),
   );
-  // The scene has the sentence of `slowly` as a note.
-  return { ...drawPanorama(panorama, { width, marks, traffic: cluster.traffic() }), caption: undefined };
+  return drawPanorama(panorama, { width, marks, traffic: cluster.traffic() });
 }
 
 /** The stage of a talk, with the close-up of its step. */

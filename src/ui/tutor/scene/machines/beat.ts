@@ -1,5 +1,5 @@
 /** The scene of `slowly`: the machines at the moment of a beat, with its sentence at the place that acts. */
-import type { Beat } from '../../slowly/beats.ts';
+import { actorsOf } from '../../slowly/beats.ts';
 import { captionAt } from '../../slowly/sentences.ts';
 import type { Story } from '../../slowly/story.ts';
 import { type MachinesScene, placesOf } from '../scene.ts';
@@ -9,7 +9,7 @@ import { machinesOf } from './machines-of.ts';
 /** @param subject  its entries are ignored, because a change may reach any pod */
 export function sceneAtBeat(subject: Omit<Subject, 'entries'>, story: Story, index: number): MachinesScene {
   const beat = story.beats[index];
-  const actors = beat ? actorsOf(beat, story) : [];
+  const actors = beat ? actorsOf(beat, story.change) : [];
   const hosts = actors.flatMap((actor) => /^([^/]+)(?:\/(?:kubelet|containerd))?$/.exec(actor)?.[1] ?? []);
   const scene = machinesOf({ ...subject, entries: hosts.slice(0, 1).map((host) => `machine/${host}`) });
   // Of several actors, one with a box comes before one for which the API server stands.
@@ -19,11 +19,4 @@ export function sceneAtBeat(subject: Omit<Subject, 'entries'>, story: Story, ind
   const place = placeOf(actors) ?? placeOf(actors.map((actor) => `node/${actor.split('/')[0]}`));
   const text = captionAt(story, index, subject.language);
   return { ...scene, notes: [{ moment: 'beat', tone: 'plain', at: place?.key, text }] };
-}
-
-/** @returns programs as `HOST/PROGRAM` or `PROGRAM`, or the names of machines */
-function actorsOf({ facts, kind }: Beat, { change }: Story): readonly string[] {
-  if (kind === 'direct') return change.hosts;
-  if (kind === 'asked' || kind === 'unanswered') return ['kubectl'];
-  return kind === 'stored' ? ['etcd'] : facts.map(({ actor }) => actor);
 }

@@ -1,0 +1,60 @@
+/** The members of etcd side by side, joined in a ring, each above the end of its log; and whether they have a majority. */
+import type { EtcdCloseUp, Member } from '../../../tutor/close-ups/close-up.ts';
+import { glyphs } from '../../../tutor/health.ts';
+import type { Canvas } from '../../canvas.ts';
+import { logMarks, wireStyles } from '../../close-ups/etcd.ts';
+import { type Area, columnsIn, drawBlock, fill, middleOf, writeCentred, writeLabel } from '../../panorama/blocks.ts';
+import { healthStyle, solidStyle } from '../../theme.ts';
+
+/** The rows around the members: the wire above, the log, its remark, and the majority. */
+const otherRows = 4;
+
+export function drawEtcd(canvas: Canvas, { majority, members, wires }: EtcdCloseUp, area: Area): void {
+  const column = columnsIn(area, members.length, 30, members.length > 3 ? 3 : 7);
+  const height = Math.min(9, area.height > 9 ? area.height - otherRows - 2 : area.height - otherRows);
+  const boxOf = (index: number): Area => ({ ...column(index), y: area.y + 1, height });
+  for (const { from, to, state } of wires) {
+    const [left, right] = [boxOf(Math.min(from, to)), boxOf(Math.max(from, to))];
+    const isNeighbour = Math.abs(from - to) === 1;
+    if (!isNeighbour && Math.abs(from - to) !== members.length - 1) continue;
+    const y = isNeighbour ? left.y + Math.floor(height / 2) : area.y;
+    const [start, end] = isNeighbour ? [left.x + left.width, right.x - 1] : [middleOf(left), middleOf(right)];
+    const ends = isNeighbour ? y : y + 1;
+    const way = [
+      { x: start, y: ends },
+      { x: start, y },
+      { x: end, y },
+      { x: end, y: ends },
+    ];
+    canvas.line(way, wireStyles[state], state === 'cut' || state === 'dead');
+    if (state === 'cut') canvas.write(Math.floor((start + end) / 2) - 1, y, ' ✗ ', 'failure');
+  }
+  for (const [index, member] of members.entries()) {
+    drawMember(canvas, member, boxOf(index));
+    drawLog(canvas, member, { ...boxOf(index), y: area.y + 1 + height });
+  }
+  const verdict = { ...area, y: Math.min(area.y + height + otherRows, area.y + area.height - 1) };
+  const style = majority.health === 'good' ? 'good' : (solidStyle[majority.health] ?? 'bold');
+  writeLabel(canvas, verdict, style, `${majority.text} · ${majority.rule}`, majority.text);
+}
+
+function drawMember(canvas: Canvas, { health, isLeader, name, role, term, vote }: Member, area: Area): void {
+  const isDown = health === 'broken' || health === 'off';
+  const title = `${isLeader ? '◆' : glyphs[health]} ${name}`;
+  if (isDown) {
+    drawBlock(canvas, { health, isLit: true, isRemoved: true }, area, `${title} ${role}`, title);
+    return;
+  }
+  const style = isLeader ? 'notice' : health === 'good' ? 'success' : 'caution';
+  fill(canvas, area, style);
+  const y = area.y + Math.floor((area.height - 2) / 2);
+  for (const [row, text] of [title, role, health === 'working' ? vote : term].entries())
+    if (y + row < area.y + area.height) writeCentred(canvas, { ...area, y: y + row }, style, text);
+}
+
+function drawLog(canvas: Canvas, { cells, progress }: Member, { x, y, width }: Area): void {
+  for (const [index, { state }] of cells.slice(-Math.ceil(width / 2)).entries())
+    canvas.put(x + 2 * index, y, ...logMarks[state]);
+  const style = progress.health === 'good' ? 'dim' : healthStyle[progress.health];
+  writeCentred(canvas, { x, y: y + 1, width }, style, progress.text);
+}

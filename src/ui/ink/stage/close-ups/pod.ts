@@ -1,0 +1,14 @@
+/** A pod in a large close-up. */
+import type { PodTile } from '../../../tutor/close-ups/close-up.ts';
+import { glyphs } from '../../../tutor/health.ts';
+import type { Canvas } from '../../canvas.ts';
+import { type Area, drawBlock, drawEmptyPlace, writeLabel } from '../../panorama/blocks.ts';
+import { healthStyle, solidStyle } from '../../theme.ts';
+
+export function drawPod(canvas: Canvas, { health, isMissing, label }: PodTile, area: Area, isLit = true): void {
+  if (isMissing) {
+    drawEmptyPlace(canvas, area, healthStyle[health]);
+    const middle = { x: area.x + 1, y: area.y + Math.floor((area.height - 1) / 2), width: area.width - 2 };
+    writeLabel(canvas, middle, solidStyle[health] ?? 'dim', label, '◌');
+  } else drawBlock(canvas, { health, isLit }, area, `${glyphs[health]} ${label}`, label, glyphs[health]);
+}
