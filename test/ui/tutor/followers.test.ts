@@ -67,6 +67,14 @@ test("a follower's cluster has the speaker's state after a wait, a step back, a 
   const ana = await join('ana', false);
   await press(' ');
   await press('p', '3');
+  await pressUntil(() => step() === indexOf('kubelet-predict'));
+  await ana.isAt(step());
+  // The room reads the text before the result, while the command is typed and time passes.
+  speaker.press(' ');
+  await vi.waitFor(() => expect(ana.follower.report()).toBeUndefined(), patience);
+  expect([step(), ana.tutor.run?.view('en').stepIndex]).toEqual([indexOf('kubelet-out'), indexOf('kubelet-predict')]);
+  expect(ana.follower.voteResult()).toBeUndefined();
+  await press();
   await pressUntil(() => step() === indexOf('kubelet-witness'));
   await ana.arrives();
   await ana.run('kubectl get node node-2');

@@ -32,7 +32,7 @@ inBrowser(
     await Promise.all([first.sees(/Nobody home\s+step 1 of 6/), second.sees('With the speaker: step 1 of 6')]);
 
     await toStep('What do you suspect?');
-    // The commands of the first step ran for them.
+    // The speaker's output of the first step stays in their shell.
     expect(await first.sees(/Nobody home\s+step 2 of 6/)).toContain('0/0');
     await first.page.getByRole('button', { name: 'nobody asked' }).click();
     await second.taps('the machines are down');

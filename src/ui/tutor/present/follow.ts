@@ -153,7 +153,7 @@ export class Follower {
   /** @returns undefined while the follower is at another step */
   report(): FollowerReport | undefined {
     if (this.#speaker && isIncident(this.#speaker)) return this.#incidentReport(this.#speaker);
-    const here = this.#isAtSpeaker && !this.#moving ? this.#view : undefined;
+    const here = this.#isAtSpeaker && !this.#moving && !this.#speaker?.beat?.isBefore ? this.#view : undefined;
     if (!this.#speaker || (!here && !this.#isWatching)) return undefined;
     const { lesson, revealed, step } = this.#speaker;
     const key = `${lesson}/${step}`;
@@ -241,7 +241,7 @@ export class Follower {
     if (stepIndex >= (this.#reached.get(run) ?? 0)) {
       this.#reached.set(run, stepIndex + 1);
       // The speaker's solution counts as help, like a solution that the learner asks for.
-      if (goals.length > 0 && !isStepDone) run.peek();
+      if (goals.length > 0 && !(isStepDone && this.#hasOwnChange)) run.peek();
       // The cluster does not know the shell's machine and directory, which the commands of later steps may need.
       const lines = demonstrationOf(lesson, remote.language())[stepIndex] ?? [];
       const typed = this.#typedHere;
@@ -271,7 +271,7 @@ function isIncident({ lesson }: SpeakerPosition): boolean {
   return planOfId(lesson) !== undefined;
 }
 
-/** @returns the step at which a follower's lesson belongs */
-function stepOf({ step }: SpeakerPosition): number {
-  return step;
+/** @returns the step at which a follower's lesson belongs. The text of a step names its result, so the lesson waits until the room has seen that */
+function stepOf({ beat, step }: SpeakerPosition): number {
+  return beat?.isBefore ? Math.max(0, step - 1) : step;
 }
