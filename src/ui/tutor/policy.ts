@@ -24,6 +24,8 @@ export interface Policy {
   readonly withholdsScene: boolean;
   /** The header shows the cluster's simulated time, or the real time that is left. */
   readonly clock: 'countdown' | 'simulated';
+  /** The header offers `help`. Otherwise it needs its room for the task's context and the countdown, and `help` stands above the prompt. */
+  readonly hasHelpInHeader: boolean;
   /** When goals are checked. With `atEnd`, the learner sees no result meanwhile, and `exit` asks to hand the work in. */
   readonly grading: 'atEnd' | 'continuous' | 'none';
   /** The cluster, the step and the output are saved, so that the learner can come back to them. */
@@ -53,6 +55,7 @@ const lesson: Policy = {
   hasScene: true,
   withholdsScene: false,
   clock: 'simulated',
+  hasHelpInHeader: true,
   grading: 'continuous',
   isSaved: true,
   explainsTerms: true,
@@ -111,6 +114,7 @@ export const POLICIES = {
     canNavigate: false,
     hasScene: false,
     clock: 'countdown',
+    hasHelpInHeader: false,
     grading: 'atEnd',
     isSaved: false,
   },

@@ -12,8 +12,7 @@ import { listed, wordButton } from './words.ts';
 export function workHeader(model: TerminalModel, isFolded = false): Row {
   const { items } = headerOf(model);
   const others = items.filter(({ role }) => role !== 'title' && role !== 'subject');
-  // The header of an exam needs its room for the context and the countdown, so `help` stands above the prompt.
-  const help = model.policy.clock === 'countdown' ? [] : [wordButton('help', model)];
+  const help = model.policy.hasHelpInHeader ? [wordButton('help', model)] : [];
   const right = listed([...others.map((item) => paintItem(item, model)), ...help], model);
   const room = model.state.width - 2 - cells(right.text);
   const scene = isFolded ? sceneRowOf(model, room - 2) : undefined;
