@@ -1,5 +1,5 @@
 /**
- * Replaces two packages that must not run. With `signal-exit`, Ink would draw again after the platform has restored the terminal. Its developer tools
- * import a package that is not installed, which stops whoever bundles our program again.
+ * An empty module that replaces two packages in the bundle. With `signal-exit`, Ink would draw again after the platform has restored the terminal.
+ * Ink's developer tools import a package that is not installed, so a user's bundler would fail on our program.
  */
 export default () => () => {};

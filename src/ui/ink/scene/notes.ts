@@ -64,7 +64,7 @@ function placeAtAnchor({ anchors, sheet, spareRows }: Drawing, scene: Scene, not
   const near = cellsNear(anchor?.x ?? 0, spareRows);
   // The place of a moment is marked, so its note is clear without the name.
   const apart = isMoment(note) ? plain : phraseOfNote(note, nameAt(scene, note));
-  // A note that stands apart keeps its distance, so that nobody reads it as a part of its neighbour. Only a moment may do without.
+  // A note that is not below its box needs three free cells beside it, or it reads as part of the next note. The note of a moment may be closer.
   const distant = near.filter((cell) => sheet.isFree(cell, widthOf(apart), 3));
   return (
     (anchor && write(sheet, note, plain, cellsBelow(anchor, widthOf(plain)))) ??

@@ -89,7 +89,7 @@ test('the members of etcd show who leads and who is down, and one lost machine h
   expect(await notes(['etcd'])).toContain('etcd ✗ no leader');
 });
 
-test('of many nodes, those that matter have a box, and the third stands for the others', async () => {
+test('of many nodes, those that matter have a box, and one more box counts the others', async () => {
   const { machines, run } = await openMachines('ha');
   await run('kubectl cordon node-3');
   const { apiServer, nodes } = await machines(['node/cp-2']);

@@ -62,7 +62,7 @@ test('a box counts as kubectl does, and shows the status of its worst pod also w
   expect(await line(lesson, true)).toBe('[web 0/0]; web: ▲ no pods');
 });
 
-test('a box stands for what its pods use and for what applies to them, unless that is drawn itself', async () => {
+test("a workload's box includes its ConfigMaps and its autoscaler, unless they have a box of their own", async () => {
   const { run, scene } = await openCluster();
   await run(
     web,

@@ -20,7 +20,7 @@ export function placeFor(scene: Scene, target: string): FoundPlace | undefined {
   if (scene.kind === 'machines' && /^(deployment|replicaset|statefulset|daemonset|(cron)?job)\//.test(target))
     return undefined;
   const targetsOf = (place: Place) => [...namesOf(place), ...(place.standsFor ?? []).map(spelledOut)];
-  // Every node stands for `kubelet`.
+  // Several boxes may contain the target: every node has a `kubelet`. The one in trouble is then preferred.
   const standing = places.filter((place) => targetsOf(place).includes(target));
   const near =
     (program === target ? standing.find(isTrouble) : undefined) ??

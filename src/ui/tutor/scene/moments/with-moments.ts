@@ -52,7 +52,7 @@ function noteOfRepair(scene: Scene, { at: cause, words }: Moment, repair: Repair
     target === undefined ? undefined : placeFor(scene, target),
   );
   const isAtCause = repair.at !== undefined && cause !== undefined && isPartOf(repair.at, cause);
-  // The API server also stands for the machines that have no box.
+  // A repair on a machine without a box falls back to the API server's box. The box of the cause is then the better place.
   const isStandIn = scene.kind === 'machines' && own?.key === scene.apiServer.key && !own.isExact;
   const text = repair.text[language];
   const isClear = text === '' || repair.owner === '' || own?.isExact || (own && isAtCause);
