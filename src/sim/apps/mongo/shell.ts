@@ -6,7 +6,8 @@
 import { isStackOverflow } from '../../lib/engine/stack-overflow.ts';
 import { LimitError } from '../../lib/limit.ts';
 import { parseTime } from '../../lib/time/time.ts';
-import { Busy, call, type Evaluation, Exit, NotSimulated, runProgram, Thrown } from '../shared/javascript/evaluate.ts';
+import { call, runProgram } from '../shared/javascript/evaluate.ts';
+import { Busy, type Evaluation, Exit, NotSimulated, Thrown } from '../shared/javascript/evaluation.ts';
 import { globalsFor, natives } from '../shared/javascript/library.ts';
 import { parseJavaScript, TOO_DEEP } from '../shared/javascript/parse.ts';
 import {

@@ -9,15 +9,8 @@ import { LimitError } from '../../lib/limit.ts';
 import { isFirstProcess } from '../../lib/linux/process-config.ts';
 import { type ContainerProcessConfig, containerConfigOf } from '../../linux/container/container-process.ts';
 import { type ContainerFiles, containerFiles } from '../shared/container-files.ts';
-import {
-  Busy,
-  call as callFunction,
-  type Evaluation,
-  Exit,
-  NotSimulated,
-  runProgram,
-  Thrown,
-} from '../shared/javascript/evaluate.ts';
+import { call as callFunction, runProgram } from '../shared/javascript/evaluate.ts';
+import { Busy, type Evaluation, Exit, NotSimulated, Thrown } from '../shared/javascript/evaluation.ts';
 import { inspect } from '../shared/javascript/inspect.ts';
 import { exchangeOf, globalsFor, natives, type Pending } from '../shared/javascript/library.ts';
 import { parseJavaScript, TOO_DEEP } from '../shared/javascript/parse.ts';

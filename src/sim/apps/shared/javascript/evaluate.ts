@@ -1,10 +1,11 @@
 /** Evaluates the subset of JavaScript that short scripts in manifests use. Anything else fails with `not simulated`. */
 import type * as tree from 'acorn';
-import { pow } from '../../../lib/engine/more-math.ts';
 import { type Call, complete, descend, type Recursion } from '../../../lib/engine/recursion.ts';
 import { depthLimit } from '../../../lib/engine/stack-overflow.ts';
+import { Busy, type Evaluation, NotSimulated, Thrown } from './evaluation.ts';
 import { inspect } from './inspect.ts';
-import { arrayMethods, callbackMethods, checkedLength, textMethods } from './methods.ts';
+import { arrayMethods, callbackMethods, textMethods } from './methods.ts';
+import { allocated, binary } from './operators.ts';
 import {
   asCallable,
   errorOf,
@@ -20,54 +21,6 @@ import {
   typeOf,
   type Value,
 } from './values.ts';
-
-/** Thrown to exit the process. */
-export class Exit extends Error {
-  readonly status: number;
-  constructor(status: number) {
-    super();
-    this.status = status;
-  }
-}
-
-/** An exception thrown by the script. */
-export class Thrown extends Error {
-  readonly value: Value;
-  readonly line: number;
-  constructor(value: Value, line: number) {
-    super();
-    this.value = value;
-    this.line = line;
-  }
-}
-
-export class NotSimulated extends Error {
-  readonly line: number;
-  constructor(line: number) {
-    super();
-    this.line = line;
-  }
-}
-
-/** Thrown when the script exceeds its number of steps, as in an endless loop. */
-export class Busy extends Error {}
-
-export interface Evaluation {
-  /** Global variables. */
-  readonly globals: Fields;
-  callNative(name: string, self: Value, args: readonly Value[]): Value;
-  /** Computes members that are not stored in an object, such as the collections of `db`. */
-  memberOf?(of: Fields, name: string): Value;
-  /** Creates objects for `new ObjectId()` and the like. @returns undefined for an unknown class */
-  construct?(name: string, args: readonly Value[]): Value;
-  steps: number;
-  /** Value of the last expression statement. */
-  last: Value;
-  /** Nested calls, now and at most. */
-  depth: number;
-  deepest: number;
-  line: number;
-}
 
 type Completion =
   | undefined
@@ -493,61 +446,6 @@ function* unary(run: Evaluation, { operator, argument }: tree.UnaryExpression, s
   }
 }
 
-function binary(run: Evaluation, operator: string, left: Value, right: Value): Value {
-  const isText = (value: Value) => typeof value === 'string' || (typeof value === 'object' && value !== null);
-  const [a, b] = [numberOf(left), numberOf(right)];
-  const areTexts = typeof left === 'string' && typeof right === 'string';
-  switch (operator) {
-    case '+':
-      return isText(left) || isText(right) ? allocated(textOf(left) + textOf(right)) : a + b;
-    case '-':
-      return a - b;
-    case '*':
-      return a * b;
-    case '/':
-      return a / b;
-    case '%':
-      return a % b;
-    case '**':
-      return pow(a, b);
-    case '&':
-      return a & b;
-    case '|':
-      return a | b;
-    case '^':
-      return a ^ b;
-    case '<<':
-      return a << b;
-    case '>>':
-      return a >> b;
-    case '===':
-      return left === right;
-    case '!==':
-      return left !== right;
-    case '==':
-    case '!=': {
-      const isNothing = (value: Value) => value === null || value === undefined;
-      const isSame =
-        left === right ||
-        (isNothing(left) && isNothing(right)) ||
-        (!isNothing(left) && !isNothing(right) && !areTexts && a === b);
-      return isSame === (operator === '==');
-    }
-    case '<':
-      return areTexts ? left < right : a < b;
-    case '>':
-      return areTexts ? left > right : a > b;
-    case '<=':
-      return areTexts ? left <= right : a <= b;
-    case '>=':
-      return areTexts ? left >= right : a >= b;
-    case 'in':
-      return isFields(right) && Object.hasOwn(right, textOf(left));
-    default:
-      throw new NotSimulated(run.line);
-  }
-}
-
 function* callExpression(run: Evaluation, node: tree.CallExpression, scope: Scope): Recursion<Value> {
   const { callee } = node;
   if (callee.type === 'Super') throw new NotSimulated(run.line);
@@ -621,9 +519,4 @@ function* callScript(
   if (body.type !== 'BlockStatement') return yield* evaluate(run, body, scope);
   const ending = yield* runBlock(run, body.body, scope);
   return ending?.kind === 'return' ? ending.value : undefined;
-}
-
-function allocated(value: Value): Value {
-  if (typeof value === 'string' || Array.isArray(value)) checkedLength(value.length);
-  return value;
 }

@@ -6,7 +6,7 @@ import type { AppRequest } from '../../../lib/network/http.ts';
 import { formatDate } from '../../../lib/time/strftime.ts';
 import { MILLISECOND } from '../../../lib/units.ts';
 import type { ContainerFiles } from '../container-files.ts';
-import { Exit, NotSimulated, Thrown } from './evaluate.ts';
+import { Exit, NotSimulated, Thrown } from './evaluation.ts';
 import { inspect } from './inspect.ts';
 import { jsonParseProblem } from './json-errors.ts';
 import { stringify } from './stringify.ts';

@@ -1,6 +1,6 @@
 /** `JSON.stringify` for data of any depth. The engine's own would overflow its stack. */
 import { complete, descend, type Recursion } from '../../../lib/engine/recursion.ts';
-import { Thrown } from './evaluate.ts';
+import { Thrown } from './evaluation.ts';
 import { checkedLength } from './methods.ts';
 import { asCallable, errorOf, NESTING, numberOf, type Value } from './values.ts';
 
