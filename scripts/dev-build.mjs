@@ -6,6 +6,8 @@ import { Worker } from 'node:worker_threads';
 import { buildPage, writePageFiles } from './build-page.mjs';
 import { bundleProgram } from './bundle.mjs';
 import { lastChange, root } from './changes.cjs';
+import { FONT_FILE } from './letters.mjs';
+import { thirdPartyLicenses } from './licenses.mjs';
 
 const TOOLS = ['scripts', 'package.json', 'package-lock.json'];
 const SIMULATION = ['src/sim', ...TOOLS];
@@ -28,12 +30,12 @@ export async function updateDevBuild({ outdir, withPage = false }) {
   mkdirSync(outdir, { recursive: true });
   const made = (name, sources, make) => updatePart(outdir, name, sources, make);
 
-  const { workerFiles } = await made('program', ['src', ...TOOLS], async () => {
+  const program = await made('program', ['src', ...TOOLS], async () => {
     const idOf = (sources) => Math.round(lastChange(sources)).toString(16).padStart(12, '0');
     const ids = { build: idOf(SNAPSHOTS), simulator: idOf(SIMULATION) };
     const entries = { precompute: 'scripts/precompute.ts' };
-    const { files, workerFiles } = await bundleProgram({ outdir, ids, isDev: true, entries });
-    return { files, workerFiles };
+    const { files, modules, workerFiles } = await bundleProgram({ outdir, ids, isDev: true, entries });
+    return { files, modules: modules(), workerFiles };
   });
 
   const data = await Promise.all(
@@ -44,10 +46,12 @@ export async function updateDevBuild({ outdir, withPage = false }) {
   );
   if (!withPage) return;
 
-  const page = await made('page', ['src', ...TOOLS], async () => ({
-    files: (await buildPage(root, outdir, true)).files,
-  }));
-  writePageFiles(outdir, [...page.files, ...workerFiles, ...data.flatMap(({ files }) => files)]);
+  const page = await made('page', ['src', ...TOOLS], () => buildPage(root, outdir, true));
+  writePageFiles(outdir, [...page.files, ...program.workerFiles, ...data.flatMap(({ files }) => files)]);
+  // The site serves this file. That of a full build stays, because the package is made with it.
+  const licences = join(root, 'THIRD_PARTY_LICENSES');
+  if (!existsSync(licences))
+    writeFileSync(licences, thirdPartyLicenses(root, [...program.modules, ...page.modules, FONT_FILE]));
 }
 
 /**
