@@ -28,10 +28,16 @@ export function termsIn(text: string): string[] {
 export function newTermsByStep({ steps, texts }: Lesson, known: ReadonlySet<string>): string[][] {
   const seen = new Set(known);
   return steps.map(({ id }) => {
-    const terms = termsIn(texts.en.steps[id] ?? '').filter((term) => !seen.has(term));
+    const text = texts.en.steps[id] ?? '';
+    const terms = termsIn(text).filter((term) => !seen.has(term) && mentions(withoutCodeSpans(text), term));
     for (const term of terms) seen.add(term);
     return terms;
   });
+}
+
+/** A code span holds a name, such as that of a Deployment `labels`, which may equal a term by chance. Blocks of code stay. */
+export function withoutCodeSpans(markdown: string): string {
+  return markdown.replace(/(```[\s\S]*?```)|`[^`]*`/g, '$1');
 }
 
 /** @returns whether the text contains the term as a word, also in the plural */

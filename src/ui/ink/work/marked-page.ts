@@ -32,10 +32,10 @@ function ticked(row: PageRow, { lesson, state, step, theme }: TerminalModel): Ro
   return { ...row, text: row.text.replace('$', sign) };
 }
 
-/** Underlines the first mention of the term outside commands, also if it goes on in the next row. */
+/** Underlines the first mention of the term outside commands and code, also if it goes on in the next row. */
 function underlined(rows: readonly PageRow[], term: string, theme: Theme): readonly PageRow[] {
   const lines = rows.map(({ command, text }) => (command ? '' : withoutColours(text)));
-  const found = findTerm(lines.join('\n'), term);
+  const found = findTerm(rows.map((row) => proseOf(row, theme)).join('\n'), term);
   if (!found) return rows;
   let { start } = found;
   return rows.map((row, index) => {
@@ -51,4 +51,15 @@ function underlined(rows: readonly PageRow[], term: string, theme: Theme): reado
     const spot = { from, to, click: { kind: 'command', command: 'word', argument: term } } as const;
     return { ...row, text: before + theme.paint('term', word) + after, spots: [...(row.spots ?? []), spot] };
   });
+}
+
+/** @returns the row without colours, and with an `x` for each character of a code span, so that the other words keep their places */
+function proseOf({ command, text }: PageRow, theme: Theme): string {
+  const [open = '', close = ''] = theme.paint('code', ' ').split(' ');
+  const [first = '', ...spans] = open === '' ? [text] : text.split(open);
+  const masked = spans.map((span) => {
+    const [code = '', ...after] = span.split(close);
+    return 'x'.repeat(withoutColours(code).length) + after.join('');
+  });
+  return command ? '' : withoutColours(first + masked.join(''));
 }

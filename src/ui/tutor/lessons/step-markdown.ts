@@ -1,7 +1,7 @@
 /** What a step says in every medium: its text, its question, its new terms and the signs of its goals. */
 import { blockTokensOf } from '../../../lessons/schema/markdown-tokens.ts';
 import { withoutCommands } from '../../../lessons/texts/commands-in.ts';
-import { mentions } from '../../../lessons/texts/terms.ts';
+import { mentions, withoutCodeSpans } from '../../../lessons/texts/terms.ts';
 import { taskMarkdown } from '../exam/exam-commands.ts';
 import type { GoalView } from '../task-view.ts';
 import type { ViewModel } from '../view-model.ts';
@@ -24,7 +24,7 @@ export function termsToExplain({ lesson, policy, text: { glossary } }: ViewModel
   const prose = withoutCommands(lesson?.text ?? '');
   const bold = prose.match(/\*\*[^*]+\*\*/g)?.join(' ') ?? '';
   const isUnexplained = (term: string) =>
-    mentions(prose, glossary.nameOf(term)) && !mentions(bold, glossary.nameOf(term));
+    mentions(withoutCodeSpans(prose), glossary.nameOf(term)) && !mentions(bold, glossary.nameOf(term));
   return policy.explainsTerms ? (lesson?.newTerms ?? []).filter(isUnexplained) : [];
 }
 

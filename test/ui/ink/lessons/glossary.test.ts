@@ -67,6 +67,13 @@ test('a term is underlined across the end of a row, and never in a command', asy
   ).toEqual(['\x1b[4mcontrol', '\x1b[4mplane']);
 });
 
+test('a name in a code span is not a term', async () => {
+  const app = await openStep({ ...fakeLesson, text: 'The app `labels` has two labels.', newTerms: ['label'] });
+  expect(app.frame().join('\n')).toContain('\x1b[36mlabels\x1b[39m has two \x1b[4mlabels\x1b[24m.');
+  app.change({ stepIndex: 3, text: 'The app `pods` is down.', newTerms: ['pod'] });
+  expect(app.frame().join('\n')).not.toContain('\x1b[4m');
+});
+
 test('a request is a term only where the text is about resources', () => {
   expect(termsIn('Each request is checked.')).toEqual([]);
   expect(termsIn('Its request for CPU is too high.')).toEqual(['request']);
