@@ -299,6 +299,8 @@ export class WorldProvider implements ClusterProvider {
           await this.#clock.finishBoot(signal);
           if (signal.aborted) return interruptedStatus;
         }
+        // A follower who has just arrived must not query a cluster that is still catching up.
+        this.#passWithSpeaker(Number.POSITIVE_INFINITY);
         this.history.typed(line);
         return this.#clock.lendTo(() => opened.run(line, write, signal));
       },
