@@ -154,6 +154,7 @@ const asciiFor: Readonly<Record<string, string>> = {
   '…': '~',
   '·': '.',
   '█': '#',
+  '▀': '"',
   '▓': '%',
   '▒': '=',
   '░': '.',

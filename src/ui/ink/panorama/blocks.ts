@@ -57,8 +57,9 @@ export function drawBlock(canvas: Canvas, look: Look, area: Area, ...texts: stri
   const { x, y, width, height } = area;
   const middle = { x, y: y + Math.floor((height - 1) / 2), width };
   const inner = width < narrowestOutline ? middle : { ...middle, x: x + 1, width: width - 2 };
-  const solid = look.isLit ? solidStyle[look.health] : undefined;
-  if (look.isRemoved) {
+  // An empty place of one row has no room for both its outline and its words.
+  const solid = look.isRemoved ? 'failure' : look.isLit ? solidStyle[look.health] : undefined;
+  if (look.isRemoved && height > 1) {
     drawEmptyPlace(canvas, area, 'bad');
     writeLabel(canvas, inner, 'failure', ...texts);
   } else if (solid) {

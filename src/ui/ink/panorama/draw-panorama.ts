@@ -19,6 +19,9 @@ export interface DrawOptions {
   readonly traffic?: TrafficView | undefined;
 }
 
+/** The strip stands out for this long after a request was lost. */
+const recentSeconds = 10;
+
 const lastDrawn = createMemo<readonly string[]>();
 
 /** Most frames change only the clock or the prompt, and get the last result. */
@@ -28,8 +31,9 @@ export function drawPanorama(panorama: Panorama, options: DrawOptions): readonly
 }
 
 function draw(panorama: Panorama, { height, theme, traffic, width }: DrawOptions): string[] {
-  const { language, requests, trips } = panorama;
-  const strip = (rows: number) => drawStrip(panorama, { width, height: rows }, theme);
+  const { language, requests, trips, visitor } = panorama;
+  const isLit = visitor?.isLit !== false || requests?.seconds.slice(-recentSeconds).some((each) => each !== 'answered');
+  const strip = (rows: number) => drawStrip(panorama, { width, height: rows }, theme, isLit);
   if (height < (requests ? 2 : 1)) return strip(height);
   const rows = planPanorama(panorama, height);
   const canvas = new Canvas(width, heightOfPanorama(rows));

@@ -7,11 +7,12 @@ import type { Theme } from '../theme.ts';
 /** Every so many answers have a smaller sign, so that the strip can be seen to move. */
 const tickEvery = 10;
 
-/** The cells take both rows only while the visitor is the subject or in trouble. Otherwise the second row is empty. */
+/** @param isLit  the cells take two rows. Otherwise a second row is empty */
 export function drawStrip(
-  { language, requests, visitor }: Panorama,
+  { language, requests }: Panorama,
   { width, height }: { readonly width: number; readonly height: number },
   theme: Theme,
+  isLit = false,
 ): string[] {
   if (!requests || height < 1) return [];
   const { count, name, seconds } = requests;
@@ -34,8 +35,7 @@ export function drawStrip(
     return clip([start, cellsOfRow, ...counts.filter(Boolean)].join(' '), width);
   };
   const start = theme.paint('bold', title);
-  const isLit = visitor?.isLit !== false || isSilent || lostCount > 0;
   return height > 1 && isLit
-    ? [row(start, '▇▄ ', [state]), row(' '.repeat(cells(title)), '██·', [lost])]
+    ? [row(start, '█▄ ', [state]), row(' '.repeat(cells(title)), '▀▀·', [lost])]
     : [row(start, '■▪·', [state, lost]), ...(height > 1 ? [''] : [])];
 }

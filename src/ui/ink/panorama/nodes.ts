@@ -102,15 +102,6 @@ function drawParts({ canvas, words }: Sketch, { parts }: NodeBox, { x, y, width,
     const names = [part.name, part.name.replace('kube-', '')];
     const area = { x: x + index * step, y, width: step - 1, height };
     const signed = [' ', ''].flatMap((gap) => names.map((name) => `${glyphs[part.health]}${gap}${name}`));
-    // An empty place of one row has no room for both its outline and its words.
-    if (part.isRemoved)
-      drawBlock(
-        canvas,
-        height > 1 ? part : { health: 'broken', isLit: true },
-        area,
-        ...names.map(words.without),
-        ...names,
-      );
-    else drawBlock(canvas, part, area, ...signed);
+    drawBlock(canvas, part, area, ...(part.isRemoved ? [...names.map(words.without), ...names] : signed));
   }
 }

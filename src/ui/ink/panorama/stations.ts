@@ -5,7 +5,7 @@ import { type Component, type Copy, isTrouble, type Link } from '../../tutor/pan
 import type { Station } from '../../tutor/panorama/places.ts';
 import type { Canvas } from '../canvas.ts';
 import { healthStyle, solidStyle } from '../theme.ts';
-import { type Area, columnsIn, drawBlock, drawEmptyPlace, middleOf, writeCentred, writeLabel } from './blocks.ts';
+import { type Area, columnsIn, drawBlock, drawEmptyPlace, fill, middleOf, writeCentred, writeLabel } from './blocks.ts';
 import { drawPod } from './nodes.ts';
 import type { Sketch } from './sketch.ts';
 
@@ -27,7 +27,10 @@ export function drawStation({ canvas, words }: Sketch, station: Station, links: 
   }
   if (isRemoved) drawEmptyPlace(canvas, area, 'bad');
   else canvas.frame(x, y, width, height, isTrouble(component) ? healthStyle[health] : isLit ? 'accent' : 'border');
-  canvas.write(x + 1, y, name.length + 4 <= width ? ` ${name} ` : name, isLit ? 'bold' : 'dim', width - 2);
+  // The pods that wait hide the copies, so the name is solid instead.
+  const bar = isLit && !isRemoved && backlog !== '' ? solidStyle[health] : undefined;
+  if (bar) fill(canvas, { ...area, height: 1 }, bar);
+  canvas.write(x + 1, y, name.length + 4 <= width ? ` ${name} ` : name, bar ?? (isLit ? 'bold' : 'dim'), width - 2);
   const inner = { x: x + 1, y: y + 1, width: width - 2, height: height - 2 };
   const foot = { ...inner, y: y + height - 1 };
   if (backlog !== '' && inner.height === 1) writeLabel(canvas, foot, 'caution', backlog);

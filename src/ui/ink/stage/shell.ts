@@ -1,13 +1,14 @@
 /** Draws a command and its output on the stage. The output comes first, then the caption; the scene has the rest. */
 import { laptopPrompt } from '../../../shell/laptop/machine/laptop-prompt.ts';
 import { isTyping } from '../../tutor/input/key-context.ts';
-import { cells, clip } from '../../tutor/line.ts';
+import { cells, clip, withoutColours } from '../../tutor/line.ts';
 import { createScrollback, type Scrollback } from '../../tutor/shell/scrollback.ts';
 import type { ViewModel } from '../../tutor/view-model.ts';
 import { menuRows } from '../parts/completion-menu.ts';
 import type { TerminalModel } from '../terminal-model.ts';
+import type { Theme } from '../theme.ts';
 import { type Output, outputOf, promptRows } from '../work/output.ts';
-import { beatLines, blank, type Room, sceneLines, usualSceneRows, wholeSceneRows } from './scenery.ts';
+import { beatLines, blank, type Room, sceneLines, stripLines, usualSceneRows, wholeSceneRows } from './scenery.ts';
 
 export interface StageScroll extends Pick<Output, 'offset'> {
   /** Rows of output on the screen. */
@@ -20,6 +21,9 @@ export interface StageScroll extends Pick<Output, 'offset'> {
 const maxRows = 100;
 /** The caption goes before the scene has fewer rows than this. */
 const foldedSceneRows = 3;
+
+const failureWords = /\b(?:NotReady|\w+BackOff|Err(?:or|Image\w+)|OOMKilled|Forbidden|refused|bad address)\b/g;
+const waitingWords = /\b(?:Pending|Terminating|ContainerCreating)\b/g;
 
 /** @returns the output of the current step; all output while the speaker improvises */
 export function stageScrollback({ isImprovising, state, terminal }: ViewModel): Scrollback {
@@ -58,15 +62,43 @@ export function shellLayout(caption: readonly string[], room: Room, model: Termi
   const wanted =
     isImprovising || state.isSlowly ? needed : Math.max(needed, Math.min(rowsFrom(0), free - wholeSceneRows));
   const least = Number(!state.isZoomed && !isImprovising && free > foldedSceneRows);
-  const drawn = sceneLines({ width, height: Math.min(usualSceneRows(room), Math.max(least, free - wanted)) }, model);
+  const sceneRows = Math.min(usualSceneRows(room), Math.max(least, free - wanted));
+  // A script's long output has the screen to itself, because a folded panorama says nothing to the back row.
+  const isCrowded = !isImprovising && sceneRows < Math.min(wholeSceneRows, usualSceneRows(room));
+  const strip = isCrowded ? stripLines(room, room.height - sceneRows, model) : [];
+  const drawn = strip.length > 0 ? strip : sceneLines({ width, height: sceneRows }, model);
   const height = Math.max(0, free - drawn.length);
-  const output = outputOf(scrollback, width, height, theme, filter);
+  const output = outputOf(
+    isImprovising ? scrollback : withSolidCommands(scrollback, theme),
+    width,
+    height,
+    theme,
+    filter,
+  );
   const above = Math.max(0, last - height);
   const rule = ruleRows > 0 ? [ruleOver(output, isImprovising ? above : 0, width, model)] : [];
   return {
-    lines: [...drawn, ...words, ...rule, ...output.rows.map(({ text }) => text), ...prompt],
+    lines: [...drawn, ...words, ...rule, ...output.rows.map(({ text }) => withSolidTrouble(text, theme)), ...prompt],
     scroll: { above, height, offset: output.offset },
   };
+}
+
+/** The commands are solid, so that the room finds them among the output. */
+function withSolidCommands(scrollback: Scrollback, theme: Theme): Scrollback {
+  const lines = scrollback.lines.map((line) =>
+    typeof line === 'string' && line.startsWith(laptopPrompt)
+      ? theme.paint('selected', theme.paint('bold', `$ ${withoutColours(line.slice(laptopPrompt.length))}`))
+      : line,
+  );
+  return { ...scrollback, lines };
+}
+
+function withSolidTrouble(line: string, theme: Theme): string {
+  // A line with colours is a command, or has its own.
+  if (line !== withoutColours(line)) return line;
+  return line
+    .replace(failureWords, (word) => theme.paint('failure', word))
+    .replace(waitingWords, (word) => theme.paint('caution', word));
 }
 
 /** The script's prompt shows only while a command is typed. */

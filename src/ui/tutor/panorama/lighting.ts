@@ -27,11 +27,11 @@ export function withOnlySubjectLit(panorama: Panorama, subject: Subject): Panora
 /** While `slowly` plays, the subject is whoever acts, and the object on which they act. */
 export function withBeat(panorama: Panorama, beat: PlayedBeat): Panorama {
   const actors = beat.actors.flatMap((actor) => [...(meanings[actor] ?? []), actor, `node/${actor}`]);
-  return { ...withOnlyLit(panorama, new Set([...actors, ...beat.targets])), closeUp: undefined, beat };
+  return withOnlyLit({ ...panorama, closeUp: undefined, beat }, new Set([...actors, ...beat.targets]));
 }
 
 function withOnlyLit(panorama: Panorama, keys: ReadonlySet<string>): Panorama {
-  const { addons, dns, nodes, plane, proxy, service, visitor } = panorama;
+  const { addons, beat, dns, nodes, plane, proxy, service, visitor } = panorama;
   const lit = <Each extends Thing>(thing: Each, isHeld = false): Each => ({
     ...thing,
     isLit: isHeld || keys.has(thing.key) || isFault(thing) || thing.isRemoved === true,
@@ -65,8 +65,8 @@ function withOnlyLit(panorama: Panorama, keys: ReadonlySet<string>): Panorama {
       ...plane,
       apiServer: litComponent(plane.apiServer),
       etcd: litComponent(plane.etcd),
-      scheduler: litComponent(plane.scheduler, plane.waitingCount > 0),
-      controllers: litComponent(plane.controllers, plane.missingCount > 0),
+      scheduler: litComponent(plane.scheduler, !beat && plane.waitingCount > 0),
+      controllers: litComponent(plane.controllers, !beat && plane.missingCount > 0),
       you: lit(plane.you),
     },
   };
