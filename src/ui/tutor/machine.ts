@@ -10,11 +10,12 @@ import { castDraft, type Draft, produce } from 'immer';
 import { assertEvent, assign, emit, enqueueActions, forwardTo, raise, type SnapshotFrom, setup, stateIn } from 'xstate';
 import type { TraceTop } from './cluster/trace-scroll.ts';
 import type { CommandId } from './commands/commands.ts';
+import type { EffectRequest } from './commands/effect-request.ts';
 import { decide } from './decisions/decide.ts';
 import { effect } from './decisions/outcome.ts';
-import { type ExamEffectRequest, type ExamEvent, examMachine } from './exam/exam.machine.ts';
+import { type ExamEffect, type ExamEvent, examMachine } from './exam/exam.machine.ts';
 import { applyViewEvent, isViewEvent, type ViewEvent } from './input/view-events.ts';
-import { type EffectRequest, type LessonEvent, lessonMachine, stepStateOf } from './lessons/lesson.machine.ts';
+import { type LessonEffect, type LessonEvent, lessonMachine, stepStateOf } from './lessons/lesson.machine.ts';
 import { policyOf } from './policy.ts';
 import { stageStateOf, talkMachine } from './present/talk.machine.ts';
 import type { TalkInput } from './present/talk-state.ts';
@@ -55,8 +56,7 @@ export type TutorEvent =
   /** `trace` is where the trace begins, if this is another step. */
   | (LessonEvent & { readonly trace?: TraceTop | undefined })
   | ExamEvent
-  | EffectRequest
-  | ExamEffectRequest
+  | EffectRequest<ExamEffect | LessonEffect>
   | { readonly type: 'enter.pressed' }
   | { readonly type: 'slowly.began' | 'slowly.ended' }
   /** `cover` hides the screen until the talk's code is loaded. */

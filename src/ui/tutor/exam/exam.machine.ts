@@ -6,6 +6,7 @@
 import { castDraft, produce } from 'immer';
 import { assertEvent, assign, sendParent, setup } from 'xstate';
 import type { ExamPlan } from '../../../lessons/exam/plan.ts';
+import { requestEffect } from '../commands/effect-request.ts';
 import { type ExamContext, NO_EXAM } from './exam-view.ts';
 
 export type ExamEvent =
@@ -24,14 +25,9 @@ export type ExamEvent =
   | { readonly type: 'exam.closed' };
 
 /** The commands of `commands/exam.ts` that the exam asks the tutor for. */
-type ExamEffect = 'examDiscard' | 'examGrade' | 'examOpenTask' | 'examPrepare';
+export type ExamEffect = 'examDiscard' | 'examGrade' | 'examOpenTask' | 'examPrepare';
 
-export interface ExamEffectRequest {
-  readonly type: 'effect.requested';
-  readonly effect: ExamEffect;
-}
-
-const request = (effect: ExamEffect): ExamEffectRequest => ({ type: 'effect.requested', effect });
+const request = requestEffect<ExamEffect>;
 
 function turned(context: ExamContext, page: number, pageCount: number): ExamContext {
   return produce(context, (draft) => {

@@ -6,6 +6,7 @@
  */
 import { castDraft, produce } from 'immer';
 import { assertEvent, assign, enqueueActions, type SnapshotFrom, sendParent, setup } from 'xstate';
+import { requestEffect } from '../commands/effect-request.ts';
 import {
   type AtStep,
   commandRunBy,
@@ -35,7 +36,7 @@ export type LessonEvent =
 type SharedEvent = { readonly type: 'enter.pressed' | 'loading.ended' | 'slowly.began' | 'slowly.ended' };
 
 /** The commands of `commands/` that the lesson asks the tutor for. */
-type LessonEffect =
+export type LessonEffect =
   | 'fastForward'
   | 'goToTask'
   | 'nextHop'
@@ -45,12 +46,7 @@ type LessonEffect =
   | 'skipRepaired'
   | 'takeCommand';
 
-export interface EffectRequest {
-  readonly type: 'effect.requested';
-  readonly effect: LessonEffect;
-}
-
-const request = (effect: LessonEffect): EffectRequest => ({ type: 'effect.requested', effect });
+const request = requestEffect<LessonEffect>;
 
 const lesson = setup({
   types: {} as { context: AtStep; events: LessonEvent | SharedEvent | { readonly type: LessonNews } },
