@@ -58,6 +58,7 @@ export function focusOf(run: LessonPlay, language: Language): Focus {
   const { isSecret } = taskOf(run, state.farthest);
   return {
     lesson: { ...lesson, goals, picture: changed?.picture ?? lesson.picture },
+    firstPicture: lesson.picture,
     isSecret,
     goals: state.goals,
     moments: momentsAt(run),

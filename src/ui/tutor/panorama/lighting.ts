@@ -44,10 +44,7 @@ function withOnlyLit(panorama: Panorama, keys: ReadonlySet<string>): Panorama {
     const parts = node.parts.map((part) => lit(part, keys.has(part.name)));
     const pods = node.pods.map((pod) => lit(pod, isTrouble(pod) || pod.detail !== undefined));
     return {
-      ...lit(
-        node,
-        [...parts, ...pods].some(({ isLit }) => isLit),
-      ),
+      ...lit(node, isTrouble(node) || [...parts, ...pods].some(({ isLit }) => isLit)),
       parts,
       pods,
     };
@@ -57,7 +54,7 @@ function withOnlyLit(panorama: Panorama, keys: ReadonlySet<string>): Panorama {
     visitor: visitor && lit(visitor),
     proxy: proxy && lit(proxy, keys.has('rules')),
     // Requests go on without the control plane, which is the point of taking it away.
-    service: service && lit(service, isFault(plane.you)),
+    service: service && lit(service, isFault(plane.you) || service.wires.some(isFault)),
     dns: dns && lit(dns),
     nodes: nodes.map(litNode),
     addons: addons.map((addon) => lit(addon)),

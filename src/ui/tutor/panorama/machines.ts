@@ -1,13 +1,14 @@
 /** The nodes and the control plane of a `ClusterView`, all lit. The first screen draws them before the simulation is loaded. */
 import { clusterNodes } from '../cluster/cluster-map.ts';
-import { linkTroubles } from '../cluster/link-faults.ts';
 import type { ClusterView, NodeView, PartView } from '../cluster/parts-view.ts';
 import { stateIn } from '../cluster/state-words.ts';
 import { type Language, textFor } from '../text/language.ts';
+import { apiReachOf, linksOf } from './links.ts';
 import {
   broken,
   type Component,
   type Copy,
+  emptyPlace,
   good,
   isFault,
   isTrouble,
@@ -46,14 +47,16 @@ export function panoramaOfView(
   const words = wordsIn[language];
   const apiServer = componentOf(source, 'kube-apiserver', 'API server');
   const etcd = componentOf(source, 'etcd', 'etcd');
-  const hasApi = apiServer.health === 'good' && !etcd.isRemoved && etcd.health !== 'broken';
+  const hasApi =
+    apiReachOf(view)('laptop') && apiServer.health === 'good' && !etcd.isRemoved && etcd.health !== 'broken';
   const access = apiServer.health === 'unrevealed' ? unrevealed : hasApi ? good(words.works) : broken(words.fails);
   const scheduler = componentOf(source, 'kube-scheduler', 'scheduler');
   const waiting = pods.filter(({ node }) => node === '');
+  const nodes = nodesOf(source, pods);
   return {
     language,
     isAskedFor: false,
-    nodes: nodesOf(source, pods),
+    nodes,
     plane: {
       apiServer,
       etcd,
@@ -64,7 +67,7 @@ export function panoramaOfView(
       waitingCount: waiting.length,
       missingCount: 0,
     },
-    links: [],
+    links: linksOf(view, nodes, words),
     addons: [],
     trips: [],
   };
@@ -76,18 +79,20 @@ function someOf(pods: readonly PodTile[]): PodTile[] {
   return pods.filter((pod) => kept.has(pod));
 }
 
+/** An address in a stale rule is no pod. */
 function tilesOf(pods: readonly PodTile[]): Pick<NodeBox, 'podCount' | 'pods'> {
-  return { pods: someOf(pods), podCount: pods.length };
+  return { pods: someOf(pods), podCount: pods.filter(({ key }) => !key.startsWith('gone/')).length };
 }
 
-/** Only workers have a box, unless there are none. */
+/** A machine of the control plane has a box only if it has pods of users, if it fails as a node, or if there are no workers. */
 function nodesOf(source: Source, pods: readonly PodTile[]): NodeBox[] {
   const all = clusterNodes(source.view);
-  const workers = all.filter(({ role }) => role === 'worker');
-  const nodes = workers.length > 0 ? workers : all;
-  const byNode = new Map(nodes.map(({ name }): [string, PodTile[]] => [name, []]));
+  const byNode = new Map(all.map(({ name }): [string, PodTile[]] => [name, []]));
   for (const pod of pods) byNode.get(pod.node)?.push(pod);
   const podsOn = ({ name }: NodeView) => byNode.get(name) ?? [];
+  const workers = all.filter(({ role }) => role === 'worker');
+  const needsBox = (node: NodeView) => workers.length === 0 || podsOn(node).length > 0 || failsAsNode(node);
+  const nodes = [...workers, ...all.filter((node) => node.role !== 'worker' && needsBox(node))];
   if (nodes.length <= mostBoxes) return nodes.map((node) => nodeBox(source, node, podsOn(node)));
   const urgency = (node: NodeView) =>
     4 * Number(isTrouble(node) || node.health === 'off' || node.parts.some(isFault)) +
@@ -102,28 +107,28 @@ function nodesOf(source: Source, pods: readonly PodTile[]): NodeBox[] {
   ];
 }
 
+function failsAsNode({ parts, state }: NodeView): boolean {
+  const isStopped = (part: PartView) => /^(kubelet|containerd)$/.test(part.name) && isFault(part);
+  return state.endsWith('SchedulingDisabled') || parts.some(isStopped);
+}
+
 function nodeBox(source: Source, { health, name, parts, state }: NodeView, pods: readonly PodTile[]): NodeBox {
-  const { language, view } = source;
-  const text = textFor(language);
-  const word = stateIn(text, state.replace(/^Ready,/, '').replace('SchedulingDisabled', wordsIn[language].cordoned));
-  const [fault] = linkTroubles(view, name, text);
+  const { language } = source;
+  const said = state.replace(/^Ready,/, '').replace('SchedulingDisabled', wordsIn[language].cordoned);
+  const word = stateIn(textFor(language), said);
+  const own = { key: `node/${name}`, id: `node/${name}`, name, isLit: true, ...tilesOf(pods) };
+  if (health === 'off') return { ...own, ...emptyPlace(word), parts: [] };
   const shown = parts.filter(
     (part) => /^kube(let|-proxy)$/.test(part.name) || (part.name === 'containerd' && isFault(part)),
   );
-  return {
-    key: `node/${name}`,
-    id: `node/${name}`,
-    name,
-    isLit: true,
-    ...(fault !== undefined && health === 'good' ? warning(fault) : { health, word }),
-    ...tilesOf(pods),
-    parts: shown.map((part) => partOf(source, part, part.name)),
-  };
+  return { ...own, health, word, parts: shown.map((part) => partOf(source, part, part.name)) };
 }
 
 function partOf({ language, refine }: Source, part: PartView, name: string): Thing {
   const { health, id, state } = part;
-  return { key: id, id, name, isLit: true, health, word: stateIn(textFor(language), state), ...refine(part) };
+  const own = { key: id, id, name, isLit: true };
+  if (state === 'off') return { ...own, ...emptyPlace(wordsIn[language].noPower) };
+  return { ...own, health, word: stateIn(textFor(language), state), ...refine(part) };
 }
 
 function componentOf(source: Source, program: string, name: string): Component {
@@ -143,7 +148,9 @@ function stateOfCopies({ language }: Source, program: string, copies: readonly C
   const left = copies.filter(({ isRemoved }) => !isRemoved);
   const { health, word } = left.find(isFault) ?? copies.find(({ isRemoved }) => isRemoved) ?? left[0] ?? unrevealed;
   if (copies.length < 2 || health === 'unrevealed') return { health, word: health === 'good' ? words.up : word };
-  if (program !== 'etcd') return up > 0 ? good(words.upOf(up, copies.length)) : { health, word };
+  const dark = copies.filter((copy) => copy.word === words.noPower);
+  const ofOthers = dark.length === 1 ? `${dark[0]?.name} ${words.noPower}` : words.upOf(up, copies.length);
+  if (program !== 'etcd') return up > 0 ? good(ofOthers) : { health, word };
   if (2 * left.filter((copy) => !isFault(copy)).length <= copies.length) return broken(words.noMajority);
   if (up < copies.length && health !== 'off' && !copies.some(({ isLeader }) => isLeader)) return broken(words.noLeader);
   return up > 0 ? good(words.votesOf(up, copies.length)) : { health, word };

@@ -1,7 +1,7 @@
 /** The one function from a cluster to its panorama. */
 import { hasWatch } from '../../../sim/cluster/observe/components.ts';
 import { etcdServersOf } from '../../../sim/cluster/observe/etcd.ts';
-import { isRemoved } from '../../../sim/cluster/observe/machines.ts';
+import { isRemoved, podsThatRun } from '../../../sim/cluster/observe/machines.ts';
 import { isOver } from '../../../sim/cluster/observe/objects.ts';
 import { processOf } from '../../../sim/cluster/observe/processes.ts';
 import type { World } from '../../../sim/cluster/world.ts';
@@ -18,7 +18,17 @@ import { isOfSystem, podsOfEntry, podsOfWorkload, workloadsIn } from '../scene/w
 import type { Language } from '../text/language.ts';
 import { withOnlySubjectLit } from './lighting.ts';
 import { panoramaOfView, type Refine } from './machines.ts';
-import { broken, type Component, good, isTrouble, type Panorama, type Thing, unrevealed, warning } from './panorama.ts';
+import {
+  broken,
+  type Component,
+  emptyPlace,
+  good,
+  isTrouble,
+  type Panorama,
+  type Thing,
+  unrevealed,
+  warning,
+} from './panorama.ts';
 import { podTilesOf, reportedTile } from './pods.ts';
 import { endpointsOf, websiteOf } from './website.ts';
 import { wordsIn } from './words.ts';
@@ -37,7 +47,7 @@ export function panoramaOf(
   const entries = focus ? entriesOf(focus) : [];
   const subject: Subject = { world, language, focus, entries };
   const refine = refinerOf(subject);
-  const { gone, ...website } = websiteOf(subject);
+  const { gone, ...website } = websiteOf(subject, view);
   const hasApi = panoramaOfView(view, language, [], refine).plane.you.health === 'good';
   const pods = podTilesOf(subject, view, hasApi).filter(({ key }) => key !== website.visitor?.key);
   const { plane, ...machines } = panoramaOfView(view, language, [...pods, ...gone], refine);
@@ -62,8 +72,6 @@ export function panoramaOf(
     closeUp: closeUp === undefined ? undefined : closeUpOf(closeUp, subject),
   };
 }
-
-const emptyPlace = (word: string) => ({ health: 'off', word, isRemoved: true }) as const;
 
 /** A program that nothing starts leaves an empty place; on bare machines it may never have been there. A member of etcd needs a leader. */
 function refinerOf({ language, world }: Subject): Refine {
@@ -96,9 +104,15 @@ function dnsOf({ focus, language, world }: Subject): Thing | undefined {
   if (focus?.isSecret) return { ...dns, ...unrevealed };
   const pods = podsOfEntry(world, 'pods/kube-system/k8s-app=kube-dns').map((pod) => reportedTile(pod, words));
   if (pods.length === 0) return { ...dns, ...emptyPlace(words.removed) };
-  const { health, word } =
-    pods.find(isTrouble) ?? (endpointsOf(world, service).length > 0 ? good(words.up) : broken(words.endpoints(0)));
-  return { ...dns, health, word };
+  const running = podsThatRun(world.kernel.state);
+  const staying = pods.filter(({ lifecycle }) => lifecycle !== 'leaving');
+  const serving = staying.filter(({ health, key, node }) => health === 'good' && running.has(`${node} ${key}`)).length;
+  if (serving === 0) {
+    const { health, word } = pods.find(isTrouble) ?? broken(words.down);
+    return { ...dns, health, word };
+  }
+  if (endpointsOf(world, service).length === 0) return { ...dns, ...broken(words.endpoints(0)) };
+  return { ...dns, ...(serving < staying.length ? warning(words.upOf(serving, staying.length)) : good(words.up)) };
 }
 
 /** The workloads in the namespaces of the system. */

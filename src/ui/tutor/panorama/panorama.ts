@@ -84,7 +84,7 @@ export interface NodeBox extends Thing {
 
 /** A fault of the network between machines. `word` names the fault. */
 export interface Link extends State {
-  /** The keys of two nodes, of a node and the API server, or of two copies of etcd. */
+  /** The keys of two nodes, of a node or `laptop` and the API server, or of two copies of etcd. */
   readonly from: string;
   readonly to: string;
   /** The machines at both ends: `node-1 ↔ cp-1 cp-2`. */
@@ -138,6 +138,7 @@ export const unrevealed: State = { health: 'unrevealed', word: '' };
 export const good = (word: string): State => ({ health: 'good', word });
 export const warning = (word: string): State => ({ health: 'warning', word });
 export const broken = (word: string): State => ({ health: 'broken', word });
+export const emptyPlace = (word: string) => ({ health: 'off', word, isRemoved: true }) as const;
 
 /** Whether the state is not as it should be. `off` is no trouble: a finished pod, a workload scaled to zero. */
 export function isTrouble(state: Pick<State, 'health'> | undefined): boolean {

@@ -1,11 +1,32 @@
 /** What the terminal and the page write at the places of the panorama. */
-import type { Component, Panorama, PodTile, State } from './panorama.ts';
-import { wordsIn } from './words.ts';
+import {
+  type Component,
+  isFault,
+  isTrouble,
+  type NodeBox,
+  type Panorama,
+  type PodTile,
+  type State,
+} from './panorama.ts';
+import { type Words, wordsIn } from './words.ts';
 
 /** The captions below the pods of a node: one if all pods have the same caption, else one for each pod. */
 export function captionsOfPods(pods: readonly PodTile[]): State[] {
   const captions = pods.map(({ detail = '', health, word }) => ({ health, word: health === 'good' ? detail : word }));
   return captions.every(({ word }) => word === captions[0]?.word) ? captions.slice(0, 1) : captions;
+}
+
+/** One caption for all pods of a node: their number, and the state that matters most. */
+export function summaryOfPods({ podCount, pods }: NodeBox, words: Words): State {
+  const captions = captionsOfPods(pods).filter(({ word }) => word !== '');
+  const worst = captions.find(isFault) ?? captions.find(isTrouble) ?? captions[0];
+  return { health: worst?.health ?? 'good', word: [words.pods(podCount), ...(worst ? [worst.word] : [])].join(' · ') };
+}
+
+/** Each fault of the network once: `node-1 ↔ cp-1 cp-2: cut`. */
+export function captionsOfLinks({ links }: Panorama): State[] {
+  const captions = links.map(({ health, name, word }) => ({ health, word: `${name}: ${word}` }));
+  return [...new Map(captions.map((caption) => [caption.word, caption])).values()];
 }
 
 /** A component and the pods that wait for it: pods without a node, or wanted pods that do not exist. */

@@ -3,15 +3,16 @@ import { podsThatRun } from '../../../sim/cluster/observe/machines.ts';
 import { isTrue } from '../../../sim/cluster/observe/objects.ts';
 import type { Pod } from '../../../sim/k8s/api/types.ts';
 import { podView } from '../cluster/cluster-view.ts';
-import type { ClusterView } from '../cluster/parts-view.ts';
+import type { ClusterView, NodeView } from '../cluster/parts-view.ts';
 import { all } from '../scene/objects.ts';
 import type { Subject } from '../scene/subject.ts';
 import { isOfSystem } from '../scene/workloads.ts';
+import { apiReachOf } from './links.ts';
 import { broken, good, type PodTile, warning } from './panorama.ts';
 import { tileOf } from './tile.ts';
 import { type Words, wordsIn } from './words.ts';
 
-/** @param hasApi  kubelets can report to the API */
+/** @param hasApi  an API server runs and can store what kubelets report */
 export function podTilesOf({ focus, language, world }: Subject, view: ClusterView, hasApi: boolean): PodTile[] {
   const words = wordsIn[language];
   const listed = all(world, 'Pod').flatMap((pod) =>
@@ -20,11 +21,16 @@ export function podTilesOf({ focus, language, world }: Subject, view: ClusterVie
   if (focus?.isSecret) return listed;
   const running = podsThatRun(world.kernel.state);
   const nodes = new Map(view.nodes.map((node) => [node.name, node]));
-  const isReported = (node: string) =>
-    hasApi && nodes.get(node)?.parts.some(({ name, health }) => name === 'kubelet' && health === 'good') !== false;
+  const reachesApi = apiReachOf(view);
+  const reports = ({ health, name, parts }: NodeView) =>
+    hasApi &&
+    health !== 'broken' &&
+    parts.some((part) => part.name === 'kubelet' && part.health === 'good') &&
+    reachesApi(name);
+  const silent = new Set(view.nodes.flatMap((node) => (reports(node) ? [] : node.name)));
   const asItIs = (pod: PodTile): PodTile => {
-    if (nodes.get(pod.node)?.health === 'off') return { ...pod, health: 'off', word: words.noPower, lifecycle: 'done' };
-    if (pod.node === '' || isReported(pod.node)) return pod;
+    if (nodes.get(pod.node)?.health === 'off') return { ...pod, health: 'off', word: words.noPower, lifecycle: 'gone' };
+    if (!silent.has(pod.node)) return pod;
     if (running.has(`${pod.node} ${pod.key}`))
       return { ...pod, ...good(words.stillRuns), detail: words.stillRuns, lifecycle: 'ready' };
     return pod.lifecycle === 'ready' ? { ...pod, ...broken(words.down), lifecycle: 'running' } : pod;

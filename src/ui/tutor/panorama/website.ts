@@ -7,24 +7,26 @@ import { hasFailed, type Way, waysOf } from '../../../sim/cluster/observe/reques
 import type { World } from '../../../sim/cluster/world.ts';
 import type { Service as ServiceObject } from '../../../sim/k8s/api/types.ts';
 import { contains, parseCidr, parseIp, splitHostPort } from '../../../sim/lib/address.ts';
-import { clientLogOf } from '../scene/client-log.ts';
-import { all, fullTarget, named, targetOf } from '../scene/objects.ts';
+import type { ClusterView } from '../cluster/parts-view.ts';
+import { all, fullTarget, targetOf } from '../scene/objects.ts';
 import { callerOf } from '../scene/path/requests.ts';
 import { serviceNamed } from '../scene/path/services.ts';
 import type { Subject } from '../scene/subject.ts';
 import { isOfSystem } from '../scene/workloads.ts';
+import { isCut } from './links.ts';
 import {
   broken,
   good,
   type Panorama,
   type PodTile,
-  type Requests,
-  type Service,
+  type State,
   type Thing,
   type Trip,
   unrevealed,
   type Wire,
 } from './panorama.ts';
+import { requestsOf } from './strip.ts';
+import { visitorOf } from './visitor.ts';
 import { wordsIn } from './words.ts';
 
 export interface Website extends Pick<Panorama, 'proxy' | 'requests' | 'service' | 'trips' | 'visitor'> {
@@ -32,41 +34,40 @@ export interface Website extends Pick<Panorama, 'proxy' | 'requests' | 'service'
   readonly gone: readonly PodTile[];
 }
 
-const longestStrip = 200;
 /** A request is drawn for this long after it ended, or after it began if it is still waiting. */
 const shownUs = 1_500_000;
 const mostTrips = 8;
 
-export function websiteOf(subject: Subject): Website {
+/** A wire is broken for this long after the latest request over it has failed. */
+const blamedUs = 10_000_000;
+
+/** Who calls the Service, and from where. */
+interface Caller {
+  readonly node: string;
+  readonly ways: readonly Way[];
+}
+
+export function websiteOf(subject: Subject, view: ClusterView): Website {
   const { focus, world } = subject;
   const client = focus?.lesson.requests;
-  const requests = client === undefined ? undefined : requestsOf(world, client);
-  const visitor = client === undefined || client === 'laptop' ? undefined : thingOf(fullTarget(`pod/${client}`));
-  const ways = visitor ? waysOf(world.kernel.state).filter((way) => callerOf(way) === visitor.key) : [];
+  const allWays = client === undefined ? [] : waysOf(world.kernel.state);
+  const requests = client === undefined ? undefined : requestsOf(world, client, allWays);
+  const { thing: visitor, node = '' } =
+    client === undefined || client === 'laptop' ? {} : visitorOf(subject, fullTarget(`pod/${client}`));
+  const ways = allWays.filter((way) => callerOf(way) === visitor?.key);
   const target = serviceTargetOf(subject, ways);
   if (target === undefined) return { requests, visitor, trips: [], gone: [] };
   // Where a request ends may be the cause.
   if (focus?.isSecret) return { requests, visitor, service: { ...thingOf(target), wires: [] }, trips: [], gone: [] };
-  const { name, namespace } = partsOfTarget(visitor?.key ?? '');
-  const { proxy, service } = serviceFrom(
-    named(all(world, 'Pod', namespace), name)?.spec.nodeName ?? '',
-    target,
-    subject,
-  );
-  return { requests, visitor, proxy, service, trips: tripsOf(world, ways), gone: goneOf(subject, service.wires) };
+  const caller = { node, ways };
+  const { proxy, service } = serviceFrom(caller, target, subject);
+  const wires = withDeadEnds(service.wires, caller, world, view);
+  const gone = goneOf(subject, wires);
+  return { requests, visitor, proxy, service: { ...service, wires }, trips: tripsOf(world, ways), gone };
 }
 
-function requestsOf(world: World, client: string): Requests {
-  const { answered, count } = clientLogOf(world, client, longestStrip);
-  return {
-    name: client.slice(client.indexOf('/') + 1),
-    seconds: answered.map((is) => (is ? 'answered' : 'failed')),
-    count,
-  };
-}
-
-/** The Service as a caller on this node finds it. Without a node, its wires are its endpoints. */
-function serviceFrom(node: string, target: string, subject: Subject): { proxy: Thing | undefined; service: Service } {
+/** The Service as its caller finds it. If that has no node, its wires are its endpoints. */
+function serviceFrom({ node, ways }: Caller, target: string, subject: Subject) {
   const { entries, language, world } = subject;
   const words = wordsIn[language];
   const rules = rulesFor(world, node, target);
@@ -76,31 +77,54 @@ function serviceFrom(node: string, target: string, subject: Subject): { proxy: T
   const object = serviceNamed(world, target);
   const endpoints = object ? endpointsOf(world, object) : [];
   const wires = rules ? wiresOf(rules) : endpoints.map((to): Wire => ({ to, health: 'good' }));
-  const fault = !object
-    ? words.missing
-    : endpoints.length === 0
-      ? words.endpoints(0)
-      : staleness && !proxy && words.on(staleness, node);
-  return {
-    proxy,
-    service: { ...thingOf(target), ...(fault ? broken(fault) : good(words.endpoints(endpoints.length))), wires },
+  const stateOf = (): State & Pick<Thing, 'isRemoved'> => {
+    const ofNode = node === '' ? [] : [rules ? words.oldRules : words.noRule];
+    if (!object) return { ...broken([words.missing, ...ofNode].join(' · ')), isRemoved: true };
+    if (endpoints.length === 0) return broken(words.endpoints(0));
+    if (staleness && !proxy) return broken(words.on(staleness, node));
+    return callsNoService(world, ways) ? broken(words.otherAddress) : good(words.endpoints(endpoints.length));
   };
+  return { proxy, service: { ...thingOf(target), ...stateOf(), wires } };
+}
+
+/** A Service that is created again gets a new address, which a caller without DNS does not learn. */
+function callsNoService(world: World, ways: readonly Way[]): boolean {
+  const way = ways.findLast(({ name }) => name === undefined);
+  if (!way || !hasFailed(way) || way.packet?.translation || world.now - way.at > blamedUs) return false;
+  return !all(world, 'Service').some(({ spec }) => spec.clusterIP === way.ip);
+}
+
+/** A rule that is up to date may still lead to a machine without power, over a cut link, or to a pod that does not answer. */
+function withDeadEnds(wires: readonly Wire[], { node, ways }: Caller, world: World, view: ClusterView): Wire[] {
+  const judged = ways.filter((way) => isJudged(way) && world.now - (way.endedAt ?? world.now) < blamedUs);
+  const failures = new Map(judged.map((way) => [destinationOf(world, way), hasFailed(way)]));
+  const hosts = new Map(all(world, 'Pod').map((pod) => [targetOf(pod), pod.spec.nodeName ?? '']));
+  return wires.map((wire) => {
+    const host = hosts.get(wire.to) ?? '';
+    const isOff = world.kernel.state.hosts.get(host)?.powered === false;
+    return isOff || isCut(view, node, host) || failures.get(wire.to) ? { ...wire, health: 'broken' } : wire;
+  });
 }
 
 function thingOf(target: string): Thing {
   return { key: target, id: target, name: partsOfTarget(target).name, isLit: true, ...unrevealed };
 }
 
-/** The Service that an entry names, or else the one that the visitor calls, or else the users' newest. */
-function serviceTargetOf({ entries, world }: Subject, ways: readonly Way[]): string | undefined {
-  const asked = entries.map(fullTarget).find((target) => target.startsWith('service/'));
+/** The Service that an entry names, or else the one that the visitor calls, that the lesson's picture names, or the users' newest. */
+function serviceTargetOf({ entries, focus, world }: Subject, ways: readonly Way[]): string | undefined {
+  const serviceIn = (some: readonly string[]) => some.map(fullTarget).find((target) => target.startsWith('service/'));
   const called = new Set(ways.map(({ ip }) => ip));
   const born = ({ metadata }: ServiceObject) => metadata.creationTimestamp ?? '';
   const own = all(world, 'Service').filter(({ metadata, spec }) => spec.selector && !isOfSystem(metadata.namespace));
-  const service =
-    own.findLast(({ spec }) => called.has(spec.clusterIP ?? '')) ??
-    own.sort((a, b) => born(a).localeCompare(born(b))).at(-1);
-  return asked ?? (service && targetOf(service));
+  const [callee] = own
+    .filter(({ spec }) => called.has(spec.clusterIP ?? ''))
+    .map(targetOf)
+    .slice(-1);
+  const [newest] = own
+    .sort((a, b) => born(a).localeCompare(born(b)))
+    .map(targetOf)
+    .slice(-1);
+  return serviceIn(entries) ?? callee ?? serviceIn(focus?.firstPicture ?? []) ?? newest;
 }
 
 function proxyOn({ language, world }: Subject, node: string): Thing {
@@ -136,7 +160,7 @@ function wiresOf({ endpoints }: ServiceRules): Wire[] {
   return endpoints.flatMap(({ pod, state, target }): Wire[] => {
     if (state === 'missing' || (state === 'current' && pod === '')) return [];
     const to = pod === '' ? `gone/${splitHostPort(target).host}` : `pod/${pod}`;
-    return [{ to, health: state === 'current' ? 'good' : 'broken' }];
+    return [{ to, health: state === 'current' ? 'good' : pod === '' ? 'broken' : 'warning' }];
   });
 }
 
@@ -157,13 +181,19 @@ function goneOf({ language, world }: Subject, wires: readonly Wire[]): PodTile[]
 
 function tripsOf(world: World, ways: readonly Way[]): Trip[] {
   return ways
-    .filter((way) => world.now - (way.endedAt ?? way.at) < shownUs && (way.answer !== undefined || hasFailed(way)))
+    .filter((way) => world.now - (way.endedAt ?? way.at) < shownUs && isJudged(way))
     .slice(-mostTrips)
-    .flatMap((way) => {
-      const address = way.packet?.translation?.ip;
-      const pod =
-        way.server?.pod ?? all(world, 'Pod').find(({ status }) => address && status?.podIP === address)?.metadata;
-      const to = pod ? `pod/${pod.namespace}/${pod.name}` : address && `gone/${address}`;
-      return way.port === 0 ? [] : { key: String(way.id), to, isAnswered: !hasFailed(way) };
-    });
+    .map((way) => ({ key: String(way.id), to: destinationOf(world, way), isAnswered: !hasFailed(way) }));
+}
+
+/** Whether it is a request, and is known to be answered or lost. */
+function isJudged(way: Way): boolean {
+  return way.port !== 0 && (way.answer !== undefined || hasFailed(way));
+}
+
+/** @returns the key of the pod to which a request was sent */
+function destinationOf(world: World, way: Way): string | undefined {
+  const address = way.packet?.translation?.ip;
+  const pod = way.server?.pod ?? all(world, 'Pod').find(({ status }) => address && status?.podIP === address)?.metadata;
+  return pod ? `pod/${pod.namespace}/${pod.name}` : address && `gone/${address}`;
 }

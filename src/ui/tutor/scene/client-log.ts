@@ -11,24 +11,50 @@ export interface ClientLog {
   readonly lastUs: number;
 }
 
+export interface ClientLine {
+  readonly at: number;
+  readonly isAnswered: boolean;
+  /** Each start of a container has its own log. */
+  readonly run: number;
+}
+
 /** @param client  a pod as `NAME` or `NAMESPACE/NAME`, or `laptop` for the visitors of an incident */
 export function clientLogOf(world: World, client: string, most: number): ClientLog {
-  const logs = client === 'laptop' ? [visitorsLog(world)] : logsOfPod(world, client);
-  const lines = logs
-    .flatMap((log) => log.slice(-2 * most))
-    .filter(({ text }) => /^(ok|failed)\b/.test(text))
-    .sort((a, b) => a.at - b.at)
-    .slice(-most);
+  const lines = clientLinesOf(world, client, most);
   return {
-    answered: lines.map(({ text }) => text.startsWith('ok')),
-    count: logs.reduce((sum, log) => sum + log.length, 0),
+    answered: lines.map(({ isAnswered }) => isAnswered),
+    count: logsOf(world, client).reduce((sum, log) => sum + log.length, 0),
     lastUs: lines.at(-1)?.at ?? 0,
   };
 }
 
-function logsOfPod({ kernel }: World, pod: string) {
-  const { namespace, name } = partsOfTarget(`pod/${pod}`);
-  return [...kernel.state.hosts.values()].flatMap(({ logs }) =>
-    [...logs].flatMap(([path, log]) => (path.startsWith(`/var/log/pods/${namespace}_${name}_`) ? [log] : [])),
+/** Oldest first. */
+export function clientLinesOf(world: World, client: string, most: number): ClientLine[] {
+  return logsOf(world, client)
+    .flatMap((log, run) =>
+      log
+        .slice(-2 * most)
+        .filter(({ text }) => /^(ok|failed)\b/.test(text))
+        .map(({ at, text }) => ({ at, isAnswered: text.startsWith('ok'), run })),
+    )
+    .sort((a, b) => a.at - b.at)
+    .slice(-most);
+}
+
+/** Whether a process is the client itself, and not a command that somebody runs beside it. */
+export function isOfClient(client: string, { log, program }: Readonly<Record<'log' | 'program', string>>): boolean {
+  return client === 'laptop' ? program === 'visitors' : log.startsWith(directoryOf(client));
+}
+
+function logsOf(world: World, client: string) {
+  if (client === 'laptop') return [visitorsLog(world)];
+  const directory = directoryOf(client);
+  return [...world.kernel.state.hosts.values()].flatMap(({ logs }) =>
+    [...logs].flatMap(([path, log]) => (path.startsWith(directory) ? [log] : [])),
   );
+}
+
+function directoryOf(pod: string): string {
+  const { namespace, name } = partsOfTarget(`pod/${pod}`);
+  return `/var/log/pods/${namespace}_${name}_`;
 }

@@ -6,6 +6,8 @@ import type { RunState } from '../../../lessons/run-state.ts';
 /** A lesson at one of its steps, as far as its scene depends on it. */
 export interface Focus {
   readonly lesson: Pick<Lesson, 'namespace' | 'goals' | 'mode' | 'picture' | 'requests' | 'track'>;
+  /** The lesson's own picture, which that of a step replaces. */
+  readonly firstPicture?: readonly string[];
   /** The learner has not named a suspect yet: show the symptom, and nothing that explains it. */
   readonly isSecret: boolean;
   readonly goals: RunState['goals'];

@@ -1,5 +1,5 @@
 /** Lays out a visitor's requests, and chains of cards in rows. */
-import { isTrouble, type Requests, type Thing } from '../../tutor/panorama/panorama.ts';
+import { isTrouble, type Outcome, type Requests, type Thing } from '../../tutor/panorama/panorama.ts';
 import {
   arrowhead,
   bottomOf,
@@ -12,6 +12,7 @@ import {
   pathOf,
   type Rectangle,
   rightOf,
+  type Shape,
   stateWords,
   targetSize,
   topOf,
@@ -38,26 +39,29 @@ export function drawRequests(sketch: Sketch, { count, name, seconds }: Requests,
   const okWidth = widthOf(words.answered(99), font);
   const right = okWidth + widthOf(words.lost(99), font);
   const slots = Math.floor((width - left - right - 8) / step);
-  const shown = seconds.slice(-slots).map((outcome) => outcome === 'answered');
-  const lost = shown.filter((isAnswered) => !isAnswered).length;
+  const shown = seconds.slice(-slots);
+  const countOf = (outcome: Outcome) => shown.filter((each) => each === outcome).length;
+  const [answered, lost] = [countOf('answered'), countOf('failed')];
   const y = 11;
+  const last: Pick<Label, 'text' | 'tone'> =
+    shown.at(-1) === 'silent'
+      ? { text: words.silent, tone: 'warning' }
+      : { text: words.lost(lost), tone: lost > 0 ? 'broken' : 'off' };
   const labels: Label[] = [
     { x: 0, y, text: title, font },
-    { x: width - right, y, text: words.answered(shown.length - lost), font, tone: 'good' },
-    { x: width, y, text: words.lost(lost), font, tone: lost > 0 ? 'broken' : 'off', anchor: 'end' },
+    { x: width - right, y, text: words.answered(answered), font, tone: answered > 0 ? 'good' : 'off' },
+    { x: width, y, ...last, font, anchor: 'end' },
   ];
   shapes.push(plainShape('requests', 'row', { x: 0, y: 0, width, height: 2 * y }, { labels, looks: 'requests' }));
-  for (const [index, isAnswered] of shown.entries()) {
+  const cross: Label = { x: size / 2, y: size / 2, text: '✗', font: isLarge ? 'medium' : 'text', anchor: 'middle' };
+  const marks: Readonly<Record<Outcome, Partial<Shape>>> = {
+    answered: { health: 'good' },
+    failed: { health: 'broken', labels: [cross] },
+    silent: { health: 'off', looks: 'silent' },
+  };
+  for (const [index, outcome] of shown.entries()) {
     const area = { x: left + (slots - shown.length + index) * step, y: y - size / 2, width: size, height: size };
-    const cross: Label[] = isAnswered
-      ? []
-      : [{ x: size / 2, y: size / 2, text: '✗', font: isLarge ? 'medium' : 'text', anchor: 'middle' }];
-    shapes.push(
-      plainShape(`request ${count - shown.length + index}`, 'mark', area, {
-        health: isAnswered ? 'good' : 'broken',
-        labels: cross,
-      }),
-    );
+    shapes.push(plainShape(`request ${count - shown.length + index}`, 'mark', area, marks[outcome]));
   }
   return 2 * y + 14;
 }
@@ -142,6 +146,5 @@ function drawCard(sketch: Sketch, card: Card, area: Rectangle): void {
   );
   const title = card.kind === 'kube-proxy' ? card.kind : `${card.kind} ${card.name}`.trim();
   const shape = shapeOf(sketch, card, card.shape, area, labels, title);
-  const isAbsent = card.word === sketch.words.missing;
-  sketch.shapes.push({ ...shape, looks: `${isTrouble(card) ? 'troubled' : ''}${isAbsent ? ' dashed' : ''}` });
+  sketch.shapes.push({ ...shape, looks: `${isTrouble(card) ? 'troubled' : ''}${card.isRemoved ? ' dashed' : ''}` });
 }

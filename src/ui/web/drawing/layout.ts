@@ -1,6 +1,6 @@
 /** The layout of the panorama for SVG. Its places depend only on its width, so nothing jumps when the cluster changes. */
 import type { Health } from '../../tutor/health.ts';
-import type { Panorama } from '../../tutor/panorama/panorama.ts';
+import { isTrouble, type Panorama, type Thing } from '../../tutor/panorama/panorama.ts';
 import { stationsOf } from '../../tutor/panorama/places.ts';
 import { type Card, drawCards, drawRequests } from './cards.ts';
 import {
@@ -12,12 +12,14 @@ import {
   leftOf,
   type Point,
   pathOf,
+  type Rectangle,
   rightOf,
   stateWords,
   topOf,
 } from './drawing.ts';
+import { drawLinks } from './links.ts';
 import { drawNode, nodeHeightOf } from './nodes.ts';
-import { centred, drawBlock, fontsOf } from './shapes.ts';
+import { centred, drawBlock, fontsOf, looksOf } from './shapes.ts';
 import { plainShape, type Sketch, shapeOf } from './sketch.ts';
 import { drawStation } from './stations.ts';
 
@@ -35,7 +37,7 @@ export function layOut(sketch: Sketch, panorama: Panorama): { readonly nodesTop:
     const place = column(index, nodes.length, { x: 0, width }, isNarrow ? 6 : 14);
     drawNode(sketch, node, { ...place, y: nodesTop, height: nodeHeight });
   }
-  const bottom = drawPlane(sketch, panorama, nodesTop + nodeHeight);
+  const bottom = drawLinks(sketch, panorama, drawPlane(sketch, panorama, nodesTop + nodeHeight));
   const others = isStage ? panorama.addons.map((addon): Card[] => [{ ...addon, shape: 'tag', kind: '' }]) : [];
   return { nodesTop, height: others.length === 0 ? bottom : drawCards(sketch, others, bottom + 12) };
 }
@@ -44,13 +46,19 @@ export function layOut(sketch: Sketch, panorama: Panorama): { readonly nodesTop:
 function wayOf({ proxy, service, visitor }: Panorama): Card[][] {
   if (!visitor || !service) return [];
   const between: Card[] = proxy ? [{ ...proxy, shape: 'pill', kind: 'kube-proxy' }] : [];
-  return [[{ ...visitor, shape: 'visitor', kind: '' }, ...between, { ...service, shape: 'pill', kind: 'Service' }]];
+  return [
+    [
+      { ...visitor, detail: undefined, shape: 'visitor', kind: '' },
+      ...between,
+      { ...service, shape: 'pill', kind: 'Service' },
+    ],
+  ];
 }
 
 /** The visitor stands between the DNS, which it needs for names, and the Service. @returns the y below them */
 function drawWay(sketch: Sketch, panorama: Panorama, y: number): number {
   const { isNarrow, shapes, width, wires, words } = sketch;
-  const { dns, service, visitor } = panorama;
+  const { dns, requests, service, visitor } = panorama;
   const [, font] = fontsOf(sketch);
   const [small, toName, toAddress] = isNarrow ? [62, 24, 24] : [80, 92, 60];
   const names = { x: 0, y, width: small, height: cardHeight };
@@ -65,21 +73,39 @@ function drawWay(sketch: Sketch, panorama: Panorama, y: number): number {
     if (!isNarrow) shapes.push(plainShape(text, 'row', area, { labels }));
   };
   if (dns) drawBlock(sketch, dns, 'pill', names);
-  if (visitor)
-    shapes.push({ ...shapeOf(sketch, visitor, 'visitor', caller, [centred(caller, font, visitor.name)]), looks: '' });
+  if (visitor) drawVisitor(sketch, visitor, caller);
   if (visitor && dns) {
     const health = dns.isRemoved || dns.health === 'broken' ? 'broken' : dns.isLit ? 'good' : 'unrevealed';
     arrow([leftOf(caller), rightOf(names)], health, words.byName);
   }
   if (!service) return y + cardHeight;
-  if (visitor)
-    arrow([rightOf(caller), leftOf(target)], service.isLit || dns?.isLit ? 'good' : 'unrevealed', words.byAddress);
+  const isDeadEnd = service.health === 'broken' && requests?.seconds.at(-1) === 'failed' && service.wires.length === 0;
+  const isInUse = (service.isLit || dns?.isLit) && requests?.seconds.at(-1) !== 'silent';
+  const health = isDeadEnd ? 'broken' : isInUse ? 'good' : 'unrevealed';
+  if (visitor) arrow([rightOf(caller), leftOf(target)], health, words.byAddress);
   const labels: Label[] = [
     { ...centred(target, font, `Service ${service.name}`), y: 12 },
     { ...centred(target, font, stateWords(service), service.word), y: 28, tone: service.health },
   ];
-  shapes.push(shapeOf(sketch, service, 'pill', target, labels, `Service ${service.name}`));
+  const shape = shapeOf(sketch, service, 'pill', target, labels, `Service ${service.name}`);
+  shapes.push(service.isRemoved ? { ...shape, looks: looksOf(sketch, service) } : shape);
   return y + cardHeight;
+}
+
+/** Below its name stands why it is silent, or else its node. */
+function drawVisitor(sketch: Sketch, visitor: Thing, area: Rectangle): void {
+  const { detail = '', health, isRemoved, name, word } = visitor;
+  const title = centred(area, fontsOf(sketch)[1], name);
+  const below: Label = word === '' ? centred(area, 'text', detail) : { ...centred(area, 'text', word), tone: health };
+  const labels =
+    below.text === ''
+      ? [title]
+      : [
+          { ...title, y: 12 },
+          { ...below, y: 28 },
+        ];
+  const looks = isRemoved || isTrouble(visitor) ? looksOf(sketch, visitor) : '';
+  sketch.shapes.push({ ...shapeOf(sketch, visitor, 'visitor', area, labels), looks });
 }
 
 /** A phone has two rows, with the API server and etcd in the first. @returns the y below it */
@@ -92,7 +118,12 @@ function drawPlane(sketch: Sketch, panorama: Panorama, nodesBottom: number): num
   const stationHeight = sketch.isStage ? 100 : 88;
   for (const [index, station] of stationsOf(panorama).entries()) {
     const y = top + (isNarrow && index < 2 ? stationHeight + gap : 0);
-    drawStation(sketch, station, { ...column(index % inRow, inRow, { x: 0, width }, gap), y, height: stationHeight });
+    drawStation(
+      sketch,
+      station,
+      { ...column(index % inRow, inRow, { x: 0, width }, gap), y, height: stationHeight },
+      panorama.links,
+    );
   }
   const laptop = { x: width - 88, y: busY - 12, width: 88, height: 24 };
   drawBlock(sketch, you, 'part', laptop);
@@ -102,7 +133,8 @@ function drawPlane(sketch: Sketch, panorama: Panorama, nodesBottom: number): num
     if (isThere && !apiServer.isRemoved) wires.push({ kind: 'plane', health: 'unrevealed', path: pathOf(way) });
     for (const { key } of ends) ways.set(key, way);
   };
-  for (const node of nodes) connect([node], elbow(bottomOf(places.get(node.key) ?? hub), topOf(hub), busY));
+  for (const node of nodes)
+    connect([node], elbow(bottomOf(places.get(node.key) ?? hub), topOf(hub), busY), !node.isRemoved);
   for (const { copies, isRemoved, key } of [scheduler, controllers]) {
     const from = topOf(places.get(key) ?? hub);
     connect(copies, isNarrow ? elbow(from, bottomOf(hub)) : elbow(from, topOf(hub), busY), !isRemoved);

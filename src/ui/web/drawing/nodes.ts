@@ -1,12 +1,14 @@
 /** A node of the panorama: its name, its pods, and its kubelet and kube-proxy. */
 import { isTrouble, type NodeBox, type PodTile } from '../../tutor/panorama/panorama.ts';
-import { captionsOfPods } from '../../tutor/panorama/places.ts';
+import { captionsOfPods, summaryOfPods } from '../../tutor/panorama/places.ts';
 import { column, fitted, type Label, lineHeight, type Rectangle, stateWords, widthOf } from './drawing.ts';
 import { centred, drawBlock, drawPod, fontsOf, looksOf, tilesIn } from './shapes.ts';
 import { plainShape, type Sketch, shapeOf } from './sketch.ts';
 
 const partHeight = 26;
 const leastTileStep = 24;
+const mostInOneRow = 7;
+const mostWithOwnCaption = 2;
 
 export function nodeHeightOf({ isNarrow, isStage, switches }: Sketch): number {
   if (isStage) return isNarrow ? 172 : 134;
@@ -15,7 +17,7 @@ export function nodeHeightOf({ isNarrow, isStage, switches }: Sketch): number {
 
 export function drawNode(sketch: Sketch, node: NodeBox, area: Rectangle): void {
   const { isNarrow, isStage, shapes, switches } = sketch;
-  const { health, key, name, pods } = node;
+  const { health, key, name } = node;
   const { x, y, width } = area;
   const [nameFont, stateFont] = fontsOf(sketch);
   const isStateBelow = isNarrow || switches !== undefined;
@@ -35,8 +37,8 @@ export function drawNode(sketch: Sketch, node: NodeBox, area: Rectangle): void {
 
   const inner = { x: x + 6, width: width - 12 };
   const row = { ...inner, y: y + (isStateBelow ? 38 : isStage ? 24 : 28), height: isStage && !isNarrow ? 60 : 50 };
-  if (isStage) drawPods(sketch, key, pods, row);
-  else drawWorkloads(sketch, key, pods, row);
+  if (isStage) drawPods(sketch, node, row);
+  else drawWorkloads(sketch, node, row);
   drawParts(sketch, node, { ...area, ...inner });
 }
 
@@ -52,10 +54,14 @@ function drawParts(sketch: Sketch, node: NodeBox, { x, y, width, height }: Recta
   }
 }
 
-function drawPods(sketch: Sketch, key: string, pods: readonly PodTile[], row: Rectangle): void {
-  const tiles = tilesIn(row, pods.length);
+function drawPods(sketch: Sketch, node: NodeBox, row: Rectangle): void {
+  const { key, pods } = node;
+  const inRow = pods.length > mostInOneRow ? Math.ceil(pods.length / 2) : pods.length;
+  const counts = [inRow, pods.length - inRow].filter((count) => count > 0);
+  const height = row.height / counts.length;
+  const tiles = counts.flatMap((count, index) => tilesIn({ ...row, y: row.y + index * height, height }, count));
   for (const [index, pod] of pods.entries()) drawPod(sketch, pod, tiles[index] ?? row);
-  const captions = captionsOfPods(pods);
+  const captions = pods.length > mostWithOwnCaption ? [summaryOfPods(node, sketch.words)] : captionsOfPods(pods);
   for (const [index, { health, word }] of captions.entries()) {
     const area = { ...column(index, captions.length, row, 0), y: row.y + row.height, height: lineHeight };
     const label = { ...centred(area, fontsOf(sketch)[1], word), tone: health };
@@ -73,13 +79,13 @@ interface PodGroup {
 }
 
 /** The pods of each workload stand together above its name. If the room is short, those in trouble stay and the others are counted. */
-function drawWorkloads(sketch: Sketch, key: string, pods: readonly PodTile[], row: Rectangle): void {
+function drawWorkloads(sketch: Sketch, { key, podCount, pods }: NodeBox, row: Rectangle): void {
   const groups = groupsOf(pods, row.width);
   const widthOfAll = (some: readonly PodGroup[]) => some.reduce((sum, { width }) => sum + width, 0);
   const ranked = groups.toSorted((a, b) => Number(isTrouble(b.state)) - Number(isTrouble(a.state)));
-  const countWidth = widthOfAll(groups) > row.width ? 26 : 0;
+  const countWidth = widthOfAll(groups) > row.width || podCount > pods.length ? 26 : 0;
   const kept = ranked.filter((_, at) => at === 0 || widthOfAll(ranked.slice(0, at + 1)) + countWidth <= row.width);
-  let [x, left] = [row.x, pods.length];
+  let [x, left] = [row.x, Math.max(podCount, pods.length)];
   for (const { name, pods: own, state, width: needed } of groups.filter((group) => kept.includes(group))) {
     const width = (needed * (row.width - countWidth)) / widthOfAll(kept);
     const most = Math.max(1, Math.floor(width / leastTileStep));

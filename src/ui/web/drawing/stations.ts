@@ -1,6 +1,6 @@
 /** A component of the control plane in the panorama: a box with its copies, or with the pods that wait for it. */
 import { glyphs } from '../../tutor/health.ts';
-import { type Component, type Copy, isTrouble } from '../../tutor/panorama/panorama.ts';
+import { type Component, type Copy, isTrouble, type Link } from '../../tutor/panorama/panorama.ts';
 import type { Station } from '../../tutor/panorama/places.ts';
 import { fitted, type Label, type Point, pathOf, type Rectangle, stateWords } from './drawing.ts';
 import { centred, drawPod, fontsOf, looksOf, tilesIn } from './shapes.ts';
@@ -8,7 +8,12 @@ import { plainShape, type Sketch, shapeOf } from './sketch.ts';
 
 const mostHeld = 6;
 
-export function drawStation(sketch: Sketch, { backlog, component, missing, waiting }: Station, area: Rectangle): void {
+export function drawStation(
+  sketch: Sketch,
+  { backlog, component, missing, waiting }: Station,
+  area: Rectangle,
+  links: readonly Link[],
+): void {
   const { copies, health, isRemoved, key, name, word } = component;
   const { x, y, width, height } = area;
   const [nameFont, stateFont] = fontsOf(sketch);
@@ -35,7 +40,7 @@ export function drawStation(sketch: Sketch, { backlog, component, missing, waiti
       sketch.shapes.push(plainShape(`missing ${index}`, 'pod', tile, { health: 'warning', looks: 'panoramic gone' }));
   }
   if (backlog !== '' || isRemoved || (health === 'unrevealed' && copies.length < 2)) return;
-  if (key === 'etcd' && copies.length > 2) drawRing(sketch, component, area);
+  if (key === 'etcd' && copies.length > 2) drawRing(sketch, component, area, links);
   else
     for (const [index, copy] of copies.entries()) {
       const step = Math.min(48, inner.width / copies.length);
@@ -53,7 +58,7 @@ function drawCopy(sketch: Sketch, { name }: Component, copy: Copy, [x, y]: Point
 }
 
 /** Each member has a wire to every other. */
-function drawRing(sketch: Sketch, etcd: Component, { x, y, width, height }: Rectangle): void {
+function drawRing(sketch: Sketch, etcd: Component, { x, y, width, height }: Rectangle, links: readonly Link[]): void {
   const { copies, isLit } = etcd;
   const points = copies.map((_, index): Point => {
     const angle = (2 * Math.PI * index) / copies.length;
@@ -63,7 +68,10 @@ function drawRing(sketch: Sketch, etcd: Component, { x, y, width, height }: Rect
     const point = points[index] ?? [x, y];
     drawCopy(sketch, etcd, copy, point, copies.length > 3 ? 22 : 30);
     for (const [at, other] of copies.slice(0, index).entries()) {
-      const isCut = [copy, other].some(({ health }) => health === 'broken' || health === 'off');
+      const isLinked = ({ from, to }: Link) => [copy, other].every(({ key }) => key === from || key === to);
+      const isCut =
+        [copy, other].some(({ health }) => health === 'broken' || health === 'off') ||
+        links.some((link) => link.health === 'broken' && isLinked(link));
       const health = isCut ? 'broken' : isLit ? 'good' : 'unrevealed';
       sketch.wires.push({ kind: isLit ? 'request' : 'plane', health, path: pathOf([points[at] ?? point, point]) });
     }
