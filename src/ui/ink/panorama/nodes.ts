@@ -102,6 +102,6 @@ function drawParts({ canvas, words }: Sketch, { parts }: NodeBox, { x, y, width,
     const names = [part.name, part.name.replace('kube-', '')];
     const area = { x: x + index * step, y, width: step - 1, height };
     const signed = [' ', ''].flatMap((gap) => names.map((name) => `${glyphs[part.health]}${gap}${name}`));
-    drawBlock(canvas, part, area, ...(part.isRemoved ? [...names.map(words.without), ...names] : signed));
+    drawBlock(canvas, part, area, ...(part.isRemoved ? names.map(words.without) : signed), ...names);
   }
 }

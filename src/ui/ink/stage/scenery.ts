@@ -1,16 +1,13 @@
 /** What the stage draws below the headline: the panorama, a close-up or the scene; or only the visitor's strip, above something that needs the screen. */
 import { traceInSight } from '../../tutor/cluster/trace-scroll.ts';
 import { cells, neutralise, wrap } from '../../tutor/line.ts';
-import type { Panorama } from '../../tutor/panorama/panorama.ts';
 import { sceneryOf } from '../../tutor/present/scenery.ts';
-import { composeCloseUp } from '../close-ups/compose-close-up.ts';
 import { drawPanorama } from '../panorama/draw-panorama.ts';
 import { drawStrip } from '../panorama/draw-requests.ts';
 import { composeTrace } from '../parts/trace.ts';
 import { drawScene, drawSceneRow, sceneSize } from '../scene/draw-scene.ts';
 import type { TerminalModel } from '../terminal-model.ts';
-import type { Theme } from '../theme.ts';
-import { drawLargeCloseUp, smallestLargeCloseUp } from './close-ups/draw-close-up.ts';
+import { drawCloseUp } from './close-ups/draw-close-up.ts';
 
 export interface Room {
   readonly width: number;
@@ -22,6 +19,7 @@ export const wholeSceneRows = 9;
 /** The scene leaves these rows to the caption and the command even if they are shorter, so that it keeps its size from beat to beat. */
 const captionRows = 5;
 const mostRows = 27;
+const narrowestCloseUp = 56;
 /** From this height on, the strip has two rows. */
 const tallStripFrom = 16;
 
@@ -45,22 +43,14 @@ export function sceneLines({ width, height }: Room, model: TerminalModel): reado
   }
   const { panorama, scene } = sceneryOf(model);
   // What the room asks for may change anything, so a speaker who improvises sees the whole cluster.
-  if (panorama?.closeUp && !isImprovising && height >= wholeSceneRows)
-    return closeUpLines(panorama, panorama.closeUp, { width, height }, theme);
+  if (panorama?.closeUp && !isImprovising && height >= wholeSceneRows && width >= narrowestCloseUp) {
+    const strip = stripLines({ width, height }, 0, model);
+    return [...strip, ...drawCloseUp(panorama.closeUp, { width, height: height - strip.length }, theme)];
+  }
   if (panorama) return drawPanorama(panorama, { width, height, theme, traffic });
   const fits = height >= sceneSize.height && width >= sceneSize.width;
   const rows = !scene ? [] : fits ? drawScene(scene, theme) : [drawSceneRow(scene, width, theme) ?? []].flat();
   return rows.map((row) => row.text);
-}
-
-function closeUpLines(panorama: Panorama, closeUp: NonNullable<Panorama['closeUp']>, room: Room, theme: Theme) {
-  const strip = drawStrip(panorama, { ...room, height: room.height >= tallStripFrom ? 2 : 1 }, theme);
-  const rest = { ...room, height: room.height - strip.length };
-  const isLarge = rest.width >= smallestLargeCloseUp.width && rest.height >= smallestLargeCloseUp.height;
-  const lines = isLarge
-    ? drawLargeCloseUp(closeUp, rest, theme)
-    : composeCloseUp({ ...closeUp, notes: [], links: [] }, rest, theme).lines.slice(0, rest.height);
-  return [...strip, ...lines];
 }
 
 /** @returns the scene in the rows that `lines` leave, and `lines` below it. A change that is played slowly has its own sentence */

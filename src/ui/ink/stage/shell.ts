@@ -1,7 +1,7 @@
 /** Draws a command and its output on the stage. The output comes first, then the caption; the scene has the rest. */
 import { laptopPrompt } from '../../../shell/laptop/machine/laptop-prompt.ts';
 import { isTyping } from '../../tutor/input/key-context.ts';
-import { cells, clip, withoutColours } from '../../tutor/line.ts';
+import { cells, clip, withoutColours, wrap } from '../../tutor/line.ts';
 import { createScrollback, type Scrollback } from '../../tutor/shell/scrollback.ts';
 import type { ViewModel } from '../../tutor/view-model.ts';
 import { menuRows } from '../parts/completion-menu.ts';
@@ -39,9 +39,11 @@ export function shellLayout(caption: readonly string[], room: Room, model: Termi
   const scrollback = stageScrollback(model);
   const filter = state.find.filters.shell;
   const prompt = promptLines(room, model);
-  const rowsFrom = (line: number) =>
-    outputOf({ ...createScrollback(), lines: scrollback.lines.slice(Math.max(0, line)) }, width, maxRows, theme).rows
-      .length;
+  const asShown = (own: Scrollback) => (isImprovising ? own : withSolidCommands(own, width, theme));
+  const rowsFrom = (line: number) => {
+    const rest = asShown({ ...createScrollback(), lines: scrollback.lines.slice(Math.max(0, line)) });
+    return outputOf(rest, width, maxRows, theme).rows.length;
+  };
   // An audience sees all that happened on another machine as one command.
   const last = rowsFrom(scrollback.lines.findLastIndex((line) => String(line).startsWith(laptopPrompt)));
   // The rule says where there is more output. A script's command needs none, and its row keeps the scene from shrinking.
@@ -68,13 +70,7 @@ export function shellLayout(caption: readonly string[], room: Room, model: Termi
   const strip = isCrowded ? stripLines(room, room.height - sceneRows, model) : [];
   const drawn = strip.length > 0 ? strip : sceneLines({ width, height: sceneRows }, model);
   const height = Math.max(0, free - drawn.length);
-  const output = outputOf(
-    isImprovising ? scrollback : withSolidCommands(scrollback, theme),
-    width,
-    height,
-    theme,
-    filter,
-  );
+  const output = outputOf(asShown(scrollback), width, height, theme, filter);
   const above = Math.max(0, last - height);
   const rule = ruleRows > 0 ? [ruleOver(output, isImprovising ? above : 0, width, model)] : [];
   return {
@@ -84,10 +80,12 @@ export function shellLayout(caption: readonly string[], room: Room, model: Termi
 }
 
 /** The commands are solid, so that the room finds them among the output. */
-function withSolidCommands(scrollback: Scrollback, theme: Theme): Scrollback {
-  const lines = scrollback.lines.map((line) =>
+function withSolidCommands(scrollback: Scrollback, width: number, theme: Theme): Scrollback {
+  const lines = scrollback.lines.flatMap<Scrollback['lines'][number]>((line) =>
     typeof line === 'string' && line.startsWith(laptopPrompt)
-      ? theme.paint('selected', theme.paint('bold', `$ ${withoutColours(line.slice(laptopPrompt.length))}`))
+      ? wrap(`$ ${withoutColours(line.slice(laptopPrompt.length))}`, width).map((row) =>
+          theme.paint('selected', theme.paint('bold', row)),
+        )
       : line,
   );
   return { ...scrollback, lines };

@@ -11,17 +11,17 @@ import { drawKubelet } from './kubelet.ts';
 import { drawPacket } from './packet.ts';
 import { drawScheduler } from './scheduler.ts';
 
-/** The shapes need this much. On a smaller stage, the X-ray's drawing is shown. */
-export const smallestLargeCloseUp: PaneSize = { width: 70, height: 10 };
-
-const widest = 120;
+/** The shapes do not grow beyond this, and stand in the middle of a larger stage. */
+const largest: PaneSize = { width: 120, height: 19 };
 
 /** @returns exactly `height` lines */
-export function drawLargeCloseUp(closeUp: CloseUp, { width, height }: PaneSize, theme: Theme): string[] {
+export function drawCloseUp(closeUp: CloseUp, { width, height }: PaneSize, theme: Theme): string[] {
   const title = hanging(closeUp.headline, width, theme, (line) => theme.paint('bold', line));
   const canvas = new Canvas(width, Math.max(0, height - title.length));
-  const [gap, shown] = [Number(canvas.height > 11), Math.min(widest, width)];
-  draw(canvas, closeUp, { x: Math.floor((width - shown) / 2), y: gap, width: shown, height: canvas.height - gap });
+  const gap = Number(canvas.height > 11);
+  const size = { width: Math.min(largest.width, width), height: Math.min(largest.height, canvas.height - gap) };
+  const [x, y] = [Math.floor((width - size.width) / 2), Math.ceil((canvas.height - size.height) / 2)];
+  draw(canvas, closeUp, { x, y, ...size });
   return [...title, ...canvas.rows(theme)].slice(0, height);
 }
 
