@@ -35,13 +35,11 @@ test.each([
   expect(asciiLine(voteLines([], options, { width, height }, ascii).join())).not.toContain('?');
 });
 
-test('an answer marks the right option and the wrong one that was chosen, and leaves room for the scene', () => {
+test('an answer marks the right option and the wrong one that was chosen', () => {
   const judged = options.map((option, index) => ({ ...option, isRight: index === 0 }));
   const lines = answerLines({ options: judged, verdict: '1 of 2 was right.' }, projector, theme);
-  expect(lines.join('\n')).toMatch(
-    /1 {2}✓ only kubectl[\s\S]*2 {2}✗ the site[\s\S]*3 {4}nothing[\s\S]*1 of 2 was right/,
-  );
-  expect(lines.length).toBeLessThanOrEqual(11);
+  expect(lines.join('\n')).toMatch(/✓ only kubectl[\s\S]*✗ the site[\s\S]* {5}nothing[\s\S]*1 of 2 was right/);
+  expect(lines.length).toBeLessThanOrEqual(projector.height - 2);
 });
 
 test('the cells of a table wrap, and no word is lost or broken', () => {
@@ -52,6 +50,13 @@ test('the cells of a table wrap, and no word is lost or broken', () => {
     '--policy-config-file   removed in favour of',
     '                       a configuration file',
   ]);
+});
+
+test('a flag that is wider than half of a table has a line of its own', () => {
+  const flag = '--insecure-experimental-approve-all-kubelet-csrs-for-group';
+  const table = `| 2016 | today |\n|---|---|\n| \`${flag}\` | RBAC decides which nodes are approved |`;
+  const lines = captionPages(table, projector, theme)[0]?.map((line) => line.trim());
+  expect(lines?.slice(2)).toEqual([flag, 'RBAC decides which nodes are approved']);
 });
 
 test('a headline keeps a number or sign at its start', () => {

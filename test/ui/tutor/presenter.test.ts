@@ -177,6 +177,32 @@ describe('the talk', () => {
     expect(sum()).toEqual([5, 3, 2]);
   });
 
+  test('gives a title, a table, a vote and a close-up the screen, and plays `slowly` on the stage', async () => {
+    const talk = await give(talkId);
+    const isAlone = () => /visitor .*■/.test(talk.screen()) && !talk.screen().includes('kubelet]');
+    const seen = new Map<string, boolean>();
+    await talk.step('p', '2');
+    await talk.stepTo(() => {
+      const { layout } = talk.view().body;
+      const kind = layout !== 'vote' && talk.tutor.cluster.panorama('en').closeUp ? 'close-up' : layout;
+      seen.set(kind, (seen.get(kind) ?? true) && isAlone());
+      return layout === 'table';
+    });
+    expect(Object.fromEntries(seen)).toEqual({
+      title: true,
+      command: false,
+      'close-up': true,
+      vote: true,
+      scene: false,
+      table: true,
+    });
+
+    await talk.step('p', '5');
+    await talk.stepTo(() => talk.output()?.includes('web scaled') === true);
+    talk.press(' ');
+    await talk.sees(/visitor .*■[\s\S]*node-1[\s\S]*API server[\s\S]*1\/9 +You ask the API server/);
+  });
+
   test('of an earlier release opens at its part, in a fresh cluster and with its clock', async () => {
     const steps = [
       'title',

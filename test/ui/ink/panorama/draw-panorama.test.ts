@@ -6,6 +6,7 @@ import { asciiLine, createTheme } from '../../../../src/ui/ink/theme.ts';
 import type { ClusterView } from '../../../../src/ui/tutor/cluster/parts-view.ts';
 import type { TrafficView } from '../../../../src/ui/tutor/cluster/traffic-view.ts';
 import { cells } from '../../../../src/ui/tutor/line.ts';
+import { withBeat } from '../../../../src/ui/tutor/panorama/lighting.ts';
 import { panoramaOfView } from '../../../../src/ui/tutor/panorama/machines.ts';
 import { broken, good, type Panorama, type PodTile, unrevealed } from '../../../../src/ui/tutor/panorama/panorama.ts';
 import { expectGolden } from '../golden.ts';
@@ -34,7 +35,7 @@ const textOf = (panorama: Panorama, width: number, height: number, rest: Partial
 
 /** A Service whose third rule leads to a pod that is gone. */
 function staleRule(name = 'web'): Panorama {
-  const gone: PodTile = { ...tile('gone', 'node-3'), lifecycle: 'gone', ...broken('gone') };
+  const gone: PodTile = { ...tile('gone', 'node-3'), name: '10.244.5.2', lifecycle: 'gone', ...broken('gone') };
   const pods = [tile('j424v', 'node-1'), tile('5zsm4', 'node-2'), gone];
   const wires = pods.map(({ health, key }) => ({ to: key, health }));
   return {
@@ -47,7 +48,7 @@ function staleRule(name = 'web'): Panorama {
   };
 }
 
-test('of a hundred nodes, three have a box and one stands for the others, with a few dozen pods', () => {
+test('of a hundred nodes, three have a box and the others share one, with a few dozen pods', () => {
   const panorama = whole(bigCluster(100, 3_000));
   expect(panorama.nodes.map(({ pods }) => pods.length)).toEqual([24, 24, 24, 24]);
   expectGolden('panorama-large-cluster', `${textOf(panorama, 116, 20)}\n`);
@@ -79,6 +80,14 @@ test('a message moves along the lines from its sender to its receiver', () => {
   });
   expect(columns[0]).toBeGreaterThan(0);
   expect(columns).toEqual([...new Set(columns)].sort((a, b) => a - b));
+});
+
+test('only the subject and the trouble are solid', () => {
+  const coloured = createTheme({ hasColour: true, isAscii: false });
+  const beat = { index: 0, count: 1, sentence: '', actors: ['node-2/kubelet'], targets: ['j424v'] };
+  const text = textOf({ ...withBeat(staleRule(), beat), requests: undefined }, 78, 14, { theme: coloured });
+  const solid = [...text.matchAll(/\x1b\[(?:\d+;)*7(?:;\d+)*m([^\x1b]*)/g)].map(([, words]) => words?.trim());
+  expect(solid.filter(Boolean)).toEqual(['web ✗ old rules on node-1', '✗', '10.244.5.2', '● j424v', '● kubelet']);
 });
 
 test('a heartbeat lights no line', () => {

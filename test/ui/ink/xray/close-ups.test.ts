@@ -5,6 +5,7 @@ import { createShell } from '../../../../src/shell/laptop/shell.ts';
 import { processOf } from '../../../../src/sim/cluster/observe/processes.ts';
 import { createWorld, type Fault, NAMED_CLUSTERS, type World } from '../../../../src/sim/cluster/world.ts';
 import { composeCloseUp } from '../../../../src/ui/ink/close-ups/compose-close-up.ts';
+import { drawCloseUp } from '../../../../src/ui/ink/stage/close-ups/draw-close-up.ts';
 import { asciiLine, createTheme } from '../../../../src/ui/ink/theme.ts';
 import type { CloseUp } from '../../../../src/ui/tutor/close-ups/close-up.ts';
 import { notableEntries } from '../../../../src/ui/tutor/close-ups/notable-entries.ts';
@@ -300,6 +301,24 @@ describe('in the terminal', () => {
       const { lines } = composeCloseUp(closeUp, { width: 76, height: 15 }, theme);
       expect(lines.length, lines.join('\n')).toBeLessThanOrEqual(15);
       expect(composeCloseUp(closeUp, { width: 116, height: 31 }, theme).lines.length).toBeLessThanOrEqual(31);
+    }
+  });
+
+  test('on the stage, every close-up keeps to its rows, and is harmless', () => {
+    for (const closeUp of seen) {
+      const evil: CloseUp = JSON.parse(JSON.stringify(closeUp).replace(/web|cp-|node-/g, '$&\\u001b]0;\\u0007'));
+      for (const size of [
+        { width: 56, height: 8 },
+        { width: 78, height: 14 },
+        { width: 198, height: 25 },
+      ]) {
+        const lines = drawCloseUp(evil, size, theme);
+        expect(lines).toHaveLength(size.height);
+        for (const line of lines) expect(cells(line)).toBeLessThanOrEqual(size.width);
+        expect(lines.join('').replace(/\x1b\[[0-9;]*m/g, '')).not.toMatch(/[\x00-\x1f]/);
+      }
+      const drawn = drawCloseUp(closeUp, { width: 78, height: 14 }, theme).join('');
+      expect(asciiLine(drawn.replace(/[◌?]/g, ''))).not.toContain('?');
     }
   });
 
