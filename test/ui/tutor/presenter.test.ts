@@ -9,6 +9,7 @@ import { acts, scriptOf } from '../../../src/ui/tutor/present/beats.ts';
 import { readBoard } from '../../../src/ui/tutor/present/board.ts';
 import { progressIn, stepsOfBeats } from '../../../src/ui/tutor/present/resume.ts';
 import { readTalk, type SavedTalk } from '../../../src/ui/tutor/present/saved-talk.ts';
+import { sceneryOf } from '../../../src/ui/tutor/present/scenery.ts';
 import { stageViewOf } from '../../../src/ui/tutor/present/stage-view.ts';
 import type { TutorOpening } from '../../../src/ui/tutor/set-up.ts';
 import { lessons } from '../../lessons/all-lessons.ts';
@@ -143,15 +144,15 @@ describe('the talk', () => {
     const talk = await give(talkId);
     const shown = () => [talk.view().headline, talk.view().body.layout, talk.view().verdict?.count];
     const sum = () => {
-      const { closeUp } = talk.tutor.cluster.panorama('en');
+      const { closeUp } = sceneryOf(talk.tutor.model()).panorama ?? {};
       return closeUp?.of === 'controller' ? closeUp.sum.map(({ count }) => count) : [];
     };
     await talk.step('p', '7');
     await talk.step(' ');
     const question = 'We want three pods. What if we delete one?';
-    expect([...shown(), sum()]).toEqual([question, 'scene', undefined, [3, 3, 0]]);
+    expect([...shown(), sum()]).toEqual([question, 'scene', undefined, []]);
     talk.press(' ');
-    expect([talk.activity(), ...shown()]).toEqual(['typing', question, 'command', undefined]);
+    expect([talk.activity(), ...shown(), sum()]).toEqual(['typing', question, 'command', undefined, [3, 3, 0]]);
     await talk.rested();
     expect([talk.view().headline, sum()]).toEqual(['A controller compares what is wanted with what exists', [3, 2, 1]]);
 

@@ -1,4 +1,5 @@
 /** What the stage draws above a beat. */
+import { createMemo } from '../memo.ts';
 import { withBeat } from '../panorama/lighting.ts';
 import type { Panorama } from '../panorama/panorama.ts';
 import type { Scene } from '../scene/scene.ts';
@@ -10,11 +11,16 @@ export interface Scenery {
   readonly scene?: Scene | undefined;
 }
 
+const lastQuestion = createMemo<Panorama>();
+
 /** A step with `stage` has the panorama, and so has a speaker who asks for the whole cluster. */
 export function sceneryOf({ cluster, state }: ViewModel): Scenery {
   const isWhole = state.stage.pane === 'cluster' || state.overlays.includes('map');
   const panorama = cluster.panorama(state.language, isWhole);
   if (!isWhole && !panorama.isAskedFor) return { scene: cluster.scene(state.language) };
   const { beat } = cluster.traffic();
-  return { panorama: beat ? withBeat(panorama, beat) : panorama };
+  if (beat) return { panorama: withBeat(panorama, beat) };
+  // The question stands over the whole cluster. The close-up comes with the command.
+  const isAsking = state.stage.before !== undefined && state.stage.pane === 'lesson' && panorama.closeUp;
+  return { panorama: isAsking ? lastQuestion([panorama], () => ({ ...panorama, closeUp: undefined })) : panorama };
 }
