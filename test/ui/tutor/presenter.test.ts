@@ -185,7 +185,7 @@ describe('the talk', () => {
     await talk.step('p', '2');
     await talk.stepTo(() => {
       const { layout } = talk.view().body;
-      const kind = layout !== 'vote' && talk.tutor.cluster.panorama('en').closeUp ? 'close-up' : layout;
+      const kind = layout !== 'vote' && sceneryOf(talk.tutor.model()).panorama?.closeUp ? 'close-up' : layout;
       seen.set(kind, (seen.get(kind) ?? true) && isAlone());
       return layout === 'table';
     });
