@@ -75,6 +75,9 @@ test("a follower's cluster has the speaker's state after a wait, a step back, a 
   expect([step(), ana.tutor.run?.view('en').stepIndex]).toEqual([indexOf('kubelet-out'), indexOf('kubelet-predict')]);
   expect(ana.follower.voteResult()).toBeUndefined();
   await press();
+  await pressUntil(() => speaker.tutor.state.stage.before === undefined);
+  await ana.isAt(step());
+  await vi.waitFor(() => expect(ana.tutor.state.reading.ran).toEqual([0]), patience);
   await pressUntil(() => step() === indexOf('kubelet-witness'));
   await ana.arrives();
   await ana.run('kubectl get node node-2');

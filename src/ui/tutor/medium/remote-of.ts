@@ -24,6 +24,7 @@ export function remoteOf(tutor: Tutor): Remote {
       await untilLoaded();
     },
     turn: (direction) => tutor.give(direction === 'next' ? 'nextStep' : 'previousStep'),
+    markAsRun: (line) => tutor.send({ type: 'command.entered', line }),
     say: (sentence) => tutor.say(sentence),
     redraw: () => tutor.view.onChange(),
     replaceNote(key, note) {

@@ -23,6 +23,8 @@ export interface Remote {
   turn(direction: 'back' | 'next'): void;
   /** Types a line into the shell; resolves when it has run. */
   type(line: string): Promise<void>;
+  /** Marks a command of the step as run, so that it is not offered again. */
+  markAsRun(line: string): void;
   /** Tells the user something, as `Tutor.say` does. */
   say(sentence: string): void;
   /** Draws the screen again, because something outside the tutor has changed. */

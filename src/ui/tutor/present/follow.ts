@@ -257,6 +257,7 @@ export class Follower {
     if (!speaker || !this.#isAtSpeaker || isIncident(speaker)) return;
     for (const step of this.#shownOutput.keys()) if (step > speaker.step) this.#replaceOutput(step, []);
     if (speaker.beat?.layout !== 'vote') this.#replaceOutput(speaker.step, speaker.output ?? []);
+    if (stepOf(speaker) === speaker.step) this.#markSpeakersCommands(speaker);
   }
 
   #replaceOutput(step: number, output: readonly string[]): void {
@@ -264,6 +265,12 @@ export class Follower {
     this.#shownOutput.set(step, output.join('\n'));
     const markdown = `**${textFor(this.#remote.language()).present.speakersOutput}**`;
     this.#remote.replaceNote(`speaker ${step}`, output.length > 0 ? { tone: 'hint', markdown, output } : undefined);
+  }
+
+  /** The speaker's commands have acted on the follower's cluster too, and might fail if they ran again. */
+  #markSpeakersCommands({ output = [] }: SpeakerPosition): void {
+    for (const command of this.#hasOwnCluster ? [] : (this.#view?.commands ?? []))
+      if (!movesShell(command) && output.some((line) => line.endsWith(` ${command}`))) this.#remote.markAsRun(command);
   }
 }
 
