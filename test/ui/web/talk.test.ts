@@ -69,7 +69,7 @@ inBrowser(
 );
 
 inBrowser(
-  'a speaker projects from the browser with notes and a room, and phones show its beats and how they voted',
+  'a speaker projects from the browser with notes and a room, and phones show its beats and how they voted, and get its closing incident',
   async () => {
     const [room, talk, notesLink] = await serveWith(
       'learn',
@@ -135,6 +135,14 @@ inBrowser(
     await speaker.sees('1 of 2 was right');
     await beatsUntil('The majority is back');
     await Promise.all([notes.sees('step 9 of'), first.sees('The majority is back')]);
+
+    // Each page that stays open makes the incident itself, which takes long.
+    await Promise.all([first.page.close(), notes.page.close()]);
+    for (let part = 0; part < 5; part++) await speaker.press('End');
+    await beatsUntil('take-home.html');
+    await speaker.press('e');
+    const [, seed] = /Incident (\d+)/.exec(await speaker.sees('A ticket from')) ?? [];
+    await second.sees(new RegExp(`Incidente ${seed}, nivel 1[\\s\\S]*En esta sala eres`));
   },
   400_000,
 );
