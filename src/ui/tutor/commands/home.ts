@@ -44,7 +44,7 @@ export function homeCommands(tutor: Tutor) {
       const { demo, options, view } = tutor;
       const flipNext = () => void demo?.opened?.flipNext().then(view.onChange, options.onBug);
       if (tutor.model().isLoading) return;
-      if (demo && !demo.opened) void tutor.load(demo.open().then(flipNext));
+      if (demo && !demo.opened) void tutor.load(demo.open().then(flipNext), tutor.text().demo.preparing);
       else flipNext();
     },
     incident: () => beginIncident(),

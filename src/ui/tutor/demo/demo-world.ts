@@ -36,7 +36,7 @@ spec:
   ports: [{ port: 80 }]
 `;
 
-/** It runs on the control plane's machine, which has no switch. It logs `ok` or `failed`. */
+/** It runs on the control plane's machine, which has no switch. It logs `ok` or `failed` once a second, so each cell of its strip is one request. */
 const visitor = `apiVersion: v1
 kind: Pod
 metadata: { name: visitor }
@@ -53,8 +53,9 @@ spec:
           ask() { wget -q -T 1 -O /dev/null http://10.96.0.80/ 2>/dev/null; }
           until ask; do sleep 1; done
           while true; do
+            sleep 1 &
             if ask; then echo ok; else echo failed; fi
-            sleep 2
+            wait
           done
 `;
 

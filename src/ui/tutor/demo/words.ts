@@ -1,5 +1,6 @@
 /** What the first screen says about the key that breaks its cluster. Each sentence fits one row of 80 columns. */
 export const demoEnglish = {
+  preparing: 'Starting the website…',
   speed: (speed: number) => `time runs at ${speed}×`,
   node: {
     break: 'switch a node off',
@@ -16,6 +17,7 @@ export const demoEnglish = {
 };
 
 export const demoSpanish: typeof demoEnglish = {
+  preparing: 'Arrancando el sitio web…',
   speed: (speed) => `el tiempo corre a ${speed}×`,
   node: {
     break: 'apagar un nodo',
