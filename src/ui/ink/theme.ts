@@ -145,7 +145,6 @@ const asciiFor: Readonly<Record<string, string>> = {
   '✓': 'v',
   '◆': '*',
   '▸': '>',
-  '↔': '-',
   '▾': 'v',
   '→': '>',
   '←': '<',

@@ -2,8 +2,8 @@
 
 import { glyphs } from '../../tutor/health.ts';
 import { cells } from '../../tutor/line.ts';
-import type { Link, Panorama } from '../../tutor/panorama/panorama.ts';
-import { stationsOf } from '../../tutor/panorama/places.ts';
+import type { Panorama } from '../../tutor/panorama/panorama.ts';
+import { captionsOfLinks, stationsOf } from '../../tutor/panorama/places.ts';
 import type { Point } from '../canvas.ts';
 import { solidStyle } from '../theme.ts';
 import { columnsIn, drawBlock, middleOf, writeLabel } from './blocks.ts';
@@ -85,7 +85,7 @@ export function drawLayout(sketch: Sketch, panorama: Panorama, rows: PanoramaRow
   for (const [index, station] of stations.entries())
     drawStation(sketch, station, links, { ...columnsIn(band, stations.length)(index), y: planeY, height: rows.plane });
   if (rows.bus > 0) drawBus(sketch, panorama, { ...band, y: planeY - 1 }, nodesY + height - 1);
-  if (rows.links > 0) drawLinks(sketch, links, { ...band, y: linksY });
+  if (rows.links > 0) drawLinks(sketch, panorama, { ...band, y: linksY });
   const addons = rows.addons === 0 ? [] : panorama.addons.slice(0, mostAddons);
   for (const [index, addon] of addons.entries()) {
     const title = `${glyphs[addon.health]} ${addon.name}`;
@@ -95,8 +95,9 @@ export function drawLayout(sketch: Sketch, panorama: Panorama, rows: PanoramaRow
 }
 
 /** Names the faults of the network, as many as fit. */
-function drawLinks({ canvas }: Sketch, links: readonly Link[], row: RowSpace): void {
-  const texts = links.map(({ health, name, word }) => `${glyphs[health]} ${name} ${word}`);
+function drawLinks({ canvas }: Sketch, panorama: Panorama, row: RowSpace): void {
+  const links = captionsOfLinks(panorama);
+  const texts = links.map(({ health, word }) => `${glyphs[health]} ${word}`);
   const forms = texts.map((_, dropped) =>
     [...texts.slice(0, texts.length - dropped), ...(dropped > 0 ? [`+${dropped}`] : [])].join('   '),
   );

@@ -3,7 +3,7 @@
 import { glyphs } from '../../tutor/health.ts';
 import { cells } from '../../tutor/line.ts';
 import { isTrouble, type NodeBox, type PodLifecycle, type PodTile } from '../../tutor/panorama/panorama.ts';
-import { captionsOfPods } from '../../tutor/panorama/places.ts';
+import { captionsOfPods, worstCaptionOf } from '../../tutor/panorama/places.ts';
 import type { Canvas } from '../canvas.ts';
 import { healthStyle, solidStyle } from '../theme.ts';
 import { type Area, columnsIn, drawBlock, drawEmptyPlace, middleOf, writeCentred, writeLabel } from './blocks.ts';
@@ -17,6 +17,7 @@ export interface NodeRows {
 }
 
 const widestTile = 13;
+const widestPart = cells('✗containerd ');
 /** More pods than this are too narrow for their names, and are counted. */
 const mostNamedPods = 3;
 const lifecycleSigns: Partial<Record<PodLifecycle, string>> = {
@@ -74,11 +75,11 @@ function drawPods(sketch: Sketch, { podCount, pods: all }: NodeBox, whole: Area)
   if (!hasCaption) return;
   const row = { ...whole, y: space.y + height };
   const told = captions.filter(({ word }) => word !== '');
-  const [first] = told;
-  if (!first) writeCentred(canvas, row, 'bold', words.pods(podCount));
-  else if (podCount > mostNamedPods) {
-    const count = captions.length === 1 ? podCount : told.filter(({ word }) => word === first.word).length;
-    writeCentred(canvas, row, healthStyle[first.health], `${count} ${first.word}`);
+  if (podCount > mostNamedPods) {
+    const { health, word } = worstCaptionOf(all);
+    const count = words.pods(podCount);
+    if (word === '') writeCentred(canvas, row, 'bold', count);
+    else writeCentred(canvas, row, healthStyle[health], `${count} · ${word}`, word);
   } else
     for (const [index, { health, word }] of captions.entries()) {
       // A caption may reach below neighbours that have none.
@@ -96,12 +97,17 @@ export function drawPod(canvas: Canvas, pod: PodTile, area: Area, caption = ''):
   drawBlock(canvas, look, area, `${sign} ${name} ${caption}`.trim(), `${sign} ${name}`, name, sign);
 }
 
-function drawParts({ canvas, words }: Sketch, { parts }: NodeBox, { x, y, width, height }: Area): void {
+function drawParts({ canvas, words }: Sketch, node: NodeBox, { x, y, width, height }: Area): void {
+  // If not all fit, those in trouble stay.
+  const ranked = node.parts.toSorted((a, b) => Number(b.health !== 'good') - Number(a.health !== 'good'));
+  const kept = ranked.slice(0, Math.max(2, Math.floor((width + 1) / widestPart)));
+  const parts = node.parts.filter((part) => kept.includes(part));
   const step = Math.floor((width + 1) / parts.length);
   for (const [index, part] of parts.entries()) {
     const names = [part.name, part.name.replace('kube-', '')];
     const area = { x: x + index * step, y, width: step - 1, height };
     const signed = [' ', ''].flatMap((gap) => names.map((name) => `${glyphs[part.health]}${gap}${name}`));
-    drawBlock(canvas, part, area, ...(part.isRemoved ? names.map(words.without) : signed), ...names);
+    const absent = [...names.map(words.without), `${glyphs.broken}${part.name}`];
+    drawBlock(canvas, part, area, ...(part.isRemoved ? absent : signed), ...names);
   }
 }

@@ -16,7 +16,7 @@ export function linksOf(view: ClusterView, boxes: readonly NodeBox[], words: Wor
   const faults = kinds.flatMap(([state, isOfKind]) =>
     starsOf(links.filter(isOfKind)).flatMap(({ hub, others }) => {
       const isAlone = others.length > 1 && nodes.every(({ name }) => name === hub || others.includes(name));
-      const name = `${hub} ↔ ${isAlone ? words.all : others.join(' ')}`;
+      const name = `${hub} – ${isAlone ? words.all : others.join(' ')}`;
       return others.map((other): Link => ({ ...endsOf([hub, other], view, boxes), name, ...state }));
     }),
   );

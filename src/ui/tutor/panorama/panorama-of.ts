@@ -4,8 +4,10 @@ import { etcdServersOf } from '../../../sim/cluster/observe/etcd.ts';
 import { isRemoved, podsThatRun } from '../../../sim/cluster/observe/machines.ts';
 import { isOver } from '../../../sim/cluster/observe/objects.ts';
 import { processOf } from '../../../sim/cluster/observe/processes.ts';
+import { kubectlConnectionError } from '../../../sim/cluster/observe/requests/kubectl-connection.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import type { Pod } from '../../../sim/k8s/api/types.ts';
+import { partsInOrder } from '../cluster/cluster-map.ts';
 import type { ClusterView } from '../cluster/parts-view.ts';
 import { closeUpOf } from '../scene/close-up-of.ts';
 import { entriesOf } from '../scene/entries.ts';
@@ -60,6 +62,7 @@ export function panoramaOf(
     addons: entries.includes('addons') ? addonsOf(subject) : [],
     plane: {
       ...plane,
+      you: withConnection(subject, view, plane.you),
       scheduler: withWatch(subject, plane.scheduler),
       controllers: withWatch(subject, plane.controllers),
       missingCount: workloads.reduce((sum, workload) => sum + replicasOf(world, workload).lacking, 0),
@@ -86,6 +89,14 @@ function refinerOf({ language, world }: Subject): Refine {
     const isAbsent = state === 'down' || (isBare && state === 'not yet');
     return isAbsent && isRemoved(world.kernel, id) ? emptyPlace(isBare ? words.notStarted : words.removed) : undefined;
   };
+}
+
+/** kubectl also needs its kubeconfig and valid certificates. A load balancer sends some requests to a server that only answers with errors. */
+function withConnection({ language, world }: Subject, view: ClusterView, you: Thing): Thing {
+  const words = wordsIn[language];
+  if (you.health !== 'good') return you;
+  if (kubectlConnectionError(world.kernel) !== undefined) return { ...you, ...broken(words.fails) };
+  return partsInOrder(view).some(({ state }) => state === 'refuses') ? { ...you, ...warning(words.mayFail) } : you;
 }
 
 /** For the entry `watches`, a component that runs without a watch on the API server is broken. */

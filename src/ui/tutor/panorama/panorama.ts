@@ -87,7 +87,7 @@ export interface Link extends State {
   /** The keys of two nodes, of a node or `laptop` and the API server, or of two copies of etcd. */
   readonly from: string;
   readonly to: string;
-  /** The machines at both ends: `node-1 ↔ cp-1 cp-2`. */
+  /** The machines at both ends: `node-1 – cp-1 cp-2`. */
   readonly name: string;
 }
 

@@ -1,14 +1,6 @@
 /** What the terminal and the page write at the places of the panorama. */
-import {
-  type Component,
-  isFault,
-  isTrouble,
-  type NodeBox,
-  type Panorama,
-  type PodTile,
-  type State,
-} from './panorama.ts';
-import { type Words, wordsIn } from './words.ts';
+import { type Component, good, isFault, isTrouble, type Panorama, type PodTile, type State } from './panorama.ts';
+import { wordsIn } from './words.ts';
 
 /** The captions below the pods of a node: one if all pods have the same caption, else one for each pod. */
 export function captionsOfPods(pods: readonly PodTile[]): State[] {
@@ -16,14 +8,13 @@ export function captionsOfPods(pods: readonly PodTile[]): State[] {
   return captions.every(({ word }) => word === captions[0]?.word) ? captions.slice(0, 1) : captions;
 }
 
-/** One caption for all pods of a node: their number, and the state that matters most. */
-export function summaryOfPods({ podCount, pods }: NodeBox, words: Words): State {
+/** The caption that matters most, for pods that are too many to have one each. */
+export function worstCaptionOf(pods: readonly PodTile[]): State {
   const captions = captionsOfPods(pods).filter(({ word }) => word !== '');
-  const worst = captions.find(isFault) ?? captions.find(isTrouble) ?? captions[0];
-  return { health: worst?.health ?? 'good', word: [words.pods(podCount), ...(worst ? [worst.word] : [])].join(' · ') };
+  return captions.find(isFault) ?? captions.find(isTrouble) ?? captions[0] ?? good('');
 }
 
-/** Each fault of the network once: `node-1 ↔ cp-1 cp-2: cut`. */
+/** Each fault of the network once: `node-1 – cp-1 cp-2: cut`. */
 export function captionsOfLinks({ links }: Panorama): State[] {
   const captions = links.map(({ health, name, word }) => ({ health, word: `${name}: ${word}` }));
   return [...new Map(captions.map((caption) => [caption.word, caption])).values()];

@@ -76,22 +76,26 @@ function serviceFrom({ node, ways }: Caller, target: string, subject: Subject) {
   const proxy = node !== '' && entries.includes('rules') ? { ...proxyOn(subject, node), ...ofRules } : undefined;
   const object = serviceNamed(world, target);
   const endpoints = object ? endpointsOf(world, object) : [];
-  const wires = rules ? wiresOf(rules) : endpoints.map((to): Wire => ({ to, health: 'good' }));
+  const strayIp = node === '' ? undefined : untranslatedIn(world, ways);
+  const lacksRule = !rules && strayIp !== undefined && strayIp === object?.spec.clusterIP;
+  const wires = rules ? wiresOf(rules) : lacksRule ? [] : endpoints.map((to): Wire => ({ to, health: 'good' }));
   const stateOf = (): State & Pick<Thing, 'isRemoved'> => {
     const ofNode = node === '' ? [] : [rules ? words.oldRules : words.noRule];
     if (!object) return { ...broken([words.missing, ...ofNode].join(' · ')), isRemoved: true };
     if (endpoints.length === 0) return broken(words.endpoints(0));
     if (staleness && !proxy) return broken(words.on(staleness, node));
-    return callsNoService(world, ways) ? broken(words.otherAddress) : good(words.endpoints(endpoints.length));
+    if (lacksRule) return broken(words.on(words.noRule, node));
+    // A Service that is created again gets a new address, which a caller without DNS does not learn.
+    const hasMoved = strayIp !== undefined && !all(world, 'Service').some(({ spec }) => spec.clusterIP === strayIp);
+    return hasMoved ? broken(words.otherAddress) : good(words.endpoints(endpoints.length));
   };
   return { proxy, service: { ...thingOf(target), ...stateOf(), wires } };
 }
 
-/** A Service that is created again gets a new address, which a caller without DNS does not learn. */
-function callsNoService(world: World, ways: readonly Way[]): boolean {
-  const way = ways.findLast(({ name }) => name === undefined);
-  if (!way || !hasFailed(way) || way.packet?.translation || world.now - way.at > blamedUs) return false;
-  return !all(world, 'Service').some(({ spec }) => spec.clusterIP === way.ip);
+/** @returns the address of the latest request, if that has just failed and no rule has led it to a pod */
+function untranslatedIn(world: World, ways: readonly Way[]): string | undefined {
+  const way = ways.findLast((each) => each.name === undefined && isJudged(each));
+  return way && hasFailed(way) && !way.packet?.translation && world.now - way.at < blamedUs ? way.ip : undefined;
 }
 
 /** A rule that is up to date may still lead to a machine without power, over a cut link, or to a pod that does not answer. */

@@ -47,6 +47,7 @@ const english = {
   noWatch: 'no watch',
   works: 'works',
   fails: 'fails',
+  mayFail: 'sometimes fails',
 };
 
 export type Words = typeof english;
@@ -93,6 +94,7 @@ const spanish: Words = {
   noWatch: 'sin watch',
   works: 'funciona',
   fails: 'falla',
+  mayFail: 'a veces falla',
 };
 
 export const wordsIn: Readonly<Record<Language, Words>> = { en: english, es: spanish };

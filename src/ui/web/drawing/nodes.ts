@@ -1,6 +1,6 @@
 /** A node of the panorama: its name, its pods, and its kubelet and kube-proxy. */
 import { isTrouble, type NodeBox, type PodTile } from '../../tutor/panorama/panorama.ts';
-import { captionsOfPods, summaryOfPods } from '../../tutor/panorama/places.ts';
+import { captionsOfPods, worstCaptionOf } from '../../tutor/panorama/places.ts';
 import { column, fitted, type Label, lineHeight, type Rectangle, stateWords, widthOf } from './drawing.ts';
 import { centred, drawBlock, drawPod, fontsOf, looksOf, tilesIn } from './shapes.ts';
 import { plainShape, type Sketch, shapeOf } from './sketch.ts';
@@ -54,14 +54,15 @@ function drawParts(sketch: Sketch, node: NodeBox, { x, y, width, height }: Recta
   }
 }
 
-function drawPods(sketch: Sketch, node: NodeBox, row: Rectangle): void {
-  const { key, pods } = node;
+function drawPods(sketch: Sketch, { key, podCount, pods }: NodeBox, row: Rectangle): void {
   const inRow = pods.length > mostInOneRow ? Math.ceil(pods.length / 2) : pods.length;
   const counts = [inRow, pods.length - inRow].filter((count) => count > 0);
   const height = row.height / counts.length;
   const tiles = counts.flatMap((count, index) => tilesIn({ ...row, y: row.y + index * height, height }, count));
   for (const [index, pod] of pods.entries()) drawPod(sketch, pod, tiles[index] ?? row);
-  const captions = pods.length > mostWithOwnCaption ? [summaryOfPods(node, sketch.words)] : captionsOfPods(pods);
+  const worst = worstCaptionOf(pods);
+  const summary = { ...worst, word: [sketch.words.pods(podCount), worst.word].filter(Boolean).join(' · ') };
+  const captions = pods.length > mostWithOwnCaption ? [summary] : captionsOfPods(pods);
   for (const [index, { health, word }] of captions.entries()) {
     const area = { ...column(index, captions.length, row, 0), y: row.y + row.height, height: lineHeight };
     const label = { ...centred(area, fontsOf(sketch)[1], word), tone: health };

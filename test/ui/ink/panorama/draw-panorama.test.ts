@@ -54,11 +54,11 @@ test('of a hundred nodes, three have a box and the others share one, with a few 
   expectGolden('panorama-large-cluster', `${textOf(panorama, 116, 20)}\n`);
 });
 
-test('a node shows the faults of its links', () => {
+test('the faults of links are named', () => {
   const view = bigCluster(3, 12);
   const link = { from: 'node-1', to: 'cp-2', isCut: false, extraMs: 0, loss: 0 };
-  expect(textOf(whole({ ...view, links: [{ ...link, isCut: true }] }), 116, 20)).toContain('cut: cp-2');
-  expect(textOf(whole({ ...view, links: [{ ...link, extraMs: 200 }] }), 116, 20)).toContain('+200 ms: cp-2');
+  expect(textOf(whole({ ...view, links: [{ ...link, isCut: true }] }), 116, 20)).toContain('✗ node-1 – cp-2: cut');
+  expect(textOf(whole({ ...view, links: [{ ...link, extraMs: 200 }] }), 116, 20)).toContain('▲ node-1 – cp-2: slow');
 });
 
 test('with fewer rows it folds, and the fault stays in sight', () => {

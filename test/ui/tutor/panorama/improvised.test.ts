@@ -3,6 +3,8 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { nodeFiles } from '../../../../src/host/nodejs/files.ts';
 import { loadLibrary } from '../../../../src/lessons/library.ts';
 import { type Prepared, prepare } from '../../../../src/lessons/start/prepare.ts';
+import { drawPanorama as drawInTerminal } from '../../../../src/ui/ink/panorama/draw-panorama.ts';
+import { createTheme } from '../../../../src/ui/ink/theme.ts';
 import { createClusterReader } from '../../../../src/ui/tutor/cluster/cluster-view.ts';
 import { describePanorama } from '../../../../src/ui/tutor/panorama/describe-panorama.ts';
 import type { Panorama } from '../../../../src/ui/tutor/panorama/panorama.ts';
@@ -18,6 +20,8 @@ const stripOf = ({ requests }: Panorama, seconds: number) =>
     .join('');
 const textsOf = (picture: Panorama) =>
   drawPanorama(picture, { width: 800, isStage: true }).shapes.flatMap(({ labels }) => labels.map(({ text }) => text));
+const theme = createTheme({ hasColour: false, isPlain: true, isAscii: false });
+const terminalOf = (picture: Panorama) => drawInTerminal(picture, { width: 78, height: 16, theme }).join('\n');
 const wiresOf = ({ service }: Panorama) => service?.wires.map(({ health }) => health).sort();
 
 describe('the panorama of a talk', { timeout: 60_000 }, () => {
@@ -56,8 +60,9 @@ describe('the panorama of a talk', { timeout: 60_000 }, () => {
     expect(picture.links.map(({ from, to }) => `${from} ${to}`)).toContain('node/node-2 kube-apiserver');
     expect(picture.nodes[1]).toMatchObject({ health: 'good', pods: [{ word: 'still running' }] });
     expect(wiresOf(picture)).toEqual(['broken', 'good', 'good']);
-    expect(textsOf(picture)).toContain('✗ node-2 ↔ all: cut');
-    expect(describePanorama(picture)).toContain('node-2 ↔ all: cut.');
+    expect(textsOf(picture)).toContain('✗ node-2 – all: cut');
+    expect(terminalOf(picture).match(/node-2 – all: cut/g)).toHaveLength(1);
+    expect(describePanorama(picture)).toContain('node-2 – all: cut.');
     expect((await run('fault heal all', 1)).links).toEqual([]);
   });
 
@@ -86,6 +91,22 @@ describe('the panorama of a talk', { timeout: 60_000 }, () => {
     await run('kubectl delete pod slow --now', 0);
   });
 
+  it('knows that kubectl needs its kubeconfig', async () => {
+    expect((await run('mv ~/.kube/config /tmp/config', 0)).plane.you.health).toBe('broken');
+    expect((await run('mv /tmp/config ~/.kube/config', 0)).plane.you.health).toBe('good');
+  });
+
+  it('shows a stopped containerd in a narrow node', async () => {
+    expect(terminalOf(await run('ssh node-3 systemctl stop containerd', 1))).toContain('✗containerd');
+    await run('ssh node-3 systemctl start containerd', 2);
+  });
+
+  it('draws no wires once the rules are flushed', async () => {
+    const picture = await run('ssh cp-2 iptables -t nat -F', 2);
+    expect(picture.service).toMatchObject({ word: 'no rule on cp-2', wires: [] });
+    await run('kubectl -n kube-system delete pod -l k8s-app=kube-proxy --field-selector spec.nodeName=cp-2', 5);
+  });
+
   it('keeps the place of a deleted Service, and tells a new one from the old', async () => {
     const picture = await run('kubectl delete service web', 4);
     expect(picture.service).toMatchObject({ isRemoved: true, word: 'missing · no rule', wires: [] });
@@ -99,7 +120,8 @@ describe('the panorama of a talk', { timeout: 60_000 }, () => {
     expect(textsOf(picture).filter((text) => text.startsWith('26 pods'))).toHaveLength(3);
   });
 
-  it('knows that kubectl needs the load balancer', async () => {
+  it('knows that kubectl depends on the load balancer, and on each server behind it', async () => {
+    expect((await run('fault inject pause cp-3/etcd', 12)).plane.you.word).toBe('sometimes fails');
     const picture = await run('fault inject power lb', 0);
     expect(picture.plane.you.health).toBe('broken');
     expect(textsOf(picture)).toContain('✗ lb: no power');
