@@ -3,6 +3,8 @@ import { partsOfTarget } from '../../sim/cluster/observe/objects.ts';
 import { findKind } from '../../sim/k8s/api/kinds.ts';
 import { PROGRAMS } from '../task/mark.ts';
 
+const MIRROR_POD = /^pod\/kube-system\/(etcd|kube-apiserver|kube-scheduler|kube-controller-manager)-(.+)$/;
+
 /** `host` is empty if all copies of the program are meant. */
 export interface ProgramTarget {
   readonly host: string;
@@ -15,14 +17,18 @@ export function programOf(target: string): ProgramTarget | undefined {
   return PROGRAMS.includes(program) && more.length === 0 && !findKind(host) ? { host, program } : undefined;
 }
 
-/** `deploy/web` → `deployment/default/web`, and the mirror of a static pod → `cp-1/etcd`. An object without a namespace has `default`. */
+/** `deploy/web` → `deployment/default/web`, the same for every way to name an object. An object without a namespace has `default`. */
+export function fullTarget(target: string): string {
+  const { kind, namespace, name } = partsOfTarget(target);
+  return `${findKind(kind)?.singular ?? kind.toLowerCase()}/${namespace}/${name}`;
+}
+
+/** Like `fullTarget`, but a program keeps its name, and the mirror of a static pod becomes its program: `cp-1/etcd`. */
 export function spelledOut(target: string): string {
   if (!target.includes('/') || programOf(target)) return target;
-  const { kind, namespace, name } = partsOfTarget(target);
-  const singular = findKind(kind)?.singular ?? kind.toLowerCase();
-  const [, program, host] = /^(etcd|kube-apiserver|kube-scheduler|kube-controller-manager)-(.+)$/.exec(name) ?? [];
-  const isMirror = singular === 'pod' && namespace === 'kube-system' && program !== undefined;
-  return isMirror ? `${host}/${program}` : `${singular}/${namespace}/${name}`;
+  const full = fullTarget(target);
+  const [, program, host] = MIRROR_POD.exec(full) ?? [];
+  return program === undefined ? full : `${host}/${program}`;
 }
 
 /** The last part of a target, by which a sentence can call it. */

@@ -1,7 +1,8 @@
 /** Dims what the entries of a step do not name. A fault, an empty place and a pod that outlives its kubelet stay lit. */
 
+import { fullTarget } from '../../../lessons/moments/target.ts';
 import type { PlayedBeat } from '../cluster/traffic-view.ts';
-import { fullTarget, targetOf } from '../scene/objects.ts';
+import { targetOf } from '../scene/objects.ts';
 import { selectedBy } from '../scene/path/services.ts';
 import type { Subject } from '../scene/subject.ts';
 import { podsOfEntry } from '../scene/workloads.ts';

@@ -1,4 +1,6 @@
 /** The visitor, its requests and the Service that it calls. The wires are the rules on the visitor's node, so a stale rule leads to a pod that is gone. */
+
+import { fullTarget } from '../../../lessons/moments/target.ts';
 import { nftablesOf } from '../../../sim/cluster/observe/close-ups/nftables.ts';
 import { iptablesOf, type ServiceRules } from '../../../sim/cluster/observe/netfilter.ts';
 import { partsOfTarget } from '../../../sim/cluster/observe/objects.ts';
@@ -8,7 +10,7 @@ import type { World } from '../../../sim/cluster/world.ts';
 import type { Service as ServiceObject } from '../../../sim/k8s/api/types.ts';
 import { contains, parseCidr, parseIp, splitHostPort } from '../../../sim/lib/address.ts';
 import type { ClusterView } from '../cluster/parts-view.ts';
-import { all, fullTarget, targetOf } from '../scene/objects.ts';
+import { all, targetOf } from '../scene/objects.ts';
 import { callerOf } from '../scene/path/requests.ts';
 import { serviceNamed } from '../scene/path/services.ts';
 import type { Subject } from '../scene/subject.ts';

@@ -1,4 +1,6 @@
 /** The close-up that an entry `close-up/NAME` asks for. The other entries choose its Service, workload, pod or node. */
+
+import { fullTarget } from '../../../lessons/moments/target.ts';
 import { isTrue } from '../../../sim/cluster/observe/objects.ts';
 import { processOf } from '../../../sim/cluster/observe/processes.ts';
 import { allHostsOf, type World } from '../../../sim/cluster/world.ts';
@@ -10,7 +12,7 @@ import { serviceCloseUp } from '../close-ups/packet.ts';
 import { byAge } from '../close-ups/pieces.ts';
 import { schedulerCloseUp } from '../close-ups/scheduler.ts';
 import { textFor } from '../text/language.ts';
-import { all, fullTarget, idOf, targetOf } from './objects.ts';
+import { all, idOf, targetOf } from './objects.ts';
 import type { Subject } from './subject.ts';
 import { isOfSystem, podsOfEntry, workloadNamed } from './workloads.ts';
 

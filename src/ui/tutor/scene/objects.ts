@@ -1,5 +1,5 @@
 /** Reads the cluster's objects for a scene. A list is read again only after an object of its kind has changed. */
-import { objectsOf, partsOfTarget, untilChanged } from '../../../sim/cluster/observe/objects.ts';
+import { objectsOf, untilChanged } from '../../../sim/cluster/observe/objects.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import { findKind } from '../../../sim/k8s/api/kinds.ts';
 import type * as Api from '../../../sim/k8s/api/types.ts';
@@ -59,12 +59,6 @@ export function all<Kind extends keyof Kinds>({ kernel }: World, kind: Kind, wit
 
 export function named<Item extends Api.KubeObject>(objects: readonly Item[], name: unknown): Item | undefined {
   return objects.find(({ metadata }) => metadata.name === name);
-}
-
-/** `deploy/web` → `deployment/default/web`, the same for every way to name an object. An object without a namespace has `default`. */
-export function fullTarget(target: string): string {
-  const { kind, namespace, name } = partsOfTarget(target);
-  return `${findKind(kind)?.singular ?? kind.toLowerCase()}/${namespace}/${name}`;
 }
 
 export function targetOf({ kind, metadata }: Api.KubeObject): string {

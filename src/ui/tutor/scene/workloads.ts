@@ -1,9 +1,11 @@
 /** Finds the workloads and the pods that an entry of `picture` names. */
+
+import { fullTarget } from '../../../lessons/moments/target.ts';
 import { partsOfTarget } from '../../../sim/cluster/observe/objects.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import { matchesSelector, parseSelector } from '../../../sim/k8s/api/selector.ts';
 import type { CronJob, DaemonSet, Deployment, Job, Pod, StatefulSet } from '../../../sim/k8s/api/types.ts';
-import { all, fullTarget, named } from './objects.ts';
+import { all, named } from './objects.ts';
 
 export type WorkloadObject = CronJob | DaemonSet | Deployment | Job | StatefulSet;
 

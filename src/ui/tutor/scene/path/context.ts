@@ -1,6 +1,7 @@
 /** What the parts of a path share. */
+
+import { fullTarget } from '../../../../lessons/moments/target.ts';
 import { wallMs } from '../../../../sim/cluster/world.ts';
-import { fullTarget } from '../objects.ts';
 import type { Note, Place, Tone } from '../scene.ts';
 import type { Subject } from '../subject.ts';
 import { type PathWords, pathWords } from './words.ts';

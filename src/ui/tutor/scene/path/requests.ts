@@ -1,8 +1,10 @@
 /** The real requests along a path: where each was sent, how it ended, and the wire on which it was lost. */
+
+import { fullTarget } from '../../../../lessons/moments/target.ts';
 import { failedCallOf, hasFailed, type Way, waysOf } from '../../../../sim/cluster/observe/requests/ways.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
 import { statusText } from '../../../../sim/lib/network/http.ts';
-import { all, fullTarget, named, targetOf } from '../objects.ts';
+import { all, named, targetOf } from '../objects.ts';
 import { placesOfTier, type Tier } from '../scene.ts';
 import { boxKeyOf } from './boxes.ts';
 import { serviceAt, targetsOfUrl } from './services.ts';

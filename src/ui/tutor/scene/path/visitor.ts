@@ -1,9 +1,9 @@
 /** Who sends requests along a path, and what came of them: those of a goal, of a client that keeps a log, or of the user. */
 import { unseen } from '../../../../lessons/goals/goal-state.ts';
+import { fullTarget } from '../../../../lessons/moments/target.ts';
 import { partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
 import { hasFailed, type Way } from '../../../../sim/cluster/observe/requests/ways.ts';
 import { clientLogOf } from '../client-log.ts';
-import { fullTarget } from '../objects.ts';
 import { isTrouble, placesOfTier, type Tier, type Visitor } from '../scene.ts';
 import { boxOf } from './boxes.ts';
 import type { Noted, PathContext } from './context.ts';
