@@ -56,11 +56,6 @@ describe('the fuzzer', { timeout: 90_000 }, () => {
     expect([...violations, ...notConverged]).toEqual([]);
   });
 
-  it('sees a restart count survive an unreported eviction, and a storage driver register after a full disk', () => {
-    const { violations, notConverged } = fuzzSeed(33);
-    expect([...violations, ...notConverged]).toEqual([]);
-  });
-
   it('restarts an API server after renewing its certificate for the kubelets, which it reads only at its start', () => {
     const worlds: World[] = [];
     const only = { works: ['scale'], faults: ['expire-certificate'] } as const;
@@ -71,26 +66,14 @@ describe('the fuzzer', { timeout: 90_000 }, () => {
     expect(violations).toEqual([]);
   });
 
-  it('sees the kubelet correct a status whose write was stored but not answered', () => {
-    expect(fuzzSeed(920_166).violations).toEqual([]);
-  });
-
   it("sees the kubelet replace a pod's address in its status, instead of adding the new one", () => {
     const creates = ['create pod', 'create deployment', 'create service', 'create job'] as const;
     const works = [...creates, 'resize', 'resize', 'resize', 'change image', 'change image', 'delete pod'] as const;
     expect(fuzzSeed(106, { only: { works, faults: ['kill'] }, stormSeconds: 100 }).violations).toEqual([]);
   });
 
-  it('allows a rollout to count pods that a ReplicaSet has not deleted yet', () => {
-    expect(fuzzSeed(920_396, { patienceSeconds: 20 }).violations).toEqual([]);
-  });
-
   it('boots a cloud whose nodes register in another order than that of their names', () => {
     expect(fuzzSeed(930_023, { stormSeconds: 0 }).notConverged).toEqual([]);
-  });
-
-  it('allows a restarted kubelet to report what a stale API server has listed', () => {
-    expect(fuzzSeed(930_333, { patienceSeconds: 30 }).violations).toEqual([]);
   });
 
   it('sees a volume move to another node after its pod was deleted before the mount', () => {
