@@ -1,5 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { drawPanorama } from '../../../../src/ui/ink/panorama/draw-panorama.ts';
+import { drawCloseUp } from '../../../../src/ui/ink/stage/close-ups/draw-close-up.ts';
 import { createTheme } from '../../../../src/ui/ink/theme.ts';
 import { createClusterReader } from '../../../../src/ui/tutor/cluster/cluster-view.ts';
 import { cells } from '../../../../src/ui/tutor/line.ts';
@@ -55,13 +56,14 @@ describe('the panorama', () => {
   });
 
   it.each(['etcd', 'kubelet', 'packet', 'scheduler', 'controller'])(
-    'fits the close-up %s below the scene',
+    'has the close-up %s, which fits the stage',
     async (name) => {
       const picture = await panorama(`close-up/${name}`);
       expect(picture.closeUp?.of).toBe(name);
-      expect(textOf(picture)).toContain(picture.closeUp?.headline.text.slice(0, 30));
+      const drawn = (height: number) => drawCloseUp(picture.closeUp!, { width: 78, height }, theme);
+      expect(drawn(14).join('\n')).toContain(picture.closeUp?.headline.text.slice(0, 30));
       for (let height = 1; height <= 20; height++) {
-        const lines = linesOf(picture, height);
+        const lines = drawn(height);
         expect(lines.length).toBeLessThanOrEqual(height);
         expect(Math.max(...lines.map(cells))).toBeLessThanOrEqual(78);
       }

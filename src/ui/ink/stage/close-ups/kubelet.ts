@@ -21,8 +21,9 @@ export function drawKubelet(canvas: Canvas, { at, obstacle, pod, stations }: Kub
   const isStaggered = stations.some(({ name }) => cells(name) > column(0).width);
   for (const [index, { name, state }] of stations.entries()) {
     const health = state === 'here' && pod ? pod.health : state === 'passed' ? 'good' : 'off';
-    const sign = state === 'passed' ? '✓' : state === 'skipped' ? '·' : glyphs[health];
-    drawBlock(canvas, { health, isLit: health !== 'off' }, { ...column(index), y, height }, sign);
+    const sign = state === 'passed' ? '✓' : glyphs[health];
+    if (state === 'skipped') canvas.put(middleOf(column(index)), y + Math.floor((height - 1) / 2), '·', 'dim');
+    else drawBlock(canvas, { health, isLit: health !== 'off' }, { ...column(index), y, height }, sign);
     const row = y + height + (isStaggered ? index % 2 : 0);
     canvas.write(around(index, cells(name)), row, name, health === 'off' ? 'dim' : 'bold');
   }
