@@ -45,7 +45,7 @@ export function drawNode(sketch: Sketch, node: NodeBox, area: Area, rows: NodeRo
   const foot = { ...inner, y: y + 1 + rows.pods, height: Math.max(1, rows.parts) };
   if (isRemoved) drawBlock(canvas, { health: 'broken', isLit: true }, foot, word);
   else if (health !== 'good') {
-    const room = Math.min(cells(word) + 2, width - used - 3);
+    const room = Math.min(cells(word) + 2, width - used - 2);
     writeLabel(canvas, { x: x + width - 1 - room, y, width: room }, solidStyle[health] ?? healthStyle[health], word);
   }
   drawPods(sketch, node, { ...inner, y: y + 1, height: rows.pods });

@@ -11,10 +11,10 @@ export interface TrafficView {
   /** Connections used recently, as `from>to`, at speeds too fast to show single messages. */
   readonly busy: ReadonlySet<string>;
   /** Set while `slowly` plays. */
-  readonly beat?: PlayedBeat;
+  readonly beat?: SlowBeat;
 }
 
-export interface PlayedBeat {
+export interface SlowBeat {
   /** Counts from 0. */
   readonly index: number;
   readonly count: number;

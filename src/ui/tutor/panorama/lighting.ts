@@ -1,7 +1,7 @@
 /** Dims what the entries of a step do not name. A fault, an empty place and a pod that outlives its kubelet stay lit. */
 
 import { fullTarget } from '../../../lessons/moments/target.ts';
-import type { PlayedBeat } from '../cluster/traffic-view.ts';
+import type { SlowBeat } from '../cluster/traffic-view.ts';
 import { targetOf } from '../scene/objects.ts';
 import { selectedBy } from '../scene/path/services.ts';
 import type { Subject } from '../scene/subject.ts';
@@ -26,9 +26,16 @@ export function withOnlySubjectLit(panorama: Panorama, subject: Subject): Panora
 }
 
 /** While `slowly` plays, the subject is whoever acts, and the object on which they act. */
-export function withBeat(panorama: Panorama, beat: PlayedBeat): Panorama {
+export function withBeat(panorama: Panorama, beat: SlowBeat): Panorama {
   const actors = beat.actors.flatMap((actor) => [...(meanings[actor] ?? []), actor, `node/${actor}`]);
-  return withOnlyLit({ ...panorama, closeUp: undefined, beat }, new Set([...actors, ...beat.targets]));
+  const keys = new Set([...actors, ...beat.targets]);
+  const played = { ...panorama, closeUp: undefined, beat };
+  const { service } = panorama;
+  // Rules that lack a new pod are only a moment behind, which is no failure.
+  const isBehind = service?.health === 'broken' && service.wires.length > 0 && !service.wires.some(isTrouble);
+  return isBehind
+    ? withOnlyLit({ ...played, service: { ...service, health: 'working' } }, keys.add(service.key))
+    : withOnlyLit(played, keys);
 }
 
 function withOnlyLit(panorama: Panorama, keys: ReadonlySet<string>): Panorama {

@@ -5,7 +5,7 @@
 
 import type { LessonLanguage } from '../../../lessons/lesson.ts';
 import type { CloseUp } from '../close-ups/close-up.ts';
-import type { PlayedBeat } from '../cluster/traffic-view.ts';
+import type { SlowBeat } from '../cluster/traffic-view.ts';
 import type { Health } from '../health.ts';
 
 export interface Panorama {
@@ -29,7 +29,7 @@ export interface Panorama {
   readonly trips: readonly Trip[];
   readonly closeUp?: CloseUp | undefined;
   /** Set while `slowly` plays. */
-  readonly beat?: PlayedBeat | undefined;
+  readonly beat?: SlowBeat | undefined;
 }
 
 /** `word` names the state, and is empty if `health` is `unrevealed`. */
