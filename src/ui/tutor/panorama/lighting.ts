@@ -49,8 +49,9 @@ function withOnlyLit(panorama: Panorama, keys: ReadonlySet<string>): Panorama {
     return { ...component, isLit, copies: component.copies.map((copy) => ({ ...copy, isLit })) };
   };
   const litNode = (node: NodeBox): NodeBox => {
-    const parts = node.parts.map((part) => lit(part, keys.has(part.name)));
-    const pods = node.pods.map((pod) => lit(pod, isTrouble(pod) || pod.detail !== undefined));
+    const isNamed = keys.has(node.key);
+    const parts = node.parts.map((part) => lit(part, isNamed || keys.has(part.name)));
+    const pods = node.pods.map((pod) => lit(pod, isNamed || isTrouble(pod) || pod.detail !== undefined));
     return {
       ...lit(node, isTrouble(node) || [...parts, ...pods].some(({ isLit }) => isLit)),
       parts,
@@ -62,7 +63,7 @@ function withOnlyLit(panorama: Panorama, keys: ReadonlySet<string>): Panorama {
     visitor: visitor && lit(visitor),
     proxy: proxy && lit(proxy, keys.has('rules')),
     // Requests go on without the control plane, which is the point of taking it away.
-    service: service && lit(service, isFault(plane.you) || service.wires.some(isFault)),
+    service: service && lit(service, plane.you.health === 'broken' || service.wires.some(isFault)),
     dns: dns && lit(dns),
     nodes: nodes.map(litNode),
     addons: addons.map((addon) => lit(addon)),

@@ -56,5 +56,7 @@ function drawLog(canvas: Canvas, { cells, progress }: Member, { x, y, width }: A
   for (const [index, { state }] of cells.slice(-Math.ceil(width / 2)).entries())
     canvas.put(x + 2 * index, y, ...logMarks[state]);
   const style = progress.health === 'good' ? 'dim' : healthStyle[progress.health];
-  writeCentred(canvas, { x, y: y + 1, width }, style, progress.text);
+  // The remark may reach into the gaps beside its member.
+  const left = Math.max(0, Math.min(x - 1, canvas.width - width - 3));
+  writeCentred(canvas, { x: left, y: y + 1, width: width + 3 }, style, progress.text);
 }
