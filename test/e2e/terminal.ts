@@ -138,8 +138,13 @@ export function openTerminal(
     },
     screen: () => screenText(terminal),
     async sees(text, withinMs = 20_000) {
-      const holds = () =>
-        typeof text === 'string' ? screenText(terminal).includes(text) : text.test(screenText(terminal));
+      let seen = '';
+      const holds = () => {
+        const now = screenText(terminal);
+        const isThere = typeof text === 'string' ? now.includes(text) : text.test(now);
+        if (isThere) seen = now;
+        return isThere;
+      };
       await until(holds, withinMs, () => `did not see ${String(text)} in:\n${screenText(terminal)}`);
       // The rest of the frame may still be on its way.
       await until(
@@ -147,7 +152,9 @@ export function openTerminal(
         1_000,
         () => '',
       ).catch(() => undefined);
-      return screenText(terminal);
+      // The program may just have cleared the screen for its next frame.
+      holds();
+      return seen;
     },
     async ended() {
       await until(
