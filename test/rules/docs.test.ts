@@ -65,8 +65,8 @@ it('every link leads to a file and a heading that exist', () => {
   expect(broken.map(({ page, path, anchor = '' }) => `${page}: ${path}#${anchor}`)).toEqual([]);
 });
 
-it('a README or FIDELITY.md links to every page of the docs', () => {
-  const linked = ['README.md', 'README.es.md', 'docs/FIDELITY.md']
+it('the index or FIDELITY.md links to every page of the docs', () => {
+  const linked = ['docs/README.md', 'docs/README.es.md', 'docs/FIDELITY.md']
     .flatMap((page) => relativeLinks(root, page))
     .map(({ path }) => path);
   expect(pages.filter((page) => page.startsWith('docs/') && !linked.includes(page))).toEqual([]);

@@ -6,6 +6,7 @@ import { words } from '../../src/ui/tutor/words.ts';
 
 const PAGES = [
   'README',
+  'docs/README',
   'docs/FIRST-SESSION',
   'docs/USAGE',
   'docs/LESSONS',

@@ -63,6 +63,14 @@ test('the index of the docs leads to every page, and their diagrams are drawn', 
   expect(read('docs/components.html')).toMatch(/<text[^>]*>preCandidate</);
 });
 
+test("the README's page shows the film, and its link to the manual leads to the index", () => {
+  for (const language of ['', '.es']) {
+    const [page = ''] = read(`docs/readme${language}.html`).split('<nav id="all-pages"');
+    expect(page).toContain(`src="film${language}.svg"`);
+    expect(page).toContain(`href="index${language}.html"`);
+  }
+});
+
 test('404.html links into the published folder', () => {
   expect(read('404.html')).toContain('href="/tutor/en/lessons.html"');
 });

@@ -1,6 +1,5 @@
-/** The index of the docs. It follows from the README's tables, so a new page needs only its row there. */
+/** The index of the docs. It follows from the tables of `docs/README.md`, so a new page needs only its row there. */
 import { posix } from 'node:path';
-import { capitalized } from '../../../../ui/tutor/text/capitalized.ts';
 import type { Language } from '../../../../ui/tutor/text/language.ts';
 import type { Block } from '../../../../ui/web/frame/frame.ts';
 import type { DocsLink, PageBlock } from '../../../../ui/web/frame/page-blocks.ts';
@@ -22,22 +21,18 @@ interface Here {
   readonly outline: readonly DocsLink[];
 }
 
-/** @param pathOf  gives the page of a file in the package */
-export function chaptersOf(readme: string, pathOf: (source: string) => string | undefined): Chapter[] {
-  return readme
+/** @param pathOf  gives the page that a link of the index leads to */
+export function chaptersOf(index: string, pathOf: (href: string) => string | undefined): Chapter[] {
+  return index
     .split(/^## /m)
     .map((part) => ({
       title: part.split('\n', 1)[0] ?? '',
-      pages: [...part.matchAll(/^\| (\[.*?) \| (.*) \|$/gm)].flatMap(([, links = '', about = '']) => {
-        const found = [...links.matchAll(/\[(.*?)\]\((.*?)\)/g)];
-        // A row for several pages may describe each in a clause of its own.
-        const clauses = about.split('; ');
-        return found.flatMap(([, label = '', source = ''], index) => {
-          const path = pathOf(source);
-          const its = clauses.length === found.length ? (clauses[index] ?? '') : about;
-          return path ? [{ label: capitalized(label), path, about: textOf(inlineOf(its)) }] : [];
-        });
-      }),
+      pages: [...part.matchAll(/^\| \[(.*?)\]\((.*?)\) \| (.*) \|$/gm)].flatMap(
+        ([, label = '', href = '', about = '']) => {
+          const path = pathOf(href);
+          return path ? [{ label, path, about: textOf(inlineOf(about)) }] : [];
+        },
+      ),
     }))
     .filter(({ pages }) => pages.length > 0);
 }

@@ -17,6 +17,8 @@ import { docsWords } from './words.ts';
 
 const longestDescription = 200;
 const readmes = { en: 'README.md', es: 'README.es.md' };
+/** They have no page of their own: the start page shows their tables as cards. */
+const indexes = { en: 'docs/README.md', es: 'docs/README.es.md' };
 
 /** File contents by path in the package. */
 export interface DocsSources {
@@ -49,16 +51,20 @@ export function docsPages(
   { images, texts }: DocsSources,
   folder: string,
 ): { readonly pages: readonly Page[]; readonly search: readonly [path: string, content: () => string] } {
-  const docs = [...texts].map(([source, text]) => docOf(source, text));
+  const docs = [...texts]
+    .filter(([source]) => !Object.values(indexes).includes(source))
+    .map(([source, text]) => docOf(source, text));
   const searchPath = `${folder}/docs-search.json`;
   /** Paths in the site, by path in the package. */
   const paths = new Map([
     ['NOTICE', `${folder}/NOTICE.txt`],
+    [indexes.en, docsAddress('en')],
+    [indexes.es, docsAddress('es')],
     ...docs.map(({ path, source }) => [source, path] as const),
     ...[...images.keys()].map((source) => [source, source] as const),
   ]);
   const chaptersIn = (language: Language): Chapter[] =>
-    chaptersOf(texts.get(readmes[language]) ?? '', (source) => paths.get(source));
+    chaptersOf(texts.get(indexes[language]) ?? '', (href) => paths.get(posix.join('docs', href)));
   const optionsOf = ({ path, source }: Doc): DocsOptions => ({
     resolve(href) {
       const [file = '', anchor] = href.split('#');
