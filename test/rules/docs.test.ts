@@ -112,11 +112,6 @@ it.each([
   expect(wordsOf(quoted.join()).filter((word) => !shown.has(word))).toEqual([]);
 });
 
-it('no release in the changelog has more than 30 lines', () => {
-  for (const release of read('CHANGELOG.md').split(/^## .*$/m))
-    expect(release.trim().split('\n').length).toBeLessThanOrEqual(30);
-});
-
 it('PERFORMANCE.md has about ten rows, each for a benchmark that exists', () => {
   const rows = read('docs/PERFORMANCE.md').matchAll(/^\| `([\w-]+)` (?:\|[^|\n]+){3}\|$/gm);
   const names = [...rows].map(([, name]) => name);

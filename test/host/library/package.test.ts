@@ -97,7 +97,7 @@ it('has no script that npm would run, or ask about, when it installs the tarball
 });
 
 it('has the version of the newest release in the changelog, and prints it', async () => {
-  const [, newest] = /^## (\d.*)$/m.exec(readFileSync(join(root, 'CHANGELOG.md'), 'utf8')) ?? [];
+  const [, newest] = /^## (\d\S*)/m.exec(readFileSync(join(root, 'CHANGELOG.md'), 'utf8')) ?? [];
   const { stdout } = await node(manifest.bin['k8s-descompuesto'], '--version');
   expect([manifest.version, stdout.trim()]).toEqual([newest, newest]);
 });
