@@ -32,16 +32,16 @@ function cells(name) {
   if (result === undefined) {
     console.error(`${name} has no result.`);
     process.exitCode = 1;
-    return 'not measured | nothing';
+    return 'not measured | –';
   }
   if (result.note !== undefined) console.error(`${name} has no peer: ${result.note}.`);
   return `${rounded(result.value)} ${result.unit} | ${comparison(result)}`;
 }
 
-function comparison({ goal, ok, peer, unit }) {
-  if (peer !== undefined) return `${peer.name}: ${rounded(peer.value)} ${unit}`;
+function comparison({ goal, ok, peer, unit, value }) {
+  if (peer !== undefined) return `${rounded(value / peer.value)} × ${peer.name} (${rounded(peer.value)} ${unit})`;
   const [, sign, limit] = /^([≤≥]) ([\d.]+)$/.exec(goal) ?? [];
-  if (limit === undefined) return 'nothing';
+  if (limit === undefined) return '–';
   return `limit: ${sign} ${Number(limit).toLocaleString('en')} ${unit}${ok ? '' : ', missed'}`;
 }
 

@@ -91,7 +91,7 @@ it('fills in the rows of PERFORMANCE.md, and keeps no figure of an earlier run',
     const [script, page, program] = ['scripts/table.mjs', 'docs/PERFORMANCE.md', 'bin/k8s-descompuesto.cjs'] as const;
     cpSync(new URL('../../../scripts/performance-table.mjs', import.meta.url), join(folder, script));
     for (const name of ['docs', 'bin']) mkdirSync(join(folder, name));
-    const rows = ['a', 'b', 'c', 'd', 'e'].map((name) => `| \`${name}\` | what | 1 ms | nothing |`);
+    const rows = ['a', 'b', 'c', 'd', 'e'].map((name) => `| \`${name}\` | what | 1 ms | – |`);
     writeFileSync(join(folder, page), ['Measured on: Old, Node 20.', ...rows].join('\n'));
     const results = [
       withoutGoal('a', 1_576.14, 'ms'),
@@ -107,10 +107,10 @@ it('fills in the rows of PERFORMANCE.md, and keeps no figure of an earlier run',
     expect([status, stderr]).toEqual([1, 'bench a b c d e --json\ne has no result.\n']);
     expect(readFileSync(join(folder, page), 'utf8').split('\n')).toEqual([
       `Measured on: New, ${availableParallelism()} cores, Node 24.`,
-      '| `a` | what | 1,600 ms | nothing |',
+      '| `a` | what | 1,600 ms | – |',
       '| `b` | what | 19 ms | limit: ≤ 25 ms |',
       '| `c` | what | 1,300 ms | limit: ≤ 1,200 ms, missed |',
-      '| `d` | what | 810 ms | real: 3,200 ms |',
-      '| `e` | what | not measured | nothing |',
+      '| `d` | what | 810 ms | 0.25 × real (3,200 ms) |',
+      '| `e` | what | not measured | – |',
     ]);
   }));

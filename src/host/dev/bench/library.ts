@@ -1,6 +1,6 @@
 /** The library, as a test uses it. Each benchmark runs scripts in new processes, which load the built package. */
 import { pathToFileURL } from 'node:url';
-import { atLeast, atMost, type Benchmark, type BenchResult } from './benchmark.ts';
+import { atMost, type Benchmark, type BenchResult, round, withoutGoal } from './benchmark.ts';
 import { compared, inTurns } from './comparison.ts';
 import { libraryOf, missingBuild, ownVersion, runNode } from './processes.ts';
 
@@ -120,7 +120,7 @@ const BENCHMARKS: readonly Benchmark[] = [
   },
   {
     name: 'library-100-pods',
-    what: `CPU time until 100 pods are Ready on three workers, in a new process; compared with ${PEER} if the current directory has it installed.`,
+    what: `CPU time until 100 pods are Ready on three workers, in a new process; if the current directory has ${PEER} installed, also its time divided by ours.`,
     run: measurePods,
   },
   compared(
@@ -145,15 +145,9 @@ async function measurePods(): Promise<BenchResult> {
   const hasPeer = await resultOf(`try { import.meta.resolve('${PEER}'); console.log(1); } catch { console.log(0); }`);
   const [ours, theirs] = await inTurns(3, () => resultOf(PODS), hasPeer ? () => resultOf(PEER_PODS) : undefined);
   if (theirs === undefined) return atMost(name, ours, 'ms', 2_000);
-  const judged = atLeast(name, theirs / ours, 'ms', 2.5);
+  // The peer simulates other things, so the ratio is information and no goal.
   const peer = { name: PEER, value: Math.round(theirs) };
-  return {
-    ...judged,
-    value: Math.round(ours),
-    peer,
-    ratio: judged.value,
-    goal: `${judged.goal} × as fast as the peer`,
-  };
+  return { ...withoutGoal(name, Math.round(ours), 'ms'), peer, ratio: round(theirs / ours) };
 }
 
 async function medianOf(script: string): Promise<number> {
