@@ -80,6 +80,8 @@ describe('why URL', () => {
     ['why http://web:99999', 'is no URL'],
     ['why --from pod/c', 'need a URL'],
     ['why --from', '--from needs a value'],
+    ['why -n', '-n needs a value'],
+    ['why pod/web --namespace', '--namespace needs a value'],
     ['why -H nothing http://web', 'is no header'],
     ['why --from pod/nobody http://web', 'no running pod or machine is called pod/nobody'],
   ])('%s gets one sentence', async (line, sentence) => {

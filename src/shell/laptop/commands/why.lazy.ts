@@ -48,6 +48,7 @@ function readOptions(args: readonly string[], io: CommandIo, words: WhyWords): O
     const value = flag === undefined ? '' : (joined ?? args[++at] ?? '');
     const [, name, text = ''] = /^([\w-]+):\s*(.*)$/.exec(value) ?? [];
     if (flag !== undefined && value === '') return words.needsValue(flag);
+    if (/^(-n|--namespace)$/.test(arg) && at === args.length - 1) return words.needsValue(arg);
     if (flag === '--from') options.from = value;
     else if (flag !== undefined && name === undefined) return words.badHeader(value);
     else if (name !== undefined) options.headers[/^host$/i.test(name) ? 'Host' : name] = text;
