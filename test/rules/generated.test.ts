@@ -72,6 +72,10 @@ test.each([
   expectGenerated(path, 'lessons', `\n\n${[total.replace('N', String(lessons.length)), ...sections].join('\n\n')}\n\n`);
 });
 
+test.each(['README.md', 'README.es.md'])('%s counts the lessons', (path) => {
+  expectGenerated(path, 'lessons', String(lessons.length));
+});
+
 test("TUTOR.md draws the tutor's statecharts as they are", () => {
   for (const machine of [lessonMachine, examMachine, talkMachine])
     expectGenerated('docs/TUTOR.md', machine.id, chartSections(machine));

@@ -1,28 +1,62 @@
-/** The README's film. `node scripts/record-film.mjs` records it again. */
+/** The README's film and its example of code. `node scripts/record-film.mjs` records the film again. */
+import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { dist } from '../support/built-program.ts';
 
-const read = (path: string) => readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8');
+const root = dirname(dist);
+const read = (path: string) => readFileSync(join(root, path), 'utf8');
 
 describe.each([
-  ['README.md', 'docs/film.svg', 'browser'],
-  ['README.es.md', 'docs/film.es.svg', 'navegador'],
-])('%s', (readme, path, browser) => {
+  { readme: 'README.md', path: 'docs/film.svg', language: 'en' },
+  { readme: 'README.es.md', path: 'docs/film.es.svg', language: 'es' },
+])('the film of $readme', ({ language, path, readme }) => {
   const film = read(path);
+  /** The words of a text, without its tags and its Markdown. */
+  const wordsOf = (text: string) => (text.replace(/<[^>]*>/g, ' ').match(/[\p{L}\d]+/gu) ?? []).join(' ');
 
-  it('names the browser before it shows the film', () => {
-    expect(read(readme)).toMatch(new RegExp(`${browser}[^#]*!\\[.{40,}\\]\\(${path}\\)`));
+  it('has a description, and comes before the first command', () => {
+    expect(/^!\[.{40,}\]\((.*)\)\n\n```sh\nnpx /m.exec(read(readme))?.[1]).toBe(path);
   });
 
-  it('has a small film of 8 s that needs no script and no other file', () => {
-    expect(film).toContain(' 8s step-end infinite');
+  it('is small, and needs no script and no other file', () => {
     expect(Buffer.byteLength(film)).toBeLessThan(100_000);
     expect(film).not.toMatch(/<script|<foreignObject|href=|url\(|@import/);
   });
 
-  it('has a film in which a request fails in the first second, and none in the last three', () => {
-    const failures = [...film.matchAll(/class="dot broken" style="--at:([\d.]+)s/g)].map(([, at]) => Number(at));
-    expect(Math.min(...failures)).toBeLessThan(1);
-    expect(Math.max(...failures)).toBeLessThan(5);
+  it('shows the words that the first lesson has today', () => {
+    const [title = '', ...sections] = read(`lessons-content/tour/01-first-look/${language}.md`).split(/^## /m);
+    const steps = sections.filter((section) => /^(look|suspect|predict|fix|goal \w+)\n/.test(section));
+    expect(steps).toHaveLength(5);
+    // The ids of steps and options are not shown.
+    const texts = steps.map((step) => step.replace(/^.*\n/, '').replace(/^- \S+|^```.*/gm, ''));
+    const shown = new Set(wordsOf(film).split(' '));
+    const words = wordsOf([title.split('\n')[0], ...texts].join(' ')).split(' ');
+    expect(words.filter((word) => !shown.has(word))).toEqual([]);
   });
+
+  it('without motion, stands still at the broken Deployment and the command that fixes it', () => {
+    const still = wordsOf(film.match(/<g [^>]*opacity="1">.*/g)?.join() ?? '');
+    expect(still).toContain('0 0');
+    expect(still).toContain('kubectl scale deployment web replicas 3');
+    expect(still).not.toContain('3 3');
+  });
+});
+
+it('the example of code prints what both READMEs show', () => {
+  const blockOf = (readme: string, language: string) =>
+    read(readme).split(`\`\`\`${language}\n`)[1]?.split('```')[0] ?? '';
+  /** Leaves out the random names of the pods, which also decide the order of the rows, and their exact ages. */
+  const rowsOf = (table: string) =>
+    table
+      .trim()
+      .replace(/^web-\S+|\S+$/gm, '')
+      .split('\n')
+      .sort();
+  // In the project's root, the package's name leads to `dist`.
+  const args = ['--input-type=module', '--eval', blockOf('README.md', 'js')];
+  const printed = execFileSync(process.execPath, args, { cwd: root, encoding: 'utf8' });
+  expect(printed).toContain('Terminating');
+  for (const readme of ['README.md', 'README.es.md']) expect(rowsOf(blockOf(readme, 'text'))).toEqual(rowsOf(printed));
 });
