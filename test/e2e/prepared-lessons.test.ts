@@ -56,7 +56,7 @@ function newHome() {
     await vi.waitFor(() => expect(existsSync(path)).toBe(true), patienceMs);
     return path;
   }
-  /** Writes a pack with one lesson, `broken`, whose cluster cannot be staged. */
+  /** Writes a pack with one lesson, `broken`, whose cluster cannot be set up. */
   async function brokenPack(): Promise<WrittenLesson> {
     await run('new-lesson', 'broken');
     const [lesson] = loadLessons(nodeFiles, [join(home, 'broken')]).lessons;
@@ -104,7 +104,7 @@ test('web makes a snapshot when it is asked for, and knows no other', async () =
   expect(await once(server, 'exit')).toEqual([0, null]);
 });
 
-test('web --out takes snapshots from the cache, makes the others, and names a lesson that cannot be staged', async () => {
+test('web --out takes snapshots from the cache, makes the others, and names a lesson that cannot be set up', async () => {
   const { home, cache, run, brokenPack } = newHome();
   const missing = lessonOf('first-labels');
   const cached = gzipSync('from the cache');

@@ -38,7 +38,7 @@ async function typed({ shell }: Prepared, line: string): Promise<string> {
 }
 
 describe.each(['first-look', 'port-6443', 'first-ingress'].map(lessonOf))('$id', (lesson) => {
-  it('runs in the same way from a snapshot, from a cold start and as verify stages it', async () => {
+  it('runs in the same way from a snapshot, from a cold start and as verify sets it up', async () => {
     const fromSnapshot = await openAnew(lesson, await makeSnapshot(lessonRecipe(lesson)));
     const all = [fromSnapshot, await openAnew(lesson, undefined), await prepare(lesson)];
     const expectSame = (look: (world: World) => unknown) =>
@@ -61,18 +61,18 @@ describe.each(['first-look', 'port-6443', 'first-ingress'].map(lessonOf))('$id',
 
 it('takes the state from the snapshot, and starts again from memory', async () => {
   const other = await makeSnapshot(lessonRecipe(tiny({ files: { note: 'from the snapshot' } })));
-  const lesson = tiny({ files: { note: 'staged' } });
+  const lesson = tiny({ files: { note: 'written' } });
   const first = await openAnew(lesson, other);
   expect(await typed(first, 'cat note; rm note')).toContain('from the snapshot');
   const read = vi.fn(async () => undefined);
   const again = await openCluster(lesson, 1, {}, { ...nodeFiles, snapshots: { read } });
   expect(await typed(again, 'cat note')).toContain('from the snapshot');
   expect(read).not.toHaveBeenCalled();
-  expect(await typed(await open(lesson, undefined, 2), 'cat note')).toContain('staged');
+  expect(await typed(await open(lesson, undefined, 2), 'cat note')).toContain('written');
 });
 
-it.each(['<!doctype html>', '{"columns":[]}'])('stages the lesson if its snapshot is %s', async (text) => {
-  expect(await typed(await openAnew(tiny({ files: { note: 'staged' } }), text), 'cat note')).toContain('staged');
+it.each(['<!doctype html>', '{"columns":[]}'])('sets up the lesson if its snapshot is %s', async (text) => {
+  expect(await typed(await openAnew(tiny({ files: { note: 'written' } }), text), 'cat note')).toContain('written');
 });
 
 it("leaves the learner nothing of the timeline's shell", async () => {
@@ -83,7 +83,7 @@ it("leaves the learner nothing of the timeline's shell", async () => {
   expect(await typed(await openAnew(lesson, await makeSnapshot(lessonRecipe(lesson))), line)).toBe(cold);
 });
 
-it('makes no snapshot of a lesson that cannot be staged, and says why when it is opened', async () => {
+it('makes no snapshot of a lesson that cannot be set up, and says why when it is opened', async () => {
   const lesson = tiny({ manifests: [{ name: 'bad.yaml', text: 'kind: Nothing' }] });
   await expect(makeSnapshot(lessonRecipe(lesson))).rejects.toThrow();
   await expect(open(lesson, undefined)).rejects.toThrow('tiny: bad.yaml cannot be applied');

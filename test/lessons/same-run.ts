@@ -11,10 +11,10 @@ export function hashesOf(world: World) {
 }
 
 /** Checks that a snapshot of this world runs on as the world would, which stays unchanged. @returns the snapshot's text */
-export function checkedSnapshot(staged: World): string {
-  const { state, trace } = staged.kernel;
-  const snapshot = writeBootSnapshot({ state, trace, inputs: staged.inputs });
-  const [opened, cold] = [worldAfterBoot(staged.spec, staged.seed, readBootSnapshot(snapshot)), staged.fork()];
+export function checkedSnapshot(original: World): string {
+  const { state, trace } = original.kernel;
+  const snapshot = writeBootSnapshot({ state, trace, inputs: original.inputs });
+  const [opened, cold] = [worldAfterBoot(original.spec, original.seed, readBootSnapshot(snapshot)), original.fork()];
   for (const world of [opened, cold]) world.advance(10_000_000);
   expect([opened.hashChain(), opened.hashState(), opened.crashes]).toEqual([cold.hashChain(), cold.hashState(), []]);
   return snapshot;

@@ -5,7 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { openStage, say } from '../shell/laptop/story.ts';
+import { openLaptop, say } from '../shell/laptop/story.ts';
 
 const recorded = readFileSync(join(import.meta.dirname, 'files/second/tool-options.txt'), 'utf8');
 const rows = [...recorded.matchAll(/^(\S.*)\n {2}(.*)$/gm)].map(([, line = '', options = '']) => ({ line, options }));
@@ -16,7 +16,7 @@ mkdir k; helm create ch; helm install x ch --set replicaCount=0; helm repo add b
 openssl req -x509 -newkey rsa:2048 -nodes -keyout a.key -out a.crt -subj /CN=a; openssl req -new -key a.key -subj /CN=a -out a.csr
 ssh cp-1 'cd /etc/kubernetes/pki/etcd; etcdctl --cacert ca.crt --cert server.crt --key server.key snapshot save /tmp/s.db'`;
 
-const { shell, end } = openStage({ cluster: 'single', seed: 1, bootSeconds: 60 });
+const { shell, end } = openLaptop({ cluster: 'single', seed: 1, bootSeconds: 60 });
 beforeAll(async () => expect(await say(shell, `(${SETUP})`)).not.toContain('[exit'), 60_000);
 afterAll(end);
 

@@ -3,7 +3,7 @@ import { afterAll, describe, expect, test } from 'vitest';
 import { quote } from '../../src/shell/laptop/bash-text.ts';
 import { entriesOf } from '../../src/sim/lib/flags/support.ts';
 import { IGNORED_OPTIONS } from '../../src/sim/sh/tools/ignored-options.ts';
-import { openStage, say } from '../shell/laptop/story.ts';
+import { openLaptop, say } from '../shell/laptop/story.ts';
 import { nameOf, type Place, reachableTexts } from './support/reachable-texts.ts';
 import { SHELL_TOOLS, TABLE_NODES } from './support/shell-tools.ts';
 import { TOOL_COMMANDS, type ToolCommand } from './support/tool-commands.ts';
@@ -50,7 +50,7 @@ describe('a flag that claims an effect', () => {
 });
 
 describe('at the prompt', () => {
-  const { shell, end } = openStage({ cluster: 'single', seed: 1, bootSeconds: 60 });
+  const { shell, end } = openLaptop({ cluster: 'single', seed: 1, bootSeconds: 60 });
   afterAll(end);
 
   /** Runs each line on a control plane, or on the laptop for helm. @returns the lines whose output and status are not as expected */

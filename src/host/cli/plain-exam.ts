@@ -122,7 +122,7 @@ function createHost({ leftMs, tasks }: Sitting, { language, look, say }: Output)
   } satisfies Pick<ShellHost, 'take'> & { open: typeof open };
 }
 
-/** @returns undefined if the task cannot be staged, which it says */
+/** @returns undefined if the task cannot be set up, after printing why */
 async function worldOf(task: Sitting['tasks'][number], say: Output['say']): Promise<World | undefined> {
   try {
     return (await task.open()).world;

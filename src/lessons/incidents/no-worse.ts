@@ -44,7 +44,7 @@ export async function judgeShortCuts(world: World, draft: Draft, files?: Files):
   return harms.find((harm) => beyondCure.has(idOf(harm)))?.text;
 }
 
-/** Spares `judgeShortCuts` from staging and curing the draft again. */
+/** Spares `judgeShortCuts` from setting up the draft's cluster and running its cure again. */
 export function rememberCure({ changes }: Draft, start: World, cured: World): Story {
   const story = { guards: guardTraits(start.kernel.state), cured: traitsOf(cured.kernel.state) };
   stories.set(changes, story);
@@ -52,7 +52,7 @@ export function rememberCure({ changes }: Draft, start: World, cured: World): St
 }
 
 async function healthyOf(draft: Draft, files?: Files): Promise<readonly Trait[]> {
-  const traits = healthyTraits.get(draft.system) ?? traitsOf((await staged(draft, [], files)).kernel.state);
+  const traits = healthyTraits.get(draft.system) ?? traitsOf((await worldWith(draft, [], files)).kernel.state);
   healthyTraits.set(draft.system, traits);
   return traits;
 }
@@ -61,12 +61,12 @@ async function healthyOf(draft: Draft, files?: Files): Promise<readonly Trait[]>
 async function storyOf(draft: Draft, files?: Files): Promise<Story> {
   const known = stories.get(draft.changes);
   if (known) return known;
-  const start = await staged(draft, draft.changes, files);
+  const start = await worldWith(draft, draft.changes, files);
   const cured = start.fork();
   for (const line of solutionOf(draft)) await runIn(cured, line);
   return rememberCure(draft, start, cured);
 }
 
-async function staged({ system }: Draft, changes: Draft['changes'], files?: Files): Promise<World> {
+async function worldWith({ system }: Draft, changes: Draft['changes'], files?: Files): Promise<World> {
   return (await setUp(startOf(system, changes), files)).world;
 }

@@ -1,4 +1,4 @@
-/** Draws an incident, stages it and proves it. A draft that fails is replaced by the next one of the same seed. */
+/** Draws an incident, sets up its cluster and proves it. A draft that fails is replaced by the next one of the same seed. */
 import type { Files } from '../../platform/files.ts';
 import { InputError } from '../../platform/input-error.ts';
 import { loadLazyFiles } from '../../platform/lazy-files.ts';
@@ -25,19 +25,19 @@ const MAX_DRAWS = 8;
 const STAY_SECONDS = 150;
 const FAILED_STATUS = 1;
 
-export interface Staged {
+export interface BrokenCluster {
   readonly incident: Incident;
   /** The broken cluster, which nobody has used. */
   readonly world: World;
 }
 
-export interface Drawn extends Staged {
+export interface Drawn extends BrokenCluster {
   /** Why the earlier drafts were refused. */
   readonly refused: readonly string[];
 }
 
-/** Hears how far the staging of a draft is, 0…1. */
-export type OnStaging = (draft: Draft, share: number) => void;
+/** Is told how much of a draft's set-up is done, 0…1. */
+export type OnSetUpProgress = (draft: Draft, share: number) => void;
 
 const refuse = (why: string) => new InputError(why, FAILED_STATUS);
 
@@ -47,20 +47,20 @@ export function drawIncident(catalogue: Catalogue, plan: IncidentPlan, files?: F
 }
 
 /** The first draft that can be played. It is the plan's incident unless `drawIncident` refuses more drafts. @throws InputError if there is none */
-export function stageIncident(
+export function setUpIncident(
   catalogue: Catalogue,
   plan: IncidentPlan,
   files: Files,
-  onStaging?: OnStaging,
+  onProgress?: OnSetUpProgress,
 ): Promise<Drawn> {
-  return firstAccepted(catalogue, plan, files, (draft) => stageDraft(draft, plan, files, onStaging));
+  return firstAccepted(catalogue, plan, files, (draft) => setUpDraft(draft, plan, files, onProgress));
 }
 
 async function firstAccepted(
   catalogue: Catalogue,
   plan: IncidentPlan,
   files: Files | undefined,
-  accept: (draft: Draft) => Promise<Staged>,
+  accept: (draft: Draft) => Promise<BrokenCluster>,
 ): Promise<Drawn> {
   const refused: string[] = [];
   while (refused.length < MAX_DRAWS) {
@@ -91,15 +91,15 @@ async function problemOfOwnSystem({ sources }: Catalogue, system: System, files?
 }
 
 /** Only as much of the proof as a player has to wait for: the story runs, and somebody notices it. @throws InputError with the part that fails */
-export async function stageDraft(
+export async function setUpDraft(
   draft: Draft,
   plan: IncidentPlan,
   files?: Files,
-  onStaging?: OnStaging,
-): Promise<Staged> {
-  onStaging?.(draft, 0);
+  onProgress?: OnSetUpProgress,
+): Promise<BrokenCluster> {
+  onProgress?.(draft, 0);
   await loadLazyFiles();
-  const { world, changeLog } = await setUp(taskOfDraft(draft), files, (share) => onStaging?.(draft, share));
+  const { world, changeLog } = await setUp(taskOfDraft(draft), files, (share) => onProgress?.(draft, share));
   if (judgeChanges(world, draft)) throw refuse('a cause undoes a harmless change');
   const visited = world.fork();
   const seen = await symptomIn(visited, draft);
@@ -110,9 +110,9 @@ export async function stageDraft(
 }
 
 /** The whole proof. @throws InputError with the part that fails */
-export async function proveDraft(draft: Draft, plan: IncidentPlan, files?: Files): Promise<Staged> {
-  const staged = await stageDraft(draft, plan, files);
-  const { incident, world } = staged;
+export async function proveDraft(draft: Draft, plan: IncidentPlan, files?: Files): Promise<BrokenCluster> {
+  const broken = await setUpDraft(draft, plan, files);
+  const { incident, world } = broken;
   if (draft.causes.length > 1) await proveEachAlone(draft, files);
   const untouched = world.fork();
   const arrival: Arrival = {
@@ -122,7 +122,7 @@ export async function proveDraft(draft: Draft, plan: IncidentPlan, files?: Files
   };
   const cured = await proveBeforePlay(taskOfDraft(draft), arrival, judgeAsGrader(draft, untouched, incident.symptom));
   refuseCrashes(untouched, cured);
-  return staged;
+  return broken;
 }
 
 function refuseCrashes(...worlds: World[]): void {

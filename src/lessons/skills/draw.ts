@@ -8,14 +8,14 @@ import { TIME_TRAVEL, without } from '../incidents/aids.ts';
 import { openCatalogue } from '../incidents/catalogue.ts';
 import { draftOf } from '../incidents/draft.ts';
 import { IncidentRun } from '../incidents/play.ts';
-import { proveDraft, stageDraft } from '../incidents/prove.ts';
+import { proveDraft, setUpDraft } from '../incidents/prove.ts';
 import { lessonOfIncident } from '../incidents/steps.ts';
 import type { Lesson } from '../lesson.ts';
 import type { LessonPlay } from '../lesson-play.ts';
 import { createRun } from '../run.ts';
 import { enter } from '../start/prepare.ts';
 import { exerciseFiles, readExercise } from './exercise-yaml.ts';
-import { proveExercise, stageExercise } from './prove.ts';
+import { proveExercise, setUpExercise } from './prove.ts';
 import { causeOfExercise, type Skill } from './skill.ts';
 import { lessonOfExercise } from './steps.ts';
 
@@ -28,8 +28,8 @@ export interface DrawnExercise {
   begin(options: ShellOptions): LessonPlay;
 }
 
-/** `staged` does only what the play needs, so the whole proof may still refuse these values. */
-export type Depth = 'proved' | 'staged';
+/** `playable` only sets the exercise up, so the whole proof may still refuse these values. */
+export type Depth = 'proved' | 'playable';
 
 const MAX_DRAWS = 3;
 /** Far more seeds than it takes to meet the rarest cause. */
@@ -69,7 +69,7 @@ async function* writtenDraws(files: Files, skill: Skill, id: string, first: numb
     const exercise = readExercise(file, seed, []);
     if (exercise === undefined) continue;
     yield async () => {
-      const { world, answer } = await (depth === 'proved' ? proveExercise : stageExercise)(exercise, files);
+      const { world, answer } = await (depth === 'proved' ? proveExercise : setUpExercise)(exercise, files);
       const lesson = lessonOfExercise(exercise, skill, answer);
       return { lesson, seed, begin: (options) => createRun(lesson, enter(world.fork(), options)) };
     };
@@ -86,7 +86,7 @@ async function* incidentDraws(files: Files, cause: string, first: number, depth:
     const draft = draftOf(catalogue, plan, 0);
     if (draft?.causes[0]?.id !== cause) continue;
     yield async () => {
-      const { incident, world } = await (depth === 'proved' ? proveDraft : stageDraft)(draft, plan, files);
+      const { incident, world } = await (depth === 'proved' ? proveDraft : setUpDraft)(draft, plan, files);
       const begin = (options: ShellOptions) => {
         const prepared = enter(world.fork(), { ...options, replacements: without(TIME_TRAVEL) });
         return new IncidentExercise(incident, prepared);

@@ -27,20 +27,20 @@ const THINKING_SECONDS = 60;
 const FAILED_STATUS = 1;
 
 /** Only as much of the proof as its play needs. @throws InputError with the part that fails */
-export async function stageExercise({ task, prediction }: Exercise, files?: Files): Promise<ProvedExercise> {
+export async function setUpExercise({ task, prediction }: Exercise, files?: Files): Promise<ProvedExercise> {
   const { world } = await setUp(task, files);
   return prediction ? { world, answer: await outcomeOf(prediction, world.fork()) } : { world };
 }
 
 /** @throws InputError with the part of the proof that fails */
 export async function proveExercise(exercise: Exercise, files?: Files): Promise<ProvedExercise> {
-  const staged = await stageExercise(exercise, files);
-  if (exercise.prediction) return staged;
-  const [{ task }, { world }] = [exercise, staged];
+  const start = await setUpExercise(exercise, files);
+  if (exercise.prediction) return start;
+  const [{ task }, { world }] = [exercise, start];
   const arrival: Arrival = { start: world, copy: async () => enter(world.fork()), type: typeScript };
   const { problemAtStart, gradeSolution } = await examGrader(task, arrival);
   await proveBeforePlay(task, arrival, { problemAtStart, gradeSolution, solutionName: 'solution' });
-  return staged;
+  return start;
 }
 
 /** The checks of an exam task, and that the screen does not show the answer; or, for a prediction, that it has one outcome, however long the learner thinks. */

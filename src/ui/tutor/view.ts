@@ -1,5 +1,5 @@
 /**
- * The data that the screens show. Screens depend only on these types, those of `cluster/parts-view.ts` and the two providers at the end, not on the simulation or the lessons.
+ * The data that the screens show, and the two providers through which they reach a cluster and a lesson's run. `cluster/parts-view.ts` has more of these types.
  * `cluster/provider.ts` implements them for a simulated cluster; tests use fake ones.
  */
 

@@ -4,7 +4,7 @@ import { nodeFiles } from '../../../src/host/nodejs/files.ts';
 import { openCatalogue } from '../../../src/lessons/incidents/catalogue.ts';
 import { draftOfCause } from '../../../src/lessons/incidents/draft.ts';
 import type { Cause } from '../../../src/lessons/incidents/incident.ts';
-import { proveDraft, stageDraft } from '../../../src/lessons/incidents/prove.ts';
+import { proveDraft, setUpDraft } from '../../../src/lessons/incidents/prove.ts';
 import { ticketOf } from '../../../src/lessons/incidents/steps.ts';
 import { runIn } from '../../../src/lessons/start/unseen.ts';
 
@@ -16,7 +16,7 @@ const plan = { seed: 1, level: 1 };
 const leak = causeOf('connection-leak');
 
 test('an alert calls before a visitor is hurt, with the number that the learner measures too', async () => {
-  const { incident, world } = await stageDraft(draftIn('shop', leak), plan);
+  const { incident, world } = await setUpDraft(draftIn('shop', leak), plan);
   const { stdout } = await runIn(world, incident.symptom.alert!.measure);
   expect(incident.symptom.kind).toBe('alert');
   expect(ticketOf(incident, 'en')).toContain(`DatabaseTooManyConnections: "db has ${stdout.trim()} connections`);
@@ -28,7 +28,7 @@ test('the proof refuses an alert whose measurement stands still', async () => {
 });
 
 test('an alert from Prometheus fires there, as the command of the ticket shows', async () => {
-  const { incident, world } = await stageDraft(draftIn('tickets', causeOf('neighbour-leaks')), plan);
+  const { incident, world } = await setUpDraft(draftIn('tickets', causeOf('neighbour-leaks')), plan);
   const [query = ''] = /promtool .* ALERTS/.exec(ticketOf(incident, 'es')) ?? [];
   expect((await runIn(world, query)).stdout).toContain('alertname="TraefikHighErrorRate", alertstate="firing"');
 });

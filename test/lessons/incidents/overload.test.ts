@@ -14,14 +14,14 @@ import type { Finding } from '../../../src/sim/addons/diagnosis.ts';
 
 const all = openCatalogue(nodeFiles);
 
-async function staged(id: string, system: string) {
+async function brokenBy(id: string, system: string) {
   const systems = all.systems.filter((each) => each.id === system);
   const draft = draftOfCause({ ...all, systems }, all.causes.find((cause) => cause.id === id)!, 1)!;
   return { draft, ...(await setUp(taskOfDraft(draft))) };
 }
 
 const sentencesOf = (found: Finding): string[] => [found.says('en'), ...found.because.flatMap(sentencesOf)];
-const { draft, world } = await staged('cpu-throttled', 'shop');
+const { draft, world } = await brokenBy('cpu-throttled', 'shop');
 
 test('the site is slow, and the log of the visitors shows it', async () => {
   expect(await symptomIn(world.fork(), draft)).toMatchObject({ kind: 'slow', works: { en: 'the home page' } });
@@ -49,7 +49,7 @@ test('why names the limit that throttles, and the retries that multiply a load',
   const said = ({ world }: { world: Parameters<typeof verdictOn>[0] }, subject: string) =>
     verdictOn(world, subject)?.faults.flatMap(sentencesOf);
   expect(said({ world }, 'deployment/shop/api')).toContain('deployment/api is throttled at its CPU limit of 300m.');
-  expect(said(await staged('retry-storm', 'tickets'), 'deployment/tickets/seats')).toContain(
+  expect(said(await brokenBy('retry-storm', 'tickets'), 'deployment/tickets/seats')).toContain(
     'deployment/counter multiplies the load: it retries GET http://seats:9090/map, which fails.',
   );
 });

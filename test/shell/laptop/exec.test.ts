@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { openStage, say } from './story.ts';
+import { openLaptop, say } from './story.ts';
 
 it('streams the output of a command in a pod and keeps stderr separate', async () => {
-  const { shell, world } = openStage({ cluster: 'single', seed: 1, bootSeconds: 60 });
+  const { shell, world } = openLaptop({ cluster: 'single', seed: 1, bootSeconds: 60 });
   await say(shell, 'kubectl run b --image=busybox:1.36 -- sleep 3600; sleep 5');
   const heard: [text: string, seconds: number][] = [];
   const start = world.now;

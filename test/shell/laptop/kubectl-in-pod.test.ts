@@ -1,14 +1,14 @@
 /** kubectl in a container: the same program as on the laptop, with the permissions of a service account. */
 import { beforeAll, expect, it } from 'vitest';
 import type { Shell } from '../../../src/shell/laptop/shell.ts';
-import { openStage, say } from './story.ts';
+import { openLaptop, say } from './story.ts';
 
 let shell: Shell;
 /** Runs a command in the pod. */
 const inPod = (line: string) => say(shell, `kubectl exec tool -- ${line}`);
 
 beforeAll(async () => {
-  ({ shell } = openStage({ cluster: 'single', seed: 1, bootSeconds: 60 }));
+  ({ shell } = openLaptop({ cluster: 'single', seed: 1, bootSeconds: 60 }));
   await say(shell, 'kubectl create sa robot');
   await say(
     shell,

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { replaySession } from '../../../src/sim/cluster/world.ts';
-import { openStage, say } from './story.ts';
+import { openLaptop, say } from './story.ts';
 
-const stage = () => openStage({ cluster: 'single', seed: 1, bootSeconds: 60 });
+const laptop = () => openLaptop({ cluster: 'single', seed: 1, bootSeconds: 60 });
 
 test('reading files and computing do not change the world', async () => {
-  const { world, shell } = stage();
+  const { world, shell } = laptop();
   const before = world.hashChain();
   await say(shell, 'ls -lR /etc | sort | md5sum; echo $RANDOM; grep -r x /etc | wc -l; cat /etc/hosts > /dev/null');
   expect(world.inputs).toEqual([]);
@@ -13,7 +13,7 @@ test('reading files and computing do not change the world', async () => {
 });
 
 test('each change of a file is one input, and a replay gives the same files', async () => {
-  const { world, shell } = stage();
+  const { world, shell } = laptop();
   await say(shell, 'for i in 1 2 3; do echo $i; done > a');
   await say(shell, 'echo 4 >> a; ln a b; mv a c; mkfifo p; rmdir /srv');
   const host = 'laptop';
@@ -34,13 +34,13 @@ test('each change of a file is one input, and a replay gives the same files', as
 });
 
 test('a directory keeps its mode when a file is created in it, until chmod changes it', async () => {
-  const { shell } = stage();
+  const { shell } = laptop();
   expect(await say(shell, 'touch /root/a /tmp/a; stat -c %a /root /tmp')).toBe('700\n1777');
   expect(await say(shell, 'chmod 755 /root; stat -c %a /root')).toBe('755');
 });
 
 test('the directory of static pods can be moved away and back', async () => {
-  const { shell } = stage();
+  const { shell } = laptop();
   const script = 'cd /etc/kubernetes; mv manifests away; ls -d m* away; mv away manifests; ls manifests | wc -l';
   expect(await say(shell, `ssh cp-1 '${script} ' 2>&1`)).toBe(
     "ls: cannot access 'm*': No such file or directory\naway\n4",
@@ -48,13 +48,13 @@ test('the directory of static pods can be moved away and back', async () => {
 });
 
 test('rewind undoes a change of a file, but not of a variable', async () => {
-  const { shell } = stage();
+  const { shell } = laptop();
   await say(shell, 'sleep 5; echo x > f; a=kept; sleep 5; rewind 7s');
   expect(await say(shell, '[ -e f ] || echo $a')).toBe('kept');
 });
 
 test('systemd cannot start a program that is not executable', async () => {
-  const { shell } = stage();
+  const { shell } = laptop();
   const state = 'systemctl restart kubelet; sleep 15; systemctl is-active kubelet';
   await say(shell, 'ssh node-1');
   expect(await say(shell, `chmod -x /usr/bin/kubelet; ${state}; journalctl -u kubelet | grep -m1 -o 'Perm.*'`)).toMatch(

@@ -1,9 +1,9 @@
 /** Without the tutor's pager, `less` and `more` are `cat`: for the reader, and for the simulation. */
 import { expect, onTestFinished, test } from 'vitest';
-import { openStage, say } from './story.ts';
+import { openLaptop, say } from './story.ts';
 
 async function session(tool: string) {
-  const { end, shell, world } = openStage({ cluster: 'single', seed: 1, bootSeconds: 60 });
+  const { end, shell, world } = openLaptop({ cluster: 'single', seed: 1, bootSeconds: 60 });
   onTestFinished(end);
   const lines = [
     `seq 2 | ${tool}`,

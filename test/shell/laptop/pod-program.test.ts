@@ -1,9 +1,9 @@
 /** Interactive programs in pods, at the learner's terminal. */
 import { describe, expect, it } from 'vitest';
-import { openStage, say } from './story.ts';
+import { openLaptop, say } from './story.ts';
 
 it('redis-cli reads typed lines and prints the types of replies at a terminal', async () => {
-  const { shell } = openStage({ cluster: 'single', seed: 1, bootSeconds: 60 });
+  const { shell } = openLaptop({ cluster: 'single', seed: 1, bootSeconds: 60 });
   await say(shell, 'kubectl run store --image=redis:8; kubectl wait --for=condition=Ready pod/store');
   await say(shell, 'kubectl exec -it store -- redis-cli');
   expect(shell.prompt()).toBe('127.0.0.1:6379> ');
@@ -15,7 +15,7 @@ it('redis-cli reads typed lines and prints the types of replies at a terminal', 
 
 describe("a database's client", () => {
   it('reads typed lines until it exits', async () => {
-    const { shell } = openStage({ cluster: 'single', seed: 1, bootSeconds: 60 });
+    const { shell } = openLaptop({ cluster: 'single', seed: 1, bootSeconds: 60 });
     await say(shell, 'kubectl run db --image=mysql:9 --env=MYSQL_ROOT_PASSWORD=secret; sleep 30');
     await say(shell, 'kubectl exec -it db -- mysql -p');
     expect(shell.prompt()).toBe('Enter password: ');
@@ -39,7 +39,7 @@ describe("a database's client", () => {
 });
 
 it('kubectl in a container opens a shell in another one, and a debugging container one on its node', async () => {
-  const { shell } = openStage({ cluster: 'single', seed: 1, bootSeconds: 60 });
+  const { shell } = openLaptop({ cluster: 'single', seed: 1, bootSeconds: 60 });
   await say(
     shell,
     'kubectl create clusterrolebinding all --clusterrole=cluster-admin --serviceaccount=default:default',
@@ -67,7 +67,7 @@ it('kubectl in a container opens a shell in another one, and a debugging contain
 });
 
 it('a loop that prints no newline is seen while it runs, and Ctrl-C ends it and its pod', async () => {
-  const { shell } = openStage({ cluster: 'single', seed: 1, bootSeconds: 60 });
+  const { shell } = openLaptop({ cluster: 'single', seed: 1, bootSeconds: 60 });
   const keys = new AbortController();
   let screen = '';
   const line = `kubectl run -it load --rm --image=busybox --restart=Never -- sh -c 'while true; do echo -n OK; sleep 1; done'`;

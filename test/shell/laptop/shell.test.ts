@@ -2,12 +2,12 @@ import { describe, expect, it } from 'vitest';
 import { createGateway } from '../../../src/shell/laptop/gateway.ts';
 import { createShell } from '../../../src/shell/laptop/shell.ts';
 import { replaySession } from '../../../src/sim/cluster/world.ts';
-import { openStage, say } from './story.ts';
+import { openLaptop, say } from './story.ts';
 
-const stage = () => openStage({ cluster: 'single', seed: 1, bootSeconds: 60 });
+const laptop = () => openLaptop({ cluster: 'single', seed: 1, bootSeconds: 60 });
 
 /** Presses Ctrl-C when the output contains this text. */
-async function interruptAt(shell: ReturnType<typeof stage>['shell'], line: string, text: string) {
+async function interruptAt(shell: ReturnType<typeof laptop>['shell'], line: string, text: string) {
   const controller = new AbortController();
   const pieces: string[] = [];
   const status = await shell.run(
@@ -23,7 +23,7 @@ async function interruptAt(shell: ReturnType<typeof stage>['shell'], line: strin
 
 describe('a terminal', () => {
   it('prints output immediately, until Ctrl-C', async () => {
-    const { shell } = stage();
+    const { shell } = laptop();
     await say(shell, 'kubectl create deployment web --image=nginx');
     const { status, pieces } = await interruptAt(shell, 'kubectl get pods -w', 'Running');
     expect(status).toBe(130);
@@ -38,7 +38,7 @@ describe('a terminal', () => {
   });
 
   it('Ctrl-C interrupts a busy loop', async () => {
-    const { shell } = stage();
+    const { shell } = laptop();
     for (const loop of ['while true; do echo y; done', 'while :; do :; done', "sh -c 'until false; do true; done'"]) {
       const controller = new AbortController();
       // Abort through the event loop, as Ctrl-C does: this fails if the loop blocks it.
@@ -49,7 +49,7 @@ describe('a terminal', () => {
   });
 
   it('follows logs, journals and watched commands until Ctrl-C', async () => {
-    const { shell } = stage();
+    const { shell } = laptop();
     await say(shell, 'kubectl run ticker --image=busybox -- sh -c "while true; do echo tick; sleep 5; done"');
     await say(shell, 'kubectl wait --for=condition=Ready pod/ticker');
     const logs = await interruptAt(shell, 'kubectl logs -f ticker', 'tick\ntick\ntick');
@@ -69,7 +69,7 @@ describe('a terminal', () => {
   });
 
   it('prints nothing more from an interrupted kubectl', async () => {
-    const { shell } = stage();
+    const { shell } = laptop();
     await say(
       shell,
       'kubectl create -f - <<< \'{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"kept","finalizers":["a.b/c"]}}\'',
@@ -79,7 +79,7 @@ describe('a terminal', () => {
   });
 
   it('a watch does not advance time faster than the pace, however many events arrive', async () => {
-    const gateway = createGateway(stage().world);
+    const gateway = createGateway(laptop().world);
     const shell = createShell(gateway);
     const watches = ['watch -n 1 hostname', 'watch -n 1 kubectl get nodes', 'tail -f /etc/hosts', 'ping node-1'];
     for (const line of [...watches, 'kubectl get leases -A -w', 'ssh cp-1 journalctl -f']) {
@@ -95,7 +95,7 @@ describe('a terminal', () => {
   });
 
   it('asks for the rest of an incomplete command', async () => {
-    const { shell } = stage();
+    const { shell } = laptop();
     expect(await say(shell, 'for i in 1 2')).toBe('');
     expect(shell.prompt()).toBe('> ');
     expect(await say(shell, 'do echo $i; done')).toBe('1\n2');
@@ -105,7 +105,7 @@ describe('a terminal', () => {
   });
 
   it('opens shells on machines and in pods and returns', async () => {
-    const { shell } = stage();
+    const { shell } = laptop();
     expect(shell.prompt()).toBe('kubernetes-admin@laptop:~$ ');
     await say(shell, 'ssh cp-1');
     await say(shell, 'cd /etc/kubernetes');
@@ -127,7 +127,7 @@ describe('a terminal', () => {
   });
 
   it('closes the ssh connection when the machine loses power', async () => {
-    const { shell } = stage();
+    const { shell } = laptop();
     await say(shell, 'ssh node-1');
     await say(shell, 'fault inject power node-1');
     expect(await say(shell, 'hostname')).toContain('Broken pipe');
@@ -136,7 +136,7 @@ describe('a terminal', () => {
   });
 
   it('closes the ssh connection when the machine reboots', async () => {
-    const { shell } = stage();
+    const { shell } = laptop();
     await say(shell, 'ssh node-1');
     expect(await say(shell, 'reboot')).toContain('closed by remote host');
     expect(shell.prompt()).toBe('kubernetes-admin@laptop:~$ ');
@@ -146,14 +146,14 @@ describe('a terminal', () => {
   });
 
   it('refuses a route that is no address, and systemctl enable without a unit', async () => {
-    const { shell } = stage();
+    const { shell } = laptop();
     expect(await say(shell, 'ssh node-1 ip route add RANGE via 192.168.56.22')).toContain('rather than "RANGE"');
     expect(await say(shell, 'ssh node-1 ip route add 10.9.0.0/24 via IP')).toContain('rather than "IP"');
     expect(await say(shell, 'ssh node-1 systemctl enable')).toContain('Too few arguments.');
   });
 
   it('completes commands, kinds, names, machines, faults and files', async () => {
-    const { shell } = stage();
+    const { shell } = laptop();
     const candidates = async (line: string) => (await shell.complete(line, line.length)).candidates;
     expect(await candidates('kube')).toContain('kubectl');
     expect(await candidates('kubectl get po')).toContain('pods');
@@ -185,7 +185,7 @@ describe('a terminal', () => {
     ['kubectl --insecure-skip-tls-verify ge', ['get']],
     ['kubectl --kubeconfig /etc/hostn', ['/etc/hostname']],
   ])('completes with flags before the verb: %s', async (line, candidates) => {
-    expect((await stage().shell.complete(line, line.length)).candidates).toEqual(candidates);
+    expect((await laptop().shell.complete(line, line.length)).candidates).toEqual(candidates);
   });
 
   it.each([
@@ -198,19 +198,19 @@ describe('a terminal', () => {
   ])('says which editor is asked for: %s', async (line, editors) => {
     const asked: (string | undefined)[] = [];
     const edit = async (text: string, _path: string, name?: string) => (asked.push(name) > 0 ? text : undefined);
-    await say(createShell(createGateway(stage().world), { edit }), line);
+    await say(createShell(createGateway(laptop().world), { edit }), line);
     expect(asked).toEqual(editors);
   });
 
   it('vi uses the given editor', async () => {
-    const { world } = stage();
+    const { world } = laptop();
     const shell = createShell(createGateway(world), { edit: async (text) => `${text}10.0.0.9 printer\n` });
     await say(shell, 'vi /etc/hosts');
     expect(await say(shell, 'tail -1 /etc/hosts')).toBe('10.0.0.9 printer');
   });
 
   it('records the command history', async () => {
-    const { shell } = stage();
+    const { shell } = laptop();
     await say(shell, 'echo one');
     expect(shell.history()).toEqual(['echo one']);
     expect(await say(shell, 'history')).toBe('    1  echo one\n    2  history');
@@ -221,7 +221,7 @@ describe('a terminal', () => {
 
 describe('a script', () => {
   it('returns stdout, stderr and the exit status separately', async () => {
-    const { shell } = stage();
+    const { shell } = laptop();
     const result = await shell.runScript('echo out; echo err >&2; kubectl get nothing; exit 3');
     expect(result.stdout).toBe('out\n');
     expect(result.stderr).toContain('err\nerror: the server doesn\'t have a resource type "nothing"');
@@ -229,13 +229,13 @@ describe('a script', () => {
   });
 
   it('reads standard input and reports an incomplete script', async () => {
-    const { shell } = stage();
+    const { shell } = laptop();
     expect((await shell.runScript('cat', { stdin: 'in\n' })).stdout).toBe('in\n');
     expect((await shell.runScript('if true; then')).exitCode).toBe(2);
   });
 
   it('sed keeps an escaped backslash in the replacement', async () => {
-    const { stdout } = await stage().shell.runScript(
+    const { stdout } = await laptop().shell.runScript(
       String.raw`echo 'a\"b' | sed 's|a\\"|a\\", \\"c|'; echo x | sed 's/x/a\\b\nc\&d/'`,
     );
     expect(stdout).toBe('a\\", \\"cb\na\\b\nc&d\n');
@@ -243,13 +243,13 @@ describe('a script', () => {
 
   it('writes a here-document of three megabytes', async () => {
     const script = `cat > /tmp/big <<'END'\n${'x'.repeat(3_000_000)}\nEND\nwc -c < /tmp/big`;
-    expect((await stage().shell.runScript(script)).stdout.trim()).toBe('3000001');
+    expect((await laptop().shell.runScript(script)).stdout.trim()).toBe('3000001');
   });
 });
 
 describe('everything the shell does', () => {
   it('is logged as inputs, so that a replay gives the same world', async () => {
-    const { world, shell } = stage();
+    const { world, shell } = laptop();
     for (const line of [
       'kubectl create deployment web --image=nginx --replicas=2',
       'ssh node-1 "iptables -A INPUT -s 10.9.9.9 -j DROP; systemctl restart kubelet; echo x > /tmp/x; sysctl -w net.ipv4.ip_forward=0"',

@@ -67,7 +67,7 @@ export function formatStory({ heading, scenes }: Story): string {
   return `${heading === '' ? '' : `${heading}\n\n`}${parts.join('\n')}`;
 }
 
-export interface Stage {
+export interface Laptop {
   readonly world: World;
   readonly shell: Shell;
   /** Stops the time, so that background jobs no longer run and the memory can be freed. */
@@ -79,7 +79,7 @@ const USUAL = ['single 1 60', 'small 1 60'];
 const booted = new Map<string, World>();
 
 /** Creates a booted cluster with a shell on its laptop. */
-export function openStage({ cluster, seed, bootSeconds }: Pick<Story, 'cluster' | 'seed' | 'bootSeconds'>): Stage {
+export function openLaptop({ cluster, seed, bootSeconds }: Pick<Story, 'cluster' | 'seed' | 'bootSeconds'>): Laptop {
   const key = `${cluster} ${seed} ${bootSeconds}`;
   const original = booted.get(key) ?? boot(cluster, seed, bootSeconds);
   if (USUAL.includes(key)) booted.set(key, original);
@@ -120,7 +120,7 @@ export async function say(shell: Shell, line: string): Promise<string> {
 export async function playStory(path: string): Promise<{ readonly wanted: string; readonly said: string }> {
   const wanted = readFileSync(path, 'utf8');
   const story = parseStory(wanted);
-  const { shell, world, end } = openStage(story);
+  const { shell, world, end } = openLaptop(story);
   const scenes: Scene[] = [];
   for (const scene of story.scenes) scenes.push({ ...scene, output: await say(shell, scene.command) });
   end();

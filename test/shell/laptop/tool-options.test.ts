@@ -1,8 +1,8 @@
 /** Options that change a tool's result. The expected texts are those of the real programs. */
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { openStage, say } from './story.ts';
+import { openLaptop, say } from './story.ts';
 
-const { shell, end } = openStage({ cluster: 'single', seed: 1, bootSeconds: 60 });
+const { shell, end } = openLaptop({ cluster: 'single', seed: 1, bootSeconds: 60 });
 afterAll(end);
 beforeAll(async () => {
   await say(

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { openStage, say } from './story.ts';
+import { openLaptop, say } from './story.ts';
 
-const stage = () => openStage({ cluster: 'single', seed: 1, bootSeconds: 60 });
+const laptop = () => openLaptop({ cluster: 'single', seed: 1, bootSeconds: 60 });
 
 test('read takes the next typed line', async () => {
-  const { shell } = stage();
+  const { shell } = laptop();
   const home = shell.prompt();
   expect(await say(shell, 'read -p "Name: " name; echo "hello $name"')).toBe('');
   expect(shell.prompt()).toBe('Name: ');
@@ -17,7 +17,7 @@ test('read takes the next typed line', async () => {
 });
 
 test('select repeats its question until break, also in a script', async () => {
-  const { shell } = stage();
+  const { shell } = laptop();
   await say(shell, 'printf \'select ns in dev prod; do [ -n "$ns" ] && break; done\\necho "-> $ns"\\n\' > pick.sh');
   expect(await say(shell, 'bash pick.sh')).toBe('1) dev\n2) prod');
   expect(shell.prompt()).toBe('#? ');
@@ -26,7 +26,7 @@ test('select repeats its question until break, also in a script', async () => {
 });
 
 test('Ctrl-C at a read aborts the whole line', async () => {
-  const { shell } = stage();
+  const { shell } = laptop();
   const home = shell.prompt();
   await say(shell, 'while read -p "more? " line; do echo "$line" >> lines; done; echo not here');
   expect(await say(shell, 'one')).toBe('');
@@ -37,7 +37,7 @@ test('Ctrl-C at a read aborts the whole line', async () => {
 });
 
 test('Ctrl-C runs the traps of a script', async () => {
-  const { shell } = stage();
+  const { shell } = laptop();
   await say(
     shell,
     "printf '%s\\n' 'trap \"echo bye; kubectl get nodes --no-headers | wc -l\" EXIT' 'trap \"echo stopped\" INT' 'echo go; sleep 1000; echo not here' > wait.sh",
@@ -53,7 +53,7 @@ test('Ctrl-C runs the traps of a script', async () => {
 });
 
 test('Ctrl-C in the last command of a script runs its traps too', async () => {
-  const { shell } = stage();
+  const { shell } = laptop();
   await say(shell, `printf '%s\\n' 'trap "echo bye" EXIT' 'kubectl get namespace default -o name -w' > w; chmod +x w`);
   const controller = new AbortController();
   let output = '';
@@ -66,7 +66,7 @@ test('Ctrl-C in the last command of a script runs its traps too', async () => {
 });
 
 test('a trap that never ends does not outlast Ctrl-C', async () => {
-  const { shell } = stage();
+  const { shell } = laptop();
   const controller = new AbortController();
   const line = `bash -c 'trap "kubectl get nodes -w > /dev/null" EXIT; echo go; sleep 100'`;
   expect(await shell.run(line, () => controller.abort(), controller.signal)).toBe(130);

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { openStage, say } from './story.ts';
+import { openLaptop, say } from './story.ts';
 
 it("an unknown name fails at once only if the nodes masquerade CoreDNS's queries to its upstream server", async () => {
-  const { shell } = openStage({ cluster: 'single', seed: 1, bootSeconds: 60 });
+  const { shell } = openLaptop({ cluster: 'single', seed: 1, bootSeconds: 60 });
   const curl = 'kubectl exec web -- curl -sS -m 1 http://menu';
   await say(shell, 'kubectl run web --image=nginx; kubectl wait --for=condition=Ready pod/web');
   expect(await say(shell, curl)).toContain('Resolving timed out');

@@ -6,10 +6,10 @@ import { createShell } from '../../../src/shell/laptop/shell.ts';
 import { shorten } from '../../../src/sim/addons/diagnosis.ts';
 import { type World, worldFromSavedState } from '../../../src/sim/cluster/world.ts';
 import { limitIn } from '../../../src/sim/lib/limit.ts';
-import { openStage, say } from '../laptop/story.ts';
+import { openLaptop, say } from '../laptop/story.ts';
 import { SLOW } from './told.ts';
 
-const stage = () => openStage({ cluster: 'single', seed: 1, bootSeconds: 60 });
+const laptop = () => openLaptop({ cluster: 'single', seed: 1, bootSeconds: 60 });
 const shellIn = (world: World) => createShell(createGateway(world));
 const firstLine = (text: string) => text.split('\n')[0];
 const answer = async (world: World, question: string) => (await shellIn(world).runScript(question)).stdout;
@@ -39,7 +39,7 @@ const pod = (name: string, script: string) =>
 
 describe('a directive of nginx without effect', { timeout: SLOW }, () => {
   test('is named once, after the command that met it, on standard error', async () => {
-    const { shell } = stage();
+    const { shell } = laptop();
     const order: string[] = [];
     const screen = {
       out: (text: string) => order.push(`out ${text}`),
@@ -51,7 +51,7 @@ describe('a directive of nginx without effect', { timeout: SLOW }, () => {
   });
 
   test('begins the answers that it touches, until nginx has loaded another configuration', async () => {
-    const { shell, world } = stage();
+    const { shell, world } = laptop();
     await shell.runScript(
       `${pod('other', 'sleep 999')}; ${pod('client', 'while sleep 5; do wget -qO- web; done')}; ${PROTECTED}`,
     );
@@ -64,7 +64,7 @@ describe('a directive of nginx without effect', { timeout: SLOW }, () => {
   });
 
   test('stays in a fork and in a saved cluster, and goes with a rewind', async () => {
-    const { shell, world } = stage();
+    const { shell, world } = laptop();
     const before = world.now;
     await shell.runScript(PROTECTED);
     expect(sessionFromJson(JSON.stringify(world.save())).ok).toBe(true);
@@ -78,7 +78,7 @@ describe('a directive of nginx without effect', { timeout: SLOW }, () => {
 
 describe('an image that is not simulated', { timeout: SLOW }, () => {
   test('is named by the shell and by why, with all its words, as long as the pod wants it', async () => {
-    const { shell, world } = stage();
+    const { shell, world } = laptop();
     const notice = `Simulator limit (pod/p): not simulated: image ${IMAGE}. \`k8s-descompuesto images\` lists those that can be pulled; describe your own under \`images\` in the cluster file`;
     expect(await say(shell, `kubectl run p --image=${IMAGE}; sleep 30`)).toBe(`pod/p created\n${notice}`);
     const said = await answer(world, 'why pod/p');
@@ -89,7 +89,7 @@ describe('an image that is not simulated', { timeout: SLOW }, () => {
   });
 
   test('is named once for all replicas, in Spanish too, and not after they are gone', async () => {
-    const { world } = stage();
+    const { world } = laptop();
     const shell = createShell(createGateway(world), { language: () => 'es' });
     const said = await say(shell, `kubectl create deployment web --image=${IMAGE} --replicas=3; sleep 30`);
     expect(said.match(/^Límite del simulador \(pod\/web-\S+\): not simulated: image/gm)).toHaveLength(1);
@@ -101,26 +101,26 @@ describe('an image that is not simulated', { timeout: SLOW }, () => {
 
 describe('scripts', { timeout: SLOW }, () => {
   test('a limit counts although its message was thrown away, and is never printed into a redirection', async () => {
-    const { shell } = stage();
+    const { shell } = laptop();
     const script = `${pod('quiet', 'cat /proc/slabinfo 2>/dev/null')}; x=$({ sleep 20; echo a; echo b; } 2>&1); echo "[$x]"`;
     expect(await shell.runScript(script)).toEqual({
       stdout: '[a\nb]\n',
       stderr: 'Simulator limit (pod/quiet): not simulated: /proc/slabinfo\n',
       exitCode: 0,
     });
-    expect(await say(stage().shell, 'cat /proc/buddyinfo 2>/dev/null; true')).toBe(
+    expect(await say(laptop().shell, 'cat /proc/buddyinfo 2>/dev/null; true')).toBe(
       'Simulator limit (laptop): not simulated: /proc/buddyinfo',
     );
   });
 
   test('a message that the command has printed is not repeated', async () => {
-    const { shell } = stage();
+    const { shell } = laptop();
     await say(shell, `${pod('box', 'sleep 999')}; sleep 20`);
     expect((await say(shell, 'kubectl exec box -- cat /proc/slabinfo')).match(/not simulated/g)).toHaveLength(1);
   });
 
   test("a user's own words are no limit", async () => {
-    const { shell, world } = stage();
+    const { shell, world } = laptop();
     const words = 'n=not; echo "$n simulated: a"; echo "$n simulated: b" >&2; cat "not simulated: c"';
     const python = `kubectl run py --image=python:3.12 -- python -c 'print("not " + "simulated: d")' >/dev/null`;
     expect(await say(shell, `${pod('own', words)}; ${python}; sleep 40`)).toBe('');
@@ -129,7 +129,7 @@ describe('scripts', { timeout: SLOW }, () => {
   });
 
   test("what a lesson's setup has met is not the learner's", async () => {
-    const { shell } = stage();
+    const { shell } = laptop();
     await shell.runScript(`kubectl run p --image=${IMAGE}; sleep 20`);
     shell.forgetHistory();
     expect(await say(shell, 'sleep 60')).toBe('');
@@ -137,7 +137,7 @@ describe('scripts', { timeout: SLOW }, () => {
 });
 
 test('a stand-in that an add-on brings is named only when the question is about it', { timeout: SLOW }, async () => {
-  const { shell, world } = stage();
+  const { shell, world } = laptop();
   expect(await say(shell, 'kubectl run ui --image=longhornio/longhorn-ui:v1.10.1 >/dev/null; sleep 40')).toBe('');
   expect(await answer(world, 'why')).not.toContain('not simulated');
   expect(await answer(world, 'why pod/ui')).toMatch(/^Simulator limit \(pod\/ui\): not simulated: longhorn-ui\. /);
@@ -147,13 +147,13 @@ test('a sentence that quotes a command line does not show a Secret', { timeout: 
   const script = `kubectl create secret generic login --from-literal=password=open-sesame
 kubectl run tool --image=python:3.12 --restart=Never --overrides='{"spec":{"containers":[{"name":"tool","image":"python:3.12","command":["python","-m","$(password)"],"envFrom":[{"secretRef":{"name":"login"}}]}]}}'
 sleep 40`;
-  expect((await stage().shell.runScript(script)).stderr).toBe(
+  expect((await laptop().shell.runScript(script)).stderr).toBe(
     'Simulator limit (pod/tool): not simulated: python -m ***\n',
   );
 });
 
 test('a flood of limits displaces only its own', () => {
-  const { kernel } = stage().world;
+  const { kernel } = laptop().world;
   const [quiet, loud] = ['kubelet', 'etcd'].map((name) =>
     [...kernel.state.processes.values()].find(({ program }) => program === name),
   );

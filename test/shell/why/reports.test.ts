@@ -3,16 +3,16 @@ import { beforeAll, expect, test } from 'vitest';
 import { createGateway } from '../../../src/shell/laptop/gateway.ts';
 import { createShell } from '../../../src/shell/laptop/shell.ts';
 import type { World } from '../../../src/sim/cluster/world.ts';
-import { openStage, say } from '../laptop/story.ts';
+import { openLaptop, say } from '../laptop/story.ts';
 import { REPORTS } from './reports.ts';
 
 let lab: World;
 beforeAll(() => {
-  lab = openStage({ cluster: 'lab', seed: 1, bootSeconds: 90 }).world;
+  lab = openLaptop({ cluster: 'lab', seed: 1, bootSeconds: 90 }).world;
 });
 
 test.each(REPORTS)('$name', async ({ cluster, setUp, tried, symptom, cause, cure, cured, triedAgain = tried }) => {
-  const world = cluster === undefined ? lab.fork() : openStage({ cluster, seed: 1, bootSeconds: 60 }).world;
+  const world = cluster === undefined ? lab.fork() : openLaptop({ cluster, seed: 1, bootSeconds: 60 }).world;
   const shell = createShell(createGateway(world));
   await say(shell, `${setUp}\nsleep 60`);
   const seen = await say(shell, tried);

@@ -2,7 +2,7 @@
 import { createGateway } from '../../../src/shell/laptop/gateway.ts';
 import { createShell } from '../../../src/shell/laptop/shell.ts';
 import type { World } from '../../../src/sim/cluster/world.ts';
-import { openStage, say } from '../laptop/story.ts';
+import { openLaptop, say } from '../laptop/story.ts';
 
 const CLUSTER = `workers: 2
 addons: { calico: true, localPath: true, metallb: true, traefik: true }
@@ -50,7 +50,7 @@ echo "$(kubectl get ingress shop -o jsonpath='{.status.loadBalancer.ingress[0].i
 let shop: Promise<World> | undefined;
 
 async function open(): Promise<World> {
-  const { world, shell } = openStage({ cluster: CLUSTER, seed: 1, bootSeconds: 90 });
+  const { world, shell } = openLaptop({ cluster: CLUSTER, seed: 1, bootSeconds: 90 });
   const said = await say(shell, SHOP);
   if (/error/i.test(said)) throw new Error(said);
   return world;

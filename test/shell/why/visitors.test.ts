@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { nodeFiles } from '../../../src/host/nodejs/files.ts';
 import { openCatalogue } from '../../../src/lessons/incidents/catalogue.ts';
-import { stageIncident } from '../../../src/lessons/incidents/prove.ts';
+import { setUpIncident } from '../../../src/lessons/incidents/prove.ts';
 import { enter } from '../../../src/lessons/start/prepare.ts';
 
 const all = openCatalogue(nodeFiles);
@@ -15,7 +15,7 @@ test.each([
   const only = <T extends { id: string }>(list: readonly T[], wanted: string) =>
     list.filter((each) => each.id === wanted);
   const catalogue = { ...all, systems: only(all.systems, 'tickets'), causes: only(all.causes, id) };
-  const { world, incident } = await stageIncident(catalogue, { seed: 1, level: 1 }, nodeFiles);
+  const { world, incident } = await setUpIncident(catalogue, { seed: 1, level: 1 }, nodeFiles);
   const { shell } = enter(world.fork());
   expect((await shell.runScript('why')).stdout).toMatch(said);
   await shell.runScript(`${incident.causes[0]!.cure.join('\n')}\nsleep 60`);

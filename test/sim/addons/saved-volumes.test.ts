@@ -2,14 +2,14 @@ import { expect, it } from 'vitest';
 import { createGateway } from '../../../src/shell/laptop/gateway.ts';
 import { createShell } from '../../../src/shell/laptop/shell.ts';
 import { type Session, worldFromSavedState } from '../../../src/sim/cluster/world.ts';
-import { openStage, say } from '../../shell/laptop/story.ts';
+import { openLaptop, say } from '../../shell/laptop/story.ts';
 
 const podWith = (name: string) =>
   `{apiVersion: v1, kind: Pod, metadata: {name: ${name}}, spec: {containers: [{name: main, image: nginx, volumeMounts: [{name: data, mountPath: /data}]}], volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]}}`;
 
 it('a saved cluster keeps its volumes, and another node can take them over', async () => {
   const cluster = '{"workers":2,"addons":{"longhorn":true}}';
-  const { world, shell } = openStage({ cluster, seed: 1, bootSeconds: 80 });
+  const { world, shell } = openLaptop({ cluster, seed: 1, bootSeconds: 80 });
   const claim = 'spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}';
   await say(
     shell,
@@ -37,7 +37,7 @@ kubectl wait --for=condition=Ready pod second --timeout=60s`,
 });
 
 it('Longhorn completes a volume whose creation was interrupted', async () => {
-  const { shell } = openStage({ cluster: '{"workers":1,"addons":{"longhorn":true}}', seed: 1, bootSeconds: 80 });
+  const { shell } = openLaptop({ cluster: '{"workers":1,"addons":{"longhorn":true}}', seed: 1, bootSeconds: 80 });
   // The API server has stored Longhorn's Volume, but its answer was lost: the volume has neither replicas nor a status.
   await say(
     shell,

@@ -3,7 +3,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { createGateway } from '../../../src/shell/laptop/gateway.ts';
 import { createShell } from '../../../src/shell/laptop/shell.ts';
 import { parseOwnImages, type World } from '../../../src/sim/cluster/world.ts';
-import { openStage, say } from '../../shell/laptop/story.ts';
+import { openLaptop, say } from '../../shell/laptop/story.ts';
 
 const CLUSTER = `workers: 1
 addons: { ingressNginx: true, traefik: true }
@@ -29,7 +29,7 @@ const api = (name: string, url: string, variable: string) =>
 const ask = (pod: string) => `kubectl exec ${pod} -- curl -s localhost`;
 
 beforeAll(async () => {
-  world = openStage({ cluster: CLUSTER, seed: 1, bootSeconds: 60 }).world;
+  world = openLaptop({ cluster: CLUSTER, seed: 1, bootSeconds: 60 }).world;
   await run(SET_UP, world);
 });
 

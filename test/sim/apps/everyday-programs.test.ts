@@ -3,7 +3,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { createGateway } from '../../../src/shell/laptop/gateway.ts';
 import { createShell } from '../../../src/shell/laptop/shell.ts';
 import type { World } from '../../../src/sim/cluster/world.ts';
-import { openStage, say } from '../../shell/laptop/story.ts';
+import { openLaptop, say } from '../../shell/laptop/story.ts';
 
 let world: World;
 const run = (line: string, on = world.fork()) => say(createShell(createGateway(on)), line);
@@ -11,7 +11,7 @@ const inPod = (script: string) => `kubectl exec p -- sh -c '${script}'`;
 const SERVE = inPod('mkdir -p /w; echo page > /w/index.html; httpd -p 81 -h /w');
 
 beforeAll(async () => {
-  world = openStage({ cluster: 'workers: 1', seed: 1, bootSeconds: 40 }).world;
+  world = openLaptop({ cluster: 'workers: 1', seed: 1, bootSeconds: 40 }).world;
   await run(
     `kubectl run p --image=busybox:1.37 --env=GREETING=hi -- sh -c 'trap exit TERM; sleep 9999 & wait'
     kubectl run c --image=curlimages/curl -- sleep 9999

@@ -6,7 +6,7 @@ import { createGateway } from '../../../src/shell/laptop/gateway.ts';
 import { openSession } from '../../../src/shell/laptop/sessions/open-session.ts';
 import { createShell } from '../../../src/shell/laptop/shell.ts';
 import { parseOwnImages, type World } from '../../../src/sim/cluster/world.ts';
-import { openStage, say } from '../../shell/laptop/story.ts';
+import { openLaptop, say } from '../../shell/laptop/story.ts';
 
 const MANUAL = readFileSync(new URL('../../../docs/CLUSTER-FILE.md', import.meta.url), 'utf8');
 const SHOP = /### Images that call other servers.*?```yaml\n(.*?)```/s.exec(MANUAL)?.[1];
@@ -56,7 +56,7 @@ const psql = (statement: string) => `kubectl exec db -- psql -qU shop -c "${stat
 
 beforeAll(async () => {
   const cluster = `workers: 1\n${SHOP}  registry.example/tool: ${JSON.stringify(TOOL)}\n`;
-  world = openStage({ cluster, seed: 1, bootSeconds: 40 }).world;
+  world = openLaptop({ cluster, seed: 1, bootSeconds: 40 }).world;
   const probe = { name: 'api', readinessProbe: { httpGet: { path: '/ready', port: 8080 }, periodSeconds: 2 } };
   const started = await run(
     `kubectl run db --image=postgres:17 --port=5432 --expose --env=POSTGRES_USER=shop --env=POSTGRES_PASSWORD=secret

@@ -6,7 +6,7 @@ import { sessionFromText, sessionToText } from '../../../src/shell/laptop/sessio
 import { createShell } from '../../../src/shell/laptop/shell.ts';
 import { registryOf } from '../../../src/sim/cluster/programs.ts';
 import { parseClusterSpec, parseOwnImages, type World } from '../../../src/sim/cluster/world.ts';
-import { openStage, say } from '../../shell/laptop/story.ts';
+import { openLaptop, say } from '../../shell/laptop/story.ts';
 
 const CLUSTER = `
 workers: 1
@@ -40,7 +40,7 @@ const APP = 'registry.example/app:1.2';
 const EXEC = { exec: { command: ['/app/healthcheck'] }, periodSeconds: 2 };
 
 beforeAll(async () => {
-  world = openStage({ cluster: CLUSTER, seed: 1, bootSeconds: 40 }).world;
+  world = openLaptop({ cluster: CLUSTER, seed: 1, bootSeconds: 40 }).world;
   const pods = [
     pod(
       'shop',

@@ -6,7 +6,7 @@ import { sessionFromText, sessionToText } from '../../../src/shell/laptop/sessio
 import { createShell } from '../../../src/shell/laptop/shell.ts';
 import { parseOwnImages, type World } from '../../../src/sim/cluster/world.ts';
 import { SECOND } from '../../../src/sim/lib/units.ts';
-import { openStage, say } from '../../shell/laptop/story.ts';
+import { openLaptop, say } from '../../shell/laptop/story.ts';
 
 const CLUSTER = `
 workers: 1
@@ -56,7 +56,7 @@ async function ask(world: World, name: string, count: number, path = '/'): Promi
 }
 
 beforeAll(async () => {
-  start = openStage({ cluster: CLUSTER, seed: 1, bootSeconds: 40 }).world;
+  start = openLaptop({ cluster: CLUSTER, seed: 1, bootSeconds: 40 }).world;
   await run(
     start,
     'kubectl create deploy app --image=registry.example/app --replicas=4; kubectl expose deploy app --port=80',

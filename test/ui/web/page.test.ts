@@ -228,7 +228,7 @@ inBrowser('if the programs cannot be loaded, the page says so', async () => {
 });
 
 inBrowser(
-  'a lesson opens from its image before the shell has arrived, and is staged if the image is damaged',
+  'a lesson opens from its image before the shell has arrived, and is set up if the image is damaged',
   async () => {
     const address = await serveWeb();
     const learner = await visit('about:blank');

@@ -19,7 +19,7 @@ let wanted: string[] = [];
 let making:
   | { readonly recipe: string; readonly sinceMs: number; readonly done: Promise<Uint8Array | undefined> }
   | undefined;
-/** A lesson that cannot be staged is not tried again. */
+/** A lesson that cannot be set up is not tried again. */
 const tried = new Set<string>();
 let isCacheWritable = true;
 

@@ -35,7 +35,7 @@ export const usualPort = 8036;
 const portsToTry = 20;
 /** A browser opens up to six connections while it loads the page. */
 const maxConnections = 4_000;
-/** If its snapshot takes longer, the page stages the lesson itself. */
+/** If its snapshot takes longer, the page sets up the lesson itself. */
 const longestSnapshotWaitMs = 8_000;
 const forEver = 'max-age=31536000, immutable';
 

@@ -9,7 +9,7 @@ import {
 } from '../../../sim/cluster/world.ts';
 import type { Catalogue, Incident } from '../incident.ts';
 import type { IncidentPlan } from '../plan.ts';
-import { drawIncident, type Staged } from '../prove.ts';
+import { type BrokenCluster, drawIncident } from '../prove.ts';
 
 export interface IncidentRecipe {
   readonly plan: IncidentPlan;
@@ -54,7 +54,7 @@ export function readIncidentSnapshot(text = ''): ReadyIncident | undefined {
   }
 }
 
-export function readyIncident({ incident, world }: Staged): ReadyIncident {
+export function readyIncident({ incident, world }: BrokenCluster): ReadyIncident {
   return { incident, world: () => world.fork() };
 }
 

@@ -91,15 +91,15 @@ export async function warningsAboutCure(draft: Draft): Promise<string[]> {
 
 async function tryCure(draft: Draft): Promise<Shortfall[]> {
   const { system, changes } = draft;
-  const staged = await setUp(startOf(system, changes)).catch((error) => {
+  const start = await setUp(startOf(system, changes)).catch((error) => {
     if (!(error instanceof InputError)) throw error;
   });
-  if (staged === undefined) return [];
-  for (const line of solutionOf(draft)) await runIn(staged.world, line);
-  if ((await awaitService(staged.world, draft)).length > 0) return [];
+  if (start === undefined) return [];
+  for (const line of solutionOf(draft)) await runIn(start.world, line);
+  if ((await awaitService(start.world, draft)).length > 0) return [];
   const shortfalls: Shortfall[] = [];
   for (;;) {
-    const found = await tryNight(staged.world, draft, { leftOut: demandsOf(shortfalls), isWanted: always });
+    const found = await tryNight(start.world, draft, { leftOut: demandsOf(shortfalls), isWanted: always });
     if (found?.demand === undefined) return shortfalls;
     shortfalls.push({ check: found.check, detail: found.detail, demand: found.demand });
   }

@@ -1,4 +1,4 @@
-/** The shapes of the stage. The subject and the trouble are solid, the rest is an outline, and what is absent leaves a dashed, empty place. */
+/** The shapes of the panorama. The subject and the trouble are solid, the rest is an outline, and what is absent leaves a dashed, empty place. */
 import { cells, clip } from '../../tutor/line.ts';
 import type { Thing } from '../../tutor/panorama/panorama.ts';
 import type { Canvas } from '../canvas.ts';

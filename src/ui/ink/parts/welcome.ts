@@ -1,4 +1,4 @@
-/** Lays out the first screen: the offers, the stage with a website, and the key that breaks its cluster. */
+/** Lays out the first screen: the offers, the panorama with a website, and the key that breaks its cluster. */
 import { demoKeyOf } from '../../tutor/demo/demo-key.ts';
 import { demoSpeed } from '../../tutor/demo/demo-world.ts';
 import { cells, neutralise, wrap } from '../../tutor/line.ts';

@@ -101,7 +101,7 @@ function groupsByNode({ listed, total }: Pods): Group[] {
   if (total > listed.length || nodes.length > mostGroups || nodes.every((node) => node === '')) return [];
   return nodes.map((node) => {
     const pods = listed.filter((pod) => pod.node === node);
-    const signs = pods.map(({ id, stage, tone }) => [{ ...span(podSigns[stage], toneStyles[tone]), id }]);
+    const signs = pods.map(({ id, lifecycle, tone }) => [{ ...span(podSigns[lifecycle], toneStyles[tone]), id }]);
     return [separated(signs), [span(node, 'dim')]];
   });
 }

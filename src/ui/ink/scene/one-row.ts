@@ -115,10 +115,10 @@ function podsInRow({ controllers, language, nodes, scheduler }: MachinesScene): 
   const [listed, counts] = [all.flatMap((pods) => pods.listed), all.flatMap((pods) => pods.counts)];
   const [owner, ...otherOwners] = new Set(listed.map((pod) => pod.owner));
   if (owner === undefined) return [];
-  const groups = [...new Set(counts.map(({ stage }) => stage))].flatMap((stage): Phrase[] => {
-    const count = counts.reduce((sum, each) => sum + (each.stage === stage ? each.count : 0), 0);
-    const pod = listed.find((each) => each.stage === stage);
-    const signs = count > 5 ? `${podSigns[stage]}×${count}` : podSigns[stage].repeat(count);
+  const groups = [...new Set(counts.map(({ lifecycle }) => lifecycle))].flatMap((lifecycle): Phrase[] => {
+    const count = counts.reduce((sum, each) => sum + (each.lifecycle === lifecycle ? each.count : 0), 0);
+    const pod = listed.find((each) => each.lifecycle === lifecycle);
+    const signs = count > 5 ? `${podSigns[lifecycle]}×${count}` : podSigns[lifecycle].repeat(count);
     return pod ? [[span(signs, toneStyles[pod.tone]), span(` ${words.status(pod)}`)]] : [];
   });
   return [span(otherOwners.length === 0 ? owner : 'pods', 'bold'), span('  '), ...separated(groups, wideGap)];

@@ -45,11 +45,13 @@ export function nameOf({ id, name }: Place, { style }: Look): Phrase {
 export function signsOf({ counts, listed, total }: Pick<Pods, 'counts' | 'listed' | 'total'>, gap = ' '): Phrase {
   if (total <= mostSigns)
     return separated(
-      listed.map(({ id, stage, tone }) => [{ ...span(podSigns[stage], toneStyles[tone]), id }]),
+      listed.map(({ id, lifecycle, tone }) => [{ ...span(podSigns[lifecycle], toneStyles[tone]), id }]),
       span(gap),
     );
   return separated(
-    counts.map(({ count, stage, tone }) => [span(podSigns[stage] + (count > 1 ? `×${count}` : ''), toneStyles[tone])]),
+    counts.map(({ count, lifecycle, tone }) => [
+      span(podSigns[lifecycle] + (count > 1 ? `×${count}` : ''), toneStyles[tone]),
+    ]),
   );
 }
 

@@ -1,7 +1,7 @@
 /** The scene of the working screen, in its two sizes. */
 import { traceInSight } from '../../tutor/cluster/trace-scroll.ts';
 import { createMemo } from '../../tutor/memo.ts';
-import { stageOfProject } from '../../tutor/present/scenery.ts';
+import { panoramaOfProject } from '../../tutor/present/scenery.ts';
 import type { Scene } from '../../tutor/scene/scene.ts';
 import { drawPanorama } from '../panorama/draw-panorama.ts';
 import { composeTrace } from '../parts/trace.ts';
@@ -12,8 +12,8 @@ import { isWide, wideBand } from './layout.ts';
 import { openPage } from './step-text.ts';
 
 /** The header, a gap, two rows of output, the two rules, what to do, and the prompt. */
-const rowsAroundStage = 8;
-const tallestStage = 20;
+const rowsAroundPanorama = 8;
+const tallestPanorama = 20;
 
 const lastScene = createMemo<readonly Row[]>();
 const lastRow = createMemo<Row | undefined>();
@@ -33,9 +33,11 @@ export function sceneRows(model: TerminalModel, rows: number, width: number): re
 export function wholeSceneOf(model: TerminalModel): readonly Row[] {
   const { lesson, state, theme } = model;
   if (lesson?.show.includes('trace') && isWide(state) && !isSceneFirst(model)) return traceRows(model);
-  const stage = stageOfProject(model);
-  if (stage)
-    return rowsFrom(drawPanorama(stage, { width: state.width - 2, height: rowsLeft(model, tallestStage), theme }));
+  const panorama = panoramaOfProject(model);
+  if (panorama)
+    return rowsFrom(
+      drawPanorama(panorama, { width: state.width - 2, height: rowsLeft(model, tallestPanorama), theme }),
+    );
   const scene = sceneOf(model);
   const height = lesson?.project && scene?.kind === 'closeUp' ? rowsLeft(model, wideBand.rows) : sceneSize.height;
   return scene ? lastScene([scene, theme, height], () => drawScene(scene, theme, height)) : [];
@@ -43,7 +45,7 @@ export function wholeSceneOf(model: TerminalModel): readonly Row[] {
 
 /** The drawing at the end of a project takes the rows of the output too. */
 function rowsLeft(model: TerminalModel, most: number): number {
-  const left = model.state.height - rowsAroundStage - openPage(model).rows.length;
+  const left = model.state.height - rowsAroundPanorama - openPage(model).rows.length;
   return Math.max(sceneSize.height, Math.min(left, most));
 }
 

@@ -38,7 +38,7 @@ export function workLayout(model: TerminalModel): Layout {
 function shapeOf(model: TerminalModel): Shape {
   const { state } = model;
   const fitsSideBySide = isWide(state) && openPage(model).rows.length <= wideBand.rows;
-  const unfolded = fitsSideBySide && !model.lesson?.project?.isOnStage ? 'wide' : 'stacked';
+  const unfolded = fitsSideBySide && !model.lesson?.project?.showsPanorama ? 'wide' : 'stacked';
   if (state.isZoomed && !isSceneFirst(model)) return 'folded';
   return state.band === 'folded' && unfolded === 'stacked' && !state.isSlowly ? 'folded' : unfolded;
 }

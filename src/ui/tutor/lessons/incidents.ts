@@ -1,6 +1,6 @@
 /**
- * Provides incidents to the tutor: an unfinished one from its file, a prepared one from the cache, and any other as soon as it is staged. The whole proof
- * of that one runs while the learner reads.
+ * Provides incidents to the tutor: an unfinished one from its file, a prepared one from the cache, and any other as soon as it is set up.
+ * The whole proof of such an incident runs while the learner reads.
  */
 import { previewOfIncident } from '../../../lessons/incidents/ahead/preview.ts';
 import {
@@ -15,7 +15,7 @@ import { openCatalogue } from '../../../lessons/incidents/catalogue.ts';
 import type { Draft, Incident } from '../../../lessons/incidents/incident.ts';
 import { type IncidentPlan, incidentId } from '../../../lessons/incidents/plan.ts';
 import { IncidentRun, savedIncident } from '../../../lessons/incidents/play.ts';
-import { drawIncident, stageIncident } from '../../../lessons/incidents/prove.ts';
+import { drawIncident, setUpIncident } from '../../../lessons/incidents/prove.ts';
 import { lessonOfIncident } from '../../../lessons/incidents/steps.ts';
 import { taskOfDraft } from '../../../lessons/incidents/task.ts';
 import type { Lesson } from '../../../lessons/lesson.ts';
@@ -59,8 +59,8 @@ export class Incidents {
   readonly #packs: readonly string[];
   readonly #shellOptions: ShellOptions;
   #late: LateProof | undefined;
-  /** Where there is no thread, one incident is staged ahead in this one. */
-  #ahead: { readonly id: string; readonly staged: Promise<Playable> } | undefined;
+  /** Without a worker thread, the tutor's own thread sets up one incident ahead. */
+  #ahead: { readonly id: string; readonly playable: Promise<Playable> } | undefined;
 
   constructor(files: Files, progressPath: string, packs: readonly string[], shellOptions: ShellOptions) {
     this.#files = files;
@@ -116,16 +116,16 @@ export class Incidents {
   }
 
   #draw(plan: IncidentPlan, onPreview: OnPreview): Promise<Playable> {
-    const stage = async (): Promise<Playable> => {
+    const findOrSetUp = async (): Promise<Playable> => {
       const catalogue = this.#catalogue();
       const cached = await cachedIncident(catalogue, plan, this.#files);
       if (cached) return { ...cached, isProved: true };
-      const onStaging = (draft: Draft, share: number) => onPreview(previewOfIncident(plan, draft), share);
-      return { ...readyIncident(await stageIncident(catalogue, plan, this.#files, onStaging)), isProved: false };
+      const onProgress = (draft: Draft, share: number) => onPreview(previewOfIncident(plan, draft), share);
+      return { ...readyIncident(await setUpIncident(catalogue, plan, this.#files, onProgress)), isProved: false };
     };
     const id = incidentId(plan);
-    if (this.#ahead?.id !== id) this.#ahead = { id, staged: stage() };
-    return this.#ahead.staged.catch((error) => {
+    if (this.#ahead?.id !== id) this.#ahead = { id, playable: findOrSetUp() };
+    return this.#ahead.playable.catch((error) => {
       this.#ahead = undefined;
       throw error;
     });

@@ -68,7 +68,7 @@ export class PracticeSeries implements Practice {
     sitting.open = undefined;
     // If its late proof fails, the sitting begins again, which must lose nothing.
     const isFirst = done.length === 0 && !series.opening;
-    const exercise = await this.#proofs[isFirst ? 'firstStaged' : 'first'](after(series, done));
+    const exercise = await this.#proofs[isFirst ? 'firstPlayable' : 'first'](after(series, done));
     if (exercise) return this.#play(sitting, exercise);
     this.#sitting = undefined;
     if (!open) throw new InputError(textFor(language).practice.nothing.proved, FAILED_STATUS);
@@ -90,7 +90,7 @@ export class PracticeSeries implements Practice {
     const { files } = this.#options;
     const skill = this.#skills.find((each) => each.id === skillId);
     if (!skill) throw new InputError(`there is no skill ${skillId}`, FAILED_STATUS);
-    if (depth === 'staged') this.#onPreview?.(previewOfExercise(files, skill, planned));
+    if (depth === 'playable') this.#onPreview?.(previewOfExercise(files, skill, planned));
     return drawExercise(files, skill, id, seed, depth);
   }
 

@@ -8,7 +8,7 @@ export type ChooseExercise = (unproved: ReadonlySet<string>) => PlannedExercise 
 
 export interface ProvedExercise extends DrawnExercise {
   readonly planned: PlannedExercise;
-  /** Set if it is only staged: whether `prepare` has meanwhile ended with other values, or with none. */
+  /** Present if the exercise is set up but not yet proved. Says whether `prepare` has meanwhile ended with other values, or with none. */
   readonly isRefused?: () => boolean;
 }
 
@@ -16,8 +16,8 @@ export interface Proofs {
   readonly unproved: ReadonlySet<string>;
   /** @returns the first exercise of this choice that can be proved; undefined if none is left */
   first(choose: ChooseExercise): Promise<ProvedExercise | undefined>;
-  /** Like `first`, but an exercise whose proof has not begun is only staged. */
-  firstStaged(choose: ChooseExercise): Promise<ProvedExercise | undefined>;
+  /** Like `first`, but an exercise whose proof has not begun is only set up. */
+  firstPlayable(choose: ChooseExercise): Promise<ProvedExercise | undefined>;
   /** Proves these in the background, one after the other, and drops what an earlier call has not begun. Their errors show only in `first`. */
   prepare(choices: readonly ChooseExercise[]): void;
 }
@@ -43,15 +43,15 @@ export function createProofs(draw: (planned: PlannedExercise, depth: Depth) => P
     for (const old of [...kept.keys()].slice(0, -MAX_KEPT)) kept.delete(old);
     return drawn;
   };
-  const stage = async (planned: PlannedExercise) => {
-    const staged = await draw(planned, 'staged');
-    const isRefused = () => unproved.has(planned.id) || (passed.get(keyOf(planned)) ?? staged.seed) !== staged.seed;
-    return { ...staged, planned, isRefused };
+  const drawUnproved = async (planned: PlannedExercise) => {
+    const drawn = await draw(planned, 'playable');
+    const isRefused = () => unproved.has(planned.id) || (passed.get(keyOf(planned)) ?? drawn.seed) !== drawn.seed;
+    return { ...drawn, planned, isRefused };
   };
   const prove = async (choose: ChooseExercise, depth: Depth = 'proved'): Promise<ProvedExercise | undefined> => {
     for (let planned = choose(unproved); planned; planned = choose(unproved)) {
       try {
-        if (depth === 'staged' && !kept.has(keyOf(planned))) return await stage(planned);
+        if (depth === 'playable' && !kept.has(keyOf(planned))) return await drawUnproved(planned);
         const drawn = await drawOnce(planned);
         passed.set(keyOf(planned), drawn.seed);
         return { ...drawn, planned };
@@ -72,9 +72,9 @@ export function createProofs(draw: (planned: PlannedExercise, depth: Depth) => P
       wanted = [];
       return prove(choose);
     },
-    firstStaged(choose) {
+    firstPlayable(choose) {
       wanted = [];
-      return prove(choose, 'staged');
+      return prove(choose, 'playable');
     },
     prepare(choices) {
       wanted = choices;

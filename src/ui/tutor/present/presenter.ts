@@ -20,7 +20,7 @@ import { type SavedTalk, shareTalkFile, type TalkFile } from './saved-talk.ts';
 import { SpeakerNotes } from './speaker-notes.ts';
 import { everyTick } from './take.ts';
 import type { Talk } from './talk.ts';
-import type { PresenterPort, Remark, Report, StagedLesson, Stop, TalkEvent } from './talk-state.ts';
+import type { PresentedLesson, PresenterPort, Remark, Report, Stop, TalkEvent } from './talk-state.ts';
 
 /** Lets the tutor's machine invoke the talk. */
 export function present(tutor: Tutor, talk: Talk): void {
@@ -46,7 +46,7 @@ export function present(tutor: Tutor, talk: Talk): void {
   tutor.talk?.send({ type: 'screen.changed' });
 }
 
-interface OpenedLesson extends StagedLesson {
+interface OpenedLesson extends PresentedLesson {
   readonly id: string;
   readonly player: Player;
 }

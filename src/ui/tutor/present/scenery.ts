@@ -13,9 +13,9 @@ export interface Scenery {
 
 const lastQuestion = createMemo<Panorama>();
 
-/** @returns the panorama, if the step of a project asks for the stage */
-export function stageOfProject({ cluster, lesson, state }: ViewModel): Panorama | undefined {
-  if (!lesson?.project?.isOnStage || state.isSlowly || state.overlays.includes('map')) return undefined;
+/** @returns the panorama, if the step of a project asks for it with the entry `stage` */
+export function panoramaOfProject({ cluster, lesson, state }: ViewModel): Panorama | undefined {
+  if (!lesson?.project?.showsPanorama || state.isSlowly || state.overlays.includes('map')) return undefined;
   return cluster.panorama(state.language);
 }
 

@@ -33,7 +33,12 @@ type PlayerEvent =
 type StageEvent =
   | { readonly type: 'screen.changed' | 'lesson.closed' }
   /** `isPlayed`: the lesson continues at the end of the beat. */
-  | { readonly type: 'lesson.opened'; readonly lesson: StagedLesson; readonly beat: number; readonly isPlayed: boolean }
+  | {
+      readonly type: 'lesson.opened';
+      readonly lesson: PresentedLesson;
+      readonly beat: number;
+      readonly isPlayed: boolean;
+    }
   | { readonly type: 'page.turned'; readonly page: Page }
   /** With `--auto`, the audience has had time to read the page. */
   | { readonly type: 'page.read' }
@@ -72,7 +77,7 @@ export interface TalkInput {
 
 export interface TalkContext extends TalkInput {
   /** The lesson on the stage, or the last one that was. */
-  readonly lesson: StagedLesson | undefined;
+  readonly lesson: PresentedLesson | undefined;
   /** While the player travels, this is its destination and `shown` is still the earlier beat. */
   readonly beat: number;
   readonly shown: ShownBeat | undefined;
@@ -118,7 +123,7 @@ export interface PresenterPort {
   watchRoom(report: Report): Stop | undefined;
 }
 
-export interface StagedLesson {
+export interface PresentedLesson {
   readonly beatCount: number;
   /** The first beat of each part. */
   readonly checkpoints: readonly number[];

@@ -307,7 +307,7 @@ export class OpenProject implements ProjectControls {
       file: fileToEdit(this.files, stagesSoFar, (isOfThisStage && failure?.detail.en) || ''),
       hasFolder: this.#options.folder !== undefined,
       hasPrograms: (lesson.project?.programs.length ?? 0) > 0,
-      isOnStage: !this.#trial && picture.includes('stage'),
+      showsPanorama: !this.#trial && picture.includes('stage'),
       isBeforeTry: this.#storyOf(run, language) !== undefined,
       trying: progress && { stage: stageName(stages, progress.id, language), doing: progress.doing[language] },
       hasFailed: isOfThisStage && failure !== undefined,

@@ -14,8 +14,8 @@ export interface ProjectView {
   readonly hasPrograms: boolean;
   /** The text tells only the stage's story. Its explanation follows the first try. */
   readonly isBeforeTry: boolean;
-  /** The step's picture is the stage of the talk. */
-  readonly isOnStage: boolean;
+  /** The step's `picture` asks for the panorama. */
+  readonly showsPanorama: boolean;
   /** The trial that is running, and the part of its story. */
   readonly trying: { readonly stage: string; readonly doing: string } | undefined;
   /** The last try has failed at this step. */

@@ -67,9 +67,9 @@ function visitsOf({ visits }: Visitor, words: SpokenWords): string[] {
 }
 
 function podsOf({ counts, listed }: Pods, words: SpokenWords): string {
-  const statusOf = (stage: (typeof counts)[number]['stage']) =>
-    words.status(listed.find((pod) => pod.stage === stage) ?? { stage, status: '' });
-  return counts.map(({ count, stage }) => `${count} ${statusOf(stage)}`.trim()).join(', ') || words.noPods;
+  const statusOf = (lifecycle: (typeof counts)[number]['lifecycle']) =>
+    words.status(listed.find((pod) => pod.lifecycle === lifecycle) ?? { lifecycle, status: '' });
+  return counts.map(({ count, lifecycle }) => `${count} ${statusOf(lifecycle)}`.trim()).join(', ') || words.noPods;
 }
 
 function noteOf(note: Note, scene: Scene, words: SpokenWords): string {

@@ -1,13 +1,13 @@
-/** Pods as the scene shows them: a stage, a tone, and the status in kubectl's words. */
+/** Pods as the scene shows them: the point in their lifecycle, a tone, and the status in kubectl's words. */
 import type { PodView } from '../cluster/parts-view.ts';
-import { isTrouble, type Pod, type PodCount, type PodStage, type Pods, type Tone } from './scene.ts';
+import { isTrouble, type Lifecycle, type Pod, type PodCount, type Pods, type Tone } from './scene.ts';
 
 const mostListed = 8;
 
 /** Kubernetes generates the end of a name, and a template's hash, without vowels. */
 const generatedName = /^(.+?)(-[bcdfghj-np-tv-z2-9]{6,10}|-\d{8})?(-[bcdfghj-np-tv-z\d]{5}|-\d+)$/;
 
-const tones: Readonly<Record<PodStage, Tone>> = {
+const tones: Readonly<Record<Lifecycle, Tone>> = {
   ready: 'well',
   done: 'plain',
   leaving: 'plain',
@@ -18,9 +18,9 @@ const tones: Readonly<Record<PodStage, Tone>> = {
 };
 
 /** The order in which counts are shown. */
-const stages: readonly PodStage[] = ['ready', 'done', 'leaving', 'unready', 'failing', 'waiting', 'wanted'];
+const lifecycles: readonly Lifecycle[] = ['ready', 'done', 'leaving', 'unready', 'failing', 'waiting', 'wanted'];
 
-function stageOf({ health, state }: PodView): PodStage {
+function lifecycleOf({ health, state }: PodView): Lifecycle {
   if (state === 'Terminating') return 'leaving';
   if (health === 'good') return 'ready';
   if (health === 'off') return 'done';
@@ -33,8 +33,17 @@ export function podOf(view: PodView): Pod {
   const { name, namespace, node, state } = view;
   const [, owner = name, hash, end = ''] = generatedName.exec(name) ?? [];
   const key = `pod/${namespace}/${name}`;
-  const stage = stageOf(view);
-  return { key, id: key, owner, suffix: hash ? `-…${end}` : end, stage, tone: tones[stage], status: state, node };
+  const lifecycle = lifecycleOf(view);
+  return {
+    key,
+    id: key,
+    owner,
+    suffix: hash ? `-…${end}` : end,
+    lifecycle,
+    tone: tones[lifecycle],
+    status: state,
+    node,
+  };
 }
 
 /** @param wanted  the number of further pods that their owner wants and that do not exist */
@@ -46,18 +55,20 @@ export function podsOf(pods: readonly Pod[], wanted?: { readonly owner: string; 
       key: `wanted/${owner}/${index}`,
       owner,
       suffix: '',
-      stage: 'wanted',
+      lifecycle: 'wanted',
       tone: tones.wanted,
       status: '',
       node: '',
     }),
   );
-  const sorted = [...pods, ...outlines].sort((a, b) => stages.indexOf(a.stage) - stages.indexOf(b.stage));
+  const sorted = [...pods, ...outlines].sort(
+    (a, b) => lifecycles.indexOf(a.lifecycle) - lifecycles.indexOf(b.lifecycle),
+  );
   const kept = new Set(sorted.toSorted((a, b) => Number(isTrouble(b)) - Number(isTrouble(a))).slice(0, mostListed));
-  const counts = stages.flatMap((stage): PodCount[] => {
-    const ofStage = sorted.filter((pod) => pod.stage === stage);
-    const tone = (ofStage.find(isTrouble) ?? ofStage[0])?.tone;
-    return tone === undefined ? [] : [{ stage, tone, count: stage === 'wanted' ? lacking : ofStage.length }];
+  const counts = lifecycles.flatMap((lifecycle): PodCount[] => {
+    const alike = sorted.filter((pod) => pod.lifecycle === lifecycle);
+    const tone = (alike.find(isTrouble) ?? alike[0])?.tone;
+    return tone === undefined ? [] : [{ lifecycle, tone, count: lifecycle === 'wanted' ? lacking : alike.length }];
   });
   return { listed: sorted.filter((pod) => kept.has(pod)), counts, total: pods.length + lacking };
 }

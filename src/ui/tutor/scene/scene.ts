@@ -50,7 +50,7 @@ export interface Place {
 }
 
 /** Where a pod is in its life. `wanted`: it does not exist yet. `waiting`: it has no node or does not run yet. `unready`: it runs and is not Ready. */
-export type PodStage = 'done' | 'failing' | 'leaving' | 'ready' | 'unready' | 'waiting' | 'wanted';
+export type Lifecycle = 'done' | 'failing' | 'leaving' | 'ready' | 'unready' | 'waiting' | 'wanted';
 
 export interface Pod {
   readonly key: string;
@@ -59,7 +59,7 @@ export interface Pod {
   readonly owner: string;
   /** The rest of its name, such as `-…-2jx9q` or `-0`. */
   readonly suffix: string;
-  readonly stage: PodStage;
+  readonly lifecycle: Lifecycle;
   readonly tone: Tone;
   /** As in kubectl's STATUS column. */
   readonly status: string;
@@ -68,7 +68,7 @@ export interface Pod {
 }
 
 export interface PodCount {
-  readonly stage: PodStage;
+  readonly lifecycle: Lifecycle;
   readonly tone: Tone;
   readonly count: number;
 }

@@ -1,7 +1,7 @@
 /** The signs of the scene, in every medium. A state never has a colour alone. */
-import type { Note, PodStage, Tone } from './scene.ts';
+import type { Lifecycle, Note, Tone } from './scene.ts';
 
-export const podSigns: Readonly<Record<PodStage, string>> = {
+export const podSigns: Readonly<Record<Lifecycle, string>> = {
   wanted: '◌',
   waiting: '○',
   unready: '◐',

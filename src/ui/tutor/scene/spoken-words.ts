@@ -4,8 +4,14 @@ import type { Pod } from './scene.ts';
 
 const en = {
   was: (cause: string) => `was: ${cause}`,
-  status: ({ stage, status }: Pick<Pod, 'stage' | 'status'>): string =>
-    stage === 'wanted' ? 'not created' : stage === 'unready' ? 'not Ready' : stage === 'ready' ? 'Ready' : status,
+  status: ({ lifecycle, status }: Pick<Pod, 'lifecycle' | 'status'>): string =>
+    lifecycle === 'wanted'
+      ? 'not created'
+      : lifecycle === 'unready'
+        ? 'not Ready'
+        : lifecycle === 'ready'
+          ? 'Ready'
+          : status,
   problem: 'Problem',
   cause: 'Cause',
   mended: 'Fixed',
@@ -29,8 +35,14 @@ const en = {
 
 const es: typeof en = {
   was: (cause) => `antes: ${cause}`,
-  status: ({ stage, status }) =>
-    stage === 'wanted' ? 'sin crear' : stage === 'unready' ? 'no Ready' : stage === 'ready' ? 'Ready' : status,
+  status: ({ lifecycle, status }) =>
+    lifecycle === 'wanted'
+      ? 'sin crear'
+      : lifecycle === 'unready'
+        ? 'no Ready'
+        : lifecycle === 'ready'
+          ? 'Ready'
+          : status,
   problem: 'Problema',
   cause: 'Causa',
   mended: 'Arreglado',

@@ -28,7 +28,7 @@ export type Entry = readonly [
 ];
 
 const legendOrder: readonly Health[] = ['good', 'working', 'warning', 'broken', 'off', 'unknown', 'unrevealed'];
-const podStages = ['wanted', 'waiting', 'unready', 'leaving', 'done'] as const;
+const podLifecycles = ['wanted', 'waiting', 'unready', 'leaving', 'done'] as const;
 
 /**
  * @param bindings  the keys that work in this medium
@@ -89,11 +89,11 @@ function legendEntries({ state, text }: ViewModel): Entry[] {
   const { signs } = sceneWordsIn[state.language];
   return [
     ...legendOrder.map((tone): Entry => [glyphs[tone], text.cluster.legend[tone], { tone }]),
-    ...podStages.map(
-      (stage): Entry => [
-        podSigns[stage],
-        signs[stage],
-        { tone: stage === 'leaving' || stage === 'done' ? 'off' : 'warning' },
+    ...podLifecycles.map(
+      (lifecycle): Entry => [
+        podSigns[lifecycle],
+        signs[lifecycle],
+        { tone: lifecycle === 'leaving' || lifecycle === 'done' ? 'off' : 'warning' },
       ],
     ),
   ];

@@ -7,7 +7,7 @@ import type { Label, Point, Rectangle, Shape, ShapeKind, Wire } from './drawing.
 
 /** The switches of the first page. */
 export interface Switches {
-  /** The parts and machines that have one: `cp-1/etcd`, `node-1`. */
+  /** The parts and machines that have a switch: `cp-1/etcd`, `node-1`. */
   readonly all: readonly string[];
   readonly off: readonly string[];
 }

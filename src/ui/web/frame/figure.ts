@@ -1,7 +1,7 @@
 /** The scene as blocks of the page. */
 
 import type { Panorama } from '../../tutor/panorama/panorama.ts';
-import { stageOfProject } from '../../tutor/present/scenery.ts';
+import { panoramaOfProject } from '../../tutor/present/scenery.ts';
 import { describeScene } from '../../tutor/scene/describe-scene.ts';
 import type { MachinesScene, Note, Scene } from '../../tutor/scene/scene.ts';
 import { paneText } from '../../tutor/text/pane.ts';
@@ -61,8 +61,8 @@ export function sceneBlocks(model: PageModel, scene: Scene, { hasPanorama = true
     case 'path':
       return scene.paths.length === 0 && !link ? onlyNotes : [{ kind: 'scene', scene, description, link }];
     case 'machines': {
-      const stage = stageOfProject(model);
-      if (stage) return stageBlocks(model, stage, width);
+      const panorama = panoramaOfProject(model);
+      if (panorama) return stageBlocks(model, panorama, width);
       const drawing = hasPanorama && width >= narrowestPanorama ? machinesDrawing(model, scene, width) : undefined;
       return [{ kind: 'scene', scene, description, drawing, link }];
     }

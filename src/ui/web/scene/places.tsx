@@ -37,7 +37,7 @@ export function WorkloadView({ notes, place, showsNodes }: PlaceProps<Workload> 
   const words = useSceneWords();
   const { id = '', kind, name, pods, ready } = place;
   const [, readyCount, wanted] = /^(\d+)\/(\d+)$/.exec(ready) ?? [];
-  const failing = pods.counts.find(({ stage }) => stage === 'failing')?.count ?? 0;
+  const failing = pods.counts.find(({ lifecycle }) => lifecycle === 'failing')?.count ?? 0;
   const count = readyCount && wanted ? words.ready(readyCount, wanted, failing) : ready;
   return (
     <div className={`sc-card ${looksOf(place, notes)}`}>

@@ -1,5 +1,5 @@
 /** The pods of a card: as rows with their names, or as signs. */
-import { isTrouble, type Pod, type PodStage, type Pods } from '../../tutor/scene/scene.ts';
+import { isTrouble, type Lifecycle, type Pod, type Pods } from '../../tutor/scene/scene.ts';
 import { Opener } from '../close-ups/shapes.tsx';
 import { useSceneWords } from '../view/host.ts';
 
@@ -8,7 +8,7 @@ const mostTroubledRows = 2;
 
 const outline = 'M0-11 9.5-5.5v11L0 11l-9.5-5.5v-11z';
 const check = 'M-4 0l3 3 5-6';
-const marks: Readonly<Partial<Record<PodStage, string>>> = {
+const marks: Readonly<Partial<Record<Lifecycle, string>>> = {
   ready: check,
   done: check,
   failing: 'M-3.5-3.5l7 7m0-7l-7 7',
@@ -44,7 +44,7 @@ export function PodRows(props: PodsProps) {
 
 function PodRow({ pod, showsNode }: { readonly pod: Pod; readonly showsNode: boolean }) {
   const words = useSceneWords();
-  const { id = '', node, owner, stage, suffix, tone } = pod;
+  const { id = '', node, owner, lifecycle, suffix, tone } = pod;
   return (
     <Opener id={id} className={`sc-pod sc-${tone}`}>
       <PodSign {...pod} />
@@ -53,7 +53,7 @@ function PodRow({ pod, showsNode }: { readonly pod: Pod; readonly showsNode: boo
         <span>{suffix}</span>
       </code>{' '}
       {showsNode && node !== '' && <small>{node} </small>}
-      {stage !== 'ready' && <b>{words.status(pod)}</b>}
+      {lifecycle !== 'ready' && <b>{words.status(pod)}</b>}
     </Opener>
   );
 }
@@ -64,7 +64,7 @@ export function PodSigns(props: PodsProps) {
     <span className="sc-signs">
       {podsWithRows(props).length < total
         ? counts.map((count) => (
-            <span key={count.stage}>
+            <span key={count.lifecycle}>
               <PodSign {...count} />×{count.count}
             </span>
           ))
@@ -78,11 +78,11 @@ export function PodSigns(props: PodsProps) {
   );
 }
 
-function PodSign({ stage, tone }: Pick<Pod, 'stage' | 'tone'>) {
+function PodSign({ lifecycle, tone }: Pick<Pod, 'lifecycle' | 'tone'>) {
   return (
-    <svg className={`sc-sign sc-${tone}`} data-stage={stage} viewBox="-12 -12 24 24" aria-hidden="true">
+    <svg className={`sc-sign sc-${tone}`} data-lifecycle={lifecycle} viewBox="-12 -12 24 24" aria-hidden="true">
       <path d={outline} />
-      {marks[stage] && <path d={marks[stage]} />}
+      {marks[lifecycle] && <path d={marks[lifecycle]} />}
     </svg>
   );
 }

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { inOrder } from '../../../support/in-order.ts';
-import { openStage, readRuns, shownAnswer, typeRecorded } from './replay.ts';
+import { openLaptop, readRuns, shownAnswer, typeRecorded } from './replay.ts';
 
 /** Minimum percentage of commands whose output must be identical. */
 const REACHED = 95;
@@ -16,8 +16,8 @@ const exceptions = new Map(
 
 const runs = readRuns();
 const compared = runs.filter(({ name }) => !exceptions.has(name));
-const stage = openStage();
-const answerTo = inOrder(runs, (run) => typeRecorded(stage, run));
+const laptop = openLaptop();
+const answerTo = inOrder(runs, (run) => typeRecorded(laptop, run));
 
 describe('prints the same as the recorded etcdctl', () => {
   it.each(compared)('$name: $command', async (run) => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { openStage, say } from '../story.ts';
+import { openLaptop, say } from '../story.ts';
 
-const { shell } = openStage({ cluster: 'single', seed: 1, bootSeconds: 60 });
+const { shell } = openLaptop({ cluster: 'single', seed: 1, bootSeconds: 60 });
 const EXEC = 'kubectl exec -n kube-system etcd-cp-1 --';
 const PKI = '/etc/kubernetes/pki/etcd';
 const TLS = `--cacert ${PKI}/ca.crt --cert ${PKI}/server.crt --key ${PKI}/server.key`;

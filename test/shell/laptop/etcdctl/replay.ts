@@ -55,12 +55,12 @@ function start(world: World, name: string): void {
   world.kernel.processes.spawn(HOST, { name, program: 'etcd', args, log: name });
 }
 
-export interface Stage {
+export interface Laptop {
   readonly world: World;
   readonly shell: Shell;
 }
 
-export function openStage(): Stage {
+export function openLaptop(): Laptop {
   const world = createWorld(SPEC, 3);
   const shell = createShell(createGateway(world), { host: HOST });
   for (const name of ['s1', 's2', 'm1', 'm2', 'm3']) start(world, name);
@@ -71,7 +71,7 @@ export function openStage(): Stage {
 const setUps = readSetUps();
 
 /** Runs a recorded command, after its set-up commands if it has any. */
-export async function typeRecorded({ world, shell }: Stage, run: Run): Promise<Answer> {
+export async function typeRecorded({ world, shell }: Laptop, run: Run): Promise<Answer> {
   for (const line of setUps.get(run.name.slice(0, 3)) ?? []) await prepare(world, shell, line);
   // About the time that a real etcdctl takes to start.
   world.advance(200_000);

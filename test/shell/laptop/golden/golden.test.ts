@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { inOrder } from '../../../support/in-order.ts';
+import { openLaptop, shownAnswer, typeRecorded } from './laptop.ts';
 import { recordedCommands } from './recording.ts';
-import { openStage, shownAnswer, typeRecorded } from './stage.ts';
 
 /** Minimum percentage of commands whose output must be identical. */
 const REACHED = 95;
@@ -17,8 +17,8 @@ const exceptions = new Map(
 
 const commands = recordedCommands();
 const compared = commands.filter(({ id }) => !exceptions.has(id) && !exceptions.has(id.replace(/:.*/, '')));
-const stage = openStage();
-const answerTo = inOrder(commands, async (entry) => typeRecorded(await stage, entry));
+const laptop = openLaptop();
+const answerTo = inOrder(commands, async (entry) => typeRecorded(await laptop, entry));
 
 describe('prints the same as the recorded control plane', () => {
   it.each(compared)('$id $command', async (entry) => {

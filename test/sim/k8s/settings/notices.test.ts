@@ -4,7 +4,7 @@ import { parseEtcdFlags } from '../../../../src/sim/k8s/etcd/start/flags.ts';
 import type { Support } from '../../../../src/sim/lib/flags/support.ts';
 import type { JsonObject } from '../../../../src/sim/lib/is-record.ts';
 import { COMPONENT_TABLES } from '../../../rules/support/component-tables.ts';
-import { openStage, say } from '../../../shell/laptop/story.ts';
+import { openLaptop, say } from '../../../shell/laptop/story.ts';
 import { sampleText, withSample, withVerdict } from './samples.ts';
 
 const table = (title: string): Support => COMPONENT_TABLES[title]!;
@@ -19,7 +19,7 @@ function spellings(support: Support, isFlag: boolean) {
 
 /** @returns what the notices name after a script has run on a machine of its own */
 async function noticed(script: string): Promise<string[]> {
-  const { shell, end } = openStage({ cluster: 'bare', seed: 1, bootSeconds: 1 });
+  const { shell, end } = openLaptop({ cluster: 'bare', seed: 1, bootSeconds: 1 });
   const output = await say(shell, `ssh cp-1 <<'END' >/dev/null 2>&1\n${script}\nEND`);
   end();
   return [...output.matchAll(/^not simulated: (.*) of \S+, /gm)].flatMap(([, names = '']) => names.split(', ')).sort();
@@ -79,7 +79,7 @@ test.each([
   ['InitConfiguration', 'init'],
   ['JoinConfiguration', 'join'],
 ])("kubeadm's %s", async (kind, command) => {
-  const { shell, end } = openStage({ cluster: 'bare', seed: 1, bootSeconds: 1 });
+  const { shell, end } = openLaptop({ cluster: 'bare', seed: 1, bootSeconds: 1 });
   for (const { name, entry } of spellings(table(`kubeadm's ${kind}`), false)) {
     const file = JSON.stringify(withSample({ apiVersion: 'kubeadm.k8s.io/v1beta4', kind }, name, entry));
     // The unknown version or the missing server ends kubeadm once it has read the file.
@@ -100,7 +100,7 @@ test('default values, and a cluster as kubeadm makes it, cause no notice', async
     entry.default === undefined ? [] : `${name}=${entry.default}`,
   );
   expect(await noticed(`timeout 1 kubelet ${flags.join(' ')}`)).toEqual([]);
-  const { shell, end } = openStage({ cluster: 'small', seed: 1, bootSeconds: 60 });
+  const { shell, end } = openLaptop({ cluster: 'small', seed: 1, bootSeconds: 60 });
   expect(await say(shell, ':')).toBe('');
   end();
 });

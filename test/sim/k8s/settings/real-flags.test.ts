@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { findProgram } from '../../../../src/host/dev/bench/real-servers.ts';
 import { entriesOf, findEntry } from '../../../../src/sim/lib/flags/support.ts';
 import { COMPONENT_TABLES } from '../../../rules/support/component-tables.ts';
-import { openStage, say } from '../../../shell/laptop/story.ts';
+import { openLaptop, say } from '../../../shell/laptop/story.ts';
 
 const TITLES = {
   'kube-apiserver': 'kube-apiserver',
@@ -41,7 +41,7 @@ describe.each(Object.entries(TITLES))('%s', (name, title) => {
 });
 
 test('our own help lists only flags that work', async () => {
-  const { shell, end } = openStage({ cluster: 'bare', seed: 1, bootSeconds: 1 });
+  const { shell, end } = openLaptop({ cluster: 'bare', seed: 1, bootSeconds: 1 });
   for (const [name, title] of Object.entries({ ...TITLES, etcd: 'etcd, its configuration file and its variables' })) {
     const flags = flagsIn(await say(shell, `ssh cp-1 ${name} --help`));
     expect(flags.length).toBeGreaterThan(10);

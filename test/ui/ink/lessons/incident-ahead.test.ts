@@ -55,7 +55,7 @@ async function open(own: Snapshots, home = newHome()) {
   return app;
 }
 
-test('the system and the change log are read during the staging, and the prompt does not wait for the proof', async () => {
+test('the system and the change log are read during the set-up, and the prompt does not wait for the proof', async () => {
   const prepare = vi.fn(async (_recipes: readonly string[]) => {});
   const app = await open({ read: snapshots.read, make: neverEnds, prepare });
   expect(app.screen()).toContain(`Incident ${plan.seed}, level 1`);

@@ -1,5 +1,5 @@
 /**
- * Every lesson as a learner meets it. Staging its cluster is the expensive part, so one test checks all that needs it: its snapshot, its scene, and a
+ * Every lesson as a learner meets it. Setting up its cluster is the expensive part, so one test checks all that needs it: its snapshot, its scene, and a
  * play at 80×24 from the list to the end. `verify` proves the solutions and decoys.
  */
 import { expect, onTestFinished, test, vi } from 'vitest';
@@ -22,8 +22,8 @@ const speed = 100;
 
 for (const [index, lesson] of lessons.entries())
   test(`${lesson.id}: opens from its snapshot, is drawn right, and can be finished with what the screen shows`, async () => {
-    const staged = await prepare(lesson);
-    const snapshot = checkedSnapshot(staged.world);
+    const prepared = await prepare(lesson);
+    const snapshot = checkedSnapshot(prepared.world);
 
     // The tutor measures its own work and rests after it, which would make the play depend on the machine.
     vi.useFakeTimers({ toFake: ['performance'] });

@@ -303,16 +303,16 @@ test.each([
   ['the same values', async () => 1, false],
   ['other values', async () => 2, true],
   ['no values', () => Promise.reject(new InputError('the solution fails', 1)), true],
-])('a first exercise opens once it is staged; if its proof then passes with %s', async (_, passing, isRefused) => {
+])('a first exercise opens once it is set up; if its proof then passes with %s', async (_, passing, isRefused) => {
   const planned = heads.map((head) => ({ ...head, seed: 1 }));
   const draw = vi.fn(async (_planned: unknown, depth: string) => ({
     lesson: lessons[0]!,
-    seed: depth === 'staged' ? 1 : await passing(),
+    seed: depth === 'playable' ? 1 : await passing(),
     begin: vi.fn(),
   }));
   const proofs = createProofs(draw);
-  const staged = await proofs.firstStaged(() => planned[0]);
-  expect([draw.mock.calls.map(([, depth]) => depth), staged?.isRefused?.()]).toEqual([['staged'], false]);
+  const playable = await proofs.firstPlayable(() => planned[0]);
+  expect([draw.mock.calls.map(([, depth]) => depth), playable?.isRefused?.()]).toEqual([['playable'], false]);
   await proofs.first((unproved) => (unproved.size === 0 ? planned[0] : undefined));
-  expect(staged?.isRefused?.()).toBe(isRefused);
+  expect(playable?.isRefused?.()).toBe(isRefused);
 });

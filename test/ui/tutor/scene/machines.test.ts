@@ -54,7 +54,7 @@ test('a container that outlives its kubelet and its pod is still on its node, un
   await run('fault inject power node-1');
   expect((await machines(['nodes'], true)).nodes).toMatchObject([{ isMissing: undefined }]);
   expect((await machines(['nodes'])).nodes).toMatchObject([
-    { isMissing: true, pods: { counts: [{ stage: 'failing', count: 2 }] } },
+    { isMissing: true, pods: { counts: [{ lifecycle: 'failing', count: 2 }] } },
   ]);
 });
 

@@ -4,15 +4,15 @@ import { createGateway } from '../../../../src/shell/laptop/gateway.ts';
 import { createShell } from '../../../../src/shell/laptop/shell.ts';
 import { applyProblems, isManifest } from '../../../../src/ui/tutor/text-editor/apply.ts';
 import { type Problem, syntaxProblems } from '../../../../src/ui/tutor/text-editor/syntax.ts';
-import { openStage, say } from '../../../shell/laptop/story.ts';
+import { openLaptop, say } from '../../../shell/laptop/story.ts';
 
 const pod =
   'apiVersion: v1\nkind: Pod\nmetadata:\n  name: web\nspec:\n  containers:\n  - name: main\n    image: nginx\n';
 const service = (name: string, port: number) =>
   `---\napiVersion: v1\nkind: Service\nmetadata:\n  name: ${name}\nspec:\n  ports:\n  - port: ${port}\n    targetPort: 80\n`;
 
-const stage = openStage({ cluster: 'single', seed: 1, bootSeconds: 60 });
-beforeAll(() => say(stage.shell, 'kubectl run old --image=nginx'));
+const laptop = openLaptop({ cluster: 'single', seed: 1, bootSeconds: 60 });
+beforeAll(() => say(laptop.shell, 'kubectl run old --image=nginx'));
 
 function byLine(text: string, problems: readonly Problem[]): string[] {
   return problems.map(
@@ -21,7 +21,7 @@ function byLine(text: string, problems: readonly Problem[]): string[] {
 }
 
 async function refusalsOf(text: string): Promise<string[]> {
-  const shell = createShell(createGateway(stage.world.fork()));
+  const shell = createShell(createGateway(laptop.world.fork()));
   const output = await say(shell, `cat > web.yaml <<'END'\n${text}END\nkubectl apply -f web.yaml`);
   return byLine(text, applyProblems(text, output.replace(/\[exit \d+\]/, '')));
 }

@@ -5,13 +5,13 @@ import { createShell } from '../../../../src/shell/laptop/shell.ts';
 import { correctionsEnglish } from '../../../../src/ui/tutor/coach/corrections-en.ts';
 import { withAdvice } from '../../../../src/ui/tutor/coach/manifests.ts';
 import { openDocument, type TextDocument } from '../../../../src/ui/tutor/text-editor/document.ts';
-import { openStage, say } from '../../../shell/laptop/story.ts';
+import { openLaptop, say } from '../../../shell/laptop/story.ts';
 import { ctrl, keys, screenOf, type } from './editing.ts';
 
-const stage = openStage({ cluster: 'single', seed: 1, bootSeconds: 60 });
+const laptop = openLaptop({ cluster: 'single', seed: 1, bootSeconds: 60 });
 beforeAll(async () => {
-  await say(stage.shell, 'kubectl create deploy web --image=nginx --replicas=0; kubectl expose deploy web --port 80');
-  await say(stage.shell, 'kubectl create cm web --from-literal=a.b=c');
+  await say(laptop.shell, 'kubectl create deploy web --image=nginx --replicas=0; kubectl expose deploy web --port 80');
+  await say(laptop.shell, 'kubectl create cm web --from-literal=a.b=c');
 });
 
 /** Saves a mistake, then types `input` into the editor that opens again. */
@@ -21,7 +21,7 @@ async function mistake(kind: string, from: string | RegExp, to: string, ...input
     const document = openDocument(text, path);
     return opened.push(document) === 1 ? text.replace(from, to) : type(document, ...input).closed?.text;
   };
-  const output = await say(createShell(createGateway(stage.world.fork()), { edit }), `kubectl edit ${kind} web`);
+  const output = await say(createShell(createGateway(laptop.world.fork()), { edit }), `kubectl edit ${kind} web`);
   const [first, reopened, ...more] = opened;
   expect([first?.problems, more]).toEqual([[], []]);
   if (reopened === undefined) throw new Error(`the editor did not open again: ${output}`);

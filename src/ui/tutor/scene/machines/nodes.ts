@@ -41,7 +41,7 @@ export function nodesOf(context: Context, pods: readonly Pod[]): Noted<Box[]> {
   });
   // The pods of a node that is not Ready are not Ready either, which needs no note.
   const telling = machines.flatMap(({ pods: own, state }) =>
-    own.filter(({ stage }) => stage !== 'unready' || state.tone !== 'failing'),
+    own.filter(({ lifecycle }) => lifecycle !== 'unready' || state.tone !== 'failing'),
   );
   return {
     place: boxes,
@@ -209,10 +209,10 @@ function sharedNotes(
 
 /** One note for each status that is not as it should be, at its box if all its pods are in one. */
 function notesOnPods({ words }: Context, pods: readonly Pod[], keyOfHost: (host: string) => string): Note[] {
-  const unwell = pods.filter((pod) => isTrouble(pod) || pod.stage === 'leaving');
-  return groupedBy(unwell, ({ stage, status }) => `${stage} ${status}`).map((group) => {
-    const [{ id, node, owner, stage, status, suffix, tone }] = group;
-    const counted = `${group.length} ${stage === 'unready' ? words.notReady : status}`;
+  const unwell = pods.filter((pod) => isTrouble(pod) || pod.lifecycle === 'leaving');
+  return groupedBy(unwell, ({ lifecycle, status }) => `${lifecycle} ${status}`).map((group) => {
+    const [{ id, node, owner, lifecycle, status, suffix, tone }] = group;
+    const counted = `${group.length} ${lifecycle === 'unready' ? words.notReady : status}`;
     const text = id === undefined && group.length === 1 ? words.withoutPod(owner + suffix) : counted;
     const isInOneBox = group.every((pod) => keyOfHost(pod.node) === keyOfHost(node));
     return noteOf({ tone: tone === 'failing' ? tone : 'waiting', text }, isInOneBox ? keyOfHost(node) : undefined);

@@ -48,7 +48,7 @@ export function subjectPodsOf(context: Context): SubjectPods {
   const shown = alive.length > 0 ? alive : listed;
   const running = isSecret ? undefined : podsThatRun(world.kernel.state);
   const pods = shown.map((pod) => podAsItIs(context, pod, running));
-  const ready = new Set(pods.flatMap(({ key, stage }) => (stage === 'ready' ? key : [])));
+  const ready = new Set(pods.flatMap(({ key, lifecycle }) => (lifecycle === 'ready' ? key : [])));
   return {
     pods,
     strays: running ? straysOf(context, running) : [],
@@ -62,7 +62,7 @@ function ofUsers(world: World) {
   return { pods: all(world, 'Pod').filter(isOfUser), workloads: workloadsIn(world).filter(isOfUser) };
 }
 
-/** @returns undefined if the entries name none, or name the pods of a path or of the stage, which are not the machines' subject */
+/** @returns undefined if the entries name none, or name the pods of a path or of the panorama, which are not the machines' subject */
 function namedIn({ entries, world }: Context) {
   if (!isOfMachines(entries) || entries.includes('stage')) return undefined;
   const workloads = [...new Set(entries.flatMap((entry) => workloadsOfEntry(world, entry)))];
@@ -86,14 +86,14 @@ type Running = ReturnType<typeof podsThatRun>;
 /** The status of a pod is out of date while its kubelet cannot report, so the node's processes decide whether it runs. */
 function podAsItIs({ view, words }: Context, object: ApiPod, running: Running | undefined): Pod {
   const pod = podOf(podView(object));
-  if (pod.stage !== 'ready') return pod;
+  if (pod.lifecycle !== 'ready') return pod;
   const isStopped = running !== undefined && !running.has(`${pod.node} ${pod.key}`);
   const isReported = () =>
     view.nodes.some(
       ({ name, parts }) => name === pod.node && parts.some((part) => part.name === 'kubelet' && part.health === 'good'),
     );
-  if (isStopped && !isReported()) return { ...pod, stage: 'failing', tone: 'failing', status: words.notRunning };
-  return isTrue(object, 'Ready') ? pod : { ...pod, stage: 'unready', tone: 'waiting' };
+  if (isStopped && !isReported()) return { ...pod, lifecycle: 'failing', tone: 'failing', status: words.notRunning };
+  return isTrue(object, 'Ready') ? pod : { ...pod, lifecycle: 'unready', tone: 'waiting' };
 }
 
 function straysOf({ words, world }: Context, running: Running): Pod[] {

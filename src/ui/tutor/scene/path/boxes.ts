@@ -102,8 +102,8 @@ export function boxOf(context: PathContext, target: string): Noted<Workload> {
   );
 }
 
-function isComing({ stage }: Pod): boolean {
-  return stage === 'waiting' || stage === 'unready';
+function isComing({ lifecycle }: Pod): boolean {
+  return lifecycle === 'waiting' || lifecycle === 'unready';
 }
 
 /** Finished pods matter only to a Job, or while no others exist. A CronJob shows its newest Job. */
@@ -122,8 +122,9 @@ export function podNow(context: PathContext, object: PodObject): Pod {
   const pod = podOf(podView(object));
   const { creationTimestamp, deletionTimestamp } = object.metadata;
   // On a node that does not answer, the containers keep their last status, and only the pod's condition changes.
-  if (pod.stage === 'ready') return isTrue(object, 'Ready') ? pod : { ...pod, stage: 'unready', tone: 'waiting' };
-  if (pod.stage === 'done' && object.spec.restartPolicy === 'Always') return { ...pod, tone: 'waiting' };
+  if (pod.lifecycle === 'ready')
+    return isTrue(object, 'Ready') ? pod : { ...pod, lifecycle: 'unready', tone: 'waiting' };
+  if (pod.lifecycle === 'done' && object.spec.restartPolicy === 'Always') return { ...pod, tone: 'waiting' };
   const isStuck = secondsSince(context, deletionTimestamp) > 0 && !isRecent(context, deletionTimestamp);
   if (isStuck) return { ...pod, tone: 'waiting' };
   const isRefused = textsAt(object, 'status.conditions.reason').includes('Unschedulable');
@@ -150,7 +151,7 @@ function troubleOfWorkload(context: PathContext, workload: WorkloadObject, lacki
   if (lacking > 0) return waiting(words.notCreated(lacking));
   const field = workload.kind === 'DaemonSet' ? 'updatedNumberScheduled' : 'updatedReplicas';
   const [updated, wanted = 0] = [Number(textAt(workload, `status.${field}`)), wantedBy(workload)];
-  const isRolling = pods.some(({ stage }) => stage === 'leaving');
+  const isRolling = pods.some(({ lifecycle }) => lifecycle === 'leaving');
   return updated < wanted && (isRolling ? fact : waiting)(words.upToDate(updated));
 }
 

@@ -102,7 +102,7 @@ function tierOf(context: PathContext, stop: StopWithBox, isLed: boolean, drawn: 
   if (box && boxed === stop.target) return { part: { wire, box: own(box) }, notes: box.notes };
   const service = serviceNamed(world, stop.target);
   // The box says why a Service has no endpoints, unless it has Ready pods.
-  const isExplained = box?.part.pods.counts.every(({ stage }) => stage !== 'ready') === true;
+  const isExplained = box?.part.pods.counts.every(({ lifecycle }) => lifecycle !== 'ready') === true;
   const isEmpty = service && !isSecret && !isExplained && !(isBuilding && !box) && !hasEndpoints(world, service);
   const plain = pillOf(context, stop.target);
   const pill = isEmpty ? noted(plain.part, failing(words.without('endpoints'))) : plain;

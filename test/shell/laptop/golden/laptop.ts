@@ -23,7 +23,7 @@ const SPEC: ClusterSpec = {
 const PRELUDE = readFileSync(new URL('./prelude.sh', import.meta.url), 'utf8');
 
 /** @returns the shell of the laptop, a minute after the cluster was created */
-export async function openStage(): Promise<Shell> {
+export async function openLaptop(): Promise<Shell> {
   const world = createWorld(SPEC, 1);
   world.advance(60_000_000);
   const shell = createShell(createGateway(world));
