@@ -2,11 +2,10 @@
 import { chmodSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { hasKubernetesCases, WITHOUT_CASES } from './kubernetes-cases.ts';
+import { reportSkippedCases } from './kubernetes-cases.ts';
 import { missingTools } from './tools.ts';
 
 export function setup(): () => void {
-  if (!hasKubernetesCases) console.warn(WITHOUT_CASES);
   if (process.env['K8SD_REQUIRE_TOOLS']) {
     const missing = missingTools();
     if (missing.length > 0)
@@ -23,5 +22,8 @@ export function setup(): () => void {
   process.env['K8SD_TRUST_DIST'] = '1';
   // The tests reach only their own servers, and Node would read these certificates at each of several hundred starts.
   delete process.env['NODE_EXTRA_CA_CERTS'];
-  return () => rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
+  return () => {
+    reportSkippedCases();
+    rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
+  };
 }
