@@ -39,7 +39,14 @@ export function readDocs(): DocsSources {
   const docs = readdirSync(join(programFolder, '../docs'), { recursive: true, encoding: 'utf8' })
     .map((name) => `docs/${name.replaceAll('\\', '/')}`)
     .sort();
-  const texts = [...Object.values(readmes), 'CHANGELOG.md', 'CONTRIBUTING.md', 'test/README.md', ...docs];
+  const texts = [
+    ...Object.values(readmes),
+    'CHANGELOG.md',
+    'CONTRIBUTING.md',
+    'SECURITY.md',
+    'test/README.md',
+    ...docs,
+  ];
   return {
     texts: new Map(texts.filter((source) => source.endsWith('.md')).map((source) => [source, String(read(source))])),
     images: new Map(docs.filter((source) => /\.(png|svg)$/.test(source)).map((source) => [source, read(source)])),
