@@ -59,6 +59,11 @@ test('only the first mention of a new term outside code can be tapped', () => {
   ]);
 });
 
+test('a heading that a page of the docs repeats gets an anchor of its own each time', () => {
+  const page = richOf('### Fixed\n### New\n### Fixed\n### Fixed', { resolve: () => undefined });
+  expect(page).toMatchObject(['fixed', 'new', 'fixed-1', 'fixed-2'].map((id) => ({ attributes: { id } })));
+});
+
 test('a lesson cannot bring HTML, images or scripts', () => {
   const rich = richOf('a <none> &amp; ![b](https://example.org/b.png) [c](javascript:d) `&lt;`');
   expect(textOf(rich)).toBe('a <none> & b c &lt;');

@@ -25,7 +25,20 @@ export interface DocsOptions {
 
 export function richOf(markdown: string, docs?: DocsOptions): Rich[] {
   const tree = treeOf(blockTokensOf(plainText(markdown)), docs);
-  return docs ? tree : tree.map((node) => withUses(node, markdown));
+  return docs ? withUniqueIds(tree) : tree.map((node) => withUses(node, markdown));
+}
+
+/** Numbers the anchors of repeated headings as GitHub does: `fixed`, `fixed-1`, `fixed-2`. */
+function withUniqueIds(nodes: readonly Rich[]): Rich[] {
+  const counts = new Map<number | string, number>();
+  return nodes.map((node) => {
+    if (typeof node === 'string' || 'command' in node) return node;
+    const id = node.attributes?.['id'];
+    if (id === undefined) return node;
+    const count = counts.get(id) ?? 0;
+    counts.set(id, count + 1);
+    return count === 0 ? node : { ...node, attributes: { ...node.attributes, id: `${id}-${count}` } };
+  });
 }
 
 /** Inline text has none, because it may be the label of a button; nor has the label of a link. */
