@@ -105,7 +105,7 @@ export const PORTABLE: readonly Folder[] = [
       'cluster/save',
     ],
   },
-  { path: 'shell/boot', content: 'provides a booted cluster: from an image, or by booting it', imports: READER },
+  { path: 'shell/boot', content: 'provides a booted cluster: from a snapshot, or by booting it', imports: READER },
   { path: 'lessons', content: 'schema, goals, hints, `verify`, the exam', imports: [...READER, 'k8s/kubectl'] },
   {
     path: 'ui/tutor',

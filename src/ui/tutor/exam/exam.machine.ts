@@ -107,7 +107,7 @@ export const examMachine = exam.createMachine({
       },
     },
     preparing: {
-      description: 'The tasks are drawn.',
+      description: 'The tasks are chosen at random.',
       entry: 'drawTasks',
       on: {
         'exam.prepared': { target: 'working', actions: ['takeTasks', 'turnToFirstPage'] },

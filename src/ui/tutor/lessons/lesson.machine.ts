@@ -123,7 +123,7 @@ const lesson = setup({
 
 const step = lesson.createStateConfig({
   description:
-    'The open step. After an event that its state does not name, the lesson looks again for the next thing to do.',
+    'The open step. After an event that its state does not handle, the lesson chooses the next thing to do again.',
   initial: 'looking',
   on: {
     'step.opened': '.looking',
@@ -168,7 +168,7 @@ const step = lesson.createStateConfig({
       on: { 'answer.chosen': [{ guard: 'isFinished', target: 'finished' }, { target: 'read' }] },
     },
     read: {
-      description: 'The step is read, and its question is answered.',
+      description: 'The learner has read the step, and has answered its question if it has one.',
       on: { 'enter.pressed': { actions: 'openNextStep' } },
     },
     task: {

@@ -18,7 +18,7 @@ const returnTo = (target: string) =>
   ({ guard: 'isUncovered', target, actions: ['closeViews', remark('cameBack')] }) as const;
 
 const travelling = talkSetup.createStateConfig({
-  description: 'The cluster and the shell return to the moment of a beat. Beats that were never played run unseen.',
+  description: 'The cluster and the shell return to the moment of a beat. Skipped beats run without being shown.',
   tags: 'offstage',
   initial: 'toBeginning',
   on: {
@@ -65,13 +65,14 @@ const performing = talkSetup.createStateConfig({
       on: { 'forward.pressed': [{ guard: 'isCovered' }, { guard: 'isShellBusy', actions: 'stopCommand' }] },
     },
     unseen: {
-      description: 'A command runs offstage, so the speaker cannot take over.',
+      description: 'A hidden command runs, so the speaker cannot take over.',
       tags: 'offstage',
       on: { 'speaker.interrupted': { actions: 'sayBusy' } },
     },
     waiting: { description: "Time runs until the step's goals are met." },
     holding: {
-      description: 'Nothing is missing: the result has its headline and verdict, and the audience has time to look.',
+      description:
+        'The goals are met. The result is shown with its headline and verdict, and the audience has time to look.',
       entry: 'showResult',
       on: { 'forward.pressed': { guard: 'isUncovered', target: 'skipping', actions: 'hurry' } },
     },
@@ -211,7 +212,7 @@ const cover = talkSetup.createStateConfig({
     },
     none: { description: 'The audience sees the beat.' },
     black: {
-      description: 'The audience looks at the speaker, or skipped beats run.',
+      description: 'The screen is black, because the speaker has blanked it or because skipped beats are running.',
       on: { 'blank.pressed': 'none' },
     },
     invitation: {
