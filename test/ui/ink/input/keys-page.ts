@@ -51,12 +51,12 @@ const spanishPlaces: Record<Place, string> = {
 };
 
 const en = {
-  top: '# Words and keys\n\n*[En español](KEYS.es.md)*\n\nIn a lesson, the cursor is always in the prompt. Enter, a digit and the words below do everything; the keys are short cuts.',
+  top: '# Words and keys\n\n*[En español](KEYS.es.md)*\n\nThis page lists everything that you can type or press in the tutor. In a lesson you need only Enter, the digits and the words below. The other keys are short cuts.',
   basics: '## Enter and digits',
   words:
-    '## Words\n\nType a word at the prompt and press Enter; Tab completes it. The Spanish words always work too. A word may follow a command: `sleep 20; goal`.\nInside a program such as `psql`, every line belongs to that program. `help commands` lists the commands of the shell.',
+    '## Words\n\nA word is a command for the tutor itself. Type it at the prompt and press Enter; Tab completes it. The Spanish words always work too. A word may follow a shell command, as in `sleep 20; goal`.\nWords do not work inside a program such as `psql`, because that program gets every line. `help commands` lists the commands of the shell.\n\nThe last column names the modes in which a word works. [Using it](USAGE.md) explains these modes, and terms such as scene, stage and trial.',
   mouse:
-    '## Mouse\n\nA click runs a printed command, answers a question, opens the X-ray of a component, and chooses a row, a tab or an entry of the footer. The wheel scrolls.\nTo select text, hold Shift (Option or Fn on a Mac), or type `mouse`.',
+    '## Mouse\n\nClick a command in the text to run it, an option to answer a question, or a component to look inside it. You can also click a row of a list, a tab, or a key in the bottom row. The wheel scrolls.\nTo select text, hold Shift (Option or Fn on a Mac), or type `mouse`.',
   editor: `## The editor
 
 \`kubectl edit\`, \`systemctl edit\` and \`nano FILE\` open the tutor's editor. Its keys are nano's:
@@ -69,31 +69,41 @@ const en = {
 | Ctrl-K Ctrl-U | cut a line, paste it |
 | Ctrl-Z Ctrl-R | undo, redo |
 
-Saving writes the file at once, and saves the unfinished lesson or the sandbox with it. If the machine refuses the file, the title says why and the editor stays open.
-\`kubectl edit\` and \`systemctl edit\` apply their file when you leave; if the tutor ends before that, the file stays in the machine's \`/tmp\`.
+Saving writes the file at once, and also saves your unfinished lesson or the sandbox. If the file cannot be written, the editor's title says why, and the editor stays open.
+\`kubectl edit\` and \`systemctl edit\` apply your changes when you leave the editor. If the tutor ends before that, the saved file stays in \`/tmp\` of the simulated machine.
 The web page has [another editor](WEB.md#the-editor), with other keys.
 
-\`vi\` and a set \`$EDITOR\` open your own editor on a copy, which the machine gets when that editor ends. After \`kill -9\` of the tutor, the copy stays in a folder \`edit-…\`
-beside the progress file.`,
+\`vi\` opens an editor of your real computer instead. So does \`kubectl edit\` if you have set \`KUBE_EDITOR\` or \`EDITOR\`. That editor works on a temporary copy of the file, which goes back into the simulation when you close the editor.
+If the tutor is killed with \`kill -9\` meanwhile, you find the copy in a folder \`edit-…\` beside the progress file.`,
   taken:
-    "On a Mac, Alt is Option, which Terminal uses to type characters: type `copy` and `filter` instead.\nVS Code's terminal keeps F1, F5, Ctrl-P and Ctrl-Q for itself: use `help`, `hint`, ↑ and `quit`.",
+    "On a Mac, Terminal uses the Option (Alt) key to type special characters, so type `copy` and `filter` instead.\nVS Code's terminal keeps F1, F5, Ctrl-P and Ctrl-Q for itself, so use `help`, `hint`, ↑ and `quit` there.",
   pager:
-    '`less`, `more` and PgUp open the [pager](TERMINAL.md#long-output). A number before a key is a count, as in `40g`. While a command still writes, Ctrl-C stops it and the pager stays.',
-  views:
-    '## Lists and views\n\n`map` and `xray` keep the prompt, so letters always go to the shell; Esc returns. The X-ray gets its keys while the line is empty.\nThere, ↑ recalls the last command unless it follows another key of the X-ray, and Enter opens a link only after you have selected one.',
-  talks: '## Talks',
-  exam: '## Practice exam',
+    '`less`, `more` and PgUp open the [pager](TERMINAL.md#long-output). You can type a number before a key: `40g` goes to line 40. If the command is still running, Ctrl-C stops it and leaves the pager open.',
+  views: {
+    home: '## First screen and lists\n\nThe first screen and the lists of lessons have no prompt, so each letter acts at once. `x` breaks only the demonstration cluster of the first screen, and `L` turns on large print for a projector.',
+    skills:
+      '## Skills\n\n`skills` shows your [skills](USAGE.md#practice-and-skills), grouped by area. Select one to practise it.',
+    xray: '## X-ray\n\n`xray` [looks inside a component](USAGE.md#look-inside-a-component). The prompt stays below it, so letters go to the shell, and these keys work only while the line is empty.\n↑ recalls your last command, unless you have just pressed another of these keys. Enter opens a link only after you have selected one.',
+    trace:
+      '## Trace\n\n`trace` lists the messages between the components. With its keys you can also stop the simulated time, advance it by one event, or change its speed.',
+    timeline:
+      '## Timeline\n\n`timeline` lets you look at an earlier moment of the cluster. A mark is a notable event, such as a command of yours or a pod that fails.\n`d` shows what has changed since the selected moment. `g` makes the cluster continue from that moment, and `B` returns to the history that you left.',
+    shared: '## Menus, searches and other views',
+  },
+  talks:
+    '## Talks\n\nThese keys work while you [present a lesson](USAGE.md#give-the-talk). A beat is what one press of Space shows, such as a slide or a command.',
+  exam: '## Practice exam\n\nThese keys work before, during and after a [practice exam](USAGE.md#the-practice-exam). Flag a task to remind yourself to come back to it.',
   head: { key: 'Key', word: 'Word', effect: 'What it does', where: 'Where' },
   placeName: (place: Place) => englishPlaces[place] ?? place,
 };
 
 const es: typeof en = {
-  top: '# Palabras y teclas\n\n*[In English](KEYS.md)*\n\nEn una lección, el cursor siempre está en la línea de comandos. Con Enter, un dígito y las palabras de abajo se hace todo; las teclas son atajos.',
+  top: '# Palabras y teclas\n\n*[In English](KEYS.md)*\n\nEsta página reúne todo lo que puedes escribir o pulsar en el tutor. En una lección te bastan Enter, los dígitos y las palabras de abajo. Las demás teclas son atajos.',
   basics: '## Enter y dígitos',
   words:
-    '## Palabras\n\nEscribe una palabra, con o sin tilde, y pulsa Enter; Tab la completa. Las palabras en inglés también funcionan siempre. Una palabra puede ir tras un comando: `sleep 20; objetivo`.\nDentro de un programa como `psql`, cada línea es para ese programa. `help commands` lista los comandos de la shell.',
+    '## Palabras\n\nUna palabra es una orden para el propio tutor. Escríbela, con o sin tilde, y pulsa Enter; Tab la completa. Las palabras en inglés también funcionan siempre. Una palabra puede ir tras un comando de la shell, como en `sleep 20; objetivo`.\nLas palabras no funcionan dentro de un programa como `psql`, porque ese programa recibe todas las líneas. `help commands` lista los comandos de la shell.\n\nLa última columna dice en qué modos funciona cada palabra. [Cómo se usa](USAGE.es.md) explica esos modos, y términos como escena, etapa y prueba.',
   mouse:
-    '## Ratón\n\nUn clic ejecuta un comando del texto, responde a una pregunta, abre la radiografía de un componente y elige una fila, una pestaña o una entrada del pie. La rueda desplaza.\nPara seleccionar texto, mantén pulsado Shift (Option o Fn en un Mac) o escribe `ratón`.',
+    '## Ratón\n\nHaz clic en un comando del texto para ejecutarlo, en una opción para responder a una pregunta, o en un componente para mirar dentro. También puedes hacer clic en una fila de una lista, en una pestaña o en una tecla de la última fila. La rueda desplaza.\nPara seleccionar texto, mantén pulsado Shift (Option o Fn en un Mac) o escribe `ratón`.',
   editor: `## El editor
 
 \`kubectl edit\`, \`systemctl edit\` y \`nano FILE\` abren el editor del tutor. Sus teclas son las de nano:
@@ -106,20 +116,30 @@ const es: typeof en = {
 | Ctrl-K Ctrl-U | cortar una línea, pegarla |
 | Ctrl-Z Ctrl-R | deshacer, rehacer |
 
-Al guardar, el archivo se escribe enseguida, y con él se guarda la lección sin terminar o el modo libre. Si la máquina rechaza el archivo, el título dice por qué y el editor sigue abierto.
-\`kubectl edit\` y \`systemctl edit\` aplican su archivo cuando sales; si el tutor termina antes, el archivo queda en el \`/tmp\` de la máquina.
+Al guardar, el archivo se escribe enseguida, y también se guarda tu lección sin terminar o el modo libre. Si el archivo no se puede escribir, el título del editor dice por qué, y el editor sigue abierto.
+\`kubectl edit\` y \`systemctl edit\` aplican tus cambios cuando sales del editor. Si el tutor termina antes, el archivo guardado queda en el \`/tmp\` de la máquina simulada.
 La página web tiene [otro editor](WEB.md#the-editor), con otras teclas.
 
-Con \`vi\`, o si defines \`$EDITOR\`, tu propio editor abre una copia, que la máquina recibe cuando ese editor termina. Tras un \`kill -9\` del tutor, la copia queda en una carpeta \`edit-…\`
-junto al archivo de progreso.`,
+\`vi\` abre en cambio un editor de tu equipo real. Lo mismo hace \`kubectl edit\` si definiste \`KUBE_EDITOR\` o \`EDITOR\`. Ese editor trabaja con una copia temporal del archivo, que vuelve a la simulación cuando lo cierras.
+Si mientras tanto el tutor muere por un \`kill -9\`, encontrarás la copia en una carpeta \`edit-…\` junto al archivo de progreso.`,
   taken:
-    'En un Mac, Alt es Option, con la que Terminal escribe caracteres: escribe `copiar` y `filtrar` en su lugar.\nLa terminal de VS Code se queda con F1, F5, Ctrl-P y Ctrl-Q: usa `ayuda`, `pista`, ↑ y `salir`.',
+    'En un Mac, Terminal usa la tecla Option (Alt) para escribir caracteres especiales, así que escribe `copiar` y `filtrar` en su lugar.\nLa terminal de VS Code se queda con F1, F5, Ctrl-P y Ctrl-Q, así que allí usa `ayuda`, `pista`, ↑ y `salir`.',
   pager:
-    '`less`, `more` y RePág abren el [paginador](TERMINAL.es.md#salidas-largas). Un número antes de una tecla es una cantidad, como en `40g`. Mientras un comando escribe, Ctrl-C lo detiene y el paginador sigue abierto.',
-  views:
-    '## Listas y vistas\n\n`mapa` y `radiografía` conservan la línea de comandos, así que las letras siempre van a la shell; Esc vuelve. La radiografía recibe sus teclas mientras la línea está vacía.\nAllí, ↑ recupera el último comando salvo que siga a otra tecla de la radiografía, y Enter abre un enlace solo si lo has seleccionado.',
-  talks: '## Charlas',
-  exam: '## Examen de práctica',
+    '`less`, `more` y RePág abren el [paginador](TERMINAL.es.md#salidas-largas). Puedes escribir un número antes de una tecla: `40g` va a la línea 40. Si el comando sigue en marcha, Ctrl-C lo detiene y deja abierto el paginador.',
+  views: {
+    home: '## Primera pantalla y listas\n\nLa primera pantalla y las listas de lecciones no tienen línea de comandos, así que cada letra actúa al instante. `x` solo rompe el clúster de demostración de la primera pantalla, y `L` activa la letra grande para un proyector.',
+    skills:
+      '## Habilidades\n\n`habilidades` muestra tus [habilidades](USAGE.es.md#práctica-y-habilidades), agrupadas por área. Selecciona una para practicarla.',
+    xray: '## Radiografía\n\n`radiografía` [mira dentro de un componente](USAGE.es.md#mira-dentro-de-un-componente). La línea de comandos sigue debajo, así que las letras van a la shell, y estas teclas solo funcionan mientras la línea está vacía.\n↑ recupera tu último comando, salvo que acabes de pulsar otra de estas teclas. Enter solo abre un enlace si antes lo seleccionaste.',
+    trace:
+      '## Traza\n\n`traza` lista los mensajes entre los componentes. Con sus teclas también puedes parar el tiempo simulado, avanzarlo un evento o cambiar su velocidad.',
+    timeline:
+      '## Cronología\n\n`cronología` te deja mirar un momento anterior del clúster. Una marca es un suceso destacado, como un comando tuyo o un pod que falla.\n`d` muestra qué cambió desde el momento seleccionado. `g` hace que el clúster siga desde ese momento, y `B` vuelve a la historia que dejaste.',
+    shared: '## Menús, búsquedas y otras vistas',
+  },
+  talks:
+    '## Charlas\n\nEstas teclas funcionan mientras [presentas una lección](USAGE.es.md#da-la-charla). Cada vez que avanzas aparece una cosa, como una diapositiva o un comando.',
+  exam: '## Examen de práctica\n\nEstas teclas funcionan antes, durante y después de un [examen de práctica](USAGE.es.md#el-examen-de-práctica). Marca una tarea para acordarte de volver a ella.',
   head: { key: 'Tecla', word: 'Palabra', effect: 'Qué hace', where: 'Dónde' },
   placeName: (place) => spanishPlaces[place],
 };
@@ -127,6 +147,9 @@ junto al archivo de progreso.`,
 const WITH_PROMPT = ['lesson', 'project', 'sandbox', 'talk', 'exam'] as const;
 const AT_PROMPT: readonly KeyContext[] = ['prompt', 'anywhere'];
 const IN_TALK: readonly KeyContext[] = ['presented', 'talkParts', 'improvising'];
+const AT_HOME: readonly KeyContext[] = ['welcome', 'list'];
+/** Each has a section of its own. */
+const VIEWS = ['skills', 'xray', 'trace', 'timeline'] as const;
 const IN_EXAM: readonly KeyContext[] = ['examStart', 'exam', 'examResult'];
 
 export function keysPage(language: Language): string {
@@ -140,10 +163,10 @@ export function keysPage(language: Language): string {
       .map(page.placeName)
       .join(', '),
   ]);
-  const keyTable = (isListed: (place: KeyContext) => boolean) => {
+  const keyTable = (isListed: (places: readonly KeyContext[]) => boolean) => {
     // The keymap repeats a key whose rank in the footer differs by screen. The page has one row for it.
     const placesByRow = new Map<string, readonly KeyContext[]>();
-    for (const { keys, label, places, shown } of keymap.filter(({ places }) => isListed(places[0]!))) {
+    for (const { keys, label, places, shown } of keymap.filter(({ places }) => isListed(places))) {
       const row = `${shown.includes('–') ? shown : named(keys)} | ${text.keys[label]}`;
       placesByRow.set(row, [...(placesByRow.get(row) ?? []), ...places]);
     }
@@ -152,6 +175,11 @@ export function keysPage(language: Language): string {
       [...placesByRow].map(([row, places]) => [row, places.map(page.placeName).join(', ')]),
     );
   };
+  const keysOf = (place: KeyContext) =>
+    table(
+      [key, effect],
+      keymap.filter(({ places }) => places.includes(place)).map(({ keys, label }) => [named(keys), text.keys[label]]),
+    );
   return [
     page.top,
     page.basics,
@@ -160,25 +188,31 @@ export function keysPage(language: Language): string {
     table([word, effect, where], wordRows),
     page.mouse,
     `## ${text.places.prompt}`,
-    keyTable((place) => AT_PROMPT.includes(place)),
+    keyTable(([place]) => AT_PROMPT.includes(place!)),
     page.taken,
     `## ${text.help.editor}`,
     table([key, effect], text.editorKeys),
     page.editor,
     `## ${text.places.pager}`,
     page.pager,
-    table(
-      [key, effect],
-      keymap.filter(({ places }) => places.includes('pager')).map(({ keys, label }) => [named(keys), text.keys[label]]),
-    ),
-    page.views,
-    keyTable((place) => !['pager', ...AT_PROMPT, ...IN_TALK, ...IN_EXAM].includes(place)),
+    keysOf('pager'),
+    page.views.home,
+    keyTable((places) => AT_HOME.includes(places[0]!) && !isShared(places)),
+    ...VIEWS.flatMap((view) => [page.views[view], keysOf(view)]),
+    page.views.shared,
+    keyTable(isShared),
     page.talks,
-    keyTable((place) => IN_TALK.includes(place)),
+    keyTable(([place]) => IN_TALK.includes(place!)),
     page.exam,
-    keyTable((place) => IN_EXAM.includes(place)),
+    keyTable(([place]) => IN_EXAM.includes(place!)),
     '<!-- `npm run generate` writes this page, with `test/ui/ink/input/keys-page.ts`. -->\n',
   ].join('\n\n');
+}
+
+/** Whether the other sections do not list a key for all of its places. */
+function isShared(places: readonly KeyContext[]): boolean {
+  if (['pager', ...AT_PROMPT, ...IN_TALK, ...IN_EXAM].includes(places[0]!)) return false;
+  return places.some((place) => ![...AT_HOME, ...VIEWS].includes(place));
 }
 
 function named(keys: readonly string[]): string {
