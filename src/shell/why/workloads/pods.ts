@@ -389,7 +389,9 @@ export function whyCrashed(context: Investigation, pod: Pod): Finding | undefine
   // An API server waits that long for etcd before it gives up.
   const steadyMs = pod.metadata.labels?.['tier'] === 'control-plane' ? 2 * STEADY_RUN_MS : STEADY_RUN_MS;
   const crashed = pod.status?.containerStatuses?.find(({ name, restartCount = 0, lastState }) => {
-    const { exitCode = 0, startedAt, finishedAt } = lastState?.terminated ?? {};
+    const { exitCode = 0, startedAt, finishedAt, reason } = lastState?.terminated ?? {};
+    // A container that ended with its machine has not crashed.
+    if (reason === 'Unknown') return false;
     if (exitCode === 0 || !((parseTime(finishedAt) ?? Number.NaN) - (parseTime(startedAt) ?? Number.NaN) >= steadyMs))
       return false;
     const lines = linesOf(context, pod, `${name}/${restartCount - 1}`);
