@@ -24,7 +24,7 @@ export function awaitedAt({ goals, steps, weak }: Lesson, index: number): Awaite
   return { goals: { ...Object.fromEntries(own), ...waitForOf(step ?? {}).goals }, weak };
 }
 
-/** @returns what is missing, in English; undefined if all of it holds now */
+/** @returns the part of the awaited state that is missing, in English; undefined if that state is reached */
 export async function missingOf(world: World, state: AwaitedState): Promise<string | undefined> {
   for (const id of Object.keys(state.goals)) {
     const finding = await checkGoal(state, id, (predicate) => check(world, predicate));

@@ -45,7 +45,7 @@ export function nextHint({ hints = [] }: Work, situation: Situation): Hint | und
 
 /** The finding of an open goal at the time when the learner asked for a hint. */
 export interface FindingHint {
-  /** Its key among the hints given. */
+  /** The key of this hint among the hints that were given. */
   readonly say: string;
   readonly goal: string;
   readonly finding: LocalizedText;

@@ -20,7 +20,7 @@ export interface LessonPlay {
   answer(option: string): void;
   /** Shows the next hint for the current situation; false if it is too early or none is left. */
   hint(): boolean;
-  /** Of an incident: call it before `hint`. It examines the cluster, and makes the hint from that. */
+  /** Only in an incident. Examines the cluster to make the next hint, so call it before `hint`. */
   prepareHint?(): Promise<void>;
   /** Keys of the hints shown so far that are about something still broken. */
   currentHints(): readonly string[];
@@ -64,7 +64,7 @@ export interface LessonPlay {
   isSolved(): boolean;
   /** True on the last page with no open goal. */
   isFinished(): boolean;
-  /** Of an incident: the links to its causes that the learner has seen; once it is solved, the result to share. */
+  /** Only in an incident: the links to its causes that the learner has seen; once it is solved, the result to share. */
   linksFound?(): readonly number[];
   resultLine?(language: LessonLanguage): string | undefined;
 }

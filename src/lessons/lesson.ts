@@ -47,18 +47,18 @@ export interface Lesson extends Task {
   readonly marks?: readonly Mark[] | undefined;
   /** A pod whose log has a line for each request that it sends, or `laptop` in an incident; the screen shows them as a strip. */
   readonly requests?: string | undefined;
-  /** Of an exercise: the drawn values that its text does not give. No goal says them. */
+  /** Only in an exercise: the random values that its text does not give. No goal may show them. */
   readonly unstated?: readonly string[];
   /** Recent changes, as an on-call engineer would be told. */
   readonly changeLog?: readonly LocalizedText[];
-  /** Of an incident: the mark of the catalogue that it was drawn from. */
+  /** Only in an incident: identifies the catalogue from which it was drawn. */
   readonly catalogueMark?: string | undefined;
   readonly steps: readonly Step[];
   /** Present if its steps are the stages of a project. */
   readonly project?: Project | undefined;
   /** The folder from which a written lesson was loaded. */
   readonly folder?: string;
-  /** It comes from a folder that the user named. */
+  /** The lesson comes from a folder that the user named. */
   readonly isFromPack?: boolean;
   readonly texts: Readonly<Record<LessonLanguage, LessonText>>;
 }
@@ -82,7 +82,7 @@ export interface WrittenLesson extends Lesson {
   readonly weak: readonly WeakFix[];
   readonly decoys: readonly Fix[];
   readonly changeLog: readonly LocalizedText[];
-  /** What the story leaves broken after the first solution, as `why` names it: `service/orders`, `cp-2`. */
+  /** The things that stay broken after the first solution, as `why` names them: `service/orders`, `cp-2`. */
   readonly staysBroken?: readonly string[] | undefined;
   readonly presenter: PresenterSettings;
   readonly texts: Readonly<Record<LessonLanguage, WrittenText>>;
@@ -245,7 +245,7 @@ export function joinLesson(
 }
 
 /** The texts of a lesson in one language. */
-/** What stays in view of an incident's ticket while the learner works. */
+/** The part of an incident's ticket that stays on the screen while the learner works. */
 export interface Ticket {
   /** `Incident 4711` */
   readonly title: string;
@@ -277,7 +277,7 @@ export interface LessonText {
   readonly weak?: Readonly<Record<string, string>>;
   /** Speaker notes by step id. */
   readonly notes?: Readonly<Record<string, string>>;
-  /** What a presenter shows until the result of a step is there, by step id. */
+  /** The text that a talk shows until the result of a step is there, by step id. */
   readonly before?: Readonly<Record<string, string>>;
 }
 

@@ -35,7 +35,7 @@ export function stepAfterEdit(index: number, before: readonly string[] | undefin
   if (same >= 0) return same;
   const known = before.slice(0, index).findLastIndex((id) => after.includes(id));
   const from = after.indexOf(before[known] ?? '') + 1;
-  // Its predecessor may have moved to after the steps that were still to come.
+  // The edit may have moved the previous step behind the steps that were still to come.
   const coming = after.indexOf(before.slice(index).find((id) => after.includes(id)) ?? '');
   if (coming >= 0 && coming < from) return coming;
   // Steps that were renamed together keep their order.

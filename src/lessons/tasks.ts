@@ -22,12 +22,12 @@ export interface LessonTask extends Assignment {
   readonly marks: readonly Mark[];
   /** The steps between the previous task and `step`. */
   readonly leadIn: readonly number[];
-  /** Its goals count once the learner has reached this step. */
+  /** The task's goals count once the learner has reached this step. */
   readonly openFrom: number;
   /** The last step that offers its help, unless the learner has skipped it. */
   readonly openTo: number;
   /**
-   * Its solution continues from the commands of the texts and from the earlier solutions, so all of them run, in order and in one shell.
+   * The task's solution builds on the commands of the texts and from the earlier solutions, so all of them run, in order and in one shell.
    * Otherwise it can be solved in the cluster as the lesson opens it.
    */
   readonly needsEarlierSteps: boolean;
@@ -138,7 +138,7 @@ export function taskAhead(lesson: Lesson, index: number): LessonTask | undefined
   return tasksOf(lesson).find(({ openTo }) => index <= openTo);
 }
 
-/** @returns the task that this step belongs to: the one ahead, or else the last */
+/** @returns the task that this step belongs to: the next task, or else the last task */
 export function taskFor(lesson: Lesson, index: number): LessonTask {
   return taskAhead(lesson, index) ?? lastTask(lesson);
 }

@@ -53,7 +53,7 @@ function compareFields(seen: unknown, pattern: JsonObject, place: Place): Mismat
   });
 }
 
-/** If no item matches, describes the one that was probably meant: the only one, or the one with most of the wanted fields. */
+/** If no item matches, describes the item that was probably meant: the only item, or the item with most of the wanted fields. */
 function compareItems(items: readonly unknown[], wanted: unknown, place: Place): Mismatch | undefined {
   if (items.some((item) => !compare(item, wanted, place))) return undefined;
   const fields = isRecord(wanted) ? Object.entries(wanted).filter(([name]) => !OPERATORS.includes(name)) : [];

@@ -2,7 +2,7 @@
 import { fail, type ShellCommand } from '../../shell/laptop/command.ts';
 import { incidentWords } from './words.ts';
 
-/** They lead back to before the causes. */
+/** These commands could take the cluster back to before the causes. */
 export const TIME_TRAVEL = ['rewind', 'fork'];
 /** For programs. A learner may use these, which counts as help. */
 export const ALL_AIDS = [...TIME_TRAVEL, 'why', 'explain', 'trace', 'fault'];

@@ -91,8 +91,9 @@ function causesAmong(candidates: readonly Cause[], count: number): Cause[] {
 }
 
 /**
- * Beside an outage that develops and its companions, only another possible companion is suspected; else their lines would nearly always be guilty.
- * Its subject is never touched, because a cure may leave other limits or probes behind.
+ * Whether the change log may show `other` in its harmless form. If a developing outage comes with further causes, `other` must be able to come with it too.
+ * Otherwise the log lines of such causes would nearly always be the guilty lines.
+ * The subject of a developing outage is never touched, because a cure may leave other limits or probes behind.
  */
 function couldBeSuspected(other: Cause, causes: readonly Cause[]): boolean {
   if (causes.some(({ id }) => id === other.id)) return false;
@@ -109,12 +110,12 @@ export function draftOfCause({ systems }: Catalogue, cause: Cause, seed: number)
   return causes && storyOf(system, { causes }, chanceOf(seed, cause.id));
 }
 
-/** A draft with only this one of its causes. */
+/** The same system with only this cause. */
 export function aloneIn({ system }: Draft, cause: Cause): Draft {
   return storyOf(system, { causes: [cause] }, chanceOf(1, cause.id));
 }
 
-/** A draft without a cause, in which this one of its causes has its harmless form. */
+/** The same system without a fault: this cause appears in its harmless form. */
 export function acquittedIn({ system }: Draft, cause: Cause): Draft {
   return storyOf(system, { causes: [], acquitted: [cause] }, chanceOf(1, cause.id));
 }

@@ -78,7 +78,7 @@ export interface Entry {
 /** `en` and `es` say what was wrong, in Markdown. Saved incidents contain its fields, so they keep the names of release 1.1.0. */
 export interface Cause extends Entry, LocalizedText {
   readonly area: Area;
-  /** Its line in the change log, if somebody made a change. A drawn cause has it only if the log shows it. */
+  /** The cause's line in the change log, if somebody made a change. A drawn cause has this line only if the log shows it. */
   readonly log?: LocalizedText | undefined;
   /** A script that does what that line says, and harms and restarts nothing; or whether `breaks` and the cure make such a change. */
   readonly harmless?: string | boolean | undefined;
@@ -116,13 +116,13 @@ export interface Cause extends Entry, LocalizedText {
 /** How an outage begins in which nobody typed anything wrong. It comes after all changes and the release. */
 export interface Onset {
   readonly run: string;
-  /** It comes after `run`, and stays. `rate` is in requests per second, and is reached from half of it. */
+  /** Extra load that begins after `run` and stays. It starts at half of `rate`, in requests per second, and rises to `rate`. */
   readonly crowd?: { readonly rate: number; readonly riseSeconds: number } | undefined;
   /** How long the cluster runs until the learner is called. */
   readonly waitSeconds: number;
 }
 
-/** What the monitoring watches. `en` and `es` are its sentence, in which `{value}` stands for the measurement. */
+/** A measurement that the monitoring watches. `en` and `es` are its sentence, in which `{value}` stands for the measurement. */
 export interface Alert extends LocalizedText {
   /** `NodeFilesystemSpaceFillingUp` */
   readonly name: string;
@@ -131,7 +131,7 @@ export interface Alert extends LocalizedText {
   readonly above: number;
 }
 
-/** Its sentence has the value. */
+/** An alert whose sentence has the measured value filled in. */
 export interface FiringAlert extends Alert {
   readonly value: number;
   /** The address of the Prometheus in which it fires. Without one, it comes from monitoring outside the cluster. */
@@ -139,7 +139,7 @@ export interface FiringAlert extends Alert {
 }
 
 export interface InnocentChange extends Entry {
-  /** Its line in the change log. */
+  /** The line that the change log shows for this change. */
   readonly log: LocalizedText;
   readonly run: string;
   /** The object, and the part of it that a repair must keep. */
@@ -155,7 +155,7 @@ export interface Draft {
   readonly causes: readonly Cause[];
   readonly innocent: readonly InnocentChange[];
   readonly changes: readonly StoryChange[];
-  /** Of the catalogue from which a seed drew it. An incident saved by release 1.1.0 has none. */
+  /** Identifies the catalogue from which the draft was drawn. An incident saved by release 1.1.0 has none. */
   readonly catalogueMark?: string | undefined;
 }
 
@@ -171,7 +171,7 @@ export type VisitorsSymptom =
 
 export interface Symptom {
   readonly kind: VisitorsSymptom | 'slow' | 'sometimes' | 'write' | 'open' | 'kubectl' | 'release' | 'alert';
-  /** It is the ticket. The kind is `alert` if nobody notices anything else yet. */
+  /** The alert that becomes the ticket. The kind is `alert` if nobody notices anything else yet. */
   readonly alert?: FiringAlert | undefined;
   /** The first journey that fails, or the fence that is open. */
   readonly of?: LocalizedText | undefined;

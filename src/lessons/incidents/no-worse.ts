@@ -13,7 +13,7 @@ import { formerKeys } from './judge/successors.ts';
 import { startOf } from './system-world.ts';
 
 interface Story {
-  /** Those that the cluster has when the learner is called. */
+  /** The guards that the cluster has when the learner is called. */
   readonly guards: readonly Trait[];
   readonly cured: readonly Trait[];
 }
@@ -23,8 +23,8 @@ const healthyTraits = new WeakMap<Draft['system'], readonly Trait[]>();
 const stories = new WeakMap<Draft['changes'], Story>();
 
 /**
- * Whatever the cure does is right, and so is a kind that a cause declares right. The world does not change.
- * @returns what would happen because of the first short cut, and why; undefined if there is none
+ * A change that the cure makes too is allowed, and so is a kind of harm that a cause declares `right`. The world does not change.
+ * @returns a sentence about the consequence of the first short cut, with its reason; undefined if there is none
  */
 export async function judgeShortCuts(world: World, draft: Draft, files?: Files): Promise<LocalizedText | undefined> {
   const stopped = stoppedWork(
@@ -57,7 +57,7 @@ async function healthyOf(draft: Draft, files?: Files): Promise<readonly Trait[]>
   return traits;
 }
 
-/** It takes a second or more, so it is asked only about a cluster that looks worse than the healthy one. */
+/** Takes a second or more, so it is called only for a cluster that looks worse than the healthy one. */
 async function storyOf(draft: Draft, files?: Files): Promise<Story> {
   const known = stories.get(draft.changes);
   if (known) return known;

@@ -19,14 +19,14 @@ export interface Trail {
   readonly gone: readonly string[];
   /** Absent in version 1. */
   readonly hints?: readonly GivenHint[];
-  /** What went wrong in the last next morning that failed. */
+  /** The most recent failure of the check "next morning". */
   readonly morning?: LocalizedText | undefined;
   /** Since when service is back. The goal counts anew when a saved incident is continued. */
   readonly backAtUs?: number | undefined;
   readonly end?: TrailEnd | undefined;
 }
 
-/** Its text stays as it was when it was given. */
+/** A hint that the learner has got. Its text does not change afterwards. */
 export interface GivenHint {
   readonly key: string;
   readonly text: LocalizedText;
@@ -44,13 +44,13 @@ export interface TrailEnd {
   readonly course?: Course | undefined;
 }
 
-/** What happened from the ticket until shortly after the last change and the return of the service. */
+/** The course of the incident, from the ticket until shortly after the last change and the return of the service. */
 export interface Course {
   readonly untilUs: number;
   readonly periods: readonly Period[];
   readonly requestsSlow: number;
   readonly changesAtUs: readonly number[];
-  /** What the learner changed, by the id of the cause. */
+  /** The learner's changes, by the id of the cause. */
   readonly fixes: readonly (LocalizedText & { readonly id: string })[];
 }
 

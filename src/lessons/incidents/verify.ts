@@ -21,7 +21,7 @@ export type IncidentTrial = { readonly plan: IncidentPlan } & (
   | {
       readonly draft: Draft;
       readonly withLaws?: boolean;
-      /** What follows if a harmful repair passes. Without it, none is tried. */
+      /** Whether a harmful repair that passes is an error or a warning. If undefined, no harmful repair is tried. */
       readonly harmful?: 'fails' | 'warns' | undefined;
     }
 );

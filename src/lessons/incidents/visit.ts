@@ -153,7 +153,7 @@ export function hangingDeployment(world: World, system: System): string | undefi
 
 type SeenSymptom = Symptom & Partial<FailedVisit>;
 
-/** What calls the engineer; undefined if no alert fires and nobody notices anything. */
+/** The symptom for which the engineer is called; undefined if no alert fires and nobody notices anything. */
 export async function symptomIn(world: World, draft: Draft): Promise<SeenSymptom | undefined> {
   const firing = await firingAlert(world, draft);
   const alert = firing && (await withSender(world, draft.system, firing));

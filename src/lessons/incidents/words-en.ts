@@ -4,7 +4,7 @@ import type { FiringAlert, Hop, Symptom, System } from './incident.ts';
 export const capital = (text: string) => text.charAt(0).toUpperCase() + text.slice(1);
 const seconds = (ms: number) => `${(ms / 1_000).toFixed(1)} s`;
 
-/** What a failing journey does, as the end of a sentence. */
+/** How a journey fails, as the end of a sentence. */
 function outcome({ kind, status }: Symptom): string {
   const said = status === undefined ? 'fails' : `answers HTTP ${status}`;
   const outcomes: Partial<Record<Symptom['kind'], string>> = {

@@ -10,15 +10,15 @@ import type { Difference } from './text-differences.ts';
 export interface Candidate {
   /** `before` is from before the first edit of its thing, and `after` from after the last one. */
   readonly edit: Edit;
-  /** What is left of it after the later edits. If the words of the cause name values of its thing, the changes of those. */
+  /** The changes of this edit that later edits have left in place. If the cause's text names values of the edited thing, only the changes of those values. */
   readonly differences: readonly Difference[];
-  /** It is at the place of the cause. */
+  /** The edit is at the place of the cause. */
   readonly isThere: boolean;
-  /** It has removed a value or an object that the words of the cause name. */
+  /** The edit has removed a value or an object that the cause's text names. */
   readonly isNamed: boolean;
 }
 
-/** If the cause outlasts an edit of its object by this long, and goes after a value is changed elsewhere, that edit did not mend it. */
+/** If the cause outlasts an edit of its object by this long, and goes after a value is changed elsewhere, that edit did not fix it. */
 const PATIENCE_US = 30 * SECOND;
 
 export function isAt({ at }: Problem, edit: Edit): boolean {
@@ -58,7 +58,7 @@ function candidateOf(problem: Problem, own: Edit, edit: Edit): Candidate | undef
   const named = all.filter((difference) => removedBy(difference).some((token) => words.includes(token)));
   const labels = differencesOf(own).map(({ label }) => label);
   const left = all.filter(({ label }) => own.before === undefined || labels.includes(label));
-  // What is added in the place of a removed value belongs to the same change.
+  // A value that is added in the place of a removed value belongs to the same change.
   const isReplaced = named.some((difference) => difference.after === undefined && left.includes(difference));
   const added = left.filter(({ before }) => isReplaced && before === undefined);
   const differences = named.length > 0 ? [...added, ...named] : left;
@@ -73,7 +73,7 @@ function removedBy({ label, before, after }: Difference): string[] {
 /**
  * A cause goes after its repair, so that is the last edit. A repair may have further steps, so an edit that the cause names or that is at its place
  * is preferred. A restart counts only if nothing else explains the repair.
- * @param candidates  those before the cause went, oldest first
+ * @param candidates  the edits that were made before the cause disappeared, oldest first
  */
 export function chooseRepair(candidates: readonly Candidate[]): Candidate | undefined {
   const changes = candidates.filter(({ edit }) => !isRestart(edit));
@@ -91,7 +91,7 @@ export function chooseRepair(candidates: readonly Candidate[]): Candidate | unde
   return (last && (!restart || isReadAtStart(last.edit)) ? last : restart) ?? later.at(-1);
 }
 
-/** Of the things that one command has changed, a changed value tells most. */
+/** Of the things that one command has changed, a changed value is the most informative. */
 function bestOfLastCommand(candidates: readonly Candidate[]): Candidate | undefined {
   const ofCommand = candidates.filter(({ edit }) => edit.inputs === candidates.at(-1)?.edit.inputs);
   const withValues = ofCommand.filter(({ differences }) => differences.length > 0);

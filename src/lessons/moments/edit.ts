@@ -1,4 +1,4 @@
-/** What one command has done to one thing. Unfinished lessons are saved with their edits. */
+/** The change that one command has made to one thing, such as an object or a file. Unfinished lessons are saved with their edits. */
 import { hashText } from '../../sim/kernel/hash.ts';
 
 export interface Change {

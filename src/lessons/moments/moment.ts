@@ -1,7 +1,7 @@
-/** The two moments of a problem that a scene can show: its cause, and what has mended it. */
+/** The two moments of a problem that a scene can show: its cause, and its repair. */
 import type { LocalizedText } from '../texts/localized-text.ts';
 
-/** Something that a task asks to mend: a mark, or a goal of a task without marks. */
+/** Something that a task asks the learner to fix: a mark, or a goal of a task without marks. */
 export interface Problem {
   /** Unique in the lesson. */
   readonly key: string;
@@ -12,7 +12,7 @@ export interface Problem {
   readonly words: LocalizedText | undefined;
   /** `fading`: it seems gone, but its goal is not met yet. `met`: its goal is met, but not its whole task. */
   readonly state: 'fading' | 'met' | 'present' | 'solved';
-  /** A fading problem counts as mended if the learner has set the values that these commands set. */
+  /** A fading problem counts as fixed if the learner has set the values that these commands set. */
   readonly cure?: string | undefined;
   /** The goals of its task as text. A scratch file or a pod that they name is part of the task. */
   readonly wanted: string;
@@ -25,7 +25,7 @@ export interface Moment extends Pick<Problem, 'task' | 'at' | 'words'> {
 }
 
 export interface Repair {
-  /** What the learner has changed, spelled out. Undefined if that is not known, as in a lesson that an earlier release has saved. */
+  /** The full name of the thing that the learner has changed. Undefined if that is not known, as in a lesson that an earlier release has saved. */
   readonly at: string | undefined;
   /** Empty if it is not one short value. */
   readonly text: LocalizedText;

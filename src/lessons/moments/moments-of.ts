@@ -1,4 +1,4 @@
-/** Gives each problem its moment: whether its cause is still there, and which edit has mended it. */
+/** Gives each problem its moment: whether its cause is still there, and which edit has fixed it. */
 import { type Candidate, candidatesFor, chooseRepair, isAt, tokensOf } from './choose-repair.ts';
 import type { Edit } from './edit.ts';
 import type { Moment, Problem, Repair } from './moment.ts';
@@ -33,7 +33,7 @@ export function momentsOf(
       (!taken.some(({ id, inputs }) => id === edit.id && inputs === edit.inputs) &&
         (isThere || !others.some((other) => isAt(other, edit))));
     const end = ends.get(problem.key);
-    // One edit may mend several problems.
+    // One edit may fix several problems.
     const chosen = end && (chooseRepair(candidates.filter(isFree)) ?? chooseRepair(candidates));
     if (chosen && at !== undefined) taken.push(chosen.edit);
     const repair = end && isMended(problem, chosen) ? repairOf(chosen, end) : undefined;

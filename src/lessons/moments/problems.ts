@@ -6,7 +6,7 @@ import { type LessonTask, tasksOf } from '../tasks.ts';
 import type { Problem } from './moment.ts';
 import { spelledOut } from './target.ts';
 
-/** @returns those of the tasks that the learner has reached */
+/** @returns the problems of the tasks that the learner has reached */
 export function problemsOf(lesson: Lesson, state: RunState): Problem[] {
   return tasksOf(lesson).flatMap((task) => (task.openFrom <= state.farthest ? problemsOfTask(task, state) : []));
 }

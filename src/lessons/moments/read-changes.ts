@@ -114,7 +114,7 @@ function changeOfFile({ files }: Before, state: KernelState, host: string, path:
   return [{ kind: 'file', id, at, name, before, after, isScratch: !isEdited && isScratch(host, path) }];
 }
 
-/** A file that has only got another name is one change. */
+/** A renamed file counts as a single change. */
 function joinedToRename(changes: Change[]): Change[] {
   const [from, to] = changes;
   if (!from || !to || from.name === to.name || to.before !== undefined || from.isScratch || to.isScratch)

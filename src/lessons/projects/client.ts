@@ -11,7 +11,7 @@ const TIMEOUT_MS = 2_000;
 
 export interface Tally {
   readonly sent: number;
-  /** What each lost request got, oldest first. */
+  /** The outcome of each lost request, oldest first. */
   readonly losses: readonly string[];
 }
 

@@ -11,7 +11,7 @@ const MAX_MESSAGE = 300;
 /** `image:nginx` or `image nginx`. YAML reads it as the beginning of a text, and complains at a later line. */
 const LACKS_COLON = /^\s*[\w./-]+(:\S.*| [^:]*)?$/;
 
-/** @param message  kubectl's, whose line is often the one at which the enclosing block begins */
+/** @param message  kubectl's error, which often names the line at which the enclosing block begins */
 export function unreadable(document: YamlDocument, message: string): LocalizedText {
   if (message.includes('error converting YAML')) return onLine(document, ...syntaxMistake(document.text, message));
   const problem = message.replace(/^.*error validating data: |^error parsing \S+: |; if you choose to.*$/gs, '');

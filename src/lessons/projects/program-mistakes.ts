@@ -42,7 +42,7 @@ export function excessOf(entry: ScriptLogEntry): LocalizedText | undefined {
   });
 }
 
-/** @returns what the programs did last: an end, and the last error or else the last line */
+/** @returns sentences about the end of the log: that a program has exited, and the last error or else the last line */
 export function lastSigns(log: readonly ScriptLogEntry[]): LocalizedText | undefined {
   const sentences: TrialSentence[] = [];
   const isOne = log.every(({ file, host }) => file === log[0]?.file && host === log[0].host);

@@ -53,7 +53,7 @@ export interface Stage {
   /** The id of its step. */
   readonly id: string;
   readonly title: LocalizedText;
-  /** The files that the learner gets on arriving, unless they have one of that name. */
+  /** The files that the learner gets on arriving, unless they already have a file of that name. */
   readonly starters: ProjectFiles;
   /** All files of a learner who has passed this stage. */
   readonly solution: ProjectFiles;
@@ -114,7 +114,7 @@ export interface ProgramAction {
   readonly before?: string | undefined;
 }
 
-/** It sends requests until the trial ends or another client takes its place. */
+/** A client that sends requests until the trial ends or another client takes its place. */
 export interface TrialClient {
   readonly from: string;
   readonly to: string;
@@ -132,7 +132,7 @@ export interface StageResult {
   readonly detail: LocalizedText;
   /** The cluster just after the trial went wrong. Absent if the files could not be read, so that no cluster was started. */
   readonly world?: World | undefined;
-  /** What the learner's programs have printed in that cluster. */
+  /** The output of the learner's programs in that cluster. */
   readonly log?: readonly ScriptLogEntry[] | undefined;
   readonly copies?: readonly ProgramCopy[] | undefined;
 }

@@ -29,7 +29,7 @@ export interface Finding {
   readonly found: LocalizedText;
   /** The object that was asked for. */
   readonly subject?: string | undefined;
-  /** What was done to the learner's program before. */
+  /** Says when the trial had killed the learner's program, if it had. */
   readonly cause?: LocalizedText | undefined;
 }
 

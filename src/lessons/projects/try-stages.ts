@@ -30,7 +30,7 @@ export interface TryOptions {
 
 const PASSED: LocalizedText = { en: '', es: '' };
 
-/** It works in short slices, so keys never wait for it. @throws InputError if the project's own cluster or one of its faults is wrong */
+/** Works in short slices, so that it never delays a key press. @throws InputError if the project's own cluster or one of its faults is wrong */
 export async function* tryStages(
   lesson: Pick<Lesson, 'id' | 'world' | 'project'>,
   files: ProjectFiles,

@@ -44,7 +44,7 @@ export const HARMS = [
 ] as const;
 export type HarmKind = (typeof HARMS)[number];
 
-/** What the cause of an incident says. A harm without a ruling is refused. */
+/** The kinds of harm that the cause of an incident allows. A harm without a ruling is refused. */
 export type CauseRulings = { readonly [Kind in HarmKind]?: 'right' | undefined } & {
   /** Deleting a guard that the cause has brought and its cure keeps. Without a ruling it passes, and `verify` asks for one. */
   readonly newGuard?: 'right' | 'refuse' | undefined;

@@ -23,7 +23,7 @@ export interface Attempt {
   /** The original time, if it turned out to be in the future and `at` was corrected. */
   readonly clockAt?: string;
   readonly outcome: Outcome;
-  /** Of an exercise: the minutes that it takes of the day's practice. */
+  /** Only for an exercise: the minutes that it counts towards the day's practice. */
   readonly minutes?: number;
   readonly isPlacement?: boolean;
   /** By the id of their step. */

@@ -1,4 +1,4 @@
-/** What is known of an exercise before its cluster runs. */
+/** The texts of an exercise that can be shown before its cluster runs. */
 import type { Files } from '../../platform/files.ts';
 import type { LessonLanguage } from '../lesson.ts';
 import type { Preview } from '../texts/preview.ts';

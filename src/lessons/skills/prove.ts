@@ -15,7 +15,7 @@ import { proveNothingShown } from './to-find.ts';
 export interface ProvedExercise {
   /** The cluster at the start, which nobody has used. */
   readonly world: World;
-  /** Of a prediction: the id of the option that came true. */
+  /** Only for a prediction: the id of the option that came true. */
   readonly answer?: string;
 }
 
@@ -26,7 +26,7 @@ export interface ExerciseTrial {
 const THINKING_SECONDS = 60;
 const FAILED_STATUS = 1;
 
-/** Only as much of the proof as its play needs. @throws InputError with the part that fails */
+/** Sets up the cluster, and finds the answer of a prediction. That is enough to play the exercise. @throws InputError with the part that fails */
 export async function setUpExercise({ task, prediction }: Exercise, files?: Files): Promise<ProvedExercise> {
   const { world } = await setUp(task, files);
   return prediction ? { world, answer: await outcomeOf(prediction, world.fork()) } : { world };

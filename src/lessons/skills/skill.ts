@@ -38,7 +38,7 @@ export interface ExerciseHead {
   readonly minutes: number;
   /** Id of the lesson that explains it. It needs nothing that this lesson and the first steps before it have not taught. */
   readonly lesson: string;
-  /** Its place among the hardening drills, from 1. */
+  /** The exercise's position among the hardening drills, from 1. */
   readonly hardening?: number | undefined;
 }
 

@@ -40,7 +40,7 @@ const DIGITS = {
   es: ['cero', 'uno', 'dos', 'tres', 'cuatro', 'cinco', 'seis', 'siete', 'ocho', 'nueve'],
 };
 
-/** The learner answers with an option's number, and would mistake an option that is one digit for that. */
+/** The learner answers with an option's number, and could mistake an option whose text is a single digit for that number. */
 function spelled(option: string, language: LessonLanguage): string {
   return DIGITS[language].find((_, digit) => String(digit) === option) ?? option;
 }

@@ -13,7 +13,7 @@ import { type CheckResult, result } from '../verify/proving.ts';
 export interface HiddenValues {
   /** The values in `find`, and the drawn values that the first solution types and the English text lacks. */
   readonly toFind: readonly string[];
-  /** Those of them that the title, the text or a goal's sentence gives, in any language. */
+  /** The hidden values that the title, the text or a goal's sentence gives, in any language. */
   readonly givenAway: readonly string[];
   /** The values to find, and the other drawn values that the text lacks. No goal's "Now" says them. */
   readonly unstated: readonly string[];

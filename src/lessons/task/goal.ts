@@ -5,7 +5,7 @@ import type { LocalizedText } from '../texts/localized-text.ts';
 /** An observable outcome. */
 export interface Goal {
   readonly predicate: Predicate;
-  /** What else must hold for the goal's sentence to be true. */
+  /** Further conditions that must hold for the goal's sentence to be true. */
   readonly and?: readonly Predicate[] | undefined;
   readonly stableForSeconds: number;
 }
@@ -111,7 +111,7 @@ export type Predicate =
   | { readonly kind: 'reservations'; readonly host: string }
   /** Status of the newest revision of a Helm release. */
   | { readonly kind: 'release'; readonly name: string; readonly namespace: string; readonly status: string }
-  /** A file on a machine has one text outside its comments, and `lacks` another anywhere. */
+  /** A file on a machine contains the text `has` outside its comments, and does not contain `lacks` anywhere. */
   | {
       readonly kind: 'file';
       readonly host: string;
@@ -240,7 +240,7 @@ export interface Hint {
   readonly say: string;
   /** The goals that it is about: it is not given while all of them hold. */
   readonly goals?: readonly string[] | undefined;
-  /** It is not given once all of these hold, because its fault is then repaired. */
+  /** The hint is not given once all of these hold, because its fault is then repaired. */
   readonly until?: readonly HintCondition[] | undefined;
   /** Shown as soon as its conditions hold, without being requested; does not count as help. */
   readonly unasked: boolean;

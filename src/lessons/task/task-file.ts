@@ -84,7 +84,7 @@ const parts = named(
   fields('What to do, and what is true afterwards', { ...languages, check: goal }),
 );
 
-/** What is to be done, and how that is proved. */
+/** The fields that say what the learner must do, and how `verify` proves that. */
 export const WORK_FIELDS = {
   goals: mapped(parts, (read, place) => {
     if (Object.keys(read).length === 0) place.complain('needs at least 1');

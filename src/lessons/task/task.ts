@@ -71,7 +71,7 @@ export interface TimelineEntry {
 /** A script on the laptop that must succeed. */
 export interface Change {
   readonly script: string;
-  /** Its line in the change log. */
+  /** The line that the change log shows for this change. */
   readonly log?: LocalizedText | undefined;
   /** How long the machines are suspended before the script runs. */
   readonly minutesBefore?: number;

@@ -1,6 +1,6 @@
 import type { LocalizedText } from './localized-text.ts';
 
-/** What a learner can read of a task while its cluster is set up. */
+/** The texts of a task that the learner can read while its cluster is set up. */
 export interface Preview {
   readonly title: LocalizedText;
   /** Markdown. */

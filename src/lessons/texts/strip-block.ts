@@ -1,6 +1,6 @@
 /** A visitors' strip in Markdown: a block of code whose first line says in words what its signs show. Each medium draws it in its own way. */
 
-/** What became of a request. */
+/** The outcome of a request. */
 export type Visit = 'failed' | 'ok' | 'slow';
 
 export const STRIP_SIGNS = { ok: '■', slow: '▲', failed: '✗', unknown: '·', change: '↑', back: '✓' } as const;

@@ -73,7 +73,7 @@ export async function proveTask(
 export interface QuickGrader
   extends Pick<Grader, 'gradeSolution'>,
     Partial<Pick<Grader, 'problemAtStart' | 'problemWhenIdle'>> {
-  /** What errors call the solution. */
+  /** The word for the solution in error messages. */
   readonly solutionName: string;
 }
 

@@ -85,7 +85,7 @@ const SETTLE_US = 10 * SECOND;
 const START_US = 60 * SECOND;
 const MAX_PODS = 3;
 
-/** The newest error of each pod since the last change, which may have mended earlier ones. They prove no fault, so they are remarks. */
+/** The newest error of each pod since the last change, which may have fixed earlier errors. Errors prove no fault, so they are remarks. */
 export function errorsOf(context: Investigation, pods: readonly Pod[]): readonly Finding[] {
   const since = Math.max(context.state.now - RECENT_US, lastChangeUs(context) + SETTLE_US);
   return pods

@@ -71,7 +71,7 @@ export function statementsOn(model: ViewModel): readonly [above: Statement[], pi
     return [[...greeting, ...statements('text', lines)], statements('action', action)];
   }
   if (!lesson) {
-    // Its changes are reported one by one.
+    // Changes of the cluster are reported one by one.
     const cluster: Statement = {
       kind: 'text',
       key: place,

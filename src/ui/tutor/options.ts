@@ -1,4 +1,4 @@
-/** What a tutor is made of, and what it needs from the view that shows it. */
+/** The options of a tutor, and the interface of the view that shows it. */
 
 import type { ExamPlan } from '../../lessons/exam/plan.ts';
 import type { TutorPlatform } from '../../platform/platform.ts';

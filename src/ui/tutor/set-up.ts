@@ -90,7 +90,7 @@ export interface TutorOpening {
 export interface SetUpTutor extends Omit<TutorOptions, 'onBug' | 'onQuit'> {
   /**
    * Call at every exit: saves the learner's work, and prints what cannot be saved.
-   * @param isAfterBug  the cluster may be in a broken state, so the one that was saved before stays
+   * @param isAfterBug  the cluster may be in a broken state, so the previously saved cluster is kept
    */
   close(isAfterBug: boolean): void;
 }

@@ -164,7 +164,7 @@ export interface TutorState extends AtStep, Positions, Settings {
   readonly message: string;
   /** Like `message`, but stays until it no longer applies. */
   readonly sticky: string;
-  /** It covers the screen while a cluster is set up. */
+  /** The preview covers the screen while a cluster is set up. */
   readonly preview: Preview | undefined;
   /** The command that waits to be given again, as confirmation. */
   readonly asking: string | undefined;

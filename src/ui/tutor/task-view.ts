@@ -12,7 +12,7 @@ export interface GoalView {
   readonly text: string;
   /** `kept`: it has been true from the start and must stay true. */
   readonly state: 'holding' | 'kept' | 'met' | 'open';
-  /** What is found instead, or how long it must still hold; may be empty. */
+  /** The state that is found instead of the goal, or how long the goal must still hold; may be empty. */
   readonly detail: string;
   /** Why the learner's fix leaves the sentence false, Markdown. Only for an open goal. */
   readonly reason?: string;
@@ -27,7 +27,7 @@ export interface QuestionView {
   /** The right answer; undefined until it may be shown. */
   readonly answer: string | undefined;
   readonly explanation: string;
-  /** It can be answered now: for the first time, or again while a hypothesis is not confirmed. */
+  /** The question can be answered now: for the first time, or again while a hypothesis is not confirmed. */
   readonly isOpen: boolean;
   /** For a hypothesis, the output line that supports the answer, empty if there is none yet. Undefined for a prediction. */
   readonly seen: string | undefined;

@@ -44,7 +44,7 @@ export interface Onward extends Pick<LessonSummary, 'id' | 'title'> {
   readonly declinedBy?: 'next' | 'skip';
 }
 
-/** What says which view the user sees. */
+/** The fields that decide which view the user sees. */
 export type OnScreen = Pick<ViewModel, 'isImprovising' | 'overlay' | 'policy' | 'screen' | 'state' | 'window'>;
 
 /** @returns the id of the series whose exercise or page is open */

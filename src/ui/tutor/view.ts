@@ -53,9 +53,9 @@ export interface LessonSummary {
   readonly title: string;
   readonly subject: string;
   readonly summary: string;
-  /** Its titles and subjects in both languages, so that searches find it by either. */
+  /** The lesson's titles and subjects in both languages, so that searches find it by either. */
   readonly words?: string;
-  /** Its concepts and commands, for searches. */
+  /** The lesson's concepts and commands, for searches. */
   readonly terms?: string;
   /** The commands and terms that its texts explain. */
   readonly vocabulary?: readonly string[];
@@ -100,7 +100,7 @@ export interface StepView {
   readonly missing: readonly string[];
   /** Recent changes to the cluster; empty on steps where they do not help. */
   readonly changeLog: readonly string[];
-  /** Of an incident: the mark of the catalogue that it was drawn from. */
+  /** Only in an incident: identifies the catalogue from which it was drawn. */
   readonly catalogueMark?: string | undefined;
   /** The hints shown so far, Markdown. */
   readonly hints: readonly string[];
@@ -153,13 +153,13 @@ export interface LessonView extends StepView {
   readonly taskStep: number;
   /** Set if the lesson was solved before it asked for that: the step to go on with. */
   readonly stepAfterRepair: number | undefined;
-  /** Of a solved incident: one line to share. */
+  /** Only for a solved incident: one line to share. */
   readonly result?: string | undefined;
   /** Set for a project. */
   readonly project?: ProjectView;
   /** Set for an exercise. */
   readonly place?: SeriesPlace;
-  /** Of an exercise without a result: opening a view such as the X-ray would count as help. */
+  /** True in an exercise that has no result yet: opening a view such as the X-ray would count as help. */
   readonly areViewsHelp?: boolean;
   /** On the last step of an exercise: the id of the lesson that explains it, and the next exercise or page. */
   readonly explainedBy?: string | undefined;
@@ -170,7 +170,7 @@ export interface LessonView extends StepView {
 export interface TutorShell {
   /** A command to begin with, other than `kubectl get nodes`. */
   readonly firstCommand?: string;
-  /** What its saved cluster could not carry over. The status line has no room for a long list. */
+  /** The things that could not be carried over from the saved cluster. The status line has no room for a long list. */
   readonly lost?: readonly string[] | undefined;
   /** Resolves when a continued lesson's shell is back on its machine, and so has another prompt. */
   readonly returning?: Promise<void> | undefined;
@@ -269,7 +269,7 @@ export interface FaultProvider {
 
 /** Access for real clients. */
 export interface Attached {
-  /** What selects its kubeconfig, for each shell that the user may have. */
+  /** The commands that select the cluster's kubeconfig, for each shell that the user may have. */
   readonly setUp: readonly ShellCommands[];
   /** A command to try. It names the cluster's context, so that it cannot reach another cluster. */
   readonly example: string;
@@ -451,12 +451,12 @@ export interface LessonRun {
   next(): void;
   back(): void;
   answer(optionId: string): void;
-  /** Of an incident, whose hints need an experiment: call it before `hint`. */
+  /** Only in an incident, whose hints need an experiment. Call it before `hint`. */
   prepareHint?(): Promise<void> | undefined;
   hint(): void;
-  /** Of an exercise: goes to its end, which proves nothing unless it has a result. */
+  /** Only in an exercise. Goes to its end, which proves no skill unless the exercise already has a result. */
   skip?(): void;
-  /** Of an exercise: call when the learner opens a view such as the X-ray, which counts as help. */
+  /** Only in an exercise. Call it when the learner opens a view such as the X-ray, which counts as help. */
   noteView?(): void;
   /** Call when `why` has revealed the cause; the lesson then does not count as solved without help. */
   nameCause(cause: string): void;
@@ -466,7 +466,7 @@ export interface LessonRun {
   showMore(isShown?: boolean): void;
   /** @returns the X-ray's id of the component or object that the lesson is about */
   component(): string | undefined;
-  /** Of an incident: the links to its causes that the learner has seen. */
+  /** Only in an incident: the links to its causes that the learner has seen. */
   linksFound?(): readonly number[];
   /** Runs the command that failed before, in a copy of the cluster. */
   cure(language: Language): Promise<Cure | undefined>;

@@ -5,9 +5,9 @@ import type { Language } from './text/language.ts';
 
 export interface Word extends Readonly<Record<Language, string>> {
   readonly command: CommandId;
-  /** What may follow it. A line with more words belongs to the shell, which has its own `trace` and `help`. */
+  /** The kind of argument that may follow the word. A line with more words belongs to the shell, which has its own `trace` and `help`. */
   readonly takes?: 'name' | 'number' | 'term' | 'text';
-  /** It is a word only where the policy lists it. Elsewhere the line belongs to the shell, where it may name a function of the user. */
+  /** The tutor takes this word only where the policy lists it. Elsewhere the line belongs to the shell, where it may name a function of the user. */
   readonly isLocal?: true;
 }
 

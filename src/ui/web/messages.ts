@@ -38,7 +38,7 @@ export interface Editing {
   /** As it was opened or last saved. */
   readonly text: string;
   readonly isYaml: boolean;
-  /** It is a manifest, or the temporary file of a command such as `kubectl edit`. */
+  /** The file is a manifest, or the temporary file of a command such as `kubectl edit`. */
   readonly canApply: boolean;
   /** These hold for this message only. */
   readonly isApplying?: boolean;

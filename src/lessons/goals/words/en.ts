@@ -1,4 +1,4 @@
-/** What an open goal says, in English. Each sentence states a fact of the cluster; none merely says that the goal is open. */
+/** The sentences that explain why a goal is not met, in English. Each sentence states a fact of the cluster; none merely says that the goal is open. */
 
 /** Writes a lesson's KIND/NAMESPACE/NAME as KIND/NAME, the form that kubectl accepts, followed by the namespace. */
 export function located(target: string, preposition: string): string {

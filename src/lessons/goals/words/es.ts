@@ -1,4 +1,4 @@
-/** What an open goal says, in Spanish. */
+/** The sentences that explain why a goal is not met, in Spanish. */
 import { located, type Words } from './en.ts';
 
 export const spanish: Words = {

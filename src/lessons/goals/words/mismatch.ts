@@ -21,7 +21,7 @@ const VALUE_LENGTH = 50;
 
 /**
  * @param what  the object or its file
- * @returns what is there, and the same with what should be there
+ * @returns a sentence about the value that was found, and the same sentence with the wanted value added
  */
 export function mismatchWords(what: string, mismatch: Mismatch): Sentences {
   const { place, seen, wanted, item } = mismatch;

@@ -1,4 +1,4 @@
-/** What is known of an incident before any cluster runs. */
+/** The texts of an incident that can be shown before any cluster runs. */
 import type { Preview } from '../../texts/preview.ts';
 import type { Draft } from '../incident.ts';
 import type { IncidentPlan } from '../plan.ts';

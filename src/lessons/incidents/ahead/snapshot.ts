@@ -28,7 +28,7 @@ interface Head {
   readonly seed: number;
 }
 
-/** It contains the whole catalogue, so an edited pack never finds a stale incident. */
+/** The recipe contains the whole catalogue, so an edited pack never finds a stale incident. */
 export function incidentRecipe(catalogue: Catalogue, { seed, level, area }: IncidentPlan): string {
   return JSON.stringify({ plan: { seed, level, area }, catalogue } satisfies IncidentRecipe);
 }
@@ -41,7 +41,7 @@ export async function makeIncidentSnapshot({ catalogue, plan }: IncidentRecipe, 
   return `${JSON.stringify({ incident, seed } satisfies Head)}\n${cluster}`;
 }
 
-/** Its cluster is read only when it is needed. @returns undefined if the text is no such snapshot */
+/** The incident's cluster is read only when it is needed. @returns undefined if the text is no such snapshot */
 export function readIncidentSnapshot(text = ''): ReadyIncident | undefined {
   const end = text.indexOf('\n');
   try {

@@ -1,4 +1,4 @@
-/** Finds out by experiment which of several causes a request meets: the one whose cure changes how the request ends. */
+/** Finds out by experiment which of several causes a request runs into: the cause whose cure changes how the request ends. */
 import type { World } from '../../../sim/cluster/world.ts';
 import { letPass, runIn } from '../../start/unseen.ts';
 import { hopNow } from '../hop.ts';

@@ -20,7 +20,7 @@ export interface HintSituation {
   readonly left: readonly Cause[];
   /** Undefined if service is back. */
   readonly hop: Hop | undefined;
-  /** What went wrong in the next morning, if it was tried. */
+  /** The failure of the check "next morning", if that check has run. */
   readonly morning: LocalizedText | undefined;
 }
 

@@ -80,7 +80,7 @@ export async function strangerTrouble(world: World, system: System): Promise<Sho
   return undefined;
 }
 
-/** It asks for so little that no taint, quota or level of Pod Security has a reason to refuse it. */
+/** This pod asks for so little that no taint, quota or level of Pod Security has a reason to refuse it. */
 const STRANGER_POD = JSON.stringify({
   apiVersion: 'v1',
   kind: 'Pod',

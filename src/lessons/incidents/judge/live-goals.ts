@@ -88,7 +88,7 @@ function rememberedMorning(draft: Draft, noticeSeconds: number): (world: World) 
       return !trial.isAbandoned;
     };
     const trial: Trial = { change, askers, isAbandoned: false, result: judgeMorning(world, draft, isWanted) };
-    // An error reaches whoever waits for the result.
+    // The caller that awaits the result still gets the error.
     trial.result.catch(() => {});
     return trial;
   };

@@ -70,7 +70,7 @@ const demandsOf = (shortfalls: readonly Shortfall[]) => shortfalls.flatMap(({ de
 const triedCures = new WeakMap<Draft['changes'], Promise<Shortfall[]>>();
 
 /**
- * What the draft's own cure does not achieve, and no learner has to. Packs and saved incidents may have been written for a judge without
+ * The checks that the draft's own cure fails, and that a learner therefore need not pass. Packs and saved incidents may have been written for a judge without
  * a night. Built-in entries get no such allowance.
  */
 async function shortfallsOfCure(draft: Draft): Promise<Shortfall[]> {
@@ -81,7 +81,7 @@ async function shortfallsOfCure(draft: Draft): Promise<Shortfall[]> {
   return tried;
 }
 
-/** What `verify` tells the author of a pack. */
+/** The warnings about those checks that `verify` gives to the author of a pack. */
 export async function warningsAboutCure(draft: Draft): Promise<string[]> {
   const shortfalls = await shortfallsOfCure(draft);
   return shortfalls.map(

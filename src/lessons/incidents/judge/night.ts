@@ -41,7 +41,7 @@ interface Night extends NightOptions {
 
 interface Step {
   readonly demand?: Demand;
-  /** What happened, to begin the sentence about a failure. Undefined for a step that only looks. */
+  /** The event of this step, as the start of the sentence about a failure. Undefined for a step that only looks. */
   readonly event?: LocalizedText;
   readonly machine?: string;
   run(night: Night): Promise<Shortfall | undefined>;

@@ -1,4 +1,4 @@
-/** A learner may replace a Deployment by one with another name, as in a blue-green release. It then counts as the one that it replaces. */
+/** A learner may replace a Deployment by one with another name, as in a blue-green release. The new Deployment then counts as the old one. */
 import { objectNamed, objectsOf } from '../../../sim/cluster/observe/objects.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import { matchesSelector, selectorOfMap } from '../../../sim/k8s/api/selector.ts';

@@ -14,10 +14,10 @@ import { postMortemWords } from './words.ts';
 /** The strip goes on after the end, so that it shows served requests. */
 const LEAST_TAIL_US = 10 * SECOND;
 
-/** What the scene's moments know of the learner's work. */
+/** The learner's edits and repairs, as they were recorded for the scene. */
 interface Work {
   readonly edits: readonly Edit[];
-  /** By the id of the cause, which has one for each of its marks. */
+  /** `id` is that of the cause. A cause has one repair for each of its marks. */
   readonly repairs: readonly { readonly id: string; readonly repair: Repair | undefined }[];
 }
 

@@ -15,7 +15,7 @@ const PAGE = { rows: 17, columns: 75 };
 
 export interface PostMortem {
   readonly text: string;
-  /** What has no room on the two pages. */
+  /** The details that do not fit on the two pages. */
   readonly appendix: string;
 }
 

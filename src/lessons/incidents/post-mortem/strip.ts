@@ -4,7 +4,7 @@ import { STRIP_SIGNS, stripBlock, type Visit } from '../../texts/strip-block.ts'
 import type { Course, Period, Trail } from '../trail.ts';
 import { postMortemWords } from './words.ts';
 
-/** It fits beside the scene of a wide screen. */
+/** A strip of this length fits beside the scene of a wide screen. */
 const CELLS = 44;
 const WORST_FIRST: readonly Visit[] = ['failed', 'slow', 'ok'];
 /** A screen reader hears this many periods. */

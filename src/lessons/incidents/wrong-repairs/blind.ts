@@ -24,7 +24,7 @@ export async function blindCureOf(world: World, draft: Draft): Promise<string | 
   return undefined;
 }
 
-/** They leave out the add-ons that no cause is about, because restarting those takes long. */
+/** These repairs leave out the add-ons that no cause is about, because restarting an add-on takes long. */
 function blindCures({ system, causes }: Draft): Record<string, string> {
   const ofCauses = causes
     .filter(({ subject }) => /^(Deployment|DaemonSet|StatefulSet|ConfigMap|Secret)\//.test(subject))

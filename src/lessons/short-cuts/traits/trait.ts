@@ -8,13 +8,13 @@ import type { Words } from './words-en.ts';
 
 export interface Trait {
   readonly kind: HarmKind;
-  /** Tells it from the other traits of its kind. */
+  /** Distinguishes this trait from the other traits of its kind. */
   readonly key: string;
   /** More is better. A cluster without this trait has 0, so a risk is negative. */
   readonly level: number;
   /** The lowest level that is no worse than this one. */
   readonly least: number;
-  /** What would happen in a cluster that is worse in it, and why. */
+  /** The sentence that explains the consequence of a lower level. */
   readonly says: (words: Words) => string;
 }
 

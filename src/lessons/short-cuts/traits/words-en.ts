@@ -1,4 +1,4 @@
-/** What would happen in a cluster that is worse in a trait, and why. Plain text, and true in any system. */
+/** Sentences that explain the consequence of making a trait worse. Plain text, and true in any system. */
 
 const other = (name: string | undefined) => name ?? 'any other pod';
 

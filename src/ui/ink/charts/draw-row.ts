@@ -23,7 +23,7 @@ export function narrowestRow(states: readonly string[]): number {
   return states.reduce((sum, name) => sum + Math.max(name.length, shortestName) + 2 + gaps.least, -gaps.least);
 }
 
-/** @param states  those of the chart's that fit */
+/** @param states  the chart's states that fit into the row */
 export function drawRow(states: readonly string[], chart: Chart, width: number, height: number, theme: Theme) {
   const boxes = boxesOf(states, width);
   const arrows = chart.arrows.filter(({ from, to }) => boxes.has(from) && boxes.has(to));
@@ -117,7 +117,7 @@ function labelBetween(from: Box, to: Box, label: string) {
   return { lines: isInGap ? inGap : wrap(label, room), isInGap, middle: (left + right + 1) >> 1, room };
 }
 
-/** It leaves right of the middle of one box and arrives left of the middle of the other. A label that is too long stands beside it. */
+/** The detour leaves right of the middle of one box and arrives left of the middle of the other. A label that is too long stands beside it. */
 function detourOf(arrow: Arrow, from: Box, to: Box, width: number) {
   const [start, end] = [from.x + (from.width >> 1) + 1, to.x + (to.width >> 1) - 1];
   const [left, right] = [Math.min(start, end), Math.max(start, end)];

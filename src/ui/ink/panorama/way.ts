@@ -41,7 +41,7 @@ export function drawWay(sketch: Sketch, panorama: Panorama, area: Area, wireRows
   if (!service) return;
   const sign = service.isRemoved ? glyphs.broken : glyphs[service.health];
   const [kind, state] = [`Service ${service.name}`, `${sign} ${service.word}`];
-  // Where room is short, a trouble keeps its words longer than the kind.
+  // When room is short, a Service in trouble drops the word "Service" before it drops its state.
   const shorter = isTrouble(service) || service.isRemoved ? `${service.name} ${state}` : `${kind} ${sign}`;
   drawBlock(canvas, service, between(target, x + width), `${kind} ${state}`, shorter, `${service.name} ${sign}`);
   if (wireRows > 0) drawWires(sketch, service, { x: target + 4, y: y + height - 1 }, doors);

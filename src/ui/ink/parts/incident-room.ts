@@ -51,7 +51,7 @@ export function roomPages(screen: RoomScreen): string[][] {
   ];
 }
 
-/** It names no link, because the room is still searching. */
+/** These lines name no link to the cause, because the room is still searching. */
 function progressLines({ incident, invitation, tally, language, theme, width }: RoomScreen): string[] {
   const words = incidentWords[language];
   const { room } = textFor(language).incident;

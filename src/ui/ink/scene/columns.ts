@@ -47,7 +47,7 @@ export function visitorColumn(visitor: Visitor, notes: readonly Note[]): Column 
     first === undefined ? [] : [span(`${toneSigns[tone]} ${first}`.trim(), style)],
     second === undefined ? [] : [span(`  ${second}`, style)],
   ].filter((row) => row.length > 0);
-  // Its tone is that of its request, which the rows below it say.
+  // The visitor's tone describes its request, so it colours the rows below the name, and not the name.
   const look = lookOf({ ...visitor, tone: 'plain' }, notes);
   return { rows: [[], nameOf(visitor, look), ...below], wire: undefined, keys: [visitor.key], narrowest: visitorWidth };
 }
@@ -76,7 +76,7 @@ interface BoxForm {
 
 function boxRows(box: Workload, { notes, showsNodes }: PathScene, { hangsOnPill, isCompact }: BoxForm): Phrase[] {
   const isDashed = box.isMissing === true;
-  // Its pods show its state, so only a moment marks the box itself.
+  // The pods show the state of the box, so only a cause or a repair marks the box itself.
   const look: Look = lookOf(box.pods.total > 0 ? { ...box, tone: 'plain' } : box, notes);
   const title = hangsOnPill ? jointOf(look, isDashed) : [span(box.kind === '' ? '' : ` ${box.kind} `, 'dim')];
   const byNode = showsNodes ? groupsByNode(box.pods) : [];

@@ -31,7 +31,7 @@ export function nameAt(scene: Scene, { at, moment }: Note): string {
   return moment === 'beat' ? '' : (placesOf(scene).find(({ key }) => key === at)?.name ?? '');
 }
 
-/** What a repair has removed. */
+/** The words of the cause that a repair has removed. */
 export function formerCause({ language }: Scene, { was }: Note): Phrase {
   return was ? [span(sceneWordsIn[language].was(was), 'dim')] : [];
 }

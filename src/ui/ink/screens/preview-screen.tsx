@@ -1,4 +1,4 @@
-/** What can be read while a cluster is set up. */
+/** The screen that the learner reads while a cluster is set up. */
 import { Lines } from '../components/lines.tsx';
 import { useTutor } from '../hooks/use-model.ts';
 import { previewLines } from '../parts/preview.ts';

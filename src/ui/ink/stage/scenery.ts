@@ -42,7 +42,7 @@ export function sceneLines({ width, height }: Room, model: TerminalModel): reado
     return composeTrace(rows, width, height, theme, text, state.trace !== undefined);
   }
   const { panorama, scene } = sceneryOf(model);
-  // What the room asks for may change anything, so a speaker who improvises sees the whole cluster.
+  // The audience may ask for any change, so a speaker who improvises sees the whole cluster.
   if (panorama?.closeUp && !isImprovising && height >= wholeSceneRows && width >= narrowestCloseUp) {
     const strip = stripLines({ width, height }, 0, model);
     return [...strip, ...drawCloseUp(panorama.closeUp, { width, height: height - strip.length }, theme)];

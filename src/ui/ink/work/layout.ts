@@ -69,7 +69,7 @@ export function fitsScene({ width }: ScreenSize): boolean {
   return width - 2 >= sceneSize.width;
 }
 
-/** What to do now and the prompt get their rows first. The output gets all that the band leaves. */
+/** The to-do rows and the prompt get their room first. The output gets the rows that the band leaves. */
 export function layoutOf(size: ScreenSize, shape: Shape, needs: Needs): Layout {
   const below = size.height - 1;
   const toDo = Math.min(needs.toDo, below - 1);

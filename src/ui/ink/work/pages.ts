@@ -17,7 +17,7 @@ interface Piece {
   /** An empty row stands between it and the piece before. */
   readonly hasGap: boolean;
   readonly commands: number;
-  /** It ends with a colon or is a heading, so it belongs with the next piece. */
+  /** The piece ends with a colon or is a heading, so it belongs with the next piece. */
   readonly leadsOn?: boolean;
 }
 

@@ -11,7 +11,7 @@ import { markdownRows, type Page, type PageSize, paginate, paginateItems, splitA
 import { commandRows, goalLines, keepRows, questionRows } from './task.ts';
 
 export interface StepPage extends Page {
-  /** It may take the scene's place too. */
+  /** The page may also use the rows of the scene. */
   readonly isAlone?: boolean;
   readonly hasOnlyChanges?: boolean;
 }
@@ -21,7 +21,7 @@ interface Content {
   /** The recent changes, and the Markdown that introduces them. */
   readonly changes: readonly string[];
   readonly lead: string;
-  /** What gives way to a text that does not fit beside the scene: nothing, the scene from the second page on, or the scene. */
+  /** Where a text that does not fit beside the scene takes the scene's room: nowhere, from the second page on, or on all pages. */
   readonly fills: 'laterPages' | 'nothing' | 'screen';
   /** With `laterPages`: up to this many pages all stand beside the scene. */
   readonly pagesBesideScene?: number;
@@ -100,7 +100,7 @@ function contentOf(model: TerminalModel): Content {
   return { markdown: isFirst ? markdown : isBriefing ? summary : '', changes, lead: ticket.task, fills };
 }
 
-/** It does not ask the cluster, so that no page breaks anew when the scene changes. */
+/** Does not look at the cluster, so that the page breaks stay the same when the scene changes. */
 function expectsScene({ lesson, policy }: TerminalModel): boolean {
   return policy.hasScene && (!policy.canSkip || lesson?.isSolved === true || lesson?.kind === 'debrief');
 }

@@ -14,7 +14,7 @@ import { areChangesNext } from './step-text.ts';
 import { commandRows, goalLines, hanging, keepRows, openGoals, questionRows } from './task.ts';
 import { listed, wordsOnOffer } from './words.ts';
 
-/** What finds no room in the rows stands on the rule above them. */
+/** Text that does not fit into the rows is shown on the rule above them. */
 interface LastRows extends RuleLabels {
   readonly rows: readonly Row[];
 }
@@ -97,7 +97,7 @@ function enterSign({ text, theme }: TerminalModel): string {
   return theme.paint('key', `${text.prompt.enter} ▸ `);
 }
 
-/** Of an incident's two results, the first stands on the rule once it is reached. */
+/** An incident has two goals. Once the first is met, it is shown on the rule. */
 function firstResultOf(model: TerminalModel): string | undefined {
   const [first] = model.lesson?.ticket ? model.lesson.goals : [];
   if (first?.state !== 'met' && first?.state !== 'kept') return undefined;

@@ -11,7 +11,7 @@ import { isSceneFirst, sceneRowOf, wholeSceneOf } from './scene.ts';
 import { openPage } from './step-text.ts';
 import { toDoRows } from './to-do.ts';
 
-/** It is also the working screen while the X-ray takes the rows of the text and the scene. */
+/** Also true while the X-ray takes the rows of the text and the scene. */
 export function isWorkScreen(model: TerminalModel): boolean {
   const place = screenContextOf(model.overlay === 'xray' ? { ...model, overlay: undefined } : model);
   return (place === 'prompt' || place === 'exam') && model.state.stage.cover === undefined;

@@ -59,7 +59,7 @@ function staysOf({ kernel, now }: World, copies: readonly Process[], initial: st
   const found = new Map(copies.map((copy) => [copy.id, { copy, stays: [{ state: copy.state, atUs: 0 }] }]));
   for (const { row, before, after } of rowsSince(kernel.trace, now - recentUs)) {
     const own = before === '' || before === after ? undefined : found.get(row.to);
-    // A restarted process has the id of the one before it.
+    // A restarted process has the same id as its predecessor.
     if (!own || row.at < own.copy.startedAt || own.stays.length >= longestPath) continue;
     own.stays.splice(0, 1, { state: before, atUs: 0 }, { state: after, atUs: row.at });
   }

@@ -18,7 +18,7 @@ export interface Graph {
 export interface Arrow {
   readonly from: string;
   readonly to: string;
-  /** Its cause. */
+  /** The cause of the transition. */
   readonly label: string;
 }
 

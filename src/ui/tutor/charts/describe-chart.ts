@@ -2,7 +2,7 @@
 import type { Chart } from './chart.ts';
 import { chartWords } from './words.ts';
 
-/** It says where the copies are, also while their tokens are still on the way. */
+/** Names the state of each copy of the program, even if the copy's token is still moving there. */
 export function describeChart({ program, language, states, arrows, tokens }: Chart): string[] {
   const words = chartWords[language];
   const namesIn = (state: string) => tokens.flatMap(({ name, path }) => (path.at(-1) === state ? name : [])).sort();

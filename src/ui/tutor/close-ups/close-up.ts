@@ -28,7 +28,7 @@ export interface Link {
 }
 
 export interface PodTile {
-  /** Its id in the X-ray; empty if it cannot be opened. */
+  /** The pod's id in the X-ray; empty if it cannot be opened. */
   readonly id: string;
   /** The end of its name. */
   readonly label: string;
@@ -131,7 +131,7 @@ export interface KubeletCloseUp extends Frame {
   readonly stations: readonly Station[];
   /** The position of the pod among the stations. */
   readonly at: number;
-  /** What holds it there, in the kubelet's own words. */
+  /** The reason why the pod does not get further, in the kubelet's own words. */
   readonly obstacle: { readonly reason: string; readonly message: string } | undefined;
   readonly backOff: BackOff | undefined;
   readonly containers: readonly { readonly name: string; readonly state: Statement; readonly facts: string }[];
@@ -169,7 +169,7 @@ export interface PacketStep {
 export interface Branch {
   /** The probability in its rule: `0.33`. */
   readonly chance: string;
-  /** Its share of all connections: `33 %`. */
+  /** This branch's share of all connections: `33 %`. */
   readonly share: string;
   /** `KUBE-SEP-…`; empty if it has no chain of its own. */
   readonly chain: string;

@@ -12,7 +12,7 @@ type Words = CloseUpWords['controller'];
 const tilesShown = 48;
 
 /**
- * @param subject  a manager's machine, or a workload's id; a manager shows a workload in trouble, else the one that changed last.
+ * @param subject  a manager's machine, or a workload's id; a manager shows a workload in trouble, else the workload that changed last.
  *                 A difference lasts only milliseconds, so with `restsOnCorrection` the sum stays at the last one that was corrected.
  */
 export function controllerCloseUp(
@@ -76,8 +76,8 @@ function differenceOf(difference: number, isCorrected: boolean, words: Words): C
 }
 
 /**
- * Reads from the newest events what brought the count to the one that is wanted.
- * @returns the pods that were created, or minus those that were deleted; 0 if that was the first creation, or cannot be told
+ * Reads from the newest events how the controller has reached the wanted number of pods.
+ * @returns the number of created pods, or the negative number of deleted pods; 0 if that was the first creation, or cannot be told
  */
 function lastCorrectionOf({ wanted, found, sets }: Tally, events: ReturnType<typeof eventsAbout>): number {
   const changes = events.filter(({ reason }) => reason === 'SuccessfulCreate' || reason === 'SuccessfulDelete');

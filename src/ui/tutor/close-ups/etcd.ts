@@ -16,7 +16,7 @@ const newestShown = 3;
 interface Seat extends Omit<RaftMember, 'role'> {
   readonly role: RaftMember['role'] | 'frozen' | 'unstarted';
   readonly isVoter: boolean;
-  /** Its column in the rows of the log; -1 if it has no log. */
+  /** The member's column in the rows of the log; -1 if it has no log. */
   readonly column: number;
 }
 

@@ -1,4 +1,4 @@
-/** What several close-ups read or show. */
+/** Code that several close-ups share. */
 import { createStoreReader, lastChangeIn } from '../../../sim/cluster/observe/changes.ts';
 import { clusterStore, entriesBelow } from '../../../sim/cluster/observe/etcd.ts';
 import { processesRunning, processOf } from '../../../sim/cluster/observe/processes.ts';
@@ -79,7 +79,7 @@ export function actingCopy<Program extends 'kube-controller-manager' | 'kube-sch
   return copies.find(({ paused }) => !paused) ?? copies[0];
 }
 
-/** Says so if the copy on `host` is not the one whose work is shown. */
+/** Adds a note if the close-up shows the work of another copy than that on `host`. */
 export function standbyNotes(
   state: KernelState,
   host: string | undefined,

@@ -4,7 +4,7 @@ import type { ClusterView, PartView, ProgramView } from './parts-view.ts';
 /** Every node has its own copy of these. A program replaces the others from any machine. */
 const ofEachNode = /^kube(let|-proxy)$/;
 
-/** A component that is out on purpose is no fault, so its part counts as well. The program has its own state. */
+/** A component that is out on purpose is no fault, so its part is shown as healthy. The program has its own state. */
 export function withStandIns(view: ClusterView, programs: readonly ProgramView[] = []): ClusterView {
   if (programs.length === 0) return view;
   const replaced = (part: PartView): PartView => {
@@ -14,7 +14,7 @@ export function withStandIns(view: ClusterView, programs: readonly ProgramView[]
   return { ...view, nodes: view.nodes.map((node) => ({ ...node, parts: node.parts.map(replaced) })) };
 }
 
-/** Its name in the facts of `slowly`, and the key of its place. */
+/** The program's name in the facts of `slowly`, which is also the key of its place. */
 export function partOfProgram({ file, host }: ProgramView): string {
   return `${host}/${file}`;
 }

@@ -7,7 +7,7 @@ import type { World } from '../../../sim/cluster/world.ts';
 export interface ClusterFacts extends ClusterView {
   /** The names of all machines, with the laptop. */
   machines(): readonly string[];
-  /** @returns those of the commands that have the line's effect here */
+  /** @returns the commands that have the same effect as the line in this cluster */
   commandsEqualTo(line: string, commands: readonly string[]): readonly string[];
   file(host: string, path: string): string | undefined;
   /** @returns the paths of the files in a directory and below it; for a file, its own */

@@ -1,4 +1,4 @@
-/** What a line is compared with, and which of that a remark may say. */
+/** The facts with which the coach compares a line, and which of them a remark may reveal. */
 import { resolvePath } from '../../../sim/lib/paths.ts';
 import type { ClusterFacts } from './cluster-facts.ts';
 import type { correctionsEnglish } from './corrections-en.ts';

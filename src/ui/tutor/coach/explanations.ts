@@ -1,4 +1,4 @@
-/** What the usual errors mean, and what is explained once: the states of a pod, and what a real node does not have. */
+/** Explains the usual errors. Also explains, once each, the states of a pod and the conveniences that a real node lacks. */
 import type { Language } from '../text/language.ts';
 import { LAPTOP, targetOf } from './place.ts';
 import { coachWords, type Explanation, type Situation } from './situation.ts';
@@ -108,7 +108,7 @@ export function stateNamedIn(line: string, language: Language): string | undefin
   return id && coachWords[language].states[id];
 }
 
-/** What works here without the steps that a real node needs. */
+/** Points out a command that works here without the preparation that a real node needs. */
 export function conveniencesIn({ cluster, language, line, output, place }: Situation): Explanation[] {
   const words = coachWords[language].conveniences;
   const { command, host = LAPTOP } = targetOf(line, place);

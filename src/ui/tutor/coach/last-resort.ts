@@ -1,4 +1,4 @@
-/** What can always be said about a failed line: what its error means, or the form of its command. */
+/** The remarks that fit any failed line: the meaning of its error, or the usage of its command. */
 import { integer, nameOf, objects } from '../../../sim/lib/fields.ts';
 import { code, type Evidence } from './evidence.ts';
 import { callsIn, formOf } from './kubectl/call.ts';

@@ -15,7 +15,7 @@ const sentenceWords =
 const asksForMeaning = /\b(whats?|means?|meaning|define|explain|que|significa|explica\w*)\b/;
 const asksForDefinition =
   /^(what (is|are)|whats|que (es|son)|y que es) (an? |the |una? |el |la |los |las )?\w+( \w+)?$(?<!running)|\b(means?|significa|para que sirven?)\b|what an? \w+ is$|\bque es una? |\bdif+erenc|^(what is|whats) an? |^what does|^que hace|^(define|explain|explica\w*)\b/;
-/** Whoever asks how to do something with these does not ask what they are. */
+/** A question about how to do something with these terms does not ask for their definition. */
 const everydayTerms =
   /\b(pods?|clusters?|containers?|contenedor(es)?|nod[eo]s?|deployments?|kubectl|images?|imagen)\b/g;
 const asksForTry = /^(check|run|submit|verify|comprobar|prueba|ejecutar|verificar)\b/;
@@ -107,7 +107,7 @@ export function aboutPlainWords(
     return hasHints && typed.length > 2 && !asksForMeaning.test(sentence) ? `${meaning} ${words.stuck}` : meaning;
   const available = wordsOf(policy);
   const synonym = synonyms.find(([, pattern]) => pattern.test(sentence))?.[0];
-  // In a longer sentence, "more" or "back" is an ordinary word. Whoever asks for help in a task wants a hint.
+  // In a longer sentence, "more" or "back" is an ordinary word. A learner who asks for help in a task wants a hint.
   const isNamed = (name: string, command: WordCommand) =>
     typed.includes(plainLetters(name)) &&
     command !== 'help' &&

@@ -1,4 +1,4 @@
-/** What the line above the prompt says while the tutor's words and Enter do not reach the tutor. */
+/** The text above the prompt while the tutor's words and Enter do not reach the tutor. */
 import type { ViewModel } from '../view-model.ts';
 import { openingIn } from './open-input.ts';
 import { continuedPrompt, shellPrompt } from './place.ts';
@@ -7,7 +7,7 @@ import { coachWords } from './situation.ts';
 export interface WayOut {
   readonly kind: 'wayOut';
   readonly markdown: string;
-  /** Of a button that takes this way, for a screen without keys. */
+  /** The label of a button that takes this way out, for a screen without keys. */
   readonly label: string;
   readonly key: 'ctrl+c' | 'ctrl+d';
 }

@@ -32,7 +32,7 @@ export function pagerCommands(tutor: Tutor) {
       if (text.lines.length === 0) return;
       const pager = createPager(text, sizeOf(tutor));
       goTo(pager, { line: commandAt, row: 0 });
-      // After a short output, the reader is looking for the ones before it.
+      // After a short output, the reader is looking for the earlier outputs.
       pager.mayPassEnd = rowsFrom(layoutOf(pager), { line: commandAt, row: 0 }, state.height).length > state.height / 2;
       if (key === 'shift+right') scrollColumns(pager, Math.floor(state.width / 2));
       shell.terminal.pager = pager;

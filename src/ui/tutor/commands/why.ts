@@ -38,7 +38,7 @@ export function whyCommands(tutor: Tutor) {
     },
     toRoot() {
       const { lines, row } = tutor.state.why;
-      // A symptom has no time of its own: use the first cause below it that has one.
+      // A symptom has no time of its own: use the first cause below it that has a time.
       const atUs = lines.slice(row).find((line) => line.atUs !== undefined)?.atUs;
       if (atUs === undefined) return;
       if (atUs < tutor.cluster.clock().earliestUs) return tutor.say(tutor.text().time.why.beforeYou);

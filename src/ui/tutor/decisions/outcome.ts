@@ -1,4 +1,4 @@
-/** What the machine knows when it decides about a command, and what a decision may lead to. */
+/** The input of the statechart's decision about a command, and the possible outcomes. */
 import type { CommandId } from '../commands/commands.ts';
 import type { EffectEvent, TutorEvent } from '../machine.ts';
 import { literal } from '../notes.ts';

@@ -36,7 +36,7 @@ spec:
   ports: [{ port: 80 }]
 `;
 
-/** It runs on the control plane's machine, which has no switch. It logs `ok` or `failed` once a second, so each cell of its strip is one request. */
+/** The visitor runs on the control plane's machine, which has no switch. It logs `ok` or `failed` once a second, so each cell of its strip is one request. */
 const visitor = `apiVersion: v1
 kind: Pod
 metadata: { name: visitor }

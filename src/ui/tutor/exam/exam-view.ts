@@ -24,7 +24,7 @@ export const NO_EXAM: ExamContext = { plan: { certificate: 'CKA', tasks: USUAL_T
 
 export interface ExamTaskView {
   readonly task: ExamTask;
-  /** Its share of the exam in per cent. */
+  /** The task's share of the exam in per cent. */
   readonly weight: number;
   readonly isBegun: boolean;
   readonly isFlagged: boolean;

@@ -29,7 +29,7 @@ export function nextIncident(progress: Progress, level: number | undefined, seed
   );
 }
 
-/** It follows the learner's last incident, during which the tutor has prepared it. @param fresh  its level and area, and the seed of a first one */
+/** The successor of the learner's last incident, which the tutor has prepared meanwhile. @param fresh  the level and area, and the seed for a first incident */
 export function newIncident({ lessons }: Progress, fresh: IncidentPlan): IncidentPlan {
   const plans = Object.keys(lessons).flatMap((id) => planOfId(id) ?? []);
   const last = plans.at(-1);

@@ -32,10 +32,10 @@ import { type OpenedLesson, savedRunOf } from '../saving/saved-lesson.ts';
 
 export interface OpenedIncident {
   readonly lesson: Lesson;
-  /** It replaces the saved incident of its plan, which has failed its proof. */
+  /** This incident replaces the saved incident of the same plan, which has failed its proof. */
   readonly isRedrawn: boolean;
   begin(left?: OpenedLesson): Promise<LessonPlay>;
-  /** Whether its proof has ended with another incident, or with none. */
+  /** Whether the proof has rejected this incident, and has found another or none. */
   isRefused(): boolean;
 }
 

@@ -76,7 +76,7 @@ export function focusOf(run: LessonPlay, language: Language): Focus {
   };
 }
 
-/** Those of the task that has opened last. A later step with a `picture` of its own is about something else, unless it ends the lesson. */
+/** The moments of the task that has opened last. A later step with a `picture` of its own is about something else, unless it ends the lesson. */
 function momentsAt(run: LessonPlay): readonly Moment[] {
   const { lesson, state } = run;
   const task = tasksOf(lesson).findLast(({ openFrom }) => openFrom <= state.stepIndex);

@@ -76,7 +76,7 @@ function forTalk(lessons: readonly LessonSummary[], text: Text): readonly Lesson
     .map(({ lesson }) => lesson);
 }
 
-/** After two guided repairs comes one that gives the symptom alone, as long as their group has one left. Incidents keep their place at the end. */
+/** After two guided repairs comes a lesson that gives only the symptom, if their group has such a lesson left. Incidents keep their place at the end. */
 function varied(path: readonly LessonSummary[]): readonly LessonSummary[] {
   const left = [...path];
   const ordered: LessonSummary[] = [];

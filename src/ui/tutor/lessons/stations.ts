@@ -6,7 +6,7 @@ import { isOpen } from './lesson-order.ts';
 export interface Station {
   /** Of its lessons that are done, 0…1. */
   readonly share: number;
-  /** It has the first open lesson of a path that the learner is on. */
+  /** The station has the first open lesson of a path that the learner is on. */
   readonly isNext: boolean;
 }
 

@@ -7,7 +7,7 @@ import { cells, neutralise, splitAt, toWidth, wrap } from '../line.ts';
 
 type MarkdownStyle = 'accent' | 'bold' | 'border' | 'code' | 'dim' | 'heading' | 'italic';
 
-/** Gives a text its style. The terminal's theme is a painter; plain lines have one that changes nothing. */
+/** Gives a text its style. The terminal's theme is a painter; plain lines have a painter that changes nothing. */
 export interface Painter {
   paint(style: MarkdownStyle, text: string): string;
 }

@@ -27,7 +27,7 @@ export function withOnlySubjectLit(panorama: Panorama, subject: Subject): Panora
   return keys.size === 0 ? panorama : withOnlyLit(panorama, new Set([...keys, ...programs]));
 }
 
-/** While `slowly` plays, the subject is whoever acts, and the object on which they act. */
+/** While `slowly` plays, the subject is the components that act, and the object on which they act. */
 export function withBeat(panorama: Panorama, beat: SlowBeat): Panorama {
   const actors = beat.actors.flatMap((actor) => [...(meanings[actor] ?? []), actor, `node/${actor}`]);
   const keys = new Set([...actors, ...beat.targets]);

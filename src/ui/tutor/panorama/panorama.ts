@@ -42,13 +42,13 @@ export interface Thing extends State {
   /** Stays the same while the thing changes and moves. */
   readonly key: string;
   readonly name: string;
-  /** What the X-ray opens for it. */
+  /** The id under which the X-ray opens this thing. */
   readonly id?: string | undefined;
   /** One more fact, such as `still running`. */
   readonly detail?: string | undefined;
-  /** It belongs to the subject, or is in trouble. The rest is dimmed. */
+  /** The thing belongs to the subject, or is in trouble. The rest is dimmed. */
   readonly isLit: boolean;
-  /** It leaves a dashed, empty place: it is deleted, has no power, or nothing starts it. One that is started and fails is only `broken`. */
+  /** The thing leaves a dashed, empty place: it is deleted, has no power, or nothing starts it. A thing that is started and fails is only `broken`. */
   readonly isRemoved?: boolean;
 }
 
@@ -65,7 +65,7 @@ export interface Wire {
 /** Where a pod is in its life. `gone`: it does not run, but a rule still leads to its address, or the API still lists it on a machine without power. */
 export type PodLifecycle = 'done' | 'gone' | 'leaving' | 'ready' | 'running' | 'starting' | 'waiting';
 
-/** Its `name` is the end that tells replicas apart. */
+/** A pod. Its `name` is only the suffix that tells replicas apart. */
 export interface PodTile extends Thing {
   /** The name of its workload; empty if its name has no generated end. */
   readonly group: string;
@@ -78,7 +78,7 @@ export interface NodeBox extends Thing {
   /** Some of its pods, and the number of all. */
   readonly pods: readonly PodTile[];
   readonly podCount: number;
-  /** Its kubelet and kube-proxy, and its container runtime if that is in trouble. None without power. */
+  /** The node's kubelet and kube-proxy, and its container runtime if that is in trouble. Empty if the node has no power. */
   readonly parts: readonly Thing[];
 }
 

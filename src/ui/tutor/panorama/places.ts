@@ -8,7 +8,7 @@ export function captionsOfPods(pods: readonly PodTile[]): State[] {
   return captions.every(({ word }) => word === captions[0]?.word) ? captions.slice(0, 1) : captions;
 }
 
-/** The caption that matters most, for pods that are too many to have one each. */
+/** The caption that matters most, for when there are too many pods to give each a caption. */
 export function worstCaptionOf(pods: readonly PodTile[]): State {
   const captions = captionsOfPods(pods).filter(({ word }) => word !== '');
   return captions.find(isFault) ?? captions.find(isTrouble) ?? captions[0] ?? good('');

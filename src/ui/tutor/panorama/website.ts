@@ -116,7 +116,7 @@ function thingOf(target: string): Thing {
   return { key: target, id: target, name: partsOfTarget(target).name, isLit: true, ...unrevealed };
 }
 
-/** The Service that an entry names, or else the one that the visitor calls, that the lesson's picture names, or the users' newest. */
+/** The Service that an entry names, or else, in this order: the visitor's Service, the Service in the lesson's picture, the users' newest Service. */
 function serviceTargetOf({ entries, focus, world }: Subject, ways: readonly Way[]): string | undefined {
   const serviceIn = (some: readonly string[]) => some.map(fullTarget).find((target) => target.startsWith('service/'));
   const called = new Set(ways.map(({ ip }) => ip));

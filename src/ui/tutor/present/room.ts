@@ -52,7 +52,10 @@ export interface SpeakerBeat {
   readonly page: number;
   /** The stage has the step's text `before`. */
   readonly isBefore?: boolean | undefined;
-  /** Of the step's question, or of the one that is answered, in the order of the stage. They have votes only with the answer, so that nobody copies the majority from their phone. */
+  /**
+   * The options of the step's question, or of the answered question, in the stage's order. Votes come only with the answer, so that nobody copies the
+   * majority from their phone.
+   */
   readonly options: readonly Omit<StageOption, 'text'>[];
   readonly isPaused: boolean;
 }

@@ -5,7 +5,7 @@ import type { Panorama } from '../panorama/panorama.ts';
 import type { Scene } from '../scene/scene.ts';
 import type { ViewModel } from '../view-model.ts';
 
-/** It has one of the two. */
+/** Either the panorama or the scene is set. */
 export interface Scenery {
   readonly panorama?: Panorama | undefined;
   readonly scene?: Scene | undefined;

@@ -19,7 +19,7 @@ export class SpeakerNotes {
   #last: { readonly script: Script; readonly beat: number } | undefined;
   #board: Presentation | undefined;
   #audience: Presentation['room'];
-  /** It stands above the notes until the next beat. */
+  /** The remark stays above the notes until the next beat. */
   #remark = '';
 
   constructor(tutor: Tutor, talk: Talk) {

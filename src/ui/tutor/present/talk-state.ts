@@ -83,7 +83,7 @@ export interface TalkContext extends TalkInput {
   readonly shown: ShownBeat | undefined;
   readonly page: Page;
   readonly pane: StageState['pane'];
-  /** What the beat waits for has happened, or the beat has ended. */
+  /** The event that the beat waits for has happened, or the beat has ended. */
   readonly hasResult: boolean;
   /** The forward key was pressed on the way to the beat. */
   readonly isHurried: boolean;

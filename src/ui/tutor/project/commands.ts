@@ -14,7 +14,7 @@ export function projectCommands(tutor: Tutor): Record<ProjectCommand, () => void
     tutor.send({ type: 'frame.requested' });
     tutor.view.onChange();
   };
-  /** Its answer may be long, so the word stands above it in the output, as a command does. */
+  /** The answer may be long, so the typed word is printed above it, like a command. */
   const obey = (word: Typed, action: (project: ProjectControls) => Promise<void> | void) => () => {
     const { project, shell } = tutor;
     if (!project || !shell) return;

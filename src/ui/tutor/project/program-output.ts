@@ -6,7 +6,7 @@ import { literal } from '../notes.ts';
 import { type Language, textFor } from '../text/language.ts';
 import { remark, type Telling } from './notes.ts';
 
-/** They fit a screen of 24 rows. */
+/** This many lines fit on a screen of 24 rows. */
 const mostLines = 15;
 
 export function outputNote(entries: readonly ScriptLogEntry[], isOfTrial: boolean): Telling {

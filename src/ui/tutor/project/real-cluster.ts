@@ -16,7 +16,7 @@ export class RealCluster {
     this.#onReady = onReady;
   }
 
-  /** It is the lesson's world without the breaks that name a replaced component. @returns undefined if none is replaced */
+  /** The lesson's world, without the backstory's commands that name a replaced component. @returns undefined if no component is replaced */
   of({ id, project, world }: Lesson): Focus['real'] {
     const names = project?.programs.flatMap(({ replaces }) => replaces ?? []) ?? [];
     if (names.length === 0) return undefined;

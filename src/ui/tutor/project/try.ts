@@ -8,7 +8,7 @@ export class Try {
   readonly stages: readonly Stage[];
   /** Undefined once it has ended. */
   progress: Extract<TryNews, { kind: 'progress' }> | undefined;
-  /** Its first failure ends it, so that the stage's explanation can follow that verdict. */
+  /** The try stops at its first failure, so that the stage's explanation can follow that verdict. */
   readonly isBrief: boolean;
   readonly #results: StageResult[] = [];
   readonly #stopping = new AbortController();

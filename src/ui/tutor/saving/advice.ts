@@ -6,7 +6,7 @@ export interface Advice {
   /** Id of the lesson to begin with. */
   readonly lesson: string;
   readonly isExperienced: boolean;
-  /** Its place among the opened lessons: the id of the lesson before it. */
+  /** The position of this advice among the opened lessons: the id of the lesson that was opened before it. */
   readonly after?: string | undefined;
 }
 

@@ -6,7 +6,7 @@ import { lastMoment, momentPath, sandboxDirectory } from './sandbox-files.ts';
 import { shareFile } from './shared-file.ts';
 
 export interface LastCluster {
-  /** Its name in the sandbox's menu. */
+  /** The cluster's name in the sandbox's menu. */
   readonly name: string;
   /** Whether another tutor has saved its own cluster under that name. */
   isReplaced(): boolean;

@@ -9,9 +9,9 @@ export const progressVersion = 1;
 export interface LessonProgress extends Success {
   /** The step to continue with. */
   readonly step: number;
-  /** Its id, to find it again after the lesson was edited. Absent in older files. */
+  /** The step's id, to find the step again after the lesson was edited. Absent in older files. */
   readonly stepId?: string | undefined;
-  /** Of a project: the ids of the stages that were passed. Read it with `passedIn`. */
+  /** Only for a project: the ids of the stages that were passed. Read it with `passedIn`. */
   readonly passed?: unknown;
 }
 
@@ -31,7 +31,7 @@ export interface Progress {
   readonly placed?: readonly string[];
   /** Where the placement has sent the learner; read it with `adviceIn`. */
   readonly advice?: unknown;
-  /** What was tried, and with what result; read it with `attemptsIn`, which skips what it does not understand. */
+  /** The learner's attempts and their results. Read them with `attemptsIn`, which skips entries that it does not understand. */
   readonly learner?: unknown;
   /** The ids of the errors and states that the tutor has explained; read it with `explainedIn`. */
   readonly explained?: unknown;

@@ -31,7 +31,7 @@ import { readOwnFile, setAside } from './set-aside.ts';
 
 export interface ReadProgress {
   readonly state: 'new' | 'read' | 'damaged' | 'newer';
-  /** Of a damaged file: its whole entries and those of its copy. Empty for a newer file. */
+  /** If the file is damaged: its intact entries and the entries of its copy. Empty for a newer file. */
   readonly progress: Progress;
 }
 

@@ -31,7 +31,7 @@ export interface SharedFile {
   leaveCopy(): void;
 }
 
-/** What the file holds now counts as read. */
+/** The file's present content counts as already read by this process. */
 export function shareFile({ files, path, isPrivate, copy, onCopy, addsNothing }: SharedFileOptions): SharedFile {
   let known = { text: files.read(path), isTaken: false };
   let copied: { readonly path: string; readonly text: string } | undefined;

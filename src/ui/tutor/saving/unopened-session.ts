@@ -33,7 +33,7 @@ export function keepAside(
 
 /**
  * Makes room for saving the sandbox's last cluster, if the file of the previous one cannot be opened.
- * @param failed  what an attempt to open it has shown
+ * @param failed  the failure of an attempt to open the session
  */
 export function keepLastAside(files: Files, directory: string, failed?: OpenFailure): KeptAside | undefined {
   const path = lastMomentPath(directory);

@@ -5,7 +5,7 @@ import { partsOfTarget } from '../../../sim/cluster/observe/objects.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 
 export interface ClientLog {
-  /** What became of each of its last requests, oldest first. */
+  /** The outcome of each of the client's last requests, oldest first. */
   readonly visits: readonly Visit[];
   /** The number of lines in its log. */
   readonly count: number;

@@ -1,4 +1,4 @@
-/** What a lesson tells its scene. */
+/** The facts about a lesson that its scene depends on. */
 import type { Lesson } from '../../../lessons/lesson.ts';
 import type { Moment } from '../../../lessons/moments/moment.ts';
 import type { RunState } from '../../../lessons/run-state.ts';

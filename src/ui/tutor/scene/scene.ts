@@ -21,7 +21,7 @@ interface WithNotes {
 
 export interface Note {
   /**
-   * A `symptom` is what `kubectl get` prints, and a `fact` is neutral, such as `cart: 2 of 8 Ready`. A `cause` and what `mended` it also mark their place.
+   * A `symptom` is what `kubectl get` prints, and a `fact` is neutral, such as `cart: 2 of 8 Ready`. A `cause` and its repair (`mended`) also mark their place.
    * A `beat` is the sentence of `slowly`, and lights its place.
    */
   readonly moment: 'beat' | 'cause' | 'fact' | 'mended' | 'symptom';
@@ -30,7 +30,7 @@ export interface Note {
   readonly at: string | undefined;
   /** Without a sign. It is empty for a repair that is not one short value. */
   readonly text: string;
-  /** Of a repair: the words of the cause that it has removed. */
+  /** Only for a repair: the words of the cause that the repair has removed. */
   readonly was?: string | undefined;
 }
 
@@ -38,12 +38,12 @@ export interface Note {
 export interface Place {
   /** Unique in the scene, and the same while the thing changes. */
   readonly key: string;
-  /** It can be typed as it stands, or shows its gap: `web-…-2jx9q`. */
+  /** The name is complete, so that it can be typed, or it shows where it is shortened: `web-…-2jx9q`. */
   readonly name: string;
-  /** What the X-ray opens for it. */
+  /** The id under which the X-ray opens this place. */
   readonly id?: string | undefined;
   readonly tone: Tone;
-  /** It does not exist, or has no power. It gets a dashed outline. */
+  /** The thing does not exist or has no power, and gets a dashed outline. */
   readonly isMissing?: boolean | undefined;
   /** The targets whose notes belong here besides its `id`, such as the ConfigMaps that a workload uses. See `moments/places.ts`. */
   readonly standsFor?: readonly string[] | undefined;
@@ -97,11 +97,11 @@ export interface Path {
 
 /** Who sends requests: the laptop, a machine or a pod. Its tone is that of its last request. */
 export interface Visitor extends Place {
-  /** What became of each of its latest requests, oldest first. It is empty if the visitor does not keep sending. */
+  /** The outcome of each of the visitor's latest requests, oldest first. Empty if the visitor does not keep sending. */
   readonly visits: readonly Visit[];
   /** Grows with each request, so that a medium can move a dot for a new one. */
   readonly sent: number;
-  /** What it asks for, such as `/orders`; may be empty. */
+  /** The path that the visitor requests, such as `/orders`; may be empty. */
   readonly request: string;
   /** A few words, such as `200 OK` or `no answer`; empty before the first request. */
   readonly result: string;
@@ -135,9 +135,9 @@ export interface MachinesScene extends WithNotes {
   readonly you: Place;
   readonly apiServer: Component;
   readonly etcd: Component;
-  /** Its pods are wanted and do not exist. */
+  /** `pods` are the pods that are wanted and do not exist yet. */
   readonly controllers: Component & { readonly pods: Pods };
-  /** Its pods have no node. */
+  /** `pods` are the pods that have no node yet. */
   readonly scheduler: Component & { readonly pods: Pods };
   /** At most three. Of a larger cluster, the third stands for all others and is named `97 more`. */
   readonly nodes: readonly (Place & { readonly pods: Pods })[];

@@ -1,4 +1,4 @@
-/** What a builder of a scene is given. */
+/** The input of the functions that build a scene. */
 import type { World } from '../../../sim/cluster/world.ts';
 import type { Language } from '../text/language.ts';
 import type { Focus } from './focus.ts';

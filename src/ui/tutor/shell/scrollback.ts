@@ -14,7 +14,7 @@ export interface Note {
   readonly spoken?: string;
   /** Lines that are shown like the shell's own. */
   readonly output?: readonly string[];
-  /** It is the step's text, so it is printed only if the output hides that. */
+  /** The note repeats the step's text, so it is printed only if the output hides that text. */
   readonly repeatsText?: true;
 }
 

@@ -32,7 +32,7 @@ const longMs = 1_500;
 export interface TerminalState {
   readonly scrollback: Scrollback;
   editor: Editor;
-  /** It changes with directory and host. */
+  /** The prompt changes with the directory and the host. */
   prompt: string;
   /** True while a command runs; then no prompt is shown. */
   isBusy: boolean;
@@ -43,7 +43,7 @@ export interface TerminalState {
   /** The lines of the last command. At the prompt `>`, it is not finished yet. */
   unfinished?: string;
   menu?: CompletionMenu | undefined;
-  /** It has the screen while the overlay `pager` is open. */
+  /** The pager fills the screen while the overlay `pager` is open. */
   pager?: Pager | undefined;
 }
 

@@ -14,7 +14,7 @@ export interface MappedSkill extends Pick<SkillStanding, 'dueInDays' | 'misses' 
   readonly area: SkillArea;
   readonly title: string;
   readonly lessons: readonly LessonSummary[];
-  /** Its next lesson on the route, or else the first of its lessons that is open, or else the first one. */
+  /** The skill's next lesson on the route, or else its first open lesson, or else its first lesson. */
   readonly nextLesson: LessonSummary | undefined;
   /** Set if what to do next is a lesson and not an exercise, because the skill is new or has no exercise. */
   readonly lessonFirst: LessonSummary | undefined;

@@ -9,7 +9,7 @@ export interface Change {
   readonly atUs: number;
   /** Time of its last input. */
   readonly endUs: number;
-  /** Its first input that does not go through the API, such as a fault. */
+  /** The change's first input that does not go through the API, such as a fault. */
   readonly direct: Input | undefined;
   /** The machines that such inputs have touched. */
   readonly hosts: readonly string[];

@@ -8,7 +8,7 @@ import type { Story } from './story.ts';
 import { slowlyWords } from './words.ts';
 
 const longestCommand = 64;
-/** What happens within this time is not worth the remark that it is still to come. */
+/** An event that is due within this time gets no remark that it is still to come. */
 const soonUs = 10_000_000;
 
 /** The beat's sentence, after the title or the remark that belongs before it. */

@@ -14,7 +14,7 @@ export interface Listener {
   onBeat(story: Story, index: number): void;
   /** @param story  undefined if there was nothing to play */
   onEnd(story: Story | undefined): void;
-  /** It was ended before its last beat was over. */
+  /** Called if the playback is stopped before its last beat was over. */
   onStop(): void;
 }
 

@@ -1,4 +1,4 @@
-/** What the input log knows of the learner's programs. They run outside the world, so the trace takes their requests for the user's. */
+/** Reads the actions of the learner's programs from the input log. They run outside the world, so the trace shows their requests as the user's. */
 import { requestKey } from '../../../sim/cluster/observe/consequences/consequences.ts';
 import type { Fact } from '../../../sim/cluster/observe/consequences/fact.ts';
 import type { InputLog, LoggedInput } from '../../../sim/cluster/world.ts';

@@ -25,7 +25,7 @@ export function findProblems(text: string): Problem[] {
   const fields = yamlFields(body);
   return [...new Set(messages)].map((message) => {
     const at = syntaxErrorAt(body, message) ?? fieldOf(message, fields, body)?.at;
-    // The parser does not count the comment, so its number would contradict the one beside the line.
+    // The parser does not count the comment, so its line number would contradict the number in the editor's margin.
     return { message: message.replace(/^.*yaml: line \d+/, 'YAML'), at: at === undefined ? undefined : start + at };
   });
 }

@@ -10,7 +10,7 @@ export interface Problem {
 
 export interface YamlDocument {
   readonly body: string;
-  /** Its index in the file. */
+  /** The index at which the document starts in the file. */
   readonly start: number;
 }
 

@@ -35,10 +35,10 @@ export interface AreaView extends Tally {
 }
 
 export interface SkillView extends Pick<MappedSkill, 'area' | 'state' | 'title'> {
-  /** Its index in `SkillMap.rows`, by which it is selected. */
+  /** The skill's index in `SkillMap.rows`, by which it is selected. */
   readonly row: number;
   readonly stateName: string;
-  /** Its state and when it is due, such as `learning · due tomorrow`. */
+  /** The skill's state and when it is due, such as `learning · due tomorrow`. */
   readonly remark: string;
   /** The practice, or the lesson if that comes first. */
   readonly next: LessonOffer;

@@ -10,7 +10,7 @@ const lastCopies = memoizeLast<readonly PartView[]>();
 const lastHost = memoizeLast<string | undefined>();
 
 /**
- * Prefers the copy that has just passed a request on, then one in trouble, then the leader, then the one beside the pod that matters.
+ * Prefers the copy that has just passed a request on, then a copy in trouble, then the leader, then the copy beside the pod that matters.
  * While the task is secret, it is the first copy, because any other choice would point at the cause.
  * @returns its id; undefined if there is no such program
  */

@@ -6,7 +6,7 @@ import { toYaml } from '../../../sim/k8s/kubectl/output/yaml.ts';
 export interface YamlTab {
   readonly kind: 'yaml';
   readonly text: string;
-  /** Its retired kind, annotations and fields. */
+  /** The object's retired kind, annotations and fields. */
   readonly retired?: readonly Retired[];
 }
 

@@ -45,7 +45,7 @@ export interface ArrowShape {
 export interface TokenShape {
   readonly key: string;
   readonly name: string;
-  /** Its middle. */
+  /** The centre of the token. */
   readonly x: number;
   readonly y: number;
   readonly width: number;

@@ -6,7 +6,7 @@ import type { TabView } from '../../tutor/xray/inspection.ts';
 export interface CloseUpBlock {
   readonly kind: 'closeUp';
   readonly closeUp: CloseUp;
-  /** It stands with the scene, and has only its headline and the main part of its drawing. */
+  /** The close-up is shown with the scene, and has only its headline and the main part of its drawing. */
   readonly isCompact?: boolean;
 }
 

@@ -11,7 +11,7 @@ import { createSketch, type Switches } from './sketch.ts';
 
 export interface DrawOptions {
   readonly width: number;
-  /** It is drawn for a talk, where it is scaled to its place. */
+  /** The panorama is drawn for a talk, where it is scaled to its place. */
   readonly isStage?: boolean;
   /** Without it nothing travels. */
   readonly traffic?: TrafficView | undefined;

@@ -45,7 +45,7 @@ export interface Shape extends Rectangle {
   /** All that it says, uncut. */
   readonly name?: string | undefined;
   readonly action?: PageAction | undefined;
-  /** It stands in the upper right corner. */
+  /** A switch in the shape's upper right corner. */
   readonly toggle?: { readonly name: string; readonly isOn: boolean; readonly action: PageAction } | undefined;
 }
 
@@ -71,7 +71,7 @@ export interface Flight {
   readonly key: string;
   readonly path: string;
   readonly health: Health;
-  /** Its place in a series of messages; it starts after those before it. */
+  /** The position in a series of messages. Each message starts after the earlier messages. */
   readonly turn: number;
   readonly isSlow?: boolean;
   /** Where a request was lost. */

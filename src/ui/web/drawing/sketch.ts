@@ -15,7 +15,7 @@ export interface Switches {
 export interface Sketch {
   readonly width: number;
   readonly isNarrow: boolean;
-  /** It is drawn for a talk. Elsewhere its print is smaller, and its pods carry the name of their workload. */
+  /** The panorama is drawn for a talk. Elsewhere its font is smaller, and its pods carry the name of their workload. */
   readonly isStage: boolean;
   readonly words: Words;
   readonly switches: Switches | undefined;

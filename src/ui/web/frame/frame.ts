@@ -47,7 +47,7 @@ export interface Frame {
   readonly figure?: readonly Block[] | undefined;
   readonly output?: readonly OutputBlock[] | undefined;
   readonly prompt?: Prompt | undefined;
-  /** It covers the screen. */
+  /** The pager covers the screen. */
   readonly pager?: PagerView | undefined;
   /** A view of the cluster: in the pane, or in a dialog on a screen that has none. */
   readonly view?: Sheet | undefined;
@@ -78,7 +78,7 @@ export interface Sheet {
   readonly buttons?: readonly Button[];
   readonly field?: Field;
   readonly blocks: readonly Block[];
-  /** It is scrolled to its end, and stays there while it grows. */
+  /** The sheet is scrolled to its end, and stays there while it grows. */
   readonly startsAtEnd?: boolean;
 }
 
@@ -103,7 +103,7 @@ export interface Talk {
   readonly layout: StageBody['layout'];
   readonly headline: readonly Rich[];
   readonly text: readonly Rich[];
-  /** Of a vote, or the parts of the talk. */
+  /** The options of a vote, or the parts of the talk. */
   readonly options?: readonly Option[];
   readonly verdicts?: readonly Verdict[];
   /** The right option of an earlier vote and how many chose it, above the result that shows it. */
@@ -213,7 +213,7 @@ export interface OutputBlock {
   readonly note?: Verdict;
   /** With the shell's colours. */
   readonly text: string;
-  /** It scrolls sideways instead of wrapping. */
+  /** A table scrolls sideways instead of wrapping. */
   readonly isTable: boolean;
   /** The text explains the note, in sentences. */
   readonly isDetail?: boolean;

@@ -4,7 +4,7 @@ import { hasViewBeside, screenContextOf } from '../../tutor/input/key-context.ts
 import { type ActionId, type KeyContext, keymap } from '../../tutor/input/keymap.ts';
 import type { ViewModel } from '../../tutor/view-model.ts';
 
-/** They act on a marked row, which the page does not have, or do what a browser or the page's own switches do. */
+/** These actions work on a marked row, which the page does not have, or do what a browser or the page's own switches do. */
 const leftOut: readonly ActionId[] = [
   'breakDemo',
   'cancelFind',

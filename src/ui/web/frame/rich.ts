@@ -124,7 +124,7 @@ function nodesOf(token: MarkedToken, docs: DocsOptions | undefined): Rich | Rich
   }
 }
 
-/** It scrolls sideways, so the keyboard must be able to reach it. */
+/** The keyboard must be able to focus an element that scrolls sideways. */
 const scrollable = { tabIndex: 0 };
 
 function codeBlock(text: string): Rich {

@@ -88,7 +88,7 @@ function pinsOf(marks: readonly PlacedMark[], gap: number, { state, text }: Page
       (mark) => `${formatTime(mark.atUs, false)} ${text.time.marks[mark.kind]}: ${clip(wordsOf(mark), 90)}`,
     );
     if (rest.length > 2) lines.push(paneText[state.language].andMore(rest.length - 2));
-    // A pin gives way to the one before it, and leaves room for those after it.
+    // A pin keeps its distance from the previous pin, and leaves room for the later pins.
     place = Math.min(Math.max(first.share, place + gap), 1 - (groups.length - 1 - index) * gap);
     return {
       kind: first.kind,

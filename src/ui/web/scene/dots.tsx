@@ -43,7 +43,7 @@ export function Dots({ tiers, visitor, wires }: DotsProps) {
   });
 }
 
-/** An answer comes from the first pods on the path, or over the wire that was mended. Where a lost request has ended may be a secret. */
+/** An answer comes from the first pods on the path, or over the wire that was fixed. Where a lost request has ended may be a secret. */
 function dotOf({ sent, tone, visits }: Visitor, tiers: readonly Tier[]): Dot {
   const isAnswered = visits.length > 0 ? visits.at(-1) !== 'failed' : tone === 'well';
   const lastTier = isAnswered

@@ -8,7 +8,7 @@ import { PodRows, PodSigns } from './pods.tsx';
 
 interface PlaceProps<Shown> {
   readonly place: Shown;
-  /** Those at this place. */
+  /** The notes at this place. */
   readonly notes: readonly Note[];
   readonly children?: ReactNode;
 }

@@ -26,7 +26,7 @@ export function useLayout(box: RefObject<HTMLElement | null>, content: unknown):
     refit();
     // Fitting may change the height of the box, which an observer must not do while it reports.
     const observer = new ResizeObserver(() => requestAnimationFrame(refit));
-    // Its box does not grow by itself when its neighbours leave more room.
+    // The scene's box does not grow by itself when its neighbours leave more room, so the neighbours are observed too.
     for (const watched of [element, ...document.querySelectorAll('main, .step, .shell')]) observer.observe(watched);
     return () => observer.disconnect();
   }, [box, content]);

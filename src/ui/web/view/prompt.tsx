@@ -48,7 +48,7 @@ function LineField({ handled, prompt, takesFocus }: PromptProps) {
   const { shellWaits } = useEditorWords();
   const isEditing = useShell() === 'editing';
   const field = useRef<HTMLTextAreaElement>(null);
-  /** What the editor has, or will have after the edits that were sent. */
+  /** The line and cursor that the tutor's line editor has, or will have after the edits that were sent. */
   const known = useRef({ line: '', cursor: 0 });
   /** Ctrl-R was pressed, and the worker has not answered yet. */
   const isSearchComing = useRef(false);

@@ -3,7 +3,7 @@ import type { Tutor } from '../../tutor/tutor.ts';
 import type { ClusterProvider } from '../../tutor/view.ts';
 
 export interface ClockHolder {
-  /** They replace the tutor's commands, which hold the clock for as long as the timeline is open. */
+  /** These functions replace the tutor's commands, which hold the clock for as long as the timeline is open. */
   readonly commands: { holdClock(): void; releaseClock(): void };
   /** Call after each action. */
   follow(): void;

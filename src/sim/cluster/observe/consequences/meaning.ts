@@ -13,7 +13,7 @@ const kindOfReason: Readonly<Record<string, FactKind>> = {
   Started: 'started',
   Killing: 'stopping',
 };
-/** Warnings that follow from a failure that has its own, or that a retry mends at once. */
+/** Warnings that follow from a failure that has its own warning, or that a retry fixes at once. */
 const minorWarning = /^(Error: (ErrImagePull|ImagePullBackOff)|Node is not ready)$|the object has been modified/;
 
 export function meaningsOf(write: Write): Meaning[] {

@@ -1,4 +1,4 @@
-/** The stations of a pod's start as a row of blocks, with the pod above the one that it has reached. */
+/** The stations of a pod's start as a row of blocks, with the pod above the station that it has reached. */
 import type { KubeletCloseUp } from '../../../tutor/close-ups/close-up.ts';
 import { glyphs } from '../../../tutor/health.ts';
 import { cells } from '../../../tutor/line.ts';

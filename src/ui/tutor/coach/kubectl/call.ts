@@ -18,7 +18,7 @@ export interface Call {
 }
 
 export interface Flag {
-  /** Its one or two words, and the index of the first. */
+  /** The flag's one or two words. `at` is the index of the first word. */
   readonly words: readonly string[];
   readonly at: number;
   /** Undefined if the command has no such flag. */

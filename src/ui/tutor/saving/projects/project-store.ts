@@ -37,9 +37,9 @@ export class ProjectStore {
   readonly #id: string;
   readonly #folder: SharedFolder | undefined;
   #files: ProjectFiles = {};
-  /** What the kept file held when it was last read or written. */
+  /** The files in the kept file when it was last read or written. */
   #kept: ProjectFiles = {};
-  /** What the folder held then. Until it is known, the kept file tells. */
+  /** The files in the folder at that time. While this is undefined, the record of the folder in the kept file is used. */
   #inFolder: ProjectFiles | undefined;
   #isFolderUnread = false;
   #problem: SaveProblem | undefined;

@@ -1,4 +1,4 @@
-/** What the parts of the machines are built from, and the state of a program. */
+/** The input from which the scene of the machines is built, and the state of a program. */
 import type { Predicate } from '../../../../lessons/task/goal.ts';
 import { isRemoved, isUnitStarted } from '../../../../sim/cluster/observe/machines.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
@@ -10,7 +10,7 @@ import type { Subject } from '../subject.ts';
 import { type MachineWords, machineWordsIn } from './words.ts';
 
 export interface Context extends Subject {
-  /** It hides nothing. */
+  /** The complete view, even while the task is secret. */
   readonly view: ClusterView;
   /** Show no more than `kubectl get` tells. */
   readonly isSecret: boolean;

@@ -63,7 +63,7 @@ export function watcherOf(context: Context, program: string, name: string): Note
       notes: [],
     };
   }
-  // It waits for the API server or for its lease, which is not its own fault.
+  // The component waits for the API server or for its lease, which is not its own fault.
   if (component.place.tone === 'waiting') return { place: { ...component.place, tone: 'plain' }, notes: [] };
   if (component.place.tone !== 'well' || !entries.includes('watches')) return component;
   return hasWatch(world.kernel.state, program)

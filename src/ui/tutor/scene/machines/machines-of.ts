@@ -9,7 +9,7 @@ import { apiServerOf, etcdOf, watcherOf, youOf } from './control-plane.ts';
 import { nodesOf, targetsOfHost } from './nodes.ts';
 import { type SubjectPods, subjectPodsOf } from './subject-pods.ts';
 
-/** Of a large cluster, only so many objects are listed at a place. */
+/** The most objects that are listed at one place, for large clusters. */
 const mostTargets = 12;
 
 export function machinesOf(subject: Subject): MachinesScene {
@@ -47,7 +47,7 @@ function areIdle({ entries }: Context, { notes, place }: ReturnType<typeof nodes
   return isOnlyApi && notes.length === 0 && place.every(({ pods }) => pods.total === 0);
 }
 
-/** What stops a pod from being created is shown here, where the pod is missed. */
+/** The reason why a pod is not created is shown at the controllers, together with the missing pod. */
 function controllersOf(context: Context, { namespaces, workloads }: SubjectPods) {
   const { words, world } = context;
   const { notes, place } = watcherOf(context, 'kube-controller-manager', 'controllers');

@@ -125,7 +125,7 @@ function boxOfOthers({ words }: Context, others: readonly Machine[]): Box {
   return { key: 'other-nodes', name: words.more(others.length), tone, pods };
 }
 
-/** What a node's STATUS does not tell: its programs, its pressures, its network and its version. */
+/** The facts that a node's STATUS column does not show: its programs, its pressures, its network and its version. */
 function detailsOf(context: Context, machine: Machine): State[] {
   const { entries, isSecret, language, words, world } = context;
   const { isNamed, node, view } = machine;

@@ -1,4 +1,4 @@
-/** Adds to the present state of a scene the causes that are no secret, and what the learner has changed to mend them. */
+/** Adds to the present state of a scene the causes that are no secret, and the learner's changes that have fixed them. */
 import type { Moment, Repair } from '../../../../lessons/moments/moment.ts';
 import { isPartOf, programOf, shortName, spelledOut } from '../../../../lessons/moments/target.ts';
 import { isChange } from '../../../../sim/cluster/world.ts';

@@ -1,4 +1,4 @@
-/** What a workload or another object holds, in a few words. None of it is shown while the cause is secret. */
+/** Short facts about the content of a workload or another object. They are not shown while the cause is secret. */
 import { processesOfPod } from '../../../../sim/cluster/observe/processes.ts';
 import type { KubeObject, Pod } from '../../../../sim/k8s/api/types.ts';
 import { decodeBase64 } from '../../../../sim/lib/base64.ts';
@@ -17,7 +17,7 @@ function pairsAt(object: unknown, path: string, hasValues = true): string {
   return forms.map((form) => form.join(',')).find((text) => text.length <= longestFact && !/\p{C}/u.test(text)) ?? '';
 }
 
-/** What the entries `labels`, `probes`, `resources`, `containers` and `env/…` ask about a pod or a template. */
+/** The fact that the entry `labels`, `probes`, `resources`, `containers` or `env/…` shows about a pod or a template. */
 export function factOfPod({ entries, isBuilding, words }: PathContext, name: string, pod: unknown): Status {
   const [container] = valuesAt(pod, 'spec.containers');
   const fields = (names: readonly string[], textOf: (field: string) => string | undefined) => {

@@ -94,7 +94,7 @@ function targetsOfVariable({ world }: PathContext, deployment: string, name: str
   return [deployment, ...(isNamed ? ['dns/default/'] : []), ...targetsOfUrl(world, url, deployment)];
 }
 
-/** What the last stop refers to, and so on. While the cause is secret, that ends before what is missing or withheld. */
+/** Follows the references from the last stop onwards. While the cause is secret, the path ends before a missing or withheld object. */
 function followed(context: PathContext, listed: readonly Stop[]): Stop[] {
   const { isSecret, world } = context;
   const withheld = causesOf(context);

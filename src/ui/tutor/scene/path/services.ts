@@ -64,7 +64,7 @@ export function serviceAt(world: World, host: string, port: string): Service | u
 }
 
 /**
- * What stands between a client and the pods that answer a URL.
+ * The stops between a client and the pods that answer a URL.
  * @param from  a machine, or a target in the client's namespace
  */
 export function targetsOfUrl(world: World, url: string, from: string): string[] {

@@ -85,7 +85,7 @@ function OpenEditor({ editing }: { readonly editing: Editing }) {
   const confirmation = confirmationNow();
   const isLocked = confirmation !== undefined || isApplying === true;
 
-  /** It runs before CodeMirror's own handler, which ignores a key whose default is prevented. */
+  /** This handler runs before CodeMirror's own handler, which ignores a key whose default is prevented. */
   const onKey = (event: KeyboardEvent) => {
     const key = event.metaKey ? `meta+${event.key.toLowerCase()}` : keyName(event).toLowerCase();
     const isAfterWriteOut = lastKey.current === 'ctrl+o';

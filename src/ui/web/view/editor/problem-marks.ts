@@ -3,7 +3,7 @@ import { StateEffect, StateField } from '@codemirror/state';
 import { Decoration, EditorView, ViewPlugin, WidgetType } from '@codemirror/view';
 import { isSyntaxProblem, type Problem, syntaxProblems } from '../../../tutor/text-editor/syntax.ts';
 
-/** A line that is half typed is rarely valid, so a new error waits for a pause. A mended one goes sooner. */
+/** A line that is half typed is rarely valid, so a new error waits for a pause. The mark of a fixed error disappears sooner. */
 const pauseMs = { beforeError: 1_200, afterError: 250 };
 /** A longer text would keep the page busy at each pause. */
 const maxCheckedLength = 200_000;

@@ -97,7 +97,7 @@ const Options = memo(function Options({ options }: { readonly options: readonly 
   );
 });
 
-/** They are visible while the mouse moves, and to a keyboard's focus. */
+/** The controls are visible while the mouse moves, and while they have the keyboard's focus. */
 function Controls({
   buttons,
   frame: { clock, room },
