@@ -13,9 +13,9 @@ export interface GoalState extends Lack {
   /** How many of its predicates held before the first unmet predicate: now, and when the goal was first seen open. */
   readonly passed?: number | undefined;
   readonly passedAtFirst?: number | undefined;
-  /** It has held long enough. */
+  /** The goal has held long enough. */
   readonly met: boolean;
-  /** It was not met at some point, so the learner has something to do; otherwise it only has to stay met. */
+  /** The goal was not met at some point, so the learner has something to do. Otherwise the goal only has to stay met. */
   readonly wasOpen: boolean;
   /** Virtual time at which it will be met without further action. */
   readonly expectedAt?: number | undefined;

@@ -134,7 +134,7 @@ export interface Alert extends LocalizedText {
 /** An alert whose sentence has the measured value filled in. */
 export interface FiringAlert extends Alert {
   readonly value: number;
-  /** The address of the Prometheus in which it fires. Without one, it comes from monitoring outside the cluster. */
+  /** The address of the Prometheus in which the alert fires. If undefined, the alert comes from monitoring outside the cluster. */
   readonly prometheus?: string | undefined;
 }
 

@@ -71,7 +71,7 @@ export function linkNumber(causeIndex: number, kind: LinkKind): number {
   return causeIndex * LINKS.length + LINKS.indexOf(kind);
 }
 
-/** A learner who has repaired a cause has found it, in whatever form it was printed. */
+/** A learner who has repaired a cause counts as having found it, however the evidence was printed. */
 export function withGone(trail: Trail, { causes }: Incident, gone: readonly string[], atUs: number): Trail {
   const links = causes.flatMap(({ id }, index) =>
     gone.includes(id) ? LINKS.map((kind) => linkNumber(index, kind)) : [],

@@ -40,7 +40,7 @@ function isDeleting(object: KubeObject | undefined): boolean {
   return object?.metadata.deletionTimestamp !== undefined;
 }
 
-/** An object counts as deleted when it begins to wait for its finalizers. A later command that makes it go has removed those. */
+/** An object counts as deleted when it begins to wait for its finalizers. A later command that makes the object disappear has removed those finalizers. */
 function remainsOf(before: KubeObject | undefined, after: KubeObject | undefined): KubeObject | undefined {
   if (!before || !isDeleting(before)) return isDeleting(after) ? undefined : after;
   return after ?? { ...before, metadata: { ...before.metadata, finalizers: [] } };

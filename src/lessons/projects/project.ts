@@ -57,7 +57,7 @@ export interface Stage {
   readonly starters: ProjectFiles;
   /** All files of a learner who has passed this stage. */
   readonly solution: ProjectFiles;
-  /** The ids of the lessons that teach what it needs. The route offers it after them. */
+  /** The ids of the lessons that prepare the learner for this stage. The route offers the stage after them. */
   readonly taughtBy: readonly string[];
   readonly hints: readonly Hint[];
   /** The cluster of its trial, if it is not the lesson's: a name, or the text of a cluster file. */
@@ -105,7 +105,7 @@ export interface TrialPart {
 }
 
 export interface ProgramAction {
-  /** After `kill` it is started again, and after `stop` it is not. `start` adds a copy if it runs already. */
+  /** After `kill` the program is started again, and after `stop` it is not. `start` adds a copy if it runs already. */
   readonly action: 'kill' | 'stop' | 'start' | 'pause' | 'resume';
   /** Without these, all programs on all machines are meant. */
   readonly file?: string | undefined;

@@ -125,7 +125,7 @@ function nextOfSkill({ attempts, done, placed }: Learner, skill: Skill, plan: re
   );
 }
 
-/** Until a skill is proved, it needs typed exercises, and first those that have not counted for it yet. */
+/** Until a skill is proved, it needs typed exercises, and first the exercises that have not counted for the skill yet. */
 function proofsFirst({ memories }: Learner, skill: Skill, exercises: readonly ExerciseHead[]): readonly ExerciseHead[] {
   const memory = memories.get(skill.id);
   if (!memory || isProved(memory)) return exercises;

@@ -96,7 +96,7 @@ export function standingsOf(learner: Learner, nowMs: number): SkillStanding[] {
   });
 }
 
-/** Whether only the placement knows the skill: it has implied it, or has seen it solved and it is not due yet. */
+/** Whether only the placement vouches for the skill: it has inferred the skill, or has seen it solved and no review is due yet. */
 function isVouchedFor({ id, lessons }: Skill, state: SkillState, { attempts, done }: Learner): boolean {
   if (lessons.some((lesson) => done.includes(lesson))) return false;
   return attempts.every(

@@ -36,7 +36,7 @@ export interface ExerciseHead {
   /** `drill` and `repair` are typed at the prompt. An `incident` is a repair in one of the systems of incidents. */
   readonly kind: 'drill' | 'prediction' | 'repair' | 'incident';
   readonly minutes: number;
-  /** Id of the lesson that explains it. It needs nothing that this lesson and the first steps before it have not taught. */
+  /** Id of the lesson that explains the exercise. The exercise needs nothing that this lesson and the first steps before it have not taught. */
   readonly lesson: string;
   /** The exercise's position among the hardening drills, from 1. */
   readonly hardening?: number | undefined;

@@ -238,7 +238,7 @@ export interface Hint {
   readonly when: readonly HintCondition[];
   /** Key of the hint: heading `hint <say>` in the texts. */
   readonly say: string;
-  /** The goals that it is about: it is not given while all of them hold. */
+  /** The goals that the hint is about. The hint is not given while all of them hold. */
   readonly goals?: readonly string[] | undefined;
   /** The hint is not given once all of these hold, because its fault is then repaired. */
   readonly until?: readonly HintCondition[] | undefined;

@@ -75,7 +75,7 @@ export interface LessonSummary {
   readonly stages?: StagesSummary | undefined;
   /** The recommended next lesson. */
   readonly isNext: boolean;
-  /** The learner has opened it last, or the placement has sent them to it since. */
+  /** The learner has opened this lesson last, or the placement has recommended it since. */
   readonly isLatest?: boolean;
 }
 
@@ -441,10 +441,10 @@ export interface LessonRun {
   readonly saveProblem: SaveProblem | undefined;
   /** Whether another tutor has saved its own work on this lesson. */
   isContinuedElsewhere?(): boolean;
-  /** Whether it has failed a proof that ended after it was opened. Opening its id again gives the task that replaces it. */
+  /** Whether the task has failed a proof that ended after the task was opened. Opening the same id again gives the replacement. */
   isRefused?(): boolean;
   readonly project?: ProjectControls | undefined;
-  /** In a project, it is that of the failed trial while the learner looks at it. */
+  /** In a project, this is the failed trial's cluster while the learner looks at that trial. */
   readonly cluster: ClusterProvider;
   /** @returns the same object until the lesson, its cluster or its shell has changed */
   view(language: Language): LessonView;

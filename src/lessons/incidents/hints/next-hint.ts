@@ -1,4 +1,4 @@
-/** Makes a hint from the cluster as it is now. It first tells what a request meets, and then leads to a cause that is still there. */
+/** Makes a hint from the cluster as it is now. The first hints say where a request fails, and later hints lead to a cause that is still there. */
 import { nextTurn } from '../../../platform/next-turn.ts';
 import { obstaclesIn } from '../../../shell/why/why.lazy.ts';
 import { isChange, type World } from '../../../sim/cluster/world.ts';

@@ -1,4 +1,4 @@
-/** Puts a copy of the cluster through what production meets sooner or later, step by step, and tells what goes wrong first. */
+/** Puts a copy of the cluster through the events that production meets sooner or later, step by step, and reports the first failure. */
 import { createGateway } from '../../../shell/laptop/gateway.ts';
 import { isTrue } from '../../../sim/cluster/observe/objects.ts';
 import type { World } from '../../../sim/cluster/world.ts';

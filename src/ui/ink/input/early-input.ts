@@ -1,4 +1,4 @@
-/** Keys that are pressed while the rest of the program is still arriving, as on a slow network. Most of them may need it, and act when it is there. */
+/** Keys that are pressed while the rest of the program is still arriving, as on a slow network. Most keys may need that code, so they act once it has arrived. */
 import { areLazyFilesLoaded, loadLazyFiles } from '../../../platform/lazy-files.ts';
 import { isAtPrompt, type ViewModel } from '../../tutor/view-model.ts';
 import type { Input } from './keys.ts';

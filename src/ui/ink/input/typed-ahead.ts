@@ -1,5 +1,5 @@
 /**
- * What the user types while a lesson is being opened. It is meant for the shell of that lesson, and waits for it: on the screen that is still visible, letters
+ * What the user types while a lesson is being opened. The text is kept for that lesson's shell, because on the screen that is still visible, letters
  * are short cuts.
  */
 

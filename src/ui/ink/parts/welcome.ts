@@ -39,7 +39,7 @@ export function welcomeRows(model: TerminalModel, hasOffers = true): Row[] {
   return toHeight([...above, ...panoramaRows(model, width, height), ...below], state.height - 2);
 }
 
-/** A new learner first reads what this is, and somebody who returns what to do today. */
+/** For a new learner, the first rows introduce the program. For a returning learner, they say what to do today. */
 function topRows(model: TerminalModel, width: number, hasOffers: boolean): Row[][] {
   const { state, text, theme } = model;
   const view = hasOffers ? welcomeOf(model, text) : undefined;

@@ -55,7 +55,7 @@ export function transitionOf({ states }: Machine, from: string, to: string): Tra
     .find(({ target }) => target === to);
 }
 
-/** The trace lacks a state that was left in the step that entered it. It is added where the chart allows only one. */
+/** The trace lacks a state that was left in the step that entered it. Such a state is added if the chart allows only one candidate. */
 export function stateBetween(machine: Machine, from: string, to: string): string | undefined {
   if (transitionOf(machine, from, to)) return undefined;
   const between = namesOf(machine).filter(

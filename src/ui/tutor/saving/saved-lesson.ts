@@ -110,7 +110,7 @@ export interface OpenedLesson {
 }
 
 /**
- * The file needs none of the lesson's manifests, so it opens whatever has changed in them. One that is damaged or newer is set aside.
+ * The file needs none of the lesson's manifests, so it still opens after they have changed. A file that is damaged or newer is set aside.
  * @param onShare  called with the progress of opening it, 0…1
  * @returns undefined when nothing was saved
  */

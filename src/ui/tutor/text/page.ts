@@ -8,7 +8,7 @@ const english = {
   demo: {
     invitation: 'Switch something off. Does the website notice? Time runs four times as fast here.',
     deletePod: 'Delete a pod',
-    /** By the program that was switched off. They say what it is for; the simulation shows what happens without it. */
+    /** By the program that was switched off. Each text says what the program is for; the simulation shows what happens without it. */
     about: {
       node: 'This machine has lost power. How long until the cluster notices and moves its pods?',
       kubelet: 'The kubelet starts the pods of its node and reports on them. Watch that node for a while.',

@@ -1,4 +1,4 @@
-/** Writes a project's files to the folder of `--files`. It replaces only what it has just read there, and deletes nothing. */
+/** Writes a project's files to the folder of `--files`. Replaces only files that it has just read there, and deletes nothing. */
 import type { ProjectFiles } from '../../../../lessons/projects/project.ts';
 import type { Files } from '../../../../platform/files.ts';
 import { joinPath } from '../../../../platform/path.ts';

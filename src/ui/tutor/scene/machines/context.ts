@@ -72,7 +72,7 @@ export function stateOfPart(
   if (state === 'frozen' || state === 'refuses') return { tone: 'failing', text: words[state] };
   if (state === 'off') return { tone: 'failing', text: words.noPower, isMissing: true };
   const isMissing = isRemoved(world.kernel, id);
-  // The kubelet's package starts it, and it exits until it is configured.
+  // Installing the package starts the kubelet, which keeps exiting until it is configured.
   const keepsExiting = isBeingBuilt && name !== 'kubelet' && isUnitStarted(world.kernel, host, name);
   return (state === 'not yet' && !keepsExiting) || (isMissing && isBeingBuilt)
     ? { tone: 'plain', text: words.notStarted, isMissing: true }

@@ -178,7 +178,7 @@ function readyOf(workload: WorkloadObject): string {
   return `${count(workload.kind === 'DaemonSet' ? 'numberReady' : 'readyReplicas')}/${wantedBy(workload)}`;
 }
 
-/** The box's own objects, what they use, and what applies to them. */
+/** The box's own objects, the objects that they use, and the objects that apply to them. */
 function standsForOf(world: World, namespace: string, workload: WorkloadObject | undefined, own: PodObject[]) {
   const pods = own.slice(-mostNamedPods);
   const samples = [...(workload ? [templateOf(workload)] : []), ...pods];

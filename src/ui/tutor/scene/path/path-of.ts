@@ -1,4 +1,7 @@
-/** The path of a request, or of another subject in the application. A lesson's entries name it; without any, it is what the user has made. */
+/**
+ * The path of a request, or of another subject in the application. A lesson's entries name the subject. Without entries, it is the objects that the user
+ * has made.
+ */
 import { all } from '../objects.ts';
 import { isTrouble, type Note, type Path, type PathScene, type Place, placesOfTier, type Tier } from '../scene.ts';
 import type { Subject } from '../subject.ts';

@@ -11,7 +11,7 @@ interface Reference {
   readonly field: string;
   readonly kind: string;
   readonly namespace?: string;
-  /** A path goes on to it: `always`, or only if it `exists`, because it need not. */
+  /** Whether a path continues to the referenced object: `always`, or only if it `exists`, because the object is optional. */
   readonly leads?: 'always' | 'exists';
 }
 

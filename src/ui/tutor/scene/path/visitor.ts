@@ -1,4 +1,4 @@
-/** Who sends requests along a path, and what came of them: those of a goal, of a client that keeps a log, or of the user. */
+/** The sender of the requests along a path, and their outcomes. The requests are those of a goal, of a client that keeps a log, or of the user. */
 import { unseen } from '../../../../lessons/goals/goal-state.ts';
 import { fullTarget } from '../../../../lessons/moments/target.ts';
 import { partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
