@@ -32,3 +32,6 @@ solutions:
     kubectl annotate storageclass standard storageclass.kubernetes.io/is-default-class-
 alsoRight: { is-default-class-: is-default-class=false --overwrite }
 alsoWrong: { annotate storageclass standard storageclass.kubernetes.io/is-default-class-: get storageclasses }
+note:
+  en: Here `kubectl get storageclass` shows `(default)` beside every class with the annotation. Since v1.37 it marks only the one in effect, so check the annotations themselves.
+  es: Aquí `kubectl get storageclass` muestra `(default)` junto a cada clase con la anotación. Desde la v1.37 solo marca la que se aplica, así que revisa las propias anotaciones.
