@@ -1,5 +1,6 @@
 /** The table of commands; --help and the flag parser read it. */
 import { AREAS } from '../../lessons/incidents/plan.ts';
+import { MODELLED_RELEASE } from '../../sim/cluster/spec/releases.ts';
 import { KUBECTL } from '../serve/context-name.ts';
 import type { Command } from './command.ts';
 import type { Flag } from './flags.ts';
@@ -167,7 +168,7 @@ export const commands: readonly Command[] = [
   },
   {
     name: 'exam',
-    about: 'practise for the CKA or CKAD exam against the clock: full screen in a terminal, otherwise plain lines',
+    about: `practise for the CKA or CKAD exam on Kubernetes ${MODELLED_RELEASE}, against the clock: full screen in a terminal, otherwise plain lines`,
     operands: '[cka | ckad]',
     flags: [
       { name: 'tasks', value: 'N', about: 'number of tasks (default 16)' },

@@ -3,6 +3,8 @@
 /** Newest version of each minor release. All earlier patches exist, too. */
 export const RELEASES = { '1.35': 'v1.35.4', '1.36': 'v1.36.2' } as const;
 export const KUBERNETES_VERSION = RELEASES['1.36'];
+/** The release that the simulator models, without its patch number: `v1.36`. */
+export const MODELLED_RELEASE = `v1.${minorOf(KUBERNETES_VERSION)}`;
 
 export interface Release {
   readonly etcd: string;

@@ -1,3 +1,4 @@
+import { MODELLED_RELEASE } from '../../../sim/cluster/spec/releases.ts';
 import type { examEnglish } from './exam-en.ts';
 
 export const examSpanish: typeof examEnglish = {
@@ -12,7 +13,7 @@ export const examSpanish: typeof examEnglish = {
   time: 'Tiempo',
   timeLeft: 'Tiempo restante',
   howItWorks: 'Cómo funciona',
-  isPractice: 'No es el examen real, y las tareas son nuestras.',
+  isPractice: `No es el examen real: las tareas son nuestras. Simula Kubernetes ${MODELLED_RELEASE}; el examen real puede usar otra versión.`,
   rules:
     'Cada tarea tiene su propio clúster y dice dónde trabajar; con ssh entras en un nodo. Tus alias, variables y funciones en laptop se conservan entre tareas. Resuelve las tareas en el orden que quieras y marca las que quieras retomar. Cada apartado vale su parte del peso de la tarea. Hasta el final, nada te dice cómo vas.',
   pressToBegin: (key) => `${key} pone en marcha el reloj. No se puede pausar.`,
