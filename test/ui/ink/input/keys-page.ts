@@ -54,7 +54,7 @@ const en = {
   top: '# Words and keys\n\n*[En español](KEYS.es.md)*\n\nThis page lists everything that you can type or press in the tutor. In a lesson you need only Enter, the digits and the words below. The other keys are short cuts.',
   basics: '## Enter and digits',
   words:
-    '## Words\n\nA word is a command for the tutor itself. Type it at the prompt and press Enter; Tab completes it. The Spanish words always work too. A word may follow a shell command, as in `sleep 20; goal`.\nWords do not work inside a program such as `psql`, because that program gets every line. `help commands` lists the commands of the shell.\n\nThe last column names the modes in which a word works. [Using it](USAGE.md) explains these modes, and terms such as scene, stage and trial.',
+    '## Words\n\nA word is a command for the tutor itself. Type it at the prompt and press Enter; Tab completes it. The Spanish words always work too. A word may follow a shell command, as in `sleep 20; goal`.\nWords do not work inside a program such as `psql`, because that program gets every line. `help commands` lists the commands of the shell.\n\nThe last column names the modes in which a word works. [Using it](USAGE.md) explains these modes, and terms such as scene, stage and trial. An exercise counts as a lesson here.',
   mouse:
     '## Mouse\n\nClick a command in the text to run it, an option to answer a question, or a component to look inside it. You can also click a row of a list, a tab, or a key in the bottom row. The wheel scrolls.\nTo select text, hold Shift (Option or Fn on a Mac), or type `mouse`.',
   editor: `## The editor
@@ -65,7 +65,7 @@ const en = {
 | --- | --- |
 | Ctrl-S, Ctrl-O, or Esc and \`:w\` | save |
 | Ctrl-X | leave |
-| Ctrl-W | search; then Enter alone finds the next match, Ctrl-Y goes to the start and Ctrl-V to the end |
+| Ctrl-W | search; then Enter alone finds the next match, Ctrl-Y goes to the start of the file and Ctrl-V to its end |
 | Ctrl-K Ctrl-U | cut a line, paste it |
 | Ctrl-Z Ctrl-R | undo, redo |
 
@@ -76,16 +76,16 @@ The web page has [another editor](WEB.md#the-editor), with other keys.
 \`vi\` opens an editor of your real computer instead. So does \`kubectl edit\` if you have set \`KUBE_EDITOR\` or \`EDITOR\`. That editor works on a temporary copy of the file, which goes back into the simulation when you close the editor.
 If the tutor is killed with \`kill -9\` meanwhile, you find the copy in a folder \`edit-…\` beside the progress file.`,
   taken:
-    "On a Mac, Terminal uses the Option (Alt) key to type special characters, so type `copy` and `filter` instead.\nVS Code's terminal keeps F1, F5, Ctrl-P and Ctrl-Q for itself, so use `help`, `hint`, ↑ and `quit` there.",
+    "F3 opens a search for actions, lessons, components and pods.\nOn a Mac, Terminal uses the Option (Alt) key to type special characters, so type `copy` and `filter` instead.\nVS Code's terminal keeps F1, F5, Ctrl-P and Ctrl-Q for itself, so use `help`, `hint`, ↑ and `quit` there.",
   pager:
     '`less`, `more` and PgUp open the [pager](TERMINAL.md#long-output). You can type a number before a key: `40g` goes to line 40. If the command is still running, Ctrl-C stops it and leaves the pager open.',
   views: {
-    home: '## First screen and lists\n\nThe first screen and the lists of lessons have no prompt, so each letter acts at once. `x` breaks only the demonstration cluster of the first screen, and `L` turns on large print for a projector.',
+    home: '## First screen and lists\n\nThe first screen and the lists of lessons have no prompt, so each letter acts at once. `x` breaks only the demonstration cluster of the first screen, and `L` turns on large print for a projector.\n`C` shows the lessons for the CKA or the CKAD exam; press it again to change the list.',
     skills:
-      '## Skills\n\n`skills` shows your [skills](USAGE.md#practice-and-skills), grouped by area. Select one to practise it.',
-    xray: '## X-ray\n\n`xray` [looks inside a component](USAGE.md#look-inside-a-component). The prompt stays below it, so letters go to the shell, and these keys work only while the line is empty.\n↑ recalls your last command, unless you have just pressed another of these keys. Enter opens a link only after you have selected one.',
+      '## Skills\n\n`skills` shows your [skills](USAGE.md#practice-and-skills), grouped by area. `p` practises the skill that you have selected, and `v` starts the exercises for today.',
+    xray: '## X-ray\n\n`xray` [looks inside a component](USAGE.md#look-inside-a-component). The prompt stays below it, so letters go to the shell, and these keys work only while the line is empty.\n← and → switch between the tabs of the X-ray. The Tab key opens the X-ray of the next component, or of the next object of the same kind.\n↑ recalls your last command. To move up in the X-ray instead, first press another of these keys, such as ↓. If you have selected a row that links to something else, Enter opens it.',
     trace:
-      '## Trace\n\n`trace` lists the messages between the components. With its keys you can also stop the simulated time, advance it by one event, or change its speed.',
+      '## Trace\n\n`trace` lists the messages between the components. With its keys you can also stop the simulated time, advance it by one event, or change its speed.\n`>` lets time run until the next notable event, such as a pod that fails. `w` [looks for the cause](USAGE.md#ask-why) of a problem in the cluster.',
     timeline:
       '## Timeline\n\n`timeline` lets you look at an earlier moment of the cluster. A mark is a notable event, such as a command of yours or a pod that fails.\n`d` shows what has changed since the selected moment. `g` makes the cluster continue from that moment, and `B` returns to the history that you left.',
     shared: '## Menus, searches and other views',
@@ -101,7 +101,7 @@ const es: typeof en = {
   top: '# Palabras y teclas\n\n*[In English](KEYS.md)*\n\nEsta página reúne todo lo que puedes escribir o pulsar en el tutor. En una lección te bastan Enter, los dígitos y las palabras de abajo. Las demás teclas son atajos.',
   basics: '## Enter y dígitos',
   words:
-    '## Palabras\n\nUna palabra es una orden para el propio tutor. Escríbela, con o sin tilde, y pulsa Enter; Tab la completa. Las palabras en inglés también funcionan siempre. Una palabra puede ir tras un comando de la shell, como en `sleep 20; objetivo`.\nLas palabras no funcionan dentro de un programa como `psql`, porque ese programa recibe todas las líneas. `help commands` lista los comandos de la shell.\n\nLa última columna dice en qué modos funciona cada palabra. [Cómo se usa](USAGE.es.md) explica esos modos, y términos como escena, etapa y prueba.',
+    '## Palabras\n\nUna palabra es una orden para el propio tutor. Escríbela, con o sin tilde, y pulsa Enter; Tab la completa. Las palabras en inglés también funcionan siempre. Una palabra puede ir tras un comando de la shell, como en `sleep 20; objetivo`.\nLas palabras no funcionan dentro de un programa como `psql`, porque ese programa recibe todas las líneas. `help commands` lista los comandos de la shell.\n\nLa última columna dice en qué modos funciona cada palabra. [Cómo se usa](USAGE.es.md) explica esos modos, y términos como escena, etapa y prueba. Aquí un ejercicio cuenta como una lección.',
   mouse:
     '## Ratón\n\nHaz clic en un comando del texto para ejecutarlo, en una opción para responder a una pregunta, o en un componente para mirar dentro. También puedes hacer clic en una fila de una lista, en una pestaña o en una tecla de la última fila. La rueda desplaza.\nPara seleccionar texto, mantén pulsado Shift (Option o Fn en un Mac) o escribe `ratón`.',
   editor: `## El editor
@@ -112,7 +112,7 @@ const es: typeof en = {
 | --- | --- |
 | Ctrl-S, Ctrl-O, o Esc y \`:w\` | guardar |
 | Ctrl-X | salir |
-| Ctrl-W | buscar; luego, Enter solo busca la siguiente coincidencia, Ctrl-Y va al principio y Ctrl-V al final |
+| Ctrl-W | buscar; luego, Enter solo busca la siguiente coincidencia, Ctrl-Y va al principio del archivo y Ctrl-V al final |
 | Ctrl-K Ctrl-U | cortar una línea, pegarla |
 | Ctrl-Z Ctrl-R | deshacer, rehacer |
 
@@ -123,16 +123,16 @@ La página web tiene [otro editor](WEB.md#the-editor), con otras teclas.
 \`vi\` abre en cambio un editor de tu equipo real. Lo mismo hace \`kubectl edit\` si definiste \`KUBE_EDITOR\` o \`EDITOR\`. Ese editor trabaja con una copia temporal del archivo, que vuelve a la simulación cuando lo cierras.
 Si mientras tanto el tutor muere por un \`kill -9\`, encontrarás la copia en una carpeta \`edit-…\` junto al archivo de progreso.`,
   taken:
-    'En un Mac, Terminal usa la tecla Option (Alt) para escribir caracteres especiales, así que escribe `copiar` y `filtrar` en su lugar.\nLa terminal de VS Code se queda con F1, F5, Ctrl-P y Ctrl-Q, así que allí usa `ayuda`, `pista`, ↑ y `salir`.',
+    'F3 abre una búsqueda de acciones, lecciones, componentes y pods.\nEn un Mac, Terminal usa la tecla Option (Alt) para escribir caracteres especiales, así que escribe `copiar` y `filtrar` en su lugar.\nLa terminal de VS Code se queda con F1, F5, Ctrl-P y Ctrl-Q, así que allí usa `ayuda`, `pista`, ↑ y `salir`.',
   pager:
     '`less`, `more` y RePág abren el [paginador](TERMINAL.es.md#salidas-largas). Puedes escribir un número antes de una tecla: `40g` va a la línea 40. Si el comando sigue en marcha, Ctrl-C lo detiene y deja abierto el paginador.',
   views: {
-    home: '## Primera pantalla y listas\n\nLa primera pantalla y las listas de lecciones no tienen línea de comandos, así que cada letra actúa al instante. `x` solo rompe el clúster de demostración de la primera pantalla, y `L` activa la letra grande para un proyector.',
+    home: '## Primera pantalla y listas\n\nLa primera pantalla y las listas de lecciones no tienen línea de comandos, así que cada letra actúa al instante. `x` solo rompe el clúster de demostración de la primera pantalla, y `L` activa la letra grande para un proyector.\n`C` muestra las lecciones del examen CKA o del CKAD; púlsala otra vez para cambiar de lista.',
     skills:
-      '## Habilidades\n\n`habilidades` muestra tus [habilidades](USAGE.es.md#práctica-y-habilidades), agrupadas por área. Selecciona una para practicarla.',
-    xray: '## Radiografía\n\n`radiografía` [mira dentro de un componente](USAGE.es.md#mira-dentro-de-un-componente). La línea de comandos sigue debajo, así que las letras van a la shell, y estas teclas solo funcionan mientras la línea está vacía.\n↑ recupera tu último comando, salvo que acabes de pulsar otra de estas teclas. Enter solo abre un enlace si antes lo seleccionaste.',
+      '## Habilidades\n\n`habilidades` muestra tus [habilidades](USAGE.es.md#práctica-y-habilidades), agrupadas por área. Con `p` practicas la habilidad seleccionada, y con `v` empiezas los ejercicios de hoy.',
+    xray: '## Radiografía\n\n`radiografía` [mira dentro de un componente](USAGE.es.md#mira-dentro-de-un-componente). La línea de comandos sigue debajo, así que las letras van a la shell, y estas teclas solo funcionan mientras la línea está vacía.\n← y → cambian de pestaña. La tecla Tab abre la radiografía del componente siguiente, o del siguiente objeto del mismo tipo.\n↑ recupera tu último comando. Para subir dentro de la radiografía, pulsa antes otra de estas teclas, como ↓. Si seleccionaste una fila que enlaza con otra cosa, Enter la abre.',
     trace:
-      '## Traza\n\n`traza` lista los mensajes entre los componentes. Con sus teclas también puedes parar el tiempo simulado, avanzarlo un evento o cambiar su velocidad.',
+      '## Traza\n\n`traza` lista los mensajes entre los componentes. Con sus teclas también puedes parar el tiempo simulado, avanzarlo un evento o cambiar su velocidad.\n`>` deja correr el tiempo hasta el siguiente suceso destacado, como un pod que falla. `w` [busca la causa](USAGE.es.md#pregunta-por-qué) de un problema del clúster.',
     timeline:
       '## Cronología\n\n`cronología` te deja mirar un momento anterior del clúster. Una marca es un suceso destacado, como un comando tuyo o un pod que falla.\n`d` muestra qué cambió desde el momento seleccionado. `g` hace que el clúster siga desde ese momento, y `B` vuelve a la historia que dejaste.',
     shared: '## Menús, búsquedas y otras vistas',
