@@ -112,7 +112,7 @@ const es: typeof en = {
 | --- | --- |
 | Ctrl-S, Ctrl-O, o Esc y \`:w\` | guardar |
 | Ctrl-X | salir |
-| Ctrl-W | buscar; luego, Enter solo busca la siguiente coincidencia, Ctrl-Y va al principio del archivo y Ctrl-V al final |
+| Ctrl-W | buscar; luego, Enter sin escribir nada busca la siguiente coincidencia, Ctrl-Y va al principio del archivo y Ctrl-V al final |
 | Ctrl-K Ctrl-U | cortar una línea, pegarla |
 | Ctrl-Z Ctrl-R | deshacer, rehacer |
 
