@@ -1,10 +1,12 @@
 /** The screens in a real terminal with a fake cluster, and restoring the terminal after every kind of exit. */
+
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeAll, expect, test } from 'vitest';
 import { bundleProgram } from '../../scripts/bundle.mjs';
 import { root } from '../../scripts/changes.cjs';
+import { WHERE_TO_REPORT } from '../../src/sim/lib/project-address.ts';
 import { openTerminal, type TerminalUser } from './terminal.ts';
 
 const place = mkdtempSync(join(tmpdir(), 'k8sd-e2e-'));
@@ -101,7 +103,7 @@ test('a bug restores the terminal, prints how to report it and exits with status
   expect({ status, restored }).toEqual({ status: 70, restored: true });
   expect(screen).toContain('this is our bug');
   expect(screen).toContain('made up');
-  expect(screen).toContain('Please report it to whoever gave you this program');
+  expect(screen.replace(/\s/g, '')).toContain(`Please report it ${WHERE_TO_REPORT}`.replace(/\s/g, ''));
 });
 
 test('Ctrl-Z restores the terminal while suspended; SIGCONT redraws everything', async () => {

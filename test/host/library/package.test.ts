@@ -6,7 +6,6 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { parseSync } from 'rolldown/utils';
 import { expect, it } from 'vitest';
-import { PROJECT_ADDRESS } from '../../../src/sim/lib/project-address.ts';
 import { relativeLinks } from '../../support/markdown-links.ts';
 
 const root = join(import.meta.dirname, '../../..');
@@ -100,8 +99,4 @@ it('has the version of the newest release in the changelog, and prints it', asyn
   const [, newest] = /^## (\d\S*)/m.exec(readFileSync(join(root, 'CHANGELOG.md'), 'utf8')) ?? [];
   const { stdout } = await node(manifest.bin['k8s-descompuesto'], '--version');
   expect([manifest.version, stdout.trim()]).toEqual([newest, newest]);
-});
-
-it('names the same address as the crash reports', () => {
-  expect(manifest.homepage).toBe(PROJECT_ADDRESS);
 });

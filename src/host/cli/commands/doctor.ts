@@ -3,7 +3,7 @@
 import { accessSync, constants, existsSync, statSync } from 'node:fs';
 import { dirname, normalize } from 'node:path';
 import { SNAPSHOT_ENDING } from '../../../platform/snapshot-name.ts';
-import { PROJECT_ADDRESS } from '../../../sim/lib/project-address.ts';
+import { PROJECT } from '../../../sim/lib/project-address.ts';
 import { decideAscii, decideColour } from '../../../ui/ink/theme.ts';
 import { glyphs } from '../../../ui/tutor/health.ts';
 import { progressPath } from '../../../ui/tutor/saving/progress-file.ts';
@@ -48,7 +48,7 @@ export const runDoctor: CommandRun = async (parsed, context) => {
   } else {
     for (const check of checks)
       context.stdout.write(`${(check.ok ? text.good : text.bad).padEnd(4)} ${check.name.padEnd(10)} ${check.detail}\n`);
-    if (PROJECT_ADDRESS !== undefined) context.stdout.write(`${text.reportAt(PROJECT_ADDRESS)}\n`);
+    if (PROJECT) context.stdout.write(`${text.reportAt(PROJECT.bugs)}\n`);
   }
   return ok ? exitStatus.good : exitStatus.failed;
 };

@@ -1,6 +1,7 @@
 import { glossaryEnglish } from '../../../lessons/texts/glossary-en.ts';
 import { explainSaveProblem, type SaveProblem } from '../../../platform/save-problem.ts';
 import { whyEnglish } from '../../../shell/why/words-en.ts';
+import { atBugTracker } from '../../../sim/lib/project-address.ts';
 import { demoEnglish } from '../demo/words.ts';
 import { practiceEnglish } from '../practice/words.ts';
 import { projectEnglish } from '../project/words.ts';
@@ -224,7 +225,7 @@ export const en = {
       `The progress file comes from a newer version; it is kept as ${file} and a new one begins.`,
     keptAside: ({ isNewer, place, bug, file, moment }: KeptAside) =>
       bug !== undefined
-        ? `This is our bug, sorry: ${bug}. Please report it. ${moment === undefined ? `The saved file stays, and nothing is saved over it: ${file}` : `The sandbox (S) has a copy as ${moment}.`}`
+        ? `This is our bug, sorry: ${bug}. Please report it${atBugTracker('at')}. ${moment === undefined ? `The saved file stays, and nothing is saved over it: ${file}` : `The sandbox (S) has a copy as ${moment}.`}`
         : `The saved file ${isNewer ? 'comes from a newer version' : 'is damaged'} and is kept as ${file}.${moment === undefined ? '' : ` The sandbox (S) has its cluster as ${moment}.`}${place === undefined ? '' : ` Wrong: ${place}.`}`,
     notCarriedOver: (lost: readonly string[]) => `Not carried over: ${lost.join(', ')}.`,
     /** Each gets the name of a cluster in the sandbox's menu. */

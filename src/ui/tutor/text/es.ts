@@ -2,6 +2,7 @@ import { glossarySpanish, spanishNames } from '../../../lessons/texts/glossary-e
 import type { SaveCause } from '../../../platform/save-problem.ts';
 import { traceInSpanish } from '../../../shell/why/trace-es.ts';
 import { whySpanish } from '../../../shell/why/words-es.ts';
+import { atBugTracker } from '../../../sim/lib/project-address.ts';
 import { demoSpanish } from '../demo/words.ts';
 import { practiceSpanish } from '../practice/words.ts';
 import { projectSpanish } from '../project/words.ts';
@@ -229,7 +230,7 @@ export const es: Text = {
       `El archivo de progreso es de una versión más nueva; se conserva como ${file} y empieza uno nuevo.`,
     keptAside: ({ isNewer, place, bug, file, moment }) =>
       bug !== undefined
-        ? `Es un error nuestro, lo sentimos: ${bug}. Por favor, avísanos. ${moment === undefined ? `El archivo guardado se conserva y no se guarda nada encima: ${file}` : `El modo libre (S) tiene una copia como ${moment}.`}`
+        ? `Es un error nuestro, lo sentimos: ${bug}. Por favor, avísanos${atBugTracker('en')}. ${moment === undefined ? `El archivo guardado se conserva y no se guarda nada encima: ${file}` : `El modo libre (S) tiene una copia como ${moment}.`}`
         : `El archivo guardado ${isNewer ? 'es de una versión más nueva' : 'está dañado'} y se conserva como ${file}.${moment === undefined ? '' : ` El modo libre (S) tiene su clúster como ${moment}.`}${place === undefined ? '' : ` Incorrecto: ${place}.`}`,
     notCarriedOver: (lost) => `No se pudo conservar: ${lost.join(', ')}.`,
     otherTutor: {

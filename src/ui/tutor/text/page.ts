@@ -23,6 +23,8 @@ const english = {
   sandbox: 'Sandbox',
   docs: 'Docs',
   project: 'Package on npm',
+  sourceCode: 'Source code',
+  reportBug: 'Report a bug',
   otherLanguage: 'Español',
   needsScript: 'The cluster runs in your browser, so it needs JavaScript.',
   tooOld:
@@ -140,6 +142,8 @@ const spanish: typeof english = {
   sandbox: 'Modo libre',
   docs: 'Manual',
   project: 'Paquete en npm',
+  sourceCode: 'Código fuente',
+  reportBug: 'Informar de un error',
   otherLanguage: 'English',
   needsScript: 'El clúster corre en tu navegador, así que necesita JavaScript.',
   tooOld:

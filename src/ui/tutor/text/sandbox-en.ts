@@ -1,4 +1,5 @@
 import type { OpenFailure } from '../../../shell/laptop/sessions/session-text.ts';
+import { atBugTracker } from '../../../sim/lib/project-address.ts';
 
 /** Texts of the sandbox and its menus. */
 export const sandboxEnglish = {
@@ -51,7 +52,7 @@ export const sandboxEnglish = {
       foreign: 'This is not a saved moment.',
       damaged: `This moment is damaged: ${place === undefined ? 'some of it is missing or changed' : `${place} is missing or wrong`}. Copy it again, whole.`,
       newer: 'This moment comes from a newer version: update k8s-descompuesto, then open it.',
-      bug: `This moment does not open because of our bug, sorry: ${error}. Please report it.`,
+      bug: `This moment does not open because of our bug, sorry: ${error}. Please report it${atBugTracker('at')}.`,
     })[problem],
   asks: {
     HOST: 'On which machine?',

@@ -1,3 +1,4 @@
+import { atBugTracker } from '../../../sim/lib/project-address.ts';
 import type { SandboxText } from './sandbox-en.ts';
 
 export const sandboxSpanish: SandboxText = {
@@ -48,7 +49,7 @@ export const sandboxSpanish: SandboxText = {
       foreign: 'Esto no es un momento guardado.',
       damaged: `Este momento está dañado: ${place === undefined ? 'le falta algo o ha cambiado' : `${place} falta o es incorrecto`}. Cópialo otra vez, entero.`,
       newer: 'Este momento es de una versión más nueva: actualiza k8s-descompuesto y ábrelo después.',
-      bug: `Este momento no se abre por un error nuestro, lo sentimos: ${error}. Por favor, avísanos.`,
+      bug: `Este momento no se abre por un error nuestro, lo sentimos: ${error}. Por favor, avísanos${atBugTracker('en')}.`,
     })[problem],
   asks: {
     HOST: '¿En qué máquina?',

@@ -1,5 +1,5 @@
 /** The bar at the top, the line that says where the speaker is, and the links at the bottom. */
-import { PACKAGE_ADDRESS } from '../../../sim/lib/project-address.ts';
+import { PACKAGE_ADDRESS, PROJECT } from '../../../sim/lib/project-address.ts';
 import type { Language } from '../../tutor/text/language.ts';
 import type { Countdown, HeaderItem } from '../../tutor/views/header.ts';
 import type { RoomBanner } from '../frame/frame.ts';
@@ -143,10 +143,13 @@ function SiteLinks({
 }
 
 export function Footer({ language }: { readonly language: Language }) {
+  const words = useWords();
   return (
     <footer>
       <SiteLinks language={language} />
-      <a href={PACKAGE_ADDRESS}>{useWords().project}</a>
+      <a href={PACKAGE_ADDRESS}>{words.project}</a>
+      {PROJECT && <a href={PROJECT.source}>{words.sourceCode}</a>}
+      {PROJECT && <a href={PROJECT.bugs}>{words.reportBug}</a>}
     </footer>
   );
 }

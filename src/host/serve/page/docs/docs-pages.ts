@@ -1,6 +1,8 @@
 /** The package's docs as pages of the site, with an index at the side and a search. */
+
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
+import { addressInSource } from '../../../../sim/lib/project-address.ts';
 import type { Language } from '../../../../ui/tutor/text/language.ts';
 import { pageText } from '../../../../ui/tutor/text/page.ts';
 import type { DocsSection } from '../../../../ui/web/frame/docs-search.ts';
@@ -75,8 +77,10 @@ export function docsPages(
   const optionsOf = ({ path, source }: Doc): DocsOptions => ({
     resolve(href) {
       const [file = '', anchor] = href.split('#');
-      const target = file === '' ? path : paths.get(posix.join(posix.dirname(source), file));
-      return target && posix.relative(posix.dirname(path), target) + (anchor ? `#${anchor}` : '');
+      const inPackage = posix.join(posix.dirname(source), file);
+      const inSite = file === '' ? path : paths.get(inPackage);
+      const target = inSite === undefined ? addressInSource(inPackage) : posix.relative(posix.dirname(path), inSite);
+      return target && target + (anchor ? `#${anchor}` : '');
     },
   });
   const pageOf = (doc: Omit<Doc, 'source'>, content: () => Block[]): Page => {
