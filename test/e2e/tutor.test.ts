@@ -101,6 +101,17 @@ test('in the sandbox, a component can be inspected, and time paused, stepped and
   expect(await app.ended()).toMatchObject({ status: 0, restored: true });
 }, 90_000);
 
+test('a talk in plain lines opens as a lesson, which Enter can turn', async () => {
+  const home = mkdtempSync(join(tmpdir(), 'k8sd-e2e-'));
+  const app = open(['learn', 'descomponiendo', '--present', '--screen-reader'], home, { width: 100, height: 40 });
+  await app.sees('opens as an ordinary lesson');
+  await app.sees('kubernetes-admin@laptop:~$', 30_000);
+  app.press('enter');
+  await app.sees('step 2 of');
+  app.enters(':quit');
+  expect(await app.ended()).toMatchObject({ status: 0 });
+}, 60_000);
+
 test('a lesson works in plain lines, for a screen reader', async () => {
   const home = mkdtempSync(join(tmpdir(), 'k8sd-e2e-'));
   const app = open(['--screen-reader'], home, { width: 100, height: 40 });

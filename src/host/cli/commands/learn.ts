@@ -98,13 +98,15 @@ export const runLearn = withPlainOutput(async (parsed, context) => {
     if (parsed.switches.has('room') && settled.isPlain)
       return complain(context, '--room needs the full-screen tutor: leave out --screen-reader.', exitStatus.usage);
     const isWatched = parsed.switches.has('watch');
-    const resumed =
-      isPresented && !isAuto ? await talkToResume(chosenIds, lessonOf, settled.language, context) : undefined;
+    // A speaker leads a talk with single keys, and the plain tutor reads only whole lines.
+    const isTalk = isPresented && (isAuto || !settled.isPlain);
+    if (isPresented && !isTalk) context.stderr.write(`${textFor(language).present.needsScreen}\n`);
+    const resumed = isTalk && !isAuto ? await talkToResume(chosenIds, lessonOf, settled.language, context) : undefined;
     const opened = parsed.switches.has('room')
       ? await (await import('../room.ts')).startRoom(roomOptions, context)
       : undefined;
     if (typeof opened === 'string') return complain(context, opened, exitStatus.failed);
-    const talk = isPresented
+    const talk = isTalk
       ? {
           lessons: chosenIds,
           link: link ?? opened?.link,

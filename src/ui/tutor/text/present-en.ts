@@ -21,6 +21,7 @@ export const presentEnglish = {
   notMet: 'The goals are not met after twenty minutes of cluster time.',
   noKey: 'The key i opens the shell. Here only the keys of the last row and those in the help (?) do something.',
   leaveAgain: 'q again leaves the lesson. It will wait at this beat, and the clock of the talk goes on.',
+  needsScreen: '--present needs the full screen, so the talk opens as an ordinary lesson.',
   quitAgain: 'The same key again ends the talk. Started again within an hour, it can go on here.',
   howManyRight: (right: number, all: number) => `${right} of ${all} ${right === 1 ? 'was' : 'were'} right.`,
   paused: 'paused',

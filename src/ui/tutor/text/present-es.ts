@@ -22,6 +22,7 @@ export const presentSpanish: PresentText = {
   notMet: 'Tras veinte minutos de tiempo del clúster, los objetivos siguen sin cumplirse.',
   noKey: 'La tecla i abre la terminal. Aquí solo funcionan las teclas de la última fila y las de la ayuda (?).',
   leaveAgain: 'Otra vez q y sales de la lección. Te espera en este punto y el reloj de la charla sigue.',
+  needsScreen: '--present necesita la pantalla completa, así que la charla se abre como una lección normal.',
   quitAgain: 'La misma tecla otra vez termina la charla. Si vuelves en menos de una hora, puede seguir aquí.',
   howManyRight: (right, all) => `${right} de ${all} ${right === 1 ? 'acertó' : 'acertaron'}.`,
   paused: 'en pausa',
