@@ -159,8 +159,11 @@ function restoreLogs(state: KernelState, { name, logs }: Host, image: SavedHost)
 
   function readLine(line: string): LogLine {
     const space = line.indexOf(' ');
-    const at = Number(line.slice(0, space));
-    return Object.freeze({ at, wallMs: wallMs({ ...state, now: at }, name), text: line.slice(space + 1) });
+    const savedUs = Number(line.slice(0, space));
+    // A line that was written while the machine's clock was ahead keeps its timestamp, but it has already happened.
+    // Subtracting whole milliseconds lets the line be saved again with the same number.
+    const at = savedUs - 1_000 * Math.max(0, Math.ceil((savedUs - state.now) / 1_000));
+    return Object.freeze({ at, wallMs: wallMs({ ...state, now: savedUs }, name), text: line.slice(space + 1) });
   }
 }
 
