@@ -11,6 +11,7 @@ import { stemOf } from '../origins/other-history.ts';
 import { objectsMeantBy, subjectOf } from '../origins/subjects.ts';
 import { topicOf, topicsOf, WORKS } from '../origins/topics.ts';
 import type { Inquiry } from '../question.ts';
+import { endedWithMachine } from '../workloads/containers.ts';
 
 /** The answers of the rules at one moment in the copy. */
 export interface Look {
@@ -165,7 +166,7 @@ export function progressOf(objects: readonly KubeObject[]): number {
 export function longestRunUs(objects: readonly KubeObject[]): number {
   const runsMs = containersIn(objects)
     .flatMap(({ state, lastState }) => state?.terminated ?? lastState?.terminated ?? [])
-    .filter(({ reason }) => reason !== 'Unknown')
+    .filter((terminated) => !endedWithMachine(terminated))
     .map(
       ({ startedAt, finishedAt }) => (parseTime(finishedAt) ?? 0) - (parseTime(startedAt) || Number.POSITIVE_INFINITY),
     );

@@ -1,4 +1,4 @@
-/** The containers of a pod, with its init containers first. */
+/** Reads the containers of a pod and their statuses. The lists have the init containers first. */
 
 import type { Container, ContainerStatus, Pod } from '../../../sim/k8s/api/types.ts';
 
@@ -8,4 +8,9 @@ export function allContainers({ spec }: Pod): readonly Container[] {
 
 export function allStatuses({ status }: Pod): readonly ContainerStatus[] {
   return [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])];
+}
+
+/** Whether a container ended because its machine rebooted or lost power, which is no crash. The runtime then knows no reason. */
+export function endedWithMachine(terminated: { readonly reason?: string | undefined } | undefined): boolean {
+  return terminated?.reason === 'Unknown';
 }

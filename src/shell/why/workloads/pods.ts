@@ -45,7 +45,7 @@ import {
 import { type Retired, retiredFlags } from '../then-and-now.ts';
 import { whyClaim } from './claims.ts';
 import { whyNoProfile, whyNoWorkers, whyRefused } from './confinement.ts';
-import { allStatuses } from './containers.ts';
+import { allStatuses, endedWithMachine } from './containers.ts';
 import { whyCrowded } from './crowding.ts';
 import { whyDependency, whyNoAccess, whyNotProbed, whyPullWaits, whyWaiting } from './dependencies.ts';
 import { linesOf, loggedErrors, logOf, remarksOn } from './logs.ts';
@@ -241,7 +241,7 @@ function whyContainers(context: Investigation, pod: Pod, subject: string): Findi
   );
   // A container that runs again after its machine's reboot has not crashed.
   const ended = atWork
-    .filter(({ lastState, state }) => state?.running === undefined || lastState?.terminated?.reason !== 'Unknown')
+    .filter(({ lastState, state }) => state?.running === undefined || !endedWithMachine(lastState?.terminated))
     .find(({ lastState, state }) => (lastState?.terminated ?? state?.terminated) !== undefined);
   const isReady = statuses.length > 0 && statuses.every(({ ready }) => ready === true);
   if (isReady) return whyGated(context, pod) ?? whyNoWorkers(context, pod, subject, logOf(context, pod));
@@ -389,9 +389,8 @@ export function whyCrashed(context: Investigation, pod: Pod): Finding | undefine
   // An API server waits that long for etcd before it gives up.
   const steadyMs = pod.metadata.labels?.['tier'] === 'control-plane' ? 2 * STEADY_RUN_MS : STEADY_RUN_MS;
   const crashed = pod.status?.containerStatuses?.find(({ name, restartCount = 0, lastState }) => {
-    const { exitCode = 0, startedAt, finishedAt, reason } = lastState?.terminated ?? {};
-    // A container that ended with its machine has not crashed.
-    if (reason === 'Unknown') return false;
+    const { exitCode = 0, startedAt, finishedAt } = lastState?.terminated ?? {};
+    if (endedWithMachine(lastState?.terminated)) return false;
     if (exitCode === 0 || !((parseTime(finishedAt) ?? Number.NaN) - (parseTime(startedAt) ?? Number.NaN) >= steadyMs))
       return false;
     const lines = linesOf(context, pod, `${name}/${restartCount - 1}`);
@@ -407,9 +406,9 @@ const MAX_RUN_MS = 300_000;
 export function whyRestarted(context: Investigation, pod: Pod): Finding | undefined {
   const nowMs = wallMs(context.state, machineOfNode(context, pod.spec.nodeName));
   const restarted = pod.status?.containerStatuses?.find(({ state, lastState }) => {
-    const { startedAt, finishedAt, reason } = lastState?.terminated ?? {};
+    const { startedAt, finishedAt } = lastState?.terminated ?? {};
     const [from = 0, to, again] = [startedAt, finishedAt, state?.running?.startedAt].map((each) => parseTime(each));
-    if (to === undefined || again === undefined || reason === 'Unknown') return false;
+    if (to === undefined || again === undefined || endedWithMachine(lastState?.terminated)) return false;
     // A start in the future means that the clock has gone back since.
     return again <= nowMs && nowMs - again < Math.min(to - from + STEADY_RUN_MS, MAX_RUN_MS);
   });
