@@ -1,17 +1,15 @@
 /** The words that the media add to a scene. kubectl's own words, such as `Ready` and `Pending`, are the same in both languages. */
 import type { Language } from '../text/language.ts';
-import type { Pod } from './scene.ts';
+import type { Lifecycle, Pod } from './scene.ts';
+
+/** @param words  for the pods whose STATUS in kubectl does not tell their state */
+function statusWith(words: Readonly<Partial<Record<Lifecycle, string>>>) {
+  return ({ lifecycle, status }: Pick<Pod, 'lifecycle' | 'status'>): string => words[lifecycle] ?? status;
+}
 
 const en = {
   was: (cause: string) => `was: ${cause}`,
-  status: ({ lifecycle, status }: Pick<Pod, 'lifecycle' | 'status'>): string =>
-    lifecycle === 'wanted'
-      ? 'not created'
-      : lifecycle === 'unready'
-        ? 'not Ready'
-        : lifecycle === 'ready'
-          ? 'Ready'
-          : status,
+  status: statusWith({ wanted: 'not created', unready: 'not Ready', ready: 'Ready' }),
   problem: 'Problem',
   cause: 'Cause',
   mended: 'Fixed',
@@ -35,14 +33,7 @@ const en = {
 
 const es: typeof en = {
   was: (cause) => `antes: ${cause}`,
-  status: ({ lifecycle, status }) =>
-    lifecycle === 'wanted'
-      ? 'sin crear'
-      : lifecycle === 'unready'
-        ? 'no Ready'
-        : lifecycle === 'ready'
-          ? 'Ready'
-          : status,
+  status: statusWith({ wanted: 'sin crear', unready: 'no Ready', ready: 'Ready' }),
   problem: 'Problema',
   cause: 'Causa',
   mended: 'Arreglado',
