@@ -34,7 +34,7 @@ body:
         If it is too long for this field, attach it as a `.txt` file.
 
         **Everyone can read it.** It contains the whole simulated cluster with its Secrets, your commands that changed it, and the files on its machines.
-        That includes a folder that you gave with `--files`, and a copy of a real cluster that you gave with `--cluster`. Do not paste it if any of that is private.
+        That includes a copy of a real cluster that you gave with `--cluster`, and the files of `--files` that `share` names. Hidden and git-ignored files are left out, but `share` asks first if a command has used one. Do not paste it if any of that is private.
   - type: input
     id: version
     attributes:

@@ -3,6 +3,7 @@
  * commands the first solution. The author writes the texts.
  */
 import { dump } from 'js-yaml';
+import { isFolderCopy } from '../shell/laptop/home/real-files.ts';
 import { objectsOf } from '../sim/cluster/observe/objects.ts';
 import { type Fault, type Input, isChange, NAMED_CLUSTERS, type World } from '../sim/cluster/world.ts';
 import type { KubeObject } from '../sim/k8s/api/types.ts';
@@ -121,7 +122,8 @@ function actionsOf({ inputs, inputsSince }: World, typed: readonly TypedLine[]):
   const lines = typed
     .filter(({ inputs: from }, index) =>
       inputsSince(from, typed[index + 1]?.inputs).some(
-        ({ input }) => input.type !== 'fault' && isChange(input) && !isCache(input),
+        (logged) =>
+          logged.input.type !== 'fault' && isChange(logged.input) && !isCache(logged.input) && !isFolderCopy(logged),
       ),
     )
     .map(({ atUs, line }) => ({ atUs, run: line }));

@@ -1,6 +1,7 @@
 /** Loads the lessons for the UI, fast enough for the first frame. */
 import type { Files } from '../platform/files.ts';
 import { headOf, type LessonHead, type WrittenLesson } from './lesson.ts';
+import type { Projects } from './projects/project.ts';
 import { builtInLesson, builtInLessonHeads } from './start/build-output.ts';
 import { withShortVersions } from './texts/short-version.ts';
 
@@ -35,4 +36,8 @@ export async function openLessons(files: Files, extra: readonly string[], isFres
   const heads = lessons.map(headOf);
   const lessonOf = withShortVersions((id) => lessons.find((lesson) => lesson.id === id));
   return { heads, lessons: () => lessons, lessonOf, complaint: complaints[0] ? formatSchemaError(complaints[0]) : '' };
+}
+
+export function projectsIn({ heads, lessonOf }: Pick<OpenedLessons, 'heads' | 'lessonOf'>): Projects {
+  return { ids: heads.flatMap(({ id, stages }) => (stages ? id : [])), get: (id) => lessonOf(id)?.project };
 }

@@ -1,7 +1,11 @@
 /** What the shell asks of an editor: the tutor's own, the page's, or the user's. */
 
-/** Writes the edited file at once. @returns why the machine refused, such as `no space left on device` */
-export type SaveEdited = (text: string) => string | undefined;
+/**
+ * Writes the edited file at once.
+ * @param otherPath  set if the user has saved the text under another, relative path, as with vi's `:w b.yaml`
+ * @returns why the machine refused, such as `no space left on device`
+ */
+export type SaveEdited = (text: string, otherPath?: string) => string | undefined;
 
 /**
  * @param asked  the shell's command: `vi`, `vim`, `nano`, `edit`, or `editor`, which is the default of `kubectl edit`

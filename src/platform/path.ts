@@ -24,6 +24,21 @@ export function quotePath(path: string): string {
   return /["$`!]|\\$/.test(path) ? `'${path.replaceAll("'", "'\\''")}'` : `"${path}"`;
 }
 
+/**
+ * Names a copy such as `cafe.yaml.mine-1`. It has another ending than its file, so that it is not applied as a manifest.
+ * @returns a free path, or one that has this text already
+ */
+export function copyPathOf(
+  path: string,
+  ending: string,
+  text: string,
+  textAt: (path: string) => string | undefined,
+): string {
+  let number = 1;
+  while ((textAt(`${path}.${ending}-${number}`) ?? text) !== text) number++;
+  return `${path}.${ending}-${number}`;
+}
+
 function endOfFolder(path: string): number {
   return Math.max(path.lastIndexOf('/'), path.lastIndexOf('\\'));
 }

@@ -16,6 +16,8 @@ export interface TutorPlatform {
   readonly examples?: Examples | 'browser' | undefined;
   /** The folder that `--files` names. */
   readonly sharedFolder?: SharedFolder | undefined;
+  /** Opens the folder that a project remembers; absent in a browser. */
+  readonly openFolder?: ((path: string) => Promise<SharedFolder>) | undefined;
   /** Hands a file to the user, on a platform whose own files they cannot reach. */
   readonly download?: (name: string, text: string) => void;
   /** False if the terminal is known to ignore OSC 52 (copy to clipboard). */

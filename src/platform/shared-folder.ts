@@ -1,4 +1,5 @@
 /** The user's folder that `--files` names. */
+import type { SaveProblem } from './save-problem.ts';
 
 export const MAX_ENTRIES = 5_000;
 export const MAX_FOLDER_BYTES = 16 * 2 ** 20;
@@ -6,11 +7,20 @@ export const MAX_FILE_BYTES = 2 ** 20;
 /** Courses have many pictures, and every saved session would hold them. */
 export const MAX_BINARY_BYTES = 32 * 2 ** 10;
 
+/** A file that the learner removes in a project is moved here, because `rm -r` on the simulated laptop must not destroy anything real. */
+export const REMOVED_FOLDER = '.k8s-descompuesto-removed';
+
 export interface SharedFile {
   /** It keeps the file's bytes, with its line ends and its byte order mark. */
   readonly text: string;
-  readonly isExecutable: boolean;
+  /** Its permissions, such as 0o644. */
+  readonly mode: number;
+  /** It is hidden, or git ignores it. It may hold a secret, so it stays out of everything that is shared. */
+  readonly isPrivate?: boolean | undefined;
 }
+
+/** By their paths below the folder, which are also their paths below the laptop's home. */
+export type SharedFiles = ReadonlyMap<string, SharedFile>;
 
 export interface FolderProblem {
   readonly cause: 'missing' | 'notFolder' | 'unreadable' | 'tooLarge';
@@ -18,18 +28,42 @@ export interface FolderProblem {
 }
 
 export interface FolderContent {
-  /** By path. Each is the same object while it is unchanged. */
-  readonly files: ReadonlyMap<string, SharedFile>;
+  /** Each is the same object while it is unchanged. */
+  readonly files: SharedFiles;
   /** The paths of the files that are left out for their size. */
   readonly large: readonly string[];
   /** The paths of the files and folders that cannot be read now. */
   readonly unreadable: readonly string[];
 }
 
+/** Why a path is never written: Windows would misread it, it leads through a link, it is left out by its name, or a file is there that was not read. */
+export type FolderRefusal = 'name' | 'link' | 'leftOut' | 'notRead';
+
 export interface SharedFolder {
   /** Absolute. */
   readonly path: string;
   read(): FolderContent | FolderProblem;
+  /** @param path  absolute, or relative to this folder */
+  open(path: string): SharedFolder;
+  create(): SaveProblem | undefined;
+  /** @param found  the file that was just read at this path. No other file is replaced */
+  write(path: string, file: SharedFile, found: SharedFile | undefined): SaveProblem | FolderRefusal | undefined;
+  /** Puts a file that was just read into `REMOVED_FOLDER`. @returns its path there */
+  setAside(path: string, how: 'move' | 'copy'): string | SaveProblem;
+}
+
+export function isHidden(path: string): boolean {
+  return /(^|\/)\./.test(path);
+}
+
+/** The simulated kubectl, ssh and helm keep their own files here. They are never exchanged with real ones. */
+export function isLaptopsOwn(path: string): boolean {
+  return /^\.(kube|ssh|(cache|config|local\/share)\/helm)(\/|$)/i.test(path);
+}
+
+/** For a text whose mode is unknown, such as a starter or a file on Windows. */
+export function fileOfText(text: string): SharedFile {
+  return { text, mode: text.startsWith('#!') ? 0o755 : 0o644 };
 }
 
 const english = {

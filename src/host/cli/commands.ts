@@ -126,7 +126,10 @@ export const commands: readonly Command[] = [
       speed,
       lessonFolders,
       { name: 'watch', about: 'reload the lesson when its files change, keeping your place' },
-      { ...filesFlag, about: 'with a project: the folder in which you edit its files; it is created if missing' },
+      {
+        ...filesFlag,
+        about: 'with a project: the folder that holds its files, and those of later projects; it is created if missing',
+      },
       examplesFlag,
       ...screen,
     ],

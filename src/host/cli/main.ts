@@ -97,8 +97,7 @@ async function runCommand(command: Command, words: readonly string[], context: C
     : undefined;
   if (typeof examples === 'string') return complain(context, examples, exitStatus.usage);
   const folder = result.parsed.values.get('files');
-  const sharedFolder =
-    folder === undefined ? undefined : (await import('../nodejs/shared-folder.ts')).openSharedFolder(folder);
+  const sharedFolder = folder === undefined ? undefined : await context.platform.openFolder?.(folder);
   if (folder === '') return complain(context, '--files takes the folder with your files.', exitStatus.usage);
   const shared = sharedFolder?.read();
   // `learn` creates the folder of a project.

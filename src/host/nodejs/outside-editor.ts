@@ -1,9 +1,11 @@
 /** `kubectl edit` in the tutor: hands the terminal to the user's $EDITOR while it is open. */
 
-import { existsSync, readFileSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { basename, join, relative, resolve, sep } from 'node:path';
 import { decodeCharacters, decodeText } from '../../platform/decode-text.ts';
 import type { OutsideEditor } from '../../platform/outside-editor.ts';
+import { quotePath } from '../../platform/path.ts';
+import { attempt } from './attempt.ts';
 import { remove } from './remove.ts';
 import { saveFile } from './save-file.ts';
 import { scratchFolder } from './state-folder.ts';
@@ -11,6 +13,8 @@ import { scratchFolder } from './state-folder.ts';
 /** An editor that exits sooner did not let the user edit. */
 const instantMs = 400;
 const notFound = 127;
+/** The swap files, backups and undo files of editors. */
+const editorsOwn = /^\..*\.sw[a-p]$|~$|^#.*#$/;
 
 /** @param directory  for the temporary copy: the tutor's state directory */
 export function createOutsideEditor(
@@ -39,7 +43,7 @@ export function createOutsideEditor(
       const about = isViByDefault && !hasExplainedVi ? outside.aboutVi() : '';
       hasExplainedVi ||= isViByDefault;
       const first = about === '' ? '' : 'printf "%s" "$K8SD_ABOUT"; [ ! -t 0 ] || read -r _; ';
-      const folder = join(scratchFolder(directory), `edit-${process.pid}-${++edits}`);
+      const folder = resolve(scratchFolder(directory), `edit-${process.pid}-${++edits}`);
       const file = join(folder, basename(path) || 'object.yaml');
       let isRefused = false;
       try {
@@ -51,8 +55,9 @@ export function createOutsideEditor(
         const openedAt = performance.now();
         outside.handOver(() => {
           // $EDITOR may contain flags, such as `code --wait`, so the user's shell parses it.
-          status = spawnSync(`${first}${command} ${isWindows ? '"%K8SD_FILE%"' : '"$K8SD_FILE"'}`, {
+          status = spawnSync(`${first}${withAbsolutePaths(command)} ${isWindows ? '"%K8SD_FILE%"' : '"$K8SD_FILE"'}`, {
             shell: true,
+            cwd: folder,
             stdio: 'inherit',
             env: { ...environment, K8SD_FILE: file, K8SD_ABOUT: about },
           }).status;
@@ -61,8 +66,13 @@ export function createOutsideEditor(
         const decode = text.includes('\r') ? decodeCharacters : decodeText;
         const saved = existsSync(file) ? decode(readFileSync(file)) : text;
         // What the editor has saved counts even if it fails later, as it does when its window is closed.
-        isRefused = saved !== text && save?.(saved) !== undefined;
-        if (isRefused) outside.tell('refused', file);
+        const refused = saved !== text && save?.(saved) !== undefined ? [file] : [];
+        for (const other of filesBelow(folder).filter((each) => each !== file)) {
+          const otherPath = relative(folder, other).replaceAll(sep, '/');
+          if (save?.(decode(readFileSync(other)), otherPath) !== undefined) refused.push(other);
+        }
+        isRefused = refused.length > 0;
+        if (isRefused) outside.tell('refused', refused.join(', '));
         if (status !== 0) {
           outside.tell(status === notFound ? 'missing' : 'failed', command);
           return undefined;
@@ -75,4 +85,18 @@ export function createOutsideEditor(
     },
   };
   return outside;
+}
+
+/** The editor starts in another folder than the tutor, where a path such as `./my-editor` would not be found. */
+function withAbsolutePaths(command: string): string {
+  return command.replace(/(?<=^| )[\w.-]+[/\\][\w./\\-]+(?= |$)/g, (path) =>
+    existsSync(path) ? quotePath(resolve(path)) : path,
+  );
+}
+
+/** The files that the user has saved. */
+function filesBelow(folder: string): string[] {
+  return (attempt(() => readdirSync(folder, { recursive: true, withFileTypes: true })) ?? [])
+    .filter((entry) => entry.isFile() && !editorsOwn.test(entry.name))
+    .map(({ name, parentPath }) => join(parentPath, name));
 }

@@ -11,6 +11,7 @@ export function createNodePlatform(environment: Readonly<Record<string, string |
     brotli,
     canCopy: TERM !== 'linux' && TERM_PROGRAM !== 'Apple_Terminal',
     openDevice,
+    openFolder: async (path) => (await import('./folder/shared-folder.ts')).openSharedFolder(path),
     openConversation: async (options) => (await import('./conversation.ts')).openConversation(options, TERM === 'dumb'),
   };
 }

@@ -31,10 +31,17 @@ const MANIFEST_FIELD = /^(kind|metadata|spec)\s*:|(^|[\s{,])"?apiVersion"?\s*:/i
 const TOOL_SETTINGS =
   /^apiVersion: *["']?(kind\.x-k8s\.io|k3d\.io|kubeadm\.k8s\.io|\w+\.config\.k8s\.io|skaffold)\/|^kind: *Config\s*$/m;
 
-/** @returns the manifests in the order of their files, or the first mistake */
-export function readManifests(files: ProjectFiles, mayBeNone = false): ReadManifests {
+/**
+ * @param present  the files to name if none is a manifest
+ * @returns the manifests in the order of their files, or the first mistake
+ */
+export function readManifests(
+  files: ProjectFiles,
+  mayBeNone = false,
+  present: readonly string[] = Object.keys(files),
+): ReadManifests {
   const names = Object.keys(files).sort();
-  if (names.length === 0 && !mayBeNone) return { ok: false, problem: said((words) => words.noFiles) };
+  if (present.length === 0 && !mayBeNone) return { ok: false, problem: said((words) => words.noFiles) };
   const manifests: Manifest[] = [];
   for (const document of names.flatMap((name) => documentsIn(name, files[name] ?? ''))) {
     const problem = missingSeparator(document);
@@ -50,7 +57,7 @@ export function readManifests(files: ProjectFiles, mayBeNone = false): ReadManif
     }
   }
   if (manifests.length > 0 || mayBeNone) return { ok: true, manifests };
-  return { ok: false, problem: said((words) => words.noManifests(excerpt(names.join(', '), 60))) };
+  return { ok: false, problem: said((words) => words.noManifests(excerpt(present.toSorted().join(', '), 60))) };
 }
 
 function tooManyReplicas(document: YamlDocument, objects: readonly JsonObject[]): LocalizedText | undefined {
@@ -59,6 +66,15 @@ function tooManyReplicas(document: YamlDocument, objects: readonly JsonObject[])
   if (large === undefined) return undefined;
   const index = lineOfField(document, 'spec.replicas');
   return onLine(document, index, (words) => words.replicas(nameOf(large), replicasOf(large)));
+}
+
+export function hasManifestEnding(file: string): boolean {
+  return MANIFEST_FILE.test(file);
+}
+
+/** Whether a trial would apply the file, or report a mistake in it. */
+export function isManifest(file: string, content: string): boolean {
+  return documentsIn(file, content).length > 0;
 }
 
 function documentsIn(file: string, content: string): YamlDocument[] {

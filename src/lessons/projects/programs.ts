@@ -4,6 +4,7 @@ import { startOf } from '../../shell/laptop/background/background.ts';
 import { ScriptLog } from '../../shell/laptop/background/script-log.ts';
 import { SupervisedScript } from '../../shell/laptop/background/supervised-script.ts';
 import type { Gateway } from '../../shell/laptop/gateway.ts';
+import { writeFiles } from './files.ts';
 import type { Program, ProgramAction, ProgramCopy, ProjectFiles } from './project.ts';
 
 /** A program runs beside a copy of the files, so that what it writes is not taken for the learner's work. */
@@ -43,14 +44,10 @@ export class Programs {
   /** Gives each machine the files of the last start that it lacks, as it may after time was taken back. */
   copyFiles(): void {
     const { files, programs } = this.#started;
-    const { kernel, now } = this.#gateway.world;
+    const { now } = this.#gateway.world;
     for (const { file, hosts } of programs)
       for (const host of hosts)
-        for (const [name, content] of Object.entries(files)) {
-          const path = `${FOLDER}/${name}`;
-          if (kernel.state.hosts.get(host)?.files.get(path)?.content !== content)
-            this.#gateway.forCommand(startOf(file, host, now)).inject({ type: 'write-file', host, path, content });
-        }
+        writeFiles(this.#gateway.forCommand(startOf(file, host, now)), files, host, `${FOLDER}/`);
   }
 
   stop(): void {

@@ -10,6 +10,12 @@ import type { LocalizedText } from '../texts/localized-text.ts';
 /** Texts by their paths below the laptop's home, such as `cafe.yaml` or `db/claim.yaml`. */
 export type ProjectFiles = Readonly<Record<string, string>>;
 
+/** All projects. Each is loaded when it is first asked for, because the page must download it. */
+export interface Projects {
+  readonly ids: readonly string[];
+  get(id: string): Project | undefined;
+}
+
 export interface Project {
   /** A script that gives the files to a cluster. It runs in the laptop's home. Without it, the manifests among the files are applied. */
   readonly start?: string | undefined;

@@ -12,14 +12,10 @@ export function standIns(sources: readonly Source[], files: ProjectFiles): Sourc
   return sources.filter(({ id }) => !paths.some((path) => path === id || path.startsWith(`${id}/`)));
 }
 
-/** @param filesOf  the files with which to fill a folder that is missing, if there are any */
-export function withSources(
-  sources: readonly Source[],
-  files: ProjectFiles,
-  filesOf: (source: Source) => ProjectFiles | undefined,
-): ProjectFiles {
-  const added = standIns(sources, files).flatMap((source) =>
-    Object.entries(filesOf(source) ?? {}).map(([path, text]) => [`${source.id}/${path}`, text]),
+/** Adds the solutions that stand in. */
+export function withStandIns(sources: readonly Source[], files: ProjectFiles): ProjectFiles {
+  const added = standIns(sources, files).flatMap(({ id, solution }) =>
+    Object.entries(solution).map(([path, text]) => [`${id}/${path}`, text]),
   );
   return { ...files, ...Object.fromEntries(added) };
 }

@@ -4,13 +4,12 @@ import { excerpt } from '../goals/findings.ts';
 import type { Prepared } from '../start/prepare.ts';
 import type { LocalizedText } from '../texts/localized-text.ts';
 import { withinLimit } from '../time-limit.ts';
-import { filesOf } from './files.ts';
 import { type Manifest, nameOf, readManifests } from './manifests.ts';
 import { refusal } from './mistakes.ts';
 import { unfitProgram } from './program-mistakes.ts';
 import type { Programs } from './programs.ts';
-import type { Project } from './project.ts';
-import { pathOf, standIns, withSources } from './sources.ts';
+import type { Project, ProjectFiles } from './project.ts';
+import { pathOf, standIns, withStandIns } from './sources.ts';
 import { said } from './words.ts';
 
 const LIMIT_SECONDS = 120;
@@ -33,33 +32,34 @@ const FIRST_KINDS = [
 
 type ProjectStart = Pick<Project, 'start' | 'programs' | 'sources'>;
 
-/** @returns what went wrong; undefined if nothing did */
+/**
+ * @param readFiles  returns the project's files, which its `start` script may change
+ * @returns what went wrong; undefined if nothing did
+ */
 export async function startProject(
   prepared: Prepared,
   project: ProjectStart,
   running: Programs,
+  readFiles: () => ProjectFiles,
   signal?: AbortSignal,
 ): Promise<LocalizedText | undefined> {
   running.stop();
   const { programs, sources } = project;
-  const own = filesOf(prepared.world);
+  const own = readFiles();
   const ours = standIns(sources, own).map(({ id }) => id);
   for (const program of programs.filter(({ from = '' }) => !ours.includes(from))) {
     const problem = await unfitProgram(prepared.shell, own, pathOf(program));
     if (problem) return problem;
   }
-  const problem = await giveFiles(prepared, project, signal);
-  if (!problem && !signal?.aborted)
-    running.start(
-      programs,
-      withSources(sources, filesOf(prepared.world), ({ solution }) => solution),
-    );
+  const problem = await giveFiles(prepared, project, own, signal);
+  if (!problem && !signal?.aborted) running.start(programs, withStandIns(sources, readFiles()));
   return problem;
 }
 
 async function giveFiles(
-  { world, gateway, shell }: Prepared,
+  { gateway, shell }: Prepared,
   { start, programs }: ProjectStart,
+  files: ProjectFiles,
   signal?: AbortSignal,
 ): Promise<LocalizedText | undefined> {
   const run = (script: string, stdin = '') =>
@@ -69,7 +69,7 @@ async function giveFiles(
     if (exitCode === 0) return undefined;
     return said((words) => words.startFails(excerpt(stderr, 300) || words.scriptFails(excerpt(start), exitCode)));
   }
-  const read = readManifests(filesOf(world), programs.length > 0);
+  const read = readManifests(files, programs.length > 0);
   if (!read.ok) return read.problem;
   for (const manifest of read.manifests.toSorted((a, b) => rankOf(a) - rankOf(b))) {
     const { exitCode, stderr } = await run('kubectl apply -f -', manifest.text);

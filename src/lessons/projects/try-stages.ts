@@ -24,6 +24,8 @@ export interface TryOptions {
   readonly seed: number;
   /** Ends the try at once, without a result for the running trial. */
   readonly signal?: AbortSignal | undefined;
+  /** The learner's files, also those that are not the project's. One of them may be a manifest with a wrong name. */
+  readonly present?: readonly string[] | undefined;
   /** Where snapshots are. */
   readonly platformFiles?: Files | undefined;
 }
@@ -34,7 +36,7 @@ const PASSED: LocalizedText = { en: '', es: '' };
 export async function* tryStages(
   lesson: Pick<Lesson, 'id' | 'world' | 'project'>,
   files: ProjectFiles,
-  { stages, seed, signal, platformFiles }: TryOptions,
+  { stages, seed, signal, platformFiles, present }: TryOptions,
 ): AsyncGenerator<TryNews, void> {
   const { project } = lesson;
   if (project === undefined) return;
@@ -43,7 +45,7 @@ export async function* tryStages(
     const { id } = stage;
     if (signal?.aborted) return;
     const started = { ...project, programs: stage.programs ?? project.programs };
-    const mistake = mistakeIn(started, files);
+    const mistake = mistakeIn(started, files, present);
     if (mistake) {
       yield { kind: 'result', result: { id, ok: false, detail: mistake } };
       continue;
@@ -71,8 +73,12 @@ export async function* tryStages(
 }
 
 /** A mistake that needs no cluster to be found. */
-function mistakeIn({ start, programs }: Project, files: ProjectFiles): LocalizedText | undefined {
-  const read = start === undefined ? readManifests(files, programs.length > 0) : undefined;
+function mistakeIn(
+  { start, programs }: Project,
+  files: ProjectFiles,
+  present: TryOptions['present'],
+): LocalizedText | undefined {
+  const read = start === undefined ? readManifests(files, programs.length > 0, present) : undefined;
   return read?.ok === false ? read.problem : undefined;
 }
 
@@ -88,7 +94,7 @@ async function* playTrial(
   for (const [index, part] of trial.entries()) {
     if (part.doing) yield { kind: 'progress', id, doing: story.filled(part.doing) };
     const starts = startsLater ? part.start : index === 0;
-    const refused = starts ? await startProject(prepared, project, programs, signal) : undefined;
+    const refused = starts ? await startProject(prepared, project, programs, () => filesOf(world), signal) : undefined;
     const finding = refused || signal.aborted ? undefined : await story.play(part);
     const signs = () => lastSigns(programs.log.entries);
     if (limits.exceeded) return inLines(limits.exceeded, diagnoseLoad(world, manifestsIn(world)), signs());

@@ -60,6 +60,7 @@ function shellOnDemand(gateway: Gateway, options: ShellOptions): Shell {
     return shell;
   };
   return {
+    home: () => open().home(),
     prompt: () => shell?.prompt() ?? laptopPrompt,
     isNested: () => shell?.isNested() === true,
     history: () => shell?.history() ?? [],

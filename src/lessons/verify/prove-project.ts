@@ -1,7 +1,8 @@
 /** Proves a project: each stage's solution passes all trials so far, and the files with which a learner arrives fail the new one. */
 import type { Files } from '../../platform/files.ts';
 import type { Lesson } from '../lesson.ts';
-import { filesOf, writeFiles } from '../projects/files.ts';
+import { filesOf, filesOfTexts, textsOf, writeFiles } from '../projects/files.ts';
+import { fileRuleOf, ownFiles } from '../projects/own-files.ts';
 import type { Project, ProjectFiles, Stage, StageResult } from '../projects/project.ts';
 import { tryStages } from '../projects/try-stages.ts';
 import { enter } from '../start/prepare.ts';
@@ -59,11 +60,12 @@ async function proveStage(proof: ProjectProof, stage: Stage, index: number): Pro
 }
 
 async function firstFailure(
-  { lesson, seed, platformFiles }: ProjectProof,
+  { lesson, project, seed, platformFiles }: ProjectProof,
   files: ProjectFiles,
   stages: readonly string[],
 ): Promise<StageResult | undefined> {
-  for await (const news of tryStages(lesson, files, { stages, seed, platformFiles }))
+  const own = textsOf(ownFiles(fileRuleOf(project), filesOfTexts(files)));
+  for await (const news of tryStages(lesson, own, { stages, seed, platformFiles }))
     if (news.kind === 'result' && !news.result.ok) return news.result;
   return undefined;
 }

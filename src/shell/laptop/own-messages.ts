@@ -5,6 +5,8 @@ const CLONE = 'git clone --depth 1 https://github.com/kubernetes/website';
 
 const english = {
   wentBack: (seconds: number, time: string) => `Went back ${seconds} s, to ${time}`,
+  share: { question: 'Share it anyway? [y/N] ', declined: 'Nothing was shared.' },
+  replaced: (path: string, keptAs: string) => `${path} existed already; its earlier text is in ${keptAs}.`,
   /** Programs that are not simulated → what to do instead. */
   instead: {
     'docker nerdctl podman':
@@ -58,6 +60,8 @@ explain SUBJECT   what replaced it, and since when; the subjects are below`,
 
 const spanish: typeof english = {
   wentBack: (seconds, time) => `Retrocediste ${seconds} s, hasta ${time}`,
+  share: { question: '¿Compartirla de todos modos? [s/N] ', declined: 'No se compartió nada.' },
+  replaced: (path, keptAs) => `${path} ya existía; su texto anterior está en ${keptAs}.`,
   instead: {
     'docker nerdctl podman':
       'Los nodos usan containerd. Lista los contenedores con `kubectl get pods -A`, o en un nodo (`ssh NODO`) con `crictl ps`.',
@@ -110,4 +114,9 @@ const words: Readonly<Record<Language, typeof english>> = { en: english, es: spa
 
 export function ownWords(language: Language): typeof english {
   return words[language];
+}
+
+/** In either language. */
+export function isYes(answer: string): boolean {
+  return /^(y|yes|s|s[ií])$/i.test(answer.trim());
 }

@@ -6,6 +6,7 @@ import { type ActiveFault, activeFaults, type World } from '../../sim/cluster/wo
 import type { CallResult } from '../../sim/k8s/kubectl/connection.ts';
 import type { Language, ShellCommand } from './command.ts';
 import type { Gateway } from './gateway.ts';
+import type { LaptopHome } from './home/laptop-home.ts';
 import type { MachineShell } from './machine/shell.ts';
 import type { PodTerminal } from './pod-terminal.ts';
 
@@ -30,6 +31,7 @@ export interface SessionMemory {
   /** Where the example files of kubernetes.io are read. */
   readonly examples: Platform['examples'];
   readonly edit: Edit | undefined;
+  readonly home: LaptopHome;
   /**
    * Switches the terminal to another place until `exit`, for `ssh NODE`, `sudo -i`, `kubectl exec -it POD -- sh` and `read`. Resolves with the exit status there.
    * Undefined without a terminal, as in scripts.

@@ -12,8 +12,9 @@ import { kubectlReporting } from './commands/kubectl.ts';
 import { commandsFor } from './commands.ts';
 import { completeLine } from './complete-line.ts';
 import type { Gateway } from './gateway.ts';
+import { FolderCopy } from './home/folder-copy.ts';
+import { LaptopHome } from './home/laptop-home.ts';
 import type { Screen } from './machine/console.ts';
-import { FolderCopy } from './machine/folder-copy.ts';
 import { LimitNotices } from './machine/limit-notices.ts';
 import { createMachineShell, type MachineShell, type RunResult } from './machine/shell.ts';
 import type { SessionMemory, ShellLocation } from './session-memory.ts';
@@ -58,6 +59,7 @@ export interface ScriptResult {
 }
 
 export interface Shell {
+  home(): LaptopHome;
   prompt(): string;
   /** Whether `exit` would return to another shell: after `ssh` or `sudo -i`, or in a pod. */
   isNested(): boolean;
@@ -115,6 +117,7 @@ export function createSessionMemory(
     brotli,
     examples,
     edit,
+    home: new LaptopHome(gateway),
     enter: undefined,
     open(host, user, other = gateway, own = []) {
       const commands = new Map(commandsFor(other.world, host));
@@ -139,10 +142,14 @@ export function createShell(gateway: Gateway, options: ShellOptions = {}): Shell
     if (unseen.length > 2 * UNSEEN_CHARACTERS) unseen = `…${unseen.slice(-UNSEEN_CHARACTERS)}`;
   });
   const { open } = memory;
-  const folderCopy = options.sharedFolder && new FolderCopy(gateway, options.sharedFolder, memory.language);
-  const copyFolder = (print: (text: string) => void) => {
-    const notice = folderCopy?.update();
+  const folderCopy = options.sharedFolder && new FolderCopy(gateway, options.sharedFolder, memory);
+  const tellOfFolder = (print: (text: string) => void) => {
+    const notice = folderCopy?.takeNotices();
     if (notice) print(cleanText(notice));
+  };
+  const copyFolder = (print: (text: string) => void) => {
+    if (folderCopy) memory.home.sync();
+    tellOfFolder(print);
   };
   const firstHost = options.host ?? 'laptop';
   const terminals: Terminal[] = [
@@ -250,6 +257,7 @@ export function createShell(gateway: Gateway, options: ShellOptions = {}): Shell
   }
 
   const shell: Shell = {
+    home: () => memory.home,
     prompt() {
       if (unfinished !== '') return '> ';
       const { machine, pod, question } = last();
@@ -288,6 +296,7 @@ export function createShell(gateway: Gateway, options: ShellOptions = {}): Shell
         const status =
           text.trim() === '' && isAtPrompt() ? last().machine.task.status : await runHere(text, write, signal);
         if (last().question === undefined) notices.prompt.tell(write, text);
+        tellOfFolder(write);
         return signal.aborted ? INTERRUPTED : status;
       } catch (error) {
         if (signal.aborted) return INTERRUPTED;
@@ -334,6 +343,7 @@ export function createShell(gateway: Gateway, options: ShellOptions = {}): Shell
       onJobsLeft?.(left.flatMap((each) => each.jobs()));
       for (const each of left) each.hangUp();
       notices.scripts.tell(collect.err, text);
+      tellOfFolder((notice) => screen?.err(notice));
       return { stdout, stderr, exitCode };
     },
     history: () => memory.history,

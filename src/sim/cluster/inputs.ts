@@ -86,7 +86,7 @@ export type Input =
     }
   /** `mkdir PATH` */
   | { readonly type: 'set-directory'; readonly host: string; readonly path: string; readonly mode: number }
-  /** `rmdir PATH` of a directory that the machine came with. */
+  /** `rmdir PATH` of a directory that the machine came with. It leaves a mark, which also hides a private file of `--files`. */
   | { readonly type: 'remove-directory'; readonly host: string; readonly path: string }
   /** Deletes a data directory: `rm -rf /var/lib/etcd`. */
   | { readonly type: 'remove-disk'; readonly host: string; readonly path: string }

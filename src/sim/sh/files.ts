@@ -13,7 +13,7 @@ export interface FileInfo {
   readonly mode: number;
   readonly uid: number;
   readonly gid: number;
-  /** Content of a file. Its size is computed only on request (`fileSize`), because that reads the whole text. */
+  /** Content of a file, for its size; a command reads it with `readText`. The size is computed only on request (`fileSize`), because that reads the whole text. */
   readonly text: string;
   readonly modifiedMs: number;
   readonly target: string;
@@ -161,6 +161,7 @@ export function readText(run: TaskContext, given: string): string | undefined {
   if (open?.k === 'pipe') return wholeText(run, open);
   if (open?.k === 'text') return open.text;
   if (open?.k === 'file') return readText(run, open.path);
+  run.io.noteRead?.(path);
   const written = run.io.readFile(path);
   if (written !== undefined) return written;
   const node = run.io.readNode(path);

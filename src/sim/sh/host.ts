@@ -73,6 +73,8 @@ export interface Disk
     | 'squashesRoot'
     | 'watchFiles'
   > {
+  /** Told when a command gets the text of a file. `readFile` cannot know that, because `stat` calls it too. */
+  noteRead?(path: string): void;
   appendFile(path: string, text: string): string | undefined;
   /** Removes a file, a link or an empty directory. */
   remove(run: TaskContext, path: string): string | undefined;

@@ -2,7 +2,7 @@
 
 import type { ExamPlan } from '../../lessons/exam/plan.ts';
 import type { Lesson } from '../../lessons/lesson.ts';
-import { type OpenedLessons, openLessons } from '../../lessons/open-lessons.ts';
+import { type OpenedLessons, openLessons, projectsIn } from '../../lessons/open-lessons.ts';
 import { readBuildOutput } from '../../lessons/start/build-output.ts';
 import { openCluster } from '../../lessons/start/open-cluster.ts';
 import { enter } from '../../lessons/start/prepare.ts';
@@ -177,7 +177,9 @@ async function lessonProviderOf(
   store: ProgressStore | undefined,
   resumed: OpenedTalk | undefined,
 ): Promise<LessonProvider> {
-  const { files, sharedFolder } = settings.platform;
+  const { files, openFolder, sharedFolder } = settings.platform;
+  // The folder of a sandbox is never written to, so projects do not get it.
+  const series = opening.lessonId === undefined ? {} : { folder: sharedFolder, chosenFor: opening.lessonId };
   const path = progressPath(settings.directory);
   let unused = resumed;
   let incidents: Incidents | undefined;
@@ -211,15 +213,16 @@ async function lessonProviderOf(
     },
     openProject:
       store &&
-      (async (id) => {
+      (async (id, project) => {
         const { OpenProject } = await import('./project/open-project.ts');
-        return new OpenProject(id, {
+        return new OpenProject(id, project, {
           files,
+          openFolder,
           directory: settings.directory,
           progress: store,
           shellOptions,
-          // Another project would take these files for its own, and write into their folder.
-          folder: id === opening.lessonId ? sharedFolder : undefined,
+          projects: projectsIn(library),
+          series,
         });
       }),
     practice: async (own) => new (await import('./practice/practice.ts')).PracticeSeries(own, shellOptions),

@@ -9,6 +9,7 @@ import type { Attempt } from '../../lessons/skills/attempt.ts';
 import type { OnPreview } from '../../lessons/texts/preview.ts';
 import type { SaveProblem } from '../../platform/save-problem.ts';
 import type { Write } from '../../shell/laptop/clean-text.ts';
+import type { RealFiles } from '../../shell/laptop/home/real-files.ts';
 import type { KeyFolder } from '../../shell/laptop/sessions/exact-state.ts';
 import type { TraceRow } from '../../sim/cluster/observe/trace.ts';
 import type { Crash } from '../../sim/cluster/world.ts';
@@ -238,6 +239,8 @@ export interface BranchView {
 
 /** The history of a cluster. While a past moment is selected, all views of the cluster show that moment. */
 export interface HistoryProvider {
+  /** Records a command, so that it can be undone. */
+  typed?(line: string): void;
   /** Oldest first. */
   marks(): readonly MarkView[];
   readonly nowUs: number;
@@ -295,6 +298,8 @@ export interface ClusterProvider {
   readonly revision: number;
   /** How to reproduce this run, such as the seed, in one line. */
   readonly repro: string;
+  /** The user's files that a saved session may reveal. */
+  readonly realFiles?: RealFiles;
   /** Simulated processes that crashed because of a bug in the simulator. */
   readonly crashes: readonly Crash[];
   cluster(): ClusterView;

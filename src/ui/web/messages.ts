@@ -88,7 +88,7 @@ export type ToPage =
   | { readonly type: 'edit'; readonly editing: Editing | undefined }
   | { readonly type: 'download'; readonly name: string; readonly text: string | Uint8Array }
   | { readonly type: 'copy' | 'notice'; readonly text: string }
-  | { readonly type: 'shared'; readonly link: Link }
+  | { readonly type: 'shared'; readonly link: Link; readonly note: string }
   /** The page starts again at this link. */
   | { readonly type: 'reopen'; readonly link: Link }
   /** `text` says how the tutor failed, or where it has saved a cluster; it is usually empty. */

@@ -1,27 +1,20 @@
 /** `--files` in `shell`: what gets into the laptop's home, and how the tools read files from Windows. */
-import { chmodSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
-import { openSharedFolder } from '../../../src/host/nodejs/shared-folder.ts';
+
+import { execFileSync } from 'node:child_process';
+import { chmodSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { openSharedFolder } from '../../../src/host/nodejs/folder/shared-folder.ts';
+import { createOutsideEditor } from '../../../src/host/nodejs/outside-editor.ts';
 import { enter } from '../../../src/lessons/start/prepare.ts';
 import { bootedWorld } from '../../../src/shell/boot/booted-world.ts';
-import { copiedFilesIn } from '../../../src/shell/laptop/machine/folder-copy.ts';
+import { copiedFilesIn } from '../../../src/shell/laptop/home/real-files.ts';
+import { sessionFromText } from '../../../src/shell/laptop/sessions/session-text.ts';
 import { NAMED_CLUSTERS } from '../../../src/sim/cluster/world.ts';
 import { History } from '../../../src/ui/tutor/cluster/history.ts';
+import { folderWith, writeInto } from '../../support/folders.ts';
 
-const root = mkdtempSync(join(tmpdir(), 'k8sd-shared-'));
-afterAll(() => rmSync(root, { recursive: true }));
 const booted = await bootedWorld(NAMED_CLUSTERS.small, 1);
-
-function folderWith(files: Readonly<Record<string, string | Uint8Array>>): string {
-  const folder = mkdtempSync(join(root, 'files-'));
-  for (const [path, content] of Object.entries(files)) {
-    mkdirSync(dirname(join(folder, path)), { recursive: true });
-    writeFileSync(join(folder, path), content);
-  }
-  return folder;
-}
 
 function open(folder: string | undefined, world = booted.fork()) {
   const { shell } = enter(world, { sharedFolder: folder === undefined ? undefined : openSharedFolder(folder) });
@@ -30,7 +23,7 @@ function open(folder: string | undefined, world = booted.fork()) {
     await shell.run(line, (text) => (output += text), new AbortController().signal);
     return output;
   }
-  return { run, world };
+  return { run, shell, world };
 }
 
 const windows = (text: string) => `\uFEFF${text.replaceAll('\n', '\r\n')}`;
@@ -57,7 +50,7 @@ test('going back in time keeps the files, and their copy is nothing to undo', as
   const history = new History(world, { earliestUs: 0, onBranchChange() {}, playedWorld: () => undefined });
   history.typed('cat a');
   expect([await run('cat a'), history.lastChange()]).toEqual(['1\n', undefined]);
-  expect(copiedFilesIn(world.inputs)).toEqual(['laptop:/root/a']);
+  expect(copiedFilesIn(world.inputs)).toContain('laptop:/root/a');
   world.become(booted.fork());
   expect(await run('cat a')).toBe('1\n');
 });
@@ -67,8 +60,9 @@ test('credentials, links to the outside and large files are left out', () => {
   const folder = folderWith({ a: '', '.git/HEAD': '', 'b/node_modules/c': '', '.kube/config': '', large, picture });
   symlinkSync(join(folderWith({ secret: '' }), 'secret'), join(folder, 'outside'));
   symlinkSync('a', join(folder, 'inside'));
+  symlinkSync('.kube/config', join(folder, 'kubeconfig'));
   symlinkSync('.', join(folder, 'loop'));
-  const file = { text: '', isExecutable: false };
+  const file = { text: '', mode: expect.any(Number), isPrivate: false };
   expect(openSharedFolder(folder).read()).toEqual({
     files: new Map(Object.entries({ a: file, inside: file })),
     large: ['large', 'picture'],
@@ -118,4 +112,105 @@ test.each([windows, utf16])('an editor gets the plain text, and the file keeps i
   const sharedFolder = openSharedFolder(folderWith({ a: encode('café\n'), wanted: encode('# café\n') }));
   const { shell } = enter(booted.fork(), { sharedFolder, edit: async (text) => `# ${text}` });
   expect(await shell.runScript('edit a; cmp a wanted')).toEqual({ stdout: '', stderr: '', exitCode: 0 });
+});
+
+const secrets = { '.env': 'A=DUMMY\n', '.aws/credentials': 'DUMMY\n', '.npmrc': 'DUMMY\n', 'keys/tls.key': 'DUMMY\n' };
+const repository = () => folderWith({ ...secrets, '.gitignore': '*.key\n', 'web.yaml': 'public\n' });
+
+test('a shared text names the real files in it, and has no trace of the private ones', async () => {
+  const folder = repository();
+  symlinkSync('.env', join(folder, 'settings'));
+  const { run, shell } = open(folder);
+  expect(await run('stat -c %s .env keys/*; ls .aws; ls -laR > /dev/null')).toBe('8\n6\ncredentials\n');
+  rmSync(join(folder, '.gitignore'));
+  const { stderr, stdout } = await shell.runScript('share');
+  expect(stderr).toBe('This session contains these files of yours: web.yaml.\n');
+  const session = JSON.stringify(await sessionFromText(stdout, undefined));
+  expect(session).toContain('public\\n');
+  expect(session).not.toMatch(/DUMMY|npmrc|\.aws/);
+});
+
+test.each([
+  'cp .env a',
+  'mv .env a',
+  'source .env',
+  'read x < .env',
+  'echo B=1 >> .env',
+  'truncate -s 7 .env',
+  'tar cf a.tar .env',
+  'dd if=.env of=a',
+  'ln -s .env a; cat a',
+  'scp .env node-1:',
+  'kubectl create secret generic a --from-env-file .env',
+  'sleep 2; x=$(cat .env); rewind 1s',
+  "fork 'cat .env' > a",
+])('after `%s`, a session says that it may hold .env, also without the folder', async (line) => {
+  const { run, world } = open(repository());
+  await run(line);
+  expect(await open(undefined, world.fork()).run('share')).toMatch(/may contain their text: \.env\.\n$/);
+});
+
+test('after a private file was read, `share` asks a person and warns a script', async () => {
+  const { run, shell } = open(repository());
+  await run('cat keys/tls.key; share');
+  expect([shell.prompt(), await run('')]).toEqual(['Share it anyway? [y/N] ', 'Nothing was shared.\n']);
+  await run('share');
+  expect(await run('y')).toMatch(/^k8sd5\./);
+  expect(await shell.runScript('share')).toMatchObject({
+    exitCode: 0,
+    stderr: expect.stringContaining('text: keys/tls.key.'),
+  });
+});
+
+test('a private file can be changed and removed on the laptop, and a rewind brings it back', async () => {
+  const { run, world } = open(repository());
+  expect(await run('sleep 2; touch .env; chmod 600 .env; echo mine > .env; stat -c %a .env; cat .env')).toBe(
+    '600\nmine\n',
+  );
+  expect(await run('mv .env a; rm -r .aws keys .npmrc; ls -A1')).toBe('.gitignore\n.kube\na\nweb.yaml\n');
+  expect(JSON.stringify(world.save())).not.toContain('DUMMY');
+  expect(await run('rewind 1s > /dev/null; cat .env .aws/*')).toBe('A=DUMMY\nDUMMY\n');
+});
+
+test('the visible files that are private are those that git ignores', () => {
+  const paths = [
+    'a.log',
+    'keep.log',
+    'sub/b.log',
+    'sub/c.tmp',
+    'c.tmp',
+    'out/keep.log',
+    'top',
+    'sub/top',
+    'mine',
+    'a b',
+  ];
+  const top = folderWith(Object.fromEntries(paths.map((path) => [`app/${path}`, ''])));
+  const git = (...words: string[]) => execFileSync('git', words, { cwd: top, encoding: 'utf8', stdio: 'pipe' });
+  git('init');
+  git('config', 'core.excludesFile', join(folderWith({ patterns: 'a b\n' }), 'patterns'));
+  writeInto(top, {
+    '.gitignore': windows('*.log\nout/\n'),
+    '.git/info/exclude': 'mine\n',
+    'app/.gitignore': '!keep.log\n/top\n',
+    'app/sub/.gitignore': '*.tmp\n',
+  });
+  const content = openSharedFolder(join(top, 'app')).read();
+  const found = paths.filter((path) => 'files' in content && content.files.get(path)?.isPrivate);
+  expect(found).toEqual(
+    git('-C', 'app', 'check-ignore', ...paths)
+      .trim()
+      .split('\n'),
+  );
+  expect(found).toHaveLength(7);
+});
+
+test('what a real editor saves beside its copy comes back, and replaces no text', async () => {
+  const EDITOR = 'cp a.yaml b.yaml; mkdir d; echo new | tee c d/e .a.yaml.swp >';
+  const { edit } = createOutsideEditor(folderWith(), { PATH: process.env['PATH'], EDITOR });
+  const { shell } = enter(booted.fork(), { edit });
+  expect(await shell.runScript('mkdir w; cd w; echo old | tee c > a.yaml; vi a.yaml; grep -r . | sort')).toMatchObject({
+    stdout: 'a.yaml:new\nb.yaml:old\nc.other-1:old\nc:new\nd/e:new\n',
+    stderr: 'c existed already; its earlier text is in c.other-1.\n',
+  });
 });

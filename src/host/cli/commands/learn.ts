@@ -9,7 +9,6 @@ import { explainSaveProblem, systemReason } from '../../../platform/save-problem
 import type { SavedTalk } from '../../../ui/tutor/present/saved-talk.ts';
 import { type Language, textFor } from '../../../ui/tutor/text/language.ts';
 import { isSpeaker, isWebAddress, speakerLimit } from '../../../ui/web/link.ts';
-import { createFolder } from '../../nodejs/save-file.ts';
 import { progressDirectory } from '../../nodejs/state-folder.ts';
 import { type CommandContext, complain, exitStatus, withPlainOutput } from '../command.ts';
 import type { Parsed } from '../flags.ts';
@@ -43,10 +42,10 @@ export const runLearn = withPlainOutput(async (parsed, context) => {
       `${project.id} is a project, in which you write the files: leave out --${player}.`,
       exitStatus.usage,
     );
-  const folder = context.platform.sharedFolder?.path;
+  const folder = context.platform.sharedFolder;
   if (folder !== undefined && !project)
     return complain(context, '--files needs a project: learn my-cafe --files DIR.', exitStatus.usage);
-  const uncreated = folder !== undefined && settled.hasTerminal ? createFolder(folder) : undefined;
+  const uncreated = settled.hasTerminal ? folder?.create() : undefined;
   if (uncreated) return complain(context, explainSaveProblem(uncreated), exitStatus.usage);
   const asked = parsed.values.get('minutes');
   const minutes = asked === undefined ? undefined : wholeNumber(asked, 1, 600);

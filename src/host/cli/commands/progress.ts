@@ -1,17 +1,20 @@
 /** `progress export|import`: moves progress to another machine as one line of text. */
 
+import { openLessons, projectsIn } from '../../../lessons/open-lessons.ts';
+import type { Projects } from '../../../lessons/projects/project.ts';
 import { solvedCounts } from '../../../ui/tutor/lessons/incident-choice.ts';
 import { packProgress, unpackProgress } from '../../../ui/tutor/saving/portable-progress.ts';
 import { isEmpty } from '../../../ui/tutor/saving/progress-file.ts';
 import { describeNotice } from '../../../ui/tutor/saving/progress-notices.ts';
 import { ProgressStore } from '../../../ui/tutor/saving/progress-store.ts';
 import { progressWords } from '../../../ui/tutor/saving/progress-words.ts';
-import { importProjects, withProjects } from '../../../ui/tutor/saving/projects/portable-projects.ts';
-import { describeProjectNotice } from '../../../ui/tutor/saving/projects/project-notices.ts';
+import { exportProjects, importProjects } from '../../../ui/tutor/saving/projects/portable-projects.ts';
+import { describeProjectNotices } from '../../../ui/tutor/saving/projects/project-notices.ts';
 import { decideLanguage, type Language, textFor } from '../../../ui/tutor/text/language.ts';
 import { readText } from '../../nodejs/read-text.ts';
 import { progressDirectory } from '../../nodejs/state-folder.ts';
 import { type CommandContext, type CommandRun, complain, exitStatus } from '../command.ts';
+import { ownRoots } from '../lesson-roots.ts';
 import { readProgressOrWarn } from './read-progress.ts';
 
 /** A little less than the limit of cmd.exe for a line, and that of Linux for one argument. */
@@ -26,36 +29,47 @@ export const runProgress: CommandRun = async (parsed, context) => {
 };
 
 /** What was recovered from a damaged file is printed too, but the status says that it may be incomplete. */
-function exportProgress(language: Language, context: CommandContext): number {
+async function exportProgress(language: Language, context: CommandContext): Promise<number> {
   const { state, progress: own } = readProgressOrWarn(context, language);
-  const progress = withProjects(own, context.platform.files, progressDirectory(context.environment));
+  const directory = progressDirectory(context.environment);
+  const { notices, progress } = await exportProjects(own, context.platform, directory, await knownProjects(context));
   const isWhole = state === 'new' || state === 'read';
   if (!isWhole && isEmpty(progress)) return exitStatus.failed;
   const packed = packProgress(progress);
   context.stdout.write(`${packed}\n`);
+  for (const line of describeProjectNotices(notices, language)) complain(context, line, exitStatus.good);
   const status = isWhole ? exitStatus.good : exitStatus.failed;
   return packed.length > LONGEST_ARGUMENT ? complain(context, progressWords[language].tooLong, status) : status;
 }
 
-function importProgress(source: string | undefined, language: Language, context: CommandContext): number {
+async function importProgress(
+  source: string | undefined,
+  language: Language,
+  context: CommandContext,
+): Promise<number> {
   const words = progressWords[language];
   if (source === undefined && context.stdin.isTTY) return complain(context, words.usage, exitStatus.usage);
   const text = textOf(source ?? '-');
   if (text === undefined) return complain(context, words.noFile(source ?? '-'), exitStatus.usage);
   const [{ files }, directory] = [context.platform, progressDirectory(context.environment)];
   const unpacked = unpackProgress(text);
-  const other = typeof unpacked === 'string' ? unpacked : importProjects(unpacked, files, directory);
+  const other =
+    typeof unpacked === 'string' ? unpacked : importProjects(unpacked, files, directory, await knownProjects(context));
   if (typeof other === 'string') return complain(context, words.refused[other], exitStatus.failed);
   const store = new ProgressStore(files, directory);
   store.join(other.progress);
-  for (const notice of other.notices) complain(context, describeProjectNotice(notice, language), exitStatus.good);
+  for (const line of describeProjectNotices(other.notices, language)) complain(context, line, exitStatus.good);
   for (const notice of store.takeNotices())
     if ('keptAs' in notice) complain(context, describeNotice(notice, textFor(language)), exitStatus.good);
   if (store.problem) return complain(context, textFor(language).save.problem(store.problem), exitStatus.failed);
-  if (other.notices.some(({ kind }) => kind === 'unsaved')) return exitStatus.failed;
+  if ([...other.notices.values()].flat().some(({ kind }) => kind === 'unsaved')) return exitStatus.failed;
   const { lessons, incidents } = solvedCounts(store.progress);
   context.stdout.write(`${words.joined(lessons, incidents)}\n`);
   return exitStatus.good;
+}
+
+async function knownProjects({ environment, platform }: CommandContext): Promise<Projects> {
+  return projectsIn(await openLessons(platform.files, ownRoots(environment)));
 }
 
 /** @param source  the exported text itself, a file name, or `-` for stdin */

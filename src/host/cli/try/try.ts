@@ -1,11 +1,14 @@
 /** `try`: runs all trials of a project on the files of a folder, without a terminal. */
 import type { LessonHead } from '../../../lessons/lesson.ts';
-import { openLessons } from '../../../lessons/open-lessons.ts';
-import { filesIn } from '../../../lessons/projects/files.ts';
+import { openLessons, projectsIn } from '../../../lessons/open-lessons.ts';
+import { textsOf } from '../../../lessons/projects/files.ts';
+import { fileRuleOf, ownFiles } from '../../../lessons/projects/own-files.ts';
+import { folderOfProject } from '../../../lessons/projects/project-folder.ts';
 import { standIns } from '../../../lessons/projects/sources.ts';
 import { tryStages } from '../../../lessons/projects/try-stages.ts';
 import { didYouMean } from '../../../lessons/schema/did-you-mean.ts';
-import { describeFolderProblem } from '../../../platform/shared-folder.ts';
+import { joinPath } from '../../../platform/path.ts';
+import { describeFolderProblem, isHidden } from '../../../platform/shared-folder.ts';
 import { decideLanguage, textFor } from '../../../ui/tutor/text/language.ts';
 import { complain, exitStatus, withPlainOutput } from '../command.ts';
 import { ownRoots } from '../lesson-roots.ts';
@@ -23,18 +26,27 @@ export const runTry = withPlainOutput(async ({ operands: [id], values, lists, sw
   const packs = [...ownRoots(environment), ...(lists.get('lessons') ?? [])];
   const { heads, lessonOf, complaint } = await openLessons(platform.files, packs);
   const lesson = lessonOf(id);
+  const projects = projectsIn({ heads, lessonOf });
   // The project may exist but fail to load: then the load error helps more.
   if (!lesson && complaint !== '') return complain(context, complaint, exitStatus.failed);
-  if (!lesson?.project) return misuse(noSuchProject(id, heads));
-  const found = filesIn(folder);
+  if (!lesson?.project) return misuse(noSuchProject(id, heads, projects.ids));
+  const planned = folderOfProject(folder, id, projects);
+  const used = platform.files.stat(planned.path) ? planned : folder;
+  const found = used.read();
   if ('cause' in found) return misuse(describeFolderProblem(found, language));
-  const ours = standIns(lesson.project.sources, found.files).map((source) => source.id);
+  // A verdict on a part of the files would mislead.
+  const unreadable = found.unreadable.find((path) => !isHidden(path));
+  if (unreadable !== undefined)
+    return misuse(describeFolderProblem({ cause: 'unreadable', path: joinPath(used.path, unreadable) }, language));
+  const files = textsOf(ownFiles(fileRuleOf(lesson.project, projects), found.files));
+  const present = [...found.files.keys()].filter((path) => !isHidden(path));
+  const ours = standIns(lesson.project.sources, files).map((source) => source.id);
   if (ours.length > 0 && !switches.has('json'))
     stdout.write(`${textFor(language).project.ourPrograms(ours.join(', '))}\n`);
   const all = lesson.project.stages;
   const stages: { id: string; ok: boolean; detail: string }[] = [];
-  const options = { stages: all.map((stage) => stage.id), seed, platformFiles: platform.files };
-  for await (const news of tryStages(lesson, found.files, options)) {
+  const options = { stages: all.map((stage) => stage.id), seed, present, platformFiles: platform.files };
+  for await (const news of tryStages(lesson, files, options)) {
     if (news.kind !== 'result') continue;
     const { ok } = news.result;
     const detail = news.result.detail[language];
@@ -49,8 +61,7 @@ export const runTry = withPlainOutput(async ({ operands: [id], values, lists, sw
   return ok ? exitStatus.good : exitStatus.failed;
 });
 
-function noSuchProject(id: string, heads: readonly LessonHead[]): string {
-  const ids = heads.flatMap((head) => (head.stages ? [head.id] : []));
+function noSuchProject(id: string, heads: readonly LessonHead[], ids: readonly string[]): string {
   const known = ids.length > 0 ? `; the projects are: ${ids.join(', ')}.` : '; --lessons DIR adds those of a folder.';
   if (heads.some((head) => head.id === id)) return `${id} is a lesson, not a project${known}`;
   return `there is no project ${JSON.stringify(id)}${didYouMean(id, ids) || known}`;

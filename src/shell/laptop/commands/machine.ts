@@ -1,11 +1,14 @@
 /** Small commands about the machine itself: its name, power and editors. */
 
+import type { SaveEdited } from '../../../platform/edit.ts';
+import { copyPathOf } from '../../../platform/path.ts';
 import { HOSTNAME_FILE, hostnameOf } from '../../../sim/kernel/hosts.ts';
 import { encodedLike, withoutByteOrderMark } from '../../../sim/lib/bytes.ts';
 import { ignoredNotices, type Support } from '../../../sim/lib/flags/support.ts';
 import { parentOf, resolvePath } from '../../../sim/lib/paths.ts';
 import { type CommandIo, fail, notSimulated, type ShellCommand } from '../command.ts';
 import { machineOf } from '../machine-state.ts';
+import { ownWords } from '../own-messages.ts';
 import { commandFlags } from './command-flags.ts';
 
 export const HOSTNAMECTL_FLAGS: Support = {
@@ -83,6 +86,19 @@ const clear = (name: string): ShellCommand => ({
   },
 });
 
+/** A real editor cannot see that the machine has a file of that name, and so has not warned the user. That file is kept in a copy. */
+function saveAs({ cwd, fs, memory, stderr }: CommandIo, path: string, text: string): string | undefined {
+  const textAt = (each: string) => fs.readNow(resolvePath(cwd, each));
+  const before = textAt(path);
+  if (before !== undefined && before !== text) {
+    const keptAs = copyPathOf(path, 'other', before, textAt);
+    const problem = fs.writeNow(resolvePath(cwd, keptAs), before);
+    if (problem !== undefined) return problem;
+    stderr(`${ownWords(memory.language()).replaced(path, keptAs)}\n`);
+  }
+  return fs.writeNow(resolvePath(cwd, path), text);
+}
+
 const editor = (name: string): ShellCommand => ({
   name,
   async run(args, io) {
@@ -101,7 +117,8 @@ const editor = (name: string): ShellCommand => ({
     // Like vim, it hides a byte order mark, and saves the file in the encoding that it had.
     const before = withoutByteOrderMark(file);
     let written = before;
-    const save = (text: string) => {
+    const save: SaveEdited = (text, otherPath) => {
+      if (otherPath !== undefined) return saveAs(io, otherPath, text);
       const problem = io.fs.writeNow(full, encodedLike(file, text));
       if (problem === undefined) written = text;
       return problem;

@@ -34,8 +34,8 @@ const HELP = {
   },
   share: {
     usage: 'share',
-    en: 'Prints this session as one line of text, which --state opens from a file.',
-    es: 'Imprime esta sesión en una línea de texto, que --state abre desde un archivo.',
+    en: 'Prints this session as one line of text, which --state opens from a file.\nIt names your own files in it, and asks first if a command has used a hidden or git-ignored one.',
+    es: 'Imprime esta sesión en una línea de texto, que --state abre desde un archivo.\nNombra los archivos tuyos que contiene, y pregunta antes si se usó uno oculto o ignorado por git.',
   },
   trace: {
     usage: 'trace [-n ROWS] [TEXT] | trace packet IP PORT [tcp|udp]',

@@ -1,9 +1,10 @@
 /** `rewind`, `fork` and `share`: go back in time, try something in a copy, and export the session. */
 
 import { quote } from '../bash-text.ts';
-import { fail, INTERRUPTED, type ShellCommand } from '../command.ts';
+import { type CommandIo, fail, INTERRUPTED, type ShellCommand } from '../command.ts';
 import { createGateway } from '../gateway.ts';
-import { ownWords } from '../own-messages.ts';
+import { describeRealFiles, realFilesIn } from '../home/real-files.ts';
+import { isYes, ownWords } from '../own-messages.ts';
 import { sessionWithJobs } from '../sessions/save-session.ts';
 import { sessionToText } from '../sessions/session-text.ts';
 import { durationMs } from './clock.ts';
@@ -24,7 +25,9 @@ const rewind: ShellCommand = {
       await io.gateway.takeTurn();
       if (io.signal.aborted) return INTERRUPTED;
     }
+    io.memory.home.sync();
     world.become(piece.value);
+    io.memory.home.sync();
     const seconds = Math.round((from - world.now) / 1_000) / 1_000;
     io.stdout(`${ownWords(io.memory.language()).wentBack(seconds, elapsed(world.now))}\n`);
     return 0;
@@ -60,9 +63,26 @@ const fork: ShellCommand = {
 const share: ShellCommand = {
   name: 'share',
   async run(_args, io) {
+    const language = io.memory.language();
+    const words = ownWords(language).share;
+    const files = realFilesIn(io.gateway.world, io.memory.home.used);
+    const names = describeRealFiles(files, language);
+    const asks = files.used.length > 0 && io.isInteractive;
+    // The long text would push the names off the screen.
+    const namesLast = io.isInteractive && io.isTerminal && !asks;
+    if (!namesLast) io.stderr(names);
+    if (asks && !(await agrees(io, words.question))) return fail(io, words.declined);
     io.stdout(`${await sessionToText(sessionWithJobs(io.gateway.world), io.memory.brotli)}\n`);
+    if (namesLast) io.stderr(names);
     return 0;
   },
 };
+
+async function agrees({ gateway, memory }: CommandIo, question: string): Promise<boolean> {
+  const { enter } = memory;
+  if (enter === undefined) return false;
+  const answer = new Promise<string | undefined>((answered) => void enter({ kind: 'question', question, answered }));
+  return isYes((await gateway.waitOutside(answer)) ?? '');
+}
 
 export const timeTravel: readonly ShellCommand[] = [rewind, fork, share];

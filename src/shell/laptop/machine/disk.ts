@@ -20,6 +20,7 @@ import { journal } from '../../../sim/linux/systemd/systemd-units.ts';
 import { defaultMode } from '../../../sim/sh/files.ts';
 import type { Disk } from '../../../sim/sh/host.ts';
 import type { Gateway } from '../gateway.ts';
+import type { PrivateFiles } from '../home/private-files.ts';
 import { containerdOf, dataDirectories, isDirectory, isPermanent, namesIn } from './directories.ts';
 import { parameterChange, parameterOf } from './kernel-settings.ts';
 import { commandOf } from './typed-commands.ts';
@@ -49,13 +50,29 @@ const KERNEL_FILES: ReadonlyMap<string, string> = new Map([
 const PRIVATE = /\.(key|conf)$|\.kube\/config$/;
 const PLAIN: FileNode = { kind: 'file', mode: 0o644, uid: 0, gid: 0, target: '', modifiedMs: 0 };
 
-export function createDisk(gateway: Gateway, host: string): MachineDisk {
+/** The mode of a file whose mode has never been set. */
+export function usualMode(path: string): number {
+  return PRIVATE.test(path) ? 0o600 : PLAIN.mode;
+}
+
+export function createDisk(gateway: Gateway, host: string, privateFiles?: PrivateFiles): MachineDisk {
   let unwritten: Unwritten | undefined;
   // A rewind replaces the state.
   const machine = () => hostOf(gateway.world.kernel.state, host);
   const named = (path: string) => followLinks(machine(), merged(path), false);
   const real = (path: string) => contentPath(machine(), followLinks(machine(), merged(path), true));
-  const stored = (path: string) => (unwritten?.path === path ? unwritten : machine().files.get(path));
+  const privateAt = (path: string) => (unwritten?.path === path ? undefined : privateFiles?.fileAt(machine(), path));
+  const stored = (path: string) =>
+    unwritten?.path === path ? unwritten : (machine().files.get(path) ?? privateAt(path));
+
+  function noteRead(given: string): void {
+    if (privateFiles && privateAt(real(given))) privateFiles.noteRead(real(given));
+  }
+
+  /** Leaves the mark of a removal, which a rewind takes back. */
+  function hidePrivate(path: string, command?: TypedCommand): void {
+    if (privateFiles?.has(path)) change({ type: 'remove-directory', host, path }, command);
+  }
 
   function flush(command?: TypedCommand): void {
     if (unwritten === undefined) return;
@@ -97,6 +114,9 @@ export function createDisk(gateway: Gateway, host: string): MachineDisk {
     }
     if (isFull(machine(), path, Math.max(size, content.length))) return 'no space left on device';
     if (unwritten?.path !== path) flush();
+    // The file that takes the place of a private one keeps its mode.
+    const mode = privateAt(path) && readNode(path)?.mode;
+    if (mode !== undefined) change({ type: 'set-file-status', host, path, kind: 'file', mode, uid: 0, gid: 0 });
     const before = unwritten === undefined ? (machine().files.get(path)?.content ? '' : undefined) : unwritten.added;
     unwritten = {
       path,
@@ -115,7 +135,8 @@ export function createDisk(gateway: Gateway, host: string): MachineDisk {
     if (content === undefined) return node;
     // A program that has been overwritten keeps its mode.
     if (path.startsWith('/usr/bin/') && installedName(content) !== undefined) return { ...PLAIN, mode: 0o755 };
-    return PRIVATE.test(path) ? { ...PLAIN, mode: 0o600 } : undefined;
+    const outside = privateAt(path);
+    return outside || PRIVATE.test(path) ? { ...PLAIN, mode: outside?.mode ?? usualMode(path) } : undefined;
   }
 
   function writeNode(given: string, node: FileNode | undefined): string | undefined {
@@ -131,8 +152,8 @@ export function createDisk(gateway: Gateway, host: string): MachineDisk {
     // Devices and the kernel's files are not on the disk.
     const isStored = stored(real(path)) !== undefined;
     if (kind === 'file' && !isStored && !path.startsWith('/usr/bin/')) return undefined;
-    const usualMode = kind === 'directory' ? defaultMode(path) : isStored ? 0o644 : 0o755;
-    const before = readNode(path) ?? { ...PLAIN, mode: usualMode };
+    const unsetMode = kind === 'directory' ? defaultMode(path) : isStored ? 0o644 : 0o755;
+    const before = readNode(path) ?? { ...PLAIN, mode: unsetMode };
     if (before.mode === mode && before.uid === uid && before.gid === gid) return undefined;
     return change({ type: 'set-file-status', host, path, kind, mode, uid, gid });
   }
@@ -150,12 +171,15 @@ export function createDisk(gateway: Gateway, host: string): MachineDisk {
     }
     if (isPermanent(machine(), path)) return change({ type: 'remove-directory', host, path }, command);
     const isThere = files.has(path) || nodes.has(path) || readReservation(machine(), path) !== undefined;
-    return isThere ? change({ type: 'remove-file', host, path }, command) : undefined;
+    const problem = isThere ? change({ type: 'remove-file', host, path }, command) : undefined;
+    hidePrivate(path, command);
+    return problem;
   }
 
   function renameFile(from: string, given: string): boolean {
     flush();
     const [path, to] = [named(from), named(given)];
+    if (privateFiles?.has(path)) return false;
     if (machine().files.has(real(path))) return change({ type: 'rename-file', host, path, to }) === undefined;
     if (!machine().disks.has(path) || isWithin(to, path) || isPermanent(machine(), path)) return false;
     // Reservations are copied file by file.
@@ -168,12 +192,14 @@ export function createDisk(gateway: Gateway, host: string): MachineDisk {
   return {
     flush,
     readFile,
+    noteRead,
     readNode,
     writeNode,
     renameFile,
     remove: (run, path) => remove(path, commandOf(run)),
     writeFile: (path, content, size = 0) => write(path, content, size, undefined),
     appendFile(path, text) {
+      noteRead(path);
       const { content = '', size = 0 } = stored(real(path)) ?? {};
       return write(path, content + text, size > 0 ? size + text.length : 0, text);
     },
@@ -190,13 +216,17 @@ export function createDisk(gateway: Gateway, host: string): MachineDisk {
     },
     modifiedMs: (path) =>
       unwritten?.path === real(path) ? gateway.now(host) : machine().files.get(real(path))?.modifiedMs || EPOCH_MS,
-    isDirectory: (path) => isDirectory(machine(), real(path)),
+    isDirectory: (path) =>
+      isDirectory(machine(), real(path)) || privateFiles?.isDirectory(machine(), real(path)) === true,
     listNames(path) {
       flush();
-      return namesIn(machine(), real(path));
+      const others = privateFiles?.namesIn(machine(), real(path)) ?? [];
+      return [...new Set([...namesIn(machine(), real(path)), ...others])].sort();
     },
-    linkFile: (target, path) => change({ type: 'hard-link', host, path, target }),
-    touchFile: (path, modifiedMs) => change({ type: 'touch-file', host, path, modifiedMs }),
+    linkFile: (target, path) =>
+      privateAt(real(target)) ? 'invalid cross-device link' : change({ type: 'hard-link', host, path, target }),
+    touchFile: (path, modifiedMs) =>
+      privateAt(real(path)) ? undefined : change({ type: 'touch-file', host, path, modifiedMs }),
     inodeOf: (path) => inodeAt(real(path)),
     diskSpace(path) {
       flush();

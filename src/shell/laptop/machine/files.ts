@@ -17,8 +17,10 @@ export interface MachineFiles {
   readFile(path: string): Promise<string>;
   readFileBuffer(path: string): Promise<Uint8Array>;
   writeFile(path: string, content: string | Uint8Array): Promise<void>;
-  /** For a key of an editor, which cannot wait. @returns why the file was not written */
+  /** For a key of an editor, which cannot wait. Creates missing directories. @returns why the file was not written */
   writeNow(path: string, text: string): string | undefined;
+  /** @returns undefined unless it is a regular file */
+  readNow(path: string): string | undefined;
   mkdir(path: string, options?: { readonly recursive: boolean }): Promise<void>;
   rm(path: string, options?: { readonly force: boolean }): Promise<void>;
   chmod(path: string, mode: number): Promise<void>;
@@ -83,10 +85,8 @@ export function machineFiles(run: TaskContext, { changed, awaitWhole, readStdin 
     return isDirectory(parentOf(path)) ? run.io.writeFile(path, text) : 'no such file or directory';
   }
 
-  async function mkdir(path: string, { recursive } = { recursive: false }): Promise<void> {
-    if (recursive && isDirectory(path)) return;
-    if (recursive) await mkdir(parentOf(path), { recursive });
-    check(files.makeDirectory(run, path), 'mkdir', path);
+  function makeDirectories(path: string): string | undefined {
+    return isDirectory(path) ? undefined : (makeDirectories(parentOf(path)) ?? files.makeDirectory(run, path));
   }
 
   return {
@@ -104,11 +104,13 @@ export function machineFiles(run: TaskContext, { changed, awaitWhole, readStdin 
     writeFile: async (path, content) =>
       check(writeFile(path, typeof content === 'string' ? content : textOf(content)), 'open', path),
     writeNow(path, text) {
-      const problem = writeFile(path, text);
+      const problem = makeDirectories(parentOf(path)) ?? writeFile(path, text);
       changed();
       return problem;
     },
-    mkdir,
+    readNow: (path) => (files.stat(run, path)?.kind === 'file' ? files.readText(run, path) : undefined),
+    mkdir: async (path, options) =>
+      check(options?.recursive ? makeDirectories(path) : files.makeDirectory(run, path), 'mkdir', path),
     async rm(path, options) {
       if (options?.force !== true || files.stat(run, path, false) !== undefined)
         check(files.remove(run, path), 'rm', path);

@@ -1,7 +1,7 @@
 /** History of a cluster: marks on the timeline, views of past moments, and other branches left by a fork. */
 
 import { watchRewinds } from '../../../lessons/rewinds.ts';
-import { isFolderCopy } from '../../../shell/laptop/machine/folder-copy.ts';
+import { isFolderCopy } from '../../../shell/laptop/home/real-files.ts';
 import { oneSlice } from '../../../shell/laptop/run-in-slices.ts';
 import { compareStates } from '../../../sim/cluster/observe/compare.ts';
 import { milestonesOf } from '../../../sim/cluster/observe/milestones.ts';

@@ -1,7 +1,7 @@
 /** Connects a simulated world to the screens: advances its clock in real time and provides views and a shell. */
 
 import { createGateway, type Gateway } from '../../../shell/laptop/gateway.ts';
-import { copiedFilesIn } from '../../../shell/laptop/machine/folder-copy.ts';
+import { copiedFilesIn, realFilesIn } from '../../../shell/laptop/home/real-files.ts';
 import { oneSlice } from '../../../shell/laptop/run-in-slices.ts';
 import { isResumed, type KeyFolder, sessionWithState } from '../../../shell/laptop/sessions/exact-state.ts';
 import { sessionWithJobs } from '../../../shell/laptop/sessions/save-session.ts';
@@ -30,6 +30,7 @@ import { xrayViewOf } from '../xray/machine.ts';
 import { subjectsOf } from '../xray/subjects.ts';
 import { ClusterClock, hurriedShare } from './cluster-clock.ts';
 import { createClusterReader } from './cluster-view.ts';
+import { reproOf } from './crash-report.ts';
 import { DrawingMemo } from './drawing-memo.ts';
 import { History, type TypedCommand } from './history.ts';
 import type { Leader, SpeakerMoment } from './leader.ts';
@@ -130,8 +131,11 @@ export class WorldProvider implements ClusterProvider {
   }
 
   get repro(): string {
-    const { spec, seed, now, inputs } = this.world;
-    return `cluster ${spec.name}, seed ${seed}, at ${now} µs, inputs ${JSON.stringify(inputs.slice(-20))}`;
+    return reproOf(this.world);
+  }
+
+  get realFiles() {
+    return realFilesIn(this.world);
   }
 
   get crashes() {

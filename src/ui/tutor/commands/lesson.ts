@@ -95,13 +95,18 @@ export function lessonCommands(tutor: Tutor) {
       const { cluster, shell } = tutor;
       const { isPaused } = cluster.clock();
       shell?.interrupt();
+      tutor.project?.keep();
       const command = cluster.undo();
       if (!command) return tutor.say(tutor.text().learning.nothingToUndo);
       cluster.setPaused(isPaused);
       const text = tutor.text();
       if (!tutor.project) return tutor.say(describeUndone(command, text));
       const changes = command.changes.filter(({ kind, subject }) => kind !== 'file' || !subject.includes('laptop'));
-      tutor.say(`${describeUndone({ ...command, changes }, text)}. ${text.project.filesStay}`);
+      tutor.say(describeUndone({ ...command, changes }, text));
+      tutor.project.undoFiles().then(
+        () => tutor.view.onChange(),
+        (error) => tutor.fail(error),
+      );
     },
   };
 }

@@ -13,5 +13,7 @@ export function textInSight(model: ViewModel, xrayLines: () => readonly string[]
       .trace(traceRows)
       .map(({ atUs, from, to, what }) => `${formatMoment(atUs)}\t${from}\t${to}\t${what}\n`)
       .join('');
-  return (model.lesson?.isFinished && model.lesson.result) || (model.terminal?.lastOutput ?? '');
+  const output = model.terminal?.lastOutput ?? '';
+  // A shared text does not open with the sentence that `share` prints below it.
+  return (model.lesson?.isFinished && model.lesson.result) || (/^k8sd\d+\.\S+\n/.exec(output)?.[0] ?? output);
 }

@@ -2,6 +2,7 @@
 
 import { freshSeed, type IncidentPlan, incidentId, planOfId } from '../../../lessons/incidents/plan.ts';
 import type { Lesson, LessonHead } from '../../../lessons/lesson.ts';
+import type { Project } from '../../../lessons/projects/project.ts';
 import { seedOf } from '../../../lessons/seeds.ts';
 import { loadSkills } from '../../../lessons/skills/load-skills.ts';
 import { dayOf } from '../../../lessons/skills/memory.ts';
@@ -32,7 +33,7 @@ export interface LessonProviderOptions extends LessonServices {
   /** Loads the code of incidents. */
   readonly incidents?: () => Promise<Incidents>;
   /** Loads the code of projects, and reads the learner's files. Without it, a project is only its text. */
-  readonly openProject?: ((id: string) => Promise<OpenProject>) | undefined;
+  readonly openProject?: ((id: string, project: Project) => Promise<OpenProject>) | undefined;
   /** Loads the code of exercises. */
   readonly practice?: (options: PracticeOptions) => Promise<Practice>;
 }
@@ -155,7 +156,7 @@ export function createLessonProvider(options: LessonProviderOptions): LessonProv
 
 /** @returns no options for a lesson that is no project */
 async function asProject({ id, project: data }: Lesson, { openProject }: LessonProviderOptions): Promise<OwnOptions> {
-  const project = data && (await openProject?.(id));
+  const project = data && (await openProject?.(id, data));
   return data && project ? { project, begin: (lesson) => project.begin(lesson, lesson.project ?? data) } : {};
 }
 

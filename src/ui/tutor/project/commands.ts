@@ -15,7 +15,7 @@ export function projectCommands(tutor: Tutor): Record<ProjectCommand, () => void
     tutor.view.onChange();
   };
   /** The answer may be long, so the typed word is printed above it, like a command. */
-  const obey = (word: Typed, action: (project: ProjectControls) => Promise<void> | void) => () => {
+  const obey = (word: Typed, action: (project: ProjectControls, line: string) => Promise<void> | void) => () => {
     const { project, shell } = tutor;
     if (!project || !shell) return;
     const { isBusy, prompt, scrollback } = shell.terminal;
@@ -23,7 +23,7 @@ export function projectCommands(tutor: Tutor): Record<ProjectCommand, () => void
     // A screen reader has just heard the line.
     if (!isBusy && !tutor.view.echo) printCommand(scrollback, `${prompt}${line}`);
     tutor.cluster.slowly?.stop();
-    Promise.resolve(action(project)).then(show, (error) => tutor.fail(error));
+    Promise.resolve(action(project, line)).then(show, (error) => tutor.fail(error));
     shell.showPrompt();
   };
   /** A command that was given to the old cluster must not go on unseen. */
@@ -45,6 +45,9 @@ export function projectCommands(tutor: Tutor): Record<ProjectCommand, () => void
     }),
     output: obey('output', (project) => project.showOutput()),
     compareWithSolution: obey('solution', (project) => project.showSolution()),
-    useSolution: obey('useSolution', (project) => project.useSolution()),
+    useSolution: obey('useSolution', (project, line) => {
+      tutor.cluster.history.typed?.(line);
+      return project.takeSolution(line);
+    }),
   };
 }

@@ -2,11 +2,12 @@
 import type { Lesson } from '../../../lessons/lesson.ts';
 import type { Project, ProjectFiles, Stage, StageResult } from '../../../lessons/projects/project.ts';
 import type { LocalizedText } from '../../../lessons/texts/localized-text.ts';
+import { fileList } from '../../../shell/laptop/home/name-list.ts';
 import { literal } from '../notes.ts';
-import { describeProjectNotice } from '../saving/projects/project-notices.ts';
-import type { ProjectNotice } from '../saving/projects/project-store.ts';
+import { describeProjectNotice, type ProjectNotice } from '../saving/projects/project-notices.ts';
 import type { Note } from '../shell/scrollback.ts';
 import { type Language, textFor } from '../text/language.ts';
+import type { UndoneFiles } from './project-view.ts';
 import { differenceOf } from './solution.ts';
 import type { projectEnglish } from './words.ts';
 
@@ -14,6 +15,7 @@ export type Telling = (language: Language) => Note;
 
 /** More changes are counted, so that the line stays short. */
 const mostChanges = 2;
+const mostUndone = 5;
 
 /** @returns `2 Settings` */
 export function stageName(stages: readonly Stage[], id: string, language: Language): string {
@@ -85,6 +87,15 @@ export function solutionUsedNote(copies: readonly string[]): Telling {
   return remark((words) =>
     copies.length === 0 ? words.solutionUsed : `${words.solutionUsed} ${words.copies(literal(copies.join(', ')))}`,
   );
+}
+
+/** @returns no note if the command had changed no file */
+export function undoneNotes({ copies, edited, restored }: UndoneFiles): Telling[] {
+  const about = (kind: 'restored' | 'undoneCopies' | 'notRestored', paths: readonly string[]) =>
+    paths.length === 0
+      ? []
+      : [remark((words, language) => words[kind](literal(fileList(paths, language, mostUndone))))];
+  return [...about('restored', restored), ...about('undoneCopies', copies), ...about('notRestored', edited)];
 }
 
 function indented(text: string): string[] {

@@ -1,17 +1,16 @@
 /** What a project adds to an open lesson: the learner's files, their tries, and the cluster of a failed trial. */
 import type { Lesson } from '../../../lessons/lesson.ts';
+import { areSameFiles, textsOf } from '../../../lessons/projects/files.ts';
 import type { Project, ProjectFiles } from '../../../lessons/projects/project.ts';
 import { ProjectRun } from '../../../lessons/projects/project-run.ts';
-import { withSources } from '../../../lessons/projects/sources.ts';
 import { tryStages } from '../../../lessons/projects/try-stages.ts';
 import { PROVED_SEEDS } from '../../../lessons/seeds.ts';
 import { openCluster } from '../../../lessons/start/open-cluster.ts';
 import { savedStep } from '../../../lessons/step-after-edit.ts';
-import type { Files } from '../../../platform/files.ts';
 import { loadLazyFiles } from '../../../platform/lazy-files.ts';
 import type { SaveProblem } from '../../../platform/save-problem.ts';
-import type { SharedFolder } from '../../../platform/shared-folder.ts';
-import type { ShellOptions } from '../../../shell/laptop/shell.ts';
+import { isYes } from '../../../shell/laptop/own-messages.ts';
+import type { Shell, ShellOptions } from '../../../shell/laptop/shell.ts';
 import type { ProgramView } from '../cluster/parts-view.ts';
 import type { WorldProvider } from '../cluster/provider.ts';
 import { pictureAt } from '../lessons/lesson-frame.ts';
@@ -19,13 +18,12 @@ import { literal } from '../notes.ts';
 import { passedIn } from '../saving/progress-file.ts';
 import { progressOf } from '../saving/progress-recorder.ts';
 import type { ProgressStore } from '../saving/progress-store.ts';
-import { areSameFiles } from '../saving/projects/merge-files.ts';
-import { ProjectStore } from '../saving/projects/project-store.ts';
 import type { Focus } from '../scene/focus.ts';
 import type { Note } from '../shell/scrollback.ts';
 import { type Language, textFor } from '../text/language.ts';
 import type { LessonView } from '../view.ts';
 import type { Home } from './home.ts';
+import { type FilesOptions, LearnerFiles } from './learner-files.ts';
 import {
   explanationNote,
   noticeNote,
@@ -34,32 +32,28 @@ import {
   solutionUsedNote,
   stageName,
   type Telling,
+  undoneNotes,
 } from './notes.ts';
 import { OwnCluster } from './own-cluster.ts';
 import { outputNote } from './program-output.ts';
 import type { ProjectControls, ProjectView } from './project-view.ts';
 import { RealCluster } from './real-cluster.ts';
-import { fileToEdit, withSolution } from './solution.ts';
-import { finishedFiles, ownersNotes } from './sources.ts';
+import { changesToSolution, fileToEdit } from './solution.ts';
+import { finishedSources, ownersNotes } from './sources.ts';
 import { openTrialCluster, type TrialCluster } from './trial-cluster.ts';
 import { Try } from './try.ts';
 
 type FocusReader = ((language: Language) => Focus) | undefined;
 
-export interface ProjectOptions {
-  readonly files: Files;
-  /** Where the progress is kept. */
-  readonly directory: string;
+export interface ProjectOptions extends FilesOptions {
   readonly progress: ProgressStore;
   readonly shellOptions: ShellOptions;
-  /** The folder of `--files`. */
-  readonly folder?: SharedFolder | undefined;
 }
 
 /** `ProjectControls` describes the methods that the tutor's commands call. */
 export class OpenProject implements ProjectControls {
   readonly #options: ProjectOptions;
-  readonly #store: ProjectStore;
+  readonly #files: LearnerFiles;
   readonly #passed = new Set<string>();
   /** The ids of the stages whose own text has replaced their story. */
   readonly #explained = new Set<string>();
@@ -67,6 +61,8 @@ export class OpenProject implements ProjectControls {
   readonly #notes: Telling[] = [];
   /** Set by `begin`. */
   #open: { readonly run: ProjectRun; readonly own: OwnCluster } | undefined;
+  /** Gives the starters and starts the files. Set while the offer of a folder waits for its answer. */
+  #arrive: (() => Promise<void>) | undefined;
   #lastTry: Try | undefined;
   /** Counts the tries with other files than the try before. It chooses the seed, so that the same files get the same verdict. */
   #versions = 0;
@@ -76,9 +72,9 @@ export class OpenProject implements ProjectControls {
   #focus: FocusReader;
   #revision = 0;
 
-  constructor(id: string, options: ProjectOptions) {
+  constructor(id: string, project: Project, options: ProjectOptions) {
     this.#options = options;
-    this.#store = new ProjectStore(options.files, options.directory, id, options.folder);
+    this.#files = new LearnerFiles(id, project, options);
     this.#real = new RealCluster(options.files, () => this.#tell());
   }
 
@@ -88,7 +84,7 @@ export class OpenProject implements ProjectControls {
   }
 
   get files(): ProjectFiles {
-    return this.#store.files;
+    return textsOf(this.#files.own);
   }
 
   get isTrying(): boolean {
@@ -121,29 +117,31 @@ export class OpenProject implements ProjectControls {
   /** Opens a new cluster with the learner's files, at the first stage that is not passed. */
   async begin(lesson: Lesson, project: Project): Promise<ProjectRun> {
     const { files, progress, shellOptions } = this.#options;
+    const isFirst = this.#open === undefined;
     this.keep();
+    if (isFirst) await this.#files.findFolder();
     const known = progressOf(progress, lesson.id);
     for (const id of passedIn(known)) this.#passed.add(id);
     await loadLazyFiles();
     const prepared = await openCluster(lesson, lesson.world.seed, shellOptions, files);
-    const own = new OwnCluster(prepared, project, this.#store, (note) => this.#tell(note));
-    const run = new ProjectRun(lesson, own.prepared, this.#passed);
+    const own = new OwnCluster(prepared, project, this.#files, (note) => this.#tell(note));
+    const shell: Shell = { ...prepared.shell, run: (...command) => this.#runLine(own, ...command) };
+    const run = new ProjectRun(lesson, { ...prepared, shell }, this.#passed);
     const leftAt = known && savedStep(lesson, known);
     const open = run.firstOpenStage;
     const step = this.#passed.size === 0 && !leftAt ? 0 : open ? run.stepOf(open) : lesson.steps.length - 1;
     while (run.state.stepIndex < step) run.next();
     // A starter that the learner has removed or renamed does not come back.
-    const isNew = leftAt === undefined || leftAt < step || Object.keys(this.files).length === 0;
-    // A program runs on the pages before the first stage too.
-    const { starters = {} } = run.stage ?? (project.programs.length > 0 ? open : undefined) ?? {};
-    if (open && isNew) own.giveStarters(starters);
-    run.onArrival = ({ id, starters }) => this.#passed.has(id) || own.giveStarters(starters);
-    const isUntouched = areSameFiles(own.home.sync(), starters);
-    own.home.change((now) => withSources(project.sources, now, (source) => finishedFiles(source, this.#options)));
-    this.#tell(...ownersNotes(project, this.files));
-    const note = await own.start();
-    if (note && !isUntouched) this.#tell(note);
-    [this.#open, this.#trial] = [{ run, own }, undefined];
+    const isNew = () => leftAt === undefined || leftAt < run.state.stepIndex || (isFirst && this.#files.own.size === 0);
+    const arrive = () => this.#startFiles(run, own, project, isNew());
+    const { offered } = this.#files;
+    if (offered === undefined) await arrive();
+    else {
+      this.#arrive = arrive;
+      this.#tell(remark((words) => words.offerFolder(literal(offered))));
+    }
+    this.#open = { run, own };
+    this.#trial = undefined;
     return run;
   }
 
@@ -152,22 +150,22 @@ export class OpenProject implements ProjectControls {
     this.#focus = focus;
   }
 
-  /** Stores the files now. @returns the problem if they cannot be saved */
   keep(): SaveProblem | undefined {
-    this.#home?.sync();
-    return this.#store.problem;
+    if (!this.#arrive) this.#home?.sync();
+    return this.#files.store.problem;
   }
 
   async try(onNews: () => void): Promise<void> {
     if (!this.#open) return;
     const { own, run } = this.#open;
+    if (this.#arrive) await this.#answerOffer(false);
     this.keep();
     this.#trial = undefined;
     const before = this.#lastTry;
-    if (before && !areSameFiles(before.files, this.files)) this.#versions++;
+    if (before && !areSameFiles(textsOf(before.files), this.files)) this.#versions++;
     else if (before?.failure) this.#tell(remark((words) => words.sameFiles));
     const story = this.#storyOf(run, 'en');
-    const now = new Try(this.files, run.stagesSoFar, story !== undefined);
+    const now = new Try(this.#files.own, run.stagesSoFar, story !== undefined);
     const { order: stages, signal } = now;
     const seed = run.lesson.world.seed + (this.#versions % PROVED_SEEDS);
     this.#lastTry = now;
@@ -177,8 +175,8 @@ export class OpenProject implements ProjectControls {
     };
     try {
       report();
-      const options = { stages, seed, signal, platformFiles: this.#options.files };
-      for await (const news of tryStages(run.lesson, now.files, options)) {
+      const options = { stages, seed, signal, present: this.#files.visiblePaths, platformFiles: this.#options.files };
+      for await (const news of tryStages(run.lesson, textsOf(now.files), options)) {
         report(now.take(news));
         if (now.isBrief && now.failure) break;
       }
@@ -201,7 +199,7 @@ export class OpenProject implements ProjectControls {
   }
 
   look(): void {
-    const { failure, files = {}, stages = [] } = this.#lastTry ?? {};
+    const { failure, files = new Map(), stages = [] } = this.#lastTry ?? {};
     if (!failure?.world) {
       const reason = failure ? 'noTrialCluster' : this.isTrying ? 'isTrying' : 'nothingToLookAt';
       this.#tell(remark((words) => words[reason]));
@@ -211,7 +209,7 @@ export class OpenProject implements ProjectControls {
     const onSaved = () => this.#tell(remark((words) => words.keptInLook));
     const { shellOptions } = this.#options;
     const focus = failure.copies?.length ? this.#focus : undefined;
-    this.#trial = openTrialCluster(failure.world, { files, focus, onSaved, shellOptions, store: this.#store });
+    this.#trial = openTrialCluster(failure.world, { files, focus, onSaved, shellOptions, store: this.#files.store });
     this.#tell(remark((words, language) => words.lookBegins(literal(stageName(stages, failure.id, language)))));
   }
 
@@ -236,20 +234,24 @@ export class OpenProject implements ProjectControls {
     if (stage) this.#tell(...solutionNotes(this.files, stage.solution));
   }
 
-  async useSolution(): Promise<void> {
+  async takeSolution(line: string): Promise<void> {
+    if (this.#arrive) await this.#answerOffer(false);
     const { id = '', solution = {} } = this.#open?.run.stagesSoFar.at(-1) ?? {};
     this.#explained.add(id);
     this.#shownSolution = undefined;
-    this.#home?.change((own) => {
-      const { copies, files } = withSolution(own, solution);
-      this.#tell(solutionUsedNote(copies));
-      return files;
-    });
+    const outcomes = this.#home?.change(() => changesToSolution(this.#files.own, solution), line) ?? [];
+    this.#tell(solutionUsedNote(outcomes.flatMap(({ keptAs }) => keptAs ?? [])));
     if (!this.#trial) await this.#open?.own.startAndTell();
   }
 
+  async undoFiles(): Promise<void> {
+    const undone = this.#home?.undo();
+    if (undone) this.#tell(...undoneNotes(undone));
+    if (undone?.restored.length && !this.#trial) await this.#open?.own.start();
+  }
+
   takeNotes(language: Language): Note[] {
-    return [...this.#store.takeNotices().map(noticeNote), ...this.#notes.splice(0)].map((note) => note(language));
+    return [...this.#files.store.takeNotices().map(noticeNote), ...this.#notes.splice(0)].map((note) => note(language));
   }
 
   /** @param view  of the step as that of a lesson without goals */
@@ -289,6 +291,42 @@ export class OpenProject implements ProjectControls {
     return (this.#trial ?? this.#open?.own)?.home;
   }
 
+  /** @param isNew  the learner has not been at this stage before */
+  async #startFiles(run: ProjectRun, own: OwnCluster, project: Project, isNew: boolean): Promise<void> {
+    const open = run.firstOpenStage;
+    // A program runs on the pages before the first stage too.
+    const { starters = {} } = run.stage ?? (project.programs.length > 0 ? open : undefined) ?? {};
+    if (open && isNew) own.giveStarters(starters);
+    run.onArrival = ({ id, starters }) => this.#passed.has(id) || own.giveStarters(starters);
+    const isUntouched = areSameFiles(this.files, starters);
+    const { store } = this.#files;
+    const sources = await finishedSources(project, textsOf(store.files), this.#options);
+    own.home.change(() => sources);
+    if (store.folder && sources.length > 0) store.notify({ kind: 'sources', paths: sources.map(({ path }) => path) });
+    this.#files.introduce();
+    this.#tell(...ownersNotes(project, this.files));
+    const note = await own.start();
+    if (note && !isUntouched) this.#tell(note);
+  }
+
+  /** The first line answers the offer of a folder. A command declines it, and runs. */
+  async #runLine(own: OwnCluster, ...[line, write, signal]: Parameters<Shell['run']>): Promise<number> {
+    if (this.#arrive) {
+      await this.#answerOffer(isYes(line));
+      if (isYes(line) || /^no?$/i.test(line.trim())) return 0;
+    }
+    return own.run(line, write, signal);
+  }
+
+  async #answerOffer(isAccepted: boolean): Promise<void> {
+    const arrive = this.#arrive;
+    const path = literal(this.#files.offered ?? '');
+    this.#arrive = undefined;
+    this.#files.answerOffer(isAccepted);
+    this.#tell(remark((words) => (isAccepted ? words.inFolder(path) : words.withoutFolder)));
+    await arrive?.();
+  }
+
   /** @returns the text that stands for the open stage's own until the learner has tried it or asked for help */
   #storyOf(run: ProjectRun, language: Language): { readonly id: string; readonly text: string } | undefined {
     const id = run.stage?.id ?? '';
@@ -305,7 +343,8 @@ export class OpenProject implements ProjectControls {
     return {
       stageId: stage?.id,
       file: fileToEdit(this.files, stagesSoFar, (isOfThisStage && failure?.detail.en) || ''),
-      hasFolder: this.#options.folder !== undefined,
+      hasFolder: this.#files.store.folder !== undefined,
+      offersFolder: this.#arrive !== undefined,
       hasPrograms: (lesson.project?.programs.length ?? 0) > 0,
       showsPanorama: !this.#trial && picture.includes('stage'),
       isBeforeTry: this.#storyOf(run, language) !== undefined,

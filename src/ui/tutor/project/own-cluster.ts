@@ -1,4 +1,6 @@
 /** The learner's own cluster between two tries. Their files run in it, and are started again when a command has changed one. */
+
+import { areSameFiles } from '../../../lessons/projects/files.ts';
 import { excessOf } from '../../../lessons/projects/program-mistakes.ts';
 import { Programs } from '../../../lessons/projects/programs.ts';
 import type { ProgramCopy, Project, ProjectFiles } from '../../../lessons/projects/project.ts';
@@ -6,19 +8,18 @@ import { startProject } from '../../../lessons/projects/start-project.ts';
 import { watchRewinds } from '../../../lessons/rewinds.ts';
 import type { Prepared } from '../../../lessons/start/prepare.ts';
 import { loadLazyFiles } from '../../../platform/lazy-files.ts';
+import { fileOfText } from '../../../platform/shared-folder.ts';
 import type { ScriptLogEntry } from '../../../shell/laptop/background/script-log.ts';
 import type { Shell } from '../../../shell/laptop/shell.ts';
-import { areSameFiles } from '../saving/projects/merge-files.ts';
-import type { ProjectStore } from '../saving/projects/project-store.ts';
 import { Home } from './home.ts';
+import type { LearnerFiles } from './learner-files.ts';
 import { excessNote, notStartedNote, startedNote, type Telling } from './notes.ts';
 
 export class OwnCluster {
   readonly home: Home;
   readonly programs: Programs;
-  /** With the shell in which the learner types. */
-  readonly prepared: Prepared;
-  readonly #bare: Prepared;
+  readonly #files: LearnerFiles;
+  readonly #prepared: Prepared;
   readonly #project: Project;
   readonly #tell: (note: Telling) => void;
   readonly #takeRewind: ReturnType<typeof watchRewinds>;
@@ -26,11 +27,11 @@ export class OwnCluster {
   /** Set while the programs are started anew, for which they are stopped a moment. */
   #copiesBefore: readonly ProgramCopy[] | undefined;
 
-  constructor(prepared: Prepared, project: Project, store: ProjectStore, tell: (note: Telling) => void) {
-    this.home = new Home(prepared.gateway, store);
-    this.prepared = { ...prepared, shell: { ...prepared.shell, run: (...command) => this.#run(...command) } };
+  constructor(prepared: Prepared, project: Project, files: LearnerFiles, tell: (note: Telling) => void) {
+    this.home = new Home(prepared, files.store);
+    this.#files = files;
     this.programs = new Programs(prepared.gateway);
-    this.#bare = prepared;
+    this.#prepared = prepared;
     this.#project = project;
     this.#tell = tell;
     this.#takeRewind = watchRewinds(prepared.world);
@@ -44,21 +45,22 @@ export class OwnCluster {
   /** A starter is unfinished, so it is not started until the learner has changed something. Only a program runs from the beginning. */
   giveStarters(starters: ProjectFiles): void {
     this.home.change((files) => {
-      const added = Object.entries(starters).filter(([path]) => !Object.hasOwn(files, path));
+      const added = Object.entries(starters).filter(([path]) => !files.has(path));
       const isFirstProgram = this.#project.programs.length > 0 && Object.keys(this.#started).length === 0;
       if (!isFirstProgram) this.#started = { ...this.#started, ...Object.fromEntries(added) };
-      return { ...starters, ...files };
+      return added.map(([path, text]) => ({ path, after: fileOfText(text), cause: 'starter' }));
     });
   }
 
   /** @returns a note on what happened; undefined if the files run already */
   async start(signal?: AbortSignal): Promise<Telling | undefined> {
-    const [files, before] = [this.home.sync(), this.#started];
+    const files = this.#readFiles();
+    const before = this.#started;
     if (areSameFiles(files, before)) return undefined;
     this.#started = files;
     await loadLazyFiles();
     let printed = '';
-    const { shell } = this.#bare;
+    const { shell } = this.#prepared;
     const runScript: Shell['runScript'] = async (...script) => {
       const result = await shell.runScript(...script);
       printed += result.stdout;
@@ -66,9 +68,10 @@ export class OwnCluster {
     };
     this.#copiesBefore = this.programs.copies;
     const problem = await startProject(
-      { ...this.#bare, shell: { ...shell, runScript } },
+      { ...this.#prepared, shell: { ...shell, runScript } },
       this.#project,
       this.programs,
+      () => this.#readFiles(),
       signal,
     );
     this.#copiesBefore = undefined;
@@ -82,6 +85,20 @@ export class OwnCluster {
     if (note) this.#tell(note);
   }
 
+  /** Runs a line that the learner has typed. */
+  async run(...[line, write, signal]: Parameters<Shell['run']>): Promise<number> {
+    // The learner may have saved a file in their own editor.
+    await this.startAndTell(signal);
+    const status = await this.#prepared.shell.run(line, write, signal);
+    await this.startAndTell(signal);
+    return status;
+  }
+
+  #readFiles(): ProjectFiles {
+    this.home.sync();
+    return this.home.use(this.#files.own);
+  }
+
   /** A rewind starts the programs again, and may have taken their newest files back. */
   #notice(entry: ScriptLogEntry): void {
     if (this.#takeRewind()) {
@@ -90,13 +107,5 @@ export class OwnCluster {
     }
     const excess = excessOf(entry);
     if (excess) this.#tell(excessNote(excess));
-  }
-
-  async #run(...[line, write, signal]: Parameters<Shell['run']>): Promise<number> {
-    // The learner may have saved a file in their own editor.
-    await this.startAndTell(signal);
-    const status = await this.#bare.shell.run(line, write, signal);
-    await this.startAndTell(signal);
-    return status;
   }
 }

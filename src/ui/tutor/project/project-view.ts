@@ -1,6 +1,7 @@
 /** What the screens and the commands know of an open project. */
 import type { LessonLanguage } from '../../../lessons/lesson.ts';
 import type { ProjectFiles } from '../../../lessons/projects/project.ts';
+import type { SaveProblem } from '../../../platform/save-problem.ts';
 import type { Note } from '../shell/scrollback.ts';
 
 /** A stage is named by its number and title: `2 Settings`. */
@@ -11,6 +12,8 @@ export interface ProjectView {
   readonly file: string;
   /** The learner edits the files in a folder of their own machine. */
   readonly hasFolder: boolean;
+  /** The tutor has offered the folder that the project remembers, and waits for the answer. */
+  readonly offersFolder: boolean;
   readonly hasPrograms: boolean;
   /** The text tells only the stage's story. Its explanation follows the first try. */
   readonly isBeforeTry: boolean;
@@ -46,7 +49,17 @@ export interface StagesSummary {
   };
 }
 
+/** The paths of the files that an undone command had overwritten or removed. */
+export interface UndoneFiles {
+  readonly restored: readonly string[];
+  /** They stay, because they have been edited since. */
+  readonly edited: readonly string[];
+  /** They hold the texts that the command had written. */
+  readonly copies: readonly string[];
+}
+
 export interface ProjectControls {
+  /** Only the project's. */
   readonly files: ProjectFiles;
   readonly isTrying: boolean;
   readonly isLooking: boolean;
@@ -61,8 +74,12 @@ export interface ProjectControls {
   /** Prints what the programs have printed in the cluster that is open. */
   showOutput(): void;
   showSolution(): void;
-  /** Replaces the learner's files with the solution, and keeps a copy of each. */
-  useSolution(): Promise<void>;
+  /** Replaces the project's files with the solution, and keeps a copy of each. @param line  as the learner has typed it */
+  takeSolution(line: string): Promise<void>;
+  /** Saves the files now. @returns the problem if they cannot be saved */
+  keep(): SaveProblem | undefined;
+  /** Call it after the cluster has undone a command. */
+  undoFiles(): Promise<void>;
   /** @returns what there is to tell since the last call */
   takeNotes(language: LessonLanguage): readonly Note[];
 }

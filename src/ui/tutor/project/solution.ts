@@ -1,11 +1,14 @@
 /** Compares the learner's files with the solution of a stage, and puts the solution in their place. */
 
+import { textsOf } from '../../../lessons/projects/files.ts';
+import { hasManifestEnding, isManifest } from '../../../lessons/projects/manifests.ts';
 import type { ProjectFiles, Stage } from '../../../lessons/projects/project.ts';
+import { fileOfText, type SharedFiles } from '../../../platform/shared-folder.ts';
 import { withoutByteOrderMark } from '../../../sim/lib/bytes.ts';
 import { unifiedDiff } from '../../../sim/lib/unified-diff.ts';
+import type { FileChange } from '../saving/projects/changes.ts';
 
 const contextLines = 2;
-const manifestEnding = /\.(ya?ml|json)$/;
 
 /** @returns the lines of a unified diff from the learner's files to the solution; none if they are the same */
 export function differenceOf(files: ProjectFiles, solution: ProjectFiles): string[] {
@@ -21,19 +24,14 @@ export function differenceOf(files: ProjectFiles, solution: ProjectFiles): strin
   });
 }
 
-/** A copy has another ending than its file, so that it is not applied as a manifest. @returns the new files, and the paths of the copies among them */
-export function withSolution(files: ProjectFiles, solution: ProjectFiles) {
-  const next = new Map(Object.entries(files));
-  const copies: string[] = [];
-  for (const path of differingPaths(files, solution)) {
-    const own = next.get(path);
-    if (own === undefined) continue;
-    let number = 1;
-    while ((next.get(`${path}.mine-${number}`) ?? own) !== own) number++;
-    copies.push(`${path}.mine-${number}`);
-    next.set(`${path}.mine-${number}`, own).delete(path);
-  }
-  return { files: { ...Object.fromEntries(next), ...solution }, copies };
+/** @param own  the project's files. A file that is replaced keeps its mode */
+export function changesToSolution(own: SharedFiles, solution: ProjectFiles): FileChange[] {
+  return differingPaths(textsOf(own), solution).map((path) => {
+    const before = own.get(path);
+    const text = solution[path];
+    const after = text === undefined ? undefined : { ...(before ?? fileOfText(text)), text };
+    return { path, before, after, cause: 'solution' };
+  });
 }
 
 /**
@@ -48,15 +46,15 @@ export function fileToEdit(files: ProjectFiles, stages: readonly Stage[], failur
   const changed = Object.keys(solution).filter((path) => solution[path] !== before[path]);
   const isNew = (path: string) => before[path] === undefined && starters[path] === undefined;
   const likely = changed.find((path) => own.includes(path) && solution[path] !== starters[path]) ?? changed.find(isNew);
-  return named[0] ?? likely ?? own.find((path) => manifestEnding.test(path)) ?? changed[0] ?? '';
+  return named[0] ?? likely ?? own.find(hasManifestEnding) ?? changed[0] ?? '';
 }
 
 /** The learner's other manifests would be applied together with the solution's, so they differ too. Notes and scripts do not. */
 function differingPaths(files: ProjectFiles, solution: ProjectFiles): string[] {
   const paths = Object.keys(solution);
-  const hasManifests = paths.some((path) => manifestEnding.test(path));
+  const hasManifests = paths.some(hasManifestEnding);
   const others = Object.keys(files).filter(
-    (path) => hasManifests && manifestEnding.test(path) && !paths.includes(path),
+    (path) => hasManifests && isManifest(path, files[path] ?? '') && !paths.includes(path),
   );
   return [...others, ...paths.filter((path) => files[path] !== solution[path])];
 }

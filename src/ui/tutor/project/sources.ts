@@ -1,25 +1,36 @@
 /** Gives a project the learner's programs from the projects that they have finished, and says whose each program is. */
-import type { Project, ProjectFiles, Source } from '../../../lessons/projects/project.ts';
+
+import { fileRuleOf, ownFiles } from '../../../lessons/projects/own-files.ts';
+import type { Project, ProjectFiles } from '../../../lessons/projects/project.ts';
 import { pathOf, standIns } from '../../../lessons/projects/sources.ts';
-import type { Files } from '../../../platform/files.ts';
 import { passedIn } from '../saving/progress-file.ts';
 import { progressOf } from '../saving/progress-recorder.ts';
 import type { ProgressStore } from '../saving/progress-store.ts';
-import { readProject } from '../saving/projects/project-store.ts';
+import type { FileChange } from '../saving/projects/changes.ts';
+import { workOf } from '../saving/projects/project-work.ts';
+import { RecordFile } from '../saving/projects/record-file.ts';
+import type { FilesOptions } from './learner-files.ts';
 import { remark, type Telling } from './notes.ts';
 
-interface Kept {
-  readonly files: Files;
-  readonly directory: string;
-  readonly progress: ProgressStore;
-}
+type SourceOptions = Omit<FilesOptions, 'series'> & { readonly progress: ProgressStore };
 
-/** @returns undefined unless the learner has passed its last stage */
-export function finishedFiles(
-  { id, lastStage }: Source,
-  { directory, files, progress }: Kept,
-): ProjectFiles | undefined {
-  return passedIn(progressOf(progress, id)).includes(lastStage) ? readProject(files, directory, id)?.files : undefined;
+/** @returns the changes that give each finished project its folder, unless `files` has that already */
+export async function finishedSources(
+  { sources }: Project,
+  files: ProjectFiles,
+  options: SourceOptions,
+): Promise<FileChange[]> {
+  const { directory, progress, projects } = options;
+  const changes: FileChange[] = [];
+  for (const { id, lastStage } of standIns(sources, files)) {
+    const project = projects.get(id);
+    if (!project || !passedIn(progressOf(progress, id)).includes(lastStage)) continue;
+    const rule = fileRuleOf(project, projects);
+    const work = await workOf(new RecordFile(options.files, directory, id).read(), rule, options);
+    for (const [path, after] of ownFiles(rule, work.files))
+      changes.push({ path: `${id}/${path}`, after, cause: 'starter' });
+  }
+  return changes;
 }
 
 /** @returns no note if the project runs only its own programs */

@@ -6,7 +6,8 @@ import type { WordCommand } from '../words.ts';
 /** @returns Markdown; undefined where the row says what Enter does, as in any lesson */
 export function projectAdviceOf({ lesson, step, text: { project: words } }: ViewModel): string | undefined {
   if (!lesson?.project || step === 'slowly') return undefined;
-  const { file, hasFailed, hasFolder, isBeforeTry, isLooking, trying } = lesson.project;
+  const { file, hasFailed, hasFolder, isBeforeTry, isLooking, offersFolder, trying } = lesson.project;
+  if (offersFolder) return words.answerOffer;
   if (isLooking) return words.looking;
   if (trying) return words.trying(literal(trying.stage), literal(trying.doing));
   if (step !== 'task') return undefined;
@@ -28,7 +29,7 @@ export function asArgument(path: string): string {
 /** @returns the most useful first */
 export function projectWordsOf({ lesson, state, step }: ViewModel): WordCommand[] {
   const { needsHelp, project } = lesson ?? {};
-  if (!project || step === 'slowly') return [];
+  if (!project || project.offersFolder || step === 'slowly') return [];
   const output: WordCommand[] = project.hasPrograms ? ['output'] : [];
   if (project.isLooking) return [...output, 'slowly'];
   const look: WordCommand[] = project.canLook ? ['look'] : [];

@@ -1,10 +1,11 @@
 /** The cluster of a failed trial, as `look` opens it: a paused copy, whose laptop has the learner's files. */
-import type { ProjectFiles } from '../../../lessons/projects/project.ts';
 import { enter } from '../../../lessons/start/prepare.ts';
+import type { SharedFiles } from '../../../platform/shared-folder.ts';
 import type { ShellOptions } from '../../../shell/laptop/shell.ts';
 import { describeFault, type World } from '../../../sim/cluster/world.ts';
 import type { TypedCommand } from '../cluster/history.ts';
 import { WorldProvider, type WorldProviderOptions } from '../cluster/provider.ts';
+import { changesBetween } from '../saving/projects/changes.ts';
 import type { ProjectStore } from '../saving/projects/project-store.ts';
 import { Home } from './home.ts';
 
@@ -15,7 +16,7 @@ export interface TrialCluster {
 
 interface TrialOptions {
   /** The files that the trial was given. */
-  readonly files: ProjectFiles;
+  readonly files: SharedFiles;
   readonly focus: WorldProviderOptions['focus'];
   readonly store: ProjectStore;
   readonly shellOptions: ShellOptions;
@@ -28,13 +29,15 @@ export function openTrialCluster(
   { files, focus, onSaved, shellOptions, store }: TrialOptions,
 ): TrialCluster {
   const { gateway, shell, world } = enter(trial.fork(), shellOptions);
-  const home = new Home(gateway, store, files);
+  const home = new Home({ gateway, shell, world }, store, files);
   const beganAtUs = world.inputs.find(({ input }) => input.type === 'write-file' && isOneOf(files, input))?.at;
   const earliestUs = beganAtUs ?? world.now;
   const run: typeof shell.run = async (...command) => {
-    const before = home.sync();
+    home.sync();
+    const before = store.files;
     const status = await shell.run(...command);
-    if (home.sync() !== before) onSaved();
+    home.sync();
+    if (changesBetween(before, store.files).length > 0 && !store.problem) onSaved();
     return status;
   };
   const cluster = new WorldProvider({
@@ -51,8 +54,8 @@ export function openTrialCluster(
   return { cluster, home };
 }
 
-function isOneOf(files: ProjectFiles, { content, path }: { readonly content: string; readonly path: string }): boolean {
-  return files[path.replace(/^\/root\//, '')] === content;
+function isOneOf(files: SharedFiles, { content, path }: { readonly content: string; readonly path: string }): boolean {
+  return files.get(path.replace(/^\/root\//, ''))?.text === content;
 }
 
 /** @returns the commands and faults of the trial's story, so that `slowly` and the timeline know them */

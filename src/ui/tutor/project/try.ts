@@ -1,9 +1,10 @@
 /** One try: the trials of some stages with the files as they were when it began, and how far it has come. */
-import type { ProjectFiles, Stage, StageResult, TryNews } from '../../../lessons/projects/project.ts';
+import type { Stage, StageResult, TryNews } from '../../../lessons/projects/project.ts';
+import type { SharedFiles } from '../../../platform/shared-folder.ts';
 import { remark, resultNote, type Telling } from './notes.ts';
 
 export class Try {
-  readonly files: ProjectFiles;
+  readonly files: SharedFiles;
   /** In the project's order. The last is tried first. */
   readonly stages: readonly Stage[];
   /** Undefined once it has ended. */
@@ -13,7 +14,7 @@ export class Try {
   readonly #results: StageResult[] = [];
   readonly #stopping = new AbortController();
 
-  constructor(files: ProjectFiles, stages: readonly Stage[], isBrief: boolean) {
+  constructor(files: SharedFiles, stages: readonly Stage[], isBrief: boolean) {
     this.isBrief = isBrief;
     this.files = files;
     this.stages = stages;

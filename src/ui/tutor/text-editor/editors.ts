@@ -16,8 +16,8 @@ export class Editors {
 
   readonly edit: Edit = async (text, path, command, save) => {
     const editor = this.inside && !this.#outside?.wants(command) ? this.inside : this.#outside?.edit;
-    return editor?.(text, path, command, (edited) => {
-      const problem = save(edited);
+    return editor?.(text, path, command, (edited, otherPath) => {
+      const problem = save(edited, otherPath);
       if (problem === undefined) this.onSave?.();
       return problem;
     });

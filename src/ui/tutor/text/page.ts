@@ -83,7 +83,8 @@ const english = {
   folder: {
     download: 'Download your files',
     taken: (count: number) => `${count === 1 ? '1 text file is' : `${count} text files are`} now in your project.`,
-    replaced: (path: string, keptAs: string) => `Your earlier ${path} is kept as ${keptAs}.`,
+    ignored: (names: string) => `Left out, because git ignores them: ${names}. To add one, drop it alone.`,
+    askShare: 'To share it anyway, type share at the prompt.',
     noProject: 'Only a project takes files. Open one, such as my-cafe, and drop them again.',
     refused: 'These files cannot be read, or are more than 500 or larger than 2 MB. Drop only those of your project.',
   },
@@ -203,7 +204,8 @@ const spanish: typeof english = {
   folder: {
     download: 'Descargar tus archivos',
     taken: (count) => `Tu proyecto recibió ${count === 1 ? '1 archivo' : `${count} archivos`} de texto.`,
-    replaced: (path, keptAs) => `Tu ${path} anterior se guardó como ${keptAs}.`,
+    ignored: (names) => `Se omitió lo que git ignora: ${names}. Para añadir un archivo, suéltalo por separado.`,
+    askShare: 'Para compartirla de todos modos, escribe share en la terminal.',
     noProject: 'Solo un proyecto acepta archivos. Abre uno, como my-cafe, y suéltalos de nuevo.',
     refused: 'Estos archivos no se pueden leer, o son más de 500 o pesan más de 2 MB. Suelta solo los de tu proyecto.',
   },

@@ -27,7 +27,8 @@ async function readAll(entries: readonly FileSystemEntry[], loose: readonly File
   const found = loose.map((file): [string, File] => [file.name, file]);
   const open = [...entries];
   for (let entry = open.pop(); entry; entry = open.pop()) {
-    if (entry !== first && (entry.name.startsWith('.') || entry.name === 'node_modules')) continue;
+    const isHidden = entry.name.startsWith('.') && entry.name !== '.gitignore';
+    if (entry !== first && (isHidden || entry.name === 'node_modules')) continue;
     if (isFolder(entry)) open.push(...(await entriesIn(entry)));
     else if (isFile(entry)) found.push([entry.fullPath.slice(top.length + 1), await fileOf(entry)]);
     if (found.length > mostDropped.files) return undefined;

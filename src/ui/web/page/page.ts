@@ -84,7 +84,7 @@ function handle(message: ToPage): unknown {
     case 'copy':
       return copyText(message.text);
     case 'shared':
-      return host.ask({ kind: 'link', address: root + formatLink(message.link) });
+      return host.ask({ kind: 'link', address: root + formatLink(message.link), note: message.note });
     case 'reopen':
       return reopen(message.link);
     case 'notice':

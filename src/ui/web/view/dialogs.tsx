@@ -27,6 +27,7 @@ export function PageDialogView({ dialog, ...menu }: MenuProps & { readonly dialo
       return (
         <TextDialog title={words.copyLink} text={dialog.address} accept={words.copy} onEnd={copyLink}>
           <p>{words.linkReady}</p>
+          {dialog.note && <p>{dialog.note}</p>}
         </TextDialog>
       );
     case 'import':

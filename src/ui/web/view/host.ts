@@ -10,7 +10,7 @@ import type { Editing, ToWorker } from '../messages.ts';
 export type PageDialog =
   | { readonly kind: 'import' | 'menu' }
   | { readonly kind: 'notice'; readonly text: string }
-  | { readonly kind: 'link'; readonly address: string };
+  | { readonly kind: 'link'; readonly address: string; readonly note?: string };
 
 export interface PageState {
   readonly frame: Frame;

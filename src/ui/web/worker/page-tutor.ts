@@ -1,5 +1,5 @@
 /** Starts the tutor for the page, as HTML or as plain lines, and connects it to the course page and the room. */
-import { openLessons } from '../../../lessons/open-lessons.ts';
+import { openLessons, projectsIn } from '../../../lessons/open-lessons.ts';
 import { bugStatus } from '../../tutor/medium/bug-report.ts';
 import type { Remote } from '../../tutor/medium/remote.ts';
 import { readBoard } from '../../tutor/present/board.ts';
@@ -59,7 +59,7 @@ export async function startPageTutor(
     sandbox.keep();
     files.flush?.();
   });
-  handleTransfers(remote, settings, isInProject);
+  handleTransfers(remote, settings, isInProject, projectsIn(lessons));
   if (isEmbedded) reportLessons(remote, () => true);
   // Neither a talk nor its audience is interrupted for the browser's storage.
   else if (!opening.talk && seat === undefined) reportLessons(remote, (id) => lessons.lessonOf(id) !== undefined);

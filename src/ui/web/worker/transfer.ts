@@ -1,5 +1,8 @@
 /** Moves progress and saved moments into and out of the browser, in the formats of the terminal. */
+
+import type { Projects } from '../../../lessons/projects/project.ts';
 import type { Files } from '../../../platform/files.ts';
+import { describeRealFiles } from '../../../shell/laptop/home/real-files.ts';
 import {
   needsBrotli,
   type ReadSession,
@@ -11,7 +14,8 @@ import { type Remote, until } from '../../tutor/medium/remote.ts';
 import { packProgress, unpackProgress } from '../../tutor/saving/portable-progress.ts';
 import { progressPath } from '../../tutor/saving/progress-file.ts';
 import { ProgressStore, readProgress } from '../../tutor/saving/progress-store.ts';
-import { importProjects, withProjects } from '../../tutor/saving/projects/portable-projects.ts';
+import { exportProjects, importProjects } from '../../tutor/saving/projects/portable-projects.ts';
+import { describeProjectNotices } from '../../tutor/saving/projects/project-notices.ts';
 import { momentName, sandboxDirectory, saveMoment } from '../../tutor/saving/sandbox-files.ts';
 import type { TutorSettings } from '../../tutor/set-up.ts';
 import { type Language, textFor } from '../../tutor/text/language.ts';
@@ -24,41 +28,61 @@ export function handleTransfers(
   remote: Remote,
   { platform: { files }, directory }: TutorSettings,
   isInProject: () => boolean,
+  projects: Projects,
 ): void {
-  const withProject = (use: (project: OpenProject) => ToPage) => {
-    if (isInProject()) send(use({ files, directory, id: remote.run()?.id ?? '' }));
+  const withProject = async (use: (project: OpenProject) => ToPage | Promise<ToPage>) => {
+    if (isInProject()) send(await use({ files, directory, id: remote.run()?.id ?? '' }));
     else send({ type: 'notice', text: pageText[remote.language()].folder.noProject });
   };
   onMessage('exportProject', () => withProject(downloadOf));
   onMessage('dropped', ({ files: dropped }) =>
-    withProject((project) => {
+    withProject(async (project) => {
       const language = remote.language();
       return {
         type: 'notice',
-        text: dropped ? takeDropped(dropped, project, language) : pageText[language].folder.refused,
+        text: dropped ? await takeDropped(dropped, project, language) : pageText[language].folder.refused,
       };
     }),
   );
-  const saved = async () => {
+  const tell = (text: string) => text !== '' && send({ type: 'notice', text });
+  /** @param use  gets the session, and the sentence that names the learner's files in it */
+  const withMoment = async (use: (session: string, note: string) => unknown) => {
     // The page may still be opening its first cluster.
     await until(() => remote.cluster() !== noCluster);
-    return remote.cluster().save();
+    const { realFiles = { copied: [], used: [] } } = remote.cluster();
+    const note = describeRealFiles(realFiles, remote.language());
+    if (realFiles.used.length > 0) tell(note + pageText[remote.language()].folder.askShare);
+    else await use(remote.cluster().save(), note);
   };
-  onMessage('exportProgress', () => {
-    const progress = withProjects(readProgress(files, directory).progress, files, directory);
+  onMessage('exportProgress', async () => {
+    const own = readProgress(files, directory).progress;
+    const { notices, progress } = await exportProjects(own, { files }, directory, projects);
     send({ type: 'download', name: 'k8s-descompuesto-progress.txt', text: `${packProgress(progress)}\n` });
+    tell(describeProjectNotices(notices, remote.language()).join(' '));
   });
-  onMessage('exportMoment', async () => send({ type: 'download', name: 'moment.k8sd', text: await saved() }));
-  onMessage('shareMoment', async () => {
-    const moment = await sessionToText(JSON.parse(await saved()), undefined);
-    send({ type: 'shared', link: { moment } });
-  });
-  onMessage('import', async ({ text }) => send(await importText(text, files, directory, remote.language())));
+  onMessage('exportMoment', () =>
+    withMoment((text, note) => {
+      send({ type: 'download', name: 'moment.k8sd', text });
+      tell(note);
+    }),
+  );
+  onMessage('shareMoment', () =>
+    withMoment(async (session, note) =>
+      send({ type: 'shared', link: { moment: await sessionToText(JSON.parse(session), undefined) }, note }),
+    ),
+  );
+  onMessage('import', async ({ text }) => send(await importText(text, files, directory, remote.language(), projects)));
 }
 
-async function importText(text: string, files: Files, directory: string, language: Language): Promise<ToPage> {
+async function importText(
+  text: string,
+  files: Files,
+  directory: string,
+  language: Language,
+  projects: Projects,
+): Promise<ToPage> {
   const unpacked = unpackProgress(text);
-  const imported = typeof unpacked === 'string' ? unpacked : importProjects(unpacked, files, directory);
+  const imported = typeof unpacked === 'string' ? unpacked : importProjects(unpacked, files, directory, projects);
   if (typeof imported !== 'string') {
     new ProgressStore(files, directory).join(imported.progress);
     return { type: 'reopen', link: { lang: language } };

@@ -73,7 +73,7 @@ Saving writes the file at once, and also saves your unfinished lesson or the san
 \`kubectl edit\` and \`systemctl edit\` apply your changes when you leave the editor. If the tutor ends before that, the saved file stays in \`/tmp\` of the simulated machine.
 The web page has [another editor](WEB.md#the-editor), with other keys.
 
-\`vi\` opens an editor of your real computer instead. So does \`kubectl edit\` if you have set \`KUBE_EDITOR\` or \`EDITOR\`. That editor works on a temporary copy of the file, which goes back into the simulation when you close the editor.
+\`vi\` opens an editor of your real computer instead. So does \`kubectl edit\` if you have set \`KUBE_EDITOR\` or \`EDITOR\`. That editor works on a temporary copy of the file, which goes back into the simulation when you close the editor. So do other files that you save beside the copy.
 If the tutor is killed with \`kill -9\` meanwhile, you find the copy in a folder \`edit-…\` beside the progress file.`,
   taken:
     "F3 opens a search for actions, lessons, components and pods.\nOn a Mac, Terminal uses the Option (Alt) key to type special characters, so type `copy` and `filter` instead.\nVS Code's terminal keeps F1, F5, Ctrl-P and Ctrl-Q for itself, so use `help`, `hint`, ↑ and `quit` there.",
@@ -120,7 +120,7 @@ Al guardar, el archivo se escribe enseguida, y también se guarda tu lección si
 \`kubectl edit\` y \`systemctl edit\` aplican tus cambios cuando sales del editor. Si el tutor termina antes, el archivo guardado queda en el \`/tmp\` de la máquina simulada.
 La página web tiene [otro editor](WEB.md#the-editor), con otras teclas.
 
-\`vi\` abre en cambio un editor de tu equipo real. Lo mismo hace \`kubectl edit\` si definiste \`KUBE_EDITOR\` o \`EDITOR\`. Ese editor trabaja con una copia temporal del archivo, que vuelve a la simulación cuando lo cierras.
+\`vi\` abre en cambio un editor de tu equipo real. Lo mismo hace \`kubectl edit\` si definiste \`KUBE_EDITOR\` o \`EDITOR\`. Ese editor trabaja con una copia temporal del archivo, que vuelve a la simulación cuando lo cierras. También vuelven los demás archivos que guardes junto a la copia.
 Si mientras tanto el tutor muere por un \`kill -9\`, encontrarás la copia en una carpeta \`edit-…\` junto al archivo de progreso.`,
   taken:
     'F3 abre una búsqueda de acciones, lecciones, componentes y pods.\nEn un Mac, Terminal usa la tecla Option (Alt) para escribir caracteres especiales, así que escribe `copiar` y `filtrar` en su lugar.\nLa terminal de VS Code se queda con F1, F5, Ctrl-P y Ctrl-Q, así que allí usa `ayuda`, `pista`, ↑ y `salir`.',

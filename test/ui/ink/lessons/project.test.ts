@@ -6,7 +6,8 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { sessionFromJson } from '../../../../src/shell/laptop/sessions/session-text.ts';
 import { tryToOpen } from '../../../../src/shell/laptop/sessions/try-session.ts';
-import { differenceOf, withSolution } from '../../../../src/ui/tutor/project/solution.ts';
+import { textInSight } from '../../../../src/ui/tutor/input/text-in-sight.ts';
+import { differenceOf } from '../../../../src/ui/tutor/project/solution.ts';
 import { allNotes } from '../../../../src/ui/tutor/slowly/notes.ts';
 import { type OpenTutor, openTutor } from '../open-tutor.ts';
 
@@ -67,7 +68,8 @@ describe('a learner plays my-page', { timeout: 120_000 }, () => {
     expect(files()).toEqual({ 'page.yaml': mine });
     await app.run('solution use');
     await app.sees('Applied to your cluster: deployment.apps/page created.');
-    expect(files()).toEqual({ 'page.yaml': expect.stringContaining('replicas: 2'), 'page.yaml.mine-1': mine });
+    expect(files()).toEqual({ 'page.yaml': expect.stringContaining('replicas: 2') });
+    expect(await output('cat page.yaml.mine-1')).toBe(mine);
   });
 
   test('the learner types during a try, and Ctrl-C stops it', async () => {
@@ -91,7 +93,22 @@ describe('a learner plays my-page', { timeout: 120_000 }, () => {
     expect(await output('kubectl get configmap own -o name')).toBe('configmap/own\n');
   });
 
-  test.each([['undo'], ['rewind 5s'], ['restart', 'restart']])('%s leaves the files as they are', async (...lines) => {
+  test('`share` names the files on the screen, and `copy` takes only its text', async () => {
+    await app.run('share');
+    expect(app.screen()).toContain('contains these files of yours: page.yaml');
+    expect(textInSight(app.tutor.model(), () => [])).toMatch(/^k8sd4\.\S+\n$/);
+  });
+
+  test('`undo` brings back a file that was removed', async () => {
+    const before = files();
+    await app.run('rm page.yaml');
+    expect(files()).toEqual({});
+    await app.run('undo');
+    await app.sees('Brought back: page.yaml.');
+    expect(files()).toEqual(before);
+  });
+
+  test.each([['rewind 5s'], ['restart', 'restart']])('%s leaves the files as they are', async (...lines) => {
     await app.run(`sleep 5; echo '${lines[0]}' >> notes.txt; rm -f page.yaml.mine-1`);
     const before = files();
     for (const line of lines) await app.run(line);
@@ -113,17 +130,6 @@ describe('a learner plays my-page', { timeout: 120_000 }, () => {
     expect(await tried()).toMatch(/✓ 2 A visitor is served\n.*✓ 1 Two pods run[\s\S]*✓ Project complete/);
     const standing = () => app.tutor.options.lessons.list('en').find(({ id }) => id === 'my-page')?.standing;
     await expect.poll(standing).toBe('solved');
-  });
-});
-
-test('the solution replaces other manifests too, but no other file and no earlier copy', () => {
-  const files = { 'a.yaml': 'new', 'a.yaml.mine-1': 'old', 'b.yml': 'b', 'notes.txt': 'n' };
-  expect(withSolution(files, { 'a.yaml': 'right' }).files).toEqual({
-    'a.yaml': 'right',
-    'a.yaml.mine-1': 'old',
-    'a.yaml.mine-2': 'new',
-    'b.yml.mine-1': 'b',
-    'notes.txt': 'n',
   });
 });
 

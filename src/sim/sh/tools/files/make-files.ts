@@ -1,7 +1,7 @@
 /** Tools that make files without content: `mkdir`, `mkfifo`, `mktemp`, `touch`, `truncate` and `fallocate`. */
 
 import { byteLength, sliceBytes } from '../../../lib/bytes.ts';
-import { changeLink, changeNode, changeTime, fileSize, makeDirectory, makeFifo, stat } from '../../files.ts';
+import { changeLink, changeNode, changeTime, fileSize, makeDirectory, makeFifo, readText, stat } from '../../files.ts';
 import { write, writeText } from '../../streams.ts';
 import type { ShellRun } from '../../task.ts';
 import type { SimpleTool } from '../../tool.ts';
@@ -166,7 +166,7 @@ function givenTime(run: ShellRun, options: ToolOptions): number | undefined {
 
 /** Cuts a file off, or extends it by zeros. */
 export function resize(run: ShellRun, path: string, size: number): string | undefined {
-  const kept = sliceBytes(stat(run, path)?.text ?? '', 0, size);
+  const kept = sliceBytes(stat(run, path)?.kind === 'file' ? (readText(run, path) ?? '') : '', 0, size);
   const zeros = size - byteLength(kept);
   return zeros > MAX_STORED_ZEROS ? writeText(run, path, kept, size) : writeText(run, path, kept + '\0'.repeat(zeros));
 }

@@ -1,11 +1,58 @@
 /** Tells the learner what has happened to the files of a project. Plain text. */
-import { describeFolderProblem } from '../../../../platform/shared-folder.ts';
+import type { SaveProblem } from '../../../../platform/save-problem.ts';
+import { describeFolderProblem, type FolderProblem, MAX_BINARY_BYTES } from '../../../../platform/shared-folder.ts';
+import { describeFolderNotice, type FolderNotice } from '../../../../shell/laptop/home/folder-reader.ts';
+import { fileList } from '../../../../shell/laptop/home/name-list.ts';
 import { type Language, textFor } from '../../text/language.ts';
-import type { ProjectNotice } from './project-store.ts';
+import type { Refusal } from './changes.ts';
+
+export type ProjectNotice =
+  | FolderNotice
+  | { readonly kind: 'conflict' | 'older'; readonly path: string; readonly keptAs: string }
+  | { readonly kind: 'damaged' | 'newer'; readonly keptAs: string }
+  | { readonly kind: 'unsaved'; readonly problem: SaveProblem }
+  | { readonly kind: 'refused'; readonly reason: Refusal; readonly paths: readonly string[] }
+  | { readonly kind: 'lostFolder'; readonly problem: FolderProblem }
+  | { readonly kind: 'folderStays' | 'subfolder'; readonly path: string }
+  | { readonly kind: keyof typeof en.lists; readonly paths: readonly string[] };
+
+export type Notify = (notice: ProjectNotice) => void;
+
+/** More would fill the few rows of a lesson's shell. */
+const MAX_NAMED = 8;
 
 const en = {
   conflict: (path: string, keptAs: string) =>
     `${path} was also changed somewhere else. The other version is in ${keptAs}: compare the two, and remove it.`,
+  older: (path: string, keptAs: string) => `${path} has the newer of two versions, and ${keptAs} the older one.`,
+  refused: (names: string, reason: string) => `Not saved, and gone when you leave: ${names}; ${reason}.`,
+  reasons: {
+    name: 'a name with a colon or a backslash does not work on every system, so choose another name',
+    link: 'the tutor never writes through a symbolic link, so edit the file that it leads to',
+    leftOut: 'the tutor never writes into a folder such as .git or node_modules, so choose another place',
+    notRead: 'your folder has something of that name that the tutor has not read, so choose another name',
+    hidden: 'a project keeps hidden files only with --files, so choose a name without the dot',
+    binary: `a project keeps binary files over ${MAX_BINARY_BYTES / 2 ** 10} KiB only with --files`,
+    special: 'a project keeps no links, no pipes and no files of which only the size is simulated',
+  },
+  lostFolder: (path: string) =>
+    `Your folder ${path} no longer exists; if you have moved it, open the project with --files and its new path.`,
+  folderStays: (path: string) =>
+    `Your folder ${path} is unchanged. To get the imported files, open the project without a folder, or with --files and an empty one.`,
+  subfolder: (path: string) => `The files of this project are in ${path}.`,
+  lists: {
+    copied: (names: string) => `The folder was empty, so your stored files were copied into it: ${names}.`,
+    notCopied: (names: string) =>
+      `These stored files were not copied to the folder: ${names}. To see them, open the project without it.`,
+    savedLate: (names: string) => `The edits that could not be saved last time are now in your folder: ${names}.`,
+    own: (names: string) => `The project uses only these files of your folder: ${names}.`,
+    sources: (names: string) => `Copied from the projects that you have finished: ${names}.`,
+    otherVersions: (names: string) => `Other versions of your files are in ${names}: compare them, and remove them.`,
+    exported: (names: string) => `The export contains these files: ${names}.`,
+    notExported: (names: string) =>
+      `These files are private or not in the project's folder, and were left out: ${names}.`,
+    removed: (names: string) => `Removed here, as on the other computer: ${names}.`,
+  },
   unread: (problem: string) => `${problem} Meanwhile, the project keeps the files that it last read.`,
   damaged: (keptAs: string) =>
     `The file with your project was damaged, and is kept as ${keptAs}. What its backup held is restored.`,
@@ -16,6 +63,34 @@ const en = {
 const es: typeof en = {
   conflict: (path, keptAs) =>
     `${path} también se cambió en otro sitio. La otra versión está en ${keptAs}: compara las dos y bórrala.`,
+  older: (path, keptAs) => `${path} tiene la más nueva de dos versiones, y ${keptAs}, la más antigua.`,
+  refused: (names, reason) => `No se guarda, y se perderá al salir: ${names}; ${reason}.`,
+  reasons: {
+    name: 'un nombre con dos puntos o barra invertida no funciona en todos los sistemas, así que elige otro',
+    link: 'el tutor nunca escribe a través de un enlace simbólico, así que edita el archivo al que apunta',
+    leftOut: 'el tutor nunca escribe en carpetas como .git o node_modules, así que elige otro lugar',
+    notRead: 'tu carpeta tiene algo con ese nombre que el tutor no ha leído, así que elige otro nombre',
+    hidden: 'un proyecto solo conserva archivos ocultos con --files, así que elige un nombre sin el punto',
+    binary: `un proyecto solo conserva binarios de más de ${MAX_BINARY_BYTES / 2 ** 10} KiB con --files`,
+    special: 'un proyecto no conserva enlaces, tuberías ni archivos de los que solo se simula el tamaño',
+  },
+  lostFolder: (path) => `Tu carpeta ${path} ya no existe; si la moviste, abre el proyecto con --files y su nueva ruta.`,
+  folderStays: (path) =>
+    `Tu carpeta ${path} no cambió. Para obtener los archivos importados, abre el proyecto sin carpeta, o con --files y una vacía.`,
+  subfolder: (path) => `Los archivos de este proyecto están en ${path}.`,
+  lists: {
+    copied: (names) => `La carpeta estaba vacía, así que se copiaron en ella tus archivos guardados: ${names}.`,
+    notCopied: (names) =>
+      `Estos archivos guardados no se copiaron a la carpeta: ${names}. Para verlos, abre el proyecto sin ella.`,
+    savedLate: (names) => `Los cambios que no se pudieron guardar la última vez ya están en tu carpeta: ${names}.`,
+    own: (names) => `El proyecto solo usa estos archivos de tu carpeta: ${names}.`,
+    sources: (names) => `Se copió de los proyectos que terminaste: ${names}.`,
+    otherVersions: (names) => `Hay otras versiones de tus archivos en ${names}: compáralas y bórralas.`,
+    exported: (names) => `La exportación contiene estos archivos: ${names}.`,
+    notExported: (names) =>
+      `Estos archivos son privados o no están en la carpeta del proyecto, y se omitieron: ${names}.`,
+    removed: (names) => `Se borró aquí, igual que en el otro equipo: ${names}.`,
+  },
   unread: (problem) => `${problem} Mientras tanto, el proyecto conserva los últimos archivos que leyó.`,
   damaged: (keptAs) =>
     `El archivo con tu proyecto estaba dañado y se guardó como ${keptAs}. Se restauró lo que había en su copia de seguridad.`,
@@ -25,7 +100,41 @@ const es: typeof en = {
 
 export function describeProjectNotice(notice: ProjectNotice, language: Language): string {
   const words = { en, es }[language];
-  if (notice.kind === 'unread') return words.unread(describeFolderProblem(notice.problem, language));
-  if (notice.kind === 'unsaved') return textFor(language).save.problem(notice.problem);
-  return notice.kind === 'conflict' ? words.conflict(notice.path, notice.keptAs) : words[notice.kind](notice.keptAs);
+  const name = (path: string) => fileList([path], language);
+  switch (notice.kind) {
+    case 'unread':
+      return words.unread(describeFolderNotice(notice, language));
+    case 'large':
+    case 'unreadable':
+      return describeFolderNotice(notice, language);
+    case 'unsaved':
+      return textFor(language).save.problem(notice.problem);
+    case 'conflict':
+    case 'older':
+      return words[notice.kind](name(notice.path), name(notice.keptAs));
+    case 'damaged':
+    case 'newer':
+      return words[notice.kind](notice.keptAs);
+    case 'refused':
+      return words.refused(fileList(notice.paths, language, MAX_NAMED), words.reasons[notice.reason]);
+    case 'lostFolder':
+      return notice.problem.cause === 'missing'
+        ? words.lostFolder(name(notice.problem.path))
+        : describeFolderProblem(notice.problem, language);
+    case 'folderStays':
+    case 'subfolder':
+      return words[notice.kind](name(notice.path));
+    case 'exported':
+      return words.lists.exported(fileList(notice.paths, language, notice.paths.length));
+    default:
+      return words.lists[notice.kind](fileList(notice.paths, language, MAX_NAMED));
+  }
+}
+
+/** @param notices  by the project's id */
+export function describeProjectNotices(
+  notices: ReadonlyMap<string, readonly ProjectNotice[]>,
+  language: Language,
+): string[] {
+  return [...notices].flatMap(([id, own]) => own.map((notice) => `${id}: ${describeProjectNotice(notice, language)}`));
 }

@@ -1,83 +1,97 @@
 /**
- * The one owner of the learner's files of a project. They exist in up to three places: on the simulated laptop, beside the progress, and in the
- * folder of `--files`. Each `sync` merges all three, so a second tutor or an outside editor loses nothing.
+ * The learner's files of an open project. They have one owner: the folder of `--files`, or else the record beside the progress. The store passes
+ * each change on to that owner, and holds only the changes that the owner has not taken.
  */
-import { filesIn } from '../../../../lessons/projects/files.ts';
-import type { ProjectFiles } from '../../../../lessons/projects/project.ts';
+import type { FileRule } from '../../../../lessons/projects/own-files.ts';
 import type { Files } from '../../../../platform/files.ts';
-import { fileNameOf } from '../../../../platform/path.ts';
 import type { SaveProblem } from '../../../../platform/save-problem.ts';
-import type { FolderProblem, SharedFolder } from '../../../../platform/shared-folder.ts';
-import { readOwnFile, setAside } from '../set-aside.ts';
-import { areSameFiles, type Conflict, mergeFiles } from './merge-files.ts';
-import { type ProjectRecord, parseProject, projectPath, projectVersion } from './project-file.ts';
-import { writeFolder } from './project-folder.ts';
-
-/** What the learner must be told. */
-export type ProjectNotice =
-  | ({ readonly kind: 'conflict' } & Conflict)
-  | { readonly kind: 'damaged' | 'newer'; readonly keptAs: string }
-  | { readonly kind: 'unread'; readonly problem: FolderProblem }
-  | { readonly kind: 'unsaved'; readonly problem: SaveProblem };
-
-const copyPath = (path: string) => `${path}.bak`;
-
-/** For commands that only look. A damaged file is read from its copy. @returns undefined if nothing can be read */
-export function readProject(disk: Files, directory: string, id: string): ProjectRecord | undefined {
-  const path = projectPath(directory, id);
-  const text = readOwnFile(disk, path);
-  const parsed = text === undefined ? undefined : parseProject(text);
-  const record = parsed === 'damaged' ? parseProject(disk.read(copyPath(path)) ?? '') : parsed;
-  return typeof record === 'string' ? undefined : record;
-}
+import { isHidden, type SharedFiles, type SharedFolder } from '../../../../platform/shared-folder.ts';
+import { changesBetween, type FileChange, type FileOwner, type Outcome } from './changes.ts';
+import { withAncestors } from './join-work.ts';
+import { folderOwner, recordOwner } from './owners.ts';
+import { type ProjectRecord, type RememberedFolder, STARTER_MS, type UnsavedChange } from './project-file.ts';
+import type { Notify, ProjectNotice } from './project-notices.ts';
+import { storedWork } from './project-work.ts';
+import { RecordFile } from './record-file.ts';
 
 export class ProjectStore {
-  readonly #disk: Files;
-  readonly #directory: string;
-  readonly #id: string;
-  readonly #folder: SharedFolder | undefined;
-  #files: ProjectFiles = {};
-  /** The files in the kept file when it was last read or written. */
-  #kept: ProjectFiles = {};
-  /** The files in the folder at that time. While this is undefined, the record of the folder in the kept file is used. */
-  #inFolder: ProjectFiles | undefined;
-  #isFolderUnread = false;
-  #problem: SaveProblem | undefined;
+  readonly notify: Notify = (notice) => void this.#notices.push(notice);
   readonly #notices: ProjectNotice[] = [];
+  readonly #record: RecordFile;
+  #owner: FileOwner;
+  #folder: SharedFolder | undefined;
+  #files: SharedFiles = new Map();
+  /** The changes that have failed, by path. */
+  #failed = new Map<string, Outcome>();
+  /** Those of them that the record holds for the folder, each as JSON. */
+  #recorded: readonly string[] = [];
 
   /** @param directory  where the progress is kept */
-  constructor(disk: Files, directory: string, id: string, folder?: SharedFolder) {
-    this.#disk = disk;
-    this.#directory = directory;
-    this.#id = id;
-    this.#folder = folder;
+  constructor(disk: Files, directory: string, id: string) {
+    this.#record = new RecordFile(disk, directory, id, this.notify);
+    this.#owner = recordOwner(this.#record);
+    // This repairs a damaged record.
+    this.#record.update((record) => record);
     this.sync();
   }
 
   /** As of the last `sync`. The same object until something changes. */
-  get files(): ProjectFiles {
+  get files(): SharedFiles {
     return this.#files;
+  }
+
+  get folder(): SharedFolder | undefined {
+    return this.#folder;
+  }
+
+  get rememberedFolder(): RememberedFolder | undefined {
+    return this.#record.read().folder;
   }
 
   /** Set while changes are not written. The next `sync` tries again. */
   get problem(): SaveProblem | undefined {
-    return this.#problem;
+    return [...this.#failed.values()].map(({ problem }) => problem).find((problem) => typeof problem === 'object');
   }
 
-  /**
-   * Saves the learner's changes, and takes in those of another tutor and of the folder.
-   * @param own  the files of the last `sync`, with the learner's changes since then
-   * @returns the files that the laptop must hold from now on
-   */
-  sync(own: ProjectFiles = this.#files): ProjectFiles {
-    const { whileLocked = (_, action) => action() } = this.#disk;
-    whileLocked(projectPath(this.#directory, this.#id), () => this.#mergeAndWrite(own));
-    return this.#files;
+  /** Makes the folder the owner, and remembers it. @param given  the folder of `--files`, which may be the one above */
+  switchTo(folder: SharedFolder, given: string, rule: FileRule): void {
+    const { path } = folder;
+    const record = this.#record.read();
+    const uncreated = folder.create();
+    const stored = isEmpty(folder)
+      ? storedWork(record, rule, record.folder && folder.open(record.folder.path))
+      : undefined;
+    const unsaved = record.unsaved?.filter((change) => change.folder === path) ?? [];
+    this.#folder = folder;
+    this.#owner = folderOwner(folder, this.notify);
+    this.#failed.clear();
+    this.#recorded = unsaved.map((change) => JSON.stringify(change));
+    const outcomes = this.sync([...changesBetween(new Map(), stored?.files ?? new Map()), ...unsaved]);
+    const written = outcomes.flatMap(({ change, problem }) => (problem ? [] : change.path));
+    const copied = new Map([...(stored?.files ?? [])].filter(([name]) => written.includes(name)));
+    this.#list('copied', [...copied.keys()]);
+    this.#list(
+      'savedLate',
+      written.filter((name) => !copied.has(name)),
+    );
+    this.#list('notCopied', this.#missingWork(record, stored !== undefined));
+    const earlier = record.folder?.path === path ? record.folder.ancestors : new Map();
+    const ancestors = stored ? withAncestors(new Map(), { ...stored, files: copied }) : earlier;
+    const remembered = { path, given, openedAtMs: Date.now(), names: rule.names, ancestors };
+    const problem = uncreated ?? this.#record.update((now) => ({ ...now, folder: remembered }));
+    if (problem) this.notify({ kind: 'unsaved', problem });
   }
 
-  /** Adds the files of another machine. Where both have a file, ours keeps its name. */
-  join(other: ProjectFiles): void {
-    this.sync(this.#merge({}, this.sync(), other));
+  /** Saves these changes and those that have failed before, and reads what has changed elsewhere. */
+  sync(changes: readonly FileChange[] = []): Outcome[] {
+    const due = new Map([...this.#failed].map(([path, { change }]) => [path, change]));
+    for (const change of changes) due.set(change.path, { ...change, before: (due.get(change.path) ?? change).before });
+    const outcomes = due.size > 0 ? this.#owner.apply([...due.values()]) : [];
+    this.#report(outcomes);
+    this.#failed = new Map(outcomes.filter(({ problem }) => problem).map((outcome) => [outcome.change.path, outcome]));
+    this.#recordUnsaved();
+    this.#read();
+    return outcomes;
   }
 
   /** @returns the notices since the last call */
@@ -85,56 +99,64 @@ export class ProjectStore {
     return this.#notices.splice(0);
   }
 
-  #mergeAndWrite(own: ProjectFiles): void {
-    const record = readProject(this.#disk, this.#directory, this.#id);
-    let files = this.#merge(this.#kept, own, record?.files ?? this.#kept);
-    this.#kept = record?.files ?? this.#kept;
-    let folder = record?.folder;
-    let folderProblem: SaveProblem | undefined;
-    const found = this.#readFolder();
-    if (this.#folder && found) {
-      const { path } = this.#folder;
-      const known = this.#inFolder ?? (folder?.path === path ? folder.files : {});
-      // An empty folder is a new one, and no order to remove all files.
-      files = this.#merge(Object.keys(found).length === 0 ? {} : known, found, files);
-      const written = writeFolder(this.#disk, this.#folder, found, files);
-      [this.#inFolder, folder, folderProblem] = [written.files, { path, files: written.files }, written.problem];
+  #read(): void {
+    const files = new Map(this.#owner.read());
+    for (const [path, { change }] of this.#failed) {
+      if (change.after)
+        files.set(path, {
+          ...change.after,
+          isPrivate: files.get(path)?.isPrivate || change.after.isPrivate || isHidden(path),
+        });
+      else files.delete(path);
     }
-    if (!areSameFiles(files, this.#files)) this.#files = files;
-    const problem = this.#write({ version: projectVersion, files, folder }) ?? folderProblem;
-    if (problem && problem.path !== this.#problem?.path) this.#notices.push({ kind: 'unsaved', problem });
-    this.#problem = problem;
+    if (files.size !== this.#files.size || [...files].some(([path, file]) => this.#files.get(path) !== file))
+      this.#files = files;
   }
 
-  #readFolder(): ProjectFiles | undefined {
-    const found = this.#folder && filesIn(this.#folder);
-    if (found === undefined) return undefined;
-    if ('cause' in found && !this.#isFolderUnread) this.#notices.push({ kind: 'unread', problem: found });
-    this.#isFolderUnread = 'cause' in found;
-    return 'cause' in found ? undefined : found.files;
-  }
-
-  #merge(base: ProjectFiles, own: ProjectFiles, other: ProjectFiles): ProjectFiles {
-    const { conflicts, files } = mergeFiles(base, own, other);
-    this.#notices.push(...conflicts.map((conflict) => ({ kind: 'conflict' as const, ...conflict })));
-    return files;
-  }
-
-  #write(record: ProjectRecord): SaveProblem | undefined {
-    const [disk, path] = [this.#disk, projectPath(this.#directory, this.#id)];
-    const [before, text] = [readOwnFile(disk, path), `${JSON.stringify(record, undefined, 2)}\n`];
-    if (before === text || (before === undefined && Object.keys(record.files).length === 0)) return undefined;
-    const kind = before === undefined ? undefined : parseProject(before);
-    if (typeof kind === 'string') {
-      const keptAs = setAside(disk, path, kind);
-      if (keptAs === fileNameOf(path)) return { path, cause: 'forbidden', detail: '' };
-      this.#notices.push({ kind, keptAs });
+  /** Each problem is reported once. */
+  #report(outcomes: readonly Outcome[]): void {
+    const fresh = outcomes.filter(({ change }) => !this.#failed.has(change.path));
+    for (const { change, keptAs, problem } of outcomes)
+      if (keptAs && !problem && !change.cause) this.notify({ kind: 'conflict', path: change.path, keptAs });
+    const problems = fresh.map(({ problem }) => problem);
+    for (const reason of new Set(problems.filter((problem) => typeof problem === 'string'))) {
+      const paths = fresh.flatMap(({ change, problem }) => (problem === reason ? change.path : []));
+      this.notify({ kind: 'refused', reason, paths });
     }
-    const problem = disk.save(path, text, true);
-    if (problem) return problem;
-    this.#kept = record.files;
-    // If this fails, the earlier copy stays.
-    disk.save(copyPath(path), text, true);
-    return undefined;
+    const problem = problems.find((each) => typeof each === 'object');
+    if (problem) this.notify({ kind: 'unsaved', problem });
   }
+
+  /** So an edit that the folder's disk has not taken outlives this tutor. The record may also hold those of other tutors. */
+  #recordUnsaved(): void {
+    const folder = this.#folder?.path;
+    if (folder === undefined) return;
+    const own = [...this.#failed.values()].flatMap(({ change, problem }): UnsavedChange[] =>
+      typeof problem === 'object' && change.after && change.cause !== 'starter' ? [{ ...change, folder }] : [],
+    );
+    const texts = own.map((change) => JSON.stringify(change));
+    if (texts.join() === this.#recorded.join()) return;
+    const problem = this.#record.update(({ unsaved = [], ...record }) => ({
+      ...record,
+      unsaved: [...unsaved.filter((change) => !this.#recorded.includes(JSON.stringify(change))), ...own],
+    }));
+    if (!problem) this.#recorded = texts;
+  }
+
+  /** @returns the stored files that the folder lacks. After the first time, only those that have changed since */
+  #missingWork({ files, folder }: ProjectRecord, wasEmpty: boolean): string[] {
+    const sinceMs = wasEmpty || folder === undefined ? STARTER_MS : folder.openedAtMs;
+    return [...files].flatMap(([path, { changedAtMs, text }]) =>
+      changedAtMs > sinceMs && this.#files.get(path)?.text !== text ? path : [],
+    );
+  }
+
+  #list(kind: 'copied' | 'savedLate' | 'notCopied', paths: readonly string[]): void {
+    if (paths.length > 0) this.notify({ kind, paths });
+  }
+}
+
+function isEmpty(folder: SharedFolder): boolean {
+  const content = folder.read();
+  return !('cause' in content) && content.files.size + content.large.length + content.unreadable.length === 0;
 }

@@ -1,0 +1,126 @@
+/** Reads the folder of `--files`, within limits. It reads a file again only when it has changed. */
+import { lstatSync, readdirSync, readFileSync, realpathSync, type Stats, statSync } from 'node:fs';
+import { dirname, join, relative, sep } from 'node:path';
+import {
+  type FolderContent,
+  fileOfText,
+  isHidden,
+  isLaptopsOwn,
+  MAX_BINARY_BYTES,
+  MAX_ENTRIES,
+  MAX_FILE_BYTES,
+  MAX_FOLDER_BYTES,
+  REMOVED_FOLDER,
+  type SharedFile,
+} from '../../../platform/shared-folder.ts';
+import { isBinary, textOf } from '../../../sim/lib/bytes.ts';
+import { attempt } from '../attempt.ts';
+import { isSystemError } from '../system-error.ts';
+import { gitIgnoresIn } from './git-ignore.ts';
+
+const LEFT_OUT: ReadonlySet<string> = new Set(['.git', 'node_modules', '.kube', '.ssh', REMOVED_FOLDER]);
+/** So many of a file's first bytes tell whether it is binary. */
+const SAMPLE_BYTES = 8_000;
+
+export interface Reading {
+  /** Changes whenever the file does. */
+  readonly stamp: string;
+  readonly file: SharedFile | 'large';
+}
+
+interface Entry {
+  readonly path: string;
+  /** The path to which a link leads; otherwise the same as `path`. */
+  readonly target: string;
+  readonly status: Stats;
+}
+
+/** Such a path is neither read nor written. macOS and Windows ignore the case of a name. */
+export function isLeftOut(path: string): boolean {
+  return isLaptopsOwn(path) || path.split('/').some((name) => LEFT_OUT.has(name.toLowerCase()));
+}
+
+/** @param readings  earlier ones by path; it gets the new ones @returns undefined if the folder is too large */
+export function contentOf(root: string, readings: Map<string, Reading>): FolderContent | undefined {
+  const files = new Map<string, SharedFile>();
+  const large: string[] = [];
+  const unreadable: string[] = [];
+  const entries = filesBelow(root, unreadable);
+  if (entries === undefined) return undefined;
+  const inner = entries.filter(({ path }) => path.endsWith('/.gitignore')).map(({ path }) => dirname(join(root, path)));
+  const isIgnored = gitIgnoresIn(root, inner);
+  let bytes = 0;
+  for (const { path, status, target } of entries) {
+    const before = readings.get(path);
+    // A file stays private, because switching to another git branch can take its pattern away.
+    const wasPrivate = before?.file !== 'large' && before?.file.isPrivate === true;
+    const isPrivate = wasPrivate || [...new Set([path, target])].some((each) => isHidden(each) || isIgnored(each));
+    const reading = ifReadable(path, unreadable, () => readingOf(join(root, path), status, isPrivate, before));
+    if (reading === undefined) continue;
+    readings.set(path, reading);
+    if (reading.file === 'large') large.push(path);
+    else {
+      files.set(path, reading.file);
+      bytes += status.size;
+    }
+    if (bytes > MAX_FOLDER_BYTES) return undefined;
+  }
+  return { files, large, unreadable };
+}
+
+/** @returns those of outer folders first; undefined if they are too many */
+function filesBelow(root: string, unreadable: string[]): Entry[] | undefined {
+  const files: Entry[] = [];
+  const paths = pathsIn(root, '');
+  for (const path of paths) {
+    if (paths.length > MAX_ENTRIES) return undefined;
+    ifReadable(path, unreadable, () => {
+      const entry = entryAt(root, path);
+      if (entry?.status.isDirectory()) for (const inner of pathsIn(root, `${path}/`)) paths.push(inner);
+      if (entry?.status.isFile()) files.push(entry);
+    });
+  }
+  return files;
+}
+
+/** @param unreadable  gets the path if reading fails, unless the file has just been removed */
+function ifReadable<Result>(path: string, unreadable: string[], read: () => Result): Result | undefined {
+  try {
+    return read();
+  } catch (error) {
+    if (!isSystemError(error)) throw error;
+    if (error.code !== 'ENOENT') unreadable.push(path);
+    return undefined;
+  }
+}
+
+function pathsIn(root: string, prefix: string): string[] {
+  return readdirSync(join(root, prefix))
+    .map((name) => prefix + name)
+    .filter((path) => !isLeftOut(path))
+    .sort();
+}
+
+/** A link counts only if it leads to a file that is read too. */
+function entryAt(root: string, path: string): Entry | undefined {
+  const own = lstatSync(join(root, path));
+  if (!own.isSymbolicLink()) return { path, target: path, status: own };
+  const real = attempt(() => realpathSync(join(root, path)));
+  if (!real?.startsWith(root + sep)) return undefined;
+  const target = relative(root, real).replaceAll(sep, '/');
+  const status = statSync(real);
+  return status.isFile() && !isLeftOut(target) ? { path, target, status } : undefined;
+}
+
+function readingOf(path: string, status: Stats, isPrivate: boolean, before?: Reading): Reading {
+  const { ctimeMs, ino, mode, mtimeMs, size } = status;
+  const stamp = `${ino} ${size} ${mtimeMs} ${ctimeMs} ${mode} ${isPrivate}`;
+  if (before?.stamp === stamp) return before;
+  if (size > MAX_FILE_BYTES) return { stamp, file: 'large' };
+  const bytes = readFileSync(path);
+  if (size > MAX_BINARY_BYTES && isBinary(textOf(bytes.subarray(0, SAMPLE_BYTES)))) return { stamp, file: 'large' };
+  const text = textOf(bytes);
+  // Windows has no executable bit.
+  const file = process.platform === 'win32' ? fileOfText(text) : { text, mode: mode & 0o777 };
+  return { stamp, file: { ...file, isPrivate } };
+}

@@ -1,0 +1,30 @@
+/** The folder of `--files` on the real disk. */
+import { realpathSync } from 'node:fs';
+import { resolve } from 'node:path';
+import type { FolderProblem, SharedFolder } from '../../../platform/shared-folder.ts';
+import { createFolder } from '../save-file.ts';
+import { isSystemError } from '../system-error.ts';
+import { contentOf, type Reading } from './read-folder.ts';
+import { setAside, writeInto } from './write-folder.ts';
+
+const CAUSES: Readonly<Record<string, FolderProblem['cause']>> = { ENOENT: 'missing', ENOTDIR: 'notFolder' };
+
+export function openSharedFolder(given: string): SharedFolder {
+  const root = resolve(given);
+  const readings = new Map<string, Reading>();
+  return {
+    path: root,
+    read() {
+      try {
+        return contentOf(realpathSync(root), readings) ?? { cause: 'tooLarge', path: given };
+      } catch (error) {
+        if (!isSystemError(error)) throw error;
+        return { cause: CAUSES[error.code] ?? 'unreadable', path: given };
+      }
+    },
+    open: (path) => openSharedFolder(resolve(root, path)),
+    create: () => createFolder(root),
+    write: (path, file, found) => writeInto(root, path, file, found),
+    setAside: (path, how) => setAside(root, path, how),
+  };
+}

@@ -1,0 +1,72 @@
+/** The folder of `--files` in `shell` and the sandbox. Nothing is written back, and the unknown images that its files name run as stand-ins. */
+import type { SharedFolder } from '../../../platform/shared-folder.ts';
+import { STAND_IN_LIST, standInListOf, unknownRepositoryOf } from '../../../sim/cluster/observe/images.ts';
+import { withoutByteOrderMark } from '../../../sim/lib/bytes.ts';
+import type { Gateway } from '../gateway.ts';
+import type { SessionMemory } from '../session-memory.ts';
+import { describeFolderNotice, FolderReader } from './folder-reader.ts';
+import { nameList } from './name-list.ts';
+import { injectCopy } from './real-files.ts';
+
+/** Each name is compared with the whole catalogue. */
+const MAX_IMAGES = 500;
+const MAX_NAMED = 3;
+/** In a manifest, in the values of a chart, in a kustomization, or in a command of a course's text. */
+const IMAGE =
+  /(?:(?:^[ \t-]*|[{,] ?)"?(?:image|repository|newName)"?: *|--image[= ])["']?([a-z\d][\w./:@-]{1,250})(?=["',}]|\s*$|\s+[#\\-])/gm;
+
+const STAND_INS = {
+  en: (names: string) => `these images are not simulated, so each runs as a stand-in that only answers HTTP: ${names}.`,
+  es: (names: string) =>
+    `estas imágenes no están simuladas, así que cada una corre como un sustituto que solo responde HTTP: ${names}.`,
+};
+
+export class FolderCopy {
+  readonly #gateway: Gateway;
+  readonly #memory: SessionMemory;
+  /** The names of images in the files so far, each with its repository if that is unknown. */
+  readonly #images = new Map<string, string | undefined>();
+  /** The repositories that have become stand-ins since the last `takeNotices`. */
+  readonly #newStandIns: string[] = [];
+  readonly #sentences: string[] = [];
+
+  constructor(gateway: Gateway, folder: SharedFolder, memory: SessionMemory) {
+    const { home, language } = memory;
+    const reader = new FolderReader(folder, (notice) => this.#sentences.push(describeFolderNotice(notice, language())));
+    this.#gateway = gateway;
+    this.#memory = memory;
+    home.onText = (text) => this.#findImages(text);
+    home.sync = () => {
+      home.copyChanged(reader.read());
+      // A rewind may have shortened the list.
+      this.#addStandIns([...this.#images.values()]);
+    };
+  }
+
+  /** @returns the lines to show; each comes only once */
+  takeNotices(): string {
+    const language = this.#memory.language();
+    const names = this.#newStandIns.splice(0).map((name) => name.replace(/^docker\.io\/(library\/)?/, ''));
+    const standIns = names.length > 0 ? [STAND_INS[language](nameList(names, language, MAX_NAMED))] : [];
+    return [...this.#sentences.splice(0), ...standIns].map((sentence) => `k8s-descompuesto: ${sentence}\n`).join('');
+  }
+
+  #findImages(text: string): void {
+    for (const [, image = ''] of withoutByteOrderMark(text).matchAll(IMAGE)) {
+      if (this.#images.has(image) || this.#images.size >= MAX_IMAGES) continue;
+      const repository = unknownRepositoryOf(this.#gateway.world.spec, image);
+      this.#images.set(image, repository);
+      this.#newStandIns.push(...this.#addStandIns([repository]));
+    }
+  }
+
+  /** @returns the repositories that were not stand-ins before */
+  #addStandIns(repositories: readonly (string | undefined)[]): string[] {
+    const listed = new Set(standInListOf(this.#gateway.world.kernel.state).split('\n'));
+    const added = [...new Set(repositories)].flatMap((name) => (name && !listed.has(name) ? name : []));
+    const content = `${added.join('\n')}\n`;
+    if (added.length > 0)
+      injectCopy(this.#gateway, { type: 'append-file', host: 'laptop', path: STAND_IN_LIST, content });
+    return added;
+  }
+}
