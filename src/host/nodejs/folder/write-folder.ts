@@ -1,5 +1,5 @@
 /** Writes a project's changes to the folder of `--files`. It replaces only files that were just read there, and deletes no file. */
-import { chmodSync, copyFileSync, lstatSync, mkdirSync, renameSync, rmdirSync, writeFileSync } from 'node:fs';
+import { chmodSync, copyFileSync, lstatSync, mkdirSync, renameSync, rmdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { type SaveProblem, saveProblem } from '../../../platform/save-problem.ts';
 import { type FolderRefusal, REMOVED_FOLDER, type SharedFile } from '../../../platform/shared-folder.ts';
@@ -46,7 +46,8 @@ export function setAside(root: string, path: string, how: 'move' | 'copy'): stri
     mkdirSync(dirname(to), { recursive: true, mode: 0o700 });
     // Under its new name, a secret no longer matches the learner's own patterns.
     const patterns = join(root, REMOVED_FOLDER, '.gitignore');
-    if (!statusOf(patterns)) writeFileSync(patterns, '*\n');
+    const problem = statusOf(patterns) ? undefined : saveFile(patterns, '*\n');
+    if (problem) return problem;
     if (how === 'copy') copyFileSync(from, to);
     else renameSync(from, to);
   } catch (error) {

@@ -1,7 +1,6 @@
 /** Records which of the user's files a world may reveal. The lists are files on the laptop, so they are saved and rewound with the world. */
 import { isHidden } from '../../../platform/shared-folder.ts';
 import type { Input, LoggedInput, World } from '../../../sim/cluster/world.ts';
-import type { Language } from '../command.ts';
 import type { Gateway } from '../gateway.ts';
 import { fileList } from './name-list.ts';
 
@@ -65,7 +64,7 @@ export function realFilesIn(world: World, alsoUsed: Iterable<string> = []): Real
 }
 
 /** @returns a line for each list that is not empty */
-export function describeRealFiles(files: RealFiles, language: Language): string {
+export function describeRealFiles(files: RealFiles, language: keyof typeof WORDS): string {
   return (['copied', 'used'] as const)
     .filter((list) => files[list].length > 0)
     .map((list) => `${WORDS[language][list](fileList(files[list], language))}\n`)
