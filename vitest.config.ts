@@ -1,10 +1,10 @@
 import { defineConfig } from 'vitest/config';
-import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { bundledSource } from './test/support/bundled-source.ts';
-import { SLOW_FILES, SLOWEST_FILES } from './test/support/slow-files.ts';
 
+/** `npm test` leaves them to `npm run test:slow`, because each takes more than about three seconds. */
+const slow = ['test/**/*.slow.test.{ts,tsx}'];
 /** Replaces modules of `src`, so it must load them one by one. */
-const alone = ['test/host/dev/fuzz/etcd-fuzzer.test.ts'];
+const alone = ['test/host/dev/fuzz/etcd-fuzzer.slow.test.ts'];
 /** Only the mode `systems` runs them, because they need Wine, two more browsers and other runtimes. */
 const systems = 'test/systems/*.test.ts';
 const common = {
@@ -24,9 +24,9 @@ const common = {
 
 /** They compare a list or a table with the code that it follows from. `npm run generate` lets them rewrite it. */
 const generators = [
-  'test/rules/generated.test.ts',
+  'test/rules/generated.slow.test.ts',
   'test/rules/imports.test.ts',
-  'test/lessons/content.test.ts',
+  'test/lessons/content.slow.test.ts',
   'test/lessons/reference.test.ts',
   'test/ui/ink/input/keymap.test.ts',
 ];
@@ -34,23 +34,10 @@ const generators = [
 /** By mode. Those of `old-node` depend most on Node's version. */
 const INCLUDED: Readonly<Record<string, string[]>> = {
   generate: generators,
-  slow: SLOW_FILES,
-  'old-node': ['test/host/library/*.test.ts', 'test/host/serve/{protocol,etcd}.test.ts'],
-  systems: [systems, 'test/host/library/{clients,webhooks}.test.ts'],
+  slow,
+  'old-node': ['test/host/library/*.test.ts', 'test/host/serve/{protocol,etcd}.slow.test.ts'],
+  systems: [systems, 'test/host/library/{clients,webhooks}.slow.test.ts'],
 };
-
-/** Without the times of an earlier run, Vitest starts with the largest files, but the slowest ones are small. */
-class SlowFirst extends BaseSequencer {
-  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    // A worker keeps its modules only within one project, so the files of a project stay together.
-    const first = [...alone, ...SLOWEST_FILES];
-    const rankOf = ({ moduleId }: TestSpecification) => {
-      const index = first.findIndex((path) => moduleId.endsWith(`/${path}`));
-      return index < 0 ? first.length : index;
-    };
-    return (await super.sort(files)).sort((a, b) => rankOf(a) - rankOf(b));
-  }
-}
 
 export default defineConfig(({ mode }) => {
   const isQuick = mode === 'quick';
@@ -61,7 +48,6 @@ export default defineConfig(({ mode }) => {
       // Many of the slow tests wait for a terminal, a browser or a real client.
       maxWorkers: isQuick || isSystems ? 2 : 3,
       globalSetup: ['test/support/environment.ts', ...(isSystems ? ['test/systems/setup.ts'] : [])],
-      sequence: { sequencer: SlowFirst },
       projects: [
         // Loading the simulation anew for each file would take minutes.
         {
@@ -76,7 +62,7 @@ export default defineConfig(({ mode }) => {
             isolate: false,
             setupFiles: ['test/support/descriptions.ts', 'test/support/child-timeouts.ts', 'test/support/coverage.ts'],
             include: INCLUDED[mode] ?? ['test/**/*.test.{ts,tsx}'],
-            exclude: isSystems ? [] : [systems, ...(isQuick ? SLOW_FILES : alone)],
+            exclude: isSystems ? [] : [systems, ...(isQuick ? slow : alone)],
           },
         },
         {

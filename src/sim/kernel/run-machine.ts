@@ -1,7 +1,7 @@
 /**
  * Runs XState statecharts. Machines are defined with XState but not run by its interpreter: `chartOf` compiles a flat machine into a
  * table of (state, event) → guarded transitions, and each event is a look-up in that table. That is about twenty times faster and keeps
- * no hidden state. `test/sim/kernel/run-machine.test.ts` checks for every machine that the table and XState's own pure
+ * no hidden state. `test/sim/kernel/run-machine.slow.test.ts` checks for every machine that the table and XState's own pure
  * `transition()` choose the same state and actions.
  *
  * Supported: flat states, `on` (also on the root, also `*`), `always`, `after` with named or numeric delays, `entry`, `exit`,

@@ -1,4 +1,4 @@
-/** What the cases of parity.test.ts share: the only node, volumes, and reads that must give the same answer in both clusters. */
+/** What the cases of parity.slow.test.ts share: the only node, volumes, and reads that must give the same answer in both clusters. */
 import { claim, create, get, patch, type Step, says } from '../admission/requests.ts';
 
 export interface ControlStep extends Step {

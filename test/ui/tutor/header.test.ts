@@ -35,7 +35,7 @@ test.each(Object.entries(screens))('all three media show every item of the heade
     const { role, text } = item;
     expect(inTerminal).toContain(('short' in item && item.short) || text);
     expect(onPage).toContain(text);
-    // The clock is said on request, which test/host/cli/screen-reader.test.ts checks.
+    // The clock is said on request, which test/host/cli/screen-reader.slow.test.ts checks.
     if (role !== 'clock') expect(spoken).toContain(text);
   }
 });
