@@ -4,13 +4,13 @@
  */
 import type { Files } from '../platform/files.ts';
 import { fileNameOf, joinPath } from '../platform/path.ts';
+import { plainText } from '../sim/lib/schema/plain-text.ts';
+import type { SchemaError } from '../sim/lib/schema/yaml-position.ts';
 import { type LessonLanguage, TRACKS, type WrittenLesson, type WrittenText } from './lesson.ts';
 import { loadProject, withEmptyHome } from './projects/load-project.ts';
 import { withIncludedText } from './schema/included-text.ts';
 import { readLessonText } from './schema/lesson-text.ts';
 import { type LessonData, readLessonYaml } from './schema/lesson-yaml.ts';
-import { plainText } from './schema/plain-text.ts';
-import type { SchemaError } from './schema/yaml-position.ts';
 import { releasedStepIds } from './step-after-edit.ts';
 import type { Start, TaskWorld } from './task/task.ts';
 
@@ -109,11 +109,6 @@ function joined(first: TaskWorld, own: TaskWorld): TaskWorld {
     files: { ...first.files, ...own.files },
     timeline: [...first.timeline, ...own.timeline],
   };
-}
-
-/** Formats a complaint: `src/x.yaml:12: goals.reachable: needs …`. */
-export function formatSchemaError({ file, line, field, message }: SchemaError): string {
-  return plainText(`${file}${line === 0 ? '' : `:${line}`}: ${field === '' ? '' : `${field}: `}${message}`);
 }
 
 /** WrittenLesson folders below a root, sorted; does not follow links. */

@@ -1,8 +1,8 @@
 /** Reloads a lesson when one of its files changes, for authors. */
 import type { Files } from '../platform/files.ts';
+import { formatSchemaError, type SchemaError } from '../sim/lib/schema/yaml-position.ts';
 import type { WrittenLesson } from './lesson.ts';
-import { formatSchemaError, loadLesson } from './load.ts';
-import type { SchemaError } from './schema/yaml-position.ts';
+import { loadLesson } from './load.ts';
 import type { Start } from './task/task.ts';
 
 /** Debounce, because editors write a file in several steps. */

@@ -2,12 +2,11 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { TRACKS } from '../../src/lessons/lesson.ts';
-import { formatSchemaError } from '../../src/lessons/load.ts';
 import { lessonSchema } from '../../src/lessons/schema/lesson-schema.ts';
 import { readLessonYaml } from '../../src/lessons/schema/lesson-yaml.ts';
-import type { SchemaError } from '../../src/lessons/schema/yaml-position.ts';
 import { commandsIn } from '../../src/lessons/texts/commands-in.ts';
 import { isSlowly } from '../../src/lessons/texts/slowly.ts';
+import { formatSchemaError, type SchemaError } from '../../src/sim/lib/schema/yaml-position.ts';
 import { complaints, lessons } from './all-lessons.ts';
 
 describe('the lessons', () => {

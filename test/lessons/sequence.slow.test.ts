@@ -9,10 +9,10 @@ import { loadLibrary } from '../../src/lessons/library.ts';
 import { realLessonOf } from '../../src/lessons/real/real-lesson.ts';
 import { createRun } from '../../src/lessons/run.ts';
 import { readLessonYaml } from '../../src/lessons/schema/lesson-yaml.ts';
-import type { SchemaError } from '../../src/lessons/schema/yaml-position.ts';
 import { prepare } from '../../src/lessons/start/prepare.ts';
 import * as proving from '../../src/lessons/verify/proving.ts';
 import { verifyLesson } from '../../src/lessons/verify/verify.ts';
+import type { SchemaError } from '../../src/sim/lib/schema/yaml-position.ts';
 import { taskOf, viewOf } from '../../src/ui/tutor/lessons/lesson-view.ts';
 
 vi.setConfig({ testTimeout: 120_000 });

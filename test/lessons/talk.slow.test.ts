@@ -8,12 +8,12 @@ import { LANGUAGES, plainStep, type Step, type WrittenLesson } from '../../src/l
 import { loadLibrary } from '../../src/lessons/library.ts';
 import { withIncludedText } from '../../src/lessons/schema/included-text.ts';
 import { readLessonText } from '../../src/lessons/schema/lesson-text.ts';
-import type { SchemaError } from '../../src/lessons/schema/yaml-position.ts';
 import { prepare } from '../../src/lessons/start/prepare.ts';
 import type { Goal } from '../../src/lessons/task/goal.ts';
 import { shortVersionOf, versionsFor, withShortVersions } from '../../src/lessons/texts/short-version.ts';
 import { accountsIn } from '../../src/shell/laptop/accounts/accounts.ts';
 import type { World } from '../../src/sim/cluster/world.ts';
+import type { SchemaError } from '../../src/sim/lib/schema/yaml-position.ts';
 import { beatsOf, linesOf } from '../../src/ui/tutor/present/beats.ts';
 import { slideOf } from '../../src/ui/tutor/present/slide.ts';
 import { clientLogOf } from '../../src/ui/tutor/scene/client-log.ts';

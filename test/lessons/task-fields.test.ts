@@ -6,10 +6,10 @@ import { openCatalogue } from '../../src/lessons/incidents/catalogue.ts';
 import { readEntries } from '../../src/lessons/incidents/catalogue-shapes.ts';
 import { draftOfCause } from '../../src/lessons/incidents/draft.ts';
 import { readLessonYaml } from '../../src/lessons/schema/lesson-yaml.ts';
-import { readYaml, type SchemaError } from '../../src/lessons/schema/yaml-position.ts';
 import { readExercise } from '../../src/lessons/skills/exercise-yaml.ts';
 import { withKubectl } from '../../src/lessons/task/values.ts';
 import { hashText } from '../../src/sim/kernel/hash.ts';
+import { readYaml, type SchemaError } from '../../src/sim/lib/schema/yaml-position.ts';
 import { lessons } from './all-lessons.ts';
 
 const catalogue = openCatalogue(nodeFiles);

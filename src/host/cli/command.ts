@@ -1,6 +1,7 @@
 /** Types that all commands share. */
-import { plainText } from '../../lessons/schema/plain-text.ts';
+
 import type { Platform } from '../../platform/platform.ts';
+import { plainText } from '../../sim/lib/schema/plain-text.ts';
 import type { Flag, Parsed } from './flags.ts';
 
 export const exitStatus = {

@@ -1,7 +1,7 @@
 /** Parses the flags of every command. */
 
-import { didYouMean } from '../../lessons/schema/did-you-mean.ts';
 import { type ArityOf, scanFlags } from '../../sim/lib/flags/scan.ts';
+import { didYouMean } from '../../sim/lib/schema/did-you-mean.ts';
 
 export interface Flag {
   readonly name: string;

@@ -1,14 +1,14 @@
 /** Entry point of the command line: parses the arguments, runs the command and sets the exit status. */
 
 import { isatty } from 'node:tty';
-import { didYouMean } from '../../lessons/schema/did-you-mean.ts';
-import { plainText } from '../../lessons/schema/plain-text.ts';
 import { InputError } from '../../platform/input-error.ts';
 import { loadLazyFilesOnOldNode } from '../../platform/lazy-files.ts';
 import { explainSaveProblem, saveProblem } from '../../platform/save-problem.ts';
 import { VERSION } from '../../platform/version.ts';
 import { describeWith } from '../../sim/k8s/api/encoding/description-source.ts';
 import { WHERE_TO_REPORT } from '../../sim/lib/project-address.ts';
+import { didYouMean } from '../../sim/lib/schema/did-you-mean.ts';
+import { plainText } from '../../sim/lib/schema/plain-text.ts';
 import { openExamples } from '../nodejs/examples.ts';
 import { removeOldCache } from '../nodejs/old-cache.ts';
 import { createNodePlatform } from '../nodejs/platform.ts';

@@ -1,5 +1,5 @@
 import type { Lesson } from '../../lessons/lesson.ts';
-import { didYouMean } from '../../lessons/schema/did-you-mean.ts';
+import { didYouMean } from '../../sim/lib/schema/did-you-mean.ts';
 
 export function noSuchLesson(id: string, lessons: readonly Pick<Lesson, 'id'>[]): string {
   const ids = lessons.map((known) => known.id);

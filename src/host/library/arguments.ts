@@ -1,6 +1,6 @@
 /** Checks arguments at run time, because callers may use JavaScript without types. */
 import { inspect } from 'node:util';
-import { didYouMean } from '../../lessons/schema/did-you-mean.ts';
+import { didYouMean } from '../../sim/lib/schema/did-you-mean.ts';
 import { parseDuration } from '../../sim/lib/time/time.ts';
 import type { Us } from '../../sim/lib/units.ts';
 

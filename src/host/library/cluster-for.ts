@@ -2,11 +2,11 @@
 
 import { statSync } from 'node:fs';
 import { relative } from 'node:path';
-import { didYouMean } from '../../lessons/schema/did-you-mean.ts';
 import { copyCluster } from '../../sim/cluster/copy/copy.lazy.ts';
 import type { CopyOptions } from '../../sim/cluster/copy/copy-cluster.ts';
 import { type DumpFolder, isDump } from '../../sim/cluster/copy/read-dump.ts';
 import { type ClusterSpec, NAMED_CLUSTERS, parseClusterSpec } from '../../sim/cluster/world.ts';
+import { didYouMean } from '../../sim/lib/schema/did-you-mean.ts';
 import { objectFilesAt } from '../nodejs/object-files.ts';
 import { readText } from '../nodejs/read-text.ts';
 import { isSystemError } from '../nodejs/system-error.ts';

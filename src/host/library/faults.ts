@@ -1,10 +1,10 @@
 /** Checks, injects and heals the faults of a test. */
 
 import { readFault } from '../../lessons/schema/fault-shapes.ts';
-import { type SchemaError, YamlPosition } from '../../lessons/schema/yaml-position.ts';
 import { isLasting } from '../../sim/cluster/faults/faults.ts';
 import { describeFault, type Fault, type World } from '../../sim/cluster/world.ts';
 import { isRecord } from '../../sim/lib/is-record.ts';
+import { type SchemaError, YamlPosition } from '../../sim/lib/schema/yaml-position.ts';
 import { shown } from './arguments.ts';
 
 /** @returns the fault, or a sentence that says what is wrong with it */

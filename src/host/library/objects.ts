@@ -1,6 +1,5 @@
 /** Reads objects from etcd for `get` and `list`, as `kubectl get -o json` prints them. */
 
-import { didYouMean } from '../../lessons/schema/did-you-mean.ts';
 import { clusterStore, type EtcdEntry, entriesBelow, entryAt } from '../../sim/cluster/observe/etcd.ts';
 import { isTrue, objectsOf } from '../../sim/cluster/observe/objects.ts';
 import type { World } from '../../sim/cluster/world.ts';
@@ -10,6 +9,7 @@ import type { CustomResourceDefinition } from '../../sim/k8s/api/kinds/cluster/c
 import { allKinds, findKind } from '../../sim/k8s/api/kinds.ts';
 import { matchesSelector, parseSelector } from '../../sim/k8s/api/selector.ts';
 import { isRecord } from '../../sim/lib/is-record.ts';
+import { didYouMean } from '../../sim/lib/schema/did-you-mean.ts';
 import type { KubernetesObject } from './api.ts';
 import { checkNamespace, shown } from './arguments.ts';
 

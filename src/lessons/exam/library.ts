@@ -1,10 +1,10 @@
 /** Collects the tasks of the practice exam. */
 
 import type { Files } from '../../platform/files.ts';
+import type { SchemaError } from '../../sim/lib/schema/yaml-position.ts';
 import { openCatalogue } from '../incidents/catalogue.ts';
 import type { LessonHead } from '../lesson.ts';
 import type { OpenedLessons } from '../open-lessons.ts';
-import type { SchemaError } from '../schema/yaml-position.ts';
 import { type TaskFolder, taskFiles } from '../task/task-file.ts';
 import { repairTemplates } from './repairs.ts';
 import { readExamTask, type TaskTemplate, templateOfLesson } from './task.ts';

@@ -1,8 +1,8 @@
 /** A task of the practice exam: a file of `lessons-content/exam` with its drawn values, or the task of a pack's lesson. */
 
+import { fields, list, number, text } from '../../sim/lib/schema/shape.ts';
+import type { SchemaError } from '../../sim/lib/schema/yaml-position.ts';
 import type { LessonLanguage, WrittenLesson } from '../lesson.ts';
-import { fields, list, number, text } from '../schema/shape.ts';
-import type { SchemaError } from '../schema/yaml-position.ts';
 import type { Rulings } from '../short-cuts/rules.ts';
 import type { Predicate } from '../task/goal.ts';
 import { withClusterSeed } from '../task/task.ts';

@@ -4,7 +4,7 @@ import { findKind } from '../../sim/k8s/api/kinds.ts';
 import { matchesSelector, parseSelector, selectorOf } from '../../sim/k8s/api/selector.ts';
 import type { KubeObject } from '../../sim/k8s/api/types.ts';
 import { integer, record } from '../../sim/lib/fields.ts';
-import { similarTo } from '../schema/did-you-mean.ts';
+import { similarTo } from '../../sim/lib/schema/did-you-mean.ts';
 import type { PredicateOf } from '../task/goal.ts';
 import { type ClusterView, podsIn } from './cluster-view.ts';
 import { joined, type Lack, lack, nothing, type Sentence } from './findings.ts';

@@ -11,9 +11,9 @@ import {
   type Shape,
   seconds,
   text,
-} from '../schema/shape.ts';
+} from '../../sim/lib/schema/shape.ts';
+import type { YamlPosition } from '../../sim/lib/schema/yaml-position.ts';
 import { causeRulingsShape } from '../schema/short-cut-shapes.ts';
-import type { YamlPosition } from '../schema/yaml-position.ts';
 import { choicesShape, drawField, settleField, solutionsField, studyField } from '../task/fields.ts';
 import { causeMarksField } from '../task/mark.ts';
 import type { Catalogue, System, SystemSource } from './incident.ts';

@@ -2,8 +2,13 @@
 import type { Files } from '../../platform/files.ts';
 import { InputError } from '../../platform/input-error.ts';
 import { joinPath } from '../../platform/path.ts';
-import { formatSchemaError, readText } from '../load.ts';
-import { readYaml, type SchemaError, type YamlPosition } from '../schema/yaml-position.ts';
+import {
+  formatSchemaError,
+  readYaml,
+  type SchemaError,
+  type YamlPosition,
+} from '../../sim/lib/schema/yaml-position.ts';
+import { readText } from '../load.ts';
 import { readBuildOutput } from '../start/build-output.ts';
 import { readEntries, readSystem, sourceOfSystem } from './catalogue-shapes.ts';
 import { lackedRoles } from './draft.ts';

@@ -1,6 +1,6 @@
 /** Data types of incidents: the catalogue, a draft that is drawn from it, and the proved incident. All of them are plain data. */
 
-import type { YamlPlace } from '../schema/yaml-position.ts';
+import type { YamlPlace } from '../../sim/lib/schema/yaml-position.ts';
 import type { CauseRulings } from '../short-cuts/rules.ts';
 import type { Mark } from '../task/mark.ts';
 import type { Change } from '../task/task.ts';

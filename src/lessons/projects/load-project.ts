@@ -1,8 +1,8 @@
 /** Reads the files of a project's stages from the lesson's folder: `<step>/starter/` and `<step>/solution/`. */
 import type { Files } from '../../platform/files.ts';
 import { joinPath } from '../../platform/path.ts';
+import type { SchemaError } from '../../sim/lib/schema/yaml-position.ts';
 import type { ProjectData } from '../schema/lesson-yaml.ts';
-import type { SchemaError } from '../schema/yaml-position.ts';
 import type { TaskWorld } from '../task/task.ts';
 import type { Program, Project, ProjectFiles, Source } from './project.ts';
 

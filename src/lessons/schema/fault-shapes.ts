@@ -2,8 +2,6 @@
 import { type FaultDefinition, type FaultField, host } from '../../sim/cluster/faults/define.ts';
 import { definitionOf } from '../../sim/cluster/faults/faults.ts';
 import { FAULTS, type Fault } from '../../sim/cluster/world.ts';
-import type { TimelineEntry } from '../task/task.ts';
-import { CLOCK } from '../texts/story-clock.ts';
 import {
   choice,
   fields,
@@ -19,8 +17,10 @@ import {
   seconds,
   text,
   variants,
-} from './shape.ts';
-import type { YamlPosition } from './yaml-position.ts';
+} from '../../sim/lib/schema/shape.ts';
+import type { YamlPosition } from '../../sim/lib/schema/yaml-position.ts';
+import type { TimelineEntry } from '../task/task.ts';
+import { CLOCK } from '../texts/story-clock.ts';
 
 const at = seconds('The time after the manifests have settled: 5s, 2m', 0);
 /** A time of day in the lesson's story. */

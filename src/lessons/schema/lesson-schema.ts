@@ -1,12 +1,23 @@
 /** Schema of `lesson.yaml`. Editors use it as JSON Schema: `lessons-content/lesson.schema.json`. */
 
+import {
+  choice,
+  fields,
+  flag,
+  type JsonSchema,
+  list,
+  mapped,
+  named,
+  number,
+  optional,
+  text,
+} from '../../sim/lib/schema/shape.ts';
 import { MODES, TRACKS } from '../lesson.ts';
 import { breaksField, fixShape, settleField, solutionsField } from '../task/fields.ts';
 import { marksField } from '../task/mark.ts';
 import { clock } from './fault-shapes.ts';
 import { awaited, conditions, forbidden, goal, hint, weakFix } from './predicate-shapes.ts';
 import { projectShape, stageShape } from './project-shapes.ts';
-import { choice, fields, flag, type JsonSchema, list, mapped, named, number, optional, text } from './shape.ts';
 import { rulingsShape } from './short-cut-shapes.ts';
 
 const vocabulary = (description: string) =>

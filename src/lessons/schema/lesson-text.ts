@@ -13,10 +13,10 @@
  *     ## before <step id>     what a presenter shows until the result of the step is there
  */
 
+import type { SchemaError } from '../../sim/lib/schema/yaml-position.ts';
 import type { WrittenText } from '../lesson.ts';
 import type { LessonData } from './lesson-yaml.ts';
 import { MAX_NESTING, tooDeepLine } from './markdown-tokens.ts';
-import type { SchemaError } from './yaml-position.ts';
 
 const MAX_BYTES = 256 * 1024;
 const SUBJECT_CONCEPTS = 3;

@@ -1,14 +1,14 @@
 /** Parses `lesson.yaml`, or returns complaints that say what is wrong, where, and how to fix it. */
 
+import { didYouMean } from '../../sim/lib/schema/did-you-mean.ts';
+import { readYaml, type SchemaError, type YamlPosition } from '../../sim/lib/schema/yaml-position.ts';
 import type { Question, WrittenLesson } from '../lesson.ts';
 import type { Project } from '../projects/project.ts';
 import type { Goal, WeakCondition } from '../task/goal.ts';
 import type { Mark } from '../task/mark.ts';
 import { hasGoals } from '../tasks.ts';
-import { didYouMean } from './did-you-mean.ts';
 import { lessonShape } from './lesson-schema.ts';
 import type { StageData } from './project-shapes.ts';
-import { readYaml, type SchemaError, type YamlPosition } from './yaml-position.ts';
 
 /** A lesson without its texts and the contents of referenced files. */
 export type LessonData = Omit<WrittenLesson, 'texts' | 'folder' | 'world' | 'project'> & {

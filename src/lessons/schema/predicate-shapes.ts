@@ -1,5 +1,18 @@
 /** Schemas for predicates: goals, conditional hints, forbidden shortcuts. */
 
+import {
+  fields,
+  flag,
+  list,
+  mapped,
+  number,
+  optional,
+  type ReadAll,
+  type Shape,
+  seconds,
+  text,
+} from '../../sim/lib/schema/shape.ts';
+import type { YamlPosition } from '../../sim/lib/schema/yaml-position.ts';
 import { OPERATORS } from '../goals/object-pattern.ts';
 import {
   type Forbidden,
@@ -12,8 +25,6 @@ import {
   type WeakCondition,
   type WeakFix,
 } from '../task/goal.ts';
-import { fields, flag, list, mapped, number, optional, type ReadAll, type Shape, seconds, text } from './shape.ts';
-import type { YamlPosition } from './yaml-position.ts';
 
 const access = {
   as: text('The user: system:serviceaccount:shop:robot'),

@@ -1,11 +1,23 @@
 /** The fields of `lesson.yaml` that make a lesson a project. */
+
+import {
+  choice,
+  fields,
+  flag,
+  list,
+  mapped,
+  number,
+  optional,
+  type Shape,
+  seconds,
+  text,
+} from '../../sim/lib/schema/shape.ts';
 import { partsOfUrl } from '../goals/fetch-url.ts';
 import type { Program, ProgramAction, Stage, TrialClient, TrialPart } from '../projects/project.ts';
 import { drawField } from '../task/fields.ts';
 import type { LocalizedText } from '../texts/localized-text.ts';
 import { faultShape } from './fault-shapes.ts';
 import { expected, hint } from './predicate-shapes.ts';
-import { choice, fields, flag, list, mapped, number, optional, type Shape, seconds, text } from './shape.ts';
 
 const ACTIONS = ['kill', 'stop', 'start', 'pause', 'resume'] as const;
 const MIN_INTERVAL_SECONDS = 0.05;

@@ -1,6 +1,7 @@
 /** The shape of `shortCuts`, in lessons, their steps, exam tasks, exercises and the causes of incidents. */
+
+import { choice, fields, optional, type Shape } from '../../sim/lib/schema/shape.ts';
 import { type CauseRulings, RULINGS, type Ruling, type Rulings } from '../short-cuts/rules.ts';
-import { choice, fields, optional, type Shape } from './shape.ts';
 
 /** @param allowed  an exam shows no remarks */
 export function rulingsShape(allowed: readonly Ruling[] = RULINGS): Shape<Rulings | undefined> {

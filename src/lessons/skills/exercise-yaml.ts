@@ -1,8 +1,8 @@
 /** Reads the file of an exercise: a task with hints, or a prediction. `lessons-content/exercises/README.md` is for authors. */
 
 import type { Files } from '../../platform/files.ts';
-import { fields, list, named, number, optional, text } from '../schema/shape.ts';
-import type { SchemaError, YamlPosition } from '../schema/yaml-position.ts';
+import { fields, list, named, number, optional, text } from '../../sim/lib/schema/shape.ts';
+import type { SchemaError, YamlPosition } from '../../sim/lib/schema/yaml-position.ts';
 import { rulingForAll } from '../short-cuts/rules.ts';
 import { onlyOne, studyField } from '../task/fields.ts';
 import {

@@ -1,9 +1,9 @@
 /** Loads the skills that the build has put together. */
 import type { Files } from '../../platform/files.ts';
 import { joinPath } from '../../platform/path.ts';
+import { didYouMean } from '../../sim/lib/schema/did-you-mean.ts';
+import type { SchemaError } from '../../sim/lib/schema/yaml-position.ts';
 import type { WrittenLesson } from '../lesson.ts';
-import { didYouMean } from '../schema/did-you-mean.ts';
-import type { SchemaError } from '../schema/yaml-position.ts';
 import { readBuildOutput } from '../start/build-output.ts';
 import type { Skill } from './skill.ts';
 

@@ -1,12 +1,12 @@
 /** Reads `skills.yaml`, and gives each skill the lessons, competences and exercises that name it. */
 import type { Files } from '../../platform/files.ts';
 import { joinPath } from '../../platform/path.ts';
+import { choice, fields, list, named, text } from '../../sim/lib/schema/shape.ts';
+import { readYaml, type SchemaError } from '../../sim/lib/schema/yaml-position.ts';
 import { loadTasks } from '../exam/library.ts';
 import { loadCatalogue } from '../incidents/catalogue.ts';
 import type { Cause } from '../incidents/incident.ts';
 import type { WrittenLesson } from '../lesson.ts';
-import { choice, fields, list, named, text } from '../schema/shape.ts';
-import { readYaml, type SchemaError } from '../schema/yaml-position.ts';
 import { languages } from '../task/task-file.ts';
 import { exerciseFiles, readExercise } from './exercise-yaml.ts';
 import { unknownIn, unknownSkills } from './load-skills.ts';

@@ -7,7 +7,7 @@ import { createGateway, type Gateway } from '../../shell/laptop/gateway.ts';
 import { createShell } from '../../shell/laptop/shell.lazy.ts';
 import type { Shell, ShellOptions } from '../../shell/laptop/shell.ts';
 import { parseClusterSpec, type World } from '../../sim/cluster/world.ts';
-import { plainText } from '../schema/plain-text.ts';
+import { plainText } from '../../sim/lib/schema/plain-text.ts';
 import type { Start } from '../task/task.ts';
 import { sleepUntil } from '../texts/story-clock.ts';
 

@@ -1,7 +1,18 @@
 /** The fields that the files of lessons, exercises, exam tasks and causes share, with the names that earlier releases gave them. */
+
+import {
+  aliased,
+  type Field,
+  list,
+  mapped,
+  named,
+  type Shape,
+  seconds,
+  text,
+  textOr,
+} from '../../sim/lib/schema/shape.ts';
+import type { YamlPosition } from '../../sim/lib/schema/yaml-position.ts';
 import { timelineEntry } from '../schema/fault-shapes.ts';
-import { aliased, type Field, list, mapped, named, type Shape, seconds, text, textOr } from '../schema/shape.ts';
-import type { YamlPosition } from '../schema/yaml-position.ts';
 import type { Fix, TimelineEntry } from './task.ts';
 
 const RANGE = /^(\d{1,5})\.\.(\d{1,5})$/;

@@ -1,7 +1,7 @@
 /** Marks: where the scene shows a cause, and in which words. */
-import { didYouMean } from '../schema/did-you-mean.ts';
-import { fields, list, mapped, optional, type Shape, text } from '../schema/shape.ts';
-import type { YamlPosition } from '../schema/yaml-position.ts';
+import { didYouMean } from '../../sim/lib/schema/did-you-mean.ts';
+import { fields, list, mapped, optional, type Shape, text } from '../../sim/lib/schema/shape.ts';
+import type { YamlPosition } from '../../sim/lib/schema/yaml-position.ts';
 import type { LocalizedText } from '../texts/localized-text.ts';
 import { withValues } from './values.ts';
 

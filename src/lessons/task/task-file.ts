@@ -2,11 +2,11 @@
 import type { Files } from '../../platform/files.ts';
 import { joinPath } from '../../platform/path.ts';
 import { randomStream } from '../../sim/kernel/random.ts';
+import { fields, list, mapped, named, optional, type ReadAll, text } from '../../sim/lib/schema/shape.ts';
+import { readYaml, type SchemaError, type YamlPosition } from '../../sim/lib/schema/yaml-position.ts';
 import type { LessonLanguage } from '../lesson.ts';
 import { goal } from '../schema/predicate-shapes.ts';
-import { fields, list, mapped, named, optional, type ReadAll, text } from '../schema/shape.ts';
 import { rulingsShape } from '../schema/short-cut-shapes.ts';
-import { readYaml, type SchemaError, type YamlPosition } from '../schema/yaml-position.ts';
 import { overridden, type Rulings } from '../short-cuts/rules.ts';
 import { readBuildOutput } from '../start/build-output.ts';
 import { commandsOf, drawField, fixShape, settleField, solutionsField, studyField } from './fields.ts';

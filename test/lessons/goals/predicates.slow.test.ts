@@ -3,10 +3,10 @@ import { check } from '../../../src/lessons/goals/goals.ts';
 import { english } from '../../../src/lessons/goals/words/en.ts';
 import { spanish } from '../../../src/lessons/goals/words/es.ts';
 import { goal } from '../../../src/lessons/schema/predicate-shapes.ts';
-import { readYaml, type SchemaError } from '../../../src/lessons/schema/yaml-position.ts';
 import { enter } from '../../../src/lessons/start/prepare.ts';
 import { bootedWorld } from '../../../src/shell/boot/booted-world.ts';
 import { NAMED_CLUSTERS, type World } from '../../../src/sim/cluster/world.ts';
+import { readYaml, type SchemaError } from '../../../src/sim/lib/schema/yaml-position.ts';
 
 const setup = `set -e
 cat > web.yaml <<END

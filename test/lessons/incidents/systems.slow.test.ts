@@ -8,9 +8,8 @@ import { nodeFiles } from '../../../src/host/nodejs/files.ts';
 import { openCatalogue } from '../../../src/lessons/incidents/catalogue.ts';
 import { drawIncident } from '../../../src/lessons/incidents/prove.ts';
 import { proveSystem } from '../../../src/lessons/incidents/system-proof/prove-system.ts';
-import { formatSchemaError } from '../../../src/lessons/load.ts';
-import type { SchemaError } from '../../../src/lessons/schema/yaml-position.ts';
 import { SKILLS_ASSET } from '../../../src/lessons/skills/load-skills.ts';
+import { formatSchemaError, type SchemaError } from '../../../src/sim/lib/schema/yaml-position.ts';
 import { lessons } from '../all-lessons.ts';
 
 function packWith(before = '', after = '', file = 'systems'): string {

@@ -4,9 +4,9 @@ import { nodeFiles } from '../../../src/host/nodejs/files.ts';
 import { openCatalogue } from '../../../src/lessons/incidents/catalogue.ts';
 import { draftOfCause, lackedRoles } from '../../../src/lessons/incidents/draft.ts';
 import { readLessonYaml } from '../../../src/lessons/schema/lesson-yaml.ts';
-import type { SchemaError } from '../../../src/lessons/schema/yaml-position.ts';
 import { MOST_MARK_CHARACTERS } from '../../../src/lessons/task/mark.ts';
 import { tasksOf } from '../../../src/lessons/tasks.ts';
+import type { SchemaError } from '../../../src/sim/lib/schema/yaml-position.ts';
 import { lessons } from '../all-lessons.ts';
 
 const catalogue = openCatalogue(nodeFiles);

@@ -3,12 +3,11 @@ import { expect, test } from 'vitest';
 import { nodeFiles } from '../../../src/host/nodejs/files.ts';
 import { openCatalogue } from '../../../src/lessons/incidents/catalogue.ts';
 import { LANGUAGES } from '../../../src/lessons/lesson.ts';
-import { formatSchemaError } from '../../../src/lessons/load.ts';
-import type { SchemaError } from '../../../src/lessons/schema/yaml-position.ts';
 import { type Exercise, exerciseFiles, readExercise } from '../../../src/lessons/skills/exercise-yaml.ts';
 import { readSkills } from '../../../src/lessons/skills/read-skills.ts';
 import type { ExerciseHead, Skill } from '../../../src/lessons/skills/skill.ts';
 import type { TaskFile } from '../../../src/lessons/task/task-file.ts';
+import { formatSchemaError, type SchemaError } from '../../../src/sim/lib/schema/yaml-position.ts';
 import { lessons } from '../all-lessons.ts';
 import { toolsIn } from '../vocabulary.ts';
 

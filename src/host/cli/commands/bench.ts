@@ -1,8 +1,8 @@
 /** `bench`: runs the benchmarks and compares each result with its goal, if it has one. */
 import { cpus } from 'node:os';
 import { resolve } from 'node:path';
-import { didYouMean } from '../../../lessons/schema/did-you-mean.ts';
 import { InputError } from '../../../platform/input-error.ts';
+import { didYouMean } from '../../../sim/lib/schema/did-you-mean.ts';
 import type { BenchResult } from '../../dev/bench/benchmark.ts';
 import { benchmarks, benchmarksFor } from '../../dev/bench/benchmarks.ts';
 import { isBuilt } from '../../dev/bench/processes.ts';

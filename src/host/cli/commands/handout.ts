@@ -3,8 +3,8 @@
 import type { WrittenLesson } from '../../../lessons/lesson.ts';
 import { openLessons } from '../../../lessons/open-lessons.ts';
 import { optionOrder } from '../../../lessons/option-order.ts';
-import { escaped } from '../../../lessons/schema/plain-text.ts';
 import { solutionAt } from '../../../lessons/tasks.ts';
+import { escaped } from '../../../sim/lib/schema/plain-text.ts';
 import { decideLanguage, type Language, textFor } from '../../../ui/tutor/text/language.ts';
 import { isWebAddress } from '../../../ui/web/link.ts';
 import { complain, exitStatus, withPlainOutput } from '../command.ts';

@@ -1,6 +1,6 @@
 /** `lessons`: lists all lessons and which are done. */
 import { loadLibrary } from '../../../lessons/library.ts';
-import { formatSchemaError } from '../../../lessons/load.ts';
+import { formatSchemaError } from '../../../sim/lib/schema/yaml-position.ts';
 import { countStages } from '../../../ui/tutor/project/route.ts';
 import { passedIn } from '../../../ui/tutor/saving/progress-file.ts';
 import { decideLanguage, textFor } from '../../../ui/tutor/text/language.ts';

@@ -1,6 +1,5 @@
 /** `machines`: lists the simulation's statecharts, or prints one as text, as a Mermaid diagram or as XState's JSON. */
 
-import { didYouMean } from '../../../lessons/schema/did-you-mean.ts';
 import {
   edgesOf,
   findStatechart,
@@ -9,6 +8,7 @@ import {
   type StateJson,
   statecharts,
 } from '../../../sim/cluster/observe/statecharts.ts';
+import { didYouMean } from '../../../sim/lib/schema/did-you-mean.ts';
 import { type CommandRun, complain, exitStatus } from '../command.ts';
 
 export const runMachines: CommandRun = async ({ operands: [name], switches }, context) => {

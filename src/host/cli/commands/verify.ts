@@ -9,8 +9,6 @@ import type { Catalogue } from '../../../lessons/incidents/incident.ts';
 import type { IncidentFacts, SystemTrial } from '../../../lessons/incidents/verify.ts';
 import type { WrittenLesson } from '../../../lessons/lesson.ts';
 import { loadLibrary } from '../../../lessons/library.ts';
-import { formatSchemaError } from '../../../lessons/load.ts';
-import type { SchemaError } from '../../../lessons/schema/yaml-position.ts';
 import { PROVED_SEEDS } from '../../../lessons/seeds.ts';
 import { exerciseFiles, readExercise } from '../../../lessons/skills/exercise-yaml.ts';
 import { loadSkills, unknownSkills } from '../../../lessons/skills/load-skills.ts';
@@ -20,6 +18,7 @@ import { type Seeds, seedList } from '../../../lessons/verify/proving.ts';
 import { type LessonProof, proofOf, trialsOf } from '../../../lessons/verify/verify.ts';
 import type { Files } from '../../../platform/files.ts';
 import { parseClusterSpec } from '../../../sim/cluster/world.ts';
+import { formatSchemaError, type SchemaError } from '../../../sim/lib/schema/yaml-position.ts';
 import { type CommandContext, complain, exitStatus, withPlainOutput } from '../command.ts';
 import type { Parsed } from '../flags.ts';
 import {

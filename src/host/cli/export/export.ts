@@ -1,7 +1,7 @@
 /** `learn --export`: played lessons as one HTML or Markdown file to read offline or to print. */
 
 import type { WrittenLesson } from '../../../lessons/lesson.ts';
-import { escaped, plainText } from '../../../lessons/schema/plain-text.ts';
+import { escaped, plainText } from '../../../sim/lib/schema/plain-text.ts';
 import type { Language } from '../../../ui/tutor/text/language.ts';
 import { html, htmlPage, inline } from './html.ts';
 import { fenced, safeLine, safeMarkdown } from './markdown.ts';

@@ -2,7 +2,7 @@
 import { getDefaults, type MarkedOptions, Parser, Renderer, type Tokens } from 'marked';
 import type { Lesson } from '../../../lessons/lesson.ts';
 import { blockTokensOf, inlineTokensOf } from '../../../lessons/schema/markdown-tokens.ts';
-import { escaped, plainText } from '../../../lessons/schema/plain-text.ts';
+import { escaped, plainText } from '../../../sim/lib/schema/plain-text.ts';
 import type { Language } from '../../../ui/tutor/text/language.ts';
 
 const style = `:root{color-scheme:light dark}body{font:17px/1.5 system-ui,sans-serif;max-width:48rem;margin:auto;padding:1rem}

@@ -4,7 +4,7 @@
  */
 import type { MarkedToken, Token, Tokens } from 'marked';
 import { blockTokensOf, inlineTokensOf } from '../../../lessons/schema/markdown-tokens.ts';
-import { plainText } from '../../../lessons/schema/plain-text.ts';
+import { plainText } from '../../../sim/lib/schema/plain-text.ts';
 import { isWebLink } from './html.ts';
 
 export function safeMarkdown(source: string): string {

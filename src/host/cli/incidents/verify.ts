@@ -5,11 +5,11 @@ import type { Catalogue } from '../../../lessons/incidents/incident.ts';
 import { incidentId, MAX_LEVEL } from '../../../lessons/incidents/plan.ts';
 import type { IncidentFacts, IncidentTrial, SystemTrial } from '../../../lessons/incidents/verify.ts';
 import type { Lesson } from '../../../lessons/lesson.ts';
-import { didYouMean } from '../../../lessons/schema/did-you-mean.ts';
-import type { SchemaError, YamlPosition } from '../../../lessons/schema/yaml-position.ts';
 import { loadSkills } from '../../../lessons/skills/load-skills.ts';
 import { placeOfStudy } from '../../../lessons/task/fields.ts';
 import type { Files } from '../../../platform/files.ts';
+import { didYouMean } from '../../../sim/lib/schema/did-you-mean.ts';
+import type { SchemaError, YamlPosition } from '../../../sim/lib/schema/yaml-position.ts';
 import type { Parsed } from '../flags.ts';
 import { levelAndArea } from './plan.ts';
 

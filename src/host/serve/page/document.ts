@@ -1,5 +1,5 @@
 /** The HTML document around a frame, with what search engines and link previews read. */
-import { escaped } from '../../../lessons/schema/plain-text.ts';
+import { escaped } from '../../../sim/lib/schema/plain-text.ts';
 import { pageText } from '../../../ui/tutor/text/page.ts';
 import type { Frame, RenderPage } from '../../../ui/web/frame/frame.ts';
 import { addressOf } from '../../../ui/web/link.ts';

@@ -1,7 +1,7 @@
 /** Says where an object differs from what a goal wants, without ever showing the goal's pattern. */
 import { record, text } from '../../../sim/lib/fields.ts';
 import { isRecord } from '../../../sim/lib/is-record.ts';
-import { similarTo } from '../../schema/did-you-mean.ts';
+import { similarTo } from '../../../sim/lib/schema/did-you-mean.ts';
 import { excerpt, nothing, plainText, type Sentence } from '../findings.ts';
 import type { Mismatch } from '../object-pattern.ts';
 import { isScalar, type Place } from '../spellings.ts';

@@ -1,8 +1,9 @@
 /** Ends the tutor after an error, with what is needed to report it. */
-import { plainText } from '../../../lessons/schema/plain-text.ts';
+
 import { InputError } from '../../../platform/input-error.ts';
 import type { Program } from '../../../platform/platform.ts';
 import { WHERE_TO_REPORT } from '../../../sim/lib/project-address.ts';
+import { plainText } from '../../../sim/lib/schema/plain-text.ts';
 
 /** Exit status after a bug of the tutor itself. */
 export const bugStatus = 70;

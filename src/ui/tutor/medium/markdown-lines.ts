@@ -1,8 +1,8 @@
 /** Renders Markdown as lines of text, for the terminal and for screen readers. */
 import type { Token, Tokens } from 'marked';
 import { blockTokensOf } from '../../../lessons/schema/markdown-tokens.ts';
-import { plainText } from '../../../lessons/schema/plain-text.ts';
 import { spokenStrip } from '../../../lessons/texts/strip-block.ts';
+import { plainText } from '../../../sim/lib/schema/plain-text.ts';
 import { cells, neutralise, splitAt, toWidth, wrap } from '../line.ts';
 
 type MarkdownStyle = 'accent' | 'bold' | 'border' | 'code' | 'dim' | 'heading' | 'italic';

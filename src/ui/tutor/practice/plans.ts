@@ -1,11 +1,11 @@
 /** The exercises of the day, of one skill or of the hardening path, as a series. */
 
-import { similarTo } from '../../../lessons/schema/did-you-mean.ts';
 import type { Attempt } from '../../../lessons/skills/attempt.ts';
 import { daysUntilPractice, type PlannedExercise, planHardening, planSkill } from '../../../lessons/skills/day.ts';
 import { type Learner, learnerOf } from '../../../lessons/skills/learner.ts';
 import { dayOf } from '../../../lessons/skills/memory.ts';
 import { type PractisedSkill, practisedToday, SUCCESSES, type Success } from '../../../lessons/skills/successes.ts';
+import { similarTo } from '../../../sim/lib/schema/did-you-mean.ts';
 import type { PracticeOptions } from '../lessons/lesson-provider.ts';
 import { routeOf } from '../lessons/route-progress.ts';
 import type { Progress } from '../saving/progress-file.ts';

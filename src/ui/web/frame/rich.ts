@@ -1,8 +1,8 @@
 /** Markdown as a tree of a few harmless elements. Lessons may come from untrusted authors, so HTML in them stays text. */
 import type { MarkedToken, Token, Tokens } from 'marked';
 import { blockTokensOf, inlineTokensOf } from '../../../lessons/schema/markdown-tokens.ts';
-import { plainText } from '../../../lessons/schema/plain-text.ts';
 import { partsOfStrip, spokenStrip } from '../../../lessons/texts/strip-block.ts';
+import { plainText } from '../../../sim/lib/schema/plain-text.ts';
 import { decoded } from '../../tutor/medium/markdown-lines.ts';
 import { splitYamlLine } from '../../tutor/text-editor/yaml-lines.ts';
 import { fileFor, meaningOf, type Use } from './code.ts';

@@ -1,6 +1,6 @@
 /** The screen of a lesson, the sandbox and an exam's task: the text, and what to do now. */
 
-import { plainText } from '../../../lessons/schema/plain-text.ts';
+import { plainText } from '../../../sim/lib/schema/plain-text.ts';
 import { goalSigns, markdownOf, splitQuestion, termsToExplain } from '../../tutor/lessons/step-markdown.ts';
 import {
   isCommandInPrompt,

@@ -1,8 +1,8 @@
 /** Finds what the link names when the page starts: a lesson, a talk or a saved moment. */
 import type { OpenedLessons } from '../../../lessons/open-lessons.ts';
-import { similarTo } from '../../../lessons/schema/did-you-mean.ts';
 import { versionsFor } from '../../../lessons/texts/short-version.ts';
 import { tryToOpen } from '../../../shell/laptop/sessions/try-session.ts';
+import { similarTo } from '../../../sim/lib/schema/did-you-mean.ts';
 import { progressPath } from '../../tutor/saving/progress-file.ts';
 import { isLastMoment, lastMoment, sandboxDirectory, savedMoments } from '../../tutor/saving/sandbox-files.ts';
 import { keepLastAside } from '../../tutor/saving/unopened-session.ts';

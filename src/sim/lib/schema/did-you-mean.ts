@@ -1,5 +1,5 @@
 /** Suggests a similar word for a misspelled one. */
-import { editDistance } from '../../sim/lib/edit-distance.ts';
+import { editDistance } from '../edit-distance.ts';
 
 /** @returns `, did you mean X?` if a candidate is similar, else '' */
 export function didYouMean(word: string, candidates: readonly string[]): string {

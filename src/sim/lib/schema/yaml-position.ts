@@ -1,10 +1,11 @@
 /** A value in a YAML document with its position, for complaints with file, line and field. */
 
 import { FAILSAFE_SCHEMA } from 'js-yaml';
-import { isRecord } from '../../sim/lib/is-record.ts';
-import { quoteRegex } from '../../sim/lib/regex/quote.ts';
-import { steadyRegex } from '../../sim/lib/regex/steady-regex.ts';
-import { readSettings, type Settings } from '../../sim/lib/yaml/settings.ts';
+import { isRecord } from '../is-record.ts';
+import { quoteRegex } from '../regex/quote.ts';
+import { steadyRegex } from '../regex/steady-regex.ts';
+import { readSettings, type Settings } from '../yaml/settings.ts';
+import { plainText } from './plain-text.ts';
 
 export interface SchemaError {
   readonly file: string;
@@ -100,6 +101,11 @@ export function readYaml(file: string, text: string, complaints: SchemaError[]):
     typed ??= readSettings(lines.join('\n'), FAILSAFE_SCHEMA);
     return typed.ok ? typed.value : undefined;
   });
+}
+
+/** Formats a complaint: `src/x.yaml:12: goals.reachable: needs …`. */
+export function formatSchemaError({ file, line, field, message }: SchemaError): string {
+  return plainText(`${file}${line === 0 ? '' : `:${line}`}: ${field === '' ? '' : `${field}: `}${message}`);
 }
 
 function partOf(value: unknown, key: string | number): unknown {

@@ -1,7 +1,7 @@
 /** Shapes of the fields in a YAML file. One definition parses files with helpful error messages and generates the JSON Schema for editors. */
 
-import { parseGoDuration } from '../../sim/lib/time/time.ts';
-import { booleanOf } from '../../sim/lib/yaml/settings.ts';
+import { parseGoDuration } from '../time/time.ts';
+import { booleanOf } from '../yaml/settings.ts';
 import { didYouMean } from './did-you-mean.ts';
 import { plainText } from './plain-text.ts';
 import type { YamlPosition } from './yaml-position.ts';
