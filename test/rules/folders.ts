@@ -74,7 +74,7 @@ export const PORTABLE: readonly Folder[] = [
   { path: 'platform', content: 'the interface to the host: files, terminal, exit, compression', imports: [] },
   {
     path: 'shell/released',
-    content: 'what released versions saved, and the simulator of 0.1.0; frozen',
+    content: 'data that the files of released versions refer to; it never changes',
     imports: READER,
   },
   {

@@ -5,7 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { type FirstSession, freshImage, imageOf, replaySession } from '../../../src/shell/released/simulator-0.1.0.js';
+import { type FirstSession, freshImage, imageOf, replaySession } from '../../../frozen/simulator-0.1.0.js';
 import { hashText } from '../../../src/sim/kernel/hash.ts';
 
 const read = (name: string) => readFileSync(join(import.meta.dirname, `${name}.k8sd`), 'utf8');
@@ -38,7 +38,7 @@ test('the fresh cluster that texts of versions 2 and 3 refer to is the same', ()
 });
 
 test('it contains no code of its libraries', () => {
-  const code = readFileSync(join(import.meta.dirname, '../../../src/shell/released/simulator-0.1.0.js'), 'utf8');
+  const code = readFileSync(join(import.meta.dirname, '../../../frozen/simulator-0.1.0.js'), 'utf8');
   for (const name of ['xstate', 'js-yaml', '@marcbachmann/cel-js', '@noble/hashes/sha2.js'])
     expect(code.includes(`from"${name}`), name).toBe(true);
 });

@@ -1,8 +1,8 @@
 /** `replay`: runs a saved session again and prints its trace. */
 
+import type { FirstSession, FirstWorld } from '../../../../frozen/simulator-0.1.0.js';
 import { inSlices } from '../../../shell/laptop/run-in-slices.ts';
 import { type SavedSession, withCredentials } from '../../../shell/laptop/sessions/session-text.ts';
-import type { FirstSession, FirstWorld } from '../../../shell/released/simulator-0.1.0.js';
 import { type TraceRow, traceRowsOf } from '../../../sim/cluster/observe/trace.ts';
 import { replayInPieces, SIMULATOR_ID } from '../../../sim/cluster/world.ts';
 import { parseDuration } from '../../../sim/lib/time/time.ts';
@@ -100,6 +100,6 @@ async function firstPieces(
   session: FirstSession,
   until: number | undefined,
 ): Promise<Generator<number, FirstWorld, void>> {
-  const released = await import('../../../shell/released/simulator-0.1.0.js');
+  const released = await import('../../../../frozen/simulator-0.1.0.js');
   return released.replayInPieces(withCredentials(session, released.credentialsOf(session.spec)), until);
 }

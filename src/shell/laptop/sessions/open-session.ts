@@ -3,12 +3,12 @@
  * otherwise it continues from the session's saved state.
  */
 
+import type { FirstSession } from '../../../../frozen/simulator-0.1.0.js';
 import { withExecs } from '../../../sim/cluster/save/complete-execs.ts';
 import { completeSavedState, isComplete, withUsers } from '../../../sim/cluster/save/complete-state.ts';
 import { hasSameLogs, isSameCluster } from '../../../sim/cluster/save/same-cluster.ts';
 import { SIMULATOR_ID } from '../../../sim/cluster/save/simulator-id.ts';
 import { replayInPieces, type SavedState, type World, worldFromSavedState } from '../../../sim/cluster/world.ts';
-import type { FirstSession } from '../../released/simulator-0.1.0.js';
 import { inSlices } from '../run-in-slices.ts';
 import { DamagedSession } from './check/damage.ts';
 import { type KeyFolder, resumeSession } from './exact-state.ts';
@@ -87,7 +87,7 @@ async function continueFrom(history: History, saved: SavedState, onShare: (share
 
 /** A session of the first release has no saved state, so its own simulator replays it to make one. */
 async function openFirst(session: FirstSession, onShare: (share: number) => void): Promise<Opened> {
-  const released = await import('../../released/simulator-0.1.0.js');
+  const released = await import('../../../../frozen/simulator-0.1.0.js');
   const whole = withCredentials(session, released.credentialsOf(session.spec));
   const world = await inSlices(released.replayInPieces(whole), (share) => onShare(share / 2));
   if ((world.kernel.nextAt() ?? session.at) < session.at - HOUR_US)

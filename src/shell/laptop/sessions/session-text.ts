@@ -3,6 +3,7 @@
  * Brotli and encoded in base64url. Browsers cannot write Brotli, so theirs begins with `k8sd5` and is compressed with deflate. Older versions: docs/FORMATS.md.
  */
 
+import type { FirstSession } from '../../../../frozen/simulator-0.1.0.js';
 import { deflateBest, inflateUpTo } from '../../../platform/deflate.ts';
 import { decodeDelta, encodeDelta } from '../../../platform/delta.ts';
 import { withLazyFilesIfNeeded } from '../../../platform/lazy-files.ts';
@@ -11,7 +12,6 @@ import { kubeadmFiles } from '../../../sim/cluster/bootstrap/files.ts';
 import type { ClusterSpec, Session } from '../../../sim/cluster/world.ts';
 import { hashText } from '../../../sim/kernel/hash.ts';
 import { base64ToBytes, bytesToBase64Url, decodeBase64, textOfUtf8 } from '../../../sim/lib/base64.ts';
-import type { FirstSession } from '../../released/simulator-0.1.0.js';
 import { type Damage, damageIn } from './check/damage.ts';
 import { hasNewerIncident } from './check/incident.ts';
 import { applyDifference } from './json-difference.ts';
@@ -96,7 +96,7 @@ async function withWholeStates({ base: _, origin, image, ...history }: SharedSes
 
 /** Saved state of a fresh cluster by the first released simulator, which never changes, so that all versions compute the same one. */
 async function freshImage(spec: ClusterSpec, seed: number): Promise<unknown> {
-  const released = await import('../../released/simulator-0.1.0.js');
+  const released = await import('../../../../frozen/simulator-0.1.0.js');
   return JSON.parse(JSON.stringify(released.freshImage(spec, seed)));
 }
 

@@ -1,5 +1,5 @@
-import type { Traced } from '../../sim/cluster/observe/trace.ts';
-import type { ClusterSpec, LoggedInput, SavedState } from '../../sim/cluster/world.ts';
+import type { Traced } from '../src/sim/cluster/observe/trace.ts';
+import type { ClusterSpec, LoggedInput, SavedState } from '../src/sim/cluster/world.ts';
 
 /** A session as version 0.1.0 saved it. */
 export interface FirstSession {
