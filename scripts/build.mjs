@@ -1,4 +1,5 @@
 // Builds dist/: the program, the web page, and data that is computed now to make every start faster.
+// `--no-snapshots` leaves out the snapshots, which take most of the time. A missing one only makes the first start of its cluster slower.
 
 import { createHash } from 'node:crypto';
 import { copyFileSync, readdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
@@ -11,22 +12,39 @@ import { root } from './changes.cjs';
 import { FONT_FILE } from './letters.mjs';
 import { thirdPartyLicenses } from './licenses.mjs';
 
+const PHASES = {
+  lessons: 'the lessons',
+  descriptions: 'the descriptions of API fields',
+  clusters: 'the first cluster',
+  snapshots: 'the snapshots of clusters, which take a minute or two',
+};
+
 const began = new Date();
 const outdir = join(root, 'dist');
 const isForCoverage = process.argv.includes('--coverage');
+const parts = Object.keys(PHASES).filter((part) => part !== 'snapshots' || !process.argv.includes('--no-snapshots'));
+
+say('the program');
 const ids = { build: buildId(), simulator: await simulatorId() };
 
 rmSync(outdir, { recursive: true, force: true });
-const [program, data] = await Promise.all([bundleProgram({ outdir, ids, isForCoverage }), precomputed()]);
+const program = await bundleProgram({ outdir, ids, isForCoverage });
+const data = await precomputed();
 copyFileSync(join(root, 'src/host/library/require.cjs'), join(outdir, 'library.cjs'));
 copyFileSync(join(root, 'src/host/library/import.cjs'), join(outdir, 'import.cjs'));
 for (const types of ['library.d.ts', 'library.d.cts'])
   copyFileSync(join(root, 'src/host/library/api.ts'), join(outdir, types));
+say('the web page');
 const page = await buildPage(root, outdir);
 writePageFiles(outdir, [...page.files, ...program.workerFiles, ...data]);
 const bundled = [...program.modules(), ...page.modules, FONT_FILE];
 writeFileSync(join(root, 'THIRD_PARTY_LICENSES'), thirdPartyLicenses(root, bundled));
 utimesSync(join(outdir, 'main.js'), began, began);
+
+/** On stderr, because `npm pack` prints its result on stdout. */
+function say(phase) {
+  console.error(`Building ${phase}…`);
+}
 
 /** Runs scripts/precompute.ts, bundled with the same ids as the program. @returns the names of the files that it has written */
 async function precomputed() {
@@ -39,11 +57,17 @@ async function precomputed() {
     output: { dir: place },
   });
   const { precompute } = await import(pathToFileURL(join(place, 'precompute.js')).href);
-  const names = await precompute(root, outdir).catch((error) => {
+  const names = [];
+  try {
+    for (const part of parts) {
+      say(PHASES[part]);
+      names.push(...(await precompute(root, outdir, part)));
+    }
+  } catch (error) {
     // Node would also print the line that threw, which is very long in a bundle.
     console.error(error.stack);
     process.exit(1);
-  });
+  }
   rmSync(place, { recursive: true });
   return names;
 }

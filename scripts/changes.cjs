@@ -6,7 +6,7 @@ const { join, resolve } = require('node:path');
 const root = join(__dirname, '..');
 
 /** What `dist` is built from. */
-const SOURCES = ['src', 'lessons-content', 'scripts', 'package.json', 'package-lock.json'];
+const SOURCES = ['src', 'frozen', 'lessons-content', 'scripts', 'package.json', 'package-lock.json'];
 
 /** Not READMEs, and not the backup and swap files of editors. */
 const isSource = (name) => !/^[.#]|~$|^README\.md$/.test(name);
@@ -25,8 +25,9 @@ function lastChange(paths) {
 }
 
 /** The build gives `main.js` the time at which it began, so that a change during the build counts too. */
-function isDistOutdated() {
-  return lastChange(SOURCES) > lastChange(['dist/main.js']);
+function isDistOutdated({ withSnapshots = false } = {}) {
+  if (lastChange(SOURCES) > lastChange(['dist/main.js'])) return true;
+  return withSnapshots && !readdirSync(join(root, 'dist')).some((name) => name.endsWith('.image'));
 }
 
 module.exports = { root, SOURCES, lastChange, isDistOutdated };

@@ -1,3 +1,3 @@
 export const root: string;
 export function lastChange(paths: readonly string[]): number;
-export function isDistOutdated(): boolean;
+export function isDistOutdated(options?: { withSnapshots?: boolean }): boolean;

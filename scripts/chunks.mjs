@@ -14,8 +14,7 @@ const PAGE = [
   'ui/tutor/lessons/incidents.ts',
 ];
 const CLUSTER = ['sim/cluster/world.ts'];
-/** It loads the reader of snapshots on demand, and must not load all of `sessions` for their deltas. */
-const LIBRARY = ['host/library/create-cluster.lazy.ts', 'platform/delta.ts'];
+const LIBRARY = ['host/library/create-cluster.lazy.ts'];
 const SHELL = ['shell/laptop/shell.lazy.ts'];
 const TUTOR = [
   'ui/tutor/set-up.ts',

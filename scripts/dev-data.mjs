@@ -5,4 +5,4 @@ import { parentPort, workerData } from 'node:worker_threads';
 
 const { root, outdir, part } = workerData;
 const { precompute } = await import(pathToFileURL(join(outdir, 'precompute.js')).href);
-parentPort.postMessage(await precompute(root, outdir, [part]));
+parentPort.postMessage(await precompute(root, outdir, part));

@@ -18,10 +18,9 @@ import { lessonAssets } from '../src/lessons/start/build-output.ts';
 import { makeSnapshot } from '../src/lessons/start/make-snapshot.ts';
 import { lessonRecipe } from '../src/lessons/start/recipe.ts';
 import { taskFiles } from '../src/lessons/task/task-file.ts';
-import { encodeDelta } from '../src/platform/delta.ts';
 import { InputError } from '../src/platform/input-error.ts';
 import { snapshotName } from '../src/platform/snapshot-name.ts';
-import { DEFAULT_SNAPSHOT, SINGLE_RECIPE } from '../src/shell/boot/booted-world.ts';
+import { DEFAULT_SNAPSHOT, PACKAGED_CLUSTERS } from '../src/shell/boot/booted-world.ts';
 import { kubeadmFiles } from '../src/sim/cluster/bootstrap/files.ts';
 import { NAMED_CLUSTERS } from '../src/sim/cluster/world.ts';
 import { formatSchemaError } from '../src/sim/lib/schema/yaml-position.ts';
@@ -47,13 +46,8 @@ const PARTS = {
 type Part = keyof typeof PARTS;
 
 /** @returns the names of the written files. @throws InputError if a lesson has errors */
-export async function precompute(
-  root: string,
-  outdir: string,
-  parts = Object.keys(PARTS) as Part[],
-): Promise<string[]> {
-  const data: Data = {};
-  for (const part of parts) Object.assign(data, await PARTS[part](root));
+export async function precompute(root: string, outdir: string, part: Part): Promise<string[]> {
+  const data: Data = await PARTS[part](root);
   for (const [name, content] of Object.entries(data)) writeFileSync(join(outdir, name), content);
   return Object.keys(data);
 }
@@ -80,17 +74,10 @@ function lessonData(root: string): Data {
   };
 }
 
-let snapshotOfDefault: ReturnType<typeof makeSnapshot> | undefined;
-
-function defaultSnapshot() {
-  snapshotOfDefault ??= makeSnapshot(DEFAULT_SNAPSHOT.recipe);
-  return snapshotOfDefault;
-}
-
 async function clusterData(): Promise<Data> {
   const demo = await openDemo();
   return {
-    [DEFAULT_SNAPSHOT.file]: await defaultSnapshot(),
+    [DEFAULT_SNAPSHOT.file]: await makeSnapshot(DEFAULT_SNAPSHOT.recipe),
     [DEMO_ASSET]: JSON.stringify({ en: demo.view('en'), es: demo.view('es') }),
     // The files of kubeadm, because signing their certificates takes a while.
     'small-cluster.json': JSON.stringify(Object.fromEntries(kubeadmFiles(NAMED_CLUSTERS.small))),
@@ -109,15 +96,11 @@ async function lessonSnapshots(root: string): Promise<Data> {
   const { systems } = loadCatalogue({ ...nodeFiles, lessonSources: join(root, 'lessons-content') }, [], []);
   const healthy = systems.map((system) => ({ world: healthyWorld(system) }));
   const lessons: readonly Pick<Lesson, 'world'>[] = [demoLesson, ...packaged, ...trials, ...healthy];
-  const first = new Set([demoLesson, ...packaged].map((lesson) => lessonRecipe(lesson)));
-  const dictionary = Buffer.from(await defaultSnapshot());
   const snapshots: Promise<[string, Uint8Array]>[] = [];
   // Another thread compresses each snapshot while this one makes the next.
-  for (const recipe of new Set([...lessons.map((lesson) => lessonRecipe(lesson)), SINGLE_RECIPE])) {
+  for (const recipe of new Set([...lessons.map((lesson) => lessonRecipe(lesson)), ...PACKAGED_CLUSTERS])) {
     const text = Buffer.from(await makeSnapshot(recipe));
-    // A delta is a fifth smaller, and takes a few milliseconds longer to read, which the first screens do not spend.
-    const content = first.has(recipe) ? text : encodeDelta(dictionary, text);
-    snapshots.push(compress(content).then((bytes) => [snapshotName(recipe), bytes]));
+    snapshots.push(compress(text).then((bytes) => [snapshotName(recipe), bytes]));
   }
   return Object.fromEntries(await Promise.all(snapshots));
 }

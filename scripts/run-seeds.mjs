@@ -1,4 +1,4 @@
-// `node scripts/run-seeds.mjs COMMAND` runs the lines of .ci/seeds that begin with this command, and prints only what fails.
+// `node scripts/run-seeds.mjs WORD` runs the lines of .ci/seeds that begin with this command or mark, such as `fuzz` or `causes:`, and prints only what fails.
 // They share one process, because the simulator is slow until V8 has optimized it.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -10,7 +10,8 @@ const HOLDS = /^ok | hold$/;
 const { run } = await import(pathToFileURL(join(root, 'dist/main.js')).href);
 const lines = readFileSync(join(root, '.ci/seeds'), 'utf8')
   .split('\n')
-  .filter((line) => line.split(' ')[0] === process.argv[2]);
+  .filter((line) => line.split(' ')[0] === process.argv[2])
+  .map((line) => line.replace(/^\w+: /, ''));
 if (lines.length === 0) throw new Error(`.ci/seeds has no line for ${process.argv[2]}`);
 // Each run adds its listeners.
 for (const stream of [process.stdout, process.stderr]) stream.setMaxListeners(0);

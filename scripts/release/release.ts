@@ -1,4 +1,4 @@
-/** `npm run release -- VERSION [--dry-run]` prepares a release. It never commits, tags, pushes or publishes; see "Releasing" in CONTRIBUTING.md. */
+/** `npm run release -- VERSION [--dry-run]` prepares a release. It never commits, tags, pushes or publishes; see docs/RELEASING.md. */
 import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, readdirSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
@@ -66,7 +66,7 @@ function reportOf({ version, isDryRun }: Request, { changed, tarball, tarballByt
     '',
     ...(readAddress(root) ? [] : noAddress),
     'These steps are left to you. Pushing the tag publishes the package and the site.',
-    'The first publication needs a few more steps: see "Releasing" in CONTRIBUTING.md.',
+    'The first publication needs a few more steps: see docs/RELEASING.md.',
     '  .ci/run',
     `  git add -A && git commit -m 'Release ${version}'`,
     `  git tag v${version}`,

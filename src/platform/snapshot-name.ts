@@ -10,9 +10,6 @@ export const BUILD_ID = typeof K8SD_BUILD === 'string' ? K8SD_BUILD : 'source';
 /** Not `.gz`, which some web servers would unpack. */
 export const SNAPSHOT_ENDING = '.image';
 
-/** The asset with the default cluster, as plain text. Most snapshots of the package hold only what differs from it. */
-export const DEFAULT_SNAPSHOT_FILE = 'small-booted.json';
-
 export function snapshotName(recipe: string): string {
   return `${BUILD_ID}-${bytesToHex(sha256(utf8ToBytes(recipe))).slice(0, 32)}${SNAPSHOT_ENDING}`;
 }

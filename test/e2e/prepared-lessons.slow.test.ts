@@ -26,7 +26,7 @@ import { worldOfStage } from '../../src/lessons/projects/project.ts';
 import { prepare } from '../../src/lessons/start/prepare.ts';
 import { lessonRecipe } from '../../src/lessons/start/recipe.ts';
 import { snapshotName } from '../../src/platform/snapshot-name.ts';
-import { SINGLE_RECIPE } from '../../src/shell/boot/booted-world.ts';
+import { PACKAGED_CLUSTERS } from '../../src/shell/boot/booted-world.ts';
 import { readBootSnapshot } from '../../src/sim/cluster/world.ts';
 import { demoLesson } from '../../src/ui/tutor/demo/demo-world.ts';
 import { lessons } from '../lessons/all-lessons.ts';
@@ -72,9 +72,9 @@ const trials = lessons.flatMap(
   ({ world, project }) => project?.stages.map((stage) => ({ world: worldOfStage(world, stage) })) ?? [],
 );
 
-test('the package has the snapshots of the first lessons, the talk, the first page, trials, incidents and exercises', () => {
+test('the package has the snapshots of the first lessons, the talk, the first page, trials, incidents, exercises and lab', () => {
   const expected = [demoLesson, ...systems, ...trials, ...['first-look', 'first-pod', 'descomponiendo'].map(lessonOf)];
-  expect(packaged.sort()).toEqual([...new Set(expected.map(nameOf)), builtName(SINGLE_RECIPE)].sort());
+  expect(packaged.sort()).toEqual([...new Set(expected.map(nameOf)), ...PACKAGED_CLUSTERS.map(builtName)].sort());
 });
 
 test('the next lesson is prepared while the learner works, and opens from its snapshot', async () => {
@@ -115,10 +115,12 @@ test('web --out takes snapshots from the cache, makes the others, and names a le
   expect(stdout).toContain(`${lessons.length + 1} of ${lessons.length + 1}\nNot prepared: broken.`);
   const written = (lesson: Pick<WrittenLesson, 'world'>) => readFileSync(join(home, 'site/images', nameOf(lesson)));
   expect(readdirSync(join(home, 'site/images')).sort()).toEqual(
-    [...new Set([demoLesson, ...systems, ...trials, ...lessons].map(nameOf)), builtName(SINGLE_RECIPE)].sort(),
+    [
+      ...new Set([demoLesson, ...systems, ...trials, ...lessons].map(nameOf)),
+      ...PACKAGED_CLUSTERS.map(builtName),
+    ].sort(),
   );
   expect(written(lessonOf('first-job'))).toEqual(cached);
-  // The package has those of systems and trials as deltas.
   for (const lesson of [missing, ...systems, trials[0]!])
     expect(readBootSnapshot(gunzipSync(written(lesson)).toString()).state.hosts.has('cp-1')).toBe(true);
 });

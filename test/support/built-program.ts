@@ -17,7 +17,10 @@ function tryLock(): boolean {
 
 while (!tryLock()) await setTimeout(100);
 try {
-  if (isDistOutdated()) execFileSync(process.execPath, ['scripts/build.mjs'], { cwd: root });
+  // The quick tests do not depend on snapshots, so the build of `npm ci` is enough for them.
+  const withSnapshots = !process.env['K8SD_QUICK'];
+  const flags = withSnapshots ? [] : ['--no-snapshots'];
+  if (isDistOutdated({ withSnapshots })) execFileSync(process.execPath, ['scripts/build.mjs', ...flags], { cwd: root });
 } finally {
   rmdirSync(lock);
 }

@@ -1,7 +1,7 @@
 /** Computes the snapshot that a recipe describes. */
 
 import type { Files } from '../../platform/files.ts';
-import { bootedWorld } from '../../shell/boot/booted-world.ts';
+import { bootedWorld, readyWorld } from '../../shell/boot/booted-world.ts';
 import { writeBootSnapshot } from '../../sim/cluster/world.ts';
 import { prepare } from './prepare.ts';
 import type { Recipe } from './recipe.ts';
@@ -14,7 +14,7 @@ export async function makeSnapshot(text: string, files?: Files): Promise<string>
   const recipe: Recipe = JSON.parse(text);
   const { crashes, inputs, kernel } =
     'spec' in recipe
-      ? await bootedWorld(recipe.spec, recipe.seed, files)
+      ? await (recipe.isReady ? readyWorld : bootedWorld)(recipe.spec, recipe.seed, files)
       : (await prepare({ id: 'snapshot', world: recipe.world }, recipe.seed, {}, files)).world;
   const [crash] = crashes;
   if (crash !== undefined) throw new Error(`${crash.process} crashed: ${crash.error}`);

@@ -25,7 +25,7 @@ export interface SetUp {
  * @param onShare  called with its progress, 0…1
  * @throws         InputError if the cluster does not come up, or a change fails
  */
-export async function setUp(start: Start, files?: Files, onShare?: (share: number) => void): Promise<SetUp> {
+export async function setUp(start: Start, files: Files | undefined, onShare?: (share: number) => void): Promise<SetUp> {
   const world = start.isWorldShared
     ? await copyOfSharedWorld(start, files)
     : (await prepare(start, start.world.seed, {}, files)).world;

@@ -3,7 +3,6 @@
 import type { Files } from '../../platform/files.ts';
 import { InputError } from '../../platform/input-error.ts';
 import { nextTurn } from '../../platform/next-turn.ts';
-import { DEFAULT_SNAPSHOT_FILE } from '../../platform/snapshot-name.ts';
 import type { Later } from '../../platform/snapshots.ts';
 import { isTrue, objectsOf } from '../../sim/cluster/observe/objects.ts';
 import { lacksPodNetwork } from '../../sim/cluster/spec/spec.ts';
@@ -28,6 +27,8 @@ import { readSnapshot } from './read-snapshot.ts';
 export interface BootRecipe {
   readonly spec: ClusterSpec;
   readonly seed: number;
+  /** Its add-ons answer too. */
+  readonly isReady?: true | undefined;
 }
 
 interface Order extends BootRecipe {
@@ -39,9 +40,9 @@ interface Order extends BootRecipe {
 type SnapshotFiles = Pick<Files, 'asset' | 'snapshots'>;
 
 /** The default of every command, of the library and of lessons. The page keeps this snapshot for use without a connection. */
-export const DEFAULT_SNAPSHOT = { file: DEFAULT_SNAPSHOT_FILE, recipe: recipeOf(NAMED_CLUSTERS.small, 1) };
-/** Most exercises begin with this cluster, so the package has it too. */
-export const SINGLE_RECIPE = recipeOf(NAMED_CLUSTERS.single, 1);
+export const DEFAULT_SNAPSHOT = { file: 'small-booted.json', recipe: recipeOf(NAMED_CLUSTERS.small, 1) };
+/** The package has these too: most exercises begin with `single`, and `lab` takes seconds to boot. */
+export const PACKAGED_CLUSTERS = [recipeOf(NAMED_CLUSTERS.single, 1), recipeOf(NAMED_CLUSTERS.lab, 1, true)];
 /** The snapshot of a larger cluster would take seconds to write. */
 const MAX_CACHED_WORKERS = 100;
 /** Machines in all booted clusters that the process keeps; each takes about 1 MB. */
@@ -72,7 +73,7 @@ export function bootedWorld(spec: ClusterSpec, seed: number, files?: SnapshotFil
 /** Like `bootedWorld`, but its add-ons answer too. Lessons wait for them by their own timeline. */
 export function readyWorld(spec: ClusterSpec, seed: number, files?: SnapshotFiles, later?: Later): Promise<World> {
   if (!runsAddons(spec)) return bootedWorld(spec, seed, files, later);
-  return provide({ spec, seed, recipe: `${recipeOf(spec, seed)} with add-ons`, boot: bootWithAddons }, files, later);
+  return provide({ spec, seed, recipe: recipeOf(spec, seed, true), boot: bootWithAddons }, files, later);
 }
 
 async function provide({ spec, seed, recipe, boot }: Order, files?: SnapshotFiles, later?: Later): Promise<World> {
@@ -96,14 +97,14 @@ async function provide({ spec, seed, recipe, boot }: Order, files?: SnapshotFile
 }
 
 /** Equal for clusters that boot in the same way. */
-function recipeOf(spec: ClusterSpec, seed: number): string {
+function recipeOf(spec: ClusterSpec, seed: number, isReady?: true): string {
   const { images = {}, ...others } = spec;
   // Without optional add-ons, a boot pulls only from this registry, so the user's images elsewhere cannot change it.
   const isPlain =
     spec.copy === undefined &&
     JSON.stringify(spec.addons) === JSON.stringify(NAMED_CLUSTERS.small.addons) &&
     !Object.keys(images).some((name) => name.startsWith('registry.k8s.io'));
-  return JSON.stringify({ spec: isPlain ? others : spec, seed } satisfies BootRecipe);
+  return JSON.stringify({ spec: isPlain ? others : spec, seed, isReady } satisfies BootRecipe);
 }
 
 function defaultSnapshot(recipe: string, files: Pick<Files, 'asset'> | undefined): Booted | undefined {

@@ -78,3 +78,9 @@ test('the copy of a real cluster is not cached', async () => {
   expect(await cache.run(bin, 'shell', '--cluster', dump, '--seed', '2', '-c', 'kubectl get nodes')).toContain('cp-1');
   expect(cache.names()).toEqual([]);
 });
+
+test('lab comes from the package, with its add-ons ready', async () => {
+  const cache = newCache();
+  expect(await cache.run(bin, 'shell', '--cluster', 'lab', '-c', 'kubectl top nodes')).toContain('node-1');
+  expect(cache.names()).toEqual([]);
+});

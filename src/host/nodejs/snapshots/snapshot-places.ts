@@ -2,8 +2,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { brotliDecompressSync, gzipSync } from 'node:zlib';
-import { decodeDelta } from '../../../platform/delta.ts';
-import { BUILD_ID, DEFAULT_SNAPSHOT_FILE, SNAPSHOT_ENDING } from '../../../platform/snapshot-name.ts';
+import { BUILD_ID, SNAPSHOT_ENDING } from '../../../platform/snapshot-name.ts';
 import { attempt } from '../attempt.ts';
 import { cacheFolder } from '../cache-folder.ts';
 import { programFolder } from '../program-folder.ts';
@@ -28,13 +27,7 @@ export function findCompressed(name: string): Uint8Array | undefined {
 
 /** The package has its snapshots in Brotli, which is a quarter smaller and as fast to unpack, but slow to write. */
 function readPackaged(name: string): Buffer | undefined {
-  return attempt(() => {
-    const content = brotliDecompressSync(readFileSync(join(programFolder, name)));
-    // A whole snapshot is a JSON object, and a delta begins with a list.
-    if (content.toString('utf8', 0, 1) !== '[') return content;
-    const dictionary = readFileSync(join(programFolder, DEFAULT_SNAPSHOT_FILE));
-    return Buffer.from(decodeDelta(dictionary, content, Number.POSITIVE_INFINITY));
-  });
+  return attempt(() => brotliDecompressSync(readFileSync(join(programFolder, name))));
 }
 
 function findCached(name: string): SnapshotFile | undefined {
