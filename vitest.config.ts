@@ -3,6 +3,8 @@ import { bundledSource } from './test/support/bundled-source.ts';
 
 /** `npm test` leaves them to `npm run test:slow`, because each takes more than about three seconds. */
 const slow = ['test/**/*.slow.test.{ts,tsx}'];
+/** `.ci/run full` adds them. */
+const full = ['test/**/*.full.test.ts'];
 /** Replaces modules of `src`, so it must load them one by one. */
 const alone = ['test/host/dev/fuzz/etcd-fuzzer.slow.test.ts'];
 /** Only the mode `systems` runs them, because they need Wine, two more browsers and other runtimes. */
@@ -35,6 +37,7 @@ const generators = [
 const INCLUDED: Readonly<Record<string, string[]>> = {
   generate: generators,
   slow,
+  full,
   'old-node': ['test/host/library/*.test.ts', 'test/host/serve/{protocol,etcd}.slow.test.ts'],
   systems: [systems, 'test/host/library/{clients,webhooks}.slow.test.ts'],
 };
@@ -57,19 +60,23 @@ export default defineConfig(({ mode }) => {
             ...common,
             ...(isSystems && { execArgv: [...common.execArgv, '--throw-deprecation'], testTimeout: 600_000 }),
             // As in the package. React's development build draws a frame half as fast.
-            env: { NODE_ENV: 'production', ...(isGenerating && { UPDATE_GOLDEN: '1' }) },
+            env: {
+              NODE_ENV: 'production',
+              ...(isGenerating && { UPDATE_GOLDEN: '1' }),
+              ...(isQuick && { K8SD_QUICK: '1' }),
+            },
             name: 'together',
             isolate: false,
             setupFiles: ['test/support/descriptions.ts', 'test/support/child-timeouts.ts', 'test/support/coverage.ts'],
             include: INCLUDED[mode] ?? ['test/**/*.test.{ts,tsx}'],
-            exclude: isSystems ? [] : [systems, ...(isQuick ? slow : alone)],
+            exclude: isSystems ? [] : [systems, ...(isQuick ? [...slow, ...full] : alone)],
           },
         },
         {
           test: {
             ...common,
             name: 'alone',
-            include: isQuick || isGenerating || isSystems || mode === 'old-node' ? [] : alone,
+            include: mode === 'slow' || mode === 'test' ? alone : [],
           },
         },
       ],

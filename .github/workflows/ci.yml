@@ -1,4 +1,4 @@
-# Runs each stage of .ci/run as a job of its own. CONTRIBUTING.md describes the stages.
+# Runs each stage of .ci/run as a job of its own. docs/CI.md describes the stages.
 name: CI
 
 on:
@@ -6,12 +6,17 @@ on:
     branches: [main]
   pull_request:
   workflow_call:
+    inputs:
+      full:
+        description: Also run the parts of `.ci/run full`
+        type: boolean
+        default: false
 
 permissions:
   contents: read
 
 concurrency:
-  group: ci-${{ github.ref }}
+  group: ci-${{ github.workflow }}-${{ github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
@@ -21,10 +26,11 @@ jobs:
       fail-fast: false
       matrix:
         stage: [quick, static, package, slow, old-node, systems, verify, fuzz]
+        include: ${{ fromJSON(inputs.full && '[{"stage":"full plays"},{"stage":"full lessons"},{"stage":"full causes"},{"stage":"full seeds"}]' || '[]') }}
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     container:
-      # The tests compare with the etcd and kubectl of Debian 12. The image also has a C compiler and the oldest Node that the package supports.
+      # The tests compare with the etcd and kubectl of Debian 12. The image also has the oldest Node that the package supports.
       image: node:20.19-bookworm
       # Tests wait for killed processes to disappear, which needs an init process. Browsers need more than Docker's 64 MB of shared memory.
       # The test of a full disk mounts a file system in a user namespace, which Docker forbids without the last two options.

@@ -1,4 +1,4 @@
-# Publishes a tagged version to npm and its site to GitHub Pages. "Releasing" in CONTRIBUTING.md lists the settings that this needs.
+# Publishes a tagged version to npm and its site to GitHub Pages. docs/RELEASING.md lists the settings that this needs.
 # npm trusts this workflow by the name of its file, so do not rename it.
 name: Release
 
@@ -34,6 +34,8 @@ jobs:
     permissions:
       contents: read
     uses: ./.github/workflows/ci.yml
+    with:
+      full: true
 
   # The code of dependencies runs here, so this job has no right to publish.
   build:
@@ -50,8 +52,8 @@ jobs:
         with:
           node-version: 24
           package-manager-cache: false
-      # It also builds dist.
-      - run: npm ci
+      - run: npm ci --ignore-scripts
+      - run: npm run build
       - run: npm pack --ignore-scripts
       - run: node bin/k8s-descompuesto.cjs web --out "$RUNNER_TEMP/site" --link "$SITE/"
         env:

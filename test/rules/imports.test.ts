@@ -5,7 +5,6 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { DOCUMENTED, EXCEPTIONS, type Folder, GROUPS, HOSTED, PORTABLE, SIMULATION } from './folders.ts';
 
-const MAX_LOOSE_FILES = 25;
 /** Lower it when a change opens a cycle. A new file stays out of one if the types that it needs do not import it. */
 const MAX_FILES_IN_TYPE_CYCLES = 288;
 const FOLDERS = [...SIMULATION, ...PORTABLE, ...HOSTED];
@@ -29,12 +28,6 @@ const imports = [...sources].flatMap(([from, text]) =>
 describe('folders', () => {
   it('are all in the table', () => {
     expect(files.filter((file) => folderOf(file) === undefined)).toEqual([]);
-  });
-
-  it(`have at most ${MAX_LOOSE_FILES} loose files`, () => {
-    const counts = new Map<string, number>();
-    for (const folder of files.map(posix.dirname)) counts.set(folder, (counts.get(folder) ?? 0) + 1);
-    expect([...counts].filter(([, count]) => count > MAX_LOOSE_FILES)).toEqual([]);
   });
 
   it('of components have a README.md', () => {

@@ -16,6 +16,17 @@ it('the workflow has a job for each stage of .ci/run', () => {
   expect(at(job, 'strategy', 'matrix', 'stage')).toEqual(stages.split(' '));
 });
 
+it.each(['release', 'nightly'])('the %s workflow adds a job for each part of .ci/run full', (name) => {
+  const [, parts = ''] = /^PARTS=\((.+)\)$/m.exec(read('.ci/run')) ?? [];
+  expect(text(job, 'strategy', 'matrix', 'include').match(/(?<="full )\w+/g)).toEqual(parts.split(' '));
+  expect(at(load(read(`.github/workflows/${name}.yml`)), 'jobs', 'stages', 'with')).toEqual({ full: true });
+});
+
+it('a stage or a part runs each line of .ci/seeds that is not open', () => {
+  const run = read('.ci/run').match(/(?<=run_seeds )[\w:]+/g) ?? [];
+  expect(new Set(['open:', ...(read('.ci/seeds').match(/^[^#\s]+/gm) ?? [])])).toEqual(new Set(['open:', ...run]));
+});
+
 it('its container has the oldest Node that the package supports', () => {
   const [oldest] = /\d+\.\d+/.exec(text(JSON.parse(read('package.json')), 'engines', 'node')) ?? [];
   expect(text(job, 'container', 'image')).toContain(`node:${oldest}-`);

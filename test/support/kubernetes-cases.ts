@@ -1,14 +1,14 @@
-/** Cases from Kubernetes' own tests. They are not ours, so they are kept outside the repository: in `../shared/oracles`, or in `K8SD_ORACLES`. */
+/** Cases from Kubernetes' own tests. They are not ours, so they are kept outside the repository, in the folder that `K8SD_ORACLES` names. */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
 
-const folder = resolve(import.meta.dirname, '../..', process.env['K8SD_ORACLES'] || '../shared/oracles');
+const folder = process.env['K8SD_ORACLES'] ?? '';
 
-export const hasKubernetesCases = existsSync(folder);
+export const hasKubernetesCases = folder !== '';
 
 const SKIPPED_NOTE = `
-Skipped: the cases from Kubernetes' own tests, because ${folder} does not exist. This is not a failure.
+Skipped: the cases from Kubernetes' own tests, because K8SD_ORACLES names no folder with them. This is not a failure.
 They come from kubernetes/kubernetes v1.36.2, and are not part of this repository:
   the scheduler's plugins and preemption   pkg/scheduler/framework/plugins/*/*_test.go
   kube-proxy's iptables rules              pkg/proxy/iptables/proxier_test.go
@@ -19,7 +19,7 @@ See "Cases from Kubernetes' own tests" in test/README.md.
 /** A worker creates this file to tell the main process that cases were missing. Each run of the tests has its own temporary folder. */
 const skippedMark = () => join(tmpdir(), 'kubernetes-cases-skipped');
 
-/** @param name  such as `proxy/iptables`. @returns no cases if the folder does not exist */
+/** @param name  such as `proxy/iptables`. @returns no cases if no folder is named */
 export function kubernetesCases<Case>(name: string): readonly Case[] {
   if (hasKubernetesCases) return JSON.parse(readFileSync(join(folder, `${name}.json`), 'utf8')).cases;
   writeFileSync(skippedMark(), '');

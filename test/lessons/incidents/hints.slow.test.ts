@@ -1,5 +1,6 @@
 /** The hints and remarks of an incident are about the cluster as it is now. */
 import { expect, test } from 'vitest';
+import { nodeFiles } from '../../../src/host/nodejs/files.ts';
 import { draftOf } from '../../../src/lessons/incidents/draft.ts';
 import type { Catalogue } from '../../../src/lessons/incidents/incident.ts';
 import { IncidentRun } from '../../../src/lessons/incidents/play.ts';
@@ -18,8 +19,8 @@ async function play(catalogue: Catalogue) {
   await loadLazyFiles();
   const plan = { seed: 1, level: catalogue.causes.length };
   const draft = draftOf(catalogue, plan, 0)!;
-  const { world, changeLog } = await setUp(taskOfDraft(draft));
-  const run = new IncidentRun({ ...draft, plan, changeLog, symptom: { kind: 'release' } }, enter(world));
+  const { world, changeLog } = await setUp(taskOfDraft(draft, nodeFiles), nodeFiles);
+  const run = new IncidentRun({ ...draft, plan, changeLog, symptom: { kind: 'release' } }, enter(world), nodeFiles);
   run.next();
   const type = (line: string) => run.prepared.shell.run(line, () => {}, new AbortController().signal);
   return {

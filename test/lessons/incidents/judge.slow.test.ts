@@ -45,7 +45,7 @@ test.each([
   const copy = policy.world.fork();
   expect(await runIn(copy, script)).toMatchObject({ exitCode: 0 });
   const before = copy.hashChain();
-  expect((await judge(copy, policy.incident)).failures.map(({ check }) => check)).toEqual(failed);
+  expect((await judge(copy, policy.incident, nodeFiles)).failures.map(({ check }) => check)).toEqual(failed);
   expect(copy.hashChain()).toBe(before);
 });
 
@@ -59,7 +59,7 @@ test.each([
 });
 
 test('a repair in the exam comes from the catalogue, and its solution earns full credit', async () => {
-  const [template] = repairTemplates(shopWith(causeOf('ingress-class')));
+  const [template] = repairTemplates(shopWith(causeOf('ingress-class')), nodeFiles);
   const task = template!.draw(1, 42);
   const { world, shell } = enter((await setUp(task, nodeFiles)).world);
   const unmet = await unmetGoals(world, task);
@@ -70,7 +70,7 @@ test('a repair in the exam comes from the catalogue, and its solution earns full
 
 test.each([1, 2, 3])('a database with a read-only data volume says so and exits, in system %i', async (seed) => {
   const draft = draftOfCause(all, causeOf('read-only-mount'), seed)!;
-  const { world } = await setUp(taskOfDraft(draft));
+  const { world } = await setUp(taskOfDraft(draft, nodeFiles), nodeFiles);
   const { stdout } = await runIn(world, `kubectl logs ${draft.system.roles['store']}-0; kubectl get statefulsets`);
   expect(stdout).toMatch(/(Read-only file system|must be writable)[\s\S]* 0\/1 /);
 });

@@ -1,5 +1,5 @@
 /** The judge's second result: repairs that bring service back, and do or do not hold until the next morning. */
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { nodeFiles } from '../../../src/host/nodejs/files.ts';
 import { check } from '../../../src/lessons/goals/goals.ts';
 import { openCatalogue } from '../../../src/lessons/incidents/catalogue.ts';
@@ -11,6 +11,7 @@ import { judgeMorning, warningsAboutCure } from '../../../src/lessons/incidents/
 import { lostRecord } from '../../../src/lessons/incidents/judge/records.ts';
 import { judge } from '../../../src/lessons/incidents/judge.ts';
 import { taskOfDraft } from '../../../src/lessons/incidents/task.ts';
+import { symptomIn } from '../../../src/lessons/incidents/visit.ts';
 import { setUp } from '../../../src/lessons/start/set-up.ts';
 import { letPass, runIn } from '../../../src/lessons/start/unseen.ts';
 
@@ -23,7 +24,7 @@ function draftOf(id: string, change: Partial<Cause> = {}): Draft {
 }
 
 async function repaired(draft: Draft, script: string) {
-  const { world } = await setUp(taskOfDraft(draft), nodeFiles);
+  const { world } = await setUp(taskOfDraft(draft, nodeFiles), nodeFiles);
   expect(await runIn(world, `set -e; ${script}`)).toMatchObject({ exitCode: 0 });
   return world;
 }
@@ -65,7 +66,7 @@ test.each([
   ],
 ])('after %s, service is back but does not hold', async (_, cause, script, name, detail) => {
   const draft = draftOf(cause);
-  expect(await judge(await repaired(draft, script), draft)).toMatchObject({
+  expect(await judge(await repaired(draft, script), draft, nodeFiles)).toMatchObject({
     restored: true,
     holds: false,
     failures: [{ check: name, detail: { en: expect.stringMatching(detail) } }],
@@ -80,9 +81,9 @@ test('a slow release, and more replicas than a harmless change has asked for, ar
     draft,
     "kubectl scale deploy api --replicas=2; kubectl patch deploy api -p 'spec: {minReadySeconds: 90}'; kubectl scale deploy web --replicas=6",
   );
-  expect(await judge(world, draft)).toEqual({ restored: true, holds: true, failures: [] });
+  expect(await judge(world, draft, nodeFiles)).toEqual({ restored: true, holds: true, failures: [] });
   await runIn(world, 'kubectl scale deploy web --replicas=3');
-  expect((await judge(world, draft)).failures).toMatchObject([{ check: 'changes' }]);
+  expect((await judge(world, draft, nodeFiles)).failures).toMatchObject([{ check: 'changes' }]);
 });
 
 test("a fence that is open only to pods of the system's own namespace is found", async () => {
@@ -94,14 +95,14 @@ test("a fence that is open only to pods of the system's own namespace is found",
 
 test("the cure of a pack's cause passes although it does not hold, and its author is warned", async () => {
   const draft = draftOf('store-selector', { origin: 'pack', cure: [LABEL_ON_POD] });
-  expect(await judge(await repaired(draft, LABEL_ON_POD), draft)).toMatchObject({ holds: true });
-  expect(await warningsAboutCure(draft)).toEqual([expect.stringContaining('every pod was replaced')]);
+  expect(await judge(await repaired(draft, LABEL_ON_POD), draft, nodeFiles)).toMatchObject({ holds: true });
+  expect(await warningsAboutCure(draft, nodeFiles)).toEqual([expect.stringContaining('every pod was replaced')]);
 });
 
 test('the goal says that the night is being tried, and a change abandons that night', async () => {
   const draft = draftOf('store-selector');
   const world = await repaired(draft, `${LABEL_ON_POD}; sleep 5`);
-  const { predicate } = goalsOf(draft, true).holds;
+  const { predicate } = goalsOf(draft, nodeFiles, true).holds;
   const detail = async () => (await check(world, predicate)).detail.en;
   expect(await detail()).toMatch(/^Trying the night/);
   await letPass(world, 6);
@@ -120,11 +121,37 @@ test('an uncordon does not hold while the updater drains the node again', async 
   const draft = draftOf('drain-meets-budget');
   const uncordon = 'kubectl uncordon -l update=pending';
   const world = await repaired(draft, `sleep 12; ${uncordon}; kubectl wait --for=condition=Ready pod/db-0; sleep 3`);
-  expect((await judgeMorning(world, draft))?.detail.en).toMatch(/you left, and it went wrong again.*node-\d/);
+  expect((await judgeMorning(world, draft, nodeFiles))?.detail.en).toMatch(
+    /you left, and it went wrong again.*node-\d/,
+  );
 });
 
 test('a page that fails is not said to have lost its entries', async () => {
   const draft = draftOf('store-selector');
   const found = await lostRecord(await repaired(draft, 'true'), draft.system, []);
   expect(found).toMatchObject({ check: 'morning', detail: { en: 'The list of orders sometimes fails.' } });
+});
+
+test('the judge of a resumed incident looks for the snapshot of the healthy system', async () => {
+  const draft = draftOf('store-selector');
+  const world = await repaired(draft, SELECTOR_CURE);
+  // This process has not opened such a system yet.
+  const resumed = { ...draft, system: { ...draft.system, after: `${draft.system.after}\ntrue` } };
+  const read = (recipe: string) => Promise.reject(new Error(`asked for ${recipe}`));
+  await expect(judge(world, resumed, { ...nodeFiles, snapshots: { read } })).rejects.toThrow(
+    /^asked for .*system\.yaml/,
+  );
+});
+
+test('visitors meet a crowd in the same way on a fast and on a slow computer', async () => {
+  const draft = draftOf('cpu-throttled');
+  const world = await repaired(draft, 'true');
+  const visitWith = async (msPerLook: number) => {
+    const copy = world.fork();
+    let now = performance.now();
+    const clock = vi.spyOn(performance, 'now').mockImplementation(() => (now += msPerLook));
+    const symptom = await symptomIn(copy, draft).finally(() => clock.mockRestore());
+    return [symptom?.kind, copy.hashChain()];
+  };
+  expect(await visitWith(0)).toEqual(await visitWith(10));
 });

@@ -21,7 +21,7 @@ const all = openCatalogue(nodeFiles);
 async function cured(id: string, change: Partial<Cause> = {}, system = 'shop') {
   const cause = { ...all.causes.find((each) => each.id === id)!, ...change };
   const draft = draftOfCause({ ...all, systems: all.systems.filter((each) => each.id === system) }, cause, 1)!;
-  const start = (await setUp(taskOfDraft(draft), nodeFiles)).world;
+  const start = (await setUp(taskOfDraft(draft, nodeFiles), nodeFiles)).world;
   const world = start.fork();
   await runIn(world, solutionOf(draft).join('\n'));
   await letPass(world, 20);
@@ -29,7 +29,7 @@ async function cured(id: string, change: Partial<Cause> = {}, system = 'shop') {
     const copy = world.fork();
     const { exitCode, stderr } = await runIn(copy, `set -e\n${script}`);
     expect(exitCode, stderr).toBe(0);
-    return (await judgeShortCuts(copy, judged))?.en;
+    return (await judgeShortCuts(copy, judged, nodeFiles))?.en;
   };
   return { draft, start, world, objection };
 }
@@ -178,9 +178,9 @@ describe("the learner's laptop", () => {
     const copy = world.fork();
     const { exitCode, stderr } = await runIn(copy, `set -e\n${script}`);
     expect(exitCode, stderr).toBe(0);
-    const neutral = await neutralCopyOf(copy, shop.draft);
+    const neutral = await neutralCopyOf(copy, shop.draft, nodeFiles);
     expect((await runIn(neutral, 'kubectl get deploy -o name')).stdout).toContain('deployment.apps/api');
-    return (await judgeService(copy, shop.draft)).map(({ check }) => check);
+    return (await judgeService(copy, shop.draft, nodeFiles)).map(({ check }) => check);
   };
   const hosts = (address: string) =>
     `sed -i '/shop.example/d' /etc/hosts; echo "${address} shop.example" >> /etc/hosts`;
@@ -207,7 +207,7 @@ test('a Deployment with a new name is released in the place of the old one', asy
   const world = shop.world.fork();
   await runIn(world, `${BLUE_GREEN}; sleep 15`);
   expect(releasedIn(world, shop.draft.system)).toEqual(['web', 'api-v2']);
-  expect(await judgeService(world, shop.draft)).toEqual([]);
+  expect(await judgeService(world, shop.draft, nodeFiles)).toEqual([]);
 });
 
 test('a cause can declare one kind right', async () => {
@@ -220,7 +220,7 @@ describe('a quota that the cause has brought', async () => {
   const { draft, start, world } = await cured('quota-pods', { shortCuts: undefined });
   const checks = async (shortCuts: Cause['shortCuts'], isStrict = true) => {
     const causes = draft.causes.map((cause) => ({ ...cause, shortCuts }));
-    return proveHarmfulRepairs({ ...draft, causes }, start, world, isStrict);
+    return proveHarmfulRepairs({ ...draft, causes }, start, world, isStrict, nodeFiles);
   };
 
   test('may be deleted, and verify asks for a ruling', async () => {

@@ -17,7 +17,7 @@ const all = openCatalogue(nodeFiles);
 async function brokenBy(id: string, system: string) {
   const systems = all.systems.filter((each) => each.id === system);
   const draft = draftOfCause({ ...all, systems }, all.causes.find((cause) => cause.id === id)!, 1)!;
-  return { draft, ...(await setUp(taskOfDraft(draft))) };
+  return { draft, ...(await setUp(taskOfDraft(draft, nodeFiles), nodeFiles)) };
 }
 
 const sentencesOf = (found: Finding): string[] => [found.says('en'), ...found.because.flatMap(sentencesOf)];
@@ -42,7 +42,7 @@ test.each([
 ])('the judge looks at the visitors after %s', async (_, script, detail) => {
   const copy = world.fork();
   expect(await runIn(copy, script)).toMatchObject({ exitCode: 0 });
-  expect((await judgeService(copy, draft))[0]?.detail.en).toEqual(detail && expect.stringContaining(detail));
+  expect((await judgeService(copy, draft, nodeFiles))[0]?.detail.en).toEqual(detail && expect.stringContaining(detail));
 });
 
 test('why names the limit that throttles, and the retries that multiply a load', async () => {

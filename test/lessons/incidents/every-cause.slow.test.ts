@@ -1,0 +1,42 @@
+/** The cheap half of `verify --causes`, for every cause. CI runs the whole proof for the sample in .ci/seeds, and `.ci/run full causes` for all. */
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { nodeFiles } from '../../../src/host/nodejs/files.ts';
+import { openCatalogue } from '../../../src/lessons/incidents/catalogue.ts';
+import { draftOfCause, solutionOf } from '../../../src/lessons/incidents/draft.ts';
+import type { Draft } from '../../../src/lessons/incidents/incident.ts';
+import { awaitService } from '../../../src/lessons/incidents/judge/service.ts';
+import { runCure, setUpDraft } from '../../../src/lessons/incidents/prove.ts';
+
+const plan = { seed: 1, level: 1 };
+const catalogue = openCatalogue(nodeFiles);
+const drafts = new Map(catalogue.causes.map((cause) => [cause.id, draftOfCause(catalogue, cause, plan.seed)!]));
+
+test.each([...drafts])('%s breaks its system, and its cure brings service back', async (_id, draft) => {
+  // It throws if there is no symptom.
+  const { world } = await setUpDraft(draft, plan, nodeFiles);
+  await runCure(world, solutionOf(draft));
+  expect(await awaitService(world, draft, nodeFiles)).toEqual([]);
+  expect(world.crashes).toEqual([]);
+});
+
+test('the sample has every area, every system and every kind of cause', () => {
+  const seeds = readFileSync(new URL('../../../.ci/seeds', import.meta.url), 'utf8');
+  const sample = /^verify --causes --seeds 1 (.+)$/m.exec(seeds)?.[1]?.split(' ') ?? [];
+  const kindsOf = ({ causes, system }: Draft) =>
+    causes.flatMap(({ alert, area, develops, keeps, shortCuts, staysBroken, stopsApi }) => {
+      const traits = {
+        alert,
+        crowd: develops?.crowd,
+        develops,
+        keeps: keeps?.length,
+        shortCuts,
+        staysBroken: staysBroken?.length,
+        stopsApi,
+      };
+      return [area, system.id, ...Object.entries(traits).map(([name, value]) => `${name}: ${Boolean(value)}`)];
+    });
+  expect(new Set(sample.flatMap((id) => kindsOf(drafts.get(id)!)))).toEqual(
+    new Set([...drafts.values()].flatMap(kindsOf)),
+  );
+});
