@@ -1,4 +1,4 @@
-/** Follows the recipes of CONTRIBUTING.md in a copy of the sources: a new file, its import, and a line where its like are listed. */
+/** Follows the recipes of the folders' READMEs in a copy of the sources: a new file, its import, and a line where its like are listed. */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -20,10 +20,14 @@ interface Recipe {
   readonly entry?: string;
 }
 
-/** What CONTRIBUTING.md prints is followed to the letter. */
+const guides = ['sim/k8s/scheduler', 'ui/tutor', 'lessons'].map((folder) =>
+  readFileSync(join(root, 'src', folder, 'README.md'), 'utf8'),
+);
+
+/** What a README prints is followed to the letter. */
 function printed(pattern: RegExp): string {
-  const [found] = pattern.exec(readFileSync(join(root, 'CONTRIBUTING.md'), 'utf8')) ?? [];
-  if (found === undefined) throw new Error(`CONTRIBUTING.md has nothing like ${pattern}`);
+  const [found] = pattern.exec(guides.join('\n')) ?? [];
+  if (found === undefined) throw new Error(`No README has anything like ${pattern}`);
   return found;
 }
 

@@ -47,7 +47,7 @@ export interface Program {
   readonly saving?: Saving;
 }
 
-/** The memory, events and states of such a program are a file format: see "change the memory of a program" in CONTRIBUTING.md. */
+/** The memory, events and states of such a program are a file format: see "change the memory of a program" in README.md. */
 export interface Saving {
   /** Version of that format. A process that was saved with another one starts again. */
   readonly version: number;

@@ -1,5 +1,5 @@
 /**
- * The memory of a program with `saving` is a file format. If this test fails, follow "change the memory of a program" in CONTRIBUTING.md before
+ * The memory of a program with `saving` is a file format. If this test fails, follow "change the memory of a program" in src/sim/kernel/README.md before
  * you update memory-fields.txt.
  */
 import { expect, test } from 'vitest';
