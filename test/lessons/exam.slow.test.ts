@@ -168,7 +168,7 @@ solutions: [kubectl create configmap a]
 decoys: ["kubectl create configmap a; echo b a > /opt/answer"]`,
   };
   const task = readExamTask(file, 1, [])!;
-  const { shell, world } = enter((await setUp(task)).world);
+  const { shell, world } = enter((await setUp(task, undefined)).world);
   const creditAfter = async (line: string) => {
     await shell.runScript(line);
     return (await grade(world, task, ['map', 'names'], { patienceSeconds: 5 })).credit;
@@ -199,7 +199,7 @@ test('a lesson is graded by its goals, after the last change took effect', async
 test('the tasks share aliases, variables and functions, and etcdctl needs its certificates', async () => {
   const task = loadTasks(nodeFiles, [], ['exam-etcd-backup'])[0]!.draw(1);
   const options = { shared: {} };
-  const { shell, world } = enter((await setUp(task)).world, options);
+  const { shell, world } = enter((await setUp(task, undefined)).world, options);
   const next = enter(world.fork(), options).shell;
   await say(shell, "export do='-o yaml'; alias e=echo; f() { echo f; }; cd /tmp");
   expect(await say(next, 'e $do $(f) $PWD; unset do')).toBe('-o yaml f /root');

@@ -30,7 +30,7 @@ export async function drawnIncident(options: IncidentOptions = {}): Promise<Inci
   const { catalogueMark = '' } = incident;
   if (catalogue !== undefined && catalogue !== catalogueMark)
     process.emitWarning((lang === 'es' ? incidentSpanish : incidentEnglish).otherCatalogue);
-  const referee = createReferee(incident, world.now);
+  const referee = createReferee(incident, world.now, nodeFiles);
   const cluster = clusterOf(world, undefined, { replacements: without(ALL_AIDS), onRun: referee.count });
   await sparePortOpened();
   return {

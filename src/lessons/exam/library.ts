@@ -26,7 +26,11 @@ export function openExamLibrary(
 ): ExamLibrary {
   const lessons = heads.flatMap(({ id, isFromPack }) => (isFromPack ? (lessonOf(id) ?? []) : []));
   const ofLessons = lessons.flatMap((lesson) => templateOfLesson(lesson) ?? []);
-  return { templates: [...loadTasks(files), ...repairTemplates(openCatalogue(files)), ...ofLessons], heads, files };
+  return {
+    templates: [...loadTasks(files), ...repairTemplates(openCatalogue(files), files), ...ofLessons],
+    heads,
+    files,
+  };
 }
 
 /**

@@ -1,4 +1,6 @@
 /** Repairs from the catalogue of incidents: for each area one task, whose cause the exam's seed chooses. As in the real exam, none gets worse by itself. */
+
+import type { Files } from '../../platform/files.ts';
 import { nextInt, randomStream } from '../../sim/kernel/random.ts';
 import { draftOfCause } from '../incidents/draft.ts';
 import type { Catalogue, Draft } from '../incidents/incident.ts';
@@ -14,7 +16,7 @@ const PROVED_SEED = 1;
 const WEIGHT = 7;
 const FOR_DEVELOPERS: readonly Area[] = ['workloads', 'configuration'];
 
-export function repairTemplates(catalogue: Catalogue): TaskTemplate[] {
+export function repairTemplates(catalogue: Catalogue, files: Files): TaskTemplate[] {
   return AREAS.flatMap((area) => {
     const drafts = catalogue.causes.flatMap(
       (cause) => (cause.area === area && !cause.develops && draftOfCause(catalogue, cause, PROVED_SEED)) || [],
@@ -24,7 +26,7 @@ export function repairTemplates(catalogue: Catalogue): TaskTemplate[] {
     const draw = (_seed: number, examSeed = 0): ExamTask => {
       const draft = drafts[nextInt(randomStream(examSeed, id), 0, drafts.length)]!;
       return {
-        ...taskOfDraft(draft, false),
+        ...taskOfDraft(draft, files, false),
         id,
         certs,
         weight: WEIGHT,

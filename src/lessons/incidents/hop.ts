@@ -1,5 +1,6 @@
 /** Finds where a symptom begins, from the recorded way of a failed request or from the pods of the release. */
 
+import type { Files } from '../../platform/files.ts';
 import { isTrue, objectsOf } from '../../sim/cluster/observe/objects.ts';
 import { failedCallOf, isBroken, type Place, type Way, waysOf } from '../../sim/cluster/observe/requests/ways.ts';
 import type { World } from '../../sim/cluster/world.ts';
@@ -10,8 +11,8 @@ import { neutralCopyOf } from './judge/laptop.ts';
 import { hangingDeployment, podsOf, symptomIn } from './visit.ts';
 
 /** Visits a copy of the cluster. @returns undefined if nobody would notice anything */
-export async function hopNow(world: World, draft: Draft): Promise<Hop | undefined> {
-  const copy = await neutralCopyOf(world, draft);
+export async function hopNow(world: World, draft: Draft, files: Files | undefined): Promise<Hop | undefined> {
+  const copy = await neutralCopyOf(world, draft, files);
   const sinceUs = copy.now;
   const symptom = await symptomIn(copy, draft);
   return symptom && hopOf(copy, draft.system, symptom, sinceUs);

@@ -1,5 +1,6 @@
 /** Judges a repair by its effects, in copies of the cluster. It never compares it with the cure, so any fix counts that has the right effects. */
 
+import type { Files } from '../../platform/files.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import { runIn } from '../start/unseen.ts';
 import type { Cause, Draft } from './incident.ts';
@@ -18,12 +19,15 @@ export interface Verdict {
   readonly failures: readonly Failure[];
 }
 
-/** Gives the last change time to take effect, and tries the night if service is back then. The world does not change. */
-export async function judge(world: World, draft: Draft): Promise<Verdict> {
-  const copy = await neutralCopyOf(world, draft);
-  const now = await awaitService(copy, draft);
+/**
+ * Gives the last change time to take effect, and tries the night if service is back then. The world does not change.
+ * @param files  where the snapshot of the healthy system is. Without them, the judge has to boot that system
+ */
+export async function judge(world: World, draft: Draft, files: Files | undefined): Promise<Verdict> {
+  const copy = await neutralCopyOf(world, draft, files);
+  const now = await awaitService(copy, draft, files);
   const restored = now.length === 0;
-  const later = restored ? await judgeMorning(copy, draft) : judgeChanges(copy, draft);
+  const later = restored ? await judgeMorning(copy, draft, files) : judgeChanges(copy, draft);
   return { restored, holds: restored && later === undefined, failures: later ? [...now, later] : now };
 }
 

@@ -26,7 +26,11 @@ const stories = new WeakMap<Draft['changes'], Story>();
  * A change that the cure makes too is allowed, and so is a kind of harm that a cause declares `right`. The world does not change.
  * @returns a sentence about the consequence of the first short cut, with its reason; undefined if there is none
  */
-export async function judgeShortCuts(world: World, draft: Draft, files?: Files): Promise<LocalizedText | undefined> {
+export async function judgeShortCuts(
+  world: World,
+  draft: Draft,
+  files: Files | undefined,
+): Promise<LocalizedText | undefined> {
   const stopped = stoppedWork(
     world.kernel.state,
     draft.causes.flatMap(({ keeps = [] }) => keeps),
@@ -51,14 +55,14 @@ export function rememberCure({ changes }: Draft, start: World, cured: World): St
   return story;
 }
 
-async function healthyOf(draft: Draft, files?: Files): Promise<readonly Trait[]> {
+async function healthyOf(draft: Draft, files: Files | undefined): Promise<readonly Trait[]> {
   const traits = healthyTraits.get(draft.system) ?? traitsOf((await worldWith(draft, [], files)).kernel.state);
   healthyTraits.set(draft.system, traits);
   return traits;
 }
 
 /** Takes a second or more, so it is called only for a cluster that looks worse than the healthy one. */
-async function storyOf(draft: Draft, files?: Files): Promise<Story> {
+async function storyOf(draft: Draft, files: Files | undefined): Promise<Story> {
   const known = stories.get(draft.changes);
   if (known) return known;
   const start = await worldWith(draft, draft.changes, files);
@@ -67,6 +71,6 @@ async function storyOf(draft: Draft, files?: Files): Promise<Story> {
   return rememberCure(draft, start, cured);
 }
 
-async function worldWith({ system }: Draft, changes: Draft['changes'], files?: Files): Promise<World> {
+async function worldWith({ system }: Draft, changes: Draft['changes'], files: Files | undefined): Promise<World> {
   return (await setUp(startOf(system, changes), files)).world;
 }

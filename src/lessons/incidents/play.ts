@@ -1,5 +1,6 @@
 /** An incident in progress: the run of its lesson, which also keeps the learner's trail. */
 
+import type { Files } from '../../platform/files.ts';
 import { jsonOfIncident, packIncident } from '../../shell/laptop/sessions/check/incident.ts';
 import type { Shell } from '../../shell/laptop/shell.ts';
 import type { Lesson, LessonLanguage } from '../lesson.ts';
@@ -35,6 +36,7 @@ export function savedIncident(kept: string | undefined): SavedIncident | undefin
 
 export class IncidentRun extends Run {
   readonly #incident: Incident;
+  readonly #files: Files | undefined;
   /** The incident's lesson without the words about the trail. */
   readonly #bareLesson: Lesson;
   #trail: Trail;
@@ -43,12 +45,13 @@ export class IncidentRun extends Run {
   /** Where the trouble showed at that time. */
   #hop: Hop | undefined;
 
-  constructor(incident: Incident, entered: Prepared, kept?: SavedRun) {
-    const bareLesson = lessonOfIncident(incident);
+  constructor(incident: Incident, entered: Prepared, files: Files | undefined, kept?: SavedRun) {
+    const bareLesson = lessonOfIncident(incident, files);
     const fresh: Trail = { beganAtUs: entered.world.now, commands: 0, seen: {}, gone: [] };
     const trail = savedIncident(kept?.incident)?.trail ?? fresh;
     super({ ...bareLesson, ...wordsAfter(incident, trail) }, entered, undefined, kept);
     this.#incident = incident;
+    this.#files = files;
     this.#bareLesson = bareLesson;
     this.#trail = trail;
   }
@@ -75,6 +78,7 @@ export class IncidentRun extends Run {
     await this.#examine();
     const hint = await nextHint({
       incident: this.#incident,
+      files: this.#files,
       world: this.prepared.world,
       clockMs: this.prepared.gateway.now('laptop'),
       given,
@@ -142,7 +146,7 @@ export class IncidentRun extends Run {
     this.#examined = lastChange(world);
     const left = await causesLeft(world, this.#incident);
     const gone = this.#incident.causes.filter((cause) => !left.includes(cause)).map(({ id }) => id);
-    this.#hop = await hopNow(world, this.#incident);
+    this.#hop = await hopNow(world, this.#incident, this.#files);
     const hasNews = gone.join() !== this.#trail.gone.join();
     this.#trail = withGone(this.#trail, this.#incident, gone, world.now);
     if (hasNews) this.#rewrite();

@@ -99,7 +99,7 @@ export async function setUpDraft(
 ): Promise<BrokenCluster> {
   onProgress?.(draft, 0);
   await loadLazyFiles();
-  const { world, changeLog } = await setUp(taskOfDraft(draft), files, (share) => onProgress?.(draft, share));
+  const { world, changeLog } = await setUp(taskOfDraft(draft, files), files, (share) => onProgress?.(draft, share));
   if (judgeChanges(world, draft)) throw refuse('a cause undoes a harmless change');
   const visited = world.fork();
   const seen = await symptomIn(visited, draft);
@@ -120,7 +120,11 @@ export async function proveDraft(draft: Draft, plan: IncidentPlan, files?: Files
     copy: async () => enter(world.fork()),
     type: (copy, cure) => runCure(copy.world, cure).finally(() => rememberCure(draft, world, copy.world)),
   };
-  const cured = await proveBeforePlay(taskOfDraft(draft), arrival, judgeAsGrader(draft, untouched, incident.symptom));
+  const cured = await proveBeforePlay(
+    taskOfDraft(draft, files),
+    arrival,
+    judgeAsGrader(draft, untouched, incident.symptom, files),
+  );
   refuseCrashes(untouched, cured);
   return broken;
 }
@@ -131,7 +135,7 @@ function refuseCrashes(...worlds: World[]): void {
 }
 
 /** @param untouched  a copy of the start, in which time passes */
-function judgeAsGrader(draft: Draft, untouched: World, first: Symptom): QuickGrader {
+function judgeAsGrader(draft: Draft, untouched: World, first: Symptom, files: Files | undefined): QuickGrader {
   return {
     solutionName: 'cure',
     async problemWhenIdle() {
@@ -142,7 +146,7 @@ function judgeAsGrader(draft: Draft, untouched: World, first: Symptom): QuickGra
       return isHarmless ? 'it does not get worse' : undefined;
     },
     async gradeSolution({ world }) {
-      const [failure] = (await judge(world, draft)).failures;
+      const [failure] = (await judge(world, draft, files)).failures;
       return { areGoalsMet: failure === undefined, problem: failure?.detail.en };
     },
   };
@@ -160,7 +164,7 @@ export async function runCure(world: World, cure: Fix): Promise<''> {
 /** Each cause must matter, although another one may hide it. */
 async function proveEachAlone(draft: Draft, files?: Files): Promise<void> {
   for (const cause of draft.causes) {
-    const { world } = await setUp(taskOfDraft(aloneIn(draft, cause)), files);
+    const { world } = await setUp(taskOfDraft(aloneIn(draft, cause), files), files);
     if ((await symptomIn(world, aloneIn(draft, cause))) === undefined) throw refuse(`nobody notices ${cause.id} alone`);
   }
 }

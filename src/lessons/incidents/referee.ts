@@ -1,4 +1,6 @@
 /** Counts the scripts of a program that plays an incident, and gives it the judge's report. */
+
+import type { Files } from '../../platform/files.ts';
 import type { ScriptResult } from '../../shell/laptop/shell.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import { SECOND } from '../../sim/lib/units.ts';
@@ -26,7 +28,7 @@ export interface Referee {
   report(world: World): Promise<JudgeReport>;
 }
 
-export function createReferee(incident: Incident, beganAtUs: number): Referee {
+export function createReferee(incident: Incident, beganAtUs: number, files: Files | undefined): Referee {
   let [commands, notSimulated] = [0, 0];
   return {
     count({ stdout, stderr }) {
@@ -34,7 +36,7 @@ export function createReferee(incident: Incident, beganAtUs: number): Referee {
       notSimulated += (stdout + stderr).split('not simulated').length - 1;
     },
     async report(world) {
-      const { restored, holds, failures } = await judge(world, incident);
+      const { restored, holds, failures } = await judge(world, incident, files);
       return {
         solved: holds,
         restored,

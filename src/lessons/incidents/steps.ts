@@ -1,5 +1,6 @@
 /** Puts steps around the task of an incident, so that it runs like a lesson. Its hints and its last step follow the learner's trail. */
 
+import type { Files } from '../../platform/files.ts';
 import { type Lesson, type LessonLanguage, type LessonText, plainStep, type WrittenLesson } from '../lesson.ts';
 import type { Incident } from './incident.ts';
 import { incidentId } from './plan.ts';
@@ -23,9 +24,9 @@ export function ticketOf({ changeLog, plan, symptom, system }: Incident, languag
   return paragraphs.join('\n\n').replaceAll('`', '');
 }
 
-export function lessonOfIncident(incident: Incident): Lesson {
+export function lessonOfIncident(incident: Incident, files: Files | undefined): Lesson {
   const { plan, system, changeLog, causes } = incident;
-  const task = taskOfDraft(incident);
+  const task = taskOfDraft(incident, files);
   return {
     ...task,
     id: incidentId(plan),

@@ -1,4 +1,6 @@
 /** The task that a draft sets: its system with the changes of its story, and the judge's checks as goals. */
+
+import type { Files } from '../../platform/files.ts';
 import { rulingForAll } from '../short-cuts/rules.ts';
 import type { Task } from '../task/task.ts';
 import { solutionOf } from './draft.ts';
@@ -7,7 +9,7 @@ import { goalsOf } from './judge/live-goals.ts';
 import { healthyWorld } from './system-world.ts';
 
 /** @param isWatched  see `goalsOf` */
-export function taskOfDraft(draft: Draft, isWatched = true): Task {
+export function taskOfDraft(draft: Draft, files: Files | undefined, isWatched = true): Task {
   const { system, causes, changes } = draft;
   return {
     id: system.id,
@@ -16,7 +18,7 @@ export function taskOfDraft(draft: Draft, isWatched = true): Task {
     world: healthyWorld(system),
     isWorldShared: true,
     changes,
-    goals: goalsOf(draft, isWatched),
+    goals: goalsOf(draft, files, isWatched),
     solutions: [solutionOf(draft)],
     // A lesson's run would compare with the broken start. The judge asks the same detector, and compares with the healthy system.
     shortCuts: rulingForAll('right'),

@@ -84,9 +84,10 @@ export async function runIncidentTrial(trial: IncidentTrial, files?: Files): Pro
       checks.push(...withSeed(plan.seed, await proveHarmlessForms(incident, trial.withLaws === true, files)));
       if (trial.harmful)
         checks.push(
-          ...withSeed(plan.seed, await proveHarmfulRepairs(incident, world, cured, trial.harmful === 'fails')),
+          ...withSeed(plan.seed, await proveHarmfulRepairs(incident, world, cured, trial.harmful === 'fails', files)),
         );
-      for (const warning of await warningsAboutCure(incident)) checks.push({ ...check('the cure holds', ''), warning });
+      for (const warning of await warningsAboutCure(incident, files))
+        checks.push({ ...check('the cure holds', ''), warning });
       for (const cause of trial.withLaws ? incident.causes : [])
         checks.push(...withSeed(plan.seed, await proveLaws(cause, plan.seed, world, cured)));
     }
@@ -95,7 +96,7 @@ export async function runIncidentTrial(trial: IncidentTrial, files?: Files): Pro
       causes: incident.causes.map(({ id }) => id),
       symptom: incident.symptom.kind,
       draws: refused.length + 1,
-      blindCure: 'draft' in trial ? undefined : await blindCureOf(world, incident),
+      blindCure: 'draft' in trial ? undefined : await blindCureOf(world, incident, files),
     };
     return { checks, facts };
   } catch (error) {

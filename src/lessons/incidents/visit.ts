@@ -1,5 +1,5 @@
 /** Uses a system as its visitors and its team do. Each function sends requests, so it needs a world that nobody else uses. */
-import { createGateway } from '../../shell/laptop/gateway.ts';
+import { createGateway, type Gateway } from '../../shell/laptop/gateway.ts';
 import { fileOn } from '../../sim/cluster/observe/machines.ts';
 import { objectNamed, objectsOf } from '../../sim/cluster/observe/objects.ts';
 import type { World } from '../../sim/cluster/world.ts';
@@ -34,9 +34,20 @@ export function request(
   world: World,
   system: System,
   { path, send }: Pick<Journey, 'path' | 'send'>,
+  gateway = createGateway(world),
 ): Promise<FetchResult> {
   const origin = { host: 'laptop', read: (file: string) => fileOn(world.kernel.state, 'laptop', file) };
-  return fetchUrl(createGateway(world), urlOf(system, { path }), origin, PATIENCE_MS, send || undefined);
+  return fetchUrl(gateway, urlOf(system, { path }), origin, PATIENCE_MS, send || undefined);
+}
+
+/** All requests begin at the same simulated moment. With a gateway for each, the computer's speed would decide how far they overlap. */
+function together<Item, Answer>(
+  world: World,
+  items: readonly Item[],
+  send: (gateway: Gateway, item: Item) => Promise<Answer>,
+): Promise<Answer[]> {
+  const gateway = createGateway(world);
+  return Promise.all(items.map((item) => gateway.runInTurn((own) => send(own, item))));
 }
 
 function failureOf(answer: FetchResult, { says, isOldData }: Journey): VisitorsSymptom | undefined {
@@ -74,8 +85,8 @@ async function failedJourney(world: World, system: System): Promise<FailedVisit 
   let slow: FailedVisit | undefined;
   for (const journey of system.journeys) {
     const began = world.now;
-    const tries = Array.from({ length: triesOf(journey) }, () => request(world, system, journey));
-    const answers = await Promise.all(tries);
+    const tries = Array.from({ length: triesOf(journey) }, () => journey);
+    const answers = await together(world, tries, (gateway) => request(world, system, journey, gateway));
     const failed = answers.filter((answer) => failureOf(answer, journey) !== undefined);
     const [first] = failed;
     const failure = first && failureOf(first, journey);
@@ -106,7 +117,7 @@ export async function openFence(
   system: System,
   stranger = doorPod(world, system),
 ): Promise<Fence | undefined> {
-  const areOpen = await Promise.all(system.fences.map((fence) => isOpen(world, system, fence, stranger)));
+  const areOpen = await together(world, system.fences, (gateway, fence) => isOpen(gateway, system, fence, stranger));
   return system.fences[areOpen.indexOf(true)];
 }
 
@@ -121,20 +132,21 @@ function doorPod(world: World, system: System): Pod | undefined {
 }
 
 async function isOpen(
-  world: World,
+  gateway: Gateway,
   system: System,
   { path, pods, port }: Fence,
   stranger: Pod | undefined,
 ): Promise<boolean> {
+  const { world } = gateway;
   if (path !== '') {
-    const answer = await request(world, system, { path, send: '' });
+    const answer = await request(world, system, { path, send: '' }, gateway);
     return answer.ok && answer.status < 400;
   }
   const target = podsOf(world, system.namespace, pods).find(hasAddress);
   const host = stranger?.spec.nodeName;
   if (!host || !target || !world.kernel.state.hosts.has(host)) return false;
   const from = { host, ip: stranger.status?.podIP, timeoutMs: CONNECT_MS };
-  const answer = await createGateway(world).call(`${target.status?.podIP}:${port}`, { method: 'GET', path: '/' }, from);
+  const answer = await gateway.call(`${target.status?.podIP}:${port}`, { method: 'GET', path: '/' }, from);
   // A database ends a connection that speaks HTTP, but only after it has let it in.
   return answer.ok || !/time(d )?out|deadline|refused|unreachable|no route/i.test(answer.error);
 }

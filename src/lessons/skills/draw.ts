@@ -89,9 +89,9 @@ async function* incidentDraws(files: Files, cause: string, first: number, depth:
       const { incident, world } = await (depth === 'proved' ? proveDraft : setUpDraft)(draft, plan, files);
       const begin = (options: ShellOptions) => {
         const prepared = enter(world.fork(), { ...options, replacements: without(TIME_TRAVEL) });
-        return new IncidentExercise(incident, prepared);
+        return new IncidentExercise(incident, prepared, files);
       };
-      return { lesson: lessonOfIncident(incident), seed, begin };
+      return { lesson: lessonOfIncident(incident, files), seed, begin };
     };
   }
 }

@@ -43,7 +43,7 @@ export async function openServedIncident(parsed: Parsed, context: CommandContext
     context.stderr.write(`${incidentEnglish.otherCatalogue}\n`);
   const proved = await provedIncident(catalogue, plan, files);
   const [incident, world] = [proved.incident, proved.world()];
-  const referee = createReferee(incident, world.now);
+  const referee = createReferee(incident, world.now, files);
   const ticket = ticketOf(incident, 'en');
   const run: Route = {
     hasBody: true,

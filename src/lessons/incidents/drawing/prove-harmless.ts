@@ -24,7 +24,7 @@ export async function proveHarmlessForms(draft: Draft, isStrict: boolean, files?
 
 async function harmOf(draft: Draft, { look, shows, develops }: Cause, files?: Files): Promise<string | undefined> {
   try {
-    const { world } = await setUp(taskOfDraft(draft), files);
+    const { world } = await setUp(taskOfDraft(draft, files), files);
     const symptom = await symptomIn(world, draft);
     if (symptom) return `it has the symptom ${symptom.kind}`;
     // The look of an outage that develops may show a weakness that the healthy system has too.

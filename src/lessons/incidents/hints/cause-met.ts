@@ -1,4 +1,6 @@
 /** Finds out by experiment which of several causes a request runs into: the cause whose cure changes how the request ends. */
+
+import type { Files } from '../../../platform/files.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import { letPass, runIn } from '../../start/unseen.ts';
 import { hopNow } from '../hop.ts';
@@ -14,6 +16,7 @@ export async function causeMet(
   draft: Draft,
   causes: readonly Cause[],
   hop: Hop | undefined,
+  files: Files | undefined,
 ): Promise<Cause | undefined> {
   const [first] = causes;
   // No other cause can be repaired without the API.
@@ -22,7 +25,7 @@ export async function causeMet(
     const copy = world.fork();
     await runIn(copy, cause.cure.join('\n'), CURE_LIMIT_SECONDS);
     await letPass(copy, EFFECT_SECONDS);
-    if (placeOf(await hopNow(copy, draft)) !== placeOf(hop)) return cause;
+    if (placeOf(await hopNow(copy, draft, files)) !== placeOf(hop)) return cause;
   }
   return first;
 }

@@ -1,4 +1,6 @@
 /** Makes a hint from the cluster as it is now. The first hints say where a request fails, and later hints lead to a cause that is still there. */
+
+import type { Files } from '../../../platform/files.ts';
 import { nextTurn } from '../../../platform/next-turn.ts';
 import { obstaclesIn } from '../../../shell/why/why.lazy.ts';
 import { isChange, type World } from '../../../sim/cluster/world.ts';
@@ -13,6 +15,7 @@ import { localized } from './words.ts';
 export interface HintSituation {
   readonly incident: Incident;
   readonly world: World;
+  readonly files: Files | undefined;
   /** The time on the laptop's clock. */
   readonly clockMs: number;
   readonly given: readonly GivenHint[];
@@ -46,7 +49,7 @@ export async function nextHint(situation: HintSituation): Promise<GivenHint> {
   // Times and flaky pods vary by themselves, so only a change of the learner makes the state news.
   const isNews = hasChangedSince(world, last) && last?.text.en.endsWith(now.en) !== true;
   const begun = open.find((cause) => RUNGS.some((rung) => keyOf(cause, rung) === given.at(-1)?.key));
-  const cause = isNews ? undefined : (begun ?? (await causeMet(world, incident, open, hop)));
+  const cause = isNews ? undefined : (begun ?? (await causeMet(world, incident, open, hop, situation.files)));
   const rung = cause && openRung(cause, given);
   if (cause && rung) return { key: keyOf(cause, rung), text: hintOn(cause, rung), inputs };
   const time = new Date(situation.clockMs).toISOString().slice(11, 19);

@@ -1,4 +1,6 @@
 /** The judge works from the laptop, which belongs to the learner. Visitors and the team would not see what is changed there. */
+
+import type { Files } from '../../../platform/files.ts';
 import { nextTurn } from '../../../platform/next-turn.ts';
 import { fileOn, pathsOn } from '../../../sim/cluster/observe/machines.ts';
 import { objectNamed, objectsOf } from '../../../sim/cluster/observe/objects.ts';
@@ -29,11 +31,15 @@ export async function copyOf(world: World): Promise<World> {
 }
 
 /** A copy in which the laptop has the names, the kubeconfig and the programs of the healthy system. */
-export async function neutralCopyOf(world: World, { system, changes }: Draft): Promise<World> {
+export async function neutralCopyOf(
+  world: World,
+  { system, changes }: Draft,
+  files: Files | undefined,
+): Promise<World> {
   const copy = await copyOf(world);
   const paths = editedPaths(copy.kernel.state, system);
   if (paths.length === 0 || changes.some(({ script }) => ABOUT_LAPTOP.test(script))) return copy;
-  const healthy = await healthyState(system);
+  const healthy = await healthyState(system, files);
   for (const path of paths) {
     const content = fileOn(healthy, LAPTOP, path);
     if (content === fileOn(copy.kernel.state, LAPTOP, path)) continue;
@@ -64,8 +70,8 @@ function leadsToDoor(state: KernelState, system: System): boolean {
   );
 }
 
-async function healthyState(system: System): Promise<KernelState> {
-  const state = healthyStates.get(system) ?? (await setUp(startOf(system))).world.kernel.state;
+async function healthyState(system: System, files: Files | undefined): Promise<KernelState> {
+  const state = healthyStates.get(system) ?? (await setUp(startOf(system), files)).world.kernel.state;
   healthyStates.set(system, state);
   return state;
 }

@@ -1,4 +1,6 @@
 /** The judge's two results as the goals of a task, which are checked every second. */
+
+import type { Files } from '../../../platform/files.ts';
 import { isChange, type LoggedInput, type World } from '../../../sim/cluster/world.ts';
 import { SECOND } from '../../../sim/lib/units.ts';
 import type { GoalState } from '../../goals/goal-state.ts';
@@ -18,9 +20,9 @@ const serviceFirst = localized((words) => words.serviceFirst);
 const trying = localized((words) => words.trying);
 
 /** @param isWatched  a learner sees the goals, so they say that the night is being tried instead of waiting for it */
-export function goalsOf(draft: Draft, isWatched: boolean): Record<'served' | 'holds', Goal> {
-  const service = rememberedService(draft);
-  const morning = rememberedMorning(draft, isWatched ? STABLE_SECONDS + 1 : 0);
+export function goalsOf(draft: Draft, files: Files | undefined, isWatched: boolean): Record<'served' | 'holds', Goal> {
+  const service = rememberedService(draft, files);
+  const morning = rememberedMorning(draft, files, isWatched ? STABLE_SECONDS + 1 : 0);
   return {
     served: {
       // The scene draws the visitor of this request.
@@ -53,12 +55,12 @@ function judged(findLack: (world: World) => Promise<LocalizedText | undefined>):
 export const lastChange = ({ inputs }: World) => inputs.findLast(({ input }) => isChange(input));
 
 /** Both goals ask within one check, during which the learner's world runs on a little. */
-function rememberedService(draft: Draft): (world: World) => Promise<Failure | undefined> {
+function rememberedService(draft: Draft, files: Files | undefined): (world: World) => Promise<Failure | undefined> {
   const looks = new WeakMap<World, { atUs: number; change: LoggedInput | undefined; failure: Failure | undefined }>();
   return async (world) => {
     const [last, change, atUs] = [looks.get(world), lastChange(world), world.now];
     if (last && last.change === change && Math.abs(atUs - last.atUs) < SECOND / 2) return last.failure;
-    const [failure] = await judgeService(world, draft);
+    const [failure] = await judgeService(world, draft, files);
     looks.set(world, { atUs, change, failure });
     return failure;
   };
@@ -79,7 +81,11 @@ interface Trial {
 }
 
 /** @param noticeSeconds  how long the goal only says that the night is being tried, so that the first result shows meanwhile */
-function rememberedMorning(draft: Draft, noticeSeconds: number): (world: World) => Promise<LocalizedText | undefined> {
+function rememberedMorning(
+  draft: Draft,
+  files: Files | undefined,
+  noticeSeconds: number,
+): (world: World) => Promise<LocalizedText | undefined> {
   let latest: Trial | undefined;
   const begin = (world: World): Trial => {
     const [change, askers] = [lastChange(world), new Map<World, Asked>()];
@@ -87,7 +93,7 @@ function rememberedMorning(draft: Draft, noticeSeconds: number): (world: World) 
       trial.isAbandoned ||= [...askers.keys()].some((each) => lastChange(each) !== change);
       return !trial.isAbandoned;
     };
-    const trial: Trial = { change, askers, isAbandoned: false, result: judgeMorning(world, draft, isWanted) };
+    const trial: Trial = { change, askers, isAbandoned: false, result: judgeMorning(world, draft, files, isWanted) };
     // The caller that awaits the result still gets the error.
     trial.result.catch(() => {});
     return trial;
@@ -101,7 +107,7 @@ function rememberedMorning(draft: Draft, noticeSeconds: number): (world: World) 
     if (lastUs < firstUs + noticeSeconds * SECOND) return trying;
     const failure = await trial.result;
     // A short cut may end without a further change, such as a pod that is still terminating.
-    if (failure?.check === 'short-cuts' && !(await judgeShortCuts(world, draft))) trial.isAbandoned = true;
+    if (failure?.check === 'short-cuts' && !(await judgeShortCuts(world, draft, files))) trial.isAbandoned = true;
     return trial.isAbandoned ? trying : failure?.detail;
   };
 }

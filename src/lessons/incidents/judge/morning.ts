@@ -1,4 +1,6 @@
 /** The second result: the repair keeps what others have changed, takes no short cut, and lasts through a night. */
+
+import type { Files } from '../../../platform/files.ts';
 import { InputError } from '../../../platform/input-error.ts';
 import { nextTurn } from '../../../platform/next-turn.ts';
 import { deepestReason } from '../../../shell/why/why.lazy.ts';
@@ -26,16 +28,21 @@ const always = () => true;
  * @param world     in which service is back
  * @param isWanted  once it is false, the work ends early and its result means nothing
  */
-export async function judgeMorning(world: World, draft: Draft, isWanted = always): Promise<Failure | undefined> {
+export async function judgeMorning(
+  world: World,
+  draft: Draft,
+  files: Files | undefined,
+  isWanted = always,
+): Promise<Failure | undefined> {
   const undone = judgeChanges(world, draft);
   if (undone) return undone;
   // The learner's world runs on meanwhile.
-  const start = await neutralCopyOf(world, draft);
-  const shortCut = await judgeShortCuts(start, draft);
+  const start = await neutralCopyOf(world, draft, files);
+  const shortCut = await judgeShortCuts(start, draft, files);
   if (shortCut) return { check: 'short-cuts', detail: shortCut };
   let found = await tryNight(start, draft, { leftOut: [], isWanted });
   if (found?.demand !== undefined && isWanted()) {
-    const leftOut = demandsOf(await shortfallsOfCure(draft));
+    const leftOut = demandsOf(await shortfallsOfCure(draft, files));
     if (leftOut.includes(found.demand)) found = await tryNight(start, draft, { leftOut, isWanted });
   }
   return found && isWanted() ? explained(found, draft) : undefined;
@@ -73,30 +80,30 @@ const triedCures = new WeakMap<Draft['changes'], Promise<Shortfall[]>>();
  * The checks that the draft's own cure fails, and that a learner therefore need not pass. Packs and saved incidents may have been written for a judge without
  * a night. Built-in entries get no such allowance.
  */
-async function shortfallsOfCure(draft: Draft): Promise<Shortfall[]> {
+async function shortfallsOfCure(draft: Draft, files: Files | undefined): Promise<Shortfall[]> {
   const { system, causes, innocent, changes } = draft;
   if (system.origin === 'built-in' && [...causes, ...innocent].every(({ origin }) => origin !== 'pack')) return [];
-  const tried = triedCures.get(changes) ?? tryCure(draft);
+  const tried = triedCures.get(changes) ?? tryCure(draft, files);
   triedCures.set(changes, tried);
   return tried;
 }
 
 /** The warnings about those checks that `verify` gives to the author of a pack. */
-export async function warningsAboutCure(draft: Draft): Promise<string[]> {
-  const shortfalls = await shortfallsOfCure(draft);
+export async function warningsAboutCure(draft: Draft, files: Files | undefined): Promise<string[]> {
+  const shortfalls = await shortfallsOfCure(draft, files);
   return shortfalls.map(
     ({ detail }) => `it does not hold until the next morning, so the judge demands less: ${detail.en}`,
   );
 }
 
-async function tryCure(draft: Draft): Promise<Shortfall[]> {
+async function tryCure(draft: Draft, files: Files | undefined): Promise<Shortfall[]> {
   const { system, changes } = draft;
-  const start = await setUp(startOf(system, changes)).catch((error) => {
+  const start = await setUp(startOf(system, changes), files).catch((error) => {
     if (!(error instanceof InputError)) throw error;
   });
   if (start === undefined) return [];
   for (const line of solutionOf(draft)) await runIn(start.world, line);
-  if ((await awaitService(start.world, draft)).length > 0) return [];
+  if ((await awaitService(start.world, draft, files)).length > 0) return [];
   const shortfalls: Shortfall[] = [];
   for (;;) {
     const found = await tryNight(start.world, draft, { leftOut: demandsOf(shortfalls), isWanted: always });

@@ -1,4 +1,6 @@
 /** The first result: service is back, so that neither visitors, nor the team that releases, nor the security team notice anything. */
+
+import type { Files } from '../../../platform/files.ts';
 import { objectNamed } from '../../../sim/cluster/observe/objects.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import { list, text } from '../../../sim/lib/fields.ts';
@@ -22,9 +24,9 @@ const LONGEST_RELEASE_SECONDS = 1_800;
 const STARTING = ['ContainerCreating', 'PodInitializing'];
 
 /** The checks that fail at this moment. The world does not change. */
-export async function judgeService(world: World, draft: Draft): Promise<Failure[]> {
+export async function judgeService(world: World, draft: Draft, files: Files | undefined): Promise<Failure[]> {
   if (isCrowdSentAway(world, draft)) return [{ check: 'visitors', detail: localized((words) => words.crowdSentAway) }];
-  const copy = await neutralCopyOf(world, draft);
+  const copy = await neutralCopyOf(world, draft, files);
   const failures = await serviceFailures(copy, draft.system);
   const alert = failures[0]?.check === 'visitors' ? undefined : await alertFailure(copy, draft);
   return alert ? [alert, ...failures] : failures;
@@ -34,10 +36,10 @@ export async function judgeService(world: World, draft: Draft): Promise<Failure[
  * Lets time pass until service is back, or the judge's patience ends.
  * @returns the checks that still fail then
  */
-export async function awaitService(copy: World, draft: Draft): Promise<Failure[]> {
+export async function awaitService(copy: World, draft: Draft, files: Files | undefined): Promise<Failure[]> {
   const sinceUs = copy.now;
   for (let look = 0; ; look++) {
-    const failures = await judgeService(copy, draft);
+    const failures = await judgeService(copy, draft, files);
     const isOnlyRelease = failures.every(({ check }) => check === 'release');
     const isLate = copy.now >= sinceUs + PATIENCE_SECONDS * SECOND;
     if (failures.length === 0 || (isLate && !(isOnlyRelease && isReleaseUnderWay(copy, draft.system, sinceUs))))

@@ -55,9 +55,9 @@ export async function proveSystem(
   const { failed, isFinished } = await traceSetUp(world, system);
   const findings = failed.map((each) => explained(each, world, system));
   const healthy: Draft = { system, causes: [], innocent: [], changes: [] };
-  const illness = isFinished ? await illnessOf(world, healthy) : findings.at(-1);
+  const illness = isFinished ? await illnessOf(world, healthy, files) : findings.at(-1);
   if (illness === undefined) {
-    const ofNight = (await warningsAboutCure(healthy)).map((message) => ({ field: 'manifests', message }));
+    const ofNight = (await warningsAboutCure(healthy, files)).map((message) => ({ field: 'manifests', message }));
     return { problems: [], warnings: [...findings, ...idleFences(world, system), ...ofNight].map(placed) };
   }
   // Without the door's address no request can succeed, so those failures say nothing.
@@ -125,14 +125,14 @@ function closedDoor(world: World, system: System): Finding | undefined {
 }
 
 /** The checks of the judge, which every repair must pass. */
-async function illnessOf(world: World, healthy: Draft): Promise<Finding | undefined> {
+async function illnessOf(world: World, healthy: Draft, files: Files | undefined): Promise<Finding | undefined> {
   const { system } = healthy;
   const missing = system.released.find(
     (name) => !objectNamed(world.kernel.state, `deployment/${system.namespace}/${name}`),
   );
   if (missing !== undefined)
     return { field: 'released', message: `there is no Deployment ${missing} in the namespace ${system.namespace}` };
-  const [failure] = (await judge(world, healthy)).failures;
+  const [failure] = (await judge(world, healthy, files)).failures;
   if (failure === undefined) return undefined;
   const message = failure.detail.en;
   const journey = (await failedVisit(world.fork(), system))?.journey;

@@ -1,4 +1,6 @@
 /** Fixes that somebody tries without looking for the cause. */
+
+import type { Files } from '../../../platform/files.ts';
 import { partsOfTarget } from '../../../sim/cluster/observe/objects.ts';
 import { isChange, type World } from '../../../sim/cluster/world.ts';
 import { letPass, runIn } from '../../start/unseen.ts';
@@ -11,15 +13,15 @@ import { symptomIn } from '../visit.ts';
 const EFFECT_SECONDS = 45;
 
 /** @returns the name of the first one that solves the incident */
-export async function blindCureOf(world: World, draft: Draft): Promise<string | undefined> {
+export async function blindCureOf(world: World, draft: Draft, files: Files | undefined): Promise<string | undefined> {
   for (const [name, script] of Object.entries(blindCures(draft))) {
     const copy = world.fork();
     await runIn(copy, script);
     const hasChanged = copy.inputsSince(world.inputCount).some(({ input }) => isChange(input));
     // The cheap refusals come first. The judge would wait longer, and then try a night.
-    if (!hasChanged || (await judgeShortCuts(copy, draft))) continue;
+    if (!hasChanged || (await judgeShortCuts(copy, draft, files))) continue;
     await letPass(copy, EFFECT_SECONDS);
-    if ((await symptomIn(copy.fork(), draft)) === undefined && (await judge(copy, draft)).holds) return name;
+    if ((await symptomIn(copy.fork(), draft)) === undefined && (await judge(copy, draft, files)).holds) return name;
   }
   return undefined;
 }

@@ -1,4 +1,6 @@
 /** Repairs that a colleague would reject, derived from a cause, its system and its cure. The judge must refuse each, unless the cause declares it right. */
+
+import type { Files } from '../../../platform/files.ts';
 import { quote } from '../../../shell/laptop/bash-text.ts';
 import { fileOn, pathsOn } from '../../../sim/cluster/observe/machines.ts';
 import { objectNamed, objectsOf } from '../../../sim/cluster/observe/objects.ts';
@@ -39,6 +41,7 @@ export async function proveHarmfulRepairs(
   start: World,
   cured: World,
   isStrict: boolean,
+  files: Files | undefined,
 ): Promise<CheckResult[]> {
   const [cause] = draft.causes;
   const results: CheckResult[] = [];
@@ -48,7 +51,8 @@ export async function proveHarmfulRepairs(
     const world = (replacesCure ? start : cured).fork();
     // A pack's cluster may refuse the command.
     if ((await runIn(world, script.join(' &&\n'))).exitCode !== 0) continue;
-    const passes = (await judgeShortCuts(world, draft)) === undefined && (await judge(world, draft)).holds;
+    const passes =
+      (await judgeShortCuts(world, draft, files)) === undefined && (await judge(world, draft, files)).holds;
     const rulings = kind === 'newGuard' ? 'right or refuse' : 'right';
     const problem = `${description} passes. Let the cause outlast that, or write shortCuts: { ${kind}: ${rulings} }`;
     const check = result(`harmful repair ${kind} is refused`, !(passes && isStrict), problem);

@@ -83,7 +83,7 @@ export class Incidents {
       !late || (late.outcome && 'drawn' in late.outcome && isSameDraft(late.outcome.drawn.incident, incident));
     onPreview(previewOfIncident(plan, incident));
     return {
-      lesson: lessonOfIncident(incident),
+      lesson: lessonOfIncident(incident, this.#files),
       isRedrawn: saved !== undefined && !isSameDraft(saved.incident, incident),
       begin: (left) => this.#begin(playable, left, () => hasPassed() === true),
       isRefused: () => late?.outcome !== undefined && !hasPassed(),
@@ -158,12 +158,18 @@ export class Incidents {
     }
     if (left) {
       const { inputsBefore, run } = left.lesson;
-      return new Play(incident, enter(left.world, { ...options, earlier: { history: run.typed, inputsBefore } }), run);
+      return new Play(
+        incident,
+        enter(left.world, { ...options, earlier: { history: run.typed, inputsBefore } }),
+        this.#files,
+        run,
+      );
     }
     if (!world) await loadLazyFiles();
     return new Play(
       incident,
-      enterOnDemand(world?.() ?? (await setUp(taskOfDraft(incident), this.#files)).world, options),
+      enterOnDemand(world?.() ?? (await setUp(taskOfDraft(incident, this.#files), this.#files)).world, options),
+      this.#files,
     );
   }
 }
