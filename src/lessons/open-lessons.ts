@@ -31,7 +31,10 @@ export async function openLessons(files: Files, extra: readonly string[], isFres
     });
     if (heads) return { heads, lessons: () => heads.flatMap(({ id }) => lessonOf(id) ?? []), lessonOf, complaint: '' };
   }
-  const [{ loadLibrary }, { formatSchemaError }] = await Promise.all([import('./library.ts'), import('./load.ts')]);
+  const [{ loadLibrary }, { formatSchemaError }] = await Promise.all([
+    import('./library.ts'),
+    import('../sim/lib/schema/yaml-position.ts'),
+  ]);
   const { lessons, complaints } = loadLibrary(files, extra);
   const heads = lessons.map(headOf);
   const lessonOf = withShortVersions((id) => lessons.find((lesson) => lesson.id === id));

@@ -7,6 +7,7 @@ import type { CopyOptions } from '../../sim/cluster/copy/copy-cluster.ts';
 import { type DumpFolder, isDump } from '../../sim/cluster/copy/read-dump.ts';
 import { type ClusterSpec, NAMED_CLUSTERS, parseClusterSpec } from '../../sim/cluster/world.ts';
 import { didYouMean } from '../../sim/lib/schema/did-you-mean.ts';
+import { formatSchemaError } from '../../sim/lib/schema/yaml-position.ts';
 import { objectFilesAt } from '../nodejs/object-files.ts';
 import { readText } from '../nodejs/read-text.ts';
 import { isSystemError } from '../nodejs/system-error.ts';
@@ -46,7 +47,8 @@ function readFolder(folder: string): DumpFolder {
 
 function specOf(text: string, name: string, { onWarning }: DumpOptions): ClusterSpec | string {
   const result = parseClusterSpec(text);
-  if (!result.ok) return `${name}: ${result.errors.join('; ')}.`;
+  if (!result.ok)
+    return result.complaints.map((complaint) => formatSchemaError({ ...complaint, file: name })).join('\n');
   for (const warning of result.warnings) onWarning?.(`${name}: ${warning}.`);
   return result.spec;
 }

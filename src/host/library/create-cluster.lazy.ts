@@ -54,7 +54,7 @@ function withImages(spec: ClusterSpec, images: ClusterSpec['images']): ClusterSp
 
 function parsed(fields: object): ClusterSpec {
   const result = parseClusterSpec(JSON.stringify(fields));
-  if (!result.ok) throw new Error(`createCluster: ${result.errors.join('; ')}.`);
+  if (!result.ok) throw new Error(`createCluster: ${result.errors.join('; ')}.`.replace(/\?\.$/, '?'));
   for (const warning of result.warnings) warn(`${warning}.`);
   return result.spec;
 }

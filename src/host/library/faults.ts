@@ -11,7 +11,7 @@ import { shown } from './arguments.ts';
 export function parseFault(given: unknown): Fault | string {
   if (!isRecord(given)) return `a fault is an object such as { kind: 'power', host: 'node-1' }, not ${shown(given)}.`;
   const complaints: SchemaError[] = [];
-  const fault = readFault(new YamlPosition(given, { file: '', lines: [], complaints }));
+  const fault = readFault(new YamlPosition(given, { complaints }));
   if (fault !== undefined && complaints.length === 0) return fault;
   const text = complaints.map(({ field, message }) => `${field}: ${message}`).join('; ');
   return text.endsWith('?') ? text : `${text}.`;

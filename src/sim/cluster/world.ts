@@ -549,7 +549,6 @@ export type { Session } from './save/session.ts';
 export { SIMULATOR_ID } from './save/simulator-id.ts';
 export { allHostsOf } from './spec/hosts.ts';
 export { NAMED_CLUSTERS } from './spec/named-clusters.ts';
-export { parseOwnImages } from './spec/own-images.ts';
-export { parseClusterSpec } from './spec/parse.ts';
+export { parseClusterSpec, parseOwnImages } from './spec/parse.ts';
 export type { ClusterSpec } from './spec/spec.ts';
 export { registryIn } from './stand-in-images.ts';

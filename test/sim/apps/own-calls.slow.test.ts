@@ -172,11 +172,11 @@ describe('the description of calls', () => {
 
   it.each([
     [{ orders: 'http://a' }, 'a key of images["shop"].calls: must be a path such as /orders, or a method and a path'],
-    [{ '/': 'api/orders' }, 'calls["/"].url: must be a URL that starts with http://, postgres://'],
+    [{ '/': 'api/orders' }, 'calls["/"]: must be a URL that starts with http://, postgres://'],
     [{ '/': 'https://api' }, 'must be a URL that starts with'],
     [{ '/': [] }, 'must have at least one call'],
     [{ '/': [null] }, 'calls["/"][0]: must be a URL such as http://api/orders, or a mapping with the field url'],
-    [{ '/': { url: 'http://a', query: 'x' } }, 'calls["/"].query: unknown; known are url,'],
+    [{ '/': { url: 'http://a', query: 'x' } }, 'calls["/"].query: unknown field; known here: url,'],
     [{ '/': { url: 'http://a', statement: 'x' } }, 'statement: is for a database'],
     [{ '/': { url: 'redis://a', body: 'x' } }, 'body: is for HTTP'],
     [{ '/': { url: 'http://a', timeout: '0s' } }, 'timeout: must be at least 1ms'],
@@ -189,6 +189,6 @@ describe('the description of calls', () => {
     [{ '/': [{ url: 'http://a', answer: {} }, 'http://b'] }, 'only the last call answers'],
     [{ '/': [1, 2].map(() => ({ url: 'http://a', name: 'a' })) }, 'an earlier call has this name'],
   ])('%j is refused', (calls, error) => {
-    expect(parse(calls)).toEqual({ ok: false, errors: [expect.stringContaining(error)] });
+    expect(parse(calls)).toMatchObject({ ok: false, errors: [expect.stringContaining(error)] });
   });
 });

@@ -186,19 +186,19 @@ describe('the description of own images', () => {
   });
 
   it.each([
-    [['shop'], 'images: must be a mapping of names to values'],
+    [['shop'], 'images: must be a map of fields'],
     [{ Shop: {} }, 'images["Shop"]: must be a name such as'],
     [{ 'shop-*': {} }, 'images["shop-*"]: must be a name such as'],
     [{ shop: {}, 'docker.io/library/shop': {} }, 'is the same image as shop'],
     [{ 'registry.k8s.io/etcd': {} }, 'is a component of the cluster'],
-    [{ shop: { ports: [80] } }, 'images["shop"].ports: unknown; known are listens,'],
+    [{ shop: { ports: [80] } }, 'images["shop"].ports: unknown field; known here: listens,'],
     [{ shop: { listens: [80, 70_000] } }, 'images["shop"].listens[1]: must be a port from 1 to 65535, not 70000'],
     [{ shop: { readyAfter: 3000 } }, 'readyAfter: must be a duration of up to a year, such as 3s or 1m30s, not 3000'],
-    [{ shop: { exits: 1 } }, 'exits: must be a mapping'],
+    [{ shop: { exits: 1 } }, 'exits: must be a map of fields'],
     [{ shop: { memory: '64MB' } }, 'memory: must be a quantity such as 64Mi, not "64MB"'],
     [{ shop: { http: { healthz: 200 } } }, 'a key of images["shop"].http: must be a path that starts with /'],
     [{ shop: { commands: { migrate: { memory: '1Gi' } } } }, 'commands["migrate"].memory: unknown'],
   ])('%j is refused', (images, error) => {
-    expect(parseOwnImages(images)).toEqual({ ok: false, errors: [expect.stringContaining(error)] });
+    expect(parseOwnImages(images)).toMatchObject({ ok: false, errors: [expect.stringContaining(error)] });
   });
 });

@@ -163,7 +163,7 @@ describe('wrong values', () => {
     [{ memoryGrowth: { upTo: `\${SIZE:-lots}` } }, 'memoryGrowth.upTo: must be a quantity'],
     [{ calls: { '/': { url: 'http://a', retries: 11 } } }, 'retries: must be a number from 0 to 10'],
   ])('in the file are refused: %j', (image, error) => {
-    expect(parseOwnImages({ 'registry.example/a': image })).toEqual({
+    expect(parseOwnImages({ 'registry.example/a': image })).toMatchObject({
       ok: false,
       errors: [expect.stringContaining(error)],
     });

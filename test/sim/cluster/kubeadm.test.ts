@@ -37,10 +37,10 @@ describe('a cluster spec', () => {
       'workers: many\nnodes: 3\ncidrs: {pods: 10.0.0.0/99}\ncapacity: {worker: {cpu: lots}}',
     );
     expect(bad.ok ? [] : bad.errors).toEqual([
-      'nodes: unknown; known are name, controlPlanes, workers, capacity, zones, cidrs, network, machines, kubernetesVersion, domain, latencies, flags, addons, cloud, secondCluster, images',
-      'capacity.worker.cpu: "lots" is not a positive quantity such as "4" or "8Gi"',
       'workers: must be a whole number from 0 to 5000, not "many"',
+      'nodes: unknown field; known here: name, controlPlanes, workers, capacity, zones, cidrs, network, machines, kubernetesVersion, domain, latencies, flags, addons, cloud, secondCluster, images',
       'cidrs.pods: "10.0.0.0/99" is not an IPv4 network from /8 to /24 such as "10.244.0.0/16"',
+      'capacity.worker.cpu: "lots" is not a positive quantity such as "4" or "8Gi"',
     ]);
     expect(parseClusterSpec('a: [').ok).toBe(false);
   });
@@ -98,7 +98,10 @@ it('nodes of a cluster without a pod network stay NotReady, and have no bridge, 
   expect([...world.kernel.state.hosts.get('node-1')!.files.keys()].filter((path) => path.includes('net.d'))).toEqual(
     [],
   );
-  expect(parseClusterSpec('network: mesh')).toEqual({ ok: false, errors: ['network: must be bridge or none'] });
+  expect(parseClusterSpec('network: mesh')).toMatchObject({
+    ok: false,
+    errors: ['network: must be one of bridge, none'],
+  });
 });
 
 it('nodes get pod CIDRs of the size set in the cluster file', async () => {

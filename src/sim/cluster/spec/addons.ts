@@ -9,7 +9,7 @@ export type OptionalAddon = NonNullable<ReturnType<typeof allAddons>[number]['in
 export type ChosenAddons = Readonly<Partial<Record<OptionalAddon, boolean>>>;
 
 /** The keys below `addons` for what kubeadm itself installs. */
-export const KUBEADM_ADDONS: readonly string[] = ['coredns', 'kubeProxy'];
+const KUBEADM_ADDONS: readonly string[] = ['coredns', 'kubeProxy'];
 
 /** In the order of installation. */
 function installations(): Installation<OptionalAddon>[] {

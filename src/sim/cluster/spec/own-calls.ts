@@ -3,49 +3,42 @@
 import { CALL_SCHEMES, type OwnCall, type Placeholder, partsOf, WANTED_URL } from '../../k8s/api/protocols/own-call.ts';
 import { CONNECTIONS, RETRIES } from '../../k8s/api/protocols/own-setting.ts';
 import { isRecord } from '../../lib/is-record.ts';
+import { didYouMean } from '../../lib/schema/did-you-mean.ts';
+import { custom, givenFields, keyed, mapped, type Shape } from '../../lib/schema/shape.ts';
+import type { YamlPosition } from '../../lib/schema/yaml-position.ts';
 import { parseDuration } from '../../lib/time/time.ts';
 import { MILLISECOND } from '../../lib/units.ts';
-import {
-  anyText,
-  duration,
-  type FieldReader,
-  mapOf,
-  setting,
-  shape,
-  status,
-  text,
-  trueOrFalse,
-} from './field-readers.ts';
+import { anyText, duration, setting, status, trueOrFalse, validText } from './own-values.ts';
 
-const route = text('a path such as /orders, or a method and a path such as POST /orders', (given) =>
+const route = validText('a path such as /orders, or a method and a path such as POST /orders', (given) =>
   /^([A-Z]+ )?\/[^\s?#]*$/.test(given),
 );
 
-export const readOwnCalls: FieldReader = mapOf(route, (value, where, errors) => {
-  const given: readonly unknown[] = Array.isArray(value) ? value : [value];
-  if (given.length === 0) errors.push(`${where}: must have at least one call`);
+const callsOfRoute = custom('A call, or a list of calls', (place) => {
+  const items = Array.isArray(place.value) ? place.value.map((_, index) => place.item(index)) : [place];
+  if (items.length === 0) place.complain('must have at least one call');
   const names: string[] = [];
-  return given.map((item, index) => {
-    const place = { names, isFirst: index === 0, isLast: index === given.length - 1 };
-    return readCall(item, Array.isArray(value) ? `${where}[${index}]` : where, errors, place);
-  });
+  return items.map((item, index) =>
+    readCall(item, { names, isFirst: index === 0, isLast: index === items.length - 1 }),
+  );
 });
 
-export const readOwnPool: FieldReader = (value, where, errors) => {
-  const given = isRecord(value) ? value : {};
+export const ownCalls = keyed(route, callsOfRoute);
+
+export const ownPool = custom('Connections that stay open', (place) => {
+  const given = place.fields;
   const protocol = CALL_SCHEMES.get(schemeOf(String(given['url'])))?.protocol;
-  if (given['url'] === undefined || protocol === 'http' || protocol === 'mongo') {
-    errors.push(`${where}: needs a url that starts with postgres://, mysql:// or redis://`);
-    return undefined;
-  }
-  if (!('size' in given || 'leaksPerMinute' in given)) errors.push(`${where}: needs size or leaksPerMinute`);
-  const { url, user, password, database } = callReaders({ names: [], isFirst: true, isLast: true }, []);
+  if (given['url'] === undefined || protocol === 'http' || protocol === 'mongo')
+    place.complain('needs a url that starts with postgres://, mysql:// or redis://');
+  else if (!('size' in given || 'leaksPerMinute' in given)) place.complain('needs size or leaksPerMinute');
+  if (!isRecord(place.value)) return undefined;
+  const { url, user, password, database } = callShapes({ names: [], isFirst: true, isLast: true }, []);
   const count = setting(CONNECTIONS);
-  return shape({ url, user, password, database, size: count, leaksPerMinute: count })(value, where, errors);
-};
+  return givenFields('A pool', { url, user, password, database, size: count, leaksPerMinute: count }).read(place);
+});
 
 /** The place of a call among those of its path. */
-interface CallPlace {
+interface CallOrder {
   /** Names of the calls before it. */
   readonly names: string[];
   readonly isFirst: boolean;
@@ -55,41 +48,41 @@ interface CallPlace {
 const HTTP_FIELDS = ['method', 'headers', 'body'];
 const DATABASE_FIELDS = ['statement', 'user', 'password', 'database'];
 
-function readCall(value: unknown, where: string, errors: string[], place: CallPlace): unknown {
-  const given = typeof value === 'string' ? { url: value } : value;
-  if (!isRecord(given) || Array.isArray(given) || given['url'] === undefined) {
-    errors.push(`${where}: must be a URL such as http://api/orders, or a mapping with the field url`);
-    return undefined;
-  }
+function readCall(place: YamlPosition, order: CallOrder): unknown {
+  if (typeof place.value === 'string') return { url: callShapes(order, order.names).url.read(place) };
+  const given = place.fields;
+  if (given['url'] === undefined)
+    place.complain('must be a URL such as http://api/orders, or a mapping with the field url');
+  if (!isRecord(place.value)) return undefined;
   const { name, url, answer } = given;
-  const names = name === undefined ? place.names : [...place.names, String(name)];
-  const call = shape(callReaders(place, names))(given, where, errors);
-  if (name !== undefined && place.names.includes(String(name)))
-    errors.push(`${where}.name: an earlier call has this name; choose another`);
-  if (name !== undefined) place.names.push(String(name));
-  if (answer !== undefined && !place.isLast) errors.push(`${where}.answer: only the last call answers; move it there`);
+  const names = name === undefined ? order.names : [...order.names, String(name)];
+  const call = givenFields('A call', callShapes(order, names)).read(place);
+  if (name !== undefined && order.names.includes(String(name)))
+    place.at('name').complain('an earlier call has this name; choose another');
+  if (name !== undefined) order.names.push(String(name));
+  if (answer !== undefined && !order.isLast) place.at('answer').complain('only the last call answers; move it there');
   const protocol = CALL_SCHEMES.get(schemeOf(String(url)))?.protocol;
   const [ofHttp, ofDatabase] = [HTTP_FIELDS, DATABASE_FIELDS].map((all) => all.find((field) => field in given));
   if (ofDatabase !== undefined && (protocol === 'http' || (protocol === undefined && ofHttp !== undefined)))
-    errors.push(`${where}.${ofDatabase}: is for a database; an HTTP call has ${HTTP_FIELDS.join(', ')}`);
+    place.at(ofDatabase).complain(`is for a database; an HTTP call has ${HTTP_FIELDS.join(', ')}`);
   else if (ofHttp !== undefined && protocol !== undefined && protocol !== 'http')
-    errors.push(`${where}.${ofHttp}: is for HTTP; a call to a database has ${DATABASE_FIELDS.join(', ')}`);
+    place.at(ofHttp).complain(`is for HTTP; a call to a database has ${DATABASE_FIELDS.join(', ')}`);
   return call;
 }
 
 /** @param names  of the calls up to this one */
-function callReaders(place: CallPlace, names: readonly string[]): Record<keyof OwnCall, FieldReader> {
-  const before = { names: place.names, hasResult: !place.isFirst, hasError: false };
+function callShapes(order: CallOrder, names: readonly string[]): Record<keyof OwnCall, Shape<unknown>> {
+  const before = { names: order.names, hasResult: !order.isFirst, hasError: false };
   const sent = template(anyText, before);
   const failed = template(anyText, { ...before, hasError: true });
   return {
-    url: template(text(`${WANTED_URL}, or a variable that holds one`, isUrl), before),
+    url: template(validText(`${WANTED_URL}, or a variable that holds one`, isUrl), before),
     method: template(
-      text('a method such as GET or POST', (given) => /^([A-Z]+$|\$)/.test(given)),
+      validText('a method such as GET or POST', (given) => /^([A-Z]+$|\$)/.test(given)),
       before,
     ),
-    headers: mapOf(
-      text('the name of a header', (given) => /^[\w-]+$/.test(given)),
+    headers: keyed(
+      validText('the name of a header', (given) => /^[\w-]+$/.test(given)),
       sent,
     ),
     body: sent,
@@ -99,10 +92,13 @@ function callReaders(place: CallPlace, names: readonly string[]): Record<keyof O
     database: sent,
     timeout,
     retries: setting(RETRIES),
-    name: text('a word such as stock', (given) => /^[a-z][\w-]*$/i.test(given)),
+    name: validText('a word such as stock', (given) => /^[a-z][\w-]*$/i.test(given)),
     optional: trueOrFalse,
-    answer: shape({ status, body: template(anyText, { names, hasResult: true, hasError: false }) }),
-    failure: shape({ status, body: failed, log: failed }),
+    answer: givenFields('The response', {
+      status,
+      body: template(anyText, { names, hasResult: true, hasError: false }),
+    }),
+    failure: givenFields('The response if it fails', { status, body: failed, log: failed }),
   };
 }
 
@@ -114,12 +110,11 @@ function isUrl(url: string): boolean {
   return CALL_SCHEMES.has(schemeOf(url)) || /^\$[{A-Z_]/.test(url);
 }
 
-const timeout: FieldReader = (value, where, errors) => {
-  const given = duration(value, where, errors);
-  if (typeof given === 'string' && (parseDuration(given) ?? 0) < MILLISECOND)
-    errors.push(`${where}: must be at least 1ms, not ${JSON.stringify(value)}`);
+const timeout = mapped(duration, (given, place) => {
+  if (given !== undefined && (parseDuration(given) ?? 0) < MILLISECOND)
+    place.complain(`must be at least 1ms, not ${JSON.stringify(place.value)}`);
   return given;
-};
+});
 
 /** What exists when a text is filled in. */
 interface Available {
@@ -128,17 +123,18 @@ interface Available {
   readonly hasError: boolean;
 }
 
-function template(read: FieldReader, available: Available): FieldReader {
-  return (value, where, errors) => {
-    const given = read(value, where, errors);
+function template(shape: Shape<string | undefined>, available: Available): Shape<string | undefined> {
+  return mapped(shape, (given, place) => {
     for (const part of typeof given === 'string' ? partsOf(given) : []) {
       if (typeof part === 'string') continue;
       const problem = placeholderProblem(part, available);
-      if (problem !== undefined) errors.push(`${where}: ${part.text} ${problem}`);
+      if (problem !== undefined) place.complain(`${part.text} ${problem}`);
     }
     return given;
-  };
+  });
 }
+
+const SOURCES = ['env', 'file', 'method', 'path', 'query', 'body', 'header', 'result', 'results', 'error'];
 
 function placeholderProblem({ text, source, key }: Placeholder, available: Available): string | undefined {
   if (text.startsWith('${') && !text.endsWith('}')) return 'lacks its closing brace';
@@ -163,6 +159,6 @@ function placeholderProblem({ text, source, key }: Placeholder, available: Avail
     case 'error':
       return available.hasError ? undefined : 'has a value only in failure';
     default:
-      return 'is unknown; known are upper-case variables, env, file, method, path, query, body, header, result, results and error';
+      return `is unknown${didYouMean(source, SOURCES) || `; known are upper-case variables, ${SOURCES.join(', ')}`}`;
   }
 }

@@ -2,22 +2,23 @@
 
 import { compareQuantities, formatMilli, quantityMilliValue, quantityValue } from '../../k8s/api/quantity.ts';
 import { canonicalIp } from '../../lib/address.ts';
+import type { YamlPosition } from '../../lib/schema/yaml-position.ts';
 import { installationsOf } from './addons.ts';
-import { type Fields, fields } from './fields.ts';
 import { allHostsOf } from './hosts.ts';
 import type { ClusterSpec, HostCapacity } from './spec.ts';
 
 const MIN_DISK_BYTES = 2 ** 20;
 
 /** @param file  the fields from which `spec` was read */
-export function warningsOf(file: Fields, spec: ClusterSpec): string[] {
+export function warningsOf(file: YamlPosition, spec: ClusterSpec): string[] {
   const warnings = [
     ...capacityWarnings(spec),
     ...rangeWarnings(file, spec),
     ...(spec.machines === 'bare' ? bareWarnings(file) : []),
   ];
-  if (file['domain'] !== undefined && file['domain'] !== spec.domain)
-    warnings.push(`domain: ${JSON.stringify(file['domain'])} is not a name, so ${spec.domain} is used`);
+  const domain = file.at('domain').value;
+  if (domain !== undefined && domain !== spec.domain)
+    warnings.push(`domain: ${JSON.stringify(domain)} is not a name, so ${spec.domain} is used`);
   for (const { key, needsCloud } of installationsOf(spec.addons))
     if (needsCloud && spec.cloud === undefined)
       warnings.push(`addons.${key}: does not start without a cloud; add the field cloud`);
@@ -47,8 +48,8 @@ function capacityWarnings(spec: ClusterSpec): string[] {
   return warnings;
 }
 
-function rangeWarnings(file: Fields, { cidrs }: ClusterSpec): string[] {
-  const given = fields(file['cidrs'], 'cidrs', []);
+function rangeWarnings(file: YamlPosition, { cidrs }: ClusterSpec): string[] {
+  const given = file.at('cidrs').fields;
   const addresses = (ranges: string) => ranges.split(',').map((range) => canonicalIp(range.trim().split('/')[0] ?? ''));
   return (['pods', 'services'] as const)
     .filter((name) => addresses(String(given[name] ?? cidrs[name])).join() !== addresses(cidrs[name]).join())
@@ -56,11 +57,11 @@ function rangeWarnings(file: Fields, { cidrs }: ClusterSpec): string[] {
 }
 
 /** These are settings of `kubeadm init`, which the user runs. */
-function bareWarnings(file: Fields): string[] {
-  const flags = Object.keys(fields(file['flags'], 'flags', [])).filter((component) => component !== 'kubelet');
+function bareWarnings(file: YamlPosition): string[] {
+  const flags = Object.keys(file.at('flags').fields).filter((component) => component !== 'kubelet');
   return [
-    ...['zones', 'cidrs', 'domain', 'addons'].filter((name) => file[name] !== undefined),
-    ...(file['network'] === 'bridge' ? ['network'] : []),
+    ...['zones', 'cidrs', 'domain', 'addons'].filter((name) => file.at(name).value !== undefined),
+    ...(file.at('network').value === 'bridge' ? ['network'] : []),
     ...flags.map((component) => `flags.${component}`),
   ].map((name) => `${name}: is not applied with machines: bare, because you set up the cluster yourself`);
 }

@@ -100,6 +100,28 @@ export function choice<T extends string>(description: string, choices: readonly 
   };
 }
 
+/**
+ * A single value with a rule of its own.
+ * @param wanted  completes "must be …"
+ * @param parse   returns undefined for a wrong value
+ */
+export function scalar<T>(wanted: string, parse: (value: unknown) => T | undefined): Shape<T | undefined> {
+  return custom(wanted, (place) => {
+    const { value } = place;
+    const parsed = parse(value);
+    if (parsed === undefined)
+      place.complain(
+        value === undefined ? `needs a value: ${wanted}` : `must be ${wanted}, not ${JSON.stringify(value)}`,
+      );
+    return parsed;
+  });
+}
+
+/** A value that a function reads. Editors get only its description. */
+export function custom<T>(description: string, read: (place: YamlPosition) => T): Shape<T> {
+  return { schema: { description }, isOptional: false, read };
+}
+
 /** @param least  minimum number of items */
 export function list<T>(description: string, item: Shape<T>, least = 0): Shape<T[]> {
   return {
@@ -125,6 +147,20 @@ export function named<T>(description: string, each: Shape<T>): Shape<Record<stri
     read(place) {
       complainUnlessMap(place);
       return Object.fromEntries(Object.keys(place.fields).map((name) => [plainText(name), each.read(place.at(name))]));
+    },
+  };
+}
+
+/** A map whose keys follow a rule. Unlike `named`, it keeps them exactly as they are. */
+export function keyed<T>(key: Shape<unknown>, each: Shape<T>): Shape<Record<string, T>> {
+  return {
+    schema: { type: 'object', propertyNames: key.schema, additionalProperties: each.schema },
+    isOptional: true,
+    read(place) {
+      complainUnlessMap(place);
+      const names = Object.keys(place.fields);
+      for (const name of names) key.read(place.key(name));
+      return Object.fromEntries(names.map((name) => [name, each.read(place.entry(name))]));
     },
   };
 }
@@ -176,11 +212,30 @@ export function fields<F extends Shapes>(description: string, shapes: F): Shape<
   };
 }
 
+type ReadGiven<F extends Shapes> = { readonly [Name in keyof F]?: Exclude<Read<F[Name]>, undefined> };
+
+/** Like `fields`, but each may be left out, and is then absent from the result. The result has the order of `shapes`. */
+export function givenFields<F extends Shapes>(description: string, shapes: F): Shape<ReadGiven<F>> {
+  return {
+    schema: { ...fields(description, shapes).schema, required: [] },
+    isOptional: true,
+    read(place) {
+      complainUnlessMap(place);
+      onlyKnown(place, Object.keys(shapes));
+      const given = Object.entries(shapes).filter(([name]) => place.fields[name] !== undefined);
+      const entries = given.map(([name, shape]) => [name, shape.read(place.at(name))]);
+      return Object.fromEntries(entries.filter(([, value]) => value !== undefined));
+    },
+  };
+}
+
 export function onlyKnown(place: YamlPosition, names: readonly string[], aliases: readonly string[] = []): void {
   const known = [...names, ...aliases];
   for (const name of Object.keys(place.fields)) {
     if (known.includes(name)) continue;
-    place.at(name).complain(`unknown field${didYouMean(name, known) || `; known here: ${names.join(', ')}`}`);
+    place.at(name).complain(`unknown field${didYouMean(name, known) || `; known here: ${names.join(', ')}`}`, {
+      isUnknownField: true,
+    });
   }
 }
 
@@ -234,7 +289,7 @@ export function variants<T>(
   };
 }
 
-function complainUnlessMap(place: YamlPosition): void {
+export function complainUnlessMap(place: YamlPosition): void {
   if (place.value !== undefined && (typeof place.value !== 'object' || Array.isArray(place.value)))
-    place.complain('must have fields');
+    place.complain('must be a map of fields');
 }

@@ -7,8 +7,8 @@ import { errorMessage } from '../engine/error-message.ts';
 import { pasteMistakeIn } from './paste-mistakes.ts';
 
 export type Settings =
-  /** `value` is undefined for a file without content. */
-  | { readonly ok: true; readonly value: unknown }
+  /** `value` is undefined for a file without content. `text` is what js-yaml accepted: the same lines, some indented further. */
+  | { readonly ok: true; readonly value: unknown; readonly text: string }
   | { readonly ok: false; readonly line: number; readonly problem: string };
 
 const MAX_DEPTH = 30;
@@ -19,12 +19,12 @@ const MAX_OUTDENTED_LINES = 200;
 
 /** @param schema  the types of unquoted values */
 export function readSettings(text: string, schema: Schema = CORE_SCHEMA): Settings {
-  const documents = documentsIn(text, schema.withTags(mergeTag));
-  if (documents instanceof YAMLException) return { ok: false, ...causeOf(documents, text) };
-  const [value, second] = documents.filter((document) => document !== null && document !== '');
+  const read = documentsIn(text, schema.withTags(mergeTag));
+  if (read instanceof YAMLException) return { ok: false, ...causeOf(read, text) };
+  const [value, second] = read.documents.filter((document) => document !== null && document !== '');
   if (second !== undefined) return { ok: false, line: 1, problem: 'several documents; remove the --- between them' };
   if (isTooLarge(value)) return { ok: false, line: 1, problem: 'its aliases repeat too much, or contain themselves' };
-  return { ok: true, value };
+  return { ok: true, value, text: read.text };
 }
 
 /** @returns undefined if kubectl would not read the value as a boolean */
@@ -35,12 +35,13 @@ export function booleanOf(value: unknown): boolean | undefined {
 }
 
 /** kubectl accepts any indentation between brackets and quotes, such as a `]` below its key. js-yaml does not, so those lines are indented for it. */
-function documentsIn(text: string, schema: Schema): unknown[] | YAMLException {
+function documentsIn(text: string, schema: Schema): { documents: unknown[]; text: string } | YAMLException {
   const lines = text.split('\n');
   let first: YAMLException | undefined;
   for (let attempt = 0; ; attempt++) {
     try {
-      return loadAll(lines.join('\n'), { schema, maxDepth: MAX_DEPTH });
+      const indented = lines.join('\n');
+      return { documents: loadAll(indented, { schema, maxDepth: MAX_DEPTH }), text: indented };
     } catch (error) {
       const problem = error instanceof YAMLException ? error : new YAMLException(errorMessage(error));
       first ??= problem;

@@ -3,6 +3,7 @@
 import type { ClusterCopy, CopiedMachine } from '../../../../sim/cluster/spec/copy.ts';
 import { type ClusterSpec, parseClusterSpec, parseOwnImages } from '../../../../sim/cluster/world.ts';
 import { parseQuantity } from '../../../../sim/k8s/api/quantity.ts';
+import { formatFieldError } from '../../../../sim/lib/schema/yaml-position.ts';
 import {
   between,
   count,
@@ -95,7 +96,8 @@ const LIMITED = [
 export function brokenLimit(saved: ClusterSpec): string | undefined {
   const names = saved.copy === undefined ? LIMITED : LIMITED_IN_A_COPY;
   const file = JSON.stringify(Object.fromEntries(names.map((name) => [name, saved[name]])));
-  return [parseClusterSpec(file), parseOwnImages(saved.images)]
-    .flatMap((result) => (result.ok ? [] : result.errors))
-    .find((error) => !error.includes(': unknown; '));
+  const first = [parseClusterSpec(file), parseOwnImages(saved.images)]
+    .flatMap((result) => (result.ok ? [] : result.complaints))
+    .find(({ isUnknownField }) => !isUnknownField);
+  return first && formatFieldError(first);
 }
