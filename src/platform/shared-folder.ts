@@ -17,6 +17,8 @@ export interface SharedFile {
   readonly mode: number;
   /** It is hidden, or git ignores it. It may hold a secret, so it stays out of everything that is shared. */
   readonly isPrivate?: boolean | undefined;
+  /** It is a symbolic link on the real disk. The laptop shows it as a file. */
+  readonly isLink?: boolean | undefined;
 }
 
 /** By their paths below the folder, which are also their paths below the laptop's home. */
@@ -36,8 +38,16 @@ export interface FolderContent {
   readonly unreadable: readonly string[];
 }
 
-/** Why a path is never written: Windows would misread it, it leads through a link, it is left out by its name, or a file is there that was not read. */
-export type FolderRefusal = 'name' | 'link' | 'leftOut' | 'notRead';
+/** Why a file is never written. */
+export type FolderRefusal =
+  /** Windows would misread its name. */
+  | 'name'
+  | 'link'
+  | 'leftOut'
+  /** Something is there that was not read. */
+  | 'notRead'
+  /** It would replace a file, and could not be read back for `undo`. */
+  | 'large';
 
 export interface SharedFolder {
   /** Absolute. */

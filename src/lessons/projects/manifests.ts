@@ -27,6 +27,12 @@ const MANIFEST_FILE = /\.(ya?ml|json)$/i;
 const TOOL_FILE = /(^|\/)(kustomization|Chart)\.ya?ml$/;
 /** A field at the top of a manifest, also if it is misspelt by its case or lacks the space after its colon. */
 const MANIFEST_FIELD = /^(kind|metadata|spec)\s*:|(^|[\s{,])"?apiVersion"?\s*:/im;
+const MANIFEST_SIGNS = [
+  /\bapiVersion"?\s*:\s*["']?([\w.-]+\/)?v\d/i,
+  /\b[kK]ind"?\s*:\s*["']?[A-Z]/,
+  /^metadata\s*:/im,
+  /^spec\s*:/im,
+];
 /** The settings of kind, k3d, kubeadm, kustomize, Skaffold and kubectl look like objects, but no API server takes them. */
 const TOOL_SETTINGS =
   /^apiVersion: *["']?(kind\.x-k8s\.io|k3d\.io|kubeadm\.k8s\.io|\w+\.config\.k8s\.io|skaffold)\/|^kind: *Config\s*$/m;
@@ -72,9 +78,11 @@ export function hasManifestEnding(file: string): boolean {
   return MANIFEST_FILE.test(file);
 }
 
-/** Whether a trial would apply the file, or report a mistake in it. */
+/** For a file that no stage names. One sign is not enough, because the settings of many programs have a field such as `apiVersion` or `kind`. */
 export function isManifest(file: string, content: string): boolean {
-  return documentsIn(file, content).length > 0;
+  return documentsIn(file, content).some(
+    (document) => MANIFEST_SIGNS.filter((sign) => sign.test(document.text)).length > 1,
+  );
 }
 
 function documentsIn(file: string, content: string): YamlDocument[] {

@@ -11,6 +11,8 @@ import { pathOf, withStandIns } from './sources.ts';
 export interface FileRule {
   /** The paths of the starters, the solutions and the programs. */
   readonly names: readonly string[];
+  /** The texts of the starters, which are no work of the learner. */
+  readonly starters?: readonly string[];
   /** The project's own script that starts the files. It may read any of them. */
   readonly start?: string | undefined;
   /** The subfolders that belong to other projects. */
@@ -22,7 +24,8 @@ const SCRIPT_ENDING = /\.(sh|bash|jq|awk)$/;
 export function fileRuleOf({ programs, sources, stages, start }: Project, projects?: Projects): FileRule {
   const solution = withStandIns(sources, stages.at(-1)?.solution ?? {});
   const names = new Set([...Object.keys(solution), ...programs.map(pathOf)]);
-  return { names: [...names], start, otherProjects: projects?.ids ?? [] };
+  const starters = stages.flatMap((stage) => Object.values(stage.starters));
+  return { names: [...names], starters, start, otherProjects: projects?.ids ?? [] };
 }
 
 /**

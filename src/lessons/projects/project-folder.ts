@@ -28,8 +28,13 @@ function needsSubfolder(files: SharedFiles, id: string, projects: Projects, resi
   if (project === undefined || hasAny(programsOf(project))) return false;
   if (hasSubfolder(id)) return true;
   if (residents.includes(id)) return false;
-  // Two projects may begin with a file of the same name.
-  const taken = filesOfAll(residents);
+  const { names } = fileRuleOf(project);
+  // Without the program, a file such as tools.sh is not the project's, and would keep the starter out.
+  if (programsOf(project).length > 0 && hasAny(names)) return true;
+  // Two projects may begin with a file of the same name. Then the other files tell whose it is.
+  const hasOtherFilesOf = (other: Project | undefined) =>
+    other && hasAny(Object.keys(other.stages.at(-1)?.solution ?? {}).filter((name) => !names.includes(name)));
+  const taken = filesOfAll([...residents, ...projects.ids.filter((other) => hasOtherFilesOf(projects.get(other)))]);
   if (hasAny(mainFilesOf(project).filter((name) => !taken.includes(name)))) return false;
   if (residents.length > 0 || hasAny(filesOfAll(projects.ids))) return true;
   // A project that runs the programs of others finds them in their subfolders.

@@ -6,7 +6,7 @@ const CLONE = 'git clone --depth 1 https://github.com/kubernetes/website';
 const english = {
   wentBack: (seconds: number, time: string) => `Went back ${seconds} s, to ${time}`,
   share: { question: 'Share it anyway? [y/N] ', declined: 'Nothing was shared.' },
-  replaced: (path: string, keptAs: string) => `${path} existed already; its earlier text is in ${keptAs}.`,
+  savedAs: (path: string, keptAs: string) => `${path} exists already, so your text is in ${keptAs}.`,
   /** Programs that are not simulated → what to do instead. */
   instead: {
     'docker nerdctl podman':
@@ -61,7 +61,7 @@ explain SUBJECT   what replaced it, and since when; the subjects are below`,
 const spanish: typeof english = {
   wentBack: (seconds, time) => `Retrocediste ${seconds} s, hasta ${time}`,
   share: { question: '¿Compartirla de todos modos? [s/N] ', declined: 'No se compartió nada.' },
-  replaced: (path, keptAs) => `${path} ya existía; su texto anterior está en ${keptAs}.`,
+  savedAs: (path, keptAs) => `${path} ya existe, así que tu texto está en ${keptAs}.`,
   instead: {
     'docker nerdctl podman':
       'Los nodos usan containerd. Lista los contenedores con `kubectl get pods -A`, o en un nodo (`ssh NODO`) con `crictl ps`.',

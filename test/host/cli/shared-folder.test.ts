@@ -64,7 +64,7 @@ test('credentials, links to the outside and large files are left out', () => {
   symlinkSync('.', join(folder, 'loop'));
   const file = { text: '', mode: expect.any(Number), isPrivate: false };
   expect(openSharedFolder(folder).read()).toEqual({
-    files: new Map(Object.entries({ a: file, inside: file })),
+    files: new Map(Object.entries({ a: file, inside: { ...file, isLink: true } })),
     large: ['large', 'picture'],
     unreadable: [],
   });
@@ -210,7 +210,7 @@ test('what a real editor saves beside its copy comes back, and replaces no text'
   const { edit } = createOutsideEditor(folderWith(), { PATH: process.env['PATH'], EDITOR });
   const { shell } = enter(booted.fork(), { edit });
   expect(await shell.runScript('mkdir w; cd w; echo old | tee c > a.yaml; vi a.yaml; grep -r . | sort')).toMatchObject({
-    stdout: 'a.yaml:new\nb.yaml:old\nc.other-1:old\nc:new\nd/e:new\n',
-    stderr: 'c existed already; its earlier text is in c.other-1.\n',
+    stdout: 'a.yaml:new\nb.yaml:old\nc.mine-1:new\nc:old\nd/e:new\n',
+    stderr: 'c exists already, so your text is in c.mine-1.\n',
   });
 });

@@ -40,6 +40,13 @@ export function isLeftOut(path: string): boolean {
   return isLaptopsOwn(path) || path.split('/').some((name) => LEFT_OUT.has(name.toLowerCase()));
 }
 
+export function isTooLarge(bytes: Uint8Array): boolean {
+  return (
+    bytes.length > MAX_FILE_BYTES ||
+    (bytes.length > MAX_BINARY_BYTES && isBinary(textOf(bytes.subarray(0, SAMPLE_BYTES))))
+  );
+}
+
 /** @param readings  earlier ones by path; it gets the new ones @returns undefined if the folder is too large */
 export function contentOf(root: string, readings: Map<string, Reading>): FolderContent | undefined {
   const files = new Map<string, SharedFile>();
@@ -50,12 +57,13 @@ export function contentOf(root: string, readings: Map<string, Reading>): FolderC
   const inner = entries.filter(({ path }) => path.endsWith('/.gitignore')).map(({ path }) => dirname(join(root, path)));
   const isIgnored = gitIgnoresIn(root, inner);
   let bytes = 0;
-  for (const { path, status, target } of entries) {
+  for (const entry of entries) {
+    const { path, status, target } = entry;
     const before = readings.get(path);
     // A file stays private, because switching to another git branch can take its pattern away.
     const wasPrivate = before?.file !== 'large' && before?.file.isPrivate === true;
     const isPrivate = wasPrivate || [...new Set([path, target])].some((each) => isHidden(each) || isIgnored(each));
-    const reading = ifReadable(path, unreadable, () => readingOf(join(root, path), status, isPrivate, before));
+    const reading = ifReadable(path, unreadable, () => readingOf(root, entry, isPrivate, before));
     if (reading === undefined) continue;
     readings.set(path, reading);
     if (reading.file === 'large') large.push(path);
@@ -112,15 +120,15 @@ function entryAt(root: string, path: string): Entry | undefined {
   return status.isFile() && !isLeftOut(target) ? { path, target, status } : undefined;
 }
 
-function readingOf(path: string, status: Stats, isPrivate: boolean, before?: Reading): Reading {
+function readingOf(root: string, { path, status, target }: Entry, isPrivate: boolean, before?: Reading): Reading {
   const { ctimeMs, ino, mode, mtimeMs, size } = status;
   const stamp = `${ino} ${size} ${mtimeMs} ${ctimeMs} ${mode} ${isPrivate}`;
   if (before?.stamp === stamp) return before;
   if (size > MAX_FILE_BYTES) return { stamp, file: 'large' };
-  const bytes = readFileSync(path);
-  if (size > MAX_BINARY_BYTES && isBinary(textOf(bytes.subarray(0, SAMPLE_BYTES)))) return { stamp, file: 'large' };
+  const bytes = readFileSync(join(root, path));
+  if (isTooLarge(bytes)) return { stamp, file: 'large' };
   const text = textOf(bytes);
   // Windows has no executable bit.
   const file = process.platform === 'win32' ? fileOfText(text) : { text, mode: mode & 0o777 };
-  return { stamp, file: { ...file, isPrivate } };
+  return { stamp, file: { ...file, isPrivate, ...(path !== target && { isLink: true }) } };
 }

@@ -3,9 +3,10 @@ import { chmodSync, copyFileSync, lstatSync, mkdirSync, renameSync, rmdirSync } 
 import { dirname, join } from 'node:path';
 import { type SaveProblem, saveProblem } from '../../../platform/save-problem.ts';
 import { type FolderRefusal, REMOVED_FOLDER, type SharedFile } from '../../../platform/shared-folder.ts';
+import { bytesOf } from '../../../sim/lib/bytes.ts';
 import { attempt } from '../attempt.ts';
 import { createFolder, saveFile } from '../save-file.ts';
-import { isLeftOut } from './read-folder.ts';
+import { isLeftOut, isTooLarge } from './read-folder.ts';
 
 /** A new file with this mode is left to the user's umask. */
 const USUAL_MODE = 0o644;
@@ -23,6 +24,7 @@ export function writeInto(
   if (!found && UNPORTABLE.test(path)) return 'name';
   if (hasLink(root, path)) return 'link';
   if (!found && statusOf(file)) return 'notRead';
+  if (found && isTooLarge(bytesOf(text))) return 'large';
   const hasNewMode = mode !== (found?.mode ?? USUAL_MODE) && process.platform !== 'win32';
   try {
     // One command line may both edit a file and change whether it is read-only.

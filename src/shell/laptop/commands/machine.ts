@@ -86,17 +86,13 @@ const clear = (name: string): ShellCommand => ({
   },
 });
 
-/** A real editor cannot see that the machine has a file of that name, and so has not warned the user. That file is kept in a copy. */
+/** A real editor cannot see that the machine has a file of that name, and so has not warned the user. That file stays as it is. */
 function saveAs({ cwd, fs, memory, stderr }: CommandIo, path: string, text: string): string | undefined {
   const textAt = (each: string) => fs.readNow(resolvePath(cwd, each));
-  const before = textAt(path);
-  if (before !== undefined && before !== text) {
-    const keptAs = copyPathOf(path, 'other', before, textAt);
-    const problem = fs.writeNow(resolvePath(cwd, keptAs), before);
-    if (problem !== undefined) return problem;
-    stderr(`${ownWords(memory.language()).replaced(path, keptAs)}\n`);
-  }
-  return fs.writeNow(resolvePath(cwd, path), text);
+  const target = (textAt(path) ?? text) === text ? path : copyPathOf(path, 'mine', text, textAt);
+  const problem = fs.writeNow(resolvePath(cwd, target), text);
+  if (problem === undefined && target !== path) stderr(`${ownWords(memory.language()).savedAs(path, target)}\n`);
+  return problem;
 }
 
 const editor = (name: string): ShellCommand => ({

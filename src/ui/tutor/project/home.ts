@@ -78,7 +78,11 @@ export class Home {
     const { files } = this.#store;
     const isUntouched = ({ after, path }: FileChange) => files.get(path)?.text === after?.text;
     const replaced = [...undone.values()].filter(({ before }) => before !== undefined);
-    const restored = replaced.filter(isUntouched);
+    // A file may have taken the name of a folder, or a folder that of a file.
+    const created = [...files.keys()].filter((path) => undone.has(path));
+    const isBlocked = ({ path }: FileChange) =>
+      created.some((other) => path.startsWith(`${other}/`) || other.startsWith(`${path}/`));
+    const restored = replaced.filter((change) => isUntouched(change) && !isBlocked(change));
     // A new file stays, unless it only holds a text that comes back, as after `mv`.
     const texts = new Set(restored.map(({ before }) => before?.text));
     const moved = [...undone.values()].filter(
@@ -90,7 +94,7 @@ export class Home {
     ]);
     return {
       restored: restored.map(({ path }) => path),
-      edited: replaced.filter((change) => !isUntouched(change)).map(({ path }) => path),
+      edited: replaced.filter((change) => !restored.includes(change)).map(({ path }) => path),
       copies: outcomes.flatMap(({ keptAs }) => keptAs ?? []),
     };
   }

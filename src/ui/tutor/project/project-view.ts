@@ -52,7 +52,7 @@ export interface StagesSummary {
 /** The paths of the files that an undone command had overwritten or removed. */
 export interface UndoneFiles {
   readonly restored: readonly string[];
-  /** They stay, because they have been edited since. */
+  /** Something newer is in their place, and stays. */
   readonly edited: readonly string[];
   /** They hold the texts that the command had written. */
   readonly copies: readonly string[];

@@ -15,6 +15,8 @@ const shop = {
   'terraform.tfvars': 'DUMMY-vars\n',
   'package.json': '{"name": "shop"}\n',
   'docker-compose.yml': 'services: {}\n',
+  'config.json': '{"stripe": {"apiVersion": "2020-08-27"}}\n',
+  'drone.yml': 'kind: pipeline\n',
   'locales/es.json': '{}\n',
   'chart/Chart.yaml': 'apiVersion: v2\n',
   'chart/templates/web.yaml': 'kind: {{ .Values.kind }}\n',
@@ -106,13 +108,15 @@ test('a file keeps its bytes', async () => {
 });
 
 test.each([
-  ['echo x > 09:00.log', '09:00.log; a name with a colon'],
-  ['echo x > inside', 'inside; the tutor never writes through a symbolic link'],
-  ['mkdir outside; echo x > outside/a', 'outside/a; the tutor never writes through a symbolic link'],
-  ['echo x > logo.png', 'logo.png; your folder has something of that name'],
-  ['mkdir -p .git/hooks; echo x > .git/hooks/a', '.git/hooks/a; the tutor never writes into a folder such as .git'],
-  ['ln -s cafe.yaml a', 'a; a project keeps no links'],
-])('`%s` is not kept, and gets its reason once', async (line, sentence) => {
+  ['echo x > 09:00.log', '09:00.log', 'a name with a colon'],
+  ['echo x > inside', 'inside', 'the tutor changes no symbolic link'],
+  ['mkdir outside; echo x > outside/a', 'outside/a', 'the tutor changes no symbolic link'],
+  ['echo x > logo.png', 'logo.png', 'your folder has something of that name'],
+  ['mkdir -p .git/hooks; echo x > .git/hooks/a', '.git/hooks/a', 'the tutor never writes into a folder such as .git'],
+  ['mv inside a', 'inside, a', 'the tutor changes no symbolic link'],
+  ['seq 250000 > package.json', 'package.json', 'the tutor could not read such a large file back'],
+  ['ln -s cafe.yaml a', 'a', 'a project keeps no links'],
+])('`%s` is not kept, and gets its reason once', async (line, path, reason) => {
   const folder = folderWith({ ...shop, 'logo.png': '\0'.repeat(40_000) });
   const outside = folderWith();
   symlinkSync('package.json', join(folder, 'inside'));
@@ -121,7 +125,7 @@ test.each([
   const tutor = await new Computer().open(folder);
   await tutor.type(line);
   await tutor.type('ls');
-  expect(tutor.notes().split(`gone when you leave: ${sentence}`)).toHaveLength(2);
+  expect(tutor.notes().split(`${path} is not saved, and ends when you leave: ${reason}`)).toHaveLength(2);
   expect([textsIn(folder), textsIn(outside)]).toEqual([before, {}]);
 });
 
@@ -179,7 +183,7 @@ test('`undo` brings files back, command by command, unless they have been edited
   await tutor.undo();
   expect([await tutor.type('cat package.json'), tutor.notes()]).toEqual([
     'later',
-    expect.stringContaining('later edit'),
+    expect.stringContaining('something newer'),
   ]);
 });
 
@@ -224,6 +228,8 @@ test.each([
   ['my-scheduler', ['cafe.yaml', 'scheduler.sh', 'my-scheduler/scheduler.sh'], ''],
   ['my-cafe', ['cafe.yaml', 'scheduler.sh'], ''],
   ['my-kubernetes', ['my-scheduler/scheduler.sh'], ''],
+  ['my-kubernetes', ['cafe.yaml', 'db.yaml'], 'my-kubernetes'],
+  ['my-scheduler', ['tools.sh'], 'my-scheduler'],
   ['my-controller', ['scheduler.sh'], 'my-controller'],
   ['my-controller', ['my-scheduler/scheduler.sh'], 'my-controller'],
   ['my-cafe', ['cafe.yaml', 'my-cafe/cafe.yaml'], 'my-cafe'],
@@ -289,4 +295,58 @@ test('of two edits the newer gets the name on both computers, and importing twic
     for (const { text } of [...exports, ...exports]) computer.import(text);
     expect((await computer.export()).files).toEqual({ 'cafe.yaml': '1\n', 'cafe.yaml.other-1': '0\n' });
   }
+});
+
+test('an import changes no folder, but the next export and the next start know its newer work', async () => {
+  const home = new Computer();
+  const away = new Computer();
+  const files = { 'cafe.yaml': '1\n', 'old.yaml': manifest('a') };
+  const folder = folderWith(files);
+  await home.open(folder);
+  away.import((await home.export()).text);
+  await (await away.open()).type('echo 2 > cafe.yaml; mv old.yaml new.yaml');
+  await home.open(folder);
+  expect(home.import((await away.export()).text)).toContain(`${folder} is unchanged`);
+  expect((await home.open(folder)).notes()).toContain('not copied to the folder: cafe.yaml, new.yaml.');
+  expect([(await home.export()).files, filesIn(folder)]).toEqual([
+    { 'cafe.yaml': '2\n', 'new.yaml': manifest('a') },
+    files,
+  ]);
+});
+
+test('the starter in a folder does not take the place of stored work in an export', async () => {
+  const computer = new Computer();
+  await (await computer.open()).type('echo mine > cafe.yaml');
+  const folder = folderWith({ '.DS_Store': '' });
+  (await computer.open(folder)).toFirstStage();
+  expect((await computer.export()).files).toEqual({ 'cafe.yaml': 'mine\n' });
+  expect((await computer.open(folderWith())).notes()).toContain(`Last time you worked in ${folder}.`);
+});
+
+test('an ignored manifest in a record of 1.2.0 reaches no folder; without its own folder, an export warns', async () => {
+  const files = { 'cafe.yaml': manifest('cafe'), 'secret.yaml': manifest('hush') };
+  const upgradedFrom = (path: string) => {
+    const computer = new Computer();
+    writeInto(computer.directory, {
+      'projects/my-cafe.json': JSON.stringify({ version: 1, files, folder: { path, files } }),
+    });
+    return computer;
+  };
+  const computer = upgradedFrom(folderWith({ ...shop, ...files }));
+  for (const empty of [folderWith(), folderWith()]) {
+    await computer.open(empty);
+    expect(Object.keys(filesIn(empty))).toEqual(['cafe.yaml']);
+  }
+  expect((await upgradedFrom(join(folderWith(), 'gone')).export()).said).toMatch(/check them for secrets.*secret.yaml/);
+});
+
+test('`undo` takes back a change that was not saved, and claims no file whose place is taken', async () => {
+  const folder = folderWith(shop);
+  const tutor = await new Computer().open(folder);
+  await tutor.type('seq 250000 > package.json');
+  await tutor.undo();
+  expect([await tutor.type('cat package.json'), filesIn(folder)]).toEqual([shop['package.json'], shop]);
+  await tutor.type('rm -r locales; echo y > locales');
+  await tutor.undo();
+  expect(tutor.notes()).toMatch(/something newer is in its place: locales\/es.json.$/);
 });

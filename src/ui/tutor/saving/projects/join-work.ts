@@ -41,10 +41,14 @@ export function withAncestors(known: Ancestors, { ancestors, files }: ProjectWor
   return all;
 }
 
+export function buildsOn(ancestors: Ancestors, path: string, file: StoredFile): boolean {
+  return ancestors.get(path)?.includes(idOf(file)) === true;
+}
+
 /** A text is outdated if the other side has had it, and so has kept, changed or removed it on purpose. */
 function versionOf(path: string, side: ProjectWork, other: ProjectWork) {
   const file = side.files.get(path);
-  return file ? [{ file, isOutdated: other.ancestors.get(path)?.includes(idOf(file)) === true }] : [];
+  return file ? [{ file, isOutdated: buildsOn(other.ancestors, path, file) }] : [];
 }
 
 /** It includes the time, because a text that the learner writes again is new work. */

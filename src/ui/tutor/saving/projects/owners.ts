@@ -53,7 +53,7 @@ export function folderOwner(folder: SharedFolder, notify: Notify): FileOwner {
     read: () => reader.read(),
     apply(changes) {
       const files = reader.read();
-      if (reader.problem === undefined) return changes.map((change) => changeFolder(folder, files, change));
+      if (reader.problem === undefined) return changeFolder(folder, files, changes);
       const cause = reader.problem.cause === 'missing' ? 'noFolder' : 'other';
       const detail = 'its folder cannot be read';
       return changes.map((change) => ({
@@ -64,11 +64,22 @@ export function folderOwner(folder: SharedFolder, notify: Notify): FileOwner {
   };
 }
 
-function changeFolder(folder: SharedFolder, files: SharedFiles, change: FileChange): Outcome {
+function changeFolder(folder: SharedFolder, files: SharedFiles, changes: readonly FileChange[]): Outcome[] {
+  // `mv` of a link would leave a copy of the file behind it, which may be private.
+  const removedLinks = changes.filter(({ after, path }) => !after && files.get(path)?.isLink);
+  const isMovedLink = ({ after }: FileChange) =>
+    after && removedLinks.some(({ before }) => before?.text === after.text);
+  return changes.map((change) =>
+    isMovedLink(change) ? { change, problem: 'link' } : changeFile(folder, files, change),
+  );
+}
+
+function changeFile(folder: SharedFolder, files: SharedFiles, change: FileChange): Outcome {
   const { path } = change;
   const present = files.get(path);
   const plan = planOf(change, present);
   if (plan === undefined) return { change };
+  if (present?.isLink) return { change, problem: 'link' };
   const kept = present && plan.copy ? keepCopy(folder, files, change, present, plan.copy) : { change };
   if (kept.problem) return kept;
   if (plan.file) return { ...kept, problem: folder.write(path, plan.file, present) };

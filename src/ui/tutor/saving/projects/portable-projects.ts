@@ -6,7 +6,14 @@ import { isRecord } from '../../../../sim/lib/is-record.ts';
 import type { Progress } from '../progress-file.ts';
 import { changesBetween } from './changes.ts';
 import { joinWork } from './join-work.ts';
-import { isProjectId, type ProjectRecord, type ProjectWork, projectFrom, projectToJson } from './project-file.ts';
+import {
+  isProjectId,
+  type ProjectRecord,
+  type ProjectWork,
+  projectFrom,
+  projectToJson,
+  STARTER_MS,
+} from './project-file.ts';
 import type { ProjectNotice } from './project-notices.ts';
 import { type FolderAccess, workOf } from './project-work.ts';
 import { RecordFile, recordedProjects } from './record-file.ts';
@@ -31,12 +38,13 @@ export async function exportProjects(
   const exported: Record<string, object> = {};
   const notices = new Map<string, ProjectNotice[]>();
   for (const [id, record] of records) {
-    const { leftOut, problem, ...work } = await workOf(record, ruleOf(id, record, projects), access);
+    const { leftOut, problem, unchecked, ...work } = await workOf(record, ruleOf(id, record, projects), access);
     const told: ProjectNotice[] = problem ? [{ kind: 'lostFolder', problem }] : [];
     if (work.files.size > 0) {
       exported[id] = projectToJson(work);
       told.push({ kind: 'exported', paths: [...work.files.keys()] });
     }
+    if (unchecked.length > 0) told.push({ kind: 'unchecked', paths: unchecked });
     if (leftOut.length > 0) told.push({ kind: 'notExported', paths: leftOut });
     notices.set(id, told);
   }
@@ -64,9 +72,9 @@ export function importWork(work: ProjectWork, disk: Files, directory: string, id
     const { copies, removed, ...joined } = joinWork(record, work);
     for (const copy of copies) notices.push({ kind: 'older', ...copy });
     if (removed.length > 0) notices.push({ kind: 'removed', paths: removed });
-    if (record.folder && changesBetween(record.files, joined.files).length > 0)
-      notices.push({ kind: 'folderStays', path: record.folder.path });
-    return { ...record, ...joined };
+    if (!record.folder || changesBetween(record.files, joined.files).length === 0) return { ...record, ...joined };
+    notices.push({ kind: 'folderStays', path: record.folder.path });
+    return { ...record, ...joined, folder: { ...record.folder, toldUntilMs: STARTER_MS } };
   });
   return problem ? [{ kind: 'unsaved', problem }] : notices;
 }

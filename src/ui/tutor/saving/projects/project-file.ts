@@ -30,7 +30,8 @@ export interface RememberedFolder {
   readonly path: string;
   /** The folder of `--files`: the same, or the one above it. */
   readonly given: string;
-  readonly openedAtMs: number;
+  /** The learner knows about the stored files up to this time that the folder lacks. */
+  readonly toldUntilMs: number;
   /** Those of the project's `FileRule`, because an export may not know the project's pack. */
   readonly names: readonly string[];
   /** The stored files with which the folder began. */
@@ -95,12 +96,12 @@ function storedFileFrom(text: string, details: unknown): StoredFile {
 }
 
 function folderFrom(value: unknown): RememberedFolder | undefined {
-  const { ancestors, given, names, openedAtMs, path } = fieldsOf(value);
+  const { ancestors, given, names, toldUntilMs, path } = fieldsOf(value);
   if (typeof path !== 'string') return undefined;
   return {
     path,
     given: typeof given === 'string' ? given : path,
-    openedAtMs: typeof openedAtMs === 'number' ? openedAtMs : UNKNOWN_MS,
+    toldUntilMs: typeof toldUntilMs === 'number' ? toldUntilMs : UNKNOWN_MS,
     names: textsIn(names),
     ancestors: ancestorsFrom(ancestors),
   };

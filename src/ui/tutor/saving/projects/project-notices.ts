@@ -13,7 +13,7 @@ export type ProjectNotice =
   | { readonly kind: 'unsaved'; readonly problem: SaveProblem }
   | { readonly kind: 'refused'; readonly reason: Refusal; readonly paths: readonly string[] }
   | { readonly kind: 'lostFolder'; readonly problem: FolderProblem }
-  | { readonly kind: 'folderStays' | 'subfolder'; readonly path: string }
+  | { readonly kind: 'folderStays' | 'subfolder' | 'earlierFolder'; readonly path: string }
   | { readonly kind: keyof typeof en.lists; readonly paths: readonly string[] };
 
 export type Notify = (notice: ProjectNotice) => void;
@@ -25,10 +25,12 @@ const en = {
   conflict: (path: string, keptAs: string) =>
     `${path} was also changed somewhere else. The other version is in ${keptAs}: compare the two, and remove it.`,
   older: (path: string, keptAs: string) => `${path} has the newer of two versions, and ${keptAs} the older one.`,
-  refused: (names: string, reason: string) => `Not saved, and gone when you leave: ${names}; ${reason}.`,
+  refused: (names: string, reason: string) =>
+    `Your change to ${names} is not saved, and ends when you leave: ${reason}.`,
   reasons: {
     name: 'a name with a colon or a backslash does not work on every system, so choose another name',
-    link: 'the tutor never writes through a symbolic link, so edit the file that it leads to',
+    link: 'the tutor changes no symbolic link and nothing behind one, so do that outside the tutor',
+    large: 'the tutor could not read such a large file back, so give it a new name',
     leftOut: 'the tutor never writes into a folder such as .git or node_modules, so choose another place',
     notRead: 'your folder has something of that name that the tutor has not read, so choose another name',
     hidden: 'a project keeps hidden files only with --files, so choose a name without the dot',
@@ -39,6 +41,7 @@ const en = {
     `Your folder ${path} no longer exists; if you have moved it, open the project with --files and its new path.`,
   folderStays: (path: string) =>
     `Your folder ${path} is unchanged. To get the imported files, open the project without a folder, or with --files and an empty one.`,
+  earlierFolder: (path: string) => `Last time you worked in ${path}. Nothing was taken from there.`,
   subfolder: (path: string) => `The files of this project are in ${path}.`,
   lists: {
     copied: (names: string) => `The folder was empty, so your stored files were copied into it: ${names}.`,
@@ -50,7 +53,9 @@ const en = {
     otherVersions: (names: string) => `Other versions of your files are in ${names}: compare them, and remove them.`,
     exported: (names: string) => `The export contains these files: ${names}.`,
     notExported: (names: string) =>
-      `These files are private or not in the project's folder, and were left out: ${names}.`,
+      `These files are private, unreadable or not the project's, and were left out: ${names}.`,
+    unchecked: (names: string) =>
+      `These files come from a folder that is gone, where git may have ignored them; check them for secrets before you pass them on: ${names}.`,
     removed: (names: string) => `Removed here, as on the other computer: ${names}.`,
   },
   unread: (problem: string) => `${problem} Meanwhile, the project keeps the files that it last read.`,
@@ -64,10 +69,11 @@ const es: typeof en = {
   conflict: (path, keptAs) =>
     `${path} también se cambió en otro sitio. La otra versión está en ${keptAs}: compara las dos y bórrala.`,
   older: (path, keptAs) => `${path} tiene la más nueva de dos versiones, y ${keptAs}, la más antigua.`,
-  refused: (names, reason) => `No se guarda, y se perderá al salir: ${names}; ${reason}.`,
+  refused: (names, reason) => `Tu cambio en ${names} no se guarda y se perderá al salir: ${reason}.`,
   reasons: {
     name: 'un nombre con dos puntos o barra invertida no funciona en todos los sistemas, así que elige otro',
-    link: 'el tutor nunca escribe a través de un enlace simbólico, así que edita el archivo al que apunta',
+    link: 'el tutor no cambia un enlace simbólico ni lo que hay detrás, así que hazlo fuera del tutor',
+    large: 'el tutor no podría volver a leer un archivo tan grande, así que dale un nombre nuevo',
     leftOut: 'el tutor nunca escribe en carpetas como .git o node_modules, así que elige otro lugar',
     notRead: 'tu carpeta tiene algo con ese nombre que el tutor no ha leído, así que elige otro nombre',
     hidden: 'un proyecto solo conserva archivos ocultos con --files, así que elige un nombre sin el punto',
@@ -77,6 +83,7 @@ const es: typeof en = {
   lostFolder: (path) => `Tu carpeta ${path} ya no existe; si la moviste, abre el proyecto con --files y su nueva ruta.`,
   folderStays: (path) =>
     `Tu carpeta ${path} no cambió. Para obtener los archivos importados, abre el proyecto sin carpeta, o con --files y una vacía.`,
+  earlierFolder: (path) => `La última vez trabajaste en ${path}. No se tomó nada de allí.`,
   subfolder: (path) => `Los archivos de este proyecto están en ${path}.`,
   lists: {
     copied: (names) => `La carpeta estaba vacía, así que se copiaron en ella tus archivos guardados: ${names}.`,
@@ -87,8 +94,9 @@ const es: typeof en = {
     sources: (names) => `Se copió de los proyectos que terminaste: ${names}.`,
     otherVersions: (names) => `Hay otras versiones de tus archivos en ${names}: compáralas y bórralas.`,
     exported: (names) => `La exportación contiene estos archivos: ${names}.`,
-    notExported: (names) =>
-      `Estos archivos son privados o no están en la carpeta del proyecto, y se omitieron: ${names}.`,
+    notExported: (names) => `Estos archivos son privados, ilegibles o ajenos al proyecto, y se omitieron: ${names}.`,
+    unchecked: (names) =>
+      `Estos archivos vienen de una carpeta que ya no está, donde git quizá los ignoraba; revisa si tienen secretos antes de compartirlos: ${names}.`,
     removed: (names) => `Se borró aquí, igual que en el otro equipo: ${names}.`,
   },
   unread: (problem) => `${problem} Mientras tanto, el proyecto conserva los últimos archivos que leyó.`,
@@ -123,6 +131,7 @@ export function describeProjectNotice(notice: ProjectNotice, language: Language)
         : describeFolderProblem(notice.problem, language);
     case 'folderStays':
     case 'subfolder':
+    case 'earlierFolder':
       return words[notice.kind](name(notice.path));
     case 'exported':
       return words.lists.exported(fileList(notice.paths, language, notice.paths.length));

@@ -7,7 +7,7 @@ import type { Files } from '../../../../platform/files.ts';
 import type { SaveProblem } from '../../../../platform/save-problem.ts';
 import { isHidden, type SharedFiles, type SharedFolder } from '../../../../platform/shared-folder.ts';
 import { changesBetween, type FileChange, type FileOwner, type Outcome } from './changes.ts';
-import { withAncestors } from './join-work.ts';
+import { buildsOn, withAncestors } from './join-work.ts';
 import { folderOwner, recordOwner } from './owners.ts';
 import { type ProjectRecord, type RememberedFolder, STARTER_MS, type UnsavedChange } from './project-file.ts';
 import type { Notify, ProjectNotice } from './project-notices.ts';
@@ -59,7 +59,7 @@ export class ProjectStore {
     const record = this.#record.read();
     const uncreated = folder.create();
     const stored = isEmpty(folder)
-      ? storedWork(record, rule, record.folder && folder.open(record.folder.path))
+      ? storedWork(record, rule, record.folder && folder.open(record.folder.path).read())
       : undefined;
     const unsaved = record.unsaved?.filter((change) => change.folder === path) ?? [];
     this.#folder = folder;
@@ -74,10 +74,12 @@ export class ProjectStore {
       'savedLate',
       written.filter((name) => !copied.has(name)),
     );
+    this.#list('unchecked', stored?.unchecked ?? []);
+    if (record.folder && record.folder.path !== path) this.notify({ kind: 'earlierFolder', path: record.folder.path });
     this.#list('notCopied', this.#missingWork(record, stored !== undefined));
     const earlier = record.folder?.path === path ? record.folder.ancestors : new Map();
     const ancestors = stored ? withAncestors(new Map(), { ...stored, files: copied }) : earlier;
-    const remembered = { path, given, openedAtMs: Date.now(), names: rule.names, ancestors };
+    const remembered = { path, given, toldUntilMs: Date.now(), names: rule.names, ancestors };
     const problem = uncreated ?? this.#record.update((now) => ({ ...now, folder: remembered }));
     if (problem) this.notify({ kind: 'unsaved', problem });
   }
@@ -145,13 +147,13 @@ export class ProjectStore {
 
   /** @returns the stored files that the folder lacks. After the first time, only those that have changed since */
   #missingWork({ files, folder }: ProjectRecord, wasEmpty: boolean): string[] {
-    const sinceMs = wasEmpty || folder === undefined ? STARTER_MS : folder.openedAtMs;
-    return [...files].flatMap(([path, { changedAtMs, text }]) =>
-      changedAtMs > sinceMs && this.#files.get(path)?.text !== text ? path : [],
-    );
+    const sinceMs = wasEmpty || folder === undefined ? STARTER_MS : folder.toldUntilMs;
+    return [...files]
+      .filter(([path, { changedAtMs, text }]) => changedAtMs > sinceMs && this.#files.get(path)?.text !== text)
+      .flatMap(([path, file]) => (folder && buildsOn(folder.ancestors, path, file) ? [] : path));
   }
 
-  #list(kind: 'copied' | 'savedLate' | 'notCopied', paths: readonly string[]): void {
+  #list(kind: 'copied' | 'savedLate' | 'notCopied' | 'unchecked', paths: readonly string[]): void {
     if (paths.length > 0) this.notify({ kind, paths });
   }
 }
