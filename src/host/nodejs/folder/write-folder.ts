@@ -1,5 +1,5 @@
 /** Writes a project's changes to the folder of `--files`. It replaces only files that were just read there, and deletes no file. */
-import { chmodSync, copyFileSync, lstatSync, mkdirSync, renameSync, rmdirSync } from 'node:fs';
+import { chmodSync, lstatSync, mkdirSync, readFileSync, renameSync, rmdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { type SaveProblem, saveProblem } from '../../../platform/save-problem.ts';
 import { type FolderRefusal, REMOVED_FOLDER, type SharedFile } from '../../../platform/shared-folder.ts';
@@ -50,8 +50,8 @@ export function setAside(root: string, path: string, how: 'move' | 'copy'): stri
     const patterns = join(root, REMOVED_FOLDER, '.gitignore');
     const problem = statusOf(patterns) ? undefined : saveFile(patterns, '*\n');
     if (problem) return problem;
-    if (how === 'copy') copyFileSync(from, to);
-    else renameSync(from, to);
+    if (how === 'copy') return saveFile(to, readFileSync(from), { mode: lstatSync(from).mode & 0o777 }) ?? keptAs;
+    renameSync(from, to);
   } catch (error) {
     return saveProblem(from, error);
   }
