@@ -4,12 +4,13 @@ import { openLessons, projectsIn } from '../../../lessons/open-lessons.ts';
 import type { Projects } from '../../../lessons/projects/project.ts';
 import { solvedCounts } from '../../../ui/tutor/lessons/incident-choice.ts';
 import { packProgress, unpackProgress } from '../../../ui/tutor/saving/portable-progress.ts';
-import { isEmpty } from '../../../ui/tutor/saving/progress-file.ts';
+import { isEmpty, type Progress } from '../../../ui/tutor/saving/progress-file.ts';
 import { describeNotice } from '../../../ui/tutor/saving/progress-notices.ts';
 import { ProgressStore } from '../../../ui/tutor/saving/progress-store.ts';
 import { progressWords } from '../../../ui/tutor/saving/progress-words.ts';
 import { exportProjects, importProjects } from '../../../ui/tutor/saving/projects/portable-projects.ts';
 import { describeProjectNotices } from '../../../ui/tutor/saving/projects/project-notices.ts';
+import { recordedProjects } from '../../../ui/tutor/saving/projects/record-file.ts';
 import { decideLanguage, type Language, textFor } from '../../../ui/tutor/text/language.ts';
 import { readText } from '../../nodejs/read-text.ts';
 import { progressDirectory } from '../../nodejs/state-folder.ts';
@@ -32,7 +33,7 @@ export const runProgress: CommandRun = async (parsed, context) => {
 async function exportProgress(language: Language, context: CommandContext): Promise<number> {
   const { state, progress: own } = readProgressOrWarn(context, language);
   const directory = progressDirectory(context.environment);
-  const { notices, progress } = await exportProjects(own, context.platform, directory, await knownProjects(context));
+  const { notices, progress } = await exportProjects(own, context.platform, directory, await projectsFor(own, context));
   const isWhole = state === 'new' || state === 'read';
   if (!isWhole && isEmpty(progress)) return exitStatus.failed;
   const packed = packProgress(progress);
@@ -54,7 +55,9 @@ async function importProgress(
   const [{ files }, directory] = [context.platform, progressDirectory(context.environment)];
   const unpacked = unpackProgress(text);
   const other =
-    typeof unpacked === 'string' ? unpacked : importProjects(unpacked, files, directory, await knownProjects(context));
+    typeof unpacked === 'string'
+      ? unpacked
+      : importProjects(unpacked, files, directory, await projectsFor(unpacked, context));
   if (typeof other === 'string') return complain(context, words.refused[other], exitStatus.failed);
   const store = new ProgressStore(files, directory);
   store.join(other.progress);
@@ -68,7 +71,10 @@ async function importProgress(
   return exitStatus.good;
 }
 
-async function knownProjects({ environment, platform }: CommandContext): Promise<Projects> {
+/** Packs take long to load, so a progress without projects loads no lessons. */
+async function projectsFor(progress: Progress, { environment, platform }: CommandContext): Promise<Projects> {
+  const recorded = recordedProjects(platform.files, progressDirectory(environment));
+  if (!('projects' in progress) && recorded.length === 0) return { ids: [], get: () => undefined };
   return projectsIn(await openLessons(platform.files, ownRoots(environment)));
 }
 
