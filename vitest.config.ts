@@ -67,7 +67,9 @@ export default defineConfig(({ mode }) => {
             },
             name: 'together',
             isolate: false,
-            setupFiles: ['test/support/descriptions.ts', 'test/support/child-timeouts.ts', 'test/support/coverage.ts'],
+            setupFiles: ['descriptions', 'child-timeouts', 'coverage', 'endless-work'].map(
+              (name) => `test/support/${name}.ts`,
+            ),
             include: INCLUDED[mode] ?? ['test/**/*.test.{ts,tsx}'],
             exclude: isSystems ? [] : [systems, ...(isQuick ? [...slow, ...full] : alone)],
           },

@@ -19,6 +19,7 @@ test.each(REPORTS)('$name', async ({ cluster, setUp, tried, symptom, cause, cure
   const said = await say(shell, 'why');
   await say(shell, `${cure}\nsleep 40`);
   const after = await say(shell, triedAgain);
+  await say(shell, 'kill $(jobs -p); wait');
   expect(seen).toMatch(symptom);
   expect(said).toMatch(cause);
   expect(after).toMatch(cured);
