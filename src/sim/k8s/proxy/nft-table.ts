@@ -252,7 +252,12 @@ function sharedRules(
     ['firewall-check', `${service} @firewall-ips`],
     ...(isForeign === undefined
       ? []
-      : [['services', `${ip} daddr @cluster-ips ${isForeign} ${masqueradeRule(config)} comment "${why}"`] as const]),
+      : [
+          [
+            'services',
+            `${ip} daddr @cluster-ips ${isForeign && `${isForeign} `}${masqueradeRule(config)} comment "${why}"`,
+          ] as const,
+        ]),
     ['services', `${service} @service-ips`],
     ['services', `${nodePort(`fib daddr type local ${notLocalhost}`)} @service-nodeports`],
   ];

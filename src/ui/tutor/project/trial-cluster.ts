@@ -1,6 +1,7 @@
 /** The cluster of a failed trial, as `look` opens it: a paused copy, whose laptop has the learner's files. */
 import { enter } from '../../../lessons/start/prepare.ts';
 import type { SharedFiles } from '../../../platform/shared-folder.ts';
+import { HOME } from '../../../shell/laptop/home/real-files.ts';
 import type { ShellOptions } from '../../../shell/laptop/shell.ts';
 import { describeFault, type World } from '../../../sim/cluster/world.ts';
 import type { TypedCommand } from '../cluster/history.ts';
@@ -55,7 +56,7 @@ export function openTrialCluster(
 }
 
 function isOneOf(files: SharedFiles, { content, path }: { readonly content: string; readonly path: string }): boolean {
-  return files.get(path.replace(/^\/root\//, ''))?.text === content;
+  return path.startsWith(HOME) && files.get(path.slice(HOME.length))?.text === content;
 }
 
 /** @returns the commands and faults of the trial's story, so that `slowly` and the timeline know them */

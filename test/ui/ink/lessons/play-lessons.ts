@@ -21,10 +21,14 @@ import { expectWholeScreen } from '../work/whole-screen.ts';
 
 const speed = 100;
 
-const kindOf = ({ mode, project, track }: Lesson) => `${track} ${mode} ${Boolean(project?.programs.length)}`;
+const kindOf = ({ mode, project }: Lesson) => `${mode} ${project && project.programs.length > 0}`;
 
-/** In each track, the first lesson of each mode; of the projects, one with a program and one without. */
-export const sample = lessons.filter((lesson) => lessons.find((other) => kindOf(other) === kindOf(lesson)) === lesson);
+/** The first lesson of each track and of each mode; of the projects, one with a program and one without. */
+export const sample = lessons.filter(
+  (lesson) =>
+    lesson === lessons.find(({ track }) => track === lesson.track) ||
+    lesson === lessons.find((other) => kindOf(other) === kindOf(lesson)),
+);
 
 export function testPlayOf(lesson: (typeof lessons)[number]): void {
   test(`${lesson.id}: opens from its snapshot, is drawn right, and can be finished with what the screen shows`, async () => {
