@@ -11,7 +11,6 @@ const VALUES = `global:
 installCRDs: false
 crds:
   enabled: false
-  keep: true
 replicaCount: 1
 image:
   repository: quay.io/jetstack/cert-manager-controller
@@ -108,7 +107,10 @@ ${podLabels(NAME, component)}    spec:
             - --v={{ .Values.global.logLevel }}
 ${args.map((arg) => `            ${arg}\n`).join('')}          ports:
             - {name: http-metrics, containerPort: 9402}
-${ports}          securityContext:
+${ports}          {{- with ${values}.resources }}
+          resources: {{- toYaml . | nindent 12 }}
+          {{- end }}
+          securityContext:
             allowPrivilegeEscalation: false
             capabilities: {drop: [ALL]}
             readOnlyRootFilesystem: true

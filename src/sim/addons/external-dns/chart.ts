@@ -80,7 +80,7 @@ function objects(): string {
 }
 
 const NOTES = `ExternalDNS {{ .Chart.AppVersion }} has been installed.
-{{- if not (contains "name:webhook" (toString .Values.provider)) }}
+{{- if or (kindIs "string" .Values.provider) (ne .Values.provider.name "webhook") }}
 
 not simulated: this provider. For the simulated cloud, install the chart in kube-system with these values:
 provider:

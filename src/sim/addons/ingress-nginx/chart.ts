@@ -7,9 +7,7 @@ const READ = 'verbs: [get, list, watch]';
 const ADMISSION = '{{ include "ingress-nginx.fullname" . }}-admission';
 const CONTROLLER = '{{ include "ingress-nginx.fullname" . }}-controller';
 
-const VALUES = `commonLabels: {}
-controller:
-  name: controller
+const VALUES = `controller:
   image:
     registry: registry.k8s.io
     image: ingress-nginx/controller

@@ -9,7 +9,6 @@ const FULL_NAME = '{{ include "metallb.fullname" . }}';
 const READ = 'verbs: [get, list, watch]';
 
 const VALUES = `controller:
-  enabled: true
   # error, warn, info, debug
   logLevel: info
   image:

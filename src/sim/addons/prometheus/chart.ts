@@ -201,12 +201,13 @@ const exporter = (
   description: string,
   versions: PublishedChart['versions'],
   objects: (identityOf: Identity, version: string) => readonly KubeObject[],
+  values = '',
 ): PublishedChart => ({
   name,
   description,
   home: 'https://github.com/prometheus-community/helm-charts',
   versions,
-  values: 'replicas: 1\n',
+  values,
   files: (appVersion) => ({
     'templates/all.yaml': template(
       changed(objects(identityOf(`{{ include \`${name}.fullname\` . }}`, name), `v${appVersion}`), {
@@ -221,6 +222,7 @@ export const kubeStateMetricsChart = exporter(
   'Install kube-state-metrics to generate and expose cluster-level metrics',
   { '8.4.0': '2.20.0' },
   stateMetricsObjects,
+  'replicas: 1\n',
 );
 export const nodeExporterChart = exporter(
   'prometheus-node-exporter',

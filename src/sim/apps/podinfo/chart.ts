@@ -11,11 +11,9 @@ const NAME = 'podinfo';
 
 const VALUES = `replicaCount: 1
 logLevel: info
-host:
 ui:
   color: "#34577c"
   message: ""
-  logo: ""
 # URL of the service that podinfo forwards /echo to.
 backend:
 faults:

@@ -7,7 +7,7 @@ export interface PublishedChart {
   readonly keywords?: readonly string[];
   /** Version of the chart → version of its application; newest first. */
   readonly versions: Readonly<Record<string, string>>;
-  /** Content of values.yaml. */
+  /** Content of values.yaml. List only values that a template uses: helm names the others as not simulated. */
   readonly values: string;
   /** Characters of a release's full name. Default: 63. */
   readonly longestName?: number;

@@ -4,6 +4,7 @@
  */
 import { compareText, text } from '../../../../sim/lib/fields.ts';
 import { type Chart, chartName, definitionsOf, isInRange } from './chart.ts';
+import { droppedValuesNotice, hasBuiltInChart, recordReads } from './dropped-values.ts';
 import { HelmError, NotSimulated } from './errors.ts';
 import type { Values } from './merge-maps.ts';
 import { sortManifests } from './releases/manifests.ts';
@@ -49,12 +50,19 @@ export async function renderChart(run: HelmRun, request: RenderRequest): Promise
       `chart requires kubeVersion: ${wanted} which is incompatible with Kubernetes ${capabilities.version}`,
       '',
     );
-  const files = await renderTemplates(() => templatesOf(chart, copyOf(values), release, capabilities), {
+  const read = new Set<string>();
+  const templates = () => {
+    const copy = copyOf(values);
+    if (hasBuiltInChart(chart)) recordReads(copy, read);
+    return templatesOf(chart, copy, release, capabilities);
+  };
+  const files = await renderTemplates(templates, {
     environment: () => run.environment(),
     lookup,
   }).catch((error: unknown) => {
     throw error instanceof HelmError && !(error instanceof NotSimulated) ? new BadChart(error.message, '') : error;
   });
+  run.context.stderr(droppedValuesNotice(chart, values, read));
   const notes: string[] = [];
   for (const [name, content] of [...files].sort(([a], [b]) => compareText(a, b))) {
     if (!name.endsWith('NOTES.txt')) continue;
