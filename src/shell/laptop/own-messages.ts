@@ -17,6 +17,14 @@ const english = {
     'mongosh mysql psql redis-cli': 'The pod of the server has this client: use `kubectl exec -it POD -- CLIENT`.',
     kustomize: 'Type `kubectl kustomize DIR` or `kubectl apply -k DIR`.',
   },
+  kind: {
+    unreadable: (file: string) => `Cannot read a configuration of kind from ${file}.`,
+    dropped: (fields: string) => `${fields} of kind's configuration. They have no effect.`,
+    nodes: (names: string) => `The nodes of this cluster: ${names}.`,
+    otherAddress: (mapped: string, address: string) => `Instead of ${mapped}, use ${address}.`,
+    otherWays:
+      'A hostPort answers only on the node of its pod: see `kubectl get pods -A -o wide`. To keep using localhost, use `kubectl port-forward`.',
+  },
   examples: {
     noCheckout: (url: string) =>
       `the Internet. ${url} is not built in.
@@ -70,6 +78,14 @@ const spanish: typeof english = {
     'cfssl easyrsa': 'Crea claves y certificados con `openssl genrsa`, `openssl req` y `openssl x509 -req`.',
     'mongosh mysql psql redis-cli': 'El pod del servidor trae este cliente: usa `kubectl exec -it POD -- CLIENTE`.',
     kustomize: 'Escribe `kubectl kustomize DIR` o `kubectl apply -k DIR`.',
+  },
+  kind: {
+    unreadable: (file) => `No se puede leer una configuración de kind en ${file}.`,
+    dropped: (fields) => `${fields} de la configuración de kind. No tienen efecto.`,
+    nodes: (names) => `Los nodos de este clúster: ${names}.`,
+    otherAddress: (mapped, address) => `En vez de ${mapped}, usa ${address}.`,
+    otherWays:
+      'Un hostPort solo responde en el nodo de su pod: mira `kubectl get pods -A -o wide`. Para seguir con localhost, usa `kubectl port-forward`.',
   },
   examples: {
     noCheckout: (url) =>

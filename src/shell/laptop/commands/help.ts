@@ -3,6 +3,7 @@ import { columns } from '../../../sim/lib/text-columns.ts';
 import { type CommandIo, notSimulated, type ShellCommand } from '../command.ts';
 import { ownWords } from '../own-messages.ts';
 import { helpRows } from './help-words.ts';
+import { explainKindConfig } from './kind-config.ts';
 
 const help: ShellCommand = {
   name: 'help',
@@ -102,10 +103,11 @@ const ELSEWHERE = [
 const elsewhere = ELSEWHERE.map(
   (name): ShellCommand => ({
     name,
-    run(_args, io: CommandIo) {
+    async run(args, io: CommandIo) {
       const exitCode = notSimulated(io, name);
       const hints = Object.entries(ownWords(io.memory.language()).instead);
       for (const [names, hint] of hints) if (names.split(' ').includes(name)) io.stderr(`${hint}\n`);
+      if (name === 'kind') await explainKindConfig(args, io);
       return exitCode;
     },
   }),
