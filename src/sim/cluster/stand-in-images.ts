@@ -28,6 +28,5 @@ export function registryIn({ images }: ClusterSpec): (state: KernelState) => Ima
 
 function standInsOf(list: string): OwnImages {
   const names = list.split('\n').filter((name) => name !== '');
-  const logOf = (name: string) => `not simulated: ${name}. A stand-in runs in its place, and answers HTTP requests.`;
-  return Object.fromEntries(names.map((name) => [name, { logs: [logOf(name)] }]));
+  return Object.fromEntries(names.map((name) => [name, {}]));
 }

@@ -77,7 +77,7 @@ test('an unknown image runs as a stand-in, also in a replay without the folder; 
   const folder = folderWith({ 'pods.yaml': utf16(images.map((image, index) => pod(`p${index}`, image)).join('')) });
   const { run, world } = open(folder);
   expect(await run('kubectl apply -f pods.yaml >/dev/null; sleep 20')).toMatch(
-    /^[^\n]*stand-in[^\n]*: shop, registry.corp:5000\/a\/b\.\n$/,
+    /^[^\n]*stand-in[^\n]*: shop, registry.corp:5000\/a\/b\.\n(Simulator limit \(pod\/p[01]\).*\n){2}$/,
   );
   const phases = "kubectl get pods -o jsonpath='{..phase}'";
   expect(await run(phases)).toBe('Running Running Pending Pending');

@@ -135,7 +135,9 @@ describe('a call', () => {
   });
 
   it('is skipped after its failure if it is optional', async () => {
-    expect(await run(`${curl('tool/cached')}; kubectl logs --tail=1 tool`)).toBe('static[200]no cache');
+    expect(await run(`${curl('tool/cached')}; kubectl logs tool | grep -v '"GET' | tail -1`)).toBe(
+      'static[200]no cache',
+    );
   });
 
   it.each([

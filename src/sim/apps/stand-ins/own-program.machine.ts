@@ -26,7 +26,17 @@ import { isHttpRequest, isProbe } from '../shared/server.ts';
 import { type CallChain, callsFor, continueChain, startChain } from './calls/call-chain.ts';
 import { endPoolCall, POOL_TAG, type Pool, reviewPool, startPool, takePoolCount } from './calls/pool.ts';
 import { awaitGrowth, growWithRequest, growWithTime } from './growing-memory.ts';
-import { allowReview, exitWith, isExec, likelyPorts, NOT_SIMULATED, print, textResponse } from './stand-in.ts';
+import { ownNotice } from './own-notice.ts';
+import {
+  allowReview,
+  exitWith,
+  isExec,
+  likelyPorts,
+  logIncoming,
+  NOT_SIMULATED,
+  print,
+  textResponse,
+} from './stand-in.ts';
 import { joinQueue, newWorkQueue, reviewQueue, type WorkQueue } from './work-queue.ts';
 
 export interface OwnMemory {
@@ -108,6 +118,7 @@ function exit({ context, event }: Args<'EXIT'>): void {
 function serve({ context: { me, io }, event }: Args<'REQUEST'>): void {
   const { call, body } = event;
   const program = describe(io, me.image, me.command);
+  if (program.logs === undefined) logIncoming(io, me.config, event);
   const isFree = isHttpRequest(body) && isProbe(body);
   if (!isFree) growWithRequest(me, io, program.memoryGrowth);
   const costUs = isFree ? 0 : (settingValue(program.cpuPerRequest, CPU_TIME, me.env) ?? 0);
@@ -137,8 +148,9 @@ function takeStream({ context, event }: Args<'STREAM'>): void {
   takePoolCount(context, event);
 }
 
-function serveError({ context, event }: Args<'REQUEST'>): void {
-  context.io.reply(event.call, failureOf(event.body));
+function serveError({ context: { me, io }, event }: Args<'REQUEST'>): void {
+  if (describe(io, me.image, me.command).logs === undefined) logIncoming(io, me.config, event);
+  io.reply(event.call, failureOf(event.body));
 }
 
 export const ownProgram: Program = {
@@ -200,12 +212,13 @@ function steadyCores({ cpu = '0' }: OwnProgram): number {
   return quantityMilliValue(cpu) / 1_000;
 }
 
-function run(me: OwnMemory, io: Io, program: OwnProgram): void {
-  const { command, config } = me;
-  const { logs = [`not simulated: ${command[0]}. What runs in its place follows \`images\` of the cluster.`] } =
-    program;
+function run(me: OwnMemory, io: Io, program: ReturnType<typeof describe>): void {
+  const { config } = me;
+  const notice = ownNotice(io, me, program, portsOf(me, io, program));
+  const { logs = [notice.text] } = program;
   print(io, config, 'stdout', logs.join('\n'));
   for (const line of logs) io.meetLimit(line, { isExpected: true });
+  if (!notice.isExpected) io.meetLimit(notice.text);
   io.spin(steadyCores(program));
   awaitGrowth(me, io, program.memoryGrowth);
   startPool({ me, io }, program.pool);
@@ -245,14 +258,18 @@ function getReady(me: OwnMemory, io: Io): void {
       return;
     }
   }
-  // A task that shares the pod's network with a server must not take its ports.
-  const ports = isTask(io, me.config) && program.exits?.after === undefined ? [] : (listens ?? likelyPorts(me.config));
-  const [taken] = isExec(io) ? [] : ports.filter((port) => !io.listen(port, { protocol: 'both' }));
+  const [taken] = portsOf(me, io, program).filter((port) => !io.listen(port, { protocol: 'both' }));
   // Guessed ports may belong to another container of the pod.
   if (taken !== undefined && listens !== undefined)
     exitWith(io, me.config, 1, `listen tcp 0.0.0.0:${taken}: bind: address already in use`);
   const { readyUs, unhealthyUs } = timesOf(program);
   if (Number.isFinite(unhealthyUs)) io.setTimer('unhealthy', Math.max(0, unhealthyUs - readyUs), { type: 'UNHEALTHY' });
+}
+
+function portsOf({ config }: OwnMemory, io: Io, { listens, exits }: OwnProgram): readonly number[] {
+  // A task that shares the pod's network with a server must not take its ports.
+  if (isExec(io) || (isTask(io, config) && exits?.after === undefined)) return [];
+  return listens ?? likelyPorts(config);
 }
 
 /** It serves until it exits, like a server that finishes its requests. */

@@ -23,7 +23,7 @@ import type { CatalogueImage } from '../catalogue/registry.ts';
 import { type Backend, backendOf, contactBackend, problemWith } from '../shared/backend-requests.ts';
 import { isOwnDirectory, isWritable } from '../shared/databases/entrypoint.ts';
 import { routeFor } from '../shared/go-http.ts';
-import { allowReview, contentTypeOf, exitWith, isExec, likelyPorts, NOT_SIMULATED } from './stand-in.ts';
+import { allowReview, contentTypeOf, exitWith, isExec, likelyPorts, logIncoming, NOT_SIMULATED } from './stand-in.ts';
 
 interface StandInMemory {
   /** Image name: `docker.io/library/mysql:8.4`. */
@@ -254,6 +254,7 @@ function addPodEvent({ config }: StandInMemory, io: Io, message: string): void {
 
 function serve({ context: { me, io }, event }: ActionArgs<StandInMemory, StandInEvent, 'REQUEST'>): void {
   const { call, port, body } = event;
+  logIncoming(io, me.config, event);
   const allowed = allowReview(body);
   if (allowed !== undefined) {
     io.reply(call, allowed);

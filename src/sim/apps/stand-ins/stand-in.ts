@@ -3,7 +3,9 @@
 import type { Io } from '../../kernel/io.ts';
 import { writePipe } from '../../kernel/pipe.ts';
 import type { AppRequest, AppResponse } from '../../lib/network/http.ts';
+import { formatTime } from '../../lib/time/time.ts';
 import { type ContainerProcessConfig, mainProcessOf } from '../../linux/container/container-process.ts';
+import { type IncomingRequest, isHttpRequest, isProbe } from '../shared/server.ts';
 
 /** Exit status for features that are not simulated. */
 export const NOT_SIMULATED = 64;
@@ -48,6 +50,21 @@ export function print(
 ): void {
   if (config?.output !== undefined) writePipe(io, config.output, { stream, text: text === '' ? '' : `${text}\n` });
   else if (text !== '') for (const line of text.split('\n')) io.log(line);
+}
+
+/** Logs an HTTP request when it arrives. Probes are left out, because they would displace all other lines. */
+export function logIncoming(
+  io: Io,
+  config: ContainerProcessConfig | undefined,
+  { body, fromIp, port }: IncomingRequest,
+): void {
+  if (!isHttpRequest(body) || isProbe(body)) return;
+  print(
+    io,
+    config,
+    'stdout',
+    `${formatTime(io.wallMs())} "${body.method} ${body.path}" from ${fromIp} on port ${port}`,
+  );
 }
 
 export function exitWith(io: Io, config: ContainerProcessConfig | undefined, status: number, text: string): void {

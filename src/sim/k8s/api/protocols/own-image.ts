@@ -38,7 +38,7 @@ export interface OwnProgram {
   /** Paths that call other servers before they answer. The most exact path of `http` and `calls` applies. */
   readonly calls?: OwnCalls;
   readonly pool?: OwnPool;
-  /** Lines that it prints at its start. */
+  /** Lines that it prints at its start. Default: a notice, and then a line for each request. */
   readonly logs?: readonly string[];
   /** Environment variables without which it exits with 1. */
   readonly needs?: readonly string[];
