@@ -41,7 +41,7 @@ export type Input =
   /** More data for an open request, such as keystrokes for `exec`. */
   | { readonly type: 'feed'; readonly call: CallId; readonly item: unknown }
   | { readonly type: 'cancel'; readonly call: CallId }
-  /** A server on the user's own machine takes a call that the cluster has offered, and later answers it. */
+  /** A server on the user's own machine, or a node's shell, takes a call that the cluster has offered, and later answers it. */
   | { readonly type: 'accept'; readonly call: CallId }
   | { readonly type: 'answer'; readonly call: CallId; readonly answer: OutsideAnswer }
   | {

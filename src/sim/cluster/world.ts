@@ -10,7 +10,7 @@ import type { CallId } from '../kernel/io.ts';
 import { addHost, createKernel, createKernelState, type Kernel, type KernelHooks } from '../kernel/kernel.ts';
 import { createNetwork } from '../kernel/network/network.ts';
 import type { OutsideCall } from '../kernel/outside-calls.ts';
-import type { KernelState, Process } from '../kernel/state.ts';
+import type { Call, KernelState, Process } from '../kernel/state.ts';
 import { copyTrace, createTrace, snapshotTrace, type Trace } from '../kernel/trace.ts';
 import { handshake } from '../lib/certificates/certificate.ts';
 import type { Us } from '../lib/units.ts';
@@ -77,6 +77,8 @@ export interface World {
   ): () => void;
   /** Offers the calls to the user's own machine to `listener`, which takes one by injecting `accept` at once. Replays and forks offer none. */
   onOutsideCall(listener: (call: OutsideCall) => void): void;
+  /** The same for the calls of containers to their node's shell. @returns a function that stops listening */
+  onShellCall(listener: (call: Call) => void): () => void;
   /** Saves a keyframe, which makes rewinding to this moment fast. */
   keyframe(): void;
   /** Stops saving keyframes as time passes. That saves memory and time; a rewind then runs everything again. */
@@ -294,6 +296,7 @@ function createWorldFrom(
   const listeners = new Map<CallId, { listener(event: AnswerEvent): void }>();
   const crashes: Crash[] = [];
   let offerOutside: ((call: OutsideCall) => void) | undefined;
+  let shells = new Set<(call: Call) => void>();
   const hooks: KernelHooks = {
     crashed: ({ id }, error) => crashed(id, error),
     route: routeConnection,
@@ -303,6 +306,9 @@ function createWorldFrom(
     published: registryIn(spec),
     changeMachine: (on, host, change) => changeMachine(on, spec, host, change),
     offer: (call) => offerOutside?.(call),
+    offerToShell(call) {
+      for (const listener of shells) listener(call);
+    },
     external: (_process: Process, event) => {
       if (isEvent(event, 'REPLY') || isEvent(event, 'STREAM')) listeners.get(event.call)?.listener(event);
     },
@@ -456,6 +462,10 @@ function createWorldFrom(
     onOutsideCall(listener) {
       offerOutside = listener;
     },
+    onShellCall(listener) {
+      shells.add(listener);
+      return () => shells.delete(listener);
+    },
     keyframe: takeKeyframe,
     stopKeyframes() {
       savesKeyframes = false;
@@ -469,11 +479,14 @@ function createWorldFrom(
       restore(keyframe);
       listeners.clear();
       const listener = offerOutside;
+      const attached = shells;
       offerOutside = undefined;
+      shells = new Set();
       runAllSteps(
         replayInputs(world, inputsBetween(past, keyframe.inputs, count), Math.max(time, keyframe.state.now), steps),
       );
       offerOutside = listener;
+      shells = attached;
     },
     rebuildPast,
     fork: (time) => runAllSteps(world.forkInPieces(time)),

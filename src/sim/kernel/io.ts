@@ -124,6 +124,9 @@ export interface ProcessInfo {
   /** Address of its network namespace. */
   readonly ip: string;
   readonly ports: ReadonlySet<string>;
+  /** CPU time that it has used alone. */
+  readonly cpuUs: number;
+  readonly isBusy: boolean;
   /** The processes of which the program consists, if there are several. */
   readonly parts: readonly ProcessPart[] | undefined;
 }
@@ -137,6 +140,8 @@ export interface ProcessPart {
   readonly startedAt: Us;
   /** Absent: the container's user. */
   readonly uid?: number;
+  /** It keeps a core busy. */
+  readonly isBusy?: boolean;
 }
 
 /** `create` boots a machine with a fresh disk, `delete` removes it with its disk, `start` and `stop` change its power only. */

@@ -24,7 +24,7 @@ import { createQueue, type KernelEvent, peek, pop, push, type QueueRow } from '.
 import { nextFloat, randomStream } from './random.ts';
 import { createRecorder, type Recorder, recordOf } from './recorder.ts';
 import { type Chart, chartOf, dispatch, type Timers } from './run-machine.ts';
-import type { Host, KernelState, LargestMessages, LogLine, Process } from './state.ts';
+import type { Call, Host, KernelState, LargestMessages, LogLine, Process } from './state.ts';
 import { createTrace, NO_NOTES, record, type Trace } from './trace.ts';
 
 /** An executable: a statechart and the initial memory of its processes. */
@@ -111,6 +111,7 @@ export interface KernelHooks {
   external?(process: Process, event: KernelEvent): void;
   /** Is offered the calls that may leave the simulation. */
   offer?(call: OutsideCall): void;
+  offerToShell?(call: Call): void;
   /**
    * A component's code threw an exception, which is a bug in this program: only that process ends. Without this hook the exception is
    * rethrown, so that unit tests see it.

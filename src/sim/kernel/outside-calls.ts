@@ -1,5 +1,5 @@
 /**
- * Calls that leave the simulation, to a server on the user's own machine. Such a call is first offered to the hook `offer`. If an input accepts it
+ * Calls that leave the simulation, to a server on the user's own machine or to a node's shell. Such a call is first offered to a hook. If an input accepts it
  * at once, it stays open until another input answers it or its deadline passes. Otherwise it fails as any call to a closed port does.
  * So only the inputs decide what happens, and a replay needs no server.
  */
@@ -8,6 +8,9 @@ import type { EventOf, InternalEvent } from './events.ts';
 import type { CallId, ClientTls } from './io.ts';
 import type { Kernel } from './kernel.ts';
 import type { Call } from './state.ts';
+
+/** The shell of the caller's machine. No process listens there. */
+export const SHELL_ADDRESS = 'unix:///run/node-shell.sock';
 
 export interface OutsideCall {
   readonly id: CallId;
@@ -20,7 +23,8 @@ export interface OutsideCall {
 }
 
 export type OutsideAnswer =
-  | { readonly ok: true; readonly body: unknown }
+  /** `isPart`: an item of a stream, after which the call stays open. */
+  | { readonly ok: true; readonly body: unknown; readonly isPart?: boolean }
   | { readonly ok: false; readonly error: string };
 
 export interface OutsideCalls {
@@ -46,7 +50,8 @@ export function createOutsideCalls(kernel: Kernel, { fail, setDeadline }: CallAc
 
   return {
     offer({ id, address, options }, error) {
-      if (options.mayLeave !== true || !isLoopbackHost(splitHostPort(address).host)) return false;
+      if (options.mayLeave !== true) return false;
+      if (address !== SHELL_ADDRESS && !isLoopbackHost(splitHostPort(address).host)) return false;
       kernel.enqueue(0, '', { type: 'OFFER', call: id, error });
       return true;
     },
@@ -60,7 +65,11 @@ export function createOutsideCalls(kernel: Kernel, { fail, setDeadline }: CallAc
       const call = leaving(id);
       if (call?.connected !== true) return;
       const { caller, tag } = call;
-      kernel.enqueue(network.loopbackUs, caller.id, { type: 'REPLY', call: id, tag, ...answer }, '', caller.life);
+      const event =
+        answer.ok && answer.isPart === true
+          ? { type: 'STREAM', call: id, tag, item: answer.body }
+          : { type: 'REPLY', call: id, tag, ...answer };
+      kernel.enqueue(network.loopbackUs, caller.id, event, '', caller.life);
     },
     kernelEvent(event) {
       const call = leaving(event.call);
@@ -72,7 +81,8 @@ export function createOutsideCalls(kernel: Kernel, { fail, setDeadline }: CallAc
       kernel.enqueue(2 * network.loopbackUs, '', { ...event, type: 'OFFER_ENDS' });
       const { id, address, body, tls, options } = call;
       const { host, port = 0 } = splitHostPort(address);
-      kernel.hooks.offer?.({ id, host, port, body, tls, timeoutMs: options.timeoutMs });
+      if (address === SHELL_ADDRESS) kernel.hooks.offerToShell?.(call);
+      else kernel.hooks.offer?.({ id, host, port, body, tls, timeoutMs: options.timeoutMs });
     },
   };
 }

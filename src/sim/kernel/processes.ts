@@ -1,8 +1,8 @@
 /** Processes: spawn, signal, pause, end; and hosts that are powered off and on. */
 
-import { type CpuShare, cpuEnded, createCpu } from './cpu.ts';
+import { type CpuShare, cpuEnded, createCpu, ownTime } from './cpu.ts';
 import { callOf } from './events.ts';
-import { sourceOf } from './files/resolve-path.ts';
+import { mountedPath, sourceOf } from './files/resolve-path.ts';
 import { EXTERNAL, hostOf } from './hosts.ts';
 import type { ProcessInfo, SpawnOptions } from './io.ts';
 import type { Kernel, Program } from './kernel.ts';
@@ -47,7 +47,8 @@ function mountsFrom({ mounts }: Process, root: string | undefined): Process['mou
   if (root === undefined || root === '/') return mounts;
   const below = (mounts ?? []).filter(({ path }) => path.startsWith(`${root}/`));
   const inner = below.map((mount) => ({ ...mount, path: mount.path.slice(root.length) }));
-  return [{ path: '/', source: sourceOf(mounts, root) }, ...inner];
+  const isReadOnly = mountedPath(mounts ?? [], root).mount?.readOnly === true;
+  return [{ path: '/', source: sourceOf(mounts, root), ...(isReadOnly && { readOnly: true }) }, ...inner];
 }
 
 export function createProcesses(kernel: Kernel): Processes {
@@ -130,10 +131,25 @@ export function createProcesses(kernel: Kernel): Processes {
       [...state.processes.values()]
         .filter((process) => process.host === host && process.program !== EXTERNAL)
         .sort((a, b) => a.life - b.life)
-        .map(({ id, name, program, args, env, config, life, startedAt, ip, ports, memory }) => {
+        .map((process) => {
+          const { id, name, program, args, env, config, life, startedAt, ip, ports, memory, cpu } = process;
+          const isBusy = cpu.wants > 0 || cpu.busyUntil > state.now;
           const pid = name === 'systemd' ? 1 : FIRST_PID + life;
           const parts = kernel.programs.get(program)?.parts?.(memory);
-          return { id, program, args, env, config, pid, startedAt, ip, ports, parts };
+          return {
+            id,
+            program,
+            args,
+            env,
+            config,
+            pid,
+            startedAt,
+            ip,
+            ports,
+            parts,
+            cpuUs: ownTime(state, process),
+            isBusy,
+          };
         }),
 
     signal(id, signal) {

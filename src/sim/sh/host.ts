@@ -3,7 +3,7 @@
  * nodes implement it outside, where every change of the world is a logged input (`src/shell/laptop/machine/host.ts`).
  */
 
-import type { CallId, ClientTls, Io, Timeouts } from '../kernel/io.ts';
+import type { CallId, ClientTls, Io, ProcessInfo, Timeouts } from '../kernel/io.ts';
 import type { LogLine } from '../kernel/state.ts';
 import type { Terminal } from '../lib/linux/line-discipline.ts';
 import type { AppRequest } from '../lib/network/http.ts';
@@ -16,7 +16,7 @@ import type { PackageDatabase } from './tools/system/package-database.ts';
 
 export type Host = Machine & System & Disk & BaseFiles & Guards & Programs & Console & Processes & Network;
 
-type Machine = Pick<Io, 'now' | 'wallMs' | 'random' | 'host' | 'hostname' | 'ip' | 'loadAverages'>;
+type Machine = Pick<Io, 'now' | 'wallMs' | 'random' | 'host' | 'hostname' | 'ip' | 'loadAverages' | 'machineCpuTime'>;
 
 export interface Account {
   readonly uid: number;
@@ -35,11 +35,17 @@ export interface ListeningPort {
   readonly process: string | undefined;
 }
 
-/** The data behind `id`, `uptime`, `free`, `dmesg`, `sysctl`, `netstat` and `apt`. */
+export interface ProcessUsage extends Pick<ProcessInfo, 'cpuUs' | 'isBusy' | 'startedAt'> {
+  /** Undefined if its memory counts for another process of its container. */
+  readonly residentKb: number | undefined;
+}
+
+/** The data behind `id`, `uptime`, `ps`, `dmesg`, `sysctl`, `netstat` and `apt`. */
 export interface System {
   account(run: TaskContext): Account;
   bootedAt(): Us;
-  usedMemoryBytes(): number;
+  /** `self`: the shell's own id, if it is a process of the kernel. */
+  processUsage(): { readonly self?: string; readonly byId: ReadonlyMap<string, ProcessUsage> };
   /** @returns undefined if the user may not read them */
   kernelMessages(run: TaskContext): readonly LogLine[] | undefined;
   sysctlNames(): readonly string[];

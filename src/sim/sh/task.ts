@@ -70,7 +70,7 @@ export type Wait =
   /** Until the other end of the FIFO is opened; `seen` is how often it had been opened before. */
   | { readonly k: 'partner'; readonly pipe: Pipe; readonly end: 'read' | 'write'; readonly seen: number }
   /** Until a separate process on the host ends, such as nginx started by a script. */
-  | { readonly k: 'process'; readonly process: string; readonly isShell?: true }
+  | { readonly k: 'process'; readonly process: string; readonly isShell?: true; readonly sharesInput?: true }
   /** Until the host wakes the task: for the next line at a prompt, or for the end of a command that the host runs. Signals wait too. */
   | { readonly k: 'host' }
   | { readonly k: 'connection'; readonly port: number }

@@ -10,6 +10,7 @@ import { resolvePath } from '../../../sim/lib/paths.ts';
 import { connectToApi } from '../api-connection.ts';
 import { quote } from '../bash-text.ts';
 import type { CommandIo, ShellCommand } from '../command.ts';
+import { withNodeCommands } from '../node-commands.ts';
 import { asTask, perform } from '../perform.ts';
 import type { PodTerminal } from '../pod-terminal.ts';
 import { editorOf, runEditor } from '../run-editor.ts';
@@ -19,13 +20,17 @@ import { versionOf } from './kubeadm/installed.ts';
 
 export const kubectl: ShellCommand = {
   name: 'kubectl',
-  run: async (args, io) => (await runPlugin(args, io)) ?? perform(runKubectl(args, contextOf(io))),
+  run: async (args, io) => (await runPlugin(args, io)) ?? run(args, io),
   complete: (words, io) => perform(complete(words.slice(1), contextOf(io))),
 };
 
 /** kubectl for a caller that needs the API server's refusals as data, and not only as text. */
 export function kubectlReporting(onRefusal: NonNullable<CommandContext['onRefusal']>): ShellCommand {
-  return { ...kubectl, run: (args, io) => perform(runKubectl(args, { ...contextOf(io), onRefusal })) };
+  return { ...kubectl, run: (args, io) => run(args, io, { onRefusal }) };
+}
+
+function run(args: readonly string[], io: CommandIo, hooks?: Pick<CommandContext, 'onRefusal'>): Promise<number> {
+  return withNodeCommands(io, (onAttach) => perform(runKubectl(args, { ...contextOf(io), ...hooks, onAttach })));
 }
 
 /** Plugins: `kubectl a b -c` runs `kubectl-a-b -c`, or `kubectl-a b -c`, if such a program exists. */

@@ -27,7 +27,7 @@ export function withCgroups<Files extends BaseFiles>(files: Files, gateway: Gate
   return { ...files, ...overrides };
 }
 
-function cgroupMachine({ world: { kernel } }: Gateway, name: string): CgroupMachine {
+export function cgroupMachine({ world: { kernel } }: Gateway, name: string): CgroupMachine {
   const host = hostOf(kernel.state, name);
   return {
     ...cpuReadings(kernel.state, () => name),

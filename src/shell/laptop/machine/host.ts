@@ -1,11 +1,12 @@
 /** The laptop or a node as the host of a shell. It reads the world directly, and changes it only by logged inputs. */
 
 import type { Signal } from '../../../sim/cluster/world.ts';
-import { loadAverages } from '../../../sim/kernel/cpu.ts';
+import { loadAverages, machineCpuTime } from '../../../sim/kernel/cpu.ts';
 import { hashText, mix } from '../../../sim/kernel/hash.ts';
 import { hostnameOf, hostOf } from '../../../sim/kernel/hosts.ts';
 import { limitExceeded } from '../../../sim/lib/limit.ts';
 import { isCgroupPath, refuseCgroupChange } from '../../../sim/linux/cgroups/files.ts';
+import { MEMINFO, meminfoText } from '../../../sim/linux/cgroups/usage.ts';
 import { printError } from '../../../sim/sh/errors.ts';
 import type { Host } from '../../../sim/sh/host.ts';
 import { endTask, exitShell, MAX_TASKS } from '../../../sim/sh/interpreter/processes.ts';
@@ -13,7 +14,7 @@ import { returnToPrompt } from '../../../sim/sh/session.ts';
 import { ShellError, type ShellRun } from '../../../sim/sh/task.ts';
 import type { Gateway } from '../gateway.ts';
 import type { Downloader } from '../urls/known-urls.ts';
-import { withCgroups } from './cgroups.ts';
+import { cgroupMachine, withCgroups } from './cgroups.ts';
 import type { MachineDisk } from './disk.ts';
 import type { Driver } from './driver.ts';
 import { machineNetwork } from './network.ts';
@@ -67,6 +68,11 @@ export function createHost(options: HostOptions): Host {
       return hostnameOf(hostOf(state(), host));
     },
     ...disk,
+    readFile: (path) =>
+      path === MEMINFO
+        ? meminfoText({ ...cgroupMachine(gateway, host), readFile: disk.readFile })
+        : disk.readFile(path),
+    machineCpuTime: () => machineCpuTime(state(), host),
     ...machineSystem(options),
     ...machineNetwork(gateway, host, options.driver, options.downloader),
     ...withCgroups(machinePrograms(programs, files), gateway, host),

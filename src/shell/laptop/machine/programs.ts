@@ -1,4 +1,5 @@
 /** The programs of a machine: every tool is a file in /usr/bin, and the user's scripts are found through $PATH. */
+
 import { isMachinePath } from '../../../sim/lib/linux/absent-files.ts';
 import { baseName, parentOf } from '../../../sim/lib/paths.ts';
 import { installedName, programFile } from '../../../sim/linux/container/installed-program.ts';
@@ -8,6 +9,7 @@ import { isExecutable, scriptAt } from '../../../sim/sh/interpreter/find-command
 import { processes, programOf } from '../../../sim/sh/interpreter/process-list.ts';
 import { ShellError, type ShellRun, type TaskContext } from '../../../sim/sh/task.ts';
 import { notSimulated } from '../../../sim/sh/tools/options.ts';
+import { loadText, measuredProcesses, statusText, uptimeText } from '../../../sim/sh/tools/system/usage.ts';
 import { ADMIN_PROGRAMS, isStandardProgram } from './other-programs.ts';
 
 /** /bin leads to the same programs as /usr/bin, and /sbin to those of /usr/sbin, as in Debian. */
@@ -53,12 +55,15 @@ export function machinePrograms(
   };
 }
 
-/** The files in /proc/PID that follow from a process's command line. */
+/** The files in /proc that follow from the machine's processes. */
 function processFile(run: TaskContext, path: string): string | undefined {
-  const [, pid, name] = /^\/proc\/(\d+|self)\/(cmdline|comm)$/.exec(path) ?? [];
+  if (path === '/proc/loadavg') return loadText(run);
+  if (path === '/proc/uptime') return uptimeText(run);
+  const [, pid, name] = /^\/proc\/(\d+|self)\/(cmdline|comm|status)$/.exec(path) ?? [];
   if (pid === undefined) return undefined;
-  const row = processes(run).find((each) => each.pid === (pid === 'self' ? run.task.pid : Number(pid)));
+  const row = measuredProcesses(run).find((each) => each.pid === (pid === 'self' ? run.task.pid : Number(pid)));
   if (row === undefined) return undefined;
+  if (name === 'status') return statusText(row, row.uid, [row.uid]);
   return name === 'comm'
     ? `${(row.name ?? programOf(row.command)).slice(0, 15)}\n`
     : `${row.command.replaceAll(' ', '\0')}\0`;

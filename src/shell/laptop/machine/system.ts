@@ -3,13 +3,14 @@
 import { allHostsOf } from '../../../sim/cluster/world.ts';
 import { hostOf } from '../../../sim/kernel/hosts.ts';
 import { parameterPath } from '../../../sim/lib/linux/kernel-parameters.ts';
-import { commandLineOf } from '../../../sim/linux/container/container-processes.ts';
-import { usedMemoryBytes } from '../../../sim/linux/container/container-system.ts';
-import { CONTAINERD_DISK, type ContainerdDisk } from '../../../sim/linux/containerd/containerd-state.ts';
+import { processUsage } from '../../../sim/linux/cgroups/usage.ts';
+import { containerConfigOf } from '../../../sim/linux/container/container-process.ts';
+import { commandLineOf, hostRow } from '../../../sim/linux/container/container-processes.ts';
 import type { Disk, Host, System } from '../../../sim/sh/host.ts';
 import { taskRows } from '../../../sim/sh/interpreter/process-list.ts';
 import type { CommandIo } from '../command.ts';
 import { binaryOf, openPorts, pidOf, processesOf } from '../machine-state.ts';
+import { cgroupMachine } from './cgroups.ts';
 import { parameterNames, parameterOf } from './kernel-settings.ts';
 import { NODE_PACKAGES } from './packages.ts';
 
@@ -23,7 +24,7 @@ export function machineSystem(
   return {
     account: () => ({ uid, gid: uid, name: user }),
     bootedAt: () => processesOf(place)[0]?.startedAt ?? 0,
-    usedMemoryBytes: () => usedMemoryBytes(machine().disks.get(CONTAINERD_DISK) as ContainerdDisk | undefined),
+    processUsage: () => ({ byId: processUsage(cgroupMachine(gateway, host)) }),
     kernelMessages: () => machine().logs.get('dmesg') ?? [],
     sysctlNames: () => parameterNames(machine()),
     sysctl: (_run, name) => parameterOf(machine(), name),
@@ -34,16 +35,18 @@ export function machineSystem(
       const commands = taskRows(me, 0).map(({ command }) => command.split(' '));
       const all = processesOf(place).filter((process) => !isListenerOf(commands, commandLineOf(process)));
       const pids = new Map(all.map((process) => [process.id, pidOf(place, process)]));
+      const rows = new Map(gateway.world.kernel.processes.list(host).map((info) => [info.id, hostRow(info)]));
       return all.map((process) => {
+        const { command = '', uid = 0 } = rows.get(process.id) ?? {};
         const pid = pids.get(process.id) ?? 0;
         return {
           pid,
           owner: pid,
           parent: pids.get(process.parent ?? '') ?? (pid === 1 ? 0 : 1),
-          name: binaryOf(process.program),
-          command: commandLineOf(process),
+          ...(containerConfigOf(process.config) === undefined && { name: binaryOf(process.program) }),
+          command,
           startedAt: process.startedAt,
-          uid: 0,
+          uid,
           isStopped: process.paused,
           isTool: '',
           process: process.id,

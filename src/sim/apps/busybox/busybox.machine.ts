@@ -11,6 +11,7 @@ import { containerHost, runShell } from '../../linux/container/container-host.ts
 import { containerConfigOf } from '../../linux/container/container-process.ts';
 import type { ContainerShell } from '../../linux/container/container-run.ts';
 import { workingDirectory } from '../../linux/container/tools/container-image.ts';
+import { continueNodeCommand } from '../../linux/container/tools/node-commands.ts';
 import { makeDirectory, stat } from '../../sh/files.ts';
 import { redrawPrompt } from '../../sh/interactive/interactive.ts';
 import { pushArgv } from '../../sh/interpreter/frames.ts';
@@ -59,6 +60,7 @@ function defineMachine(commands: Commands) {
     const wait = context.me.tasks.get(Number(event.tag))?.wait;
     if (wait?.k === 'fetch') continueFetch(wait.fetch, containerHost(context.io), event);
     if (wait?.k === 'question' && event.type === 'REPLY') continueQuestion(wait.question, context.io, event);
+    if (event.type !== 'CONNECTED') continueNodeCommand(context.me, event);
     resume(context);
   }
 
@@ -82,9 +84,10 @@ function defineMachine(commands: Commands) {
     if (stream?.k !== 'terminal') return;
     // Programs outside of busybox read the input themselves.
     const reader = [...me.tasks.values()].find(({ wait, files }) => wait?.k === 'process' && files[0] === stream);
-    if (reader?.wait?.k === 'process' && me.config?.terminal !== undefined) {
+    if (reader?.wait?.k === 'process' && (me.config?.terminal !== undefined || reader.wait.sharesInput)) {
       io.send(reader.wait.process, event);
-      return;
+      // The end of a pipe is its end for this shell too.
+      if (event.type === 'STDIN' || me.config?.terminal !== undefined) return;
     }
     if (event.type === 'STDIN') stream.text += event.text;
     else if (me.config?.terminal === undefined) stream.hasEnded = true;

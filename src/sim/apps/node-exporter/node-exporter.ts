@@ -3,7 +3,7 @@
 import { counter, gauge, metricsText, plain } from '../../k8s/api/protocols/prometheus.ts';
 import { formatMilliTime } from '../../lib/time/time.ts';
 import { SECOND } from '../../lib/units.ts';
-import { usedMemoryBytes } from '../../linux/container/container-system.ts';
+import { usedMemoryBytes } from '../../linux/cgroups/usage.ts';
 import { CONTAINERD_DISK, type ContainerdDisk } from '../../linux/containerd/containerd-state.ts';
 import { serveRoutes } from '../shared/go-http.ts';
 import { end, print, type Server, type ServerRun } from '../shared/server.ts';

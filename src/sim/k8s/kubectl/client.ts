@@ -146,6 +146,8 @@ export interface CommandContext {
   stderr(text: string): void;
   /** Gets the Status of each refusal with which the command fails. */
   onRefusal?(status: JsonObject): void;
+  /** Gets `namespace/name` of the pod in which the command runs something, or to which it will attach. */
+  onAttach?(pod: string): void;
   /** Declares that the command now only prints, so that `| head` may end it when it closes the pipe. */
   follow?(): void;
   connect(target: ConnectionTarget): ApiConnection;

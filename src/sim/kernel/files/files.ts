@@ -173,7 +173,7 @@ export function createFiles(kernel: Kernel): Files {
         return mountTable(hostOf(state, process.host), process.mounts);
       }
       // Containers see these files of the host.
-      if (path === '/proc/cpuinfo' || path === '/proc/meminfo')
+      if (path === '/proc/cpuinfo' || path === '/proc/meminfo' || path === '/proc/swaps')
         return hostOf(state, process.host).files.get(path)?.content;
       const found = locate(process, path);
       if (found === undefined) return undefined;

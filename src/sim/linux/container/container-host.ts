@@ -14,6 +14,8 @@ import type { Host } from '../../sh/host.ts';
 import { exitShell } from '../../sh/interpreter/processes.ts';
 import { isThrottled, runTasks } from '../../sh/interpreter/scheduler.ts';
 import type { Commands } from '../../sh/tool.ts';
+import { MEMINFO, meminfoText } from '../cgroups/usage.ts';
+import { CONTAINERD_DISK } from '../containerd/containerd-state.ts';
 import { callProblem, fileProblem } from './confinement.ts';
 import { runOutOfMemory } from './container-process.ts';
 import { otherProcesses, signalOther } from './container-processes.ts';
@@ -45,9 +47,15 @@ export function containerHost(io: Io): ContainerHost {
   return host;
 }
 
-function portOn(io: Io): Omit<Host, Exclude<keyof Io, 'watchFiles' | 'isDirectory'>> {
+function portOn(io: Io): Omit<Host, Exclude<keyof Io, 'readFile' | 'watchFiles' | 'isDirectory'>> {
   return {
     ...containerSystem(io),
+    readFile(path) {
+      const isMeminfo = path.endsWith('/meminfo') && (path === MEMINFO || io.sourceOf(path) === MEMINFO);
+      return isMeminfo
+        ? meminfoText({ containerd: io.machineDisk(CONTAINERD_DISK), readFile: io.readFile })
+        : io.readFile(path);
+    },
     appendFile(path, text) {
       const before = io.readFile(path) ?? '';
       return io.writeFile(path, before + text, Math.max(before.length, io.fileSize(path)) + text.length);

@@ -22,7 +22,7 @@ export function otherProcesses(io: Io, me: ContainerShell): ProcessRow[] {
   for (const info of own === undefined ? [] : io.processes()) {
     const config = containerConfigOf(info.config);
     if (info.id === io.self) continue;
-    if (isOnHost) rows.push(...hostRows(info, config));
+    if (isOnHost) rows.push(hostRow(info));
     else if (config !== undefined && namespaceOf(config) === namespaceOf(own!)) rows.push(...rowsOf(info, config));
   }
   if (own?.pidNamespace !== undefined && me.first !== 1 && !rows.some(({ pid }) => pid === 1)) rows.push(PAUSE);
@@ -43,12 +43,11 @@ function rowsOf({ id, program, args, startedAt, parts }: ProcessInfo, config: Co
 }
 
 /** On the host, a process has another pid than in its container, and what its program simulates itself is left out. */
-function hostRows(info: ProcessInfo, config: ContainerProcessConfig | undefined): ProcessRow[] {
+export function hostRow(info: ProcessInfo): ProcessRow {
+  const config = containerConfigOf(info.config);
   const { id, pid, startedAt } = info;
-  const command = config === undefined ? commandLineOf(info) : (rowsOf(info, config)[0]?.command ?? '');
-  return [
-    { pid, owner: pid, parent: 1, command, startedAt, uid: uidOf(info.program, config), isTool: '', process: id },
-  ];
+  const command = config === undefined ? commandLineOf(info) : rowsOf(info, config)[0]?.command || info.args.join(' ');
+  return { pid, owner: pid, parent: 1, command, startedAt, uid: uidOf(info.program, config), isTool: '', process: id };
 }
 
 /** The command line of a program that runs outside of containers. */

@@ -5,13 +5,16 @@ import { absolute, readText, stat } from '../../sh/files.ts';
 import { isExecutable, scriptAt } from '../../sh/interpreter/find-command.ts';
 import type { Tool } from '../../sh/tool.ts';
 import { notSimulated } from '../../sh/tools/options.ts';
+import { SHARED_COMMANDS } from '../../sh/tools/tools.ts';
 import type { ContainerRun } from './container-run.ts';
 import { installedName, startInstalled } from './installed-program.ts';
 import { PROGRAM_DIRECTORIES } from './scripts.ts';
 import { takesScript } from './takes-script.ts';
 import { containerOf, imageOf } from './tools/container-image.ts';
-import { isOnNode, NODE_TOOLS } from './tools/enter-root.ts';
+import { isOnNode } from './tools/enter-root.ts';
 import { nonBusyboxProgram, ownProcess } from './tools/image-programs.ts';
+import { nodeCommand } from './tools/node-commands.ts';
+import { isNodeProgram } from './tools/node-programs.ts';
 
 /** Real commands that are not simulated, which is reported instead of "not found". */
 const KNOWN_ELSEWHERE: ReadonlySet<string> = new Set([
@@ -23,6 +26,8 @@ export function findProgram(run: ContainerRun, name: string): Tool | undefined {
   const isPath = name.includes('/');
   const { binaries } = imageOf(run);
   if (isRemoved(run, name)) return undefined;
+  const ofNode = nodeTool(run, name);
+  if (ofNode !== undefined) return ofNode;
   if (!isPath && Object.hasOwn(binaries, name) && binaries[name] === 'busybox' && !isShadowed(run, name))
     return tools.get(name) ?? { start: (own) => notSimulated(own, name) };
   const path = isPath ? (stat(run, name) === undefined ? undefined : name) : inPath(run, name);
@@ -36,11 +41,27 @@ export function findProgram(run: ContainerRun, name: string): Tool | undefined {
   const foreign = nonBusyboxProgram(run, name);
   if (foreign !== undefined) return foreign;
   if (path !== undefined) return scriptAt(run, path);
-  if (isOnNode(run) && NODE_TOOLS.has(name))
-    return { start: (own) => notSimulated(own, `${name} in a container: use ssh ${own.io.host} ${name}`) };
   if (!isPath && KNOWN_ELSEWHERE.has(name)) return { start: (own) => notSimulated(own, name) };
   return undefined;
 }
+
+/** In the node's root directory, the node's programs take the place of the image's. */
+function nodeTool(run: ContainerRun, path: string): Tool | undefined {
+  if (!isOnNode(run) || isShadowed(run, path)) return undefined;
+  const name = programAt(path);
+  if (isNodeProgram(name)) return nodeCommand(name);
+  if (name === 'sudo') return SUDO;
+  return SHARED_COMMANDS.tools.has(name) ? run.commands.tools.get(name) : undefined;
+}
+
+/** For root, `sudo COMMAND` only runs the command. */
+const SUDO: Tool = {
+  start: (run, args) =>
+    run.io.account(run).uid === 0 && args[0]?.startsWith('-') === false
+      ? run.commands.tools.get('env')!.start(run, args, 'env')
+      : notSimulated(run, `${['sudo', ...args].join(' ')} in a container`),
+  go: (run, state) => run.commands.tools.get('env')!.go!(run, state),
+};
 
 /** Whether a program of the image has been deleted or moved away, and no other file has its name. */
 function isRemoved(run: ContainerRun, name: string): boolean {
@@ -94,6 +115,7 @@ function isShadowed(run: ContainerRun, name: string): boolean {
 /** Path of a command, as `type` and `which` print it. */
 export function whereIs(run: ContainerRun, name: string): string | undefined {
   if (isRemoved(run, name)) return undefined;
+  if (nodeTool(run, name) !== undefined) return name.includes('/') ? name : `/usr/bin/${name}`;
   if (name.includes('/')) {
     const isThere =
       stat(run, name) !== undefined ||

@@ -1,9 +1,9 @@
 /** The user, kernel and ports that a container's tools see. */
 
-import { SYSTEM_BYTES } from '../../k8s/api/protocols/cri.ts';
 import type { Io } from '../../kernel/io.ts';
 import { hasCapability } from '../../lib/linux/capabilities.ts';
 import type { ListeningPort, System } from '../../sh/host.ts';
+import { processUsage } from '../cgroups/usage.ts';
 import { CONTAINERD_DISK, type ContainerdDisk } from '../containerd/containerd-state.ts';
 import type { ContainerContext } from './container-run.ts';
 import { containerOf } from './tools/container-image.ts';
@@ -15,7 +15,7 @@ export function containerSystem(io: Io): System {
   return {
     account: ({ me }) => me.config?.user ?? { uid: 0, gid: 0 },
     bootedAt: () => io.processes().find(({ program }) => program === 'systemd')?.startedAt ?? 0,
-    usedMemoryBytes: () => usedMemoryBytes(disk()),
+    processUsage: () => ({ self: io.self, byId: processUsage({ containerd: disk(), processes: io.processes }) }),
     kernelMessages(run: ContainerContext) {
       // gVisor has a kernel of its own, whose messages everybody may read.
       if (disk()?.sandboxes.get(containerOf(run)?.sandboxId ?? '')?.config.runtimeHandler === 'runsc')
@@ -46,10 +46,4 @@ function listeningPorts(io: Io): ListeningPort[] {
           return { address: isLocal ? '127.0.0.1' : '0.0.0.0', port, process: id === io.self ? undefined : id };
         });
     });
-}
-
-/** The memory that a machine's system and its running containers use. */
-export function usedMemoryBytes(disk: ContainerdDisk | undefined): number {
-  const running = [...(disk?.containers.values() ?? [])].filter(({ state }) => state === 'CONTAINER_RUNNING');
-  return running.reduce((sum, { memoryBytes }) => sum + memoryBytes, SYSTEM_BYTES);
 }

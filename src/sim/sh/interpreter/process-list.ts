@@ -50,7 +50,9 @@ export function taskRows(me: ShellMemory, now: number, current?: Task): Omit<Pro
     const words = isTool ? frame.words.fields.join(' ') : '';
     const kind = one === current ? 'itself' : 'tool';
     const command = isAlone ? words : title;
-    rows.push({ pid, owner: pid, parent, startedAt, command, isTool: isAlone ? kind : '' });
+    const isBusy =
+      one.wait === undefined ? me.rests > 0 && one !== current : one.wait.k === 'forever' && one.wait.spins === true;
+    rows.push({ pid, owner: pid, parent, startedAt, command, isTool: isAlone ? kind : '', isBusy });
     // A tool run by a shell appears as a process of its own.
     if (isTool && !isAlone)
       rows.push({ pid: next++, owner: pid, parent: pid, startedAt: now, command: words, isTool: kind });

@@ -180,6 +180,7 @@ function* attachAndWait(session: Session, created: JsonObject): Task<number> {
   const resource = yield* session.mapping('pods');
   const namespace = text(created, 'metadata', 'namespace') || session.namespace;
   const name = nameOf(created);
+  session.context.onAttach?.(`${namespace}/${name}`);
   const deadlineMs = deadlineAfter(session, session.flags.durationMs('pod-running-timeout'));
   const waiter = { resource, namespace, name, deadlineMs };
   const ready = yield* waitFor(session, waiter, (pod) => {

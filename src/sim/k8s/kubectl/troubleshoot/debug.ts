@@ -205,6 +205,7 @@ function* created(session: Session, pod: JsonObject): Task<JsonObject> {
 
 function* attachWhenRunning(session: Session, pod: JsonObject, container: string): Task<number> {
   const place = { resource: yield* session.mapping('pods'), namespace: namespaceOf(pod), name: nameOf(pod) };
+  session.context.onAttach?.(`${place.namespace}/${place.name}`);
   const running = yield* waitFor(session, { ...place, deadlineMs: deadlineAfter(session, 60_000) }, (now) =>
     ['running', 'terminated'].includes(stateOf(now, container)) ? 'done' : 'keep waiting',
   );

@@ -58,6 +58,7 @@ export interface StreamOptions {
 /** Runs the stream to its end. @returns the exit status of the process */
 export function* stream(session: Session, options: StreamOptions): Task<number> {
   const { context } = session;
+  context.onAttach?.(`${namespaceOf(options.pod) || session.namespace}/${nameOf(options.pod)}`);
   let tty = options.tty && options.stdin;
   if (tty && context.stdinIsTerminal !== true) {
     tty = false;

@@ -9,16 +9,13 @@ import { HOST_PIDS } from '../container-processes.ts';
 import type { ContainerRun, ContainerTool } from '../container-run.ts';
 import { imageNameAt } from './container-image.ts';
 import { type Launch, ownProcess } from './image-programs.ts';
+import { readsInput } from './node-programs.ts';
 
 /** The programs of a node, as far as containers can run them. Unlike Debian's image, this one has `ps`. */
 const NODE_IMAGE = 'docker.io/library/ubuntu:24.04';
-/** Programs that only the shells of the machines simulate. */
-export const NODE_TOOLS: ReadonlySet<string> = new Set([
-  'crictl', 'ctr', 'etcdctl', 'ip6tables', 'ip6tables-save', 'iptables', 'iptables-save', 'journalctl', 'kubeadm', 'kubectl', 'reboot', 'shutdown', 'ss', 'systemctl',
-]); // biome-ignore format: a list of names reads best as running text
 
-export function isOnNode({ me }: ContainerRun): boolean {
-  return me.config?.image === NODE_IMAGE;
+export function isOnNode({ me, io }: ContainerRun): boolean {
+  return me.config?.image === NODE_IMAGE && io.sourceOf('/') === '/';
 }
 
 function enter(run: ContainerRun, root: string, command: readonly string[], tool: string): Launch | number {
@@ -29,7 +26,9 @@ function enter(run: ContainerRun, root: string, command: readonly string[], tool
   if (image === undefined && !isNode)
     return fail(run, `${tool}: can't execute '${program}': No such file or directory`, 127);
   const args = command.length > 0 ? command : ['sh'];
-  return { program: 'busybox', args, readsInput: false, root, image: image ?? NODE_IMAGE };
+  const staysOpen = run.task.files[0]?.k === 'terminal';
+  const input = { readsInput: readsInput(args) && !staysOpen, sharesInput: readsInput(args) && staysOpen };
+  return { program: 'busybox', args, ...input, root, image: image ?? NODE_IMAGE };
 }
 
 const chroot = ownProcess('chroot', (run, [directory, ...command]) => {

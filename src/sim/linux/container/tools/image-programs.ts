@@ -32,6 +32,8 @@ export interface Launch {
   readonly args: readonly string[];
   /** Reads all standard input before the program starts. */
   readonly readsInput: boolean;
+  /** Takes over a client's input: what is unread, and what follows. */
+  readonly sharesInput?: boolean;
   /** Another root directory, and the image whose programs it has. */
   readonly root?: string;
   readonly image?: string;
@@ -69,7 +71,12 @@ export function ownProcess(
       const status = me.exited.get(state.process);
       // A shell handles Ctrl-C itself.
       if (status === undefined)
-        return { k: 'process', process: state.process, ...(state.launch.program === 'busybox' && { isShell: true }) };
+        return {
+          k: 'process',
+          process: state.process,
+          ...(state.launch.program === 'busybox' && { isShell: true }),
+          ...(state.launch.sharesInput === true && { sharesInput: true }),
+        };
       me.exited.delete(state.process);
       if (state.pipe !== '') own.io.unwatchFiles(state.pipe);
       return status;
@@ -113,6 +120,7 @@ function spawnProcess(run: ContainerRun, state: ProcessState, hasInput: boolean)
       ...(image === undefined ? {} : { image }),
       ...(user && { user }),
       ...(hasInput ? { stdin: input } : {}),
+      ...(launch.sharesInput === true && takeUnread(run)),
       ...(pipe === '' ? {} : { output: { name: pipe, reader: io.self } }),
     },
   });
@@ -120,6 +128,14 @@ function spawnProcess(run: ContainerRun, state: ProcessState, hasInput: boolean)
   state.process = started.process;
   if (pipe !== '') io.watchFiles(pipe);
   return undefined;
+}
+
+function takeUnread({ task }: ContainerRun) {
+  const [input] = task.files;
+  if (input?.k !== 'terminal') return undefined;
+  const stdin = input.text;
+  input.text = '';
+  return { stdin, keepsStdin: !input.hasEnded };
 }
 
 /** Passes on the program's output, and its log if it has no other output. */

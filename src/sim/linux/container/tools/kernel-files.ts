@@ -1,13 +1,18 @@
 /** Files that the kernel provides in a container below `/proc`. */
 
-import { cpuMillisOf } from '../../../kernel/cpu.ts';
 import { fnv32a } from '../../../lib/fnv.ts';
 import { isKernelPath } from '../../../lib/linux/absent-files.ts';
 import { capabilityMask } from '../../../lib/linux/capabilities.ts';
-import { SECOND } from '../../../lib/units.ts';
 import { environmentOf } from '../../../sh/expansion/variables.ts';
 import { type ProcessRow, processes, programOf } from '../../../sh/interpreter/process-list.ts';
 import { ShellError } from '../../../sh/task.ts';
+import {
+  loadText,
+  type MeasuredRow,
+  measuredProcesses,
+  statusText,
+  uptimeText,
+} from '../../../sh/tools/system/usage.ts';
 import { cpuList } from '../../cgroups/files.ts';
 import { CONTAINERD_DISK, type ContainerdDisk } from '../../containerd/containerd-state.ts';
 import { appArmorLabel } from '../confinement.ts';
@@ -21,7 +26,7 @@ export function kernelFile(run: ContainerContext, path: string): string | undefi
   const [, owner = '', name = ''] = /^\/proc\/(\d+|self|thread-self)\/(\w+|attr\/current)$/.exec(path) ?? [];
   if (owner === '') return machineFiles[path.slice('/proc/'.length)]?.(run) ?? sysctlFile(run, path);
   const pid = /^\d/.test(owner) ? Number(owner) : run.task.pid;
-  const row = processes(run).find((one) => one.pid === pid);
+  const row = measuredProcesses(run).find((one) => one.pid === pid);
   return row === undefined ? undefined : processFiles[name]?.(run, row);
 }
 
@@ -98,23 +103,15 @@ export function sharedKernelFile(run: ContainerContext, path: string): string | 
 export const SHARED_NAMES = ['loadavg', 'uptime', 'version'];
 
 const machineFiles: Readonly<Record<string, (run: ContainerContext) => string>> = {
-  loadavg: (run) => {
-    const averages = run.io.loadAverages();
-    const tasks = run.io.processes().reduce((sum, { parts }) => sum + (parts?.length ?? 1), 0);
-    return `${averages.join(' ')} ${Math.max(1, Math.round(Number(averages[0])))}/${tasks} ${run.me.nextPid - 1}\n`;
-  },
+  loadavg: loadText,
   mounts: ({ io }) => io.readFile('/proc/mounts') ?? '',
-  uptime: ({ io }) => {
-    const upUs = io.now - io.bootedAt();
-    const idleUs = Math.max(0, (upUs * cpuMillisOf(io.readFile)) / 1_000 - io.machineCpuTime());
-    return `${(upUs / SECOND).toFixed(2)} ${(idleUs / SECOND).toFixed(2)}\n`;
-  },
+  uptime: uptimeText,
   version: () => 'Linux version 6.12.48+deb13-amd64 (debian-kernel@lists.debian.org) #1 SMP\n',
   'sys/kernel/hostname': ({ io }) => `${io.hostname}\n`,
   'sys/kernel/osrelease': () => '6.12.48+deb13-amd64\n',
 };
 
-const processFiles: Readonly<Record<string, (run: ContainerContext, row: ProcessRow) => string | undefined>> = {
+const processFiles: Readonly<Record<string, (run: ContainerContext, row: MeasuredRow) => string | undefined>> = {
   'attr/current': ({ me }) => `${appArmorLabel(me.config)}\n`,
   cgroup: (run, row) => {
     const path = cgroupOfProcess(run, row);
@@ -145,39 +142,13 @@ function variablesOf(
   return Object.entries({ ...env, HOME: env?.['HOME'] ?? (uid === 0 ? '/root' : '/') });
 }
 
-/** The memory of a container counts for its first process. The others are small tools. */
-function residentKb({ io }: ContainerContext, { process = io.self, parent }: ProcessRow): number {
-  const containers = io.machineDisk<ContainerdDisk>(CONTAINERD_DISK)?.containers.values() ?? [];
-  const container = parent === 0 ? [...containers].find((each) => each.process === process) : undefined;
-  return container === undefined ? 1_500 : Math.round((container.memoryBytes - (container.tmpfsBytes ?? 0)) / 1_024);
-}
-
-function statusOf(run: ContainerContext, row: ProcessRow): string {
-  const { me, io } = run;
-  const { pid, parent, uid, command, isTool } = row;
-  const resident = residentKb(run, row);
-  const gid = me.config?.user?.gid ?? 0;
-  const four = (id: number) => `${id}\t${id}\t${id}\t${id}`;
+function statusOf({ me, io }: ContainerContext, row: MeasuredRow): string {
+  const { gid = 0, groups = [0] } = me.config?.user ?? {};
   const { confinement } = me.config ?? {};
   const bounding = capabilityMask(confinement?.capabilities);
-  const held = uid === 0 ? bounding : '0000000000000000';
+  const held = row.uid === 0 ? bounding : '0000000000000000';
   const isFiltered = confinement?.seccomp !== undefined;
-  return `Name:\t${programOf(command).slice(0, 15)}
-Umask:\t0022
-State:\t${isTool === 'itself' ? 'R (running)' : 'S (sleeping)'}
-Tgid:\t${pid}
-Ngid:\t0
-Pid:\t${pid}
-PPid:\t${parent}
-TracerPid:\t0
-Uid:\t${four(uid)}
-Gid:\t${four(gid)}
-FDSize:\t64
-Groups:\t${(me.config?.user?.groups ?? [0]).join(' ')} 
-VmSize:\t${String(resident + 2_900).padStart(8)} kB
-VmRSS:\t${String(resident).padStart(8)} kB
-Threads:\t1
-CapInh:\t0000000000000000
+  return `${statusText(row, gid, groups)}CapInh:\t0000000000000000
 CapPrm:\t${held}
 CapEff:\t${held}
 CapBnd:\t${bounding}

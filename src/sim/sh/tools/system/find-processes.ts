@@ -11,7 +11,8 @@ import { hasCoreutils } from '../coreutils.ts';
 import { fail, readOptions, type ToolOptions, usage } from '../options.ts';
 import { RegexError, regexOf } from '../search/regex.ts';
 import { userId } from './accounts.ts';
-import { secondsOf, stateOf } from './ps.ts';
+import { secondsOf } from './ps.ts';
+import { stateOf } from './usage.ts';
 
 /** All processes but the caller and the tools that wait for it, such as `sudo`, whose command lines contain the pattern too. */
 function candidates(run: ShellRun): ProcessRow[] {

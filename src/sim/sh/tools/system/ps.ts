@@ -2,18 +2,19 @@
 
 import { formatDate } from '../../../lib/time/strftime.ts';
 import { SECOND } from '../../../lib/units.ts';
-import { nameOfProcess, type ProcessRow, processes } from '../../interpreter/process-list.ts';
+import { nameOfProcess, type ProcessRow } from '../../interpreter/process-list.ts';
 import { write } from '../../streams.ts';
 import type { ShellRun } from '../../task.ts';
 import type { SimpleTool } from '../../tool.ts';
 import { hasCoreutils } from '../coreutils.ts';
 import { fail, notSimulated, readOptions, type ToolOptions, usage } from '../options.ts';
 import { userId, userName } from './accounts.ts';
+import { type MeasuredRow, measuredProcesses, shortSize, stateOf } from './usage.ts';
 
-type Cell = (row: ProcessRow, run: ShellRun) => string | number;
+type Cell = (row: MeasuredRow, run: ShellRun) => string | number;
 
-/** A negative width aligns to the left. */
-type Column = readonly [title: string, width: number, cell: Cell];
+/** A negative width aligns to the left. `sortsBy` is for a cell whose text is rounded or has units. */
+type Column = readonly [title: string, width: number, cell: Cell, sortsBy?: Cell | undefined];
 
 const pid: Cell = (row) => row.pid;
 const parent: Cell = (row) => row.parent;
@@ -27,7 +28,18 @@ const started =
     formatDate(run.io.wallMs() - secondsOf(row, run) * 1_000, format);
 const terminal: Cell = (row, { io, me }) => (row.process === undefined && io.hasTerminal(me) ? 'pts/0' : '?');
 
-export const stateOf = (row: ProcessRow) => (row.isStopped === true ? 'T' : row.isTool === 'itself' ? 'R' : 'S');
+const cpuSeconds = (row: MeasuredRow) => Math.floor(row.cpuUs / SECOND);
+const shortTime: Cell = (row) => `${Math.floor(cpuSeconds(row) / 60)}:${twoDigits(cpuSeconds(row) % 60)}`;
+const longTime: Cell = (row) =>
+  [cpuSeconds(row) / 3_600, (cpuSeconds(row) / 60) % 60, cpuSeconds(row) % 60].map(twoDigits).join(':');
+/** The average over the life of the process, of one core. */
+const cpuPercent = (row: MeasuredRow, run: ShellRun) =>
+  secondsOf(row, run) > 0 ? (100 * row.cpuUs) / (run.io.now - row.startedAt) : 0;
+const percentText = (percent: number) =>
+  percent >= 100 ? Math.floor(percent) : (Math.floor(percent * 10) / 10).toFixed(1);
+const cpuUs: Cell = (row) => row.cpuUs;
+const resident: Cell = (row) => row.residentKb;
+const startedAt: Cell = (row) => row.startedAt;
 
 /** `[[DD-]hh:]mm:ss` */
 const elapsed: Cell = (row, run) => {
@@ -36,33 +48,34 @@ const elapsed: Cell = (row, run) => {
   return `${days}${all >= 3_600 ? `${twoDigits((all / 3_600) % 24)}:` : ''}${twoDigits((all / 60) % 60)}:${twoDigits(all % 60)}`;
 };
 
-/** CPU time and memory are not measured for each process, so those columns are constant. */
 const PROCPS: ReadonlyMap<string, Column> = new Map(Object.entries<Column>({
   pid: ['PID', 7, pid], ppid: ['PPID', 7, parent], pgid: ['PGID', 7, pid], sid: ['SID', 7, pid], tid: ['TID', 7, pid],
   user: ['USER', -8, user], group: ['GROUP', -8, user], uid: ['UID', 5, (row) => row.uid], gid: ['GID', 5, (row) => row.uid],
   comm: ['COMMAND', -15, nameOfProcess], ucmd: ['CMD', -15, nameOfProcess], args: ['COMMAND', -27, args], cmd: ['CMD', -27, args],
   stat: ['STAT', -4, (row) => stateOf(row) + (row.parent <= 1 && row.isStopped !== true ? 's' : '')], s: ['S', -1, stateOf],
-  tty: ['TT', -8, terminal], tname: ['TTY', -8, terminal], etime: ['ELAPSED', 11, elapsed], etimes: ['ELAPSED', 7, secondsOf],
-  start: ['STARTED', 8, started('%T')], lstart: ['STARTED', 24, started('%a %b %e %T %Y')],
-  stime: ['STIME', -5, started('%H:%M')], start_time: ['START', -5, started('%H:%M')],
-  time: ['TIME', 8, () => '00:00:00'], bsdtime: ['TIME', 6, () => '0:00'], c: ['C', 2, () => 0], pcpu: ['%CPU', 4, () => '0.0'],
-  pmem: ['%MEM', 4, () => '0.1'], vsz: ['VSZ', 6, () => 4_400], rss: ['RSS', 5, () => 1_500], nice: ['NI', 3, () => 0], nlwp: ['NLWP', 4, () => 1],
-  f: ['F', 1, () => 4], pri: ['PRI', 3, () => 19], opri: ['PRI', 3, () => 80], addr: ['ADDR', 4, () => '-'], sz: ['SZ', 5, () => 1_100],
+  tty: ['TT', -8, terminal], tname: ['TTY', -8, terminal], etime: ['ELAPSED', 11, elapsed, secondsOf], etimes: ['ELAPSED', 7, secondsOf],
+  start: ['STARTED', 8, started('%T'), startedAt], lstart: ['STARTED', 24, started('%a %b %e %T %Y'), startedAt],
+  stime: ['STIME', -5, started('%H:%M'), startedAt], start_time: ['START', -5, started('%H:%M'), startedAt],
+  time: ['TIME', 8, longTime, cpuUs], bsdtime: ['TIME', 6, shortTime, cpuUs], c: ['C', 2, (row, run) => Math.min(99, Math.floor(cpuPercent(row, run)))],
+  times: ['TIME', 8, cpuSeconds], pcpu: ['%CPU', 4, (row, run) => percentText(cpuPercent(row, run)), cpuPercent],
+  pmem: ['%MEM', 4, (row) => percentText(row.memoryPercent), resident], vsz: ['VSZ', 6, (row) => row.virtualKb], rss: ['RSS', 5, resident],
+  nice: ['NI', 3, () => 0], nlwp: ['NLWP', 4, () => 1],
+  f: ['F', 1, () => 4], pri: ['PRI', 3, () => 19], opri: ['PRI', 3, () => 80], addr: ['ADDR', 4, () => '-'], sz: ['SZ', 5, (row) => row.virtualKb / 4],
   wchan: ['WCHAN', -6, () => '-'], psr: ['PSR', 3, () => 0], lwp: ['LWP', 7, pid],
 })); // biome-ignore format: a table reads best as running text
 
 /** busybox aligns every title to the left. */
 const BUSYBOX: ReadonlyMap<string, Column> = new Map(Object.entries<Column>({
   pid: ['PID', 5, pid], ppid: ['PPID', 5, parent], pgid: ['PGID', 5, pid], user: ['USER', -8, user], group: ['GROUP', -8, user],
-  comm: ['COMMAND', -16, nameOfProcess], args: ['COMMAND', 0, args], time: ['TIME', 5, () => '0:00'],
+  comm: ['COMMAND', -16, nameOfProcess], args: ['COMMAND', 0, args], time: ['TIME', 5, shortTime],
   etime: ['ELAPSED', 7, (row, run) => `${Math.floor(secondsOf(row, run) / 60)}:${twoDigits(secondsOf(row, run) % 60)}`],
-  tty: ['TT', -6, () => '?'], stat: ['STAT', -4, stateOf], vsz: ['VSZ', 4, () => 4_400], rss: ['RSS', 4, () => 1_500],
+  tty: ['TT', -6, () => '?'], stat: ['STAT', -4, stateOf], vsz: ['VSZ', 4, (row) => shortSize(row.virtualKb, 4)], rss: ['RSS', 4, (row) => shortSize(row.residentKb, 4)],
   nice: ['NI', -5, () => 0], tid: ['TID', 5, pid],
 })); // biome-ignore format: a table reads best as running text
 
 const OTHER_NAMES: ReadonlyMap<string, string> = new Map(Object.entries({
   command: 'args', cmd: 'args', ucomm: 'comm', tt: 'tty', tname: 'tty', ni: 'nice', euser: 'user', ruser: 'user', uname: 'user', euid: 'uid',
-  uid: 'user', state: 's', s: 'stat', '%cpu': 'pcpu', '%mem': 'pmem', cputime: 'time', rsz: 'rss', vsize: 'vsz', thcount: 'nlwp',
+  uid: 'user', state: 's', s: 'stat', '%cpu': 'pcpu', '%mem': 'pmem', cputime: 'time', cputimes: 'times', rsz: 'rss', rssize: 'rss', vsize: 'vsz', thcount: 'nlwp',
 })); // biome-ignore format: a table reads best as running text
 
 const USAGE = `
@@ -112,7 +125,7 @@ export const ps: SimpleTool = (run, given) => {
     options.has('o') ? options.all('o') : [isProcps ? defaultFormat(options) : 'pid,user,time,args'],
   );
   if (typeof columns === 'number') return columns;
-  const rows = isProcps ? selectProcesses(run, options) : processes(run);
+  const rows = isProcps ? selectProcesses(run, options) : measuredProcesses(run);
   if (typeof rows === 'number') return rows;
   const hasTitles = !['no-headers', 'no-heading', 'bsd-h'].some(options.has) && columns.some(([title]) => title !== '');
   if (hasTitles) write(run, lineOf(columns.map(([title, width]) => [title, isProcps ? width : -Math.abs(width)])));
@@ -165,7 +178,7 @@ function columnsOf(run: ShellRun, formats: readonly string[]): Column[] | number
         ? notSimulated(run, `ps -o ${name}`)
         : fail(run, `ps: bad -o argument '${word}', supported arguments: ${[...table.keys()].join()}`);
     const width = Math.max(Number(given ?? Math.abs(column[1])), title?.length ?? 0);
-    columns.push([title ?? column[0], column[1] > 0 ? width : -width, column[2]]);
+    columns.push([title ?? column[0], column[1] > 0 ? width : -width, column[2], column[3]]);
   }
   return columns;
 }
@@ -180,7 +193,7 @@ function lineOf(cells: readonly (readonly [text: string, width: number])[]): str
 }
 
 /** A process is shown if any option selects it. */
-function selectProcesses(run: ShellRun, options: ToolOptions): ProcessRow[] | number {
+function selectProcesses(run: ShellRun, options: ToolOptions): MeasuredRow[] | number {
   const list = (...names: string[]) => names.flatMap(options.all).flatMap((text) => text.trim().split(/[,\s]+/));
   // Every process leads its own session and has its user's group. -g takes the numbers of sessions, or the names of groups.
   const isNumber = (text: string) => /^\d+$/.test(text);
@@ -194,10 +207,10 @@ function selectProcesses(run: ShellRun, options: ToolOptions): ProcessRow[] | nu
   const hasLists = pids.length + parents.length + names.length + users.length > 0;
   const isOfAnyUser = options.has('a') || options.has('bsd-a');
   const { uid } = run.io.account(run);
-  const isShownByDefault = (row: ProcessRow) =>
+  const isShownByDefault = (row: MeasuredRow) =>
     (isOfAnyUser || row.uid === uid) &&
     (options.has('bsd-x') || row.process === undefined || !run.io.hasTerminal(run.me));
-  const isSelected = (row: ProcessRow) =>
+  const isSelected = (row: MeasuredRow) =>
     options.has('d') ||
     options.has('e') ||
     options.has('A') ||
@@ -206,11 +219,11 @@ function selectProcesses(run: ShellRun, options: ToolOptions): ProcessRow[] | nu
     parents.includes(String(row.parent)) ||
     names.some((name) => name.slice(0, 15) === nameOfProcess(row)) ||
     users.includes(row.uid);
-  const rows = processes(run).filter((row) => isSelected(row) !== options.has('N'));
+  const rows = measuredProcesses(run).filter((row) => isSelected(row) !== options.has('N'));
   for (const key of list('sort').reverse()) {
     const columns = columnsOf(run, [key.replace(/^[-+]/, '')]);
     if (typeof columns === 'number') return columns;
-    const value = (row: ProcessRow) => columns[0]?.[2](row, run) ?? 0;
+    const value = (row: MeasuredRow) => (columns[0]?.[3] ?? columns[0]?.[2])?.(row, run) ?? 0;
     rows.sort((a, b) => (Number(value(a) > value(b)) - Number(value(a) < value(b))) * (key.startsWith('-') ? -1 : 1));
   }
   return rows;

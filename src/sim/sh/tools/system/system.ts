@@ -13,8 +13,9 @@ import { apt } from './apt.ts';
 import { aptCache, aptMark, dpkg } from './apt-queries.ts';
 import { killall, pgrep, pidof, pkill } from './find-processes.ts';
 import { id, whoami } from './identity.ts';
-import { free, top, uptime } from './load.ts';
+import { free, uptime } from './load.ts';
 import { ps } from './ps.ts';
+import { top } from './top.ts';
 
 const RELEASE = '6.12.48+deb13-amd64';
 

@@ -1,0 +1,78 @@
+/** Memory and CPU time of a machine and its processes, from the counters that the kubelet reports to `kubectl top`. */
+
+import { SYSTEM_BYTES } from '../../k8s/api/protocols/cri.ts';
+import { SWAPS } from '../../kernel/files/swap.ts';
+import type { ProcessInfo } from '../../kernel/io.ts';
+import type { ProcessUsage } from '../../sh/host.ts';
+import { containerConfigOf } from '../container/container-process.ts';
+import type { ContainerdDisk, StoredContainer } from '../containerd/containerd-state.ts';
+import type { CgroupMachine } from './tree.ts';
+
+export const MEMINFO = '/proc/meminfo';
+
+/** Resident memory of the programs outside of containers, which `SYSTEM_BYTES` stands for together with the kernel. */
+const SYSTEM_KB: Readonly<Record<string, number>> = { systemd: 12_544, containerd: 52_480, kubelet: 88_320 };
+const OTHER_PROGRAM_KB = 9_216;
+/** The system's own files in /run. */
+const RUN_KB = 1_200;
+/** Of a machine that does not state its memory. */
+const USUAL_TOTAL_KB = 4_030_000;
+
+/** Rounds up to whole pages, as containerd's statistics do. */
+const kilobytes = (bytes: number) => Math.ceil(bytes / 4_096) * 4;
+
+function runningOn(disk: ContainerdDisk | undefined): StoredContainer[] {
+  return [...(disk?.containers.values() ?? [])].filter(({ state }) => state === 'CONTAINER_RUNNING');
+}
+
+/** The memory that a machine's system and its running containers use. */
+export function usedMemoryBytes(disk: ContainerdDisk | undefined): number {
+  return runningOn(disk).reduce((sum, { memoryBytes }) => sum + kilobytes(memoryBytes) * 1_024, SYSTEM_BYTES);
+}
+
+/** The stored file has only the machine's size. Files on a tmpfs count as cache, but are not available. @source linux:fs/proc/meminfo.c */
+export function meminfoText({ containerd, readFile }: Pick<CgroupMachine, 'containerd' | 'readFile'>): string {
+  const total = Number(/MemTotal:\s+(\d+)/.exec(readFile(MEMINFO) ?? '')?.[1] ?? USUAL_TOTAL_KB);
+  const used = Math.min(total, kilobytes(usedMemoryBytes(containerd)));
+  const files = runningOn(containerd).reduce((sum, { tmpfsBytes = 0 }) => sum + kilobytes(tmpfsBytes), RUN_KB);
+  const shared = Math.min(used, files);
+  const reclaimable = Math.round((total - used) / 3);
+  const swap = (readFile(SWAPS) ?? '').split('\n').reduce((sum, row) => sum + (Number(row.split(/\s+/)[2]) || 0), 0);
+  return Object.entries({
+    MemTotal: total,
+    MemFree: total - used - reclaimable,
+    MemAvailable: total - used,
+    Buffers: 0,
+    Cached: reclaimable + shared,
+    SwapCached: 0,
+    SwapTotal: swap,
+    SwapFree: swap,
+    AnonPages: used - shared,
+    Shmem: shared,
+  })
+    .map(([name, kb]) => `${`${name}:`.padEnd(16)}${String(kb).padStart(8)} kB\n`)
+    .join('');
+}
+
+/** By process id. Memory is measured for a whole container: it counts for its first program that is no shell, or else for its main process. */
+export function processUsage({
+  containerd,
+  processes,
+}: Pick<CgroupMachine, 'containerd' | 'processes'>): Map<string, ProcessUsage> {
+  const all = processes();
+  const residentKbOf = ({ id, program, config }: ProcessInfo) => {
+    const container = containerd?.containers.get(containerConfigOf(config)?.container ?? '');
+    if (container === undefined) return SYSTEM_KB[program] ?? OTHER_PROGRAM_KB;
+    const server = all.find(
+      (one) => one.program !== 'busybox' && containerConfigOf(one.config)?.container === container.id,
+    );
+    const isHolder = id === (server?.id ?? container.process);
+    return isHolder ? kilobytes(container.memoryBytes - (container.tmpfsBytes ?? 0)) : undefined;
+  };
+  return new Map(
+    all.map((info) => {
+      const { id, cpuUs, isBusy, startedAt } = info;
+      return [id, { cpuUs, isBusy, startedAt, residentKb: residentKbOf(info) }];
+    }),
+  );
+}
