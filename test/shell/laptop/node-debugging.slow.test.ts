@@ -71,8 +71,8 @@ describe("the node's commands after chroot", () => {
     expect(await run('ssh node-1 iptables -S MINE')).toBe('-N MINE');
     const { now } = world;
     world.runUntil(now + 1);
-    const { hash } = world.kernel.state;
+    const { hashLow } = world.kernel.state;
     world.runUntil(now + 1_000_000);
-    expect(world.fork(now + 1).kernel.state.hash).toBe(hash);
+    expect(world.fork(now + 1).kernel.state.hashLow).toBe(hashLow);
   });
 });
