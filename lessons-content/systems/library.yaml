@@ -274,10 +274,6 @@ manifests: |
     ingress: [{ from: [{ podSelector: { matchLabels: { app: catalog } } }], ports: [{ port: 3306 }] }]
 before: |
   kubectl label node node-1 node-2 pool=apps
-  kubectl -n traefik patch deployment traefik --type json -p '
-    - { op: add, path: /spec/template/spec/containers/0/args/-, value: "--entryPoints.metrics.address=:9100" }
-    - { op: add, path: /spec/template/spec/containers/0/args/-, value: "--metrics.prometheus.entrypoint=metrics" }
-    - { op: add, path: /spec/template/spec/containers/0/ports/-, value: { name: metrics, containerPort: 9100 } }'
   kubectl -n traefik rollout status deployment traefik
 after: |
   curl -fsS --retry 10 --retry-all-errors --retry-delay 3 http://library.example/loans -d book=Don+Quixote

@@ -249,10 +249,6 @@ before: |
               expr: increase(kube_pod_container_status_restarts_total[5m]) > 1
   END
   kubectl -n monitoring delete pod -l app.kubernetes.io/component=server
-  kubectl -n traefik patch deployment traefik --type json -p '
-    - { op: add, path: /spec/template/spec/containers/0/args/-, value: "--entryPoints.metrics.address=:9100" }
-    - { op: add, path: /spec/template/spec/containers/0/args/-, value: "--metrics.prometheus.entrypoint=metrics" }
-    - { op: add, path: /spec/template/spec/containers/0/ports/-, value: { name: metrics, containerPort: 9100 } }'
   kubectl -n traefik rollout status deployment traefik
 after: |
   kubectl -n monitoring rollout status deployment prometheus-server

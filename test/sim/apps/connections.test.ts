@@ -118,7 +118,7 @@ describe('a pool', () => {
 
 it.each([
   ['nginx', 'ingress-nginx', 'ingress-nginx-controller', '--enable-metrics', 10_254, /nginx_ingress_controller_requests\{.*host="a.example",ingress="a",method="GET",namespace="default",path="\/",service="a",status="200"\} 2$/m],
-  ['traefik', 'traefik', 'traefik', '--metrics.prometheus', 8_080, /traefik_service_request_duration_seconds_bucket\{code="200",method="GET",protocol="http",service="default-a-80@kubernetes",le="0.1"\} 2\n/],
+  ['traefik', 'traefik', 'traefik', '--log.level=INFO', 9_100, /traefik_service_request_duration_seconds_bucket\{code="200",method="GET",protocol="http",service="default-a-80@kubernetes",le="0.1"\} 2\n/],
 ])('%s counts requests by status and duration', async (ingressClass, namespace, name, flag, port, line) => {
   const patch = `[{"op":"add","path":"/spec/template/spec/containers/0/args/-","value":"${flag}"}]`;
   const said = await run(

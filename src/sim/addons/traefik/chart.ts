@@ -63,10 +63,15 @@ ports:
     port: 8443
     exposedPort: 443
     nodePort:
+  metrics:
+    port: 9100
+    exposedPort: 9100
+    expose:
+      default: false
 metrics:
+  # Set it to null to turn the metrics off.
   prometheus:
-    # Set it to "metrics" for /metrics on port 9100. The real chart does so by default.
-    entryPoint: ""
+    entryPoint: metrics
 additionalArguments: []
 service:
   enabled: true
@@ -84,7 +89,7 @@ const DEPLOYMENT = `${head(NAME, 'apps/v1 Deployment')}spec:
     type: RollingUpdate
     rollingUpdate: {maxUnavailable: 0, maxSurge: 1}
 ${podLabels(NAME)}      {{- if $metrics }}
-      annotations: {prometheus.io/scrape: "true", prometheus.io/path: /metrics, prometheus.io/port: "9100"}
+      annotations: {prometheus.io/scrape: "true", prometheus.io/path: /metrics, prometheus.io/port: "{{ (index .Values.ports $metrics | default dict).port | default 8080 }}"}
       {{- end }}
     spec:
       serviceAccountName: ${FULL_NAME}
@@ -108,7 +113,6 @@ ${podLabels(NAME)}      {{- if $metrics }}
             {{- end }}
             - --ping=true
             {{- if $metrics }}
-            - --entryPoints.{{ $metrics }}.address=:9100/tcp
             - --metrics.prometheus=true
             - --metrics.prometheus.entrypoint={{ $metrics }}
             {{- end }}
@@ -147,9 +151,6 @@ ${podLabels(NAME)}      {{- if $metrics }}
             {{- end }}
           ports:
             - {name: traefik, containerPort: 8080, protocol: TCP}
-            {{- if $metrics }}
-            - {name: {{ $metrics }}, containerPort: 9100, protocol: TCP}
-            {{- end }}
             {{- range $name, $port := .Values.ports }}
             - {name: {{ $name }}, containerPort: {{ $port.port }}, protocol: TCP}
             {{- end }}
@@ -189,6 +190,7 @@ spec:
   type: {{ .Values.service.type }}
   ports:
     {{- range $name, $port := .Values.ports }}
+    {{- if or (not (kindIs "map" $port.expose)) $port.expose.default }}
     - name: {{ $name }}
       port: {{ $port.exposedPort }}
       targetPort: {{ $name }}
@@ -196,6 +198,7 @@ spec:
       {{- with $port.nodePort }}
       nodePort: {{ . }}
       {{- end }}
+    {{- end }}
     {{- end }}
 ${selector(NAME)}{{- end }}
 `;

@@ -5,6 +5,7 @@ import { OWN_RESOURCES, traefikResources } from './resources.ts';
 
 const NAME = 'traefik';
 const LABELS = { 'app.kubernetes.io/name': NAME, 'app.kubernetes.io/instance': NAME };
+const SCRAPED = { 'prometheus.io/scrape': 'true', 'prometheus.io/path': '/metrics', 'prometheus.io/port': '9100' };
 const READ = ['get', 'list', 'watch'];
 
 export function traefikObjects(): KubeObject[] {
@@ -68,7 +69,10 @@ function deployment(): KubeObject {
       '--entryPoints.websecure.address=:443',
       '--entryPoints.websecure.http.tls=true',
       '--entryPoints.traefik.address=:8080',
+      '--entryPoints.metrics.address=:9100',
       '--ping',
+      '--metrics.prometheus=true',
+      '--metrics.prometheus.entrypoint=metrics',
       '--providers.kubernetescrd',
       '--providers.kubernetescrd.allowEmptyServices=true',
       '--providers.kubernetesingress',
@@ -80,6 +84,7 @@ function deployment(): KubeObject {
     ports: [
       { name: 'web', containerPort: 80 },
       { name: 'websecure', containerPort: 443 },
+      { name: 'metrics', containerPort: 9_100 },
     ],
     readinessProbe: { httpGet: { path: '/ping', port: 8_080 }, initialDelaySeconds: 2 },
     livenessProbe: { httpGet: { path: '/ping', port: 8_080 }, initialDelaySeconds: 2 },
@@ -90,7 +95,10 @@ function deployment(): KubeObject {
     metadata: { name: NAME, namespace: NAME, labels: LABELS },
     spec: {
       selector: { matchLabels: LABELS },
-      template: { metadata: { labels: LABELS }, spec: { serviceAccountName: NAME, containers: [container] } },
+      template: {
+        metadata: { labels: LABELS, annotations: SCRAPED },
+        spec: { serviceAccountName: NAME, containers: [container] },
+      },
     },
   };
 }
