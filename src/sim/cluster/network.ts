@@ -4,6 +4,7 @@ import { BRIDGE_CONFIG, NETWORK, type Route, setRoute } from '../k8s/client/netl
 import type { Kernel } from '../kernel/kernel.ts';
 import type { Process } from '../kernel/state.ts';
 import { contains, parseCidr, parseIp } from '../lib/address.ts';
+import { masquerade } from '../linux/cni/masquerade.ts';
 import { networkOf, simulateConnection } from '../linux/network/connection-routing.ts';
 import {
   addRoutes,
@@ -73,6 +74,8 @@ function wireCluster(kernel: Kernel, spec: ClusterSpec, only: string | undefined
       setRoute(network, { to: DEFAULT_ROUTE, via: CLOUD_IP, dev: UPLINK });
       continue;
     }
+    // The laptop is the upstream name server of CoreDNS, and has no route to pods.
+    masquerade(network, `-d ${LAPTOP_IP}/32 -m addrtype ! --src-type LOCAL`);
     addRoutes(
       network,
       peers.filter(([node]) => node !== name).map(([, route]) => route),

@@ -5,8 +5,11 @@
 import { deleteInterface, type HostLinks, hostLinks, interfacesLike, setRoute } from '../../k8s/client/netlink.ts';
 import { type PodInterface, podInterfaces } from '../../k8s/client/pod-interfaces.ts';
 import type { Io } from '../../kernel/io.ts';
+import { isIpv6 } from '../../lib/address.ts';
+import { networkOfProcess } from '../network/connection-routing.ts';
 import { fieldsOf, type PluginConfig, textOf } from './configuration.ts';
 import { releaseReservation, reserveAddresses } from './host-local.ts';
+import { masquerade } from './masquerade.ts';
 import { findPlugin } from './plugin-files.ts';
 
 /** The pod's addresses: one, or two of different families. */
@@ -35,6 +38,8 @@ export function attachToBridge(io: Io, network: string, config: PluginConfig, sa
     for (const ip of ips) releaseReservation(io, network, ip);
     return { ok: false, error: problem };
   }
+  for (const { subnet } of config['ipMasq'] === true ? reserved.addresses : [])
+    if (!isIpv6(subnet)) masquerade(networkOfProcess(io), `-s ${subnet} ! -d ${subnet}`);
   const hairpin = config['hairpinMode'] === true;
   connectPod(io, ips, { device: hostDevice(sandbox), bridge, hairpin, mtu, network });
   return { ok: true, ips };
