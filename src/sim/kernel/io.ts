@@ -106,6 +106,8 @@ export interface Mount {
   readonly source?: string | undefined;
   readonly files?: Readonly<Record<string, string>> | undefined;
   readonly readOnly?: boolean | undefined;
+  /** Stands for a symbolic link of the image, so /proc/mounts leaves it out. */
+  readonly isLink?: true;
   /** On the root: /proc/mounts shows /proc without its masks, or also a writable /sys. */
   readonly kernelFiles?: 'unmasked' | 'writable' | undefined;
 }
@@ -135,6 +137,8 @@ export interface ProcessInfo {
 export interface ProcessPart {
   /** In the PID namespace of its container. */
   readonly pid: number;
+  /** The file to which it has written its pid. */
+  readonly pidFile?: string | undefined;
   readonly parent: number;
   readonly command: string;
   readonly startedAt: Us;

@@ -90,15 +90,19 @@ function statPlain(run: TaskContext, given: string, follows: boolean): FileInfo 
   const content = io.readFile(path);
   if (content !== undefined)
     return { ...info(node, 'file', content, io.modifiedMs(path) || IMAGE_MS, 0o644), sizeOnDisk: io.listedSize(path) };
-  if (io.isDirectory(path))
-    return info(node, 'directory', '', node?.modifiedMs || io.modifiedMs(path) || IMAGE_MS, defaultMode(path));
+  if (io.isDirectory(path)) return directoryInfo(run, path, node, node?.modifiedMs || io.modifiedMs(path) || IMAGE_MS);
   if (node?.kind === 'removed') return undefined;
-  if (run.io.isBaseDirectory(run, path)) return info(node, 'directory', '', IMAGE_MS, defaultMode(path));
+  if (run.io.isBaseDirectory(run, path)) return directoryInfo(run, path, node, IMAGE_MS);
   const baseEntry = run.io.baseFile(run, path);
   if (baseEntry === undefined) return undefined;
   if (baseEntry.target !== undefined && !follows)
     return { ...info(node, 'link', '', IMAGE_MS, 0o777), target: baseEntry.target };
   return { ...info(node, 'file', baseEntry.text, IMAGE_MS, baseEntry.mode), sizeOnDisk: io.listedSize(path) };
+}
+
+function directoryInfo(run: TaskContext, path: string, node: FileNode | undefined, modifiedMs: number): FileInfo {
+  const access = node === undefined ? run.io.baseDirectoryAccess?.(run, path) : undefined;
+  return { ...info(node, 'directory', '', modifiedMs, defaultMode(path)), ...access };
 }
 
 /** Default mode of a directory. */

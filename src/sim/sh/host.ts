@@ -101,6 +101,8 @@ export interface BaseFiles {
   baseFile(run: TaskContext, path: string): BaseFile | undefined;
   baseNames(run: TaskContext, directory: string): readonly string[];
   isBaseDirectory(run: TaskContext, path: string): boolean;
+  /** Mode and owner of a base directory, where they are not the usual ones. */
+  baseDirectoryAccess?(run: TaskContext, path: string): { readonly mode: number; readonly uid: number } | undefined;
 }
 
 /** seccomp and AppArmor. They return the error message of a refused call. */

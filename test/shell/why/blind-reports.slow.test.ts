@@ -53,7 +53,7 @@ const REPORTS: readonly Report[] = [
   {
     title: 'a directory of root, github.com/reportportal/kubernetes/issues/308',
     script: `${apply(deployment({}, { securityContext: { runAsUser: 1000 } }))}sleep 30`,
-    says: /Tried in a copy: .*emptyDir.*\/var\/cache\/nginx.*deployment\/web is ready/,
+    says: /Tried in a copy: .*emptyDir.*\/var\/cache\/nginx.*"\/run".*deployment\/web is ready/,
   },
   {
     title: 'hostNetwork and DNS, github.com/kubernetes/dns/issues/316',

@@ -14,6 +14,7 @@ import { subjectOf } from '../origins/subjects.ts';
 import { topicOf, topicsOf, WORKS } from '../origins/topics.ts';
 import type { Question, Work } from '../question.ts';
 import { allStatuses } from '../workloads/containers.ts';
+import { logOf } from '../workloads/logs.ts';
 import { carryOut, counterpartOf, type Plan, placeboFor } from './apply.ts';
 import { podSpecPath } from './edit.ts';
 import type { Scope } from './scope.ts';
@@ -46,15 +47,25 @@ export function isRequest(fault: Finding): boolean {
   return fault.topic().startsWith('requestBreaks ');
 }
 
-/** @returns after how many seconds the fault was gone, if it has stayed away and nothing else has broken */
-export function* secondsToCure(trial: Trial, plan: Plan): Work<number | undefined> {
+interface TrialResult {
+  /** After how many seconds the fault was gone, if it has stayed away and nothing else has broken. */
+  readonly seconds: number | undefined;
+  /** The last lines that the new pods of the edited object have logged. */
+  readonly log: string;
+}
+
+export function* tryPlan(trial: Trial, plan: Plan): Work<TrialResult> {
   const { world, context } = trial.question;
   const copy = world.fork();
   copy.stopKeyframes();
   yield;
   const seconds = (yield* carryOut(context, copy, plan)) ? yield* watch(trial, copy, plan.edit.object) : undefined;
   charge(trial, copy.kernel.state.steps - context.state.steps);
-  return seconds;
+  const old = new Set(context.objects('pods').map(({ metadata }) => metadata.uid));
+  const other = investigationOf(copy, context.examine);
+  const pods = podsIn(copy, trial.scope, [plan.edit.object]).filter(({ metadata }) => !old.has(metadata.uid));
+  const lines = pods.flatMap((pod) => allStatuses(pod).flatMap(({ name }) => logOf(other, pod, name)));
+  return { seconds, log: lines.join('\n') };
 }
 
 /** A fault that is read from a record of the recent past may end with time, or with any change. An edit then proves nothing. */

@@ -20,6 +20,8 @@ export interface Edit {
   readonly changes: readonly Change[];
   /** Edits with a higher one are tried first. */
   readonly likelihood: number;
+  /** A larger edit for the next error, which the pods have logged with this one. */
+  readonly extend?: (log: string) => Edit | undefined;
 }
 
 export interface Field {
@@ -70,11 +72,14 @@ export function podLabelsOf(object: KubeObject): Readonly<Record<string, string>
 /** The changes as a JSON patch, which also creates their missing parents. */
 export function patchOf({ object, changes }: Edit): readonly object[] {
   const pointer = (path: Path) => path.map((key) => `/${key.replaceAll('~', '~0').replaceAll('/', '~1')}`).join('');
+  const created = new Set<string>();
   const operation = ({ path, value }: Change): object => {
     if (value === undefined) return { op: 'remove', path: pointer(path) };
     const [parent, key = ''] = [path.slice(0, -1), path.at(-1)];
-    if (valueAt(object, parent) === undefined)
+    if (valueAt(object, parent) === undefined && !created.has(pointer(parent))) {
+      created.add(pointer(parent));
       return operation({ path: parent, value: isIndex(key) ? [value] : { [key]: value } });
+    }
     return { op: valueAt(object, path) === undefined ? 'add' : 'replace', path: pointer(path), value };
   };
   return changes.map(operation);

@@ -15,7 +15,7 @@ import type { Question, Work } from '../question.ts';
 import { shownBy } from '../requests/places.ts';
 import type { WhyWords } from '../words-en.ts';
 import { type Plan, planOf } from './apply.ts';
-import { endsWithPlacebo, isRequest, secondsToCure, subjectOfFault, type Trial, works } from './cure.ts';
+import { endsWithPlacebo, isRequest, subjectOfFault, type Trial, tryPlan, works } from './cure.ts';
 import { type Change, type Edit, labelOf, podSpecPath, valueAt } from './edit.ts';
 import { nearEdits } from './near.ts';
 import { removals } from './removals.ts';
@@ -148,10 +148,19 @@ function restartOf({ pods, error }: Scope, fault: Finding, object: KubeObject): 
 function* firstCure(trial: Trial, plans: readonly Plan[], reserved: number): Work<Cure | number> {
   for (const [index, plan] of plans.entries()) {
     if (trial.budget.eventsLeft <= reserved) return index;
-    const seconds = yield* secondsToCure(trial, plan);
-    if (seconds !== undefined) return (yield* confirmed(trial, { plan, seconds })) ?? 0;
+    const cure = yield* cureFrom(trial, plan, reserved);
+    if (cure !== undefined) return (yield* confirmed(trial, cure)) ?? 0;
   }
   return plans.length;
+}
+
+/** A program ends at its first error, so an edit may only uncover the next. */
+function* cureFrom(trial: Trial, plan: Plan, reserved: number): Work<Cure | undefined> {
+  const { seconds, log } = yield* tryPlan(trial, plan);
+  if (seconds !== undefined) return { plan, seconds };
+  const larger = trial.budget.eventsLeft > reserved ? plan.edit.extend?.(log) : undefined;
+  const next = larger && planOf(trial.scope.context, larger);
+  return next && (yield* cureFrom(trial, next, reserved));
 }
 
 /** An edit of a workload also restarts it, and that alone may be what has helped. */
@@ -161,7 +170,7 @@ function* confirmed(trial: Trial, cure: Cure): Work<Cure | undefined> {
   if (yield* endsWithPlacebo(trial, object, cure.seconds)) return undefined;
   const isRestarted = changes.length > 0 && RESTARTABLE.test(object.kind);
   const plan = isRestarted ? planOf(scope.context, { object, changes: [], likelihood: 0 }) : undefined;
-  const seconds = plan && (yield* secondsToCure(trial, plan));
+  const seconds = plan && (yield* tryPlan(trial, plan)).seconds;
   if (plan === undefined || seconds === undefined) return cure;
   return restartOf(scope, fault, object).length > 0 ? { plan, seconds } : undefined;
 }

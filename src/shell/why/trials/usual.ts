@@ -16,7 +16,7 @@ interface Site extends Field {
   readonly pod: Path;
 }
 
-/** The fields to set below a place, by their paths with dots; `/` leads to the pod's spec instead. */
+/** The fields to set below a place, by their paths with dots. */
 type Settings = Readonly<Record<string, unknown>> | false | undefined;
 
 const POD = /^spec(\.jobTemplate\.spec)?(\.template\.spec)?$/;
@@ -37,7 +37,6 @@ const USUAL: readonly (readonly [error: RegExp, place: RegExp, settings: (site: 
   [/./, POD, ({ value }) => at(value, 'hostNetwork') === true && { dnsPolicy: 'ClusterFirstWithHostNet' }],
   [/directory|no such file|not found|hides/i, MOUNT, singleFile],
   [/lost\+found|not empty|has files in it/, MOUNT, ({ value }) => !has(value, 'subPath') && { subPath: 'data' }],
-  [UNWRITABLE, CONTAINER, writableDirectory],
   [
     /stuck rolling out|enough ready pods/,
     /strategy\.rollingUpdate$/,
@@ -76,18 +75,20 @@ export function usualEdits(scope: Scope, object: KubeObject): readonly Edit[] {
     fields
       .filter((field) => place.test(field.place) && (place !== POD || field.path.length === pod.length))
       .map((field) =>
-        Object.entries(settings({ ...field, scope, object, pod }) || {}).map(([name, value]): Change => {
-          const path = name.startsWith('/')
-            ? [...pod, ...name.slice(1).split('.')]
-            : [...field.path, ...name.split('.')];
-          return { path, value };
-        }),
+        Object.entries(settings({ ...field, scope, object, pod }) || {}).map(
+          ([name, value]): Change => ({ path: [...field.path, ...name.split('.')], value }),
+        ),
       ),
   );
   const rewrite = object.kind === 'Ingress' && /answers 404/.test(scope.error) ? [{ path: REWRITE, value: '/' }] : [];
-  return [...found, rewrite]
+  const edits = [...found, rewrite]
     .filter((changes) => changes.length > 0)
     .map((changes) => ({ object, changes, likelihood: LIKELIHOOD + 1 / changes.length }));
+  const containers = fields.filter(({ place }) => CONTAINER.test(place));
+  return [
+    ...edits,
+    ...containers.flatMap((field) => writableDirectories({ ...field, scope, object, pod }, scope.error) ?? []),
+  ];
 }
 
 function userIn(pod: unknown): number {
@@ -113,18 +114,31 @@ function throughShell({ value }: Site): Settings {
   return first.includes(' ') && rest.length === 0 && !has(value, 'args') && { command: ['sh', '-c', first] };
 }
 
+/** Mounts an emptyDir at the directory that the error names. @param earlier  directories that earlier errors have named */
+function writableDirectories(site: Site, error: string, earlier: readonly string[] = []): Edit | undefined {
+  const { object, pod, path, value } = site;
+  const [, directory] = UNWRITABLE.exec(error) ?? [];
+  if (directory === undefined || earlier.includes(directory) || !mayCover(site, directory)) return undefined;
+  const directories = [...earlier, directory];
+  const volumes = objects(valueAt(object, pod), 'volumes');
+  const isNameTaken = volumes.some(({ name }) => name === 'scratch');
+  const changes = directories.flatMap((mountPath, index): Change[] => {
+    const name = index === 0 && !isNameTaken ? 'scratch' : `scratch-${volumes.length + index + 1}`;
+    return [
+      { path: [...pod, 'volumes', `${volumes.length + index}`], value: { name, emptyDir: {} } },
+      { path: [...path, 'volumeMounts', `${list(value, 'volumeMounts').length + index}`], value: { name, mountPath } },
+    ];
+  });
+  const extend = (log: string) => writableDirectories(site, log, directories);
+  return { object, changes, likelihood: LIKELIHOOD + 1 / changes.length, extend };
+}
+
 /** Never in place of a volume. A file of the image that is denied needs another user, and must not be hidden. */
-function writableDirectory({ scope, object, pod, value }: Site): Settings {
-  const [, mountPath] = UNWRITABLE.exec(scope.error) ?? [];
-  if (mountPath === undefined) return undefined;
-  const isMounted = objects(value, 'volumeMounts').some((each) => isWithin(mountPath, text(each, 'mountPath')));
+function mayCover({ scope, value }: Site, directory: string): boolean {
+  const isMounted = objects(value, 'volumeMounts').some((each) => isWithin(directory, text(each, 'mountPath')));
   const { paths } = filesOfImage(scope.context.spec, text(value, 'image'));
   const isLocked = at(value, 'securityContext', 'readOnlyRootFilesystem') === true;
-  if (isMounted || (!isLocked && paths.some((path) => isWithin(path, mountPath)))) return undefined;
-  return {
-    [`/volumes.${list(valueAt(object, pod), 'volumes').length}`]: { name: 'scratch', emptyDir: {} },
-    [`volumeMounts.${list(value, 'volumeMounts').length}`]: { name: 'scratch', mountPath },
-  };
+  return !isMounted && (isLocked || !paths.some((path) => isWithin(path, directory)));
 }
 
 function firstClass({ scope, object, value }: Site, kind: string, field: string): Settings {

@@ -131,6 +131,7 @@ export const bitnamiImages = (): Images => ({
     memoryMegabytes: 6,
     workingDir: '/app',
     programs: { ...CLIENTS, 'run.sh': 'nginx', nginx: 'nginx' },
+    directories: { '/opt/bitnami/nginx/tmp': { mode: 0o775, uid: 0 } },
     files: BITNAMI_NGINX_FILES,
   }),
   'docker.io/bitnami/os-shell': {

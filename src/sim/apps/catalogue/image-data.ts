@@ -1,5 +1,5 @@
 /** Data of one image, from its Dockerfile and its registry. Only tags and sizes are required. */
-import type { ImageFile } from '../../linux/containerd/images.ts';
+import type { ImageConfig, ImageFile } from '../../linux/containerd/images.ts';
 
 export interface ImageData {
   /**
@@ -26,6 +26,7 @@ export interface ImageData {
   readonly workingDir?: string;
   /** Files besides those of the base system. */
   readonly files?: Readonly<Record<string, ImageFile>>;
+  readonly directories?: ImageConfig['directories'];
   /** VOLUME directories: they stay writable when the root file system is read-only. */
   readonly volumes?: readonly string[];
   /** Name → simulated program. Stand-ins replace its other programs. */

@@ -206,6 +206,7 @@ function imageOf(
       ...data.programs,
     },
     files: withUser({ ...filesOf(base, release), ...executables(data), ...data.files }, data.user ?? serverUser(data)),
+    ...(data.directories && { directories: data.directories }),
     volumes: data.volumes ?? [],
     memoryBytes: Math.round(data.memoryMegabytes * MEGABYTE),
     standIn: data.standIn ?? {},

@@ -268,8 +268,8 @@ function check(name: string, args: readonly string[], context: string, opens: bo
     throw new ConfigError(`"${name}" directive is not allowed here in ${place}`);
   if (isBlock && !opens) throw new ConfigError(`directive "${name}" has no opening "{" in ${place}`);
   if (!isBlock && opens) throw new ConfigError(`directive "${name}" is not terminated by ";" in ${place}`);
-  const needsOne = /^(listen|root|alias|proxy_pass|include|index|server_name|user|error_log|access_log)$/;
-  const hasTooMany = args.length > 1 && /^(root|alias|proxy_pass|include)$/.test(name);
+  const needsOne = /^(listen|root|alias|proxy_pass|include|index|server_name|user|error_log|access_log|pid|\w+_path)$/;
+  const hasTooMany = args.length > 1 && /^(root|alias|proxy_pass|include|pid)$/.test(name);
   if ((needsOne.test(name) && args.length === 0) || hasTooMany)
     throw new ConfigError(`invalid number of arguments in "${name}" directive in ${place}`);
   if (/^proxy_(connect|read)_timeout$/.test(name) && durationMs(args[0] ?? '') === undefined)

@@ -3,6 +3,9 @@
 import type { Images } from '../catalogue/image-data.ts';
 import { helloFiles, NGINX_FILES, UNPRIVILEGED_NGINX_FILES } from './files.ts';
 
+const CACHE = { '/var/cache/nginx': { mode: 0o755, uid: 0 } };
+const UNPRIVILEGED_CACHE = { '/var/cache/nginx': { mode: 0o775, uid: 101 } };
+
 export const nginxImages = (): Images => ({
   'docker.io/bprashanth/nginxhttps': {
     tags: '1.0',
@@ -11,6 +14,7 @@ export const nginxImages = (): Images => ({
     base: 'debian',
     cmd: ['/home/auto-reload-nginx.sh'],
     programs: { nginx: 'nginx' },
+    directories: CACHE,
     files: {
       ...NGINX_FILES,
       '/home/auto-reload-nginx.sh': { text: "#!/bin/sh\nexec nginx -g 'daemon off;'\n", mode: 0o755 },
@@ -28,6 +32,7 @@ export const nginxImages = (): Images => ({
     cmd: ['nginx', '-g', 'daemon off;'],
     env: ['NGINX_VERSION={version}'],
     programs: { nginx: 'nginx', 'docker-entrypoint.sh': 'nginx', curl: 'busybox', envsubst: 'busybox' },
+    directories: CACHE,
     files: NGINX_FILES,
   },
   'docker.io/nginxdemos/hello': {
@@ -38,6 +43,7 @@ export const nginxImages = (): Images => ({
     entrypoint: ['/docker-entrypoint.sh'],
     cmd: ['nginx', '-g', 'daemon off;'],
     programs: { nginx: 'nginx', 'docker-entrypoint.sh': 'nginx' },
+    directories: CACHE,
     files: helloFiles(80, false),
     whereTag: { text: { files: helloFiles(80, true) } },
   },
@@ -50,6 +56,7 @@ export const nginxImages = (): Images => ({
     cmd: ['nginx', '-g', 'daemon off;'],
     user: 'nginx',
     programs: { nginx: 'nginx', 'docker-entrypoint.sh': 'nginx' },
+    directories: UNPRIVILEGED_CACHE,
     files: helloFiles(8080, false),
     whereTag: { text: { files: helloFiles(8080, true) } },
   },
@@ -63,6 +70,7 @@ export const nginxImages = (): Images => ({
     user: '101',
     env: ['NGINX_VERSION={version}'],
     programs: { nginx: 'nginx', 'docker-entrypoint.sh': 'nginx' },
+    directories: UNPRIVILEGED_CACHE,
     files: UNPRIVILEGED_NGINX_FILES,
   },
   'docker.io/praqma/network-multitool': {
@@ -73,6 +81,7 @@ export const nginxImages = (): Images => ({
     entrypoint: ['/docker-entrypoint.sh'],
     cmd: ['nginx', '-g', 'daemon off;'],
     programs: { nginx: 'nginx', bash: 'busybox', curl: 'busybox' },
+    directories: CACHE,
     files: NGINX_FILES,
     standIn: { http: [80], tcp: [443], tools: 'dig tcpdump' },
   },
@@ -83,6 +92,7 @@ export const nginxImages = (): Images => ({
     base: 'alpine',
     cmd: ['nginx', '-g', 'daemon off;'],
     programs: { nginx: 'nginx', bash: 'busybox', curl: 'busybox' },
+    directories: CACHE,
     files: NGINX_FILES,
     entrypoint: ['/docker-entrypoint.sh'],
     standIn: { http: [80], tcp: [443], tools: 'dig tcpdump' },
@@ -94,6 +104,7 @@ export const nginxImages = (): Images => ({
     base: 'alpine',
     cmd: ['nginx', '-g', 'daemon off;'],
     programs: { nginx: 'nginx' },
+    directories: CACHE,
     files: {
       ...NGINX_FILES,
       '/etc/nginx/conf.d/default.conf': `upstream Backend {
@@ -118,6 +129,7 @@ server {
     base: 'alpine',
     cmd: ['nginx', '-g', 'daemon off;'],
     programs: { nginx: 'nginx' },
+    directories: CACHE,
     files: NGINX_FILES,
     standIn: { http: [80] },
   },
@@ -128,6 +140,7 @@ server {
     base: 'debian',
     cmd: ['nginx', '-g', 'daemon off;'],
     programs: { nginx: 'nginx' },
+    directories: CACHE,
     files: NGINX_FILES,
     standIn: { http: [80], tcp: [443] },
   },
@@ -138,6 +151,7 @@ server {
     base: 'debian',
     cmd: ['nginx', '-g', 'daemon off;'],
     programs: { nginx: 'nginx', curl: 'busybox' },
+    directories: CACHE,
     files: NGINX_FILES,
     standIn: { http: [80], tcp: [443] },
   },

@@ -39,10 +39,19 @@ function pathsIn(directives: readonly Directive[]): readonly string[] {
 }
 
 const ERRNO: Readonly<Record<string, number>> = {
+  'Operation not permitted': 1,
   'No such file or directory': 2,
+  'No such process': 3,
   'Permission denied': 13,
+  'Not a directory': 20,
+  'Is a directory': 21,
+  'No space left on device': 28,
   'Read-only file system': 30,
 };
+
+export function failedCall(call: string, problem: string): string {
+  return `${call} failed (${ERRNO[problem] ?? 5}: ${problem})`;
+}
 
 /** Creates the log files of a configuration. @returns the error of one that cannot be opened */
 export function openLogs(me: NginxMemory, io: Io, directives: readonly Directive[]): string | undefined {
@@ -52,7 +61,7 @@ export function openLogs(me: NginxMemory, io: Io, directives: readonly Directive
   for (const given of [errorLog, ...pathsIn(directives), ...(hasDefault ? [DEFAULT_ACCESS_LOG] : [])]) {
     const path = destinationOf(me, io, given);
     const problem = path.startsWith('/') && io.readFile(path) === undefined ? create(me, io, path) : undefined;
-    if (problem !== undefined) return `open() "${path}" failed (${ERRNO[problem] ?? 5}: ${problem})`;
+    if (problem !== undefined) return failedCall(`open() "${path}"`, problem);
   }
   me.errorLog = errorLog;
   return undefined;

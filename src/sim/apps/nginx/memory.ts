@@ -31,6 +31,13 @@ export interface NginxMemory {
   isReloading: boolean;
   /** Path of the error log of the top level. */
   errorLog: string;
+  /** Path of the pid file that it has written. A server that an earlier release saved has none. */
+  pidFile?: string;
 }
+
+export const BITNAMI_HOME = '/opt/bitnami/nginx/conf';
+
+/** User nginx of the official images. */
+export const WORKER = { uid: 101, gid: 101, groups: [101] };
 
 export const runOf = ({ config }: NginxMemory, io: Io) => ({ me: { config, env: {} }, io });

@@ -7,20 +7,20 @@ import type { ProcessStart, Program } from '../../kernel/kernel.ts';
 import { writePipe } from '../../kernel/pipe.ts';
 import { type ActionArgs, plainServer } from '../../kernel/statechart.ts';
 import { checkKeyPair, newKeyId } from '../../lib/certificates/certificate.ts';
-import { hasCapability } from '../../lib/linux/capabilities.ts';
 import { addressRecords, type DnsAnswer } from '../../lib/network/dns.ts';
 import type { AppResponse } from '../../lib/network/http.ts';
 import { matchesGlob } from '../../lib/regex/glob.ts';
 import { withinPatternLimits } from '../../lib/regex/limit.ts';
-import { fileProblem, mayListen } from '../../linux/container/confinement.ts';
+import { mayListen } from '../../linux/container/confinement.ts';
 import { containerConfigOf } from '../../linux/container/container-process.ts';
 import { bitnamiLine, welcome } from '../bitnami/bitnami.ts';
 import { containerFiles, workerFiles, workerProblem } from '../shared/container-files.ts';
 import { isHttpRequest, refuseOtherProtocol } from '../shared/server.ts';
 import { allDirectives, type Directive, readNginxConfig, unsimulatedDirectives } from './config.ts';
-import { accessLogTime, DEFAULT_ERROR_LOG, errorLogTime, logError, notice, openLogs } from './logs.ts';
-import { type NginxMemory, runOf } from './memory.ts';
+import { accessLogTime, DEFAULT_ERROR_LOG, errorLogTime, failedCall, logError, notice, openLogs } from './logs.ts';
+import { BITNAMI_HOME, type NginxMemory, runOf, WORKER } from './memory.ts';
 import { onProxied, onResolved, type ProxiedRequest, pass, reply, type WaitingRequest } from './proxy.ts';
+import { createDirectories, pidPath, removePid, testPid, writePid } from './runtime-files.ts';
 import { answerNginx, type NginxAnswer, nginxError, type SiteFiles, serversOf, upstreamHosts } from './serve.ts';
 
 /** A DNS query for a host of the configuration. */
@@ -47,6 +47,7 @@ const nginxMachine = plainServer<NginxMemory, NginxEvent>({
     SIGHUP: ({ context: { me, io } }) => reload(me, io),
     SIGTERM: ({ context: { me, io } }) => {
       notice(me, io, 'signal 15 (SIGTERM) received from 0, exiting');
+      removePid(me, io);
       io.exit(0);
     },
   },
@@ -77,15 +78,16 @@ export const nginxProgram: Program = {
 };
 
 /** nginx shows its processes by titles, not by their command line. */
-function partsOf({ config, args, workers }: NginxMemory): ProcessPart[] {
+function partsOf({ config, args, workers, pidFile }: NginxMemory): ProcessPart[] {
   const pid = config?.pid ?? 1;
   const main = { pid, parent: 0, command: `nginx: master process ${['nginx', ...args].join(' ')}`, startedAt: 0 };
-  const worker = { parent: pid, command: 'nginx: worker process', startedAt: 0, uid: WORKER_USER };
-  return [main, ...Array.from({ length: workers }, (_, index) => ({ ...worker, pid: pid + FIRST_WORKER + index }))];
+  const worker = { parent: pid, command: 'nginx: worker process', startedAt: 0, uid: WORKER.uid };
+  return [
+    { ...main, pidFile },
+    ...Array.from({ length: workers }, (_, index) => ({ ...worker, pid: pid + FIRST_WORKER + index })),
+  ];
 }
 
-/** User `nginx` of the image. */
-const WORKER_USER = 101;
 /** Pids between the main process and the first worker: the scripts of the image's entrypoint. */
 const FIRST_WORKER = 28;
 
@@ -110,11 +112,14 @@ function begin(me: NginxMemory, io: Io): void {
 function test(me: NginxMemory, io: Io): void {
   const path = configPath(me);
   const result = readNginxConfig(path, filesOf(me, io));
-  if (!result.ok) {
-    end(me, io, 1, `nginx: [emerg] ${result.error}\nnginx: configuration file ${path} test failed`);
+  if (result.ok) print(me, io, 'stderr', `nginx: the configuration file ${path} syntax is ok`);
+  const problem = result.ok
+    ? (testPid(me, io, result.directives) ?? openFiles(me, io, result.directives))
+    : result.error;
+  if (!result.ok || problem !== undefined) {
+    end(me, io, 1, `nginx: [emerg] ${problem}\nnginx: configuration file ${path} test failed`);
     return;
   }
-  print(me, io, 'stderr', `nginx: the configuration file ${path} syntax is ok`);
   print(me, io, 'stderr', `nginx: configuration file ${path} test is successful`);
   if (me.args.includes('-T')) {
     const included = allDirectives(result.directives).map(({ place }) => place.replace(/:\d+$/, ''));
@@ -124,9 +129,12 @@ function test(me: NginxMemory, io: Io): void {
   io.exit(0);
 }
 
-/** `nginx -s reload`: signals the main process in the same container. */
+const SIGNALS = new Map(Object.entries({ reload: 1, quit: 3, reopen: 10, stop: 15 }));
+
+/** `nginx -s reload`: signals the process that the pid file names. */
 function signal(me: NginxMemory, io: Io, name: string): void {
-  if (!['reload', 'reopen', 'stop', 'quit'].includes(name)) {
+  const number = SIGNALS.get(name);
+  if (number === undefined) {
     end(me, io, 1, `nginx: invalid option: "-s ${name}"`);
     return;
   }
@@ -135,21 +143,32 @@ function signal(me: NginxMemory, io: Io, name: string): void {
     end(me, io, 1, `nginx: [emerg] ${result.error}`);
     return;
   }
-  const main = io
-    .processes()
-    .find(
-      ({ program, id, config }) =>
-        program === 'nginx' && id !== io.self && containerConfigOf(config)?.container === me.config?.container,
-    );
-  if (main === undefined) {
-    end(me, io, 1, 'nginx: [error] open() "/run/nginx.pid" failed (2: No such file or directory)');
+  const main = findServer(me, io, pidPath(me, result.directives), number);
+  if (typeof main === 'string') {
+    end(me, io, 1, `nginx: ${main}`);
     return;
   }
   if (name !== 'reopen') io.kill(main.id, name === 'reload' ? 'SIGHUP' : 'SIGTERM');
   end(me, io, 0, `${errorLogTime(io)} [notice] 1#1: signal process started`);
 }
 
-const BITNAMI_HOME = '/opt/bitnami/nginx/conf';
+/** @returns the server in this container, or the error */
+function findServer(me: NginxMemory, io: Io, pidFile: string, signalNumber: number) {
+  const servers = io
+    .processes()
+    .filter(
+      ({ program, id, config }) =>
+        program === 'nginx' && id !== io.self && containerConfigOf(config)?.container === me.config?.container,
+    );
+  const pid = filesOf(me, io).read(pidFile)?.trim();
+  const named = servers.find(({ config }) => String(containerConfigOf(config)?.pid ?? 1) === pid);
+  // A server that an earlier release saved has written no pid file.
+  const found = named ?? servers.find(({ parts }) => parts?.[0]?.pidFile === undefined);
+  if (found !== undefined) return found;
+  if (pid === undefined) return `[error] ${failedCall(`open() "${pidFile}"`, 'No such file or directory')}`;
+  if (!/^\d+$/.test(pid)) return `[error] invalid PID number "${pid}" in "${pidFile}"`;
+  return `[alert] ${failedCall(`kill(${pid}, ${signalNumber})`, 'No such process')}`;
+}
 
 /** Bitnami's entrypoint restores the default configuration if a volume hides it. */
 function restoreConfiguration(me: NginxMemory, io: Io): void {
@@ -173,7 +192,7 @@ function start(me: NginxMemory, io: Io): void {
   }
   me.servers = serversOf(result.directives);
   me.workers = workersOf(io, result.directives);
-  const problem = prepareCache(me, io, result.directives) ?? openLogs(me, io, result.directives);
+  const problem = openFiles(me, io, result.directives);
   if (problem !== undefined) {
     emergency(me, io, problem);
     return;
@@ -190,10 +209,19 @@ function start(me: NginxMemory, io: Io): void {
       return;
     }
   }
+  const unwritten = writePid(me, io, result.directives);
+  if (unwritten !== undefined) {
+    emergency(me, io, unwritten);
+    return;
+  }
   const keepsForeground = result.directives.some(({ name, args: [value] }) => name === 'daemon' && value === 'off');
   reportUnsimulated(io, result.directives);
   me.isDaemon = me.home !== BITNAMI_HOME && !keepsForeground && !me.args.some((arg) => /\bdaemon\s+off\b/.test(arg));
   lookUpHosts(me, io, result.directives);
+}
+
+function openFiles(me: NginxMemory, io: Io, directives: readonly Directive[]): string | undefined {
+  return createDirectories(me, io, directives) ?? openLogs(me, io, directives);
 }
 
 function reportUnsimulated(io: Io, directives: readonly Directive[]): void {
@@ -263,7 +291,9 @@ function reload(me: NginxMemory, io: Io): void {
 
 function reconfigure(me: NginxMemory, io: Io): void {
   const result = readNginxConfig(configPath(me), filesOf(me, io));
-  const problem = result.ok ? openLogs(me, io, result.directives) : result.error;
+  const problem = result.ok
+    ? ((me.pidFile && writePid(me, io, result.directives)) ?? openFiles(me, io, result.directives))
+    : result.error;
   if (!result.ok || problem !== undefined) {
     logError(me, io, `[emerg] 1#1: ${problem}`);
     return;
@@ -301,43 +331,6 @@ function tlsOf(me: NginxMemory, io: Io, port: number): ServerTls | string | unde
     : `SSL_CTX_use_PrivateKey("${files.key}") failed (SSL: error:05800074:x509 certificate routines::key values mismatch)`;
 }
 
-/** nginx creates directories for temporary files, which fails for users other than root, unless a volume is mounted there. */
-function prepareCache(me: NginxMemory, io: Io, directives: readonly Directive[]): string | undefined {
-  const cache = '/var/cache/nginx';
-  if (fileProblem(runOf(me, io), `${cache}/client_temp`, 'w', 'mkdir') !== undefined)
-    return `mkdir() "${cache}/client_temp" failed (13: Permission denied)`;
-  // As root, it gives these directories to the user of its workers.
-  if (isRoot(me) && !hasCapability(me.config, 'CHOWN'))
-    return `chown("${cache}/client_temp", ${WORKER.uid}) failed (1: Operation not permitted)`;
-  if (
-    isMounted(me, cache) ||
-    directives.some(({ block }) => block?.some(({ name }) => name === 'client_body_temp_path'))
-  )
-    return undefined;
-  const failed = `mkdir() "${cache}/client_temp" failed`;
-  if (io.writeFile(`${cache}/client_temp/.new`, '') === 'read-only file system')
-    return `${failed} (30: Read-only file system)`;
-  io.removeFile(`${cache}/client_temp/.new`);
-  if (isRoot(me))
-    for (const name of ['client', 'fastcgi', 'proxy', 'scgi', 'uwsgi'])
-      io.writeNode(`${cache}/${name}_temp`, {
-        kind: 'directory',
-        mode: 0o700,
-        uid: WORKER.uid,
-        gid: 0,
-        target: '',
-        modifiedMs: io.wallMs(),
-      });
-  return isRoot(me) ? undefined : `${failed} (13: Permission denied)`;
-}
-
-/** User nginx of the official images. */
-const WORKER = { uid: 101, gid: 101, groups: [101] };
-
-function isRoot({ config }: NginxMemory): boolean {
-  return (config?.user?.uid ?? 0) === 0;
-}
-
 function configPath({ args, home }: NginxMemory): string {
   const at = args.indexOf('-c');
   return at < 0 ? `${home}/nginx.conf` : (args[at + 1] ?? '');
@@ -345,10 +338,6 @@ function configPath({ args, home }: NginxMemory): string {
 
 function portsOf({ servers }: NginxMemory): number[] {
   return [...new Set(servers.flatMap(({ ports }) => ports))];
-}
-
-function isMounted({ mounts }: NginxMemory, path: string): boolean {
-  return mounts.includes(path);
 }
 
 function filesOf(me: NginxMemory, io: Io, files = containerFiles(runOf(me, io))): SiteFiles {

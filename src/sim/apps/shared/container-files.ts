@@ -7,7 +7,18 @@ import { fileProblem } from '../../linux/container/confinement.ts';
 import { containerHost } from '../../linux/container/container-host.ts';
 import type { ContainerContext } from '../../linux/container/container-run.ts';
 import { workingDirectory } from '../../linux/container/tools/container-image.ts';
-import { absolute, allows, changeNode, type FileInfo, listNames, readText, stat, writeFile } from '../../sh/files.ts';
+import {
+  absolute,
+  allows,
+  changeNode,
+  type FileInfo,
+  listNames,
+  makeDirectory,
+  readText,
+  remove,
+  stat,
+  writeFile,
+} from '../../sh/files.ts';
 import { newShellMemory, newTask } from '../../sh/task.ts';
 import type { ServerRun } from './server.ts';
 
@@ -20,6 +31,12 @@ export interface ContainerFiles {
   write(path: string, text: string): string | undefined;
   /** @returns an error message if it cannot be changed */
   chmod(path: string, mode: number): string | undefined;
+  /** @returns an error message if it cannot be changed */
+  chown(path: string, uid: number): string | undefined;
+  /** @returns an error message if it exists or cannot be created */
+  makeDirectory(path: string, mode: number): string | undefined;
+  /** @returns an error message if it cannot be removed */
+  remove(path: string): string | undefined;
   stat(path: string): FileInfo | undefined;
   /** Names in a directory, sorted. */
   names(directory: string): string[];
@@ -36,6 +53,9 @@ export function containerFiles(
     isForbidden: (path) => isForbidden(own, path),
     write: (path, text) => writeFile(own, path, text),
     chmod: (path, mode) => changeNode(own, path, { mode }),
+    chown: (path, uid) => changeNode(own, path, { uid }),
+    makeDirectory: (path, mode) => makeDirectory(own, path, mode),
+    remove: (path) => remove(own, path),
     stat: (path) => stat(own, path),
     names: (directory) => listNames(own, directory),
     absolute: (path) => absolute(own, path),

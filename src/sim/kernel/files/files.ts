@@ -78,7 +78,8 @@ function mountTable(host: Host, mounts: NonNullable<Process['mounts']>): string 
   const access = mounts.find(({ path }) => path === '/')?.kernelFiles;
   const kernelMounts = access === 'writable' ? KERNEL_MOUNTS.replaceAll(' ro,', ' rw,') : KERNEL_MOUNTS;
   const masks = access === undefined ? MASKS.map((row) => `${row} 0 0\n`) : [];
-  const rows = mounts.map(({ path, source = '', files, readOnly }) => {
+  const rows = mounts.map(({ path, source = '', files, readOnly, isLink }) => {
+    if (isLink === true) return '';
     // The root directory of another process is not a mount of this one.
     if (/^\/proc\/\d+\/root/.test(path)) return '';
     if (sharedMemoryAt(source) !== undefined)

@@ -27,7 +27,7 @@ import { PROGRAM_DIRECTORIES } from './scripts.ts';
 import { terminalOf } from './terminal.ts';
 import { cgroupChangeProblem } from './tools/container-cgroups.ts';
 import { containerOf, imageOf } from './tools/container-image.ts';
-import { imageFile, imageNames, isImageDirectory } from './tools/image-files.ts';
+import { imageDirectoryAccess, imageFile, imageNames, isImageDirectory } from './tools/image-files.ts';
 import { isNodeFile } from './tools/node-files.ts';
 import { sysctlFileProblem } from './tools/sysctl-values.ts';
 
@@ -70,6 +70,7 @@ function portOn(io: Io): Omit<Host, Exclude<keyof Io, 'readFile' | 'watchFiles' 
     baseFile: imageFile,
     baseNames: imageNames,
     isBaseDirectory: isImageDirectory,
+    baseDirectoryAccess: imageDirectoryAccess,
     callProblem: (run: ContainerContext, call) => callProblem(run, call),
     fileProblem: (run: ContainerContext, path, access, operation) =>
       (access === 'w' ? (cgroupChangeProblem(run, path) ?? sysctlFileProblem(run, path)) : undefined) ??

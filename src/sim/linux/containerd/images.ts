@@ -19,6 +19,8 @@ export interface ImageConfig {
   readonly binaries: Readonly<Record<string, string>>;
   /** Path → content. Only files that users, scripts or programs read. */
   readonly files: Readonly<Record<string, ImageFile>>;
+  /** Directories that are empty, or have another mode or owner than usual. */
+  readonly directories?: Readonly<Record<string, { readonly mode: number; readonly uid: number }>>;
   /** VOLUME directories: they stay writable when the root file system is read-only. */
   readonly volumes: readonly string[];
   /** Memory that its main program uses when idle. */

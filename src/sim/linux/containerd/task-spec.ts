@@ -7,6 +7,7 @@ import {
 } from '../../k8s/api/protocols/cri.ts';
 import type { CpuShare } from '../../kernel/cpu.ts';
 import { sharedMemoryOf } from '../../kernel/files/disks.ts';
+import { sourceOf } from '../../kernel/files/resolve-path.ts';
 import type { Mount } from '../../kernel/io.ts';
 import { confinementOf, mayStart } from '../container/confinement.ts';
 import { HOST_PIDS } from '../container/container-processes.ts';
@@ -75,6 +76,7 @@ export function taskSpec(
     if (files === undefined) mounts.push({ path: containerPath, source: hostPath, ...(readOnly ? { readOnly } : {}) });
     else mounts.push({ path: containerPath, files, readOnly: true });
   }
+  if (image.files['/etc/os-release'] !== undefined) mounts.push(...runDirectoryLink(mounts));
   return Object.freeze({
     container: container.id,
     tag: image.name.slice(image.name.lastIndexOf('/')).split(':')[1] ?? '',
@@ -93,6 +95,16 @@ export function taskSpec(
     ...taskLimits(config, sandbox.id),
     ...pidNamespaceOf(disk, container),
   });
+}
+
+/** In a distribution /var/run is a link to /run, so both show the same files, and a volume at one of them is at the other too. */
+function runDirectoryLink(mounts: readonly Mount[]): Mount[] {
+  const at = (wanted: string) => mounts.find(({ path }) => path === wanted);
+  const [run, varRun] = [at('/run'), at('/var/run')];
+  if (at('/var') !== undefined || (run !== undefined && varRun !== undefined)) return [];
+  // The files lie below /var/run on disk, where sessions of earlier releases have the socket of PostgreSQL.
+  const shown = run ?? varRun ?? { source: sourceOf(mounts, '/var/run'), ...(at('/')?.readOnly && { readOnly: true }) };
+  return [{ ...shown, path: run === undefined ? '/run' : '/var/run', isLink: true }];
 }
 
 /** @source containerd internal/cri/server/container_create.go: the namespaces of its NamespaceOption */

@@ -95,7 +95,11 @@ export const demos = (): Images => ({
     },
   }),
   'gcr.io/heptio-images/ks-guestbook-demo': front(80, 'Guestbook'),
-  'gcr.io/kuar-demo/kuard-amd64': front(8080, 'KUAR Demo', { cmd: ['/kuard'], standIn: { pages: KUARD_PAGES } }),
+  'gcr.io/kuar-demo/kuard-amd64': front(8080, 'KUAR Demo', {
+    cmd: ['/kuard'],
+    user: 'nobody:nobody',
+    standIn: { pages: KUARD_PAGES },
+  }),
   'ghcr.io/azure-samples/aks-store-demo/store-admin': front(8081, 'Contoso Pet Store Admin Portal'),
   'ghcr.io/azure-samples/aks-store-demo/store-front': front(8080, 'Contoso Pet Store', {
     standIn: { pages: { '/health': '{"status":"ok"}' } },

@@ -22,12 +22,12 @@ const DISTRIBUTION = ['/mnt', '/opt', '/run', '/sbin', '/srv'];
 /** Directories of each image (a cache). */
 const above = new WeakMap<object, ReadonlySet<string>>();
 
-function directoriesOf({ files }: ImageConfig): ReadonlySet<string> {
+function directoriesOf({ files, directories: listed = {} }: ImageConfig): ReadonlySet<string> {
   let directories = above.get(files);
   if (directories === undefined) {
     const found = new Set(DIRECTORIES);
     if (files['/etc/os-release'] === undefined) for (const path of DISTRIBUTION) found.delete(path);
-    for (const path of Object.keys(files))
+    for (const path of [...Object.keys(files), ...Object.keys(listed).map((directory) => `${directory}/`)])
       for (let end = path.lastIndexOf('/'); end > 0; end = path.lastIndexOf('/', end - 1))
         found.add(path.slice(0, end));
     directories = found;
@@ -59,6 +59,12 @@ export function isImageDirectory(run: ContainerContext, path: string): boolean {
   const place = placeOf(run, path);
   if ((place.root === '' && isKernelDirectory(run, path)) || isNodeDirectory(run.io, path)) return true;
   return place.image !== undefined && directoriesOf(place.image).has(place.path) && !isCovered(run, place);
+}
+
+export function imageDirectoryAccess(run: ContainerContext, path: string) {
+  const place = placeOf(run, path);
+  const access = place.image?.directories?.[place.path];
+  return access === undefined || isCovered(run, place) ? undefined : access;
 }
 
 /** A volume hides the image's files below its mount point. */
