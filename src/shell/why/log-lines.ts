@@ -22,6 +22,7 @@ export function lastLine(
 
 /** The error in a log line: `E0101 09:00:05 file.go:187] "Could not …" err="…"` → the text of err, else the message. */
 export function errorIn(line: string): string {
-  const error = /(?:err=|"error":|level=error msg=)"((?:[^"\\]|\\.)*)"/.exec(line)?.[1];
+  const indented = /err=<\n\t(.*)\n >/s.exec(line)?.[1]?.replace(/\n\s*/g, ' ');
+  const error = indented ?? /(?:err=|"error":|level=error msg=)"((?:[^"\\]|\\.)*)"/.exec(line)?.[1];
   return (error ?? line.replace(/^[A-Z]\d{4} [\d:.]+ +\d* *\S+\] /, '')).replaceAll('\\"', '"').slice(0, 200);
 }

@@ -23,7 +23,7 @@ const onNode = (path: string) =>
   `nodeName: node-1, volumes: [{name: v, hostPath: {path: ${path}, type: DirectoryOrCreate}}]`;
 const SCRIPT = map('test.sh: "#!/bin/sh\\necho hi"');
 const SECOND_SCHEDULER = `kubectl create clusterrolebinding second --clusterrole=cluster-admin --serviceaccount=lease:default
-${map('c.yaml: "{apiVersion: kubescheduler.config.k8s.io/v1, kind: KubeSchedulerConfiguration, profiles: [{schedulerName: second}], leaderElection: {leaderElect: true}}"')}
+${map('c.yaml: "--- {apiVersion: kubescheduler.config.k8s.io/v1, kind: KubeSchedulerConfiguration, profiles: [{schedulerName: second}], leaderElection: {leaderElect: true}}"')}
 ${pod(`image: "registry.k8s.io/kube-scheduler:v1.35.0", command: [kube-scheduler, --config=/etc/s/c.yaml], ${mount('/etc/s')}`, OF_MAP).replace('name: p}', 'name: second}')}`;
 
 // biome-ignore format: a table

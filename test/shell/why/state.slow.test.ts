@@ -125,7 +125,7 @@ test('an added member of etcd that founds a cluster of its own', { timeout: SLOW
 
 test('a second scheduler that waits for the Lease of the first', { timeout: SLOW }, async () => {
   const config =
-    '{apiVersion: kubescheduler.config.k8s.io/v1, kind: KubeSchedulerConfiguration, profiles: [{schedulerName: mine}]}';
+    '--- {apiVersion: kubescheduler.config.k8s.io/v1, kind: KubeSchedulerConfiguration, profiles: [{schedulerName: mine}]}';
   const container = `{name: c, image: "registry.k8s.io/kube-scheduler:v1.36.2", command: [kube-scheduler, --config=/c/c.yaml], volumeMounts: [{name: c, mountPath: /c}]}`;
   const script = `kubectl create clusterrolebinding mine --clusterrole=cluster-admin --serviceaccount=default:default
     kubectl create configmap c --from-literal=c.yaml='${config}'

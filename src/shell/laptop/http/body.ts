@@ -2,6 +2,7 @@
 
 import { cannotBeHandled } from '../../../sim/k8s/api/encoding/decode.ts';
 import { decodeProtobuf } from '../../../sim/k8s/api/encoding/protobuf.ts';
+import { repeatedFields } from '../../../sim/k8s/api/encoding/repeated-fields.ts';
 import { type HttpRequest, isProxyPath, YAML_COMPLAINTS } from '../../../sim/k8s/api/http.ts';
 import type { Kind } from '../../../sim/k8s/api/kind.ts';
 import { builtInKind } from '../../../sim/k8s/api/kinds.ts';
@@ -12,8 +13,8 @@ import { textOf } from '../../../sim/lib/bytes.ts';
 import { jsonSyntaxError } from '../../../sim/lib/go-json.ts';
 import { YamlError } from '../../../sim/lib/yaml/cursor.ts';
 import { readYaml } from '../../../sim/lib/yaml/nodes.ts';
+import { repeatedKeys } from '../../../sim/lib/yaml/repeated-keys.ts';
 import { toValue } from '../../../sim/lib/yaml/values.ts';
-import { repeatedFields, repeatedKeys } from './repeated-fields.ts';
 
 /** Maximum nesting: deeper than any Kubernetes object, but safe for the JavaScript stack. */
 const DEPTH_LIMIT = 1_000;

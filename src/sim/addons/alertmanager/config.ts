@@ -1,9 +1,19 @@
 /** The configuration of Alertmanager: which receivers get which alerts. @source config/config.go of prometheus/alertmanager */
 
+import { objects } from '../../lib/fields.ts';
 import { goQuote } from '../../lib/go-quote.ts';
 import type { JsonObject } from '../../lib/is-record.ts';
 import { goRegexProblem, matchesGoRegex } from '../../lib/regex/go-regex.ts';
-import { loadYaml } from '../../lib/yaml/load.ts';
+import { loadTypedYaml } from '../../lib/yaml/load.ts';
+import {
+  YAML_ANY,
+  YAML_BOOL,
+  YAML_STRING,
+  type YamlType,
+  yamlList,
+  yamlMap,
+  yamlStruct,
+} from '../../lib/yaml/typed.ts';
 import { promDurationMs } from '../prometheus/promql/tokens.ts';
 import type { Labels } from '../prometheus/promql/values.ts';
 
@@ -44,14 +54,33 @@ const IMAGE_CONFIG = `route: {receiver: web.hook, group_by: [alertname], group_w
 receivers: [{name: web.hook, webhook_configs: [{url: 'http://127.0.0.1:5001/'}]}]
 `;
 
+const ROUTE: YamlType = yamlStruct('config.plain', {
+  'receiver group_wait group_interval repeat_interval': YAML_STRING,
+  'group_by matchers mute_time_intervals active_time_intervals': yamlList(YAML_STRING),
+  'match match_re': yamlMap(YAML_STRING),
+  continue: YAML_BOOL,
+  routes: {
+    kind: 'list',
+    name: '[]*config.Route',
+    get item() {
+      return ROUTE;
+    },
+  },
+});
+const CONFIG_FILE = yamlStruct('config.plain', {
+  route: ROUTE,
+  receivers: yamlList(yamlStruct('config.plain', { name: YAML_STRING, '*': YAML_ANY }), '[]config.Receiver'),
+  'global inhibit_rules templates mute_time_intervals time_intervals tracing': YAML_ANY,
+});
+
 export function readAlertConfig(text = IMAGE_CONFIG): AlertConfig | string {
-  const yaml = loadYaml(text);
+  const yaml = loadTypedYaml(text, CONFIG_FILE, 'v2');
   if (!yaml.ok) return `yaml: ${yaml.error}`;
   const top = (yaml.value ?? {}) as JsonObject;
   if (top['route'] === undefined) return 'no route provided in config';
-  const receivers = list(top['receivers']).map((one): Receiver => {
+  const receivers = objects(top['receivers']).map((one): Receiver => {
     const { name, webhook_configs, ...others } = one;
-    const webhooks = list(webhook_configs).map(({ url }) => String(url));
+    const webhooks = objects(webhook_configs).map(({ url }) => String(url));
     return { name: String(name), webhooks, others: Object.keys(others) };
   });
   const route = routeFrom(top['route'] as JsonObject, undefined);
@@ -60,10 +89,6 @@ export function readAlertConfig(text = IMAGE_CONFIG): AlertConfig | string {
   if (route.receiver === '') return 'root route must specify a default receiver';
   const unknown = receiversOf(route).find((name) => receivers.every((receiver) => receiver.name !== name));
   return unknown === undefined ? { route, receivers } : `undefined receiver ${goQuote(unknown)} used in route`;
-}
-
-function list(value: unknown): readonly JsonObject[] {
-  return Array.isArray(value) ? value : [];
 }
 
 function receiversOf({ receiver, routes }: Route): readonly string[] {
@@ -94,7 +119,7 @@ function routeFrom(fields: JsonObject, parent: Route | undefined): Route {
     goesOn: fields['continue'] === true,
     routes: [],
   };
-  return { ...own, routes: list(fields['routes']).map((one) => routeFrom(one, own)) };
+  return { ...own, routes: objects(fields['routes']).map((one) => routeFrom(one, own)) };
 }
 
 /** `severity="critical"`, `team=~a|b` */

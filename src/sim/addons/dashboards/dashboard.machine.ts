@@ -160,11 +160,11 @@ function create(me: Dashboard, io: Io, call: CallId, { body = '' }: AppRequest, 
     readonly namespace?: string;
   };
   const documents = loadYamlDocuments(content);
-  if (!documents.ok) {
-    io.reply(call, jsonLine(400, { error: documents.message }));
+  if (typeof documents === 'string') {
+    io.reply(call, jsonLine(400, { error: documents }));
     return;
   }
-  const objects = documents.value as readonly KubeObject[];
+  const objects = documents as readonly KubeObject[];
   const [object] = objects;
   const { apiVersion = '', kind: type = '' } = object ?? {};
   const kind = kindOf(apiVersion, type);

@@ -3,7 +3,8 @@
 import { call, type Steps, StepsFailed } from '../../k8s/client/steps.ts';
 import { unmarshal, unmarshalValue } from '../../lib/go-unmarshal.ts';
 import type { AppResponse } from '../../lib/network/http.ts';
-import { loadYaml } from '../../lib/yaml/load.ts';
+import { loadTypedYaml } from '../../lib/yaml/load.ts';
+import { YAML_ANY, yamlStruct } from '../../lib/yaml/typed.ts';
 import type { Pair, Points } from '../metrics-server/points.ts';
 import { QUERY_ANSWER, SERIES } from '../shared/query-answer.ts';
 
@@ -20,11 +21,15 @@ export interface Rules {
   readonly memory: ResourceRule;
 }
 
+const CONFIG_FILE = yamlStruct('config.MetricsDiscoveryConfig', {
+  'rules externalRules': YAML_ANY,
+  resourceRules: yamlStruct('config.ResourceRules', { 'cpu memory window': YAML_ANY }),
+});
 const WINDOW_MS = 300_000;
 
-/** @returns the error if it is not YAML; undefined if it has no rules for CPU and memory */
+/** @returns the error if it cannot be decoded; undefined if it has no rules for CPU and memory */
 export function readRules(text: string): Rules | string | undefined {
-  const yaml = loadYaml(text);
+  const yaml = loadTypedYaml(text, CONFIG_FILE, 'v2');
   if (!yaml.ok) return `unable to parse metrics discovery config: yaml: ${yaml.error}`;
   const { resourceRules } = (yaml.value ?? {}) as { readonly resourceRules?: Partial<Rules> };
   return resourceRules?.cpu === undefined || resourceRules.memory === undefined ? undefined : (resourceRules as Rules);

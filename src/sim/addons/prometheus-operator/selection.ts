@@ -3,6 +3,7 @@
 import { dump } from 'js-yaml';
 import { matchesSelector, selectorOf } from '../../k8s/api/selector.ts';
 import type { KubeObject, LabelSelector } from '../../k8s/api/types.ts';
+import { objects } from '../../lib/fields.ts';
 import { goRegexProblem } from '../../lib/regex/go-regex.ts';
 import { readRules } from '../prometheus/rules.ts';
 import { RELABEL_ACTIONS } from '../prometheus/scrape/relabel.ts';
@@ -112,7 +113,9 @@ export function ruleFiles(rules: readonly PrometheusRule[]): Selection<readonly 
 }
 
 function ruleText({ spec }: PrometheusRule): string {
-  return dump({ groups: spec?.groups ?? [] }, { lineWidth: -1, noRefs: true, seqNoIndent: true });
+  // Only Thanos knows this field.
+  const groups = objects(spec, 'groups').map(({ partial_response_strategy: _strategy, ...group }) => group);
+  return dump({ groups }, { lineWidth: -1, noRefs: true, seqNoIndent: true });
 }
 
 /** The errors that Prometheus would find in the rules, without the name of a file. */

@@ -2,8 +2,9 @@
 
 import { errorMessage } from '../../lib/engine/error-message.ts';
 import { goQuote } from '../../lib/go-quote.ts';
-import { loadYaml } from '../../lib/yaml/load.ts';
+import { loadTypedYaml } from '../../lib/yaml/load.ts';
 import { expandTemplate, templateProblem } from './alert-templates.ts';
+import { RULE_FILE } from './file-types.ts';
 import { type Evaluation, evaluate, pointsOf, type Value } from './promql/evaluate.ts';
 import { parseQuery } from './promql/parse.ts';
 import { promDurationMs, QueryError } from './promql/tokens.ts';
@@ -63,16 +64,11 @@ interface RuleText {
 
 /** The groups of a rule file, or the errors that `promtool check rules` prints too. */
 export function readRules(text: string, file: string, defaultMs: number): readonly RuleGroup[] | readonly string[] {
-  const yaml = loadYaml(text);
+  const yaml = loadTypedYaml(text, RULE_FILE, 'v3');
   if (!yaml.ok) return [`${file}: yaml: ${yaml.error}`];
   const parsed = yaml.value as RuleFile | null;
   const errors: string[] = [];
   const lines = text.split('\n');
-  const unknown = Object.keys(parsed ?? {}).find((name) => name !== 'groups');
-  if (unknown !== undefined) {
-    const line = lines.findIndex((one) => one.startsWith(unknown)) + 1;
-    return [`${file}: yaml: unmarshal errors:\n  line ${line}: field ${unknown} not found in type rulefmt.RuleGroups`];
-  }
   const groups = (parsed?.groups ?? []).map(({ name = '', interval, rules = [] }): RuleGroup => {
     const read = rules.map((rule, i) => {
       const problem = problemOf(rule);

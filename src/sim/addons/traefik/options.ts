@@ -1,5 +1,6 @@
 /** Traefik's static configuration: from /etc/traefik/traefik.yml if there is one, else from flags. Names are case-insensitive. */
-import { loadYaml } from '../../lib/yaml/load.ts';
+import { loadTypedYaml } from '../../lib/yaml/load.ts';
+import { YAML_ANY, yamlMap } from '../../lib/yaml/typed.ts';
 import { readBuckets } from '../shared/request-metrics.ts';
 
 export interface EntryPoint {
@@ -64,7 +65,7 @@ const SECTIONS =
   );
 
 export function readOptions(args: readonly string[], file: string | undefined): OptionsResult {
-  const yaml = file === undefined ? undefined : loadYaml(file);
+  const yaml = file === undefined ? undefined : loadTypedYaml(file, yamlMap(YAML_ANY), 'v3');
   if (yaml?.ok === false) return { ok: false, error: `command traefik error: yaml: ${yaml.error}` };
   const settings = yaml === undefined ? fromFlags(args.filter((arg) => arg !== 'traefik')) : fromFile(yaml.value);
   const unknown = [...settings.keys()].find((name) => !SECTIONS.includes(name.split('.')[0] ?? ''));

@@ -6,7 +6,8 @@ import { isRecord } from '../../lib/is-record.ts';
 import type { AppResponse } from '../../lib/network/http.ts';
 import { formatDate } from '../../lib/time/strftime.ts';
 import { SECOND } from '../../lib/units.ts';
-import { loadYaml } from '../../lib/yaml/load.ts';
+import { loadTypedYaml } from '../../lib/yaml/load.ts';
+import { YAML_ANY } from '../../lib/yaml/typed.ts';
 import { takeMemory } from '../../linux/container/container-process.ts';
 import type { RedisReply } from '../redis/commands.ts';
 import { containerFiles } from '../shared/container-files.ts';
@@ -128,7 +129,7 @@ function readSettings(run: ServerRun): Record<string, string> | string {
 function fileSettings(run: ServerRun, directory: string, name: string): Readonly<Record<string, string>> {
   const content = containerFiles(run).read(`${directory === '' ? '' : `${directory}/`}${name}`);
   if (content === undefined) return {};
-  const loaded = loadYaml(content);
+  const loaded = loadTypedYaml(content, YAML_ANY, 'v3');
   if (!loaded.ok || !isRecord(loaded.value)) return {};
   return Object.fromEntries(Object.entries(loaded.value).map(([key, value]) => [key, String(value)]));
 }

@@ -1,5 +1,6 @@
 /** Splits what kubectl has printed, in one command or several, into YAML or JSON documents. */
-import { loadYamlDocuments } from '../../lib/yaml/load.ts';
+import { loadAll } from 'js-yaml';
+import { errorMessage } from '../../lib/engine/error-message.ts';
 import { pasteMistakeIn } from '../../lib/yaml/paste-mistakes.ts';
 
 /** CustomResourceDefinitions nest deeply. */
@@ -23,11 +24,7 @@ export class DumpSyntaxError extends Error {}
 export function documentsIn(output: string): readonly unknown[] {
   // The lines stay, so that errors have the right line number.
   const content = output.replace(LOGS, (logs) => logs.replace(/.+/g, '')).replace(MESSAGES, '');
-  if (!/^\s*[{[]\s*["{]/.test(content)) {
-    const loaded = loadYamlDocuments(separated(content), { maxDepth: MAX_DEPTH, maxAliases: MAX_ALIASES });
-    if (!loaded.ok) throw new DumpSyntaxError(pasteProblem(content) ?? loaded.summary);
-    return loaded.value;
-  }
+  if (!/^\s*[{[]\s*["{]/.test(content)) return yamlDocumentsIn(content);
   const parts = content.split(JSON_STARTS);
   return parts.map((part, index): unknown => {
     try {
@@ -40,6 +37,14 @@ export function documentsIn(output: string): readonly unknown[] {
       );
     }
   });
+}
+
+function yamlDocumentsIn(content: string): unknown[] {
+  try {
+    return loadAll(separated(content), { maxDepth: MAX_DEPTH, maxAliases: MAX_ALIASES });
+  } catch (error) {
+    throw new DumpSyntaxError(pasteProblem(content) ?? errorMessage(error).split('\n', 1)[0]);
+  }
 }
 
 function pasteProblem(content: string): string | undefined {

@@ -2,9 +2,9 @@
 
 import type { KubeObject, Pod } from '../../k8s/api/types.ts';
 import { defaultConfiguration, resolveConfiguration } from '../../k8s/scheduler/configuration.ts';
+import { parseConfiguration } from '../../k8s/scheduler/configuration-file.ts';
 import type { DecisionRecord } from '../../k8s/scheduler/decision-record.ts';
 import { type Explanation, explain, snapshotOf } from '../../k8s/scheduler/explain.ts';
-import { parseConfiguration } from '../../k8s/scheduler/startup.ts';
 import type { KernelState } from '../../kernel/state.ts';
 import { processesRunning } from './processes.ts';
 

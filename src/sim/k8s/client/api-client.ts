@@ -7,7 +7,7 @@ import { decodeBase64 } from '../../lib/base64.ts';
 import { isRecord, type JsonObject } from '../../lib/is-record.ts';
 import { memoByText } from '../../lib/memo.ts';
 import { SECOND } from '../../lib/units.ts';
-import { loadYaml } from '../../lib/yaml/load.ts';
+import { readYamlDocument } from '../api/encoding/document.ts';
 import { aggregateText } from '../api/field-error.ts';
 import type { HttpRequest, HttpResponse } from '../api/http.ts';
 import { isFailure } from '../api/status.ts';
@@ -154,9 +154,9 @@ const configs = memoByText(256, (key): ConfigResult => {
 });
 
 function readKubeconfig(text: string, path: string, userAgent: string): ConfigResult {
-  const loaded = loadYaml(text);
-  if (!loaded.ok) return { ok: false, error: `error loading config file "${path}": yaml: ${loaded.message}` };
-  const root = record(loaded.value);
+  const loaded = readYamlDocument(text);
+  if (typeof loaded === 'string') return { ok: false, error: `error loading config file "${path}": ${loaded}` };
+  const root = loaded.fields;
   const wanted = root?.['current-context'];
   const context = record(named(root?.['contexts'], wanted)?.['context']);
   const cluster = record(named(root?.['clusters'], context?.['cluster'])?.['cluster']);

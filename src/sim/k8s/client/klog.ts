@@ -1,6 +1,7 @@
 /** Log lines in the format of Kubernetes components: severity, date, time, thread, source, message. Models k8s.io/klog/v2. */
 
 import type { Io } from '../../kernel/io.ts';
+import { goQuote } from '../../lib/go-quote.ts';
 import { civilTime } from '../../lib/time/time.ts';
 
 export type Severity = 'I' | 'W' | 'E' | 'F';
@@ -8,6 +9,11 @@ export type Severity = 'I' | 'W' | 'E' | 'F';
 /** Writes a line to the process's log: `I0101 09:00:00.000000       1 server.go:199] "Version info"`. */
 export function klog(io: Io, severity: Severity, source: string, message: string): void {
   io.log(klogLine(io, severity, source, message, 1));
+}
+
+/** The value of a key in a structured line. One with several lines is indented between `<` and `>`. */
+export function klogValue(text: string): string {
+  return text.includes('\n') ? `<\n\t${text.replace(/\n$/, '').replaceAll('\n', '\n\t')}\n >` : goQuote(text);
 }
 
 /** @param pid  default: that of a program started in a terminal */

@@ -13,6 +13,7 @@ import { isInternetName } from '../../lib/network/internet-name.ts';
 import { baseName } from '../../lib/paths.ts';
 import { matchesGlob } from '../../lib/regex/glob.ts';
 import { YamlError } from '../../lib/yaml/cursor.ts';
+import { splitYamlDocuments } from '../../lib/yaml/documents.ts';
 import { MAX_DEPTH, MAX_YAML_BYTES, YAML_TOO_DEEP, YAML_TOO_LARGE } from '../../lib/yaml/nodes.ts';
 import { parseYaml } from '../../lib/yaml/values.ts';
 import { decodeObject } from '../api/encoding/decode.ts';
@@ -171,22 +172,10 @@ function isDeeperThan(depth: number, value: unknown): boolean {
   return depth < 0 || Object.values(value).some((item) => isDeeperThan(depth - 1, item));
 }
 
-/** Splits at `---` lines. Line numbers in errors are counted per document. */
 function* yamlDocuments(content: string, source: string): Generator<string> {
-  let lines: string[] = [];
-  for (const line of content.split(/\r?\n/)) {
-    if (!line.startsWith('---')) {
-      lines.push(line);
-      continue;
-    }
-    const rest = line.slice(3).trim();
-    if (rest !== '' && !rest.startsWith('#'))
-      throw new KubectlError(`error parsing ${source}: invalid Yaml document separator: ${rest}`);
-    if (lines.some((each) => each !== '')) yield `${lines.join('\n')}\n`;
-    lines = [];
-  }
-  if (lines.at(-1) === '') lines.pop();
-  if (lines.some((each) => each !== '')) yield `${lines.join('\n')}\n`;
+  const { documents, error } = splitYamlDocuments(content);
+  yield* documents;
+  if (error !== undefined) throw new KubectlError(`error parsing ${source}: ${error}`);
 }
 
 /** @returns what client-side validation finds in one document, or '' */

@@ -11,11 +11,12 @@ import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import type { Context } from '../../kernel/run-machine.ts';
 import { type ActionArgs, givenByKernel, setup } from '../../kernel/statechart.ts';
+import { strictDecodingError } from '../api/encoding/decode.ts';
 import type { HttpRequest } from '../api/http.ts';
 import { podCgroups } from '../api/protocols/pod-cgroups.ts';
 import { handleApiClientEvent } from '../client/api-client.ts';
 import { eventRecorderEvent } from '../client/event-recorder.ts';
-import { klog } from '../client/klog.ts';
+import { klog, klogValue } from '../client/klog.ts';
 import { reportUnsimulated } from '../client/settings/unsimulated.ts';
 import { accessOf, bootstrapEvent, ensureServingCertificate, requestCertificate } from './config/bootstrap.ts';
 import { renewCertificates } from './config/certificate-renewal.ts';
@@ -211,8 +212,13 @@ function configure(me: KubeletMemory, io: Io): void {
   me.config = config;
   me.startedAtMs = io.wallMs();
   for (const line of result.deprecations) io.log(line);
-  for (const error of result.unknownFields)
-    klog(io, 'I', 'codec.go:103', `"Using lenient decoding as strict decoding failed" err=${JSON.stringify(error)}`);
+  if (result.complaints.length > 0)
+    klog(
+      io,
+      'I',
+      'codec.go:103',
+      `"Using lenient decoding as strict decoding failed" err=${klogValue(strictDecodingError(result.complaints))}`,
+    );
   reportUnsimulated(io, 'kubelet', result.unsimulated);
   const problem = tlsProblem(io, config);
   if (problem !== undefined) {
@@ -253,7 +259,7 @@ function noRuntime(endpoint: string, error: string): string {
 const SWAP_IS_ON = 'running with swap on is not supported, please disable swap or set --fail-swap-on flag to false';
 
 function fail(io: Io, error: string): void {
-  klog(io, 'E', 'run.go:72', `"command failed" err=${JSON.stringify(error)}`);
+  klog(io, 'E', 'run.go:72', `"command failed" err=${klogValue(error)}`);
   io.exit(1);
 }
 

@@ -6,11 +6,12 @@
 
 import { parseCidr, parseIp, splitHostPort } from '../../lib/address.ts';
 import { flagBool, flagInt, flagList, flagMs, flagText, type ParsedFlags } from '../../lib/flags/flag-table.ts';
-import { checkFields, unsimulatedFlags } from '../../lib/flags/settings.ts';
+import { unsimulatedFlags } from '../../lib/flags/settings.ts';
 import { isRecord } from '../../lib/is-record.ts';
+import { memoByText } from '../../lib/memo.ts';
 import { durationMs, formatGoDuration } from '../../lib/time/time.ts';
 import { MILLISECOND } from '../../lib/units.ts';
-import { loadYaml } from '../../lib/yaml/load.ts';
+import { decodeDocument, type Scheme } from '../api/encoding/document.ts';
 import { aggregateText, type FieldError, fieldErrorText, invalid, notSupported } from '../api/field-error.ts';
 import { checkGates, gatesOfFile } from '../client/settings/feature-gates.ts';
 import { PROXY_FIELDS, PROXY_FLAGS } from './flags.ts';
@@ -49,8 +50,8 @@ export type ConfigurationResult =
       readonly ok: true;
       readonly configuration: ProxyConfiguration;
       readonly unsimulated: readonly string[];
-      /** It starts in spite of them. */
-      readonly unknownFields: readonly string[];
+      /** Errors of strict decoding, in spite of which it starts. */
+      readonly complaints: readonly string[];
     }
   | { readonly ok: false; readonly error: string };
 
@@ -103,30 +104,24 @@ function fromFlags(flags: ParsedFlags): ConfigurationResult {
     conntrackTCPBeLiberal: flagBool(flags, 'conntrack-tcp-be-liberal'),
     conntrackTCPEstablishedSeconds: flagMs(flags, 'conntrack-tcp-timeout-established') / 1_000,
   };
-  return { ok: true, configuration, unsimulated: unsimulatedFlags(PROXY_FLAGS, flags), unknownFields: [] };
+  return { ok: true, configuration, unsimulated: unsimulatedFlags(PROXY_FLAGS, flags), complaints: [] };
 }
 
 type Fields = Readonly<Record<string, unknown>>;
 
+const SCHEME: Scheme = {
+  source: 'pkg/proxy/apis/config/scheme/scheme.go:30',
+  has: (apiVersion, kind) => apiVersion === 'kubeproxy.config.k8s.io/v1alpha1' && kind === 'KubeProxyConfiguration',
+};
+
+/** Cached, because all nodes of a cluster have the same file. */
+const decoded = memoByText(20, (text) => ({ file: decodeDocument(text, SCHEME, PROXY_FIELDS) }));
+
 function fromFile(path: string, text: string | undefined): ConfigurationResult {
   if (text === undefined) return { ok: false, error: `open ${path}: no such file or directory` };
-  const loaded = loadYaml(text);
-  if (!loaded.ok) return { ok: false, error: `failed to decode: yaml: ${loaded.error}` };
-  const root = fields(loaded.value);
-  const kind = textOf(root['kind']);
-  const version = textOf(root['apiVersion']);
-  if (kind === '')
-    return {
-      ok: false,
-      error: `failed to decode: Object 'Kind' is missing in '${JSON.stringify(loaded.value ?? null)}'`,
-    };
-  if (version !== 'kubeproxy.config.k8s.io/v1alpha1' || kind !== 'KubeProxyConfiguration')
-    return {
-      ok: false,
-      error: `failed to decode: no kind "${kind}" is registered for version "${version}" in scheme "pkg/proxy/apis/config/scheme/scheme.go:30"`,
-    };
-  const { unknown, mistyped, unsimulated } = checkFields(PROXY_FIELDS, root);
-  if (mistyped[0] !== undefined) return { ok: false, error: `failed to decode: ${mistyped[0]}` };
+  const { file } = decoded(text);
+  if (typeof file === 'string') return { ok: false, error: `failed to decode: ${file}` };
+  const { fields: root, complaints, unsimulated } = file;
   const gates = checkGates(gatesOfFile(fields(root['featureGates'])));
   if (typeof gates === 'string') return { ok: false, error: gates };
   const connection = fields(root['clientConnection']);
@@ -138,7 +133,7 @@ function fromFile(path: string, text: string | undefined): ConfigurationResult {
   return {
     ok: true,
     unsimulated: [...unsimulated, ...gates],
-    unknownFields: unknown,
+    complaints,
     configuration: {
       master: '',
       kubeconfig: textOf(connection['kubeconfig']),

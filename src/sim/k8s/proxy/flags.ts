@@ -61,4 +61,12 @@ export const PROXY_FIELDS: Support = {
   },
   notSimulated: `bindAddress=0.0.0.0 bindAddressHardFail:bool conntrack.tcpCloseWaitTimeout:duration=1h conntrack.udpTimeout:duration
     conntrack.udpStreamTimeout:duration`,
+  goTypes: {
+    featureGates: 'map[string]bool',
+    mode: 'v1alpha1.ProxyMode',
+    clientConnection: 'v1alpha1.ClientConnectionConfiguration',
+    conntrack: 'v1alpha1.KubeProxyConntrackConfiguration',
+    iptables: 'v1alpha1.KubeProxyIPTablesConfiguration',
+    nftables: 'v1alpha1.KubeProxyNFTablesConfiguration',
+  },
 };

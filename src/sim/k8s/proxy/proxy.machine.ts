@@ -9,8 +9,8 @@ import type { Program } from '../../kernel/kernel.ts';
 import type { Context } from '../../kernel/run-machine.ts';
 import { type ActionArgs, givenByKernel, setup } from '../../kernel/statechart.ts';
 import { flagBool, parseFlags } from '../../lib/flags/flag-table.ts';
-import { strictError } from '../../lib/flags/settings.ts';
 import { MILLISECOND, SECOND, type Us } from '../../lib/units.ts';
+import { strictDecodingError } from '../api/encoding/decode.ts';
 import {
   type ApiClient,
   createApiClient,
@@ -19,7 +19,7 @@ import {
   loadKubeconfig,
 } from '../client/api-client.ts';
 import type { Change } from '../client/informer.ts';
-import { klog } from '../client/klog.ts';
+import { klog, klogValue } from '../client/klog.ts';
 import { hostLinks } from '../client/netlink.ts';
 import { reportUnsimulated } from '../client/settings/unsimulated.ts';
 import { readConfiguration } from './configuration.ts';
@@ -265,12 +265,12 @@ function readFlags({ context: { me, io } }: Args): void {
     return;
   }
   const { configuration } = read;
-  if (read.unknownFields.length > 0)
+  if (read.complaints.length > 0)
     klog(
       io,
       'I',
       'options.go:452',
-      `"Using lenient decoding as strict decoding failed" err=${JSON.stringify(strictError(read.unknownFields))}`,
+      `"Using lenient decoding as strict decoding failed" err=${klogValue(strictDecodingError(read.complaints))}`,
     );
   reportUnsimulated(io, 'kube-proxy', read.unsimulated);
   me.configuration = configuration;

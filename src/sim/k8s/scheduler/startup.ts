@@ -3,37 +3,26 @@
  * @source cmd/kube-scheduler/app/{server,options}
  */
 
-import { boolYaml11Tag, CORE_SCHEMA } from 'js-yaml';
 import type { Io } from '../../kernel/io.ts';
-import { objects, record, text as textAt } from '../../lib/fields.ts';
 import { flagBool, flagInt, flagMs, flagText, type ParsedFlags, parseFlags } from '../../lib/flags/flag-table.ts';
-import { checkFields, strictError, unsimulatedFlags } from '../../lib/flags/settings.ts';
-import { isRecord, type JsonObject } from '../../lib/is-record.ts';
+import { unsimulatedFlags } from '../../lib/flags/settings.ts';
 import { durationMs } from '../../lib/time/time.ts';
 import { MILLISECOND, SECOND } from '../../lib/units.ts';
-import { loadYamlDocuments } from '../../lib/yaml/load.ts';
-import { readSettings } from '../../lib/yaml/settings.ts';
 import { fieldErrorText, invalid } from '../api/field-error.ts';
 import { uuidOf } from '../api/hash.ts';
 import { createApiClient, inClusterConfig, loadKubeconfig } from '../client/api-client.ts';
-import { klog } from '../client/klog.ts';
+import { klog, klogValue } from '../client/klog.ts';
 import { createElection } from '../client/leader-election.ts';
 import { createSeriesRecorder } from '../client/series-recorder.ts';
 import { delegationProblem } from '../client/settings/common-checks.ts';
 import { checkGates } from '../client/settings/feature-gates.ts';
 import { reportUnsimulated } from '../client/settings/unsimulated.ts';
 import { DEFAULT_GATES, type KubeSchedulerConfiguration, profileError, resolveConfiguration } from './configuration.ts';
-import { PLUGIN_ARGUMENTS, SCHEDULER_FIELDS, SCHEDULER_FLAGS, schedulerFlags } from './flags.ts';
+import { parseConfiguration, type SchedulerFile } from './configuration-file.ts';
+import { SCHEDULER_FLAGS, schedulerFlags } from './flags.ts';
 import type { FeatureGates } from './framework.ts';
 import type { Scheduler } from './memory.ts';
 import { newSchedulingQueue } from './queue/scheduling-queue.ts';
-
-const SCHEME = 'in scheme "pkg/scheduler/apis/config/scheme/scheme.go:30"';
-const API_VERSION = 'kubescheduler.config.k8s.io/v1';
-
-type Read<T> =
-  | { readonly ok: true; readonly value: T; readonly unsimulated: readonly string[] }
-  | { readonly ok: false; readonly error: string };
 
 /** Initializes the state; on an error, logs it and ends the process. */
 export function startUp(me: Scheduler, io: Io): void {
@@ -45,7 +34,7 @@ export function startUp(me: Scheduler, io: Io): void {
   }
   const error = prepare(me, io, parsed.flags);
   if (error === undefined) return;
-  klog(io, 'E', 'run.go:72', `"command failed" err=${JSON.stringify(error)}`);
+  klog(io, 'E', 'run.go:72', `"command failed" err=${klogValue(error)}`);
   me.client = undefined;
   io.exit(1);
 }
@@ -147,47 +136,9 @@ function isGate(name: string): name is keyof FeatureGates {
   return Object.hasOwn(DEFAULT_GATES, name);
 }
 
-function readConfiguration(io: Io, path: string): Read<KubeSchedulerConfiguration> {
+function readConfiguration(io: Io, path: string): SchedulerFile {
   if (path === '') return { ok: true, value: {}, unsimulated: [] };
   const text = io.readFile(path);
   if (text === undefined) return { ok: false, error: `open ${path}: no such file or directory` };
   return parseConfiguration(text);
-}
-
-/** Parses a KubeSchedulerConfiguration file; rejects removed kinds and versions (Policy, v1beta3). */
-export function parseConfiguration(text: string): Read<KubeSchedulerConfiguration> {
-  const read = readSettings(text, CORE_SCHEMA.withTags(boolYaml11Tag));
-  if (!read.ok) {
-    // Syntax errors have the words of Go's parser.
-    const loaded = loadYamlDocuments(text);
-    return { ok: false, error: `yaml: ${loaded.ok ? `line ${read.line}: ${read.problem}` : loaded.error}` };
-  }
-  const parsed = read.value;
-  if (!isRecord(parsed)) {
-    return { ok: false, error: "couldn't get version/kind; json parse error: cannot unmarshal into Go value" };
-  }
-  const { apiVersion, kind } = parsed;
-  if (kind === undefined) return { ok: false, error: `Object 'Kind' is missing in '${text}'` };
-  if (apiVersion === undefined) return { ok: false, error: `Object 'apiVersion' is missing in '${text}'` };
-  if (apiVersion !== API_VERSION || kind !== 'KubeSchedulerConfiguration') {
-    return {
-      ok: false,
-      error: `no kind "${String(kind)}" is registered for version "${String(apiVersion)}" ${SCHEME}`,
-    };
-  }
-  const reports = [checkFields(SCHEDULER_FIELDS, parsed), ...objects(parsed, 'profiles').flatMap(checkArguments)];
-  const [mistyped] = reports.flatMap((report) => report.mistyped);
-  const unknown = reports.flatMap((report) => report.unknown);
-  if (mistyped !== undefined || unknown.length > 0) return { ok: false, error: mistyped ?? strictError(unknown) };
-  return { ok: true, value: parsed, unsimulated: reports.flatMap((report) => report.unsimulated) };
-}
-
-function checkArguments(profile: JsonObject) {
-  return objects(profile, 'pluginConfig').flatMap((config) => {
-    const name = textAt(config, 'name');
-    const { apiVersion: _apiVersion, kind: _kind, ...args } = record(config, 'args');
-    const report = checkFields(PLUGIN_ARGUMENTS, { [name]: args });
-    // The arguments of other plugins are not decoded.
-    return report.unknown.includes(name) ? [] : report;
-  });
 }

@@ -50,47 +50,55 @@ export interface FieldReport {
   readonly mistyped: string[];
 }
 
-/** The table names the fields of a list's items without an index. What is below an entry is not examined. */
-export function checkFields(support: Support, document: JsonObject): FieldReport {
+/**
+ * The table names the fields of a list's items without an index. What is below an entry of the type `any` is not examined.
+ * @param prefix  what the table puts before the names of this document's fields
+ */
+export function checkFields(support: Support, document: JsonObject, prefix = ''): FieldReport {
   const report: FieldReport = { unknown: [], unsimulated: [], mistyped: [] };
   const { apiVersion: _apiVersion, kind = 'Config', ...fields } = document;
-  const visit = (value: unknown, path: string): void => {
-    const name = path.replace(/\[\d+\]/g, '');
+  /** @param holder  the struct that has the field */
+  const visit = (value: unknown, path: string, holder: string): void => {
+    const own = path.replace(/\[\d+\]/g, '');
+    const name = prefix + own;
     const entry = findEntry(support, name);
+    if (entry === undefined && !hasSection(support, name)) {
+      report.unknown.push(path);
+      return;
+    }
+    const declared = support.goTypes?.[name];
+    const goType = path.endsWith(']') ? declared?.slice('[]'.length) : declared;
+    const isList = goType?.startsWith('[]');
     if (entry !== undefined) {
-      const problem = typeProblem(entry.type, value, `${String(kind)}.${name}`);
+      const problem = typeProblem(goType ?? GO_TYPES[entry.type ?? 'string'], value, `${holder}.${own}`);
       if (problem !== undefined) report.mistyped.push(problem);
       else if (entry.verdict === 'notSimulated' && !isUnset(entry, value)) report.unsimulated.push(name);
-    } else if (!sectionsOf(support).has(name)) report.unknown.push(path);
-    else if (Array.isArray(value)) for (const [index, item] of value.entries()) visit(item, `${path}[${index}]`);
-    else if (isRecord(value)) for (const [key, item] of Object.entries(value)) visit(item, `${path}.${key}`);
-    else if (value !== null) report.mistyped.push(cannotUnmarshal(value, `${String(kind)}.${name}`, 'struct'));
+    } else if (Array.isArray(value) && isList !== false)
+      for (const [index, item] of value.entries()) visit(item, `${path}[${index}]`, holder);
+    else if (isRecord(value) && isList !== true)
+      for (const [key, item] of Object.entries(value)) visit(item, `${path}.${key}`, goType?.split('.')[1] ?? holder);
+    else if (value !== null) report.mistyped.push(cannotUnmarshal(value, `${holder}.${own}`, goType ?? 'struct'));
   };
-  for (const [key, value] of Object.entries(fields)) visit(value, key);
+  for (const [key, value] of Object.entries(fields)) visit(value, key, String(kind));
   return report;
-}
-
-/** `strict decoding error: unknown field "a", unknown field "b"` */
-export function strictError(unknown: readonly string[]): string {
-  return `strict decoding error: ${unknown.map((path) => `unknown field "${path}"`).join(', ')}`;
 }
 
 const sections = new WeakMap<Support, ReadonlySet<string>>();
 
-/** The paths above the entries: `a` and `a.b` for `a.b.c`. */
-function sectionsOf(support: Support): ReadonlySet<string> {
+/** Sections are the paths above the entries: `a` and `a.b` for `a.b.c`. */
+export function hasSection(support: Support, path: string): boolean {
   let known = sections.get(support);
   if (known === undefined) {
     const names = entriesOf(support).flatMap((entry) => entry.names);
     known = new Set(names.flatMap((name) => Array.from(name.matchAll(/\./g), ({ index }) => name.slice(0, index))));
     sections.set(support, known);
   }
-  return known;
+  return known.has(path);
 }
 
 /** In a file, the zero value of a type selects the default; only `false` means what it says. */
 function isUnset(entry: SupportEntry, value: unknown): boolean {
-  if (entry.type === 'bool' && value !== null) return isDefault(entry, String(yamlBool(value)));
+  if (entry.type === 'bool' && value !== null) return isDefault(entry, String(value));
   return isZero(value) || (!isRecord(value) && isDefault(entry, String(value)));
 }
 
@@ -100,32 +108,38 @@ export function isZero(value: unknown): boolean {
   return value === undefined || value === null || value === '' || value === 0 || value === '0s';
 }
 
-/** Go reads YAML 1.1, in which `yes` and `off` are booleans too. @returns undefined for other values */
-export function yamlBool(value: unknown): boolean | undefined {
-  if (typeof value !== 'string') return typeof value === 'boolean' ? value : undefined;
-  return /^(y|yes|on)$/i.test(value) ? true : /^(n|no|off)$/i.test(value) ? false : undefined;
-}
-
-/** Type of an entry → its name in Go, and which values fit. A field of another type may have any value. */
-const GO_TYPES: Readonly<Record<string, readonly [string, (value: unknown) => boolean]>> = {
-  string: ['string', (value) => typeof value === 'string'],
-  bool: ['bool', (value) => yamlBool(value) !== undefined],
-  int: ['int32', Number.isInteger],
-  float: ['float32', (value) => typeof value === 'number'],
-  duration: ['string', (value) => typeof value === 'string'],
-  strings: ['[]string', Array.isArray],
-  map: ['map[string]string', isRecord],
-  thresholds: ['map[string]string', isRecord],
+/** Type of an entry → its name in Go. A field of another type may have any value. */
+const GO_TYPES: Readonly<Record<string, string>> = {
+  string: 'string',
+  bool: 'bool',
+  int: 'int32',
+  float: 'float32',
+  duration: 'v1.Duration',
+  strings: '[]string',
+  map: 'map[string]string',
+  thresholds: 'map[string]string',
 };
 
-function typeProblem(type = 'string', value: unknown, field: string): string | undefined {
-  const [goType, fits] = GO_TYPES[type] ?? [];
+function typeProblem(goType: string | undefined, value: unknown, field: string): string | undefined {
   if (goType === undefined || value === null) return undefined;
-  if (!fits?.(value)) return cannotUnmarshal(value, field, goType);
-  return type === 'duration' && durationMs(String(value)) === undefined ? badGoDuration(String(value)) : undefined;
+  if (goType === 'v1.Duration') {
+    if (typeof value !== 'string') return cannotUnmarshal(value, field, 'string');
+    return durationMs(value) === undefined ? badGoDuration(value) : undefined;
+  }
+  const [, collection, item] = /^(\[\]|map\[string\])(.+)/.exec(goType) ?? [];
+  if (collection !== undefined) {
+    if (typeof value !== 'object' || Array.isArray(value) !== (collection === '[]'))
+      return cannotUnmarshal(value, field, goType);
+    return Object.values(value).flatMap((each) => typeProblem(item, each, field) ?? [])[0];
+  }
+  const wanted = goType === 'bool' ? 'boolean' : /^(int|float)/.test(goType) ? 'number' : 'string';
+  if (typeof value !== wanted) return cannotUnmarshal(value, field, goType);
+  if (!goType.startsWith('int')) return undefined;
+  const fits = goType === 'int32' ? value === (Number(value) | 0) : Number.isInteger(value);
+  return fits ? undefined : cannotUnmarshal(value, field, goType, ` ${value}`);
 }
 
-function cannotUnmarshal(value: unknown, field: string, goType: string): string {
+function cannotUnmarshal(value: unknown, field: string, goType: string, detail = ''): string {
   const found = Array.isArray(value) ? 'array' : typeof value === 'boolean' ? 'bool' : typeof value;
-  return `json: cannot unmarshal ${found} into Go struct field ${field} of type ${goType}`;
+  return `json: cannot unmarshal ${found}${detail} into Go struct field ${field} of type ${goType}`;
 }

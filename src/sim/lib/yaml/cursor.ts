@@ -6,8 +6,12 @@ import { steadyRegex } from '../regex/steady-regex.ts';
 
 /** A syntax error with its line number; line 0 is not printed. */
 export class YamlError extends Error {
-  constructor(problem: string, line: number) {
+  /** go-yaml v3 names the line where the token or collection began. */
+  readonly messageOfV3: string;
+
+  constructor(problem: string, line: number, startLine = 0) {
     super(line > 0 ? `line ${line}: ${problem}` : problem);
+    this.messageOfV3 = startLine > 0 ? `line ${startLine}: ${problem}` : this.message;
   }
 }
 
@@ -22,6 +26,8 @@ export class YamlCursor implements YamlPosition {
   index = 0;
   line = 0;
   column = 0;
+  /** Where the current token began. */
+  protected tokenLine = 0;
 
   constructor(text: string) {
     this.text = text;
@@ -48,13 +54,14 @@ export class YamlCursor implements YamlPosition {
     return this.text.slice(from, this.index);
   }
 
-  protected complaint(problem: string): YamlError {
-    return new YamlError(problem, this.line === 0 ? 0 : this.line + 1);
+  protected complaint(problem: string, startLine = this.tokenLine): YamlError {
+    return new YamlError(problem, this.line === 0 ? 0 : this.line + 1, startLine === 0 ? 0 : startLine + 1);
   }
 
   protected atDocumentMark(): boolean {
+    if (this.column !== 0) return false;
     const mark = this.text.slice(this.index, this.index + 3);
-    return this.column === 0 && (mark === '---' || mark === '...') && isBlankOrEnd(this.at(3));
+    return (mark === '---' || mark === '...') && isBlankOrEnd(this.at(3));
   }
 
   protected scanQuoted(quote: string): string {
@@ -104,6 +111,7 @@ const LINE_BREAKS = steadyRegex(/[ \t]*\n((?:[ \t]*\n)*)[ \t]*/g);
 
 /** Folds the line breaks of a scalar: a single one becomes a space, and each empty line a line break. */
 export function folded(written: string): string {
+  if (!written.includes('\n')) return written;
   return written.replace(LINE_BREAKS, (_all, more: string) => breaks(more) || ' ');
 }
 

@@ -1,66 +1,46 @@
-/** Reads the YAML files of simulated programs, with js-yaml: fast, with the types of YAML 1.2, and without positions. */
-import { load, loadAll, YAMLException } from 'js-yaml';
-import { errorMessage } from '../engine/error-message.ts';
-import { steadyRegex } from '../regex/steady-regex.ts';
+/** Reads the YAML files of simulated Go programs. Like Go's libraries, it ignores all but the first document, unless asked. */
+import { YamlError } from './cursor.ts';
+import { splitYamlDocuments } from './documents.ts';
+import { readYaml, type YamlNode } from './nodes.ts';
+import { unmarshalErrors } from './repeated-keys.ts';
+import { decodeTyped, type YamlType, type YamlVersion } from './typed.ts';
+import { toValue } from './values.ts';
 
-export type YamlResult<T> = { readonly ok: true; readonly value: T } | YamlFailure;
+export type YamlResult =
+  | { readonly ok: true; readonly value: unknown; readonly tree: YamlNode }
+  /** `error` is Go's message without `yaml: `: `line 12: did not find expected key`. */
+  | { readonly ok: false; readonly error: string };
 
-export interface YamlFailure {
-  readonly ok: false;
-  /** In the words of Go's parser, without `yaml: `: `line 12: did not find expected key`. */
-  readonly error: string;
-  /** In js-yaml's words: the reason with its position, then an excerpt on further lines. */
-  readonly message: string;
-  /** The first line of `message`. */
-  readonly summary: string;
+/** Like sigs.k8s.io/yaml: `yes` is a boolean, and the last of two equal keys wins. */
+export function loadYaml(text: string): YamlResult {
+  return withTree(text, 'v2', (tree) => ({ ok: true, value: toValue(tree), tree }));
 }
 
-interface YamlLimits {
-  /** Default 100. */
-  readonly maxDepth?: number;
-  readonly maxAliases?: number;
+/** Like the YAMLOrJSONDecoder of Kubernetes' tools; empty documents are left out. @returns their values, or the whole error message */
+export function loadYamlDocuments(text: string): unknown[] | string {
+  const { documents, error } = splitYamlDocuments(text);
+  const values: unknown[] = [];
+  for (const document of documents) {
+    const yaml = loadYaml(document);
+    if (!yaml.ok) return `error converting YAML to JSON: yaml: ${yaml.error}`;
+    if (yaml.value !== null) values.push(yaml.value);
+  }
+  return error ?? values;
 }
 
-/** The value of a text with exactly one document. */
-export function loadYaml(text: string, limits?: YamlLimits): YamlResult<unknown> {
-  return attempt(() => load(text, limits));
+/** Like go-yaml's strict decoding into a Go type: repeated keys, unknown fields and wrong types are errors. */
+export function loadTypedYaml(text: string, type: YamlType, version: YamlVersion): YamlResult {
+  return withTree(text, version, (tree) => {
+    const { value, errors } = decodeTyped(tree, type, version);
+    return errors.length === 0 ? { ok: true, value, tree } : { ok: false, error: unmarshalErrors(errors) };
+  });
 }
 
-export function loadYamlDocuments(text: string, limits?: YamlLimits): YamlResult<unknown[]> {
-  return attempt(() => loadAll(text, limits));
-}
-
-function attempt<T>(parse: () => T): YamlResult<T> {
+function withTree(text: string, version: YamlVersion, decode: (tree: YamlNode) => YamlResult): YamlResult {
   try {
-    return { ok: true, value: parse() };
-  } catch (thrown) {
-    const message = errorMessage(thrown);
-    const error = thrown instanceof YAMLException ? goYamlProblem(thrown) : message;
-    return { ok: false, error, message, summary: message.split('\n', 1)[0] ?? '' };
+    return decode(readYaml(text));
+  } catch (error) {
+    if (!(error instanceof YamlError)) throw error;
+    return { ok: false, error: version === 'v2' ? error.message : error.messageOfV3 };
   }
-}
-
-const RESERVED_START = steadyRegex(/^\s*[^#]*:\s+[@`%]/);
-
-/** Translates a syntax error of js-yaml into that of Go's parser, which uses other words and line numbers. */
-function goYamlProblem(error: YAMLException): string {
-  const line = error.mark?.line ?? 0;
-  const lines = (error.mark?.buffer ?? '').split('\n');
-  const text = lines[line] ?? '';
-  const at = (number: number) => (number > 0 ? `line ${number}: ` : '');
-  const here = at(line && line + 1);
-  const { reason } = error;
-  if (/^\s*\t/.test(text)) {
-    return line === 0
-      ? 'found character that cannot start any token'
-      : `${at(line + 1)}found a tab character that violates indentation`;
-  }
-  if (RESERVED_START.test(text)) return `${here}found character that cannot start any token`;
-  if (reason.includes('quoted scalar')) return `${at(line + 2)}found unexpected end of stream`;
-  if (reason.includes('flow collection') || reason.includes('missed comma'))
-    return `${at(line + 1)}did not find expected ',' or ${lines.join('').includes('[') ? "']'" : "'}'"}`;
-  if (/:\s.*:(\s|$)/.test(text)) return `${here}mapping values are not allowed in this context`;
-  if (reason.includes('multiline key') || reason.includes('can not read'))
-    return `${at(line + 2)}could not find expected ':'`;
-  return `${at(line)}did not find expected key`;
 }

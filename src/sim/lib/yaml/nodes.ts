@@ -7,14 +7,17 @@ import { YamlError } from './cursor.ts';
 import { type TokenKind, YamlTokens } from './tokens.ts';
 
 export type YamlNode = (
-  | { readonly kind: 'scalar'; readonly text: string; readonly plain: boolean; readonly line?: number }
+  | { readonly kind: 'scalar'; readonly text: string; readonly plain: boolean }
   | { readonly kind: 'sequence'; readonly items: readonly YamlNode[] }
-  | {
-      readonly kind: 'mapping';
-      readonly entries: readonly (readonly [YamlNode, YamlNode])[] /** From 0. */;
-      readonly line?: number;
-    }
-) & { /** Tag as written: `!!str`; '' for none. */ readonly tag: string };
+  | { readonly kind: 'mapping'; readonly entries: readonly YamlEntry[] }
+) & {
+  /** Tag as written: `!!str`; '' for none. */
+  readonly tag: string;
+  /** From 0. */
+  readonly line?: number;
+};
+
+export type YamlEntry = readonly [key: YamlNode, value: YamlNode];
 
 /** Go's parser allows 10,000 levels, for which JavaScript's stack is too small. */
 export const MAX_DEPTH = 200;
@@ -134,16 +137,17 @@ class Reader {
       items.push(this.isNext('block entry', 'block end') ? empty : this.node(true, false));
     }
     this.close('block end', "did not find expected '-' indicator", line);
-    return { kind: 'sequence', items, tag: '' };
+    return { kind: 'sequence', items, line, tag: '' };
   }
 
   private indentlessSequence(): YamlNode {
     const items: YamlNode[] = [];
+    const { line } = this.tokens.peek();
     while (this.isNext('block entry')) {
       this.tokens.next();
       items.push(this.isNext('block entry', 'key', 'value', 'block end') ? empty : this.node(true, false));
     }
-    return { kind: 'sequence', items, tag: '' };
+    return { kind: 'sequence', items, line, tag: '' };
   }
 
   private blockMapping(): YamlNode {
@@ -171,7 +175,7 @@ class Reader {
       else items.push({ kind: 'mapping', entries: [this.flowPair('flow sequence end')], tag: '' });
     }
     this.tokens.next();
-    return { kind: 'sequence', items, tag: '' };
+    return { kind: 'sequence', items, line, tag: '' };
   }
 
   private flowMapping(): YamlNode {
@@ -200,7 +204,7 @@ class Reader {
 
   private close(kind: TokenKind, problem: string, opened: number): void {
     const token = this.tokens.peek();
-    if (token.kind !== kind) throw new YamlError(problem, token.line === 0 ? opened : token.line);
+    if (token.kind !== kind) throw new YamlError(problem, token.line === 0 ? opened : token.line, opened);
     this.tokens.next();
   }
 }

@@ -43,6 +43,8 @@ interface PossibleKey extends YamlPosition {
   readonly required: boolean;
 }
 
+/** Characters that never end a plain scalar. */
+const ORDINARY = /[\w+/=.-]*/y;
 const keyLength = 1024;
 const indicators = '-?:,[]{}#&*!|>\'"%@`';
 
@@ -83,6 +85,7 @@ export class YamlTokens extends YamlCursor {
 
   private fetch(): void {
     this.skipToToken();
+    this.tokenLine = this.line;
     this.unroll(this.column);
     const character = this.at();
     if (character === '') this.fetchStreamEnd();
@@ -146,7 +149,7 @@ export class YamlTokens extends YamlCursor {
 
   private stillPossible(key: PossibleKey): boolean {
     if (key.line === this.line && key.index + keyLength >= this.index) return true;
-    if (key.required) throw this.complaint("could not find expected ':'");
+    if (key.required) throw this.complaint("could not find expected ':'", key.line);
     const at = this.keys.indexOf(key);
     if (at !== -1) this.keys[at] = undefined;
     return false;
@@ -161,7 +164,8 @@ export class YamlTokens extends YamlCursor {
   }
 
   private dropKey(): void {
-    if (this.keys.at(-1)?.required === true) throw this.complaint("could not find expected ':'");
+    const key = this.keys.at(-1);
+    if (key?.required === true) throw this.complaint("could not find expected ':'", key.line);
     this.keys[this.keys.length - 1] = undefined;
   }
 
@@ -338,6 +342,14 @@ export class YamlTokens extends YamlCursor {
     return { indent: indent === 0 ? Math.max(deepest, this.indent + 1, 1) : indent, breaks };
   }
 
+  /** For speed: the certificates in a kubeconfig are long. */
+  private skipOrdinary(): void {
+    ORDINARY.lastIndex = this.index;
+    ORDINARY.test(this.text);
+    this.column += ORDINARY.lastIndex - this.index;
+    this.index = ORDINARY.lastIndex;
+  }
+
   private scanPlain(): string {
     const indent = this.indent + 1;
     const from = this.index;
@@ -350,6 +362,7 @@ export class YamlTokens extends YamlCursor {
         if (this.inFlow && ',?[]{}'.includes(this.at())) break;
         newLine = false;
         this.skip();
+        this.skipOrdinary();
         end = this.index;
       }
       if (!isBlank(this.at()) && !isBreak(this.at())) break;

@@ -4,7 +4,7 @@
  */
 import { decodeBase64 } from '../base64.ts';
 import { YamlError } from './cursor.ts';
-import { readYaml, type YamlNode } from './nodes.ts';
+import { readYaml, type YamlEntry, type YamlNode } from './nodes.ts';
 
 /**
  * The value of the first document.
@@ -22,24 +22,28 @@ export function toValue(node: YamlNode): unknown {
     case 'sequence':
       return node.items.map(toValue);
     case 'mapping':
-      return Object.fromEntries(entriesOf(node.entries));
+      return Object.fromEntries(mergedEntries(node.entries).map(([key, value]) => [keyOf(key), toValue(value)]));
   }
 }
 
-/** Entries of a mapping. `<<` merges those of other mappings; for duplicate keys, the last entry wins. */
-function entriesOf(entries: readonly (readonly [YamlNode, YamlNode])[]): Map<string, unknown> {
-  const found = new Map<string, unknown>();
-  for (const [key, value] of entries) {
-    if (key.kind !== 'scalar') throw new YamlError(`invalid map key: ${goSyntaxOf(key)}`, 0);
-    if (key.plain && key.text === '<<') {
-      for (const merged of value.kind === 'sequence' ? [...value.items].reverse() : [value]) {
-        if (merged.kind !== 'mapping')
-          throw new YamlError('map merge requires map or sequence of maps as the value', 0);
-        for (const [name, each] of entriesOf(merged.entries)) found.set(name, each);
-      }
-    } else found.set(String(toValue(key)), toValue(value));
-  }
-  return found;
+function keyOf(key: YamlNode): string {
+  if (key.kind !== 'scalar') throw new YamlError(`invalid map key: ${goSyntaxOf(key)}`, 0);
+  return String(toValue(key));
+}
+
+export const isMerge = (key: YamlNode): boolean => key.kind === 'scalar' && key.plain && key.text === '<<';
+
+/** Replaces each `<<` by the entries that it merges, in an order in which the last of equal keys wins. @throws YamlError */
+export function mergedEntries(entries: readonly YamlEntry[]): readonly YamlEntry[] {
+  if (!entries.some(([key]) => isMerge(key))) return entries;
+  return entries.flatMap((entry) => {
+    const [key, value] = entry;
+    if (!isMerge(key)) return [entry];
+    return (value.kind === 'sequence' ? [...value.items].reverse() : [value]).flatMap((merged) => {
+      if (merged.kind !== 'mapping') throw new YamlError('map merge requires map or sequence of maps as the value', 0);
+      return mergedEntries(merged.entries);
+    });
+  });
 }
 
 const tagTypes: Readonly<Record<string, string>> = {
@@ -62,7 +66,8 @@ function scalarValue(text: string, plain: boolean, tag: string): unknown {
   return value;
 }
 
-function typeOf(value: unknown, text: string): string {
+/** The tag of a scalar, without `!!`. */
+export function typeOf(value: unknown, text: string): string {
   if (value === null) return 'null';
   if (typeof value === 'boolean') return 'bool';
   if (typeof value !== 'number') return 'str';
@@ -88,8 +93,8 @@ function wholeNumber(digits: string): number | undefined {
   return /^(0|[1-9]\d*)$/.test(digits) ? Number(digits) : undefined;
 }
 
-/** A collection used as a key, as Go prints it. An unquoted `{{ .Values.name }}` in a manifest is parsed as one. */
-function goSyntaxOf(node: YamlNode): string {
+/** A key as Go prints it. An unquoted `{{ .Values.name }}` in a manifest is parsed as a key that is a mapping. */
+export function goSyntaxOf(node: YamlNode): string {
   switch (node.kind) {
     case 'sequence':
       return `[]interface {}{${node.items.map(goSyntaxOf).join(', ')}}`;

@@ -1,6 +1,7 @@
 /** The errors with which the kubelet refuses its configuration and static pods. The texts are those in the source of v1.36. */
 import { expect, it } from 'vitest';
 import { readConfig } from '../../../../src/sim/k8s/kubelet/config/config.ts';
+import { readDropIns } from '../../../../src/sim/k8s/kubelet/config/config-files.ts';
 import { readManifest } from '../../../../src/sim/k8s/kubelet/pods/static-pods.ts';
 
 const HEAD = 'apiVersion: kubelet.config.k8s.io/v1beta1\nkind: KubeletConfiguration\n';
@@ -44,6 +45,8 @@ it.each([
   ['maxPods: 1', "Object 'Kind' is missing in 'maxPods: 1'"],
   ['kind: KubeletConfiguration', "Object 'apiVersion' is missing in"],
   ['apiVersion: v2\nkind: KubeletConfiguration', 'no kind "KubeletConfiguration" is registered for version "v2"'],
+  ['', 'kubelet config file "/c" was empty'],
+  [`${HEAD}systemReserved: {cpu: 1}`, 'number into Go struct field KubeletConfiguration.systemReserved of type string'],
   [HEAD, 'unknown command start', 'start'],
   [HEAD, 'lstat /none: no such file or directory', '--config-dir=/none'],
 ])('cannot load the configuration %j: %s', (text, error, ...flags) => {
@@ -51,7 +54,7 @@ it.each([
 });
 
 const pod = (fields: string) =>
-  `{apiVersion: v1, kind: Pod, metadata: {name: p}, spec: {containers: [{name: c, image: x}], ${fields}}}`;
+  `--- {apiVersion: v1, kind: Pod, metadata: {name: p}, spec: {containers: [{name: c, image: x}], ${fields}}}`;
 
 // biome-ignore format: one line for each case
 it.each([
@@ -59,9 +62,10 @@ it.each([
   ['true', 'cannot unmarshal bool into Go value of type struct'],
   [pod('serviceAccountName: a'), 'may not reference serviceaccounts'],
   [pod('resourceClaims: [{name: a, resourceClaimName: a}]'), 'may not reference resourceclaims'],
-  ['{kind: Pod}', "Object 'apiVersion' is missing in"],
+  ['{kind: Pod}', "json parse error: invalid character 'k'"],
+  ['kind: Pod', "Object 'apiVersion' is missing in"],
   [pod('hostNetwork: often'), 'cannot unmarshal string into Go struct field PodSpec.spec.hostNetwork of type bool'],
-  ['{apiVersion: v1, kind: Pod}', 'invalid pod: name is needed for the pod'],
+  ['apiVersion: v1\nkind: Pod', 'invalid pod: name is needed for the pod'],
   [pod('restartPolicy: Often'), 'invalid pod: [spec.restartPolicy: Unsupported value: "Often"'],
   [pod('volumes: [{name: v, configMap: {name: a}}]'), 'static pods may not reference configmaps'],
   [pod('imagePullSecrets: [{name: a}], volumes: [{name: v, configMap: {name: a}}]'), 'may not reference secrets'],
@@ -70,4 +74,21 @@ it.each([
   [pod('volumes: [{name: v, csi: {driver: a}}]'), 'may not reference csidrivers (via CSI volumes)'],
 ])('refuses the static pod %s', (text, error) => {
   expect(readManifest('/m.yaml', text, 'node')).toEqual({ ok: false, error: expect.stringContaining(error) });
+});
+
+it('reads `yes` as true in a static pod, and takes the last of two equal keys', () => {
+  expect(readManifest('/m.yaml', pod('hostNetwork: no, hostNetwork: yes'), 'node')).toMatchObject({
+    pod: { spec: { hostNetwork: true } },
+  });
+});
+
+it.each([
+  [`${HEAD}maxPods: 1\nmaxPods: 2`, 'line 4: key "maxPods" already set in map'],
+  ['maxPods: 1', "error: Object 'Kind' is missing"],
+  ['kind: KubeletConfiguration', 'unknown apiVersion/kind: /, Kind=KubeletConfiguration'],
+  ['', 'was empty'],
+])('refuses the drop-in %j', (text, error) => {
+  expect(
+    readDropIns('/d', { isDirectory: () => true, listFiles: () => ['/d/a.conf'], readFile: () => text }),
+  ).toContain(error);
 });

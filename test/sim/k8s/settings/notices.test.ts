@@ -83,7 +83,7 @@ test.each([
   for (const { name, entry } of spellings(table(`kubeadm's ${kind}`), false)) {
     const file = JSON.stringify(withSample({ apiVersion: 'kubeadm.k8s.io/v1beta4', kind }, name, entry));
     // The unknown version or the missing server ends kubeadm once it has read the file.
-    const more = '{apiVersion: kubeadm.k8s.io/v1beta4, kind: ClusterConfiguration, kubernetesVersion: x}';
+    const more = 'apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\nkubernetesVersion: x';
     const content =
       kind === 'ClusterConfiguration' ? file.replace('{', '{"kubernetesVersion":"x",') : `${file}\n---\n${more}`;
     const output = await say(

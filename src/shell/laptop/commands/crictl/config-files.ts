@@ -21,7 +21,7 @@ import {
 } from '../../../../sim/lib/go-unmarshal.ts';
 import { isRecord } from '../../../../sim/lib/is-record.ts';
 import { normalPath, resolvePath } from '../../../../sim/lib/paths.ts';
-import { loadYamlDocuments } from '../../../../sim/lib/yaml/load.ts';
+import { loadYaml } from '../../../../sim/lib/yaml/load.ts';
 import type { CommandIo } from '../../command.ts';
 import { CrictlError } from './client.ts';
 
@@ -132,9 +132,9 @@ async function load<T>(path: string, type: GoType<T>, io: CommandIo): Promise<T>
     const problem = /^\w+: ([^,]*)/.exec(errorMessage(error))?.[1] ?? errorMessage(error);
     throw new CrictlError(problem.startsWith('no such') ? `config at ${path} not found` : `read ${path}: ${problem}`);
   });
-  const documents = loadYamlDocuments(text, { maxAliases: 100 });
-  if (!documents.ok) throw new CrictlError(`error converting YAML to JSON: yaml: ${documents.error}`);
-  const result = unmarshalValue(documents.value[0], type);
+  const yaml = loadYaml(text);
+  if (!yaml.ok) throw new CrictlError(`error converting YAML to JSON: yaml: ${yaml.error}`);
+  const result = unmarshalValue(yaml.value, type);
   if (!result.ok) throw new CrictlError(`error unmarshaling JSON: while decoding JSON: ${result.error}`);
   return result.value;
 }

@@ -25,7 +25,6 @@ import {
   notSimulatedError,
   parseDocuments,
   readFile,
-  refuseUnknownFields,
 } from './options.ts';
 import { newToken } from './token.ts';
 
@@ -154,9 +153,9 @@ async function wantedImages(flags: Flags, io: CommandIo): Promise<string[]> {
 }
 
 async function readStrict(path: string, io: CommandIo): Promise<JsonObject[]> {
-  const documents = parseDocuments(await readFile(path, io));
-  documents.forEach(refuseUnknownFields);
-  return documents;
+  return parseDocuments(await readFile(path, io), (problem) => {
+    throw new KubectlError(problem);
+  });
 }
 
 /** Writes an older configuration in the newest version, with the defaults. */

@@ -20,6 +20,7 @@ export const KUBEADM_FIELDS: Readonly<Record<string, Support>> = {
       etcd.local.peerCertSANs:strings ${component('etcd.local')} ${['apiServer', 'controllerManager', 'scheduler'].map(withVolumes).join(' ')}`,
     notSimulated: `certificatesDir=/etc/kubernetes/pki featureGates:map etcd.external:any encryptionAlgorithm=RSA-2048
       apiServer.timeoutForControlPlane:duration=4m`,
+    goTypes: { featureGates: 'map[string]bool' },
   },
   InitConfiguration: {
     works: `${NODE} localAPIEndpoint.advertiseAddress localAPIEndpoint.bindPort:int certificateKey bootstrapTokens.token bootstrapTokens.ttl:duration`,

@@ -10,18 +10,21 @@ import type {
   OwnImage,
 } from '../../../../sim/cluster/bootstrap/configuration.ts';
 import { KUBERNETES_VERSION, minorOf, versionsOf } from '../../../../sim/cluster/spec/releases.ts';
+import { strictDecodingError, unknownField } from '../../../../sim/k8s/api/encoding/decode.ts';
+import { readDocument, readYamlDocument, type VersionedDocument } from '../../../../sim/k8s/api/encoding/document.ts';
 import { aggregateText, type FieldError, fieldErrorText, invalid } from '../../../../sim/k8s/api/field-error.ts';
 import { KubectlError, RawExit } from '../../../../sim/k8s/kubectl/errors.ts';
 import type { Flags } from '../../../../sim/k8s/kubectl/flags.ts';
 import { logPrefix } from '../../../../sim/k8s/kubectl/request-log.ts';
 import { type Cidr, formatCidr, parseCidr, sizeOf } from '../../../../sim/lib/address.ts';
 import { at, has, objects, record, text, texts } from '../../../../sim/lib/fields.ts';
-import { checkFields, strictError } from '../../../../sim/lib/flags/settings.ts';
+import { checkFields } from '../../../../sim/lib/flags/settings.ts';
 import { isRecord, type JsonObject } from '../../../../sim/lib/is-record.ts';
 import { resolvePath } from '../../../../sim/lib/paths.ts';
 import { badGoDuration, parseGoDuration } from '../../../../sim/lib/time/time.ts';
 import { parseKubernetesVersion } from '../../../../sim/lib/versions/kubernetes-version.ts';
-import { loadYaml, loadYamlDocuments } from '../../../../sim/lib/yaml/load.ts';
+import { splitYamlDocuments } from '../../../../sim/lib/yaml/documents.ts';
+import { loadYaml } from '../../../../sim/lib/yaml/load.ts';
 import type { CommandIo } from '../../command.ts';
 import { machineOf } from '../../machine-state.ts';
 import { KUBEADM_FIELDS } from './fields.ts';
@@ -215,16 +218,10 @@ export async function readDocuments(path: string, flags: Flags, io: CommandIo): 
   const mixed = flags.written.map((word) => word.replace(/^--|=.*$/gs, '')).filter((name) => !WITH_CONFIG.test(name));
   if (mixed.length > 0)
     throw new KubectlError(`can not mix '--config' with arguments [${[...new Set(mixed)].sort().join(' ')}]`);
-  const documents = parseDocuments(await readFile(path, io));
-  for (const document of documents) {
-    checkSupport(document, io);
-    try {
-      refuseUnknownFields(document);
-    } catch (error) {
-      if (!(error instanceof KubectlError)) throw error;
-      io.stderr(`${logPrefix('W', io.gateway.now(io.host))} initconfiguration.go:333] ${error.message}\n`);
-    }
-  }
+  const warn = (problem: string) =>
+    io.stderr(`${logPrefix('W', io.gateway.now(io.host))} initconfiguration.go:333] ${problem}\n`);
+  const documents = parseDocuments(await readFile(path, io), warn);
+  for (const document of documents) checkSupport(document, io);
   return documents;
 }
 
@@ -238,13 +235,25 @@ export async function readFile(path: string, io: CommandIo): Promise<string> {
 const GROUP = 'kubeadm.k8s.io/';
 const KUBEADM_VERSIONS = ['kubeadm.k8s.io/v1beta3', 'kubeadm.k8s.io/v1beta4'];
 
-/** The documents of a configuration file. @throws KubectlError if it is not YAML, or a version is unknown */
-export function parseDocuments(content: string): JsonObject[] {
-  const documents = loadYamlDocuments(content, { maxDepth: 30 });
-  if (!documents.ok) throw new KubectlError(`error converting YAML to JSON: yaml: ${documents.summary}`);
-  const found = documents.value.filter(isRecord);
-  for (const document of found) {
-    const [apiVersion, kind] = [text(document, 'apiVersion'), text(document, 'kind')];
+/**
+ * The documents of a configuration file.
+ * @param complain  gets the error of strict decoding for each document with unknown fields or repeated keys
+ * @throws KubectlError if it is not YAML, or a version is unknown
+ * @source cmd/kubeadm/app/util/marshal.go SplitConfigDocuments
+ */
+export function parseDocuments(content: string, complain?: (problem: string) => void): JsonObject[] {
+  const { documents, error } = splitYamlDocuments(content);
+  if (error !== undefined) throw new KubectlError(error);
+  const found = new Map<string, JsonObject>();
+  for (const part of documents) {
+    const document = readYamlDocument(part);
+    if (typeof document === 'string')
+      throw new KubectlError(
+        `could not interpret GroupVersionKind; unmarshal error: error converting YAML to JSON: ${document}`,
+      );
+    const { apiVersion, kind, fields = {} } = document;
+    if (found.has(kind))
+      throw new KubectlError(`invalid configuration: kind "${kind}" is specified twice in YAML file`);
     if (kind === '' || apiVersion === '')
       throw new KubectlError(
         `invalid configuration for GroupVersionKind ${apiVersion || '/'}, Kind=${kind}: kind and apiVersion is mandatory information that must be specified`,
@@ -253,19 +262,23 @@ export function parseDocuments(content: string): JsonObject[] {
       throw new KubectlError(
         `your configuration file uses an old API spec: "${apiVersion}" (kind: "${kind}"). Please use kubeadm v1.22 instead and run 'kubeadm config migrate --old-config old-config-file --new-config new-config-file', which will write the new, similar spec using a newer API version.`,
       );
+    const problem = strictProblem(document);
+    if (problem !== undefined) complain?.(problem);
+    // kubeadm decodes the text a second time, and then takes a leading brace for JSON.
+    const decoded = readDocument(part);
+    if (typeof decoded === 'string') throw new KubectlError(decoded);
+    found.set(kind, fields);
   }
-  return found;
+  return [...found.values()];
 }
 
-/** @throws KubectlError that names the unknown fields */
-export function refuseUnknownFields(document: JsonObject): void {
-  const [kind, [group, version]] = [text(document, 'kind'), text(document, 'apiVersion').split('/')];
-  const fields = KUBEADM_FIELDS[kind];
-  const unknown = fields === undefined ? [] : checkFields(fields, document).unknown;
-  if (unknown.length > 0)
-    throw new KubectlError(
-      `error unmarshaling configuration schema.GroupVersionKind{Group:"${group}", Version:"${version}", Kind:"${kind}"}: ${strictError(unknown)}`,
-    );
+function strictProblem({ apiVersion, kind, fields = {}, repeated }: VersionedDocument): string | undefined {
+  const [group, version] = apiVersion.split('/');
+  const support = KUBEADM_FIELDS[kind];
+  const unknown = support === undefined ? [] : checkFields(support, fields).unknown;
+  const complaints = [...repeated(), ...unknown.map(unknownField)];
+  if (complaints.length === 0) return undefined;
+  return `error unmarshaling configuration schema.GroupVersionKind{Group:"${group}", Version:"${version}", Kind:"${kind}"}: ${strictDecodingError(complaints)}`;
 }
 
 /** Without them, kubeadm would make a very different cluster. It goes on without the other fields that are not simulated. */
@@ -292,8 +305,8 @@ export function documentOf(documents: readonly JsonObject[], kind: string): Json
 }
 
 export function parseDocument(content: string): JsonObject {
-  const document = loadYaml(content, { maxDepth: 30 });
-  if (!document.ok) throw new KubectlError(document.message);
+  const document = loadYaml(content);
+  if (!document.ok) throw new KubectlError(`yaml: ${document.error}`);
   return isRecord(document.value) ? document.value : {};
 }
 

@@ -84,8 +84,8 @@ function readPatches(io: CommandIo, directory: string, exists: boolean): Patch[]
     else if (content === '') ignore(`empty file: "${name}"`);
     else {
       const type = written === 'json' || written === 'merge' ? written : 'strategic';
-      const bodies = documentsOf(content);
-      if (bodies === undefined) throw problem(`could not convert patch to JSON:\n${content}`);
+      const bodies = loadYamlDocuments(content);
+      if (typeof bodies === 'string') throw problem(`could not convert patch to JSON:\n${content}`);
       patches.push(...bodies.map((body): Patch => ({ target, type, body })));
       found.push(name);
     }
@@ -93,10 +93,4 @@ function readPatches(io: CommandIo, directory: string, exists: boolean): Patch[]
   if (found.length > 0) io.stdout(`[patches] Found the following patch files: [${found.join(' ')}]\n`);
   if (ignored.length > 0) io.stdout(`[patches] Ignored the following files: [${ignored.join(' ')}]\n`);
   return patches;
-}
-
-/** @returns undefined if the text is not YAML */
-function documentsOf(content: string): unknown[] | undefined {
-  const documents = loadYamlDocuments(content, { maxDepth: 30 });
-  return documents.ok ? documents.value.filter((document) => document !== null && document !== undefined) : undefined;
 }

@@ -41,10 +41,14 @@ export type AdmissionConfiguration =
   /** `isFatal`: the server crashes instead of returning the error. */
   | { readonly ok: false; readonly error: string; readonly isFatal?: true };
 
-const FILE_FIELDS: Support = { works: 'plugins.name plugins.path plugins.configuration:any' };
+const FILE_FIELDS: Support = {
+  works: 'plugins.name plugins.path plugins.configuration:any',
+  goTypes: { plugins: '[]v1.AdmissionPluginConfiguration' },
+};
 const POD_SECURITY_FIELDS: Support = {
   works: `defaults.enforce defaults.enforce-version defaults.audit defaults.audit-version defaults.warn defaults.warn-version
     exemptions.usernames:strings exemptions.runtimeClasses:strings exemptions.namespaces:strings`,
+  goTypes: { defaults: 'v1.PodSecurityDefaults', exemptions: 'v1.PodSecurityExemptions' },
 };
 
 const failed = (error: string): AdmissionConfiguration => ({ ok: false, error: `failed to apply admission: ${error}` });

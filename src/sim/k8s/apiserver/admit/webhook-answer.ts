@@ -12,15 +12,10 @@ import {
   slice,
   struct,
   type Unmarshalled,
-  unmarshal,
+  unmarshalValue,
 } from '../../../lib/go-unmarshal.ts';
 import type { AppResponse } from '../../../lib/network/http.ts';
-import { loadYaml } from '../../../lib/yaml/load.ts';
-
-const TYPE_META = struct(
-  String.raw`struct { APIVersion string "json:\"apiVersion,omitempty\""; Kind string "json:\"kind,omitempty\"" }`,
-  { apiVersion: STRING, kind: STRING },
-);
+import { readDocument } from '../../api/encoding/document.ts';
 
 const TEXT = pointer(STRING);
 export const UID = namedString('types.UID');
@@ -52,11 +47,8 @@ export function decodeAnswer<T>({ status, headers, body }: AppResponse, type: Go
       `0-length response with status code: ${status} and content type: ${headers?.['Content-Type'] ?? ''}`,
     );
   // What does not begin like a JSON object is read as YAML, so a page of HTML is a string.
-  const yaml = body.trimStart().startsWith('{') ? undefined : loadYaml(body);
-  if (yaml?.ok === false) return failure(`yaml: ${yaml.error}`);
-  const json = yaml === undefined ? body : JSON.stringify(yaml.value ?? null);
-  const meta = unmarshal(json, TYPE_META);
-  return meta.ok ? unmarshal(json, type) : failure(`couldn't get version/kind; json parse error: ${meta.error}`);
+  const document = readDocument(body);
+  return typeof document === 'string' ? failure(document) : unmarshalValue(document.fields, type);
 }
 
 /** @source staging/src/k8s.io/apimachinery/pkg/api/errors/errors.go NewGenericServerResponse */

@@ -4,6 +4,7 @@
  */
 
 import { decodeObject, strictDecodingError, unknownField } from '../../api/encoding/decode.ts';
+import { readDocument } from '../../api/encoding/document.ts';
 import {
   aggregateText,
   type FieldError,
@@ -14,7 +15,6 @@ import {
 } from '../../api/field-error.ts';
 import { isDnsSubdomain } from '../../api/names.ts';
 import type { Attributes } from '../memory.ts';
-import { parseConfiguration } from '../start/configuration-file.ts';
 
 export type AuditLevel = 'None' | 'Metadata' | 'Request' | 'RequestResponse';
 export type AuditStage = 'RequestReceived' | 'ResponseStarted' | 'ResponseComplete' | 'Panic';
@@ -64,27 +64,29 @@ export function readAuditPolicy(path: string, content: string | undefined): Audi
   if (content === undefined) {
     return { ok: false, error: `failed to read file path "${path}": open ${path}: no such file or directory` };
   }
-  const parsed = parseConfiguration(content);
+  const parsed = readDocument(content);
   if (typeof parsed === 'string') return failed(`failed decoding: ${parsed}`);
   // Go takes a missing kind and version from its internal type.
-  const { apiVersion, kind = 'Policy' } = parsed;
+  const { apiVersion } = parsed;
+  const kind = parsed.kind || 'Policy';
   if (!apiVersion) return failed(`unknown group version field audit.k8s.io/__internal, Kind=${kind} in policy`);
   if (apiVersion !== 'audit.k8s.io/v1' || kind !== 'Policy') {
     return failed(
       `failed decoding: no kind "${kind}" is registered for version "${apiVersion}" in scheme "pkg/audit/scheme.go:30"`,
     );
   }
-  const decoded = decodeObject('audit.Policy', parsed);
+  const decoded = decodeObject('audit.Policy', parsed.fields);
   if (!decoded.ok) return failed(`failed decoding: ${decoded.error}`);
   const policy = decoded.value as unknown as AuditPolicy;
   const rules = policy.rules ?? [];
   const errors = [...stageErrors(policy.omitStages, 'omitStages'), ...rules.flatMap(ruleErrors)];
   if (errors.length > 0) return failed(aggregateText(errors.map(fieldErrorText)));
   if (rules.length === 0) return failed('loaded illegal policy with 0 rules');
+  const complaints = [...parsed.repeated(), ...decoded.unknownFields.map(unknownField)];
   const warning =
-    decoded.unknownFields.length === 0
+    complaints.length === 0
       ? ''
-      : `Audit policy contains errors, falling back to lenient decoding: ${strictDecodingError(decoded.unknownFields.map(unknownField))}`;
+      : `Audit policy contains errors, falling back to lenient decoding: ${strictDecodingError(complaints)}`;
   return { ok: true, policy, warning };
 }
 

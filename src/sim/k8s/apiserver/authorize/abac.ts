@@ -1,8 +1,8 @@
 /** The authorizer ABAC: a file with one policy on each line. @source pkg/auth/authorizer/abac/abac.go, pkg/apis/abac/v1beta1/conversion.go */
 import { at, record, text } from '../../../lib/fields.ts';
 import type { JsonObject } from '../../../lib/is-record.ts';
+import { readDocument } from '../../api/encoding/document.ts';
 import type { Attributes } from '../memory.ts';
-import { parseConfiguration } from '../start/configuration-file.ts';
 import type { Decision } from './rbac.ts';
 
 const VERSION = 'abac.authorization.kubernetes.io/v1beta1';
@@ -13,12 +13,12 @@ export function readAbacPolicies(path: string, content: string | undefined): rea
   const policies: JsonObject[] = [];
   for (const [index, line] of content.split('\n').entries()) {
     if (/^\s*(#|$)/.test(line)) continue;
-    const policy = parseConfiguration(line);
+    const policy = readDocument(line);
     const failed = `error reading policy file ${path}, line ${index + 1}: ${line}`;
     if (typeof policy === 'string') return `${failed}: ${policy}`;
-    if (text(policy, 'apiVersion') !== VERSION || text(policy, 'kind') !== 'Policy')
+    if (policy.apiVersion !== VERSION || policy.kind !== 'Policy')
       return `${failed}: not simulated: a line that is no Policy of ${VERSION}`;
-    policies.push(record(policy, 'spec'));
+    policies.push(record(policy.fields, 'spec'));
   }
   return Object.freeze(policies);
 }

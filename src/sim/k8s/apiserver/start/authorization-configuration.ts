@@ -21,6 +21,7 @@ import { AUTHORIZERS } from './flag-values.ts';
 export const AUTHORIZATION_FIELDS: Support = {
   works: 'authorizers.type authorizers.name',
   notSimulated: 'authorizers.webhook:any',
+  goTypes: { authorizers: '[]v1.AuthorizerConfiguration' },
 };
 
 /** @returns the types of the authorizers, or an error message */
@@ -29,7 +30,10 @@ export function readAuthorizationConfiguration(
   content: string | undefined,
 ): { readonly modes: readonly string[]; readonly unsimulated: readonly string[] } | string {
   if (content === undefined) return `open ${path}: no such file or directory`;
-  const file = decodeConfiguration(content, 'AuthorizationConfiguration', AUTHORIZATION_FIELDS);
+  const file =
+    content === ''
+      ? { fields: {}, unsimulated: [] }
+      : decodeConfiguration(content, 'AuthorizationConfiguration', AUTHORIZATION_FIELDS);
   if (typeof file === 'string') return `failed to load AuthorizationConfiguration from file: ${file}`;
   const authorizers = objects(file.fields, 'authorizers');
   if (authorizers.length === 0)

@@ -4,7 +4,7 @@ import type { Io } from '../../../kernel/io.ts';
 import { goQuote } from '../../../lib/go-quote.ts';
 import { SECOND } from '../../../lib/units.ts';
 import { prefixRangeEnd, type RangeResponse, type WatchResponse } from '../../api/protocols/etcd.ts';
-import { klog } from '../../client/klog.ts';
+import { klog, klogValue } from '../../client/klog.ts';
 import { reportUnsimulated } from '../../client/settings/unsimulated.ts';
 import { isPluginSimulated } from '../admit/admission.ts';
 import { readAdmissionConfiguration } from '../admit/admission-configuration.ts';
@@ -176,10 +176,8 @@ export function reloadEncryption(server: Server): undefined {
   load(server);
 }
 
-/** Exits with an error. klog indents one that has several lines. */
 function commandFailed(io: Io, error: string): false {
-  const value = error.includes('\n') ? `<\n\t${error.replaceAll('\n', '\n\t')}\n >` : goQuote(error);
-  klog(io, 'E', 'run.go:72', `"command failed" err=${value}`);
+  klog(io, 'E', 'run.go:72', `"command failed" err=${klogValue(error)}`);
   io.exit(1);
   return false;
 }

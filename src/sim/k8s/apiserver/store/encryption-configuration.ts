@@ -6,8 +6,8 @@
 import { base64ToBytes } from '../../../lib/base64.ts';
 import { fnv128a } from '../../../lib/fnv.ts';
 import { goQuote } from '../../../lib/go-quote.ts';
+import { kindProblem, readDocument, type Scheme } from '../../api/encoding/document.ts';
 import { aggregateText, type FieldError, fieldErrorText, invalid, required } from '../../api/field-error.ts';
-import { parseConfiguration } from '../start/configuration-file.ts';
 
 export interface Provider {
   readonly type: 'aescbc' | 'aesgcm' | 'secretbox' | 'identity';
@@ -101,21 +101,22 @@ const FILE: Shape = {
 };
 /** The second is the name before Kubernetes 1.13, which older guides still use. */
 const KINDS = ['apiserver.config.k8s.io/v1 EncryptionConfiguration', 'v1 EncryptionConfig'];
+const SCHEME: Scheme = {
+  source: 'pkg/server/options/encryptionconfig/config.go:142',
+  has: (apiVersion, kind) => KINDS.includes(`${apiVersion} ${kind}`),
+};
 
 function decode(path: string, text: string | undefined): File | string {
   const name = `encryption provider configuration file ${goQuote(path)}`;
   if (text === undefined)
     return `error while loading file: error reading ${name}: open ${path}: no such file or directory`;
   if (text === '') return `error while loading file: ${name} is empty`;
-  const value = parseConfiguration(text);
-  if (typeof value === 'string') return `error decoding ${name}: ${value}`;
-  const { kind, apiVersion } = value;
-  if (!kind || !apiVersion)
-    return `error decoding ${name}: Object '${kind ? 'apiVersion' : 'Kind'}' is missing in '${text}'`;
-  if (!KINDS.includes(`${apiVersion} ${kind}`))
-    return `error decoding ${name}: no kind "${kind}" is registered for version "${apiVersion}" in scheme "pkg/server/options/encryptionconfig/config.go:142"`;
-  const problems: string[] = [];
-  if (isFile(value, problems)) return value;
+  const document = readDocument(text);
+  if (typeof document === 'string') return `error decoding ${name}: ${document}`;
+  const wrongKind = kindProblem(document, SCHEME, text);
+  if (wrongKind !== undefined) return `error decoding ${name}: ${wrongKind}`;
+  const problems = [...document.repeated()];
+  if (isFile(document.fields, problems)) return document.fields;
   const wrongType = problems.find((problem) => problem.startsWith('json:'));
   return `error decoding ${name}: ${wrongType ?? `strict decoding error: ${problems.join(', ')}`}`;
 }

@@ -7,11 +7,11 @@ import type { Io } from '../../../kernel/io.ts';
 import { at, record, text, withField } from '../../../lib/fields.ts';
 import { flagText, type ParsedFlags } from '../../../lib/flags/flag-table.ts';
 import { parseGoBool } from '../../../lib/flags/go-values.ts';
-import { checkFields, isZero, strictError, unsimulatedFlags, yamlBool } from '../../../lib/flags/settings.ts';
+import { checkFields, isZero, unsimulatedFlags } from '../../../lib/flags/settings.ts';
 import { entriesOf, type SupportEntry } from '../../../lib/flags/support.ts';
 import { isRecord, type JsonObject } from '../../../lib/is-record.ts';
 import { parentOf, resolvePath } from '../../../lib/paths.ts';
-import { loadYaml } from '../../../lib/yaml/load.ts';
+import { readDropIns, readMainFile } from './config-files.ts';
 import { KUBELET_SETTINGS } from './flags.ts';
 
 export type Machine = Pick<Io, 'hostname' | 'ip' | 'readFile' | 'sourceOf' | 'listFiles' | 'isDirectory'>;
@@ -23,7 +23,7 @@ export interface Layers {
   readonly effective: JsonObject;
   readonly unsimulated: readonly string[];
   /** Errors of strict decoding, in spite of which the kubelet starts. */
-  readonly unknownFields: readonly string[];
+  readonly complaints: readonly string[];
 }
 
 /** The entries that are fields, with their path and their flag's name. */
@@ -55,30 +55,20 @@ const LOGGING = {
 
 /** @returns an error message if a file cannot be used */
 export function readLayers(flags: ParsedFlags, io: Machine): Layers | string {
-  const [main, directory] = [flagText(flags, 'config'), flagText(flags, 'config-dir')];
-  const failedDirectory = 'failed to merge kubelet configs: failed to walk through kubelet dropin directory';
-  if (directory !== '' && !io.isDirectory(directory))
-    return `${failedDirectory} "${directory}": lstat ${directory}: no such file or directory`;
-  const dropIns = directory === '' ? [] : io.listFiles(directory).filter((path) => path.endsWith('.conf'));
-  let given = main === '' ? WITHOUT_FILE : {};
-  const unknownFields: string[] = [];
-  for (const path of main === '' ? dropIns : [main, ...dropIns]) {
-    const file = readFile(path, io.readFile(path));
-    if (typeof file === 'string')
-      return path === main
-        ? `failed to load kubelet config file, path: ${path}, error: ${file}`
-        : `${failedDirectory} "${directory}": failed to load kubelet dropin file, path: ${path}, error: ${file}`;
-    if (file.unknown.length > 0) unknownFields.push(strictError(file.unknown));
-    given = overlaid(given, file.fields);
-  }
+  const main = flagText(flags, 'config');
+  const file = main === '' ? { fields: WITHOUT_FILE, complaints: [] } : readMainFile(main, io);
+  if (typeof file === 'string') return file;
+  const dropIns = readDropIns(flagText(flags, 'config-dir'), io);
+  if (typeof dropIns === 'string') return `failed to merge kubelet configs: ${dropIns}`;
+  let given = [file.fields, ...dropIns].reduce(overlaid, {});
+  const report = checkFields(KUBELET_SETTINGS, given);
+  if (report.mistyped.length > 0)
+    return `failed to merge kubelet configs: failed to unmarshal merged JSON into kubelet configuration: ${report.mistyped[0]}`;
   // A name in the file is relative to that file.
   for (const path of FILE_NAMES.map((name) => name.split('.')))
     if (text(given, ...path) !== '')
       given = withField(given, path, resolvePath(parentOf(io.sourceOf(main)), text(given, ...path)));
-  const unsimulated = [
-    ...unsimulatedFlags(KUBELET_SETTINGS, flags),
-    ...checkFields(KUBELET_SETTINGS, given).unsimulated,
-  ];
+  const unsimulated = [...unsimulatedFlags(KUBELET_SETTINGS, flags), ...report.unsimulated];
   for (const { entry, path, flag = '' } of FIELDS) {
     if (!flags.set.has(flag)) continue;
     const written = flagText(flags, flag);
@@ -87,7 +77,7 @@ export function readLayers(flags: ParsedFlags, io: Machine): Layers | string {
     // Feature gates are the only map to which a flag adds.
     given = withField(given, path, flag === 'feature-gates' ? { ...record(given, ...path), ...record(value) } : value);
   }
-  return { given, effective: withDefaults(given), unsimulated, unknownFields };
+  return { given, effective: withDefaults(given), unsimulated, complaints: file.complaints };
 }
 
 /** Sections and maps are merged; lists and other values are replaced. */
@@ -115,14 +105,14 @@ function withDefaults(given: JsonObject): JsonObject {
   if (Number(given['maxParallelImagePulls']) > 1) fields = { ...fields, serializeImagePulls: false };
   if (!isZero(given['nodeStatusUpdateFrequency']))
     fields = { ...fields, nodeStatusReportFrequency: given['nodeStatusUpdateFrequency'] };
-  for (const { entry, path } of FIELDS) {
+  for (const { path } of FIELDS) {
     const [name = ''] = path;
     const value = at(given, ...path);
     const isValue = (value === 0 && MAY_BE_ZERO.test(name)) || (value === '' && name === 'resolvConf');
     if (isZero(value) && !isValue) continue;
     const isMerged = name === 'logging' || (name === 'evictionHard' && given['mergeDefaultEvictionSettings'] === true);
     const merged = isMerged ? overlaid(record(fields, name), record(value)) : value;
-    fields = withField(fields, path, entry.type === 'bool' ? yamlBool(value) : merged);
+    fields = withField(fields, path, merged);
   }
   return fields;
 }
@@ -142,35 +132,4 @@ function fromFlag({ type, names }: SupportEntry, written: string): unknown {
     const [key = '', value] = keyed.split('=');
     return { key, effect, ...(value ? { value } : {}) };
   });
-}
-
-type File = { readonly fields: JsonObject; readonly unknown: readonly string[] } | string;
-
-const parsedFiles = new Map<string, File>();
-
-/** Cached, because all nodes of a cluster have the same file. */
-function readFile(path: string, content: string | undefined): File {
-  const key = `${path}\n${content}`;
-  let result = parsedFiles.get(key);
-  if (result === undefined) {
-    result = parseFile(path, content);
-    if (parsedFiles.size > 200) parsedFiles.clear();
-    parsedFiles.set(key, result);
-  }
-  return result;
-}
-
-function parseFile(path: string, content: string | undefined): File {
-  const failed = `failed to load Kubelet config file ${path}, error failed to`;
-  if (content === undefined)
-    return `${failed} read kubelet config file "${path}", error: open ${path}: no such file or directory`;
-  const loaded = loadYaml(content, { maxDepth: 30 });
-  if (!loaded.ok) return `${failed} decode: yaml: ${loaded.error}`;
-  const fields = record(loaded.value);
-  if (fields['kind'] === undefined) return `${failed} decode: Object 'Kind' is missing in '${content}'`;
-  if (fields['apiVersion'] === undefined) return `${failed} decode: Object 'apiVersion' is missing in '${content}'`;
-  if (fields['kind'] !== 'KubeletConfiguration' || fields['apiVersion'] !== 'kubelet.config.k8s.io/v1beta1')
-    return `${failed} decode: no kind "${String(fields['kind'])}" is registered for version "${String(fields['apiVersion'])}" in scheme "pkg/kubelet/apis/config/scheme/scheme.go:33"`;
-  const { unknown, mistyped } = checkFields(KUBELET_SETTINGS, fields);
-  return mistyped[0] === undefined ? { fields, unknown } : `${failed} decode: ${mistyped[0]}`;
 }

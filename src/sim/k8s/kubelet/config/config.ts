@@ -104,7 +104,7 @@ export type ConfigResult =
       readonly config: KubeletConfig;
       /** `Flag --x has been deprecated, …` */
       readonly deprecations: readonly string[];
-      readonly unknownFields: readonly string[];
+      readonly complaints: readonly string[];
       readonly unsimulated: readonly string[];
     }
   | { readonly ok: false; readonly error: string };
@@ -125,7 +125,7 @@ export function readConfig(args: readonly string[], io: Machine): ConfigResult {
   const { flags } = parsed;
   const layers = readLayers(flags, io);
   if (typeof layers === 'string') return { ok: false, error: layers };
-  const { given, effective, unknownFields } = layers;
+  const { given, effective, complaints } = layers;
   const gates = checkGates(gatesOfFile(record(given, 'featureGates')));
   if (typeof gates === 'string')
     return { ok: false, error: `failed to set feature gates from initial flags-based config: ${gates}` };
@@ -141,7 +141,7 @@ export function readConfig(args: readonly string[], io: Machine): ConfigResult {
     .map((name) => `Flag --${name} has been deprecated, ${DEPRECATED}`);
   const config = configOf(flags, effective, eviction.thresholds, io);
   const unsimulated = [...layers.unsimulated, ...gates, ...eviction.unsimulated];
-  return { ok: true, config, deprecations, unknownFields, unsimulated };
+  return { ok: true, config, deprecations, complaints, unsimulated };
 }
 
 function configOf(

@@ -84,6 +84,18 @@ export const KUBELET_SETTINGS: Support = {
     --reserved-memory|reservedMemory:any memoryThrottlingFactor:float=0.9 memoryReservationPolicy=None tracing:any
     --local-storage-capacity-isolation|localStorageCapacityIsolation:bool=true --image-service-endpoint|imageServiceEndpoint
     userNamespaces.idsPerPod:int=65536`,
+  goTypes: {
+    featureGates: 'map[string]bool',
+    maxOpenFiles: 'int64',
+    podPidsLimit: 'int64',
+    tlsCurvePreferences: '[]int32',
+    authentication: 'v1beta1.KubeletAuthentication',
+    'authentication.anonymous': 'v1beta1.KubeletAnonymousAuthentication',
+    'authentication.webhook': 'v1beta1.KubeletWebhookAuthentication',
+    'authentication.x509': 'v1beta1.KubeletX509Authentication',
+    authorization: 'v1beta1.KubeletAuthorization',
+    'authorization.webhook': 'v1beta1.KubeletWebhookAuthorization',
+  },
 };
 
 export const kubeletFlags = flagTableOf(KUBELET_SETTINGS);

@@ -3,10 +3,9 @@
  * @source pkg/kubelet/config/file.go, common.go
  */
 
-import { record } from '../../../lib/fields.ts';
 import { memoByText } from '../../../lib/memo.ts';
-import { loadYaml } from '../../../lib/yaml/load.ts';
 import { decodeObject } from '../../api/encoding/decode.ts';
+import { kindProblem, readDocument } from '../../api/encoding/document.ts';
 import { fieldErrorText } from '../../api/field-error.ts';
 import { deepHash } from '../../api/hash.ts';
 import { pods as podKind } from '../../api/kinds/workloads/pods.ts';
@@ -35,25 +34,19 @@ const parsed = memoByText(2_000, (key): ManifestResult => {
 function parseUncached(path: string, text: string, nodeName: string): ManifestResult {
   const failed = (why: string) =>
     ({ ok: false, error: `${path}: couldn't parse as pod(${why}), please check config file` }) as const;
-  const loaded = loadYaml(text, { maxDepth: 60 });
-  if (!loaded.ok) return failed(`yaml: ${loaded.error}`);
-  const { value } = loaded;
-  const json = JSON.stringify(value ?? null);
-  const type = Array.isArray(value) ? 'array' : typeof value === 'boolean' ? 'bool' : typeof value;
-  if (value != null && type !== 'object')
-    return failed(
-      `couldn't get version/kind; json parse error: json: cannot unmarshal ${type} into Go value of type struct { APIVersion string "json:\\"apiVersion,omitempty\\""; Kind string "json:\\"kind,omitempty\\"" }`,
-    );
-  const { apiVersion, kind } = record(value);
-  if (typeof kind !== 'string' || kind === '') return failed(`Object 'Kind' is missing in '${json}'`);
-  if (typeof apiVersion !== 'string' || apiVersion === '') return failed(`Object 'apiVersion' is missing in '${json}'`);
+  const document = readDocument(text);
+  if (typeof document === 'string') return failed(document);
+  const { apiVersion, kind, fields = null } = document;
   const known = kindOf(apiVersion, kind);
-  if (known === undefined)
+  if (known !== podKind) {
+    const scheme = { source: 'pkg/api/legacyscheme/scheme.go:30', has: () => known !== undefined };
     return failed(
-      `no kind "${kind}" is registered for version "${apiVersion}" in scheme "pkg/api/legacyscheme/scheme.go:30"`,
+      kindProblem(document, scheme, JSON.stringify(fields)) ??
+        `invalid pod: &${known?.group.split('.')[0] || 'core'}.${kind}{}`,
     );
-  if (known !== podKind) return failed(`invalid pod: &${known.group.split('.')[0] || 'core'}.${kind}{}`);
-  const decoded = decodeObject('core.Pod', value);
+  }
+  // Decoding is lenient: unknown fields and repeated keys pass in silence.
+  const decoded = decodeObject('core.Pod', fields);
   if (!decoded.ok) return failed(decoded.error);
   const named = decoded.value as Pod;
   if ((named.metadata.name ?? '') === '') return { ok: false, error: 'invalid pod: name is needed for the pod' };

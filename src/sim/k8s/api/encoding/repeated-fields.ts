@@ -1,6 +1,5 @@
-/** Finds duplicate fields in JSON and YAML: the last value counts, and strict validation reports them. */
-import type { HttpRequest } from '../../../sim/k8s/api/http.ts';
-import type { YamlNode } from '../../../sim/lib/yaml/nodes.ts';
+/** Finds duplicate fields in JSON: the last value counts, and strict validation reports them. */
+import type { HttpRequest } from '../http.ts';
 
 interface JsonContainer {
   /** Undefined inside an array. */
@@ -23,21 +22,6 @@ export function repeatedFields(json: string): Pick<HttpRequest, 'complaints' | '
     else if (!found.has(complaint)) found.set(complaint, count);
   });
   return found.size === 0 ? {} : { complaints: [...found.keys()], fieldsBefore: [...found.values()] };
-}
-
-/** Messages of Go's YAML parser: `line 5: key "x" already set in map`. It names the line of the value. */
-export function repeatedKeys(node: YamlNode): string[] {
-  if (node.kind !== 'mapping') return node.kind === 'sequence' ? node.items.flatMap(repeatedKeys) : [];
-  const seen = new Set<string>();
-  return node.entries.flatMap(([key, value]) => {
-    const inner = repeatedKeys(value);
-    if (key.kind !== 'scalar' || key.text === '<<') return inner;
-    const isRepeated = seen.has(key.text);
-    seen.add(key.text);
-    if (!isRepeated) return inner;
-    const line = ('line' in value ? value.line : undefined) ?? key.line ?? 0;
-    return [...inner, `line ${line + 1}: key ${JSON.stringify(key.text)} already set in map`];
-  });
 }
 
 function visitFields(json: string, visit: (places: readonly JsonContainer[], isRepeated: boolean) => void): void {
