@@ -56,7 +56,8 @@ export interface FieldReport {
  */
 export function checkFields(support: Support, document: JsonObject, prefix = ''): FieldReport {
   const report: FieldReport = { unknown: [], unsimulated: [], mistyped: [] };
-  const { apiVersion: _apiVersion, kind = 'Config', ...fields } = document;
+  const { apiVersion = 'v1', kind = 'Config', ...fields } = document;
+  const version = String(apiVersion).replace(/^.*\//, '');
   /** @param holder  the struct that has the field */
   const visit = (value: unknown, path: string, holder: string): void => {
     const own = path.replace(/\[\d+\]/g, '');
@@ -66,7 +67,7 @@ export function checkFields(support: Support, document: JsonObject, prefix = '')
       report.unknown.push(path);
       return;
     }
-    const declared = support.goTypes?.[name];
+    const declared = support.goTypes?.[name]?.replace('VERSION', version);
     const goType = path.endsWith(']') ? declared?.slice('[]'.length) : declared;
     const isList = goType?.startsWith('[]');
     if (entry !== undefined) {

@@ -13,7 +13,10 @@ export interface Support {
   readonly ignored?: string;
   /** Whoever uses one is told `not simulated`. A tool then ends with status 64, because its result would be wrong. */
   readonly notSimulated?: string;
-  /** Path → Go's type, where the entries do not tell it: `[]v1.Plugin`, `int64`. A section that is not listed may be a list or a struct. */
+  /**
+   * Path → Go's type, where the entries do not tell it: `[]v1.Plugin`, `int64`. `VERSION` stands for the version of the file.
+   * A section that is not listed may be a list or a struct.
+   */
   readonly goTypes?: Readonly<Record<string, string>>;
 }
 

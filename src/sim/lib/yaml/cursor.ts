@@ -102,7 +102,12 @@ export class YamlCursor implements YamlPosition {
 }
 
 export const isBlank = (character: string): boolean => character === ' ' || character === '\t';
-export const isBreak = (character: string): boolean => character !== '' && '\r\n\u0085\u2028\u2029'.includes(character);
+export const isBreak = (character: string): boolean =>
+  character === '\n' ||
+  character === '\r' ||
+  character === '\u0085' ||
+  character === '\u2028' ||
+  character === '\u2029';
 export const isBlankOrEnd = (character: string): boolean =>
   character === '' || isBlank(character) || isBreak(character);
 export const isWordCharacter = (character: string): boolean => /[\w-]/.test(character);

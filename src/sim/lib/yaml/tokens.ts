@@ -56,14 +56,17 @@ export class YamlTokens extends YamlCursor {
   private readonly keys: (PossibleKey | undefined)[] = [undefined];
   private queue: Token[] = [];
   private taken = 0;
+  /** The first token of the queue, once no key can be put before it. */
+  private head: Token | undefined;
 
   peek(): Token {
-    for (;;) {
+    while (this.head === undefined) {
       const head = this.queue[0];
       if (head !== undefined && !this.keys.some((key) => key?.number === this.taken && this.stillPossible(key)))
-        return head;
-      this.fetch();
+        this.head = head;
+      else this.fetch();
     }
+    return this.head;
   }
 
   next(): Token {
@@ -71,6 +74,7 @@ export class YamlTokens extends YamlCursor {
     if (token.kind !== 'stream end') {
       this.queue.shift();
       this.taken++;
+      this.head = undefined;
     }
     return token;
   }

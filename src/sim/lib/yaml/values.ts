@@ -75,6 +75,8 @@ export function typeOf(value: unknown, text: string): string {
 }
 
 function bareValue(text: string): unknown {
+  // Most scalars are words that are longer than any keyword.
+  if (text.length > 'false'.length && text.charAt(0) > '9') return text;
   if (/^(|~|null|Null|NULL)$/.test(text)) return null;
   if (/^(y|Y|yes|Yes|YES|true|True|TRUE|on|On|ON)$/.test(text)) return true;
   if (/^(n|N|no|No|NO|false|False|FALSE|off|Off|OFF)$/.test(text)) return false;

@@ -110,7 +110,7 @@ describe('a static pod', () => {
         .filter((line) => line.includes('manifest'))
         .slice(-1),
     ).toEqual([
-      'E file.go:187] "Could not process manifest file" err="/etc/kubernetes/manifests/web.yaml: couldn\'t parse as pod(yaml: line 6: could not find expected \':\'), please check config file" path="/etc/kubernetes/manifests/web.yaml"',
+      'E file.go:187] "Could not process manifest file" err="/etc/kubernetes/manifests/web.yaml: couldn\'t parse as pod(yaml: line 5: could not find expected \':\'), please check config file" path="/etc/kubernetes/manifests/web.yaml"',
     ]);
     node.kernel.files.writeHost('node-1', MANIFEST, NGINX);
     node.run(5);

@@ -1,5 +1,5 @@
 /** Values other than the default for the entries of a table, as flags and as configuration files. */
-import { withField } from '../../../../src/sim/lib/fields.ts';
+import { objects, withField } from '../../../../src/sim/lib/fields.ts';
 import { entriesOf, type Support, type SupportEntry, type Verdict } from '../../../../src/sim/lib/flags/support.ts';
 import type { JsonObject } from '../../../../src/sim/lib/is-record.ts';
 
@@ -79,5 +79,12 @@ export function withSample(
     taints: [{ key, effect: 'NoSchedule' }],
     any: [{ some: 'value' }],
   };
-  return withField(document, name.split('.'), byType[entry.type ?? ''] ?? written);
+  const byName: Readonly<Record<string, unknown>> = {
+    featureGates: { [key]: value !== 'false' },
+    tlsCurvePreferences: [23],
+  };
+  const sample = byName[name] ?? byType[entry.type ?? ''] ?? written;
+  const path = name.split('.');
+  if (path[0] !== 'profiles') return withField(document, path, sample);
+  return { ...document, profiles: [withField(objects(document, 'profiles')[0] ?? {}, path.slice(1), sample)] };
 }

@@ -12,6 +12,7 @@ import { loadYaml } from '../../../lib/yaml/load.ts';
 import type { YamlNode } from '../../../lib/yaml/nodes.ts';
 import { repeatedKeys, unmarshalErrors } from '../../../lib/yaml/repeated-keys.ts';
 import { sorted } from '../../../lib/yaml/sorted-yaml.ts';
+import { goSyntaxOf, toValue } from '../../../lib/yaml/values.ts';
 import { unknownField } from './decode.ts';
 import { repeatedFields } from './repeated-fields.ts';
 
@@ -42,6 +43,8 @@ const TYPE_META = struct(
   String.raw`struct { APIVersion string "json:\"apiVersion,omitempty\""; Kind string "json:\"kind,omitempty\"" }`,
   { apiVersion: STRING, kind: STRING },
 );
+/** Spares most files a second walk. */
+const MAY_NOT_CONVERT = /\.inf|\.nan|~|null/i;
 const UNTYPED = "couldn't get version/kind; json parse error";
 
 /** @returns an error message if even lenient decoding fails */
@@ -58,32 +61,42 @@ export function decodeDocument(content: string, scheme: Scheme, support: Support
 export function readDocument(content: string): VersionedDocument | string {
   if (!content.trimStart().startsWith('{')) return readYamlDocument(content);
   const json = unmarshal(content, ANY);
-  return json.ok ? withKind(json.value, () => repeatedFields(content).complaints ?? []) : `${UNTYPED}: ${json.error}`;
+  return json.ok ? toDocument(json.value, () => repeatedFields(content).complaints ?? []) : `${UNTYPED}: ${json.error}`;
 }
 
 /** @returns an error message if it cannot be parsed */
 export function readYamlDocument(content: string): VersionedDocument | string {
   const yaml = loadYaml(content);
   if (!yaml.ok) return `yaml: ${yaml.error}`;
-  const [number] = /\.(inf|nan)\b/i.test(content) ? nonFiniteNumbers(yaml.tree) : [];
-  if (number !== undefined) return `json: unsupported value: ${number}`;
+  const [problem] = MAY_NOT_CONVERT.test(content) ? conversionProblems(yaml.tree) : [];
+  if (problem !== undefined) return problem;
   // Go converts YAML to JSON with sorted keys, which decides the order of errors.
-  return withKind(sorted(yaml.value), () => {
+  return toDocument(sorted(yaml.value), () => {
     const keys = repeatedKeys(yaml.tree);
     return keys.length === 0 ? [] : [`yaml: ${unmarshalErrors(keys)}`];
   });
 }
 
-/** The numbers that YAML has and JSON lacks, as Go prints them. */
-function nonFiniteNumbers(node: YamlNode): string[] {
-  if (node.kind === 'sequence') return node.items.flatMap(nonFiniteNumbers);
-  if (node.kind === 'mapping') return node.entries.flatMap(([, value]) => nonFiniteNumbers(value));
+/** Go's errors for what YAML has and JSON lacks: a key that is null, and numbers that are not finite. */
+function conversionProblems(node: YamlNode): string[] {
+  if (node.kind === 'sequence') return node.items.flatMap(conversionProblems);
+  if (node.kind === 'mapping')
+    return node.entries.flatMap(([key, value]) =>
+      toValue(key) === null
+        ? `unsupported map key of type: %!s(<nil>), key: <nil>, value: ${goSyntaxOf(value)}`
+        : conversionProblems(value),
+    );
   if (!node.plain || node.tag === '!!str') return [];
-  if (/^[-+]?\.(inf|Inf|INF)$/.test(node.text)) return [node.text.startsWith('-') ? '-Inf' : '+Inf'];
-  return /^\.(nan|NaN|NAN)$/.test(node.text) ? ['NaN'] : [];
+  if (/^[-+]?\.(inf|Inf|INF)$/.test(node.text))
+    return [`json: unsupported value: ${node.text.startsWith('-') ? '-' : '+'}Inf`];
+  return /^\.(nan|NaN|NAN)$/.test(node.text) ? ['json: unsupported value: NaN'] : [];
 }
 
-function withKind(value: unknown, repeated: VersionedDocument['repeated']): VersionedDocument | string {
+/** For a value that is parsed already. @returns an error message if it is no object */
+export function toDocument(
+  value: unknown,
+  repeated: VersionedDocument['repeated'] = () => [],
+): VersionedDocument | string {
   // Unlike all other fields, these two are found in any letter case.
   const find = (name: string) => Object.entries(record(value)).findLast(([key]) => key.toLowerCase() === name)?.[1];
   const meta = unmarshalValue(

@@ -43,12 +43,12 @@ export type AdmissionConfiguration =
 
 const FILE_FIELDS: Support = {
   works: 'plugins.name plugins.path plugins.configuration:any',
-  goTypes: { plugins: '[]v1.AdmissionPluginConfiguration' },
+  goTypes: { plugins: '[]VERSION.AdmissionPluginConfiguration' },
 };
 const POD_SECURITY_FIELDS: Support = {
   works: `defaults.enforce defaults.enforce-version defaults.audit defaults.audit-version defaults.warn defaults.warn-version
     exemptions.usernames:strings exemptions.runtimeClasses:strings exemptions.namespaces:strings`,
-  goTypes: { defaults: 'v1.PodSecurityDefaults', exemptions: 'v1.PodSecurityExemptions' },
+  goTypes: { defaults: 'VERSION.PodSecurityDefaults', exemptions: 'VERSION.PodSecurityExemptions' },
 };
 
 const failed = (error: string): AdmissionConfiguration => ({ ok: false, error: `failed to apply admission: ${error}` });

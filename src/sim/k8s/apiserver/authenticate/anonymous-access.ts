@@ -22,7 +22,7 @@ export interface AuthenticationConfiguration {
 export const AUTHENTICATION_FIELDS: Support = {
   works: 'anonymous.enabled:bool anonymous.conditions.path',
   notSimulated: 'jwt:any',
-  goTypes: { anonymous: 'v1.AnonymousAuthConfig', 'anonymous.conditions': '[]v1.AnonymousAuthCondition' },
+  goTypes: { anonymous: 'VERSION.AnonymousAuthConfig', 'anonymous.conditions': '[]VERSION.AnonymousAuthCondition' },
 };
 
 interface Settings {

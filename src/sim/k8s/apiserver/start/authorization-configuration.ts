@@ -21,7 +21,7 @@ import { AUTHORIZERS } from './flag-values.ts';
 export const AUTHORIZATION_FIELDS: Support = {
   works: 'authorizers.type authorizers.name',
   notSimulated: 'authorizers.webhook:any',
-  goTypes: { authorizers: '[]v1.AuthorizerConfiguration' },
+  goTypes: { authorizers: '[]VERSION.AuthorizerConfiguration' },
 };
 
 /** @returns the types of the authorizers, or an error message */
