@@ -59,8 +59,8 @@ export interface Pipe {
 export type Wait =
   /** `isEndless`: a pause of a command that repeats until it is stopped, like `watch`. */
   | { readonly k: 'sleep'; readonly until: number; readonly isEndless?: true }
-  /** `spins`: keeps a CPU core busy. */
-  | { readonly k: 'forever'; readonly spins?: true }
+  /** `spins`: keeps a CPU core busy. `stopped`: by SIGSTOP, with the wait to which SIGCONT returns. */
+  | { readonly k: 'forever'; readonly spins?: true; readonly stopped?: { readonly wait: Wait | undefined } }
   | { readonly k: 'input'; readonly fd: number; readonly until?: number }
   /** Until the output has room, or until the other tasks have had their turn. */
   | { readonly k: 'turn' }
@@ -344,6 +344,12 @@ export interface Task {
   /** `$!`, and the background jobs that nothing has waited for yet. */
   lastJob: number;
   readonly jobs: number[];
+  /** bash keeps the exit statuses of former jobs for `wait PID`, oldest first. */
+  jobStatuses?: Map<number, number> | undefined;
+  /** It or an ancestor was started with `&` by a shell without job control. */
+  isInBackground?: true;
+  /** The signal that ends it after its EXIT trap. */
+  fatalSignal?: string | undefined;
   /** Command line, as `ps` shows it. */
   title: string;
   origin: SourceOrigin;
@@ -360,6 +366,8 @@ export interface Task {
 export interface Job {
   readonly number: number;
   readonly text: string;
+  /** `jobs` has shown it, so `jobs -n` leaves it out while it runs. */
+  isListed?: true;
 }
 
 /** A request to a port on which a task listens. */

@@ -17,11 +17,12 @@ import { exportNames, shift, unset } from './builtin-variables.ts';
 import { compgen, complete, compopt } from './completion-rules.ts';
 import { declare, local } from './declare.ts';
 import { cd, dirs, popd, pushd, pwd } from './directories.ts';
-import { disown, foreground, jobs, kill, waitForJobs } from './jobs.ts';
+import { disown, foreground, jobs, kill } from './jobs.ts';
 import { mapfile } from './mapfile.ts';
 import { read } from './read-line.ts';
 import { evaluateTest } from './test-expression.ts';
 import { trap } from './traps.ts';
+import { waitForJobs } from './wait.ts';
 
 const test: SimpleTool = (run, given, name) => {
   if (name !== 'test' && given.at(-1) !== (name === '[' ? ']' : ']]')) {

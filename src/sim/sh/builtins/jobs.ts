@@ -1,84 +1,16 @@
-/** Signals and background jobs: `wait`, `kill`, `jobs`, `fg`. */
+/** Signals and background jobs: `kill`, `jobs`, `fg`, `disown`. */
 
 import { printError, printToolError } from '../errors.ts';
+import { isReplaced } from '../interpreter/frames.ts';
+import { awaitsOutside, deliver, isStopped } from '../interpreter/handle-signals.ts';
+import { collectJob, forgetJob, jobOf, numberOf } from '../interpreter/job-table.ts';
 import { processes } from '../interpreter/process-list.ts';
-import { familyOf, onlyAwaitsChildren, reap } from '../interpreter/processes.ts';
+import { familyOf, onlyAwaitsChildren } from '../interpreter/processes.ts';
 import { signalList, signalName, signalNumber, signalText } from '../interpreter/signals.ts';
 import { write } from '../streams.ts';
-import { ShellError, type ShellMemory, type ShellRun, type Task, type Wait } from '../task.ts';
+import { ShellError, type ShellMemory, type ShellRun, type Task } from '../task.ts';
 import type { SimpleTool, Tool } from '../tool.ts';
-
-interface WaitState {
-  readonly pids: readonly number[];
-  /** `any`: the first job that ends. `all`: every job, always with exit status 0. */
-  readonly kind: 'given' | 'any' | 'all';
-}
-
-/** @returns the pid, or -1 if there is no such job */
-function jobOf({ task, me }: ShellRun, text: string): number {
-  if (!text.startsWith('%')) return Number(text);
-  const number = /^%(\d+)$/.exec(text)?.[1];
-  if (number !== undefined) return task.jobs.find((pid) => numberOf(me, task, pid) === Number(number)) ?? -1;
-  const name = text.slice(1);
-  if (name === '-') return task.jobs.at(-2) ?? -1;
-  if (name === '' || name === '%' || name === '+') return task.jobs.at(-1) ?? -1;
-  return task.jobs.find((pid) => me.jobs?.get(pid)?.text.startsWith(name)) ?? -1;
-}
-
-function numberOf(me: ShellMemory, task: Task, pid: number): number {
-  return me.jobs?.get(pid)?.number ?? task.jobs.indexOf(pid) + 1;
-}
-
-export const waitForJobs: Tool<WaitState> = {
-  start(run, args) {
-    const { me, task } = run;
-    const words = args.filter((arg) => !arg.startsWith('-'));
-    const given = words.map((arg) => jobOf(run, arg));
-    for (const [index, pid] of given.entries()) {
-      const word = words[index]!;
-      if (pid === -1 && !task.isBash) throw new ShellError(`${word}: no such job`, 2, 'wait');
-      if (pid === -1) {
-        printError(run, `${word}: no such job`);
-        return 127;
-      }
-      if (!Number.isInteger(pid)) {
-        if (!task.isBash) throw new ShellError(`Illegal number: ${word}`, 2, 'wait');
-        printError(run, `\`${word}': not a pid or valid job spec`);
-        return 1;
-      }
-      if (me.tasks.has(pid) || me.ended.has(pid)) continue;
-      if (task.isBash) printError(run, `pid ${pid} is not a child of this shell`);
-      return 127;
-    }
-    if (!args.includes('-n'))
-      return given.length > 0 ? { pids: given, kind: 'given' } : { pids: [...task.jobs], kind: 'all' };
-    const pids = given.length > 0 ? given : task.jobs;
-    return pids.length === 0 ? 127 : { pids: [...pids], kind: 'any' };
-  },
-  go(run, { pids, kind }): number | Wait {
-    const { me, task } = run;
-    const hasEnded = (pid: number) => !me.tasks.has(pid);
-    if (kind === 'any') {
-      const first = pids.find(hasEnded);
-      if (first === undefined) return { k: 'children', pids, isForAny: true };
-      forgetJob(run, first);
-      return reap(run, first, 'quiet');
-    }
-    if (!pids.every(hasEnded)) return { k: 'children', pids };
-    let status = 0;
-    for (const pid of pids) {
-      status = reap(run, pid, kind === 'all' || task.isBash ? 'quiet' : 'report-signal');
-      forgetJob(run, pid);
-    }
-    return kind === 'all' ? 0 : status;
-  },
-};
-
-function forgetJob({ me, task }: ShellRun, pid: number): void {
-  const at = task.jobs.indexOf(pid);
-  if (at >= 0) task.jobs.splice(at, 1);
-  me.jobs?.delete(pid);
-}
+import { type WaitState, waitForJobs } from './wait.ts';
 
 export const disown: SimpleTool = (run, args) => {
   const words = args.filter((arg) => !arg.startsWith('-'));
@@ -102,6 +34,7 @@ export const foreground: Tool<WaitState> = {
       return 1;
     }
     write(run, `${run.me.jobs?.get(pid)?.text ?? ''}\n`);
+    for (const each of familyOf(run.me, pid).filter(isStopped)) deliver(each, 'CONT');
     forgetJob(run, pid);
     return { pids: [pid], kind: 'given' };
   },
@@ -148,9 +81,8 @@ export const kill: SimpleTool = (run, given) => {
     else printToolError(run, 'you need to specify whom to kill');
     return task.isBash ? 2 : 1;
   }
-  let status = 0;
-  for (const arg of args) if (!sendSignal(run, arg, signal)) status = 1;
-  return status;
+  const sent = args.filter((arg) => sendSignal(run, arg, signal));
+  return sent.length >= (task.isBash ? 1 : args.length) ? 0 : 1;
 };
 
 /** @returns false, after an error message, if there is no such process */
@@ -162,21 +94,43 @@ function sendSignal(run: ShellRun, arg: string, signal: string): boolean {
     printError(run, `${arg}: no such job`);
     return false;
   }
+  if (arg === '' && task.isBash) {
+    printError(run, "`': not a pid or valid job spec");
+    return false;
+  }
   // Without job control, a shell and its children form one process group; pid 0 means the caller's own group.
   const isGroup = pid <= 0 || (arg.startsWith('%') && task.isInteractive);
   const targets = isGroup ? familyOf(me, Math.abs(pid) || task.shellPid) : receiversOf(me, pid);
   if (targets.length > 0) {
     if (signal === 'EXIT') return true;
-    for (const target of targets) target.signals.push(signal);
+    for (const target of targets) signalTask(run, target, signal);
+    if (arg.startsWith('%') && task.isInteractive && (signal === 'TERM' || signal === 'HUP'))
+      for (const target of targets.filter(isStopped)) deliver(target, 'CONT');
     return true;
   }
-  // A signal to a zombie (ended, but not waited for) succeeds.
-  if (me.ended.has(pid)) return true;
+  // A job that has ended can be named for as long as it is in the table, but its pid cannot.
+  if (arg.startsWith('%')) return true;
   const other = processes(run).find((row) => row.pid === pid && row.isTool !== 'itself');
   const problem = other === undefined ? 'No such process' : io.signalOther(run, other, signal);
   if (problem === undefined) return true;
   printToolError(run, Number.isInteger(pid) ? `can't kill pid ${arg}: ${problem}` : `invalid number '${arg}'`);
   return false;
+}
+
+function signalTask(run: ShellRun, target: Task, signal: string): void {
+  const stops = signal === 'STOP' || (signal === 'TSTP' && !target.traps.has(signal));
+  if (stops && awaitsOutside(target) && isReplaced(target))
+    throw new ShellError('not simulated: stopping a job that is a single network client or server', 64);
+  if (!ignores(run, target, signal)) deliver(target, stops ? 'STOP' : signal);
+}
+
+/** Without job control, a job ignores SIGINT and SIGQUIT, unless it has a trap or is a program with a handler. */
+function ignores({ commands }: ShellRun, target: Task, signal: string): boolean {
+  if (!target.isInBackground || (signal !== 'INT' && signal !== 'QUIT') || target.traps.has(signal)) return false;
+  const { frames, wait } = target;
+  const frame = frames.at(-1);
+  const tool = frame?.k === 'command' ? commands.tools.get(frame.tool) : undefined;
+  return !(isReplaced(target) && (wait?.k === 'host' || wait?.k === 'process' || tool?.interrupt !== undefined));
 }
 
 function receiversOf(me: ShellMemory, pid: number): Task[] {
@@ -188,7 +142,7 @@ function receiversOf(me: ShellMemory, pid: number): Task[] {
 export const jobs: SimpleTool = (run, args) => {
   const { me, task } = run;
   const flags = args.filter((arg) => arg.startsWith('-')).join('');
-  const [wrong] = /[^-lprs]/.exec(flags) ?? [];
+  const [wrong] = (task.isBash ? /[^-lnprs]/ : /[^-lprs]/).exec(flags) ?? [];
   if (wrong !== undefined) {
     printError(run, `illegal option -${wrong}`, 'jobs');
     return 2;
@@ -201,13 +155,24 @@ export const jobs: SimpleTool = (run, args) => {
     printError(run, `${words[named.indexOf(-1)]}: no such job`, 'jobs');
     return 1;
   }
-  const chosen = (named.length > 0 ? named : owner.jobs).filter(
-    (pid) => !flags.includes('s') && (!flags.includes('r') || me.tasks.has(pid)),
-  );
+  const chosen = (named.length > 0 ? named : owner.jobs).filter((pid) => isSelected(me, owner, pid, flags));
   for (const pid of chosen) write(run, flags.includes('p') ? `${pid}\n` : jobLine(me, owner, pid, flags.includes('l')));
-  if (owner === task && !flags.includes('p')) forgetEnded(run, chosen);
+  if (owner !== task || flags.includes('p')) return 0;
+  for (const job of chosen.flatMap((pid) => me.jobs?.get(pid) ?? [])) job.isListed = true;
+  forgetEnded(run, chosen);
   return 0;
 };
+
+function isSelected(me: ShellMemory, owner: Task, pid: number, flags: string): boolean {
+  if (flags.includes('s')) return isStoppedJob(me, owner, pid);
+  if (flags.includes('r')) return me.tasks.has(pid) && !isStoppedJob(me, owner, pid);
+  return !(flags.includes('n') && me.tasks.has(pid) && me.jobs?.get(pid)?.isListed);
+}
+
+/** Only a shell with job control learns that a job was stopped. */
+function isStoppedJob(me: ShellMemory, owner: Task, pid: number): boolean {
+  return owner.isInteractive && receiversOf(me, pid).some(isStopped);
+}
 
 /** Before a prompt, a shell reports the jobs that have ended. */
 export function reportEndedJobs(run: ShellRun): void {
@@ -217,23 +182,20 @@ export function reportEndedJobs(run: ShellRun): void {
 }
 
 function forgetEnded(run: ShellRun, pids: readonly number[]): void {
-  for (const pid of pids.filter((each) => !run.me.tasks.has(each))) {
-    // A script can still `wait` for its exit status.
-    if (run.task.isInteractive || !run.task.isBash) reap(run, pid);
-    forgetJob(run, pid);
-  }
+  for (const pid of pids) if (!run.me.tasks.has(pid)) collectJob(run, pid);
 }
 
 /** `[1]+  Running                 sleep 10 &` */
 function jobLine(me: ShellMemory, task: Task, pid: number, showsPid: boolean): string {
   const { jobs: pids, isBash, isInteractive } = task;
   const job = me.jobs?.get(pid);
-  const isRunning = me.tasks.has(pid);
+  const hasStopped = isStoppedJob(me, task, pid);
+  const isRunning = me.tasks.has(pid) && !hasStopped;
   const mark = pid === pids.at(-1) ? '+' : pid === pids.at(-2) ? '-' : ' ';
   const status = me.ended.get(pid) ?? 0;
   const signal = me.killed.get(pid);
   const ended = status === 0 ? 'Done' : isBash ? `Exit ${status}` : `Done(${status})`;
-  const state = isRunning ? 'Running' : signal === undefined ? ended : signalText(signal);
+  const state = isRunning ? 'Running' : hasStopped ? 'Stopped' : signal === undefined ? ended : signalText(signal);
   // Without job control, ash does not store the command lines of its jobs.
   const text = isBash || isInteractive ? (job?.text ?? '') : '';
   const place = showsPid ? `${String(pid).padStart(5)} ` : ' ';

@@ -5,7 +5,7 @@ import { returnToPrompt } from '../session.ts';
 import { write } from '../streams.ts';
 import type { ShellMemory, ShellRun, Task } from '../task.ts';
 import { isReplaced, popFrame } from './frames.ts';
-import { endTask } from './processes.ts';
+import { endTask, exitShell } from './processes.ts';
 import { finishCommand } from './run-command.ts';
 import { signalNumber } from './signals.ts';
 
@@ -13,17 +13,34 @@ import { signalNumber } from './signals.ts';
 export function canHandle(task: Task, signal: string): boolean {
   if (task.wait?.k === 'host') return false;
   if (signal === 'KILL' || task.wait === undefined) return true;
+  if (isStopped(task)) return signal === 'CONT';
+  if (signal === 'STOP') return !awaitsOutside(task);
   const trap = task.traps.get(signal);
   if (trap === undefined) return true;
   const frame = task.frames.at(-1);
-  return frame?.k === 'command' && (frame.tool === 'wait' || frame.tool === 'read');
+  return signal !== 'CHLD' && frame?.k === 'command' && (frame.tool === 'wait' || frame.tool === 'read');
+}
+
+export function isStopped({ wait }: Task): boolean {
+  return wait?.k === 'forever' && wait.stopped !== undefined;
+}
+
+/** Whether the host runs the task's current command or request, which SIGSTOP cannot hold. */
+export function awaitsOutside({ wait }: Task): boolean {
+  return wait?.k === 'host' || wait?.k === 'process' || wait?.k === 'fetch' || wait?.k === 'question';
+}
+
+/** SIGCONT discards a SIGSTOP that has not taken effect yet. */
+export function deliver({ signals }: Task, signal: string): void {
+  if (signal === 'CONT') signals.push(...signals.splice(0).filter((each) => each !== 'STOP'));
+  signals.push(signal);
 }
 
 function isProtected({ first, config }: ShellMemory, { pid }: Task): boolean {
   return pid === first && isFirstProcess(config);
 }
 
-const HARMLESS: ReadonlySet<string> = new Set(['CHLD', 'CONT', 'WINCH', 'URG']);
+const HARMLESS: ReadonlySet<string> = new Set(['CHLD', 'CONT', 'STOP', 'WINCH', 'URG']);
 
 /** Whether a signal is waiting that ends the task. */
 export function hasFatalSignal({ signals, traps }: Task): boolean {
@@ -39,9 +56,20 @@ function interruptTool(run: ShellRun): void {
 /** @returns whether a signal has ended the task */
 export function handleSignals(run: ShellRun): boolean {
   const { me, task } = run;
+  let isResumed = false;
   for (const signal of task.signals.splice(0)) {
     if (!canHandle(task, signal)) {
       task.signals.push(signal);
+      continue;
+    }
+    if (signal === 'STOP') {
+      if (!task.isInteractive && !isProtected(me, task)) task.wait = { k: 'forever', stopped: { wait: task.wait } };
+      continue;
+    }
+    if (signal === 'CONT' && task.wait?.k === 'forever' && task.wait.stopped) {
+      task.wait = task.wait.stopped.wait;
+      task.signals.push(signal);
+      isResumed = true;
       continue;
     }
     const trap = task.traps.get(signal);
@@ -80,9 +108,15 @@ export function handleSignals(run: ShellRun): boolean {
     }
     // The kernel protects the first process of a container: signals without a handler have no effect.
     if (HARMLESS.has(signal) || isSafe) continue;
-    endTask(run, 128 + signalNumber(signal));
-    if (me.ended.has(task.pid)) me.killed.set(task.pid, signal);
+    task.fatalSignal = signal;
+    // Unlike ash, bash runs its EXIT trap before it dies.
+    if (task.isBash && signal !== 'KILL' && task.traps.get('EXIT')) {
+      exitShell(run, task.status);
+      continue;
+    }
+    endTask(run, task.status);
     return true;
   }
-  return false;
+  // The signals that arrived while it was stopped come before its next command.
+  return isResumed && handleSignals(run);
 }

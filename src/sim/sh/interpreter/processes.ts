@@ -19,7 +19,7 @@ import {
 import { isOnMachine } from '../tools/coreutils.ts';
 import { callStack } from './call-stack.ts';
 import { isReplaced, isTested, popFrame, pushArgv } from './frames.ts';
-import { signalText } from './signals.ts';
+import { signalNumber, signalText } from './signals.ts';
 
 export const MAX_TASKS = 1_000;
 
@@ -33,6 +33,10 @@ function inheritedTraps({ traps, options }: Task): Task['traps'] {
   const kept = ignoredOnly(traps);
   const errors = traps.get('ERR');
   return errors !== undefined && options.includes('E') ? withEntry(kept, 'ERR', errors) : kept;
+}
+
+function notInherited({ jobStatuses, fatalSignal }: Task): Partial<Task> {
+  return jobStatuses || fatalSignal ? { jobStatuses: undefined, fatalSignal: undefined } : {};
 }
 
 /** Starts a subshell: a copy of the task that runs on its own. @returns undefined if there are too many tasks */
@@ -59,6 +63,7 @@ export function fork(run: ShellRun, items: readonly StatementNode[] | undefined)
     vars: new Map(task.vars),
     traps: inheritedTraps(task),
     jobs: [],
+    ...notInherited(task),
   };
   me.tasks.set(pid, child);
   if (items !== undefined) child.frames.push({ k: 'list', items: Object.freeze(items), at: 0 });
@@ -115,6 +120,7 @@ export function spawn(
     traps: ignoredOnly(task.traps),
     lastJob: 0,
     jobs: [],
+    ...notInherited(task),
     title: argv.join(' '),
   };
   me.tasks.set(pid, child);
@@ -166,8 +172,11 @@ export function exitShell(run: ShellRun, status: number): void {
   task.wait = undefined;
 }
 
-export function endTask(run: ShellRun, status: number): void {
+export function endTask(run: ShellRun, exitStatus: number): void {
   const { me, io, task } = run;
+  const { fatalSignal } = task;
+  const status = fatalSignal === undefined ? exitStatus : 128 + signalNumber(fatalSignal);
+  const parent = me.tasks.get(task.parent);
   me.tasks.delete(task.pid);
   for (const job of task.jobs) {
     me.ended.delete(job);
@@ -176,7 +185,11 @@ export function endTask(run: ShellRun, status: number): void {
   }
   if (status <= 128) me.killed.delete(task.pid);
   if (task.pid === me.first) io.exitShell(me, status);
-  else if (me.tasks.has(task.parent)) me.ended.set(task.pid, status);
+  else if (parent !== undefined) {
+    me.ended.set(task.pid, status);
+    if (fatalSignal !== undefined) me.killed.set(task.pid, fatalSignal);
+    if (parent.traps.get('CHLD') && parent.jobs.includes(task.pid)) parent.signals.push('CHLD');
+  }
 }
 
 /** The `go` of a tool that waits for one child and returns its exit status. */

@@ -27,8 +27,9 @@ import {
 import type { Commands } from '../tool.ts';
 import { hasPieces } from '../tools/network/http-client.ts';
 import { popFrame } from './frames.ts';
-import { canHandle, handleSignals } from './handle-signals.ts';
+import { canHandle, handleSignals, isStopped } from './handle-signals.ts';
 import { runStep } from './interpreter.ts';
+import { dropEndedJobs } from './job-table.ts';
 import { hasEnd } from './pipes.ts';
 import { endTask, exitShell, fork } from './processes.ts';
 import { finishCommand } from './run-command.ts';
@@ -89,7 +90,8 @@ function isReady(me: ShellMemory, io: Host, task: Task): boolean {
   return task.signals.some((signal) => canHandle(task, signal)) || hasHappened(me, io, task);
 }
 
-function hasHappened(me: ShellMemory, io: Host, { wait, files }: Task): boolean {
+function hasHappened(me: ShellMemory, io: Host, task: Task): boolean {
+  const { wait, files } = task;
   switch (wait?.k) {
     case undefined:
       return true;
@@ -102,7 +104,7 @@ function hasHappened(me: ShellMemory, io: Host, { wait, files }: Task): boolean 
     case 'children': {
       const hasEnded = (pid: number) => !me.tasks.has(pid);
       const isOver = wait.isForAny === true ? wait.pids.some(hasEnded) : wait.pids.every(hasEnded);
-      return isOver || (wait.until ?? Number.POSITIVE_INFINITY) <= io.now;
+      return (isOver && !isCapturingJob(me, task)) || (wait.until ?? Number.POSITIVE_INFINITY) <= io.now;
     }
     case 'whole':
       return !hasEnd(me, wait.pipe, 'write');
@@ -123,10 +125,20 @@ function hasHappened(me: ShellMemory, io: Host, { wait, files }: Task): boolean 
   }
 }
 
+/** A command substitution reads until the jobs that it has started have closed their output too. */
+function isCapturingJob({ tasks }: ShellMemory, { frames }: Task): boolean {
+  const frame = frames.at(-1);
+  const capture = frame !== undefined && 'words' in frame ? frame.words.capture : undefined;
+  if (capture === undefined) return false;
+  for (const { isInBackground, files } of tasks.values()) if (isInBackground && files.includes(capture)) return true;
+  return false;
+}
+
 function runTask(run: ShellRun): void {
   const { me, io, task } = run;
   if (task.signals.length > 0 && handleSignals(run)) return;
   if (!hasHappened(me, io, task)) return;
+  if (task.wait !== undefined) dropEndedJobs(run);
   task.wait = undefined;
   for (let step = 0; step < SLICE; step++) {
     const frame = task.frames.at(-1);
@@ -146,7 +158,7 @@ function runTask(run: ShellRun): void {
       failed(run, frame, error);
     }
     if (task.wait !== undefined || !me.tasks.has(task.pid) || me.burst > 2 * FREE_STEPS) return;
-    if (task.signals.length > 0 && handleSignals(run)) return;
+    if (task.signals.length > 0 && (handleSignals(run) || isStopped(task))) return;
   }
 }
 

@@ -50,6 +50,7 @@ export function pushStatement(run: ShellRun, statement: StatementNode): void {
     const child = fork(run, [{ ...statement, background: false }]);
     if (child === undefined) return;
     child.files = [{ k: 'device', name: 'null' }, ...task.files.slice(1)];
+    if (!task.isInteractive && !task.options.includes('m')) child.isInBackground = true;
     run.me.jobs ??= new Map();
     const number = (run.me.jobs.get(task.jobs.at(-1) ?? 0)?.number ?? task.jobs.length) + 1;
     run.me.jobs.set(child.pid, { number, text: (statement.sourceText ?? '').replace(/\s*&\s*$/, '') });
