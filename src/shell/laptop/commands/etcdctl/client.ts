@@ -37,6 +37,8 @@ export interface EtcdClient {
     request: EtcdRequests[M],
     say?: (error: string) => string,
   ): Promise<EtcdResponses[M]>;
+  /** One attempt, which logs nothing. @returns undefined if it fails; the next attempt then goes to the next endpoint */
+  renewLease(id: string, timeoutMs: number): Promise<EtcdResponses['LeaseKeepAlive'] | undefined>;
   /** Items of a stream. @returns the error message, or '' if the caller cancelled the stream */
   stream<M extends EtcdMethod>(method: M, request: EtcdRequests[M]): AsyncGenerator<EtcdResponses[M], string>;
 }
@@ -141,6 +143,7 @@ export async function openClient(
     return { ok: false, error: code === 'DeadlineExceeded' ? grpcText(result.error) : message, code, tookUs };
   }
 
+  let failedRenewals = 0;
   const client: EtcdClient = {
     endpoints,
     tlsFor,
@@ -167,6 +170,15 @@ export async function openClient(
       const result = await client.call(method, request);
       if (result.ok) return result.body;
       throw new EtcdctlError(say(result.error));
+    },
+    async renewLease(id, limitMs) {
+      const endpoint = endpoints[failedRenewals % endpoints.length] ?? '127.0.0.1:2379';
+      const from = { host: io.host, tls: tlsFor(endpoint), timeoutMs: limitMs, signal: io.signal };
+      const answer = await io.gateway.call(addressOf(endpoint), signed({ method: 'LeaseKeepAlive', id }), from);
+      const result = answer.ok ? (answer.body as EtcdResult<'LeaseKeepAlive'>) : undefined;
+      if (result?.ok) return result.body;
+      failedRenewals++;
+      return undefined;
     },
     async *stream(method, request) {
       const endpoint = endpoints[0] ?? '127.0.0.1:2379';

@@ -1,8 +1,9 @@
 /** `etcdctl lease grant|revoke|timetolive|list|keep-alive`. */
 import type { LeaseKeepAliveResponse } from '../../../../sim/k8s/api/protocols/etcd.ts';
 import type { CommandIo } from '../../command.ts';
-import type { EtcdClient } from './client.ts';
+import { CANCELED, type EtcdClient } from './client.ts';
 import { BAD_ARGS, EtcdctlError } from './errors.ts';
+import { renew, renewals } from './keep-alive.ts';
 import { unsupported } from './key-values.ts';
 import type { EtcdctlOptions, FlagSpec } from './options.ts';
 import { base64, decimalId, fieldsHeader, jsonHeader, jsonId, paddedId, toJson } from './print.ts';
@@ -121,18 +122,16 @@ export async function list(client: EtcdClient, options: EtcdctlOptions, io: Comm
 
 export async function keepAlive(client: EtcdClient, options: EtcdctlOptions, io: CommandIo): Promise<number> {
   const id = leaseId(options.args, 'keep-alive');
-  for (;;) {
-    const response = await client.must('LeaseKeepAlive', { method: 'LeaseKeepAlive', id });
-    if (response.ttlSeconds <= 0) {
-      if (options.is('once')) throw new EtcdctlError('etcdserver: requested lease not found', 2);
-      io.stdout(`lease ${paddedId(id)} expired or revoked.\n`);
-      return 0;
-    }
+  if (options.is('once')) {
+    const response = await renew(client, io, id);
+    if (response === undefined) throw new EtcdctlError(CANCELED);
+    if (response.ttlSeconds <= 0) throw new EtcdctlError('etcdserver: requested lease not found', 2);
     io.stdout(keptText(response, options));
-    if (options.is('once')) return 0;
-    await io.gateway.sleep((response.ttlSeconds * 1_000) / 3, io.signal);
-    if (io.signal.aborted) return 0;
+    return 0;
   }
+  for await (const response of renewals(client, options, io, id)) io.stdout(keptText(response, options));
+  if (options.output === 'simple' && !io.signal.aborted) io.stdout(`lease ${paddedId(id)} expired or revoked.\n`);
+  return 0;
 }
 
 function keptText({ header, id, ttlSeconds }: LeaseKeepAliveResponse, options: EtcdctlOptions): string {

@@ -12,6 +12,7 @@ import { quote } from '../../bash-text.ts';
 import type { CommandIo } from '../../command.ts';
 import { CANCELED, type EtcdClient, openClient } from './client.ts';
 import { BAD_ARGS, EtcdctlError } from './errors.ts';
+import { renewals } from './keep-alive.ts';
 import { rangeText } from './key-values.ts';
 import type { EtcdctlOptions, FlagSpec } from './options.ts';
 
@@ -36,16 +37,13 @@ interface Session {
 async function openSession(options: EtcdctlOptions, io: CommandIo, ttlSeconds: number): Promise<Session> {
   const client = await openClient(io, options, { timeoutMs: 0 });
   const { id: lease } = await client.must('LeaseGrant', { method: 'LeaseGrant', ttlSeconds });
-  let isClosed = false;
   let isExpired = false;
   const over = new AbortController();
   const keeper = io.runConcurrently(async (own) => {
-    const kept = await openClient({ ...own, signal: over.signal }, options);
-    while (!isClosed && !isExpired) {
-      const renewed = await kept.call('LeaseKeepAlive', { method: 'LeaseKeepAlive', id: lease });
-      isExpired = renewed.ok && renewed.body.ttlSeconds <= 0;
-      if (!isClosed && !isExpired) await own.gateway.sleep((ttlSeconds * 1_000) / 3, over.signal);
-    }
+    const keeping = { ...own, signal: over.signal };
+    const kept = renewals(await openClient(keeping, options), options, keeping, lease);
+    while (!(await kept.next()).done);
+    isExpired = !over.signal.aborted;
   });
   const cleanupClient = await openClient({ ...io, signal: new AbortController().signal }, options);
   return {
@@ -54,7 +52,6 @@ async function openSession(options: EtcdctlOptions, io: CommandIo, ttlSeconds: n
     cleanupClient,
     isExpired: () => isExpired,
     close() {
-      isClosed = true;
       over.abort();
       keeper.catch(() => {});
     },
