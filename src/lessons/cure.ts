@@ -12,8 +12,8 @@ export interface Cure {
 
 /** A command that still runs after this virtual time is interrupted and counts as failed. */
 const LIMIT_US = 60_000_000;
-/** The same in real time, because a loop that waits for nothing uses no virtual time. */
-const LIMIT_MS = 10_000;
+/** The same in rounds of the shell, because a loop that waits for nothing uses hardly any virtual time. */
+const LIMIT_ROUNDS = 2_000;
 /** One `kubectl get` or `curl`, without a pipe, a redirection or a second command. */
 const READING_COMMAND = /^(kubectl get|curl) [^;&|<>]*$/;
 
@@ -64,10 +64,10 @@ async function runInCopy(world: World, command: string): Promise<{ isOk: boolean
     output += text;
   };
   const interrupt = new AbortController();
-  const timer = setTimeout(() => interrupt.abort(), LIMIT_MS);
   try {
     const { gateway, shell } = enter(world.fork());
     gateway.alarm(gateway.world.now + LIMIT_US, () => interrupt.abort());
+    gateway.alarmAfterRounds(LIMIT_ROUNDS, () => interrupt.abort());
     const { exitCode } = await shell.runScript(command, {
       screen: { out: write, err: write },
       signal: interrupt.signal,
@@ -75,7 +75,5 @@ async function runInCopy(world: World, command: string): Promise<{ isOk: boolean
     return { isOk: exitCode === 0 && !interrupt.signal.aborted, output: output.trimEnd() };
   } catch (error) {
     return { isOk: false, output: String(error) };
-  } finally {
-    clearTimeout(timer);
   }
 }

@@ -46,7 +46,7 @@ export async function lookAhead(
 async function run(copy: World, until: number): Promise<void> {
   while (copy.now < until) {
     const endMs = performance.now() + workMs;
-    copy.runUntil(until, () => performance.now() > endMs);
+    copy.runUntil(until, () => copy.now < until && performance.now() > endMs);
     await new Promise((resolve) => setTimeout(resolve, performance.now() > endMs ? restMs : 0));
   }
 }

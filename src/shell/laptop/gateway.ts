@@ -71,6 +71,10 @@ export interface Gateway {
   wait(done: () => boolean, signal?: AbortSignal, from?: number, untilUs?: number): Promise<boolean>;
   /** Calls `ring` at this virtual time, if a command is waiting then. @returns a function that cancels the alarm */
   alarm(atUs: number, ring: () => void): () => void;
+  /** Shells call this for each round of their work: at most 2,000 steps, or up to their next command or wait. */
+  countRound(): void;
+  /** Calls `ring` after this many rounds. It limits a loop that uses little virtual time. @returns a function that cancels the alarm */
+  alarmAfterRounds(count: number, ring: () => void): () => void;
   /**
    * Runs a concurrent task. Virtual time passes only while all tasks wait, each through its own gateway.
    * @param isJob  whether the line that starts it continues as well
@@ -78,6 +82,8 @@ export interface Gateway {
   runConcurrently<T>(work: (gateway: Gateway) => Promise<T>, isJob: boolean): Promise<T>;
   /** Like `runConcurrently`, for a shell and its commands. Only one of them runs at a time, in the order of their start. */
   runInTurn<T>(work: (gateway: Gateway) => Promise<T>): Promise<T>;
+  /** Time stands still for one turn of the event loop, so that several calls of one task can begin at the same moment. */
+  holdTime(): void;
   /** Waits for something outside the simulation, such as an editor; concurrent tasks continue meanwhile. */
   waitOutside<T>(outside: Promise<T>): Promise<T>;
   /** Waits for concurrent tasks. @param isOver  condition, may be checked at any time @param change  resolves when the condition should be checked again */
@@ -99,6 +105,7 @@ interface Shared {
   readonly world: World;
   pace: Pace | undefined;
   readonly alarms: Set<{ readonly atUs: number; readonly ring: () => void }>;
+  readonly roundAlarms: Set<{ left: number; readonly ring: () => void }>;
   readonly tasks: ShellTasks;
   readonly outside: Outside | undefined;
   readonly takeTurn: TakeTurn;
@@ -118,6 +125,7 @@ export function createGateway(world: World, outside?: Outside): Gateway {
       world,
       pace: undefined,
       alarms: new Set(),
+      roundAlarms: new Set(),
       tasks: createShellTasks(),
       outside,
       takeTurn,
@@ -130,7 +138,7 @@ export function createGateway(world: World, outside?: Outside): Gateway {
 
 /** @param mine  the task that waits through this gateway */
 function gatewayOf(shared: Shared, mine: ShellTask | undefined, origin: Origin): Gateway {
-  const { world, alarms, tasks, outside, sleepers } = shared;
+  const { world, alarms, roundAlarms, tasks, outside, sleepers } = shared;
   const { background } = origin;
 
   function inject(input: Input): InputResult {
@@ -143,14 +151,21 @@ function gatewayOf(shared: Shared, mine: ShellTask | undefined, origin: Origin):
     return result;
   }
 
-  /** @returns a function that ends the wait */
-  function begin(wait: Wait): () => void {
-    mine?.waits.add(wait);
-    return () => mine?.waits.delete(wait);
-  }
-
-  async function turn(): Promise<void> {
-    while (mine !== undefined && !tasks.hasTurn(world.now, mine)) await letOthersRun();
+  /** A caller without a task gets one for this wait, so that the others stop the world at its end. */
+  function begin(wait: Wait): { turn(): Promise<void>; end(): void } {
+    const isOwn = mine !== undefined && tasks.all.has(mine);
+    const task: ShellTask = isOwn ? mine : { waits: new Set(), takesTurns: false };
+    task.waits.add(wait);
+    tasks.all.add(task);
+    return {
+      async turn() {
+        while (!tasks.hasTurn(world.now, task, wait)) await letOthersRun();
+      },
+      end() {
+        task.waits.delete(wait);
+        if (!isOwn) tasks.all.delete(task);
+      },
+    };
   }
 
   function letOthersRun(): Promise<void> {
@@ -181,10 +196,10 @@ function gatewayOf(shared: Shared, mine: ShellTask | undefined, origin: Origin):
     isSkipped = false,
   ): Promise<boolean> {
     background?.spent(isSkipped ? 'computing' : 'wait');
-    const pause = shared.takeTurn();
-    if (pause !== undefined) await pause;
-    const end = begin({ until, done: () => signal?.aborted === true || done() });
+    const { turn, end } = begin({ until, done: () => signal?.aborted === true || done() });
     try {
+      const pause = shared.takeTurn();
+      if (pause !== undefined) await pause;
       const isDone = await (background ? sleepOn(done, until, signal) : driveOn(done, until, signal, from, isSkipped));
       await turn();
       return isDone;
@@ -208,43 +223,42 @@ function gatewayOf(shared: Shared, mine: ShellTask | undefined, origin: Origin):
     isSkipped: boolean,
   ): Promise<boolean> {
     while (!done() && world.now < until) {
-      for (const alarm of [...alarms]) {
-        if (world.now < alarm.atUs) continue;
-        alarms.delete(alarm);
-        alarm.ring();
-      }
       if (signal?.aborted === true) return false;
       if (outside?.isDue() === true) {
         await outside.catchUp();
         continue;
       }
-      if (tasks.isHeld(world.now, mine)) {
+      if (tasks.isHeld(world.now)) {
         await letOthersRun();
         continue;
       }
+      if (ringAlarms()) continue;
       const { pace } = shared;
       const limit = pace === undefined || isSkipped ? until : Math.min(until, pace.limit(from, until));
       if (pace !== undefined && world.now >= limit) {
         await pace.turn();
         continue;
       }
-      const next = Math.min(
-        limit,
-        outside?.nextUs() ?? limit,
-        tasks.nextUs(mine),
-        ...[...alarms].map(({ atUs }) => atUs),
-      );
+      const next = Math.min(limit, outside?.nextUs() ?? limit, tasks.nextUs(), ...[...alarms].map(({ atUs }) => atUs));
       const sliceEnd = performance.now() + SLICE_MS;
       let count = 0;
-      const isOver = () =>
+      const mustStop = () =>
         done() ||
-        tasks.isHeld(world.now, mine) ||
+        tasks.isHeld(world.now) ||
         outside?.isDue() === true ||
         ((++count & 15) === 0 && performance.now() > sliceEnd);
-      world.runUntil(next, isOver);
+      // The events of the last moment all run: otherwise the end of a slice would decide how many of them do.
+      world.runUntil(next, () => world.now < next && mustStop());
       if (!done() && world.now < next) await nextTurn();
     }
     return true;
+  }
+
+  /** @returns whether one was due */
+  function ringAlarms(): boolean {
+    const due = [...alarms].filter(({ atUs }) => atUs <= world.now);
+    for (const alarm of due) if (alarms.delete(alarm)) alarm.ring();
+    return due.length > 0;
   }
 
   function open(address: Address, body: unknown, options: CallOptions): CallId | string {
@@ -336,13 +350,16 @@ function gatewayOf(shared: Shared, mine: ShellTask | undefined, origin: Origin):
       const ready: Wait = { until: world.now, done: () => true };
       const task: ShellTask = { waits: new Set([ready]), takesTurns: true };
       return runTask(task, async (own) => {
-        await own.waitForTasks(ready.done, Promise.resolve());
+        // The caller goes on first.
+        await Promise.resolve();
+        while (!tasks.hasTurn(world.now, task, ready)) await letOthersRun();
         task.waits.delete(ready);
         return work(own);
       });
     },
+    holdTime: () => void runTask({ waits: new Set(), takesTurns: false }, nextTurn),
     async waitForTasks(isOver, change) {
-      const end = begin({ until: Number.MAX_SAFE_INTEGER, done: isOver });
+      const { turn, end } = begin({ until: Number.MAX_SAFE_INTEGER, done: isOver });
       try {
         await change;
         if (isOver()) await turn();
@@ -350,11 +367,19 @@ function gatewayOf(shared: Shared, mine: ShellTask | undefined, origin: Origin):
         end();
       }
     },
-    waitOutside: (promise) => promise.finally(begin({ until: Number.MAX_SAFE_INTEGER, done: () => false })),
+    waitOutside: (promise) => promise.finally(begin({ until: Number.MAX_SAFE_INTEGER, done: () => false }).end),
     alarm(atUs, ring) {
       const alarm = { atUs, ring };
       alarms.add(alarm);
       return () => alarms.delete(alarm);
+    },
+    countRound() {
+      for (const alarm of roundAlarms) if (--alarm.left === 0) alarm.ring();
+    },
+    alarmAfterRounds(left, ring) {
+      const alarm = { left, ring };
+      roundAlarms.add(alarm);
+      return () => roundAlarms.delete(alarm);
     },
     now: (host) => wallMs(world.kernel.state, host),
   };

@@ -1,14 +1,18 @@
 /** Connects kubectl's tasks with the shell's promises. */
 import { Concurrent, type Stream, type Task } from '../../sim/k8s/kubectl/task.ts';
+import type { Gateway } from './gateway.ts';
 
-/** Runs a task that waits for promises. */
-export async function perform<T>(task: Task<T>): Promise<T> {
+/** Runs a task that waits for promises. @param gateway  needed if parts of the task run concurrently */
+export async function perform<T>(task: Task<T>, gateway?: Gateway): Promise<T> {
   let step = task.next();
   while (step.done !== true) {
     const { value } = step;
     let answer: unknown;
+    if (value instanceof Concurrent) gateway?.holdTime();
     try {
-      answer = await (value instanceof Concurrent ? Promise.all(value.tasks.map(perform)) : value);
+      answer = await (value instanceof Concurrent
+        ? Promise.all(value.tasks.map((each) => perform(each, gateway)))
+        : value);
     } catch (error) {
       step = task.throw(error);
       continue;

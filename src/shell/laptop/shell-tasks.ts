@@ -16,41 +16,46 @@ export interface ShellTask {
   readonly takesTurns: boolean;
 }
 
-/** All tasks of a shell. @param mine  the task that asks */
+/** All tasks of a shell. Any waiting task may run the world, and real time decides which does. So no answer here depends on who asks. */
 export interface ShellTasks {
   readonly all: Set<ShellTask>;
-  /** Whether another task is running, so that virtual time must not pass. */
-  isHeld(now: number, mine: ShellTask | undefined): boolean;
-  /** Whether a task may continue after a wait. */
-  hasTurn(now: number, mine: ShellTask): boolean;
-  /** Virtual time in microseconds when the next other task wakes up. */
-  nextUs(mine: ShellTask | undefined): number;
+  /** Whether a task is running or can continue, so that virtual time must not pass. */
+  isHeld(now: number): boolean;
+  /** Whether a task may continue after this wait. Those that take no turns go first, because nothing can block them. */
+  hasTurn(now: number, mine: ShellTask, wait: Wait): boolean;
+  /** Virtual time in microseconds when the next task wakes up. */
+  nextUs(): number;
 }
 
 export function createShellTasks(): ShellTasks {
   const all = new Set<ShellTask>();
-  const isDue = ({ waits }: ShellTask, now: number) => {
-    for (const { until, done } of waits) if (now >= until || done()) return true;
+  /** @param before  only the waits that began before this one count */
+  const isDue = ({ waits }: ShellTask, now: number, before?: Wait) => {
+    for (const wait of waits) {
+      if (wait === before) break;
+      if (now >= wait.until || wait.done()) return true;
+    }
     return false;
   };
   return {
     all,
-    isHeld(now, mine) {
-      for (const task of all) if (task !== mine && (task.waits.size === 0 || isDue(task, now))) return true;
+    isHeld(now) {
+      for (const task of all) if (task.waits.size === 0 || isDue(task, now)) return true;
       return false;
     },
-    hasTurn(now, mine) {
-      if (!mine.takesTurns) return true;
-      let isBefore = true;
+    hasTurn(now, mine, wait) {
+      let isOlder = true;
       for (const task of all) {
-        if (task === mine) isBefore = false;
-        else if (task.takesTurns && (task.waits.size === 0 || (isBefore && isDue(task, now)))) return false;
+        if (task === mine) isOlder = false;
+        if (task.takesTurns && mine.takesTurns && task.waits.size === 0) return false;
+        const goesFirst = task.takesTurns === mine.takesTurns ? isOlder : mine.takesTurns;
+        if (goesFirst && isDue(task, now)) return false;
       }
-      return true;
+      return !isDue(mine, now, wait);
     },
-    nextUs(mine) {
+    nextUs() {
       let next = Number.MAX_SAFE_INTEGER;
-      for (const task of all) if (task !== mine) for (const { until } of task.waits) next = Math.min(next, until);
+      for (const task of all) for (const { until } of task.waits) next = Math.min(next, until);
       return next;
     },
   };

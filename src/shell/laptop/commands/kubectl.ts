@@ -30,7 +30,9 @@ export function kubectlReporting(onRefusal: NonNullable<CommandContext['onRefusa
 }
 
 function run(args: readonly string[], io: CommandIo, hooks?: Pick<CommandContext, 'onRefusal'>): Promise<number> {
-  return withNodeCommands(io, (onAttach) => perform(runKubectl(args, { ...contextOf(io), ...hooks, onAttach })));
+  return withNodeCommands(io, (onAttach) =>
+    perform(runKubectl(args, { ...contextOf(io), ...hooks, onAttach }), io.gateway),
+  );
 }
 
 /** Plugins: `kubectl a b -c` runs `kubectl-a-b -c`, or `kubectl-a b -c`, if such a program exists. */

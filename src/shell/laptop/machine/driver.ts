@@ -89,6 +89,7 @@ export function createDriver(options: DriverOptions): Driver {
   async function drive(gateway: Gateway): Promise<void> {
     try {
       for (let steps = 0; ; ) {
+        gateway.countRound();
         isChanged = false;
         const isIdle = runOnce();
         steps = isIdle ? 0 : steps + me.burst;

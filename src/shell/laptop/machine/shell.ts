@@ -20,6 +20,7 @@ import { createDisk } from './disk.ts';
 import { createDriver } from './driver.ts';
 import { createHost } from './host.ts';
 import { jobsOf, trackJobs } from './jobs.ts';
+import { limitTraps } from './trap-limit.ts';
 
 export interface RunResult {
   readonly exitCode: number;
@@ -65,14 +66,12 @@ interface Line {
   readonly firstPid: number;
   /** What Ctrl-C has left to do: end the tasks after their traps, or without them once those have taken too long. */
   interrupt: 'withTraps' | 'withoutTraps' | undefined;
-  timer?: ReturnType<typeof setTimeout>;
+  cancelLimit?: () => void;
   end(result: RunResult | Error): void;
 }
 
 /** `$$` */
 const SHELL_PID = 1_042;
-/** Real time that the traps of a script have after Ctrl-C. */
-const STOP_MS = 2_000;
 const KILLED = 137;
 /** Of one command. */
 const MAX_LIMITS = 100;
@@ -164,10 +163,11 @@ export function createMachineShell({ gateway, host, user, memory, commands: own 
     if (!driver.abortCalls(tasks)) return false;
     for (const each of tasks) interrupt(runOf(each), tasks, stopping.interrupt === 'withTraps');
     stopping.interrupt = undefined;
-    stopping.timer = setTimeout(() => {
+    stopping.cancelLimit?.();
+    stopping.cancelLimit = limitTraps(gateway, () => {
       stopping.interrupt = 'withoutTraps';
       driver.changed();
-    }, STOP_MS);
+    });
     return true;
   }
 
@@ -198,7 +198,7 @@ export function createMachineShell({ gateway, host, user, memory, commands: own 
         firstPid: me.nextPid,
         interrupt: 'withTraps',
         end(result) {
-          clearTimeout(line?.timer);
+          line?.cancelLimit?.();
           line = undefined;
           if (hasPrompt) terminal.screen = { out: memory.show, err: memory.show };
           outcome = result;

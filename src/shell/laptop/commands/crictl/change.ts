@@ -3,7 +3,16 @@
 import type { ExecOutput } from '../../../../sim/k8s/api/protocols/cri.ts';
 import type { GivenFlags } from '../../../../sim/lib/flags/read-flags.ts';
 import { type CommandIo, fail } from '../../command.ts';
-import { allContainers, allPods, CrictlError, callRuntime, containerOf, imageNamed, podOf } from './client.ts';
+import {
+  allContainers,
+  allPods,
+  CrictlError,
+  callRuntime,
+  containerOf,
+  findEach,
+  imageNamed,
+  podOf,
+} from './client.ts';
 import { chosenContainers } from './filters.ts';
 
 export async function stopContainers(flags: GivenFlags, io: CommandIo): Promise<number> {
@@ -12,7 +21,7 @@ export async function stopContainers(flags: GivenFlags, io: CommandIo): Promise<
   if (!isAll && flags.operands.length === 0) return fail(io, 'you must specify at least one CONTAINER-ID or use --all');
   const targets = isAll
     ? (await allContainers(io)).filter(({ state }) => state === 'CONTAINER_RUNNING')
-    : await Promise.all(flags.operands.map((id) => containerOf(id, io)));
+    : await findEach(flags.operands, containerOf, io);
   if (targets.length === 0) io.stdout('No running containers found.\n');
   const timeoutSeconds = Number(flags.get('--timeout') ?? 0);
   for (const { id } of targets) {
@@ -24,9 +33,7 @@ export async function stopContainers(flags: GivenFlags, io: CommandIo): Promise<
 
 export async function removeContainers(flags: GivenFlags, io: CommandIo): Promise<number> {
   if (!flags.has('--all') && flags.operands.length === 0) throw new CrictlError('ID cannot be empty');
-  const targets = await (flags.has('--all')
-    ? allContainers(io)
-    : Promise.all(flags.operands.map((id) => containerOf(id, io))));
+  const targets = await (flags.has('--all') ? allContainers(io) : findEach(flags.operands, containerOf, io));
   const running = flags.has('--force') ? [] : targets.filter(({ state }) => state === 'CONTAINER_RUNNING');
   for (const { id, state } of targets.filter((target) => !running.includes(target))) {
     if (state === 'CONTAINER_RUNNING')
@@ -38,7 +45,7 @@ export async function removeContainers(flags: GivenFlags, io: CommandIo): Promis
 }
 
 export async function stopPods(flags: GivenFlags, io: CommandIo): Promise<number> {
-  for (const { id } of await Promise.all(flags.operands.map((each) => podOf(each, io)))) {
+  for (const { id } of await findEach(flags.operands, podOf, io)) {
     await callRuntime(io, 'StopPodSandbox', { method: 'StopPodSandbox', id });
     io.stdout(`Stopped sandbox ${id}\n`);
   }
@@ -46,7 +53,7 @@ export async function stopPods(flags: GivenFlags, io: CommandIo): Promise<number
 }
 
 export async function removePods(flags: GivenFlags, io: CommandIo): Promise<number> {
-  const targets = await (flags.has('--all') ? allPods(io) : Promise.all(flags.operands.map((id) => podOf(id, io))));
+  const targets = await (flags.has('--all') ? allPods(io) : findEach(flags.operands, podOf, io));
   const running = flags.has('--force') ? [] : targets.filter(({ state }) => state === 'SANDBOX_READY');
   for (const { id, state } of targets.filter((target) => !running.includes(target))) {
     if (state === 'SANDBOX_READY') await callRuntime(io, 'StopPodSandbox', { method: 'StopPodSandbox', id });

@@ -122,6 +122,17 @@ export async function podOf(id: string | undefined, io: CommandIo): Promise<Sand
   return found;
 }
 
+/** Asks for one id after the other, as crictl does. */
+export async function findEach<Found>(
+  ids: readonly string[],
+  find: (id: string, io: CommandIo) => Promise<Found>,
+  io: CommandIo,
+): Promise<Found[]> {
+  const found: Found[] = [];
+  for (const id of ids) found.push(await find(id, io));
+  return found;
+}
+
 /** By its name, or by the beginning of its id. */
 export async function imageNamed(name: string, io: CommandIo): Promise<CriImage | undefined> {
   const { image } = await callRuntime(io, 'ImageStatus', { method: 'ImageStatus', image: name });

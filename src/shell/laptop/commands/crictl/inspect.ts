@@ -17,7 +17,7 @@ import { confinementOf } from '../../../../sim/linux/container/confinement.ts';
 import { DEFAULT_SECCOMP } from '../../../../sim/linux/container/seccomp.ts';
 import type { CommandIo } from '../../command.ts';
 import { machineOf } from '../../machine-state.ts';
-import { CrictlError, callRuntime, containerOf, imageNamed, podOf } from './client.ts';
+import { CrictlError, callRuntime, containerOf, findEach, imageNamed, podOf } from './client.ts';
 import { chosenContainers, chosenImages, chosenPods } from './filters.ts';
 import { imageJson } from './lists.ts';
 
@@ -107,9 +107,7 @@ export function isoTime(ms: number): string {
 
 export async function inspect(flags: GivenFlags, io: CommandIo): Promise<number> {
   const { operands } = flags;
-  const containers = await (operands.length > 0
-    ? Promise.all(operands.map((id) => containerOf(id, io)))
-    : chosenContainers(flags, io));
+  const containers = await (operands.length > 0 ? findEach(operands, containerOf, io) : chosenContainers(flags, io));
   return printStatuses(
     containers.map((container) => containerStatus(container, io)),
     flags,
@@ -178,7 +176,7 @@ function runtimeSpecOf({ config, user }: CriContainer, io: CommandIo): object {
 
 export async function inspectPod(flags: GivenFlags, io: CommandIo): Promise<number> {
   const { operands } = flags;
-  const pods = await (operands.length > 0 ? Promise.all(operands.map((id) => podOf(id, io))) : chosenPods(flags, io));
+  const pods = await (operands.length > 0 ? findEach(operands, podOf, io) : chosenPods(flags, io));
   return printStatuses(pods.map(podStatus), flags, io);
 }
 
