@@ -21,7 +21,7 @@ import type { RouteOutcome } from '../linux/network/network.ts';
 import { CLOUD_IP, clustersOf, hostsOf, LAPTOP_IP } from './spec/hosts.ts';
 import type { ClusterSpec } from './spec/spec.ts';
 
-export { isFiltered, routeConnection } from '../linux/network/connection-routing.ts';
+export { examineSocket, routeConnection } from '../linux/network/connection-routing.ts';
 
 /** Traces a connection hop by hop, for display. It creates conntrack entries, as a real probe does. */
 export function tracePacket(
@@ -31,7 +31,7 @@ export function tracePacket(
   port: number,
   protocol: 'tcp' | 'udp' | 'icmp' = 'tcp',
 ): RouteOutcome {
-  return simulateConnection(kernel.state, from, ip, port, protocol, true);
+  return simulateConnection(kernel.state, from, ip, port, protocol, { trace: true });
 }
 
 /**

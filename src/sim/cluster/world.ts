@@ -31,7 +31,7 @@ import {
 } from './input-log.ts';
 import { applyInput, type Input, type InputResult, type LoggedInput, type TypedCommand } from './inputs.ts';
 import { isAfter, type Keyframe, thinKeyframes } from './keyframes.ts';
-import { isFiltered, routeConnection, wireNetwork } from './network.ts';
+import { examineSocket, routeConnection, wireNetwork } from './network.ts';
 import { revisionOf } from './observe/etcd.ts';
 import { isWorthKeeping } from './observe/trace.ts';
 import { changeMachine, installFiles, powerOn, startKubeadm } from './power.ts';
@@ -300,7 +300,7 @@ function createWorldFrom(
   const hooks: KernelHooks = {
     crashed: ({ id }, error) => crashed(id, error),
     route: routeConnection,
-    isFiltered,
+    examine: examineSocket,
     isRecorded: ({ program }) => isUserOrApplication(program),
     handshake,
     published: registryIn(spec),

@@ -6,7 +6,7 @@ import { EXTERNAL } from './hosts.ts';
 import type { Address, CallId, RequestOptions } from './io.ts';
 import type { Kernel } from './kernel.ts';
 import { meetLimitInReply } from './limits.ts';
-import { certificateFor, createDialer, type Dialed } from './network/dial.ts';
+import { certificateFor, createDialer, type Dialed, restoredSockets } from './network/dial.ts';
 import { createLookups } from './network/dns-lookup.ts';
 import { getsStuck, losesCertificates } from './network/large-messages.ts';
 import { crosses, setLink } from './network/links.ts';
@@ -21,6 +21,7 @@ import {
 } from './network/network.ts';
 import { closePorts, createPorts, type Ports } from './network/ports.ts';
 import { eventOfCall } from './network/samples.ts';
+import { createStalls, type Stalls } from './network/stalls.ts';
 import { createOutsideCalls, type OutsideCalls } from './outside-calls.ts';
 import type { KernelEvent, QueueRow } from './queue.ts';
 import { HUNG_UP } from './recorded-calls.ts';
@@ -34,12 +35,12 @@ type Connection = Extract<Dialed, { readonly error?: undefined }>;
 
 export type SavedCall = Pick<Call, 'id' | 'address' | 'body' | 'options' | 'inputTo' | 'heldInput'>;
 
-export interface Calls extends Ports {
+export interface Calls extends Ports, Pick<Stalls, 'networkChanged'> {
   readonly outside: OutsideCalls;
   /** How many connections the one that is being routed stands for. */
   dialsFor(): number;
   send(from: Process, to: string, event: KernelEvent): void;
-  post(from: Process, address: Address, event: KernelEvent): void;
+  post(from: Process, address: Address, event: KernelEvent, over: CallId | undefined): void;
   request(from: Process, address: Address, body: unknown, options: RequestOptions): CallId;
   /** Sends a request of a saved process again, under its old id. */
   resend(from: Process, call: SavedCall): void;
@@ -64,7 +65,7 @@ export interface Calls extends Ports {
   arrived(row: QueueRow): boolean;
   /** Closes the ports and calls of a process that ends. `silently`: its host lost power, so peers notice only after a timeout. */
   closeAll(process: Process, silently: boolean): void;
-  /** Handles rows addressed to the kernel itself: deadlines, repeated SYNs and lost links. */
+  /** Handles rows addressed to the kernel itself: deadlines, retransmissions and lost links. */
   kernelEvent(event: InternalEvent): void;
   /** Changes one direction of a link. Healing a cut link delivers the messages held on it. */
   setLink(from: string, to: string, change: Partial<Link>): void;
@@ -76,6 +77,11 @@ export function createCalls(kernel: Kernel): Calls {
   const { dial, resolve, secure } = createDialer(kernel);
   const { lookUp, lookedUp } = createLookups(kernel, { newCall, open, connect, succeed, fail });
   const outside = createOutsideCalls(kernel, { fail, setDeadline: (call) => setDeadline(call, timeoutOf(call)) });
+  const stalls = createStalls(kernel, {
+    examine: (socket) => kernel.hooks.examine?.(kernel, socket) ?? 'passes',
+    deliver,
+    breakCall,
+  });
   let dialsFor = 1;
 
   function toProcess(process: string, life: number, delayUs: number, from: string, event: KernelEvent): void {
@@ -128,8 +134,12 @@ export function createCalls(kernel: Kernel): Calls {
     if (list.length === 2) kernel.enqueue(timeoutMs * MILLISECOND, '', { type: 'DEADLINE', timeoutMs });
   }
 
-  /** Delivers a message between the two ends of a call: in order, and held while the link is cut. */
+  /** Delivers a message between the two ends of a call: in order, and held while the link is cut or the connection is stalled. */
   function deliver(call: Call, toServer: boolean, message: KernelEvent): void {
+    if (call.waiting !== undefined) {
+      call.waiting.push({ toServer, message });
+      return;
+    }
     const event = eventOfCall(call, message);
     const { caller, server, via } = call;
     const to = toServer ? server : caller;
@@ -169,6 +179,8 @@ export function createCalls(kernel: Kernel): Calls {
       caller: from,
       server: undefined,
       via: undefined,
+      sockets: undefined,
+      waiting: undefined,
       isAnswered: false,
       address,
       tag: options.tag,
@@ -268,6 +280,7 @@ export function createCalls(kernel: Kernel): Calls {
       return;
     }
     call.server = server;
+    call.sockets = dialed.sockets;
     server.hasCalls = true;
     if (dialed.via !== undefined) {
       call.via = dialed.via;
@@ -344,10 +357,18 @@ export function createCalls(kernel: Kernel): Calls {
     if (call !== undefined) deliver(call, true, { type: 'INPUT', call: id, item });
   }
 
+  function receiverOfPost(from: Process, address: Address, over: Call | undefined): Process | undefined {
+    if (over?.address === address && over.server?.hasEnded === false)
+      return over.waiting === undefined ? over.server : undefined;
+    const target = resolve(from, address, 'tcp');
+    return target.error === undefined ? target.listener?.process : undefined;
+  }
+
   return {
     ...createPorts(kernel),
     outside,
     dialsFor: () => dialsFor,
+    networkChanged: stalls.networkChanged,
     setLink: (from, to, change) => setLink(kernel, from, to, change),
 
     send(from, to, event) {
@@ -357,12 +378,10 @@ export function createCalls(kernel: Kernel): Calls {
       if (delay >= 0) toProcess(to, target.life, delay, from.id, event);
     },
 
-    post(from, address, event) {
-      const target = resolve(from, address, 'udp');
-      if (target.error !== undefined) return;
-      const server = target.listener?.process;
+    post(from, address, event, over) {
+      const server = receiverOfPost(from, address, state.calls.get(over ?? 0));
       if (server === undefined) return;
-      const delay = datagramDelay(network, state.random, from.host, target.host);
+      const delay = datagramDelay(network, state.random, from.host, server.host);
       if (delay >= 0) toProcess(server.id, server.life, delay, from.id, event);
     },
 
@@ -379,7 +398,10 @@ export function createCalls(kernel: Kernel): Calls {
     reconnect(from, { id, address, body, options, inputTo, heldInput }, server) {
       const call = newCall(from, address, body, options, undefined, id);
       Object.assign(call, { server, connected: true, isAnswered: server === undefined, inputTo, heldInput });
-      if (server !== undefined) server.hasCalls = true;
+      if (server !== undefined) {
+        server.hasCalls = true;
+        call.sockets = restoredSockets(call, server);
+      }
       setDeadline(call, timeoutOf(call));
       setDeadline(call, options.readTimeoutMs ?? 0);
     },
@@ -486,6 +508,9 @@ export function createCalls(kernel: Kernel): Calls {
           if (call !== undefined) retransmit(call, event.syn, event.sent);
           return;
         }
+        case 'STALLED':
+          stalls.retransmit(event.stall, event.waitedUs);
+          return;
         case 'NO_CONNECTION': {
           const call = state.calls.get(event.call);
           const isWaiting = call !== undefined && call.server === undefined && !call.connected && !call.isAnswered;

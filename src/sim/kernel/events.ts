@@ -119,6 +119,7 @@ export type InternalEvent =
   | { readonly type: 'NO_CONNECTION' | 'NO_HANDSHAKE' | 'LOST'; readonly call: CallId }
   | { readonly type: 'RETRANSMIT'; readonly call: CallId; readonly syn: Syn; readonly sent: number }
   | { readonly type: 'OFFER' | 'OFFER_ENDS'; readonly call: CallId; readonly error: string }
+  | { readonly type: 'STALLED'; readonly stall: number; readonly waitedUs: number }
   | { readonly type: 'LINK_LOST'; readonly from: string; readonly to: string };
 
 /** The call that an event belongs to, if any. */

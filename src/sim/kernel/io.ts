@@ -187,8 +187,11 @@ export interface Io {
 
   /** One-way message to a process by id, usually on the same host (a local socket). Lost when the link is cut. */
   send(to: string, event: KernelEvent): void;
-  /** Sends a datagram to an address: no reply, no retransmission. */
-  post(address: Address, event: KernelEvent): void;
+  /**
+   * One-way message over the connection of an open request; lost while that is cut or stalled. If the request's server has ended or has another
+   * address, the message needs a connection of its own.
+   */
+  post(address: Address, event: KernelEvent, over: CallId | undefined): void;
 
   /** Sends a request to an address. The result is a REPLY, possibly after STREAM items. */
   request(address: Address, body: unknown, options?: RequestOptions): CallId;
@@ -294,6 +297,8 @@ export interface Io {
    * Created by `fresh` when absent.
    */
   linux<T>(name: string, fresh: () => T): T;
+  /** Examines the open connections of this host again. Call it after a change of rules or routes that may stop their packets. */
+  networkChanged(): void;
   /** Sends FSYNCED {tag} after the fsync latency of the disk that holds the path. */
   fsync(path: string, tag: unknown): void;
   fsyncLatency(path: string): Us;

@@ -24,7 +24,7 @@ import { createQueue, type KernelEvent, peek, pop, push, type QueueRow } from '.
 import { nextFloat, randomStream } from './random.ts';
 import { createRecorder, type Recorder, recordOf } from './recorder.ts';
 import { type Chart, chartOf, dispatch, type Timers } from './run-machine.ts';
-import type { Call, Host, KernelState, LargestMessages, LogLine, Process } from './state.ts';
+import type { Call, Host, KernelState, LargestMessages, LogLine, Passage, Process, Socket } from './state.ts';
 import { createTrace, NO_NOTES, record, type Trace } from './trace.ts';
 
 /** An executable: a statechart and the initial memory of its processes. */
@@ -75,6 +75,8 @@ export type RouteResult =
       /** The caller's port, if packet filters on the way examine the connection. */
       readonly sourcePort?: number | undefined;
       readonly largest?: LargestMessages | undefined;
+      /** Set for TCP. */
+      readonly socket?: Socket | undefined;
     }
   | { readonly kind: 'refused' }
   | { readonly kind: 'dropped'; readonly sourcePort?: number | undefined }
@@ -87,10 +89,20 @@ export interface Programs {
 }
 
 export interface KernelHooks {
-  /** Routes a connection from this process to ip:port. Without this hook only hosts' own addresses are reachable. */
-  route?(kernel: Kernel, from: Process, ip: string, port: number, protocol: Protocol, sourcePort?: number): RouteResult;
-  /** Whether a packet filter examines connections between two hosts. */
-  isFiltered?(kernel: Kernel, from: string, to: string): boolean;
+  /**
+   * Routes a connection from this process to ip:port. Without this hook only hosts' own addresses are reachable.
+   * @param source  an open connection to reuse, or the port of a datagram or a repeated SYN
+   */
+  route?(
+    kernel: Kernel,
+    from: Process,
+    ip: string,
+    port: number,
+    protocol: Protocol,
+    source?: Socket | number,
+  ): RouteResult;
+  /** Sends a packet of an open connection, and its acknowledgement. */
+  examine?(kernel: Kernel, socket: Socket): Passage;
   /** Whether the ways of its own requests are recorded. Default: of no process. */
   isRecorded?(process: Process): boolean;
   /** Checks a TLS handshake; an error text as the client would print it, or undefined. Wall clocks in epoch ms. */
@@ -395,7 +407,8 @@ export function createKernel(
       running().timers.delete(key);
     },
     send: (to, event) => kernel.calls.send(running(), to, event),
-    post: (address, event) => kernel.calls.post(running(), address, event),
+    post: (address, event, over) => kernel.calls.post(running(), address, event, over),
+    networkChanged: () => kernel.calls.networkChanged(running().host),
     request: (address, body, options = {}) =>
       kernel.calls.request(running(), address, body, standsFor === 1 ? options : { standsFor, ...options }),
     reply: (call, body) => kernel.calls.reply(running(), call, body),

@@ -4,7 +4,7 @@ import type { Us } from '../lib/units.ts';
 import type { ProcessCpu } from './cpu.ts';
 import type { Address, CallId, ClientTls, Mount, RequestOptions, ServerTls } from './io.ts';
 import type { MetLimit } from './met-limit.ts';
-import type { Queue, QueueRow } from './queue.ts';
+import type { KernelEvent, Queue, QueueRow } from './queue.ts';
 import type { RandomStream } from './random.ts';
 import type { Recording, ResolvedName, Trail } from './recorded-calls.ts';
 
@@ -60,6 +60,40 @@ export interface Flow {
   readonly largest?: LargestMessages | undefined;
   /** When this cached route expires. */
   until: Us;
+  /** `NetworkState.revision` when it was routed. */
+  readonly revision: number;
+  /** Its TCP connection, as a list that calls share. */
+  readonly sockets?: readonly [Socket] | undefined;
+}
+
+/** An open TCP connection. Several calls may share it. */
+export interface Socket {
+  readonly from: Process;
+  /** The server's host. */
+  readonly to: string;
+  /** The address that was dialed, before DNAT. */
+  readonly ip: string;
+  readonly port: number;
+  /** Of the listener that accepted it. */
+  readonly key: string;
+  /** Absent until packet filters examine the connection. */
+  sourcePort?: number;
+  /** Its conntrack entries, which only `linux/network` reads. */
+  tracked?: readonly { readonly host: string }[];
+  /** It is stalled or broken, so no new call uses it. */
+  isBlocked: boolean;
+}
+
+/** What happens to the packets of an open connection. */
+export type Passage = 'passes' | 'lost' | 'reset';
+
+/** A connection whose packets do not arrive. */
+export interface Stall {
+  readonly id: number;
+  readonly socket: Socket;
+  readonly calls: readonly Call[];
+  /** When both ends give up. */
+  readonly endsAt: Us;
 }
 
 export interface Host {
@@ -210,6 +244,10 @@ export interface Call {
   server: Process | undefined;
   /** The load balancer in between. */
   via: Process | undefined;
+  /** The connections that carry it: one more for each load balancer. Undefined if no packet filter can see it. */
+  sockets: readonly Socket[] | undefined;
+  /** Set while one of them is stalled: the messages sent since. */
+  waiting: { readonly toServer: boolean; readonly message: KernelEvent }[] | undefined;
   /** The server has sent its reply or error. */
   isAnswered: boolean;
   readonly address: Address;
@@ -266,6 +304,10 @@ export interface NetworkState {
   readonly links: Map<string, Link>;
   /** Messages of connections that wait for a cut link to heal, as TCP keeps retransmitting. */
   readonly held: Map<string, QueueRow[]>;
+  /** Counts the calls of `Io.networkChanged`, each of which outdates all cached routes. */
+  revision: number;
+  readonly stalls: Map<number, Stall>;
+  nextStall: number;
   /** Addresses that belong to no machine → processes that answer ARP requests for them, the newest last. */
   readonly arp: Map<string, readonly Process[]>;
   /** The last result of `nextLot` by address; absent until a sample meets a balancer. */

@@ -308,7 +308,7 @@ function whyNoQuorum(context: Investigation): Finding | undefined {
         lastMachineFault(context, name),
         ...hosts.map((other) => lastLinkFault(context, name, other.name)),
       ]);
-      return finding((words) => words.noLeader, latest(...inputs));
+      return finding((words) => words.noLeader, whyPeersBlocked(context) ?? latest(...inputs));
     }
     return finding(
       (words) => words.noQuorum(alive, members),
@@ -316,6 +316,18 @@ function whyNoQuorum(context: Investigation): Finding | undefined {
       members > hosts.length ? lastChangeToEtcd(context) : undefined,
     );
   });
+}
+
+/** The first firewall rule that keeps an etcd member from one of its peers. */
+function whyPeersBlocked(context: Investigation): Finding | undefined {
+  for (const { name } of hostsIn(context))
+    for (const {
+      addresses: [address],
+    } of processOf(context, name, 'etcd')?.memory?.server?.peers.values() ?? []) {
+      const blocked = address === undefined ? undefined : whyFirewallOnWay(context, name, address);
+      if (blocked !== undefined) return blocked;
+    }
+  return undefined;
 }
 
 /** etcd with the NOSPACE alarm: reads work, writes fail. */

@@ -211,7 +211,7 @@ function converge(me: Bird, io: Io): void {
   const peers = new Map([...addresses].filter(([, ip]) => isEstablished(me.sessions, io, ip)));
   const mtu = Number(env['FELIX_IPINIPMTU'] ?? 0);
   const topology = { node, pools, blocks, peers, addresses, mtu };
-  connectBlocks(links, topology);
+  connectBlocks(io, links, topology);
   masquerade(me, io, pools);
   const own = blocks.filter((block) => block.node === node && isInPool(block, pools));
   write(io, `${STATE}/mtu`, String(podMtu(links, topology)));

@@ -2,14 +2,15 @@
 
 import {
   deleteInterface,
-  deleteRoutes,
   type HostLinks,
   mtuOf,
   type Route,
   setRoute,
   type VxlanTunnel,
+  withdrawRoutes,
 } from '../../k8s/client/netlink.ts';
 import { hashText } from '../../kernel/hash.ts';
+import type { Io } from '../../kernel/io.ts';
 import { parseCidr } from '../../lib/address.ts';
 import { type Block, type Pool, poolOf, tunnelOf } from './pools.ts';
 
@@ -36,7 +37,7 @@ export function podMtu(links: HostLinks, { pools, mtu }: Pick<Topology, 'pools' 
   return mtu === 0 ? mtuOf(links, UPLINK) - Math.max(0, ...headers) : mtu;
 }
 
-export function connectBlocks(links: HostLinks, around: Topology): void {
+export function connectBlocks(io: Io, links: HostLinks, around: Topology): void {
   const { node, pools, blocks } = around;
   for (const kind of ['ipip', 'vxlan'] as const)
     if (pools.some((pool) => tunnelOf(pool) === kind)) createTunnel(links, kind, around);
@@ -49,7 +50,7 @@ export function connectBlocks(links: HostLinks, around: Topology): void {
   });
   const wanted = new Set(routes.map(({ to }) => to));
   const isOwn = ({ protocol, dev }: Route) => protocol === 'bird' || dev === DEVICES.vxlan;
-  deleteRoutes(links, (route) => isOwn(route) && !wanted.has(route.to));
+  withdrawRoutes(io, (route) => isOwn(route) && !wanted.has(route.to));
   for (const route of routes) setRoute(links, route);
 }
 

@@ -368,7 +368,7 @@ function connectFamily(
   );
   if (JSON.stringify(before) === JSON.stringify(after)) return;
   const links = hostLinks(io);
-  if (before?.type === backend.kind) removeLease(links, backend, uplink, before);
+  if (before?.type === backend.kind) removeLease(io, links, backend, uplink, before);
   if (after === undefined) return;
   if (after.type !== backend.kind) {
     const type = `type=${after.type}`;

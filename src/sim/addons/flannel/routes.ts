@@ -1,13 +1,14 @@
 /** The VXLAN interface of the node, and its way to the pods of other nodes. @source pkg/backend/vxlan, pkg/backend/hostgw */
 
 import {
-  deleteRoutes,
   type HostLinks,
   interfacesLike,
   mtuOf,
   setRoute,
   type VxlanTunnel,
+  withdrawRoutes,
 } from '../../k8s/client/netlink.ts';
+import type { Io } from '../../kernel/io.ts';
 import { contains, isIpv6, parseCidr, parseIp } from '../../lib/address.ts';
 import type { Lease } from './leases.ts';
 import type { Backend } from './network-config.ts';
@@ -66,11 +67,11 @@ export function addLease(links: HostLinks, backend: Backend, uplink: Uplink, lea
   setRoute(links, { to: subnet, via, dev: deviceOf(backend as Vxlan, subnet), isOnLink: true });
 }
 
-export function removeLease(links: HostLinks, backend: Backend, uplink: Uplink, lease: Lease): void {
+export function removeLease(io: Io, links: HostLinks, backend: Backend, uplink: Uplink, lease: Lease): void {
   const tunnel = tunnelTo(links, backend, uplink, lease);
   tunnel?.neighbours.delete(networkAddress(lease.subnet));
   tunnel?.fdb.delete(lease.mac);
-  deleteRoutes(links, ({ to }) => to === lease.subnet);
+  withdrawRoutes(io, ({ to }) => to === lease.subnet);
 }
 
 /** The tunnel to a node; undefined if it has a plain route. */

@@ -10,7 +10,7 @@ import type { Node } from '../../k8s/api/types.ts';
 import { type ApiClient, createApiClient } from '../../k8s/client/api-client.ts';
 import { type Caches, defineInformers } from '../../k8s/client/informer.ts';
 import { klog } from '../../k8s/client/klog.ts';
-import { deleteRoutes, hostLinks, setRoute } from '../../k8s/client/netlink.ts';
+import { hostLinks, setRoute, withdrawRoutes } from '../../k8s/client/netlink.ts';
 import type { SystemEvent } from '../../kernel/events.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
@@ -165,6 +165,6 @@ function updateRoutes(me: Router, io: Io): void {
       return isKnown ? [[to, via] as const] : [];
     }),
   );
-  deleteRoutes(links, ({ protocol, to }) => protocol === '17' && !wanted.has(to));
+  withdrawRoutes(io, ({ protocol, to }) => protocol === '17' && !wanted.has(to));
   for (const [to, via] of wanted) setRoute(links, { to, via, dev: UPLINK, protocol: '17' });
 }

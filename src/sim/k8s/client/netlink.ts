@@ -86,7 +86,15 @@ export function setRoute(links: HostLinks, route: Route): void {
     links.routes = Object.freeze(links.routes.with(old, Object.freeze(route)));
 }
 
-export function deleteRoutes(links: HostLinks, isUnwanted: (route: Route) => boolean): void {
+/** Deletes routes to other machines' pods, which stalls the connections that need them. */
+export function withdrawRoutes(io: Io, isUnwanted: (route: Route) => boolean): void {
+  const links = hostLinks(io);
+  const { routes } = links;
+  deleteRoutes(links, isUnwanted);
+  if (links.routes !== routes) io.networkChanged();
+}
+
+function deleteRoutes(links: HostLinks, isUnwanted: (route: Route) => boolean): void {
   if (links.routes.some(isUnwanted)) links.routes = Object.freeze(links.routes.filter((route) => !isUnwanted(route)));
 }
 

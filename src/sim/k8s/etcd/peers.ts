@@ -142,7 +142,7 @@ export function sendMessages(server: Server, io: Io, messages: readonly RaftMess
     } else if (message.type === 'MsgSnap') {
       sendSnapshot(server, io, address, message);
     } else {
-      io.post(address, message);
+      io.post(address, message, peer.call);
     }
   }
 }

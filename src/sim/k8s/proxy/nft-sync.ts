@@ -72,7 +72,7 @@ function run(
   args: readonly string[],
   stdin: string,
   tag: CommandTag,
-  change?: NetfilterChange,
+  change: NetfilterChange = { tables: {} },
 ): void {
   me.restores++;
   const started = io.spawn({

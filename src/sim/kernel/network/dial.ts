@@ -7,7 +7,7 @@ import { MILLISECOND, SECOND } from '../../lib/units.ts';
 import { EXTERNAL, hostOf, wallMs } from '../hosts.ts';
 import type { Address, ClientTls, Protocol, ServerTls } from '../io.ts';
 import type { Kernel } from '../kernel.ts';
-import type { Flow, LargestMessages, Listener, Process, Syn } from '../state.ts';
+import type { Call, Flow, LargestMessages, Listener, Process, Socket, Syn } from '../state.ts';
 import { isCut, isNodePort, losesPing, streamDelay } from './network.ts';
 
 /** The target does not answer ARP: connect fails after three tries. */
@@ -16,7 +16,7 @@ const NO_ROUTE_US = 3 * SECOND;
 const IDLE_CONNECTION_US = 90_000 * MILLISECOND;
 
 type Found = Flow & { readonly error?: undefined };
-export type Target = Omit<Found, 'until'>;
+export type Target = Omit<Found, 'until' | 'revision'>;
 
 export type Dialed =
   | {
@@ -27,6 +27,7 @@ export type Dialed =
       readonly port: number;
       readonly fromIp: string;
       readonly delay: number;
+      readonly sockets: readonly Socket[] | undefined;
       readonly via: Process | undefined;
       readonly largest?: LargestMessages | undefined;
     }
@@ -99,8 +100,8 @@ export function createDialer(kernel: Kernel): Dialer {
   function resolve(from: Process, address: Address, protocol: Protocol, sourcePort?: number): Resolution {
     if (address.startsWith(UNIX)) return resolveSocket(from, address.slice(UNIX.length));
     const cachedFlow = from.flows.get(address);
-    const known = cachedFlow?.listener?.isOpen === true && cachedFlow.until > state.now ? cachedFlow : undefined;
-    if (known !== undefined && isStillDirect(from, known)) return known;
+    const known = cachedFlow?.listener?.isOpen === true ? cachedFlow : undefined;
+    if (known !== undefined && needsNoRouting(known)) return known;
     const { name, port, problem } = parse(address);
     if (problem !== undefined) return { error: `dial tcp: ${problem}`, afterUs: 0 };
     // In a pod, every loopback address leads back to the pod.
@@ -114,12 +115,8 @@ export function createDialer(kernel: Kernel): Dialer {
       // Unless a process listens on this loopback port, it may be a NodePort. A port in their range may be one in any case: packet filters come first.
       if ((!state.listeners.has(key) || isNodePort(port)) && !from.ownNetwork && kernel.hooks.route !== undefined)
         return routed(from, '127.0.0.1', port, protocol, sourcePort);
-      const listener = state.listeners.get(key);
-      const until = Number.MAX_SAFE_INTEGER;
-      const fromIp = from.ownNetwork ? '127.0.0.1' : from.ip;
-      const target = { host: from.host, listener, ip: '127.0.0.1', port, listenerPort: port, fromIp, until };
-      from.flows.set(address, target);
-      return target;
+      const source = sourcePort ?? reusedSource(from, known, '127.0.0.1', protocol);
+      return remember(from, address, toLoopback(from, key, protocol, source));
     }
     const named = state.hosts.get(name);
     const ip = named?.ip ?? knownAddress(from, name, protocol) ?? name;
@@ -129,12 +126,8 @@ export function createDialer(kernel: Kernel): Dialer {
     const host = state.hostByIp.get(ip);
     if (kernel.hooks.route !== undefined) {
       if (host === undefined || from.ownNetwork) return routed(from, ip, port, protocol, sourcePort);
-      const found = routed(from, ip, port, protocol, sourcePort ?? known?.sourcePort);
-      // External clients are one process per command: none of their connections stays open.
-      const staysOpen = found.error === undefined && (found.sourcePort === undefined || from.program !== EXTERNAL);
-      if (staysOpen) from.flows.set(address, found);
-      else from.flows.delete(address);
-      return found;
+      const source = sourcePort ?? reusedSource(from, known, ip, protocol);
+      return remember(from, address, routed(from, ip, port, protocol, source));
     }
     if (host !== undefined) {
       const listener = state.listeners.get(`${ip}:${port}`);
@@ -143,22 +136,63 @@ export function createDialer(kernel: Kernel): Dialer {
     return { error: `dial tcp ${ip}:${port}: connect: no route to host`, afterUs: NO_ROUTE_US };
   }
 
-  /** The cached DNS address. UDP ignores its TTL, so that datagrams go to the same address as the TCP connection beside them. */
+  /** The loopback of a host passes its packet filters; that of a pod has none. @param key  of the listener */
+  function toLoopback(from: Process, key: string, protocol: Protocol, source?: Socket | number): Found | Failed {
+    const port = portOf(key);
+    const filtered =
+      from.ownNetwork || kernel.hooks.route === undefined
+        ? undefined
+        : routed(from, '127.0.0.1', port, protocol, source);
+    if (filtered?.error !== undefined) return filtered;
+    return {
+      host: filtered?.host ?? from.host,
+      listener: filtered === undefined ? state.listeners.get(key) : filtered.listener,
+      ip: '127.0.0.1',
+      port,
+      listenerPort: filtered?.listenerPort ?? port,
+      fromIp: from.ownNetwork ? '127.0.0.1' : from.ip,
+      // A component's loopback connection is too busy to examine each request.
+      sourcePort: from.program === EXTERNAL ? filtered?.sourcePort : undefined,
+      until: Number.MAX_SAFE_INTEGER,
+      revision: network.revision,
+      sockets: filtered?.sockets,
+    };
+  }
+
+  /** The cached DNS address. UDP ignores its TTL, like a socket that stays connected. */
   function knownAddress(from: Process, name: string, protocol: Protocol): string | undefined {
     const known = from.names?.get(name);
     return known !== undefined && (protocol === 'udp' || known.until > state.now) ? known.ip : undefined;
   }
 
-  /** Whether a cached route can be used as it is: no packet filter examines its packets. */
-  function isStillDirect(from: Process, { host, sourcePort }: Flow): boolean {
-    return (
-      sourcePort === undefined && (host === from.host || kernel.hooks.isFiltered?.(kernel, from.host, host) !== true)
-    );
+  /** Whether a cached route can be used as it is: it is up to date, and no packet filter examines its packets. */
+  function needsNoRouting({ sourcePort, until, revision }: Flow): boolean {
+    return sourcePort === undefined && until > state.now && revision === network.revision;
   }
 
-  /** Asks the host's routing. @param sourcePort  of an open connection or a repeated SYN, whose packets conntrack recognizes */
-  function routed(from: Process, ip: string, port: number, protocol: Protocol, sourcePort?: number): Found | Failed {
-    const route = kernel.hooks.route!(kernel, from, ip, port, protocol, sourcePort);
+  /** The connection of an earlier request if it is still open, or the port of an earlier datagram. */
+  function reusedSource(
+    from: Process,
+    known: Flow | undefined,
+    ip: string,
+    protocol: Protocol,
+  ): Socket | number | undefined {
+    if (known?.ip !== ip || from.program === EXTERNAL || state.now - known.until >= IDLE_CONNECTION_US)
+      return undefined;
+    if (protocol !== 'tcp') return known.sourcePort;
+    const socket = known.sockets?.[0];
+    return socket?.isBlocked === false ? socket : undefined;
+  }
+
+  /** Asks the host's routing. @param source  see `KernelHooks.route` */
+  function routed(
+    from: Process,
+    ip: string,
+    port: number,
+    protocol: Protocol,
+    source?: Socket | number,
+  ): Found | Failed {
+    const route = kernel.hooks.route!(kernel, from, ip, port, protocol, source);
     switch (route.kind) {
       case 'listener':
         return {
@@ -170,7 +204,9 @@ export function createDialer(kernel: Kernel): Dialer {
           fromIp: route.fromIp,
           sourcePort: route.sourcePort,
           ...(route.largest !== undefined && { largest: route.largest }),
-          until: state.now + (route.sourcePort === undefined ? SECOND : IDLE_CONNECTION_US),
+          until: state.now + (route.sourcePort === undefined ? SECOND : 0),
+          revision: network.revision,
+          sockets: route.socket && [route.socket],
         };
       case 'refused':
         return { error: `dial tcp ${hostPort(ip, port)}: connect: connection refused`, afterUs: 2 * network.latencyUs };
@@ -207,8 +243,8 @@ export function createDialer(kernel: Kernel): Dialer {
     const { process: server, forward } = listener;
     const port = target.listenerPort;
     if (forward === undefined) {
-      const { fromIp, largest } = target;
-      return { server, listener, port, fromIp, delay, via: undefined, largest };
+      const { fromIp, largest, sockets } = target;
+      return { server, listener, port, fromIp, delay, via: undefined, largest, sockets };
     }
     let lostUs = 2 * delay;
     let earlier = again?.behind;
@@ -217,7 +253,10 @@ export function createDialer(kernel: Kernel): Dialer {
       if (backend === undefined) break;
       const behind = dial(server, backend, protocol, earlier);
       earlier = undefined;
-      if (behind.error === undefined) return { ...behind, delay: delay + behind.delay, via: server };
+      if (behind.error === undefined) {
+        const sockets = [...(target.sockets ?? []), ...(behind.sockets ?? [])];
+        return { ...behind, delay: delay + behind.delay, via: server, sockets };
+      }
       if (behind.syn !== undefined) return dropped(target.ip, target.port, target.sourcePort, behind.syn);
       lostUs += behind.afterUs;
       if (!forward.tellsRefusals) break;
@@ -268,6 +307,22 @@ export function createDialer(kernel: Kernel): Dialer {
   }
 
   return { resolve, dial, secure };
+}
+
+/** Keeps a connection for the next request. External clients are one process per command, so filters see each of theirs as new. */
+function remember(from: Process, address: Address, found: Found | Failed): Found | Failed {
+  const staysOpen = found.error === undefined && (found.sourcePort === undefined || from.program !== EXTERNAL);
+  if (staysOpen) from.flows.set(address, found);
+  else from.flows.delete(address);
+  return found;
+}
+
+/** A saved cluster has no conntrack entries, so a restored call counts as connected straight to its server. */
+export function restoredSockets({ caller, address }: Call, server: Process): readonly Socket[] {
+  const keys = [...server.ports].filter((key) => !key.includes('@'));
+  const key = keys.find((each) => portOf(each) === portOf(address)) ?? keys[0];
+  if (key === undefined || caller.ip === server.ip || address.startsWith(UNIX)) return [];
+  return [{ from: caller, to: server.host, ip: server.ip, port: portOf(key), key, isBlocked: false }];
 }
 
 interface Parsed {

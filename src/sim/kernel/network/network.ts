@@ -7,7 +7,7 @@ import type { Link, NetworkState } from '../state.ts';
 
 /** Both ends give up a connection whose link stays cut this long (HTTP/2 ping 30 s + 15 s). */
 export const CONNECTION_LOST_US: Us = 45_000 * MILLISECOND;
-const RETRANSMIT_US: Us = 200 * MILLISECOND;
+export const RETRANSMIT_US: Us = 200 * MILLISECOND;
 /**
  * Seconds that Linux waits after each SYN without an answer. After the last, 131 s after the first, `connect` fails.
  * @source Documentation/networking/ip-sysctl.rst (tcp_syn_retries = 6, tcp_syn_linear_timeouts = 4)
@@ -16,7 +16,17 @@ export const SYN_WAIT_SECONDS: readonly number[] = [1, 1, 1, 1, 1, 2, 4, 8, 16, 
 export const TCP_CONNECT_TIMEOUT_MS = 1_000 * SYN_WAIT_SECONDS.reduce((sum, seconds) => sum + seconds);
 
 export function createNetwork(latencyUs: Us, jitterUs: Us): NetworkState {
-  return { latencyUs, jitterUs, loopbackUs: 30, links: new Map(), held: new Map(), arp: new Map() };
+  return {
+    latencyUs,
+    jitterUs,
+    loopbackUs: 30,
+    links: new Map(),
+    held: new Map(),
+    revision: 0,
+    stalls: new Map(),
+    nextStall: 1,
+    arp: new Map(),
+  };
 }
 
 export function linkName(from: string, to: string): string {

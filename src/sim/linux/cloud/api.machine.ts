@@ -7,7 +7,7 @@ import {
   type CloudData,
   HEALTH_CHECKS_FILE,
 } from '../../k8s/api/protocols/cloud.ts';
-import { deleteRoutes, hostLinks, setRoute } from '../../k8s/client/netlink.ts';
+import { hostLinks, setRoute, withdrawRoutes } from '../../k8s/client/netlink.ts';
 import type { SystemEvent } from '../../kernel/events.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
@@ -66,7 +66,7 @@ function start({ me, io }: Context<CloudApi, Io>): void {
 /** The machines send packets to this one if they have no better route. It forwards those to pods by the route table. */
 function forwardByTable({ routes, machines }: CloudData, io: Io): void {
   const links = hostLinks(io);
-  deleteRoutes(links, ({ to, protocol }) => protocol === 'static' && !routes.some(({ cidr }) => cidr === to));
+  withdrawRoutes(io, ({ to, protocol }) => protocol === 'static' && !routes.some(({ cidr }) => cidr === to));
   for (const { cidr, machine } of routes) {
     const via = machines.find(({ name }) => name === machine)?.ip;
     if (via !== undefined) setRoute(links, { to: cidr, via, dev: UPLINK, protocol: 'static' });

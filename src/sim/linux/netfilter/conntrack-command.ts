@@ -1,5 +1,6 @@
 /** The `conntrack` command. */
 
+import type { Io } from '../../kernel/io.ts';
 import type { GivenFlags } from '../../lib/flags/read-flags.ts';
 import { type Connection, type Conntrack, connections, forget } from './conntrack.ts';
 import { CONNTRACK_FLAGS, type CommandResult, notSimulated, toolFlags } from './tool-flags.ts';
@@ -7,15 +8,19 @@ import { CONNTRACK_FLAGS, type CommandResult, notSimulated, toolFlags } from './
 const VERSION = 'v1.4.7 (conntrack-tools)';
 const NUMBERS: Readonly<Record<string, number>> = { tcp: 6, udp: 17, sctp: 132, icmp: 1 };
 
-export function conntrackCommand(conntrack: Conntrack, args: readonly string[], nowUs: number): CommandResult {
+export function conntrackCommand(conntrack: Conntrack, args: readonly string[], io: Io): CommandResult {
+  const { now: nowUs } = io;
   const flags = toolFlags('conntrack', CONNTRACK_FLAGS, args, () => failure('unknown option'));
   if ('exitCode' in flags) return flags;
   const [table = 'conntrack'] = flags.operands;
   if (/^(expect|dying|unconfirmed)$/.test(table)) return notSimulated(`conntrack's table ${table}`);
   if (table !== 'conntrack') return failure(`unknown type \`${table}'`);
+  const action = ['-L', '-D', '-F', '-C', '-S'].find(flags.has);
+  // This brings the entries of idle connections back into the table, so that they can be deleted too.
+  if (action === '-D' || action === '-F') io.networkChanged();
   const living = connections(conntrack).filter((connection) => connection.expiresUs > nowUs);
   const chosen = living.filter((connection) => isChosen(connection, flags));
-  switch (['-L', '-D', '-F', '-C', '-S'].find(flags.has)) {
+  switch (action) {
     case '-L':
       return {
         stdout: chosen.map((connection) => `${printConnection(connection, nowUs)}\n`).join(''),
@@ -23,7 +28,7 @@ export function conntrackCommand(conntrack: Conntrack, args: readonly string[], 
         exitCode: 0,
       };
     case '-D':
-      for (const connection of chosen) forget(conntrack, connection);
+      deleteEntries(conntrack, chosen, io);
       if (chosen.length === 0)
         return { stdout: '', stderr: `conntrack ${VERSION}: 0 flow entries have been deleted.\n`, exitCode: 1 };
       return {
@@ -32,7 +37,7 @@ export function conntrackCommand(conntrack: Conntrack, args: readonly string[], 
         exitCode: 0,
       };
     case '-F':
-      for (const connection of living) forget(conntrack, connection);
+      deleteEntries(conntrack, living, io);
       return { stdout: '', stderr: `conntrack ${VERSION}: connection tracking table has been emptied.\n`, exitCode: 0 };
     case '-C':
       return { stdout: `${living.length}\n`, stderr: '', exitCode: 0 };
@@ -45,6 +50,14 @@ export function conntrackCommand(conntrack: Conntrack, args: readonly string[], 
     default:
       return failure('you need to specify a command');
   }
+}
+
+function deleteEntries(conntrack: Conntrack, entries: readonly Connection[], io: Io): void {
+  for (const connection of entries) {
+    forget(conntrack, connection);
+    connection.isDeleted = true;
+  }
+  io.networkChanged();
 }
 
 function isChosen({ protocol, original, reply, tcpState }: Connection, flags: GivenFlags): boolean {

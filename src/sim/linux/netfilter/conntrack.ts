@@ -22,6 +22,8 @@ export interface Connection {
   expiresUs: number;
   dnat: boolean;
   snat: boolean;
+  /** Deleted with the `conntrack` command. */
+  isDeleted?: true;
 }
 
 export interface Conntrack {
@@ -126,10 +128,25 @@ export function confirm(conntrack: Conntrack, connection: Connection, nowUs: num
     return false;
   }
   connection.expiresUs = nowUs + firstTimeout(connection.protocol) * SECOND_US;
+  insert(conntrack, connection);
+  return true;
+}
+
+/** Puts the entry of an open connection back, even into a full table: a real table would never have dropped it. */
+export function reinstate(conntrack: Conntrack, connection: Connection, nowUs: number): void {
+  if (connection.isDeleted) return;
+  connection.assured = true;
+  closeConnection(connection, false, nowUs);
+  const present = conntrack.byTuple.get(keyOf(connection.protocol, connection.original));
+  if (present === connection) return;
+  if (present !== undefined) forget(conntrack, present);
+  insert(conntrack, connection);
+}
+
+function insert(conntrack: Conntrack, connection: Connection): void {
   conntrack.byTuple.set(keyOf(connection.protocol, connection.original), connection);
   conntrack.byTuple.set(keyOf(connection.protocol, connection.reply), connection);
   conntrack.count++;
-  return true;
 }
 
 /** Whether another connection already uses this reply tuple. */

@@ -15,6 +15,7 @@ import { formatDate } from '../../lib/time/strftime.ts';
 import { networkOfProcess } from '../network/connection-routing.ts';
 import type { HostNetwork } from '../network/host.ts';
 import { bridgeCommand, ipCommand } from '../network/ip-command.ts';
+import { watchPathSettings } from '../network/path-settings.ts';
 import { conntrackCommand } from './conntrack-command.ts';
 import type { Netfilter } from './iptables.ts';
 import { iptables, iptablesSave } from './iptables-command.ts';
@@ -46,9 +47,19 @@ function asIp6tables({ stdout, stderr, exitCode }: CommandResult): CommandResult
 /** Run time of `iptables-restore` with few rules. Thousands of rules would take tens of milliseconds. */
 const RESTORE_MS = 8;
 
+function execute(command: Command, me: OneShot, io: Io): CommandResult {
+  const network = networkOfProcess(io);
+  // The rules of kube-proxy and the network plugins stop only new connections, so their frequent syncs examine no open ones.
+  if (me.change !== undefined) return command(network, me, io);
+  const hasChanged = watchPathSettings(network);
+  const result = command(network, me, io);
+  if (hasChanged()) io.networkChanged();
+  return result;
+}
+
 function oneShot(name: string, command: Command): Program {
   const run = ({ context: { me, io } }: { context: Ctx }) => {
-    const { stdout, stderr, exitCode } = command(networkOfProcess(io), me, io);
+    const { stdout, stderr, exitCode } = execute(command, me, io);
     for (const text of [stdout, stderr])
       if (text !== '') for (const line of text.replace(/\n$/, '').split('\n')) io.log(line);
     io.exit(exitCode);
@@ -95,7 +106,7 @@ const commands = {
     asIp6tables(iptablesSave(ipv6Netfilter, args, dateText(io.wallMs()))),
   'ip6tables-restore': ({ ipv6Netfilter }: HostNetwork, { args, stdin }: OneShot) =>
     asIp6tables(iptablesRestore(ipv6Netfilter, args, stdin, 6)),
-  conntrack: ({ conntrack }: HostNetwork, { args }: OneShot, io: Io) => conntrackCommand(conntrack, args, io.now),
+  conntrack: ({ conntrack }: HostNetwork, { args }: OneShot, io: Io) => conntrackCommand(conntrack, args, io),
   ip: (network: HostNetwork, { args }: OneShot, io: Io) => ipCommand(network, args, io),
   bridge: (network: HostNetwork, { args }: OneShot) => bridgeCommand(network, args),
   nft: (network: HostNetwork, { args, stdin, change }: OneShot, io: Io) => {
@@ -122,7 +133,7 @@ export function runNetworkCommand(
 ): CommandResult {
   let result: CommandResult = { stdout: '', stderr: '', exitCode: 0 };
   kernel.as(terminal, (io) => {
-    result = commands[name](networkOfProcess(io), { args, stdin, change: undefined }, io);
+    result = execute(commands[name], { args, stdin, change: undefined }, io);
   });
   return result;
 }

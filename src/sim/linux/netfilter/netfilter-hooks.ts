@@ -30,8 +30,8 @@ export function track(journey: Journey, host: HostNetwork, packet: Packet): Trac
   const found = findConnection(host.conntrack, packet, journey.view.nowUs);
   if (found === undefined) {
     const connection = newConnection(packet);
-    // A reply to a connection that this host has not tracked.
-    packet.state = packet.protocol === 'tcp' && !packet.syn ? 'INVALID' : 'NEW';
+    // A reply to a connection that this host has not tracked is invalid. An open connection is picked up as new (nf_conntrack_tcp_loose).
+    packet.state = packet.protocol === 'tcp' && !packet.syn && journey.isOpen !== true ? 'INVALID' : 'NEW';
     return { connection, isNew: true, isReply: false };
   }
   const { connection, isReply } = found;
@@ -39,7 +39,8 @@ export function track(journey: Journey, host: HostNetwork, packet: Packet): Trac
   packet.state = connection.assured || isReply ? 'ESTABLISHED' : 'NEW';
   packet.dnat = connection.dnat;
   packet.snat = connection.snat;
-  if (!journey.touched.includes(connection)) journey.touched.push(connection);
+  if (!journey.touched.some((entry) => entry.connection === connection))
+    journey.touched.push({ host: host.name, connection });
   return { connection, isNew: false, isReply };
 }
 
@@ -79,15 +80,16 @@ const LAST = Number.POSITIVE_INFINITY;
 function passes(
   journey: Journey,
   host: HostNetwork,
-  { verdict }: Verdict,
+  result: Verdict,
   where: string,
   rules: readonly MatchedRule[],
 ): boolean {
-  if (verdict === 'ACCEPT') {
+  if (result.verdict === 'ACCEPT') {
     if (rules.length > 0) hop(journey, host, where, 'ACCEPT', rules);
     return true;
   }
-  const isRejected = verdict === 'REJECT';
+  const isRejected = result.verdict === 'REJECT';
+  if (isRejected && /^tcp[- ]reset$/.test(result.with)) journey.isReset = true;
   const why = `${isRejected ? 'REJECT' : 'DROP'} in ${where}${lastRule(rules)}`;
   lose(journey, host, isRejected ? 'rejected' : 'dropped', why, rules);
   return false;
@@ -173,7 +175,7 @@ export function translateSource(journey: Journey, host: HostNetwork, packet: Pac
 export function confirmed(journey: Journey, host: HostNetwork, { connection, isNew }: Tracked): boolean {
   if (!isNew || connection.expiresUs > 0) return true;
   if (confirm(host.conntrack, connection, journey.view.nowUs)) {
-    journey.touched.push(connection);
+    journey.touched.push({ host: host.name, connection });
     return true;
   }
   journey.view.kernelLog?.(host.name, 'nf_conntrack: nf_conntrack: table full, dropping packet');

@@ -7,16 +7,20 @@ import { hostOf, type Kernel, linuxData, type RouteResult, wallMs } from '../../
 import { isCut, isNodePort } from '../../kernel/network/network.ts';
 import { nextLot } from '../../kernel/network/samples.ts';
 import { nextFloat } from '../../kernel/random.ts';
-import type { KernelState, Process } from '../../kernel/state.ts';
+import type { KernelState, Passage, Process, Socket } from '../../kernel/state.ts';
 import { isIpv6 } from '../../lib/address.ts';
 import type { Netfilter } from '../netfilter/iptables.ts';
 import { printRule } from '../netfilter/iptables-print.ts';
 import type { Rule } from '../netfilter/iptables-rule.ts';
-import { onlyJumps } from '../netfilter/nft/ruleset.ts';
+import { onlyProxyFilters } from '../netfilter/nft/ruleset.ts';
 import { freshPort, type HostNetwork, isOwn, newHostNetwork } from './host.ts';
-import { largestMessage, type RouteOutcome, route } from './network.ts';
-import type { NetView } from './packet-path.ts';
+import { largestMessage, type RouteOptions, type RouteOutcome, route } from './network.ts';
+import { resumeTracking } from './open-connections.ts';
+import type { NetView, TrackedEntry } from './packet-path.ts';
 import { recordedPacket } from './recorded-packet.ts';
+import { isDiverted } from './routes.ts';
+
+type Reached = Extract<RouteResult, { readonly kind: 'listener' }>;
 
 /** The network of a host, for code that runs outside of a process. */
 export function networkOf(state: KernelState, name: string): HostNetwork {
@@ -71,55 +75,89 @@ export function routeConnection(
   ip: string,
   port: number,
   protocol: Protocol = 'tcp',
-  openPort?: number,
+  source?: Socket | number,
 ): RouteResult {
   const { state, recorder } = kernel;
+  const open = typeof source === 'object' ? source : undefined;
+  const socketTo = ({ host, key }: Reached): Socket | undefined => {
+    if (open?.key === key) return open;
+    return protocol === 'tcp' ? { from, to: host, ip, port, key, isBlocked: false } : undefined;
+  };
   const direct = directRoute(state, from, ip, port);
-  if (direct !== undefined) return direct;
-  const sourcePort = openPort ?? freshPort(networkOf(state, from.host));
+  if (direct !== undefined) return { ...direct, socket: socketTo(direct) };
   const view = kernel.calls.dialsFor() === 1 ? viewOf(state) : viewOfSample(state, `${ip}:${port}`);
-  const end = simulateConnection(state, from, ip, port, protocol, recorder.isDialing, sourcePort, view);
+  const sourcePort =
+    typeof source === 'object' ? resumeTracking(view, source) : (source ?? freshPort(networkOf(state, from.host)));
+  const touched: TrackedEntry[] = [];
+  const options = { trace: recorder.isDialing, isOpen: open !== undefined, touched };
+  const end = simulateConnection(state, from, ip, port, protocol, options, sourcePort, view);
   if (recorder.isDialing) recorder.addPacket(recordedPacket(ip, port, sourcePort, end));
   // Pings are answered by the host or pod itself, without a listener.
   if (protocol === 'icmp' && end.outcome === 'refused')
     return { kind: 'listener', host: end.host, key: '', fromIp: from.ip };
   const result = resultOf(state, end);
-  return result.kind === 'listener' || result.kind === 'dropped' ? { ...result, sourcePort } : result;
+  if (result.kind !== 'listener') return result.kind === 'dropped' ? { ...result, sourcePort } : result;
+  const socket = socketTo(result);
+  if (socket !== undefined) {
+    socket.sourcePort = sourcePort;
+    socket.tracked = touched;
+  }
+  return { ...result, sourcePort, socket };
 }
 
-/** For `KernelHooks.isFiltered`. */
-export function isFiltered({ state }: Kernel, from: string, to: string): boolean {
-  return !isPlain(networkOf(state, from).netfilter) || !isPlain(networkOf(state, to).netfilter);
+/**
+ * For `KernelHooks.examine`. Only a reset ends an open connection: Linux goes on retransmitting after the ICMP error of a plain REJECT.
+ * @source Linux net/ipv4/tcp_ipv4.c (tcp_v4_err)
+ */
+export function examineSocket({ state }: Kernel, socket: Socket): Passage {
+  const { from, to, ip, port, key } = socket;
+  if (!hostOf(state, from.host).powered || !hostOf(state, to).powered) return 'lost';
+  if (directRoute(state, from, ip, port) !== undefined) return 'passes';
+  // The kernel handles cut links, and a connection outlives its listener.
+  const view: NetView = { ...viewOf(state), link: () => 'up', listens: () => true };
+  const touched: TrackedEntry[] = [];
+  const sourcePort = resumeTracking(view, socket);
+  const end = simulateConnection(state, from, ip, port, 'tcp', { isOpen: true, touched }, sourcePort, view);
+  if (end.outcome !== 'delivered') return end.outcome === 'rejected' && end.isReset ? 'reset' : 'lost';
+  socket.tracked = touched;
+  // After its conntrack entry was deleted, the packet may reach another pod.
+  const isElsewhere = end.host !== to || (end.toPod && listenerKey(state, to, end.ip, end.port, true) !== key);
+  return isElsewhere ? 'reset' : 'passes';
 }
 
-/** Opens and closes one connection. @param trace  records every hop, for the packet walk on screen */
+/** Sends one packet and its reply. Their conntrack entries expire as if the connection closed then. */
 export function simulateConnection(
   state: KernelState,
   from: Pick<Process, 'host' | 'ip' | 'ownNetwork'>,
   ip: string,
   port: number,
   protocol: Protocol,
-  trace: boolean,
+  options: RouteOptions,
   sourcePort?: number,
   view = viewOf(state),
 ): RouteOutcome {
   const podIp = from.ownNetwork ? from.ip : undefined;
   const departure = { host: from.host, podIp, protocol, sourcePort, destination: { ip, port } };
-  return route(view, departure, { close: true, trace });
+  return route(view, departure, { close: true, ...options });
 }
 
 /**
  * Fast path between hosts when netfilter has only the rules of kube-proxy and flannel, which do not affect connections to a host's own address, except
- * to node ports. Most control-plane traffic takes it.
+ * to node ports, and no route diverts the packets. Most control-plane traffic takes it.
  */
-function directRoute(state: KernelState, from: Process, ip: string, port: number): RouteResult | undefined {
+function directRoute(state: KernelState, from: Process, ip: string, port: number): Reached | undefined {
   if (from.ownNetwork || isNodePort(port)) return undefined;
-  const host = state.hostByIp.get(ip);
+  const isLoopback = ip === '127.0.0.1';
+  const host = isLoopback ? from.host : state.hostByIp.get(ip);
   if (host === undefined || isIpv6(ip)) return undefined;
-  const key = `${ip}:${port}`;
+  const key = isLoopback ? `${host}@${ip}:${port}` : `${ip}:${port}`;
   if (!state.listeners.has(key)) return undefined;
-  if (!isPlain(networkOf(state, from.host).netfilter)) return undefined;
-  if (host !== from.host && !isPlain(networkOf(state, host).netfilter)) return undefined;
+  const here = networkOf(state, from.host);
+  if (!isPlain(here.netfilter)) return undefined;
+  if (host !== from.host) {
+    const there = networkOf(state, host);
+    if (!isPlain(there.netfilter) || isDiverted(here.routes, ip) || isDiverted(there.routes, from.ip)) return undefined;
+  }
   return { kind: 'listener', host, key, fromIp: from.ip };
 }
 
@@ -127,7 +165,7 @@ const HOOKS = ['PREROUTING', 'INPUT', 'OUTPUT', 'POSTROUTING'] as const;
 
 function isPlain(netfilter: Netfilter): boolean {
   netfilter.isPlain ??=
-    (netfilter.nftables === undefined || onlyJumps(netfilter.nftables)) &&
+    (netfilter.nftables === undefined || onlyProxyFilters(netfilter.nftables)) &&
     [...netfilter.tables.values()].every(({ chains }) =>
       HOOKS.every((hook) => {
         const chain = chains.get(hook);

@@ -17,6 +17,7 @@ import {
   NO_HOPS,
   type PacketOutcome,
   type PacketSizes,
+  type TrackedEntry,
   unlimitedSizes,
 } from './packet-path.ts';
 import { findRoute } from './routes.ts';
@@ -49,8 +50,14 @@ export type RouteOutcome =
     }
   /** No listener: answered with RST. */
   | { readonly outcome: 'refused'; readonly host: string; readonly why: string; readonly hops: readonly Hop[] }
-  /** Rejected by a REJECT rule. */
-  | { readonly outcome: 'rejected'; readonly host: string; readonly why: string; readonly hops: readonly Hop[] }
+  /** Rejected by a REJECT rule, with an ICMP error or a TCP reset. */
+  | {
+      readonly outcome: 'rejected';
+      readonly isReset?: true;
+      readonly host: string;
+      readonly why: string;
+      readonly hops: readonly Hop[];
+    }
   /** Dropped without an answer: the client times out. */
   | { readonly outcome: 'dropped'; readonly host: string; readonly why: string; readonly hops: readonly Hop[] }
   | { readonly outcome: 'noRoute'; readonly host: string; readonly why: string; readonly hops: readonly Hop[] };
@@ -60,9 +67,13 @@ export interface RouteOptions {
   readonly trace?: boolean | undefined;
   /** The connection closes after its first reply, so its conntrack entries expire soon. */
   readonly close?: boolean | undefined;
+  /** The connection is already open, so the packet is no SYN. */
+  readonly isOpen?: boolean | undefined;
+  /** Collects the conntrack entries of the connection. */
+  readonly touched?: TrackedEntry[] | undefined;
 }
 
-/** Sends the first packet of a connection and its reply. */
+/** Sends one packet of a connection and its reply. */
 export function route(view: NetView, departure: Departure, options: RouteOptions = {}): RouteOutcome {
   const host = view.host(departure.host);
   if (host === undefined) throw new Error(`no host ${departure.host}`);
@@ -70,7 +81,8 @@ export function route(view: NetView, departure: Departure, options: RouteOptions
   const journey: Journey = {
     view,
     hops: options.trace === true ? [] : undefined,
-    touched: [],
+    touched: options.touched ?? [],
+    isOpen: options.isOpen,
     ended: undefined,
     sizes: unlimitedSizes(),
   };
@@ -92,7 +104,12 @@ export function route(view: NetView, departure: Departure, options: RouteOptions
       hops: [{ host: host.name, at: 'route', what: why, rules: [] }],
     };
   }
-  const packet = newPacket(protocol, { ip: source, port: departure.sourcePort ?? freshPort(host) }, destination);
+  const packet = newPacket(
+    protocol,
+    { ip: source, port: departure.sourcePort ?? freshPort(host) },
+    destination,
+    !options.isOpen,
+  );
   const client: Endpoint = { ip: packet.source, port: packet.sourcePort };
   travel(journey, host, podIp, packet);
   const arrival = journey.ended;
@@ -122,7 +139,7 @@ export function route(view: NetView, departure: Departure, options: RouteOptions
     return finish({ ...journey, ended: { outcome: 'dropped', host: back.host, why } });
   }
   if (options.close === true || !listens)
-    for (const connection of journey.touched) closeConnection(connection, !listens, view.nowUs);
+    for (const { connection } of journey.touched) closeConnection(connection, !listens, view.nowUs);
   if (!listens)
     return finish({
       ...journey,
@@ -144,6 +161,7 @@ function finish(journey: Journey): RouteOutcome {
   const { ended } = journey;
   const hops = journey.hops ?? NO_HOPS;
   if (ended === undefined || ended.outcome === 'delivered') throw new Error('a packet neither arrived nor got lost');
+  if (ended.outcome === 'rejected' && journey.isReset) return { ...ended, outcome: 'rejected', isReset: true, hops };
   return { outcome: ended.outcome, host: ended.host, why: ended.why, hops };
 }
 

@@ -52,11 +52,20 @@ export type PacketOutcome =
     }
   | { readonly outcome: 'refused' | 'rejected' | 'dropped' | 'noRoute'; readonly host: string; readonly why: string };
 
+export interface TrackedEntry {
+  readonly host: string;
+  readonly connection: Connection;
+}
+
 export interface Journey {
   readonly view: NetView;
   readonly hops: Hop[] | undefined;
   /** Conntrack connections that the packet created or used. */
-  readonly touched: Connection[];
+  readonly touched: TrackedEntry[];
+  /** The packet belongs to an open TCP connection. */
+  readonly isOpen?: boolean | undefined;
+  /** A rule has answered it with a TCP reset. */
+  isReset?: true;
   /** Address of the pod that sent the packet. */
   sender?: string | undefined;
   ended: PacketOutcome | undefined;

@@ -2,6 +2,7 @@
 
 import type { Route } from '../../k8s/client/netlink.ts';
 import { type Ip, isIpv6, networkOf, parseCidr } from '../../lib/address.ts';
+import { UPLINK } from './host.ts';
 import { ipOf } from './packet.ts';
 
 /** A number for IPv4, which takes no memory of its own. */
@@ -27,6 +28,26 @@ export function findRoute(routes: readonly Route[], destination: string): Route 
     if (route !== undefined) return route;
   }
   return undefined;
+}
+
+/** Routes by the first byte of their destination. Indexing the routes to all pods on every node would be too slow in a large cluster. */
+const routesByByte = new WeakMap<readonly Route[], Map<string, readonly Route[]>>();
+
+/** Whether a route other than the default one leads packets for a machine's IPv4 address away from the machines' link. */
+export function isDiverted(routes: readonly Route[], ip: string): boolean {
+  const start = ip.slice(0, ip.indexOf('.') + 1);
+  const known = routesByByte.get(routes) ?? new Map<string, readonly Route[]>();
+  let near = known.get(start);
+  if (near === undefined) {
+    near = routes.filter(({ to }) => to.startsWith(start));
+    routesByByte.set(routes, known.set(start, near));
+  }
+  const way = near.some(leavesLink) ? findRoute(near, ip) : undefined;
+  return way !== undefined && leavesLink(way);
+}
+
+function leavesLink({ dev, via }: Route): boolean {
+  return dev !== UPLINK || via !== undefined;
 }
 
 /** Output of `ip route`, or of `ip -6 route`. */

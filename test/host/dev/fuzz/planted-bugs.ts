@@ -91,11 +91,12 @@ export const neverUnmounts: Bug = ({ kernel: { io } }) => {
 /** Leaders whose log entries arrive empty at their followers. */
 export const losesEntries: Bug = ({ kernel: { io } }) => {
   const { post } = io;
-  io.post = (address, event) => {
+  io.post = (address, event, over) => {
     const { entries = [] } = event as Partial<RaftMessage>;
     post(
       address,
       entries.length === 0 ? event : { ...event, entries: entries.map((entry) => ({ ...entry, data: undefined })) },
+      over,
     );
   };
 };

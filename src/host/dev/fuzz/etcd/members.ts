@@ -85,13 +85,13 @@ function watchPost(members: Members, random: RandomStream): void {
   const { kernel, broken } = members;
   const { io, state } = kernel;
   const { post } = io;
-  io.post = (address, event) => {
+  io.post = (address, event, over) => {
     const server = memoryOf(state.processes.get(io.self), 'etcd')?.server;
     const wrong = server && isRaftMessage(event) ? checkSent(server.raft, server.disk.wal, event) : undefined;
     if (wrong !== undefined) broken.push(wrong);
-    post(address, event);
+    post(address, event, over);
     // A duplicated proposal would be applied twice; raft does not prevent that, but the streams between members do.
-    if (members.twice > 0 && event.type !== 'MsgProp' && nextFloat(random) < members.twice) post(address, event);
+    if (members.twice > 0 && event.type !== 'MsgProp' && nextFloat(random) < members.twice) post(address, event, over);
   };
 }
 

@@ -2,6 +2,7 @@
  * The nftables ruleset of a host, apart from the tables that belong to iptables. Plain data. Rules are stored as text, in the form in which
  * `nft list` prints them; `compileRule` parses them, once for all hosts.
  */
+import { NFT_IPV6_TABLE, NFT_TABLE } from '../../../k8s/api/protocols/netfilter.ts';
 import { quoteRegex } from '../../../lib/regex/quote.ts';
 import { steadyRegex } from '../../../lib/regex/steady-regex.ts';
 
@@ -93,14 +94,16 @@ export function isUsed(table: Table, chain: string): boolean {
   return false;
 }
 
-/** Whether connections to a host's own address are unaffected: base chains without a policy of `drop` only jump to other chains. */
-export function onlyJumps({ tables }: Ruleset): boolean {
-  for (const { chains } of tables.values())
+/** Whether connections to a host's own address are unaffected: no base chain has the policy `drop`, or any rule but kube-proxy's jumps. */
+export function onlyProxyFilters({ tables }: Ruleset): boolean {
+  for (const [name, { chains }] of tables) {
+    const isProxy = name === NFT_TABLE || name === NFT_IPV6_TABLE;
     for (const { base, rules } of chains.values())
       if (
         base !== undefined &&
-        (base.policy === 'drop' || !rules.every(({ text }) => /^(ct state new )?jump /.test(text)))
+        (base.policy === 'drop' || !rules.every(({ text }) => isProxy && /^(ct state new )?jump /.test(text)))
       )
         return false;
+  }
   return true;
 }
