@@ -97,3 +97,12 @@ test('a script reports the jobs that end with it', async () => {
   });
   expect(left).toEqual(['sleep 100', 'sleep 200']);
 });
+
+test('a container keeps the files of a /run that was no link to /var/run when it was saved', async () => {
+  const world = base.fork();
+  await run(world, `kubectl run deb --image=debian:12 -- sh -c 'echo kept > /run/note; sleep 1d'; sleep 20`);
+  const saved = JSON.stringify(world.save());
+  const older = saved.replaceAll('/var/run/note', '/run/note');
+  expect(older).not.toBe(saved);
+  expect(await run((await reopen(JSON.parse(older))).world, 'kubectl exec deb -- cat /run/note')).toBe('kept\n');
+});

@@ -35,8 +35,8 @@ export async function explainKindConfig(args: readonly string[], io: CommandIo):
 
 async function readConfig(io: CommandIo, file: string): Promise<JsonObject | undefined> {
   const content = await io.fs.readFile(file === '-' ? '/dev/stdin' : resolvePath(io.cwd, file)).catch(() => '');
-  const parsed = loadYamlDocuments(content, { maxAliases: 100 });
-  const config = parsed.ok ? parsed.value.find(isRecord) : undefined;
+  const parsed = loadYamlDocuments(content);
+  const config = typeof parsed === 'string' ? undefined : parsed.find(isRecord);
   return config !== undefined && text(config, 'kind') === 'Cluster' ? config : undefined;
 }
 

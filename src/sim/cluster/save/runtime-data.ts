@@ -1,12 +1,13 @@
 /** Converts the state of containerd and of the pod network on a node to its saved form and back. */
 
 import { NETNS_DISK, type NetworkNamespaces, type PodInterface } from '../../k8s/client/pod-interfaces.ts';
+import { entriesOf } from '../../kernel/files/disk-files.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { Host } from '../../kernel/state.ts';
 import { hostDevice } from '../../linux/cni/bridge.ts';
 import { IPAM_DISK, type IpamState, ipamDisk } from '../../linux/cni/host-local.ts';
 import type { Disk } from '../../linux/container/scripts.ts';
-import { CONTAINERD_DISK, type ContainerdDisk } from '../../linux/containerd/containerd-state.ts';
+import { CONTAINERD_DISK, type ContainerdDisk, rootfs } from '../../linux/containerd/containerd-state.ts';
 import { imageRegistry } from '../../linux/containerd/images.ts';
 import { shimName } from '../../linux/containerd/sandboxes.ts';
 import { taskSpec } from '../../linux/containerd/task-spec.ts';
@@ -145,7 +146,11 @@ export function startContainers(
       const spec = taskSpec(files, disk, container, sandbox, imageRegistry(kernel.io));
       if (typeof spec !== 'string') {
         container.memoryBytes = spec.memoryBytes;
-        return [Object.freeze({ ...spec, names: [container.process.slice(host.name.length + 1)] })];
+        // Up to 1.2.0, /run and /var/run were two directories. A link between them must not hide the files of one.
+        const mounts = spec.mounts.filter(
+          ({ isLink, path }) => !isLink || entriesOf(host.files, rootfs(container.id) + path).size === 0,
+        );
+        return [Object.freeze({ ...spec, mounts, names: [container.process.slice(host.name.length + 1)] })];
       }
       lost.push(`${sandbox.config.namespace}/${sandbox.config.name}/${container.config.name}`);
       Object.assign(container, { state: 'CONTAINER_EXITED', exitCode: 128, reason: 'StartError', message: spec });

@@ -179,7 +179,7 @@ function isPlain(netfilter: Netfilter): boolean {
 function letsHostsPass(rule: Rule): boolean {
   const { target } = rule;
   if (target?.target === 'ACCEPT') return printRule(rule).includes('-m mark ');
-  return target?.target === 'jump' && /^(FLANNEL|KUBE)-/.test(target.chain);
+  return target?.target === 'jump' && /^(FLANNEL-|KUBE-|CNI-OUTGOING$)/.test(target.chain);
 }
 
 function resultOf(state: KernelState, end: RouteOutcome): RouteResult {
