@@ -17,6 +17,12 @@ const brokenIn110 = (line: string, source: string): Correction => ({
   right: '1.0.0',
   source,
 });
+const wrongIn120 = (line: string, status: number, output: string, source: string): Correction => ({
+  line,
+  wrongIn: ['1.2.0'],
+  right: { status, output },
+  source,
+});
 
 export const CORRECTIONS: readonly Correction[] = [
   {
@@ -79,4 +85,56 @@ export const CORRECTIONS: readonly Correction[] = [
   brokenIn110('template "f" 600', 'Go text/template/exec.go: maxExecDepth is 100,000'),
   brokenIn110("' or id = ' 900", 'the table has the ids 1, 2 and 3'),
   brokenIn110("' union all select ' 300", 'each of the 300 queries has one row'),
+  wrongIn120(
+    '-m 1 wbe',
+    6,
+    'curl: (6) Could not resolve host: wbe\ncommand terminated with exit code 6\n',
+    'RFC 1035, 4.1.1: a server answers a name that does not exist with NXDOMAIN',
+  ),
+  wrongIn120('nslookup nothing.', 0, 'command terminated with exit code 1\nNXDOMAIN\n', 'RFC 1035, 4.1.1'),
+  wrongIn120('CNI-OUTGOING', 0, '1\n', 'the bridge plugin masquerades with ipMasq; the name of the chain is ours'),
+  wrongIn120('cat /var/run/nginx.pid', 0, '1\n', 'nginx src/core/ngx_cycle.c: ngx_create_pidfile'),
+  wrongIn120(
+    'logs locked',
+    0,
+    'open() "/run/nginx.pid" failed (30: Read-only file system)\n',
+    'docker-library/docs, pull request 2198',
+  ),
+  wrongIn120('describe pod kuard', 0, 'non-numeric user (nobody)\n', 'kubernetes-up-and-running/kuard, issue 43'),
+  wrongIn120('logs demo', 0, '1\n', 'kuard logs each request; the format is ours'),
+  wrongIn120('comm --sort=-rss', 0, 'kube-apiserver\n', 'ps(1): rss is the memory that a process uses'),
+  wrongIn120('-o %MEM', 0, 'kube-apiserver\n', 'top(1): -o sorts by a field'),
+  wrongIn120('$5 >= 300', 0, '1\n', 'free(1): shared is the memory of tmpfs'),
+  wrongIn120('chroot /host crictl', 0, '1\n', "kubectl pkg/cmd/debug/profiles.go mounts the node's root at /host"),
+  wrongIn120('kill -0 $child', 1, '', 'bash 5.2.15 on Linux'),
+  wrongIn120('wait -n -p', 0, '', 'bash 5.2.15 on Linux'),
+  wrongIn120('keep-alive $lease', 124, '', 'etcd client/v3/lease.go: recvKeepAliveLoop retries'),
+  wrongIn120('echo maxPods', 0, '60', 'kubernetes pkg/kubelet/kubeletconfig/util/codec/codec.go decodes leniently'),
+  wrongIn120('hostNetwork: yes', 0, 'pod/fixed-node-2\n', 'sigs.k8s.io/yaml reads yes as true'),
+  wrongIn120('systemReserved', 3, 'activating\n', 'KubeletConfiguration.systemReserved is a map of strings'),
+  wrongIn120(
+    'Pod\\na: b: c',
+    1,
+    'error: error parsing STDIN: error converting YAML to JSON: yaml: line 3: mapping values are not allowed in this context\n',
+    'kubectl 1.32.4',
+  ),
+  wrongIn120(
+    'web.hostPort',
+    0,
+    'not simulated: ports.web.hostPort of the built-in chart traefik, accepted without any effect.\n',
+    'the real chart sets this port, so ours must say that it does not',
+  ),
+  wrongIn120('containerPort: 9100', 0, '1\n', 'traefik-helm-chart, values.yaml: metrics.prometheus.entryPoint'),
+  wrongIn120('extraPortMappings', 0, '1\n', 'the real kind maps this port, so ours must say that it does not'),
+  wrongIn120(
+    '--dport 2379',
+    0,
+    'Error: context deadline exceeded\n',
+    'iptables(8): INPUT has all packets for local sockets',
+  ),
+  wrongIn120('wait $child; wait', 3, '', 'bash 5.2.15 on Linux'),
+  wrongIn120('echo late; } &', 0, '[late]\n', 'bash 5.2.15 on Linux'),
+  wrongIn120('kill -INT $!', 0, '', 'bash 5.2.15 on Linux'),
+  wrongIn120('kill -STOP $!', 0, '', 'bash 5.2.15 on Linux'),
+  wrongIn120('EXIT; sleep 9', 143, 'bye\n', 'bash 5.2.15 on Linux'),
 ];

@@ -14,7 +14,9 @@ const releases = readdirSync(folder).map((name) => {
 
 describe.each(FILES)('%s', (file) => {
   let today: Promise<Played> | undefined;
-  test.each(releases)('gives what $version gave', { timeout: 180_000 }, async ({ version, recorded }) => {
+  // A file of corrections is recorded only from the release before them.
+  const withFile = releases.filter(({ recorded }) => file in recorded);
+  test.each(withFile)('gives what $version gave', { timeout: 180_000 }, async ({ version, recorded }) => {
     const expected = recorded[file]?.map((then, at) => {
       const correction = CORRECTIONS.find(({ line, wrongIn }) => then.line.includes(line) && wrongIn.includes(version));
       if (correction === undefined) return then;
