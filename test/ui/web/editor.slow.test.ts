@@ -219,12 +219,17 @@ inBrowser('a project tries what is in the editor, keeps it across a reload, and 
   await page.evaluate(`{
     const dataTransfer = new DataTransfer();
     dataTransfer.items.add(new File(['dropped text'], 'notes.txt'));
+    dataTransfer.items.add(new File(['*.key'], '.gitignore'));
+    dataTransfer.items.add(new File(['DUMMY'], 'tls.key'));
     dispatchEvent(new DragEvent('drop', { dataTransfer }));
   }`);
-  await learner.sees('1 text file is now in your project');
+  await learner.sees(/1 text file is now in your project.*tls\.key/);
   await clicks(learner, 'Close');
   const [download] = await Promise.all([page.waitForEvent('download'), learner.chooses('Download your files')]);
   const archive = readFileSync(await download.path(), 'utf8');
   expect(archive).toMatch(/my-cafe\/cafe.yaml\0.*port: 80/s);
   expect(archive).toMatch(/my-cafe\/notes.txt\0.*dropped text/s);
+  expect(archive).not.toContain('DUMMY');
+  await learner.chooses('Export progress');
+  await expect.poll(() => page.locator('dialog[open]').innerText(), patiently).toContain('cafe.yaml');
 });
