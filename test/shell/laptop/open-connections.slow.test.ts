@@ -13,7 +13,10 @@ function copiesOf(cluster: string, setup = 'true'): (script: string) => Promise<
       await say(shell, setup);
       original = world;
     }
-    return (await say(createShell(createGateway(original.fork())), script)).trim();
+    const shell = createShell(createGateway(original.fork()));
+    const output = await say(shell, script);
+    await say(shell, 'kill $(jobs -p); wait');
+    return output.trim();
   };
 }
 

@@ -116,7 +116,8 @@ function procpsScreen(run: ShellRun, rows: readonly TopRow[], busyPercent: numbe
   const count = (state: string) => padLeft(rows.filter((row) => stateOf(row) === state).length, 3);
   const mib = (kb: number) => padLeft((kb / 1_024).toFixed(1), 8);
   const percent = (value: number) => padLeft(value.toFixed(1), 5);
-  const size = (kb: number, width: number) => padLeft(kb < 10 ** width ? kb : `${(kb / 1_048_576).toFixed(1)}g`, width);
+  const size = (kb: number, width: number) =>
+    padLeft(String(kb).length <= width ? kb : `${(kb / 1_048_576).toFixed(1)}g`, width);
   return [
     `top - ${loadSummary(run)}`,
     `Tasks: ${padLeft(rows.length, 3)} total, ${count('R')} running, ${count('S')} sleeping, ${count('T')} stopped,   0 zombie`,

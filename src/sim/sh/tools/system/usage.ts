@@ -63,9 +63,9 @@ export function memoryOf({ io }: TaskContext) {
 
 /** A size in the few columns that busybox has for it. */
 export function shortSize(kb: number, width: number): string {
-  if (kb < 10 ** width) return String(kb);
+  if (String(kb).length <= width) return String(kb);
   const megabytes = Math.floor(kb / 1_024);
-  return megabytes < 10 ** (width - 1) ? `${megabytes}m` : `${(megabytes / 1_024).toFixed(1)}g`;
+  return String(megabytes).length < width ? `${megabytes}m` : `${(megabytes / 1_024).toFixed(1)}g`;
 }
 
 /** /proc/loadavg */
