@@ -18,7 +18,7 @@ const PROGRAM = '--min-semi-space-size=64 bin/k8s-descompuesto.cjs';
 const PARTS = {
   quick: { command: `${VITEST} quick`, runs: [''] },
   slow: { command: `${VITEST} slow`, runs: [''] },
-  plays: { command: `${VITEST} full`, runs: [''] },
+  full: { command: `${VITEST} full`, runs: [''] },
   verify: { command: `${PROGRAM} verify`, runs: ['--seeds 1', '--causes --seeds 1', '--incidents 1..9'] },
   fuzz: { command: `${PROGRAM} fuzz`, runs: ['--seeds 1..20', '--etcd --seeds 1..500'] },
 };

@@ -1,4 +1,4 @@
-/** The lessons outside the sample, for `.ci/run full plays`. */
+/** The lessons outside the sample, for `.ci/run full tests`. */
 import { lessons } from '../../../lessons/all-lessons.ts';
 import { sample, testPlayOf } from './play-lessons.ts';
 
