@@ -1,5 +1,5 @@
 /** Plays an open lesson to its end with only what the screen shows: Enter, a digit, and the words `hint` and `solution`. */
-import { setTimeout } from 'node:timers/promises';
+import { setImmediate, setTimeout } from 'node:timers/promises';
 import { expect } from 'vitest';
 import type { Lesson } from '../../../src/lessons/lesson.ts';
 import { withoutColours } from '../../../src/ui/tutor/line.ts';
@@ -36,6 +36,8 @@ export async function playByScreen(
       // A command without a deadline waits for the tutor's clock.
       else if (tutor.shell?.terminal.isBusy) tutor.cluster.pass(passEveryMs, passBudgetMs);
     }
+    // Enter may have begun to skip a wait, which needs turns of the event loop as it gets them between real keys.
+    await setImmediate();
     await tutor.run?.observe();
   };
   /** The step at which a solution was last shown, as the header counts it. */
