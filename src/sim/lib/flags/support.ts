@@ -14,7 +14,8 @@ export interface Support {
   /** Whoever uses one is told `not simulated`. A tool then ends with status 64, because its result would be wrong. */
   readonly notSimulated?: string;
   /**
-   * Path → Go's type, where the entries do not tell it: `[]v1.Plugin`, `int64`. `VERSION` stands for the version of the file.
+   * Maps the path of a field to its Go type, such as `[]v1.Plugin` or `int64`. List a field only if its entry does not imply the type.
+   * In a type, `VERSION` stands for the API version of the file.
    * A section that is not listed may be a list or a struct.
    */
   readonly goTypes?: Readonly<Record<string, string>>;
