@@ -175,7 +175,7 @@ export function replaySession(session: Replay, until: Us = session.at): World {
 
 export function* replayInPieces(session: Replay, until: Us = session.at): WorldInSteps {
   const world = beginningOf(session);
-  yield* replayInputs(world, session.inputs, until, session.step, true);
+  yield* replayInputs(world, session.inputs, until, session.step, { mayDiffer: true });
   return world;
 }
 
@@ -192,16 +192,22 @@ export function* resumeInPieces(session: Replay, saved: Booted, inputs: number):
   const earlier = forgotten === undefined ? log : forgetInputs(log, count, state.now);
   const keyframes = [{ ...saved, size, inputs: count, isBeginning: forgotten !== undefined }];
   const world = createWorldFrom(Object.freeze(spec), seed, state, earlier, keyframes, copyTrace(saved.trace), origin);
-  yield* replayInputs(world, session.inputs.slice(inputs), session.at, session.step, true);
+  yield* replayInputs(world, session.inputs.slice(inputs), session.at, session.step, { mayDiffer: true });
   return world;
 }
 
 /**
  * Runs a fork on to `until`, with the inputs that its original got after the fork.
- * @param log  of the original
+ * @param log    of the original
+ * @param watch  called after each event and each input
  */
-export function followInPieces(fork: World, log: InputLog, until: Us): Generator<number, void, void> {
-  return replayInputs(fork, inputsBetween(log, fork.inputCount), until, Number.POSITIVE_INFINITY);
+export function followInPieces(
+  fork: World,
+  log: InputLog,
+  until: Us,
+  watch?: () => void,
+): Generator<number, void, void> {
+  return replayInputs(fork, inputsBetween(log, fork.inputCount), until, Number.POSITIVE_INFINITY, { watch });
 }
 
 /** The world before the first input of a session. */
@@ -254,13 +260,18 @@ interface Replayable extends World {
 /** Events per step, a few milliseconds of work. */
 export const PIECE_STEPS = 128;
 
-/** @param mayDiffer  another simulator may have recorded the inputs: give up at the first one whose step and time do not match */
+interface ReplayOptions {
+  /** Another simulator may have recorded the inputs: give up at the first one whose step and time do not match. */
+  readonly mayDiffer?: boolean;
+  readonly watch?: (() => void) | undefined;
+}
+
 function* replayInputs(
   world: World,
   inputs: readonly LoggedInput[],
   until: Us,
   steps: number,
-  mayDiffer = false,
+  { mayDiffer, watch }: ReplayOptions = {},
 ): Generator<number, void, void> {
   const replayable = world as Replayable;
   const { state } = world.kernel;
@@ -268,10 +279,13 @@ function* replayInputs(
   const share = () => Math.min(1, (state.now - from) / Math.max(1, until - from));
   for (const logged of inputs) {
     if (logged.at > until || logged.step > steps) break;
-    while (state.steps < logged.step && state.now <= logged.at && world.step())
+    while (state.steps < logged.step && state.now <= logged.at && world.step()) {
+      watch?.();
       if (state.steps % PIECE_STEPS === 0) yield share();
+    }
     if (mayDiffer && (state.now > logged.at || (world.kernel.nextAt() ?? logged.at) < logged.at)) return;
     replayable.replay(logged);
+    watch?.();
   }
   for (
     let at = world.kernel.nextAt();
@@ -279,6 +293,7 @@ function* replayInputs(
     at = world.kernel.nextAt()
   ) {
     world.step();
+    watch?.();
     if (state.steps % PIECE_STEPS === 0) yield share();
   }
   if (state.now < until) state.now = until;

@@ -1,5 +1,6 @@
 /** Lays out a close-up in characters: its headline, its drawing, its notes and its links. */
-import type { CloseUp, Statement } from '../../tutor/close-ups/close-up.ts';
+import type { CloseUp } from '../../tutor/close-ups/close-up.ts';
+import type { Statement } from '../../tutor/close-ups/frame.ts';
 import { clip, neutralise, wrap } from '../../tutor/line.ts';
 import type { PaneSize } from '../parts/pane.ts';
 import type { TabLines } from '../parts/xray/tab-lines.ts';
@@ -34,14 +35,6 @@ export function composeCloseUp(closeUp: CloseUp, size: PaneSize, theme: Theme): 
     isTable: true,
     links: new Map(links.map(({ id }, at) => [lines.length - links.length + at, id])),
   };
-}
-
-/** The headline and as much of the drawing as the rows of a scene hold. */
-export function closeUpInScene(closeUp: CloseUp, { width, height }: PaneSize, theme: Theme): string[] {
-  const title = hanging(closeUp.headline, width, theme, (line) => theme.paint('bold', line));
-  const room = { width, height: height - title.length };
-  const drawing = closeUp.of === 'packet' ? drawPacket(closeUp, room, theme, true) : draw(closeUp, room, theme);
-  return [...title, ...drawing.filter((line) => line.trim() !== '')].slice(0, height).map((line) => clip(line, width));
 }
 
 function draw(closeUp: CloseUp, room: PaneSize, theme: Theme): string[] {

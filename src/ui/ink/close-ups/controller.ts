@@ -1,5 +1,5 @@
 /** Draws a controller's sum of wanted minus found, the pods of each set, and its last actions. */
-import type { ControllerCloseUp, PodSet } from '../../tutor/close-ups/close-up.ts';
+import type { ControllerCloseUp, PodSet } from '../../tutor/close-ups/controller/data.ts';
 import { cells, ends, toWidth, wrap } from '../../tutor/line.ts';
 import type { PaneSize } from '../parts/pane.ts';
 import { healthStyle, type Theme } from '../theme.ts';

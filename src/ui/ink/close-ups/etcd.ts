@@ -1,6 +1,6 @@
 /** Draws etcd's members in a ring, and below it their logs with the newest entries. */
-import type { EtcdCloseUp, LogCell, Member, Wire } from '../../tutor/close-ups/close-up.ts';
-import { notableEntries } from '../../tutor/close-ups/notable-entries.ts';
+import type { EtcdCloseUp, LogCell, Member, Wire } from '../../tutor/close-ups/etcd/data.ts';
+import { notableEntries } from '../../tutor/close-ups/etcd/notable-entries.ts';
 import { glyphs } from '../../tutor/health.ts';
 import { cells, toWidth } from '../../tutor/line.ts';
 import { Canvas, cellsAlong, type Point } from '../canvas.ts';

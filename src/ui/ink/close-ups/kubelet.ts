@@ -1,5 +1,5 @@
 /** Draws the stations of a pod's start as a track, with the pod above its station and what holds it there below. */
-import type { BackOff, KubeletCloseUp, Station } from '../../tutor/close-ups/close-up.ts';
+import type { BackOff, KubeletCloseUp, Station } from '../../tutor/close-ups/kubelet/data.ts';
 import { glyphs } from '../../tutor/health.ts';
 import { cells, clip, toWidth, wrap } from '../../tutor/line.ts';
 import { Canvas } from '../canvas.ts';

@@ -1,5 +1,5 @@
 /** Draws a packet's way through the chains of a node: down to the Service's chain, then along one branch to a pod. The latest request's way is thick. */
-import type { Branch, PacketCloseUp, PacketStep } from '../../tutor/close-ups/close-up.ts';
+import type { Branch, PacketCloseUp, PacketStep } from '../../tutor/close-ups/packet/data.ts';
 import { cells, clip, toWidth } from '../../tutor/line.ts';
 import type { PaneSize } from '../parts/pane.ts';
 import { healthStyle, type Style, type Theme } from '../theme.ts';

@@ -1,5 +1,5 @@
 /** Draws a pod's way through the scheduler, from top to bottom: the filters strike nodes out, and the scores rank the others. */
-import type { RankedNode, Refusal, SchedulerCloseUp } from '../../tutor/close-ups/close-up.ts';
+import type { RankedNode, Refusal, SchedulerCloseUp } from '../../tutor/close-ups/scheduler/data.ts';
 import { cells, toWidth } from '../../tutor/line.ts';
 import type { PaneSize } from '../parts/pane.ts';
 import type { Style, Theme } from '../theme.ts';

@@ -1,5 +1,5 @@
 /** The shapes that the close-ups share. All take text from the cluster, and neutralise it. */
-import type { PodTile, Some } from '../../tutor/close-ups/close-up.ts';
+import type { PodTile, Some } from '../../tutor/close-ups/frame.ts';
 import { glyphs } from '../../tutor/health.ts';
 import { cells, neutralise, toWidth } from '../../tutor/line.ts';
 import { healthStyle, type Style, type Theme } from '../theme.ts';

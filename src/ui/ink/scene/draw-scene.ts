@@ -2,7 +2,7 @@
 import { glyphs } from '../../tutor/health.ts';
 import type { ChartScene, CloseUpScene, Scene } from '../../tutor/scene/scene.ts';
 import { drawChart } from '../charts/draw-chart.ts';
-import { closeUpInScene } from '../close-ups/compose-close-up.ts';
+import { closeUpInScene } from '../close-ups/in-scene/close-up-in-scene.ts';
 import { type Row, rowsFrom, toHeight } from '../rows.ts';
 import { healthStyle, type Theme } from '../theme.ts';
 import { drawMachines } from './draw-machines.ts';

@@ -7,8 +7,8 @@ import { summarizePod } from '../../../sim/k8s/api/pods/pod-row.ts';
 import type { KubeEvent, Pod } from '../../../sim/k8s/api/types.ts';
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import { podHealth } from '../cluster/cluster-view.ts';
-import type { Link, PodTile, Some, Statement } from './close-up.ts';
-import type { CloseUpWords } from './words-en.ts';
+import type { Link, PodTile, Some, Statement } from './frame.ts';
+import type { CloseUpWords } from './words.ts';
 
 export function some<Item>(all: readonly Item[], most: number): Some<Item> {
   return { items: all.slice(0, most), more: Math.max(0, all.length - most) };

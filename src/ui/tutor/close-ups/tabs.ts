@@ -5,11 +5,11 @@ import type { Host, KernelState } from '../../../sim/cluster/world.ts';
 import type { Pod, Service } from '../../../sim/k8s/api/types.ts';
 import type { LazyTab } from '../xray/inspection.ts';
 import type { CloseUpTab } from './close-up.ts';
-import { controllerCloseUp } from './controller.ts';
-import { etcdCloseUp } from './etcd.ts';
-import { kubeletCloseUp } from './kubelet.ts';
-import { packetCloseUp, serviceCloseUp } from './packet.ts';
-import { isWaiting, schedulerCloseUp } from './scheduler.ts';
+import { controllerCloseUp } from './controller/controller.ts';
+import { etcdCloseUp } from './etcd/etcd.ts';
+import { kubeletCloseUp } from './kubelet/kubelet.ts';
+import { packetCloseUp, serviceCloseUp } from './packet/packet.ts';
+import { isWaiting, schedulerCloseUp } from './scheduler/scheduler.ts';
 
 function tab(describe: CloseUpTab['describe']): LazyTab[] {
   return [['closeUp', () => ({ kind: 'closeUp', describe })]];

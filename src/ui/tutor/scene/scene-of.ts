@@ -1,6 +1,6 @@
 /** The one function from a cluster to its scene. */
 import type { World } from '../../../sim/cluster/world.ts';
-import { chartOf } from '../charts/chart-of.ts';
+import { chartMechanism } from '../charts/mechanism.ts';
 import type { Language } from '../text/language.ts';
 import { closeUpOf } from './close-up-of.ts';
 import { entriesOf, isOfMachines } from './entries.ts';
@@ -25,11 +25,11 @@ export function sceneOf(world: World, focus: Focus | undefined, language: Langua
 }
 
 function ownSceneOf(subject: Subject): Scene {
-  const { entries, focus, language, world } = subject;
+  const { entries, focus, language } = subject;
   if (focus && (entries.length === 0 || entries.includes('none'))) return emptyScene(language);
   const after = (start: string) => entries.find((entry) => entry.startsWith(start))?.slice(start.length);
   const [program, name] = [after('chart/'), after('close-up/')];
-  const chart = program === undefined ? undefined : chartOf(world, program, language, focus?.stepText ?? '');
+  const chart = program === undefined ? undefined : chartMechanism(program).pictureOf(subject);
   if (chart) return { kind: 'chart', language, chart, notes: [] };
   const closeUp = name === undefined ? undefined : closeUpOf(name, subject);
   if (closeUp) return { kind: 'closeUp', language, closeUp, notes: [] };

@@ -1,4 +1,4 @@
-import { closeUpsEnglish } from '../close-ups/words-en.ts';
+import { closeUpsEnglish } from '../close-ups/words.ts';
 
 /** Texts of the X-ray. Terms from the logs of Kubernetes components and etcd are not translated. */
 export const xrayEnglish = {

@@ -1,4 +1,4 @@
-import { closeUpsSpanish } from '../close-ups/words-es.ts';
+import { closeUpsSpanish } from '../close-ups/words.ts';
 import type { xrayEnglish } from './words-en.ts';
 
 export const xraySpanish: typeof xrayEnglish = {

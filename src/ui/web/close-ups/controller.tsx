@@ -1,5 +1,5 @@
 /** Draws a controller's sum of wanted minus found, the pods of each set, and its last actions. */
-import type { ControllerCloseUp } from '../../tutor/close-ups/close-up.ts';
+import type { ControllerCloseUp } from '../../tutor/close-ups/controller/data.ts';
 import { More, Pod, Sign } from './shapes.tsx';
 
 const actionsShown = 3;

@@ -1,6 +1,6 @@
 /** Draws etcd's members in a ring, beside their logs and the newest entries. */
-import type { EtcdCloseUp, Member, Wire } from '../../tutor/close-ups/close-up.ts';
-import { notableEntries } from '../../tutor/close-ups/notable-entries.ts';
+import type { EtcdCloseUp, Member, Wire } from '../../tutor/close-ups/etcd/data.ts';
+import { notableEntries } from '../../tutor/close-ups/etcd/notable-entries.ts';
 import { signs, variables } from './shapes.tsx';
 
 interface Point {

@@ -1,5 +1,5 @@
 /** Draws the stations of a pod's start as a track, on which the pod moves. */
-import type { KubeletCloseUp } from '../../tutor/close-ups/close-up.ts';
+import type { KubeletCloseUp } from '../../tutor/close-ups/kubelet/data.ts';
 import { Pod, Sign, signs, variables } from './shapes.tsx';
 
 export function Kubelet({ pod, stations, at, obstacle, backOff, containers }: KubeletCloseUp) {

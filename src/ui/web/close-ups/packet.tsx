@@ -1,5 +1,5 @@
 /** Draws a packet's way through the chains of a node: down to the Service's chain, then along one branch to a pod. A dot travels the latest request's way once. */
-import type { Branch, PacketCloseUp } from '../../tutor/close-ups/close-up.ts';
+import type { Branch, PacketCloseUp } from '../../tutor/close-ups/packet/data.ts';
 import { More, Pod, variables } from './shapes.tsx';
 
 export function Packet({ steps, branches, request }: PacketCloseUp) {

@@ -1,5 +1,5 @@
 /** Draws a pod's way through the scheduler: the filters strike nodes out, and the scores rank the others. */
-import type { SchedulerCloseUp } from '../../tutor/close-ups/close-up.ts';
+import type { SchedulerCloseUp } from '../../tutor/close-ups/scheduler/data.ts';
 import { More, Pod, variables } from './shapes.tsx';
 
 export function Scheduler(scheduler: SchedulerCloseUp) {

@@ -1,6 +1,6 @@
 /** The shapes that the close-ups share. */
 import type { CSSProperties, ReactNode } from 'react';
-import type { PodTile, Some } from '../../tutor/close-ups/close-up.ts';
+import type { PodTile, Some } from '../../tutor/close-ups/frame.ts';
 import type { Health } from '../../tutor/health.ts';
 import { Control } from '../view/controls.tsx';
 

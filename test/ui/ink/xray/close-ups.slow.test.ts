@@ -8,7 +8,7 @@ import { composeCloseUp } from '../../../../src/ui/ink/close-ups/compose-close-u
 import { drawCloseUp } from '../../../../src/ui/ink/stage/close-ups/draw-close-up.ts';
 import { asciiLine, createTheme } from '../../../../src/ui/ink/theme.ts';
 import type { CloseUp } from '../../../../src/ui/tutor/close-ups/close-up.ts';
-import { notableEntries } from '../../../../src/ui/tutor/close-ups/notable-entries.ts';
+import { notableEntries } from '../../../../src/ui/tutor/close-ups/etcd/notable-entries.ts';
 import { createClusterReader } from '../../../../src/ui/tutor/cluster/cluster-view.ts';
 import { cells } from '../../../../src/ui/tutor/line.ts';
 import { textFor } from '../../../../src/ui/tutor/text/language.ts';

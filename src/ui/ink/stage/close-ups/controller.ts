@@ -1,5 +1,5 @@
 /** A controller's subtraction in large digits, and below it the pods. */
-import type { ControllerCloseUp } from '../../../tutor/close-ups/close-up.ts';
+import type { ControllerCloseUp } from '../../../tutor/close-ups/controller/data.ts';
 import type { Canvas } from '../../canvas.ts';
 import { type Area, columnsIn, writeCentred } from '../../panorama/blocks.ts';
 import { bigLetters } from '../../parts/big-letters.ts';

@@ -1,5 +1,5 @@
 /** The members of etcd side by side, joined in a ring, each above the end of its log; and whether they have a majority. */
-import type { EtcdCloseUp, Member } from '../../../tutor/close-ups/close-up.ts';
+import type { EtcdCloseUp, Member } from '../../../tutor/close-ups/etcd/data.ts';
 import { glyphs } from '../../../tutor/health.ts';
 import type { Canvas } from '../../canvas.ts';
 import { logMarks, wireStyles } from '../../close-ups/etcd.ts';

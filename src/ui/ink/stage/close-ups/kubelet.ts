@@ -1,5 +1,5 @@
 /** The stations of a pod's start as a row of blocks, with the pod above the station that it has reached. */
-import type { KubeletCloseUp } from '../../../tutor/close-ups/close-up.ts';
+import type { KubeletCloseUp } from '../../../tutor/close-ups/kubelet/data.ts';
 import { glyphs } from '../../../tutor/health.ts';
 import { cells } from '../../../tutor/line.ts';
 import type { Canvas } from '../../canvas.ts';

@@ -1,5 +1,5 @@
 /** A packet's way from left to right: the caller, the Service's rules, and one branch to each pod. The latest request's way is thick. */
-import type { Branch, PacketCloseUp } from '../../../tutor/close-ups/close-up.ts';
+import type { Branch, PacketCloseUp } from '../../../tutor/close-ups/packet/data.ts';
 import { type Canvas, cellsAlong, type Point } from '../../canvas.ts';
 import { type Area, drawBlock, writeCentred, writeLabel } from '../../panorama/blocks.ts';
 import { healthStyle } from '../../theme.ts';

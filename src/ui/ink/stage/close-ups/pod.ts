@@ -1,5 +1,5 @@
 /** A pod in a large close-up. */
-import type { PodTile } from '../../../tutor/close-ups/close-up.ts';
+import type { PodTile } from '../../../tutor/close-ups/frame.ts';
 import { glyphs } from '../../../tutor/health.ts';
 import type { Canvas } from '../../canvas.ts';
 import { type Area, drawBlock, drawEmptyPlace, writeLabel } from '../../panorama/blocks.ts';

@@ -1,5 +1,5 @@
 /** The nodes that the filters have refused, and a bar for the score of each of the others. The winner's bar is solid, and has the pod at its end. */
-import type { SchedulerCloseUp } from '../../../tutor/close-ups/close-up.ts';
+import type { SchedulerCloseUp } from '../../../tutor/close-ups/scheduler/data.ts';
 import { cells } from '../../../tutor/line.ts';
 import type { Canvas } from '../../canvas.ts';
 import { type Area, drawBlock } from '../../panorama/blocks.ts';

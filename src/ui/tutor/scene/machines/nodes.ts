@@ -7,7 +7,7 @@ import { nodeHealth } from '../../cluster/cluster-view.ts';
 import { linkTroubles } from '../../cluster/link-faults.ts';
 import type { NodeView } from '../../cluster/parts-view.ts';
 import { textFor } from '../../text/language.ts';
-import { hostsOf } from '../close-up-of.ts';
+import { hostsOf } from '../hosts.ts';
 import { all, textAt } from '../objects.ts';
 import { podsOf } from '../pods.ts';
 import { isTrouble, type MachinesScene, type Note, type Pod } from '../scene.ts';

@@ -1,11 +1,12 @@
 /** The close-up of a workload's controller: the pods that are wanted against those that it has found, and what it did about the difference. */
-import { type Tally, talliesOf } from '../../../sim/cluster/observe/close-ups/tally.ts';
-import { switchedOffControllers } from '../../../sim/cluster/observe/components.ts';
-import { type KernelState, wallMs } from '../../../sim/cluster/world.ts';
-import { parseTime } from '../../../sim/lib/time/time.ts';
-import type { ControllerCloseUp, PodSet, Statement } from './close-up.ts';
-import { actingCopy, byAge, eventsAbout, missingTile, standbyNotes, tileOf } from './pieces.ts';
-import type { CloseUpWords } from './words-en.ts';
+import { type Tally, talliesOf } from '../../../../sim/cluster/observe/close-ups/tally.ts';
+import { switchedOffControllers } from '../../../../sim/cluster/observe/components.ts';
+import { type KernelState, wallMs } from '../../../../sim/cluster/world.ts';
+import { parseTime } from '../../../../sim/lib/time/time.ts';
+import type { Statement } from '../frame.ts';
+import { actingCopy, byAge, eventsAbout, missingTile, standbyNotes, tileOf } from '../pieces.ts';
+import type { CloseUpWords } from '../words.ts';
+import type { ControllerCloseUp, PodSet } from './data.ts';
 
 type Words = CloseUpWords['controller'];
 

@@ -1,14 +1,15 @@
 /** The close-up of the kubelet: the stations from a pod's admission to Ready, and where one pod is. */
-import { memoryOf, processOf, workerOfPod } from '../../../sim/cluster/observe/processes.ts';
-import { type KernelState, wallMs } from '../../../sim/cluster/world.ts';
-import type { Pod } from '../../../sim/k8s/api/types.ts';
-import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
-import { podHealth } from '../cluster/cluster-view.ts';
-import type { Health } from '../health.ts';
-import type { BackOff, KubeletCloseUp, Statement, Station } from './close-up.ts';
-import { byAge, endOfName, eventsAbout, keyOf, podLink, storedPods } from './pieces.ts';
+import { memoryOf, processOf, workerOfPod } from '../../../../sim/cluster/observe/processes.ts';
+import { type KernelState, wallMs } from '../../../../sim/cluster/world.ts';
+import type { Pod } from '../../../../sim/k8s/api/types.ts';
+import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
+import { podHealth } from '../../cluster/cluster-view.ts';
+import type { Health } from '../../health.ts';
+import type { Statement } from '../frame.ts';
+import { byAge, endOfName, eventsAbout, keyOf, podLink, storedPods } from '../pieces.ts';
+import type { CloseUpWords } from '../words.ts';
+import type { BackOff, KubeletCloseUp, Station } from './data.ts';
 import { type ContainerProgress, type PodProgress, progressIn, reportedProgress } from './pod-progress.ts';
-import type { CloseUpWords } from './words-en.ts';
 
 type Words = CloseUpWords['kubelet'];
 

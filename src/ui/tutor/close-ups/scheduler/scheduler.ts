@@ -1,14 +1,14 @@
 /** The close-up of the scheduler: one pod, the nodes that the filters refuse, and the scores of the others. */
-import { lastChangeIn } from '../../../sim/cluster/observe/changes.ts';
-import { isOver, objectsOf } from '../../../sim/cluster/observe/objects.ts';
-import { type DecisionView, decisionsViewOf, type NodeRating } from '../../../sim/cluster/observe/scheduler.ts';
-import type { KernelState } from '../../../sim/cluster/world.ts';
-import { podRequests } from '../../../sim/k8s/api/pods/pod-resources.ts';
-import type { Pod } from '../../../sim/k8s/api/types.ts';
-import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
-import { parseTime } from '../../../sim/lib/time/time.ts';
-import { amount } from '../xray/node.ts';
-import type { Refusal, SchedulerCloseUp, Statement } from './close-up.ts';
+import { lastChangeIn } from '../../../../sim/cluster/observe/changes.ts';
+import { isOver, objectsOf } from '../../../../sim/cluster/observe/objects.ts';
+import { type DecisionView, decisionsViewOf, type NodeRating } from '../../../../sim/cluster/observe/scheduler.ts';
+import type { KernelState } from '../../../../sim/cluster/world.ts';
+import { podRequests } from '../../../../sim/k8s/api/pods/pod-resources.ts';
+import type { Pod } from '../../../../sim/k8s/api/types.ts';
+import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
+import { parseTime } from '../../../../sim/lib/time/time.ts';
+import { amount } from '../../xray/node.ts';
+import type { Statement } from '../frame.ts';
 import {
   actingCopy,
   byAge,
@@ -20,8 +20,9 @@ import {
   standbyNotes,
   storedPods,
   tileOf,
-} from './pieces.ts';
-import type { CloseUpWords } from './words-en.ts';
+} from '../pieces.ts';
+import type { CloseUpWords } from '../words.ts';
+import type { Refusal, SchedulerCloseUp } from './data.ts';
 
 type Words = CloseUpWords['scheduler'];
 

@@ -1,11 +1,12 @@
 /** The close-up of etcd: who leads, who can vote, and the end of each member's log. */
-import { etcdDiskOf } from '../../../sim/cluster/observe/etcd.ts';
-import { processesRunning } from '../../../sim/cluster/observe/processes.ts';
-import { type RaftCell, type RaftMember, type RaftRow, raftOf } from '../../../sim/cluster/observe/raft.ts';
-import type { KernelState } from '../../../sim/cluster/world.ts';
-import type { Health } from '../health.ts';
-import type { EtcdCloseUp, LogCell, Member, Statement, Wire } from './close-up.ts';
-import type { CloseUpWords } from './words-en.ts';
+import { etcdDiskOf } from '../../../../sim/cluster/observe/etcd.ts';
+import { processesRunning } from '../../../../sim/cluster/observe/processes.ts';
+import { type RaftCell, type RaftMember, type RaftRow, raftOf } from '../../../../sim/cluster/observe/raft.ts';
+import type { KernelState } from '../../../../sim/cluster/world.ts';
+import type { Health } from '../../health.ts';
+import type { Statement } from '../frame.ts';
+import type { CloseUpWords } from '../words.ts';
+import type { EtcdCloseUp, LogCell, Member, Wire } from './data.ts';
 
 const entriesShown = 24;
 /** Several minutes of a quiet cluster. */

@@ -1,7 +1,7 @@
 /** How far a pod has come on its node: from the kubelet's memory or, without a kubelet that knows it, from the status that it last reported. */
-import { isTrue } from '../../../sim/cluster/observe/objects.ts';
-import type { Memories } from '../../../sim/cluster/observe/processes.ts';
-import type { Container, KubeObject, Pod } from '../../../sim/k8s/api/types.ts';
+import { isTrue } from '../../../../sim/cluster/observe/objects.ts';
+import type { Memories } from '../../../../sim/cluster/observe/processes.ts';
+import type { Container, KubeObject, Pod } from '../../../../sim/k8s/api/types.ts';
 
 export type PodWorker = NonNullable<ReturnType<Memories['kubelet']['pods']['get']>>;
 

@@ -1,18 +1,19 @@
 /** The close-up of kube-proxy: the rules of one node for one Service, and the way of the latest request through them. */
-import { lastChangeOf } from '../../../sim/cluster/observe/changes.ts';
-import { nftablesOf } from '../../../sim/cluster/observe/close-ups/nftables.ts';
-import { type EndpointRules, iptablesOf, type ServiceRules } from '../../../sim/cluster/observe/netfilter.ts';
-import { objectNamed, objectsOf } from '../../../sim/cluster/observe/objects.ts';
-import { processOf } from '../../../sim/cluster/observe/processes.ts';
-import { hasFailed, type Way, waysOf } from '../../../sim/cluster/observe/requests/ways.ts';
-import type { KernelState } from '../../../sim/cluster/world.ts';
-import type { Pod, Service } from '../../../sim/k8s/api/types.ts';
-import { text } from '../../../sim/lib/fields.ts';
-import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
-import { formatTime } from '../format-time.ts';
-import type { Branch, PacketCloseUp, PacketStep, PodTile, Statement } from './close-up.ts';
-import { missingTile, tileOf } from './pieces.ts';
-import type { CloseUpWords } from './words-en.ts';
+import { lastChangeOf } from '../../../../sim/cluster/observe/changes.ts';
+import { nftablesOf } from '../../../../sim/cluster/observe/close-ups/nftables.ts';
+import { type EndpointRules, iptablesOf, type ServiceRules } from '../../../../sim/cluster/observe/netfilter.ts';
+import { objectNamed, objectsOf } from '../../../../sim/cluster/observe/objects.ts';
+import { processOf } from '../../../../sim/cluster/observe/processes.ts';
+import { hasFailed, type Way, waysOf } from '../../../../sim/cluster/observe/requests/ways.ts';
+import type { KernelState } from '../../../../sim/cluster/world.ts';
+import type { Pod, Service } from '../../../../sim/k8s/api/types.ts';
+import { text } from '../../../../sim/lib/fields.ts';
+import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
+import { formatTime } from '../../format-time.ts';
+import type { PodTile, Statement } from '../frame.ts';
+import { missingTile, tileOf } from '../pieces.ts';
+import type { CloseUpWords } from '../words.ts';
+import type { Branch, PacketCloseUp, PacketStep } from './data.ts';
 
 type Words = CloseUpWords['packet'];
 

@@ -1,4 +1,4 @@
-import type { LogEntry } from './close-up.ts';
+import type { LogEntry } from './data.ts';
 
 /**
  * Chooses the entries to name: the changes, and in the room that they leave one line for all routine entries.

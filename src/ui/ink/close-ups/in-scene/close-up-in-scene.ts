@@ -1,0 +1,25 @@
+/** The form of a close-up that stands beside a lesson's text. It is made for five rows, and shows more in a larger room. */
+import type { CloseUp } from '../../../tutor/close-ups/close-up.ts';
+import type { PaneSize } from '../../parts/pane.ts';
+import type { Theme } from '../../theme.ts';
+import { controllerInScene } from './controller.ts';
+import { etcdInScene } from './etcd.ts';
+import { kubeletInScene } from './kubelet.ts';
+import { packetInScene } from './packet.ts';
+import { schedulerInScene } from './scheduler.ts';
+
+/** @param room  at least five rows of 66 cells */
+export function closeUpInScene(closeUp: CloseUp, room: PaneSize, theme: Theme): string[] {
+  switch (closeUp.of) {
+    case 'etcd':
+      return etcdInScene(closeUp, room, theme);
+    case 'scheduler':
+      return schedulerInScene(closeUp, room, theme);
+    case 'kubelet':
+      return kubeletInScene(closeUp, room, theme);
+    case 'packet':
+      return packetInScene(closeUp, room, theme);
+    case 'controller':
+      return controllerInScene(closeUp, room, theme);
+  }
+}

@@ -1,0 +1,74 @@
+import { count, verb } from '../plural.ts';
+
+export const controllerEnglish = {
+  noWorkload: 'There is no workload to look after',
+  down: 'no controller manager is at work',
+  frozen: 'the controller manager is frozen',
+  switchedOff: (controller: string) => `${controller} is switched off`,
+  wants: (name: string, wanted: number, found: number) => `${name} wants ${count(wanted, 'pod')} and has ${found}`,
+  differs: (difference: number) => (difference > 0 ? `${difference} to create` : `${-difference} to delete`),
+  unready: (pods: number) => `${pods} not Ready`,
+  content: 'nothing to do',
+  corrected: (name: string, wanted: number, found: number) =>
+    `${name} wanted ${count(wanted, 'pod')} and had ${found}: ${Math.abs(wanted - found)} ${wanted > found ? 'created' : 'deleted'}`,
+  rollsOut: (name: string, fresh: number, old: number) =>
+    `${name} is rolling out: ${count(fresh, 'new pod')}, ${old} old`,
+  ended: {
+    Complete: (name: string) => `${name} is complete, and wants no more pods`,
+    Failed: (name: string) => `${name} has failed, and wants no more pods`,
+  },
+  wanted: 'wanted',
+  found: 'found',
+  noDifference: 'difference',
+  tooFew: 'too few',
+  tooMany: 'too many',
+  created: (_pods: number): string => 'created',
+  deleted: (_pods: number): string => 'deleted',
+  missing: 'missing',
+  new: 'new',
+  old: 'old',
+  notCreated: '(not created yet)',
+  count: (wanted: number, found: number) => `wants ${wanted}, has ${found}`,
+  lastActions: 'What it last did',
+  ago: (seconds: number) => (seconds < 120 ? `${seconds} s ago` : `${Math.floor(seconds / 60)} min ago`),
+  stale: (wanted: number, found: number) =>
+    `Its cache is out of date: in etcd, ${wanted} are wanted and ${found} exist.`,
+  fromCache: (host: string) => `As the controller’s cache on ${host} has it.`,
+  fromEtcd: 'As etcd has it: no controller has seen this.',
+};
+
+export const controllerSpanish: typeof controllerEnglish = {
+  noWorkload: 'No hay ninguna carga de trabajo que cuidar',
+  down: 'ningún controller manager trabaja',
+  frozen: 'el controller manager está congelado',
+  switchedOff: (controller) => `${controller} está desactivado`,
+  wants: (name, wanted, found) => `${name} pide ${count(wanted, 'pod')} y tiene ${found}`,
+  differs: (difference) => (difference > 0 ? `${difference} por crear` : `${-difference} por borrar`),
+  unready: (pods) => `${pods} no ${verb(pods, 'está')} Ready`,
+  content: 'nada que hacer',
+  corrected: (name, wanted, found) =>
+    `${name} pedía ${count(wanted, 'pod')} y tenía ${found}: ${wanted > found ? 'creó' : 'borró'} ${Math.abs(wanted - found)}`,
+  rollsOut: (name, fresh, old) =>
+    `${name} se está actualizando: ${count(fresh, 'pod nuevo', 'pods nuevos')}, ${count(old, 'antiguo')}`,
+  ended: {
+    Complete: (name) => `${name} se completó y no pide más pods`,
+    Failed: (name) => `${name} falló y no pide más pods`,
+  },
+  wanted: 'deseados',
+  found: 'encontrados',
+  noDifference: 'diferencia',
+  tooFew: 'de menos',
+  tooMany: 'de más',
+  created: (pods) => (pods === 1 ? 'creado' : 'creados'),
+  deleted: (pods) => (pods === 1 ? 'borrado' : 'borrados'),
+  missing: 'falta',
+  new: 'nuevo',
+  old: 'antiguo',
+  notCreated: '(aún sin crear)',
+  count: (wanted, found) => `pide ${wanted}, tiene ${found}`,
+  lastActions: 'Lo último que hizo',
+  ago: (seconds) => (seconds < 120 ? `hace ${seconds} s` : `hace ${Math.floor(seconds / 60)} min`),
+  stale: (wanted, found) => `Su caché está desactualizada. En etcd: deseados ${wanted}, existentes ${found}.`,
+  fromCache: (host) => `Según la caché del controlador en ${host}.`,
+  fromEtcd: 'Según etcd: ningún controlador ha visto esto.',
+};

@@ -1,0 +1,111 @@
+import { count, verb } from '../plural.ts';
+
+/** Words by the name of a scheduler plugin. */
+type ByPlugin = Readonly<Record<string, string>>;
+
+const filters: ByPlugin = {
+  NodeUnschedulable: 'cordoned',
+  NodeName: 'not the node that the pod names',
+  TaintToleration: 'a taint that the pod does not tolerate',
+  NodeAffinity: 'not the labels that the pod asks for',
+  NodePorts: 'the host port is taken',
+  VolumeRestrictions: 'the volume is in use elsewhere',
+  NodeVolumeLimits: 'no room for another volume',
+  VolumeBinding: 'the pod’s volume is not available here',
+  VolumeZone: 'not in the zone of the pod’s volume',
+  PodTopologySpread: 'would break the rule to spread the pods',
+  InterPodAffinity: 'the wrong neighbours for this pod',
+  NodeDeclaredFeatures: 'its kubelet lacks a feature',
+};
+
+const scorers: ByPlugin = {
+  TaintToleration: 'few taints',
+  NodeAffinity: 'preferred labels',
+  NodeResourcesFit: 'room',
+  NodeResourcesBalancedAllocation: 'CPU and memory in balance',
+  PodTopologySpread: 'far from its siblings',
+  InterPodAffinity: 'preferred neighbours',
+  ImageLocality: 'has the image',
+  VolumeBinding: 'fitting volumes',
+};
+
+export const schedulerEnglish = {
+  down: 'no scheduler is at work',
+  frozen: 'the scheduler is frozen',
+  idle: 'No pod waits for a node',
+  nobody: (why: string) => `No pod waits, and ${why}`,
+  waits: (pod: string, why: string) => `${pod} waits: ${why}`,
+  undecided: (pod: string) => `${pod} waits for the scheduler’s decision`,
+  gated: (pod: string, gates: string) => `${pod} is held by the scheduling gate ${gates}`,
+  foreign: (pod: string, scheduler: string) => `${pod} waits for a scheduler named ${scheduler}`,
+  fitsNowhere: (pod: string, nodes: number) =>
+    nodes > 1 ? `${pod} fits on none of ${nodes} nodes` : `${pod} fits on no node`,
+  onlyOne: (node: string) => `${node} wins: it is the only node left`,
+  wins: (node: string, points: number) => `${node} wins with ${points} points`,
+  winsTie: (node: string, points: number) => `${node} wins a tie at ${points} points, by chance`,
+  asks: (requests: string) => `requests ${requests}`,
+  asksNothing: 'requests no CPU or memory',
+  alsoWaiting: 'Also waiting',
+  nodes: (nodes: number) => `${count(nodes, 'node')}, not examined`,
+  filter: (nodes: number, left: number) => `Filter: ${left} of ${count(nodes, 'node')} left`,
+  score: 'Score: the highest wins',
+  noScores: 'Score: not needed',
+  lacks: (resources: readonly string[]) => `no room: ${resources.join(', ')}`,
+  filters,
+  scorers,
+  decisive: (plugin: string, points: number, second: string) =>
+    `${plugin} decides: ${count(points, 'point')} more than ${second}.`,
+  sampled: (seen: number, nodes: number) => `It had found enough after ${seen} of ${nodes} nodes.`,
+  preempts: (node: string, victims: string) => `Room is being made on ${node}${victims && `: ${victims} must go`}.`,
+};
+
+export const schedulerSpanish: typeof schedulerEnglish = {
+  down: 'ningún scheduler trabaja',
+  frozen: 'el scheduler está congelado',
+  idle: 'Ningún pod espera un nodo',
+  nobody: (why) => `Ningún pod espera, y ${why}`,
+  waits: (pod, why) => `${pod} espera: ${why}`,
+  undecided: (pod) => `${pod} espera la decisión del scheduler`,
+  gated: (pod, gates) => `A ${pod} lo retiene la scheduling gate ${gates}`,
+  foreign: (pod, scheduler) => `${pod} espera a un scheduler llamado ${scheduler}`,
+  fitsNowhere: (pod, nodes) =>
+    nodes > 1 ? `${pod} no cabe en ninguno de los ${nodes} nodos` : `${pod} no cabe en ningún nodo`,
+  onlyOne: (node) => `Gana ${node}: es el único nodo que queda`,
+  wins: (node, points) => `Gana ${node} con ${points} puntos`,
+  winsTie: (node, points) => `${node} gana por sorteo un empate a ${points} puntos`,
+  asks: (requests) => `pide ${requests}`,
+  asksNothing: 'no pide CPU ni memoria',
+  alsoWaiting: 'También esperan',
+  nodes: (nodes) => `${count(nodes, 'nodo')}, sin examinar`,
+  filter: (nodes, left) => `Filtrar: ${verb(left, 'queda')} ${left} de ${count(nodes, 'nodo')}`,
+  score: 'Puntuar: gana el más alto',
+  noScores: 'Puntuar: no hace falta',
+  lacks: (resources) => `sin sitio: ${resources.join(', ')}`,
+  filters: {
+    NodeUnschedulable: 'acordonado',
+    NodeName: 'no es el nodo que nombra el pod',
+    TaintToleration: 'un taint que el pod no tolera',
+    NodeAffinity: 'sin las etiquetas que pide el pod',
+    NodePorts: 'el puerto del host está ocupado',
+    VolumeRestrictions: 'el volumen se usa en otro lugar',
+    NodeVolumeLimits: 'sin sitio para otro volumen',
+    VolumeBinding: 'el volumen del pod no está disponible aquí',
+    VolumeZone: 'fuera de la zona del volumen del pod',
+    PodTopologySpread: 'rompería la regla de repartir los pods',
+    InterPodAffinity: 'vecinos que no convienen a este pod',
+    NodeDeclaredFeatures: 'a su kubelet le falta una función',
+  },
+  scorers: {
+    TaintToleration: 'pocos taints',
+    NodeAffinity: 'etiquetas preferidas',
+    NodeResourcesFit: 'sitio',
+    NodeResourcesBalancedAllocation: 'CPU y memoria en equilibrio',
+    PodTopologySpread: 'lejos de sus hermanos',
+    InterPodAffinity: 'vecinos preferidos',
+    ImageLocality: 'tiene la imagen',
+    VolumeBinding: 'volúmenes adecuados',
+  },
+  decisive: (plugin, points, second) => `Decide ${plugin}: ${count(points, 'punto')} más que ${second}.`,
+  sampled: (seen, nodes) => `Ya tenía suficientes tras mirar ${seen} de ${nodes} nodos.`,
+  preempts: (node, victims) => `Se está haciendo sitio en ${node}${victims && `: se desaloja a ${victims}`}.`,
+};

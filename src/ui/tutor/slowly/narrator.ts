@@ -1,0 +1,37 @@
+/** What a close-up or a statechart contributes to `slowly`: its own steps, each with a sentence. */
+import type { Trace } from '../../../sim/cluster/world.ts';
+import type { Subject } from '../scene/subject.ts';
+import type { Change } from './change.ts';
+
+/** A picture that can be shown live, and replayed. */
+export interface Mechanism<Picture> {
+  /** @returns undefined if there is nothing to show */
+  pictureOf(subject: Subject): Picture | undefined;
+  /** @param subject  its world is a fork that stands just before the command, and then runs on */
+  narrate(subject: Subject, change: Change): Narrator<Picture>;
+  /** Commands that change nothing are replayed too, such as `curl`. */
+  readonly followsReads?: boolean;
+}
+
+/** Watches a fork while a command and its consequences are replayed in it. */
+export interface Narrator<Picture> {
+  /**
+   * Called after each of thousands of events, so it must rule most of them out before it makes a picture.
+   * @param event  undefined after one of the user's inputs
+   * @returns      the steps that this event adds; several if it holds a whole decision
+   */
+  after(event: TracedEvent | undefined): readonly Still<Picture>[];
+  /** How long the replay goes on after the command and the latest step. It is short unless something is still expected. */
+  patienceUs(): number;
+  /** @returns the steps that say how things are left, such as that nobody has answered */
+  end?(): readonly Still<Picture>[];
+}
+
+export type TracedEvent = Trace['rows'][number];
+
+/** One step of a replay. The picture shares nothing that the fork still changes. */
+export interface Still<Picture> {
+  readonly picture: Picture;
+  /** Plain text. Up to 68 cells fit one row of an 80×24 terminal. */
+  readonly sentence: string;
+}

@@ -1,0 +1,44 @@
+/** Replays a command in a fork of the world, and collects the steps that a picture has for it. */
+import { createTraceReader } from '../../../sim/cluster/observe/trace.ts';
+import { followInPieces } from '../../../sim/cluster/world.ts';
+import type { Subject } from '../scene/subject.ts';
+import type { Change } from './change.ts';
+import type { Mechanism, Still } from './narrator.ts';
+
+/** The narrator is asked this often whether it still waits. */
+const sliceUs = 100_000;
+/** These bound the work in a large or busy cluster. */
+const mostEvents = 150_000;
+const mostStills = 16;
+
+export function* stillsOf<Picture>(
+  mechanism: Mechanism<Picture>,
+  subject: Subject,
+  change: Change,
+): Generator<number, Still<Picture>[], void> {
+  const { world } = subject;
+  const inputs = { inputs: [...world.inputs], forgotten: world.forgotten };
+  const fork = yield* world.forkInPieces(Math.max(0, change.atUs - 1));
+  fork.stopKeyframes();
+  const { state, trace } = fork.kernel;
+  const narrator = mechanism.narrate({ ...subject, world: fork }, change);
+  const reader = createTraceReader();
+  reader.skip(trace);
+  const stills: Still<Picture>[] = [];
+  let latestUs = change.endUs;
+  const watch = () => {
+    const events = reader.read(trace);
+    for (const event of events.length > 0 ? events : [undefined]) {
+      const added = stills.length < mostStills ? narrator.after(event) : [];
+      if (added.length > 0) latestUs = Math.max(latestUs, fork.now);
+      stills.push(...added);
+    }
+  };
+  const lastEvent = state.steps + mostEvents;
+  while (fork.now <= latestUs + narrator.patienceUs()) {
+    if (state.steps >= lastEvent || stills.length >= mostStills) return stills;
+    yield* followInPieces(fork, inputs, fork.now + sliceUs, watch);
+    yield 0;
+  }
+  return [...stills, ...(narrator.end?.() ?? [])];
+}
