@@ -33,7 +33,7 @@ import { kubernetesDescriptions } from './descriptions.ts';
 type Data = Record<string, string | Uint8Array>;
 
 /** They open at once from a fresh installation. Each takes 0.2 to 0.4 MB of the package. */
-const PACKAGED_LESSONS = ['first-look', 'first-pod', 'descomponiendo'];
+const PACKAGED_LESSONS = ['first-look', 'first-pod', 'descomponiendo', 'etcd'];
 
 /** `npm run dev` computes only the parts that it needs and whose sources have changed. */
 const PARTS = {

@@ -7,7 +7,7 @@ import { listLessons } from '../../src/ui/tutor/lessons/lesson-list.ts';
 import { arrange } from '../../src/ui/tutor/lessons/lesson-order.ts';
 import { textFor } from '../../src/ui/tutor/text/language.ts';
 import { lessons } from './all-lessons.ts';
-import { givesSymptomAlone, guidedRuns, styleFaults } from './style.ts';
+import { givesSymptomAlone, guidedRuns, showsMechanism, styleFaults } from './style.ts';
 import { declarationFaults, orderFaults } from './vocabulary.ts';
 
 const listed = listLessons(lessons.map(headOf), { version: 1, lessons: {} }, 'en');
@@ -60,7 +60,10 @@ test.each(['talk', 'CKA', 'CKAD'] as const)('on the path %s, a third of the repa
 });
 
 test.each(TRACKS)('of any three lessons in a row in the track %s, one gives the symptom alone', (track) => {
-  expect(guidedRuns(lessons.filter((lesson) => lesson.track === track && !lesson.project))).toEqual([]);
+  const isOpener = (lesson: WrittenLesson) => lesson.mode === 'learn' && showsMechanism(lesson);
+  expect(
+    guidedRuns(lessons.filter((lesson) => lesson.track === track && !lesson.project && !isOpener(lesson))),
+  ).toEqual([]);
 });
 
 describe('the checks notice', () => {

@@ -13,6 +13,7 @@ import { pageSizeOf } from '../../src/ui/ink/work/step-text.ts';
 import { debriefParts } from '../../src/ui/tutor/lessons/lesson-frame.ts';
 import { splitQuestion } from '../../src/ui/tutor/lessons/step-markdown.ts';
 import { POLICIES } from '../../src/ui/tutor/policy.ts';
+import { mechanismOf } from '../../src/ui/tutor/scene/mechanism-of.ts';
 import { textFor } from '../../src/ui/tutor/text/language.ts';
 
 const MAX_WORDS = { step: { en: 75, es: 85 }, cause: { en: 55, es: 65 } };
@@ -100,6 +101,11 @@ export function givesSymptomAlone({ mode, steps }: WrittenLesson): boolean {
   return mode === 'symptom' || mode === 'incident' || steps.some(({ symptomOnly }) => symptomOnly);
 }
 
+/** Such a lesson asks for predictions, because a hypothesis would hide its picture. */
+export function showsMechanism({ picture }: WrittenLesson): boolean {
+  return mechanismOf(picture) !== undefined;
+}
+
 function shapeFaults(lesson: WrittenLesson): string[] {
   const { decoys, mode, steps, texts } = lesson;
   const questions = steps.flatMap(({ ask }) => ask ?? []);
@@ -110,7 +116,8 @@ function shapeFaults(lesson: WrittenLesson): string[] {
     if (before.length > 2) faults.push('gives the symptom alone, but has more steps than the symptom and the task');
     if (before.flatMap(({ id }) => commandsIn(texts.en.steps[id] ?? '')).length > 3)
       faults.push('gives the symptom alone, but shows more than three commands');
-  } else if (mode !== 'learn' && !questions.some(isHypothesis)) faults.push('is guided, but asks for no hypothesis');
+  } else if (mode !== 'learn' && !questions.some((ask) => isHypothesis(ask) || showsMechanism(lesson)))
+    faults.push('is guided, but asks for no hypothesis');
   const wrongFiles = lesson.project?.stages.flatMap(({ wrong }) => wrong) ?? [];
   if (decoys.length + steps.flatMap((step) => step.decoys ?? []).length + wrongFiles.length < 2)
     faults.push('has fewer than two decoys');
@@ -119,7 +126,7 @@ function shapeFaults(lesson: WrittenLesson): string[] {
 
 /** Before the solution, a hint names the tool: a command that changes something. */
 const TOOL =
-  /\b(nano|sed|mv|cp|rm|scp|ln|mkdir|chmod|echo|git|sysctl|modprobe|swapoff|truncate|kill|iptables|conntrack|openssl|ip|date|timedatectl|apt|apt-get|cloud|etcdutl|etcd|kubelet|kube-[\w-]+|(kubectl|helm|systemctl|crictl|kubeadm|etcdctl)( -\S+( [\w-]+)?)* (?!get|describe|logs|status|list|ps|top|events|explain)[a-z-]+)[ `]/;
+  /\b(nano|sed|mv|cp|rm|scp|ln|mkdir|chmod|echo|git|sysctl|modprobe|swapoff|truncate|kill|iptables|conntrack|openssl|ip|date|timedatectl|apt|apt-get|cloud|fault|etcdutl|etcd|kubelet|kube-[\w-]+|(kubectl|helm|systemctl|crictl|kubeadm|etcdctl)( -\S+( [\w-]+)?)* (?!get|describe|logs|status|list|ps|top|events|explain)[a-z-]+)[ `]/;
 
 function hintFaults(lesson: WrittenLesson): string[] {
   // The tool of a stage is the editor, which the row above the prompt names.

@@ -59,7 +59,7 @@ export function unmetLeader({ kernel: { state } }: World, { machine, leads }: Pr
 
 export function unmetKey({ kernel: { state } }: World, { machine, key, equals }: PredicateOf<'etcdKey'>) {
   const host = state.hosts.get(machine);
-  const store = host === undefined ? undefined : etcdDiskOf(state, host)?.store.mvcc;
+  const store = machine === '' ? clusterStore(state) : host && etcdDiskOf(state, host)?.store.mvcc;
   const value = store === undefined ? undefined : entryAt(store, key)?.value;
   const seen = value === undefined ? '' : typeof value === 'string' ? value : JSON.stringify(value);
   if (seen === equals) return undefined;

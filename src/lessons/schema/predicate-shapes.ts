@@ -190,7 +190,7 @@ const passiveShapes = {
   ),
   etcdKey: optional(
     fields('A key has this value in the store of an etcd member', {
-      machine: text('The machine: cp-1'),
+      machine: text('The machine: cp-1; by default, the member that has applied the most', ''),
       key: text('The key: /deploy/lock'),
       equals: text('The value; if it is empty, the key must not exist', ''),
     }),

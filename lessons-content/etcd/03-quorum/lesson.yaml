@@ -2,13 +2,13 @@ id: etcd-quorum
 track: etcd
 level: 2
 minutes: 8
-prerequisites: [first-look]
+prerequisites: [etcd]
 concepts: [etcd, raft, leader, quorum]
 skills: [etcd]
-teaches: { commands: [etcdctl get, ssh, etcdctl endpoint], terms: [etcd, leader, static pod] }
+teaches: { commands: [ssh, etcdctl endpoint], terms: [etcd, static pod] }
 needs: { commands: [kubectl get, kubectl scale], terms: [control plane, Deployment, kubectl, pod, namespace, kubelet, manifest, API server] }
 certs: [CKA/high-availability, CKA/components]
-mode: fix
+mode: symptom
 sources:
   - "talk 1: Distributed KV"
   - "k0sproject/k0smotron#1481"
@@ -19,16 +19,13 @@ world:
   breaks:
     - { at: 5s, clock: "14:02", run: "ssh cp-2 mv /etc/kubernetes/manifests/etcd.yaml /root/etcd.yaml" }
     - { at: 40s, clock: "14:40", run: "ssh cp-3 mv /etc/kubernetes/manifests/etcd.yaml /root/etcd.yaml" }
-picture: [etcd]
+picture: [control-plane, close-up/etcd]
 marks: { at: etcd, en: "2 of 3 members stopped: no quorum", es: "2 de 3 detenidos: sin quórum" }
 changeLog:
-  - { en: "14:02 cp-2: etcd stopped for maintenance, manifest moved to /root", es: "14:02 cp-2: etcd parado por mantenimiento, manifiesto movido a /root" }
+  - { en: "14:02 cp-2: maintenance begins; one manifest is moved aside", es: "14:02 cp-2: empieza el mantenimiento; se aparta un manifiesto" }
   - { en: "14:40 cp-3: the same", es: "14:40 cp-3: lo mismo" }
 steps:
   - { id: look, show: [cluster, shell] }
-  - { id: predict, ask: { options: [reads-and-writes, reads-only, nothing], answer: nothing, observeAt: read, shownBy: ["Error: context deadline exceeded", "Error: etcdserver: request timed out"] } }
-  - { id: read }
-  - { id: evidence, ask: { options: [data, votes, process], answer: votes, evidence: ["no leader"], observeAt: fix } }
   - { id: fix, goals: [writable, members] }
   - { id: debrief }
 goals:

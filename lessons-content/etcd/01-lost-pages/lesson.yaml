@@ -2,14 +2,15 @@ id: etcd-lost-pages
 track: etcd
 level: 2
 minutes: 9
-prerequisites: [first-look]
+prerequisites: [etcd]
 concepts: [etcd, watch, revisions, compaction]
 skills: [etcd]
 teaches: { commands: [etcdctl watch, ssh, etcdctl get, etcdctl put, etcdctl del], terms: [etcd, watch] }
 certs: []
-mode: symptom
+mode: fix
 sources:
   - "talk 7: Watch"
+  - "etcd-io/etcd, server/storage/mvcc/watcher_group.go: chooseAll cancels a watch from a compacted revision"
   - "cilium/cilium#3011"
 world:
   cluster: small
@@ -24,13 +25,17 @@ world:
       run: |
         ssh cp-1 'etcdctl put /prices/bread 3.20; etcdctl del /prices/cake; etcdctl put /prices/tea 2.10; etcdctl put /prices/tea 1.90; etcdctl put /prices/jam 3.50
         etcdctl compaction $(etcdctl put /prices/juice 2.40 -w json | grep -oE "\"revision\":[0-9]+" | grep -oE "[0-9]+")'
-picture: [none]
+picture: [close-up/etcd]
 marks: { at: etcd, en: watched revision is compacted, es: su revisión fue compactada }
 changeLog:
   - { en: "Saturday: the script that copies /prices to /window crashed", es: "sábado: se cayó el script que copia /prices a /window" }
   - { en: "Monday: script restarted; it exits at once", es: "lunes: script reiniciado; termina al instante" }
 steps:
   - { id: look, show: [cluster, shell] }
+  - { id: predict, ask: { options: [all, rest, error], answer: error, observeAt: resume, shownBy: ["required revision has been compacted"] } }
+  - { id: resume }
+  - { id: catch-up, ask: { options: [oldest, now, list], answer: list, observeAt: list } }
+  - { id: list }
   - { id: fix, goals: [bread, cake, tea, jam, juice, milk] }
   - { id: debrief }
 goals:
@@ -44,8 +49,6 @@ goals:
   juice: { etcdKey: { machine: cp-1, key: /window/juice, equals: "2.40" }, stableFor: 3s }
   milk: { etcdKey: { machine: cp-1, key: /window/milk, equals: "1.10" }, stableFor: 3s }
 hints:
-  - { say: history }
-  - { say: where }
   - { say: compare }
   - { say: cake, goals: [cake] }
   - { say: command }

@@ -1,11 +1,11 @@
 id: etcd-yesterday
 track: etcd
-level: 3
-minutes: 14
-prerequisites: [etcd-quorum]
+level: 2
+minutes: 10
+prerequisites: [etcd-lost-pages]
 concepts: [etcd, snapshot, revisions, watch, restore]
 skills: [etcd-backup]
-teaches: { commands: [crictl ps, ssh, etcdctl endpoint, systemctl restart, crictl stop], terms: [etcd, watch] }
+teaches: { commands: [crictl ps, ssh, etcdctl snapshot, systemctl restart, crictl stop], terms: [etcd, watch] }
 needs: { commands: [kubectl get], terms: [Deployment, kubectl, node, container, pod, API server, kubelet, controller, scheduler] }
 certs: [CKA/life-cycle, CKA/components]
 mode: fix
@@ -21,7 +21,7 @@ world:
     - { at: 8s, clock: "13:50", run: "kubectl create deployment promo --image=nginx --replicas=3; for i in $(seq 300); do kubectl annotate deployment promo note=$i --overwrite; done" }
     - { at: 40s, clock: "14:20", run: "ssh cp-1 'mv /etc/kubernetes/manifests/etcd.yaml /root; sleep 40; mv /var/lib/etcd /root/broken; etcdutl snapshot restore /root/etcd.db --data-dir /var/lib/etcd; mv /root/etcd.yaml /etc/kubernetes/manifests; sleep 30; crictl stop $(crictl ps -q --name kube-apiserver); sleep 45'" }
     - { at: 41s, clock: "14:30", run: "kubectl scale deployment shop --replicas=5" }
-picture: [machines, deployment/shop]
+picture: [close-up/etcd]
 marks: { at: etcd, en: restore rewound revisions, es: la revisión retrocedió }
 changeLog:
   - { en: "13:50 Deployment promo created", es: "13:50 se crea el Deployment promo" }
@@ -31,7 +31,8 @@ steps:
   - { id: look, show: [cluster, shell] }
   - { id: predict, ask: { options: [gone, running, back], answer: running, observeAt: ghosts, shownBy: ["promo-"] } }
   - { id: ghosts }
-  - { id: suspect, ask: { options: [snapshot, revisions, scheduler, quorum], answer: revisions, evidence: ['"Revision" :', '"revision":', "promo-"], observeAt: fix } }
+  - { id: suspect, ask: { options: [api-server, etcd, kubelets], answer: kubelets, observeAt: relist } }
+  - { id: relist }
   - { id: fix, goals: [scaled, quiet] }
   - { id: debrief }
 goals:

@@ -1,0 +1,72 @@
+id: etcd
+track: etcd
+level: 1
+minutes: 10
+prerequisites: [first-look]
+concepts: [etcd, raft, leader, elections, quorum, partition]
+skills: [etcd]
+teaches: { commands: [ssh, fault, etcdctl get, etcdctl put, etcdctl endpoint, iptables], terms: [etcd, leader, raft] }
+needs: { commands: [kubectl create], terms: [API server, ConfigMap, control plane, kubectl, pod] }
+certs: [CKA/high-availability, CKA/components]
+mode: learn
+sources:
+  - "talk 1: Distributed KV"
+  - "talk 2: Raft based"
+  - "etcd-io/raft, raft.go: resetRandomizedElectionTimeout, campaign, maybeCommit, MsgCheckQuorum, MsgReadIndex"
+  - "etcd-io/raft, quorum/majority.go: VoteResult"
+  - "etcd-io/etcd, server/etcdserver/server.go: Stop transfers the leadership"
+world:
+  cluster: ha
+  manifests: [web.yaml, visitor.yaml]
+  breaks:
+    # cp-3 leads with every seed. Only the leader accepts this command.
+    - { at: 0s, run: "for n in 1 2; do ssh cp-$n etcdctl move-leader $(ssh cp-3 etcdctl endpoint status | cut -d, -f2); done" }
+picture: [close-up/etcd]
+requests: visitor
+steps:
+  - { id: write, slowly: true }
+  - { id: who-chooses, ask: { options: [api-server, members, flags], answer: members, observeAt: elect } }
+  - id: elect
+    picture: [chart/etcd]
+    slowly: true
+    goals: [elected]
+    solution: ["fault inject power cp-3"]
+    decoys: [["fault inject power cp-2"]]
+  - id: what-works
+    picture: [close-up/etcd]
+    ask: { options: [nothing, website, reads], answer: website, observeAt: second, shownBy: ["Error: context deadline exceeded", "Error: etcdserver: request timed out"] }
+  - { id: second }
+  - id: majority
+    slowly: true
+    goals: [writable]
+    solution: ["fault heal power cp-3"]
+    decoys: [["ssh cp-1 systemctl restart kubelet"]]
+  - { id: third, slowly: true, goals: [whole], solution: ["fault heal power cp-2"] }
+  - { id: two-leaders, ask: { options: [both, stays, yields], answer: yields, observeAt: split } }
+  - { id: split, slowly: true }
+  - id: store
+    slowly: true
+    goals: [stored]
+    solution: ["ssh cp-2 etcdctl put answer 42"]
+    decoys: [["ssh cp-1 etcdctl put answer 42"]]
+  - { id: four, ask: { options: [one, two, three], answer: one, observeAt: debrief } }
+  - { id: debrief }
+goals:
+  elected: { etcdLeader: { machine: cp-3, leads: false }, stableFor: 1s }
+  writable: { etcdHealthy: 2, stableFor: 2s }
+  whole: { etcdHealthy: 3, stableFor: 2s }
+  stored: { etcdKey: { key: answer, equals: "42" }, stableFor: 0s }
+hints:
+  - { when: { run: "inject power cp-1" }, say: follower, goals: [elected], unasked: true }
+  - { when: { run: "inject power cp-2" }, say: follower, goals: [elected], unasked: true }
+  - { say: leader, goals: [elected] }
+  - { when: { run: "heal all" }, say: both, goals: [writable], unasked: true }
+  - { say: count, goals: [writable] }
+  - { say: heal, goals: [writable, whole] }
+  - { say: side, goals: [stored] }
+weak:
+  - say: joined
+    when: [{ etcdHealthy: 3 }]
+    run: ["ssh cp-1 iptables -D INPUT 1", "sleep 20", "ssh cp-1 etcdctl put answer 42"]
+staysBroken: [cp-1]
+presenter: { notes: true, checkpoints: [write, who-chooses, what-works, two-leaders] }
