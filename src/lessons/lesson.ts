@@ -123,6 +123,8 @@ export interface Step {
   readonly symptomOnly?: boolean | undefined;
   /** Replaces the lesson's picture from this step on. */
   readonly picture?: readonly string[] | undefined;
+  /** After each command, its close-up or statechart replays what the command has set off. */
+  readonly slowly?: boolean | undefined;
   /** A presenter runs its commands unseen. */
   readonly offstage?: boolean | undefined;
   /** A presenter types its first command with the key that opens it. */
@@ -244,7 +246,6 @@ export function joinLesson(
   return { ...head, ...body, texts: { en: { ...head.texts.en, ...en }, es: { ...head.texts.es, ...es } } };
 }
 
-/** The texts of a lesson in one language. */
 /** The part of an incident's ticket that stays on the screen while the learner works. */
 export interface Ticket {
   /** `Incident 4711` */
@@ -259,6 +260,7 @@ export interface Ticket {
   readonly appendix?: string | undefined;
 }
 
+/** The texts of a lesson in one language. */
 export interface LessonText {
   readonly title: string;
   /** The lesson's subject in plain words: the area, not the cause. */
@@ -271,6 +273,8 @@ export interface LessonText {
   readonly steps: Readonly<Record<string, string>>;
   /** Texts of the options, by `<step>/<option>`. */
   readonly options: Readonly<Record<string, string>>;
+  /** Why an option is wrong, by `<step>/<option>`. */
+  readonly replies?: Readonly<Record<string, string>>;
   readonly hints: Readonly<Record<string, string>>;
   readonly goals: Readonly<Record<string, string>>;
   /** Remarks on weak fixes. */
@@ -282,4 +286,5 @@ export interface LessonText {
 }
 
 /** A part that the author has left out is empty. */
-export type WrittenText = Required<Omit<LessonText, 'ticket' | 'before'>> & Pick<LessonText, 'before'>;
+export type WrittenText = Required<Omit<LessonText, 'ticket' | 'before' | 'replies'>> &
+  Pick<LessonText, 'before' | 'replies'>;

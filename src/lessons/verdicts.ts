@@ -40,6 +40,12 @@ export function verdictOn(run: LessonPlay, stepId: string): Verdict | undefined 
   return { stepId, chosen, answer: isRight ? chosen : ask.answer, isRight, seen, isUntried };
 }
 
+/** A hypothesis is confirmed once it is right and its evidence has been printed. Until then, the learner may choose again. */
+export function isConfirmed(run: LessonPlay, stepId: string): boolean {
+  const verdict = verdictOn(run, stepId);
+  return verdict?.isRight === true && verdict.seen !== '';
+}
+
 /** @returns the verdict by the script, for an answer that has none in this cluster */
 function verdictByScript({ lesson, state }: LessonPlay, stepId: string): Verdict | undefined {
   const answer = lesson.steps.find(({ id }) => id === stepId)?.ask?.answer;

@@ -147,6 +147,7 @@ export const lessonShape = fields('A lesson', {
       picture: optional(
         list('What the picture shows from this step on', text('An object or a component: service/web, etcd'), 1),
       ),
+      slowly: optional(flag('After each command, the close-up or statechart replays what it has set off', false)),
       offstage: optional(flag('A presenter runs its commands unseen, with the key that opens the step', false)),
       typesAtOnce: optional(flag('A presenter types its first command with the key that opens the step', false)),
       waitFor: optional(awaited),

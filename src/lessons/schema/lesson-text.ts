@@ -6,6 +6,7 @@
  *     ## subject              one line: what the lesson teaches (default: its first concepts)
  *     ## success              one sentence to keep, and the command that failed before
  *     ## <step id>            text of the step; a list item `- **option**: text` describes an option of its question
+ *     ## replies <step id>    a list item `- **option**: text` says why that option is wrong
  *     ## hint <key>           text of a hint
  *     ## goal <id>            one line: the condition to meet
  *     ## weak <key>           remark on a fix that works but is not a good one
@@ -14,12 +15,13 @@
  */
 
 import type { SchemaError } from '../../sim/lib/schema/yaml-position.ts';
-import type { WrittenText } from '../lesson.ts';
+import type { Step, WrittenText } from '../lesson.ts';
 import type { LessonData } from './lesson-yaml.ts';
 import { MAX_NESTING, tooDeepLine } from './markdown-tokens.ts';
 
 const MAX_BYTES = 256 * 1024;
 const SUBJECT_CONCEPTS = 3;
+const OPTION = /^- \*\*([\w-]+)\*\*: *(.+)$/;
 
 /** The parts of `lesson.yaml` that need texts. */
 type TextKeys = Pick<LessonData, 'goals' | 'hints' | 'steps'> &
@@ -43,11 +45,23 @@ export function readLessonText(file: string, markdown: string, data: TextKeys, c
   const weak: Record<string, string> = {};
   const notes: Record<string, string> = {};
   const before: Record<string, string> = {};
+  const replies: Record<string, string> = {};
   const single = { subject: (data.concepts ?? []).slice(0, SUBJECT_CONCEPTS).join(', '), success: '' };
   const places = new Map(Object.entries({ hint: hints, goal: goals, weak, notes, before }));
   const isNoStep = `is no step; steps: ${data.steps.map(({ id }) => id).join(', ')}`;
   for (const section of sections.slice(1)) {
     const [word = '', rest = ''] = section.heading.split(/\s+(.*)/);
+    if (word === 'replies' && rest !== '') {
+      Object.assign(
+        replies,
+        repliesIn(
+          section,
+          data.steps.find(({ id }) => id === rest),
+          complain,
+        ),
+      );
+      continue;
+    }
     const place = places.get(word);
     if (place !== undefined && rest !== '') {
       if (place[rest] !== undefined) complain(section.line, section.heading, 'stands here twice');
@@ -68,7 +82,7 @@ export function readLessonText(file: string, markdown: string, data: TextKeys, c
     if (steps[step.id] !== undefined) complain(section.line, section.heading, 'stands here twice');
     const lines: string[] = [];
     for (const line of section.text.split('\n')) {
-      const option = /^- \*\*([\w-]+)\*\*: *(.+)$/.exec(line);
+      const option = OPTION.exec(line);
       if (option !== null && step.ask?.options.includes(option[1]!) === true)
         options[`${step.id}/${option[1]}`] = option[2]!.trimEnd();
       else lines.push(line);
@@ -78,7 +92,30 @@ export function readLessonText(file: string, markdown: string, data: TextKeys, c
   const subject = single.subject.replace(/\s+/g, ' ');
   const text = { title, subject, summary, success: single.success, steps, options, hints, goals, weak, notes };
   checkComplete(text, data, (field, message) => complain(1, field, message));
-  return Object.keys(before).length > 0 ? { ...text, before } : text;
+  return {
+    ...text,
+    ...(Object.keys(before).length > 0 && { before }),
+    ...(Object.keys(replies).length > 0 && { replies }),
+  };
+}
+
+function repliesIn(
+  { heading, line, text }: Section,
+  step: Step | undefined,
+  complain: (line: number, field: string, message: string) => void,
+): Record<string, string> {
+  const replies: Record<string, string> = {};
+  if (!step?.ask) {
+    complain(line, heading, 'must name a step with a question');
+    return replies;
+  }
+  const wrong = step.ask.options.filter((option) => option !== step.ask?.answer);
+  for (const item of text.split(/\n+/)) {
+    const [, option = '', reply = ''] = OPTION.exec(item) ?? [];
+    if (wrong.includes(option)) replies[`${step.id}/${option}`] = reply.trimEnd();
+    else complain(line, heading, `needs lines like - **option**: …, each for a wrong option: ${wrong.join(', ')}`);
+  }
+  return replies;
 }
 
 /** Complains about each step, option, hint, weak fix and goal of `lesson.yaml` that has no text. */

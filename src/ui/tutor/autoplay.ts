@@ -32,7 +32,7 @@ export function autoplay(tutor: Tutor): void {
         (command) => lesson.kind === 'do' || isSlowly(command) || !typed.has(command),
       );
     }
-    if (state.isSlowly || wait-- > 0 || shell.terminal.isBusy) return;
+    if (tutor.cluster.slowly?.isPlaying || wait-- > 0 || shell.terminal.isBusy) return;
     if (!isLastPage(state)) return tutor.give('next');
     // Once the evidence has been printed, answer without running more commands.
     if (isUnanswered(lesson) && lesson.question?.seen) commands = [];

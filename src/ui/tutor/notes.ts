@@ -65,12 +65,13 @@ function titled(title: string, markdown: string): string {
 }
 
 function verdictNote(
-  { isPrediction, chosen, answer, isRight, isOvertaken, isUntried, seen, step }: VerdictView,
+  { isPrediction, chosen, answer, isRight, isOvertaken, isUntried, reply, seen, step }: VerdictView,
   { learning }: Text,
 ): Note {
   const kind = isOvertaken ? 'overtaken' : isUntried ? 'untried' : isPrediction ? 'prediction' : 'hypothesis';
   const words = learning.verdict[kind];
-  const verdict = isRight ? `✓ ${words.right(chosen)}` : `✗ ${words.wrong(chosen, answer)}`;
+  const correction = reply === undefined ? words.wrong(chosen, answer) : learning.reply(chosen, reply);
+  const verdict = isRight ? `✓ ${words.right(chosen)}` : `✗ ${correction}`;
   const evidence = seen === '' ? '' : `  \n${learning.inOutput} ${quoted(seen)}`;
   return {
     key: `verdict ${step} ${chosen} ${answer}`,
@@ -79,21 +80,16 @@ function verdictNote(
   };
 }
 
-function replyNotes(
-  { answer, chosen, explanation, options, seen }: QuestionView,
-  step: number,
-  text: Text,
-): readonly Note[] {
+function replyNotes({ answer, chosen, options, reply, seen }: QuestionView, step: number, text: Text): readonly Note[] {
   const { learning } = text;
   const textOf = (option: string) => options.find(({ id }) => id === option)?.text ?? '';
   if (chosen === undefined) return [];
   if (answer !== undefined) {
     const verdict = { step, isPrediction: seen === undefined, chosen: textOf(chosen), answer: textOf(answer) };
-    const note = verdictNote({ ...verdict, isRight: chosen === answer, seen: seen ?? '' }, text);
-    return [{ ...note, markdown: `${note.markdown}\n\n${explanation}` }];
+    return [verdictNote({ ...verdict, isRight: chosen === answer, reply, seen: seen ?? '' }, text)];
   }
   if (seen === undefined) return [];
-  const markdown = seen === '' ? learning.noWitness : `${learning.doubt} ${quoted(seen)}`;
+  const markdown = seen === '' ? learning.noWitness : `${reply ? `${reply} ` : ''}${learning.doubt} ${quoted(seen)}`;
   return [{ key: `doubt ${textOf(chosen)} ${seen}`, tone: 'remark', markdown }];
 }
 

@@ -26,7 +26,8 @@ export interface QuestionView {
   readonly chosen: string | undefined;
   /** The right answer; undefined until it may be shown. */
   readonly answer: string | undefined;
-  readonly explanation: string;
+  /** Why the chosen option is wrong, if the lesson says so. */
+  readonly reply?: string | undefined;
   /** The question can be answered now: for the first time, or again while a hypothesis is not confirmed. */
   readonly isOpen: boolean;
   /** For a hypothesis, the output line that supports the answer, empty if there is none yet. Undefined for a prediction. */
@@ -42,6 +43,8 @@ export interface VerdictView {
   readonly chosen: string;
   readonly answer: string;
   readonly isRight: boolean;
+  /** Why the chosen option is wrong, if the lesson says so. */
+  readonly reply?: string | undefined;
   /** The output line that shows it; may be empty. */
   readonly seen: string;
   /** A prediction that was not tried in this cluster: the answer is what would happen, not what happened. */

@@ -123,6 +123,8 @@ export interface StepView {
   readonly hintInSeconds: number | undefined;
   /** Panes to show in this step: `cluster`, `shell`, `trace`. */
   readonly show: readonly string[];
+  /** After each command, the mechanism on the screen replays what the command has set off. */
+  readonly playsSlowly?: boolean | undefined;
   /** True if this step is done. Unfinished steps can be skipped too. */
   readonly isStepDone: boolean;
   /** All goals were met; there may be more pages to read. */

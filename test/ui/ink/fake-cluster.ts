@@ -408,7 +408,6 @@ export const fakeQuestion: LessonView = {
     ],
     chosen: undefined,
     answer: undefined,
-    explanation: '',
     isOpen: true,
     seen: undefined,
   },
@@ -441,7 +440,7 @@ function fakeRun(): LessonRun {
             ...fakeQuestion.question,
             chosen,
             answer,
-            explanation: 'No pod carries that label.',
+            reply: 'No pod carries that label.',
             isOpen: chosen === undefined,
           },
         };

@@ -35,7 +35,7 @@ export async function playLesson(lesson: WrittenLesson, language: Language, site
   const text = textFor(language);
   const words = lesson.texts[language];
   const run = createRun(lesson, await openCluster(lesson, lesson.world.seed, { language: () => language }, nodeFiles));
-  const demonstrate = createDemonstrator(run.prepared, language);
+  const demonstrate = createDemonstrator(run, language);
   const commands = demonstrationOf(lesson, language);
   const { command, remark } = wayBack(lesson, language, site);
   const blocks: Block[] = [

@@ -28,7 +28,7 @@ export async function transcribe(lesson: WrittenLesson, language: Language, cont
   };
   const run = createRun(lesson, await openCluster(lesson, lesson.world.seed, {}, context.platform.files));
   show(`# ${words.title}\n\n${words.summary}`);
-  const demonstrate = createDemonstrator(run.prepared, language);
+  const demonstrate = createDemonstrator(run, language);
   const typed = new Set<string>();
   for (const [index, step] of lesson.steps.entries()) {
     say();

@@ -23,6 +23,11 @@ export const lessonBenchmarks: readonly Benchmark[] = [
     what: 'CPU use while the learner reads a lesson and time runs at 1×, in percent of one core.',
     run: async () => atMost('lesson-cpu', await inLesson(idleShare), '% of a core', 3),
   },
+  {
+    name: 'lesson-cpu-mechanism',
+    what: 'The same in the lesson `etcd`, with three control plane machines, a visitor and a live close-up.',
+    run: async () => atMost('lesson-cpu-mechanism', await inLesson(idleShare, 'etcd'), '% of a core', 3),
+  },
 ];
 
 /** Follows the screen at 80×24: presses Enter, and answers right. */

@@ -62,9 +62,9 @@ export async function withTutor(measure: Measure): Promise<number> {
   }
 }
 
-export function inLesson(measure: Measure): Promise<number> {
+export function inLesson(measure: Measure, id = 'service-selector'): Promise<number> {
   return withTutor(async (app, written) => {
-    await app.remote.open('service-selector');
+    await app.remote.open(id);
     return measure(app, written);
   });
 }

@@ -25,6 +25,11 @@ export const tutorBenchmarks: readonly Benchmark[] = [
     what: 'The same for all threads.',
     run: async () => atMost('lesson-key', await slowKeyMs(cpuMs), 'ms CPU', 25),
   },
+  {
+    name: 'key-to-screen-mechanism',
+    what: '`key-to-screen` in the lesson `etcd`, beside its live close-up.',
+    run: async () => atMost('key-to-screen-mechanism', await slowKeyMs(mainThreadCpuMs, 'etcd'), 'ms CPU', 16),
+  },
   longestTask(
     'lesson',
     'CPU time of the longest task of the main thread while a lesson opens; a key waits that long. Run each `longest-task-…` alone, because later ones find the code compiled.',
@@ -58,7 +63,7 @@ async function whileCuring({ remote, tutor }: TerminalApp): Promise<number> {
   });
 }
 
-function slowKeyMs(measure: typeof cpuMs): Promise<number> {
+function slowKeyMs(measure: typeof cpuMs, lesson?: string): Promise<number> {
   return inLesson(async (app, written) => {
     const waits: number[] = [];
     for (let key = 0; key < keys; key++) {
@@ -69,5 +74,5 @@ function slowKeyMs(measure: typeof cpuMs): Promise<number> {
     // The first keys are slow because V8 has not yet compiled the code.
     const sorted = waits.slice(keys / 4).sort((a, b) => a - b);
     return sorted[Math.floor(sorted.length * 0.95)] ?? Number.NaN;
-  });
+  }, lesson);
 }

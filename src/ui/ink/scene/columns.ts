@@ -31,7 +31,7 @@ const shortKinds: Readonly<Record<string, string>> = {
 
 export const visitStyles = { ok: 'good', slow: 'warn', failed: 'bad' } as const;
 
-export function stripOf({ visits }: Visitor): Phrase {
+export function stripOf({ visits }: Pick<Visitor, 'visits'>): Phrase {
   return visits.slice(-stripLength).map((visit) => span(STRIP_SIGNS[visit], visitStyles[visit]));
 }
 

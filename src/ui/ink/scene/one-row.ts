@@ -22,7 +22,7 @@ import { focusOfPath, windowsAround } from './window.ts';
 const wideGap = span('   ');
 
 /** Keeps each phrase that still fits after those before it. */
-function asManyAsFit(phrases: readonly Phrase[], width: number): Phrase {
+export function asManyAsFit(phrases: readonly Phrase[], width: number): Phrase {
   const kept: Phrase[] = [];
   for (const phrase of phrases) if (widthOf(separated([...kept, phrase], wideGap)) <= width) kept.push(phrase);
   return separated(kept, wideGap);

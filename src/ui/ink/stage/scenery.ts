@@ -5,6 +5,7 @@ import { sceneryOf } from '../../tutor/present/scenery.ts';
 import { drawPanorama } from '../panorama/draw-panorama.ts';
 import { drawStrip } from '../panorama/draw-requests.ts';
 import { composeTrace } from '../parts/trace.ts';
+import { mechanismCaption } from '../scene/draw-mechanism.ts';
 import { drawScene, drawSceneRow, sceneSize } from '../scene/draw-scene.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import { drawCloseUp } from './close-ups/draw-close-up.ts';
@@ -48,9 +49,18 @@ export function sceneLines({ width, height }: Room, model: TerminalModel): reado
     return [...strip, ...drawCloseUp(panorama.closeUp, { width, height: height - strip.length }, theme)];
   }
   if (panorama) return drawPanorama(panorama, { width, height, theme, traffic });
+  if (!scene) return [];
+  if (scene.kind === 'closeUp' && height >= wholeSceneRows && width >= narrowestCloseUp) {
+    const caption = mechanismCaption(scene, width, theme);
+    return [
+      ...drawCloseUp(scene.closeUp, { width, height: height - caption.length }, theme),
+      ...caption.map((row) => row.text),
+    ];
+  }
   const fits = height >= sceneSize.height && width >= sceneSize.width;
-  const rows = !scene ? [] : fits ? drawScene(scene, theme) : [drawSceneRow(scene, width, theme) ?? []].flat();
-  return rows.map((row) => row.text);
+  const room = { width, height: Math.min(height, wholeSceneRows) };
+  const rows = fits ? drawScene(scene, theme, room) : [drawSceneRow(scene, width, theme) ?? []].flat();
+  return rows.slice(0, height).map((row) => row.text);
 }
 
 /** @returns the scene in the rows that `lines` leave, and `lines` below it. A change that is played slowly has its own sentence */

@@ -2,8 +2,9 @@
 import { traceInSight } from '../../tutor/cluster/trace-scroll.ts';
 import { createMemo } from '../../tutor/memo.ts';
 import { panoramaOfProject } from '../../tutor/present/scenery.ts';
-import type { Scene } from '../../tutor/scene/scene.ts';
+import { isMechanism, type Scene } from '../../tutor/scene/scene.ts';
 import { drawPanorama } from '../panorama/draw-panorama.ts';
+import type { PaneSize } from '../parts/pane.ts';
 import { composeTrace } from '../parts/trace.ts';
 import { type Row, rowsFrom, toHeight } from '../rows.ts';
 import { drawScene, drawSceneRow, sceneSize } from '../scene/draw-scene.ts';
@@ -14,6 +15,8 @@ import { openPage } from './step-text.ts';
 /** The header, a gap, two rows of output, the two rules, what to do, and the prompt. */
 const rowsAroundPanorama = 8;
 const tallestPanorama = 20;
+const largestMechanism: PaneSize = { width: 112, height: 14 };
+const usualHeight = 24;
 
 const lastScene = createMemo<readonly Row[]>();
 const lastRow = createMemo<Row | undefined>();
@@ -39,8 +42,20 @@ export function wholeSceneOf(model: TerminalModel): readonly Row[] {
       drawPanorama(panorama, { width: state.width - 2, height: rowsLeft(model, tallestPanorama), theme }),
     );
   const scene = sceneOf(model);
-  const height = lesson?.project && scene?.kind === 'closeUp' ? rowsLeft(model, wideBand.rows) : sceneSize.height;
-  return scene ? lastScene([scene, theme, height], () => drawScene(scene, theme, height)) : [];
+  if (!scene) return [];
+  const { width, height } = isMechanism(scene) ? roomOfMechanism(model) : sceneSize;
+  return lastScene([scene, theme, width, height], () => drawScene(scene, theme, { width, height }));
+}
+
+/** A larger terminal gives a third of its further rows to a close-up or a statechart. */
+function roomOfMechanism(model: TerminalModel): PaneSize {
+  const { lesson, state } = model;
+  const width = state.width - 2 - (isWide(state) ? wideBand.sceneLeft : 0);
+  const share = sceneSize.height + Math.floor(Math.max(0, state.height - usualHeight) / 3);
+  return {
+    width: Math.max(sceneSize.width, Math.min(largestMechanism.width, width)),
+    height: lesson?.project ? rowsLeft(model, wideBand.rows) : Math.min(largestMechanism.height, share),
+  };
 }
 
 /** The drawing at the end of a project takes the rows of the output too. */

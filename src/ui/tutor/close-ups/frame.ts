@@ -10,7 +10,7 @@ export interface Frame {
   /** The point in one sentence. */
   readonly headline: Statement;
   /** The drawing in sentences, for screen readers. They name no countdown, so that a sentence is read again only when its fact changes. */
-  readonly spoken?: readonly string[];
+  readonly spoken: readonly string[];
   readonly notes: readonly Statement[];
   /** Where the story goes on: subjects of the X-ray. */
   readonly links: readonly Link[];

@@ -15,10 +15,10 @@ import { createMemo } from '../memo.ts';
 import type { Panorama } from '../panorama/panorama.ts';
 import { panoramaOf } from '../panorama/panorama-of.ts';
 import type { Focus } from '../scene/focus.ts';
-import { sceneAtBeat } from '../scene/machines/beat.ts';
 import type { Scene } from '../scene/scene.ts';
 import { sceneOf } from '../scene/scene-of.ts';
-import { createSlowlyPlayer } from '../slowly/player.ts';
+import { subjectOf } from '../scene/subject.ts';
+import { SlowlyPlayer } from '../slowly/player.ts';
 import type { TaskView } from '../task-view.ts';
 import type { Text } from '../text/en.ts';
 import type { Language } from '../text/language.ts';
@@ -72,7 +72,7 @@ export class WorldProvider implements ClusterProvider {
   readonly world: World;
   readonly gateway: Gateway;
   readonly history: History;
-  readonly slowly: ReturnType<typeof createSlowlyPlayer>;
+  readonly slowly: SlowlyPlayer;
   readonly facts: ClusterFacts;
   readonly faults: FaultProvider;
   readonly cluster: ClusterProvider['cluster'];
@@ -100,15 +100,15 @@ export class WorldProvider implements ClusterProvider {
     this.#options = options;
     this.world = world;
     this.gateway = gateway;
-    this.slowly = createSlowlyPlayer(
-      world,
-      () => this.history.commands,
-      () => this.#isSecret,
-    );
+    this.slowly = new SlowlyPlayer({
+      subject: (language) => subjectOf(world, options.focus?.(language), language),
+      typed: () => this.history.commands,
+      isSecret: () => this.#isSecret,
+    });
     const history = new History(world, {
       earliestUs,
       onBranchChange: () => this.#afterJump(),
-      playedWorld: () => this.slowly.shown,
+      playedWorld: () => this.slowly.shown?.world,
       commands: options.commands,
     });
     this.history = history;
@@ -149,11 +149,12 @@ export class WorldProvider implements ClusterProvider {
   }
 
   scene(language: Language, isSwitched = false): Scene {
-    const [{ shown: world }, { beat }, focus] = [this.history, this.slowly, this.#focus(language)];
-    return this.#scene.read(world, [focus, language, isSwitched, beat?.index], () =>
-      beat
-        ? sceneAtBeat({ world, language, focus }, beat.story, beat.index)
-        : sceneOf(world, focus, language, isSwitched),
+    const [{ lookingAtUs, shown: world }, focus] = [this.history, this.#focus(language)];
+    const played = isSwitched || lookingAtUs !== undefined ? undefined : this.slowly.shown;
+    return this.#scene.read(
+      world,
+      [focus, language, isSwitched, played, played?.index],
+      () => (played && this.slowly.scene({ world, language, focus })) ?? sceneOf(world, focus, language, isSwitched),
     );
   }
 
@@ -217,8 +218,10 @@ export class WorldProvider implements ClusterProvider {
   pass(elapsedMs: number, budgetMs: number): void {
     const startMs = performance.now();
     const hurriedEndMs = startMs + budgetMs * hurriedShare;
-    if (this.slowly.isPlaying) this.slowly.pass(elapsedMs, hurriedEndMs);
-    else if (this.history.travel(hurriedEndMs)) this.#timeTravels++;
+    const { holdsClock } = this.slowly;
+    this.slowly.pass(elapsedMs, holdsClock ? hurriedEndMs : startMs + budgetMs / 2);
+    if (holdsClock) return;
+    if (this.history.travel(hurriedEndMs)) this.#timeTravels++;
     else {
       if (this.#missingPast) oneSlice(this.#missingPast, startMs + budgetMs / 2);
       if (!this.#passWithSpeaker(hurriedEndMs)) this.#clock.pass(elapsedMs, startMs, budgetMs);

@@ -108,7 +108,7 @@ export class Dispatcher {
   }
 
   /**
-   * Gives a key to the first that takes it: the editor or the pager, the shell's search, the X-ray beside an empty prompt, the keymap, the input line, the prompt.
+   * Gives a key to the first that takes it: the editor or the pager, the shell's search, the X-ray or a replay beside an empty prompt, the keymap, the input line, the prompt.
    * @param text  what the key types
    * @returns whether the key has a meaning here
    */
@@ -125,7 +125,9 @@ export class Dispatcher {
     if (name === 'enter' && !isBlank) showPresent(tutor);
     const inXRay = shell && isBlank && model.overlay === 'xray' ? this.#actionInXRay(name) : undefined;
     this.#isInXRay = inXRay !== undefined;
-    const action = inXRay ?? bindingFor(name, place, this.#bindings)?.action;
+    const isAtReplay = shell && isBlank && tutor.cluster.slowly?.shownKind !== undefined;
+    const inReplay = isAtReplay ? bindingFor(name, 'replay', this.#bindings)?.action : undefined;
+    const action = inXRay ?? inReplay ?? bindingFor(name, place, this.#bindings)?.action;
     if (place === 'editor' && !alwaysBoundKeys.has(name)) this.#pressInEditor(name, text);
     else if (place === 'pager' && !alwaysBoundKeys.has(name)) pressInPager(tutor, name, text);
     else if (name === 'esc' && !asking && clearFilter(tutor)) return true;

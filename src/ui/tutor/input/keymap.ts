@@ -1,7 +1,7 @@
 /**
  * All key bindings of the tutor. The footer, the help and docs/KEYS.md are generated from this table. `places` says where a key works; the most
  * specific place wins. At the prompt every key that types or edits goes to the shell, and the words in `ui/tutor/words.ts` do the rest.
- * The X-ray stands beside the prompt, so it has no letters, and gets its keys only while the line is empty.
+ * The X-ray and a replay stand beside the prompt, so they have no letters, and get their keys only while the line is empty.
  * Alt is never the only way, because a Mac's terminal types characters with it.
  */
 import type { CommandId } from '../commands/commands.ts';
@@ -93,6 +93,8 @@ export const keymap: readonly Binding[] = [
   bind('shift+left shift+right', '⇧← ⇧→', ['pageOutput', 'sideways'], [...typing, 'presented']),
   bind('alt+w', 'Alt-W', 'copy', typing),
   bind('alt+/', 'Alt-/', 'filter', typing),
+
+  bind('left right', '← →', 'stepReplay', ['replay']),
 
   bind('left right', '← →', 'tab', ['xray'], 1),
   bind('up down', '↑ ↓', ['move', 'upDown'], ['xray'], 2),

@@ -3,8 +3,8 @@ import { sentenceToKeep } from '../../../lessons/cure.ts';
 import type { Lesson } from '../../../lessons/lesson.ts';
 import type { LessonPlay } from '../../../lessons/lesson-play.ts';
 import type { Moment } from '../../../lessons/moments/moment.ts';
-import { assignmentAt, lastTask, taskFor, tasksOf } from '../../../lessons/tasks.ts';
-import { isHypothesis } from '../../../lessons/verdicts.ts';
+import { assignmentAt, hasGoals, lastTask, taskFor, tasksOf } from '../../../lessons/tasks.ts';
+import { isHypothesis, verdictOn } from '../../../lessons/verdicts.ts';
 import type { Focus } from '../scene/focus.ts';
 import { type Language, textFor } from '../text/language.ts';
 import type { LessonView, StepView } from '../view.ts';
@@ -71,26 +71,28 @@ export function focusOf(run: LessonPlay, language: Language): Focus {
     isSecret,
     goals: state.goals,
     moments: momentsAt(run),
-    showsCauses: !isSecret && (run.isSolutionShown() || hasAskedForSuspect(run)),
+    showsCauses: !isSecret && (run.isSolutionShown() || hasSeenCause(run)),
     stepText: lesson.texts[language].steps[lesson.steps[stepIndex]?.id ?? ''] ?? '',
   };
 }
 
-/** The moments of the task that has opened last. A later step with a `picture` of its own is about something else, unless it ends the lesson. */
+/** The moments of the open task. The note of a repair ends with its step; only the last one comes back beside the debrief. */
 function momentsAt(run: LessonPlay): readonly Moment[] {
   const { lesson, state } = run;
   const task = tasksOf(lesson).findLast(({ openFrom }) => openFrom <= state.stepIndex);
   if (task === undefined) return [];
-  const stepsSince = lesson.steps.slice(task.openTo + 1, state.stepIndex + 1);
-  const hasMovedOn = task !== lastTask(lesson) && stepsSince.some(({ picture }) => picture !== undefined);
-  const isOpen = state.stepIndex <= task.openTo || task === lastTask(lesson);
-  return run.moments().filter((moment) => moment.task === task.step && !hasMovedOn && (isOpen || moment.repair));
+  const isLast = task === lastTask(lesson);
+  if (!isLast && state.stepIndex > task.openTo) return [];
+  const showsRepair =
+    state.stepIndex <= lesson.steps.findLastIndex(hasGoals) || state.stepIndex === lesson.steps.length - 1;
+  return run.moments().filter((moment) => moment.task === task.step && (showsRepair || !moment.repair));
 }
 
-/** Without such a question, finding the cause is the task. */
-function hasAskedForSuspect({ lesson, state }: LessonPlay): boolean {
+/** The learner has named a suspect, and the evidence has been printed. Without such a question, finding the cause is the task. */
+export function hasSeenCause(run: LessonPlay): boolean {
+  const { lesson, state } = run;
   const { leadIn, step, openTo } = taskFor(lesson, state.stepIndex);
   return lesson.steps
     .slice(leadIn[0] ?? step, openTo + 1)
-    .some(({ ask, id }) => ask !== undefined && isHypothesis(ask) && state.answers[id] !== undefined);
+    .some(({ ask, id }) => ask !== undefined && isHypothesis(ask) && (verdictOn(run, id)?.seen ?? '') !== '');
 }

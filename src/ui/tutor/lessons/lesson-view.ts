@@ -10,7 +10,15 @@ import { findingWithout } from '../../../lessons/task/unstated.ts';
 import { goalsUpTo, hasGoals, isSymptomAlone, taskAhead, taskFor } from '../../../lessons/tasks.ts';
 import { commandsIn } from '../../../lessons/texts/commands-in.ts';
 import type { LocalizedText } from '../../../lessons/texts/localized-text.ts';
-import { hasShown, isHypothesis, observedAt, type Verdict, verdictOn, verdictsAt } from '../../../lessons/verdicts.ts';
+import {
+  hasShown,
+  isConfirmed,
+  isHypothesis,
+  observedAt,
+  type Verdict,
+  verdictOn,
+  verdictsAt,
+} from '../../../lessons/verdicts.ts';
 import { hostAfter } from '../coach/place.ts';
 import { literal } from '../notes.ts';
 import type { GoalView, QuestionView, TaskView, VerdictView } from '../task-view.ts';
@@ -95,6 +103,7 @@ export function viewOf(run: LessonPlay, farthest: number, language: Language): S
     canHint: hintInMs === 0,
     hintInSeconds: Number.isFinite(hintInMs) ? Math.ceil(hintInMs / 1_000) : undefined,
     show: step.show,
+    playsSlowly: step.slowly,
     isStepDone: run.isStepDone(),
     isSolved: run.isSolved(),
     needsHelp,
@@ -117,14 +126,14 @@ function describeSkipped(objects: readonly string[], commands: readonly string[]
   return `${textFor(language).learning.skipped(names, block)}\n\n`;
 }
 
-/** The map must not reveal the cause until the learner has answered or skipped the question, or has repaired what was given as a symptom alone. */
+/** The map must not reveal the cause while the learner can still choose another suspect, or until the learner has repaired what was given as a symptom alone. */
 export function taskOf(run: LessonPlay, farthest: number): TaskView {
   const { lesson, state } = run;
   const until = taskAhead(lesson, farthest)?.openTo ?? -1;
   const isOpen = goalsUpTo(lesson, until).some((id) => !state.solved.includes(id));
   const isUndecided = lesson.steps
     .slice(farthest, until + 1)
-    .some(({ id, ask }) => ask !== undefined && isHypothesis(ask) && !state.answers[id]);
+    .some(({ id, ask }) => ask !== undefined && isHypothesis(ask) && !isConfirmed(run, id));
   return { isOpen, isSecret: isOpen && (isUndecided || isSymptomAlone(lesson, farthest)) && !run.isSolutionShown() };
 }
 
@@ -137,7 +146,7 @@ function questionOf(run: LessonPlay, stepId: string, farthest: number, language:
   // A correct hypothesis is confirmed once its evidence was printed; a prediction once its result can be seen.
   const at = observedAt(lesson, index);
   const isShown = isHypothesis(ask)
-    ? verdict?.isRight === true && verdict.seen !== ''
+    ? isConfirmed(run, stepId)
     : at <= index || farthest > at || (farthest === at && hasShown(run, index));
   const isRevealed = verdict !== undefined && (isShown || run.isSolved());
   const seen = isHypothesis(ask) ? (verdict?.seen ?? run.seen(ask) ?? '') : undefined;
@@ -149,7 +158,7 @@ function questionOf(run: LessonPlay, stepId: string, farthest: number, language:
     })),
     chosen: state.answers[stepId],
     answer: isRevealed ? verdict.answer : undefined,
-    explanation: '',
+    reply: lesson.texts[language].replies?.[`${stepId}/${state.answers[stepId]}`],
     isOpen: state.answers[stepId] === undefined || (seen !== undefined && !isRevealed),
     seen,
   };
@@ -165,6 +174,7 @@ function verdictView(run: LessonPlay, verdict: Verdict, language: Language): Ver
     chosen: optionOf(run, stepId, chosen, language),
     answer: optionOf(run, stepId, answer, language),
     isRight,
+    reply: run.lesson.texts[language].replies?.[`${stepId}/${chosen}`],
     seen,
     ...(isUntried && { isUntried }),
     ...(isOvertaken && { isOvertaken }),

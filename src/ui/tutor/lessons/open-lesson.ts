@@ -34,7 +34,7 @@ import { type AttemptKeeper, createAttemptKeeper, type PlayedExercise } from './
 import { GoalPredictor } from './goal-predictor.ts';
 import { clusterOf } from './lesson-cluster.ts';
 import { describeEnd } from './lesson-end.ts';
-import { focusOf, framed } from './lesson-frame.ts';
+import { focusOf, framed, hasSeenCause } from './lesson-frame.ts';
 import { LessonReload, type Watch } from './lesson-reload.ts';
 import { taskOf, viewOf } from './lesson-view.ts';
 
@@ -434,7 +434,7 @@ export class OpenLesson implements LessonRun {
   #focus(language: Language): Focus {
     const [run, { project }] = [this.#run, this];
     const ofProject = [project?.revision, JSON.stringify(project?.programs)];
-    return this.#lastFocus([run.state, run.lesson, run.moments(), language, ...ofProject], () => {
+    return this.#lastFocus([run.state, run.lesson, run.moments(), hasSeenCause(run), language, ...ofProject], () => {
       const isWithheld = this.#policy.withholdsScene && !run.isSolved() && !run.isFinished();
       const focus = { ...focusOf(run, language), isWithheld };
       return project?.focusOf(focus) ?? focus;

@@ -38,7 +38,7 @@ export class Projector implements ProjectorPort {
       this.#ballots.keep(left.stepIndex, left.question, stage);
     this.#shown = { beat, firstLine };
     this.#openStep();
-    if (tutor.state.isSlowly) tutor.cluster.slowly?.stop();
+    tutor.cluster.slowly?.stop();
     tutor.send({ type: 'zoom.changed', isZoomed: false });
     // The pages of the new step must be known before one is chosen.
     tutor.refresh();
@@ -74,7 +74,7 @@ export class Projector implements ProjectorPort {
   watchReading(report: Report): Stop {
     let ticks = 0;
     return everyTick(() => {
-      if (!this.#talk.isAuto || ticks++ < this.#ticksToRead() || this.#tutor.state.isSlowly) return;
+      if (!this.#talk.isAuto || ticks++ < this.#ticksToRead() || this.#tutor.cluster.slowly?.isPlaying) return;
       ticks = 0;
       report({ type: 'page.read' });
       this.#tutor.view.onChange();

@@ -23,7 +23,8 @@ export function panoramaOfProject({ cluster, lesson, state }: ViewModel): Panora
 export function sceneryOf({ cluster, state }: ViewModel): Scenery {
   const isWhole = state.stage.pane === 'cluster' || state.overlays.includes('map');
   const panorama = cluster.panorama(state.language, isWhole);
-  if (!isWhole && !panorama.isAskedFor) return { scene: cluster.scene(state.language) };
+  if (!isWhole && (!panorama.isAskedFor || cluster.slowly?.shownKind === 'film'))
+    return { scene: cluster.scene(state.language) };
   const { beat } = cluster.traffic();
   if (beat) return { panorama: withBeat(panorama, beat) };
   // The question stands over the whole cluster. The close-up comes with the command.

@@ -30,9 +30,9 @@ function drawingOf(scene: Scene, words: SpokenWords): string[] {
         .filter(({ isMissing, pods }) => isMissing || pods.total > 0)
         .map((each) => `${each.name}: ${each.isMissing ? words.missing : podsOf(each.pods, words)}`);
     case 'closeUp':
-      return [scene.closeUp.headline.text];
+      return [scene.closeUp.headline.text, ...scene.closeUp.spoken, ...visitsOf(scene, words)];
     case 'chart':
-      return describeChart(scene.chart);
+      return [...describeChart(scene.chart), ...visitsOf(scene, words)];
     case 'empty':
       return [];
   }
@@ -58,7 +58,8 @@ function pathOf({ tiers, visitor }: Path, words: SpokenWords): string[] {
   return sentences;
 }
 
-function visitsOf({ visits }: Visitor, words: SpokenWords): string[] {
+function visitsOf({ visits }: Pick<Visitor, 'visits'>, words: SpokenWords): string[] {
+  if (visits.length === 0) return [];
   const problems = [
     ...(visits.includes('failed') ? [words.requestsFail] : []),
     ...(visits.includes('slow') ? [words.requestsSlow] : []),

@@ -15,7 +15,7 @@ export interface Focus {
   readonly goals: RunState['goals'];
   /** The causes and the repairs that belong to this step. */
   readonly moments?: readonly Moment[];
-  /** The learner has named a suspect, or has asked for the solution. */
+  /** The learner has named a suspect and seen the evidence, or has asked for the solution. */
   readonly showsCauses?: boolean;
   /** The task tests the learner, who gets no scene until it is solved. */
   readonly isWithheld?: boolean;

@@ -7,6 +7,7 @@ import type { LessonLanguage } from '../../../lessons/lesson.ts';
 import type { Visit } from '../../../lessons/texts/strip-block.ts';
 import type { Chart } from '../charts/chart.ts';
 import type { CloseUp } from '../close-ups/close-up.ts';
+import type { Statement } from '../close-ups/frame.ts';
 
 export type Scene = PathScene | MachinesScene | CloseUpScene | ChartScene | EmptyScene;
 
@@ -148,12 +149,22 @@ export interface Component extends Place {
   readonly copies: readonly { readonly tone: Tone; readonly isLeader: boolean }[];
 }
 
-export interface CloseUpScene extends WithNotes {
+export type MechanismScene = ChartScene | CloseUpScene;
+
+/** What stands below a close-up or a statechart. */
+export interface Caption extends WithNotes {
+  /** The latest requests of the lesson's visitor, oldest first. Empty if it sends none now. */
+  readonly visits: readonly Visit[];
+  /** Set if the picture is a step of `slowly`, and not the present. `index` counts from 0. */
+  readonly replayed?: { readonly index: number; readonly count: number; readonly sentence: string } | undefined;
+}
+
+export interface CloseUpScene extends Caption {
   readonly kind: 'closeUp';
   readonly closeUp: CloseUp;
 }
 
-export interface ChartScene extends WithNotes {
+export interface ChartScene extends Caption {
   readonly kind: 'chart';
   readonly chart: Chart;
 }
@@ -165,6 +176,14 @@ export interface EmptyScene extends WithNotes {
 
 export function emptyScene(language: LessonLanguage): EmptyScene {
   return { kind: 'empty', language, notes: [] };
+}
+
+export function isMechanism(scene: Scene): scene is MechanismScene {
+  return scene.kind === 'closeUp' || scene.kind === 'chart';
+}
+
+export function headlineOf(scene: MechanismScene): Statement {
+  return scene.kind === 'chart' ? scene.chart.headline : scene.closeUp.headline;
 }
 
 export function isTrouble({ tone }: { readonly tone: Tone }): boolean {

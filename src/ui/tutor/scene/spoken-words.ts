@@ -10,6 +10,7 @@ function statusWith(words: Readonly<Partial<Record<Lifecycle, string>>>) {
 const en = {
   was: (cause: string) => `was: ${cause}`,
   status: statusWith({ wanted: 'not created', unready: 'not Ready', ready: 'Ready' }),
+  visitors: 'visitors',
   problem: 'Problem',
   cause: 'Cause',
   mended: 'Fixed',
@@ -34,6 +35,7 @@ const en = {
 const es: typeof en = {
   was: (cause) => `antes: ${cause}`,
   status: statusWith({ wanted: 'sin crear', unready: 'no Ready', ready: 'Ready' }),
+  visitors: 'visitas',
   problem: 'Problema',
   cause: 'Causa',
   mended: 'Arreglado',

@@ -1,6 +1,7 @@
 /** The input of the functions that build a scene. */
 import type { World } from '../../../sim/cluster/world.ts';
 import type { Language } from '../text/language.ts';
+import { entriesOf } from './entries.ts';
 import type { Focus } from './focus.ts';
 
 export interface Subject {
@@ -11,4 +12,8 @@ export interface Subject {
   readonly focus: Focus | undefined;
   /** The entries of `picture` that may be shown now, without `cause:`. If there are none, the subject is what the user has made. */
   readonly entries: readonly string[];
+}
+
+export function subjectOf(world: World, focus: Focus | undefined, language: Language): Subject {
+  return { world, language, focus, entries: focus ? entriesOf(focus) : [] };
 }

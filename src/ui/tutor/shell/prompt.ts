@@ -2,6 +2,7 @@
 
 import { continuedPrompt } from '../coach/place.ts';
 import { endPagedInput, pressInPager, takePaged } from '../commands/pager.ts';
+import { replayIfStepAsks } from '../commands/slowly.ts';
 import { plainLetters } from '../matching.ts';
 import { commandRunBy } from '../step.ts';
 import type { Tutor } from '../tutor.ts';
@@ -54,7 +55,7 @@ export function openPrompt(tutor: Tutor, shell: TutorShell, history: readonly st
     page: (piece) => takePaged(tutor, pane, piece),
     pressInPager: (key, text) => pressInPager(tutor, key, text),
     onCancel() {
-      const wasPlaying = tutor.state.isSlowly;
+      const wasPlaying = tutor.state.isSlowly || tutor.cluster.slowly?.shownKind !== undefined;
       tutor.cluster.slowly?.stop();
       if (wasPlaying || !tutor.project?.isTrying) return wasPlaying;
       tutor.give('stopTry');
@@ -84,6 +85,7 @@ export function openPrompt(tutor: Tutor, shell: TutorShell, history: readonly st
     onEnd(ended) {
       endPagedInput(tutor, pane);
       if (tutor.shell !== pane) return;
+      replayIfStepAsks(tutor);
       const { atUs, isPaused } = tutor.cluster.clock();
       const ranUs = clockBefore?.isPaused && isPaused ? atUs - clockBefore.atUs : 0;
       // A paused clock runs for a command that needs time. The usual milliseconds are not worth a line.

@@ -1,20 +1,28 @@
 /** Runs a lesson's commands for a text without a tutor, such as a handout. `slowly` prints its sentences there. */
 import { demonstrate } from '../../../lessons/demonstration.ts';
 import type { LessonLanguage } from '../../../lessons/lesson.ts';
-import type { Prepared } from '../../../lessons/start/prepare.ts';
+import type { LessonPlay } from '../../../lessons/lesson-play.ts';
 import { isSlowly } from '../../../lessons/texts/slowly.ts';
 import { runAllSteps } from '../../../sim/cluster/world.ts';
+import { focusOf } from '../lessons/lesson-frame.ts';
+import { subjectOf } from '../scene/subject.ts';
 import type { Typed } from './change.ts';
-import { sentenceAt } from './sentences.ts';
-import { findStory } from './story.ts';
+import { filmOfLast, findReplay, sentenceOf } from './replay.ts';
 
 /** @returns a function like `demonstrate` */
-export function createDemonstrator(prepared: Prepared, language: LessonLanguage) {
+export function createDemonstrator(run: LessonPlay, language: LessonLanguage) {
+  const { lesson, prepared } = run;
   const typed: Typed[] = [];
+  const replayAfter = (line: string) => {
+    if (!isSlowly(line) && !lesson.steps[run.state.stepIndex]?.slowly) return undefined;
+    const subject = subjectOf(prepared.world, focusOf(run, language), language);
+    return runAllSteps(isSlowly(line) ? findReplay(subject, typed, false) : filmOfLast(subject, typed));
+  };
   return async (line: string, write: (text: string) => void): Promise<void> => {
     typed.push({ line, inputs: prepared.world.inputCount });
     await demonstrate(prepared, line, write);
-    const story = isSlowly(line) ? runAllSteps(findStory(prepared.world, typed, false)) : undefined;
-    if (story) for (const index of story.beats.keys()) write(`${index + 1}. ${sentenceAt(story, index, language)}\n`);
+    const replay = replayAfter(line);
+    if (replay)
+      for (const index of replay.beats.keys()) write(`${index + 1}. ${sentenceOf(replay, index, language)}\n`);
   };
 }

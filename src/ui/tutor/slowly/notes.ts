@@ -1,10 +1,9 @@
-/** The notes in which a story stays in the scrollback, as Markdown. */
+/** The notes in which a replay stays in the scrollback, as Markdown. */
 
 import type { LessonLanguage } from '../../../lessons/lesson.ts';
 import { clip } from '../line.ts';
 import { literal } from '../notes.ts';
-import { sentenceAt } from './sentences.ts';
-import type { Story } from './story.ts';
+import { type Replay, sentenceOf } from './replay.ts';
 import { slowlyWords } from './words.ts';
 
 const longestCommand = 64;
@@ -12,23 +11,24 @@ const longestCommand = 64;
 const soonUs = 10_000_000;
 
 /** The beat's sentence, after the title or the remark that belongs before it. */
-export function notesAt(story: Story, index: number, language: LessonLanguage): string[] {
-  const { beats, change, nowUs } = story;
+export function notesAt(replay: Replay, index: number, language: LessonLanguage): string[] {
+  const { beats, change, nowUs } = replay;
   const words = slowlyWords[language];
-  const isAhead = (at: number) => (beats[at]?.facts[0]?.atUs ?? 0) > nowUs + soonUs;
+  const startOf = (at: number) => (replay.kind === 'story' ? replay.beats[at]?.facts[0] : beats[at])?.atUs ?? 0;
+  const isAhead = (at: number) => startOf(at) > nowUs + soonUs;
   return [
     ...(index === 0 ? [`**${words.title}** ${literal(clip(change.line.replace(/\s+/g, ' '), longestCommand))}`] : []),
     ...(isAhead(index) && !beats.slice(0, index).some((_, at) => isAhead(at)) ? [`*${words.ahead}*`] : []),
-    `**${index + 1}/${beats.length}** ${literal(sentenceAt(story, index, language))}`,
+    `**${index + 1}/${beats.length}** ${literal(sentenceOf(replay, index, language))}`,
   ];
 }
 
-export function notesAtEnd(story: Story | undefined, language: LessonLanguage): string[] {
+export function notesAtEnd(replay: Replay | undefined, language: LessonLanguage): string[] {
   const words = slowlyWords[language];
-  return story ? (story.isPartial ? [`*${words.partial}*`] : []) : [words.nothing];
+  return replay ? (replay.kind === 'story' && replay.isPartial ? [`*${words.partial}*`] : []) : [words.nothing];
 }
 
-export function allNotes(story: Story | undefined, language: LessonLanguage): string[] {
-  const beats = story?.beats.flatMap((_, index) => notesAt(story, index, language)) ?? [];
-  return [...beats, ...notesAtEnd(story, language)];
+export function allNotes(replay: Replay | undefined, language: LessonLanguage): string[] {
+  const beats = replay?.beats.flatMap((_, index) => notesAt(replay, index, language)) ?? [];
+  return [...beats, ...notesAtEnd(replay, language)];
 }

@@ -1,145 +1,197 @@
-/** Plays a story beat by beat in a fork of the world. The world itself stands still meanwhile. */
-
-import type { LessonLanguage } from '../../../lessons/lesson.ts';
+/**
+ * Plays a replay beat by beat. If the user has asked for it, the world stands still meanwhile. If a lesson's step has, the world and the lesson go on.
+ * A film rests on its last beat until the mechanism has news.
+ */
 import { oneSlice } from '../../../shell/laptop/run-in-slices.ts';
-import { followInPieces, runAllSteps, type World } from '../../../sim/cluster/world.ts';
+import { runAllSteps, type World } from '../../../sim/cluster/world.ts';
+import { DrawingMemo } from '../cluster/drawing-memo.ts';
 import type { TrafficView } from '../cluster/traffic-view.ts';
-import { actorsOf } from './beats.ts';
+import { sceneAtBeat } from '../scene/machines/beat.ts';
+import { mechanismOf, sceneWith } from '../scene/mechanism-of.ts';
+import type { Scene } from '../scene/scene.ts';
+import type { Subject } from '../scene/subject.ts';
+import type { Language } from '../text/language.ts';
 import type { Typed } from './change.ts';
-import { sentenceAt } from './sentences.ts';
-import { findStory, type Story } from './story.ts';
+import { Playback } from './playback.ts';
+import { filmOfLast, findReplay, type Replay, sentenceOf } from './replay.ts';
+import { flightMs, trafficAt } from './traffic.ts';
 
-export interface Listener {
-  language(): LessonLanguage;
-  onBeat(story: Story, index: number): void;
-  /** @param story  undefined if there was nothing to play */
-  onEnd(story: Story | undefined): void;
+export interface ReplayRequest {
+  language(): Language;
+  /** A lesson's step asks for the film of the command that has just ended. */
+  readonly isAutomatic?: boolean;
+  /** These replace the entries of the lesson's picture. */
+  readonly entries?: readonly string[] | undefined;
+  /** Called when a beat is shown for the first time. */
+  onBeat?(replay: Replay, index: number): void;
+  /** @param replay  undefined if there was nothing to play */
+  onEnd?(replay: Replay | undefined): void;
   /** Called if the playback is stopped before its last beat was over. */
-  onStop(): void;
+  onStop?(): void;
 }
 
-/** Plays what the user's last change has set off. */
-export interface Slowly {
-  play(listener: Listener): void;
-  /** Goes on to the next beat at once. */
-  next(): void;
-  stop(): void;
-  /** @returns the whole story at once, for a view without a picture */
-  story(): Story | undefined;
-}
+/** What the tutor sees of the player. */
+export type Slowly = Pick<SlowlyPlayer, 'find' | 'isPlaying' | 'next' | 'play' | 'shownKind' | 'step' | 'stop'>;
 
-export interface SlowlyPlayer extends Slowly {
-  readonly isPlaying: boolean;
-  /** Grows with each visible change. */
-  readonly revision: number;
-  /** The world at the current beat. */
-  readonly shown: World | undefined;
-  /** The beat on screen. */
-  readonly beat: { readonly story: Story; readonly index: number } | undefined;
-  traffic(): TrafficView | undefined;
-  /** Works until `endMs` at most (`performance.now()`). */
-  pass(elapsedMs: number, endMs: number): void;
+interface Source {
+  subject(language: Language): Subject;
+  typed(): readonly Typed[];
+  isSecret(): boolean;
 }
-
-/** The time that a message travels, and the time to read a sentence. */
-const flightMs = 1_200;
-const readingMs = { least: 1_200, perCharacter: 45 };
-const noneBusy: ReadonlySet<string> = new Set();
 
 interface Play {
-  readonly listener: Listener;
-  /** The search for the story, or the replay to the next beat. */
-  work: Generator<number, void, void> | undefined;
-  story: Story | undefined;
-  /** The beat on screen; -1 before the first. */
-  index: number;
-  shownMs: number;
-  /** How often the user has asked for the next beat while one was being prepared. */
-  skips: number;
+  readonly request: ReplayRequest;
+  readonly subject: Subject;
+  readonly search: Generator<number, Replay | undefined, void>;
+  playback?: Playback;
+  farthest: number;
+  /** Set when a film has ended, with the headline that the live picture had then. */
+  rest?: { readonly headline: string | undefined };
 }
 
-export function createSlowlyPlayer(world: World, typed: () => readonly Typed[], isSecret: () => boolean): SlowlyPlayer {
-  let play: Play | undefined;
-  let revision = 0;
-  const search = () => findStory(world, typed(), isSecret());
+/** The time to read a sentence. */
+const readingMs = { least: 1_200, perCharacter: 45, automatic: 2_000 };
 
-  function* toNextBeat(now: Play): Generator<number, void, void> {
-    now.story ??= yield* search();
-    const { story, listener } = now;
-    const beat = story?.beats[now.index + 1];
-    if (!story || !beat) {
-      play = undefined;
-      return listener.onEnd(story);
-    }
-    yield* followInPieces(story.start, story.inputs, beat.atUs);
-    now.index++;
-    now.shownMs = 0;
-    listener.onBeat(story, now.index);
+export class SlowlyPlayer {
+  /** Grows with each visible change. */
+  revision = 0;
+  readonly #source: Source;
+  readonly #headline = new DrawingMemo<string | undefined>();
+  #play: Play | undefined;
+
+  constructor(source: Source) {
+    this.#source = source;
   }
-  const stop = () => {
-    const stopped = play;
-    if (!stopped) return;
-    play = undefined;
-    revision++;
-    stopped.listener.onStop();
-  };
 
-  return {
-    get isPlaying() {
-      return play !== undefined;
-    },
-    get revision() {
-      return revision;
-    },
-    get shown() {
-      return play && play.index >= 0 ? play.story?.start : undefined;
-    },
-    get beat() {
-      return play?.story && play.index >= 0 ? { story: play.story, index: play.index } : undefined;
-    },
-    play(listener) {
-      play = { listener, work: undefined, story: undefined, index: -1, shownMs: 0, skips: 1 };
-    },
-    next() {
-      // A key that is pressed before the first beat shows must not skip it.
-      if (play && play.index >= 0) play.skips++;
-    },
-    stop,
-    story: () => runAllSteps(search()),
-    traffic() {
-      const beat = play?.story?.beats[play.index];
-      if (!play?.story || !beat) return undefined;
-      const { story, index, listener, shownMs } = play;
-      const hops = new Map(beat.facts.flatMap(({ hop }) => (hop ? [[`${hop.from}>${hop.to}`, hop] as const] : [])));
-      return {
-        flying: beat.kind === 'again' ? [] : [...hops.values()],
-        progress: Math.min(1, shownMs / flightMs),
-        arrived: [],
-        busy: noneBusy,
-        beat: {
-          index,
-          count: story.beats.length,
-          sentence: sentenceAt(story, index, listener.language()),
-          actors: actorsOf(beat, story.change),
-          targets: beat.facts.map(
-            ({ subject }) => `${subject.kind.toLowerCase()}/${subject.namespace}/${subject.name}`,
-          ),
-        },
-      };
-    },
-    pass(elapsedMs, endMs) {
-      const now = play;
-      if (!now) return;
-      if (now.index >= 0 && now.shownMs < flightMs) revision++;
-      now.shownMs += elapsedMs;
-      const { length } = now.story ? sentenceAt(now.story, now.index, now.listener.language()) : '';
-      if (!now.work && (now.skips > 0 || now.shownMs >= readingMs.least + length * readingMs.perCharacter)) {
-        now.skips = Math.max(0, now.skips - 1);
-        now.work = toNextBeat(now);
-      }
-      if (!now.work || oneSlice(now.work, endMs).done !== true) return;
-      now.work = undefined;
-      revision++;
-    },
-  };
+  get isPlaying(): boolean {
+    return this.#play !== undefined && !this.#play.rest;
+  }
+
+  get holdsClock(): boolean {
+    return this.isPlaying && !this.#play?.request.isAutomatic;
+  }
+
+  /** The playback, once it has a beat on screen. */
+  get shown(): Playback | undefined {
+    const { playback } = this.#play ?? {};
+    return playback && playback.index >= 0 ? playback : undefined;
+  }
+
+  get shownKind(): Replay['kind'] | undefined {
+    return this.shown?.replay.kind;
+  }
+
+  /** @returns the whole replay at once, for a view without a picture */
+  find(request: ReplayRequest): Replay | undefined {
+    return runAllSteps(this.#playOf(request).search);
+  }
+
+  play(request: ReplayRequest): void {
+    this.stop();
+    this.#play = this.#playOf(request);
+  }
+
+  /** Goes on to the next beat at once. A key that is pressed before the first beat shows does not skip it. */
+  next(): void {
+    this.shown?.move(1);
+  }
+
+  /** Goes to a neighbouring beat, and waits there. */
+  step(by: -1 | 1): void {
+    if (!this.shown) return;
+    this.shown.isStepped = true;
+    this.shown.move(by);
+  }
+
+  stop(): void {
+    const stopped = this.#play;
+    if (!stopped) return;
+    this.#play = undefined;
+    this.revision++;
+    if (!stopped.rest) stopped.request.onStop?.();
+  }
+
+  scene(subject: Omit<Subject, 'entries'>): Scene | undefined {
+    if (!this.shown) return undefined;
+    const { index, replay } = this.shown;
+    if (replay.kind === 'story') return sceneAtBeat(subject, replay, index);
+    const still = replay.beats[index];
+    if (!still) return undefined;
+    return {
+      ...sceneWith(still.picture, subject),
+      replayed: { index, count: replay.beats.length, sentence: still.sentence },
+    };
+  }
+
+  traffic(): TrafficView | undefined {
+    const [{ shown }, play] = [this, this.#play];
+    return play && shown?.replay.kind === 'story' ? trafficAt(shown.replay, shown, play.request.language()) : undefined;
+  }
+
+  /** Works until `endMs` at most (`performance.now()`). */
+  pass(elapsedMs: number, endMs: number): void {
+    const play = this.#play;
+    const playback = play && (play.playback ?? this.#search(play, endMs));
+    if (!play || !playback) return;
+    if (this.shownKind === 'story' && playback.shownMs < flightMs) this.revision++;
+    playback.shownMs += elapsedMs;
+    if (isNextDue(playback, play.request, play.subject.world)) playback.move(1);
+    if (playback.travel(endMs)) this.revision++;
+    if (playback.index > play.farthest) play.request.onBeat?.(playback.replay, ++play.farthest);
+    if (playback.isOver && !play.rest) this.#end(play);
+    else if (this.#isOutdated(play, playback)) this.stop();
+  }
+
+  #playOf(request: ReplayRequest): Play {
+    const source = this.#source;
+    const shown = source.subject(request.language());
+    const subject = { ...shown, entries: request.entries ?? shown.entries };
+    const search = request.isAutomatic
+      ? filmOfLast(subject, source.typed())
+      : findReplay(subject, source.typed(), source.isSecret());
+    return { request, subject, search, farthest: -1 };
+  }
+
+  #search(play: Play, endMs: number): Playback | undefined {
+    const { done, value } = oneSlice(play.search, endMs);
+    if (done && value) play.playback = new Playback(value);
+    else if (done) this.#end(play);
+    return play.playback;
+  }
+
+  #end(play: Play): void {
+    const replay = play.playback?.replay;
+    if (replay?.kind === 'film') play.rest = { headline: this.#liveHeadline(play) };
+    else this.#play = undefined;
+    this.revision++;
+    play.request.onEnd?.(replay);
+  }
+
+  /** A film has its words in one language. */
+  #isOutdated(play: Play, { isOver, replay }: Playback): boolean {
+    if (replay.kind === 'story') return false;
+    return replay.language !== play.request.language() || (isOver && play.rest?.headline !== this.#liveHeadline(play));
+  }
+
+  #liveHeadline({ subject }: Play): string | undefined {
+    return this.#headline.read(
+      subject.world,
+      [subject],
+      () => mechanismOf(subject.entries)?.pictureOf(subject)?.headline.text,
+    );
+  }
+}
+
+/** An automatic replay never runs ahead of the cluster. */
+function isNextDue(playback: Playback, request: ReplayRequest, { now }: World): boolean {
+  const { index, isMoving, isOver, isStepped, replay, shownMs } = playback;
+  if (isMoving || isOver) return false;
+  // The last beat of a film ends by itself, so that the live picture can come back.
+  if (isStepped && (replay.kind === 'story' || index < replay.beats.length - 1)) return false;
+  if (request.isAutomatic)
+    return (replay.beats[index + 1]?.atUs ?? 0) <= now && (index < 0 || shownMs >= readingMs.automatic);
+  return (
+    index < 0 ||
+    shownMs >= readingMs.least + sentenceOf(replay, index, request.language()).length * readingMs.perCharacter
+  );
 }

@@ -11,11 +11,15 @@ const sliceUs = 100_000;
 const mostEvents = 150_000;
 const mostStills = 16;
 
+export interface TimedStill<Picture> extends Still<Picture> {
+  readonly atUs: number;
+}
+
 export function* stillsOf<Picture>(
   mechanism: Mechanism<Picture>,
   subject: Subject,
   change: Change,
-): Generator<number, Still<Picture>[], void> {
+): Generator<number, TimedStill<Picture>[], void> {
   const { world } = subject;
   const inputs = { inputs: [...world.inputs], forgotten: world.forgotten };
   const fork = yield* world.forkInPieces(Math.max(0, change.atUs - 1));
@@ -24,14 +28,15 @@ export function* stillsOf<Picture>(
   const narrator = mechanism.narrate({ ...subject, world: fork }, change);
   const reader = createTraceReader();
   reader.skip(trace);
-  const stills: Still<Picture>[] = [];
+  const stills: TimedStill<Picture>[] = [];
+  const timed = (atUs: number) => (still: Still<Picture>) => ({ ...still, atUs });
   let latestUs = change.endUs;
   const watch = () => {
     const events = reader.read(trace);
     for (const event of events.length > 0 ? events : [undefined]) {
       const added = stills.length < mostStills ? narrator.after(event) : [];
       if (added.length > 0) latestUs = Math.max(latestUs, fork.now);
-      stills.push(...added);
+      stills.push(...added.map(timed(fork.now)));
     }
   };
   const lastEvent = state.steps + mostEvents;
@@ -40,5 +45,5 @@ export function* stillsOf<Picture>(
     yield* followInPieces(fork, inputs, fork.now + sliceUs, watch);
     yield 0;
   }
-  return [...stills, ...(narrator.end?.() ?? [])];
+  return [...stills, ...(narrator.end?.() ?? []).map(timed(latestUs))];
 }

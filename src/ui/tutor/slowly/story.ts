@@ -4,10 +4,11 @@ import type { Fact } from '../../../sim/cluster/observe/consequences/fact.ts';
 import { createTraceReader } from '../../../sim/cluster/observe/trace.ts';
 import { followInPieces, type InputLog, type World } from '../../../sim/cluster/world.ts';
 import { type Beat, createBeats } from './beats.ts';
-import { type Change, changesIn, type Typed } from './change.ts';
+import type { Change } from './change.ts';
 import { commandsOfPrograms, requestsOfPrograms } from './program-facts.ts';
 
 export interface Story {
+  readonly kind: 'story';
   readonly change: Change;
   readonly beats: readonly Beat[];
   /** Some consequences are left out, because they might give the cause of a task away. */
@@ -28,27 +29,16 @@ const evictionUs = 320 * SECOND;
 const withoutProgramsUs = 20 * SECOND;
 /** Bounds the work in a large or busy cluster. */
 const mostSteps = 150_000;
-/** Commands such as `kubectl exec` may change something, but mostly do not. This many are tried. */
-const mostTries = 5;
 
-/** @returns undefined if none of the commands has changed anything */
-export function* findStory(
-  world: World,
-  typed: readonly Typed[],
-  isSecret: boolean,
-): Generator<number, Story | undefined, void> {
+/** @returns undefined if the command has changed nothing */
+export function* storyOf(world: World, change: Change, isSecret: boolean): Generator<number, Story | undefined, void> {
   const inputs = { inputs: [...world.inputs], forgotten: world.forgotten };
   const nowUs = world.now;
-  const changes = changesIn(inputs, typed, [...world.kernel.state.hosts.keys()]);
   const hasPrograms = inputs.inputs.some(({ command }) => command?.program !== undefined);
   const latestUs = hasPrograms ? nowUs + withoutProgramsUs : Number.POSITIVE_INFINITY;
-  for (const change of changes.slice(0, mostTries)) {
-    const start = yield* world.forkInPieces(Math.max(0, change.atUs - 1));
-    start.stopKeyframes();
-    const beats = yield* beatsAfter(change, start.fork(), inputs, { isSecret, latestUs });
-    if (beats.length > 0) return { change, beats, isPartial: isSecret, start, inputs, nowUs };
-  }
-  return undefined;
+  const start = yield* world.forkInPieces(Math.max(0, change.atUs - 1));
+  const beats = yield* beatsAfter(change, start.fork(), inputs, { isSecret, latestUs });
+  return beats.length > 0 ? { kind: 'story', change, beats, isPartial: isSecret, start, inputs, nowUs } : undefined;
 }
 
 function* beatsAfter(

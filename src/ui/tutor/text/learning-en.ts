@@ -26,6 +26,7 @@ export const learningEnglish = {
       wrong: (chosen: string, answer: string) => `You chose: ${chosen}  \nThe right answer: ${answer}`,
     },
   },
+  reply: (chosen: string, reply: string) => `You chose: ${chosen}  \n${reply}`,
   remark: 'One more thing',
   solution: 'One way to fix it',
   otherWay: 'You have solved this. Go `back` to the task to see another solution.',

@@ -25,6 +25,7 @@ export const learningSpanish: typeof learningEnglish = {
       wrong: (chosen, answer) => `Elegiste: ${chosen}  \nLa respuesta correcta: ${answer}`,
     },
   },
+  reply: (chosen, reply) => `Elegiste: ${chosen}  \n${reply}`,
   remark: 'Una cosa más',
   solution: 'Una manera de arreglarlo',
   otherWay: 'Esto ya lo resolviste. Vuelve a la tarea con `atrás` para ver otra solución.',

@@ -8,6 +8,7 @@ const english = {
   answered: (count: number) => `${count} answered`,
   slow: (count: number) => `${count} slow`,
   lost: (count: number) => `${count} lost`,
+  replay: { left: 'Previous step of the replay', right: 'Next step of the replay' },
   oneThen: (first: string, second: string) => `${first}, then ${second}`,
 };
 
@@ -18,6 +19,7 @@ const spanish: typeof english = {
   answered: (count) => `${count} ${count === 1 ? 'respondida' : 'respondidas'}`,
   slow: (count) => `${count} ${count === 1 ? 'lenta' : 'lentas'}`,
   lost: (count) => `${count} ${count === 1 ? 'perdida' : 'perdidas'}`,
+  replay: { left: 'Paso anterior de la repetición', right: 'Paso siguiente de la repetición' },
   oneThen: (first, second) => `${first}, luego ${second}`,
 };
 

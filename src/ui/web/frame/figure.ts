@@ -3,7 +3,7 @@
 import type { Panorama } from '../../tutor/panorama/panorama.ts';
 import { panoramaOfProject } from '../../tutor/present/scenery.ts';
 import { describeScene } from '../../tutor/scene/describe-scene.ts';
-import type { MachinesScene, Note, Scene } from '../../tutor/scene/scene.ts';
+import type { Caption, MachinesScene, Note, Scene } from '../../tutor/scene/scene.ts';
 import { paneText } from '../../tutor/text/pane.ts';
 import { chartBlock } from '../chart/blocks.ts';
 import { drawPanorama } from '../drawing/draw-panorama.ts';
@@ -67,12 +67,16 @@ export function sceneBlocks(model: PageModel, scene: Scene, { hasPanorama = true
       return [{ kind: 'scene', scene, description, drawing, link }];
     }
     case 'closeUp':
-      return [{ kind: 'closeUp', closeUp: scene.closeUp, isCompact: true }, ...onlyNotes];
+      return [{ kind: 'closeUp', closeUp: scene.closeUp, isCompact: true }, captionOf(scene)];
     case 'chart':
-      return [chartBlock(scene.chart, width), ...onlyNotes];
+      return [chartBlock(scene.chart, width), captionOf(scene)];
     case 'empty':
       return onlyNotes;
   }
+}
+
+function captionOf({ language, notes, replayed, visits }: Caption): Block {
+  return { kind: 'caption', language, notes, replayed, visits };
 }
 
 function machinesDrawing({ cluster }: PageModel, scene: MachinesScene, width: number): Drawing {

@@ -13,7 +13,7 @@ import type { ChartBlock } from '../chart/shapes.ts';
 import type { CloseUpBlock } from '../close-ups/blocks.ts';
 import type { Drawing } from '../drawing/drawing.ts';
 import type { Link } from '../link.ts';
-import type { SceneBlock } from '../scene/block.ts';
+import type { CaptionBlock, SceneBlock } from '../scene/block.ts';
 import type { Button, Card, Field, PageAction } from './controls.ts';
 import type { Tool } from './menu.ts';
 import type { PageBlock } from './page-blocks.ts';
@@ -60,6 +60,7 @@ export type Block =
   | { readonly kind: 'text'; readonly text: readonly Rich[] }
   | { readonly kind: 'drawing'; readonly drawing: Drawing }
   | SceneBlock
+  | CaptionBlock
   | PageBlock
   | ChartBlock
   | CloseUpBlock

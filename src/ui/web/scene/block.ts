@@ -1,5 +1,5 @@
 /** A scene as a block of the page. */
-import type { EmptyScene, MachinesScene, PathScene } from '../../tutor/scene/scene.ts';
+import type { Caption, EmptyScene, MachinesScene, PathScene } from '../../tutor/scene/scene.ts';
 import type { Drawing } from '../drawing/drawing.ts';
 import type { Button } from '../frame/controls.ts';
 
@@ -12,4 +12,9 @@ export interface SceneBlock {
   readonly drawing?: Drawing | undefined;
   /** Shows the other scene. */
   readonly link?: Button | undefined;
+}
+
+/** Stands below a close-up or a statechart. */
+export interface CaptionBlock extends Caption {
+  readonly kind: 'caption';
 }

@@ -43,7 +43,7 @@ export function Headline({ visitor: { name, request, result, tone, visits } }: {
 
 const visitTones: Readonly<Record<Visit, string>> = { ok: 'sc-well', slow: 'sc-waiting', failed: 'sc-failing' };
 
-function Strip({ visits }: Pick<Visitor, 'visits'>) {
+export function Strip({ visits }: Pick<Visitor, 'visits'>) {
   const words = useSceneWords();
   const nameOf = { ok: words.answered, slow: words.slow, failed: words.lost };
   const counts = [...new Set(visits)].map((visit) => nameOf[visit](visits.filter((each) => each === visit).length));

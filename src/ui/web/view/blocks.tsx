@@ -3,6 +3,7 @@ import { memo } from 'react';
 import { ChartView } from '../chart/view.tsx';
 import { CloseUpView } from '../close-ups/view.tsx';
 import type { Block } from '../frame/frame.ts';
+import { CaptionView } from '../scene/caption.tsx';
 import { SceneView } from '../scene/view.tsx';
 import { DataBlockView } from './data-blocks.tsx';
 import { DrawingView } from './drawing.tsx';
@@ -22,6 +23,8 @@ function BlockView({ block }: { readonly block: Block }) {
       return <DrawingView drawing={block.drawing} />;
     case 'scene':
       return <SceneView block={block} />;
+    case 'caption':
+      return <CaptionView block={block} />;
     case 'figure':
       return (
         <div className="figure">

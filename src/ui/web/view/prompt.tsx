@@ -88,6 +88,7 @@ function LineField({ handled, prompt, takesFocus }: PromptProps) {
     const isForEditor =
       editorKeys.test(name) ||
       name === 'pageup' ||
+      (/^(left|right)$/.test(name) && value === '') ||
       (name === 'tab' && value !== '') ||
       (name === 'backspace' && (isSearching || isSearchComing.current)) ||
       (name === 'ctrl+c' && selectionStart === selectionEnd);

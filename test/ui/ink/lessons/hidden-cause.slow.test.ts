@@ -1,5 +1,7 @@
 /** The scene and the map do not reveal the cause before the learner has answered, and never say that all is well while the task is open. */
 import { expect, test } from 'vitest';
+import { waitUntilMet } from '../../../../src/host/cli/export/played-lesson.ts';
+import { demonstrate, textCommandsAt } from '../../../../src/lessons/demonstration.ts';
 import { createRun } from '../../../../src/lessons/run.ts';
 import { prepare } from '../../../../src/lessons/start/prepare.ts';
 import { clusterRemark } from '../../../../src/ui/tutor/cluster/cluster-map.ts';
@@ -23,7 +25,17 @@ async function open(id: string) {
   );
   const sceneIn = (isSwitched: boolean) => sceneOf(run.prepared.world, focusOf(run, 'en'), 'en', isSwitched);
   const map = () => [false, true].flatMap((isSwitched) => describeScene(sceneIn(isSwitched))).join(' ');
-  return { run, map, remark: () => clusterRemark(look(), text), spoken: () => describeCluster(look(), text, false) };
+  const typeStep = async () => {
+    for (const line of textCommandsAt(lesson, run.state.stepIndex, 'en'))
+      await demonstrate(run.prepared, line, () => {});
+  };
+  return {
+    run,
+    typeStep,
+    map,
+    remark: () => clusterRemark(look(), text),
+    spoken: () => describeCluster(look(), text, false),
+  };
 }
 
 test.each([
@@ -31,9 +43,9 @@ test.each([
   ['frozen-manager', 'controllers', 'frozen'],
   ['sleeping-typo', 'file', 'Corefile'],
 ])(
-  '%s: the map shows the problem only after the learner has named a suspect',
+  '%s: the map shows the problem only after the learner has named a suspect and printed the evidence',
   async (id, suspect, culprit) => {
-    const { run, map, remark, spoken } = await open(id);
+    const { run, map, remark, spoken, typeStep } = await open(id);
     expect(map()).not.toMatch(/not running|frozen|BackOff|ErrImage|coredns/);
     expect(remark()).toMatch(/^4 nodes · \d+ pods$/);
     expect(spoken().join(' ')).not.toMatch(/well|down|BackOff/);
@@ -41,11 +53,42 @@ test.each([
     while (run.state.stepIndex < asked) run.next();
     expect(map()).not.toContain(culprit);
     run.answer(suspect);
+    expect(map()).not.toContain(culprit);
+    for (; run.lesson.steps[run.state.stepIndex]?.goals.length === 0; run.next()) await typeStep();
     expect(map()).toContain(culprit);
     expect(remark()).toMatch(/not well$/);
   },
   60_000,
 );
+
+test('the cause is not marked while the learner may choose again, nor before its evidence', async () => {
+  for (const [id, isPrintedFirst] of [
+    ['zero-of-four', true],
+    ['fits-nowhere', false],
+  ] as const) {
+    const { run, map, typeStep } = await open(id);
+    const question = () => run.lesson.steps[run.state.stepIndex]?.ask;
+    for (; !question()?.evidence.length; run.next()) await typeStep();
+    await typeStep();
+    run.answer(question()!.options.find((option) => option !== question()!.answer)!);
+    expect(map()).not.toContain('Cause');
+    run.next();
+    expect(map().includes('Cause')).toBe(isPrintedFirst);
+    await typeStep();
+    expect(map()).toContain('Cause');
+  }
+}, 60_000);
+
+test('the note of a repair ends with its step', async () => {
+  const { run, map } = await open('first-labels');
+  while (run.lesson.steps[run.state.stepIndex]?.goals.length === 0) run.next();
+  await run.observe();
+  await demonstrate(run.prepared, 'kubectl label pod cache app=cache env=prod', () => {});
+  await waitUntilMet(run, 30);
+  expect(map()).toContain('Fixed');
+  run.next();
+  expect(map()).not.toContain('Fixed');
+}, 60_000);
 
 test('an incident asks for no suspect, so only its solution shows the cause', async () => {
   const { run, map } = await open('frozen-rules');

@@ -86,7 +86,7 @@ describe('a learner plays my-page', { timeout: 120_000 }, () => {
     await app.run('look');
     expect(await output('kubectl get pods,configmaps -o name')).toMatch(/^(?![\s\S]*own)pod\/page-/);
     expect(app.screen()).toContain('You are in the cluster of the failed trial. exit returns to yours.');
-    expect(app.tutor.cluster.slowly?.story()?.change.line).toContain('kubectl apply');
+    expect(app.tutor.cluster.slowly?.find({ language: () => 'en' })?.change.line).toContain('kubectl apply');
     await app.run("sed -i 's/ngimx/nginx:1.27/' page.yaml");
     await app.run('exit');
     await app.sees(/back in your own cluster[\s\S]*deployment.apps\/page configured/);
@@ -140,7 +140,10 @@ test('Windows line ends are no difference from the solution', () => {
 describe('a learner plays my-scheduler', { timeout: 120_000 }, () => {
   let app: OpenTutor;
   const endOfTry = () => expect.poll(() => app.tutor.project?.isTrying, { timeout: 100_000 }).toBe(false);
-  const story = () => allNotes(app.tutor.cluster.slowly?.story(), 'en').join('\n').replaceAll('\\', '');
+  const story = () =>
+    allNotes(app.tutor.cluster.slowly?.find({ language: () => 'en' }), 'en')
+      .join('\n')
+      .replaceAll('\\', '');
   beforeAll(async () => {
     app = await openTutor(1, 'en', { lessonId: 'my-scheduler' });
     await app.sees(/1\/9 · help/);

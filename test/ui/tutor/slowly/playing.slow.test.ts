@@ -16,7 +16,7 @@ afterEach(() => {
   expect(app.bug()).toBeUndefined();
 });
 
-test('the cluster stands still while each beat shows its moment, and Enter goes on', async () => {
+test('the cluster stands still while each beat shows its moment, and the arrows go back and forth', async () => {
   const { cluster } = app.tutor;
   await app.run('slowly');
   const moment = cluster.moment();
@@ -26,6 +26,9 @@ test('the cluster stands still while each beat shows its moment, and Enter goes 
   app.press('enter', 'enter', 'enter');
   await app.sees('4/4 The ReplicaSet controller');
   expect([webPods(), cluster.moment(), app.tutor.state.lesson?.stepIndex]).toEqual([3, moment, 0]);
+  app.press('left', 'left', 'left');
+  await expect.poll(() => [beat()?.index, webPods()], { timeout: 60_000 }).toEqual([0, 0]);
+  app.press('right', 'right', 'right', 'enter');
   await app.sees('Failures are left out');
   expect([beat(), app.tutor.state.isSlowly]).toEqual([undefined, false]);
   await expect.poll(() => cluster.moment().atUs).toBeGreaterThan(moment.atUs);

@@ -1,14 +1,16 @@
 /** What `slowly` says about real commands. */
 import { beforeEach, expect, test } from 'vitest';
+import { createRun } from '../../../../src/lessons/run.ts';
 import { prepare } from '../../../../src/lessons/start/prepare.ts';
 import { followInPieces, runAllSteps } from '../../../../src/sim/cluster/world.ts';
 import { sceneAtBeat } from '../../../../src/ui/tutor/scene/machines/beat.ts';
 import { placesOf } from '../../../../src/ui/tutor/scene/scene.ts';
+import { subjectOf } from '../../../../src/ui/tutor/scene/subject.ts';
 import type { Typed } from '../../../../src/ui/tutor/slowly/change.ts';
 import { createDemonstrator } from '../../../../src/ui/tutor/slowly/demonstrator.ts';
 import { allNotes } from '../../../../src/ui/tutor/slowly/notes.ts';
+import { findReplay } from '../../../../src/ui/tutor/slowly/replay.ts';
 import { captionAt, sentenceAt } from '../../../../src/ui/tutor/slowly/sentences.ts';
-import { findStory } from '../../../../src/ui/tutor/slowly/story.ts';
 import { lessons } from '../../../lessons/all-lessons.ts';
 
 const SECOND = 1_000_000;
@@ -21,7 +23,10 @@ async function type(line: string, seconds = 20) {
   await prepared.shell.run(line, () => {}, new AbortController().signal);
   prepared.world.advance(seconds * SECOND);
 }
-const story = (isSecret = false) => runAllSteps(findStory(prepared.world, typed, isSecret));
+function story(isSecret = false) {
+  const replay = runAllSteps(findReplay(subjectOf(prepared.world, undefined, 'en'), typed, isSecret));
+  return replay?.kind === 'story' ? replay : undefined;
+}
 const kinds = (isSecret = false) =>
   story(isSecret)
     ?.beats.map(({ kind }) => kind)
@@ -142,7 +147,7 @@ test("it neither plays a lesson's setup nor names the cause of a secret task", a
 });
 
 test('a handout has the sentences below the word', async () => {
-  const demonstrate = createDemonstrator(prepared, 'es');
+  const demonstrate = createDemonstrator(createRun(lessons.find(({ id }) => id === 'press-enter')!, prepared), 'es');
   const text: string[] = [];
   for (const line of ['kubectl apply -f web.yaml', 'despacio']) await demonstrate(line, (more) => text.push(more));
   expect(text.join('')).toMatch(/\$ despacio\n1\. Pides al API server que cree el Deployment web\.\n2\. /);

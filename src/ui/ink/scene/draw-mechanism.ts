@@ -1,0 +1,68 @@
+/** Draws a close-up or a statechart, and below it its caption. */
+import { glyphs } from '../../tutor/health.ts';
+import { cells, neutralise, wrap } from '../../tutor/line.ts';
+import { headlineOf, type MechanismScene } from '../../tutor/scene/scene.ts';
+import { sceneWordsIn } from '../../tutor/scene/spoken-words.ts';
+import { drawChart } from '../charts/draw-chart.ts';
+import { closeUpInScene } from '../close-ups/in-scene/close-up-in-scene.ts';
+import type { PaneSize } from '../parts/pane.ts';
+import { button, joined, type Row, rowsFrom, toHeight } from '../rows.ts';
+import { healthStyle, type Theme } from '../theme.ts';
+import { stripOf } from './columns.ts';
+import { asManyAsFit, notesInRow } from './one-row.ts';
+import { type Phrase, paintPhrase, sceneSize, span } from './sheet.ts';
+
+/** @returns `height` rows; one more if the smallest scene has a sentence of two rows */
+export function drawMechanism(scene: MechanismScene, { width, height }: PaneSize, theme: Theme): Row[] {
+  const captionHeight = height > sceneSize.height ? 2 : 1;
+  const room = { width, height: height - captionHeight };
+  const lines =
+    scene.kind === 'chart'
+      ? drawChart(scene.chart, width, room.height, theme)
+      : closeUpInScene(scene.closeUp, room, theme);
+  const headline = asManyAsFit([headlinePhrase(scene)], width);
+  const caption =
+    captionHeight > 1 && !scene.replayed
+      ? [paintPhrase(headline, theme), ...mechanismCaption(scene, width, theme)]
+      : mechanismCaption(scene, width, theme, headline);
+  return [...toHeight(rowsFrom(lines), room.height), ...toHeight(caption, Math.max(captionHeight, caption.length))];
+}
+
+/** The sentence of `slowly`, or else a row with the notes and the visitors. @param last  is added to that row if it fits */
+export function mechanismCaption(scene: MechanismScene, width: number, theme: Theme, last: Phrase = []): Row[] {
+  if (scene.replayed) return replayRows(scene.replayed, width, theme);
+  return [paintPhrase(asManyAsFit([notesInRow(scene, width), visitorsPhrase(scene), last], width), theme)];
+}
+
+export function mechanismInRow(scene: MechanismScene, width: number): Phrase {
+  return asManyAsFit([notesInRow(scene, width), headlinePhrase(scene), visitorsPhrase(scene)], width);
+}
+
+function headlinePhrase(scene: MechanismScene): Phrase {
+  const { health, text } = headlineOf(scene);
+  return [span(glyphs[health], healthStyle[health]), span(` ${text}`)];
+}
+
+function visitorsPhrase(scene: MechanismScene): Phrase {
+  return scene.visits.length === 0 ? [] : [span(`${sceneWordsIn[scene.language].visitors} `, 'dim'), ...stripOf(scene)];
+}
+
+/** `← 3/6 → cp-2 asks for votes in term 4` */
+function replayRows(
+  { count, index, sentence }: NonNullable<MechanismScene['replayed']>,
+  width: number,
+  theme: Theme,
+): Row[] {
+  const arrow = (sign: string, how: string, leadsOn: boolean) =>
+    button(theme.paint(leadsOn ? 'accent' : 'dim', sign), { kind: 'command', command: 'stepReplay', how });
+  const place = ` ${index + 1}/${count} `;
+  const controls = [
+    arrow('←', 'left', index > 0),
+    theme.paint('accent', place),
+    arrow('→', 'right', index < count - 1),
+  ];
+  const indent = cells(`←${place}→ `);
+  return wrap(neutralise(sentence), width - indent).map((line, row) =>
+    joined(...(row === 0 ? [...controls, ' '] : [' '.repeat(indent)]), theme.paint('bold', line)),
+  );
+}

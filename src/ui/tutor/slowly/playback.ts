@@ -1,0 +1,56 @@
+/** The place in one replay. It moves on by itself until the user steps through it. */
+import { oneSlice } from '../../../shell/laptop/run-in-slices.ts';
+import { followInPieces, type World } from '../../../sim/cluster/world.ts';
+import type { Replay } from './replay.ts';
+
+export class Playback {
+  readonly replay: Replay;
+  /** The beat on screen; -1 before the first. */
+  index = -1;
+  shownMs = 0;
+  /** The user has pressed an arrow key, so the replay waits for the next key. */
+  isStepped = false;
+  /** Only for a story: the world at the beat on screen. */
+  world: World | undefined;
+  /** The beat to go to. It is the number of beats when the replay is over. */
+  #wanted = -1;
+  #travel: Generator<number, void, void> | undefined;
+
+  constructor(replay: Replay) {
+    this.replay = replay;
+  }
+
+  get isOver(): boolean {
+    return this.#wanted === this.replay.beats.length && this.index === this.#wanted - 1;
+  }
+
+  get isMoving(): boolean {
+    return this.index !== this.#wanted && !this.isOver;
+  }
+
+  move(by: -1 | 1): void {
+    const { length } = this.replay.beats;
+    this.#wanted = Math.max(0, Math.min(this.#wanted, length - 1) + by);
+  }
+
+  /** Works until `endMs` at most. @returns whether another beat is on screen now */
+  travel(endMs: number): boolean {
+    if (this.isMoving) this.#travel ??= this.#goTo(Math.min(this.index + 1, this.#wanted));
+    if (!this.#travel || oneSlice(this.#travel, endMs).done !== true) return false;
+    this.#travel = undefined;
+    return true;
+  }
+
+  /** A world runs only forwards, so a story goes back in a new fork. */
+  *#goTo(index: number): Generator<number, void, void> {
+    const { replay } = this;
+    if (replay.kind === 'story') {
+      const world = this.world && index > this.index ? this.world : replay.start.fork();
+      world.stopKeyframes();
+      yield* followInPieces(world, replay.inputs, replay.beats[index]?.atUs ?? 0);
+      this.world = world;
+    }
+    this.index = index;
+    this.shownMs = 0;
+  }
+}

@@ -1,0 +1,68 @@
+/** Finds what `slowly` plays: the steps of the mechanism on the screen, or else the story of a change from component to component. */
+import { mechanismOf, type Picture } from '../scene/mechanism-of.ts';
+import type { Subject } from '../scene/subject.ts';
+import type { Language } from '../text/language.ts';
+import { type Change, changesIn, type Typed } from './change.ts';
+import { sentenceAt } from './sentences.ts';
+import { stillsOf, type TimedStill } from './stills.ts';
+import { type Story, storyOf } from './story.ts';
+
+export type Replay = Film | Story;
+
+/** The steps of a close-up or a statechart. */
+export interface Film {
+  readonly kind: 'film';
+  readonly change: Change;
+  readonly beats: readonly TimedStill<Picture>[];
+  readonly language: Language;
+  /** The time of the real world. Later beats have not happened in it yet. */
+  readonly nowUs: number;
+}
+
+/** Commands such as `kubectl exec` may change something, but mostly do not. This many are tried. */
+const mostTries = 5;
+
+/** @returns the replay of the latest command that has one */
+export function* findReplay(
+  subject: Subject,
+  typed: readonly Typed[],
+  isSecret: boolean,
+): Generator<number, Replay | undefined, void> {
+  const films = filmableIn(subject, typed).map((change) => ({ change, search: filmOf(subject, change) }));
+  const stories = changesOf(subject, typed).map((change) => ({
+    change,
+    search: storyOf(subject.world, change, isSecret),
+  }));
+  // The sort is stable, so a command's film comes before its story.
+  for (const { search } of [...films, ...stories].sort((a, b) => b.change.endUs - a.change.endUs)) {
+    const replay = yield* search;
+    if (replay) return replay;
+  }
+  return undefined;
+}
+
+/** @returns undefined unless the mechanism on the screen has steps for the very last command */
+export function* filmOfLast(subject: Subject, typed: readonly Typed[]): Generator<number, Film | undefined, void> {
+  const [change] = filmableIn(subject, typed.slice(-1));
+  return change && (yield* filmOf(subject, change));
+}
+
+export function sentenceOf(replay: Replay, index: number, language: Language): string {
+  return replay.kind === 'story' ? sentenceAt(replay, index, language) : (replay.beats[index]?.sentence ?? '');
+}
+
+function changesOf({ world }: Subject, typed: readonly Typed[], withReads = false): Change[] {
+  return changesIn(world, typed, [...world.kernel.state.hosts.keys()], withReads).slice(0, mostTries);
+}
+
+/** The close-up at the end of a project shows another cluster than the one that got the commands. */
+function filmableIn(subject: Subject, typed: readonly Typed[]): Change[] {
+  return subject.focus?.real ? [] : changesOf(subject, typed, mechanismOf(subject.entries)?.followsReads);
+}
+
+function* filmOf(subject: Subject, change: Change): Generator<number, Film | undefined, void> {
+  const { entries, language, world } = subject;
+  const mechanism = mechanismOf(entries);
+  const beats = mechanism ? yield* stillsOf(mechanism, subject, change) : [];
+  return beats.length > 0 ? { kind: 'film', change, beats, language, nowUs: world.now } : undefined;
+}

@@ -1,0 +1,3 @@
+export function entriesOfXRay(_: unknown) {
+  return undefined;
+}
