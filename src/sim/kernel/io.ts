@@ -197,6 +197,8 @@ export interface Io {
   request(address: Address, body: unknown, options?: RequestOptions): CallId;
   /** Adds to the record of a REQUEST which Ingress or route this proxy has chosen for it. */
   noteRoute(call: CallId, route: ChosenRoute): void;
+  /** Notes in `call-history.ts` how a REQUEST is handled. A program's request is kept only with a topic. `handling` must not change afterwards. */
+  noteHandling(call: CallId, handling: object, topic: string | undefined): void;
   /** Answers a REQUEST and ends the call. */
   reply(call: CallId, body: unknown): void;
   /** Sends one item of a streaming response. */

@@ -6,6 +6,7 @@
 import type { AnyStateMachine } from 'xstate';
 import { isWithin, resolvePath } from '../lib/paths.ts';
 import { EPOCH_MS, type Us } from '../lib/units.ts';
+import { keepProgramCall, updateUserCall } from './call-history.ts';
 import { type Calls, createCalls } from './calls.ts';
 import { type CpuNeed, countEvent, cpuIo } from './cpu.ts';
 import type { InternalEvent } from './events.ts';
@@ -412,6 +413,11 @@ export function createKernel(
     request: (address, body, options = {}) =>
       kernel.calls.request(running(), address, body, standsFor === 1 ? options : { standsFor, ...options }),
     reply: (call, body) => kernel.calls.reply(running(), call, body),
+    noteHandling: (id, handling, topic) => {
+      const call = state.calls.get(id);
+      if (call?.caller.program === EXTERNAL) updateUserCall(state, id, { handling });
+      else if (call !== undefined && topic !== undefined) keepProgramCall(state, call, handling, topic);
+    },
     noteRoute: (id, route) => {
       const call = state.calls.get(id);
       const record = call && recordOf(call);

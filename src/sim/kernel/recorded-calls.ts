@@ -1,6 +1,7 @@
 /** What the kernel remembers of the newest requests of users and applications. `recorder.ts` writes it, and `cluster/observe/requests/ways.ts` reads it. */
 
 import type { Us } from '../lib/units.ts';
+import type { CallHistory } from './call-history.ts';
 import type { Address, CallId, ClientTls, Protocol } from './network/call-types.ts';
 
 export interface Recording {
@@ -8,6 +9,8 @@ export interface Recording {
   readonly roots: RecordedCall[];
   /** By the seq of a timer or of a process's start: the call that was being served when it was queued. */
   readonly causes: Map<number, CallId>;
+  /** Absent until its first call. */
+  history?: CallHistory;
 }
 
 export interface RecordedCall {

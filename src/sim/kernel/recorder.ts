@@ -5,7 +5,9 @@
 
 import { isRecord } from '../lib/is-record.ts';
 import { isDnsAnswer, isDnsQuestion } from '../lib/network/dns.ts';
+import { beginUserCall, updateUserCall } from './call-history.ts';
 import { callOf, isEvent } from './events.ts';
+import { EXTERNAL } from './hosts.ts';
 import type { CallId } from './io.ts';
 import type { QueueRow } from './queue.ts';
 import type { Party, RecordedCall, RecordedPacket, Trail } from './recorded-calls.ts';
@@ -110,6 +112,7 @@ export function createRecorder(state: KernelState, isRecorded: (process: Process
       if (served !== undefined && openTrail() !== undefined) causes.set(seq, served);
     },
     begin(call) {
+      if (call.caller.program === EXTERNAL) beginUserCall(state, call);
       // The kernel's own query for a name belongs to the call that waits for it.
       const waiting = call.lookup && state.calls.get(call.lookup.call);
       if (waiting === undefined) call.trail = trailOf(call, openTrail());
@@ -126,6 +129,7 @@ export function createRecorder(state: KernelState, isRecorded: (process: Process
       if (dialing !== undefined) dialing.packets = [...dialing.packets, packet];
     },
     end(call, error, body) {
+      if (call.caller.program === EXTERNAL) updateUserCall(state, call.id, { end: { at: state.now, error } });
       const record = recordOf(call);
       if (record === undefined) return;
       record.end ??= { at: state.now, error, body: shortened(body) };

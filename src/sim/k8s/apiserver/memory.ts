@@ -19,6 +19,7 @@ import type { Audit, AuditEntry } from './audit/audit.ts';
 import type { AnonymousAccess } from './authenticate/anonymous-access.ts';
 import type { Conversion } from './convert/conversion.ts';
 import { createFlowControl, type Flow, type FlowControl } from './fairness/flow-control.ts';
+import type { Progress } from './gates.ts';
 import { createRequestCounts, type RequestCounts } from './monitor/request-counts.ts';
 import type { Included } from './read/tables.ts';
 import type { ServerOptions } from './start/options.ts';
@@ -73,6 +74,8 @@ export interface ApiServer {
   podSecurity?: PodSecuritySettings;
   /** From --encryption-provider-config. `text` is the file's content when it was last read. */
   encryption?: { readonly path: string; readonly text: string | undefined; readonly providers: ProvidersByResource };
+  /** When a component was last refused a creation, by user, resource and namespace. Only `monitor/handling.ts` reads it. */
+  refusedCreations?: Map<string, Us>;
   terminating: boolean;
   startedAt: Us;
 }
@@ -261,7 +264,7 @@ export interface Attributes {
 }
 
 /** A request being processed: one instance of request.machine.ts. */
-export interface ApiRequest {
+export interface ApiRequest extends Progress {
   state: string;
   /** The call to answer; negative when the server itself made the request. */
   readonly call: number;

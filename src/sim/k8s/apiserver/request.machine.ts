@@ -23,13 +23,14 @@ import { authorize, forbiddenStatus } from './authorize/authorization.ts';
 import { type ConversionTag, conversionAnswered } from './convert/conversion.ts';
 import { answerNonResource } from './discover/discovery.ts';
 import { seated, takeSeat } from './fairness/flow-control.ts';
+import type { Checker } from './gates.ts';
 import type { ApiRequest, Server } from './memory.ts';
 import { connect, connectAnswered } from './proxy/connect-admission.ts';
 import { type KubeletTag, kubeletAnswered } from './proxy/kubelet-proxy.ts';
 import { type ComponentTag, componentAnswered } from './read/component-status.ts';
 import { listRead, objectRead, read, readConverted, readFresh, revisionRead } from './read/reads.ts';
 import { wrongTableOptions } from './read/tables.ts';
-import { isProxied, isRead, kindOf, refuse } from './request.ts';
+import { isProxied, isRead, kindOf, refuse, refuseAt } from './request.ts';
 import { wrongHead, wrongName, wrongTimeout } from './request-checks.ts';
 import { isServed } from './resources.ts';
 import { type EtcdAnswer, etcdFailure } from './store/etcd-connection.ts';
@@ -59,6 +60,8 @@ export type RequestStepEvent =
   | { type: 'CONVERSION'; tag: ConversionTag; ok: boolean; body: unknown }
   | { type: 'CHILD'; reply: unknown };
 
+const FAIRNESS: Checker = Object.freeze({ kind: 'fairness', name: 'API Priority and Fairness' });
+
 const answered = { target: 'responding', guard: 'answered' } as const;
 const admitted = { target: 'storing', guard: 'waitsForNothing', actions: 'noteAdmission' } as const;
 
@@ -80,6 +83,7 @@ export const requestMachine = setup({
     authenticate: ({ context }) => authenticateRequest(context.server, context.request),
     authorize: ({ context }) => authorizeRequest(context.server, context.request),
     read: ({ context: { server, request } }) => {
+      request.gate = 'handler';
       if (request.attributes.path !== '') answerNonResource(server, request);
       else if (!isServed(server.me, request.attributes.group, request.attributes.version))
         answerUnserved(server, request, request.attributes.group, request.attributes.version);
@@ -332,29 +336,38 @@ function authenticateRequest(server: Server, request: ApiRequest): undefined {
   const result = authenticate(server, request.certificate, http.token, http.path);
   if (!result.ok) {
     logRefusal(server, result.errors);
+    request.accessReason = result.errors.at(-1);
     refuse(request, unauthorized());
     auditUnauthenticated(server, request);
     return;
   }
   request.attributes = { ...request.attributes, user: result.user };
-  if (!auditReceived(server, request)) refuseUnaudited(request);
-  else takeSeat(server, request);
+  if (!auditReceived(server, request)) return void refuseUnaudited(request);
+  request.gate = 'authorization';
+  // Until it has a seat, nothing else can refuse it.
+  request.refusedBy = FAIRNESS;
+  takeSeat(server, request);
 }
 
 function authorizeRequest(server: Server, request: ApiRequest): undefined {
   if (request.call < 0) return;
+  request.refusedBy = undefined;
   const wanted = request.http.impersonate;
   if (wanted !== undefined) {
     const other = impersonate(server.me, wanted, request.attributes);
-    if ('refusal' in other) return deny(request, other.refusal);
+    if ('refusal' in other) {
+      request.refusedBy = { kind: 'impersonation', name: wanted.user };
+      return deny(request, other.refusal);
+    }
     request.attributes = { ...request.attributes, user: other.user };
     auditImpersonation(request, other.constraint);
   }
   const decision = authorize(server.me, request.attributes);
   auditDecision(request, decision.allowed, decision.reason);
   if (decision.allowed) {
+    request.accessReason = decision.reason;
     const problem = wrongHead(request) ?? request.http.problem ?? wrongName(request) ?? wrongTableOptions(request.http);
-    if (problem !== undefined) refuse(request, problem);
+    if (problem !== undefined) refuseAt(request, 'validation', problem);
     return;
   }
   const status = forbiddenStatus(request.attributes, decision.reason);

@@ -9,6 +9,7 @@ import { notFound, resourceNotFound } from '../api/status.ts';
 import type { Status } from '../api/types.ts';
 import { ANONYMOUS } from './authenticate/authentication.ts';
 import { exceededLimit, tooDeep } from './body-limits.ts';
+import type { Checker, Gate } from './gates.ts';
 import type { ApiRequest, Attributes, Change, Server } from './memory.ts';
 import { kindOfResource, mustKind } from './resources.ts';
 
@@ -51,6 +52,12 @@ export function createRequest(
     converted: undefined,
     budgets: undefined,
     parent,
+    gate: 'authentication',
+    checked: undefined,
+    refusedBy: undefined,
+    accessReason: undefined,
+    mutations: undefined,
+    revision: undefined,
   };
 }
 
@@ -179,6 +186,13 @@ export function warn({ warnings }: Pick<ApiRequest, 'warnings'>, text: string | 
 
 export function refuse(request: ApiRequest, status: Status): undefined {
   answer(request, status.code, status);
+}
+
+/** Refuses for a check that belongs to another gate than the one at which the request is, or that has a name. */
+export function refuseAt(request: ApiRequest, gate: Gate, status: Status, by?: Checker): undefined {
+  request.gate = gate;
+  request.refusedBy = by;
+  refuse(request, status);
 }
 
 /** `namespace/name`, or `name` for cluster-scoped kinds. */

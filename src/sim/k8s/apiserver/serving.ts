@@ -13,6 +13,7 @@ import { answerAs } from './convert/served-version.ts';
 import type { BackendReply, EtcdReply, ServerStream } from './events.ts';
 import { leaveSeat } from './fairness/flow-control.ts';
 import type { ApiRequest, Server, User } from './memory.ts';
+import { noteHandling } from './monitor/handling.ts';
 import { countAnswer, countEtcd } from './monitor/request-counts.ts';
 import { readPlainRequest } from './plain-request.ts';
 import { FRESH_TIMEOUT_US } from './read/reads.ts';
@@ -189,6 +190,7 @@ function sendToRequest(server: Server, request: ApiRequest, event: RequestStepEv
 }
 
 function settled(server: Server, request: ApiRequest): undefined {
+  if (request.state !== 'responding') noteHandling(server, request);
   if (request.state !== 'responding' && request.state !== 'streaming') return;
   server.me.requests.delete(request.call);
   if (deadlineUs(request) !== undefined) server.io.clearTimer(`deadline/${request.call}`);
@@ -218,6 +220,7 @@ function respond(server: Server, request: ApiRequest): undefined {
     const { answer, http } = request;
     auditCompleted(server, request, answer);
     countAnswer(me, request, io.now);
+    noteHandling(server, request);
     const whole = http.trimmed === true || answer === undefined ? answer : withAllManagedFields(answer);
     const shown = whole && answerAs(kindOf(server, request), writtenAsTable(server, request, whole));
     const { flow } = request;

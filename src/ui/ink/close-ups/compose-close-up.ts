@@ -7,6 +7,7 @@ import type { TabLines } from '../parts/xray/tab-lines.ts';
 import { healthStyle, type Theme } from '../theme.ts';
 import { drawController } from './controller.ts';
 import { drawEtcd } from './etcd.ts';
+import { apiServerInScene } from './in-scene/api-server.ts';
 import { drawKubelet } from './kubelet.ts';
 import { drawPacket } from './packet.ts';
 import { drawScheduler } from './scheduler.ts';
@@ -39,6 +40,8 @@ export function composeCloseUp(closeUp: CloseUp, size: PaneSize, theme: Theme): 
 
 function draw(closeUp: CloseUp, room: PaneSize, theme: Theme): string[] {
   switch (closeUp.of) {
+    case 'apiServer':
+      return apiServerInScene(closeUp, room, theme);
     case 'etcd':
       return drawEtcd(closeUp, room, theme);
     case 'scheduler':

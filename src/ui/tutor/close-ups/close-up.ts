@@ -1,5 +1,6 @@
 /** The close-ups as plain data, with all their words. `ink/close-ups` lays them out in characters, and `web/close-ups` for the page. */
 
+import type { ApiServerCloseUp } from './api-server/data.ts';
 import type { ControllerCloseUp } from './controller/data.ts';
 import type { EtcdCloseUp } from './etcd/data.ts';
 import type { KubeletCloseUp } from './kubelet/data.ts';
@@ -12,4 +13,10 @@ export interface CloseUpTab {
   describe(words: CloseUpWords): CloseUp;
 }
 
-export type CloseUp = ControllerCloseUp | EtcdCloseUp | KubeletCloseUp | PacketCloseUp | SchedulerCloseUp;
+export type CloseUp =
+  | ApiServerCloseUp
+  | ControllerCloseUp
+  | EtcdCloseUp
+  | KubeletCloseUp
+  | PacketCloseUp
+  | SchedulerCloseUp;

@@ -4,6 +4,7 @@ import type { StoredObject } from '../../../sim/cluster/observe/revisions.ts';
 import type { Host, KernelState } from '../../../sim/cluster/world.ts';
 import type { Pod, Service } from '../../../sim/k8s/api/types.ts';
 import type { LazyTab } from '../xray/inspection.ts';
+import { apiServerCloseUp } from './api-server/api-server.ts';
 import type { CloseUpTab } from './close-up.ts';
 import { controllerCloseUp } from './controller/controller.ts';
 import { etcdCloseUp } from './etcd/etcd.ts';
@@ -21,6 +22,8 @@ export function closeUpOfPart(state: KernelState, { name: host, cluster }: Host,
   // The X-ray reads only the objects of the first cluster.
   if (cluster !== undefined) return [];
   switch (program) {
+    case 'kube-apiserver':
+      return tab((words) => apiServerCloseUp(state, {}, words.apiServer));
     case 'kube-scheduler':
       return tab((words) => schedulerCloseUp(state, { host }, words));
     case 'kubelet':

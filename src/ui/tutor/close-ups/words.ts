@@ -1,5 +1,6 @@
 /** The words of the close-ups. Kubernetes' own terms and messages are not translated. */
 
+import { apiServerEnglish, apiServerSpanish } from './api-server/words.ts';
 import { controllerEnglish, controllerSpanish } from './controller/words.ts';
 import { etcdEnglish, etcdSpanish } from './etcd/words.ts';
 import { kubeletEnglish, kubeletSpanish } from './kubelet/words.ts';
@@ -11,6 +12,7 @@ export const closeUpsEnglish = {
   standsBy: (host: string, leader: string) =>
     `The copy on ${host} stands by. This is the work of the one on ${leader}.`,
   replaced: (host: string, leader: string) => `The copy on ${host} has stopped. The one on ${leader} does the work.`,
+  apiServer: apiServerEnglish,
   etcd: etcdEnglish,
   scheduler: schedulerEnglish,
   kubelet: kubeletEnglish,
@@ -24,6 +26,7 @@ export const closeUpsSpanish: CloseUpWords = {
   gone: 'borrado',
   standsBy: (host, leader) => `La copia de ${host} está en espera. Este es el trabajo de la de ${leader}.`,
   replaced: (host, leader) => `La copia de ${host} se detuvo. La de ${leader} hace el trabajo.`,
+  apiServer: apiServerSpanish,
   etcd: etcdSpanish,
   scheduler: schedulerSpanish,
   kubelet: kubeletSpanish,

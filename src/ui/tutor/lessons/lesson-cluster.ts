@@ -4,6 +4,7 @@ import type { LessonPlay } from '../../../lessons/lesson-play.ts';
 import type { Prepared } from '../../../lessons/start/prepare.ts';
 import type { Gateway } from '../../../shell/laptop/gateway.ts';
 import type { Shell } from '../../../shell/laptop/shell.ts';
+import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import { type Attach, WorldProvider } from '../cluster/provider.ts';
 import type { ProgressStore } from '../saving/progress-store.ts';
 import type { OpenedLesson } from '../saving/saved-lesson.ts';
@@ -37,6 +38,8 @@ export function clusterOf(
   { task, focus, whyGuard, onOutput, onCommandEnd }: LessonHooks,
 ): WorldProvider {
   const { world, gateway } = prepared;
+  const beganAtUs = left?.lesson.beganAtUs ?? world.now;
+  const lastFocus = memoizeLast<Focus>();
   const cluster = new WorldProvider({
     attach: options.attach,
     world,
@@ -58,10 +61,13 @@ export function clusterOf(
       };
     },
     speed: options.speed,
-    earliestUs: left?.lesson.beganAtUs ?? world.now,
+    earliestUs: beganAtUs,
     commands: left?.lesson.commands,
     task,
-    focus,
+    focus(language) {
+      const ofStep = focus(language);
+      return lastFocus([ofStep], () => ({ ...ofStep, beganAtUs }));
+    },
   });
   // In a presentation, time is paused until the presenter continues.
   if (options.store === undefined) cluster.setPaused(true);

@@ -16,6 +16,7 @@ const meanings: Readonly<Record<string, readonly string[]>> = {
   'api-server': ['kube-apiserver'],
   'control-plane': ['laptop', 'kube-apiserver', 'etcd'],
   watches: ['kube-apiserver', 'kube-scheduler', 'kube-controller-manager'],
+  'close-up/api-server': ['kube-apiserver'],
   'close-up/controller': ['kube-controller-manager'],
   'close-up/packet': ['kube-proxy'],
   'close-up/scheduler': ['kube-scheduler'],

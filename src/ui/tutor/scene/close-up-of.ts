@@ -1,4 +1,6 @@
 /** The close-up that an entry `close-up/NAME` asks for. The other entries choose its Service, workload, pod or node. */
+
+import { apiServerMechanism } from '../close-ups/api-server/mechanism.ts';
 import type { CloseUp } from '../close-ups/close-up.ts';
 import { controllerMechanism } from '../close-ups/controller/mechanism.ts';
 import { etcdMechanism } from '../close-ups/etcd/mechanism.ts';
@@ -9,6 +11,7 @@ import type { Mechanism } from '../slowly/narrator.ts';
 import type { Subject } from './subject.ts';
 
 export const closeUps = new Map<string, Mechanism<CloseUp>>([
+  ['api-server', apiServerMechanism],
   ['etcd', etcdMechanism],
   ['scheduler', schedulerMechanism],
   ['kubelet', kubeletMechanism],

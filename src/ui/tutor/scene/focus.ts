@@ -12,6 +12,8 @@ export interface Focus {
   readonly firstPicture?: readonly string[];
   /** The learner has not named a suspect yet: show the symptom, and nothing that explains it. */
   readonly isSecret: boolean;
+  /** The commands before this time have set up the lesson. */
+  readonly beganAtUs?: number;
   readonly goals: RunState['goals'];
   /** The causes and the repairs that belong to this step. */
   readonly moments?: readonly Moment[];

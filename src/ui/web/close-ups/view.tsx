@@ -1,5 +1,6 @@
 /** Draws a close-up: its headline, its drawing, its notes and its links. */
 import type { CloseUp } from '../../tutor/close-ups/close-up.ts';
+import { ApiServer } from './api-server.tsx';
 import type { CloseUpBlock } from './blocks.ts';
 import { Controller } from './controller.tsx';
 import { Etcd } from './etcd.tsx';
@@ -38,6 +39,8 @@ export function CloseUpView({ block: { closeUp, isCompact } }: { readonly block:
 
 function Drawing({ closeUp }: { readonly closeUp: CloseUp }) {
   switch (closeUp.of) {
+    case 'apiServer':
+      return <ApiServer {...closeUp} />;
     case 'etcd':
       return <Etcd {...closeUp} />;
     case 'scheduler':

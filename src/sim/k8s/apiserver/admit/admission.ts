@@ -7,6 +7,7 @@
 import { text } from '../../../lib/fields.ts';
 import { isRecord } from '../../../lib/is-record.ts';
 import type { KubeObject, Status } from '../../api/types.ts';
+import { noteMutation } from '../gates.ts';
 import type { ApiRequest, Change, Server } from '../memory.ts';
 import { kindOfChange } from '../request.ts';
 import { mutatingPlugins } from './admission-mutating.ts';
@@ -38,7 +39,11 @@ export function runMutatingPlugins(admission: Admission, object: KubeObject): Ad
     const plugin = mutatingPlugins.get(name);
     if (plugin === undefined) continue;
     const result = plugin(named, admitted);
-    if (isRefusal(result)) return result;
+    if (isRefusal(result)) {
+      admission.request.refusedBy = { kind: 'plugin', name };
+      return result;
+    }
+    if (result !== admitted) noteMutation(admission.request, name, admitted, result);
     admitted = result;
   }
   return admitted;
@@ -47,7 +52,9 @@ export function runMutatingPlugins(admission: Admission, object: KubeObject): Ad
 export function runValidatingPlugins(admission: Admission, object: KubeObject | undefined): Status | undefined {
   for (const name of enabledPlugins(admission)) {
     const refused = validatingPlugins.get(name)?.(admission, object);
-    if (refused !== undefined) return refused;
+    if (refused === undefined) continue;
+    admission.request.refusedBy = { kind: 'plugin', name };
+    return refused;
   }
   return undefined;
 }

@@ -11,7 +11,7 @@ import { addQuantities, compareQuantities, subtractQuantities } from '../../api/
 import { forbidden, isFailure } from '../../api/status.ts';
 import type { KubeObject, Pod, ResourceList, ResourceQuota, Status } from '../../api/types.ts';
 import type { ApiRequest, Change, Server } from '../memory.ts';
-import { isDryRun, kindOfChange, refuse } from '../request.ts';
+import { isDryRun, kindOfChange, refuseAt } from '../request.ts';
 import { askEtcd, type EtcdAnswer, etcdFailure } from '../store/etcd-connection.ts';
 import { withoutRevision } from '../store/storing.ts';
 import { cachedIn, decodeStored } from '../watch/watch-cache.ts';
@@ -32,7 +32,7 @@ export function chargeQuotas(server: Server, request: ApiRequest, quotas?: reado
     const used = usedAfter(quota, kind, change, server.io.wallMs());
     if (isFailure(used)) {
       server.io.note(`denied by admission: ${used.message}`);
-      return refuse(request, used);
+      return refuseAt(request, 'admission', used, { kind: 'plugin', name: 'ResourceQuota' });
     }
     if (used !== undefined) charges.push({ quota, used });
   }

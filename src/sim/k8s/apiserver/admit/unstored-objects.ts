@@ -3,6 +3,7 @@
  * TokenRequest. Each function returns the admitted object, or undefined if the request was refused or waits for a webhook (`request.hooks`).
  */
 import type { KubeObject } from '../../api/types.ts';
+import { beginCheck } from '../gates.ts';
 import { refuse } from '../request.ts';
 import type { Admission } from './admission-plugin.ts';
 import { validatingPolicies } from './validating-policies.ts';
@@ -14,6 +15,7 @@ export function consult(
   phase: HookPhase = 'mutating',
 ): KubeObject | undefined {
   const { server, request } = admission;
+  beginCheck(request, phase === 'mutating' ? 'mutation' : 'admission');
   const hasPolicies =
     phase === 'validating' && server.me.options.admissionPlugins.includes('ValidatingAdmissionPolicy');
   const refused = hasPolicies ? validatingPolicies(admission, object) : undefined;
@@ -43,5 +45,7 @@ function afterAnswers(admission: Admission): KubeObject | undefined {
 }
 
 function after(phase: HookPhase, admission: Admission, object: KubeObject): KubeObject | undefined {
-  return phase === 'mutating' ? consult(admission, object, 'validating') : object;
+  if (phase === 'mutating') return consult(admission, object, 'validating');
+  admission.request.gate = 'handler';
+  return object;
 }

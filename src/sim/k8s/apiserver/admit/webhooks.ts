@@ -16,6 +16,7 @@ import { internalError } from '../../api/status.ts';
 import type { KubeObject, Status } from '../../api/types.ts';
 import type { Webhook, WebhookConfiguration } from '../../api/validation/webhook-validation.ts';
 import { klog } from '../../client/klog.ts';
+import { noteMutation } from '../gates.ts';
 import type { ApiRequest, Server } from '../memory.ts';
 import { newUid, warn } from '../request.ts';
 import { cachedIn } from '../watch/watch-cache.ts';
@@ -90,8 +91,8 @@ export function webhookAnswered(
   round.open--;
   const answer = ok ? readReview(bodyOrError as AppResponse, tag.uid, round.phase) : undefined;
   if (answer === undefined)
-    failed(server, round, hook, `failed to call webhook: ${failedPost(hook, String(bodyOrError))}`);
-  else if (!answer.ok) failed(server, round, hook, answer.error);
+    failed(server, request, round, hook, `failed to call webhook: ${failedPost(hook, String(bodyOrError))}`);
+  else if (!answer.ok) failed(server, request, round, hook, answer.error);
   else judged(server, request, round, admission, hook, answer.response);
   if (round.phase === 'mutating' && round.refused === undefined) askNext(server, request, round, admission);
 }
@@ -105,13 +106,13 @@ function askNext(server: Server, request: ApiRequest, round: HookRound, admissio
 function ask(server: Server, request: ApiRequest, round: HookRound, admission: Admission, index: number): undefined {
   const hook = round.hooks[index]!;
   const untrusted = rootsProblem(decodeBase64(hook.clientConfig.caBundle ?? '') ?? '');
-  if (untrusted !== undefined) return failed(server, round, hook, `could not get REST client: ${untrusted}`);
+  if (untrusted !== undefined) return failed(server, request, round, hook, `could not get REST client: ${untrusted}`);
   const uid = newUid(server);
   const tag: HookTag = { kind: 'webhook', request: request.call, hook: index, uid };
   const review = reviewOf(admission, versionFor(hook, admission), round.object);
   const problem = callHook(server, hook, admissionReview(admission, review, uid), tag);
   if (problem === undefined) round.open++;
-  else failed(server, round, hook, `failed to call webhook: ${failedPost(hook, problem)}`);
+  else failed(server, request, round, hook, `failed to call webhook: ${failedPost(hook, problem)}`);
 }
 
 function versionFor({ rules, matchPolicy }: Webhook, admission: Admission): Kind {
@@ -130,6 +131,7 @@ function judged(
   if (!response.allowed) {
     klog(server.io, 'W', 'dispatcher.go:240', `rejected by webhook ${goQuote(hook.name)}`);
     round.refused ??= denied(hook.name, response.status);
+    request.refusedBy ??= { kind: 'webhook', name: hook.name };
     return;
   }
   if (response.patch.length === 0 || round.object === undefined || admission.operation === 'CONNECT') return;
@@ -146,16 +148,20 @@ function judged(
     return;
   }
   const object = fromVersion(admission, kind, type.defaults(decoded.value));
-  if (!deepEqual(object, round.object)) round.object = object;
+  if (deepEqual(object, round.object)) return;
+  noteMutation(request, hook.name, round.object, object);
+  round.object = object;
 }
 
 /** No answer, or an invalid one: the webhook's `failurePolicy` decides whether the request fails. */
-function failed(server: Server, round: HookRound, hook: Webhook, reason: string): undefined {
+function failed(server: Server, request: ApiRequest, round: HookRound, hook: Webhook, reason: string): undefined {
   const error = `failed calling webhook ${goQuote(hook.name)}: ${reason}`;
   const isIgnored = hook.failurePolicy === 'Ignore';
   const how = isIgnored ? 'open' : 'closed';
   klog(server.io, 'W', 'dispatcher.go:225', `Failed calling webhook, failing ${how} ${hook.name}: ${error}`);
-  if (!isIgnored) round.refused ??= internalError(error);
+  if (isIgnored) return;
+  round.refused ??= internalError(error);
+  request.refusedBy ??= { kind: 'unreachableWebhook', name: hook.name };
 }
 
 /** @source pkg/admission/plugin/webhook/errors/statuserror.go */

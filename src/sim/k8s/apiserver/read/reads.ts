@@ -23,7 +23,7 @@ import type { KubeObject, ListMeta } from '../../api/types.ts';
 import { convertTo } from '../convert/conversion.ts';
 import { selectConverted, splitFields } from '../convert/custom-fields.ts';
 import type { ApiRequest, Server } from '../memory.ts';
-import { answer, kindOf, noSubresource, refuse, storageKey, warn } from '../request.ts';
+import { answer, kindOf, noSubresource, refuse, refuseAt, storageKey, warn } from '../request.ts';
 import { askEtcd, type EtcdAnswer, etcdFailure } from '../store/etcd-connection.ts';
 import { cacheFailure, listFailure } from '../store/unreadable.ts';
 import { cached, decodeStored } from '../watch/watch-cache.ts';
@@ -145,7 +145,7 @@ function getCached(server: Server, request: ApiRequest, kind: Kind): undefined {
 function showObject(server: Server, request: ApiRequest, kind: Kind, found: KubeObject | undefined): undefined {
   const { attributes, http } = request;
   if (found === undefined) {
-    refuse(request, notFound({ group: kind.group, resource: kind.plural }, attributes.name));
+    refuseAt(request, 'storage', notFound({ group: kind.group, resource: kind.plural }, attributes.name));
     return;
   }
   const [object] = convertTo(server, request, kind, [found], true) ?? [];

@@ -33,7 +33,10 @@ export function askEtcd(server: Server, request: EtcdRequest, tag: EtcdTag, time
   const { me, io } = server;
   const { etcd, credentials } = me;
   const client = tag.kind === 'request' ? me.requests.get(tag.request) : undefined;
-  if (client !== undefined) client.askedEtcdAt = io.now;
+  if (client !== undefined) {
+    client.askedEtcdAt = io.now;
+    if (client.wait?.state !== 'chargingQuotas') client.gate = 'storage';
+  }
   return io.request(etcd.endpoints[etcd.current]!, encrypted(server, request), {
     tag,
     timeoutMs,

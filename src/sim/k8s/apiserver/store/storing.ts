@@ -25,6 +25,7 @@ const MAX_NAME_ATTEMPTS = 8;
 export function store(server: Server, request: ApiRequest): undefined {
   let { change } = request;
   if (change === undefined) return;
+  request.gate = 'storage';
   const { old } = change;
   const form = storedForm(server, request, change);
   if (form === undefined) {
@@ -95,7 +96,10 @@ export function stored(server: Server, request: ApiRequest, reply: EtcdAnswer): 
     return;
   }
   const body = reply.body as TxnResponse;
-  if (body.succeeded) return answerStored(server, request, change, String(body.header.revision));
+  if (body.succeeded) {
+    request.revision = body.header.revision;
+    return answerStored(server, request, change, String(body.header.revision));
+  }
   const kind = kindOfChange(server, request, change);
   const first = body.responses[0];
   const kv = first?.method === 'Range' ? first.kvs[0] : undefined;

@@ -25,7 +25,7 @@ import { convertTo } from '../convert/conversion.ts';
 import { selectConverted, splitFields } from '../convert/custom-fields.ts';
 import type { ApiRequest, Change, Server } from '../memory.ts';
 import { listOptions } from '../read/list-options.ts';
-import { answer, kindOf, refuse, storageKey, warn } from '../request.ts';
+import { answer, kindOf, refuse, refuseAt, storageKey, warn } from '../request.ts';
 import { listFailure } from '../store/unreadable.ts';
 import { selectObjects } from '../watch/watchers.ts';
 import { existingOf } from './proposal.ts';
@@ -72,13 +72,16 @@ export function proposeDelete(server: Server, request: ApiRequest, kind: Kind): 
   const key = storageKey(kind, attributes.namespace, attributes.name);
   const old = existingOf(server, request, kind, key);
   const resource = { group: kind.group, resource: kind.plural };
-  if (old === undefined) return refuse(request, notFound(resource, attributes.name));
+  if (old === undefined) return refuseAt(request, 'storage', notFound(resource, attributes.name));
   if (kind.plural === 'priorityclasses' && /^system-(cluster|node)-critical$/.test(attributes.name)) {
     const detail = 'this is a system priority class and cannot be deleted';
-    return refuse(request, forbidden(resource, attributes.name, detail));
+    return refuseAt(request, 'mutation', forbidden(resource, attributes.name, detail), {
+      kind: 'plugin',
+      name: 'NamespaceLifecycle',
+    });
   }
   const broken = preconditionConflict(kind, old, options);
-  if (broken !== undefined) return refuse(request, broken);
+  if (broken !== undefined) return refuseAt(request, 'storage', broken);
   const policy = policyIn(options);
   if ((policy === 'Orphan' || policy === 'Foreground') && isUncollected(kind))
     return refuse(request, notSimulated(`propagationPolicy ${policy} for ${kind.plural}`));
@@ -101,8 +104,9 @@ export function proposeDelete(server: Server, request: ApiRequest, kind: Kind): 
     remove: false,
   };
   const refused = refuseRepeatedDeletion(admissionOf(server, request, repeated));
+  request.gate = 'storage';
   if (refused === undefined) answer(request, status, old);
-  else refuse(request, refused);
+  else refuseAt(request, 'admission', refused);
 }
 
 /** The conflict when the object does not match the client's preconditions (uid, resourceVersion). */
@@ -196,7 +200,7 @@ export function childDeleted(server: Server, request: ApiRequest, reply: unknown
   request.wait = { ...wait, left, failure };
   if (left > 0) return;
   if (failure === undefined) answerCollection(server, request, kind, wait.objects);
-  else refuse(request, failure);
+  else refuseAt(request, 'handler', failure);
 }
 
 function answerCollection(server: Server, request: ApiRequest, kind: Kind, objects: readonly KubeObject[]): undefined {

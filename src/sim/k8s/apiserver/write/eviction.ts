@@ -17,7 +17,7 @@ import { matchesSelector, selectorOf } from '../../api/selector.ts';
 import { forbidden, internalError, tooManyRequests } from '../../api/status.ts';
 import type { Pod, PodDisruptionBudget, Status } from '../../api/types.ts';
 import type { ApiRequest, Server } from '../memory.ts';
-import { isDryRun, refuse } from '../request.ts';
+import { isDryRun, refuse, refuseAt } from '../request.ts';
 import { askEtcd, type EtcdAnswer, etcdFailure } from '../store/etcd-connection.ts';
 import { withoutRevision } from '../store/storing.ts';
 import { decodeStored } from '../watch/watch-cache.ts';
@@ -52,7 +52,7 @@ export function chargeBudget(server: Server, request: ApiRequest, pod: Pod): boo
   if (!ready && mayEvictUnready(budget)) return true;
   const refused = refusal(budget);
   if (refused !== undefined) {
-    refuse(request, refused);
+    refuseAt(request, 'handler', refused, { kind: 'budget', name: 'PodDisruptionBudget' });
     return false;
   }
   if (isDryRun(request)) return true;

@@ -10,6 +10,7 @@ import { type Admission, isRefusal } from '../admit/admission-plugin.ts';
 import { postedKind } from '../admit/reviewed-request.ts';
 import { consult, consulted } from '../admit/unstored-objects.ts';
 import type { HookTag } from '../admit/webhooks.ts';
+import { beginCheck } from '../gates.ts';
 import type { ApiRequest, Server } from '../memory.ts';
 import { kindOf, refuse } from '../request.ts';
 import { decodeInNamespace } from './proposal.ts';
@@ -19,6 +20,7 @@ export function admitPosted(server: Server, request: ApiRequest, kind: Kind): un
   const decoded = decodeInNamespace(request, postedKind(request) ?? kind);
   if (!decoded.ok) return refuse(request, decoded.status);
   const admission = admissionOf(server, request, kind);
+  beginCheck(request, 'mutation');
   const object = runMutatingPlugins(admission, decoded.object);
   if (isRefusal(object)) return refuse(request, object.refused);
   goOn(request, consult(admission, object));

@@ -20,7 +20,7 @@ import { badRequest, conflict, invalidObject, notFound, unknownError, unsupporte
 import type { KubeObject, ObjectMeta, Status } from '../../api/types.ts';
 import { shown } from '../convert/served-version.ts';
 import type { ApiRequest, Change, Server } from '../memory.ts';
-import { isDryRun, newUid, refuse, storageKey, warn } from '../request.ts';
+import { isDryRun, newUid, refuse, refuseAt, storageKey, warn } from '../request.ts';
 import { cached } from '../watch/watch-cache.ts';
 import { withDistinctOwners } from './duplicate-owners.ts';
 import { asWarnings, fieldComplaints } from './field-complaints.ts';
@@ -60,19 +60,20 @@ export function proposeUpdate(server: Server, request: ApiRequest, kind: Kind): 
   const old = existingOf(server, request, kind, key);
   const resource = { group: kind.group, resource: kind.plural };
   const mayCreate = subresource === '' && (sent === undefined ? isApply(http) : kind.createOnUpdate);
-  if (old === undefined && !mayCreate) return refuse(request, notFound(resource, name));
+  if (old === undefined && !mayCreate) return refuseAt(request, 'storage', notFound(resource, name));
   const application = isApply(http) ? applied(server, request, kind, old) : undefined;
-  if (application?.ok === false) return refuse(request, application.status);
+  if (application?.ok === false)
+    return refuseAt(request, application.status.reason === 'Conflict' ? 'storage' : 'validation', application.status);
   const wanted = sent ?? atPath(request, kind, patchedObject(request, kind, old, application));
   if (!wanted.ok) return refuse(request, wanted.status);
   const given =
     sent === undefined ? wanted.object : withDistinctOwners(wanted.object, 'sent', (text) => warn(request, text));
   const other = wrongUid(request, kind, given.metadata, old?.metadata ?? { name, namespace: attributes.namespace });
-  if (other !== undefined) return refuse(request, other);
+  if (other !== undefined) return refuseAt(request, 'storage', other);
   if (old === undefined) {
     const { uid } = given.metadata;
     const detail = `uid mismatch: the provided object specified uid ${uid}, and no existing object was found`;
-    if (uid) return refuse(request, conflict(resource, name, detail));
+    if (uid) return refuseAt(request, 'storage', conflict(resource, name, detail));
     request.change = creation(server, request, kind, given, application);
     return;
   }

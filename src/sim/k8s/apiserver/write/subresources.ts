@@ -32,7 +32,7 @@ import {
 import type { Condition, KubeObject, Pod, Status } from '../../api/types.ts';
 import type { ApiRequest, Change, Server } from '../memory.ts';
 import { scaleOf } from '../read/reads.ts';
-import { refuse, storageKey } from '../request.ts';
+import { refuse, refuseAt, storageKey } from '../request.ts';
 import { mustKind } from '../resources.ts';
 import { type DeleteOptions, deletionOf, preconditionConflict, wrongOptions } from './deletion.ts';
 import { chargeBudget } from './eviction.ts';
@@ -106,7 +106,7 @@ function scale(server: Server, request: ApiRequest, kind: Kind): undefined {
   decoded = atPath(request, kind, decoded);
   if (!decoded.ok) return refuse(request, decoded.status);
   const other = wrongUid(request, kind, decoded.object.metadata, old.metadata);
-  if (other !== undefined) return refuse(request, other);
+  if (other !== undefined) return refuseAt(request, 'storage', other);
   const replicas = (decoded.object['spec'] as { readonly replicas?: number } | undefined)?.replicas ?? 0;
   // For a custom resource, the validation of the whole object reports this.
   const errors = [
@@ -152,20 +152,28 @@ function bind(server: Server, request: ApiRequest, binding: KubeObject): undefin
   const unusable = badNameParameter(name);
   if (unusable !== undefined) return refuse(request, unusable);
   const pod = existingOf(server, request, pods, storageKey(pods, namespace, name)) as Pod | undefined;
-  if (pod === undefined) return refuse(request, notFound({ group: '', resource: 'pods' }, name));
+  if (pod === undefined) return refuseAt(request, 'storage', notFound({ group: '', resource: 'pods' }, name));
   // The older path `bindings` does not name the pod, so a refusal cannot read it again.
   if (request.attributes.name === '') request.existing = { object: pod, fresh: true };
   const resource = { group: '', resource: 'pods/binding' };
   const otherPod = request.attributes.name === '' ? undefined : wrongUid(request, pods, binding.metadata, pod.metadata);
-  if (otherPod !== undefined) return refuse(request, otherPod);
+  if (otherPod !== undefined) return refuseAt(request, 'storage', otherPod);
   if (pod.metadata.deletionTimestamp !== undefined) {
-    return refuse(request, conflict(resource, name, `pod ${name} is being deleted, cannot be assigned to a host`));
+    return refuseAt(
+      request,
+      'storage',
+      conflict(resource, name, `pod ${name} is being deleted, cannot be assigned to a host`),
+    );
   }
   if ((pod.spec.nodeName ?? '') !== '') {
-    return refuse(request, conflict(resource, name, `pod ${name} is already assigned to node "${pod.spec.nodeName}"`));
+    return refuseAt(
+      request,
+      'storage',
+      conflict(resource, name, `pod ${name} is already assigned to node "${pod.spec.nodeName}"`),
+    );
   }
   if ((pod.spec.schedulingGates?.length ?? 0) > 0) {
-    return refuse(request, conflict(resource, name, `pod ${name} has non-empty .spec.schedulingGates`));
+    return refuseAt(request, 'storage', conflict(resource, name, `pod ${name} has non-empty .spec.schedulingGates`));
   }
   const scheduled: Condition = {
     type: 'PodScheduled',
@@ -237,10 +245,10 @@ function evict(server: Server, request: ApiRequest, eviction: KubeObject): undef
   const wrong = wrongEviction(request, options) ?? wrongOptions(options);
   if (wrong !== undefined) return refuse(request, wrong);
   const pod = existingOf(server, request, pods, key) as Pod | undefined;
-  if (pod === undefined) return refuse(request, notFound({ group: '', resource: 'pods' }, name));
+  if (pod === undefined) return refuseAt(request, 'storage', notFound({ group: '', resource: 'pods' }, name));
   if (!chargeBudget(server, request, pod)) return;
   const broken = preconditionConflict(pods, pod, options);
-  if (broken !== undefined) return refuse(request, broken);
+  if (broken !== undefined) return refuseAt(request, 'storage', broken);
   const evicted: Condition = {
     type: 'DisruptionTarget',
     status: 'True',
@@ -261,7 +269,7 @@ function evict(server: Server, request: ApiRequest, eviction: KubeObject): undef
 function found(server: Server, request: ApiRequest, kind: Kind): KubeObject | undefined {
   const { namespace, name } = request.attributes;
   const old = existingOf(server, request, kind, storageKey(kind, namespace, name));
-  if (old === undefined) refuse(request, notFound({ group: kind.group, resource: kind.plural }, name));
+  if (old === undefined) refuseAt(request, 'storage', notFound({ group: kind.group, resource: kind.plural }, name));
   return old;
 }
 

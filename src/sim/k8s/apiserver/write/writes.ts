@@ -17,8 +17,9 @@ import { authorize, forbiddenStatus } from '../authorize/authorization.ts';
 import { refuseEscalation } from '../authorize/rbac-escalation.ts';
 import { answerReview, isReview } from '../authorize/reviews.ts';
 import { convertTo } from '../convert/conversion.ts';
+import { beginAttempt, beginCheck } from '../gates.ts';
 import type { ApiRequest, Change, Server } from '../memory.ts';
-import { isDryRun, kindOf, kindOfChange, noSubresource, refuse, storageKey, warn } from '../request.ts';
+import { isDryRun, kindOf, kindOfChange, noSubresource, refuse, refuseAt, storageKey, warn } from '../request.ts';
 import { askEtcd, type EtcdAnswer, etcdFailure } from '../store/etcd-connection.ts';
 import { decodeStored } from '../watch/watch-cache.ts';
 import { proposeDelete, proposeDeleteCollection } from './deletion.ts';
@@ -36,10 +37,13 @@ export function admit(server: Server, request: ApiRequest): undefined {
   request.change = undefined;
   request.wait = undefined;
   request.invokedPolicies = undefined;
+  beginAttempt(request);
+  if (request.posted !== undefined) request.checked = 'admission';
   if (!convertExisting(server, request)) return;
   propose(server, request);
   if (retryFresh(server, request) || request.answer !== undefined || request.change === undefined) return;
   const change: Change = request.change;
+  beginCheck(request, 'mutation');
   const admission = admissionOf(server, request, change);
   if (change.operation === 'CREATE' && admission.kind.isTerminating)
     return refuse(request, forbid(admission, 'create not allowed while custom resource definition is terminating'));
@@ -128,6 +132,7 @@ export function reread(request: ApiRequest, reply: EtcdAnswer): undefined {
 export function validate(server: Server, request: ApiRequest): undefined {
   request.wait = undefined;
   if (request.change === undefined) return;
+  beginCheck(request, 'validation');
   const distinct = withDistinctOwners(request.change.object, 'admitted', (text) => warn(request, text));
   const change = distinct === request.change.object ? request.change : { ...request.change, object: distinct };
   const kind = kindOfChange(server, request, change);
@@ -151,7 +156,8 @@ export function validate(server: Server, request: ApiRequest): undefined {
   if (change.operation !== 'DELETE' && !isDryRun(request))
     meetLimitsOfWrite(server.io, kind, object, old, request.warnings);
   const forbidden = old === undefined ? refuseCreateByUpdate(server, request) : undefined;
-  if (forbidden !== undefined) return refuse(request, forbidden);
+  if (forbidden !== undefined) return refuseAt(request, 'authorization', forbidden);
+  beginCheck(request, 'admission');
   const admission = admissionOf(server, request, change);
   const judged = change.operation === 'DELETE' ? undefined : object;
   const refused = runValidatingPlugins(admission, judged);
@@ -169,7 +175,16 @@ function refusalBeforeStrategy(server: Server, request: ApiRequest, kind: Kind, 
   const { operation, object, old, wrongVersion } = change;
   if (operation === 'DELETE') return undefined;
   const escalated = refuseEscalation(server, request.attributes.user, kind, object, old);
-  return escalated ?? (operation === 'UPDATE' ? wrongVersion : undefined);
+  if (escalated !== undefined) {
+    request.gate = 'authorization';
+    request.refusedBy = { kind: 'escalation', name: 'RBAC' };
+    return escalated;
+  }
+  if (operation !== 'UPDATE' || wrongVersion === undefined) return undefined;
+  // The storage compares the versions before anything is validated.
+  request.gate = 'storage';
+  request.checked = 'mutation';
+  return wrongVersion;
 }
 
 /** A PUT or an apply that creates the object also needs the verb `create`. */
@@ -200,7 +215,7 @@ function propose(server: Server, request: ApiRequest): undefined {
   const { verb, subresource } = request.attributes;
   const kind = kindOf(server, request);
   if (kind === undefined || (!kind.namespaced && request.attributes.namespace !== '' && kind.plural !== 'namespaces')) {
-    return refuse(request, resourceNotFound());
+    return refuseAt(request, 'handler', resourceNotFound());
   }
   if (subresource === '' && !kind.verbs.includes(verb)) return refuse(request, methodNotAllowed());
   warn(request, kind.deprecation);
@@ -244,6 +259,7 @@ function retryFresh(server: Server, request: ApiRequest): boolean {
   request.answer = undefined;
   request.change = undefined;
   request.wait = { state: 'rereading' };
+  beginAttempt(request);
   const { namespace, name } = request.attributes;
   const call = { method: 'Range', key: `${kind.storagePrefix}/${storageKey(kind, namespace, name)}` } as const;
   askEtcd(server, call, { kind: 'request', request: request.call, call, tries: 0 });

@@ -2,6 +2,7 @@
 import type { CloseUp } from '../../../tutor/close-ups/close-up.ts';
 import type { PaneSize } from '../../parts/pane.ts';
 import type { Theme } from '../../theme.ts';
+import { apiServerInScene } from './api-server.ts';
 import { controllerInScene } from './controller.ts';
 import { etcdInScene } from './etcd.ts';
 import { kubeletInScene } from './kubelet.ts';
@@ -11,6 +12,8 @@ import { schedulerInScene } from './scheduler.ts';
 /** @param room  at least five rows of 66 cells */
 export function closeUpInScene(closeUp: CloseUp, room: PaneSize, theme: Theme): string[] {
   switch (closeUp.of) {
+    case 'apiServer':
+      return apiServerInScene(closeUp, room, theme);
     case 'etcd':
       return etcdInScene(closeUp, room, theme);
     case 'scheduler':

@@ -5,6 +5,7 @@ import { hanging } from '../../close-ups/compose-close-up.ts';
 import type { Area } from '../../panorama/blocks.ts';
 import type { PaneSize } from '../../parts/pane.ts';
 import type { Theme } from '../../theme.ts';
+import { drawApiServer } from './api-server.ts';
 import { drawController } from './controller.ts';
 import { drawEtcd } from './etcd.ts';
 import { drawKubelet } from './kubelet.ts';
@@ -27,6 +28,7 @@ export function drawCloseUp(closeUp: CloseUp, { width, height }: PaneSize, theme
 
 function draw(canvas: Canvas, closeUp: CloseUp, area: Area): void {
   if (closeUp.of === 'etcd') drawEtcd(canvas, closeUp, area);
+  else if (closeUp.of === 'apiServer') drawApiServer(canvas, closeUp, area);
   else if (closeUp.of === 'scheduler') drawScheduler(canvas, closeUp, area);
   else if (closeUp.of === 'kubelet') drawKubelet(canvas, closeUp, area);
   else if (closeUp.of === 'packet') drawPacket(canvas, closeUp, area);

@@ -1,0 +1,105 @@
+/** The API server's gates, with one row for each of the latest requests that matter. */
+import {
+  apiRequests,
+  GATES,
+  hasFailed,
+  isWrite,
+  type SeenRequest,
+} from '../../../../sim/cluster/observe/close-ups/api-requests.ts';
+import type { KernelState } from '../../../../sim/cluster/world.ts';
+import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
+import type { Statement } from '../frame.ts';
+import type { ApiServerCloseUp } from './data.ts';
+import { labelOf, rowOf, verdictOf } from './row.ts';
+import { serversOf } from './servers.ts';
+import type { ApiServerWords } from './words.ts';
+
+export interface Choice {
+  /** Leaves out the user's requests before this time, which have set up a lesson. */
+  readonly sinceUs?: number;
+  /** Leaves out the requests that began later. */
+  readonly untilUs?: number;
+  /** The id of the request to explain. */
+  readonly about?: number;
+}
+
+const mostRows = 12;
+const lastCloseUp = memoizeLast<ApiServerCloseUp>();
+
+export function apiServerCloseUp(state: KernelState, choice: Choice, words: ApiServerWords): ApiServerCloseUp {
+  const { sinceUs = 0, untilUs = Number.POSITIVE_INFINITY, about } = choice;
+  const all = apiRequests(state);
+  const servers = serversOf(state, words);
+  return lastCloseUp([all, words, sinceUs, untilUs, about, JSON.stringify(servers)], () => {
+    const requests = folded(all.filter(({ at, isByUser }) => at <= untilUs && (at >= sinceUs || !isByUser)));
+    const ranked = byImportance(requests, about).slice(0, mostRows);
+    const rows = requests
+      .filter((request) => ranked.includes(request))
+      .map((request) => ({
+        ...rowOf(request, words),
+        rank: ranked.indexOf(request),
+        server: servers.length > 1 ? request.host : '',
+      }));
+    const notes = servers
+      .filter(({ host, health }) => host !== '' && health !== 'good')
+      .map(({ host, health, text }) => ({ health, text: words.serverState(host, text) }));
+    const gates = GATES.map((gate) => words.gates[gate]).map(([name = '', shortName = '', term = '']) => ({
+      name,
+      shortName,
+      term,
+    }));
+    const spoken = ranked.length === 0 ? [words.whenEmpty] : ranked.slice(0, 3).map((each) => spokenOf(each, words));
+    const headline = headlineOf(servers, ranked[0], words);
+    return {
+      of: 'apiServer',
+      headline,
+      spoken,
+      notes,
+      links: [],
+      servers,
+      gates,
+      rows,
+      whenEmpty: words.whenEmpty,
+      lit: undefined,
+    };
+  });
+}
+
+function headlineOf(servers: readonly Statement[], request: SeenRequest | undefined, words: ApiServerWords): Statement {
+  if (servers.every(({ health }) => health === 'broken' || health === 'working'))
+    return { health: 'broken', text: words.noServer };
+  if (!request) return { health: 'good', text: words.idle };
+  return { health: rowOf(request, words).end.health, text: verdictOf(request, words).replace(/\.$/, '') };
+}
+
+function spokenOf(request: SeenRequest, words: ApiServerWords): string {
+  const row = rowOf(request, words);
+  const who = row.marks.length > 1 ? ` (${request.user})` : '';
+  return `${labelOf(row)}${who}: ${row.end.texts[0]}. ${verdictOf(request, words)} ${row.detail}`.trim();
+}
+
+/** A request that repeats the one before it, with the same end, takes its row. */
+function folded(requests: readonly SeenRequest[]): SeenRequest[] {
+  const keyOf = ({ target, user, gate, outcome, client }: SeenRequest) =>
+    JSON.stringify([target, user, gate, outcome, client]);
+  const rows: SeenRequest[] = [];
+  for (const request of requests) {
+    const last = rows.at(-1);
+    if (last && keyOf(last) === keyOf(request))
+      rows[rows.length - 1] = { ...request, count: last.count + request.count };
+    else rows.push(request);
+  }
+  return rows;
+}
+
+/** The user's latest request is always among the first two. A read that works does not displace a program that is still refused. */
+function byImportance(requests: readonly SeenRequest[], about: number | undefined): SeenRequest[] {
+  const newest = requests.toReversed();
+  const own = newest.find(({ isByUser }) => isByUser);
+  const action = newest.find((each) => each.isByUser && (isWrite(each) || hasFailed(each)));
+  const programs = newest.filter(({ isByUser, endedAt = 0 }) => !isByUser && endedAt >= (action?.at ?? 0));
+  const isOwnFirst = own !== undefined && (hasFailed(own) || own.outcome.kind === 'waiting');
+  const refused = programs[0] && hasFailed(programs[0]) ? programs[0] : undefined;
+  const first = newest.find(({ id }) => id === about) ?? (isOwnFirst ? own : refused);
+  return [...new Set([first, own, programs[0], action, ...newest])].filter((each) => each !== undefined);
+}

@@ -1,0 +1,41 @@
+import type { Health } from '../../health.ts';
+import type { Frame, Statement } from '../frame.ts';
+
+export interface ApiServerCloseUp extends Frame {
+  readonly of: 'apiServer';
+  /** The text is empty for one that serves. */
+  readonly servers: readonly (Statement & { readonly host: string })[];
+  readonly gates: readonly { readonly name: string; readonly shortName: string; readonly term: string }[];
+  /** Oldest first. */
+  readonly rows: readonly RequestRow[];
+  readonly whenEmpty: string;
+  /** In a replay, the index of the gate that acts on the row of rank 0. */
+  readonly lit: number | undefined;
+}
+
+export interface RequestRow {
+  readonly id: number;
+  /** A small room shows the lowest ranks. The headline is about rank 0. */
+  readonly rank: number;
+  readonly verb: string;
+  /** `configmap`, `cm`: longest first. */
+  readonly kinds: readonly string[];
+  readonly name: string;
+  readonly count: number;
+  readonly user: string;
+  /** The machine whose API server took it; empty if there is only one. */
+  readonly server: string;
+  /** The gates that it has left behind. It ends at the next one. */
+  readonly marks: readonly Mark[];
+  /** The texts are longest first. */
+  readonly end: { readonly health: Health; readonly sign: string; readonly texts: readonly string[] };
+  /** Why it was refused, what was changed in it, or who has heard of it; may be empty. */
+  readonly detail: string;
+}
+
+export type Mark = 'passed' | 'changed' | 'skipped';
+
+export const markSigns: Readonly<Record<Mark, string>> = { passed: '✓', changed: '✓+', skipped: '' };
+
+/** The index of the gate below which the user's name stands. */
+export const userGate = 1;

@@ -1,0 +1,16 @@
+import type { Subject } from '../../scene/subject.ts';
+import type { Mechanism } from '../../slowly/narrator.ts';
+import { textFor } from '../../text/language.ts';
+import { apiServerCloseUp } from './api-server.ts';
+import type { ApiServerCloseUp } from './data.ts';
+import { narrateRequest } from './narrate.ts';
+
+export const apiServerMechanism: Mechanism<ApiServerCloseUp> = {
+  pictureOf: (subject) => apiServerCloseUp(subject.world.kernel.state, choiceOf(subject), wordsOf(subject)),
+  narrate: (subject, change) => narrateRequest(subject.world.kernel.state, change, choiceOf(subject), wordsOf(subject)),
+  followsReads: true,
+};
+
+const wordsOf = ({ language }: Subject) => textFor(language).xray.closeUps.apiServer;
+
+const choiceOf = ({ focus }: Subject) => ({ sinceUs: focus?.beganAtUs ?? 0 });

@@ -1,0 +1,188 @@
+import { readFileSync } from 'node:fs';
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { GATES } from '../../../../src/sim/cluster/observe/close-ups/api-requests.ts';
+import { apiServerCloseUp } from '../../../../src/ui/tutor/close-ups/api-server/api-server.ts';
+import type { ApiServerCloseUp } from '../../../../src/ui/tutor/close-ups/api-server/data.ts';
+import { apiServerMechanism } from '../../../../src/ui/tutor/close-ups/api-server/mechanism.ts';
+import { apiServerEnglish } from '../../../../src/ui/tutor/close-ups/api-server/words.ts';
+import { inspect } from '../../../../src/ui/tutor/xray/inspect.ts';
+import { booted, drawn, expectToFit, watch } from './watched-cluster.ts';
+
+const small = booted('small');
+const webhook = readFileSync('lessons-content/apiserver/03-absent-guard/rules.yaml', 'utf8');
+const addWebhook = `kubectl apply -f - <<'END'\n${webhook}END`;
+const addStranger = 'kubectl config set-credentials stranger --token=wrong';
+
+async function after(...lines: string[]) {
+  const cluster = watch(apiServerMechanism, small.fork());
+  for (const line of lines) await cluster.type(line, 1);
+  expectToFit(cluster.picture('en'));
+  expectToFit(cluster.picture('es'));
+  return cluster;
+}
+
+/** Revisions depend on everything that the cluster has done. */
+const steady = (text: string) => text.replace(/(rev\.|revision) \d+/g, '$1 N').replace(/×\d+/g, '×N');
+const shown = (picture: ApiServerCloseUp) => `\n${steady(drawn(picture))}\n`;
+
+test('the gates are the first tab of the API server, and routine requests have no row', async () => {
+  expect(inspect(small, 'cp-1/kube-apiserver')?.tabs[0]).toBe('closeUp');
+  expect((await after('sleep 10')).picture().rows).toEqual([]);
+});
+
+test('each request ends at the gate that refused it', async () => {
+  const cluster = await after(
+    addStranger,
+    'kubectl get pods',
+    'kubectl get pods --user stranger',
+    'kubectl delete pod web --as robot',
+    'kubectl create configmap Menu',
+    'kubectl create configmap menu',
+  );
+  expect(shown(cluster.picture())).toMatchInlineSnapshot(`
+    "
+    API server ●          TLS who are you? may you? mutate valid? admit etcd
+    list pods             ✓ ─ ✗ 401 invalid bearer token
+    delete pod web        ✓ ─ ✓ robot ──── ✗ 403 no role allows it
+    create configmap Menu ✓ ─ ✓ admin ──── ✓ ────── ✓ ──── ✗ 422 metadata.name
+    create configmap menu ✓ ─ ✓ admin ──── ✓ ────── ✓ ──── ✓ ──── ✓ ─── ■ rev. N
+    "
+  `);
+});
+
+test('an old resourceVersion is refused by the storage, before validation', async () => {
+  const cluster = await after(
+    'kubectl create configmap menu -o yaml > old.yaml',
+    'kubectl label configmap menu a=b',
+    'kubectl replace -f old.yaml',
+  );
+  expect(shown(cluster.picture())).toMatchInlineSnapshot(`
+    "
+    API server ●          TLS who are you? may you? mutate valid? admit etcd
+    create configmap menu ✓ ─ ✓ admin ──── ✓ ────── ✓ ──── ✓ ──── ✓ ─── ■ rev. N
+    patch configmap menu  ✓ ─ ✓ admin ──── ✓ ────── ✓ ──── ✓ ──── ✓ ─── ■ rev. N
+    update configmap menu ✓ ─ ✓ admin ──── ✓ ────── ✓ ───────────────── ✗ 409
+    ╰ the object has been modified; please apply your changes to the latest …
+    "
+  `);
+});
+
+test('the refusals of a controller share one row, and its success follows', async () => {
+  const cluster = await after(
+    'kubectl create quota share --hard=limits.memory=1Gi',
+    'kubectl create deployment songs --image=nginx:1.27',
+  );
+  expect(shown(cluster.picture())).toMatchInlineSnapshot(`
+    "
+    API server ●          TLS who are you? may you? mutate valid? admit etcd
+    create quota share    ✓ ─ ✓ admin ──── ✓ ────── ✓ ──── ✓ ──── ✓ ─── ■ rev. N
+    create deploy songs   ✓ ─ ✓ admin ──── ✓ ────── ✓ ──── ✓ ──── ✓ ─── ■ rev. N
+    create pod songs-…    ✓ ─ ✓ replicaset ✓ ────── ✓+ ─── ✓ ──── ✗ 403 quota ×N
+    ╰ failed quota: share: must specify limits.memory for: nginx
+    "
+  `);
+  expect(cluster.stills().at(-1)?.sentence).toBe('Then a request of replicaset-controller is refused.');
+  await cluster.type('kubectl set resources deployment songs --limits=memory=64Mi', 1);
+  expect(cluster.picture().rows.at(-1)).toMatchObject({ user: 'replicaset', end: { sign: '■' } });
+});
+
+test('a stopped API server keeps its rows', async () => {
+  const cluster = await after(
+    addWebhook,
+    'kubectl run web --image=nginx:1.27',
+    'fault inject power cp-1',
+    'kubectl get pods',
+  );
+  expect(shown(cluster.picture())).toMatchInlineSnapshot(`
+    "
+    API server ✗ stopped  TLS who are you? may you? mutate valid? admit etcd
+    create webhook guard  ✓ ─ ✓ admin ──── ✓ ────── ✓ ──── ✓ ──── ✓ ─── ■ rev. N
+    create pod web        ✓ ─ ✓ admin ──── ✓ ────── ✓+ ─── ✓ ──── ✗ 500 webhook
+    list pods             ✗ no route to host
+    ╰ dial tcp 192.168.56.11:6443: connect: no route to host
+    "
+  `);
+});
+
+test('a replay passes gate by gate, and ends with the watches', async () => {
+  const cluster = await after('kubectl run web --image=nginx:1.27');
+  const stills = cluster.stills();
+  expect(stills.map(({ sentence }) => steady(sentence))).toMatchInlineSnapshot(`
+    [
+      "The client reaches the API server on cp-1 over TLS.",
+      "The client’s certificate says who asks: kubernetes-admin.",
+      "ClusterRoleBinding "kubeadm:cluster-admins" allows it.",
+      "Mutating admission changes the object before it is checked.",
+      "The object’s fields obey the rules of its kind.",
+      "No quota, policy or webhook objects to it.",
+      "etcd stores the change as revision N.",
+      "Only now do those who watch this object hear of the change.",
+    ]
+  `);
+  const pictures = stills.map(({ picture }) => drawn(picture));
+  expect(new Set(pictures).size).toBe(stills.length);
+  expect(pictures.at(-1)).toContain('kube-scheduler');
+  for (const { picture } of cluster.stills('es')) expectToFit(picture);
+  await cluster.type('fault inject power node-1');
+  expect(cluster.stills()).toEqual([]);
+});
+
+test('the commands that have set up a lesson have no rows', async () => {
+  const { world, type } = await after('kubectl create configmap early');
+  const sinceUs = world.now;
+  await type('kubectl create configmap late; kubectl get configmap early -o yaml');
+  const { rows } = apiServerCloseUp(world.kernel.state, { sinceUs }, apiServerEnglish);
+  expect(rows.map(({ verb, name }) => `${verb} ${name}`)).toEqual(['create late', 'get early']);
+});
+
+const gateByOutput = [
+  [/Unauthorized|must be logged in/, 'authentication'],
+  [/ cannot \w+ resource/, 'authorization'],
+  [/no PriorityClass/, 'mutation'],
+  [/is invalid/, 'validation'],
+  [/quota|webhook|violates PodSecurity/, 'admission'],
+  [/AlreadyExists|NotFound/, 'storage'],
+  [/Unable to connect|was refused|x509/, 'connection'],
+] as const;
+
+const round = fc.record({
+  trouble: fc.constantFrom(
+    'true',
+    'kubectl create quota few --hard=pods=1',
+    'kubectl create rolebinding robot --clusterrole=edit --user=robot',
+    'kubectl label namespace default pod-security.kubernetes.io/enforce=restricted',
+    'kubectl label namespace default pod-security.kubernetes.io/enforce-',
+    addWebhook,
+    'kubectl delete validatingwebhookconfiguration guard',
+    'fault inject expire-certificate cp-1 /etc/kubernetes/pki/apiserver.crt',
+    'fault inject pause cp-1/kube-scheduler',
+  ),
+  who: fc.constantFrom('', '', '', '--as robot', '--user stranger'),
+  request: fc.constantFrom(
+    ['create', 'run a --image=nginx:1.27'],
+    ['create', 'run b --image=nginx:1.27'],
+    ['create', 'run Bad --image=nginx:1.27'],
+    ['create', `run c --image=nginx:1.27 --overrides='{"spec":{"priorityClassName":"none"}}'`],
+    ['get', 'get pod a'],
+  ),
+});
+
+test.each([1, 2, 3])('the row agrees with kubectl, can-i and the resourceVersion (seed %i)', async (seed) => {
+  const cluster = await after(addStranger, 'kubectl get pods');
+  for (const { trouble, who, request } of fc.sample(round, { seed, numRuns: 10, unbiased: true })) {
+    const [verb, command] = request;
+    await cluster.type(trouble, 0.2);
+    const output = await cluster.type(`kubectl ${command} ${who} -o jsonpath={.metadata.resourceVersion}`, 0.2);
+    const picture = cluster.picture();
+    const { marks = [], end } = picture.rows.find(({ rank }) => rank === 0) ?? {};
+    const story = `${command} ${who}\n${output}\n${drawn(picture)}`;
+    const gate = gateByOutput.find(([pattern]) => pattern.test(output))?.[1];
+    expect([GATES[marks.length], end?.health], story).toEqual(gate ? [gate, 'broken'] : ['storage', 'good']);
+    if (!gate && verb === 'create') expect(end?.texts, story).toContain(output);
+    const answer = await cluster.type(`kubectl auth can-i ${verb} pods ${who}`, 0.2);
+    expect(marks.length > GATES.indexOf('authorization'), story).toBe(answer.trim() === 'yes');
+    expectToFit(cluster.picture('es'));
+    await cluster.type('fault heal all', 0.2);
+  }
+});
