@@ -64,10 +64,12 @@ export function clusterOf(
     earliestUs: beganAtUs,
     commands: left?.lesson.commands,
     task,
-    focus(language) {
-      const ofStep = focus(language);
-      return lastFocus([ofStep], () => ({ ...ofStep, beganAtUs }));
-    },
+    focus:
+      focus &&
+      ((language) => {
+        const ofStep = focus(language);
+        return lastFocus([ofStep], () => ({ ...ofStep, beganAtUs }));
+      }),
   });
   // In a presentation, time is paused until the presenter continues.
   if (options.store === undefined) cluster.setPaused(true);

@@ -37,7 +37,7 @@ export function apiRequests(state: KernelState): readonly SeenRequest[] {
   return lastRequests([history, history?.version], () => {
     const read = (calls: readonly PastCall[] = []) => calls.filter((call) => isForApi(state, call)).map(seen);
     const ofUsers = burstsOf(read(history?.ofUsers)).flatMap(mainRequests);
-    return [...ofUsers, ...read(history?.ofPrograms)].sort((a, b) => a.at - b.at);
+    return [...ofUsers, ...read(history?.ofPrograms).filter((each) => !isNodeRace(each))].sort((a, b) => a.at - b.at);
   });
 }
 
@@ -59,6 +59,11 @@ export function watchDelivery(state: KernelState, { row: { event, from, to } }: 
     client: clientOf(agent) || nameOf(to, state),
     revisions: changes.map((item) => Number(text(item, 'object', 'metadata', 'resourceVersion'))),
   };
+}
+
+/** A kubelet may ask about a pod a moment before the API server knows of it, or after it is gone. */
+function isNodeRace(request: SeenRequest): boolean {
+  return request.user.startsWith('system:node:') && request.count < 3;
 }
 
 const clientOf = (userAgent: string) => userAgent.split('/')[0] ?? '';

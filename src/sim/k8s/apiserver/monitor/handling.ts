@@ -63,6 +63,7 @@ function isRecovery({ me, io }: Server, { attributes, revision }: ApiRequest): b
 
 function rememberRefusal({ me, io }: Server, { attributes, http }: ApiRequest): undefined {
   if (attributes.verb !== 'create' || http.trimmed !== true || attributes.resource === 'events') return;
+  if (attributes.user.groups.includes('system:nodes')) return;
   me.refusedCreations ??= new Map();
   if (me.refusedCreations.size >= MAX_REFUSED_CREATIONS) me.refusedCreations.clear();
   me.refusedCreations.set(creationKey(attributes), io.now);
