@@ -4,11 +4,19 @@ import type { ReplyEvent, StreamEvent } from '../../kernel/events.ts';
 import type { AppResponse } from '../../lib/network/http.ts';
 import type { EtcdResult, WatchResponse } from '../api/protocols/etcd.ts';
 import type { HookTag } from './admit/webhooks.ts';
-import type { CheckTag } from './aggregate/api-service-availability.ts';
 import type { ConversionTag } from './convert/conversion.ts';
 import type { KubeletTag } from './proxy/kubelet-proxy.ts';
 import type { ComponentTag } from './read/component-status.ts';
 import type { EtcdTag } from './store/etcd-connection.ts';
+
+export interface CheckTag {
+  readonly kind: 'api-service';
+  readonly name: string;
+  readonly url: string;
+  /** Answers to an earlier round are ignored. */
+  readonly round: number;
+  readonly isFirst: boolean;
+}
 
 export type EtcdReply = ReplyEvent<EtcdTag, EtcdResult>;
 export type CheckReply = ReplyEvent<CheckTag, AppResponse>;

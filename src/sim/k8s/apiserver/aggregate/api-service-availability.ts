@@ -14,22 +14,13 @@ import type { APIService } from '../../api/kinds/cluster/apiservices.ts';
 import { findCondition } from '../../api/table.ts';
 import type { Condition } from '../../api/types.ts';
 import { klog } from '../../client/klog.ts';
-import type { CheckReply } from '../events.ts';
+import type { CheckReply, CheckTag } from '../events.ts';
 import type { AggregatedApi, ApiServer, Server, User } from '../memory.ts';
 import { requestSelf, SELF } from '../serving.ts';
 import { cached, slicesOf } from '../watch/watch-cache.ts';
 import { ACCEPT, askService, DISCOVERY_TIMEOUT_MS, serviceAddress, serviceOfApi } from './aggregation-proxy.ts';
 import { API_SERVICES, API_SERVICES_PATH } from './api-services.ts';
 import { readyEndpoints, type ServiceRef, serviceOf } from './service-address.ts';
-
-export interface CheckTag {
-  readonly kind: 'api-service';
-  readonly name: string;
-  readonly url: string;
-  /** Answers to an earlier round are ignored. */
-  readonly round: number;
-  readonly isFirst: boolean;
-}
 
 const RESOURCE_LIST = struct('v1.APIResourceList', {
   resources: slice(
