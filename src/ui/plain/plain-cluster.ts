@@ -137,6 +137,7 @@ function xrayLines(query: string, tutor: Tutor): string[] {
       const ways = state.transitions.map((way) => `${way.label} → ${way.target}`).join(', ');
       lines.push(`${state.name}${state.name === chart.current ? ` (${words.now})` : ''}: ${ways}`);
     }
+    if (view && tab === 'machine') lines.push(...drawingLines(view, model));
   } else if (view) {
     if (view.kind === 'machine') lines.push(...drawingLines(view, model));
     lines.push(...plainLines(tabContent(view, model.text).blocks));

@@ -15,9 +15,7 @@ export function drawingLines(view: TabView, { state, text }: ViewModel): string[
     return [headline, ...notes].map((sentence) => neutralise(sentence.text));
   }
   if (view.kind !== 'machine') return [];
-  return chartsOfTab(view, state.language).map((chart, index) =>
-    neutralise([view.charts[index]?.title, describeChart(chart).join(' ')].filter(Boolean).join(': ')),
-  );
+  return chartsOfTab(view, state.language).map((chart) => neutralise(describeChart(chart).join(' ')));
 }
 
 /** @returns the open tab, or the part of it that matches the filter */

@@ -1,24 +1,20 @@
-/** Statecharts: which states and arrows are shown, how tokens move, and that every drawing fits. */
+/** Statecharts: which states and arrows are shown, and that every drawing fits. */
 import { describe, expect, test } from 'vitest';
-import { bootedWorld } from '../../../src/shell/boot/booted-world.ts';
 import { statecharts } from '../../../src/sim/cluster/observe/statecharts.ts';
-import { NAMED_CLUSTERS } from '../../../src/sim/cluster/world.ts';
 import { drawChart } from '../../../src/ui/ink/charts/draw-chart.ts';
 import { asciiLine, createTheme } from '../../../src/ui/ink/theme.ts';
 import { accounts } from '../../../src/ui/tutor/charts/causes.ts';
 import type { Token } from '../../../src/ui/tutor/charts/chart.ts';
 import { chartOf } from '../../../src/ui/tutor/charts/chart-of.ts';
 import { describeChart } from '../../../src/ui/tutor/charts/describe-chart.ts';
-import { reduce, transitionOf } from '../../../src/ui/tutor/charts/reduce.ts';
+import { machineOf as graphOf, transitionOf } from '../../../src/ui/tutor/charts/graph.ts';
 import { cells } from '../../../src/ui/tutor/line.ts';
-import { chartViewOf } from '../../../src/ui/tutor/xray/machine.ts';
 import { chartBlock } from '../../../src/ui/web/chart/blocks.ts';
 
-const SECOND = 1_000_000;
 const theme = createTheme({ hasColour: false, isAscii: false, isPlain: true });
-const machines = statecharts().map(({ machine }) => chartViewOf(machine, ''));
+const machines = statecharts().map(({ machine }) => graphOf(machine));
 const machineOf = (id: string) => machines.find(({ machine }) => machine === id)!;
-const token = (name: string, ...path: string[]): Token => ({ name, path, at: path.length - 1 });
+const token = (name: string, ...path: string[]): Token => ({ id: name, name, path, condition: 'running' });
 
 test.each(Object.entries(accounts))('in %s, every arrow with words is a real transition', (id, { main, causes }) => {
   const pairs = Object.keys(causes).map((pair) => pair.split(' '));
@@ -31,7 +27,7 @@ describe('a chart shows', () => {
   const etcd = machineOf('etcd');
 
   test('its main cycle, in a drawing of 7 rows', () => {
-    const chart = reduce(etcd, [token('cp-1', 'leader'), token('cp-2', 'follower'), token('cp-3', 'follower')], 'en');
+    const chart = chartOf(etcd, [token('cp-1', 'leader'), token('cp-2', 'follower'), token('cp-3', 'follower')], 'en');
     expect(
       `\n${drawChart(chart, 78, 7, theme)
         .map((line) => line.trimEnd())
@@ -47,54 +43,41 @@ describe('a chart shows', () => {
     `);
   });
 
-  test('the states that a step names, those between them, and those of the copies', () => {
-    const chart = reduce(
+  test('the states that a step names, and those between them', () => {
+    const chart = chartOf(
       etcd,
       [token('cp-1', 'starting', 'follower')],
       'es',
       'De `follower` a `candidate`, sin leader.',
     );
-    expect(chart.states).toEqual(['starting', 'follower', 'preCandidate', 'candidate']);
-    expect(describeChart(chart)).toContain('De follower a preCandidate: 1 s sin latido.');
+    expect(chart.states).toEqual(['follower', 'preCandidate', 'candidate']);
+    expect(describeChart(chart)).toContain('De follower a preCandidate: un tiempo al azar sin latidos.');
   });
 
   test('the main cycle only up to where a copy has left it', () => {
-    const { states, arrows } = reduce(machineOf('container'), [token('web', 'ErrImagePull')], 'en');
+    const { states, arrows } = chartOf(machineOf('container'), [token('web', 'ErrImagePull')], 'en');
     expect(states).toEqual(['Pulling', 'ErrImagePull']);
     expect(arrows.map(({ label }) => label)).toEqual(['the pull fails', 'tries again']);
   });
 
   test('a rare arrow only after a copy has taken it', () => {
-    const causes = (...path: string[]) => reduce(etcd, [token('cp-1', ...path)], 'en').arrows.map(({ label }) => label);
+    const causes = (...path: string[]) =>
+      chartOf(etcd, [token('cp-1', ...path)], 'en').arrows.map(({ label }) => label);
     expect(causes('follower')).not.toContain('hears a leader');
     expect(causes('preCandidate', 'follower')).toContain('hears a leader');
   });
 
   test("the event's name where it has no words", () => {
-    expect(reduce(machineOf('etcd-operator'), [], 'en').arrows).toEqual([
+    expect(chartOf(machineOf('etcd-operator'), [], 'en').arrows).toEqual([
       { from: 'electing', to: 'leading', label: 'leader elected' },
     ]);
   });
 });
 
-test('the token of a restarted kubelet visits each state for about a second', async () => {
-  const world = await bootedWorld(NAMED_CLUSTERS.small, 1);
-  world.advance(70 * SECOND);
-  world.inject({ type: 'unit', host: 'node-2', verb: 'restart', unit: 'kubelet.service' });
-  const seen = Array.from({ length: 18 }, () => {
-    world.advance(SECOND / 2);
-    const { path = [], at = 0 } =
-      chartOf(world, 'kubelet', 'en', '')?.tokens.find(({ name }) => name === 'node-2') ?? {};
-    return path[at];
-  });
-  expect([...new Set(seen)].join(' ')).toBe('starting validating adopting initializing registering running');
-  expect(chartOf(world, 'no such program', 'en', '')).toBeUndefined();
-});
-
 test('with a token in any state, every chart fits the terminal and a phone', () => {
   for (const machine of machines)
     for (const { name } of machine.states.filter((state) => state.name !== '*')) {
-      const chart = reduce(machine, [token('node-1', name)], 'es');
+      const chart = chartOf(machine, [token('node-1', name)], 'es');
       const where = `${machine.machine} ${name}`;
       for (const [width, height] of [
         [38, 2],
@@ -106,7 +89,7 @@ test('with a token in any state, every chart fits the terminal and a phone', () 
         const lines = drawChart(chart, width, height, theme);
         expect(lines.length, where).toBeLessThanOrEqual(height);
         expect(Math.max(...lines.map(cells)), where).toBeLessThanOrEqual(width);
-        expect(lines.join(''), where).toContain('●');
+        expect(lines.join(''), where).toContain('node-1');
         expect(asciiLine(lines.join('')), where).not.toContain('?');
       }
       expect(chartBlock(chart, 358).width, where).toBeLessThanOrEqual(358 / 0.85);

@@ -1,39 +1,33 @@
-/** Draws a statechart in characters: as a row of boxes if they fit, else as a column, else as the part of the row around the last move. */
-import type { Chart } from '../../tutor/charts/chart.ts';
+/** Draws a statechart in characters, below a caption: as a row of boxes if all fits, else as a column, else as a row of the states that matter most. */
+import { type Chart, isLit } from '../../tutor/charts/chart.ts';
 import { columnOf } from '../../tutor/charts/column.ts';
+import { asidesOf } from '../../tutor/charts/headline.ts';
 import { cells, clip, neutralise } from '../../tutor/line.ts';
 import type { Theme } from '../theme.ts';
 import { drawColumn } from './draw-column.ts';
-import { boxRows, drawRow, narrowestRow } from './draw-row.ts';
+import { boxRows, drawRow } from './draw-row.ts';
 
 /** @returns at most `height` lines */
 export function drawChart(chart: Chart, width: number, height: number, theme: Theme): string[] {
   if (width <= 0 || height <= 0) return [];
-  const row = height >= boxRows ? drawRow(partThatFits(chart, width), chart, width, height, theme) : undefined;
-  if (!row?.isWhole && columnOf(chart).rows.length <= height) return drawColumn(chart, width, theme);
-  return row?.lines ?? drawPaths(chart, width, height, theme);
+  if (height <= boxRows) return [clip(theme.state(chart.headline.health, neutralise(chart.headline.text)), width)];
+  const { labelled, lines, states } = drawRow(chart, width, height - 1, theme);
+  const isWhole = states.length === chart.states.length && labelled.length === chart.arrows.length;
+  if (!isWhole && columnOf(chart).rows.length < height)
+    return [caption(chart, chart.states, false, width, theme), ...drawColumn(chart, width, theme)];
+  return [caption(chart, states, !labelled.some((arrow) => isLit(chart, arrow)), width, theme), ...lines];
 }
 
-/** Drops states at the ends: the first ones, unless the token that moved last is there. */
-function partThatFits(chart: Chart, width: number): readonly string[] {
-  const [token] = chart.tokens;
-  const states = [...chart.states];
-  while (states.length > 1 && narrowestRow(states) > width) {
-    if (states[0] === token?.path[token.at]) states.pop();
-    else states.shift();
-  }
-  return states;
-}
-
-/** `cp-1: follower ▸ candidate ▸ leader`, without the oldest states if they do not fit. */
-function drawPaths({ tokens }: Chart, width: number, height: number, theme: Theme): string[] {
-  return tokens.slice(0, height).map(({ name, path }) => {
-    const line = (from: number) => {
-      const passed = path.slice(from, -1).map((state) => `${state} ▸ `);
-      const way = `${from > 0 ? '… ' : ''}${passed.join('')}${theme.paint('accent', path.at(-1) ?? '')}`;
-      return `${theme.paint('bold', `● ${neutralise(name)}`)}: ${way}`;
-    };
-    const from = path.findIndex((_, index) => cells(line(index)) <= width);
-    return clip(line(from < 0 ? path.length - 1 : from), width);
-  });
+/** The title, and what the boxes do not show. The title gives way to an instance that would otherwise be missing. */
+function caption(chart: Chart, states: readonly string[], namesCause: boolean, width: number, theme: Theme): string {
+  const { actor, lit, title } = chart;
+  const asides = asidesOf(chart, states).map(({ health, text }) => theme.state(health, neutralise(text)));
+  const cause = namesCause && actor && lit ? [theme.paint('accent', `━▸ ${neutralise(actor.name)}: ${lit.label}`)] : [];
+  const heading = theme.paint('heading', title);
+  const forms = [
+    [heading, ...asides, ...cause],
+    [heading, ...asides],
+    ...asides.map((_, dropped) => asides.slice(0, asides.length - dropped)),
+  ];
+  return forms.map((parts) => parts.join('   ')).find((line) => cells(line) <= width) ?? clip(heading, width);
 }

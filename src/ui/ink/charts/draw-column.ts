@@ -1,9 +1,9 @@
 /** Draws states from top to bottom, with their tokens beside them and a row for each arrow. */
-import type { Chart } from '../../tutor/charts/chart.ts';
+import { type Chart, isLit, tokensIn } from '../../tutor/charts/chart.ts';
 import { columnOf } from '../../tutor/charts/column.ts';
 import { Canvas } from '../canvas.ts';
 import type { Theme } from '../theme.ts';
-import { arrowStyle, stateStyle, tokenText } from './tokens.ts';
+import { arrowStyle, writeTokens } from './tokens.ts';
 
 const laneWidth = 2;
 
@@ -36,15 +36,15 @@ export function drawColumn(chart: Chart, width: number, theme: Theme): string[] 
   }
   for (const [y, row] of rows.entries()) {
     if (row.kind === 'state') {
-      const isHeld = stateStyle(chart, row.state) === 'accent';
+      const isHeld = tokensIn(chart, row.state).length > 0;
       const end = left + canvas.write(left, y, `[ ${row.state.padEnd(nameWidth)} ]`, isHeld ? 'selected' : 'bold');
-      canvas.write(end + 1, y, tokenText(chart, row.state, width - end - 1), 'success');
+      writeTokens(canvas, chart, row.state, { x: end, y }, width - end);
       continue;
     }
     const style = arrowStyle(chart, row.arrow);
     if (row.lane === undefined) canvas.put(spine, y, '▾', style);
     else canvas.put(left - 1, rowOf(row.arrow.to), '▸', style);
-    canvas.write(spine + 2, y, row.arrow.label, style);
+    canvas.write(spine + 2, y, isLit(chart, row.arrow) ? `${row.arrow.label} ◂━` : row.arrow.label, style);
   }
   return canvas.rows(theme);
 }

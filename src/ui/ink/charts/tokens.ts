@@ -1,26 +1,71 @@
-/** Writes the tokens of a state, and chooses the styles of states and arrows. */
-import { type Arrow, type Chart, isTaken, tokensIn } from '../../tutor/charts/chart.ts';
-import type { Style } from '../theme.ts';
+/** Writes the tokens of a state, and chooses the style of an arrow. */
+import { type Arrow, type Chart, healthOf, isLit, type Token, tokensIn } from '../../tutor/charts/chart.ts';
+import { glyphs } from '../../tutor/health.ts';
+import type { Canvas, Point } from '../canvas.ts';
+import { healthStyle, type Style, solidStyle } from '../theme.ts';
 
-/** @returns `● cp-1 ● cp-2`, or as much of it as fits: `●cp-1 +1` */
-export function tokenText(chart: Chart, state: string, room: number): string {
-  const names = tokensIn(chart, state).map(({ name }) => name);
-  const others = names.slice(1).reduce((sum, name) => sum + (name.startsWith('+') ? Number(name) : 1), 0);
-  const sorted = [...names].sort((a, b) => Number(a.startsWith('+')) - Number(b.startsWith('+')) || (a < b ? -1 : 1));
-  const forms = [
-    sorted.map((name) => `● ${name}`).join(' '),
-    sorted.map((name) => `●${name}`).join(' '),
-    `●${names[0]} +${others}`,
-    `●${names[0]}+${others}`,
-    others === 0 ? '●' : `●×${others + 1}`,
-  ];
-  return forms.find(({ length }) => length <= room) ?? '●';
+interface Piece {
+  readonly text: string;
+  readonly style: Style | undefined;
 }
 
-export function stateStyle(chart: Chart, state: string): Style {
-  return tokensIn(chart, state).length > 0 ? 'accent' : 'border';
+/** Writes the fullest form that fits. The token that acts is solid. */
+export function writeTokens(
+  canvas: Canvas,
+  chart: Chart,
+  state: string,
+  { x, y }: Point,
+  width: number,
+  height = 1,
+): void {
+  for (const form of formsOf(chart, tokensIn(chart, state))) {
+    const rows = flowed(form, width);
+    const widest = Math.max(0, ...rows.map(widthOf));
+    if (rows.length > height || widest > width) continue;
+    for (const [index, row] of rows.entries()) {
+      let column = widest < width ? x + 1 : x;
+      for (const { style, text } of row) column += canvas.write(column, y + index, text, style) + 1;
+    }
+    return;
+  }
+}
+
+/** `● cp-1 ● cp-2`, `cp-1 cp-2`, `cp-1,2`, `cp-1 +1`, `●●`, `●×2`. */
+function* formsOf({ actor }: Chart, here: readonly Token[]): Generator<Piece[]> {
+  const first = here.find(({ id }) => id === actor?.id) ?? here[0];
+  if (!first) return;
+  const tokens = here.toSorted((a, b) => (a.name < b.name ? -1 : 1));
+  const piece = (token: Token, text: string): Piece => ({
+    text,
+    style: (token.id === actor?.id ? solidStyle : healthStyle)[healthOf(token)],
+  });
+  const sign = (token: Token) => glyphs[healthOf(token)];
+  const short = (token: Token) => `${token.condition === 'frozen' ? sign(token) : ''}${token.short ?? token.name}`;
+  yield tokens.map((token) => piece(token, `${sign(token)} ${token.name}`));
+  yield tokens.map((token) => piece(token, token.condition === 'frozen' ? short(token) : token.name));
+  yield tokens.map((token) => piece(token, short(token)));
+  const stem = first.name.replace(/\d+$/, '');
+  const numbers = tokens.map((token) => short(token).replace(stem, '')).join();
+  if (/^[\d,]+$/.test(numbers)) yield [piece(first, stem + numbers)];
+  if (here.length > 1) yield [piece(first, short(first)), { text: `+${here.length - 1}`, style: undefined }];
+  yield tokens.map((token) => piece(token, sign(token)));
+  yield [piece(first, `${sign(first)}×${here.length}`)];
+}
+
+function flowed(pieces: readonly Piece[], width: number): Piece[][] {
+  const rows: Piece[][] = [];
+  for (const piece of pieces) {
+    const row = rows.at(-1);
+    if (row && widthOf([...row, piece]) <= width) row.push(piece);
+    else rows.push([piece]);
+  }
+  return rows;
+}
+
+function widthOf(row: readonly Piece[]): number {
+  return row.reduce((sum, { text }) => sum + text.length + 1, -1);
 }
 
 export function arrowStyle(chart: Chart, arrow: Arrow): Style {
-  return isTaken(chart, arrow) ? 'accent' : 'dim';
+  return isLit(chart, arrow) ? 'accent' : 'dim';
 }

@@ -5,15 +5,31 @@ interface Account {
   readonly main: string;
   /** English and Spanish, by the names of the two states. */
   readonly causes: Readonly<Record<string, readonly [en: string, es: string]>>;
+  /** The same in two short words. */
+  readonly brief?: Account['causes'];
+  /** The states in which an instance may stay. In any other, a replay waits for its next move. */
+  readonly resting: readonly string[];
+  /** Other states get no box, so that the whole cycle always fits. */
+  readonly showsOnlyMain?: true;
+  /** A replay tells a transition for each instance, and not only for the first that takes it. */
+  readonly tellsEach?: true;
 }
 
 /** By the machine's id. */
 export const accounts: Readonly<Record<string, Account>> = {
   etcd: {
     main: 'follower preCandidate candidate leader follower',
+    resting: ['follower', 'preCandidate', 'leader'],
+    showsOnlyMain: true,
+    tellsEach: true,
+    brief: {
+      'follower preCandidate': ['random timeout', 'timeout al azar'],
+      'preCandidate candidate': ['could win', 'puede ganar'],
+      'candidate leader': ['majority votes', 'logra mayoría'],
+    },
     causes: {
       'starting follower': ['has read its data', 'leyó sus datos'],
-      'follower preCandidate': ['1 s without a heartbeat', '1 s sin latido'],
+      'follower preCandidate': ['no heartbeat for a random time', 'un tiempo al azar sin latidos'],
       'preCandidate candidate': ['a majority would vote', 'la mayoría lo votaría'],
       'candidate leader': ['a majority votes for it', 'la mayoría lo vota'],
       'leader follower': ['sees a newer term, or no majority', 've un term más nuevo, o no hay mayoría'],
@@ -26,6 +42,7 @@ export const accounts: Readonly<Record<string, Account>> = {
   },
   kubelet: {
     main: 'starting validating adopting initializing registering running',
+    resting: ['running', 'standalone'],
     causes: {
       'starting validating': ['its flags are valid', 'flags válidos'],
       'validating adopting': ['finds old pods', 'halla pods de antes'],
@@ -40,6 +57,7 @@ export const accounts: Readonly<Record<string, Account>> = {
   },
   'kube-proxy': {
     main: 'waitingForNode waitingForCaches syncingRules idle throttled syncingRules',
+    resting: ['idle', 'retrying'],
     causes: {
       'starting waitingForNode': ['its flags are valid', 'flags válidos'],
       'waitingForNode waitingForCaches': ['finds its Node', 'encuentra su Node'],
@@ -55,6 +73,7 @@ export const accounts: Readonly<Record<string, Account>> = {
   },
   'kube-apiserver': {
     main: 'starting waitingForEtcd bootstrapping ready storageUnavailable ready',
+    resting: ['ready', 'storageUnavailable'],
     causes: {
       'starting waitingForEtcd': ['its flags are valid', 'flags válidos'],
       'waitingForEtcd bootstrapping': ['has read etcd', 'ya leyó etcd'],
@@ -66,6 +85,7 @@ export const accounts: Readonly<Record<string, Account>> = {
   },
   'kube-scheduler': {
     main: 'standby idle filtering scoring binding idle',
+    resting: ['standby', 'idle'],
     causes: {
       'starting syncing': ['its flags are valid', 'flags válidos'],
       'syncing standby': ['knows pods and nodes', 'conoce pods y nodos'],
@@ -84,6 +104,7 @@ export const accounts: Readonly<Record<string, Account>> = {
   },
   'kube-controller-manager': {
     main: 'starting standby syncing running',
+    resting: ['standby', 'running'],
     causes: {
       'starting standby': ['its flags are valid', 'flags válidos'],
       'starting syncing': ['needs no election', 'no necesita elección'],
@@ -93,13 +114,30 @@ export const accounts: Readonly<Record<string, Account>> = {
   },
   coredns: {
     main: 'starting waitingForKubernetes serving',
+    resting: ['serving'],
     causes: {
       'starting waitingForKubernetes': ['has read its Corefile', 'leyó su Corefile'],
       'waitingForKubernetes serving': ['knows all Services, or 5 s pass', 'conoce los Services, o pasan 5 s'],
     },
   },
+  reconcile: {
+    main: 'dequeued reconciling writing done',
+    resting: ['done', 'backingOff'],
+    tellsEach: true,
+    causes: {
+      'dequeued reconciling': ['cache is fresh', 'caché al día'],
+      'dequeued waitingForCache': ['the cache is behind', 'la caché va atrasada'],
+      'reconciling writing': ['must act', 'debe actuar'],
+      'reconciling done': ['nothing to do', 'nada que hacer'],
+      'reconciling reading': ['needs more data', 'necesita más datos'],
+      'reading reconciling': ['has the answer', 'tiene la respuesta'],
+      'writing done': ['API accepts', 'la API acepta'],
+      'writing backingOff': ['a write fails', 'falla una escritura'],
+    },
+  },
   pod: {
     main: 'Pending ContainerCreating PodInitializing Running Terminating Terminated',
+    resting: ['Running', 'Terminated', 'FailedMount', 'FailedCreatePodSandBox', 'NetworkNotReady'],
     causes: {
       'Pending ContainerCreating': ['volumes are mounted', 'volúmenes montados'],
       'Pending FailedMount': ['a volume is missing', 'falta un volumen'],
@@ -116,8 +154,11 @@ export const accounts: Readonly<Record<string, Account>> = {
   },
   container: {
     main: 'Pulling Creating Starting Running Exited CrashLoopBackOff Pulling',
+    resting: ['Running', 'Completed', 'Error', 'CrashLoopBackOff', 'ImagePullBackOff', 'CreateContainerConfigError'],
     causes: {
       'ContainerCreating Pulling': ['its turn comes', 'le toca'],
+      'ContainerCreating Adopted': ['it exists already', 'ya existía'],
+      'Adopted Running': ['it still runs', 'sigue corriendo'],
       'Pulling Creating': ['has the image', 'tiene la imagen'],
       'Pulling ErrImagePull': ['the pull fails', 'falla la descarga'],
       'ErrImagePull Pulling': ['tries again', 'lo reintenta'],

@@ -1,11 +1,21 @@
 /** A statechart reduced to what matters now, as plain data. */
 import type { LessonLanguage } from '../../../lessons/lesson.ts';
+import type { Ballot } from '../../../sim/cluster/observe/instances.ts';
+import type { Statement } from '../close-ups/frame.ts';
+import type { Health } from '../health.ts';
 
 export interface Chart extends Graph {
-  readonly program: string;
+  readonly title: string;
+  /** The point, in at most 64 cells. */
+  readonly headline: Statement;
   readonly language: LessonLanguage;
-  /** One for each copy of the program. Those that moved last come first. */
+  /** The states again. A narrow drawing leaves out the last ones. */
+  readonly ranked: readonly string[];
+  /** One for each instance. */
   readonly tokens: readonly Token[];
+  /** The instance that acted last, and the arrow that it took. */
+  readonly actor?: Token | undefined;
+  readonly lit?: Arrow | undefined;
 }
 
 export interface Graph {
@@ -20,26 +30,46 @@ export interface Arrow {
   readonly to: string;
   /** The cause of the transition. */
   readonly label: string;
+  /** The same for a narrow gap. */
+  readonly brief?: string | undefined;
 }
 
+/** Of the process that runs a statechart. `off`: its machine has no power. */
+export type Condition = 'running' | 'frozen' | 'stopped' | 'off';
+
 export interface Token {
-  /** The host, or `+94` for the other copies in this state. */
+  readonly id: string;
   readonly name: string;
-  /** The states that the copy has lately been in, the current one last. */
+  /** The name for a narrow box. */
+  readonly short?: string;
+  readonly host?: string;
+  /** The process that runs the statechart, if the instance is not a process itself. */
+  readonly runner?: string;
+  readonly condition: Condition;
+  /** The states that it has lately been in, the current one last. Empty if its process is gone. */
   readonly path: readonly string[];
-  /** Where the token is on that path. It lags behind a copy that moves too fast to follow. */
-  readonly at: number;
+  /** Larger for a later move; only tokens of one chart can be compared. */
+  readonly movedAt?: number;
+  readonly ballot?: Ballot | undefined;
+}
+
+const failedState = /Err|Failed|Invalid|BackOff|backingOff|NotReady|Unavailable|retrying/;
+
+export function stateOf({ path }: Token): string | undefined {
+  return path.at(-1);
+}
+
+export function healthOf(token: Token): Health {
+  if (token.condition === 'frozen') return 'warning';
+  return failedState.test(stateOf(token) ?? '') ? 'broken' : 'good';
 }
 
 export function tokensIn({ tokens }: Pick<Chart, 'tokens'>, state: string): Token[] {
-  return tokens.filter(({ path, at }) => path[at] === state);
+  return tokens.filter((token) => stateOf(token) === state);
 }
 
-/** Whether a token has come along this arrow. */
-export function isTaken({ tokens }: Pick<Chart, 'tokens'>, { from, to }: Arrow): boolean {
-  return tokens.some(({ path, at }) =>
-    path.some((state, index) => index < at && state === from && path[index + 1] === to),
-  );
+export function isLit({ lit }: Pick<Chart, 'lit'>, { from, to }: Arrow): boolean {
+  return lit?.from === from && lit.to === to;
 }
 
 /** Whether the arrow leads to the next state in the drawing, and so needs no detour. */

@@ -1,23 +1,37 @@
 /** Reduces a whole statechart to the states and arrows that matter. */
 import type { LessonLanguage } from '../../../lessons/lesson.ts';
-import type { ChartView, TransitionView } from '../cluster/parts-view.ts';
 import { accounts } from './causes.ts';
-import type { Chart, Token } from './chart.ts';
+import type { Arrow, Chart } from './chart.ts';
+import { type Machine, namesOf, transitionOf } from './graph.ts';
 import { chartWords } from './words.ts';
 
-export type Machine = Omit<ChartView, 'current'>;
+type Paths = readonly (readonly string[])[];
 
-/** The pseudo-state with the transitions of the root, which apply in every state. */
-export const everywhere = '*';
+/**
+ * @param allPaths  of the instances, the most important first
+ * @param stepText  Markdown; the states that it names as code replace the main cycle
+ */
+export function reduce(
+  machine: Machine,
+  allPaths: Paths,
+  language: LessonLanguage,
+  stepText = '',
+): Pick<Chart, 'arrows' | 'ranked' | 'states'> {
+  const paths = [...new Map(allPaths.map((path) => [path.join(), path])).values()];
+  const main = accounts[machine.machine]?.main.split(' ') ?? firstWay(machine);
+  const states = statesOf(machine, main, paths, stepText);
+  const held = paths.flatMap((path) => path.slice(-1));
+  const passed = paths.flatMap((path) => path.toReversed());
+  const before = states.slice(0, states.indexOf(held[0] ?? '') + 1).reverse();
+  const ranked = [...new Set([...held, ...passed, ...before, ...states])].filter((name) => states.includes(name));
+  return { states, ranked, arrows: arrowsOf(machine, main, paths, states, language) };
+}
 
-/** @param stepText  Markdown; the states that it names as code replace the main cycle */
-export function reduce(machine: Machine, tokens: readonly Token[], language: LessonLanguage, stepText = ''): Chart {
+function statesOf(machine: Machine, main: readonly string[], paths: Paths, stepText: string): string[] {
   const all = namesOf(machine);
-  const account = accounts[machine.machine];
-  const main = account?.main.split(' ') ?? firstWay(machine);
   const named = all.filter((name) => stepText.includes(`\`${name}\``));
   const places = named.map((name) => main.indexOf(name)).filter((place) => place >= 0);
-  const passed = tokens.flatMap(({ path }) => path);
+  const passed = paths.flat().filter((name) => !accounts[machine.machine]?.showsOnlyMain || main.includes(name));
   const before = all.slice(0, all.indexOf(main[0] ?? '')).filter((name) => !main.includes(name));
   // If a copy has turned off the main cycle, what lies beyond that turn does not matter now.
   const aside = passed.filter((name) => !main.includes(name) && !before.includes(name));
@@ -26,12 +40,21 @@ export function reduce(machine: Machine, tokens: readonly Token[], language: Les
   const usualPart = turn < 0 ? main : main.slice(0, reached + 1);
   const between = named.length > 0 ? main.slice(Math.min(...places), Math.max(...places) + 1) : usualPart;
   const shown = new Set([...named, ...between, ...passed]);
-  const states = [...new Set([...before, ...main, ...all])].filter((name) => shown.has(name));
+  return [...new Set([...before, ...main, ...all])].filter((name) => shown.has(name));
+}
 
+function arrowsOf(
+  machine: Machine,
+  main: readonly string[],
+  paths: Paths,
+  states: readonly string[],
+  language: LessonLanguage,
+): Arrow[] {
+  const account = accounts[machine.machine];
   const real = states.flatMap((from) =>
     states.flatMap((to) => (from !== to && transitionOf(machine, from, to) ? { from, to } : [])),
   );
-  const ways = [main, ...tokens.map(({ path }) => path)];
+  const ways = [main, ...paths];
   const wanted = new Set(
     real.filter(({ from, to }) => ways.some((way) => way.some((name, at) => name === from && way[at + 1] === to))),
   );
@@ -43,29 +66,14 @@ export function reduce(machine: Machine, tokens: readonly Token[], language: Les
       const isStart = end === 'to' && state === machine.initial;
       if (arrow && !isStart && ![...wanted].some((each) => each[end] === state)) wanted.add(arrow);
     }
-  const arrows = real
+  return real
     .filter((arrow) => wanted.has(arrow))
-    .map(({ from, to }) => ({ from, to, label: causeOf(machine, from, to, language) }));
-  return { program: machine.machine, language, states, arrows, tokens };
-}
-
-export function transitionOf({ states }: Machine, from: string, to: string): TransitionView | undefined {
-  return states
-    .flatMap(({ name, transitions }) => (name === from || name === everywhere ? transitions : []))
-    .find(({ target }) => target === to);
-}
-
-/** The trace lacks a state that was left in the step that entered it. Such a state is added if the chart allows only one candidate. */
-export function stateBetween(machine: Machine, from: string, to: string): string | undefined {
-  if (transitionOf(machine, from, to)) return undefined;
-  const between = namesOf(machine).filter(
-    (name) => transitionOf(machine, from, name) && transitionOf(machine, name, to),
-  );
-  return between.length === 1 ? between[0] : undefined;
-}
-
-function namesOf({ states }: Machine): string[] {
-  return states.flatMap(({ name }) => (name === everywhere ? [] : name));
+    .map(({ from, to }) => ({
+      from,
+      to,
+      label: causeOf(machine, from, to, language),
+      brief: account?.brief?.[`${from} ${to}`]?.[language === 'en' ? 0 : 1],
+    }));
 }
 
 /** From the initial state, always on to the first state that is new. */
@@ -78,7 +86,7 @@ function firstWay(machine: Machine): string[] {
   return way;
 }
 
-function causeOf(machine: Machine, from: string, to: string, language: LessonLanguage): string {
+export function causeOf(machine: Machine, from: string, to: string, language: LessonLanguage): string {
   const written = accounts[machine.machine]?.causes[`${from} ${to}`];
   if (written) return written[language === 'en' ? 0 : 1];
   const words = chartWords[language];

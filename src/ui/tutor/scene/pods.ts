@@ -5,7 +5,7 @@ import { isTrouble, type Lifecycle, type Pod, type PodCount, type Pods, type Ton
 const mostListed = 8;
 
 /** Kubernetes generates the end of a name, and a template's hash, without vowels. */
-const generatedName = /^(.+?)(-[bcdfghj-np-tv-z2-9]{6,10}|-\d{8})?(-[bcdfghj-np-tv-z\d]{5}|-\d+)$/;
+export const generatedName = /^(.+?)(-[bcdfghj-np-tv-z2-9]{6,10}|-\d{8})?(-[bcdfghj-np-tv-z\d]{5}|-\d+)$/;
 
 const tones: Readonly<Record<Lifecycle, Tone>> = {
   ready: 'well',

@@ -24,7 +24,7 @@ import { nodeTabOf } from './node.ts';
  * @returns         undefined if there is nothing with this id
  */
 export function inspect(world: World, id: string, tab?: TabId, isSecret = false): Inspection | undefined {
-  const subject = partSubject(world, id) ?? objectSubject(world, id);
+  const subject = partSubject(world, id, isSecret) ?? objectSubject(world, id);
   const looks = subject?.looks.filter(([name]) => !isSecret || name !== 'closeUp') ?? [];
   const view = (looks.find(([name]) => name === tab) ?? looks[0])?.[1]();
   if (!subject || !view) return undefined;
@@ -32,7 +32,7 @@ export function inspect(world: World, id: string, tab?: TabId, isSecret = false)
   return { id, health, state, tabs: looks.map(([name]) => name), view };
 }
 
-function partSubject(world: World, id: string): Subject | undefined {
+function partSubject(world: World, id: string, isSecret: boolean): Subject | undefined {
   const { kernel } = world;
   const { state } = kernel;
   const slash = id.indexOf('/');
@@ -42,7 +42,12 @@ function partSubject(world: World, id: string): Subject | undefined {
   const process = processOf(state, id);
   const part = partView(host.name, program, process, host.powered, true);
   const looks = closeUpOfPart(state, host, program);
-  if (process) looks.push(['machine', () => machineTabOf(world, process)]);
+  const states: LazyTab[] = kernel.programs.has(program)
+    ? [['machine', () => machineTabOf(world, host, program, isSecret)]]
+    : [];
+  // The X-ray of a component that is down does not open on its states, which cannot say why.
+  const areStatesEarly = process !== undefined || (looks.length > 0 && !isSecret);
+  if (areStatesEarly) looks.push(...states);
   if (program === 'etcd') looks.push(['raft', () => raftOf(state, host.name)]);
   if (process && program === 'kube-scheduler') looks.push(['decisions', () => decisionsViewOf(state, host.name)]);
   if (program === 'kube-proxy' && host.powered) looks.push(['iptables', () => iptablesOf(state, host.name)]);
@@ -57,5 +62,6 @@ function partSubject(world: World, id: string): Subject | undefined {
   const log: LazyTab = ['log', () => (process ? partLogOf : lastLogOf)(kernel, host, program)];
   // If the component is down, show its log before its settings.
   looks.push(...(process ? [config, log] : [log, config]));
+  if (!areStatesEarly) looks.push(...states);
   return { health: part.health, state: part.state, looks };
 }

@@ -1,19 +1,19 @@
 /** Reads a component's statechart from its XState machine, its memory and its last transitions. */
 
-import type { AnyStateMachine } from 'xstate';
 import { chartsOfPod, processOf } from '../../../sim/cluster/observe/processes.ts';
-import { edgesOf, machineJson, type StateJson } from '../../../sim/cluster/observe/statecharts.ts';
 import { recentTransitions } from '../../../sim/cluster/observe/transitions.ts';
-import type { Process, World } from '../../../sim/cluster/world.ts';
+import type { Host, Process, World } from '../../../sim/cluster/world.ts';
 import type { Pod } from '../../../sim/k8s/api/types.ts';
-import { everywhere } from '../charts/reduce.ts';
+import type { Token } from '../charts/chart.ts';
+import { machineOf } from '../charts/graph.ts';
+import { sourceOf } from '../charts/sources.ts';
 import { partView } from '../cluster/cluster-view.ts';
-import type { ChartView, StateView, XRayView } from '../cluster/parts-view.ts';
+import type { ChartView, XRayView } from '../cluster/parts-view.ts';
 
 export interface MachineTab {
   readonly kind: 'machine';
-  /** One chart for a component; for a pod, one per container and its own. */
-  readonly charts: readonly (ChartView & { readonly title: string })[];
+  /** A chart without `tokens` has one instance, which is named `title` and is in the state `current`. */
+  readonly charts: readonly (ChartView & { readonly title: string; readonly tokens?: readonly Token[] })[];
   /** Absent for a pod. */
   readonly host?: string;
   readonly recent: XRayView['recent'];
@@ -29,8 +29,11 @@ const valueLength = 120;
 /** The link that opens and closes the raw fields. */
 export const memoryLink = '#memory';
 
-/** A cache; statecharts are constant. */
-const charts = new WeakMap<AnyStateMachine, Omit<ChartView, 'current'>>();
+/** These teach more than the program's own chart, which is about its start. */
+const innerCharts: Readonly<Record<string, readonly string[]>> = {
+  kubelet: ['pod', 'container'],
+  'kube-controller-manager': ['reconcile'],
+};
 
 /** @returns undefined if the component has no process */
 export function xrayViewOf(world: World, partId: string): XRayView | undefined {
@@ -40,21 +43,31 @@ export function xrayViewOf(world: World, partId: string): XRayView | undefined {
   if (!process || !machine) return undefined;
   return {
     part: partView(process.host, process.program, process, true, true),
-    ...chartViewOf(machine, process.state),
+    ...machineOf(machine),
+    current: process.state,
     recent: recentTransitions(trace, process.id, state),
     memory: memoryRowsOf(process),
   };
 }
 
-export function machineTabOf(world: World, process: Process): MachineTab | undefined {
-  const machine = world.kernel.programs.get(process.program)?.machine;
-  if (!machine) return undefined;
+/** @param isSecret  leaves out what runs on other machines, because it may be the cause that the learner is looking for */
+export function machineTabOf(world: World, host: Host, program: string, isSecret: boolean): MachineTab {
+  const { state, trace } = world.kernel;
+  const process = processOf(state, `${host.name}/${program}`);
+  const inner = host.cluster === undefined ? (innerCharts[program] ?? []) : [];
+  const charts = [...inner, program].flatMap((name) => {
+    const source = sourceOf(world, name, [`node/${host.name}`], host.cluster);
+    if (!source) return [];
+    const tokens = source.tokens().filter((token) => !isSecret || token.host === host.name);
+    if (source.isInner && tokens.length === 0) return [];
+    return { ...source.machine, title: '', current: source.isInner ? '' : (process?.state ?? ''), tokens };
+  });
   return {
     kind: 'machine',
-    host: process.host,
-    charts: [{ title: '', ...chartViewOf(machine, process.state) }],
-    recent: recentTransitions(world.kernel.trace, process.id, world.kernel.state),
-    memory: memoryRowsOf(process),
+    host: host.name,
+    charts,
+    recent: recentTransitions(trace, process?.id ?? `${host.name}/${program}`, state),
+    memory: process ? memoryRowsOf(process) : [],
     atUs: world.now,
   };
 }
@@ -63,31 +76,10 @@ export function machineTabOf(world: World, process: Process): MachineTab | undef
 export function podMachinesOf(world: World, pod: Pod): MachineTab | undefined {
   const charts = chartsOfPod(world.kernel, pod)?.map(({ title, machine, state }) => ({
     title,
-    ...chartViewOf(machine, state),
+    ...machineOf(machine),
+    current: state,
   }));
   return charts && { kind: 'machine', charts, recent: [], memory: [], atUs: world.now };
-}
-
-export function chartViewOf(machine: AnyStateMachine, current: string): ChartView {
-  const chart = charts.get(machine) ?? describeChart(machine);
-  charts.set(machine, chart);
-  return { ...chart, current };
-}
-
-function describeChart(machine: AnyStateMachine): Omit<ChartView, 'current'> {
-  const json = machineJson(machine);
-  const states = Object.entries(json.states).map(([name, state]) => stateViewOf(name, state));
-  const root = stateViewOf(everywhere, json);
-  return { machine: json.id, initial: json.initial, states: root.transitions.length > 0 ? [...states, root] : states };
-}
-
-function stateViewOf(name: string, state: StateJson): StateView {
-  const transitions = edgesOf(state).map(({ trigger, guard = '', target = name }) => ({
-    label: trigger,
-    guard: guard === 'inline' ? '' : guard,
-    target,
-  }));
-  return { name, transitions };
 }
 
 function memoryRowsOf({ memory }: Process): { key: string; value: string }[] {

@@ -2,10 +2,10 @@
 import type { Chart, Graph } from '../../tutor/charts/chart.ts';
 import { chartsOfTab } from '../../tutor/charts/chart-of.ts';
 import { describeChart } from '../../tutor/charts/describe-chart.ts';
+import { asidesOf } from '../../tutor/charts/headline.ts';
 import type { MachineTab } from '../../tutor/xray/machine.ts';
 import type { Block } from '../frame/frame.ts';
 import { type PageModel, widePixels } from '../frame/parts.ts';
-import { element } from '../frame/rich.ts';
 import { columnLayout } from './column-layout.ts';
 import { rowLayout } from './row-layout.ts';
 import type { ChartBlock, Drawn } from './shapes.ts';
@@ -14,7 +14,8 @@ export type { ChartBlock };
 
 /** @param width  in CSS pixels */
 export function chartBlock(chart: Chart, width: number): ChartBlock {
-  return laidOut(chart, describeChart(chart).join(' '), width);
+  const caption = { title: chart.title, asides: asidesOf(chart, chart.states) };
+  return { ...laidOut(chart, describeChart(chart).join(' '), width), caption };
 }
 
 /** A whole chart without tokens, for a static page. */
@@ -25,13 +26,7 @@ export function staticChart(graph: Graph, description: string, width: number): C
 export function chartBlocks(tab: MachineTab, { pixels, state }: PageModel): Block[] {
   // On a wide page, the X-ray shares the window with the step's text.
   const width = pixels < widePixels ? pixels - 32 : Math.min(900, pixels / 2);
-  return chartsOfTab(tab, state.language).flatMap((chart, index): Block[] => {
-    const title = tab.charts[index]?.title ?? '';
-    return [
-      ...(title === '' ? [] : [{ kind: 'text', text: [element('h3', title)] } as const]),
-      chartBlock(chart, width),
-    ];
-  });
+  return chartsOfTab(tab, state.language).map((chart) => chartBlock(chart, width));
 }
 
 function laidOut(chart: Drawn, description: string, width: number): ChartBlock {

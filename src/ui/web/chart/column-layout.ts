@@ -1,5 +1,5 @@
 /** Lays states out from top to bottom, with their tokens beside them. It suits a phone, and any number of arrows. */
-import { isTaken, tokensIn } from '../../tutor/charts/chart.ts';
+import { isLit, tokensIn } from '../../tutor/charts/chart.ts';
 import { columnOf } from '../../tutor/charts/column.ts';
 import { wrap } from '../../tutor/line.ts';
 import {
@@ -11,6 +11,7 @@ import {
   labelLetter,
   lineHeight,
   margin,
+  mostTokens,
   nameHeight,
   type Point,
   stateWidth,
@@ -39,7 +40,8 @@ export function columnLayout(chart: Drawn, room: number): ChartLayout {
   let y = margin;
   const placed = rows.map((row, index) => {
     const lines = row.kind === 'arrow' ? wrap(row.arrow.label, letters) : [];
-    const tokenRows = row.kind === 'state' ? Math.ceil(tokensIn(chart, row.state).length / across) : 0;
+    const tokenRows =
+      row.kind === 'state' ? Math.ceil(Math.min(mostTokens, tokensIn(chart, row.state).length) / across) : 0;
     const height =
       row.kind === 'state' ? Math.max(nameHeight, tokenRows * slot.height) : lines.length * lineHeight + arrowPadding;
     // Without an arrow from the row above, a state needs its own distance.
@@ -68,7 +70,7 @@ export function columnLayout(chart: Drawn, room: number): ChartLayout {
           ];
     const path = arrowPath([[spine, from.top + from.height], ...way]);
     const label = { x: labelLeft, y: top + (arrowPadding + lineHeight) / 2, anchor: 'start', lines } as const;
-    return [{ key: `${arrow.from} ${arrow.to}`, path, isTaken: isTaken(chart, arrow), label }];
+    return [{ key: `${arrow.from} ${arrow.to}`, path, isLit: isLit(chart, arrow), label }];
   });
   const longest = Math.max(0, ...placed.flatMap(({ lines }) => lines.map(({ length }) => length)));
   return {
@@ -81,13 +83,13 @@ export function columnLayout(chart: Drawn, room: number): ChartLayout {
       return { name, x: left, y: top, width: boxWidth, height, isHeld: tokensIn(chart, name).length > 0 };
     }),
     arrows,
-    tokens: tokens.map(({ key, name, state }) => {
-      const here = tokens.filter((token) => token.state === state);
-      const place = here.findIndex((token) => token.key === key);
+    tokens: tokens.map(({ key, state, ...token }) => {
+      const here = tokens.filter((other) => other.state === state);
+      const place = here.findIndex((other) => other.key === key);
       const { top, height } = boxOf(state);
       const line = Math.floor(place / across) - (Math.ceil(here.length / across) - 1) / 2;
       const x = tokensLeft + ((place % across) + 0.5) * slot.width;
-      return { key, name, x, y: top + height / 2 + line * slot.height, width: slot.width - tokenGap };
+      return { ...token, key, x, y: top + height / 2 + line * slot.height, width: slot.width - tokenGap };
     }),
   };
 }

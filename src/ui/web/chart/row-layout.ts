@@ -1,5 +1,5 @@
 /** Lays states out side by side, with their tokens inside. Arrows that do not lead to the next state pass below. */
-import { isStraight, isTaken, lanesOf, tokensIn } from '../../tutor/charts/chart.ts';
+import { isLit, isStraight, lanesOf, tokensIn } from '../../tutor/charts/chart.ts';
 import { wrap } from '../../tutor/line.ts';
 import {
   type ArrowShape,
@@ -10,6 +10,7 @@ import {
   labelLetter,
   lineHeight,
   margin,
+  mostTokens,
   nameHeight,
   stateWidth,
   tokenGap,
@@ -20,19 +21,14 @@ import {
 const gaps = { least: 30, labelled: 96, most: 150 };
 const laneHeight = 34;
 const mostDetours = 4;
-const mostTokenRows = 3;
 /** A row may be shrunk to this, so that it fits. */
 const smallestScale = 0.85;
 
 /** @returns undefined if a row would be too wide or too tangled */
 export function rowLayout(chart: Drawn, room: number): ChartLayout | undefined {
   const tokens = keyedTokens(chart);
-  const columns = Math.ceil(tokens.length / mostTokenRows);
   const slot = { width: tokenWidth(chart) + tokenGap, height: tokenHeight + tokenGap };
-  const widths = chart.states.map((name) => {
-    const held = Math.min(columns, Math.max(1, Math.ceil(tokensIn(chart, name).length / mostTokenRows)));
-    return Math.max(stateWidth(name), held * slot.width + 12);
-  });
+  const widths = chart.states.map((name) => Math.max(stateWidth(name), slot.width + 8));
   const filled = widths.reduce((sum, each) => sum + each, 2 * margin);
   const between = Math.max(1, widths.length - 1);
   const gap = Math.max(gaps.least, Math.min(gaps.most, Math.floor((room - filled) / between)));
@@ -58,7 +54,7 @@ export function rowLayout(chart: Drawn, room: number): ChartLayout | undefined {
       return { arrow, from, to, lines: wrap(arrow.label, Math.floor(labelRoom / labelLetter)) };
     });
   const labelHeight = Math.max(0, ...straight.map(({ lines }) => lines.length)) * lineHeight;
-  const tokenRows = Math.min(mostTokenRows, tokens.length);
+  const tokenRows = Math.min(mostTokens, chart.tokens.length);
   const boxHeight = nameHeight + (tokenRows === 0 ? 0 : tokenRows * slot.height + tokenGap);
   const top = margin + (isLabelInGap ? Math.max(0, labelHeight + 6 - boxHeight / 2) : labelHeight + 8);
   const [level, bottom] = [top + boxHeight / 2, top + boxHeight];
@@ -72,7 +68,7 @@ export function rowLayout(chart: Drawn, room: number): ChartLayout | undefined {
         [from.right, level],
         [to.left - 2, level],
       ]),
-      isTaken: isTaken(chart, arrow),
+      isLit: isLit(chart, arrow),
       ...(!isLabelInGap && { leader: `M${x},${end + 3}V${level - 5}` }),
       label: { x, y: end - (lines.length - 0.5) * lineHeight, anchor: 'middle', lines },
     };
@@ -94,7 +90,7 @@ export function rowLayout(chart: Drawn, room: number): ChartLayout | undefined {
         [end, y],
         [end, bottom + 2],
       ]),
-      isTaken: isTaken(chart, arrow),
+      isLit: isLit(chart, arrow),
       label: { x, y: y + 12, anchor: 'middle', lines: [arrow.label] },
     };
   });
@@ -110,13 +106,12 @@ export function rowLayout(chart: Drawn, room: number): ChartLayout | undefined {
       isHeld: tokensIn(chart, name).length > 0,
     })),
     arrows: [...forward, ...back],
-    tokens: tokens.map(({ key, name, state }) => {
-      const here = tokens.filter((token) => token.state === state);
-      const place = here.findIndex((token) => token.key === key);
-      const across = Math.ceil(here.length / mostTokenRows);
-      const x = edgesOf(state).middle + ((place % across) - (across - 1) / 2) * slot.width;
-      const y = top + nameHeight + Math.floor(place / across) * slot.height + tokenHeight / 2;
-      return { key, name, x, y, width: slot.width - tokenGap };
+    tokens: tokens.map(({ key, state, ...token }) => {
+      const here = tokens.filter((other) => other.state === state);
+      const place = here.findIndex((other) => other.key === key);
+      const x = edgesOf(state).middle;
+      const y = top + nameHeight + place * slot.height + tokenHeight / 2;
+      return { ...token, key, x, y, width: slot.width - tokenGap };
     }),
   };
 }

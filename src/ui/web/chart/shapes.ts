@@ -1,7 +1,10 @@
 /** A statechart as shapes, in CSS pixels, and what both layouts share. */
-import type { Chart, Token } from '../../tutor/charts/chart.ts';
+import { type Chart, healthOf, type Token, tokensIn } from '../../tutor/charts/chart.ts';
+import type { Statement } from '../../tutor/close-ups/frame.ts';
+import type { Health } from '../../tutor/health.ts';
+import { neutralise } from '../../tutor/line.ts';
 
-export type Drawn = Pick<Chart, 'arrows' | 'states' | 'tokens'>;
+export type Drawn = Pick<Chart, 'actor' | 'arrows' | 'lit' | 'states' | 'tokens'>;
 export type Point = readonly [x: number, y: number];
 
 export interface ChartLayout {
@@ -15,6 +18,7 @@ export interface ChartLayout {
 export interface ChartBlock extends ChartLayout {
   readonly kind: 'chart';
   readonly description: string;
+  readonly caption?: { readonly title: string; readonly asides: readonly Statement[] };
 }
 
 export interface StateShape {
@@ -30,7 +34,7 @@ export interface ArrowShape {
   readonly key: string;
   /** With its head. */
   readonly path: string;
-  readonly isTaken: boolean;
+  readonly isLit: boolean;
   /** A dotted line from a label that stands apart. */
   readonly leader?: string;
   /** `y` is the middle of the first line. */
@@ -45,6 +49,8 @@ export interface ArrowShape {
 export interface TokenShape {
   readonly key: string;
   readonly name: string;
+  readonly health: Health;
+  readonly isActor: boolean;
   /** The centre of the token. */
   readonly x: number;
   readonly y: number;
@@ -58,22 +64,34 @@ export const nameHeight = 36;
 export const tokenHeight = 20;
 export const tokenGap = 4;
 export const margin = 4;
+/** In one state. */
+export const mostTokens = 3;
 const cornerRadius = 10;
 const headLength = 7;
 
 export const stateWidth = (name: string) => Math.ceil(name.length * 8.2) + 22;
-export const tokenWidth = ({ tokens }: Drawn) => Math.max(0, ...tokens.map(({ name }) => name.length)) * 7 + 24;
+export const tokenWidth = ({ tokens }: Drawn) => Math.max(0, ...tokens.map((token) => labelOf(token).length)) * 7 + 24;
+const labelOf = ({ name, short = name }: Token) => neutralise(name.length > 11 ? short : name);
 
-/** Tokens in a fixed order, so that none changes its place because another has moved last. */
-export function keyedTokens({ tokens }: Drawn): (Token & { readonly key: string; readonly state: string })[] {
-  const sorted = [...tokens].sort(
-    (a, b) => Number(a.name.startsWith('+')) - Number(b.name.startsWith('+')) || (a.name < b.name ? -1 : 1),
-  );
-  return sorted.map((token, index) => ({
-    ...token,
-    key: `${token.name} ${index - sorted.findIndex(({ name }) => name === token.name)}`,
-    state: token.path[token.at] ?? '',
-  }));
+/** Tokens in the order of their names. In a crowded state, the last one counts the rest. */
+export function keyedTokens(chart: Drawn) {
+  return chart.states.flatMap((state) => {
+    const here = tokensIn(chart, state)
+      .map((token) => ({
+        key: token.id,
+        name: labelOf(token),
+        state,
+        health: healthOf(token),
+        isActor: token.id === chart.actor?.id,
+      }))
+      .sort((a, b) => (a.name < b.name ? -1 : 1));
+    if (here.length <= mostTokens) return here;
+    const rest = { key: `more ${state}`, name: `+${here.length - mostTokens + 1}` };
+    return here
+      .sort((a, b) => Number(b.isActor) - Number(a.isActor))
+      .slice(0, mostTokens)
+      .map((token, index) => (index < mostTokens - 1 ? token : { ...token, ...rest }));
+  });
 }
 
 /** A path through points with right angles between them, with round corners and a head. */

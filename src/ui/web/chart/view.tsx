@@ -1,7 +1,25 @@
 /** Draws a statechart. A token glides to its new place, because its element stays and only its transform changes. */
+import { glyphs } from '../../tutor/health.ts';
 import { type ArrowShape, type ChartBlock, lineHeight, nameHeight, tokenHeight } from './shapes.ts';
 
 export function ChartView({ block }: { readonly block: ChartBlock }) {
+  const { caption } = block;
+  return (
+    <>
+      {caption && (
+        <p className="chart-caption">
+          <strong>{caption.title}</strong>
+          {caption.asides.map(({ health, text }) => (
+            <span key={text} data-health={health}>{`${glyphs[health]} ${text}`}</span>
+          ))}
+        </p>
+      )}
+      <Drawing block={block} />
+    </>
+  );
+}
+
+function Drawing({ block }: { readonly block: ChartBlock }) {
   const { arrows, description, height, states, tokens, width } = block;
   return (
     <svg
@@ -13,7 +31,7 @@ export function ChartView({ block }: { readonly block: ChartBlock }) {
       aria-label={description}
     >
       {[...arrows]
-        .sort((a, b) => Number(a.isTaken) - Number(b.isTaken))
+        .sort((a, b) => Number(a.isLit) - Number(b.isLit))
         .map((arrow) => (
           <ArrowView key={arrow.key} arrow={arrow} />
         ))}
@@ -25,20 +43,27 @@ export function ChartView({ block }: { readonly block: ChartBlock }) {
           </text>
         </g>
       ))}
-      {tokens.map(({ key, name, width: wide, x, y }) => (
-        <g key={key} className="chart-token" style={{ transform: `translate(${x}px, ${y}px)` }}>
-          <rect x={-wide / 2} y={-tokenHeight / 2} width={wide} height={tokenHeight} rx={tokenHeight / 2} />
-          <circle cx={10 - wide / 2} r={3} />
-          <text x={5}>{name}</text>
-        </g>
-      ))}
+      {tokens
+        .toSorted((a, b) => (a.key < b.key ? -1 : 1))
+        .map(({ health, isActor, key, name, width: wide, x, y }) => (
+          <g
+            key={key}
+            className={isActor ? 'chart-token chart-actor' : 'chart-token'}
+            data-health={health}
+            style={{ transform: `translate(${x}px, ${y}px)` }}
+          >
+            <rect x={-wide / 2} y={-tokenHeight / 2} width={wide} height={tokenHeight} rx={tokenHeight / 2} />
+            <text x={10 - wide / 2}>{glyphs[health]}</text>
+            <text x={5}>{name}</text>
+          </g>
+        ))}
     </svg>
   );
 }
 
-function ArrowView({ arrow: { isTaken, label, leader, path } }: { readonly arrow: ArrowShape }) {
+function ArrowView({ arrow: { isLit, label, leader, path } }: { readonly arrow: ArrowShape }) {
   return (
-    <g className={isTaken ? 'chart-arrow chart-taken' : 'chart-arrow'}>
+    <g className={isLit ? 'chart-arrow chart-lit' : 'chart-arrow'}>
       <path d={path} />
       {leader && <path className="chart-leader" d={leader} />}
       {label.lines.map((line, index) => (

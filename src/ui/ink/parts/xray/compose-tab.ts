@@ -1,6 +1,5 @@
 /** Draws any X-ray tab: a close-up, or the tab's statecharts and blocks. */
 import { chartsOfTab } from '../../../tutor/charts/chart-of.ts';
-import { neutralise } from '../../../tutor/line.ts';
 import type { Text } from '../../../tutor/text/en.ts';
 import { languageOf } from '../../../tutor/text/language.ts';
 import type { TabView } from '../../../tutor/xray/inspection.ts';
@@ -38,8 +37,7 @@ export function composeTab(view: TabView, width: number, theme: Theme, text: Tex
 }
 
 function chartLines(tab: MachineTab, width: number, theme: Theme, text: Text): PaintedLine[] {
-  const lines = chartsOfTab(tab, languageOf(text)).flatMap((chart, index) => [
-    ...(tab.charts[index]?.title ? [theme.paint('heading', neutralise(tab.charts[index].title))] : []),
+  const lines = chartsOfTab(tab, languageOf(text)).flatMap((chart) => [
     ...drawChart(chart, width, Number.POSITIVE_INFINITY, theme),
     '',
   ]);

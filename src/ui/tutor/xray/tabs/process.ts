@@ -43,7 +43,7 @@ import type { LogTab } from '../log.ts';
 import { type MachineTab, memoryLink } from '../machine.ts';
 
 /** The blocks below the statecharts. */
-export function machineBlocks({ charts, memory, recent, showsMemory = false }: MachineTab, text: Text): Blocks {
+export function machineBlocks({ charts, host, memory, recent, showsMemory = false }: MachineTab, text: Text): Blocks {
   const rows = memory.map((field) => [key(field.key), apart(field.value)]);
   const fields = definitionList(rows, { maxColumnShare: 1 / 3 });
   const toggle = xrayAction(memoryLink);
@@ -53,7 +53,7 @@ export function machineBlocks({ charts, memory, recent, showsMemory = false }: M
       blank,
     ],
     // The trace has no transitions of a pod's nested machines.
-    charts.length <= 1 && disclosure(strong(text.xray.recent), [transitionTable(recent, text)]),
+    (host !== undefined || charts.length <= 1) && disclosure(strong(text.xray.recent), [transitionTable(recent, text)]),
   ];
 }
 
