@@ -34,12 +34,13 @@ describe('a chart shows', () => {
         .join('\n')}`,
     ).toMatchInlineSnapshot(`
       "
-                  1 s without a       a majority would     a majority votes
-                    heartbeat               vote                for it
-       ╭─●cp-2 +1─╮        ╭──────────────╮        ╭───────────╮        ╭─● cp-1──╮
-       │ follower │───────▸│ preCandidate │───────▸│ candidate │───────▸│ leader  │
-       ╰────▴─────╯        ╰──────────────╯        ╰───────────╯        ╰─────┬───╯
-            ╰─────────────── sees a newer term, or no majority ───────────────╯"
+      etcd
+                no heartbeat for a    a majority would    a majority votes
+                    random time             vote               for it
+      ╭ follower ─────╮    ╭ preCandidate ─╮    ╭ candidate ────╮    ╭ leader ─────╮
+      │ ● cp-2 ● cp-3 │───▸│               │───▸│               │───▸│ ● cp-1      │
+      ╰──────▴────────╯    ╰───────────────╯    ╰───────────────╯    ╰───────┬─────╯
+             ╰────────────── sees a newer term, or no majority ──────────────╯"
     `);
   });
 

@@ -3,7 +3,7 @@ import { type Arrow, type Chart, isLit, lanesOf, stateOf, tokensIn } from '../..
 import { wrap } from '../../tutor/line.ts';
 import { Canvas, cellsAlong } from '../canvas.ts';
 import type { Theme } from '../theme.ts';
-import { type Box, rowLayout } from './row-layout.ts';
+import { type Box, type RowLayout, rowLayout } from './row-layout.ts';
 import { arrowStyle, writeTokens } from './tokens.ts';
 
 export const boxRows = 3;
@@ -38,6 +38,7 @@ export function drawRow(chart: Chart, width: number, height: number, theme: Them
   for (const { arrow, lines, middle } of above)
     for (const [index, line] of lines.entries())
       canvas.write(middle - (line.length >> 1), top - lines.length + index, line, arrowStyle(chart, arrow));
+  markCuts(canvas, chart, layout, top + 1);
   const detours = detoursThatFit(chart, all, below);
   drawDetours(canvas, chart, detours, bottom);
   const labelled = [...layout.straight.filter(({ lines }) => lines.length > 0), ...above, ...detours];
@@ -56,6 +57,17 @@ function drawBox(canvas: Canvas, chart: Chart, state: string, { x, width }: Box,
     tokensIn(chart, state).length > 0 ? 'bold' : undefined,
   );
   writeTokens(canvas, chart, state, { x: x + 1, y: top + 1 }, width - 2, bottom - top - 1);
+}
+
+/** Shows where states are left out between two boxes. */
+function markCuts(canvas: Canvas, { states }: Chart, { boxes, straight }: RowLayout, y: number): void {
+  for (const [state, { x }] of boxes)
+    if (
+      x > 0 &&
+      !boxes.has(states[states.indexOf(state) - 1] ?? '') &&
+      !straight.some(({ arrow }) => arrow.to === state)
+    )
+      canvas.put(x - 2, y, '…', 'dim');
 }
 
 /** The label may reach to the middles of both boxes. */

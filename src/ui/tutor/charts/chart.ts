@@ -46,7 +46,7 @@ export interface Token {
   /** The process that runs the statechart, if the instance is not a process itself. */
   readonly runner?: string;
   readonly condition: Condition;
-  /** The states that it has lately been in, the current one last. Empty if its process is gone. */
+  /** The states that it has lately been in, the current one last. Empty if its process is gone, or does not know it yet. */
   readonly path: readonly string[];
   /** Larger for a later move; only tokens of one chart can be compared. */
   readonly movedAt?: number;

@@ -14,7 +14,6 @@ export function titleOf({ machine }: Machine, tokens: readonly Token[], language
 
 export function headlineOf(tokens: readonly Token[], language: LessonLanguage): Statement {
   const words = chartWords[language];
-  if (tokens.length === 0) return { health: 'off', text: words.none };
   const election = electionHeadline(tokens, language);
   if (election) return election;
   const parts = [
@@ -24,6 +23,7 @@ export function headlineOf(tokens: readonly Token[], language: LessonLanguage): 
       language,
     ),
   ];
+  if (parts.length === 0) return { health: 'off', text: words.none };
   parts.sort((a, b) => Number(a.health === 'good') - Number(b.health === 'good'));
   const forms = parts.map(
     (_, last) =>

@@ -4,13 +4,14 @@ import type { Subject } from '../scene/subject.ts';
 import type { Change } from '../slowly/change.ts';
 import type { Narrator, Still, TracedEvent } from '../slowly/narrator.ts';
 import { accounts } from './causes.ts';
-import { type Chart, stateOf, type Token } from './chart.ts';
+import { type Chart, healthOf, stateOf, type Token } from './chart.ts';
 import { chartOf } from './chart-of.ts';
 import { completed, waysOut } from './graph.ts';
 import { headlineOf, runnerOf } from './headline.ts';
 import { reduce } from './reduce.ts';
 import { conditionSentence, endlessRounds, moveSentence, supportFor } from './sentences.ts';
 import type { Source } from './sources.ts';
+import { chartWords } from './words.ts';
 
 interface Step {
   readonly tokens: readonly Token[];
@@ -75,7 +76,14 @@ export class ChartNarrator implements Narrator<Chart> {
   end(): Still<Chart>[] {
     const { focus, language } = this.#subject;
     const { machine } = this.#source;
-    const steps = [...this.#steps, ...this.#outcome()];
+    // An instance that failed before the command, and still does, has only gone round its own loop.
+    const told = this.#steps
+      .filter(
+        ({ actor, from }) =>
+          !(actor && from && isFailing(this.#atStart.get(actor.id)) && isFailing(this.#tokens.get(actor.id))),
+      )
+      .slice(0, mostSteps);
+    const steps = [...told, ...this.#outcome(told.at(-1))];
     const moves = steps.flatMap(({ actor, from }) => (actor && from ? [actor.path] : []));
     const places = steps.flatMap(({ tokens }) => tokens.map(({ path }) => path.slice(-1)));
     const graph = reduce(machine, [...moves.reverse(), ...places], language, focus?.stepText);
@@ -127,16 +135,18 @@ export class ChartNarrator implements Narrator<Chart> {
     const isFinal = (state: string) => waysOut(machine, state).length === 0;
     const isNew = left === undefined || isFinal(left);
     if (isNew && isFinal(reached)) return;
+    const account = accounts[machine.machine];
     const way = completed(machine, [isNew ? machine.initial : left, reached]);
     for (const [index, to] of way.slice(1).entries()) {
       const from = way[index] ?? '';
       const actor = { ...token, path: [from, to] };
-      const topic = `${accounts[machine.machine]?.tellsEach ? token.id : ''} ${from} ${to}`;
+      const topic = `${account?.tellsEach || isFailing(this.#atStart.get(token.id)) ? token.id : ''} ${from} ${to}`;
       const others = this.#isEtcd ? this.#source.tokens().filter(({ id }) => id !== token.id) : [];
       const move = { actor, from, to, others, event: event?.row.event };
       const support = supportFor(move, language);
       if (support) this.#tell(`${topic} support`, support);
       this.#place(actor);
+      if (account?.showsOnlyMain && !account.main.split(' ').includes(to)) continue;
       this.#tell(topic, { actor, from, sentence: moveSentence(machine, move, language) });
     }
   }
@@ -148,15 +158,14 @@ export class ChartNarrator implements Narrator<Chart> {
   }
 
   #tell(topic: string, step: Omit<Step, 'tokens'>): void {
-    if (this.#topics.has(topic) || this.#steps.length >= mostSteps) return;
+    if (this.#topics.has(topic)) return;
     this.#topics.add(topic);
     this.#steps.push({ ...step, tokens: [...this.#tokens.values()] });
   }
 
   /** How things are left, unless the last step shows it. */
-  #outcome(): Step[] {
+  #outcome(last: Step | undefined): Step[] {
     const { language } = this.#subject;
-    const last = this.#steps.at(-1);
     if (!last) return [];
     const tokens = this.#source.tokens();
     const rounds = endlessRounds(tokens, language);
@@ -166,8 +175,12 @@ export class ChartNarrator implements Narrator<Chart> {
         .sort()
         .join();
     if (!rounds && placesOf(tokens) === placesOf(last.tokens)) return [];
-    return [{ tokens, sentence: rounds ?? headlineOf(tokens, language).text }];
+    return [{ tokens, sentence: rounds ?? `${chartWords[language].atLast} ${headlineOf(tokens, language).text}` }];
   }
+}
+
+function isFailing(token: Token | undefined): boolean {
+  return token !== undefined && healthOf(token) === 'broken';
 }
 
 function byId(tokens: readonly Token[]): Map<string, Token> {

@@ -62,7 +62,7 @@ function electionSentence(move: Move, language: LessonLanguage): string | undefi
     return (isFirst ? words.timesOutFirst : words.timesOut)(name, ballot);
   }
   if (to !== 'follower') return undefined;
-  if (event?.type === 'BOOTED') return words.joins(name);
+  if (!['preCandidate', 'candidate', 'leader'].includes(from)) return words.joins(name);
   if (from === 'leader') return event?.type === 'HEARTBEAT' ? words.stepsDown(name) : words.deposed(name, ballot);
   const leader = others.find((other) => other.ballot?.id === ballot.lead);
   return leader ? words.follows(name, leader.name) : words.givesUp(name);

@@ -29,6 +29,8 @@ export interface Source {
 
 /** Of older transitions, only an instance's last one is shown. */
 const recentUs = 60 * SECOND;
+/** The kubelet keeps the times of starts, but not of transitions. This bonus makes what is still on its way count as the latest. */
+const stillMovingMs = 1e13;
 const onEveryNode = ['kubelet', 'kube-proxy', 'containerd'];
 const onControlPlane = [...onEveryNode, 'etcd', 'kube-apiserver', 'kube-scheduler', 'kube-controller-manager'];
 
@@ -131,28 +133,31 @@ function podTokens({ kernel: { state } }: World, machine: Machine, pod: Pod): To
     runner: `${host}/kubelet`,
     condition: conditionOf(state, host, kubelet),
   };
-  if (!kubelet) return [{ ...token, path: [] }];
   const worker = workerOfPod(memoryOf(kubelet, 'kubelet'), pod);
-  if (!worker) return [];
-  // The kubelet keeps no times of transitions. What is not running keeps moving, so it counts as the latest.
-  const placed = (path: string[], sinceMs = worker.startedAtMs) => ({
-    path: worker.settled ? path.slice(-1) : withWayIn(machine, path),
-    movedAt: ['Running', 'Completed', 'Terminated'].includes(path.at(-1) ?? '') ? sinceMs : Number.MAX_SAFE_INTEGER,
+  const placed = (path: string[], sinceMs = worker?.startedAtMs ?? 0) => ({
+    path: worker?.settled ? path.slice(-1) : withWayIn(machine, path),
+    movedAt:
+      sinceMs + (['Running', 'Completed', 'Error', 'Terminated'].includes(path.at(-1) ?? '') ? 0 : stillMovingMs),
   });
-  if (machine.machine === 'pod') return [{ ...token, ...placed(pathOfPod(worker)) }];
-  return worker.containers.map((each) => ({
-    ...token,
-    ...(worker.containers.length > 1 && { name: `${token.short}/${each.name}`, short: each.name }),
-    id: `${id}/${each.name}`,
-    ...placed(pathOfContainer(worker, each), each.current?.startedAtMs),
-  }));
+  if (machine.machine === 'pod') return [{ ...token, path: [], ...(worker && placed(pathOfPod(worker))) }];
+  const containers = worker?.containers ?? [...(pod.spec.initContainers ?? []), ...pod.spec.containers];
+  return containers.map(({ name: own }, index) => {
+    const container = worker?.containers[index];
+    return {
+      ...token,
+      ...(containers.length > 1 && { name: `${token.short}/${own}`, short: own }),
+      id: `${id}/${own}`,
+      path: [],
+      ...(worker && container && placed(pathOfContainer(worker, container), container.current?.startedAtMs)),
+    };
+  });
 }
 
 function keyTokens(world: World, machine: Machine, entries: readonly string[]): Token[] {
   const manager = actingCopy(world.kernel.state, 'kube-controller-manager');
   const copies = copiesOf(world.kernel.state, 'kube-controller-manager', undefined);
   const condition = manager?.paused ? 'frozen' : copies.length > 0 ? 'running' : 'stopped';
-  return chosenKeys(world, entries).flatMap(({ controller, key, ...names }): Token[] => {
+  return chosenKeys(world, entries).map(({ controller, key, ...names }): Token => {
     const token = {
       id: `${controller}|${key}`,
       ...names,
@@ -160,8 +165,7 @@ function keyTokens(world: World, machine: Machine, entries: readonly string[]): 
       runner: 'controller manager',
       condition,
     } as const;
-    if (condition === 'stopped') return [{ ...token, path: [] }];
     const state = manager && reconcileStateOf(manager.memory, controller, key);
-    return state ? [{ ...token, path: withWayIn(machine, [state]) }] : [];
+    return { ...token, path: state ? withWayIn(machine, [state]) : [] };
   });
 }
