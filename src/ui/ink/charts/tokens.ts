@@ -30,7 +30,7 @@ export function writeTokens(
   }
 }
 
-/** `● cp-1 ● cp-2`, `cp-1 cp-2`, `cp-1,2`, `cp-1 +1`, `●●`, `●×2`. */
+/** `● cp-1 ● cp-2`, `cp-1 cp-2`, `cp-1,2`, `cp-1 ▲`, `cp-1 +1`, `● ●`, `●×2`. */
 function* formsOf({ actor }: Chart, here: readonly Token[]): Generator<Piece[]> {
   const first = here.find(({ id }) => id === actor?.id) ?? here[0];
   if (!first) return;
@@ -47,6 +47,8 @@ function* formsOf({ actor }: Chart, here: readonly Token[]): Generator<Piece[]> 
   const stem = first.name.replace(/\d+$/, '');
   const numbers = tokens.map((token) => short(token).replace(stem, '')).join();
   if (/^[\d,]+$/.test(numbers)) yield [piece(first, stem + numbers)];
+  if (here.some((token) => sign(token) !== sign(first)))
+    yield tokens.map((token) => piece(token, token === first ? short(token) : sign(token)));
   if (here.length > 1) yield [piece(first, short(first)), { text: `+${here.length - 1}`, style: undefined }];
   yield tokens.map((token) => piece(token, sign(token)));
   yield [piece(first, `${sign(first)}×${here.length}`)];

@@ -52,6 +52,7 @@ function electionSentence(move: Move, language: LessonLanguage): string | undefi
   if (to === 'leader') return ballot.voters === 1 ? words.alone(name) : words.wins(name, ballot);
   if (to === 'candidate') {
     if (event?.type === 'MsgTimeoutNow') return words.handsOver(senderOf(move)?.name ?? 'etcd', name);
+    if (from === 'follower' && ballot.voters === 1) return words.needsNoWait(name);
     return from === 'preCandidate' ? words.campaigns(name, ballot) : words.skipsPreVote(name, ballot);
   }
   if (to === 'preCandidate') {

@@ -207,7 +207,10 @@ describe('the configuration', () => {
   test('and the log are available even if the component is down', () => {
     fault({ kind: 'edit-file', host: 'cp-1', path: manifest, find: '--leader-elect=', replace: '--leader-elekt=' });
     world.advance(40 * SECOND);
-    expect(inspect(world, 'cp-1/kube-scheduler')).toMatchObject({ state: 'down', tabs: ['closeUp', 'log', 'config'] });
+    expect(inspect(world, 'cp-1/kube-scheduler')).toMatchObject({
+      state: 'down',
+      tabs: ['closeUp', 'machine', 'log', 'config'],
+    });
     expect(look('cp-1/kube-scheduler', 'config').flags.map(({ name }) => name)).toContain('--leader-elekt');
     const { lines } = look('cp-1/kube-scheduler', 'log');
     expect(lines.some(({ text }) => text.includes('unknown flag: --leader-elekt'))).toBe(true);
