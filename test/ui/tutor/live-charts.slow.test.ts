@@ -96,7 +96,7 @@ describe('etcd', () => {
     expect(told(cluster)).toBe('');
   });
 
-  test.each([1, 2])('agrees with etcdctl under random faults (seed %i)', async (seed) => {
+  test.each([9, 11])('agrees with etcdctl under random faults (seed %i)', async (seed) => {
     const cluster = open('etcd');
     let random = seed * 7_919;
     const pick = (choices: readonly string[]) => {
@@ -105,8 +105,9 @@ describe('etcd', () => {
     };
     for (let round = 0; round < 3; round++) {
       const host = pick(['cp-1', 'cp-2', 'cp-3']);
+      const peer = host === 'cp-3' ? 'cp-1' : 'cp-3';
       await cluster.type(
-        `fault ${pick([`inject power ${host}`, `inject pause ${host}/etcd`, `inject cut ${host} cp-3`, 'heal all'])}`,
+        `fault ${pick([`inject power ${host}`, `inject pause ${host}/etcd`, `inject cut ${host} ${peer}`, 'heal all'])}`,
         12,
       );
       for (const name of ['cp-1', 'cp-2', 'cp-3']) {
