@@ -81,7 +81,7 @@ export function raftOf(state: KernelState, host: string, mostRows = 120): RaftVi
   return { kind: 'raft', members: logs.map(({ member }, at) => ({ ...member, conflicts: conflictsOf(at) })), rows };
 }
 
-function readMember(
+export function readMember(
   name: string,
   disk: EtcdDisk,
   server: EtcdMemory['server'],
@@ -164,7 +164,7 @@ function stateOf(index: number, { member, stable }: MemberLog, isConflict: boole
 const words = new WeakMap<RaftEntry, string>();
 
 /** Cached per entry; entries are immutable and shared by all members. */
-function entryWords(entry: RaftEntry): string {
+export function entryWords(entry: RaftEntry): string {
   let text = words.get(entry);
   if (text === undefined) {
     text = wordsOf(entry);
@@ -183,7 +183,7 @@ function wordsOf({ type, data }: RaftEntry): string {
   return mutationWords((data as Proposal).mutation);
 }
 
-function mutationWords(mutation: Mutation): string {
+export function mutationWords(mutation: Mutation): string {
   switch (mutation.method) {
     case 'Put':
     case 'DeleteRange':

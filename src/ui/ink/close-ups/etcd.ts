@@ -1,12 +1,10 @@
 /** Draws etcd's members in a ring, and below it their logs with the newest entries. */
-import type { EtcdCloseUp, LogCell, Member, Wire } from '../../tutor/close-ups/etcd/data.ts';
-import { notableEntries } from '../../tutor/close-ups/etcd/notable-entries.ts';
-import { glyphs } from '../../tutor/health.ts';
-import { cells, toWidth } from '../../tutor/line.ts';
+import type { EtcdCloseUp, Member, Wire } from '../../tutor/close-ups/etcd/data.ts';
+import { cells } from '../../tutor/line.ts';
 import { Canvas, cellsAlong, type Point } from '../canvas.ts';
 import type { PaneSize } from '../parts/pane.ts';
 import { healthStyle, type Style, type Theme } from '../theme.ts';
-import { flow, ink, widthOf } from './shapes.ts';
+import { etcdInScene, styleOf, titleOf } from './in-scene/etcd.ts';
 
 const boxHeight = 4;
 const boxWidth = 29;
@@ -18,39 +16,20 @@ export const wireStyles: Readonly<Record<Wire['state'], Style>> = {
   leads: 'info',
   vote: 'warn',
 };
-export const logMarks: Readonly<Record<LogCell['state'], readonly [string, Style]>> = {
-  committed: ['■', 'good'],
-  written: ['□', 'warn'],
-  conflict: ['✗', 'bad'],
-  absent: ['·', 'dim'],
-};
 
 export function drawEtcd(etcd: EtcdCloseUp, { width, height }: PaneSize, theme: Theme): string[] {
   const count = etcd.members.length;
   if (count === 0) return [];
   const isRoomy = height >= 26;
   const ringHeight = count <= 2 ? boxHeight : 2 * boxHeight + (isRoomy ? 5 : 1);
-  const hasRing = Math.ceil(count / 2) * (boxWidth - 7) + 8 <= width && height >= ringHeight + count + 2;
-  const top = hasRing ? ring(etcd, width, ringHeight, theme) : etcd.members.map((member) => memberLine(member, theme));
-  const rest = height - top.length;
-  const gap = rest > count + 3 ? [''] : [];
-  return [...top, ...gap, ...logs(etcd, { width, height: rest - gap.length }, theme)];
-}
-
-function styleOf({ isLeader, health }: Member): Style {
-  return isLeader ? 'info' : healthStyle[health];
-}
-
-function titleOf({ isLeader, health, name }: Member): string {
-  return `${isLeader ? '◆' : glyphs[health]} ${name}`;
+  const rest = height - ringHeight - 1;
+  const hasRing = count > 1 && Math.ceil(count / 2) * (boxWidth - 7) + 8 <= width && rest >= count + 4;
+  if (!hasRing) return etcdInScene(etcd, { width, height }, theme);
+  return [...ring(etcd, width, ringHeight, theme), '', ...etcdInScene(etcd, { width, height: rest }, theme)];
 }
 
 function factsOf({ term, vote }: Member): string {
   return [term, vote].filter(Boolean).join(' · ');
-}
-
-function memberLine(member: Member, theme: Theme): string {
-  return `${toWidth(ink(theme, styleOf(member), `${titleOf(member)} ${member.role}`), 22)} ${ink(theme, 'dim', factsOf(member))}`;
 }
 
 /** The members go clockwise: the upper row to the right, the lower one back. Only the wires between neighbours are drawn. */
@@ -99,7 +78,7 @@ function ring({ members, wires, majority }: EtcdCloseUp, room: number, height: n
     const meter = `${majority.text} · ${majority.rule}`;
     canvas.write(Math.floor((width - cells(meter)) / 2), Math.floor(height / 2), meter, healthStyle[majority.health]);
   }
-  const margin = ' '.repeat(count === 1 ? 0 : Math.floor((room - width) / 2));
+  const margin = ' '.repeat(Math.floor((room - width) / 2));
   return canvas.rows(theme).map((line) => `${margin}${line}`);
 }
 
@@ -124,48 +103,4 @@ function wayBetween(a: Point, b: Point, wide: number, width: number): Point[] {
     { x, y },
     { x, y: b.y },
   ];
-}
-
-/**
- * ```
- * cp-1  ■ ■ ■ ■┃□   commit 841
- *           │ │ ╰ 842 put pods/default/web
- * ```
- */
-function logs(
-  { members, entries, legend, logTitle }: EtcdCloseUp,
-  { width, height }: PaneSize,
-  theme: Theme,
-): string[] {
-  const nameWidth = widthOf([logTitle, ...members.map(({ name }) => ink(theme, undefined, name))]) + 1;
-  const shown = Math.max(3, Math.min(entries.length, Math.floor((width - nameWidth - 48) / 2)));
-  const first = Math.max(0, entries.length - shown);
-  const rows = members.map(({ name, cells: own, committed, progress, isLeader }) => {
-    const bar = (at: number) =>
-      at === committed && (at > first || own[at - 1]?.state === 'committed') ? theme.paint('bold', '┃') : ' ';
-    const boxes = own
-      .slice(first)
-      .map(({ state }, at) => `${bar(first + at)}${theme.paint(logMarks[state][1], logMarks[state][0])}`);
-    const remark =
-      progress.health === 'good' ? ink(theme, 'dim', progress.text) : theme.state(progress.health, progress.text);
-    return `${toWidth(ink(theme, isLeader ? 'info' : undefined, name), nameWidth)}${boxes.join('')}${bar(own.length)} ${remark}`;
-  });
-  const signs = (['committed', 'written', 'conflict'] as const)
-    .filter(
-      (state) => state !== 'conflict' || members.some((member) => member.cells.some((cell) => cell.state === state)),
-    )
-    .map((state) => `${theme.paint(logMarks[state][1], logMarks[state][0])} ${theme.paint('dim', legend[state])}`);
-  const [key] = flow(
-    [...signs, `${theme.paint('bold', '┃')} ${theme.paint('dim', legend.commit)}`],
-    width - nameWidth - 1,
-  );
-  const visible = entries.slice(first);
-  const named = notableEntries(visible, Math.max(1, Math.min(10, height - rows.length - 1)));
-  const callouts = named.map((at) => {
-    const { index, what = '', isRoutine } = visible[at] ?? {};
-    const stems = Array.from({ length: at }, (_, x) => (named.includes(x) ? '│ ' : '  '));
-    const line = `${stems.join('')}╰${'─'.repeat(2 * (visible.length - at) - 1)} ${index}`;
-    return `${' '.repeat(nameWidth + 1)}${theme.paint('dim', line)} ${ink(theme, isRoutine ? 'dim' : undefined, what)}`;
-  });
-  return [`${toWidth(theme.paint('bold', logTitle), nameWidth)} ${key}`, ...rows, ...callouts];
 }

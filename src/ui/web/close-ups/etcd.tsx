@@ -1,7 +1,14 @@
 /** Draws etcd's members in a ring, beside their logs and the newest entries. */
-import type { EtcdCloseUp, Member, Wire } from '../../tutor/close-ups/etcd/data.ts';
-import { notableEntries } from '../../tutor/close-ups/etcd/notable-entries.ts';
-import { signs, variables } from './shapes.tsx';
+import type { ReactNode } from 'react';
+import {
+  type Column,
+  captionsOf,
+  committedColumns,
+  marksOf,
+  waitingColumn,
+} from '../../tutor/close-ups/etcd/columns.ts';
+import type { EntryState, EtcdCloseUp, Member, Wire } from '../../tutor/close-ups/etcd/data.ts';
+import { Sign, signs } from './shapes.tsx';
 
 interface Point {
   readonly x: number;
@@ -9,8 +16,9 @@ interface Point {
 }
 
 const width = 320;
-const cellsShown = 12;
+const columnsShown = 6;
 const entriesNamed = 5;
+const signalSigns = { sends: '→', gets: '←', misses: '✗' };
 
 export function Etcd(etcd: EtcdCloseUp) {
   return (
@@ -120,50 +128,81 @@ function MemberView(props: {
   );
 }
 
-function Logs({ members, entries, legend, logTitle }: EtcdCloseUp) {
-  const first = Math.max(0, entries.length - cellsShown);
-  const named = notableEntries(entries, entriesNamed);
-  const hasConflict = members.some(({ cells }) => cells.some(({ state }) => state === 'conflict'));
-  return (
-    <div className="cu-logs" style={variables({ '--cells': cellsShown })}>
-      <p className="cu-title">
-        {logTitle} · {legend.term}
-      </p>
-      {members.map(({ name, cells, committed, progress }) => (
-        <div key={name} className="cu-log">
-          <b>{name}</b>
-          <span className={progress.health === 'good' ? 'off' : progress.health}>{progress.text}</span>
-          <div aria-hidden="true">
-            {cells.slice(first).map(({ state, term }, at) => (
-              <i
-                key={entries[first + at]?.index}
-                className={`cu-cell cu-${state}${entries[first + at]?.isRoutine ? ' cu-routine' : ''}`}
-                style={variables({ '--at': at })}
-                data-sign={state === 'conflict' ? '✗' : term || ''}
-              />
-            ))}
-            {committed > first && <i className="cu-commit" style={variables({ '--at': committed - first })} />}
-          </div>
-        </div>
+function Logs(etcd: EtcdCloseUp) {
+  const { title, members, majority, obstacle, legend, store } = etcd;
+  const columns = committedColumns(etcd, ({ length }) => length <= columnsShown);
+  const waiting = waitingColumn(etcd);
+  const captions = captionsOf(etcd).slice(0, entriesNamed);
+  const strip = (content: (column: Column) => ReactNode) => (
+    <div className="cu-log-strip" aria-hidden="true">
+      {columns.map((column) => (
+        <span key={column.from} className={column.from === captions[0]?.index ? 'cu-log-named' : undefined}>
+          {content(column)}
+        </span>
       ))}
-      <p className="cu-legend">
-        {(['committed', 'routine', 'written', 'conflict', 'commit'] as const).map(
-          (state) =>
-            (state !== 'conflict' || hasConflict) && (
-              <span key={state}>
-                <i className={`cu-key cu-${state}`} />
-                {legend[state]}
-              </span>
-            ),
-        )}
-      </p>
+      <span className="cu-log-waiting">{waiting && content(waiting)}</span>
+    </div>
+  );
+  return (
+    <div className="cu-raft">
+      <div className="cu-log">
+        <b>{title}</b>
+        {strip(({ label }) => label)}
+        <span className={majority.health}>{majority.brief}</span>
+      </div>
+      {members.map((member) => (
+        <LogRow key={member.name} member={member}>
+          {strip((column) =>
+            marksOf(member, column).map((state, at) => <Mark key={at} state={state} isRun={column.isRun} />),
+          )}
+        </LogRow>
+      ))}
+      {obstacle && (
+        <p className={`cu-note ${obstacle.health}`}>
+          <Sign health={obstacle.health} />
+          {obstacle.text}
+        </p>
+      )}
       <ol className="cu-entries">
-        {named.map((at) => (
-          <li key={entries[at]?.index} className={entries[at]?.isRoutine ? 'cu-routine' : undefined}>
-            <span>{entries[at]?.index}</span> {entries[at]?.what}
+        {captions.map(({ index, state, what, status }) => (
+          <li key={`${index} ${state}`}>
+            <Mark state={state} /> <b>{index}</b> {what} <small>{status}</small>
           </li>
         ))}
       </ol>
+      <p className="cu-legend">
+        {(['committed', 'written', 'absent', 'conflict'] as const).map((state) => (
+          <span key={state}>
+            <Mark state={state} /> {legend[state]}
+          </span>
+        ))}
+        <span>
+          <Mark state="committed" isRun /> {legend.run}
+        </span>
+      </p>
+      <small>{store.join(' · ')}</small>
     </div>
+  );
+}
+
+function LogRow({ member, children }: { readonly member: Member; readonly children: ReactNode }) {
+  const { name, health, isLeader, isLit, role, remark, signal } = member;
+  return (
+    <div className={isLit ? 'cu-log cu-log-lit' : 'cu-log'}>
+      <span className={isLeader ? 'cu-log-leader' : health}>
+        {isLeader ? '◆' : signs[health]} <b>{name}</b> {role}
+      </span>
+      {children}
+      <span className={remark.health === 'good' ? 'off' : remark.health}>
+        <i className="cu-log-signal" aria-hidden="true" data-sign={signal && signalSigns[signal]} />
+        {remark.text}
+      </span>
+    </div>
+  );
+}
+
+function Mark({ state, isRun = false }: { readonly state: EntryState; readonly isRun?: boolean }) {
+  return (
+    <i className={`cu-log-mark cu-${state}${isRun ? ' cu-log-run' : ''}`} data-sign={state === 'conflict' ? '✗' : ''} />
   );
 }

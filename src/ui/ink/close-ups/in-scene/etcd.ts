@@ -1,10 +1,196 @@
-import type { EtcdCloseUp } from '../../../tutor/close-ups/etcd/data.ts';
+/**
+ * Draws each member of etcd with the end of its log. The entries to the left of the bar are committed.
+ * ```
+ * etcd · term 3    411 …430┃431  2 can vote, 2 needed
+ * ◆ cp-1 leader     ■  ▪▪▪ ┃ □   ─╮ sends its log
+ * ● cp-2 follower   ■  ▪▪▪ ┃ ·   ◂┤ copies the log
+ * ✗ cp-3 down       ■  ▪▪· ┃ ·   ✗╯ 12 entries behind
+ * □ 431 put configmaps/default/hello · on 1 of 3, needs 2
+ * ```
+ */
+import {
+  type Column,
+  captionsOf,
+  committedColumns,
+  marksInRun,
+  marksOf,
+  waitingColumn,
+} from '../../../tutor/close-ups/etcd/columns.ts';
+import type { Caption, EntryState, EtcdCloseUp, Member } from '../../../tutor/close-ups/etcd/data.ts';
+import type { Statement } from '../../../tutor/close-ups/frame.ts';
+import { glyphs } from '../../../tutor/health.ts';
+import { cells, clip, ends, neutralise, splitAt, toWidth, wrap } from '../../../tutor/line.ts';
 import type { PaneSize } from '../../parts/pane.ts';
-import type { Theme } from '../../theme.ts';
-import { drawEtcd } from '../etcd.ts';
+import { healthStyle, type Style, type Theme } from '../../theme.ts';
+import { flow, ink, widthOf } from '../shapes.ts';
 
-export function etcdInScene(closeUp: EtcdCloseUp, room: PaneSize, theme: Theme): string[] {
-  return drawEtcd(closeUp, room, theme)
-    .filter((line) => line.trim() !== '')
-    .slice(0, room.height);
+const longestName = 10;
+const roleWidth = 13;
+/** The arrows and the remarks. */
+const remarkWidth = 22;
+const widestTable = 96;
+
+const marks: Readonly<Record<EntryState, readonly [string, Style]>> = {
+  committed: ['■', 'good'],
+  written: ['□', 'warn'],
+  conflict: ['✗', 'bad'],
+  absent: ['·', 'dim'],
+};
+
+export function etcdInScene(etcd: EtcdCloseUp, { width, height }: PaneSize, theme: Theme): string[] {
+  const { members, majority, headline } = etcd;
+  if (members.length === 0) return [clip(statementLine(headline, theme), width)];
+  if (members.length + 2 > height) return crowded(etcd, { width, height }, theme);
+  const [header, ...logs] = logRows(etcd, members, Math.min(width, widestTable) - remarkWidth, theme);
+  return [
+    `${header}${theme.paint(healthStyle[majority.health], majority.brief)}`,
+    ...members.map((member, at) => `${logs[at]}${arrowAt(at, members, theme)} ${remarkOf(member, theme)}`),
+    ...footer(etcd, { width, height: height - members.length - 1 }, theme),
+  ].map((line) => clip(line, width));
+}
+
+export function styleOf({ isLeader, health }: Member): Style {
+  return isLeader ? 'info' : healthStyle[health];
+}
+
+export function titleOf({ isLeader, health, name }: Member): string {
+  return `${isLeader ? '◆' : glyphs[health]} ${shortened(name, longestName)}`;
+}
+
+export function markOf(state: EntryState, isRun = false): readonly [string, Style] {
+  return isRun && state === 'committed' ? ['▪', 'good'] : marks[state];
+}
+
+/** `■ 412 put configmaps/default/hello` */
+export function captionText({ index, state, what }: Caption, width: number): string {
+  const start = index === undefined ? '▸ ' : `${marks[state][0]} ${index} `;
+  return `${start}${shortened(what, width - cells(start))}`;
+}
+
+/** The members take all rows, so the other facts stand beside them. Healthy followers are the first to be left out. */
+function crowded(etcd: EtcdCloseUp, { width, height }: PaneSize, theme: Theme): string[] {
+  const { majority, obstacle } = etcd;
+  const hasNews = ({ isLit, remark }: Member) => isLit || remark.health !== 'good';
+  const weight = (member: Member) => 4 * Number(member.isLit) + 2 * Number(member.isLeader) + Number(hasNews(member));
+  const ranked = etcd.members.toSorted((a, b) => weight(b) - weight(a));
+  const members = etcd.members.filter((member) => ranked.indexOf(member) < height);
+  const side = Math.max(26, width - 47);
+  const [header, ...logs] = logRows(etcd, members, width - side - 3, theme);
+  const rows = logs.map((log, at) => `${log}${arrowAt(at, members, theme)} `);
+  const hasHeader = members.length < height;
+  const hidden = etcd.members.length - members.length;
+  const [caption] = captionsOf(etcd);
+  const facts = [
+    ...(hasHeader ? [] : [theme.paint('bold', etcd.title) + (hidden > 0 ? ` · +${hidden}` : '')]),
+    theme.paint(healthStyle[majority.health], majority.brief),
+    ...(obstacle ? wrap(obstacle.text, side).map((line) => ink(theme, healthStyle[obstacle.health], line)) : []),
+    ...(caption ? [captionText(caption, side), ink(theme, marks[caption.state][1], caption.status)] : []),
+    ...ranked.filter(hasNews).map((member) => `${shortened(member.name, 6)} ${remarkOf(member, theme)}`),
+  ];
+  return (hasHeader ? [`${header}   `, ...rows] : rows).map((row, at) => clip(`${row}${facts[at] ?? ''}`, width));
+}
+
+/** @returns the row of indexes and one for each member, all equally wide */
+function logRows(etcd: EtcdCloseUp, members: readonly Member[], width: number, theme: Theme): string[] {
+  const nameWidth = Math.max(6, widthOf(members.map(titleOf)));
+  const labelWidth = nameWidth + 1 + roleWidth;
+  const waiting = waitingColumn(etcd);
+  const waitingWidth = Math.max(4, `${etcd.committed}`.length) + 1;
+  const room = width - labelWidth - waitingWidth - 2;
+  const widthOfColumn = ({ label }: Column) => Math.max(marksInRun, label.length);
+  const widthOfAll = (columns: readonly Column[]) =>
+    columns.reduce((sum, column) => sum + widthOfColumn(column) + 1, 0);
+  const columns = committedColumns(etcd, (tried) => widthOfAll(tried) <= room);
+  const row = (label: string, content: (column: Column) => string) => {
+    const cell = (column: Column) => centred(content(column), widthOfColumn(column));
+    const start = toWidth(label, labelWidth + Math.max(0, room - widthOfAll(columns)));
+    const end = toWidth(waiting ? cell(waiting) : '', waitingWidth + 1);
+    return `${start}${columns.map((column) => ` ${cell(column)}`).join('')}${theme.paint('dim', '┃')}${end}`;
+  };
+  const named = captionsOf(etcd)[0]?.index;
+  return [
+    row(theme.paint('bold', etcd.title), ({ label, from, isRun }) =>
+      theme.paint(from === named && !isRun ? 'bold' : 'dim', label),
+    ),
+    ...members.map((member) => {
+      const label = theme.paint(styleOf(member), `${toWidth(titleOf(member), nameWidth)} ${member.role}`);
+      return row(member.isLit ? theme.paint('selected', label) : label, (column) =>
+        marksOf(member, column)
+          .map((state) => paintedMark(state, column.isRun, theme))
+          .join(''),
+      );
+    }),
+  ];
+}
+
+/** One row of the wire that leads from the sender to the receivers. */
+function arrowAt(at: number, members: readonly Member[], theme: Theme): string {
+  const first = members.findIndex(({ signal }) => signal);
+  const last = members.findLastIndex(({ signal }) => signal);
+  if (at < first || at > last || first === last) return '  ';
+  const signal = members[at]?.signal;
+  if (!signal) return theme.paint('info', ' │');
+  const end = signal === 'misses' ? theme.paint('bad', '✗') : theme.paint('info', signal === 'gets' ? '◂' : '─');
+  return `${end}${theme.paint('info', at === first ? '╮' : at === last ? '╯' : '┤')}`;
+}
+
+function remarkOf({ remark: { health, text }, isLit }: Member, theme: Theme): string {
+  return ink(theme, isLit ? 'bold' : health === 'good' ? 'dim' : healthStyle[health], text);
+}
+
+/** The last write and what stops writes come first. More rows add the legend, the revision and more entries. */
+function footer(etcd: EtcdCloseUp, { width, height }: PaneSize, theme: Theme): string[] {
+  const captions = captionsOf(etcd);
+  const obstacle = etcd.obstacle ? [statementLine(etcd.obstacle, theme)] : [];
+  const [first] = captions;
+  if (height === 1 && first) {
+    const [reason] = obstacle;
+    if (!reason || first.state !== 'committed') return [captionLine(first, width, theme)];
+    return [ends(theme.paint('dim', captionText(first, width - cells(reason) - 2)), reason, width)];
+  }
+  const store = theme.paint('dim', flow(etcd.store, width, 3)[0] ?? '');
+  const extras = [...(etcd.members.length === 1 || height > 4 ? [store] : []), legendOf(etcd, width, theme)];
+  const named = captions.slice(0, Math.max(1, height - obstacle.length - extras.length));
+  return [...obstacle, ...named.map((caption) => captionLine(caption, width, theme)), ...extras].slice(0, height);
+}
+
+function captionLine(caption: Caption, width: number, theme: Theme): string {
+  const [, style] = marks[caption.state === 'absent' ? 'written' : caption.state];
+  const [sign, rest] = splitAt(captionText(caption, width - cells(caption.status) - 3), 1);
+  return `${theme.paint(style, sign)}${rest} ${theme.paint('dim', '·')} ${ink(theme, style, caption.status)}`;
+}
+
+function legendOf({ legend, members }: EtcdCloseUp, width: number, theme: Theme): string {
+  const key = (state: EntryState) => `${paintedMark(state, false, theme)} ${theme.paint('dim', legend[state])}`;
+  const keys = [
+    key('committed'),
+    key('written'),
+    `${paintedMark('committed', true, theme).repeat(marksInRun)} ${theme.paint('dim', legend.run)}`,
+    ...(members.length > 1 ? [key('absent')] : []),
+    ...(members.some(({ log }) => log.agreed < log.last) ? [key('conflict')] : []),
+  ];
+  return flow(keys, width, 3)[0] ?? '';
+}
+
+function statementLine({ health, text }: Statement, theme: Theme): string {
+  return theme.state(health, ink(theme, undefined, text));
+}
+
+function paintedMark(state: EntryState, isRun: boolean, theme: Theme): string {
+  const [sign, style] = markOf(state, isRun);
+  return theme.paint(style, sign);
+}
+
+function centred(text: string, width: number): string {
+  return toWidth(' '.repeat(Math.max(0, Math.floor((width - cells(text)) / 2))) + text, width);
+}
+
+/** Neutralises a name or a key, and leaves out its middle if it is too long. */
+function shortened(text: string, width: number): string {
+  const safe = neutralise(text).replaceAll('\n', ' ');
+  if (cells(safe) <= width) return safe;
+  const withoutMiddle = safe.replace(/(?<=\w)\/.+\//, '/…/');
+  if (cells(withoutMiddle) <= width) return withoutMiddle;
+  const [, end] = splitAt(safe, cells(safe) - Math.floor((width - 1) / 2));
+  return `${splitAt(safe, width - 1 - cells(end))[0]}…${end}`;
 }

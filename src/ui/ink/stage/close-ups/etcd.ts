@@ -1,15 +1,25 @@
 /** The members of etcd side by side, joined in a ring, each above the end of its log; and whether they have a majority. */
+
+import {
+  type Column,
+  captionsOf,
+  committedColumns,
+  marksInRun,
+  marksOf,
+  waitingColumn,
+} from '../../../tutor/close-ups/etcd/columns.ts';
 import type { EtcdCloseUp, Member } from '../../../tutor/close-ups/etcd/data.ts';
-import { glyphs } from '../../../tutor/health.ts';
 import type { Canvas } from '../../canvas.ts';
-import { logMarks, wireStyles } from '../../close-ups/etcd.ts';
+import { wireStyles } from '../../close-ups/etcd.ts';
+import { captionText, markOf, titleOf } from '../../close-ups/in-scene/etcd.ts';
 import { type Area, columnsIn, drawBlock, fill, middleOf, writeCentred, writeLabel } from '../../panorama/blocks.ts';
 import { healthStyle, solidStyle } from '../../theme.ts';
 
 /** The rows around the members: the wire above, the log, its remark, and the majority. */
 const otherRows = 4;
 
-export function drawEtcd(canvas: Canvas, { majority, members, wires }: EtcdCloseUp, area: Area): void {
+export function drawEtcd(canvas: Canvas, etcd: EtcdCloseUp, area: Area): void {
+  const { majority, members, wires } = etcd;
   const column = columnsIn(area, members.length, 30, members.length > 3 ? 3 : 7);
   const height = Math.min(9, area.height > 9 ? area.height - otherRows - 2 : area.height - otherRows);
   const boxOf = (index: number): Area => ({ ...column(index), y: area.y + 1, height });
@@ -31,16 +41,26 @@ export function drawEtcd(canvas: Canvas, { majority, members, wires }: EtcdClose
   }
   for (const [index, member] of members.entries()) {
     drawMember(canvas, member, boxOf(index));
-    drawLog(canvas, member, { ...boxOf(index), y: area.y + 1 + height });
+    drawLog(canvas, etcd, member, { ...boxOf(index), y: area.y + 1 + height });
   }
   const verdict = { ...area, y: Math.min(area.y + height + otherRows, area.y + area.height - 1) };
+  if (members.length === 0) return;
+  const [caption] = captionsOf(etcd);
+  if (caption && verdict.y + 1 < area.y + area.height)
+    writeCentred(
+      canvas,
+      { ...area, y: verdict.y + 1 },
+      markOf(caption.state)[1],
+      `${captionText(caption, area.width - caption.status.length - 3)} · ${caption.status}`,
+    );
   const style = majority.health === 'good' ? 'good' : (solidStyle[majority.health] ?? 'bold');
   writeLabel(canvas, verdict, style, `${majority.text} · ${majority.rule}`, majority.text);
 }
 
-function drawMember(canvas: Canvas, { health, isLeader, name, role, term, vote }: Member, area: Area): void {
+function drawMember(canvas: Canvas, member: Member, area: Area): void {
+  const { health, isLeader, isLit, role, term, vote } = member;
   const isDown = health === 'broken' || health === 'off';
-  const title = `${isLeader ? '◆' : glyphs[health]} ${name}`;
+  const title = isLit ? `▸ ${titleOf(member)} ◂` : titleOf(member);
   if (isDown) {
     drawBlock(canvas, { health, isLit: true, isRemoved: true }, area, `${title} ${role}`, title);
     return;
@@ -52,11 +72,22 @@ function drawMember(canvas: Canvas, { health, isLeader, name, role, term, vote }
     if (y + row < area.y + area.height) writeCentred(canvas, { ...area, y: y + row }, style, text);
 }
 
-function drawLog(canvas: Canvas, { cells, progress }: Member, { x, y, width }: Area): void {
-  for (const [index, { state }] of cells.slice(-Math.ceil(width / 2)).entries())
-    canvas.put(x + 2 * index, y, ...logMarks[state]);
-  const style = progress.health === 'good' ? 'dim' : healthStyle[progress.health];
+function drawLog(canvas: Canvas, etcd: EtcdCloseUp, member: Member, { x, y, width }: Area): void {
+  const bar = x + width - marksInRun - 1;
+  const widthOf = (columns: readonly Column[]) =>
+    columns.reduce((sum, { isRun }) => sum + (isRun ? marksInRun : 1) + 1, 0);
+  const put = (column: Column, left: number) => {
+    for (const [at, state] of marksOf(member, column).entries())
+      canvas.put(left + at, y, ...markOf(state, column.isRun));
+  };
+  const columns = committedColumns(etcd, (tried) => widthOf(tried) <= bar - x);
+  for (const [at, column] of columns.entries()) put(column, bar - widthOf(columns.slice(at)));
+  canvas.put(bar, y, '┃', 'dim');
+  const waiting = waitingColumn(etcd);
+  if (waiting) put(waiting, bar + 1);
+  const { remark, isLit } = member;
+  const style = isLit ? 'selected' : remark.health === 'good' ? 'dim' : healthStyle[remark.health];
   // The remark may reach into the gaps beside its member.
   const left = Math.max(0, Math.min(x - 1, canvas.width - width - 3));
-  writeCentred(canvas, { x: left, y: y + 1, width: width + 3 }, style, progress.text);
+  writeCentred(canvas, { x: left, y: y + 1, width: width + 3 }, style, remark.text, '');
 }

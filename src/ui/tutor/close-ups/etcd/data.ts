@@ -3,15 +3,24 @@ import type { Frame, Statement } from '../frame.ts';
 
 export interface EtcdCloseUp extends Frame {
   readonly of: 'etcd';
+  /** `etcd · term 3` */
+  readonly title: string;
   readonly members: readonly Member[];
   /** One for each pair of members, by their positions. */
   readonly wires: readonly Wire[];
-  /** `3 of 3 can vote`, `2 are a majority` */
-  readonly majority: Statement & { readonly rule: string };
-  readonly logTitle: string;
-  /** The newest entries, oldest first. */
+  /** `3 of 3 can vote`, `majority: 2`, and both in at most 22 cells. */
+  readonly majority: Statement & { readonly rule: string; readonly brief: string };
+  /** Why no write can succeed now. */
+  readonly obstacle: Statement | undefined;
+  /** The highest index that any member knows to be committed. */
+  readonly committed: number;
+  /** The entries that deserve a column of their own, the most important first. */
   readonly entries: readonly LogEntry[];
-  readonly legend: Readonly<Record<'commit' | 'committed' | 'conflict' | 'routine' | 'term' | 'written', string>>;
+  /** The user's write, while a member holds it and no log has it. */
+  readonly held: Caption | undefined;
+  /** `revision 812`, and other facts about the keys that the log has produced. */
+  readonly store: readonly string[];
+  readonly legend: Readonly<Record<'absent' | 'committed' | 'conflict' | 'run' | 'written', string>>;
 }
 
 export interface Member {
@@ -21,19 +30,16 @@ export interface Member {
   readonly role: string;
   /** `term 3` */
   readonly term: string;
-  /** `voted for cp-1`, `1 of 2 votes` */
+  /** `voted cp-1`, `1 of 2 votes` */
   readonly vote: string;
-  /** One for each of `entries`. */
-  readonly cells: readonly LogCell[];
-  /** Number of `cells` before its commit point. */
-  readonly committed: number;
-  /** `commit 841`, `12 behind` */
-  readonly progress: Statement;
-}
-
-export interface LogCell {
-  readonly state: 'absent' | 'committed' | 'conflict' | 'written';
-  readonly term: number;
+  /** Indexes in its log. The entries after `agreed` conflict with a newer log. */
+  readonly log: { readonly committed: number; readonly agreed: number; readonly last: number };
+  /** What it does, or what is wrong with it. */
+  readonly remark: Statement;
+  /** Its part in the messages of the leader or a candidate, or in those of a replay's step. */
+  readonly signal: 'gets' | 'misses' | 'sends' | undefined;
+  /** It acts in this step of a replay. */
+  readonly isLit: boolean;
 }
 
 export interface Wire {
@@ -43,9 +49,19 @@ export interface Wire {
   readonly state: 'cut' | 'dead' | 'idle' | 'leads' | 'vote';
 }
 
-export interface LogEntry {
-  readonly index: number;
+export type EntryState = 'absent' | 'committed' | 'conflict' | 'written';
+
+export interface Caption {
+  readonly index?: number;
+  readonly state: EntryState;
+  /** `put configmaps/default/hello` */
   readonly what: string;
-  /** A renewed lease or an Event, of which there are many. */
-  readonly isRoutine: boolean;
+  /** `1 of 3 has it, 2 needed` */
+  readonly status: string;
+}
+
+export interface LogEntry extends Caption {
+  readonly index: number;
+  /** It only fills the room before the others, and gets no caption. */
+  readonly isFiller: boolean;
 }

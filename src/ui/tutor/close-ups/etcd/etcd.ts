@@ -1,164 +1,124 @@
 /** The close-up of etcd: who leads, who can vote, and the end of each member's log. */
-import { etcdDiskOf } from '../../../../sim/cluster/observe/etcd.ts';
-import { processesRunning } from '../../../../sim/cluster/observe/processes.ts';
-import { type RaftCell, type RaftMember, type RaftRow, raftOf } from '../../../../sim/cluster/observe/raft.ts';
+import { type EtcdCluster, etcdClusterOf, reachOf } from '../../../../sim/cluster/observe/close-ups/etcd-members.ts';
+import type { RaftEntry, UserWrite } from '../../../../sim/cluster/observe/close-ups/etcd-writes.ts';
 import type { KernelState } from '../../../../sim/cluster/world.ts';
-import type { Health } from '../../health.ts';
 import type { Statement } from '../frame.ts';
 import type { CloseUpWords } from '../words.ts';
-import type { EtcdCloseUp, LogCell, Member, Wire } from './data.ts';
+import type { EtcdCloseUp } from './data.ts';
+import { entriesOf, heldOf } from './entries.ts';
+import { type Act, favouriteOf, memberOf, votesOf, wiresOf } from './members.ts';
+import type { EtcdWords } from './words.ts';
 
-const entriesShown = 24;
-/** Several minutes of a quiet cluster. */
-const entriesSearched = 600;
-/** The end of the log is always shown, because that is where members differ. */
-const newestShown = 3;
-
-interface Seat extends Omit<RaftMember, 'role'> {
-  readonly role: RaftMember['role'] | 'frozen' | 'unstarted';
-  readonly isVoter: boolean;
-  /** The member's column in the rows of the log; -1 if it has no log. */
-  readonly column: number;
+/** A step of a replay, and the parts of the picture that it lights. */
+export interface Step {
+  readonly sentence: string;
+  readonly act?: Act;
+  readonly entry?: RaftEntry | undefined;
 }
 
-const healthOf: Readonly<Record<Seat['role'], Health>> = {
-  leader: 'good',
-  follower: 'good',
-  learner: 'good',
-  candidate: 'working',
-  preCandidate: 'working',
-  frozen: 'warning',
-  down: 'broken',
-  unstarted: 'off',
-};
-
 export function etcdCloseUp(state: KernelState, host: string, { etcd: words }: CloseUpWords): EtcdCloseUp {
-  const raft = raftOf(state, host, entriesSearched);
-  const seats = seatsOf(state, raft.members);
-  const isCut = (a: Seat, b: Seat) =>
-    [`${a.name}>${b.name}`, `${b.name}>${a.name}`].some((link) => state.network.links.get(link)?.cut === true);
-  const voters = seats.filter(({ isVoter }) => isVoter);
-  const needed = Math.floor(voters.length / 2) + 1;
-  const reach = (seat: Seat) => (isUp(seat) ? voters.filter((other) => isUp(other) && !isCut(seat, other)).length : 0);
-  const [leader] = seats.filter(({ role }) => role === 'leader').sort((a, b) => b.term - a.term);
-  const able = leader ? reach(leader) : Math.max(0, ...voters.map(reach));
-  const health = able < needed ? 'broken' : able < voters.length ? 'warning' : 'good';
-  const rows = withoutRoutine(raft.rows).slice(-entriesShown);
-  const pairs = seats.flatMap((a, from) => seats.slice(from + 1).map((b) => [a, b] as const));
+  const cluster = etcdClusterOf(state, [host]);
+  return cluster ? pictureOfCluster(cluster, [], words) : pictureWithoutData(host, words);
+}
 
-  const headline = (): Statement => {
-    if (seats.length === 0) return { health: 'off', text: words.noData(host) };
-    if (leader && able < needed) return { health, text: words.leadsAlone(leader.name, able, voters.length) };
-    if (leader) return { health, text: words.leads(leader.name, leader.term, able, voters.length) };
-    if (able < needed) return { health, text: words.noLeader(able, voters.length) };
-    const [first] = seats.filter(isCandidate).sort((a, b) => b.votes.length - a.votes.length);
-    return { health: 'working', text: first ? words.campaigns(first.name, first.votes.length, needed) : words.waits };
+/** @param writes  the user's, newest first */
+export function pictureOfCluster(
+  cluster: EtcdCluster,
+  writes: readonly UserWrite[],
+  words: EtcdWords,
+  step?: Step,
+): EtcdCloseUp {
+  const { seats, leader, able, voters, needed, committed, revision, compactRevision } = cluster;
+  const health = able < needed ? 'broken' : able < voters ? 'warning' : 'good';
+  const wires = wiresOf(cluster);
+  const cuts = wires.flatMap(({ from, to, state }) =>
+    state === 'cut' ? `${seats[from]?.name} – ${seats[to]?.name}` : [],
+  );
+  const picture: Omit<EtcdCloseUp, 'spoken'> = {
+    of: 'etcd',
+    title: `etcd · ${words.term(leader?.term ?? Math.max(...seats.map(({ term }) => term)))}`,
+    headline: headlineOf(cluster, health, words),
+    notes: cuts.length > 0 ? [{ health: 'broken', text: words.cut(cuts.join(', ')) }] : [],
+    links: [],
+    members: seats.map((seat) => memberOf(seat, cluster, step?.act, words)),
+    wires,
+    majority: {
+      health,
+      text: words.canVote(able, voters),
+      rule: words.needs(needed),
+      brief: words.quorum(able, needed),
+    },
+    obstacle: obstacleOf(cluster, words),
+    committed,
+    entries: entriesOf(cluster, writes, step?.entry, words),
+    held: writes[0] && heldOf(writes[0], cluster, words),
+    store: [
+      words.revision(revision),
+      ...(compactRevision > 0 ? [words.compacted(compactRevision)] : []),
+      words.clusterId(cluster.id),
+    ],
+    legend: words.legend,
   };
-  const wireOf = ([a, b]: readonly [Seat, Seat]): Wire => {
-    const wire = (from: Seat, to: Seat, kind: Wire['state']) => ({
-      from: seats.indexOf(from),
-      to: seats.indexOf(to),
-      state: kind,
-    });
-    if (isCut(a, b)) return wire(a, b, 'cut');
-    if (!isUp(a) || !isUp(b)) return wire(a, b, 'dead');
-    for (const [one, other] of [[a, b] as const, [b, a] as const]) {
-      if (isCandidate(other) && other.votes.includes(one.name)) return wire(one, other, 'vote');
-      if (one === leader && other.term === one.term && !isCandidate(other)) return wire(one, other, 'leads');
-    }
-    return wire(a, b, 'idle');
-  };
-  const cuts = pairs.filter(([a, b]) => isCut(a, b)).map(([a, b]) => `${a.name} – ${b.name}`);
+  return { ...picture, spoken: spokenOf(picture, words) };
+}
+
+export function pictureWithoutData(host: string, words: EtcdWords): EtcdCloseUp {
   return {
     of: 'etcd',
-    headline: headline(),
-    notes: [
-      ...(cuts.length > 0 ? [{ health: 'broken', text: words.cut(cuts.join(', ')) } as const] : []),
-      ...(seats.length > 0 && able < needed ? [{ health: 'off', text: words.noWrites } as const] : []),
-    ],
+    title: 'etcd',
+    headline: { health: 'off', text: words.noData(host) },
+    spoken: [],
+    notes: [],
     links: [],
-    members: seats.map((seat) => memberOf(seat, rows, needed, words)),
-    wires: pairs.map(wireOf),
-    majority: { health, text: words.canVote(able, voters.length), rule: words.needs(needed) },
-    logTitle: words.log,
-    entries: rows.map((row) => ({
-      index: row.index,
-      what: isRoutine(row) ? words.routine : row.what || words.opensTerm,
-      isRoutine: isRoutine(row),
-    })),
+    members: [],
+    wires: [],
+    majority: { health: 'off', text: '', rule: '', brief: '' },
+    obstacle: undefined,
+    committed: 0,
+    entries: [],
+    held: undefined,
+    store: [],
     legend: words.legend,
   };
 }
 
-function isRoutine({ what }: RaftRow): boolean {
-  return /^(put (masterleases|leases|events)\/|Lease(Grant|Revoke) )/.test(what);
+export function obstacleOf(
+  { seats, leader, able, needed, alarm }: EtcdCluster,
+  { obstacles }: EtcdWords,
+): Statement | undefined {
+  if (!seats.some(({ isUp }) => isUp)) return { health: 'broken', text: obstacles.nobody };
+  if (able < needed) return { health: 'broken', text: obstacles.noMajority };
+  if (!leader) return { health: 'working', text: obstacles.noLeader };
+  if (reachOf(leader, seats) < needed) return { health: 'warning', text: obstacles.leaderAlone };
+  return alarm === undefined ? undefined : { health: 'broken', text: obstacles.alarm(alarm) };
 }
 
-/** Drops the routine entries and the repeated writes that would push the last changes out of sight. */
-function withoutRoutine(rows: readonly RaftRow[]): RaftRow[] {
-  const changes = new Map(rows.filter((row) => !isRoutine(row)).map((row) => [row.what, row]));
-  const first = rows.findIndex((row) => !isRoutine(row));
-  return rows.filter(
-    (row, at) => first < 0 || at < first || at >= rows.length - newestShown || changes.get(row.what) === row,
-  );
+function headlineOf(cluster: EtcdCluster, health: Statement['health'], words: EtcdWords): Statement {
+  const { seats, leader, able, voters, needed, alarm } = cluster;
+  if (leader) {
+    const reach = reachOf(leader, seats);
+    if (reach < needed) return { health: 'broken', text: words.leadsAlone(leader.name, reach, voters) };
+    if (alarm !== undefined) return { health: 'broken', text: words.leadsWithAlarm(leader.name, alarm) };
+    return { health, text: words.leads(leader.name, leader.term, able, voters) };
+  }
+  if (able < needed) return { health, text: words.noLeader(able, voters) };
+  const first = favouriteOf(cluster);
+  return { health: 'working', text: first ? words.campaigns(first.name, votesOf(first), needed) : words.waits };
 }
 
-function isUp({ role }: Seat): boolean {
-  return role !== 'down' && role !== 'frozen' && role !== 'unstarted';
-}
-
-function isCandidate({ role }: Seat): boolean {
-  return role === 'candidate' || role === 'preCandidate';
-}
-
-/** The members by the newest member list: a removed one may still have its data, and an added one counts before it has started. */
-function seatsOf(state: KernelState, members: readonly RaftMember[]): Seat[] {
-  const frozen = processesRunning(state, 'etcd').filter(({ paused }) => paused);
-  const withDisks = members.flatMap((member, column) => {
-    const host = state.hosts.get(member.name);
-    const disk = host && etcdDiskOf(state, host);
-    return disk ? [{ member, column, disk }] : [];
-  });
-  const listed = withDisks.toSorted((a, b) => b.member.applied - a.member.applied)[0]?.disk.store.members;
-  const started = withDisks.flatMap(({ member, column, disk }): Seat[] => {
-    const entry = listed?.get(disk.memberId);
-    if (!entry && listed?.size !== 0) return [];
-    const role = frozen.some(({ host }) => host === member.name) ? 'frozen' : member.role;
-    return [{ ...member, role, column, isVoter: entry?.isLearner !== true }];
-  });
-  const blank = { term: 0, vote: '', votes: [], last: 0, committed: 0, applied: 0, conflicts: 0, progress: undefined };
-  const others = [...(listed ?? [])]
-    .filter(([id]) => !withDisks.some(({ disk }) => disk.memberId === id))
-    .map(([id, { name, isLearner }]): Seat => {
-      const role = name === '' ? 'unstarted' : 'down';
-      return { ...blank, name: name || id.slice(0, 6), role, column: -1, isVoter: !isLearner };
-    });
-  return [...started, ...others];
-}
-
-function memberOf(seat: Seat, rows: readonly RaftRow[], needed: number, words: CloseUpWords['etcd']): Member {
-  const { name, role, term, vote, votes, column, committed, conflicts, last } = seat;
-  const behind = (rows.at(-1)?.index ?? 0) - last;
-  const progress = (): Statement => {
-    if (conflicts > 0) return { health: 'broken', text: words.conflicts(conflicts) };
-    if (behind > 0 && (!isUp(seat) || behind > 2)) return { health: 'warning', text: words.behind(behind) };
-    return { health: 'good', text: `commit ${committed}` };
-  };
-  return {
-    name,
-    health: healthOf[role],
-    isLeader: role === 'leader',
-    role: words.roles[role],
-    term: column < 0 ? '' : words.term(term),
-    vote: isCandidate(seat) ? words.votes(votes.length, needed) : vote === '' ? '' : words.votedFor(vote),
-    cells: rows.map(({ index, cells }) => cellOf(cells[column], index <= committed)),
-    committed: rows.filter(({ index }) => index <= committed).length,
-    progress: progress(),
-  };
-}
-
-/** A committed entry may be in the member's snapshot only. */
-function cellOf(cell: RaftCell | undefined, isCommitted: boolean): LogCell {
-  const state = cell?.state === 'conflict' ? 'conflict' : isCommitted ? 'committed' : cell ? 'written' : 'absent';
-  return { state, term: cell?.term ?? 0 };
+/** Leaves out how far a member is behind, which changes every second. */
+function spokenOf(
+  { members, majority, obstacle, held, entries }: Omit<EtcdCloseUp, 'spoken'>,
+  words: EtcdWords,
+): string[] {
+  const [entry] = entries;
+  return [
+    ...members.map(
+      ({ name, role, remark }) => `${name}: ${role}${remark.health === 'warning' ? '' : `, ${remark.text}`}`,
+    ),
+    `${majority.text}; ${majority.rule}`,
+    obstacle?.text,
+    held && `${held.what}: ${held.status}`,
+    entry && `${words.entry(entry.index)}, ${entry.what}: ${entry.status}`,
+  ].flatMap((sentence) => (sentence ? `${sentence}.` : []));
 }
