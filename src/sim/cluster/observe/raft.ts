@@ -5,6 +5,7 @@ import { type ConfChange, NONE, type RaftEntry } from '../../k8s/etcd/raft/messa
 import type { EtcdDisk, EtcdMemory } from '../../k8s/etcd/server-memory.ts';
 import type { Mutation, Proposal } from '../../k8s/etcd/store/mutation.ts';
 import type { KernelState } from '../../kernel/state.ts';
+import { textOf } from '../../lib/bytes.ts';
 import { etcdDiskOf } from './etcd.ts';
 import { processesRunning } from './processes.ts';
 
@@ -219,6 +220,7 @@ function operationWords(operation: TxnOp): string {
   }
 }
 
+/** A key is bytes, one character each. */
 function shortKey(key: string): string {
-  return key.replace(/^\/registry\//, '');
+  return textOf(Uint8Array.from(key.replace(/^\/registry\//, ''), (byte) => byte.charCodeAt(0)));
 }

@@ -18,8 +18,8 @@ export function committedColumns(
 ): Column[] {
   let chosen: number[] = [];
   for (const { index, isFiller } of entries) {
-    if (index > committed || chosen.includes(index) || (isFiller && (chosen[0] ?? committed + 1) !== index + 1))
-      continue;
+    const isDetached = isFiller && (chosen[0] ?? committed + 1) !== index + 1;
+    if (index > committed || isDetached || chosen.includes(index)) continue;
     const more = [...chosen, index].sort((a, b) => a - b);
     if (fits(columnsAround(more, committed))) chosen = more;
   }

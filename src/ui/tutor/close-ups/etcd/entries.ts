@@ -11,7 +11,8 @@ import { entryWords } from '../../../../sim/cluster/observe/raft.ts';
 import type { Caption, LogEntry } from './data.ts';
 import type { EtcdWords } from './words.ts';
 
-const mostChanges = 8;
+const mostChanges = 20;
+const changesSearched = 150;
 const mostFillers = 12;
 
 /**
@@ -27,7 +28,7 @@ export function entriesOf(
   const { seats, newest } = cluster;
   const { changes, opening } = indexOfLog(newest);
   const own = writes.flatMap((write) => entryOf(write, cluster) ?? []);
-  const [latest, ...earlier] = own.length > 0 ? own : changes.slice(-mostChanges).reverse();
+  const [latest, ...earlier] = own.length > 0 ? own : lastChanges(changes);
   const conflicts = seats.map((seat) => logEntryAt(seat, seat.agreed + 1));
   const oldest = earlier.at(-1) ?? latest;
   const election = opening && opening.index > (oldest?.index ?? 0) ? opening : undefined;
@@ -42,8 +43,14 @@ export function entriesOf(
   }));
 }
 
+/** Newest first, and only the last of repeated writes. */
+function lastChanges(changes: readonly RaftEntry[]): RaftEntry[] {
+  const distinct = new Map(changes.slice(-changesSearched).map((entry) => [entryWords(entry), entry]));
+  return [...distinct.values()].sort((a, b) => b.index - a.index).slice(0, mostChanges);
+}
+
 /** The newest entry that matches a write. It may be only in the log of a deposed leader. */
-export function entryOf(write: UserWrite, { newest, seats }: EtcdCluster): RaftEntry | undefined {
+function entryOf(write: UserWrite, { newest, seats }: EtcdCluster): RaftEntry | undefined {
   return [newest, ...seats.filter(({ agreed, last }) => agreed < last)]
     .flatMap(
       (seat) =>

@@ -83,7 +83,7 @@ function remarkOf(seat: Seat, cluster: EtcdCluster, words: EtcdWords): Statement
   const behind = cluster.committed - seat.agreed;
   if (seat.role === 'foreign') return { health: 'broken', text: remarks.foreign };
   if (!seat.isUp && seat.last === 0) return { health: 'warning', text: remarks.noData };
-  if (!seat.isUp) return { health: 'warning', text: behind > 0 ? remarks.behind(behind) : remarks.keepsLog };
+  if (!seat.isUp) return { health: 'warning', text: behind > 0 ? remarks.behind(behind) : remarks.silent };
   if (seat.role === 'leader' && seat !== cluster.leader) return { health: 'broken', text: remarks.deposed(seat.term) };
   const isolation = isolationOf(seat, cluster);
   if (isolation) return { health: 'broken', text: remarks.isolated[isolation] };

@@ -86,6 +86,8 @@ function replicationSteps(
   const { seats, committed, needed, voters } = before;
   if (committed >= index || logEntryAt(by, index)?.term !== term) return [];
   if (by.committed >= index) {
+    // A leader that commits its own removal leaves the picture in the same event.
+    if (by.role !== 'leader') return [];
     const sentence = voters === 1 ? steps.commitsAlone(by.name) : steps.commits(needed, voters);
     return [{ sentence, act: { by, remark: remarks.commits }, entry }];
   }

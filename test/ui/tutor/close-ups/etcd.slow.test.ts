@@ -1,0 +1,174 @@
+import fc from 'fast-check';
+import { beforeAll, expect, test } from 'vitest';
+import type { World } from '../../../../src/sim/cluster/world.ts';
+import { committedColumns } from '../../../../src/ui/tutor/close-ups/etcd/columns.ts';
+import { etcdMechanism } from '../../../../src/ui/tutor/close-ups/etcd/mechanism.ts';
+import { booted, drawn, expectToFit, watch } from './watched-cluster.ts';
+
+let healthy: World;
+beforeAll(() => {
+  healthy = booted('ha');
+});
+
+function cluster() {
+  const watched = watch(etcdMechanism, healthy.fork());
+  const named = (role: string) => watched.picture().members.find((member) => member.role === role)?.name;
+  const story = () => {
+    expectToFit(watched.picture('es'));
+    const stills = watched.stills();
+    for (const { picture } of stills) expectToFit(picture);
+    return ['', ...stills.map(({ sentence }) => sentence), '', drawn(watched.picture()), ''].join('\n');
+  };
+  return { ...watched, named, story };
+}
+
+const drop = (host: string | undefined, chain: string, verb = '-I') =>
+  `ssh ${host} iptables ${verb} ${chain} -p tcp --dport 2380 -j DROP`;
+
+test('a write goes through the leader to a majority', async () => {
+  const { type, named, story } = cluster();
+  await type(`ssh ${named('follower')} etcdctl put k v`, 3);
+  expect(story()).toMatchInlineSnapshot(`
+    "
+    cp-1 gets the write, and forwards it to the leader, cp-3.
+    cp-3 adds it to its log as entry 412. It does not count yet.
+    cp-2 copies the entry, and will confirm it once it is on disk.
+    The leader knows that 2 of 3 have it, a majority, and commits it.
+    cp-1 applies the entry, and only now answers the client.
+    The leader has passed the commit on: 3 of 3 know that it counts.
+
+    etcd · term 2        407 408 409 410 411 412 …415┃      3 can vote, 2 needed
+    ● cp-1 follower       ■   ■   ■   ■   ■   ■  ▪▪▪ ┃      ◂╮ copies the log
+    ● cp-2 follower       ■   ■   ■   ■   ■   ■  ▪▪▪ ┃      ◂┤ copies the log
+    ◆ cp-3 leader         ■   ■   ■   ■   ■   ■  ▪▪▪ ┃      ─╯ sends its log
+    ■ 412 put k · committed, on 3 of 3
+    "
+  `);
+});
+
+test("the controllers' reactions do not take the place of the user's entry", async () => {
+  const { type, picture } = cluster();
+  await type('kubectl create deployment web --image=nginx');
+  const [entry] = picture().entries;
+  await type('true', 5);
+  expect(picture().entries[0]).toMatchObject({ index: entry?.index, what: 'put deployments/default/web' });
+});
+
+test('the leader loses power, then a second member, and one returns', async () => {
+  const { type, named, story } = cluster();
+  const first = named('leader');
+  await type('kubectl create configmap hello', 1);
+  await type(`fault inject power ${first}`, 5);
+  expect(story()).toMatchInlineSnapshot(`
+    "
+    The heartbeats of cp-3 stop. Each follower waits a random time.
+    After 1.57 s of silence, cp-1 asks: would you vote for me?
+    A majority would elect cp-1, so it starts term 3 and calls a vote.
+    cp-2 gives its one vote to cp-1, whose log is up to date.
+    cp-1 wins with 2 of 3 votes, and opens term 3 in the log.
+    2 of 3 is a majority: etcd takes writes, with no member to spare.
+
+    etcd · term 3        409 410 411 412  …  414 …417┃      2 can vote, 2 needed
+    ◆ cp-1 leader         ■   ■   ■   ■   ▪   ■  ▪▪▪ ┃      ─╮ sends its log
+    ● cp-2 follower       ■   ■   ■   ■   ▪   ■  ▪▪▪ ┃      ◂┤ copies the log
+    ✗ cp-3 down           ■   ■   ■   ■   ▪   ·  ··· ┃      ✗╯ 4 entries behind
+    ■ 412 put configmaps/default/hello · committed, on 3 of 3
+    "
+  `);
+  await type(`fault inject power ${named('follower')}`, 5);
+  expect(story()).toMatchInlineSnapshot(`
+    "
+    cp-2 stops. Its log stays on its disk, and it is still a member.
+    cp-1 no longer hears from a majority, so it steps down.
+    cp-1 asks who would vote for it, but reaches no majority.
+    1 of 3 is no majority: nobody can lead, and nothing is written.
+
+    etcd · term 3        409 410 411 412  …  414 …417┃418   1 can vote, 2 needed
+    ◐ cp-1 pre-candidate  ■   ■   ■   ■   ▪   ■  ▪▪▪ ┃ □    ─╮ 1 vote, needs 2
+    ✗ cp-2 down           ■   ■   ■   ■   ▪   ■  ▪▪▪ ┃ ·    ✗┤ does not answer
+    ✗ cp-3 down           ■   ■   ■   ■   ▪   ·  ··· ┃ ·    ✗╯ 4 entries behind
+    ■ 412 put configmaps/default/hello             ✗ No majority, so no new writes
+    "
+  `);
+  await type(`fault heal power ${first}`);
+  expect(story()).toContain(`The leader sends ${first} the entries that it has missed.`);
+});
+
+test('a leader that is stopped cleanly hands over', async () => {
+  const { type, named, story } = cluster();
+  await type(`ssh ${named('leader')} mv /etc/kubernetes/manifests/etcd.yaml /root`);
+  expect(story()).toMatch(/stopped cleanly.*\n.*waits for no timeout/);
+});
+
+test('the entry of a leader behind a firewall is replaced', async () => {
+  const { type, named, story, picture } = cluster();
+  const old = named('leader');
+  await type(`${drop(old, 'INPUT')}; ${drop(old, 'OUTPUT')}; ssh ${old} etcdctl put año 1`);
+  expect(`\n${drawn(picture())}\n`).toMatchInlineSnapshot(`
+    "
+    etcd · term 3        407 408 409 410 411 412 …419┃      2 can vote, 2 needed
+    ◆ cp-1 leader         ■   ■   ■   ■   ■   ■  ▪▪▪ ┃      ─╮ sends its log
+    ● cp-2 follower       ■   ■   ■   ■   ■   ■  ▪▪▪ ┃      ◂┤ copies the log
+    ◐ cp-3 pre-candidate  ■   ■   ■   ■   ■   ✗  ✗·· ┃      ✗╯ cut off
+    ✗ 412 put año · never committed
+    "
+  `);
+  await type(`${drop(old, 'INPUT', '-D')}; ${drop(old, 'OUTPUT', '-D')}`);
+  expect(story()).toMatch(/drops \d+ uncommitted/);
+});
+
+test('a command that does not concern etcd has no steps', async () => {
+  const { type, stills } = cluster();
+  await type('ssh node-1 systemctl stop kubelet');
+  expect(stills()).toEqual([]);
+});
+
+const hosts = ['cp-1', 'cp-2', 'cp-3'];
+const actions: readonly ((host: string, other: string) => string)[] = [
+  (host) => `fault inject power ${host}`,
+  (host) => `fault inject pause ${host}/etcd`,
+  (host, other) => `fault inject cut ${host} ${other}`,
+  (host) => drop(host, 'INPUT'),
+  (host) => drop(host, 'OUTPUT'),
+  (host) => `ssh ${host} etcdctl member add voter --peer-urls=https://192.168.56.21:2380`,
+  (host) => `ssh ${host} etcdctl member add learner --learner --peer-urls=https://192.168.56.22:2380`,
+  () => 'fault heal all; sleep 20',
+];
+
+test.each([2, 3])('the picture agrees with etcdctl after random faults, seed %i', async (seed) => {
+  const { type, picture } = cluster();
+  const choices = fc.tuple(fc.constantFrom(...actions), fc.shuffledSubarray(hosts, { minLength: 2 }));
+  for (const [action, [host = '', other = '']] of fc.sample(choices, { seed, numRuns: 3, unbiased: true })) {
+    await type(action(host, other), 7);
+    const etcd = picture();
+    const shown = drawn(etcd);
+    for (const language of ['en', 'es'] as const) expectToFit(picture(language));
+    const columns = committedColumns(etcd, ({ length }) => length < 9);
+    expect(columns.map(({ to }) => to + 1)).toEqual([...columns.slice(1).map(({ from }) => from), etcd.committed + 1]);
+    let hasWritten = false;
+    for (const name of hosts) {
+      const etcdctl = (words: string) => type(`timeout 0.5 ssh ${name} etcdctl ${words}`);
+      const look = () => picture().members.find((member) => member.name === name);
+      const before = look();
+      const output = await etcdctl('endpoint status -w fields');
+      const field = (key: string) => new RegExp(`"${key}" : (\\d+)`).exec(output)?.[1];
+      if (field('RaftTerm') === undefined) {
+        expect(before?.remark.health, shown).not.toBe('good');
+        continue;
+      }
+      expect(before, shown).toMatchObject({
+        term: `term ${field('RaftTerm')}`,
+        isLeader: field('Leader') === field('MemberID'),
+      });
+      expect(before?.log.committed).toBeLessThanOrEqual(Number(field('RaftIndex')));
+      expect(look()?.log.committed).toBeGreaterThanOrEqual(Number(field('RaftAppliedIndex')));
+      const writes = (await etcdctl('put k v')) === 'OK\n';
+      const isWithLeader =
+        before?.isLeader || etcd.wires.some(({ to, state }) => state === 'leads' && etcd.members[to]?.name === name);
+      expect(writes, `${name}\n${shown}`).toBe(isWithLeader && !etcd.obstacle);
+      if (writes) expect((await etcdctl('member list')).trim().split('\n')).toHaveLength(etcd.members.length);
+      hasWritten ||= writes;
+    }
+    expect(hasWritten, shown).toBe(etcd.obstacle === undefined);
+  }
+});
