@@ -8,7 +8,7 @@ import { composeCloseUp } from '../../../../src/ui/ink/close-ups/compose-close-u
 import { drawCloseUp } from '../../../../src/ui/ink/stage/close-ups/draw-close-up.ts';
 import { asciiLine, createTheme } from '../../../../src/ui/ink/theme.ts';
 import type { CloseUp } from '../../../../src/ui/tutor/close-ups/close-up.ts';
-import { notableEntries } from '../../../../src/ui/tutor/close-ups/etcd/notable-entries.ts';
+import { captionsOf } from '../../../../src/ui/tutor/close-ups/etcd/columns.ts';
 import { createClusterReader } from '../../../../src/ui/tutor/cluster/cluster-view.ts';
 import { cells } from '../../../../src/ui/tutor/line.ts';
 import { textFor } from '../../../../src/ui/tutor/text/language.ts';
@@ -242,12 +242,11 @@ describe('a controller', () => {
 });
 
 describe('etcd', () => {
-  test("still names the user's write after a minute of lease renewals, which take one line", async () => {
+  test("still names the user's write after a minute of lease renewals, which get no name", async () => {
     await type('kubectl create configmap mine', 60);
-    const { entries } = look('cp-1/etcd', 'etcd');
-    const named = notableEntries(entries, entries.length).map((at) => entries[at]?.what);
+    const named = captionsOf(look('cp-1/etcd', 'etcd')).map(({ what }) => what);
     expect(named).toContain('put configmaps/default/mine');
-    expect(named.filter((what) => /lease/i.test(what ?? ''))).toEqual(['… lease renewals and Events']);
+    expect(named.filter((what) => /lease/i.test(what))).toEqual([]);
   });
 
   test('shows a leader that is cut off, the election, and a lost majority', () => {
