@@ -10,14 +10,14 @@ import { defineController, type EventSpec, NOTHING_TO_DO, type ReconcileResult, 
 import { objectPath } from '../resources.ts';
 
 /** Pod key → the scheduled deletion, epoch ms. */
-type Own = Map<string, { readonly uid: string; readonly dueMs: number }>;
+export type PlannedEvictions = Map<string, { readonly uid: string; readonly dueMs: number }>;
 
 export const taintEvictionController = defineController({
   name: 'taint-eviction-controller',
   account: 'node-controller',
   watches: ['pods', 'nodes'],
   workers: 8,
-  createOwn: (): Own => new Map(),
+  createOwn: (): PlannedEvictions => new Map(),
   keysOf(change, view) {
     if (change.resource === 'pods') {
       const { nodeName = '' } = change.object.spec;
@@ -34,7 +34,7 @@ export const taintEvictionController = defineController({
   reconcile,
 });
 
-function reconcile(key: string, view: View<Own>): ReconcileResult {
+function reconcile(key: string, view: View<PlannedEvictions>): ReconcileResult {
   const own = view.own;
   const planned = own.get(key);
   const pod = view.get('pods', key);

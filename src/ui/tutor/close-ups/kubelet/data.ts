@@ -1,27 +1,62 @@
-import type { Frame, PodTile, Statement } from '../frame.ts';
+import type { Health } from '../../health.ts';
+import type { Frame, Some, Statement } from '../frame.ts';
+import { count } from '../plural.ts';
+
+export const STATIONS = ['volumes', 'sandbox', 'network', 'image', 'init', 'start', 'probes'] as const;
+export type Station = (typeof STATIONS)[number];
 
 export interface KubeletCloseUp extends Frame {
   readonly of: 'kubelet';
-  readonly pod: PodTile | undefined;
-  readonly stations: readonly Station[];
-  /** The position of the pod among the stations. */
-  readonly at: number;
-  /** The reason why the pod does not get further, in the kubelet's own words. */
-  readonly obstacle: { readonly reason: string; readonly message: string } | undefined;
-  readonly backOff: BackOff | undefined;
-  readonly containers: readonly { readonly name: string; readonly state: Statement; readonly facts: string }[];
-}
-
-export interface Station {
-  readonly name: string;
-  readonly detail: string;
-  readonly state: 'ahead' | 'here' | 'passed' | 'skipped';
-}
-
-export interface BackOff {
+  readonly host: string;
   readonly title: string;
-  /** The waits, which double. */
-  readonly steps: readonly string[];
-  readonly at: number;
-  readonly next: string;
+  readonly stations: readonly string[];
+  /** Those that matter most come first. */
+  readonly pods: Some<PodRow>;
+  /** What has stopped: the machine, the kubelet, containerd, or the connection to the API. */
+  readonly outages: readonly NodeFact[];
+  /** The Lease, and what the control plane concludes from it. */
+  readonly heartbeat: readonly NodeFact[];
+}
+
+export interface NodeFact extends Statement {
+  readonly isLit: boolean;
+}
+
+export interface PodRow {
+  readonly uid: string;
+  readonly name: string;
+  /** Without the hash of its template: `web-…-jw7zc`. */
+  readonly shortName: string;
+  /** Its position among the rows, which does not depend on its state. */
+  readonly order: number;
+  readonly isLit: boolean;
+  /** The stations behind it. It stands at the next one. */
+  readonly track: readonly ('lost' | 'passed' | 'skipped')[];
+  readonly health: Health;
+  readonly label: string;
+  readonly facts: readonly string[];
+  /** Stands for `facts` where they have no room. */
+  readonly briefFact: string;
+  /** A narrow room leaves out the last ones. */
+  readonly why: readonly string[];
+  /** The obstacle in the kubelet's own words, or nothing. */
+  readonly message: string;
+  /** The waits, which double, and the position of the current one. */
+  readonly backOff: { readonly steps: readonly string[]; readonly at: number } | undefined;
+  readonly containers: readonly {
+    readonly name: string;
+    readonly state: Statement;
+    readonly facts: readonly string[];
+  }[];
+}
+
+/** The pods that matter most, in their steady order. */
+export function shownPods({ items }: Some<PodRow>, most: number): PodRow[] {
+  return items.slice(0, Math.max(1, most)).sort((a, b) => a.order - b.order);
+}
+
+/** `+2 pods` in both languages, or nothing. */
+export function otherPods({ items, more }: Some<PodRow>, shown: number): string {
+  const others = items.length + more - shown;
+  return others > 0 ? `+${count(others, 'pod')}` : '';
 }
