@@ -8,7 +8,7 @@ import { integer, objects, text } from '../../../../sim/lib/fields.ts';
 import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
 import { storedPods } from '../pieces.ts';
 
-export type Outage = 'api' | 'kubeletFrozen' | 'kubeletStopped' | 'power' | 'runtimeFrozen' | 'runtimeStopped';
+type Outage = 'api' | 'kubeletFrozen' | 'kubeletStopped' | 'power' | 'runtimeFrozen' | 'runtimeStopped';
 export type NodeReading = ReturnType<typeof readNode>;
 
 const lastBound = memoizeLast<readonly Pod[]>();
