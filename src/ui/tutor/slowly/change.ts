@@ -64,7 +64,7 @@ function isOnLaptop(input: Input): boolean {
   return input.type !== 'request' && text(input, 'host') === 'laptop';
 }
 
-function hostsOf(input: Input, machines: readonly string[]): string[] {
+export function hostsOf(input: Input, machines: readonly string[]): string[] {
   const values = Object.values(input.type === 'fault' ? input.fault : input).flat();
   const named = values.map((value) => String(value).split('/', 1)[0]);
   return machines.filter((machine) => named.includes(machine));

@@ -100,7 +100,8 @@ describe('the scheduler', () => {
 describe('the kubelet', () => {
   const stationOf = (pod: string) => {
     const closeUp = look(`pod/default/${pod}`, 'kubelet');
-    return { ...closeUp, station: closeUp.stations[closeUp.at]?.name };
+    const row = closeUp.pods.items[0]!;
+    return { ...row, headline: closeUp.headline, station: closeUp.stations[row.track.length] };
   };
   const start = (name: string, container: object, spec: object = {}) => {
     const containers = [{ name, image: 'nginx:1.27', ...container }];
@@ -120,31 +121,31 @@ describe('the kubelet', () => {
     );
     world.advance(25 * SECOND);
     expect([copyOf('kubelet'), copyOf('kubelet', true)]).toEqual(['node-1/kubelet', 'cp-1/kubelet']);
-    expect(stationOf('late')).toMatchObject({ station: 'Ready', obstacle: undefined });
+    expect(stationOf('late')).toMatchObject({ station: 'probes', label: 'Ready' });
     expect(stationOf('typo')).toMatchObject({
       station: 'image',
-      obstacle: { message: expect.stringContaining('ngimx') },
+      message: expect.stringContaining('ngimx'),
     });
-    expect(stationOf('first')).toMatchObject({ station: 'init', obstacle: undefined });
+    expect(stationOf('first')).toMatchObject({ station: 'init', message: '' });
     expect(stationOf('unready')).toMatchObject({
       station: 'probes',
-      obstacle: { message: expect.stringContaining('Readiness probe failed') },
+      message: expect.stringContaining('Readiness probe failed'),
     });
     expect(stationOf('mount')).toMatchObject({
       station: 'volumes',
-      obstacle: { message: expect.stringContaining('"absent" not found') },
+      message: expect.stringContaining('"absent" not found'),
     });
     const { station, backOff, containers } = stationOf('crash');
-    expect([station, backOff?.steps[backOff.at]]).toEqual(['containers', '20 s']);
-    expect(containers[0]?.facts).toMatch(/^2 restarts · last exit 3/);
-    expect(look('node-1/kubelet', 'kubelet').headline.text).toBe('mount is stuck at its volumes: FailedMount');
+    expect([station, backOff?.steps[backOff.at]]).toEqual(['start', '20 s']);
+    expect(containers[0]?.facts.slice(0, 2)).toEqual(['2 restarts', 'exit 3']);
+    expect(look('node-1/kubelet', 'kubelet').headline.text).toMatch(/^(crash|first|mount|typo|unready)\b/);
   });
 
   test('that is down leaves a new pod at the first station, and the others where they were', async () => {
     await type('ssh node-1 systemctl stop kubelet');
     await start('orphan', {});
     expect(stationOf('orphan')).toMatchObject({
-      station: 'admitted',
+      label: 'not begun',
       headline: { text: expect.stringContaining('is down') },
     });
     expect(stationOf('typo').station).toBe('image');

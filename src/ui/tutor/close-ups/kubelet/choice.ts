@@ -9,6 +9,7 @@ import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
 import { hostsOf } from '../../scene/hosts.ts';
 import type { Subject } from '../../scene/subject.ts';
 import { isOfSystem, podsOfEntry } from '../../scene/workloads.ts';
+import { hostsOf as hostsOfInput } from '../../slowly/change.ts';
 import { byAge, storedPods } from '../pieces.ts';
 import { outagesOn } from './node.ts';
 
@@ -110,9 +111,4 @@ function formerHost({ kernel }: World, { input, revision = 0 }: LoggedInput): st
 function podInPath(input: Input) {
   const [, namespace = '', name = ''] = /\/namespaces\/([^/]+)\/pods\/([^/?]+)/.exec(text(input, 'body', 'path')) ?? [];
   return { group: '', version: 'v1', resource: 'pods', subresource: '', namespace, name };
-}
-
-function hostsOfInput(input: Input, hosts: readonly string[]): string[] {
-  const named = Object.values(input.type === 'fault' ? input.fault : input).flat();
-  return hosts.filter((host) => named.some((value) => String(value).split('/', 1)[0] === host));
 }
