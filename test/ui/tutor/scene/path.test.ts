@@ -24,6 +24,18 @@ test('a Service has the workload that it is meant for, and its wire breaks only 
   expect(await line(lessonOf([], [{ ...reach, status: 0 }]))).toContain('client gets through →');
 });
 
+test('a Service has the pods that it really selects, and names their owners only after the secret', async () => {
+  const { line, run } = await openCluster();
+  const both = async () => [await line(lessonOf(['service/web']), true), await line(lessonOf(['service/web']))];
+  await run(web, 'kubectl expose deployment web --port=80', 'kubectl run green --image=nginx:1.27 -l app=web,new=yes');
+  expect(await both()).toEqual(['(web)[3 pods]', '(web)[green + web]']);
+  expect(await line()).toBe('(web)[green + web]');
+  await run('kubectl set selector service web new=yes');
+  expect(await both()).toEqual(['(web)[1 pod]', '(web)[green] [web 2/2]']);
+  await run('kubectl delete service web', 'kubectl create service externalname web --external-name=web.example');
+  expect((await both()).join()).not.toContain('[');
+});
+
 test('a request that the first tier passes on breaks the wire behind it, also if a goal sends it too', async () => {
   const { line, run, type } = await openCluster();
   const proxy = 'server { listen 80; location / { proxy_pass http://api:8080; proxy_connect_timeout 1s; } }';

@@ -9,7 +9,7 @@ import { boxKeyOf } from './boxes.ts';
 import { referencesOf } from './references.ts';
 import { calleeOf, callerOf, endsOf, recentWays } from './requests.ts';
 import type { Route, Stop } from './routes.ts';
-import { meantFor, targetsOfUrl } from './services.ts';
+import { backendsOf, targetsOfUrl } from './services.ts';
 
 /** Only so many objects are looked at, so that the cost does not grow with the cluster. */
 const mostObjects = 24;
@@ -24,11 +24,11 @@ type Calls = ReadonlyMap<string, readonly string[]>;
 export function applicationsIn(world: World): Route[] {
   const targets = ownObjects(world).map(targetOf);
   const boxes = new Map(
-    targets.map((target) => [target, target.startsWith('service/') ? meantFor(world, target) : undefined]),
+    targets.map((target) => [target, target.startsWith('service/') ? backendsOf(world, target).boxes : []]),
   );
   // A workload is drawn below its Service.
-  const tierOf = (target: string) => targets.find((each) => boxes.get(each) === target) ?? target;
-  const tiers = [...new Set(targets.map((target) => (boxes.get(target) ? target : tierOf(target))))];
+  const tierOf = (target: string) => targets.find((each) => boxes.get(each)?.includes(target)) ?? target;
+  const tiers = [...new Set(targets.map(tierOf))];
   const ways = new Map(
     recentWays(world)
       .flatMap(withCalls)
@@ -37,9 +37,10 @@ export function applicationsIn(world: World): Route[] {
   const requests = [...ways.values()].flatMap((way) => requestOf(world, way));
   const calls = new Map(
     tiers.map((tier) => {
-      const own = boxes.get(tier) ?? tier;
-      const asked = requests.filter(({ from }) => from === own).map(({ to }) => to);
-      const callees = [...new Set([...calleesOf(world, own), ...asked].map(tierOf))];
+      const own = boxes.get(tier)?.slice(0, mostObjects) ?? [];
+      if (own.length === 0) own.push(tier);
+      const asked = requests.filter(({ from }) => own.includes(from)).map(({ to }) => to);
+      const callees = [...new Set([...own.flatMap((each) => calleesOf(world, each)), ...asked].map(tierOf))];
       const isDoor = /^(ingress|httproute)\//.test(tier);
       return [tier, callees.filter((each) => each !== tier && (tiers.includes(each) || isDoor))];
     }),

@@ -38,6 +38,7 @@ import { factOfPod } from './facts.ts';
 import { referencesOf } from './references.ts';
 
 const mostBoxes = 4;
+const longestNames = 28;
 const mostNamedPods = 12;
 /** Outside an open task, a restart counts as a symptom for this long. */
 const restartSeconds = 60;
@@ -100,6 +101,20 @@ export function boxOf(context: PathContext, target: string): Noted<Workload> {
     pods.some(isComing) && fact(pods.find(isComing)?.status.replace('Running', '') ?? ''),
     !isSecret && factOfPod(context, name, workload ? templateOf(workload) : objects[0]),
   );
+}
+
+/**
+ * One box for the pods that a Service selects. It names their owners once that is no secret.
+ * @param owners  the boxes to which these pods belong
+ */
+export function boxOfSelection(context: PathContext, selection: string, owners: readonly string[]): Noted<Workload> {
+  const { part, notes } = boxOf(context, selection);
+  const boxes = owners.slice(0, mostBoxes).map((owner) => boxOf(context, owner));
+  const names = owners.map((owner) => partsOfEntry(owner).name).join(' + ');
+  const name = context.isSecret || names.length > longestNames ? context.words.pods(part.pods.total) : names;
+  const standsFor = [...owners, ...boxes.flatMap((box) => box.part.standsFor ?? [])];
+  const trouble = [...notes, ...boxes.flatMap((box) => box.notes)].find(isTrouble);
+  return noted({ ...part, name, standsFor }, trouble);
 }
 
 function isComing({ lifecycle }: Pod): boolean {

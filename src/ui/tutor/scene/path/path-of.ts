@@ -8,11 +8,11 @@ import type { Subject } from '../subject.ts';
 import { partsOfEntry } from '../workloads.ts';
 import { accessPaths } from './access.ts';
 import { applicationsIn } from './applications.ts';
-import { boxOf, isBox } from './boxes.ts';
-import { contextOf, failing, type Noted, noted, type PathContext } from './context.ts';
+import { boxOf, boxOfSelection, isBox } from './boxes.ts';
+import { contextOf, fact, failing, type Noted, noted, type PathContext } from './context.ts';
 import { pillOf, statusOf } from './pills.ts';
 import { type Route, routesOf, type Stop } from './routes.ts';
-import { hasEndpoints, meantFor, selectedBy, serviceNamed } from './services.ts';
+import { backendsOf, hasEndpoints, otherBackendsOf, serviceNamed } from './services.ts';
 import { visitOf } from './visitor.ts';
 
 const mostPaths = 3;
@@ -76,19 +76,23 @@ function pathOfRoute(context: PathContext, route: Route): Noted<Path> {
 
 interface StopWithBox extends Stop {
   readonly box?: string | undefined;
+  /** Set if the box holds a Service's selection of pods: the boxes to which they belong. */
+  readonly owners?: readonly string[] | undefined;
 }
 
-/** Gives each Service its box, and drops what is drawn already. Once that is no secret, other pods that a Service selects stand beside it. */
+/** Gives each Service its box, and drops what is drawn already. Once that is no secret, a workload that its Service misses stands beside it. */
 function withBoxes({ isSecret, world }: PathContext, { stops, visitor }: Route): StopWithBox[] {
   const seen = new Set([visitor]);
   const isNew = (target: string | undefined) => !seen.has(target) && seen.add(target) !== undefined;
   return stops.flatMap((stop, index): StopWithBox[] => {
     if (!isNew(stop.target)) return [];
     if (!stop.target.startsWith('service/')) return [stop];
-    const meant = meantFor(world, stop.target);
-    const box = isNew(meant) ? meant : undefined;
-    const others = isSecret || index < stops.length - 1 ? [] : selectedBy(world, stop.target).filter(isNew);
-    return [{ ...stop, box }, ...others.map((target) => ({ target, isBeside: true }))];
+    const { boxes, meant, selection } = backendsOf(world, stop.target);
+    const box = selection ?? meant;
+    const own = box !== undefined && isNew(box) ? { ...stop, box, owners: selection ? boxes : undefined } : stop;
+    for (const each of boxes) seen.add(each);
+    const isMissed = meant !== undefined && !isSecret && index === stops.length - 1 && isNew(meant);
+    return isMissed ? [own, { target: meant, isBeside: true }] : [own];
   });
 }
 
@@ -101,7 +105,8 @@ function tierOf(context: PathContext, stop: StopWithBox, isLed: boolean, drawn: 
   });
   const wire = isLed && !stop.isBeside ? 'meant' : undefined;
   const boxed = isBox(stop.target) ? stop.target : stop.box;
-  const box = boxed === undefined ? undefined : boxOf(context, boxed);
+  const box =
+    boxed === undefined ? undefined : stop.owners ? boxOfSelection(context, boxed, stop.owners) : boxOf(context, boxed);
   if (box && boxed === stop.target) return { part: { wire, box: own(box) }, notes: box.notes };
   const service = serviceNamed(world, stop.target);
   // The box says why a Service has no endpoints, unless it has Ready pods.
@@ -109,7 +114,10 @@ function tierOf(context: PathContext, stop: StopWithBox, isLed: boolean, drawn: 
   const isEmpty = service && !isSecret && !isExplained && !(isBuilding && !box) && !hasEndpoints(world, service);
   const plain = pillOf(context, stop.target);
   const pill = isEmpty ? noted(plain.part, failing(words.without('endpoints'))) : plain;
-  return { part: { wire, pill: own(pill), box: box && own(box) }, notes: [...pill.notes, ...(box?.notes ?? [])] };
+  const others = otherBackendsOf(world, stop.target, drawn);
+  const split = noted(pill.part, others.length > 0 && fact(words.alsoTo(others)));
+  const notes = [...pill.notes, ...split.notes, ...(box?.notes ?? [])];
+  return { part: { wire, pill: own(pill), box: box && own(box) }, notes };
 }
 
 function notesOnNodes(context: PathContext): Note[] {

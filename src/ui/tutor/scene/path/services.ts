@@ -1,10 +1,10 @@
 /** Which workload a Service is meant for, and which objects stand behind a URL. */
-import { customObjects, objectNamed, partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
+import { customObjects, isOver, isTrue, objectNamed, partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
 import type { Service } from '../../../../sim/k8s/api/types.ts';
 import { all, named, targetOf, textAt, textsAt, valuesAt } from '../objects.ts';
 import { podsOfEntry, templateOf, workloadsIn } from '../workloads.ts';
-import { boxesOfPods } from './boxes.ts';
+import { boxesOfPods, boxKeyOf } from './boxes.ts';
 import { referencesOf } from './references.ts';
 
 export function serviceNamed(world: World, target: string): Service | undefined {
@@ -12,22 +12,54 @@ export function serviceNamed(world: World, target: string): Service | undefined 
   return kind === 'service' ? named(all(world, 'Service', namespace), name) : undefined;
 }
 
+/** @returns `pods/shop/app=web`; undefined without a selector */
+function selectionOf(world: World, target: string): string | undefined {
+  const pairs = Object.entries(serviceNamed(world, target)?.spec.selector ?? {}).map((pair) => pair.join('='));
+  return pairs.length === 0 ? undefined : `pods/${partsOfTarget(target).namespace}/${pairs.join(',')}`;
+}
+
 /** The boxes of the pods that the Service selects. */
 export function selectedBy(world: World, target: string): string[] {
-  const pairs = Object.entries(serviceNamed(world, target)?.spec.selector ?? {}).map((pair) => pair.join('='));
-  const entry = `pods/${partsOfTarget(target).namespace}/${pairs.join(',')}`;
-  if (pairs.length === 0) return [];
+  const entry = selectionOf(world, target);
+  if (entry === undefined) return [];
   return boxesOfPods(world, entry).filter((box) => box !== entry || podsOfEntry(world, entry).length > 0);
 }
 
-/** The box below a Service. A name counts more than the selector, so that a wrong selector does not show. */
-export function meantFor(world: World, target: string): string | undefined {
+/** What is drawn below a Service. */
+export interface Backends {
+  /** The box that the Service's name or labels suggest. */
+  readonly meant: string | undefined;
+  /** The boxes whose pods it selects. While it selects no pod, the one that it is meant for. */
+  readonly boxes: readonly string[];
+  /** The entry of the selected pods, unless they are just those of `meant`. */
+  readonly selection?: string;
+}
+
+export function backendsOf(world: World, target: string): Backends {
+  const service = serviceNamed(world, target);
+  const selection = selectionOf(world, target);
+  // An external name, or endpoints that were written by hand, may lead anywhere.
+  if (service && (service.spec.type === 'ExternalName' || (!selection && hasEndpoints(world, service))))
+    return { meant: undefined, boxes: [] };
+  const meant = meantFor(world, target);
+  const livePodsOf = (entry: string | undefined) =>
+    entry ? podsOfEntry(world, entry).filter((pod) => !isOver(pod) && !pod.metadata.deletionTimestamp) : [];
+  const [selected, own] = [new Set(livePodsOf(selection)), new Set(livePodsOf(meant))];
+  const isAsMeant =
+    [...selected].every((pod) => own.has(pod)) && [...own].every((pod) => selected.has(pod) || !isTrue(pod, 'Ready'));
+  if (!selection || selected.size === 0 || isAsMeant) return { meant, boxes: meant ? [meant] : [] };
+  const byOwner = new Map([...selected].map((pod) => [(pod.metadata.ownerReferences?.[0] ?? pod.metadata).uid, pod]));
+  return { meant, boxes: [...new Set([...byOwner.values()].map((pod) => boxKeyOf(world, pod)))], selection };
+}
+
+/** A name counts more than the selector, so that a selector that matches nothing does not show. */
+function meantFor(world: World, target: string): string | undefined {
   const { namespace, name } = partsOfTarget(target);
   const workloads = workloadsIn(world, namespace).filter(({ kind }) => !kind.endsWith('Job'));
   const namesake = named(workloads, name) ?? named(all(world, 'Pod', namespace), name);
   if (namesake) return targetOf(namesake);
-  const [selected] = selectedBy(world, target);
-  if (selected !== undefined) return selected;
+  const selected = selectedBy(world, target);
+  if (selected.length > 0) return selected.find((box) => podsOfEntry(world, box).length > 0) ?? selected[0];
   const hints = [name, ...Object.values(serviceNamed(world, target)?.spec.selector ?? {})];
   const similar = workloads.find(
     (workload) =>
@@ -103,4 +135,15 @@ function targetsOfDoor(world: World, host: string, path: string): string[] {
   const targets = referencesOf(route.kind, { spec }, route.metadata.namespace);
   const first = (kind: string) => targets.filter((target) => target.startsWith(`${kind}/`)).slice(0, 1);
   return [...first('gateway'), targetOf(route), ...first('service')];
+}
+
+/** The other Services among which a route divides the requests that it sends to the drawn ones. */
+export function otherBackendsOf(world: World, target: string, drawn: readonly unknown[]): string[] {
+  const route = target.startsWith('httproute/') ? objectNamed(world.kernel.state, target) : undefined;
+  const others = valuesAt(route, 'spec.rules').flatMap((rule) => {
+    const backendRefs = valuesAt(rule, 'backendRefs').filter((backend) => textAt(backend, 'weight') !== '0');
+    const backends = referencesOf('HTTPRoute', { spec: { rules: [{ backendRefs }] } }, route?.metadata.namespace);
+    return backends.some((each) => drawn.includes(each)) ? backends.filter((each) => !drawn.includes(each)) : [];
+  });
+  return [...new Set(others)].flatMap((each) => serviceNamed(world, each)?.metadata.name ?? []);
 }

@@ -15,6 +15,7 @@ const english = {
   notUsed: 'no pod uses it',
   outdated: 'pods have an old value',
   revision: (number: string) => `revision ${number}`,
+  alsoTo: (names: readonly string[]) => `also to ${names.join(', ')}`,
   noApplication: 'No application runs in this cluster yet',
   alsoRunning: (names: readonly string[], more: number) => `also: ${names.join(', ')}${more > 0 ? ` +${more}` : ''}`,
   // The results of requests
@@ -46,6 +47,7 @@ const spanish: PathWords = {
   notUsed: 'ningún pod lo usa',
   outdated: 'hay pods con un valor viejo',
   revision: (number) => `revisión ${number}`,
+  alsoTo: (names) => `también a ${names.join(', ')}`,
   noApplication: 'Aún no hay ninguna aplicación en este clúster',
   alsoRunning: (names, more) => `además: ${names.join(', ')}${more > 0 ? ` +${more}` : ''}`,
   answered: 'responde',
