@@ -46,6 +46,11 @@ export interface Party {
   readonly log: string;
 }
 
+/** Whether it is a command at a terminal, or one that was started in a running container. */
+export function isCommand({ program, process }: Party): boolean {
+  return program === 'external' || /^([^/]+\/){4}exec-/.test(process);
+}
+
 export interface ResolvedName {
   readonly name: string;
   readonly at: Us;
@@ -73,6 +78,10 @@ export interface RecordedPacket {
   readonly why: string;
   /** The rule that changed its destination. */
   readonly translation: (PacketRule & { readonly ip: string; readonly port: number }) | undefined;
+  /** The chains that led to that rule; none if conntrack knew the connection. */
+  readonly chains?: readonly string[];
+  /** Session affinity chose that rule. */
+  readonly isSticky?: boolean;
   /** The last rule that it matched in each filter. If one has stopped it, that one comes last. */
   readonly filters: readonly (PacketRule & { readonly passes: boolean })[];
 }

@@ -10,7 +10,7 @@ import { callOf, isEvent } from './events.ts';
 import { EXTERNAL } from './hosts.ts';
 import type { CallId } from './io.ts';
 import type { QueueRow } from './queue.ts';
-import type { Party, RecordedCall, RecordedPacket, Trail } from './recorded-calls.ts';
+import { isCommand, type Party, type RecordedCall, type RecordedPacket, type Trail } from './recorded-calls.ts';
 import type { Call, KernelState, Process } from './state.ts';
 
 const MAX_ROOTS = 100;
@@ -147,7 +147,12 @@ export function partyOf({ id, program, host, ip, ownNetwork, log }: Process): Pa
 }
 
 function isAlike(one: RecordedCall, other: RecordedCall): boolean {
-  return one.address === other.address && one.caller.ip === other.caller.ip && one.caller.host === other.caller.host;
+  return (
+    one.address === other.address &&
+    one.caller.ip === other.caller.ip &&
+    one.caller.host === other.caller.host &&
+    (one.caller.process === other.caller.process || isCommand(one.caller) === isCommand(other.caller))
+  );
 }
 
 /** The oldest that has been repeated since, so that a user's single request outlasts those of many busy clients. */

@@ -40,6 +40,8 @@ export interface VxlanTunnel {
 }
 
 export interface HostLinks {
+  /** When kube-proxy or a user last wrote rules of netfilter. It has no effect on the simulation. */
+  rulesWritten?: { readonly atUs: number; readonly isByHand: boolean };
   /** Replaced, never changed, when a route changes. */
   routes: readonly Route[];
   /** Interface name → IP address, including `lo`. */

@@ -3,6 +3,7 @@
 import type { Io } from '../../kernel/io.ts';
 import type { NetfilterChange, RuleLines } from '../api/protocols/netfilter.ts';
 import { klog } from '../client/klog.ts';
+import { hostLinks } from '../client/netlink.ts';
 import { sysctlsOf } from './derive-node-config.ts';
 import { endpointsByPort } from './endpoints.ts';
 import { listenForServiceHealth } from './health.ts';
@@ -77,6 +78,7 @@ function allTables(rules: RuleSet): NetfilterChange['tables'] {
 
 /** `--cleanup`: removes the jumps and kube-proxy's chains. Chains that the kubelet creates too are kept. @source pkg/proxy/iptables/cleanup.go */
 export function cleanup(me: KubeProxy, io: Io): void {
+  delete hostLinks(io).rulesWritten;
   run(me, io, { ...IPTABLES_CLEANUP, withoutNftables: true });
 }
 
@@ -112,6 +114,7 @@ export function recordSuccess(me: KubeProxy, io: Io): void {
   me.needFullSync = false;
   me.lastUpdatedMs = io.wallMs();
   me.queuedAtUs = -1;
+  hostLinks(io).rulesWritten = { atUs: io.now, isByHand: false };
   listenForServiceHealth(me, io);
 }
 

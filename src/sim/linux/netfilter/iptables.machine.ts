@@ -15,7 +15,7 @@ import { formatDate } from '../../lib/time/strftime.ts';
 import { networkOfProcess } from '../network/connection-routing.ts';
 import type { HostNetwork } from '../network/host.ts';
 import { bridgeCommand, ipCommand } from '../network/ip-command.ts';
-import { watchPathSettings } from '../network/path-settings.ts';
+import { watchPathSettings, watchRules } from '../network/path-settings.ts';
 import { conntrackCommand } from './conntrack-command.ts';
 import type { Netfilter } from './iptables.ts';
 import { iptables, iptablesSave } from './iptables-command.ts';
@@ -133,7 +133,10 @@ export function runNetworkCommand(
 ): CommandResult {
   let result: CommandResult = { stdout: '', stderr: '', exitCode: 0 };
   kernel.as(terminal, (io) => {
+    const network = networkOfProcess(io);
+    const hasNewRules = watchRules(network);
     result = execute(commands[name], { args, stdin, change: undefined }, io);
+    if (hasNewRules()) network.rulesWritten = { atUs: io.now, isByHand: true };
   });
   return result;
 }

@@ -71,7 +71,7 @@ function send(journey: Journey, host: HostNetwork, packet: Packet): void {
 }
 
 /** Receives a packet from a pod or another host. */
-function receive(journey: Journey, host: HostNetwork, packet: Packet, count: number): void {
+export function receive(journey: Journey, host: HostNetwork, packet: Packet, count: number): void {
   const connection = track(journey, host, packet);
   if (!filterTables(journey, host, 'PREROUTING', packet, ['raw', 'mangle'])) return;
   if (!translateDestination(journey, host, 'PREROUTING', packet, connection)) return;

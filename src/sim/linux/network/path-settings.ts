@@ -8,9 +8,26 @@ const FORWARDING_SYSCTLS = Object.values(SYSCTLS).flatMap((names) => Object.valu
 
 /** @returns a function that tells whether rules, routes, addresses or forwarding have changed since this call */
 export function watchPathSettings(network: HostNetwork): () => boolean {
-  const before = pathSettings(network);
+  return watch(() => pathSettings(network));
+}
+
+/** @returns a function that tells whether any rule has changed since this call */
+export function watchRules(network: HostNetwork): () => boolean {
+  return watch(() => allRulesOf(network));
+}
+
+/** The chains of iptables and the tables of nftables, which can be compared by identity. */
+export function allRulesOf({ netfilter, ipv6Netfilter }: HostNetwork): readonly unknown[] {
+  const all: unknown[] = [...(netfilter.nftables?.tables.values() ?? [])];
+  for (const { chains } of [...netfilter.tables.values(), ...ipv6Netfilter.tables.values()])
+    for (const chain of chains.values()) if (hasEffect(chain)) all.push(chain);
+  return all;
+}
+
+function watch(read: () => readonly unknown[]): () => boolean {
+  const before = read();
   return () => {
-    const after = pathSettings(network);
+    const after = read();
     return after.length !== before.length || after.some((setting, i) => setting !== before[i]);
   };
 }

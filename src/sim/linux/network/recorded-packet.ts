@@ -21,8 +21,28 @@ export function recordedPacket(ip: string, port: number, sourcePort: number, end
     host,
     why: outcome === 'delivered' ? '' : end.why,
     translation: translating?.translatesTo && { ...ruleOf(translating), ...translating.translatesTo },
+    chains: chainsTo(translating?.rules ?? []),
+    isSticky: translating?.rules.some(knowsCaller) === true,
     filters,
   });
+}
+
+/** The chains from a hook to the last of these rules, without the hook's own and those from which the packet has returned. */
+export function chainsTo(rules: readonly MatchedRule[]): string[] {
+  const chains: string[] = [];
+  const table = rules.at(-1)?.table;
+  for (const rule of rules) {
+    if (rule.table !== table) continue;
+    if (chains.includes(rule.chain)) chains.length = chains.indexOf(rule.chain);
+    chains.push(rule.chain);
+  }
+  return chains.slice(1);
+}
+
+/** Whether the rule leads a known client back to its endpoint. */
+export function knowsCaller({ rule, text }: MatchedRule): boolean {
+  if (text !== undefined) return text.includes('saddr @affinity-');
+  return rule?.matches.some((match) => match.match === 'recent' && match.action === 'rcheck') === true;
 }
 
 function stops(at: string): boolean {

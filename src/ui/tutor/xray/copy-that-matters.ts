@@ -1,7 +1,7 @@
 /** Chooses among the copies of a program, such as the kubelets, when the user names no machine. */
 import type { KernelState } from '../../../sim/cluster/world.ts';
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
-import { hostOfRecentRequest } from '../close-ups/packet/packet.ts';
+import { hostOfRecentRequest } from '../close-ups/packet/choice.ts';
 import { byAge, storedPods, tileOf } from '../close-ups/pieces.ts';
 import { partsInOrder } from '../cluster/cluster-map.ts';
 import type { ClusterView, PartView } from '../cluster/parts-view.ts';

@@ -206,7 +206,7 @@ function plainWay(call: RecordedCall): Way {
 }
 
 /** The processes of containers have the ids `HOST/NAMESPACE/POD/CONTAINER…`. */
-function placeOf(party: Party): Place {
+export function placeOf(party: Party): Place {
   const [, namespace = '', name = '', container] = party.process.split('/');
   return {
     ...party,

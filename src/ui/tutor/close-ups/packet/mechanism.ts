@@ -1,24 +1,55 @@
 import { fullTarget } from '../../../../lessons/moments/target.ts';
-import { all, targetOf } from '../../scene/objects.ts';
+import { partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
+import type { Input, World } from '../../../../sim/cluster/world.ts';
+import { text } from '../../../../sim/lib/fields.ts';
 import type { Subject } from '../../scene/subject.ts';
-import { isOfSystem } from '../../scene/workloads.ts';
 import type { Mechanism } from '../../slowly/narrator.ts';
 import { textFor } from '../../text/language.ts';
+import { choose, type PacketWish } from './choice.ts';
 import type { PacketCloseUp } from './data.ts';
-import { serviceCloseUp } from './packet.ts';
+import { narrateRequests } from './narrate-requests.ts';
+import { narrateRules } from './narrate-rules.ts';
+import { closeUpOfChoice } from './packet.ts';
+
+const inputsSearched = 200;
 
 export const packetMechanism: Mechanism<PacketCloseUp> = {
-  pictureOf,
-  narrate: () => ({ after: () => [], patienceUs: () => 0 }),
+  followsReads: true,
+  pictureOf(subject) {
+    const { state } = subject.world.kernel;
+    return closeUpOfChoice(state, choose(state, wishOf(subject)), textFor(subject.language).xray.closeUps.packet);
+  },
+  narrate(subject, change) {
+    const { state } = subject.world.kernel;
+    const words = textFor(subject.language).xray.closeUps.packet;
+    const wish = wishOf(subject, [...subject.world.inputs.slice(-inputsSearched), ...change.inputs]);
+    const narrators = [narrateRequests(state, wish, change, words), narrateRules(state, wish, change, words)];
+    return {
+      after: (event) => narrators.flatMap((narrator) => narrator.after(event)),
+      patienceUs: () => Math.max(...narrators.map((narrator) => narrator.patienceUs())),
+      end: () => narrators.flatMap((narrator) => narrator.end?.() ?? []),
+    };
+  },
 };
 
-function pictureOf(subject: Subject) {
-  const { entries, language, world } = subject;
-  const { state } = world.kernel;
-  const words = textFor(language).xray.closeUps;
-  const services = all(world, 'Service');
-  const service =
-    services.find((each) => entries.some((entry) => fullTarget(entry) === targetOf(each))) ??
-    services.findLast(({ metadata, spec }) => spec.selector && !isOfSystem(metadata.namespace));
-  return service && serviceCloseUp(state, service, words);
+function wishOf(
+  { entries, world }: Subject,
+  inputs: World['inputs'] = world.inputs.slice(-inputsSearched),
+): PacketWish {
+  const named = (kind: string) => entries.map(fullTarget).find((target) => target.startsWith(`${kind}/`));
+  const node = named('node') ?? named('machine');
+  const last = inputs.findLast(({ input }) => hostTouchedBy(input) !== '');
+  return {
+    service: named('service')?.slice('service/'.length),
+    host: node && partsOfTarget(node).name,
+    caller: named('pod') ?? entries.find((entry) => entry === 'laptop'),
+    touched: last && { host: hostTouchedBy(last.input), atUs: last.at },
+  };
+}
+
+/** @returns the machine whose rules the input reads or writes, or whose kube-proxy it stops; else '' */
+function hostTouchedBy(input: Input): string {
+  if (input.type === 'run') return /^(iptables|nft|conntrack)/.test(input.program) ? input.host : '';
+  const process = text(input.type === 'fault' ? input.fault : input, 'process');
+  return process.includes('/kube-proxy') ? process.slice(0, process.indexOf('/')) : '';
 }

@@ -1,0 +1,107 @@
+/** Says what matters most about a node's rules: as a headline, and in a few words inside the drawing. */
+import { deafnessOf, type Forwarding, isProxyRefusal } from '../../../../sim/cluster/observe/packets/forwarding.ts';
+import type { KernelState } from '../../../../sim/cluster/world.ts';
+import { splitHostPort } from '../../../../sim/lib/address.ts';
+import type { Health } from '../../health.ts';
+import type { Statement } from '../frame.ts';
+import type { PacketWords } from './words.ts';
+
+type Diagnosis = readonly [health: Health, headline: string, finding: string];
+
+const longestName = 16;
+/** Only so many pods are checked for a listener. */
+const mostChecked = 20;
+
+/** `pod/default/web-7d4b9c6f5-jw7zc` → `web-…-jw7zc` */
+export function shortName(target: string): string {
+  const name = target.slice(target.lastIndexOf('/') + 1);
+  if (name.length <= longestName) return name;
+  const byWords = name.replace(/-.*-/, '-…-');
+  return byWords.length <= longestName ? byWords : `${name.slice(0, longestName - 7)}…${name.slice(-6)}`;
+}
+
+export function diagnose(
+  state: KernelState,
+  forwarding: Forwarding,
+  words: PacketWords,
+): Readonly<Record<'headline' | 'finding', Statement>> {
+  const [health, headline, finding] =
+    forwarding.tree.choices.length === 0
+      ? withoutDnat(forwarding, words)
+      : (againstApi(forwarding, words) ?? withRightRules(state, forwarding, words));
+  return { headline: { health, text: headline }, finding: { health, text: finding } };
+}
+
+function withoutDnat(forwarding: Forwarding, words: PacketWords): Diagnosis {
+  const {
+    attempt: { host, ip, port },
+    backends,
+    inApi,
+    isLocal,
+    proxy,
+    service,
+    tree,
+  } = forwarding;
+  const { findings } = words;
+  const name = service ? shortName(service) : ip;
+  const unknown = words.unknown(name, host);
+  if (tree.verdict && !isProxyRefusal(tree)) {
+    const isOfRanges = /^(KUBE-PROXY-FIREWALL$|firewall-)/.test(tree.chains.at(-1) ?? '');
+    return ['broken', words.filtered(name, host), isOfRanges ? findings.sourceRanges : findings.filtered];
+  }
+  if (proxy === 'absent') return ['broken', unknown, findings.noNode];
+  if (inApi === 'otherPorts') return ['broken', words.unknown(`${name}:${port}`, host), findings.noPort(port)];
+  if (inApi === 'nothing')
+    return service ? ['broken', words.deleted(name, host), findings.deleted] : ['off', unknown, findings.noService];
+  const missing = missingIn(forwarding, words);
+  if (missing) return ['broken', tree.verdict ? words.stillRefused(name, host) : unknown, missing];
+  if (isLocal && backends.some(({ listed }) => listed === 'ready'))
+    return ['broken', words.noLocal(name, host), findings.noLocal(host)];
+  return ['broken', tree.verdict ? words.refused(name, host) : unknown, findings.noEndpoints(name)];
+}
+
+function againstApi(forwarding: Forwarding, words: PacketWords): Diagnosis | undefined {
+  const {
+    attempt: { host, ip },
+    backends,
+    inApi,
+    service = ip,
+    tree,
+  } = forwarding;
+  const name = shortName(service);
+  if (inApi !== 'port') return ['broken', words.deleted(name, host), words.findings.deleted];
+  const stale = backends.filter(({ state }) => state === 'stale').length;
+  const missing = missingIn(forwarding, words);
+  if (stale > 0)
+    return ['broken', words.stale(name, host, stale, tree.choices.length), missing ?? words.findings.stale(stale)];
+  return missing ? ['warning', words.missing(name, host), missing] : undefined;
+}
+
+function missingIn({ backends }: Forwarding, { findings }: PacketWords): string | undefined {
+  const [first, ...others] = backends.filter(({ state }) => state === 'missing');
+  return (
+    first &&
+    (others.length > 0 ? findings.missingMany(others.length + 1) : findings.missing(splitHostPort(first.target).host))
+  );
+}
+
+function withRightRules(state: KernelState, forwarding: Forwarding, words: PacketWords): Diagnosis {
+  const {
+    attempt: { host },
+    backends,
+    isLocal,
+    proxy,
+    service = '',
+    stickyTarget,
+    tree: { choices },
+  } = forwarding;
+  const { findings } = words;
+  const name = shortName(service);
+  if (choices.some(({ verdict }) => verdict)) return ['broken', words.filtered(name, host), findings.filtered];
+  const headline = words.spreads(name, host, choices.length);
+  const deaf = backends.slice(0, mostChecked).find((backend) => backend.rule && deafnessOf(state, backend));
+  if (deaf) return ['warning', headline, findings.deaf(deaf.target)];
+  if (proxy === 'stopped' || proxy === 'frozen' || proxy === 'cutOff') return ['good', headline, findings.unattended];
+  if (stickyTarget) return ['good', headline, findings.sticky];
+  return ['good', headline, isLocal ? findings.local(host) : choices.length > 1 ? findings.random : findings.single];
+}

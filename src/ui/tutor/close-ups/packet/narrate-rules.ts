@@ -1,0 +1,242 @@
+/** Replays what a change does to the rules: the EndpointSlice changes, kube-proxy hears of it, and it rewrites them or does not. */
+import { objectNamed } from '../../../../sim/cluster/observe/objects.ts';
+import {
+  type Backend,
+  deafnessOf,
+  type Forwarding,
+  forwardingOf,
+} from '../../../../sim/cluster/observe/packets/forwarding.ts';
+import { isChange, type KernelState } from '../../../../sim/cluster/world.ts';
+import { text } from '../../../../sim/lib/fields.ts';
+import { valuesAt } from '../../scene/objects.ts';
+import type { Change } from '../../slowly/change.ts';
+import type { Narrator, Still, TracedEvent } from '../../slowly/narrator.ts';
+import { endOfName, storedPods, tileOf } from '../pieces.ts';
+import { isFailure } from './branches.ts';
+import { choose, hasPower, type PacketChoice, type PacketWish } from './choice.ts';
+import type { ActingPart, PacketCloseUp } from './data.ts';
+import { closeUpOfChoice } from './packet.ts';
+import type { PacketWords } from './words.ts';
+
+interface Observation {
+  readonly choice: PacketChoice;
+  readonly forwarding: Forwarding | undefined;
+  /** The backends that have a rule and do not listen. */
+  readonly deaf: readonly Backend[];
+}
+
+interface News {
+  readonly sentence: string;
+  readonly acting?: ActingPart;
+  /** News of such a kind is told only once. */
+  readonly kind?: 'heard' | 'cutOff' | 'deleted' | 'deaf' | 'unready' | 'lost';
+}
+
+const shortWaitUs = 1_500_000;
+/** Enough for a pod to start, and to pass its readiness probe. */
+const longestWaitUs = 30_000_000;
+const mostStills = 12;
+
+export function narrateRules(
+  state: KernelState,
+  wish: PacketWish,
+  change: Change,
+  words: PacketWords,
+): Narrator<PacketCloseUp> {
+  if (
+    change.inputs.length > 0 &&
+    !change.inputs.some(({ input }) => isChange(input) && !/\/exec$/.test(text(input, 'body', 'path')))
+  )
+    return { after: () => [], patienceUs: () => 0 };
+  let before = observe(state, choose(state, wish));
+  const hadService = before.forwarding?.inApi === 'port';
+  let count = 0;
+  let toldAtUs = change.endUs;
+  let busyAtUs = 0;
+  const toldKinds = new Set<News['kind']>();
+  const oldPods = new Set(storedPods(state).map(({ metadata }) => metadata.uid));
+  const stillOf = ({ acting, sentence }: News): Still<PacketCloseUp> => {
+    const picture = closeUpOfChoice(state, before.choice, words);
+    return {
+      sentence,
+      picture: acting ? { ...picture, way: picture.way && { ...picture.way, acting, request: undefined } } : picture,
+    };
+  };
+  return {
+    after(event) {
+      if (!mayMatter(event, before.choice)) return [];
+      const now = observe(state, hadService ? nextChoice(state, wish, before) : choose(state, wish));
+      // kube-proxy learns a moment later that its rules are written.
+      if (
+        now.forwarding?.proxy === 'writing' &&
+        now.forwarding.tree !== before.forwarding?.tree &&
+        before.forwarding?.proxy === 'writing'
+      )
+        return [];
+      const news = newsOf(before, now, words).find(
+        ({ kind }) => !kind || (!toldKinds.has(kind) && (kind !== 'lost' || count > 0)),
+      );
+      before = now;
+      if (!news) return [];
+      toldKinds.add(news.kind);
+      if (++count > mostStills) return [];
+      toldAtUs = Math.max(toldAtUs, state.now);
+      return [stillOf(news)];
+    },
+    patienceUs() {
+      const { forwarding } = before;
+      if (forwarding && (awaitsPod(state, forwarding, oldPods) || (count > 0 && isBusy(forwarding))))
+        busyAtUs = state.now;
+      return Math.min(longestWaitUs, Math.max(0, busyAtUs - toldAtUs) + shortWaitUs);
+    },
+    end: () => (count > 0 && before.forwarding ? [stillOf({ sentence: closing(before, words) })] : []),
+  };
+}
+
+/** A Service that is deleted is followed until its rules are gone. */
+function nextChoice(state: KernelState, wish: PacketWish, { choice, forwarding }: Observation): PacketChoice {
+  const isDeleted = choice.service !== undefined && !objectNamed(state, `service/${choice.service}`);
+  return forwarding && isDeleted ? choice : choose(state, wish);
+}
+
+/** Whether a new pod of the Service, or of kube-proxy, is still starting. */
+function awaitsPod(state: KernelState, { service }: Forwarding, oldUids: ReadonlySet<string | undefined>): boolean {
+  const selector = Object.entries(valuesAt(objectNamed(state, `service/${service}`), 'spec.selector')[0] ?? {});
+  return storedPods(state).some((pod) => {
+    const { labels = {}, uid } = pod.metadata;
+    if (oldUids.has(uid) || tileOf(pod).health !== 'working') return false;
+    return (
+      labels['k8s-app'] === 'kube-proxy' ||
+      (selector.length > 0 && selector.every(([key, value]) => labels[key] === value))
+    );
+  });
+}
+
+function isBusy({ backends, proxy }: Forwarding): boolean {
+  return proxy === 'due' || proxy === 'starting' || backends.some(({ listed }) => listed === 'terminating');
+}
+
+function observe(state: KernelState, choice: PacketChoice): Observation {
+  const { attempt } = choice;
+  const forwarding = attempt && hasPower(state, attempt.host) ? forwardingOf(state, attempt) : undefined;
+  return {
+    choice,
+    forwarding,
+    deaf: forwarding?.backends.filter((each) => each.rule && deafnessOf(state, each)) ?? [],
+  };
+}
+
+function mayMatter(event: TracedEvent | undefined, { host }: PacketChoice): boolean {
+  if (!event) return true;
+  const { to, event: happened } = event.row;
+  if (to.includes('/kube-proxy')) return to.startsWith(`${host}/`);
+  if (
+    happened.type === 'EXITED' ||
+    happened.type.startsWith('SIG') ||
+    (happened.type === 'REPLY' && text(happened, 'error') !== '')
+  )
+    return true;
+  return event.notes.some((note) => /\/registry\/(endpointslices|services|pods)\//.test(note));
+}
+
+/** The most important first. */
+function newsOf(before: Observation, after: Observation, words: PacketWords): News[] {
+  const { changes } = words;
+  const [old, now] = [before.forwarding, after.forwarding];
+  if (!now) return old ? [{ sentence: `${words.off(old.attempt.host)}.` }] : [];
+  if (
+    !old ||
+    old.attempt.ip !== now.attempt.ip ||
+    old.attempt.port !== now.attempt.port ||
+    old.attempt.host !== now.attempt.host
+  ) {
+    const isNew = now.inApi === 'port' && !after.choice.sent && now.tree.choices.length === 0 && !now.tree.verdict;
+    if (isNew) return [{ acting: 'api', sentence: changes.created(now.attempt.ip) }];
+    return before.choice.service !== after.choice.service && isOutdated(now)
+      ? [{ acting: 'api', sentence: changes.differs }]
+      : [];
+  }
+  const [deaf] = added(before.deaf, after.deaf);
+  const { sent } = after.choice;
+  const isLost =
+    sent && isFailure(sent) && now.backends.some(({ state, target }) => state === 'stale' && target === sent.target);
+  const news: (News | false | undefined)[] = [
+    newsOfRules(old, now, words),
+    newsOfApi(old, now, words),
+    newsOfProxy(old, now, words),
+    deaf && { kind: 'deaf', acting: 'api', sentence: changes.deaf(nameOf(deaf)) },
+    isLost && { kind: 'lost', sentence: changes.lost },
+  ];
+  return news.flatMap((each) => each || []);
+}
+
+function newsOfRules(old: Forwarding, now: Forwarding, { changes }: PacketWords): News | undefined {
+  if (old.attempt.fromHost !== now.attempt.fromHost) return undefined;
+  if (old.tree === now.tree || JSON.stringify(old.tree) === JSON.stringify(now.tree)) return undefined;
+  const isByProxy = now.written !== old.written && now.written?.isByHand === false;
+  return { acting: 'rules', sentence: isByProxy ? whatProxyWrote(now, changes) : changes.edited(now.attempt.host) };
+}
+
+function whatProxyWrote(
+  { backends, inApi, tree: { choices, verdict } }: Forwarding,
+  changes: PacketWords['changes'],
+): string {
+  if (choices.length === 0) return verdict && inApi === 'port' ? changes.writesVerdict(verdict) : changes.removes;
+  const isFallback = backends.every(
+    ({ listed, rule, state }) => !rule || (listed === 'terminating' && state === 'current'),
+  );
+  return isFallback ? changes.fallsBack : changes.writes(choices.length);
+}
+
+function newsOfApi(old: Forwarding, now: Forwarding, { changes }: PacketWords): News | undefined {
+  const acting = 'api';
+  if (old.inApi !== now.inApi)
+    return { acting, sentence: now.inApi === 'port' ? changes.created(now.attempt.ip) : changes.deleted };
+  if (old.isLocal !== now.isLocal && old.attempt.fromHost === now.attempt.fromHost)
+    return { acting, sentence: now.isLocal ? changes.local : changes.cluster };
+  const newly = (holds: (backend: Backend) => boolean, from = old, to = now) =>
+    added(from.backends.filter(holds), to.backends.filter(holds));
+  const isReady = ({ listed }: Backend) => listed === 'ready';
+  const names = (backends: readonly Backend[]) =>
+    backends.length > 2 ? `${backends.length} endpoints` : backends.map(nameOf).join(', ');
+  const [come, gone] = [newly(isReady), newly(isReady, now, old)];
+  if (come.length > 0) return { acting, sentence: changes.listed(names(come)) };
+  if (gone.length > 0) return { acting, sentence: changes.unlisted(names(gone)) };
+  const [deleted] = newly(({ pod, rule }) => rule !== undefined && pod?.metadata.deletionTimestamp !== undefined);
+  if (deleted) return { kind: 'deleted', acting, sentence: changes.terminating(nameOf(deleted)) };
+  const [unready] = newly(({ listed, rule }) => listed === 'unready' && !rule);
+  return unready && { kind: 'unready', acting, sentence: changes.unready(nameOf(unready)) };
+}
+
+function newsOfProxy(old: Forwarding, now: Forwarding, { changes }: PacketWords): News | undefined {
+  const acting = 'proxy';
+  if (old.proxy === now.proxy || now.proxy === 'absent') return undefined;
+  if (isDown(now)) return { acting, sentence: changes.stops };
+  if (isDown(old)) return { acting, sentence: changes.returns };
+  if (now.proxy === 'cutOff') return { kind: 'cutOff', acting, sentence: changes.cutOff };
+  return now.proxy === 'due' && isOutdated(now) ? { kind: 'heard', acting, sentence: changes.hears } : undefined;
+}
+
+function closing({ forwarding, deaf }: Observation, { changes }: PacketWords): string {
+  if (forwarding && isOutdated(forwarding)) return isDown(forwarding) ? changes.nobodyWrites : changes.notYet;
+  if (deaf[0]) return changes.stillListed(nameOf(deaf[0]));
+  if (forwarding?.tree.choices.every(({ verdict }) => verdict)) return changes.noWay;
+  return forwarding && isDown(forwarding) ? changes.untilChange : changes.inStep;
+}
+
+function added(before: readonly Backend[], after: readonly Backend[]): Backend[] {
+  const known = new Set(before.map(({ target }) => target));
+  return after.filter(({ target }) => !known.has(target));
+}
+
+function nameOf({ pod, target }: Backend): string {
+  return pod ? endOfName(pod.metadata.name) : target;
+}
+
+function isDown({ proxy }: Forwarding): boolean {
+  return proxy === 'stopped' || proxy === 'frozen';
+}
+
+function isOutdated({ backends }: Forwarding): boolean {
+  return backends.some(({ state }) => state === 'stale' || state === 'missing');
+}

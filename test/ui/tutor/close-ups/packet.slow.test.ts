@@ -1,0 +1,163 @@
+import { beforeAll, expect, test } from 'vitest';
+import { processOf } from '../../../../src/sim/cluster/observe/processes.ts';
+import { runAllSteps, type World } from '../../../../src/sim/cluster/world.ts';
+import { hashText } from '../../../../src/sim/kernel/hash.ts';
+import { packetMechanism } from '../../../../src/ui/tutor/close-ups/packet/mechanism.ts';
+import { booted, drawn, expectToFit, watch } from './watched-cluster.ts';
+
+const seeds = Number(process.env['SEEDS'] ?? 3);
+const patch = (spec: object) => `kubectl patch service web -p '${JSON.stringify({ spec })}'`;
+const stopProxy = `kubectl -n kube-system patch ds kube-proxy -p '{"spec":{"template":{"spec":{"nodeSelector":{"a":"b"}}}}}'`;
+const deletePod = 'kubectl delete $(kubectl get pods -l app=web -o name | head -1) --wait=false';
+let base: World;
+
+beforeAll(async () => {
+  base = booted('small');
+  const { type } = watch(packetMechanism, base);
+  await type('kubectl create deployment web --image=traefik/whoami --replicas=2');
+  await type('kubectl create service clusterip web --tcp=80 --clusterip=10.96.0.80');
+  await type(patch({ type: 'NodePort', ports: [{ port: 80, nodePort: 30080 }] }));
+  await type(
+    `kubectl run visitor --image=busybox:1.37 -- sh -c 'while sleep 1; do wget -qT1 -O- 10.96.0.80; done'`,
+    20,
+  );
+});
+
+function open(...entries: string[]) {
+  const cluster = watch(packetMechanism, runAllSteps(base.forkInPieces(base.now)), entries);
+  cluster.world.advance(1_000);
+  const look = () => {
+    for (const language of ['en', 'es'] as const) expectToFit(cluster.picture(language));
+    return `\n${drawn(cluster.picture())}\n`;
+  };
+  return { ...cluster, look, sentences: () => cluster.stills().map(({ sentence }) => sentence) };
+}
+
+test("the user's packet is replayed, and stays lit while the same pod goes on calling", async () => {
+  const { look, picture, sentences, stills, type, world } = open();
+  await type('kubectl exec visitor -- wget -qO- web');
+  expect(sentences()).toEqual([
+    'visitor calls 10.96.0.80:80, where no program listens.',
+    'The kernel looks for that address and port in KUBE-SERVICES.',
+    'It jumps to the chain KUBE-SVC, which lists the Service’s pods.',
+    'Chance decides, not load: this time it is 10.244.1.2:80.',
+    'DNAT rewrites the packet’s destination to 10.244.1.2:80.',
+    'It arrives (HTTP 200); conntrack undoes the DNAT for the reply.',
+  ]);
+  expect(new Set(stills().map((still) => drawn(still.picture))).size).toBe(6);
+  const { request } = picture().way!;
+  world.advance(15_000_000);
+  expect(picture().way?.request).toEqual(request);
+  expect(look()).toBe(`
+visitor ━▸ 10.96.0.80:80  ● HTTP 200      iptables of node-3, written 32 s ago
+┗▸ KUBE-SERVICES    ┏━ 1/2  DNAT 10.244.1.2:80 ━▸ ● d624s   ■■■■■
+   ┗▸ KUBE-SVC web ━┻─ rest DNAT 10.244.2.2:80 ─▸ ● dmsw2   ■■■■■
+
+kube-proxy ● running                  the kernel picks one rule per connection
+`);
+  await type('kubectl create configmap other');
+  expect(sentences()).toEqual([]);
+});
+
+test('a node port keeps its leftover rules while kube-proxy is stopped', async () => {
+  const { look, sentences, type } = open();
+  await type(stopProxy, 5);
+  await type(deletePod, 8);
+  expect(sentences()).toEqual([
+    'd624s is being deleted, but its rule still sends it connections.',
+    'd624s does not listen, yet a rule still leads to it.',
+    'The EndpointSlice no longer lists d624s as ready.',
+    'w72tw has an address, but gets no rule until it is Ready.',
+    'The EndpointSlice marks w72tw as ready.',
+    'A request takes the stale rule, and fails.',
+    'kube-proxy is not running, so nobody rewrites the rules.',
+  ]);
+  await type('kubectl delete service,deployment web', 5);
+  await type('curl -m 5 node-3:30080');
+  expect(look()).toBe(`
+laptop ━▸ node-3:30080  ✗ no route        iptables of node-3, written 38 s ago
+┗▸ KUBE-NODEPORTS
+ ┗▸ KUBE-EXT       ┏━ 1/2  DNAT 10.244.1.2:80 ━▸ ◌ no pod  ✗     stale rule
+  ┗▸ KUBE-SVC web ━┻╌ rest DNAT 10.244.2.2:80 ╌▸ ◌ no pod        stale rule
+kube-proxy ✗ stopped                  leftover rules: no Service has this port
+`);
+  await type('ssh node-3 kube-proxy --cleanup', 1);
+  await type('curl -m 5 node-3:30080');
+  expect(look()).toBe(`
+laptop ━▸ node-3:30080  ✗ refused                           iptables of node-3
+┗━━━━▸ ○ no DNAT  it is for node-3 itself
+       rule gone 10.244.1.2:80    ◌ no pod                 ✗
+
+kube-proxy ✗ stopped                      no Service has this address and port
+`);
+});
+
+test('the policy Local drops packets on a node without a pod', async () => {
+  const { look, sentences, type } = open('laptop', 'service/web', 'node/cp-1');
+  await type(patch({ externalTrafficPolicy: 'Local' }), 2);
+  expect(sentences()).toEqual([
+    'The policy is now Local: only this node’s pods should have rules.',
+    'kube-proxy hears of it through its watch on the API server.',
+    'With no endpoint to use, kube-proxy’s rules now say DROP.',
+    'With these rules, new connections reach no pod from this node.',
+  ]);
+  await type('curl -m 1 cp-1:30080');
+  expect(look()).toBe(`
+laptop ━▸ cp-1:30080  ✗ dropped              iptables of cp-1, written 3 s ago
+┗▸ KUBE-NODEPORTS               not local 10.244.1.2:80    ● d624s
+ ┗▸ KUBE-EXT web                not local 10.244.2.2:80    ● dmsw2
+  ┗▸ KUBE-EXTERNAL-SERVICES ━━▸ ✗ DROP  the caller gets no answer
+kube-proxy ● running                          policy Local, and no pod on cp-1
+`);
+});
+
+/** Follows the jumps in the output of `iptables-save -t nat`. @returns `CHAIN CHAIN… target odds` for each DNAT rule */
+function waysIn(saved: string, chain: string, isNodePort: boolean): string[] {
+  const skipped = isNodePort ? / -[sd] |src-type|rcheck/ : / -d (?!10.96.0.80\/)|dst-type|rcheck/;
+  const rules = saved.split('\n').filter((line) => line.startsWith(`-A ${chain} `) && !skipped.test(line));
+  return rules.flatMap((rule) => {
+    const [, next = '', target] = /-j (\S+)(?: --to-destination (\S+))?/.exec(rule) ?? [];
+    const chance = /--probability (\S+)/.exec(rule)?.[1];
+    const odds = chance ? ` 1/${Math.round(1 / Number(chance))}` : '';
+    return target ?? waysIn(saved, next, isNodePort).map((way) => `${next} ${way}${odds}`);
+  });
+}
+
+test.each(Array.from({ length: seeds }, (_, seed) => seed))(
+  'the picture agrees with iptables-save and with the pod that answers, seed %i',
+  async (seed) => {
+    const { look, picture, type, world } = open();
+    let draws = 0;
+    const pick = <Item>(...items: Item[]) => items[(hashText(`${draws++} ${seed} draw`) >>> 8) % items.length]!;
+    const node = pick('node-1', 'node-2', 'node-3');
+    const nat = `ssh ${node} iptables -t nat`;
+    const chain = (kind: string) => `$(${nat} -S | grep default/web | grep -o 'KUBE-${kind}-[A-Z0-9]*' | head -1)`;
+    for (let round = 0; round < 6; round++) {
+      const process = processOf(world.kernel.state, `${node}/kube-proxy`)?.id;
+      if (process && pick(true, false, false, false, false, false))
+        world.inject({ type: 'fault', fault: { kind: 'pause', process }, heal: false });
+      const line = pick(
+        `kubectl scale deployment web --replicas=${pick(0, 1, 3, 5)}`,
+        deletePod,
+        patch({ externalTrafficPolicy: pick('Local', 'Cluster'), sessionAffinity: pick('None', 'ClientIP') }),
+        patch({ internalTrafficPolicy: pick('Local', 'Cluster') }),
+        pick(stopProxy, 'kubectl -n kube-system delete pods -l k8s-app=kube-proxy', 'kubectl delete service web'),
+        `${nat} ${pick('-F', '-F KUBE-NODEPORTS', `-F ${chain('SEP')}`, `-D ${chain('SVC')} ${pick(2, 3)}`)}`,
+      );
+      await type(line, 8);
+      const isNodePort = pick(true, false);
+      const page = await type(isNodePort ? `curl -sm 1 ${node}:30080` : `ssh ${node} curl -sm 1 10.96.0.80`);
+      const [{ addresses, branches, caller, chains, request }, context] = [picture().way!, `${line}${look()}`];
+      expect([caller, ...addresses], context).toEqual(
+        isNodePort ? ['laptop', `${node}:30080`] : [node, '10.96.0.80:80'],
+      );
+      const ways = branches.items.map(({ chain: own, target, chance }) =>
+        [...chains.map(({ name }) => name), own, target, ...(chance.includes('/') ? [chance] : [])].join(' '),
+      );
+      expect(ways, context).toEqual(waysIn(await type(`ssh ${node} iptables-save -t nat`), 'PREROUTING', isNodePort));
+      const answering =
+        request?.health === 'good' ? branches.items.find(({ isLit }) => isLit)?.pod.id.split('/')[2] : undefined;
+      expect(answering, context).toBe(/Hostname: (\S+)/.exec(page)?.[1]);
+    }
+  },
+);
