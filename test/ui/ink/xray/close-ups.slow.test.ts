@@ -157,21 +157,25 @@ describe('the kubelet', () => {
 describe('a packet', () => {
   const address = "$(kubectl get service web -o jsonpath='{.spec.clusterIP}')";
   const call = () => run(`ssh node-2 curl -s -m 1 ${address}`);
+  const wayAt = (id: string) => {
+    const { headline, way } = look(id, 'packet');
+    return { headline, ...way! };
+  };
 
   test('takes one branch, whose rules have the probabilities of iptables', async () => {
     await type('kubectl expose deployment web --port=80', 3);
-    expect(look('node-2/kube-proxy', 'packet').request).toBeUndefined();
+    expect(wayAt('node-2/kube-proxy').request).toBeUndefined();
     await call();
     expect(copyOf('kube-proxy')).toBe('node-2/kube-proxy');
-    const { headline, branches, request } = look('service/default/web', 'packet');
+    const { headline, branches, request } = wayAt('service/default/web');
     expect(headline.text).toBe('node-2 spreads connections for web over 3 endpoints');
     expect(branches.items.map(({ chance, share }) => `${chance} ${share}`)).toEqual([
-      '0.33 33 %',
-      '0.50 33 %',
+      '1/3 33 %',
+      '1/2 33 %',
       'rest 33 %',
     ]);
     expect([request?.text, branches.items.filter(({ isLit }) => isLit).length]).toEqual(['HTTP 200', 1]);
-    expect(look('node-3/kube-proxy', 'packet').request).toBeUndefined();
+    expect(wayAt('node-3/kube-proxy').request).toBeUndefined();
   });
 
   test('follows a stale rule to a pod that is gone', async () => {
@@ -179,18 +183,18 @@ describe('a packet', () => {
     fault(pause);
     await type(`kubectl delete pod ${idOf('pod/default/web-').split('/')[2]}`, 5);
     for (let tries = 0; tries < 20 && (await call()) === 0; tries++);
-    const { headline, branches, request } = look('node-2/kube-proxy', 'packet');
+    const { headline, branches, request, unreached } = wayAt('node-2/kube-proxy');
     expect(headline.text).toBe('1 of 3 rules for web on node-2 is out of date');
     expect(branches.items.find(({ isLit }) => isLit)).toMatchObject({ state: 'stale', pod: { isMissing: true } });
-    expect([request?.health, branches.items.at(-1)?.state]).toEqual(['broken', 'missing']);
+    expect([request?.health, unreached.items.at(-1)?.state]).toEqual(['broken', 'missing']);
     fault(pause, true);
   });
 
   test('is rejected without endpoints', async () => {
     await type('kubectl create service clusterip empty --tcp=80', 3);
     await run(`ssh node-2 curl -s ${address.replace('web', 'empty')}`);
-    const { steps, request } = look('service/default/empty', 'packet');
-    expect([steps.at(-1)?.name, request?.text]).toEqual(['REJECT', 'rejected']);
+    const { end, request } = wayAt('service/default/empty');
+    expect([end?.text, request?.text]).toEqual(['REJECT', 'rejected']);
   });
 
   test('meets a map and equal chances in nftables mode', async () => {
@@ -199,10 +203,10 @@ describe('a packet', () => {
     );
     await type('kubectl -n kube-system delete pod -l k8s-app=kube-proxy', 10);
     await call();
-    const { steps, branches, request } = look('service/default/web', 'packet');
-    expect([steps[1]?.name, request?.text]).toEqual(['@service-ips', 'HTTP 200']);
-    expect(branches.items.map(({ chance, state }) => `${chance} ${state}`)).toEqual(Array(3).fill('0.33 current'));
-    expect(look('service/default/empty', 'packet').steps.at(-1)?.name).toBe('REJECT');
+    const { chains, branches, request } = wayAt('service/default/web');
+    expect([chains[0]?.name, request?.text]).toEqual(['services', 'HTTP 200']);
+    expect(branches.items.map(({ chance, state }) => `${chance} ${state}`)).toEqual(Array(3).fill('1/3 current'));
+    expect(wayAt('service/default/empty').end?.text).toBe('REJECT');
   });
 });
 
