@@ -25,7 +25,7 @@ import { stageOf, stagePages } from './stage/stage.ts';
 import type { TerminalModel } from './terminal-model.ts';
 import type { Theme } from './theme.ts';
 import { commandsByPage } from './work/step-text.ts';
-import { hasRoomFor, workScroll } from './work/work-layout.ts';
+import { foldedScroll, hasRoomFor } from './work/work-layout.ts';
 
 export interface TerminalApp {
   readonly tutor: Tutor;
@@ -62,9 +62,7 @@ export function createTerminalApp(options: TutorOptions, theme: Theme): Terminal
     pages: (plain) => (plain.screen === 'talk' ? stagePages : commandsByPage)({ ...plain, theme }),
     // A remark may fold the working screen, so it has the room of the folded screen.
     overflow: (plain) =>
-      plain.screen === 'talk'
-        ? stageOf({ ...plain, theme }).scroll
-        : workScroll({ ...plain, theme, state: { ...plain.state, band: 'folded' } }),
+      plain.screen === 'talk' ? stageOf({ ...plain, theme }).scroll : foldedScroll({ ...plain, theme }),
     hasRoomFor: (plain, lines) => hasRoomFor({ ...plain, theme }, lines),
     hasPageOfChanges: true,
     underlinesTerms: true,

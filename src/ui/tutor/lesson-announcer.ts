@@ -38,7 +38,7 @@ export class LessonAnnouncer {
     for (const note of news) shell.tell(note);
     if (news.length > 0 && !isNewStep) tutor.folding.makeRoomFor(news);
     const ofProject = run.project?.takeNotes(tutor.state.language) ?? [];
-    for (const note of ofProject) if (!note.repeatsText || tutor.folding.hidesTextWith(note)) shell.tell(note);
+    for (const note of ofProject) if (!note.repeatsText || tutor.folding.hidesText()) shell.tell(note);
     if (ofProject.length > 0 && !isNewStep) tutor.folding.makeRoomForLastCommand();
     if (!lesson.isSolved || run.project || announced.has('cure')) return;
     announced.add('cure');

@@ -29,7 +29,7 @@ import {
   WINDOWS,
   type Window,
 } from './state.ts';
-import { bandAfter, isLastPage, isOtherText, type StepState } from './step.ts';
+import { isLastPage, isOtherStep, isOtherText, type StepState } from './step.ts';
 import { textFor } from './text/language.ts';
 
 const SCREENS = [
@@ -99,7 +99,7 @@ const tutor = setup({
       type: 'exam.scrolled' as const,
       top: (exam.top + 1) % reading.pages.length,
     })),
-    unfold: assign({ band: 'step' }),
+    turnToText: assign({ textTurn: ({ context }) => context.textTurn + 1 }),
     tellLesson: forwardTo('lesson'),
     turnPage: raise(({ context }) => ({ type: 'page.turned' as const, page: context.reading.page + 1 })),
     change: assign(({ context }, recipe: (draft: Draft<TutorState>) => void) =>
@@ -111,7 +111,6 @@ const tutor = setup({
   },
   guards: {
     isSlowly: ({ context }) => context.isSlowly,
-    isFolded: ({ context }) => context.band === 'folded',
     hasMorePages: ({ context }) => !isLastPage(context),
     isScreen: ({ event }, screen: Screen) => event.type === 'screen.opened' && event.screen === screen,
     isViewEvent: ({ event }) => isViewEvent(event),
@@ -218,7 +217,7 @@ export const tutorMachine = tutor.createMachine({
         examStart: { description: 'The rules and the size of a practice exam.' },
         exam: {
           description: 'A task against the clock.',
-          on: { 'enter.pressed': [{ guard: 'isFolded', actions: 'unfold' }, { actions: 'turnExamPage' }] },
+          on: { 'enter.pressed': { actions: ['turnToText', 'turnExamPage'] } },
         },
         examResult: { description: 'The score, and an explanation of each task.' },
       },
@@ -236,7 +235,9 @@ export const tutorMachine = tutor.createMachine({
           actions: enqueueActions(({ context, enqueue, event: { snapshot } }) => {
             const now = snapshot.context;
             if (isXRayInTheWay(context) && isOtherText(context, now)) enqueue.raise({ type: 'overlays.closed' });
-            enqueue.assign({ ...now, step: stepStateOf(snapshot), band: bandAfter(context.band, context, now) });
+            if (isOtherText(context, now)) enqueue('turnToText');
+            const band = isOtherStep(context.lesson, now.lesson) ? 'step' : context.band;
+            enqueue.assign({ ...now, step: stepStateOf(snapshot), band });
           }),
         },
       },
@@ -254,9 +255,9 @@ export const tutorMachine = tutor.createMachine({
         id: 'exam',
         src: 'exam',
         onSnapshot: {
-          actions: assign(({ context: { band, exam }, event: { snapshot } }) => ({
+          actions: assign(({ context: { exam, textTurn }, event: { snapshot } }) => ({
             exam: { ...snapshot.context, phase: snapshot.value },
-            band: exam.page === snapshot.context.page && exam.phase === snapshot.value ? band : 'step',
+            textTurn: textTurn + Number(exam.page !== snapshot.context.page || exam.phase !== snapshot.value),
           })),
         },
       },

@@ -64,7 +64,7 @@ export interface ViewPort {
   pages(model: ViewModel): readonly number[];
   /** @returns the height of the output's pane, and how many rows of the last command's output are above it unless it is scrolled */
   readonly overflow?: (model: ViewModel) => { readonly height: number; readonly above: number };
-  /** Whether these lines and notes are whole in the output's pane. If they are not, the screen folds. */
+  /** Whether these lines and notes leave the step's text whole, if the screen makes room for them. */
   readonly hasRoomFor?: (model: ViewModel, lines: readonly (Note | string)[]) => boolean;
   /** The recent changes are a page of the text, and no note in the output. */
   readonly hasPageOfChanges?: boolean;

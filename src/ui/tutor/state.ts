@@ -160,6 +160,8 @@ export interface TutorState extends AtStep, Positions, Settings {
   /** Counts the changes of the cluster and the shell, so that views read them again. */
   readonly frame: number;
   readonly band: Band;
+  /** Counts how often the learner has turned to a text, or asked for it again. Output from before does not fold that text. */
+  readonly textTurn: number;
   /** A notice that stays until the next key. */
   readonly message: string;
   /** Like `message`, but stays until it no longer applies. */
@@ -216,6 +218,7 @@ export function createState(language: Language): TutorState {
     find: { asking: undefined, filters: {} },
     frame: 0,
     band: 'step',
+    textTurn: 0,
     message: '',
     sticky: '',
     preview: undefined,

@@ -24,11 +24,8 @@ export interface AtStep {
 
 export const NO_LESSON: AtStep = { lesson: undefined, reading: { pages: [0], page: 0, ran: [], offered: undefined } };
 
-/**
- * What stands above the output in a terminal: the step's text and the scene; those and the recent changes, after `goal`; or nothing, since an output
- * did not fit.
- */
-export type Band = 'briefing' | 'folded' | 'step';
+/** What stands above the output in a terminal: the step's text and the scene, and after `goal` also the recent changes. */
+export type Band = 'briefing' | 'step';
 
 /** The states of the lesson's machine that say what Enter does. */
 export type StepState =
@@ -52,12 +49,6 @@ export function isOtherStep(a: LessonView | undefined, b: LessonView | undefined
 export function isOtherText(before: AtStep, now: AtStep): boolean {
   const isTurned = before.reading.page !== now.reading.page && before.reading.pages.join() === now.reading.pages.join();
   return isTurned || isOtherStep(before.lesson, now.lesson) || before.lesson?.showsMore !== now.lesson?.showsMore;
-}
-
-/** Another step unfolds the screen, and so does another text. */
-export function bandAfter(band: Band, before: AtStep, now: AtStep): Band {
-  if (isOtherStep(before.lesson, now.lesson)) return 'step';
-  return band === 'folded' && isOtherText(before, now) ? 'step' : band;
 }
 
 export function isLastPage({ reading }: AtStep): boolean {

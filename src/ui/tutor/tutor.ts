@@ -43,10 +43,10 @@ export class Tutor {
   readonly exam: OpenExam = new OpenExam(this);
   readonly folding: Folding = new Folding({
     shell: () => this.shell,
-    isFolded: () => this.state.band === 'folded',
-    setFolded: (isFolded) => this.send({ type: 'band.changed', band: isFolded ? 'folded' : 'step' }),
-    // What is said while a lesson opens must not hide its text.
-    hasRoomFor: (lines) => this.model().isLoading || this.view.hasRoomFor?.(this.model(), lines) !== false,
+    textTurn: () => (this.model().isLoading ? undefined : this.state.textTurn),
+    hasRoomFor: (lines) => this.view.hasRoomFor?.(this.model(), lines) !== false,
+    isBriefing: () => this.state.band === 'briefing',
+    endBriefing: () => this.send({ type: 'band.changed', band: 'step' }),
   });
   readonly coach: Coach | undefined;
   readonly #commands: Partial<Commands>;

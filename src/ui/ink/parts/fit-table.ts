@@ -1,5 +1,7 @@
-/** Narrows the tables of the shell's output by leaving out whole columns. A row always keeps its name and its status. */
+/** Narrows the tables of the shell's output by leaving out whole columns. A row always keeps its name, its status and what a flag has asked for. */
+
 import { cells, columnsOf, toWidth, withoutColours } from '../../tutor/line.ts';
+import { askedColumns } from '../../tutor/shell/asked-columns.ts';
 import { isSentence } from '../../tutor/shell/tables.ts';
 
 type Cells = readonly string[];
@@ -11,22 +13,30 @@ export interface Header {
 }
 
 export interface FittedTable {
-  /** In the order given, after the header. A line is still too wide if it ends in a sentence, or if name and status alone do not fit. */
+  /** In the order given, after the header. A line may have line breaks, and is still too wide if its last cell is long. */
   readonly lines: readonly string[];
   readonly hiddenColumns: number;
 }
 
+/** Indexes of columns: those that always stay, ascending, and the others, the most useful first. */
+interface Ranking {
+  readonly essential: readonly number[];
+  readonly others: readonly number[];
+}
+
 const gap = 2;
+/** Of the columns that continue a row in a further line. */
+const tierIndent = '    ';
 const tabWidth = 8;
 const essentialRank = -1;
-const status = /^(STATUS|STATE)$/i;
+const status = /^(STATUS|STATE|MESSAGE)$/i;
 /** After name and status, these columns are kept first. Then come all others, the minor ones, and the empty ones. */
 const ranks = [
   /^(NAMESPACE|READY|CONTAINER|REASON|OBJECT)$/i,
   /^NODE$/i,
   /^((INTERNAL-)?IP|CLAIM|POD|CHART|REVISION|IS LEADER)$/i,
 ];
-const minor = /^(AGE|CREATED|UPDATED|POD ID|IMAGE ID)$/i;
+const minor = /^(RESTARTS|AGE|CREATED|UPDATED|POD ID|IMAGE ID)$/i;
 const emptyCell = /^(<none>|<unset>|<unknown>|-*)$/;
 
 /** @param below  the next line. @returns undefined unless the line has names in capitals, or is underlined as in `kubectl describe` */
@@ -52,20 +62,67 @@ export function cellsOf({ starts }: Header, line: string): readonly string[] | u
   return columns.length === starts.length ? columns : undefined;
 }
 
-export function fitTable({ names, starts }: Header, rows: readonly Cells[], width: number): FittedTable {
+/** @param command  the line that has printed the table */
+export function fitTable(
+  { names, starts }: Header,
+  rows: readonly Cells[],
+  width: number,
+  command: string,
+): FittedTable {
   const all = [names, ...rows];
-  const widths = names.map((_, column) => Math.max(...all.map((row) => cells(row[column] ?? ''))));
+  const sizes = names.map((_, column) => all.map((row) => cells(row[column] ?? '') + gap).sort((a, b) => a - b));
+  const widths = sizes.map((own) => own.at(-1) ?? 0);
   const indent = ' '.repeat(starts[0] ?? 0);
+  const room = width - indent.length + gap;
   const last = names.length - 1;
   // A sentence is wrapped, so it needs no room of its own.
   const endsInSentence = rows.some((row) => isSentence(row[last] ?? ''));
-  const needs = widths.map((own, column) => (endsInSentence && column === last ? 0 : own + gap));
-  const kept = keptColumns(names, rows, needs, width - indent.length + gap);
-  const padded = (row: Cells) => kept.map((column) => toWidth(row[column] ?? '', (widths[column] ?? 0) + gap));
-  return {
-    lines: all.map((row) => (indent + padded(row).join('')).trimEnd()),
-    hiddenColumns: names.length - kept.length,
-  };
+  const needs = widths.map((own, column) => (endsInSentence && column === last ? 0 : own));
+  const asked = askedColumns(command, names, (column) => rows.every((row) => emptyCell.test(row[column] ?? '')));
+  const ranking = rankColumns(names, rows, asked);
+  // A few long cells at the end wrap only their own rows.
+  const end = ranking.essential.at(-1) ?? 0;
+  const usualNeeds = needs.with(end, Math.min(needs[end] ?? 0, sizes[end]?.[Math.floor(all.length / 2)] ?? 0));
+  const isTiered = asked.length > 0 && tiersOf(ranking.essential, usualNeeds, room).length > 1;
+  const tiers = isTiered ? filledTiers(ranking, needs, room) : [keptColumns(ranking, needs, room)];
+  const lineOf = (row: Cells) =>
+    tiers
+      .map((tier) =>
+        tier
+          .map((column) => toWidth(row[column] ?? '', widths[column] ?? 0))
+          .join('')
+          .trimEnd(),
+      )
+      .filter((text) => text !== '')
+      .join(`\n${indent}${tierIndent}`);
+  return { lines: all.map((row) => indent + lineOf(row)), hiddenColumns: names.length - tiers.flat().length };
+}
+
+/** Breaks every row between the same columns, so that each cell stays below its name. @returns the columns of each line */
+function tiersOf(columns: readonly number[], needs: readonly number[], room: number): number[][] {
+  const tiers: number[][] = [];
+  let free = -1;
+  for (const column of columns.toSorted((a, b) => a - b)) {
+    const need = needs[column] ?? 0;
+    if (need > free) {
+      free = room - (tiers.length > 0 ? tierIndent.length : 0);
+      tiers.push([]);
+    }
+    tiers.at(-1)?.push(column);
+    free -= need;
+  }
+  return tiers;
+}
+
+/** The other columns stay if they cost no further line. */
+function filledTiers({ essential, others }: Ranking, needs: readonly number[], room: number): number[][] {
+  return others.reduce(
+    (tiers, column) => {
+      const fuller = tiersOf([...tiers.flat(), column], needs, room);
+      return fuller.length > tiers.length ? tiers : fuller;
+    },
+    tiersOf(essential, needs, room),
+  );
 }
 
 /** For a table as etcdctl and database clients print it. Its rules say where the columns are, and its first row of text names them. */
@@ -79,7 +136,7 @@ export function fitFramedTable(lines: readonly string[], width: number): FittedT
     .filter((line) => line.startsWith('|'))
     .map((line) => piecesOf(line).map((piece) => piece.slice(1).trim()));
   const needs = piecesOf(rule).map(({ length }) => length);
-  const kept = keptColumns(names, rows, needs, width - 1);
+  const kept = keptColumns(rankColumns(names, rows, []), needs, width - 1);
   const narrowed = (line: string) => piecesOf(line).filter((_, column) => kept.includes(column));
   return {
     lines: lines.map((line) => narrowed(line).join('') + line.slice(-1)),
@@ -98,27 +155,35 @@ export function withoutSharedPadding(lines: readonly string[]): readonly string[
 }
 
 /** @param needs  the cells that each column takes. @returns indexes, ascending */
-function keptColumns(names: Cells, rows: readonly Cells[], needs: readonly number[], room: number): number[] {
-  const nameAt = Math.max(
-    0,
-    names.findIndex((name) => /^NAME$/i.test(name)),
-  );
-  const rankOf = (column: number) =>
-    column === nameAt
-      ? essentialRank
-      : rankOfColumn(
-          names[column] ?? '',
-          rows.map((row) => row[column] ?? ''),
-        );
-  const ranked = needs.map((need, column) => ({ column, need, rank: rankOf(column) })).sort((a, b) => a.rank - b.rank);
+function keptColumns({ essential, others }: Ranking, needs: readonly number[], room: number): number[] {
   const kept: number[] = [];
   let free = room;
-  for (const { column, need, rank } of ranked) {
-    if (rank !== essentialRank && need > Math.max(0, free)) continue;
+  for (const column of [...essential, ...others]) {
+    const need = needs[column] ?? 0;
+    if (!essential.includes(column) && need > Math.max(0, free)) continue;
     kept.push(column);
     free -= need;
   }
   return kept.sort((a, b) => a - b);
+}
+
+function rankColumns(names: Cells, rows: readonly Cells[], asked: readonly number[]): Ranking {
+  const nameAt = Math.max(
+    0,
+    names.findIndex((name) => /^NAME$/i.test(name)),
+  );
+  // What a flag adds must not push out the state of a Deployment, or the object of an Event.
+  const keyAt =
+    asked.length === 0 || names.includes('STATUS') ? -1 : names.findIndex((name) => /^(READY|OBJECT)$/.test(name));
+  const ranked = names
+    .map((name, column) => {
+      const values = rows.map((row) => row[column] ?? '');
+      return { column, rank: [nameAt, keyAt, ...asked].includes(column) ? essentialRank : rankOfColumn(name, values) };
+    })
+    .sort((a, b) => a.rank - b.rank);
+  const columns = ranked.map(({ column }) => column);
+  const count = ranked.filter(({ rank }) => rank === essentialRank).length;
+  return { essential: columns.slice(0, count), others: columns.slice(count) };
 }
 
 function rankOfColumn(name: string, values: readonly string[]): number {

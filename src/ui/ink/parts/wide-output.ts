@@ -37,27 +37,39 @@ interface Narrowed extends FittedTable {
 type LineAt = (index: number) => string;
 
 /**
- * @param lineAt  gives any line of the output; empty for anything else
- * @param shown   the indexes of the lines to fit, ascending
- * @returns       the rows of each of these lines, by its index
+ * @param lineAt     gives any line of the output; empty for anything else
+ * @param shown      the indexes of the lines to fit, ascending
+ * @param commandOf  gives the command that has printed a line
+ * @returns          the rows of each of these lines, by its index
  */
-export function fitLines(lineAt: LineAt, shown: readonly number[], width: number): ReadonlyMap<number, FittedLine> {
+export function fitLines(
+  lineAt: LineAt,
+  shown: readonly number[],
+  width: number,
+  commandOf: LineAt,
+): ReadonlyMap<number, FittedLine> {
   const fitted = new Map<number, FittedLine>();
   const isWide = (index: number) => cells(lineAt(index)) > width;
   const plainAt = (index: number) => withoutColours(lineAt(index));
   for (const table of shown.some(isWide) ? tablesOf(plainAt, shown) : []) {
     if (!table.shown.some(isWide)) continue;
-    const { hiddenColumns, indexes, lines } = withFewerColumns(plainAt, table, width) ?? withLessPadding(lineAt, table);
+    const { hiddenColumns, indexes, lines } =
+      withFewerColumns(plainAt, table, width, commandOf(table.first)) ?? withLessPadding(lineAt, table);
     for (const [row, index] of indexes.entries())
-      fitted.set(index, { rows: rowsOf(lines[row] ?? '', width), hiddenColumns });
+      fitted.set(index, { rows: (lines[row] ?? '').split('\n').flatMap((line) => rowsOf(line, width)), hiddenColumns });
   }
   for (const index of shown)
     if (!fitted.has(index)) fitted.set(index, { rows: rowsOf(lineAt(index), width), hiddenColumns: 0 });
   return fitted;
 }
 
-export function outputRows(lines: readonly string[], width: number): string[] {
-  const fitted = fitLines((index) => lines[index] ?? '', [...lines.keys()], width);
+export function outputRows(lines: readonly string[], width: number, command: string): string[] {
+  const fitted = fitLines(
+    (index) => lines[index] ?? '',
+    [...lines.keys()],
+    width,
+    () => command,
+  );
   return lines.flatMap((_, index) => fitted.get(index)?.rows ?? []);
 }
 
@@ -76,7 +88,12 @@ function tablesOf(plainAt: LineAt, shown: readonly number[]): Table[] {
   return tables;
 }
 
-function withFewerColumns(plainAt: LineAt, { first, header, shown }: Table, width: number): Narrowed | undefined {
+function withFewerColumns(
+  plainAt: LineAt,
+  { first, header, shown }: Table,
+  width: number,
+  command: string,
+): Narrowed | undefined {
   if (!header) {
     // The rule above the names, and the names.
     const indexes = [...new Set([first, first + 1, ...shown])];
@@ -91,6 +108,7 @@ function withFewerColumns(plainAt: LineAt, { first, header, shown }: Table, widt
     header,
     rows.map(({ values }) => values),
     width,
+    command,
   );
   return { ...fitted, indexes: [first, ...rows.map(({ index }) => index)] };
 }
@@ -110,7 +128,7 @@ function rowsOf(line: string, width: number): string[] {
   return breakWords(line, width, below <= width / 2 ? below : shallowIndent);
 }
 
-/** Wraps between words; splits words longer than a row. @param indent  indentation of the following rows */
+/** Wraps between words; splits words longer than a row, and a list of labels after a comma. @param indent  indentation of the following rows */
 function breakWords(line: string, width: number, indent: number): string[] {
   const rows: string[] = [];
   let rest = line;
@@ -118,7 +136,8 @@ function breakWords(line: string, width: number, indent: number): string[] {
     const [head, tail] = splitAt(rest, width);
     if (head === '') break;
     const space = tail.startsWith(' ') ? head.length : head.lastIndexOf(' ');
-    const end = space > 0 && head.slice(0, space).trim() !== '' ? space : head.length;
+    const end =
+      space > 0 && head.slice(0, space).trim() !== '' ? space : (/^ +\S+=\S*,/.exec(head)?.[0] ?? head).length;
     rows.push(rest.slice(0, end));
     rest = ' '.repeat(indent) + rest.slice(end).trimStart();
   }

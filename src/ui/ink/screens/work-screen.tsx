@@ -12,9 +12,9 @@ export function WorkScreen() {
   const layout = useTutor(workLayout);
   return (
     <Box flexDirection="column" paddingX={1}>
-      <WorkHeader isFolded={layout.shape === 'folded'} />
+      <WorkHeader isZoomed={layout.shape === 'zoomed'} />
       {layout.band > 0 && <Band {...layout} />}
-      <Output height={layout.output} isDivided={layout.isDivided} />
+      <Output height={layout.output} isDivided={layout.isDivided} isTextCut={layout.isTextCut} />
       <ToDo height={layout.toDo} shape={layout.shape} />
       <Prompt height={layout.prompt} />
     </Box>

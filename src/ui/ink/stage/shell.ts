@@ -1,7 +1,7 @@
 /** Draws a command and its output on the stage. The output comes first, then the caption; the scene has the rest. */
 import { laptopPrompt } from '../../../shell/laptop/machine/laptop-prompt.ts';
 import { isTyping } from '../../tutor/input/key-context.ts';
-import { cells, clip, withoutColours, wrap } from '../../tutor/line.ts';
+import { cells, clip, withoutColours } from '../../tutor/line.ts';
 import { createScrollback, type Scrollback } from '../../tutor/shell/scrollback.ts';
 import type { ViewModel } from '../../tutor/view-model.ts';
 import { menuRows } from '../parts/completion-menu.ts';
@@ -39,10 +39,10 @@ export function shellLayout(caption: readonly string[], room: Room, model: Termi
   const scrollback = stageScrollback(model);
   const filter = state.find.filters.shell;
   const prompt = promptLines(room, model);
-  const asShown = (own: Scrollback) => (isImprovising ? own : withSolidCommands(own, width, theme));
+  const commands = isImprovising ? 'plain' : 'solid';
   const rowsFrom = (line: number) => {
-    const rest = asShown({ ...createScrollback(), lines: scrollback.lines.slice(Math.max(0, line)) });
-    return outputOf(rest, width, maxRows, theme).rows.length;
+    const rest = { ...createScrollback(), lines: scrollback.lines.slice(Math.max(0, line)) };
+    return outputOf(rest, width, maxRows, theme, '', commands).rows.length;
   };
   // An audience sees all that happened on another machine as one command.
   const last = rowsFrom(scrollback.lines.findLastIndex((line) => String(line).startsWith(laptopPrompt)));
@@ -70,25 +70,13 @@ export function shellLayout(caption: readonly string[], room: Room, model: Termi
   const strip = isCrowded ? stripLines(room, room.height - sceneRows, model) : [];
   const drawn = strip.length > 0 ? strip : sceneLines({ width, height: sceneRows }, model);
   const height = Math.max(0, free - drawn.length);
-  const output = outputOf(asShown(scrollback), width, height, theme, filter);
+  const output = outputOf(scrollback, width, height, theme, filter, commands);
   const above = Math.max(0, last - height);
   const rule = ruleRows > 0 ? [ruleOver(output, isImprovising ? above : 0, width, model)] : [];
   return {
     lines: [...drawn, ...words, ...rule, ...output.rows.map(({ text }) => withSolidTrouble(text, theme)), ...prompt],
     scroll: { above, height, offset: output.offset },
   };
-}
-
-/** The commands are solid, so that the room finds them among the output. */
-function withSolidCommands(scrollback: Scrollback, width: number, theme: Theme): Scrollback {
-  const lines = scrollback.lines.flatMap<Scrollback['lines'][number]>((line) =>
-    typeof line === 'string' && line.startsWith(laptopPrompt)
-      ? wrap(`$ ${withoutColours(line.slice(laptopPrompt.length))}`, width).map((row) =>
-          theme.paint('selected', theme.paint('bold', row)),
-        )
-      : line,
-  );
-  return { ...scrollback, lines };
 }
 
 function withSolidTrouble(line: string, theme: Theme): string {

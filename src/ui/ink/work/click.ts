@@ -2,23 +2,23 @@
 import type { Action } from '../../tutor/input/action.ts';
 import { clickAt, type Row } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
+import { pageIn } from './folded-page.ts';
 import { workHeader } from './header.ts';
 import type { Area } from './layout.ts';
-import { markedPage } from './marked-page.ts';
 import { outputPaneRows } from './output-pane.ts';
 import { sceneRows } from './scene.ts';
 import { toDoRows } from './to-do.ts';
 import { workLayout } from './work-layout.ts';
 
 export function workClick(model: TerminalModel, row: number, column: number): Action | undefined {
-  const { band, isDivided, output, scene, shape, text, toDo, width } = workLayout(model);
+  const { band, isDivided, isTextCut, output, scene, shape, text, toDo, width } = workLayout(model);
   const within = ({ left, rows, top }: Area, content: readonly Row[]) =>
     row - 1 - top < rows ? clickAt(content[row - 1 - top], column - 1 - left) : undefined;
   const click =
-    within({ top: -1, left: 0, rows: 1 }, [workHeader(model, shape === 'folded')]) ??
-    within(text, markedPage(model)) ??
+    within({ top: -1, left: 0, rows: 1 }, [workHeader(model, shape === 'zoomed')]) ??
+    within(text, pageIn(model, text.rows)) ??
     within(scene, sceneRows(model, scene.rows, width - scene.left)) ??
-    within({ top: band, left: 0, rows: output }, outputPaneRows(model, output, isDivided)) ??
+    within({ top: band, left: 0, rows: output }, outputPaneRows(model, output, { isDivided, isTextCut })) ??
     within({ top: band + output, left: 0, rows: toDo }, toDoRows(model, shape).slice(-toDo));
   return withoutTypedLine(click, model);
 }

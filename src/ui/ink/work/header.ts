@@ -8,14 +8,14 @@ import { isWide } from './layout.ts';
 import { sceneRowOf } from './scene.ts';
 import { listed, wordButton } from './words.ts';
 
-/** @param isFolded  the scene's one row takes the place of the title */
-export function workHeader(model: TerminalModel, isFolded = false): Row {
+/** @param isZoomed  the scene's one row takes the place of the title */
+export function workHeader(model: TerminalModel, isZoomed = false): Row {
   const { items } = headerOf(model);
   const others = items.filter(({ role }) => role !== 'title' && role !== 'subject');
   const help = model.policy.hasHelpInHeader ? [wordButton('help', model)] : [];
   const right = listed([...others.map((item) => paintItem(item, model)), ...help], model);
   const room = model.state.width - 2 - cells(right.text);
-  const scene = isFolded ? sceneRowOf(model, room - 2) : undefined;
+  const scene = isZoomed ? sceneRowOf(model, room - 2) : undefined;
   const left = scene ?? { text: clip(titleOf(items, model), room - 2) };
   return joined(left, ' '.repeat(Math.max(0, room - cells(left.text))), right);
 }

@@ -1,31 +1,37 @@
 /** The output of the working screen, below a rule that says what is out of sight. */
+
+import { cells } from '../../tutor/line.ts';
 import { createMemo } from '../../tutor/memo.ts';
 import { createScrollback, type Note, type Scrollback } from '../../tutor/shell/scrollback.ts';
 import { menuRows } from '../parts/completion-menu.ts';
-import { button, type Row, rowsFrom, toHeight } from '../rows.ts';
+import { button, joined, type Row, rowsFrom, toHeight } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
-import { wideBand } from './layout.ts';
+import { type Layout, wideBand } from './layout.ts';
 import { type Output, outputOf } from './output.ts';
-import { ruleRow } from './rule.ts';
+import { labelMargin, ruleRow } from './rule.ts';
+import { wordButton } from './words.ts';
 
 /** The menu of completions takes half of the output, and up to this many rows of a small one. */
 const menuRowsInSmallOutput = 6;
 const noScrollback = createScrollback();
 const lastOutput = createMemo<Output>();
 
-/**
- * @param height     with the rule
- * @param isDivided  the band's vertical line ends on the rule
- * @returns exactly `height` rows
- */
-export function outputPaneRows(model: TerminalModel, height: number, isDivided = false): Row[] {
+/** What the rule shows of the band above it. */
+export type BandEdge = Partial<Pick<Layout, 'isDivided' | 'isTextCut'>>;
+
+/** @param height  with the rule. @returns exactly `height` rows */
+export function outputPaneRows(model: TerminalModel, height: number, { isDivided, isTextCut }: BandEdge = {}): Row[] {
   const { state, terminal, theme } = model;
   const width = state.width - 2;
   const room = Math.max(0, height - 1);
   const menuRoom = Math.max(Math.ceil(room / 2), Math.min(room, menuRowsInSmallOutput));
   const menu = terminal?.menu ? rowsFrom(menuRows(terminal.menu, width, menuRoom, theme)).slice(0, room) : [];
   const output = outputIn(model, room - menu.length);
-  const labels = { right: labelOf(output, model), joint: isDivided ? wideBand.divider : undefined };
+  const right = labelOf(output, model);
+  const left = isTextCut
+    ? wayToText(model, width - labelMargin - (right ? cells(right.text) + labelMargin : 0))
+    : undefined;
+  const labels = { left, right, joint: isDivided ? wideBand.divider : undefined };
   return [ruleRow(labels, width, theme), ...toHeight(output.rows, room - menu.length), ...menu].slice(0, height);
 }
 
@@ -34,14 +40,22 @@ export function outputIn({ state, terminal, theme }: TerminalModel, rows: number
   const scrollback = terminal?.scrollback ?? noScrollback;
   const filter = state.find.filters.shell;
   return lastOutput([scrollback, scrollback.revision, scrollback.offset, state.width, rows, theme, filter], () =>
-    outputOf(scrollback, state.width - 2, rows, theme, filter, true),
+    outputOf(scrollback, state.width - 2, rows, theme, filter, 'spaced'),
   );
 }
 
-/** Whether these lines and notes are whole in so many rows. */
-export function fitsIn(lines: readonly (Note | string)[], rows: number, { state, theme }: TerminalModel): boolean {
+/** @returns the rows of these lines and notes, up to the screen's height */
+export function rowsOfOutput(lines: readonly (Note | string)[], { state, theme }: TerminalModel): number {
   const alone: Scrollback = { ...createScrollback(), lines: [...lines] };
-  return outputOf(alone, state.width - 2, rows + 1, theme).rows.length <= rows;
+  return outputOf(alone, state.width - 2, state.height, theme).rows.length;
+}
+
+/** @returns what to type for the text that is folded away; undefined if it does not fit */
+function wayToText(model: TerminalModel, width: number): Row | undefined {
+  const { exam, policy, text, theme } = model;
+  const line = exam?.openTask ? 'exam task' : policy.words.includes('goal') ? undefined : 'clear';
+  const word = line ? button(theme.paint('code', line), { kind: 'line', line }) : wordButton('goal', model);
+  return [joined(theme.paint('dim', `${text.lesson.wholeText} `), word), word].find((row) => cells(row.text) <= width);
 }
 
 function labelOf({ above, hiddenColumns, offset }: Output, { state, text, theme }: TerminalModel): Row | undefined {

@@ -1,7 +1,7 @@
 /** Draws the shell's output with the tutor's notes, and the prompt. */
 
 import { laptopPrompt } from '../../../shell/laptop/machine/laptop-prompt.ts';
-import { neutralise, withoutColours } from '../../tutor/line.ts';
+import { neutralise, withoutColours, wrap } from '../../tutor/line.ts';
 import { holds } from '../../tutor/matching.ts';
 import { type Editor, searchResult } from '../../tutor/shell/line-editor.ts';
 import type { Note, Scrollback } from '../../tutor/shell/scrollback.ts';
@@ -32,10 +32,12 @@ export interface Output {
 }
 
 const shellLine = /^([\w@.-]+:\S*|\/\S* )[$#] /;
+/** `watch` clears the screen, and repeats its command in this line. */
+const watchTitle = /^Every [\d.]+s: /;
 
 /**
  * @param filter    shows only lines that contain these words
- * @param isSpaced  sets off each command
+ * @param commands  `spaced` sets off each command with an empty row; `solid` lets an audience find it among the output
  */
 export function outputOf(
   scrollback: Scrollback,
@@ -43,7 +45,7 @@ export function outputOf(
   height: number,
   theme: Theme,
   filter = '',
-  isSpaced = false,
+  commands: 'plain' | 'solid' | 'spaced' = 'plain',
 ): Output {
   const { lines } = scrollback;
   const lineAt = (index: number) => {
@@ -57,13 +59,16 @@ export function outputOf(
     if (filter !== '' && (typeof entry !== 'string' || !holds(withoutColours(entry), filter))) continue;
     inSight.push(index);
   }
-  const fitted = fitLines(lineAt, inSight.reverse(), width);
+  const fitted = fitLines(lineAt, inSight.reverse(), width, (index) => commandAbove(scrollback, index));
   const all = inSight.flatMap((index) => {
     const { hiddenColumns = 0, rows = [] } = fitted.get(index) ?? {};
     const entry = lines[index] ?? '';
-    const own = typeof entry === 'string' ? rowsFrom(rows) : noteRows(entry, width, theme);
+    const solid = commands === 'solid' ? solidRows(entry, width, theme) : undefined;
+    const own = typeof entry === 'string' ? rowsFrom(solid ?? rows) : noteRows(entry, width, theme);
     const space =
-      isSpaced && isSetOff(scrollback, index) ? [{ row: { text: '' }, hiddenColumns, firstWhole: index }] : [];
+      commands === 'spaced' && isSetOff(scrollback, index)
+        ? [{ row: { text: '' }, hiddenColumns, firstWhole: index }]
+        : [];
     return [...space, ...own.map((row, at) => ({ row, hiddenColumns, firstWhole: index + Number(at > 0) }))];
   });
   const offset = Math.max(0, Math.min(scrollback.offset, all.length - height));
@@ -71,6 +76,25 @@ export function outputOf(
   const hiddenColumns = Math.max(0, ...shown.map((each) => each.hiddenColumns));
   const above = Math.max(0, (shown[0]?.firstWhole ?? 0) - scrollback.commandAt - 1);
   return { rows: shown.map(({ row }) => row), offset, hiddenColumns, above };
+}
+
+/** @returns the command that has printed this line, with the lines that continue it; empty if it is gone */
+function commandAbove({ lines }: Scrollback, index: number): string {
+  let continued = '';
+  for (let at = index - 1; at >= 0; at--) {
+    const line = lines[at];
+    if (typeof line !== 'string') continue;
+    if (shellLine.test(line) || watchTitle.test(line)) return line + continued;
+    continued = line.startsWith('> ') ? line.slice(1) + continued : '';
+  }
+  return '';
+}
+
+/** @returns undefined unless the line is a command on the laptop */
+function solidRows(line: Note | string, width: number, theme: Theme): string[] | undefined {
+  if (typeof line !== 'string' || !line.startsWith(laptopPrompt)) return undefined;
+  const rows = wrap(`$ ${withoutColours(line.slice(laptopPrompt.length))}`, width);
+  return rows.map((row) => theme.paint('selected', theme.paint('bold', row)));
 }
 
 /** An empty row separates a command from the output before it. */
@@ -92,6 +116,8 @@ function noteRows(note: Note, width: number, theme: Theme): readonly Row[] {
   const output = outputRows(
     (note.output ?? []).map((line) => neutralise(line, true)),
     width - 2,
+    // A note quotes the command whose output it shows.
+    note.markdown,
   );
   const rows = [...markdownRows(note.markdown, width - 2, theme), ...rowsFrom(output)].map((row) =>
     joined(`${theme.paint(toneStyle[note.tone], '▌')} `, row),

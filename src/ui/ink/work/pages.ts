@@ -21,7 +21,11 @@ interface Piece {
   readonly leadsOn?: boolean;
 }
 
+export type PartKind = 'item' | 'other' | 'paragraph';
+
 export interface PageRow extends Row {
+  /** Set on the first row of each part that a folded page shows whole or not at all. */
+  readonly begins?: PartKind;
   /** Set on the rows of a command. `index` counts the commands of the whole text. */
   readonly command?: { readonly index: number; readonly line: string; readonly isFirstRow: boolean } | undefined;
 }
@@ -55,13 +59,24 @@ export function paginate(markdown: string, size: PageSize, theme: Theme): Page[]
   return [...packed(pieces.slice(0, start), most), ...(size.lastRows < most ? [pieces.slice(start)] : [])].map(pageOf);
 }
 
-/** For a list whose items are painted already. The first one introduces the others. */
-export function paginateItems(items: readonly (readonly Row[])[], most: number): Page[] {
-  const pieces = items.map((rows, index) => ({ rows, hasGap: false, commands: 0, leadsOn: index === 0 }));
-  return packed(
-    pieces.flatMap((piece) => cutTo(piece, most)),
-    most,
-  ).map(pageOf);
+/**
+ * For a list whose items are painted already. The first one introduces the others.
+ * @param moreRow  ends each page but the last, and gets the number of items that follow
+ */
+export function paginateItems(
+  items: readonly (readonly PageRow[])[],
+  most: number,
+  moreRow: (count: number) => Row,
+): Page[] {
+  const room = items.flat().length <= most ? most : most - 1;
+  const pieces = items.flatMap((rows, index) =>
+    cutTo({ rows, hasGap: false, commands: 0, leadsOn: index === 0 }, room),
+  );
+  const pages = packed(pieces, room).map(pageOf);
+  return pages.map((page, index) => {
+    const later = pages.slice(index + 1).flatMap(({ rows }) => rows.filter(({ begins }) => begins));
+    return index === pages.length - 1 ? page : { ...page, rows: [...page.rows, moreRow(Math.max(1, later.length))] };
+  });
 }
 
 /** @returns the whole blocks that fit on the first page, and the rest. A heading stays with the block after it. */
@@ -111,7 +126,12 @@ function piecesOf(markdown: string, width: number, most: number, theme: Theme): 
   const pieces = tokens.flatMap((token, index) => {
     // Code stands out by its indentation and colour, and needs no empty rows.
     const hasGap = token.type !== 'code' && token.type !== 'list' && tokens[index - 1]?.type !== 'code';
-    return piecesOfBlock(token, width, most, theme).map((piece, at) => ({ ...piece, hasGap: hasGap && at === 0 }));
+    const kind = token.type === 'paragraph' ? 'paragraph' : token.type === 'list' ? 'item' : 'other';
+    return piecesOfBlock(token, width, most, theme).map((piece, at) => ({
+      ...piece,
+      rows: asPart(kind, piece.rows),
+      hasGap: hasGap && at === 0,
+    }));
   });
   let count = 0;
   return pieces.flatMap((piece) => {
@@ -119,6 +139,10 @@ function piecesOf(markdown: string, width: number, most: number, theme: Theme): 
     count += piece.commands;
     return cutTo({ ...piece, rows }, most);
   });
+}
+
+export function asPart(begins: PartKind, rows: readonly PageRow[]): PageRow[] {
+  return rows.map((row, index) => (index === 0 ? { ...row, begins } : row));
 }
 
 function cutTo(piece: Piece, most: number): Piece[] {

@@ -4,7 +4,7 @@ import { joined, type Row } from '../rows.ts';
 import type { Theme } from '../theme.ts';
 
 export interface RuleLabels {
-  readonly left?: string | undefined;
+  readonly left?: Row | string | undefined;
   readonly right?: Row | undefined;
   /** The cell at which a vertical line ends on the rule. */
   readonly joint?: number | undefined;
@@ -18,7 +18,12 @@ export function ruleRow({ joint, left, right }: RuleLabels, width: number, theme
   const stub = theme.paint('border', '──');
   const end = right && cells(right.text) + labelMargin <= width ? joined(' ', right, ` ${stub}`) : { text: '' };
   const room = width - cells(end.text);
-  const start = left && room > labelMargin ? `${stub} ${clip(left, room - labelMargin)} ` : '';
-  const line = Array.from({ length: room - cells(start) }, (_, cell) => (cells(start) + cell === joint ? '┴' : '─'));
+  const label = typeof left === 'string' ? { text: left } : left;
+  const start =
+    label?.text && room > labelMargin
+      ? joined(`${stub} `, { ...label, text: clip(label.text, room - labelMargin) }, ' ')
+      : { text: '' };
+  const from = cells(start.text);
+  const line = Array.from({ length: room - from }, (_, cell) => (from + cell === joint ? '┴' : '─'));
   return joined(start, theme.paint('border', line.join('')), end);
 }

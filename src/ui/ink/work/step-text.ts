@@ -2,12 +2,12 @@
 import { markdownOf } from '../../tutor/lessons/step-markdown.ts';
 import { cells, neutralise, wrap } from '../../tutor/line.ts';
 import { createMemo } from '../../tutor/memo.ts';
-import { type Row, rowsFrom } from '../rows.ts';
+import { button, type Row, rowsFrom } from '../rows.ts';
 import { sceneSize } from '../scene/draw-scene.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import type { Theme } from '../theme.ts';
 import { fitsScene, isWide, wideBand } from './layout.ts';
-import { markdownRows, type Page, type PageSize, paginate, paginateItems, splitAfterPage } from './pages.ts';
+import { asPart, markdownRows, type Page, type PageSize, paginate, paginateItems, splitAfterPage } from './pages.ts';
 import { commandRows, goalLines, keepRows, questionRows } from './task.ts';
 
 export interface StepPage extends Page {
@@ -39,6 +39,9 @@ const wholeSceneFrom = 22;
 /** A debrief of more pages takes the rows of the scene and the output after its first page. */
 const mostPagesBesideScene = 3;
 
+/** A high screen shares its further rows between the text and the output, until the output has gained this many. */
+const mostGainedRows = { reading: 2, working: 7 };
+
 const byInputs = createMemo<readonly StepPage[]>();
 const byContent = createMemo<readonly StepPage[]>();
 
@@ -52,7 +55,7 @@ export function stepPages(model: TerminalModel): readonly StepPage[] {
     const hasScene = expectsScene(model) && content.fills !== 'screen';
     const [usual, full] = [pageSizeOf(model, hasScene), pageSizeOf(model, false, content.fills !== 'nothing')];
     return byContent([JSON.stringify([content, usual, full, hasScene, state.isLarge]), theme], () =>
-      pagesOf(content, usual, full, theme)
+      pagesOf(content, usual, full, model)
         .map((page) => ({ ...page, isAlone: page.isAlone || !hasScene }))
         .map((page) => (state.isLarge ? spaced(page, usual.lastRows) : page)),
     );
@@ -88,7 +91,12 @@ function contentOf(model: TerminalModel): Content {
   const markdown = markdownOf(model);
   if (!lesson) return { ...nothing, markdown };
   if (lesson.kind === 'debrief')
-    return { ...nothing, markdown, fills: 'laterPages', pagesBesideScene: lesson.ticket ? 1 : mostPagesBesideScene };
+    return {
+      ...nothing,
+      markdown,
+      fills: 'laterPages',
+      pagesBesideScene: lesson.ticket || isWide(state) ? 1 : mostPagesBesideScene,
+    };
   const isFirst = lesson.stepIndex === 0;
   const isBriefing = isFirst || state.band === 'briefing';
   const { changeLog: changes, summary = '', ticket } = lesson;
@@ -109,32 +117,36 @@ function expectsScene({ lesson, policy }: TerminalModel): boolean {
 export function pageSizeOf(model: TerminalModel, hasScene: boolean, fillsScreen = false): PageSize {
   const { lesson, state } = model;
   const width = Math.min(state.width - 2, widestText);
-  if (isWide(state) && !fillsScreen)
-    return { width: hasScene ? wideBand.textWidth : width, rows: wideBand.rows, lastRows: wideBand.rows };
-  const hasWholeScene = hasScene && fitsScene(state) && state.height >= wholeSceneFrom;
-  const scene = hasWholeScene ? sceneSize.height : Number(expectsScene(model));
+  const isBeside = isWide(state) && hasScene;
+  // The drawing at the end of a project needs the rows below the text.
+  if (isBeside && lesson?.project?.showsPanorama)
+    return { width: wideBand.textWidth, rows: wideBand.rows, lastRows: wideBand.rows };
+  const hasWholeScene = hasScene && !isBeside && fitsScene(state) && state.height >= wholeSceneFrom;
+  const scene = hasWholeScene ? sceneSize.height : Number(expectsScene(model) && !isBeside);
   const commands = lesson?.solution.length ? [] : (lesson?.commands ?? []);
   const rowsOf = (lines: readonly string[]) => Math.max(1, ...lines.map((line) => commandRows(line, model).length));
   const isReading = commands.length === 0 && lesson !== undefined && lesson.kind !== 'do';
   const spare = state.height - (hasWholeScene ? usualHeight : usualHeight - sceneSize.height - gapRows);
-  const output = fillsScreen ? 1 : (isReading ? 2 : 3) + Math.max(0, Math.floor(spare / 2));
+  const gained = Math.min(Math.max(0, Math.floor(spare / 2)), mostGainedRows[isReading ? 'reading' : 'working']);
+  const output = fillsScreen ? 1 : (isReading ? 2 : 3) + gained;
   const free = state.height - fixedRows;
   // The long command of a solution takes rows from the output and the scene first, and only then from the text.
   const room = Math.min(free - rowsOf(commands) - scene - output, free - rowsOf(lesson?.solution ?? []) - 1);
   const goal = Math.max(1, ...(lesson?.goals ?? []).map((each) => goalLines(each, model, false, width).length));
   const task = keepRows(model).length + questionRows(model).length + goal - 1;
   const rows = Math.max(2, room);
-  return { width, rows, lastRows: task === 0 ? rows : room - task };
+  return { width: isBeside ? wideBand.textWidth : width, rows, lastRows: task === 0 ? rows : room - task };
 }
 
-function pagesOf(content: Content, usual: PageSize, full: PageSize, theme: Theme): StepPage[] {
+function pagesOf(content: Content, usual: PageSize, full: PageSize, model: TerminalModel): StepPage[] {
+  const { state, theme } = model;
   const { changes, fills, markdown, pagesBesideScene = 0 } = content;
   const size = fills === 'screen' ? full : usual;
   if (changes.length > 0)
-    return withChanges(content, size, fills === 'nothing' && size.width > wideBand.textWidth ? gapRows : 0, theme);
+    return withChanges(content, size, fills === 'nothing' && size.width > wideBand.textWidth ? gapRows : 0, model);
   const pages = paginate(markdown, size, theme);
   if (fills !== 'laterPages' || pages.length <= pagesBesideScene) return pages;
-  const [first, rest] = splitAfterPage(markdown, usual, theme);
+  const [first, rest] = isWide(state) ? ['', markdown] : splitAfterPage(markdown, usual, theme);
   return [
     ...(first === '' ? [] : paginate(first, { ...usual, lastRows: usual.rows }, theme)),
     ...paginate(rest, full, theme).map((page) => ({ ...page, isAlone: true })),
@@ -142,15 +154,25 @@ function pagesOf(content: Content, usual: PageSize, full: PageSize, theme: Theme
 }
 
 /** The changes follow the text: on its last page if they fit there, or else on a page of their own. @param spare  rows to leave free there */
-function withChanges({ changes, lead, markdown }: Content, size: PageSize, spare: number, theme: Theme): StepPage[] {
+function withChanges(
+  { changes, lead, markdown }: Content,
+  size: PageSize,
+  spare: number,
+  { text, theme }: TerminalModel,
+): StepPage[] {
   const open = { ...size, lastRows: size.rows };
-  const items = [markdownRows(lead, size.width, theme), ...changes.map((each) => changeRows(each, size.width, theme))];
+  const items = [
+    markdownRows(lead, size.width, theme),
+    ...changes.map((each) => changeRows(each, size.width, theme)),
+  ].map((rows) => asPart('other', rows));
   const pages = paginate(markdown, open, theme).filter(({ rows }) => rows.length > 0);
   const last = pages.at(-1);
   const together = [...(last ? [...last.rows, { text: '' }] : []), ...items.flat()];
   if (together.length <= size.lastRows - spare)
     return [...pages.slice(0, -1), { rows: together, commands: last?.commands ?? 0 }];
-  const own = paginateItems(items, size.rows).map((page) => ({ ...page, hasOnlyChanges: true }));
+  const moreRow = (count: number) =>
+    button(theme.paint('key', text.lesson.laterChanges(count)), { kind: 'key', name: 'enter' });
+  const own = paginateItems(items, size.rows, moreRow).map((page) => ({ ...page, hasOnlyChanges: true }));
   const leavesRoomForTask = (own.at(-1)?.rows.length ?? 0) <= size.lastRows;
   return [...pages, ...own, ...(leavesRoomForTask ? [] : [{ rows: [], commands: 0 }])];
 }

@@ -61,9 +61,10 @@ function taskRows(model: TerminalModel, shape: Shape): Row[] {
   const { lesson, theme } = model;
   if (!isLastPage(model.state)) return [];
   if (!lesson) return questionRows(model);
+  const isFolded = shape === 'folded' || shape === 'zoomed';
   return [
-    ...(shape === 'folded' ? [] : keepRows(model)),
-    ...(shape === 'folded' && !lesson.question?.isOpen ? [] : questionRows(model)),
+    ...(isFolded ? [] : keepRows(model)),
+    ...(isFolded && !lesson.question?.isOpen ? [] : questionRows(model)),
     ...obstaclesOf(lesson, model).flatMap((reason) => hanging(`${theme.paint('bad', '✗')} `, reason, model)),
   ];
 }

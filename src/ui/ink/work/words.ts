@@ -19,7 +19,7 @@ export function wordsOnOffer(model: TerminalModel): Row[] {
   if (policy.grading !== 'atEnd') return commandsOnOffer(model).map((command) => wordButton(command, model));
   const line = (text: string) => button(theme.paint('code', text), { kind: 'line', line: text });
   return [
-    ...(state.band === 'folded' || state.isZoomed ? [line('exam task')] : []),
+    ...(state.isZoomed ? [line('exam task')] : []),
     wordButton('next', model),
     wordButton('back', model),
     ...['exam', 'exam flag', 'exam end'].map(line),

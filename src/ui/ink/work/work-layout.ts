@@ -1,15 +1,24 @@
 /** Measures the parts of the working screen, and lays them out. */
 import { isTyping, screenContextOf } from '../../tutor/input/key-context.ts';
+import { withoutColours } from '../../tutor/line.ts';
+import { createMemo } from '../../tutor/memo.ts';
+import { latestOutputOf } from '../../tutor/shell/folding.ts';
 import type { Note } from '../../tutor/shell/scrollback.ts';
 import { footerRow } from '../parts/footer.ts';
 import type { Row } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
-import { isWide, type Layout, layoutOf, type Shape, wideBand } from './layout.ts';
+import { foldedHeights } from './folded-page.ts';
+import { isWide, type Layout, layoutOf, type Needs, type Shape, wideBand } from './layout.ts';
 import { type Output, promptRows } from './output.ts';
-import { fitsIn, outputIn } from './output-pane.ts';
+import { outputIn, rowsOfOutput } from './output-pane.ts';
 import { isSceneFirst, sceneRowOf, wholeSceneOf } from './scene.ts';
 import { openPage } from './step-text.ts';
 import { toDoRows } from './to-do.ts';
+
+type Lines = readonly (Note | string)[];
+type OutputNeeds = Pick<Needs, 'output' | 'sceneAtOutput'>;
+
+const lastNeeds = createMemo<OutputNeeds>();
 
 /** Also true while the X-ray takes the rows of the text and the scene. */
 export function isWorkScreen(model: TerminalModel): boolean {
@@ -18,41 +27,73 @@ export function isWorkScreen(model: TerminalModel): boolean {
 }
 
 export function workLayout(model: TerminalModel): Layout {
-  const { state } = model;
+  return layoutFor(model, latestOutputOf(model.terminal?.scrollback, model.state.textTurn));
+}
+
+/** @param leastOutput  rows to make room for, even if the latest output has fewer */
+function layoutFor(model: TerminalModel, latest: Lines, leastOutput = 0): Layout {
   const shape = shapeOf(model);
+  const measured = needsOf(model, shape, latest);
+  const needs = { ...measured, output: Math.max(measured.output, leastOutput) };
+  const layout = layoutOf(model.state, shape, needs);
+  const isCrowded = layout.isTextCut || layout.output + layout.prompt - 1 < needs.output;
+  if (shape !== 'stacked' || !isCrowded || needs.output === 0) return layout;
+  return layoutOf(model.state, 'folded', { ...needs, toDo: toDoRows(model, 'folded').length });
+}
+
+function needsOf(model: TerminalModel, shape: Shape, latest: Lines): Needs {
+  const { lesson, state, theme } = model;
   const page = openPage(model);
-  const hasBand = shape !== 'folded';
+  const last = latest.findLast((line) => line !== '');
+  const note = typeof last === 'string' ? undefined : last;
+  // The scene is the reward for a stage that has just passed.
+  const isFirst = isSceneFirst(model) || (lesson?.project !== undefined && lesson.isStepDone && note !== undefined);
   // After `goal`, an incident's ticket and its goals need the rows of the scene.
-  const isBriefed = shape === 'stacked' && state.band === 'briefing' && model.lesson?.ticket && !isSceneFirst(model);
-  return layoutOf(state, shape, {
+  const isBriefed = shape === 'stacked' && state.band === 'briefing' && lesson?.ticket && !isFirst && !last;
+  const scene = shape === 'zoomed' || isBriefed ? [] : wholeSceneOf(model);
+  const drawnScene = Math.max(2, scene.findLastIndex(({ text }) => withoutColours(text).trim() !== '') + 1);
+  return {
     text: page.rows.length,
+    foldedTexts: note?.repeatsText ? [...foldedHeights(model).slice(0, 1), 0] : foldedHeights(model),
     isTextAlone: page.isAlone === true,
-    scene: hasBand && !isBriefed ? wholeSceneOf(model).length : 0,
-    sceneRow: Number(hasBand && sceneRowOf(model, state.width - 2) !== undefined),
-    isSceneFirst: isSceneFirst(model),
+    scene: scene.length,
+    sceneRow: Number(shape !== 'zoomed' && sceneRowOf(model, state.width - 2) !== undefined),
+    drawnScene,
+    isSceneFirst: isFirst,
+    ...lastNeeds([latest, scene.length, state.width, state.height, theme], () => ({
+      output: last === undefined ? 0 : 1 + rowsOfOutput(latest, model),
+      sceneAtOutput: drawnScene,
+    })),
     toDo: toDoRows(model, shape).length,
     prompt: inputRows(model, state.height).length,
-  });
+  };
 }
 
 function shapeOf(model: TerminalModel): Shape {
-  const { state } = model;
-  const fitsSideBySide = isWide(state) && openPage(model).rows.length <= wideBand.rows;
-  const unfolded = fitsSideBySide && !model.lesson?.project?.showsPanorama ? 'wide' : 'stacked';
-  if (state.isZoomed && !isSceneFirst(model)) return 'folded';
-  return state.band === 'folded' && unfolded === 'stacked' && !state.isSlowly ? 'folded' : unfolded;
+  const { lesson, state } = model;
+  if (state.isZoomed && !isSceneFirst(model)) return 'zoomed';
+  const { isAlone, rows } = openPage(model);
+  const needsWidth =
+    lesson?.project?.showsPanorama || (isAlone && (rows.length > wideBand.rows || isSceneFirst(model)));
+  return isWide(state) && !needsWidth ? 'wide' : 'stacked';
 }
 
-/** A wide screen has room for everything, because it never folds. */
-export function hasRoomFor(model: TerminalModel, lines: readonly (Note | string)[]): boolean {
-  if (!isWorkScreen(model) || shapeOf(model) !== 'stacked' || model.state.isSlowly) return true;
-  return fitsIn(lines, workLayout(model).output - 1, model);
+/** Whether these lines and notes, as the latest output, leave the text whole. */
+export function hasRoomFor(model: TerminalModel, lines: Lines): boolean {
+  return !isWorkScreen(model) || !layoutFor(model, lines).isTextCut;
 }
+
+type Scroll = Omit<Output, 'rows'> & { readonly height: number };
 
 /** @returns the rows of the output's pane, and its scroll position */
-export function workScroll(model: TerminalModel): Omit<Output, 'rows'> & { readonly height: number } {
-  const height = Math.max(0, workLayout(model).output - 1);
+export function workScroll(model: TerminalModel, { output }: Layout = workLayout(model)): Scroll {
+  const height = Math.max(0, output - 1);
   return { ...outputIn(model, height), height };
+}
+
+/** The same for a screen that is folded as far as it goes. */
+export function foldedScroll(model: TerminalModel): Scroll {
+  return workScroll(model, layoutFor(model, [], model.state.height));
 }
 
 /** @returns the prompt, or the line in which the learner types a filter or a name */

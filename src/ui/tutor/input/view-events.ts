@@ -85,7 +85,9 @@ const handlers: { readonly [Type in EventType]: (draft: Draft<TutorState>, event
   },
   'zoom.changed'(draft, { isZoomed }) {
     draft.isZoomed = isZoomed;
-    if (!isZoomed) draft.band = 'step';
+    if (isZoomed) return;
+    draft.band = 'step';
+    draft.textTurn++;
   },
   'band.changed'(draft, { band }) {
     draft.band = band;

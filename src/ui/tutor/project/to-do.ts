@@ -27,7 +27,7 @@ export function asArgument(path: string): string {
 }
 
 /** @returns the most useful first */
-export function projectWordsOf({ lesson, state, step }: ViewModel): WordCommand[] {
+export function projectWordsOf({ lesson, step }: ViewModel): WordCommand[] {
   const { needsHelp, project } = lesson ?? {};
   if (!project || project.offersFolder || step === 'slowly') return [];
   const output: WordCommand[] = project.hasPrograms ? ['output'] : [];
@@ -35,8 +35,5 @@ export function projectWordsOf({ lesson, state, step }: ViewModel): WordCommand[
   const look: WordCommand[] = project.canLook ? ['look'] : [];
   if (project.trying) return look;
   if (!needsHelp || project.isBeforeTry) return [...look, ...output];
-  // The row itself names `try`, and `goal` brings back the text.
-  const isFolded = state.band === 'folded';
-  if (project.hasPrograms) return isFolded ? [...look, 'output', 'hint', 'goal'] : [...look, 'output', 'hint'];
-  return [...look, isFolded ? 'goal' : 'try', 'hint'];
+  return [...look, project.hasPrograms ? 'output' : 'try', 'hint'];
 }

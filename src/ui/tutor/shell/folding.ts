@@ -1,53 +1,85 @@
-/** When the text of a step gives way to the output, and when it comes back. */
+/** Says which lines are the latest output. A medium that is short of rows folds its text and its scene to make room for them. */
 import type { Note, Scrollback } from './scrollback.ts';
 
+type Lines = readonly (Note | string)[];
+
 interface Shell {
-  readonly terminal: { readonly isBusy: boolean; readonly scrollback: Scrollback };
+  readonly terminal: { readonly isBusy: boolean; readonly isWaiting?: boolean; readonly scrollback: Scrollback };
   tell(note: Note): void;
 }
 
 /** What folding needs from the tutor. */
 export interface FoldingHost {
   readonly shell: () => Shell | undefined;
-  readonly isFolded: () => boolean;
-  readonly setFolded: (isFolded: boolean) => void;
-  /** Whether these lines and notes are whole in the output's pane. */
-  readonly hasRoomFor: (lines: readonly (Note | string)[]) => boolean;
+  /** Undefined while a lesson opens: what is said then must not hide its text. */
+  readonly textTurn: () => number | undefined;
+  /** Whether these lines and notes leave the text whole. */
+  readonly hasRoomFor: (lines: Lines) => boolean;
+  readonly isBriefing: () => boolean;
+  readonly endBriefing: () => void;
+}
+
+/** More lines than any screen has rows. */
+const mostLines = 300;
+const noLines: Lines = [];
+
+/** @returns nothing if the learner has turned to the text since; the same array until the output changes */
+export function latestOutputOf(scrollback: Scrollback | undefined, textTurn: number | undefined): Lines {
+  return scrollback?.latest && scrollback.latest.textTurn === textTurn ? scrollback.latest.lines : noLines;
 }
 
 export class Folding {
   readonly #host: FoldingHost;
+  /** The most lines that the running command has shown. */
+  #followed = 0;
 
   constructor(host: FoldingHost) {
     this.#host = host;
   }
 
-  /** Folds the screen if these lines and notes, which the learner has asked for, do not fit below the text. */
-  makeRoomFor(lines: readonly (Note | string)[]): void {
-    if (!this.#host.isFolded() && !this.#host.hasRoomFor(lines)) this.#host.setFolded(true);
+  /** These notes have just been printed. They join the output that the learner is reading, if there is one. */
+  makeRoomFor(notes: readonly Note[]): void {
+    const { isBusy, scrollback } = this.#host.shell()?.terminal ?? {};
+    if (isBusy) return;
+    this.#setLatest(latestOutputOf(scrollback, this.#host.textTurn()).length > 0 ? this.#sinceEnter() : notes);
   }
 
   makeRoomForLastCommand(): void {
-    const scrollback = this.#host.shell()?.terminal.scrollback;
-    if (scrollback && !this.#host.isFolded()) this.makeRoomFor(scrollback.lines.slice(scrollback.commandAt));
+    this.#setLatest(this.#sinceEnter());
   }
 
-  /** Whether the screen is folded, or would be if this note followed the last command's output. */
-  hidesTextWith(note: Note): boolean {
-    const { commandAt, lines = [] } = this.#host.shell()?.terminal.scrollback ?? {};
-    return this.#host.isFolded() || !this.#host.hasRoomFor([...lines.slice(commandAt), note]);
+  /** Whether the output of the last command or word hides some of the text. */
+  hidesText(): boolean {
+    return !this.#host.hasRoomFor(this.#sinceEnter());
   }
 
   /** Prints the answer to a word of the learner. */
   reply(note: Note): void {
     this.#host.shell()?.tell(note);
-    this.makeRoomFor([note]);
+    this.#setLatest([note]);
   }
 
-  /** Folds the screen as soon as a running command needs it, and unfolds it after Ctrl-L or `clear`. */
+  /** Against flicker, a quick command moves nothing before it ends, and the room of a slow one only grows. */
   followOutput(): void {
-    const { isBusy, scrollback } = this.#host.shell()?.terminal ?? {};
-    if (isBusy) this.makeRoomForLastCommand();
-    else if (this.#host.isFolded() && scrollback?.lines.length === 1) this.#host.setFolded(false);
+    const { isBusy, isWaiting, scrollback } = this.#host.shell()?.terminal ?? {};
+    if (!isWaiting) this.#followed = 0;
+    if (!isBusy && scrollback?.lines.length === 1) scrollback.latest = undefined;
+    const lines = isWaiting ? this.#sinceEnter() : noLines;
+    if (lines.length <= this.#followed) return;
+    this.#followed = lines.length;
+    this.#setLatest(lines);
+  }
+
+  #sinceEnter(): Lines {
+    const { enteredAt = 0, lines = [] } = this.#host.shell()?.terminal.scrollback ?? {};
+    return lines.slice(Math.max(enteredAt, lines.length - mostLines));
+  }
+
+  #setLatest(lines: Lines): void {
+    const host = this.#host;
+    if (host.isBriefing() && !host.hasRoomFor(lines)) host.endBriefing();
+    const scrollback = host.shell()?.terminal.scrollback;
+    const textTurn = host.textTurn();
+    if (scrollback && textTurn !== undefined) scrollback.latest = { lines, textTurn };
   }
 }

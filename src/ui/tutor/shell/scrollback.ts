@@ -27,10 +27,14 @@ export interface Scrollback {
   offset: number;
   /** Index of the last command's line. */
   commandAt: number;
+  /** Index of the first line since the learner last entered a command, a word or an answer. */
+  enteredAt: number;
+  /** The output for which the screen makes room, and the tutor's `textTurn` when it was printed. */
+  latest?: { readonly lines: readonly (Note | string)[]; readonly textTurn: number } | undefined;
 }
 
 export function createScrollback(): Scrollback {
-  return { lines: [''], revision: 0, offset: 0, commandAt: 0 };
+  return { lines: [''], revision: 0, offset: 0, commandAt: 0, enteredAt: 0 };
 }
 
 /** Replaces the lines from this index on; a negative one counts from the end. */
@@ -51,11 +55,13 @@ export function addNote(scrollback: Scrollback, note: Note): void {
 }
 
 export function removeNote(scrollback: Scrollback, key: string): void {
-  const { lines } = scrollback;
+  const { latest, lines } = scrollback;
   const at = lines.findLastIndex((line) => typeof line !== 'string' && line.key === key);
   if (at < 0) return;
+  scrollback.latest = latest && { ...latest, lines: latest.lines.filter((line) => line !== lines[at]) };
   replaceLines(scrollback, at, lines.slice(at + 1));
   if (at < scrollback.commandAt) scrollback.commandAt--;
+  if (at < scrollback.enteredAt) scrollback.enteredAt--;
 }
 
 /** Adds output. A clear-screen sequence clears; other control characters are made visible. */
@@ -70,7 +76,13 @@ export function print(scrollback: Scrollback, text: string): void {
   for (const line of rest) lines.push(cutLong(line));
   const dropped = lines.splice(0, Math.max(0, lines.length - lineLimit));
   scrollback.commandAt = Math.max(0, scrollback.commandAt - dropped.length);
+  scrollback.enteredAt = Math.max(0, scrollback.enteredAt - dropped.length);
   scrollback.revision++;
+}
+
+/** What is printed from now on answers a new line of the learner. */
+export function markEntered(scrollback: Scrollback): void {
+  scrollback.enteredAt = scrollback.lines.length - 1;
 }
 
 /** Adds a command line with its prompt. */
@@ -88,6 +100,7 @@ export function clear(scrollback: Scrollback): void {
   replaceLines(scrollback, 0, ['']);
   scrollback.offset = 0;
   scrollback.commandAt = 0;
+  scrollback.enteredAt = 0;
 }
 
 function cutLong(line: string): string {

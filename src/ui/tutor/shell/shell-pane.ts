@@ -14,6 +14,7 @@ import {
   clear,
   createScrollback,
   freshLine,
+  markEntered,
   type Note,
   print,
   printCommand,
@@ -277,6 +278,7 @@ export class ShellPane {
     // A digit or a word of the tutor leaves no line in the output; an answer is not worth recalling either.
     terminal.editor =
       prompt === continued ? rememberMore(editor, line) : remember(editor, /^\s*\d\s*$/.test(line) ? '' : line);
+    markEntered(terminal.scrollback);
     if (this.#isAtShell && this.#host.obey(line)) return;
     printCommand(terminal.scrollback, `${prompt}${line}`);
     if (line.trim() !== '' || !this.#isOnHomeMachine) void this.#run(line);

@@ -69,6 +69,8 @@ export const en = {
     goals: 'Goals',
     moreGoals: (count: number) => `${count} more ${count === 1 ? 'goal' : 'goals'}`,
     changeLog: 'Recent changes',
+    laterChanges: (count: number) => `↓ ${count} later ${count === 1 ? 'change' : 'changes'} · Enter`,
+    wholeText: 'whole text:',
     goal: { holding: 'checking', kept: 'must stay so', met: 'met', open: 'not yet' },
     now: 'Now:',
     comes: (seconds: number) => `on its way: in ${seconds} s`,

@@ -80,6 +80,8 @@ export const es: Text = {
     goals: 'Objetivos',
     moreGoals: (count) => `${count} ${count === 1 ? 'objetivo' : 'objetivos'} más`,
     changeLog: 'Cambios recientes',
+    laterChanges: (count) => `↓ ${count} ${count === 1 ? 'cambio posterior' : 'cambios posteriores'} · Enter`,
+    wholeText: 'texto completo:',
     goal: { holding: 'comprobando', kept: 'que siga así', met: 'cumplido', open: 'todavía no' },
     now: 'Ahora:',
     comes: (seconds) => `en camino: en ${seconds} s`,

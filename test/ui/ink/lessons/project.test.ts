@@ -193,7 +193,8 @@ describe('a learner plays my-scheduler', { timeout: 120_000 }, () => {
     await app.sees('Press Enter to try');
     expect(app.screen()).not.toContain('filters');
     app.press('enter');
-    await app.sees(/✗ 2 Not every node will do[\s\S]*You bound[\s\S]*filters[\s\S]*Fix it with edit scheduler\.sh/);
+    await app.sees(/✗ 2 Not every node will do[\s\S]*You bound[\s\S]*Fix it with edit scheduler\.sh/);
+    expect(app.screen()).toContain('filters');
     await endOfTry();
     await app.run('look');
     expect(story()).toMatch(/scheduler\.sh binds pod \S+ to node-1/);

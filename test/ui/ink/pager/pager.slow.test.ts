@@ -253,7 +253,8 @@ describe('PgUp', { timeout: 120_000 }, () => {
   });
 
   test('shows the columns that a table has lost', async () => {
-    await app.run('kubectl get nodes -o wide');
+    await app.run('kubectl get nodes -o wide > nodes.txt');
+    await app.run('cat nodes.txt');
     expect(app.screen()).toMatch(/\d more columns · PgUp.*NAME +STATUS /s);
     expect(app.screen()).not.toContain('KERNEL-VERSION');
     app.press('pageup');

@@ -56,6 +56,43 @@ test('-o wide keeps what it was asked for, and loses the empty columns', () => {
   expect(shown(wide, 62).rows[0]).toMatch(/^NAME +READY +STATUS +AGE +IP +NODE$/);
 });
 
+test.each([
+  ['-A', 'NAMESPACE'],
+  ['-Ao wide', 'NAMESPACE IP NODE'],
+  ['--output=wide', 'IP NODE'],
+  ['-L app,example.com/tier', 'APP TIER'],
+  ['\\\n> -Ltier', 'TIER'],
+  ['--sort-by=.metadata.creationTimestamp', 'AGE'],
+  ["--sort-by '{.status.containerStatuses[0].restartCount}'", 'RESTARTS'],
+  ['--field-selector spec.nodeName=node-1', 'NODE'],
+  ['-o custom-columns-file=columns.txt', 'NAMESPACE READY RESTARTS AGE IP NODE APP TIER'],
+])('%j keeps %s at every width', (flags, names) => {
+  const table = [
+    `${allPods[0]}   IP           NODE     APP       TIER`,
+    `${allPods[2]}   10.244.1.4   node-1   storage   system`,
+  ];
+  for (let width = 38; width < 140; width += 5) {
+    const { rows } = shown([`me@laptop:~$ kubectl get pods ${flags}`, ...table], width);
+    expect(rows.join(' ').split(/ +/)).toEqual(expect.arrayContaining(names.split(' ')));
+    expect(Math.max(...rows.map(({ length }) => length))).toBeLessThanOrEqual(width);
+  }
+});
+
+test('labels take the room of the age and the restarts, or else lines of their own', () => {
+  const pods = [
+    'NAME                   READY   STATUS    RESTARTS   AGE   LABELS',
+    'web-5d7665d8b4-4ng7p   1/1     Running   0          54s   app=web,pod-template-hash=5d7665d8b4',
+  ];
+  expect(shown(pods, 78).rows[0]).toMatch(/^NAME +READY +STATUS +LABELS$/);
+  expect(shown(pods, 38).rows).toEqual([
+    'NAME                  READY  STATUS',
+    '    LABELS',
+    'web-5d7665d8b4-4ng7p  1/1    Running',
+    '    app=web,',
+    '    pod-template-hash=5d7665d8b4',
+  ]);
+});
+
 test('an empty cell does not shift the cells after it', () => {
   const volumes = [
     'NAME     CAPACITY   ACCESS MODES   RECLAIM POLICY   STATUS      CLAIM       STORAGECLASS   REASON   AGE',

@@ -1,7 +1,7 @@
 /** The parts of the working screen, as its components select them. */
 import type { Row } from '../../../../src/ui/ink/rows.ts';
 import type { TerminalModel } from '../../../../src/ui/ink/terminal-model.ts';
-import { markedPage } from '../../../../src/ui/ink/work/marked-page.ts';
+import { pageIn } from '../../../../src/ui/ink/work/folded-page.ts';
 import { outputPaneRows } from '../../../../src/ui/ink/work/output-pane.ts';
 import { sceneRows } from '../../../../src/ui/ink/work/scene.ts';
 import { toDoRows } from '../../../../src/ui/ink/work/to-do.ts';
@@ -15,9 +15,9 @@ export function partsOf(model: TerminalModel) {
   const layout = workLayout(model);
   return {
     layout,
-    text: plain(markedPage(model).slice(0, layout.text.rows)),
+    text: plain(pageIn(model, layout.text.rows)),
     scene: plain(sceneRows(model, layout.scene.rows, layout.width - layout.scene.left)),
-    output: plain(outputPaneRows(model, layout.output)),
+    output: plain(outputPaneRows(model, layout.output, layout)),
     toDo: plain(toDoRows(model, layout.shape).slice(-layout.toDo)),
     prompt: plain(inputRows(model, layout.prompt)),
   };

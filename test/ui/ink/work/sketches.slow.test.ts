@@ -19,9 +19,11 @@ async function open(lessonId: string, files: Partial<Files> = {}): Promise<OpenT
 
 function atBothSizes(app: OpenTutor): string {
   const narrow = app.screen();
+  const { page } = app.tutor.state.reading;
   app.resize(120, 36);
   const wide = app.screen();
   app.resize(80, 24);
+  app.tutor.send({ type: 'page.turned', page });
   return `${narrow}\n\n${wide}\n`.replace(/ +$/gm, '').replace(/(?<=--catalogue )\w{4}/g, 'MARK');
 }
 
@@ -34,7 +36,7 @@ test('a lesson, while the learner reads and while the learner works', async () =
   expectGolden('work-working', atBothSizes(app));
 });
 
-test('an incident, from its ticket to a post-mortem of two pages', async () => {
+test('an incident, from its ticket to a post-mortem, which has one page on a large screen', async () => {
   const app = await open('incident-4711-2', filesWith(fixedCatalogue('shop', 'service-port', 'pull-never')));
   expectGolden('work-ticket', atBothSizes(app));
   await app.run('');
@@ -64,6 +66,6 @@ test('an incident, from its ticket to a post-mortem of two pages', async () => {
     ] as const) {
       app.tutor.send({ type: 'language.chosen', language });
       app.resize(width, height);
-      expect(app.tutor.state.reading.pages.length, `${width} ${language}`).toBe(2);
+      expect(app.tutor.state.reading.pages.length, `${width} ${language}`).toBe(width === 80 ? 2 : 1);
     }
 }, 300_000);

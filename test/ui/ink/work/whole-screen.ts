@@ -8,6 +8,7 @@ import { openGoals } from '../../../../src/ui/ink/work/task.ts';
 import { splitQuestion } from '../../../../src/ui/tutor/lessons/step-markdown.ts';
 import { cells, withoutColours } from '../../../../src/ui/tutor/line.ts';
 import { composeMarkdown } from '../../../../src/ui/tutor/medium/markdown-lines.ts';
+import { latestOutputOf } from '../../../../src/ui/tutor/shell/folding.ts';
 import { commandOnOffer, isLastPage } from '../../../../src/ui/tutor/step.ts';
 import type { OpenTutor } from '../open-tutor.ts';
 import { partsOf } from './parts.ts';
@@ -64,7 +65,8 @@ function expectPinned({ app }: OpenTutor, frame?: readonly string[]): void {
   // Only what the learner has brought on takes the scene's rows: output, a solution, or a fix that does not count.
   const { lesson } = model;
   const isCrowded = lesson?.solution.length || lesson?.goals.some(({ reason }) => reason) || prompt.length > 1;
-  if (height >= 24 && layout.shape !== 'folded' && !openPage(model).isAlone && !isCrowded)
+  const hasOutput = latestOutputOf(model.terminal?.scrollback, model.state.textTurn).length > 0;
+  if (height >= 24 && !hasOutput && !openPage(model).isAlone && !isCrowded)
     expect(scene, where).toHaveLength(wholeSceneOf(model).length);
 }
 
@@ -74,7 +76,7 @@ function expectWholeText({ tutor, app }: OpenTutor): void {
   if (!lesson) return;
   const pages = reading.pages.map((_, page) => {
     tutor.send({ type: 'page.turned', page });
-    tutor.send({ type: 'band.changed', band: 'step' });
+    tutor.send({ type: 'zoom.changed', isZoomed: false });
     return lettersOf(partsOf(app.model()).text);
   });
   const whole = rendered(lesson.question ? splitQuestion(lesson.text)[0] : lesson.text, app.model());

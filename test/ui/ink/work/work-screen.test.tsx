@@ -80,7 +80,7 @@ describe('the components', () => {
     const app = await open({}, 60);
     expect(mount(<WorkHeader />, app)()).toEqual(['A Service that leads nowhere                    3/4 · help']);
     await app.run('pause');
-    expect(mount(<WorkHeader isFolded />, app)()).toEqual([
+    expect(mount(<WorkHeader isZoomed />, app)()).toEqual([
       expect.stringMatching(/^[^A]*menu.* ■ paused · 3\/4 · help$/),
     ]);
   });
@@ -185,31 +185,70 @@ describe('at 80×24', () => {
     output.length - 1,
   ];
 
-  test('an output that fits moves nothing, and one more line folds the screen', async () => {
-    const app = await open();
-    await app.print(9);
-    expect(rowsOf(app.parts())).toEqual([1, 6, 10]);
-    await app.print(10);
-    expect(rowsOf(app.parts())).toEqual([0, 0, 19]);
+  const story = 'It is morning.\n\nSam has left.\n\nGet eight pods Ready.\n\nTake your time.';
+
+  test('a growing output takes the empty rows, then the scene, then the text around the task', async () => {
+    const app = await open({ text: story });
+    const seen: string[] = [];
+    for (let count = 1; count < 20; count++) {
+      await app.print(count);
+      const { layout, output, scene, text } = app.parts();
+      seen.push(`${text.filter(Boolean).length} sentences, ${scene.length > 1 ? 'scene' : 'row'}`);
+      expect(text).toContain('Get eight pods Ready.');
+      if (text.length > 1) expect(output.length - 1).toBeGreaterThan(count);
+      if (layout.isTextCut)
+        expect([output[0], output.includes('')]).toEqual([expect.stringContaining('whole text: goal'), false]);
+    }
+    expect([...new Set(seen)]).toEqual([
+      '4 sentences, scene',
+      ...[4, 3, 2, 1].map((count) => `${count} sentences, row`),
+    ]);
+    expect(app.screen()).toContain(task.title);
   });
 
-  test('a long line of a running command folds the screen', async () => {
+  test('a running command moves nothing at first, and then its room only grows', async () => {
     const app = await open();
-    await app.run('text '.repeat(100));
-    expect(rowsOf(app.parts())).toEqual([0, 0, 19]);
+    await app.print(30);
+    const shell = app.tutor.shell!;
+    const sceneAfter = (output: string) => {
+      shell.addOutput(`\x1b[2J${output}`);
+      app.tutor.refresh();
+      return app.parts().scene.length;
+    };
+    shell.terminal.isBusy = true;
+    expect(sceneAfter('line\n')).toBe(1);
+    shell.terminal.isWaiting = true;
+    expect(['line\n', 'line\n'.repeat(30), ''].map(sceneAfter)).toEqual([6, 1, 1]);
+  });
+
+  test('after `map`, a long output leaves the scene and the task', async () => {
+    const app = await open({ text: story });
+    await app.run('map');
+    await app.print(30);
+    expect([app.parts().text, app.parts().scene.length > 1]).toEqual([['Get eight pods Ready.'], true]);
+  });
+
+  test('a log that goes on says so, and a large screen shows all of it', async () => {
+    const changeLog = Array.from({ length: 14 }, (_, minute) => `09:${10 + minute} a change`);
+    const app = await open({ stepIndex: 0, changeLog });
+    app.press('enter');
+    expect(app.parts().text.slice(-2)).toEqual([changeLog[7], '↓ 6 later changes · Enter']);
+    app.resize(120, 36);
+    expect(app.parts().text).toEqual(['Repair it.', '', 'Recent changes', ...changeLog]);
   });
 
   test.each<[string, (app: Awaited<ReturnType<typeof open>>) => unknown]>([
     ['the next step', (app) => app.change({ stepIndex: 3 })],
+    ['a short output', (app) => app.print(1)],
+    ['a higher window', (app) => app.resize(80, 50)],
     ['goal', (app) => app.run('goal')],
     ['Ctrl-L', (app) => app.press('ctrl+l')],
     ['map', (app) => app.run('map')],
-  ])('the screen stays folded after a short command, until %s', async (_name, unfold) => {
+  ])('the scene comes back with %s', async (_name, unfold) => {
     const app = await open();
     await app.print(30);
-    await app.print(1);
     app.change({ goals: task.goals.slice(1) });
-    expect(rowsOf(app.parts())).toEqual([0, 0, 19]);
+    expect(rowsOf(app.parts())).toEqual([1, 1, 17]);
     await unfold(app);
     expect([app.parts().text[0], app.parts().scene.length]).toEqual(['Repair it.', 6]);
   });
@@ -218,7 +257,7 @@ describe('at 80×24', () => {
     const app = await open();
     app.change({ stepIndex: 3, hints: ['text '.repeat(200)] });
     expect(app.parts().layout.shape).toBe('stacked');
-    app.change({ hints: ['other '.repeat(200)] });
+    app.change({ hints: ['other '.repeat(300)] });
     expect(app.parts().layout.shape).toBe('folded');
   });
 
@@ -227,7 +266,7 @@ describe('at 80×24', () => {
     await app.print(30);
     expect(app.parts().toDo.join('\n')).toMatch(/wrong\?\n +1 .*\n +2 .*\n +3 .*\nType 1–3/);
     app.change({ question: { ...fakeQuestion.question!, chosen: 'dns', isOpen: false } });
-    expect(rowsOf(app.parts())).toEqual([0, 0, 19]);
+    expect(rowsOf(app.parts())).toEqual([0, 1, 18]);
   });
 
   test('the recent changes are a page of the first step, and `goal` shows them again', async () => {
@@ -249,23 +288,22 @@ describe('at 80×24', () => {
     await app.run('text '.repeat(200));
     app.frame();
     const parts = partsOf(app.app.model());
-    expect([parts.layout.shape, parts.output.length - 1]).toEqual(['folded', 19]);
+    expect([parts.layout.shape, parts.output.length - 1]).toEqual(['folded', 19 - parts.layout.band]);
     expect(parts.toDo.at(-1)).toMatch(/ faults · menu · map · undo$/);
   });
 });
 
 test.each([
-  [120, 32, 17],
-  [120, 36, 21],
-  [200, 50, 35],
-])('at %i×%i the output always has %i rows, unless it is zoomed', async (width, height, rows) => {
-  const app = await open({ text: 'A long sentence of the text. '.repeat(30) }, width, height);
-  const before = app.parts();
+  [120, 32],
+  [120, 36],
+  [200, 50],
+])('at %i×%i the band grows for a long text, and gives those rows to a long output', async (width, height) => {
+  const app = await open({ text: 'A long sentence of the text. '.repeat(6).concat('\n\n').repeat(3) }, width, height);
+  expect([app.parts().layout.band, app.tutor.state.reading.pages.length]).toEqual([14, 1]);
   await app.print(100);
-  expect([app.parts().layout, app.parts().text]).toEqual([before.layout, before.text]);
-  expect([before.layout.band, before.output.length - 1]).toEqual([10, rows]);
+  expect([app.parts().layout.band, app.parts().scene.length]).toEqual([8, 6]);
   await app.run('zoom');
-  expect(app.parts().output).toHaveLength(rows + 11);
+  expect(app.parts().output).toHaveLength(height - 4);
 });
 
 test('the scene has one row below 68 columns, and every window keeps what to do now and the prompt', async () => {

@@ -3,7 +3,7 @@ import { useTutor } from '../../hooks/use-model.ts';
 import { workHeader } from '../../work/header.ts';
 import { Line } from '../lines.tsx';
 
-/** @param isFolded  the scene's one row takes the place of the title */
-export function WorkHeader({ isFolded = false }: { readonly isFolded?: boolean }) {
-  return <Line text={useTutor((model) => workHeader(model, isFolded).text)} />;
+/** @param isZoomed  the scene's one row takes the place of the title */
+export function WorkHeader({ isZoomed = false }: { readonly isZoomed?: boolean }) {
+  return <Line text={useTutor((model) => workHeader(model, isZoomed).text)} />;
 }
