@@ -47,6 +47,7 @@ export class Tutor {
     hasRoomFor: (lines) => this.view.hasRoomFor?.(this.model(), lines) !== false,
     isBriefing: () => this.state.band === 'briefing',
     endBriefing: () => this.send({ type: 'band.changed', band: 'step' }),
+    redraw: () => this.view.hasRoomFor && this.#dispatch({ type: 'frame.requested' }),
   });
   readonly coach: Coach | undefined;
   readonly #commands: Partial<Commands>;

@@ -17,6 +17,8 @@ export interface FoldingHost {
   readonly hasRoomFor: (lines: Lines) => boolean;
   readonly isBriefing: () => boolean;
   readonly endBriefing: () => void;
+  /** Without it, one frame would show the new output in the old layout. */
+  readonly redraw: () => void;
 }
 
 /** More lines than any screen has rows. */
@@ -80,6 +82,8 @@ export class Folding {
     if (host.isBriefing() && !host.hasRoomFor(lines)) host.endBriefing();
     const scrollback = host.shell()?.terminal.scrollback;
     const textTurn = host.textTurn();
-    if (scrollback && textTurn !== undefined) scrollback.latest = { lines, textTurn };
+    if (!scrollback || textTurn === undefined) return;
+    scrollback.latest = { lines, textTurn };
+    host.redraw();
   }
 }
