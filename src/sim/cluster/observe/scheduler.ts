@@ -5,10 +5,13 @@ import { defaultConfiguration, resolveConfiguration } from '../../k8s/scheduler/
 import { parseConfiguration } from '../../k8s/scheduler/configuration-file.ts';
 import type { DecisionRecord } from '../../k8s/scheduler/decision-record.ts';
 import { type Explanation, explain, snapshotOf } from '../../k8s/scheduler/explain.ts';
+import { lackingResources } from '../../k8s/scheduler/node-loads.ts';
+import type { NodeResourcesFitArgs } from '../../k8s/scheduler/plugins/node-resources-fit.ts';
 import type { KernelState } from '../../kernel/state.ts';
-import { processesRunning } from './processes.ts';
+import { type ProcessOf, processesRunning } from './processes.ts';
 
 export type { DecisionRecord, Explanation };
+export { lackingResources };
 
 export interface DecisionsView {
   readonly kind: 'decisions';
@@ -60,6 +63,13 @@ export function decisionsViewOf(state: KernelState, host?: string, pod?: string)
   const records = decisionsOf(state, host);
   const wanted = records.filter((record) => pod === undefined || record.pod === pod);
   return { kind: 'decisions', decisions: wanted.sort((a, b) => b.atUs - a.atUs).map(viewOf) };
+}
+
+/** @returns how NodeResourcesFit scores in this profile; undefined if the scheduler has no such profile */
+export function strategyOf({ memory }: ProcessOf<'kube-scheduler'>, schedulerName: string): string | undefined {
+  const profile = memory.settings?.configuration.profiles.find((each) => each.schedulerName === schedulerName);
+  const args: NodeResourcesFitArgs = profile?.args['NodeResourcesFit'] ?? {};
+  return profile && (args.scoringStrategy?.type ?? 'LeastAllocated');
 }
 
 /** Cached views; records are immutable. */

@@ -1,6 +1,8 @@
 /** The last scheduling decisions, for display: why each node was rejected, and the scores each plugin gave the others. Limited in number and size. */
 
 import type { Us } from '../../lib/units.ts';
+import type { ClusterCache } from './cache/cluster-cache.ts';
+import { type Loads, loadsOf } from './node-loads.ts';
 import type { QueuedPod } from './queue/scheduling-queue.ts';
 import type { Decision } from './scheduling-cycle.machine.ts';
 import type { Scores } from './scoring.ts';
@@ -25,12 +27,22 @@ export interface DecisionRecord {
   readonly nominatedNode: string;
   /** `namespace/name` */
   readonly victims: readonly string[];
+  /** Sessions of earlier releases have neither this nor `loads`. */
+  readonly uid?: string;
+  /** Of the feasible nodes, and then of the rejected ones. */
+  readonly loads?: Loads;
 }
 
 const MAX_DECISIONS = 32;
 const MAX_NODES = 128;
 
-export function recordDecision(records: DecisionRecord[], atUs: Us, pod: QueuedPod, decision: Decision): void {
+export function recordDecision(
+  records: DecisionRecord[],
+  atUs: Us,
+  pod: QueuedPod,
+  decision: Decision,
+  cluster: ClusterCache,
+): void {
   const rejected = new Map<string, { plugin: string; reasons: readonly string[] }>();
   for (const [node, { plugin, reasons }] of decision.statuses) {
     if (rejected.size === MAX_NODES) break;
@@ -50,6 +62,8 @@ export function recordDecision(records: DecisionRecord[], atUs: Us, pod: QueuedP
       message: decision.message,
       nominatedNode: decision.nominatedNode ?? '',
       victims: decision.victims.map(({ name }) => name),
+      uid: pod.key,
+      loads: loadsOf(cluster, pod.info, [...decision.feasible, ...rejected.keys()], rejected.values()),
     }),
   );
   if (records.length > MAX_DECISIONS) records.shift();

@@ -225,7 +225,7 @@ function scheduleNextPod({ context: { me, io } }: Args): void {
   const decision = schedulePod(profile, cycleOf(me, io), pod.info, search);
   me.counts.attempts++;
   if (nodeCount > 0) me.startIndex = (me.startIndex + decision.processed) % nodeCount;
-  recordDecision(me.decisions, io.now, pod, decision);
+  recordDecision(me.decisions, io.now, pod, decision, me.cluster);
   me.current = { pod, decision, events: [] };
 }
 

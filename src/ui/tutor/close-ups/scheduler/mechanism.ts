@@ -1,17 +1,17 @@
-import type { Subject } from '../../scene/subject.ts';
 import type { Mechanism } from '../../slowly/narrator.ts';
 import { textFor } from '../../text/language.ts';
 import type { SchedulerCloseUp } from './data.ts';
+import { SchedulerNarrator } from './narrator.ts';
+import { namedPods } from './pods.ts';
 import { schedulerCloseUp } from './scheduler.ts';
 
 export const schedulerMechanism: Mechanism<SchedulerCloseUp> = {
-  pictureOf,
-  narrate: () => ({ after: () => [], patienceUs: () => 0 }),
+  pictureOf: (subject) =>
+    schedulerCloseUp(
+      subject.world.kernel.state,
+      { among: namedPods(subject) },
+      textFor(subject.language).xray.closeUps,
+    ),
+  narrate: (subject, change) =>
+    new SchedulerNarrator(subject, change, textFor(subject.language).xray.closeUps.scheduler),
 };
-
-function pictureOf(subject: Subject) {
-  const { language, world } = subject;
-  const { state } = world.kernel;
-  const words = textFor(language).xray.closeUps;
-  return schedulerCloseUp(state, {}, words);
-}
