@@ -64,25 +64,23 @@ describe('the scheduler', () => {
   test('ranks the nodes for the pod that it placed last, by the sum of their scores', async () => {
     await type('kubectl create deployment web --image=nginx:1.27 --replicas=3', 15);
     expect(copyOf('kube-scheduler')).toBe(leaderOf('kube-scheduler'));
-    const { headline, ranking, refusals, pod } = look('cp-1/kube-scheduler', 'scheduler');
-    const [winner] = ranking.items;
+    const { headline, groups, pod } = look('cp-1/kube-scheduler', 'scheduler');
+    const ranking = groups.at(-1)?.nodes.items ?? [];
+    const [winner] = ranking;
     expect(pod?.name).toMatch(/^web-/);
     expect(headline.text).toBe(`${winner?.name} wins with ${winner?.total} points`);
-    for (const { scores, total } of ranking.items) expect(scores.reduce((sum, score) => sum + score)).toBe(total);
-    expect(refusals).toMatchObject([{ plugin: 'TaintToleration', nodes: { items: ['cp-1', 'cp-2', 'cp-3'] } }]);
+    for (const { scores, total } of ranking) expect(scores.reduce((sum, score) => sum + score)).toBe(total);
+    expect(groups[0]?.verdict?.plugin).toBe('TaintToleration');
+    expect(groups[0]?.nodes.items.map(({ name }) => name).sort()).toEqual(['cp-1', 'cp-2', 'cp-3']);
   });
 
   test('strikes out every node for a pod that waits, in the order of the filters', async () => {
     await type('kubectl cordon node-3');
     const spec = { containers: [{ name: 'huge', image: 'nginx', resources: { requests: { cpu: '64' } } }] };
     await type(`kubectl run huge --image=nginx --overrides='${JSON.stringify({ spec })}'`, 1);
-    const { headline, refusals, pod } = look('pod/default/huge', 'scheduler');
-    expect([headline.text, pod?.asks]).toEqual(['huge fits on none of 6 nodes', 'requests cpu 64']);
-    expect(refusals.map(({ why }) => why)).toEqual([
-      'cordoned',
-      'a taint that the pod does not tolerate',
-      'no room: cpu',
-    ]);
+    const { headline, groups, pod } = look('pod/default/huge', 'scheduler');
+    expect([headline.text, pod?.asks]).toEqual(['huge fits on none of 6 nodes', 'requests 64 CPU']);
+    expect(groups.map(({ verdict }) => verdict?.why[0])).toEqual(['cordoned', 'untolerated taint', 'Insufficient cpu']);
     expect(look('cp-2/kube-scheduler', 'scheduler').headline).toEqual(headline);
     await type('kubectl delete pod huge; kubectl uncordon node-3');
   });
@@ -91,8 +89,8 @@ describe('the scheduler', () => {
     const pause: Fault = { kind: 'pause', process: leaderOf('kube-scheduler') };
     fault(pause);
     await type('kubectl run late --image=nginx:1.27');
-    const { headline, unjudged } = look('pod/default/late', 'scheduler');
-    expect([headline.text, unjudged.items.length]).toEqual(['late waits: the scheduler is frozen', 6]);
+    const { headline, groups } = look('pod/default/late', 'scheduler');
+    expect([headline.text, groups[0]?.nodes.items.length]).toEqual(['late waits: the scheduler is frozen', 6]);
     fault(pause, true);
   });
 });
