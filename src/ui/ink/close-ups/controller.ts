@@ -1,42 +1,33 @@
-/** Draws a controller's sum of wanted minus found, the pods of each set, and its last actions. */
+/** Draws a controller's loop, the pods of each set, and its last actions. */
 import type { ControllerCloseUp, PodSet } from '../../tutor/close-ups/controller/data.ts';
 import { cells, ends, toWidth, wrap } from '../../tutor/line.ts';
 import type { PaneSize } from '../parts/pane.ts';
 import { healthStyle, type Theme } from '../theme.ts';
-import { box, firstFitting, flow, ink, more, podGlyph, podTile, row, widthOf } from './shapes.ts';
+import { drawLoop } from './controller-loop.ts';
+import { firstFitting, flow, ink, more, podGlyph, podTile, row, widthOf } from './shapes.ts';
 
-/** How much a pod shows: its name above its state, its name, or only its glyph. */
-type Tiles = 'states' | 'names' | 'glyphs';
-
-const layouts: readonly (readonly [Tiles, isBoxed: boolean])[] = [
-  ['states', true],
-  ['states', false],
-  ['names', false],
-  ['glyphs', false],
-];
+/** How much a pod shows: its name above its state, its name, only its glyph, or its glyph in the row of its set. */
+const layouts = ['states', 'names', 'glyphs', 'inline'] as const;
+type Tiles = (typeof layouts)[number];
 
 export function drawController(controller: ControllerCloseUp, { width, height }: PaneSize, theme: Theme): string[] {
-  const { sum, sets, actions } = controller;
-  if (sum.length === 0) return [];
-  const top = firstFitting(layouts, height - (actions.length > 0 ? 3 : 0), ([tiles, isBoxed]) => [
-    ...sumLines(controller, isBoxed && width >= 60, theme),
-    ...sets.flatMap((set, at) => [...(at === 0 || isBoxed ? [''] : []), ...setLines(set, tiles, width, theme)]),
-  ]);
+  const loop = [...drawLoop(controller.loop, width, height > 14, theme), ''];
+  const forSets = height - loop.length - (controller.actions.length > 0 ? 3 : 0);
+  const top = [...loop, ...setsLines(controller, { width, height: Math.max(2, forSets) }, theme)];
   return [...top, ...actionLines(controller, { width, height: height - top.length }, theme)];
 }
 
-function sumLines({ sum }: ControllerCloseUp, isBoxed: boolean, theme: Theme): string[] {
-  const terms = sum.flatMap(({ count, health, text }, at) => {
-    const style = health === 'unrevealed' ? undefined : healthStyle[health];
-    const term = `${theme.paint('bold', ink(theme, style, String(count)))} ${ink(theme, style, text)}`;
-    const sign = ['-', '='][at] ?? '';
-    return isBoxed ? [box([` ${term} `], style ?? 'border', theme), ['', sign]] : [[term], [sign]];
-  });
-  return row(terms, 2);
+export function setsLines({ sets }: ControllerCloseUp, { width, height }: PaneSize, theme: Theme): string[] {
+  return firstFitting(layouts, height, (tiles) => sets.flatMap((set) => setLines(set, tiles, width, theme)));
 }
 
 function setLines({ name, about, count, isOld, pods }: PodSet, tiles: Tiles, width: number, theme: Theme): string[] {
-  const title = `${ink(theme, isOld ? undefined : 'bold', name)}  ${ink(theme, 'dim', about)}`;
+  const titleBeside = (right: string) => {
+    const short = ink(theme, isOld ? undefined : 'bold', name);
+    const long = `${short}  ${ink(theme, 'dim', about)}`;
+    const needed = cells(long) + cells(right) + 2;
+    return ends(needed <= width - 2 ? long : short, right, Math.min(width - 2, Math.max(70, needed)));
+  };
   const rest = pods.more > 0 ? [more(pods, theme).trim()] : [];
   const body = () => {
     if (tiles === 'glyphs') return flow([...pods.items.map((pod) => podGlyph(pod, theme)), ...rest], width - 2, 1);
@@ -60,22 +51,27 @@ function setLines({ name, about, count, isOld, pods }: PodSet, tiles: Tiles, wid
     ];
   };
   const stem = theme.paint(isOld ? 'border' : 'info', '▌');
-  return [ends(title, count, Math.min(width - 2, Math.max(70, cells(title) + cells(count) + 2))), ...body()].map(
-    (line) => `${stem} ${line}`,
-  );
+  if (tiles === 'inline') {
+    const signs = pods.items.length > 12 ? count : pods.items.map((pod) => podGlyph(pod, theme)).join('');
+    return [`${stem} ${titleBeside(signs)}`];
+  }
+  return [titleBeside(count), ...body()].map((line) => `${stem} ${line}`);
 }
 
-function actionLines(
+export function actionLines(
   { actions, actionsTitle }: ControllerCloseUp,
   { width, height }: PaneSize,
   theme: Theme,
 ): string[] {
   if (actions.length === 0) return [];
   const whenWidth = widthOf(actions.map(({ when }) => when));
+  const rows = Math.max(1, height - 2);
+  const wrapped = (text: string) =>
+    wrap(text, width - whenWidth - 6).map((line, y, all) => (y === rows - 1 && all.length > rows ? `${line} …` : line));
   const lines = actions.flatMap(({ health, text, when }, at) => {
     const safe = ink(theme, undefined, text);
     const isFailure = health === 'broken';
-    return (isFailure && at === 0 ? wrap(safe, width - whenWidth - 4) : [safe]).map((line, y) => {
+    return (isFailure && at === 0 ? wrapped(safe) : [safe]).map((line, y) => {
       const start =
         y === 0
           ? `${theme.paint('dim', when.padStart(whenWidth))}  ${theme.paint(healthStyle[health], isFailure ? '✗' : '✓')}`
@@ -83,5 +79,5 @@ function actionLines(
       return `${toWidth(start, whenWidth + 3)} ${ink(theme, isFailure ? 'bad' : at > 0 ? 'dim' : undefined, line)}`;
     });
   });
-  return ['', theme.paint('bold', actionsTitle), ...lines.slice(0, Math.max(1, height - 2))];
+  return ['', theme.paint('bold', actionsTitle), ...lines.slice(0, rows)];
 }

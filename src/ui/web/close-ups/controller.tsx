@@ -1,22 +1,16 @@
-/** Draws a controller's sum of wanted minus found, the pods of each set, and its last actions. */
-import type { ControllerCloseUp } from '../../tutor/close-ups/controller/data.ts';
+/** Draws a controller's loop, the pods of each set, and its last actions. */
+import type { Cell, ControllerCloseUp, Loop } from '../../tutor/close-ups/controller/data.ts';
 import { More, Pod, Sign } from './shapes.tsx';
 
 const actionsShown = 3;
 /** With more pods than this, their states are left to the signs. */
 const mostWithStates = 12;
 
-export function Controller({ sum, sets, actions, actionsTitle }: ControllerCloseUp) {
+export function Controller({ loop, sets, actions, actionsTitle }: ControllerCloseUp) {
   const isCrowded = sets.reduce((all, { pods }) => all + pods.items.length, 0) > mostWithStates;
   return (
     <div className="cu-controller">
-      <p className="cu-sum">
-        {sum.map(({ count, health, text }, at) => (
-          <span key={at} className={health} data-sign={['', '−', '='][at]}>
-            <b>{count}</b> {text}
-          </span>
-        ))}
-      </p>
+      <Ring {...loop} />
       <div className="cu-sets">
         {sets.map(({ name, about, count, isOld, pods }) => (
           <div key={name} className={isOld ? 'cu-set cu-old' : 'cu-set'}>
@@ -36,7 +30,7 @@ export function Controller({ sum, sets, actions, actionsTitle }: ControllerClose
         ))}
       </div>
       {actions.length > 0 && (
-        <div>
+        <div className="cu-events">
           <p className="cu-title">{actionsTitle}</p>
           <ol className="cu-actions">
             {actions.slice(0, actionsShown).map(({ health, text, when }, at) => (
@@ -50,5 +44,36 @@ export function Controller({ sum, sets, actions, actionsTitle }: ControllerClose
         </div>
       )}
     </div>
+  );
+}
+
+function Ring({ controller, subject, status, stations, api, isHalted, lit }: Loop) {
+  return (
+    <div className={isHalted ? 'cu-loop cu-loop-halted' : 'cu-loop'}>
+      <p className="cu-loop-title">
+        <b>{controller}</b> <Fact cell={subject} longest={40} /> <Fact cell={status} longest={50} />
+      </p>
+      <ol>
+        {stations.map(({ id, label, caption, lines }) => (
+          <li key={id} aria-current={id === lit ? 'step' : undefined}>
+            <b>{label}</b> <small>{caption}</small>
+            {lines.map((line, at) => (
+              <Fact key={at} cell={line} longest={14} />
+            ))}
+          </li>
+        ))}
+      </ol>
+      <div className="cu-loop-return">
+        <p aria-current={lit === 'api' ? 'step' : undefined}>
+          <Fact cell={api} longest={110} />
+        </p>
+      </div>
+    </div>
+  );
+}
+
+function Fact({ cell: { health, texts }, longest }: { readonly cell: Cell; readonly longest: number }) {
+  return (
+    <span className={`cu-loop-fact ${health}`}>{texts.find(({ length }) => length <= longest) ?? texts.at(-1)}</span>
   );
 }

@@ -1,18 +1,18 @@
 /** Counts the pods that a workload wants and has, with the controllers' own code: in etcd, and in the caches of a controller manager. */
 
 import { findKind, storageRange } from '../../../k8s/api/kinds.ts';
-import type { DaemonSet, Deployment, KubeObject, Node, Pod, ReplicaSet } from '../../../k8s/api/types.ts';
+import type { Deployment, KubeObject, Node, Pod, ReplicaSet } from '../../../k8s/api/types.ts';
 import { type Informer, keyOf } from '../../../k8s/client/informer.ts';
 import type { ControllerManager } from '../../../k8s/controllers/manager/memory.ts';
-import { placementOn } from '../../../k8s/controllers/workloads/daemonset-placement.ts';
 import { byRevision, sameTemplate } from '../../../k8s/controllers/workloads/deployment-revision.ts';
 import { controllerOf, isActive, isReady } from '../../../k8s/controllers/workloads/pods.ts';
+import { WORKLOAD_RESOURCES, type WorkloadKind, wantedPods } from '../../../k8s/controllers/workloads/wanted-pods.ts';
 import type { KernelState } from '../../../kernel/state.ts';
-import { at, has, integer, objects, text } from '../../../lib/fields.ts';
+import { objects, text } from '../../../lib/fields.ts';
 import { memoizeLast } from '../../../lib/memoize-last.ts';
 import { createStoreReader, lastChangeOf } from '../changes.ts';
 import { clusterStore, entriesBelow } from '../etcd.ts';
-import { isTrue, objectsOf } from '../objects.ts';
+import { isTrue, objectsOf, partsOfTarget } from '../objects.ts';
 
 export interface Tally {
   /** `deployment/default/web` */
@@ -26,6 +26,7 @@ export interface Tally {
   readonly controllers: readonly string[];
   readonly wanted: number;
   /** Pods that have neither ended nor been deleted. */
+  readonly active: readonly Pod[];
   readonly found: number;
   readonly ready: number;
   /** Set for a Job that has ended. */
@@ -45,18 +46,14 @@ interface TalliedSet {
   readonly pods: readonly Pod[];
 }
 
-const RESOURCES = {
-  Deployment: 'deployments',
-  ReplicaSet: 'replicasets',
-  ReplicationController: 'replicationcontrollers',
-  StatefulSet: 'statefulsets',
-  DaemonSet: 'daemonsets',
-  Job: 'jobs',
-} as const;
-type WorkloadKind = keyof typeof RESOURCES;
-
 export function isWorkload(kind: string): kind is WorkloadKind {
-  return Object.hasOwn(RESOURCES, kind);
+  return Object.hasOwn(WORKLOAD_RESOURCES, kind);
+}
+
+/** `deploy/web` → `Deployment`; undefined if the target is no workload. */
+export function workloadKindIn(target: string): WorkloadKind | undefined {
+  const kind = findKind(partsOfTarget(target).kind)?.kind ?? '';
+  return isWorkload(kind) ? kind : undefined;
 }
 
 /** Where the objects are read. */
@@ -72,7 +69,7 @@ interface Workload {
 }
 
 const podReader = createStoreReader('pods', (object) => object as Pod);
-const lastStored = memoizeLast<{ readonly workload: Workload; readonly tally: Tally } | undefined>();
+const lastStored = memoizeLast<Tally | undefined>();
 const lastCached = memoizeLast<Tally | undefined>();
 
 /**
@@ -80,13 +77,15 @@ const lastCached = memoizeLast<Tally | undefined>();
  * @returns   `cached` is undefined if the manager has not seen the workload
  */
 export function talliesOf(state: KernelState, manager: ControllerManager | undefined, id: string | undefined) {
-  const found = lastStored([state, lastChangeOf(state), id], () => findStored(state, id));
-  if (!found || !manager) return { stored: found?.tally, cached: undefined };
-  const { kind, object } = found.workload;
-  const { pods, replicasets, nodes, [RESOURCES[kind]]: own } = manager.caches;
+  const stored = lastStored([state, lastChangeOf(state), id], () => findStored(state, id));
+  const target = id ?? stored?.id ?? '';
+  const kind = workloadKindIn(target);
+  if (!kind || !manager) return { stored, cached: undefined };
+  const { namespace, name } = partsOfTarget(target);
+  const { pods, replicasets, nodes, [WORKLOAD_RESOURCES[kind]]: own } = manager.caches;
   const versions = [pods, replicasets, nodes, own].map(({ resourceVersion }) => resourceVersion);
-  const cached = lastCached([found, manager, ...versions], () => {
-    const seen = own.objects.get(keyOf(object));
+  const cached = lastCached([target, manager, ...versions], () => {
+    const seen = own.objects.get(`${namespace}/${name}`);
     const source: Source = {
       podsOf: (owner) => ownedIn(pods, owner),
       setsOf: (owner) => ownedIn(replicasets, owner),
@@ -94,7 +93,7 @@ export function talliesOf(state: KernelState, manager: ControllerManager | undef
     };
     return seen && tallyOf({ kind, object: seen }, source);
   });
-  return { stored: found.tally, cached };
+  return { stored, cached };
 }
 
 function ownedIn<Owned extends KubeObject>({ indexes, objects: all }: Informer<Owned>, owner: KubeObject): Owned[] {
@@ -120,19 +119,19 @@ function findStored(state: KernelState, id: string | undefined) {
     setsOf: byOwner(objectsOf(state, 'replicasets') as ReplicaSet[]),
     nodes: objectsOf(state, 'nodes') as Node[],
   };
-  const tallied = Object.keys(RESOURCES)
+  const tallied = Object.keys(WORKLOAD_RESOURCES)
     .filter(isWorkload)
     .flatMap((kind) => {
-      const known = findKind(RESOURCES[kind]);
+      const known = findKind(WORKLOAD_RESOURCES[kind]);
       const entries = known ? entriesBelow(store, storageRange(known)) : [];
       return entries.map(({ value, modRevision }) => ({ kind, object: value as KubeObject, modRevision }));
     })
     .filter((each) => (id === undefined ? controllerOf(each.object)?.kind !== 'Deployment' : idOf(each) === id))
     .sort((a, b) => b.modRevision - a.modRevision)
-    .map((workload) => ({ workload, tally: tallyOf(workload, source) }));
+    .map((workload) => tallyOf(workload, source));
   return (
-    tallied.find(({ tally }) => tally.ready !== tally.wanted || tally.found !== tally.wanted) ??
-    tallied.find(({ tally }) => tally.namespace !== 'kube-system') ??
+    tallied.find((tally) => tally.ready !== tally.wanted || tally.found !== tally.wanted) ??
+    tallied.find((tally) => tally.namespace !== 'kube-system') ??
     tallied[0]
   );
 }
@@ -145,7 +144,7 @@ function tallyOf(workload: Workload, source: Source): Tally {
   const { kind, object } = workload;
   const { name, namespace = '' } = object.metadata;
   const end = kind === 'Job' ? (['Complete', 'Failed'] as const).find((type) => isTrue(object, type)) : undefined;
-  const wanted = end ? 0 : wantedBy(workload, source);
+  const wanted = end ? 0 : wantedPods(kind, object, source.nodes);
   const owned = kind === 'Deployment' ? source.setsOf(object) : [];
   const sets =
     kind === 'Deployment' ? rolloutOf(object as Deployment, owned, source) : [setOf(kind, object, wanted, source)];
@@ -160,20 +159,12 @@ function tallyOf(workload: Workload, source: Source): Tally {
       (each) => `${each.toLowerCase()}-controller`,
     ),
     wanted,
+    active,
     found: active.length,
     ready: active.filter(isReady).length,
     end,
     sets,
   };
-}
-
-function wantedBy({ kind, object }: Workload, { nodes }: Source): number {
-  if (kind === 'DaemonSet') return nodes.filter((node) => placementOn(object as DaemonSet, node).shouldRun).length;
-  if (kind !== 'Job') return integer(object, 'spec', 'replicas');
-  const parallelism = at(object, 'spec', 'suspend') === true ? 0 : integer(object, 'spec', 'parallelism');
-  const succeeded = integer(object, 'status', 'succeeded');
-  if (!has(object, 'spec', 'completions')) return succeeded > 0 ? integer(object, 'status', 'active') : parallelism;
-  return Math.max(0, Math.min(parallelism, integer(object, 'spec', 'completions') - succeeded));
 }
 
 function setOf(kind: string, owner: KubeObject, wanted: number, source: Source): TalliedSet {

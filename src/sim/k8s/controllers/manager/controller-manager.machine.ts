@@ -31,6 +31,7 @@ import { identityEvent, startIdentities } from './identities.ts';
 import { type ControllerManager, createMemory } from './memory.ts';
 import { controllerMetrics } from './metrics.ts';
 import { continueReconcile, type ReconcileTag, reconcileMachine } from './reconcile.machine.ts';
+import { recordTrigger } from './rounds/record.ts';
 import { canBuildControllers, readFlags } from './startup.ts';
 import { viewOf } from './view.ts';
 
@@ -196,6 +197,7 @@ function handleChange(me: ControllerManager, client: ApiClient, io: Io, change: 
     if (running === undefined || running.state === 'dormant') continue;
     const view = viewOf(me, io, controller);
     for (const key of controller.keysOf(change, view)) {
+      recordTrigger(me, controller.name, key, change);
       const delayMs = controller.delayMs?.(change.resource, key, view) ?? 0;
       if (delayMs > 0) addBatched(me, io, controller.name, key, delayMs);
       else add(running.queue, key);

@@ -10,6 +10,7 @@ import type { Election } from '../../client/leader-election.ts';
 import type { WorkQueue } from '../../client/work-queue.ts';
 import type { Controller, ReconcileResult, Write, WriteFailure } from '../controller.ts';
 import { type ResourceTypes, resources } from '../resources.ts';
+import type { Rounds } from './rounds/round.ts';
 
 export interface ControllerManager {
   readonly args: readonly string[];
@@ -37,6 +38,8 @@ export interface ControllerManager {
   readonly delayed: Set<string>;
   /** `controller|key` of keys that were due while the cache did not show their writes yet. */
   readonly blocked: Set<string>;
+  /** Only for observers. Created on first use, because the sessions of earlier releases lack it. */
+  rounds?: Rounds;
 }
 
 /** An instance of controller.machine.ts. */

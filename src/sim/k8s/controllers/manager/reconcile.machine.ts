@@ -19,6 +19,7 @@ import { controllerNamed } from '../controllers.ts';
 import { EXPECTATION_TIMEOUT_US, expectWrite, hasExpectations, shareExpectations } from './expectations.ts';
 import { clientOf } from './identities.ts';
 import type { ControllerContext, ControllerManager, Reconcile } from './memory.ts';
+import { recordDecision, recordEnd, recordWritten } from './rounds/record.ts';
 import { viewOf } from './view.ts';
 
 /** The tag of a request: the id of its reconcile, and its index among the writes. */
@@ -134,6 +135,7 @@ function reconcile({ context, event }: ReconcileArgs): void {
   if (error !== undefined) klog(io, 'E', error.source, error.text);
   for (const spec of events) emitEvent(context, spec);
   run.writes = me.failures.has(run.id) ? [...statusWrites, ...writes] : [...writes, ...statusWrites];
+  recordDecision(context, run);
 }
 
 function sendRead({ context: { me, io, controller, run } }: ReconcileArgs): void {
@@ -159,6 +161,7 @@ function recordReply({ context, event }: ReconcileArgs): void {
     if (!holds(write.continueIf, reply.body)) run.next = run.writes.length;
   } else if (reply.ok) {
     const object = reply.body;
+    recordWritten(me, run, write, object?.metadata?.name);
     if (object?.metadata?.name !== undefined) expectWrite(me, io, run.id, write, object);
     if (write.event !== undefined) emitEvent(context, fill(write.event, '{name}', object?.metadata?.name ?? ''));
   } else if (!isTolerated(write, reply)) {
@@ -187,6 +190,7 @@ function holds(condition: NonNullable<Write['continueIf']>, body: unknown): bool
 
 function releaseKey({ context: { me, running, run } }: ReconcileArgs): void {
   done(running.queue, run.key);
+  recordEnd(me, run);
   for (const key of run.result.alsoKeys ?? []) {
     shareExpectations(me, run.id, `${run.controller}|${key}`);
     add(running.queue, key);

@@ -1,98 +1,115 @@
 /** The close-up of a workload's controller: the pods that are wanted against those that it has found, and what it did about the difference. */
-import { type Tally, talliesOf } from '../../../../sim/cluster/observe/close-ups/tally.ts';
-import { switchedOffControllers } from '../../../../sim/cluster/observe/components.ts';
+import type { Tally } from '../../../../sim/cluster/observe/close-ups/tally.ts';
 import { type KernelState, wallMs } from '../../../../sim/cluster/world.ts';
+import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
 import { parseTime } from '../../../../sim/lib/time/time.ts';
 import type { Statement } from '../frame.ts';
-import { actingCopy, byAge, eventsAbout, missingTile, standbyNotes, tileOf } from '../pieces.ts';
+import { byAge, eventsAbout, missingTile, podLink, standbyNotes, tileOf } from '../pieces.ts';
 import type { CloseUpWords } from '../words.ts';
-import type { ControllerCloseUp, PodSet } from './data.ts';
-
-type Words = CloseUpWords['controller'];
+import type { ControllerCloseUp, Part, PodSet } from './data.ts';
+import { loopOf } from './loop.ts';
+import { isSettled, spokenOf } from './sentences.ts';
+import { type Situation, situationOf } from './situation.ts';
+import { sumOf } from './sum.ts';
+import type { ControllerWords } from './words.ts';
 
 const tilesShown = 48;
+const lastSets = memoizeLast<PodSet[]>();
 
 /**
- * @param subject  a manager's machine, or a workload's id; a manager shows a workload in trouble, else the workload that changed last.
- *                 A difference lasts only milliseconds, so with `restsOnCorrection` the sum stays at the last one that was corrected.
+ * For the X-ray, whose headline is about the present.
+ * @param subject  a manager's machine, or a workload's id; a manager shows a workload in trouble, else the workload that changed last
  */
 export function controllerCloseUp(
   state: KernelState,
-  subject: { readonly host?: string; readonly id?: string; readonly restsOnCorrection?: boolean },
+  subject: { readonly host?: string; readonly id?: string },
   all: CloseUpWords,
 ): ControllerCloseUp {
-  const words = all.controller;
-  const acting = actingCopy(state, 'kube-controller-manager');
-  const { stored, cached } = talliesOf(state, acting?.memory, subject.id);
-  const tally = cached ?? stored;
-  const notes = standbyNotes(state, subject.host, acting, all);
-  const base = { of: 'controller', notes, actionsTitle: words.lastActions } as const;
-  if (!tally || !stored)
-    return { ...base, headline: { health: 'off', text: words.noWorkload }, links: [], sum: [], sets: [], actions: [] };
-
-  const { kind, name, namespace, wanted, found } = tally;
-  const off = acting && switchedOffControllers(acting).find((each) => tally.controllers.includes(each));
-  const stopped = !acting ? words.down : acting.paused ? words.frozen : off && words.switchedOff(off);
-  const isStale = cached !== undefined && (cached.wanted !== stored.wanted || cached.found !== stored.found);
-  if (isStale) notes.push({ health: 'warning', text: words.stale(stored.wanted, stored.found) });
-  if (!cached || !acting) notes.push({ health: 'off', text: words.fromEtcd });
-  else if (notes.length === 0) notes.push({ health: 'off', text: words.fromCache(acting.host) });
-  const events = eventsAbout(state, namespace, tally.uids);
-  const corrected = subject.restsOnCorrection && !stopped ? lastCorrectionOf(tally, events) : 0;
-  const counted = found - corrected;
-  const point: Statement =
-    corrected === 0 ? pointOf(tally, words) : { health: 'good', text: words.corrected(name, wanted, counted) };
-  const nowMs = wallMs(state, acting?.host ?? 'cp-1');
-  const troubled = tally.sets.flatMap(({ pods }) => pods).find((pod) => /working|broken/.test(tileOf(pod).health));
+  const situation = situationOf(state, subject.id);
+  const { manager, stored, cached = stored } = situation;
+  const closeUp = presentOf(situation, all);
+  const troubled = cached?.sets.flatMap(({ pods }) => pods).find((pod) => /working|broken/.test(tileOf(pod).health));
   return {
-    ...base,
-    headline: stopped ? { health: 'broken', text: `${words.wants(name, wanted, found)}: ${stopped}` } : point,
+    ...closeUp,
+    notes: [...standbyNotes(state, subject.host, manager, all), ...closeUp.notes],
     links: [
-      ...(subject.id === undefined ? [{ id: tally.id, label: `${kind} ${name}` }] : []),
-      ...(troubled ? [{ id: tileOf(troubled).id, label: `Pod ${troubled.metadata.name}` }] : []),
+      ...(stored && subject.id === undefined ? [{ id: stored.id, label: `${stored.kind} ${stored.name}` }] : []),
+      ...(troubled ? [podLink(troubled)] : []),
     ],
-    sum: [
-      { count: wanted, health: 'unrevealed', text: words.wanted },
-      { count: counted, health: 'unrevealed', text: words.found },
-      differenceOf(wanted - counted, corrected !== 0, words),
-    ],
-    sets: setsOf(tally, all),
-    actions: events
-      // A failure that repeats differs only in the pod's name.
-      .filter(({ type, reason }, at) => type !== 'Warning' || reason !== events[at - 1]?.reason)
-      .slice(0, 6)
-      .map(({ type, message = '', count = 1, lastTimestamp }) => ({
-        health: type === 'Warning' ? 'broken' : 'good',
-        text: `${message.replace('(combined from similar events): ', '')}${count > 1 ? ` (×${count})` : ''}`,
-        when: words.ago(Math.max(0, Math.floor((nowMs - (parseTime(lastTimestamp) ?? nowMs)) / 1_000))),
-      })),
   };
 }
 
-function differenceOf(difference: number, isCorrected: boolean, words: Words): ControllerCloseUp['sum'][number] {
-  const count = Math.abs(difference);
-  if (difference === 0) return { count, health: 'good', text: words.noDifference };
-  if (isCorrected) return { count, health: 'good', text: difference > 0 ? words.created(count) : words.deleted(count) };
-  return { count, health: 'warning', text: difference > 0 ? words.tooFew : words.tooMany };
+/** For a lesson. A difference lasts only milliseconds, so the sum and the headline stay at the last one that was corrected. */
+export function workloadCloseUp(situation: Situation, all: CloseUpWords, lit?: Part): ControllerCloseUp {
+  const words = all.controller;
+  const closeUp = presentOf(situation, all, lit);
+  const { round, stored, name } = situation;
+  if (!stored || round?.finding.of !== 'pods') return closeUp;
+  const { wanted, found } = round.finding;
+  if (!round.isOver) return { ...closeUp, sum: sumOf(wanted, found, false, words) };
+  const gained = round.action.verb === 'create' ? round.written : round.action.verb === 'delete' ? -round.written : 0;
+  const isCorrection = gained !== 0 && found + gained === wanted && round.trigger?.type !== 'added';
+  if (!isCorrection || wanted !== stored.wanted || !isSettled(stored) || stored.end) return closeUp;
+  const headline: Statement = { health: 'good', text: words.corrected(name, wanted, found) };
+  return { ...closeUp, headline, sum: sumOf(wanted, found, true, words) };
 }
 
-/**
- * Reads from the newest events how the controller has reached the wanted number of pods.
- * @returns the number of created pods, or the negative number of deleted pods; 0 if that was the first creation, or cannot be told
- */
-function lastCorrectionOf({ wanted, found, sets }: Tally, events: ReturnType<typeof eventsAbout>): number {
-  const changes = events.filter(({ reason }) => reason === 'SuccessfulCreate' || reason === 'SuccessfulDelete');
-  const [newest] = changes;
-  if (!newest || found !== wanted || sets.length > 1) return 0;
-  // The timestamps are whole seconds, and a pass may span two of them.
-  const sinceMs = (parseTime(newest.lastTimestamp) ?? 0) - 1_000;
-  const pass = changes.filter(({ lastTimestamp }) => (parseTime(lastTimestamp) ?? 0) >= sinceMs);
-  if (pass.some(({ count = 1, message, reason }) => count > 1 || reason !== newest.reason || message?.startsWith('(')))
-    return 0;
-  return newest.reason === 'SuccessfulDelete' ? -pass.length : pass.length < found ? pass.length : 0;
+function presentOf(situation: Situation, all: CloseUpWords, lit?: Part): ControllerCloseUp {
+  const words = all.controller;
+  const tally = situation.cached ?? situation.stored;
+  return {
+    of: 'controller',
+    headline: headlineOf(situation, words),
+    spoken: spokenOf(situation, words),
+    notes: notesOf(situation, words),
+    links: [],
+    loop: loopOf(situation, words.loop, lit),
+    sum: tally ? sumOf(tally.wanted, tally.found, false, words) : [],
+    sets: tally ? lastSets([tally, all], () => setsOf(tally, all)) : [],
+    actionsTitle: words.lastActions,
+    actions: tally ? actionsOf(situation, tally, words) : [],
+  };
 }
 
-function pointOf({ name, wanted, found, ready, sets, end }: Tally, words: Words): Statement {
+function headlineOf({ stored, manager, halt, controller, kind, name }: Situation, words: ControllerWords): Statement {
+  if (!stored) return { health: 'off', text: name === '' ? words.noWorkload : words.absent(kind, name) };
+  const stopped = !manager
+    ? words.down
+    : halt === 'frozen'
+      ? words.frozen
+      : halt === 'switchedOff' && words.switchedOff(controller);
+  return stopped
+    ? { health: 'broken', text: `${words.wants(name, stored.wanted, stored.found)}: ${stopped}` }
+    : pointOf(stored, words);
+}
+
+function notesOf({ stored, cached, manager, isStale }: Situation, words: ControllerWords): Statement[] {
+  if (!stored) return [];
+  if (!cached || !manager) return [{ health: 'off', text: words.fromEtcd }];
+  return [
+    isStale
+      ? { health: 'warning', text: words.stale(stored.wanted, stored.found) }
+      : { health: 'off', text: words.fromCache(manager.host) },
+  ];
+}
+
+function actionsOf(
+  { state, manager }: Situation,
+  { namespace, uids }: Tally,
+  words: ControllerWords,
+): ControllerCloseUp['actions'] {
+  const events = eventsAbout(state, namespace, uids);
+  const nowMs = wallMs(state, manager?.host ?? 'cp-1');
+  // A failure that repeats differs only in the pod's name.
+  const distinct = events.filter(({ type, reason }, at) => type !== 'Warning' || reason !== events[at - 1]?.reason);
+  return distinct.slice(0, 6).map(({ type, message = '', count = 1, lastTimestamp }) => ({
+    health: type === 'Warning' ? 'broken' : 'good',
+    text: `${message.replace('(combined from similar events): ', '')}${count > 1 ? ` (×${count})` : ''}`,
+    when: words.ago(Math.max(0, Math.floor((nowMs - (parseTime(lastTimestamp) ?? nowMs)) / 1_000))),
+  }));
+}
+
+function pointOf({ name, wanted, found, ready, sets, end }: Tally, words: ControllerWords): Statement {
   if (end) return { health: end === 'Failed' ? 'broken' : 'good', text: words.ended[end](name) };
   const old = sets.filter(({ isOld }) => isOld).reduce((sum, set) => sum + set.found, 0);
   if (old > 0) return { health: 'working', text: words.rollsOut(name, found - old, old) };

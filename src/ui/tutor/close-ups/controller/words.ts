@@ -1,6 +1,11 @@
 import { count, verb } from '../plural.ts';
+import { loopEnglish, loopSpanish } from './loop-words.ts';
+import { storyEnglish, storySpanish } from './story-words.ts';
 
 export const controllerEnglish = {
+  loop: loopEnglish,
+  story: storyEnglish,
+  absent: (kind: string, name: string) => `There is no ${kind} ${name}`,
   noWorkload: 'There is no workload to look after',
   down: 'no controller manager is at work',
   frozen: 'the controller manager is frozen',
@@ -37,7 +42,12 @@ export const controllerEnglish = {
   fromEtcd: 'As etcd has it: no controller has seen this.',
 };
 
-export const controllerSpanish: typeof controllerEnglish = {
+export type ControllerWords = typeof controllerEnglish;
+
+export const controllerSpanish: ControllerWords = {
+  loop: loopSpanish,
+  story: storySpanish,
+  absent: (kind, name) => `No existe el ${kind} ${name}`,
   noWorkload: 'No hay ninguna carga de trabajo que cuidar',
   down: 'ningún controller manager trabaja',
   frozen: 'el controller manager está congelado',

@@ -1,0 +1,31 @@
+/** Classifies the changes that queue a key. */
+import { integer } from '../../../../lib/fields.ts';
+import { semanticEqual } from '../../../api/equal.ts';
+import type { Pod } from '../../../api/types.ts';
+import type { ResourceChange } from '../../controller.ts';
+import { controllerOf, isActive } from '../../workloads/pods.ts';
+import type { Trigger } from './round.ts';
+
+export function triggerType(change: ResourceChange): Trigger['type'] {
+  const { type, object, old } = change;
+  if (type === 'deleted') return 'deleted';
+  if (old === undefined) return 'added';
+  const [before, after] = [old.metadata, object.metadata];
+  if (before.deletionTimestamp !== after.deletionTimestamp) return 'deleted';
+  const owner = controllerOf(object)?.uid;
+  if (owner !== controllerOf(old)?.uid) return owner === undefined ? 'released' : 'adopted';
+  if (before.generation !== after.generation)
+    return integer(old, 'spec', 'replicas') === integer(object, 'spec', 'replicas') ? 'edited' : 'scaled';
+  if (!semanticEqual(before.labels, after.labels)) return 'relabelled';
+  if (change.resource === 'nodes' && !semanticEqual(change.old?.spec, change.object.spec)) return 'edited';
+  return change.resource === 'pods' && change.old && isActive(change.old) && !isActive(change.object)
+    ? 'ended'
+    : 'status';
+}
+
+/** @returns -1, 0 or 1 */
+export function podsGainedBy({ type, object, old }: ResourceChange<'pods'>, ownerUid: string): number {
+  const count = (pod: Pod | undefined) =>
+    Number(pod !== undefined && isActive(pod) && controllerOf(pod)?.uid === ownerUid);
+  return (type === 'deleted' ? 0 : count(object)) - count(old);
+}

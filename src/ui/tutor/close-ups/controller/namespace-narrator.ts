@@ -1,0 +1,33 @@
+/** Tells each phase of a namespace's deletion once. */
+import type { KernelState } from '../../../../sim/cluster/world.ts';
+import { SECOND } from '../../../../sim/lib/units.ts';
+import type { Narrator } from '../../slowly/narrator.ts';
+import type { ControllerCloseUp, Part } from './data.ts';
+import { deletionOf, type NamespacePhase, namespaceCloseUp } from './namespace.ts';
+import { concernsManager } from './narrator.ts';
+import type { ControllerWords } from './words.ts';
+
+const litParts: Partial<Record<NamespacePhase, Part>> = { waiting: 'queue', deleting: 'write' };
+
+export function narrateNamespace(
+  state: KernelState,
+  name: string,
+  words: ControllerWords,
+): Narrator<ControllerCloseUp> {
+  let deletion = deletionOf(state, name);
+  const seen = new Set([deletion.phase]);
+  const look = (isEnd: boolean) => {
+    deletion = deletionOf(state, name);
+    const { phase, halt, key } = deletion;
+    const isEarly = phase === 'waiting' ? key?.dueInUs === undefined : phase === 'held';
+    if (seen.has(phase) || (isEarly && !isEnd)) return [];
+    seen.add(phase);
+    const sentence = halt ? words.story.halts[halt] : words.story.namespace[phase];
+    return [{ picture: namespaceCloseUp(deletion, words, isEnd ? undefined : litParts[phase]), sentence }];
+  };
+  return {
+    after: (event) => (concernsManager(state, event) ? look(false) : []),
+    patienceUs: () => (seen.size > 1 && (litParts[deletion.phase] || deletion.key?.isDeleting) ? 40 : 1) * SECOND,
+    end: () => look(true),
+  };
+}
