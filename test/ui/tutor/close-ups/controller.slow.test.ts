@@ -149,6 +149,33 @@ test('a finalizer keeps a namespace', async () => {
   `);
 });
 
+test.each([
+  [
+    'a DaemonSet',
+    'true',
+    'kubectl -n kube-system delete pods -l k8s-app=kube-proxy',
+    /create 1 pod\..*daemonset-controller/s,
+  ],
+  [
+    'a resumed rollout',
+    'kubectl rollout pause deploy web; kubectl set image deploy/web nginx=nginx:1.28',
+    'kubectl rollout resume deploy web',
+    /create 1 ReplicaSet\./,
+  ],
+  ['a stopped etcd', 'true', 'fault inject pause cp-1/etcd', /etcd ✗ down/],
+])('without entries, the picture follows %s', async (_, before, line, expected) => {
+  const cluster = open([]);
+  await cluster.type(before, 1);
+  expect(await story(cluster, line)).toMatch(expected);
+});
+
+test('an orphaned ReplicaSet still replaces its pods', async () => {
+  const cluster = open();
+  await cluster.type('kubectl delete deployment web --cascade=orphan', 1);
+  await cluster.type(`kubectl delete ${aPod}`, 1);
+  expect(drawn(cluster.picture())).toMatch(/create 1 pod.*no web, 3 pods left/s);
+});
+
 const commands = [
   ...[0, 2, 4, 5].map(scale),
   `kubectl delete ${aPod} --wait=false`,

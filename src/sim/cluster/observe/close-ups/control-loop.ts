@@ -30,7 +30,7 @@ export function haltOf(
 }
 
 /** Whether the first cluster has a copy of the program that is not frozen. */
-export function isRunning(state: KernelState, program: 'kube-controller-manager' | 'kube-apiserver'): boolean {
+export function isRunning(state: KernelState, program: 'kube-controller-manager' | 'kube-apiserver' | 'etcd'): boolean {
   return processesRunning(state, program).some(
     ({ exitCode, paused, ownNetwork, host }) =>
       exitCode === undefined && !paused && !ownNetwork && state.hosts.get(host)?.cluster === undefined,

@@ -66,12 +66,12 @@ export function haltStatus(halt: Halt, isStale: boolean, words: LoopWords): Cell
   return cell(isWaiting ? 'working' : 'broken', isStale ? [`${text}: ${words.stale}`, text] : text);
 }
 
-/** What is stored, in the name of the API server if one runs. */
+/** What is stored, in the name of the API server if it and etcd run. */
 export function apiCell(state: KernelState, health: Health, facts: readonly string[], words: LoopWords): Cell {
-  const isUp = isRunning(state, 'kube-apiserver');
+  const outage = !isRunning(state, 'kube-apiserver') ? words.apiDown : !isRunning(state, 'etcd') && words.etcdDown;
   return cell(
-    isUp ? health : 'broken',
-    facts.map((fact) => `${isUp ? words.apiNow : words.apiDown}: ${fact}`),
+    outage ? 'broken' : health,
+    facts.map((fact) => `${outage || words.apiNow}: ${fact}`),
   );
 }
 

@@ -53,7 +53,10 @@ function statusOf({ state, halt, isStale, round }: Situation, words: LoopWords):
     : cell('working', `◐ ${words.working}`);
 }
 
-function restContents({ halt, cached, stored, isStale, manager, name }: Situation, words: LoopWords): Contents {
+function restContents(
+  { halt, cached, stored, isStale, manager, name, unfinished }: Situation,
+  words: LoopWords,
+): Contents {
   const resting = restingContents(halt, words);
   if (!manager || halt === 'starting') return resting;
   if (!cached)
@@ -62,6 +65,7 @@ function restContents({ halt, cached, stored, isStale, manager, name }: Situatio
   const marked = (isOld: boolean, text: string) => (isOld ? cell('warning', `${text} ▲`, text) : plain(text));
   return {
     ...resting,
+    ...(unfinished && { queue: [keyCell(unfinished.name)] }),
     ...(isStale && !halt && { watch: [cell('warning', words.late)] }),
     cache: [marked(wanted !== stored?.wanted, words.wants(wanted)), marked(found !== stored?.found, words.pods(found))],
     reconcile: halt === 'switchedOff' ? [] : comparison(wanted, found, words),

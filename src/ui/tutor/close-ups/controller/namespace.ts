@@ -107,7 +107,12 @@ function contentsOf(
   words: LoopWords,
 ): Contents {
   const cache = [plain(words.objects(found), String(found))];
-  if (!isAtWork) return { ...restingContents(halt, words), ...(manager && { cache }) };
+  if (!isAtWork)
+    return {
+      ...restingContents(halt, words),
+      ...(manager && { cache }),
+      ...(key?.dueInUs !== undefined && { queue: [keyCell(name)] }),
+    };
   return {
     watch: [plain('Namespace'), plain(words.triggers.deleted)],
     cache,

@@ -107,7 +107,8 @@ export class WorkloadNarrator implements Narrator<ControllerCloseUp> {
     if (!round.lineage.includes(this.#id ?? '') || this.#steps >= mostSteps) return [];
     const { stored, halt } = this.#before;
     const wasBusy = !halt && stored !== undefined && stored.id === this.#id && !isSettled(stored);
-    this.#isUnrelated ||= wasBusy && this.#told.length === 0 && round.trigger?.type === 'status';
+    this.#isUnrelated ||=
+      wasBusy && this.#told.length === 0 && round.trigger?.type === 'status' && round.trigger.kind !== round.kind;
     if (this.#isUnrelated) return [];
     const stations = stationsToTell(round, this.#told);
     this.#told.push(round);

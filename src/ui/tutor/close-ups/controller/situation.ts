@@ -30,6 +30,8 @@ export interface Situation {
   readonly strays: readonly Pod[];
   /** Undefined if there is none, or if a halt or a stale cache matters more. */
   readonly round: Round | undefined;
+  /** A round whose key is still in the queue. */
+  readonly unfinished: Round | undefined;
 }
 
 /** @param named  a workload's id; without one, a workload in trouble, else the one that changed last */
@@ -56,6 +58,7 @@ export function situationOf(state: KernelState, named: string | undefined): Situ
     cached,
     isStale,
     strays: straysOf(state, id, stored !== undefined),
+    unfinished: round?.failure || !round?.isOver ? round : undefined,
     round: halt || (isStale && round?.isOver) ? undefined : round,
   };
 }

@@ -104,9 +104,10 @@ function lineageOf(object: KubeObject): string[] {
   const { name, namespace, labels } = object.metadata;
   const owner = controllerOf(object);
   const lineage = [{ kind: object.kind, name }, ...(owner ? [owner] : [])];
-  // A pod's ReplicaSet may be gone, but its name still holds that of its Deployment.
+  // A ReplicaSet may be gone or orphaned, but its name still holds that of its Deployment.
   const suffix = `-${labels?.['pod-template-hash']}`;
-  if (owner?.kind === 'ReplicaSet' && owner.name.endsWith(suffix))
-    lineage.push({ kind: 'Deployment', name: owner.name.slice(0, -suffix.length) });
+  const top = lineage.at(-1);
+  if (top?.kind === 'ReplicaSet' && top.name.endsWith(suffix))
+    lineage.push({ kind: 'Deployment', name: top.name.slice(0, -suffix.length) });
   return lineage.map((each) => `${each.kind.toLowerCase()}/${namespace}/${each.name}`);
 }

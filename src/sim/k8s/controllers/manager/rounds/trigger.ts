@@ -1,6 +1,7 @@
 /** Classifies the changes that queue a key. */
 import { integer } from '../../../../lib/fields.ts';
 import { semanticEqual } from '../../../api/equal.ts';
+import { hasEnded } from '../../../api/pods/pod-phase.ts';
 import type { Pod } from '../../../api/types.ts';
 import type { ResourceChange } from '../../controller.ts';
 import { controllerOf, isActive } from '../../workloads/pods.ts';
@@ -18,9 +19,8 @@ export function triggerType(change: ResourceChange): Trigger['type'] {
     return integer(old, 'spec', 'replicas') === integer(object, 'spec', 'replicas') ? 'edited' : 'scaled';
   if (!semanticEqual(before.labels, after.labels)) return 'relabelled';
   if (change.resource === 'nodes' && !semanticEqual(change.old?.spec, change.object.spec)) return 'edited';
-  return change.resource === 'pods' && change.old && isActive(change.old) && !isActive(change.object)
-    ? 'ended'
-    : 'status';
+  if (change.resource !== 'pods' || !change.old || hasEnded(change.old) || !hasEnded(change.object)) return 'status';
+  return after.deletionTimestamp ? 'deleted' : 'ended';
 }
 
 /** @returns -1, 0 or 1 */
