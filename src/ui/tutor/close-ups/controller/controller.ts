@@ -48,7 +48,9 @@ export function workloadCloseUp(situation: Situation, all: CloseUpWords, lit?: P
   const { wanted, found } = round.finding;
   if (!round.isOver) return { ...closeUp, sum: sumOf(wanted, found, false, words) };
   const gained = round.action.verb === 'create' ? round.written : round.action.verb === 'delete' ? -round.written : 0;
-  const isCorrection = gained !== 0 && found + gained === wanted && round.trigger?.type !== 'added';
+  // A first creation and a scale-down set a scene up or tidy it, so the sum does not stay at them.
+  const isSetUp = round.trigger?.type === (gained > 0 ? 'added' : 'scaled');
+  const isCorrection = gained !== 0 && found + gained === wanted && !isSetUp;
   if (!isCorrection || wanted !== stored.wanted || !isSettled(stored) || stored.end) return closeUp;
   const headline: Statement = { health: 'good', text: words.corrected(name, wanted, found) };
   return { ...closeUp, headline, sum: sumOf(wanted, found, true, words) };

@@ -25,8 +25,9 @@ export function recordTrigger(me: ControllerManager, controller: string, key: st
   const gained =
     change.resource === 'pods' ? podsGainedBy(change, objectOf(me, controller, key)?.metadata.uid ?? '') : 0;
   const { kind, metadata } = change.object;
-  const named =
-    earlier && (type === 'status' || earlier.type === 'listed') ? earlier : { type, kind, name: metadata.name };
+  // A new pod is mostly the controller's own write, so it says less than a change that already waits.
+  const isMinor = type === 'status' || (type === 'added' && kind === 'Pod' && earlier?.type !== 'status');
+  const named = earlier && (isMinor || earlier.type === 'listed') ? earlier : { type, kind, name: metadata.name };
   triggers.set(id, { ...named, podsGained: named.type === 'listed' ? 0 : (earlier?.podsGained ?? 0) + gained });
 }
 
