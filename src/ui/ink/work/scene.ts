@@ -21,9 +21,10 @@ const usualHeight = 24;
 const lastScene = createMemo<readonly Row[]>();
 const lastRow = createMemo<Row | undefined>();
 
-/** The learner has asked to see the scene, with `map` or `slowly`. */
-export function isSceneFirst({ state }: TerminalModel): boolean {
-  return state.isSlowly || state.overlays.includes('map');
+/** The learner has asked to see the scene with `map`, or a replay plays in it. */
+export function isSceneFirst({ cluster, state }: TerminalModel): boolean {
+  const showsFilm = cluster.slowly?.shownKind === 'film' && !state.isZoomed;
+  return state.isSlowly || showsFilm || state.overlays.includes('map');
 }
 
 /** @returns the scene in the size for which the layout has these rows */

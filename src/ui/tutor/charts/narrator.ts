@@ -14,6 +14,7 @@ import type { Source } from './sources.ts';
 import { chartWords } from './words.ts';
 
 interface Step {
+  readonly atUs: number;
   readonly tokens: readonly Token[];
   readonly sentence: string;
   readonly actor?: Token;
@@ -87,9 +88,9 @@ export class ChartNarrator implements Narrator<Chart> {
     const moves = steps.flatMap(({ actor, from }) => (actor && from ? [actor.path] : []));
     const places = steps.flatMap(({ tokens }) => tokens.map(({ path }) => path.slice(-1)));
     const graph = reduce(machine, [...moves.reverse(), ...places], language, focus?.stepText);
-    return steps.map(({ actor, from, sentence, tokens }) => {
+    return steps.map(({ actor, atUs, from, sentence, tokens }) => {
       const lit = actor && graph.arrows.find((arrow) => arrow.from === from && arrow.to === stateOf(actor));
-      return { sentence, picture: { ...chartOf(machine, tokens, language), ...graph, actor, lit } };
+      return { atUs, sentence, picture: { ...chartOf(machine, tokens, language), ...graph, actor, lit } };
     });
   }
 
@@ -157,10 +158,10 @@ export class ChartNarrator implements Narrator<Chart> {
     this.#latestUs = Math.max(this.#latestUs, this.#subject.world.now);
   }
 
-  #tell(topic: string, step: Omit<Step, 'tokens'>): void {
+  #tell(topic: string, step: Omit<Step, 'atUs' | 'tokens'>): void {
     if (this.#topics.has(topic)) return;
     this.#topics.add(topic);
-    this.#steps.push({ ...step, tokens: [...this.#tokens.values()] });
+    this.#steps.push({ ...step, atUs: this.#subject.world.now, tokens: [...this.#tokens.values()] });
   }
 
   /** How things are left, unless the last step shows it. */
@@ -175,7 +176,13 @@ export class ChartNarrator implements Narrator<Chart> {
         .sort()
         .join();
     if (!rounds && placesOf(tokens) === placesOf(last.tokens)) return [];
-    return [{ tokens, sentence: rounds ?? `${chartWords[language].atLast} ${headlineOf(tokens, language).text}` }];
+    return [
+      {
+        atUs: this.#latestUs,
+        tokens,
+        sentence: rounds ?? `${chartWords[language].atLast} ${headlineOf(tokens, language).text}`,
+      },
+    ];
   }
 }
 

@@ -1,6 +1,6 @@
 /** Commands of `slowly`, which plays what the last command has set off. */
 
-import { allNotes, notesAt, notesAtEnd } from '../slowly/notes.ts';
+import { allNotes, notesAt, notesAtEnd, remarksAt } from '../slowly/notes.ts';
 import type { Slowly } from '../slowly/player.ts';
 import type { Tutor } from '../tutor.ts';
 import { entriesOfXRay } from '../xray/entries.ts';
@@ -25,7 +25,9 @@ export function slowlyCommands(tutor: Tutor) {
       playing = slowly;
       slowly.play({
         ...request,
-        onBeat: (replay, index) => tell(tutor, notesAt(replay, index, language())),
+        // A film has its whole sentences in the picture.
+        onBeat: (replay, index) =>
+          tell(tutor, (replay.kind === 'film' ? remarksAt : notesAt)(replay, index, language())),
         onEnd(replay) {
           tell(tutor, notesAtEnd(replay, language()));
           end();

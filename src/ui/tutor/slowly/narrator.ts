@@ -34,4 +34,6 @@ export interface Still<Picture> {
   readonly picture: Picture;
   /** Plain text. Up to 68 cells fit one row of an 80×24 terminal. */
   readonly sentence: string;
+  /** When it happened, if the narrator tells it later. */
+  readonly atUs?: number;
 }

@@ -10,8 +10,13 @@ const longestCommand = 64;
 /** An event that is due within this time gets no remark that it is still to come. */
 const soonUs = 10_000_000;
 
-/** The beat's sentence, after the title or the remark that belongs before it. */
 export function notesAt(replay: Replay, index: number, language: LessonLanguage): string[] {
+  const sentence = `**${index + 1}/${replay.beats.length}** ${literal(sentenceOf(replay, index, language))}`;
+  return [...remarksAt(replay, index, language), sentence];
+}
+
+/** The title, or the remark that belongs before the beat's sentence. */
+export function remarksAt(replay: Replay, index: number, language: LessonLanguage): string[] {
   const { beats, change, nowUs } = replay;
   const words = slowlyWords[language];
   const startOf = (at: number) => (replay.kind === 'story' ? replay.beats[at]?.facts[0] : beats[at])?.atUs ?? 0;
@@ -19,7 +24,6 @@ export function notesAt(replay: Replay, index: number, language: LessonLanguage)
   return [
     ...(index === 0 ? [`**${words.title}** ${literal(clip(change.line.replace(/\s+/g, ' '), longestCommand))}`] : []),
     ...(isAhead(index) && !beats.slice(0, index).some((_, at) => isAhead(at)) ? [`*${words.ahead}*`] : []),
-    `**${index + 1}/${beats.length}** ${literal(sentenceOf(replay, index, language))}`,
   ];
 }
 

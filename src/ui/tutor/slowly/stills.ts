@@ -29,7 +29,7 @@ export function* stillsOf<Picture>(
   const reader = createTraceReader();
   reader.skip(trace);
   const stills: TimedStill<Picture>[] = [];
-  const timed = (atUs: number) => (still: Still<Picture>) => ({ ...still, atUs });
+  const timed = (atUs: number) => (still: Still<Picture>) => ({ atUs, ...still });
   let latestUs = change.endUs;
   const watch = () => {
     const events = reader.read(trace);

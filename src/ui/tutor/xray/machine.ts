@@ -30,7 +30,7 @@ const valueLength = 120;
 export const memoryLink = '#memory';
 
 /** These teach more than the program's own chart, which is about its start. */
-const innerCharts: Readonly<Record<string, readonly string[]>> = {
+export const innerCharts: Readonly<Record<string, readonly string[]>> = {
   kubelet: ['pod', 'container'],
   'kube-controller-manager': ['reconcile'],
 };

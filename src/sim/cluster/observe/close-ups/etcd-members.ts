@@ -6,7 +6,8 @@ import type { KernelState, Process } from '../../../kernel/state.ts';
 import { compareText } from '../../../lib/fields.ts';
 import { memoizeLast } from '../../../lib/memoize-last.ts';
 import { SECOND } from '../../../lib/units.ts';
-import { etcdDiskOf, isEtcdDisk } from '../etcd.ts';
+import { clientsAheadOf } from '../caches.ts';
+import { clusterStore, etcdDiskOf, isEtcdDisk } from '../etcd.ts';
 import { type ProcessOf, processesRunning } from '../processes.ts';
 import { type RaftMember, readMember } from '../raft.ts';
 
@@ -26,6 +27,8 @@ export interface EtcdCluster {
   readonly alarm: string | undefined;
   readonly revision: number;
   readonly compactRevision: number;
+  /** Only after a restore. */
+  readonly clientsAhead: ReturnType<typeof clientsAheadOf> | undefined;
 }
 
 /** A place in the member list. Only `entries` changes when the world runs on. */
@@ -81,8 +84,11 @@ export function etcdClusterOf(state: KernelState, hosts: readonly string[]): Etc
   const listed = copies.filter(({ disk }) => store.members.size === 0 || store.members.has(disk.memberId));
   const absent = [...store.members.values()].filter(({ id }) => !listed.some(({ disk }) => disk.memberId === id));
   const seats = [...seatsOf(state, listed, store.members), ...absent.map((member) => emptySeat(state, member, all))];
+  // A restore keeps the revision and begins a new log. Otherwise each revision has an entry.
+  const isRestored = store.mvcc.revision > store.appliedIndex && store.mvcc === clusterStore(state);
   return {
     id,
+    clientsAhead: isRestored ? clientsAheadOf(state, store.mvcc.revision) : undefined,
     ...compared(
       seats.sort(
         (a, b) => Number(a.role === 'unstarted') - Number(b.role === 'unstarted') || compareText(a.name, b.name),

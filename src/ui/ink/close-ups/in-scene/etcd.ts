@@ -148,7 +148,7 @@ function footer(etcd: EtcdCloseUp, { width, height }: PaneSize, theme: Theme): s
     if (!reason || first.state !== 'committed') return [captionLine(first, width, theme)];
     return [ends(theme.paint('dim', captionText(first, width - cells(reason) - 2)), reason, width)];
   }
-  const store = theme.paint('dim', flow(etcd.store, width, 3)[0] ?? '');
+  const store = flow(etcd.store, width, 3)[0] ?? '';
   const extras = [...(etcd.members.length === 1 || height > 4 ? [store] : []), legendOf(etcd, width, theme)];
   const named = captions.slice(0, Math.max(1, height - obstacle.length - extras.length));
   return [...obstacle, ...named.map((caption) => captionLine(caption, width, theme)), ...extras].slice(0, height);

@@ -10,7 +10,7 @@ export interface EtcdCloseUp extends Frame {
   readonly wires: readonly Wire[];
   /** `3 of 3 can vote`, `majority: 2`, and both in at most 22 cells. */
   readonly majority: Statement & { readonly rule: string; readonly brief: string };
-  /** Why no write can succeed now. */
+  /** Why no write can succeed now, or why clients do not hear of writes. */
   readonly obstacle: Statement | undefined;
   /** The highest index that any member knows to be committed. */
   readonly committed: number;

@@ -34,6 +34,7 @@ export function pictureOfCluster(
   const cuts = wires.flatMap(({ from, to, state }) =>
     state === 'cut' ? `${seats[from]?.name} – ${seats[to]?.name}` : [],
   );
+  const compacted = compactRevision > 0 ? [words.compacted(compactRevision)] : [];
   const picture: Omit<EtcdCloseUp, 'spoken'> = {
     of: 'etcd',
     title: `etcd · ${words.term(leader?.term ?? Math.max(...seats.map(({ term }) => term)))}`,
@@ -48,18 +49,14 @@ export function pictureOfCluster(
       rule: words.needs(needed),
       brief: words.quorum(able, needed),
     },
-    obstacle: obstacleOf(cluster, words),
+    obstacle: obstacleOf(cluster, words) ?? staleClientsOf(cluster, words),
     committed,
     entries: entriesOf(cluster, writes, step?.entry, words),
     held: writes[0] && heldOf(writes[0], cluster, words),
-    store: [
-      words.revision(revision),
-      ...(compactRevision > 0 ? [words.compacted(compactRevision)] : []),
-      words.clusterId(cluster.id),
-    ],
+    store: [words.revision(revision), ...compacted, words.clusterId(cluster.id)],
     legend: words.legend,
   };
-  return { ...picture, spoken: spokenOf(picture, words) };
+  return { ...picture, spoken: [...spokenOf(picture, words), ...compacted] };
 }
 
 export function pictureWithoutData(host: string, words: EtcdWords): EtcdCloseUp {
@@ -91,6 +88,11 @@ export function obstacleOf(
   if (!leader) return { health: 'working', text: obstacles.noLeader };
   if (reachOf(leader, seats) < needed) return { health: 'warning', text: obstacles.leaderAlone };
   return alarm === undefined ? undefined : { health: 'broken', text: obstacles.alarm(alarm) };
+}
+
+function staleClientsOf({ clientsAhead }: EtcdCluster, words: EtcdWords): Statement | undefined {
+  const { count = 0, seen = 0 } = clientsAhead ?? {};
+  return count === 0 ? undefined : { health: 'warning', text: words.clientsAhead(count, seen) };
 }
 
 function headlineOf(cluster: EtcdCluster, health: Statement['health'], words: EtcdWords): Statement {

@@ -83,6 +83,8 @@ export const etcdEnglish = {
   heldWithoutLeader: (name: string) => `waits: ${name} has no leader`,
   revision: (revision: number) => `keys at revision ${revision}`,
   compacted: (revision: number) => `history compacted to ${revision}`,
+  clientsAhead: (clients: number, seen: number) =>
+    `The watches of ${count(clients, 'client')} are ahead, at revisions up to ${seen}`,
   clusterId: (id: string) => `cluster ${id}`,
   legend: {
     committed: 'committed',
@@ -176,6 +178,8 @@ export const etcdSpanish: EtcdWords = {
   heldWithoutLeader: (name) => `espera: ${name} sin líder`,
   revision: (revision) => `claves en la revisión ${revision}`,
   compacted: (revision) => `historial compactado hasta ${revision}`,
+  clientsAhead: (clients, seen) =>
+    `Los watches de ${count(clients, 'cliente')} van adelantados, hasta la revisión ${seen}`,
   clusterId: (id) => `clúster ${id}`,
   legend: {
     committed: 'confirmada',
