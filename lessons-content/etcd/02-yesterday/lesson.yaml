@@ -18,7 +18,8 @@ world:
   manifests: [shop.yaml]
   breaks:
     - { at: 5s, clock: "13:45", run: "ssh cp-1 etcdctl snapshot save /root/etcd.db" }
-    - { at: 8s, clock: "13:50", run: "kubectl create deployment promo --image=nginx --replicas=3; for i in $(seq 300); do kubectl annotate deployment promo note=$i --overwrite; done" }
+    # The restored etcd needs about as long as the lesson takes to reach these revisions again.
+    - { at: 8s, clock: "13:50", run: "ssh cp-1 'for i in $(seq 1000); do etcdctl put visits $i; done'; kubectl create deployment promo --image=nginx --replicas=3" }
     - { at: 40s, clock: "14:20", run: "ssh cp-1 'mv /etc/kubernetes/manifests/etcd.yaml /root; sleep 40; mv /var/lib/etcd /root/broken; etcdutl snapshot restore /root/etcd.db --data-dir /var/lib/etcd; mv /root/etcd.yaml /etc/kubernetes/manifests; sleep 30; crictl stop $(crictl ps -q --name kube-apiserver); sleep 45'" }
     - { at: 41s, clock: "14:30", run: "kubectl scale deployment shop --replicas=5" }
 picture: [close-up/etcd]

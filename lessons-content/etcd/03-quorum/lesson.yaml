@@ -2,7 +2,7 @@ id: etcd-quorum
 track: etcd
 level: 2
 minutes: 8
-prerequisites: [etcd]
+prerequisites: [etcd, static-pod-typo]
 concepts: [etcd, raft, leader, quorum]
 skills: [etcd]
 teaches: { commands: [ssh, etcdctl endpoint], terms: [etcd, static pod] }

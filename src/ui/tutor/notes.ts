@@ -72,7 +72,7 @@ function verdictNote(
   const words = learning.verdict[kind];
   const correction = reply === undefined ? words.wrong(chosen, answer) : learning.reply(chosen, reply);
   const verdict = isRight ? `✓ ${words.right(chosen)}` : `✗ ${correction}`;
-  const evidence = seen === '' ? '' : `  \n${learning.inOutput} ${quoted(seen)}`;
+  const evidence = seen === '' || reply !== undefined ? '' : `  \n${learning.inOutput} ${quoted(seen)}`;
   return {
     key: `verdict ${step} ${chosen} ${answer}`,
     tone: isRight ? 'right' : 'wrong',

@@ -219,7 +219,7 @@ export class WorldProvider implements ClusterProvider {
     const startMs = performance.now();
     const hurriedEndMs = startMs + budgetMs * hurriedShare;
     const { holdsClock } = this.slowly;
-    this.slowly.pass(elapsedMs, holdsClock ? hurriedEndMs : startMs + budgetMs / 2);
+    this.slowly.pass(elapsedMs, hurriedEndMs);
     if (holdsClock) return;
     if (this.history.travel(hurriedEndMs)) this.#timeTravels++;
     else {

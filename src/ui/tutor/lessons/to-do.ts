@@ -36,6 +36,8 @@ export function nextActionOf(model: ViewModel): NextAction | undefined {
   if (isCommandInPrompt(model)) return onEnter(words.runIt);
   const inProject = projectAdviceOf(model);
   if (inProject !== undefined) return advice(inProject);
+  const { slowly } = model.cluster;
+  if (slowly?.isPlaying && slowly.shownKind && (step === 'read' || step === 'solved')) return onEnter(words.skipReplay);
   switch (step) {
     case 'command':
       return { kind: 'command', line: line ?? '' };

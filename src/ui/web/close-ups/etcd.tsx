@@ -129,7 +129,7 @@ function MemberView(props: {
 }
 
 function Logs(etcd: EtcdCloseUp) {
-  const { title, members, majority, obstacle, legend, store } = etcd;
+  const { title, members, majority, obstacle, legend, revisions } = etcd;
   const columns = committedColumns(etcd, ({ length }) => length <= columnsShown);
   const waiting = waitingColumn(etcd);
   const captions = captionsOf(etcd).slice(0, entriesNamed);
@@ -180,7 +180,14 @@ function Logs(etcd: EtcdCloseUp) {
           <Mark state="committed" isRun /> {legend.run}
         </span>
       </p>
-      <small>{store.join(' · ')}</small>
+      <p className="cu-revisions">
+        {revisions.title}
+        {revisions.spans.map(({ end, kind, label }) => (
+          <span key={kind} data-kind={kind}>
+            <small>{label}</small> <b>{end}</b>
+          </span>
+        ))}
+      </p>
     </div>
   );
 }

@@ -14,6 +14,7 @@ const englishPlaces: Partial<Record<Place, string>> = {
   window: 'help, glossary',
   palette: 'search',
   xray: 'X-ray',
+  replay: 'slow replay',
   presented: 'talk',
   talkParts: 'list of parts',
   improvising: 'shell of a talk',
@@ -32,6 +33,7 @@ const spanishPlaces: Record<Place, string> = {
   talk: 'charla',
   prompt: 'línea de comandos',
   xray: 'radiografía',
+  replay: 'repetición lenta',
   trace: 'traza',
   timeline: 'cronología',
   why: 'porqué',
@@ -145,7 +147,7 @@ Si mientras tanto el tutor muere por un \`kill -9\`, encontrarás la copia en un
 };
 
 const WITH_PROMPT = ['lesson', 'project', 'sandbox', 'talk', 'exam'] as const;
-const AT_PROMPT: readonly KeyContext[] = ['prompt', 'anywhere'];
+const AT_PROMPT: readonly KeyContext[] = ['prompt', 'replay', 'anywhere'];
 const IN_TALK: readonly KeyContext[] = ['presented', 'talkParts', 'improvising'];
 const AT_HOME: readonly KeyContext[] = ['welcome', 'list'];
 /** Each has a section of its own. */

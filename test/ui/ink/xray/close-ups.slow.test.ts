@@ -256,12 +256,12 @@ describe('etcd', () => {
     const before = look('cp-1/etcd', 'etcd');
     const old = before.members.find(({ isLeader }) => isLeader)?.name ?? '';
     const others = before.members.map(({ name }) => name).filter((name) => name !== old);
-    expect(before.headline.text).toMatch(/leads in term \d+: 3 of 3 members can vote/);
+    expect(before.headline.text).toMatch(/leads in term \d+, with 3 of 3 members/);
     for (const to of others) fault({ kind: 'cut', from: old, to });
     expect(look('cp-1/etcd', 'etcd').headline.text).toBe(`${old} still leads, but reaches only 1 of 3 members`);
     world.advance(5 * SECOND);
     const apart = look(`${old}/etcd`, 'etcd');
-    expect(apart.headline.text).toMatch(/2 of 3 members can vote/);
+    expect(apart.headline.text).toMatch(/with 2 of 3 members/);
     expect(apart.wires.map(({ state }) => state).sort()).toEqual(['cut', 'cut', 'leads']);
     fault({ kind: 'power', host: others[0] ?? '' });
     world.advance(5 * SECOND);

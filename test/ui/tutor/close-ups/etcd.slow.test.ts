@@ -172,3 +172,17 @@ test.each([2, 3])('the picture agrees with etcdctl after random faults, seed %i'
     expect(hasWritten, shown).toBe(etcd.obstacle === undefined);
   }
 });
+
+test('the revisions show a compaction, and the clients that a restore has left ahead', async () => {
+  const { type, picture } = watch(etcdMechanism, booted('single'));
+  const kinds = () => picture().revisions.spans.map(({ kind }) => kind);
+  await type("ssh node-1 'etcdctl compaction 100; etcdctl snapshot save old.db'");
+  expect(drawn(picture())).toMatch(/revisions ░+ compacted ░+ 100 ━+ kept ━+ \d+ now$/m);
+  await type("ssh node-1 'for i in $(seq 200); do etcdctl put k $i; done'; kubectl run web --image=nginx:1.27", 3);
+  await type("ssh node-1 'mv /etc/kubernetes/manifests/etcd.yaml .'", 10);
+  expect(kinds()).toEqual(['compacted', 'kept']);
+  await type("ssh node-1 'mv /var/lib/etcd lost; etcdutl snapshot restore old.db --data-dir /var/lib/etcd'");
+  await type("ssh node-1 'mv etcd.yaml /etc/kubernetes/manifests'", 20);
+  expect(kinds()).toEqual(['compacted', 'kept', 'ahead']);
+  expectToFit(picture('es'));
+});

@@ -40,6 +40,7 @@ const beginWell = [
   // The learner's first command brings the symptom.
   'drain-hangs',
   'etcd-farewell',
+  'etcd-lost-pages',
   'first-rollout',
   'kind-not-found',
   'unknown-spec-field',

@@ -1,7 +1,7 @@
 /**
  * Draws each member of etcd with the end of its log. The entries to the left of the bar are committed.
  * ```
- * etcd · term 3    411 …430┃431  2 can vote, 2 needed
+ * etcd · term 3    411 …430┃431  2 connected, 2 needed
  * ◆ cp-1 leader     ■  ▪▪▪ ┃ □   ─╮ sends its log
  * ● cp-2 follower   ■  ▪▪▪ ┃ ·   ◂┤ copies the log
  * ✗ cp-3 down       ■  ▪▪· ┃ ·   ✗╯ 12 entries behind
@@ -23,6 +23,7 @@ import { cells, clip, ends, neutralise, splitAt, toWidth, wrap } from '../../../
 import type { PaneSize } from '../../parts/pane.ts';
 import { healthStyle, type Style, type Theme } from '../../theme.ts';
 import { flow, ink, widthOf } from '../shapes.ts';
+import { revisionLine } from './etcd-revisions.ts';
 
 const longestName = 10;
 const roleWidth = 13;
@@ -148,8 +149,8 @@ function footer(etcd: EtcdCloseUp, { width, height }: PaneSize, theme: Theme): s
     if (!reason || first.state !== 'committed') return [captionLine(first, width, theme)];
     return [ends(theme.paint('dim', captionText(first, width - cells(reason) - 2)), reason, width)];
   }
-  const store = flow(etcd.store, width, 3)[0] ?? '';
-  const extras = [...(etcd.members.length === 1 || height > 4 ? [store] : []), legendOf(etcd, width, theme)];
+  const revisions = revisionLine(etcd.revisions, Math.min(width, widestTable), theme);
+  const extras = [...(etcd.members.length === 1 || height > 4 ? [revisions] : []), legendOf(etcd, width, theme)];
   const named = captions.slice(0, Math.max(1, height - obstacle.length - extras.length));
   return [...obstacle, ...named.map((caption) => captionLine(caption, width, theme)), ...extras].slice(0, height);
 }

@@ -10,7 +10,7 @@ export interface EtcdCloseUp extends Frame {
   readonly wires: readonly Wire[];
   /** `3 of 3 can vote`, `majority: 2`, and both in at most 22 cells. */
   readonly majority: Statement & { readonly rule: string; readonly brief: string };
-  /** Why no write can succeed now, or why clients do not hear of writes. */
+  /** Why no write can succeed now. */
   readonly obstacle: Statement | undefined;
   /** The highest index that any member knows to be committed. */
   readonly committed: number;
@@ -18,9 +18,17 @@ export interface EtcdCloseUp extends Frame {
   readonly entries: readonly LogEntry[];
   /** The user's write, while a member holds it and no log has it. */
   readonly held: Caption | undefined;
-  /** `revision 812`, and other facts about the keys that the log has produced. */
-  readonly store: readonly string[];
+  /** The history of the keys that the log has produced, oldest first. */
+  readonly revisions: { readonly title: string; readonly spans: readonly RevisionSpan[] };
   readonly legend: Readonly<Record<'absent' | 'committed' | 'conflict' | 'run' | 'written', string>>;
+}
+
+export interface RevisionSpan {
+  /** `ahead`: clients have seen these revisions, and a restore has taken them back. */
+  readonly kind: 'ahead' | 'compacted' | 'kept';
+  readonly label: string;
+  /** Its last revision: `405`, `443 now` */
+  readonly end: string;
 }
 
 export interface Member {

@@ -4,7 +4,7 @@ import type { RaftEntry, UserWrite } from '../../../../sim/cluster/observe/close
 import type { KernelState } from '../../../../sim/cluster/world.ts';
 import type { Statement } from '../frame.ts';
 import type { CloseUpWords } from '../words.ts';
-import type { EtcdCloseUp } from './data.ts';
+import type { EtcdCloseUp, RevisionSpan } from './data.ts';
 import { entriesOf, heldOf } from './entries.ts';
 import { type Act, favouriteOf, memberOf, votesOf, wiresOf } from './members.ts';
 import type { EtcdWords } from './words.ts';
@@ -28,13 +28,12 @@ export function pictureOfCluster(
   words: EtcdWords,
   step?: Step,
 ): EtcdCloseUp {
-  const { seats, leader, able, voters, needed, committed, revision, compactRevision } = cluster;
+  const { seats, leader, able, voters, needed, committed } = cluster;
   const health = able < needed ? 'broken' : able < voters ? 'warning' : 'good';
   const wires = wiresOf(cluster);
   const cuts = wires.flatMap(({ from, to, state }) =>
     state === 'cut' ? `${seats[from]?.name} – ${seats[to]?.name}` : [],
   );
-  const compacted = compactRevision > 0 ? [words.compacted(compactRevision)] : [];
   const picture: Omit<EtcdCloseUp, 'spoken'> = {
     of: 'etcd',
     title: `etcd · ${words.term(leader?.term ?? Math.max(...seats.map(({ term }) => term)))}`,
@@ -49,14 +48,14 @@ export function pictureOfCluster(
       rule: words.needs(needed),
       brief: words.quorum(able, needed),
     },
-    obstacle: obstacleOf(cluster, words) ?? staleClientsOf(cluster, words),
+    obstacle: obstacleOf(cluster, words),
     committed,
     entries: entriesOf(cluster, writes, step?.entry, words),
     held: writes[0] && heldOf(writes[0], cluster, words),
-    store: [words.revision(revision), ...compacted, words.clusterId(cluster.id)],
+    revisions: { title: words.revisions.title, spans: spansOf(cluster, words) },
     legend: words.legend,
   };
-  return { ...picture, spoken: [...spokenOf(picture, words), ...compacted] };
+  return { ...picture, spoken: spokenOf(picture, words) };
 }
 
 export function pictureWithoutData(host: string, words: EtcdWords): EtcdCloseUp {
@@ -74,7 +73,7 @@ export function pictureWithoutData(host: string, words: EtcdWords): EtcdCloseUp 
     committed: 0,
     entries: [],
     held: undefined,
-    store: [],
+    revisions: { title: '', spans: [] },
     legend: words.legend,
   };
 }
@@ -90,9 +89,12 @@ export function obstacleOf(
   return alarm === undefined ? undefined : { health: 'broken', text: obstacles.alarm(alarm) };
 }
 
-function staleClientsOf({ clientsAhead }: EtcdCluster, words: EtcdWords): Statement | undefined {
-  const { count = 0, seen = 0 } = clientsAhead ?? {};
-  return count === 0 ? undefined : { health: 'warning', text: words.clientsAhead(count, seen) };
+function spansOf({ clientsAhead, compactRevision, revision }: EtcdCluster, { revisions }: EtcdWords): RevisionSpan[] {
+  const spans: RevisionSpan[] = [{ kind: 'kept', label: revisions.kept, end: revisions.now(revision) }];
+  if (compactRevision > 0) spans.unshift({ kind: 'compacted', label: revisions.compacted, end: `${compactRevision}` });
+  if (clientsAhead?.count)
+    spans.push({ kind: 'ahead', label: revisions.ahead(clientsAhead.count), end: `${clientsAhead.seen}` });
+  return spans;
 }
 
 function headlineOf(cluster: EtcdCluster, health: Statement['health'], words: EtcdWords): Statement {
@@ -108,9 +110,9 @@ function headlineOf(cluster: EtcdCluster, health: Statement['health'], words: Et
   return { health: 'working', text: first ? words.campaigns(first.name, votesOf(first), needed) : words.waits };
 }
 
-/** Leaves out how far a member is behind, which changes every second. */
+/** Leaves out how far a member is behind and the present revision, which change every second. */
 function spokenOf(
-  { members, majority, obstacle, held, entries }: Omit<EtcdCloseUp, 'spoken'>,
+  { members, majority, obstacle, held, entries, revisions }: Omit<EtcdCloseUp, 'spoken'>,
   words: EtcdWords,
 ): string[] {
   const [entry] = entries;
@@ -120,6 +122,7 @@ function spokenOf(
     ),
     `${majority.text}; ${majority.rule}`,
     obstacle?.text,
+    ...revisions.spans.map(({ end, kind, label }) => kind !== 'kept' && words.revisions.upTo(end, label)),
     held && `${held.what}: ${held.status}`,
     entry && `${words.entry(entry.index)}, ${entry.what}: ${entry.status}`,
   ].flatMap((sentence) => (sentence ? `${sentence}.` : []));

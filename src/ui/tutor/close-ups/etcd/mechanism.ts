@@ -22,18 +22,17 @@ export const etcdMechanism: Mechanism<EtcdCloseUp> = {
 
 const lastControlPlane = memoizeLast<string[]>();
 
-function viewerOf({ world, language, entries }: Subject): Viewer {
+function viewerOf({ world, language, entries, focus }: Subject): Viewer {
   const { state } = world.kernel;
   const words = textFor(language).xray.closeUps.etcd;
   const named = entries.flatMap((entry) => /^machine\/(.+)/.exec(entry)?.[1] ?? []);
   const hosts = named.length > 0 ? named : lastControlPlane([world.spec], () => hostsOf(world, 'controlPlane'));
+  const writes = () => userWritesIn(world.inputs, writesShown).filter(({ atUs }) => atUs >= (focus?.beganAtUs ?? 0));
   return {
     state,
     words,
     read: () => etcdClusterOf(state, hosts),
     draw: (cluster: EtcdCluster | undefined, step?: Step) =>
-      cluster
-        ? pictureOfCluster(cluster, userWritesIn(world.inputs, writesShown), words, step)
-        : pictureWithoutData(hosts[0] ?? '', words),
+      cluster ? pictureOfCluster(cluster, writes(), words, step) : pictureWithoutData(hosts[0] ?? '', words),
   };
 }

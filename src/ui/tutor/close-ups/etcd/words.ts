@@ -4,9 +4,7 @@ import { seconds, stepsEnglish, stepsSpanish } from './step-words.ts';
 export const etcdEnglish = {
   noData: (host: string) => `etcd has no data on ${host}`,
   leads: (name: string, term: number, able: number, all: number) =>
-    all === 1
-      ? `${name} leads alone in term ${term}`
-      : `${name} leads in term ${term}: ${able} of ${all} members can vote`,
+    all === 1 ? `${name} leads alone in term ${term}` : `${name} leads in term ${term}, with ${able} of ${all} members`,
   leadsAlone: (name: string, able: number, all: number) =>
     `${name} still leads, but reaches only ${able} of ${all} members`,
   noLeader: (able: number, all: number) => `No leader: ${able} of ${count(all, 'member')} can vote`,
@@ -31,7 +29,7 @@ export const etcdEnglish = {
   votedFor: (name: string) => `voted ${name}`,
   votes: (votes: number, needed: number) => `${votes} of ${count(needed, 'vote')}`,
   leadsWithAlarm: (name: string, alarm: string) => `${name} leads, but the alarm ${alarm} is raised`,
-  quorum: (able: number, needed: number) => `${able} can vote, ${needed} needed`,
+  quorum: (able: number, needed: number) => `${able} connected, ${needed} needed`,
   obstacles: {
     nobody: 'No member runs',
     noMajority: 'No majority, so no new writes',
@@ -81,11 +79,14 @@ export const etcdEnglish = {
   neverCommitted: 'never committed',
   held: (name: string) => `waits at ${name}`,
   heldWithoutLeader: (name: string) => `waits: ${name} has no leader`,
-  revision: (revision: number) => `keys at revision ${revision}`,
-  compacted: (revision: number) => `history compacted to ${revision}`,
-  clientsAhead: (clients: number, seen: number) =>
-    `The watches of ${count(clients, 'client')} are ahead, at revisions up to ${seen}`,
-  clusterId: (id: string) => `cluster ${id}`,
+  revisions: {
+    title: 'revisions',
+    compacted: 'compacted',
+    kept: 'kept',
+    now: (revision: number) => `${revision} now`,
+    ahead: (clients: number) => `${count(clients, 'client')} ahead`,
+    upTo: (revision: string, label: string) => `Up to revision ${revision}: ${label}`,
+  },
   legend: {
     committed: 'committed',
     written: 'waits',
@@ -103,7 +104,7 @@ export const etcdSpanish: EtcdWords = {
   leads: (name, term, able, all) =>
     all === 1
       ? `${name} lidera en solitario el mandato ${term}`
-      : `${name} lidera el mandato ${term}: ${able} de ${all} miembros pueden votar`,
+      : `${name} lidera el mandato ${term}, con ${able} de ${all} miembros`,
   leadsAlone: (name, able, all) => `${name} aún lidera, pero solo alcanza a ${able} de ${all} miembros`,
   noLeader: (able, all) => `Sin líder: ${able} de ${count(all, 'miembro')} ${verb(able, 'puede')} votar`,
   campaigns: (name, votes, needed) => `Elección: ${name} tiene ${count(votes, 'voto')} y necesita ${needed}`,
@@ -126,7 +127,7 @@ export const etcdSpanish: EtcdWords = {
   votedFor: (name) => `votó ${name}`,
   votes: (votes, needed) => `${votes} de ${count(needed, 'voto')}`,
   leadsWithAlarm: (name, alarm) => `${name} lidera, pero la alarma ${alarm} está activa`,
-  quorum: (able, needed) => `${verb(able, 'vota')} ${able}, mínimo ${needed}`,
+  quorum: (able, needed) => `${count(able, 'conectado')}, mínimo ${needed}`,
   obstacles: {
     nobody: 'Ningún miembro en marcha',
     noMajority: 'Sin mayoría ya no se escribe',
@@ -176,11 +177,14 @@ export const etcdSpanish: EtcdWords = {
   neverCommitted: 'nunca se confirmó',
   held: (name) => `espera en ${name}`,
   heldWithoutLeader: (name) => `espera: ${name} sin líder`,
-  revision: (revision) => `claves en la revisión ${revision}`,
-  compacted: (revision) => `historial compactado hasta ${revision}`,
-  clientsAhead: (clients, seen) =>
-    `Los watches de ${count(clients, 'cliente')} van adelantados, hasta la revisión ${seen}`,
-  clusterId: (id) => `clúster ${id}`,
+  revisions: {
+    title: 'revisiones',
+    compacted: 'compactadas',
+    kept: 'guardadas',
+    now: (revision) => `${revision} ahora`,
+    ahead: (clients) => `${count(clients, 'cliente')} delante`,
+    upTo: (revision, label) => `Hasta la revisión ${revision}: ${label}`,
+  },
   legend: {
     committed: 'confirmada',
     written: 'espera',

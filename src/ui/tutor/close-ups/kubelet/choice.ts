@@ -110,5 +110,5 @@ function formerHost({ kernel }: World, { input, revision = 0 }: LoggedInput): st
 
 function podInPath(input: Input) {
   const [, namespace = '', name = ''] = /\/namespaces\/([^/]+)\/pods\/([^/?]+)/.exec(text(input, 'body', 'path')) ?? [];
-  return { group: '', version: 'v1', resource: 'pods', subresource: '', namespace, name };
+  return { group: '', version: 'v1', resource: 'pods', subresource: '', namespace, name, rest: '', watch: false };
 }
