@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 import { DOCUMENTED, EXCEPTIONS, type Folder, GROUPS, HOSTED, PORTABLE, SIMULATION } from './folders.ts';
 
 /** Lower it when a change opens a cycle. A new file stays out of one if the types that it needs do not import it. */
-const MAX_FILES_IN_TYPE_CYCLES = 288;
+const MAX_FILES_IN_TYPE_CYCLES = 237;
 const FOLDERS = [...SIMULATION, ...PORTABLE, ...HOSTED];
 
 const root = fileURLToPath(new URL('../../src/', import.meta.url));

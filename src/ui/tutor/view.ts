@@ -14,6 +14,7 @@ import type { KeyFolder } from '../../shell/laptop/sessions/exact-state.ts';
 import type { TraceRow } from '../../sim/cluster/observe/trace.ts';
 import type { Crash } from '../../sim/cluster/world.ts';
 import type { Leader } from './cluster/leader.ts';
+import type { MarkKind } from './cluster/mark-kind.ts';
 import type { ClusterView, XRayView } from './cluster/parts-view.ts';
 import type { TrafficView } from './cluster/traffic-view.ts';
 import type { ClusterFacts } from './coach/cluster-facts.ts';
@@ -185,8 +186,6 @@ export interface TutorShell {
   /** @returns the start of the completed word in the line, and its candidates */
   complete(line: string, cursor: number): Promise<{ readonly from: number; readonly candidates: readonly string[] }>;
 }
-
-export type MarkKind = 'command' | 'ended' | 'fault' | 'goal' | 'healed' | 'leader' | 'node' | 'pod' | 'warning';
 
 /** A mark on the timeline: an event worth finding again. */
 export interface MarkView {

@@ -24,16 +24,6 @@ export function more({ more: count }: Some<unknown>, theme: Theme): string {
   return count > 0 ? theme.paint('dim', ` +${count}`) : '';
 }
 
-/** A rounded box around painted lines. */
-export function box(lines: readonly string[], style: Style, theme: Theme, width = widthOf(lines)): string[] {
-  const side = theme.paint(style, '│');
-  return [
-    theme.paint(style, `╭${'─'.repeat(width + 2)}╮`),
-    ...lines.map((line) => `${side} ${toWidth(line, width)} ${side}`),
-    theme.paint(style, `╰${'─'.repeat(width + 2)}╯`),
-  ];
-}
-
 export function widthOf(lines: readonly string[]): number {
   return Math.max(0, ...lines.map(cells));
 }

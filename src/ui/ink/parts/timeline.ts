@@ -1,10 +1,11 @@
 /** Draws the timeline with its marks, the selected moment and the events around it. */
 
+import type { MarkKind } from '../../tutor/cluster/mark-kind.ts';
 import type { Span } from '../../tutor/commands/timeline.ts';
 import { formatTime } from '../../tutor/format-time.ts';
 import { clip, neutralise, toWidth } from '../../tutor/line.ts';
 import type { Text } from '../../tutor/text/en.ts';
-import type { DifferenceView, MarkKind, MarkView } from '../../tutor/view.ts';
+import type { DifferenceView, MarkView } from '../../tutor/view.ts';
 import type { Style, Theme } from '../theme.ts';
 
 /** Symbols of the marks; if two share a cell, the later one in this list wins. */

@@ -7,6 +7,10 @@ const addedColumns: readonly (readonly [flag: RegExp, column: RegExp])[] = [
   [/\s--containers\b/, /^POD$/],
   [/\s--digests\b/, /^DIGEST$/],
 ];
+/** These flags have a value, as in `-o x`, `-ox`, `-Ao=x` and `--output x`. */
+const outputFlag = /\s(?:--output[=\s]|-[Aew]*o=?)\s*([^\s;|&)]+)/g;
+const labelFlag = /\s(?:--label-columns[=\s]|-[Aew]*L=?)\s*([^\s;|&)]+)/g;
+const fieldFlag = /\s--(?:sort-by|field-selector)[=\s]\s*([^\s;|&)]+)/g;
 /** Fields whose column has another name. */
 const columnsOfFields: readonly (readonly [field: RegExp, column: RegExp])[] = [
   [/Time(stamp)?$/, /^(AGE|CREATED AT|LAST SEEN)$/],
@@ -28,12 +32,10 @@ export function askedColumns(
   names: readonly string[],
   isEmpty: (column: number) => boolean,
 ): number[] {
-  const formats = valuesOf(command, 'o', 'output');
+  const formats = valuesOf(command, outputFlag);
   if (formats.some((format) => format.startsWith('custom-columns') || /\bps\s/.test(command))) return [...names.keys()];
-  const labels = valuesOf(command, 'L', 'label-columns').map((label) => label.replace(/.*\//, '').toUpperCase());
-  const fields = valuesOf(command, undefined, 'sort-by|field-selector').map((field) =>
-    field.replace(/(!?=.*|\})$/, ''),
-  );
+  const labels = valuesOf(command, labelFlag).map((label) => label.replace(/.*\//, '').toUpperCase());
+  const fields = valuesOf(command, fieldFlag).map((field) => field.replace(/(!?=.*|\})$/, ''));
   const age = names.indexOf('AGE');
   const isWide = (name: string, column: number) =>
     (age < 0 ? wideOfEvents.test(name) : column > age && name !== usualAfterAge) &&
@@ -48,10 +50,9 @@ export function askedColumns(
   return names.flatMap((name, column) => (isAsked(name, column) ? [column] : []));
 }
 
-/** Reads `-o x`, `-ox`, `-Ao=x` and `--output x`, and splits a list at its commas. */
-function valuesOf(command: string, short: string | undefined, long: string): string[] {
-  const spellings = [`--(?:${long})[=\\s]`, ...(short ? [`-[Aew]*${short}=?`] : [])].join('|');
-  const found = command.replace(/['"`]/g, '').matchAll(new RegExp(`\\s(?:${spellings})\\s*([^\\s;|&)]+)`, 'g'));
+/** Splits a list at its commas. */
+function valuesOf(command: string, flag: RegExp): string[] {
+  const found = command.replace(/['"`]/g, '').matchAll(flag);
   return [...found].flatMap(([, value = '']) => value.split(','));
 }
 

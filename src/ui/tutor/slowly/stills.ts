@@ -36,6 +36,7 @@ export function* stillsOf<Picture>(
     for (const event of events.length > 0 ? events : [undefined]) {
       const added = stills.length < mostStills ? narrator.after(event) : [];
       if (added.length > 0) latestUs = Math.max(latestUs, fork.now);
+      if (added[0] && added[0].sentence === stills.at(-1)?.sentence) stills.pop();
       stills.push(...added.map(timed(fork.now)));
     }
   };

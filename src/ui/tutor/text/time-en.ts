@@ -1,4 +1,4 @@
-import type { MarkKind } from '../view.ts';
+import type { MarkKind } from '../cluster/mark-kind.ts';
 
 /** Texts about time: the timeline, differences between moments, upcoming events. */
 export const timeEnglish = {

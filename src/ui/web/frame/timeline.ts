@@ -2,12 +2,13 @@
 
 import { type DataBlock, definitionList, disclosure, line, subtitle, table } from '../../tutor/blocks/data-blocks.ts';
 import { dim, key, strong } from '../../tutor/blocks/spans.ts';
+import type { MarkKind } from '../../tutor/cluster/mark-kind.ts';
 import { shownSpan } from '../../tutor/commands/timeline.ts';
 import { formatTime } from '../../tutor/format-time.ts';
 import { clip, neutralise } from '../../tutor/line.ts';
 import { capitalized } from '../../tutor/text/capitalized.ts';
 import { paneText } from '../../tutor/text/pane.ts';
-import type { MarkKind, MarkView } from '../../tutor/view.ts';
+import type { MarkView } from '../../tutor/view.ts';
 import { changeOf } from '../../tutor/xray/tabs/history.ts';
 import { clusterFigure } from './cluster-sheets.ts';
 import type { Button } from './controls.ts';

@@ -69,7 +69,7 @@ test('with the X-ray open, it plays in the picture of the X-ray', async () => {
 
 test('the statechart steps through an election, and a wrong bet gets its own reply', async () => {
   await app.run('next');
-  app.tutor.run?.answer('flags');
+  app.click('the order of the members');
   for (const line of ['next', 'fault inject power cp-3']) await app.run(line);
   pass(3_000);
   expect(app.screen()).toMatch(/cp-3 powered off.*┏ preCandidate ┓.*Each waits a random 1–2 s/s);

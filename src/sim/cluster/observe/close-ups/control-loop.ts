@@ -29,11 +29,19 @@ export function haltOf(
   return caches.pods.state === 'waiting' ? 'disconnected' : undefined;
 }
 
-/** Whether the first cluster has a copy of the program that is not frozen. */
-export function isRunning(state: KernelState, program: 'kube-controller-manager' | 'kube-apiserver' | 'etcd'): boolean {
+/** Whether the first cluster has a copy of the program that is not frozen. @param inState  of its statechart */
+export function isRunning(
+  state: KernelState,
+  program: 'kube-controller-manager' | 'kube-apiserver' | 'etcd',
+  inState?: string,
+): boolean {
   return processesRunning(state, program).some(
-    ({ exitCode, paused, ownNetwork, host }) =>
-      exitCode === undefined && !paused && !ownNetwork && state.hosts.get(host)?.cluster === undefined,
+    ({ exitCode, paused, ownNetwork, host, state: own }) =>
+      own === (inState ?? own) &&
+      exitCode === undefined &&
+      !paused &&
+      !ownNetwork &&
+      state.hosts.get(host)?.cluster === undefined,
   );
 }
 

@@ -4,6 +4,7 @@ import type { PlannedEvictions } from '../../../k8s/controllers/nodes/taint-evic
 import type { KubeletMemory } from '../../../k8s/kubelet/memory.ts';
 import { type ContainerWorker, containerReference, type PodWorker } from '../../../k8s/kubelet/pods/worker.ts';
 import type { KernelState } from '../../../kernel/state.ts';
+import { parseTime } from '../../../lib/time/time.ts';
 import {
   CONTAINERD_DISK,
   type ContainerdDisk,
@@ -74,8 +75,7 @@ export function podsOnNode(
         .map((each) => instanceOf(state, shim, each)),
     );
     const createdMs =
-      Date.parse((stored ?? pod)?.metadata.creationTimestamp ?? '') ||
-      (sandboxes[0]?.createdAtMs ?? worker?.startedAtMs ?? 0);
+      parseTime((stored ?? pod)?.metadata.creationTimestamp) || (sandboxes[0]?.createdAtMs ?? worker?.startedAtMs ?? 0);
     const { name, namespace = 'default' } = names;
     const containers = containersOf(pod, worker, instances);
     return { uid, name, namespace, isStatic, createdMs, stored, worker, spec: pod?.spec, sandbox, containers };

@@ -144,8 +144,12 @@ function footer(etcd: EtcdCloseUp, { width, height }: PaneSize, theme: Theme): s
   const captions = captionsOf(etcd);
   const obstacle = etcd.obstacle ? [statementLine(etcd.obstacle, theme)] : [];
   const [first] = captions;
+  const [reason] = obstacle;
+  const [cut] = etcd.notes.map((note) => statementLine(note, theme));
+  const isCutTheNews = (first?.state ?? 'committed') === 'committed';
+  if (height === 1 && reason && cut && isCutTheNews && cells(cut + reason) + 2 <= width)
+    return [ends(cut, reason, width)];
   if (height === 1 && first) {
-    const [reason] = obstacle;
     if (!reason || first.state !== 'committed') return [captionLine(first, width, theme)];
     return [ends(theme.paint('dim', captionText(first, width - cells(reason) - 2)), reason, width)];
   }

@@ -43,7 +43,9 @@ function tabRule({ tabs, view }: Inspection, place: string, { state, text, theme
   const width = state.width - 2;
   const border = (characters: string) => theme.paint('border', characters);
   const titles = tabs.map((tab) => text.xray.tabs[tab]);
-  const { gap, names } = fitted(titles, tabs.indexOf(view.kind), width - 1);
+  // A filter hides rows, so the titles make room for it.
+  const reserved = state.find.filters.xray ? Math.min(width / 2, cells(place) + 2 * labelMargin) : 0;
+  const { gap, names } = fitted(titles, tabs.indexOf(view.kind), width - 1 - reserved);
   const buttons = tabs.map((tab, at) => {
     const name = names[at] ?? '';
     const open = `${border('┤')}${gap}${theme.paint('heading', name)}${gap}${border('├')}`;

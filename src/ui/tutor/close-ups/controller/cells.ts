@@ -66,9 +66,11 @@ export function haltStatus(halt: Halt, isStale: boolean, words: LoopWords): Cell
   return cell(isWaiting ? 'working' : 'broken', isStale ? [`${text}: ${words.stale}`, text] : text);
 }
 
-/** What is stored, in the name of the API server if it and etcd run. */
+/** What is stored, in the name of the API server if it runs and etcd has a leader. */
 export function apiCell(state: KernelState, health: Health, facts: readonly string[], words: LoopWords): Cell {
-  const outage = !isRunning(state, 'kube-apiserver') ? words.apiDown : !isRunning(state, 'etcd') && words.etcdDown;
+  const outage = !isRunning(state, 'kube-apiserver')
+    ? words.apiDown
+    : !isRunning(state, 'etcd', 'leader') && words.etcdDown;
   return cell(
     outage ? 'broken' : health,
     facts.map((fact) => `${outage || words.apiNow}: ${fact}`),

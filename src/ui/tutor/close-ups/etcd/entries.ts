@@ -16,24 +16,24 @@ const changesSearched = 150;
 const mostFillers = 12;
 
 /**
- * The user's last write, conflicts, the start of a later term, and the user's earlier writes. If the user has written nothing, the last changes.
- * @param lit  the entry that a replay's step is about
+ * The user's last write, conflicts, the start of a later term, and the user's earlier writes.
+ * @param writes  without them, the last changes take their place
+ * @param lit     the entry that a replay's step is about
  */
 export function entriesOf(
   cluster: EtcdCluster,
-  writes: readonly UserWrite[],
+  writes: readonly UserWrite[] | undefined,
   lit: RaftEntry | undefined,
   words: EtcdWords,
 ): LogEntry[] {
   const { seats, newest } = cluster;
   const { changes, opening } = indexOfLog(newest);
-  const own = writes.flatMap((write) => entryOf(write, cluster) ?? []);
-  const [latest, ...earlier] = own.length > 0 ? own : lastChanges(changes);
+  const [latest, ...earlier] = writes?.flatMap((write) => entryOf(write, cluster) ?? []) ?? lastChanges(changes);
   const conflicts = seats.map((seat) => logEntryAt(seat, seat.agreed + 1));
-  const oldest = earlier.at(-1) ?? latest;
+  const oldest = earlier.at(-1) ?? latest ?? changes.at(-1);
   const election = opening && opening.index > (oldest?.index ?? 0) ? opening : undefined;
   const notable = [...new Set([lit, latest, ...conflicts, election, ...earlier])].flatMap((entry) => entry ?? []);
-  const first = Math.min(...notable.map(({ index }) => index));
+  const first = notable.length > 0 ? Math.min(...notable.map(({ index }) => index)) : cluster.committed + 1;
   const fillers = Array.from({ length: mostFillers }, (_, at) => logEntryAt(newest, first - 1 - at) ?? []).flat();
   return [...notable, ...fillers].map((entry, at) => ({
     index: entry.index,

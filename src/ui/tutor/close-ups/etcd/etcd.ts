@@ -18,13 +18,13 @@ export interface Step {
 
 export function etcdCloseUp(state: KernelState, host: string, { etcd: words }: CloseUpWords): EtcdCloseUp {
   const cluster = etcdClusterOf(state, [host]);
-  return cluster ? pictureOfCluster(cluster, [], words) : pictureWithoutData(host, words);
+  return cluster ? pictureOfCluster(cluster, undefined, words) : pictureWithoutData(host, words);
 }
 
-/** @param writes  the user's, newest first */
+/** @param writes  the user's, newest first; undefined to name everybody's changes */
 export function pictureOfCluster(
   cluster: EtcdCluster,
-  writes: readonly UserWrite[],
+  writes: readonly UserWrite[] | undefined,
   words: EtcdWords,
   step?: Step,
 ): EtcdCloseUp {
@@ -51,7 +51,7 @@ export function pictureOfCluster(
     obstacle: obstacleOf(cluster, words),
     committed,
     entries: entriesOf(cluster, writes, step?.entry, words),
-    held: writes[0] && heldOf(writes[0], cluster, words),
+    held: writes?.[0] && heldOf(writes[0], cluster, words),
     revisions: { title: words.revisions.title, spans: spansOf(cluster, words) },
     legend: words.legend,
   };
@@ -115,7 +115,7 @@ function spokenOf(
   { members, majority, obstacle, held, entries, revisions }: Omit<EtcdCloseUp, 'spoken'>,
   words: EtcdWords,
 ): string[] {
-  const [entry] = entries;
+  const entry = entries.find(({ isFiller }) => !isFiller);
   return [
     ...members.map(
       ({ name, role, remark }) => `${name}: ${role}${remark.health === 'warning' ? '' : `, ${remark.text}`}`,

@@ -11,7 +11,7 @@ export const etcdEnglish = {
   campaigns: (name: string, votes: number, needed: number) =>
     `Election: ${name} has ${votes} of the ${count(needed, 'vote')} that it needs`,
   waits: 'No leader: the first member whose timer ends will ask for votes',
-  cut: (pairs: string) => `Cut: ${pairs}`,
+  cut: (pairs: string) => `No link: ${pairs}`,
   canVote: (able: number, all: number) => `${able} of ${all} can vote`,
   needs: (needed: number) => `majority: ${needed}`,
   roles: {
@@ -109,7 +109,7 @@ export const etcdSpanish: EtcdWords = {
   noLeader: (able, all) => `Sin líder: ${able} de ${count(all, 'miembro')} ${verb(able, 'puede')} votar`,
   campaigns: (name, votes, needed) => `Elección: ${name} tiene ${count(votes, 'voto')} y necesita ${needed}`,
   waits: 'Sin líder: pedirá votos el primer miembro cuyo plazo venza',
-  cut: (pairs) => `Cortado: ${pairs}`,
+  cut: (pairs) => `Sin enlace: ${pairs}`,
   canVote: (able, all) => `${verb(able, 'vota')} ${able} de ${all}`,
   needs: (needed) => `mayoría: ${needed}`,
   roles: {

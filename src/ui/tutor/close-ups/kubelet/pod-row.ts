@@ -99,6 +99,8 @@ export function termsOf(node: NodeReading, { pod, situation }: PlacedPod, words:
 
 /** Go wraps errors from left to right, so the cause comes last. */
 function gistOf(message: string): string {
+  // A registry's answer to a mistyped name ends in `authorization failed`, which would mislead.
+  if (message.includes('repository does not exist')) return '';
   const parts = message.split(': ').filter((part) => part !== 'unknown');
   const last = parts.at(-1)?.trim() ?? '';
   if (!/^\d+$/.test(last)) return last;

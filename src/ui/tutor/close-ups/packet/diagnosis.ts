@@ -103,5 +103,7 @@ function withRightRules(state: KernelState, forwarding: Forwarding, words: Packe
   if (deaf) return ['warning', headline, findings.deaf(deaf.target)];
   if (proxy === 'stopped' || proxy === 'frozen' || proxy === 'cutOff') return ['good', headline, findings.unattended];
   if (stickyTarget) return ['good', headline, findings.sticky];
-  return ['good', headline, isLocal ? findings.local(host) : choices.length > 1 ? findings.random : findings.single];
+  if (isLocal || choices.length <= 1) return ['good', headline, isLocal ? findings.local(host) : findings.single];
+  const [percent = 0, other] = new Set(choices.map(({ share }) => Math.round(share * 100)));
+  return ['good', headline, other === undefined && percent > 0 ? findings.even(percent) : findings.random];
 }

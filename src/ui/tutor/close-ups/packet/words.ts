@@ -67,6 +67,7 @@ export const packetEnglish = {
     elsewhere: 'not local',
   },
   findings: {
+    even: (percent: number) => `by these odds, each pod gets ${percent} %`,
     random: 'the kernel picks one rule per connection',
     single: 'one endpoint, so one rule takes everything',
     unattended: 'the rules stay, and the kernel forwards',
@@ -223,6 +224,7 @@ export const packetSpanish: PacketWords = {
     elsewhere: 'no es local',
   },
   findings: {
+    even: (percent) => `con ese sorteo, cada pod recibe el ${percent} %`,
     random: 'el kernel sortea una regla por conexión',
     single: 'un endpoint: una regla se lo lleva todo',
     unattended: 'las reglas quedan y el kernel reenvía',

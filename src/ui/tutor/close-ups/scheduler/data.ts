@@ -56,7 +56,7 @@ export interface Verdict {
 export interface NodeFacts {
   readonly name: string;
   readonly load: Load | undefined;
-  /** The pods of the same workload that are on the node now. */
+  /** The other pods of the same workload that are on the node now. */
   readonly replicas: Some<PodTile>;
   /** In the order of `plugins`. */
   readonly scores: readonly number[];

@@ -33,7 +33,10 @@ export function groupsOf(
   const factsOf = (name: string): NodeFacts => {
     const at = places.get(name);
     const here = pods.filter((each) => each.spec.nodeName === name && !isOver(each));
-    const replicas = some(pod ? replicasOf(pod, here) : [], 3);
+    const replicas = some(
+      pod ? replicasOf(pod, here).filter(({ metadata }) => metadata.uid !== pod.metadata.uid) : [],
+      3,
+    );
     return {
       name,
       load: loadOf(situation, nodes.get(name), here, at, words),

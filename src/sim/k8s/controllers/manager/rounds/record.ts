@@ -7,7 +7,7 @@ import { controllerOf } from '../../workloads/pods.ts';
 import { WORKLOAD_RESOURCES } from '../../workloads/wanted-pods.ts';
 import type { ControllerContext, ControllerManager, Reconcile } from '../memory.ts';
 import { actionOf, effectOf, findingOf } from './decision.ts';
-import type { Rounds } from './round.ts';
+import type { Round, Rounds, Trigger } from './round.ts';
 import { podsGainedBy, triggerType } from './trigger.ts';
 
 const MOST_ROUNDS = 64;
@@ -36,7 +36,7 @@ export function recordDecision({ me, io, running: { queue } }: ControllerContext
   if (!isRecorded(controller)) return;
   const rounds = roundsOf(me);
   const { triggers, latest } = rounds;
-  const trigger = triggers.get(id);
+  const trigger = reasonOf(triggers.get(id), latest.get(id));
   triggers.delete(id);
   const failed = latest.get(id)?.failure && latest.get(id);
   const action = actionOf(me, writes);
@@ -111,4 +111,10 @@ function lineageOf(object: KubeObject): string[] {
   if (top?.kind === 'ReplicaSet' && top.name.endsWith(suffix))
     lineage.push({ kind: 'Deployment', name: top.name.slice(0, -suffix.length) });
   return lineage.map((each) => `${each.kind.toLowerCase()}/${namespace}/${each.name}`);
+}
+
+/** If the controller itself has released a pod, the reason for its next round is still the change that made it do so. */
+function reasonOf(trigger: Trigger | undefined, previous: Round | undefined): Trigger | undefined {
+  const isOwn = trigger?.type === 'released' && previous?.action.verb === 'release';
+  return isOwn && previous.trigger ? { ...previous.trigger, podsGained: trigger.podsGained } : trigger;
 }

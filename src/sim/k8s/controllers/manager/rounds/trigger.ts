@@ -17,6 +17,8 @@ export function triggerType(change: ResourceChange): Trigger['type'] {
   if (owner !== controllerOf(old)?.uid) return owner === undefined ? 'released' : 'adopted';
   if (before.generation !== after.generation)
     return integer(old, 'spec', 'replicas') === integer(object, 'spec', 'replicas') ? 'edited' : 'scaled';
+  // A binding also copies the node's topology labels to the pod.
+  if (change.resource === 'pods' && change.old?.spec.nodeName !== change.object.spec.nodeName) return 'status';
   if (!semanticEqual(before.labels, after.labels)) return 'relabelled';
   if (change.resource === 'nodes' && !semanticEqual(change.old?.spec, change.object.spec)) return 'edited';
   if (change.resource !== 'pods' || !change.old || hasEnded(change.old) || !hasEnded(change.object)) return 'status';
