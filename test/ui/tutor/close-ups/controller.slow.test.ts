@@ -162,7 +162,7 @@ test.each([
     'kubectl rollout resume deploy web',
     /create 1 ReplicaSet\./,
   ],
-  ['a stopped etcd', 'true', 'fault inject pause cp-1/etcd', /etcd ✗ down/],
+  ['a stopped etcd', 'true', 'fault inject pause cp-1/etcd', /etcd ✗ no leader/],
 ])('without entries, the picture follows %s', async (_, before, line, expected) => {
   const cluster = open([]);
   await cluster.type(before, 1);

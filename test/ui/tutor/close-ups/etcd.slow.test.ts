@@ -37,7 +37,7 @@ test('a write goes through the leader to a majority', async () => {
     cp-1 applies the entry, and only now answers the client.
     The leader has passed the commit on: 3 of 3 know that it counts.
 
-    etcd · term 2        407 408 409 410 411 412 …415┃      3 can vote, 2 needed
+    etcd · term 2        407 408 409 410 411 412 …415┃      3 connected, 2 needed
     ● cp-1 follower       ■   ■   ■   ■   ■   ■  ▪▪▪ ┃      ◂╮ copies the log
     ● cp-2 follower       ■   ■   ■   ■   ■   ■  ▪▪▪ ┃      ◂┤ copies the log
     ◆ cp-3 leader         ■   ■   ■   ■   ■   ■  ▪▪▪ ┃      ─╯ sends its log
@@ -68,7 +68,7 @@ test('the leader loses power, then a second member, and one returns', async () =
     cp-1 wins with 2 of 3 votes, and opens term 3 in the log.
     2 of 3 is a majority: etcd takes writes, with no member to spare.
 
-    etcd · term 3        409 410 411 412  …  414 …417┃      2 can vote, 2 needed
+    etcd · term 3        409 410 411 412  …  414 …417┃      2 connected, 2 needed
     ◆ cp-1 leader         ■   ■   ■   ■   ▪   ■  ▪▪▪ ┃      ─╮ sends its log
     ● cp-2 follower       ■   ■   ■   ■   ▪   ■  ▪▪▪ ┃      ◂┤ copies the log
     ✗ cp-3 down           ■   ■   ■   ■   ▪   ·  ··· ┃      ✗╯ 4 entries behind
@@ -83,7 +83,7 @@ test('the leader loses power, then a second member, and one returns', async () =
     cp-1 asks who would vote for it, but reaches no majority.
     1 of 3 is no majority: nobody can lead, and nothing is written.
 
-    etcd · term 3        409 410 411 412  …  414 …417┃418   1 can vote, 2 needed
+    etcd · term 3        409 410 411 412  …  414 …417┃418   1 connected, 2 needed
     ◐ cp-1 pre-candidate  ■   ■   ■   ■   ▪   ■  ▪▪▪ ┃ □    ─╮ 1 vote, needs 2
     ✗ cp-2 down           ■   ■   ■   ■   ▪   ■  ▪▪▪ ┃ ·    ✗┤ does not answer
     ✗ cp-3 down           ■   ■   ■   ■   ▪   ·  ··· ┃ ·    ✗╯ 4 entries behind
@@ -106,7 +106,7 @@ test('the entry of a leader behind a firewall is replaced', async () => {
   await type(`${drop(old, 'INPUT')}; ${drop(old, 'OUTPUT')}; ssh ${old} etcdctl put año 1`);
   expect(`\n${drawn(picture())}\n`).toMatchInlineSnapshot(`
     "
-    etcd · term 3        407 408 409 410 411 412 …419┃      2 can vote, 2 needed
+    etcd · term 3        407 408 409 410 411 412 …419┃      2 connected, 2 needed
     ◆ cp-1 leader         ■   ■   ■   ■   ■   ■  ▪▪▪ ┃      ─╮ sends its log
     ● cp-2 follower       ■   ■   ■   ■   ■   ■  ▪▪▪ ┃      ◂┤ copies the log
     ◐ cp-3 pre-candidate  ■   ■   ■   ■   ■   ✗  ✗·· ┃      ✗╯ cut off
@@ -119,7 +119,7 @@ test('the entry of a leader behind a firewall is replaced', async () => {
 
 test('a command that does not concern etcd has no steps', async () => {
   const { type, stills } = cluster();
-  await type('ssh node-1 systemctl stop kubelet');
+  await type('ssh cp-1 systemctl stop kubelet');
   expect(stills()).toEqual([]);
 });
 
@@ -176,13 +176,13 @@ test.each([2, 3])('the picture agrees with etcdctl after random faults, seed %i'
 test('the revisions show a compaction, and the clients that a restore has left ahead', async () => {
   const { type, picture } = watch(etcdMechanism, booted('single'));
   const kinds = () => picture().revisions.spans.map(({ kind }) => kind);
-  await type("ssh node-1 'etcdctl compaction 100; etcdctl snapshot save old.db'");
+  await type("ssh cp-1 'etcdctl compaction 100; etcdctl snapshot save old.db'");
   expect(drawn(picture())).toMatch(/revisions ░+ compacted ░+ 100 ━+ kept ━+ \d+ now$/m);
-  await type("ssh node-1 'for i in $(seq 200); do etcdctl put k $i; done'; kubectl run web --image=nginx:1.27", 3);
-  await type("ssh node-1 'mv /etc/kubernetes/manifests/etcd.yaml .'", 10);
+  await type("ssh cp-1 'for i in $(seq 200); do etcdctl put k $i; done'; kubectl run web --image=nginx:1.27", 3);
+  await type("ssh cp-1 'mv /etc/kubernetes/manifests/etcd.yaml .'", 10);
   expect(kinds()).toEqual(['compacted', 'kept']);
-  await type("ssh node-1 'mv /var/lib/etcd lost; etcdutl snapshot restore old.db --data-dir /var/lib/etcd'");
-  await type("ssh node-1 'mv etcd.yaml /etc/kubernetes/manifests'", 20);
+  await type("ssh cp-1 'mv /var/lib/etcd lost; etcdutl snapshot restore old.db --data-dir /var/lib/etcd'");
+  await type("ssh cp-1 'mv etcd.yaml /etc/kubernetes/manifests'", 20);
   expect(kinds()).toEqual(['compacted', 'kept', 'ahead']);
   expectToFit(picture('es'));
 });

@@ -53,7 +53,7 @@ visitor ━▸ 10.96.0.80:80  ● HTTP 200      iptables of node-3, written 32 s
 ┗▸ KUBE-SERVICES    ┏━ 1/2  DNAT 10.244.1.2:80 ━▸ ● d624s   ■■■■■
    ┗▸ KUBE-SVC web ━┻─ rest DNAT 10.244.2.2:80 ─▸ ● dmsw2   ■■■■■
 
-kube-proxy ● running                  the kernel picks one rule per connection
+kube-proxy ● running                         by these odds, each pod gets 50 %
 `);
   await type('kubectl create configmap other');
   expect(sentences()).toEqual([]);

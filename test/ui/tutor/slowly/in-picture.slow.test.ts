@@ -88,7 +88,11 @@ test('the statechart steps through an election, and a wrong bet gets its own rep
 test('a film at rest gives way when the mechanism has news', () => {
   pass(14_000);
   expect(app.screen()).toMatch(counter);
-  (app.tutor.cluster as WorldProvider).world.inject({ type: 'fault', fault: { kind: 'power', host: 'cp-2' } });
+  (app.tutor.cluster as WorldProvider).world.inject({
+    type: 'fault',
+    heal: false,
+    fault: { kind: 'power', host: 'cp-2' },
+  });
   pass(1_000);
   expect(app.screen()).not.toMatch(counter);
 });
