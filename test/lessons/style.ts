@@ -13,7 +13,7 @@ import { pageSizeOf } from '../../src/ui/ink/work/step-text.ts';
 import { debriefParts } from '../../src/ui/tutor/lessons/lesson-frame.ts';
 import { splitQuestion } from '../../src/ui/tutor/lessons/step-markdown.ts';
 import { POLICIES } from '../../src/ui/tutor/policy.ts';
-import { mechanismOf } from '../../src/ui/tutor/scene/mechanism-of.ts';
+import { namesMechanism } from '../../src/ui/tutor/scene/entries.ts';
 import { textFor } from '../../src/ui/tutor/text/language.ts';
 
 const MAX_WORDS = { step: { en: 75, es: 85 }, cause: { en: 55, es: 65 } };
@@ -103,7 +103,7 @@ export function givesSymptomAlone({ mode, steps }: WrittenLesson): boolean {
 
 /** Such a lesson asks for predictions, because a hypothesis would hide its picture. */
 export function showsMechanism({ picture }: WrittenLesson): boolean {
-  return mechanismOf(picture) !== undefined;
+  return picture.some(namesMechanism);
 }
 
 function shapeFaults(lesson: WrittenLesson): string[] {

@@ -124,6 +124,8 @@ export interface StepView {
   readonly hintInSeconds: number | undefined;
   /** Panes to show in this step: `cluster`, `shell`, `trace`. */
   readonly show: readonly string[];
+  /** The scene of some step is a close-up or a statechart. */
+  readonly hasMechanism?: boolean;
   /** After each command, the mechanism on the screen replays what the command has set off. */
   readonly playsSlowly?: boolean | undefined;
   /** True if this step is done. Unfinished steps can be skipped too. */

@@ -1,4 +1,6 @@
 /** The sizes of the working screen's parts. The components lay out with them, and a click is found with them. */
+
+import type { LessonView } from '../../tutor/view.ts';
 import { sceneSize } from '../scene/draw-scene.ts';
 
 export interface ScreenSize {
@@ -70,6 +72,7 @@ interface Room {
 /** The band grows beyond `rows` for a longer text or a higher scene. */
 export const wideBand = { rows: 10, textWidth: 48, divider: 49, sceneLeft: 51 };
 const wideFrom = { width: 120, height: 32 };
+const mechanismBesideFrom = 150;
 /** A lower screen has no empty rows between its parts. */
 const spaciousFrom = 20;
 /** The rule and one row. */
@@ -81,6 +84,17 @@ const nowhere: Area = { top: 0, left: 0, rows: 0 };
 /** Large print needs the rows for the text's empty lines, so it is always stacked. */
 export function isWide({ width, height, isLarge }: ScreenSize): boolean {
   return width >= wideFrom.width && height >= wideFrom.height && !isLarge;
+}
+
+/** A mechanism shows more with each column, so it stands beside the text only where that leaves it enough. */
+export function isSideBySide({
+  lesson,
+  state,
+}: {
+  readonly lesson: LessonView | undefined;
+  readonly state: ScreenSize;
+}): boolean {
+  return isWide(state) && (!lesson?.hasMechanism || state.width >= mechanismBesideFrom);
 }
 
 export function fitsScene({ width }: ScreenSize): boolean {

@@ -9,7 +9,7 @@ import { composeTrace } from '../parts/trace.ts';
 import { type Row, rowsFrom, toHeight } from '../rows.ts';
 import { drawScene, drawSceneRow, sceneSize } from '../scene/draw-scene.ts';
 import type { TerminalModel } from '../terminal-model.ts';
-import { isWide, wideBand } from './layout.ts';
+import { isSideBySide, wideBand } from './layout.ts';
 import { openPage } from './step-text.ts';
 
 /** The header, a gap, two rows of output, the two rules, what to do, and the prompt. */
@@ -36,7 +36,7 @@ export function sceneRows(model: TerminalModel, rows: number, width: number): re
 
 export function wholeSceneOf(model: TerminalModel): readonly Row[] {
   const { lesson, state, theme } = model;
-  if (lesson?.show.includes('trace') && isWide(state) && !isSceneFirst(model)) return traceRows(model);
+  if (lesson?.show.includes('trace') && isSideBySide(model) && !isSceneFirst(model)) return traceRows(model);
   const panorama = panoramaOfProject(model);
   if (panorama)
     return rowsFrom(
@@ -51,7 +51,7 @@ export function wholeSceneOf(model: TerminalModel): readonly Row[] {
 /** A larger terminal gives a third of its further rows to a close-up or a statechart. */
 function roomOfMechanism(model: TerminalModel): PaneSize {
   const { lesson, state } = model;
-  const width = state.width - 2 - (isWide(state) ? wideBand.sceneLeft : 0);
+  const width = state.width - 2 - (isSideBySide(model) ? wideBand.sceneLeft : 0);
   const share = sceneSize.height + Math.floor(Math.max(0, state.height - usualHeight) / 3);
   return {
     width: Math.max(sceneSize.width, Math.min(largestMechanism.width, width)),

@@ -6,7 +6,7 @@ import { button, type Row, rowsFrom } from '../rows.ts';
 import { sceneSize } from '../scene/draw-scene.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import type { Theme } from '../theme.ts';
-import { fitsScene, isWide, wideBand } from './layout.ts';
+import { fitsScene, isSideBySide, isWide, wideBand } from './layout.ts';
 import { asPart, markdownRows, type Page, type PageSize, paginate, paginateItems, splitAfterPage } from './pages.ts';
 import { commandRows, goalLines, keepRows, questionRows } from './task.ts';
 
@@ -117,7 +117,7 @@ function expectsScene({ lesson, policy }: TerminalModel): boolean {
 export function pageSizeOf(model: TerminalModel, hasScene: boolean, fillsScreen = false): PageSize {
   const { lesson, state } = model;
   const width = Math.min(state.width - 2, widestText);
-  const isBeside = isWide(state) && hasScene;
+  const isBeside = isSideBySide(model) && hasScene;
   // The drawing at the end of a project needs the rows below the text.
   if (isBeside && lesson?.project?.showsPanorama)
     return { width: wideBand.textWidth, rows: wideBand.rows, lastRows: wideBand.rows };

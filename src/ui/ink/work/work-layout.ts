@@ -8,7 +8,7 @@ import { footerRow } from '../parts/footer.ts';
 import type { Row } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import { foldedHeights } from './folded-page.ts';
-import { isWide, type Layout, layoutOf, type Needs, type Shape, wideBand } from './layout.ts';
+import { isSideBySide, type Layout, layoutOf, type Needs, type Shape, wideBand } from './layout.ts';
 import { type Output, promptRows } from './output.ts';
 import { outputIn, rowsOfOutput } from './output-pane.ts';
 import { isSceneFirst, sceneRowOf, wholeSceneOf } from './scene.ts';
@@ -75,7 +75,7 @@ function shapeOf(model: TerminalModel): Shape {
   const { isAlone, rows } = openPage(model);
   const needsWidth =
     lesson?.project?.showsPanorama || (isAlone && (rows.length > wideBand.rows || isSceneFirst(model)));
-  return isWide(state) && !needsWidth ? 'wide' : 'stacked';
+  return isSideBySide(model) && !needsWidth ? 'wide' : 'stacked';
 }
 
 /** Whether these lines and notes, as the latest output, leave the text whole. */

@@ -32,7 +32,7 @@ export const accounts: Readonly<Record<string, Account>> = {
       'follower preCandidate': ['no heartbeat for a random time', 'un tiempo al azar sin latidos'],
       'preCandidate candidate': ['a majority would vote', 'la mayoría lo votaría'],
       'candidate leader': ['a majority votes for it', 'la mayoría lo vota'],
-      'leader follower': ['sees a newer term, or no majority', 've un term más nuevo, o no hay mayoría'],
+      'leader follower': ['sees a newer term, or no majority', 've un mandato más nuevo, o no hay mayoría'],
       'preCandidate follower': ['hears a leader', 'oye a un líder'],
       'candidate follower': ['another one wins', 'gana otro'],
       'candidate preCandidate': ['nobody wins', 'no gana nadie'],

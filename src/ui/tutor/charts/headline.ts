@@ -9,7 +9,9 @@ const longestHeadline = 64;
 
 export function titleOf({ machine }: Machine, tokens: readonly Token[], language: LessonLanguage): string {
   const term = Math.max(0, ...tokens.map(({ ballot }) => ballot?.term ?? 0));
-  return term > 0 ? `${machine} · term ${term}` : (chartWords[language].titles[machine] ?? machine);
+  return term > 0
+    ? `${machine} · ${chartWords[language].term} ${term}`
+    : (chartWords[language].titles[machine] ?? machine);
 }
 
 export function headlineOf(tokens: readonly Token[], language: LessonLanguage): Statement {

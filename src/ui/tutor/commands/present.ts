@@ -6,8 +6,15 @@ import type { Tutor } from '../tutor.ts';
 export function presentCommands(tutor: Tutor) {
   const send = (event: TalkEvent) => tutor.talk?.send(event);
   return {
-    beatForward: () => (tutor.state.isSlowly ? tutor.cluster.slowly?.next() : send({ type: 'forward.pressed' })),
-    beatBack: () => send({ type: 'back.pressed' }),
+    // The arrow keys go through a replay first.
+    beatForward(key: string) {
+      const { slowly } = tutor.cluster;
+      if (tutor.state.isSlowly) slowly?.next();
+      else if (key !== 'right' || !slowly?.step(1)) send({ type: 'forward.pressed' });
+    },
+    beatBack(key: string) {
+      if (key !== 'left' || !tutor.cluster.slowly?.step(-1)) send({ type: 'back.pressed' });
+    },
     checkpoint: () => send({ type: 'nextPart.pressed' }),
     previousPart: () => send({ type: 'previousPart.pressed' }),
     parts: () => send({ type: 'parts.pressed' }),

@@ -21,6 +21,7 @@ import {
 } from '../../../lessons/verdicts.ts';
 import { hostAfter } from '../coach/place.ts';
 import { literal } from '../notes.ts';
+import { namesMechanism } from '../scene/entries.ts';
 import type { GoalView, QuestionView, TaskView, VerdictView } from '../task-view.ts';
 import { type Language, textFor } from '../text/language.ts';
 import type { StepView } from '../view.ts';
@@ -103,6 +104,7 @@ export function viewOf(run: LessonPlay, farthest: number, language: Language): S
     canHint: hintInMs === 0,
     hintInSeconds: Number.isFinite(hintInMs) ? Math.ceil(hintInMs / 1_000) : undefined,
     show: step.show,
+    hasMechanism: !lesson.project && [lesson, ...lesson.steps].some(({ picture = [] }) => picture.some(namesMechanism)),
     playsSlowly: step.slowly,
     isStepDone: run.isStepDone(),
     isSolved: run.isSolved(),

@@ -3,13 +3,12 @@ import type { Lesson } from '../../../lessons/lesson.ts';
 import type { Predicate } from '../../../lessons/task/goal.ts';
 import type { Focus } from './focus.ts';
 
-const withheld = /^(cause:|close-up\/|chart\/)/;
 const ofMachines =
   /^(addons|api-server|control-plane|copies|etcd|keys|kubectl|machine|pod-network|stage|watches|close-up|chart)(\/|$)/;
 
 export function entriesOf({ lesson, isSecret }: Focus): string[] {
   const listed = lesson.picture
-    .filter((entry) => !(isSecret && withheld.test(entry)))
+    .filter((entry) => !(isSecret && (entry.startsWith('cause:') || namesMechanism(entry))))
     .map((entry) => entry.replace(/^cause:/, ''));
   if (listed.some((entry) => entry !== 'path' && entry !== 'machines')) return listed;
   const predicates = Object.values(lesson.goals).map(({ predicate }) => predicate);
@@ -22,6 +21,10 @@ export function entriesOf({ lesson, isSecret }: Focus): string[] {
   const inferred = [first, ...others.filter(isShown)].flat();
   const hasWithheld = listed.length < lesson.picture.length;
   return [...listed, ...(inferred.length === 0 && hasWithheld ? ['control-plane'] : inferred)];
+}
+
+export function namesMechanism(entry: string): boolean {
+  return /^(close-up|chart)\//.test(entry);
 }
 
 function isRequest(entries: readonly string[]): boolean {

@@ -28,9 +28,12 @@ export class Playback {
     return this.index !== this.#wanted && !this.isOver;
   }
 
-  move(by: -1 | 1): void {
+  /** @returns false if there is no beat on that side */
+  move(by: -1 | 1): boolean {
     const { length } = this.replay.beats;
-    this.#wanted = Math.max(0, Math.min(this.#wanted, length - 1) + by);
+    const wanted = Math.min(this.#wanted, length - 1) + by;
+    this.#wanted = Math.max(0, wanted);
+    return wanted >= 0 && wanted < length;
   }
 
   /** Works until `endMs` at most. @returns whether another beat is on screen now */

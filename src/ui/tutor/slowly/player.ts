@@ -3,7 +3,7 @@
  * A film rests on its last beat until the mechanism has news.
  */
 import { oneSlice } from '../../../shell/laptop/run-in-slices.ts';
-import { runAllSteps, type World } from '../../../sim/cluster/world.ts';
+import { runAllSteps } from '../../../sim/cluster/world.ts';
 import { DrawingMemo } from '../cluster/drawing-memo.ts';
 import type { TrafficView } from '../cluster/traffic-view.ts';
 import { sceneAtBeat } from '../scene/machines/beat.ts';
@@ -63,8 +63,9 @@ export class SlowlyPlayer {
     this.#source = source;
   }
 
+  /** False at rest, and while the replay waits for the cluster, which may be paused. */
   get isPlaying(): boolean {
-    return this.#play !== undefined && !this.#play.rest;
+    return this.#play !== undefined && !this.#play.rest && !waitsForCluster(this.#play);
   }
 
   get holdsClock(): boolean {
@@ -96,11 +97,12 @@ export class SlowlyPlayer {
     this.shown?.move(1);
   }
 
-  /** Goes to a neighbouring beat, and waits there. */
-  step(by: -1 | 1): void {
-    if (!this.shown) return;
-    this.shown.isStepped = true;
-    this.shown.move(by);
+  /** Goes to a neighbouring beat, and waits there. @returns false if there is none */
+  step(by: -1 | 1): boolean {
+    const { shown } = this;
+    if (!shown) return false;
+    shown.isStepped = true;
+    return shown.move(by);
   }
 
   stop(): void {
@@ -135,7 +137,7 @@ export class SlowlyPlayer {
     if (!play || !playback) return;
     if (this.shownKind === 'story' && playback.shownMs < flightMs) this.revision++;
     playback.shownMs += elapsedMs;
-    if (isNextDue(playback, play.request, play.subject.world)) playback.move(1);
+    if (isNextDue(playback, play.request) && !waitsForCluster(play)) playback.move(1);
     if (playback.travel(endMs)) this.revision++;
     if (playback.index > play.farthest) play.request.onBeat?.(playback.replay, ++play.farthest);
     if (playback.isOver && !play.rest) this.#end(play);
@@ -183,13 +185,16 @@ export class SlowlyPlayer {
 }
 
 /** An automatic replay never runs ahead of the cluster. */
-function isNextDue(playback: Playback, request: ReplayRequest, { now }: World): boolean {
+function waitsForCluster({ playback, request, subject }: Play): boolean {
+  return request.isAutomatic === true && (playback?.replay.beats[playback.index + 1]?.atUs ?? 0) > subject.world.now;
+}
+
+function isNextDue(playback: Playback, request: ReplayRequest): boolean {
   const { index, isMoving, isOver, isStepped, replay, shownMs } = playback;
   if (isMoving || isOver) return false;
   // The last beat of a film ends by itself, so that the live picture can come back.
   if (isStepped && (replay.kind === 'story' || index < replay.beats.length - 1)) return false;
-  if (request.isAutomatic)
-    return (replay.beats[index + 1]?.atUs ?? 0) <= now && (index < 0 || shownMs >= readingMs.automatic);
+  if (request.isAutomatic) return index < 0 || shownMs >= readingMs.automatic;
   return (
     index < 0 ||
     shownMs >= readingMs.least + sentenceOf(replay, index, request.language()).length * readingMs.perCharacter

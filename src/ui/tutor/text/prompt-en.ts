@@ -5,7 +5,7 @@ type Entry = readonly [string, string];
 export const promptEnglish = {
   prompt: {
     enter: 'Enter',
-    skipReplay: 'skip the replay, and go to the next step',
+    skipReplay: 'skip the replay and go on',
     runIt: 'run it',
     readOn: (page: number, count: number) => `read on (page ${page} of ${count})`,
     otherPage: (page: number, count: number) => `other page of the task (${page} of ${count})`,

@@ -3,7 +3,7 @@ import type { promptEnglish } from './prompt-en.ts';
 export const promptSpanish: typeof promptEnglish = {
   prompt: {
     enter: 'Enter',
-    skipReplay: 'saltar la repetición e ir al paso siguiente',
+    skipReplay: 'seguir sin ver el resto',
     runIt: 'ejecutarlo',
     readOn: (page, count) => `seguir leyendo (página ${page} de ${count})`,
     otherPage: (page, count) => `otra página de la tarea (${page} de ${count})`,

@@ -180,7 +180,7 @@ function Logs(etcd: EtcdCloseUp) {
           <Mark state="committed" isRun /> {legend.run}
         </span>
       </p>
-      <p className="cu-revisions">
+      <p className={members.length > 1 ? 'cu-revisions cu-aside' : 'cu-revisions'}>
         {revisions.title}
         {revisions.spans.map(({ end, kind, label }) => (
           <span key={kind} data-kind={kind}>

@@ -42,11 +42,14 @@ export function etcdInScene(etcd: EtcdCloseUp, { width, height }: PaneSize, them
   const { members, majority, headline } = etcd;
   if (members.length === 0) return [clip(statementLine(headline, theme), width)];
   if (members.length + 2 > height) return crowded(etcd, { width, height }, theme);
+  const rest = height - members.length - 1;
+  const gap = rest > 3 ? [''] : [];
   const [header, ...logs] = logRows(etcd, members, Math.min(width, widestTable) - remarkWidth, theme);
   return [
     `${header}${theme.paint(healthStyle[majority.health], majority.brief)}`,
     ...members.map((member, at) => `${logs[at]}${arrowAt(at, members, theme)} ${remarkOf(member, theme)}`),
-    ...footer(etcd, { width, height: height - members.length - 1 }, theme),
+    ...gap,
+    ...footer(etcd, { width, height: rest - gap.length }, theme),
   ].map((line) => clip(line, width));
 }
 
