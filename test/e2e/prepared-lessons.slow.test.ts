@@ -73,7 +73,12 @@ const trials = lessons.flatMap(
 );
 
 test('the package has the snapshots of the first lessons, the talk, the first page, trials, incidents, exercises and lab', () => {
-  const expected = [demoLesson, ...systems, ...trials, ...['first-look', 'first-pod', 'descomponiendo'].map(lessonOf)];
+  const expected = [
+    demoLesson,
+    ...systems,
+    ...trials,
+    ...['first-look', 'first-pod', 'descomponiendo', 'etcd'].map(lessonOf),
+  ];
   expect(packaged.sort()).toEqual([...new Set(expected.map(nameOf)), ...PACKAGED_CLUSTERS.map(builtName)].sort());
 });
 

@@ -37,6 +37,20 @@ test('every lesson names the subject of its scene', () => {
   expect(lessons.filter(({ picture, project }) => picture.length === 0 && !project).map(({ id }) => id)).toEqual([]);
 });
 
+test('beside a mechanism, each wrong option has a reply, and at most two steps in a row need only Enter', () => {
+  const chapter = lessons.filter((lesson) => showsMechanism(lesson) && !lesson.project);
+  expect(chapter.map(({ id }) => id)).toEqual(['etcd', 'etcd-lost-pages', 'etcd-yesterday', 'etcd-quorum']);
+  for (const { id, steps, texts } of chapter) {
+    const wrong = steps.flatMap(
+      ({ id, ask }) => ask?.options.filter((each) => each !== ask.answer).map((each) => `${id}/${each}`) ?? [],
+    );
+    for (const { replies = {} } of Object.values(texts)) expect(Object.keys(replies), id).toEqual(wrong);
+    expect(steps.map(({ ask, goals }) => (ask || goals.length > 0 ? 'think' : 'Enter')).join(' '), id).not.toContain(
+      'Enter Enter Enter',
+    );
+  }
+});
+
 test('every repair marks its cause', () => {
   const unmarked = (lesson: WrittenLesson) =>
     tasksOf(lesson)

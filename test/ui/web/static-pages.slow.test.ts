@@ -102,7 +102,7 @@ inBrowser(
     await page.goto(`${address}en/lessons.html`);
     await page.locator('summary', { hasText: 'All lessons' }).click();
     await page.locator('summary', { hasText: 'etcd' }).click();
-    expect(await page.getByRole('link', { name: 'Two out of three' }).isVisible()).toBe(true);
+    expect(await page.getByRole('link', { name: 'The second maintenance' }).isVisible()).toBe(true);
 
     const learner = await visit(`${address}en/learn/mine.html`);
     expect(read('en/learn/mine.html')).not.toMatch(/<i>|href="javascript/);

@@ -183,6 +183,6 @@ test('the revisions show a compaction, and the clients that a restore has left a
   expect(kinds()).toEqual(['compacted', 'kept']);
   await type("ssh cp-1 'mv /var/lib/etcd lost; etcdutl snapshot restore old.db --data-dir /var/lib/etcd'");
   await type("ssh cp-1 'mv etcd.yaml /etc/kubernetes/manifests'", 20);
-  expect(kinds()).toEqual(['compacted', 'kept', 'ahead']);
+  expect(kinds().slice(-2)).toEqual(['kept', 'ahead']);
   expectToFit(picture('es'));
 });

@@ -6,6 +6,7 @@ import {
   userGate,
 } from '../../../tutor/close-ups/api-server/data.ts';
 import { cells, clip, neutralise, toWidth, wrap } from '../../../tutor/line.ts';
+import { shortened } from '../../../tutor/shortened.ts';
 import type { PaneSize } from '../../parts/pane.ts';
 import { healthStyle, solidStyle, type Theme } from '../../theme.ts';
 import { ink } from '../shapes.ts';
@@ -100,12 +101,6 @@ function labelWithin({ verb, kinds, name }: RequestRow, width: number): string {
     ...(name === '' ? [] : [`${verb} ${name}`]),
   ];
   return labels.find((label) => cells(label) <= width) ?? clip(shortest, width);
-}
-
-function shortened(name: string, width: number): string {
-  if (cells(name) <= width || name.endsWith('…')) return clip(name, width);
-  const tail = Math.min(5, Math.floor(width / 2));
-  return `${name.slice(0, width - tail - 1)}…${name.slice(-tail)}`;
 }
 
 function detailLines({ detail, end }: RequestRow, { width, height }: PaneSize, theme: Theme): string[] {

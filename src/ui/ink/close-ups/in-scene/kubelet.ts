@@ -6,7 +6,7 @@ import {
   type PodRow,
   shownPods,
 } from '../../../tutor/close-ups/kubelet/data.ts';
-import { shortened } from '../../../tutor/close-ups/kubelet/shortened.ts';
+import { shortPodName } from '../../../tutor/close-ups/kubelet/pod-name.ts';
 import { glyphs } from '../../../tutor/health.ts';
 import { cells, clip, ends, toWidth, wrap } from '../../../tutor/line.ts';
 import type { PaneSize } from '../../parts/pane.ts';
@@ -76,7 +76,7 @@ function signColumn({ track }: PodRow, { name, stations }: Columns): number {
 
 function trackLine(pod: PodRow, columns: Columns, theme: Theme): string {
   const { shortName, track, health, label, facts, briefFact, isLit } = pod;
-  const name = toWidth(ink(theme, isLit ? 'bold' : undefined, shortened(shortName, columns.name - 1)), columns.name);
+  const name = toWidth(ink(theme, isLit ? 'bold' : undefined, shortPodName(shortName, columns.name - 1)), columns.name);
   const rails = track.map((mark, at) => {
     const rail = theme.paint(isLit ? 'good' : 'border', (isLit ? '━' : '─').repeat((columns.stations[at] ?? 3) - 3));
     return `${theme.paint(mark === 'passed' ? 'good' : 'dim', trackSigns[mark])} ${rail} `;

@@ -2,6 +2,7 @@
 import type { Load, NodeFacts, SchedulerCloseUp } from '../../../tutor/close-ups/scheduler/data.ts';
 import { listOf, type NodeRow, rowsOf, sizeOf } from '../../../tutor/close-ups/scheduler/rows.ts';
 import { cells, clip, ends, neutralise, toWidth, wrap } from '../../../tutor/line.ts';
+import { shortened } from '../../../tutor/shortened.ts';
 import type { PaneSize } from '../../parts/pane.ts';
 import { healthStyle, solidStyle, type Theme } from '../../theme.ts';
 import { ink, more, podGlyph, podTile, widthOf } from '../shapes.ts';
@@ -37,12 +38,6 @@ function columnsOf(rows: readonly NodeRow[], width: number): Columns {
 /** @returns the first text that fits, or else the last */
 function fitting(texts: readonly string[], width: number): string {
   return texts.find((text) => cells(text) <= width) ?? texts.at(-1) ?? '';
-}
-
-/** Names differ at their ends, so the middle is left out. */
-function shortened(name: string, width: number): string {
-  const end = Math.min(6, Math.ceil(width / 2));
-  return name.length <= width || width < 3 ? name : `${name.slice(0, width - end - 1)}…${name.slice(-end)}`;
 }
 
 function paragraph(text: string, width: number, height: number): string[] {

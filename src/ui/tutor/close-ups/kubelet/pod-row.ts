@@ -9,7 +9,7 @@ import { isTrue } from '../../../../sim/cluster/observe/objects.ts';
 import { actingCopy } from '../pieces.ts';
 import { type PodRow, STATIONS } from './data.ts';
 import type { NodeReading } from './node.ts';
-import { shortened } from './shortened.ts';
+import { shortPodName } from './pod-name.ts';
 import { healthOf, isRunning, killingProbe, type Situation } from './situation.ts';
 import type { Terms } from './situation-words.ts';
 import type { KubeletWords } from './words.ts';
@@ -78,11 +78,11 @@ export function termsOf(node: NodeReading, { pod, situation }: PlacedPod, words:
   const killer = container && instance && killingProbe(node, pod, container, instance);
   const limit = container?.spec?.resources?.limits?.['memory'];
   return {
-    pod: shortened(pod.name.replace(/-[bcdf-hj-np-tv-z2-9]{8,10}(?=-\w{5}$)/, '-…'), longestName),
+    pod: shortPodName(pod.name.replace(/-[bcdf-hj-np-tv-z2-9]{8,10}(?=-\w{5}$)/, '-…'), longestName),
     host: node.host,
     ip: pod.sandbox?.ip ?? '',
-    image: shortened(container?.spec?.image?.split('/').at(-1) ?? '', longestName),
-    container: shortened(container?.name ?? '', longestName),
+    image: shortPodName(container?.spec?.image?.split('/').at(-1) ?? '', longestName),
+    container: shortPodName(container?.name ?? '', longestName),
     exit: exitOf(container?.lastExit, words),
     cause: instance?.isOomKilled ? words.overLimit(String(limit ?? '')) : killer ? words.failedProbe(killer) : '',
     isOomKilled: instance?.isOomKilled === true,

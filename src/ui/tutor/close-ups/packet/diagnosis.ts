@@ -3,6 +3,7 @@ import { deafnessOf, type Forwarding, isProxyRefusal } from '../../../../sim/clu
 import type { KernelState } from '../../../../sim/cluster/world.ts';
 import { splitHostPort } from '../../../../sim/lib/address.ts';
 import type { Health } from '../../health.ts';
+import { shortened } from '../../shortened.ts';
 import type { Statement } from '../frame.ts';
 import type { PacketWords } from './words.ts';
 
@@ -17,7 +18,7 @@ export function shortName(target: string): string {
   const name = target.slice(target.lastIndexOf('/') + 1);
   if (name.length <= longestName) return name;
   const byWords = name.replace(/-.*-/, '-…-');
-  return byWords.length <= longestName ? byWords : `${name.slice(0, longestName - 7)}…${name.slice(-6)}`;
+  return byWords.length <= longestName ? byWords : shortened(name, longestName);
 }
 
 export function diagnose(

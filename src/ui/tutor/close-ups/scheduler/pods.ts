@@ -6,6 +6,7 @@ import type { Pod } from '../../../../sim/k8s/api/types.ts';
 import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
 import type { Subject } from '../../scene/subject.ts';
 import { isOfSystem, podsOfEntry } from '../../scene/workloads.ts';
+import { shortened } from '../../shortened.ts';
 import { keyOf, storedPods } from '../pieces.ts';
 
 const lastNamed = memoizeLast<readonly Pod[]>();
@@ -37,7 +38,7 @@ export function replicasOf(pod: Pod, pods: readonly Pod[]): Pod[] {
 /** `web-…-jw7zc` */
 export function shortName({ metadata }: Pod): string {
   const name = metadata.name.replace(`-${metadata.labels?.['pod-template-hash']}-`, '-…-');
-  return name.length <= 20 ? name : `${name.slice(0, 13)}…${name.slice(-6)}`;
+  return shortened(name, 20);
 }
 
 /** The pods that a lesson's `picture` names. */
