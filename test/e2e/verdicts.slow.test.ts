@@ -19,13 +19,17 @@ function learn(lesson: string, ...flags: string[]): TerminalUser {
   return person;
 }
 
-test('the scene does not reveal the cause until the learner has answered', async () => {
+test('the scene does not reveal the cause until the learner has answered and seen the evidence', async () => {
   const app = learn('static-pod-typo');
   await app.sees('1/5 · ', 30_000);
   expect(await app.sees('╰ scheduler')).not.toContain('✗');
   app.press('f6');
   await app.sees('2/5 · ');
-  app.enters('2');
+  app.enters('4');
+  expect(await app.sees('no output shows it yet')).not.toContain('✗');
+  app.enters('kubectl describe pod -l app=web --show-events | grep -m 1 "Events:.*none"');
+  await app.sees('Right: the scheduler');
+  app.press('f6');
   await app.sees(/╰ scheduler.*\n.*✗ \w/, 10_000);
 }, 60_000);
 

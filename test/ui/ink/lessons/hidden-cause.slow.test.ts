@@ -50,10 +50,9 @@ test.each([
     expect(remark()).toMatch(/^4 nodes · \d+ pods$/);
     expect(spoken().join(' ')).not.toMatch(/well|down|BackOff/);
     const asked = run.lesson.steps.findIndex(({ ask }) => ask !== undefined && ask.evidence.length > 0);
-    while (run.state.stepIndex < asked) run.next();
+    for (; run.state.stepIndex < asked; run.next()) await typeStep();
     expect(map()).not.toContain(culprit);
     run.answer(suspect);
-    expect(map()).not.toContain(culprit);
     for (; run.lesson.steps[run.state.stepIndex]?.goals.length === 0; run.next()) await typeStep();
     expect(map()).toContain(culprit);
     expect(remark()).toMatch(/not well$/);

@@ -68,7 +68,7 @@ test('the leader loses power, then a second member, and one returns', async () =
     cp-1 wins with 2 of 3 votes, and opens term 3 in the log.
     2 of 3 is a majority: etcd takes writes, with no member to spare.
 
-    etcd · term 3        409 410 411 412  …  414 …417┃      2 connected, 2 needed
+    etcd · term 3        409 410 411 412  ⋯  414 …417┃      2 connected, 2 needed
     ◆ cp-1 leader         ■   ■   ■   ■   ▪   ■  ▪▪▪ ┃      ─╮ sends its log
     ● cp-2 follower       ■   ■   ■   ■   ▪   ■  ▪▪▪ ┃      ◂┤ copies the log
     ✗ cp-3 down           ■   ■   ■   ■   ▪   ·  ··· ┃      ✗╯ 4 entries behind
@@ -83,7 +83,7 @@ test('the leader loses power, then a second member, and one returns', async () =
     cp-1 asks who would vote for it, but reaches no majority.
     1 of 3 is no majority: nobody can lead, and nothing is written.
 
-    etcd · term 3        409 410 411 412  …  414 …417┃418   1 connected, 2 needed
+    etcd · term 3        409 410 411 412  ⋯  414 …417┃418   1 connected, 2 needed
     ◐ cp-1 pre-candidate  ■   ■   ■   ■   ▪   ■  ▪▪▪ ┃ □    ─╮ 1 vote, needs 2
     ✗ cp-2 down           ■   ■   ■   ■   ▪   ■  ▪▪▪ ┃ ·    ✗┤ does not answer
     ✗ cp-3 down           ■   ■   ■   ■   ▪   ·  ··· ┃ ·    ✗╯ 4 entries behind

@@ -4,7 +4,7 @@ import type { Caption, EntryState, EtcdCloseUp, Member } from './data.ts';
 export interface Column {
   readonly from: number;
   readonly to: number;
-  /** `412` for one entry; for a run `…`, or `…431` if it is the last. */
+  /** `412` for one entry; for a run `⋯`, or `…431` if it is the last. */
   readonly label: string;
   readonly isRun: boolean;
 }
@@ -59,5 +59,5 @@ function single(index: number): Column {
 }
 
 function run(from: number, to: number, isLast: boolean): Column[] {
-  return from > to ? [] : [{ from, to, label: isLast ? `…${to}` : '…', isRun: true }];
+  return from > to ? [] : [{ from, to, label: isLast ? `…${to}` : '⋯', isRun: true }];
 }

@@ -6,6 +6,7 @@ import {
   plannedEvictionMs,
 } from '../../../../sim/cluster/observe/close-ups/node-pods.ts';
 import { isTrue } from '../../../../sim/cluster/observe/objects.ts';
+import { shortened } from '../../shortened.ts';
 import { actingCopy } from '../pieces.ts';
 import { type PodRow, STATIONS } from './data.ts';
 import type { NodeReading } from './node.ts';
@@ -81,8 +82,8 @@ export function termsOf(node: NodeReading, { pod, situation }: PlacedPod, words:
     pod: shortPodName(pod.name.replace(/-[bcdf-hj-np-tv-z2-9]{8,10}(?=-\w{5}$)/, '-…'), longestName),
     host: node.host,
     ip: pod.sandbox?.ip ?? '',
-    image: shortPodName(container?.spec?.image?.split('/').at(-1) ?? '', longestName),
-    container: shortPodName(container?.name ?? '', longestName),
+    image: shortened(container?.spec?.image?.split('/').at(-1) ?? '', longestName),
+    container: shortened(container?.name ?? '', longestName),
     exit: exitOf(container?.lastExit, words),
     cause: instance?.isOomKilled ? words.overLimit(String(limit ?? '')) : killer ? words.failedProbe(killer) : '',
     isOomKilled: instance?.isOomKilled === true,
