@@ -66,11 +66,11 @@ describe('etcd', () => {
       │ ● cp-2    │────────▸│              │──────▸│           │━━━━━━━━━▸┃ ● cp-1 ┃
       ╰────▴──────╯ timeout ╰──────────────╯  win  ╰───────────╯  votes   ┗━━━━━┳━━┛
            ╰──────────────── sees a newer term, or no majority ─────────────────╯
-      etcd · term 3   ✗ cp-3 apagado
+      etcd · mandato 3   ✗ cp-3 apagado
       ╭follower─╮timeout╭preCandidate─╮puede╭candidate─╮ logra ┏leader━┓
       │ ● cp-2  │──────▸│             │────▸│          │━━━━━━▸┃ ● cp-1┃
       ╰───▴─────╯al azar╰─────────────╯ganar╰──────────╯mayoría┗━━━━┳━━┛
-          ╰──────── ve un term más nuevo, o no hay mayoría ─────────╯"
+          ╰─────── ve un mandato más nuevo, o no hay mayoría ───────╯"
     `);
     expect(drawn(cluster.stills().at(-1)!.picture)).toEqual(drawn(cluster.picture()));
     await cluster.type(`fault inject power ${namesIn(cluster.picture(), 'follower')}`, 6);
