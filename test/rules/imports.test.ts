@@ -76,6 +76,13 @@ describe('imports', () => {
     expect(cyclesIn(new Map(files.map((file) => [file, loadedBy(file)])))).toEqual([]);
   });
 
+  it("keep the simulator out of the page's main thread, because only its worker needs those megabytes", () => {
+    const loaded = new Set(['ui/web/page/mount.tsx', 'ui/web/view/render.tsx']);
+    for (const file of loaded) for (const next of loadedBy(file)) loaded.add(next);
+    expect(loaded).toContain('ui/tutor/close-ups/scheduler/rows.ts');
+    expect([...loaded].filter((file) => isBelow(file, 'sim/cluster'))).toEqual([]);
+  });
+
   it('of types form no more cycles than they have', () => {
     const graph = new Map(files.map((file): [string, string[]] => [file, []]));
     for (const { from, to } of imports) graph.get(from)?.push(to);

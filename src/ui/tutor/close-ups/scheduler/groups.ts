@@ -6,6 +6,7 @@ import { some, tileOf } from '../pieces.ts';
 import type { NodeFacts, NodeGroup, Verdict } from './data.ts';
 import { loadOf } from './loads.ts';
 import { replicasOf } from './pods.ts';
+import { byNumber } from './rows.ts';
 import { columnsOf } from './scores.ts';
 import type { Situation } from './situation.ts';
 import type { SchedulerWords } from './words.ts';
@@ -83,9 +84,4 @@ function verdictOf({ decision, pod }: Situation, name: string, node: Node | unde
 /** One plugin checks both affinity and anti-affinity, and only Kubernetes' reason tells them apart. */
 export function filterKey({ plugin, reasons }: Pick<Verdict, 'plugin' | 'reasons'>): string {
   return reasons.some((reason) => reason.includes('anti-affinity')) ? 'antiAffinity' : plugin;
-}
-
-/** `node-2` comes before `node-10`. */
-export function byNumber(a: string, b: string): number {
-  return a.length - b.length || (a < b ? -1 : 1);
 }

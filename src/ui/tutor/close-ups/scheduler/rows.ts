@@ -1,7 +1,6 @@
 /** Fits the nodes into a number of rows, and hides what a step of a replay has not reached. All media draw these rows. */
 import type { Some } from '../frame.ts';
 import type { Choice, NodeFacts, NodeGroup, SchedulerCloseUp, Step, Verdict } from './data.ts';
-import { byNumber } from './groups.ts';
 
 export interface NodeRow {
   readonly names: Some<string>;
@@ -86,4 +85,9 @@ function rowOf({ nodes, verdict }: NodeGroup, choice: Choice | undefined, step: 
 export function listOf(names: Some<string>, most = 3): string {
   const rest = sizeOf(names) - Math.min(most, names.items.length);
   return `${names.items.slice(0, most).join(', ')}${rest > 0 ? ` +${rest}` : ''}`;
+}
+
+/** `node-2` comes before `node-10`. */
+export function byNumber(a: string, b: string): number {
+  return a.length - b.length || (a < b ? -1 : 1);
 }
