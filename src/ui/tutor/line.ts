@@ -139,6 +139,11 @@ export function neutralise(text: string, keepColours = false, column = 0): strin
     .join('\n');
 }
 
+/** Neutralises text that must stay on one line: each newline becomes a space. */
+export function neutraliseLine(text: string): string {
+  return neutralise(text).replaceAll('\n', ' ');
+}
+
 function withoutTabs(line: string, column: number): string {
   let spaced = '';
   let filled = column;

@@ -8,9 +8,9 @@ import { healthStyle, type Theme } from '../theme.ts';
 import { drawController } from './controller.ts';
 import { drawEtcd } from './etcd.ts';
 import { apiServerInScene } from './in-scene/api-server.ts';
+import { schedulerInScene } from './in-scene/scheduler.ts';
 import { drawKubelet } from './kubelet.ts';
 import { drawPacket } from './packet.ts';
-import { drawScheduler } from './scheduler.ts';
 
 /** Wider lines are hard to follow. */
 const widest = 112;
@@ -45,7 +45,8 @@ function draw(closeUp: CloseUp, room: PaneSize, theme: Theme): string[] {
     case 'etcd':
       return drawEtcd(closeUp, room, theme);
     case 'scheduler':
-      return drawScheduler(closeUp, room, theme);
+      // The X-ray draws the same table as a lesson, and has room for all its details.
+      return schedulerInScene(closeUp, room, theme);
     case 'kubelet':
       return drawKubelet(closeUp, room, theme);
     case 'packet':

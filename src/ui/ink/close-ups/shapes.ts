@@ -1,13 +1,17 @@
 /** The shapes that the close-ups share. All take text from the cluster, and neutralise it. */
-import type { PodTile, Some } from '../../tutor/close-ups/frame.ts';
+import type { PodTile, Some, Statement } from '../../tutor/close-ups/frame.ts';
 import { glyphs } from '../../tutor/health.ts';
-import { cells, neutralise, toWidth } from '../../tutor/line.ts';
+import { cells, neutraliseLine, toWidth } from '../../tutor/line.ts';
 import { healthStyle, type Style, type Theme } from '../theme.ts';
 
 /** Paints text from the cluster on one line. */
 export function ink(theme: Theme, style: Style | undefined, text: string): string {
-  const safe = neutralise(text).replaceAll('\n', ' ');
+  const safe = neutraliseLine(text);
   return style ? theme.paint(style, safe) : safe;
+}
+
+export function statementLine({ health, text }: Statement, theme: Theme): string {
+  return theme.state(health, ink(theme, undefined, text));
 }
 
 export function podGlyph({ health, isMissing }: PodTile, theme: Theme): string {

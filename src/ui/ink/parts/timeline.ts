@@ -3,7 +3,7 @@
 import type { MarkKind } from '../../tutor/cluster/mark-kind.ts';
 import type { Span } from '../../tutor/commands/timeline.ts';
 import { formatTime } from '../../tutor/format-time.ts';
-import { clip, neutralise, toWidth } from '../../tutor/line.ts';
+import { clip, neutralise, neutraliseLine, toWidth } from '../../tutor/line.ts';
 import type { Text } from '../../tutor/text/en.ts';
 import type { DifferenceView, MarkView } from '../../tutor/view.ts';
 import type { Style, Theme } from '../theme.ts';
@@ -31,7 +31,7 @@ function markSign({ kind }: MarkView, theme: Theme): string {
 function markLine(mark: MarkView, theme: Theme, text: Text): string {
   const what = mark.subject === '' ? mark.what : `${mark.subject}  ${mark.what}`;
   const kind = theme.paint('dim', toWidth(text.time.marks[mark.kind], 8));
-  return `${markSign(mark, theme)} ${formatTime(mark.atUs, true)} ${kind} ${neutralise(what).replaceAll('\n', ' ')}`;
+  return `${markSign(mark, theme)} ${formatTime(mark.atUs, true)} ${kind} ${neutraliseLine(what)}`;
 }
 
 /** @param atUs  the selected moment */

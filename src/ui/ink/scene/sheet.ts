@@ -1,5 +1,5 @@
 /** The six rows of a scene, on which whole phrases are placed. Nothing is ever cut or overwritten. */
-import { cells, neutralise } from '../../tutor/line.ts';
+import { cells, neutraliseLine } from '../../tutor/line.ts';
 import { joined, type Row } from '../rows.ts';
 import type { Style, Theme } from '../theme.ts';
 
@@ -21,7 +21,7 @@ export interface Cell {
 }
 
 export function span(text: string, ...styles: readonly (Style | undefined)[]): Span {
-  return { text: neutralise(text).replaceAll('\n', ' '), styles: styles.filter((style) => style !== undefined) };
+  return { text: neutraliseLine(text), styles: styles.filter((style) => style !== undefined) };
 }
 
 export function widthOf(phrase: Phrase): number {

@@ -3,6 +3,9 @@
 import type { LessonView } from '../../tutor/view.ts';
 import { sceneSize } from '../scene/draw-scene.ts';
 
+/** The rows of a standard terminal. The text and the scene share any rows beyond these. */
+export const usualHeight = 24;
+
 export interface ScreenSize {
   readonly width: number;
   readonly height: number;

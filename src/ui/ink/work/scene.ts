@@ -9,14 +9,13 @@ import { composeTrace } from '../parts/trace.ts';
 import { type Row, rowsFrom, toHeight } from '../rows.ts';
 import { drawScene, drawSceneRow, sceneSize } from '../scene/draw-scene.ts';
 import type { TerminalModel } from '../terminal-model.ts';
-import { isSideBySide, wideBand } from './layout.ts';
+import { isSideBySide, usualHeight, wideBand } from './layout.ts';
 import { openPage } from './step-text.ts';
 
 /** The header, a gap, two rows of output, the two rules, what to do, and the prompt. */
 const rowsAroundPanorama = 8;
 const tallestPanorama = 20;
 const largestMechanism: PaneSize = { width: 112, height: 14 };
-const usualHeight = 24;
 
 const lastScene = createMemo<readonly Row[]>();
 const lastRow = createMemo<Row | undefined>();

@@ -1,12 +1,12 @@
 /** The text of a step or of an exam's task, in pages that leave room for the scene, some output and what to do now. */
 import { markdownOf } from '../../tutor/lessons/step-markdown.ts';
-import { cells, neutralise, wrap } from '../../tutor/line.ts';
+import { cells, neutraliseLine, wrap } from '../../tutor/line.ts';
 import { createMemo } from '../../tutor/memo.ts';
 import { button, type Row, rowsFrom } from '../rows.ts';
 import { sceneSize } from '../scene/draw-scene.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import type { Theme } from '../theme.ts';
-import { fitsScene, isSideBySide, isWide, wideBand } from './layout.ts';
+import { fitsScene, isSideBySide, isWide, usualHeight, wideBand } from './layout.ts';
 import { asPart, markdownRows, type Page, type PageSize, paginate, paginateItems, splitAfterPage } from './pages.ts';
 import { commandRows, goalLines, keepRows, questionRows } from './task.ts';
 
@@ -31,7 +31,6 @@ interface Content {
 const widestText = 100;
 /** The header, two rules and the prompt. */
 const fixedRows = 4;
-const usualHeight = 24;
 /** The empty rows above the text and the scene. Only a text that needs them takes them. */
 const gapRows = 2;
 /** A lower screen plans only the scene's one row. */
@@ -179,7 +178,7 @@ function withChanges(
 
 /** The rows of a change are indented as far as its time is wide. */
 function changeRows(change: string, width: number, theme: Theme): Row[] {
-  const [, time = '', what = ''] = /^([\d:]+ |)(.*)$/s.exec(neutralise(change).replaceAll('\n', ' ')) ?? [];
+  const [, time = '', what = ''] = /^([\d:]+ |)(.*)$/s.exec(neutraliseLine(change)) ?? [];
   const lines = wrap(what, width - cells(time));
   return rowsFrom(lines.map((line, row) => (row === 0 ? theme.paint('dim', time) : ' '.repeat(cells(time))) + line));
 }

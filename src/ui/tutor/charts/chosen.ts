@@ -4,6 +4,7 @@ import type { World } from '../../../sim/cluster/world.ts';
 import type { Pod } from '../../../sim/k8s/api/types.ts';
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import { storedPods } from '../close-ups/pieces.ts';
+import { namedHosts } from '../scene/hosts.ts';
 import { generatedName } from '../scene/pods.ts';
 import { childrenOf, isOfSystem, podsOfEntry, workloadKindOf, workloadNamed, workloadsIn } from '../scene/workloads.ts';
 
@@ -29,7 +30,7 @@ const lastKeys = memoizeLast<readonly Key[]>();
 export function chosenPods(world: World, entries: readonly string[]): readonly Pod[] {
   const stored = storedPods(world.kernel.state);
   return lastPods([stored, ...entries], () => {
-    const hosts = entries.flatMap((entry) => /^(?:node|machine)\/(.+)/.exec(entry)?.[1] ?? []);
+    const hosts = namedHosts(entries);
     const isPlaced = ({ spec: { nodeName } }: Pod) => nodeName && (hosts.length === 0 || hosts.includes(nodeName));
     const named = entries.filter((entry) => /^pods?\//.test(entry) || workloadKindOf(entry));
     if (named.length > 0) return [...new Set(named.flatMap((entry) => podsOfEntry(world, entry)))].filter(isPlaced);

@@ -10,7 +10,8 @@ import { controllerCloseUp } from './controller/controller.ts';
 import { etcdCloseUp } from './etcd/etcd.ts';
 import { kubeletCloseUp } from './kubelet/kubelet.ts';
 import { packetCloseUp, serviceCloseUp } from './packet/packet.ts';
-import { isWaiting, schedulerCloseUp } from './scheduler/scheduler.ts';
+import { isWaiting } from './scheduler/pods.ts';
+import { schedulerCloseUp } from './scheduler/scheduler.ts';
 
 function tab(describe: CloseUpTab['describe']): LazyTab[] {
   return [['closeUp', () => ({ kind: 'closeUp', describe })]];

@@ -1,7 +1,7 @@
 /** Describes the cluster and its changes in sentences, for screen readers. */
 
 import { isPlain } from '../health.ts';
-import { neutralise } from '../line.ts';
+import { neutraliseLine } from '../line.ts';
 import type { Text } from '../text/en.ts';
 import type { ClusterView } from './parts-view.ts';
 import { stateIn, withStatesIn } from './state-words.ts';
@@ -56,5 +56,5 @@ function statesOf(view: ClusterView): Map<string, string> {
 }
 
 function nameOf({ namespace, name }: { readonly namespace: string; readonly name: string }): string {
-  return neutralise(`${namespace}/${name}`).replaceAll('\n', ' ');
+  return neutraliseLine(`${namespace}/${name}`);
 }

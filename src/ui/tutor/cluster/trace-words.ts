@@ -2,7 +2,7 @@
 import type { TraceRow } from '../../../sim/cluster/observe/trace.ts';
 import { type Span, type Tone, toned } from '../blocks/spans.ts';
 import { formatMoment } from '../format-time.ts';
-import { neutralise } from '../line.ts';
+import { neutraliseLine } from '../line.ts';
 import type { Text } from '../text/en.ts';
 
 export interface TraceWords {
@@ -23,7 +23,7 @@ const tones: Readonly<Record<TraceRow['kind'], Tone | undefined>> = {
 };
 
 export function traceWords({ atUs, from, kind, to, what }: TraceRow, text: Text): TraceWords {
-  const message = neutralise(text.trace.said(what)).replaceAll('\n', ' ');
+  const message = neutraliseLine(text.trace.said(what));
   return {
     time: formatMoment(atUs),
     sender: shortName(from, text),

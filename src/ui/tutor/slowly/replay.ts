@@ -57,7 +57,8 @@ function changesOf({ world }: Subject, typed: readonly Typed[], withReads = fals
 
 /** The close-up at the end of a project shows another cluster than the one that got the commands. */
 function filmableIn(subject: Subject, typed: readonly Typed[]): Change[] {
-  return subject.focus?.real ? [] : changesOf(subject, typed, mechanismOf(subject.entries)?.followsReads);
+  const mechanism = mechanismOf(subject.entries);
+  return mechanism && !subject.focus?.real ? changesOf(subject, typed, mechanism.followsReads) : [];
 }
 
 function* filmOf(subject: Subject, change: Change): Generator<number, Film | undefined, void> {

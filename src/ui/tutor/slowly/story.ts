@@ -3,6 +3,7 @@ import { createConsequenceReader } from '../../../sim/cluster/observe/consequenc
 import type { Fact } from '../../../sim/cluster/observe/consequences/fact.ts';
 import { createTraceReader } from '../../../sim/cluster/observe/trace.ts';
 import { followInPieces, type InputLog, type World } from '../../../sim/cluster/world.ts';
+import { SECOND } from '../../../sim/lib/units.ts';
 import { type Beat, createBeats } from './beats.ts';
 import type { Change } from './change.ts';
 import { commandsOfPrograms, requestsOfPrograms } from './program-facts.ts';
@@ -20,7 +21,6 @@ export interface Story {
   readonly nowUs: number;
 }
 
-const SECOND = 1_000_000;
 /** The story is over after this long without news. It is more than a pod's grace period and a kubelet's sync period. */
 const quietUs = 95 * SECOND;
 /** The pods of a lost node are evicted after five minutes. */

@@ -2,7 +2,7 @@
 
 import type { Health } from '../../tutor/health.ts';
 import { glyphs } from '../../tutor/health.ts';
-import { clip, neutralise } from '../../tutor/line.ts';
+import { clip, neutraliseLine } from '../../tutor/line.ts';
 import type { State } from '../../tutor/panorama/panorama.ts';
 import type { PageAction } from '../frame/controls.ts';
 
@@ -96,7 +96,7 @@ export function widthOf(text: string, font: Font): number {
 export function fitted(width: number, font: Font, ...texts: readonly string[]): string {
   const letters = Math.max(1, Math.floor(width / letterWidths[font]));
   const text = texts.find(({ length }) => length <= letters) ?? texts.at(-1) ?? '';
-  return clip(neutralise(text).replaceAll('\n', ' '), letters);
+  return clip(neutraliseLine(text), letters);
 }
 
 /** A state always has a sign, so that colour is not needed to read it. */

@@ -5,7 +5,7 @@ import { dim, key, strong } from '../../tutor/blocks/spans.ts';
 import type { MarkKind } from '../../tutor/cluster/mark-kind.ts';
 import { shownSpan } from '../../tutor/commands/timeline.ts';
 import { formatTime } from '../../tutor/format-time.ts';
-import { clip, neutralise } from '../../tutor/line.ts';
+import { clip, neutraliseLine } from '../../tutor/line.ts';
 import { capitalized } from '../../tutor/text/capitalized.ts';
 import { paneText } from '../../tutor/text/pane.ts';
 import type { MarkView } from '../../tutor/view.ts';
@@ -114,7 +114,7 @@ function groupsOf(marks: readonly PlacedMark[], reach: number): [PlacedMark, ...
 }
 
 function wordsOf({ subject, what }: MarkView): string {
-  return neutralise(`${subject} ${what}`.trim()).replaceAll('\n', ' ');
+  return neutraliseLine(`${subject} ${what}`.trim());
 }
 
 /** The marks around the chosen moment. */

@@ -5,7 +5,7 @@ import {
   type RequestRow,
   userGate,
 } from '../../../tutor/close-ups/api-server/data.ts';
-import { cells, clip, neutralise, toWidth, wrap } from '../../../tutor/line.ts';
+import { cells, clip, neutraliseLine, toWidth, wrap } from '../../../tutor/line.ts';
 import { shortened } from '../../../tutor/shortened.ts';
 import type { PaneSize } from '../../parts/pane.ts';
 import { healthStyle, solidStyle, type Theme } from '../../theme.ts';
@@ -104,7 +104,7 @@ function labelWithin({ verb, kinds, name }: RequestRow, width: number): string {
 }
 
 function detailLines({ detail, end }: RequestRow, { width, height }: PaneSize, theme: Theme): string[] {
-  const lines = detail === '' ? [] : wrap(neutralise(detail).replaceAll('\n', ' '), width - 4);
+  const lines = detail === '' ? [] : wrap(neutraliseLine(detail), width - 4);
   return lines.slice(0, Math.max(0, height)).map((line, index) => {
     const text = index === height - 1 && lines.length > height ? `${line.trimEnd()} …` : line;
     return `${theme.paint(healthStyle[end.health], index === 0 ? '╰' : ' ')} ${text}`;

@@ -17,12 +17,11 @@ import {
   waitingColumn,
 } from '../../../tutor/close-ups/etcd/columns.ts';
 import type { Caption, EntryState, EtcdCloseUp, Member } from '../../../tutor/close-ups/etcd/data.ts';
-import type { Statement } from '../../../tutor/close-ups/frame.ts';
 import { glyphs } from '../../../tutor/health.ts';
-import { cells, clip, ends, neutralise, splitAt, toWidth, wrap } from '../../../tutor/line.ts';
+import { cells, clip, ends, neutraliseLine, splitAt, toWidth, wrap } from '../../../tutor/line.ts';
 import type { PaneSize } from '../../parts/pane.ts';
 import { healthStyle, type Style, type Theme } from '../../theme.ts';
-import { flow, ink, widthOf } from '../shapes.ts';
+import { flow, ink, statementLine, widthOf } from '../shapes.ts';
 import { revisionLine } from './etcd-revisions.ts';
 
 const longestName = 10;
@@ -180,10 +179,6 @@ function legendOf({ legend, members }: EtcdCloseUp, width: number, theme: Theme)
   return flow(keys, width, 3)[0] ?? '';
 }
 
-function statementLine({ health, text }: Statement, theme: Theme): string {
-  return theme.state(health, ink(theme, undefined, text));
-}
-
 function paintedMark(state: EntryState, isRun: boolean, theme: Theme): string {
   const [sign, style] = markOf(state, isRun);
   return theme.paint(style, sign);
@@ -195,7 +190,7 @@ function centred(text: string, width: number): string {
 
 /** Neutralises a name or a key, and leaves out its middle if it is too long. */
 function shortened(text: string, width: number): string {
-  const safe = neutralise(text).replaceAll('\n', ' ');
+  const safe = neutraliseLine(text);
   if (cells(safe) <= width) return safe;
   const withoutMiddle = safe.replace(/(?<=\w)\/.+\//, '/…/');
   if (cells(withoutMiddle) <= width) return withoutMiddle;

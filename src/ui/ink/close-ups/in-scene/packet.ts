@@ -1,6 +1,5 @@
 /** Draws a packet's way: from the caller down a staircase of chains, then along one DNAT rule to a pod. The latest request's way is thick. */
 import { STRIP_SIGNS } from '../../../../lessons/texts/strip-block.ts';
-import type { Statement } from '../../../tutor/close-ups/frame.ts';
 import {
   type ActingPart,
   type Branch,
@@ -12,7 +11,7 @@ import {
 import { cells, clip, ends, toWidth, wrap } from '../../../tutor/line.ts';
 import type { PaneSize } from '../../parts/pane.ts';
 import { healthStyle, type Style, type Theme } from '../../theme.ts';
-import { ink, more, podTile, widthOf } from '../shapes.ts';
+import { ink, more, podTile, statementLine, widthOf } from '../shapes.ts';
 
 interface Pen {
   readonly way: PacketWay;
@@ -41,7 +40,7 @@ export function packetInScene(
   theme: Theme,
 ): string[] {
   const name = theme.paint(way?.acting === 'proxy' ? 'selected' : 'bold', 'kube-proxy');
-  const status = proxy ? `${name} ${stated(proxy, theme)}` : name;
+  const status = proxy ? `${name} ${statementLine(proxy, theme)}` : name;
   if (!way) return ['', ...wrap(ink(theme, undefined, headline.text), width).slice(0, 2), '', status];
   const pen: Pen = {
     way,
@@ -64,10 +63,6 @@ export function packetInScene(
   ].map((line) => clip(line, width));
 }
 
-function stated({ health, text }: Statement, theme: Theme): string {
-  return theme.state(health, ink(theme, undefined, text));
-}
-
 /** Puts the first pair of texts that fits at the two ends of a row. */
 function spread(lefts: readonly string[], rights: readonly string[], width: number): string {
   for (const left of lefts)
@@ -80,7 +75,7 @@ function callOf({ way, theme, wire, label }: Pen): string[] {
   const call = [label('caller', 'bold', caller), ...addresses.map((each) => ink(theme, undefined, each))].join(
     ` ${wire(true, '─▸', '━▸')} `,
   );
-  return request?.text ? [`${call}  ${stated(request, theme)}`, call] : [call];
+  return request?.text ? [`${call}  ${statementLine(request, theme)}`, call] : [call];
 }
 
 function tablesOf({ way: { age, table }, label }: Pen): string[] {
@@ -169,7 +164,7 @@ function armsOf(pen: Pen, rows: number, columns: Columns): Arm[] {
   const { branches, end } = way;
   const isChosen = hasReached(way, 'chance');
   if (end) {
-    const verdict = `${wire(isChosen, '▸', '▸')} ${stated(end, theme)}`;
+    const verdict = `${wire(isChosen, '▸', '▸')} ${statementLine(end, theme)}`;
     return [{ isLit: isChosen, text: withIfFits(verdict, `  ${ink(theme, 'dim', end.about)}`, columns.all) }];
   }
   const shown = fewer(branches, branches.items.length + branches.more > rows ? rows - 1 : rows);

@@ -1,7 +1,7 @@
 /** The scheduler as a table: the pod in the header, and for each node its requests, its verdict and its score. Spare rows get details. */
 import type { Load, NodeFacts, SchedulerCloseUp } from '../../../tutor/close-ups/scheduler/data.ts';
 import { listOf, type NodeRow, rowsOf, sizeOf } from '../../../tutor/close-ups/scheduler/rows.ts';
-import { cells, clip, ends, neutralise, toWidth, wrap } from '../../../tutor/line.ts';
+import { cells, clip, ends, neutraliseLine, toWidth, wrap } from '../../../tutor/line.ts';
 import { shortened } from '../../../tutor/shortened.ts';
 import type { PaneSize } from '../../parts/pane.ts';
 import { healthStyle, solidStyle, type Theme } from '../../theme.ts';
@@ -41,7 +41,7 @@ function fitting(texts: readonly string[], width: number): string {
 }
 
 function paragraph(text: string, width: number, height: number): string[] {
-  const lines = text === '' ? [] : wrap(neutralise(text).replaceAll('\n', ' '), width - 2);
+  const lines = text === '' ? [] : wrap(neutraliseLine(text), width - 2);
   return lines.length > height ? [...lines.slice(0, height - 1), `${lines[height - 1]} …`] : lines;
 }
 

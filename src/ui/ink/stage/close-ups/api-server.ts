@@ -1,15 +1,13 @@
 /** The gates as a row of blocks, which are solid as far as one request has come. */
 import { type ApiServerCloseUp, markSigns, userGate } from '../../../tutor/close-ups/api-server/data.ts';
 import { labelOf } from '../../../tutor/close-ups/api-server/row.ts';
-import { cells, neutralise, wrap } from '../../../tutor/line.ts';
+import { cells, neutraliseLine, wrap } from '../../../tutor/line.ts';
 import type { Canvas } from '../../canvas.ts';
 import { type Area, columnsIn, drawBlock, middleOf, writeCentred, writeLabel } from '../../panorama/blocks.ts';
 import { healthStyle, solidStyle } from '../../theme.ts';
 
 /** The request, the arrow, the names, the end, and two rows of detail. */
 const otherRows = 6;
-
-const safe = (text: string) => neutralise(text).replaceAll('\n', ' ');
 
 export function drawApiServer(canvas: Canvas, { gates, rows, lit }: ApiServerCloseUp, area: Area): void {
   const row = rows.find(({ rank }) => rank === 0);
@@ -27,10 +25,15 @@ export function drawApiServer(canvas: Canvas, { gates, rows, lit }: ApiServerClo
   }
   if (!row) return;
   const { marks, end, user, detail } = row;
-  writeCentred(canvas, area, 'bold', safe(marks.length > userGate ? `${user}: ${labelOf(row)}` : labelOf(row)));
+  writeCentred(
+    canvas,
+    area,
+    'bold',
+    neutraliseLine(marks.length > userGate ? `${user}: ${labelOf(row)}` : labelOf(row)),
+  );
   canvas.put(middleOf(column(marks.length)), y - 1, '▾', healthStyle[end.health]);
   const below = y + height + 1 + gap;
-  writeLabel(canvas, { ...area, y: below }, solidStyle[end.health] ?? 'bold', ...end.texts.map(safe));
-  for (const [index, line] of wrap(safe(detail), area.width).slice(0, 2).entries())
+  writeLabel(canvas, { ...area, y: below }, solidStyle[end.health] ?? 'bold', ...end.texts.map(neutraliseLine));
+  for (const [index, line] of wrap(neutraliseLine(detail), area.width).slice(0, 2).entries())
     writeCentred(canvas, { ...area, y: below + 1 + index }, 'bold', line);
 }

@@ -1,6 +1,6 @@
 /** A controller's stations, its subtraction in large digits, and below it the pods. */
 import type { Cell, ControllerCloseUp, Loop } from '../../../tutor/close-ups/controller/data.ts';
-import { neutralise } from '../../../tutor/line.ts';
+import { neutraliseLine } from '../../../tutor/line.ts';
 import type { Canvas } from '../../canvas.ts';
 import { type Area, columnsIn, fill, writeCentred } from '../../panorama/blocks.ts';
 import { bigLetters } from '../../parts/big-letters.ts';
@@ -24,7 +24,7 @@ export function drawController(canvas: Canvas, closeUp: ControllerCloseUp, area:
 function drawStations(canvas: Canvas, { controller, status, stations, api, isHalted, lit }: Loop, area: Area): void {
   const column = columnsIn(area, stations.length, 22);
   const write = (space: Pick<Area, 'x' | 'width'>, row: number, { health, texts }: Cell, style?: Style) => {
-    const safe = texts.map((text) => neutralise(text).replaceAll('\n', ' '));
+    const safe = texts.map(neutraliseLine);
     writeCentred(
       canvas,
       { ...space, y: area.y + row },

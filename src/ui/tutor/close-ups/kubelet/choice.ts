@@ -6,7 +6,7 @@ import { CRI_PORT } from '../../../../sim/k8s/api/protocols/cri.ts';
 import type { Pod } from '../../../../sim/k8s/api/types.ts';
 import { text } from '../../../../sim/lib/fields.ts';
 import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
-import { hostsOf } from '../../scene/hosts.ts';
+import { hostsOf, namedHosts } from '../../scene/hosts.ts';
 import type { Subject } from '../../scene/subject.ts';
 import { isOfSystem, podsOfEntry } from '../../scene/workloads.ts';
 import { hostsOf as hostsOfInput } from '../../slowly/change.ts';
@@ -27,7 +27,7 @@ const lastChoice = memoizeLast<Choice>();
 
 /** The nodes that the entries name, or else all, workers first. */
 export function candidateHosts({ entries, world }: Subject): string[] {
-  const asked = entries.flatMap((entry) => /^(?:node|machine)\/(.+)/.exec(entry)?.[1] ?? []);
+  const asked = namedHosts(entries);
   return asked.length > 0 ? asked : [...hostsOf(world, 'worker'), ...hostsOf(world, 'controlPlane')];
 }
 

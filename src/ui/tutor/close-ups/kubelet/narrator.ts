@@ -3,6 +3,7 @@ import { uidOnNode } from '../../../../sim/cluster/observe/close-ups/node-pods.t
 import type { KernelState } from '../../../../sim/cluster/world.ts';
 import type { Pod } from '../../../../sim/k8s/api/types.ts';
 import { text } from '../../../../sim/lib/fields.ts';
+import { SECOND } from '../../../../sim/lib/units.ts';
 import type { Subject } from '../../scene/subject.ts';
 import type { Change } from '../../slowly/change.ts';
 import type { Narrator, Still, TracedEvent } from '../../slowly/narrator.ts';
@@ -16,7 +17,6 @@ import { PodStory } from './pod-story.ts';
 import type { SituationKind } from './situation.ts';
 import type { KubeletWords } from './words.ts';
 
-const SECOND = 1_000_000;
 /** The Lease ages without an event on the node. */
 const lookUs = SECOND / 4;
 /** A pod leaves these only for a reason, whereas one in a crash loop moves by itself. */

@@ -2,6 +2,7 @@
 import { clusterStore, type EtcdStore } from '../../../../sim/cluster/observe/etcd.ts';
 import type { KernelState } from '../../../../sim/cluster/world.ts';
 import type { Pod } from '../../../../sim/k8s/api/types.ts';
+import { SECOND } from '../../../../sim/lib/units.ts';
 import type { Subject } from '../../scene/subject.ts';
 import type { Change } from '../../slowly/change.ts';
 import type { Narrator, TracedEvent } from '../../slowly/narrator.ts';
@@ -13,7 +14,6 @@ import { type Schedulers, type Situation, schedulersIn, situationOf, type Troubl
 import { decisionSteps, resultOf, type Stills } from './steps.ts';
 import type { SchedulerWords } from './words.ts';
 
-const SECOND = 1_000_000;
 /** Finding the processes costs too much to do after every event. */
 const searchEveryUs = 50_000;
 const mostOthers = 3;

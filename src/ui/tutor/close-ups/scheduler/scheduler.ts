@@ -16,8 +16,6 @@ import { columnsOf, meritOf } from './scores.ts';
 import { type Situation, schedulersIn, situationOf } from './situation.ts';
 import type { SchedulerWords } from './words.ts';
 
-export { isWaiting };
-
 const nodeReader = createStoreReader('nodes', (object) => object as Node);
 const lastPicture = memoizeLast<SchedulerCloseUp>();
 
