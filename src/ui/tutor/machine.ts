@@ -21,6 +21,7 @@ import { policyOf } from './policy.ts';
 import { stageStateOf, talkMachine } from './present/talk.machine.ts';
 import type { TalkInput } from './present/talk-state.ts';
 import {
+  emptyStage,
   isXRayInTheWay,
   OVERLAYS,
   type Overlay,
@@ -64,6 +65,7 @@ export type TutorEvent =
   /** `cover` hides the screen until the talk's code is loaded. */
   | { readonly type: 'talk.requested'; readonly cover: StageState['cover'] }
   | { readonly type: 'talk.loaded'; readonly talk: TalkInput }
+  | { readonly type: 'talk.ended' }
   | { readonly type: 'overlay.closed' | 'overlays.closed' | 'window.closed' }
   | ViewEvent;
 
@@ -385,6 +387,7 @@ export const tutorMachine = tutor.createMachine({
     },
     talk: {
       initial: 'none',
+      on: { 'talk.ended': { target: '.none', actions: assign({ stage: emptyStage }) } },
       states: {
         none: {
           on: {
@@ -398,7 +401,7 @@ export const tutorMachine = tutor.createMachine({
         },
         loading: { on: { 'talk.loaded': 'given' } },
         given: {
-          description: 'A talk outlasts its lessons: the speaker may open others from the list.',
+          description: 'The talk of `learn --present` outlasts its lessons: the speaker may open others from the list.',
           invoke: {
             id: 'talk',
             src: 'talk',

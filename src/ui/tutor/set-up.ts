@@ -6,6 +6,7 @@ import { type OpenedLessons, openLessons, projectsIn } from '../../lessons/open-
 import { readBuildOutput } from '../../lessons/start/build-output.ts';
 import { openCluster } from '../../lessons/start/open-cluster.ts';
 import { enter } from '../../lessons/start/prepare.ts';
+import { versionsFor } from '../../lessons/texts/short-version.ts';
 import type { Edit } from '../../platform/edit.ts';
 import type { Files } from '../../platform/files.ts';
 import { loadLazyFiles, withLazyFilesIfNeeded } from '../../platform/lazy-files.ts';
@@ -21,7 +22,7 @@ import { openDemo } from './demo/demo.ts';
 import type { Incidents } from './lessons/incidents.ts';
 import { createLessonProvider } from './lessons/lesson-provider.ts';
 import type { Watch } from './lessons/lesson-reload.ts';
-import type { TutorOptions } from './options.ts';
+import type { TalkPlan, TutorOptions } from './options.ts';
 import type { OpenedTalk } from './present/saved-talk.ts';
 import type { Talk } from './present/talk.ts';
 import { progressPath } from './saving/progress-file.ts';
@@ -50,6 +51,8 @@ export interface TutorSettings {
   readonly isLarge?: boolean | undefined;
   /** The user's own editor; absent in a browser. */
   readonly outside?: OutsideEditor | undefined;
+  /** The public address of the page, for the last slide of a talk. */
+  readonly site?: string | undefined;
   /** The editor of a browser. */
   readonly edit?: Edit;
   /** Gives the user's own kubectl access to a cluster; absent in a browser. */
@@ -113,9 +116,8 @@ export async function setUpTutor(settings: TutorSettings, opening: TutorOpening)
   const editors = new Editors(settings.edit, outside);
   const shellOptions = { brotli, examples, edit: editors.edit, language: () => language };
   const shared = { settings, opening, library, shellOptions };
-  const interrupted = await openInterruptedTalk(shared);
-  const resumed = interrupted && 'talk' in interrupted ? interrupted : undefined;
-  const lessons = await lessonProviderOf(shared, store, resumed);
+  const presented = opening.talk && (await setUpTalk(shared, opening.talk, language));
+  const lessons = presented?.lessons ?? (await lessonProviderOf(shared, store, undefined));
   return {
     close(isAfterBug) {
       const text = textFor(language);
@@ -139,36 +141,64 @@ export async function setUpTutor(settings: TutorSettings, opening: TutorOpening)
     },
     exam: opening.exam,
     progressPath: progressPath(directory),
-    message:
-      aboutTalk(interrupted, language) || library.complaint || opening.talk?.notice || aboutWorld(opening, language),
+    message: presented?.message || library.complaint || opening.talk?.notice || aboutWorld(opening, language),
     lessonId: opening.lessonId,
     sharedMark: opening.sharedMark,
     isAuto: opening.isAuto === true,
-    talk: opening.talk && {
-      ...opening.talk,
-      resumed: resumed?.talk,
-      isUnsaved: interrupted !== undefined && 'file' in interrupted && interrupted.bug !== undefined,
-      isAuto: opening.isAuto === true,
-      lessonOf: library.lessonOf,
-      directory,
-      now: () => Date.now(),
-    },
+    talk: presented?.talk,
+    planTalk: (id, minutes) => planTalk(shared, id, minutes, language),
     isSandbox: opening.world !== undefined,
     sandboxName: opening.sandboxName,
     isLarge: settings.isLarge === true,
   };
 }
 
-async function openInterruptedTalk({
-  library,
-  opening,
-  settings,
-}: Shared): Promise<OpenedTalk | KeptAside | undefined> {
-  if (!opening.talk) return undefined;
-  const saved = opening.talk.resumed;
-  const hasFreshParts = saved && library.lessonOf(saved.lesson)?.presenter.freshParts;
+/** @returns the talk, its lessons, which have no progress, and what to say about an interrupted talk */
+async function setUpTalk(shared: Shared, asked: NonNullable<TutorOpening['talk']>, language: Language) {
+  const { library, opening, settings } = shared;
+  const { directory, platform } = settings;
+  const hasFreshParts = asked.resumed && library.lessonOf(asked.resumed.lesson)?.presenter.freshParts;
   const { openTalk } = await import('./present/saved-talk.ts');
-  return openTalk(settings.platform.files, settings.directory, saved, hasFreshParts);
+  const interrupted = await openTalk(platform.files, directory, asked.resumed, hasFreshParts);
+  const resumed = interrupted && 'talk' in interrupted ? interrupted : undefined;
+  const talk: Talk = {
+    ...asked,
+    link: asked.link ?? settings.site,
+    resumed: resumed?.talk,
+    isUnsaved: interrupted !== undefined && 'file' in interrupted && interrupted.bug !== undefined,
+    isAuto: opening.isAuto === true,
+    lessonOf: library.lessonOf,
+    directory,
+    now: () => Date.now(),
+  };
+  return {
+    talk,
+    lessons: await lessonProviderOf(shared, undefined, resumed),
+    message: aboutTalk(interrupted, language),
+  };
+}
+
+function planTalk(shared: Shared, id: string, minutes: number | undefined, language: Language): TalkPlan | undefined {
+  const { directory, platform } = shared.settings;
+  const whole = shared.library.lessonOf(id);
+  const lesson = whole && minutes !== undefined ? versionsFor([whole], minutes)[0] : whole;
+  if (!lesson) return undefined;
+  const lessons = [lesson.id];
+  return {
+    lessonId: lesson.id,
+    async replacesAnother() {
+      const { recentTalk } = await import('./present/saved-talk.ts');
+      const saved = recentTalk(platform.files, directory, Date.now());
+      return saved !== undefined && (saved.lessons.join() !== lesson.id || saved.lesson !== lesson.id);
+    },
+    async setUp() {
+      const { readTalk } = await import('./present/saved-talk.ts');
+      const resumed = readTalk(platform.files, directory, lessons, Date.now());
+      const own = await setUpTalk({ ...shared, opening: {} }, { lessons, minutes, resumed }, language);
+      const goesOn = own.talk.resumed?.lesson === lesson.id ? textFor(language).present.goesOn : '';
+      return { ...own, message: own.message || goesOn };
+    },
+  };
 }
 
 /** @param resumed  an interrupted talk. Its cluster is used once: if its lesson is opened again, it starts with a new cluster */

@@ -195,6 +195,14 @@ export function isXRayInTheWay({ hasViewsBeside, overlays }: TutorState): boolea
 /** The smallest terminal in which the tutor works. */
 export const smallestScreen = { width: 40, height: 10 };
 
+export const emptyStage: StageState = {
+  pane: 'lesson',
+  isImprovising: false,
+  votes: {},
+  answer: undefined,
+  cover: undefined,
+};
+
 export function createState(language: Language): TutorState {
   return {
     language,
@@ -229,7 +237,7 @@ export function createState(language: Language): TutorState {
     ...NO_LESSON,
     step: undefined,
     overlays: [],
-    stage: { pane: 'lesson', isImprovising: false, votes: {}, answer: undefined, cover: undefined },
+    stage: emptyStage,
     document: undefined,
   };
 }

@@ -18,6 +18,7 @@ import { activeStatesOf, type EffectEvent, type TutorEvent, type TutorSnapshot, 
 import { createMemo } from './memo.ts';
 import type { TutorOptions, ViewPort } from './options.ts';
 import { policyOf } from './policy.ts';
+import { ChosenTalk } from './present/chosen-talk.ts';
 import type { TalkActor } from './present/talk.machine.ts';
 import type { ProjectControls } from './project/project-view.ts';
 import { Folding } from './shell/folding.ts';
@@ -33,7 +34,6 @@ import { Sandbox } from './workspaces/sandbox.ts';
 import { Workspaces } from './workspaces/workspaces.ts';
 
 export class Tutor {
-  readonly options: TutorOptions;
   readonly view: ViewPort;
   readonly actor: Actor<typeof tutorMachine>;
   readonly lessonList: LessonList;
@@ -41,6 +41,7 @@ export class Tutor {
   readonly demo: WelcomeDemo | undefined;
   readonly workspaces: Workspaces = new Workspaces(this);
   readonly exam: OpenExam = new OpenExam(this);
+  readonly chosenTalk: ChosenTalk = new ChosenTalk(this);
   readonly folding: Folding = new Folding({
     shell: () => this.shell,
     textTurn: () => (this.model().isLoading ? undefined : this.state.textTurn),
@@ -50,6 +51,7 @@ export class Tutor {
     redraw: () => this.view.hasRoomFor && this.#dispatch({ type: 'frame.requested' }),
   });
   readonly coach: Coach | undefined;
+  readonly #options: TutorOptions;
   readonly #commands: Partial<Commands>;
   readonly #announcer: LessonAnnouncer = new LessonAnnouncer(this);
   readonly #pendingEffects: EffectEvent[] = [];
@@ -59,7 +61,7 @@ export class Tutor {
   readonly #lastPages = createMemo<readonly number[]>();
 
   constructor(options: TutorOptions, view: ViewPort) {
-    this.options = options;
+    this.#options = options;
     this.view = view;
     this.lessonList = new LessonList(options.lessons);
     this.sandbox = new Sandbox(options);
@@ -77,6 +79,10 @@ export class Tutor {
     this.actor.start();
     this.#commands = { ...createCommands(this), ...view.commands };
     this.coach = options.createCoach?.(this);
+  }
+
+  get options(): TutorOptions {
+    return this.chosenTalk.options ?? this.#options;
   }
 
   get state(): TutorState {
@@ -145,6 +151,11 @@ export class Tutor {
   /** Opens a lesson, an incident or a series of exercises; without an id, the sandbox. */
   begin(id: string | undefined, sharedMark?: string): void {
     this.workspaces.begin(id, sharedMark);
+  }
+
+  /** Starts a lesson as a talk, as `learn ID --present --minutes N` does. Call it from the list, to which the speaker returns. */
+  present(id: string, minutes?: number): void {
+    this.chosenTalk.start(id, minutes).catch((error) => this.fail(error));
   }
 
   /** For an effect: asks to give the same command again before something is lost. @returns true the second time */

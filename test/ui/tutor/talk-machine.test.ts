@@ -53,6 +53,8 @@ function start() {
     hasNextLesson: () => false,
     openNextLesson: nothing,
     startEncore: nothing,
+    forget: nothing,
+    close: nothing,
     closeViews: nothing,
     remark: vi.fn(),
     describeRoom: nothing,

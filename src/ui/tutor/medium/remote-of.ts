@@ -11,6 +11,7 @@ export function remoteOf(tutor: Tutor): Remote {
     run: () => tutor.run,
     cluster: () => tutor.cluster,
     shell: () => tutor.shell,
+    isInTalk: () => tutor.options.talk !== undefined,
     isInSandbox: () => tutor.model().screen === 'sandbox',
     adviseOn: (document) => tutor.coach?.adviseOn(document) ?? document,
     keepSandbox() {

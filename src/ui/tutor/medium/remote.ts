@@ -12,6 +12,7 @@ export interface Remote {
   cluster(): ClusterProvider;
   shell(): ShellPane | undefined;
   isInSandbox(): boolean;
+  isInTalk(): boolean;
   /** Saves the sandbox. @returns its name in the sandbox's menu */
   keepSandbox(): string | undefined;
   /** Whether another tutor has saved its own cluster under that name. */

@@ -65,6 +65,7 @@ class Presenter implements PresenterPort {
   /** The lesson on the stage, or the last one that was. */
   #last: OpenedLesson | undefined;
   #isOpen = false;
+  #isClosed = false;
 
   constructor(tutor: Tutor, talk: Talk) {
     const { files, program } = tutor.options.platform;
@@ -74,9 +75,10 @@ class Presenter implements PresenterPort {
     this.#program = [...talk.lessons];
     this.#notes = new SpeakerNotes(tutor, talk);
     this.#file = shareTalkFile(files, talk.directory, (name) => tutor.say(words().otherTalk(name)));
-    // Also record the last step's time, however the program exits.
-    program.onExit(() => this.#notes.keepRehearsals());
     program.onExit(() => {
+      if (this.#isClosed) return;
+      // Also record the last step's time, however the program exits.
+      this.#notes.keepRehearsals();
       const name = this.#file.keepIfReplaced();
       if (name !== undefined) program.complain(`${words().ownTalk(name)}\n`);
     });
@@ -97,6 +99,15 @@ class Presenter implements PresenterPort {
 
   startEncore(): void {
     startEncore(this.#tutor);
+  }
+
+  forget(): void {
+    if (!this.#talk.isUnsaved) this.#file.forget();
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    this.#notes.close();
   }
 
   closeViews(): void {

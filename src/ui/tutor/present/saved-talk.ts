@@ -123,9 +123,14 @@ export function readTalk(
   lessons: readonly string[],
   nowMs: number,
 ): SavedTalk | undefined {
+  const talk = recentTalk(files, directory, nowMs);
+  return talk?.lessons.join() === lessons.join() ? talk : undefined;
+}
+
+/** @returns the recently interrupted talk, whatever its lessons are */
+export function recentTalk(files: Files, directory: string, nowMs: number): SavedTalk | undefined {
   const talk = readJson(files, pathIn(directory));
-  if (!isTalk(talk) || talk.lessons.join() !== lessons.join()) return undefined;
-  return nowMs - talk.keptAtMs < maxAgeMs ? talk : undefined;
+  return isTalk(talk) && nowMs - talk.keptAtMs < maxAgeMs ? talk : undefined;
 }
 
 function isTalk(value: unknown): value is SavedTalk {

@@ -3,7 +3,7 @@ import type { WrittenLesson } from '../../../lessons/lesson.ts';
 import type { Files } from '../../../platform/files.ts';
 import type { Tutor } from '../tutor.ts';
 import { type Beat, openingHeadlineOf, type Script } from './beats.ts';
-import { keepRehearsal, type Presentation, rehearsalOf, writeBoard } from './board.ts';
+import { boardPath, keepRehearsal, type Presentation, readBoard, rehearsalOf, writeBoard } from './board.ts';
 import type { Talk } from './talk.ts';
 import { createTalkClock, isRehearsal, type PlannedLesson, planFor, type TalkClock } from './talk-clock.ts';
 
@@ -80,6 +80,15 @@ export class SpeakerNotes {
       if (lesson && isRehearsal(lesson, this.#tutor.state.language, seconds))
         keepRehearsal(this.#files, this.#talk.directory, id, seconds);
     }
+  }
+
+  /** Removes the board, because `notes` lets its clock run as long as the presenting process does. */
+  close(): void {
+    const { directory } = this.#talk;
+    this.keepRehearsals();
+    if (this.#board && readBoard(this.#files, directory)?.pid === this.#board.pid)
+      this.#files.remove(boardPath(directory));
+    this.#board = undefined;
   }
 
   #write(): void {

@@ -109,6 +109,10 @@ export interface PresenterPort {
   hasNextLesson(): boolean;
   openNextLesson(): void;
   startEncore(): void;
+  /** Removes the saved talk, so that the next one begins at its first beat. */
+  forget(): void;
+  /** Call when the talk ends and the program goes on. */
+  close(): void;
   /** Closes the overlays and ends `slowly`. */
   closeViews(): void;
   remark(name: Remark): void;

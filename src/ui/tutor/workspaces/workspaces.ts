@@ -25,7 +25,7 @@ export class Workspaces {
   readonly #tutor: Tutor;
   #open: Workspace | undefined;
   #sandbox: Workspace | undefined;
-  /** The last lesson stays in memory until another lesson is opened. */
+  /** The last lesson stays in memory until another lesson is opened. A talk from the list leaves it alone. */
   #lastLesson: Workspace | undefined;
   /** The lines of the last shell, which the next shell can recall. */
   #typedLines: readonly string[] = [];
@@ -53,7 +53,7 @@ export class Workspaces {
   begin(id: string | undefined, sharedMark?: string): void {
     const tutor = this.#tutor;
     const { allLessons, isLoading, text } = tutor.model();
-    const last = this.#lastLesson;
+    const last = tutor.chosenTalk.isGiven ? undefined : this.#lastLesson;
     const chapter = chapterOfEnd(id ?? '');
     if (isLoading) return;
     if (tutor.options.isOnlyLesson && this.#open) tutor.say(text.lesson.onlyLesson);
@@ -67,7 +67,7 @@ export class Workspaces {
     } else if (chapter && this.#open) this.#enterPage(tutor.lessonList.endOf(chapter, id, this.#open.cluster));
     else if (isSeries(id) && !allLessons.some((lesson) => lesson.id === id))
       void this.#loadSeries(id, (this.#open?.run?.id ?? this.#open?.page?.series) === id);
-    else void this.#loadLesson(id, sharedMark);
+    else void this.loadLesson(id, sharedMark);
   }
 
   /** Replaces an incident or an exercise that has failed its late proof, but not in the middle of a command. */
@@ -81,7 +81,7 @@ export class Workspaces {
     this.#lastLesson = undefined;
     // There may be nothing to replace it with.
     if (!tutor.options.isOnlyLesson) this.leave();
-    void (isSeries(run.id) ? this.#loadSeries(run.id, false) : this.#loadLesson(run.id)).then(() => {
+    void (isSeries(run.id) ? this.#loadSeries(run.id, false) : this.loadLesson(run.id)).then(() => {
       if (tutor.run && tutor.run !== run) tutor.say(tutor.text().incident.redrawn);
     });
   }
@@ -126,6 +126,11 @@ export class Workspaces {
     const finished = lesson?.isFinished ? lesson.id : this.#open?.page?.series;
     this.#typedLines = this.#open?.shell.terminal.editor.history ?? this.#typedLines;
     this.#open = undefined;
+    if (tutor.chosenTalk.isGiven) {
+      tutor.send({ type: 'screen.opened', screen: 'list' });
+      tutor.chosenTalk.end();
+      return;
+    }
     lessonList.invalidate();
     const selected = finished ? lessonAfter(lessonList.all(language), finished, arrangement, tutor.text()) : lesson;
     const row = lessonList
@@ -135,7 +140,8 @@ export class Workspaces {
     tutor.send({ type: 'list.arranged', arrangement, row: Math.max(0, row) });
   }
 
-  #loadLesson(id: string, sharedMark?: string): Promise<void> {
+  /** Unlike `begin`, it never returns to the lesson that is still in memory. */
+  loadLesson(id: string, sharedMark?: string): Promise<void> {
     const tutor = this.#tutor;
     const onShare = (share: number) =>
       tutor.send({ type: 'loading.progressed', sticky: tutor.text().lesson.comingBack(Math.floor(100 * share)) });
@@ -198,8 +204,9 @@ export class Workspaces {
 
   #enterLesson(run: LessonRun): void {
     const tutor = this.#tutor;
-    this.#lastLesson = { ...this.#withShell(run.cluster, run.project && shellOfShownCluster(run)), run };
-    this.#enter(this.#lastLesson);
+    const workspace = { ...this.#withShell(run.cluster, run.project && shellOfShownCluster(run)), run };
+    if (!tutor.chosenTalk.isGiven) this.#lastLesson = workspace;
+    this.#enter(workspace);
     if (run.arrival !== 'new') tutor.say(aboutArrival(run, tutor.text(), nameOf('restart', tutor.state.language)));
   }
 

@@ -41,5 +41,5 @@ function leaveField(tutor: Tutor): void {
 async function endTalk({ options: { platform, talk }, state }: Tutor): Promise<void> {
   const { forgetTalk } = await import('../../tutor/present/saved-talk.ts');
   if (talk) forgetTalk(platform.files, talk.directory);
-  send({ type: 'reopen', link: { view: 'lessons', lang: state.language } });
+  send({ type: 'reopen', link: { view: 'lessons', path: 'present', lang: state.language } });
 }

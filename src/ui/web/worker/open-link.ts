@@ -57,7 +57,7 @@ async function openTalk(
     lessonId: resumed?.lesson ?? lessons[0],
     talk: {
       lessons,
-      link: link ?? publicSite(),
+      link,
       minutes,
       resumed,
       speaker,
@@ -88,7 +88,7 @@ async function openMoment(
 }
 
 /** @returns the address of this site, if a phone can open it; the worker's script is one folder below it */
-function publicSite(): string | undefined {
+export function publicSite(): string | undefined {
   const site = new URL('..', location.href);
   return /^(127\.|localhost$|\[::1\]$)/.test(site.hostname) ? undefined : site.href;
 }

@@ -11,7 +11,7 @@ import { notesOf } from '../frame/talk.ts';
 import type { Start } from '../messages.ts';
 import { draftsIn } from './drafts.ts';
 import { startHtmlTutor } from './html-tutor.ts';
-import { openLink } from './open-link.ts';
+import { openLink, publicSite } from './open-link.ts';
 import { seriesOf } from './places.ts';
 import { followSpeaker } from './room.ts';
 import { watchSandbox } from './sandbox.ts';
@@ -35,7 +35,7 @@ export async function startPageTutor(
   const isOnlyLesson = isEmbedded && opening.lessonId !== undefined;
   const isInProject = (): boolean => lessons.lessonOf(remote.run()?.id ?? '')?.project !== undefined;
   const edit = editInTextBox(() => remote, draftsIn(files, settings.directory), isInProject);
-  const options = { ...(await setUpTutor({ ...settings, edit }, opening)), isOnlyLesson, onBug };
+  const options = { ...(await setUpTutor({ ...settings, edit, site: publicSite() }, opening)), isOnlyLesson, onBug };
   program.onExit((status) => options.close(status === bugStatus));
   let follower: Follower | undefined;
   const remote: Remote = isPlain
@@ -62,7 +62,7 @@ export async function startPageTutor(
   handleTransfers(remote, settings, isInProject, projectsIn(lessons));
   if (isEmbedded) reportLessons(remote, () => true);
   // Neither a talk nor its audience is interrupted for the browser's storage.
-  else if (!opening.talk && seat === undefined) reportLessons(remote, (id) => lessons.lessonOf(id) !== undefined);
+  else if (seat === undefined) reportLessons(remote, (id) => !remote.isInTalk() && lessons.lessonOf(id) !== undefined);
   onMessage('storageRefused', () => remote.say(pageText[remote.language()].mayBeDeleted));
   const isPhone = !isPlain && start.width < widePixels;
   if (seat !== undefined) follower = followSpeaker(remote, lessons.lessonOf, seat, isPhone);

@@ -1,0 +1,67 @@
+/** A talk that is started from the list of a running tutor. */
+import { existsSync, readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { openTutor } from './open-tutor.ts';
+
+const patience = { timeout: 60_000 };
+
+async function openList() {
+  const app = await openTutor(1_000);
+  const { tutor } = app;
+  onTestFinished(app.close);
+  tutor.give('list');
+  const has = (name: string) => existsSync(join(dirname(tutor.options.progressPath), name));
+  const present = async (id: string) => {
+    tutor.present(id);
+    await app.settled();
+    await expect.poll(() => has('talk.json') && has('presentation.json'), patience).toBe(true);
+  };
+  return { app, tutor, has, present };
+}
+
+test('a talk from the list leaves the learner’s lesson and progress as they were', patience, async () => {
+  const { app, tutor, has, present } = await openList();
+  tutor.begin('first-labels');
+  await app.settled();
+  const { run } = tutor;
+  await app.run('next');
+  await app.run('lessons');
+  const progress = readFileSync(tutor.options.progressPath, 'utf8');
+  const list = app.screen();
+
+  await present('first-labels');
+  expect(tutor.model()).toMatchObject({ screen: 'talk', lesson: { stepIndex: 0 } });
+  expect(tutor.run).not.toBe(run);
+  app.press('q');
+  expect(app.screen()).toContain('q again ends the talk');
+  app.press('q');
+  expect(app.screen()).toBe(list);
+  expect([has('talk.json'), has('presentation.json')]).toEqual([false, false]);
+  expect(readFileSync(tutor.options.progressPath, 'utf8')).toBe(progress);
+
+  tutor.begin('first-labels');
+  expect(tutor.model().screen).toBe('lesson');
+  expect(tutor.run).toBe(run);
+  expect(app.bug()).toBeUndefined();
+});
+
+test('an interrupted talk continues, and another talk asks before it replaces it', patience, async () => {
+  const { app, tutor, present } = await openList();
+  await present('first-labels');
+  tutor.give('lessons');
+
+  tutor.present('first-look');
+  await app.sees('Another talk was interrupted');
+  expect(tutor.model().screen).toBe('list');
+
+  await present('first-labels');
+  await app.sees('Your interrupted talk continues');
+});
+
+test('the minutes choose the version of the talk', async () => {
+  const { planTalk } = (await openList()).tutor.options;
+  expect(planTalk?.('descomponiendo', 10)?.lessonId).toBe('descomponiendo-short');
+  expect(planTalk?.('descomponiendo', undefined)?.lessonId).toBe('descomponiendo');
+  expect(planTalk?.('no-such-lesson', 10)).toBeUndefined();
+});
