@@ -16,7 +16,7 @@ export const exitStatus = {
 
 export interface Command {
   readonly name: string;
-  /** One line for the list of commands. */
+  /** The first sentence of the command's own --help. */
   readonly about: string;
   /** Shown in the usage line between name and flags. */
   readonly operands: string;
@@ -29,6 +29,13 @@ export interface Command {
   readonly more?: { readonly title: string; readonly rows: () => Promise<(readonly [name: string, about: string])[]> };
   /** Imports the command's code only when it runs, which keeps the start fast. */
   readonly load: () => Promise<CommandRun>;
+}
+
+/** A command that has a line in the general --help. */
+export interface ListedCommand extends Command {
+  readonly group: 'learn' | 'present' | 'test' | 'write';
+  /** Replaces `about` in that line, which has no room for details. */
+  readonly summary?: string;
 }
 
 export type CommandRun = (parsed: Parsed, context: CommandContext) => Promise<number>;

@@ -2,7 +2,7 @@
 import { AREAS } from '../../lessons/incidents/plan.ts';
 import { MODELLED_RELEASE } from '../../sim/cluster/spec/releases.ts';
 import { KUBECTL } from '../serve/context-name.ts';
-import type { Command } from './command.ts';
+import type { Command, ListedCommand } from './command.ts';
 import type { Flag } from './flags.ts';
 
 const language: Flag = {
@@ -78,9 +78,11 @@ export const tutorCommand: Command = {
   load: async () => (await import('./commands/tutor.ts')).runTutor,
 };
 
-export const commands: readonly Command[] = [
+export const commands: readonly ListedCommand[] = [
   {
     name: 'learn',
+    group: 'learn',
+    summary: 'open a lesson or a project',
     about: 'open a lesson, play it automatically, or present it to an audience',
     operands: '[LESSON…]',
     flags: [
@@ -139,6 +141,8 @@ export const commands: readonly Command[] = [
   },
   {
     name: 'practice',
+    group: 'learn',
+    summary: "do today's exercises, or those of one skill",
     about: "play today's exercises, ten minutes at most; or those of one skill; `hardening` plays the hardening drills",
     operands: '[SKILL]',
     flags: [language, speed, lessonFolders, examplesFlag, ...screen],
@@ -149,6 +153,8 @@ export const commands: readonly Command[] = [
   },
   {
     name: 'incident',
+    group: 'learn',
+    summary: 'be on call: find and repair an outage',
     about:
       'be on call for an outage that is drawn from a seed; without --seed, continue your last incident or get a new one',
     operands: '',
@@ -171,6 +177,8 @@ export const commands: readonly Command[] = [
   },
   {
     name: 'exam',
+    group: 'learn',
+    summary: 'take a practice exam for the CKA or CKAD',
     about: `practise for the CKA or CKAD exam on Kubernetes ${MODELLED_RELEASE}, against the clock: full screen in a terminal, otherwise plain lines`,
     operands: '[cka | ckad]',
     flags: [
@@ -190,6 +198,7 @@ export const commands: readonly Command[] = [
   },
   {
     name: 'web',
+    group: 'learn',
     about: 'serve the tutor as a web page; its cluster runs in the browser',
     operands: '',
     flags: [
@@ -211,6 +220,8 @@ export const commands: readonly Command[] = [
   },
   {
     name: 'notes',
+    group: 'present',
+    summary: 'show speaker notes and a clock in a second terminal',
     about: 'show speaker notes and a clock for `learn --present` in a second terminal',
     operands: '',
     flags: [language],
@@ -221,6 +232,8 @@ export const commands: readonly Command[] = [
   },
   {
     name: 'play',
+    group: 'present',
+    summary: 'play a recorded talk',
     about: 'play a recorded talk; press a key to continue after each pause',
     operands: 'FILE',
     flags: [],
@@ -231,6 +244,7 @@ export const commands: readonly Command[] = [
   },
   {
     name: 'handout',
+    group: 'present',
     about: 'print lessons as one HTML page with every command and answer',
     operands: 'LESSON…',
     flags: [
@@ -244,6 +258,7 @@ export const commands: readonly Command[] = [
   },
   {
     name: 'lessons',
+    group: 'learn',
     about: 'list the lessons and your progress',
     operands: '',
     flags: [json, language, lessonFolders],
@@ -253,6 +268,7 @@ export const commands: readonly Command[] = [
   },
   {
     name: 'skills',
+    group: 'learn',
     about: 'show which skills are solid, which are weak, and what to do next',
     operands: '',
     flags: [json, language],
@@ -262,6 +278,8 @@ export const commands: readonly Command[] = [
   },
   {
     name: 'try',
+    group: 'learn',
+    summary: 'test your files for a project',
     about: 'run the trials of a project on the files of a folder; exit status 1 if one fails',
     operands: 'PROJECT',
     flags: [{ ...filesFlag, about: 'the folder with your files' }, json, language, seed, lessonFolders],
@@ -270,7 +288,26 @@ export const commands: readonly Command[] = [
     load: async () => (await import('./try/try.ts')).runTry,
   },
   {
+    name: 'new-lesson',
+    group: 'write',
+    about: 'create a new lesson from a template',
+    operands: 'ID',
+    flags: [
+      { name: 'folder', value: 'DIR', about: 'where to create it (default: the current folder)' },
+      {
+        name: 'built-in',
+        value: 'TRACK',
+        about: 'in a clone of the project: add it to the end of this built-in track',
+      },
+    ],
+    operandLimit: 1,
+    example: 'k8s-descompuesto new-lesson broken-service',
+    load: async () => (await import('./commands/new-lesson.ts')).runNewLesson,
+  },
+  {
     name: 'verify',
+    group: 'write',
+    summary: 'test that lessons start unsolved and can be solved',
     about:
       'test that lessons, exercises and exam tasks start unsolved, that their solutions pass and that wrong fixes do not',
     operands: '[LESSON…]',
@@ -294,6 +331,8 @@ export const commands: readonly Command[] = [
   },
   {
     name: 'shell',
+    group: 'test',
+    summary: 'run a script or a shell against a simulated cluster',
     about: "run a script in the simulated laptop's bash, or open an interactive shell",
     operands: '[FILE | -]',
     flags: [
@@ -311,6 +350,7 @@ export const commands: readonly Command[] = [
   },
   {
     name: 'serve',
+    group: 'test',
     about: 'start a cluster for your own kubectl, helm and etcdctl',
     operands: '',
     flags: [
@@ -352,6 +392,8 @@ export const commands: readonly Command[] = [
   },
   {
     name: 'check',
+    group: 'test',
+    summary: 'report which manifests the API server would reject',
     about: 'report which manifests the API server would reject, applying the policies and quotas in the same files',
     operands: '-f FILE|DIR…',
     flags: [
@@ -392,6 +434,8 @@ export const commands: readonly Command[] = [
   },
   {
     name: 'schedule',
+    group: 'test',
+    summary: 'explain on which node a pod would be scheduled',
     about: 'explain where a pod would be scheduled: filters and scores of each node',
     operands: '-f FILE… [POD]',
     flags: [
@@ -416,6 +460,7 @@ export const commands: readonly Command[] = [
   },
   {
     name: 'replay',
+    group: 'test',
     about: 'replay a saved session and print its trace',
     operands: 'FILE',
     flags: [{ name: 'until', value: 'T', about: 'stop at this simulated time, such as 90s or 5m' }, json],
@@ -425,6 +470,8 @@ export const commands: readonly Command[] = [
   },
   {
     name: 'fuzz',
+    group: 'test',
+    summary: 'test the simulator with random faults',
     about: "check the simulator's invariants with random faults on random clusters",
     operands: '',
     flags: [
@@ -439,6 +486,7 @@ export const commands: readonly Command[] = [
   },
   {
     name: 'images',
+    group: 'write',
     about: 'list the available container images',
     operands: '[WORD]',
     flags: [],
@@ -448,6 +496,7 @@ export const commands: readonly Command[] = [
   },
   {
     name: 'machines',
+    group: 'write',
     about: "list the components' statecharts, or print one",
     operands: '[NAME]',
     flags: [
@@ -460,6 +509,8 @@ export const commands: readonly Command[] = [
   },
   {
     name: 'bench',
+    group: 'test',
+    summary: "run the simulator's benchmarks",
     about: 'run the benchmarks',
     operands: '[NAME…]',
     flags: [
@@ -485,6 +536,7 @@ export const commands: readonly Command[] = [
   },
   {
     name: 'progress',
+    group: 'learn',
     about: 'export your progress as text, or import it from another computer',
     operands: 'export | import [TEXT|FILE|-]',
     flags: [],
@@ -493,23 +545,9 @@ export const commands: readonly Command[] = [
     load: async () => (await import('./commands/progress.ts')).runProgress,
   },
   {
-    name: 'new-lesson',
-    about: 'create a new lesson from a template',
-    operands: 'ID',
-    flags: [
-      { name: 'folder', value: 'DIR', about: 'where to create it (default: the current folder)' },
-      {
-        name: 'built-in',
-        value: 'TRACK',
-        about: 'in a clone of the project: add it to the end of this built-in track',
-      },
-    ],
-    operandLimit: 1,
-    example: 'k8s-descompuesto new-lesson broken-service',
-    load: async () => (await import('./commands/new-lesson.ts')).runNewLesson,
-  },
-  {
     name: 'doctor',
+    group: 'learn',
+    summary: 'check your terminal and your installation',
     about: 'check the terminal, Node, colours, locale, progress file, cache and K8SD_EXAMPLES',
     operands: '',
     flags: [json, language],

@@ -56,8 +56,7 @@ export async function runWords(words: readonly string[], context: CommandContext
     return exitStatus.good;
   }
   if (first === '--help' || first === '-h' || first === 'help') {
-    const asked = commands.find((command) => command.name === words[1]);
-    context.stdout.write(await helpFor(asked ?? tutorCommand));
+    context.stdout.write(await helpOn(words[1]));
     return exitStatus.good;
   }
   const named = commands.find((command) => command.name === first);
@@ -76,16 +75,16 @@ export async function runWords(words: readonly string[], context: CommandContext
 }
 
 async function runCommand(command: Command, words: readonly string[], context: CommandContext): Promise<number> {
-  const isHelpAsked = words
+  const helpAt = words
     .slice(0, words.includes('--') ? words.indexOf('--') : undefined)
-    .some((word) => word === '--help' || word === '-h');
-  if (isHelpAsked) {
-    context.stdout.write(await helpFor(command));
+    .findIndex((word) => word === '--help' || word === '-h');
+  if (helpAt >= 0) {
+    context.stdout.write(await helpOn(command.name || words[helpAt + 1]));
     return exitStatus.good;
   }
   const result = parseFlags(command.flags, words, command.operandLimit);
   if (!result.ok) {
-    const how = command === tutorCommand ? 'k8s-descompuesto --help' : `k8s-descompuesto ${command.name} --help`;
+    const how = command === tutorCommand ? 'k8s-descompuesto --help tutor' : `k8s-descompuesto ${command.name} --help`;
     return complain(
       context,
       `${result.message}${result.message.endsWith('?') ? '' : '.'} See ${how}`,
@@ -114,9 +113,12 @@ async function runCommand(command: Command, words: readonly string[], context: C
   }
 }
 
-async function helpFor(command: Command): Promise<string> {
-  const { commandHelp, generalHelp } = await import('./help.ts');
-  return command === tutorCommand ? generalHelp(tutorCommand, commands) : commandHelp(command);
+/** @param topic  a command or `tutor`; anything else gets the list of commands */
+async function helpOn(topic: string | undefined): Promise<string> {
+  const { commandHelp, generalHelp, tutorHelp } = await import('./help.ts');
+  if (topic === 'tutor') return tutorHelp(tutorCommand);
+  const command = commands.find(({ name }) => name === topic);
+  return command ? commandHelp(command) : generalHelp(commands);
 }
 
 function reportBug(error: unknown, words: readonly string[], context: CommandContext): number {

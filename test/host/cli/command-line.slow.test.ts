@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import type { CommandContext } from '../../../src/host/cli/command.ts';
+import { exitStatus } from '../../../src/host/cli/command.ts';
 import { commands, tutorCommand } from '../../../src/host/cli/commands.ts';
 import { type Flag, parseFlags } from '../../../src/host/cli/flags.ts';
 import { runWords } from '../../../src/host/cli/main.ts';
@@ -92,15 +93,23 @@ describe('flags', () => {
 });
 
 describe('the command line', () => {
-  test('--help lists every command with its flags, the flags of the tutor and what they do', async () => {
+  test('--help has one line for each command, in four groups and at most 40 lines', async () => {
     const { status, out } = await type(['--help']);
     expect(status).toBe(0);
-    for (const { name, flags } of commands) {
-      const [, about = ''] = new RegExp(`^  ${name} ([\\s\\S]*?)(\\n  \\S|\\n\\n)`, 'm').exec(out) ?? [];
-      for (const flag of flags) expect(`${about} `).toMatch(new RegExp(`\\s-?-${flag.name}\\s`));
-    }
-    expect(missingFrom(out, tutorCommand.flags)).toEqual([]);
+    const lines = out.trimEnd().split('\n');
+    expect(lines.length).toBeLessThanOrEqual(40);
+    const listed = lines.slice(lines.indexOf('Learn:')).filter((line) => line.startsWith(' '));
+    expect(listed.map((line) => line.split(' ')[2]).sort()).toEqual(commands.map(({ name }) => name).sort());
+    expect(out).toMatch(/^Learn:.*^Present.*^Test:.*^Write lessons:.*^COMMAND --help.*^--help tutor/ms);
     expect((await type(['--lang', 'es', '--help'])).out).toBe(out);
+  });
+  test("--help tutor has the tutor's flags, the variables, the exit statuses and the files", async () => {
+    const { out } = await type(['--help', 'tutor']);
+    expect(missingFrom(out, tutorCommand.flags)).toEqual([]);
+    for (const status of Object.values(exitStatus)) expect(out).toContain(`\n  ${status} `);
+    expect(out).toMatch(/K8SD_LESSONS.*XDG_STATE_HOME.*K8SD_NO_CACHE/s);
+    expect((await type(['--lang', 'es', '--help', 'tutor'])).out).toBe(out);
+    expect((await type(['--larg'])).errors).toContain('--help tutor');
   });
   test('each command can be loaded, and its --help has its flags and an example', async () => {
     for (const command of commands) {
@@ -112,7 +121,7 @@ describe('the command line', () => {
     }
   });
   test('every --help fits in 80 columns', async () => {
-    for (const words of [['--help'], ...commands.map(({ name }) => [name, '--help']), []]) {
+    for (const words of [['--help'], ['--help', 'tutor'], ...commands.map(({ name }) => [name, '--help']), []]) {
       const { out } = await type(words);
       expect(out.split('\n').filter((line) => cells(line) > 80)).toEqual([]);
     }
