@@ -4,7 +4,7 @@ import type { CommandId, Commands } from '../tutor/commands/commands.ts';
 import { commandOnOffer } from '../tutor/step.ts';
 import { plainTexts } from '../tutor/text/plain.ts';
 import type { Tutor } from '../tutor/tutor.ts';
-import { wordEntries } from '../tutor/views/reference.ts';
+import { mainWordsOf, promptEntries } from '../tutor/views/help.ts';
 import { readWord, wordsOf } from '../tutor/words.ts';
 import type { ClusterAnnouncer } from './plain-cluster.ts';
 import type { News } from './plain-news.ts';
@@ -59,16 +59,15 @@ export function plainCommands(tutor: () => Tutor, { cluster, say }: PlainView): 
     filter: needsScreen,
     mouse: needsScreen,
     zoom: needsScreen,
-    help() {
+    help(_how, argument) {
       const model = tutor().model();
-      const { shell } = model.text.help;
-      const { basics } = model.policy.texts === 'project' ? model.text.project : model.text.help;
-      const usable = wordsOf(model.policy).filter(
+      const isFull = Boolean(argument);
+      const usable = (isFull ? wordsOf(model.policy) : mainWordsOf(model)).filter(
         ({ command }) => !['copy', 'filter', 'mouse', 'sandboxMenu', 'zoom'].includes(command),
       );
       say(
-        ...[...basics, ...wordEntries(usable, model), shell].map(([name, about]) => `${name}: ${about}`),
-        words().more,
+        ...promptEntries(usable, model).map(([name, about]) => `${name}: ${about}`),
+        isFull ? words().more : words().fullHelp,
       );
     },
     // A line cannot be put into this prompt, so Enter runs the command.

@@ -6,13 +6,13 @@ export function isPlain(health: Health): boolean {
   return health === 'good' || health === 'unrevealed';
 }
 
-/** The sign of each state, in every medium. */
+/** The sign of each state, in every medium. `views/help.ts` has the legend of all signs. */
 export const glyphs: Readonly<Record<Health, string>> = {
   good: '●',
   working: '◐',
   warning: '▲',
   broken: '✗',
-  off: '○',
+  off: '□',
   unknown: '?',
   unrevealed: '•',
 };

@@ -11,6 +11,8 @@ export interface Policy {
   readonly texts: 'exam' | 'lesson' | 'project' | 'sandbox' | 'talk';
   /** The tutor's words that work at the prompt. */
   readonly words: readonly WordCommand[];
+  /** The few of them that the short help shows, the most useful first. */
+  readonly mainWords: readonly WordCommand[];
   /** The coach remarks on a line that went wrong, and names the way out of an unfinished command. */
   readonly hasCoach: boolean;
   /** Hints, verdicts and remarks are printed between the shell's lines. Otherwise, the tutor speaks only in the last row. */
@@ -48,6 +50,7 @@ const aboutTask = ['next', 'back', 'hint', 'solution', 'goal', 'more', 'skip', '
 const lesson: Policy = {
   texts: 'lesson',
   words: [...everywhere, ...aboutCluster, ...aboutTask, 'undo', 'lessons', 'skills'],
+  mainWords: ['hint', 'solution', 'back', 'undo', 'slowly', 'xray', 'word', 'lessons', 'quit'],
   hasCoach: true,
   hasNotes: true,
   canNavigate: true,
@@ -67,6 +70,7 @@ const lesson: Policy = {
 /** A term's explanation may be the very thing to recall. An exercise may be an incident, which cannot be undone. */
 const exercise: Policy = {
   ...lesson,
+  mainWords: ['hint', 'solution', 'goal', 'skip', 'study', 'skills', 'quit'],
   isSaved: false,
   explainsTerms: false,
   canSkip: true,
@@ -75,12 +79,19 @@ const exercise: Policy = {
 };
 
 /** A page of text before or after the exercises, with a prompt below it. */
-const textPage: Policy = { ...lesson, hasScene: false, isSaved: false, explainsTerms: false };
+const textPage: Policy = {
+  ...lesson,
+  mainWords: ['skills', 'lessons', 'quit'],
+  hasScene: false,
+  isSaved: false,
+  explainsTerms: false,
+};
 
 const sandbox: Policy = {
   ...lesson,
   texts: 'sandbox',
   words: [...everywhere, ...aboutCluster, 'undo', 'faults', 'sandboxMenu', 'lessons', 'skills'],
+  mainWords: ['faults', 'undo', 'slowly', 'map', 'xray', 'sandboxMenu', 'lessons', 'quit'],
   grading: 'none',
 };
 
@@ -89,6 +100,7 @@ const projectOfManifests: Policy = {
   ...lesson,
   texts: 'project',
   words: [...lesson.words, 'try', 'look', 'useSolution'],
+  mainWords: ['try', 'look', 'goal', 'hint', 'solution', 'lessons', 'quit'],
   grading: 'onTry',
   isSaved: false,
   suggestsUndo: false,
@@ -99,15 +111,20 @@ export const POLICIES = {
   sandbox,
   exercise,
   textPage,
-  project: { ...projectOfManifests, words: [...projectOfManifests.words, 'output'] },
+  project: {
+    ...projectOfManifests,
+    words: [...projectOfManifests.words, 'output'],
+    mainWords: ['try', 'look', 'output', 'goal', 'hint', 'solution', 'lessons', 'quit'],
+  },
   projectOfManifests,
   /** The placement measures what the learner knows, so it offers no hints. */
-  placement: { ...exercise, offersHelp: false },
+  placement: { ...exercise, mainWords: ['goal', 'skip', 'lessons', 'quit'], offersHelp: false },
   /** The audience hears hints and verdicts from the speaker. */
   talk: {
     ...lesson,
     texts: 'talk',
     words: [...everywhere, ...aboutCluster, 'faults', 'lessons'],
+    mainWords: ['faults', 'slowly', 'xray', 'zoom'],
     hasCoach: false,
     hasNotes: false,
     grading: 'none',
@@ -120,6 +137,7 @@ export const POLICIES = {
     ...lesson,
     texts: 'exam',
     words: [...everywhere, 'next', 'back'],
+    mainWords: ['next', 'back', 'zoom', 'quit'],
     hasCoach: false,
     canNavigate: false,
     hasScene: false,
@@ -129,7 +147,7 @@ export const POLICIES = {
     isSaved: false,
   },
   /** The screens without a prompt: the first screen, the lists, and the pages around an exam. */
-  browsing: { ...sandbox, words: [], hasCoach: false, isSaved: false },
+  browsing: { ...sandbox, words: [], mainWords: [], hasCoach: false, isSaved: false },
 } as const satisfies Readonly<Record<string, Policy>>;
 
 export function policyOf(screen: Screen, open: LessonView | undefined): Policy {

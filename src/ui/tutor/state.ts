@@ -139,6 +139,8 @@ interface Positions {
   readonly menu: MenuState;
   /** First visible line of the help or the glossary. */
   readonly windowTop: number;
+  /** The help lists everything, instead of what matters on this screen. */
+  readonly isHelpFull: boolean;
   readonly find: FindState;
 }
 
@@ -223,6 +225,7 @@ export function createState(language: Language): TutorState {
     menu: { kind: 'sandbox', path: [], row: 0 },
     exam: { ...NO_EXAM, phase: 'planning' },
     windowTop: 0,
+    isHelpFull: false,
     find: { asking: undefined, filters: {} },
     frame: 0,
     band: 'step',

@@ -59,6 +59,11 @@ export function isClusterOverlay(overlay: Overlay | undefined): overlay is Clust
   return overlay !== undefined && overlay !== 'editor' && overlay !== 'menu' && overlay !== 'pager';
 }
 
+/** Whether the help shows only what matters on this screen. A filter always searches the full help. */
+export function isHelpShort({ state, window }: OnScreen): boolean {
+  return window === 'help' && !state.isHelpFull && !state.find.filters.help;
+}
+
 /** Whether the user sees a prompt and types in it. */
 export function isAtPrompt({ overlay, policy, window, isImprovising, state }: OnScreen): boolean {
   const isBeside = overlay === 'map' || overlay === 'xray' || (state.hasViewsBeside && isClusterOverlay(overlay));

@@ -66,7 +66,7 @@ async function listen(lessonId?: string, language: Language = 'en', speed = 20) 
 }
 
 function expectClean(said: string): void {
-  expect(said).not.toMatch(/`|\*\*|(?<!\.)\.\.(?!\.)|[│─▌▸○◐✓✗◆]/);
+  expect(said).not.toMatch(/`|\*\*|(?<!\.)\.\.(?!\.)|[│─▌▸○◐◕□✓✗◆]/);
 }
 
 const countOf = (said: string, text: string) => said.split(text).length - 1;
@@ -169,7 +169,8 @@ test('the commands after a colon do what they did in the releases', async () => 
     [':rewind', /paused[\s\S]*Went back 10 s/],
     [':lang', /paso 4 de 5/],
     [':lang', /step 4 of 5/],
-    [':help', /^hint: get a hint$/m],
+    [':help', /^hint: get a hint$.*:help all/ms],
+    [':help all', /^timeline: .*:quiet/ms],
     [':constructor', /^There is no :constructor/],
     [':restart', /step 1 of 5/],
     [':home', /1\. Services and their endpoints\. Nobody/],

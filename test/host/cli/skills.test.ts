@@ -40,7 +40,7 @@ test.each(['en', 'es'])('skills names every skill and what to do next, within 80
   const lines = out.split('\n');
   expect(lines.length).toBeLessThanOrEqual(24);
   for (const line of lines) expect(cells(line), line).toBeLessThanOrEqual(80);
-  for (const { id } of skills) expect(out).toMatch(new RegExp(`[○◐◆] ${id}\\s`));
+  for (const { id } of skills) expect(out).toMatch(new RegExp(`[○◐▲] ${id}\\s`));
   expect(out).toMatch(/CKA .*CKAD [\s\S]* practice look-around\n.* learn first-pod\n/);
 });
 

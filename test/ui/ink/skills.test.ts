@@ -73,9 +73,9 @@ test('the map has the weakest skill first, and Enter does what it advises', () =
   const { app, begun } = open();
   app.type('h');
   expect(app.screen()).toMatch(
-    /▸ ◐ Run a pod +practise.*\n.*◆ Read logs +practise.*\n.*○ Keep etcd healthy +lesson: Losing/,
+    /▸ ◐ Run a pod +practise.*\n.*▲ Read logs +practise.*\n.*○ Keep etcd healthy +lesson: Losing/,
   );
-  expect(app.screen()).toMatch(/Workloads +●◐◆[\s\S]*CKA .* 1\/3[\s\S]*CKAD .* 1\/3/);
+  expect(app.screen()).toMatch(/Workloads +●◐▲[\s\S]*CKA .* 1\/3[\s\S]*CKAD .* 1\/3/);
   expect(app.screen()).toMatch(
     /─ Run a pod ─[\s\S]*learning · missed last time · due tomorrow[\s\S]*✓ A first look inside/,
   );
@@ -90,9 +90,9 @@ test('arrows and clicks go from area to area, and only a second click opens a sk
   app.press('h', 'right', 'right');
   expect(app.screen()).toContain('▸ ○ Add a Service');
   app.click('Workloads');
-  app.click('◆ Read logs');
+  app.click('▲ Read logs');
   expect(begun).toEqual([]);
-  app.click('◆ Read logs');
+  app.click('▲ Read logs');
   expect(begun).toEqual(['practice:logs']);
 });
 

@@ -111,10 +111,11 @@ describe.each(['en', 'es'] as const)('in the language %s', (language) => {
     }
   });
 
-  test('help lists each word that works here, and no other', async () => {
+  test('the full help lists each word that works here, and no other', async () => {
     const app = await openStep(step, { language });
     app.resize(100, 60);
     await app.run('help');
+    app.press('enter');
     const listed = words.filter((word) => app.screen().includes(`│ ${word[language]} `));
     expect(listed).toEqual(wordsOf(POLICIES.lesson));
   });

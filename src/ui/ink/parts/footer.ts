@@ -3,6 +3,7 @@ import { filterTarget } from '../../tutor/filtered-model.ts';
 import { keyContextOf } from '../../tutor/input/key-context.ts';
 import { footerBindings, type KeyContext } from '../../tutor/input/keymap.ts';
 import { cells, toWidth } from '../../tutor/line.ts';
+import { isHelpShort } from '../../tutor/view-model.ts';
 import { joined, type Row } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import { withCursor } from '../work/output.ts';
@@ -36,8 +37,9 @@ function filled(start: Row, pieces: readonly Row[], width: number): Row {
   );
 }
 
-function keysRow(start: string, place: KeyContext, { state, text, theme }: TerminalModel): Row {
-  const bindings = footerBindings(place);
+function keysRow(start: string, place: KeyContext, model: TerminalModel): Row {
+  const { state, text, theme } = model;
+  const bindings = footerBindings(place).filter(({ action }) => action !== 'fullHelp' || isHelpShort(model));
   const keys = bindings.map(({ keys: [first = '', second = first], label, shown }) => {
     const painted = ` ${theme.paint('key', shown)} ${theme.paint('dim', text.keys[label])} `;
     // Of two keys such as `← →`, the second one is meant unless the first one is hit.

@@ -16,7 +16,7 @@ const signs: Readonly<Record<MarkKind, readonly [sign: string, style: Style]>> =
   ended: ['↺', 'warn'],
   leader: ['◆', 'info'],
   command: ['▸', 'accent'],
-  healed: ['○', 'good'],
+  healed: ['●', 'good'],
   fault: ['✗', 'bad'],
   goal: ['✓', 'good'],
 };

@@ -11,7 +11,7 @@ const widestName = 22;
 export function windowPane(model: TerminalModel): PaneView {
   const { state, theme } = model;
   const { width } = inside(state.width, 0);
-  const { none, sections, title } = referenceOf(model);
+  const { none, offer, sections, title } = referenceOf(model);
   const lines = sections.flatMap(([heading, entries]) => {
     const column = Math.min(widestName, Math.floor(width / 3), Math.max(...entries.map(([name]) => cells(name)))) + 2;
     const rows = entries.flatMap(([name, about, more]) => {
@@ -23,6 +23,7 @@ export function windowPane(model: TerminalModel): PaneView {
     });
     return [theme.paint('heading', heading), ...rows, ''];
   });
+  if (offer) lines.push(...wrap(`${theme.paint('key', 'Enter')} ▸ ${offer}`, width));
   return {
     title,
     width: state.width,

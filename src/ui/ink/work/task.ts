@@ -31,7 +31,7 @@ export function commandRows(command: string, { state, text, theme }: TerminalMod
 export function keepRows(model: TerminalModel): Row[] {
   const { lesson, theme } = model;
   if (!lesson?.isFinished || lesson.keep === '') return [];
-  return hanging(`${theme.paint('good', '◆')} `, `**${lesson.keep.replaceAll('**', '')}**`, model);
+  return hanging(`${theme.paint('good', '→')} `, `**${lesson.keep.replaceAll('**', '')}**`, model);
 }
 
 /** The question of a step, or the choices at the end of a page of text. */

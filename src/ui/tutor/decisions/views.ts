@@ -1,10 +1,12 @@
 /** The commands that change only what is shown: overlays, reference windows and settings. */
 import { isXRayInTheWay } from '../state.ts';
+import { isHelpShort } from '../view-model.ts';
 import { type Decision, say } from './outcome.ts';
 
 export type ViewCommand =
   | 'close'
   | 'compare'
+  | 'fullHelp'
   | 'help'
   | 'language'
   | 'large'
@@ -23,6 +25,7 @@ export const viewDecisions: Readonly<Record<ViewCommand, Decision>> = {
   timeline: () => [{ type: 'overlay.opened', overlay: 'timeline' }],
   compare: () => [{ type: 'comparison.toggled' }],
   help: ({ window }) => [window === 'help' ? { type: 'window.closed' } : { type: 'window.opened', window: 'help' }],
+  fullHelp: (now) => (isHelpShort(now) ? [{ type: 'help.expanded' }] : []),
   close({ overlay, state, window }) {
     if (window) return [{ type: 'window.closed' }];
     return [{ type: overlay === 'xray' && state.xray.opened.length > 0 ? 'link.left' : 'overlay.closed' }];

@@ -194,6 +194,7 @@ export const keymap: readonly Binding[] = [
   bind('l', 'l', ['language', 'otherLanguage'], [...home, 'skills'], 5),
   bind('l', 'l', ['language', 'otherLanguage'], ['trace', 'timeline', 'why', 'menu', 'window', ...examPages]),
   bind('?', '?', 'help', [...withLetters, ...examPages, 'presented'], 6),
+  bind('enter', '⏎', 'fullHelp', ['window'], 1),
   bind('f1', 'F1', 'help', ['anywhere']),
   bind('f2', 'F2', ['language', 'otherLanguage'], ['anywhere']),
   bind('f3', 'F3', 'palette', ['anywhere']),

@@ -38,6 +38,7 @@ interface EventData {
   'overlay.opened': OverlayOpening;
   /** `query` filters the window. */
   'window.opened': { window: Window; query?: string };
+  'help.expanded': unknown;
   'list.arranged': { arrangement: Arrangement; row: number };
   'skills.entered': { from: TutorState['skills']['from'] };
   'row.selected': { list: 'lessons' | 'menu' | 'palette' | 'skills' | 'why'; row: number };
@@ -127,8 +128,13 @@ const handlers: { readonly [Type in EventType]: (draft: Draft<TutorState>, event
   },
   'window.opened'(draft, { window, query = '' }) {
     draft.windowTop = 0;
+    draft.isHelpFull = false;
     draft.find.filters[window] = query;
     draft.find.asking = undefined;
+  },
+  'help.expanded'(draft) {
+    draft.windowTop = 0;
+    draft.isHelpFull = true;
   },
   'list.arranged'(draft, { arrangement, row }) {
     draft.arrangement = arrangement;

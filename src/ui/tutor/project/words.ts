@@ -165,7 +165,7 @@ export const projectSpanish: typeof projectEnglish = {
     quit: 'salir del tutor; tus archivos y tu progreso quedan guardados',
   },
   basics: [
-    ['Enter', 'en una línea vacía: hacer lo que dice la línea de encima'],
+    ['Enter', 'sin escribir nada: hacer lo que se indica encima'],
     ['edit ARCHIVO', 'escribir un archivo de tu proyecto; también vi y nano'],
   ],
 };

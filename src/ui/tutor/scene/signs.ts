@@ -4,7 +4,7 @@ import type { Lifecycle, Note, Tone } from './scene.ts';
 export const podSigns: Readonly<Record<Lifecycle, string>> = {
   wanted: '◌',
   waiting: '○',
-  unready: '◐',
+  unready: '◕',
   ready: '●',
   failing: '✗',
   leaving: '◑',

@@ -22,14 +22,6 @@ const en = {
   requestsFail: 'some requests fail',
   requestsSlow: 'some answers are slow',
   requestsAnswered: 'Requests are answered',
-  /** What the signs of a pod mean. */
-  signs: {
-    wanted: 'a pod that is wanted and does not exist',
-    waiting: 'a pod that waits for a node, or starts',
-    unready: 'a pod that runs and is not Ready',
-    leaving: 'a pod that is ending',
-    done: 'a pod that has finished',
-  },
 };
 
 const es: typeof en = {
@@ -47,13 +39,6 @@ const es: typeof en = {
   requestsFail: 'algunas peticiones fallan',
   requestsSlow: 'algunas respuestas son lentas',
   requestsAnswered: 'Las peticiones reciben respuesta',
-  signs: {
-    wanted: 'un pod que debería existir y no existe',
-    waiting: 'un pod que espera un nodo, o que arranca',
-    unready: 'un pod en marcha que no está Ready',
-    leaving: 'un pod que termina',
-    done: 'un pod que ya terminó',
-  },
 };
 
 export type SpokenWords = typeof en;

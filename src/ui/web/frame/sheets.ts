@@ -51,11 +51,12 @@ function nameSheet({ state, text: { sandbox } }: PageModel, { editor: { line } }
 
 function windowSheet(model: PageModel, window: Window): Sheet {
   const { browserKeys, inBrowser } = pageText[model.state.language];
-  const { none, sections, title } = referenceOf(model, pageKeymap, [[inBrowser, browserKeys]]);
+  const { none, offer, sections, title } = referenceOf(model, pageKeymap, [[inBrowser, browserKeys]]);
   const content = sections.flatMap(([heading, entries]) => [element('h3', heading), definitions(entries)]);
   return {
     id: window,
     title,
+    buttons: offer ? [{ label: capitalized(offer), action: { kind: 'command', command: 'fullHelp' } }] : [],
     field: filterField(model),
     blocks: [{ kind: 'text', text: content.length > 0 ? content : [none] }],
   };

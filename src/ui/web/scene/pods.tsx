@@ -12,7 +12,7 @@ const marks: Readonly<Partial<Record<Lifecycle, string>>> = {
   ready: check,
   done: check,
   failing: 'M-3.5-3.5l7 7m0-7l-7 7',
-  unready: 'M0-11V11l-9.5-5.5v-11z',
+  unready: 'M0 0V-11l9.5 5.5v11L0 11l-9.5-5.5V0z',
   leaving: 'M0-11V11l9.5-5.5v-11z',
 };
 

@@ -136,7 +136,9 @@ test('the wheel scrolls the output, the help and a list', async () => {
   expect(app.screen()).not.toContain('echo 8');
   app.type(wheelUp.repeat(50) + wheelDown.repeat(12));
   expect(app.screen()).toContain('you said echo 8');
-  app.type(`help\r${wheelDown}`);
+  await app.run('help');
+  app.press('enter');
+  app.type(wheelDown);
   expect(app.tutor.state.windowTop).toBe(2);
   app.type('qlessons\r');
   app.press('home');

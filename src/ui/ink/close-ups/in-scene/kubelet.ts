@@ -20,7 +20,7 @@ interface Columns {
   readonly stations: readonly number[];
 }
 
-export const trackSigns = { passed: '✓', skipped: '·', lost: '○' } as const;
+export const trackSigns = { passed: '✓', skipped: '·', lost: glyphs.off } as const;
 
 export function kubeletInScene(kubelet: KubeletCloseUp, { width, height }: PaneSize, theme: Theme): string[] {
   const { host, pods, stations, title } = kubelet;

@@ -54,7 +54,7 @@ function sectionsOf(block: ExamBlock, remark: string, look: PageLook): string[][
 function planLines({ certificates, summary, warning }: PlanBlock, remark: string, look: PageLook): string[] {
   const { width, theme } = look;
   const choices = certificates.choices.map(({ isPrimary, label }) =>
-    isPrimary ? theme.paint('selected', ` ● ${label} `) : theme.paint('dim', ` ○ ${label} `),
+    isPrimary ? theme.paint('selected', ` ▸ ${label} `) : theme.paint('dim', `   ${label} `),
   );
   return [
     ...largeLines(certificates.choices.find(({ isPrimary }) => isPrimary)?.label ?? '', 'accent', look),

@@ -7,7 +7,7 @@ import { progressBar } from '../progress-bar.ts';
 const signs: Readonly<Record<SkillState, readonly [string, Style]>> = {
   solid: ['●', 'good'],
   learning: ['◐', 'info'],
-  due: ['◆', 'warn'],
+  due: ['▲', 'warn'],
   new: ['○', 'dim'],
 };
 

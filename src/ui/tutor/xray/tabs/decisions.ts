@@ -84,7 +84,7 @@ function nodeRow(rating: NodeRating, { filters, node }: DecisionView, text: Text
     return row([], apart(toned('broken', reasons || refusal.plugin)), [signed('broken', refusal.plugin), reasons]);
   }
   const filtered = toned('good', `✓ ${paneTextOf(text).columns.filters} ${passed}/${filters.length}`);
-  const chosen = name === node && toned('good', '◆');
+  const chosen = name === node && toned('good', '←');
   if (total === undefined) return row([], apart(dim(words.onlyOne)), [filtered, dim(words.onlyOne), chosen]);
   return row([...scores, total], chosen, [filtered, strong(`${words.total} ${total}`), chosen]);
 }

@@ -20,7 +20,7 @@ export function ownerBlocks({ nodes }: OwnersTab, text: Text): Blocks {
     const label = [
       dim(kind),
       isSelf ? strong(name) : linked(name, id),
-      apart(status, isSelf && key(`◆ ${text.xray.thisOne}`)),
+      apart(status, isSelf && key(`← ${text.xray.thisOne}`)),
     ];
     return [depth, label, unlisted > 0 && dim(text.cluster.more(unlisted))];
   });

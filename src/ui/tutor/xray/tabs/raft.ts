@@ -19,9 +19,9 @@ import type { Text } from '../../text/en.ts';
 
 const entryStates = ['applied', 'committed', 'written', 'unwritten', 'conflict'] as const;
 const entryMarks: Readonly<Record<RaftCell['state'], Span>> = {
-  applied: toned('good', '●'),
-  committed: toned('working', '◐'),
-  written: toned('warning', '○'),
+  applied: toned('good', '█'),
+  committed: toned('working', '▒'),
+  written: toned('warning', '░'),
   unwritten: dim('·'),
   conflict: toned('broken', '✗'),
 };
