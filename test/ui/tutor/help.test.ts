@@ -16,7 +16,7 @@ import { openStep } from '../ink/open-fake.ts';
 type View = Partial<TerminalModel>;
 
 const later: View = { screen: 'lesson', lesson: { ...fakeLesson, id: 'later' } };
-const first: View = { screen: 'lesson', lesson: { ...fakeLesson, id: fakeLessons[0]?.id ?? '' } };
+const first: View = { ...later, allLessons: fakeLessons.map((each) => ({ ...each, id: 'later', level: 1 })) };
 const screens = ['welcome', 'list', 'skills', 'talk', 'examStart', 'exam', 'examResult'] as const;
 const views: readonly View[] = [
   first,
@@ -46,7 +46,7 @@ describe.each(['en', 'es'] as const)('in %s', (language) => {
   });
 });
 
-test('the first lesson leaves the views of the cluster for later', () => {
+test('a lesson of level 1 leaves the views of the cluster for later', () => {
   const shown = (view: View) => mainWordsOf(fakeModel({}, view)).map(({ en }) => en);
   expect(shown(first)).not.toContain('xray');
   expect(shown(later)).toContain('xray');

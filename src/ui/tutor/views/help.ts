@@ -18,7 +18,7 @@ export type Entry = readonly [
   more?: { readonly tone?: Health; readonly keywords?: string },
 ];
 
-const firstLessonWords: readonly WordCommand[] = ['hint', 'back', 'word', 'lessons', 'quit'];
+const beginnerWords: readonly WordCommand[] = ['hint', 'back', 'undo', 'word', 'lessons', 'quit'];
 const incidentWords: readonly WordCommand[] = [
   'goal',
   'hint',
@@ -96,11 +96,11 @@ export function mainWordsOf(model: ViewModel): KnownWord[] {
   return mainCommandsOf(model).flatMap((command) => words.filter((word) => word.command === command));
 }
 
-/** The first lesson and the incidents have the policy of any lesson, but need other words. */
+/** Lessons of level 1 and incidents have the policy of any lesson, but need other words. */
 function mainCommandsOf({ allLessons, lesson, policy }: ViewModel): readonly WordCommand[] {
   if (!lesson || policy.texts !== 'lesson' || policy.canSkip) return policy.mainWords;
   if (lesson.ticket) return incidentWords;
-  return lesson.id === allLessons[0]?.id ? firstLessonWords : policy.mainWords;
+  return allLessons.find(({ id }) => id === lesson.id)?.level === 1 ? beginnerWords : policy.mainWords;
 }
 
 /** @returns the basics of the mode, the given words, and the way to the shell's own help */
