@@ -12,10 +12,11 @@ import { healthyWorld } from '../src/lessons/incidents/system-world.ts';
 import type { Lesson } from '../src/lessons/lesson.ts';
 import { loadLessons } from '../src/lessons/load.ts';
 import { worldOfStage } from '../src/lessons/projects/project.ts';
+import { indexLessons } from '../src/lessons/search/search-index.ts';
 import { EXERCISE_FOLDER, exerciseFiles } from '../src/lessons/skills/exercise-yaml.ts';
 import { SKILLS_ASSET } from '../src/lessons/skills/load-skills.ts';
 import { readSkills } from '../src/lessons/skills/read-skills.ts';
-import { lessonAssets } from '../src/lessons/start/build-output.ts';
+import { lessonAssets, SEARCH_ASSET } from '../src/lessons/start/build-output.ts';
 import { makeSnapshot } from '../src/lessons/start/make-snapshot.ts';
 import { lessonRecipe } from '../src/lessons/start/recipe.ts';
 import { taskFiles } from '../src/lessons/task/task-file.ts';
@@ -68,6 +69,7 @@ function lessonData(root: string): Data {
   if (complaints.length > 0) throw new InputError(complaints.map(formatSchemaError).join('\n'), 1);
   return {
     ...lessonAssets(libraryAt(root).lessons),
+    [SEARCH_ASSET]: JSON.stringify(indexLessons(libraryAt(root).lessons)),
     [EXAM_FOLDER.asset]: JSON.stringify(taskFiles({ ...nodeFiles, lessonSources: folder }, EXAM_FOLDER)),
     [CATALOGUE_ASSET]: JSON.stringify(catalogue),
     [SKILLS_ASSET]: JSON.stringify(skills),

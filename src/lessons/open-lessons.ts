@@ -2,7 +2,8 @@
 import type { Files } from '../platform/files.ts';
 import { headOf, type LessonHead, type WrittenLesson } from './lesson.ts';
 import type { Projects } from './projects/project.ts';
-import { builtInLesson, builtInLessonHeads } from './start/build-output.ts';
+import { indexLessons, type Relevance, relevanceIn } from './search/search-index.ts';
+import { builtInLesson, builtInLessonHeads, builtInSearchIndex } from './start/build-output.ts';
 import { withShortVersions } from './texts/short-version.ts';
 
 export interface OpenedLessons {
@@ -10,6 +11,7 @@ export interface OpenedLessons {
   readonly lessons: () => readonly WrittenLesson[];
   /** Reads only this lesson; also finds short versions. */
   readonly lessonOf: (id: string) => WrittenLesson | undefined;
+  readonly relevance: Relevance;
   /** The first error in the additional lessons; empty if there is none. */
   readonly complaint: string;
 }
@@ -29,7 +31,9 @@ export async function openLessons(files: Files, extra: readonly string[], isFres
       if (head && !kept.has(id)) kept.set(id, builtInLesson(files, head));
       return kept.get(id);
     });
-    if (heads) return { heads, lessons: () => heads.flatMap(({ id }) => lessonOf(id) ?? []), lessonOf, complaint: '' };
+    const lessons = () => heads?.flatMap(({ id }) => lessonOf(id) ?? []) ?? [];
+    const relevance = relevanceIn(() => builtInSearchIndex(files) ?? indexLessons(lessons()));
+    if (heads) return { heads, lessons, lessonOf, relevance, complaint: '' };
   }
   const [{ loadLibrary }, { formatSchemaError }] = await Promise.all([
     import('./library.ts'),
@@ -38,7 +42,13 @@ export async function openLessons(files: Files, extra: readonly string[], isFres
   const { lessons, complaints } = loadLibrary(files, extra);
   const heads = lessons.map(headOf);
   const lessonOf = withShortVersions((id) => lessons.find((lesson) => lesson.id === id));
-  return { heads, lessons: () => lessons, lessonOf, complaint: complaints[0] ? formatSchemaError(complaints[0]) : '' };
+  return {
+    heads,
+    lessons: () => lessons,
+    lessonOf,
+    relevance: relevanceIn(() => indexLessons(lessons)),
+    complaint: complaints[0] ? formatSchemaError(complaints[0]) : '',
+  };
 }
 
 export function projectsIn({ heads, lessonOf }: Pick<OpenedLessons, 'heads' | 'lessonOf'>): Projects {

@@ -1,7 +1,36 @@
 import type { Lesson } from '../../lessons/lesson.ts';
+import type { OpenedLessons } from '../../lessons/open-lessons.ts';
 import { didYouMean } from '../../sim/lib/schema/did-you-mean.ts';
+import type { Language } from '../../ui/tutor/text/language.ts';
+
+const maxListed = 8;
 
 export function noSuchLesson(id: string, lessons: readonly Pick<Lesson, 'id'>[]): string {
   const ids = lessons.map((known) => known.id);
   return `there is no lesson ${JSON.stringify(id)}${didYouMean(id, ids) || '; the command lessons lists them.'}`;
+}
+
+/** Like `noSuchLesson`, and lists the lessons that a search for these words finds. */
+export async function lessonsInstead(
+  words: string,
+  { heads, relevance }: Pick<OpenedLessons, 'heads' | 'relevance'>,
+  language: Language,
+): Promise<string> {
+  const [{ listLessons }, { searchLessons }, { emptyProgress }] = await Promise.all([
+    import('../../ui/tutor/lessons/lesson-list.ts'),
+    import('../../ui/tutor/lessons/lesson-search.ts'),
+    import('../../ui/tutor/saving/progress-file.ts'),
+  ]);
+  const ids = heads.map(({ id }) => id);
+  const suggestion = didYouMean(words, ids);
+  const isMistypedId = suggestion !== '' && words.includes('-');
+  if (isMistypedId || words.trim() === '') return noSuchLesson(words, heads);
+  const found = searchLessons(listLessons(heads, emptyProgress, language, relevance), words).slice(0, maxListed);
+  if (found.length === 0) return noSuchLesson(words, heads);
+  const width = Math.max(...found.map(({ id }) => id.length));
+  return [
+    `there is no lesson ${JSON.stringify(words)}${suggestion || '.'} These match best:`,
+    ...found.map(({ id, subject, title }) => `  ${id.padEnd(width)}  ${subject || title}`),
+    `Open one by its id: k8s-descompuesto learn ${found[0]?.id}`,
+  ].join('\n');
 }

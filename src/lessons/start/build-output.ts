@@ -2,6 +2,9 @@
 import type { Files } from '../../platform/files.ts';
 import { fileNameOf } from '../../platform/path.ts';
 import { joinLesson, type LessonBody, type LessonHead, splitLesson, type WrittenLesson } from '../lesson.ts';
+import type { SearchIndex } from '../search/search-index.ts';
+
+export const SEARCH_ASSET = 'lesson-search.json';
 
 /** @returns the document; undefined in a source tree without a build, where it is computed at run time */
 export function readBuildOutput(files: Files, name: string): unknown {
@@ -12,6 +15,11 @@ export function readBuildOutput(files: Files, name: string): unknown {
 /** @returns the data of the built-in lessons for lists */
 export function builtInLessonHeads(files: Files): readonly LessonHead[] | undefined {
   return readBuildOutput(files, 'lesson-heads.json') as readonly LessonHead[] | undefined;
+}
+
+export function builtInSearchIndex(files: Files): SearchIndex | undefined {
+  const text = files.asset(SEARCH_ASSET);
+  return text === undefined ? undefined : JSON.parse(text);
 }
 
 /** @returns the built-in lessons, parsed and checked */

@@ -1,28 +1,19 @@
 /** Applies the filters to the view model before it is drawn, so that screens need not know about filters. */
 
 import type { FilterTarget, FindState } from './find.ts';
+import { searchLessons } from './lessons/lesson-search.ts';
 import type { ActiveStates } from './machine.ts';
-import { holds, holdsPhrase, rank } from './matching.ts';
+import { holds } from './matching.ts';
 import type { ClusterProvider, LessonSummary } from './view.ts';
 import type { ViewModel } from './view-model.ts';
 
 /** Maximum number of trace rows to search for matches. */
 const traceReach = 5_000;
 
-/** @returns the matching lessons: first those with the exact phrase in the title, then those with all words */
+/** @returns the matching lessons, best first */
 export function filterLessons(lessons: readonly LessonSummary[], { filters }: FindState): readonly LessonSummary[] {
   const query = filters.lessons ?? '';
-  if (query === '') return lessons;
-  const found = lessons.filter(({ id, track, title, summary, words = '', terms = '' }) =>
-    holds(`${title} ${summary} ${track} ${id} ${words} ${terms}`, query),
-  );
-  const byTitle = rank(
-    found.filter(({ title, words = '' }) => holds(`${title} ${words}`, query)),
-    query,
-    ({ title }) => title,
-  );
-  const whole = found.filter(({ title, words = '' }) => holdsPhrase(`${title} ${words}`, query));
-  return [...new Set([...whole, ...byTitle, ...found])];
+  return query === '' ? lessons : searchLessons(lessons, query);
 }
 
 export function filteredModel(model: ViewModel): ViewModel {

@@ -217,6 +217,7 @@ async function lessonProviderOf(
     files,
     attach: settings.attach,
     heads: library.heads,
+    relevance: library.relevance,
     lessons: library.lessons,
     lessonOf: library.lessonOf,
     store,

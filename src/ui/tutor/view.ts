@@ -59,6 +59,8 @@ export interface LessonSummary {
   readonly words?: string;
   /** The lesson's concepts and commands, for searches. */
   readonly terms?: string;
+  /** How well its texts fit a search; 0 if not at all. */
+  readonly relevance?: ((query: string) => number) | undefined;
   /** The commands and terms that its texts explain. */
   readonly vocabulary?: readonly string[];
   /** How much help there is; `incident` for none. */

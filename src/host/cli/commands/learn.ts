@@ -13,7 +13,7 @@ import { progressDirectory } from '../../nodejs/state-folder.ts';
 import { type CommandContext, complain, exitStatus, withPlainOutput } from '../command.ts';
 import type { Parsed } from '../flags.ts';
 import { listeningFrom } from '../listening.ts';
-import { noSuchLesson } from '../no-such-lesson.ts';
+import { lessonsInstead } from '../no-such-lesson.ts';
 import { wholeNumber } from '../numbers.ts';
 import { openTutor, settle } from './tutor.ts';
 
@@ -24,12 +24,15 @@ export const runLearn = withPlainOutput(async (parsed, context) => {
   const [id] = ids;
   const settled = settle(parsed, context);
   if (!settled.ok) return complain(context, settled.message, exitStatus.usage);
-  const { lessons, lessonOf, complaint } = await openLessons(context.platform.files, settled.lessonFolders);
+  const library = await openLessons(context.platform.files, settled.lessonFolders);
+  const { lessons, lessonOf, complaint } = library;
   const unknown = ids.find((each) => !lessonOf(each));
   if (unknown !== undefined) {
     // The lesson may exist but fail to load: then the load error helps more.
     if (complaint !== '') return complain(context, complaint, exitStatus.failed);
-    return complain(context, noSuchLesson(unknown, lessons()), exitStatus.usage);
+    // Only a talk and an export take several ids. Otherwise the operands are the words of one search.
+    const words = parsed.switches.has('present') || parsed.values.has('export') ? unknown : ids.join(' ');
+    return complain(context, await lessonsInstead(words, library, settled.language), exitStatus.usage);
   }
   const named = ids.flatMap((each) => lessonOf(each) ?? []);
   const project = named.find((lesson) => lesson.project !== undefined);

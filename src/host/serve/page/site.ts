@@ -4,11 +4,13 @@ import { createHash } from 'node:crypto';
 import { CATALOGUE_ASSET } from '../../../lessons/incidents/catalogue.ts';
 import type { Catalogue } from '../../../lessons/incidents/incident.ts';
 import type { WrittenLesson } from '../../../lessons/lesson.ts';
+import { indexLessons } from '../../../lessons/search/search-index.ts';
 import {
   builtInLessonHeads,
   builtInLessons,
   lessonAssets,
   readBuildOutput,
+  SEARCH_ASSET,
 } from '../../../lessons/start/build-output.ts';
 import type { Files } from '../../../platform/files.ts';
 import type { DemoViews } from '../../../ui/tutor/demo/demo.ts';
@@ -51,6 +53,7 @@ export async function createSite(files: Files, options: SiteOptions): Promise<Si
   const app = new Map([
     ...names.map((name) => [name, asset(name)] as const),
     ...Object.entries(options.lessons ? lessonAssets(options.lessons, builtInLessonHeads(files)) : {}),
+    ...(options.lessons ? [[SEARCH_ASSET, JSON.stringify(indexLessons(options.lessons))] as const] : []),
     ...(options.catalogue ? [[CATALOGUE_ASSET, JSON.stringify(options.catalogue)] as const] : []),
     ['browser-check.js', browserCheck],
     ['icon.svg', svgIcon],

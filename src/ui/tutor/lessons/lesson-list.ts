@@ -2,6 +2,7 @@
 
 import { isFirstStep, OPENERS } from '../../../lessons/course.ts';
 import type { LessonHead } from '../../../lessons/lesson.ts';
+import type { Relevance } from '../../../lessons/search/search-index.ts';
 import { countStages, summarizeStages } from '../project/route.ts';
 import { adviceIn, visitedIn } from '../saving/advice.ts';
 import { type Progress, passedIn } from '../saving/progress-file.ts';
@@ -10,7 +11,12 @@ import type { LessonSummary, Standing } from '../view.ts';
 import { isOpen } from './lesson-order.ts';
 import { latestLesson, nextLesson } from './next-lesson.ts';
 
-export function listLessons(lessons: readonly LessonHead[], progress: Progress, language: Language): LessonSummary[] {
+export function listLessons(
+  lessons: readonly LessonHead[],
+  progress: Progress,
+  language: Language,
+  relevance?: Relevance,
+): LessonSummary[] {
   const standingOf = ({ id }: LessonHead): Standing => {
     const known = progress.lessons[id];
     if (known?.done) return 'solved';
@@ -50,6 +56,7 @@ export function listLessons(lessons: readonly LessonHead[], progress: Progress, 
       standing,
       words: `${texts.en.title} ${texts.es.title} ${texts.en.subject} ${texts.es.subject}`,
       terms: [...concepts, ...commands].join(' '),
+      relevance: relevance && ((query) => relevance(id, query)),
       vocabulary: [...lesson.teaches.commands, ...lesson.teaches.terms],
       leadsWithSubject: leadsWithSubject(lesson),
       isFromPack: lesson.isFromPack === true,

@@ -4,6 +4,7 @@ import { sentenceToKeep } from '../../../lessons/cure.ts';
 import { freshSeed, type IncidentPlan, incidentId, planOfId } from '../../../lessons/incidents/plan.ts';
 import type { Lesson, LessonHead } from '../../../lessons/lesson.ts';
 import type { Project } from '../../../lessons/projects/project.ts';
+import type { Relevance } from '../../../lessons/search/search-index.ts';
 import { seedOf } from '../../../lessons/seeds.ts';
 import { loadSkills } from '../../../lessons/skills/load-skills.ts';
 import { dayOf } from '../../../lessons/skills/memory.ts';
@@ -28,6 +29,7 @@ import { type LessonServices, type OpenLesson, type OpenLessonOptions, openLesso
 export interface LessonProviderOptions extends LessonServices {
   /** Metadata for the list of lessons. */
   readonly heads: readonly LessonHead[];
+  readonly relevance?: Relevance;
   /** The full lessons, loaded only when they are needed. */
   readonly lessons: () => readonly Lesson[];
   readonly lessonOf: (id: string) => Lesson | undefined;
@@ -82,7 +84,7 @@ export function createLessonProvider(options: LessonProviderOptions): LessonProv
   const firstSeed = freshSeed(Date.parse(options.now()));
   const nowMs = () => Date.parse(options.now());
   const overview = rememberOverview(files, progress, nowMs);
-  const list = (language: Language) => listLessons(heads, progress(), language);
+  const list = (language: Language) => listLessons(heads, progress(), language, options.relevance);
   const incidentOf = (level?: number) => incidentId(nextIncident(progress(), level, firstSeed));
   const openWith = async (lesson: Lesson, own: OwnOptions): Promise<OpenLesson> => {
     open = await openLesson(lesson, {
