@@ -1,6 +1,6 @@
 import type { Lesson } from '../../lessons/lesson.ts';
 import type { OpenedLessons } from '../../lessons/open-lessons.ts';
-import { didYouMean } from '../../sim/lib/schema/did-you-mean.ts';
+import { didYouMean, similarTo } from '../../sim/lib/schema/did-you-mean.ts';
 import type { Language } from '../../ui/tutor/text/language.ts';
 
 const maxListed = 8;
@@ -22,14 +22,14 @@ export async function lessonsInstead(
     import('../../ui/tutor/saving/progress-file.ts'),
   ]);
   const ids = heads.map(({ id }) => id);
-  const suggestion = didYouMean(words, ids);
-  const isMistypedId = suggestion !== '' && words.includes('-');
-  if (isMistypedId || words.trim() === '') return noSuchLesson(words, heads);
+  const similar = similarTo(words, ids);
   const found = searchLessons(listLessons(heads, emptyProgress, language, relevance), words).slice(0, maxListed);
-  if (found.length === 0) return noSuchLesson(words, heads);
+  // `operator` is similar to an id, but it is also a word that finds that lesson.
+  const isTypo = similar !== undefined && (words.includes('-') || !found.some(({ id }) => id === similar));
+  if (isTypo || found.length === 0 || words.trim() === '') return noSuchLesson(words, heads);
   const width = Math.max(...found.map(({ id }) => id.length));
   return [
-    `there is no lesson ${JSON.stringify(words)}${suggestion || '.'} These match best:`,
+    `there is no lesson ${JSON.stringify(words)}${didYouMean(words, ids) || '.'} These match best:`,
     ...found.map(({ id, subject, title }) => `  ${id.padEnd(width)}  ${subject || title}`),
     `Open one by its id: k8s-descompuesto learn ${found[0]?.id}`,
   ].join('\n');

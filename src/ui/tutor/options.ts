@@ -54,20 +54,11 @@ export interface TutorOptions {
   readonly isAuto?: boolean;
   /** Present lessons to an audience. */
   readonly talk?: Talk | undefined;
-  /** For a talk that is chosen from the list. @returns undefined if there is no such lesson */
-  readonly planTalk?: (id: string, minutes: number | undefined) => TalkPlan | undefined;
+  /** Carries out `Tutor.present`. */
+  readonly present?: (tutor: Tutor, id: string, minutes: number | undefined) => Promise<void>;
   readonly onQuit: (status: number) => void;
   /** Called with an unexpected error of the tutor itself. */
   readonly onBug: (error: unknown) => void;
-}
-
-export interface TalkPlan {
-  /** The version of the lesson that fits the time. */
-  readonly lessonId: string;
-  /** Whether another talk was interrupted and could still continue. Only one talk is saved. */
-  replacesAnother(): Promise<boolean>;
-  /** @returns the options that differ during the talk. If it was interrupted, it continues */
-  setUp(): Promise<Pick<TutorOptions, 'lessons' | 'message'> & { readonly talk: Talk }>;
 }
 
 export interface ViewPort {

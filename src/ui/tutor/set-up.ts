@@ -6,7 +6,6 @@ import { type OpenedLessons, openLessons, projectsIn } from '../../lessons/open-
 import { readBuildOutput } from '../../lessons/start/build-output.ts';
 import { openCluster } from '../../lessons/start/open-cluster.ts';
 import { enter } from '../../lessons/start/prepare.ts';
-import { versionsFor } from '../../lessons/texts/short-version.ts';
 import type { Edit } from '../../platform/edit.ts';
 import type { Files } from '../../platform/files.ts';
 import { loadLazyFiles, withLazyFilesIfNeeded } from '../../platform/lazy-files.ts';
@@ -22,7 +21,8 @@ import { openDemo } from './demo/demo.ts';
 import type { Incidents } from './lessons/incidents.ts';
 import { createLessonProvider } from './lessons/lesson-provider.ts';
 import type { Watch } from './lessons/lesson-reload.ts';
-import type { TalkPlan, TutorOptions } from './options.ts';
+import type { TutorOptions } from './options.ts';
+import { startChosenTalk } from './present/chosen-talk.ts';
 import type { OpenedTalk } from './present/saved-talk.ts';
 import type { Talk } from './present/talk.ts';
 import { progressPath } from './saving/progress-file.ts';
@@ -146,7 +146,12 @@ export async function setUpTutor(settings: TutorSettings, opening: TutorOpening)
     sharedMark: opening.sharedMark,
     isAuto: opening.isAuto === true,
     talk: presented?.talk,
-    planTalk: (id, minutes) => planTalk(shared, id, minutes, language),
+    present: (tutor, id, minutes) =>
+      startChosenTalk(tutor, id, minutes, {
+        directory,
+        lessonOf: library.lessonOf,
+        setUp: (asked) => setUpTalk({ ...shared, opening: {} }, asked, language),
+      }),
     isSandbox: opening.world !== undefined,
     sandboxName: opening.sandboxName,
     isLarge: settings.isLarge === true,
@@ -175,29 +180,6 @@ async function setUpTalk(shared: Shared, asked: NonNullable<TutorOpening['talk']
     talk,
     lessons: await lessonProviderOf(shared, undefined, resumed),
     message: aboutTalk(interrupted, language),
-  };
-}
-
-function planTalk(shared: Shared, id: string, minutes: number | undefined, language: Language): TalkPlan | undefined {
-  const { directory, platform } = shared.settings;
-  const whole = shared.library.lessonOf(id);
-  const lesson = whole && minutes !== undefined ? versionsFor([whole], minutes)[0] : whole;
-  if (!lesson) return undefined;
-  const lessons = [lesson.id];
-  return {
-    lessonId: lesson.id,
-    async replacesAnother() {
-      const { recentTalk } = await import('./present/saved-talk.ts');
-      const saved = recentTalk(platform.files, directory, Date.now());
-      return saved !== undefined && (saved.lessons.join() !== lesson.id || saved.lesson !== lesson.id);
-    },
-    async setUp() {
-      const { readTalk } = await import('./present/saved-talk.ts');
-      const resumed = readTalk(platform.files, directory, lessons, Date.now());
-      const own = await setUpTalk({ ...shared, opening: {} }, { lessons, minutes, resumed }, language);
-      const goesOn = own.talk.resumed?.lesson === lesson.id ? textFor(language).present.goesOn : '';
-      return { ...own, message: own.message || goesOn };
-    },
   };
 }
 

@@ -18,7 +18,6 @@ import { activeStatesOf, type EffectEvent, type TutorEvent, type TutorSnapshot, 
 import { createMemo } from './memo.ts';
 import type { TutorOptions, ViewPort } from './options.ts';
 import { policyOf } from './policy.ts';
-import { ChosenTalk } from './present/chosen-talk.ts';
 import type { TalkActor } from './present/talk.machine.ts';
 import type { ProjectControls } from './project/project-view.ts';
 import { Folding } from './shell/folding.ts';
@@ -41,7 +40,8 @@ export class Tutor {
   readonly demo: WelcomeDemo | undefined;
   readonly workspaces: Workspaces = new Workspaces(this);
   readonly exam: OpenExam = new OpenExam(this);
-  readonly chosenTalk: ChosenTalk = new ChosenTalk(this);
+  /** Replaces the options during a talk from the list. Its lessons neither read nor write the learner's progress. */
+  chosenTalk: TutorOptions | undefined;
   readonly folding: Folding = new Folding({
     shell: () => this.shell,
     textTurn: () => (this.model().isLoading ? undefined : this.state.textTurn),
@@ -82,7 +82,7 @@ export class Tutor {
   }
 
   get options(): TutorOptions {
-    return this.chosenTalk.options ?? this.#options;
+    return this.chosenTalk ?? this.#options;
   }
 
   get state(): TutorState {
@@ -155,7 +155,7 @@ export class Tutor {
 
   /** Starts a lesson as a talk, as `learn ID --present --minutes N` does. Call it from the list, to which the speaker returns. */
   present(id: string, minutes?: number): void {
-    this.chosenTalk.start(id, minutes).catch((error) => this.fail(error));
+    this.options.present?.(this, id, minutes).catch((error) => this.fail(error));
   }
 
   /** For an effect: asks to give the same command again before something is lost. @returns true the second time */

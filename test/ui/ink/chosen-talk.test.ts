@@ -1,7 +1,7 @@
 /** A talk that is started from the list of a running tutor. */
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { openTutor } from './open-tutor.ts';
 
 const patience = { timeout: 60_000 };
@@ -59,9 +59,11 @@ test('an interrupted talk continues, and another talk asks before it replaces it
   await app.sees('Your interrupted talk continues');
 });
 
-test('the minutes choose the version of the talk', async () => {
-  const { planTalk } = (await openList()).tutor.options;
-  expect(planTalk?.('descomponiendo', 10)?.lessonId).toBe('descomponiendo-short');
-  expect(planTalk?.('descomponiendo', undefined)?.lessonId).toBe('descomponiendo');
-  expect(planTalk?.('no-such-lesson', 10)).toBeUndefined();
+test('the minutes choose the version of the talk', patience, async () => {
+  const { tutor } = await openList();
+  const load = vi.spyOn(tutor.workspaces, 'loadLesson').mockResolvedValue();
+  await tutor.options.present?.(tutor, 'descomponiendo', 10);
+  expect(load).toHaveBeenCalledWith('descomponiendo-short');
+  // A lesson that does not open ends the talk.
+  expect([tutor.talk, tutor.options.talk, tutor.state.stage.cover]).toEqual([undefined, undefined, undefined]);
 });

@@ -46,5 +46,6 @@ test('the error of learn lists the lessons that match a word, and corrects a mis
   const errorFor = (words: string) => lessonsInstead(words, { heads, relevance }, 'en');
   expect(await errorFor('dns')).toMatch(/^ {2}service-names +DNS: the names of Services$/m);
   expect(await errorFor('first-lok')).toBe('there is no lesson "first-lok", did you mean first-look?');
+  expect(await errorFor('schedular')).toMatch(/did you mean scheduler\?$/);
   expect(await errorFor('zzzz')).toBe('there is no lesson "zzzz"; the command lessons lists them.');
 });

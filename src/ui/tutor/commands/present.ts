@@ -38,9 +38,8 @@ export function presentCommands(tutor: Tutor) {
     leaveShell: () => (tutor.state.isSlowly ? tutor.cluster.slowly?.stop() : send({ type: 'shell.closed' })),
     leaveTalk() {
       const { endAgain, leaveAgain } = tutor.text().present;
-      const { isGiven } = tutor.chosenTalk;
-      if (!tutor.confirms('leaveTalk', isGiven ? endAgain : leaveAgain)) return;
-      if (isGiven) tutor.talk?.getSnapshot().context.presenter.forget();
+      if (!tutor.confirms('leaveTalk', tutor.chosenTalk ? endAgain : leaveAgain)) return;
+      if (tutor.chosenTalk) tutor.talk?.getSnapshot().context.presenter.forget();
       tutor.workspaces.leave();
     },
     /** The tutor's machine emits this effect whenever it opens a screen during a talk. */

@@ -6,7 +6,7 @@ import type { LessonSummary } from '../view.ts';
 /** A lesson that scores less than this share of the best one is left out. */
 const minShare = 0.25;
 /** A lesson of the course explains its subject, so it comes before a case that fits about as well. */
-const courseFactor = 1.3;
+const courseFactor = 1.4;
 
 /** @returns the lessons that match a subject, a term or an error message, best first */
 export function searchLessons(lessons: readonly LessonSummary[], query: string): readonly LessonSummary[] {

@@ -1,54 +1,48 @@
-/** A talk that is chosen from the list while the tutor runs. Unlike the talk of `learn --present`, it ends when the speaker leaves it. */
+/** Starts a talk that is chosen from the list while the tutor runs. Unlike the talk of `learn --present`, it ends when the speaker leaves it. */
+import { versionsFor } from '../../../lessons/texts/short-version.ts';
 import { startTalk } from '../main-loop.ts';
-import type { TalkPlan, TutorOptions } from '../options.ts';
+import type { TutorOptions } from '../options.ts';
 import type { Tutor } from '../tutor.ts';
+import type { Talk } from './talk.ts';
 
-export class ChosenTalk {
-  readonly #tutor: Tutor;
-  #options: TutorOptions | undefined;
+interface TalkSource extends Pick<Talk, 'directory' | 'lessonOf'> {
+  /** @returns the options that differ during the talk */
+  setUp(
+    asked: Pick<Talk, 'lessons' | 'minutes' | 'resumed'>,
+  ): Promise<Pick<TutorOptions, 'lessons' | 'message'> & { readonly talk: Talk }>;
+}
 
-  constructor(tutor: Tutor) {
-    this.#tutor = tutor;
-  }
+export async function startChosenTalk(
+  tutor: Tutor,
+  id: string,
+  minutes: number | undefined,
+  source: TalkSource,
+): Promise<void> {
+  const whole = source.lessonOf(id);
+  const lesson = whole && minutes !== undefined ? versionsFor([whole], minutes)[0] : whole;
+  if (!lesson || tutor.model().isLoading) return;
+  const { goesOn, needsScreen } = tutor.text().present;
+  // The plain tutor reads only whole lines, and a speaker leads a talk with single keys.
+  const isPlain = tutor.view.echo !== undefined;
+  if (isPlain) tutor.say(needsScreen);
+  // A talk of `learn --present` takes every lesson that is opened.
+  if (isPlain || tutor.options.talk) return tutor.begin(lesson.id);
+  await tutor.load(setStage(tutor, lesson.id, minutes, source));
+  if (!tutor.chosenTalk) return;
+  const { message, talk } = tutor.chosenTalk;
+  await tutor.workspaces.loadLesson(lesson.id);
+  if (!tutor.run) tutor.workspaces.leave();
+  else if (message !== '' || talk?.resumed) tutor.say(message || goesOn);
+}
 
-  /** The tutor's options while the talk is given. Its lessons neither read nor write the learner's progress. */
-  get options(): TutorOptions | undefined {
-    return this.#options;
-  }
-
-  get isGiven(): boolean {
-    return this.#options !== undefined;
-  }
-
-  async start(id: string, minutes: number | undefined): Promise<void> {
-    const tutor = this.#tutor;
-    if (tutor.model().isLoading) return;
-    const plan = tutor.options.planTalk?.(id, minutes);
-    if (!plan) return;
-    // The plain tutor reads only whole lines, and a speaker leads a talk with single keys.
-    if (tutor.view.echo) tutor.say(tutor.text().present.needsScreen);
-    // A talk of `learn --present` takes every lesson that is opened.
-    if (tutor.view.echo || tutor.options.talk) return tutor.begin(plan.lessonId);
-    await tutor.load(this.#setUp(plan));
-    if (!this.#options) return;
-    const { message } = this.#options;
-    await tutor.workspaces.loadLesson(plan.lessonId);
-    if (!tutor.run) this.end();
-    else if (message !== '') tutor.say(message);
-  }
-
-  end(): void {
-    this.#tutor.talk?.getSnapshot().context.presenter.close();
-    this.#options = undefined;
-    this.#tutor.send({ type: 'talk.ended' });
-  }
-
-  async #setUp(plan: TalkPlan): Promise<void> {
-    const tutor = this.#tutor;
-    if ((await plan.replacesAnother()) && !tutor.confirms('choose', tutor.text().present.replaceAgain)) return;
-    const own = await plan.setUp();
-    this.#options = { ...tutor.options, ...own };
-    tutor.send({ type: 'talk.requested', cover: 'black' });
-    await startTalk(tutor, own.talk);
-  }
+/** Continues this talk if it was interrupted. Only one talk is saved, so it asks before it replaces another. */
+async function setStage(tutor: Tutor, id: string, minutes: number | undefined, source: TalkSource): Promise<void> {
+  const { recentTalk } = await import('./saved-talk.ts');
+  const saved = recentTalk(tutor.options.platform.files, source.directory, Date.now());
+  const resumed = saved?.lesson === id && saved.lessons.join() === id ? saved : undefined;
+  if (saved && !resumed && !tutor.confirms('choose', tutor.text().present.replaceAgain)) return;
+  const own = await source.setUp({ lessons: [id], minutes, resumed });
+  tutor.chosenTalk = { ...tutor.options, ...own };
+  tutor.send({ type: 'talk.requested', cover: 'black' });
+  await startTalk(tutor, own.talk);
 }

@@ -53,7 +53,7 @@ export class Workspaces {
   begin(id: string | undefined, sharedMark?: string): void {
     const tutor = this.#tutor;
     const { allLessons, isLoading, text } = tutor.model();
-    const last = tutor.chosenTalk.isGiven ? undefined : this.#lastLesson;
+    const last = tutor.chosenTalk ? undefined : this.#lastLesson;
     const chapter = chapterOfEnd(id ?? '');
     if (isLoading) return;
     if (tutor.options.isOnlyLesson && this.#open) tutor.say(text.lesson.onlyLesson);
@@ -126,9 +126,8 @@ export class Workspaces {
     const finished = lesson?.isFinished ? lesson.id : this.#open?.page?.series;
     this.#typedLines = this.#open?.shell.terminal.editor.history ?? this.#typedLines;
     this.#open = undefined;
-    if (tutor.chosenTalk.isGiven) {
-      tutor.send({ type: 'screen.opened', screen: 'list' });
-      tutor.chosenTalk.end();
+    if (tutor.chosenTalk) {
+      this.#endChosenTalk();
       return;
     }
     lessonList.invalidate();
@@ -154,6 +153,15 @@ export class Workspaces {
     const loading = tutor.load(opening);
     if (plan) this.#showPreview(previewOfIncident(plan), 0);
     return loading;
+  }
+
+  /** The list is still as the speaker has left it. */
+  #endChosenTalk(): void {
+    const tutor = this.#tutor;
+    tutor.send({ type: 'screen.opened', screen: 'list' });
+    tutor.talk?.getSnapshot().context.presenter.close();
+    tutor.chosenTalk = undefined;
+    tutor.send({ type: 'talk.ended' });
   }
 
   #compareMark(sharedMark: string | undefined): void {
@@ -205,7 +213,7 @@ export class Workspaces {
   #enterLesson(run: LessonRun): void {
     const tutor = this.#tutor;
     const workspace = { ...this.#withShell(run.cluster, run.project && shellOfShownCluster(run)), run };
-    if (!tutor.chosenTalk.isGiven) this.#lastLesson = workspace;
+    if (!tutor.chosenTalk) this.#lastLesson = workspace;
     this.#enter(workspace);
     if (run.arrival !== 'new') tutor.say(aboutArrival(run, tutor.text(), nameOf('restart', tutor.state.language)));
   }

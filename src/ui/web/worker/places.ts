@@ -20,7 +20,7 @@ export interface Places {
 export function placeOf(tutor: Tutor, { lessonOf, sandboxLink }: Places, first: Link): Link {
   const { lesson, screen, state } = tutor.model();
   const lang = state.language;
-  const chosen = tutor.chosenTalk.options?.talk;
+  const chosen = tutor.chosenTalk?.talk;
   if (chosen) return { present: chosen.lessons.join(), minutes: chosen.minutes?.toString(), lang };
   if (tutor.options.talk) return { ...first, key: undefined, lang };
   if (screen === 'welcome') return { lang };
@@ -63,7 +63,7 @@ export function goTo(link: Link, tutor: Tutor, { lessonOf, sandboxLink }: Places
     return send({ type: 'reopen', link: { ...link, lang: lang ?? state.language } });
   }
   if (lang === 'en' || lang === 'es') tutor.send({ type: 'language.chosen', language: lang });
-  if (tutor.chosenTalk.isGiven) tutor.workspaces.leave();
+  if (tutor.chosenTalk) tutor.workspaces.leave();
   if (lesson !== undefined) return tutor.begin(lesson);
   if (link.incident !== undefined) return beginIncident(link, tutor);
   tutor.workspaces.leave();
