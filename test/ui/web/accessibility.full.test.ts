@@ -78,7 +78,7 @@ for (const [device, options] of devices)
         'X-ray': 'X-ray: ',
         Timeline: 'The cluster now',
         Trace: 'who tells whom',
-        Help: 'Show all words, keys and signs',
+        Help: 'Full help',
         Search: 'Find anything',
       };
       for (const [item, text] of Object.entries(dialogs)) {

@@ -31,7 +31,7 @@ const incidentWords: readonly WordCommand[] = [
 ];
 
 /** The short help shows these keys even where the footer does not. */
-const mainKeys = ['up', 'down', 'right', 'space', 'enter', 'esc', '/', 'b', 'x', 'l', 'q'];
+const mainKeys = ['up', 'down', 'left', 'right', 'space', 'enter', 'esc', '/', 'b', 'x', 'l', 'q'];
 
 /** Each sign has one meaning, whether it stands beside a pod, a component, a goal or a lesson. */
 const legend: readonly (readonly [sign: string, meaning: keyof Text['help']['signs'], tone: Health])[] = [

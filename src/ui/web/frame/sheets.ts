@@ -56,7 +56,9 @@ function windowSheet(model: PageModel, window: Window): Sheet {
   return {
     id: window,
     title,
-    buttons: offer ? [{ label: capitalized(offer), action: { kind: 'command', command: 'fullHelp' } }] : [],
+    buttons: offer
+      ? [{ label: capitalized(model.text.keys.fullHelp), action: { kind: 'command', command: 'fullHelp' } }]
+      : [],
     field: filterField(model),
     blocks: [{ kind: 'text', text: content.length > 0 ? content : [none] }],
   };
