@@ -49,6 +49,9 @@ export const FIRST_STEPS: Chapter = {
   track: 'basics',
 };
 
+/** The project of Part 1. */
+export const CAFE = 'my-cafe';
+
 /** Part 2 begins here. */
 export const OVERVIEW: Chapter = {
   id: 'overview',
@@ -131,6 +134,9 @@ export const LAST_CHAPTER: Chapter = {
 export const CHAPTERS: readonly Chapter[] = [FIRST_STEPS, OVERVIEW, ...COMPONENTS, LAST_CHAPTER];
 
 export const OPENERS = COMPONENTS.map(({ id }) => id);
+
+/** The talk from which the course has grown, and the length of its short version. */
+export const TALK = { id: 'descomponiendo', shortMinutes: 10 };
 
 const COURSE = CHAPTERS.flatMap(({ lessons }) => lessons);
 

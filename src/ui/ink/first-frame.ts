@@ -8,7 +8,7 @@ import { stillDemo } from '../tutor/demo/still-demo.ts';
 import { listLessons } from '../tutor/lessons/lesson-list.ts';
 import { POLICIES } from '../tutor/policy.ts';
 import { emptyOverview } from '../tutor/practice/empty-overview.ts';
-import { isEmpty, type Progress, progressPath } from '../tutor/saving/progress-file.ts';
+import { type Progress, progressPath } from '../tutor/saving/progress-file.ts';
 import { readProgress } from '../tutor/saving/progress-store.ts';
 import { createState, smallestScreen } from '../tutor/state.ts';
 import { type Language, textFor } from '../tutor/text/language.ts';
@@ -28,8 +28,8 @@ export interface FirstFrame {
 export function firstFrame(options: FirstFrame, width: number, height: number): string[] {
   if (width < smallestScreen.width || height < smallestScreen.height) return [];
   const { progress } = readProgress(options.files, options.directory);
-  // Planning the day takes too long for this frame, so for somebody who returns it does not say yet what Enter does.
-  const lines = welcomeLines(firstModel(options, progress, width, height), isEmpty(progress));
+  // Planning the day takes too long for this frame, so it does not count today's exercises yet.
+  const lines = welcomeLines(firstModel(options, progress, width, height));
   return options.theme.isAscii ? lines.map(asciiLine) : lines;
 }
 
@@ -54,7 +54,7 @@ function firstModel(
     isLoading: false,
     overview: () => emptyOverview,
     cluster: stillDemo(files),
-    lessons: [],
+    found: [],
     allLessons: lessons,
     lesson: undefined,
     progressPath: progressPath(directory),

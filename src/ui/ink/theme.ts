@@ -166,6 +166,7 @@ const asciiFor: Readonly<Record<string, string>> = {
   '’': "'",
   '‘': "'",
   '–': '-',
+  '−': '-',
   '—': '-',
   '↺': '@',
   '■': '#',

@@ -1,6 +1,8 @@
 /** What a line means to the plain tutor: a key of the first screen, a command after a colon, or a line for the prompt. */
 
 import type { CommandId, Commands } from '../tutor/commands/commands.ts';
+import { rowsInSight } from '../tutor/lists/list.ts';
+import { showList } from '../tutor/lists/show-list.ts';
 import { commandOnOffer } from '../tutor/step.ts';
 import { plainTexts } from '../tutor/text/plain.ts';
 import type { Tutor } from '../tutor/tutor.ts';
@@ -8,7 +10,7 @@ import { mainWordsOf, promptEntries } from '../tutor/views/help.ts';
 import { readWord, wordsOf } from '../tutor/words.ts';
 import type { ClusterAnnouncer } from './plain-cluster.ts';
 import type { News } from './plain-news.ts';
-import { numberedRows, skillLines } from './plain-screen.ts';
+import { skillLines } from './plain-screen.ts';
 
 interface PlainView {
   readonly say: (...lines: readonly string[]) => void;
@@ -54,6 +56,7 @@ export function plainCommands(tutor: () => Tutor, { cluster, say }: PlainView): 
       cluster.clock();
     },
     faults: () => tutor().shell?.submit('fault list'),
+    exam: (_how, name) => say(words().exam(name.toLowerCase())),
     sandboxMenu: needsScreen,
     copy: needsScreen,
     filter: needsScreen,
@@ -83,16 +86,25 @@ export function plainCommands(tutor: () => Tutor, { cluster, say }: PlainView): 
 function atHome(line: string, tutor: Tutor, { news }: PlainView): void {
   if (line === 'x') {
     news.forget('goal');
-    tutor.send({ type: 'screen.opened', screen: 'welcome' });
+    showList(tutor, 'start');
     tutor.give('breakDemo');
     return;
   }
-  const homeRow = numberedRows(tutor.model())[Number(line) - 1];
-  // After an unknown input, repeat the list of choices.
-  if (homeRow === undefined && line !== 'b') news.forget();
-  else news.forget('action');
-  if (homeRow !== undefined) tutor.send({ type: 'row.selected', list: 'lessons', row: homeRow });
-  tutor.give(homeRow === undefined ? (homeKeys.get(line) ?? 'list') : 'choose');
+  const row = Number(line) - 1;
+  const isRow = rowsInSight(tutor.model())[row] !== undefined;
+  const isSearch = line.startsWith('/');
+  const command = homeKeys.get(line);
+  // After an unknown input, the introduction is repeated too.
+  if (isRow || isSearch || line === 'b') news.forget('action');
+  else news.forget();
+  if (isRow) {
+    tutor.send({ type: 'row.selected', list: 'lessons', row });
+    tutor.give('choose');
+  } else if (isSearch) {
+    showList(tutor, 'course');
+    tutor.send({ type: 'filter.changed', target: 'lessons', query: line.slice(1).trim() });
+  } else if (command) tutor.give(command);
+  else showList(tutor, 'start');
 }
 
 /** These commands act at once, where the words would ask first. Every word also works after a colon. */

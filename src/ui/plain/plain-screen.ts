@@ -2,9 +2,9 @@
 
 import { describeCluster } from '../tutor/cluster/cluster-words.ts';
 import { demoKeyOf } from '../tutor/demo/demo-key.ts';
-import { type HomeChoice, homeChoices } from '../tutor/lessons/home-choices.ts';
 import { splitQuestion } from '../tutor/lessons/sentences.ts';
 import { nextActionOf, successOf } from '../tutor/lessons/to-do.ts';
+import { listViewOf, rowsInSight } from '../tutor/lists/list.ts';
 import { composeMarkdown } from '../tutor/medium/markdown-lines.ts';
 import { literal } from '../tutor/notes.ts';
 import { describePanorama, describeRequests } from '../tutor/panorama/describe-panorama.ts';
@@ -18,10 +18,8 @@ import { plainTexts } from '../tutor/text/plain.ts';
 import type { LessonView } from '../tutor/view.ts';
 import type { ViewModel } from '../tutor/view-model.ts';
 import { headerOf } from '../tutor/views/header.ts';
-import { listViewOf } from '../tutor/views/list.ts';
 import { referenceOf } from '../tutor/views/reference.ts';
 import { skillsViewOf } from '../tutor/views/skills.ts';
-import { welcomeOf } from '../tutor/views/welcome.ts';
 import { nameOf } from '../tutor/words.ts';
 
 export interface Statement {
@@ -60,8 +58,8 @@ export function statementsOn(model: ViewModel): readonly [above: Statement[], pi
     lines.map((line) => ({ kind, line, key: `${scope} ${line.replace(/\d+ s\b/g, '')}` }));
   const words = plainTexts[state.language];
   if (!terminal) {
-    const start = statements('text', [text.home.sentence, words.intro], '');
-    return [start, [...statements('action', [...routeLines(model), ...choiceLines(model)]), ...demoStatements(model)]];
+    const start = statements('text', [text.home.motto, words.intro], '');
+    return [start, [...statements('action', listLines(model)), ...demoStatements(model)]];
   }
 
   const action = actionLines(model);
@@ -123,15 +121,6 @@ function demoStatements(model: ViewModel): Statement[] {
   ];
 }
 
-/** @returns the rows of the list that a number chooses; the exam and the sandbox have their own command and letter */
-export function numberedRows(model: ViewModel): number[] {
-  return homeChoices(model).flatMap((choice, row) => (isNumbered(choice) ? [row] : []));
-}
-
-function isNumbered(choice: HomeChoice): boolean {
-  return choice.kind === 'place' ? choice.place !== 'exam' && choice.place !== 'sandbox' : choice.kind !== 'word';
-}
-
 /** @returns the map of skills in sentences: the route, and then the weakest first */
 export function skillLines(model: ViewModel): string[] {
   const { areas, exams, progress, weakest } = skillsViewOf(skillMapOn(model), model.text);
@@ -158,21 +147,22 @@ export function referenceLines(model: ViewModel): string[] {
   return lines.length > 0 ? lines : [none];
 }
 
-function routeLines(model: ViewModel): string[] {
-  const { progress } = welcomeOf(model, model.text);
-  return progress && model.state.arrangement === 'start' ? [sentence(progress.label)] : [];
-}
-
 function pageChoiceLines({ choices }: TextPageView): string[] {
   return choices ? [choices.question, ...choices.options.map(({ title }, at) => `${at + 1}. ${sentence(title)}`)] : [];
 }
 
-function choiceLines(model: ViewModel): string[] {
-  const rows = listViewOf(model).rows.filter(isNumbered);
-  return rows.map(({ facts, name, spoken }, index) => {
-    const sentences = spoken ?? [[name, facts].filter(Boolean).join(': ')];
-    return `${index + 1}. ${sentences.map(sentence).join(' ')}`;
+function listLines(model: ViewModel): string[] {
+  const { about, figure, title } = listViewOf(model);
+  const { group } = plainTexts[model.state.language];
+  const sentences = (...parts: readonly (string | undefined)[]) =>
+    parts.flatMap((part) => (part ? sentence(part) : [])).join(' ');
+  const rows = rowsInSight(model).map(({ isUnfolded, row }, index) => {
+    const standing = row.kind === 'choice' && row.lesson && model.text.learning.standing[row.lesson.standing];
+    const facts = [row.note, row.figure, row.advice || standing].filter(Boolean).join(', ');
+    const folding = row.kind === 'group' ? group[isUnfolded ? 'unfolded' : 'folded'] : '';
+    return `${index + 1}. ${sentences(row.name, facts, folding)}`;
   });
+  return [...spoken(sentences(title, figure, about)), ...rows];
 }
 
 /** The title and the facts make one sentence. The subject follows, unless an earlier step has said it. */

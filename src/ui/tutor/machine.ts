@@ -186,8 +186,8 @@ export const tutorMachine = tutor.createMachine({
       initial: 'welcome',
       on: { 'screen.opened': SCREENS.map(opens) },
       states: {
-        welcome: { description: 'Enter to begin, and a website whose cluster can be broken.' },
-        list: { description: 'One thing to do, and the ways to all lessons, the exam and the sandbox.' },
+        welcome: { description: 'A website whose cluster can be broken, and six entries.' },
+        list: { description: 'The course, or another list behind an entry.' },
         skills: { description: 'What the learner can do, and what to do next.' },
         sandbox: {
           description: 'A cluster and a shell without a task.',

@@ -118,9 +118,13 @@ export interface XRayState {
 /** What is selected and how far it is scrolled, in each view. */
 interface Positions {
   readonly arrangement: Arrangement;
+  /** The list that was open before this one. */
+  readonly listBefore: Arrangement;
+  /** The innermost open group of the list. */
+  readonly unfolded: readonly number[];
   readonly homeRow: number;
-  /** The selected row of the map of skills, and the screen to which it returns. */
-  readonly skills: { readonly row: number; readonly from: 'list' | 'welcome' };
+  /** The selected row of the map of skills. */
+  readonly skills: { readonly row: number };
   /** Id of the part, node or object that is open in the X-ray. A program's name alone stands for the copy that matters now. */
   readonly partId: string;
   readonly xray: XRayState;
@@ -215,8 +219,10 @@ export function createState(language: Language): TutorState {
     hasMouse: true,
     hasViewsBeside: false,
     arrangement: 'start',
+    listBefore: 'start',
+    unfolded: [],
     homeRow: 0,
-    skills: { row: 0, from: 'list' },
+    skills: { row: 0 },
     partId: '',
     xray: { tab: undefined, reading: beginning, opened: [] },
     trace: undefined,

@@ -262,7 +262,7 @@ export class Tutor {
       state,
       text,
       cluster: this.cluster,
-      lessons: where.screen === 'welcome' || where.screen === 'list' ? lessonList.shown(state) : [],
+      found: where.screen === 'list' ? lessonList.found(state) : [],
       allLessons: lessonList.all(language),
       overview: () => options.lessons.overview(),
       lesson,

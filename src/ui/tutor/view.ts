@@ -81,6 +81,8 @@ export interface LessonSummary {
   readonly isNext: boolean;
   /** The learner has opened this lesson last, or the placement has recommended it since. */
   readonly isLatest?: boolean;
+  /** Higher for a lesson that was opened later; 0 if it never was. */
+  readonly visit?: number;
 }
 
 /** The current step of a lesson. */

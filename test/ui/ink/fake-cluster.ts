@@ -9,7 +9,6 @@ import type { ClusterView, NodeView, XRayView } from '../../../src/ui/tutor/clus
 import { staticCluster } from '../../../src/ui/tutor/cluster/static-cluster.ts';
 import type { TrafficView } from '../../../src/ui/tutor/cluster/traffic-view.ts';
 import type { Health } from '../../../src/ui/tutor/health.ts';
-import { arrange } from '../../../src/ui/tutor/lessons/lesson-order.ts';
 import { policyOf } from '../../../src/ui/tutor/policy.ts';
 import { emptyOverview } from '../../../src/ui/tutor/practice/empty-overview.ts';
 import { createEditor } from '../../../src/ui/tutor/shell/line-editor.ts';
@@ -499,7 +498,7 @@ export function fakeModel(changes: Partial<TutorState> = {}, model: Partial<Term
     theme: createTheme({ hasColour: false, isAscii: false }),
     text: textFor(state.language),
     cluster: fakeProvider(),
-    lessons: arrange(fakeLessons, 'start', textFor(state.language)),
+    found: [],
     allLessons: fakeLessons,
     overview: () => emptyOverview,
     lesson: state.lesson,

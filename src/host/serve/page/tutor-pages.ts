@@ -4,7 +4,6 @@ import { headOf, type WrittenLesson } from '../../../lessons/lesson.ts';
 import { shortVersionOf } from '../../../lessons/texts/short-version.ts';
 import type { DemoView, DemoViews } from '../../../ui/tutor/demo/demo.ts';
 import { listLessons } from '../../../ui/tutor/lessons/lesson-list.ts';
-import { arrange } from '../../../ui/tutor/lessons/lesson-order.ts';
 import { emptyProgress } from '../../../ui/tutor/saving/progress-file.ts';
 import { createState } from '../../../ui/tutor/state.ts';
 import { type Language, textFor } from '../../../ui/tutor/text/language.ts';
@@ -47,9 +46,8 @@ function pagesIn(language: Language, lessons: readonly WrittenLesson[], demo: De
       frame: () => ({ language, place, ...screen() }),
     };
   };
-  const newLearner = { allLessons, overview: () => ({ standings: [], today: [] }) };
-  const list = () =>
-    listOf({ ...newLearner, state: createState(language), lessons: arrange(allLessons, 'start', text) });
+  const newLearner = { allLessons, overview: () => ({ today: [] }) };
+  const list = () => listOf({ ...newLearner, state: { ...createState(language), arrangement: 'course' }, found: [] });
   return [
     page({}, [words.sentence, words.motto, words.description], () => ({ home: homeOf(demo, newLearner, language) })),
     page({ view: 'lessons' }, [words.lessons, text.tagline, words.description], () => ({ page: list() })),

@@ -1,7 +1,7 @@
 /** Measures the terminal's screens for the keys that move and scroll, with the layouts from which the screens are drawn. */
 import type { Measures } from '../../tutor/options.ts';
 import { examPage } from '../parts/exam/exam.ts';
-import { homeLayout } from '../parts/home.ts';
+import { listScreenRows } from '../parts/list.ts';
 import { paletteLayout } from '../parts/palette.ts';
 import { inside } from '../parts/pane.ts';
 import { traceLines } from '../parts/trace.ts';
@@ -30,7 +30,8 @@ export function terminalMeasures(look: () => TerminalModel): Measures {
       const { lines, height } = examPage(look());
       return { lines: lines.length, inView: height - 2 };
     },
-    choicesInView: (homeRow) => shown(homeLayout({ ...look(), state: { ...look().state, homeRow } }).indexes),
+    choicesInView: (homeRow) =>
+      shown(listScreenRows({ ...look(), state: { ...look().state, homeRow } }).map(({ index }) => index)),
     whyHeights: () => heightsOf(whyLines(look(), paneOf(look()).width)),
     traceHeights: (rows) => heightsOf(traceLines(rows, paneOf(look()).width, look().theme, look().text)),
     output: () => (look().policy.isScripted ? stageOf(look()).scroll : workScroll(look())),

@@ -5,7 +5,7 @@ import { firstAround } from '../../tutor/line.ts';
 import { menuRows } from '../../tutor/menu.ts';
 import { pagerViewOf } from '../../tutor/pager/pager-view.ts';
 import { footerRow } from '../parts/footer.ts';
-import { homeLayout } from '../parts/home.ts';
+import { listScreenRows } from '../parts/list.ts';
 import { pagerStatusRow } from '../parts/pager-status.ts';
 import { paletteLayout } from '../parts/palette.ts';
 import { inside } from '../parts/pane.ts';
@@ -22,7 +22,6 @@ import { editorPanes } from '../work/editor-panes.ts';
 import { toDoRows } from '../work/to-do.ts';
 import { isWorkScreen } from '../work/work-layout.ts';
 
-const enter: Action = { kind: 'key', name: 'enter' };
 /** The first cell inside a pane below the header. */
 const corner = { row: 2, column: 2 };
 
@@ -49,13 +48,9 @@ export function actionAt(model: TerminalModel, row: number, column: number): Act
     return { kind: 'row', list: 'menu', index };
   }
   if (overlay || screen === 'examStart' || screen === 'examResult') return undefined;
-  if (screen === 'welcome') return clickAt(welcomeRows(model)[row - 1], column - 1) ?? enter;
+  if (screen === 'welcome') return clickAt(welcomeRows(model)[row], column);
   if (screen === 'skills') return clickAt(skillRows(model)[row - 1], column);
-  if (screen === 'list') {
-    const { indexes, list } = homeLayout(model);
-    const index = column < list.width ? indexes[row - corner.row] : undefined;
-    return index === undefined ? undefined : { kind: 'row', list: 'lessons', index };
-  }
+  if (screen === 'list') return clickAt(listScreenRows(model)[row], column);
   // A speaker's stray click must not change the cluster.
   return model.policy.isScripted ? undefined : workClick(model, row, column);
 }

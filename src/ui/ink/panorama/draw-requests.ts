@@ -5,7 +5,7 @@ import { wordsIn } from '../../tutor/panorama/words.ts';
 import type { Theme } from '../theme.ts';
 
 /** Every so many answers have a smaller sign, so that the strip can be seen to move. */
-const tickEvery = 10;
+export const tickEvery = 10;
 
 /** @param isLit  the cells take two rows. Otherwise a second row is empty */
 export function drawStrip(

@@ -28,7 +28,7 @@ const lifecycleSigns: Partial<Record<PodLifecycle, string>> = {
 };
 
 /** The sign fills as a pod starts. */
-function signOf({ health, lifecycle }: PodTile): string {
+export function signOf({ health, lifecycle }: PodTile): string {
   if (lifecycle === 'gone') return glyphs.broken;
   const isFault = health === 'broken' || (health === 'warning' && lifecycle !== 'running' && lifecycle !== 'waiting');
   return (isFault ? undefined : lifecycleSigns[lifecycle]) ?? glyphs[health];

@@ -1,95 +1,74 @@
-/** Lays out the first screen: the offers, the panorama with a website, and the key that breaks its cluster. */
+/** Lays out the first screen: a website on a living cluster, the key that breaks it, and the entries. */
 import { demoKeyOf } from '../../tutor/demo/demo-key.ts';
 import { demoSpeed } from '../../tutor/demo/demo-world.ts';
-import { cells, neutralise, wrap } from '../../tutor/line.ts';
-import { type WelcomeOffer, type WelcomeView, welcomeOf } from '../../tutor/views/welcome.ts';
-import { drawPanorama } from '../panorama/draw-panorama.ts';
-import { joined, type Row, rowsFrom, toHeight } from '../rows.ts';
+import { cells, wrap } from '../../tutor/line.ts';
+import { rowsInSight } from '../../tutor/lists/list.ts';
+import { drawOutline } from '../panorama/draw-outline.ts';
+import { button, joined, type Row, rowsFrom, toHeight } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import { footerRow } from './footer.ts';
-import { headerLine } from './header.ts';
-import { offerRow } from './offers.ts';
-import { progressBar } from './progress-bar.ts';
+import { descriptionLines, listRows } from './list-rows.ts';
 
-const progressCells = 10;
-const longBarFrom = 90;
-/** From these heights on, the offers have two rows, the key keeps its rows while they are empty, and blank rows separate the parts. */
-const heightFor = { secondOffer: 14, fixedRows: 20, spaces: 30 };
+const widest = 104;
+/** From these heights on, the screen has room for each of these. */
+const heightFor = { command: 16, motto: 21, gaps: 23, description: 32, gapsBetweenEntries: 42 };
 const keyRowCount = 3;
+const descriptionRowCount = 2;
 
 /** @returns all rows of the first screen; they are also shown before Ink is loaded */
-export function welcomeLines(model: TerminalModel, hasOffers = true): string[] {
-  const { state, text, theme } = model;
-  const speed = theme.paint('dim', text.demo.speed(demoSpeed));
-  return [
-    headerLine('', speed, state.width, theme),
-    ...welcomeRows(model, hasOffers).map(({ text }) => ` ${text}`),
-    footerRow(model).text,
+export function welcomeLines(model: TerminalModel): string[] {
+  return [...welcomeRows(model), footerRow(model)].map(({ text }) => text);
+}
+
+/** @returns the rows above the footer. In a large terminal they stand in its middle */
+export function welcomeRows(model: TerminalModel): Row[] {
+  const { cluster, state, text, theme } = model;
+  const [width, height] = [Math.min(widest, state.width - 2), state.height - 1];
+  const from = (part: keyof typeof heightFor, rows: Row[]) => (state.height >= heightFor[part] ? rows : []);
+  const blank = toHeight([], 1);
+  const entries = rowsInSight(model);
+  const description = descriptionLines(entries[state.homeRow]?.row.about ?? '', width - 2, descriptionRowCount);
+  const above = [
+    titleRow(model, width),
+    ...from('motto', rowsFrom(wrap(text.home.motto, width))),
+    ...from('gaps', blank),
   ];
+  const menu = [
+    ...from('gaps', blank),
+    ...listRows(entries, width, model).flatMap((row) => [row, ...from('gapsBetweenEntries', blank)]),
+    ...from('gaps', blank),
+    ...from(
+      'description',
+      toHeight(rowsFrom(description.map((line) => `  ${theme.paint('dim', line)}`)), descriptionRowCount + 1),
+    ),
+  ];
+  const room = height - above.length - menu.length;
+  const key = [...from('description', blank), ...keyRows(model, width)].slice(1 - room);
+  const picture = drawOutline(cluster.panorama(state.language), width, room - key.length, theme);
+  const rows = [...above, ...rowsFrom(picture), ...key, ...menu];
+  const margin = ' '.repeat((state.width - width) / 2);
+  const top = from('description', toHeight([], Math.floor((height - rows.length) / 2)));
+  return toHeight([...top, ...rows.map((row) => joined(margin, row))], height);
 }
 
-/** @param hasOffers  false leaves the rows of the offers empty, for somebody who returns */
-export function welcomeRows(model: TerminalModel, hasOffers = true): Row[] {
-  const { state } = model;
-  const width = state.width - 2;
-  const space = toHeight([], state.height >= heightFor.spaces ? 1 : 0);
-  const above = [...space, ...topRows(model, width, hasOffers).flatMap((rows) => [...rows, ...space])];
-  const below = [...space, ...keyRows(model, width), ...space];
-  const height = Math.max(0, state.height - 2 - above.length - below.length);
-  return toHeight([...above, ...panoramaRows(model, width, height), ...below], state.height - 2);
+function titleRow({ text, theme }: TerminalModel, width: number): Row {
+  const name = theme.paint('heading', 'k8s-descompuesto');
+  const language = `${theme.paint('key', 'l')} ${theme.paint('dim', text.keys.otherLanguage)}`;
+  return joined(name, ' '.repeat(width - cells(name + language)), button(language, { kind: 'key', name: 'l' }));
 }
 
-/** For a new learner, the first rows introduce the program. For a returning learner, they say what to do today. */
-function topRows(model: TerminalModel, width: number, hasOffers: boolean): Row[][] {
-  const { state, text, theme } = model;
-  const view = hasOffers ? welcomeOf(model, text) : undefined;
-  const rows = view ? offerRows(view, width, model) : [];
-  const offers = toHeight(rows, state.height >= heightFor.secondOffer ? 2 : 1);
-  // A small terminal needs these rows to say what the key did.
-  if (state.height < heightFor.fixedRows && model.lastFlip?.()) return [offers];
-  const sentence = (style: 'bold' | 'dim') =>
-    rowsFrom(wrap(text.home.sentence, width).map((line) => theme.paint(style, line)));
-  if (view && !view.progress) return [sentence('bold'), offers];
-  // The progress matters more than the sentence.
-  const rest = rows.slice(offers.length).slice(-1);
-  return [offers, rest.length > 0 ? toHeight(rest, sentence('dim').length) : sentence('dim')];
-}
-
-/** The second offer stands beside the first, or else below it, and the progress comes last. A project and an incident are offered if there is room. */
-function offerRows(view: WelcomeView, width: number, model: TerminalModel): Row[] {
-  const { first, incident, progress, project, second } = view;
-  const rowOf = (offer: WelcomeOffer | undefined) =>
-    offer?.key && offerRow(offer.key[0], neutralise(offer.key[1]), model);
-  const withOffer = (row: Row, offer: Row | undefined) =>
-    offer && cells(row.text + offer.text) + 3 <= width ? joined(row, '   ', offer) : row;
-  const [main, other] = [rowOf(first) ?? { text: '' }, rowOf(second)];
-  const both = withOffer(main, other);
-  const barCells = width >= longBarFrom ? 2 * progressCells : progressCells;
-  const bar = progress && {
-    text: `${progressBar(progress.done, progress.all, barCells, model.theme)} ${neutralise(progress.label)}`,
-  };
-  if (other && both === main) {
-    const below = joined(' ', other);
-    const withProject = withOffer(below, rowOf(project));
-    const rows = withProject === below ? [withOffer(main, rowOf(project)), below] : [main, withProject];
-    return bar ? [...rows, bar] : rows;
-  }
-  const own = rowOf(project);
-  return [withOffer(both, rowOf(incident)), bar ? withOffer(bar, own) : own ? joined(' ', own) : { text: '' }];
-}
-
-/** @returns exactly `height` rows, with the panorama in their middle */
-function panoramaRows({ cluster, state, theme }: TerminalModel, width: number, height: number): Row[] {
-  const lines = drawPanorama(cluster.panorama(state.language), { width, height, theme, traffic: cluster.traffic() });
-  return toHeight([...toHeight([], Math.floor((height - lines.length) / 2)), ...rowsFrom(lines)], height);
-}
-
-/** What the key does next, and the command and the sentence of its last press. */
+/** What the key does next, below the command and the sentence of its last press. */
 function keyRows(model: TerminalModel, width: number): Row[] {
   const { state, text, theme } = model;
   const { done, offer } = demoKeyOf(model.lastFlip?.(), text);
-  const command = done ? wrap(`$ ${done.line}`, width) : [];
-  const sentence = done ? wrap(done.sentence, width).map((line) => theme.paint('bold', line)) : [];
-  const rows = [...rowsFrom([...command, ...sentence]), offerRow('x', offer, model)];
-  return [...toHeight([], state.height >= heightFor.fixedRows ? keyRowCount - rows.length : 0), ...rows];
+  const press = button(text.demo.press(theme.paint('key', 'x'), offer), { kind: 'key', name: 'x' });
+  const hasRoom = state.height >= heightFor.command;
+  if (done) {
+    const command = hasRoom ? wrap(`$ ${done.line}`, width).map((line) => theme.paint('dim', line)) : [];
+    return [...rowsFrom([...command, ...wrap(done.sentence, width)]), press];
+  }
+  const whole = joined(`${text.demo.runs(demoSpeed)} `, press);
+  const invitation = cells(whole.text) <= width ? whole : press;
+  // The empty rows keep the entries in their place when the key is pressed.
+  return hasRoom ? toHeight([{ text: '' }, invitation], keyRowCount) : [invitation];
 }

@@ -1,11 +1,8 @@
-/** The first screen, and the lists of lessons. */
-import { Box } from 'ink';
+/** The first screen, and the lists behind it. */
 import { Footer } from '../components/footer.tsx';
-import { Header } from '../components/header.tsx';
-import { Lines } from '../components/lines.tsx';
-import { Pane } from '../components/pane.tsx';
+import { Lines, textsOf } from '../components/lines.tsx';
 import { useTutor } from '../hooks/use-model.ts';
-import { homeLayout } from '../parts/home.ts';
+import { listScreenRows } from '../parts/list.ts';
 import { welcomeLines } from '../parts/welcome.ts';
 
 export function WelcomeScreen() {
@@ -13,18 +10,9 @@ export function WelcomeScreen() {
 }
 
 export function ListScreen() {
-  const { title, language, list, about, isBeside } = useTutor((model) => ({
-    ...homeLayout(model),
-    title: model.theme.paint('dim', model.text.tagline),
-    language: model.state.language.toUpperCase(),
-  }));
   return (
     <>
-      <Header title={title} right={language} />
-      <Box flexDirection={isBeside ? 'row' : 'column'}>
-        <Pane {...list} />
-        {about && <Pane {...about} />}
-      </Box>
+      <Lines lines={useTutor((model) => textsOf(listScreenRows(model)))} />
       <Footer />
     </>
   );

@@ -9,7 +9,11 @@ export function examCommands(tutor: Tutor) {
   const replan = (change: Partial<ExamPlan>) =>
     tutor.send({ type: 'exam.planned', plan: { ...exam().plan, ...change } });
   return {
-    exam: () => tutor.exam.show(),
+    exam(_how: string, name: string) {
+      const certificate = EXAMS.find((each) => each === name);
+      if (certificate) replan({ certificate });
+      tutor.exam.show();
+    },
     examOther: () => replan({ certificate: EXAMS.find((name) => name !== exam().plan.certificate) ?? 'CKA' }),
     examLonger: () => replan({ tasks: Math.min(MAX_TASKS, exam().plan.tasks + 1) }),
     examShorter: () => replan({ tasks: Math.max(1, exam().plan.tasks - 1) }),

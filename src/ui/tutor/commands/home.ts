@@ -1,44 +1,38 @@
-import { withFilter } from '../find.ts';
-import type { Arrangement } from '../lessons/arrangements.ts';
-import { homeChoices, type Place, todayOn } from '../lessons/home-choices.ts';
-import { arrange, isOpen, nextCertificate } from '../lessons/lesson-order.ts';
-import { HARDENING, PLACEMENT, TODAY } from '../practice/ids.ts';
+/** Commands of the first screen and of the lists behind it. */
+import { CERTIFICATES } from '../../../lessons/exam/certificates.ts';
+import { arrange } from '../lessons/lesson-order.ts';
+import { firstEntry } from '../lists/entries.ts';
+import type { RowPath } from '../lists/folding.ts';
+import { rowsInSight } from '../lists/list.ts';
+import type { Choice, Destination } from '../lists/row.ts';
+import { nextRowIn, showList, showRow } from '../lists/show-list.ts';
+import { PLACEMENT, TODAY } from '../practice/ids.ts';
+import { taughtStage } from '../project/route.ts';
 import { selectedSkill } from '../skills/skill-map.ts';
 import type { Tutor } from '../tutor.ts';
-import { projectOffer } from '../views/welcome.ts';
 import { shownAs } from '../words.ts';
 
 export function homeCommands(tutor: Tutor) {
-  const lessonsOf = (arrangement: Arrangement) => arrange(tutor.model().allLessons, arrangement, tutor.text());
-
-  /** Opens a list and selects its recommended or first unsolved lesson. */
-  const show = (arrangement: Arrangement, whenEmpty = '') => {
-    const lessons = lessonsOf(arrangement);
-    if (lessons.length === 0 && whenEmpty !== '') return tutor.say(whenEmpty);
-    const next = lessons.findIndex(({ isNext }) => isNext);
-    const row = Math.max(0, next >= 0 ? next : lessons.findIndex(isOpen));
-    tutor.send({ type: 'screen.opened', screen: 'list' });
-    tutor.send({ type: 'list.arranged', arrangement, row });
+  const selected = () => rowsInSight(tutor.model())[tutor.state.homeRow];
+  const select = (path: RowPath) => showList(tutor, tutor.state.arrangement, path);
+  /** Goes up to the list that leads to this one, with its row selected. */
+  const listBack = () => {
+    const { arrangement, listBefore } = tutor.state;
+    const leadsHere = ({ leadsTo }: Choice) => leadsTo.kind === 'list' && leadsTo.list === arrangement;
+    if (!showRow(tutor, ['start', listBefore, 'practice', 'projects', 'course'], leadsHere)) showList(tutor, 'start');
   };
-  const beginIncident = (level?: number) => {
-    const id = tutor.options.lessons.nextIncident?.(level);
-    if (id !== undefined) tutor.begin(id);
+  /** Goes into the selected group, or to where the selected row leads. */
+  const unfold = () => {
+    const { path = [], row } = selected() ?? {};
+    if (row?.kind === 'group') select([...path, nextRowIn(row.rows)]);
+    else if (row) goTo(tutor, row.leadsTo);
   };
-  const beginNextLesson = () => {
-    const model = tutor.model();
-    const next =
-      model.screen === 'skills' ? selectedSkill(model)?.nextLesson : model.allLessons.find(({ isNext }) => isNext);
-    if (next) tutor.begin(next.id);
-    else show('start');
-  };
-  const goTo: Readonly<Record<Place, () => void>> = {
-    exam: () => tutor.exam.show(),
-    hardening: () => tutor.begin(HARDENING),
-    incidents: () => show('incidents'),
-    paths: () => show('paths'),
-    placement: () => tutor.begin(PLACEMENT),
-    sandbox: () => tutor.begin(undefined),
-    skills: () => tutor.give('skills'),
+  /** Folds the selected group, or the one around the selected row; without either, goes back. */
+  const fold = () => {
+    const { isUnfolded, path = [] } = selected() ?? {};
+    if (isUnfolded) select(path);
+    else if (path.length > 1) select(path.slice(0, -1));
+    else listBack();
   };
   return {
     breakDemo() {
@@ -48,48 +42,41 @@ export function homeCommands(tutor: Tutor) {
       if (demo && !demo.opened) void tutor.load(demo.open().then(flipNext), tutor.text().demo.preparing);
       else flipNext();
     },
-    incident: () => beginIncident(),
-    start: () => (todayOn(tutor.model()) ? tutor.begin(TODAY) : beginNextLesson()),
+    incident: () => goTo(tutor, { kind: 'incident' }),
+    start: () => goTo(tutor, firstEntry(tutor.model(), tutor.text()).leadsTo),
     today: () => tutor.begin(TODAY),
-    recommended: beginNextLesson,
+    recommended() {
+      const model = tutor.model();
+      const next =
+        model.screen === 'skills' ? selectedSkill(model)?.nextLesson : model.allLessons.find(({ isNext }) => isNext);
+      if (next) tutor.begin(next.id);
+      else showList(tutor, 'course');
+    },
     project() {
-      const offered = projectOffer(tutor.model().allLessons, tutor.text())?.leadsTo;
-      if (offered?.kind === 'lesson') tutor.begin(offered.lesson.id);
-      else show('projects');
+      const project = tutor.model().allLessons.find((each) => !each.isNext && taughtStage(each));
+      if (project) tutor.begin(project.id);
+      else showList(tutor, 'projects');
     },
-    list: () => show('start'),
-    /** Goes up to the list that leads to this one, with its row selected, and at last to the first screen. */
-    listBack() {
-      const left = tutor.state.arrangement;
-      if (left === 'start') return tutor.send({ type: 'screen.opened', screen: 'welcome' });
-      const rowIn = (arrangement: Arrangement) =>
-        homeChoices({
-          ...tutor.model(),
-          state: { ...tutor.state, arrangement, find: withFilter(tutor.state.find, 'lessons', '') },
-          lessons: lessonsOf(arrangement),
-        }).findIndex(
-          (choice) => (choice.kind === 'path' ? choice.path : choice.kind === 'place' && choice.place) === left,
-        );
-      const above = rowIn('start') < 0 ? 'paths' : 'start';
-      tutor.send({ type: 'list.arranged', arrangement: above, row: Math.max(0, rowIn(above)) });
-    },
-    choose() {
-      const choice = homeChoices(tutor.model())[tutor.state.homeRow];
-      if (choice?.kind === 'path') show(choice.path);
-      else if (choice?.kind === 'incident') beginIncident(choice.level);
-      else if (choice?.kind === 'place') goTo[choice.place]();
-      else if (choice?.kind === 'word') tutor.send({ type: 'window.opened', window: 'glossary', query: choice.name });
-      else if (choice) tutor.begin(choice.kind === 'lesson' ? choice.lesson.id : TODAY);
-    },
+    list: () => showList(tutor, 'course'),
+    listBack,
+    fold,
+    unfold,
+    choose: () => (selected()?.isUnfolded ? fold() : unfold()),
+    /** Cycles through the certificates and back to the course. */
     certificate() {
-      const certificate = nextCertificate(tutor.state.arrangement);
-      show(certificate, tutor.text().learning.noLessonsFor(certificate));
+      const { allLessons, state, text } = tutor.model();
+      const lists: readonly string[] = CERTIFICATES;
+      const next = CERTIFICATES[lists.indexOf(state.arrangement) + 1];
+      if (next && arrange(allLessons, next, text).length === 0) tutor.say(text.learning.noLessonsFor(next));
+      else showList(tutor, next ?? 'course');
     },
-    placement: goTo.placement,
-    sandbox: goTo.sandbox,
-    /** Esc is also pressed out of habit, so it asks first. */
+    placement: () => tutor.begin(PLACEMENT),
+    sandbox: () => tutor.begin(undefined),
+    /** Esc is also pressed out of habit, so it asks first. It may lead back to the first screen, but the word always shows a list. */
     lessons(how: string) {
-      if (how !== 'esc' || tutor.confirms('lessons', tutor.text().prompt.escAgain)) tutor.workspaces.leave();
+      if (how === 'esc' && !tutor.confirms('lessons', tutor.text().prompt.escAgain)) return;
+      tutor.workspaces.leave();
+      if (how !== 'esc' && tutor.model().screen === 'welcome') showList(tutor, 'course');
     },
     /** The word and Ctrl-Q quit at once, unless that ends a talk or an exam; a key that may be a slip asks first. */
     quit(how: string) {
@@ -105,4 +92,16 @@ export function homeCommands(tutor: Tutor) {
         tutor.options.onQuit(0);
     },
   };
+}
+
+function goTo(tutor: Tutor, to: Destination): void {
+  if (to.kind === 'lesson') tutor.begin(to.id);
+  else if (to.kind === 'list') showList(tutor, to.list);
+  else if (to.kind === 'talk') tutor.present(to.id, to.minutes);
+  else if (to.kind === 'exam') tutor.give('exam', '', to.certificate);
+  else if (to.kind === 'glossary') tutor.give('word', '', to.term);
+  else if (to.kind === 'incident') {
+    const id = tutor.options.lessons.nextIncident?.(to.level);
+    if (id !== undefined) tutor.begin(id);
+  } else tutor.give(to.kind);
 }

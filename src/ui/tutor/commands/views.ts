@@ -3,7 +3,7 @@
 import { partsInOrder } from '../cluster/cluster-map.ts';
 import { lastChange } from '../cluster/trace-scroll.ts';
 import { filterTarget } from '../filtered-model.ts';
-import { findTerms } from '../lessons/home-choices.ts';
+import { findTerms } from '../glossary-search.ts';
 import type { Tutor } from '../tutor.ts';
 import type { ClusterProvider } from '../view.ts';
 import { isAtPrompt } from '../view-model.ts';

@@ -1,7 +1,10 @@
 /** What the first screen says about the key that breaks its cluster. Each sentence fits one row of 80 columns. */
 export const demoEnglish = {
   preparing: 'Starting the website…',
-  speed: (speed: number) => `time runs at ${speed}×`,
+  runs: (speed: number) => `This cluster is running, at ${speed}× speed.`,
+  press: (key: string, offer: string) => `Press ${key} to ${offer}.`,
+  visitors: 'visitors',
+  roles: { deciders: 'decide what runs where', apiServer: 'everything calls it', etcd: 'stores the state' },
   node: {
     break: 'switch a node off',
     broken: (node: string) => `${node} has no power: watch the visitor's requests until the cluster notices.`,
@@ -18,7 +21,10 @@ export const demoEnglish = {
 
 export const demoSpanish: typeof demoEnglish = {
   preparing: 'Arrancando el sitio web…',
-  speed: (speed) => `el tiempo corre a ${speed}×`,
+  runs: (speed) => `Este clúster está en marcha, a velocidad ${speed}×.`,
+  press: (key, offer) => `Pulsa ${key} para ${offer}.`,
+  visitors: 'visitas',
+  roles: { deciders: 'deciden qué corre y dónde', apiServer: 'todos lo llaman', etcd: 'guarda el estado' },
   node: {
     break: 'apagar un nodo',
     broken: (node) => `${node} no tiene corriente: mira las peticiones hasta que el clúster lo note.`,

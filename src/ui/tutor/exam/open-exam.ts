@@ -1,5 +1,6 @@
 /** Carries out the effects of the exam's statechart, and holds what is not plain data: the clusters and a shell for each task. */
 
+import { returnToList } from '../lists/show-list.ts';
 import { createMemo } from '../memo.ts';
 import { laptopShell } from '../shell/laptop-shell.ts';
 import type { ShellPane } from '../shell/shell-pane.ts';
@@ -99,7 +100,7 @@ export class OpenExam {
 
   discard(): void {
     this.#run = undefined;
-    this.#tutor.send({ type: 'screen.opened', screen: 'list' });
+    returnToList(this.#tutor);
   }
 
   /** Lets real time pass in the exam and in the cluster of the open task. */

@@ -50,31 +50,30 @@ const home: readonly KeyContext[] = ['welcome', 'list'];
 const examPages: readonly KeyContext[] = ['examStart', 'examResult'];
 /** Places where letters are short cuts, because nothing is typed there. */
 const withLetters: readonly KeyContext[] = [...home, 'skills', 'trace', 'timeline', 'why', 'menu', 'window'];
-const scrolling: readonly KeyContext[] = ['list', 'skills', 'trace', 'why', 'menu', 'window', ...examPages];
+const scrolling: readonly KeyContext[] = ['skills', 'trace', 'why', 'menu', 'window', ...examPages];
 const typing: readonly KeyContext[] = ['prompt', 'exam', 'improvising'];
 const finding: readonly KeyContext[] = ['filter', 'palette'];
 
 export const keymap: readonly Binding[] = [
-  bind('enter', '⏎', 'start', ['welcome']),
-  bind('down tab j', '↓', 'list', ['welcome'], 1),
-  bind('x', 'x', 'breakDemo', ['welcome'], 2),
-  bind('enter', '⏎', ['choose', 'open'], ['list'], 1),
-  bind('v', 'v', 'today', ['list'], 1),
-  bind('v', 'v', 'today', ['welcome', 'skills']),
-  bind('h', 'h', 'skills', home, 1),
+  bind('up down k j', '↑ ↓', ['move', 'choose'], home, 0),
+  bind('enter', 'Enter', ['choose', 'open'], home, 1),
+  bind('right', '→', 'unfold', home),
+  bind('left', '←', 'fold', ['list']),
+  bind('tab', 'Tab', 'list', ['welcome']),
+  bind('x', 'x', 'breakDemo', ['welcome']),
+  bind('v', 'v', 'today', [...home, 'skills']),
+  bind('h', 'h', 'skills', home),
   bind('n', 'n', 'recommended', home),
-  bind('s', 's', 'sandbox', ['welcome'], 3),
-  bind('s', 's', 'sandbox', ['list'], 7),
-  bind('i', 'i', 'incident', home, 7),
+  bind('s', 's', 'sandbox', home),
+  bind('i', 'i', 'incident', home),
   bind('P', 'P', 'project', home),
-  bind('E', 'E', 'exam', ['list'], 7),
-  bind('E', 'E', 'exam', ['welcome']),
+  bind('E', 'E', 'exam', home),
   bind('a', 'a', 'placement', home),
   bind('C', 'C', 'certificate', home),
   bind('S', 'S', 'sandboxMenu', home),
   bind('L', 'L', 'large', home),
-  bind('W', 'W', ['word', 'glossary'], home, 8),
-  bind('q esc left', 'q', ['listBack', 'close'], ['list'], 6),
+  bind('W', 'W', ['word', 'glossary'], home),
+  bind('esc q', 'Esc', ['listBack', 'close'], ['list'], 6),
   bind('q', 'q', 'quit', ['welcome'], 6),
 
   bind('left right tab shift+tab', '← →', 'skillArea', ['skills'], 1),
@@ -182,17 +181,16 @@ export const keymap: readonly Binding[] = [
 
   bind('up down k j', '↑ ↓', ['move', 'upDown'], scrolling),
   bind('up down ctrl+p ctrl+n', '↑ ↓', ['move', 'upDown'], [...finding, 'presented']),
-  bind('home end', 'Home End', ['move', 'ends'], scrolling),
+  bind('home end', 'Home End', ['move', 'ends'], [...home, ...scrolling]),
   bind('pageup pagedown', 'PgUp PgDn', ['move', 'scroll'], ['anywhere']),
   bind('q esc', 'q', 'close', ['trace', 'why', 'window'], 0),
-  bind('/', '/', ['filter', 'search'], ['list'], 2),
-  bind('/', '/', ['filter', 'search'], ['welcome'], 6),
+  bind('/', '/', ['filter', 'search'], home, 2),
   bind('/', '/', 'filter', ['trace', 'menu', 'window'], 16),
   bind(':', ':', 'palette', withLetters),
   bind('enter', '⏎', 'runMarked', finding, 1),
   bind('esc ctrl+c ctrl+g', 'Esc', 'cancelFind', finding, 4),
-  bind('l', 'l', ['language', 'otherLanguage'], [...home, 'skills'], 5),
-  bind('l', 'l', ['language', 'otherLanguage'], ['trace', 'timeline', 'why', 'menu', 'window', ...examPages]),
+  bind('l', 'l', ['language', 'otherLanguage'], ['skills'], 5),
+  bind('l', 'l', ['language', 'otherLanguage'], [...home, 'trace', 'timeline', 'why', 'menu', 'window', ...examPages]),
   bind('?', '?', 'help', [...withLetters, ...examPages, 'presented'], 6),
   bind('enter', '⏎', 'fullHelp', ['window'], 1),
   bind('f1', 'F1', 'help', ['anywhere']),

@@ -1,6 +1,6 @@
 /** Moves the selection or scrolls, in whichever view is on top. A medium without measures scrolls by itself. */
 import { moveTrace, traceInSight } from '../cluster/trace-scroll.ts';
-import { homeChoices } from '../lessons/home-choices.ts';
+import { rowsInSight } from '../lists/list.ts';
 import type { TutorEvent } from '../machine.ts';
 import { menuRows } from '../menu.ts';
 import type { Measures } from '../options.ts';
@@ -28,7 +28,7 @@ export function moveBy(tutor: Tutor, distance: Distance): void {
   const model = tutor.model();
   const event = eventOfMove(model, measures, distance);
   if (event) tutor.send(event);
-  else if (model.screen !== 'welcome' && (!model.overlay || model.overlay === 'map')) {
+  else if (!model.overlay || model.overlay === 'map') {
     const { height, offset } = measures.output();
     tutor.shell?.scrollTo(Math.max(0, offset - distance(height)));
   }
@@ -58,6 +58,7 @@ function eventOfMove(model: ViewModel, measures: Measures, distance: Distance): 
     return select('why', row + distance(fitting(ahead, paneRows)), heights.length);
   }
   if (overlay === 'menu') return select('menu', state.menu.row + rows, menuRows(model).length);
+  if (screen === 'welcome') return select('lessons', state.homeRow + rows, rowsInSight(model).length);
   if (screen === 'list') return { type: 'row.selected', list: 'lessons', row: movedInList(model, measures, distance) };
   if (screen === 'skills') return select('skills', state.skills.row + rows, skillMapOn(model).rows.length);
   if (screen !== 'examStart' && screen !== 'examResult') return undefined;
@@ -86,10 +87,10 @@ function scrolledTrace({ cluster, state }: ViewModel, measures: Measures, distan
   return moveTrace(cluster, state.trace, atEnd, distance(fitting(measures.traceHeights(ahead), height)));
 }
 
-/** Headings take rows too, so a page ends before it would leave out a choice. */
+/** The gaps between sections take rows too, so a page ends before it would leave out a choice. */
 function movedInList(model: ViewModel, measures: Measures, distance: Distance): number {
   const { homeRow } = model.state;
-  const rowAfter = (inView: number) => within(homeRow + distance(inView), homeChoices(model).length - 1);
+  const rowAfter = (inView: number) => within(homeRow + distance(inView), rowsInSight(model).length - 1);
   const before = measures.choicesInView(homeRow);
   const skips = (row: number) =>
     !measures.choicesInView(row).some((index) => before.some((seen) => Math.abs(seen - index) <= 1));

@@ -2,7 +2,7 @@
 import { partsInOrder } from '../cluster/cluster-map.ts';
 import { stateIn } from '../cluster/state-words.ts';
 import type { InputLine } from '../find.ts';
-import { findTerms } from '../lessons/home-choices.ts';
+import { findTerms } from '../glossary-search.ts';
 import { neutralise } from '../line.ts';
 import { rank } from '../matching.ts';
 import { textFor } from '../text/language.ts';

@@ -39,8 +39,7 @@ interface EventData {
   /** `query` filters the window. */
   'window.opened': { window: Window; query?: string };
   'help.expanded': unknown;
-  'list.arranged': { arrangement: Arrangement; row: number };
-  'skills.entered': { from: TutorState['skills']['from'] };
+  'list.arranged': { arrangement: Arrangement; unfolded: readonly number[]; row: number };
   'row.selected': { list: 'lessons' | 'menu' | 'palette' | 'skills' | 'why'; row: number };
   'window.scrolled': { top: number };
   /** Undefined follows the newest rows. */
@@ -136,13 +135,12 @@ const handlers: { readonly [Type in EventType]: (draft: Draft<TutorState>, event
     draft.windowTop = 0;
     draft.isHelpFull = true;
   },
-  'list.arranged'(draft, { arrangement, row }) {
+  'list.arranged'(draft, { arrangement, row, unfolded }) {
+    if (arrangement !== draft.arrangement) draft.listBefore = draft.arrangement;
+    draft.unfolded = [...unfolded];
     draft.arrangement = arrangement;
     draft.homeRow = row;
     draft.find.filters.lessons = '';
-  },
-  'skills.entered'(draft, { from }) {
-    draft.skills = { row: 0, from };
   },
   'row.selected'(draft, { list, row }) {
     if (list === 'lessons') draft.homeRow = row;
@@ -212,8 +210,9 @@ const handlers: { readonly [Type in EventType]: (draft: Draft<TutorState>, event
   'inputLine.closed'({ find }) {
     find.asking = undefined;
   },
-  'filter.changed'({ find }, { target, query }) {
-    find.filters[target] = query;
+  'filter.changed'(draft, { target, query }) {
+    if (target === 'lessons' && query !== (draft.find.filters.lessons ?? '')) draft.homeRow = 0;
+    draft.find.filters[target] = query;
   },
   'filter.typed'(draft, { target, query }) {
     draft.find.filters[target] = query;

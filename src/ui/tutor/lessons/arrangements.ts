@@ -1,14 +1,22 @@
-/** The lists into which the lessons can be arranged. */
+/** The lists that the tutor shows. */
 import { CERTIFICATES } from '../../../lessons/exam/certificates.ts';
 
-/** Ways through the lessons, in the order in which they are offered. */
-export const PATHS = ['pack', 'course', 'first-steps', 'by-hand', 'on-call', 'projects', ...CERTIFICATES] as const;
+/** Ways through the lessons that have an order of their own, which Enter follows instead of the course. */
+const PATHS = ['pack', 'by-hand', 'on-call', 'projects', ...CERTIFICATES] as const;
+export type Path = (typeof PATHS)[number];
 
-/** `start` has only the next lesson and the projects with a taught stage. `paths` and `incidents` have none: they are menus. */
-export const ARRANGEMENTS = ['start', 'paths', 'incidents', 'tracks', ...PATHS] as const;
-export type Arrangement = (typeof ARRANGEMENTS)[number];
+/** The lists behind the first screen. */
+export const LISTS = ['course', 'practice', 'present', ...PATHS] as const;
+export type ListName = (typeof LISTS)[number];
 
-/** @param name  from a link. Links up to 1.2.0 may name the talk's path, which the course has replaced */
-export function arrangementNamed(name: string | undefined): Arrangement {
-  return name === 'talk' ? 'course' : (ARRANGEMENTS.find((each) => each === name) ?? 'start');
+/** `start` has the entries of the first screen. */
+export type Arrangement = 'start' | ListName;
+
+export function isPath(arrangement: Arrangement): arrangement is Path {
+  return PATHS.some((path) => path === arrangement);
+}
+
+/** @param name  from a link. Links up to 1.2.0 may name `incidents`, or a list that is now part of the course: `first-steps`, `paths`, `talk`, `tracks` */
+export function listNamed(name: string | undefined): ListName {
+  return name === 'incidents' ? 'practice' : (LISTS.find((each) => each === name) ?? 'course');
 }

@@ -14,8 +14,7 @@ import { capitalized } from '../text/capitalized.ts';
 import type { Text } from '../text/en.ts';
 import { type Language, textFor } from '../text/language.ts';
 import type { LessonSummary } from '../view.ts';
-import { progressIn } from './home-choices.ts';
-import { isOpen } from './lesson-order.ts';
+import { isOpen, minutesLeftIn } from './lesson-order.ts';
 import { routeOf } from './route-progress.ts';
 
 /** The page is opened in the place of a lesson, whose id cannot have a colon. */
@@ -68,7 +67,7 @@ export function chapterEndOf(
   ];
   return {
     series: idOfEnd(chapter),
-    title: isLast ? course.lastTitle : course.heading(chapter),
+    title: isLast ? course.lastTitle : `${course.title(chapter)} · ${course.idea(chapter)}`,
     text: paragraphs.join('\n\n'),
     choices:
       options.length > 1
@@ -95,7 +94,7 @@ function thingsToBuild({ build }: Chapter, lessons: readonly LessonSummary[], te
     if (!whole || !next) return [];
     return {
       id: next.id,
-      title: text.course.build(whole.name, text.home.minutes(progressIn(whole.lessons).minutesLeft)),
+      title: text.course.build(whole.name, text.home.minutes(minutesLeftIn(whole.lessons))),
     };
   });
 }

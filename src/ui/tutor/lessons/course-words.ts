@@ -2,8 +2,9 @@
 import type { Chapter } from '../../../lessons/course.ts';
 
 export const courseEnglish = {
-  heading: ({ idea, title }: Chapter) => `${title.en} · ${idea.en}`,
-  moreCases: ({ title }: Chapter) => `${title.en}: more cases (optional)`,
+  idea: ({ idea }: Chapter) => idea.en,
+  moreCases: 'More cases (optional)',
+  toBuild: (what: string) => `Build: ${what}`,
   casesOf: ({ title }: Chapter) => `${title.en}: cases`,
   position: (position: number) => `course, lesson ${position}`,
   title: ({ title }: Chapter) => title.en,
@@ -21,8 +22,9 @@ export const courseEnglish = {
 };
 
 export const courseSpanish: typeof courseEnglish = {
-  heading: ({ idea, title }) => `${title.es} · ${idea.es}`,
-  moreCases: ({ title }) => `${title.es}: más casos (opcionales)`,
+  idea: ({ idea }) => idea.es,
+  moreCases: 'Más casos (opcionales)',
+  toBuild: (what) => `Construye: ${what}`,
   casesOf: ({ title }) => `${title.es}: casos`,
   position: (position) => `curso, lección ${position}`,
   title: ({ title }) => title.es,

@@ -63,6 +63,7 @@ export function listLessons(
       stages: lesson.stages,
       isNext: lesson === next,
       isLatest: lesson === latest,
+      visit: visited.lastIndexOf(id) + 1,
     };
   });
 }

@@ -1,69 +1,26 @@
-/** Order of the lessons in the lists: the next one, paths through the lessons, or all of them by chapter. */
+/** The order of the lessons on each path. */
 
-import { byChapter, COMPONENTS, chapterOf, FIRST_STEPS, inCourse, placeInCourse } from '../../../lessons/course.ts';
-import { CERTIFICATES, type Certificate, domainOf } from '../../../lessons/exam/certificates.ts';
-import { taughtStage } from '../project/route.ts';
+import { type Certificate, domainOf } from '../../../lessons/exam/certificates.ts';
 import type { Text } from '../text/en.ts';
 import type { LessonSummary } from '../view.ts';
-import { type Arrangement, PATHS } from './arrangements.ts';
+import type { Path } from './arrangements.ts';
 
-/** A search from a list that is no path finds all lessons. */
-export function searchedIn(arrangement: Arrangement): Arrangement {
-  return PATHS.some((path) => path === arrangement) ? arrangement : 'tracks';
-}
-
-export function arrange(
-  lessons: readonly LessonSummary[],
-  arrangement: Arrangement,
-  text: Text,
-): readonly LessonSummary[] {
-  switch (arrangement) {
-    case 'start':
-      return [
-        ...lessons.filter(({ isNext }) => isNext),
-        ...lessons.filter((each) => !each.isNext && taughtStage(each)),
-      ];
-    case 'paths':
-    case 'incidents':
-      return [];
-    case 'tracks':
-      return byChapter(lessons).map((lesson) => withChapter(lesson, text));
-    case 'course':
-      return inCourse(lessons).map((lesson) => withChapter(lesson, text));
+export function arrange(lessons: readonly LessonSummary[], path: Path, text: Text): readonly LessonSummary[] {
+  switch (path) {
     case 'pack':
       return lessons.filter(({ isFromPack }) => isFromPack === true);
     case 'projects':
       return lessons.filter(({ stages }) => stages !== undefined);
-    case 'first-steps':
-      return inCourse(lessons, FIRST_STEPS).map((lesson) => ({
-        ...lesson,
-        heading: text.learning.arrangements[arrangement],
-      }));
     case 'by-hand':
-      return lessons
-        .filter(({ track }) => track === arrangement)
-        .map((lesson) => ({ ...lesson, heading: text.learning.arrangements[arrangement] }));
+      return lessons.filter(({ track }) => track === path);
     case 'on-call':
       return lessons
         .filter(({ mode }) => mode === 'incident')
         .map((lesson) => ({ ...lesson, heading: text.home.level(lesson.level) }))
         .sort((a, b) => a.level - b.level);
     default:
-      return varied(forCertificate(lessons, arrangement));
+      return varied(forCertificate(lessons, path));
   }
-}
-
-/** Puts a lesson below the heading of its chapter. An elective stays below its track. */
-function withChapter(lesson: LessonSummary, { course }: Text): LessonSummary {
-  const chapter = chapterOf(lesson);
-  if (!chapter) return lesson;
-  if (!placeInCourse(lesson)) return { ...lesson, heading: course.moreCases(chapter) };
-  const isTest = COMPONENTS.includes(chapter) && chapter.lessons.at(-1) === lesson.id;
-  return {
-    ...lesson,
-    heading: course.heading(chapter),
-    subject: isTest ? course.test(lesson.subject) : lesson.subject,
-  };
 }
 
 /** After two guided repairs comes a lesson that gives only the symptom, if their group has such a lesson left. Incidents keep their place at the end. */
@@ -95,9 +52,11 @@ export function isOpen({ standing }: Pick<LessonSummary, 'standing'>): boolean {
   return standing === 'new' || standing === 'started';
 }
 
-const round: readonly Arrangement[] = ['start', ...CERTIFICATES];
+/** @returns how many lessons are solved or may be skipped */
+export function countDone(lessons: readonly LessonSummary[]): number {
+  return lessons.filter((lesson) => !isOpen(lesson)).length;
+}
 
-/** Cycles through the certificates and back to the first list. */
-export function nextCertificate(arrangement: Arrangement): Arrangement {
-  return round[round.indexOf(arrangement) + 1] ?? 'start';
+export function minutesLeftIn(lessons: readonly LessonSummary[]): number {
+  return lessons.filter(isOpen).reduce((sum, { minutes }) => sum + minutes, 0);
 }

@@ -1,9 +1,9 @@
 /** Has the lessons that the learner will probably open next prepared in the background. */
 import { incidentId, planAfter, planOfId, seedOfDay } from '../../../lessons/incidents/plan.ts';
+import { rowsInSight } from '../lists/list.ts';
 import { TODAY } from '../practice/ids.ts';
 import type { Tutor } from '../tutor.ts';
 import { openSeriesOf, type ViewModel } from '../view-model.ts';
-import { homeChoices } from './home-choices.ts';
 import { lessonAfter, nextLesson } from './next-lesson.ts';
 
 /** A lesson is prepared when it has been the likely one at two looks, so not while the learner scrolls past it. */
@@ -27,19 +27,16 @@ export function prepareAhead(tutor: Tutor): () => void {
 export function lessonsAhead(
   model: ViewModel,
   talk: readonly string[] = [],
-  incidentOf?: (level: number) => string,
+  incidentOf?: (level?: number) => string,
 ): readonly string[] {
-  const { allLessons, isLoading, lesson, screen, state } = model;
+  const { isLoading, lesson, screen, state } = model;
   if (isLoading) return [];
-  if (screen === 'welcome') {
-    const next = allLessons.filter(({ isNext }) => isNext).map(({ id }) => id);
-    return model.overview().today.length > 0 ? [TODAY, ...next] : next;
-  }
-  if (screen === 'list') {
-    const choice = homeChoices(model)[state.homeRow];
-    if (choice?.kind === 'today') return [TODAY];
-    if (choice?.kind === 'incident' && incidentOf) return [incidentOf(choice.level)];
-    return choice?.kind === 'lesson' ? [choice.lesson.id] : [];
+  if (screen === 'welcome' || screen === 'list') {
+    const row = rowsInSight(model)[state.homeRow]?.row;
+    const to = row?.kind === 'choice' ? row.leadsTo : undefined;
+    const today = screen === 'welcome' && model.overview().today.length > 0 ? [TODAY] : [];
+    if (to?.kind === 'incident' && incidentOf) return [incidentOf(to.level)];
+    return to?.kind === 'lesson' || to?.kind === 'talk' ? [to.id, ...today] : today;
   }
   // A series prepares its own exercises.
   const series = openSeriesOf(model);

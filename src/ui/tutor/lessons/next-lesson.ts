@@ -3,7 +3,7 @@ import { byChapter, chapterOf, inCourse, isFirstStep, LAST_CHAPTER, placeInCours
 import { isBesideLessons } from '../project/route.ts';
 import type { Text } from '../text/en.ts';
 import type { LessonSummary } from '../view.ts';
-import type { Arrangement } from './arrangements.ts';
+import { type Arrangement, isPath } from './arrangements.ts';
 import { arrange, isOpen } from './lesson-order.ts';
 
 type Candidate = Pick<LessonSummary, 'id' | 'isFromPack' | 'stages' | 'standing' | 'track'>;
@@ -44,7 +44,7 @@ export function lessonAfter(
   path: Arrangement,
   text: Text,
 ): LessonSummary | undefined {
-  const onPath = followsCourse(path) ? inCourse(lessons) : arrange(lessons, path, text);
+  const onPath = chosenPath(lessons, id, path, text) ?? inCourse(lessons);
   const later = from(
     onPath.find((lesson) => lesson.id === id),
     onPath,
@@ -56,15 +56,22 @@ export function lessonAfter(
   return [...later, ...recommended, ...rest].find((lesson) => lesson.id !== id && isOpen(lesson));
 }
 
-/** Whether Enter follows the course after a lesson from this list. The other lists have an order of their own. */
-export function followsCourse(path: Arrangement): boolean {
-  return ['start', 'paths', 'incidents', 'tracks', 'course', 'first-steps'].includes(path);
+/** @returns the lessons of the path from which this lesson was opened; undefined if Enter follows the course after it */
+export function chosenPath(
+  lessons: readonly LessonSummary[],
+  id: string | undefined,
+  list: Arrangement,
+  text: Text,
+): readonly LessonSummary[] | undefined {
+  const path = isPath(list) ? arrange(lessons, list, text) : [];
+  return path.some((lesson) => lesson.id === id) ? path : undefined;
 }
 
 /** @returns the course, the optional lessons of one chapter, or the electives of one track */
 export function groupOf<L extends Candidate>(lesson: L, lessons: readonly L[]): L[] {
   const keyOf = (each: L) => (placeInCourse(each) ? undefined : (chapterOf(each) ?? each.track));
-  return byChapter(lessons).filter((each) => keyOf(each) === keyOf(lesson));
+  const key = keyOf(lesson);
+  return byChapter(lessons.filter((each) => keyOf(each) === key));
 }
 
 function from<L>(first: L | undefined, lessons: readonly L[]): L[] {

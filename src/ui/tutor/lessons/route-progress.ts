@@ -3,7 +3,7 @@
 import { chapterOf, FIRST_STEPS, inCourse, isFirstStep, placeInCourse } from '../../../lessons/course.ts';
 import type { Text } from '../text/en.ts';
 import type { LessonSummary } from '../view.ts';
-import { isOpen } from './lesson-order.ts';
+import { countDone } from './lesson-order.ts';
 import { groupOf } from './next-lesson.ts';
 
 export interface RouteProgress {
@@ -27,18 +27,18 @@ export function routeOf(allLessons: readonly LessonSummary[], text: Text, id?: s
       : allLessons.find((each) => each.id === id);
   if (!lesson) return undefined;
   const [name, lessons] = namedGroupOf(lesson, allLessons, text);
-  const [done, all] = [lessons.filter((each) => !isOpen(each)).length, lessons.length];
+  const [done, all] = [countDone(lessons), lessons.length];
   return { name, lessons, done, all, label: text.learning.route(name, done, all) };
 }
 
 function namedGroupOf(
   lesson: LessonSummary,
   allLessons: readonly LessonSummary[],
-  { course, learning: { arrangements }, tracks }: Text,
+  { course, home: { lists }, tracks }: Text,
 ): [name: string, lessons: readonly LessonSummary[]] {
-  if (lesson.isFromPack) return [arrangements.pack, allLessons.filter(({ isFromPack }) => isFromPack)];
-  if (isFirstStep(lesson)) return [arrangements['first-steps'], inCourse(allLessons, FIRST_STEPS)];
+  if (lesson.isFromPack) return [lists.pack.name, allLessons.filter(({ isFromPack }) => isFromPack)];
+  if (isFirstStep(lesson)) return [course.title(FIRST_STEPS), inCourse(allLessons, FIRST_STEPS)];
   const [{ track }, chapter, group] = [lesson, chapterOf(lesson), groupOf(lesson, allLessons)];
-  if (chapter) return [placeInCourse(lesson) ? arrangements.course : course.casesOf(chapter), group];
-  return [track === 'by-hand' ? arrangements[track] : (tracks[track] ?? track), group];
+  if (chapter) return [placeInCourse(lesson) ? lists.course.name : course.casesOf(chapter), group];
+  return [track === 'by-hand' ? lists[track].name : (tracks[track] ?? track), group];
 }

@@ -86,7 +86,7 @@ function endForBeginner({ shown }: PlacementOutcome, lessons: readonly LessonSum
       shown.length === 0 ? words.noneShown : `${words.shown}\n\n${list}`,
       route && shown.length > 0 ? `${words.placed(route.label)} ${words.nothingLocked}` : words.nothingLocked,
     ],
-    following: first && { id: first.id, title: text.home.begin(first.title) },
+    following: first && { id: first.id, title: text.home.beginWith(first.title) },
   };
 }
 
@@ -116,6 +116,6 @@ function endForExperienced(
         ...review.flatMap((lesson) => choice(lesson, words.review)),
       ],
     },
-    following: inside && { id: inside.id, title: home.begin(inside.title) },
+    following: inside && { id: inside.id, title: home.beginWith(inside.title) },
   };
 }

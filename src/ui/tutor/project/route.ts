@@ -67,3 +67,13 @@ export function lessonAfterStage(
   const missing = route?.after === stageId ? lessons.find(({ id }) => id === route.missing) : undefined;
   return missing && (lessons.find(({ isNext, track }) => isNext && track === missing.track) ?? missing);
 }
+
+/** @returns the unfinished project that was opened last, or else one whose first stage the lessons have taught */
+export function projectUnderWay(lessons: readonly LessonSummary[]): LessonSummary | undefined {
+  const started = lessons.filter(({ stages, standing }) => stages && standing === 'started');
+  return lastVisited(started) ?? lessons.find(taughtStage);
+}
+
+export function lastVisited(lessons: readonly LessonSummary[]): LessonSummary | undefined {
+  return lessons.toSorted((a, b) => (b.visit ?? 0) - (a.visit ?? 0))[0];
+}

@@ -6,8 +6,6 @@ export const projectEnglish = {
   stages: (passed: number, count: number) => `${passed} of ${count} ${count === 1 ? 'stage' : 'stages'}`,
   isTaught: (stage: number) => `ready for stage ${stage}`,
   nextProject: (title: string) => `next project: ${title}`,
-  offer: 'write your own Kubernetes',
-  briefly: 'your own app, your own Kubernetes',
   /** Buttons that decline a turn of the route. */
   instead: { skip: 'Skip to the next lesson', next: 'Next stage' },
   trialCluster: 'cluster of the failed trial',
@@ -93,8 +91,6 @@ export const projectSpanish: typeof projectEnglish = {
   stages: (passed, count) => `${passed} de ${count} ${count === 1 ? 'etapa' : 'etapas'}`,
   isTaught: (stage) => `ya puedes: etapa ${stage}`,
   nextProject: (title) => `siguiente proyecto: ${title}`,
-  offer: 'escribe tu Kubernetes',
-  briefly: 'tu aplicación y tu propio Kubernetes',
   instead: { skip: 'Saltar a la siguiente lección', next: 'Siguiente etapa' },
   trialCluster: 'clúster de la prueba fallida',
   write: (file) => `Edita con \`edit ${file}\` y luego escribe \`probar\`.`,

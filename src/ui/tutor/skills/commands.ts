@@ -1,4 +1,5 @@
 /** Commands of the map of skills. */
+import { returnToList } from '../lists/show-list.ts';
 import { practiceOf } from '../practice/ids.ts';
 import type { Tutor } from '../tutor.ts';
 import { firstRowOf, type MappedSkill, nextStepOf, selectedSkill, skillMapOn } from './skill-map.ts';
@@ -10,14 +11,13 @@ export function skillCommands(tutor: Tutor) {
   };
   return {
     skills() {
-      const from = tutor.model().screen === 'welcome' ? 'welcome' : 'list';
       // A lesson or the sandbox is left as for the list, so that its cluster is kept.
       if (tutor.shell) tutor.workspaces.leave();
       if (tutor.shell) return;
       tutor.send({ type: 'screen.opened', screen: 'skills' });
-      tutor.send({ type: 'skills.entered', from });
+      tutor.send({ type: 'row.selected', list: 'skills', row: 0 });
     },
-    skillsBack: () => tutor.send({ type: 'screen.opened', screen: tutor.state.skills.from }),
+    skillsBack: () => returnToList(tutor),
     skillSelect: (_how: string, row: string) => tutor.send({ type: 'row.selected', list: 'skills', row: Number(row) }),
     skillNext: withSelected((skill) => tutor.begin(nextStepOf(skill))),
     skillPractice: withSelected(({ id }) => tutor.begin(practiceOf(id))),

@@ -1,4 +1,4 @@
-/** Texts of the map of skills, and of what the first screen and the first list offer. */
+/** Texts of the map of skills. */
 import type { SkillState } from '../../../lessons/skills/learner.ts';
 import type { SkillArea } from '../../../lessons/skills/skill.ts';
 
@@ -34,34 +34,7 @@ export const skillsEnglish = {
     title: "Today's practice",
     size: (exercises: number, minutes: number) =>
       `${counted(exercises, 'exercise', 'exercises')}, ${counted(minutes, 'minute', 'minutes')}`,
-    offer: (size: string) => `today: ${size}`,
-    about: 'Short exercises on what you have met, with new names and values.',
   },
-  /** The quiet rows of the first list: name, a few words beside it, and a description. */
-  places: {
-    skills: ['Skills', 'what you can do, and what is weak', 'What is solid, what is weak, and what to do next.'],
-    paths: [
-      'Ways through the lessons',
-      'the course, on call, CKA, CKAD',
-      'The lessons in an order: the course, and paths for being on call and for each certification.',
-    ],
-    hardening: [
-      'Hardening drills',
-      'lock down a cluster, step by step',
-      'Short security tasks at the prompt, in order, for at most ten minutes at a time.',
-    ],
-    incidents: [
-      'Incidents',
-      'an outage that nobody has seen',
-      'You get a ticket, the recent changes and a shell. Choose how many causes it has.',
-    ],
-    placement: [
-      'I know some Kubernetes',
-      'find your level in ten minutes',
-      'A few tasks at the prompt, everyday work first. They mark your skills and show where to begin.',
-    ],
-  } satisfies Record<string, [string, string, string]>,
-  briefly: { exam: 'CKA or CKAD, against the clock', sandbox: 'a cluster of your own, with no task' },
 };
 
 export const skillsSpanish: typeof skillsEnglish = {
@@ -94,31 +67,5 @@ export const skillsSpanish: typeof skillsEnglish = {
     title: 'La práctica de hoy',
     size: (exercises, minutes) =>
       `${counted(exercises, 'ejercicio', 'ejercicios')}, ${counted(minutes, 'minuto', 'minutos')}`,
-    offer: (size) => `hoy: ${size}`,
-    about: 'Ejercicios cortos sobre lo que ya viste, con otros nombres y valores.',
   },
-  places: {
-    skills: ['Habilidades', 'qué sabes hacer y qué flojea', 'Qué está firme, qué flojea y qué hacer ahora.'],
-    paths: [
-      'Caminos por las lecciones',
-      'el curso, de guardia, CKA, CKAD',
-      'Las lecciones en orden: el curso, y caminos para estar de guardia y para cada certificación.',
-    ],
-    hardening: [
-      'Ejercicios de hardening',
-      'protege un clúster, paso a paso',
-      'Tareas cortas de seguridad en la terminal, en orden, de diez minutos como mucho cada vez.',
-    ],
-    incidents: [
-      'Incidentes',
-      'una avería que nadie ha visto',
-      'Recibes un ticket, los cambios recientes y una shell. Elige cuántas causas tiene.',
-    ],
-    placement: [
-      'Ya sé algo de Kubernetes',
-      'descubre tu nivel en diez minutos',
-      'Unas tareas en la terminal, primero las del trabajo diario. Marcan tus habilidades y dicen por dónde empezar.',
-    ],
-  },
-  briefly: { exam: 'CKA o CKAD, contra el reloj', sandbox: 'un clúster propio, sin tarea' },
 };

@@ -4,6 +4,7 @@ import { whyEnglish } from '../../../shell/why/words-en.ts';
 import { atBugTracker } from '../../../sim/lib/project-address.ts';
 import { demoEnglish } from '../demo/words.ts';
 import { courseEnglish } from '../lessons/course-words.ts';
+import { homeEnglish } from '../lists/words-en.ts';
 import { practiceEnglish } from '../practice/words.ts';
 import { projectEnglish } from '../project/words.ts';
 import type { KeptAside } from '../saving/unopened-session.ts';
@@ -45,26 +46,7 @@ export const en = {
   } as Record<string, string>,
   course: courseEnglish,
   demo: demoEnglish,
-  home: {
-    sentence: 'A whole Kubernetes cluster runs here: learn it by fixing it.',
-    begin: (title: string) => `begin: ${title}`,
-    goOn: (title: string) => `continue: ${title}`,
-    buttons: {
-      begin: 'Start your first repair',
-      goOn: 'Continue learning',
-      lessons: 'Lessons',
-      incident: 'Or be on call for an incident',
-    },
-    sandbox: 'Sandbox',
-    sandboxAbout:
-      'A cluster of your own with no task: type commands, break things with `fault inject`, watch every part, rewind and try again. There, `menu` chooses its size and opens what was saved.',
-    none: 'No lessons are installed. The sandbox is open.',
-    minutes: (count: number) => `${count} min`,
-    level: (level: number) => `level ${level}`,
-    startHere: 'start here',
-    continueHere: 'continue here',
-    done: (done: number, all: number) => `${done} of ${all} done`,
-  },
+  home: homeEnglish,
   panes: { cluster: 'Cluster', shell: 'Shell', trace: 'Trace: who tells whom what' },
   lesson: {
     step: (index: number, count: number) => `step ${index} of ${count}`,

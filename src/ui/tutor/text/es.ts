@@ -5,6 +5,7 @@ import { whySpanish } from '../../../shell/why/words-es.ts';
 import { atBugTracker } from '../../../sim/lib/project-address.ts';
 import { demoSpanish } from '../demo/words.ts';
 import { courseSpanish } from '../lessons/course-words.ts';
+import { homeSpanish } from '../lists/words-es.ts';
 import { practiceSpanish } from '../practice/words.ts';
 import { projectSpanish } from '../project/words.ts';
 import { skillsSpanish } from '../skills/words.ts';
@@ -56,26 +57,7 @@ export const es: Text = {
   },
   course: courseSpanish,
   demo: demoSpanish,
-  home: {
-    sentence: 'Aquí corre un clúster de Kubernetes entero: apréndelo arreglándolo.',
-    begin: (title) => `empezar: ${title}`,
-    goOn: (title) => `continuar: ${title}`,
-    buttons: {
-      begin: 'Haz tu primera reparación',
-      goOn: 'Seguir aprendiendo',
-      lessons: 'Lecciones',
-      incident: 'O atiende un incidente',
-    },
-    sandbox: 'Modo libre',
-    sandboxAbout:
-      'Un clúster propio y sin tarea: escribe comandos, rompe cosas con `fault inject`, mira cada pieza, vuelve atrás y prueba otra vez. Allí, con `menú` eliges su tamaño o abres lo guardado.',
-    none: 'No hay lecciones instaladas. El modo libre está abierto.',
-    minutes: (count) => `${count} min`,
-    level: (level) => `nivel ${level}`,
-    startHere: 'empieza aquí',
-    continueHere: 'sigue aquí',
-    done: (done, all) => `${done} de ${all} hechas`,
-  },
+  home: homeSpanish,
   panes: { cluster: 'Clúster', shell: 'Terminal', trace: 'Traza: quién le dice qué a quién' },
   lesson: {
     step: (index, count) => `paso ${index} de ${count}`,

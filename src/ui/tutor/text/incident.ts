@@ -1,7 +1,6 @@
 /** The tutor's words around incidents. Those of an incident itself are in `src/lessons/incidents`. */
 
 export const incidentEnglish = {
-  offer: 'an incident',
   level: (level: number) => `Incident with ${['one cause', 'two causes', 'three causes'][level - 1]}`,
   about: (level: number): string =>
     level === 1
@@ -31,7 +30,6 @@ export const incidentEnglish = {
 };
 
 export const incidentSpanish: typeof incidentEnglish = {
-  offer: 'un incidente',
   level: (level) => `Incidente con ${['una causa', 'dos causas', 'tres causas'][level - 1]}`,
   about: (level) =>
     level === 1

@@ -1,5 +1,4 @@
-/** Texts about learning: hypotheses, hints, and the lists of lessons. */
-import type { Arrangement } from '../lessons/arrangements.ts';
+/** Texts about learning: hypotheses, hints and progress. */
 
 export const learningEnglish = {
   suspect: 'What do you suspect?',
@@ -43,64 +42,10 @@ export const learningEnglish = {
   undone: (line: string) => `Undone: ${line}`,
   nothingToUndo: 'You have changed nothing yet that could be undone.',
   route: (name: string, done: number, all: number) => `${name} ${done} of ${all}`,
-  arrangements: {
-    start: 'Lessons',
-    paths: 'Ways through the lessons',
-    incidents: 'Incidents',
-    pack: 'Your own lessons',
-    'first-steps': 'First steps',
-    'by-hand': 'A cluster by hand',
-    course: 'Course',
-    'on-call': 'On call',
-    projects: 'Projects',
-    tracks: 'All lessons by subject',
-    CKA: 'CKA exam',
-    CKAD: 'CKAD exam',
-    CKS: 'CKS exam',
-    KCNA: 'KCNA exam',
-  },
-  /** What the lists are for. */
-  about: {
-    start: '',
-    paths: '',
-    incidents: '',
-    pack: 'The lessons of the folders that you named with --lessons.',
-    'first-steps':
-      'For people who know a shell and a little Docker. You build one thing in each lesson, from a pod to a small application.',
-    'by-hand':
-      'From a bare machine to a working Service: you start each component yourself, and see what is still missing.',
-    course:
-      'From your first pod to the inside of etcd. After the first steps, each chapter shows one component at work: you break it, watch, and fix it.',
-    'on-call': 'Something is broken, the first clue may mislead, and nobody tells you which part it is.',
-    projects:
-      'You write the files, and trials test them: first your own application, then your own scheduler, kubelet and the rest of Kubernetes.',
-    tracks: 'Each chapter of the course with its optional cases, and then the electives.',
-    CKA: 'Certified Kubernetes Administrator: the lessons for each domain of the exam. There is also a practice exam against the clock.',
-    CKAD: 'Certified Kubernetes Application Developer: the lessons for each domain of the exam. There is also a practice exam against the clock.',
-    CKS: 'Certified Kubernetes Security Specialist: in part. Without a Linux kernel there is no runtime detection (Falco), no real sandbox or encryption, and no scanning of images.',
-    KCNA: 'Kubernetes and Cloud Native Associate: the lessons for each domain of the exam.',
-  } satisfies Record<Arrangement, string> as Record<Arrangement, string>,
-  /** For a small card, where `about` is too long. */
-  briefly: {
-    CKA: 'Certified Kubernetes Administrator',
-    CKAD: 'Certified Kubernetes Application Developer',
-    CKS: 'Certified Kubernetes Security Specialist, in part',
-    KCNA: 'Kubernetes and Cloud Native Associate',
-  } as Partial<Record<Arrangement, string>>,
-  covers: (covered: number, all: number) => `They practise ${covered} of its ${all} competences.`,
   wayBack: {
     inBrowser: 'Open this lesson in your browser.',
     needsFolder: 'This lesson is not built in, so the command needs its folder.',
   },
-  invitation: 'Each lesson is a cluster of your own, to build on or to repair.',
-  search: 'Search the lessons',
-  begin: 'Start',
-  goOn: 'Continue',
-  count: (lessons: number) => (lessons === 1 ? '1 lesson' : `${lessons} lessons`),
-  forExams: 'For a certification',
-  nextIn: (name: string) => `Next in ${name}`,
-  forYou: 'For you now',
-  timeLeft: (minutes: number) => (minutes < 90 ? `${minutes} min left` : `${Math.round(minutes / 60)} h left`),
   standing: { new: 'new', started: 'started', solved: 'solved', placed: 'you know this' },
   noLessonsFor: (certificate: string) => `No lesson is for ${certificate} yet.`,
   /** @param commands  in Markdown */

@@ -1,11 +1,10 @@
 /** The lessons with the learner's progress in them. The list is read again only when the progress may have changed. */
 
-import type { Chapter } from '../../../lessons/course.ts';
+import { byChapter, type Chapter } from '../../../lessons/course.ts';
 import { incidentId, planAfter, planOfId } from '../../../lessons/incidents/plan.ts';
 import { filterLessons } from '../filtered-model.ts';
 import { chapterEndAfter, chapterEndOf } from '../lessons/chapter-end.ts';
-import { arrange, searchedIn } from '../lessons/lesson-order.ts';
-import { followsCourse, lessonAfter } from '../lessons/next-lesson.ts';
+import { chosenPath, lessonAfter } from '../lessons/next-lesson.ts';
 import { createMemo } from '../memo.ts';
 import type { TextPageView } from '../practice/practice-view.ts';
 import { lessonAfterStage, projectAfter, taughtStage } from '../project/route.ts';
@@ -33,11 +32,9 @@ export class LessonList {
     return this.#known.lessons;
   }
 
-  /** @returns the lessons of the open list that match its filter */
-  shown({ arrangement, find, language }: TutorState): readonly LessonSummary[] {
-    const isSearching = (find.filters.lessons ?? '') !== '';
-    const order = isSearching ? searchedIn(arrangement) : arrangement;
-    return filterLessons(arrange(this.all(language), order, textFor(language)), find);
+  /** @returns the lessons that match the search; none without a search */
+  found({ find, language }: TutorState): readonly LessonSummary[] {
+    return find.filters.lessons ? filterLessons(byChapter(this.all(language)), find) : [];
   }
 
   /** @returns where the route turns: to a stage after the lesson that has taught it, and back to the lessons after a passed stage */
@@ -66,7 +63,7 @@ export class LessonList {
     const text = textFor(language);
     if (plan) return { id: incidentId(planAfter(plan)), title: text.incident.next };
     const lessons = this.all(language);
-    const chapterEnd = followsCourse(arrangement) ? chapterEndAfter(lessons, id, text) : undefined;
+    const chapterEnd = chosenPath(lessons, id, arrangement, text) ? undefined : chapterEndAfter(lessons, id, text);
     return chapterEnd ?? lessonAfter(lessons, id, arrangement, text);
   }
 

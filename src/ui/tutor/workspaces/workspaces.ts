@@ -3,10 +3,10 @@ import { previewOfIncident } from '../../../lessons/incidents/ahead/preview.ts';
 import { planOfId } from '../../../lessons/incidents/plan.ts';
 import type { OnPreview } from '../../../lessons/texts/preview.ts';
 import type { World } from '../../../sim/cluster/world.ts';
-import { withFilter } from '../find.ts';
 import { aboutArrival } from '../lessons/arrival.ts';
 import { chapterOfEnd } from '../lessons/chapter-end.ts';
 import { lessonAfter } from '../lessons/next-lesson.ts';
+import { returnToList, showRow } from '../lists/show-list.ts';
 import { isSeries } from '../practice/ids.ts';
 import { openPrompt } from '../shell/prompt.ts';
 import type { ShellPane } from '../shell/shell-pane.ts';
@@ -112,11 +112,11 @@ export class Workspaces {
     );
   }
 
-  /** Goes to the list of lessons, and selects the lesson that was left, or the lesson after it if it is finished. */
+  /** Goes back to a list. After a lesson, it selects that lesson, or the one after it if it is finished. */
   leave(): void {
     const tutor = this.#tutor;
     const { lessonList, options, state } = tutor;
-    const { arrangement, find, language, lesson } = state;
+    const { arrangement, language, lesson } = state;
     if (options.isOnlyLesson) {
       tutor.say(tutor.text().lesson.onlyLesson);
       return;
@@ -131,12 +131,13 @@ export class Workspaces {
       return;
     }
     lessonList.invalidate();
-    const selected = finished ? lessonAfter(lessonList.all(language), finished, arrangement, tutor.text()) : lesson;
-    const row = lessonList
-      .shown({ ...state, find: withFilter(find, 'lessons', '') })
-      .findIndex(({ id, isNext }) => (selected ? id === selected.id : isNext));
-    tutor.send({ type: 'screen.opened', screen: 'list' });
-    tutor.send({ type: 'list.arranged', arrangement, row: Math.max(0, row) });
+    const lessons = lessonList.all(language);
+    const left = lessons.find(({ id }) => id === lesson?.id);
+    const staysInList = arrangement === 'present' || (arrangement === 'practice' && !left);
+    const selected = (finished && lessonAfter(lessons, finished, arrangement, tutor.text())) || left;
+    tutor.send({ type: 'filter.changed', target: 'lessons', query: '' });
+    if (staysInList || !selected) returnToList(tutor);
+    else showRow(tutor, [arrangement, 'course', 'pack'], (row) => row.lesson?.id === selected.id);
   }
 
   /** Unlike `begin`, it never returns to the lesson that is still in memory. */
@@ -158,7 +159,7 @@ export class Workspaces {
   /** The list is still as the speaker has left it. */
   #endChosenTalk(): void {
     const tutor = this.#tutor;
-    tutor.send({ type: 'screen.opened', screen: 'list' });
+    returnToList(tutor);
     tutor.talk?.getSnapshot().context.presenter.close();
     tutor.chosenTalk = undefined;
     tutor.send({ type: 'talk.ended' });

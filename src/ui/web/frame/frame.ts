@@ -84,13 +84,7 @@ export interface Sheet {
 }
 
 export interface Home {
-  readonly begin: Card;
-  /** The next lesson beside today's practice, or the placement beside the first lesson. */
-  readonly second?: Button | undefined;
-  readonly project: Button | undefined;
-  readonly incident: Button;
-  /** The learner's route; undefined for a new learner. */
-  readonly progress?: { readonly label: string; readonly done: number; readonly all: number } | undefined;
+  readonly entries: readonly Card[];
   /** A static page does not know the width of the window, so it has both and the style sheet chooses. The worker draws one. */
   readonly narrow: Drawing | undefined;
   readonly wide: Drawing | undefined;

@@ -3,14 +3,14 @@
 import type { DemoView } from '../../tutor/demo/demo.ts';
 import { demoSwitches } from '../../tutor/demo/demo-world.ts';
 import { clip, withoutColours } from '../../tutor/line.ts';
+import { entriesOf } from '../../tutor/lists/entries.ts';
+import type { Learner } from '../../tutor/lists/row.ts';
 import { type Language, textFor } from '../../tutor/text/language.ts';
 import { pageText } from '../../tutor/text/page.ts';
 import type { ClusterProvider } from '../../tutor/view.ts';
-import { type Learner, type WelcomeOffer, welcomeOf } from '../../tutor/views/welcome.ts';
 import { drawPanorama } from '../drawing/draw-panorama.ts';
-import type { Card } from './controls.ts';
 import type { Home } from './frame.ts';
-import { open } from './pages/list.ts';
+import { cardOf } from './pages/list.ts';
 import { commandButton } from './parts.ts';
 
 const longestOutput = 110;
@@ -27,7 +27,6 @@ export function homeOf(
   cluster?: ClusterProvider,
 ): Home {
   const words = pageText[language];
-  const { first, incident, progress, project, second } = welcomeOf(learner, textFor(language));
   // A machine without power has no kubelet to switch.
   const all = demoSwitches.filter((id) => !demo.off.some((machine) => id.startsWith(`${machine}/`)));
   const draw = (width: number) =>
@@ -35,11 +34,7 @@ export function homeOf(
   const stopped = demo.off.at(-1);
   const lastLine = withoutColours(demo.output).trim().split('\n').at(-1) ?? '';
   return {
-    begin: cardOf(first, language),
-    second: second && cardOf(second, language),
-    project: project && cardOf(project, language),
-    incident: cardOf(incident, language),
-    progress: progress && { label: progress.label, done: progress.done, all: progress.all },
+    entries: entriesOf(learner, textFor(language)).map((entry) => cardOf(entry, language)),
     narrow: pixels === undefined || !isWide(pixels) ? draw(352) : undefined,
     wide: pixels === undefined || isWide(pixels) ? draw(640) : undefined,
     buttons: [
@@ -54,8 +49,4 @@ export function homeOf(
 /** From 900 pixels on, the text stands beside the drawing and takes its room. `home.css` has the same numbers. */
 function isWide(pixels: number): boolean {
   return (pixels >= 660 && pixels < 900) || pixels >= 1_200;
-}
-
-function cardOf({ about = '', label, leadsTo }: WelcomeOffer, language: Language): Card {
-  return { label, about, action: open(leadsTo, language) };
 }

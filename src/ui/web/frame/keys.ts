@@ -10,6 +10,7 @@ const leftOut: readonly ActionId[] = [
   'cancelFind',
   'choose',
   'escape',
+  'fold',
   'followLink',
   'hint',
   'large',
@@ -25,6 +26,7 @@ const leftOut: readonly ActionId[] = [
   'skillPractice',
   'skillsBack',
   'toRoot',
+  'unfold',
 ];
 
 /** The page's map of skills has no selected skill whose lesson a key could open, and its tables scroll sideways by themselves. */

@@ -4,11 +4,7 @@ import { Buttons, Control } from './controls.tsx';
 import { DrawingView } from './drawing.tsx';
 import { useWords } from './host.ts';
 
-export function HomeView({
-  home: { advice, begin, buttons, command, incident, narrow, progress, project, second, wide },
-}: {
-  readonly home: Home;
-}) {
+export function HomeView({ home: { advice, buttons, command, entries, narrow, wide } }: { readonly home: Home }) {
   const words = useWords();
   return (
     <main className="home">
@@ -16,29 +12,11 @@ export function HomeView({
         <h1>
           {words.sentence} <span>{words.motto}</span>
         </h1>
-        {progress && (
-          <label className="route-progress">
-            {progress.label} <progress value={progress.done} max={progress.all} />
-          </label>
-        )}
-        <Control className="button primary begin" action={begin.action}>
-          {begin.label} <small>{begin.about}</small>
-        </Control>
-        <div className="others">
-          {second && (
-            <Control className="button" action={second.action}>
-              {second.label}
-            </Control>
-          )}
-          <Control className="button incident" action={incident.action}>
-            {incident.label}
+        {entries.map(({ about, action, label }, index) => (
+          <Control key={label} className={index === 0 ? 'button primary begin' : 'button'} action={action}>
+            {label} <small>{about}</small>
           </Control>
-          {project && (
-            <Control className="button own-project" action={project.action}>
-              {project.label}
-            </Control>
-          )}
-        </div>
+        ))}
       </div>
       <section className="demo" aria-label={words.picture}>
         <p role="status">{advice}</p>

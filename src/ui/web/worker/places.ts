@@ -1,8 +1,10 @@
 /** Translates between the tutor's screens and the browser's addresses, for links, Back and reload. */
+
 import { incidentId, planOfId, seedOfDay } from '../../../lessons/incidents/plan.ts';
 import type { OpenedLessons } from '../../../lessons/open-lessons.ts';
-import { arrangementNamed } from '../../tutor/lessons/arrangements.ts';
+import { listNamed } from '../../tutor/lessons/arrangements.ts';
 import { chapterOfEnd } from '../../tutor/lessons/chapter-end.ts';
+import { showList } from '../../tutor/lists/show-list.ts';
 import { PLACEMENT, practiceOf, skillOfPractice, TODAY } from '../../tutor/practice/ids.ts';
 import { pageText } from '../../tutor/text/page.ts';
 import type { Tutor } from '../../tutor/tutor.ts';
@@ -27,7 +29,7 @@ export function placeOf(tutor: Tutor, { lessonOf, sandboxLink }: Places, first: 
   if (screen === 'sandbox') return { ...sandboxLink(), lang };
   if (screen === 'skills') return { view: 'skills', lang };
   if (screen === 'list')
-    return { view: 'lessons', path: state.arrangement === 'start' ? undefined : state.arrangement, lang };
+    return { view: 'lessons', path: state.arrangement === 'course' ? undefined : state.arrangement, lang };
   const series = openSeriesOf(tutor.model());
   if (series === PLACEMENT) return { view: 'placement', lang };
   if (series && chapterOfEnd(series)) return { view: 'lessons', path: 'course', lang };
@@ -72,10 +74,7 @@ export function goTo(link: Link, tutor: Tutor, { lessonOf, sandboxLink }: Places
   else if (view === 'exam') tutor.exam.show();
   else if (view === 'skills') tutor.give('skills');
   else if (seriesOf(link)) tutor.begin(seriesOf(link));
-  else if (view !== 'lessons') tutor.send({ type: 'screen.opened', screen: 'welcome' });
-  else {
-    tutor.send({ type: 'list.arranged', arrangement: arrangementNamed(path), row: tutor.state.homeRow });
-  }
+  else showList(tutor, view === 'lessons' ? listNamed(path) : 'start');
 }
 
 function beginIncident({ incident, level, area, catalogue }: Link, tutor: Tutor): void {

@@ -17,7 +17,7 @@ export function startBlocks(lang: Language, chapters: readonly Chapter[]): Block
       kind: 'buttons',
       buttons: [
         {
-          label: textFor(lang).home.buttons.begin,
+          label: textFor(lang).home.firstRepair,
           action: { kind: 'open', link: { lesson: 'first-look', lang } },
           isPrimary: true,
         },

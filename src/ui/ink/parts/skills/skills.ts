@@ -5,7 +5,7 @@ import { skillMapOn } from '../../../tutor/skills/skill-map.ts';
 import { type SkillsView, type SkillView, skillsViewOf } from '../../../tutor/views/skills.ts';
 import { joined, type Row, rowsFrom } from '../../rows.ts';
 import type { TerminalModel } from '../../terminal-model.ts';
-import { standingSign } from '../lesson-list.ts';
+import { standingSign } from '../list-rows.ts';
 import { offerRow } from '../offers.ts';
 import { inside, type PaneView, plainPane } from '../pane.ts';
 import { examBar, legendOf, signOf } from './skill-signs.ts';

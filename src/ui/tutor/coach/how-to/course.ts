@@ -1,12 +1,12 @@
 /** What the course has taught the learner so far, and which lesson teaches the rest. */
 
-import { inCourse } from '../../../../lessons/course.ts';
+import { FIRST_STEPS, inCourse } from '../../../../lessons/course.ts';
 import { planOfId } from '../../../../lessons/incidents/plan.ts';
 import { mentions } from '../../../../lessons/texts/terms.ts';
 import { steadyRegex } from '../../../../sim/lib/regex/steady-regex.ts';
 import type { Arrangement } from '../../lessons/arrangements.ts';
-import { arrange, isOpen } from '../../lessons/lesson-order.ts';
-import { followsCourse } from '../../lessons/next-lesson.ts';
+import { isOpen } from '../../lessons/lesson-order.ts';
+import { chosenPath } from '../../lessons/next-lesson.ts';
 import type { Text } from '../../text/en.ts';
 import type { LessonSummary, LessonView } from '../../view.ts';
 
@@ -37,14 +37,14 @@ export function teachingOf(name: string, course: Course, text: Text): Teaching {
 
 /** Every other lesson and every incident comes after the first steps. An exercise and the sandbox have no place on a route. */
 function earlierOnRoute({ arrangement, lessons, open }: Course, text: Text): readonly LessonSummary[] {
-  const firstSteps = arrange(lessons, 'first-steps', text);
+  const firstSteps = inCourse(lessons, FIRST_STEPS);
   const own = lessons.find(({ id }) => id === open?.id);
   if (!own) return open && planOfId(open.id) ? firstSteps : [];
   const before = (path: readonly LessonSummary[]) => {
     const index = path.findIndex(({ id }) => id === own.id);
     return index < 0 ? undefined : path.slice(0, index);
   };
-  const chosen = followsCourse(arrangement) ? inCourse(lessons) : arrange(lessons, arrangement, text);
+  const chosen = chosenPath(lessons, open?.id, arrangement, text) ?? inCourse(lessons);
   const chapter = lessons.filter(({ track }) => track === own.track);
   return before(firstSteps) ?? [...firstSteps, ...(before(chosen) ?? before(chapter) ?? [])];
 }

@@ -1,0 +1,81 @@
+/** Lays out a list: its rows, and the description of the selected one below or beside them. */
+import { cells, clip, firstAround, neutralise, toWidth } from '../../tutor/line.ts';
+import { visibleRows } from '../../tutor/lists/folding.ts';
+import { listViewOf } from '../../tutor/lists/list.ts';
+import type { ListRow } from '../../tutor/lists/row.ts';
+import { joined, type Row, rowsFrom, toHeight } from '../rows.ts';
+import type { TerminalModel } from '../terminal-model.ts';
+import { headerLine } from './header.ts';
+import { descriptionLines, listRows } from './list-rows.ts';
+
+const widestList = 118;
+/** From this width on, the description stands beside the list. */
+const besideFrom = 160;
+const widestBeside = 60;
+/** A lower terminal has no description. */
+const descriptionFrom = 18;
+const descriptionRows = { fewest: 2, most: 4 };
+
+interface ListLine extends Row {
+  /** Of its row among the visible ones; absent in a gap. */
+  readonly index?: number;
+}
+
+/** @returns the rows above the footer */
+export function listScreenRows(model: TerminalModel): ListLine[] {
+  const { state, text, theme } = model;
+  const view = listViewOf(model);
+  const visible = visibleRows(view.rows, state.unfolded);
+  const selected = visible[state.homeRow]?.row;
+  const isBeside = state.width >= besideFrom;
+  const width = isBeside ? widestList : state.width - 2;
+  const lines = listRows(visible, width, model).flatMap((row, index): ListLine[] => [
+    ...(visible[index]?.row.startsSection ? [{ text: '' }] : []),
+    { ...row, index },
+  ]);
+  const isAboutToSearch = state.find.asking?.kind === 'filter' && !state.find.filters.lessons;
+  const intro = descriptionLines(isAboutToSearch ? text.home.search : view.about, width);
+  const room = state.height - 2;
+  const spare = room - lines.length - intro.length - 3;
+  const described = Math.max(descriptionRows.fewest, Math.min(descriptionRows.most, spare));
+  const below = isBeside || state.height < descriptionFrom ? [] : descriptionBelow(selected, width, described, model);
+  const height = room - below.length;
+  const tops = [['', ...intro, ''], [...intro, ''], [''], []].slice(intro.length > 0 ? 0 : 2);
+  const all: ListLine[] = [...rowsFrom(tops.find((top) => top.length + lines.length <= height) ?? []), ...lines];
+  const first = firstAround(
+    all.findIndex(({ index }) => index === state.homeRow),
+    all.length,
+    height,
+  );
+  const hidden = all.length - first - height;
+  const figures = [first > 0 && `↑ ${first}`, hidden > 0 && `↓ ${hidden}`, view.figure].filter(Boolean).join(' · ');
+  const beside = isBeside ? descriptionBeside(selected, Math.min(widestBeside, state.width - width - 5), model) : [];
+  const body = [...toHeight(all.slice(first), height), ...below].map((row, at) => ({
+    ...row,
+    ...joined(
+      ' ',
+      { ...row, text: toWidth(row.text, width) },
+      isBeside ? ` ${theme.paint('border', '│')} ${beside[at] ?? ''}` : '',
+    ),
+  }));
+  return [{ text: headerLine(theme.paint('heading', view.title), figures, state.width, theme) }, ...body];
+}
+
+function descriptionBelow(row: ListRow | undefined, width: number, height: number, model: TerminalModel): Row[] {
+  const title = row ? `── ${clip(factsOf(row, model), width - 6)} ` : '';
+  const rule = model.theme.paint('border', title + '─'.repeat(width - cells(title)));
+  return toHeight(rowsFrom([rule, ...descriptionLines(row?.about ?? '', width, height)]), height + 1);
+}
+
+function descriptionBeside(row: ListRow | undefined, width: number, model: TerminalModel): string[] {
+  if (!row) return [];
+  const title = descriptionLines(factsOf(row, model), width).map((line) => model.theme.paint('heading', line));
+  return ['', ...title, '', ...descriptionLines(row.about, width)];
+}
+
+/** A lesson's note and its id may stand nowhere else on the screen. */
+function factsOf(row: ListRow, { text }: TerminalModel): string {
+  const lesson = row.kind === 'choice' ? row.lesson : undefined;
+  const facts = lesson ? [row.note, text.home.level(lesson.level), lesson.id] : [row.name];
+  return neutralise(facts.filter(Boolean).join(' · '));
+}

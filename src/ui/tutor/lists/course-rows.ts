@@ -1,0 +1,57 @@
+/** The course as one page: a group for each chapter, and then the electives. */
+import {
+  byChapter,
+  CAFE,
+  CHAPTERS,
+  type Chapter,
+  COMPONENTS,
+  chapterOf,
+  FIRST_STEPS,
+  inCourse,
+} from '../../../lessons/course.ts';
+import { CERTIFICATES } from '../../../lessons/exam/certificates.ts';
+import type { Text } from '../text/en.ts';
+import type { LessonSummary } from '../view.ts';
+import { groupsByHeading, lessonGroup, lessonRow, pathRows, placementRow } from './lesson-rows.ts';
+import { type Choice, type Group, inSections, type ListRow } from './row.ts';
+
+export function courseRows(allLessons: readonly LessonSummary[], text: Text): ListRow[] {
+  const hasRows = ({ rows }: Group) => rows.length > 0;
+  const glossary: Choice = { kind: 'choice', ...text.home.glossary, leadsTo: { kind: 'glossary', term: '' } };
+  return inSections(
+    pathRows(['pack'], allLessons, text),
+    CHAPTERS.map((chapter) => chapterGroup(chapter, allLessons, text)).filter(hasRows),
+    [...[electives(allLessons, text)].filter(hasRows), glossary, placementRow(text)],
+  );
+}
+
+function chapterGroup(chapter: Chapter, allLessons: readonly LessonSummary[], text: Text): Group {
+  const { course } = text;
+  const lessons = inCourse(allLessons, chapter);
+  const cases = byChapter(allLessons.filter((lesson) => chapterOf(lesson) === chapter && !lessons.includes(lesson)));
+  const isTest = ({ id }: LessonSummary) => COMPONENTS.includes(chapter) && chapter.lessons.at(-1) === id;
+  const rows = [
+    ...lessons.map((lesson) => ({
+      ...lessonRow(lesson, text),
+      ...(isTest(lesson) && { name: course.test(lesson.subject) }),
+    })),
+    ...buildRows(chapter, allLessons, text),
+    ...(cases.length > 0 ? [lessonGroup(course.moreCases, cases, text)] : []),
+  ];
+  return { ...lessonGroup(course.title(chapter), lessons, text, rows), note: course.idea(chapter) };
+}
+
+/** A lesson that is no project stands for the path "By hand", which begins with it. */
+function buildRows(chapter: Chapter, allLessons: readonly LessonSummary[], text: Text): Choice[] {
+  const ids = chapter === FIRST_STEPS ? [CAFE] : chapter.build;
+  return ids
+    .flatMap((id) => allLessons.find((lesson) => lesson.id === id && !lesson.isFromPack) ?? [])
+    .flatMap((lesson) => (lesson.stages ? lessonRow(lesson, text) : pathRows(['by-hand'], allLessons, text)))
+    .map((row) => ({ ...row, name: text.course.toBuild(row.name) }));
+}
+
+function electives(allLessons: readonly LessonSummary[], text: Text): Group {
+  const lessons = allLessons.filter((lesson) => !chapterOf(lesson) && !lesson.isFromPack);
+  const rows = [...groupsByHeading(lessons, text), ...pathRows(CERTIFICATES, allLessons, text)];
+  return { ...lessonGroup('', lessons, text, rows), ...text.home.electives };
+}

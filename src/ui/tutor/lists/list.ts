@@ -1,0 +1,118 @@
+/** Chooses the rows of the open list, or the results of its search. */
+import { inCourse } from '../../../lessons/course.ts';
+import { EXAMS } from '../../../lessons/exam/plan.ts';
+import { findTerms } from '../glossary-search.ts';
+import { type Arrangement, isPath, type Path } from '../lessons/arrangements.ts';
+import { arrange } from '../lessons/lesson-order.ts';
+import { holds } from '../matching.ts';
+import { createMemo } from '../memo.ts';
+import type { TutorState } from '../state.ts';
+import type { Text } from '../text/en.ts';
+import { textFor } from '../text/language.ts';
+import type { LessonSummary } from '../view.ts';
+import { courseRows } from './course-rows.ts';
+import { entriesOf } from './entries.ts';
+import { type VisibleRow, visibleRows } from './folding.ts';
+import { groupsByHeading, lessonRow, pathRows, placementRow, progressIn } from './lesson-rows.ts';
+import { practiceRows, sizeOfToday } from './practice-rows.ts';
+import { presentRows } from './present-rows.ts';
+import { type Choice, inSections, type Learner, type ListRow } from './row.ts';
+
+export interface ListSource extends Learner {
+  readonly state: Pick<TutorState, 'arrangement' | 'find' | 'language' | 'unfolded'>;
+  /** The lessons that match the search. */
+  readonly found: readonly LessonSummary[];
+}
+
+export interface ListView {
+  readonly title: string;
+  /** `27 of 49`, or the number of results. */
+  readonly figure: string;
+  /** Describes the list, or says why it has no lessons. Markdown. */
+  readonly about: string;
+  readonly rows: readonly ListRow[];
+}
+
+/** Shorter queries are part of almost every name. */
+const lettersToFindPlace = 3;
+
+const lastRows = createMemo<readonly ListRow[]>();
+
+export function listViewOf(source: ListSource): ListView {
+  const { allLessons, state } = source;
+  const { arrangement } = state;
+  const text = textFor(state.language);
+  const query = state.find.filters.lessons ?? '';
+  const { about, name } = arrangement === 'start' ? { name: '', about: '' } : text.home.lists[arrangement];
+  if (query !== '') {
+    const rows = resultRows(source, query, text);
+    return { title: name, figure: text.find.found(rows.length), about: rows.length > 0 ? '' : text.find.none, rows };
+  }
+  const counted = countedIn(arrangement, allLessons, text);
+  return {
+    title: name,
+    figure: counted.length > 0 ? progressIn(counted, text) : '',
+    about: allLessons.length > 0 ? about : text.home.none,
+    rows: rowsOf(arrangement, source, text),
+  };
+}
+
+/** @returns the rows that can be selected; the state's `homeRow` is an index into them */
+export function rowsInSight(source: ListSource): VisibleRow[] {
+  return visibleRows(listViewOf(source).rows, source.state.unfolded);
+}
+
+export function rowsOf(list: Arrangement, learner: Learner, text: Text): readonly ListRow[] {
+  const { allLessons } = learner;
+  return lastRows([list, allLessons, sizeOfToday(learner, text), text], () => {
+    if (list === 'start') return entriesOf(learner, text);
+    if (list === 'course') return courseRows(allLessons, text);
+    if (list === 'practice') return practiceRows(learner, text);
+    return list === 'present' ? presentRows(allLessons, text) : rowsOnPath(list, allLessons, text);
+  });
+}
+
+function countedIn(list: Arrangement, allLessons: readonly LessonSummary[], text: Text): readonly LessonSummary[] {
+  if (list === 'course') return inCourse(allLessons);
+  return isPath(list) ? arrange(allLessons, list, text) : [];
+}
+
+function rowsOnPath(path: Path, allLessons: readonly LessonSummary[], text: Text): ListRow[] {
+  const lessons = arrange(allLessons, path, text);
+  const groups = path === 'projects' ? [] : groupsByHeading(lessons, text);
+  const exam = EXAMS.filter((name) => name === path).flatMap((certificate): Choice[] => [
+    {
+      kind: 'choice',
+      name: text.exam.title,
+      note: text.home.examNote,
+      about: text.exam.about,
+      leadsTo: { kind: 'exam', certificate },
+    },
+    placementRow(text),
+  ]);
+  return inSections(
+    exam,
+    groups.length > 1 ? groups : lessons.map((lesson) => lessonRow(lesson, text)),
+    path === 'projects' ? pathRows(['by-hand'], allLessons, text) : [],
+  );
+}
+
+/** The places with the query in their name, then the lessons, and then the glossary's terms. */
+function resultRows(source: ListSource, query: string, text: Text): ListRow[] {
+  const places = query.length < lettersToFindPlace ? [] : rowsOf('practice', source, text);
+  const terms = findTerms(text, query).map(
+    ({ about, name }): Choice => ({
+      kind: 'choice',
+      name,
+      note: '',
+      about,
+      figure: text.find.kinds.word,
+      leadsTo: { kind: 'glossary', term: name },
+    }),
+  );
+  return inSections(
+    places.filter(({ name }) => holds(name, query)),
+    source.found.map((lesson) => lessonRow(lesson, text)),
+    terms,
+  );
+}

@@ -1,0 +1,47 @@
+/** The list behind "Practice": exercises, certifications and incidents. */
+import { CERTIFICATES } from '../../../lessons/exam/certificates.ts';
+import { LEVELS } from '../../../lessons/incidents/plan.ts';
+import { HARDENING, TODAY } from '../practice/ids.ts';
+import type { Text } from '../text/en.ts';
+import { pathRows, placementRow } from './lesson-rows.ts';
+import { type Choice, inSections, type Learner, type ListRow } from './row.ts';
+
+export function practiceRows(learner: Learner, text: Text): ListRow[] {
+  const { home, incident } = text;
+  const incidents = LEVELS.map(
+    (level): Choice => ({
+      kind: 'choice',
+      name: incident.level(level),
+      note: home.incidentNotes[level - 1] ?? '',
+      about: incident.about(level),
+      leadsTo: { kind: 'incident', level },
+    }),
+  );
+  return inSections(
+    [
+      todayRow(learner, text),
+      { kind: 'choice', ...home.skills, leadsTo: { kind: 'skills' } },
+      placementRow(text),
+      { kind: 'choice', ...home.hardening, leadsTo: { kind: 'lesson', id: HARDENING } },
+    ],
+    pathRows(CERTIFICATES, learner.allLessons, text),
+    [...incidents, ...pathRows(['on-call'], learner.allLessons, text)],
+  );
+}
+
+export function todayRow(learner: Learner, text: Text): Choice {
+  const { today } = text.home;
+  return {
+    kind: 'choice',
+    ...today,
+    note: sizeOfToday(learner, text) ?? today.note,
+    leadsTo: { kind: 'lesson', id: TODAY },
+  };
+}
+
+/** @returns `4 exercises, 6 minutes`; undefined if there is nothing to practise */
+export function sizeOfToday({ overview }: Learner, { skills }: Text): string | undefined {
+  const { today } = overview();
+  const minutes = Math.ceil(today.reduce((sum, exercise) => sum + exercise.minutes, 0));
+  return today.length > 0 ? skills.today.size(today.length, minutes) : undefined;
+}

@@ -1,0 +1,26 @@
+/** The list behind "Present": the talk in two lengths, and each chapter's opener as a demo. */
+import { COMPONENTS, TALK } from '../../../lessons/course.ts';
+import type { Text } from '../text/en.ts';
+import type { LessonSummary } from '../view.ts';
+import { type Choice, inSections, type ListRow } from './row.ts';
+
+export function presentRows(allLessons: readonly LessonSummary[], { course, home }: Text): ListRow[] {
+  const rowsFor = (id: string, name: string, note: string, minutes?: number) =>
+    allLessons
+      .filter((lesson) => lesson.id === id && !lesson.isFromPack)
+      .map(
+        (lesson): Choice => ({
+          kind: 'choice',
+          name,
+          note,
+          about: `${lesson.summary} ${home.talk.command(minutes ? `${id} --minutes ${minutes}` : id)}`,
+          figure: home.minutes(minutes ?? lesson.minutes),
+          leadsTo: { kind: 'talk', id, ...(minutes && { minutes }) },
+        }),
+      );
+  const { demo, short, whole } = home.talk;
+  return inSections(
+    [...rowsFor(TALK.id, whole.name, whole.note), ...rowsFor(TALK.id, short.name, short.note, TALK.shortMinutes)],
+    COMPONENTS.flatMap((chapter) => rowsFor(chapter.id, demo(course.title(chapter)), course.idea(chapter))),
+  );
+}
