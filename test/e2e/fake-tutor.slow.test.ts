@@ -27,7 +27,7 @@ function open(size: { width?: number; height?: number } = {}, more: Record<strin
   return person;
 }
 
-const welcome = 'learn it by fixing it';
+const welcome = '▸ Continue';
 
 test('the user can open a lesson, answer a question, use the shell and quit', async () => {
   const app = open({ width: 120, height: 40 });
@@ -163,12 +163,12 @@ test('a paste of 3 MB is refused with a message, and typing still works', async 
 test('only changed rows are written', async () => {
   const app = open({ width: 120, height: 40 });
   await app.sees(welcome);
-  app.press('down');
+  app.press('down', 'enter');
   await app.sees('continue here');
   await new Promise((resolve) => setTimeout(resolve, 2_000));
   const before = app.written;
   app.press('down');
-  await app.sees('▸ Skills');
+  await app.sees(/▸ .*(Electives|Glossary)/);
   await new Promise((resolve) => setTimeout(resolve, 20));
   // A full frame has 10 kB.
   expect(app.written - before).toBeLessThan(3_000);

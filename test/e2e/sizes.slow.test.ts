@@ -23,12 +23,12 @@ describe.each(sizes)('$width×$height', ({ width, height, languages }) => {
   test.each(languages)(
     'a lesson can be opened, used and left, in %s',
     async (language) => {
-      const { home, learning, prompt, time } = textFor(language);
+      const { home, prompt, time } = textFor(language);
       const state = mkdtempSync(join(tmpdir(), 'k8sd-size-'));
       const env = { XDG_CACHE_HOME: state, XDG_STATE_HOME: state };
       const app = openTerminal(process.execPath, [bin, '--lang', language], { width, height, env });
       person = app;
-      await app.sees(home.sentence.slice(0, 20), 30_000);
+      await app.sees(`▸ ${home.begin}`, 30_000);
       app.press('enter');
       await app.sees('1/6 · ', 60_000);
       app.press('enter');
@@ -42,7 +42,7 @@ describe.each(sizes)('$width×$height', ({ width, height, languages }) => {
       app.press('q');
       app.enters(nameOf('map', language));
       app.enters(nameOf('lessons', language));
-      await app.sees(learning.forYou);
+      await app.sees(`· ${home.lists.course.name}`);
       app.press('q', 'q', 'q');
       expect(await app.ended()).toMatchObject({ status: 0, restored: true });
     },

@@ -36,7 +36,7 @@ test('data precomputed by the build is up to date', async () => {
 test('the learner fixes the first lesson, and progress is saved', async () => {
   const home = mkdtempSync(join(tmpdir(), 'k8sd-e2e-'));
   const app = open([], home);
-  await app.sees('Enter ▸ begin: Nobody home');
+  await app.sees(/▸ Start +Fix your first/);
   await app.sees(/Service web[\s\S]*node-3/);
   app.press('enter');
   await app.sees('1/6 · ', 30_000);
@@ -67,7 +67,7 @@ test('the learner fixes the first lesson, and progress is saved', async () => {
   app.type('q');
   await app.sees('Lesson complete');
   app.enters('lessons');
-  await app.sees('First steps 1 of 21');
+  await app.sees(/1 of 49[\s\S]*First steps .* 1 of 21/);
   app.press('q', 'q', 'q');
   expect(await app.ended()).toMatchObject({ status: 0, restored: true });
   const { lessons } = JSON.parse(readFileSync(join(home, 'k8s-descompuesto/progress.json'), 'utf8'));
@@ -115,7 +115,7 @@ test('a talk in plain lines opens as a lesson, which Enter can turn', async () =
 test('a lesson works in plain lines, for a screen reader', async () => {
   const home = mkdtempSync(join(tmpdir(), 'k8sd-e2e-'));
   const app = open(['--screen-reader'], home, { width: 100, height: 40 });
-  await app.sees('1. Nobody home.');
+  await app.sees('1. Start.');
   app.enters('x');
   await app.sees(/\$ fault inject power node-[\s\S]*Type x to switch node-\d on again/, 30_000);
   app.type('s');

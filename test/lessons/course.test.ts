@@ -1,9 +1,9 @@
 /** The built-in lessons as a course: each follows the rules of style, and each path teaches a command or a term before it needs it. */
 import { describe, expect, test } from 'vitest';
-import { byChapter, CHAPTERS, COMPONENTS, inCourse, isFirstStep } from '../../src/lessons/course.ts';
+import { byChapter, CHAPTERS, COMPONENTS, FIRST_STEPS, inCourse, isFirstStep } from '../../src/lessons/course.ts';
 import { headOf, type WrittenLesson } from '../../src/lessons/lesson.ts';
 import { tasksOf } from '../../src/lessons/tasks.ts';
-import { type Arrangement, PATHS } from '../../src/ui/tutor/lessons/arrangements.ts';
+import { isPath, LISTS, type Path } from '../../src/ui/tutor/lessons/arrangements.ts';
 import { listLessons } from '../../src/ui/tutor/lessons/lesson-list.ts';
 import { arrange } from '../../src/ui/tutor/lessons/lesson-order.ts';
 import { textFor } from '../../src/ui/tutor/text/language.ts';
@@ -12,11 +12,19 @@ import { givesSymptomAlone, styleFaults } from './style.ts';
 import { declarationFaults, orderFaults, shownIn } from './vocabulary.ts';
 
 const listed = listLessons(lessons.map(headOf), { version: 1, lessons: {} }, 'en');
-const lessonsOn = (path: Arrangement) =>
-  arrange(listed, path, textFor('en')).flatMap(({ id }) => lessons.filter((lesson) => lesson.id === id));
+const inChapters = { course: inCourse(listed), 'first-steps': inCourse(listed, FIRST_STEPS), all: byChapter(listed) };
+const lessonsOn = (path: Path | keyof typeof inChapters) =>
+  (path in inChapters ? inChapters[path as 'all'] : arrange(listed, path as Path, textFor('en'))).flatMap(({ id }) =>
+    lessons.filter((lesson) => lesson.id === id),
+  );
 const faultsOf = (check: (lesson: WrittenLesson) => string[]) =>
   lessons.flatMap((lesson) => check(lesson).map((fault) => `${lesson.id}: ${fault}`));
-const paths = [...PATHS.filter((path) => path !== 'pack' && path !== 'projects'), 'tracks' as const];
+const paths = [
+  'course',
+  'first-steps',
+  'all',
+  ...LISTS.filter(isPath).filter((path) => path !== 'pack' && path !== 'projects'),
+] as const;
 const firstSteps = lessonsOn('first-steps');
 
 test('every lesson follows the rules of style', () => {

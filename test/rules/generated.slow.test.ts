@@ -1,8 +1,10 @@
 /** Lists and diagrams that follow from the code stand between two markers in their file. `npm run generate` rewrites them. */
+
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { nodeFiles } from '../../src/host/nodejs/files.ts';
+import { byChapter, chapterOf, placeInCourse } from '../../src/lessons/course.ts';
 import { headOf } from '../../src/lessons/lesson.ts';
 import { loadLibrary } from '../../src/lessons/library.ts';
 import type { FaultField } from '../../src/sim/cluster/faults/define.ts';
@@ -13,8 +15,7 @@ import { entriesOf } from '../../src/sim/lib/flags/support.ts';
 import { examMachine } from '../../src/ui/tutor/exam/exam.machine.ts';
 import { lessonMachine } from '../../src/ui/tutor/lessons/lesson.machine.ts';
 import { listLessons } from '../../src/ui/tutor/lessons/lesson-list.ts';
-import { arrange } from '../../src/ui/tutor/lessons/lesson-order.ts';
-import { groupsOf } from '../../src/ui/tutor/lessons/stations.ts';
+import { groupsByHeading } from '../../src/ui/tutor/lists/lesson-rows.ts';
 import { talkMachine } from '../../src/ui/tutor/present/talk.machine.ts';
 import { emptyProgress } from '../../src/ui/tutor/saving/progress-file.ts';
 import { textFor } from '../../src/ui/tutor/text/language.ts';
@@ -66,12 +67,17 @@ test.each([
   { path: 'docs/LESSONS.es.md', language: 'es', total: 'Hay N lecciones.', head: 'id | tema | título | minutos' },
 ] as const)('$path lists every lesson', ({ path, language, total, head }) => {
   const text = textFor(language);
-  const listed = arrange(listLessons(lessons.map(headOf), emptyProgress, language), 'tracks', text);
-  const sections = groupsOf(listed, text).map((group) => {
+  const listed = byChapter(listLessons(lessons.map(headOf), emptyProgress, language)).map((lesson) => {
+    const chapter = chapterOf(lesson);
+    if (!chapter) return lesson;
+    const kind = placeInCourse(lesson) ? text.course.idea(chapter) : text.course.moreCases;
+    return { ...lesson, heading: `${text.course.title(chapter)} · ${kind}` };
+  });
+  const sections = groupsByHeading(listed, text).map((group) => {
     const rows = group.lessons.map(
       ({ id, minutes, subject, title }) => `| \`${id}\` | ${subject} | ${title} | ${minutes} |`,
     );
-    return [`## ${group.title}\n`, `| ${head} |`, '|---|---|---|--:|', ...rows].join('\n');
+    return [`## ${group.name}\n`, `| ${head} |`, '|---|---|---|--:|', ...rows].join('\n');
   });
   expectGenerated(path, 'lessons', `\n\n${[total.replace('N', String(lessons.length)), ...sections].join('\n\n')}\n\n`);
 });

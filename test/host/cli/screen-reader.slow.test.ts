@@ -82,7 +82,7 @@ test('an open quote is announced, and Ctrl-C cancels it without ending the tutor
 
 test('Enter and digits lead through a lesson, and everything on its screens is said once', async () => {
   const { enters, hears, said } = await listen();
-  expect(said()).toContain('1. Nobody home. Deployments and pods, 4 min, start here.');
+  expect(said()).toContain('1. Start. Fix your first broken cluster, 4 min.');
   const first = await enters('');
   expect(first).toMatch(/Nobody home, step 1 of 6\. Deployments and pods\.\nThis cluster is broken on purpose/);
   expect(first).toMatch(/Deployment web: .*\nRecent changes: 03:10 .*\nEnter: kubectl get deployment web\n$/);
@@ -173,7 +173,7 @@ test('the commands after a colon do what they did in the releases', async () => 
     [':help all', /^timeline: .*:quiet/ms],
     [':constructor', /^There is no :constructor/],
     [':restart', /step 1 of 5/],
-    [':home', /1\. Services and their endpoints\. Nobody/],
+    [':home', /\d\. Services and their endpoints\. Nobody/],
     ['l', /Pulsa Enter/],
     ['l', /Press Enter/],
     ['p', /I know some Kubernetes[\s\S]*Enter: first task/],
@@ -185,9 +185,12 @@ test('the commands after a colon do what they did in the releases', async () => 
     [':home', /Press Enter/],
   ];
   for (const [line, answer] of answers) expect.soft(await enters(line), line).toMatch(answer);
-  const all = /(\d+)\. All lessons/.exec(await enters('b'))?.[1] ?? '';
-  expect(await enters(all)).toMatch(/^1\. [\s\S]*\n100\. /);
-  expect(await enters('2')).toContain('step 1 of');
+  expect(await enters('b')).toMatch(/^1\. Continue[\s\S]*\n6\. Sandbox/);
+  expect(await enters('4', '5', '1')).toContain('k8s-descompuesto exam cka --screen-reader');
+  expect(await enters('/scheduler')).toContain('1. How the scheduler works.');
+  expect(await enters('b', '2')).toMatch(/1\. First steps.*Closed group/);
+  expect(await enters('1')).toMatch(/Open group\.\n2\. Nobody home/);
+  expect(await enters('3')).toContain('step 1 of');
   await enters(':home', 'q');
   expect(isOver()).toBe(true);
   const other = await listen('first-look');

@@ -62,7 +62,7 @@ test('Header shows the clock at the right end unless told otherwise', () => {
 test('Footer shows an open filter, else a message, else the keys of the place', () => {
   const app = openFake();
   const footer = () => rowsOf(<Footer />, app).join('\n');
-  expect(footer()).toMatch(/^ ↓ lessons {2}h skills {2}x break .* \/ search/);
+  expect(footer()).toMatch(/^ ↑ ↓ choose {2}Enter open {2}\/ search {2}q quit/);
   app.tutor.say('Saved.');
   expect(footer()).toBe(' ▲ Saved.');
   app.type('/etcd');
@@ -82,11 +82,11 @@ test('MenuScreen marks the selected row and keeps it in sight', () => {
 test('the first screen follows the language, and gives way to the list', async () => {
   const app = openFake();
   const mounted = mount(app);
-  await mounted.shows('Enter ▸ continue: Losing the leader');
+  await mounted.shows('▸ Continue  Losing the leader');
   app.tutor.send({ type: 'language.chosen', language: 'es' });
-  await mounted.shows('Enter ▸ continuar');
-  app.tutor.send({ type: 'screen.opened', screen: 'list' });
-  await mounted.shows('─ Lecciones ─');
+  await mounted.shows('▸ Continuar');
+  app.tutor.give('list');
+  await mounted.shows('· Curso');
 });
 
 test('the lesson screen follows the lesson, the prompt and the size', async () => {

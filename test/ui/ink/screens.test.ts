@@ -22,7 +22,10 @@ const inLesson = { screen: 'lesson', step: 'command', lesson: fakeLesson } as co
 const screens: Readonly<Record<string, readonly [Partial<TutorState>, Partial<TerminalModel>]>> = {
   welcome: [{}, {}],
   today: [{}, { overview: returningLearner }],
-  list: [{}, { screen: 'list', overview: returningLearner }],
+  list: [
+    { arrangement: 'course', unfolded: [1], homeRow: 2 },
+    { screen: 'list', overview: returningLearner },
+  ],
   skills: [{}, { screen: 'skills', overview: returningLearner }],
   lesson: [{}, inLesson],
   question: [{}, { screen: 'lesson', step: 'question', lesson: fakeQuestion }],

@@ -1,4 +1,4 @@
-/** The map of skills, and what the first screen and the first list offer. */
+/** The map of skills. */
 import { expect, test } from 'vitest';
 import { nodeFiles } from '../../../src/host/nodejs/files.ts';
 import { headOf } from '../../../src/lessons/lesson.ts';
@@ -8,66 +8,18 @@ import { skillLines } from '../../../src/ui/plain/plain-screen.ts';
 import { listLessons } from '../../../src/ui/tutor/lessons/lesson-list.ts';
 import { overviewOf } from '../../../src/ui/tutor/practice/overview.ts';
 import { skillMapOn } from '../../../src/ui/tutor/skills/skill-map.ts';
-import type { LessonProvider } from '../../../src/ui/tutor/view.ts';
 import { lessons } from '../../lessons/all-lessons.ts';
-import { fakeLesson, fakeLessonProvider, fakeLessons, fakeModel } from './fake-cluster.ts';
+import { fakeLesson, fakeLessonProvider, fakeModel } from './fake-cluster.ts';
 import { returningLearner } from './fake-skills.ts';
 import { openFake, openStep } from './open-fake.ts';
 
 /** @returns the tutor, and the ids that its keys and clicks have opened */
-function open(changes: Partial<LessonProvider> = { overview: returningLearner }) {
-  const app = openFake({ lessons: { ...fakeLessonProvider(), ...changes } });
+function open() {
+  const app = openFake({ lessons: { ...fakeLessonProvider(), overview: returningLearner } });
   const begun: (string | undefined)[] = [];
   app.tutor.begin = (id) => void begun.push(id);
   return { app, begun };
 }
-
-test("somebody who returns gets today's practice on Enter, and the next lesson on a key of its own", () => {
-  const { app, begun } = open();
-  expect(app.screen()).toMatch(/Enter ▸ today: \d exercises?, \d minutes\s+n ▸ next lesson: Losing the leader/);
-  expect(app.screen().split('\n')[1]).toContain('Enter ▸ today');
-  app.press('enter', 'n', 'v');
-  app.click('next lesson');
-  expect(begun).toEqual(['practice', 'etcd-quorum', 'practice', 'etcd-quorum']);
-});
-
-test('a new user gets the first lesson on Enter, and the placement beside it', () => {
-  const list = () => fakeLessons.map((lesson, at) => ({ ...lesson, standing: 'new' as const, isNext: at === 0 }));
-  const { app, begun } = open({ list });
-  expect(app.screen()).toMatch(/Enter ▸ begin: A first look inside +a ▸ I know some Kubernetes/);
-  app.press('enter', 'a');
-  expect(begun).toEqual(['first-look', 'placement']);
-});
-
-test('the list opens with one thing to do, and has everything else below it at 80×24', () => {
-  const { app, begun } = open();
-  app.type('j');
-  expect(app.screen()).toMatch(/▸ Today's practice +\d exercise/);
-  expect(app.screen()).toMatch(/v practice +h skills/);
-  for (const row of ['Skills', 'Ways through', 'Incidents', 'Practice exam', 'Sandbox', 'All lessons'])
-    expect(app.screen()).toContain(`│   ${row}`);
-  app.press('enter');
-  for (const row of ['Losing the leader', 'Hardening drills', 'I know some Kubernetes']) app.click(row);
-  expect(begun).toEqual(['practice', 'etcd-quorum', 'practice:hardening', 'placement']);
-});
-
-test('with nothing to practise, the list opens with the next lesson', () => {
-  const { app } = open({});
-  app.type('j');
-  expect(app.screen()).toMatch(/For you now.*\n│ ▸ ◐ Losing the leader.*continue here/);
-  expect(app.screen()).not.toContain("Today's");
-});
-
-test('q goes from a path to the paths and to the first list, each time with the row that was left', () => {
-  const { app } = open();
-  app.type('j');
-  app.click('Ways through');
-  app.click('CKA exam');
-  app.type('q');
-  expect(app.screen()).toContain('▸ CKA exam');
-  app.type('q');
-  expect(app.screen()).toContain('▸ Ways through');
-});
 
 test('the map has the weakest skill first, and Enter does what it advises', () => {
   const { app, begun } = open();
@@ -114,7 +66,7 @@ test('the word opens the map from a lesson, in both languages', async () => {
 test('Esc twice leaves a lesson, but neither with a half-typed command nor after another one', async () => {
   const app = await openStep(fakeLesson);
   app.press('x', 'esc', 'esc', 'backspace', 'esc');
-  expect(app.screen()).toContain('Esc again goes to the list');
+  expect(app.screen()).toContain('Esc again goes back to the list');
   await app.run('ls');
   app.press('esc');
   expect(app.tutor.model().screen).toBe('lesson');
@@ -129,7 +81,7 @@ test.each(['en', 'es'] as const)('at 80×24 the map shows all areas, and cuts no
   const { rows } = skillMapOn(fakeModel({ language }, more));
   expect(rows.length).toBeGreaterThan(50);
   for (const [row, { title }] of rows.entries()) {
-    const model = fakeModel({ language, width: 80, height: 24, skills: { row, from: 'list' } }, more);
+    const model = fakeModel({ language, width: 80, height: 24, skills: { row } }, more);
     const lines = skillRows(model).map(({ text }) => text);
     expect(lines).toHaveLength(22);
     expect(lines.slice(0, 18).join('\n')).toContain(`▸ ○ ${title}`);

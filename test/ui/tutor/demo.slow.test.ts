@@ -90,7 +90,7 @@ test("the terminal's first screen serves the website, and one key breaks and fix
   const flipNext = vi.spyOn(demo, 'flipNext');
   after(10, demo);
   const app = openFake({ openDemo: async () => demo });
-  await app.sees(/^ visitor .*\d+ ok[\s\S]*x ▸ switch a node off/m);
+  await app.sees(/^ visitors .*■ ─▸ \( Service web \)[\s\S]*Press x to switch a node off/m);
   const press = async (sentence: RegExp, seconds: number) => {
     app.press('x');
     await flipNext.mock.results.at(-1)?.value;
@@ -101,7 +101,7 @@ test("the terminal's first screen serves the website, and one key breaks and fix
   expect(await press(/\$ fault inject power (node-\d) *\n \1 has no power/, 20)).toEqual([true, 1, 'good']);
   expect(await press(/\$ fault heal 1 *\n node-\d has power again/, 90)).toEqual([false, 0, 'good']);
   expect(await press(/The API server is removed/, 40)).toEqual([false, 0, 'broken']);
-  expect(await press(/The manifest is back.*\n x ▸ switch a node off/, 40)).toEqual([false, 0, 'good']);
+  expect(await press(/The manifest is back.*\n Press x to switch a node off/, 40)).toEqual([false, 0, 'good']);
 });
 
 test('the menu and the sandbox never get the cluster of the first screen', async () => {

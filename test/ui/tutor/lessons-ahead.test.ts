@@ -8,9 +8,9 @@ test('the lessons to prepare are the recommended one, the marked one, and the on
   onTestFinished(app.close);
   const { tutor } = app;
   expect(lessonsAhead(tutor.model())).toEqual(['first-look']);
-  tutor.give('list');
+  app.press('tab', 'enter');
   expect(lessonsAhead(tutor.model())).toEqual(['first-look']);
-  app.press('down');
+  app.press('up');
   expect(lessonsAhead(tutor.model())).toEqual([]);
   tutor.begin('inside-a-pod');
   expect(lessonsAhead(tutor.model())).toEqual([]);

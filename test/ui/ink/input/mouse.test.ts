@@ -17,8 +17,7 @@ test('on a phone, taps alone lead from the first screen to a solved lesson, and 
     app.click(text);
     await app.settled();
   };
-  await tap('lessons');
-  await tap('Ways through');
+  await tap('Course');
   await tap('First steps');
   await tap('Nobody home');
   await tap('▸ kubectl get deployment');
@@ -90,9 +89,8 @@ test('a click chooses a tab of the X-ray', () => {
 
 test('a click chooses a row of the list, of a menu and of the search', async () => {
   const app = openFake();
-  app.type('j');
-  app.click('For you now');
-  expect(app.tutor.model()).toMatchObject({ screen: 'list', isLoading: false });
+  app.click('taken apart');
+  expect(app.tutor.model()).toMatchObject({ screen: 'welcome', isLoading: false });
   app.click('Sandbox');
   app.click('faults');
   app.click('Repair:');

@@ -34,13 +34,7 @@ function crowdedCluster(): ClusterProvider {
   };
 }
 
-/** Groups of one to nine lessons, each below a heading. */
-const lessons = names.map((title, index) => ({
-  ...fakeLessons[2]!,
-  id: title,
-  title,
-  track: `track ${Math.floor(index / 9)}.${Math.floor(index / 9) % 2 === 0 ? 0 : index}`,
-}));
+const lessons = names.map((title) => ({ ...fakeLessons[2]!, id: title, title, isFromPack: true }));
 const options: Partial<TutorOptions> = {
   openCluster: crowdedCluster,
   lessons: { ...fakeLessonProvider(), list: () => lessons },
@@ -53,10 +47,7 @@ const views: Record<string, (app: OpenTutor) => unknown> = {
   'a menu': (app) => app.run('sfaults'),
   'the causes': (app) => app.type('strace\rw'),
   'the search': (app) => app.type(':item'),
-  'a list of lessons': ({ tutor }) => {
-    tutor.give('list');
-    tutor.send({ type: 'list.arranged', arrangement: 'tracks', row: 0 });
-  },
+  'a list of lessons': (app) => app.press('tab', 'home', 'enter'),
   'the editor': ({ tutor }) => {
     tutor.begin(undefined);
     tutor.send({ type: 'document.changed', document: openDocument(names.join('\n'), 'notes') });

@@ -43,10 +43,10 @@ test('continuing from a task that is done, or only has to hold for a while, need
 
 test('q returns from the skills to the list and to the first screen, and quits only when pressed again', () => {
   const app = openFake();
-  app.type('jh');
+  app.type('j\rh');
   expect(app.screen()).toContain('─ By area');
   app.type('q');
-  expect(app.screen()).toContain('─ Lessons');
+  expect(app.screen()).toContain('· Course');
   app.type('qq');
   expect([app.quits(), app.screen()]).toEqual([0, expect.stringContaining('q again quits')]);
   app.type('q');

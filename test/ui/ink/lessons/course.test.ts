@@ -3,15 +3,13 @@ import { expect, test } from 'vitest';
 import { CHAPTERS, COMPONENTS, LAST_CHAPTER, placeInCourse } from '../../../../src/lessons/course.ts';
 import { sentenceToKeep } from '../../../../src/lessons/cure.ts';
 import { headOf } from '../../../../src/lessons/lesson.ts';
-import { arrangementNamed } from '../../../../src/ui/tutor/lessons/arrangements.ts';
+import { listNamed } from '../../../../src/ui/tutor/lessons/arrangements.ts';
 import { chapterEndAfter, chapterEndOf, chapterOfEnd } from '../../../../src/ui/tutor/lessons/chapter-end.ts';
 import { listLessons } from '../../../../src/ui/tutor/lessons/lesson-list.ts';
-import { arrange } from '../../../../src/ui/tutor/lessons/lesson-order.ts';
 import { lessonAfter } from '../../../../src/ui/tutor/lessons/next-lesson.ts';
 import { beatsOf } from '../../../../src/ui/tutor/present/beats.ts';
 import { textBefore } from '../../../../src/ui/tutor/present/text-before.ts';
 import { textFor } from '../../../../src/ui/tutor/text/language.ts';
-import { namesOf } from '../../../../src/ui/tutor/views/lesson-card.ts';
 import { lessons } from '../../../lessons/all-lessons.ts';
 import { afterLessons, skills } from '../../../lessons/skills/scripted-learner.ts';
 
@@ -24,7 +22,7 @@ const listAfter = (ids: readonly string[]) => listLessons(heads, afterLessons(id
 const upTo = (id: string) => course.slice(0, course.indexOf(id) + 1);
 const recommendedAfter = (ids: readonly string[]) => listAfter(ids).find(({ isNext }) => isNext)?.id;
 
-test.each(['start', 'course', 'first-steps', 'tracks'] as const)(
+test.each(['start', 'course', 'practice', 'projects'] as const)(
   'from the list %s, Enter leads through the whole course',
   (path) => {
     const ends: string[] = [];
@@ -68,19 +66,12 @@ test('a project, "By hand" and the optional cases lead back to the course', () =
   expect(recommendedAfter([...course, ...ofTrack('by-hand')])).toBe('my-kubernetes');
 });
 
-test('an optional lesson stands below its chapter, with its subject first', () => {
-  const list = arrange(listAfter([]), 'tracks', text);
-  const lesson = list[list.findIndex(({ id }) => id === 'one-per-node') + 1]!;
-  expect(lesson).toMatchObject({ id: 'fits-nowhere', heading: 'Scheduler: more cases (optional)' });
-  expect(namesOf(lesson)).toEqual([lesson.subject, lesson.title]);
-});
-
 test("a pack's lesson with the id of an opener is not in the course", () => {
   expect(placeInCourse({ id: 'scheduler', track: 'mine', isFromPack: true })).toBeUndefined();
 });
 
-test("a link to the talk's path opens the course", () => {
-  expect(arrangementNamed('talk')).toBe('course');
+test.each(['talk', 'tracks', 'paths', 'first-steps'])('a released link to the list %s opens the course', (name) => {
+  expect(listNamed(name)).toBe('course');
 });
 
 test('in a demo, the explanation before a question has a slide before the vote', () => {

@@ -92,7 +92,7 @@ test('an exam tells nothing before its end, then gives the score, the solutions 
   type('lessons\rE');
   await sees('100 % · Task 1');
   type('qq');
-  await sees('For you now');
+  await sees('· Course');
   expect(app.bug()).toBeUndefined();
 }, 600_000);
 

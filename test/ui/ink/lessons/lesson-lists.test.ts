@@ -1,5 +1,7 @@
 /** The lists and searches say what each lesson teaches. */
+
 import { expect, onTestFinished, test } from 'vitest';
+import { inCourse } from '../../../../src/lessons/course.ts';
 import { openFake } from '../open-fake.ts';
 import { openTutor } from '../open-tutor.ts';
 
@@ -8,17 +10,14 @@ test.each(['en', 'es'] as const)(
   async (language) => {
     const app = await openTutor(1, language);
     onTestFinished(app.close);
-    app.resize(100, 24);
-    app.type('j');
-    const { arrangements } = app.tutor.text().learning;
-    app.click(arrangements.tracks);
-    app.press('home');
+    app.resize(120, 24);
+    app.press('tab', 'enter');
     const rows = app.screen().split('\n');
-    for (const { subject, title } of app.tutor.model().lessons.slice(0, 5))
-      expect(rows.find((row) => row.includes(title))).toContain(subject.slice(0, 30));
-    expect(rows[1]).toMatch(/^[^↑]*↓ \d+/);
+    for (const { subject, title } of inCourse(app.tutor.model().allLessons).slice(0, 5))
+      expect(rows.find((row) => row.includes(title))).toContain(subject);
+    expect(rows[0]).toMatch(/^[^↑]*↓ \d+/);
     app.press('end');
-    expect(app.screen().split('\n')[1]).toMatch(/↑ \d+[^↓]*$/);
+    expect(app.screen().split('\n')[0]).toMatch(/↑ \d+[^↓]*$/);
   },
 );
 

@@ -3,14 +3,15 @@ import { cpSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { FIRST_STEPS } from '../../../../src/lessons/course.ts';
 import { headOf } from '../../../../src/lessons/lesson.ts';
 import { listLessons } from '../../../../src/ui/tutor/lessons/lesson-list.ts';
 import { arrange } from '../../../../src/ui/tutor/lessons/lesson-order.ts';
 import { lessonAfter } from '../../../../src/ui/tutor/lessons/next-lesson.ts';
+import { entriesOf } from '../../../../src/ui/tutor/lists/entries.ts';
 import { lessonAfterStage, projectAfter, taughtStage } from '../../../../src/ui/tutor/project/route.ts';
 import type { LessonProgress } from '../../../../src/ui/tutor/saving/progress-file.ts';
 import { textFor } from '../../../../src/ui/tutor/text/language.ts';
-import { lessonCardOf } from '../../../../src/ui/tutor/views/lesson-card.ts';
 import { lessons } from '../../../lessons/all-lessons.ts';
 import { openTutor } from '../open-tutor.ts';
 
@@ -18,7 +19,7 @@ const heads = lessons.map(headOf);
 const text = textFor('en');
 const listOf = (known: Record<string, LessonProgress>, placed: string[] = []) =>
   listLessons(heads, { version: 1, lessons: known, placed }, 'en');
-const firstSteps = arrange(listOf({}), 'first-steps', text).map(({ id }) => id);
+const firstSteps = [...FIRST_STEPS.lessons];
 const cafeStages = heads.find(({ id }) => id === 'my-cafe')?.stages?.map(({ id }) => id) ?? [];
 const solved = { step: 0, done: true, unaided: [] };
 
@@ -59,14 +60,13 @@ test('a learner who declines the café hears of it again only after the last of 
   expect(walkFirstSteps(false)).toEqual(['first-service: my-cafe 1', 'grand-opening: my-cafe 1']);
 });
 
-test('placed lessons count as taught, and the first list has the stage below the next lesson', () => {
+test('placed lessons count as taught, and the first screen names the stage', () => {
   const list = listOf(
     { 'my-cafe': { ...solved, done: false, passed: cafeStages.slice(0, 2) } },
     firstSteps.slice(0, -2),
   );
-  const [next, cafe, ...others] = arrange(list, 'start', text);
-  expect([next?.id, others]).toEqual([firstSteps.at(-2), []]);
-  expect(cafe && lessonCardOf(cafe, text).remark).toMatch(/^Ready for stage 3 · .*2\sof\s6\sstages/);
+  expect(list.find(({ isNext }) => isNext)?.id).toBe(firstSteps.at(-2));
+  expect(entriesOf({ allLessons: list, overview: () => ({ today: [] }) }, text)[2]?.note).toBe('My café, stage 3');
 });
 
 test('a learner who began the café without the lessons stays in it', () => {

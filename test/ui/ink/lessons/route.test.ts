@@ -5,15 +5,15 @@ import { withAttempts } from '../../../../src/lessons/skills/attempt.ts';
 import { placementOutcome } from '../../../../src/lessons/skills/placement.ts';
 import { skillRows } from '../../../../src/ui/ink/parts/skills/skills.ts';
 import { welcomeRows } from '../../../../src/ui/ink/parts/welcome.ts';
-import { skillLines, statementsOn } from '../../../../src/ui/plain/plain-screen.ts';
+import { skillLines } from '../../../../src/ui/plain/plain-screen.ts';
 import { listLessons } from '../../../../src/ui/tutor/lessons/lesson-list.ts';
+import { routeOf } from '../../../../src/ui/tutor/lessons/route-progress.ts';
 import { withoutColours } from '../../../../src/ui/tutor/line.ts';
 import { overviewOf } from '../../../../src/ui/tutor/practice/overview.ts';
 import { withAdvice, withAdviceBefore } from '../../../../src/ui/tutor/saving/advice.ts';
 import type { Progress } from '../../../../src/ui/tutor/saving/progress-file.ts';
 import { skillMapOn } from '../../../../src/ui/tutor/skills/skill-map.ts';
 import type { Language } from '../../../../src/ui/tutor/text/language.ts';
-import { listViewOf } from '../../../../src/ui/tutor/views/list.ts';
 import { lessons } from '../../../lessons/all-lessons.ts';
 import {
   afterLesson,
@@ -38,6 +38,7 @@ function modelOf(progress: Progress, language: Language = 'en', width = 80) {
 
 const textOf = (rows: readonly { readonly text: string }[]) => withoutColours(rows.map(({ text }) => text).join('\n'));
 const firstScreen = (progress: Progress) => textOf(welcomeRows(modelOf(progress)));
+const route = (progress: Progress) => routeOf(modelOf(progress).allLessons, modelOf(progress).text)?.label;
 
 function afterPlacement(before: Progress): Progress {
   const done = takePlacement(knowsAll);
@@ -48,39 +49,34 @@ function afterPlacement(before: Progress): Progress {
 test.each([
   ['en', 'First steps 6 of 21'],
   ['es', 'Primeros pasos 6 de 21'],
-] as const)('after six first steps, every total is that of the first steps (%s)', (language, label) => {
+] as const)('after six first steps, the map of skills counts the first steps (%s)', (language, label) => {
   const progress = afterLessons(firstSteps.slice(0, 6));
   const model = modelOf(progress, language);
-  const spoken = statementsOn(model)[1].map(({ line }) => line);
   for (const width of [60, 80, 120]) {
-    expect(textOf(welcomeRows(modelOf(progress, language, width)))).toContain(label);
     expect(textOf(skillRows(modelOf(progress, language, width)))).toMatch(RegExp(`${label} · 0 .. 20 `));
   }
-  expect(listViewOf(model)).toMatchObject({ progress: label, remark: label });
-  for (const lines of [spoken, skillLines(model)]) expect(lines[0]).toContain(label);
+  expect(skillLines(model)[0]).toContain(label);
 });
 
 test('the route is that of the latest lesson, also after an incident', () => {
   const progress = afterLessons(['first-look', 'etcd-farewell', 'incident-7-1']);
-  expect(firstScreen(progress)).toMatch(/etcd: cases 1 of \d+/);
-  expect(firstScreen(afterLesson(progress, 'first-pod', 0))).toContain('First steps 2 of 21');
+  expect(route(progress)).toMatch(/etcd: cases 1 of \d+/);
+  expect(route(afterLesson(progress, 'first-pod', 0))).toContain('First steps 2 of 21');
 });
 
 test('after the placement, the first screen and the map lead an experienced user to the inside', () => {
   const progress = afterPlacement(afterLessons(['incident-7-1']));
-  expect(firstScreen(progress)).toMatch(
-    /Enter ▸ begin: What happens when you press Enter +i ▸ an incident\n.*Course 13 of 49 +P ▸ write your own Kubernetes/,
-  );
+  expect(firstScreen(progress)).toMatch(/▸ Start +What happens when you press Enter.*\n +Course .* 13 of 49/);
   const { weakest } = skillMapOn(modelOf(progress));
   expect(weakest.map(({ lessonFirst }) => lessonFirst?.id)).toEqual(['press-enter', 'static-pod-typo', 'api-server']);
 });
 
 test('the advice comes after the lessons before it, and gives way when one of them is opened again', () => {
   const progress = afterPlacement(afterLessons(['first-look']));
-  expect(firstScreen(progress)).toContain('Course 13 of 49');
-  expect(firstScreen(withAdviceBefore(progress, 'first-look'))).toMatch(/First steps \d+ of 21/);
+  expect(route(progress)).toContain('Course 13 of 49');
+  expect(route(withAdviceBefore(progress, 'first-look'))).toMatch(/First steps \d+ of 21/);
 });
 
 test.each([null, 3, { lesson: 7 }, { lesson: 'gone', after: 4 }])('the advice %j is passed over', (advice) => {
-  expect(firstScreen({ ...afterLesson(NO_PROGRESS, 'first-look', 0), advice })).toContain('First steps 1 of 21');
+  expect(route({ ...afterLesson(NO_PROGRESS, 'first-look', 0), advice })).toContain('First steps 1 of 21');
 });

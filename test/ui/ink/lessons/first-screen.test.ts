@@ -1,0 +1,156 @@
+/** The first screen and the lists behind it, with the built-in lessons. */
+import { expect, test, vi } from 'vitest';
+import { CHAPTERS, FIRST_STEPS, TALK } from '../../../../src/lessons/course.ts';
+import { headOf } from '../../../../src/lessons/lesson.ts';
+import { listScreenRows } from '../../../../src/ui/ink/parts/list.ts';
+import { welcomeLines } from '../../../../src/ui/ink/parts/welcome.ts';
+import { createTheme } from '../../../../src/ui/ink/theme.ts';
+import { LISTS } from '../../../../src/ui/tutor/lessons/arrangements.ts';
+import { listLessons } from '../../../../src/ui/tutor/lessons/lesson-list.ts';
+import { cells } from '../../../../src/ui/tutor/line.ts';
+import { pathTo, positionOf, visibleRows } from '../../../../src/ui/tutor/lists/folding.ts';
+import { rowsOf } from '../../../../src/ui/tutor/lists/list.ts';
+import { overviewOf } from '../../../../src/ui/tutor/practice/overview.ts';
+import type { Progress } from '../../../../src/ui/tutor/saving/progress-file.ts';
+import type { Language } from '../../../../src/ui/tutor/text/language.ts';
+import { lessons } from '../../../lessons/all-lessons.ts';
+import { afterLessons, NO_PROGRESS, skills, timeOf } from '../../../lessons/skills/scripted-learner.ts';
+import { fakeLessonProvider, fakeModel } from '../fake-cluster.ts';
+import { openFake } from '../open-fake.ts';
+
+const heads = lessons.map(headOf);
+const course = CHAPTERS.flatMap((chapter) => chapter.lessons);
+const down = (count: number) => Array<string>(count).fill('down');
+
+/** On the day after the progress was made. @returns the tutor, and what its keys and clicks have opened */
+function open(progress = NO_PROGRESS) {
+  const overview = overviewOf(progress, skills, timeOf(1));
+  const list = (language: Language) => listLessons(heads, progress, language);
+  const app = openFake({
+    lessons: {
+      ...fakeLessonProvider(),
+      list,
+      overview: () => overview,
+      nextIncident: (level = 1) => `incident-1-${level}`,
+    },
+  });
+  const begun: string[] = [];
+  vi.spyOn(app.tutor, 'begin').mockImplementation((id = 'sandbox') => void begun.push(id));
+  vi.spyOn(app.tutor, 'present').mockImplementation((id, minutes) => void begun.push(`talk ${id} ${minutes}`));
+  return { app, begun };
+}
+
+function started(progress: Progress, id: string, passed: string[] = []): Progress {
+  return { ...progress, lessons: { ...progress.lessons, [id]: { step: 1, done: false, unaided: [], passed } } };
+}
+
+test.each([
+  ['first-look', ['enter'], ['Fix your first']],
+  ['scheduler', ['down', 'enter', ...down(4), 'enter', 'enter'], ['Course', 'Scheduler', 'How the scheduler works']],
+  ['my-operator', [...down(2), 'enter', ...down(6), 'enter'], ['Build', 'My operator']],
+  ['incident-1-2', [...down(3), 'enter', ...down(9), 'enter'], ['Practice', 'two causes']],
+  ['talk descomponiendo 10', [...down(4), 'enter', 'down', 'enter'], ['Present', 'The short talk']],
+  ['sandbox', [...down(9), 'enter'], ['Sandbox']],
+])('arrows and Enter lead to %s, and so does the mouse', (id, keys, clicks) => {
+  const [withKeys, withMouse] = [open(), open()];
+  withKeys.app.press(...keys);
+  for (const text of clicks) withMouse.app.click(text);
+  expect([withKeys.begun, withMouse.begun]).toEqual([[id], [id]]);
+});
+
+test("a certificate's list begins with its exam, and Esc retraces each step", () => {
+  const { app } = open();
+  for (const text of ['Practice', 'CKAD exam']) app.click(text);
+  app.press('enter');
+  expect(app.tutor.model()).toMatchObject({ screen: 'examStart', state: { exam: { plan: { certificate: 'CKAD' } } } });
+  for (const selected of [/▸ +Practice exam/, /▸ CKAD exam/, /▸ Practice +Daily/]) {
+    app.press('esc');
+    expect(app.screen()).toMatch(selected);
+  }
+});
+
+test('the letters of earlier releases work without being shown', () => {
+  const { app, begun } = open();
+  app.press('n', 'v', 'a', 'i', 's');
+  expect(begun).toEqual(['first-look', 'practice', 'placement', 'incident-1-1', 'sandbox']);
+  for (const [key, title] of Object.entries({
+    P: '· Build',
+    C: '· CKA exam',
+    h: 'By area',
+    E: 'Practice exam',
+    W: 'Glossary',
+  })) {
+    app.press(key);
+    expect(app.screen()).toContain(title);
+    app.press('q');
+  }
+});
+
+test('the entries say what waits, and the first goes on where the learner has stopped', () => {
+  const [stage] = heads.find(({ id }) => id === 'my-cafe')!.stages!;
+  const inCafe = started(afterLessons(FIRST_STEPS.lessons.slice(0, 11)), 'my-cafe', [stage!.id]);
+  expect(open(inCafe).app.screen()).toMatch(/▸ Continue +My café, stage 2/);
+  const { app, begun } = open(started(inCafe, 'first-probes'));
+  expect(app.screen()).toMatch(
+    /▸ Continue .*\n +Course .* 11 of 49.*\n +Build +My café, stage 2.*\n +Practice +Today: \d+ exercises/,
+  );
+  app.press('enter', ...down(2), 'enter', 'enter');
+  expect(begun).toEqual(['first-probes', 'my-cafe']);
+});
+
+test('after the last lesson, the first entry leads to practice', () => {
+  const { app, begun } = open(afterLessons(heads.map(({ id }) => id)));
+  app.press('enter');
+  expect(begun).toEqual(['practice']);
+});
+
+test("the course fits 80×24 with the learner's chapter unfolded, and ← folds it", () => {
+  const { app } = open(afterLessons(course.slice(0, 28)));
+  app.click('Course');
+  expect(app.screen()).toMatch(
+    /Course +28 of 49[\s\S]*21 of 21[\s\S]*− Controllers .*✓ ○ ○ ○[\s\S]*▸ +○ Owners and garbage collection +start here[\s\S]*Find my level/,
+  );
+  app.press('left');
+  expect(app.screen()).toMatch(/▸ \+ Controllers .*start here/);
+  app.press('down', 'right', ...down(5), 'right');
+  expect(app.screen()).toMatch(RegExp(`▸ +○ ${heads.find(({ id }) => id === 'fits-nowhere')!.texts.en.subject}`));
+});
+
+test('every lesson has a row in the course', () => {
+  const model = open().app.tutor.model();
+  const rows = rowsOf('course', model, model.text);
+  for (const { id } of heads) {
+    const { row, unfolded } = positionOf(pathTo(rows, ({ lesson }) => lesson?.id === id) ?? []);
+    expect(visibleRows(rows, unfolded)[row]?.row).toMatchObject({ leadsTo: { id } });
+  }
+});
+
+test('the short talk is as long as its row says', () => {
+  expect(lessons.find(({ id }) => id === TALK.id)?.short?.minutes).toBe(TALK.shortMinutes);
+});
+
+test.each(['en', 'es'] as const)('at every size, the screens fit and one row is highlighted (%s)', (language) => {
+  const more = {
+    allLessons: listLessons(heads, NO_PROGRESS, language),
+    theme: createTheme({ hasColour: true, isAscii: false }),
+  };
+  for (const [width, height] of [
+    [40, 10],
+    [44, 40],
+    [60, 16],
+    [80, 24],
+    [120, 36],
+    [200, 50],
+  ] as const) {
+    const first = welcomeLines(fakeModel({ language, width, height }, more)).slice(0, -1);
+    const lists = LISTS.filter((list) => list !== 'pack').map((arrangement) =>
+      listScreenRows(fakeModel({ language, width, height, arrangement }, more)).map(({ text }) => text),
+    );
+    expect(first.join()).toMatch(/Sandbox|Modo libre/);
+    for (const lines of [first, ...lists]) {
+      expect(lines).toHaveLength(height - 1);
+      expect(Math.max(...lines.map(cells))).toBeLessThanOrEqual(width);
+      expect(lines.filter((line) => /\[(1;)?7[;m]/.test(line))).toHaveLength(1);
+    }
+  }
+});
