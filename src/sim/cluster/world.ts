@@ -200,14 +200,15 @@ export function* resumeInPieces(session: Replay, saved: Booted, inputs: number):
  * Runs a fork on to `until`, with the inputs that its original got after the fork.
  * @param log    of the original
  * @param watch  called after each event and each input
+ * @param steps  the number of events at which it stops, even if more are due at `until`
  */
 export function followInPieces(
   fork: World,
   log: InputLog,
   until: Us,
-  watch?: () => void,
+  { watch, steps = Number.POSITIVE_INFINITY }: { readonly watch?: () => void; readonly steps?: number } = {},
 ): Generator<number, void, void> {
-  return replayInputs(fork, inputsBetween(log, fork.inputCount), until, Number.POSITIVE_INFINITY, { watch });
+  return replayInputs(fork, inputsBetween(log, fork.inputCount), until, steps, { watch });
 }
 
 /** The world before the first input of a session. */

@@ -133,3 +133,15 @@ test('a follower learns the answer with the room, may solve the task alone, and 
   const { now } = worldOf(ana);
   await vi.waitFor(() => expect(worldOf(ana).now).toBeGreaterThan(now), patience);
 });
+
+test('a follower does not learn the answer while the film that shows it still plays', async () => {
+  const app = await openTutor(1, 'en', { isFollower: true });
+  onTestFinished(app.close);
+  const follower = new Follower(remoteOf(app.tutor), lessonOf, true);
+  const position = { lesson: 'first-look', step: 2, stepCount: 6, isOver: false, revealed: 1 };
+  const beat = { layout: 'scene', page: 0, options: [], isPaused: false } as const;
+  await follower.hear({ ...position, beat: { ...beat, isBeforeOutcome: true } });
+  expect(follower.voteResult()).toBeUndefined();
+  await follower.hear({ ...position, beat });
+  expect(follower.voteResult()).toBeDefined();
+});

@@ -5,6 +5,8 @@ export interface SpeakerMoment {
   readonly atUs: number;
   /** Number of inputs before it. */
   readonly inputs: number;
+  /** Number of events before it. The time is not enough, because a cluster can stop between two events of the same microsecond. */
+  readonly steps: number;
   readonly isPaused: boolean;
 }
 

@@ -49,19 +49,19 @@ export class Mirror {
     return speaker?.moment;
   }
 
-  #moveTo({ atUs }: Moment, inputs: readonly string[], endMs: number): void {
+  #moveTo({ atUs, steps }: SpeakerMoment, inputs: readonly string[], endMs: number): void {
     const { demonstrate, earliestUs, returnTo, world } = this.#options;
     const shared = this.#sharedCount(inputs);
     const missing: LoggedInput[] = inputs.slice(shared).map((text) => JSON.parse(text));
+    const log = { inputs: [...world.inputs.slice(0, shared), ...missing] };
     const [own, next] = [world.inputs[shared], missing[0]];
     const sharedUs = Math.min(world.now, atUs, own?.at ?? atUs, next?.at ?? atUs);
     if (own || sharedUs < world.now) returnTo({ atUs: Math.max(earliestUs, sharedUs), inputs: shared });
-    // The next input came between two events of the same microsecond.
-    if (next && world.kernel.state.steps > next.step && world.now > earliestUs)
+    // A rewind cannot stop between two events of the same microsecond, so that microsecond is replayed with its inputs.
+    if (world.kernel.state.steps > (next?.step ?? steps) && world.now > earliestUs)
       returnTo({ atUs: world.now - 1, inputs: shared });
-    const log = { inputs: [...world.inputs.slice(0, shared), ...missing] };
-    const replay = () => void oneSlice(followInPieces(world, log, atUs), endMs);
-    if (!next) {
+    const replay = () => void oneSlice(followInPieces(world, log, atUs, { steps }), endMs);
+    if (world.inputCount >= log.inputs.length) {
       replay();
       return;
     }

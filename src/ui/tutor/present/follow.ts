@@ -102,7 +102,7 @@ export class Follower {
     const speaker = this.#speaker;
     const lesson = speaker && this.#lessonOf(speaker.lesson);
     const step = lesson?.steps[speaker?.revealed ?? -1];
-    if (!lesson || !step?.ask) return undefined;
+    if (!lesson || !step?.ask || speaker?.beat?.isBeforeOutcome) return undefined;
     const vote = this.#votes.get(`${lesson.id}/${speaker?.revealed}`);
     return {
       answer: lesson.texts[this.#remote.language()].options[`${step.id}/${step.ask.answer}`] ?? '',

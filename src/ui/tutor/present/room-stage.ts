@@ -107,7 +107,8 @@ function historyOf(cluster: ClusterProvider): Omit<ShownCluster, 'scenery'> | un
   const inputs = world.inputs.map(textOfInput);
   if (inputs.reduce((sum, { length }) => sum + length, 0) > maxInputCharacters) return undefined;
   const isPaused = cluster.clock().isPaused || history.shown !== world;
-  return { inputs, moment: { atUs: history.shown.now, inputs: history.shown.inputCount, isPaused } };
+  const { inputCount, kernel, now } = history.shown;
+  return { inputs, moment: { atUs: now, inputs: inputCount, steps: kernel.state.steps, isPaused } };
 }
 
 /** Followers keep the step while an invitation, the list of parts or a black screen covers it. */
@@ -119,7 +120,14 @@ function beatOf(model: ViewModel): SpeakerBeat {
     isRight,
     votes: isRight === undefined ? 0 : votes,
   }));
-  return { layout: body.layout, page: stage.page ?? 0, isBefore: stage.before !== undefined, options, isPaused };
+  return {
+    layout: body.layout,
+    page: stage.page ?? 0,
+    isBefore: stage.before !== undefined,
+    isBeforeOutcome: model.cluster.slowly?.isBeforeOutcome,
+    options,
+    isPaused,
+  };
 }
 
 function outputOfStep({ shell, state }: Tutor): string[] {

@@ -52,6 +52,8 @@ export interface SpeakerBeat {
   readonly page: number;
   /** The stage has the step's text `before`. */
   readonly isBefore?: boolean | undefined;
+  /** The step's film has not ended yet, so the stage does not show the answer. */
+  readonly isBeforeOutcome?: boolean | undefined;
   /**
    * The options of the step's question, or of the answered question, in the stage's order. Votes come only with the answer, so that nobody copies the
    * majority from their phone.

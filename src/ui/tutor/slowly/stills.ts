@@ -43,7 +43,7 @@ export function* stillsOf<Picture>(
   const lastEvent = state.steps + mostEvents;
   while (fork.now <= latestUs + narrator.patienceUs()) {
     if (state.steps >= lastEvent || stills.length >= mostStills) return stills;
-    yield* followInPieces(fork, inputs, fork.now + sliceUs, watch);
+    yield* followInPieces(fork, inputs, fork.now + sliceUs, { watch });
     yield 0;
   }
   return [...stills, ...(narrator.end?.() ?? []).map(timed(latestUs))];
