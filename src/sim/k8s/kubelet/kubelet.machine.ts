@@ -49,7 +49,7 @@ import { readManifests, watchManifests } from './pods/manifests.ts';
 import { reconcileMirrors, retryMirror } from './pods/mirrors.ts';
 import { podMachine } from './pods/pod.machine.ts';
 import { followPodRange } from './pods/pod-range.ts';
-import { cleanUpOrphans, deadlineExceeded, podDelta, servicesListed } from './pods/pods.ts';
+import { cleanUpOrphans, deadlineExceeded, podDelta, reportUnreadServices, servicesListed } from './pods/pods.ts';
 import { retryResizes } from './pods/resize.ts';
 import { sendToContainer, sendToPod } from './pods/run-pod-chart.ts';
 import { correctStatuses, flushStatuses } from './pods/status-manager.ts';
@@ -348,6 +348,7 @@ function handleTimer(me: KubeletMemory, io: Io, event: KubeletEvent): void {
       collectImages(me, io);
       renewCertificates(me, io);
       retryResizes(me, io);
+      reportUnreadServices(me, io);
       return;
     case 'VOLUMES_IN_USE':
       syncNodeStatus(me, io);

@@ -1,5 +1,6 @@
 /** What the kubelet reports when its runtime, its disk or the API server fails. The texts are those in the source of v1.36. */
 import { describe, expect, it } from 'vitest';
+import type { KubeletMemory } from '../../../../src/sim/k8s/kubelet/memory.ts';
 import { SECOND } from '../../../../src/sim/lib/units.ts';
 import { journal } from '../../../../src/sim/linux/systemd/systemd-units.ts';
 import { simplePod, type TestCluster, testCluster } from './cluster.ts';
@@ -50,6 +51,21 @@ function withClaim(source?: object): TestCluster {
   cluster.run(2);
   return cluster;
 }
+
+it('a kubelet that has not listed the Services says why it does not replace a container', () => {
+  const cluster = start(testCluster(), { command: ['sleep', '20'] });
+  const { informers } = cluster.world.kernel.state.processes.get('node-1/kubelet')!.memory as KubeletMemory;
+  const status = () => cluster.pod('p')?.status?.containerStatuses?.[0];
+  informers.services.synced = false;
+  cluster.run(30);
+  expect(status()?.state?.waiting).toEqual({
+    reason: 'CreateContainerConfigError',
+    message: 'services have not yet been read at least once, cannot construct envvars',
+  });
+  informers.services.synced = true;
+  cluster.run(16);
+  expect(status()).toMatchObject({ ready: true, restartCount: 1 });
+});
 
 describe('without its runtime, the kubelet', () => {
   it.each([

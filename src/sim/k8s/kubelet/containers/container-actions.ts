@@ -17,6 +17,12 @@ import { beginProbes, endProbes, isStillProbed, requestSync, SYNC_FREQUENCY_US }
 const FIRST_BACK_OFF_MS = 10_000;
 const RESYNC_MS = 10_000;
 
+export const SERVICES_NOT_READ: ContainerEvent = {
+  type: 'CREATE_FAILED',
+  reason: 'CreateContainerConfigError',
+  message: 'services have not yet been read at least once, cannot construct envvars',
+};
+
 export function requestImage(context: ContainerContext): void {
   ensureImages(context, specOf(context));
 }
@@ -48,10 +54,10 @@ export function createContainer(context: ContainerContext): void {
   container.attempt =
     container.current === undefined ? Math.max(0, container.attempt) : container.current.config.attempt + 1;
   if (!pod.isStatic && me.client !== undefined && !me.informers.services.synced) {
-    // `servicesListed` resumes the replacement of an adopted container.
-    if (container.current?.sandboxId === pod.sandboxId) return;
-    const message = 'services have not yet been read at least once, cannot construct envvars';
-    container.next.push({ type: 'CREATE_FAILED', reason: 'CreateContainerConfigError', message });
+    // `servicesListed` resumes the replacement of an adopted container, or `reportUnreadServices` fails it.
+    if (container.current?.sandboxId === pod.sandboxId && container.waiting?.reason !== 'CreateContainerConfigError')
+      return;
+    container.next.push(SERVICES_NOT_READ);
     return;
   }
   const result = containerConfig(io, pod, container, spec, environmentView(me, pod));

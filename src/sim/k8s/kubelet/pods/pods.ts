@@ -10,6 +10,7 @@ import { podCgroups } from '../../api/protocols/pod-cgroups.ts';
 import type { Pod } from '../../api/types.ts';
 import type { Delta } from '../../client/informer.ts';
 import { klog } from '../../client/klog.ts';
+import { SERVICES_NOT_READ } from '../containers/container-actions.ts';
 import { RESTART_COUNT } from '../containers/container-config.ts';
 import { requestSync } from '../containers/probe-timers.ts';
 import type { KubeletMemory } from '../memory.ts';
@@ -30,6 +31,7 @@ import { expectReturn } from './returning-pods.ts';
 import { sendToContainer, sendToPod, settle } from './run-pod-chart.ts';
 import { observedByApi } from './status-manager.ts';
 import {
+  type ContainerEvent,
   type ContainerWorker,
   containerSpec,
   isEnding,
@@ -135,12 +137,20 @@ export function addPod(me: KubeletMemory, io: Io, pod: Pod, isStatic: boolean): 
  * @source pkg/kubelet/volumemanager/volume_manager.go podAttachAndMountRetryInterval
  */
 export function servicesListed(me: KubeletMemory, io: Io): void {
+  endWaitForServices(me, io, { type: 'OBJECTS_READY' });
+}
+
+/** Fails the containers that still wait for the list of Services at the kubelet's periodic check of its node. */
+export function reportUnreadServices(me: KubeletMemory, io: Io): void {
+  if (!me.informers.services.synced) endWaitForServices(me, io, SERVICES_NOT_READ);
+}
+
+function endWaitForServices(me: KubeletMemory, io: Io, event: ContainerEvent): void {
   for (const pod of me.pods.values()) {
     if (pod.isStatic) continue;
     for (const container of pod.containers) {
       const isFetching = [...pod.wanted].some((key) => key.startsWith(`${container.name}|`));
-      if (container.state === 'Creating' && !isFetching)
-        sendToContainer(me, io, pod, container, { type: 'OBJECTS_READY' });
+      if (container.state === 'Creating' && !isFetching) sendToContainer(me, io, pod, container, event);
     }
   }
 }
