@@ -60,14 +60,16 @@ solutions:
   - ["kubectl patch deployment flowers -p 'spec: {strategy: {rollingUpdate: {maxUnavailable: 1}}, template: {spec: {affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: flowers}}}]}}}}}'"]
 weak:
   - say: last
+    keepsOpen: spread
     when:
-      - { like: { target: deployment/flowers, has: { spec: { template: { spec: { affinity: { $has: requiredDuringScheduling } } } } } } }
-      - { object: { target: deployment/flowers, path: status.replicas, equals: 4 } }
+      - { like: { target: deployment/flowers, has: { spec: { strategy: { rollingUpdate: { maxUnavailable: { $any: [0, 0%, 25%] } } }, template: { spec: { affinity: { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [{ matchLabelKeys: null }] } } } } } } } }
+      - { like: { target: deployment/flowers, ready: true }, met: false }
     run: ["kubectl patch deployment flowers -p 'spec: {template: {spec: {affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: flowers}}}]}}}}}'"]
   - say: stuck
+    keepsOpen: spread
     when:
-      - { like: { target: deployment/flowers, has: { spec: { template: { spec: { topologySpreadConstraints: [{ maxSkew: 1 }] } } } } } }
-      - { object: { target: deployment/flowers, path: status.replicas, equals: 4 } }
+      - { like: { target: deployment/flowers, has: { spec: { template: { spec: { topologySpreadConstraints: [{ maxSkew: 1, whenUnsatisfiable: DoNotSchedule, nodeTaintsPolicy: { $any: [null, Ignore] } }] } } } } } }
+      - { like: { target: deployment/flowers, ready: true }, met: false }
     run: ["kubectl patch deployment flowers -p '{\"spec\":{\"template\":{\"spec\":{\"topologySpreadConstraints\":[{\"maxSkew\":1,\"topologyKey\":\"kubernetes.io/hostname\",\"whenUnsatisfiable\":\"DoNotSchedule\",\"labelSelector\":{\"matchLabels\":{\"app\":\"flowers\"}}}]}}}}'"]
   - say: by-hand
     keepsOpen: spread

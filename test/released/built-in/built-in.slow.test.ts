@@ -1,6 +1,7 @@
 /**
  * Files that the second release saved for its own lessons, whose texts and commands have changed since: `service-selector` at step 4, `first-look`
- * at step 3 with a right answer at step 2, and a talk of `first-look` at the text of step 4. Release 1.2.0 saved `zero-of-four` at its task.
+ * at step 3 with a right answer at step 2, and a talk of `first-look` at the text of step 4. Release 1.2.0 saved `zero-of-four` at its task,
+ * and `one-node-full` at its first step.
  */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -65,6 +66,18 @@ test('a case that the course has rewritten continues at its task, and can be fin
   const app = await openWith(files, () => ({ lessonId: 'zero-of-four' }));
   await app.sees('Your cluster is as you left it.');
   expect(app.tutor.state.lesson?.kind).toBe('do');
+  await app.run('speed 100');
+  app.close();
+  await playByScreen(app, 'en', () => {});
+  expect(app.tutor.state.lesson).toMatchObject({ isFinished: true, isSolved: true });
+});
+
+test('an old cluster gets the file that its lesson has gained, and the lesson can be finished', async () => {
+  const files = { 'lessons/one-node-full.json': 'one-node-full.json.gz' };
+  const app = await openWith(files, () => ({ lessonId: 'one-node-full' }));
+  await app.sees('Your cluster is as you left it.');
+  await app.run('tail -5 cart.yaml');
+  await app.sees('podAntiAffinity');
   await app.run('speed 100');
   app.close();
   await playByScreen(app, 'en', () => {});

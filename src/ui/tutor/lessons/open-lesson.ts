@@ -8,6 +8,7 @@ import type { RunState } from '../../../lessons/run-state.ts';
 import { seedOf } from '../../../lessons/seeds.ts';
 import type { Attempt } from '../../../lessons/skills/attempt.ts';
 import type { SkillStanding } from '../../../lessons/skills/learner.ts';
+import { addNewFiles } from '../../../lessons/start/new-files.ts';
 import type { Prepared } from '../../../lessons/start/prepare.ts';
 import { savedStep } from '../../../lessons/step-after-edit.ts';
 import { standaloneTask } from '../../../lessons/tasks.ts';
@@ -21,7 +22,7 @@ import { createMemo } from '../memo.ts';
 import { POLICIES, type Policy } from '../policy.ts';
 import { type ExerciseFrame, exerciseView } from '../practice/exercise-view.ts';
 import type { OpenProject } from '../project/open-project.ts';
-import { ClusterSaver } from '../saving/cluster-saver.ts';
+import { ClusterSaver, hashOfWorld } from '../saving/cluster-saver.ts';
 import { ProgressRecorder, progressOf } from '../saving/progress-recorder.ts';
 import type { ProgressStore } from '../saving/progress-store.ts';
 import { type LessonFile, type OpenedLesson, openSavedLesson, shareLessonFile } from '../saving/saved-lesson.ts';
@@ -106,6 +107,8 @@ export async function openLesson(lesson: Lesson, options: OpenLessonOptions): Pr
   const left = saved && 'world' in saved ? saved : undefined;
   const keptAside = saved && 'file' in saved ? saved : undefined;
   const seed = left?.lesson.seed ?? seedOf(lesson, startsAnew ? undefined : known);
+  // Once the run has begun, a new file would count as the learner's change.
+  if (left && left.lesson.describedAs !== hashOfWorld(lesson)) addNewFiles(lesson, left.world);
   const run = await options.begin(lesson, seed, left);
   return new OpenLesson(lesson, options, { policy, run, seed, known, file, left, keptAside });
 }

@@ -92,6 +92,6 @@ function beginningOf({ lesson, prepared: { world } }: LessonPlay, left: SavedLes
   return { beganAtUs, inputsBefore, describedAs };
 }
 
-function hashOfWorld({ world }: Lesson): string {
+export function hashOfWorld({ world }: Lesson): string {
   return hashText(JSON.stringify(world)).toString(16);
 }
