@@ -140,6 +140,20 @@ export const TALK = { id: 'descomponiendo', shortMinutes: 10 };
 
 const COURSE = CHAPTERS.flatMap(({ lessons }) => lessons);
 
+interface CoursePlace {
+  readonly chapter: Chapter;
+  /** Counts from 1 through the whole course. */
+  readonly position: number;
+}
+
+const PLACE_BY_LESSON = new Map<string, CoursePlace>(
+  CHAPTERS.flatMap((chapter) => chapter.lessons.map((id) => [id, { chapter, position: COURSE.indexOf(id) + 1 }])),
+);
+const CHAPTER_BY_LESSON = new Map<string, Chapter>(
+  CHAPTERS.flatMap((chapter) => [...chapter.lessons, ...chapter.common].map((id) => [id, chapter])),
+);
+const CHAPTER_BY_TRACK = new Map(CHAPTERS.map((chapter) => [chapter.track, chapter]));
+
 export interface Listed {
   readonly id: string;
   readonly track: string;
@@ -147,10 +161,9 @@ export interface Listed {
   readonly isFromPack?: boolean | undefined;
 }
 
-/** @returns undefined for an optional lesson. `position` counts from 1 through the whole course */
-export function placeInCourse({ id, isFromPack }: Listed): { chapter: Chapter; position: number } | undefined {
-  const chapter = isFromPack ? undefined : CHAPTERS.find(({ lessons }) => lessons.includes(id));
-  return chapter && { chapter, position: COURSE.indexOf(id) + 1 };
+/** @returns undefined for an optional lesson */
+export function placeInCourse({ id, isFromPack }: Listed): CoursePlace | undefined {
+  return isFromPack ? undefined : PLACE_BY_LESSON.get(id);
 }
 
 export function isFirstStep(lesson: Listed): boolean {
@@ -160,24 +173,25 @@ export function isFirstStep(lesson: Listed): boolean {
 /** @returns the chapter that has this lesson, or has it below itself; undefined for an elective */
 export function chapterOf({ id, isFromPack, track }: Listed): Chapter | undefined {
   if (isFromPack) return undefined;
-  const named = CHAPTERS.find(({ common, lessons }) => lessons.includes(id) || common.includes(id));
-  return named ?? CHAPTERS.find((chapter) => chapter.track === track);
+  return CHAPTER_BY_LESSON.get(id) ?? CHAPTER_BY_TRACK.get(track);
 }
 
 /** @returns the lessons of the course or of one chapter, in order and without the optional ones */
 export function inCourse<L extends Listed>(lessons: readonly L[], chapter?: Chapter): L[] {
-  return withIds(lessons, chapter?.lessons ?? COURSE);
+  const byId = builtInById(lessons);
+  return (chapter?.lessons ?? COURSE).flatMap((id) => byId.get(id) ?? []);
 }
 
 /** @returns all lessons: each chapter with its optional lessons, and then the electives */
 export function byChapter<L extends Listed>(lessons: readonly L[]): L[] {
+  const byId = builtInById(lessons);
   const inChapters = CHAPTERS.flatMap((chapter) => [
-    ...withIds(lessons, [...chapter.lessons, ...chapter.common]),
+    ...[...chapter.lessons, ...chapter.common].flatMap((id) => byId.get(id) ?? []),
     ...lessons.filter((lesson) => lesson.track === chapter.track && chapterOf(lesson) === chapter),
   ]);
   return [...new Set([...inChapters, ...lessons])];
 }
 
-function withIds<L extends Listed>(lessons: readonly L[], ids: readonly string[]): L[] {
-  return ids.flatMap((id) => lessons.find((lesson) => lesson.id === id && !lesson.isFromPack) ?? []);
+function builtInById<L extends Listed>(lessons: readonly L[]): Map<string, L> {
+  return new Map(lessons.filter(({ isFromPack }) => !isFromPack).map((lesson) => [lesson.id, lesson]));
 }

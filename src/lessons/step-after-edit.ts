@@ -1,6 +1,7 @@
 /** Finds a learner's or presenter's step again after steps were added, removed or renamed. */
 import releasedSteps from '../shell/released/lesson-steps.json' with { type: 'json' };
 import type { Lesson } from './lesson.ts';
+import { hasGoals } from './tasks.ts';
 
 export function stepIdsOf({ steps }: Lesson): readonly string[] {
   return steps.map(({ id }) => id);
@@ -22,7 +23,7 @@ export function savedStep(
   if (stepId === undefined) return stepAfterEdit(step, releasedStepIds(lesson), ids);
   if (ids.includes(stepId)) return ids.indexOf(stepId);
   // In a lesson that has lost steps, the same number may lie behind the task.
-  const task = lesson.steps.findLastIndex(({ goals }) => goals.length > 0);
+  const task = lesson.steps.findLastIndex(hasGoals);
   return stepAfterEdit(task < 0 ? step : Math.min(step, task), undefined, ids);
 }
 

@@ -1,6 +1,6 @@
 /** Finds a learner's level with tasks at the prompt. Only a task that is solved unaided counts, so neither guessing nor Enter waives anything. */
 
-import { COMPONENTS, OVERVIEW } from '../course.ts';
+import { COMPONENTS, FIRST_STEPS, OVERVIEW } from '../course.ts';
 import type { LessonHead } from '../lesson.ts';
 import type { Attempt } from './attempt.ts';
 import { type PlannedExercise, withSeeds } from './day.ts';
@@ -83,23 +83,21 @@ function tasksOf({ exercises, id }: Skill): ExerciseHead[] {
 /** A skill that was shown waives only the lessons that introduce it: the first steps, and its easiest lesson outside the rest of the course. */
 export function placementOutcome(
   skills: readonly Skill[],
-  lessons: readonly Pick<LessonHead, 'id' | 'skills' | 'track'>[],
+  lessons: readonly Pick<LessonHead, 'id' | 'skills'>[],
   done: readonly Attempt[],
 ): PlacementOutcome {
   const findings = findingsOf(skills, done);
   const { gaps, implied, isExperienced, shown } = findings;
   const known = [...shown, ...implied];
   const isKnown = (id: string) => known.some((skill) => skill.id === id);
-  const inTrack = (name: string) => lessons.filter(({ track }) => track === name).map(({ id }) => id);
   // The placement asks what the learner can do, and not how a component works.
   const inside = [OVERVIEW, ...COMPONENTS].flatMap((chapter) => chapter.lessons);
   const easiest = known.map((skill) => skill.lessons.find((id) => !inside.includes(id)));
-  const introductions = [...inTrack('basics'), ...easiest];
+  const introductions = [...FIRST_STEPS.lessons, ...easiest];
   const placed = lessons
     .filter(({ id, skills: own }) => introductions.includes(id) && own.length > 0 && own.every(isKnown))
     .map(({ id }) => id);
-  const roots = skills.filter(({ buildsOn }) => buildsOn.length === 0).flatMap((skill) => skill.lessons.slice(0, 1));
-  const firstSteps = [...roots, ...inTrack('basics')].filter((id) => !placed.includes(id));
+  const firstSteps = FIRST_STEPS.lessons.filter((id) => !placed.includes(id));
   const needed = gaps.flatMap((gap) => [gap, ...basesOf(gap, skills)]).filter((skill) => !known.includes(skill));
   const firstNeeded = firstSteps.find((id) => needed.some((skill) => skill.lessons[0] === id));
   return { ...findings, placed, beginWith: isExperienced ? inside[0] : (firstNeeded ?? firstSteps[0]) };

@@ -61,13 +61,13 @@ export function paginate(markdown: string, size: PageSize, theme: Theme): Page[]
 
 /** Like `paginate`, but fills the first page instead of the last, for a text that begins with what matters most. */
 export function paginateFromStart(markdown: string, size: PageSize, theme: Theme): Page[] {
-  const pages = paginate(markdown, size, theme);
+  // The commands of a text are numbered through all its pages.
+  if (commandsIn(markdown).length > 0) return paginate(markdown, size, theme);
   const [first, rest] =
     [size.rows, size.lastRows]
       .map((rows) => splitAfterPage(markdown, { ...size, rows }, theme))
       .find((parts) => !parts.includes('')) ?? [];
-  // The commands of a text are numbered through all its pages.
-  if (first === undefined || rest === undefined || commandsIn(markdown).length > 0) return pages;
+  if (first === undefined || rest === undefined) return paginate(markdown, size, theme);
   return [...paginate(first, { ...size, lastRows: size.rows }, theme), ...paginate(rest, size, theme)];
 }
 

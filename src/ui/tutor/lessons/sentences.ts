@@ -10,22 +10,15 @@ export function splitQuestion(markdown: string): [string, string] {
   if (last?.type !== 'paragraph') return [markdown, ''];
   const sentences = sentencesOf(last.raw.trim());
   const questionIndex = sentences.findLastIndex((sentence) => /\?\W*$/.test(sentence));
-  const first = last.raw.trim().length <= shortParagraph ? 0 : questionIndex < 0 ? sentences.length - 1 : questionIndex;
+  const asking = questionIndex < 0 ? sentences.length - 1 : questionIndex;
+  const first = last.raw.trim().length <= shortParagraph ? 0 : asking;
   const before = markdown.slice(0, markdown.lastIndexOf(last.raw.trim()));
   return [`${before}${sentences.slice(0, first).join(' ')}`.trim(), sentences.slice(first).join(' ')];
 }
 
-/** Splits a paragraph after each sentence that ends outside code and emphasis. */
+/** A sentence does not end within code, emphasis, quotes or brackets. It may begin in lower case, with a name such as etcd. */
 export function sentencesOf(paragraph: string): string[] {
-  const sentences: string[] = [];
-  const isOpen = (text: string) => {
-    const prose = text.replace(/`[^`]*`/g, '');
-    return prose.includes('`') || prose.split('**').length % 2 === 0 || prose.split('*').length % 2 === 0;
-  };
-  for (const part of paragraph.split(/(?<=[.!?][*”»)]{0,3})\s+(?=[\p{Lu}¿¡`*“«(])/u)) {
-    const last = sentences.at(-1);
-    if (last !== undefined && isOpen(last)) sentences[sentences.length - 1] = `${last} ${part}`;
-    else sentences.push(part);
-  }
-  return sentences;
+  const sentence =
+    /(?:`[^`]*`|\*\*.*?\*\*|\*[^*`]+\*|“[^”]*”|«[^»]*»|"[^"]*"|\([^)]*\)|.)+?(?:(?<=[.!?]\**)(?=\s)|(?<=[.!?][”»)])(?=\s+[\p{Lu}¿¡])|$)/gsu;
+  return (paragraph.match(sentence) ?? []).map((each) => each.trim());
 }

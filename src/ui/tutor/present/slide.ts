@@ -2,6 +2,7 @@
 import type { Token } from 'marked';
 import { blockTokensOf } from '../../../lessons/schema/markdown-tokens.ts';
 import { commandsIn } from '../../../lessons/texts/commands-in.ts';
+import { sentencesOf } from '../lessons/sentences.ts';
 
 export interface SlidePage {
   /** Markdown; may be empty. */
@@ -38,17 +39,12 @@ export function slideOf(markdown: string, isQuestion: boolean): Slide {
 /** @returns the first sentence, or for a question the last sentence with a question mark; and the blocks without it */
 function takeSentence(blocks: readonly Token[], isQuestion: boolean): [string, readonly Token[]] {
   const asking = isQuestion ? blocks.findLastIndex(({ raw, type }) => type === 'paragraph' && raw.includes('?')) : -1;
-  const at = asking >= 0 ? asking : blocks[0]?.type === 'paragraph' ? 0 : -1;
-  const sentences = sentencesOf(oneLine(blocks[at]?.raw ?? ''));
+  const at = Math.max(0, asking);
+  if (blocks[at]?.type !== 'paragraph') return ['', blocks];
+  const sentences = sentencesOf(oneLine(blocks[at].raw));
   const taken = asking >= 0 ? sentences.findLastIndex((sentence) => sentence.includes('?')) : 0;
   const left = blockTokensOf(sentences.filter((_, index) => index !== taken).join(' '));
   return [sentences[taken] ?? '', blocks.flatMap((block, index) => (index === at ? left : [block]))];
-}
-
-/** A sentence does not end within code, bold text, quotes or brackets. */
-function sentencesOf(paragraph: string): string[] {
-  const sentence = /(?:`[^`]*`|\*\*.*?\*\*|“[^”]*”|«[^»]*»|"[^"]*"|\([^)]*\)|.)+?(?:(?<=[.!?]\**)(?= )|$)/g;
-  return (paragraph.match(sentence) ?? []).map((each) => each.trim());
 }
 
 function pagesOf(blocks: readonly Token[]): SlidePage[] {

@@ -79,7 +79,8 @@ function verdictOf(model: StageModel): StageVerdict | undefined {
 function countOf(options: readonly StageOption[], { text: { present } }: StageModel): string {
   const sum = (some: readonly StageOption[]) => some.reduce((all, { votes }) => all + votes, 0);
   const [right, all] = [sum(options.filter(({ isRight }) => isRight)), sum(options)];
-  return all === 0 ? '' : right === all ? present.roomWasRight : present.howManyRight(right, all);
+  if (all === 0) return '';
+  return right === all ? present.roomWasRight : present.howManyRight(right, all);
 }
 
 interface StagePage extends SlidePage, Pick<Slide, 'headline' | 'isTitle'> {}
@@ -106,12 +107,8 @@ export function pagesOfStep(
       ...(first?.isTitle ? [] : [`# ${title}\n\n${summary}`]),
       ...(changes === '' ? [] : [`**${words.lesson.changeLog}**\n\n${changes}`]),
     ].map((markdown) => slideOf(markdown, false));
-    const all =
-      stepIndex !== 0 || isVoteAlone
-        ? slides
-        : first?.isTitle && !question
-          ? [...slides, ...opening]
-          : [...opening, ...slides];
+    const withOpening = first?.isTitle && !question ? [...slides, ...opening] : [...opening, ...slides];
+    const all = stepIndex === 0 && !isVoteAlone ? withOpening : slides;
     return all.flatMap(({ headline, isTitle, pages }) =>
       pages.map((page, index) => ({ ...page, headline, isTitle: isTitle && index === 0 })),
     );
