@@ -2,7 +2,9 @@
 import { join } from 'node:path';
 
 const PROGRAM = ['host/cli/main.ts', 'host/library/index.ts'];
-const FRAME = ['host/cli/commands/tutor.ts', 'ui/ink/first-preview.ts'];
+const FRAME = ['host/cli/commands/tutor.ts'];
+/** Its first frame shows the lesson's text, and must not wait for the simulation. It imports FRAME. */
+const LESSON = ['host/cli/commands/learn.ts'];
 /** Their first frames show the task, and must not wait for the tutor's code. */
 const PREVIEW = ['host/cli/commands/incident.ts', 'host/cli/commands/practice.ts'];
 const WORKER = ['ui/web/worker/worker.ts'];
@@ -16,13 +18,7 @@ const PAGE = [
 const CLUSTER = ['sim/cluster/world.ts'];
 const LIBRARY = ['host/library/create-cluster.lazy.ts'];
 const SHELL = ['shell/laptop/shell.lazy.ts'];
-const TUTOR = [
-  'ui/tutor/set-up.ts',
-  'ui/ink/terminal-app.ts',
-  'lessons/run.ts',
-  'lessons/start/prepare.ts',
-  'host/cli/commands/learn.ts',
-];
+const TUTOR = ['ui/tutor/set-up.ts', 'ui/ink/terminal-app.ts', 'lessons/run.ts', 'lessons/start/prepare.ts', ...LESSON];
 const APPS = ['sim/apps/apps.lazy.ts'];
 const ADDONS = ['sim/addons/addons.lazy.ts'];
 /** What runs without the tutor. */
@@ -37,13 +33,14 @@ const COMMANDS = [
 
 /** A module goes to the first file whose lists of sources all import it. So no file imports one below it. Rolldown places all other modules. */
 const FILES = [
-  ['basics', [...PROGRAM, ...FRAME], [...CLUSTER, ...SHELL, ...LIBRARY]],
+  ['basics', [...PROGRAM, ...LESSON], [...CLUSTER, ...SHELL, ...LIBRARY]],
   ['basics', [...PROGRAM, ...TUTOR], WORKER],
   ['basics', PROGRAM, PAGE],
   ['program', PROGRAM],
-  ['texts', FRAME, COMMANDS],
-  ['frame', FRAME, PAGE],
+  ['texts', LESSON, COMMANDS],
+  ['frame', LESSON, PAGE],
   ['start', FRAME],
+  ['learn', LESSON],
   ['cluster', CLUSTER],
   ['formats', PREVIEW, COMMANDS],
   ['tasks', PREVIEW, [...TUTOR, ...PAGE]],

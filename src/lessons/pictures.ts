@@ -10,6 +10,12 @@ export function namesMechanism(entry: string): boolean {
   return /^(close-up|chart)\//.test(entry);
 }
 
+/** Whether the screen keeps room for a close-up or a statechart. One that only the last step shows counts only there. */
+export function showsMechanism(lesson: Lesson, stepIndex: number): boolean {
+  const steps = lesson.steps.filter((_, index) => index === stepIndex || index < lesson.steps.length - 1);
+  return !lesson.project && [lesson, ...steps].some(({ picture = [] }) => picture.some(namesMechanism));
+}
+
 /** The latest `picture` of a step, or else the lesson's. */
 export function pictureAt({ picture, steps }: Lesson, stepIndex: number): Lesson['picture'] {
   return steps.slice(0, stepIndex + 1).findLast((step) => step.picture !== undefined)?.picture ?? picture;

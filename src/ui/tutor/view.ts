@@ -6,7 +6,7 @@
 import type { Cure } from '../../lessons/cure.ts';
 import type { Ticket } from '../../lessons/lesson.ts';
 import type { Attempt } from '../../lessons/skills/attempt.ts';
-import type { OnPreview } from '../../lessons/texts/preview.ts';
+import type { OnPreview, Preview } from '../../lessons/texts/preview.ts';
 import type { SaveProblem } from '../../platform/save-problem.ts';
 import type { Write } from '../../shell/laptop/clean-text.ts';
 import type { RealFiles } from '../../shell/laptop/home/real-files.ts';
@@ -381,6 +381,8 @@ export interface LessonProvider {
    * @returns the lesson once its cluster has booted; undefined if there is no such lesson
    */
   start(id: string, onShare?: (share: number) => void, onPreview?: OnPreview): Promise<LessonRun | undefined>;
+  /** @returns what can be read of a lesson while it starts; undefined for the speaker and the audience of a talk */
+  previewOf?(id: string): Preview | undefined;
   /** @returns the lesson's sentence to keep, Markdown */
   keepOf?(id: string, language: Language): string;
   /** @returns the id of the unfinished incident of this level, or of any; else that of a new one */

@@ -45,6 +45,7 @@ test('the version and the first frame are written without loading the simulation
     );
   expect(loadsKubelet('shell', '-c', 'true')).toBe(true);
   expect(loadsKubelet('--version')).toBe(false);
+  expect(loadsKubelet('learn', 'first-pod')).toBe(false);
   vi.stubEnv(firstFrameVariable, '80x24');
   onTestFinished(() => void vi.unstubAllEnvs());
   expect(loadsKubelet()).toBe(false);

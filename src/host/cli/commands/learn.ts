@@ -3,10 +3,14 @@
 import { closeSync, existsSync, openSync, statSync } from 'node:fs';
 import { join, parse } from 'node:path';
 import type { WrittenLesson } from '../../../lessons/lesson.ts';
-import { openLessons } from '../../../lessons/open-lessons.ts';
+import { type OpenedLessons, openLessons } from '../../../lessons/open-lessons.ts';
 import { versionsFor } from '../../../lessons/texts/short-version.ts';
 import { explainSaveProblem, systemReason } from '../../../platform/save-problem.ts';
+import { firstPreview } from '../../../ui/ink/first-preview.ts';
+import { listLessons } from '../../../ui/tutor/lessons/lesson-list.ts';
+import { previewOfLesson } from '../../../ui/tutor/lessons/lesson-preview.ts';
 import type { SavedTalk } from '../../../ui/tutor/present/saved-talk.ts';
+import { readProgress } from '../../../ui/tutor/saving/progress-store.ts';
 import { type Language, textFor } from '../../../ui/tutor/text/language.ts';
 import { isSpeaker, isWebAddress, speakerLimit } from '../../../ui/web/link.ts';
 import { progressDirectory } from '../../nodejs/state-folder.ts';
@@ -15,7 +19,7 @@ import type { Parsed } from '../flags.ts';
 import { listeningFrom } from '../listening.ts';
 import { lessonsInstead } from '../no-such-lesson.ts';
 import { wholeNumber } from '../numbers.ts';
-import { openTutor, settle } from './tutor.ts';
+import { openTutor, type Settled, settle, themeFor } from './tutor.ts';
 
 const terminalFlags = ['auto', 'examples', 'no-alt-screen', 'record', 'screen-reader', 'speed', 'watch'];
 
@@ -126,7 +130,7 @@ export const runLearn = withPlainOutput(async (parsed, context) => {
       isWatched,
       talk,
       recording,
-      first: opened?.draw,
+      first: talk ? opened?.draw : lessonFrame(chosenIds[0], library, settled, context),
     });
   }
   if (!isAuto) {
@@ -137,6 +141,19 @@ export const runLearn = withPlainOutput(async (parsed, context) => {
   if (!played) return complain(context, 'there are no lessons.', exitStatus.failed);
   return (await import('../export/transcript.ts')).transcribe(played, settled.language, context);
 });
+
+/** @returns the first frame of this lesson, or else of the recommended one */
+function lessonFrame(
+  id: string | undefined,
+  { heads, lessonOf }: OpenedLessons,
+  { isLarge, language }: Settled & { ok: true },
+  { environment, platform }: CommandContext,
+) {
+  const { progress } = readProgress(platform.files, progressDirectory(environment));
+  const lesson = lessonOf(id ?? listLessons(heads, progress, language).find(({ isNext }) => isNext)?.id ?? '');
+  const { preparing } = textFor(language).lesson;
+  return lesson && firstPreview(previewOfLesson(lesson, progress), preparing, language, themeFor(environment), isLarge);
+}
 
 function misuseOfMinutes(
   parsed: Parsed,

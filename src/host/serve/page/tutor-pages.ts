@@ -4,6 +4,7 @@ import { headOf, type WrittenLesson } from '../../../lessons/lesson.ts';
 import { shortVersionOf } from '../../../lessons/texts/short-version.ts';
 import type { DemoView, DemoViews } from '../../../ui/tutor/demo/demo.ts';
 import { listLessons } from '../../../ui/tutor/lessons/lesson-list.ts';
+import { previewOfLesson } from '../../../ui/tutor/lessons/lesson-preview.ts';
 import { emptyProgress } from '../../../ui/tutor/saving/progress-file.ts';
 import { createState } from '../../../ui/tutor/state.ts';
 import { type Language, textFor } from '../../../ui/tutor/text/language.ts';
@@ -12,6 +13,7 @@ import { firstStepHeader } from '../../../ui/tutor/views/header.ts';
 import type { Frame } from '../../../ui/web/frame/frame.ts';
 import { homeOf } from '../../../ui/web/frame/home.ts';
 import { listOf } from '../../../ui/web/frame/pages/list.ts';
+import { previewFrame } from '../../../ui/web/frame/preview.ts';
 import { inlineOf, richOf, textOf } from '../../../ui/web/frame/rich.ts';
 import { addressOf, type Link } from '../../../ui/web/link.ts';
 import type { DocumentOptions, Page } from './document.ts';
@@ -61,14 +63,13 @@ function pagesIn(language: Language, lessons: readonly WrittenLesson[], demo: De
 }
 
 /** The summary stands where the picture will be. */
-function firstStep({ id, steps, texts }: WrittenLesson, language: Language): Partial<Frame> {
+function firstStep(lesson: WrittenLesson, language: Language): Partial<Frame> {
   const text = textFor(language);
-  const { steps: stepTexts, subject, summary, title } = texts[language];
+  const { subject, summary, title } = lesson.texts[language];
   return {
-    header: firstStepHeader(title, subject, steps.length, text),
-    work: { screen: 'lesson', id, text: richOf(stepTexts[steps[0]?.id ?? ''] ?? ''), buttons: [] },
+    ...previewFrame(previewOfLesson(lesson, emptyProgress), language),
+    header: firstStepHeader(title, subject, lesson.steps.length, text),
     figure: [{ kind: 'text', text: richOf(summary) }],
     output: [{ text: text.lesson.preparing, isTable: false }],
-    prompt: { label: '$', line: '', cursor: 0, isCurrent: false },
   };
 }

@@ -1,23 +1,62 @@
-/** The screen while the cluster of an incident or an exercise is set up: what can be read already, and a line of progress. */
-import type { Preview } from '../../../lessons/texts/preview.ts';
-import { block, toWidth } from '../../tutor/line.ts';
+/** The screen while a cluster is set up: what can be read already, and a line of progress. */
+import { commandsIn } from '../../../lessons/texts/commands-in.ts';
+import type { Preview, PreviewedStep } from '../../../lessons/texts/preview.ts';
+import { block, neutraliseLine, toWidth, wrap } from '../../tutor/line.ts';
 import { composeMarkdown } from '../../tutor/medium/markdown-lines.ts';
 import type { TutorState } from '../../tutor/state.ts';
+import { sceneSize } from '../scene/sheet.ts';
 import type { Theme } from '../theme.ts';
-import { headerLine } from './header.ts';
+import { isSideBySide, layoutOf, type ScreenSize } from '../work/layout.ts';
+import { pageSizeIn, textWidthOf } from '../work/page-size.ts';
+import { paginate, spaced } from '../work/pages.ts';
 
-/** Longer lines are hard to read. */
-const maxTextWidth = 100;
+/** The margins, and `Enter ▸ ` before a command. */
+const besideCommand = 10;
 
 export function previewLines(
-  { title, text }: Preview,
-  { height, language, sticky, width }: Pick<TutorState, 'height' | 'language' | 'sticky' | 'width'>,
+  { step, text, title }: Preview,
+  state: Pick<TutorState, 'language' | 'message' | 'sticky'> & ScreenSize,
   theme: Theme,
 ): string[] {
-  const lines = composeMarkdown(text[language], Math.min(width - 2, maxTextWidth), theme).map((line) => ` ${line}`);
+  const { height, language, message, sticky, width } = state;
+  const lines = step
+    ? firstPage(text[language], step, state, theme)
+    : ['', ...composeMarkdown(text[language], textWidthOf(state), theme)];
   return [
-    headerLine(title[language], '', width, theme),
-    ...block(['', ...lines], width, Math.max(0, height - 2)),
-    toWidth(` ${theme.paint('accent', sticky)}`, width),
-  ];
+    theme.paint('heading', neutraliseLine(title[language])),
+    ...block(lines, width - 1, Math.max(0, height - 2)),
+    theme.paint('accent', neutraliseLine(message.replaceAll('`', '') || sticky)),
+  ].map((line) => toWidth(` ${line}`, width));
+}
+
+/** Places the text as the working screen will, if the scene and the question have their usual heights. */
+function firstPage(markdown: string, step: PreviewedStep, size: ScreenSize, theme: Theme): string[] {
+  const isBeside = isSideBySide({ lesson: step, state: size });
+  const commands = commandsIn(markdown).map((line) => wrap(line, size.width - besideCommand).length);
+  const taskRows = step.options > 0 ? step.options + 1 : 0;
+  const pageSize = pageSizeIn(size, {
+    scene: isBeside ? 'beside' : 'below',
+    output: commands.length > 0 || step.isTask ? 'working' : 'reading',
+    commandRows: Math.max(1, ...commands),
+    solutionRows: 1,
+    taskRows,
+  });
+  const [page, ...later] = paginate(markdown, pageSize, theme);
+  if (!page) return [];
+  const { rows } = size.isLarge ? spaced(page, pageSize.lastRows) : page;
+  const { top } = layoutOf(size, isBeside ? 'wide' : 'stacked', {
+    text: rows.length,
+    foldedTexts: [rows.length],
+    isTextAlone: false,
+    scene: sceneSize.height,
+    sceneRow: 1,
+    drawnScene: sceneSize.height,
+    sceneAtOutput: sceneSize.height,
+    isSceneFirst: false,
+    output: 0,
+    toDo: 1 + (commands[0] ?? 1) + (later.length === 0 ? taskRows : 0),
+    prompt: 1,
+  }).text;
+  const lines = rows.map(({ command, text }) => (command?.isFirstRow ? text.replace('$', ' ') : text));
+  return top > 0 ? ['', ...lines] : lines;
 }

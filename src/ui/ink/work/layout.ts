@@ -1,7 +1,7 @@
 /** The sizes of the working screen's parts. The components lay out with them, and a click is found with them. */
 
 import type { LessonView } from '../../tutor/view.ts';
-import { sceneSize } from '../scene/draw-scene.ts';
+import { sceneSize } from '../scene/sheet.ts';
 
 /** The rows of a standard terminal. The text and the scene share any rows beyond these. */
 export const usualHeight = 24;
@@ -94,7 +94,7 @@ export function isSideBySide({
   lesson,
   state,
 }: {
-  readonly lesson: LessonView | undefined;
+  readonly lesson: Pick<LessonView, 'hasMechanism'> | undefined;
   readonly state: ScreenSize;
 }): boolean {
   return isWide(state) && (!lesson?.hasMechanism || state.width >= mechanismBesideFrom);

@@ -101,6 +101,13 @@ export function splitAfterPage(markdown: string, size: PageSize, theme: Theme): 
   return [upTo(end), blocks.slice(end).join('').trim()];
 }
 
+/** In large print, empty rows separate the lines if there is room. */
+export function spaced<P extends Page>(page: P, most: number): P {
+  return page.rows.length * 2 - 1 > most
+    ? page
+    : { ...page, rows: page.rows.flatMap((row) => [{ text: '' }, row]).slice(1) };
+}
+
 function leadsOn(markdown: string): boolean {
   return /:$|^\*\*[^*]+\*\*$/.test(markdown.trim());
 }

@@ -3,10 +3,10 @@ import { markdownOf } from '../../tutor/lessons/step-markdown.ts';
 import { cells, neutraliseLine, wrap } from '../../tutor/line.ts';
 import { createMemo } from '../../tutor/memo.ts';
 import { button, type Row, rowsFrom } from '../rows.ts';
-import { sceneSize } from '../scene/draw-scene.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import type { Theme } from '../theme.ts';
-import { fitsScene, isSideBySide, isWide, usualHeight, wideBand } from './layout.ts';
+import { isSideBySide, isWide, wideBand } from './layout.ts';
+import { gapRows, pageSizeIn, textWidthOf } from './page-size.ts';
 import {
   asPart,
   markdownRows,
@@ -15,6 +15,7 @@ import {
   paginate,
   paginateFromStart,
   paginateItems,
+  spaced,
   splitAfterPage,
 } from './pages.ts';
 import { commandRows, goalLines, keepRows, questionRows } from './task.ts';
@@ -36,19 +37,8 @@ interface Content {
   readonly pagesBesideScene?: number;
 }
 
-/** Longer lines are hard to read. */
-const widestText = 100;
-/** The header, two rules and the prompt. */
-const fixedRows = 4;
-/** The empty rows above the text and the scene. Only a text that needs them takes them. */
-const gapRows = 2;
-/** A lower screen plans only the scene's one row. */
-const wholeSceneFrom = 22;
 /** A debrief of more pages takes the rows of the scene and the output after its first page. */
 const mostPagesBesideScene = 3;
-
-/** A high screen shares its further rows between the text and the output, until the output has gained this many. */
-const mostGainedRows = { reading: 2, working: 7 };
 
 const byInputs = createMemo<readonly StepPage[]>();
 const byContent = createMemo<readonly StepPage[]>();
@@ -124,26 +114,25 @@ function expectsScene({ lesson, policy }: TerminalModel): boolean {
 /** @param fillsScreen  the text leaves only one row to the scene and one to the output */
 export function pageSizeOf(model: TerminalModel, hasScene: boolean, fillsScreen = false): PageSize {
   const { lesson, state } = model;
-  const width = Math.min(state.width - 2, widestText);
+  const width = textWidthOf(state);
   const isBeside = isSideBySide(model) && hasScene;
   // The drawing at the end of a project needs the rows below the text.
   if (isBeside && lesson?.project?.showsPanorama)
     return { width: wideBand.textWidth, rows: wideBand.rows, lastRows: wideBand.rows };
-  const hasWholeScene = hasScene && !isBeside && fitsScene(state) && state.height >= wholeSceneFrom;
-  const scene = hasWholeScene ? sceneSize.height : Number(expectsScene(model) && !isBeside);
   const commands = lesson?.solution.length ? [] : (lesson?.commands ?? []);
   const rowsOf = (lines: readonly string[]) => Math.max(1, ...lines.map((line) => commandRows(line, model).length));
   const isReading = commands.length === 0 && lesson !== undefined && lesson.kind !== 'do';
-  const spare = state.height - (hasWholeScene ? usualHeight : usualHeight - sceneSize.height - gapRows);
-  const gained = Math.min(Math.max(0, Math.floor(spare / 2)), mostGainedRows[isReading ? 'reading' : 'working']);
-  const output = fillsScreen ? 1 : (isReading ? 2 : 3) + gained;
-  const free = state.height - fixedRows;
-  // The long command of a solution takes rows from the output and the scene first, and only then from the text.
-  const room = Math.min(free - rowsOf(commands) - scene - output, free - rowsOf(lesson?.solution ?? []) - 1);
   const goal = Math.max(1, ...(lesson?.goals ?? []).map((each) => goalLines(each, model, false, width).length));
-  const task = keepRows(model).length + questionRows(model).length + goal - 1;
-  const rows = Math.max(2, room);
-  return { width: isBeside ? wideBand.textWidth : width, rows, lastRows: task === 0 ? rows : room - task };
+  const wholeScene = isBeside ? 'beside' : 'below';
+  const shortScene = expectsScene(model) ? 'row' : 'none';
+  const usualOutput = isReading ? 'reading' : 'working';
+  return pageSizeIn(state, {
+    scene: hasScene ? wholeScene : shortScene,
+    output: fillsScreen ? 'oneRow' : usualOutput,
+    commandRows: rowsOf(commands),
+    solutionRows: rowsOf(lesson?.solution ?? []),
+    taskRows: keepRows(model).length + questionRows(model).length + goal - 1,
+  });
 }
 
 function pagesOf(content: Content, usual: PageSize, full: PageSize, model: TerminalModel): StepPage[] {
@@ -190,11 +179,4 @@ function changeRows(change: string, width: number, theme: Theme): Row[] {
   const [, time = '', what = ''] = /^([\d:]+ |)(.*)$/s.exec(neutraliseLine(change)) ?? [];
   const lines = wrap(what, width - cells(time));
   return rowsFrom(lines.map((line, row) => (row === 0 ? theme.paint('dim', time) : ' '.repeat(cells(time))) + line));
-}
-
-/** In large print, empty rows separate the lines if there is room. */
-function spaced(page: StepPage, most: number): StepPage {
-  return page.rows.length * 2 - 1 > most
-    ? page
-    : { ...page, rows: page.rows.flatMap((row) => [{ text: '' }, row]).slice(1) };
 }

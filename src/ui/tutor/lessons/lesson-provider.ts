@@ -24,6 +24,7 @@ import type { LessonProvider, LessonRun, LessonSummary, SeriesRequest, TextPage 
 import { nextIncident } from './incident-choice.ts';
 import type { Incidents, OpenedIncident } from './incidents.ts';
 import { listLessons } from './lesson-list.ts';
+import { previewOfLesson } from './lesson-preview.ts';
 import { type LessonServices, type OpenLesson, type OpenLessonOptions, openLesson } from './open-lesson.ts';
 
 export interface LessonProviderOptions extends LessonServices {
@@ -136,6 +137,10 @@ export function createLessonProvider(options: LessonProviderOptions): LessonProv
     keepOf(id, language) {
       const lesson = options.lessonOf(id);
       return lesson ? sentenceToKeep(lesson.texts[language]) : '';
+    },
+    previewOf(id) {
+      const lesson = options.lessonOf(id);
+      return lesson && store && !options.startsAnew ? previewOfLesson(lesson, store.progress) : undefined;
     },
     async start(id, onShare = () => {}, onPreview = () => {}) {
       const plan = incidentPlanOf(id, options);

@@ -6,7 +6,7 @@ import { type Disclosure, disclosed, localized } from '../../../lessons/goals/fi
 import type { GoalState } from '../../../lessons/goals/goal-state.ts';
 import type { LessonPlay } from '../../../lessons/lesson-play.ts';
 import { optionOrder } from '../../../lessons/option-order.ts';
-import { namesMechanism } from '../../../lessons/pictures.ts';
+import { showsMechanism } from '../../../lessons/pictures.ts';
 import { findingWithout } from '../../../lessons/task/unstated.ts';
 import { goalsUpTo, hasGoals, isSymptomAlone, taskAhead, taskFor } from '../../../lessons/tasks.ts';
 import { commandsIn } from '../../../lessons/texts/commands-in.ts';
@@ -104,9 +104,7 @@ export function viewOf(run: LessonPlay, farthest: number, language: Language): S
     canHint: hintInMs === 0,
     hintInSeconds: Number.isFinite(hintInMs) ? Math.ceil(hintInMs / 1_000) : undefined,
     show: step.show,
-    hasMechanism:
-      !lesson.project &&
-      [lesson, ...lesson.steps.slice(0, -1), step].some(({ picture = [] }) => picture.some(namesMechanism)),
+    hasMechanism: showsMechanism(lesson, state.stepIndex),
     playsSlowly: step.slowly,
     isStepDone: run.isStepDone(),
     isSolved: run.isSolved(),

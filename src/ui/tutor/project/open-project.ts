@@ -1,4 +1,5 @@
 /** What a project adds to an open lesson: the learner's files, their tries, and the cluster of a failed trial. */
+
 import type { Lesson } from '../../../lessons/lesson.ts';
 import { pictureAt } from '../../../lessons/pictures.ts';
 import { areSameFiles, textsOf } from '../../../lessons/projects/files.ts';
@@ -14,6 +15,7 @@ import { isYes } from '../../../shell/laptop/own-messages.ts';
 import type { Shell, ShellOptions } from '../../../shell/laptop/shell.ts';
 import type { ProgramView } from '../cluster/parts-view.ts';
 import type { WorldProvider } from '../cluster/provider.ts';
+import { openingStep } from '../lessons/lesson-preview.ts';
 import { literal } from '../notes.ts';
 import { passedIn } from '../saving/progress-file.ts';
 import { progressOf } from '../saving/progress-recorder.ts';
@@ -128,8 +130,7 @@ export class OpenProject implements ProjectControls {
     const shell: Shell = { ...prepared.shell, run: (...command) => this.#runLine(own, ...command) };
     const run = new ProjectRun(lesson, { ...prepared, shell }, this.#passed);
     const leftAt = known && savedStep(lesson, known);
-    const open = run.firstOpenStage;
-    const step = this.#passed.size === 0 && !leftAt ? 0 : open ? run.stepOf(open) : lesson.steps.length - 1;
+    const step = openingStep(lesson, known, [...this.#passed]);
     while (run.state.stepIndex < step) run.next();
     // A starter that the learner has removed or renamed does not come back.
     const isNew = () => leftAt === undefined || leftAt < run.state.stepIndex || (isFirst && this.#files.own.size === 0);

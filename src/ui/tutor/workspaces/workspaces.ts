@@ -152,7 +152,9 @@ export class Workspaces {
     });
     const plan = planOfId(id);
     const loading = tutor.load(opening);
-    if (plan) this.#showPreview(previewOfIncident(plan), 0);
+    const preview = tutor.options.lessons.previewOf?.(id);
+    if (preview) this.#showPreview(preview);
+    else if (plan) this.#showPreview(previewOfIncident(plan), 0);
     return loading;
   }
 

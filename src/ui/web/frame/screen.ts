@@ -12,7 +12,7 @@ import { listOf } from './pages/list.ts';
 import { skillsSheet } from './pages/skills.ts';
 import { clockOf, paneOf, viewBesideShell, viewOf } from './pane.ts';
 import type { PageModel } from './parts.ts';
-import { richOf } from './rich.ts';
+import { previewFrame } from './preview.ts';
 import { sheetOf } from './sheets.ts';
 import { outputOf, promptOf } from './shell.ts';
 import { followedTalkOf, talkOf } from './talk.ts';
@@ -52,10 +52,7 @@ export function frameOf(tutor: Tutor, model: PageModel, home: () => Home): Frame
 function screenOf({ shell }: Tutor, model: PageModel, home: () => Home): Partial<Frame> {
   const { policy, screen } = model;
   const { language, preview } = model.state;
-  if (preview) {
-    const blocks = [{ kind: 'text', text: richOf(preview.text[language]) } as const];
-    return { page: { id: 'preview', title: preview.title[language], blocks } };
-  }
+  if (preview) return previewFrame(preview, language);
   const followed = followedTalkOf(model);
   if (followed) return followed;
   // The room's invitation is shown while the cluster starts.

@@ -140,7 +140,9 @@ class HtmlTutor implements Site {
     tutor.refresh();
     const model = this.#model();
     this.#isStarting &&= model.isLoading && !tutor.options.talk;
-    if (this.#isStarting && !model.state.preview) {
+    const { preview } = model.state;
+    // The static page of a lesson shows its first step already.
+    if (this.#isStarting && (!preview || preview.step)) {
       show({ status: model.state.sticky });
       return;
     }
