@@ -60,6 +60,7 @@ test('the cluster is restored after quitting and after the program was killed', 
   await app.sees('namespace/mine created', timeoutMs);
   app.press('ctrl+q');
   expect(await app.ended()).toMatchObject({ status: 0, restored: true });
+  expect(app.screen().replaceAll('\n', '')).toMatch(/Siguiente: .*Para volver: node .*--lang ?es/);
 
   const back = open('learn', 'first-look');
   await back.sees('Your cluster is as you left it.', timeoutMs);

@@ -9,7 +9,7 @@ const language: Flag = {
   name: 'lang',
   value: 'LANG',
   choices: ['es', 'en'],
-  about: 'language (default: K8SD_LANG, else the locale)',
+  about: 'language (default: K8SD_LANG, in the tutor your last choice, else the locale)',
 };
 const json: Flag = { name: 'json', about: 'print one JSON document and nothing else' };
 const seed: Flag = { name: 'seed', value: 'N', about: 'random seed (default 1)' };

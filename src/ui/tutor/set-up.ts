@@ -18,6 +18,7 @@ import { allHostsOf, createWorld, NAMED_CLUSTERS, rememberKubeadmFiles, type Wor
 import { type Attach, WorldProvider } from './cluster/provider.ts';
 import { Coach } from './coach/coach.ts';
 import { openDemo } from './demo/demo.ts';
+import { farewellLines } from './farewell/farewell.ts';
 import type { Incidents } from './lessons/incidents.ts';
 import { createLessonProvider } from './lessons/lesson-provider.ts';
 import type { Watch } from './lessons/lesson-reload.ts';
@@ -43,6 +44,8 @@ export interface TutorSettings {
   /** Directory for progress and unfinished lessons. */
   readonly directory: string;
   readonly language: Language;
+  /** Called when the user switches the language. */
+  readonly onLanguage?: (language: Language) => void;
   /** Folders with additional lessons. */
   readonly lessonFolders: readonly string[];
   /** Simulated seconds per real second in lessons; undefined for the default. */
@@ -94,8 +97,14 @@ export interface SetUpTutor extends Omit<TutorOptions, 'onBug' | 'onQuit'> {
   /**
    * Call at every exit: saves the learner's work, and prints what cannot be saved.
    * @param isAfterBug  the cluster may be in a broken state, so the previously saved cluster is kept
+   * @returns false if saving failed
    */
-  close(isAfterBug: boolean): void;
+  close(isAfterBug: boolean): boolean;
+  /**
+   * @param commandIn  gives the command that opens the tutor again
+   * @returns the lines to print after `close`; none if the tutor keeps no progress
+   */
+  farewell(commandIn: (language: Language) => string): readonly string[];
 }
 
 /** The parts that the lessons, the sandbox and the exam share. */
@@ -110,6 +119,7 @@ export async function setUpTutor(settings: TutorSettings, opening: TutorOpening)
   const { directory, outside, platform, speed = 1 } = settings;
   const { brotli, examples, files } = platform;
   const store = opening.talk ? undefined : new ProgressStore(files, directory);
+  const before = store?.progress;
   const library = await openLessons(files, settings.lessonFolders, opening.isWatched);
   let { language } = settings;
   if (outside) outside.aboutVi = () => textFor(language).outsideEditor.aboutVi;
@@ -124,12 +134,19 @@ export async function setUpTutor(settings: TutorSettings, opening: TutorOpening)
       const problem = isAfterBug ? undefined : lessons.keep();
       const lines = [...(problem ? [text.save.problem(problem)] : []), ...(store ? closeProgress(store, text) : [])];
       for (const line of lines) platform.program.complain(`${line}\n`);
+      return !problem && !store?.problem;
+    },
+    farewell(commandIn) {
+      if (!store || !before) return [];
+      const now = { after: store.progress, lessons: lessons.list(language), overview: lessons.overview() };
+      return farewellLines({ ...now, before, language, ownIds: store.ownIds }, commandIn(language));
     },
     platform,
     createCoach: (tutor) => new Coach(tutor),
     language,
     onLanguage: (chosen) => {
       language = chosen;
+      settings.onLanguage?.(chosen);
     },
     editors,
     lessons,

@@ -4,6 +4,7 @@ import type { OutsideEditor } from '../../../platform/outside-editor.ts';
 import { type FirstFrame, firstFrame } from '../../../ui/ink/first-frame.ts';
 import { plainFrame } from '../../../ui/ink/plain-frame.ts';
 import { startTutor } from '../../../ui/ink/start.ts';
+import type { TerminalApp } from '../../../ui/ink/terminal-app.ts';
 import { createTheme, decideAscii, decideColour, type Theme } from '../../../ui/ink/theme.ts';
 import { bugReporter } from '../../../ui/tutor/medium/bug-report.ts';
 import type { SetUpTutor, TutorOpening } from '../../../ui/tutor/set-up.ts';
@@ -11,10 +12,12 @@ import { decideLanguage, type Language, textFor } from '../../../ui/tutor/text/l
 import { firstFrameVariable } from '../../dev/bench/first-frame-variable.ts';
 import { createOutsideEditor } from '../../nodejs/outside-editor.ts';
 import { progressDirectory } from '../../nodejs/state-folder.ts';
+import { chosenLanguage, rememberLanguage } from '../chosen-language.ts';
 import { type CommandContext, type CommandRun, complain, exitStatus } from '../command.ts';
 import type { Parsed } from '../flags.ts';
 import { ownRoots } from '../lesson-roots.ts';
 import { wholeNumber } from '../numbers.ts';
+import { lastingWords, returnCommand } from '../return-command.ts';
 
 /** The settings from flags and environment variables, validated. */
 export type Settled =
@@ -30,6 +33,8 @@ export type Settled =
       readonly isPlain: boolean;
       /** Simulated seconds per real second in lessons; undefined without `--speed`. */
       readonly speed: number | undefined;
+      /** The words of the command line that the command to come back with repeats. */
+      readonly lastingWords?: readonly string[];
     }
   | { readonly ok: false; readonly message: string };
 
@@ -40,7 +45,7 @@ interface Opening extends TutorOpening {
   readonly first?: ((width: number, height: number) => string[]) | undefined;
 }
 
-/** Enough for a lesson that has a snapshot, so that the first screen is not drawn just to be replaced. */
+/** Enough for a lesson that has a snapshot, so that Ink does not draw the preview just to be replaced. */
 const lessonWaitMs = 600;
 
 export const runTutor: CommandRun = async (parsed, context) => {
@@ -65,8 +70,13 @@ export const runTutor: CommandRun = async (parsed, context) => {
     : openTutor(settled, context, opened);
 };
 
-export function settle({ switches, values, lists }: Parsed, { environment, stdin, stdout }: CommandContext): Settled {
-  const language = decideLanguage(values.get('lang'), environment);
+export function settle(parsed: Parsed, context: CommandContext): Settled {
+  const { switches, values, lists } = parsed;
+  const { environment, stdin, stdout } = context;
+  const hasTerminal = stdin.isTTY && stdout.isTTY;
+  // The output of a script must not change because somebody has pressed a key in the tutor.
+  const isScripted = !hasTerminal || switches.has('json') || values.has('export');
+  const language = decideLanguage(values.get('lang'), environment, isScripted ? undefined : chosenLanguage(context));
   if (!language)
     return { ok: false, message: `K8SD_LANG=${environment['K8SD_LANG'] ?? ''} is no language here: use es or en.` };
   const asked = values.get('speed');
@@ -77,12 +87,13 @@ export function settle({ switches, values, lists }: Parsed, { environment, stdin
     ok: true,
     language,
     lessonFolders: [...ownRoots(environment), ...(lists.get('lessons') ?? [])],
-    hasTerminal: stdin.isTTY && stdout.isTTY,
+    hasTerminal,
     isPlain:
       switches.has('screen-reader') || environment['TERM'] === 'dumb' || environment['INK_SCREEN_READER'] === 'true',
     hasAlternateScreen: !switches.has('no-alt-screen'),
     isLarge: switches.has('large'),
     speed,
+    lastingWords: lastingWords(parsed),
   };
 }
 
@@ -94,28 +105,42 @@ export async function openTutor(
 ): Promise<number> {
   const { environment, platform } = context;
   const outside = createOutsideEditor(progressDirectory(environment), environment);
+  let app: TerminalApp | undefined;
   const load = async () => {
     const tutor = await setUp(settled, context, opening, outside);
-    platform.program.onExit((status) => tutor.close(status === exitStatus.bug));
+    platform.program.onExit((status) => {
+      const isSaved = tutor.close(status === exitStatus.bug);
+      const hasAudience = opening.isAuto || app?.tutor.options.talk !== undefined;
+      if (isSaved && status === exitStatus.good && !hasAudience) sayFarewell(tutor, settled, context);
+    });
     return tutor;
   };
   if (settled.isPlain) await openPlainTutor(await load(), outside);
   else
-    await startTutor({
+    app = await startTutor({
       platform,
       theme: themeFor(environment),
       hasAlternateScreen: settled.hasAlternateScreen,
       recording: opening.recording,
       outside,
-      // With `exam`, `--present`, `--cluster` or `--state`, do not flash the list of lessons first.
+      // A command that opens something else does not flash the first screen.
       first:
         opening.first ??
         ((width, height) =>
-          opening.world || opening.exam || opening.talk ? [] : firstFrame(firstOf(settled, context), width, height)),
+          opening.world || opening.exam || opening.lessonId
+            ? []
+            : firstFrame(firstOf(settled, context), width, height)),
       lessonWaitMs,
       setUp: load,
     });
   return new Promise<number>(() => {});
+}
+
+function sayFarewell(tutor: SetUpTutor, settled: Settled & { ok: true }, context: CommandContext): void {
+  const lines = tutor.farewell((language) =>
+    returnCommand(process.argv[1] ?? '', settled.lastingWords ?? [], language, context),
+  );
+  if (lines.length > 0) context.stdout.write(`\n${lines.join('\n')}\n`);
 }
 
 async function openPlainTutor(tutor: SetUpTutor, outside: OutsideEditor): Promise<void> {
@@ -147,7 +172,11 @@ export async function setUp(
 ): Promise<SetUpTutor> {
   const { setUpAttachedTutor } = await import('../attached-tutor.ts');
   const directory = progressDirectory(environment);
-  return setUpAttachedTutor({ platform, directory, language, lessonFolders, speed, isLarge, outside }, opening);
+  const onLanguage = (chosen: Language) => rememberLanguage({ environment, platform }, chosen);
+  return setUpAttachedTutor(
+    { onLanguage, platform, directory, language, lessonFolders, speed, isLarge, outside },
+    opening,
+  );
 }
 
 /** For the benchmark `first-frame-*`: does what the tutor does until its first frame, then exits. */

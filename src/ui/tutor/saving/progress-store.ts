@@ -81,6 +81,7 @@ export class ProgressStore {
   #problem: SaveProblem | undefined;
   /** For these lessons our step is newer than the file's. The last opened lesson comes last. */
   readonly #unsavedLessons = new Set<string>();
+  readonly #ownIds = new Set<string>();
   readonly #notices: ProgressNotice[] = [];
 
   /** A damaged or newer file is set aside at once, and a damaged file is restored. */
@@ -99,6 +100,11 @@ export class ProgressStore {
   /** Set while changes are not written. */
   get problem(): SaveProblem | undefined {
     return this.#problem;
+  }
+
+  /** The ids of the lessons and the attempts that were recorded here, and not by another tutor. */
+  get ownIds(): ReadonlySet<string> {
+    return this.#ownIds;
   }
 
   /** Takes in what another tutor has saved. */
@@ -121,6 +127,7 @@ export class ProgressStore {
 
   /** The lesson becomes the last opened lesson. */
   changeLesson(id: string, change: Partial<LessonProgress>): void {
+    this.#ownIds.add(id);
     this.#update((all) => {
       this.#unsavedLessons.delete(id);
       this.#unsavedLessons.add(id);
@@ -131,6 +138,7 @@ export class ProgressStore {
   }
 
   record(attempts: readonly Attempt[]): void {
+    for (const { id } of attempts) this.#ownIds.add(id);
     // Attempts that were recorded earlier must come before these, whatever the clock showed then.
     const lastMs = Math.min(this.#nowMs(), ...attempts.map(({ at }) => Date.parse(at))) - 1;
     this.#update((before) => withAttempts(notLaterThan(before, this.#nowMs(), lastMs), attempts));

@@ -1,0 +1,44 @@
+/** The command that opens the tutor again, from any folder. */
+import { basename, delimiter, dirname, join, resolve, sep } from 'node:path';
+import { quotePath } from '../../platform/path.ts';
+import { decideLanguage, type Language } from '../../ui/tutor/text/language.ts';
+import { chosenLanguage } from './chosen-language.ts';
+import type { CommandContext } from './command.ts';
+import type { Parsed } from './flags.ts';
+
+const NAME = 'k8s-descompuesto';
+
+/** @returns the words of this command line that the next start needs too */
+export function lastingWords({ lists, operands, switches, values }: Parsed): string[] {
+  const folders = (flag: string) =>
+    [lists.get(flag) ?? values.get(flag) ?? []].flat().map((path) => `--${flag} ${quotePath(resolve(path))}`);
+  // Without its project, `--files` would open a sandbox.
+  const project = values.has('files') && operands.length > 0 ? ['learn', ...operands] : [];
+  const screen = ['screen-reader', 'no-alt-screen', 'large'].filter((flag) => switches.has(flag));
+  return [...project, ...['files', 'lessons', 'examples'].flatMap(folders), ...screen.map((flag) => `--${flag}`)];
+}
+
+/**
+ * @param script    the absolute path with which Node was started
+ * @param language  is named only if the next start would choose another one
+ */
+export function returnCommand(
+  script: string,
+  words: readonly string[],
+  language: Language,
+  context: Pick<CommandContext, 'environment' | 'platform'>,
+): string {
+  const isDefault = decideLanguage(undefined, context.environment, chosenLanguage(context)) === language;
+  return [programOf(script, context.environment), ...words, ...(isDefault ? [] : ['--lang', language])].join(' ');
+}
+
+function programOf(script: string, environment: CommandContext['environment']): string {
+  const path = (environment['PATH'] ?? environment['Path'] ?? '').split(delimiter);
+  const isInPath = (folder: string) => path.includes(folder) || path.includes(folder + sep);
+  const [prefix = '', inPackages] = script.split(`${sep}node_modules${sep}`);
+  // npx adds node_modules/.bin to PATH only while it runs. On Windows, a global command stands beside node_modules.
+  if (inPackages !== undefined) return isInPath(prefix) ? NAME : `npx ${NAME}`;
+  if (isInPath(dirname(script))) return basename(script);
+  const isFromSource = basename(script) === 'dev-main.mjs';
+  return `node ${quotePath(isFromSource ? join(dirname(script), 'dev.mjs') : script)}`;
+}

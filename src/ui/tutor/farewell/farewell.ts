@@ -1,0 +1,76 @@
+/** The lines that stay in the terminal after the tutor: what was done, what comes next, and how to come back. */
+import { planOfId } from '../../../lessons/incidents/plan.ts';
+import { attemptsIn, isMiss, keyOf } from '../../../lessons/skills/attempt.ts';
+import { neutraliseLine } from '../line.ts';
+import { overviewOf, type SkillsOverview } from '../practice/overview.ts';
+import { type Progress, passedIn } from '../saving/progress-file.ts';
+import { type Language, textFor } from '../text/language.ts';
+import type { LessonSummary } from '../view.ts';
+import { farewellWords } from './words.ts';
+
+/** One run of the tutor, as it is at its end. */
+export interface Sitting {
+  readonly language: Language;
+  readonly before: Progress;
+  readonly after: Progress;
+  /** What this tutor has worked on. The progress also has the results of a second tutor. */
+  readonly ownIds: ReadonlySet<string>;
+  readonly lessons: readonly LessonSummary[];
+  readonly overview: SkillsOverview;
+}
+
+export function farewellLines(sitting: Sitting, command: string): string[] {
+  const { after, language, lessons } = sitting;
+  const words = farewellWords[language];
+  const next = lessons.find(({ isNext }) => isNext);
+  const project = Object.keys(after.lessons)
+    .flatMap((id) => lessons.find((lesson) => lesson.id === id) ?? [])
+    .findLast(({ stages }) => stages && stages.passed < stages.count);
+  const rows = [
+    { label: words.done, text: doneIn(sitting) },
+    { label: words.next, text: next ? placeIn(next, sitting) : '' },
+    { label: words.project, text: project && project !== next ? placeIn(project, sitting) : '' },
+    { label: words.practice, text: practiceAfter(sitting) },
+    { label: words.comeBack, text: command },
+  ].filter(({ text }) => text !== '');
+  const width = Math.max(...rows.map(({ label }) => label.length));
+  return rows.map(({ label, text }) => `${label.padEnd(width)} ${neutraliseLine(text)}`);
+}
+
+function doneIn({ after, before, language, lessons, ownIds }: Sitting): string {
+  const words = farewellWords[language];
+  const finished = [...ownIds].filter((id) => {
+    const [then, now] = [before.lessons[id], after.lessons[id]];
+    return now?.done && (!then?.done || then.finishedAt !== now.finishedAt);
+  });
+  const newStages = (id: string) =>
+    passedIn(after.lessons[id]).filter((stage) => !passedIn(before.lessons[id]).includes(stage));
+  const earlier = new Set(attemptsIn(before).map(keyOf));
+  const attempts = attemptsIn(after).filter(
+    (attempt) => ownIds.has(attempt.id) && !earlier.has(keyOf(attempt)) && attempt.outcome !== 'skipped',
+  );
+  return [
+    { name: words.lessons, all: lessons.filter(({ id, stages }) => !stages && finished.includes(id)) },
+    { name: words.stages, all: [...ownIds].flatMap(newStages) },
+    { name: words.exercises, all: attempts.filter(({ kind }) => ['drill', 'prediction', 'repair'].includes(kind)) },
+    { name: words.incidents, all: finished.filter(planOfId) },
+    { name: words.examTasks, all: attempts.filter((attempt) => attempt.kind === 'exam' && !isMiss(attempt)) },
+  ]
+    .flatMap(({ all, name }) => (all.length > 0 ? name(all.length) : []))
+    .join(', ');
+}
+
+function placeIn({ id, stages, title }: LessonSummary, { after, language }: Sitting): string {
+  if (stages) return textFor(language).project.atStage(title, Math.min(stages.passed + 1, stages.count));
+  const step = after.lessons[id]?.step ?? 0;
+  return step > 0 ? farewellWords[language].atStep(title, step + 1) : title;
+}
+
+function practiceAfter({ after, language, overview: { nowMs, skills, today } }: Sitting): string {
+  const words = farewellWords[language];
+  if (today.length > 0) return words.today(words.exercises(today.length));
+  const nextDay = new Date(nowMs);
+  nextDay.setDate(nextDay.getDate() + 1);
+  const { length } = overviewOf(after, skills, nextDay.getTime()).today;
+  return length > 0 ? words.tomorrow(words.exercises(length)) : '';
+}

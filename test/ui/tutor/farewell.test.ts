@@ -1,0 +1,68 @@
+import { mkdtempSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { createNodePlatform } from '../../../src/host/nodejs/platform.ts';
+import { incidentId } from '../../../src/lessons/incidents/plan.ts';
+import { headOf } from '../../../src/lessons/lesson.ts';
+import { farewellLines } from '../../../src/ui/tutor/farewell/farewell.ts';
+import { listLessons } from '../../../src/ui/tutor/lessons/lesson-list.ts';
+import { overviewOf } from '../../../src/ui/tutor/practice/overview.ts';
+import { ProgressStore } from '../../../src/ui/tutor/saving/progress-store.ts';
+import type { Language } from '../../../src/ui/tutor/text/language.ts';
+import { lessons } from '../../lessons/all-lessons.ts';
+import { skills } from '../../lessons/skills/scripted-learner.ts';
+
+const { files } = createNodePlatform({});
+const heads = lessons.map(headOf);
+const at = '2025-03-03T12:00:00.000Z';
+const solved = { done: true, finishedAt: at };
+
+function sitDown(directory = mkdtempSync(join(tmpdir(), 'k8sd-farewell-'))) {
+  const store = new ProgressStore(files, directory);
+  const before = store.progress;
+  const leave = (language: Language = 'en', time = at) => {
+    store.save();
+    const { progress: after, ownIds } = store;
+    const overview = overviewOf(after, skills, Date.parse(time));
+    return farewellLines(
+      { language, before, after, ownIds, overview, lessons: listLessons(heads, after, language) },
+      'k8sd',
+    );
+  };
+  return { directory, leave, store };
+}
+
+test('somebody who only looked gets the first lesson and the command', () => {
+  expect(sitDown().leave()).toEqual(['Next:         Nobody home', 'To come back: k8sd']);
+});
+
+test('the farewell counts what was done, and names the lesson, the project and the practice that wait', () => {
+  const { leave, store } = sitDown();
+  const stage = heads.find(({ id }) => id === 'my-cafe')!.stages![0]!;
+  for (const id of ['first-look', 'first-deployment', incidentId({ seed: 1, level: 1 })])
+    store.changeLesson(id, solved);
+  store.changeLesson('my-cafe', { passed: [stage.id] });
+  store.changeLesson('first-pod', { step: 2 });
+  store.record([
+    { id: 'one', kind: 'drill', skills: [], at, outcome: 'hint' },
+    { id: 'two', kind: 'drill', skills: [], at, outcome: 'skipped' },
+  ]);
+  expect(leave()).toEqual([
+    'Done:         2 lessons, 1 stage, 1 exercise, 1 incident',
+    'Next:         Your first pod, step 3',
+    'Project:      My café, stage 2',
+    expect.stringMatching(/^Practice: +\d+ exercises? tomorrow$/),
+    'To come back: k8sd',
+  ]);
+  expect(leave('es', '2025-03-05T12:00:00Z').join()).toMatch(/2 lecciones, 1 etapa.*ejercicios? hoy/);
+});
+
+test('the results of an earlier sitting and of a second tutor are not counted', () => {
+  const other = sitDown();
+  other.store.changeLesson('first-look', solved);
+  const { leave, store } = sitDown(other.directory);
+  store.changeLesson('first-look', { step: 1 });
+  other.store.changeLesson('first-pod', solved);
+  expect(leave().join()).not.toContain('Done');
+});
