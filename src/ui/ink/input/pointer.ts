@@ -31,6 +31,7 @@ export function actionAt(model: TerminalModel, row: number, column: number): Act
   const { asking } = state.find;
   if (overlay === 'editor' && !window) return inEditor(model, row, column);
   if (overlay === 'pager' && !window) return inPager(model, row, column);
+  if (screen === 'welcome' && !overlay && !window && !asking) return clickAt(welcomeRows(model)[row], column);
   const isOnStage = screen === 'talk' && !overlay && !window;
   if (row === state.height - 1 && (asking || !isWorkScreen(model)))
     return clickAt((isOnStage ? stageFooter : footerRow)(model), column);
@@ -48,7 +49,6 @@ export function actionAt(model: TerminalModel, row: number, column: number): Act
     return { kind: 'row', list: 'menu', index };
   }
   if (overlay || screen === 'examStart' || screen === 'examResult') return undefined;
-  if (screen === 'welcome') return clickAt(welcomeRows(model)[row], column);
   if (screen === 'skills') return clickAt(skillRows(model)[row - 1], column);
   if (screen === 'list') return clickAt(listScreenRows(model)[row], column);
   // A speaker's stray click must not change the cluster.

@@ -8,7 +8,8 @@ import { joined, type Row } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import { withCursor } from '../work/output.ts';
 
-export function footerRow(model: TerminalModel): Row {
+/** @param margin  stands before the keys, on a screen that is centred */
+export function footerRow(model: TerminalModel, margin = ''): Row {
   const { state, text, theme } = model;
   const { asking, filters } = state.find;
   const target = filterTarget(model);
@@ -26,7 +27,7 @@ export function footerRow(model: TerminalModel): Row {
     const filter = theme.paint('bold', `/ ${text.find.filters[target]}: ${filters[target]}`);
     return keysRow(` ${filter}  ${theme.paint('key', 'Esc')} ${theme.paint('dim', text.find.clear)} `, place, model);
   }
-  return keysRow('', place, model);
+  return keysRow(margin, place, model);
 }
 
 /** @returns the row with as many of the pieces as fit */

@@ -1,5 +1,5 @@
 /** Paints the rows of the first screen and of the lists: a sign, a name, a note in its column, and a figure at the end. */
-import { cells, clip, ends, neutralise, toWidth, withoutColours, wrap } from '../../tutor/line.ts';
+import { cells, clip, ends, neutralise, toWidth, withoutColours } from '../../tutor/line.ts';
 import type { VisibleRow } from '../../tutor/lists/folding.ts';
 import type { Standing } from '../../tutor/view.ts';
 import { standingSigns } from '../../tutor/views/lesson-card.ts';
@@ -52,9 +52,8 @@ export function listRows(rows: readonly VisibleRow[], width: number, { state, th
   });
 }
 
-/** @returns a description in at most `count` lines */
-export function descriptionLines(markdown: string, width: number, count = Number.POSITIVE_INFINITY): string[] {
-  const lines = markdown === '' ? [] : wrap(neutralise(markdown).replaceAll('`', '').replace(/\s+/g, ' '), width);
+/** @returns at most `count` lines of a description, with `…` if it goes on */
+export function firstLines(lines: readonly string[], count: number, width: number): string[] {
   return lines.slice(0, count).map((line, at) => (at === count - 1 ? clip(lines.slice(at).join(' '), width) : line));
 }
 

@@ -1,12 +1,14 @@
 /** Lays out a list: its rows, and the description of the selected one below or beside them. */
-import { cells, clip, firstAround, neutralise, toWidth } from '../../tutor/line.ts';
+
+import { cells, clip, firstAround, neutralise, toWidth, wrap } from '../../tutor/line.ts';
 import { visibleRows } from '../../tutor/lists/folding.ts';
 import { listViewOf } from '../../tutor/lists/list.ts';
 import type { ListRow } from '../../tutor/lists/row.ts';
+import { composeMarkdown } from '../../tutor/medium/markdown-lines.ts';
 import { joined, type Row, rowsFrom, toHeight } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import { headerLine } from './header.ts';
-import { descriptionLines, listRows } from './list-rows.ts';
+import { firstLines, listRows } from './list-rows.ts';
 
 const widestList = 118;
 /** From this width on, the description stands beside the list. */
@@ -14,6 +16,8 @@ const besideFrom = 160;
 const widestBeside = 60;
 /** A lower terminal has no description. */
 const descriptionFrom = 18;
+/** A gap above and below the introduction, one below the list, and the rule. */
+const rowsAroundList = 4;
 const descriptionRows = { fewest: 2, most: 4 };
 
 interface ListLine extends Row {
@@ -34,9 +38,9 @@ export function listScreenRows(model: TerminalModel): ListLine[] {
     { ...row, index },
   ]);
   const isAboutToSearch = state.find.asking?.kind === 'filter' && !state.find.filters.lessons;
-  const intro = descriptionLines(isAboutToSearch ? text.home.search : view.about, width);
+  const intro = descriptionLines(isAboutToSearch ? text.home.search : view.about, width, model);
   const room = state.height - 2;
-  const spare = room - lines.length - intro.length - 3;
+  const spare = room - lines.length - intro.length - rowsAroundList;
   const described = Math.max(descriptionRows.fewest, Math.min(descriptionRows.most, spare));
   const below = isBeside || state.height < descriptionFrom ? [] : descriptionBelow(selected, width, described, model);
   const height = room - below.length;
@@ -64,13 +68,20 @@ export function listScreenRows(model: TerminalModel): ListLine[] {
 function descriptionBelow(row: ListRow | undefined, width: number, height: number, model: TerminalModel): Row[] {
   const title = row ? `── ${clip(factsOf(row, model), width - 6)} ` : '';
   const rule = model.theme.paint('border', title + '─'.repeat(width - cells(title)));
-  return toHeight(rowsFrom([rule, ...descriptionLines(row?.about ?? '', width, height)]), height + 1);
+  return toHeight(
+    rowsFrom([rule, ...firstLines(descriptionLines(row?.about ?? '', width, model), height, width)]),
+    height + 1,
+  );
 }
 
 function descriptionBeside(row: ListRow | undefined, width: number, model: TerminalModel): string[] {
   if (!row) return [];
-  const title = descriptionLines(factsOf(row, model), width).map((line) => model.theme.paint('heading', line));
-  return ['', ...title, '', ...descriptionLines(row.about, width)];
+  const title = wrap(factsOf(row, model), width).map((line) => model.theme.paint('heading', line));
+  return ['', ...title, '', ...descriptionLines(row.about, width, model)];
+}
+
+function descriptionLines(markdown: string, width: number, { theme }: TerminalModel): string[] {
+  return markdown === '' ? [] : composeMarkdown(markdown.replace(/\s+/g, ' '), width, theme);
 }
 
 /** A lesson's note and its id may stand nowhere else on the screen. */

@@ -1,13 +1,13 @@
 /** Lays out the first screen: a website on a living cluster, the key that breaks it, and the entries. */
 import { demoKeyOf } from '../../tutor/demo/demo-key.ts';
 import { demoSpeed } from '../../tutor/demo/demo-world.ts';
-import { cells, wrap } from '../../tutor/line.ts';
+import { cells, neutralise, wrap } from '../../tutor/line.ts';
 import { rowsInSight } from '../../tutor/lists/list.ts';
 import { drawOutline } from '../panorama/draw-outline.ts';
 import { button, joined, type Row, rowsFrom, toHeight } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import { footerRow } from './footer.ts';
-import { descriptionLines, listRows } from './list-rows.ts';
+import { firstLines, listRows } from './list-rows.ts';
 
 const widest = 104;
 /** From these heights on, the screen has room for each of these. */
@@ -17,17 +17,23 @@ const descriptionRowCount = 2;
 
 /** @returns all rows of the first screen; they are also shown before Ink is loaded */
 export function welcomeLines(model: TerminalModel): string[] {
-  return [...welcomeRows(model), footerRow(model)].map(({ text }) => text);
+  return welcomeRows(model).map(({ text }) => text);
 }
 
-/** @returns the rows above the footer. In a large terminal they stand in its middle */
+/** In a large terminal, the rows stand in its middle. */
 export function welcomeRows(model: TerminalModel): Row[] {
   const { cluster, state, text, theme } = model;
   const [width, height] = [Math.min(widest, state.width - 2), state.height - 1];
   const from = (part: keyof typeof heightFor, rows: Row[]) => (state.height >= heightFor[part] ? rows : []);
   const blank = toHeight([], 1);
   const entries = rowsInSight(model);
-  const description = descriptionLines(entries[state.homeRow]?.row.about ?? '', width - 2, descriptionRowCount);
+  // Loading the parser of Markdown would delay the first frame.
+  const about = neutralise(entries[state.homeRow]?.row.about ?? '');
+  const description = firstLines(
+    wrap(about.replaceAll('`', '').replace(/\s+/g, ' '), width - 2),
+    descriptionRowCount,
+    width - 2,
+  );
   const above = [
     titleRow(model, width),
     ...from('motto', rowsFrom(wrap(text.home.motto, width))),
@@ -48,7 +54,7 @@ export function welcomeRows(model: TerminalModel): Row[] {
   const rows = [...above, ...rowsFrom(picture), ...key, ...menu];
   const margin = ' '.repeat((state.width - width) / 2);
   const top = from('description', toHeight([], Math.floor((height - rows.length) / 2)));
-  return toHeight([...top, ...rows.map((row) => joined(margin, row))], height);
+  return [...toHeight([...top, ...rows.map((row) => joined(margin, row))], height), footerRow(model, margin.slice(1))];
 }
 
 function titleRow({ text, theme }: TerminalModel, width: number): Row {

@@ -32,7 +32,7 @@ export const homeEnglish = {
       name: 'Present',
       note: 'The talk, or a ten-minute demo of one component',
       about:
-        'Large print for a projector, with votes. Space goes on, and types the commands for you. For speaker notes, run `k8s-descompuesto notes` in a second terminal.',
+        'Large print for a projector, with votes. Space goes on, and types the commands for you. For speaker notes, run `npx k8s-descompuesto notes` in a second terminal.',
     },
     pack: {
       name: 'Your own lessons',
@@ -110,7 +110,7 @@ export const homeEnglish = {
     short: { name: 'The short talk', note: 'Its main experiments' },
     demo: (component: string) => `Demo: ${component}`,
     command: (lesson: string) =>
-      `From your shell: \`k8s-descompuesto learn ${lesson} --present\`; add \`--room\` for votes by phone.`,
+      `From your shell: \`npx k8s-descompuesto learn ${lesson} --present\`; add \`--room\` for votes by phone.`,
   },
   none: 'No lessons are installed. The sandbox is open.',
   search: 'Search by subject, term or error message',

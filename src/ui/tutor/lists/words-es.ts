@@ -33,7 +33,7 @@ export const homeSpanish: typeof homeEnglish = {
       name: 'Presentar',
       note: 'La charla, o una demo de un componente en diez minutos',
       about:
-        'Letra grande para el proyector, con votaciones. Espacio avanza y escribe los comandos por ti. Para ver tus notas: `k8s-descompuesto notes` en otra terminal.',
+        'Letra grande para el proyector, con votaciones. Espacio avanza y escribe los comandos por ti. Para ver tus notas: `npx k8s-descompuesto notes` en otra terminal.',
     },
     pack: {
       name: 'Tus propias lecciones',
@@ -112,7 +112,7 @@ export const homeSpanish: typeof homeEnglish = {
     short: { name: 'La charla corta', note: 'Sus experimentos principales' },
     demo: (component) => `Demo: ${component}`,
     command: (lesson) =>
-      `Desde tu shell: \`k8s-descompuesto learn ${lesson} --present\`; con \`--room\`, el público vota desde su teléfono.`,
+      `Desde tu shell: \`npx k8s-descompuesto learn ${lesson} --present\`; con \`--room\`, el público vota desde su teléfono.`,
   },
   none: 'No hay lecciones instaladas. El modo libre está abierto.',
   search: 'Busca un tema, un término o un error',

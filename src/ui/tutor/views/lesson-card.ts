@@ -1,4 +1,5 @@
 /** A lesson as the lists and the map of skills name it. */
+import { FIRST_STEPS } from '../../../lessons/course.ts';
 import { taughtStage } from '../project/route.ts';
 import { capitalized } from '../text/capitalized.ts';
 import type { Text } from '../text/en.ts';
@@ -39,7 +40,8 @@ export function namesOf({ leadsWithSubject, subject, title }: LessonSummary): [s
 
 /** @returns `start here` or `continue here` for the recommended lesson, `ready for stage 2` for a project, and nothing for the others */
 export function adviceOn(lesson: LessonSummary, { home, project }: Text): string {
-  if (lesson.isNext) return lesson.standing === 'started' ? home.continueHere : home.startHere;
+  const isBeginning = lesson.standing === 'new' && (lesson.isLatest || lesson.id === FIRST_STEPS.lessons[0]);
+  if (lesson.isNext) return isBeginning ? home.startHere : home.continueHere;
   const stage = taughtStage(lesson);
   return stage ? project.isTaught(stage.number) : '';
 }

@@ -108,10 +108,10 @@ test("the course fits 80×24 with the learner's chapter unfolded, and ← folds 
   const { app } = open(afterLessons(course.slice(0, 28)));
   app.click('Course');
   expect(app.screen()).toMatch(
-    /Course +28 of 49[\s\S]*21 of 21[\s\S]*− Controllers .*✓ ○ ○ ○[\s\S]*▸ +○ Owners and garbage collection +start here[\s\S]*Find my level/,
+    /Course +28 of 49[\s\S]*21 of 21[\s\S]*− Controllers .*✓ ○ ○ ○[\s\S]*▸ +○ Owners and garbage collection +continue here[\s\S]*Find my level/,
   );
   app.press('left');
-  expect(app.screen()).toMatch(/▸ \+ Controllers .*start here/);
+  expect(app.screen()).toMatch(/▸ \+ Controllers .*continue here/);
   app.press('down', 'right', ...down(5), 'right');
   expect(app.screen()).toMatch(RegExp(`▸ +○ ${heads.find(({ id }) => id === 'fits-nowhere')!.texts.en.subject}`));
 });
