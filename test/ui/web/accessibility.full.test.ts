@@ -35,7 +35,7 @@ for (const [device, options] of devices)
       };
       await page.locator('.flight').first().waitFor({ state: 'attached' });
       await check(/\d+ ok/);
-      await taps('Lessons');
+      await taps('Course');
       await check('Ways through the lessons');
       await page.locator('.places summary').first().tap();
       await page.locator('.folds summary').first().tap();
@@ -44,7 +44,7 @@ for (const [device, options] of devices)
       await check('For a certification');
       await taps('CKA exam');
       await check('Workloads & Scheduling');
-      await taps('Lessons');
+      await taps('Course');
       await taps('Skills What');
       await page.locator('.skill-areas').waitFor();
       if (device === 'a phone') await page.locator('.skill-area > summary').first().tap();
@@ -87,6 +87,10 @@ for (const [device, options] of devices)
         // The views of the cluster are tabs, not dialogs.
         if (item === 'Help' || item === 'Search') await page.getByRole('button', { name: 'Close', exact: true }).tap();
       }
+      await chooses('Pause');
+      await taps('Clock');
+      await check('One event');
+      await taps('Resume');
       await chooses('Present this lesson');
       await check(/Nobody home[\s\S]*Next beat/);
       const pages = {

@@ -63,7 +63,7 @@ inBrowser('a manifest is typed with its spaces, and each error is shown at its l
   await clicks(learner, 'Save and apply');
   await seesProblem(learner, '  lables: {}', 'unknown field "metadata.lables". Tutor: the field is labels');
 
-  await clicks(learner, 'Stop the command');
+  await clicks(learner, 'Stop');
   await isClosed(learner);
   await page.locator('.prompt textarea').focus();
   await learner.enters('kubectl edit pod web');
@@ -116,7 +116,7 @@ inBrowser('closing asks first, and unsaved text survives a reload and a visit to
   await clicks(learner, 'Restore them');
   await expect.poll(() => linesOf(learner), patiently).toEqual(['kept text, and more']);
 
-  await page.getByRole('link', { name: 'Lessons' }).first().click();
+  await page.getByRole('link', { name: 'Course' }).first().click();
   await learner.sees('Your unsaved changes to keep.txt are kept');
   await page.goBack();
   await learner.isInLesson();

@@ -14,7 +14,7 @@ inBrowser('Back and Forward go through the first page, the lists and a lesson, w
     await page.waitForURL(address + path);
   };
   await isMoving(learner);
-  await follow('Lessons', 'en/lessons.html');
+  await follow('Course', 'en/lessons.html');
   await follow('Ways through the lessons', 'en/lessons.html#path=paths');
   await follow(/^First steps/, 'en/lessons.html#path=first-steps');
   await follow('Nobody home', 'en/learn/first-look.html');
@@ -87,7 +87,7 @@ inBrowser('a wrong address gets a page with the status 404, and a missing script
   const address = await serveWeb();
   const learner = await visit(`${address}no/such/page.html`);
   await learner.sees('No page at this address');
-  await learner.page.getByRole('link', { name: 'Lessons' }).first().click();
+  await learner.page.getByRole('link', { name: 'Course' }).first().click();
   await learner.sees('Ways through the lessons');
   expect((await fetch(`${address}gone`, { headers: { accept: 'text/html' } })).status).toBe(404);
   expect(await (await fetch(`${address}gone.js`)).text()).toBe('Not found\n');

@@ -8,6 +8,27 @@ const visit = sharedBrowser();
 const isOn = ({ page }: Visitor, name: string) => page.getByRole('tab', { name, selected: true }).waitFor();
 const boxOf = async ({ page }: Visitor, selector: string) => (await page.locator(selector).boundingBox())!;
 
+/** The label of each control above the scene, or `cut off`. */
+const labels = `[...document.querySelectorAll(':is(header, .pane-bar) :is(a, button):not(.for-readers)')]
+  .filter((control) => control.checkVisibility())
+  .map((control) => control.getBoundingClientRect().right > 390 || control.scrollWidth > control.clientWidth ? 'cut off' : control.innerText.trim())
+  .join(', ')`;
+
+inBrowser(
+  'on a phone in Spanish, the first lesson has two controls above its scene, and all of the sandbox fit',
+  async () => {
+    const learner = await visit(`${await serveWeb()}#lesson=first-look&lang=es`, phone);
+    await learner.isInLesson();
+    expect(await learner.page.evaluate(labels)).toBe('Inicio, Menú');
+    await learner.chooses('Modo libre');
+    await learner.taps('Reloj');
+    await learner.sees('Pausar');
+    expect(await learner.page.evaluate(labels)).toBe(
+      'Inicio, Menú, Escena, Radiografía, Cronología, Traza, ¿Por qué?, Reloj, Pausar, Un evento, Lo próximo que importa, 10 s atrás, Más lento, Más rápido',
+    );
+  },
+);
+
 inBrowser('words select the tabs, and a command changes the view that is shown beside it', async () => {
   const learner = await visit(`${await serveWeb()}#lesson=first-look`);
   const { page } = learner;
@@ -32,7 +53,8 @@ inBrowser('words select the tabs, and a command changes the view that is shown b
   await learner.enters('timeline');
   await isOn(learner, 'Timeline');
   await page.getByRole('tab', { name: 'Scene' }).click();
-  await isOn(learner, 'Scene');
+  await learner.isInLesson();
+  await page.getByRole('tablist').waitFor({ state: 'detached' });
   expect(await page.locator('dialog').count()).toBe(0);
 });
 
@@ -46,6 +68,7 @@ inBrowser('the timeline marks a command and a fault as they happen, and a pin le
   await learner.sees('configmap/marked created');
   await learner.enters('fault inject power node-2');
   await button(/fault: power node-2/).waitFor();
+  await button(/^Clock$/).click();
   await button(/^Pause$/).waitFor();
   await button(/you: kubectl create configmap marked/).click();
   await learner.sees('The cluster as it was at');
@@ -61,7 +84,7 @@ inBrowser('the tab for why asks before it gives the answer of a lesson away', as
   const learner = await visit(`${await serveWeb()}#lesson=service-selector`);
   const tab = learner.page.getByRole('tab', { name: 'Why?' });
   await learner.isInLesson();
-  await tab.click();
+  await learner.chooses('Why?');
   expect(await learner.sees('gives the whole answer away')).not.toContain('Why: ');
   await tab.click();
   await isOn(learner, 'Why?');
@@ -88,7 +111,7 @@ inBrowser('the editor stands below the task on a phone, and keeps its text behin
   const step = await boxOf(learner, '.step');
   expect(step.height).toBeGreaterThan(60);
   expect(step.y + step.height).toBeLessThan((await boxOf(learner, '.file-editor')).y);
-  await page.getByRole('tab', { name: 'Trace' }).tap();
+  await learner.chooses('Trace');
   await learner.sees('who tells whom');
   await page.getByRole('tab', { name: 'notes.txt' }).tap();
   expect(await page.locator('.cm-content').innerText()).toBe('not saved');

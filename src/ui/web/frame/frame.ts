@@ -135,14 +135,14 @@ export interface Work {
 export interface Pane {
   readonly tab: PaneTab;
   readonly tabs: readonly { readonly id: PaneTab; readonly label: string }[];
-  /** Switches between the path and the machines. */
-  readonly scope: Button | undefined;
   /** The short cuts of the open view, as the keymap names them. */
   readonly keys: readonly string[];
 }
 
 export interface Clock {
   readonly label: string;
+  /** If false, the clock is shown only while the learner has it unfolded. */
+  readonly isNeeded: boolean;
   readonly isPaused: boolean;
   readonly speed: string;
   readonly buttons: Readonly<Record<'faster' | 'oneEvent' | 'pause' | 'rewind' | 'seek' | 'slower', Button>>;

@@ -2,6 +2,7 @@
 
 import { capitalized } from '../../tutor/text/capitalized.ts';
 import { pageText } from '../../tutor/text/page.ts';
+import { paneText } from '../../tutor/text/pane.ts';
 import type { Tutor } from '../../tutor/tutor.ts';
 import { type WordCommand, wordsOf } from '../../tutor/words.ts';
 import type { Button } from './controls.ts';
@@ -32,6 +33,8 @@ export function toolsOf({ options }: Tutor, model: PageModel): Tool[] {
   for (const [group, commands] of inMenu)
     for (const command of commands.filter((each) => available.includes(each)))
       add(policy.texts === 'sandbox' && group === 'task' ? 'cluster' : group, command, wordButton(command, model));
+  if (policy.hasScene && !policy.isScripted && available.includes('xray'))
+    add('cluster', 'help', { label: paneText[state.language].tabs.why, action: { kind: 'paneTab', tab: 'why' } });
   if (policy.isScripted) {
     add('task', 'map', commandButton('stagePane', keys.stagePane, '4'));
     add('task', 'next', commandButton('checkpoint', keys.checkpoint));

@@ -7,11 +7,10 @@ import { type ClusterOverlay, isClusterOverlay, type ViewModel } from '../../tut
 import { mapSheet, traceSheet, whySheet } from './cluster-sheets.ts';
 import type { Clock, Pane, Sheet } from './frame.ts';
 import { keysIn } from './keys.ts';
+import { neededTabs, needsClock } from './needed-controls.ts';
 import { commandButton, type PageModel, widePixels } from './parts.ts';
 import { timelineSheet } from './timeline.ts';
 import { xraySheet } from './xray.ts';
-
-const tabs = ['scene', 'xray', 'timeline', 'trace', 'why'] as const;
 
 const sheets = { map: mapSheet, timeline: timelineSheet, trace: traceSheet, why: whySheet, xray: xraySheet };
 
@@ -22,8 +21,7 @@ export function paneOf(model: PageModel): Pane {
   const tab = shown === undefined || shown === 'map' ? 'scene' : shown;
   return {
     tab,
-    tabs: tabs.map((id) => ({ id, label: words.tabs[id] })),
-    scope: tab === 'scene' ? { ...commandButton('map', words.otherScene), isPrimary: shown === 'map' } : undefined,
+    tabs: neededTabs(model).map((id) => ({ id, label: words.tabs[id] })),
     keys: isClusterOverlay(overlay) ? keysIn(screenContextOf(model)) : [],
   };
 }
@@ -54,12 +52,14 @@ export function viewOf(model: PageModel): Sheet | undefined {
   return sheet;
 }
 
-export function clockOf({ cluster, state, text }: ViewModel): Clock {
+export function clockOf(model: ViewModel): Clock {
+  const { cluster, state, text } = model;
   const { isPaused, speed } = cluster.clock();
   const words = pageText[state.language];
   const button = (command: Exclude<keyof Clock['buttons'], 'pause'>) => commandButton(command, text.keys[command]);
   return {
     label: paneText[state.language].clock,
+    isNeeded: needsClock(model),
     isPaused,
     speed: text.clock.speed(speed),
     buttons: {

@@ -147,7 +147,7 @@ function otherButtons(model: PageModel): Button[] {
     return [...words('back', hasMore && 'more'), commandButton(declining, text.project.instead[declining])];
   if (lesson.project && lesson.kind === 'do') return projectButtons(lesson.project, model);
   return words(
-    'back',
+    (lesson.stepIndex > 0 || lesson.showsMore === true) && 'back',
     needsHelp && 'hint',
     step === 'task' && state.asking !== 'solution' && 'solution',
     hasMore && 'more',

@@ -44,27 +44,12 @@ export function LessonLink({ action, ...rest }: Omit<ControlProps, 'action'> & P
   return <Control {...rest} action={{ kind: 'open', link: linkToLesson(action.id, useLanguage()) }} />;
 }
 
-/** @param props.isToggle  `isPrimary` says whether it is pressed */
-export function IconButton({
-  action,
-  icon,
-  isPrimary = false,
-  isToggle,
-  label,
-}: Button & { readonly icon: IconName; readonly isToggle?: boolean }) {
-  const { act } = useHost();
+export function IconButton({ action, icon, label }: Button & { readonly icon: IconName }) {
   return (
-    <button
-      type="button"
-      className="icon-button"
-      title={label}
-      aria-label={label}
-      aria-pressed={isToggle && isPrimary}
-      onMouseDown={keepFocus}
-      onClick={() => act(action)}
-    >
+    <Control className="icon-button" action={action}>
       <Icon name={icon} />
-    </button>
+      {label}
+    </Control>
   );
 }
 
@@ -100,7 +85,7 @@ export function Buttons({
           action={action}
           isCurrent={areTabs && isPrimary}
         >
-          {label}
+          <span>{label}</span>
         </Control>
       ))}
       {children}

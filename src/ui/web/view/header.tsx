@@ -32,12 +32,16 @@ export function Header({ ended, frame, isEmbedded, plain }: PageState) {
                 <polygon key={index} points={half.join(' ')} />
               ))}
             </svg>
-            <span className={header && 'hidden'}>k8s-descompuesto</span>
+            {header ? <small>{words.home}</small> : <span>k8s-descompuesto</span>}
           </Control>
         )}
         {header && <Items items={header.items} />}
         <nav>
-          {hasLinks && <SiteLinks language={lang} className="wide-only" isShort={header !== undefined} />}
+          {hasLinks && (
+            <Control className="wide-only" action={{ kind: 'open', link: { view: 'lessons', lang } }}>
+              {words.lessons}
+            </Control>
+          )}
           {hasTutor && !plain && (
             <a
               className={header && 'wide-only'}
@@ -114,39 +118,14 @@ function Room({ offers, text, verdict }: RoomBanner) {
   );
 }
 
-function SiteLinks({
-  className,
-  isShort,
-  language: lang,
-}: {
-  readonly className?: string;
-  readonly isShort?: boolean;
-  readonly language: Language;
-}) {
+export function Footer({ language: lang }: { readonly language: Language }) {
   const { root } = useHost();
-  const words = useWords();
-  const link = (view: 'lessons' | 'sandbox') => (
-    <Control className={className} action={{ kind: 'open', link: { view, lang } }}>
-      {words[view]}
-    </Control>
-  );
-  if (isShort) return link('lessons');
-  return (
-    <>
-      {link('lessons')}
-      {link('sandbox')}
-      <a className={className} href={root + docsAddress(lang)}>
-        {words.docs}
-      </a>
-    </>
-  );
-}
-
-export function Footer({ language }: { readonly language: Language }) {
   const words = useWords();
   return (
     <footer>
-      <SiteLinks language={language} />
+      <Control action={{ kind: 'open', link: { view: 'lessons', lang } }}>{words.lessons}</Control>
+      <Control action={{ kind: 'open', link: { view: 'sandbox', lang } }}>{words.sandbox}</Control>
+      <a href={root + docsAddress(lang)}>{words.docs}</a>
       <a href={PACKAGE_ADDRESS}>{words.project}</a>
       {PROJECT && <a href={PROJECT.source}>{words.sourceCode}</a>}
       {PROJECT && <a href={PROJECT.bugs}>{words.reportBug}</a>}

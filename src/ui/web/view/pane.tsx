@@ -4,7 +4,7 @@ import type { Frame } from '../frame/frame.ts';
 import type { Editing } from '../messages.ts';
 import { Blocks } from './blocks.tsx';
 import { ClockView } from './clock.tsx';
-import { IconButton, keepFocus } from './controls.tsx';
+import { keepFocus } from './controls.tsx';
 import { EditorSlot } from './editor-slot.tsx';
 import { useHost, useWords } from './host.ts';
 import { Icon, type IconName } from './icons.tsx';
@@ -22,6 +22,7 @@ export function PaneView({ editing, frame: { clock, figure = [], pane, view } }:
   const shown = isInEditor ? 'editor' : (pane?.tab ?? 'scene');
   const isEmpty = !isInEditor && !view && figure.length === 0;
   if (!pane && !editing && isEmpty) return null;
+  const hasTabs = editing !== undefined || (pane !== undefined && pane.tabs.length > 1);
   return (
     <section
       className="pane"
@@ -31,7 +32,7 @@ export function PaneView({ editing, frame: { clock, figure = [], pane, view } }:
       data-empty={isEmpty || undefined}
     >
       <div className="pane-bar">
-        {(pane ?? editing) && (
+        {hasTabs && (
           <div role="tablist" onKeyDown={moveFocus}>
             {pane?.tabs.map(({ id, label }) => (
               <Tab
@@ -50,10 +51,9 @@ export function PaneView({ editing, frame: { clock, figure = [], pane, view } }:
             )}
           </div>
         )}
-        {pane?.scope && !isInEditor && <IconButton icon="machines" isToggle {...pane.scope} />}
         {clock && <ClockView clock={clock} />}
       </div>
-      <div className="pane-content" {...((pane ?? editing) && { role: 'tabpanel', 'aria-labelledby': `tab-${shown}` })}>
+      <div className="pane-content" {...(hasTabs && { role: 'tabpanel', 'aria-labelledby': `tab-${shown}` })}>
         {editing && <EditorSlot editing={editing} isHidden={!isInEditor} />}
         {!isInEditor && view && <ClusterSheet sheet={view} />}
         {!isInEditor && !view && (
@@ -89,8 +89,6 @@ function Tab({ id, isShown, label, onSelect }: TabProps) {
       type="button"
       role="tab"
       id={`tab-${id}`}
-      title={label}
-      aria-label={label}
       aria-selected={isShown}
       tabIndex={isShown ? 0 : -1}
       onMouseDown={keepFocus}

@@ -131,13 +131,8 @@ function LineField({ handled, prompt, takesFocus }: PromptProps) {
           onInput={report}
           onKeyDown={onKeyDown}
         />
-        <button
-          type="button"
-          aria-label={isBusy ? words.stop : words.send}
-          onMouseDown={keepFocus}
-          onClick={() => press(isBusy ? 'ctrl+c' : 'enter')}
-        >
-          {isBusy ? '■' : '⏎'}
+        <button type="button" onMouseDown={keepFocus} onClick={() => press(isBusy ? 'ctrl+c' : 'enter')}>
+          {isBusy ? words.stop : words.send}
         </button>
       </div>
       <div className="keys">

@@ -143,8 +143,8 @@ function OpenEditor({ editing }: { readonly editing: Editing }) {
         <button type="button" className="button primary" onMouseDown={keepFocus} onClick={finish}>
           {canApply ? words.saveAndApply : words.saveAndClose}
         </button>
-        <button type="button" className="button" aria-label={words.close} onMouseDown={keepFocus} onClick={leave}>
-          ✕
+        <button type="button" className="button" onMouseDown={keepFocus} onClick={leave}>
+          {words.close}
         </button>
       </div>
       {confirmation && <ConfirmationView key={confirmation.text} {...confirmation} />}

@@ -11,7 +11,7 @@ const paths: Readonly<Record<string, string>> = {
   next: 'M4 12h16M14 6l6 6l-6 6',
   solution: 'M9 17v-2a6.5 6.5 0 1 1 6 0v2zM10 21h4',
   map: 'M12 3l8 4.5v9L12 21l-8-4.5v-9z',
-  timeline: `${ring}M12 7v5l3 2`,
+  timeline: 'M3 17h18M7 17v-7M12 17V5M17 17v-5',
   xray: 'M4 8V4h4M16 4h4v4M20 16v4h-4M8 20H4v-4M12 9a3 3 0 1 0 0 6a3 3 0 0 0 0-6',
   trace: 'M4 8h15M15 4l4 4l-4 4M20 16H5M9 12l-4 4l4 4',
   slowly: 'M6 5l10 7l-10 7zM19 5v14',
