@@ -66,8 +66,6 @@ export interface LessonSummary {
   /** How much help there is; `incident` for none. */
   readonly mode: string;
   readonly isFromPack?: boolean;
-  /** A name or a cluster file. */
-  readonly cluster?: string;
   /** Lists show its subject before its title. */
   readonly leadsWithSubject?: boolean;
   readonly standing: Standing;

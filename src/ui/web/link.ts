@@ -2,6 +2,7 @@
  * Places in the site. The first page, the list and each lesson have a static page in each language. Everything can also be named in the fragment,
  * as in `#lesson=ID&lang=es`, which browsers do not send to the server.
  */
+import type { Arrangement } from '../tutor/lessons/arrangements.ts';
 import { PLACEMENT, skillOfPractice, TODAY } from '../tutor/practice/ids.ts';
 
 const fields = [
@@ -10,7 +11,7 @@ const fields = [
   'view',
   /** The skill to practise. */
   'practice',
-  /** A path through the lessons, such as `CKA`. */
+  /** A list other than the course, such as `practice` or `CKA`; or the certificate of the exam. */
   'path',
   /** The seed of an incident, `today` or `new`; its level and area; the mark of the catalogue that it was drawn from. */
   'incident',
@@ -75,6 +76,11 @@ export function linkToLesson(id: string, lang?: string): Link {
   const practice = skillOfPractice(id);
   if (practice !== undefined || id === TODAY) return { view: 'practice', practice, lang };
   return id === PLACEMENT ? { view: 'placement', lang } : { lesson: id, lang };
+}
+
+export function linkToList(list: Arrangement, lang?: string): Link {
+  if (list === 'start') return { lang };
+  return { view: 'lessons', path: list === 'course' ? undefined : list, lang };
 }
 
 /** @returns the start page of the docs, relative to the site's root */

@@ -3,8 +3,8 @@ import { CERTIFICATES } from '../../../lessons/exam/certificates.ts';
 import { arrange } from '../lessons/lesson-order.ts';
 import { firstEntry } from '../lists/entries.ts';
 import type { RowPath } from '../lists/folding.ts';
-import { rowsInSight } from '../lists/list.ts';
-import type { Choice, Destination } from '../lists/row.ts';
+import { leadsToList, listAbove, rowsInSight } from '../lists/list.ts';
+import type { Destination } from '../lists/row.ts';
 import { nextRowIn, showList, showRow } from '../lists/show-list.ts';
 import { PLACEMENT, TODAY } from '../practice/ids.ts';
 import { taughtStage } from '../project/route.ts';
@@ -17,9 +17,8 @@ export function homeCommands(tutor: Tutor) {
   const select = (path: RowPath) => showList(tutor, tutor.state.arrangement, path);
   /** Goes up to the list that leads to this one, with its row selected. */
   const listBack = () => {
-    const { arrangement, listBefore } = tutor.state;
-    const leadsHere = ({ leadsTo }: Choice) => leadsTo.kind === 'list' && leadsTo.list === arrangement;
-    if (!showRow(tutor, ['start', listBefore, 'practice', 'projects', 'course'], leadsHere)) showList(tutor, 'start');
+    const above = listAbove(tutor.state, tutor.model(), tutor.text());
+    if (!showRow(tutor, [above], leadsToList(tutor.state.arrangement))) showList(tutor, above);
   };
   /** Goes into the selected group, or to where the selected row leads. */
   const unfold = () => {

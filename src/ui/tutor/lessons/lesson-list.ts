@@ -40,7 +40,7 @@ export function listLessons(
   const next = nextLesson(known, visited, isExperienced);
   const latest = latestLesson(known, visited);
   return known.map((lesson) => {
-    const { id, track, level, minutes, certs, cluster, concepts, commands, mode, standing, texts } = lesson;
+    const { id, track, level, minutes, certs, concepts, commands, mode, standing, texts } = lesson;
     const { title, subject, summary } = texts[language];
     return {
       id,
@@ -51,7 +51,6 @@ export function listLessons(
       subject,
       summary,
       certs,
-      cluster,
       mode,
       standing,
       words: `${texts.en.title} ${texts.es.title} ${texts.en.subject} ${texts.es.subject}`,

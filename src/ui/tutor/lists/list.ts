@@ -12,7 +12,7 @@ import { textFor } from '../text/language.ts';
 import type { LessonSummary } from '../view.ts';
 import { courseRows } from './course-rows.ts';
 import { entriesOf } from './entries.ts';
-import { type VisibleRow, visibleRows } from './folding.ts';
+import { pathTo, type VisibleRow, visibleRows } from './folding.ts';
 import { groupsByHeading, lessonRow, pathRows, placementRow, progressIn } from './lesson-rows.ts';
 import { practiceRows, sizeOfToday } from './practice-rows.ts';
 import { presentRows } from './present-rows.ts';
@@ -70,6 +70,20 @@ export function rowsOf(list: Arrangement, learner: Learner, text: Text): readonl
     if (list === 'practice') return practiceRows(learner, text);
     return list === 'present' ? presentRows(allLessons, text) : rowsOnPath(list, allLessons, text);
   });
+}
+
+/** @returns the list that has a row for the open one */
+export function listAbove(
+  { arrangement, listBefore }: Pick<TutorState, 'arrangement' | 'listBefore'>,
+  learner: Learner,
+  text: Text,
+): Arrangement {
+  const lists = ['start', listBefore, 'practice', 'projects', 'course'] as const;
+  return lists.find((list) => pathTo(rowsOf(list, learner, text), leadsToList(arrangement))) ?? 'start';
+}
+
+export function leadsToList(list: Arrangement): (row: Choice) => boolean {
+  return ({ leadsTo }) => leadsTo.kind === 'list' && leadsTo.list === list;
 }
 
 function countedIn(list: Arrangement, allLessons: readonly LessonSummary[], text: Text): readonly LessonSummary[] {

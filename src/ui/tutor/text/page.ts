@@ -50,6 +50,8 @@ const english = {
     ['F10', 'open the menu'],
   ] as readonly (readonly [string, string])[],
   privacy: 'Everything runs in this browser, and your progress stays here.',
+  aboutPresent:
+    'Large print for a projector, with votes. Space goes on, and types the commands for you. The menu of a talk opens your speaker notes.',
   present: 'Present this lesson',
   endTalk: 'End the talk',
   toScript: 'Back to the script',
@@ -171,6 +173,8 @@ const spanish: typeof english = {
     ['F10', 'abrir el menú'],
   ],
   privacy: 'Todo se ejecuta en este navegador, y tu progreso se queda aquí.',
+  aboutPresent:
+    'Letra grande para el proyector, con votaciones. Espacio avanza y escribe los comandos por ti. El menú de la charla abre tus notas.',
   present: 'Presentar esta lección',
   endTalk: 'Terminar la charla',
   toScript: 'Volver al guion',

@@ -14,9 +14,9 @@ import type { CloseUpBlock } from '../close-ups/blocks.ts';
 import type { Drawing } from '../drawing/drawing.ts';
 import type { Link } from '../link.ts';
 import type { CaptionBlock, SceneBlock } from '../scene/block.ts';
-import type { Button, Card, Field, PageAction } from './controls.ts';
+import type { Button, Field, PageAction } from './controls.ts';
 import type { Tool } from './menu.ts';
-import type { PageBlock } from './page-blocks.ts';
+import type { LinkRow, PageBlock } from './page-blocks.ts';
 import type { Rich } from './rich.ts';
 
 /** The worker sends a part only when it has changed, and the page then redraws only that part. */
@@ -75,6 +75,8 @@ export interface Sheet {
   readonly id: string;
   readonly title: string;
   readonly remark?: string;
+  /** Leads to the page above this one. */
+  readonly back?: Button;
   readonly tabs?: readonly Button[];
   readonly buttons?: readonly Button[];
   readonly field?: Field;
@@ -84,7 +86,7 @@ export interface Sheet {
 }
 
 export interface Home {
-  readonly entries: readonly Card[];
+  readonly entries: readonly LinkRow[];
   /** A static page does not know the width of the window, so it has both and the style sheet chooses. The worker draws one. */
   readonly narrow: Drawing | undefined;
   readonly wide: Drawing | undefined;

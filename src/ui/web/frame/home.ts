@@ -10,7 +10,7 @@ import { pageText } from '../../tutor/text/page.ts';
 import type { ClusterProvider } from '../../tutor/view.ts';
 import { drawPanorama } from '../drawing/draw-panorama.ts';
 import type { Home } from './frame.ts';
-import { cardOf } from './pages/list.ts';
+import { linkRowOf } from './pages/list.ts';
 import { commandButton } from './parts.ts';
 
 const longestOutput = 110;
@@ -34,7 +34,11 @@ export function homeOf(
   const stopped = demo.off.at(-1);
   const lastLine = withoutColours(demo.output).trim().split('\n').at(-1) ?? '';
   return {
-    entries: entriesOf(learner, textFor(language)).map((entry) => cardOf(entry, language)),
+    entries: entriesOf(learner, textFor(language)).map((entry, index) => ({
+      ...linkRowOf(entry, language),
+      about: [],
+      isHighlighted: index === 0,
+    })),
     narrow: pixels === undefined || !isWide(pixels) ? draw(352) : undefined,
     wide: pixels === undefined || isWide(pixels) ? draw(640) : undefined,
     buttons: [

@@ -1,7 +1,7 @@
 /** The keys of the keymap that also work in the page. The browser keeps those that scroll, move the focus, press a button or reload. */
 
 import { hasViewBeside, screenContextOf } from '../../tutor/input/key-context.ts';
-import { type ActionId, type KeyContext, keymap } from '../../tutor/input/keymap.ts';
+import { type ActionId, type Binding, type KeyContext, keymap } from '../../tutor/input/keymap.ts';
 import type { ViewModel } from '../../tutor/view-model.ts';
 
 /** These actions work on a marked row, which the page does not have, or do what a browser or the page's own switches do. */
@@ -15,7 +15,6 @@ const leftOut: readonly ActionId[] = [
   'hint',
   'large',
   'list',
-  'listBack',
   'menuChoose',
   'move',
   'nextPart',
@@ -24,13 +23,15 @@ const leftOut: readonly ActionId[] = [
   'skillArea',
   'skillNext',
   'skillPractice',
-  'skillsBack',
   'toRoot',
   'unfold',
 ];
 
+/** With no link in focus, Enter takes the first entry. */
+const start: Binding = { keys: ['enter'], shown: 'Enter', action: 'start', label: 'open', places: ['welcome'] };
+
 /** The page's map of skills has no selected skill whose lesson a key could open, and its tables scroll sideways by themselves. */
-export const pageKeymap = keymap.filter(
+export const pageKeymap = [start, ...keymap].filter(
   ({ action, label }) => !leftOut.includes(action) && label !== 'skillLesson' && label !== 'sideways',
 );
 

@@ -1,59 +1,48 @@
 /** The blocks that pages and menus are made of. */
 
-import type { Station } from '../../tutor/lessons/stations.ts';
+import type { ListRow } from '../../tutor/lists/row.ts';
+import type { Standing } from '../../tutor/view.ts';
 import type { GradedBlock, PlanBlock, ScoreBlock, TaskChip, TaskPart } from '../../tutor/views/exam-blocks.ts';
-import type { LessonCard } from '../../tutor/views/lesson-card.ts';
 import type { SkillsView } from '../../tutor/views/skills.ts';
 import type { ChartBlock } from '../chart/shapes.ts';
-import type { Button, Card } from './controls.ts';
+import type { Button, Card, PageAction } from './controls.ts';
 import type { Rich } from './rich.ts';
-import type { Thumbnail } from './thumbnail.ts';
 
 export type PageBlock =
   | { readonly kind: 'cards' | 'rows'; readonly title?: string; readonly cards: readonly Card[] }
   | { readonly kind: 'buttons'; readonly buttons: readonly Button[] }
-  | ListBlock
+  | { readonly kind: 'list'; readonly rows: readonly PageRow[] }
   | { readonly kind: 'skills'; readonly view: SkillsView; readonly areAreasOpen: boolean }
   | ExamBlock
   | DocsBlock;
 
 export type BlockOf<Kind> = Extract<PageBlock, { kind: Kind }>;
 
-type ListBlock =
-  | {
-      readonly kind: 'continue';
-      readonly reason: string;
-      readonly lesson: Card & { readonly thumbnail: Thumbnail | undefined };
-      readonly button: string;
-    }
-  /** The quiet rows of the first list. All lessons unfold below them, also without scripts. */
-  | {
-      readonly kind: 'places';
-      readonly cards: readonly (Card & { readonly icon: string })[];
-      readonly all: Pick<Fold, 'remark' | 'title'> & { readonly folds: readonly Fold[] };
-    }
-  | { readonly kind: 'paths'; readonly title?: string; readonly paths: readonly PathCard[] }
-  /** On a line, unless they are the results of a search. */
-  | { readonly kind: 'lessons'; readonly lessons: readonly PicturedLesson[]; readonly isLine: boolean }
-  | { readonly kind: 'folds'; readonly folds: readonly Fold[]; readonly columns: 1 | 2 };
+export type PageRow = GroupRow | LinkRow;
 
-export interface PicturedLesson extends LessonCard {
-  readonly about?: string;
-  readonly thumbnail?: Thumbnail;
+interface RowBase extends Pick<ListRow, 'advice' | 'figure' | 'name' | 'note' | 'startsSection'> {
+  readonly about: readonly Rich[];
+  /** The page scrolls to this row, and the arrow keys begin at it. */
+  readonly isSelected?: boolean;
 }
 
-export interface PathCard extends Card {
-  readonly stations: readonly Station[];
+export interface LinkRow extends RowBase {
+  readonly kind: 'choice';
+  readonly action: PageAction;
+  readonly standing?: Standing;
+  /** For screen readers. */
+  readonly standingName?: string;
+  /** The one thing to do next. */
+  readonly isHighlighted?: boolean;
 }
 
-/** A group of lessons that opens on a click, also without scripts. */
-export interface Fold {
-  readonly title: string;
-  readonly remark: string;
-  readonly thumbnail?: Thumbnail | undefined;
-  readonly stations: readonly Station[];
+/** It unfolds on a click, also without scripts. */
+export interface GroupRow extends RowBase {
+  readonly kind: 'group';
   readonly isOpen: boolean;
-  readonly lessons: readonly PicturedLesson[];
+  /** If there are any, their signs replace the figure. */
+  readonly standings: readonly Standing[];
+  readonly rows: readonly PageRow[];
 }
 
 type ExamBlock =

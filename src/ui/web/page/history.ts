@@ -42,7 +42,8 @@ export function urlOf(link: Link): string {
   return Object.assign(new URL(addressOf(link), root), { search: location.search }).href;
 }
 
-/** The sandbox is one screen, wherever it is saved. */
+/** The sandbox is one screen, wherever it is saved, and so is the exam, whatever its certificate. */
 function screenOf({ incident, lesson, moment, path, present, saved, view }: Link): string {
+  if (view === 'exam') return view;
   return [incident === undefined ? lesson : 'incident', path, present, (moment ?? saved) ? 'sandbox' : view].join();
 }

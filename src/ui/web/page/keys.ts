@@ -1,6 +1,7 @@
 /** The tutor's short cuts. A key that means something to the focused element stays with the browser. */
 import type { Host, PageState } from '../view/host.ts';
 import { keyName } from '../view/key-name.ts';
+import { moveInRows } from './row-keys.ts';
 
 const scrolling = /^(up|down|pageup|pagedown|home|end)$/;
 
@@ -27,7 +28,8 @@ export function listenForKeys({ act, ask }: Host, now: () => PageState): void {
       (isOn('a, button, summary, [role=button], [role=switch]') && /^(enter|space)$/.test(name)) ||
       (name === 'esc' && hasDialog) ||
       (scrolling.test(name) && isOn('.view .content') && !isPresenting);
-    if (isInView && frame.pane?.keys.includes(name) && !isForBrowser) {
+    if (!hasDialog && moveInRows(name)) event.preventDefault();
+    else if (isInView && frame.pane?.keys.includes(name) && !isForBrowser) {
       event.preventDefault();
       act({ kind: 'viewKey', name });
     } else if (frame.keys?.includes(name) && !isForBrowser) {

@@ -1,8 +1,9 @@
-/** The first page: one sentence, one button, and a cluster to switch off. */
+/** The first page: one sentence, six entries, and a cluster to switch off. */
 import type { Home } from '../frame/frame.ts';
-import { Buttons, Control } from './controls.tsx';
+import { Buttons } from './controls.tsx';
 import { DrawingView } from './drawing.tsx';
 import { useWords } from './host.ts';
+import { Rows } from './pages/list.tsx';
 
 export function HomeView({ home: { advice, buttons, command, entries, narrow, wide } }: { readonly home: Home }) {
   const words = useWords();
@@ -12,11 +13,7 @@ export function HomeView({ home: { advice, buttons, command, entries, narrow, wi
         <h1>
           {words.sentence} <span>{words.motto}</span>
         </h1>
-        {entries.map(({ about, action, label }, index) => (
-          <Control key={label} className={index === 0 ? 'button primary begin' : 'button'} action={action}>
-            {label} <small>{about}</small>
-          </Control>
-        ))}
+        <Rows rows={entries} />
       </div>
       <section className="demo" aria-label={words.picture}>
         <p role="status">{advice}</p>

@@ -4,25 +4,17 @@ import type { PageBlock } from '../frame/page-blocks.ts';
 import { Buttons, Control } from './controls.tsx';
 import { DocsCards, DocsChart, DocsIndex, DocsSearch, LostRequest } from './pages/docs.tsx';
 import { ExamPlan, GradedTasks, Parts, ResultChips, Score } from './pages/exam.tsx';
-import { Continue, Folds, Lessons, Paths, Places } from './pages/list.tsx';
+import { ListPanels } from './pages/list.tsx';
 import { Skills } from './pages/skills.tsx';
 
 export function PageBlockView({ block }: { readonly block: PageBlock }) {
   switch (block.kind) {
     case 'buttons':
       return <Buttons buttons={block.buttons} />;
-    case 'continue':
-      return <Continue {...block} />;
-    case 'places':
-      return <Places {...block} />;
+    case 'list':
+      return <ListPanels rows={block.rows} />;
     case 'skills':
       return <Skills {...block} />;
-    case 'paths':
-      return <Paths {...block} />;
-    case 'lessons':
-      return <Lessons {...block} />;
-    case 'folds':
-      return <Folds {...block} />;
     case 'examPlan':
       return <ExamPlan {...block} />;
     case 'score':

@@ -3,7 +3,7 @@ import { memo, type ReactNode, useLayoutEffect, useRef } from 'react';
 import type { Clock, Sheet } from '../frame/frame.ts';
 import { Blocks } from './blocks.tsx';
 import { ClockView } from './clock.tsx';
-import { Buttons, FieldView } from './controls.tsx';
+import { Buttons, Control, FieldView } from './controls.tsx';
 import { useHost, useWords } from './host.ts';
 
 export const PageView = memo(function PageView({ sheet }: { readonly sheet: Sheet }) {
@@ -15,6 +15,11 @@ export const PageView = memo(function PageView({ sheet }: { readonly sheet: Shee
   }, []);
   return (
     <main className="page" data-id={sheet.id}>
+      {sheet.back && (
+        <Control className="way-back" action={sheet.back.action}>
+          ‹ {sheet.back.label}
+        </Control>
+      )}
       <h1 ref={title} tabIndex={-1}>
         {sheet.title}
       </h1>

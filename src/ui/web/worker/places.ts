@@ -1,15 +1,16 @@
 /** Translates between the tutor's screens and the browser's addresses, for links, Back and reload. */
 
+import { FIRST_STEPS } from '../../../lessons/course.ts';
 import { incidentId, planOfId, seedOfDay } from '../../../lessons/incidents/plan.ts';
 import type { OpenedLessons } from '../../../lessons/open-lessons.ts';
 import { listNamed } from '../../tutor/lessons/arrangements.ts';
 import { chapterOfEnd } from '../../tutor/lessons/chapter-end.ts';
-import { showList } from '../../tutor/lists/show-list.ts';
+import { showList, showRow } from '../../tutor/lists/show-list.ts';
 import { PLACEMENT, practiceOf, skillOfPractice, TODAY } from '../../tutor/practice/ids.ts';
 import { pageText } from '../../tutor/text/page.ts';
 import type { Tutor } from '../../tutor/tutor.ts';
 import { openSeriesOf } from '../../tutor/view-model.ts';
-import type { Link } from '../link.ts';
+import { type Link, linkToList } from '../link.ts';
 import { send } from './scope.ts';
 
 export interface Places {
@@ -28,13 +29,12 @@ export function placeOf(tutor: Tutor, { lessonOf, sandboxLink }: Places, first: 
   if (screen === 'welcome') return { lang };
   if (screen === 'sandbox') return { ...sandboxLink(), lang };
   if (screen === 'skills') return { view: 'skills', lang };
-  if (screen === 'list')
-    return { view: 'lessons', path: state.arrangement === 'course' ? undefined : state.arrangement, lang };
+  if (screen === 'list') return linkToList(state.arrangement, lang);
   const series = openSeriesOf(tutor.model());
   if (series === PLACEMENT) return { view: 'placement', lang };
   if (series && chapterOfEnd(series)) return { view: 'lessons', path: 'course', lang };
   if (series) return { view: 'practice', practice: skillOfPractice(series), lang };
-  if (screen !== 'lesson') return { view: 'exam', lang };
+  if (screen !== 'lesson') return { view: 'exam', path: state.exam.plan.certificate, lang };
   if (lessonOf(lesson?.id ?? '')) return { lesson: lesson?.id, lang };
   const plan = planOfId(lesson?.id ?? '');
   if (!plan) return { lang };
@@ -55,7 +55,7 @@ export function seriesOf({ practice, view }: Link): string | undefined {
 
 export function goTo(link: Link, tutor: Tutor, { lessonOf, sandboxLink }: Places) {
   const { lang, lesson, moment, path, present, saved, view } = link;
-  const { policy, state } = tutor.model();
+  const { policy, screen, state } = tutor.model();
   if (!policy.canNavigate) return tutor.say(pageText[state.language].inExam);
   const isMoment = (moment ?? saved) !== undefined;
   const isOtherMoment = isMoment && (moment !== sandboxLink().moment || saved !== sandboxLink().saved);
@@ -71,10 +71,20 @@ export function goTo(link: Link, tutor: Tutor, { lessonOf, sandboxLink }: Places
   tutor.workspaces.leave();
   if (tutor.options.isOnlyLesson) return;
   if (isMoment || view === 'sandbox') tutor.begin(undefined);
-  else if (view === 'exam') tutor.exam.show();
+  else if (view === 'exam') tutor.give('exam', '', path);
   else if (view === 'skills') tutor.give('skills');
   else if (seriesOf(link)) tutor.begin(seriesOf(link));
-  else showList(tutor, view === 'lessons' ? listNamed(path) : 'start');
+  else if (view === 'lessons') openList(tutor, path, screen === 'lesson');
+  else showList(tutor, 'start');
+}
+
+/** Leaving a lesson has selected its row, which stays in sight. Links up to 1.2.0 name the first chapter as a path. */
+function openList(tutor: Tutor, path: string | undefined, hasLeftLesson: boolean): void {
+  if (path === 'first-steps' && showRow(tutor, ['course'], ({ lesson }) => lesson?.id === FIRST_STEPS.lessons[0]))
+    return;
+  const list = listNamed(path);
+  const { screen, state } = tutor.model();
+  if (!hasLeftLesson || screen !== 'list' || state.arrangement !== list) showList(tutor, list);
 }
 
 function beginIncident({ incident, level, area, catalogue }: Link, tutor: Tutor): void {

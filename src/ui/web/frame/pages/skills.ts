@@ -3,7 +3,7 @@ import { skillMapOn } from '../../../tutor/skills/skill-map.ts';
 import { skillsViewOf } from '../../../tutor/views/skills.ts';
 import type { Sheet } from '../frame.ts';
 import { type PageModel, widePixels } from '../parts.ts';
-import { backToLessons } from './list.ts';
+import { backTo } from './list.ts';
 
 export function skillsSheet(model: PageModel): Sheet {
   const view = skillsViewOf(skillMapOn(model), model.text);
@@ -11,7 +11,7 @@ export function skillsSheet(model: PageModel): Sheet {
     id: 'skills',
     title: view.title,
     remark: `${view.progress}. ${view.rule}`,
-    buttons: [backToLessons(model.state.language)],
+    back: backTo(model.state.arrangement, model.state.language),
     blocks: [{ kind: 'skills', view, areAreasOpen: model.pixels >= widePixels }],
   };
 }

@@ -1,7 +1,6 @@
 /** The blocks of the docs and of the page for a wrong address. They are static HTML; `page/docs-search.ts` answers the search field. */
 import { ChartView } from '../../chart/view.tsx';
 import type { BlockOf, DocsLink } from '../../frame/page-blocks.ts';
-import { hexagon } from './thumbnail.tsx';
 
 export function DocsSearch({ failed, index, label, none }: BlockOf<'docsSearch'>) {
   return (
@@ -106,4 +105,9 @@ export function LostRequest() {
       ))}
     </svg>
   );
+}
+
+function hexagon(x: number, y: number, radius: number): string {
+  const [across, down] = [Math.round(8.66 * radius) / 10, radius / 2];
+  return `M${x} ${y - radius}l${across} ${down}v${radius}l${-across} ${down}l${-across} ${-down}v${-radius}z`;
 }

@@ -1,4 +1,4 @@
-/** The icons of the menu and the first list, as lines in a square of 24. */
+/** The icons of the menu, as lines in a square of 24. */
 
 const ring = 'M12 3a9 9 0 1 0 0 18a9 9 0 0 0 0-18';
 const download = 'M12 4v11M7 10l5 5l5-5M5 20h14';
@@ -23,8 +23,6 @@ const paths: Readonly<Record<string, string>> = {
   help: `${ring}M9.5 9.5a2.5 2.5 0 1 1 2.5 2.5v1.5M12 17v.1`,
   lessons: 'M9 6h11M9 12h11M9 18h11M4.5 6h.1M4.5 12h.1M4.5 18h.1',
   skills: 'M5 20v-6M12 20V9M19 20V4',
-  paths: 'M5 19h10a3.5 3.5 0 0 0 0-7H9a3.5 3.5 0 0 1 0-7h10',
-  hardening: 'M12 3l8 3v6c0 5-4 8-8 9c-4-1-8-4-8-9V6z',
   sandbox: 'M5 7l5 5l-5 5M12 18h7',
   docs: 'M12 6c-2-2-6-2-9-1v14c3-1 7-1 9 1c2-2 6-2 9-1V5c-3-1-7-1-9 1v14',
   language: `${ring}M3 12h18M12 3c-5 5-5 13 0 18c5-5 5-13 0-18`,

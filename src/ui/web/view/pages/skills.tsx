@@ -1,9 +1,11 @@
 /** Draws the map of skills. A state has a shape as well as a colour. */
 import { capitalized } from '../../../tutor/text/capitalized.ts';
 import type { AreaView, SkillsView, SkillView } from '../../../tutor/views/skills.ts';
-import type { BlockOf } from '../../frame/page-blocks.ts';
+import type { BlockOf, LinkRow } from '../../frame/page-blocks.ts';
+import { linkToLesson } from '../../link.ts';
 import { LessonLink } from '../controls.tsx';
-import { Lessons } from './list.tsx';
+import { useLanguage } from '../host.ts';
+import { Rows } from './list.tsx';
 
 export function Skills({ areAreasOpen, view }: BlockOf<'skills'>) {
   return (
@@ -126,7 +128,22 @@ function SkillRow({ lessons, practise, remark, state, stateName, title }: SkillV
           </LessonLink>
         </div>
       </div>
-      <Lessons lessons={lessons} isLine />
+      <Lessons lessons={lessons} />
     </details>
   );
+}
+
+function Lessons({ lessons }: Pick<SkillView, 'lessons'>) {
+  const language = useLanguage();
+  const rows = lessons.map(
+    ({ action, label, remark, standing }): LinkRow => ({
+      kind: 'choice',
+      name: label,
+      note: remark,
+      about: [],
+      standing,
+      action: { kind: 'open', link: linkToLesson(action.id, language) },
+    }),
+  );
+  return <Rows rows={rows} />;
 }
