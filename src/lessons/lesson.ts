@@ -166,8 +166,6 @@ export interface LessonHead
   readonly commands: readonly string[];
   /** The glossary's terms in its steps, by their English names. */
   readonly glossaryTerms: readonly string[];
-  /** A name or a cluster file, as in `world.cluster`. */
-  readonly cluster: string;
   /** Present if it is a project. */
   readonly stages?: readonly Pick<Stage, 'id' | 'title' | 'taughtBy'>[];
   readonly texts: Readonly<Record<LessonLanguage, Pick<LessonText, 'title' | 'subject' | 'summary'>>>;
@@ -196,7 +194,6 @@ export function headOf(lesson: WrittenLesson): LessonHead {
     mode,
     commands: [...commands],
     teaches: lesson.teaches,
-    cluster: lesson.world.cluster,
     ...(lesson.isFromPack && { isFromPack: true }),
     ...(lesson.project && {
       stages: lesson.project.stages.map(({ id, title, taughtBy }) => ({ id, title, taughtBy })),
@@ -229,7 +226,7 @@ export function splitLesson(lesson: WrittenLesson): [LessonHead, LessonBody] {
 }
 
 export function joinLesson(
-  { commands: _commands, glossaryTerms: _terms, cluster: _cluster, stages: _stages, ...head }: LessonHead,
+  { commands: _commands, glossaryTerms: _terms, stages: _stages, ...head }: LessonHead,
   { texts: { en, es }, ...body }: LessonBody,
 ): WrittenLesson {
   return { ...head, ...body, texts: { en: { ...head.texts.en, ...en }, es: { ...head.texts.es, ...es } } };

@@ -12,12 +12,13 @@ const visit = sharedBrowser();
 const slowMs = 120_000;
 
 inBrowser(
-  'the first page offers an incident, whose address names its seed, and a wrong link says what is wrong',
+  'Practice offers an incident, whose address names its seed, and a wrong link says what is wrong',
   async () => {
     const address = await serveWeb();
     const learner = await visit(`${address}#incident=7&level=9`, phone);
     await learner.sees('In the link to an incident');
-    await learner.taps('be on call');
+    await learner.taps('Daily exercises');
+    await learner.taps('A new outage every time');
     const [, seed] = /Incident (\d+), level 1/.exec(await learner.sees(/A ticket from|An alert from/)) ?? [];
     await expect.poll(() => learner.page.url()).toContain(`#incident=${seed}&level=1`);
   },

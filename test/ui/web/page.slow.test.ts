@@ -80,7 +80,7 @@ inBrowser('a lesson is solved with keys, survives a reload, and its progress goe
 
 inBrowser('a lesson is solved with taps alone, and cause and effect share the screen of a phone', async () => {
   const learner = await visit(await serveWeb(), { ...phone, locale: 'es-MX' });
-  await learner.taps('Haz tu primera reparación');
+  await learner.taps('Arregla tu primer clúster roto');
   await learner.isInLesson();
   await learner.page.locator('.command').tap();
   await learner.sees('0/0');
@@ -405,7 +405,7 @@ inBrowser('a bad link or import gets one sentence, and the tutor goes on', async
   await learner.sees('neither exported progress nor a saved moment');
   await close();
   await imports('{"version":1,"lessons":{"first-look":{"step":0,"done":true,"unaided":[1]}}}');
-  await learner.sees("Today's practice");
+  await learner.sees(/Continue[\s\S]*1 of \d+[\s\S]*Today: /);
   await learner.page.goto(`${address}#moment=k8sd3.00000000.AAAA`);
   await learner.sees('This moment is damaged');
 });

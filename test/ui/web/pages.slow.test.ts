@@ -14,14 +14,14 @@ inBrowser('Back and Forward go through the first page, the lists and a lesson, w
     await page.waitForURL(address + path);
   };
   await isMoving(learner);
+  await follow(/^Practice/, 'en/lessons.html#path=practice');
+  await follow('CKA exam', 'en/lessons.html#path=CKA');
   await follow('Course', 'en/lessons.html');
-  await follow('Ways through the lessons', 'en/lessons.html#path=paths');
-  await follow(/^First steps/, 'en/lessons.html#path=first-steps');
   await follow('Nobody home', 'en/learn/first-look.html');
   await learner.isInLesson();
   await learner.enters('echo $((6 * 7))');
   await learner.sees(/^42$/m);
-  for (const text of [/^First steps\s+\d+ lessons/m, 'For a certification', 'Hardening drills', welcome]) {
+  for (const text of ['Your first pod', 'Workloads & Scheduling', 'Hardening drills', welcome]) {
     await page.goBack();
     await learner.sees(text);
   }
@@ -29,14 +29,57 @@ inBrowser('Back and Forward go through the first page, the lists and a lesson, w
   await learner.sees(/^42$/m);
   await follow('Español', 'es/learn/first-look.html');
   await page.goBack();
-  await learner.sees(/^Primeros pasos\s+\d+ lecciones/m);
+  await learner.sees(/^Curso\s+0 de \d+/m);
+});
+
+inBrowser('arrows, Enter and Esc go through the entries and the course, and / searches', async () => {
+  const learner = await visit(await serveWeb());
+  const presses = async (...keys: string[]) => {
+    for (const key of keys) await learner.press(key);
+  };
+  const focused = () => learner.page.locator(':focus').innerText();
+  await isMoving(learner);
+  expect(await learner.page.locator('.highlighted, .primary').count()).toBe(1);
+  await presses('ArrowDown', 'Enter');
+  expect(await learner.sees('Nobody home')).not.toContain('Your first pod');
+  await presses('ArrowDown', 'ArrowRight', 'ArrowDown', 'ArrowDown');
+  expect(await focused()).toContain('Your first pod');
+  await presses('ArrowLeft', 'ArrowDown', 'ArrowDown');
+  expect(await focused()).toContain('Overview');
+  await presses('Escape');
+  await learner.sees(welcome);
+  await presses('/');
+  await learner.page.locator('input:focus').fill('CKAD');
+  await learner.page.locator('.highlighted', { hasText: 'CKAD exam' }).waitFor();
+  await presses('Enter');
+  await learner.sees('Against the clock');
+});
+
+inBrowser('released links open their lists, and rows lead to the right exam and to a talk', async () => {
+  const address = `${await serveWeb()}en/lessons.html`;
+  const { page, sees } = await visit(`${address}#path=first-steps`);
+  await sees('Your first pod');
+  const lists = { incidents: 'Hardening drills', talk: 'Electives', CKAD: 'Against the clock' };
+  for (const [path, text] of Object.entries(lists)) {
+    await page.goto(`${address}#path=${path}`);
+    await sees(text);
+  }
+  await page.getByRole('link', { name: 'Practice exam' }).click();
+  await sees('Practice for CKAD');
+  await page.reload();
+  await sees('Practice for CKAD');
+  await page.goto(`${address}#path=present`);
+  await page.getByRole('link', { name: 'Demo: Scheduler' }).click();
+  await sees('Next beat');
+  await page.goBack();
+  await sees('The short talk');
 });
 
 inBrowser('the map of skills opens from its link, and a skill leads to its lesson', async () => {
   const learner = await visit(`${await serveWeb()}#skills`);
   await learner.sees(/What to do next[\s\S]*Control plane/);
   await learner.page.locator('.skill summary', { hasText: 'Give a pod a Secret' }).click();
-  await learner.page.locator('.skill[open] .lessons a').first().click();
+  await learner.page.locator('.skill[open] .list a').first().click();
   await learner.sees('step 1 of');
   await learner.page.goBack();
   await learner.sees('What to do next');
@@ -88,7 +131,7 @@ inBrowser('a wrong address gets a page with the status 404, and a missing script
   const learner = await visit(`${address}no/such/page.html`);
   await learner.sees('No page at this address');
   await learner.page.getByRole('link', { name: 'Course' }).first().click();
-  await learner.sees('Ways through the lessons');
+  await learner.sees('Electives');
   expect((await fetch(`${address}gone`, { headers: { accept: 'text/html' } })).status).toBe(404);
   expect(await (await fetch(`${address}gone.js`)).text()).toBe('Not found\n');
 });

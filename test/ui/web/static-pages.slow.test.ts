@@ -100,8 +100,8 @@ inBrowser(
     expect(await page.getByText('broken on purpose').isVisible()).toBe(true);
 
     await page.goto(`${address}en/lessons.html`);
-    await page.locator('summary', { hasText: 'All lessons' }).click();
-    await page.locator('summary', { hasText: 'etcd · ' }).click();
+    await page.locator('summary', { hasText: /^etcd/ }).click();
+    await page.locator('[open] summary', { hasText: 'More cases' }).click();
     expect(await page.getByRole('link', { name: 'The API stops during maintenance' }).isVisible()).toBe(true);
 
     const learner = await visit(`${address}en/learn/mine.html`);

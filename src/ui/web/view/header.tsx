@@ -37,7 +37,7 @@ export function Header({ ended, frame, isEmbedded, plain }: PageState) {
         )}
         {header && <Items items={header.items} />}
         <nav>
-          {hasLinks && (
+          {hasLinks && !frame.home && (
             <Control className="wide-only" action={{ kind: 'open', link: { view: 'lessons', lang } }}>
               {words.lessons}
             </Control>
