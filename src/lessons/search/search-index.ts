@@ -4,14 +4,13 @@ import { pairsOf, stemOf, wordsIn } from './search-terms.ts';
 
 export interface SearchIndex {
   readonly ids: readonly string[];
-  /** For each term, the lessons that have it. In `3c12a`, a number is the distance in `ids` from the lesson before, and a letter is the score. */
-  readonly terms: Readonly<Record<string, string>>;
+  /** For each term, the lessons that have it, by their index in `ids`. */
+  readonly terms: Readonly<Record<string, readonly (readonly [lesson: number, score: number])[]>>;
 }
 
 /** @returns how well the lesson fits the query; 0 if not at all */
 export type Relevance = (id: string, query: string) => number;
 
-const scoreLetters = 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ';
 /** A common word that a lesson only mentions scores less. Leaving those out keeps the index small. */
 const minScore = 3;
 /** A phrase adds this share of its score to those of its words. */
@@ -28,10 +27,9 @@ export function indexLessons(lessons: readonly WrittenLesson[]): SearchIndex {
     const all = uses.get(term) ?? [];
     const rarity = Math.log(2 + lessons.length / (all.length + 2));
     const entries = all
-      .map(({ at, weight }) => ({ at, score: Math.min(Math.round(weight * rarity), scoreLetters.length - 1) }))
-      .filter(({ score }) => score >= minScore)
-      .map(({ at, score }, index, kept) => `${at - (kept[index - 1]?.at ?? 0)}${scoreLetters[score]}`);
-    return entries.length === 0 ? [] : [[term, entries.join('')]];
+      .map(({ at, weight }) => [at, Math.round(weight * rarity)] as const)
+      .filter(([, score]) => score >= minScore);
+    return entries.length === 0 ? [] : [[term, entries] as const];
   });
   return { ids: lessons.map(({ id }) => id), terms: Object.fromEntries(terms) };
 }
@@ -104,11 +102,9 @@ function completions(word: string, { terms }: SearchIndex): string[] {
 function lessonsWith(alternatives: readonly string[], { ids, terms }: SearchIndex): Map<string, number> {
   const scores = new Map<string, number>();
   for (const term of alternatives.filter((each) => Object.hasOwn(terms, each))) {
-    let at = 0;
-    for (const [, distance, letter = ''] of terms[term]?.matchAll(/(\d{1,6})(\D)/g) ?? []) {
-      at += Number(distance);
+    for (const [at, score] of terms[term] ?? []) {
       const id = ids[at] ?? '';
-      scores.set(id, Math.max(scores.get(id) ?? 0, scoreLetters.indexOf(letter)));
+      scores.set(id, Math.max(scores.get(id) ?? 0, score));
     }
   }
   return scores;

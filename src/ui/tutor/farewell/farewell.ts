@@ -1,8 +1,11 @@
 /** The lines that stay in the terminal after the tutor: what was done, what comes next, and how to come back. */
+
 import { planOfId } from '../../../lessons/incidents/plan.ts';
 import { attemptsIn, isMiss, keyOf } from '../../../lessons/skills/attempt.ts';
 import { neutraliseLine } from '../line.ts';
+import { titleWithStage } from '../lists/lesson-words.ts';
 import { overviewOf, type SkillsOverview } from '../practice/overview.ts';
+import { lessonToContinue, projectUnderWay } from '../project/route.ts';
 import { type Progress, passedIn } from '../saving/progress-file.ts';
 import { type Language, textFor } from '../text/language.ts';
 import type { LessonSummary } from '../view.ts';
@@ -20,12 +23,9 @@ export interface Sitting {
 }
 
 export function farewellLines(sitting: Sitting, command: string): string[] {
-  const { after, language, lessons } = sitting;
+  const { language, lessons } = sitting;
   const words = farewellWords[language];
-  const next = lessons.find(({ isNext }) => isNext);
-  const project = Object.keys(after.lessons)
-    .flatMap((id) => lessons.find((lesson) => lesson.id === id) ?? [])
-    .findLast(({ stages }) => stages && stages.passed < stages.count);
+  const [next, project] = [lessonToContinue(lessons), projectUnderWay(lessons)];
   const rows = [
     { label: words.done, text: doneIn(sitting) },
     { label: words.next, text: next ? placeIn(next, sitting) : '' },
@@ -60,8 +60,9 @@ function doneIn({ after, before, language, lessons, ownIds }: Sitting): string {
     .join(', ');
 }
 
-function placeIn({ id, stages, title }: LessonSummary, { after, language }: Sitting): string {
-  if (stages) return textFor(language).project.atStage(title, Math.min(stages.passed + 1, stages.count));
+function placeIn(lesson: LessonSummary, { after, language }: Sitting): string {
+  const { id, stages, title } = lesson;
+  if (stages) return titleWithStage(lesson, textFor(language));
   const step = after.lessons[id]?.step ?? 0;
   return step > 0 ? farewellWords[language].atStep(title, step + 1) : title;
 }

@@ -1,11 +1,13 @@
 /** The six entries of the first screen. The first is what to do now, and the others say what waits behind them. */
+
 import { FIRST_STEPS, inCourse } from '../../../lessons/course.ts';
 import type { ListName } from '../lessons/arrangements.ts';
 import { countDone } from '../lessons/lesson-order.ts';
-import { lastVisited, projectUnderWay, taughtStage } from '../project/route.ts';
+import { lessonToContinue, projectUnderWay } from '../project/route.ts';
 import type { Text } from '../text/en.ts';
 import type { LessonSummary } from '../view.ts';
 import { progressIn } from './lesson-rows.ts';
+import { titleWithStage } from './lesson-words.ts';
 import { sizeOfToday, todayRow } from './practice-rows.ts';
 import type { Choice, Learner } from './row.ts';
 
@@ -23,7 +25,7 @@ export function entriesOf(learner: Learner, text: Text): Choice[] {
   return [
     firstEntry(learner, text),
     { ...entry('course'), figure: progressOf(allLessons, text) },
-    entry('projects', project && placeIn(project, text)),
+    entry('projects', project && titleWithStage(project, text)),
     entry('practice', today && home.dueToday(today)),
     entry('present'),
     {
@@ -40,24 +42,18 @@ export function entriesOf(learner: Learner, text: Text): Choice[] {
 export function firstEntry(learner: Learner, text: Text): Choice {
   const { allLessons } = learner;
   const { home } = text;
-  const last = lastVisited(allLessons);
-  const lesson = last?.standing === 'started' && taughtStage(last) ? last : allLessons.find(({ isNext }) => isNext);
+  const lesson = lessonToContinue(allLessons);
   if (!lesson) return { ...todayRow(learner, text), name: home.goOn, note: home.today.name };
   const isBeginning =
     lesson.standing === 'new' && (lesson.isLatest || allLessons.every(({ standing }) => standing === 'new'));
   return {
     kind: 'choice',
     name: isBeginning ? home.begin : home.goOn,
-    note: isBeginning && lesson.id === FIRST_STEPS.lessons[0] ? home.firstRepair : placeIn(lesson, text),
+    note: isBeginning && lesson.id === FIRST_STEPS.lessons[0] ? home.firstRepair : titleWithStage(lesson, text),
     about: lesson.summary,
     figure: lesson.stages ? '' : home.minutes(lesson.minutes),
     leadsTo: { kind: 'lesson', id: lesson.id },
   };
-}
-
-/** @returns the title of a lesson, or `My café, stage 2` */
-function placeIn({ stages, title }: LessonSummary, { project }: Text): string {
-  return stages ? project.atStage(title, stages.route?.number ?? Math.min(stages.count, stages.passed + 1)) : title;
 }
 
 /** @returns `27 of 49`, and nothing before the first lesson is done */

@@ -5,7 +5,7 @@ import { arrange, countDone, minutesLeftIn } from '../lessons/lesson-order.ts';
 import { PLACEMENT } from '../practice/ids.ts';
 import type { Text } from '../text/en.ts';
 import type { LessonSummary } from '../view.ts';
-import { adviceOn, namesOf, stagesOf } from '../views/lesson-card.ts';
+import { adviceOn, namesOf, stagesOf } from './lesson-words.ts';
 import type { Choice, Group, ListRow } from './row.ts';
 
 export function lessonRow(lesson: LessonSummary, text: Text): Choice {

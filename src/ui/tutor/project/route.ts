@@ -74,6 +74,12 @@ export function projectUnderWay(lessons: readonly LessonSummary[]): LessonSummar
   return lastVisited(started) ?? lessons.find(taughtStage);
 }
 
-export function lastVisited(lessons: readonly LessonSummary[]): LessonSummary | undefined {
+/** @returns the recommended lesson, unless the learner has stopped in a stage that stands beside the lessons */
+export function lessonToContinue(lessons: readonly LessonSummary[]): LessonSummary | undefined {
+  const last = lastVisited(lessons);
+  return last?.standing === 'started' && taughtStage(last) ? last : lessons.find(({ isNext }) => isNext);
+}
+
+function lastVisited(lessons: readonly LessonSummary[]): LessonSummary | undefined {
   return lessons.toSorted((a, b) => (b.visit ?? 0) - (a.visit ?? 0))[0];
 }

@@ -5,9 +5,17 @@ import { SKILL_AREAS, type SkillArea } from '../../../lessons/skills/skill.ts';
 import { isOpen } from '../lessons/lesson-order.ts';
 import { type RouteProgress, routeOf } from '../lessons/route-progress.ts';
 import { practiceOf } from '../practice/ids.ts';
+import type { SkillsOverview } from '../practice/overview.ts';
+import type { TutorState } from '../state.ts';
 import { type Language, textFor } from '../text/language.ts';
 import type { LessonSummary } from '../view.ts';
-import type { ViewModel } from '../view-model.ts';
+
+/** The part of the view model that the map is made of. */
+interface MapSource {
+  readonly allLessons: readonly LessonSummary[];
+  readonly overview: () => SkillsOverview;
+  readonly state: TutorState;
+}
 
 export interface MappedSkill extends Pick<SkillStanding, 'dueInDays' | 'misses' | 'state'> {
   readonly id: string;
@@ -70,11 +78,11 @@ export function skillMapOf(
   return { ...countSolid(standings), route, areas, weakest, exams, rows };
 }
 
-export function skillMapOn({ allLessons, overview, state }: ViewModel): SkillMap {
+export function skillMapOn({ allLessons, overview, state }: MapSource): SkillMap {
   return skillMapOf(overview().standings, allLessons, state.language);
 }
 
-export function selectedSkill(model: ViewModel): MappedSkill | undefined {
+export function selectedSkill(model: MapSource): MappedSkill | undefined {
   return skillMapOn(model).rows[model.state.skills.row];
 }
 

@@ -1,6 +1,5 @@
-/** A lesson as the lists and the map of skills name it. */
-import { FIRST_STEPS } from '../../../lessons/course.ts';
-import { taughtStage } from '../project/route.ts';
+/** A lesson in the map of skills, and the signs for the learner's standing in it. */
+import { adviceOn, namesOf, stagesOf } from '../lists/lesson-words.ts';
 import { capitalized } from '../text/capitalized.ts';
 import type { Text } from '../text/en.ts';
 import type { LessonSummary, Standing } from '../view.ts';
@@ -31,22 +30,4 @@ export function lessonCardOf(lesson: LessonSummary, text: Text): LessonCard {
     standing,
     isPrimary: isNext,
   };
-}
-
-/** @returns its title and its subject, in the order in which lists show them */
-export function namesOf({ leadsWithSubject, subject, title }: LessonSummary): [string, string] {
-  return leadsWithSubject ? [subject, title] : [title, subject];
-}
-
-/** @returns `start here` or `continue here` for the recommended lesson, `ready for stage 2` for a project, and nothing for the others */
-export function adviceOn(lesson: LessonSummary, { home, project }: Text): string {
-  const isBeginning = lesson.standing === 'new' && (lesson.isLatest || lesson.id === FIRST_STEPS.lessons[0]);
-  if (lesson.isNext) return isBeginning ? home.startHere : home.continueHere;
-  const stage = taughtStage(lesson);
-  return stage ? project.isTaught(stage.number) : '';
-}
-
-/** @returns `2 of 6 stages`, and nothing for a lesson that is no project */
-export function stagesOf({ stages }: Pick<LessonSummary, 'stages'>, { project }: Text): string {
-  return stages ? project.stages(stages.passed, stages.count) : '';
 }
