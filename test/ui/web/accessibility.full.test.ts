@@ -103,7 +103,7 @@ for (const [device, options] of devices)
         'no/such/page': 'No page at this address',
         '#view=sandbox': 'Break something',
         '?embed#lesson=first-pod': 'Run: ',
-        '?screen-reader': 'learn it by fixing it',
+        '?screen-reader': 'Kubernetes, taken apart',
       };
       for (const [path, text] of Object.entries(pages)) {
         await page.goto(address + path);

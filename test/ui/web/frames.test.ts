@@ -101,8 +101,9 @@ test('the first page has the drawing for the width of the window, and both if th
   expect(drawn()).toBe('narrow,wide');
 });
 
-test("a lesson's card has its summary without Markdown, but with the signs inside code", () => {
-  const model = fakeModel({ arrangement: 'tracks' });
-  const lessons = model.lessons.map((lesson) => ({ ...lesson, summary: 'A **role** with `verbs: [*]`.' }));
-  expect(JSON.stringify(listOf({ ...model, lessons }))).toContain('"about":"A role with verbs: [*]."');
+test("a lesson's row has its summary with the Markdown parsed, and keeps the signs inside code", () => {
+  const model = fakeModel({ arrangement: 'course' });
+  const allLessons = model.allLessons.map((lesson) => ({ ...lesson, summary: '**Run** `ls *_a`' }));
+  const about = [{ tag: 'strong', children: ['Run'] }, ' ', { tag: 'code', children: ['ls *_a'] }];
+  expect(JSON.stringify(listOf({ ...model, allLessons }))).toContain(`"about":${JSON.stringify(about)}`);
 });

@@ -43,7 +43,7 @@ test('the row of a talk links to it with its length, and has its command as code
   expect(addressIn(short)).toBe('en/index.html#present=descomponiendo&minutes=10');
   expect(short?.about).toContainEqual({
     tag: 'code',
-    children: ['k8s-descompuesto learn descomponiendo --minutes 10 --present'],
+    children: ['npx k8s-descompuesto learn descomponiendo --minutes 10 --present'],
   });
 });
 

@@ -4,7 +4,8 @@ import { addressOf, type Link, parseLink } from '../link.ts';
 /** This script is one folder below the site's root. */
 export const root = new URL('..', import.meta.url).href;
 
-let hasPlace = false;
+let lastScreen: string | undefined;
+let isReloading = false;
 
 export function currentLink(): Link {
   const link = parseLink(location.pathname.slice(new URL(root).pathname.length) + location.hash);
@@ -14,10 +15,13 @@ export function currentLink(): Link {
 
 /** @param mayPush  another screen gets an entry in the history */
 export function followPlace(place: Link, mayPush: boolean): void {
+  // Frames of the old screen still arrive during a reload, and must not put its address back.
+  isReloading &&= screenOf(place) === lastScreen;
+  if (isReloading) return;
   const here = currentLink();
-  const isNew = mayPush && hasPlace && screenOf(here) !== screenOf(place);
+  const isNew = mayPush && lastScreen !== undefined && screenOf(here) !== screenOf(place);
   const isAtRoot = here.lang === undefined && location.hash === '' && screenOf(here) === screenOf(place);
-  hasPlace = true;
+  lastScreen = screenOf(place);
   if (!isAtRoot && urlOf(place) !== location.href)
     history[isNew ? 'pushState' : 'replaceState'](null, '', urlOf(place));
   if (isNew) scrollTo(0, 0);
@@ -34,6 +38,11 @@ export function listenForHistory(open: (link: Link) => void): void {
 export function reopen(link: Link): void {
   // An address that names the link stays as it is, because a mistyped lesson has no page.
   if (addressOf(link) !== addressOf({ ...currentLink(), lang: link.lang })) history.pushState(null, '', urlOf(link));
+  reload();
+}
+
+export function reload(): void {
+  isReloading = true;
   location.reload();
 }
 

@@ -6,7 +6,7 @@ import type { ToPage, ToWorker } from '../messages.ts';
 import type { Host, PageState } from '../view/host.ts';
 import { copyText } from './clipboard.ts';
 import { listenForDrops } from './dropped-folder.ts';
-import { followPlace, listenForHistory, reopen, root, urlOf } from './history.ts';
+import { followPlace, listenForHistory, reload, reopen, root, urlOf } from './history.ts';
 import { listenForKeys } from './keys.ts';
 import { askToKeepStorage } from './persistence.ts';
 import { setPreference } from './preferences.ts';
@@ -138,7 +138,7 @@ listenForKeys(host, () => state);
 listenForHistory((link) => {
   const needsRestart =
     state.frame.handled === undefined || state.ended || start.isPlain || start.link.present !== undefined;
-  if (needsRestart) location.reload();
+  if (needsRestart) reload();
   // Back keeps the language that was chosen meanwhile, unless the fragment names one.
   else host.act({ kind: 'open', link: { ...link, lang: parseLink(location.hash).lang } });
 });

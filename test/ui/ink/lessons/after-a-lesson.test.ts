@@ -19,7 +19,6 @@ const head = (id: string): LessonHead => {
       mode: 'fix',
       sources: [],
     },
-    cluster: 'small',
     track: id.startsWith('etcd') ? 'etcd' : id === 'first-pod' ? 'basics' : 'tour',
     texts: { en: words, es: words },
   };
