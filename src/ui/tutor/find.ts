@@ -21,7 +21,3 @@ export function createInputLine(kind: InputLine['kind'], proposed = ''): InputLi
   const editor = { ...createEditor(), line: proposed, cursor: proposed.length };
   return { kind, editor, isProposal: proposed !== '', row: 0 };
 }
-
-export function withFilter(find: FindState, target: FilterTarget, query: string): FindState {
-  return { ...find, filters: { ...find.filters, [target]: query } };
-}

@@ -12,7 +12,7 @@ export const glyphs: Readonly<Record<Health, string>> = {
   working: '◐',
   warning: '▲',
   broken: '✗',
-  off: '□',
+  off: '⊘',
   unknown: '?',
   unrevealed: '•',
 };

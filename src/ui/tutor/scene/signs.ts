@@ -8,7 +8,7 @@ export const podSigns: Readonly<Record<Lifecycle, string>> = {
   ready: '●',
   failing: '✗',
   leaving: '◑',
-  done: '□',
+  done: '⊘',
 };
 
 export const toneSigns: Readonly<Record<Tone, string>> = { failing: '✗', waiting: '▲', well: '●', plain: '' };

@@ -149,7 +149,7 @@ test('without its kubelet, a pod runs on after its eviction, and stays dead once
   await cluster.type(`${killNginx}; ${run('late', {})}`, 5);
   expect(look(cluster)).toMatchInlineSnapshot(`
     "kubelet on node-1  volumes sandbox network image init start probes
-    late               □ not begun
+    late               ⊘ not begun
                        ╰ tolerates the taint: evicted in 295 s
     web-…-66kjj        ✓ ───── ✓ ───── ✓ ───── ✓ ─── · ── ✗ exit 137
     ✗ kubelet stopped  Lease 379 s old ─▸ NotReady ─▸ NoExecute taint       +1 pod"

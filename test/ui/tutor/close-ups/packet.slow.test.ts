@@ -85,7 +85,7 @@ kube-proxy ✗ stopped                  leftover rules: no Service has this port
   await type('curl -m 5 node-3:30080');
   expect(look()).toBe(`
 laptop ━▸ node-3:30080  ✗ refused                           iptables of node-3
-┗━━━━▸ □ no DNAT  it is for node-3 itself
+┗━━━━▸ ⊘ no DNAT  it is for node-3 itself
        rule gone 10.244.1.2:80    ◌ no pod                 ✗
 
 kube-proxy ✗ stopped                      no Service has this address and port
