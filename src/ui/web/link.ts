@@ -98,3 +98,7 @@ export const speakerLimit = 120;
 export function isSpeaker(text: string | undefined): boolean {
   return text === undefined || (text.trim() !== '' && text.length <= speakerLimit);
 }
+
+export function isMinutes(text: string): boolean {
+  return /^[1-9]\d{0,2}$/.test(text);
+}

@@ -9,7 +9,7 @@ import { keepLastAside } from '../../tutor/saving/unopened-session.ts';
 import type { TutorOpening, TutorSettings } from '../../tutor/set-up.ts';
 import { textFor } from '../../tutor/text/language.ts';
 import { pageText } from '../../tutor/text/page.ts';
-import { isSpeaker, isWebAddress, type Link } from '../link.ts';
+import { isMinutes, isSpeaker, isWebAddress, type Link } from '../link.ts';
 import { leadRoom } from './room.ts';
 import { show } from './scope.ts';
 import { readMoment } from './transfer.ts';
@@ -43,7 +43,7 @@ async function openTalk(
   { directory, language, platform }: TutorSettings,
 ): Promise<TutorOpening | string> {
   const minutes = asked === undefined ? undefined : Number(asked);
-  if (!/^[1-9]\d{0,2}$/.test(asked ?? '1') || (link !== undefined && !isWebAddress(link)) || !isSpeaker(speaker))
+  if (!isMinutes(asked ?? '1') || (link !== undefined && !isWebAddress(link)) || !isSpeaker(speaker))
     return pageText[language].badTalk;
   const [{ readTalk }, { invitationTo }] = await Promise.all([
     import('../../tutor/present/saved-talk.ts'),

@@ -10,7 +10,7 @@ import { PLACEMENT, practiceOf, skillOfPractice, TODAY } from '../../tutor/pract
 import { pageText } from '../../tutor/text/page.ts';
 import type { Tutor } from '../../tutor/tutor.ts';
 import { openSeriesOf } from '../../tutor/view-model.ts';
-import { type Link, linkToList } from '../link.ts';
+import { isMinutes, type Link, linkToList } from '../link.ts';
 import { send } from './scope.ts';
 
 export interface Places {
@@ -57,6 +57,8 @@ export function goTo(link: Link, tutor: Tutor, { lessonOf, sandboxLink }: Places
   const { lang, lesson, moment, path, present, saved, view } = link;
   const { policy, screen, state } = tutor.model();
   if (!policy.canNavigate) return tutor.say(pageText[state.language].inExam);
+  if (present !== undefined && lessonOf(present) && isFromTalkList(link, tutor))
+    return tutor.present(present, link.minutes === undefined ? undefined : Number(link.minutes));
   const isMoment = (moment ?? saved) !== undefined;
   const isOtherMoment = isMoment && (moment !== sandboxLink().moment || saved !== sandboxLink().saved);
   const isOtherLesson = lesson !== undefined && (tutor.options.isOnlyLesson || !lessonOf(lesson));
@@ -85,6 +87,13 @@ function openList(tutor: Tutor, path: string | undefined, hasLeftLesson: boolean
   const list = listNamed(path);
   const { screen, state } = tutor.model();
   if (!hasLeftLesson || screen !== 'list' || state.arrangement !== list) showList(tutor, list);
+}
+
+/** Any other link to a talk starts the page again, which checks its values and opens its room. */
+function isFromTalkList({ key, lang, link, minutes = '1', speaker }: Link, tutor: Tutor): boolean {
+  const { screen, state } = tutor.model();
+  const hasExtras = (key ?? link ?? speaker) !== undefined || (lang ?? state.language) !== state.language;
+  return screen === 'list' && state.arrangement === 'present' && !hasExtras && isMinutes(minutes);
 }
 
 function beginIncident({ incident, level, area, catalogue }: Link, tutor: Tutor): void {

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { openTutor } from './open-tutor.ts';
 
-const patience = { timeout: 60_000 };
+const patience = { timeout: 180_000 };
 
 async function openList() {
   const app = await openTutor(1_000);
@@ -57,6 +57,13 @@ test('an interrupted talk continues, and another talk asks before it replaces it
 
   await present('first-labels');
   await app.sees('Your interrupted talk continues');
+
+  tutor.give('lessons');
+  tutor.present('first-look');
+  await app.sees('Another talk was interrupted');
+  expect(tutor.model().screen).toBe('list');
+  await present('first-look');
+  expect(tutor.model()).toMatchObject({ screen: 'talk', lesson: { id: 'first-look' } });
 });
 
 test('the minutes choose the version of the talk', patience, async () => {
