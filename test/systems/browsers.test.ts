@@ -34,7 +34,7 @@ it.each([
   await learner.enters('nano web.yaml');
   // This key is shown only once CodeMirror runs.
   await learner.sees('Ctrl-M');
-  await learner.clicks('✕');
+  await learner.clicks('Close');
   await learner.enters('echo closed-$((1 + 1))');
   await learner.sees('closed-2');
   expect(learner.problems).toEqual([]);
