@@ -14,8 +14,6 @@ const standingStyles: Readonly<Record<Standing, Style>> = {
   placed: 'dim',
 };
 
-/** A group with more lessons shows their number instead of a sign for each. */
-const mostSigns = 4;
 const gap = 2;
 
 export function standingSign(standing: Standing, paint: Theme['paint']): string {
@@ -63,7 +61,6 @@ function signOf({ isUnfolded, row }: VisibleRow, { paint }: Theme): string {
 }
 
 function figureOf({ row }: VisibleRow, { paint }: Theme): string {
-  const isShortChapter = row.kind === 'group' && row.note !== '' && row.lessons.length <= mostSigns;
-  if (!isShortChapter) return paint('dim', row.figure ?? '');
+  if (row.kind === 'choice' || !row.hasSigns) return paint('dim', row.figure ?? '');
   return row.lessons.map(({ standing }) => standingSign(standing, paint)).join(' ');
 }

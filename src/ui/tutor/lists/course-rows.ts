@@ -38,7 +38,11 @@ function chapterGroup(chapter: Chapter, allLessons: readonly LessonSummary[], te
     ...buildRows(chapter, allLessons, text),
     ...(cases.length > 0 ? [lessonGroup(course.moreCases, cases, text)] : []),
   ];
-  return { ...lessonGroup(course.title(chapter), lessons, text, rows), note: course.idea(chapter) };
+  return {
+    ...lessonGroup(course.title(chapter), lessons, text, rows),
+    note: course.idea(chapter),
+    hasSigns: chapter !== FIRST_STEPS,
+  };
 }
 
 /** A lesson that is no project stands for the path "By hand", which begins with it. */

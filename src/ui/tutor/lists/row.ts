@@ -43,6 +43,8 @@ export interface Group extends RowWords {
   readonly rows: readonly ListRow[];
   /** The lessons that count for its progress. */
   readonly lessons: readonly LessonSummary[];
+  /** A short chapter shows a sign for each lesson instead of its figure. */
+  readonly hasSigns?: boolean;
 }
 
 export interface Learner {

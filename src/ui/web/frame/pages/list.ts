@@ -12,9 +12,6 @@ import type { Sheet } from '../frame.ts';
 import type { LinkRow, PageRow } from '../page-blocks.ts';
 import { inlineOf } from '../rich.ts';
 
-/** A group with more lessons shows their number instead of a sign for each. */
-const mostSigns = 4;
-
 interface Marks {
   readonly highlighted: RowPath | undefined;
   readonly selected: RowPath | undefined;
@@ -66,13 +63,13 @@ function pageRowsOf(rows: readonly ListRow[], marks: Marks, lang: Language): Pag
     const selected = within(marks.selected);
     const isSelected = selected?.length === 0;
     if (row.kind === 'choice') return { ...linkRowOf(row, lang), isHighlighted: highlighted !== undefined, isSelected };
-    const { about, advice: _advice, lessons, ...words } = row;
+    const { about, advice: _advice, hasSigns, lessons, ...words } = row;
     return {
       ...words,
       about: inlineOf(about),
       isSelected,
       isOpen: selected !== undefined && !isSelected,
-      standings: row.note !== '' && lessons.length <= mostSigns ? lessons.map(({ standing }) => standing) : [],
+      standings: hasSigns ? lessons.map(({ standing }) => standing) : [],
       rows: pageRowsOf(row.rows, { highlighted, selected }, lang),
     };
   });
