@@ -4,7 +4,7 @@ level: 1
 mode: learn
 prerequisites: [first-deployment]
 minutes: 7
-concepts: [Deployment, rollout, ReplicaSet]
+concepts: [Deployment, rollout, rollback, ReplicaSet]
 skills: [rollouts]
 certs: [CKA/rollouts, CKAD/rolling-updates, KCNA/delivery]
 teaches:

@@ -3,7 +3,7 @@ track: etcd
 level: 2
 minutes: 10
 prerequisites: [etcd-lost-pages]
-concepts: [etcd, snapshot, revisions, watch, restore]
+concepts: [etcd, snapshot, revisions, watch, restore, backup]
 skills: [etcd-backup]
 teaches: { commands: [crictl ps, ssh, etcdctl snapshot, systemctl restart, crictl stop], terms: [etcd, watch] }
 needs: { commands: [kubectl get], terms: [Deployment, kubectl, node, container, pod, API server, kubelet, controller, scheduler] }

@@ -54,7 +54,7 @@ function firstModel(
     isLoading: false,
     overview: () => emptyOverview,
     cluster: stillDemo(files),
-    found: [],
+    found: () => [],
     allLessons: lessons,
     lesson: undefined,
     progressPath: progressPath(directory),

@@ -1,20 +1,13 @@
 /** Applies the filters to the view model before it is drawn, so that screens need not know about filters. */
 
-import type { FilterTarget, FindState } from './find.ts';
-import { searchLessons } from './lessons/lesson-search.ts';
+import type { FilterTarget } from './find.ts';
 import type { ActiveStates } from './machine.ts';
 import { holds } from './matching.ts';
-import type { ClusterProvider, LessonSummary } from './view.ts';
+import type { ClusterProvider } from './view.ts';
 import type { ViewModel } from './view-model.ts';
 
 /** Maximum number of trace rows to search for matches. */
 const traceReach = 5_000;
-
-/** @returns the matching lessons, best first */
-export function filterLessons(lessons: readonly LessonSummary[], { filters }: FindState): readonly LessonSummary[] {
-  const query = filters.lessons ?? '';
-  return query === '' ? lessons : searchLessons(lessons, query);
-}
 
 export function filteredModel(model: ViewModel): ViewModel {
   const { cluster, overlay, state, text } = model;

@@ -262,7 +262,7 @@ export class Tutor {
       state,
       text,
       cluster: this.cluster,
-      found: where.screen === 'list' ? lessonList.found(state) : [],
+      found: () => lessonList.found(state),
       allLessons: lessonList.all(language),
       overview: () => options.lessons.overview(),
       lesson,

@@ -16,8 +16,8 @@ export interface ViewModel extends ActiveStates {
   readonly state: TutorState;
   readonly text: Text;
   readonly cluster: ClusterProvider;
-  /** The lessons that match the search of a list, best first. */
-  readonly found: readonly LessonSummary[];
+  /** @returns the lessons that match the search of a list, best first */
+  found(): readonly LessonSummary[];
   /** All lessons, unfiltered, in the order of the tracks. */
   readonly allLessons: readonly LessonSummary[];
   /** The learner's skills and today's exercises. */

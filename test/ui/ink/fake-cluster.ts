@@ -498,7 +498,7 @@ export function fakeModel(changes: Partial<TutorState> = {}, model: Partial<Term
     theme: createTheme({ hasColour: false, isAscii: false }),
     text: textFor(state.language),
     cluster: fakeProvider(),
-    found: [],
+    found: () => [],
     allLessons: fakeLessons,
     overview: () => emptyOverview,
     lesson: state.lesson,

@@ -66,7 +66,7 @@ test('the word opens the map from a lesson, in both languages', async () => {
 test('Esc twice leaves a lesson, but neither with a half-typed command nor after another one', async () => {
   const app = await openStep(fakeLesson);
   app.press('x', 'esc', 'esc', 'backspace', 'esc');
-  expect(app.screen()).toContain('Esc again goes back to the list');
+  expect(app.screen()).toContain('Esc again leaves');
   await app.run('ls');
   app.press('esc');
   expect(app.tutor.model().screen).toBe('lesson');

@@ -34,6 +34,13 @@ test.each(['operator', 'operador'])('a search for "%s" also finds the project', 
   expect(search(query).slice(0, 2)).toContain('my-operator');
 });
 
+test.each([
+  ['rollback', 'rolling-update'],
+  ['backup etcd', 'etcd-yesterday'],
+])('a search for "%s" has %s among its first three', (query, id) => {
+  expect(search(query).slice(0, 3)).toContain(id);
+});
+
 test.each(['zzzz', 'constructor', '(((', '漢字'])('a search for "%s" finds nothing', (query) => {
   expect(search(query)).toEqual([]);
 });

@@ -49,7 +49,8 @@ function pagesIn(language: Language, lessons: readonly WrittenLesson[], demo: De
     };
   };
   const newLearner = { allLessons, overview: () => ({ today: [] }) };
-  const list = () => listOf({ ...newLearner, state: { ...createState(language), arrangement: 'course' }, found: [] });
+  const list = () =>
+    listOf({ ...newLearner, state: { ...createState(language), arrangement: 'course' }, found: () => [] });
   return [
     page({}, [words.sentence, words.motto, words.description], () => ({ home: homeOf(demo, newLearner, language) })),
     page({ view: 'lessons' }, [words.lessons, text.tagline, words.description], () => ({ page: list() })),

@@ -1,8 +1,10 @@
 /** The last row of a screen without a prompt: an open filter, a message, or the most useful keys, always in the same order. */
+
 import { filterTarget } from '../../tutor/filtered-model.ts';
 import { keyContextOf } from '../../tutor/input/key-context.ts';
 import { footerBindings, type KeyContext } from '../../tutor/input/keymap.ts';
 import { cells, toWidth } from '../../tutor/line.ts';
+import type { Editor } from '../../tutor/shell/line-editor.ts';
 import { isHelpShort } from '../../tutor/view-model.ts';
 import { joined, type Row } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
@@ -17,7 +19,11 @@ export function footerRow(model: TerminalModel, margin = ''): Row {
   if (asking && asking.kind !== 'palette') {
     const label =
       asking.kind === 'name' ? text.sandbox.name : `${theme.paint('key', '/')} ${text.find.filters[target]}`;
-    return keysRow(` ${label}: ${withCursor(asking.editor, theme)} `, place, model);
+    return keysRow(
+      ` ${label}: ${withCursor(scrolled(asking.editor, state.width - cells(label) - 6), theme)} `,
+      place,
+      model,
+    );
   }
   const message = (state.message || state.sticky).replaceAll('\n', ' ');
   if (message !== '')
@@ -28,6 +34,12 @@ export function footerRow(model: TerminalModel, margin = ''): Row {
     return keysRow(` ${filter}  ${theme.paint('key', 'Esc')} ${theme.paint('dim', text.find.clear)} `, place, model);
   }
   return keysRow(margin, place, model);
+}
+
+/** A long line loses its beginning, so that the cursor stays within `width`. */
+function scrolled(editor: Editor, width: number): Editor {
+  const hidden = editor.cursor - width;
+  return hidden > 0 ? { ...editor, line: `…${editor.line.slice(hidden)}`, cursor: width + 1 } : editor;
 }
 
 /** @returns the row with as many of the pieces as fit */

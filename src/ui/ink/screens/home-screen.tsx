@@ -1,7 +1,7 @@
 /** The first screen, and the lists behind it. */
 import { Footer } from '../components/footer.tsx';
-import { Lines, textsOf } from '../components/lines.tsx';
-import { useTutor } from '../hooks/use-model.ts';
+import { Lines, Rows } from '../components/lines.tsx';
+import { useModel, useTutor } from '../hooks/use-model.ts';
 import { listScreenRows } from '../parts/list.ts';
 import { welcomeLines } from '../parts/welcome.ts';
 
@@ -9,10 +9,11 @@ export function WelcomeScreen() {
   return <Lines lines={useTutor(welcomeLines)} />;
 }
 
+/** The rows are laid out for a frame and not for each event, so that keys which arrive together cause one search. */
 export function ListScreen() {
   return (
     <>
-      <Lines lines={useTutor((model) => textsOf(listScreenRows(model)))} />
+      <Rows rows={listScreenRows(useModel())} />
       <Footer />
     </>
   );

@@ -20,8 +20,8 @@ import { type Choice, inSections, type Learner, type ListRow } from './row.ts';
 
 export interface ListSource extends Learner {
   readonly state: Pick<TutorState, 'arrangement' | 'find' | 'language' | 'unfolded'>;
-  /** The lessons that match the search. */
-  readonly found: readonly LessonSummary[];
+  /** @returns the lessons that match the search */
+  found(): readonly LessonSummary[];
 }
 
 export interface ListView {
@@ -113,7 +113,8 @@ function rowsOnPath(path: Path, allLessons: readonly LessonSummary[], text: Text
 
 /** The places with the query in their name, then the lessons, and then the glossary's terms. */
 function resultRows(source: ListSource, query: string, text: Text): ListRow[] {
-  const places = query.length < lettersToFindPlace ? [] : rowsOf('practice', source, text);
+  const places =
+    query.length < lettersToFindPlace ? [] : [...entriesOf(source, text).slice(1), ...rowsOf('practice', source, text)];
   const terms = findTerms(text, query).map(
     ({ about, name }): Choice => ({
       kind: 'choice',
@@ -126,7 +127,7 @@ function resultRows(source: ListSource, query: string, text: Text): ListRow[] {
   );
   return inSections(
     places.filter(({ name }) => holds(name, query)),
-    source.found.map((lesson) => lessonRow(lesson, text)),
+    source.found().map((lesson) => lessonRow(lesson, text)),
     terms,
   );
 }

@@ -53,13 +53,14 @@ export const homeEnglish = {
     CKA: {
       name: 'CKA exam',
       note: 'Administrator: lessons, practice exam',
-      about: 'Certified Kubernetes Administrator: a practice exam against the clock, and the lessons for each domain.',
+      about:
+        'Certified Kubernetes Administrator: a practice exam against the clock, and the lessons for each domain. If time is short, begin with the exam: its result names the lessons that you need.',
     },
     CKAD: {
       name: 'CKAD exam',
       note: 'Developer: lessons, practice exam',
       about:
-        'Certified Kubernetes Application Developer: a practice exam against the clock, and the lessons for each domain.',
+        'Certified Kubernetes Application Developer: a practice exam against the clock, and the lessons for each domain. If time is short, begin with the exam: its result names the lessons that you need.',
     },
     CKS: {
       name: 'CKS exam',

@@ -54,13 +54,13 @@ export const homeSpanish: typeof homeEnglish = {
       name: 'Examen CKA',
       note: 'Administración: lecciones y examen',
       about:
-        'Certified Kubernetes Administrator: un examen de práctica contra el reloj y las lecciones de cada dominio.',
+        'Certified Kubernetes Administrator: un examen de práctica contra el reloj y las lecciones de cada dominio. Si tienes poco tiempo, empieza por el examen: su resultado dice qué lecciones te faltan.',
     },
     CKAD: {
       name: 'Examen CKAD',
       note: 'Desarrollo: lecciones y examen',
       about:
-        'Certified Kubernetes Application Developer: un examen de práctica contra el reloj y las lecciones de cada dominio.',
+        'Certified Kubernetes Application Developer: un examen de práctica contra el reloj y las lecciones de cada dominio. Si tienes poco tiempo, empieza por el examen: su resultado dice qué lecciones te faltan.',
     },
     CKS: {
       name: 'Examen CKS',

@@ -19,10 +19,10 @@ export const presentEnglish = {
   encoreKey:
     'The key e opens an incident here and for each follower. `k8s-descompuesto incident --room` adds a scoreboard.',
   notMet: 'The goals are not met after twenty minutes of cluster time.',
-  noKey: 'The key i opens the shell. Here only the keys of the last row and those in the help (?) do something.',
+  noKey: 'The key i opens the shell, q twice leaves the talk, and ? lists the keys.',
   leaveAgain: 'q again leaves the lesson. It will wait at this beat, and the clock of the talk goes on.',
   endAgain: 'q again ends the talk. Next time, it starts from the beginning.',
-  goesOn: 'Your interrupted talk continues. To start anew, end it with q.',
+  goesOn: 'Your interrupted talk continues. To start again, end it with q.',
   replaceAgain: 'Another talk was interrupted. Choose this one again to discard the other.',
   needsScreen: '--present needs the full screen, so the talk opens as an ordinary lesson.',
   quitAgain: 'The same key again ends the talk. Started again within an hour, it can go on here.',

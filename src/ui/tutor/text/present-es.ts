@@ -20,7 +20,7 @@ export const presentSpanish: PresentText = {
   encoreKey:
     'La tecla e abre un incidente aquí y para cada persona de la sala. `k8s-descompuesto incident --room` añade un marcador.',
   notMet: 'Tras veinte minutos de tiempo del clúster, los objetivos siguen sin cumplirse.',
-  noKey: 'La tecla i abre la terminal. Aquí solo funcionan las teclas de la última fila y las de la ayuda (?).',
+  noKey: 'La tecla i abre la shell, q dos veces sale de la charla y ? lista las teclas.',
   leaveAgain: 'Otra vez q y sales de la lección. Te espera en este punto y el reloj de la charla sigue.',
   endAgain: 'Otra vez q y termina la charla. La próxima vez empieza desde el principio.',
   goesOn: 'Tu charla interrumpida continúa. Para empezar de nuevo, termínala con q.',

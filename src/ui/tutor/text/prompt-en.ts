@@ -13,7 +13,7 @@ export const promptEnglish = {
     yourTurn: 'Type a command, or `hint`.',
     goOnOrChange: 'next step, or type another number',
     nextLesson: (title: string) => `next lesson: ${title}`,
-    escAgain: 'Esc again goes back to the list.',
+    escAgain: 'Esc again leaves this screen.',
     toList: 'list of lessons',
     step: {
       read: 'next step',

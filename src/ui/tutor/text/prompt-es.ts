@@ -11,7 +11,7 @@ export const promptSpanish: typeof promptEnglish = {
     yourTurn: 'Escribe un comando, o `pista`.',
     goOnOrChange: 'paso siguiente, o escribe otro número',
     nextLesson: (title) => `siguiente lección: ${title}`,
-    escAgain: 'Con Esc otra vez vuelves a la lista.',
+    escAgain: 'Con Esc otra vez sales de esta pantalla.',
     toList: 'lista de lecciones',
     step: {
       read: 'paso siguiente',

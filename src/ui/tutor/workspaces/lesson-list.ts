@@ -2,8 +2,8 @@
 
 import { byChapter, type Chapter } from '../../../lessons/course.ts';
 import { incidentId, planAfter, planOfId } from '../../../lessons/incidents/plan.ts';
-import { filterLessons } from '../filtered-model.ts';
 import { chapterEndAfter, chapterEndOf } from '../lessons/chapter-end.ts';
+import { searchLessons } from '../lessons/lesson-search.ts';
 import { chosenPath, lessonAfter } from '../lessons/next-lesson.ts';
 import { createMemo } from '../memo.ts';
 import type { TextPageView } from '../practice/practice-view.ts';
@@ -15,6 +15,7 @@ import type { Onward } from '../view-model.ts';
 
 export class LessonList {
   readonly #provider: LessonProvider;
+  readonly #lastFound = createMemo<readonly LessonSummary[]>();
   #known: { readonly language: Language; readonly lessons: readonly LessonSummary[] } | undefined;
 
   constructor(provider: LessonProvider) {
@@ -32,9 +33,10 @@ export class LessonList {
     return this.#known.lessons;
   }
 
-  /** @returns the lessons that match the search; none without a search */
+  /** @returns the lessons that match the search */
   found({ find, language }: TutorState): readonly LessonSummary[] {
-    return find.filters.lessons ? filterLessons(byChapter(this.all(language)), find) : [];
+    const [lessons, query] = [this.all(language), find.filters.lessons ?? ''];
+    return this.#lastFound([lessons, query], () => searchLessons(byChapter(lessons), query));
   }
 
   /** @returns where the route turns: to a stage after the lesson that has taught it, and back to the lessons after a passed stage */

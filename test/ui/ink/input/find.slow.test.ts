@@ -1,7 +1,7 @@
 /** Filters, the command palette and the searchable help. */
 import { expect, test } from 'vitest';
 import { headOf } from '../../../../src/lessons/lesson.ts';
-import { filterLessons } from '../../../../src/ui/tutor/filtered-model.ts';
+import { searchLessons } from '../../../../src/ui/tutor/lessons/lesson-search.ts';
 import { holds, rank } from '../../../../src/ui/tutor/matching.ts';
 import { type Language, textFor } from '../../../../src/ui/tutor/text/language.ts';
 import type { LessonSummary } from '../../../../src/ui/tutor/view.ts';
@@ -51,8 +51,7 @@ test.each([
       isNext: false,
     };
   });
-  const find = { asking: undefined, filters: { lessons: query } };
-  expect(filterLessons(lessons, find)[0]?.id).toBe(id);
+  expect(searchLessons(lessons, query)[0]?.id).toBe(id);
 });
 
 test('the palette finds actions by words of the other language', () => {

@@ -116,6 +116,15 @@ test("the course fits 80×24 with the learner's chapter unfolded, and ← folds 
   expect(app.screen()).toMatch(RegExp(`▸ +○ ${heads.find(({ id }) => id === 'fits-nowhere')!.texts.en.subject}`));
 });
 
+test('the search finds an entry, and keeps the end of a long text in sight', () => {
+  const { app, begun } = open();
+  app.type(`/${'connection refused '.repeat(6)}today`);
+  expect(app.screen()).toMatch(/: ….*refused today/);
+  app.press('esc');
+  app.type('/sandbox\r');
+  expect(begun).toEqual(['sandbox']);
+});
+
 test('every lesson has a row in the course', () => {
   const model = open().app.tutor.model();
   const rows = rowsOf('course', model, model.text);

@@ -27,7 +27,7 @@ test('the glossary can be searched in both languages', () => {
 test('leaving a filtered glossary returns to the screen below, and opens no lesson', async () => {
   for (const [keys, screen] of [
     ['W', 'welcome'],
-    ['jW', 'list'],
+    ['j\rW', 'list'],
   ]) {
     const app = openFake();
     app.type(`${keys}/taint`);
