@@ -438,7 +438,8 @@ inBrowser('an embedded lesson tells its course page when it is opened and solved
   await page.waitForFunction('scrollY > 0');
   const prompt = page.frameLocator('iframe').getByRole('textbox');
   await prompt.click();
-  for (let presses = 0; presses < 5; presses++) await learner.press('Tab');
+  for (let presses = 0; presses < 5 && (await page.locator('a:focus').count()) === 0; presses++)
+    await learner.press('Tab');
   await page.locator('a:focus').waitFor();
   await prompt.click();
   await toTask(learner);

@@ -65,6 +65,8 @@ export function shortHelp(model: ViewModel, bindings: readonly Binding[]): Secti
         text,
       ),
     ];
+  // As in less, `h` lists all of the pager's keys.
+  if (place === 'pager') return [keySection(place, bindings, text)];
   if (!hasPrompt(place)) return [keySection(place, bindings.filter(isMainKey), text)];
   const sections: Section[] = [[text.help.atPrompt, promptEntries(mainWordsOf(model), model)]];
   if (policy.isScripted) sections.push(keySection(place, bindings.filter(isMainKey), text));
