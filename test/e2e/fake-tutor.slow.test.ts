@@ -63,7 +63,7 @@ test('the user can open a lesson, answer a question, use the shell and quit', as
 test('the mouse clicks until the word mouse leaves it to the terminal', async () => {
   const app = open();
   await app.sees(welcome);
-  app.clicks('s sandbox');
+  app.clicks('Sandbox');
   await app.sees('laptop:~$');
   expect(app.hasMouse).toBe(true);
   app.enters('mouse');
@@ -110,7 +110,7 @@ test('Ctrl-Z restores the terminal while suspended; SIGCONT redraws everything',
   const app = open();
   await app.sees(welcome);
   app.press('ctrl+z');
-  await app.sees(/^(?![\s\S]*fixing it)/);
+  await app.sees(/^(?![\s\S]*▸ Continue)/);
   expect(app.hasMouse).toBe(false);
   // The process stops itself shortly after restoring the terminal.
   const goesOn = () => {
@@ -138,7 +138,7 @@ test('the screen adapts to every terminal size, even too small ones', async () =
   const app = open({ width: 120, height: 40 });
   await app.sees(welcome);
   await app.resize(60, 16);
-  await app.sees(/^.*k8s.*\n(?:.*\n){14}.*lessons/);
+  await app.sees(/^.*k8s.*\n(?:.*\n){14}.*choose/);
   await app.resize(30, 8);
   await app.sees('too small');
   await app.resize(80, 24);

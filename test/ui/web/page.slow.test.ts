@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, vi } from 'vitest';
 import { textFor } from '../../../src/ui/tutor/text/language.ts';
+import { pageText } from '../../../src/ui/tutor/text/page.ts';
 import { bin } from '../../support/built-program.ts';
 import {
   inBrowser,
@@ -493,7 +494,7 @@ for (const [lesson, language] of played)
           break;
         }
         await page.waitForTimeout(400);
-        await page.locator('.file-editor, .prompt button:text("⏎")').first().waitFor();
+        await page.locator(`.file-editor, .prompt button:text("${pageText[language].send}")`).first().waitFor();
       }
       const stored = async () => JSON.stringify(await inStorage(learner, "get('/browser/progress.json')"));
       await expect.poll(stored, { timeout: 30_000 }).toMatch(new RegExp(`${lesson}[^}]*done\\W+true`));
