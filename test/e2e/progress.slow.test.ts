@@ -105,7 +105,7 @@ test('a single wrong word or key neither restarts the lesson, reveals the answer
   app.type('\x04');
   await app.sees('Ctrl-D again quits');
   app.enters('lessons');
-  await app.sees('First steps 0 of 21');
+  await app.sees(/First steps .* 0 of 21/);
   app.type('qq');
   await app.sees('q again quits');
   expect(app.hasEnded).toBe(false);

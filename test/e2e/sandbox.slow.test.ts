@@ -73,7 +73,7 @@ test('after quitting, the cluster is offered in the menu at the next start', asy
   expect((await app.ended()).status).toBe(0);
 
   const again = open([], home);
-  await again.sees('s sandbox', 60_000);
+  await again.sees('Sandbox', 60_000);
   again.type('s');
   await again.sees('Your last cluster was kept', 20_000);
   again.enters('menu');

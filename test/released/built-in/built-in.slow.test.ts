@@ -40,7 +40,7 @@ test('saved progress continues at the same step', async () => {
 test('Enter on the first screen continues an unfinished lesson at its step, with its answer', async () => {
   const files = { 'progress.json': 'progress.json', 'lessons/first-look.json': 'first-look.json.gz' };
   const app = await openWith(files, () => ({}));
-  await app.sees('continue: Nobody home');
+  await app.sees(/Continue +Nobody home/);
   app.press('enter');
   await app.sees('3/6 · ');
   expect(app.tutor.run?.arrival).toBe('back');

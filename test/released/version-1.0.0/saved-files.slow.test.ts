@@ -64,6 +64,7 @@ test('an unfinished sequence continues at its task, with its cluster', async () 
     app.close();
     rmSync(home, { recursive: true });
   });
+  await app.settled();
   await app.sees('Lunch rush');
   expect(app.tutor.run?.arrival).toBe('back');
   await app.run('kubectl get configmap mine -o name');
