@@ -14,7 +14,9 @@ describe.concurrent('released command lines', () => {
     async ({ line, status, prints = status === 0 ? 'text' : 'nothing' }) => {
       const { out, errors, ...ended } = await run(line);
       expect({ ...ended, errors }).toEqual({ status, errors: expect.any(String) });
-      if (status === 2) expect(errors).toMatch(/^k8s-descompuesto: .+\n$/);
+      // `learn` lists the lessons that match an unknown id below its sentence.
+      const sentence = errors.replace(/ These match best:\n( {2}\S.*\n)+Open one by its id: .*/, '');
+      if (status === 2) expect(sentence).toMatch(/^k8s-descompuesto: .+\n$/);
       if (prints === 'text') expect(out).toMatch(/\S/);
       else if (prints === 'nothing') expect(out).toBe('');
       else expect(misfits(prints, JSON.parse(out))).toEqual([]);
