@@ -23,7 +23,7 @@ const screens: Readonly<Record<string, readonly [Partial<TutorState>, Partial<Te
   welcome: [{}, {}],
   today: [{}, { overview: returningLearner }],
   list: [
-    { arrangement: 'course', unfolded: [1], homeRow: 2 },
+    { arrangement: 'course', unfolded: [2], homeRow: 3 },
     { screen: 'list', overview: returningLearner },
   ],
   skills: [{}, { screen: 'skills', overview: returningLearner }],
