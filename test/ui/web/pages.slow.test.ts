@@ -71,6 +71,8 @@ inBrowser('released links open their lists, and rows lead to the right exam and 
   await page.goto(`${address}#path=present`);
   await page.getByRole('link', { name: 'Demo: Scheduler' }).click();
   await sees('Next beat');
+  // Like a lesson, a talk gets its entry in the history only when its cluster has started.
+  await page.waitForURL(/present=scheduler/);
   await page.goBack();
   await sees('The short talk');
 });
