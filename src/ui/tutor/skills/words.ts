@@ -31,7 +31,6 @@ export const skillsEnglish = {
   lesson: (title: string) => `lesson: ${title}`,
   lessons: 'Lessons',
   today: {
-    title: "Today's practice",
     size: (exercises: number, minutes: number) =>
       `${counted(exercises, 'exercise', 'exercises')}, ${counted(minutes, 'minute', 'minutes')}`,
   },
@@ -64,7 +63,6 @@ export const skillsSpanish: typeof skillsEnglish = {
   lesson: (title) => `lección: ${title}`,
   lessons: 'Lecciones',
   today: {
-    title: 'La práctica de hoy',
     size: (exercises, minutes) =>
       `${counted(exercises, 'ejercicio', 'ejercicios')}, ${counted(minutes, 'minuto', 'minutos')}`,
   },
