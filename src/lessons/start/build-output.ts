@@ -18,8 +18,7 @@ export function builtInLessonHeads(files: Files): readonly LessonHead[] | undefi
 }
 
 export function builtInSearchIndex(files: Files): SearchIndex | undefined {
-  const text = files.asset(SEARCH_ASSET);
-  return text === undefined ? undefined : JSON.parse(text);
+  return readBuildOutput(files, SEARCH_ASSET) as SearchIndex | undefined;
 }
 
 /** @returns the built-in lessons, parsed and checked */

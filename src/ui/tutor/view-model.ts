@@ -52,6 +52,11 @@ export function openSeriesOf({ lesson, textPage }: ViewModel): string | undefine
   return (lesson?.place ?? textPage)?.series;
 }
 
+/** A lesson of level 1 has a shorter help, and fewer controls in the page. */
+export function isBeginnerLesson({ allLessons, lesson }: ViewModel): boolean {
+  return allLessons.find(({ id }) => id === lesson?.id)?.level === 1;
+}
+
 /** The overlays that show the cluster. */
 export type ClusterOverlay = Exclude<Overlay, 'editor' | 'menu' | 'pager'>;
 

@@ -33,7 +33,7 @@ function sitDown(directory = mkdtempSync(join(tmpdir(), 'k8sd-farewell-'))) {
   return { directory, leave, store };
 }
 
-test('somebody who only looked gets the first lesson and the command', () => {
+test('without any progress, the farewell names the first lesson and the return command', () => {
   expect(sitDown().leave()).toEqual(['Next:         Nobody home', 'To come back: k8sd']);
 });
 

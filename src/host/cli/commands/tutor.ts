@@ -74,7 +74,7 @@ export function settle(parsed: Parsed, context: CommandContext): Settled {
   const { switches, values, lists } = parsed;
   const { environment, stdin, stdout } = context;
   const hasTerminal = stdin.isTTY && stdout.isTTY;
-  // The output of a script must not change because somebody has pressed a key in the tutor.
+  // Scripts ignore the language chosen in the tutor, so that their output stays the same.
   const isScripted = !hasTerminal || switches.has('json') || values.has('export');
   const language = decideLanguage(values.get('lang'), environment, isScripted ? undefined : chosenLanguage(context));
   if (!language)

@@ -1,7 +1,16 @@
 /** Draws the panorama of the first screen, in thin lines and without solid blocks, so that the selected entry is the only thing that stands out. */
+
 import { glyphs } from '../../tutor/health.ts';
 import { cells, clip } from '../../tutor/line.ts';
-import { type Component, isTrouble, type NodeBox, type Panorama, type Thing } from '../../tutor/panorama/panorama.ts';
+import { createMemo } from '../../tutor/memo.ts';
+import {
+  type Component,
+  isDown,
+  isTrouble,
+  type NodeBox,
+  type Panorama,
+  type Thing,
+} from '../../tutor/panorama/panorama.ts';
 import { wordsIn } from '../../tutor/panorama/words.ts';
 import { textFor } from '../../tutor/text/language.ts';
 import { Canvas } from '../canvas.ts';
@@ -20,8 +29,14 @@ const mostPodRows = 3;
 /** The visitors, the two wires, and a node's borders and programs. */
 const fixedRows = 6;
 
+const lastDrawn = createMemo<readonly string[]>();
+
 /** @returns at most `height` rows */
-export function drawOutline(panorama: Panorama, width: number, height: number, theme: Theme): string[] {
+export function drawOutline(panorama: Panorama, width: number, height: number, theme: Theme): readonly string[] {
+  return lastDrawn([panorama, width, height, theme], () => draw(panorama, width, height, theme));
+}
+
+function draw(panorama: Panorama, width: number, height: number, theme: Theme): string[] {
   if (width < smallest.width || height < smallest.height) return drawSmall(panorama, width, theme).slice(0, height);
   const isLarge = width >= large.width && height >= large.height;
   const [stem, planeRows] = isLarge ? [1, 3] : [0, 1];
@@ -58,10 +73,6 @@ function drawSmall(panorama: Panorama, width: number, theme: Theme): string[] {
   const things = [...(isDown(apiServer) ? [apiServer] : []), ...panorama.nodes];
   const signs = things.map((thing) => `${theme.glyph(isDown(thing) ? 'broken' : thing.health)} ${thing.name}`);
   return [...canvas.rows(theme), clip(signs.join('  '), width)];
-}
-
-function isDown({ health, isRemoved }: Thing): boolean {
-  return isRemoved === true || health === 'broken';
 }
 
 function troubleStyleOf(thing: Thing): Style | undefined {

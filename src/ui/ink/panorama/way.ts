@@ -1,12 +1,10 @@
 /** The top row of the panorama: the DNS, the visitor and the Service. */
 import { glyphs } from '../../tutor/health.ts';
-import { isFault, isTrouble, type Panorama, type Thing, type Wire } from '../../tutor/panorama/panorama.ts';
+import { isDown, isFault, isTrouble, type Panorama, type Wire } from '../../tutor/panorama/panorama.ts';
 import type { Point } from '../canvas.ts';
 import { healthStyle, type Style } from '../theme.ts';
 import { type Area, drawBlock, writeLabel } from './blocks.ts';
 import type { Sketch } from './sketch.ts';
-
-const isOut = (thing: Thing) => thing.isRemoved === true || thing.health === 'broken';
 
 /**
  * `DNS ◂─ by name ─ visitor ─ by IP ─▸ Service`, and the Service's wires down to the pods.
@@ -28,13 +26,13 @@ export function drawWay(sketch: Sketch, panorama: Panorama, area: Area, wireRows
   if (dns) {
     const texts = dns.isRemoved ? [words.without(dns.name), dns.name] : [`${glyphs[dns.health]} ${dns.name}`];
     drawBlock(canvas, dns, between(x, names), ...texts);
-    if (visitor) arrow(caller - 1, names, words.byName, isOut(dns) ? 'bad' : dns.isLit ? 'good' : 'dim');
+    if (visitor) arrow(caller - 1, names, words.byName, isDown(dns) ? 'bad' : dns.isLit ? 'good' : 'dim');
   }
   if (visitor) {
     const { name, word } = visitor;
-    const texts = isOut(visitor) || isFault(visitor) ? [`${name} ${word}`, `${glyphs.broken} ${name}`] : [];
+    const texts = isDown(visitor) || isFault(visitor) ? [`${name} ${word}`, `${glyphs.broken} ${name}`] : [];
     drawBlock(canvas, visitor, between(caller, address), ...texts, name);
-    if (service) arrow(address, target - 1, words.byAddress, isOut(service) ? 'dim' : service.isLit ? 'good' : 'dim');
+    if (service) arrow(address, target - 1, words.byAddress, isDown(service) ? 'dim' : service.isLit ? 'good' : 'dim');
   }
   const doors = new Map(wires);
   wires.clear();

@@ -1,6 +1,7 @@
+import { count } from '../close-ups/plural.ts';
 import type { Language } from '../text/language.ts';
 
-const counted = (one: string, many: string) => (count: number) => `${count} ${count === 1 ? one : many}`;
+const counted = (one: string, many: string) => (number: number) => count(number, one, many);
 
 const english = {
   done: 'Done:',

@@ -36,7 +36,8 @@ export interface ListView {
 /** Shorter queries are part of almost every name. */
 const lettersToFindPlace = 3;
 
-const lastRows = createMemo<readonly ListRow[]>();
+/** One frame of the page needs two lists: the open one, and the one above it. */
+const lastLists = createMemo<Map<Arrangement, readonly ListRow[]>>();
 
 export function listViewOf(source: ListSource): ListView {
   const { allLessons, state } = source;
@@ -63,13 +64,18 @@ export function rowsInSight(source: ListSource): VisibleRow[] {
 }
 
 export function rowsOf(list: Arrangement, learner: Learner, text: Text): readonly ListRow[] {
+  const lists = lastLists([learner.allLessons, sizeOfToday(learner, text), text], () => new Map());
+  const rows = lists.get(list) ?? createRows(list, learner, text);
+  lists.set(list, rows);
+  return rows;
+}
+
+function createRows(list: Arrangement, learner: Learner, text: Text): ListRow[] {
   const { allLessons } = learner;
-  return lastRows([list, allLessons, sizeOfToday(learner, text), text], () => {
-    if (list === 'start') return entriesOf(learner, text);
-    if (list === 'course') return courseRows(allLessons, text);
-    if (list === 'practice') return practiceRows(learner, text);
-    return list === 'present' ? presentRows(allLessons, text) : rowsOnPath(list, allLessons, text);
-  });
+  if (list === 'start') return entriesOf(learner, text);
+  if (list === 'course') return courseRows(allLessons, text);
+  if (list === 'practice') return practiceRows(learner, text);
+  return list === 'present' ? presentRows(allLessons, text) : rowsOnPath(list, allLessons, text);
 }
 
 /** @returns the list that has a row for the open one */
@@ -114,7 +120,9 @@ function rowsOnPath(path: Path, allLessons: readonly LessonSummary[], text: Text
 /** The places with the query in their name, then the lessons, and then the glossary's terms. */
 function resultRows(source: ListSource, query: string, text: Text): ListRow[] {
   const places =
-    query.length < lettersToFindPlace ? [] : [...entriesOf(source, text).slice(1), ...rowsOf('practice', source, text)];
+    query.length < lettersToFindPlace
+      ? []
+      : [...rowsOf('start', source, text).slice(1), ...rowsOf('practice', source, text)];
   const terms = findTerms(text, query).map(
     ({ about, name }): Choice => ({
       kind: 'choice',

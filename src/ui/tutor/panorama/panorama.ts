@@ -149,3 +149,7 @@ export function isTrouble(state: Pick<State, 'health'> | undefined): boolean {
 export function isFault({ health }: Pick<State, 'health'>): boolean {
   return health === 'broken' || health === 'warning';
 }
+
+export function isDown({ health, isRemoved }: Thing): boolean {
+  return isRemoved === true || health === 'broken';
+}

@@ -5,7 +5,7 @@ import type { Binding, KeyContext } from '../input/keymap.ts';
 import { goalSigns } from '../lessons/step-markdown.ts';
 import { podSigns } from '../scene/signs.ts';
 import type { Text } from '../text/en.ts';
-import type { ViewModel } from '../view-model.ts';
+import { isBeginnerLesson, type ViewModel } from '../view-model.ts';
 import { type KnownWord, type WordCommand, words, wordsOf } from '../words.ts';
 import { standingSigns } from './lesson-card.ts';
 
@@ -99,10 +99,11 @@ export function mainWordsOf(model: ViewModel): KnownWord[] {
 }
 
 /** Lessons of level 1 and incidents have the policy of any lesson, but need other words. */
-function mainCommandsOf({ allLessons, lesson, policy }: ViewModel): readonly WordCommand[] {
+function mainCommandsOf(model: ViewModel): readonly WordCommand[] {
+  const { lesson, policy } = model;
   if (!lesson || policy.texts !== 'lesson' || policy.canSkip) return policy.mainWords;
   if (lesson.ticket) return incidentWords;
-  return allLessons.find(({ id }) => id === lesson.id)?.level === 1 ? beginnerWords : policy.mainWords;
+  return isBeginnerLesson(model) ? beginnerWords : policy.mainWords;
 }
 
 /** @returns the basics of the mode, the given words, and the way to the shell's own help */

@@ -1,7 +1,7 @@
 /** Which of the pane's controls are shown. A lesson of level 1 has only those that its step needs; the menu and the typed words reach the others. */
 
 import type { PaneTab } from '../../tutor/input/action.ts';
-import type { ViewModel } from '../../tutor/view-model.ts';
+import { isBeginnerLesson, type ViewModel } from '../../tutor/view-model.ts';
 import { readWord } from '../../tutor/words.ts';
 
 const views = ['xray', 'timeline', 'trace', 'why'] as const;
@@ -22,8 +22,8 @@ export function needsClock(model: ViewModel): boolean {
   return namedCommands(model).some((command) => command === 'pause' || command === 'speed');
 }
 
-function isForBeginners({ allLessons, lesson, screen }: ViewModel): boolean {
-  return screen === 'lesson' && allLessons.find(({ id }) => id === lesson?.id)?.level === 1;
+function isForBeginners(model: ViewModel): boolean {
+  return model.screen === 'lesson' && isBeginnerLesson(model);
 }
 
 /** @returns the commands in the step's code spans and blocks. A word of the tutor gives its command's id, in either language */
