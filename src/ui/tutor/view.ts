@@ -7,6 +7,7 @@ import type { Cure } from '../../lessons/cure.ts';
 import type { Ticket } from '../../lessons/lesson.ts';
 import type { Attempt } from '../../lessons/skills/attempt.ts';
 import type { OnPreview, Preview } from '../../lessons/texts/preview.ts';
+import type { Tried } from '../../lessons/try-in-copy.ts';
 import type { SaveProblem } from '../../platform/save-problem.ts';
 import type { Write } from '../../shell/laptop/clean-text.ts';
 import type { RealFiles } from '../../shell/laptop/home/real-files.ts';
@@ -478,6 +479,8 @@ export interface LessonRun {
   nameCause(cause: string): void;
   /** Shows a solution; the lesson then does not count as solved without help. */
   peek(): void;
+  /** Runs the lines in a copy of the cluster, at the learner's place. @returns undefined if they cannot be tried there */
+  tryInCopy?(lines: readonly string[]): Promise<Tried | undefined>;
   /** Replaces the cause on the last step with the rest of the debrief, until the step changes. */
   showMore(isShown?: boolean): void;
   /** @returns the X-ray's id of the component or object that the lesson is about */

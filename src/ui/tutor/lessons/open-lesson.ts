@@ -13,6 +13,7 @@ import type { Prepared } from '../../../lessons/start/prepare.ts';
 import { savedStep } from '../../../lessons/step-after-edit.ts';
 import { standaloneTask } from '../../../lessons/tasks.ts';
 import { newTermsByStep } from '../../../lessons/texts/terms.ts';
+import { type Tried, tryInCopy } from '../../../lessons/try-in-copy.ts';
 import type { Files } from '../../../platform/files.ts';
 import type { SaveProblem } from '../../../platform/save-problem.ts';
 import type { Gateway } from '../../../shell/laptop/gateway.ts';
@@ -297,6 +298,10 @@ export class OpenLesson implements LessonRun {
     this.#attempts.notice(this.#run);
     // The solution of an exercise's question stands on the step after it.
     if (this.#policy.canSkip && this.#stepKind() === 'predict') this.#openNextStep();
+  }
+
+  tryInCopy(lines: readonly string[]): Promise<Tried | undefined> {
+    return tryInCopy(this.#run, lines);
   }
 
   nameCause(cause: string): void {

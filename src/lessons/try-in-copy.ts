@@ -1,0 +1,76 @@
+/** Tries commands in a copy of a learner's cluster, before the tutor proposes them. The copy's shell has no editor and no real files. */
+import { isTooLargeToFork } from '../shell/why/finding.ts';
+import type { World } from '../sim/cluster/world.ts';
+import { checkGoal } from './goals/goal-check.ts';
+import { check } from './goals/goals.ts';
+import type { LessonPlay } from './lesson-play.ts';
+import { enter, type Prepared } from './start/prepare.ts';
+import { letPass } from './start/unseen.ts';
+import type { Goal } from './task/goal.ts';
+import { withinLimit } from './time-limit.ts';
+import type { Typed } from './verify/proving.ts';
+
+export interface Tried {
+  /** The status and the output of each line. A line that does not end is interrupted, as with Ctrl-C. */
+  readonly typed: readonly Typed[];
+  /** Ids of the open task's goals that need something which the lines have destroyed. */
+  readonly lost: readonly string[];
+  /** Ids of its goals that do not hold now, and hold shortly after the lines. */
+  readonly reached: readonly string[];
+}
+
+const LINE_SECONDS = 60;
+/** A loop that waits for nothing uses hardly any virtual time. */
+const LINE_ROUNDS = 2_000;
+const SETTLE_SECONDS = 10;
+
+/** @returns undefined if nothing can be tried: the cluster is too large, or the learner's shell is in a container or waits for input */
+export async function tryInCopy(run: LessonPlay, lines: readonly string[]): Promise<Tried | undefined> {
+  const [task, copy] = [run.focus(), await copyAtPlace(run.prepared)];
+  if (!copy) return undefined;
+  const before = copy.world.fork();
+  const typed: Typed[] = [];
+  for (const line of lines) typed.push(await typeInCopy(copy, line));
+  await letPass(copy.world, SETTLE_SECONDS);
+  const holds = async (world: World, id: string) => (await checkGoal(task, id, (each) => check(world, each))).met;
+  const lost: string[] = [];
+  const reached: string[] = [];
+  for (const [id, goal] of Object.entries(task.goals)) {
+    // The judge of an incident plays a whole night.
+    if (goal.predicate.kind === 'judged') continue;
+    if (await isBroken(goal, before, copy.world)) lost.push(id);
+    else if ((await holds(copy.world, id)) && !(await holds(before, id))) reached.push(id);
+  }
+  return { typed, lost, reached };
+}
+
+async function isBroken({ predicate, and = [] }: Goal, before: World, after: World): Promise<boolean> {
+  for (const each of [predicate, ...and])
+    if ((await check(before, each)).met && !(await check(after, each)).met) return true;
+  return false;
+}
+
+/** A copy whose shell is on the learner's machine and in their directory, with their aliases and plain variables. */
+async function copyAtPlace({ shell, world }: Prepared): Promise<Prepared | undefined> {
+  const [, host = '', directory = '~'] = /^[\w-]+@([\w.-]+):(.*)[#$] $/.exec(shell.prompt()) ?? [];
+  if (isTooLargeToFork(world.kernel.state) || !world.kernel.state.hosts.has(host)) return undefined;
+  const copy = enter(world.fork());
+  const settings = shell
+    .history()
+    .filter((line) => /^(alias |export )?\w+=('[^']*'|"[^"`(]*"|[^\s'"`(;&|]*)$/.test(line));
+  for (const line of [...(host === 'laptop' ? [] : [`ssh ${host}`]), `cd ${directory}`, ...settings])
+    await typeInCopy(copy, line);
+  return copy.shell.prompt() === shell.prompt() ? copy : undefined;
+}
+
+async function typeInCopy({ gateway, shell }: Prepared, line: string): Promise<Typed> {
+  let output = '';
+  const write = (text: string) => {
+    output += text;
+  };
+  const endless = new AbortController();
+  const cancel = gateway.alarmAfterRounds(LINE_ROUNDS, () => endless.abort());
+  const exitCode = await withinLimit(gateway, LINE_SECONDS, (signal) => shell.run(line, write, signal), endless.signal);
+  cancel();
+  return { line, exitCode, output };
+}
