@@ -44,6 +44,8 @@ export interface LessonPlay {
   hasOwnChange(): boolean;
   /** Runs the changes of a speaker. They are not the learner's, and at an open task they count as a solution that was shown. */
   demonstrate(change: () => void): void;
+  /** Records a remark that has supplied a part of a command as a hint. The lesson's own hints stay as they are. */
+  noteAdvice(): void;
   /** Records that `why` named this cause, which counts as help. */
   nameCause(cause: string): void;
   /** Replaces the lesson after the author changed it, keeping step and cluster. */

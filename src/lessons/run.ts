@@ -171,6 +171,12 @@ export class Run implements LessonPlay {
     return true;
   }
 
+  noteAdvice(): void {
+    this.#change((draft) => {
+      draft.hints.push(`remark ${draft.hints.length + 1}`);
+    });
+  }
+
   isSolutionShown(): boolean {
     const { stepId } = this.focus();
     return stepId === undefined ? this.#state.isSolutionShown : this.#state.solutionsShown?.includes(stepId) === true;

@@ -17,6 +17,8 @@ export interface Tried {
   readonly lost: readonly string[];
   /** Ids of its goals that do not hold now, and hold shortly after the lines. */
   readonly reached: readonly string[];
+  /** The task has goals, and they all hold shortly after the lines. */
+  readonly isSolved: boolean;
 }
 
 const LINE_SECONDS = 60;
@@ -41,7 +43,10 @@ export async function tryInCopy(run: LessonPlay, lines: readonly string[]): Prom
     if (await isBroken(goal, before, copy.world)) lost.push(id);
     else if ((await holds(copy.world, id)) && !(await holds(before, id))) reached.push(id);
   }
-  return { typed, lost, reached };
+  let isSolved = Object.keys(task.goals).length > 0;
+  for (const [id, { predicate }] of Object.entries(task.goals))
+    isSolved &&= predicate.kind !== 'judged' && (await holds(copy.world, id));
+  return { typed, lost, reached, isSolved };
 }
 
 async function isBroken({ predicate, and = [] }: Goal, before: World, after: World): Promise<boolean> {

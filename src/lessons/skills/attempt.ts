@@ -28,7 +28,7 @@ export interface Attempt {
   readonly isPlacement?: boolean;
   /** By the id of their step. */
   readonly answers?: Readonly<Record<string, Answer>>;
-  /** Keys of the hints that the learner asked for. */
+  /** Keys of the hints that the learner asked for, and of the remarks that count as hints. */
   readonly hints?: readonly string[];
   /** `why` named the cause. */
   readonly isCauseNamed?: boolean;

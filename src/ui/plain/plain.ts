@@ -117,7 +117,12 @@ class PlainTutor {
 
   get #isBusy(): boolean {
     const { project, shell } = this.tutor;
-    return this.tutor.model().isLoading || shell?.terminal.isBusy === true || project?.isTrying === true;
+    return (
+      this.tutor.model().isLoading ||
+      shell?.terminal.isBusy === true ||
+      project?.isTrying === true ||
+      this.tutor.coach?.isTrying === true
+    );
   }
 
   #sayChanges(): void {

@@ -475,6 +475,8 @@ export interface LessonRun {
   skip?(): void;
   /** Only in an exercise. Call it when the learner opens a view such as the X-ray, which counts as help. */
   noteView?(): void;
+  /** Call when a remark of the coach has supplied a part of a command, which counts as a hint. */
+  noteAdvice?(): void;
   /** Call when `why` has revealed the cause; the lesson then does not count as solved without help. */
   nameCause(cause: string): void;
   /** Shows a solution; the lesson then does not count as solved without help. */

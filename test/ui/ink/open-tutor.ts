@@ -41,7 +41,7 @@ export interface OpenTutor {
   run(line: string): Promise<void>;
   /** Clicks on the first place where the screen has this text. */
   click(text: string): void;
-  /** Waits until nothing is loading and no command runs. */
+  /** Waits until nothing is loading and no command runs, also not in the coach's copy. */
   settled(): Promise<void>;
   /** Waits until the screen has this text. */
   sees(text: RegExp | string): Promise<void>;
@@ -154,7 +154,12 @@ export function drive(
     for (const end = Date.now() + patienceMs; !holds(); await new Promise((resolve) => setTimeout(resolve, everyMs)))
       if (bug !== undefined || Date.now() > end) throw bug ?? new Error(`waited in vain for ${what}:\n${screen()}`);
   };
-  const settled = () => until('the prompt', () => !app.model().isLoading && tutor.shell?.terminal.isBusy !== true, 2);
+  const settled = () =>
+    until(
+      'the prompt',
+      () => !app.model().isLoading && tutor.shell?.terminal.isBusy !== true && !tutor.coach?.isTrying,
+      2,
+    );
   const press = (...names: readonly string[]) =>
     app.input(
       names.map((name) => ({

@@ -1,4 +1,5 @@
 /** Adds at most one remark to each line that the learner runs, and remembers what it has explained. */
+
 import { baseName } from '../../../sim/lib/paths.ts';
 import { cells } from '../line.ts';
 import type { EndedLine, ShellPane } from '../shell/shell-pane.ts';
@@ -7,10 +8,12 @@ import type { TextDocument } from '../text-editor/document.ts';
 import type { Tutor } from '../tutor.ts';
 import type { ViewModel } from '../view-model.ts';
 import { nameOf, readWord } from '../words.ts';
+import { type Advice, adviceOf, afterTrial, INTERRUPTED, needsTrial, type Remark } from './advice.ts';
 import type { ClusterFacts } from './cluster-facts.ts';
 import { code, namesIn } from './evidence.ts';
 import { conveniencesIn, errorIn, statesIn, statesInReason } from './explanations.ts';
 import { aboutUnapplied } from './files.ts';
+import { isHint } from './is-hint.ts';
 import { aboutManifest, withAdvice } from './manifests.ts';
 import { remarkOn, wrongShell } from './mistakes.ts';
 import { continuedPrompt, placeOf, shellPrompt, wayTo } from './place.ts';
@@ -39,7 +42,6 @@ interface Memory {
   remarks: readonly string[];
 }
 
-const INTERRUPTED = 130;
 const longestLine = 400;
 const longestOutput = 8_000;
 /** A pod that was created this recently may still be starting. */
@@ -64,9 +66,16 @@ export class Coach {
   #noteCount = 0;
   /** A line has ended, and its own remark comes before any other. */
   #isJudging = false;
+  /** The advice that is being tried in a copy of the cluster. The next line outdates it. */
+  #onTrial: Advice | undefined;
 
   constructor(tutor: Tutor) {
     this.#tutor = tutor;
+  }
+
+  /** The remark on the last line is still to come. */
+  get isTrying(): boolean {
+    return this.#onTrial !== undefined;
   }
 
   /** @returns the meaning of a word that the glossary lacks, such as a pod's state, Markdown */
@@ -81,10 +90,12 @@ export class Coach {
     return withAdvice(document, coachWords[state.language].title, corrections[state.language].yaml);
   }
 
-  /** Notes the laptop's files before the first line can change them. */
+  /** Notes the laptop's files before the line can change them. */
   beforeLine(): void {
     const { cluster, shell } = this.#tutor;
-    if (shell && cluster.facts && this.#tutor.model().policy.hasCoach) this.#memoryOf(shell, cluster.facts);
+    this.#onTrial = undefined;
+    if (shell && cluster.facts && this.#tutor.model().policy.hasCoach)
+      this.#memoryOf(shell, cluster.facts).past.beforeLine(cluster.facts);
   }
 
   /** @param index  of the step's command that the line was taken for */
@@ -99,6 +110,7 @@ export class Coach {
     const memory = this.#memoryOf(shell, cluster.facts);
     // A project's files are applied by `try`.
     if (policy.grading !== 'onTry') memory.past.compareFiles(cluster.facts);
+    memory.past.findEmptied(cluster.facts);
     this.#readStep(memory);
     const situation = situationOf(ended, tutor, cluster.facts, memory);
     const { hasFailed, line, output, place } = situation;
@@ -123,7 +135,7 @@ export class Coach {
       ? this.#aboutUnread(situation, ended, shell)
       : (accident ?? (isOwn ? this.#aboutOwn(situation, memory) : undefined));
     memory.past.addOutput(output, line);
-    if (remark) this.#tell(shell, memory, remark, true);
+    if (remark) this.#tryAndAdvise(shell, situation, adviceOf(remark)).catch(tutor.options.onBug);
     else if (!isUnread && line !== '') this.#explainOutput(shell, situation);
   }
 
@@ -133,21 +145,49 @@ export class Coach {
       taskWords.add(word);
   }
 
-  #aboutOwn(situation: Situation, memory: Memory): string | undefined {
-    const { hasFailed, hasHints, language } = situation;
-    const remark = remarkOn(situation, this.#tutor.state.lesson?.hasQuestionAhead);
-    memory.failuresInARow = hasFailed ? memory.failuresInARow + 1 : 0;
-    const { stuck } = coachWords[language];
-    const lacksHint = remark?.includes(code(nameOf('hint', language))) === false;
-    const isStuck = hasHints && memory.failuresInARow === stuckAfter && lacksHint;
-    return isStuck ? `${remark} ${stuck}` : remark;
+  #aboutOwn(situation: Situation, memory: Memory): Remark | undefined {
+    memory.failuresInARow = situation.hasFailed ? memory.failuresInARow + 1 : 0;
+    return remarkOn(situation, this.#tutor.state.lesson?.hasQuestionAhead);
+  }
+
+  /** The prompt does not wait for the trial. */
+  async #tryAndAdvise(shell: ShellPane, situation: Situation, advice: Advice): Promise<void> {
+    const tutor = this.#tutor;
+    const { run } = tutor;
+    if (!run || !needsTrial(advice)) return this.#advise(shell, situation, advice);
+    const step = tutor.state.lesson?.stepIndex;
+    this.#onTrial = advice;
+    try {
+      const tried = await afterTrial(advice, async (lines) => run.tryInCopy?.(lines));
+      if (!tried || this.#onTrial !== advice || tutor.shell !== shell || tutor.state.lesson?.stepIndex !== step) return;
+      this.#advise(shell, situation, tried);
+      tutor.folding.makeRoomForLastCommand();
+    } finally {
+      if (this.#onTrial === advice) this.#onTrial = undefined;
+    }
+  }
+
+  #advise(shell: ShellPane, situation: Situation, advice: Advice): void {
+    const { cluster, corrections, hasFailed, hasHints, language, past } = situation;
+    const memory = this.#memoryOf(shell, cluster);
+    const lacksHint = !advice.markdown.includes(code(nameOf('hint', language)));
+    const isStuck = hasFailed && hasHints && memory.failuresInARow === stuckAfter && lacksHint;
+    const sentences = [
+      hasFailed && past.emptied && corrections.emptied(code(baseName(past.emptied.path))),
+      advice.markdown,
+      isStuck && coachWords[language].stuck,
+    ];
+    this.#tell(shell, memory, sentences.filter(Boolean).join(' '), true);
+    const { lesson } = this.#tutor.state;
+    if (lesson?.kind === 'do' && !lesson.isStepDone && isHint(advice, situation)) this.#tutor.run?.noteAdvice?.();
   }
 
   /** Explains the states that had to wait for an answer, or the state that a goal names. */
   afterChange(): void {
     const { shell } = this.#tutor;
     const { cluster, lesson, policy, state } = this.#tutor.model();
-    if (!shell || shell.terminal.isBusy || this.#isJudging || !policy.hasCoach || !cluster.facts) return;
+    if (!shell || shell.terminal.isBusy || this.#isJudging || this.isTrying || !policy.hasCoach || !cluster.facts)
+      return;
     const { goals = [], hasQuestionAhead } = lesson ?? {};
     const memory = this.#memoryOf(shell, cluster.facts);
     this.#readStep(memory);
@@ -219,7 +259,7 @@ export class Coach {
     const reminder = isLooking && memory.past.isReminderDue ? aboutUnapplied(situation) : undefined;
     if (reminder !== undefined) {
       memory.past.isReminderDue = false;
-      this.#tell(shell, memory, reminder, true);
+      this.#advise(shell, situation, adviceOf(reminder));
       return;
     }
     const notice = hasFailed ? undefined : errorIn(situation);
@@ -229,7 +269,7 @@ export class Coach {
   }
 
   /** @returns the remark on a line that bash has not run, because it belongs to an unfinished command or to a program */
-  #aboutUnread(situation: Situation, { prompt }: EndedLine, shell: ShellPane): string | undefined {
+  #aboutUnread(situation: Situation, { prompt }: EndedLine, shell: ShellPane): Remark | undefined {
     const tutor = this.#tutor;
     const { language, line } = situation;
     // The page has a button instead of the line above the prompt, so a remark says what is open.

@@ -98,7 +98,7 @@ export const correctionsEnglish = {
   validName: 'A name has only lower-case letters, digits and `-`.',
   containerFirst: 'The name of the container comes before the image.',
   needsDeployment: (verb: string) => `${verb} works on a Deployment, which manages pods.`,
-  noRestart: 'No command restarts a pod. Delete it and create it again, or apply its changed file.',
+  noRestart: 'No command restarts a pod.',
 
   wholeName: 'A pod needs its whole name; Tab completes it.',
   noWildcard: (line: string) => `kubectl takes only whole names, without \`*\`. ${line} lists them.`,
@@ -107,6 +107,7 @@ export const correctionsEnglish = {
     `There is no ${kind} ${name}${namespace === undefined ? '' : ` in the namespace ${namespace}`}.`,
   gone: (name: string) => `The pod ${name} is not here now; a pod that replaces another has a new name.`,
   lists: (line: string) => `${line} shows what there is.`,
+  createAgain: (line: string) => `Run ${line}, and create it again.`,
   createFirst: 'Create it first.',
   otherKind: (kind: string, name: string, other: string) =>
     `There is no ${kind} ${name}, only a ${other} with that name.`,
@@ -122,6 +123,8 @@ export const correctionsEnglish = {
       : `There are some in another namespace. Try \`-n ${namespace}\`.`,
   noLabels: (line: string) => `Nothing here has those labels. ${line} shows the labels.`,
   exists: (kind: string, name: string) => `The ${kind} ${name} exists already.`,
+  mustStay: 'The task needs that object to stay, so do not delete or replace it.',
+  emptied: (file: string) => `The command failed, but \`>\` has emptied ${file}. First type \`undo\` to get it back.`,
   deleteFirst: (line: string) => `To create it differently, first run ${line}.`,
 
   podCalled: (name: string, line: string) =>

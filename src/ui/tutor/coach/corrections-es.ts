@@ -99,7 +99,7 @@ export const correctionsSpanish: typeof correctionsEnglish = {
   validName: 'Un nombre solo lleva minúsculas, dígitos y `-`.',
   containerFirst: 'Antes de la imagen va el nombre del contenedor.',
   needsDeployment: (verb) => `${verb} actúa sobre un Deployment, que gestiona los pods.`,
-  noRestart: 'Ningún comando reinicia un pod. Bórralo y créalo otra vez, o aplica su archivo cambiado.',
+  noRestart: 'Ningún comando reinicia un pod.',
 
   wholeName: 'Hace falta el nombre entero del pod; Tab lo completa.',
   noWildcard: (line) => `kubectl solo acepta nombres enteros, sin \`*\`. Los ves con ${line}.`,
@@ -108,6 +108,7 @@ export const correctionsSpanish: typeof correctionsEnglish = {
     `No hay ningún ${kind} ${name}${namespace === undefined ? '' : ` en el namespace ${namespace}`}.`,
   gone: (name) => `El pod ${name} no está aquí ahora; el pod que reemplaza a otro tiene un nombre nuevo.`,
   lists: (line) => `Mira cuáles hay con ${line}.`,
+  createAgain: (line) => `Ejecuta ${line} y créalo otra vez.`,
   createFirst: 'Créalo primero.',
   otherKind: (kind, name, other) => `No hay ningún ${kind} ${name}, solo un ${other} con ese nombre.`,
   otherNamespace: (name, namespace) => `${name} está en el namespace ${namespace}.`,
@@ -121,6 +122,8 @@ export const correctionsSpanish: typeof correctionsEnglish = {
       : `Sí hay en otro namespace. Prueba con \`-n ${namespace}\`.`,
   noLabels: (line) => `Aquí nada tiene esos labels. Los ves con ${line}.`,
   exists: (kind, name) => `El ${kind} ${name} ya existe.`,
+  mustStay: 'La tarea necesita conservar ese objeto, así que no lo borres ni lo reemplaces.',
+  emptied: (file) => `El comando falló, pero \`>\` ya vació ${file}. Escribe primero \`deshacer\` para recuperarlo.`,
   deleteFirst: (line) => `Para crearlo de otra forma, ejecuta antes ${line}.`,
 
   podCalled: (name, line) => `Ese pod se llama ${name}: \`run\` lleva el nombre sin el tipo. Lo quitas con ${line}.`,

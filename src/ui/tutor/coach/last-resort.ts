@@ -34,6 +34,9 @@ const failures: readonly (readonly [Failure, RegExp])[] = [
 ];
 /** Their status is an answer, not a failure. */
 const answers = /^(diff|cmp|test|\[|false|which|why|pgrep|kubectl diff|systemctl (status|is-))/;
+/** kubectl also passes on errors of the cluster as its own, so a line is blamed only if the error is about its words. */
+const wrongForm =
+  /usage|for help|\s--?[a-z]|\b(args?|arguments?|flags?|required|requires|must|specif\w+|expected|invalid|unknown|exactly|at least|only|cannot|unable to (match|parse)|parsing)\b/i;
 
 /** @returns the meaning of an error of another program than kubectl */
 export function aboutFailure(evidence: Evidence): string | undefined {
@@ -83,7 +86,8 @@ export function lastResort({ corrections, line, output }: Evidence): string | un
   if (/\bgrep$/.test(program) && !/: |error|usage|exit code|No resources/i.test(output)) return corrections.noMatch;
   if (output.includes('command terminated with exit code')) return corrections.failedInside;
   if (call?.path === '') return corrections.noVerb;
-  if (call && output.includes('Error from server')) return corrections.fromServer;
+  if (call && (/Error from server|rpc error|etcdserver|dial tcp/.test(output) || !wrongForm.test(output)))
+    return corrections.fromServer;
   if (call) return corrections.form(code(formOf(call.path)), code(`kubectl ${call.path} -h`));
   const isUsage = /usage|invalid option|unrecognized option|unknown (flag|command|option)|--help/i.test(output);
   return isUsage ? corrections.usage(code(program), code(`${program} --help`)) : corrections.failed(code(program));

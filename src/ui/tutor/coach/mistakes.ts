@@ -1,6 +1,8 @@
 /** Chooses the remark on a line of the learner's own. The comparisons that know most about the line come first. */
+
 import { textFor } from '../text/language.ts';
-import { wordsOf } from '../words.ts';
+import { readWord, wordsOf } from '../words.ts';
+import type { Remark } from './advice.ts';
 import { code, contentOf, mayName } from './evidence.ts';
 import { errorIn } from './explanations.ts';
 import { aboutMissingFile, aboutUnapplied, isManifestName, similarFile } from './files.ts';
@@ -14,7 +16,7 @@ import { LAPTOP, targetOf } from './place.ts';
 import { aboutAnswer, aboutPlainWords, isSentence, meaningIn, saysDone } from './plain-words.ts';
 import { coachWords, type Situation } from './situation.ts';
 
-type Rule = (situation: Situation) => string | undefined;
+type Rule = (situation: Situation) => Remark | undefined;
 
 const programs = (
   'kubectl ssh exit cat nano vim curl wget grep echo sleep clear history helm kubeadm crictl etcdctl systemctl ' +
@@ -43,13 +45,13 @@ const expectsChange =
   /\b(arregl|correg|cambi|edit|guard|modifi|funciona|sigue|igual|nada|todav|fix|chang|sav|correct|work|still|same|nothing|now what|y ahora)/i;
 
 /** @param isCauseAsked  a question is ahead, which the meaning of an error of the cluster may answer */
-export function remarkOn(situation: Situation, isCauseAsked = false): string | undefined {
+export function remarkOn(situation: Situation, isCauseAsked = false): Remark | undefined {
   const meaning: Rule = () => meaningOfError(situation, isCauseAsked);
   const manifest: Rule = () => aboutManifest(situation, errorIn(situation)?.markdown);
   const kubectl: Rule = () => (isSentence(situation.line) ? undefined : aboutKubectl(situation));
   const rules = [wrongShell, copiedSigns, unapplied, manifest, aboutOtherObject, kubectl, noCommand];
   const ofFailure = [missingPath, unknownHost, suggested, nearOffered, aboutFailure, meaning, lastResort];
-  return [...rules, ...(situation.hasFailed ? ofFailure : [besideTask])].reduce<string | undefined>(
+  return [...rules, ...(situation.hasFailed ? ofFailure : [besideTask])].reduce<Remark | undefined>(
     (found, rule) => found ?? rule(situation),
     undefined,
   );
@@ -63,12 +65,21 @@ function meaningOfError(situation: Situation, isCauseAsked: boolean): string | u
   return isCauseAsked && tellsCause.includes(error?.id ?? '') ? situation.corrections.fromServer : error?.markdown;
 }
 
-/** @returns the line with one whole word replaced */
-function replaced(line: string, wrong: string, right: string): string {
+/** Proposes the line with one whole word replaced, or only that word if the line would still fail. */
+function withWord(
+  { corrections, line: typed }: Situation,
+  wrong: string,
+  right: string,
+  sentence = corrections.didYouMean,
+): Remark {
   // The odd parts are the separators.
-  const parts = line.split(/([\s=|;@]+)/);
+  const parts = typed.split(/([\s=|;@]+)/);
   const at = parts.indexOf(wrong);
-  return code(at < 0 ? right : parts.with(at, right).join(''));
+  const line = at < 0 ? right : parts.with(at, right).join('');
+  const markdown = sentence(code(line));
+  // A copy of the cluster has no tutor and no editor.
+  if (line === right || readWord(line) || /^(nano|vim?) /.test(line)) return markdown;
+  return { markdown, proposal: { line, ifFails: () => sentence(code(right)), ifLoses: corrections.mustStay } };
 }
 
 /** The command is right, but this machine, container or directory is not. */
@@ -159,19 +170,20 @@ function aboutBareFile(situation: Situation): string | undefined {
   return similar === undefined ? aboutMissingFile(line, situation) : corrections.didYouMean(lineFor(similar));
 }
 
-function unknownProgram(name: string, situation: Situation): string | undefined {
+function unknownProgram(name: string, situation: Situation): Remark | undefined {
   const { corrections, language, line, output, place, policy } = situation;
   const isOnMachine = place.kind === 'machine' && !/^k(ubectl)? exec /.test(line);
   const other = isOnMachine ? otherPrograms.get(name.toLowerCase()) : undefined;
-  if (other !== undefined) return corrections.otherProgram(code(name), replaced(line, name, other));
+  if (other !== undefined)
+    return withWord(situation, name, other, (meant) => corrections.otherProgram(code(name), meant));
   if (!missingProgram.test(output)) return undefined;
   const isAlone = line === name;
   if (isAlone && name.toLowerCase() !== 'kubectl' && meaningIn(name, language) !== undefined) return undefined;
   const own = line.startsWith(name) ? wordsOf(policy).filter(({ takes }) => isAlone || takes) : [];
   const meant = nearest(name, [...own.flatMap((word) => [word[language], word.en, word.es]), ...programs, 'ls', 'cd']);
-  if (meant !== undefined) return corrections.didYouMean(replaced(line, name, meant));
+  if (meant !== undefined) return withWord(situation, name, meant);
   const glued = programs.find((each) => name.startsWith(each) && /[.-]/.test(name));
-  if (glued) return corrections.didYouMean(replaced(line, name, `${glued} ${name.slice(glued.length)}`));
+  if (glued) return withWord(situation, name, `${glued} ${name.slice(glued.length)}`);
   if (/\s-\w|[|=/]/.test(line) || isManifestName(line))
     return (isOnMachine ? corrections.noProgram : corrections.noProgramInPod)(code(name));
   return undefined;
@@ -197,17 +209,16 @@ const missingPath: Rule = (situation) => {
   if (/^(cd|ls) /.test(line) && mayName(situation, file) && cluster.named(`namespace/${file}`))
     return `${corrections.noDirectory(code(file))} ${corrections.choosesNamespace}`;
   const similar = similarFile(file, situation);
-  if (similar !== undefined) return corrections.didYouMean(replaced(line, file, similar));
+  if (similar !== undefined) return withWord(situation, file, similar);
   const isInPod = place.host === LAPTOP && /^\/(?!root|tmp|home)/.test(file);
   return isInPod ? corrections.fileInPod(code(file)) : aboutMissingFile(file, situation);
 };
 
 /** The program has named the command that was probably meant. */
-const suggested: Rule = ({ corrections, line, output }) => {
+const suggested: Rule = (situation) => {
+  const { line, output } = situation;
   const [, wrong, right] = /unknown command "([^"]+)".*\s+Did you mean this\?\s+(\S+)/.exec(output) ?? [];
-  return wrong && right && !/^k(ubectl)? /.test(line)
-    ? corrections.didYouMean(replaced(line, wrong, right))
-    : undefined;
+  return wrong && right && !/^k(ubectl)? /.test(line) ? withWord(situation, wrong, right) : undefined;
 };
 
 /** The name of a machine or a Service has a typo. */

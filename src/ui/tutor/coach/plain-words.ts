@@ -1,9 +1,11 @@
 /** Answers a line that is no command: a question, a plea for help, the text of an option. Both languages are understood. */
+
 import { mentions } from '../../../lessons/texts/terms.ts';
 import { findKind } from '../../../sim/k8s/api/kinds.ts';
 import { plainLetters } from '../matching.ts';
 import { type Language, textFor } from '../text/language.ts';
 import { nameOf, type WordCommand, wordsOf } from '../words.ts';
+import type { Remark } from './advice.ts';
 import { stateNamedIn } from './explanations.ts';
 import { aboutUnknownWish, aboutWish } from './how-to/answer.ts';
 import { nearest } from './nearest.ts';
@@ -91,7 +93,7 @@ export function meaningIn(line: string, language: Language): string | undefined 
 /** There is always an answer: a command's form, a term's meaning, the tutor's word that was meant, or how to get help. */
 export function aboutPlainWords(
   asking: Pick<Situation, 'course' | 'hasHints' | 'language' | 'line' | 'policy'>,
-): string {
+): Remark {
   const { hasHints, language, line, policy } = asking;
   const words = coachWords[language];
   const typed = wordsIn(line);

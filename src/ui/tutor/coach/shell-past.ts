@@ -1,7 +1,9 @@
 /** Keeps what has happened in one shell: the words that it has printed, and the manifests that were edited and not applied. */
+
 import type { ClusterFacts } from './cluster-facts.ts';
 import { namesIn, type Past } from './evidence.ts';
 import { awaitsApply, manifestsOn } from './files.ts';
+import { LAPTOP } from './place.ts';
 
 const mostWords = 20_000;
 
@@ -11,11 +13,25 @@ export class ShellPast implements Past {
   unapplied: readonly string[] = [];
   /** A manifest has changed since the learner was last reminded to apply it. */
   isReminderDue = false;
+  emptied: Past['emptied'];
+  #beforeLine: ReadonlyMap<string, string> = new Map();
   #files: ReadonlyMap<string, string>;
 
   constructor(cluster: ClusterFacts) {
     this.givenFiles = manifestsOn(cluster);
     this.#files = this.givenFiles;
+  }
+
+  beforeLine(cluster: ClusterFacts): void {
+    this.#beforeLine = manifestsOn(cluster);
+  }
+
+  /** The shell empties the file after `>` before the command runs, so also if the command fails. */
+  findEmptied(cluster: ClusterFacts): void {
+    this.emptied = [...this.#beforeLine]
+      .filter(([path]) => cluster.file(LAPTOP, path) === '')
+      .map(([path, content]) => ({ path, kinds: content.match(/(?<=^kind: )\w+/gm) ?? [] }))
+      .find(({ kinds }) => kinds.length > 0);
   }
 
   /** Call it after each line. A file that differs from the cluster only because the cluster has changed is not unapplied. */

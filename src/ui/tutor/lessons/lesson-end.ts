@@ -30,11 +30,13 @@ export function describeEnd(
   return sentences.length > 0 ? `**${words.heading}** ${sentences.join(' ')}` : '';
 }
 
-function describeFix({ fix, hints = [], isCauseNamed }: Attempt, language: Language): string {
+function describeFix({ fix, hints = [], isCauseNamed, outcome }: Attempt, language: Language): string {
   const words = lessonEndWords[language];
   if (fix !== 'typed') return fix === undefined ? '' : words[fix];
   if (hints.length > 0) return words.withHints(hints.length);
-  return isCauseNamed ? words.withWhy : words.unaided;
+  if (isCauseNamed) return words.withWhy;
+  // Help from an earlier visit is not listed.
+  return outcome === 'hint' ? words.withHints(1) : words.unaided;
 }
 
 function describeReturn({ skills }: Attempt, standings: readonly SkillStanding[], language: Language): string {

@@ -288,6 +288,11 @@ export class OpenLesson implements LessonRun {
     this.#attempts.notice(this.#run);
   }
 
+  noteAdvice(): void {
+    this.#run.noteAdvice();
+    this.#attempts.notice(this.#run);
+  }
+
   noteView(): void {
     this.#attempts.noteView(this.#run);
   }

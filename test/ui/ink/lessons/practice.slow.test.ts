@@ -318,3 +318,20 @@ test.each([
   await proofs.first((unproved) => (unproved.size === 0 ? planned[0] : undefined));
   expect(playable?.isRefused?.()).toBe(isRefused);
 });
+
+test.each([
+  ['kubectl craete configmap one', 'unaided', 'Solved without help'],
+  ['kubectl make configmap one', 'hint', 'with some help'],
+])(
+  'the command that the tutor proposes after %s counts as %s',
+  async (line, outcome, verdict) => {
+    const home = homeWith();
+    const app = await home.open('practice:look-around');
+    await app.run(line);
+    expect(app.screen()).toContain('kubectl create configmap one');
+    await solve(app, 'one');
+    expect(app.screen()).toContain(verdict);
+    expect(home.results()).toEqual([`exercise-one ${outcome}`]);
+  },
+  60_000,
+);

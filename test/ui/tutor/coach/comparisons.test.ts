@@ -1,12 +1,11 @@
 /** A line is compared with kubectl's grammar, the task, the cluster and the laptop's files. */
 import { expect, test } from 'vitest';
-import { remarkOn } from '../../../../src/ui/tutor/coach/mistakes.ts';
 import { ShellPast } from '../../../../src/ui/tutor/coach/shell-past.ts';
 import type { Situation } from '../../../../src/ui/tutor/coach/situation.ts';
 import { textFor } from '../../../../src/ui/tutor/text/language.ts';
-import { clusterWith, notFound, situation, task } from './situations.ts';
+import { clusterWith, notFound, saidOn, situation, task } from './situations.ts';
 
-const remark = (line: string, output?: string, more?: Partial<Situation>) => remarkOn(situation(line, output, more));
+const remark = (line: string, output?: string, more?: Partial<Situation>) => saidOn(situation(line, output, more));
 
 test.each([
   ['list nodes -o wide', 'get nodes -o wide'],

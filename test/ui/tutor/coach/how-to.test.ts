@@ -1,6 +1,8 @@
 /** "How do I …?" gets a command's form if the course has taught it. */
+
 import { expect, test } from 'vitest';
 import { headOf } from '../../../../src/lessons/lesson.ts';
+import { adviceOf } from '../../../../src/ui/tutor/coach/advice.ts';
 import { aboutPlainWords } from '../../../../src/ui/tutor/coach/plain-words.ts';
 import { listLessons } from '../../../../src/ui/tutor/lessons/lesson-list.ts';
 import { POLICIES } from '../../../../src/ui/tutor/policy.ts';
@@ -19,7 +21,7 @@ function answerTo(
   const withProgress = listed.map((each) => (each.id === solved ? { ...each, standing: 'solved' as const } : each));
   const course = { lessons: withProgress, arrangement: 'start' as const, open: { id, hints: [], readTexts } };
   const asking = { line, language, hasHints: true, policy: POLICIES.lesson };
-  return aboutPlainWords({ ...asking, course: { ...course, remarks: [remark] } });
+  return adviceOf(aboutPlainWords({ ...asking, course: { ...course, remarks: [remark] } })).markdown;
 }
 
 test.each([

@@ -2,11 +2,10 @@
 
 import { expect, test } from 'vitest';
 import { conveniencesIn, errorIn, statesIn } from '../../../../src/ui/tutor/coach/explanations.ts';
-import { remarkOn } from '../../../../src/ui/tutor/coach/mistakes.ts';
 import { openingIn } from '../../../../src/ui/tutor/coach/open-input.ts';
 import { hostAfter, wayTo } from '../../../../src/ui/tutor/coach/place.ts';
 import { coachWords, type Situation } from '../../../../src/ui/tutor/coach/situation.ts';
-import { at, notFound, situation } from './situations.ts';
+import { at, notFound, saidOn, situation } from './situations.ts';
 
 const [onNode, inPod] = [at('root@node-1:~# '), at('root@web:/# ')];
 
@@ -36,7 +35,7 @@ test.each([
   ['web.yaml', '`nano web.yaml`'],
   ['ya está', 'one is still open'],
 ])('the unknown command %s gets a remark', (line, remark) => {
-  expect(remarkOn(situation(line))).toContain(remark);
+  expect(saidOn(situation(line))).toContain(remark);
 });
 
 test.each<[string, string, string, Partial<Situation>?]>([
@@ -70,12 +69,12 @@ test.each<[string, string, string, Partial<Situation>?]>([
   ['helm rollback RELEASE REVISION', 'Error: strconv.Atoi: parsing "REVISION"', '`REVISION` is a placeholder'],
   ['kubectl logs web', notFound('pods', 'web'), 'logs web-5df-qs8sz`', { isSecret: true }],
 ])('%s gets a remark that fits its output', (line, output, remark, more) => {
-  expect(remarkOn(situation(line, output, more))).toContain(remark);
+  expect(saidOn(situation(line, output, more))).toContain(remark);
 });
 
 test('the text of an option leads to its number, in the language of the learner', () => {
   const options = ['yours, `Cafe Luna`', 'the welcome page of nginx'];
-  const remark = (line: string) => remarkOn(situation(line, undefined, { options, language: 'es' }));
+  const remark = (line: string) => saidOn(situation(line, undefined, { options, language: 'es' }));
   expect(remark('the welcome page')).toContain('su número: `2`');
   expect(remark('1.')).toContain('su número: `1`');
   expect(remark('la segunda')).toContain('su número: `2`');
@@ -84,16 +83,16 @@ test('the text of an option leads to its number, in the language of the learner'
 
 test('while the cause is secret, no remark says which objects exist', () => {
   for (const name of ['db', 'mneu'])
-    expect(remarkOn(situation(`kubectl get pod ${name}`, notFound('pods', name), { isSecret: true }))).not.toMatch(
+    expect(saidOn(situation(`kubectl get pod ${name}`, notFound('pods', name), { isSecret: true }))).not.toMatch(
       /staging|menu/,
     );
 });
 
 test('a command that works, or that fails for a reason in the cluster, is no mistake', () => {
   const log = 'sh: python: not found\n';
-  expect(remarkOn(situation('kubectl logs menu', log, { hasFailed: false }))).toBeUndefined();
-  expect(remarkOn(situation('kubectl get pods | grep NAME-x', ''))).not.toContain('placeholder');
-  expect(remarkOn(situation('ssh cp-1 etcdctl member list', 'Error: context deadline exceeded'))).not.toContain(
+  expect(saidOn(situation('kubectl logs menu', log, { hasFailed: false }))).toBeUndefined();
+  expect(saidOn(situation('kubectl get pods | grep NAME-x', ''))).not.toContain('placeholder');
+  expect(saidOn(situation('ssh cp-1 etcdctl member list', 'Error: context deadline exceeded'))).not.toContain(
     'control plane',
   );
   expect(errorIn(situation('kubectl logs menu', 'pods is forbidden: User "a"', { hasFailed: false }))).toBeUndefined();
@@ -163,7 +162,7 @@ test.each(['web-qs8sz', 'web-…-qs8sz', 'web-...-qs8sz'])(
   'the name %s is completed, also while the cause is secret',
   (name) => {
     for (const isSecret of [false, true])
-      expect(remarkOn(situation(`kubectl logs ${name}`, notFound('pods', name), { isSecret }))).toContain(
+      expect(saidOn(situation(`kubectl logs ${name}`, notFound('pods', name), { isSecret }))).toContain(
         '`kubectl logs web-5df-qs8sz`',
       );
   },

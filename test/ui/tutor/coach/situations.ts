@@ -1,9 +1,12 @@
 /** A small cluster and a laptop for the coach, without a simulation. */
+
 import { viewOfObjects } from '../../../../src/lessons/goals/cluster-view.ts';
 import { findKind } from '../../../../src/sim/k8s/api/kinds.ts';
 import type { KubeObject } from '../../../../src/sim/k8s/api/types.ts';
+import { adviceOf } from '../../../../src/ui/tutor/coach/advice.ts';
 import type { ClusterFacts } from '../../../../src/ui/tutor/coach/cluster-facts.ts';
 import { namesIn, type Task } from '../../../../src/ui/tutor/coach/evidence.ts';
+import { remarkOn } from '../../../../src/ui/tutor/coach/mistakes.ts';
 import { placeOf } from '../../../../src/ui/tutor/coach/place.ts';
 import { corrections, type Situation } from '../../../../src/ui/tutor/coach/situation.ts';
 import { POLICIES } from '../../../../src/ui/tutor/policy.ts';
@@ -73,3 +76,9 @@ export function situation(line: string, output?: string, more: Partial<Situation
 }
 
 export const notFound = (kind: string, name: string) => `Error from server (NotFound): ${kind} "${name}" not found\n`;
+
+/** @returns the words of the remark before any trial */
+export function saidOn(asked: Situation): string | undefined {
+  const remark = remarkOn(asked);
+  return remark && adviceOf(remark).markdown;
+}

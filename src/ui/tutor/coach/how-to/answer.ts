@@ -1,6 +1,8 @@
 /** Answers "How do I …?" with the form of a command if the course has taught it, and otherwise says where it is taught. */
+
 import { commandAt } from '../../../../sim/k8s/kubectl/grammar.lazy.ts';
 import { type Language, textFor } from '../../text/language.ts';
+import type { Remark } from '../advice.ts';
 import { type Course, type Teaching, teachingOf } from './course.ts';
 import { type Wish, wishIn } from './wishes.ts';
 
@@ -59,7 +61,7 @@ const WITH_VERB = /^(kubectl|helm|systemctl) [a-z-]+/;
 const OF_ANY_SHELL = /^(ls|cat|echo|exit)\b/;
 
 /** @param sentence  in lower case, without accents or signs. @returns undefined if it asks for nothing that a known command does */
-export function aboutWish(sentence: string, situation: Asking): string | undefined {
+export function aboutWish(sentence: string, situation: Asking): Remark | undefined {
   const { course, language } = situation;
   const isHow = asksHow.test(sentence);
   const wish = wishIn(sentence) ?? (isHow ? namedVerb(sentence) : undefined);
@@ -72,7 +74,8 @@ export function aboutWish(sentence: string, situation: Asking): string | undefin
     .find(({ kind }) => kind !== 'taught');
   if (missing) return `${whereTaught(missing, wish, language)} ${situation.hasHints ? words.hint : ''}`.trim();
   const forms = wish.forms.map((form) => `\`${form.replace(PLACEHOLDER, words.placeholder)}\``);
-  return `${words.form(forms)} ${wish.forms.join(' ').match(PLACEHOLDER) ? words.placeholders : ''}`.trim();
+  const markdown = `${words.form(forms)} ${wish.forms.join(' ').match(PLACEHOLDER) ? words.placeholders : ''}`.trim();
+  return { markdown, isAnswer: true };
 }
 
 /** @returns the answer to a question "How do I …?" for which no command is known */

@@ -1,11 +1,13 @@
 /** Compares a line with the commands that the step offers and with the task's solution. */
+
 import { findKind } from '../../../../sim/k8s/api/kinds.ts';
 import { editDistance } from '../../../../sim/lib/edit-distance.ts';
 import { baseName } from '../../../../sim/lib/paths.ts';
+import type { Advice, Remark } from '../advice.ts';
 import { code, type Evidence, namesIn, pathOf } from '../evidence.ts';
 import { nearest } from '../nearest.ts';
 import { type Call, callsIn, flagNamed, hasFlag, valueIn } from './call.ts';
-import { namespaceOf } from './objects.ts';
+import { namespaceOf, removalOf } from './objects.ts';
 
 /** A failed line that is this many letters from an offered command was copied wrongly. */
 const mostEdits = 3;
@@ -20,14 +22,14 @@ export function nearOffered({ corrections, line, task }: Evidence): string | und
 }
 
 /** A line that has worked, but has made something other than the task asks for. */
-export function besideTask(evidence: Evidence): string | undefined {
+export function besideTask(evidence: Evidence): Remark | undefined {
   const { corrections, line, output, task } = evidence;
   const [call] = callsIn([line]);
   if (!call) return objectAsFile(evidence) ?? otherPath(evidence);
   if (flagNamed(call, 'dry-run')) return undefined;
   const [name = '', second] = call.operands;
   if (call.path === 'run' && findKind(name) && second !== undefined && output.includes(`pod/${name} created`))
-    return corrections.podCalled(code(name), code(`kubectl delete pod ${name}`));
+    return corrections.podCalled(code(name), code(removalOf('pod', name, call)));
   if (
     call.path === 'run' &&
     second !== undefined &&
@@ -36,7 +38,7 @@ export function besideTask(evidence: Evidence): string | undefined {
   )
     return corrections.becameArgument(code(name), code(second));
   if (call.path === 'run' && /^(:|v?\d|latest$)/.test(second ?? '') && output.includes(' created'))
-    return corrections.splitTag(code(second ?? ''), code(`kubectl delete pod ${name}`));
+    return corrections.splitTag(code(second ?? ''), code(removalOf('pod', name, call)));
   const isShell = /^(\/bin\/)?(ba)?sh$/.test(call.command?.join(' ') ?? '');
   if (call.path === 'exec' && isShell && !call.words.some((word) => /^(-t?it?|--stdin.*)$/.test(word)))
     return corrections.shellEnded(code(['kubectl exec -it', ...call.rest.filter((word) => word !== '-t')].join(' ')));
@@ -53,9 +55,18 @@ export function besideTask(evidence: Evidence): string | undefined {
   if (login && hasFlag(call.path, 'from-literal'))
     return corrections.loginFlag(code(`--${login}`), code(`--from-literal=${login}=${corrections.holes.value}`));
   const solved = callsIn(task.solution).filter(({ path }) => path === call.path);
-  return solved.length === 0
-    ? undefined
-    : (otherNamespace(call, solved, evidence) ?? otherValue(call, solved, evidence));
+  const markdown = otherNamespace(call, solved, evidence) ?? otherValue(call, solved, evidence);
+  return markdown === undefined ? undefined : unlessRight(markdown, call, evidence);
+}
+
+/** The goals may accept more than the solution, so the learner's call takes the place of the most similar line in it. */
+function unlessRight(markdown: string, call: Call, { task }: Evidence): Advice {
+  const typed = namesIn(call.words.join(' '));
+  const likeness = (line: string) => namesIn(line).filter((word) => typed.includes(word)).length;
+  const [replaced] = task.solution
+    .filter((line) => callsIn([line]).some(({ path }) => path === call.path))
+    .sort((a, b) => likeness(b) - likeness(a));
+  return { markdown, unlessSolvedBy: task.solution.slice(task.solution.indexOf(replaced ?? '') + 1) };
 }
 
 /** An editor was given a kind and a name, which it takes for files. */

@@ -31,6 +31,8 @@ export interface Repair {
   readonly words?: readonly string[];
   /** Absent for a typo, which the corrected line explains. */
   readonly reason?: string | undefined;
+  /** Another command that has to run first, and the sentence that proposes it. */
+  readonly first?: { readonly line: string; readonly sentence: (line: string) => string };
 }
 
 /** Compares one part of a call with the grammar, the task or the cluster. @returns undefined if that part is right */

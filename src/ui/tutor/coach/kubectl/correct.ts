@@ -1,12 +1,15 @@
 /** Repairs a line of kubectl one mistake at a time, until it fits the grammar and the cluster. Only such a line is proposed. */
-import { code, type Evidence, pathOf } from '../evidence.ts';
+import { baseName } from '../../../../sim/lib/paths.ts';
+import type { Advice, Remark } from '../advice.ts';
+import { code, contentOf, type Evidence, pathOf } from '../evidence.ts';
 import { aboutMissingFile, similarFile } from '../files.ts';
 import { nearest } from '../nearest.ts';
 import { commandsOf, isComputed, type SimpleCommand, unquoted } from '../shell-words.ts';
-import { type Comparison, type Repair, readCall } from './call.ts';
+import { type Call, type Comparison, type Repair, readCall } from './call.ts';
 import { bareValue, missingFlag, misspeltFlag, straySpace, wrongValue } from './flags.ts';
 import {
   aboutEmptyList,
+  createdKind,
   isElsewhere,
   takenName,
   unknownNamespace,
@@ -18,6 +21,7 @@ import {
   containerCommand,
   fieldPath,
   fillerWord,
+  kindAfterRun,
   kindOperand,
   newName,
   pairOperands,
@@ -56,6 +60,7 @@ const withGrammar: readonly Comparison[] = [
   wrongValue,
   podOperand,
   fillerWord,
+  kindAfterRun,
   typeOperand,
   bareValue,
   newName,
@@ -76,7 +81,7 @@ const complaint =
   /^(error|Error from server|The .* is invalid|You must|No resources found|Warning: |Usage:|E\d{4} |Unable to connect|the server doesn't)/m;
 
 /** @returns the remark on the first command of the line that is meant for kubectl and has a mistake */
-export function aboutKubectl(evidence: Evidence): string | undefined {
+export function aboutKubectl(evidence: Evidence): Remark | undefined {
   for (const command of commandsOf(evidence.line)) {
     const start = startOf(command.words, evidence);
     const remark = start && (start.words ? corrected(command, start, evidence) : start.reason);
@@ -106,7 +111,7 @@ function startOf([program = '', ...words]: readonly string[], evidence: Evidence
   return undefined;
 }
 
-function corrected(command: SimpleCommand, start: Repair, evidence: Evidence): string | undefined {
+function corrected(command: SimpleCommand, start: Repair, evidence: Evidence): Remark | undefined {
   const { corrections, hasFailed, output } = evidence;
   let call = readCall(start.words ?? []);
   const reasons = start.reason === undefined ? [] : [start.reason];
@@ -118,21 +123,71 @@ function corrected(command: SimpleCommand, start: Repair, evidence: Evidence): s
       /not found|NotFound|already exists|No resources found|not supported|no .* (for|implemented)/.test(output);
     const seesCluster = isBlamed && !unanswered.test(output) && !isElsewhere(call, evidence);
     const repair = firstRepair([...withGrammar, ...(seesCluster ? withCluster : [])], call, evidence);
-    if (repair && !repair.words) return [firstReason, repair.reason].filter(Boolean).join(' ');
+    if (repair && !repair.words) return withoutLine(firstReason, repair, evidence);
     if (!repair?.words) {
       if (!isChanged) return !hasFailed && seesCluster ? aboutEmptyList(call, evidence) : undefined;
       if (call.path === '' && call.operands.length > 0) return undefined;
-      const line = code(`${command.before}${['kubectl', ...call.words].join(' ')}${command.after}`);
-      return reasons[0] === undefined ? corrections.didYouMean(line) : `${reasons[0]} ${corrections.tryLine(line)}`;
+      return withLine(command, call, reasons[0], evidence);
     }
     if (repair.reason !== undefined) reasons.push(repair.reason);
     const next = readCall(repair.words);
     const ofVerb = next.path === call.path ? undefined : corrections.didYouMean(code(`kubectl ${next.path}`));
-    if (!isChanged) firstReason = repair.reason ?? ofVerb;
+    if (!isChanged) firstReason ??= repair.reason ?? ofVerb;
     call = next;
     isChanged = true;
   }
   return undefined;
+}
+
+/** No line does what was asked, unless another command runs first. */
+function withoutLine(earlier: string | undefined, { first, reason }: Repair, { corrections }: Evidence): Remark {
+  const reasons = [earlier, reason].filter(Boolean).join(' ');
+  if (!first) return reasons;
+  return {
+    markdown: `${reasons} ${first.sentence(code(first.line))}`,
+    proposal: { line: first.line, ifFails: () => reasons, ifLoses: `${reason} ${corrections.mustStay}` },
+  };
+}
+
+function withLine(command: SimpleCommand, call: Call, reason: string | undefined, evidence: Evidence): Advice {
+  const { corrections } = evidence;
+  const words = ['kubectl', ...call.words];
+  const line = `${command.before}${words.join(' ')}${withSafeFile(command.after, call, evidence)}`;
+  const changed = words.filter((word) => !command.words.includes(word));
+  const brief = reason ?? corrections.didYouMean(code(changed.at(-1) ?? `kubectl ${call.path}`));
+  const ifFails = (output: string): Remark => {
+    // The commands before this one have run already, and may fail the second time.
+    if (/(;|&&) *$/.test(command.before)) return withLine({ ...command, before: '' }, call, reason, evidence);
+    const failed = { ...evidence, hasFailed: true, line, output };
+    return (
+      corrected({ ...command, words }, { words: call.words, reason: brief }, failed) ?? {
+        markdown: brief,
+        isAnswer: true,
+      }
+    );
+  };
+  const hasHole = Object.values(corrections.holes).some((hole) => line.split(/[ =/]/).includes(hole));
+  // A copy of the cluster has no editor.
+  const canRun = !hasHole && call.path !== 'edit';
+  return {
+    markdown:
+      reason === undefined ? corrections.didYouMean(code(line)) : `${reason} ${corrections.tryLine(code(line))}`,
+    isAnswer: true,
+    proposal: canRun ? { line, ifFails, ifLoses: corrections.mustStay } : undefined,
+  };
+}
+
+/** @returns the end of the line, with a new file after `>` if the learner's file had objects of another kind */
+function withSafeFile(end: string, call: Call, evidence: Evidence): string {
+  const { emptied } = evidence.past;
+  const kind = createdKind(call);
+  if (!emptied || emptied.kinds.join() === kind?.kind) return end;
+  const stem = kind?.singular ?? 'output';
+  const directory = emptied.path.slice(0, -baseName(emptied.path).length);
+  let file = `${stem}.yaml`;
+  for (let number = 2; contentOf(evidence, `${directory}${file}`) !== undefined; number++)
+    file = `${stem}-${number}.yaml`;
+  return end.replace(baseName(emptied.path), file);
 }
 
 function firstRepair(comparisons: readonly Comparison[], ...compared: Parameters<Comparison>): Repair | undefined {

@@ -8,6 +8,7 @@ import { isComputed, unquoted } from '../shell-words.ts';
 import {
   type Call,
   type Comparison,
+  callsIn,
   choicesOf,
   type Flag,
   flagNamed,
@@ -242,11 +243,20 @@ function flagFor(word: string, at: number, call: Call, evidence: Evidence): stri
   if (isNamespace && isBlamed && (at > 0 || isFileCall(call))) return 'namespace';
   if (path === 'apply' && lacks('filename')) return 'filename';
   const isCreation = /^(run|create (deployment|job|cronjob))$/.test(path);
-  if (isCreation && lacks('image') && !flagNamed(call, 'from') && (at > 0 || word.includes(':'))) return 'image';
+  if (isCreation && lacks('image') && !flagNamed(call, 'from') && isImage(word, at, call, evidence)) return 'image';
   if (at === 0) return undefined;
   if (/^\d+(:\d+)?$/.test(word)) return ['replicas', 'port', 'to-revision'].find(lacks);
   if (/^(get|delete|describe)$/.test(path) && word.includes('=')) return 'selector';
   return ['output', 'type'].find((name) => lacks(name) && choicesOf(path, name).includes(word) && isBlamed);
+}
+
+/** The image usually follows the name, but the task may tell which word is the name. */
+function isImage(word: string, at: number, { operands, path }: Call, { task }: Evidence): boolean {
+  const names = callsIn([...task.offered, ...task.solution]).flatMap((each) =>
+    each.path === path ? each.operands : [],
+  );
+  const nameAt = operands.findIndex((each) => names.includes(each));
+  return word.includes(':') || at !== Math.max(nameAt, 0);
 }
 
 /** A flag that the command's usage requires. */

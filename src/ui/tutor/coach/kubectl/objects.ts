@@ -224,7 +224,12 @@ function withOwner(call: Call, { at, kind, name }: Target, evidence: Evidence): 
     .map(nameOf)
     .findLast((each) => name === each || name.startsWith(`${each}-`));
   const reason = corrections.needsDeployment(code(call.path));
-  if (owner === undefined) return { reason: call.path === 'rollout restart' ? corrections.noRestart : reason };
+  if (owner === undefined && call.path === 'rollout restart')
+    return {
+      reason: corrections.noRestart,
+      first: { line: removalOf('pod', name, call), sentence: corrections.createAgain },
+    };
+  if (owner === undefined) return { reason };
   return { words: rewritten(call, { operands: call.operands.toSpliced(0, at + 1, 'deployment', owner) }), reason };
 }
 
@@ -247,19 +252,27 @@ export const unknownReference: Comparison = (call, evidence) => {
 /** The name of a new object is taken. */
 export const takenName: Comparison = (call, evidence) => {
   const { cluster, corrections } = evidence;
-  const kind = findKind(
-    call.path === 'run' ? 'pod' : call.path === 'expose' ? 'service' : (/^create (\w+)/.exec(call.path)?.[1] ?? ''),
-  );
+  const kind = createdKind(call);
   const name = call.path === 'expose' ? (valueIn(call, 'name') ?? targetOf(call)?.name) : call.operands[0];
   if (call.path === 'create' && evidence.output.includes('already exists'))
     return { words: rewritten(call, { path: 'apply' }), reason: corrections.createsOnce };
   if (!kind || flagNamed(call, 'dry-run')) return undefined;
-  const namespace = valueIn(call, 'namespace');
   if (!cluster.named(`${kind.plural}/${namespaceOf(call, evidence)}/${name}`)) return undefined;
   if (!kind.namespaced) return { reason: corrections.exists(kind.kind, code(name ?? '')) };
-  const removal = `kubectl delete ${kind.singular} ${name}${namespace ? ` -n ${namespace}` : ''}`;
-  return { reason: `${corrections.exists(kind.kind, code(name ?? ''))} ${corrections.deleteFirst(code(removal))}` };
+  return {
+    reason: corrections.exists(kind.kind, code(name ?? '')),
+    first: { line: removalOf(kind.singular, name ?? '', call), sentence: corrections.deleteFirst },
+  };
 };
+
+export function createdKind({ path }: Call): Kind | undefined {
+  return findKind({ run: 'pod', expose: 'service' }[path] ?? /^create (\w+)/.exec(path)?.[1] ?? '');
+}
+
+/** @returns the line that deletes an object in the namespace of the call */
+export function removalOf(kind: string, name: string, call: Call): string {
+  return ['kubectl delete', kind, name, ...(flagNamed(call, 'namespace')?.words ?? [])].join(' ');
+}
 
 /** @returns why a list is empty */
 export function aboutEmptyList(call: Call, evidence: Evidence): string | undefined {

@@ -91,6 +91,13 @@ export const containerCommand: Comparison = (call, { corrections, output }) => {
   return { words: moved, reason: corrections.flagAfterDashes };
 };
 
+/** In `run pod web`, the first word is not the name, and the second is not the image. */
+export const kindAfterRun: Comparison = (call, { corrections }) => {
+  const [first = '', ...rest] = call.operands;
+  const hasKind = call.path === 'run' && rest.length > 0 && kindMeant(first, false)?.singular === 'pod';
+  return hasKind ? withOperands(call, rest, corrections.noKind(code(call.path))) : undefined;
+};
+
 /** `run` and `create` take one new name. */
 export const newName: Comparison = (call, evidence) => {
   const { operands, path } = call;

@@ -76,7 +76,10 @@ export const unknownVerb: Comparison = (call, evidence) => {
   const later = rest.findIndex((each) => commandMeant(path, each) !== undefined);
   const moved = commandMeant(path, rest[later] ?? '');
   const meant = commandMeant(path, word);
-  if (moved && (isKind || !meant)) return withVerb(call, moved, rest.slice(later, later + 1), corrections.verbFirst);
+  // After a misspelt verb, `deploy` is the kind.
+  const isTypo = nearest(word, subcommandsOf(path)) !== undefined && findKind(rest[later] ?? '') !== undefined;
+  if (moved && (isKind || !(meant || isTypo)))
+    return withVerb(call, moved, rest.slice(later, later + 1), corrections.verbFirst);
   if (meant === 'exec' && !call.command && rest.length === 1)
     return { words: ['exec', '-it', ...rewritten(call, { path: '', operands: rest, command: ['sh'] })] };
   if (path === '' && switchesWorkload(call, evidence))

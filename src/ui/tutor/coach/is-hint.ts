@@ -1,0 +1,42 @@
+/** Decides whether a remark counts as a hint: it does if it shows a verb or an argument that the learner had not typed. */
+import { findKind } from '../../../sim/k8s/api/kinds.ts';
+import type { Advice } from './advice.ts';
+import type { Evidence } from './evidence.ts';
+import { nearest } from './nearest.ts';
+import { isSentence } from './plain-words.ts';
+
+/** A placeholder, a program's help and the way back to the laptop are no part of an answer. */
+const neutral = /^(kubectl|exit|-h|--help|\p{Lu}+)$/u;
+
+export function isHint({ isAnswer, markdown }: Advice, { line, task }: Evidence): boolean {
+  const offered = task.offered.flatMap(wordsIn);
+  // "How do I scale a deployment?" has the words of the command, but asks for them.
+  const typed = isSentence(line) ? [] : wordsIn(line).map(bare);
+  const supplied = (markdown.match(/`[^`]+`/g) ?? [])
+    .flatMap(wordsIn)
+    .filter((word) => !neutral.test(word) && !offered.includes(word) && !isAmong(bare(word), typed));
+  if (isAnswer) return supplied.length > 0;
+  // Other remarks name commands in passing, most often a `get` that lists a kind.
+  const needed = task.solution.flatMap((each) => wordsIn(each.split('\n', 1).join('')));
+  return supplied.some((word) => needed.includes(word) && word !== 'get' && !findKind(word));
+}
+
+function wordsIn(text: string): string[] {
+  return text.match(/-*[\p{L}\d][\p{L}\d_-]*/gu) ?? [];
+}
+
+function bare(word: string): string {
+  return word.replace(/[-_]/g, '').toLowerCase();
+}
+
+/** Also with a typo, cut short, split in two, glued to another word, or as another name of the same kind. */
+function isAmong(word: string, typed: readonly string[]): boolean {
+  const kind = findKind(word);
+  const isSame = (each: string) =>
+    each === word ||
+    nearest(each, [word]) !== undefined ||
+    nearest(word, [each]) !== undefined ||
+    (each.length > 2 && word.startsWith(each)) ||
+    (kind !== undefined && findKind(each) === kind);
+  return typed.some(isSame) || (word.length > 2 && typed.join('').includes(word));
+}

@@ -1,0 +1,94 @@
+/** Advice is tried before it is given, and counts as a hint if it supplies a part of the command. */
+import { expect, test } from 'vitest';
+import type { Tried } from '../../../../src/lessons/try-in-copy.ts';
+import { adviceOf, afterTrial } from '../../../../src/ui/tutor/coach/advice.ts';
+import { isHint } from '../../../../src/ui/tutor/coach/is-hint.ts';
+import { remarkOn } from '../../../../src/ui/tutor/coach/mistakes.ts';
+import { ShellPast } from '../../../../src/ui/tutor/coach/shell-past.ts';
+import type { Situation } from '../../../../src/ui/tutor/coach/situation.ts';
+import { clusterWith, saidOn, situation, task } from './situations.ts';
+
+const refused = (line: string, more?: Partial<Situation>) => situation(line, 'error: refused', more);
+const failure = (output: string) => ({ typed: [{ line: '', exitCode: 1, output }] });
+
+/** @param outcomes  by line; any other line succeeds */
+async function saidAfter(asked: Situation, outcomes: Readonly<Record<string, Partial<Tried>>>) {
+  const tryInCopy = async (lines: readonly string[]) => ({
+    typed: [],
+    lost: [],
+    reached: [],
+    isSolved: false,
+    ...outcomes[lines.join()],
+  });
+  return (await afterTrial(adviceOf(remarkOn(asked) ?? ''), tryInCopy))?.markdown;
+}
+
+test.each([
+  situation('kubectl run menu --image=nginx', 'Error from server (AlreadyExists): pods "menu" already exists'),
+  refused('kubectl rm menu'),
+  refused('kubectl restart pod menu'),
+])('after $line, a deletion is proposed only if no goal needs the pod', async (asked) => {
+  expect(await saidAfter(asked, {})).toContain('`kubectl delete pod menu`');
+  const said = await saidAfter(asked, { 'kubectl delete pod menu': { lost: ['kept'] } });
+  expect(said).toContain('The task needs');
+  expect(said).not.toContain('kubectl delete');
+});
+
+test('a line that fails in the copy is corrected further, or gives way to the mended word', async () => {
+  const after = (output: string) =>
+    saidAfter(refused('kubectl lable pod menu a=b'), { 'kubectl label pod menu a=b': failure(output) });
+  expect(await after('error: --overwrite is false')).toContain('`kubectl label pod menu a=b --overwrite`');
+  expect(await after('Error from server (Forbidden)')).toBe('Did you mean `label`?');
+});
+
+test('a value is corrected only if the rest of the solution does not solve the task with it', async () => {
+  const solution = ['kubectl set resources deploy till --requests=cpu=500m', 'kubectl delete pod menu'];
+  const asked = situation('kubectl set resources deploy till --requests=cpu=600m', 'till updated', {
+    hasFailed: false,
+    task: task('500m', { solution }),
+  });
+  expect(await saidAfter(asked, {})).toContain('the task says `500m`');
+  expect(await saidAfter(asked, { 'kubectl delete pod menu': { isSolved: true } })).toBeUndefined();
+});
+
+test("neither a kind nor the task's name is taken for something else", () => {
+  const more = { task: task('', { solution: ['kubectl run x --image=nginx'] }) };
+  expect(saidOn(refused('kubectl start pod x'))).toContain('`kubectl run x --image=IMAGE`');
+  expect(saidOn(refused('kubectl run nginx x', more))).toContain('`kubectl run x --image=nginx`');
+});
+
+test.each([
+  ['Deployment', 'service.yaml'],
+  ['Service', 'a.yaml'],
+])('if the file had a %s, a Service is written to %s', (kind, file) => {
+  const past = new ShellPast(clusterWith());
+  past.beforeLine(clusterWith({ 'laptop /root/a.yaml': `kind: ${kind}` }));
+  past.findEmptied(clusterWith({ 'laptop /root/a.yaml': '' }));
+  const line = 'kubectl create service till --port=80 --dry-run=client -o yaml > a.yaml';
+  expect(saidOn(refused(line, { past }))).toContain(`> ${file}\``);
+});
+
+test.each(['dial tcp 127.0.0.1:2379: connect: connection refused', 'context deadline exceeded'])(
+  'a right line is not blamed for the error %s',
+  (error) => {
+    expect(saidOn(situation('k create cm x', `error: failed to create configmap: ${error}`))).toContain(
+      'from the cluster',
+    );
+  },
+);
+
+test.each([
+  ['kubectl run x --image=redis:7 --replicas=2', true],
+  ['kubectl scale deploy till 3', true],
+  ['kubectl rm pod menu', true],
+  ['kubectl create service nothing', true],
+  ['kubectl sacle deploy till --replica=3', false],
+  ['kubectl get pdos', false],
+  ['kubectl gte pods', false],
+  ['kubectl getpods', false],
+  ['kubectl run x -image=nginx', false],
+  ['kubectl apply -f web.yml', false],
+])('the remark on %s is a hint: %s', (line, expected) => {
+  const asked = refused(line, { task: task('', { solution: ['kubectl expose deployment till --port=80'] }) });
+  expect(isHint(adviceOf(remarkOn(asked) ?? ''), asked)).toBe(expected);
+});
