@@ -3,6 +3,8 @@ import { describe, expect, test } from 'vitest';
 import { byChapter, CHAPTERS, COMPONENTS, FIRST_STEPS, inCourse, isFirstStep } from '../../src/lessons/course.ts';
 import { headOf, type WrittenLesson } from '../../src/lessons/lesson.ts';
 import { tasksOf } from '../../src/lessons/tasks.ts';
+import { commandsIn } from '../../src/lessons/texts/commands-in.ts';
+import { isSlowly } from '../../src/lessons/texts/slowly.ts';
 import { isPath, LISTS, type Path } from '../../src/ui/tutor/lessons/arrangements.ts';
 import { listLessons } from '../../src/ui/tutor/lessons/lesson-list.ts';
 import { arrange } from '../../src/ui/tutor/lessons/lesson-order.ts';
@@ -104,6 +106,16 @@ test('every repair marks its cause', () => {
       .filter(({ step, marks }) => marks.length === 0 && (lesson.mode !== 'learn' || lesson.steps[step]?.symptomOnly))
       .map(({ step }) => `step ${lesson.steps[step]?.id} has no marks`);
   expect(faultsOf(unmarked)).toEqual([]);
+});
+
+test('Enter leads through `slowly` only once in the first steps', () => {
+  const offers = inCourse(lessons, FIRST_STEPS).flatMap(({ id, texts }) =>
+    Object.values(texts.en.steps)
+      .flatMap(commandsIn)
+      .filter(isSlowly)
+      .map(() => id),
+  );
+  expect(offers).toEqual(['first-pod']);
 });
 
 test.each(paths)('the path %s teaches each command and term before a lesson needs it', (path) => {
