@@ -11,8 +11,8 @@ setup: |
     k set resources --local -f - --requests=cpu=<request>m --limits=cpu=1 -o yaml | k create -f -
 picture: [hpa/<app>, deployment/<app>]
 text:
-  en: The pods of the Deployment `<app>` get slow when they use more than `<use>m` of CPU each. Give it an HPA of the same name, and keep its resources as they are.
-  es: Los pods del Deployment `<app>` se vuelven lentos cuando usan más de `<use>m` de CPU cada uno. Ponle un HPA con el mismo nombre, y deja sus recursos como están.
+  en: The pods of the Deployment `<app>` get slow when they use more than `<use>m` of CPU each. Give it an HPA of the same name, and keep its resources as they are. `kubectl autoscale` creates one, with `--min`, `--max` and `--cpu`.
+  es: Los pods del Deployment `<app>` se vuelven lentos cuando usan más de `<use>m` de CPU cada uno. Ponle un HPA con el mismo nombre, y deja sus recursos como están. `kubectl autoscale` crea uno, con `--min`, `--max` y `--cpu`.
 goals:
   range:
     en: The HPA keeps between <least> and <most> replicas.
@@ -34,8 +34,8 @@ goals:
 hints:
   - en: A target in per cent refers to the container's CPU request, not to its limit. `kubectl describe deployment` shows both.
     es: Un objetivo en porcentaje se refiere al request de CPU del contenedor, no a su límite. `kubectl describe deployment` muestra los dos.
-  - en: "`kubectl autoscale` takes `--min`, `--max` and `--cpu`."
-    es: "`kubectl autoscale` acepta `--min`, `--max` y `--cpu`."
+  - en: "Divide `<use>m` by the request, and give the result to `--cpu` as a percentage."
+    es: "Divide `<use>m` entre el request, y pasa el resultado a `--cpu` como porcentaje."
 solutions:
   - kubectl autoscale deployment <app> --min=<least> --max=<most> --cpu=$((100 * <use> / <request>))%
 alsoRight: { "$((100 * <use> / <request>))%": <use>m }

@@ -10,8 +10,8 @@ breaks: |
   rm /tmp/ca.crt
 picture: [kubectl, api-server]
 text:
-  en: kubectl fails on `laptop`, but works on `cp-1`. Find out why, and repair it.
-  es: kubectl falla en `laptop`, pero funciona en `cp-1`. Averigua por qué y arréglalo.
+  en: kubectl fails on `laptop`, but works on `cp-1`. Find out why, and repair it. `kubectl config set-cluster` changes how kubectl connects; see its `--help`.
+  es: kubectl falla en `laptop`, pero funciona en `cp-1`. Averigua por qué y arréglalo. `kubectl config set-cluster` cambia cómo se conecta kubectl; mira su `--help`.
 goals:
   trusted:
     en: kubectl on `laptop` lists the nodes, and verifies the server's certificate.

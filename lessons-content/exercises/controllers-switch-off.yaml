@@ -6,8 +6,8 @@ draw: { kind: [cronjob, statefulset, job] }
 settle: 0s
 picture: [control-plane]
 text:
-  en: During a migration, the `<kind>-controller` must not act. Switch it off in the controller manager on `cp-1`.
-  es: Durante una migración, el `<kind>-controller` no debe actuar. Desactívalo en el controller manager de `cp-1`.
+  en: During a migration, the `<kind>-controller` must not act. Switch it off in the controller manager on `cp-1`. Its flag `--controllers` chooses which ones run.
+  es: Durante una migración, el `<kind>-controller` no debe actuar. Desactívalo en el controller manager de `cp-1`. Su flag `--controllers` elige cuáles se ejecutan.
 goals:
   disabled:
     en: The controller manager runs with all its default controllers, except that one.

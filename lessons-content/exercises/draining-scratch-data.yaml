@@ -13,8 +13,8 @@ setup: |
   kubectl uncordon node-1 node-2 node-3
 picture: [deployment/<app>, nodes]
 text:
-  en: "`<node>` gets a new kernel tonight. The Deployment `<app>` runs there, and keeps a cache in an `emptyDir`, which may be lost."
-  es: "`<node>` recibe un kernel nuevo esta noche. Allí corre el Deployment `<app>`, que guarda una caché en un `emptyDir`; se puede perder."
+  en: "`<node>` gets a new kernel tonight. The Deployment `<app>` runs there, and keeps a cache in an `emptyDir`, which may be lost. The flag `--delete-emptydir-data` allows that."
+  es: "`<node>` recibe un kernel nuevo esta noche. Allí corre el Deployment `<app>`, que guarda una caché en un `emptyDir`; se puede perder. El flag `--delete-emptydir-data` lo permite."
 goals:
   closed:
     en: "`<node>` is marked as unschedulable."

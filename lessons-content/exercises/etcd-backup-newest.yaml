@@ -15,8 +15,8 @@ breaks: |
   k create configmap <junk>
 picture: [api-server, etcd]
 text:
-  en: A faulty script has deleted and created objects. `/opt/backups` on `cp-1` has two snapshots from before that, but their file dates say nothing. Restore the cluster from the newer one.
-  es: Un script defectuoso ha borrado y creado objetos. `/opt/backups`, en `cp-1`, tiene dos snapshots anteriores, pero las fechas de los archivos no dicen nada. Restaura el clúster desde el más reciente.
+  en: A faulty script has deleted and created objects. `/opt/backups` on `cp-1` has two snapshots from before that, but their file dates say nothing. Restore the cluster from the newer one. `etcdutl snapshot status -w table` describes a snapshot.
+  es: Un script defectuoso ha borrado y creado objetos. `/opt/backups`, en `cp-1`, tiene dos snapshots anteriores, pero las fechas de los archivos no dicen nada. Restaura el clúster desde el más reciente. `etcdutl snapshot status -w table` describe un snapshot.
 goals:
   restored:
     en: The API server serves the data of the newer snapshot.

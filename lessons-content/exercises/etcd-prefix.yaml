@@ -7,8 +7,8 @@ setup: |
   ssh cp-1 'for key in <app>/<first> <app>/<second> <app>/jobs/<third> <app>-v2/<first> <app>-v2/<second>; do etcdctl put /$key on; done'
 picture: [api-server, etcd]
 text:
-  en: A retired program left its keys under `/<app>/` in the etcd on `cp-1`. Its successor uses the same etcd. On that machine, `etcdctl` already knows its endpoint and its certificates.
-  es: Un programa retirado dejó sus claves bajo `/<app>/` en el etcd de `cp-1`. Su sucesor usa el mismo etcd. En esa máquina, `etcdctl` ya conoce su endpoint y sus certificados.
+  en: A retired program left its keys under `/<app>/` in the etcd on `cp-1`. Its successor uses the same etcd. On that machine, `etcdctl` already knows its endpoint and its certificates. `--keys-only` leaves the values out of a list.
+  es: Un programa retirado dejó sus claves bajo `/<app>/` en el etcd de `cp-1`. Su sucesor usa el mismo etcd. En esa máquina, `etcdctl` ya conoce su endpoint y sus certificados. `--keys-only` omite los valores al listar.
 goals:
   cleaned:
     en: No key under `/<app>/` is left, and the successor's keys are untouched.

@@ -21,8 +21,8 @@ setup: |
   SCRIPT
 picture: [control-plane]
 text:
-  en: The API server on `cp-1` keeps no audit log. Its pod already mounts `/var/log/kubernetes`, and a sample policy, `/etc/kubernetes/audit/policy.yaml`. The levels of a rule are `None`, `Metadata`, `Request` and `RequestResponse`.
-  es: El API server de `cp-1` no lleva log de auditoría. Su pod ya monta `/var/log/kubernetes` y una policy de ejemplo, `/etc/kubernetes/audit/policy.yaml`. Los niveles de una regla son `None`, `Metadata`, `Request` y `RequestResponse`.
+  en: The API server on `cp-1` keeps no audit log. Its pod already mounts `/var/log/kubernetes`, and a sample policy, `/etc/kubernetes/audit/policy.yaml`. The levels of a rule are `None`, `Metadata`, `Request` and `RequestResponse`. Use `--audit-policy-file`, `--audit-log-path` and `--audit-log-maxage`.
+  es: El API server de `cp-1` no lleva log de auditoría. Su pod ya monta `/var/log/kubernetes` y una policy de ejemplo, `/etc/kubernetes/audit/policy.yaml`. Los niveles de una regla son `None`, `Metadata`, `Request` y `RequestResponse`. Usa `--audit-policy-file`, `--audit-log-path` y `--audit-log-maxage`.
 goals:
   secrets:
     en: "`/var/log/kubernetes/audit.log` records requests for Secrets, without their data, and no others."
@@ -45,8 +45,8 @@ goals:
 hints:
   - en: Change the policy first, because the API server reads it only when it starts. Only `Metadata` records a request without any body. What matches no rule is not recorded.
     es: Cambia primero la policy, porque el API server solo la lee al arrancar. Solo `Metadata` registra una petición sin ningún cuerpo. Lo que no coincide con ninguna regla no se registra.
-  - en: The flags are `--audit-policy-file`, `--audit-log-path` and `--audit-log-maxage`, in `/etc/kubernetes/manifests`.
-    es: Los flags son `--audit-policy-file`, `--audit-log-path` y `--audit-log-maxage`, en `/etc/kubernetes/manifests`.
+  - en: The flags go into the API server's file in `/etc/kubernetes/manifests`.
+    es: Los flags van en el archivo del API server, en `/etc/kubernetes/manifests`.
   - en: If you change the policy afterwards, end the API server's container with `crictl stop`. The kubelet starts it again.
     es: Si cambias la policy después, detén el contenedor del API server con `crictl stop`. El kubelet lo vuelve a arrancar.
 solutions:

@@ -12,8 +12,8 @@ setup: |
   ssh cp-1 sed -i /--enable-admission-plugins/d /etc/kubernetes/manifests/kube-apiserver.yaml
 picture: [control-plane]
 text:
-  en: An audit found unsafe settings in three components. The kubelet of `node-1` reads `/var/lib/kubelet/config.yaml`. etcd and the API server have their flags in `/etc/kubernetes/manifests` on `cp-1`.
-  es: Una auditoría encontró ajustes inseguros en tres componentes. El kubelet de `node-1` lee `/var/lib/kubelet/config.yaml`. etcd y el API server tienen sus flags en `/etc/kubernetes/manifests`, en `cp-1`.
+  en: An audit found unsafe settings in three components. The kubelet of `node-1` reads `/var/lib/kubelet/config.yaml` at each `systemctl restart`. etcd and the API server have their flags, such as `--enable-admission-plugins`, in `/etc/kubernetes/manifests` on `cp-1`.
+  es: Una auditoría encontró ajustes inseguros en tres componentes. El kubelet de `node-1` lee `/var/lib/kubelet/config.yaml` en cada `systemctl restart`. etcd y el API server tienen sus flags, como `--enable-admission-plugins`, en `/etc/kubernetes/manifests`, en `cp-1`.
 goals:
   kubelet:
     en: The kubelet refuses anonymous requests, and authorizes the others in the mode `Webhook`.

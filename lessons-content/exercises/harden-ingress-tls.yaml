@@ -12,8 +12,8 @@ setup: |
   echo '192.168.56.240 <site>.example' >> /etc/hosts
 picture: [ingress/<app>, service/<app>, deployment/<app>]
 text:
-  en: The Ingress `<app>` serves `<site>.example` without a certificate of its own. You have one in `/opt/tls.crt`, with the key `/opt/tls.key`. An Ingress takes its certificates from Secrets, which it names in `spec.tls`.
-  es: El Ingress `<app>` sirve `<site>.example` sin certificado propio. Tienes uno en `/opt/tls.crt`, con la clave `/opt/tls.key`. Un Ingress toma sus certificados de Secrets, que nombra en `spec.tls`.
+  en: The Ingress `<app>` serves `<site>.example` without a certificate of its own. You have one in `/opt/tls.crt`, with the key `/opt/tls.key`. An Ingress takes its certificates from Secrets, which it names in `spec.tls`. A `tls` Secret is created with `--cert` and `--key`.
+  es: El Ingress `<app>` sirve `<site>.example` sin certificado propio. Tienes uno en `/opt/tls.crt`, con la clave `/opt/tls.key`. Un Ingress toma sus certificados de Secrets, que nombra en `spec.tls`. Un Secret `tls` se crea con `--cert` y `--key`.
 goals:
   served:
     en: "`https://<site>.example` answers with that certificate."

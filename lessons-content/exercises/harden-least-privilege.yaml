@@ -12,8 +12,8 @@ setup: |
   for name in <secret> <other>; do k create secret generic $name --from-literal=password=$name; done
   kubectl create clusterrolebinding <binding> --clusterrole=<wide> --serviceaccount=<ns>:<account>
 text:
-  en: The ServiceAccount `<account>` of the namespace `<ns>` was given wide rights in the whole cluster. Its program only gets the Secret `<secret>` of that namespace. A rule can name single objects in `resourceNames`.
-  es: La ServiceAccount `<account>` del namespace `<ns>` recibió amplios permisos en todo el clúster. Su programa solo hace get del Secret `<secret>` de ese namespace. Una regla puede nombrar objetos concretos en `resourceNames`.
+  en: The ServiceAccount `<account>` of the namespace `<ns>` was given wide rights in the whole cluster. Its program only gets the Secret `<secret>` of that namespace. A rule can name single objects in `resourceNames` (`--resource-name`).
+  es: La ServiceAccount `<account>` del namespace `<ns>` recibió amplios permisos en todo el clúster. Su programa solo hace get del Secret `<secret>` de ese namespace. Una regla puede nombrar objetos concretos en `resourceNames` (`--resource-name`).
 goals:
   least:
     en: "`<account>` may `get` the Secret `<secret>`, and has no other rights of its own."

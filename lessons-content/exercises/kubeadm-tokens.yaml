@@ -10,8 +10,8 @@ setup: |
   ssh cp-1 kubeadm token create <kept>.8d2b6a4c1e0f3579 --description autoscaler
 picture: [api-server, nodes]
 text:
-  en: The bootstrap token with the description `wiki` was published by mistake. The control plane is `cp-1`.
-  es: El bootstrap token con la descripción `wiki` se publicó por error. El control plane es `cp-1`.
+  en: The bootstrap token with the description `wiki` was published by mistake. The control plane is `cp-1`. There, `kubeadm token list` and `kubeadm token delete` manage the tokens.
+  es: El bootstrap token con la descripción `wiki` se publicó por error. El control plane es `cp-1`. Allí, `kubeadm token list` y `kubeadm token delete` gestionan los tokens.
 goals:
   revoked:
     en: That token no longer exists, and that of the `autoscaler` still does.

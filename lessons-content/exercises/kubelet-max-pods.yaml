@@ -14,7 +14,7 @@ goals:
     es: "`node-1` está Ready e informa de una capacidad de <count> pods."
     check: { like: { target: node/node-1, ready: true, has: { status: { capacity: { pods: "<count>" } } } }, stableFor: 1s }
 hints:
-  - { en: "On `node-1`, `systemctl cat` shows how the kubelet is started. `--config` names its file.", es: "En `node-1`, `systemctl cat` muestra cómo arranca el kubelet. `--config` nombra su archivo." }
+  - { en: "On `node-1`, the kubelet keeps its files in `/var/lib/kubelet`.", es: "En `node-1`, el kubelet guarda sus archivos en `/var/lib/kubelet`." }
   - { en: Add the field to `/var/lib/kubelet/config.yaml`. The kubelet reads that file only when it starts., es: Añade el campo a `/var/lib/kubelet/config.yaml`. El kubelet solo lee ese archivo al arrancar. }
 solutions:
   - |

@@ -21,8 +21,8 @@ breaks: |
   k run client --image=curlimages/curl:8.11.1 --command -- sleep infinity
 picture: [pod/client, service/<app>, deployment/<app>]
 text:
-  en: The kustomization in the folder `<app>` was applied without an error, but the application does not answer. Fix it in that folder, so that it also works in the next cluster.
-  es: La kustomization de la carpeta `<app>` se aplicó sin errores, pero la aplicación no responde. Arréglalo en esa carpeta, para que también funcione en el próximo clúster.
+  en: The kustomization in the folder `<app>` was applied without an error, but the application does not answer. Fix it in that folder, so that it also works in the next cluster. `kubectl kustomize` prints what a folder builds.
+  es: La kustomization de la carpeta `<app>` se aplicó sin errores, pero la aplicación no responde. Arréglalo en esa carpeta, para que también funcione en el próximo clúster. `kubectl kustomize` muestra lo que genera una carpeta.
 goals:
   served:
     en: "`client` gets an answer from `<app>`, and the kustomization builds every object needed."
@@ -35,8 +35,8 @@ goals:
             [ $(grep -c "name: $(kubectl get deployment <app> -o jsonpath='{..configMapRef.name}')$" /tmp/built) -ge 2 ]
       stableFor: 1s
 hints:
-  - en: "`kubectl kustomize` prints what the folder builds. Is every object there, and do the names that they refer to exist?"
-    es: "`kubectl kustomize` imprime lo que genera la carpeta. ¿Están todos los objetos, y existen los nombres a los que se refieren?"
+  - en: "Read the output of `kubectl kustomize`. Is every object there, and do the names that they refer to exist?"
+    es: "Lee la salida de `kubectl kustomize`. ¿Están todos los objetos, y existen los nombres a los que se refieren?"
   - en: Compare `resources` with the folder's files, and the generator's name with the Deployment's `configMapRef`. Then use `kubectl apply -k`.
     es: Compara `resources` con los archivos de la carpeta, y el nombre del generador con el `configMapRef` del Deployment. Después usa `kubectl apply -k`.
 solutions:

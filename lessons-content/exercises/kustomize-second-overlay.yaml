@@ -22,8 +22,8 @@ setup: |
   kubectl apply -k <app>/test
 picture: [deployment/test-<app>, deployment/prod-<app>]
 text:
-  en: The kustomization in `<app>/test` adapts the manifests in `<app>/base`. Write another one for production, and leave those two folders as they are.
-  es: La kustomization de `<app>/test` adapta los manifiestos de `<app>/base`. Escribe otra para producción, y deja esas dos carpetas como están.
+  en: The kustomization in `<app>/test` adapts the manifests in `<app>/base`. Write another one for production, and leave those two folders as they are. `kubectl kustomize` prints what a folder builds.
+  es: La kustomization de `<app>/test` adapta los manifiestos de `<app>/base`. Escribe otra para producción, y deja esas dos carpetas como están. `kubectl kustomize` muestra lo que genera una carpeta.
 goals:
   written:
     en: "`<app>/prod` builds the Deployment `prod-<app>`, with <count> replicas of `nginx:<tag>`."

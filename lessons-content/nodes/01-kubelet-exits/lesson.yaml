@@ -5,7 +5,7 @@ minutes: 6
 prerequisites: [first-look]
 concepts: [kubelet, systemd, journalctl, KubeletConfiguration]
 skills: [kubelet]
-teaches: { commands: [crictl logs, crictl ps, ssh, systemctl status, journalctl] }
+teaches: { commands: [crictl logs, crictl ps, ssh, systemctl status, systemctl restart, journalctl] }
 needs: { commands: [kubectl get, nano], terms: [API server, container, kubectl, kubelet, node, pod, Service, image] }
 certs: [CKA/clusters-and-nodes]
 mode: faded

@@ -10,6 +10,7 @@ import type { TaskFile } from '../../../src/lessons/task/task-file.ts';
 import { formatSchemaError, type SchemaError } from '../../../src/sim/lib/schema/yaml-position.ts';
 import { lessons } from '../all-lessons.ts';
 import { toolsIn } from '../vocabulary.ts';
+import { unshownParts } from './command-parts.ts';
 
 const complaints: SchemaError[] = [];
 const skills = readSkills(nodeFiles, lessons, complaints);
@@ -96,6 +97,19 @@ test('an exercise of the first steps shows only commands that have been taught b
     return used.filter((tool) => !taught.includes(tool)).map((tool) => `${head.id}: ${tool}`);
   });
   expect(untaught).toEqual([]);
+});
+
+test('an exercise needs only commands and flags that a step or its own text has shown', () => {
+  const faults = exercises.flatMap((each) => unshownParts(each, lessons).map((part) => `${each.head.id}: ${part}`));
+  expect(faults).toEqual([]);
+});
+
+test('a flag below “Good to know” has not been shown', () => {
+  const lastRun = exercises.find(({ head }) => head.id === 'exercise-logs-last-run')!;
+  const lesson = lessons.find(({ id }) => id === lastRun.head.lesson)!;
+  const steps = { logs: '`kubectl logs web`', debrief: 'Done.\n\n**Good to know.** `kubectl logs web --previous`' };
+  const texts = { ...lesson.texts, en: { ...lesson.texts.en, steps } };
+  expect(unshownParts(lastRun, [{ ...lesson, texts }])).toEqual(['--previous']);
 });
 
 test('the hardening drills are numbered from 1 to 12', () => {
