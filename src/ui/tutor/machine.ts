@@ -317,8 +317,8 @@ export const tutorMachine = tutor.createMachine({
             const isConfirmed = state.asking === command;
             enqueue(
               change<'command.given'>((draft) => {
+                draft.askedBefore = state.asking;
                 draft.asking = undefined;
-                draft.isConfirmed = isConfirmed;
               }),
             );
             const screen = SCREENS.find((screen) => check(stateIn({ screen }))) ?? 'welcome';

@@ -176,8 +176,8 @@ export interface TutorState extends AtStep, Positions, Settings {
   readonly preview: Preview | undefined;
   /** The command that waits to be given again, as confirmation. */
   readonly asking: string | undefined;
-  /** The last command was such a confirmation. */
-  readonly isConfirmed: boolean;
+  /** The value of `asking` when the last command was given. */
+  readonly askedBefore: string | undefined;
   /** The commands that the view carries out in its own way; the machine emits them without deciding. */
   readonly viewCommands: readonly string[];
   /** `slowly` is playing, so Enter goes to its next hop. */
@@ -240,7 +240,7 @@ export function createState(language: Language): TutorState {
     sticky: '',
     preview: undefined,
     asking: undefined,
-    isConfirmed: false,
+    askedBefore: undefined,
     viewCommands: [],
     isSlowly: false,
     ...NO_LESSON,

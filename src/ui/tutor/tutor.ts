@@ -158,9 +158,10 @@ export class Tutor {
     this.options.present?.(this, id, minutes).catch((error) => this.fail(error));
   }
 
-  /** For an effect: asks to give the same command again before something is lost. @returns true the second time */
-  confirms(command: CommandId, warning: string): boolean {
-    if (this.state.isConfirmed) return true;
+  /** For an effect: asks to give the same command, or to choose the same talk, again before something is lost. @returns true the second time */
+  confirms(command: CommandId | `talk ${string}`, warning: string): boolean {
+    // A link chooses a talk without a command, so its question is still open.
+    if ((this.state.asking ?? this.state.askedBefore) === command) return true;
     this.send({ type: 'confirmation.asked', command });
     this.say(warning);
     return false;

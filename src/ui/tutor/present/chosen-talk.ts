@@ -12,9 +12,6 @@ interface TalkSource extends Pick<Talk, 'directory' | 'lessonOf'> {
   ): Promise<Pick<TutorOptions, 'lessons' | 'message'> & { readonly talk: Talk }>;
 }
 
-/** The talk that starts if it is chosen again. `Tutor.confirms` waits for one command, but several keys and a link choose a talk. */
-const warnedAbout = new WeakMap<Tutor, string>();
-
 export async function startChosenTalk(
   tutor: Tutor,
   id: string,
@@ -43,11 +40,8 @@ async function setStage(tutor: Tutor, id: string, minutes: number | undefined, s
   const { recentTalk } = await import('./saved-talk.ts');
   const saved = recentTalk(tutor.options.platform.files, source.directory, Date.now());
   const resumed = saved?.lesson === id && saved.lessons.join() === id ? saved : undefined;
-  if (saved && !resumed && warnedAbout.get(tutor) !== id) {
-    warnedAbout.set(tutor, id);
-    return tutor.say(tutor.text().present.replaceAgain);
-  }
-  warnedAbout.delete(tutor);
+  if (saved && !resumed && !tutor.confirms(`talk ${id}`, tutor.text().present.replaceAgain)) return;
+  tutor.send({ type: 'confirmation.dropped' });
   const own = await source.setUp({ lessons: [id], minutes, resumed });
   tutor.chosenTalk = { ...tutor.options, ...own };
   tutor.send({ type: 'talk.requested', cover: 'black' });
