@@ -6,7 +6,7 @@ import type { GoalView } from '../task-view.ts';
 import type { ViewModel } from '../view-model.ts';
 import { splitQuestion } from './sentences.ts';
 
-export const goalSigns: Readonly<Record<GoalView['state'], string>> = { open: '○', holding: '◐', kept: '•', met: '✓' };
+export const goalSigns: Readonly<Record<GoalView['state'], string>> = { open: '○', holding: '◐', kept: '=', met: '✓' };
 
 /** @returns the text of the open step without its question, or of the open task or page */
 export function markdownOf(model: ViewModel): string {

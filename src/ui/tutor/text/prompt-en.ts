@@ -100,6 +100,7 @@ export const promptEnglish = {
       unknown: 'unknown',
       unrevealed: 'for you to find out',
       leader: 'the leader',
+      kept: 'true now, and must stay so',
       passed: 'done',
       placed: 'skipped, because you already know it',
     },

@@ -97,6 +97,7 @@ export const promptSpanish: typeof promptEnglish = {
       unknown: 'no se sabe',
       unrevealed: 'por averiguar',
       leader: 'el líder',
+      kept: 'ya se cumple, y debe seguir así',
       passed: 'hecho',
       placed: 'omitido, porque ya lo sabes',
     },

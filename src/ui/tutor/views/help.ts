@@ -47,6 +47,7 @@ const legend: readonly (readonly [sign: string, meaning: keyof Text['help']['sig
   [glyphs.unknown, 'unknown', 'unknown'],
   [glyphs.unrevealed, 'unrevealed', 'unrevealed'],
   ['◆', 'leader', 'good'],
+  [goalSigns.kept, 'kept', 'warning'],
   [goalSigns.met, 'passed', 'good'],
   [standingSigns.placed, 'placed', 'off'],
 ];
