@@ -15,6 +15,8 @@ export interface InputLine {
 export interface FindState {
   readonly asking: InputLine | undefined;
   readonly filters: Readonly<Partial<Record<FilterTarget, string>>>;
+  /** If the search of the lessons began on the first screen, the row that was selected there. */
+  readonly startRow?: number | undefined;
 }
 
 export function createInputLine(kind: InputLine['kind'], proposed = ''): InputLine {

@@ -29,7 +29,11 @@ export function viewCommands(tutor: Tutor) {
     /** @param text  what to look for; without it, the tutor asks */
     filter(_how: string, text: string) {
       const target = filterTarget(tutor.model());
-      if (tutor.model().screen === 'welcome' && target === 'lessons') tutor.give('list');
+      if (tutor.model().screen === 'welcome' && target === 'lessons') {
+        const startRow = tutor.state.homeRow;
+        tutor.give('list');
+        tutor.send({ type: 'search.began', startRow });
+      }
       tutor.send({ type: 'filter.changed', target, query: text });
       if (text === '') tutor.send({ type: 'inputLine.opened', kind: 'filter' });
     },

@@ -2,6 +2,7 @@
 
 import { filterTarget } from '../filtered-model.ts';
 import { createInputLine, type InputLine } from '../find.ts';
+import { showList } from '../lists/show-list.ts';
 import { createEditor, insert, pressKey } from '../shell/line-editor.ts';
 import type { Tutor } from '../tutor.ts';
 
@@ -39,10 +40,12 @@ function changeText(tutor: Tutor, line: InputLine): void {
     tutor.send({ type: 'filter.typed', target: filterTarget(tutor.model()), query: line.editor.line.trim() });
 }
 
-/** @returns whether the view on top had a filter */
+/** A search that began on the first screen ends there. @returns whether the view on top had a filter */
 export function clearFilter(tutor: Tutor): boolean {
   const target = filterTarget(tutor.model());
-  if (!tutor.state.find.filters[target]) return false;
-  tutor.send({ type: 'filter.changed', target, query: '' });
+  const { filters, startRow } = tutor.state.find;
+  if (target === 'lessons' && startRow !== undefined) showList(tutor, 'start', [startRow]);
+  else if (filters[target]) tutor.send({ type: 'filter.changed', target, query: '' });
+  else return false;
   return true;
 }

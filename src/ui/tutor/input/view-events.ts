@@ -62,6 +62,7 @@ interface EventData {
   'inputLine.opened': { kind: InputLine['kind']; proposal?: string };
   'inputLine.edited': { line: InputLine };
   'inputLine.closed': unknown;
+  'search.began': { startRow: number };
   'filter.changed': { target: FilterTarget; query: string };
   /** The user has typed in a filter, so the view goes to the first match. */
   'filter.typed': { target: FilterTarget; query: string };
@@ -141,6 +142,7 @@ const handlers: { readonly [Type in EventType]: (draft: Draft<TutorState>, event
     draft.arrangement = arrangement;
     draft.homeRow = row;
     draft.find.filters.lessons = '';
+    draft.find.startRow = undefined;
   },
   'row.selected'(draft, { list, row }) {
     if (list === 'lessons') draft.homeRow = row;
@@ -209,6 +211,9 @@ const handlers: { readonly [Type in EventType]: (draft: Draft<TutorState>, event
   },
   'inputLine.closed'({ find }) {
     find.asking = undefined;
+  },
+  'search.began'({ find }, { startRow }) {
+    find.startRow = startRow;
   },
   'filter.changed'(draft, { target, query }) {
     if (target === 'lessons' && query !== (draft.find.filters.lessons ?? '')) draft.homeRow = 0;

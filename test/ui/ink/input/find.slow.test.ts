@@ -94,7 +94,7 @@ test('/ filters the lessons, and Enter opens the first match', async () => {
   expect(app.screen()).not.toContain('A first look');
   app.type(esc);
   expect(app.screen()).not.toContain('/ Lessons');
-  expect(app.screen()).toContain('· Course');
+  expect(app.screen()).toContain('Kubernetes, taken apart');
   app.type('/quorum\r');
   await new Promise((resolve) => setTimeout(resolve, 0));
   expect(app.screen()).toContain('What do you expect to be wrong?');

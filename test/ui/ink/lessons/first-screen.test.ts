@@ -125,6 +125,17 @@ test('the search finds an entry, and keeps the end of a long text in sight', () 
   expect(begun).toEqual(['sandbox']);
 });
 
+test.each(['/', '/dns'])('Esc after %s returns to where the search began', (typed) => {
+  const { app } = open();
+  app.press('down');
+  const first = app.screen();
+  app.press(...typed, 'esc');
+  expect(app.screen()).toBe(first);
+  app.click('Course');
+  app.press(...typed, 'esc');
+  expect(app.tutor.model().screen).toBe('list');
+});
+
 test('every lesson has a row in the course', () => {
   const model = open().app.tutor.model();
   const rows = rowsOf('course', model, model.text);
