@@ -158,7 +158,7 @@ export class Coach {
     const step = tutor.state.lesson?.stepIndex;
     this.#onTrial = advice;
     try {
-      const tried = await afterTrial(advice, async (lines) => run.tryInCopy?.(lines));
+      const tried = await afterTrial(advice, situation, async (lines) => run.tryInCopy?.(lines));
       if (!tried || this.#onTrial !== advice || tutor.shell !== shell || tutor.state.lesson?.stepIndex !== step) return;
       this.#advise(shell, situation, tried);
       tutor.folding.makeRoomForLastCommand();

@@ -123,7 +123,8 @@ export const correctionsEnglish = {
       : `There are some in another namespace. Try \`-n ${namespace}\`.`,
   noLabels: (line: string) => `Nothing here has those labels. ${line} shows the labels.`,
   exists: (kind: string, name: string) => `The ${kind} ${name} exists already.`,
-  mustStay: 'The task needs that object to stay, so do not delete or replace it.',
+  changeIt: 'Check the name. If you mean that one, change it instead of creating it.',
+  mustStay: 'The task needs that object, so do not delete, stop or replace it.',
   emptied: (file: string) => `The command failed, but \`>\` has emptied ${file}. First type \`undo\` to get it back.`,
   deleteFirst: (line: string) => `To create it differently, first run ${line}.`,
 

@@ -122,7 +122,8 @@ export const correctionsSpanish: typeof correctionsEnglish = {
       : `Sí hay en otro namespace. Prueba con \`-n ${namespace}\`.`,
   noLabels: (line) => `Aquí nada tiene esos labels. Los ves con ${line}.`,
   exists: (kind, name) => `El ${kind} ${name} ya existe.`,
-  mustStay: 'La tarea necesita conservar ese objeto, así que no lo borres ni lo reemplaces.',
+  changeIt: 'Revisa el nombre. Si te refieres a ese, cámbialo en vez de crearlo.',
+  mustStay: 'La tarea necesita ese objeto, así que no lo borres, detengas ni reemplaces.',
   emptied: (file) => `El comando falló, pero \`>\` ya vació ${file}. Escribe primero \`deshacer\` para recuperarlo.`,
   deleteFirst: (line) => `Para crearlo de otra forma, ejecuta antes ${line}.`,
 

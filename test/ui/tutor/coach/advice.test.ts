@@ -18,9 +18,9 @@ async function saidAfter(asked: Situation, outcomes: Readonly<Record<string, Par
     lost: [],
     reached: [],
     isSolved: false,
-    ...outcomes[lines.join()],
+    ...outcomes[lines.filter((line) => !line.startsWith('sleep')).join()],
   });
-  return (await afterTrial(adviceOf(remarkOn(asked) ?? ''), tryInCopy))?.markdown;
+  return (await afterTrial(adviceOf(remarkOn(asked) ?? ''), asked, tryInCopy))?.markdown;
 }
 
 test.each([
@@ -32,6 +32,15 @@ test.each([
   const said = await saidAfter(asked, { 'kubectl delete pod menu': { lost: ['kept'] } });
   expect(said).toContain('The task needs');
   expect(said).not.toContain('kubectl delete');
+});
+
+test('a deletion is proposed if the solution brings the goal back, but not if the solution changes the object', async () => {
+  const after = (solved: string) =>
+    saidAfter(refused('kubectl create pod menu --image=a', { task: task('', { solution: [solved] }) }), {
+      'kubectl delete pod menu': { lost: ['running'] },
+    });
+  expect(await after('kubectl run menu --image=a')).toContain('`kubectl delete pod menu`');
+  expect(await after('kubectl label pod menu a=b')).toContain('change it instead');
 });
 
 test('a line that fails in the copy is corrected further, or gives way to the mended word', async () => {

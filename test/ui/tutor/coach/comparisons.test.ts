@@ -9,6 +9,7 @@ const remark = (line: string, output?: string, more?: Partial<Situation>) => sai
 
 test.each([
   ['list nodes -o wide', 'get nodes -o wide'],
+  ['add label pod menu a=b', 'label pod menu a=b'],
   ['ps', 'get pods'],
   ['rm menu', 'delete pod menu'],
   ['borrar db', 'delete pod db -n staging'],

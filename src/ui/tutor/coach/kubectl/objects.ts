@@ -253,20 +253,30 @@ export const unknownReference: Comparison = (call, evidence) => {
 export const takenName: Comparison = (call, evidence) => {
   const { cluster, corrections } = evidence;
   const kind = createdKind(call);
-  const name = call.path === 'expose' ? (valueIn(call, 'name') ?? targetOf(call)?.name) : call.operands[0];
+  const name = createdName(call);
   if (call.path === 'create' && evidence.output.includes('already exists'))
     return { words: rewritten(call, { path: 'apply' }), reason: corrections.createsOnce };
   if (!kind || flagNamed(call, 'dry-run')) return undefined;
   if (!cluster.named(`${kind.plural}/${namespaceOf(call, evidence)}/${name}`)) return undefined;
-  if (!kind.namespaced) return { reason: corrections.exists(kind.kind, code(name ?? '')) };
+  const reason = corrections.exists(kind.kind, code(name ?? ''));
+  if (!kind.namespaced) return { reason };
+  // If the solution does not create this object, the learner may be unable to make it again.
+  const { solution } = evidence.task;
+  const creates = (each: Call) =>
+    (createdKind(each) === kind && createdName(each) === name) || /^(apply|create|replace)$/.test(each.path);
+  if (solution.length > 0 && !callsIn(solution).some(creates)) return { reason: `${reason} ${corrections.changeIt}` };
   return {
-    reason: corrections.exists(kind.kind, code(name ?? '')),
+    reason,
     first: { line: removalOf(kind.singular, name ?? '', call), sentence: corrections.deleteFirst },
   };
 };
 
 export function createdKind({ path }: Call): Kind | undefined {
   return findKind({ run: 'pod', expose: 'service' }[path] ?? /^create (\w+)/.exec(path)?.[1] ?? '');
+}
+
+function createdName(call: Call): string | undefined {
+  return call.path === 'expose' ? (valueIn(call, 'name') ?? targetOf(call)?.name) : call.operands[0];
 }
 
 /** @returns the line that deletes an object in the namespace of the call */

@@ -80,6 +80,14 @@ export const unknownVerb: Comparison = (call, evidence) => {
   const isTypo = nearest(word, subcommandsOf(path)) !== undefined && findKind(rest[later] ?? '') !== undefined;
   if (moved && (isKind || !(meant || isTypo)))
     return withVerb(call, moved, rest.slice(later, later + 1), corrections.verbFirst);
+  const [second = ''] = rest;
+  if (
+    /^(create|edit|apply)$/.test(meant ?? '') &&
+    moved === second &&
+    subcommandsOf(second).length === 0 &&
+    !kindMeant(second, false)
+  )
+    return withVerb(call, second, [word, second], corrections.ownVerb(code(second)));
   if (meant === 'exec' && !call.command && rest.length === 1)
     return { words: ['exec', '-it', ...rewritten(call, { path: '', operands: rest, command: ['sh'] })] };
   if (path === '' && switchesWorkload(call, evidence))
