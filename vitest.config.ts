@@ -1,3 +1,5 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { defineConfig } from 'vitest/config';
 import { bundledSource } from './test/support/bundled-source.ts';
 
@@ -5,6 +7,8 @@ import { bundledSource } from './test/support/bundled-source.ts';
 const slow = ['test/**/*.slow.test.{ts,tsx}'];
 /** `.ci/run full` adds them. */
 const full = ['test/**/*.full.test.ts'];
+/** It takes ten minutes, and has a stage of its own in `.ci/run`. */
+const solvable = ['test/lessons/all-solvable.test.ts'];
 /** Replaces modules of `src`, so it must load them one by one. */
 const alone = ['test/host/dev/fuzz/etcd-fuzzer.slow.test.ts'];
 /** Only the mode `systems` runs them, because they need Wine, two more browsers and other runtimes. */
@@ -33,11 +37,19 @@ const generators = [
   'test/ui/ink/input/keymap.test.ts',
 ];
 
+/** The slow tests of which `.ci/run` runs only a sample. */
+const sweeps = readdirSync(join(import.meta.dirname, 'test'), { recursive: true, encoding: 'utf8' })
+  .filter((path) => /\.slow\.test\.tsx?$/.test(path))
+  .map((path) => `test/${path}`)
+  .filter((path) => readFileSync(join(import.meta.dirname, path), 'utf8').includes('/support/sweep.ts'));
+
 /** By mode. Those of `old-node` depend most on Node's version. */
 const INCLUDED: Readonly<Record<string, string[]>> = {
   generate: generators,
   slow,
   full,
+  sweeps,
+  solvable,
   'old-node': ['test/host/library/*.test.ts', 'test/host/serve/{protocol,etcd}.slow.test.ts'],
   systems: [systems, 'test/host/library/{clients,webhooks}.slow.test.ts'],
 };
@@ -59,6 +71,8 @@ export default defineConfig(({ mode }) => {
           test: {
             ...common,
             ...(isSystems && { execArgv: [...common.execArgv, '--throw-deprecation'], testTimeout: 600_000 }),
+            // CI runs it at the lowest priority, so it may wait minutes for a core.
+            ...(mode === 'solvable' && { testTimeout: 3_600_000, hookTimeout: 3_600_000 }),
             // As in the package. React's development build draws a frame half as fast.
             env: {
               NODE_ENV: 'production',
@@ -71,7 +85,7 @@ export default defineConfig(({ mode }) => {
               (name) => `test/support/${name}.ts`,
             ),
             include: INCLUDED[mode] ?? ['test/**/*.test.{ts,tsx}'],
-            exclude: isSystems ? [] : [systems, ...(isQuick ? [...slow, ...full] : alone)],
+            exclude: isSystems ? [] : [systems, ...(isQuick ? [...slow, ...full, ...solvable] : alone)],
           },
         },
         {

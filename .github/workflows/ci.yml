@@ -25,8 +25,8 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        stage: [quick, static, package, slow, old-node, systems, verify, fuzz]
-        include: ${{ fromJSON(inputs.full && '[{"stage":"full tests"},{"stage":"full lessons"},{"stage":"full causes"},{"stage":"full seeds"}]' || '[]') }}
+        stage: [quick, static, package, slow, old-node, systems, solvable, verify, fuzz]
+        include: ${{ fromJSON(inputs.full && '[{"stage":"full tests"},{"stage":"full sweeps"},{"stage":"full lessons"},{"stage":"full causes"},{"stage":"full seeds"}]' || '[]') }}
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     container:

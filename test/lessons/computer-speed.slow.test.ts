@@ -12,6 +12,7 @@ import { enter } from '../../src/lessons/start/prepare.ts';
 import { setUp } from '../../src/lessons/start/set-up.ts';
 import { runIn } from '../../src/lessons/start/unseen.ts';
 import type { World } from '../../src/sim/cluster/world.ts';
+import { sweep } from '../support/sweep.ts';
 import { ELECTION_WITH_JOB, tryElection } from './projects/election.ts';
 
 const all = openCatalogue(nodeFiles);
@@ -76,6 +77,9 @@ const WORKS: Readonly<Record<string, Work>> = {
   },
 };
 
-test.each(Object.entries(WORKS))('%s has one hash with a fast and a slow real clock', async (_, work) => {
+/** The judge takes four times as long as all others together. */
+const works = sweep(Object.entries(WORKS), ([name]) => name !== 'the judge');
+
+test.each(works)('%s has one hash with a fast and a slow real clock', async (_, work) => {
   expect(await hashAt(50, work)).toBe(await hashAt(0, work));
 });

@@ -7,6 +7,7 @@ import { type Prepared, prepare } from '../../src/lessons/start/prepare.ts';
 import { lessonRecipe } from '../../src/lessons/start/recipe.ts';
 import { traceRowsOf } from '../../src/sim/cluster/observe/trace.ts';
 import { replaySession, type World } from '../../src/sim/cluster/world.ts';
+import { oneIn, sweep } from '../support/sweep.ts';
 import { lessons } from './all-lessons.ts';
 import { hashesOf } from './same-run.ts';
 
@@ -37,7 +38,7 @@ async function typed({ shell }: Prepared, line: string): Promise<string> {
   return output;
 }
 
-describe.each(['first-look', 'port-6443', 'first-ingress'].map(lessonOf))('$id', (lesson) => {
+describe.each(sweep(['first-look', 'port-6443', 'first-ingress'], oneIn(3)).map(lessonOf))('$id', (lesson) => {
   it('runs in the same way from a snapshot, from a cold start and as verify sets it up', async () => {
     const fromSnapshot = await openAnew(lesson, await makeSnapshot(lessonRecipe(lesson)));
     const all = [fromSnapshot, await openAnew(lesson, undefined), await prepare(lesson)];

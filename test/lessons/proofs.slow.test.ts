@@ -1,4 +1,4 @@
-/** How `verify` runs a trial. CI proves all lessons with the built program: see .ci/seeds. */
+/** How `verify` runs a trial. `.ci/run full` proves all lessons with the built program: see .ci/seeds. */
 import { expect, test } from 'vitest';
 import { runTrial } from '../../src/lessons/verify/verify.ts';
 import { lessons } from './all-lessons.ts';

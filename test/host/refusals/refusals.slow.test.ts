@@ -1,5 +1,6 @@
 /** Compares the refusals and warnings of our API server with the real one's. The tables share both servers, so each uses names of its own. */
 
+import { oneIn, sweep } from '../../support/sweep.ts';
 import { compareServers } from '../admission/both-servers.ts';
 import { LATER_GATES } from '../serve/api-parity/version-differences.ts';
 import { ACCESS } from './access.ts';
@@ -36,4 +37,6 @@ const TABLES = [
   CERTIFICATES,
 ];
 
-await compareServers([...TABLES, ORDER, onOtherPaths(TABLES)], { plugins: 'NodeRestriction', gates: LATER_GATES });
+const otherPaths = Object.fromEntries(sweep(Object.entries(onOtherPaths(TABLES)), oneIn(4)));
+
+await compareServers([...TABLES, ORDER, otherPaths], { plugins: 'NodeRestriction', gates: LATER_GATES });

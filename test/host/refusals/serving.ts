@@ -25,7 +25,7 @@ const notAllowed = (method: Step['method'], path: string) =>
 const list = (query: Readonly<Record<string, string>>) => ask(get('serving:configmaps'), query);
 const page = (token: object) => list({ continue: encodeBase64Url(JSON.stringify(token)) });
 const logs = (query: Readonly<Record<string, string>>) => ask(get('serving:pods/a/log'), query);
-const proxy = (target: string) => get(`/api/v1/namespaces/serving/${target}/proxy/`);
+const proxy = (target: string): Step => ({ ...get(`/api/v1/namespaces/serving/${target}/proxy/`), hasNoDryRun: true });
 const apply = (path: string, body: object): Step => ({
   ...ask(patch(path, body), { fieldManager: 'a' }),
   contentType: 'application/apply-patch+yaml',

@@ -1,5 +1,4 @@
-/** The cheap half of `verify --causes`, for every cause. CI runs the whole proof for the sample in .ci/seeds, and `.ci/run full causes` for all. */
-import { readFileSync } from 'node:fs';
+/** The cheap half of `verify --causes`, for every cause. CI runs the whole proof for those in .ci/seeds, and `.ci/run full causes` for all. */
 import { expect, test } from 'vitest';
 import { nodeFiles } from '../../../src/host/nodejs/files.ts';
 import { openCatalogue } from '../../../src/lessons/incidents/catalogue.ts';
@@ -7,12 +6,28 @@ import { draftOfCause, solutionOf } from '../../../src/lessons/incidents/draft.t
 import type { Draft } from '../../../src/lessons/incidents/incident.ts';
 import { awaitService } from '../../../src/lessons/incidents/judge/service.ts';
 import { runCure, setUpDraft } from '../../../src/lessons/incidents/prove.ts';
+import { sweep } from '../../support/sweep.ts';
 
 const plan = { seed: 1, level: 1 };
 const catalogue = openCatalogue(nodeFiles);
 const drafts = new Map(catalogue.causes.map((cause) => [cause.id, draftOfCause(catalogue, cause, plan.seed)!]));
 
-test.each([...drafts])('%s breaks its system, and its cure brings service back', async (_id, draft) => {
+const SAMPLE = [
+  'quota-pods',
+  'localhost',
+  'cpu-throttled',
+  'service-selector',
+  'policy-label',
+  'ip-forward',
+  'node-loses-power',
+  'api-flag',
+  'claim-missing',
+  'dumps-fill-volume',
+  'probe-port',
+];
+const tested = sweep([...drafts], ([id]) => SAMPLE.includes(id));
+
+test.each(tested)('%s breaks its system, and its cure brings service back', async (_id, draft) => {
   // It throws if there is no symptom.
   const { world } = await setUpDraft(draft, plan, nodeFiles);
   await runCure(world, solutionOf(draft));
@@ -21,8 +36,6 @@ test.each([...drafts])('%s breaks its system, and its cure brings service back',
 });
 
 test('the sample has every area, every system and every kind of cause', () => {
-  const seeds = readFileSync(new URL('../../../.ci/seeds', import.meta.url), 'utf8');
-  const sample = /^verify --causes --seeds 1 (.+)$/m.exec(seeds)?.[1]?.split(' ') ?? [];
   const kindsOf = ({ causes, system }: Draft) =>
     causes.flatMap(({ alert, area, develops, keeps, shortCuts, staysBroken, stopsApi }) => {
       const traits = {
@@ -36,7 +49,7 @@ test('the sample has every area, every system and every kind of cause', () => {
       };
       return [area, system.id, ...Object.entries(traits).map(([name, value]) => `${name}: ${Boolean(value)}`)];
     });
-  expect(new Set(sample.flatMap((id) => kindsOf(drafts.get(id)!)))).toEqual(
+  expect(new Set(SAMPLE.flatMap((id) => kindsOf(drafts.get(id)!)))).toEqual(
     new Set([...drafts.values()].flatMap(kindsOf)),
   );
 });

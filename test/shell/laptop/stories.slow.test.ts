@@ -2,14 +2,48 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
+import { sweep } from '../../support/sweep.ts';
 import { playStory } from './story.ts';
 
 const directory = fileURLToPath(new URL('stories', import.meta.url));
 
+const stories = readdirSync(directory)
+  .filter((file) => file.endsWith('.txt'))
+  .map((file) => file.replace('.txt', ''));
+/** These take two thirds of the time, so the sample leaves them out. */
+const LONG = [
+  'apiserver-count',
+  'apiserver-settings',
+  'autoscaling',
+  'calico',
+  'cloud-causes',
+  'cloud-disks',
+  'cluster-autoscaler',
+  'confinement',
+  'csi',
+  'csi-host-path',
+  'etcd-lost-data',
+  'flannel',
+  'helm-cloud',
+  'kube-prometheus-stack',
+  'kube-router',
+  'kubeadm-install',
+  'kubeadm-skew',
+  'lab',
+  'limits',
+  'load-generators',
+  'nfs',
+  'patterns',
+  'pod-addresses',
+  'prometheus',
+  'rejoining',
+  'storage-addons',
+];
+
 describe('stories at the shell', () => {
-  for (const file of readdirSync(directory).filter((name) => name.endsWith('.txt'))) {
-    it(file.replace('.txt', ''), async () => {
-      const { wanted, said } = await playStory(join(directory, file));
+  for (const story of sweep(stories, (name) => !LONG.includes(name))) {
+    it(story, async () => {
+      const { wanted, said } = await playStory(join(directory, `${story}.txt`));
       expect(said).toBe(wanted);
     });
   }

@@ -18,6 +18,7 @@ import { verdictOn } from '../../../src/shell/why/verdicts.ts';
 import { objectsOf } from '../../../src/sim/cluster/observe/objects.ts';
 import type { World } from '../../../src/sim/cluster/world.ts';
 import { lessons } from '../../lessons/all-lessons.ts';
+import { oneIn, sweep } from '../../support/sweep.ts';
 import { SLOW } from './told.ts';
 
 const judgesOneInstant: Judge = (world) => {
@@ -53,7 +54,7 @@ describe('the laws of why', { timeout: SLOW }, () => {
     return Object.fromEntries(results.map(({ law, problem }) => [law, problem ?? 'holds']));
   }
 
-  test.each([...HEALTHY_CHANGES.keys()])('apply and hold in turn %d', async (turn) => {
+  test.each(sweep([...HEALTHY_CHANGES.keys()], oneIn(5)))('apply and hold in turn %d', async (turn) => {
     expect(await problems({ turn })).toEqual({ Y1: 'holds', Y2: 'holds', Y3: 'holds' });
   });
 

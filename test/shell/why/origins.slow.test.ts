@@ -1,6 +1,7 @@
 /** `why` names an origin only if the problem is gone without it, and otherwise says what it has examined. */
 import { describe, expect, test } from 'vitest';
 import { stemOf } from '../../../src/shell/why/origins/other-history.ts';
+import { oneIn, sweep } from '../../support/sweep.ts';
 import { originsIn, SLOW, told } from './told.ts';
 
 const web = 'kubectl create deployment web --image=nginx:1.27; sleep 10;';
@@ -44,7 +45,7 @@ describe('the origin is not', { timeout: SLOW }, () => {
       'created limitranges/small',
     ],
   ];
-  for (const [name, script, origin] of cases)
+  for (const [name, script, origin] of sweep(cases, oneIn(3)))
     test(name, async () => expect(originsIn(await told('single', script))).toEqual([expect.stringContaining(origin)]));
 });
 

@@ -1,6 +1,7 @@
 /** `why` follows a request from the visitor to the database. */
 import { describe, expect, test } from 'vitest';
 import { waysOf } from '../../../src/sim/cluster/observe/requests/ways.ts';
+import { oneIn, sweep } from '../../support/sweep.ts';
 import { create, inShop, webConfig } from './shop.ts';
 import { originsIn } from './told.ts';
 
@@ -37,7 +38,7 @@ describe('why URL', () => {
     ['a path that nobody has', 'true', /pod\/api\S+ does not have \/order, which pod\/web\S+ asks for/, undefined, 'http://shop.example/order'],
   ]; // biome-ignore format: a table
 
-  for (const [name, script, cause, origin, url = ORDERS] of cases)
+  for (const [name, script, cause, origin, url = ORDERS] of sweep(cases, oneIn(3)))
     test(name, async () => {
       const { run, world } = await inShop(script);
       const before = world.hashState();

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { oneIn, sweep } from '../../support/sweep.ts';
 import { apply, core, deployment, podSpec, service } from './mistakes.ts';
 import { SLOW, told } from './told.ts';
 
@@ -10,7 +11,7 @@ const api = apply(deployment({}, {}, 'api'), service({ app: 'api' }, 80, 'api'))
 
 const triedIn = (said: string) => said.split('\n').filter((line) => line.startsWith('Tried'));
 
-test.each([
+const cures = [
   [
     'without readinessProbe.httpGet.host, deployment/web is ready',
     apply(deployment({ readinessProbe: { httpGet: { host: 'localhost', port: 80 } } })),
@@ -48,12 +49,18 @@ ${apply(deployment({ ...script('PORT=$(printenv REDIS_PORT || echo 6379); redis-
 kubectl create rolebinding read --role=read --serviceaccount=default:ap
 ${apply(deployment({ ...script('kubectl get pods && sleep 9999'), image: 'bitnami/kubectl' }, { serviceAccountName: 'app' }))}`,
   ],
-])('finds the cure, and its command works: %s', { timeout: SLOW }, async (cure, mistake) => {
-  const said = await told('small', `${mistake}sleep 30`);
-  expect(triedIn(said)).toEqual([expect.stringContaining(`Tried in a copy: ${cure} after `)]);
-  const [, command] = /^Tried.*\n +\$ (.*)/m.exec(said) ?? [];
-  expect(await told('small', `${mistake}sleep 30; ${command}; sleep 60`)).toMatch(/^No fault found/);
-});
+] as const;
+
+test.each(sweep(cures, oneIn(3)))(
+  'finds the cure, and its command works: %s',
+  { timeout: SLOW },
+  async (cure, mistake) => {
+    const said = await told('small', `${mistake}sleep 30`);
+    expect(triedIn(said)).toEqual([expect.stringContaining(`Tried in a copy: ${cure} after `)]);
+    const [, command] = /^Tried.*\n +\$ (.*)/m.exec(said) ?? [];
+    expect(await told('small', `${mistake}sleep 30; ${command}; sleep 60`)).toMatch(/^No fault found/);
+  },
+);
 
 test('creates a bare pod again, and never prints the value of a Secret', { timeout: SLOW }, async () => {
   const env = [{ name: 'WORD', valueFrom: { secretKeyRef: { name: 'login', key: 'pasword' } } }];

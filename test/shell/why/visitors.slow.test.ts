@@ -4,14 +4,17 @@ import { nodeFiles } from '../../../src/host/nodejs/files.ts';
 import { openCatalogue } from '../../../src/lessons/incidents/catalogue.ts';
 import { setUpIncident } from '../../../src/lessons/incidents/prove.ts';
 import { enter } from '../../../src/lessons/start/prepare.ts';
+import { oneIn, sweep } from '../../support/sweep.ts';
 
 const all = openCatalogue(nodeFiles);
 
-test.each([
+const causes = [
   ['empty-dir', /200 OK, but without the expected text.*no container mounts persistentvolumeclaim\/data-.*←/s],
   ['foreign-pods', /200 OK, but without the expected text.*shares its requests among deployment\/.*←/s],
   ['host-alias', /from its \/etc\/hosts \(hostAliases in deployment\/.*←/s],
-])('why explains the cause %s, and finds no fault after its cure', async (id, said) => {
+] as const;
+
+test.each(sweep(causes, oneIn(3)))('why explains the cause %s, and finds no fault after its cure', async (id, said) => {
   const only = <T extends { id: string }>(list: readonly T[], wanted: string) =>
     list.filter((each) => each.id === wanted);
   const catalogue = { ...all, systems: only(all.systems, 'tickets'), causes: only(all.causes, id) };

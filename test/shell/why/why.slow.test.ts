@@ -3,6 +3,7 @@ import { enter } from '../../../src/lessons/start/prepare.ts';
 import { whyEnglish } from '../../../src/shell/why/words-en.ts';
 import { whySpanish } from '../../../src/shell/why/words-es.ts';
 import { createWorld, NAMED_CLUSTERS, type World } from '../../../src/sim/cluster/world.ts';
+import { oneIn, sweep } from '../../support/sweep.ts';
 import { why, whyAll } from './answers.ts';
 
 const SECOND = 1_000_000;
@@ -71,7 +72,7 @@ describe('why traces a symptom to its root cause', () => {
       'which changed deployments/web: containers.0.image="nginx:1.72"',
     ],
   ];
-  for (const [script, asked, root] of stories)
+  for (const [script, asked, root] of sweep(stories, oneIn(3)))
     test(`${script} → why ${asked}`, async () => expect(rootOf(await after(script), asked)).toMatch(root));
 });
 
@@ -208,7 +209,7 @@ kubectl scale deployment web --replicas=6; sleep 20`,
       'which changed deployments/web: add /spec/template/spec/containers/0/envFrom',
     ],
   ];
-  for (const [name, script, root] of breaks)
+  for (const [name, script, root] of sweep(breaks, oneIn(3)))
     test(name, async () => {
       const lines = whyAll(await after(script), whyEnglish);
       const origin = lines.find(({ isRoot }) => isRoot)?.text;
@@ -248,7 +249,7 @@ describe('why, without an object, finds each injected fault', () => {
     'edit-file cp-1 /etc/kubernetes/manifests/kube-apiserver.yaml 2379 2378',
     'edit-object service/web {"spec":{"selector":{"app":"wbe"}}}',
   ];
-  for (const fault of faults)
+  for (const fault of sweep(faults, oneIn(3)))
     test(fault, async () => {
       const words = fault.replace(/\{.*\}/, (patch) => `'${patch}'`);
       const world = await after(`fault inject ${words}; sleep 60`);

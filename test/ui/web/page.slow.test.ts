@@ -8,6 +8,7 @@ import { expect, vi } from 'vitest';
 import { textFor } from '../../../src/ui/tutor/text/language.ts';
 import { pageText } from '../../../src/ui/tutor/text/page.ts';
 import { bin } from '../../support/built-program.ts';
+import { sweep } from '../../support/sweep.ts';
 import {
   inBrowser,
   inStorage,
@@ -472,7 +473,7 @@ const played = [
   ['quiet-crash', 'en'],
 ] as const;
 
-for (const [lesson, language] of played)
+for (const [lesson, language] of sweep(played, ([id]) => id === 'service-selector'))
   inBrowser(
     `${lesson} can be finished on a phone with only its buttons`,
     async () => {

@@ -7,6 +7,7 @@ import { afterAll, expect, it } from 'vitest';
 import { findProgram, freePort, startRealEtcd } from '../../../../src/host/dev/bench/real-servers.ts';
 import { makeCertificates } from '../../../../src/host/serve/certificate.ts';
 import { createWorld } from '../../../sim/k8s/apiserver/world.ts';
+import { oneIn, sweep } from '../../../support/sweep.ts';
 import { CASES, type Case } from './cases.ts';
 
 const program = findProgram('kube-apiserver');
@@ -76,7 +77,9 @@ function realError(path: string, one: Case): string {
   return errorIn(stderr.replaceAll(folder, '/pki'));
 }
 
-it.each(CASES.map((one) => [one.flags.split(/\s/)[0], one.says, one] as const))('%s: %s', (_flag, says, one) => {
+const cases = sweep(CASES, oneIn(4));
+
+it.each(cases.map((one) => [one.flags.split(/\s/)[0], one.says, one] as const))('%s: %s', (_flag, says, one) => {
   const ours = ourError(one);
   if (program && etcd) expect(ours).toBe(realError(program, one).replace(...(one.reword ?? ['', ''])));
   expect(ours).toContain(says);

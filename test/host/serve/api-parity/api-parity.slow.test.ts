@@ -1,5 +1,6 @@
 /** Changes objects of every kind at random, sends them to a real API server and to ours, and compares the answers. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { isSampling } from '../../../support/sweep.ts';
 import { hasRealControlPlane } from '../real-control-plane.ts';
 import { BASE_OBJECTS, type Disagreement, kindName, prepareComparison, writableKinds } from './comparison.ts';
 import { textAt } from './json.ts';
@@ -7,7 +8,7 @@ import { type Servers, startOurs, startReal } from './servers.ts';
 
 const plan = {
   seeds: (process.env['K8SD_PARITY_SEEDS'] ?? '3').split(',').map(Number),
-  count: Number(process.env['K8SD_PARITY_COUNT'] ?? 12),
+  count: Number(process.env['K8SD_PARITY_COUNT'] ?? (isSampling ? 3 : 12)),
 };
 
 function report({ seed, method, path, changes, body, real, ours, answers }: Disagreement): string {

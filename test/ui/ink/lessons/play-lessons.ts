@@ -23,10 +23,10 @@ const speed = 100;
 
 const kindOf = ({ mode, project }: Lesson) => `${mode} ${project && project.programs.length > 0}`;
 
-/** The first lesson of each track and of each mode; of the projects, one with a program and one without. */
+/** The first lesson of the basics and of each mode; of the projects, one with a program and one without. */
 export const sample = lessons.filter(
   (lesson) =>
-    lesson === lessons.find(({ track }) => track === lesson.track) ||
+    lesson === lessons.find(({ track }) => track === 'basics') ||
     lesson === lessons.find((other) => kindOf(other) === kindOf(lesson)),
 );
 
