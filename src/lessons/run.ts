@@ -159,6 +159,11 @@ export class Run implements LessonPlay {
     return Math.max(0, this.#lastHint.atMs + hintPauseMs - this.#clock());
   }
 
+  /** Call it after an attempt that is no command of the shell. */
+  endHintPause(): void {
+    this.#lastHint = undefined;
+  }
+
   hint(): boolean {
     const hint = this.hintInMs() > 0 ? undefined : this.#comingHint();
     if (hint === undefined) return false;

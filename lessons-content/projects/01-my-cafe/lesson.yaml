@@ -22,9 +22,12 @@ steps:
       cluster: &plain |
         workers: 3
         addons: { localPath: true }
-      hints: [{ say: draft }, { say: labels }, { say: drafts }]
-      right: ["sed -i 's/app: cafe/tier: front/; s/kind: Deployment/kind: StatefulSet/' cafe.yaml"]
-      wrong: ["sed -i '/targetPort/d' cafe.yaml"]
+      hints: [{ say: draft }, { say: ports }, { say: target }]
+      success:
+        en: 'A customer called http://cafe/ and got "<answer>".'
+        es: 'Un cliente llamó a http://cafe/ y recibió "<answer>".'
+      right: ["sed -i 's/app: cafe/tier: front/; s/kind: Deployment/kind: StatefulSet/; /strategy/d' cafe.yaml service.yaml"]
+      wrong: ["sed -i '/targetPort/d' service.yaml"]
       trial:
         # Every trial begins with these parts. They find the café's pods through its Service, whatever their names and labels are.
         - &service
@@ -47,11 +50,10 @@ steps:
               sleep 1
               if [ -n "$(kubectl get pods -l '<selector>' -o name)" ]; then exit 0; fi
             done
-            kubectl get pods -o json | jq -r '[.items[] | select(.metadata.name != "client") | .metadata.labels // {} | del(."pod-template-hash") | to_entries | map("\(.key)=\(.value)") | join(",")] | unique | if length == 0 then "(0 pods)" else join("; ") end' >&2
             exit 1
           failure:
-            en: "The Service cafe selects <selector>, and no pod has these labels. A Deployment's pods get those of its template. Found: <found>"
-            es: "El Service cafe selecciona <selector>, y ningún pod tiene esas etiquetas. Los pods de un Deployment reciben las de su template. Hay: <found>"
+            en: The Service cafe leads to no pod.
+            es: El Service cafe no lleva a ningún pod.
         - &ready
           expect: { podsReady: { selector: <selector>, count: 1 } }
           within: 60s
@@ -70,14 +72,20 @@ steps:
           failure:
             en: The café's pods were deleted, and no new pod took over. A Pod that you write yourself stays deleted; a Deployment replaces its pods.
             es: Se borraron los pods del café y ningún pod nuevo tomó el relevo. Un Pod que escribes tú no vuelve; un Deployment reemplaza sus pods.
+        - &customer
+          run: kubectl exec client -- curl -s -m 2 --retry 3 --retry-all-errors cafe | jq -r .message || true
+          keep: answer
 
   - id: settings
     stage:
       title: { en: Settings and a password, es: Ajustes y una contraseña }
       taughtBy: [first-configmap, first-secret]
       cluster: *plain
-      hints: [{ say: objects }, { say: literal }, { say: variables }]
-      wrong: ["sed -i '/secretRef/,+1d' cafe.yaml", "sed -i s/stringData/data/ secret.yaml"]
+      hints: [{ say: objects }, { say: items }, { say: variables }]
+      success:
+        en: 'A customer called http://cafe/ and got your greeting: "<answer>".'
+        es: 'Un cliente llamó a http://cafe/ y recibió tu saludo: "<answer>".'
+      wrong: ["sed -i '/secretRef/,+1d' cafe.yaml", "sed -i s/ZXNwcmVzc28=/espresso/ secret.yaml"]
       trial:
         - *service
         - *selector
@@ -106,6 +114,7 @@ steps:
           failure:
             en: The password is also written in <found>, where everybody can read it. Keep it only in the Secret.
             es: La contraseña también está escrita en <found>, donde cualquiera puede leerla. Déjala solo en el Secret.
+        - *customer
         - doing: { en: The greeting and the password change, es: Cambian el saludo y la contraseña }
           run: |
             kubectl get configmap cafe -o json | jq '.data.PODINFO_UI_MESSAGE = "Try our <greeting>"' | kubectl replace --force -f -
@@ -132,6 +141,9 @@ steps:
       taughtBy: [rolling-update, first-probes, requests-and-limits]
       cluster: *plain
       hints: [{ say: ready }, { say: fields }, { say: probe }]
+      success:
+        en: 'While the broken version was held back, a customer got "<answer>".'
+        es: 'Mientras se frenaba la versión rota, un cliente recibió "<answer>".'
       wrong: ["sed -i /limits:/,+1d cafe.yaml"]
       trial:
         - *service
@@ -176,6 +188,7 @@ steps:
           failure:
             en: A version that never starts was not held back. The probe must really ask the program, and an old pod must stay until a new one is Ready.
             es: No se frenó una versión que nunca arranca. La sonda debe preguntar de verdad al programa, y un pod anterior debe quedarse hasta que uno nuevo esté Ready.
+        - *customer
         - doing: { en: A version that leaks memory is released, es: Se publica una versión con una fuga de memoria }
           run: |
             kubectl get <cafe> -o json | jq 'del(.metadata.resourceVersion)' | sed 's/sleep 3600; exec/PODINFO_STRESS_MEMORY=270 exec/' | kubectl replace -f -
@@ -195,7 +208,10 @@ steps:
       title: { en: A database on a volume, es: Una base de datos en un volumen }
       taughtBy: [service-names, first-volume]
       cluster: *plain
-      hints: [{ say: copy }, { say: claim }, { say: mount }]
+      hints: [{ say: files }, { say: claim }, { say: mount }]
+      success:
+        en: 'A customer asked the new pods for their order, and got "<answer>".'
+        es: 'Un cliente consultó su pedido en los pods nuevos y recibió "<answer>".'
       right: ["sed -i 's/^  ports:/  clusterIP: None\\n&/' db.yaml"]
       wrong: ["sed -i 's|mountPath: /data|mountPath: /orders|' db.yaml"]
       trial:
@@ -234,16 +250,16 @@ steps:
             es: La base de datos responde a cualquiera, sin contraseña. Su contenedor necesita los args --requirepass y $(DB_PASSWORD).
         - run: kubectl exec client -- curl -sS -m 2 cafe/cache/<table> | { ! grep -q offline; }
           failure:
-            en: The café answers "cache server is offline". It knows no database, because its container has no variable PODINFO_CACHE_SERVER.
-            es: El café responde "cache server is offline". No conoce ninguna base de datos, porque su contenedor no tiene la variable PODINFO_CACHE_SERVER.
+            en: The café answers "cache server is offline". It knows no database, because its container has no variable PODINFO_CACHE_SERVER. See cafe.yaml.
+            es: El café responde "cache server is offline". No conoce ninguna base de datos, porque su contenedor no tiene la variable PODINFO_CACHE_SERVER. Mira cafe.yaml.
         - &order
           run: |
             if [ "$(kubectl exec client -- curl -sS -m 3 -o /dev/null -w '%{http_code}' -d '2 <order>' cafe/cache/<table>)" = 202 ]; then exit 0; fi
             kubectl logs -l '<selector>' | grep 'cache set failed' | jq -r .error >&2
             exit 1
           failure:
-            en: The café could not store an order. Check host and port in PODINFO_CACHE_SERVER, and that both containers get DB_PASSWORD before they use it as $(DB_PASSWORD). That works in env and args, not in a ConfigMap.
-            es: El café no pudo guardar un pedido. Revisa host y puerto en PODINFO_CACHE_SERVER, y que ambos contenedores reciban DB_PASSWORD antes de usarla como $(DB_PASSWORD). Eso funciona en env y args, no en un ConfigMap.
+            en: The café could not store an order. Check host and port in PODINFO_CACHE_SERVER, and that both containers get DB_PASSWORD before they use it as $(DB_PASSWORD). That works in env and args, not in a ConfigMap. See cafe.yaml.
+            es: El café no pudo guardar un pedido. Revisa host y puerto en PODINFO_CACHE_SERVER, y que ambos contenedores reciban DB_PASSWORD antes de usarla como $(DB_PASSWORD). Eso funciona en env y args, no en un ConfigMap. Mira cafe.yaml.
         - doing: { en: The database's pod is deleted, es: Se borra el pod de la base de datos }
           run: kubectl delete pods -l '<db>' --grace-period=20
           expect: { podsReady: { selector: <db>, count: 1 } }
@@ -273,8 +289,10 @@ steps:
         - expect: { reach: { from: pod/client, to: "http://cafe/cache/<table>", says: 2 <order> } }
           within: 45s
           failure:
-            en: The password in the Secret changed, and the café's new pods can no longer read orders. Write $(DB_PASSWORD) in PODINFO_CACHE_SERVER, not the password itself.
-            es: La contraseña del Secret cambió y los pods nuevos del café ya no pueden leer pedidos. Escribe $(DB_PASSWORD) en PODINFO_CACHE_SERVER, no la contraseña misma.
+            en: The password in the Secret changed, and the café's new pods can no longer read orders. Write $(DB_PASSWORD) in PODINFO_CACHE_SERVER, not the password itself. See cafe.yaml.
+            es: La contraseña del Secret cambió y los pods nuevos del café ya no pueden leer pedidos. Escribe $(DB_PASSWORD) en PODINFO_CACHE_SERVER, no la contraseña misma. Mira cafe.yaml.
+        - run: kubectl exec client -- curl -s -m 2 --retry 3 --retry-all-errors cafe/cache/<table> || true
+          keep: answer
 
   - id: doors
     picture: [laptop, "http://cafe.example/", service/db]
@@ -282,6 +300,9 @@ steps:
       title: { en: An Ingress and a policy, es: Un Ingress y una política }
       taughtBy: [first-ingress, first-policy]
       hints: [{ say: paths }, { say: rules }, { say: policy }]
+      success:
+        en: 'A customer outside called http://cafe.example/ and got "<answer>".'
+        es: 'Un cliente llamó desde fuera a http://cafe.example/ y recibió "<answer>".'
       wrong: ["sed -i s/Exact/Prefix/ ingress.yaml"]
       trial:
         - *service
@@ -308,8 +329,8 @@ steps:
             es: Un pedido a cafe.example/cache/<table> recibió <status> del controlador de Ingress. El Ingress necesita la ruta /cache con el pathType Prefix, hacia el Service cafe.
         - run: test <status> = 202
           failure:
-            en: The café got an order and could not reach its database. Your NetworkPolicy must let the café's pods (<selector>) connect to port 6379; rules for egress must also allow DNS.
-            es: El café recibió un pedido y no pudo llegar a su base de datos. Tu NetworkPolicy debe dejar que los pods del café (<selector>) se conecten al puerto 6379; las reglas de egress también deben permitir el DNS.
+            en: The café got an order and could not reach its database. Your NetworkPolicy must let the café's pods (<selector>) connect to port 6379; rules for egress must also allow DNS. See policy.yaml.
+            es: El café recibió un pedido y no pudo llegar a su base de datos. Tu NetworkPolicy debe dejar que los pods del café (<selector>) se conecten al puerto 6379; las reglas de egress también deben permitir el DNS. Mira policy.yaml.
         - run: curl -s -m 3 cafe.example/env | { ! grep -q PODINFO; }
           failure:
             en: Anybody can read your password at http://cafe.example/env. With the pathType Prefix, the path / matches every page; Exact matches only that one.
@@ -317,15 +338,17 @@ steps:
         - doing: { en: Strangers try the database, es: Unos extraños prueban la base de datos }
           run: "! kubectl exec client -- nc -z -w 2 db 6379"
           failure:
-            en: The pod client is not part of the café, and it can connect to db:6379. A NetworkPolicy must select the database's pod (<db>), and let in only the café's pods (<selector>).
-            es: El pod client no es parte del café y puede conectarse a db:6379. Una NetworkPolicy debe seleccionar el pod de la base de datos (<db>) y dejar entrar solo a los pods del café (<selector>).
+            en: The pod client is not part of the café, and it can connect to db:6379. A NetworkPolicy must select the database's pod (<db>), and let in only the café's pods (<selector>). See policy.yaml.
+            es: El pod client no es parte del café y puede conectarse a db:6379. Una NetworkPolicy debe seleccionar el pod de la base de datos (<db>) y dejar entrar solo a los pods del café (<selector>). Mira policy.yaml.
         - run: |
             kubectl run stranger -n kube-public --image=curlimages/curl:8.11.1 --command -- sleep infinity
             kubectl wait pod/stranger -n kube-public --for=condition=Ready
         - run: "! kubectl exec stranger -n kube-public -- nc -z -w 2 db.default 6379"
           failure:
-            en: A pod in another namespace can connect to the database. Each item below from is one more way in; keep only the one for the café's pods.
-            es: Un pod de otro namespace puede conectarse a la base de datos. Cada elemento bajo from es una entrada más; deja solo el de los pods del café.
+            en: A pod in another namespace can connect to the database. Each item below from is one more way in; keep only the one for the café's pods. See policy.yaml.
+            es: Un pod de otro namespace puede conectarse a la base de datos. Cada elemento bajo from es una entrada más; deja solo el de los pods del café. Mira policy.yaml.
+        - run: curl -s -m 3 cafe.example | jq -r .message || true
+          keep: answer
 
   - id: night
     picture: [pod/client, service/cafe, nodes]
@@ -334,6 +357,9 @@ steps:
       taughtBy: [grand-opening]
       cluster: *plain
       hints: [{ say: spare }, { say: budget }, { say: pdb }]
+      success:
+        en: 'While <node> had no power, a customer got "<answer>".'
+        es: 'Con <node> apagado, un cliente recibió "<answer>".'
       wrong: ["rm budget.yaml"]
       trial:
         - run: kubectl cordon node-2 node-3
@@ -385,9 +411,11 @@ steps:
             kubectl exec client -- sh -c '
               gone=0
               for customer in $(seq 10); do
-                curl -fs -m 1 --retry 9 --retry-delay 1 --retry-all-errors -o /dev/null <address> || gone=$((gone + 1))
+                curl -fs -m 1 --retry 9 --retry-delay 1 --retry-all-errors <address> || gone=$((gone + 1))
                 if [ $gone -gt 2 ]; then exit 1; fi
-              done' 2> /dev/null
+              done' 2> /dev/null > /tmp/answers
+            jq -r .message /tmp/answers | tail -1
+          keep: answer
           within: 240s
           failure:
             en: <node> lost power, and three customers gave up. The café needs a Ready pod on another node; do your manifests keep its pods together?

@@ -12,10 +12,11 @@ import { lastLogLine } from '../goals/machine-goals.ts';
 import type { LocalizedText } from '../texts/localized-text.ts';
 import { type Manifest, nameOf, targetOf } from './manifests.ts';
 import { lineOfField, onLine } from './places.ts';
-import type { TrialSentence } from './words.ts';
+import { said, type TrialSentence } from './words.ts';
 
 const MAX_QUOTED = 260;
 const MANY_REPLICAS = 20;
+const REFERRED_KINDS = ['ConfigMap', 'Secret', 'PersistentVolumeClaim'];
 const OUT_OF_MEMORY: TrialSentence = (words) => words.outOfMemory;
 /** The field of a container that an event is about. */
 const FIELD_OF_EVENT = [
@@ -45,6 +46,7 @@ export function diagnose(world: World, manifests: readonly Manifest[], subject?:
   const all = [...new Map(written.map((own) => [own.live.metadata.uid, own])).values()];
   const checks = [
     (own: Own) => misnamed(cluster, own, all, subject),
+    (own: Own) => missingKind(cluster, own, all),
     (own: Own) => pendingClaim(cluster, own),
     (own: Own) => troubledPod(world, own),
     (own: Own) => missingPods(cluster, own),
@@ -108,6 +110,15 @@ function replacedTwin(own: Own, all: readonly Own[]): LocalizedText | undefined 
   if (first === undefined || JSON.stringify(first.written) === JSON.stringify(own.written)) return undefined;
   const place = `${first.manifest.file}:${first.manifest.firstLine}`;
   return onField(own, 'metadata.name', (words) => words.twice(nameOf(own.written), place));
+}
+
+/** A pod waits for an object, and the files have none of its kind. So the line that refers to it is not at fault. */
+function missingKind(cluster: ClusterView, own: Own, all: readonly Own[]): LocalizedText | undefined {
+  const unready = podsOf(cluster, own).filter((pod) => !isTrue(pod, 'Ready'));
+  const [, missing, name = ''] = /(\w+) "([^"]*)" not found/.exec(lastEvent(cluster, unready) ?? '') ?? [];
+  const kind = REFERRED_KINDS.find((each) => each.toLowerCase() === missing);
+  if (kind === undefined || all.some(({ live }) => live.kind === kind)) return undefined;
+  return said((words) => words.noObject(kind, name, nameOf(own.written)));
 }
 
 function pendingClaim(cluster: ClusterView, own: Own): LocalizedText | undefined {
@@ -190,8 +201,37 @@ function emptyService(cluster: ClusterView, own: Own, manifests: readonly Manife
   const isWrittenPod = (object: JsonObject) => object['kind'] === 'Pod' && selects(live, object);
   if (selectedBy(cluster, live).length > 0 || manifests.some(({ objects }) => objects.some(isWrittenPod)))
     return undefined;
-  const field = `spec.selector.${Object.keys(record(live, 'spec', 'selector'))[0] ?? ''}`;
-  return onField(own, field, (words) => words.selectsNothing(nameOf(written)));
+  const selector = record(live, 'spec', 'selector');
+  const [key] = Object.keys(selector);
+  const meant = unservedWorkload(cluster, live, manifests);
+  if (meant === undefined && key !== undefined)
+    return said((words) => words.noWorkload(nameOf(written), asSelector(selector)));
+  const labels = meant && asSelector(record(podOf(meant), 'metadata', 'labels'));
+  const found: TrialSentence[] = meant && labels ? [(words) => words.podLabels(nameOf(meant), labels)] : [];
+  return onField(own, `spec.selector.${key ?? ''}`, (words) => words.selectsNothing(nameOf(written)), ...found);
+}
+
+/** A written object with pods that no other Service selects. */
+function unservedWorkload(
+  cluster: ClusterView,
+  service: KubeObject,
+  manifests: readonly Manifest[],
+): JsonObject | undefined {
+  const { name, namespace } = service.metadata;
+  const others = cluster.all('services', namespace).filter(({ metadata }) => metadata.name !== name);
+  return manifests
+    .flatMap((manifest) => manifest.objects)
+    .find((object) => 'spec' in podOf(object) && !others.some((other) => selects(other, podOf(object))));
+}
+
+function podOf(object: JsonObject): JsonObject {
+  return object['kind'] === 'Pod' ? object : record(object, 'spec', 'template');
+}
+
+function asSelector(labels: JsonObject): string {
+  return Object.keys(labels)
+    .map((key) => `${key}=${text(labels, key)}`)
+    .join(',');
 }
 
 /** The Service's pods listen, but on none of its target ports. */

@@ -71,6 +71,8 @@ export interface Stage {
   /** The programs that its trial starts, if they are not the project's. */
   readonly programs?: readonly Program[] | undefined;
   readonly trial: readonly TrialPart[];
+  /** What the learner reads after passing. Its placeholders stand for what the trial has kept. */
+  readonly success?: LocalizedText | undefined;
   /** Scripts that turn the files of the solution into another right answer. */
   readonly right: readonly string[];
   /** Scripts that turn them into a wrong answer. */
@@ -136,6 +138,8 @@ export interface StageResult {
   readonly ok: boolean;
   /** What happened, in the terms of the learner's files and of kubectl. Plain text in several lines; empty if it passed. */
   readonly detail: LocalizedText;
+  /** The stage's `success`, with the values of this trial. */
+  readonly success?: LocalizedText | undefined;
   /** The cluster just after the trial went wrong. Absent if the files could not be read, so that no cluster was started. */
   readonly world?: World | undefined;
   /** The output of the learner's programs in that cluster. */

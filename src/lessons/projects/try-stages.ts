@@ -61,10 +61,11 @@ export async function* tryStages(
       const failure = yield* playTrial(story, started, stage);
       if (signal?.aborted) return;
       const detail = failure && inLines(encodingMistakeIn(files, started, stage), failure);
+      const success = stage.success && story.filled(stage.success);
       const [log, { copies }] = [[...story.programs.log.entries], story.programs];
       yield {
         kind: 'result',
-        result: detail ? { id, ok: false, detail, world, log, copies } : { id, ok: true, detail: PASSED },
+        result: detail ? { id, ok: false, detail, world, log, copies } : { id, ok: true, detail: PASSED, success },
       };
     } finally {
       story.end();

@@ -33,6 +33,11 @@ const english = {
   noPods: (object: string) => `${object} has no pods.`,
   pending: (object: string) => `${object} is Pending.`,
   selectsNothing: (object: string) => `The selector of ${object} matches no pod.`,
+  podLabels: (object: string, labels: string) => `The pods of ${object} have the labels ${labels}.`,
+  noWorkload: (service: string, selector: string) =>
+    `Your files have no Deployment for ${service}, which selects pods with ${selector}.`,
+  noObject: (kind: string, name: string, user: string) =>
+    `Your files have no ${kind}, and ${user} needs one named ${name}.`,
   definedHere: (object: string) => `Your ${object} begins here.`,
   otherPort: (object: string, target: string, open: string) =>
     `${object} sends requests to port ${target}, but its pods listen on ${open}.`,
@@ -91,6 +96,10 @@ const spanish: typeof english = {
   noPods: (object) => `${object} no tiene pods.`,
   pending: (object) => `${object} está Pending.`,
   selectsNothing: (object) => `El selector de ${object} no coincide con ningún pod.`,
+  podLabels: (object, labels) => `Los pods de ${object} tienen las etiquetas ${labels}.`,
+  noWorkload: (service, selector) =>
+    `Tus archivos no tienen un Deployment para ${service}, que selecciona pods con ${selector}.`,
+  noObject: (kind, name, user) => `Tus archivos no tienen ningún ${kind}, y ${user} necesita uno llamado ${name}.`,
   definedHere: (object) => `Aquí empieza tu ${object}.`,
   otherPort: (object, target, open) =>
     `${object} envía las peticiones al puerto ${target}, pero sus pods escuchan en ${open}.`,

@@ -120,6 +120,7 @@ export const stageShape: Shape<StageData> = mapped(
     cluster: optional(text('The cluster of its trial, if it needs another one than world.cluster')),
     programs: optional(list("The programs that its trial starts, if they are not the project's", program)),
     trial: list('The story that tests the files in a fresh cluster', part, 1),
+    success: optional(sentence('What the learner reads after passing, with the placeholders that the trial has kept')),
     hints: list('Hints, from general to specific', hint),
     right: list(
       'Other right answers; verify checks that they pass',

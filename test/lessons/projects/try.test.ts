@@ -91,7 +91,7 @@ test.each([
   [
     'page.yaml',
     IMAGE,
-    `${IMAGE}\n          envFrom:\n          - secretRef: {name: a}`,
+    `${IMAGE}\n          envFrom:\n          - secretRef: {name: a}\n---\n{apiVersion: v1, kind: Secret, metadata: {name: b}}`,
     /page.yaml:19: .*\n.*ConfigError/,
   ],
   [
@@ -117,6 +117,16 @@ test('a failure blames neither a pod that is starting nor a Service that works',
   const client = { from: 'pod/visitor', to: 'http://page/', says: 'tea', everySeconds: 1 };
   const wrongPage = { ...serve, trial: [serve.trial[0]!, { ...part, client, waitSeconds: 2, lost: 0 }] };
   expect((await tried(solution, wrongPage)).detail.en).toMatch(/^\d+ of \d+ requests were lost.*$/);
+});
+
+test('an object that the files lack is named, and the line that refers to it is not blamed', async () => {
+  expect((await tried({ ...solution, 'page.yaml': '' })).detail.en).toMatch(
+    /^(?!.*yaml:).*Your files have no Deployment/s,
+  );
+  const page = solution['page.yaml']!.replace(IMAGE, `${IMAGE}\n          envFrom: [{secretRef: {name: a}}]`);
+  expect((await tried({ ...solution, 'page.yaml': page })).detail.en).toMatch(
+    /^(?!.*yaml:).*Your files have no Secret/s,
+  );
 });
 
 test('of two equal files, a failure names the one that is applied last', async () => {

@@ -37,6 +37,7 @@ export function newsBetween({ lesson: before, reading }: AtStep, { lesson, pages
     before.kind !== lesson.kind ||
     reading.pages.join() !== pages.join() ||
     !haveSameCommands(before, lesson) ||
+    haveDraftsChanged(before, lesson) ||
     lesson.solution.length < before.solution.length ||
     (isUnanswered(lesson) && !isUnanswered(before)) ||
     (before.stepAfterRepair !== undefined && lesson.stepAfterRepair === undefined);
@@ -62,10 +63,13 @@ export function readingAfter(at: AtStep, { lesson, pages }: Change): Reading {
   const wasAtEnd =
     before?.text === lesson?.text && isLastPage(at) && (lesson?.kind === 'do' || lesson?.kind === 'predict');
   const last = pages.length - 1;
+  const ran = haveDraftsChanged(before, lesson)
+    ? [...reading.ran.filter((index) => !before?.ranBefore?.includes(index)), ...ranBefore]
+    : reading.ran;
   return {
     pages,
     page: isDecided || wasAtEnd ? last : Math.min(reading.page, last),
-    ran: haveSameCommands(before, lesson) ? reading.ran : ranBefore,
+    ran: haveSameCommands(before, lesson) ? ran : ranBefore,
     // A command of a solution stays in the prompt when the goals are met without it.
     offered: reading.offered,
   };
@@ -76,6 +80,11 @@ function goalNewsOf(lesson: LessonView): GoalNews {
   if (lesson.isFinished) return 'lesson.finished';
   if (!hasOpenTask(lesson)) return 'goals.met';
   return needsOnlyTime(lesson) ? 'goals.expected' : 'goals.reopened';
+}
+
+/** In a project, the learner's files decide whether a command that writes a draft is still due. */
+function haveDraftsChanged(before: LessonView | undefined, now: LessonView | undefined): boolean {
+  return now?.project !== undefined && before?.ranBefore?.join() !== now.ranBefore?.join();
 }
 
 /** `slowly` and `despacio` are one command, so a change of language does not make it due again. */

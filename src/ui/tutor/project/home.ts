@@ -57,8 +57,10 @@ export class Home {
   change(recipe: (files: SharedFiles) => readonly FileChange[], line?: string): Outcome[] {
     this.sync();
     const before = this.#store.files;
-    const outcomes = this.#save(recipe(before), line);
-    if (line !== undefined) this.#remember(changesBetween(before, this.#store.files), before);
+    const asked = recipe(before);
+    const outcomes = this.#save(asked, line);
+    const withCause = (made: FileChange) => ({ ...made, cause: asked.find(({ path }) => path === made.path)?.cause });
+    if (line !== undefined) this.#remember(changesBetween(before, this.#store.files).map(withCause), before);
     return outcomes;
   }
 
@@ -83,10 +85,11 @@ export class Home {
     const isBlocked = ({ path }: FileChange) =>
       created.some((other) => path.startsWith(`${other}/`) || other.startsWith(`${path}/`));
     const restored = replaced.filter((change) => isUntouched(change) && !isBlocked(change));
-    // A new file stays, unless it only holds a text that comes back, as after `mv`.
+    // A new file stays, unless it is the solution's, or only holds a text that comes back, as after `mv`.
     const texts = new Set(restored.map(({ before }) => before?.text));
     const moved = [...undone.values()].filter(
-      (change) => !change.before && isUntouched(change) && texts.has(change.after?.text),
+      (change) =>
+        !change.before && isUntouched(change) && (change.cause === 'solution' || texts.has(change.after?.text)),
     );
     const outcomes = this.#save([
       ...moved.map(({ after, path }) => ({ path, before: after })),

@@ -1,4 +1,5 @@
 /** What a project says between the lines of the shell. A note is put into words when it is printed, in the language of that moment. */
+import { excerpt } from '../../../lessons/goals/findings.ts';
 import type { Lesson } from '../../../lessons/lesson.ts';
 import type { Project, ProjectFiles, Stage, StageResult } from '../../../lessons/projects/project.ts';
 import type { LocalizedText } from '../../../lessons/texts/localized-text.ts';
@@ -16,6 +17,7 @@ export type Telling = (language: Language) => Note;
 /** More changes are counted, so that the line stays short. */
 const mostChanges = 2;
 const mostUndone = 5;
+const longestSuccess = 220;
 
 /** @returns `2 Settings` */
 export function stageName(stages: readonly Stage[], id: string, language: Language): string {
@@ -52,6 +54,10 @@ export function startedNote(printed: string, { programs, start }: Project): Tell
     const restarted = files.length > 0 ? [words.programsStarted(files.join(', '), files.length)] : [];
     return [...applied, ...restarted].join(' ') || (start ? words.started : words.unchanged);
   });
+}
+
+export function successNote(sentence: LocalizedText): Telling {
+  return (language) => ({ tone: 'right', markdown: literal(excerpt(sentence[language], longestSuccess)) });
 }
 
 export function excessNote(sentence: LocalizedText): Telling {

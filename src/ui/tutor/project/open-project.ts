@@ -24,6 +24,7 @@ import type { Focus } from '../scene/focus.ts';
 import type { Note } from '../shell/scrollback.ts';
 import { type Language, textFor } from '../text/language.ts';
 import type { LessonView } from '../view.ts';
+import { writtenDrafts } from './drafts.ts';
 import type { Home } from './home.ts';
 import { type FilesOptions, LearnerFiles } from './learner-files.ts';
 import {
@@ -132,7 +133,6 @@ export class OpenProject implements ProjectControls {
     const leftAt = known && savedStep(lesson, known);
     const step = openingStep(lesson, known, [...this.#passed]);
     while (run.state.stepIndex < step) run.next();
-    // A starter that the learner has removed or renamed does not come back.
     const isNew = () => leftAt === undefined || leftAt < run.state.stepIndex || (isFirst && this.#files.own.size === 0);
     const arrive = () => this.#startFiles(run, own, project, isNew());
     const { offered } = this.#files;
@@ -178,10 +178,14 @@ export class OpenProject implements ProjectControls {
       report();
       const options = { stages, seed, signal, present: this.#files.visiblePaths, platformFiles: this.#options.files };
       for await (const news of tryStages(run.lesson, textsOf(now.files), options)) {
+        if (news.kind === 'result' && !news.result.ok) run.endHintPause();
         report(now.take(news));
         if (now.isBrief && now.failure) break;
       }
-      if (now.hasPassed) this.#pass(run.lesson, stages);
+      if (now.hasPassed) {
+        this.#pass(run.lesson, stages);
+        own.forgetApplied();
+      }
     } finally {
       now.end();
       const explains = story !== undefined && now.hasVerdict;
@@ -269,6 +273,7 @@ export class OpenProject implements ProjectControls {
       ...(story && { text: story.text, commands: [] }),
       title: this.#trial ? `${view.title} · ${words.trialCluster}` : view.title,
       subject: this.#trial || !stage ? '' : words.stage(stageName(stages, stage.id, language)),
+      ranBefore: [...(view.ranBefore ?? []), ...writtenDrafts(view.commands, this.files, stage?.solution ?? {})],
       kind: stage ? 'do' : view.kind,
       hints: needsHelp ? view.hints : [],
       needsHelp,
@@ -297,7 +302,7 @@ export class OpenProject implements ProjectControls {
     const open = run.firstOpenStage;
     // A program runs on the pages before the first stage too.
     const { starters = {} } = run.stage ?? (project.programs.length > 0 ? open : undefined) ?? {};
-    if (open && isNew) own.giveStarters(starters);
+    if (open) own.giveStarters(starters, isNew);
     run.onArrival = ({ id, starters }) => this.#passed.has(id) || own.giveStarters(starters);
     const isUntouched = areSameFiles(this.files, starters);
     const { store } = this.#files;
@@ -343,7 +348,12 @@ export class OpenProject implements ProjectControls {
     const isOfThisStage = tried.length === stagesSoFar.length;
     return {
       stageId: stage?.id,
-      file: fileToEdit(this.files, stagesSoFar, (isOfThisStage && failure?.detail.en) || ''),
+      file: fileToEdit(
+        this.files,
+        stagesSoFar,
+        (isOfThisStage && failure?.detail.en) || '',
+        lesson.texts.en.steps[stage?.id ?? ''],
+      ),
       hasFolder: this.#files.store.folder !== undefined,
       offersFolder: this.#arrive !== undefined,
       hasPrograms: (lesson.project?.programs.length ?? 0) > 0,

@@ -1,6 +1,6 @@
 /** The learner's own cluster between two tries. Their files run in it, and are started again when a command has changed one. */
 
-import { areSameFiles } from '../../../lessons/projects/files.ts';
+import { areSameFiles, textsOf } from '../../../lessons/projects/files.ts';
 import { excessOf } from '../../../lessons/projects/program-mistakes.ts';
 import { Programs } from '../../../lessons/projects/programs.ts';
 import type { ProgramCopy, Project, ProjectFiles } from '../../../lessons/projects/project.ts';
@@ -11,9 +11,11 @@ import { loadLazyFiles } from '../../../platform/lazy-files.ts';
 import { fileOfText } from '../../../platform/shared-folder.ts';
 import type { ScriptLogEntry } from '../../../shell/laptop/background/script-log.ts';
 import type { Shell } from '../../../shell/laptop/shell.ts';
+import { dueStarters } from './drafts.ts';
 import { Home } from './home.ts';
 import type { LearnerFiles } from './learner-files.ts';
 import { excessNote, notStartedNote, startedNote, type Telling } from './notes.ts';
+import { overwrittenNotes } from './overwritten.ts';
 
 export class OwnCluster {
   readonly home: Home;
@@ -43,9 +45,10 @@ export class OwnCluster {
   }
 
   /** A starter is unfinished, so it is not started until the learner has changed something. Only a program runs from the beginning. */
-  giveStarters(starters: ProjectFiles): void {
+  giveStarters(starters: ProjectFiles, isNew = true): void {
     this.home.change((files) => {
-      const added = Object.entries(starters).filter(([path]) => !files.has(path));
+      const due = dueStarters(starters, textsOf(this.#files.own), isNew);
+      const added = Object.entries(due).filter(([path]) => !files.has(path));
       const isFirstProgram = this.#project.programs.length > 0 && Object.keys(this.#started).length === 0;
       if (!isFirstProgram) this.#started = { ...this.#started, ...Object.fromEntries(added) };
       return added.map(([path, text]) => ({ path, after: fileOfText(text), cause: 'starter' }));
@@ -80,6 +83,11 @@ export class OwnCluster {
     return undefined;
   }
 
+  /** The next `start` applies the manifests again, because the learner may have changed their objects by hand. */
+  forgetApplied(): void {
+    if (this.#project.programs.length === 0 && this.#project.start === undefined) this.#started = {};
+  }
+
   async startAndTell(signal?: AbortSignal): Promise<void> {
     const note = await this.start(signal);
     if (note) this.#tell(note);
@@ -89,8 +97,13 @@ export class OwnCluster {
   async run(...[line, write, signal]: Parameters<Shell['run']>): Promise<number> {
     // The learner may have saved a file in their own editor.
     await this.startAndTell(signal);
+    const { store } = this.#files;
+    const before = textsOf(store.files);
     const status = await this.#prepared.shell.run(line, write, signal);
-    await this.startAndTell(signal);
+    const started = await this.start(signal);
+    const losses = overwrittenNotes(line, status, before, textsOf(store.files));
+    for (const note of losses) this.#tell(note);
+    if (started && losses.length === 0) this.#tell(started);
     return status;
   }
 

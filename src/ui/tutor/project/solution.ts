@@ -7,6 +7,7 @@ import { fileOfText, type SharedFiles } from '../../../platform/shared-folder.ts
 import { withoutByteOrderMark } from '../../../sim/lib/bytes.ts';
 import { unifiedDiff } from '../../../sim/lib/unified-diff.ts';
 import type { FileChange } from '../saving/projects/changes.ts';
+import { hasWork } from './drafts.ts';
 
 const contextLines = 2;
 
@@ -36,9 +37,10 @@ export function changesToSolution(own: SharedFiles, solution: ProjectFiles): Fil
 
 /**
  * @param failure  the detail of the last failed trial, or ''
- * @returns the file that the failure names, or else the first that this stage adds or changes. If the learner has renamed that, one of theirs
+ * @param task     the stage's text
+ * @returns the file that the failure names, or an empty one, or else one that this stage adds or changes, first as its task names them. If the learner has renamed that, one of theirs
  */
-export function fileToEdit(files: ProjectFiles, stages: readonly Stage[], failure: string): string {
+export function fileToEdit(files: ProjectFiles, stages: readonly Stage[], failure: string, task = ''): string {
   const [stage, before] = [stages.at(-1), stages.at(-2)?.solution ?? {}];
   const { solution = {}, starters = {} } = stage ?? {};
   const own = Object.keys(files);
@@ -46,7 +48,11 @@ export function fileToEdit(files: ProjectFiles, stages: readonly Stage[], failur
   const changed = Object.keys(solution).filter((path) => solution[path] !== before[path]);
   const isNew = (path: string) => before[path] === undefined && starters[path] === undefined;
   const likely = changed.find((path) => own.includes(path) && solution[path] !== starters[path]) ?? changed.find(isNew);
-  return named[0] ?? likely ?? own.find(hasManifestEnding) ?? changed[0] ?? '';
+  const empty = own.find((path) => hasWork(solution[path]) && !hasWork(files[path]));
+  const asked = task
+    .split('`')
+    .find((span) => own.includes(span) && changed.includes(span) && solution[span] !== starters[span]);
+  return named[0] ?? empty ?? asked ?? likely ?? own.find(hasManifestEnding) ?? changed[0] ?? '';
 }
 
 /** The learner's other manifests would be applied together with the solution's, so they differ too. Notes and scripts do not. */

@@ -1,7 +1,7 @@
 /** One try: the trials of some stages with the files as they were when it began, and how far it has come. */
 import type { Stage, StageResult, TryNews } from '../../../lessons/projects/project.ts';
 import type { SharedFiles } from '../../../platform/shared-folder.ts';
-import { remark, resultNote, type Telling } from './notes.ts';
+import { remark, resultNote, successNote, type Telling } from './notes.ts';
 
 export class Try {
   readonly files: SharedFiles;
@@ -55,7 +55,8 @@ export class Try {
     // Only the first failure can be looked at, so the other clusters are not kept.
     this.#results.push(isFirstFailure ? result : { ...result, world: undefined });
     const offer = isFirstFailure && result.world && !this.isBrief ? [remark((words) => words.canLook)] : [];
-    return [resultNote(this.stages, result, isRepeated), ...offer];
+    const success = this.hasPassed ? this.#results[0]?.success : undefined;
+    return [resultNote(this.stages, result, isRepeated), ...offer, ...(success ? [successNote(success)] : [])];
   }
 
   end(): void {

@@ -157,7 +157,7 @@ function otherButtons(model: PageModel): Button[] {
 function projectButtons(project: ProjectView, model: PageModel): Button[] {
   const { canLook, file, isLooking, isSolutionShown, trying } = project;
   const { lesson, step, text } = model;
-  const edit: Button = { label: text.project.edit, action: { kind: 'line', line: `edit ${asArgument(file)}` } };
+  const edit: Button = { label: text.project.edit, action: { kind: 'line', line: `nano ${asArgument(file)}` } };
   const output = project.hasPrograms ? [wordButton('output', model)] : [];
   if (isLooking) return [...output, wordButton('slowly', model), edit];
   const look = canLook ? [wordButton('look', model)] : [];

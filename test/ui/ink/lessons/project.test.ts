@@ -41,7 +41,7 @@ describe('a learner plays my-page', { timeout: 120_000 }, () => {
   });
 
   test('the first stage has its starter, and says what to do', async () => {
-    expect(app.screen()).toMatch(/Write with edit page.yaml, then type try\. +try · hint/);
+    expect(app.screen()).toMatch(/Write with nano page.yaml, then type try\. +try · hint/);
     expect(await output('ls')).toBe('page.yaml\n');
     await app.run('hint');
     expect(app.screen()).toContain('Hint: kubectl create deployment');
@@ -55,7 +55,7 @@ describe('a learner plays my-page', { timeout: 120_000 }, () => {
     app.type(ctrlX);
     await app.settled();
     expect(app.screen()).toMatch(/Your files are saved, but they do not run:[\s\S]*page\.yaml:\d/);
-    expect(await tried()).toMatch(/✗ 1 Two pods run[\s\S]*page\.yaml:\d[\s\S]*Fix it with edit page.yaml/);
+    expect(await tried()).toMatch(/✗ 1 Two pods run[\s\S]*page\.yaml:\d[\s\S]*Fix it with nano page.yaml/);
     expect(await tried()).toContain('Your files have not changed since the last try.');
     await app.run('look');
     expect(app.screen()).toContain('The try failed before any cluster was started');
@@ -67,7 +67,7 @@ describe('a learner plays my-page', { timeout: 120_000 }, () => {
     expect(app.screen()).toContain('+          image: nginx:1.27');
     expect(files()).toEqual({ 'page.yaml': mine });
     await app.run('solution use');
-    await app.sees('Applied to your cluster: deployment.apps/page created.');
+    await app.sees('Saving runs kubectl apply: deployment.apps/page created.');
     expect(files()).toEqual({ 'page.yaml': expect.stringContaining('replicas: 2') });
     expect(await output('cat page.yaml.mine-1')).toBe(mine);
   });
@@ -120,7 +120,7 @@ describe('a learner plays my-page', { timeout: 120_000 }, () => {
     expect(await tried()).toMatch(/✓ 1 Two pods run[\s\S]*✓ Stage passed.*\n Enter ▸ next step/);
     const before = files();
     await open();
-    expect(app.screen()).toMatch(/stage 2 A visitor is served[\s\S]*Write with edit service.yaml/);
+    expect(app.screen()).toMatch(/stage 2 A visitor is served[\s\S]*Write with nano service.yaml/);
     expect(files()).toEqual(before);
     expect(await output('kubectl get deployments -o name')).toBe('deployment.apps/page\n');
   });
@@ -193,7 +193,7 @@ describe('a learner plays my-scheduler', { timeout: 120_000 }, () => {
     await app.sees('Press Enter to try');
     expect(app.screen()).not.toContain('filters');
     app.press('enter');
-    await app.sees(/✗ 2 Not every node will do[\s\S]*You bound[\s\S]*Fix it with edit scheduler\.sh/);
+    await app.sees(/✗ 2 Not every node will do[\s\S]*You bound[\s\S]*Fix it with nano scheduler\.sh/);
     expect(app.screen()).toContain('filters');
     await endOfTry();
     await app.run('look');

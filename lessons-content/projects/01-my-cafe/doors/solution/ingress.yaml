@@ -7,17 +7,19 @@ spec:
   - host: cafe.example
     http:
       paths:
-      - path: /
+      - backend:
+          service:
+            name: cafe
+            port:
+              number: 80
+        path: /
         pathType: Exact
-        backend:
+      - backend:
           service:
             name: cafe
             port:
               number: 80
-      - path: /cache
+        path: /cache
         pathType: Prefix
-        backend:
-          service:
-            name: cafe
-            port:
-              number: 80
+status:
+  loadBalancer: {}

@@ -7,3 +7,8 @@ spec:
   selector:
     matchLabels:
       app: cafe
+status:
+  currentHealthy: 0
+  desiredHealthy: 0
+  disruptionsAllowed: 0
+  expectedPods: 0

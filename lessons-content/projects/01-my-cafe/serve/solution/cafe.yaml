@@ -1,28 +1,22 @@
 apiVersion: apps/v1
 kind: Deployment
 metadata:
+  labels:
+    app: cafe
   name: cafe
 spec:
   replicas: 1
   selector:
     matchLabels:
       app: cafe
+  strategy: {}
   template:
     metadata:
       labels:
         app: cafe
     spec:
       containers:
-      - name: cafe
-        image: ghcr.io/stefanprodan/podinfo:6.14.1
----
-apiVersion: v1
-kind: Service
-metadata:
-  name: cafe
-spec:
-  selector:
-    app: cafe
-  ports:
-  - port: 80
-    targetPort: 9898
+      - image: ghcr.io/stefanprodan/podinfo:6.14.1
+        name: podinfo
+        resources: {}
+status: {}

@@ -1,4 +1,1 @@
 # Deployment
-
----
-# Service

@@ -1,33 +1,27 @@
 apiVersion: apps/v1
 kind: Deployment
 metadata:
+  labels:
+    app: cafe
   name: cafe
 spec:
   replicas: 1
   selector:
     matchLabels:
       app: cafe
+  strategy: {}
   template:
     metadata:
       labels:
         app: cafe
     spec:
       containers:
-      - name: cafe
-        image: ghcr.io/stefanprodan/podinfo:6.14.1
+      - image: ghcr.io/stefanprodan/podinfo:6.14.1
+        name: podinfo
         envFrom:
-        - configMapRef:
-            name: cafe
         - secretRef:
             name: cafe
----
-apiVersion: v1
-kind: Service
-metadata:
-  name: cafe
-spec:
-  selector:
-    app: cafe
-  ports:
-  - port: 80
-    targetPort: 9898
+        - configMapRef:
+            name: cafe
+        resources: {}
+status: {}

@@ -1,6 +1,6 @@
 apiVersion: v1
+data:
+  DB_PASSWORD: ZXNwcmVzc28=
 kind: Secret
 metadata:
   name: cafe
-stringData:
-  DB_PASSWORD: espresso

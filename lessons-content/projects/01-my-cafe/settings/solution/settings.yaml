@@ -1,6 +1,6 @@
 apiVersion: v1
+data:
+  PODINFO_UI_MESSAGE: Hola
 kind: ConfigMap
 metadata:
   name: cafe
-data:
-  PODINFO_UI_MESSAGE: Cafe Luna

@@ -1,0 +1,13 @@
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: db
+spec:
+  podSelector:
+    matchLabels:
+      app: safe
+  ingress:
+  - from:
+    - podSelector:
+        matchLabels:
+          app: office

@@ -1,0 +1,65 @@
+/** The first stage of the café from the screen, and the drafts of all stages. */
+import { expect, onTestFinished, test } from 'vitest';
+import { commandsIn } from '../../../../src/lessons/texts/commands-in.ts';
+import { dueStarters, writtenDrafts } from '../../../../src/ui/tutor/project/drafts.ts';
+import { differenceOf } from '../../../../src/ui/tutor/project/solution.ts';
+import { lessons } from '../../../lessons/all-lessons.ts';
+import { styleFaults } from '../../../lessons/style.ts';
+import { openTutor } from '../open-tutor.ts';
+
+const cafe = lessons.find(({ id }) => id === 'my-cafe')!;
+const { stages } = cafe.project!;
+const { solution } = stages[0]!;
+
+test('TEMP', () => expect(styleFaults(cafe)).toEqual([]));
+
+test('a learner takes the drafts, loses a file, gets it back, and sees the café open', async () => {
+  const app = await openTutor(1, 'en', { lessonId: 'my-cafe' });
+  onTestFinished(app.close);
+  const tried = async () => {
+    await app.run('try');
+    await expect.poll(() => app.tutor.project?.isTrying, { timeout: 100_000 }).toBe(false);
+  };
+  await app.sees('1/8 · help');
+  for (let presses = 0; presses < 5; presses++) await app.run('');
+  await app.sees(/Saving runs kubectl apply: service\/cafe created[\s\S]*Write with nano service.yaml/);
+  const { files } = app.tutor.project!;
+  expect(differenceOf(files, solution).filter((line) => /^[+-]/.test(line))).toEqual([
+    '-    targetPort: 80',
+    '+    targetPort: 9898',
+  ]);
+
+  for (const [line, note] of [
+    ['kubectl create service cafe --port=80 > cafe.yaml', '> has emptied cafe.yaml'],
+    ['cat service.yaml > cafe.yaml', '> has replaced all that was in cafe.yaml'],
+  ] as const) {
+    await app.run(line);
+    await app.sees(note);
+    await app.run('undo');
+    expect(app.tutor.project?.files).toEqual(files);
+  }
+
+  await app.run('hint');
+  expect(app.tutor.state.lesson?.canHint).toBe(false);
+  await tried();
+  expect(app.tutor.state.lesson?.canHint).toBe(true);
+
+  await app.run("sed -i 's/targetPort: 80/targetPort: 9898/' service.yaml");
+  await tried();
+  await app.sees(/╰ cafe \d\/1 ╯[\s\S]*got "greetings from podinfo v6.14.1"[\s\S]*Stage passed/);
+  expect(app.bug()).toBeUndefined();
+}, 120_000);
+
+test('no command is offered that would replace or double what the learner has written', () => {
+  const commands = commandsIn(cafe.texts.en.steps['serve']!);
+  const written = (text: string) => writtenDrafts(commands, { 'cafe.yaml': text }, solution);
+  expect(written('# Deployment\n\n---\n# Service\n')).toEqual([]);
+  expect(written('kind: [')).toEqual([0]);
+  expect(written(Object.values(solution).join('---\n'))).toEqual([0, 1]);
+});
+
+test('a learner who is already at a stage gets its starter, unless they have its objects', () => {
+  const { starters } = stages[3]!;
+  expect(dueStarters(starters, solution, false)).toEqual(starters);
+  expect(dueStarters(starters, { 'redis.yaml': starters['db.yaml']! }, true)).toEqual({});
+});
