@@ -12,6 +12,8 @@ world:
   breaks:
     - { at: 0s, run: "echo '192.168.56.240 cafe.example' >> /etc/hosts" }
 picture: [pod/client, service/cafe]
+project:
+  draw: { order: [lattes, churros, muffins, empanadas] }
 steps:
   - { id: welcome }
 

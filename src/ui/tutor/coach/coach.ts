@@ -173,7 +173,8 @@ export class Coach {
     const lacksHint = !advice.markdown.includes(code(nameOf('hint', language)));
     const isStuck = hasFailed && hasHints && memory.failuresInARow === stuckAfter && lacksHint;
     const sentences = [
-      hasFailed && past.emptied && corrections.emptied(code(baseName(past.emptied.path))),
+      // A project reports each file that a line has overwritten.
+      hasFailed && !this.#tutor.project && past.emptied && corrections.emptied(code(baseName(past.emptied.path))),
       advice.markdown,
       isStuck && coachWords[language].stuck,
     ];

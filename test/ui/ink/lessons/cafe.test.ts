@@ -4,14 +4,11 @@ import { commandsIn } from '../../../../src/lessons/texts/commands-in.ts';
 import { dueStarters, writtenDrafts } from '../../../../src/ui/tutor/project/drafts.ts';
 import { differenceOf } from '../../../../src/ui/tutor/project/solution.ts';
 import { lessons } from '../../../lessons/all-lessons.ts';
-import { styleFaults } from '../../../lessons/style.ts';
 import { openTutor } from '../open-tutor.ts';
 
 const cafe = lessons.find(({ id }) => id === 'my-cafe')!;
 const { stages } = cafe.project!;
 const { solution } = stages[0]!;
-
-test('TEMP', () => expect(styleFaults(cafe)).toEqual([]));
 
 test('a learner takes the drafts, loses a file, gets it back, and sees the café open', async () => {
   const app = await openTutor(1, 'en', { lessonId: 'my-cafe' });

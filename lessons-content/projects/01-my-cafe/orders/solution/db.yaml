@@ -16,13 +16,13 @@ spec:
       containers:
       - name: db
         image: redis:7
+        volumeMounts:
+        - name: data
+          mountPath: /data
         args: [--appendonly, "yes", --requirepass, $(DB_PASSWORD)]
         envFrom:
         - secretRef:
             name: cafe
-        volumeMounts:
-        - name: data
-          mountPath: /data
       volumes:
       - name: data
         persistentVolumeClaim:
