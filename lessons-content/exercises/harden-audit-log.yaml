@@ -22,7 +22,7 @@ setup: |
 picture: [control-plane]
 text:
   en: The API server on `cp-1` keeps no audit log. Its pod already mounts `/var/log/kubernetes`, and a sample policy, `/etc/kubernetes/audit/policy.yaml`. The levels of a rule are `None`, `Metadata`, `Request` and `RequestResponse`. Use `--audit-policy-file`, `--audit-log-path` and `--audit-log-maxage`.
-  es: El API server de `cp-1` no lleva log de auditoría. Su pod ya monta `/var/log/kubernetes` y una policy de ejemplo, `/etc/kubernetes/audit/policy.yaml`. Los niveles de una regla son `None`, `Metadata`, `Request` y `RequestResponse`. Usa `--audit-policy-file`, `--audit-log-path` y `--audit-log-maxage`.
+  es: El API server de `cp-1` no lleva log de auditoría. Su pod ya monta `/var/log/kubernetes` y la policy `/etc/kubernetes/audit/policy.yaml`. Los niveles son `None`, `Metadata`, `Request` y `RequestResponse`. Usa `--audit-policy-file`, `--audit-log-path` y `--audit-log-maxage`.
 goals:
   secrets:
     en: "`/var/log/kubernetes/audit.log` records requests for Secrets, without their data, and no others."
