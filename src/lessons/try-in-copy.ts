@@ -1,6 +1,6 @@
 /** Tries commands in a copy of a learner's cluster, before the tutor proposes them. The copy's shell has no editor and no real files. */
 import { isTooLargeToFork } from '../shell/why/finding.ts';
-import type { World } from '../sim/cluster/world.ts';
+import { isChange, type World } from '../sim/cluster/world.ts';
 import { checkGoal } from './goals/goal-check.ts';
 import { check } from './goals/goals.ts';
 import type { LessonPlay } from './lesson-play.ts';
@@ -31,9 +31,12 @@ export async function tryInCopy(run: LessonPlay, lines: readonly string[]): Prom
   const [task, copy] = [run.focus(), await copyAtPlace(run.prepared)];
   if (!copy) return undefined;
   const before = copy.world.fork();
+  const { inputCount } = copy.world;
   const typed: Typed[] = [];
   for (const line of lines) typed.push(await typeInCopy(copy, line));
-  await letPass(copy.world, SETTLE_SECONDS);
+  // The learner is waiting, and a line that only looks has no effects to wait for.
+  if (copy.world.inputsSince(inputCount).some(({ input }) => isChange(input)))
+    await letPass(copy.world, SETTLE_SECONDS);
   const holds = async (world: World, id: string) => (await checkGoal(task, id, (each) => check(world, each))).met;
   const lost: string[] = [];
   const reached: string[] = [];
