@@ -180,7 +180,8 @@ export class Coach {
     ];
     this.#tell(shell, memory, sentences.filter(Boolean).join(' '), true);
     const { lesson } = this.#tutor.state;
-    if (lesson?.kind === 'do' && !lesson.isStepDone && isHint(advice, situation)) this.#tutor.run?.noteAdvice?.();
+    if (lesson?.kind === 'do' && !lesson.isStepDone && isHint(advice, situation, isSentence(situation.line)))
+      this.#tutor.run?.noteAdvice?.();
   }
 
   /** Explains the states that had to wait for an answer, or the state that a goal names. */

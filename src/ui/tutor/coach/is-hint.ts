@@ -3,15 +3,14 @@ import { findKind } from '../../../sim/k8s/api/kinds.ts';
 import type { Advice } from './advice.ts';
 import type { Evidence } from './evidence.ts';
 import { nearest } from './nearest.ts';
-import { isSentence } from './plain-words.ts';
 
 /** A placeholder, a program's help and the way back to the laptop are no part of an answer. */
 const neutral = /^(kubectl|exit|-h|--help|\p{Lu}+)$/u;
 
-export function isHint({ isAnswer, markdown }: Advice, { line, task }: Evidence): boolean {
+/** @param isSentence  "How do I scale a deployment?" has the words of the command, but asks for them */
+export function isHint({ isAnswer, markdown }: Advice, { line, task }: Evidence, isSentence = false): boolean {
   const offered = task.offered.flatMap(wordsIn);
-  // "How do I scale a deployment?" has the words of the command, but asks for them.
-  const typed = isSentence(line) ? [] : wordsIn(line).map(bare);
+  const typed = isSentence ? [] : wordsIn(line).map(bare);
   const supplied = (markdown.match(/`[^`]+`/g) ?? [])
     .flatMap(wordsIn)
     .filter((word) => !neutral.test(word) && !offered.includes(word) && !isAmong(bare(word), typed));
