@@ -26,8 +26,15 @@ const LINE_SECONDS = 60;
 const LINE_ROUNDS = 2_000;
 const SETTLE_SECONDS = 10;
 
-/** @returns undefined if nothing can be tried: the cluster is too large, or the learner's shell is in a container or waits for input */
-export async function tryInCopy(run: LessonPlay, lines: readonly string[]): Promise<Tried | undefined> {
+/**
+ * @param goalLostIn  finds a goal that did not hold yet, and has lost an object that it needs
+ * @returns undefined if nothing can be tried: the cluster is too large, or the learner's shell is in a container or waits for input
+ */
+export async function tryInCopy(
+  run: LessonPlay,
+  lines: readonly string[],
+  goalLostIn?: (copy: World) => Promise<string | undefined> | undefined,
+): Promise<Tried | undefined> {
   const [task, copy] = [run.focus(), await copyAtPlace(run.prepared)];
   if (!copy) return undefined;
   const before = copy.world.fork();
@@ -38,12 +45,13 @@ export async function tryInCopy(run: LessonPlay, lines: readonly string[]): Prom
   if (copy.world.inputsSince(inputCount).some(({ input }) => isChange(input)))
     await letPass(copy.world, SETTLE_SECONDS);
   const holds = async (world: World, id: string) => (await checkGoal(task, id, (each) => check(world, each))).met;
+  const deprived = await goalLostIn?.(copy.world);
   const lost: string[] = [];
   const reached: string[] = [];
   for (const [id, goal] of Object.entries(task.goals)) {
     // The judge of an incident plays a whole night.
     if (goal.predicate.kind === 'judged') continue;
-    if (await isBroken(goal, before, copy.world)) lost.push(id);
+    if (id === deprived || (await isBroken(goal, before, copy.world))) lost.push(id);
     else if ((await holds(copy.world, id)) && !(await holds(before, id))) reached.push(id);
   }
   let isSolved = Object.keys(task.goals).length > 0;
@@ -71,14 +79,18 @@ async function copyAtPlace({ shell, world }: Prepared): Promise<Prepared | undef
   return copy.shell.prompt() === shell.prompt() ? copy : undefined;
 }
 
-async function typeInCopy({ gateway, shell }: Prepared, line: string): Promise<Typed> {
+export async function typeInCopy(
+  { gateway, shell }: Prepared,
+  line: string,
+  limitSeconds = LINE_SECONDS,
+): Promise<Typed> {
   let output = '';
   const write = (text: string) => {
     output += text;
   };
   const endless = new AbortController();
   const cancel = gateway.alarmAfterRounds(LINE_ROUNDS, () => endless.abort());
-  const exitCode = await withinLimit(gateway, LINE_SECONDS, (signal) => shell.run(line, write, signal), endless.signal);
+  const exitCode = await withinLimit(gateway, limitSeconds, (signal) => shell.run(line, write, signal), endless.signal);
   cancel();
   return { line, exitCode, output };
 }

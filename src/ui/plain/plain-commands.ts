@@ -111,14 +111,14 @@ function atHome(line: string, tutor: Tutor, { news }: PlainView): void {
 function afterColon(line: string, tutor: Tutor, { cluster, news, say }: PlainView): void {
   const [name = '', ...rest] = line.slice(1).trim().split(/\s+/);
   const argument = rest.join(' ');
-  const { run, shell } = tutor;
+  const { shell } = tutor;
   const available = tutor.model().policy.words;
   const commands: Readonly<Record<string, () => void>> = {
     next: () => tutor.give('nextStep'),
     back: () => tutor.give('previousStep'),
     text: () => news.forget(),
     goals: () => news.forget('goal', 'detail'),
-    peek: () => (tutor.state.lesson?.solution.length || tutor.project ? tutor.give('solution') : run?.peek()),
+    peek: () => tutor.give(tutor.state.lesson?.solution.length || tutor.project ? 'solution' : 'showSolution'),
     restart() {
       news.forget();
       tutor.send({ type: 'restart.confirmed' });

@@ -94,6 +94,7 @@ export function statementsOn(model: ViewModel): readonly [above: Statement[], pi
         ...statements('detail', detailLines(goal, model), `${place} ${goal.text}`),
       ]),
       ...statements('goal', reasonsOf(lesson, text.lesson.shortCut).flatMap(spoken)),
+      ...statements('goal', lesson.setback ? spoken(lesson.setback) : []),
       ...statements(
         'text',
         success ? spoken(`${success}.`) : [],

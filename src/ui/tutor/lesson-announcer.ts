@@ -1,6 +1,7 @@
 /** Prints each note on a lesson once, and takes back those whose cause is gone. */
 import { termsToExplain } from './lessons/step-markdown.ts';
 import { changesNote, cureNote, isTakenBack, notesOn } from './notes.ts';
+import type { Note } from './shell/scrollback.ts';
 import type { ShellPane } from './shell/shell-pane.ts';
 import type { Tutor } from './tutor.ts';
 import { nameOf } from './words.ts';
@@ -46,6 +47,13 @@ export class LessonAnnouncer {
       .cure(tutor.state.language)
       .then((cure) => cure && announced.has('cure') && shell.tell(cureNote(cure, text)))
       .catch(tutor.options.onBug);
+  }
+
+  /** Prints a note that the learner has asked for. `announce` does not repeat it. */
+  reply(note: Note): void {
+    const { folding, shell } = this.#tutor;
+    if (shell) this.#announcedIn.get(shell)?.add(note.key ?? '');
+    folding.reply(note);
   }
 
   #explainUnderlining(shell: ShellPane): void {

@@ -37,10 +37,8 @@ export function startClock(tutor: Tutor): () => void {
     if (!isLoading && !tutor.view.hidesCluster?.(tutor.model()))
       running.pass(Math.min(now - passedAt, 4 * passEveryMs), passBudgetMs);
     passedAt = now;
-    tutor.run
-      ?.observe()
-      .then((hasChanged) => hasChanged && tutor.view.onChange())
-      .catch(tutor.options.onBug);
+    for (const check of [tutor.run?.observe(), tutor.run?.findSetback?.()])
+      check?.then((hasChanged) => hasChanged && tutor.view.onChange()).catch(tutor.options.onBug);
     // Shell commands can also change the cluster between two ticks.
     if (tutor.cluster.revision !== seen) tutor.view.onChange();
     seen = tutor.cluster.revision;

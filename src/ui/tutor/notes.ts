@@ -93,6 +93,6 @@ function replyNotes({ answer, chosen, options, reply, seen }: QuestionView, step
   return [{ key: `doubt ${textOf(chosen)} ${seen}`, tone: 'remark', markdown }];
 }
 
-function quoted(line: string): string {
+export function quoted(line: string): string {
   return `\`${neutralise(line).replaceAll('`', "'")}\``;
 }

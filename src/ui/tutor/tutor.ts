@@ -50,10 +50,10 @@ export class Tutor {
     endBriefing: () => this.send({ type: 'band.changed', band: 'step' }),
     redraw: () => this.view.hasRoomFor && this.#dispatch({ type: 'frame.requested' }),
   });
+  readonly announcer: LessonAnnouncer = new LessonAnnouncer(this);
   readonly coach: Coach | undefined;
   readonly #options: TutorOptions;
   readonly #commands: Partial<Commands>;
-  readonly #announcer: LessonAnnouncer = new LessonAnnouncer(this);
   readonly #pendingEffects: EffectEvent[] = [];
   /** True from an event until its result is reported; events that are sent meanwhile report on its effects. */
   #isInTurn = false;
@@ -203,7 +203,7 @@ export class Tutor {
     // A step about the trace shows it from the learner's last change on.
     const opensTrace = lesson?.stepIndex !== before.lesson?.stepIndex && lesson?.show.includes('trace');
     this.#dispatch({ type: 'lesson.changed', lesson, pages, trace: opensTrace ? lastChange(this.cluster) : undefined });
-    this.#announcer.announce(isOtherStep(before.lesson, lesson));
+    this.announcer.announce(isOtherStep(before.lesson, lesson));
     this.coach?.afterChange();
     return true;
   }

@@ -99,6 +99,8 @@ export interface StepView {
   readonly goals: readonly GoalView[];
   /** The forbidden short cut that the learner took, in one sentence; empty if none. */
   readonly shortCut: string;
+  /** What the learner has destroyed, or that the solution does not work from here, and the way back. Markdown. */
+  readonly setback?: string | undefined;
   /** Remarks on the learner's fix, as from an experienced engineer, Markdown. */
   readonly remarks: readonly string[];
   /** Objects that this step's commands create, that later steps need and that do not exist yet. */
@@ -479,6 +481,10 @@ export interface LessonRun {
   noteAdvice?(): void;
   /** Call when `why` has revealed the cause; the lesson then does not count as solved without help. */
   nameCause(cause: string): void;
+  /** After a change, looks for what it has destroyed. @returns true if the view has changed */
+  findSetback?(): Promise<boolean>;
+  /** Fits the solution to the learner's cluster, so call it before `peek`. @returns undefined if that needs no trial */
+  prepareSolution?(): Promise<void> | undefined;
   /** Shows a solution; the lesson then does not count as solved without help. */
   peek(): void;
   /** Runs the lines in a copy of the cluster, at the learner's place. @returns undefined if they cannot be tried there */

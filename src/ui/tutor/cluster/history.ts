@@ -188,14 +188,19 @@ export class History implements HistoryProvider {
     return fresh[0];
   }
 
+  /** The commands that may have changed something, in the order in which `undo` takes them back. */
+  undoPoints(): readonly TypedCommand[] {
+    const { forgotten, inputsSince } = this.#world;
+    return this.commands
+      .filter(({ inputs }) => inputs >= (forgotten?.count ?? 0))
+      .filter(({ inputs }, index, all) => inputsSince(inputs, all[index + 1]?.inputs).some(isOwnChange))
+      .reverse();
+  }
+
   /** Removes and returns the last command that may have changed something. */
   lastChange(): TypedCommand | undefined {
-    const world = this.#world;
-    const at = this.commands.findLastIndex(
-      ({ inputs }) => inputs >= (world.forgotten?.count ?? 0) && world.inputsSince(inputs).some(isOwnChange),
-    );
-    const found = this.#commands[at];
-    if (found) this.#commands.length = at;
+    const [found] = this.undoPoints();
+    if (found) this.#commands.length = this.#commands.indexOf(found);
     return found;
   }
 

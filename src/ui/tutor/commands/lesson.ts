@@ -26,6 +26,13 @@ export function lessonCommands(tutor: Tutor) {
   };
   const stepBy = (steps: 1 | -1) => goTo((tutor.state.lesson?.stepIndex ?? 0) + steps);
   const open = (next: { readonly id: string } | undefined) => (next ? tutor.begin(next.id) : tutor.workspaces.leave());
+  const withSolution = (show: () => void) => {
+    const { run } = tutor;
+    const trial = run?.prepareSolution?.();
+    if (!trial) return show();
+    const shown = trial.then(() => (tutor.run === run ? show() : undefined));
+    void tutor.load(shown, tutor.text().learning.setback.trying);
+  };
 
   return {
     tell: (_how: string, markdown: string) => tutor.folding.reply({ tone: 'info', markdown }),
@@ -74,10 +81,14 @@ export function lessonCommands(tutor: Tutor) {
       });
     },
     noteView: () => tutor.run?.noteView?.(),
-    showSolution: () => tutor.run?.peek(),
+    showSolution: () => withSolution(() => tutor.run?.peek()),
     showMore: () => tutor.run?.showMore(),
     showLess: () => tutor.run?.showMore(false),
-    printSolution: () => tutor.folding.reply(solutionNote(tutor.state.lesson?.solution ?? [], tutor.text())),
+    printSolution: () =>
+      withSolution(() => {
+        const note = solutionNote(tutor.run?.view(tutor.state.language).solution ?? [], tutor.text());
+        tutor.announcer.reply(note);
+      }),
     printGoals() {
       const { allGoals = [], changeLog = [], goals: shown = [] } = tutor.state.lesson ?? {};
       const text = tutor.text();

@@ -26,6 +26,7 @@ interface LessonHooks {
   readonly task: () => TaskView;
   readonly focus: ((language: Language) => Focus) | undefined;
   readonly whyGuard: WhyGuard;
+  readonly onCommandBegin: () => void;
   readonly onOutput: () => void;
   /** @param inputsBefore  number of inputs before the command */
   readonly onCommandEnd: (inputsBefore: number) => void;
@@ -35,7 +36,7 @@ export function clusterOf(
   { lesson, prepared, state }: LessonPlay,
   options: ClusterOptions,
   left: OpenedLesson | undefined,
-  { task, focus, whyGuard, onOutput, onCommandEnd }: LessonHooks,
+  { task, focus, whyGuard, onCommandBegin, onOutput, onCommandEnd }: LessonHooks,
 ): WorldProvider {
   const { world, gateway } = prepared;
   const beganAtUs = left?.lesson.beganAtUs ?? world.now;
@@ -51,6 +52,7 @@ export function clusterOf(
         lost: left?.lost,
         returning: left && typeQuietly(shell, shellMovesUpTo(lesson, state.farthest)),
         run(line, write, signal) {
+          onCommandBegin();
           const before = world.inputCount;
           const print: typeof write = (output, paged) => {
             onOutput();

@@ -28,8 +28,11 @@ import type { StepView } from '../view.ts';
 
 const microsecondsPerSecond = 1_000_000;
 
-/** @param farthest  index of the last step reached so far */
-export function viewOf(run: LessonPlay, farthest: number, language: Language): StepView {
+/**
+ * @param farthest  index of the last step reached so far
+ * @param fitted    takes the place of the task's solution
+ */
+export function viewOf(run: LessonPlay, farthest: number, language: Language, fitted?: readonly string[]): StepView {
   const { lesson, state } = run;
   const text = lesson.texts[language];
   const step = lesson.steps[state.stepIndex];
@@ -46,7 +49,7 @@ export function viewOf(run: LessonPlay, farthest: number, language: Language): S
     Object.keys(task.goals).some((goal) => !state.solved.includes(goal)) || Object.keys(lesson.goals).length === 0;
   // A remark about what the learner did must not answer the question beside it.
   const asksForCause = step.ask !== undefined && isHypothesis(step.ask) && state.answers[step.id] === undefined;
-  const solution = run.isSolutionShown() && (needsHelp || hasGoals(step)) ? (task.solutions[0] ?? []) : [];
+  const solution = run.isSolutionShown() && (needsHelp || hasGoals(step)) ? (fitted ?? task.solutions[0] ?? []) : [];
   const hintInMs = run.hintInMs();
   const isMissing = (what: string) => !isCreated(run.prepared.world.kernel.state, what);
   const skipped = run.isSolved()

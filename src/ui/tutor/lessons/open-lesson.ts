@@ -39,6 +39,7 @@ import { describeEnd } from './lesson-end.ts';
 import { focusOf, framed, hasSeenCause } from './lesson-frame.ts';
 import { LessonReload, type Watch } from './lesson-reload.ts';
 import { taskOf, viewOf } from './lesson-view.ts';
+import { SetbackWatch } from './setback-watch.ts';
 
 /** The options that all lessons of a tutor share. */
 export interface LessonServices {
@@ -130,6 +131,8 @@ export class OpenLesson implements LessonRun {
   #cluster: WorldProvider;
   #run: LessonPlay;
   #seed: number;
+  #setbacks: SetbackWatch | undefined;
+  #isCommandRunning = false;
   readonly #options: OpenLessonOptions;
   readonly #policy: Policy;
   readonly #reload: LessonReload;
@@ -165,6 +168,7 @@ export class OpenLesson implements LessonRun {
     this.#policy = policy;
     this.#reload = new LessonReload(lesson, (rewritten) => this.#run.rewrite(rewritten), options.watch);
     this.#cluster = this.#openCluster(left);
+    this.#setbacks = this.#watchSetbacks();
     this.#observed = run.state;
     // Without its cluster, a task that needs the earlier steps has nothing to build on.
     const isUnfinished = !left && !options.startsAnew && known && !known.done;
@@ -228,12 +232,13 @@ export class OpenLesson implements LessonRun {
     // The pause between two hints passes in real time.
     const hintInSeconds = run.state.hints.length > 0 && Math.ceil(run.hintInMs() / 1_000);
     const ofLesson = [run.state, this.#reload.revision, language, this.#showsMore, hintInSeconds, this.attempt];
-    const changes = [this.cluster.revision, this.#shellRevision, this.project?.revision];
+    const changes = [this.cluster.revision, this.#shellRevision, this.project?.revision, this.#setbacks?.revision];
     const isFollowing = this.#leader?.step() === run.state.stepIndex;
     const { hasUsedView = false } = this.#attempts.help;
     return this.#lastView([...ofLesson, isFollowing, hasUsedView, ...changes], () => {
+      const ofRun = viewOf(run, run.state.farthest, language, this.#setbacks?.solution);
       const step = {
-        ...viewOf(run, run.state.farthest, language),
+        ...(this.#setbacks?.addedTo(ofRun, language) ?? ofRun),
         newTerms: this.#newTerms[run.state.stepIndex] ?? [],
       };
       const view = this.#reload.withRemark(
@@ -297,6 +302,16 @@ export class OpenLesson implements LessonRun {
     this.#attempts.noteView(this.#run);
   }
 
+  prepareSolution(): Promise<void> | undefined {
+    return this.#setbacks?.fitSolution();
+  }
+
+  async findSetback(): Promise<boolean> {
+    const revision = this.#setbacks?.revision;
+    if (this.#policy.offersHelp && !this.#isCommandRunning) await this.#setbacks?.check();
+    return this.#setbacks?.revision !== revision;
+  }
+
   peek(): void {
     this.#attempts.notice(this.#run);
     this.#run.peek();
@@ -306,7 +321,7 @@ export class OpenLesson implements LessonRun {
   }
 
   tryInCopy(lines: readonly string[]): Promise<Tried | undefined> {
-    return tryInCopy(this.#run, lines);
+    return tryInCopy(this.#run, lines, (copy) => this.#setbacks?.goalLostIn(copy));
   }
 
   nameCause(cause: string): void {
@@ -328,6 +343,7 @@ export class OpenLesson implements LessonRun {
 
   follow(leader: Leader): void {
     this.#leader = leader;
+    this.#setbacks = undefined;
     this.cluster.follow(leader, (replay) => this.#run.demonstrate(replay));
   }
 
@@ -343,6 +359,7 @@ export class OpenLesson implements LessonRun {
     this.#saver.restart(this.#run);
     this.#progress.restart();
     this.#cluster = this.#openCluster(undefined);
+    this.#setbacks = this.#watchSetbacks();
     if (this.#leader) this.follow(this.#leader);
     this.#showsMore = false;
     this.arrival = 'new';
@@ -454,6 +471,11 @@ export class OpenLesson implements LessonRun {
     });
   }
 
+  /** A talk, which has no store, breaks things on purpose. */
+  #watchSetbacks(): SetbackWatch | undefined {
+    return this.#options.store && new SetbackWatch(this.#run, () => this.#cluster.history.undoPoints());
+  }
+
   #openCluster(left: OpenedLesson | undefined): WorldProvider {
     // Without a picture, the scene of a project shows what the learner has made.
     const hasFocus = !this.project || this.#run.lesson.picture.length > 0;
@@ -467,8 +489,13 @@ export class OpenLesson implements LessonRun {
         onCause: (cause) => this.nameCause(cause),
         language: () => this.#language,
       },
+      onCommandBegin: () => {
+        this.#isCommandRunning = true;
+        this.#setbacks?.followTask();
+      },
       onOutput: () => this.#shellRevision++,
       onCommandEnd: (inputsBefore) => {
+        this.#isCommandRunning = false;
         this.#shellRevision++;
         this.#saver.noticeCommand();
         this.#attempts.notice(this.#run);

@@ -101,9 +101,10 @@ export function statusOf({ comesInSeconds, detail, reason, state }: GoalView, { 
 }
 
 /** @returns why the learner's fix does not count, Markdown */
-export function obstaclesOf({ goals, shortCut }: LessonView, { text }: ViewModel): string[] {
+export function obstaclesOf({ goals, setback, shortCut }: LessonView, { text }: ViewModel): string[] {
   const reasons = new Set(goals.flatMap(({ reason }) => reason ?? []));
   if (shortCut !== '') reasons.add(`${literal(shortCut)} ${text.lesson.shortCut}`);
+  if (setback) reasons.add(setback);
   return [...reasons];
 }
 

@@ -28,6 +28,18 @@ export const learningEnglish = {
   reply: (chosen: string, reply: string) => `You chose: ${chosen}  \n${reply}`,
   remark: 'One more thing',
   solution: 'One way to fix it',
+  /** A cause is followed by the way back. */
+  setback: {
+    deleted: (name: string) => `${name} had to stay.`,
+    changed: (name: string) => `${name} had to stay as it was.`,
+    missing: (name: string) => `${name} is gone, but the task needs it.`,
+    erased: (command: string) => `${command} removed something that the task needs.`,
+    noSolution: 'The solution does not work from here.',
+    undo: (count: number) => `Type \`undo\`${count > 1 ? ` ${count} times` : ''} to go back.`,
+    restart: 'Type `restart` to begin again.',
+    goal: (sentence: string) => `Blocked goal: ${sentence}`,
+    trying: 'Trying the solution in a copy of your cluster…',
+  },
   otherWay: 'You have solved this. Go `back` to the task to see another solution.',
   /** Questions before an action that cannot be undone. */
   ask: {

@@ -28,6 +28,17 @@ export const learningSpanish: typeof learningEnglish = {
   reply: (chosen, reply) => `Elegiste: ${chosen}  \n${reply}`,
   remark: 'Una cosa más',
   solution: 'Una manera de arreglarlo',
+  setback: {
+    deleted: (name) => `Había que conservar ${name}.`,
+    changed: (name) => `Había que dejar ${name} como estaba.`,
+    missing: (name) => `${name} ya no existe, pero la tarea lo necesita.`,
+    erased: (command) => `${command} borró algo que la tarea necesita.`,
+    noSolution: 'La solución no funciona desde aquí.',
+    undo: (count) => `Escribe \`deshacer\`${count > 1 ? ` ${count} veces` : ''} para volver.`,
+    restart: 'Escribe `reiniciar` para empezar de nuevo.',
+    goal: (sentence) => `Objetivo bloqueado: ${sentence}`,
+    trying: 'Probando la solución en una copia de tu clúster…',
+  },
   otherWay: 'Esto ya lo resolviste. Vuelve a la tarea con `atrás` para ver otra solución.',
   ask: {
     solution: (how) =>

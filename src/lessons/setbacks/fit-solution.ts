@@ -1,0 +1,34 @@
+/** Fits a task's solution to what the learner has done so far. */
+import type { World } from '../../sim/cluster/world.ts';
+import { movesShell } from '../demonstration.ts';
+import type { Fix } from '../task/task.ts';
+import { commandsEqualTo } from '../texts/same-command.ts';
+import { type OpenTask, tryFix } from './try-fix.ts';
+
+interface Progress {
+  /** The learner's commands that have changed something. */
+  readonly done: Fix;
+  /** The commands of earlier steps that the learner has passed by. */
+  readonly skipped: Fix;
+  readonly patienceSeconds: number;
+}
+
+/** @returns lines that solve the task in this world; undefined if the solution does not */
+export async function fitSolution(world: World, task: OpenTask, progress: Progress): Promise<Fix | undefined> {
+  const { done, patienceSeconds, skipped } = progress;
+  const [whole = []] = task.solutions;
+  const repeated = done.flatMap((line) => commandsEqualTo(line, whole, world.kernel.state));
+  const rest = whole.filter((line) => movesShell(line) || !repeated.includes(line));
+  const candidates = new Map([rest, whole, [...skipped, ...whole]].map((fix) => [fix.join('\n'), fix]));
+  for (const fix of candidates.values()) {
+    const { isSolved, typed } = await tryFix(world, task, fix, patienceSeconds);
+    if (!isSolved) continue;
+    const needed = typed
+      .filter(({ exitCode, line }) => exitCode === 0 || movesShell(line))
+      .filter(({ isChanging, line }) => isChanging || movesShell(line) || whole.includes(line))
+      .map(({ line }) => line);
+    // A line may fail and still do a part of the work, as when it deletes two pods of which one is gone.
+    return needed.length < typed.length && (await tryFix(world, task, needed, patienceSeconds)).isSolved ? needed : fix;
+  }
+  return undefined;
+}
