@@ -76,7 +76,7 @@ test('what comes back by itself is no loss, and a blocked goal is marked', async
   const old = solution[2]?.split(' ')[3];
   await learner.types(`kubectl delete deployment ${old}`);
   expect(learner.sees().setback).toContain(`\`deployment/${old}\` is gone`);
-  expect(learner.sees().goals[1]?.text).toMatch(/^Blocked goal: The old Deployment/);
+  expect(learner.sees().goals[1]?.text).toMatch(/^Out of reach: “The old Deployment/);
 });
 
 test('the solution of a later task includes the skipped commands that it needs', async () => {

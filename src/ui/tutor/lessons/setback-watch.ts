@@ -132,7 +132,7 @@ export class SetbackWatch {
       shortCut: loss ? '' : step.shortCut,
       goals: step.goals.map((goal) =>
         goal.text === lostGoal && goal.state === 'open'
-          ? { text: words.goal(goal.text), state: 'open', detail: '' }
+          ? { text: words.goal(goal.text.replace(/\.$/, '')), state: 'open', detail: '' }
           : goal,
       ),
       // Enter offers the solution once the learner is back.

@@ -37,7 +37,7 @@ export const learningEnglish = {
     noSolution: 'The solution does not work from here.',
     undo: (count: number) => `Type \`undo\`${count > 1 ? ` ${count} times` : ''} to go back.`,
     restart: 'Type `restart` to begin again.',
-    goal: (sentence: string) => `Blocked goal: ${sentence}`,
+    goal: (sentence: string) => `Out of reach: “${sentence}”`,
     trying: 'Trying the solution in a copy of your cluster…',
   },
   otherWay: 'You have solved this. Go `back` to the task to see another solution.',

@@ -36,7 +36,7 @@ export const learningSpanish: typeof learningEnglish = {
     noSolution: 'La solución no funciona desde aquí.',
     undo: (count) => `Escribe \`deshacer\`${count > 1 ? ` ${count} veces` : ''} para volver.`,
     restart: 'Escribe `reiniciar` para empezar de nuevo.',
-    goal: (sentence) => `Objetivo bloqueado: ${sentence}`,
+    goal: (sentence) => `Fuera de alcance: «${sentence}»`,
     trying: 'Probando la solución en una copia de tu clúster…',
   },
   otherWay: 'Esto ya lo resolviste. Vuelve a la tarea con `atrás` para ver otra solución.',
