@@ -8,6 +8,7 @@ import { literal } from '../notes.ts';
 import { describeProjectNotice, type ProjectNotice } from '../saving/projects/project-notices.ts';
 import type { Note } from '../shell/scrollback.ts';
 import { type Language, textFor } from '../text/language.ts';
+import type { OverwrittenFile } from './overwritten.ts';
 import type { UndoneFiles } from './project-view.ts';
 import { differenceOf } from './solution.ts';
 import type { projectEnglish } from './words.ts';
@@ -54,6 +55,15 @@ export function startedNote(printed: string, { programs, start }: Project): Tell
     const restarted = files.length > 0 ? [words.programsStarted(files.join(', '), files.length)] : [];
     return [...applied, ...restarted].join(' ') || (start ? words.started : words.unchanged);
   });
+}
+
+export function overwrittenNote({ isEmpty, lost, path }: OverwrittenFile): Telling {
+  return (language) => {
+    const words = textFor(language).project;
+    const what = (isEmpty ? words.emptied : words.overwritten)(literal(path));
+    const advice = lost.length > 0 ? words.lostObjects(literal(lost.join(', '))) : words.undoRestores;
+    return { tone: 'wrong', markdown: `${what} ${advice}` };
+  };
 }
 
 export function successNote(sentence: LocalizedText): Telling {

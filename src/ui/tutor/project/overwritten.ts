@@ -2,27 +2,31 @@
 import { objectNamesIn } from '../../../lessons/projects/object-names.ts';
 import type { ProjectFiles } from '../../../lessons/projects/project.ts';
 import { fileNameOf } from '../../../platform/path.ts';
-import { literal } from '../notes.ts';
-import { textFor } from '../text/language.ts';
 import { hasWork } from './drafts.ts';
-import type { Telling } from './notes.ts';
+
+export interface OverwrittenFile {
+  readonly path: string;
+  readonly isEmpty: boolean;
+  /** Its objects that no file has any longer. */
+  readonly lost: readonly string[];
+}
 
 /** A command that succeeds may replace a text, as long as the files keep its objects. */
-export function overwrittenNotes(line: string, status: number, before: ProjectFiles, after: ProjectFiles): Telling[] {
-  const targets = line.slice(line.includes('>') ? line.indexOf('>') : line.length);
-  return Object.entries(before).flatMap(([path, old]): Telling[] => {
+export function overwrittenFiles(
+  line: string,
+  status: number,
+  before: ProjectFiles,
+  after: ProjectFiles,
+): OverwrittenFile[] {
+  const targets = [...line.matchAll(/>\|?\s*(?:"([^"]*)"|'([^']*)'|([^\s;&|<>)]+))/g)].map(([, ...forms]) =>
+    fileNameOf(forms.join('')),
+  );
+  return Object.entries(before).flatMap(([path, old]) => {
     const now = after[path];
     if (!targets.includes(fileNameOf(path)) || now === undefined || now.startsWith(old) || !hasWork(old)) return [];
     const isEmpty = now.trim() === '';
     const kept = objectNamesIn(after);
     const lost = objectNamesIn({ [path]: old }).filter((name) => !kept.includes(name));
-    if (status === 0 && !isEmpty && lost.length === 0) return [];
-    const note: Telling = (language) => {
-      const words = textFor(language).project;
-      const what = (isEmpty ? words.emptied : words.overwritten)(literal(path));
-      const advice = lost.length > 0 ? words.lostObjects(literal(lost.join(', '))) : words.undoRestores;
-      return { tone: 'wrong', markdown: `${what} ${advice}` };
-    };
-    return [note];
+    return status !== 0 || isEmpty || lost.length > 0 ? [{ path, isEmpty, lost }] : [];
   });
 }

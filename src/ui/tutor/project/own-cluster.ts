@@ -14,8 +14,8 @@ import type { Shell } from '../../../shell/laptop/shell.ts';
 import { dueStarters } from './drafts.ts';
 import { Home } from './home.ts';
 import type { LearnerFiles } from './learner-files.ts';
-import { excessNote, notStartedNote, startedNote, type Telling } from './notes.ts';
-import { overwrittenNotes } from './overwritten.ts';
+import { excessNote, notStartedNote, overwrittenNote, startedNote, type Telling } from './notes.ts';
+import { overwrittenFiles } from './overwritten.ts';
 
 export class OwnCluster {
   readonly home: Home;
@@ -101,9 +101,10 @@ export class OwnCluster {
     const before = textsOf(store.files);
     const status = await this.#prepared.shell.run(line, write, signal);
     const started = await this.start(signal);
-    const losses = overwrittenNotes(line, status, before, textsOf(store.files));
-    for (const note of losses) this.#tell(note);
-    if (started && losses.length === 0) this.#tell(started);
+    const losses = overwrittenFiles(line, status, before, textsOf(store.files));
+    for (const loss of losses) this.#tell(overwrittenNote(loss));
+    // An empty file needs no second note.
+    if (started && !losses.some(({ isEmpty }) => isEmpty)) this.#tell(started);
     return status;
   }
 
