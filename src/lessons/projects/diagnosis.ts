@@ -1,4 +1,5 @@
 /** After a failed trial: finds the learner's object that is in trouble, and says where it is written and what kubectl would show of it. */
+
 import { isTrue, partsOfTarget } from '../../sim/cluster/observe/objects.ts';
 import { portsOfPod } from '../../sim/cluster/observe/processes.ts';
 import type { World } from '../../sim/cluster/world.ts';
@@ -9,9 +10,11 @@ import type { JsonObject } from '../../sim/lib/is-record.ts';
 import { belongsTo, type ClusterView, isTarget, podsIn, viewOf } from '../goals/cluster-view.ts';
 import { excerpt } from '../goals/findings.ts';
 import { lastLogLine } from '../goals/machine-goals.ts';
-import type { LocalizedText } from '../texts/localized-text.ts';
+import { repeatedFieldIn, rowsOf } from '../manifests/explain.ts';
+import { lineOfField } from '../manifests/field-lines.ts';
 import { type Manifest, nameOf, targetOf } from './manifests.ts';
-import { lineOfField, onLine } from './places.ts';
+import { onLine, withAdvice } from './places.ts';
+import type { PlacedText } from './project.ts';
 import { said, type TrialSentence } from './words.ts';
 
 const MAX_QUOTED = 260;
@@ -35,7 +38,7 @@ interface Own {
 }
 
 /** @param subject  the object that the failed check has asked for, such as `service/default/cafe` */
-export function diagnose(world: World, manifests: readonly Manifest[], subject?: string): LocalizedText | undefined {
+export function diagnose(world: World, manifests: readonly Manifest[], subject?: string): PlacedText | undefined {
   const cluster = viewOf(world);
   const written = ownObjects(cluster, manifests);
   for (const own of written) {
@@ -45,6 +48,7 @@ export function diagnose(world: World, manifests: readonly Manifest[], subject?:
   // A copy of a file has the same manifests. Only a fix in the later one has an effect.
   const all = [...new Map(written.map((own) => [own.live.metadata.uid, own])).values()];
   const checks = [
+    repeatedField,
     (own: Own) => misnamed(cluster, own, all, subject),
     (own: Own) => missingKind(cluster, own, all),
     (own: Own) => pendingClaim(cluster, own),
@@ -63,7 +67,7 @@ export function diagnose(world: World, manifests: readonly Manifest[], subject?:
 }
 
 /** For a trial that was stopped at its limit of work. */
-export function diagnoseLoad(world: World, manifests: readonly Manifest[]): LocalizedText | undefined {
+export function diagnoseLoad(world: World, manifests: readonly Manifest[]): PlacedText | undefined {
   const replicasOf = ({ written }: Own) => Number(at(written, 'spec', 'replicas'));
   const own = ownObjects(viewOf(world), manifests).find((each) => replicasOf(each) > MANY_REPLICAS);
   if (own === undefined) return diagnose(world, manifests);
@@ -79,20 +83,20 @@ function ownObjects(cluster: ClusterView, manifests: readonly Manifest[]): Own[]
   );
 }
 
-function onField({ manifest, written }: Own, path: string, ...sentences: readonly TrialSentence[]): LocalizedText {
+function onField({ manifest, written }: Own, path: string, ...sentences: readonly TrialSentence[]): PlacedText {
   const isListed = /^\s*"?kind"?: *"?List\b/m.test(manifest.text);
   const prefix = isListed ? `items[${manifest.objects.indexOf(written)}].` : '';
-  return onLine(manifest, lineOfField(manifest, prefix + path), ...sentences);
+  return onLine(manifest, lineOfField(manifest.text, prefix + path), ...sentences);
 }
 
 /** A request may fail for many reasons behind its Service, so a Service without a fault of its own is not named. */
-function definition(own: Own, subject: string | undefined): LocalizedText | undefined {
+function definition(own: Own, subject: string | undefined): PlacedText | undefined {
   if (subject === undefined || own.live.kind === 'Service' || !isTarget(own.live, subject)) return undefined;
   return onField(own, 'kind', (words) => words.definedHere(nameOf(own.written)));
 }
 
 /** The subject does not exist, and this is the only object of its kind. */
-function misnamed(cluster: ClusterView, own: Own, all: readonly Own[], subject = ''): LocalizedText | undefined {
+function misnamed(cluster: ClusterView, own: Own, all: readonly Own[], subject = ''): PlacedText | undefined {
   const { kind, name, namespace } = partsOfTarget(subject);
   const isOfKind = ({ live }: Own) => isTarget(live, `${kind}/${live.metadata.namespace}/${live.metadata.name}`);
   if (!isOfKind(own) || all.filter(isOfKind).length > 1 || cluster.named(subject)) return undefined;
@@ -105,7 +109,7 @@ function misnamed(cluster: ClusterView, own: Own, all: readonly Own[], subject =
 }
 
 /** Of two different manifests of one object, the later one counts. */
-function replacedTwin(own: Own, all: readonly Own[]): LocalizedText | undefined {
+function replacedTwin(own: Own, all: readonly Own[]): PlacedText | undefined {
   const first = all.find(({ live }) => live.metadata.uid === own.live.metadata.uid);
   if (first === undefined || JSON.stringify(first.written) === JSON.stringify(own.written)) return undefined;
   const place = `${first.manifest.file}:${first.manifest.firstLine}`;
@@ -113,7 +117,7 @@ function replacedTwin(own: Own, all: readonly Own[]): LocalizedText | undefined 
 }
 
 /** A pod waits for an object, and the files have none of its kind. So the line that refers to it is not at fault. */
-function missingKind(cluster: ClusterView, own: Own, all: readonly Own[]): LocalizedText | undefined {
+function missingKind(cluster: ClusterView, own: Own, all: readonly Own[]): PlacedText | undefined {
   const unready = podsOf(cluster, own).filter((pod) => !isTrue(pod, 'Ready'));
   const [, missing, name = ''] = /(\w+) "([^"]*)" not found/.exec(lastEvent(cluster, unready) ?? '') ?? [];
   const kind = REFERRED_KINDS.find((each) => each.toLowerCase() === missing);
@@ -121,7 +125,12 @@ function missingKind(cluster: ClusterView, own: Own, all: readonly Own[]): Local
   return said((words) => words.noObject(kind, name, nameOf(own.written)));
 }
 
-function pendingClaim(cluster: ClusterView, own: Own): LocalizedText | undefined {
+function repeatedField({ manifest }: Own): PlacedText | undefined {
+  const advice = repeatedFieldIn(rowsOf(manifest.text, manifest.firstLine));
+  return advice && withAdvice(manifest, advice);
+}
+
+function pendingClaim(cluster: ClusterView, own: Own): PlacedText | undefined {
   if (own.live.kind !== 'PersistentVolumeClaim' || text(own.live, 'status', 'phase') !== 'Pending') return undefined;
   const event = lastEvent(cluster, [own.live]);
   // Such a claim waits for its pod, so the pod has the cause.
@@ -129,7 +138,7 @@ function pendingClaim(cluster: ClusterView, own: Own): LocalizedText | undefined
   return onField(own, 'kind', (words) => words.pending(nameOf(own.written)), ...quoted('lastEvent', event));
 }
 
-function troubledPod(world: World, own: Own): LocalizedText | undefined {
+function troubledPod(world: World, own: Own): PlacedText | undefined {
   const cluster = viewOf(world);
   const unready = podsOf(cluster, own).filter((pod) => !isTrue(pod, 'Ready') && pod.status?.phase !== 'Succeeded');
   const pod =
@@ -183,7 +192,7 @@ function missingReference(container: unknown, trouble: string): string | undefin
   return one < 0 ? undefined : `env[${one}].valueFrom.${source}KeyRef.${field}`;
 }
 
-function missingPods(cluster: ClusterView, own: Own): LocalizedText | undefined {
+function missingPods(cluster: ClusterView, own: Own): PlacedText | undefined {
   const { live, written } = own;
   if (at(live, 'spec', 'replicas') === undefined || podsOf(cluster, own).length > 0) return undefined;
   const sets = cluster
@@ -194,7 +203,7 @@ function missingPods(cluster: ClusterView, own: Own): LocalizedText | undefined 
   return onField(own, field, (words) => words.noPods(nameOf(written)), ...quoted('lastEvent', event));
 }
 
-function emptyService(cluster: ClusterView, own: Own, manifests: readonly Manifest[]): LocalizedText | undefined {
+function emptyService(cluster: ClusterView, own: Own, manifests: readonly Manifest[]): PlacedText | undefined {
   const { live, written } = own;
   if (live.kind !== 'Service' || text(live, 'spec', 'type') === 'ExternalName') return undefined;
   // The selector is right if it matches a pod that the trial has deleted.
@@ -235,7 +244,7 @@ function asSelector(labels: JsonObject): string {
 }
 
 /** The Service's pods listen, but on none of its target ports. */
-function wrongTargetPort(world: World, own: Own): LocalizedText | undefined {
+function wrongTargetPort(world: World, own: Own): PlacedText | undefined {
   const { live, written } = own;
   if (live.kind !== 'Service' || text(live, 'spec', 'clusterIP') === 'None') return undefined;
   const pods = selectedBy(viewOf(world), live);

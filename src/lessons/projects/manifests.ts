@@ -6,10 +6,10 @@ import { withoutByteOrderMark } from '../../sim/lib/bytes.ts';
 import { integer, text } from '../../sim/lib/fields.ts';
 import type { JsonObject } from '../../sim/lib/is-record.ts';
 import { excerpt } from '../goals/findings.ts';
-import type { LocalizedText } from '../texts/localized-text.ts';
-import { missingSeparator, unreadable } from './mistakes.ts';
-import { lineOfField, onLine, type YamlDocument } from './places.ts';
-import type { ProjectFiles } from './project.ts';
+import { rowsOf, secondObjectIn } from '../manifests/explain.ts';
+import { lineOfField } from '../manifests/field-lines.ts';
+import { onLine, refused, withAdvice, type YamlDocument } from './places.ts';
+import type { PlacedText, ProjectFiles } from './project.ts';
 import { said } from './words.ts';
 
 /** A document may be a List, and so hold several objects. */
@@ -19,7 +19,7 @@ export interface Manifest extends YamlDocument {
 
 export type ReadManifests =
   | { readonly ok: true; readonly manifests: readonly Manifest[] }
-  | { readonly ok: false; readonly problem: LocalizedText };
+  | { readonly ok: false; readonly problem: PlacedText };
 
 /** More pods would take a trial minutes, and flood the learner's own cluster. */
 const MAX_REPLICAS = 100;
@@ -50,8 +50,8 @@ export function readManifests(
   if (present.length === 0 && !mayBeNone) return { ok: false, problem: said((words) => words.noFiles) };
   const manifests: Manifest[] = [];
   for (const document of names.flatMap((name) => documentsIn(name, files[name] ?? ''))) {
-    const problem = missingSeparator(document);
-    if (problem) return { ok: false, problem };
+    const second = secondObjectIn(rowsOf(document.text, document.firstLine));
+    if (second) return { ok: false, problem: withAdvice(document, second) };
     try {
       const objects = parseManifests(document.text, document.file, true).map(({ object }) => object);
       const flood = tooManyReplicas(document, objects);
@@ -59,18 +59,18 @@ export function readManifests(
       if (objects.length > 0) manifests.push({ ...document, objects });
     } catch (error) {
       if (!(error instanceof KubectlError || error instanceof RawExit)) throw error;
-      return { ok: false, problem: unreadable(document, error.message) };
+      return { ok: false, problem: refused(document, error.message) };
     }
   }
   if (manifests.length > 0 || mayBeNone) return { ok: true, manifests };
   return { ok: false, problem: said((words) => words.noManifests(excerpt(present.toSorted().join(', '), 60))) };
 }
 
-function tooManyReplicas(document: YamlDocument, objects: readonly JsonObject[]): LocalizedText | undefined {
+function tooManyReplicas(document: YamlDocument, objects: readonly JsonObject[]): PlacedText | undefined {
   const replicasOf = (object: JsonObject) => integer(object, 'spec', 'replicas');
   const large = objects.find((object) => replicasOf(object) > MAX_REPLICAS);
   if (large === undefined) return undefined;
-  const index = lineOfField(document, 'spec.replicas');
+  const index = lineOfField(document.text, 'spec.replicas');
   return onLine(document, index, (words) => words.replicas(nameOf(large), replicasOf(large)));
 }
 

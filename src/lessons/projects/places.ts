@@ -1,10 +1,16 @@
-/** Finds the line of a manifest that a message is about, and shows the message on that line. */
-import { YamlError } from '../../sim/lib/yaml/cursor.ts';
-import { readYaml, type YamlNode } from '../../sim/lib/yaml/nodes.ts';
+/** Shows a message with the line of the learner's file that it is about. */
+import { excerpt } from '../goals/findings.ts';
+import { explainRefusal } from '../manifests/explain.ts';
+import { lineOfField } from '../manifests/field-lines.ts';
+import { applyProblems } from '../manifests/refusals.ts';
+import { lineNumberAt } from '../manifests/syntax.ts';
+import { asPlainSentence, type LineAdvice, worded } from '../manifests/words.ts';
 import type { LocalizedText } from '../texts/localized-text.ts';
+import type { PlacedText } from './project.ts';
 import { said, type TrialSentence } from './words.ts';
 
 const MAX_SHOWN = 100;
+const MAX_MESSAGE = 300;
 
 /** The part of a file between two `---`. */
 export interface YamlDocument {
@@ -15,63 +21,42 @@ export interface YamlDocument {
 }
 
 /** `cafe.yaml:12: THE LINE`, and the sentences below it. @param index  of the line in the document, from 0 */
-export function onLine(document: YamlDocument, index: number, ...sentences: readonly TrialSentence[]): LocalizedText {
-  const line = (document.text.split('\n')[index] ?? '')
+export function onLine(document: YamlDocument, index: number, ...sentences: readonly TrialSentence[]): PlacedText {
+  const message = said((words) => sentences.map((sentence) => sentence(words)).join('\n'));
+  return placed(document, document.firstLine + index, message, []);
+}
+
+export function withAdvice(document: YamlDocument, { example = [], line, sentence }: LineAdvice): PlacedText {
+  const message = worded((words) => asPlainSentence(sentence(words)));
+  return placed(document, line, message, example);
+}
+
+/** @param error  of kubectl, for this document alone @param object  `deployment/cafe`, if the document could be read */
+export function refused(document: YamlDocument, error: string, object = document.file): PlacedText {
+  const text = '\n'.repeat(document.firstLine - 1) + document.text;
+  const problems = applyProblems(text, error);
+  const advice = explainRefusal(text, problems);
+  if (advice) return withAdvice(document, advice);
+  const { at, message = '' } = problems[0] ?? {};
+  const index = at === undefined ? lineOfField(document.text, 'kind') : lineNumberAt(text, at) - document.firstLine;
+  // The line shows the value, which the API server repeats as JSON or as a structure of Go.
+  const cause = message.replace(/^.*"STDIN": |^error: |Invalid value: [\w.&]*[[{].*[\]}]: |; if you choose to.*/g, '');
+  const refusal: TrialSentence = (words) => words.refused(object, excerpt(cause, MAX_MESSAGE));
+  if (!/is immutable|updates (may not|to statefulset)/.test(cause)) return onLine(document, index, refusal);
+  return onLine(document, index, refusal, (words) => words.immutable(object, document.file));
+}
+
+function placed(document: YamlDocument, line: number, message: LocalizedText, example: readonly string[]): PlacedText {
+  const { file, firstLine, text } = document;
+  const head = `${file}:${line}: ${shown(text.split('\n')[line - firstLine] ?? '')}`;
+  const whole = (sentences: string) => [head, sentences, ...example.map((row) => `  ${shown(row)}`)].join('\n');
+  return { en: whole(message.en), es: whole(message.es), place: { file, line, message, example } };
+}
+
+function shown(row: string): string {
+  const line = row
     .trimEnd()
     .replaceAll('\t', '→')
     .replace(/\p{Cc}/gu, '?');
-  const shown = line.length > MAX_SHOWN ? `${line.slice(0, MAX_SHOWN - 1)}…` : line;
-  const head = `${document.file}:${document.firstLine + index}: ${shown}`;
-  return said((words) => [head, ...sentences.map((sentence) => sentence(words))].join('\n'));
-}
-
-interface Reached {
-  readonly index: number;
-  /** How many parts of the path were found. */
-  readonly depth: number;
-}
-
-/**
- * @param path    as in the API server's messages: `spec.containers[0].image`. Where a list has no index, any of its items may be meant
- * @param isMeant chooses among the values of several items
- * @returns       the index of the field's line, or of the last field on the way that exists; without any, that of `kind`
- */
-export function lineOfField({ text }: YamlDocument, path: string, isMeant = (_value: YamlNode) => true): number {
-  const firstWritten = text.split('\n').findIndex((line) => /^\s*[^\s#]/.test(line));
-  const start = { index: Math.max(0, firstWritten), depth: 0 };
-  try {
-    const root = readYaml(text);
-    const found = follow(root, path.replace(/\[([^\]]*)\]/g, '.$1'), start, isMeant);
-    return (found.depth > 0 ? found : follow(root, 'kind', start, () => true)).index;
-  } catch (error) {
-    if (error instanceof YamlError) return start.index;
-    throw error;
-  }
-}
-
-function follow(node: YamlNode, path: string, reached: Reached, isMeant: (value: YamlNode) => boolean): Reached {
-  if (path === '') return isMeant(node) ? { ...reached, depth: reached.depth + 1 } : meantIn(node, reached, isMeant);
-  if (node.kind === 'scalar') return reached;
-  if (node.kind === 'sequence') {
-    const [, number, rest = path] = /^(\d+)(?:\.|$)(.*)/s.exec(path) ?? [];
-    const items = number === undefined ? node.items : node.items.slice(Number(number), Number(number) + 1);
-    const indexOf = (item: YamlNode) => (item.kind === 'sequence' ? undefined : item.line) ?? reached.index;
-    const ends = items.map((item) => follow(item, rest, { index: indexOf(item), depth: reached.depth + 1 }, isMeant));
-    return ends.reduce((best, end) => (end.depth > best.depth ? end : best), reached);
-  }
-  for (const [key, value] of node.entries)
-    if (key.kind === 'scalar' && `${path}.`.startsWith(`${key.text}.`)) {
-      const here = { index: key.line ?? reached.index, depth: reached.depth + 1 };
-      return follow(value, path.slice(key.text.length + 1), here, isMeant);
-    }
-  return reached;
-}
-
-/** Go's decoder names only the map or the list in which a value has the wrong type. */
-function meantIn(node: YamlNode, reached: Reached, isMeant: (value: YamlNode) => boolean): Reached {
-  const values =
-    node.kind === 'mapping' ? node.entries.map(([, value]) => value) : node.kind === 'sequence' ? node.items : [];
-  const meant = values.find(isMeant);
-  if (meant === undefined || meant.kind === 'sequence') return reached;
-  return { index: meant.line ?? reached.index, depth: reached.depth + 1 };
+  return line.length > MAX_SHOWN ? `${line.slice(0, MAX_SHOWN - 1)}…` : line;
 }

@@ -137,7 +137,7 @@ export interface StageResult {
   readonly id: string;
   readonly ok: boolean;
   /** What happened, in the terms of the learner's files and of kubectl. Plain text in several lines; empty if it passed. */
-  readonly detail: LocalizedText;
+  readonly detail: PlacedText;
   /** The stage's `success`, with the values of this trial. */
   readonly success?: LocalizedText | undefined;
   /** The cluster just after the trial went wrong. Absent if the files could not be read, so that no cluster was started. */
@@ -152,3 +152,18 @@ export type TryNews =
   /** `doing` names the part of the trial's story that has just begun. */
   | { readonly kind: 'progress'; readonly id: string; readonly doing: LocalizedText }
   | { readonly kind: 'result'; readonly result: StageResult };
+
+/** A message about one line of the learner's files, as the editor shows it below that line. */
+export interface LineMessage {
+  readonly file: string;
+  /** From 1. */
+  readonly line: number;
+  readonly message: LocalizedText;
+  /** A few lines as they should stand. */
+  readonly example: readonly string[];
+}
+
+/** What went wrong. It has a `place` if it names a line. */
+export interface PlacedText extends LocalizedText {
+  readonly place?: LineMessage;
+}

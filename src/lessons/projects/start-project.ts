@@ -2,13 +2,12 @@
 import { text } from '../../sim/lib/fields.ts';
 import { excerpt } from '../goals/findings.ts';
 import type { Prepared } from '../start/prepare.ts';
-import type { LocalizedText } from '../texts/localized-text.ts';
 import { withinLimit } from '../time-limit.ts';
 import { type Manifest, nameOf, readManifests } from './manifests.ts';
-import { refusal } from './mistakes.ts';
+import { refused } from './places.ts';
 import { unfitProgram } from './program-mistakes.ts';
 import type { Programs } from './programs.ts';
-import type { Project, ProjectFiles } from './project.ts';
+import type { PlacedText, Project, ProjectFiles } from './project.ts';
 import { pathOf, standIns, withStandIns } from './sources.ts';
 import { said } from './words.ts';
 
@@ -42,7 +41,7 @@ export async function startProject(
   running: Programs,
   readFiles: () => ProjectFiles,
   signal?: AbortSignal,
-): Promise<LocalizedText | undefined> {
+): Promise<PlacedText | undefined> {
   running.stop();
   const { programs, sources } = project;
   const own = readFiles();
@@ -61,7 +60,7 @@ async function giveFiles(
   { start, programs }: ProjectStart,
   files: ProjectFiles,
   signal?: AbortSignal,
-): Promise<LocalizedText | undefined> {
+): Promise<PlacedText | undefined> {
   const run = (script: string, stdin = '') =>
     withinLimit(gateway, LIMIT_SECONDS, (limit) => shell.runScript(script, { signal: limit, stdin }), signal);
   if (start !== undefined) {
@@ -73,7 +72,7 @@ async function giveFiles(
   if (!read.ok) return read.problem;
   for (const manifest of read.manifests.toSorted((a, b) => rankOf(a) - rankOf(b))) {
     const { exitCode, stderr } = await run('kubectl apply -f -', manifest.text);
-    if (exitCode !== 0) return refusal(manifest, manifest.objects.map(nameOf).join(', '), stderr);
+    if (exitCode !== 0) return refused(manifest, stderr, manifest.objects.map(nameOf).join(' '));
   }
   return undefined;
 }

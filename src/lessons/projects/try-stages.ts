@@ -6,11 +6,11 @@ import { randomStream } from '../../sim/kernel/random.ts';
 import type { Lesson } from '../lesson.ts';
 import { setUp } from '../start/set-up.ts';
 import { drawValues, NAMES } from '../task/values.ts';
-import type { LocalizedText } from '../texts/localized-text.ts';
 import { diagnose, diagnoseLoad } from './diagnosis.ts';
 import { filesOf, writeFiles } from './files.ts';
 import { type Manifest, readManifests } from './manifests.ts';
 import { lastSigns } from './program-mistakes.ts';
+import type { PlacedText } from './project.ts';
 import { type Project, type ProjectFiles, type Stage, type TryNews, worldOfStage } from './project.ts';
 import { encodingMistakeIn } from './script-encoding.ts';
 import { startProject } from './start-project.ts';
@@ -30,7 +30,7 @@ export interface TryOptions {
   readonly platformFiles?: Files | undefined;
 }
 
-const PASSED: LocalizedText = { en: '', es: '' };
+const PASSED: PlacedText = { en: '', es: '' };
 
 /** Works in short slices, so that it never delays a key press. @throws InputError if the project's own cluster or one of its faults is wrong */
 export async function* tryStages(
@@ -78,7 +78,7 @@ function mistakeIn(
   { start, programs }: Project,
   files: ProjectFiles,
   present: TryOptions['present'],
-): LocalizedText | undefined {
+): PlacedText | undefined {
   const read = start === undefined ? readManifests(files, programs.length > 0, present) : undefined;
   return read?.ok === false ? read.problem : undefined;
 }
@@ -88,7 +88,7 @@ async function* playTrial(
   story: Story,
   project: Project,
   { id, trial }: Stage,
-): AsyncGenerator<TryNews, LocalizedText | undefined> {
+): AsyncGenerator<TryNews, PlacedText | undefined> {
   const { limits, prepared, programs, signal } = story;
   const { world } = prepared;
   const startsLater = trial.some(({ start }) => start);
@@ -112,9 +112,13 @@ function manifestsIn(world: World): readonly Manifest[] {
   return read.ok ? read.manifests : [];
 }
 
-function inLines(...texts: readonly (LocalizedText | undefined)[]): LocalizedText {
+function inLines(...texts: readonly (PlacedText | undefined)[]): PlacedText {
   const given = texts.filter((text) => text !== undefined);
-  return { en: given.map(({ en }) => en).join('\n'), es: given.map(({ es }) => es).join('\n') };
+  return {
+    ...given.find(({ place }) => place),
+    en: given.map(({ en }) => en).join('\n'),
+    es: given.map(({ es }) => es).join('\n'),
+  };
 }
 
 /** The work goes on after an abort, and the next try finds its cluster ready. */

@@ -6,14 +6,9 @@ const english = {
   noFiles: 'There are no files yet. Write your manifests into a file whose name ends in .yaml.',
   noManifests: (files: string) =>
     `There is no manifest in ${files}. A manifest has apiVersion and kind, and the name of its file ends in .yaml, .yml or .json.`,
-  tab: 'This line is indented with a tab. YAML allows only spaces.',
-  noBreakSpace: 'This line has a no-break space, as text from a web page does. Type an ordinary space.',
-  fence: 'This line is a code fence of Markdown. Remove it.',
-  unclosed: 'A bracket or a quote on this line is not closed.',
-  colon: 'YAML expects "key: value" here, with a space after the colon.',
-  indentation: 'This line is not valid YAML. Check its indentation against the lines above.',
-  unreadable: (problem: string) => `kubectl cannot read this: ${problem}`,
   refused: (object: string, problem: string) => `kubectl apply refuses ${object}: ${problem}`,
+  immutable: (object: string, file: string) =>
+    `An object that exists cannot change that field. Run kubectl delete ${object}, and then kubectl apply -f ${file}.`,
   byteOrderMark: (file: string) =>
     `${file} begins with a byte order mark, which bash takes for a command: save it as UTF-8 without BOM.`,
   utf16: (file: string) => `${file} is saved as UTF-16, which bash cannot run: save it as UTF-8 with LF line ends.`,
@@ -42,8 +37,6 @@ const english = {
   otherPort: (object: string, target: string, open: string) =>
     `${object} sends requests to port ${target}, but its pods listen on ${open}.`,
   otherName: (object: string, wanted: string) => `This is ${object}, but the trial asks for ${wanted}.`,
-  secondObject: 'A second object begins here, and would replace the first. Put a line with --- above it.',
-  needsQuotes: 'Put this value in quotes, so that YAML reads it as text.',
   twice: (object: string, place: string) => `This ${object} replaces the one in ${place}. Keep only one of them.`,
   noProgram: (file: string) => `There is no file ${file}. Your program must have that name.`,
   windowsLineEnds: (file: string) =>
@@ -69,14 +62,9 @@ const spanish: typeof english = {
   noFiles: 'Aún no hay archivos. Escribe tus manifiestos en un archivo cuyo nombre termine en .yaml.',
   noManifests: (files) =>
     `No hay ningún manifiesto en ${files}. Un manifiesto tiene apiVersion y kind, y el nombre de su archivo termina en .yaml, .yml o .json.`,
-  tab: 'Esta línea está sangrada con un tabulador. YAML solo admite espacios.',
-  noBreakSpace: 'Esta línea tiene un espacio de no separación, como el texto de una página web. Escribe uno normal.',
-  fence: 'Esta línea delimita un bloque de código de Markdown. Quítala.',
-  unclosed: 'En esta línea hay un corchete, una llave o unas comillas sin cerrar.',
-  colon: 'YAML espera aquí "clave: valor", con un espacio después de los dos puntos.',
-  indentation: 'Esta línea no es YAML válido. Compara su sangría con la de las líneas anteriores.',
-  unreadable: (problem) => `kubectl no puede leer esto: ${problem}`,
   refused: (object, problem) => `kubectl apply rechaza ${object}: ${problem}`,
+  immutable: (object, file) =>
+    `Un objeto que ya existe no puede cambiar ese campo. Ejecuta kubectl delete ${object} y luego kubectl apply -f ${file}.`,
   byteOrderMark: (file) =>
     `${file} empieza con una marca de orden de bytes, que bash toma por un comando: guárdalo como UTF-8 sin BOM.`,
   utf16: (file) => `${file} está guardado como UTF-16, que bash no puede ejecutar: guárdalo como UTF-8 con finales LF.`,
@@ -104,8 +92,6 @@ const spanish: typeof english = {
   otherPort: (object, target, open) =>
     `${object} envía las peticiones al puerto ${target}, pero sus pods escuchan en ${open}.`,
   otherName: (object, wanted) => `Este es ${object}, pero la prueba pide ${wanted}.`,
-  secondObject: 'Aquí empieza un segundo objeto, que reemplazaría al primero. Pon encima una línea con ---.',
-  needsQuotes: 'Pon este valor entre comillas, para que YAML lo lea como texto.',
   twice: (object, place) => `Este ${object} reemplaza al de ${place}. Conserva solo uno de los dos.`,
   noProgram: (file) => `No hay ningún archivo ${file}. Tu programa debe llamarse así.`,
   windowsLineEnds: (file) =>

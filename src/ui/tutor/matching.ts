@@ -1,4 +1,5 @@
 /** Text search that ignores case, accents and word order. A typed n also matches ñ, but a typed ñ matches only ñ. */
+import { plainLetters } from '../../lessons/texts/plain-letters.ts';
 
 /** @returns whether `text` contains every word of `query` */
 export function holds(text: string, query: string): boolean {
@@ -59,16 +60,4 @@ function lettersOfText(text: string): (word: string) => string {
   const letters = plainLetters(text);
   const withoutTildes = letters.replaceAll('ñ', 'n');
   return (word) => (word.includes('ñ') ? letters : withoutTildes);
-}
-
-/** Lower case without accents; ñ is kept because it is a separate letter. */
-export function plainLetters(text: string): string {
-  // Fast path: most names are ASCII, and every key press searches thousands of them.
-  return /^[\x00-\x7f]*$/.test(text)
-    ? text.toLowerCase()
-    : text
-        .toLowerCase()
-        .normalize('NFD')
-        .replaceAll('n\u0303', 'ñ')
-        .replace(/\p{Diacritic}/gu, '');
 }

@@ -1,6 +1,7 @@
 /** The tutor's words at the prompt. Both names always work, with or without accents. */
+
+import { plainLetters } from '../../lessons/texts/plain-letters.ts';
 import type { CommandId } from './commands/commands.ts';
-import { plainLetters } from './matching.ts';
 import type { Language } from './text/language.ts';
 
 export interface Word extends Readonly<Record<Language, string>> {

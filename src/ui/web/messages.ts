@@ -2,8 +2,9 @@
  * The messages between the page, which draws frames, and its Web Worker, which runs the tutor.
  * They are tagged by `type`, because some of them are passed on to the course page that embeds the tutor.
  */
+
+import type { Problem } from '../../lessons/manifests/syntax.ts';
 import type { Language } from '../tutor/text/language.ts';
-import type { Problem } from '../tutor/text-editor/syntax.ts';
 import type { PageAction } from './frame/controls.ts';
 import type { Frame } from './frame/frame.ts';
 import type { Link } from './link.ts';

@@ -73,10 +73,10 @@ test('manifests pass in any order and folder, with Windows line ends, beside oth
 
 test.each([
   ['page.yaml', '  replicas', '\treplicas', /^page.yaml:6: →replicas: 2\n.*tab/],
-  ['page.yaml', '  replicas', '   replicas', /^page.yaml:6: .*\n.*indentation/],
-  ['page.yaml', 'replicas: 2', 'replicas:2', /^page.yaml:6: .*\n.*space after the colon/],
+  ['page.yaml', '  replicas', '   replicas', /^page.yaml:6: .*\nreplicas belongs inside spec/],
+  ['page.yaml', 'replicas: 2', 'replicas:2', /^page.yaml:6: .*\n.*colon needs a space/],
   ['page.yaml', IMAGE, 'image: "nginx', /^page.yaml:17: .*\n.*not closed/],
-  ['page.yaml', IMAGE, 'imag: nginx', /^page.yaml:17: .*\n.*unknown field/],
+  ['page.yaml', IMAGE, 'imag: nginx', /^page.yaml:17: .*\n.*is image, not imag/],
   ['page.yaml', 'Deployment', 'deployment', /^page.yaml:2: kind: deployment\n/],
   [
     'page.yaml',
@@ -87,7 +87,7 @@ test.each([
   ['service.yaml', 'port: 80', 'port: 80000', /^service.yaml:10: .*\n.*between 1 and 65535/],
   ['service.yaml', 'port: 80', 'port: 80\n      targetPort: 81', /service.yaml:11: .*\n.*port 81, .* listen on 80/],
   ['page.yaml', /$/, 'kind: Service\n', /^page.yaml:\d+: kind: Service\nA second object/],
-  ['page.yaml', IMAGE, `${IMAGE}\n          args:\n          - a\n          - 5`, /^page.yaml:20: .*\n.*\n.*in quotes/],
+  ['page.yaml', IMAGE, `${IMAGE}\n          args:\n          - a\n          - 5`, /^page.yaml:20: .*\n.*needs quotes/],
   [
     'page.yaml',
     IMAGE,
@@ -100,6 +100,7 @@ test.each([
     `${IMAGE}\n          resources: {limits: {memory: 6Mi}}\n          command: [tail, /dev/zero]`,
     /page.yaml:18: .*\n.*\n.*OOMKilled/,
   ],
+  ['page.yaml', IMAGE, `${IMAGE}\n          image: ngimx`, /page.yaml:18: .*\nimage is on line 17 too/],
   ['page.yaml', 'replicas: 2', 'replicas: 100000', /^page.yaml:6: .*\n.*100000 pods. A few are enough.$/],
   ['service.yaml', 'app: page', 'app: web', /service.yaml:8: .*\n.*matches no pod/],
   ['page.yaml', 'nginx:', 'ngimx:', /page.yaml:17: .*\n.*STATUS (ErrImagePull|ImagePullBackOff).\nLast event: .*ngimx/],

@@ -1,7 +1,7 @@
 /** The tutor's words and function keys at the prompt. */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { plainLetters } from '../../../src/lessons/texts/plain-letters.ts';
 import { createWorld, NAMED_CLUSTERS } from '../../../src/sim/cluster/world.ts';
-import { plainLetters } from '../../../src/ui/tutor/matching.ts';
 import { POLICIES } from '../../../src/ui/tutor/policy.ts';
 import { textFor } from '../../../src/ui/tutor/text/language.ts';
 import { commandsOfLine, words, wordsOf } from '../../../src/ui/tutor/words.ts';

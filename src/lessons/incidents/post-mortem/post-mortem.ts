@@ -1,9 +1,9 @@
 /** The debrief of an incident, as Markdown. Its first page stands beside the scene and tells the results, and its second page the causes. */
 import { VERSION } from '../../../platform/version.ts';
 import type { LessonLanguage } from '../../lesson.ts';
+import { code, literal } from '../../texts/inline-markdown.ts';
 import { solutionOf } from '../draft.ts';
 import type { Cause, Incident } from '../incident.ts';
-import { code, literal } from '../markdown.ts';
 import { flagsOf } from '../plan.ts';
 import { LINKS, type LinkKind, linkNumber, partsOfSubject, type Trail, type TrailEnd } from '../trail.ts';
 import { incidentWords } from '../words.ts';

@@ -3,13 +3,14 @@
 export interface PasteMistake {
   /** From 1. */
   readonly line: number;
+  readonly kind: (typeof MISTAKES)[number][1];
   readonly problem: string;
 }
 
 const MISTAKES = [
-  [/^```/, 'a code fence of Markdown; remove it'],
-  [/^ *\u00a0|[:-]\u00a0/, 'a no-break space (U+00A0); type an ordinary one'],
-  [/^ *(?:- *)?\t[ \t]*[^\s#]/, 'a tab in the indentation; use spaces'],
+  [/^```/, 'fence', 'a code fence of Markdown; remove it'],
+  [/^ *\u00a0|[:-]\u00a0/, 'noBreakSpace', 'a no-break space (U+00A0); type an ordinary one'],
+  [/^ *(?:- *)?\t[ \t]*[^\s#]/, 'tab', 'a tab in the indentation; use spaces'],
 ] as const;
 
 /** The start of a block scalar, whose lines may contain anything. */
@@ -21,8 +22,8 @@ export function pasteMistakeIn(text: string, lastLine?: number): PasteMistake | 
   for (const [index, line] of text.split('\n', lastLine).entries()) {
     const indent = line.search(/[^ ]/);
     if (indent < 0 || indent > blockIndent) continue;
-    const problem = MISTAKES.find(([pattern]) => pattern.test(line))?.[1];
-    if (problem !== undefined) return { line: index + 1, problem };
+    const [, kind, problem] = MISTAKES.find(([pattern]) => pattern.test(line)) ?? [];
+    if (kind && problem) return { line: index + 1, kind, problem };
     blockIndent = BLOCK_SCALAR.test(line) ? indent : Number.POSITIVE_INFINITY;
   }
   return undefined;

@@ -10,7 +10,8 @@ import { drawLine, visible, visibleGlyphs } from './draw-line.ts';
 interface Row {
   readonly line: number;
   readonly text: string;
-  readonly isProblem?: boolean;
+  /** Set for a message, and for its example, whose columns are those of the text. */
+  readonly tone?: 'bad' | 'good';
   readonly cursor?: number | undefined;
 }
 
@@ -35,8 +36,8 @@ export function drawDocument(
   language: Language,
 ): string[] {
   const { rows, gutter } = layOut(document, width, height);
-  const body = rows.map(({ line, text, isProblem, cursor }) => {
-    if (isProblem) return ' '.repeat(gutter) + theme.paint('bad', text);
+  const body = rows.map(({ line, text, tone, cursor }) => {
+    if (tone) return theme.paint(tone, (tone === 'good' ? '✓ ' : '').padStart(gutter) + text);
     const number = theme.paint(cursor === undefined ? 'dim' : 'bold', `${line + 1} `.padStart(gutter));
     return number + drawLine(text, width - gutter, cursor, document.isYaml, theme);
   });
@@ -64,7 +65,7 @@ export function documentClick(
   }
   const { rows, gutter } = layOut(document, width, height);
   const clicked = rows[row - 1];
-  if (clicked === undefined || clicked.isProblem || document.prompt) return undefined;
+  if (clicked === undefined || clicked.tone || document.prompt) return undefined;
   const glyphs = visibleGlyphs(clicked.text, width - gutter, clicked.cursor);
   const glyph = itemAt(glyphs, (each) => each.width, column - gutter) ?? glyphs.at(-1);
   return { line: clicked.line, column: glyph?.from ?? 0 };
@@ -82,16 +83,20 @@ function layOut(document: TextDocument, width: number, height: number): { rows: 
   const { text, cursor } = document;
   const [lines, room, current] = [text.split('\n'), documentRows(height), lineOf(text, cursor)];
   const gutter = Math.max(2, String(lines.length).length) + 2;
-  const problems = document.problems.map(({ at, message }) => ({
+  const problems = document.problems.map(({ at, example = [], message }) => ({
+    example,
     line: at === undefined ? -1 : lineOf(text, at),
     message,
   }));
   const problemRows = (line: number): Row[] =>
     problems
       .filter((problem) => problem.line === line)
-      .flatMap(({ message }) => messageRows(message, width - gutter, Math.min(6, room - 2)))
+      .flatMap(({ example, message }) => [
+        ...messageRows(message, width - gutter, Math.min(6, room - 2)).map((text) => ({ text, tone: 'bad' as const })),
+        ...example.map((row) => ({ text: clip(visible(row), width - gutter), tone: 'good' as const })),
+      ])
       .slice(0, room - 1)
-      .map((row) => ({ line, text: row, isProblem: true }));
+      .map((row) => ({ ...row, line }));
   const top = topFor(document, room);
   const rows = lines.slice(top, top + room).flatMap((content, index): Row[] => {
     const line = top + index;

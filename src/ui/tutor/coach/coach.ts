@@ -1,5 +1,5 @@
 /** Adds at most one remark to each line that the learner runs, and remembers what it has explained. */
-
+import { HOME } from '../../../shell/laptop/home/real-files.ts';
 import { baseName } from '../../../sim/lib/paths.ts';
 import { cells } from '../line.ts';
 import type { EndedLine, ShellPane } from '../shell/shell-pane.ts';
@@ -14,7 +14,7 @@ import { code, namesIn } from './evidence.ts';
 import { conveniencesIn, errorIn, statesIn, statesInReason } from './explanations.ts';
 import { aboutUnapplied } from './files.ts';
 import { isHint } from './is-hint.ts';
-import { aboutManifest, withAdvice } from './manifests.ts';
+import { aboutManifest, type RefusedFile, refusedFileOf, withAdvice, withLineMessage } from './manifests.ts';
 import { remarkOn, wrongShell } from './mistakes.ts';
 import { continuedPrompt, placeOf, shellPrompt, wayTo } from './place.ts';
 import { aboutPlainWords, isSentence, meaningIn } from './plain-words.ts';
@@ -64,6 +64,8 @@ export class Coach {
   /** Ids of the states that were explained since the start. */
   readonly #explained = new Set<string>();
   #noteCount = 0;
+  /** The editor opens this text at its faulty line. */
+  #refusedFile: RefusedFile | undefined;
   /** A line has ended, and its own remark comes before any other. */
   #isJudging = false;
   /** The advice that is being tried in a copy of the cluster. The next line outdates it. */
@@ -85,9 +87,11 @@ export class Coach {
 
   /** @returns the document, with advice beside each of its errors */
   adviseOn(document: TextDocument): TextDocument {
-    const { policy, state } = this.#tutor.model();
+    const { lesson, policy, state } = this.#tutor.model();
     if (!policy.hasCoach) return document;
-    return withAdvice(document, coachWords[state.language].title, corrections[state.language].yaml);
+    const faulty = lesson?.project?.faultyLine;
+    if (faulty && document.path === HOME + faulty.file) return withLineMessage(document, faulty, state.language);
+    return withAdvice(document, coachWords[state.language].title, state.language, this.#refusedFile);
   }
 
   /** Notes the laptop's files before the line can change them. */
@@ -134,6 +138,7 @@ export class Coach {
     const remark = isUnread
       ? this.#aboutUnread(situation, ended, shell)
       : (accident ?? (isOwn ? this.#aboutOwn(situation, memory) : undefined));
+    this.#refusedFile = refusedFileOf(situation) ?? this.#refusedFile;
     memory.past.addOutput(output, line);
     if (remark) this.#tryAndAdvise(shell, situation, adviceOf(remark)).catch(tutor.options.onBug);
     else if (!isUnread && line !== '') this.#explainOutput(shell, situation);
@@ -339,8 +344,7 @@ function accidentOf(situation: Situation, { createdAtUs, deleted }: Memory, nowU
   const isStarting = /ContainerCreating|PodInitializing|container not found \(|not have a host assigned/.test(output);
   if (hasFailed && isStarting && nowUs - createdAtUs < startUs) return coachWords[language].tooEarly;
   const isEdited = situation.past.unapplied.some((path) => situation.line.includes(baseName(path)));
-  if (hasFailed && isEdited)
-    return aboutManifest(situation, errorIn(situation)?.markdown) ?? errorIn(situation)?.markdown;
+  if (hasFailed && isEdited) return aboutManifest(situation, language) ?? errorIn(situation)?.markdown;
   const hasLeftHome = place.kind === 'machine' && place.host === 'laptop' && place.directory !== '~';
   return hasLeftHome && hasFailed ? wrongShell(situation) : undefined;
 }

@@ -151,35 +151,7 @@ export const correctionsEnglish = {
   noProgramInPod: (name: string) => `This container has no ${name}. \`exit\` goes back to the laptop.`,
   yaml: {
     at: (file: string, line: number, problem: string) => `${file}, line ${line}: ${problem}`,
-    tab: 'it has a tab. Indent with spaces only.',
-    dashSpace: 'the dash needs a space after it.',
-    colonSpace: (right: string) => `the colon needs a space after it: ${right}.`,
-    colon: (right: string) => `a colon follows the key: ${right}.`,
-    unclosed: 'the quote is never closed.',
-    secondColon: 'it has a second `: `. Put each field on its own line, or the value in quotes.',
-    align: (key: string, other: string, line: number) =>
-      `${key} must begin in the same column as ${other} on line ${line}.`,
-    alignEarlier: (other: string, line: number, key: string) =>
-      `move ${other} on line ${line} to the same column as ${key}.`,
-    indentUnder: (key: string, owner: string, line: number) =>
-      `${key} belongs inside ${owner} (line ${line}). Indent it further.`,
-    write: (right: string) => `write ${right}.`,
-    version: (kind: string, right: string) => `the kind ${kind} needs ${right}.`,
     otherName: (typed: string, wanted: string) => `the object is called ${typed}, and the task says ${wanted}.`,
-    misspelt: (typed: string, meant: string) => `the field is ${meant}, not ${typed}.`,
-    noField: (key: string, line: string) => `${key} is no field at that level. ${line} lists the fields.`,
-    list: (key: string) => `${key} takes a list. Begin each item on a line of its own, with \`- \`.`,
-    item: (key: string, example: string) => `an item of ${key} has fields, one on each line, as in ${example}.`,
-    noList: (key: string) => `${key} takes no list. Remove the dash.`,
-    extraDash: (key: string) =>
-      `the dash begins a new item. Replace it with a space, so that ${key} belongs to the item above.`,
-    nested: (key: string) => `${key} takes \`key: value\` lines, indented below it.`,
-    text: (right: string) => `that field takes text, so it needs quotes: ${right}.`,
-    number: (key: string) => `${key} takes a whole number, without quotes or a unit.`,
-    unquote: (right: string) => `in quotes, a number counts as text. Write ${right}.`,
-    quantity: 'write an amount as `128Mi`, `1Gi` or `100m`, without a `B` or a space.',
-    base64: 'values under `data` are in base64. Plain text goes under `stringData`.',
-    required: (file: string, field: string) => `${file} lacks ${field}. If you wrote it, check its indentation.`,
   },
 
   localhost:

@@ -1,9 +1,9 @@
 /** Compares the files that a line names with those that exist, and the laptop's manifests with the cluster. */
 import { isApplied, readManifest } from '../../../lessons/goals/manifest-file.ts';
+import { nearest } from '../../../lessons/texts/nearest.ts';
 import { baseName, parentOf } from '../../../sim/lib/paths.ts';
 import type { ClusterFacts } from './cluster-facts.ts';
 import { code, type Evidence, mayName, pathOf } from './evidence.ts';
-import { nearest } from './nearest.ts';
 import { HOME, LAPTOP } from './place.ts';
 
 const mostManifests = 200;

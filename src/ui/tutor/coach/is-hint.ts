@@ -2,7 +2,6 @@
 import { findKind } from '../../../sim/k8s/api/kinds.ts';
 import type { Advice } from './advice.ts';
 import type { Evidence } from './evidence.ts';
-import { nearest } from './nearest.ts';
 
 /** A placeholder, a program's help and the way back to the laptop are no part of an answer. */
 const neutral = /^(kubectl|exit|-h|--help|\p{Lu}+)$/u;

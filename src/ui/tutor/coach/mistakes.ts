@@ -1,5 +1,6 @@
 /** Chooses the remark on a line of the learner's own. The comparisons that know most about the line come first. */
 
+import { nearest } from '../../../lessons/texts/nearest.ts';
 import { textFor } from '../text/language.ts';
 import { readWord, wordsOf } from '../words.ts';
 import type { Remark } from './advice.ts';
@@ -11,7 +12,6 @@ import { callsIn } from './kubectl/call.ts';
 import { aboutKubectl } from './kubectl/correct.ts';
 import { aboutFailure, lastResort } from './last-resort.ts';
 import { aboutManifest, aboutOtherObject } from './manifests.ts';
-import { nearest } from './nearest.ts';
 import { LAPTOP, targetOf } from './place.ts';
 import { aboutAnswer, aboutPlainWords, isSentence, meaningIn, saysDone } from './plain-words.ts';
 import { coachWords, type Situation } from './situation.ts';
@@ -47,7 +47,7 @@ const expectsChange =
 /** @param isCauseAsked  a question is ahead, which the meaning of an error of the cluster may answer */
 export function remarkOn(situation: Situation, isCauseAsked = false): Remark | undefined {
   const meaning: Rule = () => meaningOfError(situation, isCauseAsked);
-  const manifest: Rule = () => aboutManifest(situation, errorIn(situation)?.markdown);
+  const manifest: Rule = () => aboutManifest(situation, situation.language);
   const kubectl: Rule = () => (isSentence(situation.line) ? undefined : aboutKubectl(situation));
   const rules = [wrongShell, copiedSigns, unapplied, manifest, aboutOtherObject, kubectl, noCommand];
   const ofFailure = [missingPath, unknownHost, suggested, nearOffered, aboutFailure, meaning, lastResort];

@@ -1,14 +1,14 @@
 /** Answers a line that is no command: a question, a plea for help, the text of an option. Both languages are understood. */
 
+import { nearest } from '../../../lessons/texts/nearest.ts';
+import { plainLetters } from '../../../lessons/texts/plain-letters.ts';
 import { mentions } from '../../../lessons/texts/terms.ts';
 import { findKind } from '../../../sim/k8s/api/kinds.ts';
-import { plainLetters } from '../matching.ts';
 import { type Language, textFor } from '../text/language.ts';
 import { nameOf, type WordCommand, wordsOf } from '../words.ts';
 import type { Remark } from './advice.ts';
 import { stateNamedIn } from './explanations.ts';
 import { aboutUnknownWish, aboutWish } from './how-to/answer.ts';
-import { nearest } from './nearest.ts';
 import { coachWords, type Situation } from './situation.ts';
 
 /** Words of sentences that no command line has. */

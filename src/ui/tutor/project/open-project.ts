@@ -3,7 +3,7 @@
 import type { Lesson } from '../../../lessons/lesson.ts';
 import { pictureAt } from '../../../lessons/pictures.ts';
 import { areSameFiles, textsOf } from '../../../lessons/projects/files.ts';
-import type { Project, ProjectFiles } from '../../../lessons/projects/project.ts';
+import type { LineMessage, Project, ProjectFiles } from '../../../lessons/projects/project.ts';
 import { ProjectRun } from '../../../lessons/projects/project-run.ts';
 import { tryStages } from '../../../lessons/projects/try-stages.ts';
 import { PROVED_SEEDS } from '../../../lessons/seeds.ts';
@@ -346,9 +346,11 @@ export class OpenProject implements ProjectControls {
     const picture = pictureAt(lesson, run.state.stepIndex);
     const { failure, progress, stages: tried = [] } = this.#lastTry ?? {};
     const isOfThisStage = tried.length === stagesSoFar.length;
+    const faultyLine = this.#faultyLine(isOfThisStage ? failure?.detail.place : undefined);
     return {
       stageId: stage?.id,
-      file: fileToEdit(
+faultyLine,
+      file: faultyLine?.file ?? fileToEdit(
         this.files,
         stagesSoFar,
         (isOfThisStage && failure?.detail.en) || '',
@@ -365,6 +367,12 @@ export class OpenProject implements ProjectControls {
       isLooking: this.isLooking,
       isSolutionShown: this.#shownSolution === stagesSoFar.at(-1)?.id,
     };
+  }
+
+  /** @param tried  the line that the last trial has named, which counts until its file changes */
+  #faultyLine(tried: LineMessage | undefined): LineMessage | undefined {
+    const isCurrent = tried && this.#lastTry?.files.get(tried.file)?.text === this.#files.own.get(tried.file)?.text;
+    return (this.#trial ? undefined : this.#open?.own.refusedLine) ?? (isCurrent ? tried : undefined);
   }
 
   #pass({ id }: Lesson, stages: readonly string[]): void {

@@ -3,7 +3,7 @@
 import { areSameFiles, textsOf } from '../../../lessons/projects/files.ts';
 import { excessOf } from '../../../lessons/projects/program-mistakes.ts';
 import { Programs } from '../../../lessons/projects/programs.ts';
-import type { ProgramCopy, Project, ProjectFiles } from '../../../lessons/projects/project.ts';
+import type { LineMessage, ProgramCopy, Project, ProjectFiles } from '../../../lessons/projects/project.ts';
 import { startProject } from '../../../lessons/projects/start-project.ts';
 import { watchRewinds } from '../../../lessons/rewinds.ts';
 import type { Prepared } from '../../../lessons/start/prepare.ts';
@@ -20,6 +20,8 @@ import { overwrittenFiles } from './overwritten.ts';
 export class OwnCluster {
   readonly home: Home;
   readonly programs: Programs;
+  /** Why the files do not run, if one of their lines is the reason. */
+  refusedLine: LineMessage | undefined;
   readonly #files: LearnerFiles;
   readonly #prepared: Prepared;
   readonly #project: Project;
@@ -78,6 +80,7 @@ export class OwnCluster {
       signal,
     );
     this.#copiesBefore = undefined;
+    this.refusedLine = problem?.place;
     if (!signal?.aborted) return problem ? notStartedNote(problem) : startedNote(printed, this.#project);
     this.#started = before;
     return undefined;

@@ -1,6 +1,6 @@
 /** What the screens and the commands know of an open project. */
 import type { LessonLanguage } from '../../../lessons/lesson.ts';
-import type { ProjectFiles } from '../../../lessons/projects/project.ts';
+import type { LineMessage, ProjectFiles } from '../../../lessons/projects/project.ts';
 import type { SaveProblem } from '../../../platform/save-problem.ts';
 import type { Note } from '../shell/scrollback.ts';
 
@@ -10,6 +10,8 @@ export interface ProjectView {
   readonly stageId: string | undefined;
   /** The file that the learner is most likely to edit next. */
   readonly file: string;
+  /** The editor opens that file at this line. */
+  readonly faultyLine: LineMessage | undefined;
   /** The learner edits the files in a folder of their own machine. */
   readonly hasFolder: boolean;
   /** The tutor has offered the folder that the project remembers, and waits for the answer. */

@@ -1,9 +1,9 @@
 /** The tutor's one prompt: Enter alone, a digit and the tutor's words go to the tutor, and everything else to the shell. */
 
+import { plainLetters } from '../../../lessons/texts/plain-letters.ts';
 import { continuedPrompt } from '../coach/place.ts';
 import { endPagedInput, pressInPager, takePaged } from '../commands/pager.ts';
 import { replayIfStepAsks } from '../commands/slowly.ts';
-import { plainLetters } from '../matching.ts';
 import { commandRunBy } from '../step.ts';
 import type { Tutor } from '../tutor.ts';
 import type { ClockView, TutorShell } from '../view.ts';

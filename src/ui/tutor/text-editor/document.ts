@@ -1,7 +1,8 @@
 /** The built-in editor's state, and what each key does to it. The keys are nano's. */
+
+import { editProblems } from '../../../lessons/manifests/refusals.ts';
+import type { Problem } from '../../../lessons/manifests/syntax.ts';
 import { cuts, deletions, type Line, moves } from '../shell/line-edits.ts';
-import { findProblems } from './problems.ts';
-import type { Problem } from './syntax.ts';
 import { looksLikeYaml } from './yaml-lines.ts';
 
 /** Replaces the range `from`…`to` of the text. */
@@ -56,23 +57,36 @@ const undoKept = 500;
 export function openDocument(file: string, path: string): TextDocument {
   const newline = file.includes('\r\n') && !/(?<!\r)\n/.test(file) ? '\r\n' : '\n';
   const text = withFinalNewline(file.replaceAll(newline, '\n'));
-  const problems = findProblems(text);
-  const cursor = problems.find(({ at }) => at !== undefined)?.at ?? 0;
-  return {
+  const problems = editProblems(text);
+  const document: TextDocument = {
     path,
     text,
     newline,
-    cursor,
-    column: cursor - lineStart(text, cursor),
-    top: Math.max(0, lineOf(text, cursor) - 4),
+    cursor: 0,
+    column: 0,
+    top: 0,
     saved: { file, text },
     isYaml: looksLikeYaml(text, path),
-    problems,
+    problems: [],
     undo: [],
     redo: [],
     cutLines: '',
     searched: '',
     lastKey: problems.length > 0 ? 'reopened' : '',
+  };
+  return withProblems(document, problems);
+}
+
+/** Puts the cursor at the first problem. */
+export function withProblems(document: TextDocument, problems: readonly Problem[]): TextDocument {
+  const { text } = document;
+  const cursor = problems.find(({ at }) => at !== undefined)?.at ?? 0;
+  return {
+    ...document,
+    problems,
+    cursor,
+    column: cursor - lineStart(text, cursor),
+    top: Math.max(0, lineOf(text, cursor) - 4),
   };
 }
 

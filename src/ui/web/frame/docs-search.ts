@@ -1,5 +1,5 @@
 /** Searches the docs. The site has their text in one file, by section. */
-import { plainLetters } from '../../tutor/matching.ts';
+import { plainLetters } from '../../../lessons/texts/plain-letters.ts';
 
 export interface DocsSection {
   /** From the site's root, with its anchor. */

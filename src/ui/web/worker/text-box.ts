@@ -1,12 +1,14 @@
 /** `kubectl edit`, nano and vi open the page's editor. This end of it writes the file, applies it, and keeps a draft of unsaved text. */
+
+import { applyProblems } from '../../../lessons/manifests/refusals.ts';
 import type { Edit, SaveEdited } from '../../../platform/edit.ts';
 import { fileNameOf } from '../../../platform/path.ts';
 import { quote } from '../../../shell/laptop/bash-text.ts';
 import { laptopPrompt } from '../../../shell/laptop/machine/laptop-prompt.ts';
 import { type Remote, until } from '../../tutor/medium/remote.ts';
 import type { ShellPane } from '../../tutor/shell/shell-pane.ts';
-import { applyProblems, isManifest, objectIn } from '../../tutor/text-editor/apply.ts';
 import { openDocument, textToSave } from '../../tutor/text-editor/document.ts';
+import { isManifest, objectIn } from '../../tutor/text-editor/manifest-files.ts';
 import { pageEditorWords } from '../../tutor/text-editor/page-words.ts';
 import { aboutSaving, isAppliedOnClosing } from '../../tutor/text-editor/words.ts';
 import type { AfterSaving, Editing, Offer } from '../messages.ts';
@@ -85,7 +87,8 @@ class TextBox {
       resolve(undefined);
       return;
     }
-    const { isYaml, newline, problems, text } = remote.adviseOn(openDocument(saved, path));
+    const opened = openDocument(saved, path);
+    const { isYaml, newline, problems, text } = remote.adviseOn(opened);
     const news = this.#expected && isSameFile(path, this.#expected.path) ? this.#expected.news : {};
     this.#expected = undefined;
     const [machine = ''] = shell.terminal.prompt.split(':', 1);
@@ -105,11 +108,15 @@ class TextBox {
     const draft = this.#drafts.get(draftKey) ?? editing.text;
     const offers: Offer[] = draft === editing.text ? [] : [{ kind: 'draft', text: draft }];
     // The text that `kubectl edit` shows again after a refusal is the learner's work.
-    const isRefused = problems.length > 0;
+    const isRefused = opened.problems.length > 0;
     if (isRefused) this.#drafts.set(draftKey, editing.text);
     const untouched = isRefused ? '' : editing.text;
     this.#open = { editing, saved, untouched, ended: editing.text, newline, shell, draftKey, save, resolve };
-    this.#show(editing, { problems, ...news, offers: [...offers, ...(news.offers ?? [])] });
+    this.#show(editing, {
+      ...news,
+      problems: problems.length > 0 ? problems : (news.problems ?? []),
+      offers: [...offers, ...(news.offers ?? [])],
+    });
     void this.#closeWhenAbandoned(this.#open);
   }
 

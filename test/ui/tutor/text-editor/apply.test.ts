@@ -1,9 +1,10 @@
 /** The errors of `kubectl apply`, from the simulated API server, and the lines at which the page's editor shows them. */
 import { beforeAll, expect, test } from 'vitest';
+import { applyProblems } from '../../../../src/lessons/manifests/refusals.ts';
+import { type Problem, syntaxProblems } from '../../../../src/lessons/manifests/syntax.ts';
 import { createGateway } from '../../../../src/shell/laptop/gateway.ts';
 import { createShell } from '../../../../src/shell/laptop/shell.ts';
-import { applyProblems, isManifest } from '../../../../src/ui/tutor/text-editor/apply.ts';
-import { type Problem, syntaxProblems } from '../../../../src/ui/tutor/text-editor/syntax.ts';
+import { isManifest } from '../../../../src/ui/tutor/text-editor/manifest-files.ts';
 import { openLaptop, say } from '../../../shell/laptop/story.ts';
 
 const pod =

@@ -2,7 +2,6 @@
 import { beforeAll, expect, test } from 'vitest';
 import { createGateway } from '../../../../src/shell/laptop/gateway.ts';
 import { createShell } from '../../../../src/shell/laptop/shell.ts';
-import { correctionsEnglish } from '../../../../src/ui/tutor/coach/corrections-en.ts';
 import { withAdvice } from '../../../../src/ui/tutor/coach/manifests.ts';
 import { openDocument, type TextDocument } from '../../../../src/ui/tutor/text-editor/document.ts';
 import { openLaptop, say } from '../../../shell/laptop/story.ts';
@@ -78,12 +77,12 @@ test.each([
   ['cm', 'a.b: c', 'a.b: 1', 'that field takes text, so it needs quotes: a.b: "1".'],
 ])('%s with %j changed to %j: the tutor says what to change', async (kind, from, to, advice) => {
   const { reopened } = await mistake(kind, from, to, keys.esc);
-  expect(withAdvice(reopened, 'Tutor', correctionsEnglish.yaml).problems[0]?.message).toContain(`. Tutor: ${advice}`);
+  expect(withAdvice(reopened, 'Tutor', 'en').problems[0]?.message).toContain(`. Tutor: ${advice}`);
 });
 
 test('a value that only the API server can judge gets no advice', async () => {
   const { reopened } = await mistake('svc', '- port: 80', '- port: 0', keys.esc);
-  expect(withAdvice(reopened, 'Tutor', correctionsEnglish.yaml).problems).toEqual(reopened.problems);
+  expect(withAdvice(reopened, 'Tutor', 'en').problems).toEqual(reopened.problems);
 });
 
 test('an error without a line is on top', async () => {

@@ -1,11 +1,11 @@
 /** Compares a line with the commands that the step offers and with the task's solution. */
 
+import { nearest } from '../../../../lessons/texts/nearest.ts';
 import { findKind } from '../../../../sim/k8s/api/kinds.ts';
 import { editDistance } from '../../../../sim/lib/edit-distance.ts';
 import { baseName } from '../../../../sim/lib/paths.ts';
 import type { Advice, Remark } from '../advice.ts';
 import { code, type Evidence, namesIn, pathOf } from '../evidence.ts';
-import { nearest } from '../nearest.ts';
 import { type Call, callsIn, flagNamed, hasFlag, valueIn } from './call.ts';
 import { namespaceOf, removalOf } from './objects.ts';
 

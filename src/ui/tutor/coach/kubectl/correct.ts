@@ -1,9 +1,9 @@
 /** Repairs a line of kubectl one mistake at a time, until it fits the grammar and the cluster. Only such a line is proposed. */
+import { nearest } from '../../../../lessons/texts/nearest.ts';
 import { baseName } from '../../../../sim/lib/paths.ts';
 import type { Advice, Remark } from '../advice.ts';
 import { code, contentOf, type Evidence, pathOf } from '../evidence.ts';
 import { aboutMissingFile, similarFile } from '../files.ts';
-import { nearest } from '../nearest.ts';
 import { commandsOf, isComputed, type SimpleCommand, unquoted } from '../shell-words.ts';
 import { type Call, type Comparison, type Repair, readCall } from './call.ts';
 import { bareValue, missingFlag, misspeltFlag, straySpace, wrongValue } from './flags.ts';

@@ -1,9 +1,10 @@
 /** Compares the flags of a call, and their values, with those that its command has. */
+
+import { nearest } from '../../../../lessons/texts/nearest.ts';
 import { findKind } from '../../../../sim/k8s/api/kinds.ts';
 import { subcommandsOf } from '../../../../sim/k8s/kubectl/grammar.lazy.ts';
 import { code, type Evidence } from '../evidence.ts';
 import { isManifestName } from '../files.ts';
-import { nearest } from '../nearest.ts';
 import { isComputed, unquoted } from '../shell-words.ts';
 import {
   type Call,

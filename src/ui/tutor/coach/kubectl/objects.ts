@@ -1,11 +1,12 @@
 /** Compares the kinds, names and namespace of a call with the cluster. */
+
+import { nearest } from '../../../../lessons/texts/nearest.ts';
+import { plainLetters } from '../../../../lessons/texts/plain-letters.ts';
 import type { Kind } from '../../../../sim/k8s/api/kind.ts';
 import { allKinds, findKind } from '../../../../sim/k8s/api/kinds.ts';
 import { commandAt } from '../../../../sim/k8s/kubectl/grammar.lazy.ts';
 import { nameOf, text, texts } from '../../../../sim/lib/fields.ts';
-import { plainLetters } from '../../matching.ts';
 import { code, type Evidence, mayName } from '../evidence.ts';
-import { nearest } from '../nearest.ts';
 import { HOME, LAPTOP } from '../place.ts';
 import { isComputed, unquoted } from '../shell-words.ts';
 import { type Call, type Comparison, callsIn, flagNamed, type Repair, rewritten, valueIn } from './call.ts';

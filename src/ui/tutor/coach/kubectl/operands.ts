@@ -1,10 +1,11 @@
 /** Compares the operands of a call with the form of its command: a kind, a name, pairs, a command after `--`. */
+
+import { nearest } from '../../../../lessons/texts/nearest.ts';
 import { findKind } from '../../../../sim/k8s/api/kinds.ts';
 import { objectTypeOf, typeSchema } from '../../../../sim/k8s/api/schema.ts';
 import { commandAt, fixedValuesOf, resolveCommand } from '../../../../sim/k8s/kubectl/grammar.lazy.ts';
 import { nameOf, objects, text } from '../../../../sim/lib/fields.ts';
 import { code, type Evidence, mayName } from '../evidence.ts';
-import { nearest } from '../nearest.ts';
 import { isComputed, unquoted } from '../shell-words.ts';
 import { type Call, type Comparison, flagNamed, hasFlag, isFileCall, type Repair, rewritten, valueIn } from './call.ts';
 import { isKnownKind, kindMeant, kindsWith, namespaceOf, targetOf } from './objects.ts';

@@ -1,10 +1,11 @@
 /** Compares the first words of a call with kubectl's commands. */
+
+import { nearest } from '../../../../lessons/texts/nearest.ts';
+import { plainLetters } from '../../../../lessons/texts/plain-letters.ts';
 import { findKind } from '../../../../sim/k8s/api/kinds.ts';
 import { commandAt, resolveCommand, subcommandsOf } from '../../../../sim/k8s/kubectl/grammar.lazy.ts';
-import { plainLetters } from '../../matching.ts';
 import { code, type Evidence } from '../evidence.ts';
 import { isManifestName } from '../files.ts';
-import { nearest } from '../nearest.ts';
 import {
   type Call,
   type Comparison,

@@ -38,6 +38,7 @@ export const theme = EditorView.theme({
     font: '600 0.85rem / 1.35 system-ui, sans-serif',
     overflowWrap: 'anywhere',
   },
+  '.problem pre': { margin: '4px 0 0', color: 'var(--ink)', fontWeight: 'normal', whiteSpace: 'pre-wrap' },
 });
 
 /** The rest of a wrapped line starts deeper than the line, so that it does not look like an outer key. */

@@ -1,7 +1,7 @@
 /** Shows the errors of the YAML parser and of the API server below their lines. A tooltip would need a mouse. */
 import { StateEffect, StateField } from '@codemirror/state';
 import { Decoration, EditorView, ViewPlugin, WidgetType } from '@codemirror/view';
-import { isSyntaxProblem, type Problem, syntaxProblems } from '../../../tutor/text-editor/syntax.ts';
+import { isSyntaxProblem, type Problem, syntaxProblems } from '../../../../lessons/manifests/syntax.ts';
 
 /** A line that is half typed is rarely valid, so a new error waits for a pause. The mark of a fixed error disappears sooner. */
 const pauseMs = { beforeError: 1_200, afterError: 250 };
@@ -17,18 +17,26 @@ const isMark = (problem: Problem): problem is Mark => problem.at !== undefined;
 
 class Message extends WidgetType {
   readonly text: string;
+  readonly example: string;
 
-  constructor(text: string) {
+  constructor(text: string, example: string) {
     super();
     this.text = text;
+    this.example = example;
   }
 
   override eq(other: Message): boolean {
-    return other.text === this.text;
+    return other.text === this.text && other.example === this.example;
   }
 
   toDOM(): HTMLElement {
-    return Object.assign(document.createElement('div'), { className: 'problem', textContent: `✗ ${this.text}` });
+    const message = Object.assign(document.createElement('div'), {
+      className: 'problem',
+      textContent: `✗ ${this.text}`,
+    });
+    if (this.example !== '')
+      message.append(Object.assign(document.createElement('pre'), { textContent: this.example }));
+    return message;
   }
 }
 
@@ -45,9 +53,9 @@ export const problemMarks = StateField.define<readonly Mark[]>({
   },
   provide: (field) =>
     EditorView.decorations.compute([field], (state) => {
-      const decorations = state.field(field).flatMap(({ at, message }) => {
+      const decorations = state.field(field).flatMap(({ at, example = [], message }) => {
         const { from, to } = state.doc.lineAt(at);
-        const below = Decoration.widget({ widget: new Message(message), block: true, side: 1 });
+        const below = Decoration.widget({ widget: new Message(message, example.join('\n')), block: true, side: 1 });
         return [Decoration.line({ class: 'refused' }).range(from), below.range(to)];
       });
       return Decoration.set(decorations, true);

@@ -1,21 +1,23 @@
 /** Finds the syntax errors of a YAML file, in kubectl's words. It needs only the parser, so the page can run it while the learner types. */
-import { YamlError } from '../../../sim/lib/yaml/cursor.ts';
-import { parseYaml } from '../../../sim/lib/yaml/values.ts';
+import { YamlError } from '../../sim/lib/yaml/cursor.ts';
+import { parseYaml } from '../../sim/lib/yaml/values.ts';
 
 export interface Problem {
   readonly message: string;
   /** An index in the text, on the line that the message is about. */
   readonly at: number | undefined;
+  /** A few lines as they should stand. */
+  readonly example?: readonly string[] | undefined;
 }
 
-export interface YamlDocument {
+export interface DocumentText {
   readonly body: string;
   /** The index at which the document starts in the file. */
   readonly start: number;
 }
 
 /** Splits a file at the lines `---`, as kubectl does. */
-export function documentsOf(text: string): YamlDocument[] {
+export function documentsOf(text: string): DocumentText[] {
   let start = 0;
   return text.split(/(?<=\n)(?=---(?:\s|$))/).map((body) => {
     start += body.length;
@@ -50,4 +52,15 @@ export function syntaxErrorAt(body: string, message: string): number | undefined
   const shift = /expected (key|'-')/.test(complaint) ? 1 : complaint.includes("expected ':'") ? -1 : 0;
   const lines = body.split('\n').slice(0, Number(number) + shift);
   return lines.join('\n').trimEnd().length;
+}
+
+/** @returns the number, from 1, of the line that has this index of the text */
+export function lineNumberAt(text: string, at: number): number {
+  return text.slice(0, at).split('\n').length;
+}
+
+/** @returns the index in the text at which this line's indentation ends */
+export function beginningOfLine(text: string, number: number): number {
+  const lines = text.split('\n', number);
+  return lines.join('\n').length - (lines.at(-1) ?? '').trimStart().length;
 }

@@ -1,6 +1,6 @@
 /** Reads YAML in block style line by line, as a person does, so that it also works on a text that a parser refuses. */
 
-export interface YamlLine {
+export interface ManifestLine {
   /** From 1. */
   readonly number: number;
   readonly text: string;
@@ -12,17 +12,15 @@ export interface YamlLine {
   readonly key: string | undefined;
   /** Without a comment; of a line without a key, all of it. */
   readonly value: string;
-  readonly parent: YamlLine | undefined;
-  readonly previous: YamlLine | undefined;
+  readonly parent: ManifestLine | undefined;
+  readonly previous: ManifestLine | undefined;
 }
 
-/** @returns the lines of each document, without comments and the content of block scalars */
-export function documentsIn(content: string): YamlLine[][] {
-  const documents: YamlLine[][] = [[]];
-  for (const [index, text] of content.split(/\r?\n/).entries()) {
-    const lines = documents.at(-1) ?? [];
+/** @returns the lines of a document, without comments and the content of block scalars */
+export function linesIn(rows: readonly string[]): ManifestLine[] {
+  const lines: ManifestLine[] = [];
+  for (const [index, text] of rows.entries()) {
     const previous = lines.at(-1);
-    if (text.startsWith('---')) documents.push([]);
     if (/^(---|\s*(#|$))/.test(text)) continue;
     if (
       previous &&
@@ -46,10 +44,28 @@ export function documentsIn(content: string): YamlLine[][] {
       previous,
     });
   }
-  return documents;
+  return lines;
 }
 
 /** A line and those that it is nested in, the innermost first. */
-export function chainOf(line: YamlLine | undefined): YamlLine[] {
+export function chainOf(line: ManifestLine | undefined): ManifestLine[] {
   return line ? [line, ...chainOf(line.parent)] : [];
+}
+
+/** @returns the keys from the top of the document down to this line */
+export function keysOf(line: ManifestLine | undefined): string[] {
+  return chainOf(line)
+    .flatMap(({ key }) => key ?? [])
+    .reverse();
+}
+
+/** @returns the line of `kind` or `apiVersion`, also if it is indented by mistake or its key has the wrong case */
+export function headerLine(lines: readonly ManifestLine[], key: string): ManifestLine | undefined {
+  const isAtTop = ({ parent }: ManifestLine) => parent?.value !== '';
+  return lines.find((line) => line.key?.toLowerCase() === key.toLowerCase() && isAtTop(line));
+}
+
+/** @returns the keys that have neither a value nor lines below them */
+export function emptyLines(lines: readonly ManifestLine[]): ManifestLine[] {
+  return lines.filter((line, index) => line.value === '' && lines[index + 1]?.parent !== line);
 }

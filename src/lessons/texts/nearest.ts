@@ -1,5 +1,5 @@
-import { editDistance } from '../../../sim/lib/edit-distance.ts';
-import { plainLetters } from '../matching.ts';
+import { editDistance } from '../../sim/lib/edit-distance.ts';
+import { plainLetters } from './plain-letters.ts';
 
 /** @returns the candidate of which the word is probably a typo: one edit away, or two for a long word. The first one wins a tie */
 export function nearest(word: string, candidates: readonly string[]): string | undefined {
