@@ -75,6 +75,9 @@ function tryEdit(
   if (leftBefore > 0 ? left >= leftBefore : !becomesValid) return undefined;
   if (onlyHides(edit, lines, kind, before, after)) return undefined;
   if (left > 0 && wasRight(rows.length - left + 1, linesBefore, before)) return undefined;
+  // kubectl accepts a repeated field, so only a new item that is valid is a likelier intention than the repetition.
+  const isAccepted = leftBefore > 0 && before.flaws.every((flaw) => flaw.kind === 'repeated');
+  if (isAccepted && errors >= (before.errors?.length ?? 0) + (edit.kind === 'addDash' ? 1 : 0)) return undefined;
   const replaced = rows.slice(edit.line.number - 1).slice(0, edit.count);
   const changed = edit.rows.filter((row) => !replaced.includes(row)).length;
   const added = Math.abs(edit.rows.length - edit.count);
@@ -138,7 +141,9 @@ function adviceOf({ edit, lines }: TriedEdit, choices: readonly string[], kind: 
   const isInList = kind && typeAt(rootOf(kind), keysOf(parent))?.kind === 'list';
   const place: ManifestSentence = (words) => {
     if (!parent) return words.leftEdge(name);
-    return sibling ? words.align(name, nameOf(sibling), sibling.number) : words.inside(name, owner, parent.number);
+    return sibling
+      ? words.align(name, nameOf(sibling), sibling.number)
+      : words.inside(name, owner, parent.number, first.dash ?? first.column);
   };
   const last = edited.at(-1)?.number ?? number;
   const sentences: Record<typeof edit.kind, ManifestSentence> = {

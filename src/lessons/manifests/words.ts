@@ -18,7 +18,8 @@ const english = {
   sign: (right: string) => `the value begins with a sign of YAML, so it needs quotes: ${right}.`,
   align: (key: string, other: string, line: number) =>
     `${key} must begin in the same column as ${other} on line ${line}.`,
-  inside: (key: string, owner: string, line: number) => `${key} belongs inside ${owner} (line ${line}).`,
+  inside: (key: string, owner: string, line: number, spaces: number) =>
+    `${key} belongs inside ${owner} (line ${line}). Indent it by ${spaces} spaces in all.`,
   leftEdge: (key: string) => `${key} begins at the left edge.`,
   movesAlong: (line: number) => `Move everything down to line ${line} with it.`,
   parents: (key: string, owners: readonly string[]) => `${key} belongs inside ${owners.join(' or ')}.`,
@@ -65,7 +66,8 @@ const spanish: typeof english = {
   needless: (key) => `${key} sobra aquí. Borra esta línea y mueve a su columna las que tiene dentro.`,
   sign: (right) => `el valor empieza con un signo de YAML, así que necesita comillas: ${right}.`,
   align: (key, other, line) => `${key} debe empezar en la misma columna que ${other}, en la línea ${line}.`,
-  inside: (key, owner, line) => `${key} va dentro de ${owner} (línea ${line}).`,
+  inside: (key, owner, line, spaces) =>
+    `${key} va dentro de ${owner} (línea ${line}), con ${spaces} espacios de sangría.`,
   leftEdge: (key) => `${key} va sin sangría.`,
   movesAlong: (line) => `Mueve igual todo hasta la línea ${line}.`,
   parents: (key, owners) => `${key} va dentro de ${owners.join(' o ')}.`,

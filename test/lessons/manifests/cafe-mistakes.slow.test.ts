@@ -1,9 +1,10 @@
 /** Makes every mistake of one line in the café's solutions, and reads what saving the file says. */
-import { oneIn, sweep } from '../../support/sweep.ts';
+
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { nodeFiles } from '../../../src/host/nodejs/files.ts';
 import { loadLessons } from '../../../src/lessons/load.ts';
+import { oneIn, sweep } from '../../support/sweep.ts';
 import { clusterWith } from './saving.ts';
 
 const folder = fileURLToPath(new URL('../../../lessons-content/projects/01-my-cafe', import.meta.url));
@@ -60,4 +61,5 @@ test.each([
       refused.filter(({ said }) => /map\[|Go struct|Go value|unmarshal|\w\.[A-Z]\w+\{|\{"|\(nil\)|regex/.test(said)),
     ).toEqual([]);
   },
-900_000);
+  900_000,
+);

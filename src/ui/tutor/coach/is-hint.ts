@@ -1,4 +1,5 @@
 /** Decides whether a remark counts as a hint: it does if it shows a verb or an argument that the learner had not typed. */
+import { nearest } from '../../../lessons/texts/nearest.ts';
 import { findKind } from '../../../sim/k8s/api/kinds.ts';
 import type { Advice } from './advice.ts';
 import type { Evidence } from './evidence.ts';

@@ -349,13 +349,15 @@ export class OpenProject implements ProjectControls {
     const faultyLine = this.#faultyLine(isOfThisStage ? failure?.detail.place : undefined);
     return {
       stageId: stage?.id,
-faultyLine,
-      file: faultyLine?.file ?? fileToEdit(
-        this.files,
-        stagesSoFar,
-        (isOfThisStage && failure?.detail.en) || '',
-        lesson.texts.en.steps[stage?.id ?? ''],
-      ),
+      faultyLine,
+      file:
+        faultyLine?.file ??
+        fileToEdit(
+          this.files,
+          stagesSoFar,
+          (isOfThisStage && failure?.detail.en) || '',
+          lesson.texts.en.steps[stage?.id ?? ''],
+        ),
       hasFolder: this.#files.store.folder !== undefined,
       offersFolder: this.#arrive !== undefined,
       hasPrograms: (lesson.project?.programs.length ?? 0) > 0,

@@ -147,11 +147,21 @@ test.each([
   ['image: ', 'image:', unparsed, 'line 8: the colon needs a space'],
   ['    image', '\timage', unparsed, 'line 8: it has a tab'],
   ['  - name', '    name', refused, 'line 7: `containers` takes a list'],
-  ['    image', '  - image', refused, 'line 8: the dash begins a new item'],
+  [
+    '    image',
+    '  - image',
+    'The Pod "menu" is invalid: spec.containers[0].image: Required value',
+    'line 8: the dash begins a new item',
+  ],
   ['\n  name', '\nname', refused, 'line 4: `name` belongs inside `metadata`'],
   ['htpd\n', 'htpd\n    env:\n    - A=b\n', refused, 'line 10: an item of `env` has fields'],
   ['- name: ', '- name ', unparsed, 'line 7: a colon follows the key'],
-  ['  name: menu\n', '   name: menu\n  labels: {}\n', unparsed, 'move `name` on line 4'],
+  [
+    '  name: menu\n',
+    '   name: menu\n  labels: {}\n',
+    unparsed,
+    'line 4: `name` belongs inside `metadata` (line 3). Indent it by 2',
+  ],
   [
     'htpd\n',
     'htpd\n    readinessProbe:\n      httpGet:\n        port: "8080"\n',

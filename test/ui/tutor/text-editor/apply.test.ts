@@ -34,7 +34,7 @@ test.each([
   ['image:', 'image', "8 YAML: could not find expected ':'"],
   ['    image: nginx\n', '', '7 spec.containers[0].image: Required value'],
   ['nginx', '5', '8 json: cannot unmarshal number'],
-  ['  - name', '    name', '6 json: cannot unmarshal object'],
+  ['  - name', '    name', '7 json: cannot unmarshal object'],
   ['Pod', 'Pood', '2 no matches for kind "Pood"'],
   ['  name: web', '  name: web\n  namespace: none', '5 namespaces "none" not found'],
   ['  name: web\n', '', '3 resource name may not be empty'],

@@ -39,7 +39,7 @@ test.each<[string, string | RegExp, string, string, string]>([
   ['svc', 'app: web', 'app: a b', 'app: a b', 'metadata.labels: Invalid value: "a b"'],
   ['svc', 'app: web', 'app: 1', 'app: 1', 'json: cannot unmarshal number'],
   ['deploy', 'replicas: 0', 'replicas: two', 'replicas: two', 'unrecognized type: int32'],
-  ['deploy', '- image', '  image', 'containers:', 'cannot restore slice from map'],
+  ['deploy', '- image', '  image', 'image: nginx', 'cannot restore slice from map'],
   [
     'deploy',
     '- image: nginx\n        ',
