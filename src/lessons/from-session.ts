@@ -5,7 +5,7 @@
 import { dump } from 'js-yaml';
 import { isFolderCopy } from '../shell/laptop/home/real-files.ts';
 import { objectsOf } from '../sim/cluster/observe/objects.ts';
-import { type Fault, type Input, isChange, NAMED_CLUSTERS, type World } from '../sim/cluster/world.ts';
+import { type Fault, isCacheWrite, isChange, NAMED_CLUSTERS, type World } from '../sim/cluster/world.ts';
 import type { KubeObject } from '../sim/k8s/api/types.ts';
 
 /** A typed command, and the number of inputs before it. */
@@ -123,7 +123,10 @@ function actionsOf({ inputs, inputsSince }: World, typed: readonly TypedLine[]):
     .filter(({ inputs: from }, index) =>
       inputsSince(from, typed[index + 1]?.inputs).some(
         (logged) =>
-          logged.input.type !== 'fault' && isChange(logged.input) && !isCache(logged.input) && !isFolderCopy(logged),
+          logged.input.type !== 'fault' &&
+          isChange(logged.input) &&
+          !isCacheWrite(logged.input) &&
+          !isFolderCopy(logged),
       ),
     )
     .map(({ atUs, line }) => ({ atUs, run: line }));
@@ -140,11 +143,6 @@ function healLine({ kind, ...fields }: Fault): string {
 
 function quoted(word: string): string {
   return /^[\w./:%+-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
-}
-
-/** kubectl writes its discovery cache to files, which is not a change by the user. */
-function isCache(input: Input): boolean {
-  return 'path' in input && input.type !== 'remove-file' && input.path.includes('/.kube/');
 }
 
 function faultFields({ kind, ...fields }: Fault): object {

@@ -15,8 +15,6 @@ export interface Tried {
   readonly typed: readonly Typed[];
   /** Ids of the open task's goals that need something which the lines have destroyed. */
   readonly lost: readonly string[];
-  /** Ids of its goals that do not hold now, and hold shortly after the lines. */
-  readonly reached: readonly string[];
   /** The task has goals, and they all hold shortly after the lines. */
   readonly isSolved: boolean;
 }
@@ -44,20 +42,18 @@ export async function tryInCopy(
   // The learner is waiting, and a line that only looks has no effects to wait for.
   if (copy.world.inputsSince(inputCount).some(({ input }) => isChange(input)))
     await letPass(copy.world, SETTLE_SECONDS);
-  const holds = async (world: World, id: string) => (await checkGoal(task, id, (each) => check(world, each))).met;
+  const holds = async (id: string) => (await checkGoal(task, id, (each) => check(copy.world, each))).met;
   const deprived = await goalLostIn?.(copy.world);
   const lost: string[] = [];
-  const reached: string[] = [];
   for (const [id, goal] of Object.entries(task.goals)) {
     // The judge of an incident plays a whole night.
     if (goal.predicate.kind === 'judged') continue;
     if (id === deprived || (await isBroken(goal, before, copy.world))) lost.push(id);
-    else if ((await holds(copy.world, id)) && !(await holds(before, id))) reached.push(id);
   }
   let isSolved = Object.keys(task.goals).length > 0;
   for (const [id, { predicate }] of Object.entries(task.goals))
-    isSolved &&= predicate.kind !== 'judged' && (await holds(copy.world, id));
-  return { typed, lost, reached, isSolved };
+    isSolved &&= predicate.kind !== 'judged' && (await holds(id));
+  return { typed, lost, isSolved };
 }
 
 async function isBroken({ predicate, and = [] }: Goal, before: World, after: World): Promise<boolean> {

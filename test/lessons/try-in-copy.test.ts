@@ -9,8 +9,8 @@ it("tries lines at the learner's place, ends endless ones, and leaves the cluste
   const tried = await tryInCopy(run, ['echo $WHO $PWD', 'kubectl get pods -w', 'while :; do :; done', ...solution]);
   expect(tried?.typed[0]?.output).toBe('me /tmp\n');
   expect(tried?.typed.map(({ exitCode }) => exitCode)).toEqual([0, 130, 130, 0, 0, 0]);
-  expect(tried).toMatchObject({ lost: [], reached: ['complete'] });
-  expect(await tryInCopy(run, ['kubectl delete pods --all'])).toMatchObject({ lost: ['complete'], reached: [] });
+  expect(tried).toMatchObject({ lost: [], isSolved: true });
+  expect(await tryInCopy(run, ['kubectl delete pods --all'])).toMatchObject({ lost: ['complete'], isSolved: false });
   expect(run.prepared.world.hashState()).toBe(before);
   await type('ssh node-1');
   expect((await tryInCopy(run, ['hostname']))?.typed[0]?.output).toBe('node-1\n');

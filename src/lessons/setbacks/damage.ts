@@ -3,6 +3,7 @@ import { objectsOf } from '../../sim/cluster/observe/objects.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import { allKinds } from '../../sim/k8s/api/kinds.ts';
 import type { KubeObject } from '../../sim/k8s/api/types.ts';
+import { integer } from '../../sim/lib/fields.ts';
 import { type ClusterView, viewOf } from '../goals/cluster-view.ts';
 import { unmetField, unmetPattern, unmetSet } from '../goals/object-goals.ts';
 import { isBare, targetOf } from '../short-cuts/inventory.ts';
@@ -25,7 +26,7 @@ export function unownedObjects(world: World): KubeObject[] {
   return [...kinds].flatMap((kind) => viewOf(world).all(kind)).filter(isBare);
 }
 
-/** A change counts only if it makes a condition of a goal false. */
+/** A change counts only if it stops a workload, or makes a condition of a goal false. */
 export function damageIn(world: World, objects: readonly KubeObject[], { goals }: Work): Damage[] {
   const cluster = viewOf(world);
   const predicates = Object.values(goals).flatMap(({ predicate, and = [] }) => [predicate, ...and]);
@@ -34,6 +35,7 @@ export function damageIn(world: World, objects: readonly KubeObject[], { goals }
     if (!now) return [{ object, how: 'deleted' }];
     if (now.metadata.uid !== object.metadata.uid) return [{ object, how: 'replaced' }];
     if (isUnchanged(object, now)) return [];
+    if (isStopped(now) && !isStopped(object)) return [{ object, how: 'changed' }];
     const isHarmful = predicates.some((each) => isUnmet(cluster, each) && !isUnmet(viewWith(cluster, object), each));
     return isHarmful ? [{ object, how: 'changed' }] : [];
   });
@@ -50,9 +52,17 @@ export function isUnchanged(a: KubeObject, b: KubeObject): boolean {
   return haveSameContent(a, b) && marksOf(a) === marksOf(b);
 }
 
+/** The cluster binds a claim by itself, so the name of its volume does not count. */
 export function haveSameContent(a: KubeObject, b: KubeObject): boolean {
-  const contentOf = (object: KubeObject) => JSON.stringify({ ...object, metadata: undefined, status: undefined });
+  const contentOf = (object: KubeObject) =>
+    JSON.stringify({ ...object, metadata: undefined, status: undefined }, (key, value) =>
+      key === 'volumeName' ? undefined : value,
+    );
   return contentOf(a) === contentOf(b);
+}
+
+function isStopped(object: KubeObject): boolean {
+  return integer(object, 'spec', 'replicas') === 0;
 }
 
 function viewWith(cluster: ClusterView, earlier: KubeObject): ClusterView {

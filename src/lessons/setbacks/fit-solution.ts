@@ -13,6 +13,9 @@ interface Progress {
   readonly patienceSeconds: number;
 }
 
+/** Each line costs a trial, and the learner is waiting. */
+const MOST_LEFT_OUT = 3;
+
 /** @returns lines that solve the task in this world; undefined if the solution does not */
 export async function fitSolution(world: World, task: OpenTask, progress: Progress): Promise<Fix | undefined> {
   const { done, patienceSeconds, skipped } = progress;
@@ -21,14 +24,21 @@ export async function fitSolution(world: World, task: OpenTask, progress: Progre
   const rest = whole.filter((line) => movesShell(line) || !repeated.includes(line));
   const candidates = new Map([rest, whole, [...skipped, ...whole]].map((fix) => [fix.join('\n'), fix]));
   for (const fix of candidates.values()) {
-    const { isSolved, typed } = await tryFix(world, task, fix, patienceSeconds);
+    const { isSolved, typed, waitedSeconds } = await tryFix(world, task, fix, patienceSeconds);
     if (!isSolved) continue;
     const needed = typed
       .filter(({ exitCode, line }) => exitCode === 0 || movesShell(line))
       .filter(({ isChanging, line }) => isChanging || movesShell(line) || whole.includes(line))
       .map(({ line }) => line);
     // A line may fail and still do a part of the work, as when it deletes two pods of which one is gone.
-    return needed.length < typed.length && (await tryFix(world, task, needed, patienceSeconds)).isSolved ? needed : fix;
+    let lines =
+      needed.length < typed.length && (await tryFix(world, task, needed, patienceSeconds)).isSolved ? needed : fix;
+    // An earlier step may only demonstrate something, such as a crash.
+    for (const extra of lines.filter((line) => !whole.includes(line) && !movesShell(line)).slice(0, MOST_LEFT_OUT)) {
+      const shorter = lines.filter((line) => line !== extra);
+      if ((await tryFix(world, task, shorter, waitedSeconds + 1)).isSolved) lines = shorter;
+    }
+    return lines;
   }
   return undefined;
 }

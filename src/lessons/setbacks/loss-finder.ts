@@ -1,22 +1,23 @@
 /**
  * Decides whether the learner has destroyed something that a task needs. No task lists such things. An object has to stay if every solution
- * keeps it, and if the solved task becomes unsolved without it. Both are tried in copies, and only once an object is damaged.
+ * keeps it, and if the solved task or the solution fails without it. All this is tried in copies, and only once an object is damaged.
  */
 import { isTrue } from '../../sim/cluster/observe/objects.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import type { KubeObject } from '../../sim/k8s/api/types.ts';
 import { SECOND } from '../../sim/lib/units.ts';
 import { targetOf } from '../short-cuts/inventory.ts';
+import { runIn } from '../start/unseen.ts';
 import type { Fix } from '../task/task.ts';
 import { type Damage, damageIn, haveSameContent, isUnchanged, successorIn } from './damage.ts';
 import { type FixResult, type OpenTask, PATIENCE_SECONDS, tryFix } from './try-fix.ts';
 
 export interface Loss {
-  /** `missing`: the solution changes the object, so a new one may do as well. `erased`: data that is no API object. */
+  /** `missing`: the solution reads or changes the object, so a new one may do as well. `erased`: data that is no API object. */
   readonly how: 'changed' | 'deleted' | 'erased' | 'missing';
   /** The object, such as `pod/web`; for erased data, the command. */
   readonly name: string;
-  /** Undefined if the task forbids the loss, and no goal notices it. */
+  /** Undefined if no goal notices the loss. */
   readonly goal: string | undefined;
 }
 
@@ -37,6 +38,7 @@ export class LossFinder {
   readonly #start: TaskStart;
   readonly #solved = new Map<Fix, Promise<FixResult>>();
   readonly #without = new Map<KubeObject, Pick<FixResult, 'isSolved' | 'unmet'>>();
+  readonly #missed = new Map<KubeObject, Loss | undefined>();
 
   constructor(task: OpenTask, start: TaskStart) {
     this.#task = task;
@@ -77,13 +79,27 @@ export class LossFinder {
 
   async #lossBy({ how, object }: Damage, solved: World, world: World): Promise<Loss | undefined> {
     const without = await this.#solvedWithout(object, solved);
-    if (without.isSolved) return undefined;
+    if (without.isSolved) return how === 'deleted' ? this.#missedBySolution(object) : undefined;
     const name = nameOf(object);
     const isUntouched = isUnchanged(object, successorIn(solved, object) ?? object);
     const mayBeNew = !isUntouched && this.#task.shortCuts?.recreate !== 'refuse';
     if (how === 'deleted') return { how: mayBeNew ? 'missing' : how, name, goal: without.unmet };
     const failure = mayBeNew ? undefined : await this.failureIn(world);
     return failure && { how: how === 'changed' ? how : 'deleted', name, goal: failure.unmet };
+  }
+
+  /** The solved task can do without an object that is needed on the way, such as a Secret that holds the answer. */
+  async #missedBySolution(object: KubeObject): Promise<Loss | undefined> {
+    const fix = this.#withLeadIn(this.#task.solutions[0] ?? []);
+    const isNamed = fix.some((line) => line.split(/[^\w.-]+/).includes(object.metadata.name));
+    if (!isNamed || this.#missed.has(object)) return this.#missed.get(object);
+    const start = this.#start.world();
+    await runIn(start, removalOf(object));
+    const result = await tryFix(start, this.#task, fix, await this.patienceIn(start));
+    const failuresIn = ({ typed }: FixResult) => typed.filter(({ exitCode }) => exitCode !== 0).length;
+    const isMissed = !result.isSolved || failuresIn(result) > failuresIn(await this.#solvedBy());
+    this.#missed.set(object, isMissed ? { how: 'missing', name: nameOf(object), goal: result.unmet } : undefined);
+    return this.#missed.get(object);
   }
 
   /** False if the damage may be a step towards this solved cluster. */
@@ -118,13 +134,16 @@ export class LossFinder {
   }
 
   async #solvedWithout(object: KubeObject, solved: World) {
-    const { name, namespace = 'default' } = object.metadata;
-    const line = `kubectl delete ${object.kind.toLowerCase()} ${name} -n ${namespace} --now --timeout=10s`;
     const { isSolved, unmet } =
-      this.#without.get(object) ?? (await tryFix(solved, { ...this.#task, shellMoves: [] }, [line], RETURN_SECONDS));
+      this.#without.get(object) ??
+      (await tryFix(solved, { ...this.#task, shellMoves: [] }, [removalOf(object)], RETURN_SECONDS));
     this.#without.set(object, { isSolved, unmet });
     return { isSolved, unmet };
   }
+}
+
+function removalOf(object: KubeObject): string {
+  return `kubectl delete ${nameOf(object)} -n ${object.metadata.namespace ?? 'default'} --now --timeout=10s`;
 }
 
 function nameOf({ kind, metadata }: KubeObject): string {

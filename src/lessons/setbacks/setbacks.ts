@@ -1,5 +1,5 @@
 /** Follows one task of a run: what the learner has lost, which solution still works, and how far `undo` must go back. */
-import { isChange, type World } from '../../sim/cluster/world.ts';
+import { isCacheWrite, isChange, type World } from '../../sim/cluster/world.ts';
 import {
   commandsAt,
   movesShell,
@@ -98,7 +98,8 @@ export class Setbacks {
     const scripted = (inputs: number) => [...this.#textCommands(), ...(inputs < this.firstInput ? earlier : [])];
     if (this.#skipped().length > 0 || this.#wayHome().length > 0) return false;
     // The learner's own kubectl changes the cluster without a command here.
-    if (points.length === 0) return !prepared.world.inputsSince(this.firstInput).some(({ input }) => isChange(input));
+    if (points.length === 0)
+      return !prepared.world.inputsSince(this.firstInput).some(({ input }) => isChange(input) && !isCacheWrite(input));
     return points.every(({ inputs, line }) => scripted(inputs).includes(line) && !opensEditor(line));
   }
 

@@ -34,6 +34,11 @@ export function isChange(input: Input): boolean {
   }
 }
 
+/** kubectl writes its discovery cache to files, which is not a change by the user. */
+export function isCacheWrite(input: Input): boolean {
+  return 'path' in input && input.type !== 'remove-file' && input.path.includes('/.kube/cache');
+}
+
 function isChangingRequest(body: unknown): boolean {
   if (typeof body !== 'object' || body === null || !('method' in body)) return true;
   if ('path' in body && reviews.test(String(body.path))) return false;

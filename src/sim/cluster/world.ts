@@ -569,7 +569,7 @@ export { watchForRest } from './copy/rest.ts';
 export { type ActiveFault, activeFaults } from './faults/active-faults.ts';
 export type { Fault } from './faults/faults.ts';
 export { describeFault, FAULTS } from './faults/faults.ts';
-export { isChange } from './input-effect.ts';
+export { isCacheWrite, isChange } from './input-effect.ts';
 export { type InputLog, indexOfInput, inputsBetween } from './input-log.ts';
 export type { Input, InputResult, LoggedInput, Signal, TypedCommand } from './inputs.ts';
 export { afterTrial, type Booted, readBootSnapshot, TRIAL_SEED, writeBootSnapshot } from './save/boot-snapshot.ts';

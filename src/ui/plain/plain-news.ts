@@ -25,7 +25,8 @@ export function createNews(): News {
     const { language, lesson } = model.state;
     const before = remarked;
     remarked = { place: `${language} ${lesson?.id} ${lesson?.stepIndex}`, remarks: remarksOn(model) };
-    if (before.place !== remarked.place) return [];
+    // A setback replaces the remark on a short cut, which is still true.
+    if (before.place !== remarked.place || lesson?.setback) return [];
     return before.remarks
       .filter((remark) => !remarked.remarks.includes(remark))
       .map((remark) =>

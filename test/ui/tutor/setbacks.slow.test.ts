@@ -3,6 +3,7 @@ import type { LessonPlay } from '../../../src/lessons/lesson-play.ts';
 import { createRun } from '../../../src/lessons/run.ts';
 import { openCluster } from '../../../src/lessons/start/open-cluster.ts';
 import { lastTask, tasksOf } from '../../../src/lessons/tasks.ts';
+import { tryInCopy } from '../../../src/lessons/try-in-copy.ts';
 import { typeLine } from '../../../src/lessons/verify/proving.ts';
 import { objectsOf } from '../../../src/sim/cluster/observe/objects.ts';
 import { History } from '../../../src/ui/tutor/cluster/history.ts';
@@ -21,6 +22,7 @@ function learnerIn(run: LessonPlay) {
   watch.followTask();
   return {
     sees,
+    tries: (line: string) => tryInCopy(run, [line], (copy) => watch.goalLostIn(copy)),
     namesOf: (kind: string) => objectsOf(world.kernel.state, kind, 'default').map(({ metadata }) => metadata.name),
     async types(...lines: readonly string[]) {
       for (const line of lines) {
@@ -86,4 +88,26 @@ test('the solution of a later task includes the skipped commands that it needs',
   while (run.state.stepIndex < task.step) run.next();
   const { commands } = await learnerIn(run).asksForSolution();
   expect(commands.join('\n')).toMatch(/create deployment[\s\S]*scale/);
+});
+
+test.each([
+  ['secrets-decode', 'kubectl delete secrets --all', 'is gone'],
+  ['volumes-mount', 'kubectl delete pvc --all', 'is gone'],
+  ['services-expose', 'kubectl scale deployments --all --replicas=0', 'had to stay as it was'],
+])('in %s, `%s` is a loss', async (id, line, cause) => {
+  const learner = learnerIn((await playExercise(id)).run);
+  expect((await learner.tries(line))?.lost).toHaveLength(1);
+  await learner.types(line, 'kubectl api-resources');
+  expect(learner.sees().setback).toContain(cause);
+  expect(learner.sees().setback).toContain('Type `undo` to go back');
+});
+
+test('the solution is offered again once the learner has removed their wrong object', async () => {
+  const { run, solution } = await playExercise('deployments-create');
+  const learner = learnerIn(run);
+  await learner.types(solution.join().replace(/ --replicas.*/, ''));
+  expect((await learner.asksForSolution()).setback).toContain('does not work from here');
+  await learner.types('kubectl delete deployments --all');
+  expect(learner.sees().setback).toBeUndefined();
+  expect(learner.sees().commands).toEqual(solution);
 });

@@ -8,6 +8,7 @@ import { milestonesOf } from '../../../sim/cluster/observe/milestones.ts';
 import { createTraceReader } from '../../../sim/cluster/observe/trace.ts';
 import {
   describeFault,
+  isCacheWrite,
   isChange,
   type LoggedInput,
   type World,
@@ -234,7 +235,12 @@ export class History implements HistoryProvider {
 }
 
 function isOwnChange(logged: LoggedInput): boolean {
-  return isChange(logged.input) && !isFolderCopy(logged) && logged.command?.program === undefined;
+  return (
+    isChange(logged.input) &&
+    !isCacheWrite(logged.input) &&
+    !isFolderCopy(logged) &&
+    logged.command?.program === undefined
+  );
 }
 
 function faultMarks({ inputs }: World): MarkView[] {

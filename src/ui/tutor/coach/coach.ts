@@ -1,4 +1,4 @@
-/** Adds at most one remark to each line that the learner runs, and remembers what it has explained. */
+/** Remarks on the lines that the learner runs, and remembers what it has explained. */
 import { HOME } from '../../../shell/laptop/home/real-files.ts';
 import { baseName } from '../../../sim/lib/paths.ts';
 import { cells } from '../line.ts';
@@ -12,7 +12,7 @@ import { type Advice, adviceOf, afterTrial, INTERRUPTED, needsTrial, type Remark
 import type { ClusterFacts } from './cluster-facts.ts';
 import { code, namesIn } from './evidence.ts';
 import { conveniencesIn, errorIn, statesIn, statesInReason } from './explanations.ts';
-import { aboutUnapplied } from './files.ts';
+import { aboutEmptied, aboutUnapplied } from './files.ts';
 import { isHint } from './is-hint.ts';
 import { aboutManifest, type RefusedFile, refusedFileOf, withAdvice, withLineMessage } from './manifests.ts';
 import { remarkOn, wrongShell } from './mistakes.ts';
@@ -40,6 +40,9 @@ interface Memory {
   readonly taskWords: Set<string>;
   /** The latest remarks. A command that one of them has named counts as taught. */
   remarks: readonly string[];
+  stepIndex: number | undefined;
+  /** The learner's latest commands in that step. */
+  stepLines: readonly string[];
 }
 
 const longestLine = 400;
@@ -56,6 +59,7 @@ const failure =
 const hiddenFailure = /^(bash: \S+: command not found$|error: (unknown|the server doesn't))/;
 const stuckAfter = 3;
 const mostRemarks = 20;
+const mostLines = 50;
 
 /** Helps a learner who is lost. */
 export class Coach {
@@ -140,14 +144,20 @@ export class Coach {
       : (accident ?? (isOwn ? this.#aboutOwn(situation, memory) : undefined));
     this.#refusedFile = refusedFileOf(situation) ?? this.#refusedFile;
     memory.past.addOutput(output, line);
+    // This warning waits for no trial, which the next line would cancel. A project reports its own files.
+    const warning = isOwn && !tutor.project ? aboutEmptied(situation) : undefined;
+    if (warning) this.#tell(shell, memory, warning, true);
+    if (!isSentence(line)) memory.stepLines = [...memory.stepLines, line].slice(-mostLines);
     if (remark) this.#tryAndAdvise(shell, situation, adviceOf(remark)).catch(tutor.options.onBug);
     else if (!isUnread && line !== '') this.#explainOutput(shell, situation);
   }
 
-  #readStep({ taskWords }: Memory): void {
-    const { goals = [], hints = [], solution = [], text = '' } = this.#tutor.state.lesson ?? {};
+  #readStep(memory: Memory): void {
+    const { goals = [], hints = [], solution = [], stepIndex, text = '' } = this.#tutor.state.lesson ?? {};
+    if (memory.stepIndex !== stepIndex) memory.stepLines = [];
+    memory.stepIndex = stepIndex;
     for (const word of namesIn([text, ...goals.map((goal) => goal.text), ...hints, ...solution].join(' ')))
-      taskWords.add(word);
+      memory.taskWords.add(word);
   }
 
   #aboutOwn(situation: Situation, memory: Memory): Remark | undefined {
@@ -173,19 +183,17 @@ export class Coach {
   }
 
   #advise(shell: ShellPane, situation: Situation, advice: Advice): void {
-    const { cluster, corrections, hasFailed, hasHints, language, past } = situation;
+    const { cluster, hasFailed, hasHints, language } = situation;
     const memory = this.#memoryOf(shell, cluster);
     const lacksHint = !advice.markdown.includes(code(nameOf('hint', language)));
     const isStuck = hasFailed && hasHints && memory.failuresInARow === stuckAfter && lacksHint;
-    const sentences = [
-      // A project reports each file that a line has overwritten.
-      hasFailed && !this.#tutor.project && past.emptied && corrections.emptied(code(baseName(past.emptied.path))),
-      advice.markdown,
-      isStuck && coachWords[language].stuck,
-    ];
-    this.#tell(shell, memory, sentences.filter(Boolean).join(' '), true);
+    this.#tell(shell, memory, isStuck ? `${advice.markdown} ${coachWords[language].stuck}` : advice.markdown, true);
     const { lesson } = this.#tutor.state;
-    if (lesson?.kind === 'do' && !lesson.isStepDone && isHint(advice, situation, isSentence(situation.line)))
+    if (
+      lesson?.kind === 'do' &&
+      !lesson.isStepDone &&
+      isHint(advice, situation, isSentence(situation.line), memory.stepLines)
+    )
       this.#tutor.run?.noteAdvice?.();
   }
 
@@ -222,6 +230,8 @@ export class Coach {
       past: new ShellPast(cluster),
       taskWords: new Set(),
       remarks: [],
+      stepIndex: undefined,
+      stepLines: [],
     };
     this.#memories.set(shell, memory);
     return memory;

@@ -124,6 +124,10 @@ export const correctionsEnglish = {
   noLabels: (line: string) => `Nothing here has those labels. ${line} shows the labels.`,
   exists: (kind: string, name: string) => `The ${kind} ${name} exists already.`,
   changeIt: 'Check the name. If you mean that one, change it instead of creating it.',
+  notToCreate: 'Check the name: the task does not ask you to create that one.',
+  wouldLose: 'The task needs something that this line would delete or change. Check which objects you mean.',
+  overwritten: (file: string) =>
+    `\`>\` has replaced everything in ${file}. Type \`undo\` to get it back. \`>>\` adds to the end of a file.`,
   mustStay: 'The task needs that object, so do not delete, stop or replace it.',
   emptied: (file: string) => `The command failed, but \`>\` has emptied ${file}. First type \`undo\` to get it back.`,
   deleteFirst: (line: string) => `To create it differently, first run ${line}.`,

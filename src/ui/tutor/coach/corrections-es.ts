@@ -123,6 +123,10 @@ export const correctionsSpanish: typeof correctionsEnglish = {
   noLabels: (line) => `Aquí nada tiene esos labels. Los ves con ${line}.`,
   exists: (kind, name) => `El ${kind} ${name} ya existe.`,
   changeIt: 'Revisa el nombre. Si te refieres a ese, cámbialo en vez de crearlo.',
+  notToCreate: 'Revisa el nombre: la tarea no pide crear ese.',
+  wouldLose: 'La tarea necesita algo que esta línea borraría o cambiaría. Revisa a qué objetos te refieres.',
+  overwritten: (file) =>
+    `\`>\` reemplazó todo el contenido de ${file}. Escribe \`deshacer\` para recuperarlo. \`>>\` añade al final de un archivo.`,
   mustStay: 'La tarea necesita ese objeto, así que no lo borres, detengas ni reemplaces.',
   emptied: (file) => `El comando falló, pero \`>\` ya vació ${file}. Escribe primero \`deshacer\` para recuperarlo.`,
   deleteFirst: (line) => `Para crearlo de otra forma, ejecuta antes ${line}.`,

@@ -38,7 +38,7 @@ export interface Past {
   readonly givenFiles: ReadonlyMap<string, string>;
   /** The paths of the manifests that were changed and not applied since, the latest last. */
   readonly unapplied: readonly string[];
-  /** The manifest that the line has emptied, with the kinds that it had. */
+  /** The manifest in which the line has left no object, with the kinds that it had. */
   readonly emptied?: { readonly path: string; readonly kinds: readonly string[] } | undefined;
 }
 

@@ -62,6 +62,11 @@ export function awaitsApply(content: string, cluster: ClusterFacts): boolean {
   });
 }
 
+export function aboutEmptied({ corrections, hasFailed, line, past }: Evidence): string | undefined {
+  if (!past.emptied || !line.includes('>')) return undefined;
+  return (hasFailed ? corrections.emptied : corrections.overwritten)(code(baseName(past.emptied.path)));
+}
+
 export function aboutUnapplied({ corrections, past, place }: Evidence): string | undefined {
   const path = past.unapplied.at(-1);
   if (path === undefined || place.kind !== 'machine' || place.host !== LAPTOP) return undefined;

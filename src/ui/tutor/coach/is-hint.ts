@@ -2,13 +2,23 @@
 import { nearest } from '../../../lessons/texts/nearest.ts';
 import { findKind } from '../../../sim/k8s/api/kinds.ts';
 import type { Advice } from './advice.ts';
-import type { Evidence } from './evidence.ts';
+import { contentOf, type Evidence } from './evidence.ts';
+import { fileIn } from './manifests.ts';
 
 /** A placeholder, a program's help and the way back to the laptop are no part of an answer. */
 const neutral = /^(kubectl|exit|-h|--help|\p{Lu}+)$/u;
 
-/** @param isSentence  "How do I scale a deployment?" has the words of the command, but asks for them */
-export function isHint({ isAnswer, markdown }: Advice, { line, task }: Evidence, isSentence = false): boolean {
+/**
+ * @param isSentence  "How do I scale a deployment?" has the words of the command, but asks for them
+ * @param earlier     the learner's earlier commands in this step
+ */
+export function isHint(
+  { isAnswer, markdown }: Advice,
+  evidence: Evidence,
+  isSentence = false,
+  earlier: readonly string[] = [],
+): boolean {
+  const { line, task } = evidence;
   const offered = task.offered.flatMap(wordsIn);
   const typed = isSentence ? [] : wordsIn(line).map(bare);
   const supplied = (markdown.match(/`[^`]+`/g) ?? [])
@@ -17,7 +27,10 @@ export function isHint({ isAnswer, markdown }: Advice, { line, task }: Evidence,
   if (isAnswer) return supplied.length > 0;
   // Other remarks name commands in passing, most often a `get` that lists a kind.
   const needed = task.solution.flatMap((each) => wordsIn(each.split('\n', 1).join('')));
-  return supplied.some((word) => needed.includes(word) && word !== 'get' && !findKind(word));
+  // A remark on a manifest quotes the learner's own fields, and a reminder may repeat their own command.
+  const written = wordsIn(contentOf(evidence, fileIn(line)) ?? '').map(bare);
+  const isKnown = (word: string) => earlier.flatMap(wordsIn).includes(word) || isAmong(bare(word), written);
+  return supplied.some((word) => needed.includes(word) && word !== 'get' && !findKind(word) && !isKnown(word));
 }
 
 function wordsIn(text: string): string[] {

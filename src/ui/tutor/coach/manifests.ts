@@ -91,6 +91,6 @@ function nameLinesIn(content: string): ManifestLine[] {
   return linesIn(content.split(/\r?\n/)).filter((line) => keysOf(line).join('.') === 'metadata.name');
 }
 
-function fileIn(line: string): string {
+export function fileIn(line: string): string {
   return /\bk(?:ubectl)? .*(?:-f|--filename)[ =]+([^\s;|&]+)/.exec(line)?.[1] ?? '';
 }

@@ -79,7 +79,7 @@ function withWord(
   const markdown = sentence(code(line));
   // A copy of the cluster has no tutor and no editor.
   if (line === right || readWord(line) || /^(nano|vim?) /.test(line)) return markdown;
-  return { markdown, proposal: { line, ifFails: () => sentence(code(right)), ifLoses: corrections.mustStay } };
+  return { markdown, proposal: { line, ifFails: () => sentence(code(right)), ifLoses: corrections.wouldLose } };
 }
 
 /** The command is right, but this machine, container or directory is not. */

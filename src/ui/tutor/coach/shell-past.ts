@@ -26,10 +26,10 @@ export class ShellPast implements Past {
     this.#beforeLine = manifestsOn(cluster);
   }
 
-  /** The shell empties the file after `>` before the command runs, so also if the command fails. */
+  /** Finds a manifest that has no object left. The shell empties the file after `>` even if the command fails. */
   findEmptied(cluster: ClusterFacts): void {
     this.emptied = [...this.#beforeLine]
-      .filter(([path]) => cluster.file(LAPTOP, path) === '')
+      .filter(([path]) => cluster.file(LAPTOP, path)?.search(/kind|apiVersion/i) === -1)
       .map(([path, content]) => ({ path, kinds: content.match(/(?<=^kind: )\w+/gm) ?? [] }))
       .find(({ kinds }) => kinds.length > 0);
   }

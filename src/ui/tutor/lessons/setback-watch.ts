@@ -82,11 +82,19 @@ export class SetbackWatch {
     const hasChanged = world.inputsSince(this.#checkedInputs).some(({ input }) => isChange(input));
     this.#checkedInputs = world.inputCount;
     if (!hasChanged) return;
-    const [task, rewinds] = [this.#run.focus(), this.#rewinds];
     this.#isChecking = true;
-    const value = await setbacks.find(this.#undoPoints(), this.#current(this.#setback)).finally(() => {
+    try {
+      await this.#findLoss(setbacks);
+      // The learner may have cleared the way by hand, without `undo`.
+      if (this.#current(this.#fitted)?.wayBack && !this.#current(this.#setback)) await this.fitSolution();
+    } finally {
       this.#isChecking = false;
-    });
+    }
+  }
+
+  async #findLoss(setbacks: Setbacks): Promise<void> {
+    const [task, rewinds] = [this.#run.focus(), this.#rewinds];
+    const value = await setbacks.find(this.#undoPoints(), this.#current(this.#setback));
     this.#noticeRewind();
     if (rewinds !== this.#rewinds || (!value && !this.#setback)) return;
     const inputs = !value || value.wayBack === 'restart' ? this.#checkedInputs : value.wayBack.inputs + 1;
@@ -96,7 +104,9 @@ export class SetbackWatch {
 
   /** @returns the goal that has lost an object in this copy, and has not in the learner's cluster */
   async goalLostIn(copy: World): Promise<string | undefined> {
-    return this.#current(this.#setback) ? undefined : (await this.followTask()?.finder.lostObject(copy))?.goal;
+    const loss = this.#current(this.#setback) ? undefined : await this.followTask()?.finder.lostObject(copy);
+    // A loss that no goal notices still blocks the task.
+    return loss && (loss.goal ?? Object.keys(this.#run.focus().goals)[0]);
   }
 
   /** @returns undefined if the solution needs no trial */
@@ -122,7 +132,8 @@ export class SetbackWatch {
     const words = textFor(language).learning.setback;
     const loss = this.#current(this.#setback);
     const wayBack = this.#current(this.#fitted)?.wayBack ?? loss?.wayBack;
-    if (!wayBack) return step;
+    // If no line of the solution is left, the learner only has to wait.
+    if (!wayBack) return this.#current(this.#fitted)?.lines.length === 0 ? { ...step, commands: [] } : step;
     const undos = this.#undosTo(wayBack);
     const cause = loss ? words[loss.how](quoted(clip(loss.name, longestName))) : words.noSolution;
     const lostGoal = lesson.texts[language].goals[loss?.goal ?? ''];

@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import type { Tried } from '../../../../src/lessons/try-in-copy.ts';
 import { adviceOf, afterTrial } from '../../../../src/ui/tutor/coach/advice.ts';
+import { aboutEmptied } from '../../../../src/ui/tutor/coach/files.ts';
 import { isHint } from '../../../../src/ui/tutor/coach/is-hint.ts';
 import { remarkOn } from '../../../../src/ui/tutor/coach/mistakes.ts';
 import { ShellPast } from '../../../../src/ui/tutor/coach/shell-past.ts';
@@ -16,7 +17,6 @@ async function saidAfter(asked: Situation, outcomes: Readonly<Record<string, Par
   const tryInCopy = async (lines: readonly string[]) => ({
     typed: [],
     lost: [],
-    reached: [],
     isSolved: false,
     ...outcomes[lines.filter((line) => !line.startsWith('sleep')).join()],
   });
@@ -41,6 +41,7 @@ test('a deletion is proposed if the solution brings the goal back, but not if th
     });
   expect(await after('kubectl run menu --image=a')).toContain('`kubectl delete pod menu`');
   expect(await after('kubectl label pod menu a=b')).toContain('change it instead');
+  expect(await after('kubectl run other --image=a')).toContain('does not ask you to create that one');
 });
 
 test('a line that fails in the copy is corrected further, or gives way to the mended word', async () => {
@@ -100,4 +101,30 @@ test.each([
 ])('the remark on %s is a hint: %s', (line, expected) => {
   const asked = refused(line, { task: task('', { solution: ['kubectl expose deployment till --port=80'] }) });
   expect(isHint(adviceOf(remarkOn(asked) ?? ''), asked)).toBe(expected);
+});
+
+test('a corrected field is no hint, though the solution has that word', () => {
+  const asked = refused('kubectl apply -f a.yaml', {
+    cluster: clusterWith({ 'laptop /root/a.yaml': 'imgae: nginx' }),
+    task: task('', { solution: ['kubectl set image pod/menu menu=nginx'] }),
+  });
+  expect(isHint({ markdown: 'the field is `image`, not `imgae`.' }, asked)).toBe(false);
+});
+
+test('a reminder is a hint only if the learner has not typed its command in this step', () => {
+  const apply = 'kubectl apply -f a.yaml';
+  const asked = situation('kubectl get pods', '', { task: task('', { solution: [apply] }) });
+  expect(isHint({ markdown: `Run \`${apply}\`.` }, asked)).toBe(true);
+  expect(isHint({ markdown: `Run \`${apply}\`.` }, asked, false, [apply])).toBe(false);
+});
+
+test.each([
+  ['  volumes:', true],
+  ['kind: Pod', false],
+])('a manifest that is overwritten with "%s" gets a warning: %s', (content, expected) => {
+  const past = new ShellPast(clusterWith());
+  past.beforeLine(clusterWith({ 'laptop /root/a.yaml': 'kind: Pod' }));
+  past.findEmptied(clusterWith({ 'laptop /root/a.yaml': content }));
+  const warning = aboutEmptied(situation(`echo '${content}' > a.yaml`, '', { hasFailed: false, past })) ?? '';
+  expect(warning.includes('`undo`')).toBe(expected);
 });

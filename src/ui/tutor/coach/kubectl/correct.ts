@@ -173,7 +173,7 @@ function withLine(command: SimpleCommand, call: Call, reason: string | undefined
     markdown:
       reason === undefined ? corrections.didYouMean(code(line)) : `${reason} ${corrections.tryLine(code(line))}`,
     isAnswer: true,
-    proposal: canRun ? { line, ifFails, ifLoses: corrections.mustStay } : undefined,
+    proposal: canRun ? { line, ifFails, ifLoses: corrections.wouldLose } : undefined,
   };
 }
 

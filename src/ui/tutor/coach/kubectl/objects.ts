@@ -265,7 +265,12 @@ export const takenName: Comparison = (call, evidence) => {
   const { solution } = evidence.task;
   const creates = (each: Call) =>
     (createdKind(each) === kind && createdName(each) === name) || /^(apply|create|replace)$/.test(each.path);
-  if (solution.length > 0 && !callsIn(solution).some(creates)) return { reason: `${reason} ${corrections.changeIt}` };
+  const changes = ({ operands, path }: Call) =>
+    /^(annotate|edit|label|patch|rollout|scale|set)\b/.test(path) &&
+    operands.some((each) => each.split('/').at(-1) === name);
+  const calls = callsIn(solution);
+  if (solution.length > 0 && !calls.some(creates))
+    return { reason: `${reason} ${calls.some(changes) ? corrections.changeIt : corrections.notToCreate}` };
   return {
     reason,
     first: { line: removalOf(kind.singular, name ?? '', call), sentence: corrections.deleteFirst },
