@@ -87,6 +87,7 @@ function moves(line: ManifestLine, block: readonly string[], { lines }: EditedDo
 function parentEdits(line: ManifestLine, block: readonly string[], { root }: EditedDocument): LineEdit[] {
   const open = chainOf(line.previous);
   const owners = [...open.filter(({ column, value }) => value === '' && column < line.column), undefined];
+  const isAstray = line.parent?.value !== '' || !line.parent.parent;
   const content = shifted(block, -(line.dash ?? line.column));
   return owners.flatMap((owner) => {
     const type = typeAt(root, keysOf(owner));
@@ -96,8 +97,10 @@ function parentEdits(line: ManifestLine, block: readonly string[], { root }: Edi
       const asField = sibling ? [shifted(nested, sibling.column)] : [];
       const column = sibling ? sibling.column - 2 : (owner?.column ?? -2);
       const asFirst = !sibling || type?.kind === 'list' ? [shifted(asValueOf(type, nested), column)] : [];
-      // The block leaves the field that it stands in only if nothing but the parents' lines is missing.
-      const likely = [...asField, ...asFirst].filter((rows) => owner === owners[0] || rows[way.length] === line.text);
+      // A block that stands deep inside a field leaves it only if nothing but the parents' lines is missing.
+      const likely = [...asField, ...asFirst].filter(
+        (rows) => owner === owners[0] || isAstray || rows[way.length] === line.text,
+      );
       return likely.map(
         (rows): LineEdit => ({ kind: 'parents', line, count: block.length, rows, parents: dotted(way) }),
       );

@@ -54,7 +54,9 @@ export function rowsOf(body: string, firstLine: number): string[] {
 
 /** Two objects without `---` between them. kubectl may apply only the second, without a word. */
 export function secondObjectIn(rows: readonly string[]): LineAdvice | undefined {
-  const keys = rows.map((row) => /^(\w+):/.exec(row)?.[1]);
+  // A `kind` with an indented line below it is an inner field that has lost its indentation.
+  const isInner = (row: string, index: number) => row.startsWith('kind:') && /^ +\w/.test(rows[index + 1] ?? '');
+  const keys = rows.map((row, index) => (isInner(row, index) ? undefined : /^(\w+):/.exec(row)?.[1]));
   if (keys.indexOf('kind') === keys.lastIndexOf('kind')) return undefined;
   const index = keys.findIndex((key, row) => key !== undefined && keys.indexOf(key) < row);
   return { line: index + 1, sentence: (words) => words.secondObject };

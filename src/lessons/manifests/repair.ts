@@ -45,6 +45,8 @@ export function repairAt(number: number, rows: readonly string[], kind: Kind | u
 /** A line that stands wrongly is often noticed only at the next one, or at the next line of its level. */
 function suspectsAround(number: number, lines: readonly ManifestLine[]): ManifestLine[] {
   const [line, next] = lines.filter((each) => each.number >= number);
+  // The flaw is in the text of a block scalar.
+  if (line?.number !== number) return [];
   const near = [line, line?.previous, next, ...chainOf(line?.previous), line?.previous?.previous];
   const firstOfLevel = lines.find(({ parent }) => parent === line?.previous?.parent);
   return [...new Set([...near, firstOfLevel])].filter((each) => each !== undefined);
@@ -62,27 +64,31 @@ function applied({ count, line, rows }: LineEdit, all: readonly string[]): strin
 /** @returns undefined unless the edit removes the first flaw or, where there is none, makes the object valid */
 function tryEdit(
   edit: LineEdit,
-  { rows, lines: linesBefore }: EditedDocument,
+  document: EditedDocument,
   kind: Kind | undefined,
   before: ManifestReview,
 ): TriedEdit | undefined {
+  const { rows } = document;
   const edited = applied(edit, rows);
   const leftBefore = rowsLeft(rows, before);
   if (!isFlawless(edited.slice(0, edited.length - leftBefore + 1), kind)) return undefined;
   const [after, lines] = [review(edited, kind), linesIn(edited)];
-  const [left, errors, odd] = [rowsLeft(edited, after), after.errors?.length ?? 0, oddities(lines)];
-  const becomesValid = left + errors === 0 && Boolean(before.errors?.length) && emptyLines(lines).length === 0;
+  const [left, errors, errorsBefore] = [rowsLeft(edited, after), after.errors?.length ?? 0, before.errors?.length ?? 0];
+  const added = edit.rows.length - edit.count;
+
+  const becomesValid = left + errors === 0 && errorsBefore > 0 && emptyLines(lines).length === 0;
   if (leftBefore > 0 ? left >= leftBefore : !becomesValid) return undefined;
-  if (onlyHides(edit, lines, kind, before, after)) return undefined;
-  if (left > 0 && wasRight(rows.length - left + 1, linesBefore, before)) return undefined;
-  // kubectl accepts a repeated field, so only a new item that is valid is a likelier intention than the repetition.
+  const entersBlockScalar = lines.length < document.lines.length + added && edit.line.key !== undefined;
+  if (entersBlockScalar || onlyHides(edit, lines, kind, before, after)) return undefined;
+  if (left > 0 && wasRight(rows.length - left + 1, document.lines, before)) return undefined;
+  // kubectl accepts a repeated field. Another intention is likelier only if it removes errors, or is a valid new item.
   const isAccepted = leftBefore > 0 && before.flaws.every((flaw) => flaw.kind === 'repeated');
-  if (isAccepted && errors >= (before.errors?.length ?? 0) + (edit.kind === 'addDash' ? 1 : 0)) return undefined;
+  if (isAccepted && (edit.kind === 'addDash' ? errors > errorsBefore : errors >= errorsBefore)) return undefined;
+
   const replaced = rows.slice(edit.line.number - 1).slice(0, edit.count);
   const changed = edit.rows.filter((row) => !replaced.includes(row)).length;
-  const added = Math.abs(edit.rows.length - edit.count);
-  const deepSteps = lines.filter(({ column, parent }) => column > (parent?.column ?? 0) + 2).length;
-  return { edit, lines, costs: [left, errors, odd, added, deepSteps, changed, KINDS.indexOf(edit.kind), edit.count] };
+  const looks = [oddities(lines), Math.abs(added), unevenSteps(lines)];
+  return { edit, lines, costs: [left, errors, ...looks, changed, KINDS.indexOf(edit.kind), edit.count] };
 }
 
 /** An edit may uncover another mistake, but it must not spoil a line that was read and found right. */
@@ -122,6 +128,18 @@ function rowsLeft(rows: readonly string[], { flaws: [first] }: ManifestReview): 
 /** Counts what YAML allows and people rarely mean: a key without a value, a line that continues a value, and an odd indentation. */
 function oddities(lines: readonly ManifestLine[]): number {
   return emptyLines(lines).length + lines.filter(({ column, parent }) => parent?.value || column % 2 === 1).length;
+}
+
+/** Counts the blocks that are indented otherwise than most. Lists have a habit of their own. */
+function unevenSteps(lines: readonly ManifestLine[]): number {
+  const firsts = lines.filter(({ parent, previous }) => parent && parent === previous);
+  const uneven = (isList: boolean) => {
+    const steps = firsts.flatMap(({ column, dash, parent }) =>
+      (dash !== undefined) === isList ? column - (parent?.column ?? 0) : [],
+    );
+    return steps.length - Math.max(0, ...steps.map((step) => steps.filter((other) => other === step).length));
+  };
+  return uneven(true) + uneven(false);
 }
 
 function byCosts(one: TriedEdit, other: TriedEdit): number {

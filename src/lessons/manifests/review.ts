@@ -77,6 +77,12 @@ export function parsed(rows: readonly string[]): { readonly node: YamlNode; read
 function errorsOf(value: unknown, kind: Kind): readonly FieldError[] | undefined {
   const decoded = decodeObject(kind.schema, value);
   if (!decoded.ok || kind.undecodable?.(decoded.value) !== undefined) return undefined;
-  const metadata = { ...(kind.namespaced && { namespace: 'default' }), ...decoded.value.metadata };
+  // The API server fills these in before it validates.
+  const filled = {
+    name: textAt(value, 'metadata', 'name'),
+    uid: 'uid',
+    ...(kind.namespaced && { namespace: 'default' }),
+  };
+  const metadata = { ...decoded.value.metadata, ...filled };
   return kind.validate(kind.prepareCreate(kind.defaults({ ...decoded.value, metadata })));
 }

@@ -1,7 +1,9 @@
 /** What the explainer says about the errors of the simulated API server. */
+
 import fc from 'fast-check';
 import { beforeAll, expect, test } from 'vitest';
 import { explainRefusal } from '../../../src/lessons/manifests/explain.ts';
+import { allKinds } from '../../../src/sim/k8s/api/kinds.ts';
 import { clusterWith } from './saving.ts';
 
 const head = (kind: string, version = 'v1') => `apiVersion: ${version}\nkind: ${kind}\nmetadata:\n  name: cafe\n`;
@@ -69,4 +71,12 @@ test('any jumble of lines gets advice on one of them, or none', () => {
     expect(explainRefusal(rows.join('\n'), [{ message, at: undefined }])?.line ?? 1).toBeLessThanOrEqual(rows.length);
   });
   fc.assert(property, { seed: 1, numRuns: 150 });
+});
+
+test('an unfinished document of any kind gets advice', () => {
+  for (const { apiVersion, kind } of allKinds)
+    for (const rest of ['', 'metadata:\n', 'spec: {}\n', 'metadata:\n  name: a\nspec:\n  template:\n    spec:\n']) {
+      const text = `apiVersion: ${apiVersion}\nkind: ${kind}\n${rest} a: b: c\n`;
+      expect(explainRefusal(text, [{ message: 'YAML: x', at: undefined }]), text).toBeDefined();
+    }
 });
