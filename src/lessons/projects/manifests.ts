@@ -85,7 +85,7 @@ export function isManifest(file: string, content: string): boolean {
   );
 }
 
-function documentsIn(file: string, content: string): YamlDocument[] {
+export function documentsIn(file: string, content: string): YamlDocument[] {
   const plain = withoutByteOrderMark(content);
   if (!MANIFEST_FILE.test(file) || TOOL_FILE.test(file) || !MANIFEST_FIELD.test(plain)) return [];
   const documents: { firstLine: number; lines: string[] }[] = [{ firstLine: 1, lines: [] }];

@@ -1,10 +1,24 @@
-import { nameOf, readManifests } from './manifests.ts';
+import { objects } from '../../sim/lib/fields.ts';
+import { isRecord } from '../../sim/lib/is-record.ts';
+import { YamlError } from '../../sim/lib/yaml/cursor.ts';
+import { keysOf, linesIn } from '../manifests/lines.ts';
+import { headerValue, parsed } from '../manifests/review.ts';
+import { documentsIn, nameOf } from './manifests.ts';
 import type { ProjectFiles } from './project.ts';
 
-/** @returns such as `deployment/cafe`. A file that kubectl cannot read has none */
+/** @returns such as `deployment/cafe`, also for a document with a mistake in its YAML */
 export function objectNamesIn(files: ProjectFiles): string[] {
-  return Object.entries(files).flatMap(([path, text]) => {
-    const read = readManifests({ [path]: text }, true);
-    return read.ok ? read.manifests.flatMap(({ objects }) => objects.map(nameOf)) : [];
-  });
+  return Object.entries(files)
+    .flatMap(([path, text]) => documentsIn(path, text))
+    .flatMap(({ text }) => namesIn(text.split('\n')));
+}
+
+function namesIn(rows: readonly string[]): string[] {
+  const read = parsed(rows);
+  if (read instanceof YamlError) {
+    const name = linesIn(rows).find((line) => keysOf(line).join('.') === 'metadata.name')?.value;
+    return name === undefined ? [] : [nameOf({ kind: headerValue(rows, 'kind'), metadata: { name } })];
+  }
+  if (!isRecord(read.value)) return [];
+  return ('items' in read.value ? objects(read.value, 'items') : [read.value]).map(nameOf);
 }

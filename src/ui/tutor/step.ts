@@ -57,6 +57,9 @@ export function isLastPage({ reading }: AtStep): boolean {
 
 /** @returns the index of the first command up to this page that has not run; undefined if there is none */
 export function dueCommand(state: AtStep): number | undefined {
+  const { faultyLine, stageId } = state.lesson?.project ?? {};
+  // In a project's stage, a faulty file is corrected before the next draft is written.
+  if (faultyLine && stageId !== undefined) return undefined;
   const { page, pages, ran } = state.reading;
   const commands = state.lesson?.commands ?? [];
   const [first, end] = [pages[page - 1] ?? 0, isLastPage(state) ? commands.length : (pages[page] ?? 0)];

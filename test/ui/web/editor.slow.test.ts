@@ -48,7 +48,11 @@ inBrowser('a manifest is typed with its spaces, and each error is shown at its l
   await page.locator('.problem').waitFor({ state: 'detached' });
 
   await clicks(learner, 'Save and apply');
-  await seesProblem(learner, '    imge: nginx:1.27', 'unknown field "spec.containers[0].imge"');
+  await seesProblem(
+    learner,
+    '    imge: nginx:1.27',
+    'unknown field "spec.containers[0].imge". Tutor: the field is image',
+  );
   await learner.sees('$ kubectl apply -f web.yaml');
   await page.locator('.cm-content:focus').waitFor();
   await learner.press('Shift+Home');

@@ -41,7 +41,7 @@ export function aboutManifest(evidence: Evidence, language: Language): string | 
   if (!refused) return undefined;
   const { example = [], line, sentence } = refused.advice;
   const remark = evidence.corrections.yaml.at(code(refused.file), line, worded(sentence)[language]);
-  return example.length === 0 ? remark : `${remark}\n~~~~yaml\n${example.join('\n')}\n~~~~\n`;
+  return example.length === 0 ? remark : `${remark}\n~~~~text\n${example.join('\n')}\n~~~~\n`;
 }
 
 /** The file names another object than the solution's file does, as after copying a model. */

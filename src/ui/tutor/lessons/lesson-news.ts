@@ -38,6 +38,7 @@ export function newsBetween({ lesson: before, reading }: AtStep, { lesson, pages
     reading.pages.join() !== pages.join() ||
     !haveSameCommands(before, lesson) ||
     haveDraftsChanged(before, lesson) ||
+    before.project?.faultyLine?.file !== lesson.project?.faultyLine?.file ||
     lesson.solution.length < before.solution.length ||
     (isUnanswered(lesson) && !isUnanswered(before)) ||
     (before.stepAfterRepair !== undefined && lesson.stepAfterRepair === undefined);

@@ -6,14 +6,15 @@ import type { WordCommand } from '../words.ts';
 /** @returns Markdown; undefined where the row says what Enter does, as in any lesson */
 export function projectAdviceOf({ lesson, step, text: { project: words } }: ViewModel): string | undefined {
   if (!lesson?.project || step === 'slowly') return undefined;
-  const { file, hasFailed, hasFolder, isBeforeTry, isLooking, offersFolder, trying } = lesson.project;
+  const { faultyLine, file, hasFailed, hasFolder, isBeforeTry, isLooking, offersFolder, trying } = lesson.project;
   if (offersFolder) return words.answerOffer;
   if (isLooking) return words.looking;
   if (trying) return words.trying(literal(trying.stage), literal(trying.doing));
   if (step !== 'task') return undefined;
   if (isBeforeTry) return words.tryFirst;
-  if (hasFolder) return (hasFailed ? words.fixOutside : words.writeOutside)(file);
-  return (hasFailed ? words.fix : words.write)(asArgument(file));
+  const needsFix = hasFailed || faultyLine !== undefined;
+  if (hasFolder) return (needsFix ? words.fixOutside : words.writeOutside)(file);
+  return (needsFix ? words.fix : words.write)(asArgument(file));
 }
 
 /** @returns the word that declines the turn of the route that Enter takes now */

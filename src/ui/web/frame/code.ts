@@ -30,6 +30,8 @@ export function meaningOf(code: string): Use | undefined {
  * @returns the file that the text tells the learner to open. A few fields may also go into a file that it only names
  */
 export function fileFor(pattern: string, markdown: string): string | undefined {
+  // Its comments give each part to another file.
+  if (new Set(pattern.match(/\S+\.ya?ml\b/g)).size > 1) return undefined;
   const files = [...markdown.matchAll(/`([^`\n]+)`/g)].flatMap(([, code = '']) => {
     const use = meaningOf(code);
     return use?.kind === 'open' && /\.ya?ml$/.test(use.path) ? use : [];

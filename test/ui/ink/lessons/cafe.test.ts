@@ -47,6 +47,24 @@ test('a learner takes the drafts, loses a file, gets it back, and sees the café
   expect(app.bug()).toBeUndefined();
 }, 120_000);
 
+test('after a refused save, the editor opens the faulty file at its line, with the advice below', async () => {
+  const app = await openTutor(1, 'en', { lessonId: 'my-cafe' });
+  onTestFinished(app.close);
+  await app.sees('1/8 · help');
+  await app.run('');
+  await app.run(
+    "printf 'apiVersion: v1\\nkind: Service\\nmetadata:\\n  name: cafe\\nspec:\\n  port: 80\\n' > door.yaml",
+  );
+  await app.sees(/door.yaml:6: +port: 80[\s\S]*Fix it with nano door.yaml/);
+  app.type('nano door.yaml');
+  app.type('\r');
+  await app.sees(/6 +port: 80 *\n +✗ port belongs inside ports\. *\n +✓ spec: *\n +✓ {3}ports: *\n +✓ {3}- port: 80/);
+  const { cursor, text } = app.tutor.state.document!;
+  expect(text.slice(cursor)).toBe('port: 80\n');
+  app.type('\x18');
+  await app.settled();
+});
+
 test('no command is offered that would replace or double what the learner has written', () => {
   const commands = commandsIn(cafe.texts.en.steps['serve']!);
   const written = (text: string) => writtenDrafts(commands, { 'cafe.yaml': text }, solution);

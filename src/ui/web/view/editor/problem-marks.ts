@@ -87,7 +87,8 @@ export const checkSyntax = ViewPlugin.define((view) => {
       ],
     });
   };
-  let timer = setTimeout(check);
+  // A text that opens with the tutor's advice keeps it until the learner types.
+  let timer = setTimeout(() => view.state.field(problemMarks).length === 0 && check());
   return {
     update({ docChanged, state }) {
       if (!docChanged) return;
