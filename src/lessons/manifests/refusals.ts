@@ -37,6 +37,8 @@ export function applyProblems(text: string, output: string): Problem[] {
   return errors.split(/\n(?=error: |Error from server|The \S+ .*is invalid)/).flatMap((error) => {
     const syntax = /^(error: )?error parsing /.test(error) ? syntaxProblems(text) : [];
     if (syntax.length > 0) return syntax;
+    const mergeKey = /does not contain declared merge key: (\w+)/.exec(error)?.[1];
+    if (mergeKey) return withoutMergeKey(mergeKey, refused);
     const [, kind, name] = /(\w+)(?:\.[\w.]+|")? (?:"([^"]*)" is invalid|in version ")/.exec(error) ?? [];
     const suspects = refused.filter((each) => (!kind || each.kind === kind) && (!name || each.name === name));
     return causesOf(error).map((message) => ({ message, at: placeOf(message, suspects) }));
@@ -56,6 +58,16 @@ export function editProblems(text: string): Problem[] {
     // The parser does not count the comment, so its line number would contradict the number in the editor's margin.
     return { message: message.replace(/^.*yaml: line \d+/, 'YAML'), at };
   });
+}
+
+/** kubectl cannot compute its patch for an item without this key, and names no list. The validation of a new object does. */
+function withoutMergeKey(key: string, documents: readonly DocumentText[]): Problem[] {
+  const found = documents.flatMap((document) => {
+    const rows = document.body.split('\n');
+    const missing = review(rows, kindIn(rows)).errors?.filter(({ field }) => field.endsWith(`].${key}`)) ?? [];
+    return missing.map(({ field }) => ({ message: `${field}: Required value`, at: placeOf(field, [document]) }));
+  });
+  return found.length > 0 ? found : [{ message: `an item of a list has no value for ${key}`, at: undefined }];
 }
 
 function causesOf(error: string): string[] {

@@ -52,7 +52,7 @@ function suspectsAround(number: number, lines: readonly ManifestLine[]): Manifes
   return [...new Set([...near, firstOfLevel])].filter((each) => each !== undefined);
 }
 
-/** The API server reports a missing field at its parent, so the mistake is further down. */
+/** The API server reports a missing field at its parent, so the mistake is there or further down. */
 function linesFrom(number: number, lines: readonly ManifestLine[]): ManifestLine[] {
   return lines.filter((line) => line.number >= number).slice(0, 5);
 }

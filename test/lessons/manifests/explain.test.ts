@@ -28,6 +28,8 @@ beforeAll(async () => {
 test.each([
   ['envFrom must begin in the same column as image on line 16.', 17, container('envFrom: []', 6)],
   ['Move everything down to line 19', 17, container('envFrom:\n- secretRef:\n    name: a', 0)],
+  ['containers[0].name is missing', 15, deployment.replace('name: cafe\n        ', '')],
+  ['The dash begins a new item', 16, deployment.replace('  image', '- image')],
   ['containers takes a list', 15, deployment.replace('- name', '  name')],
   ['unit in 256MB. Write memory: 256Mi.', 19, container('resources:\n  limits:\n    memory: 256MB')],
   ['inside resources.limits or resources.requests', 17, container('memory: 1Gi')],
