@@ -276,7 +276,7 @@ export class Coach {
     const reminder = isLooking && memory.past.isReminderDue ? aboutUnapplied(situation) : undefined;
     if (reminder !== undefined) {
       memory.past.isReminderDue = false;
-      this.#advise(shell, situation, adviceOf(reminder));
+      this.#tryAndAdvise(shell, situation, reminder).catch(this.#tutor.options.onBug);
       return;
     }
     const notice = hasFailed ? undefined : errorIn(situation);

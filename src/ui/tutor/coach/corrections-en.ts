@@ -125,6 +125,8 @@ export const correctionsEnglish = {
   exists: (kind: string, name: string) => `The ${kind} ${name} exists already.`,
   changeIt: 'Check the name. If you mean that one, change it instead of creating it.',
   notToCreate: 'Check the name: the task does not ask you to create that one.',
+  fileWouldLose: (file: string) =>
+    `${file} is not applied yet. Check it first: it would break something that the task needs.`,
   wouldLose: 'The task needs something that this line would delete or change. Check which objects you mean.',
   overwritten: (file: string) =>
     `\`>\` has replaced everything in ${file}. Type \`undo\` to get it back. \`>>\` adds to the end of a file.`,

@@ -124,6 +124,7 @@ export const correctionsSpanish: typeof correctionsEnglish = {
   exists: (kind, name) => `El ${kind} ${name} ya existe.`,
   changeIt: 'Revisa el nombre. Si te refieres a ese, cámbialo en vez de crearlo.',
   notToCreate: 'Revisa el nombre: la tarea no pide crear ese.',
+  fileWouldLose: (file) => `${file} aún no está aplicado. Revísalo antes: rompería algo que la tarea necesita.`,
   wouldLose: 'La tarea necesita algo que esta línea borraría o cambiaría. Revisa a qué objetos te refieres.',
   overwritten: (file) =>
     `\`>\` reemplazó todo el contenido de ${file}. Escribe \`deshacer\` para recuperarlo. \`>>\` añade al final de un archivo.`,

@@ -1,7 +1,9 @@
 /** Compares the files that a line names with those that exist, and the laptop's manifests with the cluster. */
+
 import { isApplied, readManifest } from '../../../lessons/goals/manifest-file.ts';
 import { nearest } from '../../../lessons/texts/nearest.ts';
 import { baseName, parentOf } from '../../../sim/lib/paths.ts';
+import type { Advice } from './advice.ts';
 import type { ClusterFacts } from './cluster-facts.ts';
 import { code, type Evidence, mayName, pathOf } from './evidence.ts';
 import { HOME, LAPTOP } from './place.ts';
@@ -67,9 +69,12 @@ export function aboutEmptied({ corrections, hasFailed, line, past }: Evidence): 
   return (hasFailed ? corrections.emptied : corrections.overwritten)(code(baseName(past.emptied.path)));
 }
 
-export function aboutUnapplied({ corrections, past, place }: Evidence): string | undefined {
+export function aboutUnapplied({ corrections, past, place }: Evidence): Advice | undefined {
   const path = past.unapplied.at(-1);
   if (path === undefined || place.kind !== 'machine' || place.host !== LAPTOP) return undefined;
   const file = path.replace(`${HOME}/`, place.directory === '~' ? '' : '~/');
-  return corrections.notApplied(code(file), code(`kubectl apply -f ${file}`));
+  const line = `kubectl apply -f ${file}`;
+  const markdown = corrections.notApplied(code(file), code(line));
+  // If kubectl refuses the file, the learner still has to see that error.
+  return { markdown, proposal: { line, ifFails: () => markdown, ifLoses: corrections.fileWouldLose(code(file)) } };
 }
