@@ -130,8 +130,8 @@ steps:
             shown=$(kubectl exec client -- curl -s -m 2 cafe | jq -r .message)
             if [ "$shown" != 'Try our <greeting>' ]; then echo "$shown" >&2; exit 1; fi
           failure:
-            en: The greeting in the ConfigMap changed to "Try our <greeting>", but new pods show "<found>". The container must take its variable PODINFO_UI_MESSAGE from the ConfigMap cafe.
-            es: El saludo del ConfigMap cambió a "Try our <greeting>", pero los pods nuevos muestran "<found>". El contenedor debe tomar su variable PODINFO_UI_MESSAGE del ConfigMap cafe.
+            en: The trial changed the greeting in the ConfigMap to "Try our <greeting>", but new pods show "<found>". The container must take its variable PODINFO_UI_MESSAGE from the ConfigMap cafe.
+            es: La prueba cambió el saludo del ConfigMap a "Try our <greeting>", pero los pods nuevos muestran "<found>". El contenedor debe tomar su variable PODINFO_UI_MESSAGE del ConfigMap cafe.
         - run: kubectl exec client -- curl -sS -m 2 cafe/env | grep -q '"DB_PASSWORD=<password>42"'
           failure:
             en: The password in the Secret changed, but new pods do not have it. The container must take its variable DB_PASSWORD from the Secret cafe.
@@ -181,8 +181,8 @@ steps:
             es: La versión que tarda 5 segundos en arrancar nunca terminó su despliegue. ¿La mata una sonda de liveness antes de tiempo, o el pod nuevo no encuentra nodo?
         - lost: 0
           failure:
-            en: The old pods went away before the new version could answer. A readiness probe makes a rolling update wait for it; the strategy Recreate never waits.
-            es: Los pods anteriores se fueron antes de que la versión nueva pudiera responder. Una sonda de readiness hace que la actualización gradual la espere; la estrategia Recreate nunca espera.
+            en: The old pods went away before the new version could answer. A readinessProbe makes a rolling update wait for it. A livenessProbe does not, nor does the strategy Recreate.
+            es: Los pods anteriores se fueron antes de que la versión nueva pudiera responder. Una readinessProbe hace que la actualización gradual la espere. Una livenessProbe no, ni la estrategia Recreate.
         - doing: { en: A version that never starts is released, es: Se publica una versión que nunca arranca }
           run: kubectl get <cafe> -o json | jq 'del(.metadata.resourceVersion)' | sed 's/sleep 5; exec/sleep 3600; exec/' | kubectl replace -f -
           wait: 30s
@@ -318,11 +318,20 @@ steps:
             en: Your files have no Ingress, so nobody outside the cluster finds the café.
             es: Tus archivos no tienen un Ingress, así que nadie encuentra el café desde fuera del clúster.
         - doing: { en: A visitor orders from outside, es: Un visitante pide desde fuera }
-          expect: { reach: { from: laptop, to: "http://cafe.example/", says: '"message"' } }
+          # A policy drops packets, so curl times out (28). A wrong Ingress answers at once.
+          run: |
+            for attempt in 1 2 3 4; do
+              if curl -s -m 3 -o /dev/null cafe.example || [ $? != 28 ]; then exit 0; fi
+            done
+            test -z "$(kubectl get networkpolicies -o name)"
+          failure:
+            en: The Ingress controller gets no answer from the café, because a NetworkPolicy protects the café's pods. Its first podSelector must select the database (<db>), and the one below from, the café (<selector>). See policy.yaml.
+            es: El controlador de Ingress no recibe respuesta del café, porque una NetworkPolicy protege los pods del café. Su primer podSelector debe seleccionar la base de datos (<db>), y el que está bajo from, el café (<selector>). Mira policy.yaml.
+        - expect: { reach: { from: laptop, to: "http://cafe.example/", says: '"message"' } }
           within: 10s
           failure:
-            en: A visitor does not get http://cafe.example/. The Ingress needs this host, the path /, and the Service cafe with its port 80; it needs no ingressClassName. No NetworkPolicy may keep the Ingress controller from the café.
-            es: Un visitante no recibe http://cafe.example/. El Ingress necesita ese host, la ruta / y el Service cafe con su puerto 80; no necesita ingressClassName. Ninguna NetworkPolicy debe cerrarle el café al controlador de Ingress.
+            en: A visitor does not get http://cafe.example/. The Ingress needs this host, the path /, and the Service cafe with its port 80; it needs no ingressClassName. See ingress.yaml.
+            es: Un visitante no recibe http://cafe.example/. El Ingress necesita ese host, la ruta / y el Service cafe con su puerto 80; no necesita ingressClassName. Mira ingress.yaml.
         - run: curl -s -m 3 -o /dev/null -w '%{http_code}' -d '2 <order>' cafe.example/cache/<table> || true
           keep: status
         - run: test <status> != 404 -a <status> != 503

@@ -48,8 +48,10 @@ function spellings(line: ManifestLine, { root }: EditedDocument): LineEdit[] {
   if (/^[^"'[{].*:( |$)/.test(value)) return edit(quoted, (words) => words.secondColon);
   if (/^[*@%`]/.test(value)) return edit(quoted, (words) => words.sign(code(quoted)));
   const names = fieldsOf(typeAt(root, keysOf(parent))).map(({ name }) => name);
-  const meant = names.includes(key) ? undefined : nearest(key, names);
-  return meant ? edit(`${meant}: ${value}`, (words) => words.misspelt(code(key), code(meant))) : [];
+  // The lines below `env` may be those of `envFrom`.
+  const related = value === '' ? names.filter((name) => name !== key && name.slice(0, 3) === key.slice(0, 3)) : [];
+  const meant = names.includes(key) ? related : [nearest(key, names) ?? []].flat();
+  return meant.flatMap((name) => edit(`${name}: ${value}`, (words) => words.misspelt(code(key), code(name))));
 }
 
 /** @returns the rows of the line alone, with what is nested in it, and with each of the next lines of its level */

@@ -19,7 +19,12 @@ export function aboutRule(
 ): LineAdvice | undefined {
   if (/RFC 1123|DNS-1035/.test(error)) return { line, sentence: (words) => words.invalidName };
   const volume = /volumeMounts\S+ Not found: "(.*)"/.exec(error)?.[1];
-  if (volume) return { line, sentence: (words) => words.noVolume(code(volume)) };
+  const names = linesIn(rows).filter(({ key, parent }) => key === 'name' && parent?.key === 'volumes');
+  if (volume)
+    return {
+      line,
+      sentence: (words) => words.noVolume(code(volume), names.map(({ value }) => code(value)).join(', ')),
+    };
   const repair = MISSING_OR_EXTRA.test(error) ? repairAt(line, rows, kind) : undefined;
   if (repair) return repair;
   if (error.includes('does not match template')) return { line, sentence: (words) => words.selectorMismatch };

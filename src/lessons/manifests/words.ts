@@ -49,7 +49,8 @@ const english = {
   required: (field: string) => `${field} is missing.`,
   invalidName: 'use lower-case letters, digits and `-` in that name.',
   selectorMismatch: 'the labels under `selector.matchLabels` must also be under `template.metadata.labels`.',
-  noVolume: (name: string) => `the pod's \`volumes\` has no volume with the name ${name}.`,
+  noVolume: (name: string, others: string) =>
+    `the pod's \`volumes\` has no volume with the name ${name}${others && `, only ${others}`}.`,
 };
 
 const spanish: typeof english = {
@@ -97,7 +98,8 @@ const spanish: typeof english = {
   required: (field) => `falta ${field}.`,
   invalidName: 'en ese nombre usa minúsculas, dígitos y `-`.',
   selectorMismatch: 'los labels de `selector.matchLabels` tienen que estar también en `template.metadata.labels`.',
-  noVolume: (name) => `en los \`volumes\` del pod no hay ningún volumen llamado ${name}.`,
+  noVolume: (name, others) =>
+    `en los \`volumes\` del pod no hay ningún volumen llamado ${name}${others && `, solo ${others}`}.`,
 };
 
 export type ManifestSentence = (words: typeof english) => string;

@@ -12,6 +12,7 @@ import { excerpt } from '../goals/findings.ts';
 import { lastLogLine } from '../goals/machine-goals.ts';
 import { repeatedFieldIn, rowsOf } from '../manifests/explain.ts';
 import { lineOfField } from '../manifests/field-lines.ts';
+import { memoryCause, probeCause, referenceCause, variableCause } from './container-causes.ts';
 import { type Manifest, nameOf, targetOf } from './manifests.ts';
 import { onLine, withAdvice } from './places.ts';
 import type { PlacedText } from './project.ts';
@@ -52,10 +53,11 @@ export function diagnose(world: World, manifests: readonly Manifest[], subject?:
     (own: Own) => misnamed(cluster, own, all, subject),
     (own: Own) => missingKind(cluster, own, all),
     (own: Own) => pendingClaim(cluster, own),
-    (own: Own) => troubledPod(world, own),
+    (own: Own) => troubledPod(world, own, all),
     (own: Own) => missingPods(cluster, own),
     (own: Own) => emptyService(cluster, own, manifests),
     (own: Own) => wrongTargetPort(world, own),
+    unexpandedVariable,
     (own: Own) => definition(own, subject),
   ];
   for (const check of checks)
@@ -138,7 +140,7 @@ function pendingClaim(cluster: ClusterView, own: Own): PlacedText | undefined {
   return onField(own, 'kind', (words) => words.pending(nameOf(own.written)), ...quoted('lastEvent', event));
 }
 
-function troubledPod(world: World, own: Own): PlacedText | undefined {
+function troubledPod(world: World, own: Own, all: readonly Own[]): PlacedText | undefined {
   const cluster = viewOf(world);
   const unready = podsOf(cluster, own).filter((pod) => !isTrue(pod, 'Ready') && pod.status?.phase !== 'Succeeded');
   const pod =
@@ -151,14 +153,36 @@ function troubledPod(world: World, own: Own): PlacedText | undefined {
   const hasEnded = containers.some((each) => Number(each['restartCount']) > 0);
   const isOutOfMemory = containers.some((each) => text(each, 'lastState', 'terminated', 'reason') === 'OOMKilled');
   const line = hasEnded || /Error|Crash/.test(status) ? lastLogLine(world, `${namespace}/${name}_`) : undefined;
+  const container = pod.spec.containers[failingIndex(pod)];
+  const cause = isOutOfMemory
+    ? memoryCause(container)
+    : (probeCause(container, event ?? '', portsOfPod(world.kernel.state, pod).map(String)) ??
+      referenceCause(
+        event ?? '',
+        all.map(({ live }) => live),
+      ));
   return onField(
     own,
-    fieldOfTrouble(own, pod, isOutOfMemory ? 'OOMKilled' : `${event} ${status}`),
+    fieldOfTrouble(own, pod, isOutOfMemory ? 'OOMKilled' : `${event} ${status}`, cause?.field),
     (words) => words.pod(nameOf(own.written), name, `${ready}/${total}`, status),
     ...(isOutOfMemory ? [OUT_OF_MEMORY] : []),
     ...((line !== undefined || isOutOfMemory) && event?.startsWith('BackOff') ? [] : quoted('lastEvent', event)),
     ...quoted('lastLine', line),
+    ...(cause ? [cause.sentence] : []),
   );
+}
+
+function failingIndex(pod: Pod): number {
+  const failing = objects(pod, 'status', 'containerStatuses').find(({ ready }) => ready !== true);
+  return pod.spec.containers.findIndex(({ name }) => name === failing?.['name']);
+}
+
+function unexpandedVariable(own: Own): PlacedText | undefined {
+  const spec = own.live.kind === 'Pod' ? 'spec' : 'spec.template.spec';
+  const causes = objects(podOf(own.written), 'spec', 'containers').map(variableCause);
+  const index = causes.findIndex(Boolean);
+  const cause = causes[index];
+  return cause && onField(own, `${spec}.containers[${index}].${cause.field}`, cause.sentence);
 }
 
 /** For a pod without a warning. */
@@ -166,12 +190,12 @@ function isStarting(pod: Pod): boolean {
   return /^(Pending|ContainerCreating|PodInitializing|Running)$/.test(summarizePod(pod).status);
 }
 
-function fieldOfTrouble({ live }: Own, pod: Pod, trouble: string): string {
+function fieldOfTrouble({ live }: Own, pod: Pod, trouble: string, known: string | undefined): string {
   const spec = live.kind === 'Pod' ? 'spec' : 'spec.template.spec';
   if (trouble.startsWith('FailedMount')) return `${spec}.volumes`;
-  const failing = objects(pod, 'status', 'containerStatuses').find(({ ready }) => ready !== true);
-  const index = pod.spec.containers.findIndex(({ name }) => name === failing?.['name']);
+  const index = failingIndex(pod);
   const field =
+    known ??
     missingReference(pod.spec.containers[index], trouble) ??
     FIELD_OF_EVENT.find(([pattern]) => pattern.test(trouble))?.[1];
   if (index < 0) return field === undefined ? 'kind' : `${spec}.containers.${field}`;

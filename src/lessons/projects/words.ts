@@ -25,6 +25,13 @@ const english = {
   pod: (object: string, pod: string, ready: string, status: string) =>
     `${object === `pod/${pod}` ? object : `Pod ${pod} of ${object}`} shows READY ${ready}, STATUS ${status}.`,
   outOfMemory: 'Its container was OOMKilled: it needs more memory than it may use.',
+  limit: (limit: string) => `Its limit is ${limit}.`,
+  bytes: (limit: string) => `Without a unit, ${limit} means ${limit} bytes. Write ${limit}Mi.`,
+  probePath: (path: string) => `The probe asks for ${path}, and the program has no such page.`,
+  probePort: (port: string, open: string) => `The probe asks port ${port}, but the pod listens on ${open}.`,
+  ownNames: (kind: string, names: string) => `Use the name from the metadata of your ${kind}: ${names}.`,
+  variable: (typed: string, right: string) =>
+    `${typed} stays as text. Kubernetes fills in only ${right}, with parentheses.`,
   noPods: (object: string) => `${object} has no pods.`,
   pending: (object: string) => `${object} is Pending.`,
   selectsNothing: (object: string) => `The selector of ${object} matches no pod.`,
@@ -81,6 +88,12 @@ const spanish: typeof english = {
   pod: (object, pod, ready, status) =>
     `${object === `pod/${pod}` ? object : `El pod ${pod} de ${object}`} muestra READY ${ready}, STATUS ${status}.`,
   outOfMemory: 'Su contenedor terminó como OOMKilled: necesita más memoria de la que puede usar.',
+  limit: (limit) => `Su límite es ${limit}.`,
+  bytes: (limit) => `Sin unidad, ${limit} son ${limit} bytes. Escribe ${limit}Mi.`,
+  probePath: (path) => `La sonda pide ${path}, y el programa no tiene esa página.`,
+  probePort: (port, open) => `La sonda pregunta en el puerto ${port}, pero el pod escucha en ${open}.`,
+  ownNames: (kind, names) => `Usa el nombre que tu ${kind} tiene en metadata: ${names}.`,
+  variable: (typed, right) => `${typed} queda como texto. Kubernetes solo sustituye ${right}, con paréntesis.`,
   noPods: (object) => `${object} no tiene pods.`,
   pending: (object) => `${object} está Pending.`,
   selectsNothing: (object) => `El selector de ${object} no coincide con ningún pod.`,

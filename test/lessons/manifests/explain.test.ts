@@ -30,6 +30,7 @@ test.each([
   ['Move everything down to line 19', 17, container('envFrom:\n- secretRef:\n    name: a', 0)],
   ['containers[0].name is missing', 15, deployment.replace('name: cafe\n        ', '')],
   ['The dash begins a new item', 16, deployment.replace('  image', '- image')],
+  ['The field is envFrom, not env.', 17, container('env:\n- secretRef:\n    name: a')],
   ['containers takes a list', 15, deployment.replace('- name', '  name')],
   ['unit in 256MB. Write memory: 256Mi.', 19, container('resources:\n  limits:\n    memory: 256MB')],
   ['inside resources.limits or resources.requests', 17, container('memory: 1Gi')],

@@ -14,8 +14,10 @@ import type { Shell } from '../../../shell/laptop/shell.ts';
 import { dueStarters } from './drafts.ts';
 import { Home } from './home.ts';
 import type { LearnerFiles } from './learner-files.ts';
-import { excessNote, notStartedNote, overwrittenNote, startedNote, type Telling } from './notes.ts';
+import { excessNote, notStartedNote, overwrittenNote, remark, startedNote, type Telling } from './notes.ts';
 import { overwrittenFiles } from './overwritten.ts';
+
+const changesByHand = /\bk(ubectl)? +(create|expose|scale|autoscale|set|edit|patch|label|annotate) /;
 
 export class OwnCluster {
   readonly home: Home;
@@ -88,7 +90,7 @@ export class OwnCluster {
 
   /** The next `start` applies the manifests again, because the learner may have changed their objects by hand. */
   forgetApplied(): void {
-    if (this.#project.programs.length === 0 && this.#project.start === undefined) this.#started = {};
+    if (this.#hasOnlyManifests) this.#started = {};
   }
 
   async startAndTell(signal?: AbortSignal): Promise<void> {
@@ -108,7 +110,13 @@ export class OwnCluster {
     for (const loss of losses) this.#tell(overwrittenNote(loss));
     // An empty file needs no second note.
     if (started && !losses.some(({ isEmpty }) => isEmpty)) this.#tell(started);
+    const isByHand = status === 0 && changesByHand.test(line) && !/ (-f|-h|--filename|--dry-run|--help)/.test(line);
+    if (isByHand && !started && this.#hasOnlyManifests) this.#tell(remark((words) => words.byHand));
     return status;
+  }
+
+  get #hasOnlyManifests(): boolean {
+    return this.#project.programs.length === 0 && this.#project.start === undefined;
   }
 
   #readFiles(): ProjectFiles {

@@ -34,6 +34,7 @@ export const projectEnglish = {
   lookEnds: 'You are back in your own cluster.',
   keptInLook: 'Your files are saved. `try` tests them in a fresh cluster.',
   applied: (changes: string) => `Saving runs \`kubectl apply\`: ${changes}.`,
+  byHand: 'That command changed no file, and `try` uses only your files. Write the change into one of them.',
   unchanged: 'Saving runs `kubectl apply`: nothing has changed.',
   started: 'Your files were started again in your cluster.',
   programsStarted: (files: string, count: number) =>
@@ -122,6 +123,7 @@ export const projectSpanish: typeof projectEnglish = {
   lookEnds: 'Has vuelto a tu propio clúster.',
   keptInLook: 'Tus archivos están guardados. `probar` los prueba en un clúster nuevo.',
   applied: (changes) => `Guardar ejecuta \`kubectl apply\`: ${changes}.`,
+  byHand: 'Ese comando no cambió ningún archivo, y `probar` solo usa tus archivos. Escribe el cambio en uno de ellos.',
   unchanged: 'Guardar ejecuta `kubectl apply`: no ha cambiado nada.',
   started: 'Tus archivos se pusieron en marcha de nuevo en tu clúster.',
   programsStarted: (files, count) =>

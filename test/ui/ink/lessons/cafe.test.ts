@@ -36,6 +36,9 @@ test('a learner takes the drafts, loses a file, gets it back, and sees the café
     expect(app.tutor.project?.files).toEqual(files);
   }
 
+  await app.run('kubectl label service cafe tea=yes');
+  await app.sees('try uses only your files');
+
   await app.run('hint');
   expect(app.tutor.state.lesson?.canHint).toBe(false);
   await tried();
