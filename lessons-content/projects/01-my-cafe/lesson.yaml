@@ -260,8 +260,8 @@ steps:
             kubectl logs -l '<selector>' | grep 'cache set failed' | jq -r .error >&2
             exit 1
           failure:
-            en: The café could not store an order. Check host and port in PODINFO_CACHE_SERVER, and that both containers get DB_PASSWORD before they use it as $(DB_PASSWORD). That works in env and args, not in a ConfigMap. See cafe.yaml.
-            es: El café no pudo guardar un pedido. Revisa host y puerto en PODINFO_CACHE_SERVER, y que ambos contenedores reciban DB_PASSWORD antes de usarla como $(DB_PASSWORD). Eso funciona en env y args, no en un ConfigMap. Mira cafe.yaml.
+            en: The café could not store an order. PODINFO_CACHE_SERVER must be tcp://:$(DB_PASSWORD)@db:6379, with a colon before the password; db is the Service. Both containers must get DB_PASSWORD before they use it. That works in env and args, not in a ConfigMap. See cafe.yaml.
+            es: El café no pudo guardar un pedido. PODINFO_CACHE_SERVER debe ser tcp://:$(DB_PASSWORD)@db:6379, con dos puntos antes de la contraseña; db es el Service. Ambos contenedores deben recibir DB_PASSWORD antes de usarla. Eso funciona en env y args, no en un ConfigMap. Mira cafe.yaml.
         - doing: { en: The database's pod is deleted, es: Se borra el pod de la base de datos }
           run: kubectl delete pods -l '<db>' --grace-period=20
           expect: { podsReady: { selector: <db>, count: 1 } }

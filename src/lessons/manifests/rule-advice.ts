@@ -20,6 +20,8 @@ export function aboutRule(
   if (/RFC 1123|DNS-1035/.test(error)) return { line, sentence: (words) => words.invalidName };
   const volume = /volumeMounts\S+ Not found: "(.*)"/.exec(error)?.[1];
   const names = linesIn(rows).filter(({ key, parent }) => key === 'name' && parent?.key === 'volumes');
+  if (volume && !rows.some((row) => /\bvolumes"?:/.test(row)))
+    return { line, sentence: (words) => words.noVolumes(code(volume)) };
   if (volume)
     return {
       line,

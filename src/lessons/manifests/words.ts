@@ -49,6 +49,8 @@ const english = {
   required: (field: string) => `${field} is missing.`,
   invalidName: 'use lower-case letters, digits and `-` in that name.',
   selectorMismatch: 'the labels under `selector.matchLabels` must also be under `template.metadata.labels`.',
+  noVolumes: (name: string) =>
+    `this pod has no \`volumes\`. Put the mount into the manifest that has the volume ${name}, or else add that volume here.`,
   noVolume: (name: string, others: string) =>
     `the pod's \`volumes\` has no volume with the name ${name}${others && `, only ${others}`}.`,
 };
@@ -98,6 +100,8 @@ const spanish: typeof english = {
   required: (field) => `falta ${field}.`,
   invalidName: 'en ese nombre usa minúsculas, dígitos y `-`.',
   selectorMismatch: 'los labels de `selector.matchLabels` tienen que estar también en `template.metadata.labels`.',
+  noVolumes: (name) =>
+    `este pod no tiene \`volumes\`. Pon el montaje en el manifiesto que tiene el volumen ${name} o, si no hay ninguno, añade aquí el volumen.`,
   noVolume: (name, others) =>
     `en los \`volumes\` del pod no hay ningún volumen llamado ${name}${others && `, solo ${others}`}.`,
 };

@@ -29,6 +29,11 @@ export function memoryCause(container: unknown): ContainerCause | undefined {
   return { field: 'resources.limits.memory', sentence };
 }
 
+export function imageCause(container: unknown, event: string): ContainerCause | undefined {
+  const isUnknown = /Failed to pull image.*(does not exist|not found)/.test(event);
+  return isUnknown ? { sentence: (words) => words.noImage(text(container, 'image')) } : undefined;
+}
+
 /** @param own  the objects of the learner's files */
 export function referenceCause(event: string, own: readonly KubeObject[]): ContainerCause | undefined {
   const missing = /(\w+) "[^"]*" not found/.exec(event)?.[1];

@@ -12,7 +12,7 @@ import { excerpt } from '../goals/findings.ts';
 import { lastLogLine } from '../goals/machine-goals.ts';
 import { repeatedFieldIn, rowsOf } from '../manifests/explain.ts';
 import { lineOfField } from '../manifests/field-lines.ts';
-import { memoryCause, probeCause, referenceCause, variableCause } from './container-causes.ts';
+import { imageCause, memoryCause, probeCause, referenceCause, variableCause } from './container-causes.ts';
 import { type Manifest, nameOf, targetOf } from './manifests.ts';
 import { onLine, withAdvice } from './places.ts';
 import type { PlacedText } from './project.ts';
@@ -156,7 +156,8 @@ function troubledPod(world: World, own: Own, all: readonly Own[]): PlacedText | 
   const container = pod.spec.containers[failingIndex(pod)];
   const cause = isOutOfMemory
     ? memoryCause(container)
-    : (probeCause(container, event ?? '', portsOfPod(world.kernel.state, pod).map(String)) ??
+    : (imageCause(container, event ?? '') ??
+      probeCause(container, event ?? '', portsOfPod(world.kernel.state, pod).map(String)) ??
       referenceCause(
         event ?? '',
         all.map(({ live }) => live),

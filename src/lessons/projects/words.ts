@@ -25,6 +25,8 @@ const english = {
   pod: (object: string, pod: string, ready: string, status: string) =>
     `${object === `pod/${pod}` ? object : `Pod ${pod} of ${object}`} shows READY ${ready}, STATUS ${status}.`,
   outOfMemory: 'Its container was OOMKilled: it needs more memory than it may use.',
+  noImage: (image: string) =>
+    `The registry has no image ${image}. Check its whole name, with the registry and the tag.`,
   limit: (limit: string) => `Its limit is ${limit}.`,
   bytes: (limit: string) => `Without a unit, ${limit} means ${limit} bytes. Write ${limit}Mi.`,
   probePath: (path: string) => `The probe asks for ${path}, and the program has no such page.`,
@@ -88,6 +90,7 @@ const spanish: typeof english = {
   pod: (object, pod, ready, status) =>
     `${object === `pod/${pod}` ? object : `El pod ${pod} de ${object}`} muestra READY ${ready}, STATUS ${status}.`,
   outOfMemory: 'Su contenedor terminó como OOMKilled: necesita más memoria de la que puede usar.',
+  noImage: (image) => `El registro no tiene la imagen ${image}. Revisa su nombre completo, con el registro y el tag.`,
   limit: (limit) => `Su límite es ${limit}.`,
   bytes: (limit) => `Sin unidad, ${limit} son ${limit} bytes. Escribe ${limit}Mi.`,
   probePath: (path) => `La sonda pide ${path}, y el programa no tiene esa página.`,

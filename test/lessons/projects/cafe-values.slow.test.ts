@@ -11,6 +11,8 @@ test.each([
   ['release', 'cafe.yaml', /readyz/, 'ready', /: +path: \/ready\n.*no such page/s],
   ['settings', 'cafe.yaml', /(?<=configMapRef:\s+name: )cafe/, 'settings.yaml', /your ConfigMap: cafe/],
   ['orders', 'cafe.yaml', /\(DB_PASSWORD\)/, '{DB_PASSWORD}', /: +value: .*with parentheses/s],
+  ['serve', 'cafe.yaml', /ghcr.io\/stefanprodan\//, '', /The registry has no image podinfo:/],
+  ['orders', 'cafe.yaml', /\/\/:/, '//', /a colon before the password/],
   ['doors', 'policy.yaml', /app: db/, 'app: cafe', /protects the café's pods.*See policy.yaml/],
   ['doors', 'ingress.yaml', /cafe.example/, 'cafe.com', /See ingress.yaml/],
 ])('%s: in %s, %s as %s gets plain words', async (id, file, right, wrong, expected) => {

@@ -16,6 +16,7 @@ import { Home } from './home.ts';
 import type { LearnerFiles } from './learner-files.ts';
 import { excessNote, notStartedNote, overwrittenNote, remark, startedNote, type Telling } from './notes.ts';
 import { overwrittenFiles } from './overwritten.ts';
+import { unappliedNote } from './unapplied.ts';
 
 const changesByHand = /\bk(ubectl)? +(create|expose|scale|autoscale|set|edit|patch|label|annotate) /;
 
@@ -111,7 +112,9 @@ export class OwnCluster {
     // An empty file needs no second note.
     if (started && !losses.some(({ isEmpty }) => isEmpty)) this.#tell(started);
     const isByHand = status === 0 && changesByHand.test(line) && !/ (-f|-h|--filename|--dry-run|--help)/.test(line);
-    if (isByHand && !started && this.#hasOnlyManifests) this.#tell(remark((words) => words.byHand));
+    const byHand = isByHand && !started ? remark((words) => words.byHand) : undefined;
+    const unused = this.#hasOnlyManifests && (unappliedNote(before, textsOf(store.files)) ?? byHand);
+    if (unused) this.#tell(unused);
     return status;
   }
 

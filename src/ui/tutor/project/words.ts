@@ -35,6 +35,9 @@ export const projectEnglish = {
   keptInLook: 'Your files are saved. `try` tests them in a fresh cluster.',
   applied: (changes: string) => `Saving runs \`kubectl apply\`: ${changes}.`,
   byHand: 'That command changed no file, and `try` uses only your files. Write the change into one of them.',
+  noManifest: (file: string) =>
+    `${file} is not applied, because it holds no Kubernetes object. Did you mean another file, or leave out \`-o yaml\`?`,
+  noEnding: (file: string) => `${file} is not applied, because its name does not end in .yaml.`,
   unchanged: 'Saving runs `kubectl apply`: nothing has changed.',
   started: 'Your files were started again in your cluster.',
   programsStarted: (files: string, count: number) =>
@@ -124,6 +127,9 @@ export const projectSpanish: typeof projectEnglish = {
   keptInLook: 'Tus archivos están guardados. `probar` los prueba en un clúster nuevo.',
   applied: (changes) => `Guardar ejecuta \`kubectl apply\`: ${changes}.`,
   byHand: 'Ese comando no cambió ningún archivo, y `probar` solo usa tus archivos. Escribe el cambio en uno de ellos.',
+  noManifest: (file) =>
+    `${file} no se aplica, porque no contiene ningún objeto de Kubernetes. ¿Querías otro archivo, o faltó \`-o yaml\`?`,
+  noEnding: (file) => `${file} no se aplica, porque su nombre no termina en .yaml.`,
   unchanged: 'Guardar ejecuta `kubectl apply`: no ha cambiado nada.',
   started: 'Tus archivos se pusieron en marcha de nuevo en tu clúster.',
   programsStarted: (files, count) =>

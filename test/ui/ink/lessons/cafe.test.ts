@@ -38,6 +38,10 @@ test('a learner takes the drafts, loses a file, gets it back, and sees the café
 
   await app.run('kubectl label service cafe tea=yes');
   await app.sees('try uses only your files');
+  await app.run('echo replicas: 2 > cafe.yml');
+  await app.sees('cafe.yml is not applied, because it holds no');
+  await app.run('kubectl create configmap a --dry-run=client -o yaml > settings');
+  await app.sees('settings is not applied, because its name');
 
   await app.run('hint');
   expect(app.tutor.state.lesson?.canHint).toBe(false);
