@@ -68,6 +68,8 @@ for (const [device, options] of devices)
       await page.goto(`${address}en/learn/first-look.html`);
       await taps('Run: kubectl');
       await taps('Next step');
+      // The next step has "Back" where this one has "Hint".
+      await page.locator('.question').waitFor();
       await taps('Hint');
       await taps('nobody asked');
       await check('Right: nobody asked');
