@@ -83,8 +83,9 @@ function aboutSigns(rows: readonly string[]): LineAdvice | undefined {
 }
 
 function aboutKind(rows: readonly string[], errors: string): LineAdvice | undefined {
+  if (!/no matches for kind|no kind "/.test(errors)) return undefined;
   const [typed, version] = [headerValue(rows, 'kind'), headerValue(rows, 'apiVersion')];
-  if (!/no matches for kind|no kind "/.test(errors) || !errors.includes(`"${typed}"`)) return undefined;
+  if (!errors.includes(`"${typed}"`)) return undefined;
   const names = allKinds.map((each) => each.kind);
   const kind = findKind(typed) ?? findKind(nearest(typed, names) ?? '');
   // The definition of a custom resource may be missing.

@@ -59,6 +59,11 @@ export function keysOf(line: ManifestLine | undefined): string[] {
     .reverse();
 }
 
+/** @param path  such as `metadata.name`, without the indexes of lists */
+export function linesAt(lines: readonly ManifestLine[], path: string): ManifestLine[] {
+  return lines.filter((line) => keysOf(line).join('.') === path);
+}
+
 /** @returns the line of `kind` or `apiVersion`, also if it is indented by mistake or its key has the wrong case */
 export function headerLine(lines: readonly ManifestLine[], key: string): ManifestLine | undefined {
   const isAtTop = ({ parent }: ManifestLine) => parent?.value !== '';

@@ -4,7 +4,7 @@ import type { YamlNode } from '../../sim/lib/yaml/nodes.ts';
 import { code } from '../texts/inline-markdown.ts';
 import { nearest } from '../texts/nearest.ts';
 import { shifted } from './edits.ts';
-import { keysOf, type ManifestLine } from './lines.ts';
+import { linesAt, type ManifestLine } from './lines.ts';
 import type { Misfit } from './misfits.ts';
 import { below, dotted, type FieldWay, fieldsOf, skeletonOf, typeAt, usualMapsOf, waysTo } from './shape.ts';
 import type { LineAdvice } from './words.ts';
@@ -84,7 +84,7 @@ function longerName(key: string, parents: readonly string[], value: YamlNode, ro
 
 /** @returns the field below its parents, from the last one that the document has */
 function atHome(home: FieldWay, field: string, lines: readonly ManifestLine[]): readonly string[] {
-  const lineOf = (depth: number) => lines.find((line) => keysOf(line).join('.') === dotted(home.slice(0, depth + 1)));
+  const lineOf = (depth: number) => linesAt(lines, dotted(home.slice(0, depth + 1)))[0];
   const depth = home.findLastIndex((_, each) => lineOf(each));
   const missing = below(home.slice(depth + 1), [field]);
   const parent = lineOf(depth);

@@ -19,7 +19,7 @@ export type Misfit = FieldPlace &
   (
     | { readonly kind: 'unknown'; readonly value: YamlNode }
     | { readonly kind: 'repeated'; readonly firstLine: number }
-    | { readonly kind: 'shape'; readonly value: YamlNode; readonly isItem: boolean }
+    | { readonly kind: 'shape'; readonly isItem: boolean }
     | { readonly kind: 'value'; readonly sentence: ManifestSentence }
   );
 
@@ -30,7 +30,7 @@ export function misfitsIn(node: YamlNode, type: TypeRef, keys: readonly string[]
   if (type.kind === 'scalar' && type.scalar === 'any') return [];
   if (node.kind === 'scalar' && toValue(node) === null) return [];
   const place = { keys, line: lineOf(node) };
-  if (node.kind !== NODE_KINDS[type.kind]) return [{ ...place, kind: 'shape', value: node, isItem }];
+  if (node.kind !== NODE_KINDS[type.kind]) return [{ ...place, kind: 'shape', isItem }];
   if (node.kind === 'mapping') return misfitsOfEntries(node.entries, type, keys);
   if (node.kind === 'sequence')
     return type.kind === 'list' ? node.items.flatMap((item) => misfitsIn(item, type.of, keys, true)) : [];

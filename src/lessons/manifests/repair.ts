@@ -47,8 +47,8 @@ function suspectsAround(number: number, lines: readonly ManifestLine[]): Manifes
   const [line, next] = lines.filter((each) => each.number >= number);
   // The flaw is in the text of a block scalar.
   if (line?.number !== number) return [];
-  const near = [line, line?.previous, next, ...chainOf(line?.previous), line?.previous?.previous];
-  const firstOfLevel = lines.find(({ parent }) => parent === line?.previous?.parent);
+  const near = [line, line.previous, next, ...chainOf(line.previous), line.previous?.previous];
+  const firstOfLevel = lines.find(({ parent }) => parent === line.previous?.parent);
   return [...new Set([...near, firstOfLevel])].filter((each) => each !== undefined);
 }
 

@@ -19,20 +19,22 @@ export function aboutRule(
 ): LineAdvice | undefined {
   if (/RFC 1123|DNS-1035/.test(error)) return { line, sentence: (words) => words.invalidName };
   const volume = /volumeMounts\S+ Not found: "(.*)"/.exec(error)?.[1];
-  const names = linesIn(rows).filter(({ key, parent }) => key === 'name' && parent?.key === 'volumes');
-  if (volume && !rows.some((row) => /\bvolumes"?:/.test(row)))
-    return { line, sentence: (words) => words.noVolumes(code(volume)) };
-  if (volume)
-    return {
-      line,
-      sentence: (words) => words.noVolume(code(volume), names.map(({ value }) => code(value)).join(', ')),
-    };
+  if (volume) return aboutVolume(volume, line, rows);
   const repair = MISSING_OR_EXTRA.test(error) ? repairAt(line, rows, kind) : undefined;
   if (repair) return repair;
   if (error.includes('does not match template')) return { line, sentence: (words) => words.selectorMismatch };
   const path = missingFieldIn(error, linesIn(rows).find(({ number }) => number === line)?.text ?? '');
   if (path !== undefined) return aboutMissing(path, line, rows, kind);
   return MISSING_OR_EXTRA.test(error) ? aboutEmpty(line, rows) : undefined;
+}
+
+function aboutVolume(volume: string, line: number, rows: readonly string[]): LineAdvice {
+  if (!rows.some((row) => /\bvolumes"?:/.test(row)))
+    return { line, sentence: (words) => words.noVolumes(code(volume)) };
+  const names = linesIn(rows)
+    .filter(({ key, parent }) => key === 'name' && parent?.key === 'volumes')
+    .map(({ value }) => code(value));
+  return { line, sentence: (words) => words.noVolume(code(volume), names.join(', ')) };
 }
 
 /** Not for an error with a reason of its own, which says more, such as that a probe needs a handler. */

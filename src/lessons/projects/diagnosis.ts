@@ -173,13 +173,17 @@ function troubledPod(world: World, own: Own, all: readonly Own[]): PlacedText | 
   );
 }
 
+function podSpecPath({ kind }: KubeObject): string {
+  return kind === 'Pod' ? 'spec' : 'spec.template.spec';
+}
+
 function failingIndex(pod: Pod): number {
   const failing = objects(pod, 'status', 'containerStatuses').find(({ ready }) => ready !== true);
   return pod.spec.containers.findIndex(({ name }) => name === failing?.['name']);
 }
 
 function unexpandedVariable(own: Own): PlacedText | undefined {
-  const spec = own.live.kind === 'Pod' ? 'spec' : 'spec.template.spec';
+  const spec = podSpecPath(own.live);
   const causes = objects(podOf(own.written), 'spec', 'containers').map(variableCause);
   const index = causes.findIndex(Boolean);
   const cause = causes[index];
@@ -192,7 +196,7 @@ function isStarting(pod: Pod): boolean {
 }
 
 function fieldOfTrouble({ live }: Own, pod: Pod, trouble: string, known: string | undefined): string {
-  const spec = live.kind === 'Pod' ? 'spec' : 'spec.template.spec';
+  const spec = podSpecPath(live);
   if (trouble.startsWith('FailedMount')) return `${spec}.volumes`;
   const index = failingIndex(pod);
   const field =

@@ -1,7 +1,7 @@
 import { objects } from '../../sim/lib/fields.ts';
 import { isRecord } from '../../sim/lib/is-record.ts';
 import { YamlError } from '../../sim/lib/yaml/cursor.ts';
-import { keysOf, linesIn } from '../manifests/lines.ts';
+import { linesAt, linesIn } from '../manifests/lines.ts';
 import { headerValue, parsed } from '../manifests/review.ts';
 import { documentsIn, nameOf } from './manifests.ts';
 import type { ProjectFiles } from './project.ts';
@@ -16,7 +16,7 @@ export function objectNamesIn(files: ProjectFiles): string[] {
 function namesIn(rows: readonly string[]): string[] {
   const read = parsed(rows);
   if (read instanceof YamlError) {
-    const name = linesIn(rows).find((line) => keysOf(line).join('.') === 'metadata.name')?.value;
+    const name = linesAt(linesIn(rows), 'metadata.name')[0]?.value;
     return name === undefined ? [] : [nameOf({ kind: headerValue(rows, 'kind'), metadata: { name } })];
   }
   if (!isRecord(read.value)) return [];

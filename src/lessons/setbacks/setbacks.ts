@@ -57,7 +57,7 @@ export class Setbacks {
     const { lesson } = run;
     const { world } = run.prepared;
     const start = { atUs: world.now, inputs: world.inputCount };
-    const leadIn = requiredCommandsAt(lesson, task.step, 'en').filter((line) => !task.solutions[0]?.includes(line));
+    const leadIn = leadInOf(run, task);
     const shellMoves = [...shellMovesUpTo(lesson, task.step), ...leadIn.filter(movesShell)];
     this.firstInput = start.inputs;
     this.#run = run;
@@ -140,12 +140,12 @@ export class Setbacks {
   /** The commands of the texts and of the unsolved tasks that this task builds on, and that have not run. */
   #skipped(): string[] {
     const { lesson, state } = this.#run;
-    const { needsEarlierSteps, solutions, step } = this.#task;
+    const { needsEarlierSteps, step } = this.#task;
     const earlier = lesson.steps.slice(0, needsEarlierSteps ? step : 0).flatMap((each, index) => {
       const isSolved = hasGoals(each) && unsolved(each.goals, state).length === 0;
       return isSolved ? [] : commandsAt(lesson, index, 'en');
     });
-    const own = requiredCommandsAt(lesson, step, 'en').filter((line) => !solutions[0]?.includes(line));
+    const own = leadInOf(this.#run, this.#task);
     return [...earlier, ...own].filter((line) => !isSlowly(line) && !this.#run.hasRun(line));
   }
 
@@ -154,6 +154,11 @@ export class Setbacks {
     const isAway = /@laptop:(?!~\$ $)/.test(this.#run.prepared.shell.prompt());
     return isAway && this.#task.shellMoves.length === 0 ? ['cd'] : [];
   }
+}
+
+/** The commands of the task's own text that its solution builds on. */
+function leadInOf({ lesson }: LessonPlay, { solutions, step }: LessonTask): string[] {
+  return requiredCommandsAt(lesson, step, 'en').filter((line) => !solutions[0]?.includes(line));
 }
 
 function copyAt(world: World, { atUs, inputs }: Omit<UndoPoint, 'line'>): World {

@@ -29,7 +29,8 @@ export function isHint(
   const needed = task.solution.flatMap((each) => wordsIn(each.split('\n', 1).join('')));
   // A remark on a manifest quotes the learner's own fields, and a reminder may repeat their own command.
   const written = wordsIn(contentOf(evidence, fileIn(line)) ?? '').map(bare);
-  const isKnown = (word: string) => earlier.flatMap(wordsIn).includes(word) || isAmong(bare(word), written);
+  const typedBefore = earlier.flatMap(wordsIn);
+  const isKnown = (word: string) => typedBefore.includes(word) || isAmong(bare(word), written);
   return supplied.some((word) => needed.includes(word) && word !== 'get' && !findKind(word) && !isKnown(word));
 }
 

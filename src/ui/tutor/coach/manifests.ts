@@ -1,6 +1,6 @@
 /** Gives the advice of `lessons/manifests` as a remark and in the editor, and compares a manifest with the solution's. */
 import { explainRefusal } from '../../../lessons/manifests/explain.ts';
-import { keysOf, linesIn, type ManifestLine } from '../../../lessons/manifests/lines.ts';
+import { linesAt, linesIn, type ManifestLine } from '../../../lessons/manifests/lines.ts';
 import { applyProblems } from '../../../lessons/manifests/refusals.ts';
 import { beginningOfLine, lineNumberAt } from '../../../lessons/manifests/syntax.ts';
 import { type LineAdvice, worded } from '../../../lessons/manifests/words.ts';
@@ -88,7 +88,7 @@ export function withLineMessage(
 }
 
 function nameLinesIn(content: string): ManifestLine[] {
-  return linesIn(content.split(/\r?\n/)).filter((line) => keysOf(line).join('.') === 'metadata.name');
+  return linesAt(linesIn(content.split(/\r?\n/)), 'metadata.name');
 }
 
 export function fileIn(line: string): string {

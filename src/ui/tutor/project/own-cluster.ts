@@ -107,13 +107,14 @@ export class OwnCluster {
     const before = textsOf(store.files);
     const status = await this.#prepared.shell.run(line, write, signal);
     const started = await this.start(signal);
-    const losses = overwrittenFiles(line, status, before, textsOf(store.files));
+    const after = textsOf(store.files);
+    const losses = overwrittenFiles(line, status, before, after);
     for (const loss of losses) this.#tell(overwrittenNote(loss));
     // An empty file needs no second note.
     if (started && !losses.some(({ isEmpty }) => isEmpty)) this.#tell(started);
     const isByHand = status === 0 && changesByHand.test(line) && !/ (-f|-h|--filename|--dry-run|--help)/.test(line);
     const byHand = isByHand && !started ? remark((words) => words.byHand) : undefined;
-    const unused = this.#hasOnlyManifests && (unappliedNote(before, textsOf(store.files)) ?? byHand);
+    const unused = this.#hasOnlyManifests && (unappliedNote(before, after) ?? byHand);
     if (unused) this.#tell(unused);
     return status;
   }

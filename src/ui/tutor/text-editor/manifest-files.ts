@@ -1,5 +1,5 @@
 /** Says which files are for `kubectl apply`, and which object one holds. */
-import { keysOf, linesIn } from '../../../lessons/manifests/lines.ts';
+import { linesAt, linesIn } from '../../../lessons/manifests/lines.ts';
 
 /** An empty YAML file counts, because it is about to become one. Helm, kustomize and the components read their own files. */
 export function isManifest(text: string, path: string): boolean {
@@ -16,6 +16,6 @@ export function isManifest(text: string, path: string): boolean {
 /** @returns the kind, namespace and name of the object in the text; empty if it has none */
 export function objectIn(text: string): string {
   const lines = linesIn(text.split('\n'));
-  const valueAt = (path: string) => lines.find((line) => keysOf(line).join('.') === path)?.value.replace(/["']/g, '');
+  const valueAt = (path: string) => linesAt(lines, path)[0]?.value.replace(/["']/g, '');
   return ['kind', 'metadata.namespace', 'metadata.name'].map(valueAt).join(' ').trim();
 }
