@@ -26,12 +26,26 @@ const MOST_LINES_LATE = 8;
 export function review(rows: readonly string[], kind: Kind | undefined): ManifestReview {
   let count = rowsOfDocument(rows);
   let read = parsed(rows.slice(0, count));
-  if (read instanceof YamlError) count = Math.min(count, Number(/^line (\d+)/.exec(read.message)?.[1] ?? 1) + 1);
+  if (read instanceof YamlError) count = Math.min(count, lineOfError(read, rows) + 1);
   const fewest = Math.max(0, count - MOST_LINES_LATE);
   while (read instanceof YamlError && count > fewest) read = parsed(rows.slice(0, --count));
   const syntax: Flaw[] = count < rows.length ? [{ kind: 'syntax', line: count + 1 }] : [];
   if (read instanceof YamlError || !kind) return { flaws: syntax, errors: undefined };
   return { flaws: [...misfitsIn(read.node, rootOf(kind)), ...syntax], errors: errorsOf(read.value, kind) };
+}
+
+/** Some errors, such as an unknown alias, name no line. Theirs ends the shortest beginning of the text that has the error too. */
+function lineOfError({ message }: YamlError, rows: readonly string[]): number {
+  const named = /^line (\d+)/.exec(message)?.[1];
+  if (named !== undefined) return Number(named);
+  let [first, last] = [1, rows.length];
+  while (first < last) {
+    const middle = Math.floor((first + last) / 2);
+    const read = parsed(rows.slice(0, middle));
+    if (read instanceof YamlError && read.message === message) last = middle;
+    else first = middle + 1;
+  }
+  return first;
 }
 
 /** A quick test for the beginning of a document. */

@@ -32,6 +32,8 @@ test.each([
   ['The dash begins a new item', 16, deployment.replace('  image', '- image')],
   ['The field is envFrom, not env.', 17, container('env:\n- secretRef:\n    name: a')],
   ['the manifest that has the volume data', 18, container('volumeMounts:\n- name: data\n  mountPath: /a')],
+  ['it needs quotes: A: "*all"', 6, `${head('ConfigMap')}data:\n  A: *all\n  B: b\n`],
+  ['YAML cannot read this line', 6, `${head('ConfigMap')}data:\n  A: a\x1b\n  B: b\n`],
   ['containers takes a list', 15, deployment.replace('- name', '  name')],
   ['unit in 256MB. Write memory: 256Mi.', 19, container('resources:\n  limits:\n    memory: 256MB')],
   ['inside resources.limits or resources.requests', 17, container('memory: 1Gi')],
