@@ -181,8 +181,14 @@ test('try --json lists the stages in order, and ends with status 1 if one fails'
     project: 'my-page',
     ok: false,
     stages: [
-      { id: 'run', ok: true, detail: '' },
-      { id: 'serve', ok: false, detail: expect.stringContaining('El visitante no recibe la página.') },
+      { id: 'run', ok: true, detail: '', task: lesson.texts.es.steps['run'], log: [] },
+      {
+        id: 'serve',
+        ok: false,
+        detail: expect.stringContaining('El visitante no recibe la página.'),
+        task: lesson.texts.es.steps['serve'],
+        log: [],
+      },
     ],
   });
 });

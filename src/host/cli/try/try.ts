@@ -9,7 +9,10 @@ import { tryStages } from '../../../lessons/projects/try-stages.ts';
 import { joinPath } from '../../../platform/path.ts';
 import { describeFolderProblem, isHidden } from '../../../platform/shared-folder.ts';
 import { didYouMean } from '../../../sim/lib/schema/did-you-mean.ts';
+import { composeMarkdown } from '../../../ui/tutor/medium/markdown-lines.ts';
+import { logLines } from '../../../ui/tutor/project/program-output.ts';
 import { decideLanguage, textFor } from '../../../ui/tutor/text/language.ts';
+import { TRY_TEXT } from '../../../ui/tutor/text/try.ts';
 import { complain, exitStatus, withPlainOutput } from '../command.ts';
 import { ownRoots } from '../lesson-roots.ts';
 import { wholeNumber } from '../numbers.ts';
@@ -30,6 +33,10 @@ export const runTry = withPlainOutput(async ({ operands: [id], values, lists, sw
   // The project may exist but fail to load: then the load error helps more.
   if (!lesson && complaint !== '') return complain(context, complaint, exitStatus.failed);
   if (!lesson?.project) return misuse(noSuchProject(id, heads, projects.ids));
+  const all = lesson.project.stages;
+  const asked = values.get('stage');
+  const wanted = all.filter((_, index) => asked === undefined || asked === String(index + 1));
+  if (wanted.length === 0) return misuse(`--stage takes a number from 1 to ${all.length}, the stages of ${id}.`);
   const planned = folderOfProject(folder, id, projects);
   const used = platform.files.stat(planned.path) ? planned : folder;
   const found = used.read();
@@ -43,19 +50,27 @@ export const runTry = withPlainOutput(async ({ operands: [id], values, lists, sw
   const ours = standIns(lesson.project.sources, files).map((source) => source.id);
   if (ours.length > 0 && !switches.has('json'))
     stdout.write(`${textFor(language).project.ourPrograms(ours.join(', '))}\n`);
-  const all = lesson.project.stages;
-  const stages: { id: string; ok: boolean; detail: string }[] = [];
-  const options = { stages: all.map((stage) => stage.id), seed, present, platformFiles: platform.files };
+  const stages: { id: string; ok: boolean; detail: string; task: string; log: string[] }[] = [];
+  const options = { stages: wanted.map((stage) => stage.id), seed, present, platformFiles: platform.files };
+  const words = TRY_TEXT[language];
+  let help = '';
   for await (const news of tryStages(lesson, files, options)) {
     if (news.kind !== 'result') continue;
     const { ok } = news.result;
     const detail = news.result.detail[language];
     // A mistake in a file fails every trial in the same way, and is printed once.
-    const shown = ok || detail === stages.at(-1)?.detail ? '' : `${detail.replace(/^/gm, '    ')}\n`;
-    const title = all[stages.length]?.title[language];
-    stages.push({ id: news.result.id, ok, detail });
-    if (!switches.has('json')) stdout.write(`${ok ? '✓' : '✗'} ${stages.length} ${title}\n${shown}`);
+    const shown = ok || detail === stages.at(-1)?.detail ? '' : indented(detail.split('\n'));
+    const number = all.findIndex((stage) => stage.id === news.result.id) + 1;
+    const task = lesson.texts[language].steps[news.result.id] ?? '';
+    const log = logLines(news.result.log ?? [], language);
+    stages.push({ id: news.result.id, ok, detail, task, log });
+    if (!switches.has('json'))
+      stdout.write(`${ok ? '✓' : '✗'} ${number} ${all[number - 1]?.title[language]}\n${shown}`);
+    if (ok || help !== '') continue;
+    if (log.length > 0) help += `\n${words.log}\n${indented(log)}`;
+    help += `\n${words.task(number)}\n${indented(composeMarkdown(task, 76, { paint: (_, text) => text }))}`;
   }
+  if (!switches.has('json')) stdout.write(help);
   const ok = stages.every((stage) => stage.ok);
   if (switches.has('json')) stdout.write(`${JSON.stringify({ project: id, ok, stages }, undefined, 2)}\n`);
   return ok ? exitStatus.good : exitStatus.failed;
@@ -65,4 +80,8 @@ function noSuchProject(id: string, heads: readonly LessonHead[], ids: readonly s
   const known = ids.length > 0 ? `; the projects are: ${ids.join(', ')}.` : '; --lessons DIR adds those of a folder.';
   if (heads.some((head) => head.id === id)) return `${id} is a lesson, not a project${known}`;
   return `there is no project ${JSON.stringify(id)}${didYouMean(id, ids) || known}`;
+}
+
+function indented(lines: readonly string[]): string {
+  return lines.map((line) => `${`    ${line}`.trimEnd()}\n`).join('');
 }

@@ -16,12 +16,12 @@ export function outputNote(entries: readonly ScriptLogEntry[], isOfTrial: boolea
   return (language) => ({
     tone: 'info',
     markdown: textFor(language).project.outputOf(literal(files.join(', ')), isOfTrial),
-    output: linesOf(log, language),
+    output: logLines(log, language),
   });
 }
 
 /** A line that a program repeats stands once, with its last time and its count. */
-function linesOf(log: readonly ScriptLogEntry[], language: Language): string[] {
+export function logLines(log: readonly ScriptLogEntry[], language: Language): string[] {
   const differs = (field: 'file' | 'host') => log.some((entry) => entry[field] !== log[0]?.[field]);
   const fields = (['host', 'file'] as const).filter(differs);
   const lines: { readonly source: string; readonly text: string; readonly atUs: number; readonly count: number }[] = [];
