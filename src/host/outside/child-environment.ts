@@ -1,0 +1,78 @@
+/** The environment of the learner's program: the user's own, but every default of a Kubernetes client leads to the trial's cluster. */
+import { readFileSync } from 'node:fs';
+import { homedir } from 'node:os';
+import { join } from 'node:path';
+
+export type Environment = Readonly<Record<string, string | undefined>>;
+
+/** Variables that give a client a server, a context, a namespace or credentials. */
+const CLUSTER_VARIABLE =
+  /^(KUBE|K8S_|HELM_KUBE|HELM_NAMESPACE$|POD_NAMESPACE$|QUARKUS_KUBERNETES_|SPRING_CLOUD_KUBERNETES_)|KUBECONFIG/i;
+
+const isWindows = () => process.platform === 'win32';
+
+export function homeOf(environment: Environment): string {
+  return environment[isWindows() ? 'USERPROFILE' : 'HOME'] || homedir();
+}
+
+/** @param home  the temporary home */
+export function childEnvironment(user: Environment, home: string, kubeconfig: string): Environment {
+  const kept: Environment = Object.fromEntries(
+    Object.entries(user)
+      .filter(([name, value]) => value !== undefined && !CLUSTER_VARIABLE.test(name))
+      // Windows ignores the case of a name.
+      .map(([name, value]) => [isWindows() ? name.toUpperCase() : name, value]),
+  );
+  const noProxy = withLoopback([kept['NO_PROXY'], kept['no_proxy']]);
+  return {
+    ...toolFolders(kept),
+    // Into a pipe, Python on Windows would write in the system's code page.
+    PYTHONIOENCODING: 'utf-8',
+    ...kept,
+    KUBECONFIG: kubeconfig,
+    HOME: home,
+    USERPROFILE: home,
+    ...(isWindows() && { HOMEDRIVE: home.slice(0, 2), HOMEPATH: home.slice(2) }),
+    // Java takes the home from the user's account, not from HOME.
+    JAVA_TOOL_OPTIONS: `${kept['JAVA_TOOL_OPTIONS'] ?? ''} -Duser.home="${home}"`.trim(),
+    NO_PROXY: noProxy,
+    no_proxy: noProxy,
+    PYTHONUNBUFFERED: '1',
+  };
+}
+
+function withLoopback(lists: readonly (string | undefined)[]): string {
+  // Some clients understand the wildcard only when it stands alone.
+  if (lists.includes('*')) return '*';
+  return [...new Set(lists), '127.0.0.1', 'localhost'].filter(Boolean).join(',');
+}
+
+/**
+ * The default folders of tools that record absolute paths. Through the links of a temporary home, Go and Cargo would compile every dependency
+ * again at each start, and uv would make a virtual environment that points into a deleted folder.
+ */
+function toolFolders(user: Environment): Environment {
+  const realHome = homeOf(user);
+  return {
+    ...(!isWindows() && { XDG_CACHE_HOME: join(realHome, '.cache'), XDG_DATA_HOME: join(realHome, '.local/share') }),
+    ...(!hasSavedGoPath(user) && { GOPATH: join(realHome, 'go') }),
+    CARGO_HOME: join(realHome, '.cargo'),
+    RUSTUP_HOME: join(realHome, '.rustup'),
+    GRADLE_USER_HOME: join(realHome, '.gradle'),
+    DOTNET_CLI_HOME: realHome,
+  };
+}
+
+/** Whether `go env -w` has set GOPATH, which our variable would override. */
+function hasSavedGoPath(user: Environment): boolean {
+  try {
+    return /^GOPATH=./m.test(readFileSync(user['GOENV'] || join(settingsFolder(user), 'go', 'env'), 'utf8'));
+  } catch {
+    return false;
+  }
+}
+
+function settingsFolder(user: Environment): string {
+  if (process.platform === 'darwin') return join(homeOf(user), 'Library/Application Support');
+  return user[isWindows() ? 'APPDATA' : 'XDG_CONFIG_HOME'] || join(homeOf(user), '.config');
+}
