@@ -269,8 +269,10 @@ export interface LessonText {
   readonly notes?: Readonly<Record<string, string>>;
   /** The text that a talk shows until the result of a step is there, by step id. */
   readonly before?: Readonly<Record<string, string>>;
+  /** For a program in another language: the steps that have a section `## bash`, without it. */
+  readonly withoutBash?: Readonly<Record<string, string>>;
 }
 
 /** A part that the author has left out is empty. */
-export type WrittenText = Required<Omit<LessonText, 'ticket' | 'before' | 'replies'>> &
-  Pick<LessonText, 'before' | 'replies'>;
+export type WrittenText = Required<Omit<LessonText, 'ticket' | 'before' | 'replies' | 'withoutBash'>> &
+  Pick<LessonText, 'before' | 'replies' | 'withoutBash'>;

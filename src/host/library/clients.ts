@@ -156,7 +156,7 @@ export function createClients(world: World, { fakeClock, onActivity, isFast }: C
     },
     connections: () => endpoint?.connections,
     kubeconfig() {
-      endpoint ??= openEndpoint(expireBrokenWatches(calls.live), noteActivity);
+      endpoint ??= openEndpoint(expireBrokenWatches(calls.live), { onConnection: noteActivity });
       return endpoint.kubeconfig;
     },
     expectWork() {

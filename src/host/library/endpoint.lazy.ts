@@ -22,10 +22,19 @@ export interface Endpoint {
   close(): void;
 }
 
+export interface EndpointOptions {
+  readonly onConnection?: () => void;
+  /** While the API server is down, the port takes each request and breaks its connection. Otherwise it is closed. */
+  readonly staysOpen?: boolean;
+}
+
 /** The folders of clusters that are still open. They contain keys, so they are removed when the process exits. */
 const folders = new Set<string>();
 
-export function openEndpoint(live: LiveWorld, onConnection: () => void): Endpoint {
+export function openEndpoint(
+  live: LiveWorld,
+  { onConnection = () => {}, staysOpen = false }: EndpointOptions,
+): Endpoint {
   if (isBun())
     throw new Error(
       'kubeconfig: real clients cannot connect on Bun; run this test with Node, or use run, apply, get and list.',
@@ -64,7 +73,8 @@ export function openEndpoint(live: LiveWorld, onConnection: () => void): Endpoin
     close();
     throw new Error(`kubeconfig: ${written}`);
   }
-  const followApiServer = () => folders.has(folder) && localPort.setOpen(world.kernel.state.listeners.has(address));
+  const followApiServer = () =>
+    folders.has(folder) && localPort.setOpen(staysOpen || world.kernel.state.listeners.has(address));
   live.onMove(followApiServer);
   followApiServer();
   return { kubeconfig, connections, close };

@@ -8,7 +8,7 @@ import { type HttpRequest, isOn } from '../../sim/k8s/api/http.ts';
 import type { CallId } from '../../sim/kernel/io.ts';
 import { at } from '../../sim/lib/fields.ts';
 import { isRecord } from '../../sim/lib/is-record.ts';
-import { lastEventsOf } from './last-events.ts';
+import { lastEventsOf, NO_CALL } from './last-events.ts';
 import type { ClientRequest, LiveWorld } from './live-world.ts';
 
 interface Watch {
@@ -19,8 +19,6 @@ interface Watch {
   resourceVersion: string | undefined;
 }
 
-/** For a request that is answered at once. */
-const NO_CALL: CallId = -1;
 /** The clients of older ones have gone. */
 const MAX_BROKEN = 1_000;
 

@@ -1,18 +1,21 @@
-/** Says what is wrong with a learner's program: before it starts, when it does too much, and after a failed trial. */
+/** Says what is wrong with a learner's program: before it starts, and when it must be stopped. */
+
 import { ALLOWANCE_SECONDS, ALLOWED } from '../../shell/laptop/background/allowance.ts';
 import type { ScriptLogEntry } from '../../shell/laptop/background/script-log.ts';
 import { quote } from '../../shell/laptop/bash-text.ts';
 import type { Shell } from '../../shell/laptop/shell.ts';
 import { excerpt } from '../goals/findings.ts';
 import type { LocalizedText } from '../texts/localized-text.ts';
+import { CONNECT_SECONDS } from './outside/command.ts';
 import { onLine } from './places.ts';
 import type { ProjectFiles } from './project.ts';
 import { encodingMistake } from './script-encoding.ts';
-import { said, type TrialSentence } from './words.ts';
+import { said } from './words.ts';
 
 const MAX_QUOTED = 160;
-/** Many commands print this below their error. */
-const POINTER_TO_HELP = /^(Try|See) .*--help' for /;
+/** The exit statuses of a shell that cannot run a command. */
+const NOT_EXECUTABLE = 126;
+const NOT_FOUND = 127;
 
 /** @returns why bash cannot run this file */
 export async function unfitProgram(
@@ -34,26 +37,20 @@ export async function unfitProgram(
 }
 
 export function excessOf(entry: ScriptLogEntry): LocalizedText | undefined {
+  if (entry.kind === 'unconnected') return unconnected(entry.file, entry.status);
   if (entry.kind !== 'excess') return undefined;
   const { excess, file } = entry;
   return said((words) => {
     if (excess === 'command') return words.tooManyCommands(file, ALLOWED.command, ALLOWANCE_SECONDS);
+    if (excess === 'request') return words.tooManyRequests(file, ALLOWED.request, ALLOWANCE_SECONDS);
     return excess === 'output' ? words.tooMuchOutput(file) : words.endlessLoop(file);
   });
 }
 
-/** @returns sentences about the end of the log: that a program has exited, and the last error or else the last line */
-export function lastSigns(log: readonly ScriptLogEntry[]): LocalizedText | undefined {
-  const sentences: TrialSentence[] = [];
-  const isOne = log.every(({ file, host }) => file === log[0]?.file && host === log[0].host);
-  const nameOf = ({ file, host }: ScriptLogEntry) => (isOne || host === 'laptop' ? file : `${file} (${host})`);
-  const last = log.at(-1);
-  if (last?.kind === 'ended') sentences.push((words) => words.programEnded(nameOf(last), last.status));
-  const lines = log.filter((entry) => entry.kind === 'line').filter(({ text }) => !POINTER_TO_HELP.test(text));
-  const line = lines.findLast(({ isError }) => isError) ?? lines.at(-1);
-  if (line) {
-    const [what, text] = [line.isError ? 'lastError' : 'lastOutput', excerpt(line.text, MAX_QUOTED)] as const;
-    sentences.push((words) => words[what](nameOf(line), text));
-  }
-  return sentences.length > 0 ? said((words) => sentences.map((sentence) => sentence(words)).join('\n')) : undefined;
+function unconnected(command: string, status: number | undefined): LocalizedText {
+  return said((words) => {
+    if (status === undefined) return words.neverConnected(command, CONNECT_SECONDS);
+    if (status === NOT_FOUND) return words.commandNotFound(command);
+    return status === NOT_EXECUTABLE ? words.notExecutable(command) : words.endedEarly(command, status);
+  });
 }

@@ -1,10 +1,14 @@
 /** The learner's programs in one cluster: scripts that run for ever, each in the place of a real component. */
+
 import { joinPath } from '../../platform/path.ts';
 import { startOf } from '../../shell/laptop/background/background.ts';
+import { RequestLog } from '../../shell/laptop/background/request-log.ts';
 import { ScriptLog } from '../../shell/laptop/background/script-log.ts';
+import type { Supervised } from '../../shell/laptop/background/supervised.ts';
 import { SupervisedScript } from '../../shell/laptop/background/supervised-script.ts';
 import type { Gateway } from '../../shell/laptop/gateway.ts';
 import { writeFiles } from './files.ts';
+import type { OutsideClock } from './outside/command.ts';
 import type { Program, ProgramAction, ProgramCopy, ProjectFiles } from './project.ts';
 
 /** A program runs beside a copy of the files, so that what it writes is not taken for the learner's work. */
@@ -12,17 +16,25 @@ const FOLDER = '/opt/project';
 
 export class Programs {
   readonly log = new ScriptLog();
+  readonly requests = new RequestLog();
   readonly #gateway: Gateway;
-  #scripts: SupervisedScript[] = [];
+  readonly #outside: OutsideClock | undefined;
+  #scripts: Supervised[] = [];
   #started: { readonly programs: readonly Program[]; readonly files: ProjectFiles } = { programs: [], files: {} };
 
-  constructor(gateway: Gateway) {
+  /** @param outside  runs a real process in the place of each script */
+  constructor(gateway: Gateway, outside?: OutsideClock) {
     this.#gateway = gateway;
+    this.#outside = outside;
   }
 
   /** One for each program and machine, and further copies that a trial has started. */
-  get scripts(): readonly SupervisedScript[] {
+  get scripts(): readonly Supervised[] {
     return this.#scripts;
+  }
+
+  get areScripts(): boolean {
+    return this.#outside === undefined;
   }
 
   get copies(): ProgramCopy[] {
@@ -70,13 +82,14 @@ export class Programs {
   }
 
   /** The copy takes the place of a script that was stopped. */
-  #startCopyOf(script: SupervisedScript): void {
+  #startCopyOf(script: Supervised): void {
     const others = this.#scripts.filter((each) => each !== script || each.state !== 'stopped');
     this.#scripts = [...others, this.#run(script.name, script.host)];
   }
 
-  #run(file: string, host: string): SupervisedScript {
+  #run(file: string, host: string): Supervised {
+    if (this.#outside) return this.#outside.run(file, this);
     const { from = '' } = this.#started.programs.find((program) => program.file === file) ?? {};
-    return new SupervisedScript(this.#gateway, { file, folder: joinPath(FOLDER, from), host }, this.log);
+    return new SupervisedScript(this.#gateway, { file, folder: joinPath(FOLDER, from), host }, this);
   }
 }

@@ -1,6 +1,7 @@
 /** A project: a lesson whose stages share the learner's files. Trials judge what these files do in a fresh cluster, and never read their text. */
 import type { ScriptLogEntry } from '../../shell/laptop/background/script-log.ts';
-import type { ScriptState } from '../../shell/laptop/background/supervised-script.ts';
+import type { ScriptState } from '../../shell/laptop/background/supervised.ts';
+import type { Gateway } from '../../shell/laptop/gateway.ts';
 import type { Fault, World } from '../../sim/cluster/world.ts';
 import type { Goal, Hint } from '../task/goal.ts';
 import type { TaskWorld } from '../task/task.ts';
@@ -26,6 +27,8 @@ export interface Project {
   readonly functions: string;
   /** The values of the placeholders in the trials. Other placeholders get names. */
   readonly draw: Choices;
+  /** Every trial ends with these parts. */
+  readonly invariant: readonly TrialPart[];
   readonly stages: readonly Stage[];
 }
 
@@ -73,10 +76,19 @@ export interface Stage {
   readonly trial: readonly TrialPart[];
   /** What the learner reads after passing. Its placeholders stand for what the trial has kept. */
   readonly success?: LocalizedText | undefined;
+  /** What the real component needs for this trial. */
+  readonly reference?: ProgramEffort | undefined;
   /** Scripts that turn the files of the solution into another right answer. */
   readonly right: readonly string[];
   /** Scripts that turn them into a wrong answer. */
   readonly wrong: readonly string[];
+}
+
+/** What the programs have needed to pass a trial. */
+export interface ProgramEffort {
+  readonly requests: number;
+  /** How long the trial has waited for their writes, in its `until` and `expect` parts. */
+  readonly seconds: number;
 }
 
 /** The world in which the trial of a stage begins. */
@@ -97,6 +109,8 @@ export interface TrialPart {
   readonly program?: ProgramAction | undefined;
   readonly client?: TrialClient | undefined;
   readonly waitSeconds: number;
+  /** Waits until the programs stand before the request that an action has named in `before`. */
+  readonly caught?: boolean | undefined;
   /** A script that is repeated every second until it succeeds. */
   readonly until?: string | undefined;
   /** The placeholders that stand for the words of the scripts' output from now on. The last gets all that is left. */
@@ -106,6 +120,8 @@ export interface TrialPart {
   readonly lost?: number | undefined;
   /** The part is played this many times at most. In round N, the programs are killed after their Nth write. */
   readonly killAfterWrites?: number | undefined;
+  /** The part is played this many times at most. In each round, another read of the programs fails. */
+  readonly failReads?: number | undefined;
   /** The time that each script has, and the goal. */
   readonly withinSeconds: number;
   /** `<found>` stands for what was found. */
@@ -140,7 +156,9 @@ export interface StageResult {
   readonly detail: PlacedText;
   /** The stage's `success`, with the values of this trial. */
   readonly success?: LocalizedText | undefined;
-  /** The cluster just after the trial went wrong. Absent if the files could not be read, so that no cluster was started. */
+  /** Only for a passed trial with programs. */
+  readonly effort?: ProgramEffort | undefined;
+  /** The cluster at the end of the trial. Absent if the files could not be read, so that no cluster was started. */
   readonly world?: World | undefined;
   /** The output of the learner's programs in that cluster. */
   readonly log?: readonly ScriptLogEntry[] | undefined;
@@ -151,6 +169,13 @@ export interface StageResult {
 export type TryNews =
   /** `doing` names the part of the trial's story that has just begun. */
   | { readonly kind: 'progress'; readonly id: string; readonly doing: LocalizedText }
+  /** The trial's cluster is there, and its story is about to begin. */
+  | {
+      readonly kind: 'cluster';
+      readonly id: string;
+      readonly gateway: Gateway;
+      readonly programs: { readonly copies: readonly ProgramCopy[] };
+    }
   | { readonly kind: 'result'; readonly result: StageResult };
 
 /** A message about one line of the learner's files, as the editor shows it below that line. */

@@ -46,7 +46,7 @@ export async function startProject(
   const { programs, sources } = project;
   const own = readFiles();
   const ours = standIns(sources, own).map(({ id }) => id);
-  for (const program of programs.filter(({ from = '' }) => !ours.includes(from))) {
+  for (const program of programs.filter(({ from = '' }) => running.areScripts && !ours.includes(from))) {
     const problem = await unfitProgram(prepared.shell, own, pathOf(program));
     if (problem) return problem;
   }

@@ -1,6 +1,7 @@
 /** Plays the parts of one trial in its cluster. */
+
 import { InputError } from '../../platform/input-error.ts';
-import { createGateway, type Gateway } from '../../shell/laptop/gateway.ts';
+import { createGateway, type Gateway, type Outside } from '../../shell/laptop/gateway.ts';
 import { createShell } from '../../shell/laptop/shell.lazy.ts';
 import { partsOfTarget } from '../../sim/cluster/observe/objects.ts';
 import type { Fault, World } from '../../sim/cluster/world.ts';
@@ -15,21 +16,26 @@ import { type Values, withValues } from '../task/values.ts';
 import type { LocalizedText } from '../texts/localized-text.ts';
 import { withinLimit } from '../time-limit.ts';
 import { Client } from './client.ts';
+import type { OutsideClock, OutsideCommand } from './outside/command.ts';
 import { excessOf } from './program-mistakes.ts';
 import { Programs } from './programs.ts';
-import type { TrialClient, TrialPart } from './project.ts';
+import type { ProgramEffort, TrialClient, TrialPart } from './project.ts';
+import { type Trap, Traps } from './traps.ts';
 import { TrialLimits } from './trial-limits.ts';
 import { said } from './words.ts';
 
 const FOUND = 'found';
 const ROUND = 'round';
 const FAILED_STATUS = 1;
+/** Of a longer `wait`, a real process lives only through the end, in which it can catch up with what has happened. */
+const LONG_WAIT_SECONDS = 10;
+const LIVED_SECONDS = 3;
 
 export interface Finding {
   readonly found: LocalizedText;
   /** The object that was asked for. */
   readonly subject?: string | undefined;
-  /** Says when the trial had killed the learner's program, if it had. */
+  /** Says which trap the learner's program had fallen into, if any. */
   readonly cause?: LocalizedText | undefined;
 }
 
@@ -38,43 +44,76 @@ export interface StorySettings {
   readonly functions: string;
   /** The learner's. */
   readonly signal: AbortSignal | undefined;
+  readonly command: OutsideCommand | undefined;
+}
+
+interface StoryFrame {
+  readonly limits: TrialLimits;
+  readonly signal: AbortSignal;
+  readonly clock: OutsideClock | undefined;
+  end(): void;
 }
 
 /** A story is a task of its cluster's gateway, so it takes turns with the learner's programs in a fixed order. Call `end` when it is over. */
 export function beginStory(world: World, settings: StorySettings): Promise<Story> {
   const limits = new TrialLimits(world);
+  const ending = new AbortController();
+  const signal = AbortSignal.any([limits.signal, ending.signal, ...(settings.signal ? [settings.signal] : [])]);
+  const clock = settings.command?.join(world, signal);
   return new Promise((resolve) => {
-    const play = (own: Gateway) => new Promise<void>((leave) => resolve(new Story(own, limits, settings, leave)));
-    void createGateway(world, limits).runInTurn(play);
+    const play = (own: Gateway) =>
+      new Promise((leave) => {
+        ending.signal.addEventListener('abort', leave);
+        resolve(new Story(own, { limits, signal, clock, end: () => ending.abort() }, settings));
+      });
+    void createGateway(world, clock ? withClock(limits, clock) : limits).runInTurn(play);
   });
+}
+
+function withClock(limits: TrialLimits, clock: OutsideClock): Outside {
+  return {
+    isDue: () => limits.isDue() || clock.isDue(),
+    nextUs: () => clock.nextUs(),
+    catchUp: () => (limits.isDue() ? limits : clock).catchUp(),
+  };
 }
 
 export class Story {
   readonly prepared: Prepared;
   readonly programs: Programs;
   readonly limits: TrialLimits;
-  /** Aborted by the learner, or at a limit. */
+  /** Aborted by the learner, at a limit, and at the end. */
   readonly signal: AbortSignal;
   readonly end: () => void;
   readonly #settings: StorySettings;
   readonly #kept = new Map<string, string>();
   readonly #client: Client;
+  readonly #traps: Traps;
+  readonly #clock: OutsideClock | undefined;
   #clientSettings: TrialClient | undefined;
-  /** The last kill after a write. */
-  #killed: { readonly file: string; readonly after: string } | undefined;
+  #waitedUs = 0;
 
-  constructor(gateway: Gateway, limits: TrialLimits, settings: StorySettings, end: () => void) {
+  constructor(gateway: Gateway, { clock, end, limits, signal }: StoryFrame, settings: StorySettings) {
     this.prepared = { world: gateway.world, gateway, shell: createShell(gateway) };
-    this.programs = new Programs(gateway);
+    this.programs = new Programs(gateway, clock);
     this.programs.log.onEntry = (entry) => {
       limits.exceed(excessOf(entry));
-      if (entry.kind === 'killed' && entry.after !== undefined) this.#killed = { file: entry.file, after: entry.after };
+      this.#traps.notice(entry);
     };
     this.limits = limits;
-    this.signal = settings.signal ? AbortSignal.any([settings.signal, limits.signal]) : limits.signal;
+    this.signal = signal;
     this.end = end;
     this.#settings = settings;
     this.#client = new Client(gateway);
+    this.#traps = new Traps(gateway, this.programs, signal);
+    this.#clock = clock;
+  }
+
+  /** Undefined without programs. */
+  get effort(): ProgramEffort | undefined {
+    const { requests, scripts } = this.programs;
+    const seconds = Number((this.#waitedUs / SECOND).toFixed(1));
+    return scripts.length > 0 ? { requests: requests.count, seconds } : undefined;
   }
 
   /** Fills the values into all texts of a part, or of a sentence. `<found>` stays. */
@@ -88,29 +127,21 @@ export class Story {
 
   /** Plays all of a part but its `start`. @returns undefined if all went well */
   async play(part: TrialPart): Promise<Finding | undefined> {
-    if (part.killAfterWrites === undefined) return this.#playOnce(part);
-    for (let round = 1; round <= part.killAfterWrites && !this.signal.aborted; round++) {
+    const rounds = part.killAfterWrites ?? part.failReads;
+    if (rounds === undefined) return this.#playOnce(part);
+    for (let round = 1; round <= rounds && !this.signal.aborted; round++) {
       this.#kept.set(ROUND, String(round));
-      const { finding, killed } = await this.#playWithKill(part, round);
-      const cause = killed && said((words) => words.killedAfter(killed.file, round, killed.after));
+      const trap = part.failReads ? this.#traps.failRead(round) : await this.#traps.killAfterWrites(round);
+      const finding = await this.#playOnce(part, trap);
+      const cause = trap.remove();
       if (finding) return { ...finding, cause };
-      // The program has needed fewer writes than that.
-      if (!killed) break;
+      // The program has no further write or read.
+      if (!cause) break;
     }
     return undefined;
   }
 
-  async #playWithKill(part: TrialPart, writes: number) {
-    const { scripts } = this.programs;
-    await this.prepared.gateway.wait(() => scripts.every(({ state }) => state !== 'waiting'), this.signal);
-    const before = this.#killed;
-    for (const script of scripts) script.killAfterWrites(writes);
-    const finding = await this.#playOnce(part);
-    for (const script of scripts) script.killAfterWrites();
-    return { finding, killed: this.#killed === before ? undefined : this.#killed };
-  }
-
-  async #playOnce(part: TrialPart): Promise<Finding | undefined> {
+  async #playOnce(part: TrialPart, trap?: Trap): Promise<Finding | undefined> {
     const failed = part.run === undefined ? undefined : await this.#run(part.run, part);
     if (failed) return failed;
     const { fault, heal, program, client } = part;
@@ -123,13 +154,23 @@ export class Story {
       const lacking = await this.#client.start(this.#clientSettings);
       if (lacking) return ofRequest(this.#clientSettings, disclosed(lacking, 'compared'));
     }
-    const { waitSeconds, until, expect, withinSeconds, lost } = part;
-    await this.prepared.gateway.sleep(waitSeconds * 1_000, this.signal);
-    return (
+    const { gateway, world } = this.prepared;
+    const { waitSeconds } = part;
+    if (waitSeconds > LONG_WAIT_SECONDS) this.#clock?.skipUntil(world.now + (waitSeconds - LIVED_SECONDS) * SECOND);
+    await gateway.sleep(waitSeconds * 1_000, this.signal);
+    await trap?.settle?.();
+    const found = part.caught && (await this.#traps.awaitPause(part.withinSeconds));
+    return found ? { found } : this.#check(part);
+  }
+
+  async #check(part: TrialPart): Promise<Finding | undefined> {
+    const { until, expect, withinSeconds, lost } = part;
+    const sinceUs = this.prepared.world.now;
+    const finding =
       (until === undefined ? undefined : await this.#repeat(until, part)) ??
-      (expect && (await this.#await(this.filled(expect), withinSeconds))) ??
-      (lost === undefined ? undefined : this.#countLost(lost))
-    );
+      (expect && (await this.#await(this.filled(expect), withinSeconds)));
+    this.#waitedUs += Math.max(0, this.programs.requests.lastWriteUs - sinceUs);
+    return finding ?? (lost === undefined ? undefined : this.#countLost(lost));
   }
 
   async #repeat(script: string, part: TrialPart): Promise<Finding | undefined> {

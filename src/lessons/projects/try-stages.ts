@@ -8,9 +8,10 @@ import { setUp } from '../start/set-up.ts';
 import { drawValues, NAMES } from '../task/values.ts';
 import { diagnose, diagnoseLoad } from './diagnosis.ts';
 import { filesOf, writeFiles } from './files.ts';
-import { type Manifest, readManifests } from './manifests.ts';
-import { lastSigns } from './program-mistakes.ts';
-import type { PlacedText } from './project.ts';
+import { lastSigns } from './last-signs.ts';
+import { hasManifestEnding, type Manifest, readManifests } from './manifests.ts';
+import { type OutsideCommand, takesCommand } from './outside/command.ts';
+import type { PlacedText, StageResult } from './project.ts';
 import { type Project, type ProjectFiles, type Stage, type TryNews, worldOfStage } from './project.ts';
 import { encodingMistakeIn } from './script-encoding.ts';
 import { startProject } from './start-project.ts';
@@ -26,6 +27,8 @@ export interface TryOptions {
   readonly signal?: AbortSignal | undefined;
   /** The learner's files, also those that are not the project's. One of them may be a manifest with a wrong name. */
   readonly present?: readonly string[] | undefined;
+  /** Takes the place of the script, in the stages that allow it. Of the files, only the manifests count there. */
+  readonly command?: OutsideCommand | undefined;
   /** Where snapshots are. */
   readonly platformFiles?: Files | undefined;
 }
@@ -35,8 +38,8 @@ const PASSED: PlacedText = { en: '', es: '' };
 /** Works in short slices, so that it never delays a key press. @throws InputError if the project's own cluster or one of its faults is wrong */
 export async function* tryStages(
   lesson: Pick<Lesson, 'id' | 'world' | 'project'>,
-  files: ProjectFiles,
-  { stages, seed, signal, platformFiles, present }: TryOptions,
+  given: ProjectFiles,
+  { stages, seed, signal, platformFiles, present, ...options }: TryOptions,
 ): AsyncGenerator<TryNews, void> {
   const { project } = lesson;
   if (project === undefined) return;
@@ -44,6 +47,8 @@ export async function* tryStages(
   for (const stage of stages.flatMap((wanted) => project.stages.filter(({ id }) => id === wanted))) {
     const { id } = stage;
     if (signal?.aborted) return;
+    const command = takesCommand(project, stage) ? options.command : undefined;
+    const files = command ? manifestsFor(given, project, stage) : given;
     const started = { ...project, programs: stage.programs ?? project.programs };
     const mistake = mistakeIn(started, files, present);
     if (mistake) {
@@ -55,22 +60,30 @@ export async function* tryStages(
     const { world } = (await unlessAborted(setUp(start, platformFiles), signal)) ?? {};
     if (world === undefined) return;
     const drawn = drawValues(project.draw, randomStream(seed, id), NAMES);
-    const story = await beginStory(world, { drawn, functions: project.functions, signal });
+    const story = await beginStory(world, { drawn, functions: project.functions, signal, command });
+    let result: StageResult;
     try {
       writeFiles(story.prepared.gateway, files);
+      yield { kind: 'cluster', id, gateway: story.prepared.gateway, programs: story.programs };
       const failure = yield* playTrial(story, started, stage);
       if (signal?.aborted) return;
       const detail = failure && inLines(encodingMistakeIn(files, started, stage), failure);
       const success = stage.success && story.filled(stage.success);
-      const [log, { copies }] = [[...story.programs.log.entries], story.programs];
-      yield {
-        kind: 'result',
-        result: detail ? { id, ok: false, detail, world, log, copies } : { id, ok: true, detail: PASSED, success },
-      };
+      const end = { id, world, log: [...story.programs.log.entries], copies: story.programs.copies };
+      result = detail
+        ? { ...end, ok: false, detail }
+        : { ...end, ok: true, detail: PASSED, success, effort: story.effort };
     } finally {
       story.end();
     }
+    yield { kind: 'result', result };
   }
+}
+
+/** A command needs no scripts. The starters stand in for the manifests that its folder lacks. */
+function manifestsFor(files: ProjectFiles, { stages }: Project, stage: Stage): ProjectFiles {
+  const starters = stages.slice(0, stages.indexOf(stage) + 1).flatMap((each) => Object.entries(each.starters));
+  return Object.fromEntries([...starters, ...Object.entries(files)].filter(([path]) => hasManifestEnding(path)));
 }
 
 /** A mistake that needs no cluster to be found. */
@@ -92,12 +105,12 @@ async function* playTrial(
   const { limits, prepared, programs, signal } = story;
   const { world } = prepared;
   const startsLater = trial.some(({ start }) => start);
-  for (const [index, part] of trial.entries()) {
+  for (const [index, part] of [...trial, ...project.invariant].entries()) {
     if (part.doing) yield { kind: 'progress', id, doing: story.filled(part.doing) };
     const starts = startsLater ? part.start : index === 0;
     const refused = starts ? await startProject(prepared, project, programs, () => filesOf(world), signal) : undefined;
     const finding = refused || signal.aborted ? undefined : await story.play(part);
-    const signs = () => lastSigns(programs.log.entries);
+    const signs = () => lastSigns(programs, world.now);
     if (limits.exceeded) return inLines(limits.exceeded, diagnoseLoad(world, manifestsIn(world)), signs());
     if (refused || signal.aborted) return refused;
     if (finding === undefined) continue;

@@ -60,6 +60,27 @@ const english = {
   programEnded: (file: string, status: number) => `${file} had ended with status ${status}.`,
   killedAfter: (file: string, round: number, command: string) =>
     `${file} was killed after its write number ${round}${command && ` (${command})`}, and started again.`,
+  tooManyRequests: (command: string, count: number, seconds: number) =>
+    `${command} was stopped, because it sent over ${count} requests in ${seconds} s: sleep between two rounds, or watch.`,
+  commandNotFound: (command: string) =>
+    `The program of "${command}" was not found: install it, or give its path in --run.`,
+  notExecutable: (command: string) =>
+    `"${command}" cannot be executed: make its file executable, or put its interpreter before it in --run.`,
+  endedEarly: (command: string, status: number) =>
+    `"${command}" ended with status ${status} before its first request: it must connect to the cluster in $KUBECONFIG.`,
+  neverConnected: (command: string, seconds: number) =>
+    `"${command}" sent no request in ${seconds} s: make it connect to the cluster in $KUBECONFIG, and build it first if that takes long.`,
+  silent: (file: string, seconds: number) =>
+    `${file} has sent no request for ${seconds} s and has no open watch: look for the line where it hangs or sleeps.`,
+  failedRead: (request: string) => `The API server answered one read with error 503: ${request}`,
+  notCaught: (text: string, seconds: number) => `No request with "${text}" came within ${seconds} s.`,
+  lastRequests: 'Last requests:',
+  stillOpen: 'still open',
+  unanswered: 'closed by the program',
+  effort: (requests: number, seconds: number) =>
+    `${requests} ${requests === 1 ? 'request' : 'requests'}, ${seconds.toFixed(1)} s to react`,
+  reference: (component: string, requests: number, seconds: number) =>
+    `(${component}: ${requests}, ${seconds.toFixed(1)} s)`,
   lastError: (file: string, line: string) => `Last error of ${file}: ${line}`,
   lastOutput: (file: string, line: string) => `Last line of ${file}: ${line}`,
   lastEvent: (event: string) => `Last event: ${event}`,
@@ -122,6 +143,26 @@ const spanish: typeof english = {
   programEnded: (file, status) => `${file} había terminado con el estado ${status}.`,
   killedAfter: (file, round, command) =>
     `Se mató a ${file} tras su escritura número ${round}${command && ` (${command})`} y se volvió a arrancar.`,
+  tooManyRequests: (command, count, seconds) =>
+    `Se detuvo ${command} porque envió más de ${count} peticiones en ${seconds} s: espera entre dos rondas o usa un watch.`,
+  commandNotFound: (command) => `No se encontró el programa de "${command}": instálalo o indica su ruta en --run.`,
+  notExecutable: (command) =>
+    `No se puede ejecutar "${command}": dale permiso de ejecución o pon delante su intérprete en --run.`,
+  endedEarly: (command, status) =>
+    `"${command}" terminó con el estado ${status} antes de su primera petición: debe conectarse al clúster de $KUBECONFIG.`,
+  neverConnected: (command, seconds) =>
+    `"${command}" no envió ninguna petición en ${seconds} s: haz que se conecte al clúster de $KUBECONFIG, y compílalo antes si eso tarda.`,
+  silent: (file, seconds) =>
+    `${file} lleva ${seconds} s sin enviar peticiones y no tiene ningún watch abierto: busca la línea en la que se queda colgado o dormido.`,
+  failedRead: (request) => `El API server respondió a una lectura con el error 503: ${request}`,
+  notCaught: (text, seconds) => `No llegó ninguna petición con "${text}" en ${seconds} s.`,
+  lastRequests: 'Últimas peticiones:',
+  stillOpen: 'sigue abierta',
+  unanswered: 'la cerró el programa',
+  effort: (requests, seconds) =>
+    `${requests} ${requests === 1 ? 'petición' : 'peticiones'}, ${seconds.toFixed(1).replace('.', ',')} s de reacción`,
+  reference: (component, requests, seconds) =>
+    `(${component}: ${requests} y ${seconds.toFixed(1).replace('.', ',')} s)`,
   lastError: (file, line) => `Último error de ${file}: ${line}`,
   lastOutput: (file, line) => `Última línea de ${file}: ${line}`,
   lastEvent: (event) => `Último evento: ${event}`,

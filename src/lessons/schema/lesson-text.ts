@@ -12,6 +12,7 @@
  *     ## weak <key>           remark on a fix that works but is not a good one
  *     ## notes <step id>      speaker notes
  *     ## before <step id>     what a presenter shows until the result of the step is there
+ *     ## bash <step id>       the end of a project's step, which is left out if the program is not the bash script
  */
 
 import type { SchemaError } from '../../sim/lib/schema/yaml-position.ts';
@@ -45,9 +46,10 @@ export function readLessonText(file: string, markdown: string, data: TextKeys, c
   const weak: Record<string, string> = {};
   const notes: Record<string, string> = {};
   const before: Record<string, string> = {};
+  const bash: Record<string, string> = {};
   const replies: Record<string, string> = {};
   const single = { subject: (data.concepts ?? []).slice(0, SUBJECT_CONCEPTS).join(', '), success: '' };
-  const places = new Map(Object.entries({ hint: hints, goal: goals, weak, notes, before }));
+  const places = new Map(Object.entries({ hint: hints, goal: goals, weak, notes, before, bash }));
   const isNoStep = `is no step; steps: ${data.steps.map(({ id }) => id).join(', ')}`;
   for (const section of sections.slice(1)) {
     const [word = '', rest = ''] = section.heading.split(/\s+(.*)/);
@@ -65,7 +67,7 @@ export function readLessonText(file: string, markdown: string, data: TextKeys, c
     const place = places.get(word);
     if (place !== undefined && rest !== '') {
       if (place[rest] !== undefined) complain(section.line, section.heading, 'stands here twice');
-      if (place === before && !data.steps.some(({ id }) => id === rest))
+      if ((place === before || place === bash) && !data.steps.some(({ id }) => id === rest))
         complain(section.line, section.heading, isNoStep);
       place[rest] = section.text;
       continue;
@@ -92,8 +94,11 @@ export function readLessonText(file: string, markdown: string, data: TextKeys, c
   const subject = single.subject.replace(/\s+/g, ' ');
   const text = { title, subject, summary, success: single.success, steps, options, hints, goals, weak, notes };
   checkComplete(text, data, (field, message) => complain(1, field, message));
+  const withoutBash = Object.fromEntries(Object.keys(bash).map((id) => [id, steps[id] ?? '']));
+  for (const [id, end] of Object.entries(bash)) steps[id] += `\n\n${end}`;
   return {
     ...text,
+    ...(Object.keys(bash).length > 0 && { withoutBash }),
     ...(Object.keys(before).length > 0 && { before }),
     ...(Object.keys(replies).length > 0 && { replies }),
   };

@@ -34,7 +34,7 @@ export function readLessonYaml(file: string, text: string, complaints: SchemaErr
   for (const [name, goal] of Object.entries(namedGoals)) if (goal) goals[name] = goal;
   const data: LessonData = {
     ...read,
-    ...(stages.length > 0 && { project: { draw: {}, programs: [], functions: '', ...project, stages } }),
+    ...(stages.length > 0 && { project: { draw: {}, programs: [], functions: '', invariant: [], ...project, stages } }),
     steps: steps.map(({ stage: _stage, ...step }) => step),
     world: { ...restOfWorld, timeline: breaks, settleSeconds: settle },
     goals,

@@ -79,7 +79,7 @@ const programAction: Shape<ProgramAction> = mapped(
 
 const part: Shape<TrialPart> = mapped(
   fields(
-    'A part of the story. What it has happens in this order: start, run, fault, heal, program, client, wait, until, expect, lost',
+    'A part of the story. What it has happens in this order: start, run, fault, heal, program, client, wait, caught, until, expect, lost',
     {
       doing: optional(sentence('The line of progress')),
       start: flag('Give the files to the cluster. In a trial without such a part, that happens first', false),
@@ -89,6 +89,7 @@ const part: Shape<TrialPart> = mapped(
       program: optional(programAction),
       client: optional(client),
       wait: seconds('Let this much time pass', 0),
+      caught: flag('Wait until the programs stand before the request named in before; fail if none does', false),
       until: optional(text('A script that is repeated every second until it succeeds')),
       keep: text('Placeholders for the words that the last script prints; the last gets all that is left', ''),
       expect: optional(expected),
@@ -102,6 +103,13 @@ const part: Shape<TrialPart> = mapped(
       killAfterWrites: optional(
         number('Play the part up to this many times; in <round> N, kill the programs after their Nth write', 1, 50),
       ),
+      failReads: optional(
+        number(
+          'Play the part up to this many times; in each <round>, answer another read of the programs with 503',
+          1,
+          50,
+        ),
+      ),
       within: seconds('The time that each script has, and the goal', 60),
       failure: optional(sentence('What the learner reads if this part fails; <found> stands for what was found')),
     },
@@ -109,6 +117,8 @@ const part: Shape<TrialPart> = mapped(
   ({ keep, wait, within, ...rest }, place) => {
     if (keep !== '' && (rest.run ?? rest.until) === undefined)
       place.at('keep').complain('needs run or until in the same part');
+    if (rest.failReads !== undefined && rest.killAfterWrites !== undefined)
+      place.at('failReads').complain('needs a part without killAfterWrites');
     return { ...rest, keep: keep.match(/\S+/g) ?? [], waitSeconds: wait, withinSeconds: within };
   },
 );
@@ -121,6 +131,12 @@ export const stageShape: Shape<StageData> = mapped(
     programs: optional(list("The programs that its trial starts, if they are not the project's", program)),
     trial: list('The story that tests the files in a fresh cluster', part, 1),
     success: optional(sentence('What the learner reads after passing, with the placeholders that the trial has kept')),
+    reference: optional(
+      fields('The figures of the real component in this trial, which a pass shows beside its own', {
+        requests: number('Its requests', 0, 99_999),
+        seconds: seconds('Its time to react', 0),
+      }),
+    ),
     hints: list('Hints, from general to specific', hint),
     right: list(
       'Other right answers; verify checks that they pass',
@@ -132,6 +148,9 @@ export const stageShape: Shape<StageData> = mapped(
     for (const [index, { lost }] of stage.trial.entries())
       if (lost !== undefined && stage.trial.slice(0, index + 1).every((each) => each.client === undefined))
         place.at('trial').item(index).at('lost').complain('needs a client in this part or an earlier one');
+    for (const [index, { caught }] of stage.trial.entries())
+      if (caught && stage.trial.slice(0, index + 1).every((each) => each.program?.before === undefined))
+        place.at('trial').item(index).at('caught').complain('needs a program action with before, here or earlier');
     return stage;
   },
 );
@@ -141,4 +160,5 @@ export const projectShape = fields('Settings of a project, which is a lesson who
   programs: list("The learner's programs", program),
   functions: text('Shell functions for the scripts in run and until', ''),
   draw: drawField,
+  invariant: list('Parts with which every trial ends', part),
 });

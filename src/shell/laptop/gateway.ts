@@ -277,8 +277,14 @@ function gatewayOf(shared: Shared, mine: ShellTask | undefined, origin: Origin):
       yield { end: ABORTED };
       return;
     }
+    const sent = background?.sends(body);
+    if (sent?.refusal) {
+      yield { end: { ok: true, body: sent.refusal } };
+      return;
+    }
     const call = open(address, body, options);
     if (typeof call === 'string') {
+      sent?.end({ ok: false, error: call });
       yield { end: { ok: false, error: call } };
       return;
     }
@@ -289,6 +295,7 @@ function gatewayOf(shared: Shared, mine: ShellTask | undefined, origin: Origin):
       if (event.type === 'STREAM') queue.push({ item: event.item });
       else {
         ended = true;
+        sent?.end(resultOf(event));
         queue.push({ end: resultOf(event) });
       }
     });
@@ -308,6 +315,7 @@ function gatewayOf(shared: Shared, mine: ShellTask | undefined, origin: Origin):
       }
     } finally {
       stop();
+      sent?.end();
       if (!ended) world.inject({ type: 'cancel', call });
     }
   }

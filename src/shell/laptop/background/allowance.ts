@@ -2,11 +2,17 @@
 import { SECOND } from '../../../sim/lib/units.ts';
 import type { Effort } from './background.ts';
 
-/** `output` counts characters. */
-export type Excess = Effort | 'output';
+/** `output` counts characters, and `request` is for a program whose commands we cannot see. */
+export type Excess = Effort | 'output' | 'request';
 
 export const ALLOWANCE_SECONDS = 10;
-export const ALLOWED: Readonly<Record<Excess, number>> = { command: 400, wait: 1_500, computing: 4, output: 200_000 };
+export const ALLOWED: Readonly<Record<Excess, number>> = {
+  command: 400,
+  wait: 1_500,
+  computing: 4,
+  output: 200_000,
+  request: 1_000,
+};
 
 export class Allowance {
   readonly #used = new Map<Excess, number>();

@@ -1,5 +1,7 @@
 /** Work in the background lives in the cluster's time, but never makes that time pass: it sleeps until somebody else has moved the clock. */
+
 import type { Input, LoggedInput, TypedCommand } from '../../../sim/cluster/world.ts';
+import type { SentRequest } from './request-log.ts';
 
 /** A command or script that is started, a wait for the clock, or a long stretch of computing. */
 export type Effort = 'command' | 'wait' | 'computing';
@@ -13,6 +15,8 @@ export interface Background {
   spent(effort: Effort): void;
   /** Called before a command's request, which then waits for as long as `isPaused`. */
   willSend(body: unknown): void;
+  /** Called when that request leaves. */
+  sends(body: unknown): SentRequest;
   /** Called after each input that changes something. */
   changed(input: Input, command: TypedCommand | undefined): void;
 }

@@ -11,10 +11,16 @@ export type ScriptEvent =
   | { readonly kind: 'ended'; readonly status: number }
   /** `after` is the command whose write was its last. */
   | { readonly kind: 'killed'; readonly after?: string | undefined }
+  /** A program outside the simulation has ended with this status, or has waited too long, before its first request. */
+  | { readonly kind: 'unconnected'; readonly status?: number }
   /** It is not started again. */
   | { readonly kind: 'excess'; readonly excess: Excess };
 
 export type ScriptLogEntry = ScriptEvent & { readonly atUs: number; readonly file: string; readonly host: string };
+
+export function nameOfCopy(file: string, host: string): string {
+  return host === 'laptop' ? file : `${file} (${host})`;
+}
 
 export class ScriptLog {
   readonly #entries: ScriptLogEntry[] = [];

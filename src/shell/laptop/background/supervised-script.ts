@@ -1,17 +1,15 @@
 /** Keeps a bash script running on a machine, as systemd would: it is started again ten seconds after it ends, and when its machine is back. */
 import type { Input, TypedCommand } from '../../../sim/cluster/world.ts';
-import { SECOND } from '../../../sim/lib/units.ts';
 import { quote } from '../bash-text.ts';
 import type { Gateway } from '../gateway.ts';
 import type { MachineShell } from '../machine/shell.ts';
 import { createSessionMemory, userOn } from '../shell.lazy.ts';
 import { Allowance, type Excess } from './allowance.ts';
 import type { Background } from './background.ts';
-import { lineSplitter, type ScriptEvent, type ScriptLog } from './script-log.ts';
+import { requestContains, type SentRequest } from './request-log.ts';
+import { lineSplitter, nameOfCopy, type ScriptEvent } from './script-log.ts';
+import { ARRIVAL_US, type ProgramLogs, RESTART_US, type ScriptState, type Supervised } from './supervised.ts';
 
-const RESTART_US = 10 * SECOND;
-/** The time for a write to arrive, before its sender is killed. */
-const ARRIVAL_US = 200_000;
 const OUR_BUG_STATUS = 70;
 const NEVER = Number.MAX_SAFE_INTEGER;
 
@@ -22,32 +20,29 @@ export interface ScriptPlace {
   readonly host: string;
 }
 
-/** `waiting`: for its next start. */
-export type ScriptState = 'running' | 'paused' | 'waiting' | 'stopped';
-
-export class SupervisedScript implements Background {
+export class SupervisedScript implements Background, Supervised {
   readonly name: string;
   readonly host: string;
+  pausesBefore: string | undefined;
   readonly #folder: string;
   readonly #gateway: Gateway;
-  readonly #log: ScriptLog;
+  readonly #logs: ProgramLogs;
   #allowance = new Allowance();
   /** Of its present run. */
   #machine: MachineShell | undefined;
   #isPaused = false;
   #isStopped = false;
-  #pausesBefore: string | undefined;
   #writesLeft = NEVER;
   /** Set once the end of the present run is decided. */
   #end: { readonly atUs: number; readonly event: ScriptEvent | undefined } | undefined;
 
   /** It starts as soon as time passes. */
-  constructor(gateway: Gateway, { file, folder, host }: ScriptPlace, log: ScriptLog) {
+  constructor(gateway: Gateway, { file, folder, host }: ScriptPlace, logs: ProgramLogs) {
     this.name = file;
     this.host = host;
     this.#folder = folder;
     this.#gateway = gateway;
-    this.#log = log;
+    this.#logs = logs;
     void gateway.inBackground(this).runInTurn((own) => this.#supervise(own));
   }
 
@@ -56,39 +51,31 @@ export class SupervisedScript implements Background {
     return this.#machine === undefined ? 'waiting' : this.#isPaused ? 'paused' : 'running';
   }
 
-  /** Its first run is about to begin. */
   get isStarting(): boolean {
     return this.#machine === undefined && this.#end === undefined;
   }
 
-  /** As SIGKILL does. */
   kill(): void {
     this.#endWith({ kind: 'killed' });
   }
 
-  /** Kills it for good. */
   stop(event?: ScriptEvent): void {
     this.#isStopped = true;
     this.#endWith(event);
   }
 
-  /** As SIGSTOP does. @param before  it runs on until it is about to send a request that contains this text */
   pause(before?: string): void {
-    this.#pausesBefore = before;
-    if (before !== undefined || this.state !== 'running') return;
-    this.#setPaused(true);
-    this.#note({ kind: 'paused' });
+    this.pausesBefore = before;
+    if (before === undefined) this.#pauseNow();
   }
 
-  /** @param before  it pauses again before a later request that contains this text */
   resume(before?: string): void {
-    this.#pausesBefore = before;
+    this.pausesBefore = before;
     if (this.state !== 'paused' || this.#end) return;
     this.#setPaused(false);
     this.#note({ kind: 'resumed' });
   }
 
-  /** Kills it once it has made this many more changes to the cluster. Without a count, it is spared. */
   killAfterWrites(count = NEVER): void {
     this.#writesLeft = count;
   }
@@ -103,12 +90,17 @@ export class SupervisedScript implements Background {
   }
 
   willSend(body: unknown): void {
-    if (this.#pausesBefore !== undefined && JSON.stringify(body)?.includes(this.#pausesBefore)) this.pause();
+    if (this.pausesBefore !== undefined && requestContains(body, this.pausesBefore)) this.#pauseNow();
+  }
+
+  sends(body: unknown): SentRequest {
+    return this.#logs.requests.add(nameOfCopy(this.name, this.host), body, this.#gateway.world.now);
   }
 
   changed({ type }: Input, command: TypedCommand | undefined): void {
-    if ((type !== 'request' && type !== 'run') || --this.#writesLeft !== 0) return;
-    this.#endWith({ kind: 'killed', after: command?.line ?? '' }, ARRIVAL_US);
+    if (type !== 'request' && type !== 'run') return;
+    this.#logs.requests.lastWriteUs = this.#gateway.world.now;
+    if (--this.#writesLeft === 0) this.#endWith({ kind: 'killed', after: command?.line ?? '' }, ARRIVAL_US);
   }
 
   async #supervise(own: Gateway): Promise<void> {
@@ -158,9 +150,17 @@ export class SupervisedScript implements Background {
 
   /** The first reason counts. Until its end, the script does nothing more. */
   #endWith(event: ScriptEvent | undefined, afterUs = 0) {
+    // A trap closes only once.
+    if (this.#isPaused && !this.#end) this.pausesBefore = undefined;
     this.#end ??= { atUs: this.#gateway.world.now + afterUs, event };
     if (this.#machine) this.#setPaused(true);
     return this.#end;
+  }
+
+  #pauseNow(): void {
+    if (this.state !== 'running') return;
+    this.#setPaused(true);
+    this.#note({ kind: 'paused' });
   }
 
   #setPaused(isPaused: boolean): void {
@@ -181,6 +181,6 @@ export class SupervisedScript implements Background {
   }
 
   #note(event: ScriptEvent): void {
-    this.#log.add({ ...event, atUs: this.#gateway.world.now, file: this.name, host: this.host });
+    this.#logs.log.add({ ...event, atUs: this.#gateway.world.now, file: this.name, host: this.host });
   }
 }

@@ -42,7 +42,7 @@ export function logLines(log: readonly ScriptLogEntry[], language: Language): st
 function textOf(entry: ScriptLogEntry, language: Language): string {
   const { events } = textFor(language).project;
   if (entry.kind === 'line') return `│ ${entry.text}`;
-  if (entry.kind === 'excess') return `· ${excessOf(entry)?.[language]}`;
+  if (entry.kind === 'excess' || entry.kind === 'unconnected') return `· ${excessOf(entry)?.[language]}`;
   if (entry.kind === 'ended') return `· ${events.ended(entry.status)}`;
   return `· ${entry.kind === 'killed' && entry.after ? events.killedAfter(entry.after) : events[entry.kind]}`;
 }

@@ -44,7 +44,7 @@ export class Try {
 
   /** @returns the notes for the learner */
   take(news: TryNews): Telling[] {
-    if (this.signal.aborted) return [];
+    if (this.signal.aborted || news.kind === 'cluster') return [];
     if (news.kind === 'progress') {
       this.progress = news;
       return [];

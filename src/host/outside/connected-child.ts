@@ -1,0 +1,68 @@
+/** One run of the learner's command, with a port and a kubeconfig of its own. So each request is known to come from this run. */
+import type { SentRequest } from '../../shell/laptop/background/request-log.ts';
+import type { AnswerEvent, CallId, World } from '../../sim/cluster/world.ts';
+import { type ClientCalls, createClientCalls } from '../library/client-calls.ts';
+import { openEndpoint } from '../library/endpoint.lazy.ts';
+import { NO_CALL, replyWith } from '../serve/last-events.ts';
+import type { ClientRequest, LiveWorld } from '../serve/live-world.ts';
+import { startChild } from './child.ts';
+
+export interface CommandSettings {
+  readonly line: string;
+  readonly folder: string;
+  /** Simulated seconds per real second. */
+  readonly speed: number;
+  readonly environment: Readonly<Record<string, string | undefined>>;
+}
+
+export interface ChildListeners {
+  /** @returns undefined if the request is to be dropped */
+  onRequest(body: unknown): SentRequest | undefined;
+  onOutput(piece: string, isError: boolean): void;
+  onExit(status: number): void;
+}
+
+export interface ConnectedChild {
+  /** Its requests and their answers wait here until they are exchanged. */
+  readonly calls: ClientCalls;
+  kill(): void;
+}
+
+/** @throws if no port can be opened, or no kubeconfig written */
+export function startConnected(world: World, settings: CommandSettings, listeners: ChildListeners): ConnectedChild {
+  const calls = createClientCalls(world, () => {});
+  const open = new Map<CallId | string, SentRequest>();
+
+  function ask(request: ClientRequest, { listener }: { listener(event: AnswerEvent): void }): CallId | string {
+    const sent = listeners.onRequest(request.body);
+    if (sent?.refusal) listener(replyWith(sent.refusal));
+    if (!sent || sent.refusal) return NO_CALL;
+    const call = calls.live.ask(request, (event) => {
+      if (event.type === 'REPLY' && open.delete(call)) sent.end(event);
+      listener(event);
+    });
+    open.set(call, sent);
+    return call;
+  }
+
+  const live: LiveWorld = {
+    ...calls.live,
+    ask: (request, listener) => ask(request, { listener }),
+    closeConnections(call) {
+      open.get(call)?.end();
+      open.delete(call);
+      calls.live.closeConnections(call);
+    },
+  };
+  const endpoint = openEndpoint(live, { staysOpen: true });
+  const child = startChild({ ...settings, ...listeners, kubeconfig: endpoint.kubeconfig });
+  return {
+    calls,
+    kill() {
+      child.kill();
+      endpoint.close();
+      for (const sent of open.values()) sent.end();
+      for (const call of calls.ids()) world.inject({ type: 'cancel', call });
+    },
+  };
+}

@@ -1,0 +1,64 @@
+/** What the learner's programs did last before a trial failed: their end or silence, their last error, and their last requests with the answers. */
+import type { LoggedRequest, RequestLog } from '../../shell/laptop/background/request-log.ts';
+import { nameOfCopy, type ScriptLogEntry } from '../../shell/laptop/background/script-log.ts';
+import { type ProgramLogs, RESTART_US } from '../../shell/laptop/background/supervised.ts';
+import { SECOND } from '../../sim/lib/units.ts';
+import { excerpt } from '../goals/findings.ts';
+import type { LocalizedText } from '../texts/localized-text.ts';
+import { said, type TrialSentence } from './words.ts';
+
+const MAX_QUOTED = 160;
+const SHOWN_REQUESTS = 3;
+/** An older error did not come again, not even after a restart, so the program has handled it. */
+const RECENT_US = RESTART_US + 2 * SECOND;
+const SILENCE_SECONDS = 15;
+/** Many commands print this below their error. */
+const POINTER_TO_HELP = /^(Try|See) .*--help' for /;
+
+export function lastSigns({ log, requests }: ProgramLogs, nowUs: number): LocalizedText | undefined {
+  const sentences = [
+    stateOf(log.entries, requests, nowUs),
+    lastLineOf(log.entries, requests.entries.length > 0, nowUs),
+    lastRequestsOf(requests.entries),
+  ].filter((sentence) => sentence !== undefined);
+  return sentences.length > 0 ? said((words) => sentences.map((sentence) => sentence(words)).join('\n')) : undefined;
+}
+
+function stateOf(log: readonly ScriptLogEntry[], requests: RequestLog, nowUs: number): TrialSentence | undefined {
+  const last = log.at(-1);
+  if (last?.kind === 'ended') return (words) => words.programEnded(nameOf(last, log), last.status);
+  const { kind = 'started', atUs = 0 } = log.findLast((entry) => entry.kind !== 'line') ?? {};
+  const seconds = Math.floor((nowUs - Math.max(atUs, requests.lastUs)) / SECOND);
+  const isSilent = (kind === 'started' || kind === 'resumed') && !requests.isWatching && seconds >= SILENCE_SECONDS;
+  const sender = requests.entries.at(-1)?.sender;
+  return isSilent && sender !== undefined ? (words) => words.silent(sender, seconds) : undefined;
+}
+
+/** @param hasRequests  they say more than a line that is no error */
+function lastLineOf(log: readonly ScriptLogEntry[], hasRequests: boolean, nowUs: number): TrialSentence | undefined {
+  const lines = log.filter((entry) => entry.kind === 'line').filter(({ text }) => !POINTER_TO_HELP.test(text));
+  const error = lines.findLast(({ atUs, isError }) => isError && nowUs - atUs <= RECENT_US);
+  const line = error ?? (hasRequests ? undefined : lines.at(-1));
+  const what = line?.isError ? 'lastError' : 'lastOutput';
+  return line && ((words) => words[what](nameOf(line, log), excerpt(line.text, MAX_QUOTED)));
+}
+
+/** The last write is always among them, because a loop of reads would soon hide it. */
+function lastRequestsOf(all: readonly LoggedRequest[]): TrialSentence | undefined {
+  const write = all.findLast(({ kind }) => kind === 'write');
+  const others = all.filter((request) => request !== write).slice(write ? 1 - SHOWN_REQUESTS : -SHOWN_REQUESTS);
+  const shown = all.filter((request) => request === write || others.includes(request));
+  const isOne = all.every(({ sender }) => sender === all[0]?.sender);
+  if (shown.length === 0) return undefined;
+  return (words) => {
+    const lines = shown.map(({ answer = words.stillOpen, line, sender }) => {
+      const request = excerpt(isOne ? line : `${sender}: ${line}`, MAX_QUOTED);
+      return `  ${request} → ${excerpt(answer || words.unanswered, MAX_QUOTED)}`;
+    });
+    return [words.lastRequests, ...lines].join('\n');
+  };
+}
+
+function nameOf({ file, host }: ScriptLogEntry, log: readonly ScriptLogEntry[]): string {
+  return log.every((entry) => entry.file === file && entry.host === host) ? file : nameOfCopy(file, host);
+}

@@ -1,0 +1,35 @@
+/** The command of `--run`: a real process on the learner's computer that takes the place of a project's script. The host implements it. */
+import type { ProgramLogs, Supervised } from '../../../shell/laptop/background/supervised.ts';
+import type { Outside } from '../../../shell/laptop/gateway.ts';
+import type { World } from '../../../sim/cluster/world.ts';
+import type { Project, ProjectFiles, Stage } from '../project.ts';
+
+/** Real seconds from its start in which a program must send a request. */
+export const CONNECT_SECONDS = 30;
+
+export interface OutsideCommand {
+  /** As the learner has typed it. */
+  readonly line: string;
+  /** Where it runs. */
+  readonly folder: string;
+  /** Simulated seconds per real second. */
+  readonly speed: number;
+  /** @returns those of these files that are in the folder */
+  read(names: readonly string[]): ProjectFiles;
+  /** Prepares one trial. The signal ends all its processes. */
+  join(world: World, signal: AbortSignal): OutsideClock;
+}
+
+/** Keeps a trial's cluster in step with the real time of its processes. */
+export interface OutsideClock extends Outside {
+  /** Starts a copy in the place of this script. */
+  run(file: string, logs: ProgramLogs): Supervised;
+  /** The time until then passes as fast as possible. */
+  skipUntil(us: number): void;
+}
+
+/** A command can take the place of a single script on the laptop. Other scripts need the tools of a simulated machine, or run in a pod. */
+export function takesCommand(project: Project, stage?: Stage): boolean {
+  const [program, ...others] = stage?.programs ?? project.programs;
+  return others.length === 0 && program?.from === undefined && program?.hosts.join() === 'laptop';
+}

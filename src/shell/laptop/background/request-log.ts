@@ -1,0 +1,143 @@
+/** The requests that some programs send, with their answers. A trial counts and quotes them, and can make a read fail. */
+import { type HttpRequest, type HttpResponse, isOn } from '../../../sim/k8s/api/http.ts';
+import { parseApiPath, type ResourcePath } from '../../../sim/k8s/api/path.ts';
+import { serviceUnavailable } from '../../../sim/k8s/api/status.ts';
+import type { CallResult } from '../../../sim/k8s/kubectl/connection.ts';
+import { at, text } from '../../../sim/lib/fields.ts';
+import { cleanText } from '../clean-text.ts';
+
+const MAX_ENTRIES = 200;
+const SELECTORS = ['labelSelector', 'fieldSelector'];
+/** Client libraries write these beside the program's own work. */
+const ROUTINE = ['events', 'leases'];
+const UNAVAILABLE: HttpResponse = { status: 503, body: serviceUnavailable('the server cannot answer right now') };
+
+/** A request for objects of the Kubernetes API. */
+export interface LoggedRequest {
+  readonly sender: string;
+  readonly kind: 'read' | 'watch' | 'write' | 'routine';
+  /** `GET /api/v1/pods?labelSelector=app=web` */
+  readonly line: string;
+  /** The status with the message of an error, or the error of the connection. Empty if the sender did not wait for it; undefined while it is open. */
+  answer: string | undefined;
+}
+
+/** What the sender of a request must do for the log. */
+export interface SentRequest {
+  readonly logged?: LoggedRequest;
+  /** If set, this is the answer, and the request must not reach the cluster. */
+  readonly refusal?: HttpResponse;
+  /** Without a result, the sender has closed the request. The first call counts. */
+  end(result?: CallResult): void;
+}
+
+export class RequestLog {
+  /** Also those to etcd and to a container runtime, but not the discovery of the API. */
+  count = 0;
+  lastUs = 0;
+  lastReadUs = 0;
+  /** The programs set it, because they can also change a cluster without a request. */
+  lastWriteUs = 0;
+  /** The read that has failed since `failNewRead(true)`. */
+  failedRead: LoggedRequest | undefined;
+  /** Oldest first. A request takes the place of an equal one. */
+  readonly #entries = new Map<string, LoggedRequest>();
+  readonly #watches = new Set<LoggedRequest>();
+  readonly #failed = new Set<string>();
+  /** By sender. */
+  readonly #lastReads = new Map<string, string>();
+  #failsNewRead = false;
+
+  get entries(): LoggedRequest[] {
+    return [...this.#entries.values()];
+  }
+
+  get isWatching(): boolean {
+    return this.#watches.size > 0;
+  }
+
+  /** The next read of a kind that has not failed yet is answered with 503. */
+  failNewRead(isWanted: boolean): void {
+    this.#failsNewRead = isWanted;
+    if (isWanted) this.failedRead = undefined;
+  }
+
+  /** Each read counts as new again. */
+  forgetFailedReads(): void {
+    this.#failed.clear();
+  }
+
+  add(sender: string, body: unknown, nowUs: number): SentRequest {
+    const path = isHttp(body) ? parseApiPath(body.path) : undefined;
+    if (text(body, 'method') !== '' && path?.type !== 'nonResource') this.count++;
+    this.lastUs = nowUs;
+    if (!isHttp(body) || path === undefined || path.type === 'nonResource') return { end() {} };
+    const logged: LoggedRequest = { sender, kind: kindOf(body, path), line: lineOf(body), answer: undefined };
+    const end = (result?: CallResult) => {
+      if (logged.answer !== undefined) return;
+      logged.answer = answerOf(result);
+      this.#watches.delete(logged);
+      if (result) this.#remember(logged);
+    };
+    // Until its answer is there, the answer to an equal request says more.
+    if (logged.kind === 'watch' || !this.#entries.has(keyOf(logged))) this.#remember(logged);
+    if (logged.kind === 'watch') this.#watches.add(logged);
+    if (logged.kind !== 'read') return { logged, end };
+    this.lastReadUs = nowUs;
+    if (!this.#mustFail(logged, path)) return { logged, end };
+    end({ ok: true, body: UNAVAILABLE });
+    return { logged, refusal: UNAVAILABLE, end };
+  }
+
+  #remember(request: LoggedRequest): void {
+    this.#entries.delete(keyOf(request));
+    this.#entries.set(keyOf(request), request);
+    const [oldest = ''] = this.#entries.keys();
+    if (this.#entries.size > MAX_ENTRIES) this.#entries.delete(oldest);
+  }
+
+  /**
+   * Reads of single objects are alike whatever the name. The same read after another one counts as new, because it probably comes from
+   * another line of the program, with its own handling of errors.
+   */
+  #mustFail(request: LoggedRequest, { name, namespace, resource, subresource }: ResourcePath): boolean {
+    const read = name === '' ? request.line : `${namespace}/${resource}/${subresource}`;
+    const key = `${request.sender} ${this.#lastReads.get(request.sender)} ${read}`;
+    this.#lastReads.set(request.sender, read);
+    if (!this.#failsNewRead || this.failedRead || this.#failed.has(key)) return false;
+    this.#failed.add(key);
+    this.failedRead = request;
+    return true;
+  }
+}
+
+/** Whether the text stands in `METHOD path`, or in the request as JSON. */
+export function requestContains(body: unknown, wanted: string): boolean {
+  return `${isHttp(body) ? lineOf(body) : ''} ${JSON.stringify(body)}`.includes(wanted);
+}
+
+function isHttp(body: unknown): body is HttpRequest {
+  return text(body, 'method') !== '' && text(body, 'path') !== '';
+}
+
+function keyOf({ line, sender }: LoggedRequest): string {
+  return `${sender} ${line}`;
+}
+
+function kindOf({ method, query }: HttpRequest, { resource, watch }: ResourcePath): LoggedRequest['kind'] {
+  if (watch || isOn(query, 'watch')) return 'watch';
+  if (ROUTINE.includes(resource)) return 'routine';
+  return method === 'GET' ? 'read' : 'write';
+}
+
+function lineOf({ method, path, query }: HttpRequest): string {
+  const selectors = SELECTORS.flatMap((name) => (query?.[name] ? `${name}=${query[name]}` : []));
+  const shown = isOn(query, 'watch') ? ['watch=true', ...selectors] : selectors;
+  return cleanText(`${method} ${path}${shown.length > 0 ? '?' : ''}${shown.join('&')}`);
+}
+
+function answerOf(result: CallResult | undefined): string {
+  if (!result?.ok) return result?.error ?? '';
+  const status = Number(at(result.body, 'status') ?? 200);
+  return status < 400 ? String(status) : cleanText(`${status} ${text(result.body, 'body', 'message')}`).trim();
+}
