@@ -1,7 +1,8 @@
 /** The installed package on Node for Windows, under Wine. Wine's console is not Windows', so no test here draws a screen. */
-import { readFileSync } from 'node:fs';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { bundleParent } from '../host/outside/bundle-parent.ts';
 import { runReal } from '../host/serve/real-tools.ts';
 import { copyLibraryUser, LIBRARY_USER_OUTPUT } from './library-user.ts';
 import { newFolder, outputOf, patiently, start } from './processes.ts';
@@ -46,4 +47,30 @@ it('serve answers the kubectl command that it suggests', async () => {
   const [, suggested = ''] = /^ +kubectl (.*)$/m.exec(served.output()) ?? [];
   const { stdout, stderr } = await runReal('kubectl', suggested.split(' '), pathOf(kubeconfig));
   expect(stdout + stderr).toMatch(/^node-1 +Ready/m);
+});
+
+describe('the command of --run', () => {
+  const parentOf = (line: string) => cmd(`node parent.cjs "${line}" kubeconfig`);
+  beforeAll(async () => {
+    await bundleParent(pathOf(`${PROJECT}\\parent.cjs`));
+    cpSync(join(import.meta.dirname, 'programs/process-tree.mjs'), pathOf(`${PROJECT}\\process-tree.mjs`));
+    writeFileSync(pathOf(`${PROJECT}\\kubeconfig`), 'trial');
+  });
+
+  it.each([
+    ['no-such-program', 127],
+    ['node -e process.exitCode=3', 3],
+  ])('%s ends with status %i', async (line, status) => {
+    expect(await outputOf(parentOf(line))).toContain(`status ${status}\n`);
+  });
+
+  it.each([
+    ['kill', 0],
+    ['interrupt', 130],
+  ])('leaves no process and no home after: %s', async (wish, status) => {
+    const parent = parentOf(`node process-tree.mjs start ${wish}`);
+    expect(await parent.ended).toBe(status);
+    expect(parent.output()).toContain('trial, please');
+    expect(JSON.parse(await outputOf(cmd('node process-tree.mjs check')))).toEqual({ running: [], hasHome: false });
+  });
 });

@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
+import { TEMPORARY_FILES } from './temporary-home.ts';
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
@@ -23,6 +24,7 @@ export function childEnvironment(user: Environment, home: string, kubeconfig: st
       // Windows ignores the case of a name.
       .map(([name, value]) => [isWindows() ? name.toUpperCase() : name, value]),
   );
+  const temporary = join(home, TEMPORARY_FILES);
   const noProxy = withLoopback([kept['NO_PROXY'], kept['no_proxy']]);
   return {
     ...toolFolders(kept),
@@ -32,7 +34,8 @@ export function childEnvironment(user: Environment, home: string, kubeconfig: st
     KUBECONFIG: kubeconfig,
     HOME: home,
     USERPROFILE: home,
-    ...(isWindows() && { HOMEDRIVE: home.slice(0, 2), HOMEPATH: home.slice(2) }),
+    TMPDIR: temporary,
+    ...(isWindows() && { HOMEDRIVE: home.slice(0, 2), HOMEPATH: home.slice(2), TEMP: temporary, TMP: temporary }),
     // Java takes the home from the user's account, not from HOME.
     JAVA_TOOL_OPTIONS: `${kept['JAVA_TOOL_OPTIONS'] ?? ''} -Duser.home="${home}"`.trim(),
     NO_PROXY: noProxy,

@@ -1,4 +1,5 @@
 /** Runs the learner's command line as a real process, with a temporary home, and leaves nothing behind. */
+import { accessSync } from 'node:fs';
 import { constants } from 'node:os';
 import { endingSignals } from '../nodejs/device.ts';
 import { childEnvironment, type Environment, homeOf } from './child-environment.ts';
@@ -67,6 +68,8 @@ export function startChild(options: ChildOptions): Child {
   exitOnSignals();
   process.on('exit', cleanUp);
   try {
+    // Node would report a missing folder as a missing shell.
+    accessSync(folder);
     home = createHome(homeOf(options.environment), kubeconfig);
     const environment = childEnvironment(options.environment, home, kubeconfig);
     const startTree = process.platform === 'win32' ? startWindowsTree : startPosixTree;

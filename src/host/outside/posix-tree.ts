@@ -4,7 +4,7 @@
  */
 import { spawn, spawnSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
-import type { ProcessTree, TreeOptions } from './process-tree.ts';
+import { killProcess, type ProcessTree, type TreeOptions } from './process-tree.ts';
 
 const SHELL = '/bin/sh';
 const MARK = 'K8SD_PROCESS_TREE';
@@ -44,18 +44,10 @@ export function startPosixTree({ line, folder, environment, home, kubeconfig }: 
   return {
     shell,
     kill() {
-      killGroup(group);
+      // Unlike the script, this also works when no new process can be started.
+      killProcess(-group);
       spawnSync(SHELL, ['-c', KILL_TREE, ...words], { stdio: 'ignore', timeout: 10_000 });
       watchdog.kill('SIGKILL');
     },
   };
-}
-
-/** Unlike the script, this works when the program has used up all the processes that the user may have. */
-function killGroup(group: number): void {
-  try {
-    process.kill(-group, 'SIGKILL');
-  } catch {
-    // All its processes have ended.
-  }
 }

@@ -16,3 +16,12 @@ export interface ProcessTree {
   /** Synchronous, because it also runs while this process exits. Call it once. */
   kill(): void;
 }
+
+/** @param id  negative for a process group */
+export function killProcess(id: number): void {
+  try {
+    process.kill(id, 'SIGKILL');
+  } catch {
+    // It has ended already.
+  }
+}

@@ -14,9 +14,13 @@ import {
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 
+/** The program's temporary files are in its home, because a killed program leaves them behind: `go run` leaves a whole binary. */
+export const TEMPORARY_FILES = '.tmp';
+
 export function createHome(realHome: string, kubeconfig: string): string {
-  const home = mkdtempSync(resolve(tmpdir(), 'k8s-descompuesto-home-'));
+  const home = mkdtempSync(resolve(tmpdir(), 'k8sd-home-'));
   try {
+    mkdirSync(join(home, TEMPORARY_FILES));
     // Before any link exists, so that this cannot write into the real home.
     mkdirSync(join(home, '.kube'));
     copyFileSync(kubeconfig, join(home, '.kube', 'config'));
