@@ -74,7 +74,7 @@ export class TrialClock implements OutsideClock {
     const leftMs = () => dueMs - realNowMs() - (this.#has('hasMessages') ? LEAD_MS : 0);
     this.#exchange();
     await nextTurn();
-    while (leftMs() > 0) await this.#rest(leftMs());
+    for (let ms = leftMs(); ms > 0; ms = leftMs()) await this.#rest(ms);
     for (this.#exchange(); this.#has('isConnecting'); this.#exchange()) await this.#rest(STEP_MS);
     this.#last = { us: now, realMs: Math.max(dueMs, realNowMs()) };
   }

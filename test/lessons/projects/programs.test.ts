@@ -1,34 +1,8 @@
 /** The learner's scripts as programs of a trial's cluster, with the first stage of my-scheduler. */
-import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { nodeFiles } from '../../../src/host/nodejs/files.ts';
-import { loadLessons } from '../../../src/lessons/load.ts';
-import type { StageResult, TrialPart } from '../../../src/lessons/projects/project.ts';
-import { tryStages } from '../../../src/lessons/projects/try-stages.ts';
+import { FAIL, played, timesOf } from './made-up-trial.ts';
 
-const folder = fileURLToPath(new URL('../../../lessons-content/projects/02-my-scheduler', import.meta.url));
-const lesson = loadLessons(nodeFiles, [folder]).lessons[0]!;
-const project = lesson.project!;
-const stage = project.stages[0]!;
-/** A failed trial hands over its cluster and its log. */
-const FAIL = { run: 'false' };
-
-async function tried(script: string | undefined, ...parts: Partial<TrialPart>[]): Promise<StageResult> {
-  const trial = parts.map((part) => ({ start: false, keep: [], waitSeconds: 0, withinSeconds: 30, ...part }));
-  const stages = [parts.length > 0 ? { ...stage, trial } : stage];
-  const files = script === undefined ? {} : { 'scheduler.sh': script };
-  const tries = tryStages({ ...lesson, project: { ...project, stages } }, files, { stages: [stage.id], seed: 1 });
-  for await (const news of tries) if (news.kind === 'result') return news.result;
-  throw new Error('no result');
-}
-
-/** @returns each entry after the whole seconds since the first */
-function timesOf({ log = [] }: StageResult): string[] {
-  return log.map((entry) => {
-    const seconds = Math.round((entry.atUs - log[0]!.atUs) / 1e6);
-    return `${seconds} ${entry.kind === 'line' ? entry.text : entry.kind}`;
-  });
-}
+const tried = (script: string | undefined, ...parts) => played({ script }, ...parts);
 
 test.each([
   [undefined, /^There is no file scheduler.sh/],

@@ -1,0 +1,94 @@
+/** A real process in a trial: what the trial can do to it, and what it says about one that misbehaves. */
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, describe, expect, test } from 'vitest';
+import { outsideCommand } from '../../../src/host/outside/outside-command.ts';
+import { FAIL, played, printedIn, timesOf } from '../../lessons/projects/made-up-trial.ts';
+
+const root = mkdtempSync(join(tmpdir(), 'k8sd-trials-'));
+afterAll(() => rmSync(root, { recursive: true }));
+
+const commandOf = (line: string, folder = root) => ({
+  command: outsideCommand({ line, folder, speed: 1, environment: process.env }),
+});
+
+function program(code: string) {
+  const folder = mkdtempSync(join(root, 'program-'));
+  const client = new URL('bare-client.mjs', import.meta.url);
+  writeFileSync(join(folder, 'p.mjs'), `import { create, get, send, sleep } from '${client}';\n${code}`);
+  return commandOf('node p.mjs', folder);
+}
+
+describe.concurrent('a real process', () => {
+  test.each([
+    ['no-such-program', /^The program of "no-such-program" was not found/],
+    ['/', /^"\/" cannot be executed/],
+    ['node -e "throw Error(1)"', /ended with status 1 before its first request.*\nLast error of .*: Error: 1$/],
+    ['sleep 999', /^"sleep 999" sent no request in 30 s/],
+    ['yes', /^yes was stopped, because it floods its output/],
+  ])('%s gets a sentence', async (line, sentence) => {
+    expect((await played(commandOf(line), { waitSeconds: 5 })).detail.en).toMatch(sentence);
+  });
+
+  test('is stopped when it floods the API server', async () => {
+    const flood = program("for (;;) await Promise.all(Array.from({ length: 99 }, () => get('secrets')));");
+    expect((await played(flood, { until: 'false' })).detail.en).toMatch(
+      /^node p.mjs was stopped, because it sent over 1000/,
+    );
+  });
+
+  test('is told that it hangs, and does not live through a long wait', async () => {
+    const { detail } = await played(
+      program("await get('nodes'); for (;;) await sleep(9e4);"),
+      { waitSeconds: 300 },
+      FAIL,
+    );
+    expect(detail.en).toMatch(/has sent no request for 30\d s.*\nLast requests:\n {2}GET \/api\/v1\/nodes → 200$/);
+  });
+
+  test('loses no time while it starts, and is started again ten seconds after a kill', async () => {
+    const slow = program("await sleep(1500); console.log('up'); await sleep(500); await get('nodes?watch=true');");
+    const result = await played(slow, { waitSeconds: 1 }, { program: { action: 'kill' }, waitSeconds: 11 });
+    expect(timesOf(result).join(', ')).toBe('0 started, 0 up, 1 killed, 11 started, 11 up');
+  });
+
+  test('is killed after a write, which arrives, and an Event does not count', async () => {
+    const writer = program(`await send('POST', '/api/v1/namespaces/default/events', {});
+      for (const name of 'ab') console.log(await create(name));`);
+    const result = await played(
+      writer,
+      { killAfterWrites: 1, until: 'kubectl get configmap a' },
+      { waitSeconds: 3, until: '! kubectl get configmap b', withinSeconds: 0.5 },
+    );
+    expect(result.ok).toBe(true);
+    expect(result.log?.slice(1)).toMatchObject([
+      { kind: 'killed', after: 'POST /api/v1/namespaces/default/configmaps' },
+    ]);
+  });
+
+  test('is held before a request, in both of its copies', async () => {
+    const result = await played(
+      program("await get('nodes'); console.log(await create('late')); await sleep(9e4);"),
+      { program: { action: 'start' } },
+      { program: { action: 'pause', before: '"late"' }, caught: true },
+      { run: 'sleep 5; ! kubectl get configmap late', program: { action: 'resume' }, waitSeconds: 5 },
+    );
+    expect([result.ok, ...printedIn(result).sort()]).toEqual([true, '201', '409']);
+  });
+
+  test('gets 503 once for each of its reads', async () => {
+    const reader = program(`for (;; await sleep(500))
+      for (const name of ['nodes', 'secrets']) if ((await get(name)) === 503) console.log(name);`);
+    expect(printedIn(await played(reader, { waitSeconds: 2 }, { failReads: 9 })).sort()).toEqual(['nodes', 'secrets']);
+  });
+
+  test('loses its watch with the API server', async () => {
+    const result = await played(
+      program("await get('nodes?watch=true'); console.log(await get('nodes')); await sleep(9e4);"),
+      { waitSeconds: 1 },
+      { run: 'ssh cp-1 "systemctl stop kubelet; pkill -9 kube-apiserver"', waitSeconds: 5 },
+    );
+    expect(printedIn(result)).toEqual(['ECONNRESET']);
+  });
+});
