@@ -4,6 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { brotliCompress, constants } from 'node:zlib';
+import { readStarters, STARTERS_ASSET } from '../src/host/cli/try/starter-files.ts';
 import { nodeFiles } from '../src/host/nodejs/files.ts';
 import { OPENERS } from '../src/lessons/course.ts';
 import { EXAM_FOLDER } from '../src/lessons/exam/library.ts';
@@ -72,6 +73,7 @@ function lessonData(root: string): Data {
     [SEARCH_ASSET]: JSON.stringify(indexLessons(libraryAt(root).lessons)),
     [EXAM_FOLDER.asset]: JSON.stringify(taskFiles({ ...nodeFiles, lessonSources: folder }, EXAM_FOLDER)),
     [CATALOGUE_ASSET]: JSON.stringify(catalogue),
+    [STARTERS_ASSET]: JSON.stringify(readStarters(nodeFiles, folder)),
     [SKILLS_ASSET]: JSON.stringify(skills),
     [EXERCISE_FOLDER.asset]: JSON.stringify(exerciseFiles({ ...nodeFiles, lessonSources: folder })),
   };

@@ -3,7 +3,7 @@ import { AREAS } from '../../lessons/incidents/plan.ts';
 import { MODELLED_RELEASE } from '../../sim/cluster/spec/releases.ts';
 import { KUBECTL } from '../serve/context-name.ts';
 import type { Command, ListedCommand } from './command.ts';
-import type { Flag } from './flags.ts';
+import type { Flag, Parsed } from './flags.ts';
 
 const language: Flag = {
   name: 'lang',
@@ -33,6 +33,25 @@ const filesFlag: Flag = {
   value: 'DIR',
   about: "a folder whose files appear in the laptop's home; nothing is written back",
 };
+const ownProgram: readonly Flag[] = [
+  {
+    name: 'run',
+    value: 'COMMAND',
+    about:
+      'test your own program for my-scheduler, my-controller or my-operator, in any language; it runs on your computer, in the folder of --files or else the current one',
+  },
+  {
+    name: 'starter',
+    value: 'LANGUAGE',
+    choices: ['python', 'javascript'],
+    about: 'write a first program for --run into that folder; never overwrites a file',
+  },
+];
+
+export function hasOwnProgram({ values }: Parsed): boolean {
+  return ownProgram.some(({ name }) => values.has(name));
+}
+
 const listening: readonly Flag[] = [
   {
     name: 'host',
@@ -132,6 +151,7 @@ export const commands: readonly ListedCommand[] = [
         ...filesFlag,
         about: 'with a project: the folder that holds its files, and those of later projects; it is created if missing',
       },
+      ...ownProgram,
       examplesFlag,
       ...screen,
     ],
@@ -279,12 +299,14 @@ export const commands: readonly ListedCommand[] = [
   {
     name: 'try',
     group: 'learn',
-    summary: 'test your files for a project',
-    about: 'run the trials of a project on the files of a folder; exit status 1 if one fails',
+    summary: 'test your files or your program for a project',
+    about: 'run the trials of a project on the files of a folder, or on a program of yours; exit status 1 if one fails',
     operands: 'PROJECT',
     flags: [
       { ...filesFlag, about: 'the folder with your files' },
       { name: 'stage', value: 'N', about: 'try only this stage' },
+      ...ownProgram,
+      { ...speed, about: `with --run: ${speed.about}; default 1, because your program does not get faster` },
       json,
       language,
       seed,

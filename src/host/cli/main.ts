@@ -13,7 +13,7 @@ import { openExamples } from '../nodejs/examples.ts';
 import { removeOldCache } from '../nodejs/old-cache.ts';
 import { createNodePlatform } from '../nodejs/platform.ts';
 import { type Command, type CommandContext, complain, exitStatus } from './command.ts';
-import { commands, examplesFlag, tutorCommand } from './commands.ts';
+import { commands, examplesFlag, hasOwnProgram, tutorCommand } from './commands.ts';
 import { parseFlags } from './flags.ts';
 import { withSystemLocale } from './user-system.ts';
 
@@ -96,7 +96,9 @@ async function runCommand(command: Command, words: readonly string[], context: C
     : undefined;
   if (typeof examples === 'string') return complain(context, examples, exitStatus.usage);
   const folder = result.parsed.values.get('files');
-  const sharedFolder = folder === undefined ? undefined : await context.platform.openFolder?.(folder);
+  // The folder of a real program may be huge, so it is never read as a whole.
+  const isShared = folder !== undefined && !hasOwnProgram(result.parsed);
+  const sharedFolder = isShared ? await context.platform.openFolder?.(folder) : undefined;
   if (folder === '') return complain(context, '--files takes the folder with your files.', exitStatus.usage);
   const shared = sharedFolder?.read();
   // `learn` creates the folder of a project.

@@ -9,13 +9,21 @@ import type { Parsed } from './flags.ts';
 const NAME = 'k8s-descompuesto';
 
 /** @returns the words of this command line that the next start needs too */
-export function lastingWords({ lists, operands, switches, values }: Parsed): string[] {
+export function lastingWords(parsed: Parsed): string[] {
+  const { lists, operands, switches } = parsed;
+  const values = parsed.values.has('run') ? new Map([['files', '.'], ...parsed.values]) : parsed.values;
   const folders = (flag: string) =>
     [lists.get(flag) ?? values.get(flag) ?? []].flat().map((path) => `--${flag} ${quotePath(resolve(path))}`);
   // Without its project, `--files` would open a sandbox.
   const project = values.has('files') && operands.length > 0 ? ['learn', ...operands] : [];
   const screen = ['screen-reader', 'no-alt-screen', 'large'].filter((flag) => switches.has(flag));
-  return [...project, ...['files', 'lessons', 'examples'].flatMap(folders), ...screen.map((flag) => `--${flag}`)];
+  const run = values.has('run') ? flagWords(parsed, ['run', 'speed']) : [];
+  return [
+    ...project,
+    ...run,
+    ...['files', 'lessons', 'examples'].flatMap(folders),
+    ...screen.map((flag) => `--${flag}`),
+  ];
 }
 
 /**
@@ -30,6 +38,22 @@ export function returnCommand(
 ): string {
   const isDefault = decideLanguage(undefined, context.environment, chosenLanguage(context)) === language;
   return [programOf(script, context.environment), ...words, ...(isDefault ? [] : ['--lang', language])].join(' ');
+}
+
+/** A command for the present folder. @param kept  the flags of this command line that it repeats */
+export function suggestedCommand(
+  words: readonly string[],
+  kept: readonly string[],
+  parsed: Parsed,
+  { environment }: Pick<CommandContext, 'environment'>,
+): string {
+  return [programOf(process.argv[1] ?? '', environment), ...words, ...flagWords(parsed, kept)].join(' ');
+}
+
+function flagWords({ lists, values }: Parsed, flags: readonly string[]): string[] {
+  return flags.flatMap((flag) =>
+    [lists.get(flag) ?? values.get(flag) ?? []].flat().map((value) => `--${flag} ${quotePath(value)}`),
+  );
 }
 
 function programOf(script: string, environment: CommandContext['environment']): string {

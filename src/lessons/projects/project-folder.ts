@@ -47,7 +47,7 @@ function programsOf({ programs }: Project): string[] {
 }
 
 /** The files by which a project is recognised. */
-function mainFilesOf(project: Project | undefined): string[] {
+export function mainFilesOf(project: Project | undefined): string[] {
   const programs = project ? programsOf(project) : [];
   return programs.length > 0 ? programs : Object.keys(project?.stages[0]?.solution ?? {});
 }

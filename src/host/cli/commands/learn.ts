@@ -39,6 +39,11 @@ export const runLearn = withPlainOutput(async (parsed, context) => {
     return complain(context, await lessonsInstead(words, library, settled.language), exitStatus.usage);
   }
   const named = ids.flatMap((each) => lessonOf(each) ?? []);
+  const request = { parsed, library, language: settled.language, context };
+  if (parsed.values.has('starter')) return (await import('../try/starter.ts')).writeStarter('learn', request);
+  const command = parsed.values.has('run')
+    ? await (await import('../try/own-program.ts')).commandOf(request)
+    : undefined;
   const project = named.find((lesson) => lesson.project !== undefined);
   const player = ['auto', 'on', 'present', 'export'].find(
     (flag) => parsed.switches.has(flag) || parsed.values.has(flag),
@@ -130,6 +135,7 @@ export const runLearn = withPlainOutput(async (parsed, context) => {
       isWatched,
       talk,
       recording,
+      command,
       first: talk ? opened?.draw : lessonFrame(chosenIds[0], library, settled, context),
     });
   }

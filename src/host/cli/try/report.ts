@@ -1,0 +1,102 @@
+/** What `try` prints: a verdict on each stage and what to do next, or one JSON document. */
+import type { WrittenLesson } from '../../../lessons/lesson.ts';
+import { effortText } from '../../../lessons/projects/effort.ts';
+import type { Project, Stage, StageResult } from '../../../lessons/projects/project.ts';
+import { wrap } from '../../../ui/tutor/line.ts';
+import { composeMarkdown } from '../../../ui/tutor/medium/markdown-lines.ts';
+import { logLines } from '../../../ui/tutor/project/program-output.ts';
+import { TRY_TEXT } from '../../../ui/tutor/text/try.ts';
+import { suggestedCommand } from '../return-command.ts';
+import type { ProjectRequest } from './own-program.ts';
+import { terminalWidth } from './progress-line.ts';
+
+export interface Report extends ProjectRequest {
+  readonly lesson: WrittenLesson;
+  readonly project: Project;
+  /** Those of the stages that were tried so far. */
+  readonly results: StageResult[];
+  /** The stages that were asked for, but cannot run the command. */
+  readonly unfit: readonly Stage[];
+}
+
+const INDENT = '    ';
+const TEXT_WIDTH = 80;
+
+export function isPassed({ results }: Report): boolean {
+  return results.length > 0 && results.every(({ ok }) => ok);
+}
+
+export function numberOf({ project }: Report, id: string): number {
+  return project.stages.findIndex((stage) => stage.id === id) + 1;
+}
+
+/** Call it before the result is added to the report. */
+export function verdictText(report: Report, stage: Stage, result: StageResult): string {
+  const { language, project, results } = report;
+  if (result.ok) return stageText(report, '✓', stage, effortText(project, stage, result)?.[language] ?? '');
+  // A mistake in a file fails every trial in the same way, and is printed once.
+  const isRepeated = result.detail[language] === results.at(-1)?.detail[language];
+  return stageText(report, '✗', stage, isRepeated ? '' : result.detail[language]);
+}
+
+/** What follows the last verdict. */
+export function closingText(report: Report): string {
+  const { language, lesson, parsed, project, results, unfit } = report;
+  const words = TRY_TEXT[language];
+  const failure = results.find(({ ok }) => !ok);
+  if (failure) return failureText(report, failure);
+  if (unfit.length > 0) return unfit.map((stage) => stageText(report, '-', stage, words.needsPod(lesson.id))).join('');
+  const next = numberOf(report, results.at(-1)?.id ?? '') + 1;
+  return parsed.values.has('stage') && next <= project.stages.length ? `${words.nextStage(next)}\n` : '';
+}
+
+export function jsonText(report: Report): string {
+  const { language, lesson, project, results, unfit } = report;
+  const stages = project.stages.map((stage) => {
+    const result = results.find(({ id }) => id === stage.id);
+    return {
+      id: stage.id,
+      ok: result?.ok ?? false,
+      tried: result !== undefined,
+      detail: unfit.includes(stage) ? TRY_TEXT[language].needsPod(lesson.id) : (result?.detail[language] ?? ''),
+      task: taskOf(report, stage.id),
+      log: logLines(result?.log ?? [], language),
+      requests: result?.effort?.requests,
+      seconds: result?.effort?.seconds,
+    };
+  });
+  return `${JSON.stringify({ project: lesson.id, ok: isPassed(report), stages }, undefined, 2)}\n`;
+}
+
+function failureText(report: Report, { id, log = [] }: StageResult): string {
+  const { context, language, lesson, parsed } = report;
+  const words = TRY_TEXT[language];
+  const number = numberOf(report, id);
+  const width = Math.min(terminalWidth(), TEXT_WIDTH) - INDENT.length;
+  const task = composeMarkdown(taskOf(report, id), width, { paint: (_style, text) => text });
+  const tutor = suggestedCommand(['learn', lesson.id], ['run', 'files', 'lessons', 'lang'], parsed, context);
+  return [
+    log.length > 0 ? `\n${words.log}\n${indented(logLines(log, language))}` : '',
+    `\n${words.task(number)}\n${indented(task)}\n`,
+    parsed.values.has('stage') ? '' : `${words.onlyStage(number)}\n`,
+    `${words.hints}\n${indented([tutor])}`,
+  ].join('');
+}
+
+/** @returns Markdown */
+function taskOf({ language, lesson, parsed }: Report, id: string): string {
+  const { steps, withoutBash } = lesson.texts[language];
+  return (parsed.values.has('run') ? withoutBash?.[id] : undefined) ?? steps[id] ?? '';
+}
+
+function stageText(report: Report, mark: string, { id, title }: Stage, detail: string): string {
+  const lines = detail === '' ? [] : detail.split('\n');
+  // A script gets each sentence in one line. Indented lines quote a file or a request.
+  const fitted = (line: string) =>
+    report.context.stdout.isTTY && !line.startsWith(' ') ? wrap(line, terminalWidth() - INDENT.length) : line;
+  return `${mark} ${numberOf(report, id)} ${title[report.language]}\n${indented(lines.flatMap(fitted))}`;
+}
+
+function indented(lines: readonly string[]): string {
+  return lines.map((line) => `${(INDENT + line).trimEnd()}\n`).join('');
+}

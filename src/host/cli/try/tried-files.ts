@@ -1,0 +1,65 @@
+/** Reads the files that `try` gives to the trials. A verdict on a part of them would mislead, so one that cannot be read is an error. */
+import { statSync } from 'node:fs';
+import { join } from 'node:path';
+import { projectsIn } from '../../../lessons/open-lessons.ts';
+import { textsOf } from '../../../lessons/projects/files.ts';
+import { hasManifestEnding } from '../../../lessons/projects/manifests.ts';
+import { takesCommand } from '../../../lessons/projects/outside/command.ts';
+import { fileRuleOf, ownFiles } from '../../../lessons/projects/own-files.ts';
+import type { Project, ProjectFiles } from '../../../lessons/projects/project.ts';
+import { folderOfProject } from '../../../lessons/projects/project-folder.ts';
+import { joinPath } from '../../../platform/path.ts';
+import { describeFolderProblem, isHidden, MAX_FILE_BYTES } from '../../../platform/shared-folder.ts';
+import { TRY_TEXT } from '../../../ui/tutor/text/try.ts';
+import { attempt } from '../../nodejs/attempt.ts';
+import { misuse, type ProjectRequest } from './own-program.ts';
+
+interface TriedFiles {
+  readonly files: ProjectFiles;
+  /** The paths of all visible files, also those that are not the project's. */
+  readonly present?: readonly string[];
+}
+
+/** Without `--run`. @throws InputError */
+export function readProject(id: string, project: Project, { context, language, library }: ProjectRequest): TriedFiles {
+  const { files, sharedFolder } = context.platform;
+  const words = TRY_TEXT[language];
+  if (!sharedFolder) throw misuse(takesCommand(project) ? words.nameProgram : words.nameFolder);
+  const projects = projectsIn(library);
+  const planned = folderOfProject(sharedFolder, id, projects);
+  const used = files.stat(planned.path) ? planned : sharedFolder;
+  const found = used.read();
+  if ('cause' in found) throw misuse(describeFolderProblem(found, language));
+  const unreadable = found.unreadable.find((path) => !isHidden(path));
+  if (unreadable !== undefined)
+    throw misuse(describeFolderProblem({ cause: 'unreadable', path: joinPath(used.path, unreadable) }, language));
+  return {
+    files: textsOf(ownFiles(fileRuleOf(project, projects), found.files)),
+    present: [...found.files.keys()].filter((path) => !isHidden(path)),
+  };
+}
+
+/** With `--run`: only the learner's versions of the manifests that the project gives. @throws InputError */
+export function readNamedManifests(
+  folder: string,
+  project: Project,
+  { context, language }: ProjectRequest,
+): TriedFiles {
+  const files: Record<string, string> = {};
+  for (const name of Object.keys(givenManifests(project))) {
+    const path = join(folder, name);
+    const found = attempt(() => statSync(path));
+    if (!found?.isFile()) continue;
+    if (found.size > MAX_FILE_BYTES) throw misuse(TRY_TEXT[language].largeManifest(path, MAX_FILE_BYTES / 2 ** 20));
+    const text = context.platform.files.read(path);
+    if (text === undefined) throw misuse(describeFolderProblem({ cause: 'unreadable', path }, language));
+    files[name] = text;
+  }
+  return { files };
+}
+
+/** The manifests that the learner gets in the stages that take a command. */
+export function givenManifests(project: Project): ProjectFiles {
+  const given = project.stages.flatMap((stage) => (takesCommand(project, stage) ? Object.entries(stage.starters) : []));
+  return Object.fromEntries(given.filter(([name]) => hasManifestEnding(name)));
+}
