@@ -9,6 +9,7 @@ import { parseFlags } from '../../../src/host/cli/flags.ts';
 import { lastingWords, returnCommand } from '../../../src/host/cli/return-command.ts';
 import { createNodePlatform } from '../../../src/host/nodejs/platform.ts';
 import { progressDirectory } from '../../../src/host/nodejs/state-folder.ts';
+import { quotePath } from '../../../src/platform/path.ts';
 
 function contextWith(more: Record<string, string> = {}, isTTY = true) {
   const environment = { XDG_STATE_HOME: mkdtempSync(join(tmpdir(), 'k8sd-back-')), LANG: 'en_US.UTF-8', ...more };
@@ -68,4 +69,9 @@ test('that command keeps the folders, the screen reader, and a language that is 
   rememberLanguage(context, 'es');
   expect(returnCommand('/bin/k8sd', words, 'es', context)).toBe(command);
   expect(lastingWords(parsed('learn', 'first-pod', '--speed', '5'))).toEqual([]);
+});
+
+test('that command keeps the command of --run, and names the folder in which it ran', () => {
+  const words = lastingWords(parsed('learn', 'my-scheduler', '--run', './mine "$KUBECONFIG"', '--speed', '5'));
+  expect(words.join(' ')).toBe(`learn my-scheduler --run './mine "$KUBECONFIG"' --speed 5 --files ${quotePath(resolve())}`);
 });

@@ -181,16 +181,26 @@ test('try --json lists the stages in order, and ends with status 1 if one fails'
     project: 'my-page',
     ok: false,
     stages: [
-      { id: 'run', ok: true, detail: '', task: lesson.texts.es.steps['run'], log: [] },
+      { id: 'run', ok: true, tried: true, detail: '', task: lesson.texts.es.steps['run'], log: [] },
       {
         id: 'serve',
         ok: false,
         detail: expect.stringContaining('El visitante no recibe la página.'),
-        task: lesson.texts.es.steps['serve'],
+        tried: true,
+ hints: serve.hints.map(({ say }) => lesson.texts.es.hints[say]),
+       task: lesson.texts.es.steps['serve'],
         log: [],
       },
     ],
   });
+});
+
+test('try --stage runs one stage, and a failure prints its task and where its hints are', async () => {
+  const stage = (number: string) => run('try', 'my-page', '--files', `${pack}/run/solution`, '--stage', number);
+  expect(await stage('1')).toMatchObject({ status: 0, out: expect.stringMatching(/^✓ 1 .*\nGo on with --stage 2/) });
+  const { out, status } = await stage('2');
+  expect(status).toBe(1);
+  expect(out).toMatch(/^✗ 2 .*The task of stage 2:\n {4}\S.*type hint.*learn my-page --files/s);
 });
 
 test.each([

@@ -6,7 +6,7 @@ const en = {
   task: (stage: number) => `The task of stage ${stage}:`,
   onlyStage: (stage: number) => `To try only this stage, add --stage ${stage}.`,
   nextStage: (stage: number) => `Go on with --stage ${stage}, or leave out --stage to try all stages.`,
-  hints: 'For hints, open the tutor and type hint at this stage:',
+  hints: 'To see its hints, add --json, or type hint at this stage in the tutor:',
   runsIn: (folder: string) => `Your command runs in ${folder}`,
   needsPod: (id: string) =>
     `Not tried: this stage runs the program in a simulated pod, which cannot start your command. You can do it in bash, with learn ${id}.`,
@@ -47,7 +47,7 @@ const es: typeof en = {
   task: (stage) => `La tarea de la etapa ${stage}:`,
   onlyStage: (stage) => `Para probar solo esta etapa, añade --stage ${stage}.`,
   nextStage: (stage) => `Sigue con --stage ${stage}, o quita --stage para probar todas las etapas.`,
-  hints: 'Para ver pistas, abre el tutor y escribe pista en esta etapa:',
+  hints: 'Para ver sus pistas, añade --json, o escribe pista en esta etapa del tutor:',
   runsIn: (folder) => `Tu comando se ejecuta en ${folder}`,
   needsPod: (id) =>
     `Sin probar: esta etapa ejecuta el programa en un pod simulado, que no puede iniciar tu comando. Puedes hacerla en bash, con learn ${id}.`,
