@@ -73,5 +73,7 @@ test('that command keeps the folders, the screen reader, and a language that is 
 
 test('that command keeps the command of --run, and names the folder in which it ran', () => {
   const words = lastingWords(parsed('learn', 'my-scheduler', '--run', './mine "$KUBECONFIG"', '--speed', '5'));
-  expect(words.join(' ')).toBe(`learn my-scheduler --run './mine "$KUBECONFIG"' --speed 5 --files ${quotePath(resolve())}`);
+  expect(words.join(' ')).toBe(
+    `learn my-scheduler --run './mine "$KUBECONFIG"' --speed 5 --files ${quotePath(resolve())}`,
+  );
 });

@@ -60,7 +60,8 @@ export function jsonText(report: Report): string {
       tried: result !== undefined,
       detail: unfit.includes(stage) ? TRY_TEXT[language].needsPod(lesson.id) : (result?.detail[language] ?? ''),
       task: taskOf(report, stage.id),
-      hints: result?.ok === false ? stage.hints.flatMap(({ say }) => lesson.texts[language].hints[say] ?? []) : undefined,
+      hints:
+        result?.ok === false ? stage.hints.flatMap(({ say }) => lesson.texts[language].hints[say] ?? []) : undefined,
       log: logLines(result?.log ?? [], language),
       requests: result?.effort?.requests,
       seconds: result?.effort?.seconds,

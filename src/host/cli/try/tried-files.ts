@@ -1,17 +1,14 @@
 /** Reads the files that `try` gives to the trials. A verdict on a part of them would mislead, so one that cannot be read is an error. */
-import { statSync } from 'node:fs';
-import { join } from 'node:path';
 import { projectsIn } from '../../../lessons/open-lessons.ts';
 import { textsOf } from '../../../lessons/projects/files.ts';
 import { hasManifestEnding } from '../../../lessons/projects/manifests.ts';
-import { takesCommand } from '../../../lessons/projects/outside/command.ts';
+import { type OutsideCommand, takesCommand } from '../../../lessons/projects/outside/command.ts';
 import { fileRuleOf, ownFiles } from '../../../lessons/projects/own-files.ts';
 import type { Project, ProjectFiles } from '../../../lessons/projects/project.ts';
 import { folderOfProject } from '../../../lessons/projects/project-folder.ts';
 import { joinPath } from '../../../platform/path.ts';
 import { describeFolderProblem, isHidden, MAX_FILE_BYTES } from '../../../platform/shared-folder.ts';
 import { TRY_TEXT } from '../../../ui/tutor/text/try.ts';
-import { attempt } from '../../nodejs/attempt.ts';
 import { misuse, type ProjectRequest } from './own-program.ts';
 
 interface TriedFiles {
@@ -41,19 +38,19 @@ export function readProject(id: string, project: Project, { context, language, l
 
 /** With `--run`: only the learner's versions of the manifests that the project gives. @throws InputError */
 export function readNamedManifests(
-  folder: string,
+  command: OutsideCommand,
   project: Project,
   { context, language }: ProjectRequest,
 ): TriedFiles {
-  const files: Record<string, string> = {};
-  for (const name of Object.keys(givenManifests(project))) {
-    const path = join(folder, name);
-    const found = attempt(() => statSync(path));
-    if (!found?.isFile()) continue;
-    if (found.size > MAX_FILE_BYTES) throw misuse(TRY_TEXT[language].largeManifest(path, MAX_FILE_BYTES / 2 ** 20));
-    const text = context.platform.files.read(path);
-    if (text === undefined) throw misuse(describeFolderProblem({ cause: 'unreadable', path }, language));
-    files[name] = text;
+  const names = Object.keys(givenManifests(project));
+  const files = command.read(names);
+  for (const name of names) {
+    const path = joinPath(command.folder, name);
+    const found = context.platform.files.stat(path);
+    if (found && found.bytes > MAX_FILE_BYTES)
+      throw misuse(TRY_TEXT[language].largeManifest(path, MAX_FILE_BYTES / 2 ** 20));
+    if (found && files[name] === undefined)
+      throw misuse(describeFolderProblem({ cause: 'unreadable', path }, language));
   }
   return { files };
 }

@@ -63,7 +63,7 @@ async function tryProject(
   const asked = askedStages(project, request);
   const command = values.has('run') ? await commandOf(request) : undefined;
   const { files, present } = command
-    ? readNamedManifests(command.folder, project, request)
+    ? readNamedManifests(command, project, request)
     : readProject(lesson.id, project, request);
 
   const print = (text: string) => switches.has('json') || context.stdout.write(text);
