@@ -1,18 +1,14 @@
 /** Lays out the machines: kubectl, the API server and etcd at the top, and below them the boxes that hang on the API server. */
-import {
-  type Component,
-  isTrouble,
-  type MachinesScene,
-  type Note,
-  type Place,
-  type Pods,
-} from '../../tutor/scene/scene.ts';
+
+import { machineWordsIn } from '../../tutor/scene/machines/words.ts';
+import { type Component, isTrouble, type MachinesScene, type NodePlace, type Note } from '../../tutor/scene/scene.ts';
 import { toneSigns } from '../../tutor/scene/signs.ts';
+import { barCells } from '../close-ups/in-scene/scheduler.ts';
 import { withNotes } from './notes.ts';
-import { boxOf, jointOf, lookOf, nameOf, pillOf, signsOf, toneStyles, wireOf } from './shapes.ts';
+import { boxOf, figuresOf, jointOf, lookOf, nameOf, pillOf, signsOf, toneStyles, wireOf } from './shapes.ts';
 import { type Cell, type Phrase, Sheet, sceneSize, separated, span, widthOf } from './sheet.ts';
 
-type Holder = Place & Partial<Component> & { readonly pods: Pods };
+type Holder = NodePlace & Partial<Component>;
 
 const boxRow = 2;
 const noteRow = 5;
@@ -20,6 +16,9 @@ const noteRow = 5;
 const [jointColumn, apiColumn] = [3, 7];
 /** A node has room for four pods, if the other names leave it. */
 const nodeWidths = [11, 0];
+/** A node with its CPU has room for a bar beside its name, or at least for spaces around its figures. */
+const [widthWithBar, widthWithSpaces] = [15, 13];
+const barWidth = 4;
 
 export function drawMachines(scene: MachinesScene): Sheet {
   const sheet = new Sheet();
@@ -36,7 +35,23 @@ export function drawMachines(scene: MachinesScene): Sheet {
     x += widthOf(rows[0] ?? []) + 1;
   }
   sheet.write({ x: jointColumn, y: 1 }, [span(busOf(joints, joint) + (hidden > 0 ? ` +${hidden}` : ''), 'border')]);
-  return withNotes({ sheet, anchors, spareRows: [noteRow, 0] }, scene).sheet;
+  const noted = (on: Sheet, notes: readonly Note[]) =>
+    withNotes({ sheet: on, anchors, spareRows: [noteRow, 0] }, { ...scene, notes }).sheet;
+  if (!hasCpu(scene)) return noted(sheet, scene.notes);
+  // The legend matters less than a symptom, and more than a fact.
+  const facts = scene.notes.filter(({ moment }) => moment === 'fact');
+  const drawn = noted(
+    sheet,
+    scene.notes.filter((note) => !facts.includes(note)),
+  );
+  const legend = [span(machineWordsIn[scene.language].cpuLegend, 'dim')];
+  const corner = { x: Math.max(widthOf(head) + 3, x - 1 - widthOf(legend)), y: 0 };
+  if (drawn.isFree(corner, widthOf(legend))) drawn.write(corner, legend);
+  return noted(drawn, facts);
+}
+
+function hasCpu({ nodes }: MachinesScene): boolean {
+  return nodes.some(({ cpu }) => cpu);
 }
 
 /** Each copy of a component is a sign, and the leader's is `◆`. */
@@ -55,7 +70,11 @@ function headOf({ apiServer, etcd, notes, you }: MachinesScene): { head: Phrase;
 }
 
 /** If the nodes are too wide, the last one that has nothing to tell is left out. */
-function boxesThatFit({ controllers, nodes, notes, scheduler }: MachinesScene) {
+function boxesThatFit(scene: MachinesScene) {
+  const { controllers, nodes, notes, scheduler } = scene;
+  // The CPU takes the room of the real controllers, which are not the subject then.
+  const components = hasCpu(scene) && !controllers.isProgram ? [scheduler] : [controllers, scheduler];
+  const widths = hasCpu(scene) ? [widthWithBar, widthWithSpaces, ...nodeWidths] : nodeWidths;
   const tells = (node: Holder) => isTrouble(node) || notes.some(({ at }) => at === node.key);
   for (
     let shown = [...nodes];
@@ -65,8 +84,8 @@ function boxesThatFit({ controllers, nodes, notes, scheduler }: MachinesScene) {
       1,
     )
   )
-    for (const narrowest of nodeWidths) {
-      const boxes = [controllers, scheduler, ...shown].map((each) => ({
+    for (const narrowest of widths) {
+      const boxes = [...components, ...shown].map((each) => ({
         key: each.key,
         rows: boxRows(each, notes, narrowest),
       }));
@@ -78,12 +97,26 @@ function boxesThatFit({ controllers, nodes, notes, scheduler }: MachinesScene) {
 function boxRows(holder: Holder, notes: readonly Note[], narrowest: number): Phrase[] {
   const look = lookOf(holder, notes);
   const isDashed = holder.isMissing === true || holder.tone === 'failing';
-  const label = nameOf(holder, look);
+  const { bar, figures } = gaugeOf(holder, narrowest);
+  const label = separated([nameOf(holder, look), bar]);
   const copies = copiesOf(holder);
-  const title = [...jointOf(look, isDashed), ...(copies.length > 0 ? [span(' '), ...copies, span(' ')] : [])];
+  const title = [
+    ...jointOf(look, isDashed),
+    ...figures,
+    ...(copies.length > 0 ? [span(' '), ...copies, span(' ')] : []),
+  ];
   const spaced = signsOf(holder.pods);
   const fits = widthOf(spaced) <= Math.max(narrowest - 4, widthOf(label));
   return boxOf({ title, inside: [fits ? spaced : signsOf(holder.pods, '')], label, isDashed, narrowest });
+}
+
+function gaugeOf({ cpu }: Holder, width: number): { bar: Phrase; figures: Phrase } {
+  if (!cpu) return { bar: [], figures: [] };
+  const { free, taken } = barCells(cpu, barWidth);
+  return {
+    bar: width < widthWithBar ? [] : [span('█'.repeat(taken)), span('·'.repeat(free), 'dim')],
+    figures: width < widthWithSpaces ? figuresOf(cpu) : [span(' '), ...figuresOf(cpu), span(' ')],
+  };
 }
 
 /** The wire from the API server to the joint of every box. */

@@ -15,7 +15,7 @@ import { podSigns, toneSigns } from '../../tutor/scene/signs.ts';
 import { sceneWordsIn } from '../../tutor/scene/spoken-words.ts';
 import { stripOf } from './columns.ts';
 import { formerCause, isMoment, nameAt, phraseOfNote } from './notes.ts';
-import { lookOf, nameOf, signsOf, toneStyles, wireOf } from './shapes.ts';
+import { figuresOf, lookOf, nameOf, signsOf, toneStyles, wireOf } from './shapes.ts';
 import { type Phrase, separated, span, widthOf } from './sheet.ts';
 import { focusOfPath, windowsAround } from './window.ts';
 
@@ -98,7 +98,9 @@ export function machinesInRow(scene: MachinesScene, width: number): Phrase {
   const isAboutPods = ({ at, moment }: Note) =>
     moment === 'fact' || (moment === 'symptom' && (at === controllers.key || at === scheduler.key));
   const others = notes.filter((note) => !isAboutPods(note));
-  const phrases = [notesInRow(scene, width, others), podsInRow(scene)].filter((phrase) => phrase.length > 0);
+  const phrases = [notesInRow(scene, width, others), cpuInRow(scene), podsInRow(scene)].filter(
+    (phrase) => phrase.length > 0,
+  );
   const names = placesOf(scene)
     .slice(1)
     .map((place) =>
@@ -106,6 +108,12 @@ export function machinesInRow(scene: MachinesScene, width: number): Phrase {
     );
   const row = asManyAsFit(phrases, width);
   return row.length > 0 ? row : asManyAsFit(names, width);
+}
+
+/** `CPU  node-1 3.1/4  node-2 0.5/4` */
+function cpuInRow({ nodes }: MachinesScene): Phrase {
+  const loads = nodes.flatMap(({ cpu, name }) => (cpu ? [[span(`${name} `, 'dim'), ...figuresOf(cpu)]] : []));
+  return loads.length > 0 ? separated([[span('CPU', 'bold')], ...loads], span('  ')) : [];
 }
 
 /** The pods of all boxes, by their status. */

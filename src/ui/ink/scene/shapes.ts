@@ -1,4 +1,5 @@
 /** The shapes that both scenes share: names, pods, pills, boxes and wires. */
+import type { Load } from '../../tutor/close-ups/scheduler/data.ts';
 import { isTrouble, type Note, type Place, type Pods, type Tier, type Tone } from '../../tutor/scene/scene.ts';
 import { podSigns, toneSigns } from '../../tutor/scene/signs.ts';
 import type { Style } from '../theme.ts';
@@ -53,6 +54,11 @@ export function signsOf({ counts, listed, total }: Pick<Pods, 'counts' | 'listed
       span(podSigns[lifecycle] + (count > 1 ? `×${count}` : ''), toneStyles[tone]),
     ]),
   );
+}
+
+/** `3.1/4` */
+export function figuresOf({ allocatable, requested, text }: Load): Phrase {
+  return [span(text, requested > allocatable ? 'bad' : undefined)];
 }
 
 /** `( web )`, or `┆ web ┆` if it is missing. */

@@ -1,8 +1,11 @@
 /** The scene in sentences, for screen readers. A sentence stays the same until its fact changes, so that only news is read again. */
+
 import { describeChart } from '../charts/describe-chart.ts';
 import { neutralise } from '../line.ts';
+import { machineWordsIn } from './machines/words.ts';
 import {
   isTrouble,
+  type MachinesScene,
   type Note,
   type Path,
   type Place,
@@ -28,7 +31,8 @@ function drawingOf(scene: Scene, words: SpokenWords): string[] {
     case 'machines':
       return [scene.controllers, scene.scheduler, ...scene.nodes]
         .filter(({ isMissing, pods }) => isMissing || pods.total > 0)
-        .map((each) => `${each.name}: ${each.isMissing ? words.missing : podsOf(each.pods, words)}`);
+        .map((each) => `${each.name}: ${each.isMissing ? words.missing : podsOf(each.pods, words)}`)
+        .concat(loadsOf(scene));
     case 'closeUp':
       return [scene.closeUp.headline.text, ...scene.closeUp.spoken, ...visitsOf(scene, words)];
     case 'chart':
@@ -36,6 +40,13 @@ function drawingOf(scene: Scene, words: SpokenWords): string[] {
     case 'empty':
       return [];
   }
+}
+
+function loadsOf({ language, nodes }: MachinesScene): string[] {
+  const words = machineWordsIn[language];
+  return nodes.flatMap(({ cpu, name }) =>
+    cpu ? `${name}: ${words.cpu(cpu.requested / 1_000, cpu.allocatable / 1_000)}` : [],
+  );
 }
 
 function titleOf(place: Place & { readonly kind?: string }): string {

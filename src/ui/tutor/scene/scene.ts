@@ -8,6 +8,7 @@ import type { Visit } from '../../../lessons/texts/strip-block.ts';
 import type { Chart } from '../charts/chart.ts';
 import type { CloseUp } from '../close-ups/close-up.ts';
 import type { Statement } from '../close-ups/frame.ts';
+import type { Load } from '../close-ups/scheduler/data.ts';
 
 export type Scene = PathScene | MachinesScene | CloseUpScene | ChartScene | EmptyScene;
 
@@ -140,11 +141,19 @@ export interface MachinesScene extends WithNotes {
   readonly controllers: Component & { readonly pods: Pods };
   /** `pods` are the pods that have no node yet. */
   readonly scheduler: Component & { readonly pods: Pods };
-  /** At most three. Of a larger cluster, the third stands for all others and is named `97 more`. */
-  readonly nodes: readonly (Place & { readonly pods: Pods })[];
+  /** At most three, or four with `cpu`. Of a larger cluster, the last stands for all others and is named `97 more`. */
+  readonly nodes: readonly NodePlace[];
+}
+
+export interface NodePlace extends Place {
+  readonly pods: Pods;
+  /** Set where the learner's program is the scheduler. Its text is `3.1/4`. */
+  readonly cpu?: Load | undefined;
 }
 
 export interface Component extends Place {
+  /** A program of the learner stands in its place. */
+  readonly isProgram?: boolean;
   /** Empty if there is only one copy. */
   readonly copies: readonly { readonly tone: Tone; readonly isLeader: boolean }[];
 }

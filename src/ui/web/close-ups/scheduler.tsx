@@ -91,7 +91,7 @@ function NodeCells({ row: { names, node }, owner }: { readonly row: NodeRow; rea
   );
 }
 
-function LoadBar({ requested, own, allocatable }: Load) {
+export function LoadBar({ requested, own, allocatable }: Load) {
   const share = (amount: number) => variables({ '--share': Math.min(1, amount / Math.max(1, allocatable)) });
   return (
     <span className={own > 0 && requested + own > allocatable ? 'cu-load cu-overfull' : 'cu-load'} aria-hidden="true">

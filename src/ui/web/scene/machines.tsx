@@ -1,13 +1,8 @@
 /** The machines: the panorama with the notes below their places, or cards where the panorama does not fit. */
-import {
-  type Component,
-  type MachinesScene,
-  type Note,
-  type Place,
-  type Pods,
-  placesOf,
-} from '../../tutor/scene/scene.ts';
+
+import { type Component, type MachinesScene, type NodePlace, type Note, placesOf } from '../../tutor/scene/scene.ts';
 import { toneSigns } from '../../tutor/scene/signs.ts';
+import { LoadBar } from '../close-ups/scheduler.tsx';
 import { Opener } from '../close-ups/shapes.tsx';
 import { bottomOf, type Drawing, elbow, topOf } from '../drawing/drawing.ts';
 import { DrawingView } from '../view/drawing.tsx';
@@ -16,7 +11,7 @@ import { looksOf, PillView } from './places.tsx';
 import { PodSigns } from './pods.tsx';
 import { type AreaOf, type SceneWire, Wires, wayBetween } from './wires.tsx';
 
-type Holder = Place & Partial<Component> & { readonly pods: Pods };
+type Holder = NodePlace & Partial<Component>;
 
 export function PanoramaView({ drawing, scene }: { readonly drawing: Drawing; readonly scene: MachinesScene }) {
   const { apiServer, controllers, etcd, scheduler } = scene;
@@ -26,6 +21,11 @@ export function PanoramaView({ drawing, scene }: { readonly drawing: Drawing; re
   const notes = scene.notes.filter((note) => !isDrawn(note) && !isSentence(note));
   return (
     <div className="sc-panorama" style={{ width: drawing.width + 6 }}>
+      <div className="sc-holders">
+        {scene.nodes.map(({ cpu, key, name }) => (
+          <Cpu key={key} cpu={cpu} name={name} />
+        ))}
+      </div>
       <DrawingView drawing={drawing} />
       <div className="sc-stations">
         {stations.map((station) => (
@@ -76,8 +76,21 @@ function HolderView({ notes, place }: { readonly place: Holder; readonly notes: 
         </strong>
         <PodSigns pods={pods} />
       </Opener>
+      <Cpu cpu={place.cpu} name="" />
       <Notes notes={notes.filter((note) => !isSentence(note))} />
     </div>
+  );
+}
+
+function Cpu({ cpu, name }: Pick<NodePlace, 'cpu' | 'name'>) {
+  return (
+    cpu && (
+      <div className="sc-cpu">
+        {name}
+        <LoadBar {...cpu} />
+        <span>{cpu.text} CPU</span>
+      </div>
+    )
   );
 }
 

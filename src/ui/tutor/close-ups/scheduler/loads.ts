@@ -33,14 +33,10 @@ export function loadOf(
   words: SchedulerWords,
 ): Load | undefined {
   const { resource, own } = shareOf(situation);
-  const sum = (list: readonly Pod[]) =>
-    list.reduce(
-      (all, pod) => all + (isOver(pod) ? 0 : resource === 'pods' ? 1 : (podRequests(pod.spec)[resource] ?? 0)),
-      0,
-    );
+  const sum = (list: readonly Pod[]) => requestedBy(list, resource);
   const others = sum(pods.filter(({ metadata }) => metadata.uid !== situation.pod?.metadata.uid));
   if (at === undefined) {
-    const allocatable = resourceBaseUnits(resource, node?.status?.allocatable?.[resource] ?? 0);
+    const allocatable = allocatableOf(node, resource);
     const numbers = { requested: others, own: sum(pods) - others, allocatable };
     return node && { ...numbers, text: textOf(resource, numbers, words), now: [] };
   }
@@ -53,6 +49,18 @@ export function loadOf(
     text: textOf(resource, numbers, words),
     now: !node ? [words.deleted] : others === numbers.requested ? [] : [words.now(now), `→${now}`],
   };
+}
+
+/** In base units. A pod that has ended holds nothing. */
+export function requestedBy(pods: readonly Pod[], resource: string): number {
+  const alive = pods.filter((pod) => !isOver(pod));
+  return resource === 'pods'
+    ? alive.length
+    : alive.reduce((sum, { spec }) => sum + (podRequests(spec)[resource] ?? 0), 0);
+}
+
+export function allocatableOf(node: Node | undefined, resource: string): number {
+  return resourceBaseUnits(resource, node?.status?.allocatable?.[resource] ?? 0);
 }
 
 /** Uses as many decimals as it takes for the sum to fit exactly when the pod does. */

@@ -59,7 +59,14 @@ export function watcherOf(context: Context, program: string, name: string): Note
   if (standIn) {
     const standsFor = [...(component.place.standsFor ?? []), partOfProgram(standIn)];
     return {
-      place: { key: program, name: standIn.file, tone: programTones[standIn.state], copies: [], standsFor },
+      place: {
+        key: program,
+        name: standIn.file,
+        tone: programTones[standIn.state],
+        copies: [],
+        standsFor,
+        isProgram: true,
+      },
       notes: [],
     };
   }

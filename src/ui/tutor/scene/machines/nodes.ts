@@ -1,4 +1,5 @@
 /** The boxes of the nodes that matter most, with their pods and their notes. */
+
 import { hasRouteTo, podRangeOf } from '../../../../sim/cluster/observe/machines.ts';
 import { isTrue } from '../../../../sim/cluster/observe/objects.ts';
 import type { Node } from '../../../../sim/k8s/api/types.ts';
@@ -12,6 +13,7 @@ import { all, textAt } from '../objects.ts';
 import { podsOf } from '../pods.ts';
 import { isTrouble, type MachinesScene, type Note, type Pod } from '../scene.ts';
 import { type Context, failedRequests, type Noted, namesIn, noteOf, type State, stateOfPart } from './context.ts';
+import { cpuOf, showsCpu } from './cpu.ts';
 
 type Box = MachinesScene['nodes'][number];
 
@@ -29,11 +31,15 @@ const mostBoxes = 3;
 
 export function nodesOf(context: Context, pods: readonly Pod[]): Noted<Box[]> {
   const machines = machinesIn(context, pods);
-  const count = machines.length > mostBoxes ? mostBoxes - 1 : mostBoxes;
+  const hasCpu = showsCpu(context);
+  // A learner's scheduler may choose the control plane too, which must not hide a worker.
+  const most = mostBoxes + Number(hasCpu);
+  const count = machines.length > most ? most - 1 : most;
   const chosen = new Set(machines.toSorted((a, b) => urgencyOf(context, b) - urgencyOf(context, a)).slice(0, count));
   const others = machines.filter((machine) => !chosen.has(machine));
   const boxed = machines.filter((machine) => chosen.has(machine));
-  const boxes = [...boxed.map(boxOf), ...(others.length > 0 ? [boxOfOthers(context, others)] : [])];
+  const own = boxed.map(boxOf).map((box) => (hasCpu ? { ...box, cpu: cpuOf(context, box.name) } : box));
+  const boxes = [...own, ...(others.length > 0 ? [boxOfOthers(context, others)] : [])];
   const keyOfHost = (host: string) => (boxed.some(({ view }) => view.name === host) ? keyOf(host) : 'other-nodes');
   const states = machines.flatMap((machine) => {
     const state = joined([machine.state, ...(chosen.has(machine) ? detailsOf(context, machine) : [])]);

@@ -29,6 +29,8 @@ const english = {
   program: { running: 'running', paused: 'paused', waiting: 'ended', stopped: 'stopped' },
   real: (names: string) => `The real ${names}, in a cluster that has it`,
   // Nodes
+  cpuLegend: 'CPU: requested/size',
+  cpu: (requested: number, size: number) => `${requested} of ${size} CPUs requested`,
   noPower: 'no power',
   notRegistered: 'not registered',
   nodesReady: (ready: number, all: number) => `${ready} of ${all} nodes Ready`,
@@ -62,6 +64,8 @@ const spanish: MachineWords = {
   changesFail: 'los cambios fallan',
   program: { running: 'en marcha', paused: 'en pausa', waiting: 'terminado', stopped: 'detenido' },
   real: (names) => `El ${names} real, en un clúster que lo tiene`,
+  cpuLegend: 'CPU: pedida/total',
+  cpu: (requested, size) => `${requested} de ${size} CPU pedidas`,
   noPower: 'apagado',
   notRegistered: 'sin registrar',
   nodesReady: (ready, all) => `${ready} de ${all} nodos Ready`,
