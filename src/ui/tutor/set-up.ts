@@ -3,6 +3,7 @@
 import type { ExamPlan } from '../../lessons/exam/plan.ts';
 import type { Lesson } from '../../lessons/lesson.ts';
 import { type OpenedLessons, openLessons, projectsIn } from '../../lessons/open-lessons.ts';
+import type { OutsideCommand } from '../../lessons/projects/outside/command.ts';
 import { readBuildOutput } from '../../lessons/start/build-output.ts';
 import { openCluster } from '../../lessons/start/open-cluster.ts';
 import { enter } from '../../lessons/start/prepare.ts';
@@ -26,6 +27,7 @@ import type { TutorOptions } from './options.ts';
 import { startChosenTalk } from './present/chosen-talk.ts';
 import type { OpenedTalk } from './present/saved-talk.ts';
 import type { Talk } from './present/talk.ts';
+import { withoutBash } from './project/without-bash.ts';
 import { progressPath } from './saving/progress-file.ts';
 import { closeProgress } from './saving/progress-notices.ts';
 import { ProgressStore } from './saving/progress-store.ts';
@@ -69,6 +71,8 @@ export interface TutorOpening {
   readonly lessonId?: string | undefined;
   /** If that is an incident: the mark of the catalogue of the person who has shared it. */
   readonly sharedMark?: string | undefined;
+  /** If that is a project: takes the place of its script in the trials. No other project gets it, and it is never stored. */
+  readonly command?: OutsideCommand | undefined;
   readonly isAuto?: boolean;
   /** Lessons to present to an audience. */
   readonly talk?:
@@ -210,6 +214,7 @@ async function lessonProviderOf(
   // The folder of a sandbox is never written to, so projects do not get it.
   const series = opening.lessonId === undefined ? {} : { folder: sharedFolder, chosenFor: opening.lessonId };
   const path = progressPath(settings.directory);
+  const commandOf = (id: string) => (id === opening.lessonId ? opening.command : undefined);
   let unused = resumed;
   let incidents: Incidents | undefined;
   return createLessonProvider({
@@ -218,7 +223,10 @@ async function lessonProviderOf(
     heads: library.heads,
     relevance: library.relevance,
     lessons: library.lessons,
-    lessonOf: library.lessonOf,
+    lessonOf(id) {
+      const lesson = library.lessonOf(id);
+      return lesson && commandOf(id) ? withoutBash(lesson) : lesson;
+    },
     store,
     progressPath: path,
     startsAnew: opening.isFollower,
@@ -253,6 +261,7 @@ async function lessonProviderOf(
           shellOptions,
           projects: projectsIn(library),
           series,
+          command: commandOf(id),
         });
       }),
     practice: async (own) => new (await import('./practice/practice.ts')).PracticeSeries(own, shellOptions),

@@ -463,7 +463,7 @@ export interface LessonRun {
   /** Whether the task has failed a proof that ended after the task was opened. Opening the same id again gives the replacement. */
   isRefused?(): boolean;
   readonly project?: ProjectControls | undefined;
-  /** In a project, this is the failed trial's cluster while the learner looks at that trial. */
+  /** In a project, this is a trial's cluster while the learner looks at that trial. */
   readonly cluster: ClusterProvider;
   /** @returns the same object until the lesson, its cluster or its shell has changed */
   view(language: Language): LessonView;

@@ -1,16 +1,19 @@
 /** The scene of the working screen, in its two sizes. */
+
 import { traceInSight } from '../../tutor/cluster/trace-scroll.ts';
+import { cells } from '../../tutor/line.ts';
 import { createMemo } from '../../tutor/memo.ts';
-import { panoramaOfProject } from '../../tutor/present/scenery.ts';
+import { drawnTrialOf, panoramaOfProject } from '../../tutor/present/scenery.ts';
 import { isMechanism, type Scene } from '../../tutor/scene/scene.ts';
 import { drawPanorama } from '../panorama/draw-panorama.ts';
 import type { PaneSize } from '../parts/pane.ts';
 import { composeTrace } from '../parts/trace.ts';
-import { type Row, rowsFrom, toHeight } from '../rows.ts';
+import { joined, type Row, rowsFrom, toHeight } from '../rows.ts';
 import { drawScene, drawSceneRow, sceneSize } from '../scene/draw-scene.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import { isSideBySide, usualHeight, wideBand } from './layout.ts';
 import { openPage } from './step-text.ts';
+import { captionOfTrial } from './trial-caption.ts';
 
 /** The header, a gap, two rows of output, the two rules, what to do, and the prompt. */
 const rowsAroundPanorama = 8;
@@ -44,7 +47,11 @@ export function wholeSceneOf(model: TerminalModel): readonly Row[] {
   const scene = sceneOf(model);
   if (!scene) return [];
   const { width, height } = isMechanism(scene) ? roomOfMechanism(model) : sceneSize;
-  return lastScene([scene, theme, width, height], () => drawScene(scene, theme, { width, height }));
+  const caption = captionOfTrial(model, state.width - 2 - (isSideBySide(model) ? wideBand.sceneLeft : 0));
+  return lastScene([scene, theme, width, height, caption.join()], () => [
+    ...rowsFrom(caption),
+    ...drawScene(scene, theme, { width, height }),
+  ]);
 }
 
 /** A larger terminal gives a third of its further rows to a close-up or a statechart. */
@@ -66,11 +73,19 @@ function rowsLeft(model: TerminalModel, most: number): number {
 
 export function sceneRowOf(model: TerminalModel, width: number): Row | undefined {
   const scene = sceneOf(model);
-  return scene && lastRow([scene, width, model.theme], () => drawSceneRow(scene, width, model.theme));
+  const { text, theme } = model;
+  const mark = drawnTrialOf(model) ? `${theme.paint('bold', text.project.drawnTrial.short)} ` : '';
+  if (!scene) return undefined;
+  return lastRow([scene, width, theme, mark], () => {
+    const row = drawSceneRow(scene, width - cells(mark), theme);
+    return row && joined(mark, row);
+  });
 }
 
-function sceneOf({ cluster, policy, state }: TerminalModel): Scene | undefined {
-  return policy.hasScene ? cluster.scene(state.language, state.overlays.includes('map')) : undefined;
+function sceneOf(model: TerminalModel): Scene | undefined {
+  const { cluster, policy, state } = model;
+  const drawings = drawnTrialOf(model)?.drawings ?? cluster;
+  return policy.hasScene ? drawings.scene(state.language, state.overlays.includes('map')) : undefined;
 }
 
 /** A step about the trace shows it in the place of the scene. */

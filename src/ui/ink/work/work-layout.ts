@@ -46,8 +46,10 @@ function needsOf(model: TerminalModel, shape: Shape, latest: Lines): Needs {
   const page = openPage(model);
   const last = latest.findLast((line) => line !== '');
   const note = typeof last === 'string' ? undefined : last;
-  // The scene is the reward for a stage that has just passed.
-  const isFirst = isSceneFirst(model) || (lesson?.project !== undefined && lesson.isStepDone && note !== undefined);
+  // The learner watches a trial, and the scene is the reward for a stage that has just passed.
+  const { hasFailed = true, trying } = lesson?.project ?? {};
+  const isWatched = !hasFailed && (trying !== undefined || (lesson?.isStepDone === true && note !== undefined));
+  const isFirst = isSceneFirst(model) || isWatched;
   // After `goal`, an incident's ticket and its goals need the rows of the scene.
   const isBriefed = shape === 'stacked' && state.band === 'briefing' && lesson?.ticket && !isFirst && !last;
   const scene = shape === 'zoomed' || isBriefed ? [] : wholeSceneOf(model);

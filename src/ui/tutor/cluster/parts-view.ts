@@ -4,13 +4,15 @@ import type { TakenTransition } from '../../../sim/cluster/observe/transitions.t
 import type { Health } from '../health.ts';
 import type { TaskView } from '../task-view.ts';
 
-/** A component process: an etcd member, an API server, a kubelet, … */
 /** A program of the learner on one of its machines. */
-export interface ProgramView extends ProgramCopy {
+export interface ProgramView extends Omit<ProgramCopy, 'state'> {
+  /** A trial may start its programs late, and the command of `--run` never runs in the learner's own cluster. */
+  readonly state: ProgramCopy['state'] | 'onlyInTrials' | 'unstarted';
   /** The component in whose place it stands. */
   readonly replaces?: string | undefined;
 }
 
+/** A component process: an etcd member, an API server, a kubelet, … */
 export interface PartView {
   /** The real component is out, and this program does its work. */
   readonly standIn?: ProgramView | undefined;

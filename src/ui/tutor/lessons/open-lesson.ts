@@ -480,7 +480,6 @@ export class OpenLesson implements LessonRun {
     // Without a picture, the scene of a project shows what the learner has made.
     const hasFocus = !this.project || this.#run.lesson.picture.length > 0;
     const focus = hasFocus ? (language: Language) => this.#focus(language) : undefined;
-    this.project?.showTrialsWith(focus);
     return clusterOf(this.#run, this.#options, left, {
       task: () => taskOf(this.#run, this.#run.state.farthest),
       focus,

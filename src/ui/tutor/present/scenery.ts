@@ -1,7 +1,9 @@
 /** What the stage draws above a beat. */
+
 import { createMemo } from '../memo.ts';
 import { withBeat } from '../panorama/lighting.ts';
 import type { Panorama } from '../panorama/panorama.ts';
+import type { TrialView } from '../project/project-view.ts';
 import type { Scene } from '../scene/scene.ts';
 import type { ViewModel } from '../view-model.ts';
 
@@ -17,6 +19,13 @@ const lastQuestion = createMemo<Panorama>();
 export function panoramaOfProject({ cluster, lesson, state }: ViewModel): Panorama | undefined {
   if (!lesson?.project?.showsPanorama || state.isSlowly || state.overlays.includes('map')) return undefined;
   return cluster.panorama(state.language);
+}
+
+/** @returns the trial that takes the place of the learner's own cluster, unless they replay that cluster or look into its past */
+export function drawnTrialOf({ cluster, lesson, state }: ViewModel): TrialView | undefined {
+  const isReplay =
+    state.isSlowly || cluster.slowly?.shownKind !== undefined || cluster.history.lookingAtUs !== undefined;
+  return isReplay ? undefined : lesson?.project?.drawnTrial;
 }
 
 /** A step with `stage` has the panorama, and so has a speaker who asks for the whole cluster. */

@@ -30,7 +30,8 @@ export function projectCommands(tutor: Tutor): Record<ProjectCommand, () => void
   const beforeOtherCluster = () => tutor.shell?.interrupt();
   const startTry = obey('try', (project) => {
     if (project.isLooking) beforeOtherCluster();
-    return project.try(show);
+    const picture = { speed: tutor.cluster.clock().speed, redraw: () => tutor.view.onChange() };
+    return project.try({ onNews: show, picture: tutor.view.echo ? undefined : picture });
   });
   return {
     try: () => (tutor.project?.isTrying ? tutor.say(tutor.text().project.isTrying) : startTry()),

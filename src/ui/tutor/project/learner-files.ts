@@ -1,6 +1,10 @@
 /** The learner's files of the open project: which folder they are in, and which of them are the project's. */
+
+import { filesOfTexts } from '../../../lessons/projects/files.ts';
+import { hasManifestEnding } from '../../../lessons/projects/manifests.ts';
+import type { OutsideCommand } from '../../../lessons/projects/outside/command.ts';
 import { type FileRule, fileRuleOf, ownFiles } from '../../../lessons/projects/own-files.ts';
-import type { Project, Projects } from '../../../lessons/projects/project.ts';
+import type { Project, ProjectFiles, Projects } from '../../../lessons/projects/project.ts';
 import { folderOfProject } from '../../../lessons/projects/project-folder.ts';
 import { isHidden, type SharedFiles, type SharedFolder } from '../../../platform/shared-folder.ts';
 import { createMemo } from '../memo.ts';
@@ -12,12 +16,16 @@ export interface FilesOptions extends FolderAccess {
   /** Where the progress is kept. */
   readonly directory: string;
   readonly projects: Projects;
+  /** Takes the place of the project's script in its trials. */
+  readonly command?: OutsideCommand | undefined;
   /** All projects of one tutor share it. `chosenFor` is the id of the project for which the learner has chosen the folder. */
   readonly series: { folder?: SharedFolder | undefined; chosenFor?: string | undefined };
 }
 
 export class LearnerFiles {
   readonly store: ProjectStore;
+  /** The project's manifests in the folder of the command, as of the last `readBesideCommand`. */
+  besideCommand: ProjectFiles = {};
   readonly #id: string;
   readonly #rule: FileRule;
   readonly #options: FilesOptions;
@@ -37,6 +45,16 @@ export class LearnerFiles {
     return this.#own([files], () => ownFiles(this.#rule, files));
   }
 
+  /** The files that a cluster gets. With a command, these are only manifests, and those in its folder win. */
+  get used(): SharedFiles {
+    if (!this.hasCommand) return this.own;
+    return new Map([...[...this.own].filter(([path]) => hasManifestEnding(path)), ...filesOfTexts(this.besideCommand)]);
+  }
+
+  get hasCommand(): boolean {
+    return this.#options.command !== undefined;
+  }
+
   get visiblePaths(): string[] {
     return [...this.store.files.keys()].filter((path) => !isHidden(path));
   }
@@ -44,6 +62,10 @@ export class LearnerFiles {
   /** The path of the remembered folder, until the learner has said whether to go on in it. */
   get offered(): string | undefined {
     return this.#offer?.folder.path;
+  }
+
+  readBesideCommand(): void {
+    this.besideCommand = this.#options.command?.read(this.#rule.names.filter(hasManifestEnding)) ?? {};
   }
 
   /** Uses the tutor's folder, or offers the one that this project remembers. */

@@ -34,14 +34,28 @@ export function noticeNote(notice: ProjectNotice): Telling {
   return (language) => ({ tone: 'remark', markdown: literal(describeProjectNotice(notice, language)) });
 }
 
-/** @param isRepeated  an earlier line of this try has the same detail */
-export function resultNote(stages: readonly Stage[], { detail, id, ok }: StageResult, isRepeated: boolean): Telling {
+export function resultNote(stages: readonly Stage[], { detail, id, ok }: StageResult, effort?: LocalizedText): Telling {
   return (language) => {
     const [stage, words] = [literal(stageName(stages, id, language)), textFor(language).project];
-    if (ok) return { tone: 'right', markdown: `✓ ${stage}`, spoken: words.passed(stage) };
-    const output = isRepeated ? [] : indented(detail[language]);
-    return { tone: 'wrong', markdown: `✗ **${stage}**`, spoken: words.failed(stage), output };
+    const passed = effort ? `${stage}: ${literal(effort[language])}` : stage;
+    if (ok) return { tone: 'right', markdown: `✓ ${passed}`, spoken: words.passed(passed) };
+    return {
+      tone: 'wrong',
+      markdown: `✗ **${stage}**`,
+      spoken: words.failed(stage),
+      output: indented(detail[language]),
+    };
   };
+}
+
+/** Names the stages by their numbers. */
+export function otherResultsNote(stages: readonly Stage[], results: readonly StageResult[]): Telling {
+  const numbers = (ok: boolean) =>
+    stages
+      .flatMap(({ id }, index) => (results.some((each) => each.id === id && each.ok === ok) ? index + 1 : []))
+      .join(', ');
+  const [passed, failed] = [numbers(true), numbers(false)];
+  return remark((words) => `${passed && words.othersPassed(passed)} ${failed && words.othersFailed(failed)}`.trim());
 }
 
 /** @param printed  by the commands that have started the files. */
@@ -97,6 +111,15 @@ export function solutionNotes(files: ProjectFiles, solution: ProjectFiles): Tell
     (language) => ({ tone: 'hint', markdown: textFor(language).project.solution, output }),
     remark((words) => words.offerSolution),
   ];
+}
+
+/** The script of a solution, for a learner who writes in another language. */
+export function modelNotes({ programs }: Project, { solution }: Stage): Telling[] {
+  const scripts = programs.map(
+    ({ file }): Telling =>
+      () => ({ tone: 'hint', markdown: `**${literal(file)}**`, output: indented((solution[file] ?? '').trimEnd()) }),
+  );
+  return [...scripts, remark((words) => words.onlyModel)];
 }
 
 export function solutionUsedNote(copies: readonly string[]): Telling {

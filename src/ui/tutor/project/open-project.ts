@@ -1,18 +1,17 @@
-/** What a project adds to an open lesson: the learner's files, their tries, and the cluster of a failed trial. */
+/** What a project adds to an open lesson: the learner's files, their own cluster, their tries and the solution. */
 
 import type { Lesson } from '../../../lessons/lesson.ts';
 import { pictureAt } from '../../../lessons/pictures.ts';
 import { areSameFiles, textsOf } from '../../../lessons/projects/files.ts';
-import type { LineMessage, Project, ProjectFiles } from '../../../lessons/projects/project.ts';
+import { takesCommand } from '../../../lessons/projects/outside/command.ts';
+import type { LineMessage, Project, ProjectFiles, Stage } from '../../../lessons/projects/project.ts';
 import { ProjectRun } from '../../../lessons/projects/project-run.ts';
-import { tryStages } from '../../../lessons/projects/try-stages.ts';
-import { PROVED_SEEDS } from '../../../lessons/seeds.ts';
 import { openCluster } from '../../../lessons/start/open-cluster.ts';
 import { savedStep } from '../../../lessons/step-after-edit.ts';
 import { loadLazyFiles } from '../../../platform/lazy-files.ts';
 import type { SaveProblem } from '../../../platform/save-problem.ts';
 import { isYes } from '../../../shell/laptop/own-messages.ts';
-import type { Shell, ShellOptions } from '../../../shell/laptop/shell.ts';
+import type { Shell } from '../../../shell/laptop/shell.ts';
 import type { ProgramView } from '../cluster/parts-view.ts';
 import type { WorldProvider } from '../cluster/provider.ts';
 import { openingStep } from '../lessons/lesson-preview.ts';
@@ -24,11 +23,13 @@ import type { Focus } from '../scene/focus.ts';
 import type { Note } from '../shell/scrollback.ts';
 import { type Language, textFor } from '../text/language.ts';
 import type { LessonView } from '../view.ts';
+import { manifestsOf, withOurFiles } from './command-files.ts';
 import { writtenDrafts } from './drafts.ts';
 import type { Home } from './home.ts';
-import { type FilesOptions, LearnerFiles } from './learner-files.ts';
+import { LearnerFiles } from './learner-files.ts';
 import {
   explanationNote,
+  modelNotes,
   noticeNote,
   remark,
   solutionNotes,
@@ -39,24 +40,24 @@ import {
 } from './notes.ts';
 import { OwnCluster } from './own-cluster.ts';
 import { outputNote } from './program-output.ts';
-import type { ProjectControls, ProjectView } from './project-view.ts';
+import { programViews } from './program-views.ts';
+import type { ProjectControls, ProjectView, TryViewer } from './project-view.ts';
 import { RealCluster } from './real-cluster.ts';
 import { changesToSolution, fileToEdit } from './solution.ts';
 import { finishedSources, ownersNotes } from './sources.ts';
-import { openTrialCluster, type TrialCluster } from './trial-cluster.ts';
+import { Trials, type TrialsOptions } from './trials.ts';
 import { Try } from './try.ts';
 
-type FocusReader = ((language: Language) => Focus) | undefined;
-
-export interface ProjectOptions extends FilesOptions {
+export interface ProjectOptions extends TrialsOptions {
   readonly progress: ProgressStore;
-  readonly shellOptions: ShellOptions;
 }
 
 /** `ProjectControls` describes the methods that the tutor's commands call. */
 export class OpenProject implements ProjectControls {
   readonly #options: ProjectOptions;
+  readonly #project: Project;
   readonly #files: LearnerFiles;
+  readonly #trials: Trials;
   readonly #passed = new Set<string>();
   /** The ids of the stages whose own text has replaced their story. */
   readonly #explained = new Set<string>();
@@ -66,18 +67,15 @@ export class OpenProject implements ProjectControls {
   #open: { readonly run: ProjectRun; readonly own: OwnCluster } | undefined;
   /** Gives the starters and starts the files. Set while the offer of a folder waits for its answer. */
   #arrive: (() => Promise<void>) | undefined;
-  #lastTry: Try | undefined;
-  /** Counts the tries with other files than the try before. It chooses the seed, so that the same files get the same verdict. */
-  #versions = 0;
-  #trial: TrialCluster | undefined;
   /** The id of the stage whose solution was shown last. */
   #shownSolution: string | undefined;
-  #focus: FocusReader;
   #revision = 0;
 
   constructor(id: string, project: Project, options: ProjectOptions) {
     this.#options = options;
     this.#files = new LearnerFiles(id, project, options);
+    this.#project = project;
+    this.#trials = new Trials(this.#files, options, (...notes) => this.#tell(...notes));
     this.#real = new RealCluster(options.files, () => this.#tell());
   }
 
@@ -91,43 +89,44 @@ export class OpenProject implements ProjectControls {
   }
 
   get isTrying(): boolean {
-    return this.#lastTry?.progress !== undefined;
+    return this.#trials.isRunning;
   }
 
   get isLooking(): boolean {
-    return this.#trial !== undefined;
+    return this.#trials.opened !== undefined;
   }
 
   /** While it is open, it takes the place of the learner's own cluster. */
   get trialCluster(): WorldProvider | undefined {
-    return this.#trial?.cluster;
+    return this.#trials.opened?.cluster;
   }
 
-  /** The programs of the cluster that is open. One that could not be started counts as stopped. */
+  /** The programs of the learner's own cluster. One that could not be started counts as stopped. */
   get programs(): ProgramView[] {
     const { own, run } = this.#open ?? {};
-    const all = run?.lesson.project?.programs ?? [];
-    const copies = (this.#trial ? this.#lastTry?.failure?.copies : own?.copies) ?? [];
-    const unstarted = all.flatMap(({ file, hosts }) =>
-      hosts.map((host) => ({ file, host, state: 'stopped' as const })),
+    const { command } = this.#options;
+    return programViews(
+      run?.lesson.project?.programs ?? [],
+      own?.copies ?? [],
+      command ? 'onlyInTrials' : 'stopped',
+      command?.line,
     );
-    return (copies.length > 0 || this.#trial ? copies : unstarted).map((copy) => ({
-      ...copy,
-      replaces: all.find(({ file }) => file === copy.file)?.replaces,
-    }));
   }
 
   /** Opens a new cluster with the learner's files, at the first stage that is not passed. */
   async begin(lesson: Lesson, project: Project): Promise<ProjectRun> {
-    const { files, progress, shellOptions } = this.#options;
+    const { command, files, progress, shellOptions } = this.#options;
     const isFirst = this.#open === undefined;
     this.keep();
-    if (isFirst) await this.#files.findFolder();
+    if (isFirst && !command) await this.#files.findFolder();
+    if (isFirst && command) this.#tell(remark((words) => words.onlyInTrials(literal(command.line))));
     const known = progressOf(progress, lesson.id);
     for (const id of passedIn(known)) this.#passed.add(id);
     await loadLazyFiles();
     const prepared = await openCluster(lesson, lesson.world.seed, shellOptions, files);
-    const own = new OwnCluster(prepared, project, this.#files, (note) => this.#tell(note));
+    const own = new OwnCluster(prepared, command ? { ...project, programs: [] } : project, this.#files, (note) =>
+      this.#tell(note),
+    );
     const shell: Shell = { ...prepared.shell, run: (...command) => this.#runLine(own, ...command) };
     const run = new ProjectRun(lesson, { ...prepared, shell }, this.#passed);
     const leftAt = known && savedStep(lesson, known);
@@ -142,13 +141,8 @@ export class OpenProject implements ProjectControls {
       this.#tell(remark((words) => words.offerFolder(literal(offered))));
     }
     this.#open = { run, own };
-    this.#trial = undefined;
+    this.#trials.close();
     return run;
-  }
-
-  /** The cluster of a failed trial has the scene of the open step too, if programs stand in it. */
-  showTrialsWith(focus: FocusReader): void {
-    this.#focus = focus;
   }
 
   keep(): SaveProblem | undefined {
@@ -156,103 +150,93 @@ export class OpenProject implements ProjectControls {
     return this.#files.store.problem;
   }
 
-  async try(onNews: () => void): Promise<void> {
+  async try(viewer: TryViewer): Promise<void> {
     if (!this.#open) return;
     const { own, run } = this.#open;
     if (this.#arrive) await this.#answerOffer(false);
     this.keep();
-    this.#trial = undefined;
-    const before = this.#lastTry;
-    if (before && !areSameFiles(textsOf(before.files), this.files)) this.#versions++;
-    else if (before?.failure) this.#tell(remark((words) => words.sameFiles));
+    this.#files.readBesideCommand();
     const story = this.#storyOf(run, 'en');
-    const now = new Try(this.#files.own, run.stagesSoFar, story !== undefined);
-    const { order: stages, signal } = now;
-    const seed = run.lesson.world.seed + (this.#versions % PROVED_SEEDS);
-    this.#lastTry = now;
-    const report = (notes: readonly Telling[] = []) => {
-      this.#tell(...notes);
-      onNews();
-    };
+    const { used } = this.#files;
+    const files = this.#options.command ? withOurFiles(used, run.stagesSoFar) : used;
+    const now = new Try(this.#project, files, run.stagesSoFar, story !== undefined);
     try {
-      report();
-      const options = { stages, seed, signal, present: this.#files.visiblePaths, platformFiles: this.#options.files };
-      for await (const news of tryStages(run.lesson, textsOf(now.files), options)) {
-        if (news.kind === 'result' && !news.result.ok) run.endHintPause();
-        report(now.take(news));
-        if (now.isBrief && now.failure) break;
-      }
+      await this.#trials.play(now, run, viewer);
       if (now.hasPassed) {
-        this.#pass(run.lesson, stages);
+        this.#pass(run.lesson, now.order);
         own.forgetApplied();
       }
     } finally {
       now.end();
       const explains = story !== undefined && now.hasVerdict;
       if (explains) this.#explained.add(story.id);
-      report(explains && run.stage?.id === story.id ? [explanationNote(run.lesson, story.id)] : []);
+      this.#tell(...(explains && run.stage?.id === story.id ? [explanationNote(run.lesson, story.id)] : []));
+      viewer.onNews();
     }
     // Files that were saved outside run here too. The try has said all about them.
-    if (!this.#trial) await own.start();
+    if (!this.isLooking) await own.start();
   }
 
   stopTry(): boolean {
-    if (!this.isTrying) return false;
-    this.#lastTry?.end();
-    this.#tell(remark((words) => words.stopped));
-    return true;
+    return this.#trials.stop();
   }
 
   look(): void {
-    const { failure, files = new Map(), stages = [] } = this.#lastTry ?? {};
-    if (!failure?.world) {
-      const reason = failure ? 'noTrialCluster' : this.isTrying ? 'isTrying' : 'nothingToLookAt';
-      this.#tell(remark((words) => words[reason]));
-      return;
-    }
     this.keep();
-    const onSaved = () => this.#tell(remark((words) => words.keptInLook));
-    const { shellOptions } = this.#options;
-    const focus = failure.copies?.length ? this.#focus : undefined;
-    this.#trial = openTrialCluster(failure.world, { files, focus, onSaved, shellOptions, store: this.#files.store });
-    this.#tell(remark((words, language) => words.lookBegins(literal(stageName(stages, failure.id, language)))));
+    if (this.#open) this.#trials.look(this.#open.run.lesson);
   }
 
   async endLook(): Promise<void> {
-    if (!this.#trial) return;
+    if (!this.isLooking) return;
     this.keep();
-    this.#trial = undefined;
+    this.#trials.close();
     this.#tell(remark((words) => words.lookEnds));
     await this.#open?.own.startAndTell();
   }
 
   showOutput(): void {
-    const log = this.#trial ? this.#lastTry?.failure?.log : this.#open?.own.programs.log.entries;
-    this.#tell(outputNote(log ?? [], this.isLooking));
+    const { last, opened } = this.#trials;
+    if (opened) this.#tell(outputNote(opened.result.log ?? [], true));
+    else if (!this.#options.command) this.#tell(outputNote(this.#open?.own.programs.log.entries ?? [], false));
+    else if (last?.shown) this.#tell(outputNote(last.shown.log ?? [], true));
+    else this.#tell(remark((words) => words.noTrialOutput));
   }
 
   showSolution(): void {
     const stage = this.#open?.run.stagesSoFar.at(-1);
     this.keep();
-    this.#shownSolution = stage?.id;
+    this.#shownSolution = this.#runsCommand ? undefined : stage?.id;
     this.#explained.add(stage?.id ?? '');
-    if (stage) this.#tell(...solutionNotes(this.files, stage.solution));
+    if (!stage) return;
+    this.#files.readBesideCommand();
+    if (this.#runsCommand) this.#tell(...modelNotes(this.#project, stage));
+    else this.#tell(...solutionNotes(textsOf(this.#files.used), this.#solutionOf(stage)));
   }
 
   async takeSolution(line: string): Promise<void> {
     if (this.#arrive) await this.#answerOffer(false);
-    const { id = '', solution = {} } = this.#open?.run.stagesSoFar.at(-1) ?? {};
-    this.#explained.add(id);
+    const stage = this.#open?.run.stagesSoFar.at(-1);
+    if (!stage) return;
+    if (this.#runsCommand) return this.#tell(remark((words) => words.onlyModel));
+    const solution = this.#solutionOf(stage);
+    this.#files.readBesideCommand();
+    const beside = Object.entries(this.#files.besideCommand).flatMap(([path, text]) =>
+      text === solution[path] ? [] : path,
+    );
+    if (beside.length > 0) return this.#tell(remark((words) => words.editYourself(literal(beside.join(', ')))));
+    this.#trials.leavePicture();
+    this.#explained.add(stage.id);
     this.#shownSolution = undefined;
     const outcomes = this.#home?.change(() => changesToSolution(this.#files.own, solution), line) ?? [];
     this.#tell(solutionUsedNote(outcomes.flatMap(({ keptAs }) => keptAs ?? [])));
-    if (!this.#trial) await this.#open?.own.startAndTell();
+    if (!this.isLooking) await this.#open?.own.startAndTell();
   }
 
   async undoFiles(): Promise<void> {
+    this.#trials.leavePicture();
     const undone = this.#home?.undo();
     if (undone) this.#tell(...undoneNotes(undone));
-    if (undone?.restored.length && !this.#trial) await this.#open?.own.start();
+    if (undone?.restored.length && !this.isLooking) await this.#open?.own.start();
   }
 
   takeNotes(language: Language): Note[] {
@@ -271,8 +255,8 @@ export class OpenProject implements ProjectControls {
     return {
       ...view,
       ...(story && { text: story.text, commands: [] }),
-      title: this.#trial ? `${view.title} · ${words.trialCluster}` : view.title,
-      subject: this.#trial || !stage ? '' : words.stage(stageName(stages, stage.id, language)),
+      title: this.isLooking ? `${view.title} · ${words.trialCluster}` : view.title,
+      subject: this.isLooking || !stage ? '' : words.stage(stageName(stages, stage.id, language)),
       ranBefore: [...(view.ranBefore ?? []), ...writtenDrafts(view.commands, this.files, stage?.solution ?? {})],
       kind: stage ? 'do' : view.kind,
       hints: needsHelp ? view.hints : [],
@@ -288,13 +272,26 @@ export class OpenProject implements ProjectControls {
     const { lesson, state } = this.#open?.run ?? {};
     const isLast = lesson !== undefined && state?.stepIndex === lesson.steps.length - 1;
     const showsReal = isLast && focus.lesson.picture.some((entry) => entry.startsWith('close-up/'));
-    // The trial has other pods than those that the picture names.
-    if (this.#trial) return { ...focus, lesson: { ...focus.lesson, picture: ['machines'] }, programs: this.programs };
     return { ...focus, programs: this.programs, real: showsReal ? this.#real.of(lesson) : undefined };
   }
 
   get #home(): Home | undefined {
-    return (this.#trial ?? this.#open?.own)?.home;
+    return (this.#trials.opened ?? this.#open?.own)?.home;
+  }
+
+  /** The command of `--run` is the program of the open stage. */
+  get #runsCommand(): boolean {
+    return this.#options.command !== undefined && takesCommand(this.#project, this.#open?.run.stagesSoFar.at(-1));
+  }
+
+  #solutionOf({ solution }: Stage): ProjectFiles {
+    return this.#options.command ? manifestsOf(solution) : solution;
+  }
+
+  #tellIfInPod(stage: Stage | undefined): void {
+    const [script] = this.#project.programs;
+    if (script && this.#options.command && !takesCommand(this.#project, stage))
+      this.#tell(remark((words) => words.needsPod(script.file)));
   }
 
   /** @param isNew  the learner has not been at this stage before */
@@ -303,7 +300,11 @@ export class OpenProject implements ProjectControls {
     // A program runs on the pages before the first stage too.
     const { starters = {} } = run.stage ?? (project.programs.length > 0 ? open : undefined) ?? {};
     if (open) own.giveStarters(starters, isNew);
-    run.onArrival = ({ id, starters }) => this.#passed.has(id) || own.giveStarters(starters);
+    this.#tellIfInPod(run.stage);
+    run.onArrival = (stage) => {
+      if (!this.#passed.has(stage.id)) own.giveStarters(stage.starters);
+      this.#tellIfInPod(stage);
+    };
     const isUntouched = areSameFiles(this.files, starters);
     const { store } = this.#files;
     const sources = await finishedSources(project, textsOf(store.files), this.#options);
@@ -312,7 +313,7 @@ export class OpenProject implements ProjectControls {
     this.#files.introduce();
     this.#tell(...ownersNotes(project, this.files));
     const note = await own.start();
-    if (note && !isUntouched) this.#tell(note);
+    if (note && !isUntouched && (!this.#options.command || own.refusedLine)) this.#tell(note);
   }
 
   /** The first line answers the offer of a folder. A command declines it, and runs. */
@@ -321,6 +322,7 @@ export class OpenProject implements ProjectControls {
       await this.#answerOffer(isYes(line));
       if (isYes(line) || /^no?$/i.test(line.trim())) return 0;
     }
+    this.#trials.leavePicture();
     return own.run(line, write, signal);
   }
 
@@ -344,28 +346,36 @@ export class OpenProject implements ProjectControls {
   #projectView(run: ProjectRun, language: Language): ProjectView {
     const { lesson, stage, stages, stagesSoFar } = run;
     const picture = pictureAt(lesson, run.state.stepIndex);
-    const { failure, progress, stages: tried = [] } = this.#lastTry ?? {};
+    const { failure, progress, shown, stages: tried = [] } = this.#trials.last ?? {};
     const isOfThisStage = tried.length === stagesSoFar.length;
     const faultyLine = this.#faultyLine(isOfThisStage ? failure?.detail.place : undefined);
+    const { command } = this.#options;
+    const files = command ? manifestsOf(this.files) : this.files;
+    const failed = (isOfThisStage && failure?.detail.en) || '';
+    const likely = this.#runsCommand
+      ? undefined
+      : fileToEdit(files, stagesSoFar, failed, lesson.texts.en.steps[stage?.id ?? '']);
+    const file = faultyLine?.file ?? likely;
+    const drawn = this.#trials.drawnAt(run.state.stepIndex);
+    const verdict = shown?.ok ? 'passed' : 'failed';
     return {
       stageId: stage?.id,
       faultyLine,
-      file:
-        faultyLine?.file ??
-        fileToEdit(
-          this.files,
-          stagesSoFar,
-          (isOfThisStage && failure?.detail.en) || '',
-          lesson.texts.en.steps[stage?.id ?? ''],
-        ),
+      file,
+      isFileOutside: file !== undefined && Object.hasOwn(this.#files.besideCommand, file),
+      drawnTrial: drawn && {
+        drawings: drawn.drawings,
+        stage: stageName(stages, drawn.id, language),
+        state: shown ? verdict : 'running',
+      },
       hasFolder: this.#files.store.folder !== undefined,
       offersFolder: this.#arrive !== undefined,
       hasPrograms: (lesson.project?.programs.length ?? 0) > 0,
-      showsPanorama: !this.#trial && picture.includes('stage'),
+      showsPanorama: !this.isLooking && !drawn && picture.includes('stage'),
       isBeforeTry: this.#storyOf(run, language) !== undefined,
       trying: progress && { stage: stageName(stages, progress.id, language), doing: progress.doing[language] },
       hasFailed: isOfThisStage && failure !== undefined,
-      canLook: isOfThisStage && failure?.world !== undefined,
+      canLook: isOfThisStage && shown?.world !== undefined,
       isLooking: this.isLooking,
       isSolutionShown: this.#shownSolution === stagesSoFar.at(-1)?.id,
     };
@@ -373,8 +383,9 @@ export class OpenProject implements ProjectControls {
 
   /** @param tried  the line that the last trial has named, which counts until its file changes */
   #faultyLine(tried: LineMessage | undefined): LineMessage | undefined {
-    const isCurrent = tried && this.#lastTry?.files.get(tried.file)?.text === this.#files.own.get(tried.file)?.text;
-    return (this.#trial ? undefined : this.#open?.own.refusedLine) ?? (isCurrent ? tried : undefined);
+    const isCurrent =
+      tried && this.#trials.last?.files.get(tried.file)?.text === this.#files.used.get(tried.file)?.text;
+    return (this.isLooking ? undefined : this.#open?.own.refusedLine) ?? (isCurrent ? tried : undefined);
   }
 
   #pass({ id }: Lesson, stages: readonly string[]): void {

@@ -55,7 +55,8 @@ export class OwnCluster {
       const due = dueStarters(starters, textsOf(this.#files.own), isNew);
       const added = Object.entries(due).filter(([path]) => !files.has(path));
       const isFirstProgram = this.#project.programs.length > 0 && Object.keys(this.#started).length === 0;
-      if (!isFirstProgram) this.#started = { ...this.#started, ...Object.fromEntries(added) };
+      if (!isFirstProgram && !this.#files.hasCommand)
+        this.#started = { ...this.#started, ...Object.fromEntries(added) };
       return added.map(([path, text]) => ({ path, after: fileOfText(text), cause: 'starter' }));
     });
   }
@@ -120,12 +121,13 @@ export class OwnCluster {
   }
 
   get #hasOnlyManifests(): boolean {
-    return this.#project.programs.length === 0 && this.#project.start === undefined;
+    return !this.#files.hasCommand && this.#project.programs.length === 0 && this.#project.start === undefined;
   }
 
   #readFiles(): ProjectFiles {
     this.home.sync();
-    return this.home.use(this.#files.own);
+    this.#files.readBesideCommand();
+    return this.home.use(this.#files.used);
   }
 
   /** A rewind starts the programs again, and may have taken their newest files back. */

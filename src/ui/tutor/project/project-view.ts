@@ -1,15 +1,22 @@
 /** What the screens and the commands know of an open project. */
+
 import type { LessonLanguage } from '../../../lessons/lesson.ts';
 import type { LineMessage, ProjectFiles } from '../../../lessons/projects/project.ts';
 import type { SaveProblem } from '../../../platform/save-problem.ts';
+import type { Panorama } from '../panorama/panorama.ts';
+import type { Scene } from '../scene/scene.ts';
 import type { Note } from '../shell/scrollback.ts';
 
 /** A stage is named by its number and title: `2 Settings`. */
 export interface ProjectView {
   /** The id of the open stage; undefined on a page of text. */
   readonly stageId: string | undefined;
-  /** The file that the learner is most likely to edit next. */
-  readonly file: string;
+  /** The file that the learner is most likely to edit next; undefined if that is the program of `--run`. */
+  readonly file: string | undefined;
+  /** That file is in the folder of `--run`, where the tutor's editor cannot reach it. */
+  readonly isFileOutside: boolean;
+  /** The picture shows this trial in the place of the learner's own cluster. */
+  readonly drawnTrial: TrialView | undefined;
   /** The editor opens that file at this line. */
   readonly faultyLine: LineMessage | undefined;
   /** The learner edits the files in a folder of their own machine. */
@@ -25,11 +32,29 @@ export interface ProjectView {
   readonly trying: { readonly stage: string; readonly doing: string } | undefined;
   /** The last try has failed at this step. */
   readonly hasFailed: boolean;
-  /** A failed trial has left a cluster for `look`. */
+  /** A trial has left a cluster for `look`. */
   readonly canLook: boolean;
   /** That cluster is open. */
   readonly isLooking: boolean;
   readonly isSolutionShown: boolean;
+}
+
+export interface TrialView {
+  readonly stage: string;
+  readonly state: 'failed' | 'passed' | 'running';
+  readonly drawings: Drawings;
+}
+
+export interface Drawings {
+  scene(language: LessonLanguage, isSwitched?: boolean): Scene;
+  panorama(language: LessonLanguage, isWhole?: boolean): Panorama;
+}
+
+export interface TryViewer {
+  /** Called whenever there is something new to tell. */
+  readonly onNews: () => void;
+  /** Undefined in a medium without a picture, where the trials run at full speed. `speed` is that of the tutor's clock. */
+  readonly picture: { readonly speed: number; readonly redraw: () => void } | undefined;
 }
 
 /** How far the learner is in a project, for the lists. */
@@ -65,11 +90,11 @@ export interface ProjectControls {
   readonly files: ProjectFiles;
   readonly isTrying: boolean;
   readonly isLooking: boolean;
-  /** Runs the trial of this stage, then the earlier ones. @param onNews  called whenever there is something new to show */
-  try(onNews: () => void): Promise<void>;
+  /** Runs the trial of this stage, then the earlier ones. */
+  try(viewer: TryViewer): Promise<void>;
   /** @returns whether a try was running */
   stopTry(): boolean;
-  /** Opens the cluster of the failed trial. */
+  /** Opens the cluster of the trial that has failed, or else of this stage's. */
   look(): void;
   /** Returns to the learner's own cluster. */
   endLook(): Promise<void>;

@@ -13,7 +13,8 @@ export function projectAdviceOf({ lesson, step, text: { project: words } }: View
   if (step !== 'task') return undefined;
   if (isBeforeTry) return words.tryFirst;
   const needsFix = hasFailed || faultyLine !== undefined;
-  if (hasFolder) return (needsFix ? words.fixOutside : words.writeOutside)(file);
+  if (file === undefined) return needsFix ? words.fixProgram : words.writeProgram;
+  if (hasFolder || lesson.project.isFileOutside) return (needsFix ? words.fixOutside : words.writeOutside)(file);
   return (needsFix ? words.fix : words.write)(asArgument(file));
 }
 

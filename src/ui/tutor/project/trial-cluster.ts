@@ -1,4 +1,4 @@
-/** The cluster of a failed trial, as `look` opens it: a paused copy, whose laptop has the learner's files. */
+/** The cluster of a trial, as `look` opens it: a paused copy, whose laptop has the learner's files. */
 import { enter } from '../../../lessons/start/prepare.ts';
 import type { SharedFiles } from '../../../platform/shared-folder.ts';
 import { HOME } from '../../../shell/laptop/home/real-files.ts';

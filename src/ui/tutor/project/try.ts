@@ -1,7 +1,8 @@
 /** One try: the trials of some stages with the files as they were when it began, and how far it has come. */
-import type { Stage, StageResult, TryNews } from '../../../lessons/projects/project.ts';
+import { effortText } from '../../../lessons/projects/effort.ts';
+import type { Project, Stage, StageResult, TryNews } from '../../../lessons/projects/project.ts';
 import type { SharedFiles } from '../../../platform/shared-folder.ts';
-import { remark, resultNote, successNote, type Telling } from './notes.ts';
+import { otherResultsNote, remark, resultNote, successNote, type Telling } from './notes.ts';
 
 export class Try {
   readonly files: SharedFiles;
@@ -11,10 +12,12 @@ export class Try {
   progress: Extract<TryNews, { kind: 'progress' }> | undefined;
   /** The try stops at its first failure, so that the stage's explanation can follow that verdict. */
   readonly isBrief: boolean;
+  readonly #project: Project;
   readonly #results: StageResult[] = [];
   readonly #stopping = new AbortController();
 
-  constructor(files: SharedFiles, stages: readonly Stage[], isBrief: boolean) {
+  constructor(project: Project, files: SharedFiles, stages: readonly Stage[], isBrief: boolean) {
+    this.#project = project;
     this.isBrief = isBrief;
     this.files = files;
     this.stages = stages;
@@ -34,6 +37,11 @@ export class Try {
     return this.#results.find(({ ok }) => !ok);
   }
 
+  /** The trial that the picture shows and `look` opens: the first that has failed, or else that of the new stage. */
+  get shown(): StageResult | undefined {
+    return this.failure ?? this.#results[0];
+  }
+
   get hasVerdict(): boolean {
     return this.#results.length > 0;
   }
@@ -44,23 +52,32 @@ export class Try {
 
   /** @returns the notes for the learner */
   take(news: TryNews): Telling[] {
-    if (this.signal.aborted || news.kind === 'cluster') return [];
-    if (news.kind === 'progress') {
-      this.progress = news;
-      return [];
-    }
-    const { result } = news;
-    const isRepeated = this.#results.some(({ detail }) => detail.en === result.detail.en);
-    const isFirstFailure = !result.ok && !this.failure;
-    // Only the first failure can be looked at, so the other clusters are not kept.
-    this.#results.push(isFirstFailure ? result : { ...result, world: undefined });
-    const offer = isFirstFailure && result.world && !this.isBrief ? [remark((words) => words.canLook)] : [];
+    if (news.kind === 'progress') this.progress = news;
+    if (news.kind !== 'result') return [];
+    const [{ result }, { failure }] = [news, this];
+    const isShown = !failure && (!result.ok || !this.hasVerdict);
+    // The other clusters cannot be looked at, so they are not kept.
+    this.#results.push(isShown ? result : { ...result, world: undefined });
+    if (failure) return this.#notesAfter(failure);
+    const stage = this.stages.find(({ id }) => id === result.id);
+    const effort = stage && effortText(this.#project, stage, result);
     const success = this.hasPassed ? this.#results[0]?.success : undefined;
-    return [resultNote(this.stages, result, isRepeated), ...offer, ...(success ? [successNote(success)] : [])];
+    const offersLook = !result.ok && result.world && !this.isBrief;
+    return [
+      resultNote(this.stages, result, effort),
+      ...(offersLook ? [remark((words) => words.canLook)] : []),
+      ...(success ? [successNote(success)] : []),
+    ];
   }
 
   end(): void {
     this.#stopping.abort();
     this.progress = undefined;
+  }
+
+  /** The results after a failure share one note, so that they do not push it off the screen. */
+  #notesAfter(failure: StageResult): Telling[] {
+    const later = this.#results.slice(this.#results.indexOf(failure) + 1);
+    return this.#results.length === this.stages.length ? [otherResultsNote(this.stages, later)] : [];
   }
 }

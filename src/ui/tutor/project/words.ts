@@ -8,7 +8,26 @@ export const projectEnglish = {
   nextProject: (title: string) => `next project: ${title}`,
   /** Buttons that decline a turn of the route. */
   instead: { skip: 'Skip to the next lesson', next: 'Next stage' },
-  trialCluster: 'cluster of the failed trial',
+  trialCluster: 'cluster of the trial',
+  /** Above the picture of a trial, and before its one row. */
+  drawnTrial: {
+    running: (stage: string) => `▸ Live: the cluster of trial ${stage}`,
+    passed: (stage: string) => `✓ The cluster of trial ${stage}`,
+    failed: (stage: string) => `✗ The cluster of trial ${stage}`,
+    look: '`look` opens it',
+    short: 'Trial:',
+  },
+  onlyInTrials: (command: string) => `**${command}** runs only in the trials of \`try\`, not in this cluster.`,
+  needsPod: (file: string) =>
+    `This stage needs a simulated pod, where your command cannot run. In its trial, our ${file} from the stage before stands in.`,
+  writeProgram: 'Write your program in your editor, then type `try`.',
+  fixProgram: 'Fix your program in your editor, then `try` again.',
+  onlyModel: 'The solution is in bash, so it is only a model for your program.',
+  editYourself: (files: string) =>
+    `The tutor does not write into the folder of your command. Change ${files} there, as \`solution\` shows.`,
+  noTrialOutput: 'Your command runs only in a `try`. Its output is here when a trial has ended.',
+  othersPassed: (numbers: string) => `Earlier stages that pass: ${numbers}.`,
+  othersFailed: (numbers: string) => `Stages that fail too: ${numbers}.`,
   write: (file: string) => `Write with \`nano ${file}\`, then type \`try\`.`,
   writeOutside: (file: string) => `Write \`${file}\` in your editor, save it, then type \`try\`.`,
   fix: (file: string) => `Fix it with \`nano ${file}\`, then \`try\` again.`,
@@ -19,7 +38,7 @@ export const projectEnglish = {
   edit: 'Edit',
   stopsTry: 'Ctrl-C stops',
   stopTry: 'Stop the try',
-  looking: 'You are in the cluster of the failed trial. `exit` returns to yours.',
+  looking: 'You are in the cluster of the trial. `exit` returns to yours.',
   endLook: 'Back to your cluster',
   passed: (stage: string) => `Passed: ${stage}`,
   failed: (stage: string) => `Failed: ${stage}`,
@@ -27,10 +46,10 @@ export const projectEnglish = {
   sameFiles: 'Your files have not changed since the last try. Did you save them?',
   stopped: 'The try was stopped.',
   isTrying: 'A try is running. Ctrl-C stops it.',
-  nothingToLookAt: 'No trial has failed, so there is no cluster to open. Type `try` first.',
+  nothingToLookAt: 'No trial has ended, so there is no cluster to open. Type `try` first.',
   noTrialCluster: 'The try failed before any cluster was started. Fix the file that it names, and `try` again.',
-  lookBegins: (stage: string) =>
-    `This is the cluster of trial **${stage}**, paused just after it went wrong. Ask it with \`kubectl get pods\` or \`slowly\`.`,
+  lookBegins: (stage: string, hasPassed: boolean) =>
+    `This is the cluster of trial **${stage}**, paused just after it ${hasPassed ? 'passed' : 'went wrong'}. Ask it with \`kubectl get pods\` or \`slowly\`.`,
   lookEnds: 'You are back in your own cluster.',
   keptInLook: 'Your files are saved. `try` tests them in a fresh cluster.',
   applied: (changes: string) => `Saving runs \`kubectl apply\`: ${changes}.`,
@@ -43,7 +62,7 @@ export const projectEnglish = {
   programsStarted: (files: string, count: number) =>
     `${files} ${count === 1 ? 'was' : 'were'} started anew in your cluster. See ${count === 1 ? 'its' : 'their'} \`output\`.`,
   outputOf: (files: string, isOfTrial: boolean) =>
-    `**Output of ${files}** in ${isOfTrial ? 'the failed trial' : 'your cluster'}:`,
+    `**Output of ${files}** in ${isOfTrial ? 'the trial' : 'your cluster'}:`,
   noOutput: 'No program of yours has run in this cluster.',
   /** What has happened to a program, between the lines of its output. */
   events: {
@@ -100,7 +119,25 @@ export const projectSpanish: typeof projectEnglish = {
   isTaught: (stage) => `ya puedes: etapa ${stage}`,
   nextProject: (title) => `siguiente proyecto: ${title}`,
   instead: { skip: 'Saltar a la siguiente lección', next: 'Siguiente etapa' },
-  trialCluster: 'clúster de la prueba fallida',
+  trialCluster: 'clúster de la prueba',
+  drawnTrial: {
+    running: (stage) => `▸ En vivo: el clúster de la prueba ${stage}`,
+    passed: (stage) => `✓ El clúster de la prueba ${stage}`,
+    failed: (stage) => `✗ El clúster de la prueba ${stage}`,
+    look: '`mirar` lo abre',
+    short: 'Prueba:',
+  },
+  onlyInTrials: (command) => `**${command}** solo se ejecuta al \`probar\`, no en este clúster.`,
+  needsPod: (file) =>
+    `Esta etapa necesita un pod simulado, donde tu comando no puede ejecutarse. En su prueba lo sustituye nuestro ${file} de la etapa anterior.`,
+  writeProgram: 'Guarda tu programa en tu editor y luego escribe `probar`.',
+  fixProgram: 'Arregla tu programa en tu editor y vuelve a `probar`.',
+  onlyModel: 'La solución está en bash, así que solo es un modelo para tu programa.',
+  editYourself: (files) =>
+    `El tutor no escribe en la carpeta de tu comando. Cambia allí ${files}, como muestra \`solución\`.`,
+  noTrialOutput: 'Tu comando solo se ejecuta al `probar`. Verás su salida cuando termine una prueba.',
+  othersPassed: (numbers) => `Etapas anteriores que pasan: ${numbers}.`,
+  othersFailed: (numbers) => `Etapas que también fallan: ${numbers}.`,
   write: (file) => `Edita con \`nano ${file}\` y luego escribe \`probar\`.`,
   writeOutside: (file) => `Guarda \`${file}\` en tu editor y luego escribe \`probar\`.`,
   fix: (file) => `Arréglalo con \`nano ${file}\` y vuelve a \`probar\`.`,
@@ -111,7 +148,7 @@ export const projectSpanish: typeof projectEnglish = {
   edit: 'Editar',
   stopsTry: 'Ctrl-C detiene',
   stopTry: 'Detener las pruebas',
-  looking: 'Estás en el clúster de la prueba fallida. `exit` vuelve al tuyo.',
+  looking: 'Estás en el clúster de la prueba. `exit` vuelve al tuyo.',
   endLook: 'Volver a tu clúster',
   passed: (stage) => `Superada: ${stage}`,
   failed: (stage) => `Fallida: ${stage}`,
@@ -119,10 +156,10 @@ export const projectSpanish: typeof projectEnglish = {
   sameFiles: 'Tus archivos no han cambiado desde la última prueba. ¿Los guardaste?',
   stopped: 'Las pruebas se detuvieron.',
   isTrying: 'Las pruebas están en marcha. Ctrl-C las detiene.',
-  nothingToLookAt: 'Ninguna prueba ha fallado, así que no hay clúster que abrir. Escribe primero `probar`.',
+  nothingToLookAt: 'Ninguna prueba ha terminado, así que no hay clúster que abrir. Escribe primero `probar`.',
   noTrialCluster: 'La prueba falló antes de arrancar un clúster. Arregla el archivo que nombra y vuelve a `probar`.',
-  lookBegins: (stage) =>
-    `Este es el clúster de la prueba **${stage}**, en pausa justo después del fallo. Examínalo con \`kubectl get pods\` o \`despacio\`.`,
+  lookBegins: (stage, hasPassed) =>
+    `Este es el clúster de la prueba **${stage}**, en pausa justo después ${hasPassed ? 'de superarla' : 'del fallo'}. Examínalo con \`kubectl get pods\` o \`despacio\`.`,
   lookEnds: 'Has vuelto a tu propio clúster.',
   keptInLook: 'Tus archivos están guardados. `probar` los prueba en un clúster nuevo.',
   applied: (changes) => `Guardar ejecuta \`kubectl apply\`: ${changes}.`,
@@ -134,7 +171,7 @@ export const projectSpanish: typeof projectEnglish = {
   started: 'Tus archivos se pusieron en marcha de nuevo en tu clúster.',
   programsStarted: (files, count) =>
     `${files} ${count === 1 ? 'arrancó' : 'arrancaron'} de nuevo en tu clúster. Mira su \`salida\`.`,
-  outputOf: (files, isOfTrial) => `**Salida de ${files}** en ${isOfTrial ? 'la prueba fallida' : 'tu clúster'}:`,
+  outputOf: (files, isOfTrial) => `**Salida de ${files}** en ${isOfTrial ? 'la prueba' : 'tu clúster'}:`,
   noOutput: 'Ningún programa tuyo se ha ejecutado en este clúster.',
   events: {
     started: 'arrancó',

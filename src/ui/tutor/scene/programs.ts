@@ -1,7 +1,7 @@
 /** The notes on the state of the learner's programs, each at the place where its program stands. */
 import type { ProgramView } from '../cluster/parts-view.ts';
 import { machineWordsIn } from './machines/words.ts';
-import { type Note, placesOf, type Scene, type Tone } from './scene.ts';
+import { isTrouble, type Note, placesOf, type Scene, type Tone } from './scene.ts';
 import type { Subject } from './subject.ts';
 
 export const programTones: Readonly<Record<ProgramView['state'], Tone>> = {
@@ -9,6 +9,8 @@ export const programTones: Readonly<Record<ProgramView['state'], Tone>> = {
   paused: 'waiting',
   waiting: 'waiting',
   stopped: 'failing',
+  unstarted: 'plain',
+  onlyInTrials: 'plain',
 };
 
 export function withPrograms(scene: Scene, { focus, language }: Subject): Scene {
@@ -35,7 +37,7 @@ function noteOn({ file, state }: ProgramView, all: readonly ProgramView[], scene
   const where = hosts.length > 2 ? words.nodes(hosts.length) : hosts.join(', ');
   const text = own || ofHost || where === 'laptop' ? told : words.on(told, where);
   const at = (own ?? ofHost)?.key;
-  return state === 'running'
+  return !isTrouble({ tone: programTones[state] })
     ? { moment: 'fact', tone: 'plain', at, text }
     : { moment: 'symptom', tone: programTones[state], at, text };
 }

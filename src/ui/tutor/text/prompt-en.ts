@@ -30,7 +30,7 @@ export const promptEnglish = {
   },
   wordsAbout: {
     try: 'test your files for this stage and the earlier ones',
-    look: 'examine the cluster in which a trial failed; exit returns',
+    look: 'examine the cluster of the last trial; exit returns',
     output: 'show what your program has printed, in a project that has one',
     useSolution: 'replace your files with the solution, and keep a copy',
     next: 'go to the next page or step',

@@ -28,7 +28,7 @@ export const promptSpanish: typeof promptEnglish = {
   },
   wordsAbout: {
     try: 'probar tus archivos para esta etapa y las anteriores',
-    look: 'examinar el clúster de la prueba fallida; exit vuelve',
+    look: 'examinar el clúster de la última prueba; exit vuelve',
     output: 'ver lo que ha impreso tu programa, si el proyecto tiene uno',
     useSolution: 'reemplazar tus archivos por la solución y guardar una copia',
     next: 'ir a la página o al paso siguiente',

@@ -1,7 +1,8 @@
 /** The scene as blocks of the page. */
 
 import type { Panorama } from '../../tutor/panorama/panorama.ts';
-import { panoramaOfProject } from '../../tutor/present/scenery.ts';
+import { drawnTrialOf, panoramaOfProject } from '../../tutor/present/scenery.ts';
+import type { Drawings, TrialView } from '../../tutor/project/project-view.ts';
 import { describeScene } from '../../tutor/scene/describe-scene.ts';
 import type { Caption, MachinesScene, Note, Scene } from '../../tutor/scene/scene.ts';
 import { paneText } from '../../tutor/text/pane.ts';
@@ -30,8 +31,9 @@ export function figureOf(model: PageModel): Block[] {
   const speakers = isSwitched ? undefined : follower?.scenery();
   if (speakers?.panorama) return stageBlocks(model, speakers.panorama, widthOf(model));
   if (speakers?.scene) return sceneBlocks(model, speakers.scene, { hasPanorama: false });
-  const scene = cluster.scene(state.language, isSwitched);
-  return sceneBlocks(model, scene, { link: switchButton(scene, model) });
+  const trial = drawnTrialOf(model);
+  const scene = (trial?.drawings ?? cluster).scene(state.language, isSwitched);
+  return sceneBlocks(model, scene, { link: switchButton(scene, model), trial });
 }
 
 function switchButton({ kind }: Scene, { state }: PageModel): Button {
@@ -47,24 +49,32 @@ function widthOf({ pixels, screen }: PageModel): number {
 
 interface SceneOptions {
   readonly link?: Button;
+  /** Set if the scene is a trial's. */
+  readonly trial?: TrialView | undefined;
   /** False if the machines must be cards, such as those of the speaker's cluster. */
   readonly hasPanorama?: boolean;
 }
 
-export function sceneBlocks(model: PageModel, scene: Scene, { hasPanorama = true, link }: SceneOptions = {}): Block[] {
+export function sceneBlocks(
+  model: PageModel,
+  scene: Scene,
+  { hasPanorama = true, link, trial }: SceneOptions = {},
+): Block[] {
   const { language, notes } = scene;
   const description = describeScene(scene).join(' ');
   const width = widthOf(model);
+  const heading = trial && { state: trial.state, text: model.text.project.drawnTrial[trial.state](trial.stage) };
   const onlyNotes: Block[] =
     notes.length === 0 ? [] : [{ kind: 'scene', scene: { kind: 'empty', language, notes }, description }];
   switch (scene.kind) {
     case 'path':
-      return scene.paths.length === 0 && !link ? onlyNotes : [{ kind: 'scene', scene, description, link }];
+      return scene.paths.length === 0 && !link ? onlyNotes : [{ kind: 'scene', scene, description, link, heading }];
     case 'machines': {
       const panorama = panoramaOfProject(model);
       if (panorama) return stageBlocks(model, panorama, width);
-      const drawing = hasPanorama && width >= narrowestPanorama ? machinesDrawing(model, scene, width) : undefined;
-      return [{ kind: 'scene', scene, description, drawing, link }];
+      const drawing =
+        hasPanorama && width >= narrowestPanorama ? machinesDrawing(model, scene, width, trial?.drawings) : undefined;
+      return [{ kind: 'scene', scene, description, drawing, link, heading }];
     }
     case 'closeUp':
       return [{ kind: 'closeUp', closeUp: scene.closeUp, isCompact: true }, captionOf(scene)];
@@ -79,10 +89,10 @@ function captionOf({ language, notes, replayed, visits }: Caption): Block {
   return { kind: 'caption', language, notes, replayed, visits };
 }
 
-function machinesDrawing({ cluster }: PageModel, scene: MachinesScene, width: number): Drawing {
+function machinesDrawing({ cluster }: PageModel, scene: MachinesScene, width: number, ofTrial?: Drawings): Drawing {
   // Requests belong to the path.
   const panorama = {
-    ...cluster.panorama(scene.language, true),
+    ...(ofTrial ?? cluster).panorama(scene.language, true),
     visitor: undefined,
     service: undefined,
     requests: undefined,
@@ -100,7 +110,7 @@ function machinesDrawing({ cluster }: PageModel, scene: MachinesScene, width: nu
       return key && looks ? [[key, looks] as const] : [];
     }),
   );
-  return drawPanorama(panorama, { width, marks, traffic: cluster.traffic() });
+  return drawPanorama(panorama, { width, marks, traffic: ofTrial ? undefined : cluster.traffic() });
 }
 
 /** The stage of a talk, with the close-up of its step. */

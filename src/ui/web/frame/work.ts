@@ -157,17 +157,20 @@ function otherButtons(model: PageModel): Button[] {
 function projectButtons(project: ProjectView, model: PageModel): Button[] {
   const { canLook, file, isLooking, isSolutionShown, trying } = project;
   const { lesson, step, text } = model;
-  const edit: Button = { label: text.project.edit, action: { kind: 'line', line: `nano ${asArgument(file)}` } };
+  const edit: Button[] =
+    file === undefined
+      ? []
+      : [{ label: text.project.edit, action: { kind: 'line', line: `nano ${asArgument(file)}` } }];
   const output = project.hasPrograms ? [wordButton('output', model)] : [];
-  if (isLooking) return [...output, wordButton('slowly', model), edit];
+  if (isLooking) return [...output, wordButton('slowly', model), ...edit];
   const look = canLook ? [wordButton('look', model)] : [];
   if (trying) return look;
   const tryIt = step === 'task' ? [] : [wordButton('try', model)];
-  if (!lesson?.needsHelp) return [wordButton('back', model), ...output, ...tryIt];
+  if (!lesson?.needsHelp) return [wordButton('back', model), ...look, ...output, ...tryIt];
   // A phone has no room for this button. The menu has it.
   const show = model.pixels < widePixels ? [] : [wordButton('solution', model)];
   const solution = isSolutionShown ? [commandButton('useSolution', text.project.useSolution)] : show;
-  return [wordButton('hint', model), ...solution, ...look, ...output, edit, ...tryIt];
+  return [wordButton('hint', model), ...solution, ...look, ...output, ...edit, ...tryIt];
 }
 
 function exerciseButtons({ explainedBy, kind, stepIndex }: LessonView, model: PageModel): Button[] {

@@ -6,6 +6,8 @@ import type { Button } from '../frame/controls.ts';
 export interface SceneBlock {
   readonly kind: 'scene';
   readonly scene: EmptyScene | MachinesScene | PathScene;
+  /** Says that the scene is a trial's. */
+  readonly heading?: { readonly state: 'failed' | 'passed' | 'running'; readonly text: string } | undefined;
   /** For screen readers. */
   readonly description: string;
   /** The panorama, which stands for the machines where it fits without being scaled down. */

@@ -9,13 +9,18 @@ import { PathView } from './path.tsx';
 import { useLayout } from './use-layout.ts';
 
 export function SceneView({ block }: { readonly block: SceneBlock }) {
-  const { description, drawing, link, scene } = block;
+  const { description, drawing, heading, link, scene } = block;
   const box = useRef<HTMLDivElement>(null);
   const { form } = useLayout(box, block);
   const apart =
     scene.kind === 'machines' ? scene.notes.filter(isSentence) : notesApartFrom(scene.notes, placesOf(scene));
   return (
     <div ref={box} className="sc-scene" data-kind={scene.kind} role="group" aria-label={description}>
+      {heading && (
+        <strong className="sc-trial" data-state={heading.state}>
+          {heading.text}
+        </strong>
+      )}
       {scene.kind === 'path' && (
         <div className="sc-paths">
           {scene.paths.map((path, index) => (

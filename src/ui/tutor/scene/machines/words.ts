@@ -26,7 +26,14 @@ const english = {
   fails: 'fails',
   changesFail: 'changes fail',
   // The learner's programs
-  program: { running: 'running', paused: 'paused', waiting: 'ended', stopped: 'stopped' },
+  program: {
+    running: 'running',
+    paused: 'paused',
+    waiting: 'ended',
+    stopped: 'stopped',
+    unstarted: 'not started',
+    onlyInTrials: 'runs only in trials',
+  },
   real: (names: string) => `The real ${names}, in a cluster that has it`,
   // Nodes
   cpuLegend: 'CPU: requested/size',
@@ -62,7 +69,14 @@ const spanish: MachineWords = {
   votes: (up, all, leader) => `votan ${up} de ${all}, lidera ${leader}`,
   fails: 'falla',
   changesFail: 'los cambios fallan',
-  program: { running: 'en marcha', paused: 'en pausa', waiting: 'terminado', stopped: 'detenido' },
+  program: {
+    running: 'en marcha',
+    paused: 'en pausa',
+    waiting: 'terminado',
+    stopped: 'detenido',
+    unstarted: 'sin arrancar',
+    onlyInTrials: 'solo corre en las pruebas',
+  },
   real: (names) => `El ${names} real, en un clúster que lo tiene`,
   cpuLegend: 'CPU: pedida/total',
   cpu: (requested, size) => `${requested} de ${size} CPU pedidas`,

@@ -1,0 +1,46 @@
+/** Draws a trial's cluster in the place of the learner's own. It only reads the world, which the trial may still be running. */
+import type { Lesson } from '../../../lessons/lesson.ts';
+import type { World } from '../../../sim/cluster/world.ts';
+import { createClusterReader } from '../cluster/cluster-view.ts';
+import { DrawingMemo } from '../cluster/drawing-memo.ts';
+import type { ProgramView } from '../cluster/parts-view.ts';
+import type { Panorama } from '../panorama/panorama.ts';
+import { panoramaOf } from '../panorama/panorama-of.ts';
+import { isOfMachines } from '../scene/entries.ts';
+import type { Focus } from '../scene/focus.ts';
+import type { Scene } from '../scene/scene.ts';
+import { sceneOf } from '../scene/scene-of.ts';
+import type { Drawings } from './project-view.ts';
+
+export function drawingsOfTrial(world: World, lesson: Lesson, programs: () => readonly ProgramView[]): Drawings {
+  const [scenes, panoramas] = [new DrawingMemo<Scene>(), new DrawingMemo<Panorama>()];
+  const view = createClusterReader(() => world);
+  const focus = () => focusOfTrial(lesson, programs());
+  return {
+    scene: (language, isSwitched) =>
+      scenes.read(world, [JSON.stringify(programs()), language, isSwitched], () =>
+        withoutIds(sceneOf(world, focus(), language, isSwitched)),
+      ),
+    panorama: (language, isWhole) =>
+      panoramas.read(world, [JSON.stringify(programs()), language, isWhole], () =>
+        withoutIds(panoramaOf(world, view(), focus(), language, isWhole)),
+      ),
+  };
+}
+
+/** A trial has other objects than those that the lesson's picture names. @returns undefined without programs: the scene shows what the learner has made */
+export function focusOfTrial(lesson: Lesson, programs: readonly ProgramView[]): Focus | undefined {
+  if (programs.length === 0) return undefined;
+  const showsMachines = isOfMachines(lesson.picture) || programs.some(({ replaces }) => replaces === 'kube-scheduler');
+  return {
+    lesson: { ...lesson, picture: [showsMachines ? 'machines' : 'path'] },
+    isSecret: false,
+    goals: {},
+    programs,
+  };
+}
+
+/** A click on a thing with an id would open the X-ray of the learner's own cluster. */
+function withoutIds<Drawing>(drawing: Drawing): Drawing {
+  return JSON.parse(JSON.stringify(drawing, (key, value) => (key === 'id' ? undefined : value)));
+}
