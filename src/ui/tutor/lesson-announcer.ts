@@ -41,6 +41,7 @@ export class LessonAnnouncer {
     const ofProject = run.project?.takeNotes(tutor.state.language) ?? [];
     for (const note of ofProject) if (!note.repeatsText || tutor.folding.hidesText()) shell.tell(note);
     if (ofProject.length > 0 && !isNewStep) tutor.folding.makeRoomForLastCommand();
+    if (ofProject.some(({ repeatsText }) => repeatsText)) this.#keepVerdictInSight(shell);
     if (!lesson.isSolved || run.project || announced.has('cure')) return;
     announced.add('cure');
     run
@@ -54,6 +55,19 @@ export class LessonAnnouncer {
     const { folding, shell } = this.#tutor;
     if (shell) this.#announcedIn.get(shell)?.add(note.key ?? '');
     folding.reply(note);
+  }
+
+  /** An explanation that would push the beginning of a failure off the screen gives way to one line. */
+  #keepVerdictInSight(shell: ShellPane): void {
+    const tutor = this.#tutor;
+    if (!tutor.view.overflow?.(tutor.model()).above) return;
+    shell.takeBack('explanation');
+    shell.tell({
+      tone: 'hint',
+      markdown: tutor.text().project.toExplanation(nameOf('goal', tutor.state.language)),
+      repeatsText: true,
+    });
+    tutor.folding.makeRoomForLastCommand();
   }
 
   #explainUnderlining(shell: ShellPane): void {

@@ -5,7 +5,15 @@ import { machineWordsIn } from '../scene/machines/words.ts';
 import type { Language } from '../text/language.ts';
 import { broken, good, type Thing, warning } from './panorama.ts';
 
-const states = { running: good, paused: warning, waiting: warning, stopped: broken };
+const idle = (word: string) => ({ health: 'unrevealed', word }) as const;
+const states = {
+  running: good,
+  paused: warning,
+  waiting: warning,
+  stopped: broken,
+  unstarted: idle,
+  onlyInTrials: idle,
+};
 
 export function programThing(program: ProgramView, language: Language, name = program.file): Thing {
   const state = states[program.state](machineWordsIn[language].program[program.state]);

@@ -92,7 +92,7 @@ export function excessNote(sentence: LocalizedText): Telling {
 export function explanationNote({ texts }: Lesson, stageId: string): Telling {
   return (language) => {
     const markdown = `**${textFor(language).project.explanation}**\n${texts[language].steps[stageId] ?? ''}`;
-    return { tone: 'hint', markdown, repeatsText: true };
+    return { key: 'explanation', tone: 'hint', markdown, repeatsText: true };
   };
 }
 

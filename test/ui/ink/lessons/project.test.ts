@@ -85,7 +85,7 @@ describe('a learner plays my-page', { timeout: 120_000 }, () => {
     expect(await tried()).toMatch(/✗ 1 Two pods run[\s\S]*look opens the cluster/);
     await app.run('look');
     expect(await output('kubectl get pods,configmaps -o name')).toMatch(/^(?![\s\S]*own)pod\/page-/);
-    expect(app.screen()).toContain('You are in the cluster of the failed trial. exit returns to yours.');
+    expect(app.screen()).toContain('You are in the cluster of the trial. exit returns to yours.');
     expect(app.tutor.cluster.slowly?.find({ language: () => 'en' })?.change.line).toContain('kubectl apply');
     await app.run("sed -i 's/ngimx/nginx:1.27/' page.yaml");
     await app.run('exit');
@@ -185,10 +185,20 @@ describe('a learner plays my-scheduler', { timeout: 120_000 }, () => {
     expect(await tryToOpen(sessionFromJson(saved))).toMatchObject({ ok: true });
   });
 
-  test('a stage tells its story, Enter tries it, and the explanation follows the verdict', async () => {
+  test('the picture shows the trial while it runs and after its pass, and `look` opens it', async () => {
     await app.run('try');
+    await app.sees(/Live: the cluster of trial 1[\s\S]*┴ [\d.]+\/4 [\s\S]*╰ scheduler\.sh ╯ ╰ node-1 [█·]{4} ╯/);
     await endOfTry();
-    await app.sees('Stage passed');
+    expect(app.screen()).toMatch(/✓ The cluster of trial 1.* look opens it[\s\S]*\d+ requests[\s\S]*Stage passed/);
+    await app.run('look');
+    expect(app.screen()).toMatch(/paused just after it[\s▌]+passed/);
+    await app.run('output');
+    expect(app.screen()).toContain('Output of scheduler.sh in the trial');
+    await app.run('exit');
+    expect(app.tutor.state.lesson?.project?.drawnTrial).toBeUndefined();
+  });
+
+  test('a stage tells its story, Enter tries it, and the explanation follows the verdict', async () => {
     app.press('enter');
     await app.sees('Press Enter to try');
     expect(app.screen()).not.toContain('filters');
