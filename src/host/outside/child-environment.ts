@@ -9,6 +9,8 @@ export type Environment = Readonly<Record<string, string | undefined>>;
 /** Variables that give a client a server, a context, a namespace or credentials. */
 const CLUSTER_VARIABLE =
   /^(KUBE|K8S_|HELM_KUBE|HELM_NAMESPACE$|POD_NAMESPACE$|QUARKUS_KUBERNETES_|SPRING_CLOUD_KUBERNETES_)|KUBECONFIG/i;
+/** Version 35 of Python's client ignores NO_PROXY, and would ask the proxy for 127.0.0.1. */
+const PROXY_VARIABLE = /^HTTPS?_PROXY$/i;
 
 const isWindows = () => process.platform === 'win32';
 
@@ -20,7 +22,7 @@ export function homeOf(environment: Environment): string {
 export function childEnvironment(user: Environment, home: string, kubeconfig: string): Environment {
   const kept: Environment = Object.fromEntries(
     Object.entries(user)
-      .filter(([name, value]) => value !== undefined && !CLUSTER_VARIABLE.test(name))
+      .filter(([name, value]) => value !== undefined && !CLUSTER_VARIABLE.test(name) && !PROXY_VARIABLE.test(name))
       // Windows ignores the case of a name.
       .map(([name, value]) => [isWindows() ? name.toUpperCase() : name, value]),
   );
@@ -38,6 +40,7 @@ export function childEnvironment(user: Environment, home: string, kubeconfig: st
     ...(isWindows() && { HOMEDRIVE: home.slice(0, 2), HOMEPATH: home.slice(2), TEMP: temporary, TMP: temporary }),
     // Java takes the home from the user's account, not from HOME.
     JAVA_TOOL_OPTIONS: `${kept['JAVA_TOOL_OPTIONS'] ?? ''} -Duser.home="${home}"`.trim(),
+    // For a proxy that the system or the command line sets.
     NO_PROXY: noProxy,
     no_proxy: noProxy,
     PYTHONUNBUFFERED: '1',

@@ -69,10 +69,10 @@ describe('the environment', () => {
     expect(names.filter((name) => name in environmentOf({ [name]: 'real' }))).toEqual([]);
   });
 
-  it('keeps the proxy, but not for loopback', () => {
+  it('has no proxy for loopback', () => {
+    expect(Object.values(environmentOf({ HTTPS_PROXY: 'proxy', http_proxy: 'proxy' }))).not.toContain('proxy');
     const list = '.example,127.0.0.1,localhost';
-    expect(environmentOf({ HTTPS_PROXY: 'proxy', no_proxy: '.example' })).toMatchObject({
-      HTTPS_PROXY: 'proxy',
+    expect(environmentOf({ no_proxy: '.example' })).toMatchObject({
       NO_PROXY: list,
       no_proxy: list,
     });
