@@ -6,6 +6,7 @@ const root = join(import.meta.dirname, '../../src');
 
 /** Files that may write without save-file.ts, and why. */
 const OTHERS: Readonly<Record<string, string>> = {
+  'host/outside/temporary-home.ts': 'copies files into a temporary folder',
   'host/nodejs/image-orders.ts': 'an order in the cache, which only one process may create',
   'host/nodejs/save-file.ts': 'it is how the others save',
   'host/nodejs/device.ts': 'the terminal',
