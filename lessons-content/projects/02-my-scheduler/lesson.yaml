@@ -15,33 +15,76 @@ project:
   draw:
     first second third: [node-1, node-2, node-3]
   functions: |
-    # pod NAME CPU [MORE OF ITS SPEC]
+    # pod NAME "CPU OF EACH CONTAINER" [MORE OF ITS SPEC] [WHAT ITS CONTAINERS RUN]. A CPU of - is no request.
     pod() {
-      echo "{apiVersion: v1, kind: Pod, metadata: {name: $1, labels: {trial: $1}}, spec: {terminationGracePeriodSeconds: 0,
-        containers: [{name: web, image: nginx, resources: {requests: {cpu: $2}}}], $3}}" | sed '1s/^/---\n/'
+      local containers= index=0 cpu resources
+      for cpu in $2; do
+        resources="requests: {cpu: $cpu}, limits: {cpu: 4}"
+        if [ $cpu = - ]; then resources=; fi
+        index=$((index + 1))
+        containers+="{name: part-$index, image: busybox, command: [${4:-sleep, infinity}], resources: {$resources}},"
+      done
+      echo ---
+      echo "{apiVersion: v1, kind: Pod, metadata: {name: $1}, spec: {terminationGracePeriodSeconds: 0, containers: [$containers], $3}}"
     }
     create() { pod "$@" | kubectl create -f - > /dev/null; }
+    # load NAME CPUS NODE [COMMAND]: a pod that the trial places itself. The invariant knows it by its restartPolicy.
+    load() { create "$1" "$2" "nodeName: $3, restartPolicy: Never" "$4"; }
+    remove() { kubectl delete pod "$@" > /dev/null; }
     node_of() { kubectl get pod "$1" -o jsonpath='{.spec.nodeName}'; }
-    # Waits until the pod has a node, and prints it. With a wrong node, its kubelet gets the time to answer.
-    lands_on() {
-      for second in $(seq 25); do
-        node=$(node_of "$1")
-        if [ -n "$node" ]; then break; fi
-        sleep 1
-      done
-      echo "${node:--}"
-      if [ -z "$node" ] || [ "$node" = "$2" ]; then return 0; fi
+    # Runs a jq filter that has the pods of the namespace default as its input, and $nodes with their free CPU.
+    ask() {
+      kubectl get nodes,pods --all-namespaces -o json | jq -r '
+        def milli: if endswith("m") then .[:-1] | tonumber else tonumber * 1000 end;
+        def cpu: [.spec.containers[].resources.requests.cpu // "0" | milli] | add;
+        def named($name): .[] | select(.metadata.name == $name);
+        def fits($pod): .free >= ($pod | cpu) and all(.spec.taints[]?; .effect == "PreferNoSchedule")
+          and .metadata.labels + $pod.spec.nodeSelector == .metadata.labels;
+        [.items[] | select(.kind == "Pod")] as $pods
+        | [.items[] | select(.kind == "Node") | .metadata.name as $name | .free = (.status.allocatable.cpu | milli)
+          - ([$pods[] | select(.spec.nodeName == $name and .status.phase != "Succeeded" and .status.phase != "Failed") | cpu] | add // 0)] as $nodes
+        | $pods | map(select(.metadata.namespace == "default")) | '"$1"
+    }
+    # Prints the first line of its input, and fails if there is one.
+    none() { awk 'NR == 1 { print } END { exit NR > 0 }'; }
+    # What the filters see of a node
+    traits() {
+      kubectl get nodes -o json | jq -r --arg name "$1" '[.items[] | select(.metadata.name == $name)
+        | (.status.conditions[] | select(.type == "Ready") | "Ready=\(.status)"), (select(.spec.unschedulable) | "unschedulable"),
+          (.spec.taints[]? | "taint \(.key):\(.effect)"),
+          (.metadata.labels | to_entries[] | select(.key | contains("/") | not) | "\(.key)=\(.value)")] | if . == [] then "NotFound" else join(", ") end'
+    }
+    # POD NODE: the pod's CPU, what the node has free without it, and the pod's status once the kubelet has answered
+    room() {
       sleep 3
+      ask 'named("'$1'") | (if .spec.nodeName == "'$2'" and .status.phase != "Failed" then cpu else 0 end) as $own
+        | "\(cpu)m \((($nodes | named("'$2'").free + $own) // 0))m \(.status.reason // .status.phase)"'
+    }
+    # POD [NODE]: fails if the pod is on another node, and prints that with the figures of room
+    only_on() {
+      node=$(node_of $1)
+      if [ -z "$node" ] || [ "$node" = "$2" ]; then return 0; fi
+      echo $1 $node $(room $1 $node)
       return 1
     }
-    # Fails if the pod gets a node within so many seconds.
-    stays() {
-      for second in $(seq "$2"); do
-        sleep 1
-        node=$(node_of "$1")
-        if [ -n "$node" ]; then echo "$node"; sleep 3; return 1; fi
-      done
-    }
+  invariant:
+    - until: |
+        ask '.[] | select(.spec.nodeName | not) | . as $pod | $nodes[] | select(fits($pod))
+          | "\($pod.metadata.name) \($pod | cpu)m \(.metadata.name) \(.free)m"' | none
+      keep: pod cpu node free
+      within: 25s
+      failure:
+        en: Pod <pod> requests <cpu> of CPU, and still has no node. <node> passes its filters and has <free> free.
+        es: El pod <pod> pide <cpu> de CPU y sigue sin nodo. <node> pasa sus filtros y tiene <free> libres.
+    - until: |
+        kubectl get pods -o json | jq -r '.items[] | select(.spec.nodeName and .spec.restartPolicy == "Always" and .status.phase != "Running")
+          | "\(.metadata.name) \(.spec.nodeName) \(.status.reason // .status.phase)"' | none
+      keep: pod node status
+      within: 20s
+      failure:
+        en: You bound <pod> to <node>, and it does not run there. Its status is <status>.
+        es: Asignaste <pod> a <node> y no corre ahí. Su estado es <status>.
+# The right node is the fullest wherever a filter is tested, so that a score cannot find it by luck.
 steps:
   - { id: welcome }
 
@@ -58,220 +101,365 @@ steps:
           END
       wrong: ["sed -i s/node-1/node-9/ scheduler.sh"]
       trial:
-        - doing: { en: A pod arrives, es: Llega un pod }
-          run: kubectl delete pod web; create <shop> 100m
-          until: node_of <shop> | grep .
+        - run: remove web; create <shop> 100m; echo <shop>
+          keep: pod
+        - doing: { en: A pod waits, es: Un pod espera }
+          start: true
+        - &found
+          until: node_of <pod> | grep .
           keep: node
           within: 25s
           failure:
-            en: Pod <shop> is still Pending, and has no node. Nobody has created a Binding for it.
-            es: El pod <shop> sigue Pending y no tiene nodo. Nadie ha creado un Binding para él.
-        - until: kubectl get pod <shop> -o jsonpath='{.status.phase}' | grep -q Running
-          within: 20s
+            en: Pod <pod> still has no node after 25 s.
+            es: El pod <pod> sigue sin nodo después de 25 s.
+        - run: kubectl get node <node> &> /dev/null
           failure:
-            en: You bound <shop> to <node>, and no kubelet has started it. The API server does not check that a node exists; see kubectl get nodes.
-            es: Asignaste <shop> a <node> y ningún kubelet lo arrancó. El API server no comprueba que el nodo exista; mira kubectl get nodes.
+            en: You bound <pod> to <node>, and the cluster has no node of that name.
+            es: Asignaste <pod> a <node>, y el clúster no tiene ningún nodo con ese nombre.
+        - doing: { en: Another pod arrives, es: Llega otro pod }
+          run: create <blog> 100m; echo <blog>
+          keep: pod
+        - *found
 
   - id: filter
     stage:
       title: { en: Not every node will do, es: No vale cualquier nodo }
-      hints: [{ say: columns }, { say: skip }]
+      hints: [{ say: keep }, { say: skip }]
+      # A controller soon gives a taint to a node that is cordoned or not Ready.
       right: ["sed -i '/= true/d; /= false/d' scheduler.sh"]
+      wrong: ["sed -i '/\"$taints\"/d' scheduler.sh"]
       trial:
-        - doing: { en: Two nodes are cordoned, es: Se acordonan dos nodos }
-          run: kubectl delete pod web; kubectl cordon <first> <second>; sleep 3
-        - run: create <shop> 100m; lands_on <shop> <third>
+        - doing: { en: Two nodes are closed for repairs, es: Dos nodos cierran por mantenimiento }
+          run: |
+            remove web
+            kubectl cordon <first>
+            kubectl taint node <second> repair:NoExecute
+            kubectl taint node <third> old:PreferNoSchedule
+            load cache 500m <third>
+          wait: 2s
+        - start: true
+          run: create <shop> 100m; echo <shop> <third> $(traits <third>)
+          keep: pod best offer
+        - &taken
+          until: node_of <pod> | grep .
           keep: node
+          within: 25s
           failure:
-            en: <first> and <second> are cordoned for repairs, and cp-1 has a taint. You bound <shop> to <node>, and nothing stopped you. Only <third> takes new pods.
-            es: <first> y <second> están acordonados por mantenimiento, y cp-1 tiene un taint. Asignaste <shop> a <node> y nada te lo impidió. Solo <third> acepta pods nuevos.
-        - &bound
-          run: test <node> != -
+            en: Pod <pod> still has no node after 25 s, although <best> (<offer>) can take it.
+            es: El pod <pod> sigue sin nodo después de 25 s, aunque <best> (<offer>) puede aceptarlo.
+        - &allowed
+          run: test <node> = <best> || { traits <node>; false; }
+          keep: traits
           failure:
-            en: A new pod is still Pending after 25 s, although a node fits. kubectl get pods -o wide shows it.
-            es: Un pod nuevo sigue Pending después de 25 s, aunque hay un nodo que le sirve. Lo verás con kubectl get pods -o wide.
-        - doing: { en: A node gets a taint, es: Un nodo recibe un taint }
-          run: kubectl uncordon <first>; kubectl taint node <third> team=<team>:NoSchedule; sleep 3
-        - run: create <blog> 100m; lands_on <blog> <first>
-          keep: node
-          failure:
-            en: <second> is cordoned, and <third> is reserved by the taint team=<team>:NoSchedule. You bound <blog> to <node>. Only <first> takes new pods.
-            es: <second> está acordonado y <third> está reservado con el taint team=<team>:NoSchedule. Asignaste <blog> a <node>. Solo <first> acepta pods nuevos.
-        - *bound
+            en: You bound <pod> to <node> (<traits>). Only <best> takes new pods.
+            es: Asignaste <pod> a <node> (<traits>). Solo <best> acepta pods nuevos.
+        - doing: { en: A node is reserved for a team, es: Se reserva un nodo para un equipo }
+          run: |
+            kubectl uncordon <first>
+            kubectl taint node <third> slow:PreferNoSchedule team=<team>:NoSchedule
+            load queue 1 <first>
+          wait: 2s
+        - run: create <blog> 100m; echo <blog> <first> $(traits <first>)
+          keep: pod best offer
+        - *taken
+        - *allowed
         - doing: { en: A node loses power, es: Un nodo se apaga }
-          run: kubectl uncordon <second>
+          run: remove <blog>; kubectl taint node <second> repair-; load store 1500m <second>
           fault: { kind: power, host: <first> }
           wait: 62s
-        - run: create <mail> 100m; lands_on <mail> <second>
-          keep: node
-          failure:
-            en: <first> is NotReady, and <third> has a taint. You bound <mail> to <node>. Only <second> takes new pods.
-            es: <first> está NotReady y <third> tiene un taint. Asignaste <mail> a <node>. Solo <second> acepta pods nuevos.
-        - *bound
+        - run: create <mail> 100m; echo <mail> <second> $(traits <second>)
+          keep: pod best offer
+        - *taken
+        - *allowed
 
   - id: selector
     stage:
       title: { en: The pod may choose, es: El pod puede elegir }
-      hints: [{ say: labels }]
+      hints: [{ say: subset }, { say: labels }]
       trial:
         - doing: { en: Pods ask for labels, es: Unos pods piden etiquetas }
           run: |
-            kubectl delete pod web
+            remove web
             kubectl label node <first> disk=ssd room=<east>
             kubectl label node <second> disk=ssd room=<west>
             kubectl label node <third> disk=slow room=<west>
-            sleep 3
-        - run: 'create <shop> 100m "nodeSelector: {disk: slow}"; lands_on <shop> <third>'
-          keep: node
+            kubectl label node cp-1 disk=tape
+            load cache 1 <second>
+        - start: true
+          run: 'create report 100m "nodeSelector: {disk: ssd, room: <west>}"; echo report disk=ssd,room=<west> <second> $(traits <second>)'
+          keep: pod selector best offer
+        - *taken
+        - &selected
+          run: test <node> = <best> || { sleep 3; traits <node>; false; }
+          keep: traits
           failure:
-            en: "<shop> has the nodeSelector disk=slow. You bound it to <node>, whose kubelet refused it: NodeAffinity. <third> has that label."
-            es: "<shop> tiene el nodeSelector disk=slow. Lo asignaste a <node>, cuyo kubelet lo rechazó: NodeAffinity. <third> tiene esa etiqueta."
-        - *bound
-        - run: 'create <blog> 100m "nodeSelector: {disk: ssd, room: <west>}"; lands_on <blog> <second>'
+            en: <pod> has the nodeSelector <selector>. You bound it to <node> (<traits>). Only <best> matches.
+            es: <pod> tiene el nodeSelector <selector>. Lo asignaste a <node> (<traits>). Solo <best> coincide.
+        - doing: { en: Two of three pods fit nowhere, es: A dos de tres pods no les sirve ningún nodo }
+          run: |
+            create archive 100m "nodeSelector: {disk: tape}"
+            create backup 100m "nodeSelector: {gpu: large}"
+            create search 100m "nodeSelector: {disk: slow}"
+            echo search disk=slow <third>
+          keep: pod selector best
+        - &behind
+          until: node_of search | grep . || { echo $(kubectl get pods --field-selector spec.nodeName= -o jsonpath='{.items[*].metadata.name}') | sed 's/ /, /g'; false; }
           keep: node
+          within: 25s
           failure:
-            en: "<blog> asks for disk=ssd and room=<west>. You bound it to <node>, whose kubelet refused it: NodeAffinity. Only <second> has both labels."
-            es: "<blog> pide disk=ssd y room=<west>. Lo asignaste a <node>, cuyo kubelet lo rechazó: NodeAffinity. Solo <second> tiene las dos etiquetas."
-        - *bound
-        - run: 'create <mail> 100m "nodeSelector: {disk: tape}"; stays <mail> 11'
-          keep: node
+            en: "Pod search fits on <best>, and still has no node after 25 s. These pods wait: <node>."
+            es: "El pod search cabe en <best> y sigue sin nodo después de 25 s. Esperan estos pods: <node>."
+        - *selected
+        - run: |
+            sleep 1
+            for asked in "archive disk=tape" "backup gpu=large"; do
+              node=$(node_of ${asked% *})
+              if [ -n "$node" ]; then echo $asked $node $(traits $node); exit 1; fi
+            done
+          keep: pod selector node traits
           failure:
-            en: <mail> asks for disk=tape, which no node has, so it must stay Pending. You bound it to <node>.
-            es: <mail> pide disk=tape, que ningún nodo tiene, así que debe quedarse Pending. Lo asignaste a <node>.
+            en: <pod> has the nodeSelector <selector>, and no node that takes pods has that label. You bound it to <node> (<traits>).
+            es: <pod> tiene el nodeSelector <selector>, y ningún nodo que acepte pods tiene esa etiqueta. Lo asignaste a <node> (<traits>).
+        - doing: { en: A node gets the missing label, es: Un nodo recibe la etiqueta que faltaba }
+          run: kubectl label node <first> gpu=large > /dev/null; echo backup gpu=large <first> $(traits <first>)
+          keep: pod selector best offer
+        - *taken
+        - *selected
 
   - id: room
     stage:
       title: { en: Room for the pod, es: Sitio para el pod }
       hints: [{ say: sum }, { say: awk }]
-      wrong: ["sed -i 's/complain .*/true/' scheduler.sh"]
+      wrong:
+        - sed -i 's/complain .*/true/' scheduler.sh
+        - sed -i 's/complain .*/&; break/' scheduler.sh
+        - sed -i 's/ --all-namespaces//' tools.sh
       trial:
-        - doing: { en: A large pod arrives, es: Llega un pod grande }
+        # A program that overlooks one of these pods finds room on <first> or <second>, and one that counts an ended pod finds none on <third>.
+        # cp-1 is smaller than the workers.
+        - doing: { en: The cluster fills up, es: El clúster se llena }
           run: |
-            kubectl delete pod web
-            create <shop> 3 "nodeName: <first>"
-            create <blog> 1500m "nodeName: <second>"
-            create <mail> 1500m "nodeName: <second>"
-            create <chat> 2 "nodeName: <third>"
-            sleep 3
-        - run: create report 2; lands_on report <third>
-          keep: node
+            remove web
+            kubectl taint node cp-1 node-role.kubernetes.io/control-plane-
+            pod guest 1500m "nodeName: <first>" | kubectl create -n kube-public -f -
+            load leaving 1 <first>
+            load pair "700m - 700m" <second>
+            pod starting 700m "nodeName: <second>, restartPolicy: Never" | sed s/busybox/busybox:missing/ | kubectl create -f -
+            load batch 2 <third>
+            load done 500m <third> '"true"'
+            load crashed 500m <third> '"false"'
+          until: test "$(kubectl get pod leaving batch done crashed -o jsonpath='{.items[*].status.phase}')" = "Running Running Succeeded Failed"
+        - run: remove leaving --grace-period=3600 --wait=false
+        - doing: { en: A large pod arrives, es: Llega un pod grande }
+          start: true
+          run: create report 2; echo report <third>
+          keep: pod best
+        - &placed
+          until: |
+            node_of <pod> | grep -q . || { ask '"\(named("<pod>") | cpu)m \($nodes | named("<best>").free)m"'; false; }
+          keep: cpu free
+          within: 25s
           failure:
-            en: "report asks for 2 CPUs. You bound it to <node>, where other pods have requested 3 of 4, and its kubelet refused it: OutOfcpu. <third> had room."
-            es: "report pide 2 CPU. Lo asignaste a <node>, donde otros pods ya han pedido 3 de 4, y su kubelet lo rechazó: OutOfcpu. <third> tenía sitio."
-        - run: test <node> != -
-          failure:
-            en: report asks for 2 CPUs, and is still Pending after 25 s. <third> has exactly 2 free, and that is enough.
-            es: report pide 2 CPU y sigue Pending después de 25 s. <third> tiene justo 2 libres, y con eso basta.
+            en: <pod> requests <cpu> of CPU, and still has no node after 25 s. The pods that have not ended leave <free> free on <best>.
+            es: <pod> pide <cpu> de CPU y sigue sin nodo después de 25 s. Los pods que no han terminado dejan <free> libres en <best>.
+        - &fitted
+          run: only_on <pod> <best>
+          keep: pod node cpu free status
+          failure: &full
+            en: <pod> requests <cpu> of CPU. You bound it to <node>, where the other pods leave <free> free. Its status is <status>.
+            es: <pod> pide <cpu> de CPU. Lo asignaste a <node>, donde los demás pods dejan <free> libres. Su estado es <status>.
         - doing: { en: No node has room for the next, es: Ningún nodo tiene sitio para el siguiente }
-          run: sleep 3; create backup 2; stays backup 4
-          keep: node
+          run: sleep 1; create backup "1 1"
+          until: node_of backup | grep -q . || kubectl get events --field-selector involvedObject.name=backup,reason=FailedScheduling -o name | grep -q .
+          within: 25s
           failure:
-            en: "backup asks for 2 CPUs, and no node has more than 1 free. You bound it to <node>, and its kubelet refused it: OutOfcpu. It had to stay Pending."
-            es: "backup pide 2 CPU y ningún nodo tiene más de 1 libre. Lo asignaste a <node> y su kubelet lo rechazó: OutOfcpu. Debía quedarse Pending."
-        - until: kubectl get events --field-selector involvedObject.name=backup,reason=FailedScheduling -o name | grep -q .
-          within: 20s
-          failure:
-            en: backup fits on no node, and kubectl describe pod backup does not say so. Leave an event FailedScheduling, with complain.
-            es: backup no cabe en ningún nodo y kubectl describe pod backup no lo dice. Deja un evento FailedScheduling con complain.
-        - doing: { en: Another pod makes room, es: Otro pod deja sitio }
-          run: kubectl delete pod <shop> > /dev/null; lands_on backup <first>
-          keep: node
-          failure:
-            en: <shop> has left <first>, so backup fits there now. You bound it to <node>, which is full.
-            es: <shop> dejó <first>, así que ahora backup cabe ahí. Lo asignaste a <node>, que está lleno.
-        - run: test <node> != -
-          failure:
-            en: <shop> has left <first>, so backup fits there now, but it is still Pending. A pod that did not fit must be tried again.
-            es: <shop> dejó <first>, así que ahora backup cabe ahí, pero sigue Pending. Hay que volver a intentarlo con un pod que no cabía.
+            en: backup fits on no node. After 25 s, it has no Event with the reason FailedScheduling.
+            es: backup no cabe en ningún nodo. Después de 25 s, no tiene ningún Event con el motivo FailedScheduling.
+        - { run: only_on backup, keep: pod node cpu free status, failure: *full }
+        - doing: { en: A pod without requests arrives, es: Llega un pod sin requests }
+          run: create search -; echo <second>
+          keep: best
+        - *behind
+        - doing: { en: A pod is deleted, es: Se borra un pod }
+          run: remove guest -n kube-public; echo backup <first>
+          keep: pod best
+        - *placed
+        - *fitted
+        - doing: { en: A pod ends, es: Un pod termina }
+          run: |
+            sleep 1
+            create upload 2
+            kubectl patch pod batch -p '{"spec": {"activeDeadlineSeconds": 1}}' > /dev/null
+            kubectl wait pod batch --for=jsonpath='{.status.phase}'=Failed > /dev/null
+            echo upload <third>
+          keep: pod best
+        - *placed
+        - *fitted
 
   - id: score
     stage:
       title: { en: The emptiest node, es: El nodo más vacío }
-      hints: [{ say: sort }]
+      hints: [{ say: most }, { say: sort }]
       wrong: ["sed -i 's/sort -n -r/sort -r/' scheduler.sh"]
       trial:
         - doing: { en: Every node has room, es: Todos los nodos tienen sitio }
           run: |
-            kubectl delete pod web
-            create <shop> 3100m "nodeName: <first>"
-            create <blog> 200m "nodeName: <second>"
-            create <mail> 200m "nodeName: <second>"
-            create <chat> 1500m "nodeName: <third>"
-            sleep 3
-        - run: create report 100m; lands_on report <second>
-          keep: node
+            remove web
+            load <shop> 3100m <first>
+            load <blog> 100m <second>
+            load <mail> 100m <second>
+            load <chat> 1 <third>
+        - start: true
+          run: create report 100m; echo report <second>
+          keep: pod best
+        - *placed
+        - &emptiest
+          run: only_on <pod> <best> || { ask '$nodes | "\(named("<best>").free)m"'; false; }
+          keep: pod node cpu free status most
           failure:
-            en: "Pods have requested 3.1 CPUs on <first>, 1.5 on <third> and 0.4 on <second>. You bound report to <node>, while <second> is almost idle."
-            es: "Los pods han pedido 3,1 CPU en <first>, 1,5 en <third> y 0,4 en <second>. Asignaste report a <node>, mientras <second> está casi vacío."
-        - *bound
-        - run: 'create <wiki> 2 "nodeName: <second>"; sleep 3; create backup 100m; lands_on backup <third>'
-          keep: node
-          failure:
-            en: "Pods have requested 3.1 CPUs on <first>, 2.5 on <second> and 1.5 on <third>. You bound backup to <node>, but <third> has the most room."
-            es: "Los pods han pedido 3,1 CPU en <first>, 2,5 en <second> y 1,5 en <third>. Asignaste backup a <node>, pero <third> tiene más sitio."
-        - *bound
+            en: You bound <pod> to <node>, which had <free> of CPU free. <best> has <most>.
+            es: Asignaste <pod> a <node>, que tenía <free> de CPU libres. <best> tiene <most>.
+        - run: create search 100m; echo search <second>
+          keep: pod best
+        - *placed
+        - *emptiest
+        # The least CPU is now requested on cp-1, but that node is small.
+        - doing: { en: The load changes, es: La carga cambia }
+          run: load <wiki> 1400m <second>; kubectl taint node cp-1 node-role.kubernetes.io/control-plane-
+          wait: 2s
+        - run: create backup 100m; echo backup <third>
+          keep: pod best
+        - *placed
+        - *emptiest
 
   - id: burst
     stage:
       title: { en: Ten at once, es: Diez a la vez }
-      hints: [{ say: stale }, { say: append }]
+      hints: [{ say: assume }, { say: append }]
       trial:
-        - run: kubectl delete pod web
-          wait: 2s
+        - run: remove web; load cache 2500m <first>
+        - { start: true, wait: 2s }
         - doing: { en: Ten pods arrive in the same second, es: Llegan diez pods en el mismo segundo }
           program: { do: pause }
         - run: for number in $(seq 10); do pod <shop>-$number 900m; done | kubectl create -f -
           program: { do: resume }
-          until: kubectl get pods --field-selector spec.nodeName= -o name | wc -l | { read -r count; echo $count; test $count = 0; }
+          until: count=$(kubectl get pods --field-selector spec.nodeName= -o name | wc -l); echo $count; test $count -le 1
           keep: count
-          within: 40s
+          within: 100s
           failure:
-            en: Ten pods arrived, and the nodes have room for all. After 40 s, <count> of them are still Pending.
-            es: Llegaron diez pods y los nodos tienen sitio para todos. Después de 40 s, <count> siguen Pending.
-        - run: kubectl get pods -o jsonpath='{range .items[*]}{.spec.nodeName}{"\n"}{end}' | sort | uniq -c | sort -n | tail -n 1
-          keep: count node
-        - run: test <count> -le 4 || { sleep 3; false; }
+            en: Ten pods arrived, and the nodes had room for nine. After 100 s, <count> of them have no node.
+            es: Llegaron diez pods y los nodos tenían sitio para nueve. Después de 100 s, <count> siguen sin nodo.
+        - run: |
+            sleep 2
+            ask 'map(select(.spec.nodeName and .metadata.name != "cache")) | group_by(.spec.nodeName)[] | map(.status.reason // empty) as $refused
+              | select($refused != []) | "\(length) \(.[0].spec.nodeName) \($refused | length) \($refused[0])"' | none
+          keep: count node refused status
           failure:
-            en: "Ten pods of 0.9 CPUs arrived at once. You bound <count> of them to <node>, which has room for 4, and its kubelet refused the rest: OutOfcpu."
-            es: "Llegaron a la vez diez pods de 0,9 CPU. Asignaste <count> a <node>, que tiene sitio para 4, y su kubelet rechazó el resto: OutOfcpu."
+            en: "Ten pods arrived at once, each with a request of 900m. You bound <count> of them to <node>, and its kubelet refused <refused>: <status>."
+            es: "Llegaron a la vez diez pods que piden 900m cada uno. Asignaste <count> a <node> y su kubelet rechazó <refused>: <status>."
+        - doing: { en: A pod is replaced by one of the same name, es: Un pod se reemplaza por otro del mismo nombre }
+          run: |
+            remove --field-selector spec.nodeName=
+            ask 'map(select(.metadata.name != "cache"))[0] | "\(.metadata.name) \(.spec.nodeName)"'
+          keep: pod best
+          program: { do: pause, before: /binding }
+        - run: remove <pod>; create <pod> 900m
+          caught: true
+          within: 25s
+          failure:
+            en: <pod> was deleted from <best> and created again. After 25 s, your program has sent no Binding for it.
+            es: <pod> se borró de <best> y se creó de nuevo. Después de 25 s, tu programa no ha enviado ningún Binding para él.
+        - doing: { en: It is deleted just before its Binding, es: Se borra justo antes de su Binding }
+          run: remove <pod>; create report 900m; echo report
+          keep: pod
+          program: { do: resume }
+        - *placed
+        - *fitted
+        - doing: { en: Three pods arrive in an empty cluster, es: Llegan tres pods a un clúster vacío }
+          run: remove --all
+          wait: 2s
+        - program: { do: pause }
+        - run: for number in 1 2 3; do pod <blog>-$number 1; done | kubectl create -f -
+          program: { do: resume }
+          until: |
+            nodes=$(kubectl get pods -o json | jq -r '.items[].spec.nodeName // "Pending"')
+            echo $nodes | sed 's/ /, /g'
+            test $(echo "$nodes" | sed /Pending/d | sort -u | wc -l) = 3
+          keep: nodes
+          within: 35s
+          failure:
+            en: "Three equal pods arrived at once, and three workers were empty. They did not get one each: <nodes>."
+            es: "Llegaron a la vez tres pods iguales y había tres workers vacíos. No recibieron uno cada uno: <nodes>."
 
   - id: outage
     stage:
       title: { en: The API server restarts, es: El API server se reinicia }
       hints: [{ say: empty }, { say: status }]
+      right: ["sed -i 's/sleep 1/sleep 10/' scheduler.sh"]
+      wrong:
+        - sed -i 's/placed.txt || continue/placed.txt/; s/sleep 1/sleep 5/' scheduler.sh
+        - sed -i 's/placed.txt || continue/placed.txt/' scheduler.sh; sed -i 's/ --all-namespaces//' tools.sh
       trial:
         - doing: { en: A pod waits for room, es: Un pod espera a que haya sitio }
           run: |
-            kubectl delete pod web
-            for number in 1 2 3; do create <shop>-$number 3 "nodeName: node-$number"; done
-            sleep 3
+            remove web
+            for node in node-1 node-2 node-3; do load on-$node 3 $node; done
             create report 2
-            stays report 2
-          keep: node
+        - start: true
+        # A program with a cache reads only when it starts, which is 10 s after a kill.
+        - doing: { en: "Your program restarts, and a read fails", es: Tu programa se reinicia y falla una lectura }
+          failReads: 4
+          program: { do: kill }
+          wait: 10s
+          until: only_on report
+          keep: pod node cpu free status
+          within: 5s
+          failure: *full
+        - doing: { en: "Small pods arrive, and reads fail", es: Llegan pods pequeños y fallan lecturas }
+          failReads: 5
+          run: create search-<round> 10m
+          until: node_of search-<round> | grep -q .
+          within: 25s
           failure:
-            en: report asks for 2 CPUs, and no node has more than 1 free. You bound it to <node>.
-            es: report pide 2 CPU y ningún nodo tiene más de 1 libre. Lo asignaste a <node>.
-        # The worst moment: the question about all pods fails, and the next request is answered again.
-        - program: { do: pause, before: /api/v1/pods }
-          wait: 3s
-        - doing: { en: The API server restarts, es: El API server se reinicia }
+            en: search-<round> requests only 10m of CPU, and still has no node after 25 s.
+            es: search-<round> solo pide 10m de CPU y sigue sin nodo después de 25 s.
+        - &waits { run: only_on report, keep: pod node cpu free status, failure: *full }
+        - program: { do: pause, before: /binding }
+        - run: create upload 100m
+          caught: true
+          within: 25s
+          failure:
+            en: upload requests only 100m of CPU. After 25 s, your program has sent no Binding for it.
+            es: upload solo pide 100m de CPU. Después de 25 s, tu programa no ha enviado ningún Binding para él.
+        - doing: { en: The API server restarts during a Binding, es: El API server se reinicia durante un Binding }
           run: ssh cp-1 'pkill -9 kube-apiserver'
-          program: { do: resume, before: /api }
+          program: { do: resume }
           wait: 1s
+        # The pod is deleted before the program can open a new watch.
+        - program: { do: pause }
           until: kubectl get --raw /readyz > /dev/null
           within: 90s
-        - program: { do: resume }
-        - run: stays report 5
-          keep: node
-          failure:
-            en: "The API server was away for one of your questions, and then it was back. You bound report to <node>, which is full, and its kubelet refused it: OutOfcpu."
-            es: "El API server faltó para una de tus preguntas y luego volvió. Asignaste report a <node>, que está lleno, y su kubelet lo rechazó: OutOfcpu."
+        - *waits
         - doing: { en: A node has room again, es: Un nodo vuelve a tener sitio }
-          run: kubectl delete pod $(kubectl get pods --field-selector spec.nodeName=<first> -o name | cut -d/ -f2)
-          until: test "$(node_of report)" = <first>
+          run: remove on-<first>
+          # The kubelet has lost its watch too, and must learn of the room first.
+          until: test -z "$(ssh <first> crictl ps --quiet --label io.kubernetes.pod.name=on-<first>)"
+          within: 90s
+        - program: { do: resume }
+          until: |
+            ask '.[] | select(.spec.nodeName | not) | "\(.metadata.name) \(cpu)m \($nodes | named("<first>").free)m"' | none
+          keep: pod cpu free
           within: 45s
           failure:
-            en: The API server is back and <first> has room, but report is not bound to it. A watch ends with its connection; your program must ask again.
-            es: El API server ha vuelto y <first> tiene sitio, pero report no está asignado a él. Un watch termina con su conexión; tu programa debe volver a preguntar.
+            en: The API server restarted, and then a pod was deleted from <first>, which has <free> of CPU free. 45 s later, <pod> (<cpu>) has no node.
+            es: El API server se reinició y luego se borró un pod de <first>, que tiene <free> de CPU libres. 45 s después, <pod> (<cpu>) sigue sin nodo.
+        - { run: only_on report <first>, keep: pod node cpu free status, failure: *full }
+        - doing: { en: A node gets a label, es: Un nodo recibe una etiqueta }
+          run: |
+            kubectl label node <second> disk=ssd > /dev/null
+            create backup 100m "nodeSelector: {disk: ssd}"
+            echo backup <second> $(traits <second>)
+          keep: pod best offer
+        - *taken
 
   - { id: real, picture: [close-up/scheduler] }
