@@ -34,19 +34,40 @@ project:
   functions: |
     # The café's pods that are not being deleted:  NODE READY
     pods() {
-      kubectl get pods --field-selector metadata.name!=client -o json | jq -r '.items[] | select(.metadata.deletionTimestamp | not)
+      kubectl get pods -l '!trial' --field-selector metadata.name!=client -o json | jq -r '.items[] | select(.metadata.deletionTimestamp | not)
         | "\(.spec.nodeName // "-") \(any(.status.conditions[]?; .type == "Ready" and .status == "True"))"'
     }
-    # Prints how many pods exist, have a node and are Ready. Fails unless as many are Ready as the first argument says.
-    counts() { pods | awk -v want="$1" '{ all++ } $1 != "-" { bound++ } $2 == "true" { ready++ } END { print all + 0, bound + 0, ready + 0; exit ready != want }'; }
+    # Prints how many pods exist, have a node and are Ready. Fails unless each number is the first argument.
+    counts() { pods | awk -v want="$1" '{ all++ } $1 != "-" { bound++ } $2 == "true" { ready++ } END { print all + 0, bound + 0, ready + 0; exit all != want || ready != want }'; }
     page() { kubectl exec client -- curl -sS -m 1 "$1"; }
+    # The spec of a pod of the trial's own:  idle CPU
+    idle() { echo "terminationGracePeriodSeconds: 0, containers: [{name: idle, image: busybox, command: [sleep, infinity], resources: {requests: {cpu: $1}}}]"; }
+  invariant:
+    - &ready
+      until: counts <want>
+      keep: created bound ready
+      within: 60s
+      failure:
+        en: "cafe.yaml wants <want> pods. After a minute, <created> are created (replicaset.sh), <bound> have a node (scheduler.sh), and <ready> are Ready (the node's kubelet)."
+        es: "cafe.yaml pide <want> pods. Después de un minuto hay <created> creados (replicaset.sh), <bound> con nodo (scheduler.sh) y <ready> Ready (el kubelet del nodo)."
+    - &answers
+      until: |
+        page <address> | grep -q '"message"' && exit
+        kubectl get service cafe -o json | jq -r '.spec.ports | map("\(.port):\(.targetPort)") | join(",")'
+        kubectl get endpointslices -l kubernetes.io/service-name=cafe -o json | jq '[.items[].endpoints[]? | select(.conditions.ready)] | length'
+        false
+      keep: ports endpoints
+      within: 25s
+      failure:
+        en: The pods are Ready, but <address>:80 does not show podinfo's page. The Service from cafe.yaml has the ports <ports>, and <endpoints> ready endpoints.
+        es: Los pods están Ready, pero <address>:80 no muestra la página de podinfo. El Service de cafe.yaml tiene los puertos <ports> y <endpoints> endpoints listos.
 steps:
   - { id: welcome }
 
   - id: open
     stage:
       title: { en: The café opens, es: El café abre }
-      hints: [{ say: draft }, { say: chain }]
+      hints: [{ say: draft }, { say: chain }, { say: late }]
       # In a trial, only the client's node needs a proxy.
       programs: &programs
         - *scheduler
@@ -71,28 +92,21 @@ steps:
           failure:
             en: "cafe.yaml says replicas: <want>. The café needs at least 2."
             es: "cafe.yaml dice replicas: <want>. El café necesita al menos 2."
-        - &ready
-          until: counts <want>
-          keep: created bound ready
-          within: 60s
-          failure:
-            en: "cafe.yaml wants <want> pods. After a minute, <created> are created (replicaset.sh), <bound> have a node (scheduler.sh), and <ready> are Ready (the node's kubelet)."
-            es: "cafe.yaml pide <want> pods. Después de un minuto hay <created> creados (replicaset.sh), <bound> con nodo (scheduler.sh) y <ready> Ready (el kubelet del nodo)."
-        - &answers
-          until: page <address> | grep -q '"message"'
-          within: 25s
-          failure:
-            en: The pods are Ready, but <address> does not show podinfo's page. In cafe.yaml, the Service must select them, and lead its port 80 to 9898; proxy.sh does the rest.
-            es: Los pods están Ready, pero <address> no muestra la página de podinfo. En cafe.yaml, el Service debe seleccionarlos y llevar su puerto 80 al 9898; proxy.sh hace el resto.
+        - *ready
+        - *answers
         - doing: { en: A release goes out, es: Sale una versión nueva }
           client: { from: pod/client, to: "http://<address>/" }
         - run: |
             kubectl set env deployment/cafe PODINFO_UI_MESSAGE='Try our <greeting>'
-            kubectl rollout status deployment/cafe --timeout=150s
-          within: 160s
+          until: |
+            kubectl get deployment cafe -o json | jq -r '.metadata.generation as $wanted | .status
+              | "\(.replicas // 0) \(.updatedReplicas // 0) \(.availableReplicas // 0) \(.observedGeneration == $wanted)"' |
+              awk '{ print $1, $2, $3; exit $0 != "<want> <want> <want> true" }'
+          keep: created updated available
+          within: 150s
           failure:
-            en: A release of the café has not ended after 150 s. It goes on only when new pods are Ready, old ones are gone, and replicaset.sh has reported both.
-            es: Una versión nueva del café no terminó de salir en 150 s. Solo avanza cuando los pods nuevos están Ready, los viejos se han ido y replicaset.sh ha informado de ambas cosas.
+            en: A release of the café has not ended after 150 s. The Deployment wants <want> pods. Its status counts <created>, with <updated> updated and <available> available.
+            es: Una versión nueva del café no terminó de salir en 150 s. El Deployment pide <want> pods. Su status cuenta <created>, con <updated> actualizados y <available> disponibles.
         - until: page <address> | grep -q 'Try our <greeting>'
           within: 25s
           failure:
@@ -100,21 +114,69 @@ steps:
             es: La versión nueva terminó de salir, pero <address> no muestra el saludo nuevo.
         - lost: 40
           failure:
-            en: "<found> A proxy that polls learns late that a pod has gone: shorten its sleep, or let cafe.yaml replace the pods one by one."
-            es: "<found> Un proxy que pregunta cada tanto se entera tarde de que un pod se fue: acorta su sleep o haz que cafe.yaml reemplace los pods de uno en uno."
+            en: A client kept asking for the café during the release. <found>
+            es: Un cliente siguió pidiendo la página del café mientras salía la versión nueva. <found>
 
   - id: spread
     stage:
       title: { en: Not all in one basket, es: No todos en la misma cesta }
-      hints: [{ say: zero }, { say: requests }]
+      hints: [{ say: count }, { say: siblings }, { say: sort }]
       programs: *programs
+      wrong:
+        - sed -i 's/ -k2,2nr//' my-scheduler/scheduler.sh
       trial:
+        # node-2 has more pods of another owner, and less free CPU, so only a count of replicas sends one there.
+        - run: |
+            owner=$(kubectl create configmap batch -o json | jq -c '{apiVersion, kind} + (.metadata | {name, uid})')
+            for number in 1 2 3; do
+              echo "---
+            {apiVersion: v1, kind: Pod, metadata: {name: batch-$number, labels: {trial: batch}, ownerReferences: [$owner]}, spec: {nodeName: node-2, $(idle 100m)}}"
+            done | kubectl create -f -
         - *start
         - *two
         - *ready
         - *answers
         - run: pods | cut -d ' ' -f 1 | sort | uniq -c | sort -n | tail -n 1
           keep: count node
+        - run: test <count> -lt <want>
+          failure:
+            en: All <want> pods of the café are on <node>, so one power cut closes it. This stage asks my-scheduler/scheduler.sh to spread the pods of each owner.
+            es: Los <want> pods del café están en <node>, así que un solo apagón lo cierra. Esta etapa pide que my-scheduler/scheduler.sh reparta los pods de cada dueño.
+        # The learner cannot edit this manifest.
+        - doing: { en: Another team starts three replicas, es: Otro equipo arranca tres réplicas }
+          program: { do: pause, file: scheduler.sh }
+        - run: |
+            echo "---
+            {apiVersion: apps/v1, kind: ReplicaSet, metadata: {name: <shop>}, spec: {replicas: 3, selector: {matchLabels: {app: <shop>}},
+              template: {metadata: {labels: {app: <shop>, trial: shop}}, spec: {$(idle 0)}}}}" | kubectl create -f -
+          until: count=$(kubectl get pods -l trial=shop -o name | wc -l); echo $count; test $count = 3
+          keep: created
+          within: 45s
+          failure:
+            en: The ReplicaSet <shop> wants 3 pods. After 45 s, it has <created>.
+            es: El ReplicaSet <shop> pide 3 pods. Después de 45 s tiene <created>.
+        - program: { do: resume, file: scheduler.sh }
+          until: |
+            kubectl get pods -l trial=shop -o jsonpath='{range .items[*]}{.spec.nodeName}{"\n"}{end}' |
+              awk '/node-1/ { one++ } /node-2/ { two++ } END { print one + 0, two + 0; exit one + two != 3 }'
+          keep: one two
+          within: 45s
+          failure:
+            en: The ReplicaSet <shop> has 3 pods. After 45 s, my-scheduler/scheduler.sh has bound <one> to node-1 and <two> to node-2.
+            es: El ReplicaSet <shop> tiene 3 pods. Después de 45 s, my-scheduler/scheduler.sh ha asignado <one> a node-1 y <two> a node-2.
+        - run: test <one> -gt 0 -a <two> -gt 0
+          failure:
+            en: Another team's ReplicaSet has <one> pods on node-1 and <two> on node-2. This stage asks my-scheduler/scheduler.sh to spread the pods of each owner, even without requests.
+            es: El ReplicaSet de otro equipo tiene <one> pods en node-1 y <two> en node-2. Esta etapa pide que my-scheduler/scheduler.sh reparta los pods de cada dueño, aun sin requests.
+        - run: |
+            kubectl get pods --all-namespaces -o json | jq -r '
+              def milli: if endswith("m") then .[:-1] | tonumber else tonumber * 1000 end;
+              def requested($node): [.items[].spec | select(.nodeName == $node) | .containers[].resources.requests.cpu // "0" | milli] | add;
+              "\(requested("node-1")) \(requested("node-2"))"' | awk '{ print; exit ($1 - $2) * (<one> - <two>) > 0 }'
+          keep: cpuOne cpuTwo
+          failure:
+            en: my-scheduler/scheduler.sh bound <one> of 3 replicas to node-1 (<cpuOne>m of CPU requested) and <two> to node-2 (<cpuTwo>m). The fuller node got more.
+            es: my-scheduler/scheduler.sh asignó <one> de 3 réplicas a node-1 (<cpuOne>m de CPU pedidos) y <two> a node-2 (<cpuTwo>m). El nodo más lleno recibió más.
         - doing: { en: <node> loses power, es: <node> se apaga }
           fault: { kind: power, host: <node> }
           until: kubectl exec client -- sh -c 'for n in 1 2 3 4 5; do curl -sS -m 0.2 <address> && exit; done; exit 1'
@@ -126,7 +188,7 @@ steps:
   - id: replace
     stage:
       title: { en: Back to full strength, es: De nuevo al completo }
-      hints: [{ say: describe }, { say: toleration }]
+      hints: [{ say: own }, { say: toleration }]
       programs: *programs
       trial:
         - *start
@@ -144,8 +206,7 @@ steps:
           keep: count
           within: 45s
           failure:
-            en: node-2 lost power 100 s ago. cafe.yaml wants <want> pods, and <count> are Ready on node-1, the only worker that is left. See kubectl get pods -o wide.
-            es: node-2 se apagó hace 100 s. cafe.yaml pide <want> pods y hay <count> Ready en node-1, el único worker que queda. Mira kubectl get pods -o wide.
-        - *answers
+            en: node-2 lost power 100 s ago. cafe.yaml wants <want> pods, and <count> are Ready on node-1, the only worker that is left.
+            es: node-2 se apagó hace 100 s. cafe.yaml pide <want> pods y hay <count> Ready en node-1, el único worker que queda.
 
   - { id: yours, picture: [stage, pod/client, service/cafe] }

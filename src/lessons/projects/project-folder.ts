@@ -31,9 +31,11 @@ function needsSubfolder(files: SharedFiles, id: string, projects: Projects, resi
   const { names } = fileRuleOf(project);
   // Without the program, a file such as tools.sh is not the project's, and would keep the starter out.
   if (programsOf(project).length > 0 && hasAny(names)) return true;
-  // Two projects may begin with a file of the same name. Then the other files tell whose it is.
+  // Two projects may begin with a file of the same name. Then the other files tell whose it is, except those in a project's subfolder.
+  const isTelling = (name: string) =>
+    !names.includes(name) && !projects.ids.some((each) => name.startsWith(`${each}/`));
   const hasOtherFilesOf = (other: Project | undefined) =>
-    other && hasAny(Object.keys(other.stages.at(-1)?.solution ?? {}).filter((name) => !names.includes(name)));
+    other && hasAny(Object.keys(other.stages.at(-1)?.solution ?? {}).filter(isTelling));
   const taken = filesOfAll([...residents, ...projects.ids.filter((other) => hasOtherFilesOf(projects.get(other)))]);
   if (hasAny(mainFilesOf(project).filter((name) => !taken.includes(name)))) return false;
   if (residents.length > 0 || hasAny(filesOfAll(projects.ids))) return true;

@@ -36,6 +36,25 @@ test("the learner's program runs in its own folder, and ours in the others", { t
   expect(details).toEqual(['2']);
 });
 
+test('the manifest that passed `spread` in 1.2 is told which file the stage now asks for', {
+  timeout: 120_000,
+}, async () => {
+  const cafe = project.stages[0]!.solution['cafe.yaml']!.replace(
+    /( +)image: .*/,
+    '$&\n$1resources: {requests: {cpu: 500m}}',
+  );
+  const details: string[] = [];
+  for await (const news of tryStages(lesson, { 'cafe.yaml': cafe }, { stages: ['spread'], seed: 1 }))
+    if (news.kind === 'result') details.push(news.result.detail.en);
+  expect(details.join()).toContain(
+    '3 pods on node-1 and 0 on node-2. This stage asks my-scheduler/scheduler.sh to spread',
+  );
+});
+
+test('the better scheduler needs only the tools that my-scheduler gives', () => {
+  expect(project.stages[1]!.solution['my-scheduler/tools.sh']).toBe(project.sources[0]!.solution['tools.sh']);
+});
+
 test('a program from a project that does not exist is a mistake of the lesson', () => {
   const { complaints } = loadLessons(nodeFiles, [lesson.folder]);
   expect(complaints[0]?.message).toBe("from: there is no earlier project 'my-scheduler'");

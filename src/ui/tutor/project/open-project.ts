@@ -44,7 +44,7 @@ import { programViews } from './program-views.ts';
 import type { ProjectControls, ProjectView, TryViewer } from './project-view.ts';
 import { RealCluster } from './real-cluster.ts';
 import { changesToSolution, fileToEdit } from './solution.ts';
-import { finishedSources, ownersNotes } from './sources.ts';
+import { finishedSources, ownersNotes, standInsToEdit } from './sources.ts';
 import { Trials, type TrialsOptions } from './trials.ts';
 import { Try } from './try.ts';
 
@@ -301,17 +301,20 @@ export class OpenProject implements ProjectControls {
     const { starters = {} } = run.stage ?? (project.programs.length > 0 ? open : undefined) ?? {};
     if (open) own.giveStarters(starters, isNew);
     this.#tellIfInPod(run.stage);
+    const { store } = this.#files;
+    const giveStandIns = () => own.giveStarters(standInsToEdit(project, run.stagesSoFar.at(-1), textsOf(store.files)));
     run.onArrival = (stage) => {
+      giveStandIns();
       if (!this.#passed.has(stage.id)) own.giveStarters(stage.starters);
       this.#tellIfInPod(stage);
     };
     const isUntouched = areSameFiles(this.files, starters);
-    const { store } = this.#files;
     const sources = await finishedSources(project, textsOf(store.files), this.#options);
     own.home.change(() => sources);
     if (store.folder && sources.length > 0) store.notify({ kind: 'sources', paths: sources.map(({ path }) => path) });
     this.#files.introduce();
     this.#tell(...ownersNotes(project, this.files));
+    giveStandIns();
     const note = await own.start();
     if (note && !isUntouched && (!this.#options.command || own.refusedLine)) this.#tell(note);
   }

@@ -1,8 +1,8 @@
 /** Gives a project the learner's programs from the projects that they have finished, and says whose each program is. */
 
 import { fileRuleOf, ownFiles } from '../../../lessons/projects/own-files.ts';
-import type { Project, ProjectFiles } from '../../../lessons/projects/project.ts';
-import { pathOf, standIns } from '../../../lessons/projects/sources.ts';
+import type { Project, ProjectFiles, Stage } from '../../../lessons/projects/project.ts';
+import { pathOf, standIns, withStandIns } from '../../../lessons/projects/sources.ts';
 import { passedIn } from '../saving/progress-file.ts';
 import { progressOf } from '../saving/progress-recorder.ts';
 import type { ProgressStore } from '../saving/progress-store.ts';
@@ -27,10 +27,20 @@ export async function finishedSources(
     if (!project || !passedIn(progressOf(progress, id)).includes(lastStage)) continue;
     const rule = fileRuleOf(project, projects);
     const work = await workOf(new RecordFile(options.files, directory, id).read(), rule, options);
-    for (const [path, after] of ownFiles(rule, work.files))
-      changes.push({ path: `${id}/${path}`, after, cause: 'starter' });
+    const own = ownFiles(rule, work.files);
+    // A learner who has finished with --run has written no script.
+    const scripts = project.programs.map(({ file }) => own.get(file)?.text);
+    if (scripts.some((text) => text === undefined || rule.starters?.includes(text))) continue;
+    for (const [path, after] of own) changes.push({ path: `${id}/${path}`, after, cause: 'starter' });
   }
   return changes;
+}
+
+/** @returns the files of our stand-ins that this stage or an earlier one asks the learner to improve */
+export function standInsToEdit({ sources }: Project, stage: Stage | undefined, files: ProjectFiles): ProjectFiles {
+  const unchanged = standIns(sources, stage?.solution ?? {});
+  const toEdit = standIns(sources, files).filter((source) => !unchanged.includes(source));
+  return withStandIns(toEdit, {});
 }
 
 /** @returns no note if the project runs only its own programs */

@@ -59,6 +59,7 @@ export class Computer {
       cluster,
       shell,
       notes,
+      run,
       toFirstStage() {
         while (!run.stage) run.next();
       },

@@ -214,12 +214,32 @@ test('one folder holds the series, and a finished program goes into the last pro
     expect(textsIn(join(folder, id))).toEqual(projects.get(id)?.stages[0]?.starters);
   expect(Object.keys((await computer.open(folder)).project.files)).toEqual(['cafe.yaml']);
   computer.progress.changeLesson('my-scheduler', { passed: ['outage'] });
+  // After --run, the script is still the starter.
+  expect((await computer.open(folder, 'my-kubernetes')).notes()).toContain('stands in for: `my-scheduler`');
+  writeInto(folder, { 'my-scheduler/scheduler.sh': 'sleep 8' });
   const last = await computer.open(folder, 'my-kubernetes');
   expect(last.notes()).toMatch(
     /run here: `my-scheduler\/scheduler.sh`.\n.*for: `my-controller`, `my-proxy`, `my-kubelet`./,
   );
   await last.type('echo sleep 9 > my-scheduler/scheduler.sh');
   expect((await computer.open(folder, 'my-kubernetes')).project.files['my-scheduler/scheduler.sh']).toBe('sleep 9\n');
+  expect(filesIn(folder)['my-scheduler/scheduler.sh']).toBe('sleep 8');
+});
+
+test.each([
+  ['spread', ['open']],
+  ['replace', ['open', 'spread']],
+])('at the stage %s, a learner without a finished scheduler gets a copy of ours to improve', async (stage, passed) => {
+  const computer = new Computer();
+  await (await computer.open(undefined, 'my-scheduler')).type('echo sleep 8 > scheduler.sh');
+  computer.progress.changeLesson('my-kubernetes', { passed });
+  const { project, run, type } = await computer.open(undefined, 'my-kubernetes');
+  expect(run.stage?.id).toBe(stage);
+  expect(project.files['my-scheduler/scheduler.sh']).toBe(
+    projects.get('my-scheduler')?.stages.at(-1)?.solution['scheduler.sh'],
+  );
+  await type('solution use');
+  expect((await computer.open(undefined, 'my-scheduler')).project.files['scheduler.sh']).toBe('sleep 8\n');
 });
 
 test.each([
@@ -227,6 +247,7 @@ test.each([
   ['my-scheduler', ['README.md'], ''],
   ['my-scheduler', ['cafe.yaml', 'scheduler.sh', 'my-scheduler/scheduler.sh'], ''],
   ['my-cafe', ['cafe.yaml', 'scheduler.sh'], ''],
+  ['my-cafe', ['cafe.yaml', 'my-scheduler/scheduler.sh'], ''],
   ['my-kubernetes', ['my-scheduler/scheduler.sh'], ''],
   ['my-kubernetes', ['cafe.yaml', 'db.yaml'], 'my-kubernetes'],
   ['my-scheduler', ['tools.sh'], 'my-scheduler'],

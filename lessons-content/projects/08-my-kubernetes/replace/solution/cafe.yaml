@@ -20,9 +20,6 @@ spec:
       containers:
       - name: cafe
         image: ghcr.io/stefanprodan/podinfo:6.14.1
-        resources:
-          requests:
-            cpu: 500m
 ---
 apiVersion: v1
 kind: Service
