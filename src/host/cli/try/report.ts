@@ -5,6 +5,7 @@ import type { Project, Stage, StageResult } from '../../../lessons/projects/proj
 import { wrap } from '../../../ui/tutor/line.ts';
 import { composeMarkdown } from '../../../ui/tutor/medium/markdown-lines.ts';
 import { logLines } from '../../../ui/tutor/project/program-output.ts';
+import { withoutBash } from '../../../ui/tutor/project/without-bash.ts';
 import { TRY_TEXT } from '../../../ui/tutor/text/try.ts';
 import { suggestedCommand } from '../return-command.ts';
 import type { ProjectRequest } from './own-program.ts';
@@ -77,8 +78,10 @@ function failureText(report: Report, { id, log = [] }: StageResult): string {
   const width = Math.min(terminalWidth(), TEXT_WIDTH) - INDENT.length;
   const task = composeMarkdown(taskOf(report, id), width, { paint: (_style, text) => text });
   const tutor = suggestedCommand(['learn', lesson.id], ['run', 'files', 'lessons', 'lang'], parsed, context);
+  // The verdict has already said why the program was given up.
+  const events = log.filter(({ kind }) => kind !== 'unconnected' && kind !== 'excess');
   return [
-    log.length > 0 ? `\n${words.log}\n${indented(logLines(log, language))}` : '',
+    events.length > 0 ? `\n${words.log}\n${indented(logLines(events, language))}` : '',
     `\n${words.task(number)}\n${indented(task)}\n`,
     parsed.values.has('stage') ? '' : `${words.onlyStage(number)}\n`,
     `${words.hints}\n${indented([tutor])}`,
@@ -87,8 +90,7 @@ function failureText(report: Report, { id, log = [] }: StageResult): string {
 
 /** @returns Markdown */
 function taskOf({ language, lesson, parsed }: Report, id: string): string {
-  const { steps, withoutBash } = lesson.texts[language];
-  return (parsed.values.has('run') ? withoutBash?.[id] : undefined) ?? steps[id] ?? '';
+  return (parsed.values.has('run') ? withoutBash(lesson) : lesson).texts[language].steps[id] ?? '';
 }
 
 function stageText(report: Report, mark: string, { id, title }: Stage, detail: string): string {

@@ -8,7 +8,7 @@ config.loadFromFile(process.env.KUBECONFIG);
 const core = config.makeApiClient(k8s.CoreV1Api);
 
 async function schedule() {
-  const pods = await core.listPodForAllNamespaces({ fieldSelector: 'spec.nodeName=' });
+  const pods = await core.listNamespacedPod({ namespace: 'default', fieldSelector: 'spec.nodeName=' });
   for (const pod of pods.items) {
     console.log(pod.metadata.name, 'has no node');
     // Each call takes one object, as in core.createNamespacedBinding({ namespace, body }).

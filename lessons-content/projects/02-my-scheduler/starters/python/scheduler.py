@@ -9,10 +9,10 @@ core = client.CoreV1Api()
 
 
 def schedule():
-    for pod in core.list_pod_for_all_namespaces(field_selector="spec.nodeName=").items:
+    for pod in core.list_namespaced_pod("default", field_selector="spec.nodeName=").items:
         print(pod.metadata.name, "has no node")
         # The client cannot decode the answer to a Binding, and raises although it has worked. This avoids that:
-        #   core.create_namespaced_binding(namespace, body, _preload_content=False)
+        #   core.create_namespaced_binding("default", body, _preload_content=False)
         # A body can be a plain dict. kubernetes.utils.parse_quantity reads amounts such as "500m".
 
 

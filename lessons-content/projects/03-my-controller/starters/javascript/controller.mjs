@@ -8,7 +8,7 @@ config.loadFromFile(process.env.KUBECONFIG);
 const apps = config.makeApiClient(k8s.AppsV1Api);
 
 async function reconcile() {
-  const replicaSets = await apps.listReplicaSetForAllNamespaces();
+  const replicaSets = await apps.listNamespacedReplicaSet({ namespace: 'default' });
   for (const replicaSet of replicaSets.items) {
     console.log(replicaSet.metadata.name, 'wants', replicaSet.spec.replicas);
     // Pods are in k8s.CoreV1Api. The items of a list have no kind and no apiVersion.

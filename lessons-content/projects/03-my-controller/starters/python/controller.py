@@ -9,7 +9,7 @@ core, apps = client.CoreV1Api(), client.AppsV1Api()
 
 
 def reconcile():
-    for replica_set in apps.list_replica_set_for_all_namespaces().items:
+    for replica_set in apps.list_namespaced_replica_set("default").items:
         print(replica_set.metadata.name, "wants", replica_set.spec.replicas)
         # Answers have Python's names (owner_references), and a dict that you send has the API's (ownerReferences).
         # In the items of a list, kind and api_version are None. A dict as a patch is a strategic merge patch.
