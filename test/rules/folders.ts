@@ -140,6 +140,7 @@ export const HOSTED: readonly Folder[] = [
     content: "`createCluster`, the package's entry point for tests; it turns a dump into a spec",
     imports: [...READER, 'cluster/copy'],
   },
+  { path: 'host/outside', content: "runs the learner's own program as a real process in a trial", imports: READER },
   {
     path: 'host/dev',
     content: 'benchmarks and fuzzers; some run etcd alone on a kernel',
