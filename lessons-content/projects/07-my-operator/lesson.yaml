@@ -30,8 +30,17 @@ project:
       test "${value:-0}" = "$4"
     }
     exists() { kubectl get "$1" "$2" --ignore-not-found -o name | grep .; }
-    registered() { test -n "$(kubectl get configmap records -n dns -o "jsonpath={.data.$1}")"; }
-    forgotten() { if registered "$1"; then return 1; fi; }
+    record() { kubectl get configmap records -n dns -o "jsonpath={.data.$1}"; }
+    registered() { test "$(record "$1")" = "$1.default.svc"; }
+    forgotten() { test -z "$(record "$1")"; }
+    # Prints what is left of a deleted Website, and fails if anything is.
+    cleaned() {
+      left=$(exists website "$1" || true; forgotten "$1" || echo "data.$1 (ConfigMap records)")
+      echo $left
+      test -z "$left"
+    }
+    finalizers() { kubectl get website "$1" --ignore-not-found -o jsonpath='{.metadata.finalizers[*]}'; }
+    uids() { kubectl get deployment,service "$1" --ignore-not-found -o jsonpath='{.items[*].metadata.uid}'; }
     gone() { if exists "$1" "$2"; then return 1; fi; }
     # Repeats a check for 45 s. If it never holds, the error is what the operator's pod was last refused.
     soon() {
@@ -42,23 +51,42 @@ project:
       kubectl logs deployment/operator --tail 40 | grep -o 'cannot [a-z]* resource.*' | tail -n 1 >&2
       return 1
     }
+  invariant:
+    - until: |
+        wrong=$(kubectl get websites,deployments,services -o json | jq -r '.items as $all
+          | $all[] | select(.kind == "Website" and .metadata.deletionTimestamp == null) | .metadata as $site | ("Deployment", "Service") as $kind
+          | select(any($all[]; .kind == $kind and .metadata.name == $site.name and any(.metadata.ownerReferences[]?; .uid == $site.uid)) | not)
+          | "\($site.name) \($kind)"')
+        echo "$wrong" | head -n 1
+        test -z "$wrong"
+      keep: name kind
+      within: 25s
+      failure:
+        en: At the end, there is no <kind> <name> with the uid of Website <name> in its ownerReferences.
+        es: Al final no hay ningún <kind> <name> con el uid del Website <name> en sus ownerReferences.
+    - run: record mail; test "$(record mail)" = mail.example.com
+      keep: value
+      failure:
+        en: Another team's DNS record, mail, was "mail.example.com", and is now "<value>".
+        es: El registro DNS mail, de otro equipo, era "mail.example.com" y ahora es "<value>".
 steps:
   - { id: welcome }
 
   - id: objects
     stage:
       title: { en: A Website gets its objects, es: Un Website recibe sus objetos }
-      hints: [{ say: second }, { say: service }]
+      hints: [{ say: create }, { say: second }, { say: service }]
       trial:
         - &empty
-          run: kubectl delete website hello --wait=false
+          run: rm -f hello.yaml
         - doing: { en: Somebody creates a Website, es: Alguien crea un Website }
+          start: true
           run: website <shop> <want> "Fresh <word>"
           until: exists deployment <shop>
           within: 25s
           failure:
-            en: Website <shop> is stored, and nothing else has happened. There is no Deployment <shop>.
-            es: El Website <shop> está guardado y no ha pasado nada más. No hay ningún Deployment <shop>.
+            en: Website <shop> is stored, and there is no Deployment <shop>.
+            es: El Website <shop> está guardado y no hay ningún Deployment <shop>.
         - until: exists service <shop>
           within: 25s
           failure:
@@ -69,148 +97,300 @@ steps:
           keep: answer
           within: 40s
           failure:
-            en: Port 80 of Service <shop> should answer "Fresh <word>", and answers "<answer>". Its pods have the label website=<shop>, and listen on port 5678.
-            es: El puerto 80 del Service <shop> debería responder "Fresh <word>" y responde "<answer>". Sus pods tienen la etiqueta website=<shop> y escuchan en el puerto 5678.
+            en: Port 80 of Service <shop> should answer "Fresh <word>", and answers "<answer>".
+            es: El puerto 80 del Service <shop> debería responder "Fresh <word>" y responde "<answer>".
         - run: is deployment <shop> .spec.replicas <want>
           keep: have
           failure:
             en: Website <shop> wants <want> replicas, and its Deployment has <have>.
             es: El Website <shop> pide <want> réplicas y su Deployment tiene <have>.
-        - doing: { en: The Website is deleted, es: Se borra el Website }
+        - doing: { en: A second Website wants no pods yet, es: Un segundo Website aún no pide pods }
+          run: website <blog> 0 Closed
+          until: exists deployment <blog> && exists service <blog>
+          within: 25s
+          failure:
+            en: A second Website, <blog>, wants 0 replicas. It lacks its Deployment or its Service.
+            es: Un segundo Website, <blog>, pide 0 réplicas. Le falta su Deployment o su Service.
+        - run: is deployment <blog> .spec.replicas 0
+          keep: have
+          failure:
+            en: Website <blog> wants 0 replicas, and its Deployment has <have>.
+            es: El Website <blog> pide 0 réplicas y su Deployment tiene <have>.
+        - run: sleep 2; says <blog> ''
+          keep: answer
+          failure:
+            en: Website <blog> wants no pods, but its Service answers "<answer>".
+            es: El Website <blog> no pide pods, pero su Service responde "<answer>".
+        - doing: { en: The first Website is deleted, es: Se borra el primer Website }
           run: kubectl delete website <shop> --wait=false
-          until: gone deployment,service <shop>
+          until: gone website <shop> && gone deployment <shop> && gone service <shop>
           keep: left
           within: 70s
           failure:
-            en: Website <shop> was deleted, and <left> is still there. The garbage collector deletes only objects whose ownerReferences name it.
-            es: Se borró el Website <shop> y <left> sigue ahí. El garbage collector solo borra los objetos cuyas ownerReferences lo nombran.
+            en: Website <shop> was deleted, and <left> is still there.
+            es: Se borró el Website <shop> y <left> sigue ahí.
+        # The invariant checks its objects.
+        - doing: { en: A new Website takes its name, es: Un Website nuevo toma su nombre }
+          run: website <shop> 0 Closed
 
   - id: heal
     stage:
       title: { en: It heals them, es: Los repara }
-      hints: [{ say: exists }, { say: apply }]
+      hints: [{ say: declare }, { say: apply }]
+      wrong: ["sed -i 's/kubectl apply -f -/& || break/' operator.sh"]
       trial:
         - *empty
-        - run: website <shop> 1 "Fresh <word>"
+        - start: true
+          run: website <shop> 1 "Fresh <word>"
         - *serves
         - doing: { en: Somebody scales its Deployment to zero, es: Alguien reduce su Deployment a cero }
-          run: kubectl scale deployment <shop> --replicas 0
+          run: uids <shop> > /tmp/uids; kubectl scale deployment <shop> --replicas 0
           until: is deployment <shop> .spec.replicas 1
           keep: have
           within: 25s
           failure:
-            en: Somebody scaled Deployment <shop> to 0 by hand, and the site went down. Website <shop> still wants 1 replica, and the Deployment has <have>.
-            es: Alguien redujo a mano el Deployment <shop> a 0 y el sitio se cayó. El Website <shop> sigue pidiendo 1 réplica y el Deployment tiene <have>.
-        - doing: { en: Somebody deletes its Service, es: Alguien borra su Service }
+            en: Somebody scaled Deployment <shop> to 0 by hand. Website <shop> still wants 1 replica, and the Deployment has <have>.
+            es: Alguien redujo a mano el Deployment <shop> a 0. El Website <shop> sigue pidiendo 1 réplica y el Deployment tiene <have>.
+        - doing: { en: Somebody changes its image, es: Alguien cambia su imagen }
+          run: kubectl get deployment <shop> -o jsonpath='{.spec.template.spec.containers[0].image}'
+          keep: image
+        - run: kubectl set image deployment/<shop> '*=ngimx'
+          until: is deployment <shop> '.spec.template.spec.containers[0].image' <image>
+          keep: have
+          within: 25s
+          failure:
+            en: Somebody changed the image of Deployment <shop>. It is <have> instead of <image>.
+            es: Alguien cambió la imagen del Deployment <shop>. Es <have> en vez de <image>.
+        - *serves
+        - doing: { en: Somebody changes its Service, es: Alguien cambia su Service }
+          run: |
+            kubectl patch service <shop> --type json -p '[{"op": "replace", "path": "/spec/ports/0/targetPort", "value": 9}]'
+          until: if is service <shop> '.spec.ports[0].targetPort' 9; then exit 1; fi
+          within: 25s
+          failure:
+            en: Somebody changed the targetPort of Service <shop> to 9, and it is still 9.
+            es: Alguien cambió el targetPort del Service <shop> a 9, y sigue siendo 9.
+        - doing: { en: "The API server restarts, and the Website gets a new text", es: El API server se reinicia y el Website recibe un texto nuevo }
+          run: ssh cp-1 'pkill -9 kube-apiserver'; sleep 1
+          until: kubectl get --raw /readyz > /dev/null && exists website <shop>
+          within: 90s
+        - run: website <shop> 1 "No more <word>"
+          until: says <shop> "No more <word>"
+          keep: answer
+          within: 75s
+          failure:
+            en: The API server restarted, and then the text of Website <shop> became "No more <word>". Its Service answers "<answer>".
+            es: El API server se reinició, y luego el texto del Website <shop> pasó a ser "No more <word>". Su Service responde "<answer>".
+        - doing: { en: Nothing is wrong, es: Todo está bien }
+          run: kubectl get deployment <shop> -o jsonpath='{.spec}' > /tmp/spec
+          wait: 10s
+        - &same
+          run: test "$(uids <shop>)" = "$(cat /tmp/uids)"
+          failure:
+            en: "Your program deleted the Deployment or the Service of <shop>: its uid is no longer the same."
+            es: "Tu programa borró el Deployment o el Service de <shop>: su uid ya no es el mismo."
+        - run: test "$(kubectl get deployment <shop> -o jsonpath='{.spec}')" = "$(cat /tmp/spec)"
+          failure:
+            en: Nothing was wrong with <shop>, and your program changed the spec of its Deployment.
+            es: A <shop> no le pasaba nada, y tu programa cambió el spec de su Deployment.
+        - doing: { en: "Somebody deletes its Service, and then its Deployment", es: Alguien borra su Service y luego su Deployment }
           run: kubectl delete service <shop>
           until: exists service <shop>
           within: 25s
           failure:
             en: Service <shop> was deleted, and nobody has created it again.
             es: Se borró el Service <shop> y nadie lo ha vuelto a crear.
-        - doing: { en: The Website gets a new text, es: El Website recibe un texto nuevo }
-          run: website <shop> 1 "No more <word>"
-          until: says <shop> "No more <word>"
-          keep: answer
-          within: 45s
+        - run: kubectl delete deployment <shop>
+          until: exists deployment <shop>
+          within: 25s
           failure:
-            en: The text of Website <shop> is now "No more <word>", and its Service answers "<answer>".
-            es: El texto del Website <shop> ahora es "No more <word>" y su Service responde "<answer>".
-        - run: |
-            uids() { kubectl get deployment,service <shop> --ignore-not-found -o jsonpath='{.items[*].metadata.uid}'; }
-            before=$(uids); sleep 12; test "$(uids)" = "$before"
+            en: Deployment <shop> was deleted, and nobody has created it again.
+            es: Se borró el Deployment <shop> y nadie lo ha vuelto a crear.
+        # It is first in every list.
+        - doing: { en: The API server refuses the Service of another Website, es: El API server rechaza el Service de otro Website }
+          run: website a.<blog> 0 Closed; sleep 1; website <shop> 0 Closed
+          until: is deployment <shop> .spec.replicas 0
+          keep: have
+          within: 25s
           failure:
-            en: Nothing was wrong with <shop>, and you deleted its Deployment or its Service. Visitors lose requests each time. Change objects in place.
-            es: A <shop> no le pasaba nada y borraste su Deployment o su Service. Los visitantes pierden peticiones cada vez. Cambia los objetos sin borrarlos.
+            en: Somebody created Website a.<blog>, a name that no Service may have. Then Website <shop> was scaled to 0, and its Deployment still wants <have>.
+            es: Alguien creó el Website a.<blog>, un nombre que ningún Service puede tener. Luego el Website <shop> se redujo a 0, y su Deployment sigue pidiendo <have>.
+        - run: kubectl delete website a.<blog> --wait=false
 
   - id: status
     stage:
       title: { en: The Website answers back, es: El Website responde }
-      hints: [{ say: ready }, { say: patch }]
+      hints: [{ say: report }, { say: ready }, { say: patch }]
       wrong: ["sed -i 's/${ready:-0}/$replicas/' operator.sh"]
       trial:
         - *empty
         - doing: { en: A pipeline waits for a Website, es: Un pipeline espera a un Website }
+          start: true
           run: website <shop> 1 "Fresh <word>"
         - *serves
         - until: is website <shop> .status.readyReplicas 1
+          keep: have
           within: 25s
           failure:
-            en: <shop> serves its visitors, but kubectl get websites does not show 1 under READY. A pipeline that waits for status.readyReplicas waits for ever.
-            es: <shop> atiende a sus visitantes, pero kubectl get websites no muestra 1 bajo READY. Un pipeline que espera a status.readyReplicas espera para siempre.
+            en: Website <shop> serves its visitors, but its status.readyReplicas is <have> instead of 1.
+            es: El Website <shop> atiende a sus visitantes, pero su status.readyReplicas es <have> en vez de 1.
+        # A status that was wrong for a moment leaves a new resourceVersion. The annotation also makes the two generations differ.
+        - doing: { en: Each of your program's reads fails once, es: Cada lectura de tu programa falla una vez }
+          run: sleep 2; uids <shop> > /tmp/uids; kubectl get website <shop> -o jsonpath='{.metadata.resourceVersion}'
+          keep: version
+        - failReads: 10
+          run: kubectl annotate deployment <shop> example.com/audit=<round> --overwrite
+          until: is website <shop> .metadata.resourceVersion <version>
+          keep: have
+          within: 2s
+          failure:
+            en: "Website <shop> rightly reported 1 ready replica, and your program changed it: its resourceVersion went from <version> to <have>."
+            es: "El Website <shop> informaba bien de 1 réplica lista, y tu programa lo cambió: su resourceVersion pasó de <version> a <have>."
+        - *same
         - doing: { en: "The Website grows, but no node takes pods", es: "El Website crece, pero ningún nodo acepta pods" }
           run: kubectl cordon node-1 node-2 node-3; website <shop> <want> "Fresh <word>"
           until: is website <shop> .status.observedGeneration 2
           keep: have
-          within: 25s
+          within: 30s
           failure:
-            en: The spec of <shop> has changed, and its generation is 2. Its status.observedGeneration is <have>, so nobody can tell whether you have seen the change.
-            es: El spec de <shop> cambió y su generation es 2. Su status.observedGeneration es <have>, así que nadie puede saber si has visto el cambio.
+            en: The spec of Website <shop> has changed once, so its generation is 2. Its status.observedGeneration is <have>.
+            es: El spec del Website <shop> cambió una vez, así que su generation es 2. Su status.observedGeneration es <have>.
         - doing: { en: Its only running pod is lost, es: Se pierde su único pod en marcha }
           run: kubectl delete pods --field-selector status.phase=Running --wait=false
           until: is website <shop> .status.readyReplicas 0
           keep: have
           within: 25s
           failure:
-            en: All pods of <shop> are Pending, and the site is down, but kubectl get websites shows <have> under READY. Report what exists, not what is wanted.
-            es: Todos los pods de <shop> están Pending y el sitio está caído, pero kubectl get websites muestra <have> bajo READY. Informa de lo que hay, no de lo que se pide.
+            en: The only running pod of Website <shop> was deleted, and no node takes new ones. Its status.readyReplicas is <have>.
+            es: Se borró el único pod en marcha del Website <shop> y ningún nodo acepta otros. Su status.readyReplicas es <have>.
 
   - id: finalizer
     stage:
       title: { en: Leave nothing behind, es: No dejes nada atrás }
-      hints: [{ say: branch }, { say: order }]
-      wrong: ["sed -i 's/unregister \"$name\" && release \"$name\"/release \"$name\"; unregister \"$name\"/' operator.sh"]
+      hints: [{ say: sequence }, { say: others }, { say: branch }, { say: order }]
+      wrong:
+        - sed -i 's/unregister "$name" && release "$name"/release "$name"; unregister "$name"/' operator.sh
+        - sed -i 's/ && release/; release/' operator.sh
+        - sed -i 's/hold "$name" || continue/hold "$name"/' operator.sh
       trial:
         - *empty
-        - run: for number in 1 2 3; do website <shop>-$number 0 Closed; done
-          until: registered <shop>-1 && registered <shop>-2 && registered <shop>-3
+        - start: true
+          run: website <shop> 0 Closed
+          until: record <shop>; registered <shop>
+          keep: value
           within: 25s
           failure:
-            en: A new Website has no DNS record; see kubectl get configmap records -n dns -o yaml. Call register for each Website that is not deleted.
-            es: Un Website nuevo no tiene registro DNS; mira kubectl get configmap records -n dns -o yaml. Llama a register para cada Website que no esté borrado.
+            en: In the ConfigMap records of the namespace dns, data.<shop> is "<value>" instead of "<shop>.default.svc".
+            es: En el ConfigMap records del namespace dns, data.<shop> es "<value>" en vez de "<shop>.default.svc".
         - doing: { en: A Website is deleted while your program is down, es: Se borra un Website mientras tu programa está caído }
           run: sleep 2
           program: { do: stop }
-        - run: kubectl delete website <shop>-3 --wait=false; sleep 3; exists website <shop>-3
+        - run: kubectl delete website <shop> --wait=false; sleep 3; exists website <shop>
           failure:
-            en: Website <shop>-3 was deleted while your program was down. It is gone, with its Deployment and its Service, but its DNS record stays, and points at nothing.
-            es: El Website <shop>-3 se borró mientras tu programa estaba caído. Desapareció con su Deployment y su Service, pero su registro DNS sigue ahí y no apunta a nada.
+            en: Website <shop> was deleted while your program was down. It is gone, and its DNS record stays.
+            es: El Website <shop> se borró mientras tu programa estaba caído. Desapareció, y su registro DNS sigue ahí.
         - program: { do: start }
-          until: gone website <shop>-3
+          until: cleaned <shop>
+          keep: left
           within: 25s
           failure:
-            en: Website <shop>-3 was deleted, and is still there, so kubectl delete would hang. It waits until you release it.
-            es: El Website <shop>-3 se borró y sigue ahí, así que kubectl delete se quedaría colgado. Espera a que lo sueltes con release.
-        - run: sleep 2; forgotten <shop>-3
+            en: "Website <shop> was deleted. Still there: <left>."
+            es: "Se borró el Website <shop>. Todavía queda: <left>."
+        - doing: { en: Another team writes just before you do, es: Otro equipo escribe justo antes que tú }
+          program: { do: pause, before: finalizers }
+        - run: website <blog> 0 Closed
+          caught: true
+          within: 25s
           failure:
-            en: You released Website <shop>-3, and its DNS record stays. Call unregister, and do not register it again.
-            es: Soltaste el Website <shop>-3 y su registro DNS sigue ahí. Llama a unregister y no lo vuelvas a registrar.
-        # After the first kill, each round begins at the top of the script.
+            en: Website <blog> is new, and your program has not tried to give it a finalizer.
+            es: El Website <blog> es nuevo, y tu programa no ha intentado ponerle un finalizer.
+        - run: forgotten <blog>
+          failure:
+            en: Website <blog> has a DNS record, and no finalizer yet. If it were deleted now, the record would stay.
+            es: El Website <blog> tiene registro DNS y aún no tiene finalizer. Si se borrara ahora, el registro se quedaría.
+        - run: |
+            kubectl patch website <blog> --type merge -p 'metadata: {finalizers: [example.com/backup]}'
+          program: { do: resume, before: <blog>.default.svc }
+          caught: true
+          within: 35s
+          failure:
+            en: Another team gave Website <blog> a finalizer just before you did. Since then, your program has not tried to write its DNS record.
+            es: Otro equipo le puso un finalizer al Website <blog> justo antes que tú. Desde entonces, tu programa no ha intentado escribir su registro DNS.
+        - run: finalizers <blog>; finalizers <blog> | grep ' ' | grep -q example.com/backup
+          keep: list
+          failure:
+            en: Another team added the finalizer example.com/backup just before you added yours. Website <blog> needs both as you write its DNS record, and has [<list>].
+            es: Otro equipo añadió el finalizer example.com/backup justo antes que tú el tuyo. El Website <blog> necesita ambos cuando escribes su registro DNS, y tiene [<list>].
+        - run: |
+            kubectl patch configmap records -n dns -p 'data: {chat: chat.example.com}'
+            kubectl delete website <blog> --wait=false
+          program: { do: resume }
+          until: finalizers <blog>; test "$(finalizers <blog>)" = example.com/backup
+          keep: list
+          within: 35s
+          failure:
+            en: "Website <blog> was deleted. Only the other team's finalizer, example.com/backup, should be left. Finalizers: [<list>]."
+            es: "Se borró el Website <blog>. Solo debería quedar el finalizer del otro equipo, example.com/backup. Finalizers: [<list>]."
+        - run: sleep 5; forgotten <blog>
+          failure:
+            en: Your finalizer is off the deleted Website <blog>, and its DNS record is there.
+            es: Tu finalizer ya no está en el Website borrado <blog>, y su registro DNS existe.
+        - run: test "$(record chat)" = chat.example.com
+          failure:
+            en: Another team added the DNS record chat just before you wrote yours, and it is lost.
+            es: Otro equipo añadió el registro DNS chat justo antes de que escribieras el tuyo, y se perdió.
         - doing: { en: Your program is killed while it cleans up, es: Tu programa muere mientras limpia }
-          killAfterWrites: 2
+          run: |
+            kubectl patch website <blog> --type merge -p 'metadata: {finalizers: null}'
+            for number in 1 2; do website <shop>-$number 0 Closed; done
+          until: for name in <shop>-{1,2}; do registered $name || { echo $name; exit 1; }; done
+          keep: name
+          within: 35s
+          failure: &unregistered
+            en: Website <name> lacks its DNS record.
+            es: Al Website <name> le falta su registro DNS.
+        # After the first kill, each round begins at the program's start.
+        - wait: 2s
+        - killAfterWrites: 2
           run: kubectl delete website <shop>-<round> --wait=false
           program: { do: kill }
           wait: 12s
-          until: gone website <shop>-<round> && forgotten <shop>-<round>
+          until: cleaned <shop>-<round>
+          keep: left
           within: 40s
           failure:
-            en: Website <shop>-<round> was deleted, and it or its DNS record is still there. Once you release a Website, nothing reminds you of it, so do that last.
-            es: Se borró el Website <shop>-<round>, y él o su registro DNS siguen ahí. Cuando sueltas un Website ya nada te lo recuerda, así que hazlo al final.
-        - doing: { en: A Website is deleted just as you register it, es: Se borra un Website justo cuando lo registras }
-          run: sleep 11
-          program: { do: pause, before: <blog>.default.svc }
-        - run: website <blog> 0 Closed; sleep 14; kubectl delete website <blog> --wait=false
+            en: "Website <shop>-<round> was deleted. Still there: <left>."
+            es: "Se borró el Website <shop>-<round>. Todavía queda: <left>."
+        - doing: { en: A read fails while your program cleans up, es: Una lectura falla mientras tu programa limpia }
+          run: for number in 1 2 3 4; do website <wiki>-$number 0 Closed; done
+          until: for name in <wiki>-{1,2,3,4}; do registered $name || { echo $name; exit 1; }; done
+          keep: name
+          within: 45s
+          failure: *unregistered
+        - wait: 2s
+        - failReads: 3
+          run: kubectl delete website <wiki>-<round> --wait=false
+          until: cleaned <wiki>-<round>
+          keep: left
+          within: 40s
+          failure:
+            en: "Website <wiki>-<round> was deleted. Still there: <left>."
+            es: "Se borró el Website <wiki>-<round>. Todavía queda: <left>."
+        - doing: { en: The DNS provider refuses all changes for a while, es: El proveedor de DNS rechaza todos los cambios por un rato }
+          run: |
+            kubectl patch configmap records -n dns -p 'immutable: true'
+            kubectl delete website <wiki>-4 --wait=false
+          wait: 10s
+        # Only a new ConfigMap is mutable again. The program must not find it missing.
+        - program: { do: pause }
+        - run: kubectl get configmap records -n dns -o json | jq 'del(.immutable)' | kubectl replace --force -f -
           program: { do: resume }
-          wait: 2s
-          until: gone website <blog> && forgotten <blog>
-          within: 25s
+          until: cleaned <wiki>-4
+          keep: left
+          within: 40s
           failure:
-            en: Website <blog> was deleted just as you registered it, and it or its DNS record is still there. Hold a Website before you make anything for it.
-            es: El Website <blog> se borró justo cuando lo registrabas, y él o su registro DNS siguen ahí. Retén un Website con hold antes de crear nada para él.
-        - run: registered mail
-          failure:
-            en: The DNS record mail was another team's, and you removed it.
-            es: El registro DNS mail era de otro equipo y lo quitaste.
+            en: "Website <wiki>-4 was deleted while the ConfigMap records refused all changes for 10 s. Still there: <left>."
+            es: "El Website <wiki>-4 se borró mientras el ConfigMap records rechazaba todo cambio durante 10 s. Todavía queda: <left>."
 
   - id: rights
     stage:
@@ -221,6 +401,7 @@ steps:
       trial:
         - *empty
         - doing: { en: Your operator moves into a pod, es: Tu operador se muda a un pod }
+          start: true
           run: bash deploy.sh; kubectl rollout status deployment operator --timeout 100s
           within: 120s
           failure:
