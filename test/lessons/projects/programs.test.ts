@@ -1,8 +1,10 @@
 /** The learner's scripts as programs of a trial's cluster, with the first stage of my-scheduler. */
+
 import { expect, test } from 'vitest';
+import type { TrialPart } from '../../../src/lessons/projects/project.ts';
 import { FAIL, played, timesOf } from './made-up-trial.ts';
 
-const tried = (script: string | undefined, ...parts) => played({ script }, ...parts);
+const tried = (script: string | undefined, ...parts: Partial<TrialPart>[]) => played({ script }, ...parts);
 
 test.each([
   [undefined, /^There is no file scheduler.sh/],
