@@ -161,8 +161,8 @@ test('an abort ends a try without a result', async () => {
     seed: 1,
     signal: stop.signal,
   }))
-    if (kinds.push(kind) === 2) setTimeout(() => stop.abort(), 50);
-  expect(kinds).toEqual(['progress', 'progress']);
+    if (kinds.push(kind) === 3) setTimeout(() => stop.abort(), 50);
+  expect(kinds).toEqual(['progress', 'cluster', 'progress']);
 });
 
 test('a trial that fails at a script with Windows line ends names them first', async () => {
