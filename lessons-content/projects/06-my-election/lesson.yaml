@@ -26,6 +26,23 @@ project:
     others() { printf 'cp-%s\n' 1 2 3 | grep -v "$1"; }
     # successor HOST OLD
     successor() { last_writer "$1" | grep -v "$2"; }
+    # wrote HOST VERSION COUNT: prints how many writes /work has had since that version, and fails if they are fewer
+    wrote() { writes=$(($(field "$1" Version) - $2)); echo $writes; test $writes -ge "$3"; }
+  invariant:
+    - doing: { en: Exactly one copy must keep working, es: Una sola copia debe seguir trabajando }
+      run: field cp-1 Revision; field cp-1 Version
+      keep: since version
+    - until: wrote cp-1 <version> 3
+      keep: count
+      within: 40s
+      failure:
+        en: "A leader must keep working. Writes to /work in the last 40 s: <count>."
+        es: "Un líder debe seguir trabajando. Escrituras en /work en los últimos 40 s: <count>."
+    - run: at_most_one cp-1 <since>
+      keep: names
+      failure:
+        en: Only one copy may work, but the last writes to /work came from <names>.
+        es: Solo una copia puede trabajar, pero las últimas escrituras en /work vinieron de <names>.
 steps:
   - { id: welcome }
 
@@ -39,7 +56,12 @@ steps:
         # The worst moment: each copy has read all that it wants, and none has written yet.
         - doing: { en: Three copies start at once, es: Arrancan tres copias a la vez }
           program: { do: pause, before: '"Put"' }
-        - run: field cp-1 Revision; sleep 1
+          caught: true
+          within: 30s
+          failure:
+            en: In 30 s, no copy has tried to write to etcd.
+            es: En 30 s, ninguna copia ha intentado escribir en etcd.
+        - run: field cp-1 Revision
           keep: since
           program: { do: resume, host: <first> }
           wait: 2s
@@ -60,16 +82,17 @@ steps:
   - id: lease
     stage:
       title: { en: The leader dies, es: El líder muere }
-      hints: [{ say: grant }, { say: renew }]
+      hints: [{ say: attach }, { say: grant }, { say: renew }]
       wrong: ["sed -i /keep-alive/d election.sh"]
       trial:
         - *leader
+        # As long as a takeover may last, so that a long lease cannot replace the renewals.
         - doing: { en: A leader works undisturbed, es: Un líder trabaja sin que nadie lo moleste }
-          run: since=$(field cp-1 ModRevision); sleep 20; at_most_one cp-1 $((since - 1))
+          run: since=$(field cp-1 ModRevision); sleep 30; at_most_one cp-1 $((since - 1))
           keep: names
           failure:
-            en: "Nothing happened to the leader on <leader>, but within 20 s these wrote to /work: <names>. A leader that lives must keep its place."
-            es: "Al líder de <leader> no le pasó nada, pero en 20 s escribieron en /work: <names>. Un líder vivo debe conservar su puesto."
+            en: "Nothing happened to the leader on <leader>, but within 30 s these wrote to /work: <names>. A leader that lives must keep its place."
+            es: "Al líder de <leader> no le pasó nada, pero en 30 s escribieron en /work: <names>. Un líder vivo debe conservar su puesto."
         - doing: { en: The leader is killed for good, es: El líder muere para siempre }
           program: { do: stop, host: <leader> }
           until: successor cp-1 <leader>
@@ -80,8 +103,8 @@ steps:
         - run: since=$(field cp-1 ModRevision); sleep 5; at_most_one cp-1 $((since - 1))
           keep: names
           failure:
-            en: "The leader on <leader> was killed, and both other copies took its place. These write to /work: <names>."
-            es: "El líder de <leader> murió y las otras dos copias ocuparon su lugar. Estas escriben en /work: <names>."
+            en: "The leader on <leader> was killed, and more than one copy has written to /work since: <names>."
+            es: "El líder de <leader> murió, y desde entonces más de una copia ha escrito en /work: <names>."
 
   - id: lost
     stage:
@@ -97,8 +120,8 @@ steps:
           keep: next
           within: 40s
           failure:
-            en: <leader> has been cut off for 40 s, and no other copy has written to /work, although their two etcd members have a quorum.
-            es: <leader> lleva 40 s aislado y ninguna otra copia ha escrito en /work, aunque sus dos miembros de etcd tienen quórum.
+            en: <leader> has been cut off for 40 s, and no other copy has written to /work.
+            es: <leader> lleva 40 s aislado y ninguna otra copia ha escrito en /work.
         # A write that was on its way may still arrive. That is the subject of the next stage.
         - doing: { en: The network is repaired, es: Se repara la red }
           heal: { kind: partition, hosts: [<leader>] }
@@ -106,16 +129,16 @@ steps:
         - run: since=$(field <second> Revision); sleep 6; at_most_one <second> $since
           keep: names
           failure:
-            en: "<leader> was cut off, and <next> took over. The network has been back for 18 s, and now there are two leaders. These write to /work: <names>."
-            es: "<leader> quedó aislado y <next> tomó el relevo. La red volvió hace 18 s y ahora hay dos líderes. Estas copias escriben en /work: <names>."
+            en: "<leader> was cut off, and <next> took over. The network has been back for 18 s, and more than one copy writes to /work: <names>."
+            es: "<leader> quedó aislado y <next> tomó el relevo. La red volvió hace 18 s y más de una copia escribe en /work: <names>."
         - doing: { en: The other two copies are killed, es: Mueren las otras dos copias }
           program: { do: stop, host: <second> }
         - program: { do: stop, host: <third> }
           until: test "$(last_writer <second>)" = <leader>
           within: 40s
           failure:
-            en: Only the copy on <leader> is left, and it has not written to /work for 40 s. A leader that has lost must become a candidate again.
-            es: Solo queda la copia de <leader> y lleva 40 s sin escribir en /work. Un líder que perdió debe volver a ser candidato.
+            en: Only the copy on <leader> is left, and it has not written to /work for 40 s.
+            es: Solo queda la copia de <leader> y lleva 40 s sin escribir en /work.
 
   - id: fence
     stage:
@@ -124,16 +147,22 @@ steps:
       wrong:
         - |
           sed -i '/put \/work/c printf "value(\\"/leader\\") = \\"$me\\"\\n\\nput /work $me\\n\\n\\n" | etcdctl txn' election.sh
+        - sed -i '/put \/work/s/ || exit 1//' election.sh
       trial:
         - *leader
         - doing: { en: The leader freezes just before a write, es: El líder se congela justo antes de escribir }
           program: { do: pause, host: <leader>, before: &write '"key":"/work","value"' }
-          until: successor cp-1 <leader>
+          caught: true
+          within: 15s
+          failure:
+            en: The leader on <leader> has not tried to write to /work for 15 s.
+            es: El líder de <leader> lleva 15 s sin intentar escribir en /work.
+        - until: successor cp-1 <leader>
           keep: next
           within: 35s
           failure:
-            en: The leader on <leader> has been frozen for 30 s, and no other copy has written to /work.
-            es: El líder de <leader> lleva 30 s congelado y ninguna otra copia ha escrito en /work.
+            en: The leader on <leader> has been frozen for 35 s, and no other copy has written to /work.
+            es: El líder de <leader> lleva 35 s congelado y ninguna otra copia ha escrito en /work.
         - doing: { en: It wakes up, es: Se despierta }
           run: field cp-1 Revision
           keep: since
@@ -147,21 +176,34 @@ steps:
           keep: second third
           program: { do: stop, host: <second> }
         - program: { do: stop, host: <third> }
-        - doing: { en: The new leader freezes too, es: El nuevo líder también se congela }
+        - doing: { en: Somebody deletes /leader, es: Alguien borra /leader }
+          run: ssh cp-1 etcdctl del /leader > /dev/null; field cp-1 Version
+          keep: version
+        - until: wrote cp-1 <version> 1
+          within: 40s
+          failure:
+            en: Only the copy on <next> is left. The key /leader was deleted 40 s ago, and /work has had no write since.
+            es: Solo queda la copia de <next>. La clave /leader se borró hace 40 s y /work no ha recibido escrituras desde entonces.
+        - &freezes
+          doing: { en: The new leader freezes too, es: El nuevo líder también se congela }
           program: { do: pause, host: <next>, before: *write }
-          wait: 5s
+          caught: true
+          within: 15s
+          failure:
+            en: The leader on <next> has not tried to write to /work for 15 s.
+            es: El líder de <next> lleva 15 s sin intentar escribir en /work.
         - run: field cp-1 Version
           keep: count
         - doing: { en: A second copy starts on its machine, es: Arranca una segunda copia en su máquina }
           program: { do: start, host: <next> }
-          until: test "$(field cp-1 Version)" -gt <count>
+          until: wrote cp-1 <count> 1
           within: 30s
           failure:
             en: The leader on <next> is frozen. A second copy has run there for 30 s, and has not written to /work.
             es: El líder de <next> está congelado. Una segunda copia lleva 30 s corriendo ahí y no ha escrito en /work.
         # Both copies have the same name, so each may send one write, and the writes are counted.
-        - program: { do: pause, host: <next>, before: *write }
-          wait: 2s
+        - *freezes
+        # This pause only keeps a second write out of the count, so it need not catch a copy.
         - run: field cp-1 Version
           keep: count
           program: { do: resume, host: <next>, before: *write }
@@ -169,7 +211,7 @@ steps:
         - run: test "$(field cp-1 Version)" -le $((<count> + 1))
           program: { do: resume, host: <next> }
           failure:
-            en: The leader on <next> froze, and a second copy on <next> took over. The first woke up, and etcd accepted the writes of both. They have the same name, but not the same revision.
-            es: El líder de <next> se congeló y una segunda copia en <next> tomó el relevo. La primera despertó y etcd aceptó las escrituras de ambas. Tienen el mismo nombre, pero no la misma revisión.
+            en: The leader on <next> froze, and a second copy on <next> took over. The first woke up, and etcd accepted the writes of both.
+            es: El líder de <next> se congeló y una segunda copia en <next> tomó el relevo. La primera despertó y etcd aceptó las escrituras de ambas.
 
   - { id: real, picture: [close-up/etcd] }
