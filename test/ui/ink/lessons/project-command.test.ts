@@ -1,0 +1,74 @@
+/** `learn PROJECT --run COMMAND` from the screen, with a real process that never connects. */
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
+import { outsideCommand } from '../../../../src/host/outside/outside-command.ts';
+import { type OpenTutor, openTutor } from '../open-tutor.ts';
+
+describe('a learner plays my-operator with a command', { timeout: 120_000 }, () => {
+  const folder = mkdtempSync(join(tmpdir(), 'k8sd-command-'));
+  const write = (name: string, text: string) => writeFileSync(join(folder, name), text);
+  const patiently = { timeout: 100_000 };
+  let app: OpenTutor;
+  beforeAll(async () => {
+    write(
+      'hello.yaml',
+      'apiVersion: example.com/v1\nkind: Website\nmetadata: {name: hello}\nspec: {replicas: 1, text: mine}\n',
+    );
+    const command = outsideCommand({ line: 'node mine.cjs', folder, speed: 1, environment: process.env });
+    app = await openTutor(1, 'en', { lessonId: 'my-operator', command });
+    await app.sees('node mine.cjs runs only in the trials');
+    await app.settled();
+  }, 120_000);
+  afterAll(() => {
+    app.close();
+    expect(app.bug()).toBeUndefined();
+  });
+
+  test("the own cluster has the folder's manifests and no program, and the folder gets no file", async () => {
+    await app.run("sleep 3; kubectl get websites,deployments -o jsonpath='{.items[*].kind} {..spec.text}'");
+    expect(app.tutor.shell?.terminal.lastOutput.trim()).toBe('Website mine');
+    expect(readdirSync(folder)).toEqual(['hello.yaml']);
+  });
+
+  test('a failure leads to the program and its output, and never to the script', async () => {
+    write('mine.cjs', 'console.log("not yet")');
+    await app.run('next');
+    for (const line of ['try', 'clear', 'try']) {
+      await app.run(line);
+      await expect.poll(() => app.tutor.project?.isTrying, patiently).toBe(false);
+    }
+    expect(app.screen()).toMatch(/✗ 1 [\s\S]*Fix your program in your editor/);
+    expect(app.screen()).not.toMatch(/operator\.sh|have not changed/);
+    await app.run('output');
+    expect(app.screen()).toMatch(/Output of node mine.cjs in the trial[\s\S]*│ not yet/);
+  });
+
+  test('the solution is only a model', async () => {
+    const before = app.tutor.project?.files;
+    for (const line of ['solution', 'solution use']) await app.run(line);
+    expect(app.screen()).toMatch(/only a model[\s\S]*only a model/);
+    expect(app.tutor.project?.files).toEqual(before);
+  });
+
+  test.each([
+    ['Ctrl-C', () => app.type('\x03')],
+    ['leaving the project', () => app.tutor.workspaces.leave()],
+  ])('%s ends the process', async (_name, end) => {
+    const file = join(folder, 'pid');
+    const pid = () => (existsSync(file) ? Number(readFileSync(file, 'utf8')) : 0);
+    rmSync(file, { force: true });
+    write('mine.cjs', 'require("fs").writeFileSync("pid", String(process.pid)); setTimeout(() => {}, 60_000)');
+    await app.run('try');
+    await expect.poll(pid, patiently).toBeGreaterThan(0);
+    end();
+    await vi.waitFor(() => expect(() => process.kill(pid(), 0)).toThrow(), 20_000);
+  });
+
+  test('another project does not get the command', async () => {
+    app.tutor.begin('my-scheduler');
+    await app.settled();
+    expect(app.tutor.cluster.scene('en')).toMatchObject({ scheduler: { name: 'scheduler.sh' } });
+  });
+});
