@@ -351,7 +351,7 @@ export class OpenProject implements ProjectControls {
     const picture = pictureAt(lesson, run.state.stepIndex);
     const { failure, progress, shown, stages: tried = [] } = this.#trials.last ?? {};
     const isOfThisStage = tried.length === stagesSoFar.length;
-    const faultyLine = this.#faultyLine(isOfThisStage ? failure?.detail.place : undefined);
+    const faultyLine = this.#faultyLine(isOfThisStage && !this.#runsCommand ? failure?.detail.place : undefined);
     const { command } = this.#options;
     const files = command ? manifestsOf(this.files) : this.files;
     const failed = (isOfThisStage && failure?.detail.en) || '';

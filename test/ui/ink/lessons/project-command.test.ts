@@ -47,8 +47,11 @@ describe('a learner plays my-operator with a command', { timeout: 120_000 }, () 
 
   test('the solution is only a model', async () => {
     const before = app.tutor.project?.files;
-    for (const line of ['solution', 'solution use']) await app.run(line);
-    expect(app.screen()).toMatch(/only a model[\s\S]*only a model/);
+    for (const line of ['solution', 'solution use']) {
+      await app.run('clear');
+      await app.run(line);
+      expect(app.screen()).toContain('only a model');
+    }
     expect(app.tutor.project?.files).toEqual(before);
   });
 
