@@ -25,14 +25,14 @@ export function drawMachines(scene: MachinesScene): Sheet {
   const anchors = new Map<string, Cell>();
   const { head, joint } = headOf(scene);
   sheet.write({ x: 0, y: 0 }, head);
-  const { boxes, hidden } = boxesThatFit(scene);
+  const { boxes, gap, hidden } = boxesThatFit(scene);
   const joints: number[] = [];
   let x = 0;
   for (const { key, rows } of boxes) {
     for (const [down, row] of rows.entries()) sheet.write({ x, y: boxRow + down }, row);
     anchors.set(key, { x, y: noteRow });
     joints.push(x + jointColumn);
-    x += widthOf(rows[0] ?? []) + 1;
+    x += widthOf(rows[0] ?? []) + gap;
   }
   sheet.write({ x: jointColumn, y: 1 }, [span(busOf(joints, joint) + (hidden > 0 ? ` +${hidden}` : ''), 'border')]);
   const noted = (on: Sheet, notes: readonly Note[]) =>
@@ -45,7 +45,7 @@ export function drawMachines(scene: MachinesScene): Sheet {
     scene.notes.filter((note) => !facts.includes(note)),
   );
   const legend = [span(machineWordsIn[scene.language].cpuLegend, 'dim')];
-  const corner = { x: Math.max(widthOf(head) + 3, x - 1 - widthOf(legend)), y: 0 };
+  const corner = { x: Math.max(widthOf(head) + 3, x - gap - widthOf(legend)), y: 0 };
   if (drawn.isFree(corner, widthOf(legend))) drawn.write(corner, legend);
   return noted(drawn, facts);
 }
@@ -75,6 +75,9 @@ function boxesThatFit(scene: MachinesScene) {
   // The CPU takes the room of the real controllers, which are not the subject then.
   const components = hasCpu(scene) && !controllers.isProgram ? [scheduler] : [controllers, scheduler];
   const widths = hasCpu(scene) ? [widthWithBar, widthWithSpaces, ...nodeWidths] : nodeWidths;
+  const forms = widths.map((narrowest) => ({ narrowest, gap: 1 }));
+  // A scheduler chooses among all nodes, so the boxes touch before one is left out.
+  if (hasCpu(scene)) forms.push({ narrowest: 0, gap: 0 });
   const tells = (node: Holder) => isTrouble(node) || notes.some(({ at }) => at === node.key);
   for (
     let shown = [...nodes];
@@ -84,13 +87,13 @@ function boxesThatFit(scene: MachinesScene) {
       1,
     )
   )
-    for (const narrowest of widths) {
+    for (const { gap, narrowest } of forms) {
       const boxes = [...components, ...shown].map((each) => ({
         key: each.key,
         rows: boxRows(each, notes, narrowest),
       }));
-      const width = boxes.reduce((sum, { rows }) => sum + widthOf(rows[0] ?? []) + 1, -1);
-      if (width <= sceneSize.width || shown.length === 0) return { boxes, hidden: nodes.length - shown.length };
+      const width = boxes.reduce((sum, { rows }) => sum + widthOf(rows[0] ?? []) + gap, -gap);
+      if (width <= sceneSize.width || shown.length === 0) return { boxes, gap, hidden: nodes.length - shown.length };
     }
 }
 

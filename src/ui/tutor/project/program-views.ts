@@ -7,7 +7,7 @@ import { shortened } from '../shortened.ts';
 const longestCommand = 20;
 
 /**
- * @param unstarted  the state of the programs if there are no copies
+ * @param unstarted  the state of a program on a machine that has no copy of it
  * @param command    the line of `--run`, which takes the place of the script's name
  */
 export function programViews(
@@ -16,8 +16,9 @@ export function programViews(
   unstarted: ProgramView['state'],
   command: string | undefined,
 ): ProgramView[] {
-  const absent = programs.flatMap(({ file, hosts }) => hosts.map((host) => ({ file, host, state: unstarted })));
-  return (copies.length > 0 ? copies : absent).map((copy) => ({
+  const wanted = programs.flatMap(({ file, hosts }) => hosts.map((host) => ({ file, host, state: unstarted })));
+  const absent = wanted.filter(({ file, host }) => !copies.some((copy) => copy.file === file && copy.host === host));
+  return [...copies, ...absent].map((copy) => ({
     ...copy,
     file: command === undefined ? copy.file : nameOfCommand(command),
     replaces: programs.find(({ file }) => file === copy.file)?.replaces,

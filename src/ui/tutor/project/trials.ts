@@ -150,7 +150,10 @@ export class Trials {
   }
 
   #programsOf({ project }: Lesson, stageId: string, copies: readonly ProgramCopy[]): ProgramView[] {
-    const programs = project?.stages.find(({ id }) => id === stageId)?.programs ?? project?.programs ?? [];
+    const ofStage = project?.stages.find(({ id }) => id === stageId)?.programs;
+    // A stage may start only some of the project's programs. The components of the others are out all the same.
+    const others = project?.programs.filter(({ replaces }) => !ofStage || replaces) ?? [];
+    const programs = [...(ofStage ?? []), ...others];
     return programViews(programs, copies, 'unstarted', this.#options.command?.line);
   }
 }

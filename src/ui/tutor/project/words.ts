@@ -19,7 +19,7 @@ export const projectEnglish = {
   },
   onlyInTrials: (command: string) => `**${command}** runs only in the trials of \`try\`, not in this cluster.`,
   needsPod: (file: string) =>
-    `This stage needs a simulated pod, where your command cannot run. In its trial, our ${file} from the stage before stands in.`,
+    `This stage needs a simulated pod, where your command cannot run. In its trial, our ${file} from the stage before stands in. Use \`look\` to examine that pod.`,
   writeProgram: 'Write your program in your editor, then type `try`.',
   fixProgram: 'Fix your program in your editor, then `try` again.',
   onlyModel: 'The solution is in bash, so it is only a model for your program.',
@@ -130,7 +130,7 @@ export const projectSpanish: typeof projectEnglish = {
   },
   onlyInTrials: (command) => `**${command}** solo se ejecuta al \`probar\`, no en este clúster.`,
   needsPod: (file) =>
-    `Esta etapa necesita un pod simulado, donde tu comando no puede ejecutarse. En su prueba lo sustituye nuestro ${file} de la etapa anterior.`,
+    `Esta etapa necesita un pod simulado, donde tu comando no puede ejecutarse. En su prueba lo sustituye nuestro ${file} de la etapa anterior. Usa \`mirar\` para examinar ese pod.`,
   writeProgram: 'Guarda tu programa en tu editor y luego escribe `probar`.',
   fixProgram: 'Arregla tu programa en tu editor y vuelve a `probar`.',
   onlyModel: 'La solución está en bash, así que solo es un modelo para tu programa.',

@@ -13,7 +13,7 @@ export const programTones: Readonly<Record<ProgramView['state'], Tone>> = {
   onlyInTrials: 'plain',
 };
 
-export function withPrograms(scene: Scene, { focus, language }: Subject): Scene {
+export function withPrograms(scene: Scene, { entries, focus, language }: Subject): Scene {
   const { programs = [], real } = focus ?? {};
   if (scene.kind === 'closeUp' && real) {
     const text = machineWordsIn[language].real(real.names.join(', '));
@@ -23,8 +23,11 @@ export function withPrograms(scene: Scene, { focus, language }: Subject): Scene 
   const groups = new Map(programs.map((program) => [`${program.file} ${program.state}`, program]));
   const own = [...groups.values()].map((program) => noteOn(program, programs, scene));
   const firstFact = scene.notes.findLastIndex(({ moment }) => moment !== 'fact') + 1;
-  // A program that has no place on a path must not come between a part and its own note.
-  const isAside = scene.kind === 'path' && own.every(({ at, moment }) => at === undefined && moment === 'fact');
+  // A program that has no place on a path must not come between a part and its own note, if the lesson has named that part.
+  const isAside =
+    scene.kind === 'path' &&
+    entries.some((entry) => entry !== 'path') &&
+    own.every(({ at, moment }) => at === undefined && moment === 'fact');
   return { ...scene, notes: scene.notes.toSpliced(isAside ? scene.notes.length : firstFact, 0, ...own) };
 }
 
