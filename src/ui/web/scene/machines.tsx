@@ -21,11 +21,13 @@ export function PanoramaView({ drawing, scene }: { readonly drawing: Drawing; re
   const notes = scene.notes.filter((note) => !isDrawn(note) && !isSentence(note));
   return (
     <div className="sc-panorama" style={{ width: drawing.width + 6 }}>
-      <div className="sc-holders">
-        {scene.nodes.map(({ cpu, key, name }) => (
-          <Cpu key={key} cpu={cpu} name={name} />
-        ))}
-      </div>
+      {scene.nodes.some(({ cpu }) => cpu) && (
+        <div className="sc-holders">
+          {scene.nodes.map(({ cpu, key, name }) => (
+            <Cpu key={key} cpu={cpu} name={name} />
+          ))}
+        </div>
+      )}
       <DrawingView drawing={drawing} />
       <div className="sc-stations">
         {stations.map((station) => (
