@@ -60,7 +60,9 @@ export class Try {
     this.#results.push(isShown ? result : { ...result, world: undefined });
     if (failure) return this.#notesAfter(failure);
     const stage = this.stages.find(({ id }) => id === result.id);
-    const effort = stage && effortText(this.#project, stage, result);
+    // Without the real component's figures, an earlier stage takes one row, so that all fit below the picture.
+    const reference = isShown ? stage?.reference : undefined;
+    const effort = stage && effortText(this.#project, { ...stage, reference }, result);
     const success = this.hasPassed ? this.#results[0]?.success : undefined;
     const offersLook = !result.ok && result.world && !this.isBrief;
     return [

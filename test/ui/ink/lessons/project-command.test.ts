@@ -28,7 +28,7 @@ describe('a learner plays my-operator with a command', { timeout: 120_000 }, () 
 
   test("the own cluster has the folder's manifests and no program, and the folder gets no file", async () => {
     await app.run("sleep 3; kubectl get websites,deployments -o jsonpath='{.items[*].kind} {..spec.text}'");
-    expect(app.tutor.shell?.terminal.lastOutput.trim()).toBe('Website mine');
+    expect(app.tutor.shell?.terminal.lastOutput?.trim()).toBe('Website mine');
     expect(readdirSync(folder)).toEqual(['hello.yaml']);
   });
 
@@ -57,6 +57,7 @@ describe('a learner plays my-operator with a command', { timeout: 120_000 }, () 
 
   test.each([
     ['Ctrl-C', () => app.type('\x03')],
+    ['quitting', () => app.tutor.keepAtExit()],
     ['leaving the project', () => app.tutor.workspaces.leave()],
   ])('%s ends the process', async (_name, end) => {
     const file = join(folder, 'pid');
