@@ -234,9 +234,26 @@ steps:
           failure:
             en: Website <shop> serves its visitors, but its status.readyReplicas is <have> instead of 1.
             es: El Website <shop> atiende a sus visitantes, pero su status.readyReplicas es <have> en vez de 1.
-        # A status that was wrong for a moment leaves a new resourceVersion. The annotation also makes the two generations differ.
+        # The annotation makes the Deployment's generation differ from the Website's.
+        - doing: { en: "The Website grows, but no node takes pods", es: "El Website crece, pero ningún nodo acepta pods" }
+          run: kubectl annotate deployment <shop> example.com/audit=0; kubectl cordon node-1 node-2 node-3; website <shop> <want> "Fresh <word>"
+          until: is website <shop> .status.observedGeneration 2
+          keep: have
+          within: 30s
+          failure: &generation
+            en: The spec of Website <shop> has changed once, so its generation is 2. Its status.observedGeneration is <have>.
+            es: El spec del Website <shop> cambió una vez, así que su generation es 2. Su status.observedGeneration es <have>.
+        - run: sleep 5; is website <shop> .status.observedGeneration 2
+          keep: have
+          failure: *generation
+        - run: is website <shop> .status.readyReplicas 1
+          keep: have
+          failure:
+            en: Website <shop> grew from 1 replica to <want>, and no node takes the new pods. Its status.readyReplicas is <have>.
+            es: El Website <shop> creció de 1 réplica a <want> y ningún nodo acepta los pods nuevos. Su status.readyReplicas es <have>.
+        # A status that was wrong for a moment leaves a new resourceVersion.
         - doing: { en: Each of your program's reads fails once, es: Cada lectura de tu programa falla una vez }
-          run: sleep 2; uids <shop> > /tmp/uids; kubectl get website <shop> -o jsonpath='{.metadata.resourceVersion}'
+          run: uids <shop> > /tmp/uids; kubectl get website <shop> -o jsonpath='{.metadata.resourceVersion}'
           keep: version
         - failReads: 10
           run: kubectl annotate deployment <shop> example.com/audit=<round> --overwrite
@@ -247,14 +264,6 @@ steps:
             en: "Website <shop> rightly reported 1 ready replica, and your program changed it: its resourceVersion went from <version> to <have>."
             es: "El Website <shop> informaba bien de 1 réplica lista, y tu programa lo cambió: su resourceVersion pasó de <version> a <have>."
         - *same
-        - doing: { en: "The Website grows, but no node takes pods", es: "El Website crece, pero ningún nodo acepta pods" }
-          run: kubectl cordon node-1 node-2 node-3; website <shop> <want> "Fresh <word>"
-          until: is website <shop> .status.observedGeneration 2
-          keep: have
-          within: 30s
-          failure:
-            en: The spec of Website <shop> has changed once, so its generation is 2. Its status.observedGeneration is <have>.
-            es: El spec del Website <shop> cambió una vez, así que su generation es 2. Su status.observedGeneration es <have>.
         - doing: { en: Its only running pod is lost, es: Se pierde su único pod en marcha }
           run: kubectl delete pods --field-selector status.phase=Running --wait=false
           until: is website <shop> .status.readyReplicas 0
