@@ -367,8 +367,8 @@ steps:
           caught: true
           within: 25s
           failure:
-            en: <pod> was deleted from <best> and created again. After 25 s, your program has sent no Binding for it.
-            es: <pod> se borró de <best> y se creó de nuevo. Después de 25 s, tu programa no ha enviado ningún Binding para él.
+            en: <pod> was deleted from <best> and created again. <found>
+            es: <pod> se borró de <best> y se creó de nuevo. <found>
         - doing: { en: It is deleted just before its Binding, es: Se borra justo antes de su Binding }
           run: remove <pod>; create report 900m; echo report
           keep: pod
@@ -381,12 +381,17 @@ steps:
         - program: { do: pause }
         - run: for number in 1 2 3; do pod <blog>-$number 1; done | kubectl create -f -
           program: { do: resume }
-          until: |
-            nodes=$(kubectl get pods -o json | jq -r '.items[].spec.nodeName // "Pending"')
-            echo $nodes | sed 's/ /, /g'
-            test $(echo "$nodes" | sed /Pending/d | sort -u | wc -l) = 3
-          keep: nodes
+          until: kubectl get pods --field-selector spec.nodeName= -o name | cut -d / -f 2 | none
+          keep: pod
           within: 35s
+          failure:
+            en: All earlier pods were deleted, and three new ones arrived. After 35 s, <pod> has no node.
+            es: Se borraron todos los pods anteriores y llegaron tres nuevos. Después de 35 s, <pod> sigue sin nodo.
+        - run: |
+            nodes=$(kubectl get pods -o jsonpath='{.items[*].spec.nodeName}')
+            echo "${nodes// /, }"
+            test $(printf '%s\n' $nodes | sort -u | wc -l) = 3
+          keep: nodes
           failure:
             en: "Three equal pods arrived at once, and three workers were empty. They did not get one each: <nodes>."
             es: "Llegaron a la vez tres pods iguales y había tres workers vacíos. No recibieron uno cada uno: <nodes>."
@@ -408,7 +413,7 @@ steps:
         - start: true
         # A program with a cache reads only when it starts, which is 10 s after a kill.
         - doing: { en: "Your program restarts, and a read fails", es: Tu programa se reinicia y falla una lectura }
-          failReads: 4
+          failReads: 5
           program: { do: kill }
           wait: 10s
           until: only_on report
@@ -416,7 +421,7 @@ steps:
           within: 5s
           failure: *full
         - doing: { en: "Small pods arrive, and reads fail", es: Llegan pods pequeños y fallan lecturas }
-          failReads: 5
+          failReads: 10
           run: create search-<round> 10m
           until: node_of search-<round> | grep -q .
           within: 25s
@@ -429,8 +434,8 @@ steps:
           caught: true
           within: 25s
           failure:
-            en: upload requests only 100m of CPU. After 25 s, your program has sent no Binding for it.
-            es: upload solo pide 100m de CPU. Después de 25 s, tu programa no ha enviado ningún Binding para él.
+            en: Pod upload arrived, with a request of 100m. <found>
+            es: Llegó el pod upload, que pide 100m. <found>
         - doing: { en: The API server restarts during a Binding, es: El API server se reinicia durante un Binding }
           run: ssh cp-1 'pkill -9 kube-apiserver'
           program: { do: resume }
