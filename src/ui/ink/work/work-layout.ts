@@ -54,9 +54,13 @@ function needsOf(model: TerminalModel, shape: Shape, latest: Lines): Needs {
   const isBriefed = shape === 'stacked' && state.band === 'briefing' && lesson?.ticket && !isFirst && !last;
   const scene = shape === 'zoomed' || isBriefed ? [] : wholeSceneOf(model);
   const drawnScene = Math.max(2, scene.findLastIndex(({ text }) => withoutColours(text).trim() !== '') + 1);
+  // The beginning of a trial's failure matters more than the task, which `goal` brings back.
+  const isFailure =
+    lesson?.project?.hasFailed && latest.some((line) => typeof line !== 'string' && line.tone === 'wrong');
+  const folds = isFailure ? [...foldedHeights(model), 0] : foldedHeights(model);
   return {
     text: page.rows.length,
-    foldedTexts: note?.repeatsText ? [...foldedHeights(model).slice(0, 1), 0] : foldedHeights(model),
+    foldedTexts: note?.repeatsText ? [...folds.slice(0, 1), 0] : folds,
     isTextAlone: page.isAlone === true,
     scene: scene.length,
     sceneRow: Number(shape !== 'zoomed' && sceneRowOf(model, state.width - 2) !== undefined),
