@@ -1,5 +1,5 @@
 /** The command of `--run`, as trials use it. */
-import type { OutsideCommand } from '../../lessons/projects/outside/command.ts';
+import type { OutsideCommand } from '../../lessons/projects/outside-command.ts';
 import { joinPath } from '../../platform/path.ts';
 import { nodeFiles } from '../nodejs/files.ts';
 import type { CommandSettings } from './connected-child.ts';

@@ -4,7 +4,7 @@
  */
 
 import { excerpt } from '../../lessons/goals/findings.ts';
-import { CONNECT_SECONDS } from '../../lessons/projects/outside/command.ts';
+import { CONNECT_SECONDS } from '../../lessons/projects/outside-command.ts';
 import { Allowance, type Excess } from '../../shell/laptop/background/allowance.ts';
 import { requestContains, type SentRequest } from '../../shell/laptop/background/request-log.ts';
 import { lineSplitter, type ScriptEvent } from '../../shell/laptop/background/script-log.ts';

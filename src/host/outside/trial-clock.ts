@@ -2,7 +2,7 @@
  * Lets a trial's time follow the real clock while one of its processes runs, because their timers are real. Time stands still while a process
  * starts, and is skipped while none can act. Lost time is never made up, so that a busy computer does not shorten a program's deadline.
  */
-import type { OutsideClock } from '../../lessons/projects/outside/command.ts';
+import type { OutsideClock } from '../../lessons/projects/outside-command.ts';
 import { nextTurn } from '../../platform/next-turn.ts';
 import type { ProgramLogs, Supervised } from '../../shell/laptop/background/supervised.ts';
 import type { World } from '../../sim/cluster/world.ts';

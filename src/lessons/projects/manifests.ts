@@ -74,6 +74,10 @@ function tooManyReplicas(document: YamlDocument, objects: readonly JsonObject[])
   return onLine(document, index, (words) => words.replicas(nameOf(large), replicasOf(large)));
 }
 
+export function manifestsOf(files: ProjectFiles): ProjectFiles {
+  return Object.fromEntries(Object.entries(files).filter(([path]) => hasManifestEnding(path)));
+}
+
 export function hasManifestEnding(file: string): boolean {
   return MANIFEST_FILE.test(file);
 }

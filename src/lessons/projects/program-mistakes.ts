@@ -6,7 +6,7 @@ import { quote } from '../../shell/laptop/bash-text.ts';
 import type { Shell } from '../../shell/laptop/shell.ts';
 import { excerpt } from '../goals/findings.ts';
 import type { LocalizedText } from '../texts/localized-text.ts';
-import { CONNECT_SECONDS } from './outside/command.ts';
+import { CONNECT_SECONDS } from './outside-command.ts';
 import { onLine } from './places.ts';
 import type { ProjectFiles } from './project.ts';
 import { encodingMistake } from './script-encoding.ts';

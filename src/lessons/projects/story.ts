@@ -16,7 +16,7 @@ import { type Values, withValues } from '../task/values.ts';
 import type { LocalizedText } from '../texts/localized-text.ts';
 import { withinLimit } from '../time-limit.ts';
 import { Client } from './client.ts';
-import type { OutsideClock, OutsideCommand } from './outside/command.ts';
+import type { OutsideClock, OutsideCommand } from './outside-command.ts';
 import { excessOf } from './program-mistakes.ts';
 import { Programs } from './programs.ts';
 import type { ProgramEffort, TrialClient, TrialPart } from './project.ts';

@@ -9,8 +9,8 @@ import { drawValues, NAMES } from '../task/values.ts';
 import { diagnose, diagnoseLoad } from './diagnosis.ts';
 import { filesOf, writeFiles } from './files.ts';
 import { lastSigns } from './last-signs.ts';
-import { hasManifestEnding, type Manifest, readManifests } from './manifests.ts';
-import { type OutsideCommand, takesCommand } from './outside/command.ts';
+import { type Manifest, manifestsOf, readManifests } from './manifests.ts';
+import { givenManifests, type OutsideCommand, takesCommand } from './outside-command.ts';
 import type { PlacedText, StageResult } from './project.ts';
 import { type Project, type ProjectFiles, type Stage, type TryNews, worldOfStage } from './project.ts';
 import { encodingMistakeIn } from './script-encoding.ts';
@@ -27,7 +27,7 @@ export interface TryOptions {
   readonly signal?: AbortSignal | undefined;
   /** The learner's files, also those that are not the project's. One of them may be a manifest with a wrong name. */
   readonly present?: readonly string[] | undefined;
-  /** Takes the place of the script, in the stages that allow it. Of the files, only the manifests count there. */
+  /** Takes the place of the script, in the stages that allow it. Of the files, only the manifests count there, and starters replace missing ones. */
   readonly command?: OutsideCommand | undefined;
   /** Where snapshots are. */
   readonly platformFiles?: Files | undefined;
@@ -48,7 +48,7 @@ export async function* tryStages(
     const { id } = stage;
     if (signal?.aborted) return;
     const command = takesCommand(project, stage) ? options.command : undefined;
-    const files = command ? manifestsFor(given, project, stage) : given;
+    const files = command ? { ...givenManifests(project, stage), ...manifestsOf(given) } : given;
     const started = { ...project, programs: stage.programs ?? project.programs };
     const mistake = mistakeIn(started, files, present);
     if (mistake) {
@@ -78,12 +78,6 @@ export async function* tryStages(
     }
     yield { kind: 'result', result };
   }
-}
-
-/** A command needs no scripts. The starters stand in for the manifests that its folder lacks. */
-function manifestsFor(files: ProjectFiles, { stages }: Project, stage: Stage): ProjectFiles {
-  const starters = stages.slice(0, stages.indexOf(stage) + 1).flatMap((each) => Object.entries(each.starters));
-  return Object.fromEntries([...starters, ...Object.entries(files)].filter(([path]) => hasManifestEnding(path)));
 }
 
 /** A mistake that needs no cluster to be found. */

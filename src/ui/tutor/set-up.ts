@@ -3,7 +3,7 @@
 import type { ExamPlan } from '../../lessons/exam/plan.ts';
 import type { Lesson } from '../../lessons/lesson.ts';
 import { type OpenedLessons, openLessons, projectsIn } from '../../lessons/open-lessons.ts';
-import type { OutsideCommand } from '../../lessons/projects/outside/command.ts';
+import type { OutsideCommand } from '../../lessons/projects/outside-command.ts';
 import { readBuildOutput } from '../../lessons/start/build-output.ts';
 import { openCluster } from '../../lessons/start/open-cluster.ts';
 import { enter } from '../../lessons/start/prepare.ts';

@@ -1,6 +1,7 @@
 /** `--starter`: writes a first program and the project's manifests, and says how to run them. */
 import { join, relative } from 'node:path';
 import { projectsIn } from '../../../lessons/open-lessons.ts';
+import { givenManifests } from '../../../lessons/projects/outside-command.ts';
 import { quotePath } from '../../../platform/path.ts';
 import { describeFolderProblem } from '../../../platform/shared-folder.ts';
 import { textFor } from '../../../ui/tutor/text/language.ts';
@@ -10,7 +11,6 @@ import { suggestedCommand } from '../return-command.ts';
 import { misuse, type ProjectRequest, projectFor } from './own-program.ts';
 import { folderForStarter, folderProblem } from './program-folder.ts';
 import { starterOf } from './starter-files.ts';
-import { givenManifests } from './tried-files.ts';
 
 const PYTHON = process.platform === 'win32' ? 'python' : 'python3';
 

@@ -1,8 +1,7 @@
 /** Reads the files that `try` gives to the trials. A verdict on a part of them would mislead, so one that cannot be read is an error. */
 import { projectsIn } from '../../../lessons/open-lessons.ts';
 import { textsOf } from '../../../lessons/projects/files.ts';
-import { hasManifestEnding } from '../../../lessons/projects/manifests.ts';
-import { type OutsideCommand, takesCommand } from '../../../lessons/projects/outside/command.ts';
+import { givenManifests, type OutsideCommand, takesCommand } from '../../../lessons/projects/outside-command.ts';
 import { fileRuleOf, ownFiles } from '../../../lessons/projects/own-files.ts';
 import type { Project, ProjectFiles } from '../../../lessons/projects/project.ts';
 import { folderOfProject } from '../../../lessons/projects/project-folder.ts';
@@ -53,10 +52,4 @@ export function readNamedManifests(
       throw misuse(describeFolderProblem({ cause: 'unreadable', path }, language));
   }
   return { files };
-}
-
-/** The manifests that the learner gets in the stages that take a command. */
-export function givenManifests(project: Project): ProjectFiles {
-  const given = project.stages.flatMap((stage) => (takesCommand(project, stage) ? Object.entries(stage.starters) : []));
-  return Object.fromEntries(given.filter(([name]) => hasManifestEnding(name)));
 }

@@ -2,7 +2,7 @@
 import { resolve } from 'node:path';
 import type { LessonHead, WrittenLesson } from '../../../lessons/lesson.ts';
 import { openLessons, projectsIn } from '../../../lessons/open-lessons.ts';
-import { takesCommand } from '../../../lessons/projects/outside/command.ts';
+import { takesCommand } from '../../../lessons/projects/outside-command.ts';
 import type { Project, Stage } from '../../../lessons/projects/project.ts';
 import { standIns } from '../../../lessons/projects/sources.ts';
 import { tryStages } from '../../../lessons/projects/try-stages.ts';

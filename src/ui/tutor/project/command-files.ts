@@ -1,12 +1,7 @@
 /** The files of a project whose program is the command of `--run`. The learner's scripts play no part in it. */
 import { filesOfTexts } from '../../../lessons/projects/files.ts';
-import { hasManifestEnding } from '../../../lessons/projects/manifests.ts';
-import type { ProjectFiles, Stage } from '../../../lessons/projects/project.ts';
+import type { Stage } from '../../../lessons/projects/project.ts';
 import type { SharedFiles } from '../../../platform/shared-folder.ts';
-
-export function manifestsOf(files: ProjectFiles): ProjectFiles {
-  return Object.fromEntries(Object.entries(files).filter(([path]) => hasManifestEnding(path)));
-}
 
 /** A stage that takes no command needs scripts, so ours from the stage before stand in. @param stages  up to the one that is tried */
 export function withOurFiles(manifests: SharedFiles, stages: readonly Stage[]): SharedFiles {

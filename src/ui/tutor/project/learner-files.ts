@@ -2,7 +2,7 @@
 
 import { filesOfTexts } from '../../../lessons/projects/files.ts';
 import { hasManifestEnding } from '../../../lessons/projects/manifests.ts';
-import type { OutsideCommand } from '../../../lessons/projects/outside/command.ts';
+import type { OutsideCommand } from '../../../lessons/projects/outside-command.ts';
 import { type FileRule, fileRuleOf, ownFiles } from '../../../lessons/projects/own-files.ts';
 import type { Project, ProjectFiles, Projects } from '../../../lessons/projects/project.ts';
 import { folderOfProject } from '../../../lessons/projects/project-folder.ts';

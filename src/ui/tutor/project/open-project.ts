@@ -3,7 +3,8 @@
 import type { Lesson } from '../../../lessons/lesson.ts';
 import { pictureAt } from '../../../lessons/pictures.ts';
 import { areSameFiles, textsOf } from '../../../lessons/projects/files.ts';
-import { takesCommand } from '../../../lessons/projects/outside/command.ts';
+import { manifestsOf } from '../../../lessons/projects/manifests.ts';
+import { takesCommand } from '../../../lessons/projects/outside-command.ts';
 import type { LineMessage, Project, ProjectFiles, Stage } from '../../../lessons/projects/project.ts';
 import { ProjectRun } from '../../../lessons/projects/project-run.ts';
 import { openCluster } from '../../../lessons/start/open-cluster.ts';
@@ -23,7 +24,7 @@ import type { Focus } from '../scene/focus.ts';
 import type { Note } from '../shell/scrollback.ts';
 import { type Language, textFor } from '../text/language.ts';
 import type { LessonView } from '../view.ts';
-import { manifestsOf, withOurFiles } from './command-files.ts';
+import { withOurFiles } from './command-files.ts';
 import { writtenDrafts } from './drafts.ts';
 import type { Home } from './home.ts';
 import { LearnerFiles } from './learner-files.ts';

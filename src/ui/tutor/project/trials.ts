@@ -1,7 +1,7 @@
 /** The tries of an open project, and the cluster of the last one: in the picture, and opened by `look`. */
 import type { Lesson } from '../../../lessons/lesson.ts';
 import { areSameFiles, textsOf } from '../../../lessons/projects/files.ts';
-import { takesCommand } from '../../../lessons/projects/outside/command.ts';
+import { takesCommand } from '../../../lessons/projects/outside-command.ts';
 import type { ProgramCopy, StageResult, TryNews } from '../../../lessons/projects/project.ts';
 import type { ProjectRun } from '../../../lessons/projects/project-run.ts';
 import { tryStages } from '../../../lessons/projects/try-stages.ts';

@@ -1,8 +1,10 @@
 /** The command of `--run`: a real process on the learner's computer that takes the place of a project's script. The host implements it. */
-import type { ProgramLogs, Supervised } from '../../../shell/laptop/background/supervised.ts';
-import type { Outside } from '../../../shell/laptop/gateway.ts';
-import type { World } from '../../../sim/cluster/world.ts';
-import type { Project, ProjectFiles, Stage } from '../project.ts';
+
+import type { ProgramLogs, Supervised } from '../../shell/laptop/background/supervised.ts';
+import type { Outside } from '../../shell/laptop/gateway.ts';
+import type { World } from '../../sim/cluster/world.ts';
+import { manifestsOf } from './manifests.ts';
+import type { Project, ProjectFiles, Stage } from './project.ts';
 
 /** Real seconds from its start in which a program must send a request. */
 export const CONNECT_SECONDS = 30;
@@ -32,4 +34,11 @@ export interface OutsideClock extends Outside {
 export function takesCommand(project: Project, stage?: Stage): boolean {
   const [program, ...others] = stage?.programs ?? project.programs;
   return others.length === 0 && program?.from === undefined && program?.hosts.join() === 'laptop';
+}
+
+/** The manifests that the learner gets in the stages that take a command. @param last  later stages do not count */
+export function givenManifests(project: Project, last?: Stage): ProjectFiles {
+  const stages = last ? project.stages.slice(0, project.stages.indexOf(last) + 1) : project.stages;
+  const given = stages.flatMap((stage) => (takesCommand(project, stage) ? Object.entries(stage.starters) : []));
+  return manifestsOf(Object.fromEntries(given));
 }
