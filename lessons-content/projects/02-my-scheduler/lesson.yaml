@@ -91,6 +91,7 @@ steps:
   - id: bind
     stage:
       title: { en: One pod finds a node, es: Un pod encuentra nodo }
+      reference: { requests: 40, seconds: 0.2 }
       hints: [{ say: write }, { say: here }]
       right:
         - |
@@ -124,6 +125,7 @@ steps:
   - id: filter
     stage:
       title: { en: Not every node will do, es: No vale cualquier nodo }
+      reference: { requests: 42, seconds: 0.2 }
       hints: [{ say: keep }, { say: skip }]
       # A controller soon gives a taint to a node that is cordoned or not Ready.
       right: ["sed -i '/= true/d; /= false/d' scheduler.sh"]
@@ -175,6 +177,7 @@ steps:
   - id: selector
     stage:
       title: { en: The pod may choose, es: El pod puede elegir }
+      reference: { requests: 46, seconds: 0.1 }
       hints: [{ say: subset }, { say: labels }]
       trial:
         - doing: { en: Pods ask for labels, es: Unos pods piden etiquetas }
@@ -229,6 +232,7 @@ steps:
   - id: room
     stage:
       title: { en: Room for the pod, es: Sitio para el pod }
+      reference: { requests: 48, seconds: 0.2 }
       hints: [{ say: sum }, { say: awk }]
       wrong:
         - sed -i 's/complain .*/true/' scheduler.sh
@@ -299,6 +303,7 @@ steps:
   - id: score
     stage:
       title: { en: The emptiest node, es: El nodo más vacío }
+      reference: { requests: 42, seconds: 0.1 }
       hints: [{ say: most }, { say: sort }]
       wrong: ["sed -i 's/sort -n -r/sort -r/' scheduler.sh"]
       trial:
@@ -335,6 +340,7 @@ steps:
   - id: burst
     stage:
       title: { en: Ten at once, es: Diez a la vez }
+      reference: { requests: 69, seconds: 0 }
       hints: [{ say: assume }, { say: append }]
       trial:
         - run: remove web; load cache 2500m <first>
@@ -399,6 +405,7 @@ steps:
   - id: outage
     stage:
       title: { en: The API server restarts, es: El API server se reinicia }
+      reference: { requests: 271, seconds: 0 }
       hints: [{ say: empty }, { say: status }]
       right: ["sed -i 's/sleep 1/sleep 10/' scheduler.sh"]
       wrong:

@@ -325,6 +325,7 @@ steps:
       wrong:
         - sed -i 's/pods.txt || continue/pods.txt/' kubelet.sh
         - sed -i 's/sandboxes.txt || continue/sandboxes.txt/' kubelet.sh
+        - sed -i '/write_configs/s/ || return//' kubelet.sh
       trial:
         - *clean
         - *ready
@@ -432,5 +433,23 @@ steps:
           failure:
             en: The API server has been back for 45 s. node-1 has Ready=<ready>, and its Lease was renewed <age> s ago.
             es: El API server volvió hace 45 s. node-1 tiene Ready=<ready>, y su Lease se renovó hace <age> s.
+        # A kubelet that goes on after a failed read would use the files of this other pod's restart.
+        - { run: server <chat>, until: all_serve <chat>, keep: name sandboxes containers, within: 45s, failure: *down }
+        - { run: crash <chat>, until: all_serve <chat>, keep: name sandboxes containers, within: 45s, failure: *down }
+        - doing: { en: A container dies together with the API server, es: Un contenedor muere a la vez que el API server }
+          program: { do: pause, before: Container }
+          caught: true
+        - run: crash <shop>; ssh cp-1 'mv /etc/kubernetes/manifests/kube-apiserver.yaml /root/; pkill -9 kube-apiserver'
+          program: { do: resume }
+          wait: 3s
+        - run: ssh cp-1 mv /root/kube-apiserver.yaml /etc/kubernetes/manifests/
+          until: kubectl get node node-1
+          within: 90s
+        - until: all_serve <shop>
+          keep: name sandboxes containers
+          within: 60s
+          failure:
+            en: "The container of <shop> died while the API server was away. A minute after its return, the pod does not give its own answer. Its running containers: <containers>."
+            es: "El contenedor de <shop> murió mientras faltaba el API server. Un minuto después de su vuelta, el pod no da su propia respuesta. Sus contenedores en marcha: <containers>."
 
   - { id: real, picture: [close-up/kubelet] }

@@ -42,6 +42,11 @@ project:
     page() { kubectl exec client -- curl -sS -m 1 "$1"; }
     # The spec of a pod of the trial's own:  idle CPU
     idle() { echo "terminationGracePeriodSeconds: 0, containers: [{name: idle, image: busybox, command: [sleep, infinity], resources: {requests: {cpu: $1}}}]"; }
+    # replica NAME OWNER NODE CPU
+    replica() {
+      echo "---
+    {apiVersion: v1, kind: Pod, metadata: {name: $1, labels: {trial: batch}, ownerReferences: [$2]}, spec: {nodeName: '$3', $(idle $4)}}" | kubectl create -f -
+    }
   invariant:
     - &ready
       until: counts <want>
@@ -124,14 +129,12 @@ steps:
       programs: *programs
       wrong:
         - sed -i 's/ -k2,2nr//' my-scheduler/scheduler.sh
+        - sed -i 's/siblings.txt || continue/siblings.txt/' my-scheduler/scheduler.sh
       trial:
         # node-2 has more pods of another owner, and less free CPU, so only a count of replicas sends one there.
         - run: |
             owner=$(kubectl create configmap batch -o json | jq -c '{apiVersion, kind} + (.metadata | {name, uid})')
-            for number in 1 2 3; do
-              echo "---
-            {apiVersion: v1, kind: Pod, metadata: {name: batch-$number, labels: {trial: batch}, ownerReferences: [$owner]}, spec: {nodeName: node-2, $(idle 100m)}}"
-            done | kubectl create -f -
+            for number in 1 2 3; do replica batch-$number "$owner" node-2 100m; done
         - *start
         - *two
         - *ready
@@ -177,6 +180,24 @@ steps:
           failure:
             en: my-scheduler/scheduler.sh bound <one> of 3 replicas to node-1 (<cpuOne>m of CPU requested) and <two> to node-2 (<cpuTwo>m). The fuller node got more.
             es: my-scheduler/scheduler.sh asignó <one> de 3 réplicas a node-1 (<cpuOne>m de CPU pedidos) y <two> a node-2 (<cpuTwo>m). El nodo más lleno recibió más.
+        # Only the scheduler goes on, so that its reads are the ones that fail. The trial renews the Lease of the paused kubelet.
+        - program: { do: pause }
+        - doing: { en: "Replicas arrive, and reads fail", es: Llegan réplicas y fallan lecturas }
+          failReads: 6
+          run: |
+            kubectl patch lease node-1 -n kube-node-lease -p "spec: {renewTime: '$(date -u +%Y-%m-%dT%H:%M:%S).000000Z'}"
+            owner=$(kubectl create configmap pair-<round> -o json | jq -c '{apiVersion, kind, controller: true} + (.metadata | {name, uid})')
+            replica pair-<round>-a "$owner" node-1 0
+            replica pair-<round>-b "$owner" '' 0
+          program: { do: resume, file: scheduler.sh }
+          until: bound=$(kubectl get pod pair-<round>-b -o jsonpath='{.spec.nodeName}'); echo "${bound:--}"; test "$bound" = node-2
+          keep: bound
+          within: 25s
+          failure:
+            en: "pair-<round>-b has the same owner as pair-<round>-a, which is on node-1, so my-scheduler/scheduler.sh must bind it to node-2. Its node: <bound>."
+            es: "pair-<round>-b tiene el mismo dueño que pair-<round>-a, que está en node-1, así que my-scheduler/scheduler.sh debe asignarlo a node-2. Su nodo: <bound>."
+        - run: kubectl delete pods -l trial=batch --wait=false
+          program: { do: resume }
         - doing: { en: <node> loses power, es: <node> se apaga }
           fault: { kind: power, host: <node> }
           until: kubectl exec client -- sh -c 'for n in 1 2 3 4 5; do curl -sS -m 0.2 <address> && exit; done; exit 1'
