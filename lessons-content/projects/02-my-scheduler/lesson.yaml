@@ -28,6 +28,8 @@ project:
       echo "{apiVersion: v1, kind: Pod, metadata: {name: $1}, spec: {terminationGracePeriodSeconds: 0, containers: [$containers], $3}}"
     }
     create() { pod "$@" | kubectl create -f - > /dev/null; }
+    # A pod that stays in the API after an eviction, so that the trial can read its node.
+    lasting() { pod "$@" | sed 's,metadata: {,&finalizers: [example.com/trial]\, ,' | kubectl create -f - > /dev/null; }
     # load NAME CPUS NODE [COMMAND]: a pod that the trial places itself. The invariant knows it by its restartPolicy.
     load() { create "$1" "$2" "nodeName: $3, restartPolicy: Never" "$4"; }
     remove() { kubectl delete pod "$@" > /dev/null; }
@@ -140,7 +142,7 @@ steps:
             load cache 500m <third>
           wait: 2s
         - start: true
-          run: create <shop> 100m; echo <shop> <third> $(traits <third>)
+          run: lasting <shop> 100m; echo <shop> <third> $(traits <third>)
           keep: pod best offer
         - &taken
           until: node_of <pod> | grep .
@@ -161,12 +163,14 @@ steps:
             kubectl taint node <third> slow:PreferNoSchedule team=<team>:NoSchedule
             load queue 1 <first>
           wait: 2s
-        - run: create <blog> 100m; echo <blog> <first> $(traits <first>)
+        - run: lasting <blog> 100m; echo <blog> <first> $(traits <first>)
           keep: pod best offer
         - *taken
         - *allowed
         - doing: { en: A node loses power, es: Un nodo se apaga }
-          run: remove <blog>; kubectl taint node <second> repair-; load store 1500m <second>
+          run: |
+            kubectl patch pod <blog> -p 'metadata: {finalizers: null}'
+            remove <blog>; kubectl taint node <second> repair-; load store 1500m <second>
           fault: { kind: power, host: <first> }
           wait: 62s
         - run: create <mail> 100m; echo <mail> <second> $(traits <second>)
@@ -201,7 +205,7 @@ steps:
         - doing: { en: Two of three pods fit nowhere, es: A dos de tres pods no les sirve ningún nodo }
           run: |
             create archive 100m "nodeSelector: {disk: tape}"
-            create backup 100m "nodeSelector: {gpu: large}"
+            create backup 100m "nodeSelector: {gpu: ''}"
             create search 100m "nodeSelector: {disk: slow}"
             echo search disk=slow <third>
           keep: pod selector best
@@ -215,7 +219,7 @@ steps:
         - *selected
         - run: |
             sleep 1
-            for asked in "archive disk=tape" "backup gpu=large"; do
+            for asked in "archive disk=tape" "backup gpu="; do
               node=$(node_of ${asked% *})
               if [ -n "$node" ]; then echo $asked $node $(traits $node); exit 1; fi
             done
@@ -224,7 +228,7 @@ steps:
             en: <pod> has the nodeSelector <selector>, and no node that takes pods has that label. You bound it to <node> (<traits>).
             es: <pod> tiene el nodeSelector <selector>, y ningún nodo que acepte pods tiene esa etiqueta. Lo asignaste a <node> (<traits>).
         - doing: { en: A node gets the missing label, es: Un nodo recibe la etiqueta que faltaba }
-          run: kubectl label node <first> gpu=large > /dev/null; echo backup gpu=large <first> $(traits <first>)
+          run: kubectl label node <first> gpu= > /dev/null; echo backup gpu= <first> $(traits <first>)
           keep: pod selector best offer
         - *taken
         - *selected
@@ -444,11 +448,12 @@ steps:
             en: Pod upload arrived, with a request of 100m. <found>
             es: Llegó el pod upload, que pide 100m. <found>
         - doing: { en: The API server restarts during a Binding, es: El API server se reinicia durante un Binding }
-          run: ssh cp-1 'pkill -9 kube-apiserver'
+          run: ssh cp-1 'systemctl stop kubelet; pkill -9 kube-apiserver'
           program: { do: resume }
           wait: 1s
-        # The pod is deleted before the program can open a new watch.
+        # The pod is deleted before the program can list or watch again.
         - program: { do: pause }
+        - run: ssh cp-1 systemctl start kubelet
           until: kubectl get --raw /readyz > /dev/null
           within: 90s
         - *waits
@@ -463,8 +468,8 @@ steps:
           keep: pod cpu free
           within: 45s
           failure:
-            en: The API server restarted, and then a pod was deleted from <first>, which has <free> of CPU free. 45 s later, <pod> (<cpu>) has no node.
-            es: El API server se reinició y luego se borró un pod de <first>, que tiene <free> de CPU libres. 45 s después, <pod> (<cpu>) sigue sin nodo.
+            en: The API server restarted during the Binding of upload. Then a pod was deleted from <first>, which has <free> of CPU free. 45 s later, <pod> (<cpu>) has no node.
+            es: El API server se reinició durante el Binding de upload. Luego se borró un pod de <first>, que tiene <free> de CPU libres. 45 s después, <pod> (<cpu>) sigue sin nodo.
         - { run: only_on report <first>, keep: pod node cpu free status, failure: *full }
         - doing: { en: A node gets a label, es: Un nodo recibe una etiqueta }
           run: |

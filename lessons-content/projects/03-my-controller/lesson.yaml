@@ -42,6 +42,11 @@ project:
     has() { have=$(living "$1" "$4" | wc -l); echo "$have"; test "$have" "$2" "$3"; }
     # kept NAME 3 does the same for those that are listed in /tmp/before.
     kept() { have=$(living "$1" | grep -c -F -x -f /tmp/before || true); echo "$have"; test "$have" = "$2"; }
+    # gate NAME True opens the readiness gate of its only pod, and waits for the kubelet.
+    gate() {
+      kubectl patch pod $(living "$1") --subresource status -p "status: {conditions: [{type: example.com/warm, status: '$2'}]}"
+      kubectl wait pod $(living "$1") --for "condition=Ready=$2"
+    }
     # The API server's count of created pods. It includes those that were deleted again before anybody looked.
     creations() {
       kubectl get --raw /metrics | grep '^apiserver_request_total{code="201".*,resource="pods".*subresource=""' | awk '{ sum += $NF } END { print sum + 0 }'
@@ -88,6 +93,7 @@ steps:
       wrong:
         - sed -i 's/n = have/n = 0/' replicaset.sh
         - sed -i 's/"$selector"/"${selector%,*}"/' replicaset.sh
+        - sed -i 's/.spec.template \* /.spec.template | del(.metadata.annotations) * /' tools.sh
       trial:
         - &empty
           run: kubectl delete deployment web; sleep 1
@@ -111,7 +117,7 @@ steps:
         - doing: { en: No pod is missing, es: No falta ningún pod }
           run: |
             sleep 2; mark
-            kubectl patch replicaset <shop> -p 'spec: {template: {metadata: {labels: {version: new}}}}'
+            kubectl patch replicaset <shop> -p 'spec: {template: {metadata: {labels: {version: new}, annotations: {team: <team>}}}}'
           wait: 10s
         - run: created 0
           keep: made
@@ -130,6 +136,11 @@ steps:
           failure:
             en: The template of <shop> got the label version=new, and later a pod was deleted. No pod of <shop> has that label.
             es: El template de <shop> recibió la etiqueta version=new y luego se borró un pod. Ningún pod de <shop> tiene esa etiqueta.
+        - run: |
+            kubectl get pods -l version=new -o json | jq -e 'all(.items[]; .metadata.annotations.team == "<team>" and .spec.terminationGracePeriodSeconds == 0)'
+          failure:
+            en: "The template of <shop> has the annotation team=<team> and terminationGracePeriodSeconds: 0. Its new pod does not have both."
+            es: "La plantilla de <shop> tiene la anotación team=<team> y terminationGracePeriodSeconds: 0. Su pod nuevo no tiene ambas cosas."
 
   - id: surplus
     stage:
@@ -139,23 +150,23 @@ steps:
       wrong: ["sed -i 's/state != \"Ready\", //' tools.sh"]
       trial:
         - *empty
-        # The oldest and the newest pods stay Pending, so no order by age keeps the right ones.
+        # The oldest pod runs without being Ready, and the newest stay Pending, so no order by age keeps the right ones.
         - doing: { en: "The ReplicaSet grows, and some pods find no node", es: El ReplicaSet crece y algunos pods no encuentran nodo }
           start: true
-          run: "replicaset <shop> 1 0 'nodeSelector: {disk: tape}'"
+          run: "replicaset <shop> 1 0 'readinessGates: [{conditionType: example.com/warm}]'"
           until: has <shop> -ge 1
           within: 30s
           failure:
             en: ReplicaSet <shop> wants a pod, and has none.
             es: El ReplicaSet <shop> pide un pod y no tiene ninguno.
         - run: |
-            sleep 1; kubectl patch replicaset <shop> -p "spec: {replicas: $((<want> + 1)), template: {spec: {nodeSelector: null}}}"
-          until: has <shop> -eq <want> status.phase=Running
+            sleep 1; kubectl patch replicaset <shop> -p "spec: {replicas: $((<want> + 1)), template: {metadata: {labels: {version: good}}, spec: {readinessGates: null}}}"
+          until: has <shop>,version=good -eq <want> status.phase=Running
           keep: have
           failure:
-            en: "<shop> had one Pending pod, and was scaled up by <want>, with a template that fits any node. Running pods: <have> instead of <want>."
-            es: "<shop> tenía un pod Pending y creció en <want>, con un template que cabe en cualquier nodo. Pods Running: <have> en vez de <want>."
-        - run: living <shop> status.phase=Running > /tmp/before; kubectl cordon node-1 node-2 node-3; scale <shop> 5
+            en: "<shop> had one pod, and was scaled up by <want>, with a new template. Running pods from that template: <have> instead of <want>."
+            es: "<shop> tenía un pod y creció en <want>, con una plantilla nueva. Pods en marcha de esa plantilla: <have> en vez de <want>."
+        - run: living <shop>,version=good > /tmp/before; kubectl cordon node-1 node-2 node-3; scale <shop> 5
           until: has <shop> -ge 5
           keep: have
           within: 40s
@@ -173,8 +184,8 @@ steps:
         - run: sleep 3; kept <shop> <want>
           keep: have
           failure:
-            en: <shop> was scaled from 5 pods to <want>. It had <want> running pods, and the others were Pending. You kept <have> of the running ones.
-            es: <shop> pasó de 5 pods a <want>. Tenía <want> pods en marcha y los demás estaban Pending. De los que corrían, conservaste <have>.
+            en: <shop> was scaled from 5 pods to <want>. Only <want> of them were Ready, and you kept <have> of those.
+            es: <shop> pasó de 5 pods a <want>. Solo <want> estaban Ready, y de esos conservaste <have>.
         - doing: { en: The ReplicaSet is scaled to zero, es: El ReplicaSet se reduce a cero }
           run: scale <shop> 0
           until: has <shop> -eq 0
@@ -271,6 +282,15 @@ steps:
           failure:
             en: The phase of <pod> is Succeeded, so it will never run again. Nobody has replaced it.
             es: La fase de <pod> es Succeeded, así que nunca volverá a correr. Nadie lo ha reemplazado.
+        - doing: { en: Somebody changes a pod's label, es: Alguien cambia una etiqueta de un pod }
+          run: sleep 2; living <shop> | head -n 1
+          keep: pod
+        - run: kubectl label pod <pod> tier=debug --overwrite
+          until: has <shop> -ge <want>
+          within: 25s
+          failure:
+            en: <pod> got the label tier=debug, so the selector of <shop> no longer matches it. Nobody has replaced it.
+            es: <pod> recibió la etiqueta tier=debug, así que el selector de <shop> ya no lo incluye. Nadie lo ha reemplazado.
         - doing: { en: The ReplicaSet is scaled down, es: El ReplicaSet se reduce }
           run: sleep 2; living <shop> > /tmp/before; scale <shop> 1
           until: kept <shop> 1
@@ -318,7 +338,9 @@ steps:
       title: { en: Say what you see, es: Di lo que ves }
       reference: { requests: 58, seconds: 9.2 }
       hints: [{ say: report }, { say: ready }, { say: quotes }]
-      wrong: ["sed -i 's/ready=.*/ready=$have/' replicaset.sh"]
+      wrong:
+        - sed -i 's/ready=.*/ready=$have/' replicaset.sh
+        - sed -i 's/.type == "Ready"/.type == "ContainersReady"/' tools.sh
       trial:
         - *empty
         - doing: { en: A Deployment wants two pods, es: Un Deployment pide dos pods }
@@ -360,6 +382,27 @@ steps:
           failure:
             en: "The new version of Deployment <shop> is Running, but fails its readiness probe. Good pods left: <have> of 2. Its status says: replicas <all>, updated <updated>, ready <ready>, available <available>."
             es: "La versión nueva del Deployment <shop> está Running, pero falla su readiness probe. Pods buenos que quedan: <have> de 2. Su status dice: replicas <all>, updated <updated>, ready <ready>, available <available>."
+        - doing: { en: "A pod stops being Ready, although its container is", es: "Un pod deja de estar Ready, aunque su contenedor lo está" }
+          run: "replicaset <mail> 1 0 'readinessGates: [{conditionType: example.com/warm}]'"
+          until: has <mail> -ge 1 status.phase=Running
+          within: 30s
+          failure:
+            en: ReplicaSet <mail> wants a pod, and none runs.
+            es: El ReplicaSet <mail> pide un pod y no corre ninguno.
+        - run: gate <mail> True
+          until: reports replicaset/<mail> '1 0 1 1'
+          keep: all updated ready available
+          within: 25s
+          failure:
+            en: "The only pod of <mail> has the condition Ready=True. The ReplicaSet's status says: replicas <all>, ready <ready>, available <available>."
+            es: "El único pod de <mail> tiene la condición Ready=True. El status del ReplicaSet dice: replicas <all>, ready <ready>, available <available>."
+        - run: gate <mail> False
+          until: reports replicaset/<mail> '1 0 0 0'
+          keep: all updated ready available
+          within: 25s
+          failure:
+            en: "The only pod of <mail> now has the condition Ready=False. The ReplicaSet's status says: replicas <all>, ready <ready>, available <available>."
+            es: "El único pod de <mail> tiene ahora la condición Ready=False. El status del ReplicaSet dice: replicas <all>, ready <ready>, available <available>."
         - doing: { en: A ready pod takes ten minutes to stop, es: Un pod listo tarda diez minutos en parar }
           run: replicaset <blog> 1 600
           until: reports replicaset/<blog> '1 0 1 1'
@@ -398,6 +441,7 @@ steps:
       wrong:
         - sed -i 's/ || continue//' replicaset.sh
         - sed -i 's/kubectl create -f -/& || break 2/' replicaset.sh
+        - sed -i 's/kubectl create -f -/& || continue 2/' replicaset.sh
       trial:
         - *empty
         - start: true
@@ -412,8 +456,8 @@ steps:
           keep: made have owned ready
           within: 45s
           failure:
-            en: "<shop> has only been scaled up. Pods wanted: <round>. With its labels: <have>. With it as their owner: <owned>. Ready in its status: <ready>. Created in all: <made>."
-            es: "<shop> solo ha crecido. Pods que pide: <round>. Con sus etiquetas: <have>. Con él como dueño: <owned>. Ready en su status: <ready>. Creados en total: <made>."
+            en: "<shop> was never scaled down, so these numbers must be equal. Pods wanted: <round>. With its labels: <have>. With it as their owner: <owned>. Ready in its status: <ready>. Created in all: <made>."
+            es: "<shop> nunca se redujo, así que estos números deben ser iguales. Pods que pide: <round>. Con sus etiquetas: <have>. Con él como dueño: <owned>. Ready en su status: <ready>. Creados en total: <made>."
         - doing: { en: Each of your program's reads fails once, es: Cada lectura de tu programa falla una vez }
           run: kubectl delete replicaset <shop>; sleep 2; mark; replicaset <blog> 1
           until: settled <blog> 1
@@ -428,12 +472,13 @@ steps:
           keep: wanted made have owned ready
           within: 45s
           failure:
-            en: "<blog> has only been scaled up. Pods wanted: <wanted>. With its labels: <have>. With it as their owner: <owned>. Ready in its status: <ready>. Created in all: <made>."
-            es: "<blog> solo ha crecido. Pods que pide: <wanted>. Con sus etiquetas: <have>. Con él como dueño: <owned>. Ready en su status: <ready>. Creados en total: <made>."
+            en: "<blog> was never scaled down, so these numbers must be equal. Pods wanted: <wanted>. With its labels: <have>. With it as their owner: <owned>. Ready in its status: <ready>. Created in all: <made>."
+            es: "<blog> nunca se redujo, así que estos números deben ser iguales. Pods que pide: <wanted>. Con sus etiquetas: <have>. Con él como dueño: <owned>. Ready en su status: <ready>. Creados en total: <made>."
         # The pod is deleted while the program has no watch open.
         - doing: { en: The API server restarts, es: El API server se reinicia }
-          run: ssh cp-1 'pkill -9 kube-apiserver'; sleep 2
+          run: ssh cp-1 'systemctl stop kubelet; pkill -9 kube-apiserver'; sleep 2
           program: { do: pause }
+        - run: ssh cp-1 systemctl start kubelet
           until: kubectl get --raw /readyz > /dev/null
           within: 90s
         - run: kubectl delete pod $(living <blog> | head -n 1)
@@ -461,5 +506,19 @@ steps:
           failure:
             en: The pods of a-<mail> lacked their ServiceAccount. That has now existed for a minute, and a-<mail> still has no pod.
             es: A los pods de a-<mail> les faltaba su ServiceAccount. Ya existe desde hace un minuto, y a-<mail> sigue sin pods.
+        - until: reports replicaset/a-<mail> '1 0 1 1'
+          keep: all updated ready available
+          within: 45s
+          failure:
+            en: "a-<mail> has got its pod, but its status says: replicas <all>, ready <ready>, available <available>."
+            es: "a-<mail> ya tiene su pod, pero su status dice: replicas <all>, ready <ready>, available <available>."
+        - run: kubectl delete serviceaccount <mail>; sleep 1; kubectl delete pods -l app=a-<mail>
+          until: reports replicaset/a-<mail> '0 0 0 0'
+          keep: all updated ready available
+          within: 35s
+          failure:
+            en: "The only pod of a-<mail> was deleted, and new ones are refused. Its status says: replicas <all>, ready <ready>, available <available>."
+            es: "Se borró el único pod de a-<mail>, y los nuevos se rechazan. Su status dice: replicas <all>, ready <ready>, available <available>."
+        - run: kubectl delete replicaset a-<mail>
 
   - { id: real, picture: [close-up/controller] }
