@@ -19,7 +19,7 @@ export function lastSigns({ log, requests }: ProgramLogs, nowUs: number): Locali
   const sentences = [
     stateOf(log.entries, requests, nowUs),
     lastLineOf(log.entries, requests.entries.length > 0, nowUs),
-    lastRequestsOf(requests.entries),
+    lastRequestsOf(requests.entries, Math.floor((nowUs - requests.lastUs) / SECOND)),
   ].filter((sentence) => sentence !== undefined);
   return sentences.length > 0 ? said((words) => sentences.map((sentence) => sentence(words)).join('\n')) : undefined;
 }
@@ -43,10 +43,13 @@ function lastLineOf(log: readonly ScriptLogEntry[], hasRequests: boolean, nowUs:
   return line && ((words) => words[what](nameOf(line, log), excerpt(line.text, MAX_QUOTED)));
 }
 
-/** The last write is always among them, because a loop of reads would soon hide it. */
-function lastRequestsOf(all: readonly LoggedRequest[]): TrialSentence | undefined {
+/** The last write is always among them, because a loop of reads would soon hide it. Events and Leases stand there only if they failed. */
+function lastRequestsOf(all: readonly LoggedRequest[], ageSeconds: number): TrialSentence | undefined {
   const write = all.findLast(({ kind }) => kind === 'write');
-  const others = all.filter((request) => request !== write).slice(write ? 1 - SHOWN_REQUESTS : -SHOWN_REQUESTS);
+  const isNoise = ({ answer = '', kind }: LoggedRequest) => kind === 'routine' && answer.startsWith('2');
+  const others = all
+    .filter((request) => request !== write && !isNoise(request))
+    .slice(write ? 1 - SHOWN_REQUESTS : -SHOWN_REQUESTS);
   const shown = all.filter((request) => request === write || others.includes(request));
   const isOne = all.every(({ sender }) => sender === all[0]?.sender);
   if (shown.length === 0) return undefined;
@@ -55,7 +58,7 @@ function lastRequestsOf(all: readonly LoggedRequest[]): TrialSentence | undefine
       const request = excerpt(isOne ? line : `${sender}: ${line}`, MAX_QUOTED);
       return `  ${request} → ${excerpt(answer || words.unanswered, MAX_QUOTED)}`;
     });
-    return [words.lastRequests, ...lines].join('\n');
+    return [ageSeconds < SILENCE_SECONDS ? words.lastRequests : words.oldRequests(ageSeconds), ...lines].join('\n');
   };
 }
 

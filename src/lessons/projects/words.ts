@@ -75,10 +75,11 @@ const english = {
   failedRead: (request: string) => `The API server answered one read with error 503: ${request}`,
   notCaught: (text: string, seconds: number) => `No request with "${text}" came within ${seconds} s.`,
   lastRequests: 'Last requests:',
+  oldRequests: (seconds: number) => `Last requests, the newest ${seconds} s ago:`,
   stillOpen: 'still open',
-  unanswered: 'closed by the program',
+  unanswered: 'no answer',
   effort: (requests: number, seconds: number) =>
-    `${requests} ${requests === 1 ? 'request' : 'requests'}, ${seconds.toFixed(1)} s to react`,
+    `${requests} ${requests === 1 ? 'request' : 'requests'}, ${seconds.toFixed(1)} s total delay`,
   reference: (component: string, requests: number, seconds: number) =>
     `(${component}: ${requests}, ${seconds.toFixed(1)} s)`,
   lastError: (file: string, line: string) => `Last error of ${file}: ${line}`,
@@ -157,10 +158,11 @@ const spanish: typeof english = {
   failedRead: (request) => `El API server respondió a una lectura con el error 503: ${request}`,
   notCaught: (text, seconds) => `No llegó ninguna petición con "${text}" en ${seconds} s.`,
   lastRequests: 'Últimas peticiones:',
+  oldRequests: (seconds) => `Últimas peticiones, la más reciente hace ${seconds} s:`,
   stillOpen: 'sigue abierta',
-  unanswered: 'la cerró el programa',
+  unanswered: 'sin respuesta',
   effort: (requests, seconds) =>
-    `${requests} ${requests === 1 ? 'petición' : 'peticiones'}, ${seconds.toFixed(1).replace('.', ',')} s de reacción`,
+    `${requests} ${requests === 1 ? 'petición' : 'peticiones'}, ${seconds.toFixed(1).replace('.', ',')} s de demora total`,
   reference: (component, requests, seconds) =>
     `(${component}: ${requests} y ${seconds.toFixed(1).replace('.', ',')} s)`,
   lastError: (file, line) => `Último error de ${file}: ${line}`,

@@ -134,7 +134,7 @@ export const stageShape: Shape<StageData> = mapped(
     reference: optional(
       fields('The figures of the real component in this trial, which a pass shows beside its own', {
         requests: number('Its requests', 0, 99_999),
-        seconds: seconds('Its time to react', 0),
+        seconds: seconds('Its total delay', 0),
       }),
     ),
     hints: list('Hints, from general to specific', hint),

@@ -24,7 +24,7 @@ test('a failure names the failed read, and the last requests with their answers'
   expect(detail.en.split('Last requests:\n')[1]?.split('\n').sort()).toEqual([
     '  GET /api/v1/namespaces/default/pods/x → 404 pods "x" not found',
     '  GET /api/v1/nodes → 200',
-    '  POST /api/v1/namespaces/default/configmaps → 201',
+    '  POST /api/v1/namespaces/default/configmaps (blind) → 201',
   ]);
 });
 

@@ -1,4 +1,5 @@
 /** What `try` prints: a verdict on each stage and what to do next, or one JSON document. */
+
 import type { WrittenLesson } from '../../../lessons/lesson.ts';
 import { effortText } from '../../../lessons/projects/effort.ts';
 import type { Project, Stage, StageResult } from '../../../lessons/projects/project.ts';
@@ -6,6 +7,7 @@ import { wrap } from '../../../ui/tutor/line.ts';
 import { composeMarkdown } from '../../../ui/tutor/medium/markdown-lines.ts';
 import { logLines } from '../../../ui/tutor/project/program-output.ts';
 import { withoutBash } from '../../../ui/tutor/project/without-bash.ts';
+import type { Language } from '../../../ui/tutor/text/language.ts';
 import { TRY_TEXT } from '../../../ui/tutor/text/try.ts';
 import { suggestedCommand } from '../return-command.ts';
 import type { ProjectRequest } from './own-program.ts';
@@ -45,7 +47,7 @@ export function closingText(report: Report): string {
   const { language, lesson, parsed, project, results, unfit } = report;
   const words = TRY_TEXT[language];
   const failure = results.find(({ ok }) => !ok);
-  if (failure) return failureText(report, failure);
+  if (failure) return withVerdictInSight(report, failure, failureText(report, failure));
   if (unfit.length > 0) return unfit.map((stage) => stageText(report, '-', stage, words.needsPod(lesson.id))).join('');
   const next = numberOf(report, results.at(-1)?.id ?? '') + 1;
   return parsed.values.has('stage') && next <= project.stages.length ? `${words.nextStage(next)}\n` : '';
@@ -71,18 +73,30 @@ export function jsonText(report: Report): string {
   return `${JSON.stringify({ project: lesson.id, ok: isPassed(report), stages }, undefined, 2)}\n`;
 }
 
+export function taskText(stage: number, markdown: string, language: Language): string {
+  const width = Math.min(terminalWidth(), TEXT_WIDTH) - INDENT.length;
+  const lines = composeMarkdown(markdown, width, { paint: (_style, text) => text });
+  return `${TRY_TEXT[language].task(stage)}\n${indented(lines)}`;
+}
+
+/** Repeats the verdict below a text that pushes it off the terminal. */
+function withVerdictInSight(report: Report, { detail, id }: StageResult, text: string): string {
+  const stage = report.project.stages.find((each) => each.id === id);
+  if (!stage || !report.context.stdout.isTTY) return text;
+  const repeated = `${text}\n${stageText(report, '✗', stage, detail[report.language])}`;
+  return repeated.split('\n').length > process.stdout.rows ? repeated : text;
+}
+
 function failureText(report: Report, { id, log = [] }: StageResult): string {
   const { context, language, lesson, parsed } = report;
   const words = TRY_TEXT[language];
   const number = numberOf(report, id);
-  const width = Math.min(terminalWidth(), TEXT_WIDTH) - INDENT.length;
-  const task = composeMarkdown(taskOf(report, id), width, { paint: (_style, text) => text });
   const tutor = suggestedCommand(['learn', lesson.id], ['run', 'files', 'lessons', 'lang'], parsed, context);
   // The verdict has already said why the program was given up.
   const events = log.filter(({ kind }) => kind !== 'unconnected' && kind !== 'excess');
   return [
     events.length > 0 ? `\n${words.log}\n${indented(logLines(events, language))}` : '',
-    `\n${words.task(number)}\n${indented(task)}\n`,
+    `\n${taskText(number, taskOf(report, id), language)}\n`,
     parsed.values.has('stage') ? '' : `${words.onlyStage(number)}\n`,
     `${words.hints}\n${indented([tutor])}`,
   ].join('');

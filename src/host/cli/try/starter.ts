@@ -1,15 +1,18 @@
 /** `--starter`: writes a first program and the project's manifests, and says how to run them. */
+
 import { join, relative } from 'node:path';
 import { projectsIn } from '../../../lessons/open-lessons.ts';
 import { givenManifests } from '../../../lessons/projects/outside-command.ts';
 import { quotePath } from '../../../platform/path.ts';
 import { describeFolderProblem } from '../../../platform/shared-folder.ts';
+import { withoutBash } from '../../../ui/tutor/project/without-bash.ts';
 import { textFor } from '../../../ui/tutor/text/language.ts';
 import { TRY_TEXT } from '../../../ui/tutor/text/try.ts';
 import { complain, exitStatus } from '../command.ts';
 import { suggestedCommand } from '../return-command.ts';
 import { misuse, type ProjectRequest, projectFor } from './own-program.ts';
 import { folderForStarter, folderProblem } from './program-folder.ts';
+import { taskText } from './report.ts';
 import { starterOf } from './starter-files.ts';
 
 const PYTHON = process.platform === 'win32' ? 'python' : 'python3';
@@ -33,6 +36,8 @@ export function writeStarter(commandName: 'try' | 'learn', request: ProjectReque
     if (problem) return complain(context, textFor(language).save.problem(problem), exitStatus.failed);
     context.stdout.write(`${words[exists ? 'kept' : 'written'](join(shown, name))}\n`);
   }
+  const task = withoutBash(lesson).texts[language].steps[project.stages[0]?.id ?? ''];
+  if (task && commandName === 'try') context.stdout.write(`\n${taskText(1, task, language)}`);
   const { advice, install, runtime } = toolsFor(request, shown);
   const run = [commandName, lesson.id, '--run', quotePath(`${runtime} ${starter.file}`)];
   const next = suggestedCommand(run, ['files', 'lang'], parsed, context);

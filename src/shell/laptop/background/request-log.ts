@@ -16,7 +16,7 @@ const UNAVAILABLE: HttpResponse = { status: 503, body: serviceUnavailable('the s
 export interface LoggedRequest {
   readonly sender: string;
   readonly kind: 'read' | 'watch' | 'write' | 'routine';
-  /** `GET /api/v1/pods?labelSelector=app=web` */
+  /** `GET /api/v1/pods?labelSelector=app=web`, or `POST /api/v1/namespaces (shop)` */
   readonly line: string;
   /** The status with the message of an error, or the error of the connection. Empty if the sender did not wait for it; undefined while it is open. */
   answer: string | undefined;
@@ -130,10 +130,12 @@ function kindOf({ method, query }: HttpRequest, { resource, watch }: ResourcePat
   return method === 'GET' ? 'read' : 'write';
 }
 
-function lineOf({ method, path, query }: HttpRequest): string {
+function lineOf({ body, method, path, query }: HttpRequest): string {
   const selectors = SELECTORS.flatMap((name) => (query?.[name] ? `${name}=${query[name]}` : []));
   const shown = isOn(query, 'watch') ? ['watch=true', ...selectors] : selectors;
-  return cleanText(`${method} ${path}${shown.length > 0 ? '?' : ''}${shown.join('&')}`);
+  const name = text(body, 'metadata', 'name');
+  const created = method === 'POST' && !path.includes(`/${name}/`) && name !== '' ? ` (${name})` : '';
+  return cleanText(`${method} ${path}${shown.length > 0 ? '?' : ''}${shown.join('&')}${created}`);
 }
 
 function answerOf(result: CallResult | undefined): string {

@@ -92,13 +92,13 @@ export function pathsInRow(scene: PathScene, width: number): Phrase {
   return row.length > 0 ? row : notesInRow(scene, width);
 }
 
-/** `cart  ◌◌◌ not created   ○○○ Pending   ●● Ready`, after the notes that the pods do not say. */
+/** `cart  ◌◌◌ not created   ○○○ Pending   ●● Ready`, after the nodes' CPU and the notes that the pods do not say. */
 export function machinesInRow(scene: MachinesScene, width: number): Phrase {
   const { controllers, notes, scheduler } = scene;
   const isAboutPods = ({ at, moment }: Note) =>
     moment === 'fact' || (moment === 'symptom' && (at === controllers.key || at === scheduler.key));
   const others = notes.filter((note) => !isAboutPods(note));
-  const phrases = [notesInRow(scene, width, others), cpuInRow(scene), podsInRow(scene)].filter(
+  const phrases = [cpuInRow(scene), notesInRow(scene, width, others), podsInRow(scene)].filter(
     (phrase) => phrase.length > 0,
   );
   const names = placesOf(scene)

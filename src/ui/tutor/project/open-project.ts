@@ -196,10 +196,10 @@ export class OpenProject implements ProjectControls {
   }
 
   showOutput(): void {
-    const { last, opened } = this.#trials;
+    const { log, opened } = this.#trials;
     if (opened) this.#tell(outputNote(opened.result.log ?? [], true));
     else if (!this.#options.command) this.#tell(outputNote(this.#open?.own.programs.log.entries ?? [], false));
-    else if (last?.shown) this.#tell(outputNote(last.shown.log ?? [], true));
+    else if (log) this.#tell(outputNote(log, true));
     else this.#tell(remark((words) => words.noTrialOutput));
   }
 

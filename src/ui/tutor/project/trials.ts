@@ -1,4 +1,5 @@
 /** The tries of an open project, and the cluster of the last one: in the picture, and opened by `look`. */
+
 import type { Lesson } from '../../../lessons/lesson.ts';
 import { areSameFiles, textsOf } from '../../../lessons/projects/files.ts';
 import { takesCommand } from '../../../lessons/projects/outside-command.ts';
@@ -6,6 +7,7 @@ import type { ProgramCopy, StageResult, TryNews } from '../../../lessons/project
 import type { ProjectRun } from '../../../lessons/projects/project-run.ts';
 import { tryStages } from '../../../lessons/projects/try-stages.ts';
 import { PROVED_SEEDS } from '../../../lessons/seeds.ts';
+import type { ScriptLog, ScriptLogEntry } from '../../../shell/laptop/background/script-log.ts';
 import type { ShellOptions } from '../../../shell/laptop/shell.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import type { ProgramView } from '../cluster/parts-view.ts';
@@ -36,6 +38,8 @@ export class Trials {
   last: Try | undefined;
   /** Set during `look`. */
   opened: (TrialCluster & { readonly result: StageResult }) | undefined;
+  /** Of the trial that has begun last. */
+  #newestLog: ScriptLog | undefined;
   #drawn: DrawnTrial | undefined;
   /** Counts the tries with other files than the try before. It chooses the seed, so that the same files get the same verdict. */
   #versions = 0;
@@ -51,6 +55,11 @@ export class Trials {
 
   get isRunning(): boolean {
     return this.last?.progress !== undefined;
+  }
+
+  /** The output of the trial that runs or was stopped, or else of the one that `look` opens. */
+  get log(): readonly ScriptLogEntry[] | undefined {
+    return (this.isRunning ? undefined : this.last?.shown?.log) ?? this.#newestLog?.entries;
   }
 
   /** @returns the trial that the picture shows at this step */
@@ -74,6 +83,7 @@ export class Trials {
       this.#drawn = picture && { id, stepIndex, drawings: drawingsOfTrial(world, lesson, programs) };
     };
     const follow = (news: TryNews) => {
+      if (news.kind === 'cluster') this.#newestLog = news.programs.log;
       if (news.kind === 'cluster' && news.id === stages[0] && picture) {
         const { gateway, id, programs } = news;
         draw(id, gateway.world, () => programs.copies);

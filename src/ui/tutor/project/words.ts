@@ -50,7 +50,7 @@ export const projectEnglish = {
   nothingToLookAt: 'No trial has ended, so there is no cluster to open. Type `try` first.',
   noTrialCluster: 'The try failed before any cluster was started. Fix the file that it names, and `try` again.',
   lookBegins: (stage: string, hasPassed: boolean) =>
-    `This is the cluster of trial **${stage}**, paused just after it ${hasPassed ? 'passed' : 'went wrong'}. Ask it with \`kubectl get pods\` or \`slowly\`.`,
+    `This is the cluster of trial **${stage}**, paused just after it ${hasPassed ? 'passed' : 'went wrong'}. Type \`kubectl get pods\` or \`slowly\`.`,
   lookEnds: 'You are back in your own cluster.',
   keptInLook: 'Your files are saved. `try` tests them in a fresh cluster.',
   applied: (changes: string) => `Saving runs \`kubectl apply\`: ${changes}.`,
@@ -68,7 +68,7 @@ export const projectEnglish = {
   /** What has happened to a program, between the lines of its output. */
   events: {
     started: 'started',
-    paused: 'paused',
+    paused: 'paused by the trial',
     resumed: 'resumed',
     killed: 'killed',
     killedAfter: (command: string) => `killed after ${command}`,
@@ -177,7 +177,7 @@ export const projectSpanish: typeof projectEnglish = {
   noOutput: 'Ningún programa tuyo se ha ejecutado en este clúster.',
   events: {
     started: 'arrancó',
-    paused: 'en pausa',
+    paused: 'la prueba lo pone en pausa',
     resumed: 'continúa',
     killed: 'terminado a la fuerza',
     killedAfter: (command) => `terminado a la fuerza tras ${command}`,

@@ -9,14 +9,14 @@ const en = {
   hints: 'To see its hints, add --json, or type hint at this stage in the tutor:',
   runsIn: (folder: string) => `Your command runs in ${folder}`,
   needsPod: (id: string) =>
-    `Not tried: this stage runs the program in a simulated pod, which cannot start your command. You can do it in bash, with learn ${id}.`,
+    `Not tried: this stage runs the program in a simulated pod, which cannot start your command. In learn ${id} --run, our script stands in, and you write the manifests.`,
 
   written: (path: string) => `Wrote ${path}`,
   kept: (path: string) => `${path} exists already, and was not changed.`,
   install: 'Install the official client:',
   installWithPip: 'Install the official client, in a virtual environment if pip asks for one:',
   afterStarter: {
-    try: 'Then run the trials. The first one fails, and prints your task:',
+    try: 'Then run the trials. The first one that fails prints its task:',
     learn: 'Then open the project:',
   },
 
@@ -50,14 +50,14 @@ const es: typeof en = {
   hints: 'Para ver sus pistas, añade --json, o escribe pista en esta etapa del tutor:',
   runsIn: (folder) => `Tu comando se ejecuta en ${folder}`,
   needsPod: (id) =>
-    `Sin probar: esta etapa ejecuta el programa en un pod simulado, que no puede iniciar tu comando. Puedes hacerla en bash, con learn ${id}.`,
+    `Sin probar: esta etapa ejecuta el programa en un pod simulado, que no puede iniciar tu comando. En learn ${id} --run se usa nuestro script, y tú escribes los manifiestos.`,
 
   written: (path) => `Se creó ${path}`,
   kept: (path) => `${path} ya existe y no se modificó.`,
   install: 'Instala el cliente oficial:',
   installWithPip: 'Instala el cliente oficial, en un entorno virtual si pip lo pide:',
   afterStarter: {
-    try: 'Después ejecuta las pruebas. La primera falla y te muestra tu tarea:',
+    try: 'Luego ejecuta las pruebas. La primera que falle imprime su tarea:',
     learn: 'Después abre el proyecto:',
   },
 
