@@ -127,7 +127,7 @@ steps:
   - id: filter
     stage:
       title: { en: Not every node will do, es: No vale cualquier nodo }
-      reference: { requests: 42, seconds: 0.2 }
+      reference: { requests: 44, seconds: 0 }
       hints: [{ say: keep }, { say: skip }]
       # A controller soon gives a taint to a node that is cordoned or not Ready.
       right: ["sed -i '/= true/d; /= false/d' scheduler.sh"]
@@ -236,7 +236,7 @@ steps:
   - id: room
     stage:
       title: { en: Room for the pod, es: Sitio para el pod }
-      reference: { requests: 48, seconds: 0.2 }
+      reference: { requests: 48, seconds: 0 }
       hints: [{ say: sum }, { say: awk }]
       wrong:
         - sed -i 's/complain .*/true/' scheduler.sh
@@ -307,7 +307,7 @@ steps:
   - id: score
     stage:
       title: { en: The emptiest node, es: El nodo más vacío }
-      reference: { requests: 42, seconds: 0.1 }
+      reference: { requests: 42, seconds: 0 }
       hints: [{ say: most }, { say: sort }]
       wrong: ["sed -i 's/sort -n -r/sort -r/' scheduler.sh"]
       trial:
@@ -344,7 +344,7 @@ steps:
   - id: burst
     stage:
       title: { en: Ten at once, es: Diez a la vez }
-      reference: { requests: 69, seconds: 0 }
+      reference: { requests: 71, seconds: 0 }
       hints: [{ say: assume }, { say: append }]
       trial:
         - run: remove web; load cache 2500m <first>
@@ -409,7 +409,7 @@ steps:
   - id: outage
     stage:
       title: { en: The API server restarts, es: El API server se reinicia }
-      reference: { requests: 271, seconds: 0 }
+      reference: { requests: 256, seconds: 1.7 }
       hints: [{ say: empty }, { say: status }]
       right: ["sed -i 's/sleep 1/sleep 10/' scheduler.sh"]
       wrong:

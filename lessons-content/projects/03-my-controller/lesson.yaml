@@ -88,7 +88,7 @@ steps:
   - id: create
     stage:
       title: { en: Create what is missing, es: Crea lo que falta }
-      reference: { requests: 29, seconds: 1.2 }
+      reference: { requests: 29, seconds: 1.1 }
       hints: [{ say: difference }, { say: manifest }, { say: loop }]
       wrong:
         - sed -i 's/n = have/n = 0/' replicaset.sh
@@ -145,7 +145,7 @@ steps:
   - id: surplus
     stage:
       title: { en: Delete what is too many, es: Borra lo que sobra }
-      reference: { requests: 62, seconds: 2.4 }
+      reference: { requests: 57, seconds: 2.2 }
       hints: [{ say: sort }, { say: lines }, { say: tail }]
       wrong: ["sed -i 's/state != \"Ready\", //' tools.sh"]
       trial:
@@ -217,7 +217,7 @@ steps:
   - id: owners
     stage:
       title: { en: Which pods count, es: Qué pods cuentan }
-      reference: { requests: 56, seconds: 0.6 }
+      reference: { requests: 78, seconds: 0.7 }
       hints: [{ say: filter }, { say: name }, { say: mine }]
       wrong:
         - sed -i 's/ && $3 != "Ended"//' replicaset.sh
@@ -336,7 +336,7 @@ steps:
   - id: status
     stage:
       title: { en: Say what you see, es: Di lo que ves }
-      reference: { requests: 58, seconds: 9.2 }
+      reference: { requests: 67, seconds: 9.3 }
       hints: [{ say: report }, { say: ready }, { say: quotes }]
       wrong:
         - sed -i 's/ready=.*/ready=$have/' replicaset.sh
@@ -422,7 +422,7 @@ steps:
   - id: crash
     stage:
       title: { en: Killed after each write, es: Muere después de cada escritura }
-      reference: { requests: 75, seconds: 5.8 }
+      reference: { requests: 127, seconds: 42.8 }
       hints: [{ say: cures }, { say: errors }, { say: once }]
       right:
         - |

@@ -91,7 +91,8 @@ export class SupervisedProcess implements Supervised {
   }
 
   kill(): void {
-    this.#end({ kind: 'killed' });
+    // The first reason counts, so that the trial learns that its trap has closed.
+    if (!this.#run?.lastWrite || this.#run.isPaused) this.#end({ kind: 'killed' });
   }
 
   stop(event?: ScriptEvent): void {

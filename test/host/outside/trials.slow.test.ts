@@ -69,6 +69,13 @@ describe.concurrent('a real process', () => {
     ]);
   });
 
+  test('is killed for its write, also if another kill comes in the same moment', async () => {
+    const run = 'until kubectl get configmap a; do sleep 0.02; done';
+    const part = { killAfterWrites: 1, run, program: { action: 'kill' }, waitSeconds: 1 } as const;
+    const { log } = await played(program("await create('a');"), part);
+    expect(log?.at(-1)).toMatchObject({ kind: 'killed', after: expect.stringContaining('(a)') });
+  });
+
   test('is held before a request, in both of its copies', async () => {
     const result = await played(
       program("await get('nodes'); console.log(await create('late')); await sleep(9e4);"),
