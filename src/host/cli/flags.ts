@@ -74,6 +74,7 @@ export function parseFlags(flags: readonly Flag[], words: readonly string[], ope
     if (flag.isList) lists.set(flag.name, [...(lists.get(flag.name) ?? []), value]);
     else values.set(flag.name, value);
   }
-  if (operands.length > operandLimit) return fail(`unexpected ${JSON.stringify(operands[operandLimit])}`);
+  const advice = values.has('run') ? ': put the whole command of --run in quotes' : '';
+  if (operands.length > operandLimit) return fail(`unexpected ${JSON.stringify(operands[operandLimit])}${advice}`);
   return { ok: true, parsed: { switches, values, lists, operands } };
 }

@@ -1,7 +1,7 @@
 /** The environment of the learner's program: the user's own, but every default of a Kubernetes client leads to the trial's cluster. */
 import { readFileSync } from 'node:fs';
-import { homedir } from 'node:os';
-import { join } from 'node:path';
+import { devNull, homedir } from 'node:os';
+import { delimiter, isAbsolute, join } from 'node:path';
 import { TEMPORARY_FILES } from './temporary-home.ts';
 
 export type Environment = Readonly<Record<string, string | undefined>>;
@@ -16,6 +16,13 @@ const isWindows = () => process.platform === 'win32';
 
 export function homeOf(environment: Environment): string {
   return environment[isWindows() ? 'USERPROFILE' : 'HOME'] || homedir();
+}
+
+/** @returns the user's own kubeconfig or its folder, if the line names it. Their shell puts it there for `"$KUBECONFIG"` in double quotes */
+export function ownKubeconfigIn(line: string, user: Environment): string | undefined {
+  const paths = [...(user['KUBECONFIG']?.split(delimiter) ?? []), join(homeOf(user), '.kube')];
+  const words = line.split(/[\s="':;]/).filter(Boolean);
+  return paths.find((path) => path !== devNull && (isAbsolute(path) ? line.includes(path) : words.includes(path)));
 }
 
 /** @param home  the temporary home */

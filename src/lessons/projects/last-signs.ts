@@ -12,6 +12,8 @@ const SHOWN_REQUESTS = 3;
 /** An older error did not come again, not even after a restart, so the program has handled it. */
 const RECENT_US = RESTART_US + 2 * SECOND;
 const SILENCE_SECONDS = 15;
+/** A node's Lease is a heartbeat, and elects nobody. */
+const LEADER_LEASE = /^GET .*(?<!kube-node-lease)\/leases\//;
 /** Many commands print this below their error. */
 const POINTER_TO_HELP = /^(Try|See) .*--help' for /;
 
@@ -19,7 +21,7 @@ export function lastSigns({ log, requests }: ProgramLogs, nowUs: number): Locali
   const sentences = [
     stateOf(log.entries, requests, nowUs),
     lastLineOf(log.entries, requests.entries.length > 0, nowUs),
-    lastRequestsOf(requests.entries, Math.floor((nowUs - requests.lastUs) / SECOND)),
+    lastRequestsOf(requests.entries),
   ].filter((sentence) => sentence !== undefined);
   return sentences.length > 0 ? said((words) => sentences.map((sentence) => sentence(words)).join('\n')) : undefined;
 }
@@ -29,9 +31,12 @@ function stateOf(log: readonly ScriptLogEntry[], requests: RequestLog, nowUs: nu
   if (last?.kind === 'ended') return (words) => words.programEnded(nameOf(last, log), last.status);
   const { kind = 'started', atUs = 0 } = log.findLast((entry) => entry.kind !== 'line') ?? {};
   const seconds = Math.floor((nowUs - Math.max(atUs, requests.lastUs)) / SECOND);
-  const isSilent = (kind === 'started' || kind === 'resumed') && !requests.isWatching && seconds >= SILENCE_SECONDS;
+  const isSilent = (kind === 'started' || kind === 'resumed') && seconds >= SILENCE_SECONDS;
   const sender = requests.entries.at(-1)?.sender;
-  return isSilent && sender !== undefined ? (words) => words.silent(sender, seconds) : undefined;
+  if (sender === undefined) return undefined;
+  if (isSilent) return (words) => words[requests.isWatching ? 'onlyWatches' : 'silent'](sender, seconds);
+  const waitsToLead = requests.entries.every(({ line }) => LEADER_LEASE.test(line));
+  return waitsToLead ? (words) => words.onlyLease(sender) : undefined;
 }
 
 /** @param hasRequests  they say more than a line that is no error */
@@ -43,10 +48,11 @@ function lastLineOf(log: readonly ScriptLogEntry[], hasRequests: boolean, nowUs:
   return line && ((words) => words[what](nameOf(line, log), excerpt(line.text, MAX_QUOTED)));
 }
 
-/** The last write is always among them, because a loop of reads would soon hide it. Events and Leases stand there only if they failed. */
-function lastRequestsOf(all: readonly LoggedRequest[], ageSeconds: number): TrialSentence | undefined {
+/** The last write is always among them, because a loop of reads would soon hide it. Events and Leases that succeeded give way to all others. */
+function lastRequestsOf(all: readonly LoggedRequest[]): TrialSentence | undefined {
   const write = all.findLast(({ kind }) => kind === 'write');
-  const isNoise = ({ answer = '', kind }: LoggedRequest) => kind === 'routine' && answer.startsWith('2');
+  const hasOthers = all.some(({ kind }) => kind !== 'routine');
+  const isNoise = ({ answer = '', kind }: LoggedRequest) => hasOthers && kind === 'routine' && answer.startsWith('2');
   const others = all
     .filter((request) => request !== write && !isNoise(request))
     .slice(write ? 1 - SHOWN_REQUESTS : -SHOWN_REQUESTS);
@@ -58,7 +64,7 @@ function lastRequestsOf(all: readonly LoggedRequest[], ageSeconds: number): Tria
       const request = excerpt(isOne ? line : `${sender}: ${line}`, MAX_QUOTED);
       return `  ${request} → ${excerpt(answer || words.unanswered, MAX_QUOTED)}`;
     });
-    return [ageSeconds < SILENCE_SECONDS ? words.lastRequests : words.oldRequests(ageSeconds), ...lines].join('\n');
+    return [words.lastRequests, ...lines].join('\n');
   };
 }
 

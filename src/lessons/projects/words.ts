@@ -67,15 +67,17 @@ const english = {
   notExecutable: (command: string) =>
     `"${command}" cannot be executed: make its file executable, or put its interpreter before it in --run.`,
   endedEarly: (command: string, status: number) =>
-    `"${command}" ended with status ${status} before its first request: it must connect to the cluster in $KUBECONFIG.`,
+    `"${command}" ended with status ${status} before its first request: ${status === 0 ? 'it must connect to the cluster in $KUBECONFIG' : 'look for the error in its output'}.`,
   neverConnected: (command: string, seconds: number) =>
     `"${command}" sent no request in ${seconds} s: make it connect to the cluster in $KUBECONFIG, and build it first if that takes long.`,
   silent: (file: string, seconds: number) =>
     `${file} has sent no request for ${seconds} s and has no open watch: look for the line where it hangs or sleeps.`,
+  onlyWatches: (file: string, seconds: number) =>
+    `${file} has an open watch, but has sent no request for ${seconds} s: see whether it hangs or has missed a change.`,
+  onlyLease: (file: string) => `${file} has only asked for a Lease: turn its leader election off.`,
   failedRead: (request: string) => `The API server answered one read with error 503: ${request}`,
   notCaught: (text: string, seconds: number) => `No request with "${text}" came within ${seconds} s.`,
   lastRequests: 'Last requests:',
-  oldRequests: (seconds: number) => `Last requests, the newest ${seconds} s ago:`,
   stillOpen: 'still open',
   unanswered: 'no answer',
   effort: (requests: number, seconds: number) =>
@@ -150,15 +152,17 @@ const spanish: typeof english = {
   notExecutable: (command) =>
     `No se puede ejecutar "${command}": dale permiso de ejecución o pon delante su intérprete en --run.`,
   endedEarly: (command, status) =>
-    `"${command}" terminó con el estado ${status} antes de su primera petición: debe conectarse al clúster de $KUBECONFIG.`,
+    `"${command}" terminó con el estado ${status} antes de su primera petición: ${status === 0 ? 'debe conectarse al clúster de $KUBECONFIG' : 'busca el error en su salida'}.`,
   neverConnected: (command, seconds) =>
     `"${command}" no envió ninguna petición en ${seconds} s: haz que se conecte al clúster de $KUBECONFIG, y compílalo antes si eso tarda.`,
   silent: (file, seconds) =>
     `${file} lleva ${seconds} s sin enviar peticiones y no tiene ningún watch abierto: busca la línea en la que se queda colgado o dormido.`,
+  onlyWatches: (file, seconds) =>
+    `${file} tiene un watch abierto, pero lleva ${seconds} s sin enviar peticiones: mira si se colgó o pasó por alto un cambio.`,
+  onlyLease: (file) => `${file} solo ha pedido un Lease: desactiva su elección de líder.`,
   failedRead: (request) => `El API server respondió a una lectura con el error 503: ${request}`,
   notCaught: (text, seconds) => `No llegó ninguna petición con "${text}" en ${seconds} s.`,
   lastRequests: 'Últimas peticiones:',
-  oldRequests: (seconds) => `Últimas peticiones, la más reciente hace ${seconds} s:`,
   stillOpen: 'sigue abierta',
   unanswered: 'sin respuesta',
   effort: (requests, seconds) =>

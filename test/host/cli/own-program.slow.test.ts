@@ -46,12 +46,12 @@ const assets: Record<string, string> = {
   [STARTERS_ASSET]: JSON.stringify(readStarters(nodeFiles, join(root, 'lessons-content'))),
 };
 
-async function run(words: readonly string[], isTTY = false) {
+async function run(words: readonly string[], isTTY = false, environment = {}) {
   const result = { out: '', errors: '' };
   const files = { ...nodeFiles, lessonSources: undefined, asset: (name: string) => assets[name] };
   const status = await runWords(words, {
     platform: { ...createNodePlatform({}), files },
-    environment: { PATH: process.env['PATH'] },
+    environment: { PATH: process.env['PATH'], ...environment },
     stdin: { isTTY: false },
     stdout: { isTTY, write: (text) => (result.out += text) },
     stderr: { write: (text) => (result.errors += text) },
@@ -120,6 +120,7 @@ test('in the folder of a series, a starter and its command get the subfolder of 
   await run(['try', 'my-controller', '--starter', 'python', '--files', folder]);
   expect(existsSync(join(subfolder, 'controller.py'))).toBe(true);
   expect(folderToRunIn(folder, 'my-controller', 'python3 controller.py')).toBe(subfolder);
+  writeFileSync(join(subfolder, 'above.py'), '');
   expect(folderToRunIn(folder, 'my-controller', 'python3 above.py')).toBe(folder);
   expect(folderToRunIn(folder, 'my-controller', 'go run ./my-controller')).toBe(folder);
   expect(folderToRunIn(undefined, 'src', 'go run .')).toBe(process.cwd());
@@ -163,4 +164,14 @@ test.each([
   ['learn my-scheduler --run true --browser', 'together with --browser'],
 ])('%s is refused in one sentence', async (line, sentence) => {
   expect(await run(line.split(' '))).toEqual({ status: 2, out: '', errors: expect.stringContaining(sentence) });
+});
+
+test.each([
+  ['--kubeconfig /srv/real cluster', { KUBECONFIG: '/other:/srv/real cluster' }, 2],
+  ['--kubeconfig=config', { KUBECONFIG: 'config' }, 2],
+  ['/home/ana/.kube/config', { HOME: '/home/ana' }, 2],
+  ['--kubeconfig "$KUBECONFIG"', { KUBECONFIG: 'config:' }, 1],
+])("a command with %s runs only if that is not the user's kubeconfig", async (words, environment, expected) => {
+  const { errors, status } = await run(['try', 'my-scheduler', '--run', `echo ${words}`], false, environment);
+  expect([status, errors.includes('single quotes')]).toEqual([expected, expected === 2]);
 });

@@ -44,9 +44,7 @@ describe.concurrent('a real process', () => {
       { waitSeconds: 300 },
       FAIL,
     );
-    expect(detail.en).toMatch(
-      /has sent no request for 30\d s.*\nLast requests, the newest 30\d s ago:\n {2}GET \/api\/v1\/nodes → 200$/,
-    );
+    expect(detail.en).toMatch(/has sent no request for 30\d s.*\nLast requests:\n {2}GET \/api\/v1\/nodes → 200$/);
   });
 
   test('loses no time while it starts, and is started again ten seconds after a kill', async () => {

@@ -62,3 +62,13 @@ test('a pass counts the requests, and the time until the write that it waited fo
   );
   expect(effort).toEqual({ requests: 2, seconds: expect.closeTo(4, 0) });
 });
+
+test.each([
+  ['kubectl get nodes --watch', /has an open watch, but has sent no request for 19 s/],
+  [
+    'while sleep 2; do kubectl get lease -n kube-system kube-controller-manager; done',
+    /turn its leader election off.*leases.* → 200$/s,
+  ],
+])('a program that only waits is told what for: %s', async (script, sentence) => {
+  expect((await played({ script }, { waitSeconds: 20 }, FAIL)).detail.en).toMatch(sentence);
+});

@@ -1,4 +1,5 @@
 /** Checks `--run` and `--starter`, for both `try` and `learn`. */
+
 import type { WrittenLesson } from '../../../lessons/lesson.ts';
 import { type OpenedLessons, projectsIn } from '../../../lessons/open-lessons.ts';
 import { type OutsideCommand, takesCommand } from '../../../lessons/projects/outside-command.ts';
@@ -7,6 +8,7 @@ import { InputError } from '../../../platform/input-error.ts';
 import { describeFolderProblem } from '../../../platform/shared-folder.ts';
 import type { Language } from '../../../ui/tutor/text/language.ts';
 import { TRY_TEXT } from '../../../ui/tutor/text/try.ts';
+import { ownKubeconfigIn } from '../../outside/child-environment.ts';
 import { type CommandContext, exitStatus } from '../command.ts';
 import type { Parsed } from '../flags.ts';
 import { wholeNumber } from '../numbers.ts';
@@ -36,6 +38,8 @@ export async function commandOf(request: ProjectRequest): Promise<OutsideCommand
   const line = values.get('run')?.trim() ?? '';
   // After `--run --json`, the next flag has become the value.
   if (line === '' || line.startsWith('-')) throw misuse(words.noCommand);
+  const kubeconfig = ownKubeconfigIn(line, context.environment);
+  if (kubeconfig !== undefined) throw misuse(words.ownKubeconfig(kubeconfig));
   const speed = wholeNumber(values.get('speed') ?? '1', 1, 1_000);
   if (speed === undefined) throw misuse(words.wrongSpeed);
   const problem = folderProblem(values.get('files') ?? '.');

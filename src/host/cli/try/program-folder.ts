@@ -19,13 +19,13 @@ export function folderProblem(path: string): FolderProblem | undefined {
 
 /**
  * @param given  the value of `--files`
- * @returns the project's subfolder in a series, unless the command names a file that is only in the given folder
+ * @returns the project's subfolder in a series, unless the command names a file in the given folder, or a folder that is only there
  */
 export function folderToRunIn(given: string | undefined, id: string, line: string): string {
   if (given === undefined) return resolve();
   const subfolder = resolve(given, id);
-  const isOnlyAbove = (word: string) => existsSync(join(given, word)) && !existsSync(join(subfolder, word));
-  return folderProblem(subfolder) || line.split(/[\s"']+/).some(isOnlyAbove) ? resolve(given) : subfolder;
+  const isAbove = (word: string) => existsSync(join(given, word)) && folderProblem(join(subfolder, word)) !== undefined;
+  return folderProblem(subfolder) || line.split(/[\s"']+/).some(isAbove) ? resolve(given) : subfolder;
 }
 
 /** A starter stays out of another project's folder, because that project would apply its manifests. The folder may not exist yet. */

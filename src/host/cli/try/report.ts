@@ -2,6 +2,7 @@
 
 import type { WrittenLesson } from '../../../lessons/lesson.ts';
 import { effortText } from '../../../lessons/projects/effort.ts';
+import { takesCommand } from '../../../lessons/projects/outside-command.ts';
 import type { Project, Stage, StageResult } from '../../../lessons/projects/project.ts';
 import { wrap } from '../../../ui/tutor/line.ts';
 import { composeMarkdown } from '../../../ui/tutor/medium/markdown-lines.ts';
@@ -98,6 +99,7 @@ function failureText(report: Report, { id, log = [] }: StageResult): string {
     events.length > 0 ? `\n${words.log}\n${indented(logLines(events, language))}` : '',
     `\n${taskText(number, taskOf(report, id), language)}\n`,
     parsed.values.has('stage') ? '' : `${words.onlyStage(number)}\n`,
+    log.length === 0 && takesCommand(report.project) && !parsed.values.has('run') ? `${words.otherLanguage}\n` : '',
     `${words.hints}\n${indented([tutor])}`,
   ].join('');
 }

@@ -5,6 +5,7 @@ const en = {
   log: 'The log of your program:',
   task: (stage: number) => `The task of stage ${stage}:`,
   onlyStage: (stage: number) => `To try only this stage, add --stage ${stage}.`,
+  otherLanguage: 'If your program is not in bash, add --run COMMAND.',
   nextStage: (stage: number) => `Go on with --stage ${stage}, or leave out --stage to try all stages.`,
   hints: 'To see its hints, add --json, or type hint at this stage in the tutor:',
   runsIn: (folder: string) => `Your command runs in ${folder}`,
@@ -28,6 +29,8 @@ const en = {
   wrongSpeed: '--speed takes a whole number from 1 to 1000.',
   speedNeedsRun: '--speed works only with --run; other trials already run as fast as they can.',
   noCommand: '--run takes the command that starts your program, in quotes: --run "python3 scheduler.py".',
+  ownKubeconfig: (path: string) =>
+    `--run names ${path}, which leads to your real cluster: write $KUBECONFIG, and put the command in single quotes so that your shell leaves it alone.`,
   conflict: (flag: string, other: string) => `--${flag} does not work together with --${other}: leave out one of them.`,
   nameProject: 'name one project',
   takesNoCommand: {
@@ -46,6 +49,7 @@ const es: typeof en = {
   log: 'El registro de tu programa:',
   task: (stage) => `La tarea de la etapa ${stage}:`,
   onlyStage: (stage) => `Para probar solo esta etapa, añade --stage ${stage}.`,
+  otherLanguage: 'Si tu programa no está en bash, añade --run COMANDO.',
   nextStage: (stage) => `Sigue con --stage ${stage}, o quita --stage para probar todas las etapas.`,
   hints: 'Para ver sus pistas, añade --json, o escribe pista en esta etapa del tutor:',
   runsIn: (folder) => `Tu comando se ejecuta en ${folder}`,
@@ -69,6 +73,8 @@ const es: typeof en = {
   wrongSpeed: '--speed recibe un número entero de 1 a 1000.',
   speedNeedsRun: '--speed solo funciona con --run; las demás pruebas ya van lo más rápido posible.',
   noCommand: '--run recibe el comando que inicia tu programa, entre comillas: --run "python3 scheduler.py".',
+  ownKubeconfig: (path) =>
+    `--run nombra ${path}, que lleva a tu clúster real: escribe $KUBECONFIG y pon el comando entre comillas simples para que tu shell no lo sustituya.`,
   conflict: (flag, other) => `--${flag} no funciona junto con --${other}: quita uno de los dos.`,
   nameProject: 'indica un proyecto',
   takesNoCommand: {
