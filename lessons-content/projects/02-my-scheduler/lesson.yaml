@@ -242,14 +242,17 @@ steps:
         - sed -i 's/complain .*/true/' scheduler.sh
         - sed -i 's/complain .*/&; break/' scheduler.sh
         - sed -i 's/ --all-namespaces//' tools.sh
+        - sed -i 's/allocatable/capacity/' tools.sh
       trial:
         # A program that overlooks one of these pods finds room on <first> or <second>, and one that counts an ended pod finds none on <third>.
-        # cp-1 is smaller than the workers.
+        # cp-1 is smaller than the workers, and <first> keeps a part of its capacity for the system.
         - doing: { en: The cluster fills up, es: El clúster se llena }
           run: |
             remove web
             kubectl taint node cp-1 node-role.kubernetes.io/control-plane-
-            pod guest 1500m "nodeName: <first>" | kubectl create -n kube-public -f -
+            ssh <first> 'echo "systemReserved: {cpu: 500m}" >> /var/lib/kubelet/config.yaml; systemctl restart kubelet'
+            kubectl wait node <first> --for=jsonpath='{.status.allocatable.cpu}'=3500m
+            pod guest 1 "nodeName: <first>" | kubectl create -n kube-public -f -
             load leaving 1 <first>
             load pair "700m - 700m" <second>
             pod starting 700m "nodeName: <second>, restartPolicy: Never" | sed s/busybox/busybox:missing/ | kubectl create -f -
@@ -274,8 +277,8 @@ steps:
           run: only_on <pod> <best>
           keep: pod node cpu free status
           failure: &full
-            en: <pod> requests <cpu> of CPU. You bound it to <node>, where the other pods leave <free> free. Its status is <status>.
-            es: <pod> pide <cpu> de CPU. Lo asignaste a <node>, donde los demás pods dejan <free> libres. Su estado es <status>.
+            en: <pod> requests <cpu> of CPU. You bound it to <node>, where the other pods that have not ended leave <free> of its allocatable CPU. Its status is <status>.
+            es: <pod> pide <cpu> de CPU. Lo asignaste a <node>, donde los demás pods sin terminar dejan libres <free> de su CPU asignable. Su estado es <status>.
         - doing: { en: No node has room for the next, es: Ningún nodo tiene sitio para el siguiente }
           run: sleep 1; create backup "1 1"
           until: node_of backup | grep -q . || kubectl get events --field-selector involvedObject.name=backup,reason=FailedScheduling -o name | grep -q .

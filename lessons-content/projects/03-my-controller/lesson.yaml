@@ -137,10 +137,11 @@ steps:
             en: The template of <shop> got the label version=new, and later a pod was deleted. No pod of <shop> has that label.
             es: El template de <shop> recibió la etiqueta version=new y luego se borró un pod. Ningún pod de <shop> tiene esa etiqueta.
         - run: |
-            kubectl get pods -l version=new -o json | jq -e 'all(.items[]; .metadata.annotations.team == "<team>" and .spec.terminationGracePeriodSeconds == 0)'
+            kubectl get pods -l version=new -o json | jq -r '.items[0] | "\(.metadata.annotations.team) \(.spec.terminationGracePeriodSeconds)"' | awk '{ print; exit $0 != "<team> 0" }'
+          keep: annotation grace
           failure:
-            en: "The template of <shop> has the annotation team=<team> and terminationGracePeriodSeconds: 0. Its new pod does not have both."
-            es: "La plantilla de <shop> tiene la anotación team=<team> y terminationGracePeriodSeconds: 0. Su pod nuevo no tiene ambas cosas."
+            en: "The template of <shop> has the annotation team=<team> and terminationGracePeriodSeconds: 0. Its new pod has <annotation> and <grace>."
+            es: "La plantilla de <shop> tiene la anotación team=<team> y terminationGracePeriodSeconds: 0. Su pod nuevo tiene <annotation> y <grace>."
 
   - id: surplus
     stage:
@@ -150,8 +151,8 @@ steps:
       wrong: ["sed -i 's/state != \"Ready\", //' tools.sh"]
       trial:
         - *empty
-        # The oldest pod runs without being Ready, and the newest stay Pending, so no order by age keeps the right ones.
-        - doing: { en: "The ReplicaSet grows, and some pods find no node", es: El ReplicaSet crece y algunos pods no encuentran nodo }
+        # The oldest and the newest pods run without being Ready, so no order by age or phase keeps the right ones.
+        - doing: { en: "The ReplicaSet grows, and some pods never get Ready", es: El ReplicaSet crece y algunos pods nunca están Ready }
           start: true
           run: "replicaset <shop> 1 0 'readinessGates: [{conditionType: example.com/warm}]'"
           until: has <shop> -ge 1
@@ -166,7 +167,9 @@ steps:
           failure:
             en: "<shop> had one pod, and was scaled up by <want>, with a new template. Running pods from that template: <have> instead of <want>."
             es: "<shop> tenía un pod y creció en <want>, con una plantilla nueva. Pods en marcha de esa plantilla: <have> en vez de <want>."
-        - run: living <shop>,version=good > /tmp/before; kubectl cordon node-1 node-2 node-3; scale <shop> 5
+        - run: |
+            living <shop>,version=good > /tmp/before
+            kubectl patch replicaset <shop> -p 'spec: {replicas: 5, template: {spec: {readinessGates: [{conditionType: example.com/warm}]}}}'
           until: has <shop> -ge 5
           keep: have
           within: 40s
@@ -174,7 +177,7 @@ steps:
             en: ReplicaSet <shop> wants 5 pods, and has <have>.
             es: El ReplicaSet <shop> pide 5 pods y tiene <have>.
         - doing: { en: The ReplicaSet is scaled down, es: El ReplicaSet se reduce }
-          run: sleep 2; scale <shop> <want>
+          run: sleep 3; scale <shop> <want>
           until: has <shop> -le <want>
           keep: have
           within: 45s
@@ -380,8 +383,8 @@ steps:
           keep: have all updated ready available
           within: 15s
           failure:
-            en: "The new version of Deployment <shop> is Running, but fails its readiness probe. Good pods left: <have> of 2. Its status says: replicas <all>, updated <updated>, ready <ready>, available <available>."
-            es: "La versión nueva del Deployment <shop> está Running, pero falla su readiness probe. Pods buenos que quedan: <have> de 2. Su status dice: replicas <all>, updated <updated>, ready <ready>, available <available>."
+            en: "The new version of Deployment <shop> is Running, but fails its readiness probe. Good pods left: <have> of 2. Its status says: replicas <all>, updated <updated>, ready <ready>, available <available>, instead of 3, 1, 2 and 2."
+            es: "La versión nueva del Deployment <shop> está Running, pero falla su readiness probe. Pods buenos que quedan: <have> de 2. Su status dice: replicas <all>, updated <updated>, ready <ready>, available <available>, en vez de 3, 1, 2 y 2."
         - doing: { en: "A pod stops being Ready, although its container is", es: "Un pod deja de estar Ready, aunque su contenedor lo está" }
           run: "replicaset <mail> 1 0 'readinessGates: [{conditionType: example.com/warm}]'"
           until: has <mail> -ge 1 status.phase=Running
