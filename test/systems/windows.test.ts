@@ -57,6 +57,14 @@ describe('the command of --run', () => {
     writeFileSync(pathOf(`${PROJECT}\\kubeconfig`), 'trial');
   });
 
+  it('plays a trial with a program that talks to its cluster', async () => {
+    cpSync(join(import.meta.dirname, '../host/outside/bare-client.mjs'), pathOf(`${PROJECT}\\bare-client.mjs`));
+    writeFileSync(pathOf(`${PROJECT}\\once.mjs`), "import { get } from './bare-client.mjs'; await get('nodes');");
+    const trial = program('try my-scheduler --lang en --run "node once.mjs"');
+    expect(await trial.ended).toBe(1);
+    expect(trial.output()).toMatch(/still has no node.*had ended with status 0.*GET \/api\/v1\/nodes → 200/s);
+  });
+
   it.each([
     ['no-such-program', 127],
     ['node -e process.exitCode=3', 3],

@@ -1,6 +1,9 @@
 /** The command of `--run`, as trials use it. */
+import { statSync } from 'node:fs';
 import type { OutsideCommand } from '../../lessons/projects/outside-command.ts';
 import { joinPath } from '../../platform/path.ts';
+import { MAX_FILE_BYTES } from '../../platform/shared-folder.ts';
+import { attempt } from '../nodejs/attempt.ts';
 import { nodeFiles } from '../nodejs/files.ts';
 import type { CommandSettings } from './connected-child.ts';
 import { TrialClock } from './trial-clock.ts';
@@ -8,7 +11,10 @@ import { TrialClock } from './trial-clock.ts';
 export function outsideCommand(settings: CommandSettings): OutsideCommand {
   const { folder, line, speed } = settings;
   const entryOf = (name: string) => {
-    const text = nodeFiles.read(joinPath(folder, name));
+    const path = joinPath(folder, name);
+    const found = attempt(() => statSync(path));
+    // A pipe or a huge file would freeze the tutor.
+    const text = found?.isFile() && found.size <= MAX_FILE_BYTES ? nodeFiles.read(path) : undefined;
     return text === undefined ? [] : [[name, text]];
   };
   return {

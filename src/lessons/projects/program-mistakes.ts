@@ -36,7 +36,8 @@ export async function unfitProgram(
   );
 }
 
-export function excessOf(entry: ScriptLogEntry): LocalizedText | undefined {
+/** @returns why the program is not started again, if this entry says so */
+export function stopReasonOf(entry: ScriptLogEntry): LocalizedText | undefined {
   if (entry.kind === 'unconnected') return unconnected(entry.file, entry.status);
   if (entry.kind !== 'excess') return undefined;
   const { excess, file } = entry;

@@ -17,7 +17,7 @@ import type { LocalizedText } from '../texts/localized-text.ts';
 import { withinLimit } from '../time-limit.ts';
 import { Client } from './client.ts';
 import type { OutsideClock, OutsideCommand } from './outside-command.ts';
-import { excessOf } from './program-mistakes.ts';
+import { stopReasonOf } from './program-mistakes.ts';
 import { Programs } from './programs.ts';
 import type { ProgramEffort, TrialClient, TrialPart } from './project.ts';
 import { type Trap, Traps } from './traps.ts';
@@ -97,7 +97,7 @@ export class Story {
     this.prepared = { world: gateway.world, gateway, shell: createShell(gateway) };
     this.programs = new Programs(gateway, clock);
     this.programs.log.onEntry = (entry) => {
-      limits.exceed(excessOf(entry));
+      limits.exceed(stopReasonOf(entry));
       this.#traps.notice(entry);
     };
     this.limits = limits;

@@ -12,7 +12,7 @@ import { filesOf, writeFiles } from './files.ts';
 import { lastSigns } from './last-signs.ts';
 import { type Manifest, manifestsOf, readManifests } from './manifests.ts';
 import { givenManifests, type OutsideCommand, takesCommand } from './outside-command.ts';
-import { excessOf } from './program-mistakes.ts';
+import { stopReasonOf } from './program-mistakes.ts';
 import type { PlacedText, StageResult } from './project.ts';
 import { type Project, type ProjectFiles, type Stage, type TryNews, worldOfStage } from './project.ts';
 import { encodingMistakeIn } from './script-encoding.ts';
@@ -108,7 +108,7 @@ async function* playTrial(
     const finding = refused || signal.aborted ? undefined : await story.play(part);
     const signs = () => lastSigns(programs, world.now);
     // The manifests are not to blame for a program that had to be stopped.
-    if (programs.log.entries.some(excessOf)) return inLines(limits.exceeded, signs());
+    if (programs.log.entries.some(stopReasonOf)) return inLines(limits.exceeded, signs());
     if (limits.exceeded) return inLines(limits.exceeded, diagnoseLoad(world, manifestsIn(world)), signs());
     if (refused || signal.aborted) return refused;
     if (finding === undefined) continue;

@@ -1,7 +1,7 @@
 /** The learner's own cluster between two tries. Their files run in it, and are started again when a command has changed one. */
 
 import { areSameFiles, textsOf } from '../../../lessons/projects/files.ts';
-import { excessOf } from '../../../lessons/projects/program-mistakes.ts';
+import { stopReasonOf } from '../../../lessons/projects/program-mistakes.ts';
 import { Programs } from '../../../lessons/projects/programs.ts';
 import type { LineMessage, ProgramCopy, Project, ProjectFiles } from '../../../lessons/projects/project.ts';
 import { startProject } from '../../../lessons/projects/start-project.ts';
@@ -136,7 +136,7 @@ export class OwnCluster {
       this.programs.log.forgetAfter(entry.atUs);
       this.programs.copyFiles();
     }
-    const excess = excessOf(entry);
+    const excess = stopReasonOf(entry);
     if (excess) this.#tell(excessNote(excess));
   }
 }

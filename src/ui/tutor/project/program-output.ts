@@ -1,5 +1,5 @@
 /** The answer to `output`: the last lines that the learner's programs have printed, and what has happened to them. */
-import { excessOf } from '../../../lessons/projects/program-mistakes.ts';
+import { stopReasonOf } from '../../../lessons/projects/program-mistakes.ts';
 import type { ScriptLogEntry } from '../../../shell/laptop/background/script-log.ts';
 import { formatTime } from '../format-time.ts';
 import { literal } from '../notes.ts';
@@ -42,7 +42,7 @@ export function logLines(log: readonly ScriptLogEntry[], language: Language): st
 function textOf(entry: ScriptLogEntry, language: Language): string {
   const { events } = textFor(language).project;
   if (entry.kind === 'line') return `│ ${entry.text}`;
-  if (entry.kind === 'excess' || entry.kind === 'unconnected') return `· ${excessOf(entry)?.[language]}`;
+  if (entry.kind === 'excess' || entry.kind === 'unconnected') return `· ${stopReasonOf(entry)?.[language]}`;
   if (entry.kind === 'ended') return `· ${events.ended(entry.status)}`;
   return `· ${entry.kind === 'killed' && entry.after ? events.killedAfter(entry.after) : events[entry.kind]}`;
 }
