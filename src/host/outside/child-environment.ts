@@ -1,7 +1,9 @@
 /** The environment of the learner's program: the user's own, but every default of a Kubernetes client leads to the trial's cluster. */
+
 import { readFileSync } from 'node:fs';
 import { devNull, homedir } from 'node:os';
 import { delimiter, isAbsolute, join } from 'node:path';
+import { attempt } from '../nodejs/attempt.ts';
 import { TEMPORARY_FILES } from './temporary-home.ts';
 
 export type Environment = Readonly<Record<string, string | undefined>>;
@@ -78,11 +80,8 @@ function toolFolders(user: Environment): Environment {
 
 /** Whether `go env -w` has set GOPATH, which our variable would override. */
 function hasSavedGoPath(user: Environment): boolean {
-  try {
-    return /^GOPATH=./m.test(readFileSync(user['GOENV'] || join(settingsFolder(user), 'go', 'env'), 'utf8'));
-  } catch {
-    return false;
-  }
+  const saved = attempt(() => readFileSync(user['GOENV'] || join(settingsFolder(user), 'go', 'env'), 'utf8'));
+  return /^GOPATH=./m.test(saved ?? '');
 }
 
 function settingsFolder(user: Environment): string {

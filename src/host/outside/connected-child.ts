@@ -5,21 +5,20 @@ import { type ClientCalls, createClientCalls } from '../library/client-calls.ts'
 import { openEndpoint } from '../library/endpoint.lazy.ts';
 import { NO_CALL, replyWith } from '../serve/last-events.ts';
 import type { ClientRequest, LiveWorld } from '../serve/live-world.ts';
-import { startChild } from './child.ts';
+import { type ChildOptions, startChild } from './child.ts';
+import type { Environment } from './child-environment.ts';
 
 export interface CommandSettings {
   readonly line: string;
   readonly folder: string;
   /** Simulated seconds per real second. */
   readonly speed: number;
-  readonly environment: Readonly<Record<string, string | undefined>>;
+  readonly environment: Environment;
 }
 
-export interface ChildListeners {
+export interface ChildListeners extends Pick<ChildOptions, 'onOutput' | 'onExit'> {
   /** @returns undefined if the request is to be dropped */
   onRequest(body: unknown): SentRequest | undefined;
-  onOutput(piece: string, isError: boolean): void;
-  onExit(status: number): void;
 }
 
 export interface ConnectedChild {

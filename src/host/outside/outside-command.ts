@@ -9,7 +9,7 @@ import type { CommandSettings } from './connected-child.ts';
 import { TrialClock } from './trial-clock.ts';
 
 export function outsideCommand(settings: CommandSettings): OutsideCommand {
-  const { folder, line, speed } = settings;
+  const { folder, line } = settings;
   const entryOf = (name: string) => {
     const path = joinPath(folder, name);
     const found = attempt(() => statSync(path));
@@ -20,7 +20,6 @@ export function outsideCommand(settings: CommandSettings): OutsideCommand {
   return {
     line,
     folder,
-    speed,
     read: (names) => Object.fromEntries(names.flatMap(entryOf)),
     join: (world, signal) => new TrialClock(world, settings, signal),
   };

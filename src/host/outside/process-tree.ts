@@ -1,5 +1,7 @@
 /** A shell and all the processes that it starts. Each system has its own way to end them. */
+
 import type { ChildProcess } from 'node:child_process';
+import { attempt } from '../nodejs/attempt.ts';
 import type { Environment } from './child-environment.ts';
 
 export interface TreeOptions {
@@ -19,9 +21,6 @@ export interface ProcessTree {
 
 /** @param id  negative for a process group */
 export function killProcess(id: number): void {
-  try {
-    process.kill(id, 'SIGKILL');
-  } catch {
-    // It has ended already.
-  }
+  // It may have ended already.
+  attempt(() => process.kill(id, 'SIGKILL'));
 }

@@ -1,4 +1,5 @@
 /** A home whose `.kube/config` is the trial's. Every other entry links to the real home, so that installed packages and settings are found. */
+
 import {
   chmodSync,
   copyFileSync,
@@ -13,6 +14,7 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
+import { attempt } from '../nodejs/attempt.ts';
 
 /** The program's temporary files are in its home, because a killed program leaves them behind: `go run` leaves a whole binary. */
 export const TEMPORARY_FILES = '.tmp';
@@ -28,15 +30,16 @@ export function createHome(realHome: string, kubeconfig: string): string {
     removeHome(home);
     throw error;
   }
-  ifPossible(() => {
-    for (const name of readdirSync(realHome)) if (name !== '.kube') ifPossible(() => link(realHome, home, name));
+  // An entry that is missing, locked or unreadable is no reason to stop a trial.
+  attempt(() => {
+    for (const name of readdirSync(realHome)) if (name !== '.kube') attempt(() => link(realHome, home, name));
   });
   return home;
 }
 
 /** Never follows a link, and leaves what it cannot remove. `rmSync` treats links differently from one version of Node to the next. */
 export function removeHome(path: string): void {
-  ifPossible(() => {
+  attempt(() => {
     if (!lstatSync(path).isDirectory()) return unlinkSync(path);
     // Go makes the folders of its modules read-only.
     chmodSync(path, 0o700);
@@ -50,12 +53,4 @@ function link(realHome: string, home: string, name: string): void {
   const target = resolve(realHome, name);
   if (process.platform !== 'win32' || statSync(target).isDirectory()) symlinkSync(target, join(home, name), 'junction');
   else if (name.startsWith('.')) copyFileSync(target, join(home, name));
-}
-
-function ifPossible(action: () => void): void {
-  try {
-    action();
-  } catch {
-    // An entry that is missing, locked or unreadable is no reason to stop a trial.
-  }
 }

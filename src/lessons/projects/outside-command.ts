@@ -14,8 +14,6 @@ export interface OutsideCommand {
   readonly line: string;
   /** Where it runs. */
   readonly folder: string;
-  /** Simulated seconds per real second. */
-  readonly speed: number;
   /** @returns those of these files that are in the folder */
   read(names: readonly string[]): ProjectFiles;
   /** Prepares one trial. The signal ends all its processes. */
