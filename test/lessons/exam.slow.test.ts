@@ -122,7 +122,7 @@ test('an exam has no more tasks than there are', () => {
 test('the score counts each task by its weight', () => {
   const sitting = beginSitting({ templates, heads: [] }, { certificate: 'CKA', tasks: 3, seed: 1 }, () => 0);
   const grades = sitting.tasks.map(({ domain }) =>
-    domain.name === 'Troubleshooting' ? { credit: 0.5, unmet: [], isShortCut: false } : undefined,
+    domain.name === 'Troubleshooting' ? { credit: 0.5, unmet: [], found: {}, isShortCut: false } : undefined,
   );
   // Troubleshooting has 30 of the 75 points of the three largest domains.
   expect(resultOf(sitting, grades, 'en', []).percent).toBe(20);
@@ -130,7 +130,7 @@ test('the score counts each task by its weight', () => {
 
 test('the result says which skills cost the points, and rates those of the tasks that were begun', () => {
   const sitting = beginSitting({ templates, heads: [] }, { certificate: 'CKA', tasks: 3, seed: 1 }, () => 0);
-  const grades = [...[1, 0.5].map((credit) => ({ credit, unmet: [], isShortCut: false })), undefined];
+  const grades = [...[1, 0.5].map((credit) => ({ credit, unmet: [], found: {}, isShortCut: false })), undefined];
   const result = resultOf(sitting, grades, 'en', skills);
   const [solved, ...others] = sitting.tasks.map(({ task }) => task.skills);
   const lost = result.skills.map((skill) => skill.lost);
@@ -186,7 +186,12 @@ test('a lesson is graded by its goals, after the last change took effect', async
   const { shell, world } = await prepare(lesson);
   const atStart = await unmetGoals(world, lesson);
   expect(atStart).toEqual(['reachable', 'names']);
-  expect(await grade(world, lesson, atStart)).toEqual({ credit: 0, unmet: atStart, isShortCut: false });
+  expect(await grade(world, lesson, atStart)).toEqual({
+    credit: 0,
+    unmet: atStart,
+    found: expect.any(Object),
+    isShortCut: false,
+  });
   const [dns = '', port = ''] = lesson.solutions[0]!;
   await shell.runScript(dns);
   expect(await grade(world, lesson, atStart)).toMatchObject({ credit: 0.5, unmet: ['reachable'] });

@@ -27,7 +27,7 @@ async function look(and: readonly Predicate[], when?: WeakFix['when']) {
     weak: when ? [{ say: 'weak', run: [], keepsOpen: 'works', when }] : [],
   };
   const unmet: string[] = [];
-  for await (const id of unmetIn(gateway, lesson)) unmet.push(id);
+  for await (const { id } of unmetIn(gateway, lesson)) unmet.push(id);
   return { unmet, copies: fork.mock.calls.length };
 }
 

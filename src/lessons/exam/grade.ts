@@ -3,18 +3,24 @@
 import { advanceInPieces } from '../../shell/boot/booted-world.ts';
 import { createGateway, type Gateway } from '../../shell/laptop/gateway.ts';
 import type { World } from '../../sim/cluster/world.ts';
+import { disclosed, localized } from '../goals/findings.ts';
 import { firstShortCut, stableSeconds, unmetIn } from '../goals/goals-in-copy.ts';
 import type { Inventory } from '../short-cuts/inventory.ts';
 import { refusalAmong, shortCutsTaken } from '../short-cuts/notice.ts';
 import type { Work } from '../task/task.ts';
+import type { LocalizedText } from '../texts/localized-text.ts';
 
 export interface Grade {
   /** Share of the task that is done, 0…1. */
   readonly credit: number;
   /** Goals that are not met. */
   readonly unmet: readonly string[];
+  /** What was found at grading, by the id of the unmet goal; plain text. A goal of a pack may have nothing to say. */
+  readonly found: Readonly<Record<string, LocalizedText>>;
   /** A forbidden short cut was taken, which makes the task worthless. */
   readonly isShortCut: boolean;
+  /** Says which short cut. */
+  readonly shortCut?: LocalizedText;
 }
 
 interface GradeOptions {
@@ -29,22 +35,35 @@ const PATIENCE_SECONDS = 300;
 const LOOK_SECONDS = 5;
 
 /** @returns the ids of the unmet goals; the world does not change */
-export function unmetGoals(world: World, task: Work): Promise<string[]> {
-  return unmetForAWhile(createGateway(world.fork()), task);
+export async function unmetGoals(world: World, task: Work): Promise<string[]> {
+  const findings = await unmetForAWhile(createGateway(world.fork()), task, new Set());
+  return Object.keys(task.goals).filter((id) => findings.has(id));
 }
 
-/** A goal counts only if it holds for the whole time that the goals demand: a pod that keeps crashing is Ready now and then. */
-async function unmetForAWhile(copy: Gateway, task: Work): Promise<string[]> {
+/**
+ * A goal counts only if it holds for the whole time that the goals demand: a pod that keeps crashing is Ready now and then.
+ * @param held  collects the goals that held at some moment
+ * @returns the findings of the unmet goals
+ */
+async function unmetForAWhile(copy: Gateway, task: Work, held: Set<string>): Promise<Map<string, LocalizedText>> {
   const end = copy.world.now + stableSeconds(task) * SECOND;
-  const unmet = new Set<string>();
+  const unmet = new Map<string, LocalizedText>();
   for (;;) {
     const isLast = copy.world.now >= end;
     const goals = Object.fromEntries(Object.entries(task.goals).filter(([id]) => !unmet.has(id)));
-    for await (const id of unmetIn(copy, { goals, weak: task.weak })) unmet.add(id);
-    if (isLast || unmet.size === Object.keys(task.goals).length)
-      return Object.keys(task.goals).filter((id) => unmet.has(id));
+    for await (const finding of unmetIn(copy, { goals, weak: task.weak })) {
+      const text = disclosed(finding, 'explained');
+      unmet.set(finding.id, held.has(finding.id) ? heldAtTimes(text) : text);
+    }
+    for (const id of Object.keys(goals)) if (!unmet.has(id)) held.add(id);
+    if (isLast || unmet.size === Object.keys(task.goals).length) return unmet;
     await advanceInPieces(copy.world, LOOK_SECONDS * SECOND);
   }
+}
+
+function heldAtTimes(text: LocalizedText): LocalizedText {
+  const { en, es } = localized((words) => words.heldAtTimes);
+  return { en: `${en} ${text.en}`.trim(), es: `${es} ${text.es}`.trim() };
 }
 
 /**
@@ -60,13 +79,17 @@ export async function grade(
   const world = left.fork();
   const copy = createGateway(world);
   const end = world.now + patienceSeconds * SECOND;
-  let unmet = await unmetForAWhile(copy, task);
-  for (let pauseUs = LOOK_SECONDS * SECOND; unmet.length > 0 && world.now < end; pauseUs *= 2) {
+  const held = new Set<string>();
+  let findings = await unmetForAWhile(copy, task, held);
+  for (let pauseUs = LOOK_SECONDS * SECOND; findings.size > 0 && world.now < end; pauseUs *= 2) {
     await advanceInPieces(world, Math.min(pauseUs, end - world.now));
-    unmet = await unmetForAWhile(copy, task);
+    findings = await unmetForAWhile(copy, task, held);
   }
+  const unmet = Object.keys(task.goals).filter((id) => findings.has(id));
+  const found = Object.fromEntries([...findings].filter(([, { en }]) => en !== ''));
   const counted = new Set([...unmetAtStart, ...unmet]);
   const refusal = before && refusalAmong(shortCutsTaken(world.kernel.state, before, task));
-  const isShortCut = (refusal ?? (await firstShortCut(world, task))) !== undefined;
-  return { credit: isShortCut ? 0 : 1 - unmet.length / Math.max(1, counted.size), unmet, isShortCut };
+  const shortCut = refusal ?? (await firstShortCut(world, task));
+  if (shortCut) return { credit: 0, unmet, found, isShortCut: true, shortCut };
+  return { credit: 1 - unmet.length / Math.max(1, counted.size), unmet, found, isShortCut: false };
 }

@@ -10,6 +10,13 @@ import type { Sitting } from './sitting.ts';
 /** Share of the points that the real exams ask for, in per cent. */
 const NEEDED = 66;
 
+interface GradedPart {
+  readonly text: string;
+  readonly isMet: boolean;
+  /** For an unmet part of a task that was begun: what was found at grading. Plain text. */
+  readonly found?: string;
+}
+
 export interface GradedTask {
   /** Its number, from 1. */
   readonly task: number;
@@ -28,13 +35,15 @@ export interface GradedTask {
   readonly skills: readonly string[];
   readonly isBegun: boolean;
   readonly isShortCut: boolean;
+  /** Says which forbidden short cut was taken. */
+  readonly shortCut?: string;
   /** 0…1 */
   readonly credit: number;
   /** Texts of the unmet goals, Markdown. */
   readonly unmet: readonly string[];
   /** The situation, and all its parts in order; Markdown. */
   readonly situation: string;
-  readonly parts: readonly { readonly text: string; readonly isMet: boolean }[];
+  readonly parts: readonly GradedPart[];
   /** A solution and a remark on it, Markdown. */
   readonly debrief: string;
 }
@@ -74,9 +83,12 @@ export function resultOf(
 ): ExamResult {
   const { certificate, seed, minutes } = sitting;
   const tasks = sitting.tasks.map(({ domain, task, weight }, index): GradedTask => {
-    const found = grades[index];
+    const grade = grades[index];
     const { title, situation, goals, note } = task.texts[language];
-    const parts = Object.entries(goals).map(([id, text]) => ({ text, isMet: found?.unmet.includes(id) === false }));
+    const parts = Object.entries(goals).map(([id, text]) => {
+      const found = grade?.found[id]?.[language];
+      return { text, isMet: grade?.unmet.includes(id) === false, ...(found && { found }) };
+    });
     const study = task.study.flatMap((id) => sitting.heads.find((head) => head.id === id) ?? []);
     return {
       task: index + 1,
@@ -88,9 +100,10 @@ export function resultOf(
       weight,
       competences: task.certs.filter((cert) => cert.startsWith(`${certificate}/`)),
       skills: task.skills,
-      isBegun: found !== undefined,
-      isShortCut: found?.isShortCut === true,
-      credit: found?.credit ?? 0,
+      isBegun: grade !== undefined,
+      isShortCut: grade?.isShortCut === true,
+      ...(grade?.shortCut && { shortCut: grade.shortCut[language] }),
+      credit: grade?.credit ?? 0,
       unmet: parts.filter(({ isMet }) => !isMet).map(({ text }) => text),
       situation,
       parts,

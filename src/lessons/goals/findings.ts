@@ -1,5 +1,5 @@
 /**
- * The messages of an unmet goal, in each language and in three degrees of detail. Each states a fact of the cluster and fits two rows of
+ * The messages of an unmet goal, in each language and in four degrees of detail. Each states a fact of the cluster and fits two rows of
  * 80 columns, or is empty.
  */
 import type { LocalizedText } from '../texts/localized-text.ts';
@@ -18,6 +18,8 @@ export interface Lack {
   readonly found?: LocalizedText | undefined;
   /** The actual and the expected state, for a task that dictates the value; absent if `found` says it all. */
   readonly compared?: LocalizedText | undefined;
+  /** For the review of a graded task, so it may give the answer or the cause away; absent if `compared` says it all. */
+  readonly explained?: LocalizedText | undefined;
 }
 
 export interface PredicateResult extends Lack {
@@ -33,8 +35,11 @@ export function resultOf(lacking: Lack | undefined): PredicateResult {
 /** How much a goal tells: the name of a text of `Lack`. */
 export type Disclosure = keyof Lack;
 
-export function disclosed({ detail, found = detail, compared = found }: Lack, disclosure: Disclosure): LocalizedText {
-  return { detail, found, compared }[disclosure];
+export function disclosed(
+  { detail, found = detail, compared = found, explained = compared }: Lack,
+  disclosure: Disclosure,
+): LocalizedText {
+  return { detail, found, compared, explained }[disclosure];
 }
 
 export function lack(symptom: Sentence, found?: Sentence, compared?: Sentence): Lack {
@@ -43,6 +48,10 @@ export function lack(symptom: Sentence, found?: Sentence, compared?: Sentence): 
     ...(found && { found: localized(found) }),
     ...(compared && { compared: localized(compared) }),
   };
+}
+
+export function explain(lacking: Lack, explanation: Sentence | undefined): Lack {
+  return explanation ? { ...lacking, explained: localized(explanation) } : lacking;
 }
 
 /** @returns a function that builds a sentence from these words in both languages */

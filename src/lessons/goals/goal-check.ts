@@ -30,10 +30,15 @@ export async function checkGoal(task: Goals, id: string, check: Checker): Promis
 }
 
 /** False if reading the cluster shows that the goal is unmet, whatever its requests would bring. */
-export async function mayBeMet({ goals, weak = [] }: Goals, id: string, check: Checker): Promise<boolean> {
+export async function mayBeMet(task: Goals, id: string, check: Checker): Promise<boolean> {
+  return (await checkByReading(task, id, check)).met;
+}
+
+/** Assumes that the goal's requests succeed. */
+export function checkByReading({ goals, weak = [] }: Goals, id: string, check: Checker): Promise<GoalFinding> {
   const readable = weak.filter(({ when }) => when.every(({ kind }) => kind !== 'tried'));
   const read: Checker = async (predicate) => (isPassive(predicate) ? check(predicate) : MET);
-  return (await checkGoal({ goals, weak: readable }, id, read)).met;
+  return checkGoal({ goals, weak: readable }, id, read);
 }
 
 /** True if checking the goal may send requests, which costs a copy of the cluster. */

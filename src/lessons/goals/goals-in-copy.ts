@@ -5,25 +5,32 @@ import type { World } from '../../sim/cluster/world.ts';
 import type { Predicate } from '../task/goal.ts';
 import type { Work } from '../task/task.ts';
 import type { LocalizedText } from '../texts/localized-text.ts';
-import { type Checker, checkGoal, mayBeMet, sendsRequests } from './goal-check.ts';
+import { type Checker, checkByReading, checkGoal, type GoalFinding, sendsRequests } from './goal-check.ts';
 import { check, checkByRequest, violation } from './goals.ts';
 
 /** These checks store nothing, so they need no further copy of the world. */
 const READING_REQUESTS: readonly Predicate['kind'][] = ['reach', 'answers', 'canI'];
 
 /**
- * Yields the ids of the unmet goals, first those that reading reveals, so that a caller who needs only one can stop early.
+ * Yields the unmet goals with their findings, first those that reading reveals, so that a caller who needs only one can stop early.
  * @param copy  connected to a world that nobody else uses; requests let its time pass
  */
-export async function* unmetIn(copy: Gateway, task: Pick<Work, 'goals' | 'weak'>): AsyncGenerator<string, void> {
+export async function* unmetIn(
+  copy: Gateway,
+  task: Pick<Work, 'goals' | 'weak'>,
+): AsyncGenerator<GoalFinding & { readonly id: string }, void> {
   const checker: Checker = (predicate) =>
     READING_REQUESTS.includes(predicate.kind) ? checkByRequest(copy, predicate) : check(copy.world, predicate);
   const undecided: string[] = [];
   for (const id of Object.keys(task.goals)) {
-    if (!(await mayBeMet(task, id, checker))) yield id;
+    const finding = await checkByReading(task, id, checker);
+    if (!finding.met) yield { ...finding, id };
     else if (sendsRequests(task, id)) undecided.push(id);
   }
-  for (const id of undecided) if (!(await checkGoal(task, id, checker)).met) yield id;
+  for (const id of undecided) {
+    const finding = await checkGoal(task, id, checker);
+    if (!finding.met) yield { ...finding, id };
+  }
 }
 
 /** How long all goals must hold together. */

@@ -14,7 +14,7 @@ import { excerpt, joined, type Lack, lack, nothing, plainText, type Sentence } f
 import { absence } from './object-goals.ts';
 import { podTrouble, serviceTrouble } from './pod-goals.ts';
 import { type Access, groupsOf } from './rights.ts';
-import { scriptError } from './script-error.ts';
+import { scriptError, statedFinding, withFound } from './script-error.ts';
 import type { Words } from './words/en.ts';
 
 const ADMIN = '/root/.kube/config';
@@ -56,10 +56,11 @@ export async function unmetScript(trial: Gateway, script: string, outer?: AbortS
   const { exitCode, stderr } = await withinLimit(
     trial,
     SCRIPT_TIMEOUT_SECONDS,
-    (signal) => createShell(trial).runScript(script, { signal }),
+    (signal) => createShell(trial).runScript(withFound(script), { signal }),
     outer,
   );
-  return exitCode === 0 ? undefined : lack(nothing, scriptError(script, stderr));
+  if (exitCode === 0) return undefined;
+  return lack(nothing, statedFinding(stderr) ?? scriptError(script, stderr));
 }
 
 export async function unmetShare(

@@ -4,6 +4,32 @@ import { excerpt, plainText, type Sentence } from './findings.ts';
 /** The programs whose errors describe the cluster. Those of `grep`, `jq` or `test` describe the script. */
 const CLIENTS = /\b(kubectl|kubeadm|helm|curl|wget|nslookup|ping|openssl|etcdctl|etcdutl|promtool|systemctl)(?= )/g;
 
+const MARK = '@found@';
+const TWO_ROWS = 140;
+const SHORTEST_QUOTE = 30;
+
+/** Defines `found ENGLISH SPANISH [OUTPUT]`, with which a script fails and says why. */
+export function withFound(script: string): string {
+  return /\bfound\s/.test(script)
+    ? `found() { echo "${MARK}$1${MARK}$2${MARK}$3${MARK}" >&2; exit 1; }\n${script}`
+    : script;
+}
+
+/** The sentence that the script gave to `found`, with the output in the place of `%s`. */
+export function statedFinding(stderr: string): Sentence | undefined {
+  const [, en, es, output = ''] = stderr.split(MARK);
+  if (en === undefined || es === undefined) return undefined;
+  const message = output.replace(
+    /^(command terminated|Defaulted container|Warning: Permanently).*|^(error|Error from server[^:]*): |<[^>]*>/gim,
+    '',
+  );
+  return (words) => {
+    const sentence = excerpt(words.ofLanguage(en, es), TWO_ROWS);
+    const seen = excerpt(message, Math.max(SHORTEST_QUOTE, TWO_ROWS - sentence.length));
+    return sentence.replace('%s', () => (seen === '' ? words.nothing : words.quoted(seen)));
+  };
+}
+
 /** @returns undefined if the output tells nothing that is certain to be the reason */
 export function scriptError(script: string, stderr: string): Sentence | undefined {
   // After a negation, or in a script that goes on after a failure, the last error may be an intended one.

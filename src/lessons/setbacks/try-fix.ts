@@ -47,7 +47,7 @@ export async function tryFix(from: World, task: OpenTask, fix: Fix, patienceSeco
   }
   const unmetAfter = async (seconds: number) => {
     await letPass(world, seconds);
-    return (await unmetIn(gateway, task).next()).value ?? undefined;
+    return (await unmetIn(gateway, task).next()).value?.id;
   };
   let waitedSeconds = 0;
   let unmet: string | undefined;

@@ -142,4 +142,8 @@ export const english = {
   keyIs: (key: string, seen: string) => `${key} is “${seen}”.`,
   stillAnswers: (status: number) => `It still answers, with HTTP ${status}.`,
   pageSays: (seen: string, wanted?: string) => `The page says “${seen}”${wanted ? `, not “${wanted}”` : ''}.`,
+  ofLanguage: (en: string, _es: string) => en,
+  heldAtTimes: 'It held only part of the time.',
+  nothing: 'nothing',
+  quoted: (text: string) => `“${text}”`,
 };

@@ -127,4 +127,8 @@ export const spanish: Words = {
   keyIs: (key, seen) => `${key} vale «${seen}».`,
   stillAnswers: (status) => `Sigue contestando, con HTTP ${status}.`,
   pageSays: (seen, wanted) => `La página dice «${seen}»${wanted ? `, no «${wanted}»` : ''}.`,
+  ofLanguage: (_en, es) => es,
+  heldAtTimes: 'Solo se cumplió a ratos.',
+  nothing: '(nada)',
+  quoted: (text) => `«${text}»`,
 };
