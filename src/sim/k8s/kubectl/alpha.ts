@@ -5,4 +5,5 @@ export const alphaCommand: Subcommand = {
   name: 'alpha',
   short: 'Commands for features in alpha',
   usage: 'kubectl alpha [flags] [options]',
+  examples: [],
 };

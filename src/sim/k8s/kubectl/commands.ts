@@ -98,6 +98,7 @@ const kubectl: Subcommand = {
   name: 'kubectl',
   short: '',
   usage: 'kubectl [flags] [options]',
+  examples: [],
   subcommands: [...SECTIONS.flatMap(({ commands }) => commands), optionsCommand],
 };
 

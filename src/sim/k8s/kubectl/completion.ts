@@ -18,5 +18,6 @@ export const completionCommand: Subcommand = {
   name: 'completion',
   short: 'Output shell completion code for the specified shell (bash, zsh, fish, or powershell)',
   usage: 'kubectl completion SHELL [options]',
+  examples: [['Let Tab complete kubectl in this bash', 'source <(kubectl completion bash)']],
   run: completion,
 };

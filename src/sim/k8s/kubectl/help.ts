@@ -25,7 +25,8 @@ export function commandHelp(path: string): string {
   if (facts?.aliases !== undefined) {
     parts.push('Aliases:', [facts.name, ...facts.aliases].join(', '), '');
   }
-  if (facts?.examples !== undefined) parts.push('Examples:', ...facts.examples.map((line) => `  ${line}`), '');
+  const examples = facts?.examples.map(([purpose, line]) => `  # ${purpose}\n  ${line}`) ?? [];
+  if (examples.length > 0) parts.push('Examples:', examples.join('\n  \n'), '');
   const children = subcommandsOf(path).sort();
   if (children.length > 0) {
     const width = Math.max(11, ...children.map((child) => child.length)) + 2;

@@ -51,7 +51,7 @@ function* dispatch(argv: readonly string[], given: CommandContext): Task<number>
     context.stdout(rootHelp());
     return 0;
   }
-  if (path === 'options') {
+  if (path === 'options' && !rest.some(isHelpFlag)) {
     context.stdout(optionsHelp());
     return 0;
   }
@@ -147,7 +147,6 @@ export function findCommand(argv: readonly string[]): FoundCommand {
     }
     path = found;
   }
-  if (path === '' && rest.some((word) => word === '-h' || word === '--help')) return { path, rest, unknown: undefined };
   return { path, rest, unknown: undefined };
 }
 
@@ -159,6 +158,10 @@ function takesNext(word: string, path: string): boolean {
     ? specs.find((each) => each.name === word.slice(2))
     : specs.find((each) => each.short === word.slice(1));
   return spec !== undefined && spec.kind !== 'switch' && !['dry-run', 'cascade', 'validate'].includes(spec.name);
+}
+
+function isHelpFlag(word: string): boolean {
+  return word === '-h' || word === '--help';
 }
 
 function helpPath(words: readonly string[]): string {

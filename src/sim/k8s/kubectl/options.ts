@@ -5,4 +5,5 @@ export const optionsCommand: Subcommand = {
   name: 'options',
   short: 'Print the list of flags inherited by all commands',
   usage: 'kubectl options [flags] [options]',
+  examples: [['List the global flags, such as --namespace and --context', 'kubectl options']],
 };

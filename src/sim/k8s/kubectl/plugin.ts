@@ -55,6 +55,10 @@ const pluginListCommand = (isBuiltIn: IsBuiltIn): Subcommand => ({
   name: 'list',
   short: "List all visible plugin executables on a user's PATH",
   usage: 'kubectl plugin list [flags] [options]',
+  examples: [
+    ['Find the programs in PATH whose names start with kubectl-', 'kubectl plugin list'],
+    ['Leave out their directories', 'kubectl plugin list --name-only'],
+  ],
   flags: ['name-only=false'],
   run: (session) => listPlugins(session, isBuiltIn),
 });
@@ -63,5 +67,6 @@ export const pluginCommand = (isBuiltIn: IsBuiltIn): Subcommand => ({
   name: 'plugin',
   short: 'Provides utilities for interacting with plugins',
   usage: 'kubectl plugin [flags] [options]',
+  examples: [['Find the programs in PATH whose names start with kubectl-', 'kubectl plugin list']],
   subcommands: [pluginListCommand(isBuiltIn)],
 });

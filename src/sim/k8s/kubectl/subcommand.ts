@@ -10,7 +10,8 @@ export interface Subcommand {
   /** One-line description, without a full stop. */
   readonly short: string;
   readonly usage: string;
-  readonly examples?: readonly string[];
+  /** In our own words. test/shell/laptop/kubectl-examples.test.ts runs each line, and prepares the objects and files that they name. */
+  readonly examples: readonly (readonly [purpose: string, line: string])[];
   /**
    * Each as `s long=default`. The default gives the type: `''` is a string, `[]` a list, `false` or `true` a boolean, `0` a number,
    * `0s` a duration. `!long` is hidden.

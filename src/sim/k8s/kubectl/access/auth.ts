@@ -147,6 +147,16 @@ const authCanICommand: Subcommand = {
   name: 'can-i',
   short: 'Check whether an action is allowed',
   usage: 'kubectl auth can-i VERB [TYPE | TYPE/NAME | NONRESOURCEURL] [options]',
+  examples: [
+    ['Ask whether you may do something in a namespace', 'kubectl auth can-i delete deployments -n kube-system'],
+    ['Ask for another user', 'kubectl auth can-i list pods --as=ana'],
+    [
+      'Ask for a service account, about one object',
+      'kubectl auth can-i get configmap/settings --as=system:serviceaccount:default:robot',
+    ],
+    ['Ask about a subresource', 'kubectl auth can-i create pods --subresource=exec'],
+    ['Show all that a user may do in a namespace', 'kubectl auth can-i --list --as=ana -n default'],
+  ],
   flags: ['A all-namespaces=false', 'list=false', 'no-headers=false', 'q quiet=false', "subresource=''"],
   completes: 'verb',
   run: canI,
@@ -156,6 +166,7 @@ const authWhoamiCommand: Subcommand = {
   name: 'whoami',
   short: 'Experimental: Check self subject attributes',
   usage: 'kubectl auth whoami [options]',
+  examples: [['Show your user name and groups', 'kubectl auth whoami']],
   flags: [...PRINT_FLAGS],
   run: whoAmI,
 };
@@ -164,5 +175,9 @@ export const authCommand: Subcommand = {
   name: 'auth',
   short: 'Inspect authorization',
   usage: 'kubectl auth [flags] [options]',
+  examples: [
+    ['Ask whether a user may do something', 'kubectl auth can-i list pods --as=ana'],
+    ['Show your user name and groups', 'kubectl auth whoami'],
+  ],
   subcommands: [authCanICommand, authReconcileCommand, authWhoamiCommand],
 };

@@ -70,6 +70,7 @@ const certificateApproveCommand: Subcommand = {
   name: 'approve',
   short: 'Approve a certificate signing request',
   usage: 'kubectl certificate approve (-f FILENAME | NAME) [options]',
+  examples: [['Let the signer issue the certificate for the request ana', 'kubectl certificate approve ana']],
   flags: [...PRINT_FLAGS, ...FILE_FLAGS, 'force=false'],
   completes: { namesOf: 'certificatesigningrequests' },
   run: approve,
@@ -79,6 +80,7 @@ const certificateDenyCommand: Subcommand = {
   name: 'deny',
   short: 'Deny a certificate signing request',
   usage: 'kubectl certificate deny (-f FILENAME | NAME) [options]',
+  examples: [['Refuse the request ana, so that it gets no certificate', 'kubectl certificate deny ana']],
   flags: [...PRINT_FLAGS, ...FILE_FLAGS, 'force=false'],
   completes: { namesOf: 'certificatesigningrequests' },
   run: deny,
@@ -88,5 +90,6 @@ export const certificateCommand: Subcommand = {
   name: 'certificate',
   short: 'Modify certificate resources',
   usage: 'kubectl certificate SUBCOMMAND [options]',
+  examples: [],
   subcommands: [certificateApproveCommand, certificateDenyCommand],
 };

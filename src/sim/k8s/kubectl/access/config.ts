@@ -420,6 +420,7 @@ const configCurrentContextCommand: Subcommand = {
   name: 'current-context',
   short: 'Display the current-context',
   usage: 'kubectl config current-context [flags] [options]',
+  examples: [['Print the name of the context in use', 'kubectl config current-context']],
   run: currentContext,
 };
 
@@ -427,6 +428,9 @@ const configDeleteClusterCommand: Subcommand = {
   name: 'delete-cluster',
   short: 'Delete the specified cluster from the kubeconfig',
   usage: 'kubectl config delete-cluster NAME [options]',
+  examples: [
+    ['Remove the entry lab from the kubeconfig; the cluster keeps running', 'kubectl config delete-cluster lab'],
+  ],
   run: deleteCluster,
 };
 
@@ -434,6 +438,7 @@ const configDeleteContextCommand: Subcommand = {
   name: 'delete-context',
   short: 'Delete the specified context from the kubeconfig',
   usage: 'kubectl config delete-context NAME [options]',
+  examples: [['Remove a context, and keep its cluster and user', 'kubectl config delete-context lab']],
   completes: 'context',
   run: deleteContext,
 };
@@ -442,6 +447,7 @@ const configDeleteUserCommand: Subcommand = {
   name: 'delete-user',
   short: 'Delete the specified user from the kubeconfig',
   usage: 'kubectl config delete-user NAME [options]',
+  examples: [['Remove the credentials of ana from the kubeconfig', 'kubectl config delete-user ana']],
   run: deleteUser,
 };
 
@@ -449,6 +455,7 @@ const configGetClustersCommand: Subcommand = {
   name: 'get-clusters',
   short: 'Display clusters defined in the kubeconfig',
   usage: 'kubectl config get-clusters [flags] [options]',
+  examples: [['Print the name of each cluster entry', 'kubectl config get-clusters']],
   run: getClusters,
 };
 
@@ -456,6 +463,10 @@ const configGetContextsCommand: Subcommand = {
   name: 'get-contexts',
   short: 'Describe one or many contexts',
   usage: 'kubectl config get-contexts [(-o|--output=)name)] [options]',
+  examples: [
+    ['List the contexts; * marks the one in use', 'kubectl config get-contexts'],
+    ['Print only their names', 'kubectl config get-contexts -o name'],
+  ],
   flags: ['no-headers=false', "o output=''"],
   run: getContexts,
 };
@@ -464,6 +475,7 @@ const configGetUsersCommand: Subcommand = {
   name: 'get-users',
   short: 'Display users defined in the kubeconfig',
   usage: 'kubectl config get-users [flags] [options]',
+  examples: [['Print the name of each user entry', 'kubectl config get-users']],
   run: getUsers,
 };
 
@@ -471,6 +483,7 @@ const configRenameContextCommand: Subcommand = {
   name: 'rename-context',
   short: 'Rename a context from the kubeconfig file',
   usage: 'kubectl config rename-context CONTEXT_NAME NEW_NAME [options]',
+  examples: [['Give the context lab the name training', 'kubectl config rename-context lab training']],
   run: renameContext,
 };
 
@@ -478,6 +491,7 @@ const configSetCommand: Subcommand = {
   name: 'set',
   short: 'Set an individual value in a kubeconfig file',
   usage: 'kubectl config set PROPERTY_NAME PROPERTY_VALUE [options]',
+  examples: [['Change one field of the kubeconfig by its path', 'kubectl config set contexts.lab.namespace staging']],
   flags: ['set-raw-bytes=false'],
   run: setProperty,
 };
@@ -487,6 +501,13 @@ const configSetClusterCommand: Subcommand = {
   short: 'Set a cluster entry in kubeconfig',
   usage:
     'kubectl config set-cluster NAME [--server=server] [--certificate-authority=path/to/certificate/authority] [--insecure-skip-tls-verify=true] [--tls-server-name=example.com] [options]',
+  examples: [
+    ['Add a cluster, or change its address', 'kubectl config set-cluster lab --server=https://lab.example.com:6443'],
+    [
+      'Copy the certificate of its authority into the kubeconfig',
+      'kubectl config set-cluster lab --certificate-authority=ca.crt --embed-certs',
+    ],
+  ],
   flags: [
     "certificate-authority=''",
     'embed-certs=false',
@@ -503,6 +524,10 @@ const configSetContextCommand: Subcommand = {
   short: 'Set a context entry in kubeconfig',
   usage:
     'kubectl config set-context [NAME | --current] [--cluster=cluster_nickname] [--user=user_nickname] [--namespace=namespace] [options]',
+  examples: [
+    ['Choose the namespace for the commands that follow', 'kubectl config set-context --current --namespace=staging'],
+    ['Combine a cluster and a user under one name', 'kubectl config set-context ana@lab --cluster=lab --user=ana'],
+  ],
   flags: ["cluster=''", 'current=false', "n namespace=''", "user=''"],
   run: setContext,
 };
@@ -512,6 +537,16 @@ const configSetCredentialsCommand: Subcommand = {
   short: 'Set a user entry in kubeconfig',
   usage:
     'kubectl config set-credentials NAME [--client-certificate=path/to/certfile] [--client-key=path/to/keyfile] [--token=bearer_token] [--username=basic_user] [--password=basic_password] [--auth-provider=provider_name] [--auth-provider-arg=key=value] [--exec-command=exec_command] [--exec-api-version=exec_api_version] [--exec-arg=arg] [--exec-env=key=value] [options]',
+  examples: [
+    [
+      'Copy the certificate and key of a user into the kubeconfig',
+      'kubectl config set-credentials ana --client-certificate=ana.crt --client-key=ana.key --embed-certs',
+    ],
+    [
+      'Add a user with the token of a service account',
+      'kubectl config set-credentials robot --token="$(kubectl create token robot)"',
+    ],
+  ],
   flags: [
     "auth-provider=''",
     'auth-provider-arg=[]',
@@ -535,6 +570,7 @@ const configUnsetCommand: Subcommand = {
   name: 'unset',
   short: 'Unset an individual value in a kubeconfig file',
   usage: 'kubectl config unset PROPERTY_NAME [options]',
+  examples: [['Remove one field of the kubeconfig by its path', 'kubectl config unset contexts.lab.namespace']],
   run: unsetProperty,
 };
 
@@ -543,6 +579,7 @@ const configUseContextCommand: Subcommand = {
   aliases: ['use'],
   short: 'Set the current-context in a kubeconfig file',
   usage: 'kubectl config use-context CONTEXT_NAME [options]',
+  examples: [['Send the commands that follow to the cluster of the context lab', 'kubectl config use-context lab']],
   completes: 'context',
   run: useContext,
 };
@@ -551,6 +588,11 @@ const configViewCommand: Subcommand = {
   name: 'view',
   short: 'Display merged kubeconfig settings or a specified kubeconfig file',
   usage: 'kubectl config view [flags] [options]',
+  examples: [
+    ['Print the kubeconfig with keys and tokens hidden', 'kubectl config view'],
+    ['Print only the context in use, with its certificates and keys', 'kubectl config view --minify --raw'],
+    ['Print the address of its API server', "kubectl config view --minify -o jsonpath='{.clusters[0].cluster.server}'"],
+  ],
   flags: [
     'allow-missing-template-keys=true',
     'flatten=false',
@@ -569,6 +611,10 @@ export const configCommand: Subcommand = {
   name: 'config',
   short: 'Modify kubeconfig files',
   usage: 'kubectl config SUBCOMMAND [options]',
+  examples: [
+    ['List the contexts; * marks the one in use', 'kubectl config get-contexts'],
+    ['Choose the namespace for the commands that follow', 'kubectl config set-context --current --namespace=staging'],
+  ],
   subcommands: [
     configCurrentContextCommand,
     configDeleteClusterCommand,

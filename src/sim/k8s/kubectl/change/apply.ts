@@ -312,6 +312,12 @@ const applySetLastAppliedCommand: Subcommand = {
   name: 'set-last-applied',
   short: 'Set the last-applied-configuration annotation on a live object to match the contents of a file',
   usage: 'kubectl apply set-last-applied -f FILENAME [options]',
+  examples: [
+    [
+      'Record a manifest as the last applied one, without applying it',
+      'kubectl apply set-last-applied -f web.yaml --create-annotation',
+    ],
+  ],
   flags: [...PRINT_FLAGS, 'create-annotation=false', "dry-run='none'", 'f filename=[]'],
   run: setLastApplied,
 };
@@ -320,6 +326,9 @@ const applyViewLastAppliedCommand: Subcommand = {
   name: 'view-last-applied',
   short: 'View the latest last-applied-configuration annotations of a resource/object',
   usage: 'kubectl apply view-last-applied (TYPE [NAME | -l label] | TYPE/NAME | -f FILENAME) [options]',
+  examples: [
+    ['Print the manifest with which the next apply will compare', 'kubectl apply view-last-applied deployment/web'],
+  ],
   flags: [...FILE_FLAGS, 'all=false', "o output='yaml'", "l selector=''"],
   run: viewLastApplied,
 };
@@ -328,7 +337,15 @@ export const applyCommand: Subcommand = {
   name: 'apply',
   short: 'Apply a configuration to a resource by file name or stdin',
   usage: 'kubectl apply (-f FILENAME | -k DIRECTORY) [options]',
-  examples: ['kubectl apply -f ./pod.yaml', 'cat pod.yaml | kubectl apply -f -'],
+  examples: [
+    ['Create or update the objects of a manifest', 'kubectl apply -f web.yaml'],
+    ['Build a kustomization and apply it', 'kubectl apply -k overlay'],
+    ['Let the API server check a manifest, and store nothing', 'kubectl apply -f cache.yaml --dry-run=server'],
+    [
+      'Update a ConfigMap from a generated manifest',
+      'kubectl create configmap settings --from-literal=COLOR=red --dry-run=client -o yaml | kubectl apply -f -',
+    ],
+  ],
   flags: [
     ...PRINT_FLAGS,
     ...FILE_FLAGS,

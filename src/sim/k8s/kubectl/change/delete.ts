@@ -171,7 +171,16 @@ export const deleteCommand: Subcommand = {
   name: 'delete',
   short: 'Delete resources by file names, stdin, resources and names, or by resources and label selector',
   usage: 'kubectl delete ([-f FILENAME] | [-k DIRECTORY] | TYPE [(NAME | -l label | --all)]) [options]',
-  examples: ['kubectl delete -f ./pod.yaml', 'kubectl delete pod web --now'],
+  examples: [
+    ['Delete one object', 'kubectl delete pod menu'],
+    ['Delete the objects of a manifest', 'kubectl delete -f web.yaml'],
+    ['Delete by label', 'kubectl delete pods -l app=web'],
+    [
+      'Remove a pod from the API without waiting for its containers to stop',
+      'kubectl delete pod menu --force --grace-period=0',
+    ],
+    ['Delete a Deployment and keep its ReplicaSets and pods', 'kubectl delete deployment web --cascade=orphan'],
+  ],
   flags: [
     ...FILE_FLAGS,
     'all=false',

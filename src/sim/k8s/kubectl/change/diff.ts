@@ -117,6 +117,10 @@ export const diffCommand: Subcommand = {
   name: 'diff',
   short: 'Diff the live version against a would-be applied version',
   usage: 'kubectl diff -f FILENAME [options]',
+  examples: [
+    ['Show what apply would change; the exit status is 1 if anything differs', 'kubectl diff -f web.yaml'],
+    ['Do so for a kustomization', 'kubectl diff -k overlay'],
+  ],
   flags: [
     ...FILE_FLAGS,
     'concurrency=1',

@@ -177,6 +177,14 @@ export const annotateCommand: Subcommand = {
   short: 'Update the annotations on a resource',
   usage:
     'kubectl annotate [--overwrite] (-f FILENAME | TYPE NAME) KEY_1=VAL_1 ... KEY_N=VAL_N [--resource-version=version] [options]',
+  examples: [
+    ['Add an annotation', "kubectl annotate pod menu example.com/owner='Shop team'"],
+    [
+      'Set the reason that rollout history shows',
+      "kubectl annotate deployment web kubernetes.io/change-cause='New image' --overwrite",
+    ],
+    ['Remove an annotation with a final -', 'kubectl annotate pod menu example.com/owner-'],
+  ],
   flags: [
     ...PRINT_FLAGS,
     ...FILE_FLAGS,
@@ -201,7 +209,12 @@ export const labelCommand: Subcommand = {
   short: 'Update the labels on a resource',
   usage:
     'kubectl label [--overwrite] (-f FILENAME | TYPE NAME) KEY_1=VAL_1 ... KEY_N=VAL_N [--resource-version=version] [options]',
-  examples: ['kubectl label pods web unhealthy=true', 'kubectl label pods web unhealthy-'],
+  examples: [
+    ['Add a label', 'kubectl label node node-1 disk=ssd'],
+    ['Change an existing label', 'kubectl label pod menu tier=back --overwrite'],
+    ['Label every pod that a selector matches', 'kubectl label pods -l app=web team=shop'],
+    ['Remove a label with a final -', 'kubectl label pod menu tier-'],
+  ],
   flags: [
     ...PRINT_FLAGS,
     ...FILE_FLAGS,

@@ -123,7 +123,21 @@ export const patchCommand: Subcommand = {
   name: 'patch',
   short: 'Update fields of a resource',
   usage: 'kubectl patch (-f FILENAME | TYPE NAME) [-p PATCH|--patch-file FILE] [options]',
-  examples: ['kubectl patch node node-1 -p \'{"spec":{"unschedulable":true}}\''],
+  examples: [
+    ['Change one field', 'kubectl patch service web -p \'{"spec":{"type":"NodePort"}}\''],
+    [
+      'Change one container, which is found by its name',
+      'kubectl patch deployment web -p \'{"spec":{"template":{"spec":{"containers":[{"name":"nginx","image":"nginx:1.29"}]}}}}\'',
+    ],
+    [
+      'Change an item of a list by its position',
+      'kubectl patch service web --type=json -p \'[{"op":"replace","path":"/spec/ports/0/port","value":8080}]\'',
+    ],
+    [
+      'Remove a key with a merge patch, which also works on custom resources',
+      'kubectl patch configmap settings --type=merge -p \'{"data":{"COLOR":null}}\'',
+    ],
+  ],
   flags: [
     ...PRINT_FLAGS,
     ...FILE_FLAGS,

@@ -183,6 +183,13 @@ export const authReconcileCommand: Subcommand = {
   name: 'reconcile',
   short: 'Reconciles rules for RBAC role, role binding, cluster role, and cluster role binding objects',
   usage: 'kubectl auth reconcile -f FILENAME [options]',
+  examples: [
+    ['Add the roles, rules and subjects of a file that the cluster lacks', 'kubectl auth reconcile -f rbac.yaml'],
+    [
+      'Also remove from these roles the rules that the file lacks',
+      'kubectl auth reconcile -f rbac.yaml --remove-extra-permissions',
+    ],
+  ],
   flags: [
     ...PRINT_FLAGS,
     ...FILE_FLAGS,

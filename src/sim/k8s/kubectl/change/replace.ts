@@ -225,6 +225,10 @@ export const editCommand: Subcommand = {
   name: 'edit',
   short: 'Edit a resource on the server',
   usage: 'kubectl edit (RESOURCE/NAME | -f FILENAME) [options]',
+  examples: [
+    ['Change an object in an editor; the change applies when you save and quit', 'kubectl edit deployment web'],
+    ['Choose the editor', 'KUBE_EDITOR=nano kubectl edit configmap settings'],
+  ],
   flags: [
     ...PRINT_FLAGS,
     ...FILE_FLAGS,
@@ -244,6 +248,10 @@ export const replaceCommand: Subcommand = {
   name: 'replace',
   short: 'Replace a resource by file name or stdin',
   usage: 'kubectl replace -f FILENAME [options]',
+  examples: [
+    ['Overwrite a whole object with a manifest', 'kubectl replace -f web.yaml'],
+    ['Delete it and create it again, to change an immutable field', 'kubectl replace -f web.yaml --force'],
+  ],
   flags: [
     ...PRINT_FLAGS,
     ...FILE_FLAGS,

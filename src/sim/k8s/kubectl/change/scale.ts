@@ -188,6 +188,17 @@ export const autoscaleCommand: Subcommand = {
   short: 'Auto-scale a deployment, replica set, stateful set, or replication controller',
   usage:
     'kubectl autoscale (-f FILENAME | TYPE NAME | TYPE/NAME) [--min=MINPODS] --max=MAXPODS [--cpu=CPU] [--memory=MEMORY] [options]',
+  examples: [
+    [
+      'Run 2 to 6 pods, aiming at 70% of the CPU that they request',
+      'kubectl autoscale deployment web --min=2 --max=6 --cpu=70%',
+    ],
+    ['Aim at an amount of memory per pod', 'kubectl autoscale deployment web --max=4 --memory=300Mi'],
+    [
+      'Print the HorizontalPodAutoscaler, to add its behavior field',
+      'kubectl autoscale deployment web --name=web-cpu --max=4 --cpu=50% --dry-run=client -o yaml',
+    ],
+  ],
   flags: [
     ...PRINT_FLAGS,
     ...FILE_FLAGS,
@@ -217,7 +228,10 @@ export const scaleCommand: Subcommand = {
   short: 'Set a new size for a deployment, replica set, or replication controller',
   usage:
     'kubectl scale [--resource-version=version] [--current-replicas=count] --replicas=COUNT (-f FILENAME | TYPE NAME) [options]',
-  examples: ['kubectl scale --replicas=3 deployment/web'],
+  examples: [
+    ['Run four pods', 'kubectl scale deployment web --replicas=4'],
+    ['Stop all pods, but only if replicas is now 1', 'kubectl scale deployment web --current-replicas=1 --replicas=0'],
+  ],
   flags: [
     ...PRINT_FLAGS,
     ...FILE_FLAGS,

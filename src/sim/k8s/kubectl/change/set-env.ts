@@ -169,6 +169,16 @@ export const setEnvCommand: Subcommand = {
   name: 'env',
   short: 'Update environment variables on a pod template',
   usage: 'kubectl set env RESOURCE/NAME KEY_1=VAL_1 ... KEY_N=VAL_N [options]',
+  examples: [
+    ['Add or change a variable', 'kubectl set env deployment/web MODE=live'],
+    ['Take all keys of a ConfigMap as variables', 'kubectl set env deployment/web --from=configmap/settings'],
+    [
+      'Take one key of a Secret, as DB_PASSWORD',
+      'kubectl set env deployment/web --from=secret/login --keys=PASSWORD --prefix=DB_',
+    ],
+    ['Remove a variable', 'kubectl set env deployment/web MODE-'],
+    ['Show the variables', 'kubectl set env deployment/web --list'],
+  ],
   flags: [
     ...PRINT_FLAGS,
     ...FILE_FLAGS,

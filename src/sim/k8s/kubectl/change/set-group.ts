@@ -14,7 +14,10 @@ export const setCommand: Subcommand = {
   name: 'set',
   short: 'Set specific features on objects',
   usage: 'kubectl set SUBCOMMAND [options]',
-  examples: ['kubectl set image deployment/web nginx=nginx:1.29'],
+  examples: [
+    ['Roll out another image', 'kubectl set image deployment/web nginx=nginx:1.29'],
+    ['Roll out an environment variable', 'kubectl set env deployment/web MODE=live'],
+  ],
   subcommands: [
     setEnvCommand,
     setImageCommand,

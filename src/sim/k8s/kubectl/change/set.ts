@@ -254,6 +254,14 @@ export const setImageCommand: Subcommand = {
   short: 'Update the image of a pod template',
   usage:
     'kubectl set image (-f FILENAME | TYPE NAME) CONTAINER_NAME_1=CONTAINER_IMAGE_1 ... CONTAINER_NAME_N=CONTAINER_IMAGE_N [options]',
+  examples: [
+    ['Roll out another image, written as CONTAINER=IMAGE', 'kubectl set image deployment/web nginx=nginx:1.29'],
+    ['Use one image for every container', "kubectl set image deployment/web '*=nginx:1.29'"],
+    [
+      'Print a manifest with another image, and change nothing',
+      'kubectl set image -f web.yaml nginx=nginx:1.29 --local -o yaml',
+    ],
+  ],
   flags: [
     ...PRINT_FLAGS,
     ...FILE_FLAGS,
@@ -272,6 +280,13 @@ export const setResourcesCommand: Subcommand = {
   name: 'resources',
   short: 'Update resource requests/limits on objects with pod templates',
   usage: 'kubectl set resources (-f FILENAME | TYPE NAME)  ([--limits=LIMITS & --requests=REQUESTS] [options]',
+  examples: [
+    [
+      'Give every container requests and limits',
+      'kubectl set resources deployment/web --requests=cpu=50m,memory=64Mi --limits=cpu=250m,memory=128Mi',
+    ],
+    ['Change one limit of one container', 'kubectl set resources deployment/web -c nginx --limits=memory=192Mi'],
+  ],
   flags: [
     ...PRINT_FLAGS,
     ...FILE_FLAGS,
@@ -297,6 +312,7 @@ export const setSelectorCommand: Subcommand = {
   name: 'selector',
   short: 'Set the selector on a resource',
   usage: 'kubectl set selector (-f FILENAME | TYPE NAME) EXPRESSIONS [--resource-version=version] [options]',
+  examples: [['Point a Service at the pods with these labels', 'kubectl set selector service web app=web,track=green']],
   flags: [
     ...PRINT_FLAGS,
     'all=false',
@@ -317,6 +333,7 @@ export const setServiceaccountCommand: Subcommand = {
   aliases: ['sa'],
   short: 'Update the service account of a resource',
   usage: 'kubectl set serviceaccount (-f FILENAME | TYPE NAME) SERVICE_ACCOUNT [options]',
+  examples: [['Run the pods of web as the service account robot', 'kubectl set serviceaccount deployment/web robot']],
   flags: [
     ...PRINT_FLAGS,
     ...FILE_FLAGS,
@@ -335,6 +352,13 @@ export const setSubjectCommand: Subcommand = {
   short: 'Update the user, group, or service account in a role binding or cluster role binding',
   usage:
     'kubectl set subject (-f FILENAME | TYPE NAME) [--user=username] [--group=groupname] [--serviceaccount=namespace:serviceaccountname] [--dry-run=server|client|none] [options]',
+  examples: [
+    ['Add a user and a group to a binding', 'kubectl set subject rolebinding readers --user=luis --group=support'],
+    [
+      'Add a service account, written as NAMESPACE:NAME',
+      'kubectl set subject rolebinding readers --serviceaccount=default:robot',
+    ],
+  ],
   flags: [
     ...PRINT_FLAGS,
     ...FILE_FLAGS,

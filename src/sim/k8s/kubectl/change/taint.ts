@@ -165,7 +165,11 @@ export const taintCommand: Subcommand = {
   name: 'taint',
   short: 'Update the taints on one or more nodes',
   usage: 'kubectl taint NODE NAME KEY_1=VAL_1:TAINT_EFFECT_1 ... KEY_N=VAL_N:TAINT_EFFECT_N [options]',
-  examples: ['kubectl taint nodes node-1 dedicated=special-user:NoSchedule', 'kubectl taint nodes node-1 dedicated-'],
+  examples: [
+    ['Keep new pods off a node unless they tolerate team=data', 'kubectl taint node node-1 team=data:NoSchedule'],
+    ['Also evict the running pods that do not tolerate the taint', 'kubectl taint node node-1 repair:NoExecute'],
+    ['Remove a taint with a final -', 'kubectl taint node cp-1 node-role.kubernetes.io/control-plane:NoSchedule-'],
+  ],
   flags: [
     ...PRINT_FLAGS,
     'all=false',

@@ -220,6 +220,15 @@ export const configmapGenerator: ObjectGenerator = {
   short: 'Create a config map from a local file, directory or literal value',
   usage:
     'kubectl create configmap NAME [--from-file=[key=]source] [--from-literal=key1=value1] [--dry-run=server|client|none] [options]',
+  examples: [
+    ['Store two values', 'kubectl create configmap theme --from-literal=color=green --from-literal=font=serif'],
+    ['Store a file, with its name as the key', 'kubectl create configmap site --from-file=index.html'],
+    ['Store a file under another key', 'kubectl create configmap site --from-file=home.html=index.html'],
+    [
+      'Store each KEY=VALUE line of a file as its own key',
+      'kubectl create configmap shop-env --from-env-file=shop.env',
+    ],
+  ],
   flags: [...PRINT_FLAGS, ...CREATE_FLAGS, 'append-hash=false', 'from-env-file=[]', 'from-file=[]', 'from-literal=[]'],
   failureName: 'configmap:',
   generate: configMapOf,
@@ -230,6 +239,12 @@ export const secretDockerRegistryGenerator: ObjectGenerator = {
   short: 'Create a secret for use with a Docker registry',
   usage:
     'kubectl create secret docker-registry NAME --docker-username=user --docker-password=password --docker-email=email [--docker-server=string] [--from-file=[key=]source] [--dry-run=server|client|none] [options]',
+  examples: [
+    [
+      'Store a registry login, for the imagePullSecrets of a pod',
+      'kubectl create secret docker-registry pull --docker-server=registry.example.com --docker-username=ana --docker-password=change-me',
+    ],
+  ],
   flags: [
     ...PRINT_FLAGS,
     ...CREATE_FLAGS,
@@ -249,6 +264,20 @@ export const secretGenericGenerator: ObjectGenerator = {
   short: 'Create a secret from a local file, directory, or literal value',
   usage:
     'kubectl create secret generic NAME [--type=string] [--from-file=[key=]source] [--from-literal=key1=value1] [--dry-run=server|client|none] [options]',
+  examples: [
+    [
+      'Store two values; kubectl encodes them as base64',
+      'kubectl create secret generic db --from-literal=user=shop --from-literal=password=change-me',
+    ],
+    [
+      'Store a file under the key private.pem',
+      'kubectl create secret generic signing --from-file=private.pem=shop.key',
+    ],
+    [
+      'Take each KEY=VALUE line of a file, and only print the manifest',
+      'kubectl create secret generic shop-env --from-env-file=shop.env --dry-run=client -o yaml',
+    ],
+  ],
   flags: [
     ...PRINT_FLAGS,
     ...CREATE_FLAGS,
@@ -267,6 +296,12 @@ export const secretTlsGenerator: ObjectGenerator = {
   short: 'Create a TLS secret',
   usage:
     'kubectl create secret tls NAME --cert=path/to/cert/file --key=path/to/key/file [--dry-run=server|client|none] [options]',
+  examples: [
+    [
+      'Store a certificate and its key from PEM files, for an Ingress or a Gateway',
+      'kubectl create secret tls shop-tls --cert=shop.crt --key=shop.key',
+    ],
+  ],
   flags: [...PRINT_FLAGS, ...CREATE_FLAGS, 'append-hash=false', "cert=''", "key=''"],
   failureName: 'secret',
   generate: secretOf,

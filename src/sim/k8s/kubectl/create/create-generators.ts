@@ -178,6 +178,10 @@ export const namespaceGenerator: ObjectGenerator = {
   aliases: ['ns'],
   short: 'Create a namespace with the specified name',
   usage: 'kubectl create namespace NAME [--dry-run=server|client|none] [options]',
+  examples: [
+    ['Add the namespace staging', 'kubectl create namespace staging'],
+    ['Only print its manifest', 'kubectl create namespace staging --dry-run=client -o yaml'],
+  ],
   flags: [...PRINT_FLAGS, ...CREATE_FLAGS],
   isClusterWide: true,
   generate: (_session, name) => ({ apiVersion: 'v1', kind: 'Namespace', metadata: { name }, spec: {}, status: {} }),
@@ -189,6 +193,16 @@ export const poddisruptionbudgetGenerator: ObjectGenerator = {
   short: 'Create a pod disruption budget with the specified name',
   usage:
     'kubectl create poddisruptionbudget NAME --selector=SELECTOR --min-available=N [--dry-run=server|client|none] [options]',
+  examples: [
+    [
+      'Refuse evictions that would leave fewer than two ready pods of web',
+      'kubectl create poddisruptionbudget web --selector=app=web --min-available=2',
+    ],
+    [
+      'Allow evicting a quarter of the pods at a time',
+      'kubectl create poddisruptionbudget web --selector=app=web --max-unavailable=25%',
+    ],
+  ],
   flags: [...PRINT_FLAGS, ...CREATE_FLAGS, "max-unavailable=''", "min-available=''", "selector=''"],
   flagHelp: {
     'max-unavailable': 'Maximum number or percentage of unavailable pods.',
@@ -204,6 +218,20 @@ export const priorityclassGenerator: ObjectGenerator = {
   short: 'Create a priority class with the specified name',
   usage:
     'kubectl create priorityclass NAME --value=VALUE --global-default=BOOL [--dry-run=server|client|none] [options]',
+  examples: [
+    [
+      'Define a priority for pods that may displace others',
+      "kubectl create priorityclass urgent --value=50000 --description='Checkout and payments'",
+    ],
+    [
+      'Set the priority of new pods that name no class',
+      'kubectl create priorityclass normal --value=100 --global-default',
+    ],
+    [
+      'Let pods be scheduled first, without displacing others',
+      'kubectl create priorityclass patient --value=2000 --preemption-policy=Never',
+    ],
+  ],
   flags: [
     ...PRINT_FLAGS,
     ...CREATE_FLAGS,
@@ -223,6 +251,16 @@ export const quotaGenerator: ObjectGenerator = {
   short: 'Create a quota with the specified name',
   usage:
     'kubectl create quota NAME [--hard=key1=value1,key2=value2] [--scopes=Scope1,Scope2] [--dry-run=server|client|none] [options]',
+  examples: [
+    [
+      'Limit what all pods of the namespace may use together',
+      'kubectl create quota budget --hard=pods=12,requests.cpu=4,limits.memory=8Gi',
+    ],
+    [
+      'Count only the pods that have no requests or limits',
+      'kubectl create quota unsized --hard=pods=3 --scopes=BestEffort',
+    ],
+  ],
   flags: [...PRINT_FLAGS, ...CREATE_FLAGS, "hard=''", "scopes=''"],
   flagHelp: { hard: 'A comma-delimited set of resource=quantity pairs.' },
   failureName: 'quota:',
@@ -233,6 +271,16 @@ export const serviceClusteripGenerator: ObjectGenerator = {
   name: 'clusterip',
   short: 'Create a ClusterIP service',
   usage: 'kubectl create service clusterip NAME [--tcp=<port>:<targetPort>] [--dry-run=server|client|none] [options]',
+  examples: [
+    [
+      'Send port 80 to port 8080 of the pods with the label app=shop',
+      'kubectl create service clusterip shop --tcp=80:8080',
+    ],
+    [
+      'Make a headless Service, whose name resolves to the addresses of its pods',
+      'kubectl create service clusterip db --clusterip=None',
+    ],
+  ],
   flags: [...PRINT_FLAGS, ...CREATE_FLAGS, "clusterip=''", 'tcp=[]'],
   failureName: 'ClusterIP service:',
   generate: serviceOf,
@@ -243,6 +291,12 @@ export const serviceExternalnameGenerator: ObjectGenerator = {
   short: 'Create an ExternalName service',
   usage:
     'kubectl create service externalname NAME --external-name external.name [--dry-run=server|client|none] [options]',
+  examples: [
+    [
+      'Make billing a DNS alias of a host outside the cluster',
+      'kubectl create service externalname billing --external-name=billing.example.com',
+    ],
+  ],
   flags: [...PRINT_FLAGS, ...CREATE_FLAGS, "external-name=''", 'tcp=[]'],
   requiredFlags: ['external-name'],
   failureName: 'ExternalName service:',
@@ -253,6 +307,12 @@ export const serviceLoadbalancerGenerator: ObjectGenerator = {
   name: 'loadbalancer',
   short: 'Create a LoadBalancer service',
   usage: 'kubectl create service loadbalancer NAME [--tcp=port:targetPort] [--dry-run=server|client|none] [options]',
+  examples: [
+    [
+      'Ask for an external address for the pods with the label app=shop',
+      'kubectl create service loadbalancer shop --tcp=80:8080',
+    ],
+  ],
   flags: [...PRINT_FLAGS, ...CREATE_FLAGS, 'tcp=[]'],
   failureName: 'LoadBalancer service:',
   generate: serviceOf,
@@ -262,6 +322,12 @@ export const serviceNodeportGenerator: ObjectGenerator = {
   name: 'nodeport',
   short: 'Create a NodePort service',
   usage: 'kubectl create service nodeport NAME [--tcp=port:targetPort] [--dry-run=server|client|none] [options]',
+  examples: [
+    [
+      'Open port 30080 on every node for the pods with the label app=shop',
+      'kubectl create service nodeport shop --tcp=80:8080 --node-port=30080',
+    ],
+  ],
   flags: [...PRINT_FLAGS, ...CREATE_FLAGS, 'node-port=0', 'tcp=[]'],
   failureName: 'NodePort service:',
   generate: serviceOf,
@@ -272,6 +338,10 @@ export const serviceaccountGenerator: ObjectGenerator = {
   aliases: ['sa'],
   short: 'Create a service account with the specified name',
   usage: 'kubectl create serviceaccount NAME [--dry-run=server|client|none] [options]',
+  examples: [
+    ['Add an identity for pods in one namespace', 'kubectl create serviceaccount builder -n default'],
+    ['Only print its manifest', 'kubectl create serviceaccount builder --dry-run=client -o yaml'],
+  ],
   flags: [...PRINT_FLAGS, ...CREATE_FLAGS],
   failureName: 'serviceaccount:',
   generate: (_session, name) => ({ apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name } }),

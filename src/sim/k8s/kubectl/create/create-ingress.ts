@@ -99,6 +99,32 @@ export const ingressGenerator: ObjectGenerator = {
   aliases: ['ing'],
   short: 'Create an ingress with the specified name',
   usage: 'kubectl create ingress NAME --rule=host/path=service:port[,tls[=secret]]  [options]',
+  examples: [
+    [
+      'Send exactly one path to port 80 of the Service web (pathType Exact)',
+      "kubectl create ingress shop --rule='shop.example.com/cart=web:80'",
+    ],
+    [
+      'Send all paths below /api: a final * means pathType Prefix',
+      "kubectl create ingress shop --class=nginx --rule='shop.example.com/api*=api:8080'",
+    ],
+    [
+      'Serve HTTPS with the certificate in the Secret shop-tls',
+      "kubectl create ingress shop --rule='shop.example.com/*=web:80,tls=shop-tls'",
+    ],
+    [
+      'Route two paths of any host, and only print the manifest',
+      "kubectl create ingress shop --rule='/api*=api:8080' --rule='/*=web:80' --dry-run=client -o yaml",
+    ],
+    [
+      'Pass a setting to the ingress controller',
+      "kubectl create ingress shop --rule='shop.example.com/old*=web:80' --annotation=nginx.ingress.kubernetes.io/rewrite-target=/",
+    ],
+    [
+      'Choose the Service for requests that match no rule',
+      "kubectl create ingress shop --rule='shop.example.com/api*=api:8080' --default-backend=web:80",
+    ],
+  ],
   flags: [...PRINT_FLAGS, ...CREATE_FLAGS, 'annotation=[]', "class=''", "default-backend=''", 'rule=[]'],
   flagHelp: {
     annotation: 'Annotation to put on the ingress object, in the format annotation=value.',

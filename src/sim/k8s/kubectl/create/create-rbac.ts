@@ -163,6 +163,28 @@ export const clusterroleGenerator: ObjectGenerator = {
   short: 'Create a cluster role',
   usage:
     'kubectl create clusterrole NAME --verb=verb --resource=resource.group [--resource-name=resourcename] [--dry-run=server|client|none] [options]',
+  examples: [
+    [
+      'Allow reading nodes and volumes',
+      'kubectl create clusterrole inventory --verb=get,list,watch --resource=nodes,persistentvolumes',
+    ],
+    [
+      'Allow creating workloads of the API group apps',
+      'kubectl create clusterrole deployer --verb=create --resource=deployments.apps,daemonsets.apps',
+    ],
+    [
+      'Allow changes to one node only',
+      'kubectl create clusterrole node-editor --verb=get,patch --resource=nodes --resource-name=node-1',
+    ],
+    [
+      'Allow a path that is not a resource',
+      'kubectl create clusterrole scraper --verb=get --non-resource-url=/metrics',
+    ],
+    [
+      'Collect the rules of all ClusterRoles with a label',
+      'kubectl create clusterrole support --aggregation-rule=example.com/support=true',
+    ],
+  ],
   flags: [
     ...PRINT_FLAGS,
     ...CREATE_FLAGS,
@@ -181,6 +203,16 @@ export const clusterrolebindingGenerator: ObjectGenerator = {
   short: 'Create a cluster role binding for a particular cluster role',
   usage:
     'kubectl create clusterrolebinding NAME --clusterrole=NAME [--user=username] [--group=groupname] [--serviceaccount=namespace:serviceaccountname] [--dry-run=server|client|none] [options]',
+  examples: [
+    [
+      'Let a user and a group read in all namespaces',
+      'kubectl create clusterrolebinding auditors --clusterrole=view --user=ana --group=audit',
+    ],
+    [
+      'Give a ClusterRole to a service account, written as NAMESPACE:NAME',
+      'kubectl create clusterrolebinding robot-view --clusterrole=view --serviceaccount=default:robot',
+    ],
+  ],
   flags: [...PRINT_FLAGS, ...CREATE_FLAGS, "clusterrole=''", 'group=[]', 'serviceaccount=[]', 'user=[]'],
   failureName: 'clusterrolebinding:',
   isClusterWide: true,
@@ -192,6 +224,21 @@ export const roleGenerator: ObjectGenerator = {
   short: 'Create a role with single rule',
   usage:
     'kubectl create role NAME --verb=verb --resource=resource.group/subresource [--resource-name=resourcename] [--dry-run=server|client|none] [options]',
+  examples: [
+    [
+      'Allow reading pods and Services in one namespace',
+      'kubectl create role observer -n default --verb=get,list,watch --resource=pods,services',
+    ],
+    [
+      'Allow changes to one ConfigMap only',
+      'kubectl create role tuner --verb=get,update --resource=configmaps --resource-name=settings',
+    ],
+    ['Allow a subresource', 'kubectl create role log-reader --verb=get --resource=pods/log'],
+    [
+      'Name the API group after a dot, and only print the manifest',
+      'kubectl create role deployer --verb=create,patch --resource=deployments.apps --dry-run=client -o yaml',
+    ],
+  ],
   flags: [...PRINT_FLAGS, ...CREATE_FLAGS, 'resource=[]', 'resource-name=[]', 'verb=[]'],
   generate: roleOf,
 };
@@ -201,6 +248,17 @@ export const rolebindingGenerator: ObjectGenerator = {
   short: 'Create a role binding for a particular role or cluster role',
   usage:
     'kubectl create rolebinding NAME --clusterrole=NAME|--role=NAME [--user=username] [--group=groupname] [--serviceaccount=namespace:serviceaccountname] [--dry-run=server|client|none] [options]',
+  examples: [
+    ['Give a Role to a user', 'kubectl create rolebinding ana-observer --role=observer --user=ana'],
+    [
+      'Give a Role to a service account, written as NAMESPACE:NAME',
+      'kubectl create rolebinding robot-observer --role=observer --serviceaccount=default:robot',
+    ],
+    [
+      'Give a ClusterRole to a group, in one namespace only',
+      'kubectl create rolebinding developers -n default --clusterrole=edit --group=developers',
+    ],
+  ],
   flags: [...PRINT_FLAGS, ...CREATE_FLAGS, "clusterrole=''", 'group=[]', "role=''", 'serviceaccount=[]', 'user=[]'],
   failureName: 'rolebinding:',
   generate: roleBindingOf,

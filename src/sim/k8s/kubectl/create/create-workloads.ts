@@ -110,6 +110,16 @@ export const cronjobGenerator: ObjectGenerator = {
   aliases: ['cj'],
   short: 'Create a cron job with the specified name',
   usage: "kubectl create cronjob NAME --image=image --schedule='0/5 * * * ?' -- [COMMAND] [args...] [flags] [options]",
+  examples: [
+    [
+      'Run a command every 15 minutes',
+      "kubectl create cronjob tick --image=busybox --schedule='*/15 * * * *' -- echo tick",
+    ],
+    [
+      'Print the manifest for a run at 02:30 each night; flags go before --',
+      "kubectl create cronjob nightly --image=busybox --schedule='30 2 * * *' --restart=Never --dry-run=client -o yaml -- sh -c 'date; echo done'",
+    ],
+  ],
   flags: [...PRINT_FLAGS, ...CREATE_FLAGS, "image=''", "restart=''", "schedule=''"],
   flagHelp: { schedule: 'A schedule in the Cron format the job should be run with.' },
   requiredFlags: ['image', 'schedule'],
@@ -122,6 +132,17 @@ export const deploymentGenerator: ObjectGenerator = {
   aliases: ['deploy'],
   short: 'Create a deployment with the specified name',
   usage: 'kubectl create deployment NAME --image=image -- [COMMAND] [args...] [options]',
+  examples: [
+    [
+      'Keep three pods of nginx running, and declare their port',
+      'kubectl create deployment shop --image=nginx:1.29 --replicas=3 --port=80',
+    ],
+    ['Run your own command in the container', 'kubectl create deployment worker --image=busybox -- sleep 3600'],
+    [
+      'Write a manifest to edit, and create nothing',
+      'kubectl create deployment shop --image=nginx --dry-run=client -o yaml > shop.yaml',
+    ],
+  ],
   flags: [...PRINT_FLAGS, ...CREATE_FLAGS, 'image=[]', 'port=-1', 'r replicas=1'],
   requiredFlags: ['image'],
   failureName: 'deployment:',
@@ -132,6 +153,14 @@ export const jobGenerator: ObjectGenerator = {
   name: 'job',
   short: 'Create a job with the specified name',
   usage: 'kubectl create job NAME --image=image [--from=cronjob/name] -- [COMMAND] [args...] [options]',
+  examples: [
+    ['Run a command until it succeeds once', 'kubectl create job greet --image=busybox -- echo hello'],
+    ['Run the CronJob report now', 'kubectl create job report-now --from=cronjob/report'],
+    [
+      'Print the manifest, to add completions or parallelism; flags go before --',
+      "kubectl create job batch --image=busybox --dry-run=client -o yaml -- sh -c 'sleep 5'",
+    ],
+  ],
   flags: [...PRINT_FLAGS, ...CREATE_FLAGS, "from=''", "image=''"],
   failureName: 'job:',
   generate: jobOf,

@@ -219,6 +219,10 @@ const createSecretCommand: Subcommand = {
   name: 'secret',
   short: 'Create a secret using a specified subcommand',
   usage: 'kubectl create secret (docker-registry | generic | tls) [options]',
+  examples: [
+    ['Store a password', 'kubectl create secret generic db --from-literal=password=change-me'],
+    ['Store a certificate with its key', 'kubectl create secret tls shop-tls --cert=shop.crt --key=shop.key'],
+  ],
   subcommands: [
     generated(secretDockerRegistryGenerator),
     generated(secretGenericGenerator),
@@ -231,6 +235,13 @@ const createServiceCommand: Subcommand = {
   aliases: ['svc'],
   short: 'Create a service using a specified subcommand',
   usage: 'kubectl create service [flags] [options]',
+  examples: [
+    [
+      'Reach the pods with the label app=shop from inside the cluster',
+      'kubectl create service clusterip shop --tcp=80:8080',
+    ],
+    ['Reach them through a port of every node', 'kubectl create service nodeport shop --tcp=80:8080'],
+  ],
   subcommands: [
     generated(serviceClusteripGenerator),
     generated(serviceExternalnameGenerator),
@@ -243,6 +254,17 @@ const createTokenCommand: Subcommand = {
   name: 'token',
   short: 'Request a service account token',
   usage: 'kubectl create token SERVICE_ACCOUNT_NAME [options]',
+  examples: [
+    ['Print a token of the service account robot', 'kubectl create token robot'],
+    [
+      'Print one that lasts two hours and is meant for another service',
+      'kubectl create token robot --duration=2h --audience=vault',
+    ],
+    [
+      'Print one that is valid only while a Secret exists',
+      'kubectl create token robot --bound-object-kind=Secret --bound-object-name=login',
+    ],
+  ],
   flags: [
     ...PRINT_FLAGS,
     'audience=[]',
@@ -258,7 +280,13 @@ export const createCommand: Subcommand = {
   name: 'create',
   short: 'Create a resource from a file or from stdin',
   usage: 'kubectl create -f FILENAME [options]',
-  examples: ['kubectl create -f ./pod.yaml', 'kubectl create deployment web --image=nginx'],
+  examples: [
+    ['Create the objects of a manifest', 'kubectl create -f cache.yaml'],
+    [
+      'Write a manifest to edit, and create nothing',
+      'kubectl create deployment shop --image=nginx --dry-run=client -o yaml > shop.yaml',
+    ],
+  ],
   flags: [
     ...PRINT_FLAGS,
     ...FILE_FLAGS,

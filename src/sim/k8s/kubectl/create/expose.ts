@@ -141,6 +141,15 @@ export const exposeCommand: Subcommand = {
   short: 'Take a replication controller, service, deployment or pod and expose it as a new Kubernetes service',
   usage:
     'kubectl expose (-f FILENAME | TYPE NAME) [--port=port] [--protocol=TCP|UDP|SCTP] [--target-port=number-or-name] [--name=name] [--external-ip=external-ip-of-service] [--type=type] [options]',
+  examples: [
+    [
+      'Create a Service for a Deployment, from port 8080 to port 80 of its pods',
+      'kubectl expose deployment web --name=front --port=8080 --target-port=80',
+    ],
+    ['Also open a port on every node', 'kubectl expose deployment web --name=public --port=80 --type=NodePort'],
+    ['Make a headless Service', 'kubectl expose deployment web --name=peers --port=80 --cluster-ip=None'],
+    ['Only print the Service for a pod', 'kubectl expose pod menu --port=80 --dry-run=client -o yaml'],
+  ],
   flags: [
     ...PRINT_FLAGS,
     ...FILE_FLAGS,

@@ -503,6 +503,10 @@ export const kustomizeCommand: Subcommand = {
   name: 'kustomize',
   short: 'Build a kustomization target from a directory or URL',
   usage: 'kubectl kustomize DIR [flags] [options]',
+  examples: [
+    ['Print the manifests that overlay/kustomization.yaml produces', 'kubectl kustomize overlay'],
+    ['Write them to a file', 'kubectl kustomize overlay -o built.yaml'],
+  ],
   flags: [
     "o output=''",
     "!as-current-user=false !enable-alpha-plugins=false !enable-helm=false e !env=[] !helm-api-versions=[] !helm-command='helm' !helm-debug=false",

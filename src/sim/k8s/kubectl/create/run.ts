@@ -239,7 +239,26 @@ export const runCommand: Subcommand = {
   short: 'Run a particular image on the cluster',
   usage:
     'kubectl run NAME --image=image [--env="key=value"] [--port=port] [--dry-run=server|client] [--overrides=inline-json] [--command] -- [COMMAND] [args...] [options]',
-  examples: ['kubectl run nginx --image=nginx', 'kubectl run -i --tty busybox --image=busybox -- sh'],
+  examples: [
+    [
+      'Start one pod with a port, labels and a variable',
+      'kubectl run shop --image=nginx --port=80 --labels=app=shop,tier=front --env=MODE=test',
+    ],
+    [
+      'Write a manifest to edit, and create nothing',
+      'kubectl run shop --image=nginx --dry-run=client -o yaml > shop.yaml',
+    ],
+    [
+      'Replace the entrypoint; without --command, the words are its arguments',
+      'kubectl run idle --image=busybox --command -- sleep 3600',
+    ],
+    [
+      'Test a Service from a pod that is deleted afterwards',
+      'kubectl run probe --image=busybox --rm -i --restart=Never -- wget -qO- -T 2 web',
+    ],
+    ['Open a shell in a temporary pod', 'kubectl run probe --image=busybox --rm -it --restart=Never -- sh'],
+    ['Start a pod together with a Service', 'kubectl run shop --image=nginx --port=80 --expose'],
+  ],
   flags: [
     ...PRINT_FLAGS,
     ...FILE_FLAGS,

@@ -142,7 +142,11 @@ export const describeCommand: Subcommand = {
   name: 'describe',
   short: 'Show details of a specific resource or group of resources',
   usage: 'kubectl describe (-f FILENAME | TYPE [NAME_PREFIX | -l label] | TYPE/NAME) [options]',
-  examples: ['kubectl describe nodes node-1', 'kubectl describe pods/nginx'],
+  examples: [
+    ['Show the state of a pod and its events', 'kubectl describe pod menu'],
+    ['Do so for every pod with a label', 'kubectl describe pods -l app=web'],
+    ['Show the taints of a node and what its pods request', 'kubectl describe node node-1'],
+  ],
   flags: [...FILE_FLAGS, 'A all-namespaces=false', 'chunk-size=500', "l selector=''", 'show-events=true'],
   flagHelp: { 'show-events': 'Show the events about the object.' },
   completes: 'resource',

@@ -86,6 +86,12 @@ export const clusterInfoDumpCommand: Subcommand = {
   name: 'dump',
   short: 'Dump relevant information for debugging and diagnosis',
   usage: 'kubectl cluster-info dump [flags] [options]',
+  examples: [
+    [
+      'Save the nodes, and the workloads and logs of one namespace, in a directory',
+      'kubectl cluster-info dump --namespaces=default --output-directory=dump',
+    ],
+  ],
   flags: [
     'allow-missing-template-keys=true',
     "o output='json'",

@@ -184,6 +184,11 @@ export const apiResourcesCommand: Subcommand = {
   name: 'api-resources',
   short: 'Print the supported API resources on the server',
   usage: 'kubectl api-resources [flags] [options]',
+  examples: [
+    ['List the types with their short names and API versions', 'kubectl api-resources'],
+    ['List the types that belong to no namespace', 'kubectl api-resources --namespaced=false -o name'],
+    ['List the types of one API group with their verbs', 'kubectl api-resources --api-group=apps -o wide'],
+  ],
   flags: [
     "api-group=''",
     'cached=false',
@@ -207,6 +212,7 @@ export const apiVersionsCommand: Subcommand = {
   name: 'api-versions',
   short: 'Print the supported API versions on the server, in the form of "group/version"',
   usage: 'kubectl api-versions [options]',
+  examples: [['List each API group and version that this cluster serves', 'kubectl api-versions']],
   run: apiVersions,
 };
 
@@ -214,6 +220,7 @@ export const clusterInfoCommand: Subcommand = {
   name: 'cluster-info',
   short: 'Display cluster information',
   usage: 'kubectl cluster-info [flags] [options]',
+  examples: [["Show where the API server and the cluster's DNS are", 'kubectl cluster-info']],
   run: clusterInfo,
   subcommands: [clusterInfoDumpCommand],
 };
@@ -222,6 +229,10 @@ export const versionCommand: Subcommand = {
   name: 'version',
   short: 'Print the client and server version information',
   usage: 'kubectl version [flags] [options]',
+  examples: [
+    ['Compare the versions of kubectl and the API server', 'kubectl version'],
+    ['Show only that of kubectl, which needs no cluster', 'kubectl version --client'],
+  ],
   flags: ['client=false', "o output=''"],
   flagHelp: { client: 'Only the version of the client; asks no server.' },
   run: version,

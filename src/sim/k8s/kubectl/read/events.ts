@@ -116,6 +116,10 @@ export const eventsCommand: Subcommand = {
   short: 'List events',
   usage:
     'kubectl events [(-o|--output=)json|yaml|kyaml|name|go-template|go-template-file|template|templatefile|jsonpath|jsonpath-as-json|jsonpath-file] [--for TYPE/NAME] [--watch] [--types=Normal,Warning] [options]',
+  examples: [
+    ['Show what has happened to one object', 'kubectl events --for=pod/menu'],
+    ['Show the warnings of all namespaces', 'kubectl events -A --types=Warning'],
+  ],
   flags: [
     ...PRINT_FLAGS,
     'A all-namespaces=false',

@@ -193,7 +193,11 @@ export const explainCommand: Subcommand = {
   short: 'Get documentation for a resource',
   usage:
     'kubectl explain TYPE [--recursive=FALSE|TRUE] [--api-version=api-version-group] [-o|--output=plaintext|plaintext-openapiv2] [options]',
-  examples: ['kubectl explain pods', 'kubectl explain pods.spec.containers'],
+  examples: [
+    ['Read what a field means and what it contains', 'kubectl explain pod.spec.containers.readinessProbe'],
+    ['List the names of all fields below one', 'kubectl explain networkpolicy.spec --recursive'],
+    ['Choose the API version', 'kubectl explain hpa.spec --api-version=autoscaling/v2'],
+  ],
   flags: ["api-version=''", "o output='plaintext'", 'recursive=false'],
   flagHelp: { 'api-version': 'Explain the resource in this API version (group/version).' },
   completes: 'field',

@@ -295,9 +295,13 @@ export const getCommand: Subcommand = {
   usage:
     'kubectl get [(-o|--output=)json|yaml|kyaml|name|go-template|go-template-file|template|templatefile|jsonpath|jsonpath-as-json|jsonpath-file|custom-columns|custom-columns-file|wide] (TYPE[.VERSION][.GROUP] [NAME | -l label] | TYPE[.VERSION][.GROUP]/NAME ...) [flags] [options]',
   examples: [
-    'kubectl get pods -o wide',
-    'kubectl get deployments,services -n kube-system',
-    'kubectl get pods -l app=web -o jsonpath={.items[*].metadata.name}',
+    ['List the pods of all namespaces, with their addresses and nodes', 'kubectl get pods -A -o wide'],
+    ['List two types by label', 'kubectl get deployments,pods -l app=web --show-labels'],
+    ['Print a whole object', 'kubectl get deployment web -o yaml'],
+    ['Print one field of each pod', "kubectl get pods -o jsonpath='{.items[*].status.podIP}'"],
+    ['Choose the columns', "kubectl get pods -o custom-columns='POD:.metadata.name,IMAGE:.spec.containers[*].image'"],
+    ['Put the oldest first', 'kubectl get pods --sort-by=.metadata.creationTimestamp'],
+    ['List the pods on one node', 'kubectl get pods -A --field-selector=spec.nodeName=node-1'],
   ],
   flags: [
     ...PRINT_FLAGS,

@@ -191,7 +191,16 @@ export const logsCommand: Subcommand = {
   name: 'logs',
   short: 'Print the logs for a container in a pod',
   usage: 'kubectl logs [-f] [-p] (POD | TYPE/NAME) [-c CONTAINER] [options]',
-  examples: ['kubectl logs nginx', 'kubectl logs -f --tail=20 deploy/web'],
+  examples: [
+    ['Print what a pod has logged', 'kubectl logs menu'],
+    ['Print the log of one container from before its last restart', 'kubectl logs flaky -c flaky --previous'],
+    ['Print the last 20 lines and then new ones, until Ctrl-C', 'kubectl logs deployment/web --tail=20 -f'],
+    [
+      'Read all pods with a label, and mark where each line comes from',
+      'kubectl logs -l app=web --all-containers --prefix',
+    ],
+    ['Print the last ten minutes, with times', 'kubectl logs menu --since=10m --timestamps'],
+  ],
   flags: [
     'all-containers=false',
     'all-pods=false',

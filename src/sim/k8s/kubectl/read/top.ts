@@ -166,6 +166,10 @@ const topNodeCommand: Subcommand = {
   aliases: ['nodes', 'no'],
   short: 'Display resource (CPU/memory) usage of nodes',
   usage: 'kubectl top node [NAME | -l label] [options]',
+  examples: [
+    ['Find the node that uses most memory', 'kubectl top node --sort-by=memory'],
+    ['Show one node', 'kubectl top node node-1'],
+  ],
   flags: [
     'no-headers=false',
     "l selector=''",
@@ -183,6 +187,11 @@ const topPodCommand: Subcommand = {
   aliases: ['pods', 'po'],
   short: 'Display resource (CPU/memory) usage of pods',
   usage: 'kubectl top pod [NAME | -l label] [options]',
+  examples: [
+    ['Find the pod that uses most CPU in all namespaces', 'kubectl top pod -A --sort-by=cpu'],
+    ['Compare the pods with a label', 'kubectl top pod -l app=web --sort-by=memory'],
+    ['Show each container of a pod', 'kubectl top pod menu --containers'],
+  ],
   flags: [
     'A all-namespaces=false',
     'containers=false',
@@ -202,5 +211,9 @@ export const topCommand: Subcommand = {
   name: 'top',
   short: 'Display resource (CPU/memory) usage',
   usage: 'kubectl top [flags] [options]',
+  examples: [
+    ['Show the CPU and memory in use on each node', 'kubectl top node'],
+    ['Find the pod that uses most CPU', 'kubectl top pod -A --sort-by=cpu'],
+  ],
   subcommands: [topNodeCommand, topPodCommand],
 };

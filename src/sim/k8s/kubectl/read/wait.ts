@@ -158,7 +158,11 @@ export const waitCommand: Subcommand = {
   short: 'Wait for a specific condition on one or many resources',
   usage:
     "kubectl wait ([-f FILENAME] | resource.group/resource.name | resource.group [(-l label | --all)]) [--for=create|--for=delete|--for condition=available|--for=jsonpath='{}'[=value]] [options]",
-  examples: ['kubectl wait --for=condition=Ready pod/web', 'kubectl wait --for=delete pod/web --timeout=60s'],
+  examples: [
+    ['Wait for a condition, for at most a minute', 'kubectl wait pod/menu --for=condition=Ready --timeout=60s'],
+    ['Wait until a field has a value', "kubectl wait deployment/web --for=jsonpath='{.status.readyReplicas}'=1"],
+    ['Wait until a pod is gone', 'kubectl wait pod/old --for=delete'],
+  ],
   flags: [
     ...PRINT_FLAGS,
     'all=false',

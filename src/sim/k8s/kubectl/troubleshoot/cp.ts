@@ -147,6 +147,10 @@ export const cpCommand: Subcommand = {
   name: 'cp',
   short: 'Copy files and directories to and from containers',
   usage: 'kubectl cp <file-spec-src> <file-spec-dest> [options]',
+  examples: [
+    ['Put a file into a pod; its image must have tar', 'kubectl cp index.html menu:/usr/share/nginx/html/index.html'],
+    ['Fetch a file, written as NAMESPACE/POD:PATH', 'kubectl cp default/menu:/etc/nginx/nginx.conf nginx.conf'],
+  ],
   flags: ["c container=''", 'no-preserve=false', 'retries=0'],
   run: cp,
 };

@@ -269,6 +269,20 @@ export const debugCommand: Subcommand = {
   name: 'debug',
   short: 'Create debugging sessions for troubleshooting workloads and nodes',
   usage: 'kubectl debug (POD | TYPE[[.VERSION].GROUP]/NAME) [ -- COMMAND [args...] ] [options]',
+  examples: [
+    [
+      'Add a container with a shell, which sees the processes of the container menu',
+      'kubectl debug menu -it --image=busybox --target=menu --profile=general',
+    ],
+    [
+      'Try another image in a copy of a pod',
+      'kubectl debug menu --copy-to=menu-test --set-image=menu=nginx:1.29 --profile=general',
+    ],
+    [
+      'Open a shell on a node, with its files in /host',
+      'kubectl debug node/node-1 -it --image=busybox --profile=sysadmin',
+    ],
+  ],
   flags: [
     'arguments-only=false',
     'attach=false',

@@ -276,6 +276,7 @@ export const cordonCommand: Subcommand = {
   name: 'cordon',
   short: 'Mark node as unschedulable',
   usage: 'kubectl cordon NODE [options]',
+  examples: [['Keep new pods off a node; those on it stay', 'kubectl cordon node-1']],
   flags: ["dry-run='none'", "l selector=''"],
   completes: { namesOf: 'nodes' },
   run: cordon,
@@ -285,7 +286,13 @@ export const drainCommand: Subcommand = {
   name: 'drain',
   short: 'Drain node in preparation for maintenance',
   usage: 'kubectl drain NODE [options]',
-  examples: ['kubectl drain node-1 --ignore-daemonsets'],
+  examples: [
+    ['Cordon a node and evict its pods, except those of DaemonSets', 'kubectl drain node-2 --ignore-daemonsets'],
+    [
+      'Also evict pods without a controller, and accept losing emptyDir data',
+      'kubectl drain node-1 --ignore-daemonsets --force --delete-emptydir-data',
+    ],
+  ],
   flags: [
     'chunk-size=500',
     'delete-emptydir-data=false',
@@ -312,6 +319,7 @@ export const uncordonCommand: Subcommand = {
   name: 'uncordon',
   short: 'Mark node as schedulable',
   usage: 'kubectl uncordon NODE [options]',
+  examples: [['Let a node take new pods again', 'kubectl uncordon node-1']],
   flags: ["dry-run='none'", "l selector=''"],
   completes: { namesOf: 'nodes' },
   run: uncordon,

@@ -174,6 +174,10 @@ export const attachCommand: Subcommand = {
   name: 'attach',
   short: 'Attach to a running container',
   usage: 'kubectl attach (POD | TYPE/NAME) -c CONTAINER [options]',
+  examples: [
+    ['Watch what the main process of a pod prints, until Ctrl-C', 'kubectl attach menu'],
+    ['Type into a shell that was started with stdin and a terminal', 'kubectl attach toolbox -it'],
+  ],
   flags: ["c container=''", 'pod-running-timeout=1m0s', 'q quiet=false', 'i stdin=false', 't tty=false'],
   completes: 'pod',
   run: attach,
@@ -183,7 +187,14 @@ export const execCommand: Subcommand = {
   name: 'exec',
   short: 'Execute a command in a container',
   usage: 'kubectl exec (POD | TYPE/NAME) [-c CONTAINER] [flags] -- COMMAND [args...] [options]',
-  examples: ['kubectl exec mypod -- date', 'kubectl exec mypod -c web -it -- sh'],
+  examples: [
+    ['Run one command in a pod', 'kubectl exec menu -- env'],
+    ['Open a shell', 'kubectl exec menu -it -- sh'],
+    [
+      'Choose the container, in one pod of a Deployment',
+      'kubectl exec deployment/web -c nginx -- cat /etc/resolv.conf',
+    ],
+  ],
   flags: [
     "c container=''",
     'f filename=[]',

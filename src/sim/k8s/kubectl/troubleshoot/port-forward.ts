@@ -115,6 +115,10 @@ export const portForwardCommand: Subcommand = {
   name: 'port-forward',
   short: 'Forward one or more local ports to a pod',
   usage: 'kubectl port-forward TYPE/NAME [options] [LOCAL_PORT:]REMOTE_PORT [...[LOCAL_PORT_N:]REMOTE_PORT_N]',
+  examples: [
+    ['Reach port 80 of a pod at localhost:8080, until Ctrl-C', 'kubectl port-forward pod/menu 8080:80'],
+    ['Reach one pod behind a Service, until Ctrl-C', 'kubectl port-forward service/web 8080:80'],
+  ],
   flags: ['address=[localhost]', 'pod-running-timeout=1m0s'],
   completes: 'pod',
   run: portForward,

@@ -39,6 +39,7 @@ export const proxyCommand: Subcommand = {
   name: 'proxy',
   short: 'Run a proxy to the Kubernetes API server',
   usage: 'kubectl proxy [--port=PORT] [--www=static-dir] [--www-prefix=prefix] [--api-prefix=prefix] [options]',
+  examples: [['Serve the API at localhost:8090 with your credentials, until Ctrl-C', 'kubectl proxy --port=8090']],
   flags: [
     "accept-hosts='^localhost$,^127\\.0\\.0\\.1$,^\\[::1\\]$'",
     "accept-paths='^.*'",
