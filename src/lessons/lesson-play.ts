@@ -1,4 +1,5 @@
 /** A lesson or an incident in progress, as the tutor sees it. */
+import type { World } from '../sim/cluster/world.ts';
 import type { Lesson, LessonLanguage, Question } from './lesson.ts';
 import type { Moment } from './moments/moment.ts';
 import type { RunState, SavedRun } from './run-state.ts';
@@ -10,6 +11,8 @@ export interface LessonPlay {
   readonly lesson: Lesson;
   readonly prepared: Prepared;
   readonly state: RunState;
+  /** Present if the learner had worked in the cluster before this run. Gives the cluster in which the task began. */
+  readonly copyOfStart?: () => Promise<World>;
   /** The task of this step, or else the last task that was skipped. */
   focus(): Assignment;
   /** True if the solution of the task in focus has been shown. */

@@ -56,6 +56,8 @@ export interface Lesson extends Task {
   readonly steps: readonly Step[];
   /** Present if its steps are the stages of a project. */
   readonly project?: Project | undefined;
+  /** Present if it is a task of a graded exam. `study` is the id of the lesson that explains it. */
+  readonly review?: { readonly study: string | undefined };
   /** The folder from which a written lesson was loaded. */
   readonly folder?: string;
   /** The lesson comes from a folder that the user named. */

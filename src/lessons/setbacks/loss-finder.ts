@@ -25,7 +25,7 @@ interface TaskStart {
   readonly objects: readonly KubeObject[];
   /** The commands of the task's own text that its solutions build on. */
   readonly leadIn: Fix;
-  readonly world: () => World;
+  readonly world: () => Promise<World>;
 }
 
 /** Time for an object to come back by itself. */
@@ -93,7 +93,7 @@ export class LossFinder {
     const fix = this.#withLeadIn(this.#task.solutions[0] ?? []);
     const isNamed = fix.some((line) => line.split(/[^\w.-]+/).includes(object.metadata.name));
     if (!isNamed || this.#missed.has(object)) return this.#missed.get(object);
-    const start = this.#start.world();
+    const start = await this.#start.world();
     await runIn(start, removalOf(object));
     const result = await tryFix(start, this.#task, fix, await this.patienceIn(start));
     const failuresIn = ({ typed }: FixResult) => typed.filter(({ exitCode }) => exitCode !== 0).length;
@@ -124,7 +124,7 @@ export class LossFinder {
   #solvedBy(solution = this.#task.solutions[0] ?? []): Promise<FixResult> {
     const result =
       this.#solved.get(solution) ??
-      tryFix(this.#start.world(), this.#task, this.#withLeadIn(solution), PATIENCE_SECONDS);
+      this.#start.world().then((start) => tryFix(start, this.#task, this.#withLeadIn(solution), PATIENCE_SECONDS));
     this.#solved.set(solution, result);
     return result;
   }

@@ -66,7 +66,7 @@ export class Setbacks {
     this.finder = new LossFinder(this.#task, {
       objects: this.#objects,
       leadIn: leadIn.filter((line) => !movesShell(line)),
-      world: () => copyAt(world, start),
+      world: run.copyOfStart ?? (async () => copyAt(world, start)),
     });
   }
 
@@ -96,7 +96,7 @@ export class Setbacks {
     const { lesson, prepared } = this.#run;
     const earlier = tasksOf(lesson).flatMap(({ solutions, step }) => (step < this.#task.step ? solutions.flat() : []));
     const scripted = (inputs: number) => [...this.#textCommands(), ...(inputs < this.firstInput ? earlier : [])];
-    if (this.#skipped().length > 0 || this.#wayHome().length > 0) return false;
+    if (this.#run.copyOfStart || this.#skipped().length > 0 || this.#wayHome().length > 0) return false;
     // The learner's own kubectl changes the cluster without a command here.
     if (points.length === 0)
       return !prepared.world.inputsSince(this.firstInput).some(({ input }) => isChange(input) && !isCacheWrite(input));
@@ -121,6 +121,7 @@ export class Setbacks {
       if (lines) return { lines: [...wayHome, ...lines], wayBack };
     }
     const [lines = []] = this.#task.solutions;
+    if (this.#run.copyOfStart) return { lines, wayBack: 'restart' };
     // A solution that fails even before the learner's first change would also fail after a restart.
     return first[0] && first[0] === points.at(-1) && skipped.length === 0 ? { lines } : { lines, wayBack: 'restart' };
   }

@@ -8,7 +8,7 @@ import type { WordCommand } from './words.ts';
 
 export interface Policy {
   /** The key of the texts that describe this mode, as in the help and the menu. */
-  readonly texts: 'exam' | 'lesson' | 'project' | 'sandbox' | 'talk';
+  readonly texts: 'exam' | 'lesson' | 'project' | 'review' | 'sandbox' | 'talk';
   /** The tutor's words that work at the prompt. */
   readonly words: readonly WordCommand[];
   /** The few of them that the short help shows, the most useful first. */
@@ -37,6 +37,8 @@ export interface Policy {
   readonly canSkip: boolean;
   /** The line above the prompt and the page's buttons offer hints and the solution. Otherwise they say how to pass on the task. */
   readonly offersHelp: boolean;
+  /** The task was graded in an exam. Nothing is recorded, so no aid warns that it counts as help, and leaving leads to the exam's result. */
+  readonly isAfterExam: boolean;
   /** The last hint names `undo` and `restart`. */
   readonly suggestsUndo: boolean;
   /** A script types the commands and goes from lesson to lesson. */
@@ -63,6 +65,7 @@ const lesson: Policy = {
   explainsTerms: true,
   canSkip: false,
   offersHelp: true,
+  isAfterExam: false,
   suggestsUndo: true,
   isScripted: false,
 };
@@ -146,6 +149,14 @@ export const POLICIES = {
     grading: 'atEnd',
     isSaved: false,
   },
+  review: {
+    ...lesson,
+    texts: 'review',
+    mainWords: ['goal', 'solution', 'undo', 'restart', 'xray', 'study', 'quit'],
+    isSaved: false,
+    explainsTerms: false,
+    isAfterExam: true,
+  },
   /** The screens without a prompt: the first screen, the lists, and the pages around an exam. */
   browsing: { ...sandbox, words: [], mainWords: [], hasCoach: false, isSaved: false },
 } as const satisfies Readonly<Record<string, Policy>>;
@@ -153,6 +164,7 @@ export const POLICIES = {
 export function policyOf(screen: Screen, open: LessonView | undefined): Policy {
   if (screen === 'lesson' && open?.project)
     return POLICIES[open.project.hasPrograms ? 'project' : 'projectOfManifests'];
+  if (screen === 'lesson' && open?.isReview) return POLICIES.review;
   if (screen === 'lesson') return POLICIES[open?.place?.mode ?? 'lesson'];
   if (screen === 'textPage') return POLICIES.textPage;
   return screen === 'sandbox' || screen === 'talk' || screen === 'exam' ? POLICIES[screen] : POLICIES.browsing;

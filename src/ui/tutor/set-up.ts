@@ -264,6 +264,10 @@ async function lessonProviderOf(
           command: commandOf(id),
         });
       }),
+    async review(request) {
+      const { reviewOf } = await import('../../lessons/exam/review.ts');
+      return reviewOf(request, library.lessonOf(request.sat.task.id), files, shellOptions);
+    },
     practice: async (own) => new (await import('./practice/practice.ts')).PracticeSeries(own, shellOptions),
     openShell: (_gateway, prepared) => laptopShell(async () => prepared.shell),
     now: () => new Date().toISOString(),

@@ -4,6 +4,7 @@
  */
 
 import type { Cure } from '../../lessons/cure.ts';
+import type { ReviewRequest } from '../../lessons/exam/review.ts';
 import type { Ticket } from '../../lessons/lesson.ts';
 import type { Attempt } from '../../lessons/skills/attempt.ts';
 import type { OnPreview, Preview } from '../../lessons/texts/preview.ts';
@@ -170,6 +171,8 @@ export interface LessonView extends StepView {
   readonly result?: string | undefined;
   /** Set for a project. */
   readonly project?: ProjectView;
+  /** Set for a task of a graded exam. */
+  readonly isReview?: boolean;
   /** Set for an exercise. */
   readonly place?: SeriesPlace;
   /** True in an exercise that has no result yet: opening a view such as the X-ray would count as help. */
@@ -403,6 +406,8 @@ export interface LessonProvider {
   /** @returns the ids of the states that the coach has explained to this learner */
   explained?(): readonly string[];
   keepExplained?(id: string): void;
+  /** Opens a task of a graded exam again. */
+  review?(request: ReviewRequest): Promise<LessonRun | undefined>;
   /** Saves results that rate the learner's skills. */
   record(attempts: readonly Attempt[]): void;
   /**

@@ -1,5 +1,5 @@
 /** The text of a step or of an exam's task, in pages that leave room for the scene, some output and what to do now. */
-import { markdownOf } from '../../tutor/lessons/step-markdown.ts';
+import { goalSigns, markdownOf } from '../../tutor/lessons/step-markdown.ts';
 import { cells, neutraliseLine, wrap } from '../../tutor/line.ts';
 import { createMemo } from '../../tutor/memo.ts';
 import { button, type Row, rowsFrom } from '../rows.ts';
@@ -88,6 +88,11 @@ function contentOf(model: TerminalModel): Content {
   if (screen === 'sandbox') return isWide(state) ? { ...nothing, markdown: text.sandbox.about } : nothing;
   const markdown = markdownOf(model);
   if (!lesson) return { ...nothing, markdown, fills: screen === 'textPage' ? 'screen' : 'nothing' };
+  // The goals are the text of an exam's task, and the row above the prompt shows only one of them.
+  if (model.policy.isAfterExam) {
+    const goals = lesson.goals.map((goal) => `${goalSigns[goal.state]} ${goal.text}`);
+    return { ...nothing, markdown: `${markdown}\n\n${goals.join('  \n')}` };
+  }
   if (lesson.kind === 'debrief')
     return {
       ...nothing,

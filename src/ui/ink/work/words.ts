@@ -16,8 +16,9 @@ export function listed(items: readonly (Row | string)[], { theme }: TerminalMode
 /** @returns the words that help now, the most useful first */
 export function wordsOnOffer(model: TerminalModel): Row[] {
   const { policy, state, theme } = model;
-  if (policy.grading !== 'atEnd') return commandsOnOffer(model).map((command) => wordButton(command, model));
   const line = (text: string) => button(theme.paint('code', text), { kind: 'line', line: text });
+  if (policy.isAfterExam) return [wordButton('solution', model), line('why'), line('exit')];
+  if (policy.grading !== 'atEnd') return commandsOnOffer(model).map((command) => wordButton(command, model));
   return [
     ...(state.isZoomed ? [line('exam task')] : []),
     wordButton('next', model),

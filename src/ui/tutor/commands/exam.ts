@@ -1,6 +1,7 @@
 /** Commands of the practice exam, and the effects that its statechart asks for. */
 import { EXAMS, type ExamPlan, MAX_TASKS } from '../../../lessons/exam/plan.ts';
 import { endWarning } from '../exam/exam-commands.ts';
+import { reviewWords } from '../exam/review-words.ts';
 import type { Tutor } from '../tutor.ts';
 import { shownAs } from '../words.ts';
 
@@ -25,6 +26,16 @@ export function examCommands(tutor: Tutor) {
       const warning = endWarning(tutor.model().exam?.tasks ?? [], shownAs(key), tutor.text());
       if (tutor.confirms('examEnd', warning)) tutor.send({ type: 'exam.handedIn' });
     },
+    examReview() {
+      const { exam: view, isLoading, state, text } = tutor.model();
+      const graded = view?.result(state.language)?.tasks[exam().page - 1];
+      const sat = tutor.exam.run?.tasks[exam().page - 1];
+      if (isLoading) return;
+      if (!graded || !sat) return tutor.say(text.exam.chooseTask);
+      const request = { sat, isBegun: graded.isBegun, words: reviewWords(sat, graded.task) };
+      void tutor.load(tutor.workspaces.loadReview(request), text.exam.preparing);
+    },
+    endReview: () => tutor.workspaces.leave(),
     examRepeat() {
       const task = tutor.model().exam?.result(tutor.state.language)?.tasks[exam().page - 1];
       if (task) tutor.begin(task.lesson);

@@ -75,7 +75,7 @@ export function homeCommands(tutor: Tutor) {
     lessons(how: string) {
       if (how === 'esc' && !tutor.confirms('lessons', tutor.text().prompt.escAgain)) return;
       tutor.workspaces.leave();
-      if (how !== 'esc' && tutor.model().screen === 'welcome') showList(tutor, 'course');
+      if (how !== 'esc' && ['welcome', 'examResult'].includes(tutor.model().screen)) showList(tutor, 'course');
     },
     /** The word and Ctrl-Q quit at once, unless that ends a talk or an exam; a key that may be a slip asks first. */
     quit(how: string) {

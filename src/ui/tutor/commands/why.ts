@@ -26,8 +26,8 @@ export function whyCommands(tutor: Tutor) {
 
   return {
     why(key: string) {
-      const { cluster, lesson, overlay, state, text } = tutor.model();
-      const isOpen = lesson !== undefined && !lesson.isSolved;
+      const { cluster, lesson, overlay, policy, state, text } = tutor.model();
+      const isOpen = lesson !== undefined && !lesson.isSolved && !policy.isAfterExam;
       if (isOpen && !tutor.confirms('why', text.time.why.answerAhead(key))) return;
       const id = overlay === 'xray' ? cluster.inspect(state.partId)?.id : undefined;
       const marked = id === undefined ? [] : [id, id.split('/')[0] ?? ''];

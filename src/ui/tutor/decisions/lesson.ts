@@ -56,7 +56,7 @@ export const lessonDecisions: Readonly<Record<LessonCommand, Decision>> = {
     if (now.policy.canSkip && allGoals.length === 0 && !needsHelp) return [say(now, now.text.practice.settled)];
     if (solution.length > 0) return [effect('printSolution')];
     if (!needsHelp && kind !== 'do') return [say(now, isSolved ? learning.otherWay : lesson.noGoal)];
-    return !needsHelp || now.isConfirmed
+    return !needsHelp || now.isConfirmed || now.policy.isAfterExam
       ? [effect('showSolution')]
       : ask('solution', learning.ask.solution(now.how), now);
   }),
@@ -95,12 +95,15 @@ function leavePage({ state }: Situation): Outcome[] {
 }
 
 function restart(now: Situation): Outcome[] {
-  const question = now.policy.grading === 'onTry' ? now.text.project.askRestart : now.text.learning.ask.restart;
+  const { learning, project, review } = now.text;
+  const usual = now.policy.isAfterExam ? review.askRestart : learning.ask.restart;
+  const question = now.policy.grading === 'onTry' ? project.askRestart : usual;
   return now.isConfirmed ? [{ type: 'restart.confirmed' }] : ask('restart', question(now.how), now);
 }
 
 function next(lesson: LessonView, now: Situation, command: CommandId = 'next'): Outcome[] {
   if (!isLastPage(now.state)) return [turnPage(now.state.reading.page + 1)];
+  if (now.policy.isAfterExam) return [effect('endReview')];
   if (lesson.isFinished) return [effect(command === 'skip' ? 'skipToLesson' : 'nextLesson')];
   if (lesson.kind === 'debrief') return [say(now, now.text.lesson.lastStep)];
   const question = skipQuestion(lesson, now);
@@ -110,6 +113,7 @@ function next(lesson: LessonView, now: Situation, command: CommandId = 'next'): 
 function back({ showsMore, stepIndex }: LessonView, now: Situation): Outcome[] {
   const { page } = now.state.reading;
   if (page > 0) return [turnPage(page - 1)];
+  if (now.policy.isAfterExam) return [effect('endReview')];
   if (showsMore) return [effect('showLess')];
   return [stepIndex > 0 ? effect('previousStep') : say(now, now.text.lesson.firstStep)];
 }

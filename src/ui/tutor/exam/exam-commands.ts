@@ -26,10 +26,15 @@ export function disabledAids(textFor: (language: LessonLanguage) => Text): Shell
 }
 
 /** @returns all that a task tells, as Markdown: where to work, the situation and what to do, but not its title */
-export function taskMarkdown({ task, weight }: ExamTaskView, language: LessonLanguage, { exam }: Text): string {
+export function taskMarkdown(
+  { task, weight }: Pick<ExamTaskView, 'task' | 'weight'>,
+  language: LessonLanguage,
+  { exam }: Text,
+  { withGoals = true } = {},
+): string {
   const { situation, goals, changes } = task.texts[language];
   const place = exam.place(weight, task.host, task.namespace ?? '');
-  const parts = Object.values(goals).map((goal) => `- ${goal}`);
+  const parts = withGoals ? Object.values(goals).map((goal) => `- ${goal}`) : [];
   const lately = changes.length === 0 ? '' : `**${exam.lately}** ${changes.map(literal).join('  \n')}`;
   return [`${place}  \n${situation}`.trim(), parts.join('\n'), lately].join('\n\n').trim();
 }

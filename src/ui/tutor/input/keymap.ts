@@ -176,7 +176,8 @@ export const keymap: readonly Binding[] = [
   bind('f9', 'F9', 'examEnd', ['exam']),
   bind('right n', '→', 'examNext', ['examResult'], 1),
   bind('left b', '←', 'examPrevious', ['examResult'], 4),
-  bind('enter', '⏎', 'examRepeat', ['examResult'], 2),
+  bind('enter', '⏎', 'examReview', ['examResult'], 2),
+  bind('s', 's', 'examRepeat', ['examResult'], 3),
   bind('q esc', 'q', ['examClose', 'close'], examPages, 5),
 
   bind('up down k j', '↑ ↓', ['move', 'upDown'], scrolling),

@@ -64,6 +64,7 @@ export function framed(
     allGoals: Object.keys(run.focus().goals).map((id) => texts.goals[id] ?? id),
     taskStep: Math.max(0, openStep),
     stepAfterRepair: stepAfterRepair(run),
+    ...(lesson.review && { isReview: true, explainedBy: lesson.review.study }),
     ...(run.resultLine && { result: run.resultLine(language) }),
   };
 }

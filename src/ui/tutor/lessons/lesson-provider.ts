@@ -1,6 +1,7 @@
 /** Loads lessons, starts them on a new cluster and saves progress after every step. */
 
 import { sentenceToKeep } from '../../../lessons/cure.ts';
+import type { ReviewRequest, TaskReview } from '../../../lessons/exam/review.ts';
 import { freshSeed, type IncidentPlan, incidentId, planOfId } from '../../../lessons/incidents/plan.ts';
 import type { Lesson, LessonHead } from '../../../lessons/lesson.ts';
 import type { Project } from '../../../lessons/projects/project.ts';
@@ -38,6 +39,8 @@ export interface LessonProviderOptions extends LessonServices {
   readonly incidents?: () => Promise<Incidents>;
   /** Loads the code of projects, and reads the learner's files. Without it, a project is only its text. */
   readonly openProject?: ((id: string, project: Project) => Promise<OpenProject>) | undefined;
+  /** Loads the code that opens a task of a graded exam. */
+  readonly review?: (request: ReviewRequest) => Promise<TaskReview>;
   /** Loads the code of exercises. */
   readonly practice?: (options: PracticeOptions) => Promise<Practice>;
 }
@@ -132,6 +135,10 @@ export function createLessonProvider(options: LessonProviderOptions): LessonProv
       // Another tutor may have practised meanwhile.
       store?.refresh();
       return (await loadPractice())?.next(id, request);
+    },
+    async review(request) {
+      const review = await options.review?.(request);
+      return review && openWith(review.lesson, { begin: review.begin, watch: undefined });
     },
     list,
     keepOf(id, language) {

@@ -201,7 +201,8 @@ function findingHints(run: LessonPlay, language: Language): string[] {
 
 /** A goal names only the symptom while the learner has to find the cause, and the wanted value only to a beginner. */
 function disclosureOf(run: LessonPlay, { passed = 0, passedAtFirst = passed }: GoalState): Disclosure {
-  const { mode } = run.lesson;
+  const { mode, review } = run.lesson;
+  if (review) return 'explained';
   // A beginner whose fix has removed the first symptom learns what else is wrong with it.
   if (taskOf(run, run.state.farthest).isSecret) return mode === 'learn' && passed > passedAtFirst ? 'found' : 'detail';
   if (mode === 'incident') return 'detail';

@@ -41,7 +41,7 @@ export function lessonsAhead(
   // A series prepares its own exercises.
   const series = openSeriesOf(model);
   if (series !== undefined) return model.following && model.following.id !== series ? [model.following.id] : [];
-  if (lesson === undefined) return [];
+  if (lesson === undefined || lesson.isReview) return [];
   const plan = planOfId(lesson.id);
   if (plan) {
     const later = [planAfter(plan), { seed: seedOfDay(Date.now()), level: plan.level }].map(incidentId);

@@ -99,8 +99,8 @@ const restingShare = 4;
 const longestRestMs = 3_000;
 
 export async function openLesson(lesson: Lesson, options: OpenLessonOptions): Promise<OpenLesson> {
-  const { exercise, files, onCopy, onShare, progressPath, startsAnew } = options;
-  const policy = POLICIES[options.project ? 'project' : (exercise?.mode ?? 'lesson')];
+  const { files, onCopy, onShare, progressPath, startsAnew } = options;
+  const policy = policyFor(lesson, options);
   const store = policy.isSaved ? options.store : undefined;
   const known = progressOf(store, lesson.id);
   // The file counts as read from now on, so a save of another tutor during the opening is noticed.
@@ -113,6 +113,11 @@ export async function openLesson(lesson: Lesson, options: OpenLessonOptions): Pr
   if (left && left.lesson.describedAs !== hashOfWorld(lesson)) addNewFiles(lesson, left.world);
   const run = await options.begin(lesson, seed, left);
   return new OpenLesson(lesson, options, { policy, run, seed, known, file, left, keptAside });
+}
+
+function policyFor({ review }: Lesson, { exercise, project }: OpenLessonOptions): Policy {
+  if (review) return POLICIES.review;
+  return POLICIES[project ? 'project' : (exercise?.mode ?? 'lesson')];
 }
 
 /** A follower learns the answer to a question when the speaker shows it to the room. */
@@ -184,7 +189,7 @@ export class OpenLesson implements LessonRun {
       solvedAt: left?.lesson.solvedAt ?? (isCounted ? known?.finishedAt : undefined),
       isRecorded: isCounted,
       // A project is made over many visits, so the help of one visit rates no skill.
-      store: project ? undefined : store,
+      store: project || policy.isAfterExam ? undefined : store,
     });
     this.#markedGoals = new Set(left ? run.state.solved : []);
     this.#newTerms = policy.explainsTerms ? newTermsByStep(lesson, options.knownTerms) : [];
@@ -484,7 +489,7 @@ export class OpenLesson implements LessonRun {
       task: () => taskOf(this.#run, this.#run.state.farthest),
       focus,
       whyGuard: {
-        isOpen: () => !this.project && !this.#run.isSolved(),
+        isOpen: () => !this.project && !this.#policy.isAfterExam && !this.#run.isSolved(),
         onCause: (cause) => this.nameCause(cause),
         language: () => this.#language,
       },

@@ -60,7 +60,8 @@ export function nextActionOf(model: ViewModel): NextAction | undefined {
   }
 }
 
-function labelAtEnd({ allLessons, following, lesson, text }: ViewModel): string {
+function labelAtEnd({ allLessons, following, lesson, policy, text }: ViewModel): string {
+  if (policy.isAfterExam) return text.review.toResult;
   if (!following) return text.prompt.toList;
   if (lesson?.following || following.declinedBy || planOfId(following.id) || chapterOfEnd(following.id))
     return following.title;
@@ -74,7 +75,7 @@ export function isCommandInPrompt({ state, terminal }: ViewModel): boolean {
 
 /** @returns the place that the header shows: of the step in its lesson, or of the exercise in its series */
 export function positionOf({ lesson, text }: ViewModel): { index: number; count: number; label: string } | undefined {
-  if (!lesson) return undefined;
+  if (!lesson || lesson.isReview) return undefined;
   const { index, count } = lesson.place ?? { index: lesson.stepIndex, count: lesson.stepCount };
   return { index, count, label: (lesson.place ? text.practice.place : text.lesson.step)(index + 1, count) };
 }
@@ -88,6 +89,7 @@ export function successOf({ lesson, policy, step, text }: ViewModel): string | u
     if (hasFailed || isLooking || trying || (step !== 'solved' && !lesson.isFinished)) return undefined;
     return `✓ ${lesson.isFinished ? text.project.complete : text.project.stagePassed}`;
   }
+  if (lesson?.isFinished && policy.isAfterExam) return `✓ ${text.lesson.solved}`;
   if (lesson?.isFinished && lesson.isSolved) return `✓ ${lesson.result ? text.incident.solved : text.lesson.complete}`;
   if (step !== 'solved' && step !== 'repairedEarly') return undefined;
   return `✓ ${lesson?.isSolved ? text.lesson.solved : text.lesson.goalMet}`;
@@ -101,9 +103,10 @@ export function statusOf({ comesInSeconds, detail, reason, state }: GoalView, { 
 }
 
 /** @returns why the learner's fix does not count, Markdown */
-export function obstaclesOf({ goals, setback, shortCut }: LessonView, { text }: ViewModel): string[] {
+export function obstaclesOf({ goals, setback, shortCut }: LessonView, { policy, text }: ViewModel): string[] {
+  const advice = policy.isAfterExam ? text.review.takeBack : text.lesson.shortCut;
   const reasons = new Set(goals.flatMap(({ reason }) => reason ?? []));
-  if (shortCut !== '') reasons.add(`${literal(shortCut)} ${text.lesson.shortCut}`);
+  if (shortCut !== '') reasons.add(`${literal(shortCut)} ${advice}`);
   if (setback) reasons.add(setback);
   return [...reasons];
 }

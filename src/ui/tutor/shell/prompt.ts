@@ -19,6 +19,9 @@ export function openPrompt(tutor: Tutor, shell: TutorShell, history: readonly st
   const onOffer = (command: WordCommand) =>
     tutor.state.lesson?.commands.find((line) => readWord(line, [command])?.word.command === command);
 
+  /** `exit` leaves the cluster of a trial or of a graded task, as it leaves `ssh`. */
+  const isVisit = () => tutor.project?.isLooking || tutor.model().policy.isAfterExam;
+
   const obey = (line: string): boolean => {
     const { lesson, policy, text, textPage } = tutor.model();
     const typed = line.trim();
@@ -31,8 +34,8 @@ export function openPrompt(tutor: Tutor, shell: TutorShell, history: readonly st
       tutor.give('answer', typed);
       return true;
     }
-    if (tutor.project?.isLooking && /^(exit|logout)$/.test(typed) && !shell.isNested?.()) {
-      tutor.give('endLook');
+    if (isVisit() && /^(exit|logout)$/.test(typed) && !shell.isNested?.()) {
+      tutor.give(policy.isAfterExam ? 'endReview' : 'endLook');
       return true;
     }
     const { word, argument = '' } = readWord(line, policy.words) ?? {};
@@ -62,7 +65,7 @@ export function openPrompt(tutor: Tutor, shell: TutorShell, history: readonly st
       return true;
     },
     onLeave() {
-      if (tutor.model().policy.grading === 'atEnd' || tutor.project?.isLooking) pane.submit('exit');
+      if (tutor.model().policy.grading === 'atEnd' || isVisit()) pane.submit('exit');
       else tutor.give('quit', 'ctrl+d');
     },
     words: (start) =>

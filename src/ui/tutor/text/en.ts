@@ -16,6 +16,7 @@ import { learningEnglish } from './learning-en.ts';
 import { mapEnglish } from './map-en.ts';
 import { presentEnglish } from './present-en.ts';
 import { promptEnglish } from './prompt-en.ts';
+import { reviewEnglish } from './review.ts';
 import { sandboxEnglish } from './sandbox-en.ts';
 import { timeEnglish } from './time-en.ts';
 
@@ -91,6 +92,7 @@ export const en = {
     preparing: 'Preparing the cluster of this lesson…',
   },
   exam: examEnglish,
+  review: reviewEnglish,
   learning: learningEnglish,
   clock: {
     paused: 'paused',

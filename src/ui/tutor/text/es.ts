@@ -17,6 +17,7 @@ import { learningSpanish } from './learning-es.ts';
 import { mapSpanish } from './map-es.ts';
 import { presentSpanish } from './present-es.ts';
 import { promptSpanish } from './prompt-es.ts';
+import { reviewSpanish } from './review.ts';
 import { sandboxSpanish } from './sandbox-es.ts';
 import { timeSpanish } from './time-es.ts';
 
@@ -101,6 +102,7 @@ export const es: Text = {
     preparing: 'Preparando el clúster de esta lección…',
   },
   exam: examSpanish,
+  review: reviewSpanish,
   learning: learningSpanish,
   clock: {
     paused: 'parado',

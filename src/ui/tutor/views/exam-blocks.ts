@@ -14,6 +14,8 @@ export type ExamBlock =
   | GradedBlock
   /** A task's situation and its parts, Markdown. */
   | { readonly kind: 'parts'; readonly situation: string; readonly parts: readonly TaskPart<string>[] }
+  /** The terminal has keys for these. */
+  | { readonly kind: 'buttons'; readonly buttons: readonly Offer[] }
   | { readonly kind: 'advice'; readonly title: string; readonly items: readonly Advice[] }
   | { readonly kind: 'command' | 'markdown' | 'rules'; readonly title: string; readonly text: string }
   | { readonly kind: 'notice'; readonly text: string };
@@ -75,6 +77,8 @@ export interface TaskPart<Text> {
   readonly text: Text;
   readonly tone: 'broken' | 'good';
   readonly sign: string;
+  /** What was found instead, plain text. */
+  readonly found?: string | undefined;
 }
 
 /** A skill to practise or a lesson to study. */

@@ -10,7 +10,7 @@ import { capitalized } from '../text/capitalized.ts';
 import type { Text } from '../text/en.ts';
 import type { LessonSummary } from '../view.ts';
 import type { ViewModel } from '../view-model.ts';
-import type { Advice, Bars, ExamPage, GradedRow, PlanBlock, ScoreBlock } from './exam-blocks.ts';
+import type { Advice, Bars, ExamPage, GradedRow, PlanBlock, ScoreBlock, TaskPart } from './exam-blocks.ts';
 import { lessonOffer, type Offer } from './offer.ts';
 
 export interface ExamResultView {
@@ -94,12 +94,18 @@ export function scoreOf(
 
 /** The task again with the parts that were missed, a solution, and the lessons to study. */
 export function debriefOf(task: GradedTask, text: Text, lessons: readonly LessonSummary[] = []): ExamPage {
-  const { credit, debrief, isBegun, isShortCut, situation, weight } = task;
-  const { exam } = text;
-  const reason = isBegun ? (isShortCut ? exam.shortCut : '') : exam.notBegun;
+  const { credit, debrief, isBegun, shortCut, situation, weight } = task;
+  const { exam, review } = text;
+  const reason = isBegun ? '' : exam.notBegun;
   const parts = task.parts.map(
-    (part) => ({ text: part.text, tone: part.isMet ? 'good' : 'broken', sign: part.isMet ? '✓' : '✗' }) as const,
+    ({ found, isMet, text: goal }): TaskPart<string> => ({
+      text: goal,
+      tone: isMet ? 'good' : 'broken',
+      sign: isMet ? '✓' : '✗',
+      found: found && review.found(found),
+    }),
   );
+  if (shortCut) parts.unshift({ text: exam.shortCut, tone: 'broken', sign: '✗', found: review.found(shortCut) });
   const study = task.study.map(
     ({ id, title }): Advice => ({
       ...lessonOffer(title, id),
@@ -113,6 +119,7 @@ export function debriefOf(task: GradedTask, text: Text, lessons: readonly Lesson
     remark: `${exam.earned(credit * weight, weight)} ${reason}`.trim(),
     blocks: [
       { kind: 'parts', situation, parts },
+      { kind: 'buttons', buttons: [{ ...commandOffer('examReview', text.keys.examReview), isPrimary: true }] },
       { kind: 'markdown', title: exam.solution, text: debrief },
       { kind: 'advice', title: exam.study, items: study },
     ],

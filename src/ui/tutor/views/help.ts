@@ -109,9 +109,23 @@ function mainCommandsOf(model: ViewModel): readonly WordCommand[] {
 
 /** @returns the basics of the mode, the given words, and the way to the shell's own help */
 export function promptEntries(listed: readonly KnownWord[], { policy, state, text }: ViewModel): Entry[] {
-  const { help, project } = text;
-  const basics = { exam: help.exam, project: project.basics, lesson: help.basics, sandbox: [], talk: [] };
-  const differing = { exam: help.inExam, project: project.wordsAbout, lesson: {}, sandbox: {}, talk: {} };
+  const { help, project, review } = text;
+  const basics = {
+    exam: help.exam,
+    project: project.basics,
+    review: review.basics,
+    lesson: help.basics,
+    sandbox: [],
+    talk: [],
+  };
+  const differing = {
+    exam: help.inExam,
+    project: project.wordsAbout,
+    review: review.wordsAbout,
+    lesson: {},
+    sandbox: {},
+    talk: {},
+  };
   const about = { ...text.wordsAbout, ...differing[policy.texts] };
   const entries = listed.map(
     (word): Entry => [`${word[state.language]}${word.takes ? ` ${help.takes[word.takes]}` : ''}`, about[word.command]],

@@ -1,4 +1,5 @@
 /** Opens and leaves the workspaces: a lesson, a page of text or the sandbox, each with its cluster and its shell. */
+import type { ReviewRequest } from '../../../lessons/exam/review.ts';
 import { previewOfIncident } from '../../../lessons/incidents/ahead/preview.ts';
 import { planOfId } from '../../../lessons/incidents/plan.ts';
 import type { OnPreview } from '../../../lessons/texts/preview.ts';
@@ -107,12 +108,14 @@ export class Workspaces {
       run.restart().then(() => {
         if (tutor.run !== run) return;
         this.#enterLesson(run);
-        tutor.say(tutor.text()[run.project ? 'project' : 'lesson'].restarted);
+        const { policy, text } = tutor.model();
+        const { restarted } = text[run.project ? 'project' : 'lesson'];
+        tutor.say(policy.isAfterExam ? text.review.asItStarts : restarted);
       }),
     );
   }
 
-  /** Goes back to a list. After a lesson, it selects that lesson, or the one after it if it is finished. */
+  /** Goes back to a list, or from a review to the exam's result. After a lesson, it selects that lesson, or the one after it if it is finished. */
   leave(): void {
     const tutor = this.#tutor;
     const { lessonList, options, state } = tutor;
@@ -128,6 +131,10 @@ export class Workspaces {
     this.#open = undefined;
     if (tutor.chosenTalk) {
       this.#endChosenTalk();
+      return;
+    }
+    if (lesson?.isReview) {
+      tutor.send({ type: 'screen.opened', screen: 'examResult' });
       return;
     }
     lessonList.invalidate();
@@ -156,6 +163,18 @@ export class Workspaces {
     if (preview) this.#showPreview(preview);
     else if (plan) this.#showPreview(previewOfIncident(plan), 0);
     return loading;
+  }
+
+  /** Opens the task whose page of the exam's result is shown. */
+  async loadReview(request: ReviewRequest): Promise<void> {
+    const tutor = this.#tutor;
+    const { page } = tutor.state.exam;
+    // From now on, the provider no longer saves that lesson.
+    this.#lastLesson = undefined;
+    const run = await tutor.options.lessons.review?.(request);
+    if (!run || tutor.model().screen !== 'examResult' || tutor.state.exam.page !== page) return;
+    this.#enter({ ...this.#withShell(run.cluster), run });
+    tutor.say(tutor.text().review[request.isBegun ? 'asLeft' : 'asItStarts']);
   }
 
   /** The list is still as the speaker has left it. */

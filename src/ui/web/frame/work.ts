@@ -141,6 +141,7 @@ function otherButtons(model: PageModel): Button[] {
   if (model.textPage) return [];
   if (!lesson) return words('faults', 'slowly', 'undo');
   const { hasMore, isSolved, needsHelp = !isSolved } = lesson;
+  if (policy.isAfterExam) return reviewButtons(model);
   if (policy.canSkip) return exerciseButtons(lesson, model);
   const declining = decliningWordOf(model);
   if (declining)
@@ -171,6 +172,16 @@ function projectButtons(project: ProjectView, model: PageModel): Button[] {
   const show = model.pixels < widePixels ? [] : [wordButton('solution', model)];
   const solution = isSolutionShown ? [commandButton('useSolution', text.project.useSolution)] : show;
   return [wordButton('hint', model), ...solution, ...look, ...output, ...edit, ...tryIt];
+}
+
+function reviewButtons(model: PageModel): Button[] {
+  const { lesson, step, text } = model;
+  const solution = wordButton('solution', model);
+  // At the end, the main button leads back.
+  if (step === 'finished') return [solution];
+  const isStuck = Boolean(lesson?.setback || lesson?.shortCut) && model.state.asking !== 'restart';
+  const why: Button = { label: 'why', action: { kind: 'line', line: 'why' } };
+  return [commandButton('endReview', text.review.toResult), isStuck ? wordButton('restart', model) : why, solution];
 }
 
 function exerciseButtons({ explainedBy, kind, stepIndex }: LessonView, model: PageModel): Button[] {

@@ -34,7 +34,7 @@ export function placeOf(tutor: Tutor, { lessonOf, sandboxLink }: Places, first: 
   if (series === PLACEMENT) return { view: 'placement', lang };
   if (series && chapterOfEnd(series)) return { view: 'lessons', path: 'course', lang };
   if (series) return { view: 'practice', practice: skillOfPractice(series), lang };
-  if (screen !== 'lesson') return { view: 'exam', path: state.exam.plan.certificate, lang };
+  if (screen !== 'lesson' || lesson?.isReview) return { view: 'exam', path: state.exam.plan.certificate, lang };
   if (lessonOf(lesson?.id ?? '')) return { lesson: lesson?.id, lang };
   const plan = planOfId(lesson?.id ?? '');
   if (!plan) return { lang };

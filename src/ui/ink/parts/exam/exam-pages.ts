@@ -1,5 +1,5 @@
 /** Paints the blocks of a practice exam's pages as lines, for the tutor's screen and for the plain shell. */
-import { cells, clip, toWidth, wrap } from '../../../tutor/line.ts';
+import { cells, clip, neutraliseLine, toWidth, wrap } from '../../../tutor/line.ts';
 import { composeMarkdown } from '../../../tutor/medium/markdown-lines.ts';
 import type { Bars, ExamBlock, ExamPage, PlanBlock, ScoreBlock, TaskPart } from '../../../tutor/views/exam-blocks.ts';
 import { healthStyle, type Style, type Theme } from '../../theme.ts';
@@ -46,6 +46,8 @@ function sectionsOf(block: ExamBlock, remark: string, look: PageLook): string[][
       return [titled(block.title, composeMarkdown(block.text, width, theme), theme)];
     case 'command':
       return [titled(block.title, wrap(block.text, width), theme)];
+    case 'buttons':
+      return [];
     case 'notice':
       return [[block.text]];
   }
@@ -75,8 +77,9 @@ function weightLines({ bars, full, title }: Bars, look: PageLook): string[] {
   return titled(title, rows, look.theme);
 }
 
-function partLines({ sign, text, tone }: TaskPart<string>, { width, theme }: PageLook): string[] {
-  return composeMarkdown(text, width - 2, theme).map(
+function partLines({ found, sign, text, tone }: TaskPart<string>, { width, theme }: PageLook): string[] {
+  const finding = found ? wrap(neutraliseLine(found), width - 2).map((line) => theme.paint('warn', line)) : [];
+  return [...composeMarkdown(text, width - 2, theme), ...finding].map(
     (line, row) => `${row > 0 ? ' ' : theme.paint(healthStyle[tone], sign)} ${line}`,
   );
 }

@@ -187,9 +187,13 @@ export function Parts({ parts, situation }: BlockOf<'parts'>) {
     <div className="prose task-parts">
       {rich(situation)}
       <ul>
-        {parts.map(({ sign, text, tone }, index) => (
+        {parts.map(({ found, sign, text, tone }, index) => (
           <li key={index} className={tone}>
-            <b>{sign}</b> <span>{rich(text)}</span>
+            <b>{sign}</b>{' '}
+            <span>
+              {rich(text)}
+              {found && <span className="finding">{found}</span>}
+            </span>
           </li>
         ))}
       </ul>

@@ -1,0 +1,102 @@
+/** Opens a graded task again as a lesson of one step. It works on a copy of the cluster, so the sitting does not change. */
+import type { Files } from '../../platform/files.ts';
+import type { ShellOptions } from '../../shell/laptop/shell.ts';
+import type { World } from '../../sim/cluster/world.ts';
+import { createEvidenceRecorder } from '../goals/evidence.ts';
+import { unseen } from '../goals/goal-state.ts';
+import { type Lesson, type LessonLanguage, type LessonText, plainStep } from '../lesson.ts';
+import type { LessonPlay } from '../lesson-play.ts';
+import { createRun, Run } from '../run.ts';
+import { AT_START } from '../run-state.ts';
+import { type Inventory, inventoryOf } from '../short-cuts/inventory.ts';
+import { enter, type Prepared } from '../start/prepare.ts';
+import { setUp } from '../start/set-up.ts';
+import { stepIdsOf } from '../step-after-edit.ts';
+import type { SittingTask } from './sitting.ts';
+
+export interface ReviewRequest {
+  readonly sat: SittingTask;
+  /** A task that was never begun opens as it starts. */
+  readonly isBegun: boolean;
+  /** `text` is all that the task tells except its goals, Markdown. */
+  words(language: LessonLanguage): { readonly title: string; readonly subject: string; readonly text: string };
+}
+
+export interface TaskReview {
+  readonly lesson: Lesson;
+  /** The first run has the cluster as it was left. A later one, for `restart`, has it as the task starts. */
+  begin(): Promise<LessonPlay>;
+}
+
+/** @param source  the pack's lesson that the task comes from, which has the texts of its hints */
+export function reviewOf(
+  request: ReviewRequest,
+  source: Lesson | undefined,
+  files: Files,
+  shellOptions: ShellOptions,
+): TaskReview {
+  const { sat } = request;
+  const lesson = lessonOfReview(request, source);
+  let start: World | undefined;
+  const copyOfStart = async () => {
+    start ??= (await setUp(sat.task, sat.task.isWorldShared ? files : undefined)).world;
+    return start.fork();
+  };
+  const enterNow = (world: World) => {
+    const prepared = enter(world, shellOptions);
+    // The learner cannot rewind into the set-up.
+    prepared.shell.forgetHistory();
+    return prepared;
+  };
+  let isAsLeft = request.isBegun;
+  return {
+    lesson,
+    async begin() {
+      if (!isAsLeft) return createRun(lesson, enterNow(await copyOfStart()));
+      isAsLeft = false;
+      const { world } = await sat.open();
+      const before = inventoryOf((await copyOfStart()).kernel.state);
+      return new ContinuedRun(lesson, enterNow(world.fork()), before, copyOfStart);
+    },
+  };
+}
+
+function lessonOfReview({ sat: { task }, words }: ReviewRequest, source: Lesson | undefined): Lesson {
+  const textIn = (language: LessonLanguage): LessonText => {
+    const { subject, text, title } = words(language);
+    const { goals, situation } = task.texts[language];
+    const { hints = {}, weak = {} } = source?.texts[language] ?? {};
+    return { title, subject, summary: situation, steps: { task: text }, goals, options: {}, hints, weak };
+  };
+  return {
+    ...task,
+    // No lesson can have this id, so none is mistaken for the review.
+    id: `review of ${task.id}`,
+    track: 'exam',
+    minutes: 0,
+    mode: 'fix',
+    picture: source?.picture ?? [],
+    review: { study: task.study[0] },
+    steps: [plainStep('task', task.goals)],
+    texts: { en: textIn('en'), es: textIn('es') },
+  };
+}
+
+/** The work of the exam counts as the learner's own change, so its short cuts and weak fixes are judged. */
+class ContinuedRun extends Run {
+  readonly copyOfStart: () => Promise<World>;
+
+  /** @param inventory  from the start of the task */
+  constructor(lesson: Lesson, entered: Prepared, inventory: Inventory, copyOfStart: () => Promise<World>) {
+    const goals = Object.fromEntries(Object.keys(lesson.goals).map((id) => [id, { ...unseen, wasOpen: true }]));
+    super(lesson, entered, undefined, {
+      state: { ...AT_START, goals },
+      stepIds: stepIdsOf(lesson),
+      typed: [],
+      activity: { commands: [], ownChange: entered.world.inputCount - 1 },
+      inventory,
+      witness: createEvidenceRecorder(lesson).keep(),
+    });
+    this.copyOfStart = copyOfStart;
+  }
+}

@@ -1,0 +1,41 @@
+/** Texts of an exam's task that is opened again after grading. */
+
+const helpEnglish: readonly (readonly [string, string])[] = [
+  ['exit', 'go back to the result; your score stays as it is'],
+  ['why', 'explain what is wrong in the cluster'],
+];
+
+export const reviewEnglish = {
+  found: (finding: string) => `Found: ${finding}`,
+  title: (number: number) => `Review of task ${number}`,
+  asLeft: 'The cluster is as you left it. Your score stays. `exit` goes back.',
+  asItStarts: 'The cluster is as the task starts. Your score stays. `exit` goes back.',
+  toResult: 'back to the result',
+  takeBack: 'Take that back, or begin the task again with `restart`.',
+  askRestart: (how: string) => `Type \`${how}\` again to get the cluster as the task starts.`,
+  basics: helpEnglish,
+  wordsAbout: {
+    goal: 'list the goals, and what is found now',
+    restart: 'begin the task again in a new cluster',
+    study: 'open the lesson to study',
+  },
+};
+
+export const reviewSpanish: typeof reviewEnglish = {
+  found: (finding) => `Al calificar: ${finding}`,
+  title: (number) => `Revisión de la tarea ${number}`,
+  asLeft: 'El clúster está como lo dejaste. Tu nota no cambia. Vuelve con `exit`.',
+  asItStarts: 'El clúster está como al empezar. Tu nota no cambia. Vuelve con `exit`.',
+  toResult: 'volver al resultado',
+  takeBack: 'Reviértelo, o empieza la tarea de nuevo con `reiniciar`.',
+  askRestart: (how) => `Escribe \`${how}\` otra vez para tener el clúster como al empezar la tarea.`,
+  basics: [
+    ['exit', 'volver al resultado; tu nota no cambia'],
+    ['why', 'explicar qué falla en el clúster'],
+  ],
+  wordsAbout: {
+    goal: 'ver los objetivos y lo que hay ahora',
+    restart: 'empezar la tarea de nuevo en otro clúster',
+    study: 'abrir la lección para estudiar',
+  },
+};
