@@ -7,6 +7,7 @@ import { readEntries } from '../../src/lessons/incidents/catalogue-shapes.ts';
 import { draftOfCause } from '../../src/lessons/incidents/draft.ts';
 import { readLessonYaml } from '../../src/lessons/schema/lesson-yaml.ts';
 import { readExercise } from '../../src/lessons/skills/exercise-yaml.ts';
+import { commandsOf } from '../../src/lessons/task/fields.ts';
 import { withKubectl } from '../../src/lessons/task/values.ts';
 import { hashText } from '../../src/sim/kernel/hash.ts';
 import { readYaml, type SchemaError } from '../../src/sim/lib/schema/yaml-position.ts';
@@ -167,4 +168,9 @@ test('the commands of one solution are not taken for two solutions of a cause', 
 test('a lesson may write its backstory and a solution as scripts', () => {
   const text = LESSON.replace(/breaks: .*/, 'breaks: rm web.yaml').replace(/solutions: .*/, 'solutions: ["a\\nb"]');
   expect(readLesson(text)).toMatchObject({ world: { timeline: [{ run: 'rm web.yaml' }] }, solutions: [['a', 'b']] });
+});
+
+test('a quoted block stays in its command, but a quoted space opens none', () => {
+  const commands = ["cut -d ' '", "kubectl patch pod a -p '\nspec:\n  a: b'", "echo 'done'"];
+  expect(commandsOf(commands.join('\n'))).toEqual(commands);
 });

@@ -51,9 +51,9 @@ export const fixShape = textOr<Fix>(
   commandsOf,
 );
 
-/** A here-document or a continued line stays one command, so that Enter offers it whole. */
+/** A here-document, a quoted block or a continued line stays one command, so that Enter offers it whole. */
 export function commandsOf(script: string): Fix {
-  return script.match(/^.*<<-? *['"]?(\w+)[\s\S]*?^\s*\1$|^(?:.*\\\n)*.+$/gm) ?? [];
+  return script.match(/^.*<<-? *['"]?(\w+)[\s\S]*?^\s*\1$|^[^'#\n]* '\n[^']*'.*$|^(?:.*\\\n)*.+$/gm) ?? [];
 }
 
 /** `cure` is a single solution. @param why  a reason to allow only one solution */

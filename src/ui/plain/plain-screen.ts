@@ -3,7 +3,7 @@
 import { describeCluster } from '../tutor/cluster/cluster-words.ts';
 import { demoKeyOf } from '../tutor/demo/demo-key.ts';
 import { splitQuestion } from '../tutor/lessons/sentences.ts';
-import { nextActionOf, successOf } from '../tutor/lessons/to-do.ts';
+import { nextActionOf, shortCutAdvice, successOf } from '../tutor/lessons/to-do.ts';
 import { listViewOf, rowsInSight } from '../tutor/lists/list.ts';
 import { composeMarkdown } from '../tutor/medium/markdown-lines.ts';
 import { literal } from '../tutor/notes.ts';
@@ -93,7 +93,7 @@ export function statementsOn(model: ViewModel): readonly [above: Statement[], pi
         ...statements('goal', goalLines(goal, model)),
         ...statements('detail', detailLines(goal, model), `${place} ${goal.text}`),
       ]),
-      ...statements('goal', reasonsOf(lesson, text.lesson.shortCut).flatMap(spoken)),
+      ...statements('goal', reasonsOf(lesson, shortCutAdvice(model)).flatMap(spoken)),
       ...statements('goal', lesson.setback ? spoken(lesson.setback) : []),
       ...statements(
         'text',

@@ -112,6 +112,10 @@ inBrowser('a practice exam loads its tasks, and shows a solution at the end', as
   expect(await learner.page.locator('.graded li').count()).toBe(15);
   await learner.press('ArrowRight');
   await learner.sees(/Task 1: [\s\S]*One solution/);
+  await button('Open its cluster').click();
+  await learner.sees(/Review of task 1[\s\S]*as you left it/);
+  await button('Back to the result').click();
+  await learner.sees(/Task 1: [\s\S]*One solution/);
   await button('‹ Result').click();
   await learner.page.locator('.graded a').first().click();
   await learner.sees('step 1 of');

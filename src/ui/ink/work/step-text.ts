@@ -90,8 +90,10 @@ function contentOf(model: TerminalModel): Content {
   if (!lesson) return { ...nothing, markdown, fills: screen === 'textPage' ? 'screen' : 'nothing' };
   // The goals are the text of an exam's task, and the row above the prompt shows only one of them.
   if (model.policy.isAfterExam) {
-    const goals = lesson.goals.map((goal) => `${goalSigns[goal.state]} ${goal.text}`);
-    return { ...nothing, markdown: `${markdown}\n\n${goals.join('  \n')}` };
+    const goals = lesson.goals.map((goal) =>
+      goal.state === 'met' ? `- ${goalSigns.met} ${goal.text}` : `- ${goal.text}`,
+    );
+    return { ...nothing, markdown: `${markdown}\n\n${goals.join('\n')}` };
   }
   if (lesson.kind === 'debrief')
     return {

@@ -103,12 +103,16 @@ export function statusOf({ comesInSeconds, detail, reason, state }: GoalView, { 
 }
 
 /** @returns why the learner's fix does not count, Markdown */
-export function obstaclesOf({ goals, setback, shortCut }: LessonView, { policy, text }: ViewModel): string[] {
-  const advice = policy.isAfterExam ? text.review.takeBack : text.lesson.shortCut;
+export function obstaclesOf({ goals, setback, shortCut }: LessonView, model: ViewModel): string[] {
   const reasons = new Set(goals.flatMap(({ reason }) => reason ?? []));
-  if (shortCut !== '') reasons.add(`${literal(shortCut)} ${advice}`);
+  if (shortCut !== '') reasons.add(`${literal(shortCut)} ${shortCutAdvice(model)}`);
   if (setback) reasons.add(setback);
   return [...reasons];
+}
+
+/** `undo` does not reach back into an exam. */
+export function shortCutAdvice({ policy, text }: ViewModel): string {
+  return policy.isAfterExam ? text.review.takeBack : text.lesson.shortCut;
 }
 
 /** @returns the question for a step whose text does not end in one */

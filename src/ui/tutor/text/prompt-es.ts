@@ -132,7 +132,7 @@ export const promptSpanish: typeof promptEnglish = {
     examLonger: 'más tareas',
     examNext: 'otra tarea',
     examOther: 'CKA o CKAD',
-    examPrevious: 'tarea anterior',
+    examPrevious: 'anterior',
     examReview: 'abrir su clúster',
     examRepeat: 'lección',
     examShorter: 'menos tareas',

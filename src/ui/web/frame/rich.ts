@@ -166,12 +166,12 @@ function span(className: string, ...children: readonly Rich[]): RichElement {
   return { tag: 'span', children, attributes: { className } };
 }
 
-/** A command is one line, or reaches to the end of its here-document. */
+/** A command is one line, or reaches to the end of its here-document or quoted block. */
 function commandsOf(code: string): Rich[] {
   return code.split(/\n(?=\$ )/).flatMap((part) => {
     if (!part.startsWith('$ ')) return codeBlock(part);
     const [command = '', ...rest] = part.slice(2).split('\n');
-    if (/<<|\\$/.test(command) || rest.length === 0) return { command: part.slice(2) };
+    if (/<<|\\$|^[^']* '$/.test(command) || rest.length === 0) return { command: part.slice(2) };
     return [{ command }, codeBlock(rest.join('\n'))];
   });
 }

@@ -94,7 +94,7 @@ If the tutor is killed with \`kill -9\` meanwhile, you find the copy in a folder
   },
   talks:
     '## Talks\n\nThese keys work while you [present a lesson](USAGE.md#give-the-talk). A beat is what one press of Space shows, such as a slide or a command.',
-  exam: '## Practice exam\n\nThese keys work before, during and after a [practice exam](USAGE.md#the-practice-exam). Flag a task to remind yourself to come back to it.',
+  exam: '## Practice exam\n\nThese keys work before, during and after a [practice exam](USAGE.md#the-practice-exam). Flag a task to remind yourself to come back to it.\nIn a cluster that you have opened from the result, the words and keys of a lesson work, and `exit` or Ctrl-D goes back.',
   head: { key: 'Key', word: 'Word', effect: 'What it does', where: 'Where' },
   placeName: (place: Place) => englishPlaces[place] ?? place,
 };
@@ -141,7 +141,7 @@ Si mientras tanto el tutor muere por un \`kill -9\`, encontrarás la copia en un
   },
   talks:
     '## Charlas\n\nEstas teclas funcionan mientras [presentas una lección](USAGE.es.md#da-la-charla). Cada vez que avanzas aparece una cosa, como una diapositiva o un comando.',
-  exam: '## Examen de práctica\n\nEstas teclas funcionan antes, durante y después de un [examen de práctica](USAGE.es.md#el-examen-de-práctica). Marca una tarea para acordarte de volver a ella.',
+  exam: '## Examen de práctica\n\nEstas teclas funcionan antes, durante y después de un [examen de práctica](USAGE.es.md#el-examen-de-práctica). Marca una tarea para acordarte de volver a ella.\nEn un clúster que hayas abierto desde el resultado funcionan las palabras y las teclas de una lección, y vuelves con `exit` o Ctrl-D.',
   head: { key: 'Tecla', word: 'Palabra', effect: 'Qué hace', where: 'Dónde' },
   placeName: (place) => spanishPlaces[place],
 };

@@ -1,0 +1,101 @@
+/** The pages of a graded exam, and the clusters that they open again. */
+import { mkdtempSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { nodeFiles } from '../../../../src/host/nodejs/files.ts';
+import { composeExam } from '../../../../src/lessons/exam/composition.ts';
+import { openExamLibrary } from '../../../../src/lessons/exam/library.ts';
+import { type OpenTutor, openTutor } from '../open-tutor.ts';
+
+const { templates } = openExamLibrary(nodeFiles, { heads: [], lessonOf: () => undefined });
+const TASKS = 4;
+
+/** Begins an exam whose first task has this id. */
+async function sit(id: string) {
+  let seed = 0;
+  const first = () => composeExam(templates, 'CKA', TASKS, seed)[0]!.task;
+  while (first().id !== id) seed++;
+  const home = mkdtempSync(join(tmpdir(), 'k8sd-review-'));
+  const app = await openTutor(10, 'en', { exam: { certificate: 'CKA', tasks: TASKS, seed } }, { XDG_STATE_HOME: home });
+  onTestFinished(() => {
+    app.close();
+    expect(app.bug()).toBeUndefined();
+  });
+  app.resize(100, 40);
+  app.press('enter');
+  await app.sees('Cluster 1 · context');
+  const stored = () =>
+    readdirSync(home, { encoding: 'utf8', recursive: true })
+      .filter((name) => statSync(join(home, name)).isFile())
+      .map((name) => [name, readFileSync(join(home, name), 'utf8')]);
+  return { app, stored, task: first() };
+}
+
+async function handIn(app: OpenTutor) {
+  app.press('f9', 'f9');
+  await app.sees('By domain');
+  app.press('right');
+}
+
+async function openCluster(app: OpenTutor, how = 'as you left it') {
+  app.press('enter');
+  await app.sees(how);
+  await app.settled();
+}
+
+async function followSolution(app: OpenTutor) {
+  await app.run('solution');
+  await vi.waitUntil(() => app.tutor.state.lesson?.solution.length);
+  for (const line of app.tutor.state.lesson?.solution ?? []) await app.run(line);
+  await app.sees('back to the result');
+}
+
+test('a task is solved from where it was left, and neither the result nor a stored file changes', async () => {
+  const { app, stored, task } = await sit('exam-repair-service');
+  await app.run(`${task.solutions[0]![0]}; echo mine > note`);
+  await handIn(app);
+  expect(app.screen()).toMatch(/✗ The request must succeed.*\n.*Found: /);
+  const [page, files] = [app.screen(), stored()];
+
+  await openCluster(app);
+  await app.run('rev note; rm note');
+  await app.sees('enim');
+  await app.run('why');
+  expect(app.screen()).not.toMatch(/counts as help|not available/);
+  await followSolution(app);
+  app.press('enter');
+  expect(app.screen()).toBe(page);
+
+  await openCluster(app);
+  await app.run('rev note');
+  await app.sees(/enim[\s\S]*○ The request must succeed/);
+  await app.run('exit');
+  expect(app.screen()).toBe(page);
+
+  app.press('right');
+  await openCluster(app, 'as the task starts');
+  app.press('ctrl+d');
+  await app.sees(/Task 2: [\s\S]*Not begun/);
+  expect(stored()).toEqual(files);
+}, 600_000);
+
+test('a short cut of the exam still counts in the review, until the task is restarted', async () => {
+  const { app, task } = await sit('exam-rollback');
+  await app.run(`kubectl -n ${task.namespace} get deployments -o yaml | kubectl replace --force -f -`);
+  await handIn(app);
+  const { shortCut } = app.tutor.model().exam!.result('en')!.tasks[0]!;
+  expect(app.screen()).toContain(`Found: ${shortCut?.slice(0, 40)}`);
+
+  await openCluster(app);
+  await app.sees('Take that back');
+  expect(app.tutor.state.lesson?.shortCut).toBe(shortCut);
+  await app.run('solution');
+  await app.sees('The solution does not work from here');
+  await app.run('restart');
+  await app.run('restart');
+  await app.sees('The cluster is as the task starts');
+  await followSolution(app);
+  await app.run('study');
+  await vi.waitUntil(() => app.tutor.state.lesson?.id === task.study[0]);
+}, 600_000);
