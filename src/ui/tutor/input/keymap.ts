@@ -177,7 +177,7 @@ export const keymap: readonly Binding[] = [
   bind('right n', '→', 'examNext', ['examResult'], 1),
   bind('left b', '←', 'examPrevious', ['examResult'], 4),
   bind('enter', '⏎', 'examReview', ['examResult'], 2),
-  bind('s', 's', 'examRepeat', ['examResult'], 3),
+  bind('o', 'o', 'examRepeat', ['examResult'], 3),
   bind('q esc', 'q', ['examClose', 'close'], examPages, 5),
 
   bind('up down k j', '↑ ↓', ['move', 'upDown'], scrolling),

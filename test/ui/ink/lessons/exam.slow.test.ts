@@ -87,7 +87,7 @@ test('an exam tells nothing before its end, then gives the score, the solutions 
   expect(screen()).toMatch(
     /40 of 40 points[\s\S]*✓ The request must succeed[\s\S]*set selector[\s\S]*learn service-selector/,
   );
-  type('s');
+  type('o');
   await sees(' 1/5 · ');
   type('lessons\rE');
   await sees('100 % · Task 1');
