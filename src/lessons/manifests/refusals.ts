@@ -50,14 +50,34 @@ export function editProblems(text: string): Problem[] {
   const start = text.search(/^(?!#)/m);
   const reasons = text.slice(0, start).split(EDIT_HEADER_END)[1]?.replace(/^# ?/gm, '').trim() ?? '';
   if (reasons === '') return [];
-  const [head = '', ...causes] = reasons.split('\n* ');
-  const body = text.slice(start);
+  const document = { body: text.slice(start), start };
+  return reasons.split(/\n\n(?=\S+ ".*" was not valid)/).flatMap((reason) => problemsOfReason(reason, document));
+}
+
+/** @param reason  why one object was refused */
+function problemsOfReason(reason: string, document: DocumentText): Problem[] {
+  const [head = '', ...causes] = reason.split('\n* ');
+  const items = listItemsNamed(/"(.*)" was not valid/.exec(head)?.[1], document);
+  const place = (message: string) =>
+    items.length > 0 ? placeOf(message, items, unindented) : placeOf(message, [document]);
   return [...new Set((causes.length > 0 ? causes : [head]).flatMap(messagesOf))].map((message) => {
-    const syntax = syntaxErrorAt(body, message);
-    const at = syntax === undefined ? placeOf(message, [{ body, start }]) : start + syntax;
+    const syntax = syntaxErrorAt(document.body, message);
+    const at = syntax === undefined ? place(message) : document.start + syntax;
     // The parser does not count the comment, so its line number would contradict the number in the editor's margin.
     return { message: message.replace(/^.*yaml: line \d+/, 'YAML'), at };
   });
+}
+
+/** @returns nothing unless the document is a List, as `kubectl edit` writes it */
+function listItemsNamed(name: string | undefined, { body, start }: DocumentText): DocumentText[] {
+  if (!/^kind: List$/m.test(body)) return [];
+  return [...body.matchAll(/^- .*\n(?:(?: .*)?\n)*/gm)]
+    .map((item) => ({ body: item[0], start: start + item.index }))
+    .filter((item) => valueIn([unindented(item.body)], 'metadata', 'name') === name);
+}
+
+function unindented(item: string): string {
+  return item.replace(/^[- ] /gm, '');
 }
 
 /** kubectl cannot compute its patch for an item without this key, and names no list. The validation of a new object does. */
@@ -84,9 +104,16 @@ function messagesOf(cause: string): string[] {
   return cause.replace(NOISE, '').split(/, (?=unknown field)/);
 }
 
-/** @returns the index in the file at which the line's text begins */
-function placeOf(message: string, documents: readonly DocumentText[]): number | undefined {
-  const found = documents.map((document) => ({ ...document, ...fieldOf(message, document.body) }));
+/**
+ * @param objectIn  turns a document's text into that of its object, line for line
+ * @returns the index in the file at which the line's text begins
+ */
+function placeOf(
+  message: string,
+  documents: readonly DocumentText[],
+  objectIn = (body: string) => body,
+): number | undefined {
+  const found = documents.map((document) => ({ ...document, ...fieldOf(message, objectIn(document.body)) }));
   // A document that lacks the field yields only one of its parents.
   const [best] = found.filter(({ depth }) => depth > 0).sort((one, other) => other.depth - one.depth);
   return best && best.start + beginningOfLine(best.body, best.index + 1);

@@ -102,3 +102,19 @@ test("the mistake is corrected in place; the Enter that nano's users type after 
   const { output } = await mistake('svc', '- port: 80', '- port: 0', `\r${keys.end}${keys.backspace}81${ctrl('x')}y`);
   expect(output).toContain('service/web edited');
 });
+
+test.each([
+  ['- port: 80', '- port: 0'],
+  ['- port: 80', '- port: "80"'],
+  ['targetPort: 80', 'targtPort: 80'],
+])('in a List, the error of %s → %s is shown in the item that has it', async (from, to) => {
+  const { reopened } = await mistake('svc kubernetes', from, to, ctrl('x'));
+  const { cursor, text } = withAdvice(reopened, 'Tutor', 'en');
+  expect(text.slice(cursor).split('\n', 1)).toEqual([to]);
+});
+
+test('in a List, each invalid item gets its own error', async () => {
+  const { reopened } = await mistake('svc kubernetes', /type: ClusterIP/g, 'type: Wrong', ctrl('x'));
+  const places = reopened.problems.filter(({ message }) => message.startsWith('spec.type')).map(({ at }) => at);
+  expect(places).toEqual([...reopened.text.matchAll(/type: Wrong/g)].map(({ index }) => index));
+});

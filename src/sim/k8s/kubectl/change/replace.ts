@@ -108,20 +108,39 @@ function* edit(session: Session): Task<undefined> {
   const { flags } = session;
   const { infos, errors } = yield* select(session, {
     ...queryOf(session, flags.args),
+    bareTypes: true,
     latest: true,
     subresource: flags.text('subresource'),
   });
   throwAll(errors);
-  const print = yield* resultPrinter(session);
-  for (const info of infos) yield* editOne(session, info, print);
+  const [first, ...others] = infos.map((info) =>
+    flags.is('show-managed-fields') ? info : { ...info, object: withoutManagedFields(info.object) },
+  );
+  if (first === undefined) throw new KubectlError('edit cancelled, no objects found');
+  yield* editTogether(session, [first, ...others], yield* resultPrinter(session));
   return undefined;
 }
 
-function* editOne(session: Session, info: ResourceInfo, print: ResultPrinter): Task<void> {
+interface RefusedEdit {
+  readonly name: string;
+  readonly error: StatusError;
+}
+
+const quotedName = ({ name, resource }: ResourceInfo) => `${qualifiedName(resource)} "${name}"`;
+
+/** Several objects are edited as one List. The editor opens again as long as one of them is invalid. */
+function* editTogether(
+  session: Session,
+  infos: readonly [ResourceInfo, ...ResourceInfo[]],
+  print: ResultPrinter,
+): Task<void> {
+  const [first] = infos;
   const json = session.flags.text('output') === 'json';
-  const shown = session.flags.is('show-managed-fields') ? info.object : withoutManagedFields(info.object);
-  const name = `${qualifiedName(info.resource)} "${info.name}"`;
-  const path = `/tmp/kubectl-edit-${info.name}.${json ? 'json' : 'yaml'}`;
+  const items = infos.map(({ object }) => object);
+  const isList = items.length > 1;
+  const shown = isList ? { apiVersion: 'v1', items, kind: 'List', metadata: {} } : first.object;
+  const name = quotedName(first);
+  const path = `/tmp/kubectl-edit-${isList ? first.resource.name : first.name}.${json ? 'json' : 'yaml'}`;
   let content = json ? toJson(shown) : toYaml(shown);
   /** Why the file is opened again. */
   let problem = '';
@@ -153,30 +172,67 @@ function* editOne(session: Session, info: ResourceInfo, print: ResultPrinter): T
       problem = reopened(`The edited file had a syntax error: ${after}`);
       continue;
     }
-    if (sameValue(after, shown)) {
+    if (sameValue(after, items)) {
       session.err('Edit cancelled, no changes made.\n');
       return;
     }
-    if (nameOf(after) !== info.name || ['apiVersion', 'kind'].some((field) => after[field] !== shown[field]))
-      return yield* failed('At least one of apiVersion, kind and name was changed');
-    const refusal = yield* send(session, info, shown, after, print);
-    if (refusal === undefined) return;
-    if (refusal.reason !== 'Invalid') {
+    const refused = yield* sendAll(session, infos, after, print);
+    if (typeof refused === 'string') return yield* failed(refused);
+    if (refused.length === 0) return;
+    const final = refused.filter(({ error }) => error.reason !== 'Invalid');
+    if (final.length > 0) {
       yield* session.context.fs.writeFile(path, saved);
       session.err(
-        refusal.isNotFound
-          ? `error: ${name} could not be found on the server\nThe edits you made on deleted resources have been saved to "${path}"\n`
-          : `error: ${name} could not be patched: ${refusal.message}\nYou can run \`kubectl replace -f ${path}\` to try this update again.\n`,
+        final.every(({ error }) => error.isNotFound)
+          ? `The edits you made on deleted resources have been saved to "${path}"\n`
+          : `You can run \`kubectl replace -f ${path}\` to try this update again.\n`,
       );
       throw new RawExit('');
     }
-    session.err(`error: ${name} is invalid\n`);
-    const causes = objects(refusal.status, 'details', 'causes');
-    problem = reopened(
-      `${name} was not valid`,
-      causes.map((cause) => `${text(cause, 'field')}: ${text(cause, 'message')}`),
-    );
+    problem = refused.map(commentOn).join('');
   }
+}
+
+/**
+ * Patches each object that has changed. One that was deleted from the List stays as it is.
+ * @returns what the server has refused, or why kubectl stopped at an object
+ */
+function* sendAll(
+  session: Session,
+  infos: readonly ResourceInfo[],
+  edited: readonly JsonObject[],
+  print: ResultPrinter,
+): Task<RefusedEdit[] | string> {
+  const refused: RefusedEdit[] = [];
+  const uidOf = (object: JsonObject) => text(object, 'metadata', 'uid');
+  for (const after of edited) {
+    const info = infos.length === 1 ? infos[0] : infos.find(({ object }) => uidOf(object) === uidOf(after));
+    if (info === undefined) return `no original object found for ${compactJson(after)}`;
+    if (nameOf(after) !== info.name || ['apiVersion', 'kind'].some((field) => after[field] !== info.object[field]))
+      return 'At least one of apiVersion, kind and name was changed';
+    if (sameValue(after, info.object)) {
+      print(after, 'skipped', info.resource);
+      continue;
+    }
+    const error = yield* send(session, info, after, print);
+    if (error === undefined) continue;
+    session.err(`error: ${quotedName(info)} ${describeRefusal(error)}\n`);
+    refused.push({ name: quotedName(info), error });
+  }
+  return refused;
+}
+
+function describeRefusal(error: StatusError): string {
+  if (error.reason === 'Invalid') return 'is invalid';
+  return error.isNotFound ? 'could not be found on the server' : `could not be patched: ${error.message}`;
+}
+
+function commentOn({ error, name }: RefusedEdit): string {
+  const causes = objects(error.status, 'details', 'causes');
+  return reopened(
+    `${name} was not valid`,
+    causes.map((cause) => `${text(cause, 'field')}: ${text(cause, 'message')}`),
+  );
 }
 
 /** The comment that tells the user why the file is opened again. */
@@ -185,10 +241,10 @@ function reopened(reason: string, causes: readonly string[] = []): string {
   return `${lines.map((line) => `# ${line.replace(/\n(?=[^#])/g, '\n# ')}\n`).join('')}#\n`;
 }
 
-/** The edited object, or what is wrong with its text. */
-function parseEdited(content: string): JsonObject | string {
+/** The edited objects, or what is wrong with their text. */
+function parseEdited(content: string): JsonObject[] | string {
   try {
-    return parseManifests(content, 'edited-file')[0]?.object ?? 'no objects found';
+    return parseManifests(content, 'edited-file').map(({ object }) => object);
   } catch (error) {
     if (error instanceof KubectlError) return error.message;
     throw error;
@@ -198,12 +254,11 @@ function parseEdited(content: string): JsonObject | string {
 function* send(
   session: Session,
   info: ResourceInfo,
-  before: JsonObject,
   after: JsonObject,
   print: ResultPrinter,
 ): Task<StatusError | undefined> {
   const saved = session.flags.is('save-config') ? withLastApplied(after) : after;
-  const { kind, body } = twoWayPatch(info.resource, before, withCause(session, saved));
+  const { kind, body } = twoWayPatch(info.resource, info.object, withCause(session, saved));
   if (session.flags.is('output-patch')) session.out(`Patch: ${compactJson(body)}\n`);
   try {
     const subresource = session.flags.text('subresource');
