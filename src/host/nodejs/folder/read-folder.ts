@@ -1,5 +1,5 @@
 /** Reads the folder of `--files`, within limits. It reads a file again only when it has changed. */
-import { lstatSync, readdirSync, readFileSync, realpathSync, type Stats, statSync } from 'node:fs';
+import { existsSync, lstatSync, readdirSync, readFileSync, realpathSync, type Stats, statSync } from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
 import {
   type FolderContent,
@@ -103,8 +103,14 @@ function ifReadable<Result>(path: string, unreadable: string[], read: () => Resu
 }
 
 function pathsIn(root: string, prefix: string): string[] {
-  return readdirSync(join(root, prefix))
-    .map((name) => prefix + name)
+  const names = readdirSync(join(root, prefix));
+  // macOS may list ñ as n and a tilde, and takes both spellings. The simulated Linux gets the one that a keyboard types.
+  const typed = (name: string) => {
+    const composed = name.normalize('NFC');
+    return composed !== name && !names.includes(composed) && existsSync(join(root, prefix, composed)) ? composed : name;
+  };
+  return names
+    .map((name) => prefix + typed(name))
     .filter((path) => !isLeftOut(path))
     .sort();
 }
