@@ -7,8 +7,21 @@
  */
 export type SaveEdited = (text: string, otherPath?: string) => string | undefined;
 
+/** The simulated `~/.vimrc`. */
+export interface Vimrc {
+  readonly text: string;
+  /** Gets the lines and options that vi was not given. */
+  onLeftOut(parts: readonly string[]): void;
+}
+
 /**
  * @param asked  the shell's command: `vi`, `vim`, `nano`, `edit`, or `editor`, which is the default of `kubectl edit`
  * @returns the text as it was last saved; undefined if the editor failed or was taken away
  */
-export type Edit = (text: string, path: string, asked: string, save: SaveEdited) => Promise<string | undefined>;
+export type Edit = (
+  text: string,
+  path: string,
+  asked: string,
+  save: SaveEdited,
+  vimrc?: Vimrc,
+) => Promise<string | undefined>;

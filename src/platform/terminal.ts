@@ -17,7 +17,7 @@ export interface Device {
   listenToMouse(isOn: boolean): void;
   suspend(): void;
   /** Releases the terminal while `action` runs, then takes it back. */
-  handOver(action: () => void): void;
+  handOver(action: () => Promise<void>): Promise<void>;
   leave(): void;
 }
 

@@ -68,7 +68,10 @@ test('less takes the whole screen, finds a word, and gives the screen back', asy
 }, 180_000);
 
 test('the shell explains how to leave vi before it opens', async () => {
-  const app = await openLesson('first-look', 'en', { KUBE_EDITOR: '', EDITOR: '' });
+  const programs = mkdtempSync(join(tmpdir(), 'k8sd-editor-'));
+  writeFileSync(join(programs, 'vi'), '#!/bin/sh\n', { mode: 0o755 });
+  const PATH = `${programs}:${process.env['PATH']}`;
+  const app = await openLesson('first-look', 'en', { KUBE_EDITOR: '', EDITOR: '', PATH });
   app.enters('vi web.yaml');
   await app.sees('Esc, then :q! and Enter', timeoutMs);
   expect(app.hasMouse).toBe(false);

@@ -2,7 +2,7 @@
 import { constants } from 'node:os';
 import { createInterface } from 'node:readline';
 import type { Conversation, ConversationOptions } from '../../platform/terminal.ts';
-import { endingSignals } from './device.ts';
+import { endingSignals, whenTerminalIsFree } from './device.ts';
 
 /** @param isDumb  the terminal cannot position text, so line editing is off */
 export function openConversation(options: ConversationOptions, isDumb: boolean): Conversation {
@@ -20,10 +20,10 @@ export function openConversation(options: ConversationOptions, isDumb: boolean):
   // A signal without a handler would skip the exit listeners, which save the learner's work.
   for (const signal of endingSignals) process.on(signal, () => process.exit(128 + constants.signals[signal]));
   return {
-    write: (text) => void process.stdout.write(text),
+    write: (text) => whenTerminalIsFree(() => process.stdout.write(text)),
     ask(prompt) {
       lines.setPrompt(prompt);
-      lines.prompt();
+      whenTerminalIsFree(() => lines.prompt());
     },
     get isTyping() {
       return lines.line !== '';

@@ -34,7 +34,6 @@ export function openDevice(options: DeviceOptions, first: (width: number, height
   let onResume: () => void = () => {};
   let isEntered = false;
   let hasMouse = false;
-  /** While another program has the terminal, Ctrl-C is meant for that program, although we receive the signal too. */
   let isHandedOver = false;
 
   const enter = (then: string) => {
@@ -78,7 +77,6 @@ export function openDevice(options: DeviceOptions, first: (width: number, height
   process.on('exit', leave);
   for (const signal of endingSignals) {
     process.on(signal, () => {
-      if ((signal === 'SIGINT' || signal === 'SIGQUIT') && isHandedOver) return;
       leave();
       options.onSignal(128 + constants.signals[signal]);
     });
@@ -86,7 +84,7 @@ export function openDevice(options: DeviceOptions, first: (width: number, height
   if (process.platform !== 'win32') {
     process.on('SIGTSTP', stopHere);
     process.on('SIGCONT', () => {
-      if (isEntered) return;
+      if (isEntered || isHandedOver) return;
       enter('');
       setRaw(true);
       onResume();
@@ -122,24 +120,62 @@ export function openDevice(options: DeviceOptions, first: (width: number, height
       hasMouse = isOn;
     },
     suspend,
-    handOver(action) {
+    async handOver(action) {
       leave();
       isHandedOver = true;
       try {
-        action();
+        await lendKeyboard(action);
       } finally {
-        // A Ctrl-C pressed meanwhile is delivered one event loop turn later.
-        setImmediate(() =>
-          setImmediate(() => {
-            isHandedOver = false;
-          }),
-        );
+        isHandedOver = false;
         enter('');
         setRaw(true);
         onResume();
       }
     },
     leave,
+  };
+}
+
+/** Set while another program has the terminal. */
+let heldOutput: (() => void)[] | undefined;
+
+/** Prints now, or when the other program has given the terminal back. */
+export function whenTerminalIsFree(print: () => void): void {
+  if (heldOutput) heldOutput.push(print);
+  else print();
+}
+
+/** Stops reading keys while another program runs. Ctrl-C is meant for that program, although we receive the signal too. */
+export async function lendKeyboard(action: () => Promise<void>): Promise<void> {
+  const { stdin } = process;
+  const { isRaw, readableFlowing } = stdin;
+  const restores = endingSignals.filter((signal) => signal === 'SIGINT' || signal === 'SIGQUIT').map(ignoreSignal);
+  const held: (() => void)[] = [];
+  heldOutput = held;
+  stdin.pause();
+  setRaw(false);
+  try {
+    await action();
+  } finally {
+    // The signal can arrive after the exit that it has caused.
+    await new Promise((resolve) => setImmediate(resolve));
+    for (const restore of restores) restore();
+    setRaw(isRaw);
+    if (readableFlowing) stdin.resume();
+    heldOutput = undefined;
+    for (const print of held) print();
+  }
+}
+
+/** @returns a function that gives the signal its listeners back */
+function ignoreSignal(signal: NodeJS.Signals): () => void {
+  const listeners = process.listeners(signal);
+  const ignore = () => {};
+  process.on(signal, ignore);
+  for (const listener of listeners) process.off(signal, listener);
+  return () => {
+    for (const listener of listeners) process.on(signal, listener);
+    process.off(signal, ignore);
   };
 }
 

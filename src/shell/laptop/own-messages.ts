@@ -6,6 +6,8 @@ const CLONE = 'git clone --depth 1 https://github.com/kubernetes/website';
 const english = {
   wentBack: (seconds: number, time: string) => `Went back ${seconds} s, to ${time}`,
   share: { question: 'Share it anyway? [y/N] ', declined: 'Nothing was shared.' },
+  vimrcLeftOut: (lines: string) =>
+    `vi runs on your real computer, so it gets only harmless options that it knows.\nLeft out of ~/.vimrc: ${lines}`,
   savedAs: (path: string, keptAs: string) => `${path} exists already, so your text is in ${keptAs}.`,
   /** Programs that are not simulated → what to do instead. */
   instead: {
@@ -69,6 +71,8 @@ explain SUBJECT   what replaced it, and since when; the subjects are below`,
 const spanish: typeof english = {
   wentBack: (seconds, time) => `Retrocediste ${seconds} s, hasta ${time}`,
   share: { question: '¿Compartirla de todos modos? [s/N] ', declined: 'No se compartió nada.' },
+  vimrcLeftOut: (lines) =>
+    `vi corre en tu equipo real, así que solo recibe opciones inocuas que conoce.\nSe omitió de ~/.vimrc: ${lines}`,
   savedAs: (path, keptAs) => `${path} ya existe, así que tu texto está en ${keptAs}.`,
   instead: {
     'docker nerdctl podman':

@@ -273,6 +273,7 @@ export class Tutor {
       terminal: this.shell?.terminal,
       exam: this.exam.viewOf(state.exam),
       progressPath: options.platform.download ? text.help.browser : options.progressPath,
+      examEditor: () => options.editors?.examEditor(),
       lastFlip: () => this.demo?.opened?.lastFlip(),
       savedMoments: () => this.sandbox.savedMoments(),
     });

@@ -33,6 +33,8 @@ export interface ViewModel extends ActiveStates {
   readonly exam?: ExamView | undefined;
   /** Where progress is kept. */
   readonly progressPath: string;
+  /** @returns the command that `kubectl edit` opens in an exam; undefined for the built-in editor */
+  examEditor?(): string | undefined;
   /** @returns what was last switched off or on in the cluster of the first screen */
   lastFlip?(): Flip | undefined;
   /** @returns the clusters saved in the sandbox */

@@ -138,7 +138,7 @@ export function drive(
       hasMouse = isOn;
     },
     suspend: () => {},
-    handOver: (action: () => void) => action(),
+    handOver: (action: () => Promise<void>) => action(),
     leave: () => {},
   };
   const close = app.start(device, () => {});

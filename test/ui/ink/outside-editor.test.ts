@@ -18,7 +18,7 @@ test.each([
   outside.tell = (problem) => problems.push(problem);
   outside.handOver = (action) => {
     handovers++;
-    action();
+    return action();
   };
   expect(await outside.edit('replicas: 1\n', '/tmp/web.yaml')).toBe(saved);
   expect(problems).toEqual(told);

@@ -1,12 +1,13 @@
 /** Small commands about the machine itself: its name, power and editors. */
 
-import type { SaveEdited } from '../../../platform/edit.ts';
+import type { SaveEdited, Vimrc } from '../../../platform/edit.ts';
 import { copyPathOf } from '../../../platform/path.ts';
 import { HOSTNAME_FILE, hostnameOf } from '../../../sim/kernel/hosts.ts';
 import { encodedLike, withoutByteOrderMark } from '../../../sim/lib/bytes.ts';
 import { ignoredNotices, type Support } from '../../../sim/lib/flags/support.ts';
 import { parentOf, resolvePath } from '../../../sim/lib/paths.ts';
 import { type CommandIo, fail, notSimulated, type ShellCommand } from '../command.ts';
+import { nameList } from '../home/name-list.ts';
 import { machineOf } from '../machine-state.ts';
 import { ownWords } from '../own-messages.ts';
 import { commandFlags } from './command-flags.ts';
@@ -86,13 +87,35 @@ const clear = (name: string): ShellCommand => ({
   },
 });
 
-/** A real editor cannot see that the machine has a file of that name, and so has not warned the user. That file stays as it is. */
-function saveAs({ cwd, fs, memory, stderr }: CommandIo, path: string, text: string): string | undefined {
-  const textAt = (each: string) => fs.readNow(resolvePath(cwd, each));
-  const target = (textAt(path) ?? text) === text ? path : copyPathOf(path, 'mine', text, textAt);
-  const problem = fs.writeNow(resolvePath(cwd, target), text);
-  if (problem === undefined && target !== path) stderr(`${ownWords(memory.language()).savedAs(path, target)}\n`);
-  return problem;
+/**
+ * Saves under other names while one editor is open. A real editor cannot see that the machine has a file of such a name, and so has not
+ * warned the user. That file stays as it is.
+ */
+function createSaveAs({ cwd, fs, memory, stderr }: CommandIo): (path: string, text: string) => string | undefined {
+  const written = new Map<string, string>();
+  const otherTextAt = (path: string) => {
+    const text = fs.readNow(resolvePath(cwd, path));
+    return text === written.get(path) ? undefined : text;
+  };
+  return (path, text) => {
+    const target = (otherTextAt(path) ?? text) === text ? path : copyPathOf(path, 'mine', text, otherTextAt);
+    const isOwn = otherTextAt(target) === undefined;
+    const problem = fs.writeNow(resolvePath(cwd, target), text);
+    if (problem !== undefined) return problem;
+    if (target !== path && !written.has(target)) stderr(`${ownWords(memory.language()).savedAs(path, target)}\n`);
+    if (isOwn) written.set(target, text);
+    return undefined;
+  };
+}
+
+const MAX_NAMED_LINES = 12;
+
+function vimrcOf({ env, fs, memory, stderr }: CommandIo): Vimrc {
+  const language = memory.language();
+  return {
+    text: withoutByteOrderMark(fs.readNow(resolvePath(env.get('HOME') ?? '/root', '.vimrc')) ?? ''),
+    onLeftOut: (parts) => stderr(`${ownWords(language).vimrcLeftOut(nameList(parts, language, MAX_NAMED_LINES))}\n`),
+  };
 }
 
 const editor = (name: string): ShellCommand => ({
@@ -113,13 +136,14 @@ const editor = (name: string): ShellCommand => ({
     // Like vim, it hides a byte order mark, and saves the file in the encoding that it had.
     const before = withoutByteOrderMark(file);
     let written = before;
+    const saveAs = createSaveAs(io);
     const save: SaveEdited = (text, otherPath) => {
-      if (otherPath !== undefined) return saveAs(io, otherPath, text);
+      if (otherPath !== undefined) return saveAs(otherPath, text);
       const problem = io.fs.writeNow(full, encodedLike(file, text));
       if (problem === undefined) written = text;
       return problem;
     };
-    const after = await io.gateway.waitOutside(io.memory.edit(before, full, name, save));
+    const after = await io.gateway.waitOutside(io.memory.edit(before, full, name, save, vimrcOf(io)));
     // As after vi's `:cq`, the file keeps what was saved, but `kubectl edit` must not apply it.
     if (after === undefined) return written === before ? 0 : 1;
     if (after !== written) await io.fs.writeFile(full, encodedLike(file, after));

@@ -1,5 +1,5 @@
 /** Chooses the editor for a shell's command: the tutor's editor, or the user's own. */
-import type { Edit } from '../../../platform/edit.ts';
+import type { Edit, SaveEdited } from '../../../platform/edit.ts';
 import type { OutsideEditor } from '../../../platform/outside-editor.ts';
 
 export class Editors {
@@ -14,12 +14,27 @@ export class Editors {
     this.#outside = outside;
   }
 
-  readonly edit: Edit = async (text, path, command, save) => {
+  readonly edit: Edit = async (text, path, command, save, vimrc) => {
     const editor = this.inside && !this.#outside?.wants(command) ? this.inside : this.#outside?.edit;
-    return editor?.(text, path, command, (edited, otherPath) => {
+    const saveAndKeep: SaveEdited = (edited, otherPath) => {
       const problem = save(edited, otherPath);
       if (problem === undefined) this.onSave?.();
       return problem;
-    });
+    };
+    return editor?.(text, path, command, saveAndKeep, vimrc);
   };
+
+  /** As in the real exam, the default editor is vi. */
+  readonly editInExam: Edit = (text, path, command, ...rest) =>
+    this.edit(text, path, command === 'editor' && this.examEditor() ? 'vi' : command, ...rest);
+
+  /** @returns the command that `kubectl edit` opens in an exam; undefined for the built-in editor */
+  examEditor(): string | undefined {
+    return this.#outside?.chosenOrVi();
+  }
+
+  /** Takes what the user's own editor has saved so far, and ends it. */
+  closeOutside(): void {
+    this.#outside?.close();
+  }
 }

@@ -144,11 +144,12 @@ export const en = {
   },
   outsideEditor: {
     aboutVi:
-      'vi opens now.\n  Save and leave:          Esc, then :wq and Enter\n  Leave without saving:    Esc, then :q! and Enter\nPress Enter to open it. ',
+      'vi opens now.\n  Save and leave:          Esc, then :wq and Enter\n  Leave without saving:    Esc, then :q! and Enter\nvi runs on your real computer, with a copy of the file.\n:w NAME saves into the simulation; a path with /, ~ or .. in front does not.\nPress Enter to open it. ',
+    leftOut: (copy: string) => `Links, binary files, and too large or too many files are not copied back: ${copy}.`,
     noNano: (command: string) => `nano is not installed, so ${command} opens.`,
     refused: (copy: string) => `The machine could not write the file. Your text is kept in ${copy}.`,
     missing: (command: string) => `${command} is not installed here. Set EDITOR to an editor you have, such as nano.`,
-    failed: (command: string) => `${command} ended with an error, so nothing was changed.`,
+    failed: (command: string) => `${command} ended with an error. Only what it had saved is kept.`,
     instant: (command: string) =>
       `${command} came back at once. If it opens a window, it needs to wait: EDITOR="code --wait".`,
     noCopy: (folder: string) =>

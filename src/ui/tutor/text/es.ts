@@ -153,11 +153,12 @@ export const es: Text = {
   },
   outsideEditor: {
     aboutVi:
-      'Ahora se abre vi.\n  Guardar y salir:      Esc, luego :wq y Enter\n  Salir sin guardar:    Esc, luego :q! y Enter\nPulsa Enter para abrirlo. ',
+      'Ahora se abre vi.\n  Guardar y salir:      Esc, luego :wq y Enter\n  Salir sin guardar:    Esc, luego :q! y Enter\nvi corre en tu equipo real, con una copia del archivo.\n:w NOMBRE guarda en la simulación; una ruta que empieza por /, ~ o .. no.\nPulsa Enter para abrirlo. ',
+    leftOut: (copy) => `No se copian enlaces, binarios ni archivos demasiado grandes o numerosos: ${copy}.`,
     noNano: (command) => `nano no está instalado, así que se abre ${command}.`,
     refused: (copy) => `La máquina no pudo escribir el archivo. Tu texto queda en ${copy}.`,
     missing: (command) => `Aquí no hay ${command}. Pon en EDITOR un editor que tengas, como nano.`,
-    failed: (command) => `${command} terminó con un error, así que no se cambió nada.`,
+    failed: (command) => `${command} terminó con un error. Solo se conserva lo que ya había guardado.`,
     instant: (command) => `${command} volvió enseguida. Si abre una ventana, tiene que esperar: EDITOR="code --wait".`,
     noCopy: (folder) =>
       `Tu editor necesita una copia en ${folder}, y ahí no se puede escribir. Libera espacio, o pon otra carpeta en XDG_STATE_HOME.`,

@@ -75,10 +75,26 @@ Saving writes the file at once, and also saves your unfinished lesson or the san
 \`kubectl edit\` and \`systemctl edit\` apply your changes when you leave the editor. If the tutor ends before that, the saved file stays in \`/tmp\` of the simulated machine.
 The web page has [another editor](WEB.md#the-editor), with other keys.
 
-\`vi\` opens an editor of your real computer instead. So does \`kubectl edit\` if you have set \`KUBE_EDITOR\` or \`EDITOR\`. That editor works on a temporary copy of the file, which goes back into the simulation when you close the editor. So do other files that you save beside the copy.
+### vi and your own editor
+
+\`vi\` and \`vim\` open an editor of your real computer: the one in \`KUBE_EDITOR\` or \`EDITOR\`, or else its vi. \`kubectl edit\` does so too if you have set one of these variables, and in a practice exam if the computer has vi. There, \`export KUBE_EDITOR=nano\` brings back the tutor's editor.
+
+The editor starts in a temporary folder, with a copy of the file. The cluster and an exam's clock keep running. When an exam's time is up, the editor is closed (on Windows, you close it), and a \`kubectl edit\` that was still open is not applied.
+
+| You save with | The text goes |
+| --- | --- |
+| \`:w\` | into the simulated file, within a second |
+| \`:w b.yaml\` | into the shell's simulated directory. If a different \`b.yaml\` is there, yours becomes \`b.yaml.mine-1\`. Links, binary files and files over 1 MiB stay in the temporary folder, and the tutor says so |
+| \`:w ~/b.yaml\`, \`:w /tmp/b.yaml\` | onto your real disk |
+
+Of the simulated machine's \`~/.vimrc\`, vi gets only these \`set\` options, by their long or short names. The shell names everything else once. nvi and BusyBox's vi know fewer of them. Your real vimrc applies first, and modelines are off.
+
+- On, or off with \`no\`: \`ai cuc cul et hls ic is lbr list nu paste rnu ru sc scs si sm smd sr sta vb wrap ws\`, and \`nocp\`
+- With a value: \`bg bs cc ls mouse so sts sw ts tw\`
+
 If the tutor is killed with \`kill -9\` meanwhile, you find the copy in a folder \`edit-…\` beside the progress file.`,
   taken:
-    "F3 opens a search for actions, lessons, components and pods.\nOn a Mac, Terminal uses the Option (Alt) key to type special characters, so type `copy` and `filter` instead.\nVS Code's terminal keeps F1, F5, Ctrl-P and Ctrl-Q for itself, so use `help`, `hint`, ↑ and `quit` there.",
+    "F3 opens a search for actions, lessons, components and pods.\nOn a Mac, Terminal uses the Option (Alt) key to type special characters, so type `copy` and `filter` instead.\nVS Code's terminal keeps F1, F5, Ctrl-P and Ctrl-Q for itself, so use `help`, `hint`, ↑ and `quit` there.\nOn Linux and Windows it also keeps Ctrl-E, for which you can press End, and Ctrl-K. To cut with Ctrl-K, turn off its setting `terminal.integrated.allowChords`.",
   pager:
     '`less`, `more` and PgUp open the [pager](TERMINAL.md#long-output). You can type a number before a key: `40g` goes to line 40. If the command is still running, Ctrl-C stops it and leaves the pager open.',
   views: {
@@ -122,10 +138,26 @@ Al guardar, el archivo se escribe enseguida, y también se guarda tu lección si
 \`kubectl edit\` y \`systemctl edit\` aplican tus cambios cuando sales del editor. Si el tutor termina antes, el archivo guardado queda en el \`/tmp\` de la máquina simulada.
 La página web tiene [otro editor](WEB.md#the-editor), con otras teclas.
 
-\`vi\` abre en cambio un editor de tu equipo real. Lo mismo hace \`kubectl edit\` si definiste \`KUBE_EDITOR\` o \`EDITOR\`. Ese editor trabaja con una copia temporal del archivo, que vuelve a la simulación cuando lo cierras. También vuelven los demás archivos que guardes junto a la copia.
+### vi y tu propio editor
+
+\`vi\` y \`vim\` abren un editor de tu equipo real: el de \`KUBE_EDITOR\` o \`EDITOR\` o, si no, su vi. \`kubectl edit\` también lo hace si definiste una de esas variables, y en un examen de práctica si el equipo tiene vi. Allí, \`export KUBE_EDITOR=nano\` recupera el editor del tutor.
+
+El editor arranca en una carpeta temporal, con una copia del archivo. El clúster y el reloj de un examen siguen corriendo. Cuando se acaba el tiempo de un examen, el editor se cierra (en Windows lo cierras tú), y un \`kubectl edit\` que seguía abierto no se aplica.
+
+| Guardas con | El texto va |
+| --- | --- |
+| \`:w\` | al archivo simulado, en menos de un segundo |
+| \`:w b.yaml\` | al directorio simulado de la shell. Si allí hay un \`b.yaml\` distinto, el tuyo pasa a ser \`b.yaml.mine-1\`. Los enlaces, los binarios y los archivos de más de 1 MiB se quedan en la carpeta temporal, y el tutor lo dice |
+| \`:w ~/b.yaml\`, \`:w /tmp/b.yaml\` | a tu disco real |
+
+Del \`~/.vimrc\` de la máquina simulada, vi solo recibe estas opciones de \`set\`, con su nombre largo o corto. La shell nombra una vez todo lo demás. nvi y el vi de BusyBox conocen menos opciones. Tu vimrc real se aplica primero, y las modelines están desactivadas.
+
+- Activadas, o desactivadas con \`no\`: \`ai cuc cul et hls ic is lbr list nu paste rnu ru sc scs si sm smd sr sta vb wrap ws\`, y \`nocp\`
+- Con un valor: \`bg bs cc ls mouse so sts sw ts tw\`
+
 Si mientras tanto el tutor muere por un \`kill -9\`, encontrarás la copia en una carpeta \`edit-…\` junto al archivo de progreso.`,
   taken:
-    'F3 abre una búsqueda de acciones, lecciones, componentes y pods.\nEn un Mac, Terminal usa la tecla Option (Alt) para escribir caracteres especiales, así que escribe `copiar` y `filtrar` en su lugar.\nLa terminal de VS Code se queda con F1, F5, Ctrl-P y Ctrl-Q, así que allí usa `ayuda`, `pista`, ↑ y `salir`.',
+    'F3 abre una búsqueda de acciones, lecciones, componentes y pods.\nEn un Mac, Terminal usa la tecla Option (Alt) para escribir caracteres especiales, así que escribe `copiar` y `filtrar` en su lugar.\nLa terminal de VS Code se queda con F1, F5, Ctrl-P y Ctrl-Q, así que allí usa `ayuda`, `pista`, ↑ y `salir`.\nEn Linux y Windows también se queda con Ctrl-E, en cuyo lugar puedes pulsar Fin, y con Ctrl-K. Para cortar con Ctrl-K, desactiva su ajuste `terminal.integrated.allowChords`.',
   pager:
     '`less`, `more` y RePág abren el [paginador](TERMINAL.es.md#salidas-largas). Puedes escribir un número antes de una tecla: `40g` va a la línea 40. Si el comando sigue en marcha, Ctrl-C lo detiene y deja abierto el paginador.',
   views: {
