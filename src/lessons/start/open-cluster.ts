@@ -63,6 +63,7 @@ function shellOnDemand(gateway: Gateway, options: ShellOptions): Shell {
     home: () => open().home(),
     prompt: () => shell?.prompt() ?? laptopPrompt,
     isNested: () => shell?.isNested() === true,
+    kubectlFailure: () => shell?.kubectlFailure(),
     history: () => shell?.history() ?? [],
     forgetHistory: () => open().forgetHistory(),
     run: (line, write, signal) => open().run(line, write, signal),

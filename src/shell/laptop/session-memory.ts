@@ -3,6 +3,7 @@
 import type { Edit } from '../../platform/edit.ts';
 import type { Brotli, Platform } from '../../platform/platform.ts';
 import { type ActiveFault, activeFaults, type World } from '../../sim/cluster/world.ts';
+import type { KubectlFailure } from '../../sim/k8s/kubectl/client.ts';
 import type { CallResult } from '../../sim/k8s/kubectl/connection.ts';
 import type { Language, ShellCommand } from './command.ts';
 import type { Gateway } from './gateway.ts';
@@ -21,6 +22,8 @@ export interface SessionMemory {
   /** Shells whose script has ended, but not their background jobs. */
   readonly unattended: MachineShell[];
   nextPid: number;
+  /** The last failure of kubectl in the latest typed line. */
+  kubectlFailure?: KubectlFailure | undefined;
   /** The limits of the simulator that the machines' shells have met since the last notice. These shells run outside the world. */
   readonly limits: { readonly host: string; readonly text: string }[];
   /** Prints a job's output: immediately, or before the next line if no command runs. */

@@ -2,8 +2,10 @@
  * The learner's shell: a terminal on the laptop that can move to other machines (`ssh NODE`) and into pods (`kubectl exec -it POD -- sh`), and back with
  * `exit`. Virtual time passes while a command waits for the cluster.
  */
+
 import type { Edit } from '../../platform/edit.ts';
 import type { Brotli, Platform } from '../../platform/platform.ts';
+import type { KubectlFailure } from '../../sim/k8s/kubectl/client.ts';
 import type { JsonObject } from '../../sim/lib/is-record.ts';
 import { isUnfinished } from '../../sim/sh/parse/parse.ts';
 import { CLEAR_SCREEN, cleanText, type Write, writeClean } from './clean-text.ts';
@@ -63,6 +65,8 @@ export interface Shell {
   prompt(): string;
   /** Whether `exit` would return to another shell: after `ssh` or `sudo -i`, or in a pod. */
   isNested(): boolean;
+  /** The last failure of kubectl in the latest typed line. */
+  kubectlFailure(): KubectlFailure | undefined;
   /**
    * Runs a line, or asks for more if it is incomplete. If `signal` is already aborted, discards the incomplete lines. @returns the exit status; never
    * rejects
@@ -267,7 +271,9 @@ export function createShell(gateway: Gateway, options: ShellOptions = {}): Shell
       return `${machine.user}@${machine.host}:${where}${machine.user === 'root' ? '#' : '$'} `;
     },
     isNested: () => terminals.length > 1,
+    kubectlFailure: () => memory.kubectlFailure,
     async run(typed, toScreen, signal) {
+      memory.kubectlFailure = undefined;
       const write: Write = (piece, ...rest) => {
         notices.prompt.printed(piece);
         toScreen(piece, ...rest);

@@ -15,6 +15,7 @@ import type { RealFiles } from '../../shell/laptop/home/real-files.ts';
 import type { KeyFolder } from '../../shell/laptop/sessions/exact-state.ts';
 import type { TraceRow } from '../../sim/cluster/observe/trace.ts';
 import type { Crash } from '../../sim/cluster/world.ts';
+import type { KubectlFailure } from '../../sim/k8s/kubectl/client.ts';
 import type { Leader } from './cluster/leader.ts';
 import type { MarkKind } from './cluster/mark-kind.ts';
 import type { ClusterView, XRayView } from './cluster/parts-view.ts';
@@ -193,6 +194,8 @@ export interface TutorShell {
   prompt(): string;
   /** Whether `exit` would return to another shell. */
   isNested?(): boolean;
+  /** The last failure of kubectl in the latest typed line. */
+  kubectlFailure?(): KubectlFailure | undefined;
   /** @returns the exit status; never rejects */
   run(line: string, write: Write, signal: AbortSignal): Promise<number>;
   /** @returns the start of the completed word in the line, and its candidates */

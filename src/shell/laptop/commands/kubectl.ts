@@ -1,6 +1,6 @@
 /** The `kubectl` command. The program itself is in src/sim/k8s/kubectl; this file connects it to a machine's files, terminal and network. */
 
-import type { CommandContext } from '../../../sim/k8s/kubectl/client.ts';
+import type { CommandContext, KubectlFailure } from '../../../sim/k8s/kubectl/client.ts';
 import { complete } from '../../../sim/k8s/kubectl/complete.ts';
 import type { CallResult } from '../../../sim/k8s/kubectl/connection.ts';
 import { Interrupted, KubectlError, RawExit } from '../../../sim/k8s/kubectl/errors.ts';
@@ -30,8 +30,11 @@ export function kubectlReporting(onRefusal: NonNullable<CommandContext['onRefusa
 }
 
 function run(args: readonly string[], io: CommandIo, hooks?: Pick<CommandContext, 'onRefusal'>): Promise<number> {
+  const onFailure = (failure: KubectlFailure) => {
+    if (io.isInteractive) io.memory.kubectlFailure = failure;
+  };
   return withNodeCommands(io, (onAttach) =>
-    perform(runKubectl(args, { ...contextOf(io), ...hooks, onAttach }), io.gateway),
+    perform(runKubectl(args, { ...contextOf(io), ...hooks, onAttach, onFailure }), io.gateway),
   );
 }
 

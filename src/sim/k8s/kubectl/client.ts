@@ -132,6 +132,16 @@ export interface FileSystem {
   isExecutable?(path: string): Task<boolean>;
 }
 
+export interface KubectlFailure {
+  /** The command: `create configmap`. */
+  readonly path: string;
+  /**
+   * `line`: its arguments or flags are wrong. `cluster`: a request was refused or got no answer. `other`: the cause may also be a file, the kubeconfig or
+   * the state of an object.
+   */
+  readonly source: 'line' | 'cluster' | 'other';
+}
+
 export interface CommandContext {
   readonly fs: FileSystem;
   readonly env: Readonly<Record<string, string | undefined>>;
@@ -146,6 +156,8 @@ export interface CommandContext {
   stderr(text: string): void;
   /** Gets the Status of each refusal with which the command fails. */
   onRefusal?(status: JsonObject): void;
+  /** Called when an error ends the command. */
+  onFailure?(failure: KubectlFailure): void;
   /** Gets `namespace/name` of the pod in which the command runs something, or to which it will attach. */
   onAttach?(pod: string): void;
   /** Declares that the command now only prints, so that `| head` may end it when it closes the pipe. */

@@ -22,8 +22,11 @@ export class RawExit extends KubectlError {}
 /** Ctrl-C. It is no KubectlError, so that it also ends a command that continues after errors. */
 export class Interrupted extends Error {}
 
+/** The arguments or flags do not fit the command. */
+export class UsageError extends KubectlError {}
+
 /** Printed after the command's help. */
-export class ErrorWithHelp extends KubectlError {}
+export class ErrorWithHelp extends UsageError {}
 
 /** A Status returned by the server. */
 export class StatusError extends KubectlError {
@@ -88,7 +91,7 @@ export function asOne(errors: readonly KubectlError[]): readonly KubectlError[] 
 }
 
 export function usageError(command: string, message: string): KubectlError {
-  return new KubectlError(`${message}\nSee '${command} -h' for help and examples`);
+  return new UsageError(`${message}\nSee '${command} -h' for help and examples`);
 }
 
 export function notSimulated(what: string): RawExit {

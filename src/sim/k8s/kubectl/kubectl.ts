@@ -16,8 +16,10 @@ import {
   notSimulated,
   RawExit,
   statusesIn,
+  UsageError,
   usageError,
 } from './errors.ts';
+import { sourceOf } from './failure-source.ts';
 import { type Flags, globalFlags, parseFlags, parseSpecs } from './flags.ts';
 import { commandHelp, optionsHelp, rootHelp } from './help.ts';
 import { KUBECTL_IDLE_FLAGS } from './idle-flags.ts';
@@ -29,20 +31,25 @@ import { done, settled, type Task } from './task.ts';
  * @returns the exit status: 0, 1, 64 for "not simulated", or the status of the command run by `exec`
  */
 export function* runKubectl(argv: readonly string[], context: CommandContext): Task<number> {
+  let session: Session | undefined;
   try {
-    return yield* dispatch(argv, context);
+    return yield* dispatch(argv, context, (opened) => {
+      session = opened;
+    });
   } catch (error) {
     if (error instanceof Interrupted) return 130;
     if (!(error instanceof KubectlError)) throw error;
-    if (error instanceof ErrorWithHelp) context.stdout(commandHelp(findCommand(argv).path));
+    const { path } = findCommand(argv);
+    if (error instanceof ErrorWithHelp) context.stdout(commandHelp(path));
     // After Ctrl-C, kubectl exits without an error message.
     if (context.signal?.aborted !== true) context.stderr(errorText(error));
     for (const status of statusesIn(error)) context.onRefusal?.(status);
+    context.onFailure?.({ path, source: sourceOf(error, session) });
     return error.exitCode;
   }
 }
 
-function* dispatch(argv: readonly string[], given: CommandContext): Task<number> {
+function* dispatch(argv: readonly string[], given: CommandContext, onOpen: (session: Session) => void): Task<number> {
   let context = given;
   const { path, rest, unknown } = findCommand(argv);
   if (path === '') {
@@ -72,7 +79,7 @@ function* dispatch(argv: readonly string[], given: CommandContext): Task<number>
   const directory = flags.text('kustomize');
   const files = flags.find('filename');
   if (directory !== '' && files !== undefined) {
-    if (flags.changed('filename')) throw new KubectlError('only one of -f or -k can be specified');
+    if (flags.changed('filename')) throw new UsageError('only one of -f or -k can be specified');
     // Pass the built manifests as standard input, like `-f -`.
     const made = yield* buildKustomization(context, directory);
     flags.set(files, '-');
@@ -90,9 +97,12 @@ function* dispatch(argv: readonly string[], given: CommandContext): Task<number>
     // A command group without a subcommand prints its help: `certificate` succeeds, and only `certificate` and `rollout` print to stdout.
     if (path === 'certificate') context.stdout(commandHelp(path));
     else (path === 'rollout' ? context.stdout : context.stderr)(commandHelp(path));
-    return path === 'certificate' ? 0 : 1;
+    if (path === 'certificate') return 0;
+    context.onFailure?.({ path, source: 'line' });
+    return 1;
   }
   const session = yield* Session.open(context, flags, `kubectl ${path}`);
+  onOpen(session);
   const status = (yield* settled(handler(session))) ?? 0;
   const warnings = session.warningCount;
   if (status === 0 && warnings > 0 && flags.is('warnings-as-errors'))
@@ -105,7 +115,7 @@ function flagsAt(path: string, words: readonly string[]): Flags {
     return parseFlags([...flagsOf(path), ...globals], words);
   } catch (error) {
     if (!(error instanceof KubectlError)) throw error;
-    throw new KubectlError(`${error.message}\nSee '${`kubectl ${path}`.trim()} --help' for usage.`);
+    throw new UsageError(`${error.message}\nSee '${`kubectl ${path}`.trim()} --help' for usage.`);
   }
 }
 

@@ -31,6 +31,8 @@ export class Session {
   readonly kubeconfig: Kubeconfig;
   readonly choice: KubeconfigChoice;
   readonly connection: ApiConnection;
+  /** How the latest request ended. Filling the discovery cache does not count, because commands need it to read their arguments. */
+  lastRequest: 'none' | 'succeeded' | 'failed' = 'none';
   private known: Discovery | undefined;
   private readonly warned = new Set<string>();
 
@@ -114,6 +116,7 @@ export class Session {
       yield* this.connection.sleep(1_000);
       answer = yield* this.connection.request({ ...request, headers, ...limit });
     }
+    this.lastRequest = isFailure(answer) || answer.status >= 400 ? 'failed' : 'succeeded';
     if (isFailure(answer)) {
       if (this.context.signal?.aborted === true && this.command.startsWith('kubectl')) throw new Interrupted();
       const url = urlOf(this.connection.server, request);
@@ -156,7 +159,9 @@ export class Session {
       this.known = cached;
       return cached;
     }
+    const { lastRequest } = this;
     this.known = yield* this.discover();
+    if (!fresh) this.lastRequest = lastRequest;
     yield* this.writeCache(this.known);
     return this.known;
   }

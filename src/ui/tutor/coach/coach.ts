@@ -327,6 +327,7 @@ function situationOf(ended: EndedLine, tutor: Tutor, cluster: ClusterFacts, memo
         ? hasGivenUp || line.trim() === 'yes'
         : (exitCode !== 0 && !/^(exit|logout)\b/.test(line.trim())) ||
           (place.kind === 'container' ? failure : hiddenFailure).test(start),
+    kubectlFailure: ended.kubectlFailure,
     place,
     policy,
     language: state.language,

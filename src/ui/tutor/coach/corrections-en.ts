@@ -196,6 +196,7 @@ export const correctionsEnglish = {
   noMatch: '`grep` found no line with that text. Capitals matter, unless you add `-i`.',
   failedInside: 'kubectl reached the container, and the command after `--` failed there. Check that part of the line.',
   fromServer: 'kubectl understood the line. The error comes from the cluster, and its last words give the reason.',
+  seeMessage: 'kubectl could not do that. Its message gives the reason.',
   form: (form: string, help: string) => `The form is ${form}. ${help} says more.`,
   usage: (program: string, help: string) => `${program} did not understand its arguments. Try ${help}.`,
   failed: (program: string) =>

@@ -194,6 +194,7 @@ export const correctionsSpanish: typeof correctionsEnglish = {
   noMatch: '`grep` no encontró ninguna línea con ese texto. Distingue mayúsculas, salvo que añadas `-i`.',
   failedInside: 'kubectl llegó al contenedor, y ahí falló el comando que sigue a `--`. Revisa esa parte de la línea.',
   fromServer: 'kubectl entendió la línea. El error viene del clúster, y sus últimas palabras dicen el motivo.',
+  seeMessage: 'kubectl no pudo hacerlo. Su mensaje dice el motivo.',
   form: (form, help) => `La forma es ${form}. Hay más en ${help}.`,
   usage: (program, help) => `${program} no entendió sus argumentos. Prueba ${help}.`,
   failed: (program) => `${program} terminó con un error. Con la flecha arriba recuperas la línea para cambiarla.`,

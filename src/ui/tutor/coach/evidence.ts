@@ -1,4 +1,5 @@
 /** The facts with which the coach compares a line, and which of them a remark may reveal. */
+import type { KubectlFailure } from '../../../sim/k8s/kubectl/client.ts';
 import { resolvePath } from '../../../sim/lib/paths.ts';
 import type { ClusterFacts } from './cluster-facts.ts';
 import type { correctionsEnglish } from './corrections-en.ts';
@@ -9,6 +10,7 @@ export interface Evidence {
   /** Without colours. */
   readonly output: string;
   readonly hasFailed: boolean;
+  readonly kubectlFailure?: KubectlFailure | undefined;
   /** Where the line was typed. */
   readonly place: Place;
   readonly cluster: ClusterFacts;

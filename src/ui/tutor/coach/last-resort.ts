@@ -1,4 +1,5 @@
 /** The remarks that fit any failed line: the meaning of its error, or the usage of its command. */
+import type { KubectlFailure } from '../../../sim/k8s/kubectl/client.ts';
 import { integer, nameOf, objects } from '../../../sim/lib/fields.ts';
 import { code, type Evidence } from './evidence.ts';
 import { callsIn, formOf } from './kubectl/call.ts';
@@ -34,9 +35,6 @@ const failures: readonly (readonly [Failure, RegExp])[] = [
 ];
 /** Their status is an answer, not a failure. */
 const answers = /^(diff|cmp|test|\[|false|which|why|pgrep|kubectl diff|systemctl (status|is-))/;
-/** kubectl also passes on errors of the cluster as its own, so a line is blamed only if the error is about its words. */
-const wrongForm =
-  /usage|for help|\s--?[a-z]|\b(args?|arguments?|flags?|required|requires|must|specif\w+|expected|invalid|unknown|exactly|at least|only|cannot|unable to (match|parse)|parsing)\b/i;
 
 /** @returns the meaning of an error of another program than kubectl */
 export function aboutFailure(evidence: Evidence): string | undefined {
@@ -76,7 +74,7 @@ function aboutService({ cluster, corrections, line, output, task }: Evidence): s
     : corrections.servicePort(code(name), ports.join(', '));
 }
 
-export function lastResort({ corrections, line, output }: Evidence): string | undefined {
+export function lastResort({ corrections, kubectlFailure, line, output }: Evidence): string | undefined {
   const words = commandsOf(line).at(-1)?.words ?? [];
   const [program = ''] = words;
   const call = callsIn([line]).at(-1);
@@ -86,9 +84,12 @@ export function lastResort({ corrections, line, output }: Evidence): string | un
   if (/\bgrep$/.test(program) && !/: |error|usage|exit code|No resources/i.test(output)) return corrections.noMatch;
   if (output.includes('command terminated with exit code')) return corrections.failedInside;
   if (call?.path === '') return corrections.noVerb;
-  if (call && (/Error from server|rpc error|etcdserver|dial tcp/.test(output) || !wrongForm.test(output)))
-    return corrections.fromServer;
-  if (call) return corrections.form(code(formOf(call.path)), code(`kubectl ${call.path} -h`));
+  if (call && kubectlFailure) return aboutKubectlFailure(kubectlFailure, corrections);
   const isUsage = /usage|invalid option|unrecognized option|unknown (flag|command|option)|--help/i.test(output);
   return isUsage ? corrections.usage(code(program), code(`${program} --help`)) : corrections.failed(code(program));
+}
+
+function aboutKubectlFailure({ path, source }: KubectlFailure, corrections: Evidence['corrections']): string {
+  if (source === 'line') return corrections.form(code(formOf(path)), code(`kubectl ${path} -h`));
+  return source === 'cluster' ? corrections.fromServer : corrections.seeMessage;
 }

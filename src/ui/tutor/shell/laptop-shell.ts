@@ -33,6 +33,7 @@ export function laptopShell(load: () => Promise<Shell>): TutorShell {
   return {
     prompt: () => shell?.prompt() ?? laptopPrompt,
     isNested: () => shell?.isNested?.() === true,
+    kubectlFailure: () => shell?.kubectlFailure?.(),
     run: (line, write, signal) =>
       open().then(
         (opened) => opened.run(line, write, signal),

@@ -1,5 +1,7 @@
 /** Handles keys in the shell pane: editing, running, completing and interrupting commands. Output is added to the scrollback as it arrives. */
+
 import { CLEAR_SCREEN } from '../../../shell/laptop/clean-text.ts';
+import type { KubectlFailure } from '../../../sim/k8s/kubectl/client.ts';
 import type { PagedPiece } from '../../../sim/lib/linux/paged-output.ts';
 import { continuedPrompt as continued, shellPrompt } from '../coach/place.ts';
 import { withoutColours } from '../line.ts';
@@ -55,6 +57,7 @@ export interface EndedLine {
   /** Without colours. */
   readonly output: string;
   readonly exitCode: number;
+  readonly kubectlFailure?: KubectlFailure | undefined;
 }
 
 /** What a pane needs from the tutor. */
@@ -337,7 +340,7 @@ export class ShellPane {
     terminal.isBusy = false;
     this.#running = undefined;
     terminal.prompt = this.#shell.prompt();
-    host.onEnd({ line, prompt, output: terminal.lastOutput, exitCode });
+    host.onEnd({ line, prompt, output: terminal.lastOutput, exitCode, kubectlFailure: this.#shell.kubectlFailure?.() });
     this.#handleTypedAhead();
   }
 

@@ -262,6 +262,7 @@ function shellOfShownCluster(run: LessonRun): TutorShell {
   return {
     prompt: () => shell().prompt(),
     isNested: () => shell().isNested?.() === true,
+    kubectlFailure: () => shell().kubectlFailure?.(),
     run: (...command) => shell().run(...command),
     complete: (...line) => shell().complete(...line),
   };

@@ -81,9 +81,10 @@ test.each([
 test.each(['dial tcp 127.0.0.1:2379: connect: connection refused', 'context deadline exceeded'])(
   'a right line is not blamed for the error %s',
   (error) => {
-    expect(saidOn(situation('k create cm x', `error: failed to create configmap: ${error}`))).toContain(
-      'from the cluster',
-    );
+    const kubectlFailure = { path: 'create configmap', source: 'cluster' } as const;
+    expect(
+      saidOn(situation('k create cm x', `error: failed to create configmap: ${error}`, { kubectlFailure })),
+    ).toContain('from the cluster');
   },
 );
 

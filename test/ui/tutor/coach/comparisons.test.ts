@@ -203,8 +203,14 @@ test('a file is named from its edit until it equals the cluster', () => {
   expect(afterWriting(manifest)).not.toContain('apply');
 });
 
+test('a wrong line that no comparison explains gets the form of its command', () => {
+  const kubectlFailure = { path: 'patch', source: 'line' } as const;
+  expect(remark('kubectl patch pod menu', 'error: must specify --patch', { kubectlFailure })).toContain(
+    '`kubectl patch TYPE NAME`',
+  );
+});
+
 test.each([
-  ['kubectl patch pod menu', 'error: must specify --patch', '`kubectl patch TYPE NAME`'],
   ['kubectl exec menu -- false', 'command terminated with exit code 1', 'failed there'],
   ['kubectl exec menu -- curl api:81', 'curl: (7) Failed to connect to api port 81', 'It has 80'],
   ['kubectl get pods | grep x', '', 'found no line'],

@@ -6,7 +6,7 @@ import { encodeBase64 } from '../../../lib/base64.ts';
 import { compareText, objects, record, text, withField } from '../../../lib/fields.ts';
 import { isRecord, type JsonObject } from '../../../lib/is-record.ts';
 import { alignTabs } from '../../../lib/tabwriter.ts';
-import { ErrorWithHelp, KubectlError, throwAll, usageError } from '../errors.ts';
+import { ErrorWithHelp, KubectlError, throwAll, UsageError, usageError } from '../errors.ts';
 import { outputPrinter } from '../output/printers.ts';
 import { toYaml } from '../output/yaml.ts';
 import { resolvePath } from '../paths.ts';
@@ -83,7 +83,7 @@ function getContexts(session: Session): undefined {
   const onlyNames = output === 'name';
   if (!onlyNames && output !== '') {
     const reset = 'resetting to default output format';
-    throw new KubectlError(`--output ${output} is not available in kubectl config get-contexts; ${reset}`);
+    throw new UsageError(`--output ${output} is not available in kubectl config get-contexts; ${reset}`);
   }
   if (!onlyNames && !flags.is('no-headers')) rows.push('CURRENT\tNAME\tCLUSTER\tAUTHINFO\tNAMESPACE');
   for (const name of wanted) {
@@ -115,9 +115,9 @@ function* setContext(session: Session): Task<undefined> {
   const config = configOf(session);
   const name = flags.is('current') ? text(config, 'current-context') : (flags.args[0] ?? '');
   if (flags.is('current') && flags.args.length > 0)
-    throw new KubectlError('you cannot specify both a context name and --current');
+    throw new UsageError('you cannot specify both a context name and --current');
   if (flags.is('current') && name === '') throw new KubectlError('no current context is set');
-  if (name === '') throw new KubectlError('you must specify a non-empty context name or --current');
+  if (name === '') throw new UsageError('you must specify a non-empty context name or --current');
   const existing = entryOf(config, 'contexts', name);
   const complete = { cluster: '', user: '', ...existing, ...given(session, ['cluster', 'user', 'namespace']) };
   yield* save(session, withEntry(config, 'contexts', name, complete));
@@ -150,9 +150,9 @@ function* setCluster(session: Session): Task<undefined> {
   const insecure = 'insecure-skip-tls-verify';
   const authority = 'certificate-authority';
   if (flags.is(insecure) && flags.text(authority) !== '')
-    throw new KubectlError('you cannot specify a certificate authority and insecure mode at the same time');
+    throw new UsageError('you cannot specify a certificate authority and insecure mode at the same time');
   if (flags.is('embed-certs') && flags.text(authority) === '')
-    throw new KubectlError(`you must specify a --${authority} to embed`);
+    throw new UsageError(`you must specify a --${authority} to embed`);
   const value: JsonObject = {
     server: '',
     ...entryOf(config, 'clusters', name),
@@ -180,7 +180,7 @@ function* setCredentials(session: Session): Task<undefined> {
   const hasPassword = flags.text('username') !== '' || flags.text('password') !== '';
   if (hasToken && hasPassword) {
     const conflicting = '--token, --username/--password';
-    throw new KubectlError(`you cannot specify more than one authentication method at the same time: ${conflicting}`);
+    throw new UsageError(`you cannot specify more than one authentication method at the same time: ${conflicting}`);
   }
   const user = entryOf(config, 'users', name) ?? {};
   const value: JsonObject = {
@@ -216,7 +216,7 @@ function execPlugin(session: Session, known: unknown): JsonObject | undefined {
   const { set, removed } = pairsOf(session, 'exec-env');
   const mode = flags.text('exec-interactive-mode');
   if (mode !== '' && !interactiveModes.includes(mode))
-    throw new KubectlError(`invalid interactive mode type, can be only ${interactiveModes.join(', ')}`);
+    throw new UsageError(`invalid interactive mode type, can be only ${interactiveModes.join(', ')}`);
   const command = flags.text('exec-command') || text(known, 'command');
   if (command === '') return undefined;
   const exec = isRecord(known) ? known : {};
@@ -350,7 +350,7 @@ function* view(session: Session): Task<undefined> {
   const { flags } = session;
   if (flags.args.length > 0) throw usageError(session.command, `unexpected arguments: [${flags.args.join(' ')}]`);
   if (!flags.is('merge') && flags.text('kubeconfig') === '')
-    throw new KubectlError('if merge==false a precise file must be specified');
+    throw new UsageError('if merge==false a precise file must be specified');
   const chosen = flags.is('minify') ? minified(session) : configOf(session);
   const whole = flags.is('flatten') ? yield* flattened(session, chosen) : chosen;
   const shown = flags.is('raw') || flags.is('flatten') ? whole : redacted(whole);

@@ -14,7 +14,7 @@ import {
 import { byteLength } from '../../../lib/bytes.ts';
 import { isFailure } from '../client.ts';
 import { pathOf } from '../discovery.ts';
-import { KubectlError, RawExit, StatusError, UnreachableError } from '../errors.ts';
+import { KubectlError, RawExit, StatusError, UnreachableError, UsageError } from '../errors.ts';
 import { resolvePath } from '../paths.ts';
 import type { Session } from '../session.ts';
 import type { Subcommand } from '../subcommand.ts';
@@ -30,13 +30,13 @@ interface CopyLocation {
 
 function* cp(session: Session): Task<undefined> {
   const { args } = session.flags;
-  if (args.length !== 2) throw new KubectlError('source and destination are required');
+  if (args.length !== 2) throw new UsageError('source and destination are required');
   const [from, to] = [parseLocation(session, args[0] ?? ''), parseLocation(session, args[1] ?? '')];
-  if (from.pod !== '' && to.pod !== '') throw new KubectlError('one of src or dest must be a local file specification');
-  if (from.path === '' || to.path === '') throw new KubectlError('filepath can not be empty');
+  if (from.pod !== '' && to.pod !== '') throw new UsageError('one of src or dest must be a local file specification');
+  if (from.path === '' || to.path === '') throw new UsageError('filepath can not be empty');
   if (from.pod !== '') yield* fromPod(session, from, to.path);
   else if (to.pod !== '') yield* toPod(session, from.path, to);
-  else throw new KubectlError('one of src or dest must be a remote file specification');
+  else throw new UsageError('one of src or dest must be a remote file specification');
 }
 
 function parseLocation(session: Session, text: string): CopyLocation {
@@ -44,7 +44,7 @@ function parseLocation(session: Session, text: string): CopyLocation {
   if (colon < 0) return { namespace: '', pod: '', path: text };
   const pieces = text.slice(0, colon).split('/');
   if (colon === 0 || pieces.length > 2)
-    throw new KubectlError('filespec must match the canonical format: [[namespace/]pod:]file/path');
+    throw new UsageError('filespec must match the canonical format: [[namespace/]pod:]file/path');
   const [pod = '', namespace = session.namespace] = pieces.reverse();
   return { namespace, pod, path: text.slice(colon + 1) };
 }
