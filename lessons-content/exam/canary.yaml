@@ -30,7 +30,11 @@ goals:
         - object: { target: service/<ns>/<app>, path: spec.selector, equals: '{"app":"<app>"}' }
         - like: { target: deployment/<ns>/<app>, ready: true, has: { spec: { template: { metadata: { labels: { app: <app> } } } } } }
         - endpoints: { target: service/<ns>/<app>, of: [deployment/<ns>/<app>, deployment/<ns>/<canary>] }
-        - succeeds: kubectl -n <ns> get deployment <app> -o jsonpath='{.spec.replicas}' | grep -qx $((10 - <tenths>))
+        - succeeds: |
+            seen=$(kubectl -n <ns> get deployment <app> -o jsonpath='{.spec.replicas}')
+            [ "$seen" = $((10 - <tenths>)) ] ||
+              found "deployment/<app> has $seen replicas, not $((10 - <tenths>))." \
+                "deployment/<app> tiene $seen réplicas, no $((10 - <tenths>))."
 solutions:
   - |
     kubectl -n <ns> apply -f - <<EOF

@@ -19,10 +19,14 @@ goals:
     check:
       like: { target: deployment/<ns>/<app>, ready: true }
       and:
-        - succeeds: >-
-            kubectl -n <ns> get deployment <app> -o json | jq -e '.spec.template.spec |
-            (.volumes[] | select(.persistentVolumeClaim.claimName == "<claim>").name) as $claim |
-            any(.containers[].volumeMounts[]?; .name == $claim and (.mountPath | test("^/*<dir>/*$")))'
+        - succeeds: |
+            seen=$(kubectl -n <ns> get deployment <app> -o json | jq -r '.spec.template.spec |
+              (.volumes[]? | select(.persistentVolumeClaim.claimName == "<claim>").name) as $claim |
+              .containers[].volumeMounts[]? | select(.name == $claim).mountPath')
+            [ -n "$seen" ] ||
+              found "No container of deployment/<app> mounts the claim <claim>." "Ningún contenedor de deployment/<app> monta el claim <claim>."
+            echo "$seen" | grep -qx '/*<dir>/*' ||
+              found "The claim <claim> is mounted at $seen, not at /<dir>." "El claim <claim> está montado en $seen, no en /<dir>."
 solutions:
   - |
     kubectl -n <ns> apply -f - <<EOF

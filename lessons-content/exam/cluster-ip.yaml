@@ -22,7 +22,12 @@ goals:
   name:
     en: Write the Service’s fully qualified DNS name to `/opt/answer`.
     es: Escribe el nombre DNS completo del Service en `/opt/answer`.
-    check: { succeeds: "xargs < /opt/answer | grep -qxF -e <service>.<ns>.svc.cluster.local -e <service>.<ns>.svc.cluster.local." }
+    check:
+      succeeds: |
+        [ -e /opt/answer ] || missing /opt/answer
+        seen=$(xargs < /opt/answer); name=<service>.<ns>.svc.cluster.local
+        echo "$seen" | grep -qxF -e $name -e $name. ||
+          found "/opt/answer says %s, not $name." "/opt/answer dice %s, no $name." "$seen"
 solutions:
   - |
     kubectl -n <ns> describe deployment <app>

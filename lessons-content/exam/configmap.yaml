@@ -26,7 +26,15 @@ goals:
     es: Monta allí el ConfigMap, de modo que el pod pueda leer `/etc/<app>/app.ini`.
     check:
       like: { target: deployment/<ns>/<app>, has: { spec: { template: { spec: { volumes: { $has: <config> } } } } } }
-      and: [{ succeeds: kubectl -n <ns> exec deployment/<app> -- cat /etc/<app>/app.ini | grep -qx workers=<workers> }]
+      and:
+        - succeeds: |
+            kubectl -n <ns> exec deployment/<app> -- cat /etc/<app>/app.ini | grep -qx workers=<workers> && exit
+            seen=$(kubectl -n <ns> exec deployment/<app> -- cat /etc/<app>/app.ini) ||
+              found "The pod cannot read /etc/<app>/app.ini. It mounts %s." \
+                "El pod no puede leer /etc/<app>/app.ini. Monta %s." \
+                "$(kubectl -n <ns> get deployment <app> -o jsonpath='{..mountPath}')"
+            found "In the pod, /etc/<app>/app.ini says %s, without workers=<workers>." \
+              "En el pod, /etc/<app>/app.ini dice %s, sin workers=<workers>." "$seen"
 solutions:
   - |
     kubectl -n <ns> create configmap <config> --from-literal=mode=<mode> --from-file=/opt/app.ini

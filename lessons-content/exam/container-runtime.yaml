@@ -17,9 +17,13 @@ goals:
     en: Write the ID of the pod’s container, short or long, to `/opt/answer`.
     es: Escribe el ID del contenedor del pod, corto o largo, en `/opt/answer`.
     check:
-      succeeds: >-
-        id=$(cat /opt/answer) && [ ${#id} -ge 12 ] &&
-        [[ $(kubectl -n <ns> get pod <app> -o jsonpath='{.status.containerStatuses[0].containerID}') == containerd://"${id#containerd://}"* ]]
+      succeeds: |
+        id=$(cat /opt/answer) || missing /opt/answer
+        real=$(kubectl -n <ns> get pod <app> -o jsonpath='{.status.containerStatuses[0].containerID}')
+        [ ${#id} -ge 12 ] && [[ $real == containerd://"${id#containerd://}"* ]] ||
+          found "/opt/answer says %s, but the container has the ID ${real:13:13}." \
+            "/opt/answer dice %s, pero el contenedor tiene el ID ${real:13:13}." \
+            "$id"
   log:
     en: Write that container’s log to `/opt/<app>.log`.
     es: Escribe el log de ese contenedor en `/opt/<app>.log`.

@@ -21,7 +21,11 @@ goals:
     check:
       like: { target: pdb/<ns>/<budget>, has: { spec: { minAvailable: <least> }, status: { expectedPods: <count> } } }
       and:
-        - succeeds: kubectl -n <ns> scale deployment <app> --replicas=6 && sleep 5 && kubectl -n <ns> get pdb <budget> -o jsonpath='{.status.expectedPods}' | grep -qx 6
+        - succeeds: |
+            kubectl -n <ns> scale deployment <app> --replicas=6 && sleep 5 && kubectl -n <ns> get pdb <budget> -o jsonpath='{.status.expectedPods}' | grep -qx 6 ||
+              found "pdb/<budget> selects %s, which does not cover new pods of deployment/<app>." \
+                "pdb/<budget> selecciona %s, y eso no cubre los pods nuevos de deployment/<app>." \
+                "$(kubectl -n <ns> describe pdb <budget> | sed -n 's/^Selector://p')"
 solutions:
   - |
     kubectl -n <ns> create deployment <app> --image=nginx:<tag> --replicas=<count>

@@ -19,9 +19,14 @@ goals:
     en: Make CoreDNS answer `<name>.internal` with `192.0.2.<address>`. The names of Services must still resolve.
     es: Haz que CoreDNS responda a `<name>.internal` con `192.0.2.<address>`. Los nombres de los Services deben seguir resolviéndose.
     check:
-      succeeds: >-
-        ask() { kubectl -n <ns> exec <client> -- nslookup $1 | grep -qwF $2; };
-        ask <name>.internal. 192.0.2.<address> && ask kubernetes.default.svc.cluster.local. 10.96.0.1
+      succeeds: |
+        ask() {
+          seen=$(kubectl -n <ns> exec <client> -- nslookup $1.)
+          echo "$seen" | grep -qwF $2 ||
+            found "nslookup $1 gives %s, not $2." "nslookup $1 da %s, no $2." "$(echo "$seen" | grep . | tail -n 1)"
+        }
+        ask <name>.internal 192.0.2.<address>
+        ask kubernetes.default.svc.cluster.local 10.96.0.1
 solutions:
   - |
     kubectl -n kube-system get configmap coredns -o yaml > /opt/coredns.yaml

@@ -11,7 +11,13 @@ goals:
     en: Save a snapshot of the cluster’s etcd as `/opt/<name>.db`.
     es: Guarda un snapshot del etcd del clúster como `/opt/<name>.db`.
     check:
-      succeeds: ssh cp-1 'etcdutl snapshot status /opt/<name>.db && grep -q configmaps/default/<marker> /opt/<name>.db'
+      succeeds: |
+        ssh cp-1 test -e /opt/<name>.db || missing /opt/<name>.db cp-1
+        ssh cp-1 etcdutl snapshot status /opt/<name>.db ||
+          found "/opt/<name>.db is not a snapshot: etcdutl says %s." "/opt/<name>.db no es un snapshot: etcdutl dice %s."
+        ssh cp-1 grep -q configmaps/default/<marker> /opt/<name>.db ||
+          found "/opt/<name>.db does not hold the current data: it lacks the ConfigMap <marker>." \
+            "/opt/<name>.db no tiene los datos actuales: le falta el ConfigMap <marker>."
   key:
     en: Write the path of the private key with which etcd serves its clients to `/opt/answer`.
     es: Escribe en `/opt/answer` la ruta de la clave privada con la que etcd atiende a sus clientes.

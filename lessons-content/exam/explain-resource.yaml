@@ -47,7 +47,15 @@ goals:
   saved:
     en: Save the documentation of that field, as `kubectl` prints it by default, to `/opt/<file>.txt`.
     es: Guarda en `/opt/<file>.txt` la documentación de ese campo, tal como la imprime `kubectl` por defecto.
-    check: { succeeds: 'text=$(kubectl explain backup.spec.<field>) && [ "$text" = "$(cat /opt/<file>.txt)" ]' }
+    check:
+      succeeds: |
+        seen=$(cat /opt/<file>.txt) || missing /opt/<file>.txt
+        text=$(kubectl explain backup.spec.<field>) ||
+          found "kubectl explain says %s." "kubectl explain dice %s."
+        [ "$text" = "$seen" ] ||
+          found "/opt/<file>.txt is not the output of kubectl explain backup.spec.<field>. They differ in %s." \
+            "/opt/<file>.txt no es la salida de kubectl explain backup.spec.<field>. Difieren en %s." \
+            "$(echo "$text" | grep -vxFf /opt/<file>.txt || grep -vxF "$text" /opt/<file>.txt)"
   required:
     en: Write the name of the one field that is required inside it to `/opt/answer`.
     es: Escribe en `/opt/answer` el nombre del único campo que es obligatorio dentro de él.

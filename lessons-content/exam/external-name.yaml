@@ -18,7 +18,12 @@ goals:
     es: Crea para él el Service ExternalName `<alias>`, de modo que el pod `<client>` llegue a él con `http://<alias>`.
     check:
       like: { target: service/<ns>/<alias>, has: { spec: { type: ExternalName } } }
-      and: [{ succeeds: "kubectl -n <ns> exec <client> -- wget -q -T 2 -O - http://<alias> | grep -q <page>" }]
+      and:
+        - succeeds: |
+            kubectl -n <ns> exec <client> -- wget -q -T 2 -O - http://<alias> | grep -q <page> ||
+              found "<client> does not get the page from http://<alias>. The externalName is %s." \
+                "<client> no recibe la página de http://<alias>. El externalName es %s." \
+                "$(kubectl -n <ns> get service <alias> -o jsonpath='{.spec.externalName}')"
   server:
     en: Write the address of the name server that this pod uses to `/opt/answer`.
     es: Escribe en `/opt/answer` la dirección del servidor DNS que usa ese pod.

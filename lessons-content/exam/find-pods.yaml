@@ -24,9 +24,14 @@ goals:
     en: Give the pods with `env=prod`, and no others, the annotation `owner=<owner>`.
     es: Ponles a los pods con `env=prod`, y a ningún otro, la anotación `owner=<owner>`.
     check:
-      succeeds: >-
-        kubectl -n <ns> get pods -o json |
-        jq -e '[.items[].metadata | select(.annotations.owner == "<owner>").name] | sort == (["<first>", "<third>"] | sort)'
+      succeeds: |
+        seen=$(kubectl -n <ns> get pods -o json | jq -r '.items[].metadata | select(.annotations.owner == "<owner>").name' | sort)
+        [ -n "$seen" ] ||
+          found "No pod has the annotation owner=<owner>. It belongs on <first> and <third>." \
+            "Ningún pod tiene la anotación owner=<owner>. Deben tenerla <first> y <third>."
+        [ "$seen" = "$(printf '%s\n' <first> <third> | sort)" ] ||
+          found "The annotation is on %s, but belongs on <first> and <third> only." \
+            "La anotación está en %s, pero solo deben tenerla <first> y <third>." "$seen"
 solutions:
   - |
     kubectl -n <ns> get pods -l 'team=<team>,env notin (test)' -o name > /opt/pods

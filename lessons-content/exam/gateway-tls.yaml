@@ -43,7 +43,11 @@ goals:
     es: Borra el Ingress. HTTPS debe seguir funcionando.
     check:
       object: { target: ingress/<ns>/<old>, path: metadata.name, equals: <none> }
-      and: [{ succeeds: "curl -s -m 3 --cacert /opt/tls.crt https://<site>.example/a | grep -q <page>" }]
+      and:
+        - succeeds: |
+            seen=$(curl -sS -m 3 --cacert /opt/tls.crt https://<site>.example/a)
+            echo "$seen" | grep -q <page> ||
+              found "https://<site>.example/a gives %s, not the page of <app>." "https://<site>.example/a da %s, no la página de <app>." "$seen"
 solutions:
   - |
     kubectl -n <ns> describe ingress <old>

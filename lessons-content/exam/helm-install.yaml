@@ -9,19 +9,34 @@ goals:
   repository:
     en: Add the Helm repository `https://stefanprodan.github.io/podinfo` as `<repo>`.
     es: Añade el repositorio de Helm `https://stefanprodan.github.io/podinfo` como `<repo>`.
-    check: { succeeds: helm show chart <repo>/podinfo }
+    check:
+      succeeds: |
+        helm show chart <repo>/podinfo ||
+          found "Helm finds no chart <repo>/podinfo. helm repo list shows %s." \
+            "Helm no encuentra el chart <repo>/podinfo. helm repo list muestra %s." \
+            "$(helm repo list | tail -n +2)"
   release:
     en: Install version <version> of its chart `podinfo` as the release `<release>`.
     es: Instala la versión <version> de su chart `podinfo` como el release `<release>`.
     check:
       release: { name: <release>, namespace: <ns> }
-      and: [{ succeeds: "helm -n <ns> list | grep -w <release> | grep -q podinfo-<version>" }]
+      and:
+        - succeeds: |
+            seen=$(helm -n <ns> list | grep -w <release>)
+            echo "$seen" | grep -q podinfo-<version> ||
+              found "The release <release> has the chart %s, not podinfo-<version>." \
+                "La release <release> tiene el chart %s, no podinfo-<version>." \
+                "$(echo "$seen" | awk '{ print $(NF - 1) }')"
   values:
     en: Use the chart’s values to run <count> replicas.
     es: Usa los values del chart para tener <count> réplicas.
     check:
       like: { target: deployment/<ns>/<release>-podinfo, ready: true, has: { spec: { replicas: <count> } } }
-      and: [{ succeeds: "helm -n <ns> get values <release> | grep -q 'replicaCount.*<count>'" }]
+      and:
+        - succeeds: |
+            seen=$(helm -n <ns> get values <release>)
+            echo "$seen" | grep -q 'replicaCount.*<count>' ||
+              found "helm get values shows %s, without replicaCount: <count>." "helm get values muestra %s, sin replicaCount: <count>." "$seen"
 solutions:
   - |
     helm repo add <repo> https://stefanprodan.github.io/podinfo

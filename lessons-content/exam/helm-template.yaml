@@ -15,7 +15,12 @@ goals:
   repository:
     en: Add the Helm repository `https://charts.jetstack.io` as `<repo>`.
     es: Añade el repositorio de Helm `https://charts.jetstack.io` como `<repo>`.
-    check: { succeeds: helm show chart <repo>/cert-manager }
+    check:
+      succeeds: |
+        helm show chart <repo>/cert-manager ||
+          found "Helm finds no chart <repo>/cert-manager. helm repo list shows %s." \
+            "Helm no encuentra el chart <repo>/cert-manager. helm repo list muestra %s." \
+            "$(helm repo list | tail -n +2)"
   rendered:
     en: Render its chart `cert-manager` <version> to `/opt/<file>.yaml`, as the release `<release>` in this namespace, with `/opt/values.yaml`.
     es: Renderiza su chart `cert-manager` <version> en `/opt/<file>.yaml`, como el release `<release>` de este namespace, con `/opt/values.yaml`.
@@ -29,7 +34,14 @@ goals:
   definitions:
     en: Leave the chart’s CustomResourceDefinitions out of that file.
     es: Deja fuera de ese archivo las CustomResourceDefinitions del chart.
-    check: { succeeds: "grep -q '^kind: Deployment' /opt/<file>.yaml && ! grep -q '^kind: CustomResourceDefinition' /opt/<file>.yaml" }
+    check:
+      succeeds: |
+        [ -e /opt/<file>.yaml ] || missing /opt/<file>.yaml
+        grep -q '^kind: Deployment' /opt/<file>.yaml ||
+          found "/opt/<file>.yaml is not the rendered chart: it has no Deployment." \
+            "/opt/<file>.yaml no es el chart renderizado: no tiene ningún Deployment."
+        ! grep -q '^kind: CustomResourceDefinition' /opt/<file>.yaml ||
+          found "/opt/<file>.yaml still has CustomResourceDefinitions." "/opt/<file>.yaml todavía tiene CustomResourceDefinitions."
 solutions:
   - |
     helm repo add <repo> https://charts.jetstack.io

@@ -14,7 +14,17 @@ goals:
     en: Upgrade the release `<release>` to version <version> of the chart `podinfo/podinfo`. It must keep its own values.
     es: Actualiza el release `<release>` a la versión <version> del chart `podinfo/podinfo`. Debe conservar sus propios values.
     check:
-      succeeds: helm -n <ns> list | grep -w <release> | grep -q podinfo-<version> && helm -n <ns> get values <release> | grep -q <message>
+      succeeds: |
+        seen=$(helm -n <ns> list | grep -w <release>) ||
+          found "There is no release <release> in <ns>." "No existe la release <release> en <ns>."
+        echo "$seen" | grep -q podinfo-<version> ||
+          found "The release <release> has the chart %s, not podinfo-<version>." \
+            "La release <release> tiene el chart %s, no podinfo-<version>." \
+            "$(echo "$seen" | awk '{ print $(NF - 1) }')"
+        seen=$(helm -n <ns> get values <release>)
+        echo "$seen" | grep -q <message> ||
+          found "The release lost its value <message>: helm get values shows %s." \
+            "La release perdió su valor <message>: helm get values muestra %s." "$seen"
       and: [{ release: { name: <release>, namespace: <ns> } }]
   found:
     en: The release `<old>` is in another namespace. Write the name of that namespace to `/opt/answer`.
@@ -25,7 +35,10 @@ goals:
     es: Desinstala `<old>`.
     check:
       object: { target: deployment/<far>/<old>-podinfo, path: metadata.name, equals: <none> }
-      and: [{ succeeds: "! helm -n <far> list --deployed -q | grep -q <old>" }]
+      and:
+        - succeeds: |
+            ! helm -n <far> list --deployed -q | grep -q <old> ||
+              found "Helm still lists the release <old> in <far> as deployed." "Helm todavía muestra la release <old> de <far> como deployed."
 solutions:
   - |
     helm -n <ns> upgrade <release> podinfo/podinfo --version <version> --reuse-values

@@ -12,9 +12,12 @@ goals:
     en: Create the registry Secret `<secret>` for the server `registry.example.com`, the user `<user>` and the password `<password>`.
     es: Crea el Secret de registro `<secret>` para el servidor `registry.example.com`, el usuario `<user>` y la contraseña `<password>`.
     check:
-      succeeds: >-
-        kubectl -n <ns> get secret <secret> -o jsonpath='{.data.\.dockerconfigjson}' | base64 -d |
-        jq -e '.auths["registry.example.com"] | .username == "<user>" and .password == "<password>"'
+      succeeds: |
+        config=$(kubectl -n <ns> get secret <secret> -o jsonpath='{.data.\.dockerconfigjson}' | base64 -d)
+        echo "$config" | jq -e '.auths["registry.example.com"] | .username == "<user>" and .password == "<password>"' ||
+          found "Its server, user and password are %s, not registry.example.com <user> <password>." \
+            "Su servidor, usuario y contraseña son %s, no registry.example.com <user> <password>." \
+            "$(echo "$config" | jq -r '.auths | to_entries[] | .key, .value.username, .value.password')"
       and: [{ like: { target: secret/<ns>/<secret>, has: { type: kubernetes.io/dockerconfigjson } } }]
   pod:
     en: Create the pod `<app>` from `nginx:<tag>`, with that pull secret and the pull policy <policy>.

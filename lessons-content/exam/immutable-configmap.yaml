@@ -17,7 +17,11 @@ goals:
     es: Haz inmutable el ConfigMap `<other>`, con los datos que tiene.
     check:
       like: { target: configmap/<ns>/<other>, has: { immutable: true, data: { REGION: <region> } } }
-      and: [{ succeeds: kubectl -n <ns> get configmap <other> -o json | jq '.data | length' | grep -qx 1 }]
+      and:
+        - succeeds: |
+            seen=$(kubectl -n <ns> get configmap <other> -o json | jq -r '.data | keys[]')
+            [ "$seen" = REGION ] ||
+              found "configmap/<other> has the keys %s, not only REGION." "configmap/<other> tiene las claves %s, no solo REGION." "$seen"
   changed:
     en: The ConfigMap `<config>` is immutable already. Set its key `MODE` to `<new>`. It keeps its name and its other key, and ends up immutable.
     es: El ConfigMap `<config>` ya es inmutable. Pon su clave `MODE` en `<new>`. Conserva su nombre y su otra clave, y queda inmutable.
@@ -27,7 +31,12 @@ goals:
     es: El pod del Deployment `<app>` recibe el valor nuevo de ese ConfigMap.
     check:
       like: { target: deployment/<ns>/<app>, ready: true, has: { spec: { template: { spec: { containers: [{ $has: <config>, env: { $not: [{ value: <new> }] } }] } } } } }
-      and: [{ succeeds: kubectl -n <ns> exec deployment/<app> -- printenv MODE | grep -qx <new> }]
+      and:
+        - succeeds: |
+            seen=$(kubectl -n <ns> exec deployment/<app> -- printenv MODE)
+            echo "$seen" | grep -qx <new> ||
+              found "In the running pod, printenv MODE gives %s, not <new>. A pod reads its variables only when it starts." \
+                "En el pod en marcha, printenv MODE da %s, no <new>. Un pod solo lee sus variables al arrancar." "$seen"
 solutions:
   - |
     kubectl -n <ns> patch configmap <other> -p '{"immutable":true}'

@@ -22,7 +22,12 @@ goals:
   config:
     en: Make `kubectl` work for root on `cp-1`, without flags or variables.
     es: Haz que `kubectl` funcione para root en `cp-1`, sin flags ni variables.
-    check: { succeeds: ssh cp-1 kubectl --kubeconfig /root/.kube/config get nodes }
+    check:
+      succeeds: |
+        ssh cp-1 test -e /root/.kube/config ||
+          found "There is no /root/.kube/config on cp-1." "No existe /root/.kube/config en cp-1."
+        ssh cp-1 kubectl --kubeconfig /root/.kube/config get nodes ||
+          found "On cp-1, kubectl says %s." "En cp-1, kubectl dice %s."
   join:
     en: Join `<node>` as a worker.
     es: Une `<node>` como worker.

@@ -20,19 +20,34 @@ goals:
   retained:
     en: Change the volume so that it stays when its claim is deleted.
     es: Modifica el volumen para que se conserve cuando se borre su claim.
-    check: { succeeds: kubectl get pv -l owner=<owner> | grep -qw Retain }
+    check:
+      succeeds: |
+        seen=$(kubectl get pv -l owner=<owner> -o jsonpath='{..persistentVolumeReclaimPolicy}')
+        [ -n "$seen" ] ||
+          found "The volume of the claim <old> is gone, and its data with it." \
+            "El volumen del claim <old> ya no existe, y sus datos tampoco."
+        echo "$seen" | grep -qw Retain ||
+          found "The reclaim policy of the volume is $seen, not Retain." "La reclaim policy del volumen es $seen, no Retain."
   deleted:
     en: Delete the claim `<old>`.
     es: Borra el claim `<old>`.
     check:
       object: { target: pvc/<ns>/<old>, path: metadata.name, equals: <none> }
-      and: [{ succeeds: kubectl get pv -l owner=<owner> | grep -qw Retain }]
+      and:
+        - succeeds: |
+            kubectl get pv -l owner=<owner> | grep -qw Retain ||
+              found "The claim was deleted, but its volume was not retained." "El claim se borró, pero su volumen no se conservó."
   bound:
     en: Create the claim `<new>`, bound to the same volume.
     es: Crea el claim `<new>`, vinculado al mismo volumen.
     check:
       like: { target: pvc/<ns>/<new>, has: { status: { phase: Bound } } }
-      and: [{ succeeds: kubectl get pv -l owner=<owner> | grep -q <ns>/<new> }]
+      and:
+        - succeeds: |
+            kubectl get pv -l owner=<owner> | grep -q <ns>/<new> ||
+              found "The claim <new> is bound to another volume: %s." \
+                "El claim <new> está vinculado a otro volumen: %s." \
+                "$(kubectl -n <ns> get pvc <new> -o jsonpath='{.spec.volumeName}')"
 solutions:
   - |
     pv=$(kubectl -n <ns> get pvc <old> -o jsonpath='{.spec.volumeName}')

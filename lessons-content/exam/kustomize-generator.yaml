@@ -19,13 +19,28 @@ goals:
     en: Make the kustomization generate that ConfigMap, with `POOL_SIZE=<size>` and a hash at the end of its name.
     es: Haz que la kustomization genere ese ConfigMap, con `POOL_SIZE=<size>` y un hash al final del nombre.
     check:
-      succeeds: kubectl kustomize /opt/<app> > /tmp/built && grep -q 'POOL_SIZE.*<size>' /tmp/built && grep -q ' <config>-' /tmp/built
+      succeeds: |
+        kubectl kustomize /opt/<app> > /tmp/built ||
+          found "kubectl kustomize says %s." "kubectl kustomize dice %s."
+        seen=$(grep POOL_SIZE /tmp/built) ||
+          found "The kustomization generates nothing with POOL_SIZE." "La kustomization no genera nada con POOL_SIZE."
+        echo "$seen" | grep -q 'POOL_SIZE.*<size>' ||
+          found "The kustomization generates %s, not the value <size>." "La kustomization genera %s, no el valor <size>." "$seen"
+        grep -q ' <config>-' /tmp/built ||
+          found "The kustomization gives the names %s; none is <config> with a hash." \
+            "La kustomization da los nombres %s; ninguno es <config> con un hash." \
+            "$(sed -n 's/^  name://p' /tmp/built)"
   applied:
     en: Apply the kustomization. The pod must have the variable.
     es: Aplica la kustomization. El pod debe tener la variable.
     check:
       like: { target: deployment/<ns>/<app>, ready: true, has: { spec: { template: { spec: { containers: [{ envFrom: [{ configMapRef: { name: { $has: <config>- } } }] }] } } } } }
-      and: [{ succeeds: kubectl -n <ns> exec deployment/<app> -- printenv POOL_SIZE | grep -qx <size> }]
+      and:
+        - succeeds: |
+            seen=$(kubectl -n <ns> exec deployment/<app> -- printenv POOL_SIZE)
+            echo "$seen" | grep -qx <size> ||
+              found "In the running pod, printenv POOL_SIZE gives %s, not <size>. A pod reads its variables only when it starts." \
+                "En el pod en marcha, printenv POOL_SIZE da %s, no <size>. Un pod solo lee sus variables al arrancar." "$seen"
 solutions:
   - |
     cat >> /opt/<app>/kustomization.yaml <<EOF

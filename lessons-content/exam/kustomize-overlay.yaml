@@ -18,13 +18,24 @@ goals:
     en: Create the overlay `/opt/<app>/prod`. It sets this namespace, <count> replicas and the image tag `<tag>`.
     es: Crea el overlay `/opt/<app>/prod`. Fija este namespace, <count> réplicas y el tag de imagen `<tag>`.
     check:
-      succeeds: >-
-        kubectl create -k /opt/<app>/prod --dry-run=client -o jsonpath='{.metadata.namespace} {.spec.replicas} {..image}' |
-        grep -qx '<ns> <count> nginx:<tag>'
+      succeeds: |
+        [ -e /opt/<app>/prod ] || missing /opt/<app>/prod
+        seen=$(kubectl create -k /opt/<app>/prod --dry-run=client -o jsonpath='{.metadata.namespace} {.spec.replicas} {..image}')
+        [ -n "$seen" ] ||
+          found "The overlay does not build: %s." "El overlay no se puede generar: %s."
+        echo "$seen" | grep -qx '<ns> <count> nginx:<tag>' ||
+          found "As namespace, replicas and image, the overlay gives %s, not <ns> <count> nginx:<tag>." \
+            "Como namespace, réplicas e imagen, el overlay da %s, no <ns> <count> nginx:<tag>." "$seen"
       and:
-        - succeeds: >-
-            grep -rq base /opt/<app>/prod && kubectl kustomize /opt/<app>/base > /tmp/base &&
-            grep -q 'nginx:1.26$' /tmp/base && grep -q 'replicas: 1$' /tmp/base && ! grep -q namespace: /tmp/base
+        - succeeds: |
+            grep -rq base /opt/<app>/prod ||
+              found "The overlay does not refer to the base." "El overlay no hace referencia a la base."
+            kubectl kustomize /opt/<app>/base > /tmp/base ||
+              found "The base no longer builds: %s." "La base ya no se puede generar: %s."
+            grep -q 'nginx:1.26$' /tmp/base && grep -q 'replicas: 1$' /tmp/base && ! grep -q namespace: /tmp/base ||
+              found "The base was changed: it now gives %s." \
+                "La base se modificó: ahora da %s." \
+                "$(grep -oE '(namespace|replicas|image): .*' /tmp/base)"
   applied:
     en: Apply the overlay.
     es: Aplica el overlay.

@@ -23,8 +23,11 @@ goals:
     en: Write its external address and port to `/opt/answer`, as `ADDRESS:PORT`.
     es: Escribe su dirección externa y su puerto en `/opt/answer`, como `DIRECCIÓN:PUERTO`.
     check:
-      succeeds: >-
-        [ "$(xargs < /opt/answer)" = "$(kubectl -n <ns> get service <app> -o jsonpath='{.status.loadBalancer.ingress[0].ip}'):<port>" ]
+      succeeds: |
+        [ -e /opt/answer ] || missing /opt/answer
+        seen=$(xargs < /opt/answer); address=$(kubectl -n <ns> get service <app> -o jsonpath='{.status.loadBalancer.ingress[0].ip}')
+        [ "$seen" = "$address:<port>" ] ||
+          found "/opt/answer says %s, not $address:<port>." "/opt/answer dice %s, no $address:<port>." "$seen"
       and: [{ like: { target: service/<ns>/<app>, has: { spec: { ports: [{ port: <port> }] }, status: { loadBalancer: { ingress: [{}] } } } } }]
 solutions:
   - |

@@ -24,10 +24,14 @@ goals:
     en: The plugin must enforce NetworkPolicies.
     es: El plugin debe hacer cumplir las NetworkPolicies.
     check:
-      succeeds: >-
-        get() { kubectl -n <ns> exec <client> -- wget -q -T 2 -O - http://<app>; }; get &&
+      succeeds: |
+        get() { kubectl -n <ns> exec <client> -- wget -q -T 2 -O - http://<app>; }
+        get ||
+          found "<client> does not reach http://<app> at all: %s." "<client> ni siquiera llega a http://<app>: %s."
         echo '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: probe}, spec: {podSelector: {}}}' |
-        kubectl -n <ns> apply -f - && sleep 5 && ! get
+          kubectl -n <ns> apply -f - && sleep 5 && ! get ||
+            found "With a NetworkPolicy that denies all traffic, <client> still reaches http://<app>." \
+              "Con una NetworkPolicy que niega todo el tráfico, <client> todavía llega a http://<app>."
 solutions: [kubectl apply -f /opt/calico.yaml]
 alsoWrong: { calico: flannel }
 # Calico’s manifest has a role with all verbs.

@@ -17,11 +17,15 @@ goals:
     check:
       like: { target: deployment/<ns>/<app>, ready: true }
       and:
-        - succeeds: kubectl -n <ns> exec deployment/<app> -- id -u | grep -qx <user>
-        - succeeds: >-
+        - succeeds: |
+            seen=$(kubectl -n <ns> exec deployment/<app> -- id -u)
+            echo "$seen" | grep -qx <user> ||
+              found "In the pod, id -u gives %s, not <user>." "En el pod, id -u da %s, no <user>." "$seen"
+        - succeeds: |
             kubectl label namespace <ns> pod-security.kubernetes.io/enforce=restricted --overwrite &&
-            kubectl -n <ns> get deployment <app> -o json |
-            jq '{apiVersion: "v1", kind: "Pod", metadata: {name: "probe"}, spec: .spec.template.spec}' | kubectl -n <ns> create --dry-run=server -f -
+              seen=$(kubectl -n <ns> get deployment <app> -o json |
+                jq '{apiVersion: "v1", kind: "Pod", metadata: {name: "probe"}, spec: .spec.template.spec}' | kubectl -n <ns> create --dry-run=server -f - 2>&1) ||
+                  found "A new pod would be refused: %s." "Un pod nuevo sería rechazado: %s." "$(echo "$seen" | sed 's/.*"restricted:[^"]*": //')"
 solutions:
   - |
     kubectl label namespace <ns> pod-security.kubernetes.io/enforce=restricted

@@ -23,8 +23,11 @@ goals:
     en: Write the pod address range of its node, in CIDR notation, to `/opt/answer`.
     es: Escribe en `/opt/answer` el rango de direcciones de pods de su nodo, en notación CIDR.
     check:
-      succeeds: >-
-        [ "$(xargs < /opt/answer)" = "$(kubectl get node <node> -o jsonpath='{.spec.podCIDR}')" ]
+      succeeds: |
+        [ -e /opt/answer ] || missing /opt/answer
+        seen=$(xargs < /opt/answer); range=$(kubectl get node <node> -o jsonpath='{.spec.podCIDR}')
+        [ "$seen" = "$range" ] ||
+          found "/opt/answer says %s, but <node> has the range $range." "/opt/answer dice %s, pero <node> tiene el rango $range." "$seen"
 solutions:
   - |
     ip=$(kubectl -n <ns> get pod <app> -o jsonpath='{.status.podIP}')

@@ -18,9 +18,15 @@ goals:
     check:
       like: { target: networkpolicy/<ns>/<policy>, has: { spec: { podSelector: { matchLabels: { app: <app> } } } } }
       and:
-        - succeeds: >-
-            get() { kubectl -n <ns> exec $1 -- wget -q -T 2 -O - $(kubectl -n <ns> get pod $2 -o jsonpath='{.status.podIP}'); };
-            get <app> <db> && get <free> <other> && ! get <app> <other>
+        - succeeds: |
+            get() { kubectl -n <ns> exec $1 -- wget -q -T 2 -O - $(kubectl -n <ns> get pod $2 -o jsonpath='{.status.podIP}'); }
+            get <app> <db> ||
+              found "The pod <app> cannot connect to the pod <db> on port 80." "El pod <app> no puede conectarse al puerto 80 del pod <db>."
+            get <free> <other> ||
+              found "Other pods are blocked too: <free> cannot connect to <other>." \
+                "También se bloquean otros pods: <free> no puede conectarse a <other>."
+            ! get <app> <other> ||
+              found "The pod <app> can still connect to the pod <other>." "El pod <app> todavía puede conectarse al pod <other>."
   names:
     en: They can still resolve names, over UDP and TCP, so that `http://<db>` answers.
     es: Siguen pudiendo resolver nombres, por UDP y TCP, de modo que `http://<db>` responde.

@@ -25,8 +25,12 @@ goals:
       and:
         - objects: { kind: networkpolicies, namespace: "", names: [<app>, <other>] }
         - objects: { kind: networkpolicies, namespace: <ns>, where: { metadata: { generation: 1 } }, count: 2 }
-        - succeeds: >-
-            get() { kubectl -n <ns> exec deployment/<client> -- wget -q -T 2 -O - http://$1; }; get <app> && ! get <other>
+        - succeeds: |
+            get() { kubectl -n <ns> exec deployment/<client> -- wget -q -T 2 -O - http://$1; }
+            get <app> ||
+              found "The pods of <client> do not reach http://<app>: %s." "Los pods de <client> no llegan a http://<app>: %s."
+            ! get <other> ||
+              found "The pods of <client> now also reach http://<other>." "Los pods de <client> ahora también llegan a http://<other>."
 solutions:
   - |
     kubectl -n <ns> describe networkpolicies

@@ -28,7 +28,12 @@ goals:
     es: El pod en marcha debe tener el token nuevo, todavía desde el Secret.
     check:
       like: { target: deployment/<ns>/<app>, ready: true, has: { spec: { template: { spec: { containers: { $has: <secret>, $not: { $has: <next>-<new> } } } } } } }
-      and: [{ succeeds: kubectl -n <ns> exec deployment/<app> -- printenv TOKEN | grep -qx <next>-<new> }]
+      and:
+        - succeeds: |
+            seen=$(kubectl -n <ns> exec deployment/<app> -- printenv TOKEN)
+            echo "$seen" | grep -qx <next>-<new> ||
+              found "In the running pod, printenv TOKEN gives %s, not <next>-<new>. A pod reads its variables only when it starts." \
+                "En el pod en marcha, printenv TOKEN da %s, no <next>-<new>. Un pod solo lee sus variables al arrancar." "$seen"
 solutions:
   - |
     kubectl -n <ns> set env deployment/<app> --list

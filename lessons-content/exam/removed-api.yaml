@@ -50,7 +50,11 @@ goals:
     check:
       like: { target: cronjob/<ns>/<cron>, has: { spec: { schedule: "0 <hour> * * *" } } }
       # Not `manifest`: a mistake in the file's Ingress must not cost this part too.
-      and: [{ succeeds: "grep -qE '^[^#]*batch/v1\\b' /opt/<file>.yaml" }]
+      and:
+        - succeeds: |
+            [ -e /opt/<file>.yaml ] || missing /opt/<file>.yaml
+            grep -qE '^[^#]*batch/v1\b' /opt/<file>.yaml ||
+              found "/opt/<file>.yaml has %s, not batch/v1." "/opt/<file>.yaml tiene %s, no batch/v1." "$(grep batch/ /opt/<file>.yaml)"
   ingress:
     en: The Ingress exists, with the same host, path and backend, and the path type Prefix.
     es: El Ingress existe, con el mismo host, ruta y backend, y el tipo de ruta Prefix.

@@ -20,11 +20,22 @@ goals:
     en: Restore the whole cluster from the snapshot. The API server must serve the restored data.
     es: Restaura todo el clúster desde el snapshot. El API server debe servir los datos restaurados.
     check:
-      succeeds: kubectl -n default get configmaps > /tmp/maps && grep -q <lost> /tmp/maps && ! grep -q <later> /tmp/maps
+      succeeds: |
+        kubectl -n default get configmaps > /tmp/maps ||
+          found "kubectl says %s." "kubectl dice %s."
+        grep -q <lost> /tmp/maps ||
+          found "The API server does not serve the data of the snapshot: the ConfigMap <lost> is missing." \
+            "El API server no sirve los datos del snapshot: falta el ConfigMap <lost>."
+        ! grep -q <later> /tmp/maps ||
+          found "The API server still serves the ConfigMap <later>, which is newer than the snapshot." \
+            "El API server todavía sirve el ConfigMap <later>, que es posterior al snapshot."
       and:
         - like: { target: configmap/<lost>, has: { data: { licence: <code> } } }
         # A ConfigMap that was created by hand has another uid.
-        - succeeds: uid=$(kubectl -n default get configmap <lost> -o jsonpath='{.metadata.uid}') && ssh cp-1 grep -q $uid /opt/<name>.db
+        - succeeds: |
+            uid=$(kubectl -n default get configmap <lost> -o jsonpath='{.metadata.uid}') && ssh cp-1 grep -q $uid /opt/<name>.db ||
+              found "The ConfigMap <lost> was not restored: its uid is not in /opt/<name>.db." \
+                "El ConfigMap <lost> no se restauró: su uid no está en /opt/<name>.db."
 solutions:
   - |
     ssh cp-1

@@ -24,7 +24,12 @@ goals:
     check:
       like: { target: deployment/<ns>/<app>, ready: true, has: { spec: { replicas: 2 } } }
       and:
-        - succeeds: set -- <first> <second> <third>; kubectl -n <ns> exec deployment/<app> -- printenv BUILD | grep -qx $<wanted>
+        - succeeds: |
+            set -- <first> <second> <third>
+            seen=$(kubectl -n <ns> exec deployment/<app> -- printenv BUILD)
+            echo "$seen" | grep -qx $<wanted> ||
+              found "In the pods, printenv BUILD gives %s, but revision <wanted> had $<wanted>." \
+                "En los pods, printenv BUILD da %s, pero la revisión <wanted> tenía $<wanted>." "$seen"
 solutions:
   - |
     kubectl -n <ns> rollout history deployment <app> --revision=3

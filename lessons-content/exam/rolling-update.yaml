@@ -23,7 +23,12 @@ goals:
   cause:
     en: The rollout history shows `ticket <ticket>` as the cause of the newest revision.
     es: El historial de rollouts muestra `ticket <ticket>` como causa de la última revisión.
-    check: { succeeds: kubectl -n <ns> rollout history deployment <app> | grep . | tail -n 1 | grep -q 'ticket <ticket>' }
+    check:
+      succeeds: |
+        seen=$(kubectl -n <ns> rollout history deployment <app> | grep . | tail -n 1)
+        echo "$seen" | grep -q 'ticket <ticket>' ||
+          found "The rollout history ends with %s, without ticket <ticket>." \
+            "El historial del rollout termina con %s, sin ticket <ticket>." "$seen"
 solutions:
   - |
     kubectl -n <ns> patch deployment <app> -p '{"spec":{"strategy":{"rollingUpdate":{"maxSurge":<surge>,"maxUnavailable":0}}}}'

@@ -25,7 +25,14 @@ goals:
       like:
         target: httproute/<ns>/<route>
         has: { spec: { parentRefs: [{ name: <gateway> }], hostnames: [<site>.example], rules: [{ matches: [{ headers: [{ value: <track> }] }] }] } }
-      and: [{ succeeds: "for n in 1 2 3 4 5; do curl -s -m 3 -H X-Track:<track> http://<site>.example/ | grep -q <new> || exit 1; done" }]
+      and:
+        - succeeds: |
+            for n in 1 2 3 4 5; do
+              seen=$(curl -sS -m 3 -H X-Track:<track> http://<site>.example/)
+              echo "$seen" | grep -q <new> ||
+                found "A request with X-Track: <track> gets %s, not the page of <new>." \
+                  "Una petición con X-Track: <track> recibe %s, no la página de <new>." "$seen"
+            done
   split:
     en: Of the other requests, <percent> % go to `<new>`, and the rest to the Service `<old>`.
     es: De las demás, el <percent> % va a `<new>` y el resto al Service `<old>`.
@@ -33,9 +40,13 @@ goals:
       like: { target: httproute/<ns>/<route>, has: { spec: { rules: [{ backendRefs: [{ name: <old>, port: 80 }, { name: <new>, port: 80 }] }] } } }
       and:
         - reach: { from: laptop, to: "http://<site>.example/" }
-        - succeeds: >-
-            kubectl -n <ns> get httproute <route> -o json | jq -e '[.spec.rules[].backendRefs | select(length == 2) |
-            100 * (.[] | select(.name == "<new>").weight) / (map(.weight) | add)] == [<percent>]'
+        - succeeds: |
+            route=$(kubectl -n <ns> get httproute <route> -o json)
+            echo "$route" | jq -e '[.spec.rules[].backendRefs | select(length == 2) |
+              100 * (.[] | select(.name == "<new>").weight) / (map(.weight) | add)] == [<percent>]' ||
+                found "The weights are %s, which does not give <new> <percent> %." \
+                  "Los pesos son %s, y eso no le da a <new> el <percent> %." \
+                  "$(echo "$route" | jq -r '.spec.rules[].backendRefs | select(length > 1)[] | .name, .weight')"
 solutions:
   - |
     kubectl -n <ns> apply -f - <<EOF

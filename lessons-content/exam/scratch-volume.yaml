@@ -28,7 +28,11 @@ goals:
     es: Usa la downward API para que el archivo `/etc/<info>/name` contenga el nombre del pod.
     check:
       like: { target: deployment/<ns>/<app>, has: { spec: { template: { spec: { volumes: { $has: metadata.name } } } } } }
-      and: [{ succeeds: kubectl -n <ns> exec deployment/<app> -- cat /etc/<info>/name | grep -q ^<app>- }]
+      and:
+        - succeeds: |
+            seen=$(kubectl -n <ns> exec deployment/<app> -- cat /etc/<info>/name)
+            echo "$seen" | grep -q ^<app>- ||
+              found "In the pod, reading /etc/<info>/name gives %s." "En el pod, leer /etc/<info>/name da %s." "$seen"
 solutions:
   - |
     kubectl -n <ns> patch deployment <app> -p '

@@ -34,11 +34,19 @@ goals:
       like: { target: deployment/<first>-<stage>/<app>, ready: true, has: { spec: { template: { spec: { containers: [{ image: "nginx:1.27" }] } } } } }
       and:
         - like: { target: deployment/<third>-<stage>/<prepared>, ready: true }
-        - succeeds: >-
-            kubectl get deployments -A -o json |
-            jq -e '[.items[] | select(.metadata.namespace | test("-(dev|test|prod)$")).spec.template.spec | (.containers + .initContainers)[].image
-            | sub("^(docker.io/)?(library/)?"; "")]
-            | group_by(.) | map({(.[0]): length}) | add == {"nginx:1.27": 19, "nginx:<old>-alpine": 1, "redis:7.4": 15}'
+        - succeeds: |
+            images=$(kubectl get deployments -A -o json | jq '[.items[] | select(.metadata.namespace | test("-(dev|test|prod)$")) |
+              (.metadata.namespace + "/" + .metadata.name) as $owner | .spec.template.spec | (.containers + .initContainers)[] |
+              {owner: $owner, image: (.image | sub("^(docker.io/)?(library/)?"; ""))}]')
+            seen=$(echo "$images" | jq -r '.[] | select(.image == "nginx:<old>").owner')
+            [ -z "$seen" ] ||
+              found "nginx:<old> is still in a container or init container of %s." \
+                "nginx:<old> sigue en un contenedor o init container de %s." "$seen"
+            counts=$(echo "$images" | jq 'map(.image) | group_by(.) | map({(.[0]): length}) | add')
+            echo "$counts" | jq -e '. == {"nginx:1.27": 19, "nginx:<old>-alpine": 1, "redis:7.4": 15}' ||
+              found "The images are now %s, not 19 nginx:1.27, 1 nginx:<old>-alpine, 15 redis:7.4." \
+                "Las imágenes son %s, no 19 nginx:1.27, 1 nginx:<old>-alpine, 15 redis:7.4." \
+                "$(echo "$counts" | jq -r 'to_entries | map("\(.value) \(.key)") | join(", ")')"
 solutions:
   - |
     kubectl get deployments -A -o custom-columns='NS:.metadata.namespace,NAME:.metadata.name,IMAGES:..image' | grep -E 'nginx:<old>(,|$)' | tee found

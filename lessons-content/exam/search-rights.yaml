@@ -43,7 +43,11 @@ goals:
       and:
         - object: { target: rolebinding/<second>-<otherStage>/support, path: metadata.name, equals: <none> }
         - object: { target: rolebinding/<third>-<stage>/support, path: metadata.name, equals: <none> }
-        - succeeds: kubectl get rolebindings -A -o name | grep -cE '/(reader|support|owner)$' | grep -qx 42
+        - succeeds: |
+            seen=$(kubectl get rolebindings -A -o name | grep -cE '/(reader|support|owner)$')
+            [ "$seen" = 42 ] ||
+              found "The teams have $seen RoleBindings left, not 42: only three had to go." \
+                "A los equipos les quedan $seen RoleBindings, no 42: solo sobraban tres."
 solutions:
   - |
     for ns in $(kubectl get namespaces -o name | cut -d/ -f2); do if kubectl auth can-i list secrets -n $ns --as=<user> -q; then echo $ns; fi; done | tee /opt/answer

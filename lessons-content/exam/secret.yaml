@@ -24,7 +24,12 @@ goals:
     es: El pod tiene además las claves del Secret como archivos en `/etc/<dir>`.
     check:
       like: { target: pod/<ns>/<app>, has: { spec: { volumes: [{ $any: [{ secret: { secretName: <secret> } }, { projected: { sources: [{ secret: { name: <secret> } }] } }] }] } } }
-      and: [{ succeeds: kubectl -n <ns> exec <app> -- cat /etc/<dir>/user /etc/<dir>/password }]
+      and:
+        - succeeds: |
+            kubectl -n <ns> exec <app> -- cat /etc/<dir>/user /etc/<dir>/password ||
+              found "The pod cannot read user and password in /etc/<dir>. It mounts %s." \
+                "El pod no puede leer user y password en /etc/<dir>. Monta %s." \
+                "$(kubectl -n <ns> get pod <app> -o jsonpath='{..mountPath}' | xargs -n 1 | grep -v serviceaccount | sort -u)"
 solutions:
   - |
     kubectl -n <ns> create secret generic <secret> --from-literal=user=<user> --from-literal=password=<word>-<code>

@@ -20,15 +20,25 @@ goals:
     en: Write a valid token of that ServiceAccount to `/opt/token`.
     es: Escribe un token válido de esa ServiceAccount en `/opt/token`.
     check:
-      succeeds: >-
-        echo "{apiVersion: authentication.k8s.io/v1, kind: TokenReview, spec: {token: '$(cat /opt/token)'}}" |
-        kubectl create -f - -o jsonpath='{.status.user.username}' | grep -qx system:serviceaccount:<ns>:<account>
+      succeeds: |
+        token=$(cat /opt/token) || missing /opt/token
+        seen=$(echo "{apiVersion: authentication.k8s.io/v1, kind: TokenReview, spec: {token: '$token'}}" |
+          kubectl create -f - -o jsonpath='{.status.user.username}')
+        [ -n "$seen" ] ||
+          found "The API server does not accept the token in /opt/token: it is malformed, expired or for another audience." \
+            "El API server no acepta el token de /opt/token: está mal formado, caducó o es para otra audiencia."
+        echo "$seen" | grep -qx system:serviceaccount:<ns>:<account> ||
+          found "The token belongs to %s, not to <account> in <ns>." "El token es de %s, no de <account> en <ns>." "$seen"
   none:
     en: The pods of the Deployment `<other>` must have no token mounted.
     es: Los pods del Deployment `<other>` no deben tener ningún token montado.
     check:
       like: { target: deployment/<ns>/<other>, ready: true }
-      and: [{ succeeds: kubectl -n <ns> exec deployment/<other> -- test ! -e /var/run/secrets/kubernetes.io/serviceaccount/token }]
+      and:
+        - succeeds: |
+            kubectl -n <ns> exec deployment/<other> -- test ! -e /var/run/secrets/kubernetes.io/serviceaccount/token ||
+              found "The running pod of deployment/<other> still has a token in /var/run/secrets/kubernetes.io/serviceaccount." \
+                "El pod en marcha de deployment/<other> todavía tiene un token en /var/run/secrets/kubernetes.io/serviceaccount."
 solutions:
   - |
     kubectl -n <ns> describe roles,rolebindings

@@ -37,9 +37,14 @@ goals:
                 volumes: [{ emptyDir: {} }]
                 containers: [{ name: busybox, command: ["mkdir -p /var/log/app; while true; do echo <word> >> /var/log/app/<file>.log; sleep 5; done"] }]
       and:
-        - succeeds: >-
-            kubectl -n <ns> exec deployment/<app> -c busybox -- sh -c 'echo probe >> /var/log/app/<file>.log' &&
-            sleep 10 && kubectl -n <ns> logs deployment/<app> -c <side> | grep -qw probe
+        - succeeds: |
+            kubectl -n <ns> exec deployment/<app> -c busybox -- sh -c 'echo probe >> /var/log/app/<file>.log' ||
+              found "The container busybox cannot write its log: %s." "El contenedor busybox no puede escribir su log: %s."
+            sleep 10
+            seen=$(kubectl -n <ns> logs deployment/<app> -c <side>)
+            echo "$seen" | grep -qw probe ||
+              found "A new line of /var/log/app/<file>.log does not reach the log of <side>, which shows %s." \
+                "Una línea nueva de /var/log/app/<file>.log no llega al log de <side>, que muestra %s." "$seen"
 solutions:
   - |
     kubectl -n <ns> patch deployment <app> -p '

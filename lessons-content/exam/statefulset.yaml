@@ -24,9 +24,13 @@ goals:
             volumeClaimTemplates: [{ spec: { resources: { requests: { storage: <size>Mi } } } }]
             template: { spec: { containers: [{ volumeMounts: [{ mountPath: /<dir> }] }] } }
       and:
-        - succeeds: >-
-            kubectl -n <ns> get statefulset <app> -o json | jq -e '.spec | .volumeClaimTemplates[].metadata.name as $claim |
-            any(.template.spec.containers[].volumeMounts[]?; .name == $claim and (.mountPath | test("^/*<dir>/*$")))'
+        - succeeds: |
+            seen=$(kubectl -n <ns> get statefulset <app> -o json | jq -r '.spec | .volumeClaimTemplates[].metadata.name as $claim |
+              .template.spec.containers[].volumeMounts[]? | select(.name == $claim).mountPath')
+            [ -n "$seen" ] ||
+              found "No container mounts the claim: /<dir> is another volume." "Ningún contenedor monta el claim: /<dir> es otro volumen."
+            echo "$seen" | grep -qx '/*<dir>/*' ||
+              found "The claim is mounted at $seen, not at /<dir>." "El claim está montado en $seen, no en /<dir>."
   names:
     en: Create the headless Service `<service>`, so that the pod `<client>` reaches `http://<app>-0.<service>`.
     es: Crea el Service headless `<service>`, de modo que el pod `<client>` llegue a `http://<app>-0.<service>`.

@@ -16,7 +16,13 @@ goals:
   default:
     en: Make it the only default class.
     es: Haz que sea la única clase por defecto.
-    check: { succeeds: "kubectl get storageclasses | awk '/[(]default[)]/ { print $1 }' | xargs | grep -qx <class>" }
+    check:
+      succeeds: |
+        seen=$(kubectl get storageclasses | awk '/[(]default[)]/ { print $1 }' | xargs)
+        [ -n "$seen" ] ||
+          found "No StorageClass is the default." "Ninguna StorageClass es la predeterminada."
+        [ "$seen" = <class> ] ||
+          found "Marked as default: %s. It must be <class> alone." "Marcadas como predeterminadas: %s. Debe serlo solo <class>." "$seen"
 solutions:
   - |
     kubectl apply -f - <<EOF

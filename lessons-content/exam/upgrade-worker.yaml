@@ -29,13 +29,22 @@ goals:
     en: Upgrade its kubeadm to v1.36.2, and with it the node’s configuration.
     es: Actualiza su kubeadm a v1.36.2, y con él la configuración del nodo.
     check:
-      succeeds: ssh <node> 'kubeadm version -o short | grep -qx v1.36.2 && ls /etc/kubernetes/tmp | grep -q kubeadm-kubelet-config'
+      succeeds: |
+        seen=$(ssh <node> kubeadm version -o short)
+        echo "$seen" | grep -qx v1.36.2 ||
+          found "On <node>, kubeadm version gives %s, not v1.36.2." "En <node>, kubeadm version da %s, no v1.36.2." "$seen"
+        ssh <node> ls /etc/kubernetes/tmp | grep -q kubeadm-kubelet-config ||
+          found "kubeadm is new, but kubeadm upgrade node has not run on <node>." \
+            "kubeadm es nuevo, pero no se ejecutó kubeadm upgrade node en <node>."
   drained:
     en: Evict its pods. The Deployment `<app>` must be Ready afterwards.
     es: Desaloja sus pods. Después, el Deployment `<app>` debe estar Ready.
     check:
       like: { target: deployment/<app>, ready: true }
-      and: [{ succeeds: 'left=$(kubectl get pods -l started=before-upgrade -o name) && [ -z "$left" ]' }]
+      and:
+        - succeeds: |
+            left=$(kubectl get pods -l started=before-upgrade -o name) && [ -z "$left" ] ||
+              found "These pods were never evicted: %s." "Estos pods nunca se desalojaron: %s." "$left"
   kubelet:
     en: Upgrade its kubelet too. The node must be Ready and not cordoned.
     es: Actualiza también su kubelet. El nodo debe quedar Ready y sin cordon.

@@ -17,8 +17,10 @@ goals:
     check:
       like: { target: csr/<user>, has: { spec: { signerName: kubernetes.io/kube-apiserver-client, usages: [client auth] } } }
       and:
-        - succeeds: >-
-            [ "$(kubectl get csr <user> -o jsonpath='{.spec.request}' | base64 -d)" = "$(cat /opt/<user>.csr)" ]
+        - succeeds: |
+            [ "$(kubectl get csr <user> -o jsonpath='{.spec.request}' | base64 -d)" = "$(cat /opt/<user>.csr)" ] ||
+              found "spec.request of csr/<user> is not the content of /opt/<user>.csr." \
+                "spec.request de csr/<user> no es el contenido de /opt/<user>.csr."
   approved:
     en: Approve it.
     es: Apruébalo.
@@ -27,9 +29,15 @@ goals:
     en: Write the issued certificate, as PEM, to `/opt/<user>.crt`.
     es: Escribe el certificado emitido, en PEM, en `/opt/<user>.crt`.
     check:
-      succeeds: >-
-        issued=$(kubectl get csr <user> -o jsonpath='{.status.certificate}' | base64 -d) &&
-        [ -n "$issued" ] && [ "$issued" = "$(cat /opt/<user>.crt)" ]
+      succeeds: |
+        seen=$(cat /opt/<user>.crt) || missing /opt/<user>.crt
+        issued=$(kubectl get csr <user> -o jsonpath='{.status.certificate}' | base64 -d) && [ -n "$issued" ] ||
+          found "No certificate was issued for csr/<user>." "No se emitió ningún certificado para csr/<user>."
+        [[ $seen != LS0t* ]] ||
+          found "/opt/<user>.crt is still in base64, not PEM." "/opt/<user>.crt sigue en base64, no en PEM."
+        [ "$issued" = "$seen" ] ||
+          found "/opt/<user>.crt is not the issued certificate: it says %s." \
+            "/opt/<user>.crt no es el certificado emitido: dice %s." "$seen"
 solutions:
   - |
     kubectl apply -f - <<EOF

@@ -179,6 +179,9 @@ decoys: ["kubectl create configmap a; echo b a > /opt/answer"]`,
   expect(await creditAfter('kubectl create configmap a')).toBe(1);
   const failed = (await runTaskTrial({ task, seed: 1 })).filter(({ ok }) => !ok);
   expect(failed.map(({ name }) => name)).toEqual(['solution 1 earns full credit', 'decoy 1 does not earn full credit']);
+  const goals = { mute: { predicate: { kind: 'succeeds', script: 'false' }, stableForSeconds: 0 } } as const;
+  const mute = await runTaskTrial({ task: { ...task, goals, solutions: [], decoys: [] }, seed: 1, withFindings: true });
+  expect(mute.filter(({ ok }) => !ok)).toMatchObject([{ detail: 'no finding for mute' }]);
 });
 
 test('a lesson is graded by its goals, after the last change took effect', async () => {

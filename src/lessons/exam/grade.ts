@@ -3,7 +3,7 @@
 import { advanceInPieces } from '../../shell/boot/booted-world.ts';
 import { createGateway, type Gateway } from '../../shell/laptop/gateway.ts';
 import type { World } from '../../sim/cluster/world.ts';
-import { disclosed, localized } from '../goals/findings.ts';
+import { disclosed, excerpt, localized, TWO_ROWS } from '../goals/findings.ts';
 import { firstShortCut, stableSeconds, unmetIn } from '../goals/goals-in-copy.ts';
 import type { Inventory } from '../short-cuts/inventory.ts';
 import { refusalAmong, shortCutsTaken } from '../short-cuts/notice.ts';
@@ -53,7 +53,7 @@ async function unmetForAWhile(copy: Gateway, task: Work, held: Set<string>): Pro
     const goals = Object.fromEntries(Object.entries(task.goals).filter(([id]) => !unmet.has(id)));
     for await (const finding of unmetIn(copy, { goals, weak: task.weak })) {
       const text = disclosed(finding, 'explained');
-      unmet.set(finding.id, held.has(finding.id) ? heldAtTimes(text) : text);
+      unmet.set(finding.id, fitted(text, held.has(finding.id)));
     }
     for (const id of Object.keys(goals)) if (!unmet.has(id)) held.add(id);
     if (isLast || unmet.size === Object.keys(task.goals).length) return unmet;
@@ -61,9 +61,8 @@ async function unmetForAWhile(copy: Gateway, task: Work, held: Set<string>): Pro
   }
 }
 
-function heldAtTimes(text: LocalizedText): LocalizedText {
-  const { en, es } = localized((words) => words.heldAtTimes);
-  return { en: `${en} ${text.en}`.trim(), es: `${es} ${text.es}`.trim() };
+function fitted({ en, es }: LocalizedText, hasHeld: boolean): LocalizedText {
+  return localized((words) => excerpt(`${hasHeld ? words.heldAtTimes : ''} ${words.ofLanguage(en, es)}`, TWO_ROWS));
 }
 
 /**

@@ -11,6 +11,7 @@ import { proveTask } from '../verify/prove-task.ts';
 import {
   type Check,
   type CheckResult,
+  result,
   type Seeds,
   seedList,
   typeScript,
@@ -18,7 +19,7 @@ import {
   withSeed,
 } from '../verify/proving.ts';
 import { inCopiesOf } from '../verify/trial.ts';
-import { grade, unmetGoals } from './grade.ts';
+import { type Grade, grade, unmetGoals } from './grade.ts';
 import type { TaskTemplate } from './task.ts';
 
 /** One task with the values of one seed. */
@@ -27,24 +28,33 @@ export interface TaskTrial {
   readonly seed: number;
   /** Also try the general wrong fixes and other spellings; they do not depend on the seed. */
   readonly withGeneral?: boolean;
+  /** Also prove that every failed goal says what was found, as the result of an exam needs it. */
+  readonly withFindings?: boolean;
   /** A further check, which must not change the cluster of the start. */
   readonly proveStart?: (start: World) => Promise<CheckResult>;
 }
 
 export function taskTrialsOf(template: TaskTemplate, seeds: Seeds): TaskTrial[] {
-  return seedList(seeds, 1).map((seed, index) => ({ task: template.draw(seed), seed, withGeneral: index === 0 }));
+  return seedList(seeds, 1).map((seed, index) => ({
+    task: template.draw(seed),
+    seed,
+    withGeneral: index === 0,
+    withFindings: true,
+  }));
 }
 
 /** @param files  see `bootedWorld` */
 export async function runTaskTrial(trial: TaskTrial, files?: Files): Promise<readonly Check[]> {
-  const { task, seed, withGeneral, proveStart } = trial;
+  const { task, seed, withGeneral, withFindings, proveStart } = trial;
   const { situation, goals } = task.texts.en;
   const checks = await inCopiesOf(task, files, async (start, copyOf) => {
     const arrival: Arrival = { start, copy: async () => copyOf(start), type: typeScript };
     const atStart = proveStart ? [await proveStart(start)] : [];
-    const { results, general } = await proveTask(task, arrival, await examGrader(task, arrival));
+    const wrong: Grade[] = [];
+    const { results, general } = await proveTask(task, arrival, await examGrader(task, arrival, wrong));
     return [
       ...results,
+      ...(withFindings ? [proveFindings(wrong)] : []),
       ...atStart,
       ...(withGeneral ? await general([situation, ...Object.values(goals)].join('\n')) : []),
     ];
@@ -52,8 +62,20 @@ export async function runTaskTrial(trial: TaskTrial, files?: Files): Promise<rea
   return withSeed(seed, checks);
 }
 
-/** A fix passes if its final state earns full credit. No command of a solution may fail. */
-export async function examGrader(task: Work, arrival: Arrival): Promise<Grader> {
+function proveFindings(grades: readonly Grade[]): CheckResult {
+  const silent = grades.flatMap(({ unmet, found }) => unmet.filter((id) => !found[id]?.en || !found[id].es));
+  return result(
+    'every failed goal says what was found',
+    silent.length === 0,
+    `no finding for ${[...new Set(silent)].join(', ')}`,
+  );
+}
+
+/**
+ * A fix passes if its final state earns full credit. No command of a solution may fail.
+ * @param wrong  collects the grades of doing nothing and of the decoys
+ */
+export async function examGrader(task: Work, arrival: Arrival, wrong: Grade[] = []): Promise<Grader> {
   const { start } = arrival;
   const open = await unmetGoals(start, task);
   const before = inventoryOf(start.kernel.state);
@@ -67,8 +89,9 @@ export async function examGrader(task: Work, arrival: Arrival): Promise<Grader> 
     },
     problemAtStart: async () => (open.length > 0 ? undefined : 'every goal is met at the start'),
     async problemWhenIdle() {
-      const { unmet } = await grade(start, task, open, { patienceSeconds: WATCH_SECONDS });
-      const changed = Object.keys(task.goals).filter((id) => open.includes(id) !== unmet.includes(id));
+      const idle = await grade(start, task, open, { patienceSeconds: WATCH_SECONDS });
+      wrong.push(idle);
+      const changed = Object.keys(task.goals).filter((id) => open.includes(id) !== idle.unmet.includes(id));
       return changed.length === 0 ? undefined : `these goals change by themselves: ${changed.join(', ')}`;
     },
     async gradeSolution({ world }, errors) {
@@ -77,7 +100,11 @@ export async function examGrader(task: Work, arrival: Arrival): Promise<Grader> 
       const isPassed = credit === 1 && errors === '';
       return { areGoalsMet: unmet.length === 0, problem: isPassed ? undefined : problems.join('; ') };
     },
-    acceptsDecoy: async (decoy) => (await gradeFix((await afterFix(arrival, decoy)).world, WATCH_SECONDS)).credit === 1,
+    async acceptsDecoy(decoy) {
+      const graded = await gradeFix((await afterFix(arrival, decoy)).world, WATCH_SECONDS);
+      wrong.push(graded);
+      return graded.credit === 1;
+    },
     async objection(world, _typed, isRight) {
       const { credit, unmet } = await grade(
         world,

@@ -3,16 +3,22 @@ import { customObjects, objectNamed, objectsOf, partsOfTarget } from '../../sim/
 import type { World } from '../../sim/cluster/world.ts';
 import { findKind } from '../../sim/k8s/api/kinds.ts';
 import type { KubeObject, Pod } from '../../sim/k8s/api/types.ts';
+import { lastLogLine } from './pod-logs.ts';
 
 export interface ClusterView {
   /** @param target  `deployment/web`, `pod/shop/client` */
   named(target: string): KubeObject | undefined;
   /** @param namespace  without it, or if it is empty, all */
   all(kind: string, namespace?: string): readonly KubeObject[];
+  /** Only a simulated cluster offers it. */
+  lastLogLine?(pod: Pod, container: string): string | undefined;
 }
 
-export function viewOf({ kernel: { state } }: World): ClusterView {
+export function viewOf(world: World): ClusterView {
+  const { state } = world.kernel;
   return {
+    lastLogLine: ({ metadata: { namespace, name, uid } }, container) =>
+      lastLogLine(world, `${namespace}/${name}_${uid}/${container}/`),
     named: (target) => objectNamed(state, target),
     all: (kind, namespace) => (findKind(kind) ? objectsOf : customObjects)(state, kind, namespace || undefined),
   };

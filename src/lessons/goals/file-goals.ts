@@ -1,27 +1,44 @@
 /** Checks the goals about files: answers, settings and manifests. */
 import { fileOn } from '../../sim/cluster/observe/machines.ts';
+import { partsOfTarget } from '../../sim/cluster/observe/objects.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import { encodeBase64 } from '../../sim/lib/base64.ts';
 import { baseName, normalPath } from '../../sim/lib/paths.ts';
 import type { PredicateOf } from '../task/goal.ts';
 import { isTarget, viewOf } from './cluster-view.ts';
-import { excerpt, joined, type Lack, lack, nothing, plainText, type Sentence } from './findings.ts';
+import { explainAnswer, explainMissingFile } from './explanations/files.ts';
+import { explainMismatch } from './explanations/mismatch.ts';
+import { excerpt, explain, joined, type Lack, lack, nothing, plainText, type Sentence } from './findings.ts';
 import { isApplied, readManifest } from './manifest-file.ts';
 import { absence } from './object-goals.ts';
 import { isLike, mismatchOf } from './object-pattern.ts';
 import { isSameQuantity, shortImage } from './spellings.ts';
 import { mismatchWords } from './words/mismatch.ts';
 
-export function unmetAnswer({ kernel }: World, { host, path, words: wanted, areNames }: PredicateOf<'answer'>) {
-  const content = fileOn(kernel.state, host, normalPath(path));
+export function unmetAnswer(world: World, { host, path, words: wanted, areNames }: PredicateOf<'answer'>) {
+  const content = fileOn(world.kernel.state, host, normalPath(path));
   const seen = areNames
     ? (content?.match(/[^\s,]+/g) ?? []).map((name) => name.replace(/^[a-z\d.]+\//, '')).sort()
     : (content?.match(/\S+/g) ?? []);
   const ordered = areNames ? [...wanted].sort() : wanted;
   if (seen.length === ordered.length && ordered.every((word, index) => isSameWord(seen[index] ?? '', word)))
     return undefined;
-  if (content === undefined) return lack((words) => words.noFile(path, host));
-  return lack((words) => (seen.length === 0 ? words.emptyFile(path) : words.wrongAnswer(path, excerpt(content))));
+  if (content === undefined)
+    return explain(
+      lack((words) => words.noFile(path, host)),
+      explainMissingFile(world, host, path),
+    );
+  return explain(
+    lack((words) => (seen.length === 0 ? words.emptyFile(path) : words.wrongAnswer(path, excerpt(content)))),
+    explainAnswer(path, seen, ordered),
+  );
+}
+
+export function missingFile(world: World, host: string, path: string): Lack {
+  return explain(
+    lack(nothing, (words) => words.noFile(path, host)),
+    explainMissingFile(world, host, path),
+  );
 }
 
 /** The wanted word shows whether it is a path, a quantity or an image. */
@@ -31,9 +48,9 @@ function isSameWord(seen: string, wanted: string): boolean {
   return seen === wanted || (/^[a-z][\w./-]*:[\w.-]+$/.test(wanted) && shortImage(seen) === shortImage(wanted));
 }
 
-export function unmetFile({ kernel }: World, { host, path, has, lacks }: PredicateOf<'file'>): Lack | undefined {
-  const content = fileOn(kernel.state, host, normalPath(path));
-  if (content === undefined) return lack(nothing, (words) => words.noFile(path, host));
+export function unmetFile(world: World, { host, path, has, lacks }: PredicateOf<'file'>): Lack | undefined {
+  const content = fileOn(world.kernel.state, host, normalPath(path));
+  if (content === undefined) return missingFile(world, host, path);
   const active = has.includes('#') ? content : content.replace(/(^|[ \t])#.*/gm, '');
   // A goal may be about the same file on several machines.
   const file = host === 'laptop' ? path : `${host}:${path}`;
@@ -72,20 +89,23 @@ function leftOver(path: string, content: string, unwanted: string | undefined): 
 export function unmetManifest(world: World, predicate: PredicateOf<'manifest'>): Lack | undefined {
   const { host, path, target, pattern, applied, lacks } = predicate;
   const content = fileOn(world.kernel.state, host, normalPath(path));
-  if (content === undefined) return lack(nothing, (words) => words.noFile(path, host));
+  if (content === undefined) return missingFile(world, host, path);
   const [cluster, name] = [viewOf(world), baseName(path)];
   const all = readManifest(content, cluster);
   if (typeof all === 'string') return lack(nothing, (words) => words.rejected(name, excerpt(all, 100)));
   // Of two documents for one object, the last one wins.
   const file = all.findLast(({ object }) => isTarget(object, target));
   if (file === undefined) {
-    const [other] = all.map(({ object: { kind, metadata } }) =>
+    const others = all.map(({ object: { kind, metadata } }) =>
       [kind.toLowerCase(), metadata.namespace, metadata.name].filter(Boolean).join('/'),
     );
-    return lack(nothing, (words) => words.notInFile(name, target, other));
+    const { kind, name: wanted } = partsOfTarget(target);
+    const ofKind = others.filter((other) => other.startsWith(`${kind}/`));
+    const closest = ofKind.find((other) => other.endsWith(`/${wanted}`)) ?? ofKind[0] ?? others[0];
+    return lack(nothing, (words) => words.notInFile(name, target, closest));
   }
   const mismatch = mismatchOf(file.object, pattern, cluster);
-  if (mismatch) return lack(nothing, ...mismatchWords(name, mismatch));
+  if (mismatch) return explain(lack(nothing, ...mismatchWords(name, mismatch)), explainMismatch(name, mismatch));
   const left = leftOver(name, content, lacks);
   if (left || !applied) return left;
   const live = cluster.named(target);

@@ -8,6 +8,9 @@ import { spanish } from './words/es.ts';
 
 export type Sentence = (words: Words) => string;
 
+/** The characters that fit two indented rows of 80 columns. */
+export const TWO_ROWS = 144;
+
 /** For a degree of detail at which there is no fact to tell. */
 export const nothing: Sentence = () => '';
 
@@ -51,7 +54,7 @@ export function lack(symptom: Sentence, found?: Sentence, compared?: Sentence): 
 }
 
 export function explain(lacking: Lack, explanation: Sentence | undefined): Lack {
-  return explanation ? { ...lacking, explained: localized(explanation) } : lacking;
+  return explanation ? { ...lacking, explained: localized((words) => excerpt(explanation(words), TWO_ROWS)) } : lacking;
 }
 
 /** @returns a function that builds a sentence from these words in both languages */

@@ -12,12 +12,12 @@ import type { LocalizedText } from '../texts/localized-text.ts';
 import { viewOf } from './cluster-view.ts';
 import { unmetEncryption, unmetEtcd, unmetEtcdUnit, unmetKey, unmetLeader } from './etcd-goals.ts';
 import { unmetAnswer, unmetFile, unmetManifest } from './file-goals.ts';
-import { type Lack, lack, localized, type PredicateResult, resultOf } from './findings.ts';
+import { explain, type Lack, lack, localized, type PredicateResult, resultOf } from './findings.ts';
 import { unmetContainers, unmetLog, unmetNodes, unmetProcess, unmetReservations, unmetRoom } from './machine-goals.ts';
 import { unmetExistence, unmetField, unmetPattern, unmetRelease, unmetSet } from './object-goals.ts';
 import { unmetEndpoints, unmetPods } from './pod-goals.ts';
 import { canI, unmetGet, unmetReach, unmetScript, unmetShare, unmetWrite } from './request-goals.ts';
-import { tooMuchAccess, unmetAccess, unmetRights } from './rights.ts';
+import { explainDenial, tooMuchAccess, unmetAccess, unmetRights } from './rights.ts';
 import { unmetSetting } from './setting-goals.ts';
 
 export async function check(world: World, predicate: Predicate): Promise<PredicateResult> {
@@ -35,7 +35,9 @@ export async function checkByRequest(trial: Gateway, predicate: Predicate): Prom
       return resultOf(await unmetShare(trial, predicate));
     case 'canI': {
       const allowed = await canI(trial, predicate);
-      return resultOf(allowed === undefined ? lack((words) => words.serverSilent) : unmetAccess(allowed, predicate));
+      if (allowed === undefined) return resultOf(lack((words) => words.serverSilent));
+      const lacking = unmetAccess(allowed, predicate);
+      return resultOf(lacking && !allowed ? explain(lacking, explainDenial(viewOf(trial.world), predicate)) : lacking);
     }
     case 'succeeds':
       return resultOf(await unmetScript(trial, predicate.script));

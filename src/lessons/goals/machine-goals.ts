@@ -4,8 +4,10 @@ import { isTrue } from '../../sim/cluster/observe/objects.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import type { PredicateOf } from '../task/goal.ts';
 import { type ClusterView, podsIn, viewOf } from './cluster-view.ts';
-import { excerpt, joined, type Lack, lack, nothing, type Sentence } from './findings.ts';
+import { explainUnready } from './explanations/readiness.ts';
+import { excerpt, explain, joined, type Lack, lack, nothing, type Sentence } from './findings.ts';
 import { firstTrouble } from './pod-goals.ts';
+import { logDirectory, logsOf, newestLine } from './pod-logs.ts';
 
 export function unmetNodes(cluster: ClusterView, { count }: PredicateOf<'nodesReady'>): Lack | undefined {
   const nodes = cluster.all('nodes');
@@ -13,10 +15,11 @@ export function unmetNodes(cluster: ClusterView, { count }: PredicateOf<'nodesRe
   const ready = nodes.length - down.length;
   if (ready >= count) return undefined;
   const symptom: Sentence = (words) => words.nodesReady(ready, count);
-  return lack(
+  const lacking = lack(
     symptom,
     down.length > 0 ? joined(symptom, (words) => words.nodesDown(excerpt(down.join(', ')))) : undefined,
   );
+  return explain(lacking, nodes.map((node) => explainUnready(cluster, node)).find(Boolean));
 }
 
 export function unmetProcess({ kernel }: World, { process: name, state }: PredicateOf<'process'>): Lack | undefined {
@@ -30,8 +33,14 @@ export function unmetProcess({ kernel }: World, { process: name, state }: Predic
 export function unmetContainers(world: World, { pods, host, count }: PredicateOf<'containers'>): Lack | undefined {
   const running = containersOf(world, pods).filter((process) => host === undefined || process.host === host).length;
   if (running === count) return undefined;
-  if (count === 0) return lack((words) => words.stillRunning(running));
-  return lack((words) => (running < count ? words.containers : words.tooManyContainers)(running, count));
+  const lacking = lack((words) => {
+    if (count === 0) return words.stillRunning(running);
+    return (running < count ? words.containers : words.tooManyContainers)(running, count);
+  });
+  return explain(
+    lacking,
+    host === undefined ? undefined : (words) => words.containersOn(pods.replace(/[-/]$/, ''), host, running, count),
+  );
 }
 
 export function unmetRoom({ kernel }: World, { host, path, kilobytes }: PredicateOf<'room'>): Lack | undefined {
@@ -55,22 +64,6 @@ export function unmetLog(world: World, predicate: PredicateOf<'log'>): Lack | un
   return missingLine(viewOf(world), predicate, running.length > 0, newestLine(logs));
 }
 
-/** Also of containers that have ended. @param pods  see `logDirectory` */
-export function lastLogLine(world: World, pods: string): string | undefined {
-  return newestLine(logsOf(world, pods));
-}
-
-function logsOf({ kernel }: World, pods: string) {
-  return [...kernel.state.hosts.values()].flatMap((host) =>
-    [...host.logs].filter(([name]) => name.startsWith(logDirectory(pods))).map(([, lines]) => lines),
-  );
-}
-
-function newestLine(logs: ReturnType<typeof logsOf>): string | undefined {
-  const lasts = logs.flatMap((lines) => lines.findLast(({ text }) => text.trim() !== '') ?? []);
-  return lasts.sort((a, b) => b.at - a.at)[0]?.text;
-}
-
 /** @param last  the newest line of the containers' logs */
 export function missingLine(
   cluster: ClusterView,
@@ -81,7 +74,11 @@ export function missingLine(
   const [namespace, prefix = ''] = pods.split('/');
   const name = prefix.replace(/-$/, '');
   if (last?.includes(has)) return lack((words) => words.logStale(name, withinSeconds));
-  if (last !== undefined) return lack(nothing, (words) => words.lastLine(name, excerpt(last, 100)));
+  if (last !== undefined)
+    return explain(
+      lack(nothing, (words) => words.lastLine(name, excerpt(last, 100))),
+      (words) => words.logLacks(name, excerpt(has), excerpt(last, 60)),
+    );
   if (isRunning) return lack((words) => words.emptyLog(name));
   const own = podsIn(cluster, namespace).filter(({ metadata }) => metadata.name.startsWith(prefix));
   return lack((words) => words.noContainer(name), firstTrouble(own));
@@ -89,9 +86,4 @@ export function missingLine(
 
 function containersOf({ kernel }: World, pods: string) {
   return [...kernel.state.processes.values()].filter(({ log }) => log.startsWith(logDirectory(pods)));
-}
-
-/** Where the nodes keep the logs of pods with this name prefix: `default/web-`. */
-function logDirectory(pods: string): string {
-  return `/var/log/pods/${pods.replace('/', '_')}`;
 }

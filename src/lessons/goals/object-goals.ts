@@ -7,21 +7,15 @@ import { integer, record } from '../../sim/lib/fields.ts';
 import { similarTo } from '../../sim/lib/schema/did-you-mean.ts';
 import type { PredicateOf } from '../task/goal.ts';
 import { type ClusterView, podsIn } from './cluster-view.ts';
-import { joined, type Lack, lack, nothing, type Sentence } from './findings.ts';
+import { explainMismatch } from './explanations/mismatch.ts';
+import { explainAbsence, explainSet, relatedKinds, titleOf } from './explanations/objects.ts';
+import { explainUnready } from './explanations/readiness.ts';
+import { explain, joined, type Lack, lack, nothing, type Sentence } from './findings.ts';
 import { fieldAt, fieldText } from './object-field.ts';
 import { isLike, isRolledOut, type Mismatch, mismatchOf } from './object-pattern.ts';
 import { firstTrouble, shortTarget } from './pod-goals.ts';
 import { hasText, isAbsent, isSameScalar, isScalar } from './spellings.ts';
 import { mismatchWords } from './words/mismatch.ts';
-
-/** Kinds that beginners create in place of each other. */
-const RELATED_KINDS = [
-  ['pod', 'deployment', 'statefulset', 'daemonset', 'job', 'cronjob'],
-  ['configmap', 'secret'],
-  ['role', 'clusterrole'],
-  ['rolebinding', 'clusterrolebinding'],
-  ['persistentvolume', 'persistentvolumeclaim'],
-];
 
 export function unmetExistence(cluster: ClusterView, { target }: PredicateOf<'exists'>): Lack | undefined {
   return cluster.named(target) ? undefined : absence(cluster, target);
@@ -29,12 +23,15 @@ export function unmetExistence(cluster: ClusterView, { target }: PredicateOf<'ex
 
 /** Says that an object is missing, and what the learner may have created instead. */
 export function absence(cluster: ClusterView, target: string): Lack {
+  return explain(absenceNearby(cluster, target), explainAbsence(cluster, target));
+}
+
+function absenceNearby(cluster: ClusterView, target: string): Lack {
   const { kind, namespace, name } = partsOfTarget(target);
   const symptom: Sentence = (words) => words.absent(target);
   const other = cluster.all(kind).find(({ metadata }) => metadata.name === name)?.metadata.namespace;
   if (other !== undefined) return lack(symptom, (words) => words.elsewhere(target, other));
-  const related = RELATED_KINDS.find((kinds) => kinds.includes(findKind(kind)?.singular ?? '')) ?? [];
-  const otherKind = related.find((each) => cluster.named(`${each}/${namespace}/${name}`));
+  const otherKind = relatedKinds(kind).find((each) => cluster.named(`${each}/${namespace}/${name}`));
   if (otherKind !== undefined) return lack(symptom, (words) => words.instead(target, `${otherKind}/${name}`));
   const similar = similarTo(
     name,
@@ -54,7 +51,10 @@ export function unmetField(cluster: ClusterView, predicate: PredicateOf<'object'
   if (object === undefined) return absence(cluster, target);
   // The learner may have to find out which object must go.
   if (wanted === null && path === 'metadata.name')
-    return lack(nothing, nothing, (words) => words.present(shortTarget(target)));
+    return explain(
+      lack(nothing, nothing, (words) => words.present(shortTarget(target))),
+      (words) => words.present(titleOf(words, object)),
+    );
   const symptom = isPart ? undefined : symptomOf(object, path, equals);
   if (symptom) return lack(symptom, path.startsWith('status.') ? withPodTrouble(symptom, cluster, object) : undefined);
   // The item that the path picks belongs to the field's name: `env.DB.value`.
@@ -119,7 +119,8 @@ function withPodTrouble(symptom: Sentence, cluster: ClusterView, workload: KubeO
 }
 
 function difference(target: string, mismatch: Mismatch): Lack {
-  return lack(nothing, ...mismatchWords(shortTarget(target), mismatch));
+  const what = shortTarget(target);
+  return explain(lack(nothing, ...mismatchWords(what, mismatch)), explainMismatch(what, mismatch));
 }
 
 export function unmetPattern(cluster: ClusterView, { target, pattern, ready }: PredicateOf<'like'>): Lack | undefined {
@@ -127,25 +128,47 @@ export function unmetPattern(cluster: ClusterView, { target, pattern, ready }: P
   if (object === undefined) return absence(cluster, target);
   if (object.metadata.deletionTimestamp !== undefined) return lack((words) => words.deleting(shortTarget(target)));
   const mismatch = mismatchOf(object, pattern, cluster);
-  if (mismatch) return difference(target, mismatch);
+  if (mismatch) {
+    // A controller sets these fields, so the cause says more than the value.
+    const isOutcome = /^status\.(?!nodeInfo)|^spec\.volumeName$/.test(mismatch.place.path.join('.'));
+    return explain(difference(target, mismatch), isOutcome ? explainUnready(cluster, object) : undefined);
+  }
   if (!ready || isRolledOut(object)) return undefined;
   const symptom: Sentence = (words) => words.notReady(shortTarget(target));
   const asPod = podsIn(cluster, object.metadata.namespace).filter(
     ({ metadata }) => metadata.uid === object.metadata.uid,
   );
-  return lack(symptom, firstTrouble(asPod) ?? withPodTrouble(symptom, cluster, object));
+  const lacking = lack(symptom, firstTrouble(asPod) ?? withPodTrouble(symptom, cluster, object));
+  return explain(lacking, explainUnready(cluster, object) ?? stalledRollout(shortTarget(target), object));
+}
+
+function stalledRollout(what: string, workload: KubeObject): Sentence | undefined {
+  const wanted = integer(workload, 'spec', 'replicas');
+  const count = (field: string) => integer(workload, 'status', field);
+  return wanted === 0
+    ? undefined
+    : (words) => words.rollout(what, wanted, count('updatedReplicas'), count('readyReplicas'));
 }
 
 export function unmetSet(cluster: ClusterView, predicate: PredicateOf<'objects'>): Lack | undefined {
-  const { type, namespace, selector, where, names, count } = predicate;
+  const { type, namespace, selector } = predicate;
   const parsed = parseSelector(selector);
-  const seen = cluster
+  const selected = cluster
     .all(type, namespace)
     .filter(
       ({ metadata }) => !metadata.deletionTimestamp && parsed.ok && matchesSelector(parsed.selector, metadata.labels),
-    )
-    .filter((object) => isLike(object, where, cluster))
-    .map(({ metadata }) => metadata.name);
+    );
+  const lacking = wrongSet(cluster, predicate, selected);
+  return lacking && explain(lacking, explainSet(cluster, predicate, selected));
+}
+
+function wrongSet(
+  cluster: ClusterView,
+  predicate: PredicateOf<'objects'>,
+  selected: readonly KubeObject[],
+): Lack | undefined {
+  const { type, namespace, where, names, count } = predicate;
+  const seen = selected.filter((object) => isLike(object, where, cluster)).map(({ metadata }) => metadata.name);
   const singular = findKind(type)?.singular ?? type;
   const named = (name: string) => `${singular}/${name}`;
   const extra =

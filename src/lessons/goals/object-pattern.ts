@@ -17,6 +17,8 @@ export interface Mismatch {
   readonly wanted: unknown;
   /** In a list: `wanted` is an item that it lacks, or `seen` is one too many. */
   readonly item?: 'missing' | 'extra';
+  /** Where the object differs from the other forms that the pattern accepts. */
+  readonly alternatives?: readonly Mismatch[];
 }
 
 /**
@@ -32,7 +34,7 @@ export function mismatchOf(object: unknown, pattern: unknown, cluster?: ClusterV
   return compare(object, pattern, { path: [], holders: [], cluster });
 }
 
-function compare(seen: unknown, wanted: unknown, place: Place): Mismatch | undefined {
+export function compare(seen: unknown, wanted: unknown, place: Place): Mismatch | undefined {
   const unless = (isSame: boolean) => (isSame ? undefined : { place, seen, wanted });
   if (wanted === null) return unless(isAbsent(seen, place));
   if (Array.isArray(wanted))
@@ -72,7 +74,9 @@ function applyOperator(seen: unknown, operator: string, operand: unknown, place:
   const matchesOne = (item: unknown) => choices.some((wanted) => !compare(item, wanted, place));
   if (operator === '$any') {
     if (matchesOne(seen)) return undefined;
-    return isRecord(choices[0]) ? compare(seen, choices[0], place) : whole;
+    if (!isRecord(choices[0])) return whole;
+    const [first = whole, ...alternatives] = choices.flatMap((choice) => compare(seen, choice, place) ?? []);
+    return { ...first, alternatives };
   }
   if (!Array.isArray(seen)) return whole;
   return (

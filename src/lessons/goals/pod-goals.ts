@@ -6,7 +6,9 @@ import type { Pod } from '../../sim/k8s/api/types.ts';
 import { at, objects, record, text, texts } from '../../sim/lib/fields.ts';
 import type { PredicateOf } from '../task/goal.ts';
 import { belongsTo, type ClusterView, podsIn } from './cluster-view.ts';
-import { joined, type Lack, lack, nothing, plainText, type Sentence } from './findings.ts';
+import { explainAbsence } from './explanations/objects.ts';
+import { explainPods } from './explanations/readiness.ts';
+import { explain, joined, type Lack, lack, nothing, plainText, type Sentence } from './findings.ts';
 import { portOfContainers, shortImage, urlPath, withoutRegistry } from './spellings.ts';
 
 type Container = Pod['spec']['containers'][number];
@@ -25,7 +27,10 @@ export function unmetPods(cluster: ClusterView, predicate: PredicateOf<'podsRead
     const ready = pods.length;
     const symptom: Sentence = (words) => words.podsReady(ready, count);
     if (selected.length === 0) return lack(symptom, whereElse(cluster, namespace, selector));
-    return lack(symptom, joined(symptom, firstTrouble(selected) ?? ((words) => words.noMorePods)));
+    return explain(
+      lack(symptom, joined(symptom, firstTrouble(selected) ?? ((words) => words.noMorePods))),
+      explainPods(cluster, selected),
+    );
   }
   /** Keeps the pods that pass. @returns a pod that does not pass, if too few are left */
   const offender = (passes: (pod: Pod) => boolean) => {
@@ -142,10 +147,18 @@ function wrongProbe({ metadata, spec }: Pod, wanted: string | undefined): Lack {
 }
 
 export function unmetEndpoints(cluster: ClusterView, { target, of }: PredicateOf<'endpoints'>): Lack | undefined {
-  if (cluster.named(target) === undefined) return lack((words) => words.absent(target));
+  if (cluster.named(target) === undefined)
+    return explain(
+      lack((words) => words.absent(target)),
+      explainAbsence(cluster, target),
+    );
   const { namespace, name } = partsOfTarget(target);
   const endpoints = readyEndpoints(cluster, namespace, name);
-  if (endpoints.length === 0) return lack(nothing, (words) => words.noEndpoints(shortTarget(target)));
+  if (endpoints.length === 0)
+    return explain(
+      lack(nothing, (words) => words.noEndpoints(shortTarget(target))),
+      explainNoEndpoints(cluster, target),
+    );
   const stranger = endpoints.find((endpoint) => {
     const pod = cluster.named(`pod/${namespace}/${text(endpoint, 'targetRef', 'name')}`);
     return pod === undefined || !of.some((owner) => belongsTo(cluster, pod, owner));
@@ -156,6 +169,19 @@ export function unmetEndpoints(cluster: ClusterView, { target, of }: PredicateOf
   }
   const who = text(stranger, 'targetRef', 'name') || texts(stranger, 'addresses').join(', ');
   return lack(nothing, (words) => words.strangerServes(who, of.map(shortTarget).join(words.or)));
+}
+
+function explainNoEndpoints(cluster: ClusterView, target: string): Sentence | undefined {
+  const [what, selector] = [shortTarget(target), selectorText(cluster.named(target))];
+  if (selector === '') return (words) => words.fieldAbsent(what, 'selector');
+  const selected = selectedPods(cluster, partsOfTarget(target).namespace, selector);
+  return selected.length === 0 ? (words) => words.selectsNothing(what, selector) : explainPods(cluster, selected);
+}
+
+function selectorText(service: unknown): string {
+  return Object.entries(record(service, 'spec', 'selector'))
+    .map((label) => label.join('='))
+    .join(',');
 }
 
 /** A label that the Service selects and that was set on the pods by hand. Lessons have their own remarks on `pod-template-hash`. */
@@ -192,9 +218,7 @@ export function serviceTrouble(cluster: ClusterView, url: string, own: string): 
     if (cluster.named(`node/${name}`)) return undefined;
     return (words) => (other === undefined ? words.absent(target) : words.elsewhere(target, other));
   }
-  const selector = Object.entries(record(service, 'spec', 'selector'))
-    .map((label) => label.join('='))
-    .join(',');
+  const selector = selectorText(service);
   if (selector === '' || text(service, 'spec', 'clusterIP') === 'None') return undefined;
   const ports = objects(service, 'spec', 'ports');
   const used = ports.find((each) => text(each, 'port') === port);

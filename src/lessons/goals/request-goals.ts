@@ -6,15 +6,18 @@ import { objectNamed, partsOfTarget } from '../../sim/cluster/observe/objects.ts
 import type { World } from '../../sim/cluster/world.ts';
 import type { HttpRequest, HttpResponse } from '../../sim/k8s/api/http.ts';
 import type { Pod } from '../../sim/k8s/api/types.ts';
+import { SECOND } from '../../sim/lib/units.ts';
 import type { PredicateOf } from '../task/goal.ts';
 import { withinLimit } from '../time-limit.ts';
-import { isTarget, podsIn, viewOf } from './cluster-view.ts';
+import { type ClusterView, isTarget, podsIn, viewOf } from './cluster-view.ts';
+import { explainRoute } from './explanations/route.ts';
 import { type FetchResult, fetchUrl, type RequestOrigin } from './fetch-url.ts';
-import { excerpt, joined, type Lack, lack, nothing, plainText, type Sentence } from './findings.ts';
+import { missingFile } from './file-goals.ts';
+import { excerpt, explain, joined, type Lack, lack, nothing, plainText, type Sentence } from './findings.ts';
 import { absence } from './object-goals.ts';
 import { podTrouble, serviceTrouble } from './pod-goals.ts';
 import { type Access, groupsOf } from './rights.ts';
-import { scriptError, statedFinding, withFound } from './script-error.ts';
+import { scriptError, statedFinding, statedMissingFile, withReports } from './script-error.ts';
 import type { Words } from './words/en.ts';
 
 const ADMIN = '/root/.kube/config';
@@ -25,20 +28,56 @@ const SHARE_REQUESTS = 40;
 const SHARE_TOLERANCE = 10;
 
 export async function unmetReach(trial: Gateway, predicate: PredicateOf<'reach'>): Promise<Lack | undefined> {
-  const { from, to, status, says = '' } = predicate;
+  const { from, to } = predicate;
   const origin = originOf(trial.world, from);
   if (origin === undefined) return unfitSender(trial.world, from);
   const answer = await fetchUrl(trial, to, origin, PROBE_TIMEOUT_MS);
+  const cluster = viewOf(trial.world);
+  const lacking = wrongResponse(cluster, predicate, answer);
+  return lacking && explain(lacking, explainResponse(cluster, predicate, answer));
+}
+
+/** A goal may send several requests, so the explanation names this one. */
+function explainResponse(
+  cluster: ClusterView,
+  { from, to, status, says = '' }: PredicateOf<'reach'>,
+  answer: FetchResult,
+): Sentence {
+  const { namespace, name } = partsOfTarget(from);
+  const sender: Sentence = (words) => (from.startsWith('pod/') ? words.object('Pod', name, namespace) : from);
+  if (status === 0) return (words) => words.stillReaches(sender(words), to);
+  const outcome: Sentence = (words) =>
+    answer.ok && answer.status === status ? words.pageSays(pageOf(answer.text), says) : failureWords(words, answer);
+  const policies = cluster.all('networkpolicies').map(({ metadata }) => metadata.name);
+  // A policy drops packets, so it cannot be the cause of a refusal.
+  const mayBeDropped = !answer.ok && !answer.error.includes('refused') && policies.length > 0;
+  const ofService = answer.ok ? undefined : serviceTrouble(cluster, to, namespace);
+  const hop: Sentence | undefined = mayBeDropped ? (words) => words.policies(policies.join(', ')) : ofService;
+  return joined(
+    (words) => `${from === 'laptop' ? '' : `${sender(words)} → `}${to}: ${outcome(words)}`,
+    explainRoute(cluster, to, namespace) ?? hop,
+  );
+}
+
+function pageOf(html: string): string {
+  return excerpt(html.replace(/<style[^<]*|<[^>]*>/g, ' '));
+}
+
+function wrongResponse(
+  cluster: ClusterView,
+  { from, to, status, says = '' }: PredicateOf<'reach'>,
+  answer: FetchResult,
+): Lack | undefined {
   if (status === 0 && !answer.ok) return undefined;
   const symptom: Sentence = (words) => failureWords(words, answer);
   if (!answer.ok) {
-    const hop = serviceTrouble(viewOf(trial.world), to, partsOfTarget(from).namespace);
+    const hop = serviceTrouble(cluster, to, partsOfTarget(from).namespace);
     return lack(symptom, undefined, hop && joined(symptom, hop));
   }
   if (status === 0) return lack(symptom, (words) => words.stillAnswers(answer.status));
   if (answer.status !== status) return lack(symptom);
   if (answer.text.includes(says)) return undefined;
-  const page = excerpt(answer.text.replace(/<style[^<]*|<[^>]*>/g, ' '));
+  const page = pageOf(answer.text);
   return lack(
     (words) => words.otherPage,
     (words) => words.pageSays(page),
@@ -53,14 +92,20 @@ export function unfitSender(world: World, from: string): Lack {
 }
 
 export async function unmetScript(trial: Gateway, script: string, outer?: AbortSignal): Promise<Lack | undefined> {
+  const deadline = trial.world.now + SCRIPT_TIMEOUT_SECONDS * SECOND;
   const { exitCode, stderr } = await withinLimit(
     trial,
     SCRIPT_TIMEOUT_SECONDS,
-    (signal) => createShell(trial).runScript(withFound(script), { signal }),
+    (signal) => createShell(trial).runScript(withReports(script), { signal }),
     outer,
   );
   if (exitCode === 0) return undefined;
-  return lack(nothing, statedFinding(stderr) ?? scriptError(script, stderr));
+  const file = statedMissingFile(stderr);
+  if (file) return missingFile(trial.world, file.host, file.path);
+  const lacking = lack(nothing, statedFinding(stderr) ?? scriptError(script, stderr));
+  return trial.world.now < deadline
+    ? lacking
+    : explain(lacking, (words) => words.noAnswerWithin(SCRIPT_TIMEOUT_SECONDS));
 }
 
 export async function unmetShare(
@@ -150,7 +195,10 @@ export async function unmetGet(gateway: Gateway, path: string): Promise<Lack | u
   const answer = await asAdmin(gateway, { method: 'GET', path });
   if (answer === undefined) return lack((words) => words.silent);
   if (answer.status < 400) return undefined;
-  return lack((words) => words.answered(answer.status));
+  return explain(
+    lack((words) => words.answered(answer.status)),
+    (words) => `kubectl get --raw ${path}: ${words.answered(answer.status)}`,
+  );
 }
 
 /** Sends a request with the admin kubeconfig of the laptop; undefined without a response. */

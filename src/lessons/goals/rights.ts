@@ -5,7 +5,8 @@ import { objects, text, texts } from '../../sim/lib/fields.ts';
 import type { Grant, PredicateOf } from '../task/goal.ts';
 import type { LocalizedText } from '../texts/localized-text.ts';
 import type { ClusterView } from './cluster-view.ts';
-import { type Lack, lack, localized } from './findings.ts';
+import { titleOf } from './explanations/objects.ts';
+import { joined, type Lack, lack, localized, type Sentence } from './findings.ts';
 import type { Words } from './words/en.ts';
 
 export type Access = Readonly<Record<'as' | 'verb' | 'resource' | 'namespace', string>>;
@@ -140,6 +141,35 @@ export function unmetAccess(isAllowed: boolean, wanted: PredicateOf<'canI'>): La
   return lack(
     (words) => (isAllowed ? words.may : words.mayNot),
     (words) => (isAllowed ? words.hasRight : words.lacksRight)(shortUser(as), words.right(verb, resource, namespace)),
+  );
+}
+
+/** Adds the bindings of a user who lacks a right, or else one that names a similar subject. */
+export function explainDenial(cluster: ClusterView, { as, verb, resource, namespace }: Access): Sentence {
+  const name = as.slice(as.lastIndexOf(':') + 1);
+  const bindings = [...cluster.all('clusterrolebindings'), ...cluster.all('rolebindings')];
+  const own = bindings.filter((binding) => binds(binding, as, []));
+  const [near] = bindings
+    .filter((binding) => !own.includes(binding))
+    .flatMap((binding) =>
+      objects(binding, 'subjects')
+        .filter((subject) => text(subject, 'name').split(':').at(-1) === name)
+        .map((subject) => ({ binding, subject })),
+    );
+  return joined(
+    (words) => words.lacksRight(shortUser(as), words.right(verb, resource, namespace)),
+    (words) => {
+      if (near) {
+        const field = (key: string) => text(near.subject, key);
+        return words.bindsOther(
+          `${near.binding.kind} ${near.binding.metadata.name}`,
+          words.object(field('kind'), field('name'), field('namespace')),
+        );
+      }
+      return own.length === 0
+        ? words.noBinding
+        : words.ownBindings(own.map((binding) => titleOf(words, binding)).join(', '));
+    },
   );
 }
 

@@ -1,26 +1,32 @@
 /** Finds the fact in the error output of a goal's script. The script itself is the author's tool, and is never shown. */
-import { excerpt, plainText, type Sentence } from './findings.ts';
+import { excerpt, plainText, type Sentence, TWO_ROWS } from './findings.ts';
 
 /** The programs whose errors describe the cluster. Those of `grep`, `jq` or `test` describe the script. */
 const CLIENTS = /\b(kubectl|kubeadm|helm|curl|wget|nslookup|ping|openssl|etcdctl|etcdutl|promtool|systemctl)(?= )/g;
 
 const MARK = '@found@';
-const TWO_ROWS = 140;
+const FILE_MARK = '@missing@';
 const SHORTEST_QUOTE = 30;
 
-/** Defines `found ENGLISH SPANISH [OUTPUT]`, with which a script fails and says why. */
-export function withFound(script: string): string {
-  return /\bfound\s/.test(script)
-    ? `found() { echo "${MARK}$1${MARK}$2${MARK}$3${MARK}" >&2; exit 1; }\n${script}`
-    : script;
+const REPORTS = `found() { echo "${MARK}$1${MARK}$2${MARK}$3${MARK}" >&2; exit 1; }
+missing() { echo "${FILE_MARK}$1${FILE_MARK}$2${FILE_MARK}" >&2; exit 1; }`;
+
+/** Defines `found ENGLISH SPANISH [OUTPUT]` and `missing PATH [MACHINE]`, with which a script fails and says why. */
+export function withReports(script: string): string {
+  return /\b(found|missing)\s/.test(script) ? `${REPORTS}\n${script}` : script;
 }
 
-/** The sentence that the script gave to `found`, with the output in the place of `%s`. */
+export function statedMissingFile(stderr: string): Readonly<Record<'host' | 'path', string>> | undefined {
+  const [, path, host] = stderr.split(FILE_MARK);
+  return path === undefined ? undefined : { path, host: host || 'laptop' };
+}
+
+/** The sentence that the script gave to `found`, with the output, or else the script's last error, in the place of `%s`. */
 export function statedFinding(stderr: string): Sentence | undefined {
-  const [, en, es, output = ''] = stderr.split(MARK);
+  const [errors = '', en, es, output] = stderr.split(MARK);
   if (en === undefined || es === undefined) return undefined;
-  const message = output.replace(
-    /^(command terminated|Defaulted container|Warning: Permanently).*|^(error|Error from server[^:]*): |<[^>]*>/gim,
+  const message = (output || lastError(errors)).replace(
+    /^(command terminated|Defaulted container|Warning: Permanently).*|^(error|Error from server[^:]*): |<\/?(!doctype|html|head|title|body|center|h1|hr|p)\b[^>]*>/gim,
     '',
   );
   return (words) => {
@@ -28,6 +34,12 @@ export function statedFinding(stderr: string): Sentence | undefined {
     const seen = excerpt(message, Math.max(SHORTEST_QUOTE, TWO_ROWS - sentence.length));
     return sentence.replace('%s', () => (seen === '' ? words.nothing : words.quoted(seen)));
   };
+}
+
+/** kubectl exec adds lines of its own to an error, and curl adds advice. */
+function lastError(stderr: string): string {
+  const lines = stderr.split('\n').filter((line) => !/^\s*$|^(command terminated|Defaulted container)/.test(line));
+  return lines.findLast((line) => line.startsWith('curl: ')) ?? lines.at(-1) ?? '';
 }
 
 /** @returns undefined if the output tells nothing that is certain to be the reason */

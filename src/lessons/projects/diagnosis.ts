@@ -9,7 +9,7 @@ import { at, objects, record, text } from '../../sim/lib/fields.ts';
 import type { JsonObject } from '../../sim/lib/is-record.ts';
 import { belongsTo, type ClusterView, isTarget, podsIn, viewOf } from '../goals/cluster-view.ts';
 import { excerpt } from '../goals/findings.ts';
-import { lastLogLine } from '../goals/machine-goals.ts';
+import { lastLogLine } from '../goals/pod-logs.ts';
 import { repeatedFieldIn, rowsOf } from '../manifests/explain.ts';
 import { lineOfField } from '../manifests/field-lines.ts';
 import { imageCause, memoryCause, probeCause, referenceCause, variableCause } from './container-causes.ts';

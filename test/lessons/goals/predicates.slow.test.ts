@@ -1,4 +1,6 @@
 import { beforeAll, describe, expect, test } from 'vitest';
+import { grade } from '../../../src/lessons/exam/grade.ts';
+import { disclosed } from '../../../src/lessons/goals/findings.ts';
 import { check } from '../../../src/lessons/goals/goals.ts';
 import { english } from '../../../src/lessons/goals/words/en.ts';
 import { spanish } from '../../../src/lessons/goals/words/es.ts';
@@ -181,6 +183,56 @@ test('no sentence only says that something is wrong', () => {
     /as it should|than it should|what it should|\bright (value|setting|pods)|\btest\b|still fails|como debe|debería|(valor|ajuste) correcto|\bprueba\b|sigue fallando/i;
   const sentences = [...Object.values(english), ...Object.values(spanish)].map(String);
   expect(sentences.filter((sentence) => vague.test(sentence))).toEqual([]);
+});
+
+describe('the review of an exam', () => {
+  test.each([
+    ['exists: configmap/reef/today', undefined, 'There is no ConfigMap today in reef, but there is one in default.'],
+    ['exists: configmap/reef/todey', undefined, 'but there is ConfigMap today in default.'],
+    ['exists: clusterrolebinding/condor', undefined, 'but there is RoleBinding condor in reef.'],
+    ['like: { target: pod/db, ready: true }', undefined, /^In pod\/db, db exited with code 1: (?!Error$)/],
+    ['like: { target: pod/a, ready: true }', 'kubectl run a --image=ngimx; sleep 9', 'cannot pull the image ngimx.'],
+    [
+      'like: { target: clusterrole/condor, has: { rules: [{ verbs: { $not: [{ $not: create }] } }] } }',
+      undefined,
+      'rules.verbs has delete, which the task does not allow.',
+    ],
+    [
+      'like: { target: deployment/web, has: { spec: { template: { metadata: { labels: { tier: a } } } } } }',
+      'kubectl label deployment web tier=a',
+      'sets metadata.labels.tier, but not spec.template.metadata.labels.tier.',
+    ],
+    [container('{ $any: [{ command: [a] }, { image: httpd }] }'), undefined, 'nginx:1.27, not httpd.'],
+    [
+      'like: { target: secret/db, has: { stringData: { password: luna } } }',
+      `kubectl patch secret db -p '{"data":{"password":"bHVuYQo="}}'`,
+      'password is "luna\\n", not luna.',
+    ],
+    ['canI: { as: robot, verb: get, resource: pods }', undefined, 'names ServiceAccount robot in reef instead.'],
+    ['answer: { is: a }', "ssh cp-1 'echo a > /opt/answer'", 'on your laptop, but there is one on cp-1.'],
+    ['succeeds: missing /opt/answer', 'echo a > answer.txt', 'but there is /root/answer.txt.'],
+    ['succeeds: false || found "It is %s." "Es %s." "$(echo a; echo b)"', undefined, 'It is “a b”.'],
+    ['succeeds: kubectl get pod a || found "It says %s." "Dice %s."', undefined, 'It says “pods "a" not found”.'],
+    ['succeeds: sleep 100', undefined, 'no answer within 30 s.'],
+  ])('explains %s', async (yaml, change, sentence) => {
+    const { en, es } = disclosed(await resultOf(yaml, change), 'explained');
+    expect(en).toMatch(sentence);
+    expect(es).not.toBe(en);
+  });
+
+  test('gives the answer, which a lesson never does', async () => {
+    const finding = await resultOf('answer: { is: luna }', 'echo sol > /opt/answer');
+    expect(disclosed(finding, 'explained').es).toBe('/opt/answer dice «sol», no «luna».');
+    expect(disclosed(finding, 'compared').es).not.toContain('luna');
+  });
+
+  test('says that a goal held only part of the time', async () => {
+    const copy = enter(world.fork());
+    await copy.shell.runScript('kubectl delete pod client --grace-period=3 --wait=false');
+    const goals = { pod: { predicate: { kind: 'exists', target: 'pod/client' }, stableForSeconds: 10 } } as const;
+    const { found } = await grade(copy.world, { goals, solutions: [] }, ['pod'], { patienceSeconds: 0 });
+    expect(found['pod']?.en).toMatch('It held only part of the time. There is no Pod client');
+  });
 });
 
 describe('rights', () => {

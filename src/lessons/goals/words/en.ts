@@ -146,4 +146,63 @@ export const english = {
   heldAtTimes: 'It held only part of the time.',
   nothing: 'nothing',
   quoted: (text: string) => `“${text}”`,
+  object: (kind: string, name: string, namespace?: string) =>
+    `${kind}${name && ` ${name}`}${namespace ? ` in ${namespace}` : ''}`,
+  noType: (type: string) => `The cluster has no resource type ${type}.`,
+  onlyOthers: (what: string, names: string) => `There is no ${what}, only ${names}.`,
+  stillOn: (what: string, node: string) => `${what} is still on ${node}.`,
+  unasked: (what: string, content: string) => `The task does not allow the ${what}${content && `: it has ${content}`}.`,
+  changed: (what: string) => `${what} was changed, and had to stay as it was.`,
+  fieldForbidden: (what: string, field: string, seen: string) =>
+    `In ${what}, ${field} has ${seen}, which the task does not allow.`,
+  fieldNeeds: (what: string, field: string, wanted: string) =>
+    `${what} has no ${field}${wanted && `; it needs ${wanted}`}.`,
+  fieldHasOther: (what: string, field: string, seen: string, wanted: string) =>
+    `In ${what}, ${field} has ${seen}, but not ${wanted}.`,
+  fieldMisplaced: (what: string, seen: string, wanted: string) => `${what} sets ${seen}, but not ${wanted}.`,
+  noEntry: (what: string, field: string, wanted: string) => `In ${what}, no entry of ${field} has ${wanted}.`,
+  otherThan: (value: string) => `other than ${value}`,
+  atLeast: (value: string) => `at least ${value}`,
+  stateBecause: (what: string, state: string, message: string) =>
+    `${what} is in ${state}${message ? `: ${message}` : '.'}`,
+  unreadyBecause: (what: string, message: string) => `${what} is not Ready${message ? `: ${message}` : '.'}`,
+  reports: (what: string, message: string) => `${what} reports: ${message}`,
+  scaledToZero: (what: string) => `${what} is scaled to 0 replicas.`,
+  paused: (what: string) => `The rollout of ${what} is paused.`,
+  rollout: (what: string, wanted: number, updated: number, ready: number) =>
+    `${what} has not rolled out. Pods wanted: ${wanted}, up to date: ${updated}, Ready: ${ready}.`,
+  cannotPull: (what: string, image: string) => `${what} cannot pull the image ${image}.`,
+  containerEnded: (what: string, container: string, code: string, cause: string) =>
+    `In ${what}, ${container} exited with code ${code}: ${cause}`,
+  unbound: (what: string, request: string) => `${what} is Pending. No volume was bound to its request: ${request}.`,
+  volumeTaken: (what: string, claim: string) =>
+    `${what} is Pending, because the claimRef of its volume still names ${claim}.`,
+  machine: (host: string) => (host === 'laptop' ? 'your laptop' : host),
+  fileElsewhere: (path: string, host: string, other: string) =>
+    `There is no ${path} on ${host}, but there is one on ${other}.`,
+  fileInstead: (path: string, host: string, other: string) => `There is no ${path} on ${host}, but there is ${other}.`,
+  emptyAnswer: (path: string, wanted: string) => `${path} is empty. The answer is “${wanted}”.`,
+  otherAnswer: (path: string, seen: string, wanted: string) => `${path} says “${seen}”, not “${wanted}”.`,
+  longerAnswer: (path: string, extra: string) => `${path} has more than the answer: “${extra}”.`,
+  containersOn: (pods: string, host: string, running: number, wanted: number) =>
+    `Containers of ${pods} that run on ${host}: ${running}, not ${wanted}.`,
+  logLacks: (pods: string, wanted: string, line: string) =>
+    `The log of ${pods} lacks “${wanted}”. It ends with “${line}”.`,
+  stillReaches: (sender: string, url: string) => `${sender} still reaches ${url}, and must not.`,
+  policies: (names: string) => `A NetworkPolicy may block it: ${names}.`,
+  hasServiceName: (name: string) => `The serviceName is ${name}.`,
+  noAnswerWithin: (seconds: number) => `The cluster gave no answer within ${seconds} s.`,
+  bindsOther: (binding: string, subject: string) => `${binding} names ${subject} instead.`,
+  noBinding: 'No binding names it.',
+  ownBindings: (bindings: string) => `It has only ${bindings}.`,
+  notStatic: (what: string) => `${what} is not a static pod: it does not come from a file of the kubelet.`,
+  extraEntry: (what: string, field: string, seen: string) =>
+    `In ${what}, ${field} has one entry too many, with ${seen}.`,
+  covers: (what: string, selector: string, pods: number) =>
+    `${what} selects ${selector}. Pods that it covers: ${pods}.`,
+  noPodOn: (what: string, node: string, taints: string) =>
+    `${what} has no pod on ${node}${taints && `, which has the taint ${taints}`}.`,
+  restarted: (what: string, message: string) => `The kubelet restarts ${what}: ${message}`,
+  initRuns: (what: string, container: string) => `${what} still waits for its init container ${container} to end.`,
+  unscheduled: (what: string) => `${what} is Pending, and no scheduler has tried to place it.`,
 };

@@ -13,6 +13,8 @@ type Sentences = [found: Sentence, compared?: Sentence];
 interface Field {
   readonly owner: Sentence;
   readonly name: string;
+  /** Where the owner's own fields begin in the path. */
+  readonly start: number;
   /** The first field on the way to it that is absent: `readinessProbe` for `readinessProbe.httpGet.path`. */
   readonly absentName: string;
 }
@@ -102,7 +104,7 @@ function isSecretData({ holders, path }: Place): boolean {
 }
 
 /** A field of a container belongs to that container, and any other to the object. */
-function fieldIn(what: string, place: Place): Field {
+export function fieldIn(what: string, place: Place): Field {
   const { path, holders } = place;
   const inContainer = path.slice(0, -1).findLastIndex((name) => /^(containers|initContainers)$/.test(name)) + 1;
   const container = inContainer === 0 ? '' : text(holders[inContainer], 'name');
@@ -112,7 +114,7 @@ function fieldIn(what: string, place: Place): Field {
   const start = container !== '' ? inContainer : Number(isSecretData(place) && path.length > 1);
   const known = holders.indexOf(undefined);
   const absentEnd = known > start ? known : path.length;
-  return { owner, name: shortPath(path.slice(start)), absentName: shortPath(path.slice(start, absentEnd)) };
+  return { owner, start, name: shortPath(path.slice(start)), absentName: shortPath(path.slice(start, absentEnd)) };
 }
 
 /** A key of a free map, such as `data` or `labels`, that differs from the wanted one by case or a typo. */

@@ -1,0 +1,45 @@
+/** Explains that a file is missing, or holds another answer. */
+import { fileOn, pathsOn } from '../../../sim/cluster/observe/machines.ts';
+import type { World } from '../../../sim/cluster/world.ts';
+import { baseName } from '../../../sim/lib/paths.ts';
+import { similarTo } from '../../../sim/lib/schema/did-you-mean.ts';
+import { excerpt, type Sentence } from '../findings.ts';
+
+/** Where a file lands by mistake. */
+const USUAL_DIRECTORIES = ['/opt', '/root', '/tmp', '/home'];
+const ANSWER_LENGTH = 50;
+
+export function explainMissingFile({ kernel: { state } }: World, host: string, path: string): Sentence {
+  const hosts = [...new Set([host, ...state.hosts.keys()])];
+  const other = hosts.find((each) => each !== host && fileOn(state, each, path) !== undefined);
+  if (other !== undefined) return (words) => words.fileElsewhere(path, words.machine(host), words.machine(other));
+  const files = hosts.flatMap((machine) =>
+    USUAL_DIRECTORIES.flatMap((directory) => pathsOn(state, machine, directory))
+      .filter((each) => !each.includes('/.') && !each.includes('/bin/'))
+      .map((each) => ({ machine, path: each, name: baseName(each) })),
+  );
+  const similar = similarTo(
+    baseName(path),
+    files.map(({ name }) => name),
+  );
+  const near = files.find(({ name }) => name === similar);
+  if (near === undefined) return (words) => words.noFile(path, host);
+  const place = near.machine === host ? near.path : `${near.machine}:${near.path}`;
+  return (words) => words.fileInstead(path, words.machine(host), place);
+}
+
+export function explainAnswer(path: string, seen: readonly string[], wanted: readonly string[]): Sentence {
+  const short = (items: readonly string[]) => excerpt(items.join(' '), ANSWER_LENGTH);
+  if (seen.length === 0) return (words) => words.emptyAnswer(path, excerpt(wanted.join(' '), 2 * ANSWER_LENGTH));
+  // Two long answers may differ only in the part that is cut off.
+  if ([seen, wanted].some((items) => items.join(' ').length > ANSWER_LENGTH)) {
+    const [extra, missing] = [
+      seen.filter((word) => !wanted.includes(word)),
+      wanted.filter((word) => !seen.includes(word)),
+    ];
+    if (extra.length > 0 && missing.length > 0) return (words) => words.otherAnswer(path, short(extra), short(missing));
+    if (extra.length > 0) return (words) => words.longerAnswer(path, short(extra));
+    if (missing.length > 0) return (words) => words.fileLacks(path, short(missing));
+  }
+  return (words) => words.otherAnswer(path, short(seen), short(wanted));
+}

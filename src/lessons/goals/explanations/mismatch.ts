@@ -1,0 +1,160 @@
+/** Explains where an object differs from a pattern: the field, the value that was found, and the value that was asked. */
+import { at, record, text } from '../../../sim/lib/fields.ts';
+import { isRecord } from '../../../sim/lib/is-record.ts';
+import { excerpt, type Sentence } from '../findings.ts';
+import { compare, isLike, type Mismatch } from '../object-pattern.ts';
+import { isScalar, type Place } from '../spellings.ts';
+import type { Words } from '../words/en.ts';
+import { fieldIn } from '../words/mismatch.ts';
+
+const VALUE_LENGTH = 48;
+/** For a sentence with a single value. */
+const LONG_VALUE_LENGTH = 90;
+const PATH_LENGTH = 45;
+/** So many maps have these fields that one elsewhere means nothing. */
+const COMMON_FIELDS = ['name', 'port', 'key', 'path', 'value', 'type', 'image', 'app', 'restartPolicy'];
+const GENERATED_FIELDS = ['status', 'managedFields', 'selector'];
+
+/** @param what  the object or its file */
+export function explainMismatch(what: string, first: Mismatch): Sentence {
+  const [mismatch = first] = [first, ...(first.alternatives ?? [])].sort((a, b) => distance(a) - distance(b));
+  const { place, seen, wanted, item } = mismatch;
+  const { owner, start } = fieldIn(what, place);
+  const field = pathText(place.path.slice(start));
+  const isEntry = item === 'missing' && isRecord(wanted);
+  const inOnlyEntry = isEntry && Array.isArray(seen) && seen.length === 1 && compare(seen[0], wanted, place);
+  if (inOnlyEntry) return explainMismatch(what, inOnlyEntry);
+  if (field === 'metadata.generation') return (words) => words.changed(what);
+  if (place.path.at(-1) === 'kubernetes.io/config.source') return (words) => words.notStatic(what);
+  if (/ontainers\.name$/.test(place.path.join('.'))) return otherContainers(what, mismatch);
+  if (seen === undefined) return absentField(what, mismatch);
+  return (words) => {
+    const [who, value, aim] = [owner(words), described(words, seen), described(words, wanted)];
+    if (item === 'extra')
+      return (isScalar(seen) ? words.fieldAlsoHas : words.extraEntry)(
+        who,
+        field,
+        described(words, seen, LONG_VALUE_LENGTH),
+      );
+    if (wanted === null) return words.fieldForbidden(who, field, value);
+    const forbidden = at(wanted, '$not');
+    if (forbidden !== undefined) return words.fieldForbidden(who, field, described(words, offending(seen, forbidden)));
+    const isSearch = at(wanted, '$has') !== undefined;
+    if (isSearch && value.endsWith('…')) return words.fieldOmits(who, field, aim);
+    if (isSearch && isScalar(seen)) return words.fieldWithout(who, field, value, text(wanted, '$has'));
+    if (value === '') return words.fieldNeeds(who, field, aim);
+    if (isEntry && value.endsWith('…'))
+      return words.noEntry(who, field, described(words, [at(wanted, '$any') ?? wanted].flat()[0], LONG_VALUE_LENGTH));
+    return isSearch || item === 'missing'
+      ? words.fieldHasOther(who, field, value, aim)
+      : words.fieldIs(who, field, value, aim);
+  };
+}
+
+/** Of several accepted forms, the learner probably meant the one in which only a value differs. */
+function distance({ place: { path, holders }, seen, wanted }: Mismatch): number {
+  if (!isScalar(wanted) || path.at(-1) === 'name' || holders.at(-1) === undefined) return 2;
+  return seen === undefined ? 1 : 0;
+}
+
+function otherContainers(what: string, { place: { path, holders }, wanted }: Mismatch): Sentence {
+  const field = path.at(-2) ?? '';
+  const names = [at(holders.at(-2), field)].flat().map((container) => text(container, 'name'));
+  return (words) => words.fieldHasOther(what, field, described(words, names), described(words, wanted));
+}
+
+function absentField(what: string, { place, wanted }: Mismatch): Sentence {
+  const { path, holders } = place;
+  const { owner, start } = fieldIn(what, place);
+  const field = pathText(path.slice(start));
+  const other = misplaced(place, wanted);
+  if (other) {
+    const shared = Math.max(0, path.findIndex((name, index) => name !== other[index]) - 1);
+    return (words) => words.fieldMisplaced(what, other.slice(shared).join('.'), path.slice(shared).join('.'));
+  }
+  // The innermost map that exists shows what was written instead: another key, or another kind of probe.
+  const depth = holders.findLastIndex((holder) => holder !== undefined);
+  const keys = Object.keys(record(holders[depth])).filter(
+    (key) => !/(Seconds|Threshold)$|^(\w+\.)?kubernetes\.io\//.test(key),
+  );
+  const hasFewKeys =
+    depth > start && keys.length > 0 && keys.length <= 3 && path[0] !== 'status' && path[depth - 1] !== 'spec';
+  return (words) => {
+    const aim = described(words, wanted, LONG_VALUE_LENGTH);
+    if (hasFewKeys) {
+      const lacking = [pathText(path.slice(depth)), aim].filter(Boolean).join(': ');
+      return words.fieldHasOther(owner(words), pathText(path.slice(start, depth)), described(words, keys), lacking);
+    }
+    const isValue = aim === '' || isScalar(wanted) || at(wanted, '$any') !== undefined;
+    return (isValue ? words.fieldAbsent : words.fieldNeeds)(owner(words), field, aim);
+  };
+}
+
+/** Where else the object has this field with the wanted value, such as a label on a Deployment and not on its pods. */
+function misplaced({ path, holders }: Place, wanted: unknown): readonly string[] | undefined {
+  const name = path.at(-1) ?? '';
+  if (!isScalar(wanted) || COMMON_FIELDS.includes(name)) return undefined;
+  const search = (value: unknown, outer: readonly string[]): (readonly string[])[] => {
+    if (Array.isArray(value)) return value.flatMap((item) => search(item, outer));
+    if (!isRecord(value)) return outer.at(-1) === name && String(value) === String(wanted) ? [outer] : [];
+    return Object.entries(value).flatMap(([key, field]) =>
+      GENERATED_FIELDS.includes(key) ? [] : search(field, [...outer, key]),
+    );
+  };
+  return search(holders[0], []).find((other) => other.join() !== path.join());
+}
+
+/** The part of a value that a pattern forbids. */
+function offending(seen: unknown, forbidden: unknown): unknown {
+  if (Array.isArray(seen) && Array.isArray(forbidden))
+    return seen.filter((item) => forbidden.some((pattern) => isLike(item, pattern)));
+  return isScalar(seen) ? seen : forbidden;
+}
+
+function pathText(path: readonly string[]): string {
+  const whole = path.join('.');
+  return whole.length > PATH_LENGTH && path.length > 2 ? pathText(path.slice(1)) : whole || 'spec';
+}
+
+/** A value or a pattern in plain words: `name: web, port: 80 or 8080`. */
+export function described(words: Words, value: unknown, length = VALUE_LENGTH): string {
+  return excerpt(phrase(words, value, ''), length);
+}
+
+/** @param field  holds the value; only the innermost fields are named */
+function phrase(words: Words, value: unknown, field: string): string {
+  const named = (content: string) => [field, content].filter(Boolean).join(': ');
+  const each = (items: readonly unknown[], separator: string) => {
+    const present = items.filter((item) => item !== null);
+    if (present.every(isScalar)) return named(present.map(scalarText).join(separator));
+    return present.map((item) => phrase(words, item, field)).join(separator);
+  };
+  if (isScalar(value)) return named(scalarText(value));
+  if (Array.isArray(value)) return each(value, ', ');
+  if (!isRecord(value)) return '';
+  const parts = Object.entries(value).map(([name, inner]) => {
+    switch (name) {
+      case '$any':
+        // Further choices are usually other spellings of these.
+        return each([inner].flat().slice(0, 2), words.or);
+      case '$only':
+        return phrase(words, inner, field);
+      case '$has':
+        return named(words.quoted(scalarText(inner)));
+      case '$not':
+        return named(words.otherThan(phrase(words, inner, '')));
+      case '$atLeast':
+        return named(words.atLeast(String(inner)));
+      default:
+        return phrase(words, inner, name === 'name' && field !== '' ? `${field}.name` : name);
+    }
+  });
+  return parts.filter(Boolean).join(', ') || field;
+}
+
+/** Shows a line break at the end, as `echo | base64` leaves it. Maps are compared as JSON, but learners write YAML. */
+function scalarText(value: unknown): string {
+  const written = String(value);
+  if (written === '' || written !== written.trim()) return JSON.stringify(written);
+  return written.includes('":') ? written.replaceAll('":', ': ').replace(/["{}[\]]/g, '') : written;
+}

@@ -1,0 +1,107 @@
+/** Explains that an object is missing or is one too many, by what the cluster has instead. */
+import { partsOfTarget } from '../../../sim/cluster/observe/objects.ts';
+import { findKind } from '../../../sim/k8s/api/kinds.ts';
+import type { KubeObject } from '../../../sim/k8s/api/types.ts';
+import { record, text } from '../../../sim/lib/fields.ts';
+import { similarTo } from '../../../sim/lib/schema/did-you-mean.ts';
+import type { PredicateOf } from '../../task/goal.ts';
+import type { ClusterView } from '../cluster-view.ts';
+import { excerpt, type Sentence } from '../findings.ts';
+import { isLike, mismatchOf } from '../object-pattern.ts';
+import type { Words } from '../words/en.ts';
+import { described, explainMismatch } from './mismatch.ts';
+
+/** Kinds that beginners create in place of each other. */
+const RELATED_KINDS = [
+  ['pod', 'deployment', 'statefulset', 'daemonset', 'job', 'cronjob'],
+  ['configmap', 'secret'],
+  ['role', 'clusterrole'],
+  ['rolebinding', 'clusterrolebinding'],
+  ['persistentvolume', 'persistentvolumeclaim'],
+];
+/** Every namespace has these objects. */
+const GIVEN_NAMES = ['default', 'kube-root-ca.crt'];
+const MOST_LISTED = 4;
+
+export function relatedKinds(kind: string): readonly string[] {
+  return RELATED_KINDS.find((kinds) => kinds.includes(findKind(kind)?.singular ?? '')) ?? [];
+}
+
+export function titleOf(words: Words, { kind, metadata }: KubeObject): string {
+  return words.object(kind, metadata.name, metadata.namespace);
+}
+
+export function explainAbsence(cluster: ClusterView, target: string): Sentence {
+  const { kind, namespace, name } = partsOfTarget(target);
+  const type = findKind(kind) ?? customKind(cluster, kind);
+  if (type === undefined) return (words) => words.noType(kind);
+  const wanted: Sentence = (words) => words.object(type.kind, name, type.namespaced ? namespace : undefined);
+  const isNamesake = ({ metadata }: KubeObject) => metadata.name === name;
+  const all = cluster.all(kind);
+  const other = all.find(isNamesake)?.metadata.namespace;
+  if (other !== undefined) return (words) => words.elsewhere(wanted(words), other);
+  const local = all.filter(({ metadata }) => (metadata.namespace ?? namespace) === namespace);
+  const near =
+    relatedKinds(kind)
+      .flatMap((each) => cluster.all(each))
+      .find(isNamesake) ?? similarlyNamed(name, [...local, ...all]);
+  if (near) return (words) => words.instead(wanted(words), titleOf(words, near));
+  const names = local
+    .map(({ metadata }) => metadata.name)
+    .filter((each) => !GIVEN_NAMES.includes(each) && !each.startsWith('system'));
+  if (names.length === 0 || names.length > MOST_LISTED) return (words) => words.absent(wanted(words));
+  return (words) => words.onlyOthers(wanted(words), excerpt(names.join(', '), 60));
+}
+
+function customKind(cluster: ClusterView, kind: string) {
+  const definition = cluster
+    .all('customresourcedefinitions')
+    .find((each) => [each.metadata.name, ...Object.values(record(each, 'spec', 'names'))].includes(kind));
+  return (
+    definition && {
+      kind: text(definition, 'spec', 'names', 'kind'),
+      namespaced: text(definition, 'spec', 'scope') === 'Namespaced',
+    }
+  );
+}
+
+function similarlyNamed(name: string, objects: readonly KubeObject[]): KubeObject | undefined {
+  // node-2 is another node, not a misspelled node-1.
+  const stem = (each: string) => each.replace(/\d+$/, '');
+  const similar = similarTo(
+    name,
+    objects.map(({ metadata }) => metadata.name).filter((each) => !/\d$/.test(name) || stem(each) !== stem(name)),
+  );
+  return objects.find(({ metadata }) => metadata.name === similar);
+}
+
+/** @param selected  the objects in the predicate's namespace that have its labels */
+export function explainSet(
+  cluster: ClusterView,
+  { type, namespace, where, names, count = 0 }: PredicateOf<'objects'>,
+  selected: readonly KubeObject[],
+): Sentence | undefined {
+  const matching = selected.filter((object) => isLike(object, where, cluster));
+  const extra = matching.find(({ metadata }, index) => (names ? !names.includes(metadata.name) : index >= count));
+  if (extra) {
+    const node = text(where, 'spec', 'nodeName');
+    if (node !== '') return (words) => words.stillOn(titleOf(words, extra), node);
+    const { metadata: _metadata, ...content } = record(where);
+    return (words) => words.unasked(titleOf(words, extra), described(words, content, 60));
+  }
+  const missing = names?.find((name) => !matching.some(({ metadata }) => metadata.name === name));
+  const near = selected.find(
+    (object) => !matching.includes(object) && (missing ?? object.metadata.name) === object.metadata.name,
+  );
+  const mismatch = near && mismatchOf(near, where, cluster);
+  if (near && mismatch) {
+    return explainMismatch(`${near.kind.toLowerCase()}/${near.metadata.name}`, mismatch);
+  }
+  const wanted: Sentence = (words) => words.object(findKind(type)?.kind ?? type, missing ?? '', namespace);
+  if (missing !== undefined) return (words) => words.absent(wanted(words));
+  if (cluster.all(type, namespace).length > 0) return undefined;
+  const other = [type, ...relatedKinds(type)]
+    .flatMap((kind) => cluster.all(kind))
+    .find((object) => isLike(object, where, cluster));
+  return (words) => (other ? words.instead(wanted(words), titleOf(words, other)) : words.absent(wanted(words)));
+}

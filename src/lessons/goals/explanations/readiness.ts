@@ -1,0 +1,109 @@
+/** Explains why an object is not Ready, or has not reached the status that was asked. */
+import { isTrue } from '../../../sim/cluster/observe/objects.ts';
+import { summarizePod } from '../../../sim/k8s/api/pods/pod-row.ts';
+import type { KubeObject, Pod } from '../../../sim/k8s/api/types.ts';
+import { at, integer, objects, text, texts } from '../../../sim/lib/fields.ts';
+import { belongsTo, type ClusterView, podsIn } from '../cluster-view.ts';
+import type { Sentence } from '../findings.ts';
+import { described } from './mismatch.ts';
+
+/** @returns undefined if the object, its pods and its events show no cause */
+export function explainUnready(cluster: ClusterView, object: KubeObject): Sentence | undefined {
+  const {
+    kind,
+    metadata: { name, namespace },
+  } = object;
+  const what = `${kind.toLowerCase()}/${name}`;
+  if (kind === 'Node') {
+    if (isTrue(object, 'Ready')) return undefined;
+    return (words) => words.unreadyBecause(what, conditionMessage(object, 'Ready', 'True').replace(/^.*message:/, ''));
+  }
+  if (kind === 'PersistentVolumeClaim') return unboundClaim(cluster, `pvc/${name}`, object);
+  if (kind === 'PodDisruptionBudget')
+    return (words) =>
+      words.covers(
+        `pdb/${name}`,
+        described(words, at(object, 'spec', 'selector')) || words.nothing,
+        integer(object, 'status', 'expectedPods'),
+      );
+  const target = `${kind}/${namespace}/${name}`;
+  const pods = podsIn(cluster, namespace).filter((pod) => belongsTo(cluster, pod, target));
+  const ofPods = explainPods(cluster, pods);
+  if (ofPods) return ofPods;
+  if (at(object, 'spec', 'replicas') === 0) return (words) => words.scaledToZero(what);
+  if (at(object, 'spec', 'paused') === true) return (words) => words.paused(what);
+  const message = conditionMessage(object, 'ReplicaFailure', 'False') || lastWarning(cluster, object);
+  if (message !== '') return (words) => words.reports(what, message.replace(/^.* is forbidden: /, ''));
+  return kind === 'DaemonSet' ? nodeWithout(cluster, what, pods) : undefined;
+}
+
+function nodeWithout(cluster: ClusterView, what: string, pods: readonly Pod[]): Sentence | undefined {
+  const node = cluster.all('nodes').find(({ metadata }) => !pods.some(({ spec }) => spec.nodeName === metadata.name));
+  const taints = objects(node, 'spec', 'taints').map((taint) => `${text(taint, 'key')}:${text(taint, 'effect')}`);
+  return node && ((words) => words.noPodOn(what, node.metadata.name, taints.join(', ')));
+}
+
+/** Describes the newest pod that is not Ready, because it has the learner's last change. */
+export function explainPods(cluster: ClusterView, pods: readonly Pod[]): Sentence | undefined {
+  const created = (pod: Pod) => Date.parse(pod.metadata.creationTimestamp ?? '');
+  const [pod] = pods
+    .filter((each) => !isTrue(each, 'Ready') && !(each.status?.phase === 'Succeeded' && each.metadata.ownerReferences))
+    .sort((a, b) => created(b) - created(a));
+  if (pod === undefined) return undefined;
+  const [what, { status }] = [`pod/${pod.metadata.name}`, summarizePod(pod)];
+  const container = [
+    ...objects(pod, 'status', 'initContainerStatuses'),
+    ...objects(pod, 'status', 'containerStatuses'),
+  ].find((each) => each['ready'] !== true);
+  if (/ImagePull|ErrImage/.test(status)) return (words) => words.cannotPull(what, text(container, 'image'));
+  const end = at(container, 'state', 'terminated') ?? at(container, 'lastState', 'terminated');
+  const warning = lastWarning(cluster, pod, end === undefined ? undefined : 'Unhealthy');
+  const name = text(container, 'name');
+  if (end !== undefined) {
+    if (/^(Liveness|Startup)/.test(warning)) return (words) => words.restarted(what, warning);
+    const reason = text(end, 'reason');
+    const cause = (reason === 'Error' && cluster.lastLogLine?.(pod, name)) || text(end, 'message') || reason;
+    return (words) => words.containerEnded(what, name, text(end, 'exitCode'), cause);
+  }
+  if (status.startsWith('Init:') && at(container, 'state', 'running')) return (words) => words.initRuns(what, name);
+  const unscheduled = conditionMessage(pod, 'PodScheduled', 'True').replace(
+    /^0\/\d+ nodes are available: |\s(no new claims|preemption:).*/g,
+    '',
+  );
+  const message = unscheduled || warning || text(container, 'state', 'waiting', 'message');
+  if (message === '' && !pod.spec.nodeName) return (words) => words.unscheduled(what);
+  return (words) =>
+    status === 'Running' ? words.unreadyBecause(what, message) : words.stateBecause(what, status, message);
+}
+
+function unboundClaim(cluster: ClusterView, what: string, claim: KubeObject): Sentence | undefined {
+  if (text(claim, 'status', 'phase') !== 'Pending') return undefined;
+  const [className, volume] = [text(claim, 'spec', 'storageClassName') || '""', text(claim, 'spec', 'volumeName')];
+  const request = [
+    text(claim, 'spec', 'resources', 'requests', 'storage'),
+    ...texts(claim, 'spec', 'accessModes'),
+    `storageClassName: ${className}`,
+  ];
+  const holder = text(cluster.named(`pv/${volume}`), 'spec', 'claimRef', 'name');
+  if (holder !== '' && holder !== claim.metadata.name) return (words) => words.volumeTaken(what, holder);
+  return (words) => words.unbound(what, request.join(', '));
+}
+
+function conditionMessage(object: KubeObject, type: string, healthy: string): string {
+  return text(
+    objects(object, 'status', 'conditions').find((each) => each['type'] === type && each['status'] !== healthy),
+    'message',
+  );
+}
+
+function lastWarning(cluster: ClusterView, { metadata }: KubeObject, reason?: string): string {
+  const event = cluster
+    .all('events', metadata.namespace)
+    .findLast(
+      (each) =>
+        each['type'] === 'Warning' &&
+        text(each, 'involvedObject', 'uid') === metadata.uid &&
+        (reason === undefined || each['reason'] === reason),
+    );
+  return text(event, 'message').replace(/Get "[^"]*": |^MountVolume\S* failed for |^Error: /, '');
+}
