@@ -15,7 +15,10 @@ function isDeclaring({ file, node }: Place): boolean {
   if (TABLE_NODES.has(node) || /(help|flag-usage|command-table|real-options|kubectl\/commands)\.ts$/.test(file))
     return true;
   if (node.type === 'Property')
-    return !file.startsWith('src/sim/sh/') && /^(flags|flagHelp|flagValues|subcommands|complete)$/.test(nameOf(node));
+    return (
+      !file.startsWith('src/sim/sh/') &&
+      /^(examples|flags|flagHelp|flagValues|subcommands|complete)$/.test(nameOf(node))
+    );
   return (
     node.type === 'VariableDeclarator' &&
     /_FLAGS$|^(commands|handlers|HANDLERS|unsplit|deprecated|DEPRECATED|kubectlNoOptionDefaults)$/.test(nameOf(node))
