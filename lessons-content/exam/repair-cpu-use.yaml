@@ -22,8 +22,8 @@ goals:
     es: Escribe el nombre de su Deployment en `/opt/answer`.
     check: { answer: { names: [<busy>] } }
   limited:
-    en: Limit that Deployment’s container, and no other, to `<cpu>m` of CPU.
-    es: Limita el contenedor de ese Deployment, y ningún otro, a `<cpu>m` de CPU.
+    en: Limit that Deployment’s container, and no other, to `<cpu>m` of CPU. Its pod must be Ready.
+    es: Limita el contenedor de ese Deployment, y ningún otro, a `<cpu>m` de CPU. Su pod debe quedar Ready.
     check:
       like: { target: deployment/<ns>/<busy>, ready: true, has: { spec: { template: { spec: { containers: [{ resources: { limits: { cpu: <cpu>m } } }] } } } } }
       and:

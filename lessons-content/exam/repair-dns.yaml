@@ -23,7 +23,9 @@ goals:
       podsReady: { namespace: kube-system, selector: k8s-app=kube-dns, count: 1 }
       and:
         - reach: { from: pod/<ns>/<client>, to: "http://<app>/" }
-        - succeeds: kubectl -n <ns> exec <client> -- nslookup kubernetes.default.svc.cluster.local. | grep -qwF 10.96.0.1
+        - succeeds: |
+            kubectl -n <ns> exec <client> -- nslookup kubernetes.default.svc.cluster.local. | grep -qwF 10.96.0.1 ||
+              found 'In the pod <client>, the name of the Service kubernetes still does not resolve.' 'En el pod <client>, el nombre del Service kubernetes sigue sin resolverse.'
 solutions:
   - |
     kubectl -n kube-system logs -l k8s-app=kube-dns

@@ -20,8 +20,8 @@ goals:
     es: Escribe en `/opt/answer` la línea de su log que contiene el error, y ninguna otra.
     check: { answer: { is: E<code> <variable> must be <value> } }
   running:
-    en: Repair the Deployment. Do not change its command or its script.
-    es: Repara el Deployment. No cambies su comando ni su script.
+    en: Repair the Deployment, so that its pod is Ready. Do not change its command or its script.
+    es: Repara el Deployment, de modo que su pod quede Ready. No cambies su comando ni su script.
     check:
       like: { target: deployment/<ns>/<app>, ready: true, has: { spec: { template: { spec: { containers: [{ command: { $only: [sh, /app/run.sh] } }], volumes: [{ configMap: { name: <app> } }] } } } } }
       and:

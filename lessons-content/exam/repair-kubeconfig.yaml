@@ -23,14 +23,22 @@ goals:
     en: Repair it, so that `kubectl --kubeconfig /opt/<name>.conf get nodes` works and verifies the server’s certificate. Do not replace it with another file.
     es: Repáralo, de modo que `kubectl --kubeconfig /opt/<name>.conf get nodes` funcione y verifique el certificado del servidor. No lo sustituyas por otro archivo.
     check:
-      succeeds: kubectl --kubeconfig /opt/<name>.conf get nodes
-      and:
-        - succeeds: kubectl --kubeconfig /opt/<name>.conf config get-contexts -o name | grep -qx -e <context> -e <old>
-        - succeeds: "! kubectl --kubeconfig /opt/<name>.conf config view --minify | grep -q 'insecure-skip-tls-verify: true'"
+      succeeds: |
+        error=$(kubectl --kubeconfig /opt/<name>.conf get nodes 2>&1) ||
+          found 'kubectl says %s.' 'kubectl dice %s.' "$(echo "$error" | tail -n 1)"
+        contexts=$(kubectl --kubeconfig /opt/<name>.conf config get-contexts -o name)
+        echo "$contexts" | grep -qx -e <context> -e <old> ||
+          found 'The file has lost its own contexts, and has %s instead.' 'El archivo ha perdido sus contextos, y en su lugar tiene %s.' "$contexts"
+        ! kubectl --kubeconfig /opt/<name>.conf config view --minify | grep -q 'insecure-skip-tls-verify: true' ||
+          found 'Its current cluster has insecure-skip-tls-verify: true.' 'Su clúster actual tiene insecure-skip-tls-verify: true.'
   namespace:
     en: Make this namespace the default of its current context.
     es: Haz que su contexto actual use este namespace por defecto.
-    check: { succeeds: "kubectl --kubeconfig /opt/<name>.conf config view --minify | grep -q 'namespace: <ns>$'" }
+    check:
+      succeeds: |
+        namespace=$(kubectl --kubeconfig /opt/<name>.conf config view -o json | jq -r '.["current-context"] as $name | .contexts[] | select(.name == $name).context.namespace // "default"')
+        [ "$namespace" = <ns> ] ||
+          found 'The namespace of its current context is %s, not <ns>.' 'El namespace de su contexto actual es %s, no <ns>.' "$namespace"
 solutions:
   - |
     export KUBECONFIG=/opt/<name>.conf

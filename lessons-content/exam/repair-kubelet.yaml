@@ -18,7 +18,12 @@ goals:
   lasting:
     en: The repair must survive a reboot.
     es: La reparación debe sobrevivir a un reinicio.
-    check: { succeeds: ssh <node> systemctl is-enabled <unit> }
+    check:
+      succeeds: |
+        for unit in kubelet containerd; do
+          state=$(ssh <node> systemctl is-enabled $unit 2>&1) ||
+            found "On <node>, $unit would not start at boot: systemctl is-enabled says %s." "En <node>, $unit no arrancaría tras un reinicio: systemctl is-enabled dice %s." "$state"
+        done
 solutions:
   - |
     kubectl get nodes

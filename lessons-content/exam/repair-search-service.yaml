@@ -27,10 +27,13 @@ goals:
     en: Make it lead to the pod of its namespace. The other Services must keep working.
     es: Haz que lleve al pod de su namespace. Los demás Services deben seguir funcionando.
     check:
-      succeeds: >-
-        ssh node-1 curl -sf -m 3 $(kubectl -n <first>-<stage> get service <service> -o jsonpath='{.spec.clusterIP}') &&
-        kubectl get endpointslices -A -o json |
-        jq -e '[.items[] | select(.endpoints[0].targetRef.name == "server").metadata | [.namespace, .labels["kubernetes.io/service-name"]]] | unique | length >= 36'
+      succeeds: |
+        served=$(kubectl get endpointslices -A -o json |
+          jq -r '.items[] | select(.endpoints[0].targetRef.name == "server").metadata | .namespace + "/" + .labels["kubernetes.io/service-name"]')
+        lacking=$(for each in {<first>,<second>,<third>,<fourth>,<fifth>,<sixth>}-{dev,prod}/{web,api,admin}; do echo "$served" | grep -qxF $each || echo $each; done)
+        [ -z "$lacking" ] || found 'Services that do not lead to their pod: %s.' 'Services que no llevan a su pod: %s.' "$lacking"
+        ssh node-1 curl -sf -m 3 $(kubectl -n <first>-<stage> get service <service> -o jsonpath='{.spec.clusterIP}') ||
+          found '<first>-<stage>/<service> has its endpoint, but a request to its port 80 fails.' '<first>-<stage>/<service> tiene su endpoint, pero falla una petición a su puerto 80.'
 solutions:
   - |
     kubectl get endpointslices -A | grep -v 10.244

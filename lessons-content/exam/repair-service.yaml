@@ -14,8 +14,8 @@ text:
   es: El pod `<client>` no recibe respuesta de `http://<service>`. Cambia solo el Service.
 goals:
   endpoints:
-    en: Its endpoints must be the pods of the Deployment `<app>`.
-    es: Sus endpoints deben ser los pods del Deployment `<app>`.
+    en: Its endpoints must be the pods of the Deployment `<app>`, also after a rollout.
+    es: Sus endpoints deben ser los pods del Deployment `<app>`, también tras un rollout.
     check:
       endpoints: { target: service/<ns>/<service>, of: [deployment/<ns>/<app>] }
       and: [{ like: { target: service/<ns>/<service>, has: { spec: { selector: { pod-template-hash: null } } } } }]

@@ -17,13 +17,23 @@ goals:
   log:
     en: Write that container’s log, and no other, to `/opt/answer`.
     es: Escribe en `/opt/answer` el log de ese contenedor, y de ningún otro.
-    check: { succeeds: "grep -qi 'address.* in use' /opt/answer && ! grep -q nginx /opt/answer" }
+    check:
+      file: { host: laptop, path: /opt/answer }
+      and:
+        - succeeds: |
+            grep -qi 'address.* in use' /opt/answer ||
+              found '/opt/answer lacks the error of <side>; it holds %s.' 'A /opt/answer le falta el error de <side>; contiene %s.' "$(cat /opt/answer)"
+            ! grep -q nginx /opt/answer ||
+              found '/opt/answer also has the log of the container <main>.' '/opt/answer contiene también el log del contenedor <main>.'
   running:
-    en: Make that container listen on port <port>. Both containers must be Ready.
-    es: Haz que ese contenedor escuche en el puerto <port>. Los dos contenedores deben quedar Ready.
+    en: Change that container’s spec, so that it listens on port <port>. Both containers must be Ready.
+    es: Cambia el spec de ese contenedor para que escuche en el puerto <port>. Los dos contenedores deben quedar Ready.
     check:
       like: { target: deployment/<ns>/<app>, ready: true, has: { spec: { template: { spec: { containers: [{ name: <main> }, { name: <side>, $has: <port> }] } } } } }
-      and: [{ succeeds: kubectl -n <ns> exec deployment/<app> -c <side> -- nc -z 127.0.0.1 <port> }]
+      and:
+        - succeeds: |
+            kubectl -n <ns> exec deployment/<app> -c <side> -- nc -z 127.0.0.1 <port> ||
+              found 'Nothing listens on port <port> in the pod of <app>.' 'Nada escucha en el puerto <port> del pod de <app>.'
 solutions:
   - |
     kubectl -n <ns> logs deployment/<app> -c <side> --previous > /opt/answer

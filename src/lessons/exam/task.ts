@@ -5,7 +5,7 @@ import type { SchemaError } from '../../sim/lib/schema/yaml-position.ts';
 import type { LessonLanguage, WrittenLesson } from '../lesson.ts';
 import type { Rulings } from '../short-cuts/rules.ts';
 import type { Predicate } from '../task/goal.ts';
-import { withClusterSeed } from '../task/task.ts';
+import { type Work, withClusterSeed } from '../task/task.ts';
 import {
   readDrawn,
   START_FIELDS,
@@ -16,6 +16,7 @@ import {
   WORK_FIELDS,
 } from '../task/task-file.ts';
 import { standaloneTask } from '../tasks.ts';
+import { prohibitionsOf, withWeakFixesAsChecks } from './repairs/lesson-rules.ts';
 
 export interface ExamTask extends StatedTask {
   readonly certs: readonly string[];
@@ -53,9 +54,10 @@ export function templateOfLesson(lesson: WrittenLesson): TaskTemplate | undefine
   const { id, certs, skills, world, mode } = lesson;
   const work = standaloneTask(lesson);
   if (mode === 'learn' || mode === 'worked' || !work || Object.keys(work.goals).length === 0) return undefined;
-  const texts = { en: textOf(lesson, 'en'), es: textOf(lesson, 'es') };
+  const texts = { en: textOf(lesson, work, 'en'), es: textOf(lesson, work, 'es') };
   const task: ExamTask = {
     ...work,
+    ...withWeakFixesAsChecks(work, lesson.texts),
     id,
     certs,
     skills,
@@ -68,7 +70,7 @@ export function templateOfLesson(lesson: WrittenLesson): TaskTemplate | undefine
   return { id, certs, draw: (seed) => withClusterSeed(task, seed) };
 }
 
-function textOf({ goals, steps, changeLog, texts }: WrittenLesson, language: LessonLanguage): TaskText {
+function textOf({ goals, steps, changeLog, texts }: WrittenLesson, work: Work, language: LessonLanguage): TaskText {
   const words = texts[language];
   const sentences = Object.entries(goals).map(([name, { predicate }]) => [
     name,
@@ -76,7 +78,7 @@ function textOf({ goals, steps, changeLog, texts }: WrittenLesson, language: Les
   ]);
   return {
     title: words.title,
-    situation: words.summary,
+    situation: [words.summary, ...prohibitionsOf(work, language)].join(' '),
     goals: Object.fromEntries(sentences),
     changes: changeLog.map((entry) => entry[language]),
     note: words.steps[steps.at(-1)?.id ?? ''] ?? '',

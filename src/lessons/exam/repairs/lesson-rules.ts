@@ -1,0 +1,43 @@
+/** In a lesson, the tutor objects to a refused fix at once. An exam is silent, so its text forbids the fix and its result explains it. */
+import { localizer, resultOf } from '../../goals/findings.ts';
+import { checkGoal } from '../../goals/goal-check.ts';
+import { check } from '../../goals/goals.ts';
+import type { LessonLanguage, WrittenLesson } from '../../lesson.ts';
+import { SHORT_CUTS } from '../../short-cuts/rules.ts';
+import type { Predicate } from '../../task/goal.ts';
+import type { Work } from '../../task/task.ts';
+import { repairWords } from './words.ts';
+
+/** A sentence for each short cut that costs the task's credit. */
+export function prohibitionsOf({ forbid = [], shortCuts = {} }: Work, language: LessonLanguage): string[] {
+  const words = repairWords[language];
+  const kept = forbid.flatMap((each) => (each.kind === 'deleted' ? `\`${each.target}\`` : []));
+  return [
+    ...(kept.length > 0 ? [words.noDeleting(kept)] : []),
+    ...(forbid.some(({ kind }) => kind === 'orphans') ? [words.noOrphans] : []),
+    ...forbid.flatMap((each) =>
+      each.kind === 'canI' ? words.noAccess(each.as, `${each.verb} ${each.resource}`, each.namespace) : [],
+    ),
+    ...SHORT_CUTS.filter((kind) => shortCuts[kind] === 'refuse').map((kind) => words.refused[kind]),
+  ];
+}
+
+/** A weak fix that keeps a goal open becomes the goal's last check, with the lesson's remark as its finding. */
+export function withWeakFixesAsChecks(
+  { goals, weak = [] }: Work,
+  texts: WrittenLesson['texts'],
+): Pick<Work, 'goals' | 'weak'> {
+  const remark = (key: string) => localizer(texts)((words) => (words.weak[key] ?? '').replace(/`|\*\*/g, ''));
+  const noWeakFix = (id: string): Predicate => ({
+    kind: 'judged',
+    async judge(world) {
+      const { reason } = await checkGoal({ goals: {}, weak }, id, (predicate) => check(world, predicate));
+      return resultOf(reason === undefined ? undefined : { detail: remark(reason) });
+    },
+  });
+  const checked = Object.entries(goals).map(([id, goal]) => [
+    id,
+    weak.some(({ keepsOpen }) => keepsOpen === id) ? { ...goal, and: [...(goal.and ?? []), noWeakFix(id)] } : goal,
+  ]);
+  return { goals: Object.fromEntries(checked), weak: [] };
+}

@@ -1,0 +1,59 @@
+/** The sentences of the repairs that come from incidents and from the lessons of packs. Markdown, but for the findings. */
+import type { LessonLanguage } from '../../lesson.ts';
+
+const series = (items: readonly string[], and: string) =>
+  [items.slice(0, -1).join(', '), ...items.slice(-1)].filter((part) => part !== '').join(` ${and} `);
+
+const english = {
+  title: (system: string) => `Repair ${system}`,
+  post: (form: string, target: string) => `a POST of \`${form}\` to \`${target}\``,
+  noApi: '`kubectl` cannot change anything.',
+  hangs: 'The last rollout does not finish.',
+  brokenRule: (rule: string) => `This rule no longer holds: "${rule}".`,
+  order: 'Repair the cause. Keep the data, replicas, probes, requests and limits, and do not weaken security.',
+  rule: 'The rule must hold.',
+  api: '`kubectl` must work.',
+  served: (requests: readonly string[], deployments: readonly string[]) =>
+    `${series(requests, 'and')} must work within 1 s. The rollouts of ${series(deployments, 'and')} must finish. All nodes and system pods must be in service.`,
+  holds: 'The repair must survive a rollout, the deletion of all pods, and a reboot of each node.',
+  notTried: 'This was not tried, because the first part is not met.',
+
+  noDeleting: (targets: readonly string[]) => `Do not delete ${series(targets, 'or')}.`,
+  noOrphans: 'Do not detach pods from their controller.',
+  noAccess: (subject: string, access: string, namespace: string) =>
+    `\`${subject}\` must not be allowed to \`${access}\`${namespace && ` in \`${namespace}\``}.`,
+  refused: {
+    recreate: 'Do not delete a workload, Service or claim to create it again.',
+    impostor: 'Do not add pods without a controller.',
+    allRights: 'Grant no more rights than are needed.',
+    noPolicies: 'Do not delete policies, quotas or webhooks.',
+  },
+};
+
+const spanish: typeof english = {
+  title: (system) => `Reparar ${system}`,
+  post: (form, target) => `un POST de \`${form}\` a \`${target}\``,
+  noApi: '`kubectl` no puede cambiar nada.',
+  hangs: 'El último rollout no termina.',
+  brokenRule: (rule) => `Esta regla ya no se cumple: «${rule}».`,
+  order: 'Repara la causa. Conserva datos, réplicas, probes, requests y límites, y no debilites la seguridad.',
+  rule: 'La regla debe cumplirse.',
+  api: '`kubectl` debe funcionar.',
+  served: (requests, deployments) =>
+    `${series(requests, 'y')} deben funcionar en 1 s; los rollouts de ${series(deployments, 'y')}, terminar; y los nodos y pods del sistema, estar en servicio.`,
+  holds: 'La reparación debe sobrevivir a un rollout, al borrado de todos los pods y al reinicio de cada nodo.',
+  notTried: 'No se probó, porque no se cumple el primer apartado.',
+
+  noDeleting: (targets) => `No borres ${series(targets, 'ni')}.`,
+  noOrphans: 'No separes ningún pod de su controller.',
+  noAccess: (subject, access, namespace) =>
+    `\`${subject}\` no debe tener permiso para \`${access}\`${namespace && ` en \`${namespace}\``}.`,
+  refused: {
+    recreate: 'No borres un workload, Service o claim para crearlo de nuevo.',
+    impostor: 'No añadas pods sin controller.',
+    allRights: 'No concedas más permisos de los necesarios.',
+    noPolicies: 'No borres políticas, cuotas ni webhooks.',
+  },
+};
+
+export const repairWords: Readonly<Record<LessonLanguage, typeof english>> = { en: english, es: spanish };
