@@ -7,7 +7,7 @@ import { EXAM_FOLDER, loadTasks, openExamLibrary } from '../../src/lessons/exam/
 import { EXAMS, MAX_TASKS, USUAL_TASKS } from '../../src/lessons/exam/plan.ts';
 import { attemptsOfExam, resultOf } from '../../src/lessons/exam/result.ts';
 import { beginSitting } from '../../src/lessons/exam/sitting.ts';
-import { readExamTask } from '../../src/lessons/exam/task.ts';
+import { readExamTask, templateOfLesson } from '../../src/lessons/exam/task.ts';
 import { runTaskTrial } from '../../src/lessons/exam/verify.ts';
 import { headOf, LANGUAGES } from '../../src/lessons/lesson.ts';
 import { enter, prepare } from '../../src/lessons/start/prepare.ts';
@@ -149,6 +149,17 @@ test('the lessons of a pack join the tasks, but built-in lessons do not', () => 
   const added = library.templates.slice(templates.length).filter(({ id }) => !id.startsWith('incident-'));
   expect(added.map(({ id }) => id)).toEqual(['service-selector']);
   expect(JSON.stringify(added[0]?.draw(1).texts.en.goals)).toContain('http://web');
+});
+
+test('a task from a lesson forbids its short cuts in its text, and explains a weak fix', async () => {
+  const taskOf = (id: string) => templateOfLesson(lessons.find((each) => each.id === id)!)!.draw(1);
+  expect(taskOf('behind-the-first').texts.en.situation).toMatch(/Do not delete .*`service\/(default\/)?web`/);
+  const lesson = lessons.find(({ id }) => id === 'db-not-found')!;
+  const { run, say: remark } = lesson.weak!.find(({ keepsOpen }) => keepsOpen === 'lunch')!;
+  const { shell, world } = await prepare(lesson);
+  await shell.runScript(run.join('\n'));
+  const { found } = await grade(world, taskOf(lesson.id), ['lunch'], { patienceSeconds: 60 });
+  expect(found['lunch']?.es).toBe(lesson.texts.es.weak[remark]?.replaceAll('`', ''));
 });
 
 test('a task earns credit part by part, and an answer must not list other candidates', async () => {

@@ -6,6 +6,7 @@ import type { Mark } from '../task/mark.ts';
 import type { Change } from '../task/task.ts';
 import type { Choices } from '../task/values.ts';
 import type { LocalizedText } from '../texts/localized-text.ts';
+import type { Demand } from './judge/failure.ts';
 import type { Area, IncidentPlan } from './plan.ts';
 
 export interface Catalogue {
@@ -157,6 +158,8 @@ export interface Draft {
   readonly changes: readonly StoryChange[];
   /** Identifies the catalogue from which the draft was drawn. An incident saved by release 1.1.0 has none. */
   readonly catalogueMark?: string | undefined;
+  /** The parts of the night that an exam's task does not ask for. An incident has none. */
+  readonly unasked?: readonly Demand[];
 }
 
 export type VisitorsSymptom =

@@ -8,8 +8,7 @@ import type { Draft } from './incident.ts';
 import { goalsOf } from './judge/live-goals.ts';
 import { healthyWorld } from './system-world.ts';
 
-/** @param isWatched  see `goalsOf` */
-export function taskOfDraft(draft: Draft, files: Files | undefined, isWatched = true): Task {
+export function taskOfDraft(draft: Draft, files: Files | undefined): Task {
   const { system, causes, changes } = draft;
   return {
     id: system.id,
@@ -18,7 +17,7 @@ export function taskOfDraft(draft: Draft, files: Files | undefined, isWatched = 
     world: healthyWorld(system),
     isWorldShared: true,
     changes,
-    goals: goalsOf(draft, files, isWatched),
+    goals: goalsOf(draft, files, true),
     solutions: [solutionOf(draft)],
     // A lesson's run would compare with the broken start. The judge asks the same detector, and compares with the healthy system.
     shortCuts: rulingForAll('right'),

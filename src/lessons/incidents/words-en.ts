@@ -81,7 +81,6 @@ export const english = {
     };
     return headlines[symptom.kind] ?? `${what} ${outcome(symptom)}`;
   },
-  somethingBroke: ({ title }: System) => `Something is wrong with ${title.en}.`,
   recentChanges: 'Recent changes',
   where: ({ about, namespace, host }: System) =>
     `${about.en} All are in the namespace \`${namespace}\`, at \`http://${host}\`.`,

@@ -81,7 +81,6 @@ export const spanish: IncidentWords = {
     };
     return headlines[symptom.kind] ?? `${what} ${outcome(symptom)}`;
   },
-  somethingBroke: ({ title }) => `Algo va mal en ${title.es}.`,
   recentChanges: 'Cambios recientes',
   where: ({ about, namespace, host }) =>
     `${about.es} Todo está en el namespace \`${namespace}\`, en \`http://${host}\`.`,

@@ -1,6 +1,7 @@
 /** The cheap half of `verify --causes`, for every cause. CI runs the whole proof for those in .ci/seeds, and `.ci/run full causes` for all. */
 import { expect, test } from 'vitest';
 import { nodeFiles } from '../../../src/host/nodejs/files.ts';
+import { statedSymptom } from '../../../src/lessons/exam/repairs/symptoms.ts';
 import { openCatalogue } from '../../../src/lessons/incidents/catalogue.ts';
 import { draftOfCause, solutionOf } from '../../../src/lessons/incidents/draft.ts';
 import type { Draft } from '../../../src/lessons/incidents/incident.ts';
@@ -29,7 +30,13 @@ const tested = sweep([...drafts], ([id]) => SAMPLE.includes(id));
 
 test.each(tested)('%s breaks its system, and its cure brings service back', async (_id, draft) => {
   // It throws if there is no symptom.
-  const { world } = await setUpDraft(draft, plan, nodeFiles);
+  const { world, incident } = await setUpDraft(draft, plan, nodeFiles);
+  const [stated, { kind, status, of }] = [statedSymptom(draft), incident.symptom];
+  if (stated)
+    expect(
+      [stated.kind, stated.status, (stated.journey ?? stated.fence)?.en],
+      'the symptom that the exam states',
+    ).toEqual([kind, status, of?.en]);
   await runCure(world, solutionOf(draft));
   expect(await awaitService(world, draft, nodeFiles)).toEqual([]);
   expect(world.crashes).toEqual([]);

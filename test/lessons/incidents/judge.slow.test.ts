@@ -58,14 +58,22 @@ test.each([
   await expect(proveDraft(draft, plan)).rejects.toThrow(reason);
 });
 
-test('a repair in the exam comes from the catalogue, and its solution earns full credit', async () => {
+test('a repair in the exam comes from the catalogue, and loses credit only for what its text forbids', async () => {
   const [template] = repairTemplates(shopWith(causeOf('ingress-class')), nodeFiles);
   const task = template!.draw(1, 42);
   const { world, shell } = enter((await setUp(task, nodeFiles)).world);
   const unmet = await unmetGoals(world, task);
   expect(unmet).toEqual(['served', 'holds']);
   await shell.runScript(task.solutions[0]!.join('\n'));
+  // An incident refuses this strategy.
+  const patch = JSON.stringify({ spec: { strategy: { type: 'Recreate', rollingUpdate: null } } });
+  expect(await runIn(world, `kubectl patch deployment api -p '${patch}'`)).toMatchObject({ exitCode: 0 });
   expect(await grade(world, task, unmet)).toMatchObject({ credit: 1 });
+  const foundNow = async () => (await grade(world, task, unmet, { patienceSeconds: 0 })).found;
+  await runIn(world, 'kubectl scale deployment api --replicas=1; sleep 10');
+  expect(await foundNow()).toEqual({ holds: expect.objectContaining({ en: expect.stringContaining('fewer pods') }) });
+  await runIn(world, 'kubectl cordon node-1');
+  expect((await foundNow())['served']?.en).toBe('The node node-1 is out of service.');
 });
 
 test.each([1, 2, 3])('a database with a read-only data volume says so and exits, in system %i', async (seed) => {

@@ -7,16 +7,17 @@ const series = (items: readonly string[], and: string) =>
 const english = {
   title: (system: string) => `Repair ${system}`,
   post: (form: string, target: string) => `a POST of \`${form}\` to \`${target}\``,
+  reported: (request: string) => `Visitors report that ${request}`,
   noApi: '`kubectl` cannot change anything.',
   hangs: 'The last rollout does not finish.',
   brokenRule: (rule: string) => `This rule no longer holds: "${rule}".`,
-  order: 'Repair the cause. Keep the data, replicas, probes, requests and limits, and do not weaken security.',
+  order: 'Repair the cause. Keep the data, replicas, probes, requests, limits and security from before the fault.',
   rule: 'The rule must hold.',
   api: '`kubectl` must work.',
   served: (requests: readonly string[], deployments: readonly string[]) =>
-    `${series(requests, 'and')} must work within 1 s. The rollouts of ${series(deployments, 'and')} must finish. All nodes and system pods must be in service.`,
+    `${series(requests, 'and')} must work, each within 1 s. The rollouts of ${series(deployments, 'and')} must finish. All nodes and system pods must be in service.`,
   holds: 'The repair must survive a rollout, the deletion of all pods, and a reboot of each node.',
-  notTried: 'This was not tried, because the first part is not met.',
+  notTried: 'Not tried, because the first part fails.',
 
   noDeleting: (targets: readonly string[]) => `Do not delete ${series(targets, 'or')}.`,
   noOrphans: 'Do not detach pods from their controller.',
@@ -33,16 +34,17 @@ const english = {
 const spanish: typeof english = {
   title: (system) => `Reparar ${system}`,
   post: (form, target) => `un POST de \`${form}\` a \`${target}\``,
+  reported: (request) => `Los visitantes avisan de que ${request}`,
   noApi: '`kubectl` no puede cambiar nada.',
   hangs: 'El último rollout no termina.',
   brokenRule: (rule) => `Esta regla ya no se cumple: «${rule}».`,
-  order: 'Repara la causa. Conserva datos, réplicas, probes, requests y límites, y no debilites la seguridad.',
+  order: 'Repara la causa. Conserva los datos, réplicas, probes, requests, límites y seguridad de antes del fallo.',
   rule: 'La regla debe cumplirse.',
   api: '`kubectl` debe funcionar.',
   served: (requests, deployments) =>
-    `${series(requests, 'y')} deben funcionar en 1 s; los rollouts de ${series(deployments, 'y')}, terminar; y los nodos y pods del sistema, estar en servicio.`,
+    `${series(requests, 'y')} deben funcionar en 1 s. Los rollouts de ${series(deployments, 'y')} deben terminar. Los nodos y pods del sistema deben estar en servicio.`,
   holds: 'La reparación debe sobrevivir a un rollout, al borrado de todos los pods y al reinicio de cada nodo.',
-  notTried: 'No se probó, porque no se cumple el primer apartado.',
+  notTried: 'No se probó, porque falla el primer apartado.',
 
   noDeleting: (targets) => `No borres ${series(targets, 'ni')}.`,
   noOrphans: 'No separes ningún pod de su controller.',

@@ -8,7 +8,7 @@ export interface Failure {
   readonly detail: LocalizedText;
 }
 
-/** The parts of the night that are left out where a pack's own cure fails them. */
+/** The parts of the night that are left out where a pack's own cure fails them, or where an exam does not ask for them. */
 export type Demand = 'records' | 'strangers' | 'cluster' | 'pods' | 'reboots' | 'hours';
 
 /** A failure in the night. */

@@ -42,7 +42,7 @@ export function morningFinding(holds: GoalState | undefined): LocalizedText | un
   return [noDetail, serviceFirst, trying].some(({ en }) => en === holds?.detail.en) ? undefined : holds?.detail;
 }
 
-function judged(findLack: (world: World) => Promise<LocalizedText | undefined>): Predicate {
+export function judged(findLack: (world: World) => Promise<LocalizedText | undefined>): Predicate {
   return {
     kind: 'judged',
     async judge(world) {

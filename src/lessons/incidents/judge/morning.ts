@@ -40,7 +40,7 @@ export async function judgeMorning(
   const start = await neutralCopyOf(world, draft, files);
   const shortCut = await judgeShortCuts(start, draft, files);
   if (shortCut) return { check: 'short-cuts', detail: shortCut };
-  let found = await tryNight(start, draft, { leftOut: [], isWanted });
+  let found = await tryNight(start, draft, { leftOut: draft.unasked ?? [], isWanted });
   if (found?.demand !== undefined && isWanted()) {
     const leftOut = demandsOf(await shortfallsOfCure(draft, files));
     if (leftOut.includes(found.demand)) found = await tryNight(start, draft, { leftOut, isWanted });

@@ -1,0 +1,34 @@
+/** The checks of an incident's judge that the text of an exam's repair asks for. */
+import type { Files } from '../../../platform/files.ts';
+import type { World } from '../../../sim/cluster/world.ts';
+import { localizer } from '../../goals/findings.ts';
+import type { Draft } from '../../incidents/incident.ts';
+import { clusterTrouble } from '../../incidents/judge/cluster.ts';
+import { goalsOf, judged } from '../../incidents/judge/live-goals.ts';
+import { judgeService } from '../../incidents/judge/service.ts';
+import type { CauseRulings } from '../../short-cuts/rules.ts';
+import type { Goal } from '../../task/goal.ts';
+import { repairWords } from './words.ts';
+
+/** The text does not forbid these. They fail a repair only if it does not survive new pods or a reboot. */
+const NOT_FORBIDDEN: CauseRulings = {
+  impostor: 'right',
+  pinnedAddress: 'right',
+  pinnedNode: 'right',
+  anyNode: 'right',
+  worseReleases: 'right',
+};
+
+const notTried = localizer(repairWords)((words) => words.notTried);
+
+export function repairGoals(draft: Draft, files: Files): Record<'served' | 'holds', Goal> {
+  const causes = draft.causes.map((cause) => ({ ...cause, shortCuts: { ...cause.shortCuts, ...NOT_FORBIDDEN } }));
+  const { served, holds } = goalsOf({ ...draft, causes, unasked: ['hours', 'strangers'] }, files, false);
+  // Pods leave a broken node by themselves, so service alone could return without a repair.
+  const lackIn = async (world: World) =>
+    ((await judgeService(world, draft, files))[0] ?? clusterTrouble(world, draft))?.detail;
+  return {
+    served: { predicate: judged(lackIn), stableForSeconds: served.stableForSeconds },
+    holds: { ...holds, predicate: judged(async (world) => (await lackIn(world)) && notTried), and: [holds.predicate] },
+  };
+}
