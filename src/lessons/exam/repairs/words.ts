@@ -12,7 +12,7 @@ const english = {
   hangs: 'The last rollout does not finish.',
   brokenRule: (rule: string) => `This rule no longer holds: "${rule}".`,
   order: 'Repair the cause. Keep the data, replicas, probes, requests, limits and security from before the fault.',
-  rule: 'The rule must hold.',
+  rule: 'Restore the rule.',
   api: '`kubectl` must work.',
   served: (requests: readonly string[], deployments: readonly string[]) =>
     `${series(requests, 'and')} must work, each within 1 s. The rollouts of ${series(deployments, 'and')} must finish. All nodes and system pods must be in service.`,
@@ -39,10 +39,10 @@ const spanish: typeof english = {
   hangs: 'El último rollout no termina.',
   brokenRule: (rule) => `Esta regla ya no se cumple: «${rule}».`,
   order: 'Repara la causa. Conserva los datos, réplicas, probes, requests, límites y seguridad de antes del fallo.',
-  rule: 'La regla debe cumplirse.',
+  rule: 'Restablece la regla.',
   api: '`kubectl` debe funcionar.',
   served: (requests, deployments) =>
-    `${series(requests, 'y')} deben funcionar en 1 s. Los rollouts de ${series(deployments, 'y')} deben terminar. Los nodos y pods del sistema deben estar en servicio.`,
+    `${series(requests, 'y')} deben funcionar en 1 s. Los rollouts de ${series(deployments, 'y')} deben terminar, con los nodos y pods del sistema en servicio.`,
   holds: 'La reparación debe sobrevivir a un rollout, al borrado de todos los pods y al reinicio de cada nodo.',
   notTried: 'No se probó, porque falla el primer apartado.',
 
