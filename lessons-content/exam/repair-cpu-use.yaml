@@ -27,7 +27,12 @@ goals:
     check:
       like: { target: deployment/<ns>/<busy>, ready: true, has: { spec: { template: { spec: { containers: [{ resources: { limits: { cpu: <cpu>m } } }] } } } } }
       and:
-        - objects: { kind: deployments, namespace: <ns>, where: { spec: { template: { spec: { containers: [{ resources: { limits: null } }] } } } }, names: [<first>, <second>, <third>] }
+        - succeeds: |
+            for other in <first> <second> <third>; do
+              limits=$(kubectl -n <ns> get deployment $other -o jsonpath='{.spec.template.spec.containers[*].resources.limits}') ||
+                found "The Deployment $other is gone." "El Deployment $other ya no existe."
+              [ -z "$limits" ] || found "The Deployment $other has a limit too." "El Deployment $other también tiene un límite."
+            done
 solutions:
   - |
     kubectl -n <ns> top pods --sort-by=cpu

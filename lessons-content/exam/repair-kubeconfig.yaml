@@ -36,7 +36,7 @@ goals:
     es: Haz que su contexto actual use este namespace por defecto.
     check:
       succeeds: |
-        namespace=$(kubectl --kubeconfig /opt/<name>.conf config view -o json | jq -r '.["current-context"] as $name | .contexts[] | select(.name == $name).context.namespace // "default"')
+        namespace=$(kubectl --kubeconfig /opt/<name>.conf config view -o json | jq -r '.["current-context"] as $name | .contexts[] | select(.name == $name) | .context.namespace // "default"')
         [ "$namespace" = <ns> ] ||
           found 'The namespace of its current context is %s, not <ns>.' 'El namespace de su contexto actual es %s, no <ns>.' "$namespace"
 solutions:

@@ -18,7 +18,12 @@ goals:
   ready:
     en: Make the node Ready. The API server must be able to call its kubelet.
     es: Haz que el nodo quede Ready. El API server debe poder llamar a su kubelet.
-    check: { nodesReady: 3, and: [{ answers: /api/v1/nodes/<node>/proxy/healthz }] }
+    check:
+      nodesReady: 3
+      and:
+        - succeeds: |
+            answer=$(kubectl get --raw /api/v1/nodes/<node>/proxy/healthz 2>&1) ||
+              found 'The API server’s call to the kubelet of <node> fails: %s.' 'Falla la llamada del API server al kubelet de <node>: %s.' "$answer"
 solutions:
   - |
     ssh <node> journalctl -u kubelet -n 5

@@ -19,7 +19,9 @@ goals:
       nodesReady: 3
       and:
         - file: { host: <node>, path: /etc/kubernetes/kubelet.conf, has: kubelet-client-current.pem }
-        - objects: { kind: certificatesigningrequests, namespace: "", where: { spec: { username: { $has: "system:bootstrap:" } } }, count: 0 }
+        - succeeds: |
+            ! kubectl get csr -o jsonpath='{.items[*].spec.username}' | grep -q system:bootstrap: ||
+              found 'The node has joined again: a bootstrap token asked for a new certificate.' 'El nodo se ha unido de nuevo: un token de bootstrap pidió otro certificado.'
 solutions:
   - |
     ssh <node>

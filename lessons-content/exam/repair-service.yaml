@@ -14,8 +14,8 @@ text:
   es: El pod `<client>` no recibe respuesta de `http://<service>`. Cambia solo el Service.
 goals:
   endpoints:
-    en: Its endpoints must be the pods of the Deployment `<app>`, also after a rollout.
-    es: Sus endpoints deben ser los pods del Deployment `<app>`, también tras un rollout.
+    en: Its endpoints must be the pods of the Deployment `<app>`, whatever their revision.
+    es: Sus endpoints deben ser los pods del Deployment `<app>`, sea cual sea su revisión.
     check:
       endpoints: { target: service/<ns>/<service>, of: [deployment/<ns>/<app>] }
       and: [{ like: { target: service/<ns>/<service>, has: { spec: { selector: { pod-template-hash: null } } } } }]
@@ -25,7 +25,9 @@ goals:
     check:
       reach: { from: pod/<ns>/<client>, to: "http://<service>/", says: <page> }
       and:
-        - like: { target: deployment/<ns>/<app>, has: { metadata: { generation: 1 }, spec: { $has: "-listen=:<port>" } } }
+        - succeeds: |
+            kubectl -n <ns> get deployment <app> -o json | jq -e '.metadata.generation == 1 and (.spec | tostring | contains("-listen=:<port>"))' ||
+              found 'The Deployment <app> was changed or restarted, but only the Service may change.' 'El Deployment <app> se cambió o se reinició, pero solo puede cambiar el Service.'
         - endpoints: { target: service/<ns>/<service>, of: [deployment/<ns>/<app>] }
 solutions:
   - |

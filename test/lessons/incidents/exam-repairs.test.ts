@@ -25,7 +25,7 @@ test.each(LANGUAGES)(
   (language) => {
     const theme = createTheme({ hasColour: false, isAscii: false, isPlain: true });
     for (const [id, task] of tasks) {
-      const text = taskMarkdown({ task, weight: 17, isBegun: true, isFlagged: false }, language, textFor(language));
+      const text = taskMarkdown({ task, weight: 17 }, language, textFor(language));
       expect(Object.keys(task.texts[language].goals), id).toEqual(Object.keys(task.goals));
       expect(text, id).not.toMatch(/undefined|<\w+>|node-\d|cp-1|kube-|etcd|DNS|Ingress|Policy/);
       expect(markdownRows(text, 78, theme).length, id).toBeLessThanOrEqual(9);
