@@ -1,15 +1,18 @@
 /** `verify` and `exam` in the built program: worker threads and a piped stdin exist only there. */
 
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync } from 'node:fs';
+import { existsSync, mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { inHome } from '../released/fixtures/folder.ts';
+import { use } from '../released/fixtures/user.ts';
 import { bin } from '../support/built-program.ts';
 
 function run(line: string, input = '') {
   const env = { XDG_STATE_HOME: mkdtempSync(join(tmpdir(), 'k8sd-')), K8SD_NO_CACHE: '1' };
-  return spawnSync(process.execPath, [bin, ...line.split(' ')], { env, input, encoding: 'utf8' });
+  const result = spawnSync(process.execPath, [bin, ...line.split(' ')], { env, input, encoding: 'utf8' });
+  return { ...result, state: join(env.XDG_STATE_HOME, 'k8s-descompuesto') };
 }
 
 test('verify prints the same with one thread and with two', () => {
@@ -19,7 +22,7 @@ test('verify prints the same with one thread and with two', () => {
 }, 600_000);
 
 test('exam reads commands from a pipe, and prints only the result to stdout', () => {
-  const { status, stderr, stdout } = run(
+  const { state, status, stderr, stdout } = run(
     'exam ckad --tasks 3 --seed 1 --json',
     'why\nexam flag\nnext\nback\nexam end\nexam end\n',
   );
@@ -34,4 +37,16 @@ test('exam reads commands from a pipe, and prints only the result to stdout', ()
     tasks: [{ isBegun: true }, { isBegun: true }, { isBegun: false }],
   });
   expect(status).toBe(0);
+  expect(['progress.json', 'exam'].map((name) => existsSync(join(state, name)))).toEqual([true, false]);
 }, 600_000);
+
+test(
+  'the plain exam continues after its terminal was closed',
+  () =>
+    inHome(undefined, async (home) => {
+      const tutor = 'exam ckad --tasks 1 --seed 1 --screen-reader';
+      await use(bin, home, { tutor, dialogue: [['laptop:~$ ', 'kubectl create cm mine\r'], ['mine created']] });
+      await use(bin, home, { tutor, dialogue: [['laptop:~$ ', 'kubectl get cm mine -o name\r'], ['configmap/mine']] });
+    }),
+  600_000,
+);

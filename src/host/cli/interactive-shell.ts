@@ -39,6 +39,9 @@ const finished = (word: string) => (/[/=]$/.test(word) ? word : `${word} `);
 export interface ShellHost extends Pick<ShellOptions, 'replacements'> {
   /** @returns undefined if the line is for the shell; otherwise the cluster to continue with, or `leave` */
   take(line: string, isOutermost: boolean): Promise<World | 'leave'> | undefined;
+  /** Opens the shell of a cluster. */
+  readonly enter?: typeof enter;
+  afterCommand?(): void;
   /** Stream for the prompt, when stdout is for something else. */
   readonly output: NodeJS.WritableStream;
 }
@@ -58,7 +61,7 @@ export async function runInteractiveShell(
   const shells = new Map<World, Shell>();
   const shared = {};
   const openShell = (opened: World): Shell => {
-    const entered = enter(opened, {
+    const entered = (host?.enter ?? enter)(opened, {
       brotli: platform.brotli,
       examples: platform.examples,
       sharedFolder: platform.sharedFolder,
@@ -102,6 +105,7 @@ export async function runInteractiveShell(
     running = new AbortController();
     status = await shell.run(line, write, running.signal);
     running = undefined;
+    host?.afterCommand?.();
   };
   const take = async (line: string, hasWaited: boolean) => {
     if (isLeft) return;

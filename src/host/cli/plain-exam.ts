@@ -1,7 +1,7 @@
 /** A practice exam in the interactive shell, for pipes, screen readers and `--json`. */
 
-import { openExamLibrary } from '../../lessons/exam/library.ts';
-import type { ExamPlan } from '../../lessons/exam/plan.ts';
+import { type ExamLibrary, openExamLibrary } from '../../lessons/exam/library.ts';
+import { commandWordsOf, type ExamPlan } from '../../lessons/exam/plan.ts';
 import { attemptsOfExam, type ExamResult, type GradedTask, resultOf } from '../../lessons/exam/result.ts';
 import { beginSitting, gradeAll, type Sitting } from '../../lessons/exam/sitting.ts';
 import { openLessons } from '../../lessons/open-lessons.ts';
@@ -20,20 +20,29 @@ import {
 } from '../../ui/tutor/exam/exam-commands.ts';
 import { neutralise } from '../../ui/tutor/line.ts';
 import { composeMarkdown } from '../../ui/tutor/medium/markdown-lines.ts';
+import { ExamStore } from '../../ui/tutor/saving/exam/exam-store.ts';
+import { isGraded, planToContinue } from '../../ui/tutor/saving/exam/sitting-file.ts';
 import { closeProgress } from '../../ui/tutor/saving/progress-notices.ts';
 import { ProgressStore } from '../../ui/tutor/saving/progress-store.ts';
 import type { Text } from '../../ui/tutor/text/en.ts';
 import { type Language, textFor } from '../../ui/tutor/text/language.ts';
-import { debriefOf, scoreOf } from '../../ui/tutor/views/exam.ts';
+import { debriefOf, earlierScoresOf, scoreOf } from '../../ui/tutor/views/exam.ts';
 import { examTaskItems } from '../../ui/tutor/views/header.ts';
 import { progressDirectory } from '../nodejs/state-folder.ts';
 import { type CommandContext, exitStatus } from './command.ts';
 import { runInteractiveShell, type ShellHost } from './interactive-shell.ts';
+import { returnCommand } from './return-command.ts';
+import { chooseSitting, sayNotices, withSaving } from './saved-exam.ts';
+
+/** A screen reader reads them all before each exam. */
+const earlierScoresShown = 3;
 
 export interface PlainExamOptions {
   readonly language: Language;
   readonly lessonFolders: readonly string[];
   readonly isJson: boolean;
+  readonly hasTerminal: boolean;
+  readonly lastingWords?: readonly string[];
 }
 
 interface Output {
@@ -44,26 +53,22 @@ interface Output {
 
 export async function runPlainExam(
   plan: ExamPlan,
-  { language, lessonFolders, isJson }: PlainExamOptions,
+  { hasTerminal, isJson, language, lastingWords = [], lessonFolders }: PlainExamOptions,
   context: CommandContext,
 ): Promise<number> {
   const text = textFor(language);
   const { files } = context.platform;
-  const sitting = beginSitting(openExamLibrary(files, await openLessons(files, lessonFolders)), plan, () => Date.now());
+  const library = openExamLibrary(files, await openLessons(files, lessonFolders));
   // With --json, stdout is for the result alone.
   const talk: CommandContext = isJson
     ? { ...context, stdout: { isTTY: context.stdout.isTTY, write: (words) => context.stderr.write(words) } }
     : context;
   const say = (...lines: readonly string[]) => talk.stdout.write(neutralise(`${lines.join('\n')}\n`, true));
   const look = { width: 80, theme: createTheme({ hasColour: false, isAscii: false, isPlain: true }), text };
-  const { commands, grading, isPractice, rules, size } = text.exam;
-  say(`${size(plan.certificate, sitting.tasks.length, sitting.minutes)}. ${isPractice}`, rules, '', commands);
-  const host = createHost(sitting, { language, look, say });
-  const first = await host.open(0);
-  const output = isJson ? process.stderr : process.stdout;
-  if (first !== undefined)
-    await runInteractiveShell(first, talk, { ...host, output, replacements: disabledAids(() => text) });
-  say(grading);
+  if (hasTerminal && !isJson) return runSavedExam(plan, library, lastingWords, { language, look, say }, context);
+  const sitting = beginSitting(library, plan, () => Date.now());
+  await workOn(sitting, { language, look, say }, talk, (host) => (isJson ? { ...host, output: process.stderr } : host));
+  say(text.exam.grading);
   const grades = await gradeAll(sitting);
   const store = new ProgressStore(files, progressDirectory(context.environment));
   store.record(attemptsOfExam(sitting, grades, new Date().toISOString()));
@@ -74,20 +79,80 @@ export async function runPlainExam(
   return exitStatus.good;
 }
 
+/** The exam of a person at a terminal. That of a script neither reads nor changes the saved sitting. */
+async function runSavedExam(
+  plan: ExamPlan,
+  library: ExamLibrary,
+  lastingWords: readonly string[],
+  output: Output,
+  context: CommandContext,
+): Promise<number> {
+  const { language, look, say } = output;
+  const { text } = look;
+  const [{ files }, directory] = [context.platform, progressDirectory(context.environment)];
+  const store = new ExamStore(files, directory, new ProgressStore(files, directory));
+  const saving = { say, store, text };
+  const blocks = store.unfinished ? [] : earlierScoresOf(store.saved.scores.slice(0, earlierScoresShown), text);
+  if (blocks.length > 0) say(...examPageLines({ blocks, remark: '' }, look), '');
+  const saver = await chooseSitting(plan, library, saving);
+  sayNotices(saving);
+  if (
+    saver &&
+    (saver.isHandedIn || (await workOn(saver.sitting, output, context, (host) => withSaving(host, saver, saving))))
+  ) {
+    say(text.exam.grading);
+    const grades = await saver.grade();
+    sayNotices(saving);
+    say(...reportLines(resultOf(saver.sitting, grades, language, loadSkills(files)), look));
+  }
+  const problem = saver?.save();
+  const last = store.refresh();
+  if (problem) say(text.save.problem(problem));
+  else if (saver?.isTaken) say(text.exam.taken);
+  else if (last && !isGraded(last)) {
+    const words = [...commandWordsOf(planToContinue(last)), ...lastingWords];
+    say(text.exam.toContinue(returnCommand(process.argv[1] ?? '', words, language, context)));
+  }
+  for (const line of closeProgress(store.progress, text)) context.stderr.write(`${line}\n`);
+  return exitStatus.good;
+}
+
+/** Runs the shells of the tasks. @returns false if the learner has left, or the input has ended, before the exam was over */
+async function workOn(
+  sitting: Sitting,
+  output: Output,
+  context: CommandContext,
+  adapt: (host: ShellHost) => ShellHost,
+): Promise<boolean> {
+  const {
+    look: { text },
+    say,
+  } = output;
+  const { commands, continued, isPractice, rules, size } = text.exam;
+  const introduction = sitting.interruptions > 0 ? continued : rules;
+  say(`${size(sitting.certificate, sitting.tasks.length, sitting.minutes)}. ${isPractice}`, introduction, '', commands);
+  const { isOver, open, take } = createHost(sitting, output);
+  const host = adapt({ take, output: process.stdout, replacements: disabledAids(() => text) });
+  const first = await open(sitting.openIndex);
+  if (first !== undefined) await runInteractiveShell(first, context, host);
+  return first === undefined || isOver();
+}
+
 /** Answers the command `exam`, and switches between the clusters. */
-function createHost({ leftMs, tasks }: Sitting, { language, look, say }: Output) {
+function createHost(sitting: Sitting, { language, look, say }: Output) {
+  const { leftMs, tasks } = sitting;
   const text = look.text.exam;
-  let at = 0;
+  let isOver = false;
   let isEnding = false;
   const timeLeft = () => text.left(Math.ceil(leftMs() / 60_000));
   const open = async (index: number): Promise<World | undefined> => {
     const task = tasks[index];
     if (task === undefined) return undefined;
-    if (!task.isBegun) say('', text.preparing);
+    if (!task.cluster) say('', text.preparing);
     const world = await worldOf(task, say);
     if (world === undefined) return index + 1 < tasks.length ? open(index + 1) : undefined;
-    at = index;
-    const items = examTaskItems(tasks, at, leftMs(), look.text).map((item) =>
+    sitting.openIndex = index;
+    const items = examTaskItems(tasks, index, leftMs(), look.text).map((item) =>
       item.role === 'countdown' ? item.rounded : item.text,
     );
     const heading = `── ${items.join(' · ')} ${'─'.repeat(30)}`;
@@ -95,6 +160,7 @@ function createHost({ leftMs, tasks }: Sitting, { language, look, say }: Output)
     return world;
   };
   const obey = async (word: string, line: string): Promise<World | undefined> => {
+    const at = sitting.openIndex;
     const task = tasks[at];
     if (word === '') say(...taskListLines(tasks, at, look.text), timeLeft());
     else if (word === 'end') say(endWarning(tasks, endCommandOf(line), look.text));
@@ -108,18 +174,20 @@ function createHost({ leftMs, tasks }: Sitting, { language, look, say }: Output)
     else say(text.noTask(tasks.length));
     return undefined;
   };
-  const stay = async () => (await tasks[at]!.open()).world;
+  const stay = async () => (await tasks[sitting.openIndex]!.open()).world;
   return {
     open,
+    isOver: () => isOver,
     take(line, isOutermost) {
       const word = examWordOf(line, isOutermost);
       const isTimeUp = leftMs() === 0;
       if (isTimeUp) say(text.timeIsUp);
-      if (isTimeUp || (word === 'end' && isEnding)) return Promise.resolve('leave' as const);
+      isOver = isTimeUp || (word === 'end' && isEnding);
+      if (isOver) return Promise.resolve('leave' as const);
       isEnding = word === 'end';
       return word === undefined ? undefined : obey(word, line).then((next) => next ?? stay());
     },
-  } satisfies Pick<ShellHost, 'take'> & { open: typeof open };
+  } satisfies Pick<ShellHost, 'take'> & { open: typeof open; isOver(): boolean };
 }
 
 /** @returns undefined if the task cannot be set up, after printing why */

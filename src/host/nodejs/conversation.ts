@@ -17,8 +17,7 @@ export function openConversation(options: ConversationOptions, isDumb: boolean):
   lines.on('line', options.onLine);
   lines.on('SIGINT', options.onInterrupt);
   lines.on('close', options.onEnd);
-  // A signal without a handler would skip the exit listeners, which save the learner's work.
-  for (const signal of endingSignals) process.on(signal, () => process.exit(128 + constants.signals[signal]));
+  exitOnSignals();
   return {
     write: (text) => whenTerminalIsFree(() => process.stdout.write(text)),
     ask(prompt) {
@@ -30,4 +29,9 @@ export function openConversation(options: ConversationOptions, isDumb: boolean):
     },
     end: () => lines.close(),
   };
+}
+
+/** A signal without a handler would skip the exit listeners, which save the learner's work. */
+export function exitOnSignals(): void {
+  for (const signal of endingSignals) process.on(signal, () => process.exit(128 + constants.signals[signal]));
 }

@@ -19,3 +19,8 @@ export interface ExamPlan {
 export function minutesOf({ minutes, tasks }: ExamPlan): number {
   return minutes ?? Math.ceil(tasks * MINUTES_PER_TASK);
 }
+
+/** @returns the words of the command line for this certificate and size */
+export function commandWordsOf({ certificate, tasks }: ExamPlan): string[] {
+  return ['exam', certificate.toLowerCase(), ...(tasks === USUAL_TASKS ? [] : ['--tasks', String(tasks)])];
+}

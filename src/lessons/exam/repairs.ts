@@ -37,6 +37,7 @@ export function repairTemplates(catalogue: Catalogue, files: Files): TaskTemplat
         id,
         certs,
         weight: WEIGHT,
+        goalsFrom: { kind: 'incident', draft },
         host: 'laptop',
         study: draft.causes.map(({ lesson }) => lesson),
         lacksEtcdctlSettings: true,

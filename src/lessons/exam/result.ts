@@ -64,6 +64,8 @@ export interface ExamResult {
   readonly certificate: string;
   readonly seed: number;
   readonly minutes: number;
+  /** How often the clock was stopped; absent if it never was. */
+  readonly interruptions?: number;
   readonly percent: number;
   readonly needed: number;
   readonly domains: readonly Score[];
@@ -81,7 +83,7 @@ export function resultOf(
   language: LessonLanguage,
   allSkills: readonly Pick<Skill, 'id' | 'title'>[],
 ): ExamResult {
-  const { certificate, seed, minutes } = sitting;
+  const { certificate, interruptions, seed, minutes } = sitting;
   const tasks = sitting.tasks.map(({ domain, task, weight }, index): GradedTask => {
     const grade = grades[index];
     const { title, situation, goals, note } = task.texts[language];
@@ -110,7 +112,9 @@ export function resultOf(
       debrief: `\`\`\`sh\n${task.solutions[0]?.join('\n')}\n\`\`\`\n\n${note}`.trim(),
     };
   });
-  const domains = curricula[certificate].flatMap(({ name }) => {
+  // A saved sitting may have the domains of an earlier curriculum.
+  const names = new Set([...curricula[certificate].map(({ name }) => name), ...tasks.map(({ domain }) => domain)]);
+  const domains = [...names].flatMap((name) => {
     const its = tasks.filter(({ domain }) => domain === name);
     return its.length === 0 ? [] : [{ name, percent: percentOf(its) }];
   });
@@ -126,7 +130,18 @@ export function resultOf(
     .map(({ id, title }) => ({ id, name: title[language], lost: pointsLost(id, tasks) }))
     .filter(({ lost }) => lost > 0)
     .sort((a, b) => b.lost - a.lost);
-  return { certificate, seed, minutes, percent: percentOf(tasks), needed: NEEDED, domains, competences, skills, tasks };
+  return {
+    certificate,
+    seed,
+    minutes,
+    ...(interruptions > 0 && { interruptions }),
+    percent: percentOf(tasks),
+    needed: NEEDED,
+    domains,
+    competences,
+    skills,
+    tasks,
+  };
 }
 
 /** A task that was never opened says nothing about its skills. @param at  RFC 3339 */

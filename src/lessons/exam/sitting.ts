@@ -3,6 +3,7 @@
 import type { Files } from '../../platform/files.ts';
 import { InputError } from '../../platform/input-error.ts';
 import type { ShellOptions } from '../../shell/laptop/shell.ts';
+import type { World } from '../../sim/cluster/world.ts';
 import { type Inventory, inventoryOf } from '../short-cuts/inventory.ts';
 import { enter, type Prepared } from '../start/prepare.ts';
 import { setUp } from '../start/set-up.ts';
@@ -11,20 +12,58 @@ import { type Grade, grade, unmetGoals } from './grade.ts';
 import type { ExamLibrary } from './library.ts';
 import { type ExamPlan, minutesOf } from './plan.ts';
 
+/** How a task began. Grading compares with it. */
+interface TaskStart {
+  readonly unmetAtStart: readonly string[];
+  readonly before: Inventory;
+  /** The number of inputs of the set-up. */
+  readonly inputsBefore: number;
+}
+
+export interface TaskCluster extends TaskStart {
+  /** The plain shell replaces it, because it opens shells of its own. */
+  prepared: Prepared;
+}
+
+/** A task's cluster as the learner left it, with the lines typed there. */
+export interface LeftCluster extends TaskStart {
+  readonly world: World;
+  readonly history: readonly string[];
+}
+
 export interface SittingTask extends ChosenTask {
   /** The learner wants to come back to this task. */
   isFlagged: boolean;
   isBegun: boolean;
-  /** Starts its cluster on the first call. */
+  /** Set once its cluster is open. */
+  cluster?: TaskCluster;
+  /** Starts its cluster on the first call, or opens it as it was left. */
   open(): Promise<Prepared>;
   /** @returns undefined if the task was never opened */
   grade(): Promise<Grade | undefined>;
 }
 
-export interface Sitting {
+/** A sitting as plain data, without its tasks' content and clusters. */
+export interface SittingState {
   readonly certificate: ExamPlan['certificate'];
   readonly seed: number;
   readonly minutes: number;
+  readonly leftMs: number;
+  /** How often it was continued after its clock had stopped. */
+  readonly interruptions: number;
+  /** The task that the learner works on, from 0. */
+  openIndex: number;
+  readonly tasks: readonly Pick<SittingTask, 'isBegun' | 'isFlagged'>[];
+}
+
+interface LeftSitting {
+  readonly state: SittingState;
+  readonly tasks: readonly ChosenTask[];
+  /** @returns undefined if the task has to start anew */
+  openCluster(index: number): Promise<LeftCluster | undefined>;
+}
+
+export interface Sitting extends Omit<SittingState, 'leftMs'> {
   readonly tasks: readonly SittingTask[];
   readonly heads: ExamLibrary['heads'];
   /** Real time that is left; 0 when it is up. */
@@ -33,56 +72,81 @@ export interface Sitting {
 
 /** @param nowMs  the real clock, in epoch milliseconds */
 export function beginSitting(
-  { templates, heads, files }: ExamLibrary,
+  library: ExamLibrary,
   plan: ExamPlan,
   nowMs: () => number,
   shellOptions: ShellOptions = {},
 ): Sitting {
   const { certificate, seed = nowMs() % 1_000_000 } = plan;
   const minutes = minutesOf(plan);
-  const endsAtMs = nowMs() + minutes * 60_000;
+  const state = { certificate, seed, minutes, leftMs: minutes * 60_000, interruptions: 0, openIndex: 0, tasks: [] };
+  const tasks = composeExam(library.templates, certificate, plan.tasks, seed);
+  return continueSitting(library, { state, tasks, openCluster: async () => undefined }, nowMs, shellOptions);
+}
+
+/** Starts the clock with the time that was left. */
+export function continueSitting(
+  { heads, files }: ExamLibrary,
+  { openCluster, state, tasks }: LeftSitting,
+  nowMs: () => number,
+  shellOptions: ShellOptions,
+): Sitting {
+  const endsAtMs = nowMs() + state.leftMs;
   return {
-    certificate,
-    seed,
-    minutes,
-    tasks: composeExam(templates, certificate, plan.tasks, seed).map((task) => sittingTask(task, shellOptions, files)),
+    ...state,
+    tasks: tasks.map((chosen, index) =>
+      sittingTask(chosen, state.tasks[index], async () => {
+        const left = await openCluster(index);
+        return left ? enterLeft(left, shellOptions) : startCluster(chosen, shellOptions, files);
+      }),
+    ),
     heads,
     leftMs: () => Math.max(0, endsAtMs - nowMs()),
   };
 }
 
-function sittingTask(chosen: ChosenTask, shellOptions: ShellOptions, files?: Files): SittingTask {
-  const { task } = chosen;
-  let opening: Promise<Prepared> | undefined;
-  let unmetAtStart: readonly string[] = [];
-  let before: Inventory | undefined;
-  const start = async () => {
-    const { world } = await setUp(task, task.isWorldShared ? files : undefined);
-    const prepared = enter(world, shellOptions);
-    // The learner cannot rewind into the set-up.
-    prepared.shell.forgetHistory();
-    unmetAtStart = await unmetGoals(prepared.world, task);
-    before = inventoryOf(prepared.world.kernel.state);
-    return prepared;
-  };
+function sittingTask(
+  chosen: ChosenTask,
+  marks: SittingState['tasks'][number] | undefined,
+  openCluster: () => Promise<TaskCluster>,
+): SittingTask {
+  let opening: Promise<TaskCluster> | undefined;
   const sat: SittingTask = {
     ...chosen,
-    isFlagged: false,
-    isBegun: false,
-    open() {
+    isFlagged: marks?.isFlagged === true,
+    isBegun: marks?.isBegun === true,
+    async open() {
       sat.isBegun = true;
-      opening ??= start();
-      return opening;
+      opening ??= openCluster();
+      sat.cluster = await opening;
+      return sat.cluster.prepared;
     },
     async grade() {
       // A task that could not be set up has reported that, and must not cost the result of the others.
-      const prepared = await opening?.catch((error) =>
-        error instanceof InputError ? undefined : Promise.reject(error),
-      );
-      return prepared && grade(prepared.world, task, unmetAtStart, { before });
+      if (sat.isBegun)
+        await sat.open().catch((error) => (error instanceof InputError ? undefined : Promise.reject(error)));
+      if (!sat.cluster) return undefined;
+      const { before, prepared, unmetAtStart } = sat.cluster;
+      return grade(prepared.world, chosen.task, unmetAtStart, { before });
     },
   };
   return sat;
+}
+
+async function startCluster({ task }: ChosenTask, shellOptions: ShellOptions, files?: Files): Promise<TaskCluster> {
+  const { world } = await setUp(task, task.isWorldShared ? files : undefined);
+  const prepared = enter(world, shellOptions);
+  // The learner cannot rewind into the set-up.
+  prepared.shell.forgetHistory();
+  const unmetAtStart = await unmetGoals(world, task);
+  return { prepared, unmetAtStart, before: inventoryOf(world.kernel.state), inputsBefore: world.inputCount };
+}
+
+function enterLeft({ history, world, ...start }: LeftCluster, shellOptions: ShellOptions): TaskCluster {
+  return {
+    ...start,
+    prepared: enter(world, { ...shellOptions, earlier: { history, inputsBefore: start.inputsBefore } }),
+  };
 }
 
 /** Grades one task after the other. */

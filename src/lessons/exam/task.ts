@@ -2,6 +2,7 @@
 
 import { fields, list, number, text } from '../../sim/lib/schema/shape.ts';
 import type { SchemaError } from '../../sim/lib/schema/yaml-position.ts';
+import type { Draft } from '../incidents/incident.ts';
 import type { LessonLanguage, WrittenLesson } from '../lesson.ts';
 import type { Rulings } from '../short-cuts/rules.ts';
 import type { Predicate } from '../task/goal.ts';
@@ -18,10 +19,15 @@ import {
 import { standaloneTask } from '../tasks.ts';
 import { prohibitionsOf, withWeakFixesAsChecks } from './repairs/lesson-rules.ts';
 
+/** Saved sittings contain its JSON, so its fields and those of its goals keep their names and their meaning. */
 export interface ExamTask extends StatedTask {
   readonly certs: readonly string[];
   /** Its size beside the other tasks of its domain. */
   readonly weight: number;
+  /** A goal of the kind `judged` is a function, which JSON cannot hold. A saved task gets its goals again from this data. */
+  readonly goalsFrom?:
+    | { readonly kind: 'incident'; readonly draft: Draft }
+    | { readonly kind: 'lesson'; readonly work: Work; readonly texts: WrittenLesson['texts'] };
 }
 
 /** A task before its names and values are drawn. */
@@ -64,6 +70,7 @@ export function templateOfLesson(lesson: WrittenLesson): TaskTemplate | undefine
     world,
     texts,
     weight: LESSON_WEIGHT,
+    goalsFrom: { kind: 'lesson', work, texts: lesson.texts },
     study: [id],
     host: 'laptop',
   };

@@ -2,12 +2,14 @@
  * The frame shown while the simulator is loading: the first screen with a still picture of its cluster. Loading Ink takes longer than starting Node, so
  * this frame is written as plain ANSI text; then Ink takes over.
  */
+
 import { builtInLessonHeads } from '../../lessons/start/build-output.ts';
 import type { Files } from '../../platform/files.ts';
 import { stillDemo } from '../tutor/demo/still-demo.ts';
 import { listLessons } from '../tutor/lessons/lesson-list.ts';
 import { POLICIES } from '../tutor/policy.ts';
 import { emptyOverview } from '../tutor/practice/empty-overview.ts';
+import { readUnfinishedExam } from '../tutor/saving/exam/sitting-file.ts';
 import { type Progress, progressPath } from '../tutor/saving/progress-file.ts';
 import { readProgress } from '../tutor/saving/progress-store.ts';
 import { createState, smallestScreen } from '../tutor/state.ts';
@@ -57,6 +59,7 @@ function firstModel(
     found: () => [],
     allLessons: lessons,
     lesson: undefined,
+    unfinishedExam: readUnfinishedExam(files, directory),
     progressPath: progressPath(directory),
     savedMoments: () => [],
   };

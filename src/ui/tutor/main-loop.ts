@@ -24,6 +24,7 @@ export function startClock(tutor: Tutor): () => void {
       savedAt = now;
       tutor.options.lessons.saveProgress?.();
     }
+    tutor.exam.saveIfDue();
     if (!isLoading) sayNews(tutor);
     tutor.workspaces.replaceIfRefused();
     // The first screen is shown before most programs are loaded. Time begins when they are.
@@ -60,7 +61,7 @@ export function openFirstScreen(tutor: Tutor): void {
   const { exam, isSandbox, lessonId, message, sharedMark, talk } = tutor.options;
   if (exam) {
     tutor.send({ type: 'exam.planned', plan: exam });
-    tutor.exam.show();
+    tutor.exam.show(true);
   }
   if (talk) tutor.send({ type: 'talk.requested', cover: talk.firstSlide ?? 'black' });
   if (isSandbox) tutor.begin(undefined);

@@ -10,6 +10,7 @@ import type { Demo } from './demo/demo.ts';
 import type { ExamRun } from './exam/exam-run.ts';
 import type { InputLine } from './find.ts';
 import type { Talk } from './present/talk.ts';
+import type { ExamStore } from './saving/exam/exam-store.ts';
 import type { Note } from './shell/scrollback.ts';
 import type { TabPosition } from './state.ts';
 import type { Language } from './text/language.ts';
@@ -31,8 +32,9 @@ export interface TutorOptions {
   readonly openDemo?: (() => Promise<Demo>) | undefined;
   /** Creates a cluster for the sandbox. */
   readonly openCluster: (world?: World, isOld?: boolean, lost?: readonly string[]) => ClusterProvider;
-  /** Starts the clock of a practice exam. */
-  readonly beginExam?: (plan: ExamPlan, record: LessonProvider['record']) => Promise<ExamRun>;
+  readonly exams?: ExamStore | undefined;
+  /** @returns a function that begins a practice exam, or without a plan opens the saved one */
+  readonly loadExam?: () => Promise<(plan: ExamPlan | undefined) => ExamRun | undefined>;
   /** Start on the page before this exam. */
   readonly exam?: ExamPlan | undefined;
   /** Start in the sandbox. */

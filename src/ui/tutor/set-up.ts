@@ -1,6 +1,6 @@
 /** Creates the tutor on any platform: lessons, clusters, shells and saved progress. */
 
-import type { ExamPlan } from '../../lessons/exam/plan.ts';
+import { commandWordsOf, type ExamPlan } from '../../lessons/exam/plan.ts';
 import type { Lesson } from '../../lessons/lesson.ts';
 import { type OpenedLessons, openLessons, projectsIn } from '../../lessons/open-lessons.ts';
 import type { OutsideCommand } from '../../lessons/projects/outside-command.ts';
@@ -28,6 +28,8 @@ import { startChosenTalk } from './present/chosen-talk.ts';
 import type { OpenedTalk } from './present/saved-talk.ts';
 import type { Talk } from './present/talk.ts';
 import { withoutBash } from './project/without-bash.ts';
+import { ExamStore } from './saving/exam/exam-store.ts';
+import { planToContinue, readSitting, readUnfinishedExam } from './saving/exam/sitting-file.ts';
 import { progressPath } from './saving/progress-file.ts';
 import { closeProgress } from './saving/progress-notices.ts';
 import { ProgressStore } from './saving/progress-store.ts';
@@ -105,10 +107,10 @@ export interface SetUpTutor extends Omit<TutorOptions, 'onBug' | 'onQuit'> {
    */
   close(isAfterBug: boolean): boolean;
   /**
-   * @param commandIn  gives the command that opens the tutor again
+   * @param commandIn  gives the command that opens the tutor again, with these words of a subcommand
    * @returns the lines to print after `close`; none if the tutor keeps no progress
    */
-  farewell(commandIn: (language: Language) => string): readonly string[];
+  farewell(commandIn: (language: Language, subcommand: readonly string[]) => string): readonly string[];
 }
 
 /** The parts that the lessons, the sandbox and the exam share. */
@@ -124,6 +126,7 @@ export async function setUpTutor(settings: TutorSettings, opening: TutorOpening)
   const { brotli, examples, files } = platform;
   const store = opening.talk ? undefined : new ProgressStore(files, directory);
   const before = store?.progress;
+  const exams = store && new ExamStore(files, directory, store);
   const library = await openLessons(files, settings.lessonFolders, opening.isWatched);
   let { language } = settings;
   if (outside) outside.aboutVi = () => textFor(language).outsideEditor.aboutVi;
@@ -135,7 +138,7 @@ export async function setUpTutor(settings: TutorSettings, opening: TutorOpening)
   return {
     close(isAfterBug) {
       const text = textFor(language);
-      const problem = isAfterBug ? undefined : lessons.keep();
+      const problem = isAfterBug ? undefined : [lessons.keep(), exams?.keep()].find(Boolean);
       const lines = [...(problem ? [text.save.problem(problem)] : []), ...(store ? closeProgress(store, text) : [])];
       for (const line of lines) platform.program.complain(`${line}\n`);
       return !problem && !store?.problem;
@@ -143,7 +146,10 @@ export async function setUpTutor(settings: TutorSettings, opening: TutorOpening)
     farewell(commandIn) {
       if (!store || !before) return [];
       const now = { after: store.progress, lessons: lessons.list(language), overview: lessons.overview() };
-      return farewellLines({ ...now, before, language, ownIds: store.ownIds }, commandIn(language));
+      const exam = readUnfinishedExam(files, directory);
+      const left = exam?.isLatest ? readSitting(files, directory) : undefined;
+      const command = commandIn(language, left ? commandWordsOf(planToContinue(left)) : []);
+      return farewellLines({ ...now, before, exam, language, ownIds: store.ownIds }, command);
     },
     platform,
     createCoach: (tutor) => new Coach(tutor),
@@ -156,9 +162,10 @@ export async function setUpTutor(settings: TutorSettings, opening: TutorOpening)
     lessons,
     openDemo: () => openDemo(files),
     openCluster: (world, isOld, lost) => openSandboxCluster(shared, world, isOld, lost),
-    async beginExam(plan, record) {
-      const [{ ExamRun }] = await Promise.all([import('./exam/exam-run.ts'), loadLazyFiles()]);
-      return new ExamRun(plan, { files, lessons: library, record, shellOptions, speed });
+    exams,
+    async loadExam() {
+      const [{ openExamRun }] = await Promise.all([import('./exam/exam-run.ts'), loadLazyFiles()]);
+      return (plan) => exams && openExamRun(plan, { exams, files, lessons: library, shellOptions, speed });
     },
     exam: opening.exam,
     progressPath: progressPath(directory),

@@ -272,6 +272,8 @@ export class Tutor {
       following: turn ?? (lesson?.isFinished ? lessonList.after(lesson, state) : textPage?.following),
       terminal: this.shell?.terminal,
       exam: this.exam.viewOf(state.exam),
+      unfinishedExam: options.exams?.unfinished,
+      savedExams: () => options.exams?.saved,
       progressPath: options.platform.download ? text.help.browser : options.progressPath,
       examEditor: () => options.editors?.examEditor(),
       lastFlip: () => this.demo?.opened?.lastFlip(),

@@ -1,10 +1,13 @@
 /** Everything that a view of the tutor may read: the machine's snapshot, and the cluster and the shell at that moment. */
+
 import type { Flip } from './demo/demo-key.ts';
 import type { ExamView } from './exam/exam-view.ts';
 import type { ActiveStates } from './machine.ts';
 import type { Policy } from './policy.ts';
 import type { SkillsOverview } from './practice/overview.ts';
 import type { TextPageView } from './practice/practice-view.ts';
+import type { SavedExams } from './saving/exam/exam-store.ts';
+import type { UnfinishedExam } from './saving/exam/sitting-file.ts';
 import type { SavedMoment } from './saving/sandbox-files.ts';
 import type { TerminalState } from './shell/shell-pane.ts';
 import type { Overlay, TutorState } from './state.ts';
@@ -31,6 +34,8 @@ export interface ViewModel extends ActiveStates {
   readonly terminal?: TerminalState | undefined;
   /** The practice exam, from its start until its result is closed. */
   readonly exam?: ExamView | undefined;
+  readonly unfinishedExam?: UnfinishedExam | undefined;
+  savedExams?(): SavedExams | undefined;
   /** Where progress is kept. */
   readonly progressPath: string;
   /** @returns the command that `kubectl edit` opens in an exam; undefined for the built-in editor */

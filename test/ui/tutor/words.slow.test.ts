@@ -121,11 +121,11 @@ describe.each(['en', 'es'] as const)('in the language %s', (language) => {
   });
 });
 
-test('in an exam, the help speaks of tasks and does not promise to save', () => {
+test('in an exam, the help speaks of tasks and says that the exam is saved', () => {
   const app = openFake();
   app.tutor.send({ type: 'screen.opened', screen: 'exam' });
   app.press('f1');
-  expect(app.screen()).toMatch(/exam end +end the exam[\s\S]*next +go to the next task[\s\S]*the exam is not saved/);
+  expect(app.screen()).toMatch(/exam end +end the exam[\s\S]*next +go to the next task[\s\S]*the exam is saved/);
 });
 
 test('the help describes every word, and no other', () => {

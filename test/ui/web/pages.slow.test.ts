@@ -87,7 +87,7 @@ inBrowser('the map of skills opens from its link, and a skill leads to its lesso
   await learner.sees('What to do next');
 });
 
-inBrowser('a practice exam loads its tasks, and shows a solution at the end', async () => {
+inBrowser('a practice exam loads its tasks, survives a reload, and shows a solution at the end', async () => {
   const learner = await visit(await serveWeb());
   await isMoving(learner);
   await learner.press('E');
@@ -105,6 +105,14 @@ inBrowser('a practice exam loads its tasks, and shows a solution at the end', as
   expect(await button('Task 1: flagged').count()).toBe(1);
   await learner.page.goBack();
   await learner.sees('An exam is running');
+  await learner.enters('echo kept > a; echo wrote $?');
+  await learner.sees('wrote 0');
+  await learner.page.waitForTimeout(1_000);
+  await learner.page.reload();
+  await learner.sees('Cluster 3 · context');
+  await learner.enters('tr a-z A-Z < a');
+  await learner.sees('KEPT');
+  expect(await button('Task 1: flagged').count()).toBe(1);
   await learner.enters('exam end');
   await learner.sees('again ends the exam');
   await learner.enters('exam end');
@@ -121,6 +129,10 @@ inBrowser('a practice exam loads its tasks, and shows a solution at the end', as
   await learner.sees('step 1 of');
   await learner.page.goBack();
   await learner.sees('pass mark 66 %');
+  await learner.page.reload();
+  await learner.sees(/Earlier scores[\s\S]*CKAD, 15 tasks · 0 % · interrupted/);
+  await button('Open its result').click();
+  await learner.sees('was interrupted once');
 });
 
 inBrowser('the menu names its groups, and folds away what throws work away', async () => {

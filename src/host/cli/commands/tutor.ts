@@ -137,8 +137,11 @@ export async function openTutor(
 }
 
 function sayFarewell(tutor: SetUpTutor, settled: Settled & { ok: true }, context: CommandContext): void {
-  const lines = tutor.farewell((language) =>
-    returnCommand(process.argv[1] ?? '', settled.lastingWords ?? [], language, context),
+  const lasting = settled.lastingWords ?? [];
+  // `exam` takes neither a project nor large print. The first screen leads to the exam too.
+  const takesSubcommand = !lasting.some((word) => /^(learn$|--files |--run |--large$)/.test(word));
+  const lines = tutor.farewell((language, subcommand) =>
+    returnCommand(process.argv[1] ?? '', takesSubcommand ? [...subcommand, ...lasting] : lasting, language, context),
   );
   if (lines.length > 0) context.stdout.write(`\n${lines.join('\n')}\n`);
 }

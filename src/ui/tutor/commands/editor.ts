@@ -30,6 +30,7 @@ export function editorCommands(tutor: Tutor) {
 function keepCluster(tutor: Tutor): void {
   const { run } = tutor;
   if (run) tutor.options.lessons.keep();
+  else if (tutor.model().screen === 'exam') tutor.options.exams?.keep();
   else if (tutor.model().screen === 'sandbox') tutor.sandbox.save();
   if (run?.saveProblem) tutor.say(tutor.text().save.problem(run.saveProblem));
 }

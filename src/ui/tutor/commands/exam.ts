@@ -1,7 +1,9 @@
 /** Commands of the practice exam, and the effects that its statechart asks for. */
+
 import { EXAMS, type ExamPlan, MAX_TASKS } from '../../../lessons/exam/plan.ts';
 import { endWarning } from '../exam/exam-commands.ts';
 import { reviewWords } from '../exam/review-words.ts';
+import { isContinuedBy, isGraded, planToContinue } from '../saving/exam/sitting-file.ts';
 import type { Tutor } from '../tutor.ts';
 import { shownAs } from '../words.ts';
 
@@ -9,16 +11,32 @@ export function examCommands(tutor: Tutor) {
   const exam = () => tutor.state.exam;
   const replan = (change: Partial<ExamPlan>) =>
     tutor.send({ type: 'exam.planned', plan: { ...exam().plan, ...change } });
+  const unfinished = () => {
+    const last = tutor.options.exams?.refresh();
+    return last && !isGraded(last) ? last : undefined;
+  };
   return {
     exam(_how: string, name: string) {
       const certificate = EXAMS.find((each) => each === name);
-      if (certificate) replan({ certificate });
-      tutor.exam.show();
+      const last = unfinished();
+      if (last && (certificate ?? last.certificate) === last.certificate)
+        tutor.send({ type: 'exam.planned', plan: planToContinue(last) });
+      else if (certificate) replan({ certificate });
+      tutor.exam.show(certificate !== undefined);
     },
     examOther: () => replan({ certificate: EXAMS.find((name) => name !== exam().plan.certificate) ?? 'CKA' }),
     examLonger: () => replan({ tasks: Math.min(MAX_TASKS, exam().plan.tasks + 1) }),
     examShorter: () => replan({ tasks: Math.max(1, exam().plan.tasks - 1) }),
-    examBegin: () => tutor.send({ type: 'exam.started' }),
+    examBegin(key: string) {
+      const last = unfinished();
+      if (last && isContinuedBy(last, exam().plan)) tutor.send({ type: 'exam.reopened' });
+      else if (!last || tutor.confirms('examBegin', tutor.text().exam.replaceAgain(shownAs(key))))
+        tutor.send({ type: 'exam.started' });
+    },
+    examLast() {
+      if (tutor.options.exams?.refresh()) tutor.send({ type: 'exam.reopened' });
+      else tutor.say(tutor.text().exam.noneSaved);
+    },
     examNext: () => tutor.send({ type: 'exam.turned', page: exam().page + 1 }),
     examPrevious: () => tutor.send({ type: 'exam.turned', page: exam().page - 1 }),
     examFlag: () => tutor.send({ type: 'exam.flagged' }),
@@ -42,11 +60,13 @@ export function examCommands(tutor: Tutor) {
       else tutor.say(tutor.text().exam.chooseTask);
     },
     examClose(key: string) {
-      if (!tutor.model().exam || tutor.confirms('examClose', tutor.text().exam.closeAgain(shownAs(key))))
+      const problem = tutor.exam.run?.saver.save();
+      if (!problem || tutor.confirms('examClose', tutor.text().exam.closeAgain(shownAs(key))))
         tutor.send({ type: 'exam.closed' });
     },
 
     examPrepare: () => void tutor.exam.prepare(),
+    examRestore: () => void tutor.exam.restore(),
     examOpenTask: () => tutor.exam.openTask(),
     examGrade: () => void tutor.exam.grade(),
     examDiscard: () => tutor.exam.discard(),

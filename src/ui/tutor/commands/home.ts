@@ -77,15 +77,11 @@ export function homeCommands(tutor: Tutor) {
       tutor.workspaces.leave();
       if (how !== 'esc' && ['welcome', 'examResult'].includes(tutor.model().screen)) showList(tutor, 'course');
     },
-    /** The word and Ctrl-Q quit at once, unless that ends a talk or an exam; a key that may be a slip asks first. */
+    /** The word and Ctrl-Q quit at once, unless that interrupts a talk or an exam; a key that may be a slip asks first. */
     quit(how: string) {
-      const { exam, present, quitAgain, quitUnsaved } = tutor.text();
+      const { present, quitAgain, quitUnsaved } = tutor.text();
       const usualWarning = tutor.options.lessons.saveProgress?.() === false ? quitUnsaved : quitAgain;
-      const warning = tutor.options.talk
-        ? present.quitAgain
-        : tutor.model().exam?.openTask
-          ? exam.quitAgain
-          : undefined;
+      const warning = tutor.options.talk ? present.quitAgain : tutor.exam.warningBeforeQuit();
       const isSlip = ['q', 'ctrl+c', 'ctrl+d'].includes(how);
       if ((warning === undefined && !isSlip) || tutor.confirms('quit', warning ?? usualWarning(shownAs(how))))
         tutor.options.onQuit(0);

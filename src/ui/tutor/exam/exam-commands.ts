@@ -1,7 +1,10 @@
 /** The command lines that a practice exam handles or refuses, and its answers. */
+
 import type { LessonLanguage } from '../../../lessons/lesson.ts';
 import { fail, type ShellCommand } from '../../../shell/laptop/command.ts';
 import { literal } from '../notes.ts';
+import type { ExamNotice } from '../saving/exam/exam-store.ts';
+import type { SavedSitting } from '../saving/exam/sitting-file.ts';
 import type { Text } from '../text/en.ts';
 import { readWord } from '../words.ts';
 import { type ExamTaskView, stateOfTask } from './exam-view.ts';
@@ -53,4 +56,23 @@ export const endCommandOf = (line: string): string => /^\s*(exit|logout)/.exec(l
 export function endWarning(tasks: readonly ExamTaskView[], how: string, { exam }: Text): string {
   const untouched = tasks.filter(({ isBegun }) => !isBegun);
   return exam.endAgain(untouched.length, tasks.filter(({ isFlagged }) => isFlagged).length, how);
+}
+
+/** @returns a sentence that names the last sitting, with its score or the time that is left */
+export function describeSitting({ certificate, leftMs, percent, tasks }: SavedSitting, { exam }: Text): string {
+  const name = exam.shortSize(certificate, tasks.length);
+  return percent === undefined ? exam.unfinished(name, Math.ceil(leftMs / 60_000)) : exam.lastResult(name, percent);
+}
+
+export function describeExamNotice(notice: ExamNotice, { exam, save }: Text): string {
+  switch (notice.kind) {
+    case 'unopened':
+      return `${notice.task === undefined ? exam.unopened : exam.taskUnopened(notice.task)} ${save.keptAside(notice.aside)}`;
+    case 'lost':
+      return save.notCarriedOver(notice.lost);
+    case 'unsaved':
+      return save.unsaved(notice.problem);
+    case 'saved':
+      return save.savedNow;
+  }
 }

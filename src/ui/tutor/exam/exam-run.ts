@@ -1,15 +1,17 @@
 /** Connects a practice exam to the screens: the cluster of a task runs in real time, as that of a lesson does. */
+
 import type { Grade } from '../../../lessons/exam/grade.ts';
 import { openExamLibrary } from '../../../lessons/exam/library.ts';
 import type { ExamPlan } from '../../../lessons/exam/plan.ts';
-import { attemptsOfExam, type ExamResult, resultOf } from '../../../lessons/exam/result.ts';
-import { beginSitting, gradeAll, type Sitting } from '../../../lessons/exam/sitting.ts';
+import { type ExamResult, resultOf } from '../../../lessons/exam/result.ts';
+import type { Sitting } from '../../../lessons/exam/sitting.ts';
 import type { OpenedLessons } from '../../../lessons/open-lessons.ts';
-import type { Attempt } from '../../../lessons/skills/attempt.ts';
 import { loadSkills } from '../../../lessons/skills/load-skills.ts';
 import type { Files } from '../../../platform/files.ts';
 import type { ShellOptions } from '../../../shell/laptop/shell.ts';
 import { WorldProvider } from '../cluster/provider.ts';
+import type { ExamStore } from '../saving/exam/exam-store.ts';
+import { beginSaved, openSaved, type SittingSaver } from '../saving/exam/sitting-saver.ts';
 import { type Language, textFor } from '../text/language.ts';
 import { disabledAids } from './exam-commands.ts';
 
@@ -19,24 +21,31 @@ export interface ExamRunOptions {
   readonly shellOptions: ShellOptions;
   /** Simulated seconds per real second. */
   readonly speed: number;
-  /** Adds the graded tasks to the progress. */
-  readonly record: (attempts: readonly Attempt[]) => void;
+  readonly exams: ExamStore;
+}
+
+/** Starts the clock. @param plan  undefined for the saved sitting. @returns undefined if that cannot be opened */
+export function openExamRun(plan: ExamPlan | undefined, options: ExamRunOptions): ExamRun | undefined {
+  const { exams, files, lessons, shellOptions } = options;
+  const withoutAids = { ...shellOptions, replacements: disabledAids(textFor), shared: {} };
+  const library = openExamLibrary(files, lessons);
+  const saver = plan ? beginSaved(exams, library, plan, withoutAids) : openSaved(exams, library, withoutAids);
+  return saver && new ExamRun(saver, options);
 }
 
 export class ExamRun {
+  readonly saver: SittingSaver;
   readonly #options: ExamRunOptions;
   readonly #sitting: Sitting;
   readonly #skills: ReturnType<typeof loadSkills>;
   readonly #clusters = new Map<number, WorldProvider>();
   #grades: readonly (Grade | undefined)[] | undefined;
 
-  /** Starts the clock. */
-  constructor(plan: ExamPlan, options: ExamRunOptions) {
-    const { files, lessons, shellOptions } = options;
-    const withoutAids = { ...shellOptions, replacements: disabledAids(textFor), shared: {} };
+  constructor(saver: SittingSaver, options: ExamRunOptions) {
+    this.saver = saver;
     this.#options = options;
-    this.#skills = loadSkills(files);
-    this.#sitting = beginSitting(openExamLibrary(files, lessons), plan, () => Date.now(), withoutAids);
+    this.#skills = loadSkills(options.files);
+    this.#sitting = saver.sitting;
   }
 
   get tasks(): Sitting['tasks'] {
@@ -73,8 +82,7 @@ export class ExamRun {
 
   /** Grades the tasks, and records them as attempts. */
   async grade(): Promise<void> {
-    this.#grades = await gradeAll(this.#sitting);
-    this.#options.record(attemptsOfExam(this.#sitting, this.#grades, new Date().toISOString()));
+    this.#grades = await this.saver.grade();
   }
 
   /** @returns undefined until the tasks are graded */

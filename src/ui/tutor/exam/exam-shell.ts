@@ -13,7 +13,8 @@ export function withExamCommand(shell: TutorShell, tutor: Tutor): TutorShell {
       const word = examWordOf(line, shell.isNested?.() !== true && shell.prompt() !== '> ');
       const isConfirmed = hasAskedToEnd;
       hasAskedToEnd = word === 'end';
-      if (word === undefined) return shell.run(line, write, signal);
+      if (word === undefined)
+        return shell.run(line, write, signal).finally(() => tutor.exam.run?.saver.noticeCommand());
       const { exam, text } = tutor.model();
       if (!exam) return 0;
       const answers =

@@ -17,7 +17,7 @@ export interface ExamContext {
 
 /** The snapshot of the exam's machine, as the tutor publishes it. */
 export interface ExamState extends ExamContext {
-  readonly phase: 'grading' | 'planning' | 'preparing' | 'result' | 'working';
+  readonly phase: 'grading' | 'planning' | 'preparing' | 'restoring' | 'result' | 'working';
 }
 
 export const NO_EXAM: ExamContext = { plan: { certificate: 'CKA', tasks: USUAL_TASKS }, marks: [], page: 0, top: 0 };

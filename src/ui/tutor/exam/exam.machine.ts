@@ -13,6 +13,11 @@ export type ExamEvent =
   | { readonly type: 'exam.planned'; readonly plan: ExamPlan }
   | { readonly type: 'exam.started' }
   | { readonly type: 'exam.prepared'; readonly taskCount: number }
+  /** The learner asks for the saved sitting. */
+  | { readonly type: 'exam.reopened' }
+  | { readonly type: 'exam.restored'; readonly saved: Omit<ExamContext, 'top'>; readonly isHandedIn: boolean }
+  /** Another tutor has continued or replaced the sitting. */
+  | { readonly type: 'exam.taken' }
   /** The learner has left the page meanwhile, or there are no tasks for the plan. */
   | { readonly type: 'exam.cancelled' }
   /** After the last page comes the first. */
@@ -25,7 +30,7 @@ export type ExamEvent =
   | { readonly type: 'exam.closed' };
 
 /** The commands of `commands/exam.ts` that the exam asks the tutor for. */
-export type ExamEffect = 'examDiscard' | 'examGrade' | 'examOpenTask' | 'examPrepare';
+export type ExamEffect = 'examDiscard' | 'examGrade' | 'examOpenTask' | 'examPrepare' | 'examRestore';
 
 const request = requestEffect<ExamEffect>;
 
@@ -38,6 +43,7 @@ function turned(context: ExamContext, page: number, pageCount: number): ExamCont
 
 const exam = setup({
   types: {} as { context: ExamContext; events: ExamEvent },
+  guards: { isHandedIn: ({ event }) => event.type === 'exam.restored' && event.isHandedIn },
   actions: {
     takePlan: assign(({ context, event }) => {
       assertEvent(event, 'exam.planned');
@@ -50,6 +56,10 @@ const exam = setup({
       return produce(context, (draft) => {
         draft.marks = Array.from({ length: event.taskCount }, () => ({ isBegun: false, isFlagged: false }));
       });
+    }),
+    takeSaved: assign(({ event }) => {
+      assertEvent(event, 'exam.restored');
+      return { ...event.saved, top: 0 };
     }),
     turnToFirstPage: assign(({ context }) => turned(context, 0, 1)),
     turnToTask: assign(({ context, event }) => {
@@ -84,6 +94,7 @@ const exam = setup({
       }),
     ),
     drawTasks: sendParent(request('examPrepare')),
+    readSaved: sendParent(request('examRestore')),
     openTaskCluster: sendParent(request('examOpenTask')),
     gradeTasks: sendParent(request('examGrade')),
     dropClusters: sendParent(request('examDiscard')),
@@ -103,6 +114,7 @@ export const examMachine = exam.createMachine({
       on: {
         'exam.planned': { actions: 'takePlan' },
         'exam.started': 'preparing',
+        'exam.reopened': 'restoring',
         'exam.closed': { actions: closed.actions },
       },
     },
@@ -115,6 +127,18 @@ export const examMachine = exam.createMachine({
         'exam.closed': closed,
       },
     },
+    restoring: {
+      description: 'The saved sitting is read. Its clusters open when they are needed.',
+      entry: 'readSaved',
+      on: {
+        'exam.restored': [
+          { guard: 'isHandedIn', target: 'grading', actions: 'takeSaved' },
+          { target: 'working', actions: 'takeSaved' },
+        ],
+        'exam.cancelled': 'planning',
+        'exam.closed': closed,
+      },
+    },
     working: {
       description: 'The clock runs. One task is open, with its own cluster and shell; the other clusters stand still.',
       entry: ['markBegun', 'openTaskCluster'],
@@ -123,6 +147,7 @@ export const examMachine = exam.createMachine({
         'exam.flagged': { actions: 'toggleFlag' },
         'exam.handedIn': 'grading',
         'exam.timedOut': 'grading',
+        'exam.taken': closed,
       },
     },
     grading: {

@@ -2,9 +2,11 @@
 
 import { returnToList } from '../lists/show-list.ts';
 import { createMemo } from '../memo.ts';
+import { isContinuedBy } from '../saving/exam/sitting-file.ts';
 import { laptopShell } from '../shell/laptop-shell.ts';
 import type { ShellPane } from '../shell/shell-pane.ts';
 import type { Tutor } from '../tutor.ts';
+import { describeExamNotice } from './exam-commands.ts';
 import type { ExamRun } from './exam-run.ts';
 import { withExamCommand } from './exam-shell.ts';
 import type { ExamState, ExamView } from './exam-view.ts';
@@ -50,24 +52,84 @@ export class OpenExam {
     });
   }
 
-  /** Shows the page before an exam, or the last result if it was not closed. */
-  show(): void {
-    this.#tutor.send({ type: 'screen.opened', screen: this.#run ? 'examResult' : 'examStart' });
+  /**
+   * Shows the page before an exam, or the last result if it was not closed.
+   * @param mayContinue  an unfinished exam continues at once, if the plan asks for nothing else
+   */
+  show(mayContinue = false): void {
+    const tutor = this.#tutor;
+    const last = tutor.options.exams?.refresh();
+    tutor.send({ type: 'screen.opened', screen: this.#run ? 'examResult' : 'examStart' });
+    if (mayContinue && last && isContinuedBy(last, tutor.state.exam.plan)) tutor.send({ type: 'exam.reopened' });
   }
 
   async prepare(): Promise<void> {
     const tutor = this.#tutor;
     const { plan } = tutor.state.exam;
-    const { beginExam, lessons } = tutor.options;
-    const run = await beginExam?.(plan, (attempts) => lessons.record(attempts)).catch((error) => tutor.fail(error));
-    const isWanted = tutor.model().screen === 'examStart' && tutor.state.exam.phase === 'preparing';
-    if (run && isWanted && run.tasks.length > 0) {
+    const run = await this.#load('preparing');
+    if (run && run.tasks.length > 0) {
       this.#run = run;
       tutor.send({ type: 'exam.prepared', taskCount: run.tasks.length });
       return;
     }
     tutor.send({ type: 'exam.cancelled' });
-    if (run && isWanted) tutor.say(tutor.text().learning.noLessonsFor(plan.certificate));
+    if (run) tutor.say(tutor.text().learning.noLessonsFor(plan.certificate));
+  }
+
+  async restore(): Promise<void> {
+    const tutor = this.#tutor;
+    const run = await this.#load('restoring');
+    if (!run) return tutor.send({ type: 'exam.cancelled' });
+    this.#run = run;
+    const { isHandedIn, sitting } = run.saver;
+    const plan = { certificate: sitting.certificate, tasks: sitting.tasks.length };
+    const marks = sitting.tasks.map(({ isBegun, isFlagged }) => ({ isBegun, isFlagged }));
+    tutor.send({ type: 'exam.restored', saved: { plan, marks, page: sitting.openIndex }, isHandedIn });
+    if (!isHandedIn) tutor.say(tutor.text().exam.continued);
+  }
+
+  /** @returns undefined if the learner has left the page while the code was loading; no file has changed then */
+  async #load(phase: 'preparing' | 'restoring'): Promise<ExamRun | undefined> {
+    const tutor = this.#tutor;
+    try {
+      const open = await tutor.options.loadExam?.();
+      if (tutor.model().screen !== 'examStart' || tutor.state.exam.phase !== phase) return undefined;
+      return open?.(phase === 'preparing' ? tutor.state.exam.plan : undefined);
+    } catch (error) {
+      tutor.fail(error);
+      return undefined;
+    }
+  }
+
+  /** Also tells the learner what has happened to the exam's files. */
+  saveIfDue(): void {
+    const [tutor, saver] = [this.#tutor, this.#run?.saver];
+    this.#copyMarks();
+    saver?.saveIfDue();
+    if (saver?.isTaken && tutor.state.exam.phase === 'working') {
+      this.#closeShells();
+      tutor.send({ type: 'exam.taken' });
+      tutor.say(tutor.text().exam.taken);
+    }
+    for (const notice of tutor.options.exams?.notices.splice(0) ?? [])
+      tutor.say(describeExamNotice(notice, tutor.text()));
+  }
+
+  /** Saves the exam. @returns undefined unless its clock runs */
+  warningBeforeQuit(): string | undefined {
+    if (this.#tutor.state.exam.phase !== 'working') return undefined;
+    const { quitAgain, quitUnsaved } = this.#tutor.text().exam;
+    this.#copyMarks();
+    return this.#run?.saver.save() ? quitUnsaved : quitAgain;
+  }
+
+  /** The statechart has the flags and the open task, and the sitting is what gets saved. */
+  #copyMarks(): void {
+    const { marks, page, phase } = this.#tutor.state.exam;
+    const sitting = this.#run?.saver.sitting;
+    if (!sitting || phase !== 'working') return;
+    sitting.openIndex = page;
+    for (const [index, task] of sitting.tasks.entries()) task.isFlagged = marks[index]?.isFlagged === true;
   }
 
   openTask(): void {
@@ -88,9 +150,7 @@ export class OpenExam {
 
   async grade(): Promise<void> {
     const [tutor, run] = [this.#tutor, this.#run];
-    this.#shell?.interrupt();
-    this.#shell = undefined;
-    this.#shells.clear();
+    this.#closeShells();
     tutor.send({ type: 'screen.opened', screen: 'examResult' });
     tutor.send({ type: 'inputLine.closed' });
     await run?.grade().catch((error) => tutor.fail(error));
@@ -98,7 +158,14 @@ export class OpenExam {
     tutor.view.onChange();
   }
 
+  #closeShells(): void {
+    this.#shell?.interrupt();
+    this.#shell = undefined;
+    this.#shells.clear();
+  }
+
   discard(): void {
+    this.#tutor.options.exams?.refresh();
     this.#run = undefined;
     returnToList(this.#tutor);
   }

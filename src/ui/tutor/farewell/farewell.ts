@@ -6,6 +6,7 @@ import { neutraliseLine } from '../line.ts';
 import { titleWithStage } from '../lists/lesson-words.ts';
 import { overviewOf, type SkillsOverview } from '../practice/overview.ts';
 import { lessonToContinue, projectUnderWay } from '../project/route.ts';
+import type { UnfinishedExam } from '../saving/exam/sitting-file.ts';
 import { type Progress, passedIn } from '../saving/progress-file.ts';
 import { type Language, textFor } from '../text/language.ts';
 import type { LessonSummary } from '../view.ts';
@@ -20,6 +21,7 @@ export interface Sitting {
   readonly ownIds: ReadonlySet<string>;
   readonly lessons: readonly LessonSummary[];
   readonly overview: SkillsOverview;
+  readonly exam?: UnfinishedExam | undefined;
 }
 
 export function farewellLines(sitting: Sitting, command: string): string[] {
@@ -28,6 +30,7 @@ export function farewellLines(sitting: Sitting, command: string): string[] {
   const [next, project] = [lessonToContinue(lessons), projectUnderWay(lessons)];
   const rows = [
     { label: words.done, text: doneIn(sitting) },
+    { label: words.exam, text: examIn(sitting) },
     { label: words.next, text: next ? placeIn(next, sitting) : '' },
     { label: words.project, text: project && project !== next ? placeIn(project, sitting) : '' },
     { label: words.practice, text: practiceAfter(sitting) },
@@ -58,6 +61,10 @@ function doneIn({ after, before, language, lessons, ownIds }: Sitting): string {
   ]
     .flatMap(({ all, name }) => (all.length > 0 ? name(all.length) : []))
     .join(', ');
+}
+
+function examIn({ exam, language }: Sitting): string {
+  return exam ? `${exam.certificate}, ${textFor(language).exam.left(Math.ceil(exam.leftMs / 60_000))}` : '';
 }
 
 function placeIn(lesson: LessonSummary, { after, language }: Sitting): string {

@@ -172,6 +172,7 @@ export const keymap: readonly Binding[] = [
   bind('C left right', 'C', 'examOther', ['examStart'], 2),
   bind('+ =', '+', 'examLonger', ['examStart'], 3),
   bind('-', '-', 'examShorter', ['examStart'], 4),
+  bind('r', 'r', 'examLast', ['examStart']),
   bind('f7', 'F7', 'examFlag', ['exam']),
   bind('f9', 'F9', 'examEnd', ['exam']),
   bind('right n', '→', 'examNext', ['examResult'], 1),

@@ -14,7 +14,7 @@ import { courseRows } from './course-rows.ts';
 import { entriesOf } from './entries.ts';
 import { pathTo, type VisibleRow, visibleRows } from './folding.ts';
 import { groupsByHeading, lessonRow, pathRows, placementRow, progressIn } from './lesson-rows.ts';
-import { practiceRows, sizeOfToday } from './practice-rows.ts';
+import { practiceRows, sizeOfToday, unfinishedExamRow } from './practice-rows.ts';
 import { presentRows } from './present-rows.ts';
 import { type Choice, inSections, type Learner, type ListRow } from './row.ts';
 
@@ -64,7 +64,10 @@ export function rowsInSight(source: ListSource): VisibleRow[] {
 }
 
 export function rowsOf(list: Arrangement, learner: Learner, text: Text): readonly ListRow[] {
-  const lists = lastLists([learner.allLessons, sizeOfToday(learner, text), text], () => new Map());
+  const lists = lastLists(
+    [learner.allLessons, learner.unfinishedExam, sizeOfToday(learner, text), text],
+    () => new Map(),
+  );
   const rows = lists.get(list) ?? createRows(list, learner, text);
   lists.set(list, rows);
   return rows;
@@ -75,7 +78,7 @@ function createRows(list: Arrangement, learner: Learner, text: Text): ListRow[] 
   if (list === 'start') return entriesOf(learner, text);
   if (list === 'course') return courseRows(allLessons, text);
   if (list === 'practice') return practiceRows(learner, text);
-  return list === 'present' ? presentRows(allLessons, text) : rowsOnPath(list, allLessons, text);
+  return list === 'present' ? presentRows(allLessons, text) : rowsOnPath(list, learner, text);
 }
 
 /** @returns the list that has a row for the open one */
@@ -97,11 +100,13 @@ function countedIn(list: Arrangement, allLessons: readonly LessonSummary[], text
   return isPath(list) ? arrange(allLessons, list, text) : [];
 }
 
-function rowsOnPath(path: Path, allLessons: readonly LessonSummary[], text: Text): ListRow[] {
+function rowsOnPath(path: Path, learner: Learner, text: Text): ListRow[] {
+  const { allLessons, unfinishedExam } = learner;
+  const unfinished = unfinishedExam?.certificate === path ? unfinishedExamRow(learner, text) : undefined;
   const lessons = arrange(allLessons, path, text);
   const groups = path === 'projects' ? [] : groupsByHeading(lessons, text);
   const exam = EXAMS.filter((name) => name === path).flatMap((certificate): Choice[] => [
-    {
+    unfinished ?? {
       kind: 'choice',
       name: text.exam.title,
       note: text.home.examNote,

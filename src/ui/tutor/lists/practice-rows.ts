@@ -17,8 +17,10 @@ export function practiceRows(learner: Learner, text: Text): ListRow[] {
       leadsTo: { kind: 'incident', level },
     }),
   );
+  const exam = unfinishedExamRow(learner, text);
   return inSections(
     [
+      ...(exam ? [exam] : []),
       todayRow(learner, text),
       { kind: 'choice', ...home.skills, leadsTo: { kind: 'skills' } },
       placementRow(text),
@@ -27,6 +29,18 @@ export function practiceRows(learner: Learner, text: Text): ListRow[] {
     pathRows(CERTIFICATES, learner.allLessons, text),
     [...incidents, ...pathRows(['on-call'], learner.allLessons, text)],
   );
+}
+
+export function unfinishedExamRow({ unfinishedExam }: Learner, { exam, home }: Text): Choice | undefined {
+  if (!unfinishedExam) return undefined;
+  const { certificate, leftMs } = unfinishedExam;
+  return {
+    kind: 'choice',
+    name: home.goOn,
+    note: `${exam.practiceFor(certificate)}, ${exam.left(Math.ceil(leftMs / 60_000))}`,
+    about: exam.aboutUnfinished,
+    leadsTo: { kind: 'exam', certificate },
+  };
 }
 
 export function todayRow(learner: Learner, text: Text): Choice {

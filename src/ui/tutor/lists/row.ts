@@ -1,7 +1,9 @@
 /** The first screen and the lists behind it as plain data: rows that lead somewhere, and groups of rows that unfold. */
+
 import type { ExamPlan } from '../../../lessons/exam/plan.ts';
 import type { ListName } from '../lessons/arrangements.ts';
 import type { SkillsOverview } from '../practice/overview.ts';
+import type { UnfinishedExam } from '../saving/exam/sitting-file.ts';
 import type { LessonSummary } from '../view.ts';
 
 export type Destination =
@@ -50,6 +52,7 @@ export interface Group extends RowWords {
 export interface Learner {
   readonly allLessons: readonly LessonSummary[];
   readonly overview: () => Pick<SkillsOverview, 'today'>;
+  readonly unfinishedExam?: UnfinishedExam | undefined;
 }
 
 /** @returns the rows of all sections, one after the other */

@@ -6,9 +6,9 @@ import { hashText } from '../../../sim/kernel/hash.ts';
 import type { LessonFile, SavedLesson } from './saved-lesson.ts';
 
 /** Saving the cluster may take at most 1/20 of the time, so that it is not noticeable. */
-const savingShare = 20;
+export const savingShare = 20;
 /** Interval for saving changes made outside the tutor's shell, such as by the user's own kubectl. */
-const saveEveryMs = 30_000;
+export const saveEveryMs = 30_000;
 /** Interval for trying again after a save has failed. */
 const saveAgainMs = 3_000;
 

@@ -20,6 +20,7 @@ export function joinProgress(own: Progress, other: Progress): Progress {
     ...(Array.isArray(own.explained) &&
       Array.isArray(other.explained) && { explained: union(own.explained, other.explained) }),
     ...(Array.isArray(own.helped) && Array.isArray(other.helped) && { helped: union(own.helped, other.helped) }),
+    ...(Array.isArray(own.exams) && Array.isArray(other.exams) && { exams: union(own.exams, other.exams) }),
     ...(mine &&
       theirs && {
         [unknownEntries]: {

@@ -37,6 +37,8 @@ export interface Progress {
   readonly explained?: unknown;
   /** Marks of the tasks in which help was taken before they had a result; see open-help.ts. */
   readonly helped?: unknown;
+  /** The scores of practice exams; read them with `scoresIn`. */
+  readonly exams?: unknown;
   readonly [unknownEntries]?: UnknownEntries;
   /** Fields of other versions are kept. */
   readonly [field: string]: unknown;
@@ -44,8 +46,8 @@ export interface Progress {
 
 export const emptyProgress: Progress = { version: progressVersion, lessons: {} };
 
-export function isEmpty({ lessons, placed, learner, projects }: Progress): boolean {
-  return Object.keys(lessons).length === 0 && !placed && !learner && !projects;
+export function isEmpty({ exams, lessons, placed, learner, projects }: Progress): boolean {
+  return Object.keys(lessons).length === 0 && !placed && !learner && !projects && !exams;
 }
 
 export function explainedIn({ explained }: Progress): readonly string[] {

@@ -16,6 +16,7 @@ import type { Files } from '../../../platform/files.ts';
 import { fileNameOf, folderOf, joinPath } from '../../../platform/path.ts';
 import type { SaveProblem } from '../../../platform/save-problem.ts';
 import { type Advice, withAdvice, withAdviceBefore } from './advice.ts';
+import { type ExamScore, scoresIn } from './exam/scores.ts';
 import { joinProgress } from './join-progress.ts';
 import { withOpenHelp } from './open-help.ts';
 import {
@@ -147,6 +148,10 @@ export class ProgressStore {
       this.#notices.push({ kind: 'unsaved', problem: this.#problem });
   }
 
+  addScore(score: ExamScore): void {
+    this.#update((before) => joinProgress(before, { ...emptyProgress, exams: [score] }));
+  }
+
   /** Notes that the learner has taken help in this lesson or exercise, which has no result yet. */
   keepHelp(id: string): void {
     this.#update((before) => withOpenHelp(before, id));
@@ -174,8 +179,14 @@ export class ProgressStore {
     const attempts = attemptsIn(own).filter((attempt) => !saved.has(JSON.stringify(attempt)));
     const lessons = Object.entries(own.lessons).filter(([id, { done }]) => done && this.#unsavedLessons.has(id));
     const placed = own.placed?.filter((id) => !inFile.placed?.includes(id)) ?? [];
+    const exams = scoresMissingIn(inFile, own);
     return withAttempts(
-      { ...emptyProgress, lessons: Object.fromEntries(lessons), ...(placed.length > 0 && { placed }) },
+      {
+        ...emptyProgress,
+        lessons: Object.fromEntries(lessons),
+        ...(placed.length > 0 && { placed }),
+        ...(exams.length > 0 && { exams }),
+      },
       attempts,
     );
   }
@@ -254,8 +265,14 @@ function resultsMissingIn(part: Progress, whole: Progress): boolean {
   const attempts = new Set(attemptsIn(part).map(keyOf));
   return (
     attemptsIn(whole).some((attempt) => !attempts.has(keyOf(attempt))) ||
+    scoresMissingIn(part, whole).length > 0 ||
     Object.entries(whole.lessons).some(([id, { done }]) => done && !part.lessons[id]?.done)
   );
+}
+
+function scoresMissingIn(part: Progress, whole: Progress): ExamScore[] {
+  const times = new Set(scoresIn(part).map(({ at }) => at));
+  return scoresIn(whole).filter(({ at }) => !times.has(at));
 }
 
 /** Corrects the times that a wrong clock has left in the future. */

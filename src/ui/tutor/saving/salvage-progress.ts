@@ -1,6 +1,7 @@
 /** Finds the whole entries in a progress file that is cut short, or damaged in the middle. */
 
 import { isRecord } from '../../../sim/lib/is-record.ts';
+import { isExamScore } from './exam/scores.ts';
 import { emptyProgress, isLessonProgress, type LessonProgress, type Progress } from './progress-file.ts';
 
 /** No entry is longer or deeper. The bounds keep the search linear. */
@@ -10,6 +11,7 @@ const DEEPEST_ENTRY = 8;
 export function salvageProgress(text: string): Progress {
   const lessons = new Map<string, LessonProgress>();
   const attempts: unknown[] = [];
+  const exams: unknown[] = [];
   const lists: { placed?: string[]; explained?: string[]; helped?: string[] } = {};
   const starts = /(?:"([^"\\]{1,200})"\s{0,9}:\s{0,9})?[[{]/g;
   for (let start = starts.exec(text); start; start = starts.exec(text)) {
@@ -17,6 +19,7 @@ export function salvageProgress(text: string): Progress {
     const value = valueAt(text, starts.lastIndex - 1);
     if (name === undefined) {
       if (isRecord(value) && 'id' in value && 'at' in value) attempts.push(value);
+      else if (isExamScore(value)) exams.push(value);
     } else if (isLessonProgress(value)) lessons.set(name, value);
     else if ((name === 'placed' || name === 'explained' || name === 'helped') && Array.isArray(value))
       lists[name] = value.filter((id) => typeof id === 'string');
@@ -25,6 +28,7 @@ export function salvageProgress(text: string): Progress {
     ...emptyProgress,
     lessons: Object.fromEntries(lessons),
     ...lists,
+    ...(exams.length > 0 && { exams }),
     ...(attempts.length > 0 && { learner: { attempts } }),
   };
 }

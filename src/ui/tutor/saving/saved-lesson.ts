@@ -34,7 +34,7 @@ export interface SavedLesson {
 }
 
 /** Without an exact state, sessions with more events are opened from their saved state, without undo, because replaying them takes more than a few seconds. */
-const MAX_ROWS = 500_000;
+export const MAX_ROWS = 500_000;
 
 /** @returns the path of the saved lesson, beside the progress file */
 function savedLessonPath(progressPath: string, id: string): string {

@@ -76,7 +76,7 @@ export const promptEnglish = {
     inExam: {
       next: 'go to the next task',
       back: 'go to the previous task',
-      quit: 'leave the tutor; the exam is not saved',
+      quit: 'leave the tutor; the exam is saved',
     },
     exam: [
       ['exam', 'list the tasks'],
@@ -132,6 +132,7 @@ export const promptEnglish = {
     examBegin: 'begin',
     examEnd: 'end exam',
     examFlag: 'flag',
+    examLast: 'open the last exam',
     examLonger: 'more tasks',
     examNext: 'next task',
     examOther: 'CKA or CKAD',

@@ -73,7 +73,7 @@ export const promptSpanish: typeof promptEnglish = {
     inExam: {
       next: 'ir a la tarea siguiente',
       back: 'ir a la tarea anterior',
-      quit: 'salir del tutor; el examen no se guarda',
+      quit: 'salir del tutor; el examen se guarda',
     },
     exam: [
       ['exam', 'ver la lista de tareas'],
@@ -129,6 +129,7 @@ export const promptSpanish: typeof promptEnglish = {
     examBegin: 'empezar',
     examEnd: 'terminar',
     examFlag: 'marcar',
+    examLast: 'abrir el último examen',
     examLonger: 'más tareas',
     examNext: 'otra tarea',
     examOther: 'CKA o CKAD',

@@ -12,6 +12,8 @@ export type ExamBlock =
   | PlanBlock
   | ScoreBlock
   | GradedBlock
+  | LastExamBlock
+  | EarlierScoresBlock
   /** A task's situation and its parts, Markdown. */
   | { readonly kind: 'parts'; readonly situation: string; readonly parts: readonly TaskPart<string>[] }
   /** The terminal has keys for these. */
@@ -19,6 +21,20 @@ export type ExamBlock =
   | { readonly kind: 'advice'; readonly title: string; readonly items: readonly Advice[] }
   | { readonly kind: 'command' | 'markdown' | 'rules'; readonly title: string; readonly text: string }
   | { readonly kind: 'notice'; readonly text: string };
+
+export interface LastExamBlock {
+  readonly kind: 'lastExam';
+  readonly text: string;
+  readonly open: Offer;
+  readonly key: string;
+}
+
+export interface EarlierScoresBlock {
+  readonly kind: 'earlierScores';
+  readonly title: string;
+  /** For each exam, its score by domain. */
+  readonly exams: readonly Bars[];
+}
 
 export interface PlanBlock {
   readonly kind: 'examPlan';
@@ -28,7 +44,7 @@ export interface PlanBlock {
   readonly tasks: Quantity & { readonly fewer: Offer; readonly more: Offer };
   readonly time: Quantity;
   readonly begin: Offer;
-  /** Says that the clock cannot be paused, and names the key or the button that starts it. */
+  /** Says what the key or the button that starts the clock will do. */
   readonly warning: { readonly forKey: string; readonly forButton: string };
   readonly weights: Bars;
 }

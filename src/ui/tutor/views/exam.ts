@@ -1,16 +1,32 @@
 /** The pages of a practice exam: the plan before it, the score, and the debrief of each task. */
+
 import { curricula } from '../../../lessons/exam/certificates.ts';
 import { EXAMS, type ExamPlan, minutesOf } from '../../../lessons/exam/plan.ts';
 import type { ExamResult, GradedTask, Score } from '../../../lessons/exam/result.ts';
+import { dayOf } from '../../../lessons/skills/memory.ts';
 import type { CommandId } from '../commands/commands.ts';
+import { describeSitting } from '../exam/exam-commands.ts';
 import { formatCountdown } from '../format-time.ts';
+import { neutraliseLine } from '../line.ts';
 import { literal } from '../notes.ts';
 import { practiceOf } from '../practice/ids.ts';
+import type { ExamScore } from '../saving/exam/scores.ts';
+import { isContinuedBy, isGraded, type SavedSitting } from '../saving/exam/sitting-file.ts';
 import { capitalized } from '../text/capitalized.ts';
 import type { Text } from '../text/en.ts';
 import type { LessonSummary } from '../view.ts';
 import type { ViewModel } from '../view-model.ts';
-import type { Advice, Bars, ExamPage, GradedRow, PlanBlock, ScoreBlock, TaskPart } from './exam-blocks.ts';
+import type {
+  Advice,
+  Bars,
+  EarlierScoresBlock,
+  ExamPage,
+  GradedRow,
+  LastExamBlock,
+  PlanBlock,
+  ScoreBlock,
+  TaskPart,
+} from './exam-blocks.ts';
 import { lessonOffer, type Offer } from './offer.ts';
 
 export interface ExamResultView {
@@ -29,14 +45,22 @@ export interface ExamResultView {
 
 /** A longer list of skills would no longer say where to begin. */
 const costlySkillsShown = 6;
+const earlierScoresShown = 20;
+const DAY_MS = 86_400_000;
 
-export function examStartOf({ state, text }: ViewModel): ExamPage {
+export function examStartOf({ savedExams, state, text }: ViewModel): ExamPage {
+  const { last, scores = [] } = savedExams?.() ?? {};
   const { howItWorks, isPractice, rules, title } = text.exam;
   return {
     id: 'exam',
     title,
     remark: isPractice,
-    blocks: [planBlock(state.exam.plan, text), { kind: 'rules', title: howItWorks, text: rules }],
+    blocks: [
+      ...(last ? [lastExamBlock(last, text)] : []),
+      planBlock(state.exam.plan, last, text),
+      ...earlierScoresOf(scores, text),
+      { kind: 'rules', title: howItWorks, text: rules },
+    ],
   };
 }
 
@@ -126,9 +150,34 @@ export function debriefOf(task: GradedTask, text: Text, lessons: readonly Lesson
   };
 }
 
-function planBlock(plan: ExamPlan, { exam, keys }: Text): PlanBlock {
+/** @returns no block before the first score */
+export function earlierScoresOf(scores: readonly ExamScore[], { exam }: Text): EarlierScoresBlock[] {
+  const exams = scores.slice(0, earlierScoresShown).map((score) => {
+    const day = new Date(dayOf(score.at) * DAY_MS).toISOString().slice(0, 10);
+    const facts = [day, exam.shortSize(score.certificate, score.tasks), `${score.percent} %`];
+    const title = [...facts, ...(score.interruptions ? [exam.wasInterrupted] : [])].join(' · ');
+    // Imported progress may come from a stranger.
+    const domains = score.domains.map(({ name, percent }) => ({ name: neutraliseLine(name), percent }));
+    return scoreBars(neutraliseLine(title), domains, score.needed);
+  });
+  return exams.length === 0 ? [] : [{ kind: 'earlierScores', title: exam.earlierScores, exams }];
+}
+
+function lastExamBlock(last: SavedSitting, text: Text): LastExamBlock {
+  const open = commandOffer('examLast', isGraded(last) ? text.exam.openResult : text.exam.continueIt);
+  return { kind: 'lastExam', text: describeSitting(last, text), open, key: 'r' };
+}
+
+function wordsToBegin(plan: ExamPlan, last: SavedSitting | undefined, { exam, home, keys }: Text) {
+  if (last && isContinuedBy(last, plan)) return { label: home.goOn, warn: exam.pressToContinue };
+  return { label: keys.examBegin, warn: last && !isGraded(last) ? exam.pressToReplace : exam.pressToBegin };
+}
+
+function planBlock(plan: ExamPlan, last: SavedSitting | undefined, text: Text): PlanBlock {
+  const { exam, keys } = text;
+  const { label, warn } = wordsToBegin(plan, last, text);
   const { certificate, tasks } = plan;
-  const begin = commandOffer('examBegin', keys.examBegin);
+  const begin = commandOffer('examBegin', label, `“${capitalized(label)}”`);
   const choices = EXAMS.map((name) => ({ ...commandOffer('examOther', name), isPrimary: name === certificate }));
   const bars = curricula[certificate].map(({ name, weight }) => ({ name, percent: weight, tone: 'working' }) as const);
   return {
@@ -143,12 +192,12 @@ function planBlock(plan: ExamPlan, { exam, keys }: Text): PlanBlock {
     },
     time: { label: exam.time, value: formatCountdown(minutesOf(plan) * 60_000) },
     begin,
-    warning: { forKey: exam.pressToBegin('⏎'), forButton: exam.pressToBegin(`“${begin.label}”`) },
+    warning: { forKey: warn('⏎'), forButton: warn(`“${begin.label}”`) },
     weights: { title: exam.weights, bars, full: Math.max(...bars.map(({ percent }) => percent)) },
   };
 }
 
-function scoreBlock({ domains, needed, percent }: ExamResult, { exam }: Text): ScoreBlock {
+function scoreBlock({ domains, interruptions, needed, percent }: ExamResult, { exam }: Text): ScoreBlock {
   return {
     kind: 'score',
     percent,
@@ -157,7 +206,7 @@ function scoreBlock({ domains, needed, percent }: ExamResult, { exam }: Text): S
     mark: exam.passMark(needed),
     distance: `${percent >= needed ? '✓' : '▲'} ${exam.distance(percent - needed)}`,
     summary: exam.result(percent, needed),
-    remark: exam.onlyPractice,
+    remark: interruptions ? `${exam.interrupted(interruptions)} ${exam.onlyPractice}` : exam.onlyPractice,
     domains: scoreBars(exam.byDomain, domains, needed),
   };
 }

@@ -2,7 +2,15 @@
 
 import type { ListRow } from '../../tutor/lists/row.ts';
 import type { Standing } from '../../tutor/view.ts';
-import type { GradedBlock, PlanBlock, ScoreBlock, TaskChip, TaskPart } from '../../tutor/views/exam-blocks.ts';
+import type {
+  EarlierScoresBlock,
+  GradedBlock,
+  LastExamBlock,
+  PlanBlock,
+  ScoreBlock,
+  TaskChip,
+  TaskPart,
+} from '../../tutor/views/exam-blocks.ts';
 import type { SkillsView } from '../../tutor/views/skills.ts';
 import type { ChartBlock } from '../chart/shapes.ts';
 import type { Button, Card, PageAction } from './controls.ts';
@@ -49,6 +57,8 @@ type ExamBlock =
   | PlanBlock
   | ScoreBlock
   | GradedBlock
+  | LastExamBlock
+  | EarlierScoresBlock
   | { readonly kind: 'chips'; readonly label: string; readonly back: Button; readonly chips: readonly TaskChip[] }
   | {
       readonly kind: 'parts';

@@ -47,7 +47,7 @@ export function listenForKeys({ act, ask }: Host, now: () => PageState): void {
       act({ kind: 'key', name });
     }
   });
-  guardAgainstClosing(now);
+  guardAgainstClosing();
 }
 
 /** A speaker's remote has only one key, so it shows the rest of a long output first. @returns whether there was any */
@@ -59,14 +59,14 @@ function scrollOn(): boolean {
   });
 }
 
-/** Ctrl-W deletes a word in a shell, but closes the tab in a browser, and an exam is not saved. A page can only have the browser ask first. */
-function guardAgainstClosing(now: () => PageState): void {
+/** Ctrl-W deletes a word in a shell, but closes the tab in a browser. A page can only have the browser ask first. */
+function guardAgainstClosing(): void {
   let isControlDown = false;
   const note = (event: Event) => {
     isControlDown = event instanceof KeyboardEvent && event.ctrlKey && event.target instanceof HTMLTextAreaElement;
   };
   for (const type of ['keydown', 'keyup', 'blur']) addEventListener(type, note, true);
   addEventListener('beforeunload', (event) => {
-    if (isControlDown || (now().frame.work?.screen === 'exam' && !now().ended)) event.preventDefault();
+    if (isControlDown) event.preventDefault();
   });
 }

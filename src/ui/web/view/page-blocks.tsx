@@ -3,7 +3,7 @@ import type { Card } from '../frame/controls.ts';
 import type { PageBlock } from '../frame/page-blocks.ts';
 import { Buttons, Control } from './controls.tsx';
 import { DocsCards, DocsChart, DocsIndex, DocsSearch, LostRequest } from './pages/docs.tsx';
-import { ExamPlan, GradedTasks, Parts, ResultChips, Score } from './pages/exam.tsx';
+import { EarlierScores, ExamPlan, GradedTasks, LastExam, Parts, ResultChips, Score } from './pages/exam.tsx';
 import { ListPanels } from './pages/list.tsx';
 import { Skills } from './pages/skills.tsx';
 
@@ -17,6 +17,10 @@ export function PageBlockView({ block }: { readonly block: PageBlock }) {
       return <Skills {...block} />;
     case 'examPlan':
       return <ExamPlan {...block} />;
+    case 'lastExam':
+      return <LastExam {...block} />;
+    case 'earlierScores':
+      return <EarlierScores {...block} />;
     case 'score':
       return <Score {...block} />;
     case 'gradedTasks':

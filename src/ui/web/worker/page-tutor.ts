@@ -56,6 +56,7 @@ export async function startPageTutor(
   const sandbox = watchSandbox(remote, opening.world ? link : { view: 'sandbox' });
   onMessage('keep', () => {
     options.lessons.keep();
+    options.exams?.keep();
     sandbox.keep();
     files.flush?.();
   });

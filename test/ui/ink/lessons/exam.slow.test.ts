@@ -1,4 +1,7 @@
 /** The practice exam in the tutor, from the first screen to the result. */
+import { mkdtempSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { nodeFiles } from '../../../../src/host/nodejs/files.ts';
 import { composeExam } from '../../../../src/lessons/exam/composition.ts';
@@ -23,8 +26,8 @@ function examOf(tasks: number) {
   }
 }
 
-async function open(language: Language, opening: TutorOpening) {
-  const app = await openTutor(1, language, opening);
+async function open(language: Language, opening: TutorOpening, environment = {}) {
+  const app = await openTutor(1, language, opening, environment);
   onTestFinished(app.close);
   const reader = new KeyReader();
   const screen = () => withoutColours(app.frame().join('\n'));
@@ -91,7 +94,7 @@ test('an exam tells nothing before its end, then gives the score, the solutions 
   await sees(' 1/5 · ');
   type('lessons\rE');
   await sees('100 % · Task 1');
-  type('qq');
+  type('q');
   await sees('· Course');
   expect(app.bug()).toBeUndefined();
 }, 600_000);
@@ -103,7 +106,7 @@ test('an exam opens from the first screen, and ends when its time is up', async 
   type('\r');
   await sees('Tarea 1 de 14');
   type('\x11');
-  await sees('El examen no se guarda');
+  await sees('El examen está guardado');
   expect(app.quits()).toBe(0);
   const now = Date.now.bind(Date);
   const clock = vi.spyOn(Date, 'now').mockImplementation(() => now() + 105 * 60_000);
@@ -111,6 +114,39 @@ test('an exam opens from the first screen, and ends when its time is up', async 
   await sees('Se acabó el tiempo.');
   await sees('Por dominio:');
   expect(app.bug()).toBeUndefined();
+}, 600_000);
+
+test('an exam continues after a kill, is not replaced unasked, and its result opens again', async () => {
+  const home = { XDG_STATE_HOME: mkdtempSync(join(tmpdir(), 'k8sd-exam-')) };
+  const { exam } = examOf(2);
+  const first = await open('en', { exam }, home);
+  first.app.press('enter');
+  await first.sees('Cluster 1 · context');
+  first.app.press('f7');
+  await first.app.run('kubectl create configmap kept');
+
+  const other = await open('en', { exam: { certificate: 'CKAD', tasks: 2 } }, home);
+  await other.sees('You have an unfinished exam: CKA, 2 tasks');
+  other.app.press('enter');
+  await other.sees('again deletes your unfinished exam');
+  other.app.press('q');
+  await other.sees('Practice for CKA, ');
+  other.app.close();
+  first.app.tutor.exam.saveIfDue();
+
+  const { app, screen, sees } = await open('en', { exam: { ...exam, seed: undefined } }, home);
+  await sees('Task 1 of 2 · flagged');
+  await first.sees('Another tutor has continued');
+  await app.run('kubectl get configmap kept -o name; $(echo why)');
+  expect(screen()).toMatch(/configmap\/kept[\s\S]*not available in an exam/);
+  app.press('f9', 'f9');
+  await sees('was interrupted once');
+  app.press('q', 'E');
+  app.resize(100, 70);
+  await app.sees(/Earlier scores.*\n.*CKA, 2 tasks · 0 % · interrupted[\s\S]*0 % {2}Troubleshooting/);
+  app.press('r');
+  await sees('was interrupted once');
+  expect([first.app.bug(), app.bug()]).toEqual([undefined, undefined]);
 }, 600_000);
 
 test('no word and no key gives an aid', async () => {

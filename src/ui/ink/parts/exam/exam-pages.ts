@@ -17,7 +17,7 @@ const tall = 30;
 /** A narrower page has no room for a bar beside a name. */
 const barsFrom = 70;
 
-export function examPageLines({ blocks, remark }: ExamPage, look: PageLook): string[] {
+export function examPageLines({ blocks, remark }: Pick<ExamPage, 'blocks' | 'remark'>, look: PageLook): string[] {
   const sections = blocks.flatMap((block) => sectionsOf(block, remark, look)).filter((lines) => lines.length > 0);
   return sections.flatMap((lines, index) => (index === 0 ? lines : ['', ...lines]));
 }
@@ -28,6 +28,13 @@ function sectionsOf(block: ExamBlock, remark: string, look: PageLook): string[][
   switch (block.kind) {
     case 'examPlan':
       return [planLines(block, remark, look), weightLines(block.weights, look)];
+    case 'lastExam':
+      return [[...wrap(block.text, width), theme.paint('accent', clip(`${block.key} ▸ ${block.open.label}`, width))]];
+    case 'earlierScores':
+      return block.exams.map((exam, index) => [
+        ...(index === 0 ? [theme.paint('heading', block.title)] : []),
+        ...barLines(exam, look),
+      ]);
     case 'rules':
       return [[...spaceIn(look), theme.paint('bold', block.title), ...wrap(block.text, Math.min(width, 100))]];
     case 'score':

@@ -57,6 +57,30 @@ export function ExamPlan({ begin, certificates, summary, tasks, time, warning, w
   );
 }
 
+export function LastExam({ open, text }: BlockOf<'lastExam'>) {
+  return (
+    <div className="last-exam">
+      <p>{text}</p>
+      <Control className="button" action={open.action}>
+        {open.label}
+      </Control>
+    </div>
+  );
+}
+
+export function EarlierScores({ exams, title }: BlockOf<'earlierScores'>) {
+  return (
+    <section>
+      <h2>{title}</h2>
+      <div className="halves">
+        {exams.map((exam, index) => (
+          <BarList key={index} {...exam} />
+        ))}
+      </div>
+    </section>
+  );
+}
+
 export function Score({ distance, domains, mark, needed, percent, remark, tone }: BlockOf<'score'>) {
   useTopOfPage();
   return (
