@@ -4,6 +4,7 @@ import { EXAMS, type ExamPlan, MAX_TASKS } from '../../../lessons/exam/plan.ts';
 import { endWarning } from '../exam/exam-commands.ts';
 import { reviewWords } from '../exam/review-words.ts';
 import { isContinuedBy, isGraded, planToContinue } from '../saving/exam/sitting-file.ts';
+import { capitalized } from '../text/capitalized.ts';
 import type { Tutor } from '../tutor.ts';
 import { shownAs } from '../words.ts';
 
@@ -30,7 +31,7 @@ export function examCommands(tutor: Tutor) {
     examBegin(key: string) {
       const last = unfinished();
       if (last && isContinuedBy(last, exam().plan)) tutor.send({ type: 'exam.reopened' });
-      else if (!last || tutor.confirms('examBegin', tutor.text().exam.replaceAgain(shownAs(key))))
+      else if (!last || tutor.confirms('examBegin', tutor.text().exam.replaceAgain(capitalized(shownAs(key)))))
         tutor.send({ type: 'exam.started' });
     },
     examLast() {

@@ -104,8 +104,8 @@ export class SittingSaver {
   #hasCommandEnded = false;
   #lastSave = { atMs: 0, marks: '' };
   readonly #clusterSaves = new Map<TaskCluster, Work & { readonly atMs: number; readonly tookMs: number }>();
-  /** Set once the clusters are saved as they were handed in. */
-  #areClustersFinal: boolean;
+  /** The clusters that were open when the exam was handed in. Grading opens the others, but does not change them. */
+  #clustersAtEnd: readonly (TaskCluster | undefined)[] | undefined;
   /** Set once the grades are saved. The files never change after that. */
   #isFinal: boolean;
 
@@ -120,7 +120,6 @@ export class SittingSaver {
     if (saved?.endedAt !== undefined) this.#end = { endedAt: saved.endedAt, leftMs: saved.leftMs };
     if (saved && isGraded(saved))
       this.#result = { grades: saved.tasks.map(({ grade }) => grade), percent: saved.percent };
-    this.#areClustersFinal = this.isHandedIn;
     this.#isFinal = this.#result !== undefined;
     store.keep = () => this.save();
     this.save();
@@ -159,6 +158,7 @@ export class SittingSaver {
     const { progress } = this.#store;
     const { endedAt = new Date().toISOString(), leftMs = this.sitting.leftMs() } = this.#end ?? {};
     this.#end = { endedAt, leftMs };
+    this.#clustersAtEnd = this.#clusters();
     this.save();
     const grades = this.#result?.grades ?? (await gradeAll(this.sitting));
     const score = examScoreOf(resultOf(this.sitting, grades, 'en', []), endedAt);
@@ -209,8 +209,7 @@ export class SittingSaver {
   }
 
   #writeClusters(isDue: (cluster: TaskCluster) => boolean): SaveProblem | undefined {
-    if (this.#areClustersFinal) return undefined;
-    for (const [index, { cluster }] of this.sitting.tasks.entries()) {
+    for (const [index, cluster] of this.#clusters().entries()) {
       if (!cluster || isSameWork(workIn(cluster), this.#clusterSaves.get(cluster)) || !isDue(cluster)) continue;
       const startMs = performance.now();
       this.#clusterSaves.delete(cluster);
@@ -219,7 +218,6 @@ export class SittingSaver {
       const atMs = performance.now();
       this.#clusterSaves.set(cluster, { ...workIn(cluster), atMs, tookMs: atMs - startMs });
     }
-    this.#areClustersFinal = this.isHandedIn;
     return undefined;
   }
 
@@ -251,6 +249,10 @@ export class SittingSaver {
       ...this.#end,
       percent: this.#result?.percent,
     };
+  }
+
+  #clusters(): readonly (TaskCluster | undefined)[] {
+    return this.#clustersAtEnd ?? this.sitting.tasks.map(({ cluster }) => cluster);
   }
 
   #marks(): string {
