@@ -115,3 +115,12 @@ test('in an exam the default editor is vi, if there is one and the user has chos
   expect(await opened({ PATH: newFolder() })).toBe('built-in');
   expect(await opened({ PATH: `${PATH}:${process.env['PATH']}`, EDITOR: 'printf own >' })).toBe('own');
 });
+
+test("an exam's next task gets the .vimrc, unless it has its own", async () => {
+  const shared = {};
+  const openTask = () => createShell(createGateway(world.fork()), { shared });
+  const [first, second] = [openTask(), openTask()];
+  await say(first, 'echo set nu > .vimrc');
+  expect(await say(second, 'cat .vimrc; echo set et > .vimrc')).toContain('set nu');
+  expect(await say(first, 'cat .vimrc')).toContain('set nu');
+});

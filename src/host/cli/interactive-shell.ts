@@ -2,11 +2,13 @@
 
 import { createInterface, type Interface } from 'node:readline';
 import { enter } from '../../lessons/start/prepare.ts';
+import type { Edit } from '../../platform/edit.ts';
 import { cleanText } from '../../shell/laptop/clean-text.ts';
 import type { Gateway, Pace } from '../../shell/laptop/gateway.ts';
 import type { Shell, ShellOptions } from '../../shell/laptop/shell.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import { decideLanguage, textFor } from '../../ui/tutor/text/language.ts';
+import { Editors } from '../../ui/tutor/text-editor/editors.ts';
 import { createOutsideEditor } from '../nodejs/outside-editor.ts';
 import { progressDirectory } from '../nodejs/state-folder.ts';
 import type { CommandContext } from './command.ts';
@@ -14,6 +16,8 @@ import type { CommandContext } from './command.ts';
 const CLEAR_SCREEN = '\x1b[H\x1b[2J';
 /** How often output of an endless command, such as `kubectl get --watch`, is updated. */
 const TURN_MS = 15;
+/** How often the host's clock is read while an editor is open. */
+const CLOCK_EVERY_MS = 200;
 /** Simulated seconds per real second, as in the tutor's sandbox, so that stopping a pod does not take 30 real seconds. */
 const SPEED = 10;
 /** Simulated time that every command gets at once; ordinary commands finish within it. */
@@ -36,12 +40,15 @@ function watchingPace(gateway: Gateway): Pace {
 const finished = (word: string) => (/[/=]$/.test(word) ? word : `${word} `);
 
 /** Handles lines that are meant for the program around the shell. */
-export interface ShellHost extends Pick<ShellOptions, 'replacements'> {
+export interface ShellHost extends Pick<ShellOptions, 'language' | 'replacements'> {
   /** @returns undefined if the line is for the shell; otherwise the cluster to continue with, or `leave` */
   take(line: string, isOutermost: boolean): Promise<World | 'leave'> | undefined;
   /** Opens the shell of a cluster. */
   readonly enter?: typeof enter;
+  /** Also called when an editor has saved a file. */
   afterCommand?(): void;
+  /** Real time until an open editor is closed. */
+  leftMs(): number;
   /** Stream for the prompt, when stdout is for something else. */
   readonly output: NodeJS.WritableStream;
 }
@@ -53,10 +60,22 @@ export async function runInteractiveShell(
   host?: ShellHost,
 ): Promise<number> {
   const outside = createOutsideEditor(progressDirectory(environment), environment);
-  const language = decideLanguage(undefined, environment) ?? 'en';
+  const language = host?.language?.() ?? decideLanguage(undefined, environment) ?? 'en';
   const { outsideEditor } = textFor(language);
   outside.tell = (problem, command) => stderr.write(`${outsideEditor[problem](command)}\n`);
   outside.aboutVi = () => outsideEditor.aboutVi;
+  const editors = new Editors(undefined, outside);
+  editors.onSave = () => host?.afterCommand?.();
+  let isEditorClosed = false;
+  const closeIfLate = () => {
+    isEditorClosed = host?.leftMs() === 0;
+    if (isEditorClosed) outside.close();
+  };
+  const edit: Edit = async (...request) => {
+    if (host?.leftMs() === 0) return undefined;
+    const timer = setInterval(closeIfLate, CLOCK_EVERY_MS);
+    return editors.edit(...request).finally(() => clearInterval(timer));
+  };
   /** Each cluster keeps its shell, with its machine and directory. */
   const shells = new Map<World, Shell>();
   const shared = {};
@@ -65,7 +84,7 @@ export async function runInteractiveShell(
       brotli: platform.brotli,
       examples: platform.examples,
       sharedFolder: platform.sharedFolder,
-      edit: outside.edit,
+      edit,
       language: () => language,
       replacements: host?.replacements,
       shared,
@@ -107,7 +126,7 @@ export async function runInteractiveShell(
     running = undefined;
     host?.afterCommand?.();
   };
-  const take = async (line: string, hasWaited: boolean) => {
+  const take = async (line: string, hasWaited: boolean): Promise<void> => {
     if (isLeft) return;
     if (hasWaited) write(`${line}\n`);
     const next = await host?.take(line, isOutermost());
@@ -127,6 +146,8 @@ export async function runInteractiveShell(
     }
     if (/^\s*(clear|reset)\s*$/.test(line)) stdout.write(CLEAR_SCREEN);
     else await run(line);
+    // The host says at once why it has closed an editor.
+    if (isEditorClosed) return take('', false);
     ask();
   };
   const interrupt = () => {

@@ -28,6 +28,7 @@ import type { Text } from '../../ui/tutor/text/en.ts';
 import { type Language, textFor } from '../../ui/tutor/text/language.ts';
 import { debriefOf, earlierScoresOf, scoreOf } from '../../ui/tutor/views/exam.ts';
 import { examTaskItems } from '../../ui/tutor/views/header.ts';
+import { defaultEditor } from '../nodejs/editor/choose-editor.ts';
 import { progressDirectory } from '../nodejs/state-folder.ts';
 import { type CommandContext, exitStatus } from './command.ts';
 import { runInteractiveShell, type ShellHost } from './interactive-shell.ts';
@@ -131,8 +132,17 @@ async function workOn(
   const { commands, continued, isPractice, rules, size } = text.exam;
   const introduction = sitting.interruptions > 0 ? continued : rules;
   say(`${size(sitting.certificate, sitting.tasks.length, sitting.minutes)}. ${isPractice}`, introduction, '', commands);
+  const editor = defaultEditor(context.environment);
+  if (process.stdin.isTTY) say(editor === undefined ? text.exam.noEditor : text.exam.editor(editor));
   const { isOver, open, take } = createHost(sitting, output);
-  const host = adapt({ take, output: process.stdout, replacements: disabledAids(() => text) });
+  const host = adapt({
+    take,
+    leftMs: sitting.leftMs,
+    // A script's shell keeps the language of its environment.
+    language: process.stdin.isTTY ? () => output.language : undefined,
+    output: process.stdout,
+    replacements: disabledAids(() => text),
+  });
   const first = await open(sitting.openIndex);
   if (first !== undefined) await runInteractiveShell(first, context, host);
   return first === undefined || isOver();

@@ -2,7 +2,7 @@
 
 import type { OutsideEditor } from '../../platform/outside-editor.ts';
 import { lendKeyboard } from './device.ts';
-import { chosenEditor, type Environment, firstInstalled } from './editor/choose-editor.ts';
+import { chosenEditor, defaultEditor, type Environment, firstInstalled, installedVi } from './editor/choose-editor.ts';
 
 /** @param directory  for the temporary copy: the tutor's state directory */
 export function createOutsideEditor(directory: string, environment: Environment): OutsideEditor {
@@ -15,14 +15,16 @@ export function createOutsideEditor(directory: string, environment: Environment)
   let last: Promise<unknown> = Promise.resolve();
 
   const commandFor = (asked: string | undefined) =>
-    own ?? firstInstalled(asked === 'nano' || asked === 'vim' ? [asked] : [], environment) ?? outside.chosenOrVi();
+    own ??
+    firstInstalled(asked === 'nano' || asked === 'vim' ? [asked] : [], environment) ??
+    defaultEditor(environment);
 
   const edit: OutsideEditor['edit'] = async (text, path, asked, save = () => undefined, vimrc = undefined) => {
     closing = new AbortController();
     const { signal } = closing;
     const installed = commandFor(asked);
-    const command = installed ?? (process.platform === 'win32' ? 'notepad' : 'vi');
-    const isViByDefault = !own && installed !== undefined && installed !== 'nano';
+    const command = installed ?? 'vi';
+    const isViByDefault = !own && installed?.includes('vi') === true;
     if (isViByDefault && asked === 'nano') outside.tell('noNano', command);
     const about = isViByDefault && !hasExplainedVi ? outside.aboutVi() : '';
     hasExplainedVi ||= isViByDefault;
@@ -41,7 +43,7 @@ export function createOutsideEditor(directory: string, environment: Environment)
     aboutVi: () => '',
     wants: (asked = 'editor') => asked === 'vi' || asked === 'vim' || (asked === 'editor' && Boolean(own)),
     chosenOrVi() {
-      found ??= { vi: firstInstalled(['vi', 'vim', 'nvim'], environment) };
+      found ??= { vi: installedVi(environment) };
       return own ?? found.vi;
     },
     edit(...request) {

@@ -133,6 +133,15 @@ export function createSessionMemory(
   return memory;
 }
 
+/** A candidate writes it once for the whole exam. A machine that has its own keeps it. */
+function copyVimrc(from: MachineShell, to: MachineShell): void {
+  const path = '/root/.vimrc';
+  const { signal } = new AbortController();
+  const text = from.io(signal).fs.readNow(path);
+  const { fs } = to.io(signal);
+  if (text !== undefined && fs.readNow(path) === undefined) fs.writeNow(path, text);
+}
+
 /** Of what background jobs print between two lines, at least this much of the end is shown. */
 const UNSEEN_CHARACTERS = 1_000_000;
 
@@ -248,7 +257,10 @@ export function createShell(gateway: Gateway, options: ShellOptions = {}): Shell
     }
     const { shared } = options;
     if (shared !== undefined && terminals.length === 1) {
-      if (shared.lastUsed !== undefined && shared.lastUsed !== machine) machine.adopt(shared.lastUsed.task);
+      if (shared.lastUsed !== undefined && shared.lastUsed !== machine) {
+        machine.adopt(shared.lastUsed.task);
+        copyVimrc(shared.lastUsed, machine);
+      }
       shared.lastUsed = machine;
     }
     const controller = new AbortController();

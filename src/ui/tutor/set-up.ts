@@ -119,6 +119,7 @@ interface Shared {
   readonly opening: TutorOpening;
   readonly library: OpenedLessons;
   readonly shellOptions: ShellOptions;
+  readonly examShellOptions: ShellOptions;
 }
 
 export async function setUpTutor(settings: TutorSettings, opening: TutorOpening): Promise<SetUpTutor> {
@@ -132,7 +133,8 @@ export async function setUpTutor(settings: TutorSettings, opening: TutorOpening)
   if (outside) outside.aboutVi = () => textFor(language).outsideEditor.aboutVi;
   const editors = new Editors(settings.edit, outside);
   const shellOptions = { brotli, examples, edit: editors.edit, language: () => language };
-  const shared = { settings, opening, library, shellOptions };
+  const examShellOptions = { ...shellOptions, edit: editors.editInExam };
+  const shared = { settings, opening, library, shellOptions, examShellOptions };
   const presented = opening.talk && (await setUpTalk(shared, opening.talk, language));
   const lessons = presented?.lessons ?? (await lessonProviderOf(shared, store, undefined));
   return {
@@ -165,7 +167,8 @@ export async function setUpTutor(settings: TutorSettings, opening: TutorOpening)
     exams,
     async loadExam() {
       const [{ openExamRun }] = await Promise.all([import('./exam/exam-run.ts'), loadLazyFiles()]);
-      return (plan) => exams && openExamRun(plan, { exams, files, lessons: library, shellOptions, speed });
+      return (plan) =>
+        exams && openExamRun(plan, { exams, files, lessons: library, shellOptions: examShellOptions, speed });
     },
     exam: opening.exam,
     progressPath: progressPath(directory),
@@ -213,7 +216,7 @@ async function setUpTalk(shared: Shared, asked: NonNullable<TutorOpening['talk']
 
 /** @param resumed  an interrupted talk. Its cluster is used once: if its lesson is opened again, it starts with a new cluster */
 async function lessonProviderOf(
-  { library, opening, settings, shellOptions }: Shared,
+  { examShellOptions, library, opening, settings, shellOptions }: Shared,
   store: ProgressStore | undefined,
   resumed: OpenedTalk | undefined,
 ): Promise<LessonProvider> {
@@ -273,7 +276,7 @@ async function lessonProviderOf(
       }),
     async review(request) {
       const { reviewOf } = await import('../../lessons/exam/review.ts');
-      return reviewOf(request, library.lessonOf(request.sat.task.id), files, shellOptions);
+      return reviewOf(request, library.lessonOf(request.sat.task.id), files, examShellOptions);
     },
     practice: async (own) => new (await import('./practice/practice.ts')).PracticeSeries(own, shellOptions),
     openShell: (_gateway, prepared) => laptopShell(async () => prepared.shell),

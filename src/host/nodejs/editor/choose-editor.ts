@@ -13,6 +13,16 @@ export function chosenEditor(environment: Environment): string | undefined {
   return environment['KUBE_EDITOR'] || (isFromNpm ? undefined : environment['EDITOR']) || undefined;
 }
 
+export function installedVi(environment: Environment): string | undefined {
+  return firstInstalled(['vi', 'vim', 'nvim'], environment);
+}
+
+/** @returns the editor for a shell that has no built-in one; undefined if the computer has none */
+export function defaultEditor(environment: Environment): string | undefined {
+  const other = process.platform === 'win32' ? 'notepad' : firstInstalled(['nano'], environment);
+  return chosenEditor(environment) ?? installedVi(environment) ?? other;
+}
+
 export function firstInstalled(programs: readonly string[], environment: Environment): string | undefined {
   const folders = (environment['PATH'] ?? environment['Path'] ?? '').split(delimiter).filter(isAbsolute);
   return programs.find((program) => folders.some((folder) => isProgram(join(folder, program))));

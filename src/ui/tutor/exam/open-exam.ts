@@ -159,6 +159,7 @@ export class OpenExam {
   }
 
   #closeShells(): void {
+    this.#tutor.options.editors?.closeOutside();
     this.#shell?.interrupt();
     this.#shell = undefined;
     this.#shells.clear();

@@ -16,6 +16,10 @@ export const examEnglish = {
   isPractice: `This is not the real exam: the tasks are our own. It models Kubernetes ${MODELLED_RELEASE}; the real exam may use another version.`,
   rules:
     'Each task has its own cluster and says where to work; ssh takes you to a node. Your aliases, variables and functions on the laptop stay from task to task. Solve them in any order, and flag those that you want to come back to. Each part of a task earns its share of the task’s weight. Nothing tells you how you are doing until the end.',
+  /** @param command  undefined for the built-in editor */
+  editor: (command: string | undefined) =>
+    `kubectl edit opens ${command ?? 'the built-in editor; in the real exam it opens vi'}.`,
+  noEditor: 'kubectl edit needs an editor: install vi, or set EDITOR before you start.',
   pressToBegin: (key: string) => `${key} starts the clock. If you quit, the exam is saved and its clock stops.`,
   weights: 'The tasks follow the weights of the exam',
   commands: 'Type next · back · exam (list) · exam 3 · exam flag · exam task · exam end',

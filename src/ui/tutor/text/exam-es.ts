@@ -16,6 +16,8 @@ export const examSpanish: typeof examEnglish = {
   isPractice: `No es el examen real: las tareas son nuestras. Simula Kubernetes ${MODELLED_RELEASE}; el examen real puede usar otra versión.`,
   rules:
     'Cada tarea tiene su propio clúster y dice dónde trabajar; con ssh entras en un nodo. Tus alias, variables y funciones en laptop se conservan entre tareas. Resuelve las tareas en el orden que quieras y marca las que quieras retomar. Cada apartado vale su parte del peso de la tarea. Hasta el final, nada te dice cómo vas.',
+  editor: (command) => `kubectl edit abre ${command ?? 'el editor integrado; en el examen real abre vi'}.`,
+  noEditor: 'kubectl edit necesita un editor: instala vi o define EDITOR antes de empezar.',
   pressToBegin: (key) => `${key} pone en marcha el reloj. Si sales, el examen se guarda y el reloj se para.`,
   weights: 'Las tareas siguen los pesos del examen',
   commands: 'Usa siguiente · atrás · exam (lista) · exam 3 · exam flag · exam task · exam end',

@@ -48,7 +48,7 @@ const costlySkillsShown = 6;
 const earlierScoresShown = 20;
 const DAY_MS = 86_400_000;
 
-export function examStartOf({ savedExams, state, text }: ViewModel): ExamPage {
+export function examStartOf({ examEditor, savedExams, state, text }: ViewModel): ExamPage {
   const { last, scores = [] } = savedExams?.() ?? {};
   const { howItWorks, isPractice, rules, title } = text.exam;
   return {
@@ -59,7 +59,7 @@ export function examStartOf({ savedExams, state, text }: ViewModel): ExamPage {
       ...(last ? [lastExamBlock(last, text)] : []),
       planBlock(state.exam.plan, last, text),
       ...earlierScoresOf(scores, text),
-      { kind: 'rules', title: howItWorks, text: rules },
+      { kind: 'rules', title: howItWorks, text: `${text.exam.editor(examEditor?.())} ${rules}` },
     ],
   };
 }
