@@ -32,7 +32,7 @@ export const unseen: GoalState = {
 
 /** @returns `before` itself if nothing has changed */
 export function updatedGoal(before: GoalState, finding: GoalFinding, now: number, stableForSeconds: number): GoalState {
-  const { detail, found, compared, look, passed, reason } = finding;
+  const { detail, found, compared, explained, look, passed, reason } = finding;
   const { expectedAt = 0, since = now, wasOpen, passedAtFirst = passed } = before;
   const next: GoalState = finding.met
     ? { since, detail, met: now - since >= stableForSeconds * SECOND, wasOpen, passedAtFirst }
@@ -41,6 +41,7 @@ export function updatedGoal(before: GoalState, finding: GoalFinding, now: number
         detail,
         found,
         compared,
+        explained,
         look,
         passed,
         passedAtFirst,
@@ -50,7 +51,7 @@ export function updatedGoal(before: GoalState, finding: GoalFinding, now: number
         expectedAt: expectedAt > now ? expectedAt : undefined,
       };
   const isSame =
-    (['detail', 'found', 'compared'] as const).every((field) => next[field]?.en === before[field]?.en) &&
+    (['detail', 'found', 'compared', 'explained'] as const).every((field) => next[field]?.en === before[field]?.en) &&
     (['since', 'look', 'passed', 'reason', 'met', 'wasOpen', 'expectedAt'] as const).every(
       (field) => next[field] === before[field],
     );
