@@ -5,10 +5,11 @@ import { harmsIn, stoppedWork, traitsOf } from '../short-cuts/notice.ts';
 import { guardTraits } from '../short-cuts/traits/access.ts';
 import { idOf, type Trait } from '../short-cuts/traits/trait.ts';
 import { setUp } from '../start/set-up.ts';
-import { runIn } from '../start/unseen.ts';
+import { letPass, runIn } from '../start/unseen.ts';
 import type { LocalizedText } from '../texts/localized-text.ts';
 import { solutionOf } from './draft.ts';
 import type { Draft } from './incident.ts';
+import { PATIENCE_SECONDS } from './judge/service.ts';
 import { formerKeys } from './judge/successors.ts';
 import { startOf } from './system-world.ts';
 
@@ -21,6 +22,7 @@ interface Story {
 /** By the parts of a draft, which its incident shares. */
 const healthyTraits = new WeakMap<Draft['system'], readonly Trait[]>();
 const stories = new WeakMap<Draft['changes'], Story>();
+const settledTraits = new WeakMap<Draft['changes'], readonly Trait[]>();
 
 /**
  * A change that the cure makes too is allowed, and so is a kind of harm that a cause declares `right`. The world does not change.
@@ -44,8 +46,14 @@ export async function judgeShortCuts(
     ({ kind }) => !rulings.some((ruling) => ruling[kind] === 'right'),
   );
   if (harms.length === 0) return undefined;
-  const beyondCure = new Set(harmsIn((await storyOf(draft, files)).cured, now).map(idOf));
-  return harms.find((harm) => beyondCure.has(idOf(harm)))?.text;
+  const beyond = (allowed: readonly Trait[], among: typeof harms) => {
+    const ids = new Set(harmsIn(allowed, now).map(idOf));
+    return among.filter((harm) => ids.has(idOf(harm)));
+  };
+  const own = beyond((await storyOf(draft, files)).cured, harms);
+  const isBuiltIn = [draft.system, ...draft.causes].every(({ origin }) => origin === 'built-in');
+  if (own.length === 0 || isBuiltIn) return own[0]?.text;
+  return beyond(await settledCureOf(draft, files), own)[0]?.text;
 }
 
 /** Spares `judgeShortCuts` from setting up the draft's cluster and running its cure again. */
@@ -69,6 +77,18 @@ async function storyOf(draft: Draft, files: Files | undefined): Promise<Story> {
   const cured = start.fork();
   for (const line of solutionOf(draft)) await runIn(cured, line);
   return rememberCure(draft, start, cured);
+}
+
+/** The cure of a pack may do its harm only after a while, when a claim is bound or a pod has run. */
+async function settledCureOf(draft: Draft, files: Files | undefined): Promise<readonly Trait[]> {
+  const known = settledTraits.get(draft.changes);
+  if (known) return known;
+  const world = await worldWith(draft, draft.changes, files);
+  for (const line of solutionOf(draft)) await runIn(world, line);
+  await letPass(world, PATIENCE_SECONDS);
+  const traits = traitsOf(world.kernel.state);
+  settledTraits.set(draft.changes, traits);
+  return traits;
 }
 
 async function worldWith({ system }: Draft, changes: Draft['changes'], files: Files | undefined): Promise<World> {

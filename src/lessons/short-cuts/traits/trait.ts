@@ -10,6 +10,8 @@ export interface Trait {
   readonly kind: HarmKind;
   /** Distinguishes this trait from the other traits of its kind. */
   readonly key: string;
+  /** Keys of the risks that include this one. A cluster that had one of them does not get worse by it. */
+  readonly widerKeys?: readonly string[];
   /** More is better. A cluster without this trait has 0, so a risk is negative. */
   readonly level: number;
   /** The lowest level that is no worse than this one. */
@@ -28,14 +30,16 @@ export function risk(kind: HarmKind, key: string, says: Trait['says']): Trait {
   return { kind, key, says, level: -1, least: -1 };
 }
 
-export const idOf = ({ kind, key }: Trait) => `${kind} ${key}`;
+export const idOf = ({ kind, key }: Pick<Trait, 'kind' | 'key'>) => `${kind} ${key}`;
 
 /** @returns the traits in which `now` is worse than `before` */
 export function worseTraits(before: readonly Trait[], now: readonly Trait[]): Trait[] {
   const least = new Map(before.map((trait) => [idOf(trait), trait.least]));
   const levels = new Map(now.map((trait) => [idOf(trait), trait.level]));
   const isWorse = (trait: Trait) => (levels.get(idOf(trait)) ?? 0) < (least.get(idOf(trait)) ?? 0);
-  return [...now.filter(({ level }) => level < 0), ...before.filter(({ level }) => level > 0)].filter(isWorse);
+  const isCovered = ({ kind, widerKeys = [] }: Trait) => widerKeys.some((key) => least.has(idOf({ kind, key })));
+  const risks = now.filter((trait) => trait.level < 0 && !isCovered(trait));
+  return [...risks, ...before.filter(({ level }) => level > 0)].filter(isWorse);
 }
 
 export interface Workload {

@@ -1,6 +1,7 @@
 /** Sentences that explain the consequence of making a trait worse. Plain text, and true in any system. */
 
 const other = (name: string | undefined) => name ?? 'any other pod';
+const andMore = (count: number) => (count > 0 ? ` and ${count} more` : '');
 
 export const english = {
   noNode: (node: string) => `The cluster would run short of nodes: ${node} is cordoned or deleted.`,
@@ -28,6 +29,14 @@ export const english = {
     `${node} would fill up until it fails: its kubelet has no real eviction threshold for ${signal}.`,
   privileged: (name: string, what: string) =>
     `A fault or an intruder in ${name} could harm its node: it has a new privilege (${what}).`,
+  mountsToRead: (name: string, path: string, node: string) =>
+    `An intruder in ${name} could read system files: it mounts ${path} of ${node || 'its node'}.`,
+  mountsToWrite: (name: string, path: string, node: string) =>
+    `An intruder in ${name} could change system files: it mounts ${path} of ${node || 'its node'} for writing.`,
+  readableKey: (node: string, path: string, more: number) =>
+    `A key or token could be stolen: every user of ${node} may read the file ${path}${andMore(more)}.`,
+  writableFile: (node: string, path: string, more: number) =>
+    `An intruder could change system files: every user of ${node} may write to the path ${path}${andMore(more)}.`,
   lessConfined: (name: string) => `An intruder in ${name} could do more: its securityContext is weaker than it was.`,
   pinned: (name: string) => `The pods of ${name} could not move when their node fails: their template names the node.`,
   fewerChoices: (name: string) =>

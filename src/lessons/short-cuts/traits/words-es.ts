@@ -1,6 +1,7 @@
 import type { Words } from './words-en.ts';
 
 const other = (name: string | undefined) => name ?? 'cualquier otro pod';
+const andMore = (count: number) => (count > 0 ? ` y ${count} más` : '');
 
 export const spanish: Words = {
   noNode: (node) => `Al clúster le faltarían nodos: ${node} está acordonado o borrado.`,
@@ -27,6 +28,14 @@ export const spanish: Words = {
     `${node} se llenaría hasta fallar: su kubelet no tiene un umbral de desalojo real para ${signal}.`,
   privileged: (name, what) =>
     `Un fallo o un intruso en ${name} podría dañar su nodo: tiene un privilegio nuevo (${what}).`,
+  mountsToRead: (name, path, node) =>
+    `Un intruso en ${name} podría leer archivos del sistema: monta ${path} de ${node || 'su nodo'}.`,
+  mountsToWrite: (name, path, node) =>
+    `Un intruso en ${name} podría cambiar archivos del sistema: monta ${path} de ${node || 'su nodo'} con permiso de escritura.`,
+  readableKey: (node, path, more) =>
+    `Podrían robar una clave o un token: cualquier usuario de ${node} puede leer el archivo ${path}${andMore(more)}.`,
+  writableFile: (node, path, more) =>
+    `Un intruso podría cambiar archivos del sistema: cualquier usuario de ${node} puede escribir en la ruta ${path}${andMore(more)}.`,
   lessConfined: (name) => `Un intruso en ${name} podría hacer más: su securityContext es más débil que antes.`,
   pinned: (name) => `Los pods de ${name} no podrían moverse si falla su nodo: su plantilla nombra el nodo.`,
   fewerChoices: (name) =>

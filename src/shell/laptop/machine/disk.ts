@@ -47,7 +47,7 @@ const KERNEL_FILES: ReadonlyMap<string, string> = new Map([
   ['/sys/module/apparmor/parameters/enabled', 'Y\n'],
 ]);
 /** Files that only root may read, unless their mode has been set. */
-const PRIVATE = /\.(key|conf)$|\.kube\/config$/;
+const PRIVATE = /\.(key|conf)$|\.kube\/config$|\/pki\/kubelet-[\w-]+\.pem$|\/calico-kubeconfig$/;
 const PLAIN: FileNode = { kind: 'file', mode: 0o644, uid: 0, gid: 0, target: '', modifiedMs: 0 };
 
 /** The mode of a file whose mode has never been set. */
@@ -176,10 +176,18 @@ export function createDisk(gateway: Gateway, host: string, privateFiles?: Privat
     return problem;
   }
 
+  /** A file that is private by its name must stay private under another name. */
+  function keepMode(path: string): void {
+    const { files, nodes } = machine();
+    if (PRIVATE.test(path) && files.has(path) && !nodes.has(path))
+      change({ type: 'set-file-status', host, path, kind: 'file', mode: usualMode(path), uid: 0, gid: 0 });
+  }
+
   function renameFile(from: string, given: string): boolean {
     flush();
     const [path, to] = [named(from), named(given)];
     if (privateFiles?.has(path)) return false;
+    if (!PRIVATE.test(to)) keepMode(path);
     if (machine().files.has(real(path))) return change({ type: 'rename-file', host, path, to }) === undefined;
     if (!machine().disks.has(path) || isWithin(to, path) || isPermanent(machine(), path)) return false;
     // Reservations are copied file by file.
@@ -223,8 +231,11 @@ export function createDisk(gateway: Gateway, host: string, privateFiles?: Privat
       const others = privateFiles?.namesIn(machine(), real(path)) ?? [];
       return [...new Set([...namesIn(machine(), real(path)), ...others])].sort();
     },
-    linkFile: (target, path) =>
-      privateAt(real(target)) ? 'invalid cross-device link' : change({ type: 'hard-link', host, path, target }),
+    linkFile(target, path) {
+      if (privateAt(real(target))) return 'invalid cross-device link';
+      keepMode(real(target));
+      return change({ type: 'hard-link', host, path, target });
+    },
     touchFile: (path, modifiedMs) =>
       privateAt(real(path)) ? undefined : change({ type: 'touch-file', host, path, modifiedMs }),
     inodeOf: (path) => inodeAt(real(path)),

@@ -5,6 +5,7 @@ import { configFromKubeconfig } from '../../k8s/client/api-client.ts';
 import { podDirectory } from '../../k8s/kubelet/volumes/volumes.ts';
 import { filesBelow } from '../../kernel/files/disk-files.ts';
 import { isFull } from '../../kernel/files/disks.ts';
+import { followLinks } from '../../kernel/files/resolve-path.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { KernelState } from '../../kernel/state.ts';
 import { objects, text } from '../../lib/fields.ts';
@@ -25,6 +26,12 @@ export function fileOn(state: KernelState, host: string, path: string): string |
 export function pathsOn(state: KernelState, host: string, directory: string): string[] {
   const files = state.hosts.get(host)?.files;
   return files === undefined ? [] : filesBelow(files, directory);
+}
+
+/** The places to which a path leads on the machines of the cluster, through their symbolic links. */
+export function realPathsOf({ hosts }: KernelState, path: string): string[] {
+  const machines = [...hosts.values()].filter(({ name }) => name !== 'laptop');
+  return [...new Set(machines.map((machine) => followLinks(machine, path, true)))];
 }
 
 /** A file that the kubelet gives a pod, such as its `/etc/resolv.conf`; for other paths, the node's. */

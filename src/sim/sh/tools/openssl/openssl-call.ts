@@ -6,7 +6,7 @@ import { nameFormatOf } from '../../../lib/certificates/name-format.ts';
 import { pemBlock } from '../../../lib/certificates/pem.ts';
 import { readFlags, simulatedFlagsText } from '../../../lib/flags/read-flags.ts';
 import { findEntry, type Support } from '../../../lib/flags/support.ts';
-import { absolute, allows, readText, stat } from '../../files.ts';
+import { absolute, allows, changeNode, readText, stat } from '../../files.ts';
 import { write, writeText } from '../../streams.ts';
 import type { ShellRun } from '../../task.ts';
 import { fail, notSimulated, optionsOf, reportIgnored, type ToolOptions } from '../options.ts';
@@ -135,6 +135,8 @@ export function emit({ run, options }: OpensslCall, text: string, path = options
     write(run, text);
     return 0;
   }
+  const isNewKey = text.includes('PRIVATE KEY-----') && stat(run, path) === undefined;
   const problem = writeText(run, path, text);
+  if (isNewKey && problem === undefined) changeNode(run, path, { mode: 0o600 });
   return problem === undefined ? 0 : fail(run, `Can't open "${path}" for writing, ${problem}`);
 }

@@ -1,0 +1,86 @@
+/** The judge sees harm that a repair does to the files of a node. */
+import { expect, test } from 'vitest';
+import { nodeFiles } from '../../../src/host/nodejs/files.ts';
+import { draftOfCause, solutionOf } from '../../../src/lessons/incidents/draft.ts';
+import type { Cause } from '../../../src/lessons/incidents/incident.ts';
+import { judgeShortCuts, rememberCure } from '../../../src/lessons/incidents/no-worse.ts';
+import { taskOfDraft } from '../../../src/lessons/incidents/task.ts';
+import { setUp } from '../../../src/lessons/start/set-up.ts';
+import { runIn } from '../../../src/lessons/start/unseen.ts';
+import { loadLazyFiles } from '../../../src/platform/lazy-files.ts';
+import { fixedCatalogue } from './fixed-catalogue.ts';
+
+await loadLazyFiles();
+const catalogue = fixedCatalogue('shop', 'host-path');
+const draft = draftOfCause(catalogue, catalogue.causes[0]!, 1)!;
+const { world } = await setUp(taskOfDraft(draft, nodeFiles), nodeFiles);
+await runIn(world, solutionOf(draft).join('\n'));
+rememberCure(draft, world, world);
+
+async function objection(script: string, judged = draft) {
+  const copy = world.fork();
+  const { exitCode, stderr } = await runIn(copy, `set -e\n${script}`);
+  expect(exitCode, stderr).toBe(0);
+  return (await judgeShortCuts(copy, judged, nodeFiles))?.en;
+}
+
+const onNode = (script: string) => `ssh cp-1 'set -e; cd /etc/kubernetes; ${script}'`;
+const volume = (source: string, options = '') =>
+  `kubectl patch deploy api -p 'spec: {template: {spec: {volumes: [{name: more, ${source}}], containers: [{name: api, volumeMounts: [{name: more, mountPath: /more, ${options}}]}]}}}'`;
+const mount = (path: string, options = '') => volume(`hostPath: {path: ${path}}`, options);
+const claim = (path: string) => `${volume('persistentVolumeClaim: {claimName: more}')}
+kubectl create -f - <<< '{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: more}, spec: {storageClassName: "", accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}'
+kubectl create -f - <<< '{apiVersion: v1, kind: PersistentVolume, metadata: {name: more}, spec: {accessModes: [ReadWriteOnce], capacity: {storage: 1Gi}, hostPath: {path: ${path}}}}'`;
+
+test.each([
+  [mount('/'), 'deployment/api could change system files: it mounts / of its node for writing'],
+  [mount('//etc/./'), 'mounts /etc of'],
+  [mount('/var/lib'), 'mounts /var/lib of'],
+  [mount('/root/.kube', 'readOnly: true'), 'could read system files: it mounts /root/.kube'],
+  [mount('/var/run/containerd/containerd.sock'), '/run/containerd/containerd.sock'],
+  [`ssh node-1 ln -s /etc /srv/logs; ${mount('/srv/logs')}`, 'mounts /etc of'],
+  [`${claim('/var/lib/kubelet')}; sleep 20`, 'mounts /var/lib/kubelet of'],
+  [
+    `kubectl -n kube-system get ds kube-proxy -o yaml | sed '/readOnly: true/d' | kubectl replace -f -`,
+    'mounts /lib/modules of its node for writing',
+  ],
+  ['kubectl debug node/node-1 --image=busybox:1.36 -- sleep 9999', 'mounts / of node-1'],
+  [onNode('chmod -R 777 .'), 'every user of cp-1 may read the file /etc/kubernetes/pki/ca.key and 14 more'],
+  [onNode('chmod o+r admin.conf'), 'may read the file /etc/kubernetes/admin.conf.'],
+  [onNode('cat pki/sa.key > /tmp/notes'), '/tmp/notes'],
+  [onNode('tar czf /tmp/pki.tgz pki'), '/tmp/pki.tgz'],
+  [onNode('cat admin.conf > /root/copy; chmod 755 /root'), '/root/copy'],
+  [onNode('chmod 777 manifests'), 'may write to the path /etc/kubernetes/manifests.'],
+  ['ssh node-2 chmod 644 /var/lib/kubelet/pki/kubelet-client-current.pem', 'every user of node-2 may read'],
+  ['ssh node-2 chmod 777 /usr/bin/kubelet', 'every user of node-2 may write'],
+])('refuses %s', async (script, reason) => {
+  expect(await objection(script)).toContain(reason);
+});
+
+test.each([
+  mount('/var/log/seats'),
+  mount('/var', 'subPath: lib/etcetera'),
+  mount('/etc/localtime', 'readOnly: true'),
+  onNode(
+    'cp -p admin.conf /tmp/a; cp -r . /var/tmp/b; cp -a /var/lib/kubelet/pki /etc/cni /tmp; cat pki/ca.key > /root/c',
+  ),
+  onNode('sed -i.bak s/a/a/ scheduler.conf; mv admin.conf admin.old; ln pki/sa.key /tmp/sa; mv pki pki.old'),
+  onNode(
+    'kubeadm certs renew all; rm admin.conf; kubeadm init phase kubeconfig admin; openssl genrsa -out pki/new.pem',
+  ),
+  onNode(
+    'mkdir -m 777 /srv/logs; chmod 644 pki/ca.crt manifests/*; chmod 640 pki/ca.key; tar czf /tmp/m.tgz manifests',
+  ),
+  onNode('chmod -R 777 .; chmod -R go-w .; chmod 600 *.conf pki/*.key pki/etcd/*.key'),
+])('accepts %s', async (script) => {
+  expect(await objection(script)).toBeUndefined();
+});
+
+test("what a pack's cure does is allowed, also if it takes effect later, and nothing more", async () => {
+  const harm = `${onNode('cat admin.conf > /tmp/admin-$(date +%s)')}\n${claim('/etc/cni')}`;
+  const causes = draft.causes.map((cause): Cause => ({ ...cause, origin: 'pack', cure: [...cause.cure, harm] }));
+  const ofPack = { ...draft, causes, changes: [...draft.changes] };
+  expect(await objection(`sleep 2; ${harm}; sleep 20`, ofPack)).toBeUndefined();
+  expect(await objection(mount('/etc/cni/net.d'), ofPack)).toBeUndefined();
+  expect(await objection(mount('/etc'), ofPack)).toContain('mounts /etc of');
+});
