@@ -25,6 +25,7 @@ import {
 } from './hints.ts';
 import type { Lesson, Question } from './lesson.ts';
 import type { LessonPlay } from './lesson-play.ts';
+import type { Edit } from './moments/edit.ts';
 import type { Moment, Problem } from './moments/moment.ts';
 import { MomentWatch } from './moments/moment-watch.ts';
 import { problemsOf } from './moments/problems.ts';
@@ -293,6 +294,10 @@ export class Run implements LessonPlay {
 
   protected hasComingHint(): boolean {
     return this.#comingHint() !== undefined;
+  }
+
+  protected edits(): readonly Edit[] {
+    return this.#moments.edits();
   }
 
   protected problems(): readonly Problem[] {

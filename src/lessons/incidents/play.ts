@@ -5,12 +5,14 @@ import { jsonOfIncident, packIncident } from '../../shell/laptop/sessions/check/
 import type { Shell } from '../../shell/laptop/shell.ts';
 import type { Lesson, LessonLanguage } from '../lesson.ts';
 import type { Problem } from '../moments/moment.ts';
+import { momentsOf } from '../moments/moments-of.ts';
 import { spelledOut } from '../moments/target.ts';
 import { Run } from '../run.ts';
 import type { SavedRun } from '../run-state.ts';
 import type { Prepared } from '../start/prepare.ts';
 import { lastTask } from '../tasks.ts';
 import { hasNextHint, nextHint } from './hints/next-hint.ts';
+import { type WorkaroundWatch, watchWorkarounds } from './hints/workaround-watch.ts';
 import { hopNow } from './hop.ts';
 import type { Cause, Hop, Incident } from './incident.ts';
 import { lastChange, morningFinding } from './judge/live-goals.ts';
@@ -18,7 +20,7 @@ import { causesLeft } from './judge.ts';
 import { endOf } from './post-mortem/end.ts';
 import { resultLine } from './post-mortem/post-mortem.ts';
 import { lessonOfIncident, wordsAfter } from './steps.ts';
-import { afterCommand, type Trail, type TrailEnd, withGone } from './trail.ts';
+import { afterCommand, harmlessCauses, type Trail, type TrailEnd, withGone } from './trail.ts';
 
 /** `sessions/check/incident.ts` checks its fields, and has the version of its format. */
 interface SavedIncident {
@@ -44,6 +46,8 @@ export class IncidentRun extends Run {
   #examined: ReturnType<typeof lastChange>;
   /** Where the trouble showed at that time. */
   #hop: Hop | undefined;
+  readonly #workarounds: WorkaroundWatch;
+  #inputsAtHint = 0;
 
   constructor(incident: Incident, entered: Prepared, files: Files | undefined, kept?: SavedRun) {
     const bareLesson = lessonOfIncident(incident, files);
@@ -54,14 +58,18 @@ export class IncidentRun extends Run {
     this.#files = files;
     this.#bareLesson = bareLesson;
     this.#trail = trail;
+    this.#workarounds = watchWorkarounds(entered.world, incident, files, (ids) => this.#noteWorkarounds(ids));
   }
 
   override async observe(): Promise<boolean> {
     const { state } = this;
     await super.observe();
     // The `look` of a cause may show the effect of a change only later.
-    if (lastChange(this.prepared.world) !== this.#examined || (this.isSolved() && this.#trail.end === undefined))
+    if (lastChange(this.prepared.world) !== this.#examined || (this.isSolved() && this.#trail.end === undefined)) {
       await this.#examine();
+      // Only several causes are counted on the screen.
+      if (this.#incident.causes.length > 1) this.#lookForWorkarounds();
+    }
     const since = this.state.goals['served']?.since;
     const backAtUs = since === undefined ? undefined : Math.min(since, this.#trail.backAtUs ?? since);
     this.#trail = { ...this.#trail, backAtUs };
@@ -76,6 +84,9 @@ export class IncidentRun extends Run {
   async prepareHint(): Promise<void> {
     const given = this.#givenHints();
     await this.#examine();
+    this.#inputsAtHint = this.prepared.world.inputCount;
+    this.#lookForWorkarounds();
+    await this.#workarounds.finished();
     const hint = await nextHint({
       incident: this.#incident,
       files: this.#files,
@@ -152,13 +163,38 @@ export class IncidentRun extends Run {
     if (hasNews) this.#rewrite();
   }
 
+  #lookForWorkarounds(): void {
+    const { gone, workedAround: known = [] } = this.#trail;
+    this.#workarounds.notice({
+      // Scratch work is frequent and seldom repairs anything, so only a hint takes it into account.
+      edits: this.edits().filter(({ inputs, isScratch }) => !isScratch || inputs < this.#inputsAtHint),
+      problems: this.problems(),
+      present: this.hasOwnChange() && !this.isSolved() ? this.#causesWithout(gone) : [],
+      known,
+      isServiceBack: this.#hop === undefined,
+    });
+  }
+
+  #noteWorkarounds(workedAround: readonly string[]): void {
+    if (this.isSolved() || workedAround.join() === (this.#trail.workedAround ?? []).join()) return;
+    this.#trail = { ...this.#trail, workedAround };
+    this.#rewrite();
+  }
+
   #rewrite(): void {
     this.rewrite({ ...this.#bareLesson, ...wordsAfter(this.#incident, this.#trail) });
     this.moments();
   }
 
+  /** The causes to which hints lead. If the repair does not hold, the way around a cause may be the reason. */
   #left(): Cause[] {
-    return this.#incident.causes.filter(({ id }) => !this.#trail.gone.includes(id));
+    const harmful = this.#causesWithout(harmlessCauses(this.#trail));
+    const isRefused = morningFinding(this.state.goals['holds']) !== undefined;
+    return harmful.length === 0 && isRefused ? this.#causesWithout(this.#trail.gone) : harmful;
+  }
+
+  #causesWithout(ids: readonly string[]): Cause[] {
+    return this.#incident.causes.filter(({ id }) => !ids.includes(id));
   }
 
   #givenHints() {
@@ -166,12 +202,14 @@ export class IncidentRun extends Run {
   }
 
   #endNow(): TrailEnd {
-    const moments = this.moments();
-    const repairs = this.problems().map(({ key }, index) => ({
+    const { inputCount: inputs, now: atUs } = this.prepared.world;
+    const [problems, edits] = [this.problems(), this.edits()];
+    // The moments of the scene lack the edits of a command that is still running.
+    const moments = momentsOf(problems, edits, new Map(problems.map(({ key }) => [key, { inputs, atUs }])));
+    const repairs = problems.map(({ key }, index) => ({
       id: key.split(' ')[0] ?? '',
       repair: moments[index]?.repair,
     }));
-    const edits = super.keep().moments?.edits ?? [];
     return endOf(this.prepared.world, this.#trail, this.state, { edits, repairs });
   }
 }

@@ -7,7 +7,7 @@ import { incidentId } from './plan.ts';
 import { postMortemOf } from './post-mortem/post-mortem.ts';
 import { postMortemWords } from './post-mortem/words.ts';
 import { taskOfDraft } from './task.ts';
-import type { Trail } from './trail.ts';
+import { harmlessCauses, type Trail } from './trail.ts';
 import { incidentWords } from './words.ts';
 
 const MINUTES_PER_CAUSE = 8;
@@ -58,7 +58,7 @@ function textOf(incident: Incident, trail: Trail | undefined, language: LessonLa
   const words = incidentWords[language];
   const ticket = words.ticket(symptom, system);
   const postMortem = trail?.end && postMortemOf(incident, trail, trail.end, language);
-  const gone = trail?.gone.length ?? 0;
+  const gone = trail ? harmlessCauses(trail).length : 0;
   return {
     title: words.title(plan.seed, plan.level),
     subject: words.subject(system),

@@ -17,6 +17,8 @@ export interface Trail {
   readonly seen: Readonly<Record<number, number>>;
   /** Ids of the causes that are repaired. */
   readonly gone: readonly string[];
+  /** Ids of the causes that are still in place, but have no effect. Absent in older files. */
+  readonly workedAround?: readonly string[];
   /** Absent in version 1. */
   readonly hints?: readonly GivenHint[];
   /** The most recent failure of the check "next morning". */
@@ -71,6 +73,11 @@ export function linkNumber(causeIndex: number, kind: LinkKind): number {
   return causeIndex * LINKS.length + LINKS.indexOf(kind);
 }
 
+/** Ids of the causes that the learner has repaired or got around. */
+export function harmlessCauses({ gone, workedAround = [] }: Trail): string[] {
+  return [...new Set([...gone, ...workedAround])];
+}
+
 /** A learner who has repaired a cause counts as having found it, however the evidence was printed. */
 export function withGone(trail: Trail, { causes }: Incident, gone: readonly string[], atUs: number): Trail {
   const links = causes.flatMap(({ id }, index) =>
@@ -82,7 +89,7 @@ export function withGone(trail: Trail, { causes }: Incident, gone: readonly stri
 /** @param hop  where the trouble showed when the command ran */
 export function afterCommand(trail: Trail, { causes }: Incident, ran: Ran, hop: Hop | undefined): Trail {
   const seen = { ...trail.seen };
-  const met = causes.find(({ id }) => !trail.gone.includes(id));
+  const met = causes.find(({ id }) => !harmlessCauses(trail).includes(id));
   for (const [index, cause] of causes.entries()) {
     const isObjectRead = readsSubject(ran, cause);
     const isSeen = {

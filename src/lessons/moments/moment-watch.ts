@@ -88,10 +88,15 @@ export class MomentWatch {
     this.#before = remember(this.#world.kernel.state);
   }
 
+  /** With the changes that a command has made while it is still running. */
+  edits(): readonly Edit[] {
+    return [...this.#edits, ...this.#unreadEdits()];
+  }
+
   keep(): KeptMoments {
     const short = (content: string | undefined) =>
       content && content.length > MAX_SAVED_LENGTH ? hidden(content) : content;
-    const edits = this.#edits.map((edit) => ({ ...edit, before: short(edit.before), after: short(edit.after) }));
+    const edits = this.edits().map((edit) => ({ ...edit, before: short(edit.before), after: short(edit.after) }));
     return { edits, ends: Object.fromEntries(this.#ends) };
   }
 
@@ -108,17 +113,22 @@ export class MomentWatch {
   }
 
   #record(): void {
+    const edits = this.#unreadEdits();
+    this.#inputsRead = this.#world.inputCount;
+    if (edits.length === 0) return;
+    this.#edits = [...this.#edits, ...edits].slice(-MAX_EDITS);
+    this.#before = remember(this.#world.kernel.state);
+  }
+
+  #unreadEdits(): Edit[] {
     const [inputs, task] = [this.#inputsRead, this.#task];
     const unread = this.#world.inputsSince(inputs);
-    this.#inputsRead = this.#world.inputCount;
     const first = unread.find(mayChange);
-    if (first === undefined || task === undefined) return;
+    if (first === undefined || task === undefined) return [];
     const { state } = this.#world.kernel;
     const changes = readChanges(this.#before, state, unread)
       .toSorted((a, b) => Number(a.isScratch === true) - Number(b.isScratch === true))
       .slice(0, MAX_EDITS_OF_COMMAND);
-    const edits = changes.map((change) => ({ ...change, task, inputs, atUs: first.at }));
-    if (edits.length > 0) this.#edits = [...this.#edits, ...edits].slice(-MAX_EDITS);
-    this.#before = remember(state);
+    return changes.map((change) => ({ ...change, task, inputs, atUs: first.at }));
   }
 }

@@ -1,6 +1,7 @@
 /** Gives each problem its moment: whether its cause is still there, and which edit has fixed it. */
 import { type Candidate, candidatesFor, chooseRepair, isAt, tokensOf } from './choose-repair.ts';
 import type { Edit } from './edit.ts';
+import { evidentRepair } from './evident-repair.ts';
 import type { Moment, Problem, Repair } from './moment.ts';
 import { describeChange } from './repair-text.ts';
 import { shortName } from './target.ts';
@@ -22,22 +23,34 @@ export function momentsOf(
   const taken: Edit[] = [];
   const moments = new Map<Problem, Moment>();
   for (const problem of problems.toSorted((a, b) => inputsOf(a) - inputsOf(b))) {
-    const { task, at, words } = problem;
+    const { task, at, words, cure } = problem;
     const others = problems.filter((other) => other.task === task && other !== problem && other.at !== undefined);
     const candidates = candidatesFor(
       problem,
-      edits.filter((edit) => edit.task === task && edit.inputs < inputsOf(problem)),
+      edits.filter((edit) => edit.task === task && (cure !== undefined || edit.inputs < inputsOf(problem))),
     );
     const isFree = ({ edit, isNamed, isThere }: Candidate) =>
       (isThere && isNamed) ||
       (!taken.some(({ id, inputs }) => id === edit.id && inputs === edit.inputs) &&
         (isThere || !others.some((other) => isAt(other, edit))));
     const end = ends.get(problem.key);
-    // One edit may fix several problems.
-    const chosen = end && (chooseRepair(candidates.filter(isFree)) ?? chooseRepair(candidates));
+    const choose = () => {
+      // One edit may fix several problems.
+      if (cure === undefined) return chooseRepair(candidates.filter(isFree)) ?? chooseRepair(candidates);
+      const ofOtherCauses = others.filter((other) => other.cure !== cure);
+      return evidentRepair(cure, candidates, ofOtherCauses);
+    };
+    const chosen = end && choose();
+    const seemsGone = chosen !== undefined || (cure !== undefined && end !== undefined);
     if (chosen && at !== undefined) taken.push(chosen.edit);
     const repair = end && isMended(problem, chosen) ? repairOf(chosen, end) : undefined;
-    moments.set(problem, { task, at, words, repair, isPresent: !repair && !chosen && !isInDoubt(candidates, others) });
+    moments.set(problem, {
+      task,
+      at,
+      words,
+      repair,
+      isPresent: !repair && !seemsGone && !isInDoubt(candidates, others),
+    });
   }
   return problems.flatMap((problem) => moments.get(problem) ?? []);
 }

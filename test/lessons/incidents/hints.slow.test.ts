@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { nodeFiles } from '../../../src/host/nodejs/files.ts';
 import { draftOf } from '../../../src/lessons/incidents/draft.ts';
 import type { Catalogue } from '../../../src/lessons/incidents/incident.ts';
-import { IncidentRun } from '../../../src/lessons/incidents/play.ts';
+import { IncidentRun, savedIncident } from '../../../src/lessons/incidents/play.ts';
 import { taskOfDraft } from '../../../src/lessons/incidents/task.ts';
 import { enter } from '../../../src/lessons/start/prepare.ts';
 import { setUp } from '../../../src/lessons/start/set-up.ts';
@@ -59,6 +59,45 @@ test('hints follow the request to the cause that it meets, and on to the one tha
   expect(await hint()).toContain('All causes are gone. Service is back.');
   expect(news()).toBe('2 of 2 causes are gone.');
   expect(run.lesson.texts.en.hints[run.currentHints()[0]!]).toBe(first);
+});
+
+test('a cause without effect counts as gone and gets no hint, until it does harm again', async () => {
+  const { hint, run, type } = await play(fixedCatalogue('shop', 'foreign-pods', 'store-selector'));
+  const news = () => run.lesson.texts.en.ticket?.news;
+  const scale = "kubectl scale deploy $(kubectl get deploy -o wide | awk '/draft=/ {print $1}') --replicas";
+  await type(`${scale} 0`);
+  await run.observe();
+  await expect.poll(news, { timeout: 60_000 }).toBe('1 of 2 causes is gone.');
+  await hint();
+  expect(await hint()).toContain('the Service `db`');
+  await type(`${scale} 2`);
+  await hint();
+  expect(news()).toBeUndefined();
+});
+
+test('each cause gets its own last fix or none, also if the incident is saved while a command runs', async () => {
+  const { run, type } = await play(fixedCatalogue('shop', 'pod-security', 'proxy-server'));
+  const setPort = (port: number) =>
+    `kubectl -n kube-system get cm kube-proxy -o yaml | sed -E '/server:/s/:[0-9]+$/:${port}/' | kubectl replace -f -`;
+  await type(setPort(6444));
+  await run.observe();
+  await type('kubectl label ns shop pod-security.kubernetes.io/enforce=baseline --overwrite');
+  await type('kubectl label ns shop team=tea; kubectl set env deploy web A=b');
+  let kept = run.keep();
+  const save = (output: string) => {
+    if (output.includes('waiting')) kept = run.keep();
+  };
+  await run.prepared.shell.run(`${setPort(6443)}; echo waiting; sleep 5`, save, new AbortController().signal);
+  const { incident } = savedIncident(kept.incident)!;
+  const { edits, ends } = kept.moments!;
+  const fixesWith = (known: typeof edits) => {
+    const solved = { ...kept, state: { ...kept.state, solved: ['served', 'holds'] }, moments: { edits: known, ends } };
+    const resumed = new IncidentRun(incident, enter(run.prepared.world), nodeFiles, solved);
+    return resumed.moments().map(({ repair }) => repair?.text.en);
+  };
+  const label = 'label enforce=restricted → enforce=baseline';
+  expect(fixesWith(edits).sort()).toEqual([label, expect.stringMatching(/^server \d+ → 6443$/)]);
+  expect(fixesWith(edits.filter(({ at }) => !at.includes('kube-proxy'))).sort()).toEqual(['', label]);
 });
 
 test('a hint tells of damage that the learner has done, and not of what the cause would show', async () => {

@@ -1,10 +1,8 @@
 /** The files of a node that are open to all its users: credentials that they may read, and system files that they may write. */
 import { usualMode } from '../../../shell/laptop/machine/disk.ts';
 import { objectsOf } from '../../../sim/cluster/observe/objects.ts';
-import type { KernelState } from '../../../sim/cluster/world.ts';
-import type { Host } from '../../../sim/kernel/state.ts';
+import type { Host, KernelState } from '../../../sim/cluster/world.ts';
 import { gunzip } from '../../../sim/lib/archive/gzip.ts';
-import { defaultMode } from '../../../sim/sh/files.ts';
 import { folderOfVolume } from './mounts.ts';
 import { foldersAbove, isSystemPath, isWithinAny } from './system-paths.ts';
 import { risk, type Trait } from './trait.ts';
@@ -52,7 +50,8 @@ function writableSystemFiles(host: Host): Trait[] {
 
 /** A closed folder, such as /root, protects all that is in it. */
 function isOpen({ nodes }: Host, path: string, right: number): boolean {
-  const mayEnter = (folder: string) => ((nodes.get(folder)?.mode ?? defaultMode(folder)) & OTHERS.enter) !== 0;
+  const mayEnter = (folder: string) =>
+    ((nodes.get(folder)?.mode ?? usualMode(folder, 'directory')) & OTHERS.enter) !== 0;
   return ((nodes.get(path)?.mode ?? usualMode(path)) & right) !== 0 && foldersAbove(path).every(mayEnter);
 }
 

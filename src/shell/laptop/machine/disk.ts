@@ -50,8 +50,9 @@ const KERNEL_FILES: ReadonlyMap<string, string> = new Map([
 const PRIVATE = /\.(key|conf)$|\.kube\/config$|\/pki\/kubelet-[\w-]+\.pem$|\/calico-kubeconfig$/;
 const PLAIN: FileNode = { kind: 'file', mode: 0o644, uid: 0, gid: 0, target: '', modifiedMs: 0 };
 
-/** The mode of a file whose mode has never been set. */
-export function usualMode(path: string): number {
+/** The mode of a file or directory whose mode has never been set. */
+export function usualMode(path: string, kind: 'directory' | 'file' = 'file'): number {
+  if (kind === 'directory') return defaultMode(path);
   return PRIVATE.test(path) ? 0o600 : PLAIN.mode;
 }
 

@@ -139,6 +139,7 @@ const content = fields({
     commands: count,
     seen: mapOf(time),
     gone: texts,
+    workedAround: optional(texts),
     hints: optional(listOf(fields({ key: text, text: localized, inputs: count }))),
     morning: optional(localized),
     backAtUs: optional(time),
