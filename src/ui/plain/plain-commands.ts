@@ -10,6 +10,7 @@ import { mainWordsOf, promptEntries } from '../tutor/views/help.ts';
 import { readWord, wordsOf } from '../tutor/words.ts';
 import type { ClusterAnnouncer } from './plain-cluster.ts';
 import type { News } from './plain-news.ts';
+import { atResult } from './plain-review.ts';
 import { skillLines } from './plain-screen.ts';
 
 interface PlainView {
@@ -34,7 +35,8 @@ const homeKeys = new Map(
 export function handleLine(line: string, tutor: Tutor, view: PlainView): void {
   const { shell } = tutor;
   if (line.trim() === '') view.news.forget('action');
-  if (!shell) atHome(line.trim(), tutor, view);
+  if (tutor.model().screen === 'examResult') atResult(line.trim(), tutor);
+  else if (!shell) atHome(line.trim(), tutor, view);
   else if (line.startsWith(':')) afterColon(line, tutor, view);
   else shell.submit(line);
   // The screen shows the speed in its first row.
@@ -56,7 +58,7 @@ export function plainCommands(tutor: () => Tutor, { cluster, say }: PlainView): 
       cluster.clock();
     },
     faults: () => tutor().shell?.submit('fault list'),
-    exam: (_how, name) => say(words().exam(name.toLowerCase())),
+    exam: (_how, name) => (tutor().exam.run ? tutor().exam.show() : say(words().exam(name.toLowerCase()))),
     sandboxMenu: needsScreen,
     copy: needsScreen,
     filter: needsScreen,

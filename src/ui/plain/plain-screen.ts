@@ -21,6 +21,7 @@ import { headerOf } from '../tutor/views/header.ts';
 import { referenceOf } from '../tutor/views/reference.ts';
 import { skillsViewOf } from '../tutor/views/skills.ts';
 import { nameOf } from '../tutor/words.ts';
+import { reviewLines } from './plain-review.ts';
 
 export interface Statement {
   /** `scene` and `detail` change often, so they are said only after input or together with other news. */
@@ -57,6 +58,7 @@ export function statementsOn(model: ViewModel): readonly [above: Statement[], pi
   const statements = (kind: Statement['kind'], lines: readonly string[], scope = place) =>
     lines.map((line) => ({ kind, line, key: `${scope} ${line.replace(/\d+ s\b/g, '')}` }));
   const words = plainTexts[state.language];
+  if (screen === 'examResult') return [statements('text', reviewLines(model)), []];
   if (!terminal) {
     const start = statements('text', [text.home.motto, words.intro], '');
     return [start, [...statements('action', listLines(model)), ...demoStatements(model)]];

@@ -39,7 +39,11 @@ export async function startPlainTutor(options: PlainOptions): Promise<Remote> {
     if (status !== bugStatus) tutor.keepAtExit();
   });
   const remote = remoteOf(tutor);
-  void view.inTurn(() => openFirstScreen(tutor));
+  void view.inTurn(() => {
+    openFirstScreen(tutor);
+    // The exam itself has run in the plain shell, and this view only reviews it.
+    if (options.exam) tutor.give('examLast');
+  });
   const stopClock = startClock(tutor);
   return {
     ...remote,
@@ -119,6 +123,7 @@ class PlainTutor {
     const { project, shell } = this.tutor;
     return (
       this.tutor.model().isLoading ||
+      ['restoring', 'grading'].includes(this.tutor.state.exam.phase) ||
       shell?.terminal.isBusy === true ||
       project?.isTrying === true ||
       this.tutor.coach?.isTrying === true

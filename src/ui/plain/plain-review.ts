@@ -1,0 +1,21 @@
+/** The result of an exam in the plain tutor. The plain exam has printed its pages, so this only offers the clusters of its tasks. */
+import { plainTexts } from '../tutor/text/plain.ts';
+import type { Tutor } from '../tutor/tutor.ts';
+import type { ViewModel } from '../tutor/view-model.ts';
+import { examResultOf } from '../tutor/views/exam.ts';
+import { readWord } from '../tutor/words.ts';
+
+export function reviewLines(model: ViewModel): string[] {
+  const tasks = examResultOf(model).tasks.map(({ number, percent, title }) => `${number}. ${title}, ${percent} %.`);
+  return [...tasks, plainTexts[model.state.language].chooseTask];
+}
+
+/** A number opens the cluster of that task. */
+export function atResult(line: string, tutor: Tutor): void {
+  const task = examResultOf(tutor.model()).tasks[Number(line) - 1];
+  if (task) {
+    tutor.send({ type: 'exam.turned', page: task.number });
+    tutor.give('examReview');
+  } else if (line === 'q' || line === 'exit' || readWord(line)?.word.command === 'quit') tutor.give('quit');
+  else tutor.say(plainTexts[tutor.state.language].chooseTask);
+}
