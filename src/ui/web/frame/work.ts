@@ -180,8 +180,11 @@ function reviewButtons(model: PageModel): Button[] {
   // At the end, the main button leads back.
   if (step === 'finished') return [solution];
   const isStuck = Boolean(lesson?.setback || lesson?.shortCut) && model.state.asking !== 'restart';
-  const why: Button = { label: 'why', action: { kind: 'line', line: 'why' } };
-  return [commandButton('endReview', text.review.toResult), isStuck ? wordButton('restart', model) : why, solution];
+  return [
+    commandButton('endReview', text.review.toResult),
+    ...(isStuck ? [wordButton('restart', model)] : []),
+    solution,
+  ];
 }
 
 function exerciseButtons({ explainedBy, kind, stepIndex }: LessonView, model: PageModel): Button[] {

@@ -6,18 +6,28 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { nodeFiles } from '../../../../src/host/nodejs/files.ts';
 import { composeExam } from '../../../../src/lessons/exam/composition.ts';
 import { openExamLibrary } from '../../../../src/lessons/exam/library.ts';
+import { openLessons } from '../../../../src/lessons/open-lessons.ts';
 import { type OpenTutor, openTutor } from '../open-tutor.ts';
 
-const { templates } = openExamLibrary(nodeFiles, { heads: [], lessonOf: () => undefined });
 const TASKS = 4;
 
 /** Begins an exam whose first task has this id. */
-async function sit(id: string) {
+async function sit(id: string, pack?: string) {
+  const packs = pack === undefined ? [] : [pack];
+  const own = pack === undefined ? { heads: [], lessonOf: () => undefined } : await openLessons(nodeFiles, packs);
+  const { templates } = openExamLibrary(nodeFiles, own);
   let seed = 0;
   const first = () => composeExam(templates, 'CKA', TASKS, seed)[0]!.task;
-  while (first().id !== id) seed++;
+  while (first().id !== id) expect(++seed).toBeLessThan(5_000);
   const home = mkdtempSync(join(tmpdir(), 'k8sd-review-'));
-  const app = await openTutor(10, 'en', { exam: { certificate: 'CKA', tasks: TASKS, seed } }, { XDG_STATE_HOME: home });
+  const app = await openTutor(
+    10,
+    'en',
+    { exam: { certificate: 'CKA', tasks: TASKS, seed } },
+    { XDG_STATE_HOME: home },
+    {},
+    packs,
+  );
   onTestFinished(() => {
     app.close();
     expect(app.bug()).toBeUndefined();
@@ -59,8 +69,10 @@ test('a task is solved from where it was left, and neither the result nor a stor
   const [page, files] = [app.screen(), stored()];
 
   await openCluster(app);
-  await app.run('rev note; rm note');
-  await app.sees('enim');
+  await app.run('rev note; rm note; history');
+  await app.sees(/enim[\s\S]*set selector/);
+  const { parts } = app.tutor.model().exam!.result('en')!.tasks[0]!;
+  await vi.waitFor(() => expect(app.tutor.state.lesson?.goals[1]?.detail).toBe(parts[1]?.found), 60_000);
   await app.run('why');
   expect(app.screen()).not.toMatch(/counts as help|not available/);
   await followSolution(app);
@@ -98,4 +110,16 @@ test('a short cut of the exam still counts in the review, until the task is rest
   await followSolution(app);
   await app.run('study');
   await vi.waitUntil(() => app.tutor.state.lesson?.id === task.study[0]);
+}, 600_000);
+
+test("the task of a pack's lesson has that lesson's hints, and does not count as the lesson", async () => {
+  const { app, stored } = await sit('from-template', 'test/released/version-1.2.0/home/pack');
+  await handIn(app);
+  const files = stored();
+  await openCluster(app);
+  await app.run('hint');
+  expect(app.tutor.state.lesson?.hints).toHaveLength(1);
+  await followSolution(app);
+  await app.run('exit');
+  expect(stored()).toEqual(files);
 }, 600_000);
