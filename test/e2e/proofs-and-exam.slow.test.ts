@@ -41,12 +41,21 @@ test('exam reads commands from a pipe, and prints only the result to stdout', ()
 }, 600_000);
 
 test(
-  'the plain exam continues after its terminal was closed',
+  'the plain exam continues after its terminal was closed, and its review opens the cluster again',
   () =>
     inHome(undefined, async (home) => {
       const tutor = 'exam ckad --tasks 1 --seed 1 --screen-reader';
       await use(bin, home, { tutor, dialogue: [['laptop:~$ ', 'kubectl create cm mine\r'], ['mine created']] });
-      await use(bin, home, { tutor, dialogue: [['laptop:~$ ', 'kubectl get cm mine -o name\r'], ['configmap/mine']] });
+      await use(bin, home, {
+        tutor,
+        dialogue: [
+          ['laptop:~$ ', 'kubectl get cm mine -o name\r'],
+          ['configmap/mine', 'exam end\rexam end\r'],
+          ['number of a task', '1\r'],
+          ['as you left it', 'kubectl get cm mine -o yaml\r'],
+          ['name: mine'],
+        ],
+      });
     }),
   600_000,
 );

@@ -44,6 +44,8 @@ export interface PlainExamOptions {
   readonly isJson: boolean;
   readonly hasTerminal: boolean;
   readonly lastingWords?: readonly string[];
+  /** Goes on in the plain tutor, which opens the clusters of the saved result. */
+  readonly review: () => Promise<number>;
 }
 
 interface Output {
@@ -54,7 +56,7 @@ interface Output {
 
 export async function runPlainExam(
   plan: ExamPlan,
-  { hasTerminal, isJson, language, lastingWords = [], lessonFolders }: PlainExamOptions,
+  { hasTerminal, isJson, language, lastingWords = [], lessonFolders, review }: PlainExamOptions,
   context: CommandContext,
 ): Promise<number> {
   const text = textFor(language);
@@ -66,7 +68,10 @@ export async function runPlainExam(
     : context;
   const say = (...lines: readonly string[]) => talk.stdout.write(neutralise(`${lines.join('\n')}\n`, true));
   const look = { width: 80, theme: createTheme({ hasColour: false, isAscii: false, isPlain: true }), text };
-  if (hasTerminal && !isJson) return runSavedExam(plan, library, lastingWords, { language, look, say }, context);
+  if (hasTerminal && !isJson) {
+    const hasResult = await runSavedExam(plan, library, lastingWords, { language, look, say }, context);
+    return hasResult && process.stdin.readable ? review() : exitStatus.good;
+  }
   const sitting = beginSitting(library, plan, () => Date.now());
   await workOn(sitting, { language, look, say }, talk, (host) => (isJson ? { ...host, output: process.stderr } : host));
   say(text.exam.grading);
@@ -80,14 +85,17 @@ export async function runPlainExam(
   return exitStatus.good;
 }
 
-/** The exam of a person at a terminal. That of a script neither reads nor changes the saved sitting. */
+/**
+ * The exam of a person at a terminal. That of a script neither reads nor changes the saved sitting.
+ * @returns whether it has printed a result that is saved
+ */
 async function runSavedExam(
   plan: ExamPlan,
   library: ExamLibrary,
   lastingWords: readonly string[],
   output: Output,
   context: CommandContext,
-): Promise<number> {
+): Promise<boolean> {
   const { language, look, say } = output;
   const { text } = look;
   const [{ files }, directory] = [context.platform, progressDirectory(context.environment)];
@@ -115,7 +123,7 @@ async function runSavedExam(
     say(text.exam.toContinue(returnCommand(process.argv[1] ?? '', words, language, context)));
   }
   for (const line of closeProgress(store.progress, text)) context.stderr.write(`${line}\n`);
-  return exitStatus.good;
+  return saver?.isHandedIn === true && !saver.isTaken && !problem && last !== undefined && isGraded(last);
 }
 
 /** Runs the shells of the tasks. @returns false if the learner has left, or the input has ended, before the exam was over */

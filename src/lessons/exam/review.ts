@@ -8,10 +8,11 @@ import { type Lesson, type LessonLanguage, type LessonText, plainStep } from '..
 import type { LessonPlay } from '../lesson-play.ts';
 import { createRun, Run } from '../run.ts';
 import { AT_START } from '../run-state.ts';
-import { type Inventory, inventoryOf } from '../short-cuts/inventory.ts';
+import type { Inventory } from '../short-cuts/inventory.ts';
 import { enter, type Prepared } from '../start/prepare.ts';
 import { setUp } from '../start/set-up.ts';
 import { stepIdsOf } from '../step-after-edit.ts';
+import { repairGoals } from './repairs/goals.ts';
 import type { SittingTask } from './sitting.ts';
 
 export interface ReviewRequest {
@@ -36,42 +37,43 @@ export function reviewOf(
   shellOptions: ShellOptions,
 ): TaskReview {
   const { sat } = request;
-  const lesson = lessonOfReview(request, source);
+  const lesson = lessonOfReview(request, source, files);
   let start: World | undefined;
   const copyOfStart = async () => {
     start ??= (await setUp(sat.task, sat.task.isWorldShared ? files : undefined)).world;
     return start.fork();
   };
-  const enterNow = (world: World) => {
-    const prepared = enter(world, shellOptions);
-    // The learner cannot rewind into the set-up.
-    prepared.shell.forgetHistory();
-    return prepared;
-  };
+  const enterNow = (world: World, history: readonly string[] = []) =>
+    enter(world, { ...shellOptions, earlier: { history, inputsBefore: world.inputCount } });
   let isAsLeft = request.isBegun;
   return {
     lesson,
     async begin() {
-      if (!isAsLeft) return createRun(lesson, enterNow(await copyOfStart()));
+      const left = isAsLeft ? await sat.open() : undefined;
       isAsLeft = false;
-      const { world } = await sat.open();
-      const before = inventoryOf((await copyOfStart()).kernel.state);
-      return new ContinuedRun(lesson, enterNow(world.fork()), before, copyOfStart);
+      if (!left || !sat.cluster) return createRun(lesson, enterNow(await copyOfStart()));
+      return new ContinuedRun(
+        lesson,
+        enterNow(left.world.fork(), left.shell.history()),
+        sat.cluster.before,
+        copyOfStart,
+      );
     },
   };
 }
 
-function lessonOfReview({ sat: { task }, words }: ReviewRequest, source: Lesson | undefined): Lesson {
+function lessonOfReview({ sat: { task }, words }: ReviewRequest, source: Lesson | undefined, files: Files): Lesson {
   const textIn = (language: LessonLanguage): LessonText => {
     const { subject, text, title } = words(language);
     const { goals, situation } = task.texts[language];
-    const { hints = {}, weak = {} } = source?.texts[language] ?? {};
-    return { title, subject, summary: situation, steps: { task: text }, goals, options: {}, hints, weak };
+    const hints = source?.texts[language].hints ?? {};
+    return { title, subject, summary: situation, steps: { task: text }, goals, options: {}, hints };
   };
   return {
     ...task,
     // No lesson can have this id, so none is mistaken for the review.
     id: `review of ${task.id}`,
+    goals: task.goalsFrom?.kind === 'incident' ? repairGoals(task.goalsFrom.draft, files, true) : task.goals,
     track: 'exam',
     minutes: 0,
     mode: 'fix',

@@ -13,9 +13,10 @@ export const runExam: CommandRun = async (parsed, context) => {
   const settled = settle(parsed, context);
   if (!settled.ok) return complain(context, settled.message, exitStatus.usage);
   const isJson = parsed.switches.has('json');
-  if (settled.hasTerminal && !settled.isPlain && !isJson) return openTutor(settled, context, { exam: plan });
+  const inTutor = () => openTutor(settled, context, { exam: plan });
+  if (settled.hasTerminal && !settled.isPlain && !isJson) return inTutor();
   const { runPlainExam } = await import('../plain-exam.ts');
-  return runPlainExam(plan, { ...settled, isJson }, context);
+  return runPlainExam(plan, { ...settled, isJson, review: inTutor }, context);
 };
 
 /** @returns what is wrong, if the command line is not valid */

@@ -2,9 +2,10 @@
 import type { Files } from '../../../platform/files.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import { localizer } from '../../goals/findings.ts';
+import { check } from '../../goals/goals.ts';
 import type { Draft } from '../../incidents/incident.ts';
 import { clusterTrouble } from '../../incidents/judge/cluster.ts';
-import { goalsOf, judged } from '../../incidents/judge/live-goals.ts';
+import { goalsOf, judged, trying } from '../../incidents/judge/live-goals.ts';
 import { judgeService } from '../../incidents/judge/service.ts';
 import type { CauseRulings } from '../../short-cuts/rules.ts';
 import type { Goal } from '../../task/goal.ts';
@@ -20,15 +21,27 @@ const NOT_FORBIDDEN: CauseRulings = {
 };
 
 const notTried = localizer(repairWords)((words) => words.notTried);
+const tryingRepair = localizer(repairWords)((words) => words.trying);
 
-export function repairGoals(draft: Draft, files: Files): Record<'served' | 'holds', Goal> {
+/** @param isWatched  see `goalsOf` */
+export function repairGoals(draft: Draft, files: Files, isWatched = false): Record<'served' | 'holds', Goal> {
   const causes = draft.causes.map((cause) => ({ ...cause, shortCuts: { ...cause.shortCuts, ...NOT_FORBIDDEN } }));
-  const { served, holds } = goalsOf({ ...draft, causes, unasked: ['hours', 'strangers'] }, files, false);
+  const { served, holds } = goalsOf({ ...draft, causes, unasked: ['hours', 'strangers'] }, files, isWatched);
   // Pods leave a broken node by themselves, so service alone could return without a repair.
   const lackIn = async (world: World) =>
     ((await judgeService(world, draft, files))[0] ?? clusterTrouble(world, draft))?.detail;
+  const lackLater = async (world: World) => {
+    const { detail, met } = await check(world, holds.predicate);
+    if (met) return undefined;
+    // The text of the exam speaks of no night.
+    return detail === trying ? tryingRepair : detail;
+  };
   return {
     served: { predicate: judged(lackIn), stableForSeconds: served.stableForSeconds },
-    holds: { ...holds, predicate: judged(async (world) => (await lackIn(world)) && notTried), and: [holds.predicate] },
+    holds: {
+      ...holds,
+      predicate: judged(async (world) => (await lackIn(world)) && notTried),
+      and: [judged(lackLater)],
+    },
   };
 }

@@ -17,6 +17,7 @@ const english = {
   served: (requests: readonly string[], deployments: readonly string[]) =>
     `${series(requests, 'and')} must work, each within 1 s. The rollouts of ${series(deployments, 'and')} must finish. All nodes and system pods must be in service.`,
   holds: 'The repair must survive a rollout, the deletion of all pods, and a reboot of each node.',
+  trying: 'Trying this in a copy of the cluster…',
   notTried: 'Not tried, because the first part fails.',
 
   noDeleting: (targets: readonly string[]) => `Do not delete ${series(targets, 'or')}.`,
@@ -44,6 +45,7 @@ const spanish: typeof english = {
   served: (requests, deployments) =>
     `${series(requests, 'y')} deben funcionar en 1 s. Los rollouts de ${series(deployments, 'y')} deben terminar, con los nodos y pods del sistema en servicio.`,
   holds: 'La reparación debe sobrevivir a un rollout, al borrado de todos los pods y al reinicio de cada nodo.',
+  trying: 'Probándolo en una copia del clúster…',
   notTried: 'No se probó, porque falla el primer apartado.',
 
   noDeleting: (targets) => `No borres ${series(targets, 'ni')}.`,

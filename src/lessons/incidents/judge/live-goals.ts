@@ -17,7 +17,7 @@ import { localized } from './words.ts';
 const STABLE_SECONDS = 5;
 const noDetail = localized(() => '');
 const serviceFirst = localized((words) => words.serviceFirst);
-const trying = localized((words) => words.trying);
+export const trying = localized((words) => words.trying);
 
 /** @param isWatched  a learner sees the goals, so they say that the night is being tried instead of waiting for it */
 export function goalsOf(draft: Draft, files: Files | undefined, isWatched: boolean): Record<'served' | 'holds', Goal> {
