@@ -1,10 +1,10 @@
 /** Commands of the practice exam, and the effects that its statechart asks for. */
 
 import { EXAMS, type ExamPlan, MAX_TASKS } from '../../../lessons/exam/plan.ts';
-import { endWarning } from '../exam/exam-commands.ts';
-import { reviewWords } from '../exam/review-words.ts';
+import { endWarning, reviewWords } from '../exam/exam-commands.ts';
 import { isContinuedBy, isGraded, planToContinue } from '../saving/exam/sitting-file.ts';
 import { capitalized } from '../text/capitalized.ts';
+import { textFor } from '../text/language.ts';
 import type { Tutor } from '../tutor.ts';
 import { shownAs } from '../words.ts';
 
@@ -51,7 +51,7 @@ export function examCommands(tutor: Tutor) {
       const sat = tutor.exam.run?.tasks[exam().page - 1];
       if (isLoading) return;
       if (!graded || !sat) return tutor.say(text.exam.chooseTask);
-      const request = { sat, isBegun: graded.isBegun, words: reviewWords(sat, graded.task) };
+      const request = { sat, isBegun: graded.isBegun, words: reviewWords(sat, graded.task, textFor) };
       void tutor.load(tutor.workspaces.loadReview(request), text.exam.preparing);
     },
     endReview: () => tutor.workspaces.leave(),

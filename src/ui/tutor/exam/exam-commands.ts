@@ -1,5 +1,6 @@
 /** The command lines that a practice exam handles or refuses, and its answers. */
 
+import type { ReviewRequest } from '../../../lessons/exam/review.ts';
 import type { LessonLanguage } from '../../../lessons/lesson.ts';
 import { fail, type ShellCommand } from '../../../shell/laptop/command.ts';
 import { literal } from '../notes.ts';
@@ -75,4 +76,21 @@ export function describeExamNotice(notice: ExamNotice, { exam, save }: Text): st
     case 'saved':
       return save.savedNow;
   }
+}
+
+/** The header and the text of a graded task whose cluster is opened again. @param number  from 1 */
+export function reviewWords(
+  sat: ReviewRequest['sat'],
+  number: number,
+  textFor: (language: LessonLanguage) => Text,
+): ReviewRequest['words'] {
+  return (language) => {
+    const text = textFor(language);
+    return {
+      title: text.review.title(number),
+      subject: sat.task.texts[language].title,
+      // The screen shows the goals itself, each with its state.
+      text: taskMarkdown(sat, language, text, { withGoals: false }),
+    };
+  };
 }
