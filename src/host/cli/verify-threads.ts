@@ -22,6 +22,8 @@ const ROLE = 'verifier';
 export type AnyTrial = Trial | TaskTrial | IncidentTrial | SystemTrial | ExerciseTrial;
 
 export interface Verifiers {
+  /** Number of trials that run at the same time. */
+  readonly count: number;
   /** Queues the trial for the next free thread. */
   verify(trial: AnyTrial): Promise<IncidentProof>;
   close(): Promise<void>;
@@ -34,6 +36,7 @@ export function openVerifiers(count: number): Verifiers {
   const start = () => new Worker(new URL(import.meta.url), { workerData: ROLE });
   const workers = hasWorkers ? Array.from({ length: count }, start) : [];
   return {
+    count: hasWorkers ? count : 1,
     verify: createJobQueue(hasWorkers ? workers.map(verifierIn) : [verifyHere]),
     async close() {
       await Promise.all(workers.map((worker) => worker.terminate()));

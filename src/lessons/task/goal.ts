@@ -162,7 +162,15 @@ export type Predicate =
   | {
       readonly kind: 'judged';
       judge(world: World): Promise<{ readonly met: boolean; readonly detail: LocalizedText }>;
+      /** @param lastDetail  of the last check. @returns undefined unless a long check is under way */
+      progress?(world: World, lastDetail: LocalizedText | undefined): CheckProgress | undefined;
     };
+
+export interface CheckProgress {
+  /** A whole number, 0…100. */
+  readonly percent: number;
+  readonly detail: LocalizedText;
+}
 
 export type PredicateOf<Kind extends Predicate['kind']> = Extract<Predicate, { kind: Kind }>;
 

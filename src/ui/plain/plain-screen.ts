@@ -93,7 +93,7 @@ export function statementsOn(model: ViewModel): readonly [above: Statement[], pi
     [
       ...lesson.goals.flatMap((goal) => [
         ...statements('goal', goalLines(goal, model)),
-        ...statements('detail', detailLines(goal, model), `${place} ${goal.text}`),
+        ...(progressStatements(goal, place) ?? statements('detail', detailLines(goal, model), `${place} ${goal.text}`)),
       ]),
       ...statements('goal', reasonsOf(lesson, shortCutAdvice(model)).flatMap(spoken)),
       ...statements('goal', lesson.setback ? spoken(lesson.setback) : []),
@@ -204,6 +204,13 @@ function goalLines({ comesInSeconds, state, text: goal }: GoalView, model: ViewM
   const { lesson } = model.text;
   const status = comesInSeconds === undefined ? lesson.goal[state] : lesson.comes(comesInSeconds);
   return spoken(plainTexts[model.state.language].goal(status, goal));
+}
+
+/** A long check is reported once in each quarter. @returns undefined if none is under way */
+function progressStatements({ checkedPercent, detail, text }: GoalView, place: string): Statement[] | undefined {
+  if (checkedPercent === undefined) return undefined;
+  const quarter = Math.min(3, Math.floor(checkedPercent / 25));
+  return [{ kind: 'goal', key: `${place} ${text} ${quarter}`, line: detail }];
 }
 
 function detailLines({ comesInSeconds, detail, reason, state }: GoalView, { text }: ViewModel): string[] {

@@ -18,6 +18,8 @@ export interface GoalView {
   readonly reason?: string;
   /** Seconds until it will be met without further action, if that is predicted. */
   readonly comesInSeconds?: number;
+  /** Set during a long check, whose progress `detail` then tells. */
+  readonly checkedPercent?: number;
 }
 
 export interface QuestionView {

@@ -1,4 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest';
+import { incidentId, planAfter } from '../../../src/lessons/incidents/plan.ts';
 import { lessonsAhead } from '../../../src/ui/tutor/lessons/lessons-ahead.ts';
 import { POLICIES } from '../../../src/ui/tutor/policy.ts';
 import { openTutor } from '../ink/open-tutor.ts';
@@ -21,4 +22,9 @@ test('the lessons to prepare are the recommended one, the marked one, and the on
     'inside-a-pod',
     'first-job',
   ]);
+  const [model, plan] = [tutor.model(), { seed: 2, level: 1 }];
+  const inIncident = (isSolved: boolean) =>
+    lessonsAhead({ ...model, lesson: { ...model.lesson!, id: incidentId(plan), isSolved } });
+  expect(inIncident(false)).toEqual([incidentId(plan)]);
+  expect(inIncident(true)).toEqual([incidentId(planAfter(plan))]);
 });

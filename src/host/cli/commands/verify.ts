@@ -6,7 +6,7 @@ import type { TaskTemplate } from '../../../lessons/exam/task.ts';
 import { taskTrialsOf } from '../../../lessons/exam/verify.ts';
 import { loadCatalogue, openCatalogue } from '../../../lessons/incidents/catalogue.ts';
 import type { Catalogue } from '../../../lessons/incidents/incident.ts';
-import type { IncidentFacts, SystemTrial } from '../../../lessons/incidents/verify.ts';
+import type { IncidentFacts, IncidentProof, IncidentTrial, SystemTrial } from '../../../lessons/incidents/verify.ts';
 import type { WrittenLesson } from '../../../lessons/lesson.ts';
 import { loadLibrary } from '../../../lessons/library.ts';
 import { PROVED_SEEDS } from '../../../lessons/seeds.ts';
@@ -19,6 +19,7 @@ import { type LessonProof, proofOf, trialsOf } from '../../../lessons/verify/ver
 import type { Files } from '../../../platform/files.ts';
 import { parseClusterSpec } from '../../../sim/cluster/world.ts';
 import { formatSchemaError, type SchemaError } from '../../../sim/lib/schema/yaml-position.ts';
+import { createJobQueue } from '../../nodejs/job-queue.ts';
 import { type CommandContext, complain, exitStatus, withPlainOutput } from '../command.ts';
 import type { Parsed } from '../flags.ts';
 import {
@@ -28,7 +29,7 @@ import {
   figuresText,
   type IncidentSubject,
   incidentSubjects,
-  outside,
+  mayRunIn,
   systemsOf,
 } from '../incidents/verify.ts';
 import { ownRoots } from '../lesson-roots.ts';
@@ -51,6 +52,8 @@ interface Proof extends LessonProof {
   readonly drawn?: readonly IncidentFacts[];
 }
 
+/** The start of a system's id in the output. */
+const SYSTEMS = 'systems/';
 const MAX_SEEDS = 1_000;
 const MAX_JOBS = 64;
 /** Each thread needs some hundred megabytes, so the default does not use every core of a large machine. */
@@ -94,6 +97,8 @@ export const runVerify = withPlainOutput(async (parsed, context) => {
       if (warning !== undefined) context.stdout.write(`    warning: ${name}: ${warning}\n`);
     }
   }
+  // The JSON lists unhealthy systems first.
+  proofs.sort((a, b) => Number(b.id.startsWith(SYSTEMS)) - Number(a.id.startsWith(SYSTEMS)));
   const ok = complaints.length === 0 && proofs.every((proof) => proof.ok);
   const facts = parsed.values.has('incidents') ? proofs.flatMap(({ drawn = [] }) => drawn) : undefined;
   if (isJson)
@@ -107,7 +112,7 @@ function incidentsToProve(parsed: Parsed, seeds: Seeds, files: Files, load: () =
   const withSystems = (subjectsIn: (catalogue: Catalogue) => IncidentSubject[] | string) => {
     const catalogue = load();
     const subjects = subjectsIn(catalogue);
-    return typeof subjects === 'string' ? subjects : { systems: systemsOf(catalogue, subjects), subjects };
+    return typeof subjects === 'string' ? subjects : { systems: systemsOf(catalogue), subjects };
   };
   const { operands, switches, values } = parsed;
   const range = values.get('incidents');
@@ -208,39 +213,54 @@ async function* prove(
   }
 }
 
-/** Only a system that is not healthy has a proof of its own in the output. */
+/**
+ * Proves a system when the first trial needs it, so that the first result does not wait for all systems.
+ * Only a system that is not healthy has a proof of its own in the output. No cause is tried in it.
+ */
 async function* proveIncidents(
   { systems, subjects }: Incidents,
   verifiers: Verifiers,
   warn: (warning: string) => void,
 ): AsyncGenerator<Proof> {
-  const unhealthy: string[] = [];
-  for await (const proof of proveSubjects(
-    systems.map((trial) => ({ id: trial.system.id, trials: [trial] })),
-    verifiers,
-  )) {
-    for (const { warning } of proof.checks) if (warning !== undefined) warn(warning);
-    if (proof.ok) continue;
-    unhealthy.push(proof.id);
-    yield { ...proof, id: `systems/${proof.id}` };
+  const results = new Map<SystemTrial, Promise<IncidentProof>>();
+  const proveSystem = async (trial: SystemTrial) => {
+    const result = results.get(trial) ?? verifiers.verify(trial);
+    results.set(trial, result);
+    return proofFrom(SYSTEMS + trial.system.id, [await result]);
+  };
+  const verifyIfHealthy = async (trial: IncidentTrial) => {
+    const proofs = await Promise.all(systems.filter((system) => mayRunIn(trial, system)).map(proveSystem));
+    return 'draft' in trial && proofs.some(({ ok }) => !ok) ? [] : [await verifiers.verify(trial)];
+  };
+  const verify = createJobQueue(Array.from({ length: verifiers.count }, () => verifyIfHealthy));
+  const unreported = new Set(systems);
+  for await (const [{ id, trials }, tried] of inOrder(subjects, (subject) => subject.trials.map(verify))) {
+    for (const system of unreported) {
+      if (!trials.some((trial) => mayRunIn(trial, system))) continue;
+      unreported.delete(system);
+      const proof = await proveSystem(system);
+      for (const { warning } of proof.checks) if (warning !== undefined) warn(warning);
+      if (!proof.ok) yield proof;
+    }
+    if (tried.flat().length > 0) yield proofFrom(id, tried.flat());
   }
-  yield* proveSubjects(outside(unhealthy, subjects), verifiers);
 }
 
-/** Yields the proofs in the order of their subjects, whichever thread finishes first. */
-async function* proveSubjects(subjects: readonly Subject[], verifiers: Verifiers): AsyncGenerator<Proof> {
-  const proofs = subjects.map(async (subject) => {
-    const results = await Promise.all(subject.trials.map(verifiers.verify));
-    const drawn = results.flatMap(({ facts }) => facts ?? []);
-    return {
-      ...proofOf(
-        subject,
-        results.flatMap(({ checks }) => checks),
-      ),
-      ...(drawn.length > 0 && { drawn }),
-    };
-  });
-  // An error is thrown when its lesson's turn comes; until then it must not count as unhandled.
-  void Promise.allSettled(proofs);
-  yield* proofs;
+async function* proveSubjects(subjects: readonly Subject[], { verify }: Verifiers): AsyncGenerator<Proof> {
+  for await (const [{ id }, results] of inOrder(subjects, ({ trials }) => trials.map(verify)))
+    yield proofFrom(id, results);
+}
+
+/** Queues all trials. @returns their results in the order of the subjects, whichever thread finishes first */
+function inOrder<Each, Result>(subjects: readonly Each[], queue: (subject: Each) => Promise<Result>[]) {
+  const all = subjects.map(async (subject): Promise<[Each, Result[]]> => [subject, await Promise.all(queue(subject))]);
+  // An error is thrown when its subject's turn comes; until then it must not count as unhandled.
+  void Promise.allSettled(all);
+  return all;
+}
+
+function proofFrom(id: string, results: readonly IncidentProof[]): Proof {
+  const checks = results.flatMap((result) => result.checks);
+  const drawn = results.flatMap(({ facts }) => facts ?? []);
+  return { ...proofOf({ id }, checks), ...(drawn.length > 0 && { drawn }) };
 }

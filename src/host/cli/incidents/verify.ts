@@ -40,20 +40,14 @@ export function catalogueToVerify(
   return catalogue;
 }
 
-/** Each system in which a trial may run, once. They are proved first, so that no cause is blamed for the mistake of a system. */
-export function systemsOf(catalogue: Catalogue, subjects: readonly IncidentSubject[]): SystemTrial[] {
-  const trials = subjects.flatMap((subject) => subject.trials);
-  return catalogue.systems
-    .filter(({ id }) => trials.some((trial) => !('draft' in trial) || trial.draft.system.id === id))
-    .map((system) => ({ system, source: catalogue.sources[system.id] }));
+/** A system is proved before its trials, so that no cause is blamed for the mistake of a system. */
+export function systemsOf({ sources, systems }: Catalogue): SystemTrial[] {
+  return systems.map((system) => ({ system, source: sources[system.id] }));
 }
 
-/** Leaves out the trials in these systems, and the causes that then have none. */
-export function outside(systems: readonly string[], subjects: readonly IncidentSubject[]): IncidentSubject[] {
-  return subjects.flatMap(({ id, trials }) => {
-    const kept = trials.filter((trial) => !('draft' in trial && systems.includes(trial.draft.system.id)));
-    return kept.length === 0 ? [] : [{ id, trials: kept }];
-  });
+/** A trial without a draft may draw any system. */
+export function mayRunIn(trial: IncidentTrial, { system }: SystemTrial): boolean {
+  return !('draft' in trial) || trial.draft.system.id === system.id;
 }
 
 /** Without `--level`, the seeds take turns among the levels. @returns what is wrong, if a flag is not valid */

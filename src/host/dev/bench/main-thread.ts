@@ -1,7 +1,7 @@
 /** CPU time of the thread that reads keys. It leaves out V8's compiler and collector threads, and other load on the machine. */
 import { existsSync, readFileSync } from 'node:fs';
 
-const schedulerStatistics = '/proc/thread-self/schedstat';
+export const schedulerStatistics = '/proc/thread-self/schedstat';
 const hasStatistics = existsSync(schedulerStatistics);
 
 /** @returns milliseconds since the start; outside Linux, those of all threads */

@@ -8,6 +8,7 @@ import { text } from 'node:stream/consumers';
 import { InputError } from '../../../platform/input-error.ts';
 import { programFolder } from '../../nodejs/program-folder.ts';
 import { remove } from '../../nodejs/remove.ts';
+import { schedulerStatistics } from './main-thread.ts';
 
 export interface Usage {
   readonly output: string;
@@ -15,6 +16,8 @@ export interface Usage {
   readonly cpuMs: number;
   /** Peak of its resident memory. */
   readonly megabytes: number;
+  /** With `mayFinish`: the CPU time after the text. On Linux it leaves out the main thread, whose cost grows with the wait. */
+  readonly backgroundMs?: number;
 }
 
 export interface RunOptions {
@@ -47,11 +50,22 @@ const cpuMs = () => (process.cpuUsage().user + process.cpuUsage().system) / 1000
 const peakKb = () => existsSync('/proc/self/status')
   ? /VmHWM:\\s*(\\d+)/.exec(readFileSync('/proc/self/status', 'utf8'))[1]
   : process.resourceUsage().maxRSS;
-const report = () => writeFileSync(3, JSON.stringify({ cpuMs: cpuMs(), megabytes: peakKb() / 1024 }));
-const endAtRest = (before) => setTimeout(() => (cpuMs() - before < 500 ? process.exit() : endAtRest(cpuMs())), 3000);
+const usage = () => ({ cpuMs: cpuMs(), megabytes: peakKb() / 1024 });
+const report = (figures) => writeFileSync(3, JSON.stringify(figures));
+const mainMs = () => existsSync('${schedulerStatistics}') ? parseInt(readFileSync('${schedulerStatistics}', 'latin1')) / 1e6 : 0;
+const othersMs = () => cpuMs() - mainMs();
+// On a busy machine, a worker may get so little CPU time that the process seems to rest.
+const workers = [];
+process.on('worker', (worker) => workers.push(worker));
+const workedMs = () => workers.reduce((sum, { performance }) => sum + performance.eventLoopUtilization().active, cpuMs());
+const endAtRest = (before) => setTimeout(() => (workedMs() - before < 500 ? process.exit() : endAtRest(workedMs())), 3000);
+const finish = (figures, before) => {
+  process.on('exit', () => report({ ...figures, backgroundMs: othersMs() - before }));
+  endAtRest(-Infinity);
+};
 const until = ${JSON.stringify(until)};
 if (process.getBuiltinModule('node:worker_threads').isMainThread) {
-  if (until === undefined) process.on('exit', report);
+  if (until === undefined) process.on('exit', () => report(usage()));
   else {
     const { stdin, stdout } = process;
     process.getBuiltinModule('node:tty').isatty = () => true;
@@ -60,9 +74,11 @@ if (process.getBuiltinModule('node:worker_threads').isMainThread) {
     Object.assign(stdout, { isTTY: true, columns: 120, rows: 40, write(...args) {
       if (String(args[0]).includes(until)) {
         delete stdout.write;
-        report();
-        if (${mayFinish}) endAtRest(cpuMs());
-        else setImmediate(() => process.exit());
+        if (${mayFinish}) finish(usage(), othersMs());
+        else {
+          report(usage());
+          setImmediate(() => process.exit());
+        }
       }
       return Object.getPrototypeOf(stdout).write.apply(stdout, args);
     } });

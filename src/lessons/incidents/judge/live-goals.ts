@@ -4,7 +4,7 @@ import type { Files } from '../../../platform/files.ts';
 import { isChange, type LoggedInput, type World } from '../../../sim/cluster/world.ts';
 import { SECOND } from '../../../sim/lib/units.ts';
 import type { GoalState } from '../../goals/goal-state.ts';
-import type { Goal, Predicate } from '../../task/goal.ts';
+import type { CheckProgress, Goal, PredicateOf } from '../../task/goal.ts';
 import type { LocalizedText } from '../../texts/localized-text.ts';
 import type { Draft } from '../incident.ts';
 import { judgeShortCuts } from '../no-worse.ts';
@@ -31,7 +31,10 @@ export function goalsOf(draft: Draft, files: Files | undefined, isWatched: boole
       stableForSeconds: STABLE_SECONDS,
     },
     holds: {
-      predicate: judged(async (world) => ((await service(world)) ? serviceFirst : morning(world))),
+      predicate: {
+        ...judged(async (world) => ((await service(world)) ? serviceFirst : morning.findLack(world))),
+        progress: morning.progress,
+      },
       stableForSeconds: 0,
     },
   };
@@ -42,7 +45,7 @@ export function morningFinding(holds: GoalState | undefined): LocalizedText | un
   return [noDetail, serviceFirst, trying].some(({ en }) => en === holds?.detail.en) ? undefined : holds?.detail;
 }
 
-export function judged(findLack: (world: World) => Promise<LocalizedText | undefined>): Predicate {
+export function judged(findLack: (world: World) => Promise<LocalizedText | undefined>): PredicateOf<'judged'> {
   return {
     kind: 'judged',
     async judge(world) {
@@ -78,14 +81,12 @@ interface Trial {
   readonly askers: Map<World, Asked>;
   readonly result: Promise<Failure | undefined>;
   isAbandoned: boolean;
+  /** How much of it is done; 1 once it has its result. */
+  share: number;
 }
 
 /** @param noticeSeconds  how long the goal only says that the night is being tried, so that the first result shows meanwhile */
-function rememberedMorning(
-  draft: Draft,
-  files: Files | undefined,
-  noticeSeconds: number,
-): (world: World) => Promise<LocalizedText | undefined> {
+function rememberedMorning(draft: Draft, files: Files | undefined, noticeSeconds: number) {
   let latest: Trial | undefined;
   const begin = (world: World): Trial => {
     const [change, askers] = [lastChange(world), new Map<World, Asked>()];
@@ -93,12 +94,16 @@ function rememberedMorning(
       trial.isAbandoned ||= [...askers.keys()].some((each) => lastChange(each) !== change);
       return !trial.isAbandoned;
     };
-    const trial: Trial = { change, askers, isAbandoned: false, result: judgeMorning(world, draft, files, isWanted) };
+    const onProgress = (share: number) => {
+      trial.share = share;
+    };
+    const result = judgeMorning(world, draft, files, { isWanted, onProgress }).finally(() => onProgress(1));
+    const trial: Trial = { change, askers, isAbandoned: false, share: 0, result };
     // The caller that awaits the result still gets the error.
     trial.result.catch(() => {});
     return trial;
   };
-  return async (world) => {
+  const findLack = async (world: World): Promise<LocalizedText | undefined> => {
     if (latest === undefined || latest.isAbandoned || latest.change !== lastChange(world)) latest = begin(world);
     const trial = latest;
     const { firstUs = world.now, lastUs = world.now } = trial.askers.get(world) ?? {};
@@ -110,4 +115,12 @@ function rememberedMorning(
     if (failure?.check === 'short-cuts' && !(await judgeShortCuts(world, draft, files))) trial.isAbandoned = true;
     return trial.isAbandoned ? trying : failure?.detail;
   };
+  const progress = (world: World, lastDetail: LocalizedText | undefined): CheckProgress | undefined => {
+    if (latest === undefined || latest.isAbandoned || latest.change !== lastChange(world)) return undefined;
+    // A finished night stays at 100 % until a check has fetched its result.
+    if (latest.share === 1 && lastDetail?.en !== trying.en) return undefined;
+    const percent = Math.floor(100 * latest.share);
+    return { percent, detail: localized((words) => words.tried(percent)) };
+  };
+  return { findLack, progress };
 }

@@ -17,22 +17,22 @@ import { localized } from '../words.ts';
 import { machinesInService } from './cluster.ts';
 import type { Failure, Shortfall } from './failure.ts';
 import { neutralCopyOf } from './laptop.ts';
-import { type FailedNight, tryNight } from './night.ts';
+import { type FailedNight, type NightWatcher, tryNight } from './night.ts';
 import { awaitService } from './service.ts';
 import { targetNow } from './successors.ts';
 
-const always = () => true;
+const unwatched: NightWatcher = { isWanted: () => true, onProgress: () => {} };
 
 /**
  * Takes some seconds, in small pieces. The world does not change.
- * @param world     in which service is back
- * @param isWanted  once it is false, the work ends early and its result means nothing
+ * @param world    in which service is back
+ * @param watcher  its progress begins again with each further night that a pack's allowance needs
  */
 export async function judgeMorning(
   world: World,
   draft: Draft,
   files: Files | undefined,
-  isWanted = always,
+  watcher = unwatched,
 ): Promise<Failure | undefined> {
   const undone = judgeChanges(world, draft);
   if (undone) return undone;
@@ -40,12 +40,12 @@ export async function judgeMorning(
   const start = await neutralCopyOf(world, draft, files);
   const shortCut = await judgeShortCuts(start, draft, files);
   if (shortCut) return { check: 'short-cuts', detail: shortCut };
-  let found = await tryNight(start, draft, { leftOut: draft.unasked ?? [], isWanted });
-  if (found?.demand !== undefined && isWanted()) {
-    const leftOut = demandsOf(await shortfallsOfCure(draft, files));
-    if (leftOut.includes(found.demand)) found = await tryNight(start, draft, { leftOut, isWanted });
+  let found = await tryNight(start, draft, { leftOut: draft.unasked ?? [], ...watcher });
+  if (found?.demand !== undefined && watcher.isWanted()) {
+    const leftOut = demandsOf(await shortfallsOfCure(draft, files, watcher));
+    if (leftOut.includes(found.demand)) found = await tryNight(start, draft, { leftOut, ...watcher });
   }
-  return found && isWanted() ? explained(found, draft) : undefined;
+  return found && watcher.isWanted() ? explained(found, draft) : undefined;
 }
 
 export function judgeChanges(world: World, { innocent, system }: Draft): Failure | undefined {
@@ -80,10 +80,10 @@ const triedCures = new WeakMap<Draft['changes'], Promise<Shortfall[]>>();
  * The checks that the draft's own cure fails, and that a learner therefore need not pass. Packs and saved incidents may have been written for a judge without
  * a night. Built-in entries get no such allowance.
  */
-async function shortfallsOfCure(draft: Draft, files: Files | undefined): Promise<Shortfall[]> {
+async function shortfallsOfCure(draft: Draft, files: Files | undefined, watcher = unwatched): Promise<Shortfall[]> {
   const { system, causes, innocent, changes } = draft;
   if (system.origin === 'built-in' && [...causes, ...innocent].every(({ origin }) => origin !== 'pack')) return [];
-  const tried = triedCures.get(changes) ?? tryCure(draft, files);
+  const tried = triedCures.get(changes) ?? tryCure(draft, files, watcher);
   triedCures.set(changes, tried);
   return tried;
 }
@@ -96,7 +96,8 @@ export async function warningsAboutCure(draft: Draft, files: Files | undefined):
   );
 }
 
-async function tryCure(draft: Draft, files: Files | undefined): Promise<Shortfall[]> {
+/** Its result is kept for later repairs, so it never ends early. */
+async function tryCure(draft: Draft, files: Files | undefined, { onProgress }: NightWatcher): Promise<Shortfall[]> {
   const { system, changes } = draft;
   const start = await setUp(startOf(system, changes), files).catch((error) => {
     if (!(error instanceof InputError)) throw error;
@@ -106,7 +107,7 @@ async function tryCure(draft: Draft, files: Files | undefined): Promise<Shortfal
   if ((await awaitService(start.world, draft, files)).length > 0) return [];
   const shortfalls: Shortfall[] = [];
   for (;;) {
-    const found = await tryNight(start.world, draft, { leftOut: demandsOf(shortfalls), isWanted: always });
+    const found = await tryNight(start.world, draft, { leftOut: demandsOf(shortfalls), ...unwatched, onProgress });
     if (found?.demand === undefined) return shortfalls;
     shortfalls.push({ check: found.check, detail: found.detail, demand: found.demand });
   }

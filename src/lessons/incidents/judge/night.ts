@@ -13,15 +13,21 @@ import { failedVisit, hangingDeployment, podsOf } from '../visit.ts';
 import { clusterTrouble, machinesInService, strangerTrouble } from './cluster.ts';
 import type { Demand, Shortfall } from './failure.ts';
 import { copyOf } from './laptop.ts';
+import { NightProgress } from './night-progress.ts';
 import { lostRecord, writeRecord } from './records.ts';
 import { alertFailure, failureOf, isReleaseUnderWay, PATIENCE_SECONDS, serviceFailures } from './service.ts';
 import { releasedIn } from './successors.ts';
 import { localized } from './words.ts';
 
-export interface NightOptions {
-  readonly leftOut: readonly Demand[];
+export interface NightWatcher {
   /** Once it is false, the night ends early and its result means nothing. */
   isWanted(): boolean;
+  /** @param share  how much of the night is done, 0…1 */
+  onProgress(share: number): void;
+}
+
+export interface NightOptions extends NightWatcher {
+  readonly leftOut: readonly Demand[];
 }
 
 export interface FailedNight extends Shortfall {
@@ -37,6 +43,8 @@ interface Night extends NightOptions {
   readonly beganUs: number;
   /** The values that the judge has sent with the system's form. */
   readonly written: string[];
+  /** Lets simulated time pass, and reports the progress. */
+  pass(seconds: number): Promise<void>;
 }
 
 interface Step {
@@ -44,6 +52,8 @@ interface Step {
   /** The event of this step, as the start of the sentence about a failure. Undefined for a step that only looks. */
   readonly event?: LocalizedText;
   readonly machine?: string;
+  /** The simulated time that it usually takes. Only the progress depends on it. */
+  readonly usualSeconds?: number;
   run(night: Night): Promise<Shortfall | undefined>;
 }
 
@@ -63,10 +73,16 @@ const LOOK_SECONDS = 3;
 
 export async function tryNight(real: World, draft: Draft, options: NightOptions): Promise<FailedNight | undefined> {
   const world = await copyOf(real);
-  const night: Night = { ...options, world, draft, beganUs: world.now, written: [] };
-  for (const { demand, event, machine, run } of stepsOf(night)) {
+  const steps = stepsOf(world, draft).filter(({ demand }) => !demand || !options.leftOut.includes(demand));
+  const progress = new NightProgress(steps.map(({ usualSeconds = LOOK_SECONDS }) => usualSeconds));
+  const pass = async (seconds: number) => {
+    await letPass(world, seconds);
+    options.onProgress(progress.advance(seconds));
+  };
+  const night: Night = { ...options, world, draft, beganUs: world.now, written: [], pass };
+  for (const { demand, event, machine, run } of steps) {
     if (!night.isWanted()) return undefined;
-    if (demand && night.leftOut.includes(demand)) continue;
+    progress.beginStep();
     const time = clockOf(world);
     const found = await run(night);
     if (found === undefined) continue;
@@ -76,25 +92,26 @@ export async function tryNight(real: World, draft: Draft, options: NightOptions)
   return undefined;
 }
 
-function stepsOf({ world, draft }: Night): Step[] {
+function stepsOf(world: World, draft: Draft): Step[] {
   const released = localized((words) => words.released);
   return [
     { run: async (night) => (await recovery(night)) ?? inspection(night) },
     { demand: 'hours', event: localized((words) => words.wentHome), run: evening },
     { run: sleepUntilMorning },
-    { event: released, run: release },
-    { demand: 'pods', event: localized((words) => words.podsReplaced), run: replacePods },
+    { event: released, usualSeconds: 20, run: release },
+    { demand: 'pods', event: localized((words) => words.podsReplaced), usualSeconds: 40, run: replacePods },
     ...machinesInService(world, draft).map(
       (machine): Step => ({
         demand: 'reboots',
         event: localized((words) => words.rebooted(machine)),
         machine,
+        usualSeconds: 50,
         run: (night) => reboot(night, machine),
       }),
     ),
-    { demand: 'hours', run: quietTime },
+    { demand: 'hours', usualSeconds: LEAST_QUIET_SECONDS, run: quietTime },
     { demand: 'hours', event: localized((words) => words.dayBegan), run: morningInspection },
-    { demand: 'hours', event: released, run: release },
+    { demand: 'hours', event: released, usualSeconds: 20, run: release },
   ];
 }
 
@@ -103,7 +120,7 @@ const clockOf = (world: World) => new Date(createGateway(world).now('laptop')).t
 /** An outage that was only relieved may return at once, and the release or a reboot could end it by chance. */
 async function evening(night: Night): Promise<Shortfall | undefined> {
   if (!night.draft.causes.some(({ develops }) => develops)) return undefined;
-  await letPass(night.world, EVENING_SECONDS);
+  await night.pass(EVENING_SECONDS);
   return recovery(night);
 }
 
@@ -124,7 +141,7 @@ async function release(night: Night): Promise<Shortfall | undefined> {
   if (exitCode !== 0) return failure(localized((words) => words.releaseRefused));
   const sinceUs = world.now;
   for (;;) {
-    await letPass(world, LOOK_SECONDS);
+    await night.pass(LOOK_SECONDS);
     const hanging = hangingDeployment(world, draft.system);
     if (hanging === undefined) break;
     const mayFinish =
@@ -137,7 +154,7 @@ async function release(night: Night): Promise<Shortfall | undefined> {
 
 async function replacePods(night: Night): Promise<Shortfall | undefined> {
   await runIn(night.world, 'kubectl delete pods --all --all-namespaces --wait=false');
-  await letPass(night.world, NOTICE_SECONDS);
+  await night.pass(NOTICE_SECONDS);
   return recovery(night);
 }
 
@@ -147,9 +164,9 @@ async function reboot(night: Night, host: string): Promise<Shortfall | undefined
   if (world.kernel.state.hosts.get(host)?.powered !== true) return undefined;
   const fault = { kind: 'power', host } as const;
   world.inject({ type: 'fault', fault, heal: false });
-  await letPass(world, BOOT_SECONDS);
+  await night.pass(BOOT_SECONDS);
   world.inject({ type: 'fault', fault, heal: true });
-  await letPass(world, NOTICE_SECONDS);
+  await night.pass(NOTICE_SECONDS);
   return recovery(night);
 }
 
@@ -159,7 +176,7 @@ async function quietTime(night: Night): Promise<Shortfall | undefined> {
   const endUs = Math.max(night.beganUs + NIGHT_SECONDS * SECOND, world.now + LEAST_QUIET_SECONDS * SECOND);
   const before = ownPods(night).filter((pod) => isTrue(pod, 'Ready'));
   while (world.now < endUs && night.isWanted()) {
-    await letPass(world, Math.min(QUIET_LOOK_SECONDS, Math.ceil((endUs - world.now) / SECOND)));
+    await night.pass(Math.min(QUIET_LOOK_SECONDS, Math.ceil((endUs - world.now) / SECOND)));
     const visit = await failedVisit(world, draft.system);
     const found = visit ? failureOf(visit).detail : endedPod(before, ownPods(night));
     if (found) return { check: 'morning', detail: localized((words) => words.later(clockOf(world), found)) };
@@ -191,7 +208,7 @@ function endedPod(before: readonly Pod[], now: readonly Pod[]): LocalizedText | 
 async function recovery(night: Night): Promise<Shortfall | undefined> {
   const { world, draft, leftOut } = night;
   const sinceUs = world.now;
-  for (let pauseSeconds = LOOK_SECONDS; ; await letPass(world, pauseSeconds)) {
+  for (let pauseSeconds = LOOK_SECONDS; ; await night.pass(pauseSeconds)) {
     const isLate = world.now > sinceUs + RECOVERY_SECONDS * SECOND && !isReleaseUnderWay(world, draft.system, sinceUs);
     const below = leftOut.includes('cluster') ? undefined : clusterTrouble(world, draft);
     const isLast = isLate || !night.isWanted();

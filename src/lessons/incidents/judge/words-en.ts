@@ -4,6 +4,7 @@ import { capital } from '../words-en.ts';
 export const english = {
   serviceFirst: 'It is tried once service is back.',
   trying: 'Trying the night in a copy of the cluster…',
+  tried: (percent: number) => `Trying the night in a copy… ${percent} %`,
   after: (time: string, event: LocalizedText, result: LocalizedText) => `At ${time} ${event.en}. ${result.en}`,
   later: (time: string, result: LocalizedText) => `By ${time} it had gone wrong by itself. ${result.en}`,
   wentHome: 'you left, and it went wrong again',

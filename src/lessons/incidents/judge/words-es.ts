@@ -4,6 +4,7 @@ import type { NightWords } from './words-en.ts';
 export const spanish: NightWords = {
   serviceFirst: 'Se prueba cuando vuelva el servicio.',
   trying: 'Probando la noche en una copia del clúster…',
+  tried: (percent) => `Probando la noche en una copia… ${percent} %`,
   after: (time, event, result) => `A las ${time} ${event.es}. ${result.es}`,
   later: (time, result) => `A las ${time} ya había fallado por sí solo. ${result.es}`,
   wentHome: 'te fuiste, y volvió a fallar',

@@ -50,7 +50,7 @@ async function isHarmless(start: World, cause: Cause, experiment: Experiment): P
   const copy = await servingCopy(start, others, experiment);
   // The cure of another cause may have removed this one too.
   if (copy === undefined || !(await isPresent(copy, cause))) return false;
-  return !cause.develops || (await judgeMorning(copy, draft, files, isWanted)) === undefined;
+  return !cause.develops || (await judgeMorning(copy, draft, files, { isWanted, onProgress() {} })) === undefined;
 }
 
 /** Runs these cures and then a release, because many causes harm only new pods. @returns undefined if a symptom stays */

@@ -7,6 +7,7 @@ import type { GoalState } from '../../../lessons/goals/goal-state.ts';
 import type { LessonPlay } from '../../../lessons/lesson-play.ts';
 import { optionOrder } from '../../../lessons/option-order.ts';
 import { showsMechanism } from '../../../lessons/pictures.ts';
+import type { CheckProgress } from '../../../lessons/task/goal.ts';
 import { findingWithout } from '../../../lessons/task/unstated.ts';
 import { goalsUpTo, hasGoals, isSymptomAlone, taskAhead, taskFor } from '../../../lessons/tasks.ts';
 import { commandsIn } from '../../../lessons/texts/commands-in.ts';
@@ -216,6 +217,11 @@ function findingOf(run: LessonPlay, goal: GoalState): LocalizedText {
   return findingWithout(unstated, goal, disclosure === 'detail' || !run.hasOwnChange());
 }
 
+export function progressOfCheck({ lesson, prepared, state }: LessonPlay, goal: string): CheckProgress | undefined {
+  const predicate = lesson.goals[goal]?.predicate;
+  return predicate?.kind === 'judged' ? predicate.progress?.(prepared.world, state.goals[goal]?.detail) : undefined;
+}
+
 function goalOf(run: LessonPlay, id: string, language: Language): GoalView {
   const { lesson, prepared, state } = run;
   const { goals, weak } = lesson.texts[language];
@@ -226,6 +232,8 @@ function goalOf(run: LessonPlay, id: string, language: Language): GoalView {
   if (state.shortCut !== undefined) return { text, state: 'open', detail };
   const reason = goal?.reason === undefined ? undefined : weak?.[goal.reason];
   if (goal?.since === undefined) {
+    const progress = progressOfCheck(run, id);
+    if (progress) return { text, state: 'open', detail: progress.detail[language], checkedPercent: progress.percent };
     const comesInSeconds = Math.ceil(((goal?.expectedAt ?? 0) - prepared.world.now) / microsecondsPerSecond);
     // A correct repair may pass through a state that looks like a weak one.
     if (comesInSeconds > 0) return { text, state: 'open', detail, comesInSeconds };

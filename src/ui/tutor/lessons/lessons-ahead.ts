@@ -1,5 +1,5 @@
 /** Has the lessons that the learner will probably open next prepared in the background. */
-import { incidentId, planAfter, planOfId, seedOfDay } from '../../../lessons/incidents/plan.ts';
+import { incidentId, planAfter, planOfId } from '../../../lessons/incidents/plan.ts';
 import { rowsInSight } from '../lists/list.ts';
 import { TODAY } from '../practice/ids.ts';
 import type { Tutor } from '../tutor.ts';
@@ -43,11 +43,8 @@ export function lessonsAhead(
   if (series !== undefined) return model.following && model.following.id !== series ? [model.following.id] : [];
   if (lesson === undefined || lesson.isReview) return [];
   const plan = planOfId(lesson.id);
-  if (plan) {
-    const later = [planAfter(plan), { seed: seedOfDay(Date.now()), level: plan.level }].map(incidentId);
-    // The proof of the open one may not have ended.
-    return lesson.isSolved ? later : [lesson.id, ...later];
-  }
+  // Each proof plays a whole night, so the next incident waits until this one is solved.
+  if (plan) return [lesson.isSolved ? incidentId(planAfter(plan)) : lesson.id];
   const later = talk.slice(talk.indexOf(lesson.id) + 1);
   const next = model.policy.isScripted ? later[0] : (model.following?.id ?? afterSolving(model, lesson.id));
   // The open one too, for the next time that it starts from its beginning.

@@ -38,7 +38,7 @@ import { clusterOf } from './lesson-cluster.ts';
 import { describeEnd } from './lesson-end.ts';
 import { focusOf, framed, hasSeenCause } from './lesson-frame.ts';
 import { LessonReload, type Watch } from './lesson-reload.ts';
-import { taskOf, viewOf } from './lesson-view.ts';
+import { progressOfCheck, taskOf, viewOf } from './lesson-view.ts';
 import { SetbackWatch } from './setback-watch.ts';
 
 /** The options that all lessons of a tutor share. */
@@ -158,6 +158,8 @@ export class OpenLesson implements LessonRun {
   #restUntilMs = 0;
   /** The state at the end of the last `observe`. */
   #observed: RunState;
+  /** The progress of the goals' long checks at the last `observe`. */
+  #observedPercents = '';
   readonly #lastView = createMemo<LessonView>();
   readonly #lastFocus = createMemo<Focus>();
   readonly #lastEnding = createMemo<string>();
@@ -240,7 +242,7 @@ export class OpenLesson implements LessonRun {
     const changes = [this.cluster.revision, this.#shellRevision, this.project?.revision, this.#setbacks?.revision];
     const isFollowing = this.#leader?.step() === run.state.stepIndex;
     const { hasUsedView = false } = this.#attempts.help;
-    return this.#lastView([...ofLesson, isFollowing, hasUsedView, ...changes], () => {
+    return this.#lastView([...ofLesson, isFollowing, hasUsedView, this.#checkedPercents(), ...changes], () => {
       const ofRun = viewOf(run, run.state.farthest, language, this.#setbacks?.solution);
       const step = {
         ...(this.#setbacks?.addedTo(ofRun, language) ?? ofRun),
@@ -381,7 +383,7 @@ export class OpenLesson implements LessonRun {
 
   async observe(): Promise<boolean> {
     const beganMs = performance.now();
-    if (beganMs < this.#restUntilMs) return false;
+    if (beganMs < this.#restUntilMs) return this.#hasCheckAdvanced();
     this.#restUntilMs = Number.POSITIVE_INFINITY;
     try {
       const run = this.#run;
@@ -390,7 +392,7 @@ export class OpenLesson implements LessonRun {
       const hasChanged = this.#run.state !== this.#observed;
       this.#observed = this.#run.state;
       if (run === this.#run) this.#afterCheck(hasChanged);
-      return this.#reload.takeChange() || hasChanged;
+      return this.#reload.takeChange() || hasChanged || this.#hasCheckAdvanced();
     } finally {
       const nowMs = performance.now();
       this.#restUntilMs = nowMs + Math.min(restingShare * (nowMs - beganMs), longestRestMs);
@@ -404,6 +406,18 @@ export class OpenLesson implements LessonRun {
     if (this.#progress.needsCluster) this.#saveCluster();
     else this.#saver.remove();
     return this.project?.keep() ?? this.saveProblem;
+  }
+
+  #checkedPercents(): string {
+    return Object.keys(this.#run.lesson.goals)
+      .flatMap((id) => progressOfCheck(this.#run, id)?.percent ?? [])
+      .join();
+  }
+
+  #hasCheckAdvanced(): boolean {
+    const before = this.#observedPercents;
+    this.#observedPercents = this.#checkedPercents();
+    return this.#observedPercents !== before;
   }
 
   #afterCheck(hasChanged: boolean): void {

@@ -11,7 +11,7 @@ import {
 } from '../../../../src/lessons/incidents/ahead/snapshot.ts';
 import { CATALOGUE_ASSET, openCatalogue } from '../../../../src/lessons/incidents/catalogue.ts';
 import { draftOf } from '../../../../src/lessons/incidents/draft.ts';
-import { incidentId, planAfter, seedOfDay } from '../../../../src/lessons/incidents/plan.ts';
+import { incidentId } from '../../../../src/lessons/incidents/plan.ts';
 import { lessonAssets } from '../../../../src/lessons/start/build-output.ts';
 import type { Snapshots } from '../../../../src/platform/snapshots.ts';
 import { lessons } from '../../../lessons/all-lessons.ts';
@@ -57,14 +57,14 @@ async function open(own: Snapshots, home = newHome()) {
 
 test('the system and the change log are read during the set-up, and the prompt does not wait for the proof', async () => {
   const prepare = vi.fn(async (_recipes: readonly string[]) => {});
-  const app = await open({ read: snapshots.read, make: neverEnds, prepare });
+  const make = vi.fn((_recipe: string) => neverEnds());
+  const app = await open({ read: snapshots.read, make, prepare });
   expect(app.screen()).toContain(`Incident ${plan.seed}, level 1`);
   await app.sees(/On call for.*Recent changes.*routine release.*Setting up the cluster… \d+ %/s);
   await app.settled();
   expect(app.screen()).toContain('laptop:~$');
-  await expect
-    .poll(() => prepare.mock.lastCall?.[0].map((recipe) => JSON.parse(recipe).plan), patience)
-    .toEqual([planAfter(plan), { seed: seedOfDay(Date.now()), level: 1 }]);
+  await expect.poll(() => make.mock.calls.map(([recipe]) => JSON.parse(recipe).plan), patience).toEqual([plan]);
+  expect(prepare.mock.lastCall).toEqual([[]]);
 });
 
 test('an incident that was saved before its proof failed is drawn again, but not while a command is typed', async () => {

@@ -1,8 +1,7 @@
-/** How long a learner waits for an incident or an exercise. Each run is a new process. */
-import { planAfter } from '../../../../lessons/incidents/plan.ts';
-import type { Benchmark } from '../benchmark.ts';
+/** How long a learner waits for an incident or an exercise, and what an open incident costs. Each run is a new process. */
+import { atMost, type Benchmark } from '../benchmark.ts';
 import { compared } from '../comparison.ts';
-import { runProgram } from '../processes.ts';
+import { inTemporaryFolder, missingBuild, ownVersion, runProgram } from '../processes.ts';
 
 const time = { unit: 'ms CPU', measures: 'time' } as const;
 const PROMPT = 'laptop:~$';
@@ -18,6 +17,15 @@ const withEachSeed = (until: string) => async (version: string) => {
 
 const practising = (until: string) => async (version: string) => async () =>
   (await runProgram(version, ['practice', 'hardening'], { until })).cpuMs;
+
+async function backgroundPerStart(seed: number, cache: string): Promise<number> {
+  const { backgroundMs = Number.NaN, cpuMs } = await runProgram(ownVersion, incident(seed), {
+    cache,
+    until: PROMPT,
+    mayFinish: true,
+  });
+  return backgroundMs / cpuMs;
+}
 
 export const incidentBenchmarks: readonly Benchmark[] = [
   compared(
@@ -36,16 +44,26 @@ export const incidentBenchmarks: readonly Benchmark[] = [
   compared(
     {
       name: 'incident-prepared',
-      what: 'The same for the incident that the tutor has prepared while the one before it was open.',
+      what: 'The same for an incident that the tutor has put into the cache.',
       ...time,
       rounds: 5,
     },
     async (version, cache) => {
-      const before = { seed: 1, level: 1 };
-      await runProgram(version, incident(before.seed), { cache, until: PROMPT, mayFinish: true });
-      return async () => (await runProgram(version, incident(planAfter(before).seed), { cache, until: PROMPT })).cpuMs;
+      await runProgram(version, incident(1), { cache, until: PROMPT, mayFinish: true });
+      return async () => (await runProgram(version, incident(1), { cache, until: PROMPT })).cpuMs;
     },
   ),
+  {
+    name: 'incident-background',
+    what: 'CPU time that an untouched incident uses in the background, divided by that until its prompt, with an empty cache. The worst of three seeds.',
+    missingTool: missingBuild,
+    async run() {
+      const ratios: number[] = [];
+      for (const seed of SEEDS.slice(0, 3))
+        ratios.push(await inTemporaryFolder((cache) => backgroundPerStart(seed, cache)));
+      return atMost('incident-background', Math.max(...ratios), '× its start', 6);
+    },
+  },
   compared(
     {
       name: 'practice-text',
