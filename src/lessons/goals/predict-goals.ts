@@ -15,6 +15,9 @@ const longestSeconds = 600;
 /** The copy runs in short bursts with pauses, so that typing stays responsive. */
 const workMs = 8;
 const restMs = 16;
+/** An incident's judge sends dozens of requests, so after the first seconds it is asked only at longer intervals. */
+const denseSeconds = 10;
+const judgeEverySeconds = 5;
 
 /**
  * @param isWanted  false once the learner does something, which makes the result useless
@@ -28,11 +31,13 @@ export async function lookAhead(
   const { goals } = lesson;
   const { gateway, world: copy } = enter(world.fork());
   const end = copy.now + longestSeconds * SECOND;
+  const isJudged = Object.values(goals).some(({ predicate }) => predicate.kind === 'judged');
+  const denseUntil = isJudged ? copy.now + denseSeconds * SECOND : end;
   const since = new Map<string, number>();
   const hasHeld = ([id, { stableForSeconds }]: [string, Goal]) =>
     copy.now - (since.get(id) ?? copy.now) >= Math.max(1, stableForSeconds) * SECOND;
   while (copy.now < end && !Object.entries(goals).every(hasHeld) && (await isWanted())) {
-    await run(copy, copy.now + SECOND);
+    await run(copy, copy.now + (copy.now < denseUntil ? 1 : judgeEverySeconds) * SECOND);
     for (const id of Object.keys(goals)) {
       if (!(await checkGoal(lesson, id, (predicate) => checkByRequest(gateway, predicate))).met) since.delete(id);
       else if (!since.has(id)) since.set(id, copy.now);

@@ -75,11 +75,15 @@ function numberedRows(
   ];
 }
 
-/** A goal that is met, or that has been true from the start, needs no attention. One that time alone will meet comes last. */
+/**
+ * A goal that is met, or that has been true from the start, needs no attention.
+ * One whose long check is under way comes first, and one that time alone will meet comes last.
+ */
 export function openGoals({ lesson }: TerminalModel): GoalView[] {
   const needsWork = ({ comesInSeconds, state }: GoalView) => state === 'open' && comesInSeconds === undefined;
   const open = (lesson?.goals ?? []).filter(({ state }) => state === 'open' || state === 'holding');
-  return [...open.filter(needsWork), ...open.filter((goal) => !needsWork(goal))];
+  const checked = open.filter(({ checkedPercent }) => checkedPercent !== undefined);
+  return [...new Set([...checked, ...open.filter(needsWork), ...open])];
 }
 
 /** @returns the goal after its sign, and what is found instead; in one line unless a width is given */

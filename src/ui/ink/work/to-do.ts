@@ -52,6 +52,8 @@ function actionOf(model: TerminalModel): NextAction | undefined {
 function showsGoals(action: NextAction | undefined, model: TerminalModel): boolean {
   const { lesson, step } = model;
   if (action?.kind === 'wayOut' || action?.kind === 'command') return false;
+  // The page of a ticket has goals only while a repair is judged.
+  if (lesson?.ticket && lesson.kind === 'read') return true;
   if (step === 'reading') return hasOpenTask(lesson) && areChangesNext(model);
   return step === 'task' || step === 'waiting' || step === 'skippedTask';
 }

@@ -43,7 +43,9 @@ export function viewOf(run: LessonPlay, farthest: number, language: Language, fi
   const passed = isLast
     ? Object.keys(lesson.goals)
     : lesson.steps.slice(0, state.stepIndex).flatMap(({ goals }) => goals);
-  const goals = hasGoals(step) ? step.goals : passed.filter((goal) => !state.solved.includes(goal));
+  const due = hasGoals(step) ? step.goals : passed.filter((goal) => !state.solved.includes(goal));
+  // An incident may be repaired on the page of its ticket, which has no goals of its own.
+  const goals = text.ticket && state.stepIndex === 0 && isRepairUnderWay(run) ? Object.keys(lesson.goals) : due;
   // Hints disappear when the task is done; the solution stays on the task's page, to compare.
   const task = run.focus();
   const needsHelp =
@@ -215,6 +217,12 @@ function findingOf(run: LessonPlay, goal: GoalState): LocalizedText {
   if (!unstated) return disclosed(goal, disclosure);
   // The field that an object lacks may be the answer, so an exercise names it only after the learner has tried something.
   return findingWithout(unstated, goal, disclosure === 'detail' || !run.hasOwnChange());
+}
+
+function isRepairUnderWay(run: LessonPlay): boolean {
+  const hasEffect = ([id, { expectedAt, since }]: [string, GoalState]) =>
+    (since ?? expectedAt ?? progressOfCheck(run, id)) !== undefined;
+  return run.hasOwnChange() && !run.isSolved() && Object.entries(run.state.goals).some(hasEffect);
 }
 
 export function progressOfCheck({ lesson, prepared, state }: LessonPlay, goal: string): CheckProgress | undefined {

@@ -3,6 +3,7 @@ import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { createNews } from '../../../../src/ui/plain/plain-news.ts';
 import { spoken } from '../../../../src/ui/plain/plain-screen.ts';
 import { textInSight } from '../../../../src/ui/tutor/input/text-in-sight.ts';
 import { filesWith, fixedCatalogue } from '../../../lessons/incidents/fixed-catalogue.ts';
@@ -25,6 +26,21 @@ async function waitUntil({ tutor }: OpenTutor, isDone: () => boolean): Promise<v
     await tutor.run?.observe();
     await new Promise((resolve) => setTimeout(resolve, 50));
   }
+}
+
+/** Collects the night's percentages on the screen, and the lines about it that a screen reader gets. */
+function watchNight(app: OpenTutor) {
+  const news = createNews();
+  const shown: number[] = [];
+  const said: string[] = [];
+  const timer = setInterval(() => {
+    app.tutor.refresh();
+    const [, percent] = /the night in a copy… (\d+) %/.exec(app.screen()) ?? [];
+    if (percent) shown.push(Number(percent));
+    said.push(...news.take(app.tutor.model(), false).filter((line) => /night.* %$/.test(line)));
+  }, 100);
+  onTestFinished(() => clearInterval(timer));
+  return { said, shown };
 }
 
 const newHome = () => mkdtempSync(join(tmpdir(), 'k8sd-incident-'));
@@ -57,6 +73,8 @@ test('an incident continues after quitting, whatever the catalogue has become, a
   expect(second.tutor.run).toMatchObject({ id: first.tutor.run?.id, arrival: 'back' });
   await second.run('kubectl get ingress tickets -o yaml | sed s/Exact/Prefix/ | kubectl replace -f -');
   second.close();
+  // The learner is still on the page of the ticket.
+  await waitUntil(second, () => /the night in a copy… \d+ %/.test(second.screen()));
   await waitUntil(second, () => second.tutor.state.lesson?.result !== undefined);
   while (!second.tutor.state.lesson?.isFinished) second.tutor.give('nextStep');
   await second.sees('Incident closed');
@@ -77,19 +95,25 @@ test('an incident continues after quitting, whatever the catalogue has become, a
   expect([first.bug(), second.bug()]).toEqual([undefined, undefined]);
 });
 
-test('service counts as back since before the incident was left and continued', async () => {
+test('service counts as back since before the incident was left and continued, and the night shows its progress', async () => {
   const home = newHome();
   const first = await openWith('ingress-exact', home);
   first.close();
   await first.run('');
   await first.run('kubectl get ingress tickets -o yaml | sed s/Exact/Prefix/ | kubectl replace -f -; sleep 5');
   await waitUntil(first, () => /^Trying/.test(first.tutor.state.lesson?.goals[1]?.detail ?? ''));
+  await waitUntil(first, () => first.tutor.state.lesson?.goals[0]?.state !== 'open');
   await first.run('sleep 70');
   first.tutor.options.lessons.keep();
 
   const second = await openWith('ingress-exact', home);
   second.close();
+  second.resize(80, 24);
+  const { said, shown } = watchNight(second);
   await waitUntil(second, () => second.tutor.state.lesson?.result !== undefined);
+  expect(shown).toEqual(shown.toSorted((a, b) => a - b));
+  expect(new Set(shown).size).toBeGreaterThan(5);
+  expect([3, 4]).toContain(said.length);
   while (!second.tutor.state.lesson?.isFinished) second.tutor.give('nextStep');
   expect(second.tutor.state.lesson.text).toMatch(/was back\*\* after 0:\d\d/);
 });
