@@ -1,7 +1,10 @@
 /** How long a learner waits for an incident or an exercise, and what an open incident costs. Each run is a new process. */
+import { readdirSync } from 'node:fs';
+import { InputError } from '../../../../platform/input-error.ts';
+import { SNAPSHOT_ENDING } from '../../../../platform/snapshot-name.ts';
 import { atMost, type Benchmark } from '../benchmark.ts';
 import { compared } from '../comparison.ts';
-import { inTemporaryFolder, missingBuild, ownVersion, runProgram } from '../processes.ts';
+import { FAILED_STATUS, inTemporaryFolder, missingBuild, ownVersion, runProgram } from '../processes.ts';
 
 const time = { unit: 'ms CPU', measures: 'time' } as const;
 const PROMPT = 'laptop:~$';
@@ -24,6 +27,9 @@ async function backgroundPerStart(seed: number, cache: string): Promise<number> 
     until: PROMPT,
     mayFinish: true,
   });
+  // The thread has a time limit, and an unfinished proof would look cheap.
+  if (!readdirSync(cache, { encoding: 'utf8', recursive: true }).some((name) => name.endsWith(SNAPSHOT_ENDING)))
+    throw new InputError(`the proof of incident ${seed} did not end. Try it on a quieter machine.`, FAILED_STATUS);
   return backgroundMs / cpuMs;
 }
 
