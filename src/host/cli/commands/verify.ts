@@ -6,7 +6,6 @@ import type { TaskTemplate } from '../../../lessons/exam/task.ts';
 import { taskTrialsOf } from '../../../lessons/exam/verify.ts';
 import { loadCatalogue, openCatalogue } from '../../../lessons/incidents/catalogue.ts';
 import type { Catalogue } from '../../../lessons/incidents/incident.ts';
-import type { IncidentFacts, IncidentProof, IncidentTrial, SystemTrial } from '../../../lessons/incidents/verify.ts';
 import type { WrittenLesson } from '../../../lessons/lesson.ts';
 import { loadLibrary } from '../../../lessons/library.ts';
 import { PROVED_SEEDS } from '../../../lessons/seeds.ts';
@@ -15,11 +14,10 @@ import { loadSkills, unknownSkills } from '../../../lessons/skills/load-skills.t
 import { causeOfExercise } from '../../../lessons/skills/skill.ts';
 import { shortVersionOf } from '../../../lessons/texts/short-version.ts';
 import { type Seeds, seedList } from '../../../lessons/verify/proving.ts';
-import { type LessonProof, proofOf, trialsOf } from '../../../lessons/verify/verify.ts';
+import { trialsOf } from '../../../lessons/verify/verify.ts';
 import type { Files } from '../../../platform/files.ts';
 import { parseClusterSpec } from '../../../sim/cluster/world.ts';
 import { formatSchemaError, type SchemaError } from '../../../sim/lib/schema/yaml-position.ts';
-import { createJobQueue } from '../../nodejs/job-queue.ts';
 import { type CommandContext, complain, exitStatus, withPlainOutput } from '../command.ts';
 import type { Parsed } from '../flags.ts';
 import {
@@ -29,31 +27,14 @@ import {
   figuresText,
   type IncidentSubject,
   incidentSubjects,
-  mayRunIn,
   systemsOf,
 } from '../incidents/verify.ts';
 import { ownRoots } from '../lesson-roots.ts';
 import { noSuchLesson } from '../no-such-lesson.ts';
 import { numberRange, wholeNumber } from '../numbers.ts';
-import { type AnyTrial, openVerifiers, type Verifiers } from '../verify-threads.ts';
+import { type Incidents, type Proof, proveIncidents, proveSubjects, type Subject, SYSTEMS } from '../verify-order.ts';
+import { openVerifiers } from '../verify-threads.ts';
 
-interface Subject {
-  readonly id: string;
-  readonly trials: readonly AnyTrial[];
-}
-
-interface Incidents {
-  readonly systems: readonly SystemTrial[];
-  readonly subjects: readonly IncidentSubject[];
-}
-
-interface Proof extends LessonProof {
-  /** Of incidents. */
-  readonly drawn?: readonly IncidentFacts[];
-}
-
-/** The start of a system's id in the output. */
-const SYSTEMS = 'systems/';
 const MAX_SEEDS = 1_000;
 const MAX_JOBS = 64;
 /** Each thread needs some hundred megabytes, so the default does not use every core of a large machine. */
@@ -211,56 +192,4 @@ async function* prove(
   } finally {
     await verifiers.close();
   }
-}
-
-/**
- * Proves a system when the first trial needs it, so that the first result does not wait for all systems.
- * Only a system that is not healthy has a proof of its own in the output. No cause is tried in it.
- */
-async function* proveIncidents(
-  { systems, subjects }: Incidents,
-  verifiers: Verifiers,
-  warn: (warning: string) => void,
-): AsyncGenerator<Proof> {
-  const results = new Map<SystemTrial, Promise<IncidentProof>>();
-  const proveSystem = async (trial: SystemTrial) => {
-    const result = results.get(trial) ?? verifiers.verify(trial);
-    results.set(trial, result);
-    return proofFrom(SYSTEMS + trial.system.id, [await result]);
-  };
-  const verifyIfHealthy = async (trial: IncidentTrial) => {
-    const proofs = await Promise.all(systems.filter((system) => mayRunIn(trial, system)).map(proveSystem));
-    return 'draft' in trial && proofs.some(({ ok }) => !ok) ? [] : [await verifiers.verify(trial)];
-  };
-  const verify = createJobQueue(Array.from({ length: verifiers.count }, () => verifyIfHealthy));
-  const unreported = new Set(systems);
-  for await (const [{ id, trials }, tried] of inOrder(subjects, (subject) => subject.trials.map(verify))) {
-    for (const system of unreported) {
-      if (!trials.some((trial) => mayRunIn(trial, system))) continue;
-      unreported.delete(system);
-      const proof = await proveSystem(system);
-      for (const { warning } of proof.checks) if (warning !== undefined) warn(warning);
-      if (!proof.ok) yield proof;
-    }
-    if (tried.flat().length > 0) yield proofFrom(id, tried.flat());
-  }
-}
-
-async function* proveSubjects(subjects: readonly Subject[], { verify }: Verifiers): AsyncGenerator<Proof> {
-  for await (const [{ id }, results] of inOrder(subjects, ({ trials }) => trials.map(verify)))
-    yield proofFrom(id, results);
-}
-
-/** Queues all trials. @returns their results in the order of the subjects, whichever thread finishes first */
-function inOrder<Each, Result>(subjects: readonly Each[], queue: (subject: Each) => Promise<Result>[]) {
-  const all = subjects.map(async (subject): Promise<[Each, Result[]]> => [subject, await Promise.all(queue(subject))]);
-  // An error is thrown when its subject's turn comes; until then it must not count as unhandled.
-  void Promise.allSettled(all);
-  return all;
-}
-
-function proofFrom(id: string, results: readonly IncidentProof[]): Proof {
-  const checks = results.flatMap((result) => result.checks);
-  const drawn = results.flatMap(({ facts }) => facts ?? []);
-  return { ...proofOf({ id }, checks), ...(drawn.length > 0 && { drawn }) };
 }
