@@ -1,8 +1,10 @@
 /** What a line means to the plain tutor: a key of the first screen, a command after a colon, or a line for the prompt. */
 
+import { commandWordsOf } from '../../lessons/exam/plan.ts';
 import type { CommandId, Commands } from '../tutor/commands/commands.ts';
 import { rowsInSight } from '../tutor/lists/list.ts';
 import { showList } from '../tutor/lists/show-list.ts';
+import { isGraded, planToContinue } from '../tutor/saving/exam/sitting-file.ts';
 import { commandOnOffer } from '../tutor/step.ts';
 import { plainTexts } from '../tutor/text/plain.ts';
 import type { Tutor } from '../tutor/tutor.ts';
@@ -58,7 +60,12 @@ export function plainCommands(tutor: () => Tutor, { cluster, say }: PlainView): 
       cluster.clock();
     },
     faults: () => tutor().shell?.submit('fault list'),
-    exam: (_how, name) => (tutor().exam.run ? tutor().exam.show() : say(words().exam(name.toLowerCase()))),
+    exam(_how, name) {
+      if (tutor().exam.run) return tutor().exam.show();
+      const last = tutor().options.exams?.refresh();
+      const continues = last?.certificate === name && !isGraded(last);
+      say(words().exam(continues ? commandWordsOf(planToContinue(last)).join(' ') : `exam ${name.toLowerCase()}`));
+    },
     sandboxMenu: needsScreen,
     copy: needsScreen,
     filter: needsScreen,

@@ -3,8 +3,8 @@ const english = {
   intro:
     'Press Enter to begin. Or type a number to open a row, / and some words to search, b for the first list, s for a cluster of your own, i for an incident, p for a few tasks that find your level, x to break the cluster of a website and watch it, l for Spanish, q to quit.',
   group: { folded: 'Closed group', unfolded: 'Open group' },
-  exam: (name: string) => `Quit with q, and run: npx k8s-descompuesto exam ${name} --screen-reader`,
   chooseTask: 'Type the number of a task to open its cluster again, or q to quit.',
+  exam: (command: string) => `Quit with q, and run: npx k8s-descompuesto ${command} --screen-reader`,
   demoKey: (offer: string) => `Type x to ${offer}.`,
   atPrompt: 'Type commands for the shell. The word help lists what else you can type.',
   fullHelp: ':text repeats the step, and :help all lists every word.',
@@ -25,8 +25,8 @@ const spanish: typeof english = {
   intro:
     'Pulsa Enter para empezar. O escribe un número para abrir una fila, / y unas palabras para buscar, b para volver a la primera lista, s para un clúster propio, i para un incidente, p para unas tareas que averiguan tu nivel, x para romper el clúster de un sitio web y observarlo, l para inglés, q para salir.',
   group: { folded: 'Grupo cerrado', unfolded: 'Grupo abierto' },
-  exam: (name) => `Sal con q y ejecuta: npx k8s-descompuesto exam ${name} --screen-reader`,
   chooseTask: 'Escribe el número de una tarea para volver a abrir su clúster, o q para salir.',
+  exam: (command) => `Sal con q y ejecuta: npx k8s-descompuesto ${command} --screen-reader`,
   demoKey: (offer) => `Escribe x para ${offer}.`,
   atPrompt: 'Escribe comandos para la shell. La palabra ayuda dice qué más puedes escribir.',
   fullHelp: ':text repite el paso, y :ayuda todo muestra todas las palabras.',

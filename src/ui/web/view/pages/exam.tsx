@@ -47,9 +47,15 @@ export function ExamPlan({ begin, certificates, summary, tasks, time, warning, w
             <b>{time.value}</b>
           </dd>
         </dl>
-        <Control className="button primary" action={begin.action}>
+        {/* A double click must not confirm that an unfinished exam is deleted. */}
+        <button
+          type="button"
+          className="button primary"
+          onMouseDown={keepFocus}
+          onClick={({ detail }) => detail > 1 || act(begin.action)}
+        >
           {begin.label}
-        </Control>
+        </button>
         <p className="remark">{warning.forButton}</p>
       </div>
       <BarList {...weights} />
