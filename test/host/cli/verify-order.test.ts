@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { systemsOf } from '../../../src/host/cli/incidents/verify.ts';
 import { proveIncidents } from '../../../src/host/cli/verify-order.ts';
-import type { AnyTrial } from '../../../src/host/cli/verify-threads.ts';
+import type { Verifiers } from '../../../src/host/cli/verify-threads.ts';
 import { nodeFiles } from '../../../src/host/nodejs/files.ts';
 import { openCatalogue } from '../../../src/lessons/incidents/catalogue.ts';
 import { draftOf } from '../../../src/lessons/incidents/draft.ts';
@@ -19,7 +19,7 @@ const subjects = Object.entries({ a: 'shop', b: 'tickets', c: 'shop' }).map(([id
 /** @returns the ended trials and the reported proofs, in their order */
 async function orderWith(unhealthy: string): Promise<string> {
   const log: string[] = [];
-  const verify = async (trial: AnyTrial) => {
+  const verify: Verifiers['verify'] = async (trial) => {
     await nextTurn();
     const name = 'system' in trial ? trial.system.id : 'cause';
     log.push(name);
