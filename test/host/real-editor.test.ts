@@ -1,4 +1,5 @@
 /** What passes between the simulation and a real editor, while it runs and when it ends. */
+
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -8,6 +9,7 @@ import { viArguments } from '../../src/host/nodejs/editor/vi-arguments.ts';
 import { createOutsideEditor } from '../../src/host/nodejs/outside-editor.ts';
 import type { Edit } from '../../src/platform/edit.ts';
 import { createGateway } from '../../src/shell/laptop/gateway.ts';
+import { SharedSettings } from '../../src/shell/laptop/machine/shared-settings.ts';
 import { createShell } from '../../src/shell/laptop/shell.ts';
 import { Editors } from '../../src/ui/tutor/text-editor/editors.ts';
 import { openLaptop, say } from '../shell/laptop/story.ts';
@@ -117,7 +119,7 @@ test('in an exam the default editor is vi, if there is one and the user has chos
 });
 
 test("an exam's next task gets the .vimrc, unless it has its own", async () => {
-  const shared = {};
+  const shared = new SharedSettings();
   const openTask = () => createShell(createGateway(world.fork()), { shared });
   const [first, second] = [openTask(), openTask()];
   await say(first, 'echo set nu > .vimrc');

@@ -13,6 +13,7 @@ import { headOf, LANGUAGES } from '../../src/lessons/lesson.ts';
 import { enter, prepare } from '../../src/lessons/start/prepare.ts';
 import { setUp } from '../../src/lessons/start/set-up.ts';
 import { taskFiles } from '../../src/lessons/task/task-file.ts';
+import { SharedSettings } from '../../src/shell/laptop/machine/shared-settings.ts';
 import { formatSchemaError, type SchemaError } from '../../src/sim/lib/schema/yaml-position.ts';
 import { createTheme } from '../../src/ui/ink/theme.ts';
 import { markdownRows } from '../../src/ui/ink/work/pages.ts';
@@ -217,7 +218,7 @@ test('a lesson is graded by its goals, after the last change took effect', async
 
 test('the tasks share aliases, variables and functions, and etcdctl needs its certificates', async () => {
   const task = loadTasks(nodeFiles, [], ['exam-etcd-backup'])[0]!.draw(1);
-  const options = { shared: {} };
+  const options = { shared: new SharedSettings() };
   const { shell, world } = enter((await setUp(task, undefined)).world, options);
   const next = enter(world.fork(), options).shell;
   await say(shell, "export do='-o yaml'; alias e=echo; f() { echo f; }; cd /tmp");

@@ -40,7 +40,7 @@ function watchingPace(gateway: Gateway): Pace {
 const finished = (word: string) => (/[/=]$/.test(word) ? word : `${word} `);
 
 /** Handles lines that are meant for the program around the shell. */
-export interface ShellHost extends Pick<ShellOptions, 'language' | 'replacements'> {
+export interface ShellHost extends Pick<ShellOptions, 'language' | 'replacements' | 'shared'> {
   /** @returns undefined if the line is for the shell; otherwise the cluster to continue with, or `leave` */
   take(line: string, isOutermost: boolean): Promise<World | 'leave'> | undefined;
   /** Opens the shell of a cluster. */
@@ -78,7 +78,6 @@ export async function runInteractiveShell(
   };
   /** Each cluster keeps its shell, with its machine and directory. */
   const shells = new Map<World, Shell>();
-  const shared = {};
   const openShell = (opened: World): Shell => {
     const entered = (host?.enter ?? enter)(opened, {
       brotli: platform.brotli,
@@ -87,7 +86,7 @@ export async function runInteractiveShell(
       edit,
       language: () => language,
       replacements: host?.replacements,
-      shared,
+      shared: host?.shared,
     });
     entered.gateway.pace = watchingPace(entered.gateway);
     shells.set(opened, entered.shell);

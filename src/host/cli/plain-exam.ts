@@ -146,6 +146,7 @@ async function workOn(
   const host = adapt({
     take,
     leftMs: sitting.leftMs,
+    shared: sitting.shared,
     // A script's shell keeps the language of its environment.
     language: process.stdin.isTTY ? () => output.language : undefined,
     output: process.stdout,

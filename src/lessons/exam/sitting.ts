@@ -2,6 +2,7 @@
 
 import type { Files } from '../../platform/files.ts';
 import { InputError } from '../../platform/input-error.ts';
+import { SharedSettings } from '../../shell/laptop/machine/shared-settings.ts';
 import type { ShellOptions } from '../../shell/laptop/shell.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import { type Inventory, inventoryOf } from '../short-cuts/inventory.ts';
@@ -53,6 +54,8 @@ export interface SittingState {
   readonly interruptions: number;
   /** The task that the learner works on, from 0. */
   openIndex: number;
+  /** The script that restores the learner's aliases, variables, functions and `.vimrc`. */
+  readonly shellSettings?: string | undefined;
   readonly tasks: readonly Pick<SittingTask, 'isBegun' | 'isFlagged'>[];
 }
 
@@ -63,7 +66,8 @@ interface LeftSitting {
   openCluster(index: number): Promise<LeftCluster | undefined>;
 }
 
-export interface Sitting extends Omit<SittingState, 'leftMs'> {
+export interface Sitting extends Omit<SittingState, 'leftMs' | 'shellSettings'> {
+  readonly shared: SharedSettings;
   readonly tasks: readonly SittingTask[];
   readonly heads: ExamLibrary['heads'];
   /** Real time that is left; 0 when it is up. */
@@ -92,12 +96,15 @@ export function continueSitting(
   shellOptions: ShellOptions,
 ): Sitting {
   const endsAtMs = nowMs() + state.leftMs;
+  const shared = new SharedSettings(state.shellSettings);
+  const options = { ...shellOptions, shared };
   return {
     ...state,
+    shared,
     tasks: tasks.map((chosen, index) =>
       sittingTask(chosen, state.tasks[index], async () => {
         const left = await openCluster(index);
-        return left ? enterLeft(left, shellOptions) : startCluster(chosen, shellOptions, files);
+        return left ? enterLeft(left, options) : startCluster(chosen, options, files);
       }),
     ),
     heads,

@@ -18,6 +18,7 @@ import { FolderCopy } from './home/folder-copy.ts';
 import { LaptopHome } from './home/laptop-home.ts';
 import type { Screen } from './machine/console.ts';
 import { LimitNotices } from './machine/limit-notices.ts';
+import type { SharedSettings } from './machine/shared-settings.ts';
 import { createMachineShell, type MachineShell, type RunResult } from './machine/shell.ts';
 import type { SessionMemory, ShellLocation } from './session-memory.ts';
 
@@ -36,8 +37,8 @@ export interface ShellOptions {
   readonly language?: (() => Language) | undefined;
   /** Take the place of the commands of the same names, on every machine. */
   readonly replacements?: readonly ShellCommand[] | undefined;
-  /** Shells with the same object here share the variables, aliases and functions of their outermost level, as those of an exam's tasks do. */
-  readonly shared?: { lastUsed?: MachineShell } | undefined;
+  /** Shells with the same object here share the settings of their outermost level, as those of an exam's tasks do. */
+  readonly shared?: SharedSettings | undefined;
   /** Continues an earlier session in the same world: its command history, and the number of inputs before it. */
   readonly earlier?: { readonly history: readonly string[]; readonly inputsBefore: number } | undefined;
 }
@@ -131,15 +132,6 @@ export function createSessionMemory(
     },
   };
   return memory;
-}
-
-/** A candidate writes it once for the whole exam. A machine that has its own keeps it. */
-function copyVimrc(from: MachineShell, to: MachineShell): void {
-  const path = '/root/.vimrc';
-  const { signal } = new AbortController();
-  const text = from.io(signal).fs.readNow(path);
-  const { fs } = to.io(signal);
-  if (text !== undefined && fs.readNow(path) === undefined) fs.writeNow(path, text);
 }
 
 /** Of what background jobs print between two lines, at least this much of the end is shown. */
@@ -255,14 +247,7 @@ export function createShell(gateway: Gateway, options: ShellOptions = {}): Shell
       unfinished = text;
       return machine.task.status;
     }
-    const { shared } = options;
-    if (shared !== undefined && terminals.length === 1) {
-      if (shared.lastUsed !== undefined && shared.lastUsed !== machine) {
-        machine.adopt(shared.lastUsed.task);
-        copyVimrc(shared.lastUsed, machine);
-      }
-      shared.lastUsed = machine;
-    }
+    if (options.shared && terminals.length === 1) await options.shared.giveTo(machine);
     const controller = new AbortController();
     const relay = { write };
     const show = (piece: string) => writeClean(piece, relay.write);

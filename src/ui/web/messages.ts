@@ -89,6 +89,8 @@ export type ToPage =
   | { readonly type: 'edit'; readonly editing: Editing | undefined }
   | { readonly type: 'download'; readonly name: string; readonly text: string | Uint8Array }
   | { readonly type: 'copy' | 'notice'; readonly text: string }
+  /** The browser has refused to store a file. */
+  | { readonly type: 'notStored' }
   | { readonly type: 'shared'; readonly link: Link; readonly note: string }
   /** The page starts again at this link. */
   | { readonly type: 'reopen'; readonly link: Link }

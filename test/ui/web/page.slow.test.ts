@@ -503,6 +503,21 @@ for (const [lesson, language] of sweep(played, ([id]) => id === 'service-selecto
     400_000,
   );
 
+inBrowser('the page asks before a reload only if the running exam cannot be stored', async () => {
+  const learner = await visit(`${await serveWeb()}#view=exam&path=CKAD`);
+  const asks = () => learner.page.evaluate("!dispatchEvent(new Event('beforeunload', { cancelable: true }))");
+  await learner.sees('Practice for CKAD');
+  await learner.press('Enter');
+  await learner.sees('Cluster 1 · context');
+  expect(await asks()).toBe(false);
+  for (const worker of learner.page.workers())
+    await worker.evaluate(
+      "IDBObjectStore.prototype.put = () => { throw new DOMException('', 'QuotaExceededError'); }; 0",
+    );
+  await learner.sees('This browser cannot store your progress');
+  expect(await asks()).toBe(true);
+});
+
 inBrowser('progress that could not be stored is stored when the page is hidden', async () => {
   const learner = await visit(`${await serveWeb()}#lesson=first-look`);
   const { page } = learner;

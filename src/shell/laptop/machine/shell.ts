@@ -4,11 +4,14 @@ import { limitIn } from '../../../sim/lib/limit.ts';
 import { reportEndedJobs } from '../../../sim/sh/builtins/jobs.ts';
 import { runTrap } from '../../../sim/sh/builtins/traps.ts';
 import { expandText } from '../../../sim/sh/expansion/expand.ts';
+import { declaration } from '../../../sim/sh/expansion/variable-text.ts';
 import { pushArgv } from '../../../sim/sh/interpreter/frames.ts';
+import { functionText } from '../../../sim/sh/interpreter/function-text.ts';
 import { exitShell, familyOf } from '../../../sim/sh/interpreter/processes.ts';
 import { runScript } from '../../../sim/sh/interpreter/statements.ts';
 import { returnToPrompt } from '../../../sim/sh/session.ts';
 import { newShellMemory, newTask, type ShellRun, type Stream, type Task } from '../../../sim/sh/task.ts';
+import { quote } from '../bash-text.ts';
 import { ALIASES, bashrcExports, startEnvironment } from '../bashrc.ts';
 import { type CommandIo, INTERRUPTED, type ShellCommand } from '../command.ts';
 import type { Gateway } from '../gateway.ts';
@@ -41,6 +44,8 @@ export interface MachineShell {
   inherit(cwd: string, env: ReadonlyMap<string, string> | undefined): void;
   /** Takes over the variables, aliases and functions of another shell, but stays in its own directory. */
   adopt(other: Readonly<Task>): void;
+  /** The commands that define its variables, functions and aliases in a new shell. */
+  definitions(): readonly string[];
   /** The command lines of its background jobs. */
   jobs(): readonly string[];
   /** Ends its background jobs. */
@@ -252,10 +257,16 @@ export function createMachineShell({ gateway, host, user, memory, commands: own 
     },
     adopt({ aliases, arrays, exported, functions, kinds, readonlys, vars: theirs }) {
       becomeInteractive();
-      const isPlace = ([name]: readonly [string, string]) => name === 'PWD' || name === 'OLDPWD';
       const merged = new Map([...[...theirs].filter((each) => !isPlace(each)), ...[...task.vars].filter(isPlace)]);
       Object.assign(task, { aliases, arrays, exported, functions, kinds, readonlys, vars: merged });
     },
+    definitions: () => [
+      ...[...task.vars, ...task.arrays]
+        .filter((each) => !isPlace(each))
+        .map(([name]) => declaration(runOf(task), name)),
+      ...[...task.functions.values()].map(functionText),
+      ...[...task.aliases].map(([name, text]) => `alias ${quote(`${name}=${text}`)}`),
+    ],
     runLine(text, given, signal) {
       becomeInteractive();
       // After `exit` in the first shell of a session, it goes on with the same state.
@@ -285,4 +296,8 @@ function interrupt(run: ShellRun, tasks: readonly Task[], runsTraps: boolean): v
   else exitShell(run, INTERRUPTED);
   if (trap) runTrap(run, trap);
   task.wait = { k: 'children', pids: tasks.filter(({ parent }) => parent === task.pid).map(({ pid }) => pid) };
+}
+
+function isPlace([variable]: readonly [string, unknown]): boolean {
+  return variable === 'PWD' || variable === 'OLDPWD';
 }

@@ -27,7 +27,7 @@ export interface ExamRunOptions {
 /** Starts the clock. @param plan  undefined for the saved sitting. @returns undefined if that cannot be opened */
 export function openExamRun(plan: ExamPlan | undefined, options: ExamRunOptions): ExamRun | undefined {
   const { exams, files, lessons, shellOptions } = options;
-  const withoutAids = { ...shellOptions, replacements: disabledAids(textFor), shared: {} };
+  const withoutAids = { ...shellOptions, replacements: disabledAids(textFor) };
   const library = openExamLibrary(files, lessons);
   const saver = plan ? beginSaved(exams, library, plan, withoutAids) : openSaved(exams, library, withoutAids);
   return saver && new ExamRun(saver, options);

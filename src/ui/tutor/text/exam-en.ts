@@ -60,7 +60,7 @@ export const examEnglish = {
   askToReplace: 'Delete it and begin a new one? [y/N] ',
   askToOpen: 'Open its result instead of beginning a new exam? [y/N] ',
   toContinue: (command: string) => `The exam is saved. To continue it: ${command}`,
-  continued: 'Your exam continues. The shell is new, so set your aliases and variables again.',
+  continued: 'Your exam continues. The shell is back on the laptop, in its home directory.',
   interrupted: (times: number) =>
     `The exam was interrupted ${times === 1 ? 'once' : `${times} times`}, and its clock stopped meanwhile.`,
   wasInterrupted: 'interrupted',

@@ -55,7 +55,7 @@ export const examSpanish: typeof examEnglish = {
   askToReplace: '¿Borrarlo y empezar uno nuevo? [s/N] ',
   askToOpen: '¿Abrir su resultado en vez de empezar un examen nuevo? [s/N] ',
   toContinue: (command) => `El examen está guardado. Para continuarlo: ${command}`,
-  continued: 'Tu examen continúa. La shell es nueva: vuelve a definir tus alias y variables.',
+  continued: 'Tu examen continúa. La shell vuelve al portátil, a tu directorio de inicio.',
   interrupted: (times) =>
     `El examen se interrumpió ${times === 1 ? 'una vez' : `${times} veces`}, y mientras tanto su reloj estuvo parado.`,
   wasInterrupted: 'interrumpido',

@@ -47,7 +47,7 @@ export function listenForKeys({ act, ask }: Host, now: () => PageState): void {
       act({ kind: 'key', name });
     }
   });
-  guardAgainstClosing();
+  guardAgainstClosing(now);
 }
 
 /** A speaker's remote has only one key, so it shows the rest of a long output first. @returns whether there was any */
@@ -60,13 +60,15 @@ function scrollOn(): boolean {
 }
 
 /** Ctrl-W deletes a word in a shell, but closes the tab in a browser. A page can only have the browser ask first. */
-function guardAgainstClosing(): void {
+function guardAgainstClosing(now: () => PageState): void {
   let isControlDown = false;
   const note = (event: Event) => {
     isControlDown = event instanceof KeyboardEvent && event.ctrlKey && event.target instanceof HTMLTextAreaElement;
   };
   for (const type of ['keydown', 'keyup', 'blur']) addEventListener(type, note, true);
   addEventListener('beforeunload', (event) => {
-    if (isControlDown) event.preventDefault();
+    const { ended, frame, hasStorageFailed } = now();
+    const wouldLoseExam = hasStorageFailed && frame.work?.screen === 'exam' && !ended;
+    if (isControlDown || wouldLoseExam) event.preventDefault();
   });
 }

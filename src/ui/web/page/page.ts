@@ -89,6 +89,10 @@ function handle(message: ToPage): unknown {
       return reopen(message.link);
     case 'notice':
       return host.ask({ kind: 'notice', text: message.text });
+    case 'notStored':
+      if (!state.hasStorageFailed && !start.isEmbedded)
+        host.ask({ kind: 'notice', text: pageText[start.language].notStored });
+      return change({ hasStorageFailed: true });
     case 'exit':
       return /Failed to (fetch|load)|dynamically imported|module script/.test(message.text)
         ? end(words().loadFailed)

@@ -16,6 +16,7 @@ export interface PageState {
   readonly frame: Frame;
   /** Undefined in a static page, which cannot know. */
   readonly isEmbedded?: boolean;
+  readonly hasStorageFailed?: boolean;
   readonly dialog?: PageDialog | undefined;
   readonly editing?: Editing | undefined;
   /** Replaces the screen, for screen readers. */

@@ -1,20 +1,14 @@
 /** The tutor's platform in a Web Worker. */
 import type { Program, TutorPlatform } from '../../../platform/platform.ts';
 import type { Conversation, ConversationOptions } from '../../../platform/terminal.ts';
-import { pageText } from '../../tutor/text/page.ts';
-import type { Start } from '../messages.ts';
 import { createBrowserFiles } from './files.ts';
 import { beforeLeaving, onMessage, onUncaught, send } from './scope.ts';
 import { openStorage } from './storage.ts';
 
-export async function openWorkerPlatform({ isEmbedded, language }: Start): Promise<TutorPlatform> {
-  let mustWarn = !isEmbedded;
+export async function openWorkerPlatform(): Promise<TutorPlatform> {
   const storage = await openStorage({
     onOtherTab: (path, file) => files.take(path, file),
-    onFailure() {
-      if (mustWarn) send({ type: 'notice', text: pageText[language].notStored });
-      mustWarn = false;
-    },
+    onFailure: () => send({ type: 'notStored' }),
   });
   const files = createBrowserFiles(storage.files, storage.store);
   beforeLeaving(storage.flush);

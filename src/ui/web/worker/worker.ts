@@ -22,7 +22,7 @@ onMessage('start', (start) => void run(start));
 
 async function run(start: Start): Promise<void> {
   const loading = import('./page-tutor.ts');
-  const platform = await openWorkerPlatform(start);
+  const platform = await openWorkerPlatform();
   const { files, program } = platform;
   let repro: (() => string) | undefined;
   const onBug = bugReporter(program, () => repro?.());

@@ -102,6 +102,15 @@ test('after a kill the clusters open one by one, get the same grades, and count 
   expect([written, last.sitting.tasks[0]?.cluster]).toEqual([[], undefined]);
 });
 
+test('aliases, variables, functions and the .vimrc survive two kills, also in a task that is begun later', async () => {
+  const { tutor } = computer();
+  const settings = `alias say="echo 'a b'"; export do='-o $(x) "y"'; list=(1 2); up() { echo "$1" | tr a-z A-Z; }`;
+  await type(beginSaved(tutor(), library, plan), 0, `${settings}; echo 'set nu' > .vimrc; cd /tmp`);
+  openSaved(tutor(), library);
+  const shown = await type(openSaved(tutor(), library)!, 1, 'say; printenv do PWD; echo $list; up c; cat .vimrc');
+  expect(shown).toBe('a b\n-o $(x) "y"\n/root\n1\nC\nset nu\n');
+});
+
 test('idle minutes count, and the time between two tutors does not', () => {
   vi.useFakeTimers({ toFake: ['Date', 'performance'] });
   onTestFinished(() => void vi.useRealTimers());

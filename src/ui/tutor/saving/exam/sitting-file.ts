@@ -64,6 +64,7 @@ const shape = and<SavedSitting>(
     leftMs: count,
     interruptions: count,
     openIndex: count,
+    shellSettings: optional(text),
     tasks: listOf(fields({ isBegun: flag, isFlagged: flag, grade: optional(grade) })),
     endedAt: optional(timestamp),
     percent: optional(between(0, 100)),

@@ -234,7 +234,7 @@ export class SittingSaver {
   }
 
   #saved(): SavedSitting {
-    const { certificate, interruptions, leftMs, minutes, openIndex, seed, tasks } = this.sitting;
+    const { certificate, interruptions, leftMs, minutes, openIndex, seed, shared, tasks } = this.sitting;
     return {
       version: SITTING_VERSION,
       id: this.#taskFiles.id,
@@ -245,6 +245,7 @@ export class SittingSaver {
       leftMs: leftMs(),
       interruptions,
       openIndex,
+      shellSettings: shared.script(),
       tasks: tasks.map(({ isBegun, isFlagged }, index) => ({ isBegun, isFlagged, grade: this.#result?.grades[index] })),
       ...this.#end,
       percent: this.#result?.percent,
