@@ -39,6 +39,7 @@ export async function lookAhead(
   while (copy.now < end && !Object.entries(goals).every(hasHeld) && (await isWanted())) {
     await run(copy, copy.now + (copy.now < denseUntil ? 1 : judgeEverySeconds) * SECOND);
     for (const id of Object.keys(goals)) {
+      if (!(await isWanted())) return {};
       if (!(await checkGoal(lesson, id, (predicate) => checkByRequest(gateway, predicate))).met) since.delete(id);
       else if (!since.has(id)) since.set(id, copy.now);
     }

@@ -41,11 +41,13 @@ export class GoalPredictor {
     const isWaiting = goalsUpTo(run.lesson, step).some((id) => !solved.includes(id) && goals[id]?.since === undefined);
     const isPredicted = () => this.#predicted.changes === this.#changes && this.#predicted.step === step;
     if (this.#changes === 0 || !isWaiting || isPredicted()) return;
-    this.#predicted = { changes: this.#changes, step };
+    const own = { changes: this.#changes, step };
+    this.#predicted = own;
     void run.lookAhead(async () => {
       if (performance.now() - this.#checkedAtMs > pauseAfterMs)
         await new Promise<void>((resume) => this.#paused.push(resume));
-      return this.#currentRun() === run && isPredicted();
+      // An older prediction must end: its copy has another repair, whose night would displace that of the learner's.
+      return this.#currentRun() === run && this.#predicted === own && isPredicted();
     });
   }
 
