@@ -11,7 +11,7 @@ import { Run } from '../run.ts';
 import type { SavedRun } from '../run-state.ts';
 import type { Prepared } from '../start/prepare.ts';
 import { lastTask } from '../tasks.ts';
-import { hasNextHint, nextHint } from './hints/next-hint.ts';
+import { hasNextHint, isRequestHintNext, nextHint } from './hints/next-hint.ts';
 import { type WorkaroundWatch, watchWorkarounds } from './hints/workaround-watch.ts';
 import { hopNow } from './hop.ts';
 import type { Cause, Hop, Incident } from './incident.ts';
@@ -86,8 +86,7 @@ export class IncidentRun extends Run {
     await this.#examine();
     this.#inputsAtHint = this.prepared.world.inputCount;
     this.#lookForWorkarounds();
-    await this.#workarounds.finished();
-    const hint = await nextHint({
+    const situation = () => ({
       incident: this.#incident,
       files: this.#files,
       world: this.prepared.world,
@@ -97,6 +96,8 @@ export class IncidentRun extends Run {
       hop: this.#hop,
       morning: morningFinding(this.state.goals['holds']),
     });
+    if (!(await isRequestHintNext(situation()))) await this.#workarounds.finished();
+    const hint = await nextHint(situation());
     this.#trail = { ...this.#trail, hints: [...this.#givenHints(), hint] };
     this.#rewrite();
   }
@@ -123,7 +124,8 @@ export class IncidentRun extends Run {
   protected override problems(): readonly Problem[] {
     const task = lastTask(this.#bareLesson).step;
     return this.#incident.causes.flatMap(({ id, cure, marks, subject }) => {
-      const state = this.isSolved() ? 'solved' : this.#trail.gone.includes(id) ? 'fading' : 'present';
+      const unsolvedState = this.#trail.gone.includes(id) ? 'fading' : 'present';
+      const state = this.isSolved() ? 'solved' : unsolvedState;
       return (marks ?? [undefined]).map((mark, index) => ({
         key: `${id} ${index}`,
         task,

@@ -71,6 +71,8 @@ test('a cause without effect counts as gone and gets no hint, until it does harm
   await hint();
   expect(await hint()).toContain('the Service `db`');
   await type(`${scale} 2`);
+  // Only a hint that names a cause waits for the experiment.
+  await hint();
   await hint();
   expect(news()).toBeUndefined();
 });

@@ -45,15 +45,25 @@ export async function nextHint(situation: HintSituation): Promise<GivenHint> {
   const inputs = world.inputCount;
   const open = left.filter((cause) => openRung(cause, given));
   const now = await stateNow(situation);
-  const last = given.findLast(isAboutNow);
-  // Times and flaky pods vary by themselves, so only a change of the learner makes the state news.
-  const isNews = hasChangedSince(world, last) && last?.text.en.endsWith(now.en) !== true;
   const begun = open.find((cause) => RUNGS.some((rung) => keyOf(cause, rung) === given.at(-1)?.key));
-  const cause = isNews ? undefined : (begun ?? (await causeMet(world, incident, open, hop, situation.files)));
+  const cause = isNews(situation, now)
+    ? undefined
+    : (begun ?? (await causeMet(world, incident, open, hop, situation.files)));
   const rung = cause && openRung(cause, given);
   if (cause && rung) return { key: keyOf(cause, rung), text: hintOn(cause, rung), inputs };
   const time = new Date(situation.clockMs).toISOString().slice(11, 19);
   return { key: `${NOW} ${given.length}`, text: localized((words) => `(${time}) ${now[words.language]}`), inputs };
+}
+
+/** True if the next hint only says where the request fails, and so does not depend on which causes are left. */
+export async function isRequestHintNext(situation: HintSituation): Promise<boolean> {
+  return situation.hop !== undefined && situation.left.length > 0 && isNews(situation, await stateNow(situation));
+}
+
+/** Times and flaky pods vary by themselves, so only a change of the learner makes the state news. */
+function isNews({ given, world }: HintSituation, now: LocalizedText): boolean {
+  const last = given.findLast(isAboutNow);
+  return hasChangedSince(world, last) && last?.text.en.endsWith(now.en) !== true;
 }
 
 function hasChangedSince(world: World, hint: GivenHint | undefined): boolean {

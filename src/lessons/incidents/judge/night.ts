@@ -132,13 +132,17 @@ async function sleepUntilMorning({ world, leftOut }: Night): Promise<undefined> 
   if (ms > 0 && !leftOut.includes('hours')) gateway.inject({ type: 'sleep', ms });
 }
 
+/** @returns false if the cluster refuses it */
+export async function startRelease(world: World, { system }: Draft): Promise<boolean> {
+  const command = releaseCommand({ ...system, released: releasedIn(world, system) });
+  // kubectl refuses a second restart within a second.
+  return (await runIn(world, `sleep 1; ${command}`)).exitCode === 0;
+}
+
 async function release(night: Night): Promise<Shortfall | undefined> {
   const { world, draft } = night;
   const failure = (detail: LocalizedText): Shortfall => ({ check: 'release', detail });
-  const command = releaseCommand({ ...draft.system, released: releasedIn(world, draft.system) });
-  // kubectl refuses a second restart within a second.
-  const { exitCode } = await runIn(world, `sleep 1; ${command}`);
-  if (exitCode !== 0) return failure(localized((words) => words.releaseRefused));
+  if (!(await startRelease(world, draft))) return failure(localized((words) => words.releaseRefused));
   const sinceUs = world.now;
   for (;;) {
     await night.pass(LOOK_SECONDS);

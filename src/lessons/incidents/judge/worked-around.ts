@@ -3,13 +3,13 @@
 import type { Files } from '../../../platform/files.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import { letPass, runIn } from '../../start/unseen.ts';
-import { releaseCommand, solutionOf } from '../draft.ts';
+import { solutionOf } from '../draft.ts';
 import type { Cause, Draft } from '../incident.ts';
 import { isPresent } from '../judge.ts';
 import { symptomIn } from '../visit.ts';
 import { copyOf, neutralCopyOf } from './laptop.ts';
 import { judgeMorning } from './morning.ts';
-import { releasedIn } from './successors.ts';
+import { startRelease } from './night.ts';
 
 const CURE_LIMIT_SECONDS = 90;
 /** The pauses before each look at the service. */
@@ -61,9 +61,7 @@ async function servingCopy(
 ): Promise<World | undefined> {
   const copy = await copyOf(start);
   for (const line of solutionOf({ ...draft, causes })) if (isWanted()) await runIn(copy, line, CURE_LIMIT_SECONDS);
-  const release = releaseCommand({ ...draft.system, released: releasedIn(copy, draft.system) });
-  // kubectl refuses a second restart within a second.
-  if ((await runIn(copy, `sleep 1; ${release}`, CURE_LIMIT_SECONDS)).exitCode !== 0) return undefined;
+  if (!isWanted() || !(await startRelease(copy, draft))) return undefined;
   for (const seconds of PAUSES_SECONDS) {
     if (!isWanted()) break;
     await letPass(copy, seconds);
