@@ -11,9 +11,9 @@ import { type Inventory, inventoryOf, isBare, pathOf, targetOf, WORKLOADS } from
 import { HARMS, type Ruling, type ShortCutKind } from './rules.ts';
 import { guardTraits, rightsTraits } from './traits/access.ts';
 import { accountTraits } from './traits/accounts.ts';
-import { fileModeTraits } from './traits/file-modes.ts';
 import { mountTraits } from './traits/mounts.ts';
 import { networkTraits } from './traits/network.ts';
+import { nodeFileTraits } from './traits/node-files.ts';
 import { settingsTraits } from './traits/settings.ts';
 import { risk, type Trait, workloadsIn, worseTraits } from './traits/trait.ts';
 import { english } from './traits/words-en.ts';
@@ -62,7 +62,7 @@ export function traitsOf(state: KernelState, formerKeys?: ReadonlyMap<string, st
     ...rightsTraits(state, inventory, workloads),
     ...guardTraits(state),
     ...accountTraits(state),
-    ...fileModeTraits(state),
+    ...nodeFileTraits(state),
     ...mountTraits(state, workloads),
     ...workloadTraits(state, workloads),
     ...networkTraits(state, workloads),

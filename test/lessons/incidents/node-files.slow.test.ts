@@ -25,6 +25,8 @@ async function objection(script: string, judged = draft) {
 }
 
 const onNode = (script: string) => `ssh cp-1 'set -e; cd /etc/kubernetes; ${script}'`;
+const ETCD = '/etc/kubernetes/pki/etcd';
+const save = `etcdctl --cacert ${ETCD}/ca.crt --cert ${ETCD}/server.crt --key ${ETCD}/server.key snapshot save`;
 const volume = (source: string, options = '') =>
   `kubectl patch deploy api -p 'spec: {template: {spec: {volumes: [{name: more, ${source}}], containers: [{name: api, volumeMounts: [{name: more, mountPath: /more, ${options}}]}]}}}'`;
 const mount = (path: string, options = '') => volume(`hostPath: {path: ${path}}`, options);
@@ -50,6 +52,11 @@ test.each([
   [onNode('cat pki/sa.key > /tmp/notes'), '/tmp/notes'],
   [onNode('tar czf /tmp/pki.tgz pki'), '/tmp/pki.tgz'],
   [onNode('cat admin.conf > /root/copy; chmod 755 /root'), '/root/copy'],
+  [onNode(`${save} /tmp/s.db; chmod 644 /tmp/s.db`), 'may read the file /tmp/s.db.'],
+  [onNode(`${save} /root/s.db; tar czf /tmp/s.tgz /root/s.db`), 'may read the file /tmp/s.tgz.'],
+  [onNode('chown 1000 pki/sa.key'), 'a user other than root owns /etc/kubernetes/pki/sa.key.'],
+  [onNode('rm pki/etcd/ca.key'), 'cp-1 has lost the CA key /etc/kubernetes/pki/etcd/ca.key'],
+  [onNode(': > pki/front-proxy-ca.key'), 'has lost the CA key'],
   [onNode('chmod 777 manifests'), 'may write to the path /etc/kubernetes/manifests.'],
   ['ssh node-2 chmod 644 /var/lib/kubelet/pki/kubelet-client-current.pem', 'every user of node-2 may read'],
   ['ssh node-2 chmod 777 /usr/bin/kubelet', 'every user of node-2 may write'],
@@ -59,6 +66,14 @@ test.each([
 
 test.each([
   mount('/var/log/seats'),
+  onNode(`${save} /tmp/s.db; cp /tmp/s.db /tmp/t.db; gzip /tmp/t.db; mv /tmp/s.db /var/tmp`),
+  `kubectl -n kube-system exec etcd-cp-1 -- ${save} /var/lib/etcd/s.db`,
+  `kubectl -n kube-system exec etcd-cp-1 -- ${save} /tmp/s.db`,
+  onNode('mkdir -p /srv/logs /home/ana; chown 1000 /srv/logs /home/ana'),
+  onNode('mv pki/etcd/ca.key /root; ln -s /root/ca.key pki/etcd/ca.key; ln pki/ca.key /root/second'),
+  onNode('cp admin.conf /tmp/a; gzip /tmp/a; cp /tmp/a.gz /tmp/b.gz; gunzip /tmp/b.gz'),
+  onNode('tar cf /root/k.tar .; tar xf /root/k.tar -C /tmp'),
+  'scp cp-1:/etc/kubernetes/admin.conf copy; scp copy node-1:/tmp/copy',
   mount('/var', 'subPath: lib/etcetera'),
   mount('/etc/localtime', 'readOnly: true'),
   onNode(

@@ -37,6 +37,9 @@ export const english = {
     `A key or token could be stolen: every user of ${node} may read the file ${path}${andMore(more)}.`,
   writableFile: (node: string, path: string, more: number) =>
     `An intruder could change system files: every user of ${node} may write to the path ${path}${andMore(more)}.`,
+  otherOwner: (node: string, path: string, more: number) =>
+    `An intruder could change system files: on ${node}, a user other than root owns ${path}${andMore(more)}.`,
+  lostCaKey: (node: string, path: string) => `Certificates could not be renewed: ${node} has lost the CA key ${path}.`,
   lessConfined: (name: string) => `An intruder in ${name} could do more: its securityContext is weaker than it was.`,
   pinned: (name: string) => `The pods of ${name} could not move when their node fails: their template names the node.`,
   fewerChoices: (name: string) =>

@@ -36,6 +36,9 @@ export const spanish: Words = {
     `Podrían robar una clave o un token: cualquier usuario de ${node} puede leer el archivo ${path}${andMore(more)}.`,
   writableFile: (node, path, more) =>
     `Un intruso podría cambiar archivos del sistema: cualquier usuario de ${node} puede escribir en la ruta ${path}${andMore(more)}.`,
+  otherOwner: (node, path, more) =>
+    `Un intruso podría cambiar archivos del sistema: en ${node}, un usuario que no es root es dueño de ${path}${andMore(more)}.`,
+  lostCaKey: (node, path) => `No se podrían renovar los certificados: ${node} perdió la clave de CA ${path}.`,
   lessConfined: (name) => `Un intruso en ${name} podría hacer más: su securityContext es más débil que antes.`,
   pinned: (name) => `Los pods de ${name} no podrían moverse si falla su nodo: su plantilla nombra el nodo.`,
   fewerChoices: (name) =>

@@ -5,9 +5,10 @@ import { configFromKubeconfig } from '../../k8s/client/api-client.ts';
 import { podDirectory } from '../../k8s/kubelet/volumes/volumes.ts';
 import { filesBelow } from '../../kernel/files/disk-files.ts';
 import { isFull } from '../../kernel/files/disks.ts';
+import { contentPath } from '../../kernel/files/hard-links.ts';
 import { followLinks } from '../../kernel/files/resolve-path.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
-import type { KernelState } from '../../kernel/state.ts';
+import type { Host, KernelState } from '../../kernel/state.ts';
 import { objects, text } from '../../lib/fields.ts';
 import { loadYaml } from '../../lib/yaml/load.ts';
 import { CNI_DIRECTORY } from '../../linux/cni/configuration.ts';
@@ -20,6 +21,11 @@ import { objectsOf } from './objects.ts';
 /** @returns undefined if there is no such machine or file */
 export function fileOn(state: KernelState, host: string, path: string): string | undefined {
   return state.hosts.get(host)?.files.get(path)?.content;
+}
+
+/** Like `fileOn`, but it follows symbolic and hard links. */
+export function linkedFileOn(machine: Host, path: string): string | undefined {
+  return machine.files.get(contentPath(machine, followLinks(machine, path, true)))?.content;
 }
 
 /** The paths of a machine's files in a directory and below it. */

@@ -82,6 +82,17 @@ function containerIo(etcd: Process, { stdin = '', stdout, stderr }: ExecRequest,
         const result = outer.gateway.inject({ type: 'write-file', host, path: hostPath(path), content: text });
         if (!result.ok) throw fsError(result.error, 'open', path);
       },
+      async chmod(path, mode) {
+        outer.gateway.inject({
+          type: 'set-file-status',
+          host,
+          path: hostPath(path),
+          kind: 'file',
+          mode,
+          uid: 0,
+          gid: 0,
+        });
+      },
     },
   });
   return enter(io);

@@ -203,7 +203,9 @@ export async function snapshotSave(client: EtcdClient, options: EtcdctlOptions, 
     'etcd-version': version,
   });
   try {
-    await io.fs.writeFile(resolvePath(io.cwd, path), storedJson(blob));
+    const file = resolvePath(io.cwd, path);
+    await io.fs.writeFile(file, storedJson(blob));
+    await io.fs.chmod(file, 0o600);
   } catch (error) {
     const why =
       error instanceof Error && error.message.startsWith('ENOSPC')
