@@ -157,8 +157,11 @@ function enterLeft({ history, world, ...start }: LeftCluster, shellOptions: Shel
 }
 
 /** Grades one task after the other. */
-export async function gradeAll({ tasks }: Sitting): Promise<(Grade | undefined)[]> {
+export async function gradeAll({ tasks }: Sitting, afterTask?: () => void): Promise<(Grade | undefined)[]> {
   const grades: (Grade | undefined)[] = [];
-  for (const task of tasks) grades.push(await task.grade());
+  for (const task of tasks) {
+    grades.push(await task.grade());
+    afterTask?.();
+  }
   return grades;
 }

@@ -81,7 +81,7 @@ export function homeCommands(tutor: Tutor) {
     quit(how: string) {
       const { present, quitAgain, quitUnsaved } = tutor.text();
       const usualWarning = tutor.options.lessons.saveProgress?.() === false ? quitUnsaved : quitAgain;
-      const warning = tutor.options.talk ? present.quitAgain : tutor.exam.warningBeforeQuit();
+      const warning = tutor.options.talk ? present.quitAgain : tutor.exam.warningBeforeQuit(shownAs(how));
       const isSlip = ['q', 'ctrl+c', 'ctrl+d'].includes(how);
       if ((warning === undefined && !isSlip) || tutor.confirms('quit', warning ?? usualWarning(shownAs(how))))
         tutor.options.onQuit(0);

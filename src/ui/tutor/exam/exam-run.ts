@@ -35,6 +35,7 @@ export function openExamRun(plan: ExamPlan | undefined, options: ExamRunOptions)
 
 export class ExamRun {
   readonly saver: SittingSaver;
+  gradedCount = 0;
   readonly #options: ExamRunOptions;
   readonly #sitting: Sitting;
   readonly #skills: ReturnType<typeof loadSkills>;
@@ -81,8 +82,11 @@ export class ExamRun {
   }
 
   /** Grades the tasks, and records them as attempts. */
-  async grade(): Promise<void> {
-    this.#grades = await this.saver.grade();
+  async grade(onProgress: () => void): Promise<void> {
+    this.#grades = await this.saver.grade(() => {
+      this.gradedCount++;
+      onProgress();
+    });
   }
 
   /** @returns undefined until the tasks are graded */

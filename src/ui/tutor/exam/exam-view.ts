@@ -37,6 +37,8 @@ export interface ExamView {
   readonly openTask: ExamTaskView | undefined;
   /** Real time that is left; 0 when it is up. */
   leftMs(): number;
+  /** The tasks that are graded so far. */
+  gradedCount(): number;
   /** @returns the current context of kubectl on the task's laptop; undefined until its cluster has started */
   contextOf(index: number): string | undefined;
   /** @returns undefined until the tasks are graded */

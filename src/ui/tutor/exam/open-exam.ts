@@ -46,6 +46,7 @@ export class OpenExam {
         tasks,
         openTask: phase === 'working' ? tasks[page] : undefined,
         leftMs: () => run.leftMs(),
+        gradedCount: () => run.gradedCount,
         contextOf: (index) => run.contextOf(index),
         result: (language) => (phase === 'result' ? run.result(language) : undefined),
       };
@@ -116,11 +117,11 @@ export class OpenExam {
   }
 
   /** Saves the exam. @returns undefined unless its clock runs */
-  warningBeforeQuit(): string | undefined {
+  warningBeforeQuit(how: string): string | undefined {
     if (this.#tutor.state.exam.phase !== 'working') return undefined;
     const { quitAgain, quitUnsaved } = this.#tutor.text().exam;
     this.#copyMarks();
-    return this.#run?.saver.save() ? quitUnsaved : quitAgain;
+    return this.#run?.saver.save() ? quitUnsaved(how) : quitAgain(how);
   }
 
   /** The statechart has the flags and the open task, and the sitting is what gets saved. */
@@ -142,9 +143,10 @@ export class OpenExam {
       (error) => tutor.fail(error),
     );
     const laptop = () => laptopShell(async () => (await opening).shell());
-    this.#shell?.interrupt();
+    const before = this.#shell;
     this.#shell = this.#shells.get(exam.page) ?? tutor.workspaces.openShell(withExamCommand(laptop(), tutor));
     this.#shells.set(exam.page, this.#shell);
+    before?.leave(this.#shell);
     if (tutor.model().screen === 'examStart') tutor.send({ type: 'screen.opened', screen: 'exam' });
   }
 
@@ -153,14 +155,14 @@ export class OpenExam {
     this.#closeShells();
     tutor.send({ type: 'screen.opened', screen: 'examResult' });
     tutor.send({ type: 'inputLine.closed' });
-    await run?.grade().catch((error) => tutor.fail(error));
+    await run?.grade(() => tutor.view.onChange()).catch((error) => tutor.fail(error));
     if (run === this.#run) tutor.send({ type: 'exam.graded' });
     tutor.view.onChange();
   }
 
   #closeShells(): void {
     this.#tutor.options.editors?.closeOutside();
-    this.#shell?.interrupt();
+    this.#shell?.leave();
     this.#shell = undefined;
     this.#shells.clear();
   }

@@ -96,7 +96,7 @@ export class ShellPane {
   /** Set while a completion is under way. */
   #stopCompleting: (() => void) | undefined;
   /** Keys typed while a command or completion runs; handled afterwards, in order. */
-  readonly #typedAhead: (() => void)[] = [];
+  readonly #typedAhead: ((pane: ShellPane) => void)[] = [];
 
   constructor(shell: TutorShell, history: readonly string[], host: ShellHost) {
     this.#shell = shell;
@@ -134,13 +134,12 @@ export class ShellPane {
       this.#typedAhead.length = 0;
       this.#stopCompleting?.();
       this.interrupt();
-    } else this.#typedAhead.push(() => this.#host.pressInPager?.(name, typed) || this.#pressNow(name, typed));
+    } else this.#typedAhead.push((pane) => pane.#host.pressInPager?.(name, typed) || pane.#pressNow(name, typed));
     return true;
   }
 
   paste(pasted: string): void {
-    this.#whenFree(() => {
-      const { terminal } = this;
+    this.#whenFree(({ terminal }) => {
       const room = lineLimit - terminal.editor.line.length;
       terminal.menu = undefined;
       terminal.editor = insert({ ...terminal.editor, search: undefined }, pasted.slice(0, room));
@@ -149,14 +148,14 @@ export class ShellPane {
 
   /** Replaces the command line with this command as soon as no command is running; does not run it. */
   suggest(command: string, cursor?: number): void {
-    this.#whenFree(() => this.#replaceLine(command, cursor));
+    this.#whenFree((pane) => pane.#replaceLine(command, cursor));
   }
 
   /** Like `suggest`, followed by Enter. */
   submit(line: string): void {
-    this.#whenFree(() => {
-      this.#replaceLine(line);
-      this.#pressNow('enter', '');
+    this.#whenFree((pane) => {
+      pane.#replaceLine(line);
+      pane.#pressNow('enter', '');
     });
   }
 
@@ -198,6 +197,16 @@ export class ShellPane {
     this.#running?.abort();
   }
 
+  /** Interrupts the command. The keys that were typed ahead go to the next pane, or are dropped if there is none. */
+  leave(next?: ShellPane): void {
+    const waiting = this.#typedAhead.splice(0);
+    this.interrupt();
+    if (!next) return;
+    next.#typedAhead.push(...waiting);
+    // The caller may be an effect of the tutor's machine, which takes no further event before it returns.
+    queueMicrotask(() => next.#handleTypedAhead());
+  }
+
   /** Discards an unfinished command, or interrupts a program that reads input. Resolves when the prompt is up to date. */
   async cancelInput(): Promise<void> {
     if (this.terminal.prompt === this.#homePrompt) return;
@@ -224,13 +233,13 @@ export class ShellPane {
     return userAndHostOf(this.terminal.prompt) === userAndHostOf(this.#homePrompt);
   }
 
-  #whenFree(action: () => void): void {
-    if (this.#isFree) action();
+  #whenFree(action: (pane: ShellPane) => void): void {
+    if (this.#isFree) action(this);
     else this.#typedAhead.push(action);
   }
 
   #handleTypedAhead(): void {
-    while (this.#typedAhead.length > 0 && this.#isFree) this.#typedAhead.shift()?.();
+    while (this.#typedAhead.length > 0 && this.#isFree) this.#typedAhead.shift()?.(this);
     this.#host.onChange();
   }
 

@@ -45,8 +45,8 @@ export const examEnglish = {
   /** @param how  the key or command that was used */
   endAgain: (untouched: number, flagged: number, how: string) =>
     `${untouched + flagged > 0 ? `Not begun: ${untouched}. Flagged: ${flagged}. ` : ''}${how} again ends the exam.`,
-  quitAgain: 'The exam is saved, and its clock stops. Press again to quit.',
-  quitUnsaved: 'The exam is not saved. Press again to quit.',
+  quitAgain: (how: string) => `${how} again quits. The exam is saved, and its clock stops.`,
+  quitUnsaved: (how: string) => `${how} again quits. The exam is not saved.`,
   shortSize: (name: string, tasks: number) => `${name}, ${tasks === 1 ? '1 task' : `${tasks} tasks`}`,
   unfinished: (exam: string, minutes: number) => `You have an unfinished exam: ${exam}, ${minutes} min left.`,
   aboutUnfinished: 'Your unfinished exam continues with its clusters, its files and the time that was left.',

@@ -1,6 +1,8 @@
 import { MODELLED_RELEASE } from '../../../sim/cluster/spec/releases.ts';
 import type { examEnglish } from './exam-en.ts';
 
+const decimal = (points: number) => String(Number(points.toFixed(1))).replace('.', ',');
+
 export const examSpanish: typeof examEnglish = {
   title: 'Examen de práctica',
   about:
@@ -40,9 +42,9 @@ export const examSpanish: typeof examEnglish = {
   noAid: (command) => `${command} no está disponible en un examen, porque ningún clúster real lo tiene.`,
   noSearch: 'La búsqueda no está disponible en un examen.',
   endAgain: (untouched, flagged, how) =>
-    `${untouched + flagged > 0 ? `Sin empezar: ${untouched}. Marcadas: ${flagged}. ` : ''}${how} otra vez termina el examen.`,
-  quitAgain: 'El examen está guardado y su reloj se para. Pulsa otra vez para salir.',
-  quitUnsaved: 'El examen no está guardado. Pulsa otra vez para salir.',
+    `${untouched + flagged > 0 ? `Sin empezar: ${untouched}. Marcadas: ${flagged}. ` : ''}Repite ${how} para terminar el examen.`,
+  quitAgain: (how) => `Repite ${how} para cerrar. El examen está guardado y su reloj se para.`,
+  quitUnsaved: (how) => `Repite ${how} para cerrar. El examen no está guardado.`,
   shortSize: (name, tasks) => `${name}, ${tasks === 1 ? '1 tarea' : `${tasks} tareas`}`,
   unfinished: (exam, minutes) => `Tienes un examen sin terminar: ${exam}, quedan ${minutes} min.`,
   aboutUnfinished: 'Tu examen sin terminar continúa con sus clústeres, sus archivos y el tiempo que quedaba.',
@@ -55,7 +57,7 @@ export const examSpanish: typeof examEnglish = {
   askToReplace: '¿Borrarlo y empezar uno nuevo? [s/N] ',
   askToOpen: '¿Abrir su resultado en vez de empezar un examen nuevo? [s/N] ',
   toContinue: (command) => `El examen está guardado. Para continuarlo: ${command}`,
-  continued: 'Tu examen continúa. La shell vuelve al portátil, a tu directorio de inicio.',
+  continued: 'Tu examen continúa. La shell vuelve a laptop, a tu directorio de inicio.',
   interrupted: (times) =>
     `El examen se interrumpió ${times === 1 ? 'una vez' : `${times} veces`}, y mientras tanto su reloj estuvo parado.`,
   wasInterrupted: 'interrumpido',
@@ -72,15 +74,15 @@ export const examSpanish: typeof examEnglish = {
   passMark: (needed) => `mínimo: ${needed} %`,
   distance: (lead) =>
     lead >= 0 ? 'Alcanzaste el mínimo para aprobar' : `A ${-lead} ${lead === -1 ? 'punto' : 'puntos'} de aprobar`,
-  points: (points, weight) => `${String(Number(points.toFixed(1))).replace('.', ',')} / ${weight}`,
+  points: (points, weight) => `${decimal(points)} / ${weight}`,
   lesson: (title) => `Lección: ${title}`,
   closeResult: 'Cerrar el resultado',
   byDomain: 'Por dominio',
   byCompetence: 'Por competencia, de peor a mejor',
   bySkill: 'Habilidades que costaron más puntos',
-  pointsLost: (points) => `${points} ${points === 1 ? 'punto' : 'puntos'}`,
+  pointsLost: (points) => `${decimal(points)} ${points === 1 ? 'punto' : 'puntos'}`,
   practise: 'Practícala ahora',
-  earned: (points, weight) => `${String(Number(points.toFixed(1))).replace('.', ',')} de ${weight} puntos.`,
+  earned: (points, weight) => `${decimal(points)} de ${weight} puntos.`,
   solution: 'Una solución',
   study: 'Para estudiar',
   shortCut: 'Un atajo que la tarea no permite.',

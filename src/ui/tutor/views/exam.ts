@@ -69,7 +69,8 @@ export function examResultOf({ allLessons, exam, state, text }: ViewModel): Exam
   const title = practiceFor(state.exam.plan.certificate);
   const result = exam?.result(state.language);
   const current = result?.tasks[state.exam.page - 1];
-  const waiting: ExamPage = { id: 'result', title: score, remark: title, blocks: [{ kind: 'notice', text: grading }] };
+  const progress = `${grading} ${exam?.gradedCount() ?? 0} / ${state.exam.marks.length}`;
+  const waiting: ExamPage = { id: 'result', title: score, remark: title, blocks: [{ kind: 'notice', text: progress }] };
   return {
     title,
     score: result ? `${result.percent} %` : '',

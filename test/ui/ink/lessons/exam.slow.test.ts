@@ -243,3 +243,19 @@ test('exit leaves a nested shell, and asks before it ends the exam; so does Ctrl
   app.press('ctrl+d');
   await sees('By domain:');
 }, 600_000);
+
+test('lines that are typed ahead of a change of task run in the new task, and none runs after the end', async () => {
+  const { screen, sees, type } = await open('en', { exam: examOf(2).exam });
+  type('\r');
+  await sees('Task 1 of 2');
+  type('touch one\rexam 2\rtouch two\rback\recho first: *\r');
+  await sees('first: one');
+  expect(screen()).not.toContain('two');
+  type('true\rexam end\rexam end\rtouch late\r');
+  await sees('The real exam asks');
+  type('n\r');
+  await sees('as you left it');
+  type('echo left: *\r');
+  await sees('left: one');
+  expect(screen()).not.toContain('late');
+});

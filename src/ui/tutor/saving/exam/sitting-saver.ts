@@ -154,13 +154,13 @@ export class SittingSaver {
   }
 
   /** Stops the clock, grades the tasks unless they have their grades, and adds the result to the progress unless it is there. */
-  async grade(): Promise<Grades> {
+  async grade(afterTask?: () => void): Promise<Grades> {
     const { progress } = this.#store;
     const { endedAt = new Date().toISOString(), leftMs = this.sitting.leftMs() } = this.#end ?? {};
     this.#end = { endedAt, leftMs };
     this.#clustersAtEnd = this.#clusters();
     this.save();
-    const grades = this.#result?.grades ?? (await gradeAll(this.sitting));
+    const grades = this.#result?.grades ?? (await gradeAll(this.sitting, afterTask));
     const score = examScoreOf(resultOf(this.sitting, grades, 'en', []), endedAt);
     if (!scoresIn(progress.progress).some(({ at }) => at === endedAt)) {
       progress.record(attemptsOfExam(this.sitting, grades, endedAt));
