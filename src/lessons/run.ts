@@ -91,7 +91,7 @@ export class Run implements LessonPlay {
     this.#shortCuts = watchShortCuts(world, kept?.inventory);
     this.#moments = new MomentWatch(world, kept?.moments);
     this.#solvedAtUs = new Map(this.#state.solved.map((goal) => [goal, world.now]));
-    this.#wasGraded = (kept?.state.solved.length ?? 0) > 0;
+    this.#wasGraded = (kept?.state.solved.length ?? 0) > 0 || lesson.review !== undefined;
     this.#clock = clock;
   }
 

@@ -109,7 +109,7 @@ export function resultOf(
       unmet: parts.filter(({ isMet }) => !isMet).map(({ text }) => text),
       situation,
       parts,
-      debrief: `\`\`\`sh\n${task.solutions[0]?.join('\n')}\n\`\`\`\n\n${note}`.trim(),
+      debrief: `\`\`\`sh\n${task.solutions[0]?.map((line) => `$ ${line}`).join('\n')}\n\`\`\`\n\n${note}`.trim(),
     };
   });
   // A saved sitting may have the domains of an earlier curriculum.

@@ -2,8 +2,10 @@
 import type { Files } from '../../platform/files.ts';
 import type { ShellOptions } from '../../shell/laptop/shell.ts';
 import type { World } from '../../sim/cluster/world.ts';
+import { SECOND } from '../../sim/lib/units.ts';
 import { createEvidenceRecorder } from '../goals/evidence.ts';
 import { unseen } from '../goals/goal-state.ts';
+import { stableSeconds } from '../goals/goals-in-copy.ts';
 import { type Lesson, type LessonLanguage, type LessonText, plainStep } from '../lesson.ts';
 import type { LessonPlay } from '../lesson-play.ts';
 import { createRun, Run } from '../run.ts';
@@ -13,12 +15,15 @@ import { enter, type Prepared } from '../start/prepare.ts';
 import { setUp } from '../start/set-up.ts';
 import { stepIdsOf } from '../step-after-edit.ts';
 import { repairGoals } from './repairs/goals.ts';
+import { whyWithGoals } from './review-why.ts';
 import type { SittingTask } from './sitting.ts';
 
 export interface ReviewRequest {
   readonly sat: SittingTask;
   /** A task that was never begun opens as it starts. */
   readonly isBegun: boolean;
+  /** For each goal of the task, in order, whether it held at grading. */
+  readonly wereMet: readonly boolean[];
   /** `text` is all that the task tells except its goals, Markdown. */
   words(language: LessonLanguage): { readonly title: string; readonly subject: string; readonly text: string };
 }
@@ -44,7 +49,11 @@ export function reviewOf(
     return start.fork();
   };
   const enterNow = (world: World, history: readonly string[] = []) =>
-    enter(world, { ...shellOptions, earlier: { history, inputsBefore: world.inputCount } });
+    enter(world, {
+      ...shellOptions,
+      replacements: [whyWithGoals(lesson)],
+      earlier: { history, inputsBefore: world.inputCount },
+    });
   let isAsLeft = request.isBegun;
   return {
     lesson,
@@ -57,6 +66,7 @@ export function reviewOf(
         enterNow(left.world.fork(), left.shell.history()),
         sat.cluster.before,
         copyOfStart,
+        Object.keys(sat.task.goals).filter((_, index) => request.wereMet[index]),
       );
     },
   };
@@ -88,9 +98,20 @@ function lessonOfReview({ sat: { task }, words }: ReviewRequest, source: Lesson 
 class ContinuedRun extends Run {
   readonly copyOfStart: () => Promise<World>;
 
-  /** @param inventory  from the start of the task */
-  constructor(lesson: Lesson, entered: Prepared, inventory: Inventory, copyOfStart: () => Promise<World>) {
-    const goals = Object.fromEntries(Object.keys(lesson.goals).map((id) => [id, { ...unseen, wasOpen: true }]));
+  /**
+   * @param inventory  from the start of the task
+   * @param met        the goals that held at grading, so that they need not prove again that they last
+   */
+  constructor(
+    lesson: Lesson,
+    entered: Prepared,
+    inventory: Inventory,
+    copyOfStart: () => Promise<World>,
+    met: readonly string[],
+  ) {
+    const open = { ...unseen, wasOpen: true };
+    const held = { ...open, met: true, since: entered.world.now - stableSeconds(lesson) * SECOND };
+    const goals = Object.fromEntries(Object.keys(lesson.goals).map((id) => [id, met.includes(id) ? held : open]));
     super(lesson, entered, undefined, {
       state: { ...AT_START, goals },
       stepIds: stepIdsOf(lesson),

@@ -3,6 +3,7 @@ import type { World } from '../../sim/cluster/world.ts';
 import { movesShell } from '../demonstration.ts';
 import type { Fix } from '../task/task.ts';
 import { commandsEqualTo } from '../texts/same-command.ts';
+import { removalsSince, reversalsSince } from './clean-up.ts';
 import { type OpenTask, tryFix } from './try-fix.ts';
 
 interface Progress {
@@ -15,6 +16,7 @@ interface Progress {
 
 /** Each line costs a trial, and the learner is waiting. */
 const MOST_LEFT_OUT = 3;
+const LONGEST_CLEAN_UP = 10;
 
 /** @returns lines that solve the task in this world; undefined if the solution does not */
 export async function fitSolution(world: World, task: OpenTask, progress: Progress): Promise<Fix | undefined> {
@@ -39,6 +41,30 @@ export async function fitSolution(world: World, task: OpenTask, progress: Progre
       if ((await tryFix(world, task, shorter, waitedSeconds + 1)).isSolved) lines = shorter;
     }
     return lines;
+  }
+  return undefined;
+}
+
+/** @returns the solution after commands that take back only what is in its way; undefined if that does not help */
+export async function fitAfterCleanUp(
+  world: World,
+  start: World,
+  task: OpenTask,
+  patienceSeconds: number,
+): Promise<Fix | undefined> {
+  const [whole = []] = task.solutions;
+  const helps = async (lines: Fix) =>
+    lines.length > 0 && (await tryFix(world, task, [...lines, ...whole], patienceSeconds)).isSolved;
+  const [removals, reversals] = [removalsSince(start, world), reversalsSince(start, world)];
+  for (const cleanUp of reversals.length > 0 ? [removals, [...reversals, ...removals]] : [removals]) {
+    if (cleanUp.length > LONGEST_CLEAN_UP || !(await helps(cleanUp))) continue;
+    let needed = cleanUp;
+    for (const line of cleanUp) {
+      const shorter = needed.filter((each) => each !== line);
+      if (await helps(shorter)) needed = shorter;
+    }
+    const solutions = [[...needed, ...whole]];
+    return fitSolution(world, { ...task, solutions }, { done: [], skipped: [], patienceSeconds });
   }
   return undefined;
 }

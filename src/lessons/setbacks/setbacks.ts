@@ -16,7 +16,7 @@ import { hasGoals, type LessonTask, stepsBetween, tasksOf } from '../tasks.ts';
 import { commandsEqualTo } from '../texts/same-command.ts';
 import { isSlowly } from '../texts/slowly.ts';
 import { damageIn, unownedObjects } from './damage.ts';
-import { fitSolution } from './fit-solution.ts';
+import { fitAfterCleanUp, fitSolution } from './fit-solution.ts';
 import { type Loss, LossFinder } from './loss-finder.ts';
 import type { OpenTask } from './try-fix.ts';
 
@@ -111,7 +111,7 @@ export class Setbacks {
       const done = points.filter(({ inputs }) => inputs < copy.inputCount).map(({ line }) => line);
       return fitSolution(copy, this.#task, { done, skipped, patienceSeconds: await this.finder.patienceIn(copy) });
     };
-    const here = setback ? undefined : await fitIn(world);
+    const here = setback ? undefined : ((await fitIn(world)) ?? (await this.#fitAfterCleanUp(world)));
     if (here) return { lines: [...wayHome, ...here] };
     const latest = setback && setback.wayBack !== 'restart' ? setback.wayBack.inputs : world.inputCount;
     const earlier = points.filter(({ inputs }) => inputs <= latest);
@@ -124,6 +124,12 @@ export class Setbacks {
     if (this.#run.copyOfStart) return { lines, wayBack: 'restart' };
     // A solution that fails even before the learner's first change would also fail after a restart.
     return first[0] && first[0] === points.at(-1) && skipped.length === 0 ? { lines } : { lines, wayBack: 'restart' };
+  }
+
+  /** Only for work that `undo` does not reach. */
+  async #fitAfterCleanUp(world: World): Promise<Fix | undefined> {
+    const start = await this.#run.copyOfStart?.();
+    return start && fitAfterCleanUp(world, start, this.#task, await this.finder.patienceIn(world));
   }
 
   /** Data is lost if the solution worked before this command, and does not work now. */

@@ -127,13 +127,13 @@ function* answerTo(world: World, context: Investigation, { answer, inquiry }: As
   yield* explained(question, faults, print);
 }
 
-/** The last request that the user saw fail, and the other problems; without any, what has been examined. */
-export function whyAnything(world: World, words: WhyWords): Answer {
+/** The last request that the user saw fail, and the other problems; without any, `otherwise` or what has been examined. */
+export function whyAnything(world: World, words: WhyWords, otherwise?: Answer): Answer {
   const copy = ownCopy(world);
-  return delivered(copy, aboutAnything(copy, words), words);
+  return delivered(copy, aboutAnything(copy, words, otherwise), words);
 }
 
-function* aboutAnything(world: World, words: WhyWords): Answer {
+function* aboutAnything(world: World, words: WhyWords, otherwise: Answer | undefined): Answer {
   const context = investigationOf(world, whyObject);
   yield* told(limitsMet({ world, context, inquiry: () => [] }), words);
   const request = lastFailedRequest(context);
@@ -141,7 +141,7 @@ function* aboutAnything(world: World, words: WhyWords): Answer {
   const known = request === undefined || isUnexplained(request) ? undefined : request.answer;
   const hasProblems = yield* problemsIn(world, context, words, known);
   yield* told(harmlessRefusals(context), words);
-  if (request === undefined && !hasProblems) yield* told(examinedIn(context), words);
+  if (request === undefined && !hasProblems) yield* otherwise ?? told(examinedIn(context), words);
 }
 
 /**

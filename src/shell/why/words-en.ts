@@ -18,6 +18,8 @@ export const whyEnglish = {
   notProven: (change: string) => `Perhaps related, but not proven: ${change}`,
   alsoNeeded: (change: string) => `It shows only because ${change}`,
   well: (subject: string) => `No fault found in ${subject}.`,
+  goalsUnmet: 'The cluster has no fault, but it is not as the task asks.',
+  goalUnmet: (goal: string) => `Not met: ${goal}`,
   examined: 'No fault found. Examined:',
   examinedStatus: 'components, machines, certificates; workloads, Services, routes and volumes',
   examinedControlPlanes: 'flags, keys, files and versions of the control planes, compared',

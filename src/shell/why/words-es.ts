@@ -19,6 +19,8 @@ export const whySpanish: WhyWords = {
   notProven: (change) => `Quizá tenga que ver, pero no está probado: ${change}`,
   alsoNeeded: (change) => `Solo se nota porque ${change}`,
   well: (subject) => `No se encontró ningún fallo en ${subject}.`,
+  goalsUnmet: 'El clúster no tiene fallos, pero no está como pide la tarea.',
+  goalUnmet: (goal) => `Sin cumplir: ${goal}`,
   examined: 'No se encontró ningún fallo. Se examinó:',
   examinedStatus: 'componentes, máquinas, certificados; cargas, Services, rutas y volúmenes',
   examinedControlPlanes: 'flags, claves, archivos y versiones de los planos de control, comparados',

@@ -12,7 +12,7 @@ export function notesOn(lesson: LessonView, text: Text): readonly Note[] {
   const { learning } = text;
   return [
     ...hints.map((hint): Note => ({ key: `hint ${hint}`, tone: 'hint', markdown: titled(text.lesson.hint, hint) })),
-    ...(solution.length > 0 ? [solutionNote(solution, text)] : []),
+    ...(solution.length > 0 ? [solutionNote(lesson, text)] : []),
     ...verdicts.map((verdict) => verdictNote(verdict, text)),
     ...(question ? replyNotes(question, lesson.stepIndex, text) : []),
     ...(ticket?.news ? [{ key: `news ${ticket.news}`, tone: 'right', markdown: ticket.news } as const] : []),
@@ -36,7 +36,8 @@ export function changesNote(entries: readonly string[], { lesson }: Text): Note 
   };
 }
 
-export function solutionNote(commands: readonly string[], { learning }: Text): Note {
+export function solutionNote({ offersRestart, solution: commands }: LessonView, { learning, review }: Text): Note {
+  if (offersRestart) return { key: 'solution after restart', tone: 'hint', markdown: review.needsRestart };
   const markdown = `**${learning.solution}:**\n\n${commandBlock(commands)}`;
   return { key: `solution ${commands.join('; ')}`, tone: 'hint', markdown };
 }

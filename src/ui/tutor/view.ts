@@ -103,6 +103,8 @@ export interface StepView {
   readonly shortCut: string;
   /** What the learner has destroyed, or that the solution does not work from here, and the way back. Markdown. */
   readonly setback?: string | undefined;
+  /** In a review: Enter offers `restart`, and the solution is printed after it. */
+  readonly offersRestart?: boolean;
   /** Remarks on the learner's fix, as from an experienced engineer, Markdown. */
   readonly remarks: readonly string[];
   /** Objects that this step's commands create, that later steps need and that do not exist yet. */

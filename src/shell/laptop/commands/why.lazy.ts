@@ -1,5 +1,6 @@
 /** `why OBJECT` traces a symptom to its cause, and `why URL` follows a request. Without either, it lists everything unhealthy. */
 import { objectsOf } from '../../../sim/cluster/observe/objects.ts';
+import type { World } from '../../../sim/cluster/world.ts';
 import { SECOND } from '../../../sim/lib/units.ts';
 import type { WhyLine } from '../../why/lines.ts';
 import { looksLikeUrl, requestOfUrl } from '../../why/requests/url.ts';
@@ -18,10 +19,23 @@ interface Options {
   readonly rest: string[];
 }
 
-export async function runWhy(args: readonly string[], io: CommandIo): Promise<number> {
+export interface UnmetGoal {
+  readonly sentence: string;
+  readonly found: string;
+  /** The request that the goal sends, if that is what fails. */
+  readonly request: { readonly client: string; readonly namespace: string; readonly url: string } | undefined;
+}
+
+/** @param findUnmet  gives the goals of a task that `why` alone reports if the cluster has no fault */
+export async function runWhy(
+  args: readonly string[],
+  io: CommandIo,
+  findUnmet?: () => Promise<readonly UnmetGoal[]>,
+): Promise<number> {
   const words = io.memory.language() === 'es' ? whySpanish : whyEnglish;
   const options = readOptions(args, io, words);
-  const found = typeof options === 'string' ? options : answer(options, io, words);
+  const unmet = (await findUnmet?.()) ?? [];
+  const found = typeof options === 'string' ? options : answer(options, io, words, unmet);
   if (typeof found === 'string') {
     io.stderr(`${found}\n`);
     return 1;
@@ -64,14 +78,31 @@ function answer(
   { from, headers, rest }: Options,
   { gateway: { world }, host }: CommandIo,
   words: WhyWords,
+  unmet: readonly UnmetGoal[],
 ): Answer | string {
+  const otherwise = unmet.length > 0 ? aboutGoals(world, unmet, words) : undefined;
   const { words: given, namespace } = splitNamespace(rest);
   const url = given.join(' ');
   if (from === undefined && Object.keys(headers).length === 0 && !(given.length === 1 && looksLikeUrl(url)))
-    return given.length === 0 ? whyAnything(world, words) : why(world, inNamespace(given.join(' '), namespace), words);
+    return given.length === 0
+      ? whyAnything(world, words, otherwise)
+      : why(world, inNamespace(given.join(' '), namespace), words);
   const request = requestOfUrl(url, headers);
   if (request === undefined) return url === '' ? words.needsUrl : words.badUrl(url);
   return whyRequest(world, { client: from ?? host, namespace }, request, words) ?? words.noClient(from ?? host);
+}
+
+/** Follows only the first request, because its way fills a small screen. */
+function* aboutGoals(world: World, unmet: readonly UnmetGoal[], words: WhyWords): Answer {
+  const line = (depth: number, text: string): WhyLine => ({ depth, text, atUs: undefined, isRoot: false });
+  yield line(0, words.goalsUnmet);
+  for (const { found, sentence } of unmet) {
+    yield line(0, words.goalUnmet(sentence));
+    if (found !== '') yield line(1, found);
+  }
+  const [first] = unmet.flatMap(({ request }) => request ?? []);
+  const request = first && requestOfUrl(first.url, {});
+  if (first && request) yield* whyRequest(world, first, request, words) ?? [];
 }
 
 function asText({ depth, text, atUs, isRoot, hop, command }: WhyLine, words: WhyWords): string {

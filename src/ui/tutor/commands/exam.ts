@@ -51,7 +51,8 @@ export function examCommands(tutor: Tutor) {
       const sat = tutor.exam.run?.tasks[exam().page - 1];
       if (isLoading) return;
       if (!graded || !sat) return tutor.say(text.exam.chooseTask);
-      const request = { sat, isBegun: graded.isBegun, words: reviewWords(sat, graded.task, textFor) };
+      const wereMet = graded.parts.map(({ isMet }) => isMet);
+      const request = { sat, isBegun: graded.isBegun, wereMet, words: reviewWords(sat, graded.task, textFor) };
       void tutor.load(tutor.workspaces.loadReview(request), text.exam.preparing);
     },
     endReview: () => tutor.workspaces.leave(),

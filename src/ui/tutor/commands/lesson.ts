@@ -1,5 +1,7 @@
 /** Effects on a lesson and its shell. `decisions/lesson.ts` says which word leads to which. */
 
+import { movesShell } from '../../../lessons/demonstration.ts';
+import { commandsEqualTo } from '../../../lessons/texts/same-command.ts';
 import { clip } from '../line.ts';
 import { changesNote, literal, solutionNote } from '../notes.ts';
 import { commandOnOffer } from '../step.ts';
@@ -86,8 +88,8 @@ export function lessonCommands(tutor: Tutor) {
     showLess: () => tutor.run?.showMore(false),
     printSolution: () =>
       withSolution(() => {
-        const note = solutionNote(tutor.run?.view(tutor.state.language).solution ?? [], tutor.text());
-        tutor.announcer.reply(note);
+        const lesson = tutor.run?.view(tutor.state.language);
+        if (lesson) tutor.announcer.reply(solutionNote(lesson, tutor.text()));
       }),
     printGoals() {
       const { allGoals = [], changeLog = [], goals: shown = [] } = tutor.state.lesson ?? {};
@@ -110,6 +112,7 @@ export function lessonCommands(tutor: Tutor) {
       const command = cluster.undo();
       if (!command) return tutor.say(tutor.text().learning.nothingToUndo);
       cluster.setPaused(isPaused);
+      offerSolutionFrom(command.line, tutor);
       const text = tutor.text();
       if (!tutor.project) return tutor.say(describeUndone(command, text));
       const changes = command.changes.filter(({ kind, subject }) => kind !== 'file' || !subject.includes('laptop'));
@@ -120,6 +123,18 @@ export function lessonCommands(tutor: Tutor) {
       );
     },
   };
+}
+
+/** Makes an undone command of the solution due again, with those that ran after it. */
+function offerSolutionFrom(line: string, tutor: Tutor): void {
+  const { lesson, reading } = tutor.state;
+  const solution = lesson?.solution ?? [];
+  const equal = commandsEqualTo(line, solution);
+  const undone = reading.ran.findLastIndex((index) => equal.includes(solution[index] ?? ''));
+  if (undone < 0) return;
+  // `undo` leaves the shell where it is.
+  for (const index of reading.ran.slice(undone))
+    if (!movesShell(solution[index] ?? '')) tutor.send({ type: 'command.failed', index });
 }
 
 /** Brings back the text, and adds the recent changes to it. */

@@ -98,7 +98,9 @@ function restart(now: Situation): Outcome[] {
   const { learning, project, review } = now.text;
   const usual = now.policy.isAfterExam ? review.askRestart : learning.ask.restart;
   const question = now.policy.grading === 'onTry' ? project.askRestart : usual;
-  return now.isConfirmed ? [{ type: 'restart.confirmed' }] : ask('restart', question(now.how), now);
+  return now.isConfirmed || now.state.lesson?.offersRestart
+    ? [{ type: 'restart.confirmed' }]
+    : ask('restart', question(now.how), now);
 }
 
 function next(lesson: LessonView, now: Situation, command: CommandId = 'next'): Outcome[] {

@@ -29,7 +29,7 @@ export type LessonEvent =
   /** The due command was put into the prompt. */
   | { readonly type: 'command.offered' }
   | { readonly type: 'command.entered'; readonly line: string }
-  /** The step's command with this index has failed by accident, so it is due again. */
+  /** The step's command with this index has failed by accident or was undone, so it is due again. */
   | { readonly type: 'command.failed'; readonly index: number }
   | { readonly type: 'restart.confirmed' };
 

@@ -17,6 +17,7 @@ import { clip } from '../line.ts';
 import { quoted } from '../notes.ts';
 import { type Language, textFor } from '../text/language.ts';
 import type { StepView } from '../view.ts';
+import { nameOf } from '../words.ts';
 
 /** Enough of a command to recognise it. */
 const longestName = 60;
@@ -137,6 +138,7 @@ export class SetbackWatch {
     const undos = this.#undosTo(wayBack);
     const cause = loss ? words[loss.how](quoted(clip(loss.name, longestName))) : words.noSolution;
     const lostGoal = lesson.texts[language].goals[loss?.goal ?? ''];
+    const offersRestart = lesson.review !== undefined && undos === 0 && step.solution.length > 0;
     return {
       ...step,
       setback: `${cause} ${undos === 0 ? words.restart : words.undo(undos)}`,
@@ -148,6 +150,7 @@ export class SetbackWatch {
       ),
       // Enter offers the solution once the learner is back.
       commands: step.solution.length > 0 ? [] : step.commands,
+      ...(offersRestart && { offersRestart, commands: [nameOf('restart', language)], hosts: [] }),
     };
   }
 

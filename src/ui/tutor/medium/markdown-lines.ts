@@ -71,9 +71,10 @@ function oneBlock(token: Token, width: number, painter: Painter): string[] {
   }
 }
 
-/** Long commands are wrapped and indented, never cut, because the learner has to type them. */
+/** Long commands are wrapped and indented, never cut, because the learner has to type them. A line of YAML keeps its indentation. */
 export function codeLines(line: string, width: number, painter: Painter): string[] {
-  const rows = cells(line) <= width - 2 ? [line] : wrap(line, width - 4);
+  const indent = ' '.repeat(Math.min(line.length - line.trimStart().length, width / 3));
+  const rows = cells(line) <= width - 2 ? [line] : wrap(line, width - 4 - indent.length).map((row) => indent + row);
   return rows.map((row, index) => `${index === 0 ? '  ' : '    '}${painter.paint('code', row)}`);
 }
 

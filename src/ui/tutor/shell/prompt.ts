@@ -38,6 +38,10 @@ export function openPrompt(tutor: Tutor, shell: TutorShell, history: readonly st
       tutor.give(policy.isAfterExam ? 'endReview' : 'endLook');
       return true;
     }
+    if (policy.isAfterExam && /^exam(\s|$)/.test(typed)) {
+      tutor.say(text.review.examIsOver);
+      return true;
+    }
     const { word, argument = '' } = readWord(line, policy.words) ?? {};
     if (!word) return false;
     const [name = ''] = typed.split(/\s/, 1);

@@ -8,8 +8,10 @@ const helpEnglish: readonly (readonly [string, string])[] = [
 export const reviewEnglish = {
   found: (finding: string) => `Found: ${finding}`,
   title: (number: number) => `Review of task ${number}`,
-  asLeft: 'The cluster is as you left it. Your score stays. `exit` goes back.',
+  asLeft: 'The cluster is as you left it in the exam. Your score stays. `exit` goes back.',
   asItStarts: 'The cluster is as the task starts. Your score stays. `exit` goes back.',
+  examIsOver: 'The exam is over. `exit` goes back to the result, with the other tasks.',
+  needsRestart: 'The solution needs the cluster as the task starts. It follows after `restart`.',
   toResult: 'back to the result',
   takeBack: 'Take that back, or begin the task again with `restart`.',
   askRestart: (how: string) => `Type \`${how}\` again to get the cluster as the task starts.`,
@@ -24,8 +26,10 @@ export const reviewEnglish = {
 export const reviewSpanish: typeof reviewEnglish = {
   found: (finding) => `Al calificar: ${finding}`,
   title: (number) => `Revisión de la tarea ${number}`,
-  asLeft: 'El clúster está como lo dejaste. Tu nota no cambia. Vuelve con `exit`.',
+  asLeft: 'Todo está como lo dejaste en el examen. Tu nota no cambia. Vuelve con `exit`.',
   asItStarts: 'El clúster está como al empezar. Tu nota no cambia. Vuelve con `exit`.',
+  examIsOver: 'El examen terminó. Con `exit` vuelves al resultado y a las otras tareas.',
+  needsRestart: 'La solución necesita el clúster como al empezar. La verás tras `reiniciar`.',
   toResult: 'volver al resultado',
   takeBack: 'Reviértelo, o empieza la tarea de nuevo con `reiniciar`.',
   askRestart: (how) => `Escribe \`${how}\` otra vez para tener el clúster como al empezar la tarea.`,

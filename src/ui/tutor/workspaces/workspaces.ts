@@ -104,6 +104,7 @@ export class Workspaces {
     }
     if (!run) return;
     this.#interrupt();
+    const isForSolution = tutor.state.lesson?.offersRestart;
     void tutor.load(
       run.restart().then(() => {
         if (tutor.run !== run) return;
@@ -111,6 +112,7 @@ export class Workspaces {
         const { policy, text } = tutor.model();
         const { restarted } = text[run.project ? 'project' : 'lesson'];
         tutor.say(policy.isAfterExam ? text.review.asItStarts : restarted);
+        if (isForSolution) tutor.give('solution');
       }),
     );
   }

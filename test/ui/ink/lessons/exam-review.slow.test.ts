@@ -104,12 +104,33 @@ test('a short cut of the exam still counts in the review, until the task is rest
   expect(app.tutor.state.lesson?.shortCut).toBe(shortCut);
   await app.run('solution');
   await app.sees('The solution does not work from here');
-  await app.run('restart');
-  await app.run('restart');
-  await app.sees('The cluster is as the task starts');
+  expect(app.screen()).not.toContain('One way to fix it');
+  app.press('enter', 'enter');
+  await app.sees(/The cluster is as the task starts[\s\S]*One way to fix it/);
   await followSolution(app);
   await app.run('study');
   await vi.waitUntil(() => app.tutor.state.lesson?.id === task.study[0]);
+}, 600_000);
+
+test('why names the unmet goal, and the solution deletes only the object that is in its way', async () => {
+  const { app, task } = await sit('exam-external-name');
+  for (const line of [...task.decoys!.at(-1)!, 'kubectl create configmap mine']) await app.run(line);
+  await handIn(app);
+  await openCluster(app);
+  expect(app.tutor.state.lesson?.goals.at(-1)?.state).toBe('met');
+  await app.run('exam 3');
+  await app.sees('The exam is over');
+  await app.run('why');
+  await app.sees('Not met: ');
+  await app.run('solution');
+  await app.sees('One way to fix it');
+  const [removal = '', ...rest] = app.tutor.state.lesson?.solution ?? [];
+  expect(removal).toContain('delete service');
+  expect(rest).toEqual(task.solutions[0]);
+  await app.run(removal);
+  await app.run('undo');
+  await app.sees(`▸ ${removal}`);
+  await followSolution(app);
 }, 600_000);
 
 test("the task of a pack's lesson has that lesson's hints, and does not count as the lesson", async () => {

@@ -1,9 +1,11 @@
 /** Paints the blocks of a practice exam's pages as lines, for the tutor's screen and for the plain shell. */
+
 import { cells, clip, neutraliseLine, toWidth, wrap } from '../../../tutor/line.ts';
 import { composeMarkdown } from '../../../tutor/medium/markdown-lines.ts';
 import type { Bars, ExamBlock, ExamPage, PlanBlock, ScoreBlock, TaskPart } from '../../../tutor/views/exam-blocks.ts';
 import { healthStyle, type Style, type Theme } from '../../theme.ts';
 import { bigLetters } from '../big-letters.ts';
+import { breakCommands } from './break-commands.ts';
 
 export interface PageLook {
   readonly width: number;
@@ -50,7 +52,7 @@ function sectionsOf(block: ExamBlock, remark: string, look: PageLook): string[][
       return [listLines(block.title, items, look)];
     }
     case 'markdown':
-      return [titled(block.title, composeMarkdown(block.text, width, theme), theme)];
+      return [titled(block.title, composeMarkdown(breakCommands(block.text, width - 2), width, theme), theme)];
     case 'command':
       return [titled(block.title, wrap(block.text, width), theme)];
     case 'buttons':

@@ -1,0 +1,41 @@
+/** `why` in the review of a task. Most wrong answers break nothing, so it also gets the goals that are not met. */
+import type { ShellCommand } from '../../shell/laptop/command.ts';
+import { completeWhy, runWhy, type UnmetGoal } from '../../shell/laptop/commands/why.lazy.ts';
+import { partsOfTarget } from '../../sim/cluster/observe/objects.ts';
+import type { World } from '../../sim/cluster/world.ts';
+import { disclosed } from '../goals/findings.ts';
+import { checkGoal } from '../goals/goal-check.ts';
+import { check } from '../goals/goals.ts';
+import type { Lesson, LessonLanguage } from '../lesson.ts';
+import type { Predicate } from '../task/goal.ts';
+
+export function whyWithGoals(lesson: Lesson): ShellCommand {
+  return {
+    name: 'why',
+    complete: completeWhy,
+    run: (args, io) => runWhy(args, io, () => unmetGoalsIn(io.gateway.world, lesson, io.memory.language())),
+  };
+}
+
+async function unmetGoalsIn(world: World, lesson: Lesson, language: LessonLanguage): Promise<UnmetGoal[]> {
+  const unmet: UnmetGoal[] = [];
+  for (const [id, { predicate, and = [] }] of Object.entries(lesson.goals)) {
+    // The judge of an incident plays a whole night.
+    if (predicate.kind === 'judged') continue;
+    const finding = await checkGoal(lesson, id, (each) => check(world, each));
+    if (finding.met) continue;
+    unmet.push({
+      sentence: (lesson.texts[language].goals[id] ?? id).replaceAll('`', ''),
+      found: disclosed(finding, 'explained')[language],
+      request: requestOf([predicate, ...and][finding.passed ?? -1]),
+    });
+  }
+  return unmet;
+}
+
+function requestOf(predicate: Predicate | undefined): UnmetGoal['request'] {
+  if (predicate?.kind !== 'reach') return undefined;
+  const { from, to: url } = predicate;
+  const { name, namespace } = partsOfTarget(from);
+  return { url, namespace, client: from.startsWith('pod/') ? `pod/${name}` : from };
+}
