@@ -23,7 +23,7 @@ goals:
         has: { spec: { template: { metadata: { labels: { app: <app> } }, spec: { containers: [{ image: "nginx:<tag>" }] } } } }
   share:
     en: It gets <tenths>0 % of the requests. Both Deployments together have 10 pods.
-    es: Recibe el <tenths>0 % de las peticiones. Entre los dos Deployments suman 10 pods.
+    es: El canary debe recibir el <tenths>0 % de las peticiones. Entre los dos Deployments suman 10 pods.
     check:
       like: { target: deployment/<ns>/<canary>, ready: true, has: { spec: { replicas: <tenths>, template: { metadata: { labels: { app: <app> } } } } } }
       and:

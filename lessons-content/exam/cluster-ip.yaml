@@ -15,7 +15,7 @@ goals:
     check: { like: { target: service/<ns>/<service>, has: { spec: { type: ClusterIP, ports: [{ port: <port> }] } } } }
   reached:
     en: It leads to the port on which the pods of the Deployment `<app>` listen. You can test it from the pod `<client>`.
-    es: Lleva al puerto en el que escuchan los pods del Deployment `<app>`. Puedes probarlo desde el pod `<client>`.
+    es: Debe llevar al puerto en el que escuchan los pods del Deployment `<app>`. Puedes probarlo desde el pod `<client>`.
     check:
       endpoints: { target: service/<ns>/<service>, of: [deployment/<ns>/<app>] }
       and: [{ reach: { from: pod/<ns>/<client>, to: "http://<service>:<port>/", says: <page> } }]
@@ -27,7 +27,7 @@ goals:
         [ -e /opt/answer ] || missing /opt/answer
         seen=$(xargs < /opt/answer); name=<service>.<ns>.svc.cluster.local
         echo "$seen" | grep -qxF -e $name -e $name. ||
-          found "/opt/answer says %s, not $name." "/opt/answer dice %s, no $name." "$seen"
+          found "/opt/answer says %s, not $name." "/opt/answer dice %s, no $name." "$(lines /opt/answer)"
 solutions:
   - |
     kubectl -n <ns> describe deployment <app>

@@ -11,7 +11,7 @@ setup: |
 goals:
   map:
     en: Create the ConfigMap `<config>` with the key `mode` set to `<mode>`, and the key `app.ini` from the file `/opt/app.ini`.
-    es: Crea el ConfigMap `<config>` con la clave `mode` en `<mode>` y la clave `app.ini` con el archivo `/opt/app.ini`.
+    es: Crea el ConfigMap `<config>`. Su clave `mode` lleva el valor `<mode>`, y su clave `app.ini`, el archivo `/opt/app.ini`.
     check: { like: { target: configmap/<ns>/<config>, has: { data: { mode: <mode>, app.ini: { $has: workers=<workers> } } } } }
   variable:
     en: In the Deployment `<app>`, take the variable `APP_MODE` from the key `mode`.

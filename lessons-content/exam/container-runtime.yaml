@@ -23,7 +23,7 @@ goals:
         [ ${#id} -ge 12 ] && [[ $real == containerd://"${id#containerd://}"* ]] ||
           found "/opt/answer says %s, but the container has the ID ${real:13:13}." \
             "/opt/answer dice %s, pero el contenedor tiene el ID ${real:13:13}." \
-            "$id"
+            "$(lines /opt/answer)"
   log:
     en: Write that container’s log to `/opt/<app>.log`.
     es: Escribe el log de ese contenedor en `/opt/<app>.log`.

@@ -17,7 +17,7 @@ goals:
     check: { like: { target: deployment/<ns>/<app>, has: { spec: { template: { metadata: { labels: { tier: <tier> } } } } } } }
   budget:
     en: Create the PodDisruptionBudget `<budget>` for these pods, with `minAvailable` set to <least>.
-    es: Crea el PodDisruptionBudget `<budget>` para esos pods, con `minAvailable` en <least>.
+    es: Crea el PodDisruptionBudget `<budget>` para esos pods, con el valor <least> en `minAvailable`.
     check:
       like: { target: pdb/<ns>/<budget>, has: { spec: { minAvailable: <least> }, status: { expectedPods: <count> } } }
       and:

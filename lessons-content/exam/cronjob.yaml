@@ -17,6 +17,12 @@ goals:
             suspend: false
             schedule: { $any: ["<minute> <hour> * * *", "<minute> <hour> */1 * *", "<minute> <hour> * * 0-6"] }
             jobTemplate: { spec: { template: { spec: { containers: [{ image: "busybox:1.37", $any: [{ command: { $has: date } }, { args: { $has: date } }] }] } } } }
+    diagnosis: |
+      cron=$(kubectl -n <ns> get cronjob <cron> -o json) || exit
+      seen=$(echo "$cron" | jq -r '.spec.jobTemplate.spec.template.spec.containers[] | .command + .args // [] | join(" ")')
+      [[ $seen == *date* ]] ||
+        found "As its command, the container has %s, not date." \
+          "El comando de su contenedor es %s, no date." "$seen"
   history:
     en: Two runs never overlap, and <kept> successful Jobs are kept.
     es: Dos ejecuciones nunca se solapan, y se conservan <kept> Jobs correctos.

@@ -17,7 +17,7 @@ goals:
       like: { target: daemonset/<ns>/<app>, has: { spec: { template: { spec: { containers: [{ resources: { requests: { cpu: <cpu>m, memory: <memory>Mi } } }] } } } } }
   everywhere:
     en: It runs on all nodes, also on the control plane. Do not change the nodes.
-    es: Corre en todos los nodos, también en el control plane. No cambies los nodos.
+    es: Debe correr en todos los nodos, también en el control plane. No cambies los nodos.
     check:
       like: { target: daemonset/<ns>/<app>, has: { status: { numberReady: 2 } } }
       and: [{ like: { target: node/cp-1, has: { spec: { taints: [{ key: node-role.kubernetes.io/control-plane, effect: NoSchedule }] } } } }]

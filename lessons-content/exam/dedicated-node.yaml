@@ -33,6 +33,19 @@ goals:
                   - nodeSelector: { team: <team> }
                   - affinity: { nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: { $has: <team> } } }
       and: [{ containers: { pods: <ns>/<app>-, host: <node>, count: <count> } }]
+    diagnosis: |
+      object=$(kubectl -n <ns> get deployment <app> -o json) || exit
+      read_spec() { echo "$object" | jq -er ".spec.template.spec | $1"; }
+      read_spec 'tostring | contains("<node>")' &&
+        found "The pods select <node> by its name, and must use only the label team=<team>." \
+          "Los pods eligen <node> por su nombre, y solo deben usar el label team=<team>."
+      seen=$(read_spec '[.tolerations[]? | "\(.key // "*")=\(if .operator == "Exists" then "*" else .value // "" end):\(.effect // "*")"] | join(" ")')
+      echo "$seen" | grep -qE '(^| )(team|[*])=(<team>|[*]):(NoSchedule|[*])' ||
+        found "The pods do not tolerate the taint team=<team>:NoSchedule. They tolerate %s." \
+          "Los pods no toleran el taint team=<team>:NoSchedule. Toleran %s." "$seen"
+      read_spec '.nodeSelector // .affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution' ||
+        found "The pods may run on other nodes too: they have no nodeSelector and no required node affinity for team=<team>." \
+          "Los pods también pueden correr en otros nodos: no tienen nodeSelector ni node affinity obligatoria para team=<team>."
 solutions:
   - |
     kubectl label node <node> team=<team>

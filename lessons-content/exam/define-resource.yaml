@@ -20,7 +20,7 @@ goals:
         has: { spec: { versions: [{ schema: { openAPIV3Schema: { properties: { spec: { properties: { keepDays: { type: integer } } } } } } }] } }
   object:
     en: Create the Backup `<name>` with `keepDays` set to <days>.
-    es: Crea el Backup `<name>` con `keepDays` en <days>.
+    es: Crea el Backup `<name>` con el valor <days> en `keepDays`.
     check: { like: { target: backups.<group>.example.com/<ns>/<name>, has: { spec: { keepDays: <days> } } } }
 solutions:
   - |

@@ -24,6 +24,11 @@ goals:
               found "<client> does not get the page from http://<alias>. The externalName is %s." \
                 "<client> no recibe la página de http://<alias>. El externalName es %s." \
                 "$(kubectl -n <ns> get service <alias> -o jsonpath='{.spec.externalName}')"
+    diagnosis: |
+      seen=$(kubectl -n <ns> get service <alias> -o jsonpath='{.spec.externalName}') && [ -n "$seen" ] || exit
+      [ "${seen%.}" = <app>.<far>.svc.cluster.local ] || kubectl -n <ns> exec <client> -- nslookup "${seen%.}." ||
+        found "The externalName %s does not resolve. DNS adds no search domain to it, so it must be complete: <app>.<far>.svc.cluster.local." \
+          "El externalName %s no se resuelve. El DNS no le añade dominios de búsqueda, así que debe ser completo: <app>.<far>.svc.cluster.local." "$seen"
   server:
     en: Write the address of the name server that this pod uses to `/opt/answer`.
     es: Escribe en `/opt/answer` la dirección del servidor DNS que usa ese pod.

@@ -32,6 +32,10 @@ goals:
         [ "$seen" = "$(printf '%s\n' <first> <third> | sort)" ] ||
           found "The annotation is on %s, but belongs on <first> and <third> only." \
             "La anotación está en %s, pero solo deben tenerla <first> y <third>." "$seen"
+    diagnosis: |
+      [ -n "$(kubectl -n <ns> get pods -l owner=<owner> -o name)" ] && [ -z "$(kubectl -n <ns> get pods -o jsonpath='{..annotations.owner}')" ] &&
+        found "The pods have owner=<owner> as a label, not as an annotation." \
+          "Los pods tienen owner=<owner> como label, no como anotación."
 solutions:
   - |
     kubectl -n <ns> get pods -l 'team=<team>,env notin (test)' -o name > /opt/pods

@@ -37,6 +37,11 @@ goals:
             seen=$(helm -n <ns> get values <release>)
             echo "$seen" | grep -q 'replicaCount.*<count>' ||
               found "helm get values shows %s, without replicaCount: <count>." "helm get values muestra %s, sin replicaCount: <count>." "$seen"
+    diagnosis: |
+      values=$(helm -n <ns> get values <release>) || exit
+      echo "$values" | grep -q '^replicaCount.*<count>' ||
+        found "The values of the release set %s, but this chart needs replicaCount: <count>." \
+          "Los values de la release definen %s, pero este chart necesita replicaCount: <count>." "$(echo "$values" | grep -vE '^(USER-SUPPLIED|null)')"
 solutions:
   - |
     helm repo add <repo> https://stefanprodan.github.io/podinfo

@@ -32,6 +32,15 @@ goals:
         target: pod/<ns>/<app>
         ready: true
         has: { spec: { containers: [{ $any: [{ command: [{ $has: sleep }, 3600] }, { command: [{ $any: [sleep 3600, exec sleep 3600] }] }] }] } }
+    diagnosis: |
+      pod=$(kubectl -n <ns> get pod <app> -o json) || exit
+      seen=$(echo "$pod" | jq -r '.spec.containers[0] | .command + .args // [] | join(" ")')
+      echo "$pod" | jq -e '.spec.containers[0].command' ||
+        found "The container has no command, so the entrypoint of the image still runs. As args, it gets %s." \
+          "El contenedor no tiene command, así que sigue corriendo el entrypoint de la imagen, con los args %s." "$seen"
+      [[ $seen == *'sleep 3600' ]] ||
+        found "The container runs %s, not sleep 3600." \
+          "El contenedor ejecuta %s, no sleep 3600." "$seen"
 solutions:
   - |
     kubectl -n <ns> create secret docker-registry <secret> --docker-server=registry.example.com --docker-username=<user> --docker-password=<password>

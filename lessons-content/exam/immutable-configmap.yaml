@@ -24,7 +24,7 @@ goals:
               found "configmap/<other> has the keys %s, not only REGION." "configmap/<other> tiene las claves %s, no solo REGION." "$seen"
   changed:
     en: The ConfigMap `<config>` is immutable already. Set its key `MODE` to `<new>`. It keeps its name and its other key, and ends up immutable.
-    es: El ConfigMap `<config>` ya es inmutable. Pon su clave `MODE` en `<new>`. Conserva su nombre y su otra clave, y queda inmutable.
+    es: El ConfigMap `<config>` ya es inmutable. Dale a su clave `MODE` el valor `<new>`. Conserva su nombre y su otra clave, y queda inmutable.
     check: { like: { target: configmap/<ns>/<config>, has: { immutable: true, data: { MODE: <new>, WORKERS: "<workers>" } } } }
   used:
     en: The pod of the Deployment `<app>` gets the new value from that ConfigMap.
@@ -35,8 +35,20 @@ goals:
         - succeeds: |
             seen=$(kubectl -n <ns> exec deployment/<app> -- printenv MODE)
             echo "$seen" | grep -qx <new> ||
-              found "In the running pod, printenv MODE gives %s, not <new>. A pod reads its variables only when it starts." \
-                "En el pod en marcha, printenv MODE da %s, no <new>. Un pod solo lee sus variables al arrancar." "$seen"
+              found "In the running pod, printenv MODE gives %s, not <new>." \
+                "En el pod en marcha, printenv MODE da %s, no <new>." "$seen"
+            [ "$(kubectl -n <ns> exec deployment/<app> -- printenv MODE | wc -l)" = 1 ] ||
+              found "In the running pod, MODE has a line break besides <new>." "En el pod en marcha, MODE tiene un salto de línea además de <new>."
+    diagnosis: |
+      object=$(kubectl -n <ns> get deployment <app> -o json) || exit
+      read_spec() { echo "$object" | jq -er ".spec.template.spec | $1"; }
+      read_spec 'any(.containers[].env[]?; .name == "MODE" and .value)' &&
+        found "The Deployment sets MODE to a fixed value, and does not take it from the ConfigMap <config>." \
+          "El Deployment da a MODE un valor fijo, y no lo toma del ConfigMap <config>."
+      read_spec '.containers | tostring | contains("<config>")' && seen=$(kubectl -n <ns> exec deployment/<app> -- printenv MODE) || exit
+      [ "$seen" != <new> ] && [ "$(kubectl -n <ns> get configmap <config> -o jsonpath='{.data.MODE}')" = <new> ] &&
+        found "The ConfigMap has the new value, but the running pod still has %s. A pod reads its variables only when it starts." \
+          "El ConfigMap tiene el valor nuevo, pero el pod en marcha todavía tiene %s. Un pod solo lee sus variables al arrancar." "$seen"
 solutions:
   - |
     kubectl -n <ns> patch configmap <other> -p '{"immutable":true}'

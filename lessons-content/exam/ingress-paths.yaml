@@ -29,10 +29,24 @@ goals:
       and:
         - reach: { from: laptop, to: "http://<site>.example/<path>/", says: <back> }
         - reach: { from: laptop, to: "http://<site>.example/<path>/1", says: <back> }
+    diagnosis: |
+      kubectl -n <ns> get ingress <name> -o json | jq -r '.spec.rules[]?.http.paths[]? | select(.path == "/<path>").pathType' | xargs | grep -qx Exact &&
+        found "The path /<path> has the pathType Exact, so the paths below it do not match. It needs Prefix." \
+          "La ruta /<path> tiene el pathType Exact, así que no abarca las rutas que cuelgan de ella. Necesita Prefix."
+      seen=$(kubectl -n <ns> get ingress <name> -o json | jq -r '.spec.rules[]?.http.paths[]?.backend.service | select(.name == "<back>").port.number // empty')
+      [ -z "$seen" ] || echo "$seen" | grep -qx <port> ||
+        found "The Ingress names the port %s of the Service <back>, whose port is <port>." \
+          "El Ingress nombra el puerto %s del Service <back>, cuyo puerto es el <port>." "$seen"
   rest:
     en: All other paths go to the Service `<front>`.
     es: Las demás rutas van al Service `<front>`.
     check: { reach: { from: laptop, to: "http://<site>.example/any/page", says: <front> } }
+    diagnosis: |
+      ingress=$(kubectl -n <ns> get ingress <name> -o json) || exit
+      seen=$(echo "$ingress" | jq -r '[.spec.rules[]?.http.paths[]? | "\(.path) (\(.pathType)) → \(.backend.service.name)"] | join(", ")')
+      echo "$seen" | grep -qE '(^| )/ .(Prefix|ImplementationSpecific). → <front>(,|$)' ||
+        found "The Ingress has %s, but not / (Prefix) → <front>." \
+          "El Ingress tiene %s, pero no / (Prefix) → <front>." "$seen"
 solutions:
   - |
     kubectl -n <ns> get ingressclasses,services

@@ -39,7 +39,7 @@ goals:
               "$(curl -sSk -m 3 https://<site>.example/a)"
   tls:
     en: It serves `https://<site>.example` with that certificate.
-    es: Sirve `https://<site>.example` con ese certificado.
+    es: Debe servir `https://<site>.example` con ese certificado.
     check:
       succeeds: |
         seen=$(curl -sS -m 3 --cacert /opt/tls.crt https://<site>.example/)

@@ -19,10 +19,21 @@ goals:
     check: { like: { target: deployment/<ns>/<app>, has: { spec: { template: { spec: { initContainers: [{ name: <init>, image: "busybox:1.37" }] } } } } } }
   page:
     en: It writes `<word>-<code>` to `index.html` in an emptyDir, so that the pod `<client>` gets this text from `http://<app>`.
-    es: Escribe `<word>-<code>` en `index.html`, en un emptyDir, de modo que el pod `<client>` reciba ese texto de `http://<app>`.
+    es: Este debe escribir `<word>-<code>` en `index.html`, en un emptyDir, de modo que el pod `<client>` reciba ese texto de `http://<app>`.
     check:
       like: { target: deployment/<ns>/<app>, has: { spec: { template: { spec: { volumes: [{ emptyDir: {} }], initContainers: [{ $has: index.html, volumeMounts: [{}] }] } } } } }
       and: [{ reach: { from: pod/<ns>/<client>, to: "http://<app>/", says: <word>-<code> } }]
+    diagnosis: |
+      object=$(kubectl -n <ns> get deployment <app> -o json) || exit
+      read_spec() { echo "$object" | jq -er ".spec.template.spec | $1"; }
+      seen=$(read_spec '(.containers + .initContainers)[] | select(.name == "<init>") | [.volumeMounts[]?.mountPath] | join(" ")') || exit
+      [ -n "$seen" ] ||
+        found "The init container <init> mounts no volume, so what it writes is lost." \
+          "El init container <init> no monta ningún volumen, así que lo que escribe se pierde."
+      seen=$(read_spec '(.containers + .initContainers)[] | select(.name == "nginx") | [.volumeMounts[]?.mountPath] | join(" ")') || exit
+      [[ $seen == */usr/share/nginx* ]] ||
+        found "nginx serves /usr/share/nginx/html, but its container mounts %s." \
+          "nginx sirve /usr/share/nginx/html, pero su contenedor monta %s." "$seen"
 solutions:
   - |
     kubectl -n <ns> patch deployment <app> -p '

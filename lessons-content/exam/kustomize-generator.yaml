@@ -23,7 +23,9 @@ goals:
         kubectl kustomize /opt/<app> > /tmp/built ||
           found "kubectl kustomize says %s." "kubectl kustomize dice %s."
         seen=$(grep POOL_SIZE /tmp/built) ||
-          found "The kustomization generates nothing with POOL_SIZE." "La kustomization no genera nada con POOL_SIZE."
+          found "The key POOL_SIZE is missing: the kustomization generates %s." \
+            "Falta la clave POOL_SIZE: la kustomization genera %s." \
+            "$(sed -n '/^data:/,/^kind:/s/^  //p' /tmp/built)"
         echo "$seen" | grep -q 'POOL_SIZE.*<size>' ||
           found "The kustomization generates %s, not the value <size>." "La kustomization genera %s, no el valor <size>." "$seen"
         grep -q ' <config>-' /tmp/built ||
@@ -39,8 +41,14 @@ goals:
         - succeeds: |
             seen=$(kubectl -n <ns> exec deployment/<app> -- printenv POOL_SIZE)
             echo "$seen" | grep -qx <size> ||
-              found "In the running pod, printenv POOL_SIZE gives %s, not <size>. A pod reads its variables only when it starts." \
-                "En el pod en marcha, printenv POOL_SIZE da %s, no <size>. Un pod solo lee sus variables al arrancar." "$seen"
+              found "In the running pod, printenv POOL_SIZE gives %s, not <size>." \
+                "En el pod en marcha, printenv POOL_SIZE da %s, no <size>." "$seen"
+    diagnosis: |
+      name=$(kubectl -n <ns> get deployment <app> -o jsonpath='{..configMapRef.name}') && map=$(kubectl -n <ns> get configmap "$name" -o json) || exit
+      seen=$(echo "$map" | jq -r '.data // {} | to_entries[] | "\(.key)=\(.value)"')
+      echo "$seen" | grep -qx POOL_SIZE=<size> ||
+        found "The Deployment reads the ConfigMap $name, which has %s, not POOL_SIZE=<size>." \
+          "El Deployment lee el ConfigMap $name, que tiene %s, no POOL_SIZE=<size>." "$seen"
 solutions:
   - |
     cat >> /opt/<app>/kustomization.yaml <<EOF

@@ -38,6 +38,17 @@ goals:
             policyTypes: [Egress]
             egress: [{ $any: [{ ports: [{ protocol: TCP, port: { $any: [53, dns-tcp, null] } }] }, { ports: null, to: { $has: kube- } }] }]
       and: [{ reach: { from: pod/<ns>/<app>, to: "http://<db>/" } }]
+    diagnosis: |
+      object=$(kubectl -n <ns> get networkpolicy <policy> -o json) || exit
+      read_spec() { echo "$object" | jq -er ".spec | $1"; }
+      read_spec '.policyTypes | index("Egress")' || exit
+      read_spec 'any(.egress[]?; .ports == null and (.to == null or (.to | tostring | contains("kube-"))))' && exit
+      seen=$(read_spec '[.egress[]?.ports[]? | "\(.protocol) \(.port // "*")"] | join(", ")')
+      for protocol in UDP TCP; do
+        echo "$seen" | grep -qE "$protocol (53|dns|dns-tcp|[*])(,|$)" ||
+          found "No egress rule allows $protocol to port 53, which DNS needs. The ports in the rules are %s." \
+            "Ninguna regla de egress permite $protocol al puerto 53, que el DNS necesita. Los puertos de las reglas son %s." "$seen"
+      done
 solutions:
   - |
     kubectl -n <ns> apply -f - <<EOF

@@ -24,6 +24,18 @@ goals:
         - objects: { kind: networkpolicies, namespace: <ns>, where: { spec: { ingress: [{ from: [{ $any: [{ ipBlock: {} }, { namespaceSelector: { $has: NotIn } }] }] }] } }, count: 0 }
         - reach: { from: pod/<far>/<friend>, to: "http://<app>.<ns>/" }
         - reach: { from: pod/<ns>/<friend>, to: "http://<other>/" }
+    diagnosis: |
+      object=$(kubectl -n <ns> get networkpolicy <policy> -o json) || exit
+      read_spec() { echo "$object" | jq -er ".spec | $1"; }
+      read_spec '[.ingress[]?.from[]?] | any(.namespaceSelector and .podSelector == null) and any(.podSelector and .namespaceSelector == null)' &&
+        found "namespaceSelector and podSelector are two entries of from, so either is enough: pods of <ns> get in too. Merge them into one entry." \
+          "namespaceSelector y podSelector son dos entradas de from, y basta con una: también entran pods de <ns>. Únelos en una sola entrada."
+      read_spec 'any(.ingress[]?.from[]?; .ipBlock or (.namespaceSelector | tostring | contains("NotIn")))' &&
+        found "An entry of from uses ipBlock or NotIn, which does not limit the clients to the namespace <far>." \
+          "Una entrada de from usa ipBlock o NotIn, y eso no limita los clientes al namespace <far>."
+      read_spec 'any(.ingress[]?.from[]?; .namespaceSelector == null)' &&
+        found "An entry of from has no namespaceSelector, so it admits pods of <ns>, not of <far>." \
+          "Una entrada de from no tiene namespaceSelector, así que admite pods de <ns>, no de <far>."
   pods:
     en: Of that namespace, only pods with `role=<role>` may connect, and only to TCP port 80.
     es: De ese namespace solo pueden conectarse los pods con `role=<role>`, y solo al puerto TCP 80.
@@ -37,6 +49,21 @@ goals:
       and:
         - reach: { from: pod/<far>/<stranger>, to: "http://<app>.<ns>/", status: 0 }
         - reach: { from: pod/<far>/<friend>, to: "http://<app>.<ns>/" }
+    diagnosis: |
+      object=$(kubectl -n <ns> get networkpolicy <policy> -o json) || exit
+      read_spec() { echo "$object" | jq -er ".spec | $1"; }
+      read_spec '[.ingress[]?.from[]?] | any(.namespaceSelector and .podSelector == null) and any(.podSelector and .namespaceSelector == null)' &&
+        found "namespaceSelector and podSelector are two entries of from, so either is enough: a pod of <far> needs no label. Merge them into one entry." \
+          "namespaceSelector y podSelector son dos entradas de from, y basta con una: un pod de <far> no necesita el label. Únelos en una sola entrada."
+      read_spec 'any(.ingress[]?; .from == null)' &&
+        found "An ingress rule has no from, so it admits every client. from and ports belong in one rule." \
+          "Una regla de ingress no tiene from, así que admite a cualquier cliente. from y ports van en la misma regla."
+      read_spec 'any(.ingress[]?; .ports == null)' &&
+        found "An ingress rule has no ports, so it opens every port, not only TCP 80." \
+          "Una regla de ingress no tiene ports, así que abre todos los puertos, no solo el TCP 80."
+      read_spec 'any(.ingress[]?.from[]?; .podSelector == null)' &&
+        found "An entry of from has no podSelector, so it also admits pods without role=<role>." \
+          "Una entrada de from no tiene podSelector, así que también admite pods sin role=<role>."
 solutions:
   - |
     kubectl -n <ns> apply -f - <<EOF

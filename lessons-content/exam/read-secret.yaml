@@ -32,8 +32,20 @@ goals:
         - succeeds: |
             seen=$(kubectl -n <ns> exec deployment/<app> -- printenv TOKEN)
             echo "$seen" | grep -qx <next>-<new> ||
-              found "In the running pod, printenv TOKEN gives %s, not <next>-<new>. A pod reads its variables only when it starts." \
-                "En el pod en marcha, printenv TOKEN da %s, no <next>-<new>. Un pod solo lee sus variables al arrancar." "$seen"
+              found "In the running pod, printenv TOKEN gives %s, not <next>-<new>." \
+                "En el pod en marcha, printenv TOKEN da %s, no <next>-<new>." "$seen"
+            [ "$(kubectl -n <ns> exec deployment/<app> -- printenv TOKEN | wc -l)" = 1 ] ||
+              found "In the running pod, TOKEN has a line break besides <next>-<new>." "En el pod en marcha, TOKEN tiene un salto de línea además de <next>-<new>."
+    diagnosis: |
+      object=$(kubectl -n <ns> get deployment <app> -o json) || exit
+      read_spec() { echo "$object" | jq -er ".spec.template.spec | $1"; }
+      read_spec 'any(.containers[].env[]?; .name == "TOKEN" and .value)' &&
+        found "The Deployment sets TOKEN to a fixed value, and does not take it from the Secret <secret>." \
+          "El Deployment da a TOKEN un valor fijo, y no lo toma del Secret <secret>."
+      read_spec '.containers | tostring | contains("<secret>")' && seen=$(kubectl -n <ns> exec deployment/<app> -- printenv TOKEN) || exit
+      [ "$seen" != <next>-<new> ] && [ "$(kubectl -n <ns> get secret <secret> -o jsonpath='{.data.TOKEN}' | base64 -d)" = <next>-<new> ] &&
+        found "The Secret has the new value, but the running pod still has %s. A pod reads its variables only when it starts." \
+          "El Secret tiene el valor nuevo, pero el pod en marcha todavía tiene %s. Un pod solo lee sus variables al arrancar." "$seen"
 solutions:
   - |
     kubectl -n <ns> set env deployment/<app> --list

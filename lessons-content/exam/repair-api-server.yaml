@@ -15,6 +15,11 @@ goals:
     en: Repair the control plane, so that objects can be read and written again.
     es: Repara el control plane, de modo que se puedan volver a leer y escribir objetos.
     check: { apiWritable: true }
+    diagnosis: |
+      seen=$(ssh cp-1 cat /etc/kubernetes/manifests/kube-apiserver.yaml | grep -o 'etcd-servers=.*') || exit
+      [[ $seen == *:2379* ]] ||
+        found "The manifest of the API server has %s, but etcd serves its clients on port 2379." \
+          "El manifiesto del API server tiene %s, pero etcd atiende a sus clientes en el puerto 2379." "$seen"
 solutions:
   - |
     ssh cp-1

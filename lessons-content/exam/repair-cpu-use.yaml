@@ -1,4 +1,4 @@
-title: { en: Find and limit the busiest pod, es: Encontrar y limitar el pod más ocupado }
+title: { en: Find and limit the busiest pod, es: Encontrar y limitar el pod que más CPU consume }
 certs: [CKA/resource-usage, CKAD/cli-monitoring]
 weight: 5
 study: [top-says-nothing, pods-sent-away]

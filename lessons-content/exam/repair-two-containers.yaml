@@ -22,7 +22,7 @@ goals:
       and:
         - succeeds: |
             grep -qi 'address.* in use' /opt/answer ||
-              found '/opt/answer lacks the error of <side>; it holds %s.' 'A /opt/answer le falta el error de <side>; contiene %s.' "$(cat /opt/answer)"
+              found '/opt/answer lacks the error of <side>; it holds %s.' 'A /opt/answer le falta el error de <side>; contiene %s.' "$(lines /opt/answer)"
             ! grep -q nginx /opt/answer ||
               found '/opt/answer also has the log of the container <main>.' '/opt/answer contiene también el log del contenedor <main>.'
   running:
@@ -34,6 +34,12 @@ goals:
         - succeeds: |
             kubectl -n <ns> exec deployment/<app> -c <side> -- nc -z 127.0.0.1 <port> ||
               found 'Nothing listens on port <port> in the pod of <app>.' 'Nada escucha en el puerto <port> del pod de <app>.'
+    diagnosis: |
+      object=$(kubectl -n <ns> get deployment <app> -o json) || exit
+      read_spec() { echo "$object" | jq -er ".spec.template.spec | $1"; }
+      seen=$(read_spec '.containers[] | select(.name == "<side>" and (tostring | contains("<port>") | not)) | .command + .args // [] | join(" ")') && [ -n "$seen" ] &&
+        found "The container <side> runs %s, and its spec never names the port <port>." \
+          "El contenedor <side> ejecuta %s, y su spec no nombra el puerto <port>." "$seen"
 solutions:
   - |
     kubectl -n <ns> logs deployment/<app> -c <side> --previous > /opt/answer

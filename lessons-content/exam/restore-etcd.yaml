@@ -36,6 +36,11 @@ goals:
             uid=$(kubectl -n default get configmap <lost> -o jsonpath='{.metadata.uid}') && ssh cp-1 grep -q $uid /opt/<name>.db ||
               found "The ConfigMap <lost> was not restored: its uid is not in /opt/<name>.db." \
                 "El ConfigMap <lost> no se restauró: su uid no está en /opt/<name>.db."
+    diagnosis: |
+      maps=$(kubectl -n default get configmaps) && [[ $maps != *<lost>* ]] || exit
+      seen=$(ssh cp-1 cat /etc/kubernetes/manifests/etcd.yaml | grep -oE '(--data-dir=|mountPath: |path: )/.*' | grep -vE 'pki|/(livez|readyz|health)')
+      found "The ConfigMap <lost> of the snapshot is missing. For its data, the manifest of etcd has %s." \
+        "Falta el ConfigMap <lost> del snapshot. Para sus datos, el manifiesto de etcd tiene %s." "$seen"
 solutions:
   - |
     ssh cp-1

@@ -29,6 +29,11 @@ goals:
         echo "$seen" | grep -q 'ticket <ticket>' ||
           found "The rollout history ends with %s, without ticket <ticket>." \
             "El historial del rollout termina con %s, sin ticket <ticket>." "$seen"
+    diagnosis: |
+      seen=$(kubectl -n <ns> get deployment <app> -o json | jq -r '.metadata.annotations | to_entries[] | select(.value == "ticket <ticket>").key')
+      [ -n "$seen" ] && [[ $seen != *kubernetes.io/change-cause* ]] &&
+        found "The ticket is in the annotation %s, but the history shows kubernetes.io/change-cause." \
+          "El ticket está en la anotación %s, pero el historial muestra kubernetes.io/change-cause." "$seen"
 solutions:
   - |
     kubectl -n <ns> patch deployment <app> -p '{"spec":{"strategy":{"rollingUpdate":{"maxSurge":<surge>,"maxUnavailable":0}}}}'

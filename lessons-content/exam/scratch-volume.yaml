@@ -33,6 +33,14 @@ goals:
             seen=$(kubectl -n <ns> exec deployment/<app> -- cat /etc/<info>/name)
             echo "$seen" | grep -q ^<app>- ||
               found "In the pod, reading /etc/<info>/name gives %s." "En el pod, leer /etc/<info>/name da %s." "$seen"
+    diagnosis: |
+      object=$(kubectl -n <ns> get deployment <app> -o json) || exit
+      read_spec() { echo "$object" | jq -er ".spec.template.spec | $1"; }
+      seen=$(read_spec '. as $pod | .volumes[]? as $volume | $volume.downwardAPI.items[]? as $item |
+        $pod.containers[].volumeMounts[]? | select(.name == $volume.name and .subPath == null) | "\(.mountPath | rtrimstr("/"))/\($item.path) (\($item.fieldRef.fieldPath))"')
+      [ -n "$seen" ] && [[ $seen != *'/etc/<info>/name (metadata.name)'* ]] &&
+        found "The downward API gives %s, not /etc/<info>/name (metadata.name)." \
+          "La downward API da %s, no /etc/<info>/name (metadata.name)." "$seen"
 solutions:
   - |
     kubectl -n <ns> patch deployment <app> -p '

@@ -30,6 +30,11 @@ goals:
               found "The pod cannot read user and password in /etc/<dir>. It mounts %s." \
                 "El pod no puede leer user y password en /etc/<dir>. Monta %s." \
                 "$(kubectl -n <ns> get pod <app> -o jsonpath='{..mountPath}' | xargs -n 1 | grep -v serviceaccount | sort -u)"
+    diagnosis: |
+      seen=$(kubectl -n <ns> get pod <app> -o jsonpath='{..secret.secretName} {..secret.name}') || exit
+      echo "$seen" | xargs -n 1 | grep -qx <secret> ||
+        found "No volume of the pod has the Secret <secret>. Secrets in its volumes: %s." \
+          "Ningún volumen del pod tiene el Secret <secret>. Secrets en sus volúmenes: %s." "$seen"
 solutions:
   - |
     kubectl -n <ns> create secret generic <secret> --from-literal=user=<user> --from-literal=password=<word>-<code>

@@ -25,8 +25,8 @@ goals:
         seen=$(echo "{apiVersion: authentication.k8s.io/v1, kind: TokenReview, spec: {token: '$token'}}" |
           kubectl create -f - -o jsonpath='{.status.user.username}')
         [ -n "$seen" ] ||
-          found "The API server does not accept the token in /opt/token: it is malformed, expired or for another audience." \
-            "El API server no acepta el token de /opt/token: está mal formado, caducó o es para otra audiencia."
+          found "The API server does not accept the token in /opt/token, which begins with %s." \
+            "El API server no acepta el token de /opt/token, que empieza por %s." "${token:0:20}"
         echo "$seen" | grep -qx system:serviceaccount:<ns>:<account> ||
           found "The token belongs to %s, not to <account> in <ns>." "El token es de %s, no de <account> en <ns>." "$seen"
   none:

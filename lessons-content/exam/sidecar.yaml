@@ -38,13 +38,27 @@ goals:
                 containers: [{ name: busybox, command: ["mkdir -p /var/log/app; while true; do echo <word> >> /var/log/app/<file>.log; sleep 5; done"] }]
       and:
         - succeeds: |
-            kubectl -n <ns> exec deployment/<app> -c busybox -- sh -c 'echo probe >> /var/log/app/<file>.log' ||
+            # After a rollout, the old pod is still terminating.
+            pod=$(kubectl -n <ns> get pods -o json | jq -r '[.items[].metadata | select(.deletionTimestamp == null and (.name | startswith("<app>-")))][0].name')
+            kubectl -n <ns> exec $pod -c busybox -- sh -c 'echo probe >> /var/log/app/<file>.log' ||
               found "The container busybox cannot write its log: %s." "El contenedor busybox no puede escribir su log: %s."
             sleep 10
-            seen=$(kubectl -n <ns> logs deployment/<app> -c <side>)
+            seen=$(kubectl -n <ns> logs $pod -c <side>)
             echo "$seen" | grep -qw probe ||
               found "A new line of /var/log/app/<file>.log does not reach the log of <side>, which shows %s." \
                 "Una línea nueva de /var/log/app/<file>.log no llega al log de <side>, que muestra %s." "$seen"
+    diagnosis: |
+      object=$(kubectl -n <ns> get deployment <app> -o json) || exit
+      read_spec() { echo "$object" | jq -er ".spec.template.spec | $1"; }
+      read_spec .volumes || exit
+      seen=$(read_spec '(.containers + .initContainers)[] | select(.name == "busybox") | [.volumeMounts[]?.mountPath] | join(" ")') || exit
+      echo "$seen" | grep -qE '/var/log(/app)?/?( |$)' ||
+        found "The container busybox mounts no volume at /var/log/app, so <side> cannot see its log. It mounts %s." \
+          "El contenedor busybox no monta ningún volumen en /var/log/app, así que <side> no ve su log. Monta %s." "$seen"
+      seen=$(read_spec '(.containers + .initContainers)[] | select(.name == "<side>") | [.volumeMounts[]?.mountPath] | join(" ")') || exit
+      [ -n "$seen" ] ||
+        found "The sidecar <side> mounts no volume, so it cannot see the log of busybox." \
+          "El sidecar <side> no monta ningún volumen, así que no ve el log de busybox."
 solutions:
   - |
     kubectl -n <ns> patch deployment <app> -p '

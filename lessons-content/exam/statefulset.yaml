@@ -37,6 +37,14 @@ goals:
     check:
       like: { target: service/<ns>/<service>, has: { spec: { clusterIP: None } } }
       and: [{ reach: { from: pod/<ns>/<client>, to: "http://<app>-0.<service>/" } }]
+    diagnosis: |
+      kubectl -n <ns> get service <service> && seen=$(kubectl -n <ns> get statefulset <app> -o jsonpath='{.spec.serviceName}') || exit
+      [ "$seen" = <service> ] ||
+        found "As its serviceName, the StatefulSet has %s, not <service>, so <app>-0.<service> does not resolve." \
+          "Como serviceName, el StatefulSet tiene %s, no <service>, así que <app>-0.<service> no se resuelve." "$seen"
+      kubectl -n <ns> get endpointslices -l kubernetes.io/service-name=<service> -o jsonpath='{..targetRef.name}' | grep -q <app>-0 ||
+        found "The pod <app>-0 is no endpoint of the Service <service>, which selects %s." \
+          "El pod <app>-0 no es un endpoint del Service <service>, que selecciona %s." "$(kubectl -n <ns> describe service <service> | sed -n 's/^Selector://p')"
 solutions:
   - |
     kubectl -n <ns> apply -f - <<EOF

@@ -21,6 +21,12 @@ goals:
         target: pod/<app>-node-1
         ready: true
         has: { metadata: { annotations: { kubernetes.io/config.source: file }, ownerReferences: [{ kind: Node }] }, spec: { containers: [{ image: "nginx:<tag>" }] } }
+    diagnosis: |
+      kubectl -n default get pod <app>-node-1 && exit
+      seen=$(ssh node-1 grep -rlw <app> /etc/kubernetes/manifests)
+      [ -n "$seen" ] && ! ssh node-1 grep -rqw <app> /etc/kubernetes/<dir> &&
+        found "The manifest is %s, but this kubelet reads /etc/kubernetes/<dir>." \
+          "El manifiesto es %s, pero este kubelet lee /etc/kubernetes/<dir>." "$seen"
 solutions:
   - |
     ssh node-1 grep staticPodPath /var/lib/kubelet/config.yaml

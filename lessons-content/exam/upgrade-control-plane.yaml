@@ -21,6 +21,17 @@ goals:
     check:
       like: { target: node/cp-1, ready: true, has: { spec: { unschedulable: { $not: true } }, status: { nodeInfo: { kubeletVersion: v1.36.2 } } } }
       and: [{ like: { target: node/node-1, has: { spec: { unschedulable: false }, status: { nodeInfo: { kubeletVersion: v1.35.4 } } } } }]
+    diagnosis: |
+      running=$(kubectl get node cp-1 -o jsonpath='{.status.nodeInfo.kubeletVersion}') && seen=$(ssh cp-1 kubelet --version) || exit
+      [[ $seen == *v1.36.2 ]] ||
+        found "The kubelet that is installed on cp-1 is %s, not v1.36.2." \
+          "El kubelet instalado en cp-1 es %s, no v1.36.2." "$seen"
+      [ "$running" != v1.36.2 ] && ssh cp-1 systemctl is-active kubelet &&
+        found "The kubelet v1.36.2 is installed on cp-1, but $running still runs: it was not restarted." \
+          "El kubelet v1.36.2 está instalado en cp-1, pero sigue corriendo $running: no se reinició."
+      kubectl get node cp-1 | grep -q SchedulingDisabled &&
+        found "cp-1 is still cordoned." \
+          "cp-1 sigue con cordon."
 solutions:
   - |
     ssh cp-1

@@ -51,6 +51,17 @@ goals:
     check:
       like: { target: node/<node>, ready: true, has: { spec: { unschedulable: { $not: true } }, status: { nodeInfo: { kubeletVersion: v1.36.2 } } } }
       and: [{ like: { target: node/<other>, has: { status: { nodeInfo: { kubeletVersion: v1.35.4 } } } } }]
+    diagnosis: |
+      running=$(kubectl get node <node> -o jsonpath='{.status.nodeInfo.kubeletVersion}') && seen=$(ssh <node> kubelet --version) || exit
+      [[ $seen == *v1.36.2 ]] ||
+        found "The kubelet that is installed on <node> is %s, not v1.36.2." \
+          "El kubelet instalado en <node> es %s, no v1.36.2." "$seen"
+      [ "$running" != v1.36.2 ] && ssh <node> systemctl is-active kubelet &&
+        found "The kubelet v1.36.2 is installed on <node>, but $running still runs: it was not restarted." \
+          "El kubelet v1.36.2 está instalado en <node>, pero sigue corriendo $running: no se reinició."
+      kubectl get node <node> | grep -q SchedulingDisabled &&
+        found "<node> is still cordoned." \
+          "<node> sigue con cordon."
 solutions:
   - |
     ssh <node>
@@ -69,5 +80,5 @@ solutions:
     kubectl uncordon <node>
 alsoWrong: { kubeadm upgrade node: "" }
 note:
-  en: On a worker, `kubeadm upgrade node` fetches the kubelet’s configuration from the cluster. It does not install the new kubelet.
-  es: En un worker, `kubeadm upgrade node` trae del clúster la configuración del kubelet. No instala el kubelet nuevo.
+  en: On a worker, `kubeadm upgrade node` fetches the kubelet’s configuration from the cluster. The new kubelet comes with its package, and runs only after `systemctl restart kubelet`.
+  es: En un worker, `kubeadm upgrade node` trae del clúster la configuración del kubelet. El kubelet nuevo viene en su paquete, y solo corre tras `systemctl restart kubelet`.

@@ -3,10 +3,12 @@
 import { advanceInPieces } from '../../shell/boot/booted-world.ts';
 import { createGateway, type Gateway } from '../../shell/laptop/gateway.ts';
 import type { World } from '../../sim/cluster/world.ts';
-import { disclosed, excerpt, localized, TWO_ROWS } from '../goals/findings.ts';
+import { disclosed, localized } from '../goals/findings.ts';
+import type { GoalFinding } from '../goals/goal-check.ts';
 import { firstShortCut, stableSeconds, unmetIn } from '../goals/goals-in-copy.ts';
 import type { Inventory } from '../short-cuts/inventory.ts';
 import { refusalAmong, shortCutsTaken } from '../short-cuts/notice.ts';
+import type { Goal } from '../task/goal.ts';
 import type { Work } from '../task/task.ts';
 import type { LocalizedText } from '../texts/localized-text.ts';
 
@@ -27,6 +29,8 @@ interface GradeOptions {
   readonly patienceSeconds?: number | undefined;
   /** The inventory from the start of the task. Without it, the task's `shortCuts` are not checked. */
   readonly before?: Inventory | undefined;
+  /** Looks for the cause, once for each goal that has failed in the end. Proofs leave it out, because it takes time. */
+  readonly explain?: (world: World, id: string, finding: GoalFinding) => Promise<LocalizedText>;
 }
 
 const SECOND = 1_000_000;
@@ -45,24 +49,21 @@ export async function unmetGoals(world: World, task: Work): Promise<string[]> {
  * @param held  collects the goals that held at some moment
  * @returns the findings of the unmet goals
  */
-async function unmetForAWhile(copy: Gateway, task: Work, held: Set<string>): Promise<Map<string, LocalizedText>> {
+async function unmetForAWhile(copy: Gateway, task: Work, held: Set<string>): Promise<Map<string, GoalFinding>> {
   const end = copy.world.now + stableSeconds(task) * SECOND;
-  const unmet = new Map<string, LocalizedText>();
+  const unmet = new Map<string, GoalFinding>();
+  const checks = Object.entries(task.goals).map(([id, { diagnosis: _diagnosis, ...goal }]): [string, Goal] => [
+    id,
+    goal,
+  ]);
   for (;;) {
     const isLast = copy.world.now >= end;
-    const goals = Object.fromEntries(Object.entries(task.goals).filter(([id]) => !unmet.has(id)));
-    for await (const finding of unmetIn(copy, { goals, weak: task.weak })) {
-      const text = disclosed(finding, 'explained');
-      unmet.set(finding.id, fitted(text, held.has(finding.id)));
-    }
+    const goals = Object.fromEntries(checks.filter(([id]) => !unmet.has(id)));
+    for await (const finding of unmetIn(copy, { goals, weak: task.weak })) unmet.set(finding.id, finding);
     for (const id of Object.keys(goals)) if (!unmet.has(id)) held.add(id);
     if (isLast || unmet.size === Object.keys(task.goals).length) return unmet;
     await advanceInPieces(copy.world, LOOK_SECONDS * SECOND);
   }
-}
-
-function fitted({ en, es }: LocalizedText, hasHeld: boolean): LocalizedText {
-  return localized((words) => excerpt(`${hasHeld ? words.heldAtTimes : ''} ${words.ofLanguage(en, es)}`, TWO_ROWS));
 }
 
 /**
@@ -73,7 +74,7 @@ export async function grade(
   left: World,
   task: Work,
   unmetAtStart: readonly string[],
-  { patienceSeconds = PATIENCE_SECONDS, before }: GradeOptions = {},
+  { patienceSeconds = PATIENCE_SECONDS, before, explain }: GradeOptions = {},
 ): Promise<Grade> {
   const world = left.fork();
   const copy = createGateway(world);
@@ -85,7 +86,12 @@ export async function grade(
     findings = await unmetForAWhile(copy, task, held);
   }
   const unmet = Object.keys(task.goals).filter((id) => findings.has(id));
-  const found = Object.fromEntries([...findings].filter(([, { en }]) => en !== ''));
+  const found: Record<string, LocalizedText> = {};
+  for (const [id, finding] of findings) {
+    const { en, es } = (await explain?.(world, id, finding)) ?? disclosed(finding, 'explained');
+    const text = localized((words) => `${held.has(id) ? words.heldAtTimes : ''} ${words.ofLanguage(en, es)}`.trim());
+    if (text.en !== '') found[id] = text;
+  }
   const counted = new Set([...unmetAtStart, ...unmet]);
   const refusal = before && refusalAmong(shortCutsTaken(world.kernel.state, before, task));
   const shortCut = refusal ?? (await firstShortCut(world, task));

@@ -19,6 +19,15 @@ import type { ExamTask, TaskTemplate } from './task.ts';
 const PROVED_SEED = 1;
 const WEIGHT = 7;
 const FOR_DEVELOPERS: readonly Area[] = ['workloads', 'configuration'];
+/** The closest competence of CKA. */
+const COMPETENCES: Readonly<Record<Area, string>> = {
+  network: 'services-and-networking',
+  workloads: 'self-healing',
+  configuration: 'configuration',
+  storage: 'volume-claims',
+  nodes: 'clusters-and-nodes',
+  'control-plane': 'components',
+};
 
 export function repairTemplates(catalogue: Catalogue, files: Files): TaskTemplate[] {
   return AREAS.flatMap((area) => {
@@ -35,7 +44,8 @@ export function repairTemplates(catalogue: Catalogue, files: Files): TaskTemplat
         ...taskOfDraft(draft, files),
         goals: repairGoals(draft, files),
         id,
-        certs,
+        // Only the result reads these; the template's words decide which tasks a seed draws.
+        certs: [...certs, `CKA/${COMPETENCES[area]}`],
         weight: WEIGHT,
         goalsFrom: { kind: 'incident', draft },
         host: 'laptop',

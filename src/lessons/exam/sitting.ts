@@ -9,6 +9,7 @@ import { type Inventory, inventoryOf } from '../short-cuts/inventory.ts';
 import { enter, type Prepared } from '../start/prepare.ts';
 import { setUp } from '../start/set-up.ts';
 import { type ChosenTask, composeExam } from './composition.ts';
+import { explainerOf } from './failure-cause.ts';
 import { type Grade, grade, unmetGoals } from './grade.ts';
 import type { ExamLibrary } from './library.ts';
 import { type ExamPlan, minutesOf } from './plan.ts';
@@ -134,7 +135,7 @@ function sittingTask(
         await sat.open().catch((error) => (error instanceof InputError ? undefined : Promise.reject(error)));
       if (!sat.cluster) return undefined;
       const { before, prepared, unmetAtStart } = sat.cluster;
-      return grade(prepared.world, chosen.task, unmetAtStart, { before });
+      return grade(prepared.world, chosen.task, unmetAtStart, { before, explain: explainerOf(chosen.task) });
     },
   };
   return sat;

@@ -30,7 +30,7 @@ export function unmetAnswer(world: World, { host, path, words: wanted, areNames 
     );
   return explain(
     lack((words) => (seen.length === 0 ? words.emptyFile(path) : words.wrongAnswer(path, excerpt(content)))),
-    explainAnswer(path, seen, ordered),
+    explainAnswer(path, content, seen, ordered),
   );
 }
 

@@ -1,6 +1,6 @@
 /**
  * The messages of an unmet goal, in each language and in four degrees of detail. Each states a fact of the cluster and fits two rows of
- * 80 columns, or is empty.
+ * 80 columns, or is empty. An explanation may take four.
  */
 import type { LocalizedText } from '../texts/localized-text.ts';
 import { english, type Words } from './words/en.ts';
@@ -8,8 +8,8 @@ import { spanish } from './words/es.ts';
 
 export type Sentence = (words: Words) => string;
 
-/** The characters that fit two indented rows of 80 columns. */
-export const TWO_ROWS = 144;
+/** The characters that fit four indented rows of 80 columns. */
+export const FOUR_ROWS = 288;
 
 /** For a degree of detail at which there is no fact to tell. */
 export const nothing: Sentence = () => '';
@@ -54,7 +54,9 @@ export function lack(symptom: Sentence, found?: Sentence, compared?: Sentence): 
 }
 
 export function explain(lacking: Lack, explanation: Sentence | undefined): Lack {
-  return explanation ? { ...lacking, explained: localized((words) => excerpt(explanation(words), TWO_ROWS)) } : lacking;
+  return explanation
+    ? { ...lacking, explained: localized((words) => excerpt(explanation(words), FOUR_ROWS)) }
+    : lacking;
 }
 
 /** @returns a function that builds a sentence from these words in both languages */

@@ -1,7 +1,8 @@
 /** Decides whether a goal's sentence is true. The tutor, `verify`, the exam and `learn --on` all ask here. */
 
-import { isPassive, type Predicate, type WeakCondition } from '../task/goal.ts';
+import { type Goal, isPassive, type Predicate, type WeakCondition } from '../task/goal.ts';
 import type { Work } from '../task/task.ts';
+import type { LocalizedText } from '../texts/localized-text.ts';
 import { lack, MET, nothing, type PredicateResult, resultOf } from './findings.ts';
 import { commandThatShows } from './words/look.ts';
 
@@ -22,11 +23,19 @@ type Goals = Pick<Work, 'goals' | 'weak'>;
 export async function checkGoal(task: Goals, id: string, check: Checker): Promise<GoalFinding> {
   for (const [passed, predicate] of predicatesOf(task, id).entries()) {
     const finding = await check(predicate);
-    if (!finding.met) return { ...finding, look: commandThatShows(predicate), passed };
+    if (finding.met) continue;
+    const explained = await diagnose(task.goals[id], check);
+    return { ...finding, ...(explained && { explained }), look: commandThatShows(predicate), passed };
   }
   for (const { say, when, keepsOpen } of task.weak ?? [])
     if (keepsOpen === id && (await allHold(when, check))) return { ...resultOf(lack(nothing)), reason: say };
   return MET;
+}
+
+/** @returns the mistake that the diagnosis of a failed goal finds, if any */
+export async function diagnose(goal: Goal | undefined, check: Checker): Promise<LocalizedText | undefined> {
+  if (goal?.diagnosis === undefined) return undefined;
+  return (await check({ kind: 'succeeds', script: `${goal.diagnosis}\ntrue` })).found;
 }
 
 /** False if reading the cluster shows that the goal is unmet, whatever its requests would bring. */
@@ -44,12 +53,13 @@ export function checkByReading({ goals, weak = [] }: Goals, id: string, check: C
 /** True if checking the goal may send requests, which costs a copy of the cluster. */
 export function sendsRequests(task: Goals, id: string): boolean {
   return (
+    task.goals[id]?.diagnosis !== undefined ||
     !predicatesOf(task, id).every(isPassive) ||
     (task.weak ?? []).some(({ when, keepsOpen }) => keepsOpen === id && when.some(({ kind }) => kind === 'tried'))
   );
 }
 
-function predicatesOf({ goals }: Goals, id: string): readonly Predicate[] {
+export function predicatesOf({ goals }: Goals, id: string): readonly Predicate[] {
   const goal = goals[id];
   return goal === undefined ? [] : [goal.predicate, ...(goal.and ?? [])];
 }

@@ -10,7 +10,6 @@ import { SECOND } from '../../sim/lib/units.ts';
 import type { PredicateOf } from '../task/goal.ts';
 import { withinLimit } from '../time-limit.ts';
 import { type ClusterView, isTarget, podsIn, viewOf } from './cluster-view.ts';
-import { explainRoute } from './explanations/route.ts';
 import { type FetchResult, fetchUrl, type RequestOrigin } from './fetch-url.ts';
 import { missingFile } from './file-goals.ts';
 import { excerpt, explain, joined, type Lack, lack, nothing, plainText, type Sentence } from './findings.ts';
@@ -34,29 +33,17 @@ export async function unmetReach(trial: Gateway, predicate: PredicateOf<'reach'>
   const answer = await fetchUrl(trial, to, origin, PROBE_TIMEOUT_MS);
   const cluster = viewOf(trial.world);
   const lacking = wrongResponse(cluster, predicate, answer);
-  return lacking && explain(lacking, explainResponse(cluster, predicate, answer));
+  return lacking && explain(lacking, explainResponse(predicate, answer));
 }
 
 /** A goal may send several requests, so the explanation names this one. */
-function explainResponse(
-  cluster: ClusterView,
-  { from, to, status, says = '' }: PredicateOf<'reach'>,
-  answer: FetchResult,
-): Sentence {
+function explainResponse({ from, to, status, says = '' }: PredicateOf<'reach'>, answer: FetchResult): Sentence {
   const { namespace, name } = partsOfTarget(from);
-  const sender: Sentence = (words) => (from.startsWith('pod/') ? words.object('Pod', name, namespace) : from);
+  const sender: Sentence = (words) => (from.startsWith('pod/') ? words.sender(name, namespace) : from);
   if (status === 0) return (words) => words.stillReaches(sender(words), to);
   const outcome: Sentence = (words) =>
     answer.ok && answer.status === status ? words.pageSays(pageOf(answer.text), says) : failureWords(words, answer);
-  const policies = cluster.all('networkpolicies').map(({ metadata }) => metadata.name);
-  // A policy drops packets, so it cannot be the cause of a refusal.
-  const mayBeDropped = !answer.ok && !answer.error.includes('refused') && policies.length > 0;
-  const ofService = answer.ok ? undefined : serviceTrouble(cluster, to, namespace);
-  const hop: Sentence | undefined = mayBeDropped ? (words) => words.policies(policies.join(', ')) : ofService;
-  return joined(
-    (words) => `${from === 'laptop' ? '' : `${sender(words)} → `}${to}: ${outcome(words)}`,
-    explainRoute(cluster, to, namespace) ?? hop,
-  );
+  return (words) => `${from === 'laptop' ? '' : `${sender(words)} → `}${to}: ${outcome(words)}`;
 }
 
 function pageOf(html: string): string {

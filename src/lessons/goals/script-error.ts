@@ -1,17 +1,18 @@
 /** Finds the fact in the error output of a goal's script. The script itself is the author's tool, and is never shown. */
-import { excerpt, plainText, type Sentence, TWO_ROWS } from './findings.ts';
+import { excerpt, FOUR_ROWS, plainText, type Sentence } from './findings.ts';
 
 /** The programs whose errors describe the cluster. Those of `grep`, `jq` or `test` describe the script. */
 const CLIENTS = /\b(kubectl|kubeadm|helm|curl|wget|nslookup|ping|openssl|etcdctl|etcdutl|promtool|systemctl)(?= )/g;
 
 const MARK = '@found@';
 const FILE_MARK = '@missing@';
-const SHORTEST_QUOTE = 30;
+const QUOTE_LENGTH = 140;
 
 const REPORTS = `found() { echo "${MARK}$1${MARK}$2${MARK}$3${MARK}" >&2; exit 1; }
-missing() { echo "${FILE_MARK}$1${FILE_MARK}$2${FILE_MARK}" >&2; exit 1; }`;
+missing() { echo "${FILE_MARK}$1${FILE_MARK}$2${FILE_MARK}" >&2; exit 1; }
+lines() { jq -Rrs 'rtrimstr("\\n") | split("\\n") | join("\\\\n")' "$1"; }`;
 
-/** Defines `found ENGLISH SPANISH [OUTPUT]` and `missing PATH [MACHINE]`, with which a script fails and says why. */
+/** Defines `found ENGLISH SPANISH [OUTPUT]` and `missing PATH [MACHINE]`, with which a script fails and says why, and `lines PATH`, which marks a file's line breaks. */
 export function withReports(script: string): string {
   return /\b(found|missing)\s/.test(script) ? `${REPORTS}\n${script}` : script;
 }
@@ -30,8 +31,8 @@ export function statedFinding(stderr: string): Sentence | undefined {
     '',
   );
   return (words) => {
-    const sentence = excerpt(words.ofLanguage(en, es), TWO_ROWS);
-    const seen = excerpt(message, Math.max(SHORTEST_QUOTE, TWO_ROWS - sentence.length));
+    const sentence = excerpt(words.ofLanguage(en, es), FOUR_ROWS);
+    const seen = excerpt(message, QUOTE_LENGTH);
     return sentence.replace('%s', () => (seen === '' ? words.nothing : words.quoted(seen)));
   };
 }

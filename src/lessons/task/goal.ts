@@ -8,6 +8,8 @@ export interface Goal {
   /** Further conditions that must hold for the goal's sentence to be true. */
   readonly and?: readonly Predicate[] | undefined;
   readonly stableForSeconds: number;
+  /** A script that looks for typical mistakes once the goal has failed. It never decides whether the goal is met. */
+  readonly diagnosis?: string;
 }
 
 export type Predicate =

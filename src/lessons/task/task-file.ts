@@ -81,7 +81,11 @@ const replacements = (description: string) =>
 
 const parts = named(
   'The parts of the task; each earns the same share',
-  fields('What to do, and what is true afterwards', { ...languages, check: goal }),
+  fields('What to do, and what is true afterwards', {
+    ...languages,
+    check: goal,
+    diagnosis: optional(text('A script that names a typical mistake with `found` after the check has failed')),
+  }),
 );
 
 /** The fields that say what the learner must do, and how `verify` proves that. */
@@ -158,7 +162,11 @@ function workOf(read: TaskFields): Work {
   };
   const spelledOut = (fix: Fix) => fix.map((command) => withKubectl(command, read.namespace));
   return {
-    goals: Object.fromEntries(Object.entries(goals).flatMap(([name, { check }]) => (check ? [[name, check]] : []))),
+    goals: Object.fromEntries(
+      Object.entries(goals).flatMap(([name, { check, diagnosis }]) =>
+        check ? [[name, { ...check, ...(diagnosis && { diagnosis }) }]] : [],
+      ),
+    ),
     solutions: [...solutions, ...alsoRight.map(varied)].map(spelledOut),
     decoys: [...decoys, ...alsoWrong.map(varied)].map(spelledOut),
   };

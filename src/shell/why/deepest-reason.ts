@@ -1,13 +1,16 @@
-/** `why` in one sentence, for the judge of incidents. */
+/** `why` in one sentence, for the judge of incidents and the result of an exam. */
 import type { World } from '../../sim/cluster/world.ts';
+import type { Pod } from '../../sim/k8s/api/types.ts';
 import { whyMachines } from './control-plane/machines.ts';
-import { causesOf, defined, type Finding } from './finding.ts';
+import { causesOf, defined, type Finding, type Investigation, nameOf } from './finding.ts';
 import { investigationOf } from './investigation.ts';
 import { whyObject } from './objects.ts';
 import { subjectOf } from './origins/subjects.ts';
 import type { Work } from './question.ts';
-import { isUnexplained, lastFailedRequest } from './requests/requests.ts';
+import { askAbout, isUnexplained, lastFailedRequest } from './requests/requests.ts';
+import type { TestRequest } from './requests/send.ts';
 import { survey } from './verdicts.ts';
+import { whyNotReplaced } from './workloads/stateful-sets.ts';
 
 export interface Suspects {
   /** The faults of these machines come first, because their pods only show the effects. */
@@ -27,11 +30,34 @@ export function* deepestReason(world: World, { machines, paths }: Suspects): Wor
     context,
     ({ asked, from }) => from.host === 'laptop' && 'path' in asked && paths.includes(asked.path),
   );
-  if (request && !isUnexplained(request)) return rootOf(request.answer);
+  if (request && !isUnexplained(request)) return withStuckPod(context, rootOf(request.answer));
   const { faults } = yield* survey(world, context);
   // What a running program logs may be only an echo, so the end of the request says more.
   const first = faults.find((each) => !rootOf(each).topic().startsWith('keepsSaying ')) ?? request?.answer ?? faults[0];
-  return first && rootOf(first);
+  return first && withStuckPod(context, rootOf(first));
+}
+
+/** The root of a request's failure; undefined if it works, or if no rule knows why not. */
+export function reasonOfRequest(world: World, request: TestRequest): Finding | undefined {
+  return rootBelow(askAbout(investigationOf(world, whyObject), request)?.answer);
+}
+
+/** The same for the last request that a command has sent since this time, and that failed. */
+export function reasonOfLastRequest(world: World, sinceUs: number): Finding | undefined {
+  return rootBelow(lastFailedRequest(investigationOf(world, whyObject), ({ at }) => at >= sinceUs)?.answer);
+}
+
+/** The fault of a StatefulSet's pod is no longer the reason once its template has been corrected. */
+function withStuckPod(context: Investigation, root: Finding): Finding {
+  const pod = context.objects<Pod>('pods').find((each) => nameOf(each) === subjectOf(root.topic()));
+  const owner = pod?.metadata.ownerReferences?.[0]?.uid;
+  const set = context.objects('statefulsets').find(({ metadata }) => metadata.uid === owner);
+  return (pod && set && whyNotReplaced(context, set, pod)) ?? root;
+}
+
+function rootBelow(answer: Finding | undefined): Finding | undefined {
+  const root = answer && rootOf(answer);
+  return root === answer ? undefined : root;
 }
 
 function rootOf(found: Finding): Finding {

@@ -1,5 +1,5 @@
 /** `why` for the tutor and for incidents, which start before they need these rules and those of all add-ons. */
 
 export { obstaclesIn } from './ahead/obstacles.ts';
-export { deepestReason } from './deepest-reason.ts';
+export { deepestReason, reasonOfLastRequest, reasonOfRequest } from './deepest-reason.ts';
 export { firstTroubled, why, whyAnything } from './why.ts';

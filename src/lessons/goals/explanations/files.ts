@@ -28,7 +28,12 @@ export function explainMissingFile({ kernel: { state } }: World, host: string, p
   return (words) => words.fileInstead(path, words.machine(host), place);
 }
 
-export function explainAnswer(path: string, seen: readonly string[], wanted: readonly string[]): Sentence {
+export function explainAnswer(
+  path: string,
+  content: string,
+  seen: readonly string[],
+  wanted: readonly string[],
+): Sentence {
   const short = (items: readonly string[]) => excerpt(items.join(' '), ANSWER_LENGTH);
   if (seen.length === 0) return (words) => words.emptyAnswer(path, excerpt(wanted.join(' '), 2 * ANSWER_LENGTH));
   // Two long answers may differ only in the part that is cut off.
@@ -41,5 +46,6 @@ export function explainAnswer(path: string, seen: readonly string[], wanted: rea
     if (extra.length > 0) return (words) => words.longerAnswer(path, short(extra));
     if (missing.length > 0) return (words) => words.fileLacks(path, short(missing));
   }
-  return (words) => words.otherAnswer(path, short(seen), short(wanted));
+  const written = excerpt(content.trim().replace(/\r?\n/g, '\\n'), 2 * ANSWER_LENGTH);
+  return (words) => words.otherAnswer(path, written, short(wanted));
 }

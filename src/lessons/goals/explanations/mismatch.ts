@@ -7,9 +7,9 @@ import { isScalar, type Place } from '../spellings.ts';
 import type { Words } from '../words/en.ts';
 import { fieldIn } from '../words/mismatch.ts';
 
-const VALUE_LENGTH = 48;
+const VALUE_LENGTH = 90;
 /** For a sentence with a single value. */
-const LONG_VALUE_LENGTH = 90;
+const LONG_VALUE_LENGTH = 160;
 const PATH_LENGTH = 45;
 /** So many maps have these fields that one elsewhere means nothing. */
 const COMMON_FIELDS = ['name', 'port', 'key', 'path', 'value', 'type', 'image', 'app', 'restartPolicy'];

@@ -87,7 +87,9 @@ export function explainSet(
     const node = text(where, 'spec', 'nodeName');
     if (node !== '') return (words) => words.stillOn(titleOf(words, extra), node);
     const { metadata: _metadata, ...content } = record(where);
-    return (words) => words.unasked(titleOf(words, extra), described(words, content, 60));
+    // The pattern may list choices that the object does not have, so the sentence shows the object's own fields.
+    const own = Object.fromEntries(Object.keys(content).map((field) => [field, extra[field]]));
+    return (words) => words.unasked(titleOf(words, extra), described(words, own));
   }
   const missing = names?.find((name) => !matching.some(({ metadata }) => metadata.name === name));
   const near = selected.find(

@@ -189,8 +189,7 @@ export const english = {
   logLacks: (pods: string, wanted: string, line: string) =>
     `The log of ${pods} lacks “${wanted}”. It ends with “${line}”.`,
   stillReaches: (sender: string, url: string) => `${sender} still reaches ${url}, and must not.`,
-  policies: (names: string) => `A NetworkPolicy may block it: ${names}.`,
-  hasServiceName: (name: string) => `The serviceName is ${name}.`,
+  sender: (pod: string, namespace: string) => `The pod ${pod} in ${namespace}`,
   noAnswerWithin: (seconds: number) => `The cluster gave no answer within ${seconds} s.`,
   bindsOther: (binding: string, subject: string) => `${binding} names ${subject} instead.`,
   noBinding: 'No binding names it.',

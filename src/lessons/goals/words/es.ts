@@ -164,9 +164,8 @@ export const spanish: Words = {
   containersOn: (pods, host, running, wanted) =>
     `Contenedores de ${pods} en marcha en ${host}: ${running}, no ${wanted}.`,
   logLacks: (pods, wanted, line) => `Al log de ${pods} le falta «${wanted}». Termina con «${line}».`,
-  stillReaches: (sender, url) => `${sender} todavía llega a ${url}, y no debe.`,
-  policies: (names) => `Puede impedirlo una NetworkPolicy: ${names}.`,
-  hasServiceName: (name) => `El serviceName es ${name}.`,
+  stillReaches: (sender, url) => `${sender} todavía llega a ${url}, y la tarea no lo permite.`,
+  sender: (pod, namespace) => `El pod ${pod} de ${namespace}`,
   noAnswerWithin: (seconds) => `El clúster no contestó en ${seconds} s.`,
   bindsOther: (binding, subject) => `${binding} nombra en su lugar a ${subject}.`,
   noBinding: 'Ningún binding lo nombra.',

@@ -54,7 +54,8 @@ export function judgeChanges(world: World, { innocent, system }: Draft): Failure
   return undone && { check: 'changes', detail: localized((words) => words.undone(undone.log)) };
 }
 
-async function explained(found: FailedNight, draft: Draft): Promise<Failure> {
+/** Adds the root of what `why` finds. @param found  its world has the failed request on record */
+export async function explained(found: FailedNight, draft: Draft): Promise<Failure> {
   const { check, detail } = found;
   // To `why`, a connection that succeeds is no fault.
   if (check === 'fences') return { check, detail };

@@ -1,0 +1,49 @@
+import { expect, test } from 'vitest';
+import { nodeFiles } from '../../../src/host/nodejs/files.ts';
+import { explainerOf } from '../../../src/lessons/exam/failure-cause.ts';
+import { grade } from '../../../src/lessons/exam/grade.ts';
+import { loadTasks } from '../../../src/lessons/exam/library.ts';
+import { repairTemplates } from '../../../src/lessons/exam/repairs.ts';
+import type { ExamTask } from '../../../src/lessons/exam/task.ts';
+import { openCatalogue } from '../../../src/lessons/incidents/catalogue.ts';
+import { enter } from '../../../src/lessons/start/prepare.ts';
+import { setUp } from '../../../src/lessons/start/set-up.ts';
+import { typeScript } from '../../../src/lessons/verify/proving.ts';
+
+/** Grades the first solution with one text replaced. */
+async function findingsOf(task: ExamTask, right: string | RegExp, wrong: string): Promise<string> {
+  const prepared = enter((await setUp(task, nodeFiles)).world);
+  await typeScript(prepared, [task.solutions[0]!.join('\n').replace(right, wrong), 'sleep 15']);
+  const { found } = await grade(prepared.world, task, [], { patienceSeconds: 0, explain: explainerOf(task) });
+  for (const { en, es } of Object.values(found)) expect(es).not.toBe(en);
+  return Object.values(found)
+    .map(({ en }) => en)
+    .join('\n');
+}
+
+test.each([
+  ['cluster-ip', / --target-port=\d+/, '', 'where nobody listens'],
+  ['cluster-ip', /$/, '\necho more >> /opt/answer', 'local\\nmore'],
+  ['external-name', '.cluster.local', '', '.svc” does not resolve'],
+  ['helm-install', 'replicaCount', 'replicas', 'set “replicas: '],
+  ['image-command', ' --command', '', 'the entrypoint of the image still runs'],
+  ['ingress-tls', ':80', ':81', 'which has no port 81'],
+  ['kustomize-generator', 'POOL_SIZE', 'POOLSIZE', /generates “POOLSIZE.*\n.*has “POOLSIZE=/],
+  ['policy-egress', ', { port: 53, protocol: TCP }', '', 'No egress rule allows TCP to port 53'],
+  ['policy-ingress', '  podSelector: { matchLabels: { role', '- podSelector: { matchLabels: { role', 'Merge them'],
+  ['read-secret', '"}}', '\\n"}}', 'In the running pod, TOKEN has a line break'],
+  ['read-secret', /$/, '\nprintf "\\nmore" >> /opt/answer', '\\nmore”'],
+  ['sidecar', /volumeMounts.*/, '', 'busybox mounts no volume at /var/log/app'],
+  ['statefulset', /serviceName.*/, 'serviceName: other', 'the StatefulSet has “other”'],
+  ['upgrade-worker', 'systemctl restart kubelet', 'true', 'it was not restarted'],
+])('the result of %s names the mistake at %s', async (name, right, wrong, finding) => {
+  const [template] = loadTasks(nodeFiles, [], [`exam-${name}`]);
+  expect(await findingsOf(template!.draw(1), right, wrong)).toMatch(finding);
+});
+
+test('a repair names the stuck pod of a corrected StatefulSet, and counts for a competence', async () => {
+  const template = repairTemplates(openCatalogue(nodeFiles), nodeFiles).find(({ id }) => id === 'incident-workloads');
+  const task = template!.draw(1, 7702);
+  expect(await findingsOf(task, /.*delete pod.*/, '')).toMatch('HTTP 502. pod/ledger-0 has an earlier template');
+  expect(task.certs).toContain('CKA/self-healing');
+});
