@@ -72,7 +72,10 @@ test('a task is solved from where it was left, and neither the result nor a stor
   await app.run('rev note; rm note; history');
   await app.sees(/enim[\s\S]*set selector/);
   const { parts } = app.tutor.model().exam!.result('en')!.tasks[0]!;
-  await vi.waitFor(() => expect(app.tutor.state.lesson?.goals[1]?.detail).toBe(parts[1]?.found), 60_000);
+  // Only grading asks `why` for the cause; here the learner can.
+  const [symptom, cause] = parts[1]!.found!.split(/(?<=refused\.) /);
+  expect(cause).toContain('where nobody listens');
+  await vi.waitFor(() => expect(app.tutor.state.lesson?.goals[1]?.detail).toBe(symptom), 60_000);
   await app.run('why');
   expect(app.screen()).not.toMatch(/counts as help|not available/);
   await followSolution(app);
