@@ -199,7 +199,7 @@ export const commands: readonly ListedCommand[] = [
     name: 'exam',
     group: 'learn',
     summary: 'take a practice exam for the CKA or CKAD',
-    about: `practise for the CKA or CKAD exam on Kubernetes ${MODELLED_RELEASE}, against the clock: full screen in a terminal, otherwise plain lines`,
+    about: `practise for the CKA or CKAD exam on Kubernetes ${MODELLED_RELEASE}, against the clock: full screen in a terminal, where the same command continues an unfinished exam; otherwise plain lines`,
     operands: '[cka | ckad]',
     flags: [
       { name: 'tasks', value: 'N', about: 'number of tasks (default 16)' },

@@ -44,7 +44,10 @@ export interface GradedTask {
   /** The situation, and all its parts in order; Markdown. */
   readonly situation: string;
   readonly parts: readonly GradedPart[];
-  /** A solution and a remark on it, Markdown. */
+  /** The commands of one solution, and a remark on it in Markdown, which may be empty. */
+  readonly solution: readonly string[];
+  readonly note: string;
+  /** Both as one Markdown text. */
   readonly debrief: string;
 }
 
@@ -91,6 +94,7 @@ export function resultOf(
       const found = grade?.found[id]?.[language];
       return { text, isMet: grade?.unmet.includes(id) === false, ...(found && { found }) };
     });
+    const [solution = []] = task.solutions;
     const study = task.study.flatMap((id) => sitting.heads.find((head) => head.id === id) ?? []);
     return {
       task: index + 1,
@@ -109,7 +113,9 @@ export function resultOf(
       unmet: parts.filter(({ isMet }) => !isMet).map(({ text }) => text),
       situation,
       parts,
-      debrief: `\`\`\`sh\n${task.solutions[0]?.map((line) => `$ ${line}`).join('\n')}\n\`\`\`\n\n${note}`.trim(),
+      solution,
+      note,
+      debrief: `\`\`\`sh\n${solution.join('\n')}\n\`\`\`\n\n${note}`.trim(),
     };
   });
   // A saved sitting may have the domains of an earlier curriculum.

@@ -119,8 +119,9 @@ export function scoreOf(
 
 /** The task again with the parts that were missed, a solution, and the lessons to study. */
 export function debriefOf(task: GradedTask, text: Text, lessons: readonly LessonSummary[] = []): ExamPage {
-  const { credit, debrief, isBegun, shortCut, situation, weight } = task;
+  const { credit, isBegun, note, shortCut, situation, solution, weight } = task;
   const { exam, review } = text;
+  const debrief = ['```sh', ...solution.map((command) => `$ ${command}`), '```', '', note].join('\n').trim();
   const reason = isBegun ? '' : exam.notBegun;
   const parts = task.parts.map(
     ({ found, isMet, text: goal }): TaskPart<string> => ({
