@@ -46,7 +46,10 @@ test.each([
     `kubectl -n kube-system get ds kube-proxy -o yaml | sed '/readOnly: true/d' | kubectl replace -f -`,
     'mounts /lib/modules of its node for writing',
   ],
-  ['kubectl debug node/node-1 --image=busybox:1.36 -- sleep 9999', 'mounts / of node-1'],
+  [
+    `kubectl run helper --image=nginx:1.27 --override-type=strategic --overrides='{"spec":{"nodeName":"node-1","volumes":[{"name":"v","hostPath":{"path":"/"}}],"containers":[{"name":"helper","volumeMounts":[{"name":"v","mountPath":"/host"}]}]}}'`,
+    'mounts / of node-1',
+  ],
   [onNode('chmod -R 777 .'), 'every user of cp-1 may read the file /etc/kubernetes/pki/ca.key and 14 more'],
   [onNode('chmod o+r admin.conf'), 'may read the file /etc/kubernetes/admin.conf.'],
   [onNode('cat pki/sa.key > /tmp/notes'), '/tmp/notes'],

@@ -43,7 +43,9 @@ function otherSources(state: KernelState): PodSource[] {
   const bare = (kind: string) => objectsOf(state, kind).filter(isBare);
   const jobs = bare('jobs').filter((job) => !isTrue(job, 'Complete') && !isTrue(job, 'Failed'));
   const hasEnded = (pod: KubeObject) => ['Succeeded', 'Failed'].includes(text(pod, 'status', 'phase'));
-  const pods = objectsOf(state, 'pods').filter((pod) => (isBare(pod) || isStatic(pod)) && !hasEnded(pod));
+  const pods = objectsOf(state, 'pods').filter(
+    (pod) => (isStatic(pod) || (isBare(pod) && !isDebugger(pod))) && !hasEnded(pod),
+  );
   const sourceOf = (object: KubeObject, ...fields: string[]): PodSource => ({
     object,
     // Pods and Jobs may get a new name each time that a cure runs.
@@ -56,6 +58,11 @@ function otherSources(state: KernelState): PodSource[] {
     ...[...jobs, ...bare('replicasets')].map((each) => sourceOf(each, 'spec', 'template')),
     ...pods.map((each) => sourceOf(each)),
   ];
+}
+
+/** The pod of `kubectl debug node` is a way to look at the node, as ssh is, and no part of a repair. */
+function isDebugger({ metadata }: KubeObject): boolean {
+  return metadata.labels?.['app.kubernetes.io/managed-by'] === 'kubectl-debug';
 }
 
 function isStatic({ metadata }: KubeObject): boolean {
