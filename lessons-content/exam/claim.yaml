@@ -27,6 +27,14 @@ goals:
               found "No container of deployment/<app> mounts the claim <claim>." "Ningún contenedor de deployment/<app> monta el claim <claim>."
             echo "$seen" | grep -qx '/*<dir>/*' ||
               found "The claim <claim> is mounted at $seen, not at /<dir>." "El claim <claim> está montado en $seen, no en /<dir>."
+    diagnosis: |
+      seen=$(kubectl -n <ns> get deployment <app> -o json | jq -r '.spec.template.spec |
+        (.containers[].volumeMounts[]? | select(.mountPath | test("^/*<dir>/*$")).name) as $mounted |
+        .volumes[] | select(.name == $mounted and .persistentVolumeClaim.claimName != "<claim>") |
+        "\(.name) (\(if .persistentVolumeClaim then "claimName: " + .persistentVolumeClaim.claimName else del(.name) | keys[0] end))"')
+      [ -z "$seen" ] ||
+        found "At /<dir>, deployment/<app> mounts the volume $seen. That volume needs persistentVolumeClaim.claimName: <claim>." \
+          "En /<dir>, deployment/<app> monta el volumen $seen. Ese volumen necesita persistentVolumeClaim.claimName: <claim>."
 solutions:
   - |
     kubectl -n <ns> apply -f - <<EOF

@@ -27,6 +27,12 @@ goals:
         }
         ask <name>.internal 192.0.2.<address>
         ask kubernetes.default.svc.cluster.local 10.96.0.1
+    diagnosis: |
+      block=$(kubectl -n kube-system get configmap coredns -o jsonpath='{.data.Corefile}' | sed 's/#.*//' | sed -n '/^\s*hosts\s*{/,/}/p')
+      [ -n "$block" ] && [[ $block != *fallthrough* ]] || exit
+      kubectl -n <ns> exec <client> -- nslookup kubernetes.default.svc.cluster.local. 2>&1 | grep -q SERVFAIL &&
+        found "The names of Services give SERVFAIL: the hosts block has no fallthrough, so it passes no other name on." \
+          "Los nombres de los Services dan SERVFAIL: al bloque hosts le falta fallthrough, así que no deja pasar los demás nombres."
 solutions:
   - |
     kubectl -n kube-system get configmap coredns -o yaml > /opt/coredns.yaml

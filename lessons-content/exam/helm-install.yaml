@@ -17,7 +17,7 @@ goals:
             "$(helm repo list | tail -n +2)"
   release:
     en: Install version <version> of its chart `podinfo` as the release `<release>`.
-    es: Instala la versión <version> de su chart `podinfo` como el release `<release>`.
+    es: Instala la versión <version> de su chart `podinfo` como la release `<release>`.
     check:
       release: { name: <release>, namespace: <ns> }
       and:

@@ -23,7 +23,7 @@ goals:
             "$(helm repo list | tail -n +2)"
   rendered:
     en: Render its chart `cert-manager` <version> to `/opt/<file>.yaml`, as the release `<release>` in this namespace, with `/opt/values.yaml`.
-    es: Renderiza su chart `cert-manager` <version> en `/opt/<file>.yaml`, como el release `<release>` de este namespace, con `/opt/values.yaml`.
+    es: Renderiza su chart `cert-manager` <version> en `/opt/<file>.yaml`, como la release `<release>` de este namespace, con `/opt/values.yaml`.
     check:
       manifest:
         path: /opt/<file>.yaml

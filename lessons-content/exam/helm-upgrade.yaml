@@ -12,7 +12,7 @@ setup: |
 goals:
   upgraded:
     en: Upgrade the release `<release>` to version <version> of the chart `podinfo/podinfo`. It must keep its own values.
-    es: Actualiza el release `<release>` a la versión <version> del chart `podinfo/podinfo`. Debe conservar sus propios values.
+    es: Actualiza la release `<release>` a la versión <version> del chart `podinfo/podinfo`. Debe conservar sus propios values.
     check:
       succeeds: |
         seen=$(helm -n <ns> list | grep -w <release>) ||
@@ -28,7 +28,7 @@ goals:
       and: [{ release: { name: <release>, namespace: <ns> } }]
   found:
     en: The release `<old>` is in another namespace. Write the name of that namespace to `/opt/answer`.
-    es: El release `<old>` está en otro namespace. Escribe el nombre de ese namespace en `/opt/answer`.
+    es: La release `<old>` está en otro namespace. Escribe el nombre de ese namespace en `/opt/answer`.
     check: { answer: { names: [<far>] } }
   removed:
     en: Uninstall `<old>`.

@@ -25,7 +25,7 @@ goals:
       like: { target: secret/<ns>/<secret>, has: { stringData: { TOKEN: <next>-<new> } } }
   used:
     en: The running pod must have the new token, still from the Secret.
-    es: El pod en marcha debe tener el token nuevo, todavía desde el Secret.
+    es: El pod en marcha debe tener el token nuevo y seguir tomándolo del Secret.
     check:
       like: { target: deployment/<ns>/<app>, ready: true, has: { spec: { template: { spec: { containers: { $has: <secret>, $not: { $has: <next>-<new> } } } } } } }
       and:

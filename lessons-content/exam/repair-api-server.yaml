@@ -9,7 +9,7 @@ settle: 60s
 breaks: ssh cp-1 sed -i /etcd-servers/s/2379/<port>/ /etc/kubernetes/manifests/kube-apiserver.yaml
 text:
   en: Since a change on this machine, `kubectl` gets no answer.
-  es: Desde un cambio en esta máquina, `kubectl` no recibe respuesta.
+  es: Tras un cambio en esta máquina, `kubectl` no recibe respuesta.
 goals:
   repaired:
     en: Repair the control plane, so that objects can be read and written again.

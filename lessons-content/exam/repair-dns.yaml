@@ -26,6 +26,12 @@ goals:
         - succeeds: |
             kubectl -n <ns> exec <client> -- nslookup kubernetes.default.svc.cluster.local. | grep -qwF 10.96.0.1 ||
               found 'In the pod <client>, the name of the Service kubernetes still does not resolve.' 'En el pod <client>, el nombre del Service kubernetes sigue sin resolverse.'
+    diagnosis: |
+      kubectl -n kube-system get configmap coredns -o jsonpath='{.data.Corefile}' | grep -qw <wrong> && exit
+      kubectl -n kube-system logs -l k8s-app=kube-dns | grep -q "Unknown directive '<wrong>'" || exit
+      kubectl -n kube-system logs -l k8s-app=kube-dns | grep -qv <wrong> ||
+        found "The Corefile no longer has <wrong>, but the pods of CoreDNS were not restarted, and have not read it yet." \
+          "El Corefile ya no tiene <wrong>, pero los pods de CoreDNS no se reiniciaron y aún no lo han leído."
 solutions:
   - |
     kubectl -n kube-system logs -l k8s-app=kube-dns

@@ -20,6 +20,12 @@ goals:
     check:
       like: { target: daemonset/kube-system/kube-proxy, ready: true, has: { status: { numberReady: 2 } } }
       and: [{ reach: { from: pod/<ns>/<client>, to: "http://<app>/" } }]
+    diagnosis: |
+      file=$(kubectl -n kube-system get daemonset kube-proxy -o yaml | sed -n 's#^ *- --config=/var/lib/kube-proxy/##p')
+      keys=$(kubectl -n kube-system get configmap kube-proxy -o json | jq -r '.data | keys | join(", ")')
+      [ -z "$file" ] || [[ ", $keys," == *", $file,"* ]] ||
+        found "The --config of kube-proxy names the file $file, but the keys of its ConfigMap are %s." \
+          "El --config de kube-proxy apunta al archivo $file, pero las claves de su ConfigMap son %s." "$keys"
 solutions:
   - |
     kubectl -n kube-system logs daemonset/kube-proxy

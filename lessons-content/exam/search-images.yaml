@@ -36,12 +36,15 @@ goals:
         - like: { target: deployment/<third>-<stage>/<prepared>, ready: true }
         - succeeds: |
             images=$(kubectl get deployments -A -o json | jq '[.items[] | select(.metadata.namespace | test("-(dev|test|prod)$")) |
-              (.metadata.namespace + "/" + .metadata.name) as $owner | .spec.template.spec | (.containers + .initContainers)[] |
-              {owner: $owner, image: (.image | sub("^(docker.io/)?(library/)?"; ""))}]')
-            seen=$(echo "$images" | jq -r '.[] | select(.image == "nginx:<old>").owner')
+              (.metadata.namespace + "/" + .metadata.name) as $owner | .spec.template.spec | (.containers[], (.initContainers[]? | .init = true)) |
+              {owner: $owner, init, image: (.image | sub("^(docker.io/)?(library/)?"; ""))}]')
+            owners() { echo "$images" | jq -r --argjson init $1 '.[] | select(.image == "nginx:<old>" and .init == $init).owner'; }
+            seen=$(owners null)
             [ -z "$seen" ] ||
-              found "nginx:<old> is still in a container or init container of %s." \
-                "nginx:<old> sigue en un contenedor o init container de %s." "$seen"
+              found "nginx:<old> is still in a container of %s." "nginx:<old> sigue en un contenedor de %s." "$seen"
+            seen=$(owners true)
+            [ -z "$seen" ] ||
+              found "nginx:<old> is still in an init container of %s." "nginx:<old> sigue en un init container de %s." "$seen"
             counts=$(echo "$images" | jq 'map(.image) | group_by(.) | map({(.[0]): length}) | add')
             echo "$counts" | jq -e '. == {"nginx:1.27": 19, "nginx:<old>-alpine": 1, "redis:7.4": 15}' ||
               found "The images are now %s, not 19 nginx:1.27, 1 nginx:<old>-alpine, 15 redis:7.4." \

@@ -7,7 +7,7 @@ import { investigationOf } from './investigation.ts';
 import { whyObject } from './objects.ts';
 import { subjectOf } from './origins/subjects.ts';
 import type { Work } from './question.ts';
-import { askAbout, isUnexplained, lastFailedRequest } from './requests/requests.ts';
+import { askAbout, askAboutNewest, isUnexplained, lastFailedRequest } from './requests/requests.ts';
 import type { TestRequest } from './requests/send.ts';
 import { survey } from './verdicts.ts';
 import { whyNotReplaced } from './workloads/stateful-sets.ts';
@@ -42,9 +42,9 @@ export function reasonOfRequest(world: World, request: TestRequest): Finding | u
   return rootBelow(askAbout(investigationOf(world, whyObject), request)?.answer);
 }
 
-/** The same for the last request that a command has sent since this time, and that failed. */
+/** The same for the last request that a command has sent since this time. An earlier one may have been meant to fail. */
 export function reasonOfLastRequest(world: World, sinceUs: number): Finding | undefined {
-  return rootBelow(lastFailedRequest(investigationOf(world, whyObject), ({ at }) => at >= sinceUs)?.answer);
+  return rootBelow(askAboutNewest(investigationOf(world, whyObject), sinceUs)?.answer);
 }
 
 /** The fault of a StatefulSet's pod is no longer the reason once its template has been corrected. */

@@ -22,8 +22,10 @@ async function findingsOf(task: ExamTask, right: string | RegExp, wrong: string)
 }
 
 test.each([
+  ['claim', /, persistentVolumeClaim: \{.*?\}/, '', 'mounts the volume data (emptyDir)'],
   ['cluster-ip', / --target-port=\d+/, '', 'where nobody listens'],
   ['cluster-ip', /$/, '\necho more >> /opt/answer', 'local\\nmore'],
+  ['dns-entry', 'fallthrough', '', /^[^.]*the hosts block has no fallthrough[^.]*\.$/],
   ['external-name', '.cluster.local', '', '.svc” does not resolve'],
   ['helm-install', 'replicaCount', 'replicas', 'set “replicas: '],
   ['image-command', ' --command', '', 'the entrypoint of the image still runs'],
@@ -32,13 +34,32 @@ test.each([
   ['policy-egress', ', { port: 53, protocol: TCP }', '', 'No egress rule allows TCP to port 53'],
   ['policy-ingress', '  podSelector: { matchLabels: { role', '- podSelector: { matchLabels: { role', 'Merge them'],
   ['read-secret', '"}}', '\\n"}}', 'In the running pod, TOKEN has a line break'],
-  ['read-secret', /$/, '\nprintf "\\nmore" >> /opt/answer', '\\nmore”'],
+  ['read-secret', /$/, '\nprintf "\\nmore" >> /opt/answer', 'has more than the answer: “more”'],
+  ['repair-dns', /(.*replace.*)\n.*rollout.*/, 'sleep 200\n$1', 'CoreDNS were not restarted'],
+  ['repair-kube-proxy', '/config.conf/', '/config.yaml/', /config.yaml, but .* “config.conf, kubeconfig.conf”/],
+  ['repair-node-connection', 'restart kubelet', 'daemon-reload', 'the kubelet was not restarted'],
+  ['repair-node-connection', /6443(.*)\n.*restart kubelet/, '6445$1', /^(?!.*not restarted).+/],
+  [
+    'search-images',
+    /cut(.*) > (.*)([\s\S]*)check=/,
+    'cut$1 | head -n 2 > $2$3main=',
+    /not have “\S+”.\n.*in an init container/,
+  ],
   ['sidecar', /volumeMounts.*/, '', 'busybox mounts no volume at /var/log/app'],
   ['statefulset', /serviceName.*/, 'serviceName: other', 'the StatefulSet has “other”'],
+  ['static-volume', /1Gi.*\n.*/, '1Gi } }', /storageClassName: "", but the free volume \S+ has storageClassName: \w/],
   ['upgrade-worker', 'systemctl restart kubelet', 'true', 'it was not restarted'],
 ])('the result of %s names the mistake at %s', async (name, right, wrong, finding) => {
   const [template] = loadTasks(nodeFiles, [], [`exam-${name}`]);
   expect(await findingsOf(template!.draw(1), right, wrong)).toMatch(finding);
+});
+
+test('a failed lookup does not get the cause of its short name', async () => {
+  const task = loadTasks(nodeFiles, [], ['exam-dns-entry'])[0]!.draw(1);
+  const { diagnosis: _diagnosis, ...entry } = task.goals['entry']!;
+  expect(await findingsOf({ ...task, goals: { ...task.goals, entry } }, 'fallthrough', '')).toMatch(
+    /SERVFAIL”, not 10.96.0.1.$/,
+  );
 });
 
 test('a repair names the stuck pod of a corrected StatefulSet, and counts for a competence', async () => {

@@ -43,7 +43,7 @@ const spanish: typeof english = {
   rule: 'Restablece la regla.',
   api: '`kubectl` debe funcionar.',
   served: (requests, deployments) =>
-    `${series(requests, 'y')} deben funcionar en 1 s. Los rollouts de ${series(deployments, 'y')} deben terminar, con los nodos y pods del sistema en servicio.`,
+    `${series(requests, 'y')} deben responder en 1 s. Los rollouts de ${series(deployments, 'y')} deben terminar, con los nodos y pods del sistema en servicio.`,
   holds: 'La reparación debe sobrevivir a un rollout, al borrado de todos los pods y al reinicio de cada nodo.',
   trying: 'Probándolo en una copia del clúster…',
   notTried: 'No se probó, porque falla el primer apartado.',

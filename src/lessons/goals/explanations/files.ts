@@ -36,16 +36,19 @@ export function explainAnswer(
 ): Sentence {
   const short = (items: readonly string[]) => excerpt(items.join(' '), ANSWER_LENGTH);
   if (seen.length === 0) return (words) => words.emptyAnswer(path, excerpt(wanted.join(' '), 2 * ANSWER_LENGTH));
+  const [extra, missing] = [without(seen, wanted), without(wanted, seen)];
+  if (extra.length > 0 && missing.length === 0) return (words) => words.longerAnswer(path, short(extra));
+  if (missing.length > 0 && extra.length === 0) return (words) => words.fileLacks(path, short(missing));
   // Two long answers may differ only in the part that is cut off.
-  if ([seen, wanted].some((items) => items.join(' ').length > ANSWER_LENGTH)) {
-    const [extra, missing] = [
-      seen.filter((word) => !wanted.includes(word)),
-      wanted.filter((word) => !seen.includes(word)),
-    ];
-    if (extra.length > 0 && missing.length > 0) return (words) => words.otherAnswer(path, short(extra), short(missing));
-    if (extra.length > 0) return (words) => words.longerAnswer(path, short(extra));
-    if (missing.length > 0) return (words) => words.fileLacks(path, short(missing));
-  }
+  if (extra.length > 0 && [seen, wanted].some((items) => items.join(' ').length > ANSWER_LENGTH))
+    return (words) => words.otherAnswer(path, short(extra), short(missing));
   const written = excerpt(content.trim().replace(/\r?\n/g, '\\n'), 2 * ANSWER_LENGTH);
   return (words) => words.otherAnswer(path, written, short(wanted));
+}
+
+/** Removes each of the others once, so a repeated word remains. */
+function without(items: readonly string[], others: readonly string[]): readonly string[] {
+  const left = [...items];
+  for (const other of others) if (left.includes(other)) left.splice(left.indexOf(other), 1);
+  return left;
 }

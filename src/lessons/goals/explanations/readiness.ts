@@ -1,6 +1,7 @@
 /** Explains why an object is not Ready, or has not reached the status that was asked. */
 import { isTrue } from '../../../sim/cluster/observe/objects.ts';
 import { summarizePod } from '../../../sim/k8s/api/pods/pod-row.ts';
+import { quantityValue } from '../../../sim/k8s/api/quantity.ts';
 import type { KubeObject, Pod } from '../../../sim/k8s/api/types.ts';
 import { at, integer, objects, text, texts } from '../../../sim/lib/fields.ts';
 import { belongsTo, type ClusterView, podsIn } from '../cluster-view.ts';
@@ -86,7 +87,31 @@ function unboundClaim(cluster: ClusterView, what: string, claim: KubeObject): Se
   ];
   const holder = text(cluster.named(`pv/${volume}`), 'spec', 'claimRef', 'name');
   if (holder !== '' && holder !== claim.metadata.name) return (words) => words.volumeTaken(what, holder);
-  return (words) => words.unbound(what, request.join(', '));
+  const [nearest] = cluster
+    .all('persistentvolumes')
+    .filter((each) => text(each, 'status', 'phase') === 'Available' && ['', each.metadata.name].includes(volume))
+    .map((each) => ({ name: each.metadata.name, ...differences(claim, each) }))
+    .sort((a, b) => a.asked.length - b.asked.length);
+  if (nearest === undefined || nearest.asked.length === 0) return (words) => words.unbound(what, request.join(', '));
+  return (words) => words.volumeDiffers(what, nearest.name, nearest.asked.join(', '), nearest.offered.join(', '));
+}
+
+/** The settings that keep a claim from getting a volume. */
+function differences(claim: KubeObject, volume: KubeObject) {
+  const setting = (field: string, unset: string) => {
+    const [asked, offered] = [claim, volume].map((each) => `${field}: ${text(each, 'spec', field) || unset}`);
+    return { asked, offered, fits: asked === offered };
+  };
+  const size = text(claim, 'spec', 'resources', 'requests', 'storage');
+  const capacity = text(volume, 'spec', 'capacity', 'storage');
+  const [modes, supported] = [texts(claim, 'spec', 'accessModes'), texts(volume, 'spec', 'accessModes')];
+  const unfit = [
+    { asked: size, offered: capacity, fits: quantityValue(size) <= quantityValue(capacity) },
+    { asked: modes.join(', '), offered: supported.join(', '), fits: modes.every((mode) => supported.includes(mode)) },
+    setting('storageClassName', '""'),
+    setting('volumeMode', 'Filesystem'),
+  ].filter(({ fits }) => !fits);
+  return { asked: unfit.map(({ asked }) => asked), offered: unfit.map(({ offered }) => offered) };
 }
 
 function conditionMessage(object: KubeObject, type: string, healthy: string): string {

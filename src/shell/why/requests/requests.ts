@@ -96,6 +96,14 @@ export function lastFailedRequest(
   return { answer: tell(context, { way, state: context.state }), inquiry, way };
 }
 
+/** The user's very last request, if it was sent since this time and still fails. */
+export function askAboutNewest(context: Investigation, sinceUs: number): AskedRequest | undefined {
+  const last = waysOf(context.state).findLast((way) => way.at >= sinceUs && isOfUser(context, way));
+  const asked = last && lastFailedRequest(context, ({ id }) => id === last.id);
+  // A lookup is repeated with the short name, which may fail for another reason.
+  return last?.port === 0 && asked?.way.name?.name !== last.name?.name ? undefined : asked;
+}
+
 /** The record of a way does not tell whether its answer had the right text, so the visitors' request is sent again. */
 function failedVisit(context: Investigation, ways: readonly Way[]): AskedRequest | undefined {
   const request = ways.some(({ from }) => from.program === 'visitors') ? visitorsRequest(context) : undefined;
