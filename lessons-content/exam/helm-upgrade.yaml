@@ -23,8 +23,8 @@ goals:
             "$(echo "$seen" | awk '{ print $(NF - 1) }')"
         seen=$(helm -n <ns> get values <release>)
         echo "$seen" | grep -q <message> ||
-          found "The release lost its value <message>: helm get values shows %s." \
-            "La release perdió su valor <message>: helm get values muestra %s." "$seen"
+          found "The release lost its value ui.message=<message>: helm get values shows %s." \
+            "La release perdió su valor ui.message=<message>: helm get values muestra %s." "$seen"
       and: [{ release: { name: <release>, namespace: <ns> } }]
   found:
     en: The release `<old>` is in another namespace. Write the name of that namespace to `/opt/answer`.

@@ -41,6 +41,11 @@ goals:
         on ||
           found "It is 1 now, but $seen after a reboot, which reads /etc/sysctl.d/*.conf." \
             "Ahora vale 1, pero $seen tras un reinicio, que lee /etc/sysctl.d/*.conf."
+    diagnosis: |
+      files=$(ssh <node> "grep -rl '^[^#]*ip_forward' /etc/sysctl.d")
+      [ -z "$files" ] || echo "$files" | grep -q '\.conf$' ||
+        found "The setting is in %s, which is not read at boot: its name must end in .conf." \
+          "El ajuste está en %s, que no se lee al arrancar: su nombre debe terminar en .conf." "$files"
   connections:
     en: Set `net.netfilter.nf_conntrack_max` to <max>.
     es: Pon `net.netfilter.nf_conntrack_max` en <max>.
@@ -55,6 +60,11 @@ goals:
         on ||
           found "It is <max> now, but not after a reboot, which reads /etc/sysctl.d/*.conf." \
             "Ahora vale <max>, pero no tras un reinicio, que lee /etc/sysctl.d/*.conf."
+    diagnosis: |
+      files=$(ssh <node> "grep -rl '^[^#]*nf_conntrack_max' /etc/sysctl.d")
+      [ -z "$files" ] || echo "$files" | grep -q '\.conf$' ||
+        found "The setting is in %s, which is not read at boot: its name must end in .conf." \
+          "El ajuste está en %s, que no se lee al arrancar: su nombre debe terminar en .conf." "$files"
 solutions:
   - |
     ssh <node>

@@ -24,6 +24,11 @@ goals:
         - succeeds: |
             answer=$(kubectl get --raw /api/v1/nodes/<node>/proxy/healthz 2>&1) ||
               found 'The API server’s call to the kubelet of <node> fails: %s.' 'Falla la llamada del API server al kubelet de <node>: %s.' "$answer"
+    diagnosis: |
+      config=$(ssh <node> cat /var/lib/kubelet/config.yaml) || exit
+      echo "$config" | grep -q '^[^#]*clientCAFile' ||
+        found 'On <node>, /var/lib/kubelet/config.yaml has no clientCAFile. The kubelet needs it to verify the API server’s certificate.' \
+          'En <node>, /var/lib/kubelet/config.yaml no tiene clientCAFile. El kubelet lo necesita para verificar el certificado del API server.'
 solutions:
   - |
     ssh <node> journalctl -u kubelet -n 5
