@@ -1,5 +1,7 @@
 /** Opens a graded task again as a lesson of one step. It works on a copy of the cluster, so the sitting does not change. */
+
 import type { Files } from '../../platform/files.ts';
+import { SharedSettings } from '../../shell/laptop/machine/shared-settings.ts';
 import type { ShellOptions } from '../../shell/laptop/shell.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import { SECOND } from '../../sim/lib/units.ts';
@@ -22,6 +24,8 @@ export interface ReviewRequest {
   readonly sat: SittingTask;
   /** A task that was never begun opens as it starts. */
   readonly isBegun: boolean;
+  /** The script that restores the learner's aliases and variables. */
+  readonly shellSettings: string | undefined;
   /** For each goal of the task, in order, whether it held at grading. */
   readonly wereMet: readonly boolean[];
   /** `text` is all that the task tells except its goals, Markdown. */
@@ -51,6 +55,7 @@ export function reviewOf(
   const enterNow = (world: World, history: readonly string[] = []) =>
     enter(world, {
       ...shellOptions,
+      shared: new SharedSettings(request.shellSettings),
       replacements: [whyWithGoals(lesson)],
       earlier: { history, inputsBefore: world.inputCount },
     });
@@ -87,7 +92,7 @@ function lessonOfReview({ sat: { task }, words }: ReviewRequest, source: Lesson 
     track: 'exam',
     minutes: 0,
     mode: 'fix',
-    picture: source?.picture ?? [],
+    picture: [],
     review: { study: task.study[0] },
     steps: [plainStep('task', task.goals)],
     texts: { en: textIn('en'), es: textIn('es') },

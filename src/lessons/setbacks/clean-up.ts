@@ -3,13 +3,15 @@ import { quote } from '../../shell/laptop/bash-text.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import { createMergePatch } from '../../sim/k8s/api/patch/patch.ts';
 import type { KubeObject } from '../../sim/k8s/api/types.ts';
-import { text } from '../../sim/lib/fields.ts';
+import { at, text } from '../../sim/lib/fields.ts';
 import { viewOf } from '../goals/cluster-view.ts';
 import type { Fix } from '../task/task.ts';
 import { successorIn, unownedObjects } from './damage.ts';
 
 const REVISION = 'deployment.kubernetes.io/revision';
 const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
+/** A longer patch hides the solution on a small screen, so a restart is better. */
+const LONGEST_PATCH = 200;
 
 /** Removes the objects and Helm releases that were created since the start. */
 export function removalsSince(start: World, world: World): Fix {
@@ -30,11 +32,14 @@ export function reversalsSince(start: World, world: World): Fix {
   return unownedObjects(start).flatMap((before) => {
     const now = successorIn(world, before);
     if (!now || isOfHelm(now)) return [];
+    if (isCordoned(now) && !isCordoned(before)) return [`kubectl uncordon ${now.metadata.name}`];
     const revision = revisionOfStart(before, start, world);
     if (revision !== undefined && revision !== revisionOf(now))
       return [`${kubectl('rollout undo', now)} --to-revision=${revision}`];
     const patch = JSON.stringify(createMergePatch(contentOf(now), contentOf(before)) ?? {});
-    return patch === '{}' ? [] : [`${kubectl('patch', now)} --type=merge -p ${quote(patch)}`];
+    return patch === '{}' || patch.length > LONGEST_PATCH
+      ? []
+      : [`${kubectl('patch', now)} --type=merge -p ${quote(patch)}`];
   });
 }
 
@@ -55,6 +60,10 @@ function contentOf(object: KubeObject) {
   const { annotations = {}, labels = {} } = object.metadata;
   const own = Object.entries(annotations).filter(([key]) => key !== REVISION && key !== LAST_APPLIED);
   return { ...object, status: {}, metadata: { labels, annotations: Object.fromEntries(own) } };
+}
+
+function isCordoned(object: KubeObject): boolean {
+  return object.kind === 'Node' && at(object, 'spec', 'unschedulable') === true;
 }
 
 function isOfHelm({ metadata: { annotations, labels } }: KubeObject): boolean {

@@ -149,6 +149,7 @@ export const POLICIES = {
     grading: 'atEnd',
     isSaved: false,
   },
+  /** The tasks of an exam name no picture, and one that is guessed from their goals misleads. */
   review: {
     ...lesson,
     texts: 'review',
@@ -156,6 +157,7 @@ export const POLICIES = {
     isSaved: false,
     explainsTerms: false,
     isAfterExam: true,
+    hasScene: false,
   },
   /** The screens without a prompt: the first screen, the lists, and the pages around an exam. */
   browsing: { ...sandbox, words: [], mainWords: [], hasCoach: false, isSaved: false },

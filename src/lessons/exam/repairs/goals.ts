@@ -36,11 +36,15 @@ export function repairGoals(draft: Draft, files: Files, isWatched = false): Reco
     // The text of the exam speaks of no night.
     return detail === trying ? tryingRepair : detail;
   };
+  const progress = (world: World) => {
+    const night = holds.predicate.kind === 'judged' ? holds.predicate.progress?.(world, undefined) : undefined;
+    return night && { ...night, detail: localizer(repairWords)((words) => `${words.trying} ${night.percent} %`) };
+  };
   return {
     served: { predicate: judged(lackIn), stableForSeconds: served.stableForSeconds },
     holds: {
       ...holds,
-      predicate: judged(async (world) => (await lackIn(world)) && notTried),
+      predicate: { ...judged(async (world) => (await lackIn(world)) && notTried), progress },
       and: [judged(lackLater)],
     },
   };

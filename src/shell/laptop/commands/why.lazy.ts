@@ -26,7 +26,7 @@ export interface UnmetGoal {
   readonly request: { readonly client: string; readonly namespace: string; readonly url: string } | undefined;
 }
 
-/** @param findUnmet  gives the goals of a task that `why` alone reports if the cluster has no fault */
+/** @param findUnmet  gives the goals of a task that `why` alone reports before the cluster's faults */
 export async function runWhy(
   args: readonly string[],
   io: CommandIo,
@@ -80,29 +80,38 @@ function answer(
   words: WhyWords,
   unmet: readonly UnmetGoal[],
 ): Answer | string {
-  const otherwise = unmet.length > 0 ? aboutGoals(world, unmet, words) : undefined;
   const { words: given, namespace } = splitNamespace(rest);
   const url = given.join(' ');
   if (from === undefined && Object.keys(headers).length === 0 && !(given.length === 1 && looksLikeUrl(url)))
     return given.length === 0
-      ? whyAnything(world, words, otherwise)
+      ? aboutCluster(world, unmet, words)
       : why(world, inNamespace(given.join(' '), namespace), words);
   const request = requestOfUrl(url, headers);
   if (request === undefined) return url === '' ? words.needsUrl : words.badUrl(url);
   return whyRequest(world, { client: from ?? host, namespace }, request, words) ?? words.noClient(from ?? host);
 }
 
-/** Follows only the first request, because its way fills a small screen. */
+function aboutCluster(world: World, unmet: readonly UnmetGoal[], words: WhyWords): Answer {
+  return unmet.length === 0 ? whyAnything(world, words) : aboutGoals(world, unmet, words);
+}
+
 function* aboutGoals(world: World, unmet: readonly UnmetGoal[], words: WhyWords): Answer {
-  const line = (depth: number, text: string): WhyLine => ({ depth, text, atUs: undefined, isRoot: false });
-  yield line(0, words.goalsUnmet);
   for (const { found, sentence } of unmet) {
-    yield line(0, words.goalUnmet(sentence));
-    if (found !== '') yield line(1, found);
+    yield plainLine(0, words.goalUnmet(sentence));
+    if (found !== '') yield plainLine(1, found);
   }
+  yield* whyAnything(world, words, withoutFault(world, unmet, words));
+}
+
+/** Follows only the first request, because its way fills a small screen. */
+function* withoutFault(world: World, unmet: readonly UnmetGoal[], words: WhyWords): Answer {
   const [first] = unmet.flatMap(({ request }) => request ?? []);
   const request = first && requestOfUrl(first.url, {});
-  if (first && request) yield* whyRequest(world, first, request, words) ?? [];
+  yield* (first && request && whyRequest(world, first, request, words)) ?? [plainLine(0, words.goalsUnmet)];
+}
+
+function plainLine(depth: number, text: string): WhyLine {
+  return { depth, text, atUs: undefined, isRoot: false };
 }
 
 function asText({ depth, text, atUs, isRoot, hop, command }: WhyLine, words: WhyWords): string {

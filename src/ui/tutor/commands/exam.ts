@@ -52,7 +52,9 @@ export function examCommands(tutor: Tutor) {
       if (isLoading) return;
       if (!graded || !sat) return tutor.say(text.exam.chooseTask);
       const wereMet = graded.parts.map(({ isMet }) => isMet);
-      const request = { sat, isBegun: graded.isBegun, wereMet, words: reviewWords(sat, graded.task, textFor) };
+      const shellSettings = tutor.exam.run?.saver.sitting.shared.script();
+      const words = reviewWords(sat, graded.task, textFor);
+      const request = { sat, isBegun: graded.isBegun, shellSettings, wereMet, words };
       void tutor.load(tutor.workspaces.loadReview(request), text.exam.preparing);
     },
     endReview: () => tutor.workspaces.leave(),

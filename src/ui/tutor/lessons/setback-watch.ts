@@ -69,8 +69,11 @@ export class SetbackWatch {
     if (!task?.solutions.length || isAchieved(task, run.state) || isTooLargeToFork(run.prepared.world.kernel.state))
       return undefined;
     // The judge of a generated incident plays a whole night, and names the harm itself.
-    if (Object.values(task.goals).some(({ predicate }) => predicate.kind === 'judged')) return undefined;
-    const setbacks = this.#tasks.get(task) ?? new Setbacks(run, task);
+    const isJudged = Object.values(task.goals).some(({ predicate }) => predicate.kind === 'judged');
+    if (isJudged && !run.lesson.review) return undefined;
+    // After an exam, `undo` cannot clear the way for the solution. So it is tried, but only on the first goal, which is quick.
+    const goals = isJudged ? Object.fromEntries(Object.entries(task.goals).slice(0, 1)) : task.goals;
+    const setbacks = this.#tasks.get(task) ?? new Setbacks(run, { ...task, goals });
     this.#tasks.set(task, setbacks);
     return setbacks;
   }

@@ -63,13 +63,13 @@ async function followSolution(app: OpenTutor) {
 
 test('a task is solved from where it was left, and neither the result nor a stored file changes', async () => {
   const { app, stored, task } = await sit('exam-repair-service');
-  await app.run(`${task.solutions[0]![0]}; echo mine > note`);
+  await app.run(`${task.solutions[0]![0]}; echo mine > note; alias turn=rev`);
   await handIn(app);
   expect(app.screen()).toMatch(/✗ The request must succeed.*\n.*Found: /);
   const [page, files] = [app.screen(), stored()];
 
   await openCluster(app);
-  await app.run('rev note; rm note; history');
+  await app.run('turn note; rm note; history');
   await app.sees(/enim[\s\S]*set selector/);
   const { parts } = app.tutor.model().exam!.result('en')!.tasks[0]!;
   // Only grading asks `why` for the cause; here the learner can.
@@ -134,6 +134,15 @@ test('why names the unmet goal, and the solution deletes only the object that is
   await app.run('undo');
   await app.sees(`▸ ${removal}`);
   await followSolution(app);
+}, 600_000);
+
+test("the solution of an application's repair first takes back what the learner has broken besides", async () => {
+  const { app } = await sit('incident-configuration');
+  await app.run('kubectl cordon node-1');
+  await handIn(app);
+  await openCluster(app);
+  await app.run('solution');
+  await vi.waitFor(() => expect(app.tutor.state.lesson?.solution[0]).toBe('kubectl uncordon node-1'), 200_000);
 }, 600_000);
 
 test("the task of a pack's lesson has that lesson's hints, and does not count as the lesson", async () => {
