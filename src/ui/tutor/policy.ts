@@ -19,7 +19,7 @@ export interface Policy {
   readonly hasNotes: boolean;
   /** The search and the page's links may open another lesson or screen. */
   readonly canNavigate: boolean;
-  /** The drawing of the cluster is shown. */
+  /** The drawing of the cluster is shown without `map` or `slowly`. */
   readonly hasScene: boolean;
   /** The scene is empty until the task is solved. */
   readonly withholdsScene: boolean;

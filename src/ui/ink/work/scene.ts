@@ -85,7 +85,9 @@ export function sceneRowOf(model: TerminalModel, width: number): Row | undefined
 function sceneOf(model: TerminalModel): Scene | undefined {
   const { cluster, policy, state } = model;
   const drawings = drawnTrialOf(model)?.drawings ?? cluster;
-  return policy.hasScene ? drawings.scene(state.language, state.overlays.includes('map')) : undefined;
+  return policy.hasScene || isSceneFirst(model)
+    ? drawings.scene(state.language, state.overlays.includes('map'))
+    : undefined;
 }
 
 /** A step about the trace shows it in the place of the scene. */

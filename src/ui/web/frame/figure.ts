@@ -27,7 +27,7 @@ const markedMoments: Readonly<Partial<Record<Note['moment'], string>>> = {
 export function figureOf(model: PageModel): Block[] {
   const { cluster, follower, policy, state } = model;
   const isSwitched = state.overlays.includes('map');
-  if (!policy.hasScene && !isSwitched) return [];
+  if (!policy.hasScene && !isSwitched && !state.isSlowly) return [];
   const speakers = isSwitched ? undefined : follower?.scenery();
   if (speakers?.panorama) return stageBlocks(model, speakers.panorama, widthOf(model));
   if (speakers?.scene) return sceneBlocks(model, speakers.scene, { hasPanorama: false });

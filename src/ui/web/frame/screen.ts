@@ -69,7 +69,8 @@ function screenOf({ shell }: Tutor, model: PageModel, home: () => Home): Partial
     case 'examResult':
       return { page: examResultSheet(model) };
     default: {
-      const hasPane = policy.hasScene || (model.overlay !== undefined && policy.words.includes('map'));
+      const hasPane =
+        policy.hasScene || model.state.isSlowly || (model.overlay !== undefined && policy.words.includes('map'));
       const view = hasPane ? viewBesideShell(model) : undefined;
       return {
         header: headerOf(model),
