@@ -84,14 +84,20 @@ test('links, binary files and huge files stay outside, and are named', async () 
   expect(events).toEqual([['new\n', undefined], 'leftOut', 'binary', 'huge', 'link', 'loop']);
 });
 
-test('a save arrives while the editor is open, and none after it was told to close', async () => {
-  const outside = editorOf(`sh -c 'trap "echo late > a; exit 0" TERM; echo early > a; while sleep 0.1; do :; done'`);
-  const saved: string[] = [];
-  const editing = outside.edit('', 'a', 'vi', (text) => void saved.push(text));
-  await expect.poll(() => saved, { timeout: 10_000 }).toEqual(['early\n']);
-  outside.close();
-  expect([await editing, saved]).toEqual([undefined, ['early\n']]);
-});
+test.each(['sh', 'LANG=C sh'])(
+  'a save arrives while %s is open, and closing ends it without a further save',
+  async (program) => {
+    const outside = editorOf(
+      `${program} -c 'trap "echo late > a; exit 0" TERM; echo $$ > a; while sleep 0.1; do :; done'`,
+    );
+    const saved: string[] = [];
+    const editing = outside.edit('', 'a', 'vi', (text) => void saved.push(text));
+    await expect.poll(() => saved, { timeout: 10_000 }).toHaveLength(1);
+    outside.close();
+    expect([await editing, saved.length]).toEqual([undefined, 1]);
+    expect(() => process.kill(Number(saved[0]), 0)).toThrow('ESRCH');
+  },
+);
 
 test("saving again under another name replaces only the editor's own text", async () => {
   const shell = shellWith(async (text, _path, _asked, save) => {

@@ -112,8 +112,10 @@ function scriptOf(line: string, about: string): string {
   if (process.platform === 'win32') return `${line} "%K8SD_FILE%"`;
   const first = about === '' ? '' : 'printf "%s" "$K8SD_ABOUT"; [ ! -t 0 ] || read -r _; ';
   // A single program replaces the shell, so that signals reach it.
-  const isOneProgram = !/[;&|(\n]|^\s*(\w+=|exec |:)/.test(line);
-  return `${first}${isOneProgram ? 'exec ' : ''}${line} "$K8SD_FILE"`;
+  const unquoted = line.replace(/'[^']*'|"[^"]*"/g, '');
+  const isOneProgram = !/[;&|(\n]|^\s*(exec |:)/.test(unquoted);
+  const exec = /^\s*\w+=/.test(line) ? 'exec env ' : 'exec ';
+  return `${first}${isOneProgram ? exec : ''}${line} "$K8SD_FILE"`;
 }
 
 /** @param emptyFolder  a path where the editor can be asked for its version */
