@@ -4,7 +4,7 @@ import { completeWhy, runWhy, type UnmetGoal } from '../../shell/laptop/commands
 import { partsOfTarget } from '../../sim/cluster/observe/objects.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import { disclosed } from '../goals/findings.ts';
-import { checkGoal } from '../goals/goal-check.ts';
+import { checkGoal, predicatesOf } from '../goals/goal-check.ts';
 import { check } from '../goals/goals.ts';
 import type { Lesson, LessonLanguage } from '../lesson.ts';
 import type { Predicate } from '../task/goal.ts';
@@ -19,7 +19,7 @@ export function whyWithGoals(lesson: Lesson): ShellCommand {
 
 async function unmetGoalsIn(world: World, lesson: Lesson, language: LessonLanguage): Promise<UnmetGoal[]> {
   const unmet: UnmetGoal[] = [];
-  for (const [id, { predicate, and = [] }] of Object.entries(lesson.goals)) {
+  for (const [id, { predicate }] of Object.entries(lesson.goals)) {
     // The judge of an incident plays a whole night.
     if (predicate.kind === 'judged') continue;
     const finding = await checkGoal(lesson, id, (each) => check(world, each));
@@ -27,7 +27,7 @@ async function unmetGoalsIn(world: World, lesson: Lesson, language: LessonLangua
     unmet.push({
       sentence: (lesson.texts[language].goals[id] ?? id).replaceAll('`', ''),
       found: disclosed(finding, 'explained')[language],
-      request: requestOf([predicate, ...and][finding.passed ?? -1]),
+      request: requestOf(predicatesOf(lesson, id)[finding.passed ?? -1]),
     });
   }
   return unmet;
