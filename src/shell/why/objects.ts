@@ -44,6 +44,7 @@ export function whyNamedObject(context: Investigation, object: KubeObject): Find
     whyObject(context, object) ??
     whyHiddenIn(context, object) ??
     whyOldCaches(context, belongsTo(context, object))[0] ??
+    deepest(...withoutFloods(podsOf(context, object)).map((pod) => whyPodIsDenied(context, pod))) ??
     harmlessRefusals(context, ({ pod }) => pod?.metadata.uid === object.metadata.uid)[0]
   );
 }

@@ -155,8 +155,9 @@ function* aboutAnything(world: World, words: WhyWords, otherwise: Answer | undef
   const known = request === undefined || isUnexplained(request) ? undefined : request.answer;
   const hasProblems = yield* problemsIn(world, context, words, known);
   yield* told(harmlessRefusals(context), words);
-  if (request === undefined && !hasProblems) yield* told(unreadSettings(context), words);
-  if (request === undefined && !hasProblems) yield* otherwise ?? told(examinedIn(context), words);
+  if (request !== undefined || hasProblems) return;
+  yield* otherwise ?? told(examinedIn(context), words);
+  yield* told(unreadSettings(context), words);
 }
 
 /**

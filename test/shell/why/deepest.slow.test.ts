@@ -113,6 +113,13 @@ describe('why', { timeout: SLOW }, () => {
     expect(said).not.toMatch(/waits for itself|none is ready/);
   });
 
+  test('names the refused request of a workload whose pods are ready', async () => {
+    const web = deployment({ image: 'bitnami/kubectl', command: sh('while :; do kubectl get pods; sleep 5; done') });
+    const said = await told('single', `${apply(web)}sleep 25`, 'why deployment/web');
+    expect(said).toContain('system:serviceaccount:default:default');
+    expect(said).not.toContain('No fault found');
+  });
+
   test('names the Job whose pod an autoscaler counts', async () => {
     const spec = { template: template({ command: ['true'] }, { restartPolicy: 'Never' }) };
     const job = { apiVersion: 'batch/v1', kind: 'Job', metadata: { name: 'migrate' }, spec };

@@ -1,3 +1,4 @@
+import type { NoEvidence } from '../../../sim/addons/finding.ts';
 import type { Ref } from '../../../sim/addons/refs.ts';
 
 /** The kinds of finding of this folder, each with its evidence. */
@@ -28,7 +29,7 @@ export interface NetworkKinds {
   noNameServer: { subject: Ref; address: string };
   strayPods: { subject: Ref; pods: string };
   oldBridge: { subject: Ref; bridge: string };
-  noRange: { subject: Ref };
+  noRange: NoEvidence;
   tunnelTooWide: { subject: Ref; device: string; mtu: number; headers: number; narrow: string; room: number };
   noForwarding: { subject: Ref; file?: string | undefined };
   noAddress: { ranges: string };

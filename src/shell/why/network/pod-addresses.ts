@@ -36,7 +36,7 @@ export function whyNoRange(context: Investigation, name: string): Finding | unde
   const idle = whyNoInstance(context, MANAGER) ?? whySwitchedOff(context, /node-?ipam/);
   if (idle !== undefined) return finding({ kind: 'noRangeYet', subject: machineRef(name) }, idle);
   if (flagOf(context, 'allocate-node-cidrs') !== 'true')
-    return finding({ kind: 'noRange', subject: machineRef(name) }, lastChangeToControllerManager(context));
+    return finding({ kind: 'noRange' }, lastChangeToControllerManager(context));
   const isRefused = objectsOf(context.state, 'events').some(
     ({ reason, message }) => reason === 'CIDRNotAvailable' && String(message).startsWith(`Node ${name} `),
   );

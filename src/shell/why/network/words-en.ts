@@ -48,8 +48,7 @@ export const networkEnglish: Sentences<NetworkKinds> = {
     `Nobody reaches ${pods} on ${subject}: their addresses belong to another node now. Delete these pods, and they get new ones.`,
   oldBridge: ({ subject, bridge }) =>
     `${bridge} on ${subject} still has the address of the node's earlier range. Remove it with “ip link delete ${bridge}”: the next pod creates it again.`,
-  noRange: ({ subject }) =>
-    `${subject} has no range of addresses for its pods. The controller manager assigns them only with --allocate-node-cidrs.`,
+  noRange: 'Nodes get no pod ranges: the controller manager has --allocate-node-cidrs off.',
   tunnelTooWide: ({ subject, device, mtu, headers, narrow, room }) =>
     `Big packets between pods of different nodes get lost. ${device} on ${subject} takes ${mtu} bytes and adds ${headers}, but eth0 of ${narrow} takes only ${room}.`,
   noForwarding: ({ subject, file }) =>
