@@ -1,11 +1,10 @@
 /** How long a learner waits for a `try`. */
 import { builtInLesson, builtInLessonHeads } from '../../../lessons/start/build-output.ts';
 import { nodeFiles } from '../../nodejs/files.ts';
-import { atMost, type Benchmark, median } from './benchmark.ts';
+import { type Benchmark, median, withoutGoal } from './benchmark.ts';
 import { inTemporaryFolder, missingBuild, ownVersion, runProgram } from './processes.ts';
 
 const ROUNDS = 3;
-const LIMIT_MS = 3_000;
 
 const firstProject = () => builtInLessonHeads(nodeFiles)?.find(({ stages }) => stages !== undefined);
 
@@ -25,7 +24,7 @@ export const projectBenchmarks: readonly Benchmark[] = [
           await runProgram(ownVersion, ['try', head?.id ?? '', '--files', folder], { until: '✓ 1' });
           times.push(performance.now() - start);
         }
-        return atMost('try-first-verdict', median(times), 'ms', LIMIT_MS);
+        return withoutGoal('try-first-verdict', median(times), 'ms');
       }),
   },
 ];

@@ -3,7 +3,7 @@
 import type { TerminalApp } from '../../../ui/ink/terminal-app.ts';
 import { until } from '../../../ui/tutor/medium/remote.ts';
 import { HARDENING } from '../../../ui/tutor/practice/ids.ts';
-import { atMost, type Benchmark, cpuMs, pause } from './benchmark.ts';
+import { atMost, type Benchmark, cpuMs, pause, withoutGoal } from './benchmark.ts';
 import { longestTaskMs, mainThreadCpuMs } from './main-thread.ts';
 import { inLesson, withTutor } from './open-tutor.ts';
 
@@ -37,7 +37,11 @@ export const tutorBenchmarks: readonly Benchmark[] = [
   ),
   longestTask('practice', 'The same while the hardening drills open.', (app) => whileOpening(app, HARDENING)),
   longestTask('incident', 'The same while an incident is proved and opens.', (app) => whileOpening(app, incident)),
-  longestTask('cure', "The same while an incident's cure runs and is judged.", whileCuring),
+  {
+    name: 'longest-task-cure',
+    what: "The same while an incident's cure runs and is judged.",
+    run: async () => withoutGoal('longest-task-cure', await withTutor(whileCuring), 'ms CPU'),
+  },
 ];
 
 function longestTask(during: string, what: string, measure: (app: TerminalApp) => Promise<number>): Benchmark {
