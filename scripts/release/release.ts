@@ -67,7 +67,7 @@ function reportOf({ version, isDryRun }: Request, { changed, tarball, tarballByt
     ...(readAddress(root) ? [] : noAddress),
     'These steps are left to you. Pushing the tag publishes the package and the site.',
     'The first publication needs a few more steps: see docs/RELEASING.md.',
-    '  .ci/run',
+    '  .ci/run full',
     `  git add -A && git commit -m 'Release ${version}'`,
     `  git tag v${version}`,
     `  git push origin HEAD v${version}`,
