@@ -46,7 +46,7 @@ export interface RunState {
 /** Data for resuming a lesson later, without its cluster. */
 export interface SavedRun {
   readonly state: RunState;
-  /** Ids of the lesson's steps, to find the place again after the lesson was edited. Absent in older files. */
+  /** Ids of the lesson's steps, to find the place again after the lesson was edited. Without them, a built-in lesson had the steps of 0.1.0. */
   readonly stepIds?: readonly string[];
   /** Commands the learner has run. */
   readonly typed: readonly string[];
@@ -54,7 +54,7 @@ export interface SavedRun {
   readonly activity?: KeptActivity;
   /** The cluster at the start of the current task. Absent in older files. */
   readonly inventory?: Inventory;
-  /** Absent in older files. */
+  /** The learner's changes, from which the scene tells what fixed a fault. Values of Secrets are only hashes. Absent in older files. */
   readonly moments?: KeptMoments;
   /** Saved lessons contain this name. */
   readonly witness: SavedEvidence;

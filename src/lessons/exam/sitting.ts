@@ -16,6 +16,7 @@ import { type ExamPlan, minutesOf } from './plan.ts';
 
 /** How a task began. Grading compares with it. */
 interface TaskStart {
+  /** The ids of the goals that were open. */
   readonly unmetAtStart: readonly string[];
   readonly before: Inventory;
   /** The number of inputs of the set-up. */

@@ -33,7 +33,9 @@ export type RepairStatus = 'trying' | 'refused';
 
 /** The texts are only for showing. Code decides by the other fields. */
 export interface Lack extends LackTexts {
+  /** How the goal's request has ended. Saved goals have it from 1.3.0 on, so its values keep their names. */
   readonly outcome?: RequestOutcome | undefined;
+  /** Only in an incident. Saved goals have it from 1.3.0 on, so its values keep their names. */
   readonly repair?: RepairStatus | undefined;
 }
 

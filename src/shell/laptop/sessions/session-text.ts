@@ -1,6 +1,6 @@
 /**
  * A session as one line of text for a chat: `k8sd4.<checksum>.<session>`. The session is JSON, written as a delta against a fixed dictionary, compressed with
- * Brotli and encoded in base64url. Browsers cannot write Brotli, so theirs begins with `k8sd5` and is compressed with deflate. Older versions: docs/FORMATS.md.
+ * Brotli and encoded in base64url. Browsers cannot write Brotli, so theirs begins with `k8sd5` and is compressed with deflate.
  */
 
 import type { FirstSession } from '../../../../frozen/simulator-0.1.0.js';
@@ -19,7 +19,7 @@ import { applyDifference } from './json-difference.ts';
 const FORMAT = 'k8sd';
 /** Of the JSON document. */
 const SESSION_VERSION = 2;
-/** Of the text. Versions 1 and 2 (Brotli) and 3 (deflate) contain no delta, and are only read. */
+/** Of the text. Versions 1 and 2 (Brotli) and 3 (deflate) are those of 0.1.0. They contain no delta, and are only read. */
 const BROTLI_VERSION = 4;
 const DEFLATED_VERSION = 5;
 const OLD_DEFLATED_VERSION = 3;

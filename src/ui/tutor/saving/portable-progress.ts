@@ -1,4 +1,4 @@
-/** Progress as one line of text, to take it to another machine. */
+/** Progress as one line of text, to take it to another machine: `k8sd-progress-1.`, then the JSON, compressed with zlib, in base64url. */
 
 import { deflateBest, inflateUpTo } from '../../../platform/deflate.ts';
 import { base64ToBytes, bytesToBase64Url, textOfUtf8 } from '../../../sim/lib/base64.ts';

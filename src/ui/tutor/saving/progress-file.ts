@@ -7,9 +7,9 @@ import { isRecord } from '../../../sim/lib/is-record.ts';
 export const progressVersion = 1;
 
 export interface LessonProgress extends Success {
-  /** The step to continue with. */
+  /** The step to continue with, counted from 0. */
   readonly step: number;
-  /** The step's id, to find the step again after the lesson was edited. Absent in older files. */
+  /** The step's id, to find the step again after the lesson was edited. Without it, `step` counts the steps of 0.1.0. */
   readonly stepId?: string | undefined;
   /** Only for a project: the ids of the stages that were passed. Read it with `passedIn`. */
   readonly passed?: unknown;
@@ -26,6 +26,7 @@ interface UnknownEntries {
 
 export interface Progress {
   readonly version: number;
+  /** By id. The lesson that was opened last comes last. */
   readonly lessons: Readonly<Record<string, LessonProgress>>;
   /** Lessons that may be skipped after the placement test. */
   readonly placed?: readonly string[];

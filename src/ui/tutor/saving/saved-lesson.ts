@@ -19,7 +19,7 @@ import { readOwnFile } from './set-aside.ts';
 import { type SharedFile, shareFile } from './shared-file.ts';
 import { type KeptAside, keepAside } from './unopened-session.ts';
 
-/** `shell/session-check/lesson.ts` checks these fields. */
+/** `shell/laptop/sessions/check/lesson.ts` checks these fields. */
 export interface SavedLesson {
   readonly seed: number;
   /** Hash of the lesson's `world` when its cluster was made, to tell the learner when that has changed. */

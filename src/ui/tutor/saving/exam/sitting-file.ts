@@ -26,6 +26,7 @@ import { progressPath } from '../progress-file.ts';
 export const SITTING_VERSION = 1;
 
 export interface SavedSitting extends SittingState {
+  /** It also covers `tasks.json` and the files of the clusters. */
   readonly version: number;
   /** The name of the folder with its tasks and clusters. */
   readonly id: number;
@@ -34,7 +35,7 @@ export interface SavedSitting extends SittingState {
   readonly tasks: readonly (SittingState['tasks'][number] & { readonly grade?: Grade | undefined })[];
   /** When it was handed in, RFC 3339. Its attempts and its score have this time. */
   readonly endedAt?: string | undefined;
-  /** Set once it is graded. */
+  /** Set once it is graded. A sitting with only `endedAt` is graded when it is opened. */
   readonly percent?: number | undefined;
 }
 

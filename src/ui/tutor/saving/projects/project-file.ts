@@ -1,4 +1,4 @@
-/** The format of `projects/ID.json`, which holds what this computer knows of one project. An exported progress has the same records. */
+/** The format of `projects/ID.json`, which holds what this computer knows of one project. An exported progress has the same records, without `folder` and `unsaved`. */
 import { textsOf } from '../../../../lessons/projects/files.ts';
 import type { ProjectFiles } from '../../../../lessons/projects/project.ts';
 import { fileOfText, isHidden, type SharedFile } from '../../../../platform/shared-folder.ts';
@@ -45,7 +45,7 @@ export interface UnsavedChange extends FileChange {
 /** Its files are those that the learner has made without a folder. */
 export interface ProjectRecord extends ProjectWork {
   readonly folder?: RememberedFolder | undefined;
-  /** Edits that a folder could not take, for example because its disk was full. */
+  /** Edits that a folder could not take, for example because its disk was full. The next tutor in that folder writes them. */
   readonly unsaved?: readonly UnsavedChange[] | undefined;
 }
 
