@@ -81,7 +81,7 @@ export function positionOf({ lesson, text }: ViewModel): { index: number; count:
 }
 
 /** @returns the announcement of success, if there is one */
-export function successOf({ lesson, policy, step, text }: ViewModel): string | undefined {
+export function successOf({ cluster, lesson, policy, step, text }: ViewModel): string | undefined {
   // The end of an exercise says itself how it counted.
   if (lesson?.isFinished && policy.canSkip) return undefined;
   if (lesson?.project) {
@@ -92,7 +92,9 @@ export function successOf({ lesson, policy, step, text }: ViewModel): string | u
   if (lesson?.isFinished && policy.isAfterExam) return `✓ ${text.lesson.solved}`;
   if (lesson?.isFinished && lesson.isSolved) return `✓ ${lesson.result ? text.incident.solved : text.lesson.complete}`;
   if (step !== 'solved' && step !== 'repairedEarly') return undefined;
-  return `✓ ${lesson?.isSolved ? text.lesson.solved : text.lesson.goalMet}`;
+  if (lesson?.isSolved) return `✓ ${text.lesson.solved}`;
+  // During the step's replay, the picture still shows a cluster in which the goal is open.
+  return cluster.slowly?.isBeforeOutcome ? undefined : `✓ ${text.lesson.goalMet}`;
 }
 
 export function statusOf({ comesInSeconds, detail, reason, state }: GoalView, { text: { lesson } }: ViewModel): string {

@@ -58,7 +58,7 @@ export const en = {
     wholeText: 'whole text:',
     goal: { holding: 'checking', kept: 'must stay so', met: 'met', open: 'not yet' },
     now: 'Now:',
-    comes: (seconds: number) => `on its way: in ${seconds} s`,
+    comes: (seconds: number) => `expected in ${seconds} s`,
     shortCut: 'Take that back, for example with `undo`.',
     noGoal: 'This lesson has no goal to meet.',
     goalMet: 'Goal met',

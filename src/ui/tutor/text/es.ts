@@ -69,7 +69,7 @@ export const es: Text = {
     wholeText: 'texto completo:',
     goal: { holding: 'comprobando', kept: 'que siga así', met: 'cumplido', open: 'todavía no' },
     now: 'Ahora:',
-    comes: (seconds) => `en camino: en ${seconds} s`,
+    comes: (seconds) => `se espera en ${seconds} s`,
     shortCut: 'Reviértelo, por ejemplo con `deshacer`.',
     noGoal: 'Esta lección no tiene ningún objetivo que cumplir.',
     goalMet: 'Objetivo cumplido',

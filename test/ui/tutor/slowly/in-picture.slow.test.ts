@@ -73,6 +73,8 @@ test('the statechart steps through an election, and a wrong bet gets its own rep
   for (const line of ['next', 'fault inject power cp-3']) await app.run(line);
   pass(3_000);
   expect(app.screen()).toMatch(/cp-3 powered off.*┏ preCandidate ┓.*Each waits a random 1–2 s/s);
+  // The replay waits at this beat, however long the check of the goal takes.
+  app.press('right');
   await expect
     .poll(
       async () => {
@@ -83,6 +85,16 @@ test('the statechart steps through an election, and a wrong bet gets its own rep
       { timeout: 60_000 },
     )
     .toContain('give them no rank');
+});
+
+test('the met goal is announced only when the replay has shown the new leader', () => {
+  expect(app.screen()).toContain('skip the replay');
+  expect(app.screen()).not.toContain('Goal met');
+  for (let beat = 3; beat < 6; beat++) {
+    app.press('right');
+    pass(2_500);
+  }
+  expect(app.screen()).toMatch(/┏ leader ┓.*← 6\/6 →.*Goal met/s);
 });
 
 test('a film at rest gives way when the mechanism has news', () => {
