@@ -1,5 +1,5 @@
-// Records the README's film in both languages: it plays the first lesson in the built program, in a pseudo-terminal.
-// Every picture is a screen that the program drew. Only how long each one stays is chosen here.
+// Records the README's film in both languages: it plays the start of the lesson `etcd` in the built program, in a pseudo-terminal.
+// Every picture is a screen that the program drew. This script chooses the screens, how long each stays, and the caption above it.
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -15,60 +15,77 @@ const SECONDS_PER_KEY = 0.04;
 /** The program draws a screen without a longer pause than this. */
 const PAUSE_MS = 80;
 const PATIENCE_MS = 60_000;
+const ELECTION_BEATS = 6;
+const CAPTIONS = {
+  en: {
+    meet: "Three machines hold Kubernetes' database. One is the leader.",
+    predict: 'What if the leader dies? You make a prediction.',
+    cut: "You cut the leader's power.",
+    watch: 'The other two elect a new leader. You watch in slow motion.',
+    result: "You cut the power of etcd's leader, and cp-1 won the election.",
+  },
+  es: {
+    meet: 'Tres máquinas guardan los datos de Kubernetes. Una es el líder.',
+    predict: '¿Y si el líder se cae? Haces una predicción.',
+    cut: 'Le cortas la corriente al líder.',
+    watch: 'Los otros dos eligen un líder nuevo. Lo ves a cámara lenta.',
+    result: 'Apagaste al líder de etcd, y cp-1 ganó la elección.',
+  },
+};
 
-/** @param option  gives the text of a question's option by its id */
-async function playLesson({ show, sees, type, enter, watch }, option) {
-  const answer = async (id, readingSeconds) => {
-    const row = await sees(option(id));
-    show(readingSeconds);
-    await type(row.trim()[0]);
-    show(0.3);
-    await enter();
-  };
-  await sees('Enter ▸ kubectl get');
+/** @param rightAnswer  the text of that option in the lesson's first question */
+async function playLesson({ caption, show, sees, type, enter }, captions, rightAnswer) {
+  caption(captions.meet);
+  await sees('Enter ▸ kubectl create');
   show(3);
-  await type('kubectl get deployment web');
+  await type('kubectl create configmap hello');
   show(0.3);
   await enter();
-  await sees('UP-TO-DATE');
-  show(2);
-
+  await sees('← 1/');
   await enter();
-  await answer('wanted', 1.8);
-  await sees('▌ ✓');
-  show(2);
 
+  caption(captions.predict);
+  const row = await sees(rightAnswer);
+  show(2.8);
+  await type(row.trim()[0]);
   await enter();
-  await answer('pods-start', 1.5);
   await sees('Enter ▸');
-  show(0.4);
+  show(0.8);
+  await enter();
 
+  caption(captions.cut);
+  await sees('┃ ● cp-3');
+  show(2.5);
+  await type('fault inject power cp-3');
+  show(1.2);
   await enter();
-  await sees('Enter ▸ kubectl scale');
-  show(1.6);
-  await type('kubectl scale deployment web --replicas=3');
-  show(0.6, { isStill: true });
-  await enter();
-  // This rule follows the word “Solved”.
-  await watch('━━━━━━━━', 3.2);
-  await sees('╭──✓');
-  await sees('3/3     3');
-  show(4.4);
+
+  caption(captions.watch);
+  for (let beat = 1; beat < ELECTION_BEATS; beat++) {
+    await sees(`← ${beat}/${ELECTION_BEATS} →`);
+    show(2.8);
+  }
+
+  caption(captions.result);
+  // This rule follows the words “Goal met”, and is longer than any arrow.
+  await sees('━'.repeat(40));
+  await sees('▸┃ ● cp-1');
+  show(5, { isStill: true });
 }
 
-/** @returns the frames of one run: `{ cells, seconds, isStill }` */
+/** @returns the frames of one run: `{ cells, caption, seconds, isStill }` */
 async function record(language) {
   const home = mkdtempSync(join(tmpdir(), 'k8sd-film-'));
   const { NO_COLOR: _noColour, CI: _ci, ...inherited } = process.env;
   const env = { ...inherited, TERM: 'xterm-256color', LC_ALL: 'C.UTF-8', XDG_STATE_HOME: home, XDG_CACHE_HOME: home };
-  const args = [join(root, 'bin/k8s-descompuesto.cjs'), 'learn', 'first-look', '--lang', language];
+  const args = [join(root, 'bin/k8s-descompuesto.cjs'), 'learn', 'etcd', '--lang', language];
   const program = pty.spawn(process.execPath, args, { ...SIZE, env });
   const ended = new Promise((resolve) => program.onExit(resolve));
-  const texts = readFileSync(join(root, `lessons-content/tour/01-first-look/${language}.md`), 'utf8');
-  const option = (id) => texts.split(`- **${id}**: `)[1].split('\n')[0];
+  const texts = readFileSync(join(root, `lessons-content/etcd/00-etcd/${language}.md`), 'utf8');
+  const rightAnswer = texts.split('- **members**: ')[1].split('\n')[0];
   const frames = [];
   try {
-    await playLesson(userOf(program, frames), option);
+    await playLesson(userOf(program, frames), CAPTIONS[language], rightAnswer);
     return frames;
   } finally {
     program.kill('SIGKILL');
@@ -81,6 +98,7 @@ async function record(language) {
 function userOf(program, frames) {
   const terminal = new xterm.Terminal({ ...SIZE, allowProposedApi: true });
   let writtenAt = 0;
+  let caption = '';
   program.onData((data) => {
     writtenAt = Date.now();
     terminal.write(data);
@@ -100,9 +118,13 @@ function userOf(program, frames) {
     program.write(key);
     await until(() => JSON.stringify(cellsOf(terminal)) !== before, `the key ${JSON.stringify(key)}`);
   };
-  const show = (seconds, { isStill = false } = {}) => frames.push({ cells: cellsOf(terminal), seconds, isStill });
+  const show = (seconds, { isStill = false } = {}) =>
+    frames.push({ cells: cellsOf(terminal), caption, seconds, isStill });
   return {
     show,
+    caption(text) {
+      caption = text;
+    },
     enter: () => press('\r'),
     /** Waits for a text. @returns its row */
     async sees(text) {
@@ -115,21 +137,11 @@ function userOf(program, frames) {
         show(SECONDS_PER_KEY);
       }
     },
-    /** Shows each screen that comes before the one with `text`. They share `seconds`. */
-    async watch(text, seconds) {
-      const screens = new Map();
-      await until(() => {
-        if (rowWith(text)) return true;
-        screens.set(rows().join(), cellsOf(terminal));
-        return false;
-      }, `“${text}”`);
-      for (const cells of screens.values()) frames.push({ cells, seconds: seconds / screens.size, isStill: false });
-    },
   };
 }
 
 for (const [language, path] of Object.entries(FILMS)) {
-  const film = filmOf(await record(language), { title: 'npx k8s-descompuesto', language });
+  const film = filmOf(await record(language), language);
   writeFileSync(join(root, path), film);
   console.log(`${path}: ${Buffer.byteLength(film)} bytes`);
 }

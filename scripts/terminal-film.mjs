@@ -3,7 +3,7 @@
 
 const CELL = { width: 9, height: 18, baseline: 14 };
 const MARGIN = 12;
-const BAR_HEIGHT = 32;
+const BAR_HEIGHT = 48;
 const COLOURS = { back: '#14181f', bar: '#232a35', text: '#dfe5ec', dim: '#8b96a5', border: '#3b4554' };
 /** The terminal's eight colours, in the order of their codes. */
 const PALETTE = ['#14181f', '#ff7b72', '#56d364', '#e3b341', '#79b8ff', '#d2a8ff', '#5ed4e0', '#dfe5ec'];
@@ -14,14 +14,22 @@ const LINES = {
   '─': (count) => `m${-halfWidth} 0h${count * CELL.width}`,
   '━': (count) => `m${-halfWidth} 0h${count * CELL.width}`,
   '│': () => `m0 ${-halfHeight}v${CELL.height}`,
+  '┃': () => `m0 ${-halfHeight}v${CELL.height}`,
   '▌': () => `m${-halfWidth / 2} ${-halfHeight}v${CELL.height}`,
   '┴': () => `v${-halfHeight}m${-halfWidth} ${halfHeight}h${CELL.width}`,
+  '┬': () => `v${halfHeight}m${-halfWidth} ${-halfHeight}h${CELL.width}`,
+  '┳': () => LINES['┬'](),
+  '┤': () => `h${-halfWidth}m${halfWidth} ${-halfHeight}v${CELL.height}`,
+  '┏': () => `m${halfWidth} 0h${-halfWidth}v${halfHeight}`,
+  '┓': () => `m${-halfWidth} 0h${halfWidth}v${halfHeight}`,
+  '┗': () => `m${halfWidth} 0h${-halfWidth}v${-halfHeight}`,
+  '┛': () => `m${-halfWidth} 0h${halfWidth}v${-halfHeight}`,
   '╭': () => cornerOf(1, 1),
   '╮': () => cornerOf(-1, 1),
   '╰': () => cornerOf(1, -1),
   '╯': () => cornerOf(-1, -1),
 };
-const LINE_WIDTHS = { '━': 3, '▌': halfWidth };
+const LINE_WIDTHS = { '━': 3, '┃': 3, '┳': 3, '┏': 3, '┓': 3, '┗': 3, '┛': 3, '▌': halfWidth };
 
 /** @param right  1 if the corner opens to the right, otherwise -1. @param down  likewise */
 function cornerOf(right, down) {
@@ -46,13 +54,13 @@ export function cellsOf({ buffer: { active }, cols, rows }) {
 }
 
 /**
- * @param frames  each `{ cells, seconds, isStill }`. The one with `isStill` is shown to a viewer who wants no motion,
+ * @param frames  each `{ cells, caption, seconds, isStill }`. The one with `isStill` is shown to a viewer who wants no motion,
  *   and by a renderer without animation
  */
-export function filmOf(frames, { title, language }) {
+export function filmOf(frames, language) {
   const starts = frames.map((_, index) => frames.slice(0, index).reduce((sum, { seconds }) => sum + seconds, 0));
   const total = Number((starts.at(-1) + frames.at(-1).seconds).toFixed(2));
-  const shown = frames.map(({ cells }) => new Set(cells.flatMap(elementsOf)));
+  const shown = frames.map((frame) => new Set([captionOf(frame), ...frame.cells.flatMap(elementsOf)]));
   const still = shown[frames.findIndex(({ isStill }) => isStill)];
   // Each distinct element is in the film once. Those that come and go together share a group and its keyframes.
   const groups = new Map();
@@ -78,6 +86,7 @@ export function filmOf(frames, { title, language }) {
   return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${width} ${height}" width="${width}" height="${height}" lang="${language}">
 <style>
 text{font-family:ui-monospace,Menlo,Consolas,"DejaVu Sans Mono","Liberation Mono",monospace;font-size:15px;font-variant-ligatures:none}
+.caption{font:600 18px system-ui,"Segoe UI",Helvetica,Arial,sans-serif}
 .b{font-weight:700}.i{font-style:italic}.u{text-decoration:underline}
 @media (prefers-reduced-motion:no-preference){
 #screen>g{animation-duration:${total}s;animation-timing-function:step-end;animation-iteration-count:infinite}
@@ -88,13 +97,22 @@ ${keyframes.join('\n')}
 </style>
 <rect x=".5" y=".5" width="${width - 1}" height="${height - 1}" rx="10" fill="${COLOURS.back}" stroke="${COLOURS.border}"/>
 <path d="M1 ${BAR_HEIGHT}V10q0-9 9-9H${width - 10}q9 0 9 9V${BAR_HEIGHT}" fill="${COLOURS.bar}"/>
-<text x="${width / 2}" y="21" text-anchor="middle" fill="${COLOURS.dim}">${title}</text>
 <path id="progress" d="M1 ${BAR_HEIGHT}H${width - 1}" stroke="${COLOURS.dim}" stroke-width="2" stroke-dasharray="${width}" stroke-dashoffset="${width}"/>
 <g id="screen" transform="translate(${MARGIN} ${BAR_HEIGHT + MARGIN})" fill="none">
 ${body.join('\n')}
 </g>
 </svg>
 `;
+}
+
+/** The caption stands in the bar above the screen, so that nobody takes it for the program's output. */
+function captionOf({ caption, cells }) {
+  const place = `x="${(cells[0].length * CELL.width) / 2}" y="${-MARGIN - BAR_HEIGHT / 2}" dy=".35em"`;
+  return `<text ${place} text-anchor="middle" fill="${COLOURS.text}" class="caption">${escaped(caption)}</text>`;
+}
+
+function escaped(text) {
+  return text.replaceAll('&', '&amp;').replaceAll('<', '&lt;');
 }
 
 /** A horizontal line, words with single spaces between them, or one sign, which may come from another font. */
@@ -135,6 +153,5 @@ function pieceOf(text, left, top, { classes, colour, isInverse }) {
     text.length === 1
       ? `x="${left + halfWidth}" text-anchor="middle"`
       : `x="${left}" textLength="${text.length * CELL.width}"`;
-  const escaped = text.replaceAll('&', '&amp;').replaceAll('<', '&lt;');
-  return `<text ${place} y="${top + CELL.baseline}" fill="${ink}"${classes && ` class="${classes}"`}>${escaped}</text>`;
+  return `<text ${place} y="${top + CELL.baseline}" fill="${ink}"${classes && ` class="${classes}"`}>${escaped(text)}</text>`;
 }

@@ -17,7 +17,8 @@ describe.each([
   const wordsOf = (text: string) => (text.replace(/<[^>]*>/g, ' ').match(/[\p{L}\d]+/gu) ?? []).join(' ');
 
   it('has a description, and comes before the first command', () => {
-    expect(/^!\[.{40,}\]\((.*)\)\n\n```sh\nnpx /m.exec(read(readme))?.[1]).toBe(path);
+    const [opening = ''] = read(readme).split('```sh');
+    expect(/^!\[.{40,}\]\((.*)\)$/m.exec(opening)?.[1]).toBe(path);
   });
 
   it('is small, and needs no script and no other file', () => {
@@ -25,10 +26,10 @@ describe.each([
     expect(film).not.toMatch(/<script|<foreignObject|href=|url\(|@import/);
   });
 
-  it('shows the words that the first lesson has today', () => {
-    const [title = '', ...sections] = read(`lessons-content/tour/01-first-look/${language}.md`).split(/^## /m);
-    const steps = sections.filter((section) => /^(look|suspect|predict|fix|goal \w+)\n/.test(section));
-    expect(steps).toHaveLength(5);
+  it('shows the words that the lesson `etcd` has today', () => {
+    const [title = '', ...sections] = read(`lessons-content/etcd/00-etcd/${language}.md`).split(/^## /m);
+    const steps = sections.filter((section) => /^(write|who-chooses|elect|goal elected)\n/.test(section));
+    expect(steps).toHaveLength(4);
     // The ids of steps and options are not shown.
     const texts = steps.map((step) => step.replace(/^.*\n/, '').replace(/^- \S+|^```.*/gm, ''));
     const shown = new Set(wordsOf(film).split(' '));
@@ -36,11 +37,10 @@ describe.each([
     expect(words.filter((word) => !shown.has(word))).toEqual([]);
   });
 
-  it('without motion, stands still at the broken Deployment and the command that fixes it', () => {
-    const still = wordsOf(film.match(/<g [^>]*opacity="1">.*/g)?.join() ?? '');
-    expect(still).toContain('0 0');
-    expect(still).toContain('kubectl scale deployment web replicas 3');
-    expect(still).not.toContain('3 3');
+  it('without motion, stands still at the power cut and the end of the election', () => {
+    const still = film.match(/<g [^>]*opacity="1">.*/g)?.join() ?? '';
+    expect(still).toContain('fault inject power cp-3');
+    expect(still.match(/\d\/6/g)).toEqual(['6/6']);
   });
 });
 
