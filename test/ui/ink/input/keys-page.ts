@@ -58,7 +58,7 @@ const en = {
   words:
     '## Words\n\nA word is a command for the tutor itself. Type it at the prompt and press Enter; Tab completes it. The Spanish words always work too. A word may follow a shell command, as in `sleep 20; goal`.\nWords do not work inside a program such as `psql`, because that program gets every line. `help commands` lists the commands of the shell.\n\nThe last column names the modes in which a word works. [Using it](USAGE.md) explains these modes, and terms such as scene, stage and trial. An exercise counts as a lesson here.',
   mouse:
-    '## Mouse\n\nClick a command in the text to run it, an option to answer a question, or a component to look inside it. You can also click a row of a list, a tab, or a key in the bottom row. The wheel scrolls.\nTo select text, hold Shift (Option or Fn on a Mac), or type `mouse`.',
+    '## Mouse\n\nClick a command in the text to run it, an option to answer a question, or a component to look inside it. You can also click a row of a list, a tab, or a key in the bottom row. The wheel scrolls.',
   editor: `## The editor
 
 \`kubectl edit\`, \`systemctl edit\` and \`nano FILE\` open the tutor's editor. Its keys are nano's:
@@ -71,7 +71,7 @@ const en = {
 | Ctrl-K Ctrl-U | cut a line, paste it |
 | Ctrl-Z Ctrl-R | undo, redo |
 
-Saving writes the file at once, and also saves your unfinished lesson or the sandbox. If the file cannot be written, the editor's title says why, and the editor stays open.
+Saving writes the file at once, and also saves your unfinished lesson or the sandbox.
 \`kubectl edit\` and \`systemctl edit\` apply your changes when you leave the editor. If the tutor ends before that, the saved file stays in \`/tmp\` of the simulated machine.
 The web page has [another editor](WEB.md#the-editor), with other keys.
 
@@ -94,23 +94,22 @@ Of the simulated machine's \`~/.vimrc\`, vi gets only these \`set\` options, by 
 
 If the tutor is killed with \`kill -9\` meanwhile, you find the copy in a folder \`edit-…\` beside the progress file.`,
   taken:
-    "F3 opens a search for actions, lessons, components and pods.\nOn a Mac, Terminal uses the Option (Alt) key to type special characters, so type `copy` and `filter` instead.\nVS Code's terminal keeps F1, F5, Ctrl-P and Ctrl-Q for itself, so use `help`, `hint`, ↑ and `quit` there.\nOn Linux and Windows it also keeps Ctrl-E, for which you can press End, and Ctrl-K. To cut with Ctrl-K, turn off its setting `terminal.integrated.allowChords`.",
+    "F3 opens a search for actions, lessons, components and pods.\nVS Code's terminal keeps F1, F5, Ctrl-P and Ctrl-Q for itself, so use `help`, `hint`, ↑ and `quit` there.\nOn Linux and Windows it also keeps Ctrl-E, for which you can press End, and Ctrl-K. To cut with Ctrl-K, turn off its setting `terminal.integrated.allowChords`.",
   pager:
     '`less`, `more` and PgUp open the [pager](TERMINAL.md#long-output). You can type a number before a key: `40g` goes to line 40. If the command is still running, Ctrl-C stops it and leaves the pager open.',
   views: {
-    home: '## First screen and lists\n\nThe first screen and the lists of lessons have no prompt, so each letter acts at once. `x` breaks only the demonstration cluster of the first screen, and `L` turns on large print for a projector.\n`C` shows the lessons for the CKA or the CKAD exam; press it again to change the list.',
-    skills:
-      '## Skills\n\n`skills` shows your [skills](USAGE.md#practice-and-skills), grouped by area. `p` practises the skill that you have selected, and `v` starts the exercises for today.',
-    xray: '## X-ray\n\n`xray` [looks inside a component](USAGE.md#look-inside-a-component). The prompt stays below it, so letters go to the shell, and these keys work only while the line is empty.\n← and → switch between the tabs of the X-ray. The Tab key opens the X-ray of the next component, or of the next object of the same kind.\n↑ recalls your last command. To move up in the X-ray instead, first press another of these keys, such as ↓. If you have selected a row that links to something else, Enter opens it.',
+    home: '## First screen and lists\n\nThe first screen and the lists of lessons have no prompt, so each letter acts at once.',
+    skills: '## Skills\n\n`skills` shows your [skills](USAGE.md#practice-and-skills), grouped by area.',
+    xray: '## X-ray\n\n`xray` [looks inside a component](USAGE.md#look-inside-a-component). The prompt stays below it, so letters go to the shell, and these keys work only while the line is empty.\n↑ recalls your last command. To move up in the X-ray instead, first press another of these keys, such as ↓.',
     trace:
-      '## Trace\n\n`trace` lists the messages between the components. With its keys you can also stop the simulated time, advance it by one event, or change its speed.\n`>` lets time run until the next notable event, such as a pod that fails. `w` [looks for the cause](USAGE.md#ask-why) of a problem in the cluster.',
+      '## Trace\n\n`trace` lists the messages between the components.\n`>` lets time run until the next notable event, such as a pod that fails. `w` [looks for the cause](USAGE.md#ask-why) of a problem in the cluster.',
     timeline:
       '## Timeline\n\n`timeline` lets you look at an earlier moment of the cluster. A mark is a notable event, such as a command of yours or a pod that fails.\n`d` shows what has changed since the selected moment. `g` makes the cluster continue from that moment, and `B` returns to the history that you left.',
     shared: '## Menus, searches and other views',
   },
   talks:
     '## Talks\n\nThese keys work while you [present a lesson](USAGE.md#give-the-talk). A beat is what one press of Space shows, such as a slide or a command.',
-  exam: '## Practice exam\n\nThese keys work before, during and after a [practice exam](USAGE.md#the-practice-exam). Flag a task to remind yourself to come back to it.\nIn a cluster that you have opened from the result, the words and keys of a lesson work, and `exit` or Ctrl-D goes back.',
+  exam: '## Practice exam\n\nThese keys work before, during and after a [practice exam](USAGE.md#the-practice-exam).',
   head: { key: 'Key', word: 'Word', effect: 'What it does', where: 'Where' },
   placeName: (place: Place) => englishPlaces[place] ?? place,
 };
@@ -121,7 +120,7 @@ const es: typeof en = {
   words:
     '## Palabras\n\nUna palabra es una orden para el propio tutor. Escríbela, con o sin tilde, y pulsa Enter; Tab la completa. Las palabras en inglés también funcionan siempre. Una palabra puede ir tras un comando de la shell, como en `sleep 20; objetivo`.\nLas palabras no funcionan dentro de un programa como `psql`, porque ese programa recibe todas las líneas. `help commands` lista los comandos de la shell.\n\nLa última columna dice en qué modos funciona cada palabra. [Cómo se usa](USAGE.es.md) explica esos modos, y términos como escena, etapa y prueba. Aquí un ejercicio cuenta como una lección.',
   mouse:
-    '## Ratón\n\nHaz clic en un comando del texto para ejecutarlo, en una opción para responder a una pregunta, o en un componente para mirar dentro. También puedes hacer clic en una fila de una lista, en una pestaña o en una tecla de la última fila. La rueda desplaza.\nPara seleccionar texto, mantén pulsado Shift (Option o Fn en un Mac) o escribe `ratón`.',
+    '## Ratón\n\nHaz clic en un comando del texto para ejecutarlo, en una opción para responder a una pregunta, o en un componente para mirar dentro. También puedes hacer clic en una fila de una lista, en una pestaña o en una tecla de la última fila. La rueda desplaza.',
   editor: `## El editor
 
 \`kubectl edit\`, \`systemctl edit\` y \`nano FILE\` abren el editor del tutor. Sus teclas son las de nano:
@@ -134,7 +133,7 @@ const es: typeof en = {
 | Ctrl-K Ctrl-U | cortar una línea, pegarla |
 | Ctrl-Z Ctrl-R | deshacer, rehacer |
 
-Al guardar, el archivo se escribe enseguida, y también se guarda tu lección sin terminar o el modo libre. Si el archivo no se puede escribir, el título del editor dice por qué, y el editor sigue abierto.
+Al guardar, el archivo se escribe enseguida, y también se guarda tu lección sin terminar o el modo libre.
 \`kubectl edit\` y \`systemctl edit\` aplican tus cambios cuando sales del editor. Si el tutor termina antes, el archivo guardado queda en el \`/tmp\` de la máquina simulada.
 La página web tiene [otro editor](WEB.md#the-editor), con otras teclas.
 
@@ -157,23 +156,23 @@ Del \`~/.vimrc\` de la máquina simulada, vi solo recibe estas opciones de \`set
 
 Si mientras tanto el tutor muere por un \`kill -9\`, encontrarás la copia en una carpeta \`edit-…\` junto al archivo de progreso.`,
   taken:
-    'F3 abre una búsqueda de acciones, lecciones, componentes y pods.\nEn un Mac, Terminal usa la tecla Option (Alt) para escribir caracteres especiales, así que escribe `copiar` y `filtrar` en su lugar.\nLa terminal de VS Code se queda con F1, F5, Ctrl-P y Ctrl-Q, así que allí usa `ayuda`, `pista`, ↑ y `salir`.\nEn Linux y Windows también se queda con Ctrl-E, en cuyo lugar puedes pulsar Fin, y con Ctrl-K. Para cortar con Ctrl-K, desactiva su ajuste `terminal.integrated.allowChords`.',
+    'F3 abre una búsqueda de acciones, lecciones, componentes y pods.\nLa terminal de VS Code se queda con F1, F5, Ctrl-P y Ctrl-Q, así que allí usa `ayuda`, `pista`, ↑ y `salir`.\nEn Linux y Windows también se queda con Ctrl-E, en cuyo lugar puedes pulsar Fin, y con Ctrl-K. Para cortar con Ctrl-K, desactiva su ajuste `terminal.integrated.allowChords`.',
   pager:
     '`less`, `more` y RePág abren el [paginador](TERMINAL.es.md#salidas-largas). Puedes escribir un número antes de una tecla: `40g` va a la línea 40. Si el comando sigue en marcha, Ctrl-C lo detiene y deja abierto el paginador.',
   views: {
-    home: '## Primera pantalla y listas\n\nLa primera pantalla y las listas de lecciones no tienen línea de comandos, así que cada letra actúa al instante. `x` solo rompe el clúster de demostración de la primera pantalla, y `L` activa la letra grande para un proyector.\n`C` muestra las lecciones del examen CKA o del CKAD; púlsala otra vez para cambiar de lista.',
+    home: '## Primera pantalla y listas\n\nLa primera pantalla y las listas de lecciones no tienen línea de comandos, así que cada letra actúa al instante.',
     skills:
-      '## Habilidades\n\n`habilidades` muestra tus [habilidades](USAGE.es.md#práctica-y-habilidades), agrupadas por área. Con `p` practicas la habilidad seleccionada, y con `v` empiezas los ejercicios de hoy.',
-    xray: '## Radiografía\n\n`radiografía` [mira dentro de un componente](USAGE.es.md#mira-dentro-de-un-componente). La línea de comandos sigue debajo, así que las letras van a la shell, y estas teclas solo funcionan mientras la línea está vacía.\n← y → cambian de pestaña. La tecla Tab abre la radiografía del componente siguiente, o del siguiente objeto del mismo tipo.\n↑ recupera tu último comando. Para subir dentro de la radiografía, pulsa antes otra de estas teclas, como ↓. Si seleccionaste una fila que enlaza con otra cosa, Enter la abre.',
+      '## Habilidades\n\n`habilidades` muestra tus [habilidades](USAGE.es.md#práctica-y-habilidades), agrupadas por área.',
+    xray: '## Radiografía\n\n`radiografía` [mira dentro de un componente](USAGE.es.md#mira-dentro-de-un-componente). La línea de comandos sigue debajo, así que las letras van a la shell, y estas teclas solo funcionan mientras la línea está vacía.\n↑ recupera tu último comando. Para subir dentro de la radiografía, pulsa antes otra de estas teclas, como ↓.',
     trace:
-      '## Traza\n\n`traza` lista los mensajes entre los componentes. Con sus teclas también puedes parar el tiempo simulado, avanzarlo un evento o cambiar su velocidad.\n`>` deja correr el tiempo hasta el siguiente suceso destacado, como un pod que falla. `w` [busca la causa](USAGE.es.md#pregunta-por-qué) de un problema del clúster.',
+      '## Traza\n\n`traza` lista los mensajes entre los componentes.\n`>` deja correr el tiempo hasta el siguiente suceso destacado, como un pod que falla. `w` [busca la causa](USAGE.es.md#pregunta-por-qué) de un problema del clúster.',
     timeline:
       '## Cronología\n\n`cronología` te deja mirar un momento anterior del clúster. Una marca es un suceso destacado, como un comando tuyo o un pod que falla.\n`d` muestra qué cambió desde el momento seleccionado. `g` hace que el clúster siga desde ese momento, y `B` vuelve a la historia que dejaste.',
     shared: '## Menús, búsquedas y otras vistas',
   },
   talks:
     '## Charlas\n\nEstas teclas funcionan mientras [presentas una lección](USAGE.es.md#da-la-charla). Cada vez que avanzas aparece una cosa, como una diapositiva o un comando.',
-  exam: '## Examen de práctica\n\nEstas teclas funcionan antes, durante y después de un [examen de práctica](USAGE.es.md#el-examen-de-práctica). Marca una tarea para acordarte de volver a ella.\nEn un clúster que hayas abierto desde el resultado funcionan las palabras y las teclas de una lección, y vuelves con `exit` o Ctrl-D.',
+  exam: '## Examen de práctica\n\nEstas teclas funcionan antes, durante y después de un [examen de práctica](USAGE.es.md#el-examen-de-práctica).',
   head: { key: 'Tecla', word: 'Palabra', effect: 'Qué hace', where: 'Dónde' },
   placeName: (place) => spanishPlaces[place],
 };
