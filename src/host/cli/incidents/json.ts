@@ -1,4 +1,4 @@
-/** The output of `incident --json`. docs/FORMATS.md promises its fields. */
+/** The output of `incident --json`. docs/INCIDENTS.md promises its fields. */
 import { solutionOf } from '../../../lessons/incidents/draft.ts';
 import type { Incident } from '../../../lessons/incidents/incident.ts';
 import { ticketOf } from '../../../lessons/incidents/steps.ts';
