@@ -8,7 +8,7 @@ namespace: <ns>
 goals:
   definition:
     en: Create a CustomResourceDefinition for the namespaced kind `Backup` (plural `backups`) in the group `<group>.example.com`, version `v1`.
-    es: Crea una CustomResourceDefinition para el kind `Backup` (plural `backups`), con namespace, en el grupo `<group>.example.com`, versión `v1`.
+    es: Crea un CustomResourceDefinition para el kind `Backup` (plural `backups`), con namespace, en el grupo `<group>.example.com`, versión `v1`.
     check:
       like: { target: crd/backups.<group>.example.com, has: { spec: { scope: Namespaced, names: { kind: Backup }, versions: [{ name: v1, served: true }] } } }
   schema:

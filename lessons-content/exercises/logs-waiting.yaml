@@ -38,4 +38,4 @@ decoys:
   - kubectl exec <app> -- echo go > /tmp/<file>
 note:
   en: A container has its own files. A `>` that you type at the laptop's prompt writes on the laptop, even after `kubectl exec`.
-  es: Un contenedor tiene sus propios archivos. Un `>` que escribes en el prompt del portátil escribe en el portátil, incluso tras `kubectl exec`.
+  es: Un contenedor tiene sus propios archivos. Un `>` que escribes en el prompt de la laptop escribe en la laptop, incluso tras `kubectl exec`.

@@ -43,7 +43,7 @@ settle: 15s
 picture: [deployment/<app>]
 text:
   en: The container of the Deployment `<app>`, from `<app>.yaml`, restarts again and again. On a laptop, the same image works. Find out why, and fix it without removing anything.
-  es: El contenedor del Deployment `<app>`, de `<app>.yaml`, se reinicia una y otra vez. En un portátil, la misma imagen funciona. Averigua por qué y arréglalo sin quitar nada.
+  es: El contenedor del Deployment `<app>`, de `<app>.yaml`, se reinicia una y otra vez. En una laptop, la misma imagen funciona. Averigua por qué y arréglalo sin quitar nada.
 goals:
   ready:
     en: The pod is Ready, and Kubernetes still makes both of its checks.

@@ -39,7 +39,7 @@ settle: 5s
 picture: [deployment/<app>, resources]
 text:
   en: The pod of the Deployment `<app>` does not start, and it really needs the `<need>m` of CPU that it asks for. The three other Deployments need only `100m` each; their files are on your laptop. Make room.
-  es: El pod del Deployment `<app>` no arranca, y de verdad necesita los `<need>m` de CPU que pide. Los otros tres Deployments solo necesitan `100m` cada uno; sus archivos están en tu portátil. Haz sitio.
+  es: El pod del Deployment `<app>` no arranca, y de verdad necesita los `<need>m` de CPU que pide. Los otros tres Deployments solo necesitan `100m` cada uno; sus archivos están en tu laptop. Haz sitio.
 goals:
   running:
     en: All four Deployments run, each with the CPU that it needs reserved.

@@ -19,7 +19,7 @@ text:
 goals:
   written:
     en: The file `answer.txt` on your laptop holds the code word.
-    es: El archivo `answer.txt` de tu portátil contiene la palabra clave.
+    es: El archivo `answer.txt` de tu laptop contiene la palabra clave.
     check: { answer: { path: /root/answer.txt, is: <word>-<code> }, stableFor: 0s }
 hints:
   - en: DNS knows the name of the Service, not of the Deployment. `kubectl get services` shows its name and port.
@@ -33,4 +33,4 @@ solutions:
 alsoWrong: { "<service>:": "<app>:" }
 note:
   en: A caller needs the name and the port of the Service. The name works only in pods, because your laptop does not ask CoreDNS.
-  es: Quien llama necesita el nombre y el puerto del Service. El nombre solo funciona en los pods, porque tu portátil no pregunta a CoreDNS.
+  es: Quien llama necesita el nombre y el puerto del Service. El nombre solo funciona en los pods, porque tu laptop no pregunta a CoreDNS.

@@ -64,3 +64,8 @@ test('English texts use English quotation marks, and "fix" instead of "mend"', (
 test('Spanish texts use the English names of API server, service accounts and static pods', () => {
   expect(findings(spanish, word('servidor(?:es)? de API|cuentas? de servicio|pods? estáticos?'))).toEqual([]);
 });
+
+test('Spanish texts say "la release", "el CRD" and, like the prompt, "la laptop"', () => {
+  const masculine = '(?:el|los|un|del|al|este|otro|ningún) \\**(?:releases?|laptop)';
+  expect(findings(spanish, word(`${masculine}|(?:las?|una) CRDs?|portátil`))).toEqual([]);
+});

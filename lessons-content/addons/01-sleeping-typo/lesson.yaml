@@ -22,7 +22,7 @@ world:
 picture: [pod/client, cause:dns, service/web]
 marks: { at: configmap/kube-system/coredns, en: typo in the Corefile stops CoreDNS, es: errata en el Corefile de CoreDNS }
 changeLog:
-  - { en: "Tue 16:20 coredns: names of office.example added (coredns.yaml, on your laptop); tested, web still answers", es: "mar 16:20 coredns: añadidos los nombres de office.example (coredns.yaml, en tu portátil); probado, web sigue respondiendo" }
+  - { en: "Tue 16:20 coredns: names of office.example added (coredns.yaml, on your laptop); tested, web still answers", es: "mar 16:20 coredns: añadidos los nombres de office.example (coredns.yaml, en tu laptop); probado, web sigue respondiendo" }
   - { en: "Wed 03:00 nodes restarted one after the other for a kernel update", es: "mié 03:00 nodos reiniciados uno tras otro por una actualización del kernel" }
 steps:
   - { id: look, show: [cluster, shell] }

@@ -23,7 +23,7 @@ world:
 picture: [none]
 marks: { at: etcd, en: dead runner's lease holds the lock, es: lease de un runner caído }
 changeLog:
-  - { en: "Friday: the lock expired during long releases; its lifetime was raised", es: "viernes: el lock caducaba en los releases largos; se alargó su duración" }
+  - { en: "Friday: the lock expired during long releases; its lifetime was raised", es: "viernes: el lock caducaba en las releases largas; se alargó su duración" }
   - { en: "Sunday, 04:30: runner 7 lost power and will not come back", es: "domingo, 04:30: el runner 7 se quedó sin corriente y no volverá" }
 steps:
   - { id: look, show: [cluster, shell] }

@@ -46,7 +46,7 @@ picture: [machines, deployment/programme]
 marks: { at: cp-1/kube-apiserver, en: nodes distrust its new CA, es: nadie confía en su CA }
 changeLog:
   - { en: "11:10 cp-1: disk failing, replaced. Control plane installed again, etcd restored from the snapshot of 11:00", es: "11:10 cp-1: disco fallando, reemplazado. Control plane instalado de nuevo, etcd restaurado del snapshot de las 11:00" }
-  - { en: "11:15 laptop: new admin.conf from cp-1, kubectl works", es: "11:15 portátil: admin.conf nuevo de cp-1, kubectl funciona" }
+  - { en: "11:15 laptop: new admin.conf from cp-1, kubectl works", es: "11:15 laptop: admin.conf nuevo de cp-1, kubectl funciona" }
   - { en: "11:40 programme: this evening's programme, as a new Deployment and Service", es: "11:40 programme: el programa de esta noche, como Deployment y Service nuevos" }
 steps:
   - { id: page, show: [cluster, shell] }

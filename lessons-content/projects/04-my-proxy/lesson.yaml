@@ -304,7 +304,7 @@ steps:
           within: 25s
           failure:
             en: <shop> has the NodePort <nodeport>, but its pod does not answer the laptop at node-1:<nodeport>. <found>
-            es: <shop> tiene el NodePort <nodeport>, pero su pod no responde al portátil en node-1:<nodeport>. <found>
+            es: <shop> tiene el NodePort <nodeport>, pero su pod no responde a la laptop en node-1:<nodeport>. <found>
         - doing: { en: Two pods on node-2 replace its pod, es: Dos pods en node-2 reemplazan su pod }
           run: |
             kubectl patch deployment <shop> -p '{"spec": {"replicas": 2, "template": {"spec": {"nodeName": "node-2"}}}}'
@@ -314,7 +314,7 @@ steps:
           within: 20s
           failure:
             en: "node-1:<nodeport> answered the laptop while its pod ran on node-1. Now its pods run on node-2, and no answer arrives. <found>"
-            es: "node-1:<nodeport> respondía al portátil mientras su pod corría en node-1. Ahora sus pods corren en node-2 y no llega respuesta. <found>"
+            es: "node-1:<nodeport> respondía a la laptop mientras su pod corría en node-1. Ahora sus pods corren en node-2 y no llega respuesta. <found>"
         - until: |
             count=$(for n in $(seq 6); do curl -s -m 1 node-1:<nodeport>; done | grep ^Hostname | sort -u | wc -l)
             echo $count
@@ -335,7 +335,7 @@ steps:
         - run: test -z "$(curl -s -m 1 node-1:30007)"
           failure:
             en: No Service has the NodePort 30007, but the laptop gets an answer from node-1:30007.
-            es: Ningún Service tiene el NodePort 30007, pero el portátil recibe respuesta de node-1:30007.
+            es: Ningún Service tiene el NodePort 30007, pero la laptop recibe respuesta de node-1:30007.
         - run: |
             own=$(kubectl get pod client -o jsonpath='{.status.podIP}')
             seen=$(kubectl exec client -- curl -sS -m 1 <pod> | awk -F '[ :]+' '$1 == "RemoteAddr" { print $2 }')

@@ -20,7 +20,7 @@ world:
 picture: [deployment/report, nodes]
 marks: { at: deployment/report, en: "asks for night-scheduler, which does not exist", es: "pide night-scheduler, que no existe" }
 changeLog:
-  - { en: "17:30 report: new, for the night shift; the file is on your laptop", es: "17:30 report: nuevo, para el turno de noche; el archivo está en tu portátil" }
+  - { en: "17:30 report: new, for the night shift; the file is on your laptop", es: "17:30 report: nuevo, para el turno de noche; el archivo está en tu laptop" }
 steps:
   - { id: look, show: [cluster, shell] }
   - { id: fix, goals: [running] }

@@ -22,7 +22,7 @@ world:
 picture: [service/web]
 marks: { at: deployment/web, en: no image is named ngnix, es: no hay imagen ngnix }
 changeLog:
-  - { en: "10:20 web: version 1.28 is ready, see new.yaml on your laptop", es: "10:20 web: lista la versión 1.28, mira new.yaml en tu portátil" }
+  - { en: "10:20 web: version 1.28 is ready, see new.yaml on your laptop", es: "10:20 web: lista la versión 1.28, mira new.yaml en tu laptop" }
 steps:
   - { id: look, show: [cluster, shell] }
   - { id: predict, ask: { options: [outage, some-errors, nothing], answer: nothing, observeAt: apply, shownBy: ["3 3 3"] } }

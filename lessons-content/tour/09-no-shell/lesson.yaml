@@ -18,7 +18,7 @@ world:
 picture: [pod/pilgrim, service/oracle]
 marks: { at: statefulset/oracle, en: listens only on 127.0.0.1, es: solo escucha en 127.0.0.1 }
 changeLog:
-  - { en: "10:15 oracle: moved from a developer's laptop to the cluster, with the options it had there", es: "10:15 oracle: mudado del portátil de un desarrollador al clúster, con las mismas opciones" }
+  - { en: "10:15 oracle: moved from a developer's laptop to the cluster, with the options it had there", es: "10:15 oracle: mudado de la laptop de un desarrollador al clúster, con las mismas opciones" }
 steps:
   - { id: look, show: [cluster, shell] }
   - { id: predict, ask: { options: [works, no-program, refused], answer: no-program, observeAt: inside, shownBy: ["executable file not found"] } }

@@ -101,8 +101,7 @@ export const spanish: IncidentWords = {
   undone: (log) => `Se ha deshecho este cambio: «${log.es}».`,
   noApi: 'kubectl no puede cambiar nada.',
   hangs: (name) => `El último despliegue de ${name} no ha terminado.`,
-  crowdSentAway:
-    'A los visitantes reales no se los puede echar: `crowd.service` debe seguir como estaba en el portátil.',
+  crowdSentAway: 'A los visitantes reales no se los puede echar: `crowd.service` debe seguir como estaba en la laptop.',
   causesGone: (gone, all) => `${gone} de ${all} causas ya no ${gone === 1 ? 'está' : 'están'}.`,
   noAid: (name) => `${name} está desactivado en un incidente, porque un clúster real no tiene ese comando.`,
 

@@ -115,8 +115,8 @@ export const requestsSpanish: Sentences<RequestsKinds> = {
   rulePods: ({ selector, pod, labels }) =>
     `permite los pods con ${selector}; ${pod} ${labels === '' ? 'no tiene etiquetas' : `tiene ${labels}`}`,
   ruleBlock: ({ cidr, pod, ip }) => `permite ${cidr}; ${pod} tiene ${ip}`,
-  laptopIsNoNode: ({ port }) => `El portátil no es un nodo, y nada escucha en su puerto ${port}.`,
-  podIpOutside: ({ pod }) => `El portátil no es un nodo, así que no tiene ruta hacia ${pod}.`,
+  laptopIsNoNode: ({ port }) => `La laptop no es un nodo, y nada escucha en su puerto ${port}.`,
+  podIpOutside: ({ pod }) => `La laptop no es un nodo, así que no tiene ruta hacia ${pod}.`,
   wayIn: ({ subject, address }) =>
     `Para llegar a ${subject}, usa ${address === undefined ? '' : `${address} o `}kubectl port-forward.`,
   anyWayIn: 'Usa un nodo con un NodePort, una IP externa o kubectl port-forward.',
