@@ -9,6 +9,7 @@ import type { Tutor } from '../../tutor/tutor.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import { type Input, pasteLimit } from './keys.ts';
 import { actionAt } from './pointer.ts';
+import { TypedWord } from './typed-word.ts';
 
 interface Cell {
   readonly row: number;
@@ -20,6 +21,7 @@ export class TerminalInput {
   readonly #look: () => TerminalModel;
   readonly #device: () => Device | undefined;
   readonly #dispatcher: Dispatcher;
+  readonly #typedWord: TypedWord;
   /** Where the mouse button went down. */
   #pressedAt: Cell | undefined;
 
@@ -28,6 +30,7 @@ export class TerminalInput {
     this.#look = look;
     this.#device = device;
     this.#dispatcher = new Dispatcher(tutor);
+    this.#typedWord = new TypedWord(tutor);
   }
 
   handle(input: Input): void {
@@ -47,7 +50,7 @@ export class TerminalInput {
   #press(name: string, text: string): void {
     const place = keyContextOf(this.#look());
     if (name === 'ctrl+z' && place !== 'editor') this.#device()?.suspend();
-    else if (this.#dispatcher.press(name, text)) return;
+    else if (this.#typedWord.takes(name, text) || this.#dispatcher.press(name, text)) return;
     // On a busy machine, Esc and the next key arrive together and look like Alt.
     else if (/^alt\+.$/.test(name)) {
       if (place === 'prompt') this.#tutor.shell?.press('esc', '');

@@ -98,7 +98,7 @@ If the tutor is killed with \`kill -9\` meanwhile, you find the copy in a folder
   pager:
     '`less`, `more` and PgUp open the [pager](TERMINAL.md#long-output). You can type a number before a key: `40g` goes to line 40. If the command is still running, Ctrl-C stops it and leaves the pager open.',
   views: {
-    home: '## First screen and lists\n\nThe first screen and the lists of lessons have no prompt, so each letter acts at once.',
+    home: '## First screen and lists\n\nThe first screen and the lists of lessons have no prompt, so each letter acts at once. In the terminal, letters that are no short cuts start a search.',
     skills: '## Skills\n\n`skills` shows your [skills](USAGE.md#practice-and-skills), grouped by area.',
     xray: '## X-ray\n\n`xray` [looks inside a component](USAGE.md#look-inside-a-component). The prompt stays below it, so letters go to the shell, and these keys work only while the line is empty.\n↑ recalls your last command. To move up in the X-ray instead, first press another of these keys, such as ↓.',
     trace:
@@ -160,7 +160,7 @@ Si mientras tanto el tutor muere por un \`kill -9\`, encontrarás la copia en un
   pager:
     '`less`, `more` y RePág abren el [paginador](TERMINAL.es.md#salidas-largas). Puedes escribir un número antes de una tecla: `40g` va a la línea 40. Si el comando sigue en marcha, Ctrl-C lo detiene y deja abierto el paginador.',
   views: {
-    home: '## Primera pantalla y listas\n\nLa primera pantalla y las listas de lecciones no tienen línea de comandos, así que cada letra actúa al instante.',
+    home: '## Primera pantalla y listas\n\nLa primera pantalla y las listas de lecciones no tienen línea de comandos, así que cada letra actúa al instante. En la terminal, las letras que no son atajos inician una búsqueda.',
     skills:
       '## Habilidades\n\n`habilidades` muestra tus [habilidades](USAGE.es.md#práctica-y-habilidades), agrupadas por área.',
     xray: '## Radiografía\n\n`radiografía` [mira dentro de un componente](USAGE.es.md#mira-dentro-de-un-componente). La línea de comandos sigue debajo, así que las letras van a la shell, y estas teclas solo funcionan mientras la línea está vacía.\n↑ recupera tu último comando. Para subir dentro de la radiografía, pulsa antes otra de estas teclas, como ↓.',
