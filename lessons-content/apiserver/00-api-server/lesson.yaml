@@ -76,6 +76,7 @@ goals:
     stableFor: 0s
 shortCuts: { recreate: remark, impostor: right, withoutFile: right }
 hints:
+  - { say: scale, goals: [scaled] }
   - { say: current, goals: [both] }
   - { say: patch, goals: [both] }
   - { say: zero, goals: [stopped] }

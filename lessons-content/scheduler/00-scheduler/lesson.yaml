@@ -78,6 +78,7 @@ goals:
     stableFor: 1s
 shortCuts: { recreate: right }
 hints:
+  - { say: scale, goals: [placed, filled] }
   - { say: sleeps, goals: [fitted] }
   - { say: resources, goals: [fitted] }
   - { say: room, goals: [steered] }

@@ -260,10 +260,11 @@ export class Coach {
     const { lesson } = this.#tutor.state;
     const { lessons } = this.#tutor.options;
     const isNew = ({ id }: Explanation) => !this.#explained.has(id) && !lessons.explained?.().includes(id);
-    // The meaning of a state may be the answer. A step that names a state explains it itself.
+    // The meaning of a state may be the answer. A step that names a state, or has introduced a term in bold, explains it itself.
     const mayAnswer = lesson?.hasQuestionAhead || isOpenExercise(this.#tutor.model());
-    const isDue = ({ id }: Explanation) =>
-      id === 'ssh' || id === 'etcdctl' || !(mayAnswer || lesson?.text.includes(`\`${id}\``));
+    const isTaught = (id: string) =>
+      lesson?.text.includes(code(id)) || lesson?.readTexts?.some((text) => text.includes(`**${id}**`));
+    const isDue = ({ id }: Explanation) => id === 'ssh' || id === 'etcdctl' || !(mayAnswer || isTaught(id));
     const first = candidates.filter(isNew).find(isDue);
     if (!first || !this.#tell(shell, memory, first.markdown, false)) return;
     this.#explained.add(first.id);

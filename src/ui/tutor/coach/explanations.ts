@@ -45,6 +45,7 @@ const errors: Patterns<'errors'> = [
   ['defaultContainer', /^Defaulted container "/m],
   ['noPreviousLog', /previous terminated container .* not found/],
   ['notRunning', /is waiting to start|container not found \(|does not have a host assigned|in a completed pod/],
+  ['containerId', /^FATA.*when try to find container/m],
   ['releaseExists', /cannot re-?use a name/],
   ['noChart', /non-absolute URLs|^Error: (.*: )?path ".*" not found/m],
   ['missingOperand', /: missing (\w+ )*operand/],

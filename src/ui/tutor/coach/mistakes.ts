@@ -39,7 +39,7 @@ const placeholder =
   /<[\p{L}][\p{L}\d_ -]*>|(?<![$\w{-])(?:[A-Z]+[_-])?(?:NAME|NAMESPACE|POD|NODE|FILE|IMAGE|COMMAND|CONTAINER|SERVICE|KIND|TYPE|RELEASE|REVISION|CHART|VERBS?|ROLE|NOMBRE|NODO|ARCHIVO|IMAGEN|COMANDO|CONTENEDOR|TIPO|NUMBER|NÚMERO)(?![\w:=])/gu;
 const missingProgram = /([^\s:]+): (?:command )?not found$/m;
 const missingFile =
-  /the path "([^"]+)" does not exist|can't open '([^']+)'|cannot open (\S+): No such|([^\s:'"]+)'?: No such file/;
+  /the path "([^"]+)" does not exist|can't open '([^']+)'|cannot open (\S+): No such|([^\s:'"]+)'?: No such (?:file|directory)/;
 /** The learner says that they have done something, or that it has not helped. */
 const expectsChange =
   /\b(arregl|correg|cambi|edit|guard|modifi|funciona|sigue|igual|nada|todav|fix|chang|sav|correct|work|still|same|nothing|now what|y ahora)/i;

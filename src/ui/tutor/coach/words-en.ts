@@ -88,6 +88,7 @@ export const coachEnglish = {
     defaultContainer: 'This pod has several containers. `-c NAME` chooses another one.',
     noPreviousLog: 'There is no earlier run of that container to show. Leave out `--previous`.',
     notRunning: 'The container is not running. The events in `kubectl describe pod` say why.',
+    containerId: '`crictl` needs the ID of a container on this node. `crictl ps -a` lists them.',
     releaseExists: 'That release exists already. Change it with `helm upgrade`, which takes the same arguments.',
     noChart: 'Helm did not find that chart. Name its folder, as in `./FOLDER`; `ls` shows what there is.',
     missingOperand: 'The command needs one more argument. `cp` and `mv` take two: the file, then the new name.',

@@ -90,6 +90,7 @@ export const coachSpanish: typeof coachEnglish = {
     defaultContainer: 'Este pod tiene varios contenedores. Con `-c NOMBRE` eliges otro.',
     noPreviousLog: 'No hay una ejecución anterior de ese contenedor. Quita `--previous`.',
     notRunning: 'El contenedor no está en marcha. Los eventos de `kubectl describe pod` dicen por qué.',
+    containerId: '`crictl` necesita el ID de un contenedor de este nodo. Los ves con `crictl ps -a`.',
     releaseExists: 'Esa release ya existe. Cámbiala con `helm upgrade`, que lleva los mismos argumentos.',
     noChart: 'Helm no encontró ese chart. Indica su carpeta, como en `./CARPETA`; con `ls` ves cuáles hay.',
     missingOperand: 'Al comando le falta un argumento. `cp` y `mv` llevan dos: el archivo y el nombre nuevo.',

@@ -58,6 +58,8 @@ test.each<[string, string, string, Partial<Situation>?]>([
   ['kubectl get pods', 'sh: kubectl: not found', 'inside a container', inPod],
   ['kubectl get pods', 'The connection to the server localhost:8080 was refused', 'no kubeconfig on node-1', onNode],
   ['cat web.yaml', 'cat: web.yaml: No such file or directory', 'is on the laptop', onNode],
+  ['nano /etc/cni/net.d/a.conf', 'nano: /etc/cni/net.d: No such directory', 'That path is on the nodes'],
+  ['crictl stop etcd', 'FATA[0000] an error occurred when try to find container "etcd"', 'needs the ID', onNode],
   ['systemctl status kubelet', 'Unit kubelet.service could not be found.', 'This is the laptop'],
   ['etcdctl member list', 'Error: context deadline exceeded', 'control plane'],
   ['curl http://api', 'curl: (6) Could not resolve host: api', 'Only pods'],
