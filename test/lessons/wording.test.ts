@@ -65,7 +65,7 @@ test('Spanish texts use the English names of API server, service accounts and st
   expect(findings(spanish, word('servidor(?:es)? de API|cuentas? de servicio|pods? estáticos?'))).toEqual([]);
 });
 
-test('Spanish texts say "la release", "el CRD" and, like the prompt, "la laptop"', () => {
-  const masculine = '(?:el|los|un|del|al|este|otro|ningún) \\**(?:releases?|laptop)';
+test('Spanish texts say "la release", "la ServiceAccount", "el CRD" and, like the prompt, "la laptop"', () => {
+  const masculine = '(?:el|los|un|del|al|este|otro|ningún) \\**(?:releases?|ServiceAccounts?|laptop)';
   expect(findings(spanish, word(`${masculine}|(?:las?|una) CRDs?|portátil`))).toEqual([]);
 });

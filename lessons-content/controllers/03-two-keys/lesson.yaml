@@ -24,7 +24,7 @@ world:
 picture: [machines, deployment/web]
 marks: { at: cp-1/kube-apiserver, en: sa.key and sa.pub do not match, es: sa.key y sa.pub no son pareja }
 changeLog:
-  - { en: "09:00 security: yearly rotation of the ServiceAccount key pair", es: "09:00 seguridad: rotación anual del par de claves de los ServiceAccounts" }
+  - { en: "09:00 security: yearly rotation of the ServiceAccount key pair", es: "09:00 seguridad: rotación anual del par de claves de las ServiceAccounts" }
 steps:
   - { id: look, show: [cluster, shell] }
   - { id: predict, ask: { options: [scheduler, manager, kubelet], answer: manager, observeAt: evidence, shownBy: ['err="syncing default/web: Unauthorized"'] } }

@@ -25,11 +25,15 @@ const es: typeof en = {
   started: 'parado → en marcha',
 };
 
+/** The lessons say "la NetworkPolicy", "la ServiceAccount", "la StorageClass" and "la ResourceQuota". */
+const feminineKind = /^\w+(Policy|Account|Class|Quota) /;
+const esFeminine: typeof en = { ...es, created: 'creada', deleted: 'borrada' };
+
 /** @returns empty texts if the change is not one short value */
 export function describeChange(change: Change, differences: readonly Difference[]): LocalizedText {
   const inWords = (words: typeof en) =>
     wordingsOf(change, differences, words).find((text) => fits(text.replace(/ \(\+\d\)$/, ''))) ?? '';
-  return { en: inWords(en), es: inWords(es) };
+  return { en: inWords(en), es: inWords(feminineKind.test(change.name) ? esFeminine : es) };
 }
 
 function fits(text: string): boolean {

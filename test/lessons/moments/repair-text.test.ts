@@ -74,6 +74,7 @@ test('a new object and a started program are named in both languages', () => {
     en: 'Secret cafe-ca created',
     es: 'Secret cafe-ca creado',
   });
+  expect(textOf('object', 'NetworkPolicy orders', undefined, '{}').es).toBe('NetworkPolicy orders creada');
   expect(textOf('start', 'kubelet', undefined, undefined)).toEqual({
     en: 'kubelet stopped → running',
     es: 'kubelet parado → en marcha',

@@ -27,7 +27,12 @@ export function describeEnd(
     describeReturn(attempt, standings, language),
     route ? `**${route.label}.**` : '',
   ].filter((sentence) => sentence !== '');
-  return sentences.length > 0 ? `**${words.heading}** ${sentences.join(' ')}` : '';
+  return sentences.length > 0 ? `**${words.heading}** ${withWholeCounts(sentences.join(' '))}` : '';
+}
+
+/** Keeps "0 of 1." on one line, because a line that begins with "1." reads like a numbered list. */
+function withWholeCounts(text: string): string {
+  return text.replace(/\d+ \w+ \d+/g, (count) => count.replaceAll(' ', '\u00a0'));
 }
 
 function describeFix({ fix, hints = [], isCauseNamed, outcome }: Attempt, language: Language): string {

@@ -56,7 +56,7 @@ export const skillsSpanish: typeof skillsEnglish = {
   rule: 'Una habilidad queda firme tras dos ejercicios distintos en la shell, sin ayuda y en días distintos.',
   solid: (solid, all) => `${solid} de ${all} firmes`,
   solidSkills: (solid, all) => `${solid} de ${counted(all, 'habilidad firme', 'habilidades firmes')}`,
-  missed: 'la última vez no salió',
+  missed: 'la última vez costó',
   back: (days) => (days === 1 ? 'toca mañana' : `toca en ${days} días`),
   dueToday: 'toca hoy',
   practise: 'practicar',

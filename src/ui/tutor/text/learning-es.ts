@@ -4,7 +4,7 @@ export const learningSpanish: typeof learningEnglish = {
   suspect: '¿De qué sospechas?',
   expect: '¿Qué esperas que pase?',
   inOutput: 'En la salida:',
-  doubt: '¿Encaja tu respuesta con esto? Si no, elige otra:',
+  doubt: 'Elige otra respuesta si la tuya no encaja con esto:',
   noWitness: 'Puede ser, pero ninguna salida lo muestra aún. Mira con un comando, o sigue.',
   verdict: {
     prediction: {

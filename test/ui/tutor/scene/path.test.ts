@@ -146,6 +146,8 @@ test('while the learner builds, what is missing is no fault, and a note says wha
   expect(await building('configmap/day')).toBe('(day); day: ▲ pods have an old value');
   await run('kubectl set env deployment/web URL=http://shop');
   expect(await building('env/web/URL')).toMatch(/^\[web 2\/2\] → \(DNS\) → \(shop\?\); web: URL=http:\/\/shop/);
+  await run('kubectl delete secret db');
+  expect(await building('secret/db')).toBe('(db?); db: deleted');
 });
 
 test('the sandbox has a path for each application, the last changed first, and the machines without one', async () => {

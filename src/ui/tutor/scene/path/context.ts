@@ -1,6 +1,7 @@
 /** What the parts of a path share. */
 
 import { fullTarget } from '../../../../lessons/moments/target.ts';
+import { storedObject } from '../../../../sim/cluster/observe/revisions.ts';
 import { wallMs } from '../../../../sim/cluster/world.ts';
 import type { Note, Place, Tone } from '../scene.ts';
 import type { Subject } from '../subject.ts';
@@ -52,8 +53,8 @@ export function causesOf({ focus }: Subject): string[] {
 
 /** A cause may be repaired by deleting it, and so may anything else if the goals are met without it. */
 export function absence(context: PathContext, target: string): Status | undefined {
-  const { isBuilding, isSolved, words } = context;
-  if (isBuilding) return fact(words.notYet);
+  const { isBuilding, isSolved, words, world } = context;
+  if (isBuilding) return fact(storedObject(world.kernel.state, target)?.isDeleted ? words.gone : words.notYet);
   return isSolved ? undefined : (causesOf(context).includes(target) ? fact : failing)(words.missing);
 }
 

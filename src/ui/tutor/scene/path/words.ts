@@ -4,6 +4,7 @@ import type { Language } from '../../text/language.ts';
 const english = {
   missing: 'does not exist',
   notYet: 'not there yet',
+  gone: 'deleted',
   not: (condition: string) => `not ${condition}`,
   notCreated: (count: number) => `${count} not created`,
   upToDate: (count: number) => `${count} up to date`,
@@ -36,9 +37,10 @@ export type PathWords = typeof english;
 const spanish: PathWords = {
   missing: 'no existe',
   notYet: 'aún no existe',
+  gone: 'ya no existe',
   not: (condition) => `sin ${condition}`,
   notCreated: (count) => `${count} sin crear`,
-  upToDate: (count) => `${count} al día`,
+  upToDate: (count) => (count === 1 ? '1 actualizado' : `${count} actualizados`),
   restarts: (count) => (count === 1 ? '1 reinicio' : `${count} reinicios`),
   pods: (count) => (count === 0 ? 'sin pods' : count === 1 ? '1 pod' : `${count} pods`),
   without: (field) => `sin ${field}`,
