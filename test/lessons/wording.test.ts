@@ -11,7 +11,7 @@ const lessonFiles = readdirSync(`${root}lessons-content`, { recursive: true, enc
 );
 const screenWords = [
   ...readdirSync(`${root}src/ui/tutor/text`).map((name) => `${root}src/ui/tutor/text/${name}`),
-  ...readdirSync(`${root}src/shell/why`).map((name) => `${root}src/shell/why/${name}`),
+  ...readdirSync(`${root}src/shell/why`, { recursive: true }).map((name) => `${root}src/shell/why/${name}`),
 ];
 const english = [
   ...lessonFiles.filter((name) => name.endsWith('/en.md')),
@@ -61,8 +61,10 @@ test('English texts use English quotation marks, and "fix" instead of "mend"', (
   expect(findings(english, word('mend(?:s|ed|ing)?|anew'))).toEqual([]);
 });
 
-test('Spanish texts use the English names of API server, service accounts and static pods', () => {
-  expect(findings(spanish, word('servidor(?:es)? de API|cuentas? de servicio|pods? estáticos?'))).toEqual([]);
+test('Spanish texts use the English names of API server, control plane, service accounts and static pods', () => {
+  expect(
+    findings(spanish, word('servidor(?:es)? de API|planos? de control|cuentas? de servicio|pods? estáticos?')),
+  ).toEqual([]);
 });
 
 test('Spanish texts say "la release", "la ServiceAccount", "el CRD" and, like the prompt, "la laptop"', () => {

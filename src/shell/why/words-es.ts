@@ -12,7 +12,7 @@ export const generalSpanish: Sentences<GeneralKinds> = {
   well: ({ subject }) => `No se encontró ningún fallo en ${subject}.`,
   examined: 'No se encontró ningún fallo. Se examinó:',
   examinedStatus: 'componentes, máquinas, certificados; cargas, Services, rutas y volúmenes',
-  examinedControlPlanes: 'flags, claves, archivos y versiones de los planos de control, comparados',
+  examinedControlPlanes: 'flags, claves, archivos y versiones de los control planes, comparados',
   examinedPackets: 'paquetes de prueba entre máquinas, pods y Services',
   examinedRequests: 'peticiones de prueba a la API y errores recientes en los logs',
   tooLarge: 'Este clúster es demasiado grande para enviar peticiones y leer cada log.',

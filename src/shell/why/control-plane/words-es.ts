@@ -40,15 +40,15 @@ export const controlPlaneSpanish: Sentences<ControlPlaneKinds> = {
     `En ${subject} ya no están las reglas de kube-proxy. En modo nftables solo las vuelve a escribir cuando cambia un Service o cuando se reinicia.`,
   conntrackFull: ({ subject, max }) =>
     `La tabla de conntrack de ${subject} está llena (nf_conntrack_max=${max}), así que las conexiones nuevas se descartan.`,
-  noCluster: 'Estas máquinas aún no son un clúster: `kubeadm init` convierte una de ellas en su plano de control.',
+  noCluster: 'Estas máquinas aún no son un clúster: `kubeadm init` convierte una de ellas en su control plane.',
   noToken: 'Todos los tokens de arranque han caducado: `kubeadm token create --print-join-command` crea uno nuevo.',
   noSharedCertificates:
-    'Otro plano de control necesita los certificados del primero, y su copia ha caducado: `kubeadm init phase upload-certs --upload-certs`.',
+    'Otro control plane necesita los certificados del primero, y su copia ha caducado: `kubeadm init phase upload-certs --upload-certs`.',
   noCri: ({ subject }) => `containerd en ${subject} no atiende al kubelet: su configuración desactiva el plugin cri.`,
   swapAtBoot: ({ subject, device }) => `/etc/fstab de ${subject} activa el espacio de swap ${device} en cada arranque.`,
   swapOn: ({ subject }) => `${subject} usa espacio de swap, y así el kubelet no arranca: \`swapoff -a\`.`,
   kubeletTooNew: ({ subject, kubelet, server }) =>
-    `El kubelet de ${subject} (${kubelet}) es más nuevo que el servidor de la API (${server}). Kubernetes no lo admite: actualiza antes el plano de control.`,
+    `El kubelet de ${subject} (${kubelet}) es más nuevo que el servidor de la API (${server}). Kubernetes no lo admite: actualiza antes el control plane.`,
   notJoined: ({ subject }) => `${subject} no se ha unido al clúster: \`kubeadm join\` lo añade.`,
   nodeCordoned: ({ subject }) => `${subject} no acepta pods nuevos: alguien lo cerró con cordon.`,
   hostOff: ({ subject }) => `${subject} está sin corriente.`,

@@ -49,7 +49,7 @@ export const skillsSpanish: typeof skillsEnglish = {
     scheduling: 'Scheduling',
     security: 'Seguridad',
     nodes: 'Nodos',
-    'control-plane': 'Plano de control',
+    'control-plane': 'Control plane',
     'add-ons': 'Complementos',
   },
   states: { solid: 'firme', learning: 'en curso', due: 'toca repasar', new: 'nueva' },
