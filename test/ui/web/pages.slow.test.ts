@@ -73,6 +73,9 @@ inBrowser('released links open their lists, and rows lead to the right exam and 
   await sees('Next beat');
   // Like a lesson, a talk gets its entry in the history only when its cluster has started.
   await page.waitForURL(/present=scheduler/);
+  // A demo has no drawing of the cluster, so its close-up gets the width of the stage.
+  const closeUpWidth = async () => (await page.locator('.close-up').boundingBox())?.width;
+  await expect.poll(closeUpWidth, { timeout: 60_000 }).toBeGreaterThan(900);
   await page.goBack();
   await sees('The short talk');
 });

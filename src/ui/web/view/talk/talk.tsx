@@ -1,6 +1,6 @@
 /** The stage of a talk. `talk.css` places its parts by the layout of the beat. */
 import { memo, useEffect, useState } from 'react';
-import type { Frame, Option, Talk } from '../../frame/frame.ts';
+import type { Block, Frame, Option, Talk } from '../../frame/frame.ts';
 import { Blocks } from '../blocks.tsx';
 import { ClockView } from '../clock.tsx';
 import { Buttons, keepFocus } from '../controls.tsx';
@@ -16,7 +16,6 @@ const restMs = 2_500;
 export function TalkView({ frame, talk }: { readonly frame: Frame; readonly talk: Talk }) {
   const { figure = [], handled, output, prompt, view } = frame;
   const { code, headline, layout, options = [], outcome, remark, speaker, text, verdicts = [] } = talk;
-  const closeUps = figure.filter(({ kind }) => kind === 'closeUp');
   return (
     <main className="talk" data-layout={layout}>
       <FittedText className="headline prose" content={[headline, outcome]}>
@@ -27,20 +26,7 @@ export function TalkView({ frame, talk }: { readonly frame: Frame; readonly talk
           </p>
         )}
       </FittedText>
-      <div className="scenery">
-        {view ? (
-          <ClusterSheet sheet={view} />
-        ) : (
-          <div className="figure">
-            <Blocks blocks={figure.filter(({ kind }) => kind !== 'closeUp')} />
-          </div>
-        )}
-        {closeUps.length > 0 && (
-          <Scaled>
-            <Blocks blocks={closeUps} />
-          </Scaled>
-        )}
-      </div>
+      <div className="scenery">{view ? <ClusterSheet sheet={view} /> : <Figure blocks={figure} />}</div>
       {code && (
         <svg className="code" viewBox={`0 0 ${code.size} ${code.size}`} aria-hidden="true">
           <path d={code.path} />
@@ -69,6 +55,26 @@ export function TalkView({ frame, talk }: { readonly frame: Frame; readonly talk
       </div>
       {speaker && <Controls frame={frame} buttons={speaker.buttons} />}
     </main>
+  );
+}
+
+/** A close-up stands beside the drawing of the cluster. Without that drawing, it is the figure. */
+function Figure({ blocks }: { readonly blocks: readonly Block[] }) {
+  const closeUps = blocks.filter(({ kind }) => kind === 'closeUp');
+  const hasDrawing = blocks.some(({ kind }) => kind === 'drawing');
+  const scaled = closeUps.length > 0 && (
+    <Scaled>
+      <Blocks blocks={closeUps} />
+    </Scaled>
+  );
+  return (
+    <>
+      <div className="figure">
+        {!hasDrawing && scaled}
+        <Blocks blocks={blocks.filter(({ kind }) => kind !== 'closeUp')} />
+      </div>
+      {hasDrawing && scaled}
+    </>
   );
 }
 
