@@ -3,6 +3,8 @@
 export type Use =
   | { readonly kind: 'term'; readonly term: string }
   | { readonly kind: 'open'; readonly path: string; readonly mayCreate: boolean }
+  /** The command that opens a lesson in a terminal. */
+  | { readonly kind: 'lesson'; readonly id: string }
   /** A command that only opens the editor. */
   | { readonly kind: 'run'; readonly line: string }
   /** Any other command goes to the prompt, because a sentence may name only its beginning, or warn of it. */
@@ -11,13 +13,16 @@ export type Use =
   | { readonly kind: 'pattern'; readonly text: string; readonly path: string | undefined };
 
 const programs =
-  /^(kubectl|kubeadm|helm|etcdctl|crictl|systemctl|journalctl|ssh|scp|curl|openssl|cat|cp|ls|head|tail|grep|diff|sed|sh|bash|ip|iptables|nft|sysctl|cloud|why|explain) \S/;
+  /^(kubectl|kubeadm|helm|etcdctl|crictl|systemctl|journalctl|ssh|scp|curl|openssl|cat|cp|ls|head|tail|grep|diff|sed|sh|bash|ip|iptables|nft|sysctl|cloud|fault|why|explain) \S/;
 const editorCommand = /^(?:nano|vim?) ([\w./~-]*[a-z][\w./-]*)$/;
+const learnCommand = /^(?:(?:npx )?k8s-descompuesto )?learn ([a-z][a-z\d-]*)$/;
 const fileName = /^[\w./][\w./-]*\.(ya?ml|json|conf|sh)$/;
 
 export function meaningOf(code: string): Use | undefined {
   const path = editorCommand.exec(code)?.[1];
   if (path !== undefined) return { kind: 'open', path, mayCreate: true };
+  const id = learnCommand.exec(code)?.[1];
+  if (id !== undefined) return { kind: 'lesson', id };
   if (fileName.test(code)) return { kind: 'open', path: code, mayCreate: false };
   if (/^kubectl edit [a-z]+[ /][a-z][a-z\d.-]*( -n [a-z\d-]+)?$/.test(code)) return { kind: 'run', line: code };
   return (programs.test(code) || code === 'hint' || code === 'pista') && !code.includes('…')

@@ -1,13 +1,15 @@
 /** The commands, files, patterns and new terms in a text, which the learner can tap. Without a prompt they are plain code. */
 import { type KeyboardEvent, type ReactNode, useEffect, useState } from 'react';
 import type { Use } from '../frame/code.ts';
-import { keepFocus } from './controls.tsx';
-import { useEditorWords, useHost, useShell } from './host.ts';
+import { linkToLesson } from '../link.ts';
+import { Control, keepFocus } from './controls.tsx';
+import { useEditorWords, useHost, useLanguage, useShell } from './host.ts';
 import { focusPrompt } from './prompt.tsx';
 
 const copiedMs = 2_000;
 
 export function UsableCode({ children, use }: { readonly use: Use; readonly children: ReactNode }) {
+  if (use.kind === 'lesson') return <Lesson id={use.id}>{children}</Lesson>;
   return use.kind === 'pattern' ? <Pattern {...use}>{children}</Pattern> : <Inline use={use}>{children}</Inline>;
 }
 
@@ -17,7 +19,13 @@ export function isSelecting(element: Element): boolean {
 }
 
 /** A `button` element could not wrap with its sentence. */
-function Inline({ children, use }: { readonly use: Exclude<Use, { kind: 'pattern' }>; readonly children: ReactNode }) {
+function Inline({
+  children,
+  use,
+}: {
+  readonly use: Exclude<Use, { kind: 'lesson' | 'pattern' }>;
+  readonly children: ReactNode;
+}) {
   const { act, send } = useHost();
   const words = useEditorWords();
   const shell = useShell();
@@ -46,6 +54,14 @@ function Inline({ children, use }: { readonly use: Exclude<Use, { kind: 'pattern
     >
       {shown}
     </span>
+  );
+}
+
+function Lesson({ children, id }: { readonly id: string; readonly children: ReactNode }) {
+  return (
+    <Control action={{ kind: 'open', link: linkToLesson(id, useLanguage()) }}>
+      <code>{children}</code>
+    </Control>
   );
 }
 
