@@ -32,7 +32,7 @@ export function Scheduler(scheduler: SchedulerCloseUp) {
         {plugins.map(({ name, about }, at) => (
           <span key={name}>
             <i className={`cu-key cu-plugin-${at % 6}`} />
-            <b>{about}</b> {name}
+            <b>{about}</b> <span className="cu-plugin-name">{name}</span>
           </span>
         ))}
       </p>

@@ -93,7 +93,7 @@ function drawWorkloads(sketch: Sketch, { key, podCount, pods }: NodeBox, row: Re
     const shown =
       own.length > most ? own.toSorted((a, b) => Number(isTrouble(b)) - Number(isTrouble(a))).slice(0, most) : own;
     const tiles = tilesIn({ ...row, x, width }, shown.length, 6);
-    for (const [index, pod] of shown.entries()) drawPod(sketch, pod, tiles[index] ?? row);
+    for (const [index, pod] of shown.entries()) drawPod(sketch, pod, tiles[index] ?? row, pod.name === name);
     const area = { x, y: row.y + row.height + 1, width, height: lineHeight };
     const labels: Label[] = [{ ...centred(area, 'text', shown === own ? name : `${name} ×${own.length}`) }];
     if (state) labels.push({ ...centred(area, 'text', state.word), y: 22, tone: state.health });

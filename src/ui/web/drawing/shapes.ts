@@ -55,11 +55,12 @@ export function tilesIn({ x, y, width, height }: Rectangle, count: number, gap =
   }));
 }
 
-export function drawPod(sketch: Sketch, pod: PodTile, area: Rectangle): void {
+export function drawPod(sketch: Sketch, pod: PodTile, area: Rectangle, isNamedBelow = false): void {
   const { group, health, name, lifecycle } = pod;
   const sign = centred(area, 'large', health === 'good' ? '' : glyphs[health]);
   const named = centred(area, area.width < 50 || !sketch.isStage ? 'text' : 'medium', name);
-  const label = lifecycle === 'gone' || area.width < 40 || (named.text !== name && !sketch.isStage) ? sign : named;
+  const isTooSmall = area.width < 40 || (named.text !== name && !sketch.isStage);
+  const label = lifecycle === 'gone' || isTooSmall || isNamedBelow ? sign : named;
   const shape = shapeOf(sketch, pod, 'pod', area, [label], `pod ${group === '' ? name : `${group}-${name}`}`);
   sketch.shapes.push({
     ...shape,
