@@ -56,6 +56,11 @@ inBrowser(
     expect(await smallestPrint(learner)).toBeGreaterThanOrEqual(12);
     expect(await isWhole(learner, '.sc-scene')).toBe(true);
 
+    await page.setViewportSize({ width: 1366, height: 660 });
+    await learner.enters('echo $((6 * 7))');
+    await learner.sees(/^42$/m);
+    expect((await page.locator('.output').boundingBox())?.height).toBeGreaterThan(200);
+
     await page.setViewportSize({ width: 1280, height: 800 });
     await failing.click();
     await learner.sees('X-ray: pod/shop/api-');

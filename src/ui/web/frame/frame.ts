@@ -120,7 +120,7 @@ export interface Talk {
 }
 
 export interface Work {
-  readonly screen: 'exam' | 'lesson' | 'sandbox';
+  readonly screen: 'exam' | 'lesson' | 'sandbox' | 'textPage';
   /** Another id scrolls the text to its beginning. */
   readonly id: string;
   readonly text: readonly Rich[];

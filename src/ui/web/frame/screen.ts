@@ -74,7 +74,7 @@ function screenOf({ shell }: Tutor, model: PageModel, home: () => Home): Partial
       const view = hasPane ? viewBesideShell(model) : undefined;
       return {
         header: headerOf(model),
-        work: workOf(model, screen === 'textPage' ? 'lesson' : screen),
+        work: workOf(model, screen),
         pane: hasPane ? paneOf(model) : undefined,
         view,
         figure: view ? undefined : figureOf(model),

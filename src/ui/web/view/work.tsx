@@ -59,6 +59,13 @@ const Step = memo(function Step({
   useEffect(() => {
     if (id) reading.current?.scrollTo(0, 0);
   }, [id]);
+  const task = useRef<HTMLDivElement>(null);
+  const hasVerdict = verdicts.length > 0;
+  // On a phone, many goals would hide the verdict below them.
+  useEffect(() => {
+    const goalsHeight = task.current?.querySelector('.goals')?.clientHeight ?? 0;
+    if (id) task.current?.scrollTo(0, hasVerdict ? goalsHeight : 0);
+  }, [id, hasVerdict]);
   if (screen === 'sandbox') return null;
   return (
     <section className="step" aria-label={words.step}>
@@ -69,7 +76,7 @@ const Step = memo(function Step({
           {changes.length > 0 && <div className="changes">{rich(changes)}</div>}
         </div>
       </div>
-      <div className="task" tabIndex={goals.length + verdicts.length > 0 ? 0 : undefined}>
+      <div ref={task} className="task" tabIndex={goals.length + verdicts.length > 0 ? 0 : undefined}>
         {goals.length > 0 && (
           <ul className="goals">
             {goals.map((goal, index) => (
