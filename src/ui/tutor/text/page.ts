@@ -64,6 +64,9 @@ const english = {
   roomLost: 'The room does not answer. The talk goes on; if you have started the room again, open its new link.',
   vote: { right: 'Your vote was right.', wrong: 'Your vote was wrong.', answer: 'The answer:' },
   loading: 'Loading…',
+  loadingProgress: 'Loading your progress…',
+  quoted: (label: string) => `“${label}”`,
+  inTerminal: (title: string) => `${title}, in a terminal:`,
   menu: 'Menu',
   groups: {
     lesson: 'This lesson',
@@ -188,6 +191,9 @@ const spanish: typeof english = {
   roomLost: 'La sala no responde. La charla sigue; si volviste a iniciar la sala, abre su nuevo enlace.',
   vote: { right: 'Acertaste.', wrong: 'No acertaste.', answer: 'La respuesta:' },
   loading: 'Cargando…',
+  loadingProgress: 'Cargando tu progreso…',
+  quoted: (label) => `«${label}»`,
+  inTerminal: (title) => `${title}, en una terminal:`,
   menu: 'Menú',
   groups: {
     lesson: 'Esta lección',

@@ -12,6 +12,7 @@ import type { Drawing } from '../drawing/drawing.ts';
 import type { Button } from './controls.ts';
 import type { Block } from './frame.ts';
 import { commandButton, type PageModel, widePixels } from './parts.ts';
+import { element } from './rich.ts';
 
 /** Below this width the machines are cards. */
 const narrowestPanorama = 600;
@@ -25,7 +26,7 @@ const markedMoments: Readonly<Partial<Record<Note['moment'], string>>> = {
 
 /** The scene of the pane. A follower sees the speaker's until they run a command. */
 export function figureOf(model: PageModel): Block[] {
-  const { cluster, follower, policy, state } = model;
+  const { cluster, follower, lesson, policy, state } = model;
   const isSwitched = state.overlays.includes('map');
   if (!policy.hasScene && !isSwitched && !state.isSlowly) return [];
   const speakers = isSwitched ? undefined : follower?.scenery();
@@ -33,6 +34,8 @@ export function figureOf(model: PageModel): Block[] {
   if (speakers?.scene) return sceneBlocks(model, speakers.scene, { hasPanorama: false });
   const trial = drawnTrialOf(model);
   const scene = (trial?.drawings ?? cluster).scene(state.language, isSwitched);
+  if (scene.kind === 'empty' && policy.withholdsScene && lesson && !lesson.isSolved && !lesson.isFinished)
+    return [{ kind: 'text', text: [element('small', paneText[state.language].withheld)] }];
   return sceneBlocks(model, scene, { link: switchButton(scene, model), trial });
 }
 

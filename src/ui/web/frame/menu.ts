@@ -42,7 +42,7 @@ export function toolsOf({ options }: Tutor, model: PageModel): Tool[] {
   }
   if (policy.grading === 'atEnd') {
     add('task', 'goal', flagButton(model));
-    add('task', 'end', commandButton('examEnd', keys.examEnd));
+    add('task', 'end', examEndButton(model));
   }
   if (policy.canNavigate) {
     add('site', 'search', { label: capitalized(keys.search), action: { kind: 'key', name: 'f3' } });
@@ -64,4 +64,10 @@ export function toolsOf({ options }: Tutor, model: PageModel): Tool[] {
 
 export function flagButton({ exam, state, text }: PageModel): Button {
   return commandButton('examFlag', exam?.tasks[state.exam.page]?.isFlagged ? text.exam.unflag : text.keys.examFlag);
+}
+
+/** The tutor asks for a second click in a sentence that names the button. */
+export function examEndButton({ state, text }: PageModel): Button {
+  const label = capitalized(text.keys.examEnd);
+  return commandButton('examEnd', label, pageText[state.language].quoted(label));
 }

@@ -20,7 +20,7 @@ import type { LessonView } from '../../tutor/view.ts';
 import { shownAs, type WordCommand } from '../../tutor/words.ts';
 import type { Button } from './controls.ts';
 import type { Goal, Option, Question, Verdict, Work } from './frame.ts';
-import { flagButton } from './menu.ts';
+import { examEndButton, flagButton } from './menu.ts';
 import { commandButton, type PageModel, widePixels, wordButton } from './parts.ts';
 import { element, inlineOf, type Rich, richOf } from './rich.ts';
 import { withTerms, withTicks } from './step-marks.ts';
@@ -42,10 +42,12 @@ export function workOf(model: PageModel, screen: Work['screen']): Work {
   };
 }
 
-/** A change may begin with its time, or with its day and time. */
+/** A change may begin with its time, its day, or both. */
+const timeAndChange = /^((?:\S+ )?\d+:\d\d |(?:Mon|Tue|Wed|Thu|Fri|Sat|Sun|Lun|Mar|Mié|Jue|Vie|Sáb|Dom) (?!\d)|)(.*)$/s;
+
 function changesOf(changes: readonly string[], title: string): Rich[] {
   const items = changes.map((change) => {
-    const [, time = '', what = ''] = /^((?:\S+ )?\d+:\d\d |)(.*)$/s.exec(plainText(change)) ?? [];
+    const [, time = '', what = ''] = timeAndChange.exec(plainText(change)) ?? [];
     return element('li', element('time', time), element('span', what));
   });
   return items.length === 0 ? [] : [element('strong', title), element('ul', ...items)];
@@ -127,7 +129,10 @@ function mainButton(model: PageModel): Button[] {
   if (project && step === 'task') return [{ ...wordButton('try', model), isPrimary: true }];
   // A follower who taps “Next step” after a vote would leave the speaker.
   if ((step === 'read' || step === 'solved') && model.follower?.isFollowing()) return [];
-  return next?.kind === 'enter' ? main(step === 'read' ? text.prompt.step.read : next.label, { kind: 'enter' }) : [];
+  if (next?.kind !== 'enter') return [];
+  // The terminal's label for an answered question names the keys that change the answer.
+  const isAnswered = step === 'read' && model.lesson?.question?.isOpen === true;
+  return main(isAnswered ? text.prompt.step.read : next.label, { kind: 'enter' });
 }
 
 function otherButtons(model: PageModel): Button[] {
@@ -136,8 +141,7 @@ function otherButtons(model: PageModel): Button[] {
     commands.flatMap((command) => (command ? wordButton(command, model) : []));
   // A phone has no Esc.
   if (state.isSlowly) return [commandButton('endSlowly', text.keys.cancelFind)];
-  if (policy.grading === 'atEnd')
-    return [...words('back', 'next'), flagButton(model), commandButton('examEnd', text.keys.examEnd)];
+  if (policy.grading === 'atEnd') return [...words('back', 'next'), flagButton(model), examEndButton(model)];
   if (model.textPage) return [];
   if (!lesson) return words('faults', 'slowly', 'undo');
   const { hasMore, isSolved, needsHelp = !isSolved } = lesson;

@@ -10,7 +10,7 @@ import { followPlace, listenForHistory, reload, reopen, root, urlOf } from './hi
 import { listenForKeys } from './keys.ts';
 import { askToKeepStorage } from './persistence.ts';
 import { setPreference } from './preferences.ts';
-import { readStart, staticPageFor, staticPageIn } from './start.ts';
+import { readStart, staticPageFor, staticPageIn, withProgressNotice } from './start.ts';
 
 /** Older output of the plain screen is removed, because a long page slows screen readers down. */
 const maxPieces = 2_000;
@@ -22,7 +22,7 @@ const send = (message: ToWorker) => worker.postMessage(message);
 send({ type: 'start', ...start });
 
 let state: PageState = {
-  frame: served.frame,
+  frame: withProgressNotice(served.frame),
   isEmbedded: start.isEmbedded,
   plain: start.isPlain ? { log: [], prompt: '>' } : undefined,
 };
@@ -146,7 +146,11 @@ listenForHistory((link) => {
   // Back keeps the language that was chosen meanwhile, unless the fragment names one.
   else host.act({ kind: 'open', link: { ...link, lang: parseLink(location.hash).lang } });
 });
-staticPageFor(start, served.frame, (frame) => state.frame.handled === undefined && change({ frame }));
+staticPageFor(
+  start,
+  served.frame,
+  (frame) => state.frame.handled === undefined && change({ frame: withProgressNotice(frame) }),
+);
 // React loads beside the tutor.
 draw = await (await import('./mount.tsx')).mount(served, host);
 draw(state);

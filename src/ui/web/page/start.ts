@@ -45,6 +45,12 @@ export function staticPageIn(page: Document): StaticPage {
   return JSON.parse(page.getElementById('frame')?.textContent ?? '');
 }
 
+/** A static list is that of a newcomer, which looks like lost progress. Only a browser that has been here has the service worker. */
+export function withProgressNotice(frame: Frame): Frame {
+  const lacksProgress = (frame.home ?? frame.page) && navigator.serviceWorker?.controller;
+  return lacksProgress ? { ...frame, status: pageText[frame.language].loadingProgress } : frame;
+}
+
 /** The server sees neither the fragment nor the visitor's language. If they name another page, that one is shown while the tutor loads. */
 export function staticPageFor({ language, link }: Start, served: Frame, show: (frame: Frame) => void): void {
   const address = addressOf({ ...link, lang: language });

@@ -1,5 +1,6 @@
 /** Turns the pages of a practice exam into sheets. The worker parses their Markdown, so that the page needs no parser. */
 import type { Language } from '../../../tutor/text/language.ts';
+import { pageText } from '../../../tutor/text/page.ts';
 import type { ViewModel } from '../../../tutor/view-model.ts';
 import { examResultOf, examStartOf } from '../../../tutor/views/exam.ts';
 import type { ExamBlock, ExamPage } from '../../../tutor/views/exam-blocks.ts';
@@ -48,7 +49,7 @@ function blockOf(block: ExamBlock, lang: Language): Block | undefined {
       return { kind: 'text', text: [element('h2', block.title), ...richOf(block.text, withoutShell)] };
     case 'command': {
       const command = { tag: 'pre', children: [block.text], attributes: { tabIndex: 0 } };
-      return { kind: 'text', text: [element('p', `${block.title}:`), command] };
+      return { kind: 'text', text: [element('p', pageText[lang].inTerminal(block.title)), command] };
     }
     case 'notice':
       return { kind: 'text', text: [block.text] };
