@@ -20,7 +20,7 @@ import { proveSystem, type SystemProof } from './system-proof/prove-system.ts';
 import { taskOfDraft } from './task.ts';
 import { symptomIn } from './visit.ts';
 
-const MAX_DRAWS = 8;
+export const MAX_DRAWS = 8;
 /** As long as the judge waits, so that doing nothing never passes it. */
 const STAY_SECONDS = 150;
 const FAILED_STATUS = 1;

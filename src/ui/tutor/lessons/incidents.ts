@@ -2,6 +2,7 @@
  * Provides incidents to the tutor: an unfinished one from its file, a prepared one from the cache, and any other as soon as it is set up.
  * The whole proof of such an incident runs while the learner reads.
  */
+
 import { previewOfIncident } from '../../../lessons/incidents/ahead/preview.ts';
 import {
   cachedIncident,
@@ -12,10 +13,11 @@ import {
 } from '../../../lessons/incidents/ahead/snapshot.ts';
 import { TIME_TRAVEL, without } from '../../../lessons/incidents/aids.ts';
 import { openCatalogue } from '../../../lessons/incidents/catalogue.ts';
+import { draftOf } from '../../../lessons/incidents/draft.ts';
 import type { Draft, Incident } from '../../../lessons/incidents/incident.ts';
 import { type IncidentPlan, incidentId } from '../../../lessons/incidents/plan.ts';
 import { IncidentRun, savedIncident } from '../../../lessons/incidents/play.ts';
-import { drawIncident, setUpIncident } from '../../../lessons/incidents/prove.ts';
+import { drawIncident, MAX_DRAWS, setUpIncident } from '../../../lessons/incidents/prove.ts';
 import { lessonOfIncident } from '../../../lessons/incidents/steps.ts';
 import { taskOfDraft } from '../../../lessons/incidents/task.ts';
 import type { Lesson } from '../../../lessons/lesson.ts';
@@ -108,11 +110,20 @@ export class Incidents {
     return openCatalogue(this.#files, this.#packs);
   }
 
-  /** Another version may draw another incident from the same seed. */
+  /** Another version or an edited pack draws other drafts from the same seed. Their proof says nothing about the saved incident, so it stays. */
   #unfinished(plan: IncidentPlan): Playable | undefined {
     const run = savedRunOf(this.#files, this.#progressPath, incidentId(plan));
     const incident = savedIncident(run?.incident)?.incident;
-    return incident && { incident, isProved: run?.isUnproved !== true };
+    return incident && { incident, isProved: run?.isUnproved !== true || !this.#canDraw(plan, incident) };
+  }
+
+  #canDraw(plan: IncidentPlan, saved: Draft): boolean {
+    const catalogue = this.#catalogue();
+    for (let attempt = 0; attempt < MAX_DRAWS; attempt++) {
+      const draft = draftOf(catalogue, plan, attempt);
+      if (draft && isSameDraft(draft, saved)) return true;
+    }
+    return false;
   }
 
   #draw(plan: IncidentPlan, onPreview: OnPreview): Promise<Playable> {

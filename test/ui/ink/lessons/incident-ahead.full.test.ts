@@ -31,7 +31,7 @@ const drafted = (seed: number) =>
   [0, 1].map((attempt) => draftOf(catalogue, { seed, level: 1 }, attempt)?.causes[0]?.id).join();
 const seeds = Array.from({ length: 200 }, (_, seed) => seed);
 const plan = { seed: seeds.find((seed) => drafted(seed) === 'incurable,ingress-exact')!, level: 1 };
-const assets = { ...lessonAssets(lessons), [CATALOGUE_ASSET]: JSON.stringify(catalogue) };
+const builtLessons = lessonAssets(lessons);
 const patience = { timeout: 120_000 };
 
 /** A cache in memory, and a thread that is this one. */
@@ -47,7 +47,8 @@ const snapshots = {
 const neverEnds = () => new Promise<undefined>(() => {});
 const newHome = () => mkdtempSync(join(tmpdir(), 'k8sd-incident-'));
 
-async function open(own: Snapshots, home = newHome()) {
+async function open(own: Snapshots, home = newHome(), drawnFrom = catalogue) {
+  const assets = { ...builtLessons, [CATALOGUE_ASSET]: JSON.stringify(drawnFrom) };
   const asset = (name: string) => new Map(Object.entries(assets)).get(name);
   const files = { asset, lessonSources: undefined, snapshots: own };
   const app = await openTutor(1, 'en', { lessonId: incidentId(plan) }, { XDG_STATE_HOME: home }, files);
@@ -90,6 +91,24 @@ test('an incident that was saved before its proof failed is drawn again, but not
   await second.run('kubectl get configmap mine');
   await second.sees('NotFound');
   expect(second.bug()).toBeUndefined();
+});
+
+test('an incident that another version saved before its proof is not compared with the one that this version draws', async () => {
+  const home = newHome();
+  const first = await open({ read: snapshots.read, make: neverEnds }, home);
+  await first.settled();
+  first.tutor.options.lessons.keep();
+  first.close();
+
+  const [make, prepare] = [vi.fn(neverEnds), vi.fn(async () => {})];
+  const reworded = { ...catalogue, causes: [good, { ...incurable, en: 'In other words.' }] };
+  const second = await open({ read: snapshots.read, make, prepare }, home, reworded);
+  await second.settled();
+  prepare.mockClear();
+  second.tutor.options.lessons.prepare?.([incidentId(plan)]);
+  await vi.waitFor(() => expect(prepare).toHaveBeenCalled(), patience);
+  expect(second.tutor.run?.arrival).toBe('back');
+  expect(make).not.toHaveBeenCalled();
 });
 
 test('a proved incident comes from the cache, but not for another catalogue', async () => {
