@@ -49,12 +49,43 @@ export function remarkOn(situation: Situation, isCauseAsked = false): Remark | u
   const meaning: Rule = () => meaningOfError(situation, isCauseAsked);
   const manifest: Rule = () => aboutManifest(situation, situation.language);
   const kubectl: Rule = () => (isSentence(situation.line) ? undefined : aboutKubectl(situation));
-  const rules = [wrongShell, copiedSigns, unapplied, manifest, aboutOtherObject, kubectl, noCommand];
+  const rules = [
+    aboutRealTool,
+    aboutSubcommand,
+    wrongShell,
+    copiedSigns,
+    unapplied,
+    manifest,
+    aboutOtherObject,
+    kubectl,
+    noCommand,
+  ];
   const ofFailure = [missingPath, unknownHost, suggested, nearOffered, aboutFailure, meaning, lastResort];
   return [...rules, ...(situation.hasFailed ? ofFailure : [besideTask])].reduce<Remark | undefined>(
     (found, rule) => found ?? rule(situation),
     undefined,
   );
+}
+
+const runtimes = ['python', 'python3', 'pip', 'pip3', 'node', 'npm', 'go'];
+
+/** In a project, the learner may type a program of their own computer into the simulated shell. */
+function aboutRealTool({ course, hasFailed, language, line }: Situation): string | undefined {
+  if (!hasFailed) return undefined;
+  const { id = '', project } = course?.open ?? {};
+  const [program = ''] = line.split(' ');
+  const words = textFor(language).project;
+  if (program === 'git' && (project?.hasCommand || project?.hasFolder)) return words.otherTerminal(program);
+  if (!project?.takesCommand || !runtimes.includes(program)) return undefined;
+  if (project.hasCommand) return `${words.otherTerminal(program)} ${words.tryRunsCommand}`;
+  if (program === 'go') return words.otherLanguage(`${id} --run "go run ."`);
+  return words.otherLanguage(`${id} --starter ${['node', 'npm'].includes(program) ? 'javascript' : 'python'}`);
+}
+
+/** A post-mortem and an exam's result name a lesson as `learn ID`. */
+function aboutSubcommand({ course, language, line }: Situation): string | undefined {
+  const [, id] = /^(?:npx )?(?:k8s-descompuesto )?learn (\S+)$/.exec(line) ?? [];
+  return id && course?.lessons.some((lesson) => lesson.id === id) ? coachWords[language].findLesson(id) : undefined;
 }
 
 /** Errors that are about the cluster rather than the line. */

@@ -48,6 +48,8 @@ export const coachEnglish = {
   nameInPods: 'Only pods can resolve the name of a Service: `kubectl exec POD -- COMMAND`.',
   deleted: (name: string) =>
     `This step needs ${name}, which you deleted. \`undo\` takes back a change; \`next\` goes on.`,
+  findLesson: (id: string) =>
+    `That command starts the tutor. From here, type \`lessons\`, press / and search for \`${id}\`.`,
   tooEarly: 'The pod has not started yet. Wait a moment, and press Enter to try again.',
 
   errors: {

@@ -47,6 +47,7 @@ export const coachSpanish: typeof coachEnglish = {
   fileAtHome: (file) => `${file} está en tu directorio personal. Vuelve con \`cd\`.`,
   nameInPods: 'El nombre de un Service solo se resuelve en los pods: `kubectl exec POD -- COMANDO`.',
   deleted: (name) => `Este paso necesita ${name}, que borraste. Usa \`deshacer\`, o continúa con \`siguiente\`.`,
+  findLesson: (id) => `Ese comando inicia el tutor. Desde aquí, escribe \`lecciones\`, pulsa / y busca \`${id}\`.`,
   tooEarly: 'El pod todavía no arrancó. Espera un momento y repite con Enter.',
 
   errors: {

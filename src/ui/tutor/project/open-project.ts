@@ -141,6 +141,8 @@ export class OpenProject implements ProjectControls {
       this.#arrive = arrive;
       this.#tell(remark((words) => words.offerFolder(literal(offered))));
     }
+    if (isFirst && !command && known?.usesCommand === true)
+      this.#tell(remark((words) => words.withoutCommand(lesson.id)));
     this.#open = { run, own };
     this.#trials.close();
     return run;
@@ -157,6 +159,7 @@ export class OpenProject implements ProjectControls {
     if (this.#arrive) await this.#answerOffer(false);
     this.keep();
     this.#files.readBesideCommand();
+    if (this.#options.command) this.#options.progress.changeLesson(run.lesson.id, { usesCommand: true });
     const story = this.#storyOf(run, 'en');
     const { used } = this.#files;
     const files = this.#options.command ? withOurFiles(used, run.stagesSoFar) : used;
@@ -372,6 +375,8 @@ export class OpenProject implements ProjectControls {
         stage: stageName(stages, drawn.id, language),
         state: shown ? verdict : 'running',
       },
+      takesCommand: takesCommand(this.#project),
+      hasCommand: command !== undefined,
       hasFolder: this.#files.store.folder !== undefined,
       offersFolder: this.#arrive !== undefined,
       hasPrograms: (lesson.project?.programs.length ?? 0) > 0,
@@ -393,10 +398,10 @@ export class OpenProject implements ProjectControls {
   }
 
   #pass({ id }: Lesson, stages: readonly string[]): void {
-    const { progress } = this.#options;
+    const { command, progress } = this.#options;
     // Another tutor may have passed more.
     for (const stage of [...passedIn(progressOf(progress, id)), ...stages]) this.#passed.add(stage);
-    progress.changeLesson(id, { passed: [...this.#passed] });
+    progress.changeLesson(id, { passed: [...this.#passed], usesCommand: command ? true : undefined });
   }
 
   #tell(...notes: readonly Telling[]): void {

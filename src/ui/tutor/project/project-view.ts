@@ -19,6 +19,9 @@ export interface ProjectView {
   readonly drawnTrial: TrialView | undefined;
   /** The editor opens that file at this line. */
   readonly faultyLine: LineMessage | undefined;
+  /** The project can be written in any language, with `--run`. */
+  readonly takesCommand: boolean;
+  readonly hasCommand: boolean;
   /** The learner edits the files in a folder of their own machine. */
   readonly hasFolder: boolean;
   /** The tutor has offered the folder that the project remembers, and waits for the answer. */

@@ -13,6 +13,8 @@ export interface LessonProgress extends Success {
   readonly stepId?: string | undefined;
   /** Only for a project: the ids of the stages that were passed. Read it with `passedIn`. */
   readonly passed?: unknown;
+  /** Only for a project: true from a try with `--run` until a script passes. The command itself is never stored. */
+  readonly usesCommand?: unknown;
 }
 
 /** A symbol, because any name may be a field of a later version. */

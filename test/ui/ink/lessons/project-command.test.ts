@@ -2,13 +2,14 @@
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { outsideCommand } from '../../../../src/host/outside/outside-command.ts';
 import { type OpenTutor, openTutor } from '../open-tutor.ts';
 
 describe('a learner plays my-operator with a command', { timeout: 120_000 }, () => {
   const folder = mkdtempSync(join(tmpdir(), 'k8sd-command-'));
   const write = (name: string, text: string) => writeFileSync(join(folder, name), text);
+  const environment = { XDG_STATE_HOME: mkdtempSync(join(tmpdir(), 'k8sd-command-state-')) };
   const patiently = { timeout: 100_000 };
   let app: OpenTutor;
   beforeAll(async () => {
@@ -17,7 +18,7 @@ describe('a learner plays my-operator with a command', { timeout: 120_000 }, () 
       'apiVersion: example.com/v1\nkind: Website\nmetadata: {name: hello}\nspec: {replicas: 1, text: mine}\n',
     );
     const command = outsideCommand({ line: 'node mine.cjs', folder, speed: 1, environment: process.env });
-    app = await openTutor(1, 'en', { lessonId: 'my-operator', command });
+    app = await openTutor(1, 'en', { lessonId: 'my-operator', command }, environment);
     await app.sees('node mine.cjs runs only in the trials');
     await app.settled();
   }, 120_000);
@@ -43,6 +44,13 @@ describe('a learner plays my-operator with a command', { timeout: 120_000 }, () 
     expect(app.screen()).not.toMatch(/operator\.sh|have not changed/);
     await app.run('output');
     expect(app.screen()).toMatch(/Output of node mine.cjs in the trial[\s\S]*│ not yet/);
+  });
+
+  test('git is left to another terminal, and learn to the list of lessons', async () => {
+    await app.run('git status');
+    await app.sees('use git in another terminal');
+    await app.run('learn exit-137');
+    await app.sees('That command starts the tutor.');
   });
 
   test('the solution is only a model', async () => {
@@ -74,5 +82,15 @@ describe('a learner plays my-operator with a command', { timeout: 120_000 }, () 
     app.tutor.begin('my-scheduler');
     await app.settled();
     expect(app.tutor.cluster.scene('en')).toMatchObject({ scheduler: { name: 'scheduler.sh' } });
+    expect(app.screen()).not.toContain('not your own program');
+    await app.run('python3 scheduler.py');
+    await app.sees(/For that language[^$]*--starter[▌\s]+python/);
+  });
+
+  test('without the command, the project says that it tests the script now', async () => {
+    const later = await openTutor(1, 'en', { lessonId: 'my-operator' }, environment);
+    onTestFinished(later.close);
+    await later.sees('Now try tests the bash script, not your own program.');
+    expect(readFileSync(later.tutor.options.progressPath, 'utf8')).not.toContain('mine.cjs');
   });
 });

@@ -14,7 +14,7 @@ export interface Course {
   readonly lessons: readonly LessonSummary[];
   readonly arrangement: Arrangement;
   /** Undefined in the sandbox. */
-  readonly open: Pick<LessonView, 'hints' | 'id' | 'readTexts'> | undefined;
+  readonly open: Pick<LessonView, 'hints' | 'id' | 'project' | 'readTexts'> | undefined;
   /** What the coach has said lately. */
   readonly remarks?: readonly string[];
 }
