@@ -8,6 +8,8 @@ import { type PractisedSkill, practisedToday, SUCCESSES, type Success } from '..
 import { similarTo } from '../../../sim/lib/schema/did-you-mean.ts';
 import type { PracticeOptions } from '../lessons/lesson-provider.ts';
 import { routeOf } from '../lessons/route-progress.ts';
+import { titleWithStage } from '../lists/lesson-words.ts';
+import { lessonToContinue } from '../project/route.ts';
 import type { Progress } from '../saving/progress-file.ts';
 import { type Language, textFor } from '../text/language.ts';
 import type { LessonSummary } from '../view.ts';
@@ -37,7 +39,10 @@ export function whyNoPlan(id: string, { learner, nowMs, skills }: SkillsOverview
   return ids.includes(name) ? nothing.skill(name) : nothing.unknown(name, similarTo(name, ids));
 }
 
-export function plannedSeries(id: string, { list, overview, progress }: PracticeOptions): Series {
+export function plannedSeries(
+  id: string,
+  { list, overview, progress }: Pick<PracticeOptions, 'list' | 'overview' | 'progress'>,
+): Series {
   const plan = planOf(id, overview());
   // A plan may have an exercise twice, with different values.
   const left = (done: readonly Attempt[], unproved: ReadonlySet<string>) =>
@@ -90,13 +95,15 @@ function endOfPlan(
   const { learner, nowMs, today } = after;
   const backInDays = daysUntilPractice(learner, nowMs);
   const drillsLeft = id === HARDENING && planOf(id, after).length > 0;
-  const lesson = lessons.find(({ isNext }) => isNext);
-  const route = lesson && routeOf(lessons, text, lesson.id);
+  const lesson = lessonToContinue(lessons);
+  const route = lesson && !lesson.stages && routeOf(lessons, text, lesson.id);
   const isTodayLeft = id !== TODAY && today.length > 0;
   const [following] = [
     ...(drillsLeft ? [{ id, title: end.moreHardening }] : []),
     ...(isTodayLeft ? [{ id: TODAY, title: end.toToday }] : []),
-    ...(lesson ? [{ id: lesson.id, title: text.prompt.nextLesson(lesson.title) }] : []),
+    ...(lesson
+      ? [{ id: lesson.id, title: lesson.stages ? titleWithStage(lesson, text) : text.prompt.nextLesson(lesson.title) }]
+      : []),
   ];
   const next = [
     ...(id === HARDENING ? [drillsLeft ? end.hardeningGoesOn : end.hardeningDone] : []),
