@@ -67,7 +67,7 @@ const spanish: typeof english = {
   workedAround: '**Arreglo:** la evitaste por otro camino.',
   logged: (time) => `En el registro a las ${time}.`,
   unlogged: 'No está en el registro.',
-  noChange: 'La causa no viene del registro.',
+  noChange: 'Nada del registro lo causó.',
   source: (number, all, title, url) =>
     `**Un caso real como ${all === 1 ? 'este' : `la causa ${number}`}:** ${title}, ${url}`,
   log: '**El registro de cambios**',

@@ -14,7 +14,7 @@ export const presentEnglish = {
   beginning: 'This is the beginning of the lesson.',
   cameBack: 'Back in the script: cluster and shell are as they were before the question.',
   noCheckpoint: 'This is the last part.',
-  packagePage: 'The code leads to the page of the package. On a computer: `npx k8s-descompuesto`.',
+  packagePage: 'The QR code leads to the page of the package.',
   encore: 'One more? Let us solve an **incident** together.',
   encoreKey:
     'The key e opens an incident here and for each follower. `k8s-descompuesto incident --room` adds a scoreboard.',

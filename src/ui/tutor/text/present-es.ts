@@ -15,7 +15,7 @@ export const presentSpanish: PresentText = {
   beginning: 'Este es el principio de la lección.',
   cameBack: 'De vuelta al guion: clúster y terminal están como antes de la pregunta.',
   noCheckpoint: 'Esta es la última parte.',
-  packagePage: 'El código lleva a la página del paquete. En tu equipo: `npx k8s-descompuesto`.',
+  packagePage: 'El código QR lleva a la página del paquete.',
   encore: '¿Una más? Resolvamos un **incidente** entre todos.',
   encoreKey:
     'La tecla e abre un incidente aquí y para cada persona de la sala. `k8s-descompuesto incident --room` añade un marcador.',
