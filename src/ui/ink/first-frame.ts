@@ -6,6 +6,7 @@
 import { builtInLessonHeads } from '../../lessons/start/build-output.ts';
 import type { Files } from '../../platform/files.ts';
 import { stillDemo } from '../tutor/demo/still-demo.ts';
+import { unfinishedIncidents } from '../tutor/lessons/incident-choice.ts';
 import { listLessons } from '../tutor/lessons/lesson-list.ts';
 import { POLICIES } from '../tutor/policy.ts';
 import { emptyOverview } from '../tutor/practice/empty-overview.ts';
@@ -60,6 +61,7 @@ function firstModel(
     allLessons: lessons,
     lesson: undefined,
     unfinishedExam: readUnfinishedExam(files, directory),
+    unfinishedIncidents: unfinishedIncidents(progress),
     progressPath: progressPath(directory),
     savedMoments: () => [],
   };

@@ -273,6 +273,7 @@ export class Tutor {
       terminal: this.shell?.terminal,
       exam: this.exam.viewOf(state.exam),
       unfinishedExam: options.exams?.unfinished,
+      unfinishedIncidents: options.lessons.unfinishedIncidents?.(),
       savedExams: () => options.exams?.saved,
       progressPath: options.platform.download ? text.help.browser : options.progressPath,
       examEditor: () => options.editors?.examEditor(),

@@ -2,6 +2,7 @@
 
 import type { Flip } from './demo/demo-key.ts';
 import type { ExamView } from './exam/exam-view.ts';
+import type { UnfinishedIncident } from './lessons/incident-choice.ts';
 import type { ActiveStates } from './machine.ts';
 import type { Policy } from './policy.ts';
 import type { SkillsOverview } from './practice/overview.ts';
@@ -35,6 +36,7 @@ export interface ViewModel extends ActiveStates {
   /** The practice exam, from its start until its result is closed. */
   readonly exam?: ExamView | undefined;
   readonly unfinishedExam?: UnfinishedExam | undefined;
+  readonly unfinishedIncidents?: readonly UnfinishedIncident[] | undefined;
   savedExams?(): SavedExams | undefined;
   /** Where progress is kept. */
   readonly progressPath: string;

@@ -21,6 +21,7 @@ import type { MarkKind } from './cluster/mark-kind.ts';
 import type { ClusterView, XRayView } from './cluster/parts-view.ts';
 import type { TrafficView } from './cluster/traffic-view.ts';
 import type { ClusterFacts } from './coach/cluster-facts.ts';
+import type { UnfinishedIncident } from './lessons/incident-choice.ts';
 import type { Panorama } from './panorama/panorama.ts';
 import type { SkillsOverview } from './practice/overview.ts';
 import type { Following, SeriesPlace, TextPageView } from './practice/practice-view.ts';
@@ -398,6 +399,8 @@ export interface LessonProvider {
   keepOf?(id: string, language: Language): string;
   /** @returns the id of the unfinished incident of this level, or of any; else that of a new one */
   nextIncident?(level?: number): string;
+  /** @returns the same array until the progress changes */
+  unfinishedIncidents?(): readonly UnfinishedIncident[];
   /** Prepares these lessons in the background, so that they open at once. Their errors show only when they are opened. */
   prepare?(ids: readonly string[]): void;
   /** Saves the open lesson's cluster and any unsaved progress, before the learner leaves. @returns the problem if the cluster cannot be saved */

@@ -66,3 +66,9 @@ test('the results of an earlier sitting and of a second tutor are not counted', 
   other.store.changeLesson('first-pod', solved);
   expect(leave().join()).not.toContain('Done');
 });
+
+test('the farewell names the incident that the learner has left open', () => {
+  const { leave, store } = sitDown();
+  store.changeLesson(incidentId({ seed: 7, level: 2 }), { step: 1 });
+  expect(leave()[0]).toBe('On call:      Incident 7, still open');
+});

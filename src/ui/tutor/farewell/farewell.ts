@@ -2,6 +2,7 @@
 
 import { planOfId } from '../../../lessons/incidents/plan.ts';
 import { attemptsIn, isMiss, keyOf } from '../../../lessons/skills/attempt.ts';
+import { unfinishedIncidents } from '../lessons/incident-choice.ts';
 import { neutraliseLine } from '../line.ts';
 import { titleWithStage } from '../lists/lesson-words.ts';
 import { overviewOf, type SkillsOverview } from '../practice/overview.ts';
@@ -31,6 +32,7 @@ export function farewellLines(sitting: Sitting, command: string): string[] {
   const rows = [
     { label: words.done, text: doneIn(sitting) },
     { label: words.exam, text: examIn(sitting) },
+    { label: words.onCall, text: incidentIn(sitting) },
     { label: words.next, text: next ? placeIn(next, sitting) : '' },
     { label: words.project, text: project && project !== next ? placeIn(project, sitting) : '' },
     { label: words.practice, text: practiceAfter(sitting) },
@@ -65,6 +67,11 @@ function doneIn({ after, before, language, lessons, ownIds }: Sitting): string {
 
 function examIn({ exam, language }: Sitting): string {
   return exam ? `${exam.certificate}, ${textFor(language).exam.left(Math.ceil(exam.leftMs / 60_000))}` : '';
+}
+
+function incidentIn({ after, language }: Sitting): string {
+  const open = unfinishedIncidents(after).find(({ isLatest }) => isLatest);
+  return open ? textFor(language).incident.unfinished(open.seed) : '';
 }
 
 function placeIn(lesson: LessonSummary, { after, language }: Sitting): string {

@@ -1,6 +1,7 @@
 /** The incidents in a learner's progress, and which one comes next without a seed. */
-import { type IncidentPlan, incidentId, planAfter, planOfId } from '../../../lessons/incidents/plan.ts';
+import { type IncidentPlan, incidentId, LEVELS, planAfter, planOfId } from '../../../lessons/incidents/plan.ts';
 import { attemptsIn } from '../../../lessons/skills/attempt.ts';
+import { visitedIn } from '../saving/advice.ts';
 import type { Progress } from '../saving/progress-file.ts';
 
 /** @returns the incident that was opened last, of this level and area if they are given, unless it is solved */
@@ -11,6 +12,18 @@ export function unfinishedIncident(
   const plans = Object.keys(lessons).flatMap((id) => planOfId(id) ?? []);
   const last = plans.findLast((plan) => plan.level === (level ?? plan.level) && plan.area === (area ?? plan.area));
   return last && !lessons[incidentId(last)]?.done ? last : undefined;
+}
+
+export interface UnfinishedIncident extends IncidentPlan {
+  /** The learner has opened no lesson or project since. */
+  readonly isLatest: boolean;
+}
+
+/** @returns at most one for each level */
+export function unfinishedIncidents(progress: Progress): UnfinishedIncident[] {
+  const latest = visitedIn(progress).at(-1);
+  const plans = LEVELS.flatMap((level) => unfinishedIncident(progress, { level }) ?? []);
+  return plans.map((plan) => ({ ...plan, isLatest: incidentId(plan) === latest }));
 }
 
 /** An old incident is only among the attempts. */

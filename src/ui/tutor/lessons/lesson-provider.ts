@@ -22,7 +22,7 @@ import type { Advice } from '../saving/advice.ts';
 import { emptyProgress, explainedIn, type Progress } from '../saving/progress-file.ts';
 import type { Language } from '../text/language.ts';
 import type { LessonProvider, LessonRun, LessonSummary, SeriesRequest, TextPage } from '../view.ts';
-import { nextIncident } from './incident-choice.ts';
+import { nextIncident, type UnfinishedIncident, unfinishedIncidents } from './incident-choice.ts';
 import type { Incidents, OpenedIncident } from './incidents.ts';
 import { listLessons } from './lesson-list.ts';
 import { previewOfLesson } from './lesson-preview.ts';
@@ -90,10 +90,15 @@ export function createLessonProvider(options: LessonProviderOptions): LessonProv
   const overview = rememberOverview(files, progress, nowMs);
   const list = (language: Language) => listLessons(heads, progress(), language, options.relevance);
   const incidentOf = (level?: number) => incidentId(nextIncident(progress(), level, firstSeed));
+  const lastIncidents = createMemo<readonly UnfinishedIncident[]>();
+  const timesOpened = new Map<string, number>();
   const openWith = async (lesson: Lesson, own: OwnOptions): Promise<OpenLesson> => {
+    const times = (timesOpened.get(lesson.id) ?? 0) + 1;
+    timesOpened.set(lesson.id, times);
     open = await openLesson(lesson, {
       ...options,
       onShare: () => {},
+      isReopened: () => timesOpened.get(lesson.id) !== times,
       knownTerms: new Set(heads.filter(isKnown).flatMap(({ glossaryTerms }) => glossaryTerms)),
       onCopy: (name) => copies.push(name),
       standings: () => overview().standings,
@@ -126,6 +131,7 @@ export function createLessonProvider(options: LessonProviderOptions): LessonProv
   };
   return {
     nextIncident: incidentOf,
+    unfinishedIncidents: () => lastIncidents([progress()], () => unfinishedIncidents(progress())),
     overview,
     record: (attempts) => store?.record(attempts),
     explained: () => explainedIn(progress()),

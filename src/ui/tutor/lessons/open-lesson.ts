@@ -74,6 +74,8 @@ export interface OpenLessonOptions extends LessonServices {
   readonly frame?: ExerciseFrame | undefined;
   /** Set for a task that is opened before its proof has ended. */
   readonly isRefused?: (() => boolean) | undefined;
+  /** Whether this tutor has opened the lesson again. A long check that ends after that must not save over the new run. */
+  readonly isReopened?: () => boolean;
   /** Set for a project. */
   readonly project?: OpenProject | undefined;
   readonly standings?: () => readonly SkillStanding[];
@@ -391,7 +393,7 @@ export class OpenLesson implements LessonRun {
       // `goToGoal` also checks goals, so compare with the last observed state.
       const hasChanged = this.#run.state !== this.#observed;
       this.#observed = this.#run.state;
-      if (run === this.#run) this.#afterCheck(hasChanged);
+      if (run === this.#run && !this.#options.isReopened?.()) this.#afterCheck(hasChanged);
       return this.#reload.takeChange() || hasChanged || this.#hasCheckAdvanced();
     } finally {
       const nowMs = performance.now();

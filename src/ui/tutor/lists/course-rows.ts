@@ -18,11 +18,14 @@ import { type Choice, type Group, inSections, type ListRow } from './row.ts';
 export function courseRows(allLessons: readonly LessonSummary[], text: Text): ListRow[] {
   const hasRows = ({ rows }: Group) => rows.length > 0;
   const glossary: Choice = { kind: 'choice', ...text.home.glossary, leadsTo: { kind: 'glossary', term: '' } };
-  return inSections(
-    pathRows(['pack'], allLessons, text),
-    CHAPTERS.map((chapter) => chapterGroup(chapter, allLessons, text)).filter(hasRows),
-    [...[electives(allLessons, text)].filter(hasRows), glossary, placementRow(text)],
-  );
+  const chapters = CHAPTERS.map((chapter) => chapterGroup(chapter, allLessons, text)).filter(hasRows);
+  // A chapter's project is among the electives too, but the learner has only one place.
+  const others = { ...electives(allLessons, text), ...(chapters.some(({ advice }) => advice) && { advice: '' }) };
+  return inSections(pathRows(['pack'], allLessons, text), chapters, [
+    ...[others].filter(hasRows),
+    glossary,
+    placementRow(text),
+  ]);
 }
 
 function chapterGroup(chapter: Chapter, allLessons: readonly LessonSummary[], text: Text): Group {

@@ -8,7 +8,7 @@ import type { Text } from '../text/en.ts';
 import type { LessonSummary } from '../view.ts';
 import { progressIn } from './lesson-rows.ts';
 import { titleWithStage } from './lesson-words.ts';
-import { sizeOfToday, todayRow, unfinishedExamRow } from './practice-rows.ts';
+import { incidentRow, sizeOfToday, todayRow, unfinishedExamRow } from './practice-rows.ts';
 import type { Choice, Learner } from './row.ts';
 
 export function entriesOf(learner: Learner, text: Text): Choice[] {
@@ -38,12 +38,14 @@ export function entriesOf(learner: Learner, text: Text): Choice[] {
   ];
 }
 
-/** The exam, the lesson or the stage at which the learner has stopped. After the last lesson, practice is left. */
+/** The exam, the incident, the lesson or the stage at which the learner has stopped. After the last lesson, practice is left. */
 export function firstEntry(learner: Learner, text: Text): Choice {
   const { allLessons } = learner;
   const { home } = text;
   const exam = unfinishedExamRow(learner, text);
   if (exam && learner.unfinishedExam?.isLatest) return exam;
+  const incident = learner.unfinishedIncidents?.find(({ isLatest }) => isLatest);
+  if (incident) return { ...incidentRow(incident.level, learner, text), name: home.goOn };
   const lesson = lessonToContinue(allLessons);
   if (!lesson) return { ...todayRow(learner, text), name: home.goOn, note: home.today.name };
   const isBeginning =

@@ -65,7 +65,7 @@ export function rowsInSight(source: ListSource): VisibleRow[] {
 
 export function rowsOf(list: Arrangement, learner: Learner, text: Text): readonly ListRow[] {
   const lists = lastLists(
-    [learner.allLessons, learner.unfinishedExam, sizeOfToday(learner, text), text],
+    [learner.allLessons, learner.unfinishedExam, learner.unfinishedIncidents, sizeOfToday(learner, text), text],
     () => new Map(),
   );
   const rows = lists.get(list) ?? createRows(list, learner, text);

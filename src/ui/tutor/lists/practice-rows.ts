@@ -7,16 +7,8 @@ import { pathRows, placementRow } from './lesson-rows.ts';
 import { type Choice, inSections, type Learner, type ListRow } from './row.ts';
 
 export function practiceRows(learner: Learner, text: Text): ListRow[] {
-  const { home, incident } = text;
-  const incidents = LEVELS.map(
-    (level): Choice => ({
-      kind: 'choice',
-      name: incident.level(level),
-      note: home.incidentNotes[level - 1] ?? '',
-      about: incident.about(level),
-      leadsTo: { kind: 'incident', level },
-    }),
-  );
+  const { home } = text;
+  const incidents = LEVELS.map((level) => incidentRow(level, learner, text));
   const exam = unfinishedExamRow(learner, text);
   return inSections(
     [
@@ -29,6 +21,18 @@ export function practiceRows(learner: Learner, text: Text): ListRow[] {
     pathRows(CERTIFICATES, learner.allLessons, text),
     [...incidents, ...pathRows(['on-call'], learner.allLessons, text)],
   );
+}
+
+/** An unfinished incident of this level comes before a new one. */
+export function incidentRow(level: number, { unfinishedIncidents }: Learner, { home, incident }: Text): Choice {
+  const unfinished = unfinishedIncidents?.find((each) => each.level === level);
+  return {
+    kind: 'choice',
+    name: incident.level(level),
+    note: unfinished ? incident.unfinished(unfinished.seed) : (home.incidentNotes[level - 1] ?? ''),
+    about: unfinished ? incident.aboutUnfinished : incident.about(level),
+    leadsTo: { kind: 'incident', level },
+  };
 }
 
 export function unfinishedExamRow({ unfinishedExam }: Learner, { exam, home }: Text): Choice | undefined {

@@ -2,6 +2,7 @@
 
 import type { ExamPlan } from '../../../lessons/exam/plan.ts';
 import type { ListName } from '../lessons/arrangements.ts';
+import type { UnfinishedIncident } from '../lessons/incident-choice.ts';
 import type { SkillsOverview } from '../practice/overview.ts';
 import type { UnfinishedExam } from '../saving/exam/sitting-file.ts';
 import type { LessonSummary } from '../view.ts';
@@ -53,6 +54,7 @@ export interface Learner {
   readonly allLessons: readonly LessonSummary[];
   readonly overview: () => Pick<SkillsOverview, 'today'>;
   readonly unfinishedExam?: UnfinishedExam | undefined;
+  readonly unfinishedIncidents?: readonly UnfinishedIncident[] | undefined;
 }
 
 /** @returns the rows of all sections, one after the other */

@@ -6,6 +6,8 @@ export const incidentEnglish = {
     level === 1
       ? 'An outage that nobody has seen. You get a ticket, the recent changes and a shell.'
       : 'An outage whose causes may hide each other.',
+  unfinished: (seed: number) => `Incident ${seed}, still open`,
+  aboutUnfinished: 'Your open incident continues with its cluster as you left it.',
   preparing: (percent: number) => `Setting up the cluster… ${percent} %`,
   proving: 'Breaking a cluster, and proving that it can be repaired…',
   redrawn: 'That task failed its check. Here is another one, in a new cluster.',
@@ -35,6 +37,8 @@ export const incidentSpanish: typeof incidentEnglish = {
     level === 1
       ? 'Una avería que nadie ha visto. Recibes un ticket, los cambios recientes y una shell.'
       : 'Una avería cuyas causas pueden ocultarse entre sí.',
+  unfinished: (seed) => `Incidente ${seed}, aún abierto`,
+  aboutUnfinished: 'Tu incidente abierto continúa, con su clúster tal como lo dejaste.',
   preparing: (percent) => `Preparando el clúster… ${percent} %`,
   proving: 'Rompiendo un clúster y comprobando que tiene arreglo…',
   redrawn: 'Esa tarea no pasó su comprobación. Aquí tienes otra, en un clúster nuevo.',

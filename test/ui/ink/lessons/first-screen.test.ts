@@ -6,6 +6,7 @@ import { listScreenRows } from '../../../../src/ui/ink/parts/list.ts';
 import { welcomeLines } from '../../../../src/ui/ink/parts/welcome.ts';
 import { createTheme } from '../../../../src/ui/ink/theme.ts';
 import { LISTS } from '../../../../src/ui/tutor/lessons/arrangements.ts';
+import { unfinishedIncidents } from '../../../../src/ui/tutor/lessons/incident-choice.ts';
 import { listLessons } from '../../../../src/ui/tutor/lessons/lesson-list.ts';
 import { cells } from '../../../../src/ui/tutor/line.ts';
 import { pathTo, positionOf, visibleRows } from '../../../../src/ui/tutor/lists/folding.ts';
@@ -26,11 +27,13 @@ const down = (count: number) => Array<string>(count).fill('down');
 function open(progress = NO_PROGRESS) {
   const overview = overviewOf(progress, skills, timeOf(1));
   const list = (language: Language) => listLessons(heads, progress, language);
+  const incidents = unfinishedIncidents(progress);
   const app = openFake({
     lessons: {
       ...fakeLessonProvider(),
       list,
       overview: () => overview,
+      unfinishedIncidents: () => incidents,
       nextIncident: (level = 1) => `incident-1-${level}`,
     },
   });
@@ -67,6 +70,24 @@ test("a certificate's list begins with its exam, and Esc retraces each step", ()
     app.press('esc');
     expect(app.screen()).toMatch(selected);
   }
+});
+
+test('Enter continues an open incident, which waits under "Practice" once a lesson was opened', () => {
+  const progress = started(NO_PROGRESS, 'incident-1-2');
+  const { app, begun } = open(progress);
+  expect(app.screen()).toMatch(/▸ Continue +Incident 1, still open/);
+  app.press('enter');
+  expect(begun).toEqual(['incident-1-2']);
+  const later = open(started(progress, 'first-pod')).app;
+  expect(later.screen()).toMatch(/▸ Continue +Your first pod/);
+  later.click('Practice');
+  expect(later.screen()).toMatch(/two causes +Incident 1, still open/);
+});
+
+test("the course marks a chapter's project only in that chapter", () => {
+  const { app } = open(started(NO_PROGRESS, 'my-scheduler'));
+  app.click('Course');
+  expect(app.screen().match(/.*continue here/g)).toEqual([expect.stringMatching(/scheduler/i)]);
 });
 
 test('the letters of earlier releases work without being shown', () => {
