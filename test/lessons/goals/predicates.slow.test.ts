@@ -118,7 +118,7 @@ test.each([
   ['exists: configmap/todays', 'There is no configmap/todays, but there is configmap/today.'],
   ['podsReady: { namespace: reef, selector: app=web, count: 1 }', 'The pods with app=web are in default, not in reef.'],
   ['podsReady: { selector: app=db, count: 1 }', 'No pod in default has the labels app=db. db has run=db.'],
-  ['podsReady: { selector: run=db, count: 1 }', /^0 of 1 pods are Ready\. db is in (Error|CrashLoopBackOff)\.$/],
+  ['podsReady: { selector: run=db, count: 1 }', /^0 of 1 pods are Ready\. db shows (Error|CrashLoopBackOff)\.$/],
   ['podsReady: { selector: app=web, count: 1, probe: /ready }', 'The readiness probe checks :80/, not /ready.'],
   ['log: { pods: default/client, has: open, within: 60s }', 'client last logged: “closed”'],
   ['log: { pods: default/client, has: closed, within: 2s }', 'client has logged nothing in the last 2 s.'],

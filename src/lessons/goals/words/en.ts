@@ -87,7 +87,7 @@ export const english = {
   podsElsewhere: (namespace: string, selector: string, other: string) =>
     `The pods with ${selector} are in ${other}, not in ${namespace}.`,
   labelled: (pod: string, label: string) => `${pod} has ${label}.`,
-  podStatus: (pod: string, status: string) => `${pod} is in ${status}.`,
+  podStatus: (pod: string, status: string) => `${pod} shows ${status}.`,
   runsUnready: (pod: string) => `${pod} runs, but is not Ready.`,
   noMorePods: 'There are no others.',
   runs: (pod: string, seen: string, wanted?: string) => `${pod} runs ${seen}${wanted ? `, not ${wanted}` : ''}.`,

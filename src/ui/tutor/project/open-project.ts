@@ -260,7 +260,10 @@ export class OpenProject implements ProjectControls {
       ...view,
       ...(story && { text: story.text, commands: [] }),
       title: this.isLooking ? `${view.title} · ${words.trialCluster}` : view.title,
-      subject: this.isLooking || !stage ? '' : words.stage(stageName(stages, stage.id, language)),
+      subject:
+        this.isLooking || !stage
+          ? ''
+          : words.stage(stages.findIndex(({ id }) => id === stage.id) + 1, stage.title[language]),
       ranBefore: [...(view.ranBefore ?? []), ...writtenDrafts(view.commands, this.files, stage?.solution ?? {})],
       kind: stage ? 'do' : view.kind,
       hints: needsHelp ? view.hints : [],

@@ -1,7 +1,7 @@
 /** What the tutor says in a project, Markdown. A stage is named by its number and title. */
 
 export const projectEnglish = {
-  stage: (stage: string) => `stage ${stage}`,
+  stage: (stage: number, title: string) => `stage ${stage}: ${title}`,
   atStage: (project: string, stage: number) => `${project}, stage ${stage}`,
   stages: (passed: number, count: number) => `${passed} of ${count} ${count === 1 ? 'stage' : 'stages'}`,
   isTaught: (stage: number) => `ready for stage ${stage}`,
@@ -121,7 +121,7 @@ export const projectEnglish = {
 };
 
 export const projectSpanish: typeof projectEnglish = {
-  stage: (stage) => `etapa ${stage}`,
+  stage: (stage, title) => `etapa ${stage}: ${title}`,
   atStage: (project, stage) => `${project}, etapa ${stage}`,
   stages: (passed, count) => `${passed} de ${count} ${count === 1 ? 'etapa' : 'etapas'}`,
   isTaught: (stage) => `ya puedes: etapa ${stage}`,

@@ -111,7 +111,7 @@ test("Enter leads to the stage of a pack's project and back, and a word declines
   for (const line of ['solution use', 'try']) await app.run(line);
   await app.sees(/Stage passed.*\n Enter ▸ next lesson: .* +next/);
   await app.run('next');
-  expect(app.screen()).toContain('stage 2 A visitor is served');
+  expect(app.screen()).toContain('stage 2: A visitor is served');
   await app.run('back');
   expect(await opens('')).toBe('first-pod');
   expect(app.bug()).toBeUndefined();

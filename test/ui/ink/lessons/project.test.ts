@@ -120,7 +120,7 @@ describe('a learner plays my-page', { timeout: 120_000 }, () => {
     expect(await tried()).toMatch(/✓ 1 Two pods run[\s\S]*✓ Stage passed.*\n Enter ▸ next step/);
     const before = files();
     await open();
-    expect(app.screen()).toMatch(/stage 2 A visitor is served[\s\S]*Write with nano service.yaml/);
+    expect(app.screen()).toMatch(/stage 2: A visitor is served[\s\S]*Write with nano service.yaml/);
     expect(files()).toEqual(before);
     expect(await output('kubectl get deployments -o name')).toBe('deployment.apps/page\n');
   });
