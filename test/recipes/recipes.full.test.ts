@@ -164,7 +164,7 @@ const recipes: readonly Recipe[] = [
       import type { Subcommand } from '../subcommand.ts';
       export const greetCommand: Subcommand = {
         name: 'greet', aliases: ['hi'], short: 'Greet a node', usage: 'kubectl greet NODE [options]',
-        examples: ['kubectl greet node-1'], flags: ["w word='hello'"], flagHelp: { word: 'What to say.' },
+        examples: [['Say hello', 'kubectl greet node-1']], flags: ["w word='hello'"], flagHelp: { word: 'What to say.' },
         run(session) { session.out(session.flags.text('word') + ' ' + session.flags.args[0] + '\\n'); },
       };`,
   },
@@ -337,7 +337,7 @@ testScript(
   'kubectl hi node-1 -w hola; kubectl greet --help; kubectl --help',
   (output) => {
     expect(output).toMatch(/^hola node-1\nGreet a node\.\n/);
-    expect(output).toContain('Examples:\n  kubectl greet node-1\n');
+    expect(output).toContain('Examples:\n  # Say hello\n  kubectl greet node-1\n');
     expect(output).toContain("-w, --word='hello':\n\tWhat to say.\n");
     expect(output).toMatch(/Other Commands:[^:]*\n {2}greet +Greet a node\n/);
   },
