@@ -136,7 +136,7 @@ describe('faults that no status shows', { timeout: SLOW }, () => {
       kubectl create configmap conf --from-literal=${conf('new').replace(': ', '=')} --dry-run=client -o yaml | kubectl replace -f -; sleep 120`;
     const said = await told('single', script, 'why; kubectl exec p -- nginx -s reload; sleep 2; why');
     expect(said).toMatch(
-      /^No fault found.*\npod\/p was not restarted after \S+default.conf \(configmap\/conf\) changed.*began\n/s,
+      /^pod\/p was not restarted after \S+default.conf \(configmap\/conf\) changed.*began\n.*No fault found/s,
     );
   });
 
