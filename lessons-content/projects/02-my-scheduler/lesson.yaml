@@ -94,7 +94,8 @@ steps:
     stage:
       title: { en: One pod finds a node, es: Un pod encuentra nodo }
       reference: { requests: 40, seconds: 0.2 }
-      hints: [{ say: write }, { say: here }]
+      hints: [{ say: write }]
+      bashHints: [{ say: here }]
       right:
         - |
           cat > scheduler.sh <<'END'
@@ -128,7 +129,8 @@ steps:
     stage:
       title: { en: Not every node will do, es: No vale cualquier nodo }
       reference: { requests: 44, seconds: 0 }
-      hints: [{ say: keep }, { say: skip }]
+      hints: [{ say: keep }]
+      bashHints: [{ say: skip }]
       # A controller soon gives a taint to a node that is cordoned or not Ready.
       right: ["sed -i '/= true/d; /= false/d' scheduler.sh"]
       wrong: ["sed -i '/\"$taints\"/d' scheduler.sh"]
@@ -182,7 +184,8 @@ steps:
     stage:
       title: { en: The pod may choose, es: El pod puede elegir }
       reference: { requests: 46, seconds: 0.1 }
-      hints: [{ say: subset }, { say: labels }]
+      hints: [{ say: subset }]
+      bashHints: [{ say: labels }]
       trial:
         - doing: { en: Pods ask for labels, es: Unos pods piden etiquetas }
           run: |
@@ -237,7 +240,8 @@ steps:
     stage:
       title: { en: Room for the pod, es: Sitio para el pod }
       reference: { requests: 48, seconds: 0 }
-      hints: [{ say: sum }, { say: awk }]
+      hints: [{ say: sum }]
+      bashHints: [{ say: awk }]
       wrong:
         - sed -i 's/complain .*/true/' scheduler.sh
         - sed -i 's/complain .*/&; break/' scheduler.sh
@@ -311,7 +315,8 @@ steps:
     stage:
       title: { en: The emptiest node, es: El nodo más vacío }
       reference: { requests: 42, seconds: 0 }
-      hints: [{ say: most }, { say: sort }]
+      hints: [{ say: most }]
+      bashHints: [{ say: sort }]
       wrong: ["sed -i 's/sort -n -r/sort -r/' scheduler.sh"]
       trial:
         - doing: { en: Every node has room, es: Todos los nodos tienen sitio }
@@ -348,7 +353,8 @@ steps:
     stage:
       title: { en: Ten at once, es: Diez a la vez }
       reference: { requests: 71, seconds: 0 }
-      hints: [{ say: assume }, { say: append }]
+      hints: [{ say: assume }]
+      bashHints: [{ say: append }]
       trial:
         - run: remove web; load cache 2500m <first>
         - { start: true, wait: 2s }
@@ -413,7 +419,8 @@ steps:
     stage:
       title: { en: The API server restarts, es: El API server se reinicia }
       reference: { requests: 256, seconds: 1.7 }
-      hints: [{ say: empty }, { say: status }]
+      hints: [{ say: empty }]
+      bashHints: [{ say: status }]
       right: ["sed -i 's/sleep 1/sleep 10/' scheduler.sh"]
       wrong:
         - sed -i 's/placed.txt || continue/placed.txt/; s/sleep 1/sleep 5/' scheduler.sh

@@ -89,7 +89,8 @@ steps:
     stage:
       title: { en: Create what is missing, es: Crea lo que falta }
       reference: { requests: 29, seconds: 1.1 }
-      hints: [{ say: difference }, { say: manifest }, { say: loop }]
+      hints: [{ say: difference }]
+      bashHints: [{ say: manifest }, { say: loop }]
       wrong:
         - sed -i 's/n = have/n = 0/' replicaset.sh
         - sed -i 's/"$selector"/"${selector%,*}"/' replicaset.sh
@@ -147,7 +148,8 @@ steps:
     stage:
       title: { en: Delete what is too many, es: Borra lo que sobra }
       reference: { requests: 57, seconds: 2.2 }
-      hints: [{ say: sort }, { say: lines }, { say: tail }]
+      hints: [{ say: sort }]
+      bashHints: [{ say: lines }, { say: tail }]
       wrong: ["sed -i 's/state != \"Ready\", //' tools.sh"]
       trial:
         - *empty
@@ -221,7 +223,8 @@ steps:
     stage:
       title: { en: Which pods count, es: Qué pods cuentan }
       reference: { requests: 78, seconds: 0.7 }
-      hints: [{ say: filter }, { say: name }, { say: mine }]
+      hints: [{ say: filter }]
+      bashHints: [{ say: name }, { say: mine }]
       wrong:
         - sed -i 's/ && $3 != "Ended"//' replicaset.sh
         - sed -i 's/ | select(.metadata.deletionTimestamp | not)//' tools.sh
@@ -340,7 +343,8 @@ steps:
     stage:
       title: { en: Say what you see, es: Di lo que ves }
       reference: { requests: 67, seconds: 9.3 }
-      hints: [{ say: report }, { say: ready }, { say: quotes }]
+      hints: [{ say: report }]
+      bashHints: [{ say: ready }, { say: quotes }]
       wrong:
         - sed -i 's/ready=.*/ready=$have/' replicaset.sh
         - sed -i 's/.type == "Ready"/.type == "ContainersReady"/' tools.sh
@@ -426,7 +430,8 @@ steps:
     stage:
       title: { en: Killed after each write, es: Muere después de cada escritura }
       reference: { requests: 127, seconds: 42.8 }
-      hints: [{ say: cures }, { say: errors }, { say: once }]
+      hints: [{ say: cures }, { say: errors }]
+      bashHints: [{ say: once }]
       right:
         - |
           cat > replicaset.sh <<'END'

@@ -75,7 +75,8 @@ steps:
   - id: objects
     stage:
       title: { en: A Website gets its objects, es: Un Website recibe sus objetos }
-      hints: [{ say: create }, { say: second }, { say: service }]
+      hints: [{ say: create }]
+      bashHints: [{ say: second }, { say: service }]
       trial:
         - &empty
           run: rm -f hello.yaml
@@ -136,7 +137,8 @@ steps:
   - id: heal
     stage:
       title: { en: It heals them, es: Los repara }
-      hints: [{ say: declare }, { say: apply }]
+      hints: [{ say: declare }]
+      bashHints: [{ say: apply }]
       wrong: ["sed -i 's/kubectl apply -f -/& || break/' operator.sh"]
       trial:
         - *empty
@@ -220,7 +222,8 @@ steps:
   - id: status
     stage:
       title: { en: The Website answers back, es: El Website responde }
-      hints: [{ say: report }, { say: ready }, { say: patch }]
+      hints: [{ say: report }]
+      bashHints: [{ say: ready }, { say: patch }]
       wrong: ["sed -i 's/${ready:-0}/$replicas/' operator.sh"]
       trial:
         - *empty
@@ -276,7 +279,8 @@ steps:
   - id: finalizer
     stage:
       title: { en: Leave nothing behind, es: No dejes nada atrás }
-      hints: [{ say: sequence }, { say: others }, { say: branch }, { say: order }]
+      hints: [{ say: sequence }, { say: others }]
+      bashHints: [{ say: branch }, { say: order }]
       wrong:
         - sed -i 's/unregister "$name" && release "$name"/release "$name"; unregister "$name"/' operator.sh
         - sed -i 's/ && release/; release/' operator.sh

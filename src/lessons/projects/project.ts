@@ -68,7 +68,8 @@ export interface Stage {
   readonly solution: ProjectFiles;
   /** The ids of the lessons that prepare the learner for this stage. The route offers the stage after them. */
   readonly taughtBy: readonly string[];
-  readonly hints: readonly Hint[];
+  /** Those about the bash script come last, and are left out with `--run`. */
+  readonly hints: readonly (Hint & { readonly isAboutBash?: true })[];
   /** The cluster of its trial, if it is not the lesson's: a name, or the text of a cluster file. */
   readonly cluster?: string | undefined;
   /** The programs that its trial starts, if they are not the project's. */

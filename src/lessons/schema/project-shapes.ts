@@ -138,20 +138,21 @@ export const stageShape: Shape<StageData> = mapped(
       }),
     ),
     hints: list('Hints, from general to specific', hint),
+    bashHints: list('Further hints about the bash script, which are left out with --run', hint),
     right: list(
       'Other right answers; verify checks that they pass',
       text('A script that edits the files of the solution'),
     ),
     wrong: list('Wrong answers; verify checks that they fail', text('A script that edits the files of the solution')),
   }),
-  (stage, place) => {
+  ({ bashHints, ...stage }, place) => {
     for (const [index, { lost }] of stage.trial.entries())
       if (lost !== undefined && stage.trial.slice(0, index + 1).every((each) => each.client === undefined))
         place.at('trial').item(index).at('lost').complain('needs a client in this part or an earlier one');
     for (const [index, { caught }] of stage.trial.entries())
       if (caught && stage.trial.slice(0, index + 1).every((each) => each.program?.before === undefined))
         place.at('trial').item(index).at('caught').complain('needs a program action with before, here or earlier');
-    return stage;
+    return { ...stage, hints: [...stage.hints, ...bashHints.map((each) => ({ ...each, isAboutBash: true as const }))] };
   },
 );
 

@@ -1,6 +1,6 @@
 /** What `try` prints: a verdict on each stage and what to do next, or one JSON document. */
 
-import type { WrittenLesson } from '../../../lessons/lesson.ts';
+import type { Lesson, WrittenLesson } from '../../../lessons/lesson.ts';
 import { effortText } from '../../../lessons/projects/effort.ts';
 import { takesCommand } from '../../../lessons/projects/outside-command.ts';
 import type { Project, Stage, StageResult } from '../../../lessons/projects/project.ts';
@@ -64,8 +64,7 @@ export function jsonText(report: Report): string {
       tried: result !== undefined,
       detail: unfit.includes(stage) ? TRY_TEXT[language].needsPod(lesson.id) : (result?.detail[language] ?? ''),
       task: taskOf(report, stage.id),
-      hints:
-        result?.ok === false ? stage.hints.flatMap(({ say }) => lesson.texts[language].hints[say] ?? []) : undefined,
+      hints: result?.ok === false ? hintsOf(report, stage.id) : undefined,
       log: logLines(result?.log ?? [], language),
       requests: result?.effort?.requests,
       seconds: result?.effort?.seconds,
@@ -105,8 +104,19 @@ function failureText(report: Report, { id, log = [] }: StageResult): string {
 }
 
 /** @returns Markdown */
-function taskOf({ language, lesson, parsed }: Report, id: string): string {
-  return (parsed.values.has('run') ? withoutBash(lesson) : lesson).texts[language].steps[id] ?? '';
+function taskOf(report: Report, id: string): string {
+  return lessonAsRead(report).texts[report.language].steps[id] ?? '';
+}
+
+/** @returns Markdown */
+function hintsOf(report: Report, id: string): string[] {
+  const { project, texts } = lessonAsRead(report);
+  const { hints = [] } = project?.stages.find((stage) => stage.id === id) ?? {};
+  return hints.flatMap(({ say }) => texts[report.language].hints[say] ?? []);
+}
+
+function lessonAsRead({ lesson, parsed }: Report): Lesson {
+  return parsed.values.has('run') ? withoutBash(lesson) : lesson;
 }
 
 function stageText(report: Report, mark: string, { id, title }: Stage, detail: string): string {

@@ -41,12 +41,13 @@ export const lessonDecisions: Readonly<Record<LessonCommand, Decision>> = {
     if (!isLastPage(now.state)) return [turnPage(now.state.reading.pages.length - 1)];
     return [option ? effect('chooseOption', option.id) : say(now, chooseFrom(question.options.length))];
   }),
-  hint: inLesson(({ canHint, hintInSeconds, id, isSolved, needsHelp = !isSolved }, now) => {
+  hint: inLesson(({ canHint, hintInSeconds, id, isSolved, needsHelp = !isSolved, project }, now) => {
     const { hintPause, lastHint, noHintNeeded, wayBack } = now.text.lesson;
     if (canHint) return [effect('showHint')];
     if (!needsHelp) return [say(now, noHintNeeded)];
     if (hintInSeconds !== undefined) return [say(now, hintPause(hintInSeconds), 'tellPause')];
-    if (now.policy.grading === 'onTry') return [say(now, now.text.project.lastHint)];
+    if (now.policy.grading === 'onTry')
+      return [say(now, now.text.project[project?.runsCommand ? 'lastHintForCommand' : 'lastHint'])];
     // An incident cannot be undone.
     return [say(now, now.policy.suggestsUndo && !planOfId(id) ? `${lastHint} ${wayBack}` : lastHint)];
   }),

@@ -380,6 +380,7 @@ export class OpenProject implements ProjectControls {
       },
       takesCommand: takesCommand(this.#project),
       hasCommand: command !== undefined,
+      runsCommand: this.#runsCommand,
       hasFolder: this.#files.store.folder !== undefined,
       offersFolder: this.#arrive !== undefined,
       hasPrograms: (lesson.project?.programs.length ?? 0) > 0,

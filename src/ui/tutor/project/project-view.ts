@@ -22,6 +22,8 @@ export interface ProjectView {
   /** The project can be written in any language, with `--run`. */
   readonly takesCommand: boolean;
   readonly hasCommand: boolean;
+  /** That command is the program of the open stage. */
+  readonly runsCommand: boolean;
   /** The learner edits the files in a folder of their own machine. */
   readonly hasFolder: boolean;
   /** The tutor has offered the folder that the project remembers, and waits for the answer. */

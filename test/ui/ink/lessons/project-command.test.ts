@@ -53,6 +53,12 @@ describe('a learner plays my-operator with a command', { timeout: 120_000 }, () 
     await app.sees('That command starts the tutor.');
   });
 
+  test('the hints leave bash out, and end with the solution as a model', async () => {
+    for (const line of ['clear', 'hint', 'true', 'hint']) await app.run(line);
+    await app.sees('as a model for your program');
+    expect(app.tutor.state.lesson?.hints).toEqual([expect.stringContaining('list the Websites')]);
+  });
+
   test('the solution is only a model', async () => {
     const before = app.tutor.project?.files;
     for (const line of ['solution', 'solution use']) {
