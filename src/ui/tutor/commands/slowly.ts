@@ -49,7 +49,10 @@ export function replayIfStepAsks(tutor: Tutor): void {
   if (tutor.view.echo) {
     const replay = slowly.find(request);
     if (replay) tell(tutor, allNotes(replay, request.language()));
-  } else slowly.play(request);
+  } else {
+    const release = () => tutor.announcer.releaseVerdicts();
+    slowly.play({ ...request, onEnd: release, onStop: release });
+  }
 }
 
 function tell({ shell }: Tutor, notes: readonly string[]): void {

@@ -11,11 +11,33 @@ function pass(ms: number): void {
   for (let passed = 0; passed < ms; passed += 100) app.tutor.cluster.pass(100, 60_000);
 }
 
-beforeAll(async () => {
+async function open(): Promise<void> {
   app = await openTutor(1, 'en', { lessonId: 'etcd' });
   await app.settled();
   app.close();
-});
+}
+
+/** Plays the step `elect` until its goal is met, in the middle of its replay. */
+async function cutLeadersPower(): Promise<void> {
+  for (const line of ['next', 'fault inject power cp-3']) await app.run(line);
+  pass(3_000);
+  expect(app.screen()).toMatch(/cp-3 powered off.*┏ preCandidate ┓.*Each waits a random 1–2 s/s);
+  // The replay waits at this beat, however long the check of the goal takes.
+  app.press('right');
+  await expect
+    .poll(
+      async () => {
+        pass(1_000);
+        await app.tutor.run?.observe();
+        app.tutor.refresh();
+        return app.tutor.state.lesson?.isStepDone;
+      },
+      { timeout: 60_000 },
+    )
+    .toBe(true);
+}
+
+beforeAll(open);
 afterAll(() => expect(app.bug()).toBeUndefined());
 
 test('a step replays its command by itself, beside its text and the output, and rests on the last moment', async () => {
@@ -67,34 +89,22 @@ test('with the X-ray open, it plays in the picture of the X-ray', async () => {
   expect(app.screen()).toMatch(/who are you\?.*← 1\/\d →/s);
 });
 
-test('the statechart steps through an election, and a wrong bet gets its own reply', async () => {
+test('the statechart steps through an election', async () => {
   await app.run('next');
   app.click('the order of the members');
-  for (const line of ['next', 'fault inject power cp-3']) await app.run(line);
-  pass(3_000);
-  expect(app.screen()).toMatch(/cp-3 powered off.*┏ preCandidate ┓.*Each waits a random 1–2 s/s);
-  // The replay waits at this beat, however long the check of the goal takes.
-  app.press('right');
-  await expect
-    .poll(
-      async () => {
-        pass(1_000);
-        await app.tutor.run?.observe();
-        return app.screen();
-      },
-      { timeout: 60_000 },
-    )
-    .toContain('give them no rank');
+  await cutLeadersPower();
+  expect(app.screen()).toContain('← 3/6 → Pre-vote: cp-2 hears no leader either');
 });
 
-test('the met goal is announced only when the replay has shown the new leader', () => {
+test('the met goal and the reply to a wrong bet come only when the replay has shown the new leader', () => {
   expect(app.screen()).toContain('skip the replay');
-  expect(app.screen()).not.toContain('Goal met');
+  expect(app.screen()).not.toMatch(/Goal met|give them no rank/);
   for (let beat = 3; beat < 6; beat++) {
     app.press('right');
     pass(2_500);
   }
   expect(app.screen()).toMatch(/┏ leader ┓.*← 6\/6 →.*Goal met/s);
+  expect(app.screen()).toContain('give them no rank');
 });
 
 test('a film at rest gives way when the mechanism has news', () => {
@@ -107,4 +117,15 @@ test('a film at rest gives way when the mechanism has news', () => {
   });
   pass(1_000);
   expect(app.screen()).not.toMatch(counter);
+});
+
+test('a learner who skips the replay gets the reply at once', async () => {
+  expect(app.bug()).toBeUndefined();
+  await open();
+  for (const line of ['kubectl create configmap hello', 'next']) await app.run(line);
+  app.click('the order of the members');
+  await cutLeadersPower();
+  expect(app.screen()).not.toContain('give them no rank');
+  app.press('esc');
+  expect(app.screen()).toContain('give them no rank');
 });
