@@ -271,10 +271,12 @@ export interface LessonText {
   readonly notes?: Readonly<Record<string, string>>;
   /** The text that a talk shows until the result of a step is there, by step id. */
   readonly before?: Readonly<Record<string, string>>;
+  /** The names of a talk's parts, by the id of their first step. A part without one is named by its first headline. */
+  readonly parts?: Readonly<Record<string, string>>;
   /** For a program in another language: the steps that have a section `## bash`, without it. */
   readonly withoutBash?: Readonly<Record<string, string>>;
 }
 
 /** A part that the author has left out is empty. */
-export type WrittenText = Required<Omit<LessonText, 'ticket' | 'before' | 'replies' | 'withoutBash'>> &
-  Pick<LessonText, 'before' | 'replies' | 'withoutBash'>;
+export type WrittenText = Required<Omit<LessonText, 'ticket' | RareSection>> & Pick<LessonText, RareSection>;
+type RareSection = 'before' | 'parts' | 'replies' | 'withoutBash';

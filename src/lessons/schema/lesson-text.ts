@@ -11,12 +11,14 @@
  *     ## goal <id>            one line: the condition to meet
  *     ## weak <key>           remark on a fix that works but is not a good one
  *     ## notes <step id>      speaker notes
+ *     ## part <step id>       one line: the name of the talk's part that begins with this step
  *     ## before <step id>     what a presenter shows until the result of the step is there
  *     ## bash <step id>       the end of a project's step, which is left out if the program is not the bash script
  */
 
 import type { SchemaError } from '../../sim/lib/schema/yaml-position.ts';
 import type { Step, WrittenText } from '../lesson.ts';
+import { partStepsOf } from '../texts/parts.ts';
 import type { LessonData } from './lesson-yaml.ts';
 import { MAX_NESTING, tooDeepLine } from './markdown-tokens.ts';
 
@@ -26,7 +28,7 @@ const OPTION = /^- \*\*([\w-]+)\*\*: *(.+)$/;
 
 /** The parts of `lesson.yaml` that need texts. */
 type TextKeys = Pick<LessonData, 'goals' | 'hints' | 'steps'> &
-  Partial<Pick<LessonData, 'concepts' | 'weak' | 'project'>>;
+  Partial<Pick<LessonData, 'concepts' | 'weak' | 'project' | 'presenter'>>;
 
 export function readLessonText(file: string, markdown: string, data: TextKeys, complaints: SchemaError[]): WrittenText {
   const complain = (line: number, field: string, message: string) => complaints.push({ file, line, field, message });
@@ -47,10 +49,12 @@ export function readLessonText(file: string, markdown: string, data: TextKeys, c
   const notes: Record<string, string> = {};
   const before: Record<string, string> = {};
   const bash: Record<string, string> = {};
+  const parts: Record<string, string> = {};
   const replies: Record<string, string> = {};
   const single = { subject: (data.concepts ?? []).slice(0, SUBJECT_CONCEPTS).join(', '), success: '' };
-  const places = new Map(Object.entries({ hint: hints, goal: goals, weak, notes, before, bash }));
+  const places = new Map(Object.entries({ hint: hints, goal: goals, weak, notes, before, bash, part: parts }));
   const isNoStep = `is no step; steps: ${data.steps.map(({ id }) => id).join(', ')}`;
+  const partSteps = partStepsOf(data.steps, data.presenter?.checkpoints ?? []);
   for (const section of sections.slice(1)) {
     const [word = '', rest = ''] = section.heading.split(/\s+(.*)/);
     if (word === 'replies' && rest !== '') {
@@ -69,7 +73,9 @@ export function readLessonText(file: string, markdown: string, data: TextKeys, c
       if (place[rest] !== undefined) complain(section.line, section.heading, 'stands here twice');
       if ((place === before || place === bash) && !data.steps.some(({ id }) => id === rest))
         complain(section.line, section.heading, isNoStep);
-      place[rest] = section.text;
+      if (place === parts && !partSteps.includes(rest))
+        complain(section.line, section.heading, `begins no part; steps that do: ${partSteps.join(', ')}`);
+      place[rest] = place === parts ? section.text.replace(/\s+/g, ' ') : section.text;
       continue;
     }
     const step = data.steps.find(({ id }) => id === section.heading);
@@ -101,6 +107,7 @@ export function readLessonText(file: string, markdown: string, data: TextKeys, c
     ...(Object.keys(bash).length > 0 && { withoutBash }),
     ...(Object.keys(before).length > 0 && { before }),
     ...(Object.keys(replies).length > 0 && { replies }),
+    ...(Object.keys(parts).length > 0 && { parts }),
   };
 }
 

@@ -13,16 +13,17 @@ export function shortVersionOf(lesson: WrittenLesson): WrittenLesson | undefined
   const isKept = (goal: string | undefined) => goal === undefined || !dropped.includes(goal);
   const ofSteps = (texts: Readonly<Record<string, string>>) =>
     Object.fromEntries(Object.entries(texts).filter(([id]) => short.steps.includes(id)));
-  const textIn = (language: keyof WrittenLesson['texts']) => {
-    const text = lesson.texts[language];
-    return { ...text, steps: ofSteps(text.steps), notes: ofSteps(text.notes) };
-  };
   const hasLastTask = steps.findLast(hasGoals) === lesson.steps.findLast(hasGoals);
   // A part begins with its first step that is left.
   const partOf = (step: Step) =>
     lesson.steps.slice(0, lesson.steps.indexOf(step) + 1).findLast(({ id }) => presenter.checkpoints.includes(id));
   const parts = steps.map(partOf);
   const checkpoints = steps.filter((_, at) => parts[at] !== parts[at - 1]).map(({ id }) => id);
+  const textIn = (language: keyof WrittenLesson['texts']) => {
+    const text = lesson.texts[language];
+    const names = steps.map((step) => [step.id, text.parts?.[(partOf(step) ?? step).id] ?? '']);
+    return { ...text, steps: ofSteps(text.steps), notes: ofSteps(text.notes), parts: Object.fromEntries(names) };
+  };
   return {
     ...lesson,
     id: `${lesson.id}${suffix}`,

@@ -2,6 +2,7 @@
 import { demonstrationOf } from '../../../lessons/demonstration.ts';
 import { LANGUAGES, type WrittenLesson } from '../../../lessons/lesson.ts';
 import { taskFor } from '../../../lessons/tasks.ts';
+import { partStepsOf } from '../../../lessons/texts/parts.ts';
 import { isHypothesis, observedAt } from '../../../lessons/verdicts.ts';
 import type { Language } from '../text/language.ts';
 import { slideOf } from './slide.ts';
@@ -38,11 +39,9 @@ export interface Script {
 
 export function scriptOf(lesson: WrittenLesson, language: Language): Script {
   const beats = beatsOf(lesson, language);
-  const { checkpoints: named } = lesson.presenter;
+  const partSteps = partStepsOf(lesson.steps, lesson.presenter.checkpoints);
   const checkpoints = beats.flatMap(({ step }, index) =>
-    opensStep(beats, index) && (step === 0 || named.length === 0 || named.includes(lesson.steps[step]?.id ?? ''))
-      ? [index]
-      : [],
+    opensStep(beats, index) && partSteps.includes(lesson.steps[step]?.id ?? '') ? [index] : [],
   );
   return { lesson, beats, checkpoints };
 }
@@ -136,5 +135,8 @@ export function freshBeatOf(script: Script, beat: number): number {
 }
 
 export function partTitles({ beats, checkpoints, lesson }: Script, language: Language): readonly string[] {
-  return checkpoints.flatMap((first) => beats[first] ?? []).map((beat) => openingHeadlineOf(lesson, beat, language));
+  const { parts = {} } = lesson.texts[language];
+  return checkpoints
+    .flatMap((first) => beats[first] ?? [])
+    .map((beat) => parts[lesson.steps[beat.step]?.id ?? ''] || openingHeadlineOf(lesson, beat, language));
 }
