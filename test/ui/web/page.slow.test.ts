@@ -216,9 +216,11 @@ inBrowser('a command that is typed while the programs are still arriving runs wh
   await learner.enters('kubectl get nodes');
   await learner.enters('echo $((6 * 7))');
   expect(await learner.screen()).not.toContain('control-plane');
+  await learner.page.getByPlaceholder('runs next: echo $((6 * 7))').waitFor();
   letThrough();
   await learner.sees('control-plane');
   await learner.sees(/^\s*42\b/m);
+  await learner.page.getByPlaceholder('type a command').waitFor();
 });
 
 inBrowser('if the programs cannot be loaded, the page says so', async () => {

@@ -41,6 +41,7 @@ const english = {
   output: 'Output of the shell',
   command: 'Command',
   typeHere: 'type a command',
+  runsNext: (line: string) => `runs next: ${line}`,
   inExam: 'An exam is running: end it before you leave.',
   inBrowser: 'In a browser',
   browserKeys: [
@@ -167,6 +168,7 @@ const spanish: typeof english = {
   output: 'Salida de la terminal',
   command: 'Comando',
   typeHere: 'escribe un comando',
+  runsNext: (line) => `en espera: ${line}`,
   inExam: 'Hay un examen en curso: termínalo antes de salir.',
   inBrowser: 'En un navegador',
   browserKeys: [

@@ -7,6 +7,7 @@ import type { Prompt } from '../frame/frame.ts';
 import { Buttons, FieldView, keepFocus } from './controls.tsx';
 import { useEditorWords, useHost, useShell, useWords } from './host.ts';
 import { keyName } from './key-name.ts';
+import { useWaitingLine } from './use-waiting-line.ts';
 
 /** The keys of readline that a text field lacks. */
 const editorKeys = /^(enter|esc|up|down|ctrl\+[abdegklnoprsuwy_]|alt\+[bdf.])$/;
@@ -52,6 +53,7 @@ function LineField({ handled, prompt, takesFocus }: PromptProps) {
   const known = useRef({ line: '', cursor: 0 });
   /** Ctrl-R was pressed, and the worker has not answered yet. */
   const isSearchComing = useRef(false);
+  const [waitingLine, setWaitingLine] = useWaitingLine();
   const { completions, cursor, filter, isBusy, isCurrent, isSearching, label, line } = prompt;
 
   const write = (next: typeof known.current) => {
@@ -76,7 +78,9 @@ function LineField({ handled, prompt, takesFocus }: PromptProps) {
     report();
     act({ kind: 'key', name });
     if (name !== 'backspace') isSearchComing.current = name === 'ctrl+r';
-    if (name === 'enter' || name === 'ctrl+c') write({ line: '', cursor: 0 });
+    if (name !== 'enter' && name !== 'ctrl+c') return;
+    setWaitingLine(name === 'enter' ? known.current.line.trim() : '');
+    write({ line: '', cursor: 0 });
   };
   const insert = (text: string) => {
     field.current?.setRangeText(text, field.current.selectionStart, field.current.selectionEnd, 'end');
@@ -105,6 +109,7 @@ function LineField({ handled, prompt, takesFocus }: PromptProps) {
     if (field.current?.value !== known.current.line) report();
     if (!isCurrent || !hasAnswered(handled)) return;
     isSearchComing.current = false;
+    setWaitingLine('');
     const differs = line !== known.current.line || cursor !== known.current.cursor;
     if (differs) write({ line, cursor });
   });
@@ -112,6 +117,8 @@ function LineField({ handled, prompt, takesFocus }: PromptProps) {
     if (takesFocus) focusPrompt();
   }, [takesFocus]);
 
+  const idleText = isBusy ? '' : words.typeHere;
+  const placeholder = waitingLine === '' ? idleText : words.runsNext(waitingLine);
   return (
     <div className="input">
       {filter && <FieldView {...filter} />}
@@ -122,7 +129,7 @@ function LineField({ handled, prompt, takesFocus }: PromptProps) {
           ref={field}
           rows={Math.min(8, line.split('\n').length)}
           aria-label={words.command}
-          placeholder={isEditing ? shellWaits : isBusy ? '' : words.typeHere}
+          placeholder={isEditing ? shellWaits : placeholder}
           autoCapitalize="off"
           autoComplete="off"
           autoCorrect="off"
