@@ -1,6 +1,7 @@
 /** Chooses the remark on a line of the learner's own. The comparisons that know most about the line come first. */
 
 import { nearest } from '../../../lessons/texts/nearest.ts';
+import { lessonIdIn } from '../lessons/learn-command.ts';
 import { textFor } from '../text/language.ts';
 import { readWord, wordsOf } from '../words.ts';
 import type { Remark } from './advice.ts';
@@ -82,9 +83,8 @@ function aboutRealTool({ course, hasFailed, language, line }: Situation): string
   return words.otherLanguage(`${id} --starter ${['node', 'npm'].includes(program) ? 'javascript' : 'python'}`);
 }
 
-/** A post-mortem and an exam's result name a lesson as `learn ID`. */
 function aboutSubcommand({ course, language, line }: Situation): string | undefined {
-  const [, id] = /^(?:npx )?(?:k8s-descompuesto )?learn (\S+)$/.exec(line) ?? [];
+  const id = lessonIdIn(line);
   return id && course?.lessons.some((lesson) => lesson.id === id) ? coachWords[language].findLesson(id) : undefined;
 }
 

@@ -1,4 +1,5 @@
 /** What a tap on a command, a file, a pattern or a new term in a lesson's text does. */
+import { lessonIdIn } from '../../tutor/lessons/learn-command.ts';
 
 export type Use =
   | { readonly kind: 'term'; readonly term: string }
@@ -15,13 +16,12 @@ export type Use =
 const programs =
   /^(kubectl|kubeadm|helm|etcdctl|crictl|systemctl|journalctl|ssh|scp|curl|openssl|cat|cp|ls|head|tail|grep|diff|sed|sh|bash|ip|iptables|nft|sysctl|cloud|fault|why|explain) \S/;
 const editorCommand = /^(?:nano|vim?) ([\w./~-]*[a-z][\w./-]*)$/;
-const learnCommand = /^(?:(?:npx )?k8s-descompuesto )?learn ([a-z][a-z\d-]*)$/;
 const fileName = /^[\w./][\w./-]*\.(ya?ml|json|conf|sh)$/;
 
 export function meaningOf(code: string): Use | undefined {
   const path = editorCommand.exec(code)?.[1];
   if (path !== undefined) return { kind: 'open', path, mayCreate: true };
-  const id = learnCommand.exec(code)?.[1];
+  const id = lessonIdIn(code);
   if (id !== undefined) return { kind: 'lesson', id };
   if (fileName.test(code)) return { kind: 'open', path: code, mayCreate: false };
   if (/^kubectl edit [a-z]+[ /][a-z][a-z\d.-]*( -n [a-z\d-]+)?$/.test(code)) return { kind: 'run', line: code };
