@@ -4,7 +4,7 @@
  */
 
 import { readSnapshot } from '../k8s/api/protocols/etcd-maintenance.ts';
-import { type RestoreOptions, restoredDisk } from '../k8s/etcd/start/restore.ts';
+import { type RestoreOptions, restoredDisk, restoreError } from '../k8s/etcd/start/restore.ts';
 import { hostOf, wallMs } from '../kernel/hosts.ts';
 import type { Address, CallId, ClientTls } from '../kernel/io.ts';
 import type { Kernel } from '../kernel/kernel.ts';
@@ -233,6 +233,8 @@ export function applyInput(kernel: Kernel, spec: ClusterSpec, input: Input): Inp
       return { ok: true };
     }
     case 'restore-etcd': {
+      const error = restoreError(input.options);
+      if (error !== undefined) return { ok: false, error };
       const host = kernel.state.hosts.get(input.host);
       const blob = readSnapshot(host?.files.get(input.file)?.content ?? '');
       if (host === undefined || blob === undefined) return { ok: false, error: 'invalid database' };

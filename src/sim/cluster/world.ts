@@ -14,6 +14,7 @@ import type { Call, KernelState, Process } from '../kernel/state.ts';
 import { copyTrace, createTrace, snapshotTrace, type Trace } from '../kernel/trace.ts';
 import { handshake } from '../lib/certificates/certificate.ts';
 import type { Us } from '../lib/units.ts';
+import { installEtcdMembers } from './bootstrap/etcd-members.ts';
 import { installCopy } from './copy/install.ts';
 import { type ActiveFault, activeFaults } from './faults/active-faults.ts';
 import {
@@ -41,7 +42,7 @@ import type { Booted } from './save/boot-snapshot.ts';
 import { openSavedState } from './save/open-state.ts';
 import type { SavedState } from './save/saved-state.ts';
 import { type Session, sessionOf } from './save/session.ts';
-import { allHostsOf } from './spec/hosts.ts';
+import { allHostsOf, clustersOf } from './spec/hosts.ts';
 import type { ClusterSpec } from './spec/spec.ts';
 import { registryIn } from './stand-in-images.ts';
 
@@ -241,6 +242,7 @@ function initialState(spec: ClusterSpec, seed: number): KernelState {
     else installFiles(state, spec, name);
   }
   if (spec.copy !== undefined) installCopy(state, spec.copy);
+  for (const cluster of clustersOf(spec)) installEtcdMembers(state, cluster);
   const kernel = createKernel(state, programs, { published: registryIn(spec) });
   wireNetwork(kernel, spec);
   for (const { name, powered } of state.hosts.values()) if (powered) powerOn(kernel, name);

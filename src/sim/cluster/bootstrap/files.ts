@@ -5,6 +5,7 @@ import { CLOUD_IP, clustersOf, controlPlaneEndpoint, hostsOf } from '../spec/hos
 import type { ClusterSpec } from '../spec/spec.ts';
 import { CLOUD_TOKEN_FILE, cloudFiles, cloudToken } from './cloud.ts';
 import { configurationOf } from './configuration.ts';
+import { membersAtJoin } from './etcd-members.ts';
 import { adminKubeconfig, controlPlaneKubeconfigs, kubeletKubeconfig, sharedKubeconfig } from './kubeconfigs.ts';
 import { bareNodeFiles, nodeFiles, plainFiles } from './node-files.ts';
 import { clusterPki, controlPlanePki, kubeletPki, PKI } from './pki.ts';
@@ -40,7 +41,6 @@ function filesOfCluster(spec: ClusterSpec): ReadonlyMap<string, HostFiles> {
   const pki = clusterPki(spec);
   const cluster = configurationOf(spec);
   const server = controlPlaneEndpoint(spec);
-  const members = hostsOf(spec).filter(({ role }) => role === 'controlPlane');
   // The API server also has the load balancer's name.
   const named = { ...cluster, certSans: spec.controlPlanes > 1 ? [`${spec.hostPrefix ?? ''}lb`] : [] };
   const all = new Map<string, HostFiles>();
@@ -89,7 +89,7 @@ function filesOfCluster(spec: ClusterSpec): ReadonlyMap<string, HostFiles> {
             ? {
                 ...controlPlanePki(spec, named, pki, host),
                 ...controlPlaneKubeconfigs(spec, pki, server, host),
-                ...staticPodManifests(cluster, host, { members }),
+                ...staticPodManifests(cluster, host, membersAtJoin(spec, host.name)),
                 '/root/.kube/config': adminKubeconfig(spec, pki, server, host.name),
                 '/root/.bashrc': ETCDCTL_SETTINGS,
               }

@@ -1,6 +1,5 @@
 /**
  * The static pod manifests that `kubeadm init` writes to /etc/kubernetes/manifests: the control plane.
- * In the named clusters, every etcd member starts with the complete initial cluster; `kubeadm join` adds members one by one.
  * @source cmd/kubeadm/app/phases/controlplane/manifests.go, app/phases/etcd/local.go, app/util/staticpod/utils.go
  */
 
@@ -52,22 +51,20 @@ const CERTS: readonly HostPath[] = [
   { name: 'ca-certs', path: '/etc/ssl/certs', type: 'DirectoryOrCreate', readOnly: true },
 ];
 
-/** The members that a new etcd process knows at its first start. */
-export interface InitialCluster {
-  readonly members: readonly Pick<ControlPlaneNode, 'name' | 'ip'>[];
-  /** Whether the new member joins a running cluster. */
-  readonly isExisting?: boolean;
-}
+type EtcdPeer = Pick<ControlPlaneNode, 'name' | 'ip'>;
 
-/** Manifest file → text, for one control plane. */
+/**
+ * Manifest file → text, for one control plane.
+ * @param members  of etcd, when this one has joined them; absent for the first control plane
+ */
 export function staticPodManifests(
   cluster: ClusterConfiguration,
   node: ControlPlaneNode,
-  etcdCluster: InitialCluster = { members: [node] },
+  members?: readonly EtcdPeer[],
 ): Record<string, string> {
   const files: Record<string, string> = {};
   const parts = [
-    etcd(cluster, node, etcdCluster),
+    etcd(cluster, node, members),
     apiServer(cluster, node),
     controllerManager(cluster),
     scheduler(cluster),
@@ -191,10 +188,14 @@ function scheduler(cluster: ClusterConfiguration): Component {
   };
 }
 
+export function peerUrl(ip: string): string {
+  return `https://${ip}:2380`;
+}
+
 function etcd(
   cluster: ClusterConfiguration,
   { name, ip }: ControlPlaneNode,
-  { members, isExisting = false }: InitialCluster,
+  members: readonly EtcdPeer[] | undefined,
 ): Component {
   const dataDir = etcdDataDir(cluster);
   return {
@@ -206,13 +207,13 @@ function etcd(
       'client-cert-auth': 'true',
       'data-dir': dataDir,
       'feature-gates': 'InitialCorruptCheck=true',
-      'initial-advertise-peer-urls': `https://${ip}:2380`,
-      'initial-cluster': members.map((member) => `${member.name}=https://${member.ip}:2380`).join(','),
-      ...(isExisting && { 'initial-cluster-state': 'existing' }),
+      'initial-advertise-peer-urls': peerUrl(ip),
+      'initial-cluster': (members ?? [{ name, ip }]).map((member) => `${member.name}=${peerUrl(member.ip)}`).join(','),
+      ...(members !== undefined && { 'initial-cluster-state': 'existing' }),
       'key-file': `${PKI}/etcd/server.key`,
       'listen-client-urls': `https://127.0.0.1:2379,https://${ip}:2379`,
       'listen-metrics-urls': 'http://127.0.0.1:2381',
-      'listen-peer-urls': `https://${ip}:2380`,
+      'listen-peer-urls': peerUrl(ip),
       name,
       'peer-cert-file': `${PKI}/etcd/peer.crt`,
       'peer-client-cert-auth': 'true',

@@ -253,12 +253,24 @@ export async function snapshotStatus(options: EtcdctlOptions, io: CommandIo): Pr
   }
 }
 
+const DEFAULT_PEER_URL = 'http://localhost:2380';
+
 export const RESTORE_FLAGS: readonly FlagSpec[] = [
   { name: 'data-dir', kind: 'text', fallback: '', about: 'Path to the output data directory' },
   { name: 'name', kind: 'text', fallback: 'default', about: 'Human-readable name for this member' },
-  { name: 'initial-cluster', kind: 'text', fallback: '', about: 'Initial cluster configuration for restore bootstrap' },
+  {
+    name: 'initial-cluster',
+    kind: 'text',
+    fallback: `default=${DEFAULT_PEER_URL}`,
+    about: 'Initial cluster configuration for restore bootstrap',
+  },
   { name: 'initial-cluster-token', kind: 'text', fallback: 'etcd-cluster', about: 'Initial cluster token' },
-  { name: 'initial-advertise-peer-urls', kind: 'text', fallback: '', about: "List of this member's peer URLs" },
+  {
+    name: 'initial-advertise-peer-urls',
+    kind: 'text',
+    fallback: DEFAULT_PEER_URL,
+    about: "List of this member's peer URLs",
+  },
   { name: 'wal-dir', kind: 'text', fallback: '', about: 'Path to the WAL directory' },
   { name: 'skip-hash-check', kind: 'switch', fallback: 'false', about: 'Ignore snapshot integrity hash value' },
   {
@@ -284,9 +296,12 @@ export async function snapshotRestore(options: EtcdctlOptions, io: CommandIo): P
   const directory = options.text('data-dir') || `${options.text('name')}.etcd`;
   const target = resolvePath(io.cwd, directory);
   if (await io.fs.exists(target)) throw new EtcdctlError(`data-dir "${directory}" not empty or could not be read`);
-  const [name, members] = [options.text('name'), options.text('initial-cluster')];
-  if (members !== '' && !members.split(',').some((member) => member.startsWith(`${name}=`)))
-    throw new EtcdctlError(`couldn't find local name "${name}" in the initial cluster configuration`);
+  const members = {
+    name: options.text('name'),
+    initialCluster: options.text('initial-cluster'),
+    token: options.text('initial-cluster-token'),
+    peerUrls: options.text('initial-advertise-peer-urls'),
+  };
   const log = (caller: string, msg: string, fields: Record<string, unknown>) => {
     const ts = `${new Date(io.gateway.now(io.host)).toISOString().replace('Z', '')}000Z`;
     io.stderr(`${JSON.stringify({ level: 'info', ts, caller, msg, ...fields })}\n`);
@@ -297,11 +312,15 @@ export async function snapshotRestore(options: EtcdctlOptions, io: CommandIo): P
     'data-dir': directory,
     'snap-dir': `${directory}/member/snap`,
   };
-  log('snapshot/v3_snapshot.go:304', 'restoring snapshot', where);
-  const restore = { bumpRevision: options.number('bump-revision'), markCompacted: options.is('mark-compacted') };
+  const restore = {
+    bumpRevision: options.number('bump-revision'),
+    markCompacted: options.is('mark-compacted'),
+    members,
+  };
   const onHost = { host: io.host, file: io.hostPath?.(file) ?? file, path: io.hostPath?.(target) ?? target };
   const result = io.gateway.inject({ type: 'restore-etcd', ...onHost, options: restore });
   if (!result.ok) throw new EtcdctlError(result.error);
+  log('snapshot/v3_snapshot.go:304', 'restoring snapshot', where);
   log('snapshot/v3_snapshot.go:333', 'restored snapshot', where);
   return 0;
 }

@@ -84,11 +84,7 @@ export const ETCDCTL_IDLE_FLAGS: IdleFlags = {
 
 export const ETCDUTL_IDLE_FLAGS: IdleFlags = {
   'snapshot restore': {
-    harmless: {
-      'the flags of the etcd that starts from the directory define the members':
-        '--initial-advertise-peer-urls --initial-cluster-token',
-      'a snapshot has no hash': '--skip-hash-check',
-    },
+    harmless: { 'a snapshot has no hash': '--skip-hash-check' },
     ignored: '--wal-dir',
   },
 };

@@ -4,6 +4,7 @@
  */
 
 import { PKI } from '../../../../sim/cluster/bootstrap/pki.ts';
+import { peerUrl } from '../../../../sim/cluster/bootstrap/static-pods.ts';
 import type { EtcdMember } from '../../../../sim/k8s/api/protocols/etcd-maintenance.ts';
 import { KubectlError } from '../../../../sim/k8s/kubectl/errors.ts';
 import { objects, record, text } from '../../../../sim/lib/fields.ts';
@@ -17,10 +18,6 @@ import { until } from './until.ts';
 const ADVERTISED = 'kubeadm.kubernetes.io/etcd.advertise-client-urls';
 const TIMEOUT_MS = 120_000;
 const RETRY_MS = 500;
-
-export function peerUrl(ip: string): string {
-  return `https://${ip}:2380`;
-}
 
 /** Connects to the members whose pods the API lists. @throws KubectlError if there are none */
 export async function etcdOf(io: CommandIo, client: ClusterClient): Promise<EtcdClient> {

@@ -73,7 +73,11 @@ const INPUTS: Readonly<Record<Input['type'], Shape>> = {
   'remove-directory': fields(file),
   'remove-disk': fields(file),
   'move-disk': fields({ ...file, to: text }),
-  'restore-etcd': fields({ ...file, file: text, options: fields({}) }),
+  'restore-etcd': fields({
+    ...file,
+    file: text,
+    options: fields({ members: optional(fields({ name: text, initialCluster: text, token: text, peerUrls: text })) }),
+  }),
   run: fields({ host: text, program: text, args: texts, stdin: text }),
   unit: fields({ host: text, verb: text, unit: text }),
   start: fields({ host: text, program: text, args: texts, directory: optional(text), env: optional(textMap) }),

@@ -10,18 +10,15 @@ import { reportUnsimulated } from '../../client/settings/unsimulated.ts';
 import { checkAtStart, collect, type HashView, membersThatDiffer } from '../corruption.ts';
 import { isDiscoveryEvent, isReplyTo, type MemberEvent } from '../events.ts';
 import { clientTls, dial, type PeerRequest, type PeerTag, serverTls, updatePeers } from '../peers.ts';
-import { createRaftDisk } from '../raft/disk.ts';
-import { type ConfChange, compareIds, NONE, type RaftEntry } from '../raft/message.ts';
+import { compareIds, NONE } from '../raft/message.ts';
 import { restoreRaft } from '../raft/raft.ts';
 import { createRaftMemory } from '../raft/state.ts';
 import { advance } from '../ready-loop.ts';
 import { createEtcdDisk, type EtcdDisk, type EtcdMemory, FSYNC_BUCKETS, type Server, zap } from '../server-memory.ts';
-import type { MemberChange } from '../store/mutation.ts';
 import { createWatchHub } from '../store/watch.ts';
 import { isCompatible, isTooOld, shortVersion } from '../versions.ts';
 import { checkCluster, type DiscoveryResult, handleDiscoveryResponse, startDiscovery } from './discovery.ts';
 import { handleDnsResponse, startSrvDiscovery } from './discovery-srv.ts';
-import { urlError } from './flag-values.ts';
 import {
   addressOfUrl,
   type EtcdConfig,
@@ -31,8 +28,15 @@ import {
   portOfUrl,
   type TlsFiles,
 } from './flags.ts';
-import { clusterId, memberId } from './member-id.ts';
-import { beginAfterSnapshot, isRestored } from './restore.ts';
+import { memberId } from './member-id.ts';
+import {
+  advertisedUrlsError,
+  initialClusterError,
+  isRestored,
+  sameUrls,
+  urlsOf,
+  writeNewCluster,
+} from './new-cluster.ts';
 
 const PEER_ANSWER_TIMEOUT_MS = 1_000;
 const MAX_MESSAGE_BYTES = 512 * 1024;
@@ -82,19 +86,14 @@ function isJoining(io: Io, { initialClusterState, dataDir }: EtcdConfig): boolea
 
 /** Asks the other members in --initial-cluster whether the cluster already exists. */
 function findCluster(me: EtcdMemory, io: Io, config: EtcdConfig): void {
-  const wrongUrl = config.initialCluster.map(({ url }) => urlError(url)).find((error) => error !== undefined);
-  if (wrongUrl !== undefined) {
-    die(io, `error setting up initial cluster: ${wrongUrl}`);
+  const wrongList = initialClusterError(config);
+  if (wrongList !== undefined) {
+    die(io, wrongList);
     return;
   }
-  if (!config.initialCluster.some(({ name }) => name === config.name)) {
-    die(io, `couldn't find local name "${config.name}" in the initial cluster configuration`);
-    return;
-  }
-  const own = urlsOf(config, config.name);
   // SRV records contain host names; discovery has already checked that they resolve to the same address.
-  if (config.discovery?.kind !== 'srv' && !sameUrls(own, config.advertisePeerUrls)) {
-    const missing = `--initial-cluster has ${config.name}=${own.join(',')} but missing from --initial-advertise-peer-urls=${config.advertisePeerUrls.join(',')}`;
+  const missing = config.discovery?.kind === 'srv' ? undefined : advertisedUrlsError(config, config.advertisePeerUrls);
+  if (missing !== undefined) {
     zap(io, 'warn', 'etcdmain/etcd.go:146', 'failed to start', { error: missing });
     io.exit(1);
     return;
@@ -182,29 +181,9 @@ export function clusterAnswered(me: EtcdMemory, io: Io, view: ClusterView | unde
   else startNewCluster(me, io, config);
 }
 
-/** Starts a member of a new cluster. Each initial member writes the same first log entries: the member list. */
 function startNewCluster(me: EtcdMemory, io: Io, config: EtcdConfig): void {
-  const names = [...new Set(config.initialCluster.map(({ name }) => name))];
-  const members = names.map((name): EtcdMember => {
-    const peerUrls = Object.freeze(urlsOf(config, name));
-    const id = memberId(peerUrls, config.initialClusterToken);
-    return Object.freeze({ id, name, peerUrls, clientUrls: Object.freeze([]), isLearner: false });
-  });
-  members.sort((left, right) => compareIds(left.id, right.id));
   const disk = io.disk(config.dataDir, createEtcdDisk);
-  disk.clusterId = clusterId(members.map(({ id }) => id));
-  disk.memberId = members.find(({ name }) => name === config.name)?.id ?? NONE;
-  disk.wal = createRaftDisk();
-  members.forEach((member, i) => {
-    const context: MemberChange = Object.freeze({ origin: NONE, request: 0, isPromote: false, member });
-    const data: ConfChange = Object.freeze({ kind: 'AddNode', id: member.id, context });
-    const entry: RaftEntry = Object.freeze({ index: i + 1, term: 1, type: 'ConfChange', data, sizeBytes: 64 });
-    disk.wal.entries.push(entry);
-  });
-  disk.wal.term = 1;
-  disk.wal.commit = members.length;
-  if (isRestored(disk)) beginAfterSnapshot(disk, members);
-  disk.initialized = true;
+  writeNewCluster(disk, config);
   startServer(me, io, config, disk, []);
 }
 
@@ -240,14 +219,6 @@ function mismatchOf(config: EtcdConfig, { members }: ClusterView): string | unde
   const member = `${missing.id}, [${missing.peerUrls.join(' ')}]`;
   const difference = `resolved urls: "${missing.peerUrls[0]}" != "${last?.[0]}"`;
   return `PeerURLs: no match found for existing member (${member}), last resolver error (${difference})`;
-}
-
-function urlsOf(config: EtcdConfig, name: string): string[] {
-  return config.initialCluster.filter((member) => member.name === name).map(({ url }) => url);
-}
-
-function sameUrls(left: readonly string[], right: readonly string[]): boolean {
-  return left.length === right.length && [...left].sort().join() === [...right].sort().join();
 }
 
 function startServer(me: EtcdMemory, io: Io, config: EtcdConfig, disk: EtcdDisk, remotes: readonly EtcdMember[]): void {

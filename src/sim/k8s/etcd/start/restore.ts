@@ -2,23 +2,47 @@
 
 import { deepFreeze } from '../../../kernel/clone.ts';
 import type { EtcdKeyValue } from '../../api/protocols/etcd.ts';
-import type { EtcdMember, EtcdSnapshotBlob } from '../../api/protocols/etcd-maintenance.ts';
+import type { EtcdSnapshotBlob } from '../../api/protocols/etcd-maintenance.ts';
 import { fromCiphertext } from '../../client/encrypted-value.ts';
-import { compactRaftDisk } from '../raft/disk.ts';
 import { createEtcdDisk, type EtcdDisk } from '../server-memory.ts';
 import { restoredAuth } from '../store/auth.ts';
 import { attach, grant } from '../store/lease.ts';
 import { beginWrite, deleteRange, endWrite, put } from '../store/mvcc.ts';
+import { parseInitialCluster } from './flags.ts';
+import { advertisedUrlsError, initialClusterError, type NewCluster, writeNewCluster } from './new-cluster.ts';
 
 export interface RestoreOptions {
   /** Added to the snapshot's revision, so that watchers of the old cluster notice the restore. */
   readonly bumpRevision: number;
   /** Marks all revisions before the new one as compacted. */
   readonly markCompacted: boolean;
+  /** Absent: the members come from etcd's flags at its next start. */
+  readonly members?: MemberFlags;
 }
 
-/** The restored data directory: keys, revisions, leases and users. The members come from etcd's flags at the next start. */
-export function restoredDisk(blob: EtcdSnapshotBlob, { bumpRevision, markCompacted }: RestoreOptions): EtcdDisk {
+/** The values of `--name`, `--initial-cluster`, `--initial-cluster-token` and `--initial-advertise-peer-urls`. */
+interface MemberFlags {
+  readonly name: string;
+  readonly initialCluster: string;
+  readonly token: string;
+  readonly peerUrls: string;
+}
+
+export function restoreError({ members }: RestoreOptions): string | undefined {
+  if (members === undefined) return undefined;
+  const cluster = clusterOf(members);
+  return initialClusterError(cluster) ?? advertisedUrlsError(cluster, members.peerUrls.split(','));
+}
+
+function clusterOf({ name, initialCluster, token }: MemberFlags): NewCluster {
+  return { name, initialCluster: parseInitialCluster(initialCluster), initialClusterToken: token };
+}
+
+/** The restored data directory: keys, revisions, leases and users. */
+export function restoredDisk(
+  blob: EtcdSnapshotBlob,
+  { bumpRevision, markCompacted, members }: RestoreOptions,
+): EtcdDisk {
   const disk = createEtcdDisk();
   const { store } = disk;
   const { mvcc, leases } = store;
@@ -41,19 +65,6 @@ export function restoredDisk(blob: EtcdSnapshotBlob, { bumpRevision, markCompact
   }
   mvcc.revision = Math.max(mvcc.revision, blob.revision) + bumpRevision;
   if (markCompacted) mvcc.compactRevision = mvcc.revision;
+  if (members !== undefined) writeNewCluster(disk, clusterOf(members));
   return disk;
-}
-
-/** A store with keys but without a member: only a restored snapshot looks like this. */
-export function isRestored({ initialized, store }: EtcdDisk): boolean {
-  return !initialized && store.mvcc.revision > 1;
-}
-
-/** Starts the log after the restored data, which has no log entries, so that members who join later are sent a snapshot. */
-export function beginAfterSnapshot({ wal, store }: EtcdDisk, members: readonly EtcdMember[]): void {
-  compactRaftDisk(wal, members.length, 1);
-  for (const member of members) store.members.set(member.id, member);
-  store.voters = Object.freeze(members.map(({ id }) => id));
-  store.appliedIndex = members.length;
-  store.appliedTerm = 1;
 }

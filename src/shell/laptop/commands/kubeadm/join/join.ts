@@ -347,11 +347,7 @@ async function joinEtcd({ io, node, patch }: JoinRun, { cluster }: JoinTarget): 
   );
   const initial = members.map(({ name, peerUrls }) => ({ name, ip: /\/\/(.*):/.exec(peerUrls[0] ?? '')?.[1] ?? '' }));
   const path = `${MANIFESTS}/etcd.yaml`;
-  writeFile(
-    io,
-    path,
-    patch('etcd', staticPodManifests(cluster, node, { members: initial, isExisting: true })[path] ?? ''),
-  );
+  writeFile(io, path, patch('etcd', staticPodManifests(cluster, node, initial)[path] ?? ''));
   await promote(io, etcd, node.ip);
   io.stdout('[etcd] Waiting for the new etcd member to join the cluster. This can take up to 40s\n');
 }
