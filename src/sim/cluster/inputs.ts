@@ -3,8 +3,7 @@
  * the whole session.
  */
 
-import { readSnapshot } from '../k8s/api/protocols/etcd-maintenance.ts';
-import { type RestoreOptions, restoredDisk, restoreError } from '../k8s/etcd/start/restore.ts';
+import type { RestoreOptions } from '../k8s/etcd/start/restore.ts';
 import { hostOf, wallMs } from '../kernel/hosts.ts';
 import type { Address, CallId, ClientTls } from '../kernel/io.ts';
 import type { Kernel } from '../kernel/kernel.ts';
@@ -14,6 +13,7 @@ import { type NetworkCommand, runNetworkCommand } from '../linux/netfilter/iptab
 import type { CommandResult } from '../linux/netfilter/tool-flags.ts';
 import type { RouteOutcome } from '../linux/network/network.ts';
 import { controlUnit, enableUnit, reloadUnits, type UnitVerb } from '../linux/systemd/systemd-units.ts';
+import { restoreEtcd, storeEtcdFiles } from './etcd-directory.ts';
 import { applyFault, type Fault } from './faults/faults.ts';
 import { tracePacket } from './network.ts';
 import type { ClusterSpec } from './spec/spec.ts';
@@ -89,7 +89,13 @@ export type Input =
   /** `rmdir PATH` of a directory that the machine came with. It leaves a mark, which also hides a private file of `--files`. */
   | { readonly type: 'remove-directory'; readonly host: string; readonly path: string }
   /** Deletes a data directory: `rm -rf /var/lib/etcd`. */
-  | { readonly type: 'remove-disk'; readonly host: string; readonly path: string }
+  | {
+      readonly type: 'remove-disk';
+      readonly host: string;
+      readonly path: string;
+      /** etcd's files stay as stored files, because a command changes them one by one. */
+      readonly leavesFiles?: true;
+    }
   /** `mv /var/lib/etcd /var/lib/etcd.old` */
   | { readonly type: 'move-disk'; readonly host: string; readonly path: string; readonly to: string }
   /** `etcdutl snapshot restore FILE --data-dir PATH` */
@@ -221,9 +227,12 @@ export function applyInput(kernel: Kernel, spec: ClusterSpec, input: Input): Inp
       const error = kernel.state.hosts.has(input.host) ? changeFile(kernel, input) : `no host ${input.host}`;
       return error === undefined ? { ok: true } : { ok: false, error };
     }
-    case 'remove-disk':
-      kernel.state.hosts.get(input.host)?.disks.delete(input.path);
+    case 'remove-disk': {
+      const host = kernel.state.hosts.get(input.host);
+      if (host !== undefined && input.leavesFiles === true) storeEtcdFiles(kernel.state, host, input.path);
+      host?.disks.delete(input.path);
       return { ok: true };
+    }
     case 'move-disk': {
       const disks = kernel.state.hosts.get(input.host)?.disks;
       const disk = disks?.get(input.path);
@@ -233,14 +242,12 @@ export function applyInput(kernel: Kernel, spec: ClusterSpec, input: Input): Inp
       return { ok: true };
     }
     case 'restore-etcd': {
-      const error = restoreError(input.options);
-      if (error !== undefined) return { ok: false, error };
       const host = kernel.state.hosts.get(input.host);
-      const blob = readSnapshot(host?.files.get(input.file)?.content ?? '');
-      if (host === undefined || blob === undefined) return { ok: false, error: 'invalid database' };
-      if (host.disks.has(input.path)) return { ok: false, error: `data-dir "${input.path}" exists` };
-      host.disks.set(input.path, restoredDisk(blob, input.options));
-      return { ok: true };
+      const error =
+        host === undefined
+          ? `no host ${input.host}`
+          : restoreEtcd(kernel.state, host, input.file, input.path, input.options);
+      return error === undefined ? { ok: true } : { ok: false, error };
     }
     case 'run': {
       const from = terminal(kernel, input.host, undefined);

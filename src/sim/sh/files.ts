@@ -17,7 +17,7 @@ export interface FileInfo {
   readonly text: string;
   readonly modifiedMs: number;
   readonly target: string;
-  /** Larger than the text if only the beginning of a large file is kept. */
+  /** The size to show, if the text is only the beginning of the file or stands for its real content. */
   readonly sizeOnDisk?: number;
   /** Number of hard links. */
   readonly links: number;
@@ -155,7 +155,7 @@ function info(
 export function fileSize({ kind, text, target, sizeOnDisk = 0 }: FileInfo): number {
   if (kind === 'directory') return 4_096;
   if (kind === 'link') return target.length;
-  return sizeOnDisk > text.length ? sizeOnDisk : byteLength(text);
+  return sizeOnDisk > 0 ? sizeOnDisk : byteLength(text);
 }
 
 export function readText(run: TaskContext, given: string): string | undefined {

@@ -1,5 +1,6 @@
 /** The directories of a machine. Most exist only through what they contain: files, logs and etcd's data. */
 
+import { etcdFoldersIn } from '../../../sim/cluster/observe/etcd-files.ts';
 import { ALWAYS, ON_NODES } from '../../../sim/kernel/files/base-directories.ts';
 import { entriesOf } from '../../../sim/kernel/files/disk-files.ts';
 import type { Host } from '../../../sim/kernel/state.ts';
@@ -18,20 +19,13 @@ const isNode = ({ files }: Host) => files.has('/usr/lib/systemd/system/kubelet.s
 
 export const containerdOf = ({ disks }: Host) => disks.get(CONTAINERD_DISK) as ContainerdDisk | undefined;
 
-/** The directories that stand for the data of a program, such as etcd's. */
-export function dataDirectories({ disks }: Host, disk: string): string[] {
-  const data = disks.get(disk);
-  const isEtcd = typeof data === 'object' && data !== null && 'wal' in data;
-  return isEtcd ? [disk, `${disk}/member`, `${disk}/member/snap`, `${disk}/member/wal`] : [disk];
-}
-
 function permanentDirectories(host: Host): string[] {
   return (isNode(host) ? ON_NODES : ALWAYS).filter((path) => host.nodes.get(path)?.kind !== 'removed');
 }
 
 function* emptyDirectories(host: Host): Generator<string> {
   yield* permanentDirectories(host);
-  for (const disk of host.disks.keys()) yield* dataDirectories(host, disk);
+  for (const disk of host.disks.keys()) yield* [disk, ...etcdFoldersIn(host, disk)];
 }
 
 /** Paths that are not among the files of the disk. */

@@ -1,7 +1,13 @@
 /** A machine's files for its shell: those on its disk, its logs and its kernel's settings. Every change is a logged input of the world. */
 
+import {
+  etcdDirectoryOf,
+  etcdFileAt,
+  etcdFilesAround,
+  etcdFoldersIn,
+} from '../../../sim/cluster/observe/etcd-files.ts';
 import type { Input, TypedCommand } from '../../../sim/cluster/world.ts';
-import { sizeOf } from '../../../sim/kernel/files/disk-files.ts';
+import { entriesOf, sizeOf } from '../../../sim/kernel/files/disk-files.ts';
 import { diskSpace, fsyncLatency, isFull } from '../../../sim/kernel/files/disks.ts';
 import { inodeAt } from '../../../sim/kernel/files/files.ts';
 import { contentPath } from '../../../sim/kernel/files/hard-links.ts';
@@ -10,7 +16,7 @@ import { hashText } from '../../../sim/kernel/hash.ts';
 import { hostOf } from '../../../sim/kernel/hosts.ts';
 import type { FileNode } from '../../../sim/kernel/state.ts';
 import { parameterAt, SYSCTL } from '../../../sim/lib/linux/kernel-parameters.ts';
-import { baseName, isWithin } from '../../../sim/lib/paths.ts';
+import { baseName, isWithin, parentOf } from '../../../sim/lib/paths.ts';
 import { EPOCH_MS } from '../../../sim/lib/units.ts';
 import { ipamAt, readReservation } from '../../../sim/linux/cni/reservation-files.ts';
 import { FRESH, LOADED } from '../../../sim/linux/container/app-armor.ts';
@@ -21,7 +27,7 @@ import { defaultMode } from '../../../sim/sh/files.ts';
 import type { Disk } from '../../../sim/sh/host.ts';
 import type { Gateway } from '../gateway.ts';
 import type { PrivateFiles } from '../home/private-files.ts';
-import { containerdOf, dataDirectories, isDirectory, isPermanent, namesIn } from './directories.ts';
+import { containerdOf, isDirectory, isPermanent, namesIn } from './directories.ts';
 import { parameterChange, parameterOf } from './kernel-settings.ts';
 import { commandOf } from './typed-commands.ts';
 
@@ -63,8 +69,20 @@ export function createDisk(gateway: Gateway, host: string, privateFiles?: Privat
   const named = (path: string) => followLinks(machine(), merged(path), false);
   const real = (path: string) => contentPath(machine(), followLinks(machine(), merged(path), true));
   const privateAt = (path: string) => (unwritten?.path === path ? undefined : privateFiles?.fileAt(machine(), path));
-  const stored = (path: string) =>
-    unwritten?.path === path ? unwritten : (machine().files.get(path) ?? privateAt(path));
+  const etcdFile = (path: string) =>
+    unwritten?.path === path ? undefined : etcdFileAt(gateway.world.kernel.state, machine(), path);
+
+  function stored(path: string): { readonly content: string; readonly size?: number } | undefined {
+    if (unwritten?.path === path) return unwritten;
+    const data = etcdFile(path);
+    return data ? { content: data.content(), size: data.sizeBytes } : (machine().files.get(path) ?? privateAt(path));
+  }
+
+  /** Call it before a file changes. If that file has etcd's data, the directory becomes stored files, and a running etcd no longer writes to it. */
+  function takeFromEtcd(path: string, command?: TypedCommand): void {
+    const file = etcdFile(path);
+    if (file?.holdsData) change({ type: 'remove-disk', host, path: file.directory, leavesFiles: true }, command);
+  }
 
   function noteRead(given: string): void {
     if (privateFiles && privateAt(real(given))) privateFiles.noteRead(real(given));
@@ -115,6 +133,7 @@ export function createDisk(gateway: Gateway, host: string, privateFiles?: Privat
     }
     if (isFull(machine(), path, Math.max(size, content.length))) return 'no space left on device';
     if (unwritten?.path !== path) flush();
+    takeFromEtcd(path);
     // The file that takes the place of a private one keeps its mode.
     const mode = privateAt(path) && readNode(path)?.mode;
     if (mode !== undefined) change({ type: 'set-file-status', host, path, kind: 'file', mode, uid: 0, gid: 0 });
@@ -132,12 +151,21 @@ export function createDisk(gateway: Gateway, host: string, privateFiles?: Privat
     const path = contentPath(machine(), named(given));
     const node = machine().nodes.get(path);
     if (node?.kind === 'removed') return undefined;
+    const etcdMode = etcdFile(path)?.mode;
+    if (etcdMode !== undefined) return node ?? { ...PLAIN, mode: etcdMode };
+    if (node === undefined && isEtcdFolder(path)) return { ...PLAIN, kind: 'directory', mode: 0o700 };
     const content = node === undefined ? stored(path)?.content : undefined;
     if (content === undefined) return node;
     // A program that has been overwritten keeps its mode.
     if (path.startsWith('/usr/bin/') && installedName(content) !== undefined) return { ...PLAIN, mode: 0o755 };
     const outside = privateAt(path);
     return outside || PRIVATE.test(path) ? { ...PLAIN, mode: outside?.mode ?? usualMode(path) } : undefined;
+  }
+
+  function isEtcdFolder(path: string): boolean {
+    const directory = etcdDirectoryOf(machine(), path) ?? path;
+    const folders = etcdFoldersIn(machine(), directory);
+    return folders.length > 0 && (path === directory || folders.includes(path));
   }
 
   function writeNode(given: string, node: FileNode | undefined): string | undefined {
@@ -162,14 +190,11 @@ export function createDisk(gateway: Gateway, host: string, privateFiles?: Privat
   function remove(given: string, command?: TypedCommand): string | undefined {
     flush();
     const path = named(given);
+    takeFromEtcd(path, command);
+    // A file that etcd can do without is only hidden.
+    if (etcdFile(path) !== undefined) return change({ type: 'remove-directory', host, path }, command);
     const { disks, files, nodes } = machine();
-    const disk = [...disks.keys()].find((each) => dataDirectories(machine(), each).includes(path));
-    if (disk !== undefined) {
-      // The data is lost with any part of it; the other directories remain.
-      const others = dataDirectories(machine(), disk).filter((each) => each !== path && !nodes.has(each));
-      change({ type: 'remove-disk', host, path: disk }, command);
-      for (const other of others) change({ type: 'set-directory', host, path: other, mode: 0o700 }, command);
-    }
+    if (disks.has(path)) change({ type: 'remove-disk', host, path }, command);
     if (isPermanent(machine(), path)) return change({ type: 'remove-directory', host, path }, command);
     const isThere = files.has(path) || nodes.has(path) || readReservation(machine(), path) !== undefined;
     const problem = isThere ? change({ type: 'remove-file', host, path }, command) : undefined;
@@ -189,10 +214,15 @@ export function createDisk(gateway: Gateway, host: string, privateFiles?: Privat
     const [path, to] = [named(from), named(given)];
     if (privateFiles?.has(path)) return false;
     if (!PRIVATE.test(to)) keepMode(path);
-    if (machine().files.has(real(path))) return change({ type: 'rename-file', host, path, to }) === undefined;
+    if (machine().files.has(real(path))) {
+      takeFromEtcd(to);
+      return change({ type: 'rename-file', host, path, to }) === undefined;
+    }
     if (!machine().disks.has(path) || isWithin(to, path) || isPermanent(machine(), path)) return false;
-    // Reservations are copied file by file.
-    if (ipamAt(machine(), path) !== undefined) return false;
+    // Reservations are copied file by file, and so is a directory that has more than the data.
+    const { files, nodes } = machine();
+    const hasMore = entriesOf(files, path).size > 0 || [...nodes.keys()].some((each) => each.startsWith(`${path}/`));
+    if (hasMore || ipamAt(machine(), path) !== undefined) return false;
     change({ type: 'move-disk', host, path, to });
     remove(path);
     return true;
@@ -224,16 +254,22 @@ export function createDisk(gateway: Gateway, host: string, privateFiles?: Privat
       return isProgram ? 2_000_000 + (hashText(baseName(path)) % 4_000_000) : size;
     },
     modifiedMs: (path) =>
-      unwritten?.path === real(path) ? gateway.now(host) : machine().files.get(real(path))?.modifiedMs || EPOCH_MS,
+      unwritten?.path === real(path) || etcdFile(real(path))?.isInUse
+        ? gateway.now(host)
+        : machine().files.get(real(path))?.modifiedMs || EPOCH_MS,
     isDirectory: (path) =>
       isDirectory(machine(), real(path)) || privateFiles?.isDirectory(machine(), real(path)) === true,
     listNames(path) {
       flush();
       const others = privateFiles?.namesIn(machine(), real(path)) ?? [];
-      return [...new Set([...namesIn(machine(), real(path)), ...others])].sort();
+      const data = etcdFilesAround(gateway.world.kernel.state, machine(), real(path))
+        .filter((file) => parentOf(file.path) === real(path))
+        .map((file) => baseName(file.path));
+      return [...new Set([...namesIn(machine(), real(path)), ...others, ...data])].sort();
     },
     linkFile(target, path) {
       if (privateAt(real(target))) return 'invalid cross-device link';
+      if (etcdFile(real(target))) return "not simulated: a hard link to one of etcd's files";
       keepMode(real(target));
       return change({ type: 'hard-link', host, path, target });
     },

@@ -2,12 +2,7 @@
 
 import type { CallId, Io } from '../../kernel/io.ts';
 import { type EtcdError, type EtcdId, type EtcdRequest, etcdErrors, type TxnRequest } from '../api/protocols/etcd.ts';
-import type {
-  EtcdSnapshotBlob,
-  HashKvRequest,
-  MoveLeaderRequest,
-  StatusResponse,
-} from '../api/protocols/etcd-maintenance.ts';
+import type { HashKvRequest, MoveLeaderRequest, StatusResponse } from '../api/protocols/etcd-maintenance.ts';
 import { authenticateRequest, isNamedAtGateway, mustWaitForToken, proposeAuth, withHash } from './auth-gate.ts';
 import {
   checkDelete,
@@ -38,10 +33,10 @@ import {
   zap,
 } from './server-memory.ts';
 import type { AuthInfo } from './store/auth.ts';
-import { savedAuth } from './store/auth.ts';
 import { checkGrant, leaseIds } from './store/lease.ts';
 import type { Mutation } from './store/mutation.ts';
 import { defragment, fileSizeInUseBytes, hashAt } from './store/mvcc.ts';
+import { snapshotOf } from './store/snapshot.ts';
 import { submit } from './submit.ts';
 import { downgradeErrors, downgradeTarget, storageVersion } from './versions.ts';
 import { denyWatch, openWatch, progressNow } from './watch-stream.ts';
@@ -274,25 +269,8 @@ function handleHash(server: Server, io: Io, call: CallId, request: HashKvRequest
   }
 }
 
-const META_KEYS = 8;
-
 function sendBlob(server: Server, io: Io, call: CallId): void {
-  const { mvcc, leases, auth, members, removed, alarms } = server.disk.store;
-  const kvs: EtcdSnapshotBlob['kvs'][number][] = [];
-  for (const chunk of mvcc.index.chunks) for (const history of chunk) kvs.push(...history.revisions);
-  const accounts = auth.users.size + auth.roles.size + (auth.enabled ? 1 : 0);
-  const blob: EtcdSnapshotBlob = Object.freeze({
-    kind: 'EtcdSnapshot',
-    revision: mvcc.revision,
-    compactRevision: mvcc.compactRevision,
-    kvs: Object.freeze(kvs),
-    leases: [...leases.leases.values()].map(({ id, ttlSeconds }) => ({ id, ttlSeconds })),
-    ...(accounts === 0 ? {} : { auth: savedAuth(auth) }),
-    hash: mvcc.hash,
-    // Keys of all buckets; applied index, configuration, versions and revisions are META_KEYS.
-    totalKeys: kvs.length + leases.leases.size + members.size + removed.size + alarms.length + accounts + META_KEYS,
-    sizeBytes: mvcc.fileBytes,
-  });
+  const blob = snapshotOf(server.disk.store);
   const { version } = server.config;
   const part = { header: header(server), remainingBytes: 0, sizeBytes: blob.sizeBytes, blob, version };
   io.push(call, part);

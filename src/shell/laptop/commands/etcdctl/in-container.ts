@@ -2,9 +2,11 @@
  * `kubectl exec etcd-NODE -- etcdctl …` and `etcdutl`. Both are asynchronous, so they cannot run inside the simulation. The exec goes to the
  * container without arguments, which tests the permissions and the way there. Then the command runs here, with the container's files and variables.
  */
+import { etcdFileAt, etcdFoldersIn } from '../../../../sim/cluster/observe/etcd-files.ts';
 import { containerProcess } from '../../../../sim/cluster/observe/processes.ts';
 import type { ApiConnection, ExecRequest } from '../../../../sim/k8s/kubectl/client.ts';
 import { mountedPath } from '../../../../sim/kernel/files/resolve-path.ts';
+import { hostOf } from '../../../../sim/kernel/hosts.ts';
 import type { Process } from '../../../../sim/kernel/state.ts';
 import { textOf } from '../../../../sim/lib/bytes.ts';
 import { baseName, isWithin, parentOf } from '../../../../sim/lib/paths.ts';
@@ -48,9 +50,13 @@ function containerIo(etcd: Process, { stdin = '', stdout, stderr }: ExecRequest,
   const { kernel } = io.gateway.world;
   const hostPath = (path: string) => kernel.files.hostPath(etcd, path);
 
+  const machine = hostOf(kernel.state, host);
+  const dataFile = (path: string) => etcdFileAt(kernel.state, machine, hostPath(path));
+
   function exists(path: string): boolean {
-    const { files, disks } = kernel.state.hosts.get(host) ?? {};
-    const stored = [...(files?.keys() ?? []), ...(disks?.keys() ?? [])];
+    if (dataFile(path) !== undefined) return true;
+    const { files, disks } = machine;
+    const stored = [...files.keys(), ...disks.keys()];
     const isInImage = path === '/tmp' || mounts.some((mount) => isWithin(mount.path, path));
     return isInImage || stored.some((each) => isWithin(each, hostPath(path)));
   }
@@ -70,8 +76,12 @@ function containerIo(etcd: Process, { stdin = '', stdout, stderr }: ExecRequest,
     fs: {
       ...outer.fs,
       exists: async (path) => exists(path),
+      readdir: async (path) => [
+        ...kernel.files.names(etcd, path),
+        ...etcdFoldersIn(machine, hostPath(path)).slice(0, 1).map(baseName),
+      ],
       async readFile(path) {
-        const text = kernel.files.read(etcd, path);
+        const text = dataFile(path)?.content() ?? kernel.files.read(etcd, path);
         if (text === undefined) throw fsError('no such file or directory', 'open', path);
         return text;
       },

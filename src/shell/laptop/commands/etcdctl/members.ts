@@ -3,13 +3,14 @@
 import type { ResponseHeader } from '../../../../sim/k8s/api/protocols/etcd.ts';
 import type { AlarmMember, EtcdMember } from '../../../../sim/k8s/api/protocols/etcd-maintenance.ts';
 import { readSnapshot } from '../../../../sim/k8s/api/protocols/etcd-maintenance.ts';
+import { storedJson } from '../../../../sim/k8s/client/stored-json.ts';
 import { resolvePath } from '../../../../sim/lib/paths.ts';
 import type { CommandIo } from '../../command.ts';
 import type { EtcdClient } from './client.ts';
 import { BAD_ARGS, EtcdctlError } from './errors.ts';
 import { unsupported } from './key-values.ts';
 import type { EtcdctlOptions, FlagSpec } from './options.ts';
-import { decimalId, dense, fieldsHeader, humanBytes, jsonHeader, jsonId, storedJson, table, toJson } from './print.ts';
+import { decimalId, dense, fieldsHeader, humanBytes, jsonHeader, jsonId, table, toJson } from './print.ts';
 
 export const MEMBER_LIST_FLAGS: readonly FlagSpec[] = [
   { name: 'consistency', kind: 'text', fallback: 'l', about: 'Linearizable(l) or Serializable(s)' },
@@ -295,7 +296,10 @@ export async function snapshotRestore(options: EtcdctlOptions, io: CommandIo): P
   if (!(await io.fs.exists(file))) throw new EtcdctlError(`stat ${path}: no such file or directory`);
   const directory = options.text('data-dir') || `${options.text('name')}.etcd`;
   const target = resolvePath(io.cwd, directory);
-  if (await io.fs.exists(target)) throw new EtcdctlError(`data-dir "${directory}" not empty or could not be read`);
+  if ((await io.fs.exists(target)) && !(await isEmptyDirectory(target, io)))
+    throw new EtcdctlError(`data-dir "${directory}" not empty or could not be read`);
+  if (readSnapshot(await io.fs.readFile(file))?.member !== undefined && !options.is('skip-hash-check'))
+    throw new EtcdctlError('snapshot missing hash but --skip-hash-check=false');
   const members = {
     name: options.text('name'),
     initialCluster: options.text('initial-cluster'),
@@ -323,4 +327,11 @@ export async function snapshotRestore(options: EtcdctlOptions, io: CommandIo): P
   log('snapshot/v3_snapshot.go:304', 'restoring snapshot', where);
   log('snapshot/v3_snapshot.go:333', 'restored snapshot', where);
   return 0;
+}
+
+function isEmptyDirectory(path: string, io: CommandIo): Promise<boolean> {
+  return io.fs.readdir(path).then(
+    (names) => names.length === 0,
+    () => false,
+  );
 }

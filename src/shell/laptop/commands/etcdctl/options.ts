@@ -84,7 +84,6 @@ export const ETCDCTL_IDLE_FLAGS: IdleFlags = {
 
 export const ETCDUTL_IDLE_FLAGS: IdleFlags = {
   'snapshot restore': {
-    harmless: { 'a snapshot has no hash': '--skip-hash-check' },
     ignored: '--wal-dir',
   },
 };

@@ -1,8 +1,7 @@
 /** etcdctl's output: numbers, sizes, tables, headers and key-values, in its four formats. @source etcd:etcdctl/ctlv3/command/printer_*.go */
 
-import { isRecorded, withManagedFields } from '../../../../sim/k8s/api/managed-fields/ledger.ts';
-import type { EtcdKeyValue, EtcdValue, ResponseHeader } from '../../../../sim/k8s/api/protocols/etcd.ts';
-import { ciphertextOf, type Encrypted, isEncrypted } from '../../../../sim/k8s/client/encrypted-value.ts';
+import type { EtcdKeyValue, ResponseHeader } from '../../../../sim/k8s/api/protocols/etcd.ts';
+import { valueText } from '../../../../sim/k8s/client/stored-json.ts';
 import { bytesToBase64 } from '../../../../sim/lib/base64.ts';
 import { bytesOf } from '../../../../sim/lib/bytes.ts';
 import { log10, pow } from '../../../../sim/lib/engine/more-math.ts';
@@ -14,22 +13,6 @@ export function decimalId(id: string): string {
 
 export function paddedId(id: string): string {
   return id.padStart(16, '0');
-}
-
-export function valueText(value: EtcdValue): string {
-  if (typeof value === 'string') return value;
-  return isEncrypted(value) ? storedCiphertext(value) : storedJson(value);
-}
-
-/** JSON of an API server's stored object, including its managedFields. */
-export function storedJson(value: unknown): string {
-  return JSON.stringify(value, (_key, part: unknown) =>
-    isEncrypted(part) ? storedCiphertext(part) : isRecorded(part) ? withManagedFields(part) : part,
-  );
-}
-
-function storedCiphertext(value: Encrypted): string {
-  return ciphertextOf(isRecorded(value) ? { ...value, ...withManagedFields(value) } : value);
 }
 
 /** `20 kB`, `2.1 GB`: powers of ten, one decimal below ten. */

@@ -1,12 +1,13 @@
 /** `etcdctl watch`: prints events as they happen, until Ctrl-C. */
 import type { EtcdEvent, WatchResponse } from '../../../../sim/k8s/api/protocols/etcd.ts';
+import { valueText } from '../../../../sim/k8s/client/stored-json.ts';
 import { quote } from '../../bash-text.ts';
 import type { CommandIo } from '../../command.ts';
 import { type EtcdClient, openClient } from './client.ts';
 import { BAD_ARGS, EtcdctlError, INTERRUPTED_EXIT, INVALID_INPUT } from './errors.ts';
 import { rangeOf, unsupported } from './key-values.ts';
 import { type EtcdctlOptions, type FlagSpec, parseOptions } from './options.ts';
-import { dense, fieldsHeader, fieldsKv, jsonHeader, jsonKv, simpleKv, toJson, valueText, words } from './print.ts';
+import { dense, fieldsHeader, fieldsKv, jsonHeader, jsonKv, simpleKv, toJson, words } from './print.ts';
 
 export const WATCH_FLAGS: readonly FlagSpec[] = [
   { name: 'interactive', short: 'i', kind: 'switch', fallback: 'false', about: 'Interactive mode' },

@@ -119,6 +119,8 @@ export interface EtcdSnapshotBlob {
   readonly hash: number;
   readonly totalKeys: number;
   readonly sizeBytes: number;
+  /** Only in a member's own database file, which lacks the checksum of a saved snapshot. */
+  readonly member?: unknown;
 }
 export interface EtcdSnapshotAuth {
   readonly enabled: boolean;

@@ -8,6 +8,7 @@ import type { EtcdId } from '../../api/protocols/etcd.ts';
 import type { EtcdMember } from '../../api/protocols/etcd-maintenance.ts';
 import { reportUnsimulated } from '../../client/settings/unsimulated.ts';
 import { checkAtStart, collect, type HashView, membersThatDiffer } from '../corruption.ts';
+import { hasData, readDataFiles } from '../data-files.ts';
 import { isDiscoveryEvent, isReplyTo, type MemberEvent } from '../events.ts';
 import { clientTls, dial, type PeerRequest, type PeerTag, serverTls, updatePeers } from '../peers.ts';
 import { compareIds, NONE } from '../raft/message.ts';
@@ -67,7 +68,12 @@ export function boot(me: EtcdMemory, io: Io): void {
   zap(io, 'info', 'etcdmain/etcd.go:64', 'Running: ', { args: ['etcd', ...me.args] });
   reportUnsimulated(io, 'etcd', outcome.unsimulated);
   const disk = io.disk(config.dataDir, createEtcdDisk);
-  const isMember = disk.initialized || isRestored(disk);
+  const unreadable = readDataFiles(io, config.dataDir, disk);
+  if (unreadable !== undefined) {
+    die(io, unreadable);
+    return;
+  }
+  const isMember = hasData(disk);
   const msg = isMember ? 'server has already been initialized' : 'Initialize and start etcd server';
   zap(io, 'info', 'etcdmain/etcd.go:105', msg, {
     'data-dir': config.dataDir,

@@ -6,8 +6,9 @@ import type { EtcdSnapshotBlob } from '../../api/protocols/etcd-maintenance.ts';
 import { fromCiphertext } from '../../client/encrypted-value.ts';
 import { createEtcdDisk, type EtcdDisk } from '../server-memory.ts';
 import { restoredAuth } from '../store/auth.ts';
-import { attach, grant } from '../store/lease.ts';
+import { grant } from '../store/lease.ts';
 import { beginWrite, deleteRange, endWrite, put } from '../store/mvcc.ts';
+import { attachKeysToLeases } from '../store/store.ts';
 import { parseInitialCluster } from './flags.ts';
 import { advertisedUrlsError, initialClusterError, type NewCluster, writeNewCluster } from './new-cluster.ts';
 
@@ -59,10 +60,7 @@ export function restoredDisk(
     }
     endWrite(mvcc, txn);
   }
-  for (const { revisions } of mvcc.keys.values()) {
-    const newest = revisions.at(-1);
-    if (newest !== undefined && newest.version > 0) attach(leases, newest.lease, newest.key);
-  }
+  attachKeysToLeases(store);
   mvcc.revision = Math.max(mvcc.revision, blob.revision) + bumpRevision;
   if (markCompacted) mvcc.compactRevision = mvcc.revision;
   if (members !== undefined) writeNewCluster(disk, clusterOf(members));

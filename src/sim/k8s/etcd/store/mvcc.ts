@@ -171,6 +171,20 @@ export function loadKeys(mvcc: Mvcc, keyValues: readonly EtcdKeyValue[], revisio
   mvcc.log = listOfFrozen(mvcc.log.slice(logPosition(mvcc, revision)));
 }
 
+/** Fills an empty store with the records of another. They keep their sizes and hashes, so that the two stores compare as equal. */
+export function loadHistory(
+  mvcc: Mvcc,
+  records: readonly StoredKeyValue[],
+  revision: number,
+  compactRevision: number,
+): void {
+  const txn = beginWrite(mvcc);
+  for (const stored of records.toSorted(byChange)) append(mvcc, txn, mvcc.keys.get(stored.key), stored);
+  mvcc.revision = revision;
+  mvcc.compactRevision = compactRevision;
+  mvcc.log = listOfFrozen(mvcc.log.slice(logPosition(mvcc, compactRevision)));
+}
+
 function byChange(left: EtcdKeyValue, right: EtcdKeyValue): number {
   return left.modRevision - right.modRevision;
 }

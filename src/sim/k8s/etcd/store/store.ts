@@ -2,7 +2,7 @@
 import type { EtcdId } from '../../api/protocols/etcd.ts';
 import type { AlarmMember, EtcdMember } from '../../api/protocols/etcd-maintenance.ts';
 import { type AuthStore, copyAuth, createAuthStore } from './auth.ts';
-import { copyLeases, createLeaseTable, type LeaseTable } from './lease.ts';
+import { attach, copyLeases, createLeaseTable, type LeaseTable } from './lease.ts';
 import { copyMvcc, createMvcc, type Mvcc } from './mvcc.ts';
 
 export interface Store {
@@ -52,4 +52,12 @@ export function copyStore(store: Store): Store {
     alarms: [...store.alarms],
     auth: copyAuth(store.auth),
   };
+}
+
+/** For a store whose keys and leases were read from a file. */
+export function attachKeysToLeases({ mvcc, leases }: Store): void {
+  for (const { revisions } of mvcc.keys.values()) {
+    const newest = revisions.at(-1);
+    if (newest !== undefined && newest.version > 0) attach(leases, newest.lease, newest.key);
+  }
 }

@@ -62,8 +62,19 @@ export function isNodeFile(io: Node, path: string): boolean {
   return isOfCgroup || SPECIAL_FILES.has(source) || UNSTORED_PATHS.includes(source);
 }
 
+/** The folder `member` of one of etcd's data directories, or a path in it. Only the node's own shell can look there. */
+function isEtcdData(io: Node, source: string): boolean {
+  const end = `${source}/`.lastIndexOf('/member/');
+  const disk = end > 0 ? io.machineDisk<object>(source.slice(0, end)) : undefined;
+  return disk !== undefined && 'wal' in disk;
+}
+
+/** @throws ShellError inside a data directory of etcd */
 export function nodeNames(io: Node, directory: string): string[] {
   const source = io.sourceOf(directory);
+  if (isEtcdData(io, source))
+    throw new ShellError(`not simulated: etcd's files in ${source}, seen from a container`, 64);
+  if (isEtcdData(io, `${source}/member`)) return ['member'];
   if (source.startsWith('/var/lib/kubelet/') || isWithin(source, CONTAINERD_DISK)) return [];
   const logs = isWithin(source, '/var/log') ? [SYSLOG, ...containerLogPaths(logsOf(io), containerdOf(io))] : [];
   const above = source === '/' ? '/' : `${source}/`;
@@ -73,5 +84,7 @@ export function nodeNames(io: Node, directory: string): string[] {
 }
 
 export function isNodeDirectory(io: Node, path: string): boolean {
-  return ON_NODES.includes(io.sourceOf(path)) || nodeNames(io, path).length > 0;
+  const source = io.sourceOf(path);
+  if (source.endsWith('/member') && isEtcdData(io, source)) return true;
+  return ON_NODES.includes(source) || nodeNames(io, path).length > 0;
 }
