@@ -12,7 +12,7 @@ import {
   toWire,
 } from '../../sim/k8s/kubectl/connection.ts';
 import { runForwarder } from './forwarding.ts';
-import type { Gateway } from './gateway.ts';
+import { type Gateway, keepConnections } from './gateway.ts';
 import { awaiting, streamOf } from './perform.ts';
 import { openPodTerminal, type PodTerminal } from './pod-terminal.ts';
 
@@ -31,10 +31,12 @@ export function connectToApi(target: ConnectionTarget, options: ConnectionOption
   let { signal } = options;
   const address = addressOf(target.server);
   const tls = tlsOf(target);
+  const connectionFor = keepConnections();
   const plain = connectionTo(
     target,
     {
-      call: (to, body, given) => streamOf(gateway.stream(to, body, { ...given, host, signal })),
+      call: (to, body, given) =>
+        streamOf(gateway.stream(to, body, { ...given, host, signal, connection: connectionFor(to) })),
       now: () => gateway.now(host),
       sleep: (ms) => awaiting(gateway.sleep(ms, signal)),
     },
@@ -43,7 +45,15 @@ export function connectToApi(target: ConnectionTarget, options: ConnectionOption
 
   async function typeInto(request: ExecRequest, enter: NonNullable<typeof enterPod>): Promise<ExecResult> {
     const body = execRequest(request, target.token, userAgent, true);
-    const opened = gateway.inject({ type: 'request', host, address, tls, timeoutMs: 0, body });
+    const opened = gateway.inject({
+      type: 'request',
+      host,
+      address,
+      tls,
+      timeoutMs: 0,
+      body,
+      connection: connectionFor(address),
+    });
     if (!opened.ok || opened.call === undefined) return { error: opened.ok ? 'EOF' : opened.error };
     const entered = await openPodTerminal(gateway, opened.call, request.stdout, signal);
     // With a terminal, Ctrl-C is for the pod: kubectl goes on, and `run --rm` deletes the pod.

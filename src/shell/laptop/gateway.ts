@@ -13,6 +13,8 @@ import { type Background, Sleepers } from './background/background.ts';
 import { createShellTasks, type ShellTask, type ShellTasks, type Wait } from './shell-tasks.ts';
 import { createTurns, type TakeTurn } from './turns.ts';
 
+type ConnectionUse = Extract<Input, { type: 'request' }>['connection'];
+
 export interface CallOptions extends Timeouts {
   /** Machine that makes the call. */
   readonly host: string;
@@ -24,6 +26,7 @@ export interface CallOptions extends Timeouts {
   readonly signal?: AbortSignal | undefined;
   /** Default tcp. */
   readonly protocol?: 'tcp' | 'udp' | undefined;
+  readonly connection?: ConnectionUse | undefined;
 }
 
 /** Limits how fast virtual time passes while a command waits. */
@@ -262,9 +265,9 @@ function gatewayOf(shared: Shared, mine: ShellTask | undefined, origin: Origin):
   }
 
   function open(address: Address, body: unknown, options: CallOptions): CallId | string {
-    const { host, ip, tls, timeoutMs, connectTimeoutMs, readTimeoutMs, handshakeMs, protocol } = options;
+    const { host, ip, tls, timeoutMs, connectTimeoutMs, readTimeoutMs, handshakeMs, protocol, connection } = options;
     const timeouts = { timeoutMs, connectTimeoutMs, readTimeoutMs, handshakeMs };
-    const input: Input = { type: 'request', host, ip, address, body, tls, ...timeouts, protocol };
+    const input: Input = { type: 'request', host, ip, address, body, tls, ...timeouts, protocol, connection };
     const result = inject(input);
     if (!result.ok) return result.error;
     return result.call ?? 'no call was opened';
@@ -396,4 +399,14 @@ function gatewayOf(shared: Shared, mine: ShellTask | undefined, origin: Origin):
 
 export function resultOf(event: ReplyEvent): CallResult {
   return event.ok ? { ok: true, body: event.body } : { ok: false, error: event.error };
+}
+
+/** For a client that sends all its requests to an address over one connection, as those of HTTP/2 and gRPC do. */
+export function keepConnections(): (address: Address) => ConnectionUse {
+  const opened = new Set<Address>();
+  return (address) => {
+    if (opened.has(address)) return 'kept';
+    opened.add(address);
+    return 'new';
+  };
 }

@@ -28,7 +28,13 @@ export async function fetchUrl(
   const tls = secure ? { trustsCommonName: true, serverName: name } : undefined;
   const exchange = exchangeFor(gateway, { host, ip, port, request, tls, timeouts: { timeoutMs, connectTimeoutMs } });
   if ('status' in exchange) return { ok: true, answer: exchange };
-  const end = await gateway.call(exchange.address, exchange.body, { host, tls, ...exchange.timeouts, signal });
+  const end = await gateway.call(exchange.address, exchange.body, {
+    host,
+    tls,
+    ...exchange.timeouts,
+    signal,
+    connection: 'new',
+  });
   if (end.ok) return { ok: true, answer: exchange.answerOf(end.body) };
   return { ok: false, failure: failureOf(end.error).kind, error: end.error, ip };
 }

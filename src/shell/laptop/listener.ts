@@ -2,19 +2,19 @@
 
 import type { Listener } from '../../sim/kernel/state.ts';
 import { listenerKey } from '../../sim/linux/network/connection-routing.ts';
+import { lookingView } from '../../sim/linux/network/looking.ts';
+import { route } from '../../sim/linux/network/network.ts';
 import type { Gateway } from './gateway.ts';
 
 export type ListenerResult =
   | { readonly outcome: 'delivered'; readonly listener: Listener | undefined }
   | { readonly outcome: 'dropped' | 'noRoute' | 'refused' | 'rejected' };
 
-/** Follows a packet through routes and Services to its end. */
+/** Follows a packet through routes and Services to its end, without sending it. */
 export function listenerAt(gateway: Gateway, host: string, ip: string, port: number): ListenerResult {
-  const sent = gateway.inject({ type: 'packet', host, to: ip, port, protocol: 'tcp' });
-  const end = sent.ok ? sent.route : undefined;
-  if (end === undefined) return { outcome: 'noRoute' };
-  if (end.outcome !== 'delivered') return { outcome: end.outcome };
   const { state } = gateway.world.kernel;
+  const end = route(lookingView(state), { host, destination: { ip, port } });
+  if (end.outcome !== 'delivered') return { outcome: end.outcome };
   const key = listenerKey(state, end.host, end.ip, end.port, end.toPod);
   return { outcome: 'delivered', listener: state.listeners.get(key) };
 }

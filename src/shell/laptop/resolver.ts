@@ -32,7 +32,13 @@ async function queryDns(
   for (let attempt = 0; attempt < attempts; attempt++)
     for (const server of [nameserver, ...spares]) {
       if (signal.aborted) return undefined;
-      const answer = await gateway.call(`${server}:53`, question, { host, timeoutMs, signal, protocol: 'udp' });
+      const answer = await gateway.call(`${server}:53`, question, {
+        host,
+        timeoutMs,
+        signal,
+        protocol: 'udp',
+        connection: 'new',
+      });
       if (answer.ok && isDnsAnswer(answer.body)) return answer.body;
     }
   return undefined;

@@ -11,6 +11,8 @@ import type { OutsideAnswer } from '../kernel/outside-calls.ts';
 import { removeReservation } from '../linux/cni/reservation-files.ts';
 import { type NetworkCommand, runNetworkCommand } from '../linux/netfilter/iptables.machine.ts';
 import type { CommandResult } from '../linux/netfilter/tool-flags.ts';
+import { networkOf } from '../linux/network/connection-routing.ts';
+import { freshPort } from '../linux/network/host.ts';
 import type { RouteOutcome } from '../linux/network/network.ts';
 import { controlUnit, enableUnit, reloadUnits, type UnitVerb } from '../linux/systemd/systemd-units.ts';
 import { restoreEtcd, storeEtcdFiles } from './etcd-directory.ts';
@@ -37,6 +39,13 @@ export type Input =
       readonly beside?: string | undefined;
       readonly stopsAfter?: 'lookup' | 'connect' | undefined;
       readonly protocol?: 'tcp' | 'udp' | undefined;
+      /**
+       * Commands say whether they open a connection or keep that of the last request to this address, and netfilter counts them so. Without it,
+       * the connection is new, and bypasses netfilter where no rule could affect it.
+       */
+      readonly connection?: 'new' | 'kept' | undefined;
+      /** By default a free one. To conntrack, requests from one port are one connection. */
+      readonly sourcePort?: number | undefined;
     }
   /** More data for an open request, such as keystrokes for `exec`. */
   | { readonly type: 'feed'; readonly call: CallId; readonly item: unknown }
@@ -135,7 +144,7 @@ export type Input =
   /** Closes the stdin of a process. */
   | { readonly type: 'end-input'; readonly process: string }
   | { readonly type: 'signal'; readonly process: string; readonly signal: Signal }
-  /** Sends one packet and traces its route; used by ping, ssh and `trace packet`. */
+  /** Sends one packet and traces its route; for connections without a request, such as those of ping, ssh and `nc -z`. */
   | {
       readonly type: 'packet';
       readonly host: string;
@@ -143,6 +152,8 @@ export type Input =
       readonly to: string;
       readonly port: number;
       readonly protocol: 'tcp' | 'udp' | 'icmp';
+      /** Of an earlier packet that this one repeats. */
+      readonly sourcePort?: number | undefined;
     }
   | { readonly type: 'fault'; readonly fault: Fault; readonly heal: boolean }
   /** Suspends all machines: afterwards their clocks are `ms` ahead, and nothing else has happened. */
@@ -183,6 +194,8 @@ export type InputResult =
       readonly process?: string;
       readonly output?: CommandResult;
       readonly route?: RouteOutcome;
+      /** Of the packet. */
+      readonly sourcePort?: number;
     }
   | { readonly ok: false; readonly error: string };
 
@@ -195,7 +208,11 @@ export function applyInput(kernel: Kernel, spec: ClusterSpec, input: Input): Inp
       const { address, body, tls, timeoutMs, connectTimeoutMs, readTimeoutMs, handshakeMs, protocol, stopsAfter } =
         input;
       const options = { tls, timeoutMs, connectTimeoutMs, readTimeoutMs, handshakeMs, protocol, stopsAfter };
-      return { ok: true, call: kernel.calls.request(from, address, body, options) };
+      const isKept = input.connection === 'kept' && from.flows.has(address);
+      if (!isKept) from.flows.delete(address);
+      const isCounted = input.connection !== undefined && !isKept;
+      const source = isCounted ? { sourcePort: input.sourcePort ?? freshPort(networkOf(kernel.state, from.host)) } : {};
+      return { ok: true, call: kernel.calls.request(from, address, body, { ...options, ...source }) };
     }
     case 'feed': {
       const call = kernel.state.calls.get(input.call);
@@ -279,7 +296,12 @@ export function applyInput(kernel: Kernel, spec: ClusterSpec, input: Input): Inp
       const { host, ip } = input;
       if (!kernel.state.hosts.has(host)) return { ok: false, error: `no host ${host}` };
       const from = { host, ip: ip ?? '', ownNetwork: ip !== undefined };
-      return { ok: true, route: tracePacket(kernel, from, input.to, input.port, input.protocol) };
+      const { sourcePort = freshPort(networkOf(kernel.state, host)) } = input;
+      return {
+        ok: true,
+        route: tracePacket(kernel, from, input.to, input.port, input.protocol, sourcePort),
+        sourcePort,
+      };
     }
     case 'sleep':
       kernel.state.startMs += input.ms;

@@ -23,15 +23,16 @@ import type { ClusterSpec } from './spec/spec.ts';
 
 export { examineSocket, routeConnection } from '../linux/network/connection-routing.ts';
 
-/** Traces a connection hop by hop, for display. It creates conntrack entries, as a real probe does. */
+/** Makes a connection, with its conntrack entries, and traces it hop by hop. `lookingView` is for those who only look. */
 export function tracePacket(
   kernel: Kernel,
   from: Pick<Process, 'host' | 'ip' | 'ownNetwork'>,
   ip: string,
   port: number,
   protocol: 'tcp' | 'udp' | 'icmp' = 'tcp',
+  sourcePort?: number,
 ): RouteOutcome {
-  return simulateConnection(kernel.state, from, ip, port, protocol, { trace: true });
+  return simulateConnection(kernel.state, from, ip, port, protocol, { trace: true }, sourcePort);
 }
 
 /**

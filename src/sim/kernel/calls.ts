@@ -265,8 +265,12 @@ export function createCalls(kernel: Kernel): Calls {
     else if (!call.caller.hasEnded) proceed(call, dialFor(call, syn), sent + 1);
   }
 
-  function reportConnection(call: Call, { listener: { tls }, delay }: Connection): void {
-    const shown = tls === undefined ? {} : { certificate: certificateFor(tls, call.tls?.serverName) };
+  function reportConnection(call: Call, { listener: { tls }, delay, sockets }: Connection): void {
+    const sourcePort = sockets?.[0]?.sourcePort;
+    const shown = {
+      ...(tls !== undefined && { certificate: certificateFor(tls, call.tls?.serverName) }),
+      ...(sourcePort !== undefined && { sourcePort }),
+    };
     if (isProbe(call)) endProbe(call, { ok: true, ...shown }, 2 * delay);
     else succeed(call, shown, 2 * delay);
   }

@@ -64,6 +64,8 @@ export type ConnectedEvent<Tag = unknown> =
       readonly tag: Tag;
       readonly ok: true;
       readonly certificate?: string;
+      /** Requests from this port belong to the same connection. Absent if netfilter has not seen it. */
+      readonly sourcePort?: number;
       readonly error?: undefined;
     }
   | { readonly type: 'CONNECTED'; readonly tag: Tag; readonly ok: false; readonly error: string };

@@ -2,6 +2,8 @@
 
 import { type TraceRow, traceRowsOf } from '../../../sim/cluster/observe/trace.ts';
 import { isAddress } from '../../../sim/lib/network/resolver.ts';
+import { lookingView } from '../../../sim/linux/network/looking.ts';
+import { type Departure, route as followPacket } from '../../../sim/linux/network/network.ts';
 import { traceInSpanish } from '../../why/trace-es.ts';
 import { type CommandIo, fail, type Language, type ShellCommand } from '../command.ts';
 import { usageLine } from './own-help.ts';
@@ -46,21 +48,18 @@ export const trace: ShellCommand = {
   },
 };
 
-/** `trace packet 10.96.0.10 53`: each hop of a packet, with the matching rules. */
+/** `trace packet 10.96.0.10 53`: each hop that a packet would take, with the matching rules. */
 function packet(args: readonly string[], io: CommandIo): number {
   const [, target = '', written = '80', proto = 'tcp'] =
     /^(?:\[(?=\S*\]))?([\d.]+|[\da-fA-F:]+)\]?(?:[ :](\S+))?(?: (\S+))?/.exec(args.join(' ')) ?? [];
   const port = Number(written);
   if (!isAddress(target) || !Number.isInteger(port)) return fail(io, 'usage: trace packet IP PORT [tcp|udp]', 2);
-  const result = io.gateway.inject({
-    type: 'packet',
+  const departure: Departure = {
     host: io.host,
-    to: target,
-    port,
     protocol: proto === 'udp' ? 'udp' : 'tcp',
-  });
-  const route = result.ok ? result.route : undefined;
-  if (route === undefined) return fail(io, 'trace: found no route for this packet');
+    destination: { ip: target, port },
+  };
+  const route = followPacket(lookingView(io.gateway.world.kernel.state), departure, { trace: true });
   for (const { host, at, what, rules } of route.hops) {
     io.stdout(`${host.padEnd(8)} ${at.padEnd(12)} ${what}\n`);
     for (const rule of rules) io.stdout(`${' '.repeat(22)}${ruleText(rule)}\n`);

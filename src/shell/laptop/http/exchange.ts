@@ -39,13 +39,17 @@ const COMPONENTS = /^(kube-|kubelet|kubectl proxy|etcd|haproxy|metrics-server)/;
 /** HTTP ports of Kubernetes components. */
 const COMPONENT_PORTS = [2379, ETCD_METRICS_PORT, 6443, 10_248, 10_249, 10_250, 10_256, 10_257, 10_259];
 
-/** @returns the answer, if it is known without a request */
+/** @returns the answer, if it is known without a request; then only the connection has been made */
 export function exchangeFor(gateway: Gateway, sending: OutgoingRequest): Exchange | HttpAnswer {
   const { host, ip, port, request, tls } = sending;
   const found = listenerAt(gateway, host, ip, port);
   const listener = found.outcome === 'delivered' ? found.listener : undefined;
+  const afterConnecting = (answer: HttpAnswer) => {
+    gateway.inject({ type: 'packet', host, to: ip, port, protocol: 'tcp' });
+    return answer;
+  };
   if (tls === undefined && listener?.tls !== undefined && listener.process.program.startsWith('kube'))
-    return { status: 400, headers: {}, body: NOT_HTTPS };
+    return afterConnecting({ status: 400, headers: {}, body: NOT_HTTPS });
   const component = isComponent(gateway, sending, found) ? componentOf(sending, listener?.process.program) : undefined;
   // Streamed responses may never end.
   const timeouts = component?.streams ? sending.timeouts : withAnswerLimit(sending.timeouts);
@@ -56,7 +60,7 @@ export function exchangeFor(gateway: Gateway, sending: OutgoingRequest): Exchang
     const date = formatDate(gateway.now(host), '%a, %d %b %Y %H:%M:%S GMT');
     return { ...answer, headers: { ...answer.headers, date } };
   };
-  if (component.request === undefined) return withDate(UNKNOWN_VERB);
+  if (component.request === undefined) return afterConnecting(withDate(UNKNOWN_VERB));
   return { address, timeouts, body: component.request, pieceOf: component.pieceOf, answerOf: withDate };
 }
 

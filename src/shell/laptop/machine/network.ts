@@ -37,7 +37,7 @@ export function machineNetwork(gateway: Gateway, host: string, driver: () => Dri
     convert?: Parameters<Driver['expectAnswer']>[2],
   ) {
     driver().flush();
-    const result = gateway.inject({ type: 'request', host, address, body, ...options });
+    const result = gateway.inject({ type: 'request', host, address, body, ...options, connection: 'new' });
     if (!result.ok || result.call === undefined) throw new ShellError(result.ok ? 'no call' : result.error, 1);
     driver().expectAnswer(Number(tag), result.call, convert);
     return result.call;
@@ -48,9 +48,9 @@ export function machineNetwork(gateway: Gateway, host: string, driver: () => Dri
     return NO_CALL;
   }
 
-  function ping(address: string, tag: unknown): number {
+  function ping(address: string, { tag, sourcePort }: RequestOptions): number {
     const [to] = split(address);
-    const sent = gateway.inject({ type: 'packet', host, to, port: 0, protocol: 'icmp' });
+    const sent = gateway.inject({ type: 'packet', host, to, port: 0, protocol: 'icmp', sourcePort });
     const route = sent.ok ? sent.route : undefined;
     // Only inputs may draw from the world's own random numbers.
     const random = randomStream(1, `${state().now} ${host} ${to}`);
@@ -63,21 +63,28 @@ export function machineNetwork(gateway: Gateway, host: string, driver: () => Dri
     inFieldOrder: inGoOrder,
     hasIpv6: () => networkOf(state(), host).ipv6Interfaces.size > 0,
     request: (address, body, { protocol, ...options } = {}) =>
-      protocol === 'icmp' ? ping(address, options.tag) : send(address, body, { ...options, protocol }),
+      protocol === 'icmp' ? ping(address, options) : send(address, body, { ...options, protocol }),
     connect(address, { tag, timeoutMs, serverName } = {}) {
       driver().flush();
-      const end = listenerAt(gateway, host, ...split(address));
+      const [ip, port] = split(address);
+      const end = listenerAt(gateway, host, ip, port);
       if (end.outcome === 'dropped') {
         const options = { tag, timeoutMs: 0, connectTimeoutMs: timeoutMs, tls: { serverName } };
         send(address, undefined, { ...options, stopsAfter: 'connect' }, connectedEvent);
         return;
       }
+      const sent = gateway.inject({ type: 'packet', host, to: ip, port, protocol: 'tcp' });
       if (end.outcome !== 'delivered') {
         answer(tag, { type: 'CONNECTED', ok: false, error: ERRORS[end.outcome] });
         return;
       }
       const tls = (state().listeners.get(end.listener?.forward?.addresses[0] ?? '') ?? end.listener)?.tls;
-      answer(tag, { type: 'CONNECTED', ok: true, certificate: tls && certificateFor(tls, serverName) });
+      answer(tag, {
+        type: 'CONNECTED',
+        ok: true,
+        certificate: tls && certificateFor(tls, serverName),
+        sourcePort: sent.ok ? sent.sourcePort : undefined,
+      });
     },
     web: {
       published(url) {
@@ -100,8 +107,13 @@ export function machineNetwork(gateway: Gateway, host: string, driver: () => Dri
 
 function connectedEvent(event: FetchEvent): FetchEvent {
   if (event.type === 'STREAM') return event;
-  const certificate = isRecord(event.body) ? event.body['certificate'] : undefined;
-  return { ...event, type: 'CONNECTED', ...(typeof certificate === 'string' && { certificate }) };
+  const { certificate, sourcePort } = isRecord(event.body) ? event.body : {};
+  return {
+    ...event,
+    type: 'CONNECTED',
+    ...(typeof certificate === 'string' && { certificate }),
+    ...(typeof sourcePort === 'number' && { sourcePort }),
+  };
 }
 
 function split(address: string): [ip: string, port: number] {

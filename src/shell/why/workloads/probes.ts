@@ -4,12 +4,12 @@ import { latest } from '../../../sim/addons/finding.ts';
 import { machineRef, type Ref } from '../../../sim/addons/refs.ts';
 import { isTrue, objectsOf } from '../../../sim/cluster/observe/objects.ts';
 import type { Node, Pod, Service } from '../../../sim/k8s/api/types.ts';
-import { clonePlain } from '../../../sim/kernel/clone.ts';
-import { nextFloat, randomStream } from '../../../sim/kernel/random.ts';
+import { randomStream } from '../../../sim/kernel/random.ts';
 import { addressAt, isIpv6, parseCidr } from '../../../sim/lib/address.ts';
 import type { MatchedRule } from '../../../sim/linux/netfilter/rule-evaluation.ts';
-import { networkOf, viewOf } from '../../../sim/linux/network/connection-routing.ts';
-import { BRIDGE, type HostNetwork, newHostNetwork } from '../../../sim/linux/network/host.ts';
+import { networkOf } from '../../../sim/linux/network/connection-routing.ts';
+import { BRIDGE } from '../../../sim/linux/network/host.ts';
+import { lookingView } from '../../../sim/linux/network/looking.ts';
 import { type RouteOutcome, route } from '../../../sim/linux/network/network.ts';
 import type { Hop, NetView } from '../../../sim/linux/network/packet-path.ts';
 import { ruleText } from '../../../sim/linux/network/recorded-packet.ts';
@@ -302,21 +302,10 @@ function send(view: NetView, { from, to, port, protocol, isService }: Probe): Lo
 }
 
 function copyOfNetwork({ state }: Investigation): NetView {
-  const real = viewOf(state);
-  const copies = new Map<string, HostNetwork | undefined>();
-  const random = randomStream(state.seed, 'why');
+  const view = lookingView(state, randomStream(state.seed, 'why'));
   const spareInterface = { device: 'veth', bridge: BRIDGE, hairpin: true, mtu: 1_500, network: '' };
   return {
-    ...real,
-    host(name) {
-      const host = state.hosts.get(name);
-      // Asking for the network of a machine without power would create it.
-      if (!copies.has(name))
-        copies.set(name, host?.powered === false ? newHostNetwork(name, host.ip) : clonePlain(real.host(name)));
-      return copies.get(name);
-    },
-    pod: (host, ip) => real.pod(host, ip) ?? (ip.endsWith(`.${SPARE_ADDRESS}`) ? spareInterface : undefined),
-    random: () => nextFloat(random),
-    kernelLog: () => {},
+    ...view,
+    pod: (host, ip) => view.pod(host, ip) ?? (ip.endsWith(`.${SPARE_ADDRESS}`) ? spareInterface : undefined),
   };
 }

@@ -115,7 +115,7 @@ export function createDialer(kernel: Kernel): Dialer {
       // Unless a process listens on this loopback port, it may be a NodePort. A port in their range may be one in any case: packet filters come first.
       if ((!state.listeners.has(key) || isNodePort(port)) && !from.ownNetwork && kernel.hooks.route !== undefined)
         return routed(from, '127.0.0.1', port, protocol, sourcePort);
-      const source = sourcePort ?? reusedSource(from, known, '127.0.0.1', protocol);
+      const source = sourcePort ?? reusedSource(known, '127.0.0.1', protocol);
       return remember(from, address, toLoopback(from, key, protocol, source));
     }
     const named = state.hosts.get(name);
@@ -125,8 +125,9 @@ export function createDialer(kernel: Kernel): Dialer {
     }
     const host = state.hostByIp.get(ip);
     if (kernel.hooks.route !== undefined) {
-      if (host === undefined || from.ownNetwork) return routed(from, ip, port, protocol, sourcePort);
-      const source = sourcePort ?? reusedSource(from, known, ip, protocol);
+      const keepsConnection = from.program === EXTERNAL || (host !== undefined && !from.ownNetwork);
+      if (!keepsConnection) return routed(from, ip, port, protocol, sourcePort);
+      const source = sourcePort ?? reusedSource(known, ip, protocol);
       return remember(from, address, routed(from, ip, port, protocol, source));
     }
     if (host !== undefined) {
@@ -171,14 +172,8 @@ export function createDialer(kernel: Kernel): Dialer {
   }
 
   /** The connection of an earlier request if it is still open, or the port of an earlier datagram. */
-  function reusedSource(
-    from: Process,
-    known: Flow | undefined,
-    ip: string,
-    protocol: Protocol,
-  ): Socket | number | undefined {
-    if (known?.ip !== ip || from.program === EXTERNAL || state.now - known.until >= IDLE_CONNECTION_US)
-      return undefined;
+  function reusedSource(known: Flow | undefined, ip: string, protocol: Protocol): Socket | number | undefined {
+    if (known?.ip !== ip || state.now - known.until >= IDLE_CONNECTION_US) return undefined;
     if (protocol !== 'tcp') return known.sourcePort;
     const socket = known.sockets?.[0];
     return socket?.isBlocked === false ? socket : undefined;
@@ -309,9 +304,9 @@ export function createDialer(kernel: Kernel): Dialer {
   return { resolve, dial, secure };
 }
 
-/** Keeps a connection for the next request. External clients are one process per command, so filters see each of theirs as new. */
+/** Keeps a connection for the next request. Each datagram of an external client comes from a new port. */
 function remember(from: Process, address: Address, found: Found | Failed): Found | Failed {
-  const staysOpen = found.error === undefined && (found.sourcePort === undefined || from.program !== EXTERNAL);
+  const staysOpen = found.error === undefined && (found.sockets !== undefined || from.program !== EXTERNAL);
   if (staysOpen) from.flows.set(address, found);
   else from.flows.delete(address);
   return found;

@@ -3,7 +3,7 @@
 import { NETWORK } from '../../k8s/client/netlink.ts';
 import { NETNS_DISK, type NetworkNamespaces, type PodInterface } from '../../k8s/client/pod-interfaces.ts';
 import type { Io, Protocol } from '../../kernel/io.ts';
-import { hostOf, type Kernel, linuxData, type RouteResult, wallMs } from '../../kernel/kernel.ts';
+import { EXTERNAL, hostOf, type Kernel, linuxData, type RouteResult, wallMs } from '../../kernel/kernel.ts';
 import { isCut, isNodePort } from '../../kernel/network/network.ts';
 import { nextLot } from '../../kernel/network/samples.ts';
 import { nextFloat } from '../../kernel/random.ts';
@@ -83,7 +83,8 @@ export function routeConnection(
     if (open?.key === key) return open;
     return protocol === 'tcp' ? { from, to: host, ip, port, key, isBlocked: false } : undefined;
   };
-  const direct = directRoute(state, from, ip, port);
+  // A command's connection is always tracked and counted, because the user may look for it.
+  const direct = from.program === EXTERNAL && source !== undefined ? undefined : directRoute(state, from, ip, port);
   if (direct !== undefined) return { ...direct, socket: socketTo(direct) };
   const view = kernel.calls.dialsFor() === 1 ? viewOf(state) : viewOfSample(state, `${ip}:${port}`);
   const sourcePort =

@@ -28,7 +28,8 @@ export function openConnection(run: ShellRun, words: ExpansionState, path: strin
   if (reap(run, pid) !== 0) return /: ([^:\n]+)\n*$/.exec(capture.text)?.[1] ?? 'Connection refused';
   const outgoing = { text: '' };
   const incoming = { text: '' };
-  spawn(run, [CONNECT, host, port], {
+  // The test of the port has printed its source port, so the data uses the same connection.
+  spawn(run, [CONNECT, '-p', capture.text.trim() || '0', host, port], {
     files: [{ k: 'pipe', pipe: outgoing, end: 'read' }, { k: 'pipe', pipe: incoming, end: 'write' }, nothing],
   });
   return { k: 'socket', incoming, outgoing };

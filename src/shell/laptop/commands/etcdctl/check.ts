@@ -194,7 +194,7 @@ async function memoryBytes({ endpoints: [endpoint = ''], tlsFor }: EtcdClient, i
   const { host, signal } = io;
   // Here, unlike elsewhere, certificates alone do not turn TLS on.
   const tls = endpoint.startsWith('https://') ? tlsFor(endpoint) : undefined;
-  const answer = await io.gateway.call(addressOf(endpoint), request, { host, tls, signal });
+  const answer = await io.gateway.call(addressOf(endpoint), request, { host, tls, signal, connection: 'new' });
   const text = answer.ok ? String((answer.body as HttpResponse).body) : '';
   return Number(/^process_resident_memory_bytes (\S+)/m.exec(text)?.[1] ?? 0);
 }

@@ -11,6 +11,7 @@ import {
 import type { ClientTls } from '../../../../sim/kernel/io.ts';
 import { resolvePath } from '../../../../sim/lib/paths.ts';
 import type { CommandIo } from '../../command.ts';
+import { type CallOptions, keepConnections } from '../../gateway.ts';
 import { durationMs } from '../clock.ts';
 import { withTextKeys } from './byte-text.ts';
 import { BAD_CONNECTION, EtcdctlError } from './errors.ts';
@@ -86,6 +87,15 @@ export async function openClient(
       : undefined;
   }
 
+  const connectionFor = keepConnections();
+  const optionsFor = (endpoint: string, limitMs: number): CallOptions => ({
+    host: io.host,
+    tls: tlsFor(endpoint),
+    timeoutMs: limitMs,
+    signal: io.signal,
+    connection: connectionFor(addressOf(endpoint)),
+  });
+
   const account = accountOf(io, options, prefix);
   let token: string | undefined;
 
@@ -118,10 +128,10 @@ export async function openClient(
     method: M,
     request: EtcdRequests[M],
   ): Promise<CallResult<M>> {
-    const { gateway, host, signal } = io;
+    const { gateway, signal } = io;
     const began = gateway.world.now;
     const tls = tlsFor(endpoint);
-    const answer = await gateway.call(addressOf(endpoint), signed(request), { host, tls, timeoutMs, signal });
+    const answer = await gateway.call(addressOf(endpoint), signed(request), optionsFor(endpoint, timeoutMs));
     const tookUs = gateway.world.now - began;
     if (signal.aborted) return { ok: false, error: CANCELED, code: 'Canceled', tookUs };
     if (!answer.ok) {
@@ -152,12 +162,7 @@ export async function openClient(
       const [first = '127.0.0.1:2379', ...others] = endpoints;
       // Client-side balancer: skips endpoints that refuse the connection.
       for (const endpoint of [first, ...others].slice(0, -1)) {
-        const probe = await io.gateway.call(addressOf(endpoint), signed(request), {
-          host: io.host,
-          tls: tlsFor(endpoint),
-          timeoutMs: 2_000,
-          signal: io.signal,
-        });
+        const probe = await io.gateway.call(addressOf(endpoint), signed(request), optionsFor(endpoint, 2_000));
         if (!probe.ok) continue;
         const result = probe.body as EtcdResult<typeof method>;
         if (result.ok) return { ok: true, body: result.body, tookUs: 0 };
@@ -173,7 +178,7 @@ export async function openClient(
     },
     async renewLease(id, limitMs) {
       const endpoint = endpoints[failedRenewals % endpoints.length] ?? '127.0.0.1:2379';
-      const from = { host: io.host, tls: tlsFor(endpoint), timeoutMs: limitMs, signal: io.signal };
+      const from = optionsFor(endpoint, limitMs);
       const answer = await io.gateway.call(addressOf(endpoint), signed({ method: 'LeaseKeepAlive', id }), from);
       const result = answer.ok ? (answer.body as EtcdResult<'LeaseKeepAlive'>) : undefined;
       if (result?.ok) return result.body;
@@ -182,14 +187,7 @@ export async function openClient(
     },
     async *stream(method, request) {
       const endpoint = endpoints[0] ?? '127.0.0.1:2379';
-      const tls = tlsFor(endpoint);
-      const { gateway, host, signal } = io;
-      for await (const piece of gateway.stream(addressOf(endpoint), signed(request), {
-        host,
-        tls,
-        timeoutMs: 0,
-        signal,
-      })) {
+      for await (const piece of io.gateway.stream(addressOf(endpoint), signed(request), optionsFor(endpoint, 0))) {
         if ('item' in piece) yield piece.item as EtcdResponses[typeof method];
         else if (piece.end.ok) {
           const end = piece.end.body as { readonly ok: boolean; readonly error?: EtcdError };

@@ -88,10 +88,12 @@ async function hostBehind(io: CommandIo, target: string): Promise<string | undef
 /** Sends a SYN, and repeats it as Linux does while it is dropped. @returns what happened to the last one */
 async function sendSyns({ gateway, host, signal }: CommandIo, to: string, timeoutMs: number) {
   let leftMs = timeoutMs;
+  let sourcePort: number | undefined;
   for (const seconds of SYN_WAIT_SECONDS) {
-    const result = gateway.inject({ type: 'packet', host, to, port: 22, protocol: 'tcp' });
+    const result = gateway.inject({ type: 'packet', host, to, port: 22, protocol: 'tcp', sourcePort });
     const outcome = result.ok ? result.route?.outcome : undefined;
-    if (outcome !== 'dropped') return outcome;
+    if (!result.ok || outcome !== 'dropped') return outcome;
+    ({ sourcePort } = result);
     await gateway.sleep(Math.min(seconds * 1_000, leftMs), signal);
     leftMs -= seconds * 1_000;
     if (leftMs <= 0 || signal.aborted) break;

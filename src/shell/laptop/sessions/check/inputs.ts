@@ -51,6 +51,8 @@ const INPUTS: Readonly<Record<Input['type'], Shape>> = {
     handshakeMs: optional(typedNumber),
     stopsAfter: optional(oneOf('lookup', 'connect')),
     protocol: optional(oneOf('tcp', 'udp')),
+    sourcePort: optional(count),
+    connection: optional(oneOf('new', 'kept')),
   }),
   feed: fields({ call: count }),
   cancel: fields({ call: count }),
@@ -83,7 +85,7 @@ const INPUTS: Readonly<Record<Input['type'], Shape>> = {
   start: fields({ host: text, program: text, args: texts, directory: optional(text), env: optional(textMap) }),
   'end-input': fields({ process: text }),
   signal: fields({ process: text, signal: text }),
-  packet: fields({ ...sender, to: text, port: typedNumber, protocol: text }),
+  packet: fields({ ...sender, to: text, port: typedNumber, protocol: text, sourcePort: optional(count) }),
   fault: fields({ fault, heal: flag }),
   sleep: fields({ ms: number }),
 };

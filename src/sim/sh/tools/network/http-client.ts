@@ -27,7 +27,7 @@ export interface Fetch {
   readonly request: AppRequest | RawText;
   /** nc: sends nothing, but opens the connection for this tool. */
   readonly opensFor?: 'nc' | 'telnet';
-  /** Of `nc -u -p`. */
+  /** Requests with the same one are one connection to conntrack. For a ping, it is the id. */
   readonly sourcePort?: number | undefined;
   /** For the connection, and again for the answer; 0 for none. */
   readonly timeoutMs: number;
@@ -85,7 +85,7 @@ export type FetchOutcome =
   /** No name server has answered. `out of time`: the tool gave up before the resolver did. */
   | { readonly k: 'unanswered'; readonly why: 'timed out' | 'out of time' | 'connection refused' | 'unknown server' }
   | { readonly k: 'found'; readonly name: string }
-  | { readonly k: 'connected'; readonly certificate: string | undefined }
+  | { readonly k: 'connected'; readonly certificate: string | undefined; readonly sourcePort?: number | undefined }
   | { readonly k: 'echoed'; readonly tripUs: number }
   | { readonly k: 'answered'; readonly answer: HttpAnswer }
   /** nc: the reply as it came. */
@@ -130,6 +130,7 @@ export type FetchEvent =
       readonly body?: unknown;
       readonly error?: string | undefined;
       readonly certificate?: string | undefined;
+      readonly sourcePort?: number | undefined;
       /** The round trip of a ping, if the host answers at once instead of after that time. */
       readonly tripUs?: number;
     };
@@ -229,7 +230,7 @@ function handleDnsAnswer(fetch: Fetch, io: Host, answer: DnsAnswer): void {
 }
 
 function send(fetch: Fetch, io: Host, [ip = '', ...others]: readonly string[], name: string): void {
-  const { tool, tag, timeoutMs, request } = fetch;
+  const { tool, tag, timeoutMs, request, sourcePort } = fetch;
   const timeouts = timeoutsOf(fetch, io);
   const address = joinHostPort(ip, fetch.port);
   const tls = fetch.secure ? { ...fetch.tls, serverName: fetch.host, isStrict: isWeb(fetch) } : undefined;
@@ -240,12 +241,14 @@ function send(fetch: Fetch, io: Host, [ip = '', ...others]: readonly string[], n
   if (tool === 'getent') fetch.result = { k: 'found', name };
   else if (tool === 'openssl' || fetch.opensFor !== undefined)
     io.connect(address, { tag, timeoutMs, serverName: fetch.tls.serverName ?? fetch.host });
-  else if (tool === 'ping') fetch.call = io.request(address, undefined, { tag, timeoutMs, protocol: 'icmp' });
+  else if (tool === 'ping')
+    fetch.call = io.request(address, undefined, { tag, timeoutMs, protocol: 'icmp', sourcePort });
   else if (isRawText(request) && request.isDatagram === true)
-    fetch.call = io.request(address, request, { tag, timeoutMs, protocol: 'udp', sourcePort: fetch.sourcePort });
+    fetch.call = io.request(address, request, { tag, timeoutMs, protocol: 'udp', sourcePort });
   else if (io.web !== undefined && isWeb(fetch) && 'method' in request)
     fetch.call = io.web.send(ip, fetch.port, request, { tag, tls, timeouts });
-  else fetch.call = io.request(address, request, { tag, ...withAnswerLimit(timeouts), ...(tls && { tls }) });
+  else
+    fetch.call = io.request(address, request, { tag, sourcePort, ...withAnswerLimit(timeouts), ...(tls && { tls }) });
 }
 
 function outcomeOfEvent(fetch: Fetch, io: Host, event: Exclude<FetchEvent, { type: 'STREAM' }>): FetchOutcome {
@@ -259,7 +262,7 @@ function outcomeOfEvent(fetch: Fetch, io: Host, event: Exclude<FetchEvent, { typ
       ? { k: 'answered', answer: { status: 400, headers: {}, body: NOT_HTTPS } }
       : { k: 'failed', ...failure };
   }
-  if (event.type === 'CONNECTED') return { k: 'connected', certificate };
+  if (event.type === 'CONNECTED') return { k: 'connected', certificate, sourcePort: event.sourcePort };
   if (!isWeb(fetch)) return { k: 'heard', reply: isRawText(body) ? body : (body as AppResponse) };
   const answer = io.web === undefined ? answerOf(body, io.inFieldOrder) : (body as HttpAnswer);
   const pieces = fetch.pieces ?? '';

@@ -34,6 +34,8 @@ interface Conversation extends Target {
   input: string;
   hasEnded: boolean;
   isOpen: boolean;
+  /** Of the open connection. */
+  sourcePort?: number | undefined;
   fetch: Fetch | undefined;
 }
 
@@ -71,7 +73,6 @@ function netcat(dialectOf: (run: ShellRun) => Dialect): Tool<Probe | Conversatio
       const [source, sourcePort] = [options.get('s'), options.get('p')];
       if (source !== undefined && source !== run.io.ip) return notSimulated(run, `nc -s ${source}`);
       if (sourcePort !== undefined && !isPort(sourcePort)) return usage(run, 'nc', `bad port '${sourcePort}'`);
-      if (sourcePort !== undefined && !options.has('u')) reportIgnored(run, 'nc', ['-p']);
       const target = {
         host,
         port: Number(port),
@@ -92,6 +93,10 @@ function netcat(dialectOf: (run: ShellRun) => Dialect): Tool<Probe | Conversatio
           endsAt: undefined,
         };
       }
+      // bash has connected already; see connection-file.ts.
+      if (dialectOf(run) === 'bash' && !options.has('z'))
+        return { ...startConversation(run, target, false), isOpen: true, sourcePort: Number(sourcePort) || undefined };
+      if (sourcePort !== undefined) reportIgnored(run, 'nc', ['-p']);
       const [input] = run.task.files;
       if (input !== undefined && input.k !== 'device' && !options.has('z') && !options.has('d'))
         return startConversation(run, target, false);
@@ -150,6 +155,7 @@ function reportOpening(
   const failure = outcome.k === 'failed' ? outcome : undefined;
   const isTimeout = failure?.kind === 'timeout' || failure?.kind === 'unconnected';
   const unknown = hasCoreutils(run) ? 'Name or service not known' : 'Name does not resolve';
+  if (dialect === 'bash' && outcome.k === 'connected') return say(1, String(outcome.sourcePort ?? 0), 0);
   if (dialect === 'bash') return isAccepted(outcome) ? 0 : say(0, `connect: ${failure?.text ?? unknown}`, 1);
   if (dialect === 'openbsd') {
     const where = host === ip ? host : `${host} (${ip})`;
@@ -220,6 +226,7 @@ function converse(run: ShellRun, conversation: Conversation, dialect: Dialect): 
       if (reportOpening(run, dialect, conversation, fetch.ip, outcome) !== 0) return 1;
       if (conversation.isTelnet) write(run, `Connected to ${conversation.host}\n`);
       conversation.isOpen = true;
+      if (outcome.k === 'connected') conversation.sourcePort = outcome.sourcePort;
     } else {
       if (outcome.k !== 'heard') return 0;
       write(run, answerText(outcome.reply));
@@ -236,7 +243,7 @@ function converse(run: ShellRun, conversation: Conversation, dialect: Dialect): 
   }
   const request = nextRequest(conversation);
   if (request === undefined) return conversation.hasEnded ? 0 : INPUT;
-  conversation.fetch = beginFetch(run, 'nc', conversation, { timeoutMs, request });
+  conversation.fetch = beginFetch(run, 'nc', conversation, { timeoutMs, request, sourcePort: conversation.sourcePort });
   return { k: 'fetch', fetch: conversation.fetch };
 }
 

@@ -68,11 +68,13 @@ export const ping: Tool<PingState> = {
     if (count === 0 && config !== undefined)
       return notSimulated(run, 'ping without an end from a container; -c COUNT gives it one');
     const size = Math.floor(Number(options.get('s') ?? DEFAULT_SIZE));
+    // The same id in all requests makes them one entry of conntrack.
+    const sourcePort = 1 + ((run.io.now + run.task.pid) % 65_535);
     return beginFetch(
       run,
       'ping',
       { host },
-      { trips: [], count, pace, size, isQuiet: options.has('q'), timeoutMs: 1_000 },
+      { trips: [], count, pace, size, isQuiet: options.has('q'), timeoutMs: 1_000, sourcePort },
     );
   },
   go(run, state) {
