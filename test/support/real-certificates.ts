@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { findProgram } from '../../src/host/dev/bench/real-servers.ts';
+import { findProgram } from '../../src/host/nodejs/find-program.ts';
 
 export const hasOpenssl = findProgram('openssl') !== undefined;
 

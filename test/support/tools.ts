@@ -1,11 +1,14 @@
 /** The programs that some tests need. Without one, those tests are skipped; with K8SD_REQUIRE_TOOLS=1, as in CI, the run fails. */
 import { spawnSync } from 'node:child_process';
 import { findChromium } from '../../src/host/dev/bench/chromium.ts';
-import { findProgram } from '../../src/host/dev/bench/real-servers.ts';
+import { findProgram } from '../../src/host/nodejs/find-program.ts';
 
 const IN_PATH = [
   'openssl',
   'jq',
+  'zsh',
+  'fish',
+  'tcsh',
   'etcd',
   'etcdctl',
   'old-kubectl',

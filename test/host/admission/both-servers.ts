@@ -1,7 +1,8 @@
 /** Sends the same requests to our API server and to the real one, and compares the answers. No controller runs. */
 import { setTimeout as wait } from 'node:timers/promises';
 import { afterAll, describe, expect, it } from 'vitest';
-import { findProgram, type RealServer, startRealApiServer } from '../../../src/host/dev/bench/real-servers.ts';
+import { type RealServer, startRealApiServer } from '../../../src/host/dev/bench/real-servers.ts';
+import { findProgram } from '../../../src/host/nodejs/find-program.ts';
 import { readBody } from '../../../src/shell/laptop/http/body.ts';
 import { at, objects, sortedEntries, text } from '../../../src/sim/lib/fields.ts';
 import { isRecord } from '../../../src/sim/lib/is-record.ts';

@@ -2,12 +2,8 @@
 import { createServer } from 'node:https';
 import { json } from 'node:stream/consumers';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import {
-  findProgram,
-  freePort,
-  type RealServer,
-  startRealApiServer,
-} from '../../../src/host/dev/bench/real-servers.ts';
+import { freePort, type RealServer, startRealApiServer } from '../../../src/host/dev/bench/real-servers.ts';
+import { findProgram } from '../../../src/host/nodejs/find-program.ts';
 import { makeCertificates } from '../../../src/host/serve/certificate.ts';
 import { kindOf } from '../../../src/sim/k8s/api/kinds.ts';
 import { readReview } from '../../../src/sim/k8s/apiserver/admit/admission-review.ts';

@@ -6,12 +6,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, type TestContext, test } from 'vitest';
-import {
-  findProgram,
-  type RealServer,
-  startRealApiServer,
-  startRealEtcd,
-} from '../../../src/host/dev/bench/real-servers.ts';
+import { type RealServer, startRealApiServer, startRealEtcd } from '../../../src/host/dev/bench/real-servers.ts';
+import { findProgram } from '../../../src/host/nodejs/find-program.ts';
 import { at, objects, text } from '../../../src/sim/lib/fields.ts';
 import { ask } from '../serve/https-client.ts';
 import { environmentFor, runReal, unpacked } from '../serve/real-tools.ts';

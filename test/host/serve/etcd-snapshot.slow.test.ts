@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { findProgram } from '../../../src/host/dev/bench/real-servers.ts';
+import { findProgram } from '../../../src/host/nodejs/find-program.ts';
 import { serveCluster } from './served-cluster.ts';
 
 const [etcd = '', etcdctl = ''] = [findProgram('etcd'), findProgram('etcdctl')];

@@ -1,7 +1,7 @@
 import { execFile } from 'node:child_process';
 import { dirname } from 'node:path';
 import { expect, it } from 'vitest';
-import { findProgram } from '../../../src/host/dev/bench/real-servers.ts';
+import { findProgram } from '../../../src/host/nodejs/find-program.ts';
 import { enter } from '../../../src/lessons/start/prepare.ts';
 import { COMMANDS, EXPLAINED } from './etcdctl-commands.ts';
 import type { Ran } from './real-tools.ts';

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { findProgram } from '../../../src/host/dev/bench/real-servers.ts';
+import { findProgram } from '../../../src/host/nodejs/find-program.ts';
 import { replaySession } from '../../../src/sim/cluster/world.ts';
 import type { HttpRequest } from '../../../src/sim/k8s/api/http.ts';
 import { ask } from './https-client.ts';

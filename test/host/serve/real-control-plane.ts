@@ -1,6 +1,7 @@
 /** The real kube-apiserver, controller manager and scheduler from PATH, on loopback. There is no kubelet, so no pod runs. */
 import { spawn } from 'node:child_process';
-import { findProgram, type RealServer, startRealApiServer } from '../../../src/host/dev/bench/real-servers.ts';
+import { type RealServer, startRealApiServer } from '../../../src/host/dev/bench/real-servers.ts';
+import { findProgram } from '../../../src/host/nodejs/find-program.ts';
 import { writeKubeconfig } from '../../../src/host/serve/kubeconfig.ts';
 
 const CONTROLLERS = ['kube-controller-manager', 'kube-scheduler'];

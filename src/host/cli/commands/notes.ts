@@ -6,6 +6,7 @@ import { plainFrame } from '../../../ui/ink/plain-frame.ts';
 import { createTheme, decideAscii, decideColour } from '../../../ui/ink/theme.ts';
 import { boardTime, readBoard } from '../../../ui/tutor/present/board.ts';
 import { decideLanguage, textFor } from '../../../ui/tutor/text/language.ts';
+import { isRunning } from '../../nodejs/is-running.ts';
 import { progressDirectory } from '../../nodejs/state-folder.ts';
 import { complain, exitStatus, withPlainOutput } from '../command.ts';
 
@@ -77,12 +78,3 @@ export const runNotes = withPlainOutput(async (parsed, context) => {
     });
   });
 });
-
-function isRunning(pid: number): boolean {
-  try {
-    return process.kill(pid, 0);
-  } catch (error) {
-    // EPERM: the process exists but belongs to another user.
-    return error instanceof Error && 'code' in error && error.code === 'EPERM';
-  }
-}

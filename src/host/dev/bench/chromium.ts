@@ -5,8 +5,8 @@ import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Readable, Writable } from 'node:stream';
+import { findProgram } from '../../nodejs/find-program.ts';
 import { remove } from '../../nodejs/remove.ts';
-import { findProgram } from './real-servers.ts';
 
 export interface Tab {
   call<Result>(method: string, params?: object): Promise<Result>;
@@ -29,7 +29,7 @@ export const quietFlags = [
 /** @returns the path in CHROMIUM, else that of Chromium or Chrome in PATH */
 export function findChromium(): string | undefined {
   const names = ['chromium', 'chromium-browser', 'google-chrome'];
-  return process.env['CHROMIUM'] ?? names.map(findProgram).find((path) => path !== undefined);
+  return process.env['CHROMIUM'] ?? names.map((name) => findProgram(name)).find((path) => path !== undefined);
 }
 
 /** Runs `work` in a tab of a new browser with an empty profile. */

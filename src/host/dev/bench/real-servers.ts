@@ -1,11 +1,12 @@
 /** Starts the real etcd and kube-apiserver from PATH on free loopback ports, as peers for benchmarks. */
 import { type ChildProcess, spawn } from 'node:child_process';
-import { existsSync, mkdtempSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, writeFileSync } from 'node:fs';
 import { get } from 'node:https';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
-import { delimiter, join } from 'node:path';
+import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
+import { findProgram } from '../../nodejs/find-program.ts';
 import { remove } from '../../nodejs/remove.ts';
 import { makeCertificates } from '../../serve/certificate.ts';
 
@@ -22,12 +23,6 @@ const POLL_MS = 20;
 const START_LIMIT_MS = 120_000;
 /** How much of a server's log an error quotes. */
 const LOG_CHARACTERS = 500;
-
-/** @returns the path of the program, if it is in PATH */
-export function findProgram(name: string): string | undefined {
-  const folders = (process.env['PATH'] ?? '').split(delimiter);
-  return folders.map((folder) => join(folder, name)).find(existsSync);
-}
 
 /** @returns undefined where etcd is not installed */
 export async function startRealEtcd(): Promise<RealServer | undefined> {

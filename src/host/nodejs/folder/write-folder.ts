@@ -5,6 +5,7 @@ import { type SaveProblem, saveProblem } from '../../../platform/save-problem.ts
 import { type FolderRefusal, REMOVED_FOLDER, type SharedFile } from '../../../platform/shared-folder.ts';
 import { bytesOf } from '../../../sim/lib/bytes.ts';
 import { attempt } from '../attempt.ts';
+import { statusOf } from '../file-status.ts';
 import { createFolder, saveFile } from '../save-file.ts';
 import { isLeftOut, isTooLarge } from './read-folder.ts';
 
@@ -67,8 +68,4 @@ function removeEmptyFolders(root: string, folder: string): void {
 
 function hasLink(root: string, path: string): boolean {
   return path !== '.' && (statusOf(join(root, path))?.isSymbolicLink() === true || hasLink(root, dirname(path)));
-}
-
-function statusOf(path: string) {
-  return attempt(() => lstatSync(path));
 }

@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, realpathSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { findProgram } from '../../../../src/host/dev/bench/real-servers.ts';
+import { findProgram } from '../../../../src/host/nodejs/find-program.ts';
 import { entriesOf, findEntry } from '../../../../src/sim/lib/flags/support.ts';
 import { COMPONENT_TABLES } from '../../../rules/support/component-tables.ts';
 import { openLaptop, say } from '../../../shell/laptop/story.ts';
