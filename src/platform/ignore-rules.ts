@@ -1,30 +1,33 @@
-/** Decides whether git ignores a file. */
-import ignore, { type Ignore } from 'ignore';
+/** Decides whether git's patterns ignore a file. */
+import ignore from 'ignore';
 import { withoutByteOrderMark } from '../sim/lib/bytes.ts';
 
-/** The patterns of one file such as `.gitignore`. */
-export interface IgnoreRules {
-  /** The folder to which they apply: empty, or with a slash at its end. */
+/** A file such as `.gitignore`. */
+export interface IgnoreFile {
+  /** The folder to which its patterns apply: empty, or with a slash at its end. */
   readonly prefix: string;
-  readonly patterns: Ignore;
+  readonly text: string;
 }
 
-export function ignoreRules(prefix: string, text: string, ignoreCase: boolean): IgnoreRules {
-  return { prefix, patterns: ignore({ ignoreCase, allowRelativePaths: true }).add(withoutByteOrderMark(text)) };
+/**
+ * All patterns go into one list, so that an inner file can bring back a folder that an outer one ignores.
+ * @param files  those of outer folders first, because later ones override them
+ */
+export function ignoreTest(files: readonly IgnoreFile[], ignoreCase: boolean): (path: string) => boolean {
+  const patterns = ignore({ ignoreCase, allowRelativePaths: true }).add(files.flatMap(patternsOf));
+  return (path) => patterns.ignores(path);
 }
 
-/** @param rules  those of outer folders first, because later ones override them */
-export function isIgnored(path: string, rules: readonly IgnoreRules[]): boolean {
-  // A pattern cannot bring back a file whose folder is ignored.
-  const folders = [...path.matchAll(/\//g)].map(({ index }) => path.slice(0, index + 1));
-  return [...folders, path].some((each) => matches(each, rules));
-}
-
-function matches(path: string, rules: readonly IgnoreRules[]): boolean {
-  for (const { patterns, prefix } of rules.toReversed()) {
-    if (path === prefix || !path.startsWith(prefix)) continue;
-    const { ignored, unignored } = patterns.test(path.slice(prefix.length));
-    if (ignored || unignored) return ignored;
-  }
-  return false;
+/** @returns patterns for the top folder */
+function patternsOf({ prefix, text }: IgnoreFile): string[] {
+  const lines = withoutByteOrderMark(text).split(/\r?\n/);
+  if (prefix === '') return lines;
+  const folder = prefix.replace(/[\\*?[]/g, '\\$&');
+  return lines.flatMap((line) => {
+    const [negation, pattern] = line.startsWith('!') ? ['!', line.slice(1)] : ['', line];
+    if (line.startsWith('#') || ['', '/'].includes(pattern.trimEnd())) return [];
+    // Only a slash before its end ties a pattern to the file's own folder.
+    const depth = pattern.trimEnd().slice(0, -1).includes('/') ? '' : '**/';
+    return `${negation}/${folder}${depth}${pattern.replace(/^\//, '')}`;
+  });
 }

@@ -25,6 +25,6 @@ test.runIf(process.platform === 'linux').each(['NFC', 'NFD'])(
     const name = 'ñ.txt'.normalize(form);
     writeFileSync(join(folder, name), 'text');
     listDecomposed();
-    expect(contentOf(folder, new Map())?.files.get(name)?.text).toBe('text');
+    expect(contentOf(folder, { readings: new Map(), gitSettings: new Map() })?.files.get(name)?.text).toBe('text');
   },
 );

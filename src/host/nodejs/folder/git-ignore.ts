@@ -1,58 +1,73 @@
-/** Finds the patterns that git would apply to a folder. It runs no git, which may not be installed. */
+/** Finds the patterns that git applies to a folder, and to the repositories below it. */
 import { existsSync, statSync } from 'node:fs';
-import { homedir } from 'node:os';
-import { dirname, join, resolve, sep } from 'node:path';
-import { ignoreRules, isIgnored } from '../../../platform/ignore-rules.ts';
+import { dirname, join, relative, sep } from 'node:path';
+import { ignoreTest } from '../../../platform/ignore-rules.ts';
 import { attempt } from '../attempt.ts';
-import { readText } from '../read-text.ts';
+import { textOfSmallFile } from '../read-text.ts';
+import { type GitSettings, gitSettingsOf } from './git-settings.ts';
+
+/** By the top folders of their repositories; undefined where git did not answer in time. */
+export type KnownSettings = Map<string, GitSettings | undefined>;
+
+/** Git will be asked again, except where that has taken too long. */
+export function forgetAnswers(known: KnownSettings): void {
+  for (const [top, settings] of known) if (settings) known.delete(top);
+}
 
 /**
- * @param inner  the subfolders that have a `.gitignore`, outer ones first
+ * A file is ignored if the folder's own repository ignores it, or a repository between the folder and the file.
+ * A folder that is in no repository counts as the top of one.
+ * @param paths  those of all files below the root, outer ones first
+ * @param known  git is not asked again for these; it gets the new ones
  * @returns a test for paths below the root
  */
-export function gitIgnoresIn(root: string, inner: readonly string[]): (path: string) => boolean {
-  const outer = foldersDownTo(root);
-  const [top = root] = outer;
-  const gitFolder = gitFolderOf(top);
-  const rules = [
-    ...rulesIn(excludesFile(gitFolder), existsSync(gitFolder) ? top : root),
-    ...rulesIn(join(gitFolder, 'info/exclude'), top),
-    ...[...outer, ...inner].flatMap((folder) => rulesIn(join(folder, '.gitignore'), folder)),
+export function gitIgnoresIn(root: string, paths: readonly string[], known: KnownSettings): (path: string) => boolean {
+  const outer = foldersFromRepositoryTo(root) ?? [root];
+  const inner = [...new Set(paths.flatMap(foldersOf))].map((folder) => join(root, folder));
+  const listed = new Set(paths.map((path) => join(root, path)));
+  const withPatterns = [...outer, ...inner.filter((folder) => listed.has(join(folder, '.gitignore')))];
+  const tests = [outer[0] ?? root, ...inner.filter(isRepository)].map((top) => {
+    if (!known.has(top)) known.set(top, gitSettingsOf(top));
+    return repositoryTest(top, known.get(top), withPatterns);
+  });
+  return (path) => tests.some((isIgnored) => isIgnored(join(root, path)));
+}
+
+/** @param folders  those that may have a `.gitignore` @returns a test for absolute paths */
+function repositoryTest(
+  top: string,
+  settings: GitSettings | undefined,
+  folders: readonly string[],
+): (path: string) => boolean {
+  const isInside = (path: string) => (path + sep).startsWith(join(top, sep));
+  // Any of its files may be ignored.
+  if (settings === undefined) return isInside;
+  const fromTop = (path: string) => relative(top, path).replaceAll(sep, '/');
+  const files = [
+    ...settings.patternFiles.map((file) => ({ prefix: '', text: textOfSmallFile(file) })),
+    ...folders.filter(isInside).map((folder) => ({
+      prefix: folder === top ? '' : `${fromTop(folder)}/`,
+      text: textOfSmallFile(join(folder, '.gitignore')),
+    })),
   ];
-  const prefix = prefixOf(root);
-  return (path) => isIgnored(prefix + path, rules);
+  const isIgnored = ignoreTest(files, settings.ignoresCase);
+  return (path) => isInside(path) && isIgnored(fromTop(path));
 }
 
-function rulesIn(file: string, folder: string) {
-  const text = textIn(file);
-  return text === '' ? [] : [ignoreRules(prefixOf(folder), text, process.platform !== 'linux')];
+/** @returns undefined if the folder is in no repository */
+function foldersFromRepositoryTo(folder: string): string[] | undefined {
+  if (isRepository(folder)) return [folder];
+  const above = dirname(folder) === folder ? undefined : foldersFromRepositoryTo(dirname(folder));
+  return above && [...above, folder];
 }
 
-/** From the top of the repository; outside of a repository, from that of the disk. */
-function foldersDownTo(folder: string): string[] {
-  const isTop = existsSync(join(folder, '.git')) || dirname(folder) === folder;
-  return isTop ? [folder] : [...foldersDownTo(dirname(folder)), folder];
+/** In a worktree or a submodule, `.git` is a file. */
+function isRepository(folder: string): boolean {
+  const path = join(folder, '.git');
+  return existsSync(path) && (existsSync(join(path, 'HEAD')) || attempt(() => statSync(path).isFile()) === true);
 }
 
-/** In a worktree or a submodule, `.git` is a file that names the folder. */
-function gitFolderOf(top: string): string {
-  const own = resolve(top, /^gitdir: (.*)/.exec(textIn(join(top, '.git')))?.[1] ?? '.git');
-  return resolve(own, textIn(join(own, 'commondir')).trim());
-}
-
-/** The user's patterns for all repositories: the setting `core.excludesFile`, or its default. */
-function excludesFile(gitFolder: string): string {
-  const folder = join(process.env['XDG_CONFIG_HOME'] || join(homedir(), '.config'), 'git');
-  const settings = [join(gitFolder, 'config'), join(homedir(), '.gitconfig'), join(folder, 'config')].map(textIn);
-  const named = /^[ \t]*excludesfile *= *"?([^"#;\n]*)/im.exec(settings.join('\n'))?.[1];
-  return named?.trim().replace(/^~/, homedir) ?? join(folder, 'ignore');
-}
-
-function prefixOf(folder: string): string {
-  return join(folder, sep).replaceAll(sep, '/');
-}
-
-/** Reading a pipe would never end. */
-function textIn(file: string): string {
-  return attempt(() => (statSync(file).isFile() ? readText(file) : '')) ?? '';
+/** `a/b/c` is in `a` and `a/b`. */
+function foldersOf(path: string): string[] {
+  return [...path.matchAll(/\//g)].map(({ index }) => path.slice(0, index));
 }

@@ -1,6 +1,6 @@
 /** Reads the folder of `--files`, within limits. It reads a file again only when it has changed. */
 import { existsSync, lstatSync, readdirSync, readFileSync, realpathSync, type Stats, statSync } from 'node:fs';
-import { dirname, join, relative, sep } from 'node:path';
+import { join, relative, sep } from 'node:path';
 import {
   type FolderContent,
   fileOfText,
@@ -16,16 +16,23 @@ import {
 import { isBinary, textOf } from '../../../sim/lib/bytes.ts';
 import { attempt } from '../attempt.ts';
 import { isSystemError } from '../system-error.ts';
-import { gitIgnoresIn } from './git-ignore.ts';
+import { forgetAnswers, gitIgnoresIn, type KnownSettings } from './git-ignore.ts';
 
 const LEFT_OUT: ReadonlySet<string> = new Set(['.git', 'node_modules', '.kube', '.ssh', REMOVED_FOLDER]);
 /** So many of a file's first bytes tell whether it is binary. */
 const SAMPLE_BYTES = 8_000;
 
-export interface Reading {
+interface Reading {
   /** Changes whenever the file does. */
   readonly stamp: string;
   readonly file: SharedFile | 'large';
+}
+
+/** What earlier readings of a folder have found. */
+export interface FolderMemory {
+  /** By path. */
+  readonly readings: Map<string, Reading>;
+  readonly gitSettings: KnownSettings;
 }
 
 interface Entry {
@@ -47,15 +54,17 @@ export function isTooLarge(bytes: Uint8Array): boolean {
   );
 }
 
-/** @param readings  earlier ones by path; it gets the new ones @returns undefined if the folder is too large */
-export function contentOf(root: string, readings: Map<string, Reading>): FolderContent | undefined {
+/** @returns undefined if the folder is too large */
+export function contentOf(root: string, { gitSettings, readings }: FolderMemory): FolderContent | undefined {
   const files = new Map<string, SharedFile>();
   const large: string[] = [];
   const unreadable: string[] = [];
   const entries = filesBelow(root, unreadable);
   if (entries === undefined) return undefined;
-  const inner = entries.filter(({ path }) => path.endsWith('/.gitignore')).map(({ path }) => dirname(join(root, path)));
-  const isIgnored = gitIgnoresIn(root, inner);
+  // The folder is read before every command, and starting git takes too long for that.
+  if (entries.some(({ path, status }) => readings.get(path)?.stamp !== stampOf(status))) forgetAnswers(gitSettings);
+  const paths = entries.map(({ path }) => path);
+  const isIgnored = gitIgnoresIn(root, paths, gitSettings);
   let bytes = 0;
   for (const entry of entries) {
     const { path, status, target } = entry;
@@ -126,10 +135,14 @@ function entryAt(root: string, path: string): Entry | undefined {
   return status.isFile() && !isLeftOut(target) ? { path, target, status } : undefined;
 }
 
+function stampOf({ ctimeMs, ino, mode, mtimeMs, size }: Stats): string {
+  return `${ino} ${size} ${mtimeMs} ${ctimeMs} ${mode}`;
+}
+
 function readingOf(root: string, { path, status, target }: Entry, isPrivate: boolean, before?: Reading): Reading {
-  const { ctimeMs, ino, mode, mtimeMs, size } = status;
-  const stamp = `${ino} ${size} ${mtimeMs} ${ctimeMs} ${mode} ${isPrivate}`;
-  if (before?.stamp === stamp) return before;
+  const { mode, size } = status;
+  const stamp = stampOf(status);
+  if (before?.stamp === stamp && (before.file === 'large' || before.file.isPrivate === isPrivate)) return before;
   if (size > MAX_FILE_BYTES) return { stamp, file: 'large' };
   const bytes = readFileSync(join(root, path));
   if (isTooLarge(bytes)) return { stamp, file: 'large' };

@@ -4,19 +4,19 @@ import { resolve } from 'node:path';
 import type { FolderProblem, SharedFolder } from '../../../platform/shared-folder.ts';
 import { createFolder } from '../save-file.ts';
 import { isSystemError } from '../system-error.ts';
-import { contentOf, type Reading } from './read-folder.ts';
+import { contentOf, type FolderMemory } from './read-folder.ts';
 import { setAside, writeInto } from './write-folder.ts';
 
 const CAUSES: Readonly<Record<string, FolderProblem['cause']>> = { ENOENT: 'missing', ENOTDIR: 'notFolder' };
 
 export function openSharedFolder(given: string): SharedFolder {
   const root = resolve(given);
-  const readings = new Map<string, Reading>();
+  const memory: FolderMemory = { readings: new Map(), gitSettings: new Map() };
   return {
     path: root,
     read() {
       try {
-        return contentOf(realpathSync(root), readings) ?? { cause: 'tooLarge', path: given };
+        return contentOf(realpathSync(root), memory) ?? { cause: 'tooLarge', path: given };
       } catch (error) {
         if (!isSystemError(error)) throw error;
         return { cause: CAUSES[error.code] ?? 'unreadable', path: given };

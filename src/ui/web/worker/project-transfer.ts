@@ -24,14 +24,14 @@ export async function takeDropped(
   { directory, files, id }: OpenProject,
   language: Language,
 ): Promise<string> {
-  const { ignoreRules, isIgnored } = await import('../../../platform/ignore-rules.ts');
+  const { ignoreTest } = await import('../../../platform/ignore-rules.ts');
   const all = dropped.map(([path, bytes]) => [path, textOf(bytes)] as const);
-  const rules = all
+  const ignoreFiles = all
     .filter(([path]) => /(^|\/)\.gitignore$/.test(path))
-    .map(([path, text]) => ignoreRules(path.replace(/\.gitignore$/, ''), text, true))
+    .map(([path, text]) => ({ prefix: path.replace(/\.gitignore$/, ''), text }))
     .sort((a, b) => a.prefix.length - b.prefix.length);
   const texts = all.filter(([path, text]) => isVisibleText(path, text));
-  const ignored = texts.map(([path]) => path).filter((path) => isIgnored(path, rules));
+  const ignored = texts.map(([path]) => path).filter(ignoreTest(ignoreFiles, true));
   const taken = new Map(
     texts
       .filter(([path]) => !ignored.includes(path))
