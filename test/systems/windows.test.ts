@@ -75,10 +75,10 @@ describe('the command of --run', () => {
   it.each([
     ['kill', 0],
     ['interrupt', 130],
-  ])('leaves no process and no home after: %s', async (wish, status) => {
+  ])('leaves no process, junction or copy after: %s', async (wish, status) => {
     const parent = parentOf(`node process-tree.mjs start ${wish}`);
     expect(await parent.ended).toBe(status);
     expect(parent.output()).toContain('trial, please');
-    expect(JSON.parse(await outputOf(cmd('node process-tree.mjs check')))).toEqual({ running: [], hasHome: false });
+    expect(JSON.parse(await outputOf(cmd('node process-tree.mjs check')))).toEqual({ running: [], inHome: [] });
   });
 });

@@ -1,12 +1,18 @@
 /** The environment of the learner's program: the user's own, but every default of a Kubernetes client leads to the trial's cluster. */
 
 import { readFileSync } from 'node:fs';
-import { devNull, homedir } from 'node:os';
-import { delimiter, isAbsolute, join } from 'node:path';
+import { join } from 'node:path';
 import { attempt } from '../nodejs/attempt.ts';
-import { TEMPORARY_FILES } from './temporary-home.ts';
+import { type OwnKubeconfigs, realPathOf } from './own-kubeconfigs.ts';
+import { startUpVariables } from './start-up-files.ts';
+import { type Environment, homeOf, isWindows } from './user-environment.ts';
 
-export type Environment = Readonly<Record<string, string | undefined>>;
+export interface ChildPaths {
+  readonly home: string;
+  readonly temporaryFolder: string;
+  /** The trial's. */
+  readonly kubeconfig: string;
+}
 
 /** Variables that give a client a server, a context, a namespace or credentials. */
 const CLUSTER_VARIABLE =
@@ -14,34 +20,23 @@ const CLUSTER_VARIABLE =
 /** Version 35 of Python's client ignores NO_PROXY, and would ask the proxy for 127.0.0.1. */
 const PROXY_VARIABLE = /^HTTPS?_PROXY$/i;
 
-const isWindows = () => process.platform === 'win32';
-
-export function homeOf(environment: Environment): string {
-  return environment[isWindows() ? 'USERPROFILE' : 'HOME'] || homedir();
-}
-
-/** @returns the user's own kubeconfig or its folder, if the line names it. Their shell puts it there for `"$KUBECONFIG"` in double quotes */
-export function ownKubeconfigIn(line: string, user: Environment): string | undefined {
-  const paths = [...(user['KUBECONFIG']?.split(delimiter) ?? []), join(homeOf(user), '.kube')];
-  const words = line.split(/[\s="':;]/).filter(Boolean);
-  return paths.find((path) => path !== devNull && (isAbsolute(path) ? line.includes(path) : words.includes(path)));
-}
-
-/** @param home  the temporary home */
-export function childEnvironment(user: Environment, home: string, kubeconfig: string): Environment {
+export function childEnvironment(user: Environment, paths: ChildPaths, own: OwnKubeconfigs): Environment {
+  const { home, kubeconfig, temporaryFolder: temporary } = paths;
+  const withoutOwn = (value = '') => (own.files.has(realPathOf(value) ?? '') ? kubeconfig : value);
   const kept: Environment = Object.fromEntries(
     Object.entries(user)
       .filter(([name, value]) => value !== undefined && !CLUSTER_VARIABLE.test(name) && !PROXY_VARIABLE.test(name))
       // Windows ignores the case of a name.
-      .map(([name, value]) => [isWindows() ? name.toUpperCase() : name, value]),
+      .map(([name, value]) => [isWindows() ? name.toUpperCase() : name, withoutOwn(value)]),
   );
-  const temporary = join(home, TEMPORARY_FILES);
   const noProxy = withLoopback([kept['NO_PROXY'], kept['no_proxy']]);
   return {
     ...toolFolders(kept),
     // Into a pipe, Python on Windows would write in the system's code page.
     PYTHONIOENCODING: 'utf-8',
     ...kept,
+    ...startUpVariables(kept, home),
+    ...(kept['XDG_CONFIG_HOME'] === join(homeOf(user), '.config') && { XDG_CONFIG_HOME: join(home, '.config') }),
     KUBECONFIG: kubeconfig,
     HOME: home,
     USERPROFILE: home,
@@ -63,8 +58,8 @@ function withLoopback(lists: readonly (string | undefined)[]): string {
 }
 
 /**
- * The default folders of tools that record absolute paths. Through the links of a temporary home, Go and Cargo would compile every dependency
- * again at each start, and uv would make a virtual environment that points into a deleted folder.
+ * The default folders of tools whose caches depend on absolute paths. Through the links of the program's home, Go and Cargo would compile
+ * every dependency again, although the learner has built the program beforehand.
  */
 function toolFolders(user: Environment): Environment {
   const realHome = homeOf(user);

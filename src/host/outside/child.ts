@@ -1,15 +1,15 @@
-/** Runs the learner's command line as a real process, with a temporary home, and leaves nothing behind. */
-import { accessSync } from 'node:fs';
+/** Runs the learner's command line as a real process, with a home of its own, and leaves no process behind. */
+import { accessSync, readFileSync } from 'node:fs';
 import { constants } from 'node:os';
 import { endingSignals } from '../nodejs/device.ts';
-import { childEnvironment, type Environment, homeOf } from './child-environment.ts';
 import { startPosixTree } from './posix-tree.ts';
 import type { ProcessTree } from './process-tree.ts';
-import { createHome, removeHome } from './temporary-home.ts';
+import { openSurroundings, type Surroundings } from './surroundings.ts';
+import type { Environment } from './user-environment.ts';
 import { startWindowsTree } from './windows-tree.ts';
 
 export interface ChildOptions {
-  /** Runs through the system's shell, without standard input. */
+  /** Runs through a shell, without standard input. */
   readonly line: string;
   readonly folder: string;
   /** The path of the trial's kubeconfig. */
@@ -18,10 +18,12 @@ export interface ChildOptions {
   onOutput(piece: string, isError: boolean): void;
   /** Called once, after the last output, and never after `kill`. 126: it cannot be started; 127: it is missing; 128 + n: signal n ended it. */
   onExit(status: number): void;
+  /** Called once after the program has ended, also after `kill`, with the names of what is left in its home. */
+  onLeftFiles(home: string, names: readonly string[]): void;
 }
 
 export interface Child {
-  /** Kills the program and all that it started, and removes its home. */
+  /** Kills the program and all that it started, and removes its temporary files. */
   kill(): void;
 }
 
@@ -34,7 +36,7 @@ const LAST_OUTPUT_MS = 1000;
 /** Never throws, and calls no listener before it returns. */
 export function startChild(options: ChildOptions): Child {
   const { line, folder, kubeconfig } = options;
-  let home: string | undefined;
+  let surroundings: Surroundings | undefined;
   let tree: ProcessTree | undefined;
   let isOver = false;
   let isClean = false;
@@ -44,7 +46,7 @@ export function startChild(options: ChildOptions): Child {
     isClean = true;
     process.off('exit', cleanUp);
     tree?.kill();
-    if (home !== undefined) removeHome(home);
+    if (surroundings) options.onLeftFiles(surroundings.home, surroundings.close());
   }
   function kill(): void {
     isOver = true;
@@ -70,10 +72,10 @@ export function startChild(options: ChildOptions): Child {
   try {
     // Node would report a missing folder as a missing shell.
     accessSync(folder);
-    home = createHome(homeOf(options.environment), kubeconfig);
-    const environment = childEnvironment(options.environment, home, kubeconfig);
+    surroundings = openSurroundings(options.environment, { path: kubeconfig, text: readFileSync(kubeconfig, 'utf8') });
+    const { environment, temporaryFolder } = surroundings;
     const startTree = process.platform === 'win32' ? startWindowsTree : startPosixTree;
-    tree = startTree({ line, folder, environment, home, kubeconfig });
+    tree = startTree({ line, folder, environment, temporaryFolder, kubeconfig });
     const { shell } = tree;
     shell.on('error', fail);
     shell.stdout?.setEncoding('utf8').on('data', (piece: string) => print(piece, false));

@@ -6,7 +6,7 @@ import { openEndpoint } from '../library/endpoint.lazy.ts';
 import { NO_CALL, replyWith } from '../serve/last-events.ts';
 import type { ClientRequest, LiveWorld } from '../serve/live-world.ts';
 import { type ChildOptions, startChild } from './child.ts';
-import type { Environment } from './child-environment.ts';
+import type { Environment } from './user-environment.ts';
 
 export interface CommandSettings {
   readonly line: string;
@@ -15,6 +15,9 @@ export interface CommandSettings {
   readonly speed: number;
   readonly environment: Environment;
 }
+
+/** What all starts of a command share. */
+export type StartSettings = CommandSettings & Pick<ChildOptions, 'onLeftFiles'>;
 
 export interface ChildListeners extends Pick<ChildOptions, 'onOutput' | 'onExit'> {
   /** @returns undefined if the request is to be dropped */
@@ -28,7 +31,7 @@ export interface ConnectedChild {
 }
 
 /** @throws if no port can be opened, or no kubeconfig written */
-export function startConnected(world: World, settings: CommandSettings, listeners: ChildListeners): ConnectedChild {
+export function startConnected(world: World, settings: StartSettings, listeners: ChildListeners): ConnectedChild {
   const calls = createClientCalls(world, () => {});
   const open = new Map<CallId | string, SentRequest>();
 

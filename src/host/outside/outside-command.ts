@@ -17,10 +17,18 @@ export function outsideCommand(settings: CommandSettings): OutsideCommand {
     const text = found?.isFile() && found.size <= MAX_FILE_BYTES ? nodeFiles.read(path) : undefined;
     return text === undefined ? [] : [[name, text]];
   };
+  const left = new Map<string, ReadonlySet<string>>();
+  const onLeftFiles = (home: string, names: readonly string[]) => {
+    if (names.length > 0) left.set(home, new Set([...(left.get(home) ?? []), ...names]));
+  };
   return {
     line,
     folder,
     read: (names) => Object.fromEntries(names.flatMap(entryOf)),
-    join: (world, signal) => new TrialClock(world, settings, signal),
+    join(world, signal) {
+      left.clear();
+      return new TrialClock(world, { ...settings, onLeftFiles }, signal);
+    },
+    leftFiles: () => [...left].map(([home, names]) => ({ home, names: [...names] })),
   };
 }

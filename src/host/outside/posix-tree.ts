@@ -4,6 +4,7 @@
  */
 import { spawn, spawnSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
+import { findProgram } from '../nodejs/find-program.ts';
 import { killProcess, type ProcessTree, type TreeOptions } from './process-tree.ts';
 
 const SHELL = '/bin/sh';
@@ -23,7 +24,7 @@ for attempt in 1 2 3 4 5; do
   kill -s KILL $marked
 done`;
 
-/** Its input ends when this process dies, even by SIGKILL. $3 is the temporary home, whose links `rm` does not follow; $4 is the kubeconfig. */
+/** Its input ends when this process dies, even by SIGKILL. $3 is the folder for temporary files; $4 is the kubeconfig. */
 const WATCHDOG = `
 read -r nothing
 ${KILL_TREE}
@@ -31,13 +32,16 @@ rm -rf -- "$3"
 rm -f -- "$4"
 rmdir -- "$(dirname -- "$4")"`;
 
-export function startPosixTree({ line, folder, environment, home, kubeconfig }: TreeOptions): ProcessTree {
+export function startPosixTree({ line, folder, environment, temporaryFolder, kubeconfig }: TreeOptions): ProcessTree {
   const mark = randomUUID();
   const env = { ...environment, [MARK]: mark };
-  const shell = spawn(line, { shell: SHELL, cwd: folder, env, detached: true, stdio: ['ignore', 'pipe', 'pipe'] });
+  // The usual lines, such as `source .venv/bin/activate`, are written for bash. Below sshd, it would read .bashrc without --norc.
+  const bash = findProgram('bash', environment['PATH']);
+  const args = [...(bash ? ['--norc'] : []), '-c', line];
+  const shell = spawn(bash ?? SHELL, args, { cwd: folder, env, detached: true, stdio: ['ignore', 'pipe', 'pipe'] });
   const group = shell.pid;
   if (group === undefined) return { shell, kill() {} };
-  const words = ['sh', String(group), mark, home, kubeconfig];
+  const words = ['sh', String(group), mark, temporaryFolder, kubeconfig];
   const watchdog = spawn(SHELL, ['-c', WATCHDOG, ...words], { detached: true, stdio: ['pipe', 'ignore', 'ignore'] });
   // The program can run without a watchdog.
   watchdog.on('error', () => {});

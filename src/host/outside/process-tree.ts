@@ -2,14 +2,13 @@
 
 import type { ChildProcess } from 'node:child_process';
 import { attempt } from '../nodejs/attempt.ts';
-import type { Environment } from './child-environment.ts';
+import type { Environment } from './user-environment.ts';
 
 export interface TreeOptions {
   readonly line: string;
   readonly folder: string;
   readonly environment: Environment;
-  /** The temporary home. */
-  readonly home: string;
+  readonly temporaryFolder: string;
   readonly kubeconfig: string;
 }
 

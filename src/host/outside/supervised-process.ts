@@ -17,7 +17,7 @@ import {
 } from '../../shell/laptop/background/supervised.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import { realNowMs } from '../nodejs/real-time.ts';
-import { type CommandSettings, type ConnectedChild, startConnected } from './connected-child.ts';
+import { type ConnectedChild, type StartSettings, startConnected } from './connected-child.ts';
 
 const NEVER = Number.MAX_SAFE_INTEGER;
 const MAX_NAME_LENGTH = 40;
@@ -41,7 +41,7 @@ export class SupervisedProcess implements Supervised {
   readonly isStarting = false;
   pausesBefore: string | undefined;
   readonly #world: World;
-  readonly #settings: CommandSettings;
+  readonly #settings: StartSettings;
   readonly #logs: ProgramLogs;
   readonly #onRequest: () => void;
   /** Its name in the logs. */
@@ -52,7 +52,7 @@ export class SupervisedProcess implements Supervised {
   #writesLeft = NEVER;
 
   /** It starts at its first `exchange`. @param name  the script in whose place it runs */
-  constructor(world: World, settings: CommandSettings, name: string, logs: ProgramLogs, onRequest: () => void) {
+  constructor(world: World, settings: StartSettings, name: string, logs: ProgramLogs, onRequest: () => void) {
     this.name = name;
     this.#world = world;
     this.#settings = settings;

@@ -7,7 +7,7 @@ import { nextTurn } from '../../platform/next-turn.ts';
 import type { ProgramLogs, Supervised } from '../../shell/laptop/background/supervised.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import { realNowMs, realSleep } from '../nodejs/real-time.ts';
-import type { CommandSettings } from './connected-child.ts';
+import type { StartSettings } from './connected-child.ts';
 import { SupervisedProcess } from './supervised-process.ts';
 
 const STEP_MS = 50;
@@ -16,7 +16,7 @@ const LEAD_MS = 100;
 
 export class TrialClock implements OutsideClock {
   readonly #world: World;
-  readonly #settings: CommandSettings;
+  readonly #settings: StartSettings;
   readonly #signal: AbortSignal;
   readonly #processes: SupervisedProcess[] = [];
   /** The cluster's time at the last exchange, and the real time at which that ended. */
@@ -25,7 +25,7 @@ export class TrialClock implements OutsideClock {
   #catchingUp: Promise<void> | undefined;
   #endRest = () => {};
 
-  constructor(world: World, settings: CommandSettings, signal: AbortSignal) {
+  constructor(world: World, settings: StartSettings, signal: AbortSignal) {
     this.#world = world;
     this.#settings = settings;
     this.#signal = signal;

@@ -18,6 +18,14 @@ export interface OutsideCommand {
   read(names: readonly string[]): ProjectFiles;
   /** Prepares one trial. The signal ends all its processes. */
   join(world: World, signal: AbortSignal): OutsideClock;
+  /** What the program had in its homes whenever it ended during the last trial. */
+  leftFiles(): LeftFiles[];
+}
+
+/** Files and folders that a program has made in its home. They are kept, so they can change the result of a later trial. */
+export interface LeftFiles {
+  readonly home: string;
+  readonly names: readonly string[];
 }
 
 /** Keeps a trial's cluster in step with the real time of its processes. */

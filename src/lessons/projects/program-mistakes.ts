@@ -50,8 +50,10 @@ export function stopReasonOf(entry: ScriptLogEntry): LocalizedText | undefined {
 
 function unconnected(command: string, status: number | undefined): LocalizedText {
   return said((words) => {
-    if (status === undefined) return words.neverConnected(command, CONNECT_SECONDS);
     if (status === NOT_FOUND) return words.commandNotFound(command);
-    return status === NOT_EXECUTABLE ? words.notExecutable(command) : words.endedEarly(command, status);
+    if (status === NOT_EXECUTABLE) return words.notExecutable(command);
+    const verdict =
+      status === undefined ? words.neverConnected(command, CONNECT_SECONDS) : words.endedEarly(command, status);
+    return `${verdict} ${words.otherCluster}`;
   });
 }

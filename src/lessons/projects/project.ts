@@ -1,4 +1,5 @@
 /** A project: a lesson whose stages share the learner's files. Trials judge what these files do in a fresh cluster, and never read their text. */
+
 import type { ScriptLog, ScriptLogEntry } from '../../shell/laptop/background/script-log.ts';
 import type { ScriptState } from '../../shell/laptop/background/supervised.ts';
 import type { Gateway } from '../../shell/laptop/gateway.ts';
@@ -7,6 +8,7 @@ import type { Goal, Hint } from '../task/goal.ts';
 import type { TaskWorld } from '../task/task.ts';
 import type { Choices } from '../task/values.ts';
 import type { LocalizedText } from '../texts/localized-text.ts';
+import type { LeftFiles } from './outside-command.ts';
 
 /** Texts by their paths below the laptop's home, such as `cafe.yaml` or `db/claim.yaml`. */
 export type ProjectFiles = Readonly<Record<string, string>>;
@@ -164,6 +166,8 @@ export interface StageResult {
   /** The output of the learner's programs in that cluster. */
   readonly log?: readonly ScriptLogEntry[] | undefined;
   readonly copies?: readonly ProgramCopy[] | undefined;
+  /** Only with a command. */
+  readonly leftFiles?: readonly LeftFiles[] | undefined;
 }
 
 /** What a try reports while it runs. */

@@ -78,7 +78,7 @@ export async function* tryStages(
     } finally {
       story.end();
     }
-    yield { kind: 'result', result };
+    yield { kind: 'result', result: command ? { ...result, leftFiles: command.leftFiles() } : result };
   }
 }
 

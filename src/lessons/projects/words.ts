@@ -1,5 +1,8 @@
 /** What a failed trial says. The texts of kubectl and of the cluster stay in English, as on a real cluster. */
+import { nameList } from '../../shell/laptop/home/name-list.ts';
 import { localizer } from '../goals/findings.ts';
+
+const MAX_NAMED_FILES = 8;
 
 const english = {
   starting: 'A fresh cluster gets your files',
@@ -70,6 +73,9 @@ const english = {
     `"${command}" ended with status ${status} before its first request: ${status === 0 ? 'it must connect to the cluster in $KUBECONFIG' : 'look for the error in its output'}.`,
   neverConnected: (command: string, seconds: number) =>
     `"${command}" sent no request in ${seconds} s: make it connect to the cluster in $KUBECONFIG, and build it first if that takes long.`,
+  otherCluster: 'It may have used another cluster: make sure that it names no kubeconfig or server of its own.',
+  leftFiles: (names: readonly string[], home: string) =>
+    `Your program has left ${nameList(names, 'en', MAX_NAMED_FILES)} in its home, ${home}. What is there can change later trials; delete what it should not keep.`,
   silent: (file: string, seconds: number) =>
     `${file} has sent no request for ${seconds} s and has no open watch: look for the line where it hangs or sleeps.`,
   onlyWatches: (file: string, seconds: number) =>
@@ -155,6 +161,9 @@ const spanish: typeof english = {
     `"${command}" terminó con el estado ${status} antes de su primera petición: ${status === 0 ? 'debe conectarse al clúster de $KUBECONFIG' : 'busca el error en su salida'}.`,
   neverConnected: (command, seconds) =>
     `"${command}" no envió ninguna petición en ${seconds} s: haz que se conecte al clúster de $KUBECONFIG, y compílalo antes si eso tarda.`,
+  otherCluster: 'Puede que haya usado otro clúster: comprueba que no indique un kubeconfig o un servidor propio.',
+  leftFiles: (names, home) =>
+    `Tu programa dejó ${nameList(names, 'es', MAX_NAMED_FILES)} en su carpeta personal, ${home}. Lo que haya ahí puede cambiar las pruebas siguientes; borra lo que no deba conservar.`,
   silent: (file, seconds) =>
     `${file} lleva ${seconds} s sin enviar peticiones y no tiene ningún watch abierto: busca la línea en la que se queda colgado o dormido.`,
   onlyWatches: (file, seconds) =>

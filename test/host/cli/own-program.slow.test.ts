@@ -24,6 +24,7 @@ import { tryStages } from '../../../src/lessons/projects/try-stages.ts';
 import { lessonAssets } from '../../../src/lessons/start/build-output.ts';
 import { MAX_ENTRIES } from '../../../src/platform/shared-folder.ts';
 import { findPython } from '../../support/tools.ts';
+import { ownEnvironment } from '../outside/children.ts';
 
 const root = join(import.meta.dirname, '../../..');
 const python = findPython();
@@ -51,7 +52,7 @@ async function run(words: readonly string[], isTTY = false, environment = {}) {
   const files = { ...nodeFiles, lessonSources: undefined, asset: (name: string) => assets[name] };
   const status = await runWords(words, {
     platform: { ...createNodePlatform({}), files },
-    environment: { PATH: process.env['PATH'], ...environment },
+    environment: { PATH: process.env['PATH'], XDG_STATE_HOME: folderWith(), ...environment },
     stdin: { isTTY: false },
     stdout: { isTTY, write: (text) => (result.out += text) },
     stderr: { write: (text) => (result.errors += text) },
@@ -87,7 +88,7 @@ for (const language of ['python', 'javascript'])
       line: await start(id, language, folder),
       folder,
       speed: 1,
-      environment: process.env,
+      environment: ownEnvironment(),
     });
     const options = {
       stages: [lesson.project!.stages[0]!.id],
@@ -175,4 +176,16 @@ test.each([
 ])("a command with %s runs only if that is not the user's kubeconfig", async (words, environment, expected) => {
   const { errors, status } = await run(['try', 'my-scheduler', '--run', `echo ${words}`], false, environment);
   expect([status, errors.includes('single quotes')]).toEqual([expected, expected === 2]);
+});
+
+test('the verdict names what the program has left in its home', async () => {
+  const environment = { HOME: folderWith(), XDG_STATE_HOME: folderWith() };
+  const tried = (...words: string[]) => run(['try', 'my-scheduler', '--run', ...words], false, environment);
+  const { out } = await tried('echo hello > ~/sched.log');
+  const [, home = ''] = /has left sched\.log in its home, (.*)\. What/.exec(out) ?? [];
+  const [first] = JSON.parse((await tried('cat ~/sched.log', '--json')).out).stages;
+  expect(first).toMatchObject({
+    leftFiles: [join(home, 'sched.log')],
+    log: expect.arrayContaining([expect.stringContaining('hello')]),
+  });
 });

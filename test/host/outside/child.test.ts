@@ -1,9 +1,10 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { chmodSync, existsSync, readdirSync, realpathSync } from 'node:fs';
+import { existsSync, readdirSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { childEnvironment } from '../../../src/host/outside/child-environment.ts';
+import { ownKubeconfigs } from '../../../src/host/outside/own-kubeconfigs.ts';
 import { treeIn } from '../../../src/host/outside/windows-tree.ts';
 import { folderWith, textsIn } from '../../support/folders.ts';
 import { bundleParent } from './bundle-parent.ts';
@@ -27,6 +28,11 @@ describe('a child', () => {
     expect(seen).toEqual({ stdout: long, stderr: `${folder}\n`, statuses: [3] });
   });
 
+  it('runs in bash, which has the command that activates a virtual environment', async () => {
+    const folder = folderWith({ '.venv/bin/activate': 'export VIRTUAL_ENV=on' });
+    expect((await start('source .venv/bin/activate && printenv VIRTUAL_ENV', { folder }).ended).stdout).toBe('on\n');
+  });
+
   it.each([
     ['no-such-program', {}, 127],
     ['./text', { folder: folderWith({ text: '' }) }, 126],
@@ -40,22 +46,13 @@ describe('a child', () => {
   });
 });
 
-describe('the temporary home', () => {
-  it('has all of the real one but .kube, and is removed without touching it', async () => {
-    const HOME = folderWith(HOME_FILES);
-    chmodSync(join(HOME, 'bin/program'), 0o755);
-    const litter = 'mkdir ~/new; ln -s ~/bin/ ~/new/link; chmod 500 ~/new; echo changed > ~/.kube/config';
-    const line = `~/bin/program; cat ~/.npmrc ~/.kube/config; ${litter}; echo ~ >&2; mktemp "$TMPDIR/XXXXXX" >&2`;
-    const { stdout, stderr } = await start(line, { environment: { HOME } }).ended;
-    expect(stdout).toBe('mine\nsettings\ntrial\n');
-    expect(stderr.trim().split('\n').map(existsSync)).toEqual([false, false]);
-    expect(textsIn(HOME)).toEqual(HOME_FILES);
-  });
-});
-
 describe('the environment', () => {
   const environmentOf = (user: Record<string, string>) =>
-    childEnvironment({ HOME: '/real', ...user }, '/new', '/trial');
+    childEnvironment(
+      { HOME: '/real', ...user },
+      { home: '/new', temporaryFolder: '/temporary', kubeconfig: '/trial' },
+      ownKubeconfigs({ HOME: '/real' }),
+    );
 
   it('has no variable that names another cluster', () => {
     const names = [
@@ -114,7 +111,7 @@ describe('no process is left', () => {
     ['SIGKILL', null],
     ['crash', 1],
   ] as const)('after a %s of ours', async (end, status) => {
-    const env = { PATH, HOME: folderWith(HOME_FILES), TMPDIR: folderWith() };
+    const env = { PATH, HOME: folderWith(HOME_FILES), TMPDIR: folderWith(), XDG_STATE_HOME: folderWith() };
     const keys = folderWith({ kubeconfig: '' });
     const parent = spawn(
       process.execPath,

@@ -9,8 +9,12 @@ import { folderWith } from '../../support/folders.ts';
 export const PATH = `${dirname(process.execPath)}:${process.env['PATH']}`;
 export const patiently = { timeout: 60_000, interval: 20 };
 
+/** This machine's environment, with a state folder of its own for the program's homes. */
+export const ownEnvironment = () => ({ ...process.env, XDG_STATE_HOME: folderWith() });
+
 export function start(line: string, options: Partial<ChildOptions> = {}) {
   const seen = { stdout: '', stderr: '', statuses: [] as number[] };
+  const left = { home: '', names: [] as readonly string[] };
   let onEnd = () => {};
   const ended = new Promise<typeof seen>((resolve) => {
     onEnd = () => resolve(structuredClone(seen));
@@ -20,17 +24,18 @@ export function start(line: string, options: Partial<ChildOptions> = {}) {
     folder: folderWith(),
     kubeconfig: join(folderWith({ kubeconfig: 'trial\n' }), 'kubeconfig'),
     ...options,
-    environment: { PATH, HOME: folderWith(), ...options.environment },
+    environment: { PATH, HOME: folderWith(), XDG_STATE_HOME: folderWith(), ...options.environment },
     onOutput(piece, isError) {
       seen[isError ? 'stderr' : 'stdout'] += piece;
     },
+    onLeftFiles: (home, names) => Object.assign(left, { home, names }),
     onExit(status) {
       seen.statuses.push(status);
       onEnd();
     },
   });
   onTestFinished(kill);
-  return { seen, ended, kill };
+  return { seen, left, ended, kill };
 }
 
 /** A zombie does not count, because in a container nobody may collect it. */

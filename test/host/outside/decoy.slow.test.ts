@@ -102,7 +102,7 @@ it.skipIf(!python)("Python finds the user's packages, and prints at once", async
   await expect.poll(() => seen.stdout, patiently).toBe('found\n');
 });
 
-it.skipIf(!hasJava())("Java's user.home is the temporary home", async () => {
+it.skipIf(!hasJava())("Java's user.home is the program's home", async () => {
   const { stdout, stderr } = await start('echo ~; java -XshowSettings:properties -version').ended;
   expect(stderr).toContain(`user.home = ${stdout}`);
 });

@@ -13,6 +13,7 @@ it("try --run gives ~/.kube/config the trial's cluster, and Ctrl-C leaves no pro
     PATH,
     HOME: folderWith({ '.kube/config': 'real' }),
     TMPDIR: folderWith(),
+    XDG_STATE_HOME: folderWith(),
     K8SD_NO_CACHE: '1',
     K8SD_TRUST_DIST: '1',
   };
@@ -30,5 +31,6 @@ it("try --run gives ~/.kube/config the trial's cluster, and Ctrl-C leaves no pro
   expect(await closed).toEqual([130, null]);
   await expect.poll(() => ids().filter(isRunning), patiently).toEqual([]);
   expect(ourFolders()).toEqual([]);
+  expect(Object.values(textsIn(env.XDG_STATE_HOME)).join()).not.toContain('client-key');
   expect(textsIn(env.HOME)['.kube/config']).toBe('real');
 });

@@ -13,5 +13,6 @@ const child = startChild({
     if (piece.includes('please interrupt')) process.emit('SIGINT', 'SIGINT');
     if (piece.includes('please crash')) throw new Error('crashed');
   },
+  onLeftFiles() {},
   onExit: (status) => console.log(`status ${status}`),
 });

@@ -4,10 +4,11 @@
  */
 import { tmpdir } from 'node:os';
 import { describe, test } from 'vitest';
-import { findProgram } from '../../../src/host/dev/bench/real-servers.ts';
+import { findProgram } from '../../../src/host/nodejs/find-program.ts';
 import { outsideCommand } from '../../../src/host/outside/outside-command.ts';
 import { tryStages } from '../../../src/lessons/projects/try-stages.ts';
 import { lessons } from '../../lessons/all-lessons.ts';
+import { ownEnvironment } from './children.ts';
 
 const FLAGS = '--kubeconfig "$KUBECONFIG" --leader-elect=false --secure-port=0';
 
@@ -20,7 +21,7 @@ describe.concurrent.each([
     line: `${program} ${FLAGS} ${flags}`,
     folder: tmpdir(),
     speed: 1,
-    environment: process.env,
+    environment: ownEnvironment(),
   });
 
   test.skipIf(!findProgram(program)).for(lesson.project!.stages)(

@@ -5,12 +5,13 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { outsideCommand } from '../../../src/host/outside/outside-command.ts';
 import { FAIL, played, printedIn, timesOf } from '../../lessons/projects/made-up-trial.ts';
+import { ownEnvironment } from './children.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'k8sd-trials-'));
 afterAll(() => rmSync(root, { recursive: true }));
 
 const commandOf = (line: string, folder = root) => ({
-  command: outsideCommand({ line, folder, speed: 1, environment: process.env }),
+  command: outsideCommand({ line, folder, speed: 1, environment: ownEnvironment() }),
 });
 
 function program(code: string) {
@@ -24,8 +25,11 @@ describe.concurrent('a real process', () => {
   test.each([
     ['no-such-program', /^The program of "no-such-program" was not found/],
     ['/', /^"\/" cannot be executed/],
-    ['node -e "throw Error(1)"', /ended with status 1 before its first request.*\nLast error of .*: Error: 1$/],
-    ['sleep 999', /^"sleep 999" sent no request in 30 s/],
+    [
+      'node -e "throw Error(1)"',
+      /ended with status 1 before its first request.* may have used another cluster.*\nLast error of .*: Error: 1$/,
+    ],
+    ['sleep 999', /^"sleep 999" sent no request in 30 s.* may have used another cluster/],
     ['yes', /^yes was stopped, because it floods its output/],
   ])('%s gets a sentence', async (line, sentence) => {
     expect((await played(commandOf(line), { waitSeconds: 5 })).detail.en).toMatch(sentence);

@@ -1,6 +1,6 @@
 // Runs in Wine. `start WISH` starts a grandchild, notes both ids and the home, and prints the wish. `check` prints what is left of them.
 import { spawn } from 'node:child_process';
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 
 const [action, wish] = process.argv.slice(2);
@@ -11,7 +11,7 @@ if (action === 'start') {
   console.log(`${readFileSync(`${homedir()}/.kube/config`)}, please ${wish}`);
 } else {
   const { ids, home } = JSON.parse(readFileSync('tree.json', 'utf8'));
-  console.log(JSON.stringify({ running: ids.filter(isRunning), hasHome: existsSync(home) }));
+  console.log(JSON.stringify({ running: ids.filter(isRunning), inHome: readdirSync(home) }));
 }
 
 function isRunning(id) {

@@ -8,7 +8,6 @@ import { InputError } from '../../../platform/input-error.ts';
 import { describeFolderProblem } from '../../../platform/shared-folder.ts';
 import type { Language } from '../../../ui/tutor/text/language.ts';
 import { TRY_TEXT } from '../../../ui/tutor/text/try.ts';
-import { ownKubeconfigIn } from '../../outside/child-environment.ts';
 import { type CommandContext, exitStatus } from '../command.ts';
 import type { Parsed } from '../flags.ts';
 import { wholeNumber } from '../numbers.ts';
@@ -38,13 +37,14 @@ export async function commandOf(request: ProjectRequest): Promise<OutsideCommand
   const line = values.get('run')?.trim() ?? '';
   // After `--run --json`, the next flag has become the value.
   if (line === '' || line.startsWith('-')) throw misuse(words.noCommand);
-  const kubeconfig = ownKubeconfigIn(line, context.environment);
-  if (kubeconfig !== undefined) throw misuse(words.ownKubeconfig(kubeconfig));
   const speed = wholeNumber(values.get('speed') ?? '1', 1, 1_000);
   if (speed === undefined) throw misuse(words.wrongSpeed);
   const problem = folderProblem(values.get('files') ?? '.');
   if (problem) throw misuse(describeFolderProblem(problem, language));
   const folder = folderToRunIn(values.get('files'), lesson.id, line);
+  const { ownKubeconfigIn } = await import('../../outside/surroundings.ts');
+  const kubeconfig = ownKubeconfigIn(line, folder, context.environment);
+  if (kubeconfig !== undefined) throw misuse(words.ownKubeconfig(kubeconfig));
   const { outsideCommand } = await import('../../outside/outside-command.ts');
   return outsideCommand({ line, folder, speed, environment: context.environment });
 }

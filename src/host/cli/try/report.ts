@@ -1,7 +1,9 @@
 /** What `try` prints: a verdict on each stage and what to do next, or one JSON document. */
 
+import { join } from 'node:path';
 import type { Lesson, WrittenLesson } from '../../../lessons/lesson.ts';
 import { effortText } from '../../../lessons/projects/effort.ts';
+import { leftFilesTexts } from '../../../lessons/projects/left-files.ts';
 import { takesCommand } from '../../../lessons/projects/outside-command.ts';
 import type { Project, Stage, StageResult } from '../../../lessons/projects/project.ts';
 import { wrap } from '../../../ui/tutor/line.ts';
@@ -37,10 +39,13 @@ export function numberOf({ project }: Report, id: string): number {
 /** Call it before the result is added to the report. */
 export function verdictText(report: Report, stage: Stage, result: StageResult): string {
   const { language, project, results } = report;
-  if (result.ok) return stageText(report, '✓', stage, effortText(project, stage, result)?.[language] ?? '');
+  const left = leftFilesTexts(result, results).map((text) => text[language]);
+  const verdict = (mark: string, detail = '') =>
+    stageText(report, mark, stage, [detail, ...left].filter(Boolean).join('\n'));
+  if (result.ok) return verdict('✓', effortText(project, stage, result)?.[language]);
   // A mistake in a file fails every trial in the same way, and is printed once.
   const isRepeated = result.detail[language] === results.at(-1)?.detail[language];
-  return stageText(report, '✗', stage, isRepeated ? '' : result.detail[language]);
+  return verdict('✗', isRepeated ? '' : result.detail[language]);
 }
 
 /** What follows the last verdict. */
@@ -68,6 +73,7 @@ export function jsonText(report: Report): string {
       log: logLines(result?.log ?? [], language),
       requests: result?.effort?.requests,
       seconds: result?.effort?.seconds,
+      leftFiles: result?.leftFiles?.flatMap(({ home, names }) => names.map((name) => join(home, name))),
     };
   });
   return `${JSON.stringify({ project: lesson.id, ok: isPassed(report), stages }, undefined, 2)}\n`;

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { outsideCommand } from '../../../../src/host/outside/outside-command.ts';
+import { ownEnvironment } from '../../../host/outside/children.ts';
 import { type OpenTutor, openTutor } from '../open-tutor.ts';
 
 describe('a learner plays my-operator with a command', { timeout: 120_000 }, () => {
@@ -17,7 +18,7 @@ describe('a learner plays my-operator with a command', { timeout: 120_000 }, () 
       'hello.yaml',
       'apiVersion: example.com/v1\nkind: Website\nmetadata: {name: hello}\nspec: {replicas: 1, text: mine}\n',
     );
-    const command = outsideCommand({ line: 'node mine.cjs', folder, speed: 1, environment: process.env });
+    const command = outsideCommand({ line: 'node mine.cjs', folder, speed: 1, environment: ownEnvironment() });
     app = await openTutor(1, 'en', { lessonId: 'my-operator', command }, environment);
     await app.sees('node mine.cjs runs only in the trials');
     await app.settled();
@@ -34,13 +35,14 @@ describe('a learner plays my-operator with a command', { timeout: 120_000 }, () 
   });
 
   test('a failure leads to the program and its output, and never to the script', async () => {
-    write('mine.cjs', 'console.log("not yet")');
+    write('mine.cjs', 'console.log("not yet"); require("fs").writeFileSync(require("os").homedir() + "/mine.log", "")');
     await app.run('next');
     for (const line of ['try', 'clear', 'try']) {
       await app.run(line);
       await expect.poll(() => app.tutor.project?.isTrying, patiently).toBe(false);
     }
     expect(app.screen()).toMatch(/✗ 1 [\s\S]*Fix your program in your editor/);
+    expect(app.screen()).toContain('Your program has left mine.log in its home');
     expect(app.screen()).not.toMatch(/operator\.sh|have not changed/);
     await app.run('output');
     expect(app.screen()).toMatch(/Output of node mine.cjs in the trial[\s\S]*│ not yet/);
