@@ -6,7 +6,8 @@ const root = join(import.meta.dirname, '../../src');
 
 /** Files that may write without save-file.ts, and why. */
 const OTHERS: Readonly<Record<string, string>> = {
-  'host/outside/temporary-home.ts': 'copies files into a temporary folder',
+  'host/outside/claim-home.ts': 'a claim is an empty file',
+  'host/outside/program-home.ts': 'its files last for one start, and must not be written through a link',
   'host/nodejs/image-orders.ts': 'an order in the cache, which only one process may create',
   'host/nodejs/save-file.ts': 'it is how the others save',
   'host/nodejs/device.ts': 'the terminal',

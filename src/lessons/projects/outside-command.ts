@@ -4,7 +4,7 @@ import type { ProgramLogs, Supervised } from '../../shell/laptop/background/supe
 import type { Outside } from '../../shell/laptop/gateway.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import { manifestsOf } from './manifests.ts';
-import type { Project, ProjectFiles, Stage } from './project.ts';
+import type { LeftFiles, Project, ProjectFiles, Stage } from './project.ts';
 
 /** Real seconds from its start in which a program must send a request. */
 export const CONNECT_SECONDS = 30;
@@ -20,12 +20,6 @@ export interface OutsideCommand {
   join(world: World, signal: AbortSignal): OutsideClock;
   /** What the program had in its homes whenever it ended during the last trial. */
   leftFiles(): LeftFiles[];
-}
-
-/** Files and folders that a program has made in its home. They are kept, so they can change the result of a later trial. */
-export interface LeftFiles {
-  readonly home: string;
-  readonly names: readonly string[];
 }
 
 /** Keeps a trial's cluster in step with the real time of its processes. */

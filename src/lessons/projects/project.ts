@@ -8,7 +8,6 @@ import type { Goal, Hint } from '../task/goal.ts';
 import type { TaskWorld } from '../task/task.ts';
 import type { Choices } from '../task/values.ts';
 import type { LocalizedText } from '../texts/localized-text.ts';
-import type { LeftFiles } from './outside-command.ts';
 
 /** Texts by their paths below the laptop's home, such as `cafe.yaml` or `db/claim.yaml`. */
 export type ProjectFiles = Readonly<Record<string, string>>;
@@ -168,6 +167,12 @@ export interface StageResult {
   readonly copies?: readonly ProgramCopy[] | undefined;
   /** Only with a command. */
   readonly leftFiles?: readonly LeftFiles[] | undefined;
+}
+
+/** Files and folders that a real program has made in its home. They are kept, so they can change the result of a later trial. */
+export interface LeftFiles {
+  readonly home: string;
+  readonly names: readonly string[];
 }
 
 /** What a try reports while it runs. */
