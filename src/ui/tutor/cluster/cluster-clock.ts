@@ -52,7 +52,7 @@ export class ClusterClock {
   #seeking: Seeking | undefined;
   /** Virtual time at which the clock pauses automatically. */
   #stopAtUs: number | undefined;
-  /** Target of the virtual clock; a busy world may lag behind it. */
+  /** Target of the virtual clock; a busy world may lag behind it. A skipped wait takes the world past it, and the clock then counts from there. */
   #targetUs: number;
   #keyframeAtUs = 0;
   #untilKeyframeMs = 0;
@@ -111,7 +111,6 @@ export class ClusterClock {
   async finishBoot(signal: AbortSignal): Promise<void> {
     await loadLazyFiles();
     while (this.mustWaitForBoot && !signal.aborted) await this.#parts.gateway.skip(bootStepMs, signal);
-    this.#targetUs = Math.max(this.#targetUs, this.#world.now);
   }
 
   /** Runs a command of the shell, which advances the world itself. */
@@ -124,7 +123,7 @@ export class ClusterClock {
       this.#runningCommands--;
       this.#isHeld &&= this.#runningCommands > 0;
       // A paused clock stops where the command has ended.
-      this.#targetUs = this.#isPaused ? this.#world.now : Math.max(this.#targetUs, this.#world.now);
+      if (this.#isPaused) this.#targetUs = this.#world.now;
     }
   }
 
@@ -224,7 +223,7 @@ export class ClusterClock {
     const rate = this.#isPaused ? (this.isLent ? slowestWaitingSpeed : 0) : this.#speed;
     // If the cluster is busy, let it fall behind instead of blocking the screen.
     this.#targetUs = Math.min(
-      this.#targetUs + elapsedMs * 1_000 * rate,
+      Math.max(this.#targetUs, world.now) + elapsedMs * 1_000 * rate,
       world.now + 1_000_000 * Math.max(1, rate),
       this.#stopAtUs ?? Number.POSITIVE_INFINITY,
     );

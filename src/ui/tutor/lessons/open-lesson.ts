@@ -377,10 +377,8 @@ export class OpenLesson implements LessonRun {
     if (watch) for (let step = 0; step < stepIndex; step++) this.#run.next();
   }
 
-  async goToGoal(): Promise<void> {
-    await this.#predictor.skipToGoals();
-    // Makes the clock continue from the current moment instead of catching up.
-    this.cluster.setSpeed(this.cluster.clock().speed);
+  goToGoal(): Promise<void> {
+    return this.#predictor.skipToGoals();
   }
 
   async observe(): Promise<boolean> {
