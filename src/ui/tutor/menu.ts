@@ -9,7 +9,7 @@ export type MenuChoice =
   | { readonly kind: 'word'; readonly word: string }
   /** A command for the shell; `isWhole` is false if the user must complete it. */
   | { readonly kind: 'command'; readonly line: string; readonly isWhole: boolean }
-  | { readonly kind: 'cluster'; readonly name: string }
+  | { readonly kind: 'cluster'; readonly name: (typeof clusterNames)[number] }
   | { readonly kind: 'open'; readonly path: string }
   | { readonly kind: 'lesson' | 'save' | 'share' };
 

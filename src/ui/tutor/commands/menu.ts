@@ -7,7 +7,7 @@ import { tryToOpen } from '../../../shell/laptop/sessions/try-session.ts';
 import { createWorld, NAMED_CLUSTERS } from '../../../sim/cluster/world.ts';
 import { formatTime } from '../format-time.ts';
 import { type MenuChoice, menuRows } from '../menu.ts';
-import { lastMomentPath, sandboxDirectory, saveLesson, saveMoment } from '../saving/sandbox-files.ts';
+import { lastMomentPath, momentName, sandboxDirectory, saveLesson, saveMoment } from '../saving/sandbox-files.ts';
 import { keepLastAside } from '../saving/unopened-session.ts';
 import type { MenuKind } from '../state.ts';
 import type { Tutor } from '../tutor.ts';
@@ -57,9 +57,19 @@ export function menuCommands(tutor: Tutor) {
   /** @returns the path; undefined after showing an error */
   const saveAs = (name: string) => {
     const path = saveMoment(files, directory(), name, tutor.cluster.save(keyFolder()));
+    // After an error too: the learner has been told, and must be able to leave this cluster.
+    tutor.sandbox.markAsSaved();
     if (typeof path === 'string') return path;
     tutor.say(tutor.text().save.problem(path));
     return undefined;
+  };
+  /** One Enter in the menu replaces the sandbox's cluster, so a changed cluster is saved first. */
+  const replaceCluster = async (openOther: () => Promise<void> | void) => {
+    if (!tutor.sandbox.hasUnsavedChanges) return openOther();
+    const path = saveAs(proposedName());
+    if (path === undefined) return tutor.send({ type: 'overlays.closed' });
+    await openOther();
+    tutor.say(tutor.text().sandbox.previousKept(momentName(path)));
   };
   const share = () => {
     const path = saveAs(proposedName());
@@ -96,12 +106,11 @@ export function menuCommands(tutor: Tutor) {
       case 'command':
         return type(choice.line, choice.isWhole);
       case 'cluster':
-        return tutor.workspaces.openSandbox(
-          createWorld(NAMED_CLUSTERS[choice.name as keyof typeof NAMED_CLUSTERS], 1),
-          false,
-        );
+        return void replaceCluster(() =>
+          tutor.workspaces.openSandbox(createWorld(NAMED_CLUSTERS[choice.name], 1), false),
+        ).catch((error) => tutor.fail(error));
       case 'open':
-        return void tell(openFile(choice.path));
+        return void tell(replaceCluster(() => openFile(choice.path)));
       case 'lesson':
         return void tell(makeLesson());
       case 'save':
@@ -120,7 +129,7 @@ export function menuCommands(tutor: Tutor) {
     },
     menuChoose() {
       const row = menuRows(tutor.model())[tutor.state.menu.row];
-      if (row) choose(row.choice);
+      if (row && !tutor.model().isLoading) choose(row.choice);
     },
   };
 }

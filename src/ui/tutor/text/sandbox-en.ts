@@ -39,6 +39,7 @@ export const sandboxEnglish = {
   lessonMade: (id: string, folder: string) =>
     `Write its words, then: k8s-descompuesto verify ${id} --lessons ${folder}`,
   lastKept: 'Your last cluster was kept: `menu` opens it.',
+  previousKept: (name: string) => `Your previous cluster was kept as ${name}: \`menu\` opens it.`,
   opening: (percent: number) => `Replaying it, up to where it was saved: ${percent} %`,
   opened: (time: string) => `This is the moment that was saved: ${time}. \`pause\` lets time run.`,
   stillOpening: (percent: number) =>

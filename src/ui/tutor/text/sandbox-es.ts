@@ -37,6 +37,7 @@ export const sandboxSpanish: SandboxText = {
   name: 'Nombre',
   lessonMade: (id, folder) => `Escribe sus textos y luego: k8s-descompuesto verify ${id} --lessons ${folder}`,
   lastKept: 'Tu último clúster se guardó: con `menú` lo abres.',
+  previousKept: (name) => `Tu clúster anterior se guardó como ${name}: con \`menú\` lo abres.`,
   opening: (percent) => `Reviviéndolo hasta donde se guardó: ${percent} %`,
   opened: (time) => `Este es el momento guardado: ${time}. Con \`pausa\` el tiempo sigue.`,
   stillOpening: (percent) => `Repitiendo una sesión larga: ${percent} %. Ctrl-C la detiene; el archivo no cambia.`,

@@ -19,6 +19,8 @@ export class Sandbox {
   #file: LastCluster | undefined;
   /** The names under which the cluster was saved, because another tutor had taken its file. */
   readonly #copies: string[] = [];
+  /** The changes that the cluster had when it was opened from the menu, or saved there. */
+  #savedChanges = '';
 
   constructor(options: TutorOptions) {
     this.#options = options;
@@ -47,6 +49,16 @@ export class Sandbox {
   /** @param isOld  true for a saved world, which starts paused */
   replaceCluster(world: World, isOld: boolean, lost: readonly string[]): void {
     this.#cluster = this.#options.openCluster(world, isOld, lost);
+    this.markAsSaved();
+  }
+
+  /** Whether another cluster would replace work that has no name in the menu. */
+  get hasUnsavedChanges(): boolean {
+    return ![this.#savedChanges, ''].includes(this.#changes());
+  }
+
+  markAsSaved(): void {
+    this.#savedChanges = this.#changes();
   }
 
   /** Call when the learner first gets a prompt in this cluster. @returns the saved file, if it had to be set aside */
@@ -64,11 +76,17 @@ export class Sandbox {
   }
 
   saveIfChanged(): void {
-    if (this.#cluster?.history.marks().some(({ kind }) => kind === 'command' || kind === 'fault')) this.save();
+    if (this.#changes() !== '') this.save();
   }
 
   /** @returns the names of the copies since the last call */
   takeCopies(): readonly string[] {
     return this.#copies.splice(0);
+  }
+
+  /** @returns the learner's commands that changed the cluster, and its faults, as a text to compare; empty without any */
+  #changes(): string {
+    const marks = this.#cluster?.history.marks() ?? [];
+    return marks.flatMap(({ atUs, kind }) => (kind === 'command' || kind === 'fault' ? `${kind} ${atUs}` : [])).join();
   }
 }
