@@ -47,6 +47,10 @@ test(
       const tutor = 'exam ckad --tasks 1 --seed 1 --screen-reader';
       await use(bin, home, { tutor, dialogue: [['laptop:~$ ', 'kubectl create cm mine\r'], ['mine created']] });
       await use(bin, home, {
+        tutor: 'exam --screen-reader',
+        dialogue: [['[y/N]', '\r'], ['laptop:~$ ', 'kubectl get cm mine -o name\r'], ['configmap/mine']],
+      });
+      await use(bin, home, {
         tutor,
         dialogue: [
           ['laptop:~$ ', 'kubectl get cm mine -o name\r'],

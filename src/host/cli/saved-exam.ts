@@ -22,7 +22,7 @@ export interface SavedExamContext {
   readonly say: (...lines: readonly string[]) => void;
 }
 
-/** Asks before it replaces the last sitting. @returns undefined if the learner wants neither that nor a new one */
+/** Asks before it replaces the last sitting. @returns undefined after Ctrl-C or Ctrl-D, or if it cannot be opened */
 export async function chooseSitting(
   plan: ExamPlan,
   library: ExamLibrary,
@@ -37,8 +37,8 @@ export async function chooseSitting(
   // Another tutor may have begun an exam while the question was open.
   if (store.refresh()?.id !== last.id) return chooseSitting(plan, library, { say, store, text });
   const isYes = /^(y|yes|s|s[ií])$/i.test(answer.trim());
-  if (isGraded(last)) return isYes ? openSaved(store, library) : beginSaved(store, library, plan);
-  return isYes ? beginSaved(store, library, plan) : undefined;
+  const opensLast = isGraded(last) ? isYes : !isYes;
+  return opensLast ? openSaved(store, library) : beginSaved(store, library, plan);
 }
 
 /** Saves the sitting from now on, also when a signal ends the process. @returns the host, which also knows `quit` */

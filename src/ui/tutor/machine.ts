@@ -160,7 +160,7 @@ const showProgress = change<'loading.began' | 'loading.progressed'>((draft, { st
   draft.sticky = sticky;
 });
 
-/** A request for confirmation does not outlast the next action. */
+/** A request for confirmation does not outlast the next action, or its screen. */
 const dropConfirmation = (draft: Draft<TutorState>) => {
   draft.asking = undefined;
 };
@@ -184,7 +184,12 @@ export const tutorMachine = tutor.createMachine({
   states: {
     screen: {
       initial: 'welcome',
-      on: { 'screen.opened': SCREENS.map(opens) },
+      on: {
+        'screen.opened': SCREENS.map((screen) => ({
+          ...opens(screen),
+          actions: change<'screen.opened'>(dropConfirmation),
+        })),
+      },
       states: {
         welcome: { description: 'A website whose cluster can be broken, and six entries.' },
         list: { description: 'The course, or another list behind an entry.' },

@@ -158,13 +158,17 @@ export class Tutor {
     this.options.present?.(this, id, minutes).catch((error) => this.fail(error));
   }
 
-  /** For an effect: asks to give the same command, or to choose the same talk, again before something is lost. @returns true the second time */
-  confirms(command: CommandId | `talk ${string}`, warning: string): boolean {
-    // A link chooses a talk without a command, so its question is still open.
-    if ((this.state.asking ?? this.state.askedBefore) === command) return true;
-    this.send({ type: 'confirmation.asked', command });
-    this.say(warning);
+  /** For an effect: asks to give the same command again before something is lost. @returns true the second time */
+  confirms(command: CommandId, warning: string): boolean {
+    if (this.state.askedBefore === command) return true;
+    this.askFor(command, warning);
     return false;
+  }
+
+  /** Asks a question that this command confirms, if it is the next one. */
+  askFor(command: CommandId, question: string): void {
+    this.send({ type: 'confirmation.asked', command });
+    this.say(question);
   }
 
   /** Tells the user something: above the prompt if there is one, else in the last row. Backticks mark what can be typed. */

@@ -2,6 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { showList } from '../../../src/ui/tutor/lists/show-list.ts';
 import { openTutor } from './open-tutor.ts';
 
 const patience = { timeout: 180_000 };
@@ -46,8 +47,8 @@ test('a talk from the list leaves the learner’s lesson and progress as they we
   expect(app.bug()).toBeUndefined();
 });
 
-test('an interrupted talk continues, and another talk asks before it replaces it', patience, async () => {
-  const { app, tutor, present } = await openList();
+test('an interrupted talk continues, and only D discards it for another one', patience, async () => {
+  const { app, tutor, has, present } = await openList();
   await present('first-labels');
   tutor.give('lessons');
 
@@ -59,9 +60,17 @@ test('an interrupted talk continues, and another talk asks before it replaces it
   await app.sees('Your interrupted talk continues');
 
   tutor.give('lessons');
-  tutor.present('first-look');
-  await app.sees('Another talk was interrupted');
-  expect(tutor.model().screen).toBe('list');
+  app.press('D');
+  await app.sees('Discard the interrupted talk?');
+  showList(tutor, 'present');
+  for (const _press of [1, 2]) {
+    app.press('enter');
+    await app.sees('Another talk was interrupted');
+    await app.settled();
+  }
+  expect([tutor.model().screen, has('talk.json')]).toEqual(['list', true]);
+  app.press('D');
+  await app.sees('The interrupted talk is discarded');
   await present('first-look');
   expect(tutor.model()).toMatchObject({ screen: 'talk', lesson: { id: 'first-look' } });
 });

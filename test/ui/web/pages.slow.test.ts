@@ -138,6 +138,43 @@ inBrowser('a practice exam loads its tasks, survives a reload, and shows a solut
   await learner.sees('was interrupted once');
 });
 
+inBrowser('a button that asks does not confirm, however often it is pressed', async () => {
+  const address = await serveWeb();
+  const learner = await visit(address);
+  const button = (name: string) => learner.page.getByRole('button', { name, exact: true });
+  const pressTwice = async (name: string, question: string) => {
+    await button(name).focus();
+    await learner.press('Enter');
+    await learner.press('Enter');
+    await learner.sees(question);
+    await button(name).dblclick();
+    await learner.sees(question);
+  };
+  await isMoving(learner);
+  await learner.press('E');
+  await button('Begin').click();
+  await learner.sees('Cluster 1 · context');
+  await pressTwice('End exam', 'End the exam?');
+  await button('Task 3: not begun').click();
+  await learner.sees('Cluster 3 · context');
+  await learner.page.waitForTimeout(1_000);
+
+  const leave = async () => {
+    await learner.page.goto('about:blank');
+    await learner.page.goto(`${address}#view=exam&path=CKAD`);
+    await learner.sees('You have an unfinished exam: CKA, 16 tasks');
+  };
+  await leave();
+  await pressTwice('Replace the exam', 'Delete your unfinished exam');
+  await leave();
+  await learner.press('Enter');
+  await learner.sees('Cluster 3 · context');
+  await leave();
+  await button('Replace the exam').click();
+  await button('Yes, discard it').click();
+  await learner.sees('Cluster 1 · context');
+});
+
 inBrowser('the menu names its groups, and folds away what throws work away', async () => {
   const learner = await visit(`${await serveWeb()}en/learn/first-look.html`);
   await learner.isInLesson();
@@ -145,6 +182,22 @@ inBrowser('the menu names its groups, and folds away what throws work away', asy
   expect(await learner.sees(/THIS LESSON[\s\S]*THE CLUSTER[\s\S]*FIND YOUR WAY[\s\S]*MORE/)).not.toContain('Restart');
   await learner.page.locator('dialog summary').click();
   await learner.sees('Restart');
+});
+
+inBrowser('the button that confirms a restart does not get the focus of the main button', async () => {
+  const learner = await visit(`${await serveWeb()}en/learn/first-look.html`);
+  const button = (name: string) => learner.page.getByRole('button', { name, exact: true });
+  await learner.isInLesson();
+  await learner.enters('echo $((6 * 7))');
+  await learner.sees(/^42$/m);
+  await learner.page.locator('.buttons .primary').first().focus();
+  await learner.press('F10');
+  await learner.page.locator('dialog summary').click();
+  await button('Restart').press('Enter');
+  await button('Start over').waitFor();
+  expect(await button('Start over').and(learner.page.locator(':focus')).count()).toBe(0);
+  await button('Start over').press('Enter');
+  await expect.poll(() => learner.page.getByText(/^42$/).count(), { timeout: 60_000 }).toBe(0);
 });
 
 inBrowser('a wrong address gets a page with the status 404, and a missing script gets none', async () => {

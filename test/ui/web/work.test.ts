@@ -4,7 +4,6 @@ import { POLICIES } from '../../../src/ui/tutor/policy.ts';
 import { emptyScene } from '../../../src/ui/tutor/scene/scene.ts';
 import type { LessonView } from '../../../src/ui/tutor/view.ts';
 import { figureOf } from '../../../src/ui/web/frame/figure.ts';
-import { examEndButton } from '../../../src/ui/web/frame/menu.ts';
 import type { PageModel } from '../../../src/ui/web/frame/parts.ts';
 import { element } from '../../../src/ui/web/frame/rich.ts';
 import { workOf } from '../../../src/ui/web/frame/work.ts';
@@ -32,8 +31,4 @@ test('an exercise says why its scene is empty, until it is solved', () => {
   };
   expect(JSON.stringify(figure(false))).toContain('The scene is hidden');
   expect(figure(true)).toEqual([]);
-});
-
-test('the question before the end of an exam quotes the button', () => {
-  expect(examEndButton(modelOf({})).action).toMatchObject({ how: '“End exam”' });
 });

@@ -54,7 +54,8 @@ function keysRow(start: string, place: KeyContext, model: TerminalModel): Row {
   const { state, text, theme } = model;
   const bindings = footerBindings(place).filter(({ action }) => action !== 'fullHelp' || isHelpShort(model));
   const keys = bindings.map(({ keys: [first = '', second = first], label, shown }) => {
-    const painted = ` ${theme.paint('key', shown)} ${theme.paint('dim', text.keys[label])} `;
+    const name = label === 'examBegin' && model.unfinishedExam ? text.exam.continueKey : text.keys[label];
+    const painted = ` ${theme.paint('key', shown)} ${theme.paint('dim', name)} `;
     // Of two keys such as `← →`, the second one is meant unless the first one is hit.
     const edge = shown.includes(' ') ? shown.indexOf(' ') + 2 : cells(painted);
     const spot = (from: number, to: number, name: string) => ({ from, to, click: { kind: 'key' as const, name } });

@@ -2,8 +2,7 @@
 
 import { EXAMS, type ExamPlan, MAX_TASKS } from '../../../lessons/exam/plan.ts';
 import { endWarning, reviewWords } from '../exam/exam-commands.ts';
-import { isContinuedBy, isGraded, planToContinue } from '../saving/exam/sitting-file.ts';
-import { capitalized } from '../text/capitalized.ts';
+import { isGraded, planToContinue } from '../saving/exam/sitting-file.ts';
 import { textFor } from '../text/language.ts';
 import type { Tutor } from '../tutor.ts';
 import { shownAs } from '../words.ts';
@@ -28,12 +27,8 @@ export function examCommands(tutor: Tutor) {
     examOther: () => replan({ certificate: EXAMS.find((name) => name !== exam().plan.certificate) ?? 'CKA' }),
     examLonger: () => replan({ tasks: Math.min(MAX_TASKS, exam().plan.tasks + 1) }),
     examShorter: () => replan({ tasks: Math.max(1, exam().plan.tasks - 1) }),
-    examBegin(key: string) {
-      const last = unfinished();
-      if (last && isContinuedBy(last, exam().plan)) tutor.send({ type: 'exam.reopened' });
-      else if (!last || tutor.confirms('examBegin', tutor.text().exam.replaceAgain(capitalized(shownAs(key)))))
-        tutor.send({ type: 'exam.started' });
-    },
+    /** An unfinished exam continues, whatever the plan says. Only `discard` replaces it. */
+    examBegin: () => tutor.send({ type: unfinished() ? 'exam.reopened' : 'exam.started' }),
     examLast() {
       if (tutor.options.exams?.refresh()) tutor.send({ type: 'exam.reopened' });
       else tutor.say(tutor.text().exam.noneSaved);

@@ -1,5 +1,6 @@
 /** Commands of the first screen and of the lists behind it. */
 import { CERTIFICATES } from '../../../lessons/exam/certificates.ts';
+import { folderOf } from '../../../platform/path.ts';
 import { arrange } from '../lessons/lesson-order.ts';
 import { firstEntry } from '../lists/entries.ts';
 import type { RowPath } from '../lists/folding.ts';
@@ -8,6 +9,7 @@ import type { Destination } from '../lists/row.ts';
 import { nextRowIn, showList, showRow } from '../lists/show-list.ts';
 import { PLACEMENT, TODAY } from '../practice/ids.ts';
 import { taughtStage } from '../project/route.ts';
+import { isGraded } from '../saving/exam/sitting-file.ts';
 import { selectedSkill } from '../skills/skill-map.ts';
 import type { Tutor } from '../tutor.ts';
 import { shownAs } from '../words.ts';
@@ -71,6 +73,11 @@ export function homeCommands(tutor: Tutor) {
     },
     placement: () => tutor.begin(PLACEMENT),
     sandbox: () => tutor.begin(undefined),
+    /** Throws away an unfinished exam or an interrupted talk. It has its own key, because Enter is easily pressed twice. */
+    discard() {
+      if (tutor.model().screen === 'examStart') replaceExam(tutor);
+      else discardTalk(tutor).catch((error) => tutor.fail(error));
+    },
     /** Esc is also pressed out of habit, so it asks first. It may lead back to the first screen, but the word always shows a list. */
     lessons(how: string) {
       if (how === 'esc' && !tutor.confirms('lessons', tutor.text().prompt.escAgain)) return;
@@ -87,6 +94,22 @@ export function homeCommands(tutor: Tutor) {
         tutor.options.onQuit(0);
     },
   };
+}
+
+function replaceExam(tutor: Tutor): void {
+  const last = tutor.options.exams?.refresh();
+  if (!last || isGraded(last) || tutor.confirms('discard', tutor.text().exam.askToDiscard))
+    tutor.send({ type: 'exam.started' });
+}
+
+async function discardTalk(tutor: Tutor): Promise<void> {
+  const { forgetTalk, recentTalk } = await import('../present/saved-talk.ts');
+  const { askToDiscard, discarded, noneInterrupted } = tutor.text().present;
+  const [{ files }, directory] = [tutor.options.platform, folderOf(tutor.options.progressPath)];
+  if (!recentTalk(files, directory, Date.now())) return tutor.say(noneInterrupted);
+  if (!tutor.confirms('discard', askToDiscard)) return;
+  forgetTalk(files, directory);
+  tutor.say(discarded);
 }
 
 function goTo(tutor: Tutor, to: Destination): void {

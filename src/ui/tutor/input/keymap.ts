@@ -73,6 +73,7 @@ export const keymap: readonly Binding[] = [
   bind('S', 'S', 'sandboxMenu', home),
   bind('L', 'L', 'large', home),
   bind('W', 'W', ['word', 'glossary'], home),
+  bind('D', 'D', ['discard', 'discardTalk'], ['list']),
   bind('esc q', 'Esc', ['listBack', 'close'], ['list'], 6),
   bind('q', 'q', 'quit', ['welcome'], 6),
 
@@ -173,6 +174,7 @@ export const keymap: readonly Binding[] = [
   bind('+ =', '+', 'examLonger', ['examStart'], 3),
   bind('-', '-', 'examShorter', ['examStart'], 4),
   bind('r', 'r', 'examLast', ['examStart']),
+  bind('D', 'D', ['discard', 'examReplace'], ['examStart']),
   bind('f7', 'F7', 'examFlag', ['exam']),
   bind('f9', 'F9', 'examEnd', ['exam']),
   bind('right n', '→', 'examNext', ['examResult'], 1),

@@ -35,13 +35,12 @@ export async function startChosenTalk(
   else if (message !== '' || talk?.resumed) tutor.say(message || goesOn);
 }
 
-/** Continues this talk if it was interrupted. Only one talk is saved, so it asks before it replaces another. */
+/** Continues this talk if it was interrupted. Only one talk is saved, so another one must be discarded first. */
 async function setStage(tutor: Tutor, id: string, minutes: number | undefined, source: TalkSource): Promise<void> {
   const { recentTalk } = await import('./saved-talk.ts');
   const saved = recentTalk(tutor.options.platform.files, source.directory, Date.now());
   const resumed = saved?.lesson === id && saved.lessons.join() === id ? saved : undefined;
-  if (saved && !resumed && !tutor.confirms(`talk ${id}`, tutor.text().present.replaceAgain)) return;
-  tutor.send({ type: 'confirmation.dropped' });
+  if (saved && !resumed) return tutor.askFor('discard', tutor.text().present.otherInterrupted);
   const own = await source.setUp({ lessons: [id], minutes, resumed });
   tutor.chosenTalk = { ...tutor.options, ...own };
   tutor.send({ type: 'talk.requested', cover: 'black' });

@@ -42,9 +42,9 @@ export const examEnglish = {
     `There are tasks 1 to ${count}. Type exam 3, next, back, exam flag, exam task or exam end.`,
   noAid: (command: string) => `${command} is not available in an exam, because no real cluster has it.`,
   noSearch: 'The search is not available in an exam.',
-  /** @param how  the key or command that was used */
+  /** @param how  the key or command that was used; empty for a button of the page */
   endAgain: (untouched: number, flagged: number, how: string) =>
-    `${untouched + flagged > 0 ? `Not begun: ${untouched}. Flagged: ${flagged}. ` : ''}${how} again ends the exam.`,
+    `${untouched + flagged > 0 ? `Not begun: ${untouched}. Flagged: ${flagged}. ` : ''}${how === '' ? 'End the exam?' : `${how} again ends the exam.`}`,
   quitAgain: (how: string) => `${how} again quits. The exam is saved, and its clock stops.`,
   quitUnsaved: (how: string) => `${how} again quits. The exam is not saved.`,
   shortSize: (name: string, tasks: number) => `${name}, ${tasks === 1 ? '1 task' : `${tasks} tasks`}`,
@@ -52,12 +52,13 @@ export const examEnglish = {
   aboutUnfinished: 'Your unfinished exam continues with its clusters, its files and the time that was left.',
   lastResult: (exam: string, percent: number) =>
     `Your last exam: ${exam}, ${percent} %. A new exam replaces it; its score stays.`,
+  continueKey: 'continue',
   continueIt: 'Continue the exam',
   openResult: 'Open its result',
-  pressToContinue: (key: string) => `${key} continues your unfinished exam.`,
+  replaceIt: 'Replace the exam',
   pressToReplace: (key: string) => `${key} begins a new exam, which deletes your unfinished one.`,
-  replaceAgain: (key: string) => `${key} again deletes your unfinished exam and begins a new one.`,
-  askToReplace: 'Delete it and begin a new one? [y/N] ',
+  askToDiscard: 'Delete your unfinished exam and begin a new one? D confirms it.',
+  askToReplace: 'Enter continues it. Delete it and begin a new one instead? [y/N] ',
   askToOpen: 'Open its result instead of beginning a new exam? [y/N] ',
   toContinue: (command: string) => `The exam is saved. To continue it: ${command}`,
   continued: 'Your exam continues. The shell is back on the laptop, in its home directory.',
@@ -93,6 +94,6 @@ export const examEnglish = {
   notBegun: 'Not begun.',
   repeat: 'To repeat',
   chooseTask: 'Choose a task with → first.',
-  closeAgain: (key: string) => `The result is not saved. ${key} again closes it.`,
+  closeAgain: (key: string) => `The result is not saved. ${key === '' ? 'Close it?' : `${key} again closes it.`}`,
   again: 'The same exam again',
 };

@@ -130,6 +130,8 @@ export const promptEnglish = {
     ends: 'to the beginning, to the end',
     exam: 'practice exam',
     examBegin: 'begin',
+    examReplace: 'delete the unfinished exam and begin a new one',
+    discardTalk: 'discard the interrupted talk',
     examEnd: 'end exam',
     examFlag: 'flag',
     examLast: 'open the last exam',

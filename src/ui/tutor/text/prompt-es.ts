@@ -127,6 +127,8 @@ export const promptSpanish: typeof promptEnglish = {
     ends: 'al principio, al final',
     exam: 'examen de práctica',
     examBegin: 'empezar',
+    examReplace: 'borrar el examen sin terminar y empezar otro',
+    discardTalk: 'descartar la charla interrumpida',
     examEnd: 'terminar',
     examFlag: 'marcar',
     examLast: 'abrir el último examen',

@@ -11,7 +11,7 @@ import { neutraliseLine } from '../line.ts';
 import { literal } from '../notes.ts';
 import { practiceOf } from '../practice/ids.ts';
 import type { ExamScore } from '../saving/exam/scores.ts';
-import { isContinuedBy, isGraded, type SavedSitting } from '../saving/exam/sitting-file.ts';
+import { isGraded, type SavedSitting } from '../saving/exam/sitting-file.ts';
 import { capitalized } from '../text/capitalized.ts';
 import type { Text } from '../text/en.ts';
 import type { LessonSummary } from '../view.ts';
@@ -77,7 +77,7 @@ export function examResultOf({ allLessons, exam, state, text }: ViewModel): Exam
     tasksTitle: tasks,
     tasks: result?.tasks.map((task) => gradedRow(task, task === current, text)) ?? [],
     toScore: { label: score, action: { kind: 'examPage', index: 0 } },
-    close: result && commandOffer('examClose', closeResult, `“${closeResult}”`),
+    close: result && commandOffer('examClose', closeResult),
     page: current ? debriefOf(current, text, allLessons) : result ? scoreOf(result, text) : waiting,
   };
 }
@@ -166,20 +166,22 @@ export function earlierScoresOf(scores: readonly ExamScore[], { exam }: Text): E
 }
 
 function lastExamBlock(last: SavedSitting, text: Text): LastExamBlock {
-  const open = commandOffer('examLast', isGraded(last) ? text.exam.openResult : text.exam.continueIt);
-  return { kind: 'lastExam', text: describeSitting(last, text), open, key: 'r' };
+  const { continueIt, openResult } = text.exam;
+  const isUnfinished = !isGraded(last);
+  const open = { ...commandOffer('examLast', isUnfinished ? continueIt : openResult), isPrimary: isUnfinished };
+  return { kind: 'lastExam', text: describeSitting(last, text), open, key: isUnfinished ? '⏎' : 'r' };
 }
 
-function wordsToBegin(plan: ExamPlan, last: SavedSitting | undefined, { exam, home, keys }: Text) {
-  if (last && isContinuedBy(last, plan)) return { label: home.goOn, warn: exam.pressToContinue };
-  return { label: keys.examBegin, warn: last && !isGraded(last) ? exam.pressToReplace : exam.pressToBegin };
+function waysToBegin(last: SavedSitting | undefined, { exam, keys }: Text) {
+  return last && !isGraded(last)
+    ? { begin: commandOffer('discard', exam.replaceIt), key: 'D', warn: exam.pressToReplace }
+    : { begin: { ...commandOffer('examBegin', keys.examBegin), isPrimary: true }, key: '⏎', warn: exam.pressToBegin };
 }
 
 function planBlock(plan: ExamPlan, last: SavedSitting | undefined, text: Text): PlanBlock {
   const { exam, keys } = text;
-  const { label, warn } = wordsToBegin(plan, last, text);
+  const { begin, key, warn } = waysToBegin(last, text);
   const { certificate, tasks } = plan;
-  const begin = commandOffer('examBegin', label, `“${capitalized(label)}”`);
   const choices = EXAMS.map((name) => ({ ...commandOffer('examOther', name), isPrimary: name === certificate }));
   const bars = curricula[certificate].map(({ name, weight }) => ({ name, percent: weight, tone: 'working' }) as const);
   return {
@@ -194,7 +196,7 @@ function planBlock(plan: ExamPlan, last: SavedSitting | undefined, text: Text): 
     },
     time: { label: exam.time, value: formatCountdown(minutesOf(plan) * 60_000) },
     begin,
-    warning: { forKey: warn('⏎'), forButton: warn(`“${begin.label}”`) },
+    warning: { forKey: warn(key), forButton: warn(`“${begin.label}”`) },
     weights: { title: exam.weights, bars, full: Math.max(...bars.map(({ percent }) => percent)) },
   };
 }
@@ -245,7 +247,6 @@ function nameOf({ task, title }: GradedTask, { exam }: Text): string {
   return `${exam.taskNumber(task)}: ${title}`;
 }
 
-/** @param how  names the button in a request to confirm */
-function commandOffer(command: CommandId, label: string, how = capitalized(label)): Offer {
-  return { label: capitalized(label), action: { kind: 'command', command, how } };
+function commandOffer(command: CommandId, label: string): Offer {
+  return { label: capitalized(label), action: { kind: 'command', command } };
 }

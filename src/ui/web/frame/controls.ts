@@ -9,6 +9,8 @@ export type PageAction =
   | { readonly kind: 'flip'; readonly id: string }
   | { readonly kind: 'deletePod' }
   | { readonly kind: 'endTalk' }
+  /** Answers the tutor's question before something is lost. */
+  | { readonly kind: 'confirm' }
   /** A follower votes for an option, or chooses between the speaker's beat and their own cluster. */
   | { readonly kind: 'guess'; readonly option: string }
   | { readonly kind: 'watch'; readonly isWatching: boolean };

@@ -28,6 +28,8 @@ export interface Frame {
   readonly handled?: number;
   /** A message, or what is being opened. */
   readonly status?: string;
+  /** Answers the question in `status`. In `work`, the main button does that. */
+  readonly confirm?: Button | undefined;
   /** The tutor's short cuts on this screen, as the keymap names them. */
   readonly keys?: readonly string[];
   /** For the menu. */

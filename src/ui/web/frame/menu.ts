@@ -66,8 +66,7 @@ export function flagButton({ exam, state, text }: PageModel): Button {
   return commandButton('examFlag', exam?.tasks[state.exam.page]?.isFlagged ? text.exam.unflag : text.keys.examFlag);
 }
 
-/** The tutor asks for a second click in a sentence that names the button. */
-export function examEndButton({ state, text }: PageModel): Button {
-  const label = capitalized(text.keys.examEnd);
-  return commandButton('examEnd', label, pageText[state.language].quoted(label));
+/** Pressing it again does not confirm, so the tutor's question does not name it. */
+export function examEndButton({ text }: PageModel): Button {
+  return commandButton('examEnd', text.keys.examEnd, '');
 }

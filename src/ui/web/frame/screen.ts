@@ -3,6 +3,7 @@
 import { pagerViewOf } from '../../tutor/pager/pager-view.ts';
 import type { Tutor } from '../../tutor/tutor.ts';
 import { headerOf } from '../../tutor/views/header.ts';
+import { confirmButton } from './confirmation.ts';
 import { figureOf } from './figure.ts';
 import type { Frame, Home } from './frame.ts';
 import { screenKeys } from './keys.ts';
@@ -38,6 +39,7 @@ export function frameOf(tutor: Tutor, model: PageModel, home: () => Home): Frame
   return {
     language,
     status: (message || sticky).replaceAll('`', ''),
+    confirm: screen.page && message !== '' ? confirmButton(model.state) : undefined,
     keys: screenKeys(model),
     tools: toolsOf(tutor, model),
     ...noScreen,

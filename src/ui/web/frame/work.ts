@@ -18,6 +18,7 @@ import { capitalized } from '../../tutor/text/capitalized.ts';
 import { pageText } from '../../tutor/text/page.ts';
 import type { LessonView } from '../../tutor/view.ts';
 import { shownAs, type WordCommand } from '../../tutor/words.ts';
+import { confirmButton } from './confirmation.ts';
 import type { Button } from './controls.ts';
 import type { Goal, Option, Question, Verdict, Work } from './frame.ts';
 import { examEndButton, flagButton } from './menu.ts';
@@ -114,8 +115,8 @@ function mainButton(model: PageModel): Button[] {
   const { state, step, text } = model;
   const words = pageText[state.language];
   const main = (label: string, action: Button['action']) => [{ label: capitalized(label), action, isPrimary: true }];
-  const asked = (['solution', 'restart', 'next', 'examEnd'] as const).find((command) => command === state.asking);
-  if (asked) return main(words.confirm[asked], { kind: 'command', command: asked });
+  const confirm = confirmButton(state);
+  if (confirm) return [confirm];
   const next = nextActionOf(model);
   const { project } = model.lesson ?? {};
   // The waiting command is mostly the editor, from which the learner wants to try. The prompt has a button that stops it.

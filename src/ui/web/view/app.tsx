@@ -2,6 +2,7 @@
 import { useEffect } from 'react';
 import { pageText } from '../../tutor/text/page.ts';
 import type { Frame } from '../frame/frame.ts';
+import { Control } from './controls.tsx';
 import { PageDialogView } from './dialogs.tsx';
 import { EditorSlot } from './editor-slot.tsx';
 import { Footer, Header } from './header.tsx';
@@ -17,7 +18,7 @@ export function App(state: PageState) {
   const { dialog, editing, ended, plain } = state;
   const { language, room, tools } = state.frame;
   const frame: Frame = ended || plain ? { language, room } : state.frame;
-  const { clock, header, page, sheet, status, talk, work } = frame;
+  const { clock, confirm, header, page, sheet, status, talk, work } = frame;
   const view = (work ?? talk?.speaker) ? undefined : frame.view;
   const title = header?.items[0]?.text ?? page?.title ?? pageText[language].motto;
   const fillsWindow = Boolean(work ?? talk ?? plain);
@@ -34,6 +35,11 @@ export function App(state: PageState) {
         {(frame.home ?? page) && <Footer language={language} />}
         <p className="status" role="status">
           {!sheet && !view && status}
+          {!sheet && !view && confirm && (
+            <Control className="button" action={confirm.action}>
+              {confirm.label}
+            </Control>
+          )}
         </p>
         {view && !sheet && <ClusterDialog sheet={view} clock={clock} status={status} />}
         {frame.pager && <PagerDialog pager={frame.pager} />}

@@ -32,7 +32,8 @@ export function Control({ action, children, className, isCurrent }: ControlProps
       className={className}
       aria-current={isCurrent}
       onMouseDown={keepFocus}
-      onClick={() => act(action)}
+      // The button that confirms may appear under the pointer in the middle of a double click.
+      onClick={({ detail }) => (action.kind === 'confirm' && detail > 1) || act(action)}
     >
       {children}
     </button>
@@ -78,9 +79,9 @@ export function Buttons({
   return (
     <div className={areTabs ? 'buttons tabs' : 'buttons'}>
       {buttons.map(({ action, isPrimary, label }, index) => (
-        // The main button keeps the focus while its neighbours come and go.
+        // The main button keeps the focus while its neighbours come and go, but does not pass it to a button that confirms.
         <Control
-          key={isPrimary && !areTabs ? 'main' : index}
+          key={action.kind === 'confirm' ? 'confirm' : isPrimary && !areTabs ? 'main' : index}
           className={isPrimary ? 'button primary' : 'button'}
           action={action}
           isCurrent={areTabs && isPrimary}

@@ -3,6 +3,7 @@ import type { Demo } from '../../tutor/demo/demo.ts';
 import type { Dispatcher } from '../../tutor/input/dispatcher.ts';
 import type { Follower } from '../../tutor/present/follow.ts';
 import type { Tutor } from '../../tutor/tutor.ts';
+import { commandToConfirm } from '../frame/confirmation.ts';
 import type { PageAction } from '../frame/controls.ts';
 import type { Link } from '../link.ts';
 import { send } from './scope.ts';
@@ -21,7 +22,11 @@ export function performOnPage(action: PageAction, site: Site): void {
     void tutor.demo?.open().then(change).then(tutor.view.onChange);
   dispatcher.dismissMessage();
   if (action.kind !== 'field' && action.kind !== 'submit' && action.kind !== 'close') leaveField(tutor);
-  if (action.kind === 'open') site.open(action.link);
+  const asked = commandToConfirm(tutor.state);
+  if (asked && action.kind === 'command') tutor.send({ type: 'confirmation.dropped' });
+  if (action.kind === 'confirm') {
+    if (asked) tutor.give(asked);
+  } else if (action.kind === 'open') site.open(action.link);
   else if (action.kind === 'flip') changeDemo((demo) => demo.flip(action.id));
   else if (action.kind === 'deletePod') changeDemo((demo) => demo.deletePod());
   else if (action.kind === 'guess') site.follower()?.vote(action.option);

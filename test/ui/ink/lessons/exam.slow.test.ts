@@ -127,8 +127,8 @@ test('an exam continues after a kill, is not replaced unasked, and its result op
 
   const other = await open('en', { exam: { certificate: 'CKAD', tasks: 2 } }, home);
   await other.sees('You have an unfinished exam: CKA, 2 tasks');
-  other.app.press('enter');
-  await other.sees('again deletes your unfinished exam');
+  other.app.press('D');
+  await other.sees('Delete your unfinished exam');
   other.app.press('q');
   await other.sees('Practice for CKA, ');
   other.app.close();

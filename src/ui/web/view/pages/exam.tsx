@@ -47,15 +47,9 @@ export function ExamPlan({ begin, certificates, summary, tasks, time, warning, w
             <b>{time.value}</b>
           </dd>
         </dl>
-        {/* A double click must not confirm that an unfinished exam is deleted. */}
-        <button
-          type="button"
-          className="button primary"
-          onMouseDown={keepFocus}
-          onClick={({ detail }) => detail > 1 || act(begin.action)}
-        >
+        <Control className={begin.isPrimary ? 'button primary' : 'button'} action={begin.action}>
           {begin.label}
-        </button>
+        </Control>
         <p className="remark">{warning.forButton}</p>
       </div>
       <BarList {...weights} />
@@ -67,7 +61,7 @@ export function LastExam({ open, text }: BlockOf<'lastExam'>) {
   return (
     <div className="last-exam">
       <p>{text}</p>
-      <Control className="button" action={open.action}>
+      <Control className={open.isPrimary ? 'button primary' : 'button'} action={open.action}>
         {open.label}
       </Control>
     </div>
