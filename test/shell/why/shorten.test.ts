@@ -33,3 +33,14 @@ test('an inner error in parentheses stays', () => {
   const inner = 'yaml: line 12: did not find expected key';
   expect(shorten(`${path}: ${path}: couldn't parse as pod(${inner}), please check config file`)).toContain(inner);
 });
+
+test.each([
+  'pull access denied, repository does not exist or may require authorization: server message: insufficient_scope: authorization failed',
+  'failed to authorize: failed to fetch anonymous token: unexpected status from GET request to https://ghcr.io/token: 403 Forbidden',
+])('a failed pull keeps the name of its image: %s', (answer) => {
+  for (const image of ['docker.io/library/busybx:latest', `registry.example.com/${'team/'.repeat(16)}app:1`]) {
+    const pull = `failed to pull and unpack image "${image}": failed to resolve reference "${image}": ${answer}`;
+    for (const error of [pull, `Back-off pulling image "${image}": ErrImagePull: ${pull}`])
+      expect(shorten(error).split(image)).toHaveLength(2);
+  }
+});

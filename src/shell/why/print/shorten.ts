@@ -17,6 +17,8 @@ const REASON =
 /** In Go, each caller puts its own words and a colon before an error. These only say that the next step has failed. */
 const WRAPPER =
   /^(?:rpc error$|Internal error occurred$|(?:failed|unable) to |error (?:during|while) |(?:OCI runtime|runc) \w+ failed$|(?:Get|Head|Post|Put|Patch) "|Back-off pulling image |ErrImagePull$)/i;
+/** How containerd and the kubelet name the image of a failed pull. */
+const IMAGE = /(?<=(?:image|reference) ")[^"]+/g;
 const RPC_CODE = /code = \w+ desc = /g;
 /** Without a space before them, parentheses hold the inner error. */
 const LONG_ASIDE = /(?<= )\([^()]{40,400}\)/g;
@@ -28,7 +30,7 @@ export function shorten(message: string): string {
   return inner.length <= MAX_LENGTH ? inner : withoutMiddle(inner.replace(LONG_ASIDE, '(…)'));
 }
 
-/** The last two parts always stay. So does a wrapper that is the only one to name a value, if there is room for it. */
+/** The last two parts always stay. So does a wrapper that is the only one to name an image, or another value if there is room for it. */
 function withoutWrappers(text: string): string {
   const parts = text.split(': ');
   const isWrapper = (part: string, index: number) =>
@@ -39,16 +41,20 @@ function withoutWrappers(text: string): string {
       rest.includes(quoted ?? path ?? ''),
     );
   };
+  const addsNoImage = (part: string, index: number) =>
+    (part.match(IMAGE) ?? []).every((image) => parts.slice(index + 1).some((later) => later.includes(image)));
   const without = (isDropped: typeof isWrapper) =>
     parts
       .map((part, index) => (isDropped(part, index) ? '…' : part))
       .join(': ')
       .replace(/(?:…: )+/g, '… ');
   const careful = without((part, index) => isWrapper(part, index) && addsNoValue(part, index));
-  return careful.length <= 2 * ROW_LENGTH ? careful : without(isWrapper);
+  return careful.length <= 2 * ROW_LENGTH
+    ? careful
+    : without((part, index) => isWrapper(part, index) && addsNoImage(part, index));
 }
 
-/** Keeps whole words: the beginning, the end, and the reasons in between. */
+/** Keeps whole words: the beginning, the end, and the reasons and the image in between. */
 function withoutMiddle(text: string): string {
   if (text.length <= MAX_LENGTH + MIN_CUT) return text;
   const headEnd = text.lastIndexOf(' ', HEAD_LENGTH);
@@ -56,6 +62,10 @@ function withoutMiddle(text: string): string {
   const reasons = [...new Map(Array.from(text.matchAll(REASON), (found) => [found[0], found.index]))].slice(0, 4);
   const kept = [
     { from: 0, to: HEAD_LENGTH - headEnd > MAX_WORD_LENGTH ? HEAD_LENGTH : headEnd },
+    ...Array.from(text.matchAll(IMAGE), ({ 0: image, index }) => ({
+      from: index - 1,
+      to: index + image.length + 1,
+    })).slice(0, 1),
     ...reasons.map(([words, from]) => ({ from, to: from + words.length })),
     { from: Math.max(tailStart, text.length - TAIL_LENGTH - MAX_WORD_LENGTH), to: text.length },
   ].sort((one, other) => one.from - other.from);
