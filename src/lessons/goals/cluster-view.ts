@@ -1,24 +1,21 @@
 /** The objects that a goal may read, in a simulated cluster or a real one. */
 import { customObjects, objectNamed, objectsOf, partsOfTarget } from '../../sim/cluster/observe/objects.ts';
+import { type Surroundings, surroundingsOf } from '../../sim/cluster/observe/unready/surroundings.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import { findKind } from '../../sim/k8s/api/kinds.ts';
 import type { KubeObject, Pod } from '../../sim/k8s/api/types.ts';
-import { lastLogLine } from './pod-logs.ts';
 
-export interface ClusterView {
+export interface ClusterView extends Surroundings {
   /** @param target  `deployment/web`, `pod/shop/client` */
   named(target: string): KubeObject | undefined;
   /** @param namespace  without it, or if it is empty, all */
   all(kind: string, namespace?: string): readonly KubeObject[];
-  /** Only a simulated cluster offers it. */
-  lastLogLine?(pod: Pod, container: string): string | undefined;
 }
 
 export function viewOf(world: World): ClusterView {
   const { state } = world.kernel;
   return {
-    lastLogLine: ({ metadata: { namespace, name, uid } }, container) =>
-      lastLogLine(world, `${namespace}/${name}_${uid}/${container}/`),
+    ...surroundingsOf(state),
     named: (target) => objectNamed(state, target),
     all: (kind, namespace) => (findKind(kind) ? objectsOf : customObjects)(state, kind, namespace || undefined),
   };

@@ -2,10 +2,6 @@
 import type { World } from '../../sim/cluster/world.ts';
 
 /** Also of containers that have ended. @param pods  see `logDirectory` */
-export function lastLogLine(world: World, pods: string): string | undefined {
-  return newestLine(logsOf(world, pods));
-}
-
 export function logsOf({ kernel }: World, pods: string) {
   return [...kernel.state.hosts.values()].flatMap((host) =>
     [...host.logs].filter(([name]) => name.startsWith(logDirectory(pods))).map(([, lines]) => lines),

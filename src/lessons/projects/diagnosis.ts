@@ -2,40 +2,35 @@
 
 import { isTrue, partsOfTarget } from '../../sim/cluster/observe/objects.ts';
 import { portsOfPod } from '../../sim/cluster/observe/processes.ts';
+import { fieldText, type UnreadyCause } from '../../sim/cluster/observe/unready/cause.ts';
+import { unreadyCause } from '../../sim/cluster/observe/unready/unready.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import { summarizePod } from '../../sim/k8s/api/pods/pod-row.ts';
 import type { KubeObject, Pod } from '../../sim/k8s/api/types.ts';
-import { at, objects, record, text } from '../../sim/lib/fields.ts';
+import { at, list, objects, record, text } from '../../sim/lib/fields.ts';
 import type { JsonObject } from '../../sim/lib/is-record.ts';
 import { belongsTo, type ClusterView, isTarget, podsIn, viewOf } from '../goals/cluster-view.ts';
-import { excerpt } from '../goals/findings.ts';
-import { lastLogLine } from '../goals/pod-logs.ts';
 import { repeatedFieldIn, rowsOf } from '../manifests/explain.ts';
 import { lineOfField } from '../manifests/field-lines.ts';
-import { imageCause, memoryCause, probeCause, referenceCause, variableCause } from './container-causes.ts';
 import { type Manifest, nameOf, targetOf } from './manifests.ts';
-import { onLine, withAdvice } from './places.ts';
+import { onLine, onNoLine, withAdvice } from './places.ts';
 import type { PlacedText } from './project.ts';
-import { said, type TrialSentence } from './words.ts';
+import { sentencesOf, writtenField } from './unready-pod.ts';
+import { quoted, said, type TrialSentence } from './words.ts';
 
-const MAX_QUOTED = 260;
 const MANY_REPLICAS = 20;
-const REFERRED_KINDS = ['ConfigMap', 'Secret', 'PersistentVolumeClaim'];
-const OUT_OF_MEMORY: TrialSentence = (words) => words.outOfMemory;
-/** The field of a container that an event is about. */
-const FIELD_OF_EVENT = [
-  [/image/i, 'image'],
-  [/^Unhealthy: Readiness/, 'readinessProbe'],
-  [/^Unhealthy: Liveness/, 'livenessProbe'],
-  [/^Unhealthy: Startup/, 'startupProbe'],
-  [/Insufficient|OOMKilled/, 'resources'],
-] as const;
 
 /** An object of the learner: as it is written, and as it is in the cluster. */
 interface Own {
   readonly manifest: Manifest;
   readonly written: JsonObject;
   readonly live: KubeObject;
+}
+
+/** A pod of the learner's object, and what keeps it from being Ready. */
+interface Trouble {
+  readonly pod: Pod;
+  readonly cause: UnreadyCause;
 }
 
 /** @param subject  the object that the failed check has asked for, such as `service/default/cafe` */
@@ -48,12 +43,16 @@ export function diagnose(world: World, manifests: readonly Manifest[], subject?:
   }
   // A copy of a file has the same manifests. Only a fix in the later one has an effect.
   const all = [...new Map(written.map((own) => [own.live.metadata.uid, own])).values()];
+  const troubles = new Map(all.map((own) => [own, troubleOf(cluster, own)]));
+  const pods = new Map(all.map((own) => [own, troubledPod(own, troubles.get(own), all)]));
   const checks = [
     repeatedField,
     (own: Own) => misnamed(cluster, own, all, subject),
-    (own: Own) => missingKind(cluster, own, all),
+    (own: Own) => missingKind(own, troubles.get(own), all),
     (own: Own) => pendingClaim(cluster, own),
-    (own: Own) => troubledPod(world, own, all),
+    // A pod that fails for an unknown reason may only miss another one.
+    (own: Own) => (pods.get(own)?.place ? pods.get(own) : undefined),
+    (own: Own) => pods.get(own),
     (own: Own) => missingPods(cluster, own),
     (own: Own) => emptyService(cluster, own, manifests),
     (own: Own) => wrongTargetPort(world, own),
@@ -119,12 +118,10 @@ function replacedTwin(own: Own, all: readonly Own[]): PlacedText | undefined {
 }
 
 /** A pod waits for an object, and the files have none of its kind. So the line that refers to it is not at fault. */
-function missingKind(cluster: ClusterView, own: Own, all: readonly Own[]): PlacedText | undefined {
-  const unready = podsOf(cluster, own).filter((pod) => !isTrue(pod, 'Ready'));
-  const [, missing, name = ''] = /(\w+) "([^"]*)" not found/.exec(lastEvent(cluster, unready) ?? '') ?? [];
-  const kind = REFERRED_KINDS.find((each) => each.toLowerCase() === missing);
-  if (kind === undefined || all.some(({ live }) => live.kind === kind)) return undefined;
-  return said((words) => words.noObject(kind, name, nameOf(own.written)));
+function missingKind(own: Own, trouble: Trouble | undefined, all: readonly Own[]): PlacedText | undefined {
+  const mistake = trouble?.cause.mistake;
+  if (mistake?.kind !== 'missingObject' || all.some(({ live }) => live.kind === mistake.objectKind)) return undefined;
+  return said((words) => words.noObject(mistake.objectKind, mistake.name, nameOf(own.written)));
 }
 
 function repeatedField({ manifest }: Own): PlacedText | undefined {
@@ -140,85 +137,58 @@ function pendingClaim(cluster: ClusterView, own: Own): PlacedText | undefined {
   return onField(own, 'kind', (words) => words.pending(nameOf(own.written)), ...quoted('lastEvent', event));
 }
 
-function troubledPod(world: World, own: Own, all: readonly Own[]): PlacedText | undefined {
-  const cluster = viewOf(world);
-  const unready = podsOf(cluster, own).filter((pod) => !isTrue(pod, 'Ready') && pod.status?.phase !== 'Succeeded');
-  const pod =
-    unready.find((each) => lastEvent(cluster, [each]) !== undefined) ?? unready.find((each) => !isStarting(each));
-  if (pod === undefined) return undefined;
-  const { name, namespace } = pod.metadata;
+function troubleOf(cluster: ClusterView, own: Own): Trouble | undefined {
+  const troubles = podsOf(cluster, own)
+    .filter((pod) => !isTrue(pod, 'Ready') && pod.status?.phase !== 'Succeeded')
+    .flatMap((pod) => {
+      const cause = unreadyCause(cluster, pod);
+      return cause && !isStarting(cause) ? [{ pod, cause }] : [];
+    });
+  return troubles.find(({ cause }) => cause.mistake) ?? troubles[0];
+}
+
+function isStarting({ kind, message, mistake }: UnreadyCause): boolean {
+  return (kind === 'unseen' || kind === 'starting' || kind === 'probeFails') && message === '' && !mistake;
+}
+
+/** Names a line only if the cause has a field, and the learner has written it. */
+function troubledPod(own: Own, trouble: Trouble | undefined, all: readonly Own[]): PlacedText | undefined {
+  if (trouble === undefined) return undefined;
+  const { cause, pod } = trouble;
   const { status, ready, total } = summarizePod(pod);
-  const event = lastEvent(cluster, [pod]);
-  const containers = objects(pod, 'status', 'containerStatuses');
-  const hasEnded = containers.some((each) => Number(each['restartCount']) > 0);
-  const isOutOfMemory = containers.some((each) => text(each, 'lastState', 'terminated', 'reason') === 'OOMKilled');
-  const line = hasEnded || /Error|Crash/.test(status) ? lastLogLine(world, `${namespace}/${name}_`) : undefined;
-  const container = pod.spec.containers[failingIndex(pod)];
-  const cause = isOutOfMemory
-    ? memoryCause(container)
-    : (imageCause(container, event ?? '') ??
-      probeCause(container, event ?? '', portsOfPod(world.kernel.state, pod).map(String)) ??
-      referenceCause(
-        event ?? '',
-        all.map(({ live }) => live),
-      ));
-  return onField(
-    own,
-    fieldOfTrouble(own, pod, isOutOfMemory ? 'OOMKilled' : `${event} ${status}`, cause?.field),
-    (words) => words.pod(nameOf(own.written), name, `${ready}/${total}`, status),
-    ...(isOutOfMemory ? [OUT_OF_MEMORY] : []),
-    ...((line !== undefined || isOutOfMemory) && event?.startsWith('BackOff') ? [] : quoted('lastEvent', event)),
-    ...quoted('lastLine', line),
-    ...(cause ? [cause.sentence] : []),
-  );
+  const applied = all.map(({ live }) => live);
+  const sentences: TrialSentence[] = [
+    (words) => words.pod(nameOf(own.written), pod.metadata.name, `${ready}/${total}`, status),
+    ...sentencesOf(pod, cause, applied),
+  ];
+  const field = cause.mistake && writtenField(at(podOf(own.written), 'spec'), pod, cause.mistake);
+  return field ? onField(own, `${podSpecPath(own.live)}.${fieldText(field)}`, ...sentences) : onNoLine(...sentences);
 }
 
 function podSpecPath({ kind }: KubeObject): string {
   return kind === 'Pod' ? 'spec' : 'spec.template.spec';
 }
 
-function failingIndex(pod: Pod): number {
-  const failing = objects(pod, 'status', 'containerStatuses').find(({ ready }) => ready !== true);
-  return pod.spec.containers.findIndex(({ name }) => name === failing?.['name']);
-}
-
 function unexpandedVariable(own: Own): PlacedText | undefined {
   const spec = podSpecPath(own.live);
-  const causes = objects(podOf(own.written), 'spec', 'containers').map(variableCause);
+  const causes = objects(podOf(own.written), 'spec', 'containers').map(variableIn);
   const index = causes.findIndex(Boolean);
   const cause = causes[index];
   return cause && onField(own, `${spec}.containers[${index}].${cause.field}`, cause.sentence);
 }
 
-/** For a pod without a warning. */
-function isStarting(pod: Pod): boolean {
-  return /^(Pending|ContainerCreating|PodInitializing|Running)$/.test(summarizePod(pod).status);
-}
-
-function fieldOfTrouble({ live }: Own, pod: Pod, trouble: string, known: string | undefined): string {
-  const spec = podSpecPath(live);
-  if (trouble.startsWith('FailedMount')) return `${spec}.volumes`;
-  const index = failingIndex(pod);
-  const field =
-    known ??
-    missingReference(pod.spec.containers[index], trouble) ??
-    FIELD_OF_EVENT.find(([pattern]) => pattern.test(trouble))?.[1];
-  if (index < 0) return field === undefined ? 'kind' : `${spec}.containers.${field}`;
-  return `${spec}.containers[${index}].${field ?? 'name'}`;
-}
-
-/** The field with which a container refers to the Secret, the ConfigMap or the key that the kubelet has not found. */
-function missingReference(container: unknown, trouble: string): string | undefined {
-  const [, kind, name] = /(secret|configmap) "(.*)" not found/.exec(trouble) ?? [];
-  const key = /couldn't find key (\S+)/.exec(trouble)?.[1];
-  const source = kind === 'secret' || trouble.includes(' in Secret ') ? 'secret' : 'configMap';
-  const whole = objects(container, 'envFrom').findIndex((each) => text(each, `${source}Ref`, 'name') === name);
-  if (whole >= 0) return `envFrom[${whole}].${source}Ref.name`;
-  const [field, value] = key === undefined ? ['name', name] : ['key', key];
-  const one = objects(container, 'env').findIndex(
-    (each) => text(each, 'valueFrom', `${source}KeyRef`, field) === value,
+/** No shell reads these values, so `$NAME` stays as it is. */
+function variableIn(container: unknown): { field: string; sentence: TrialSentence } | undefined {
+  const args = list(container, 'args').map((value, index) => [`args[${index}]`, String(value)]);
+  const hasShell = [...list(container, 'command'), ...list(container, 'args')].some((word) =>
+    /^-\w*c$/.test(String(word)),
   );
-  return one < 0 ? undefined : `env[${one}].valueFrom.${source}KeyRef.${field}`;
+  const values = objects(container, 'env').map((each, index) => [`env[${index}].value`, text(each, 'value')]);
+  for (const [field = '', value = ''] of hasShell ? [] : [...values, ...args]) {
+    const [typed, name] = /\$\{?([A-Z][A-Z\d_]{2,})\}?/.exec(value) ?? [];
+    if (typed && name) return { field, sentence: (words) => words.variable(typed, `$(${name})`) };
+  }
+  return undefined;
 }
 
 function missingPods(cluster: ClusterView, own: Own): PlacedText | undefined {
@@ -228,8 +198,8 @@ function missingPods(cluster: ClusterView, own: Own): PlacedText | undefined {
     .all('replicasets', live.metadata.namespace)
     .filter((set) => belongsTo(cluster, set, targetOf(written)));
   const event = lastEvent(cluster, [live, ...sets]);
-  const field = event === undefined ? 'spec.replicas' : 'kind';
-  return onField(own, field, (words) => words.noPods(nameOf(written)), ...quoted('lastEvent', event));
+  const noPods: TrialSentence = (words) => words.noPods(nameOf(written));
+  return event === undefined ? onField(own, 'spec.replicas', noPods) : onNoLine(noPods, ...quoted('lastEvent', event));
 }
 
 function emptyService(cluster: ClusterView, own: Own, manifests: readonly Manifest[]): PlacedText | undefined {
@@ -305,12 +275,11 @@ function podsOf(cluster: ClusterView, { live, written }: Own): Pod[] {
   return podsIn(cluster, live.metadata.namespace).filter((pod) => belongsTo(cluster, pod, targetOf(written)));
 }
 
-/** The newest warning about these objects. `Error: ImagePullBackOff` and its like only repeat the STATUS. */
+/** The newest warning about these objects. */
 function lastEvent(cluster: ClusterView, about: readonly KubeObject[]): string | undefined {
   const timeOf = (event: KubeObject) => text(event, 'lastTimestamp') || text(event, 'eventTime');
   const isTelling = (event: KubeObject) =>
-    (text(event, 'type') === 'Warning' || text(event, 'involvedObject', 'kind') === 'PersistentVolumeClaim') &&
-    !/^Error: \w+$/.test(text(event, 'message'));
+    text(event, 'type') === 'Warning' || text(event, 'involvedObject', 'kind') === 'PersistentVolumeClaim';
   const last = cluster
     .all('events', about[0]?.metadata.namespace)
     .filter((event) => about.some(({ metadata }) => metadata.uid === text(event, 'involvedObject', 'uid')))
@@ -318,13 +287,4 @@ function lastEvent(cluster: ClusterView, about: readonly KubeObject[]): string |
     .toSorted((a, b) => Number(timeOf(a) > timeOf(b)) - Number(timeOf(a) < timeOf(b)))
     .at(-1);
   return last && `${text(last, 'reason')}: ${text(last, 'message')}`;
-}
-
-function quoted(what: 'lastEvent' | 'lastLine', line: string | undefined): TrialSentence[] {
-  if (line === undefined) return [];
-  // Go's errors end with their cause, so the middle is left out.
-  const whole = excerpt(line, Number.POSITIVE_INFINITY);
-  const end = whole.slice(-MAX_QUOTED / 2).replace(/^\S* /, '');
-  const shown = whole.length > MAX_QUOTED ? `${excerpt(whole, MAX_QUOTED / 2)} ${end}` : whole;
-  return [(words) => words[what](shown)];
 }

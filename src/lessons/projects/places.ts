@@ -22,8 +22,11 @@ export interface YamlDocument {
 
 /** `cafe.yaml:12: THE LINE`, and the sentences below it. @param index  of the line in the document, from 0 */
 export function onLine(document: YamlDocument, index: number, ...sentences: readonly TrialSentence[]): PlacedText {
-  const message = said((words) => sentences.map((sentence) => sentence(words)).join('\n'));
-  return placed(document, document.firstLine + index, message, []);
+  return placed(document, document.firstLine + index, onNoLine(...sentences), []);
+}
+
+export function onNoLine(...sentences: readonly TrialSentence[]): LocalizedText {
+  return said((words) => sentences.map((sentence) => sentence(words)).join('\n'));
 }
 
 export function withAdvice(document: YamlDocument, { example = [], line, sentence }: LineAdvice): PlacedText {

@@ -1,6 +1,6 @@
 /** What a failed trial says. The texts of kubectl and of the cluster stay in English, as on a real cluster. */
 import { nameList } from '../../shell/laptop/home/name-list.ts';
-import { localizer } from '../goals/findings.ts';
+import { excerpt, localizer } from '../goals/findings.ts';
 
 const MAX_NAMED_FILES = 8;
 
@@ -28,12 +28,15 @@ const english = {
   pod: (object: string, pod: string, ready: string, status: string) =>
     `${object === `pod/${pod}` ? object : `Pod ${pod} of ${object}`} shows READY ${ready}, STATUS ${status}.`,
   outOfMemory: 'Its container was OOMKilled: it needs more memory than it may use.',
+  container: (name: string) => `The trouble is in its container ${name}.`,
+  initRuns: (name: string) => `It waits for its init container ${name} to end.`,
+  probeDelay: (seconds: string) => `The probe first runs after ${seconds} s.`,
   noImage: (image: string) =>
     `The registry has no image ${image}. Check its whole name, with the registry and the tag.`,
   limit: (limit: string) => `Its limit is ${limit}.`,
   bytes: (limit: string) => `Without a unit, ${limit} means ${limit} bytes. Write ${limit}Mi.`,
   probePath: (path: string) => `The probe asks for ${path}, and the program has no such page.`,
-  probePort: (port: string, open: string) => `The probe asks port ${port}, but the pod listens on ${open}.`,
+  probePort: (port: string, open: string) => `The probe asks port ${port}, but the container listens on ${open}.`,
   ownNames: (kind: string, names: string) => `Use the name from the metadata of your ${kind}: ${names}.`,
   variable: (typed: string, right: string) =>
     `${typed} stays as text. Kubernetes fills in only ${right}, with parentheses.`,
@@ -120,11 +123,14 @@ const spanish: typeof english = {
   pod: (object, pod, ready, status) =>
     `${object === `pod/${pod}` ? object : `El pod ${pod} de ${object}`} muestra READY ${ready}, STATUS ${status}.`,
   outOfMemory: 'Su contenedor terminó como OOMKilled: necesita más memoria de la que puede usar.',
+  container: (name) => `El problema está en su contenedor ${name}.`,
+  initRuns: (name) => `Espera a que termine su init container ${name}.`,
+  probeDelay: (seconds) => `La sonda no se ejecuta hasta pasados ${seconds} s.`,
   noImage: (image) => `El registro no tiene la imagen ${image}. Revisa su nombre completo, con el registro y el tag.`,
   limit: (limit) => `Su límite es ${limit}.`,
   bytes: (limit) => `Sin unidad, ${limit} son ${limit} bytes. Escribe ${limit}Mi.`,
   probePath: (path) => `La sonda pide ${path}, y el programa no tiene esa página.`,
-  probePort: (port, open) => `La sonda pregunta en el puerto ${port}, pero el pod escucha en ${open}.`,
+  probePort: (port, open) => `La sonda pregunta en el puerto ${port}, pero el contenedor escucha en ${open}.`,
   ownNames: (kind, names) => `Usa el nombre que tu ${kind} tiene en metadata: ${names}.`,
   variable: (typed, right) => `${typed} queda como texto. Kubernetes solo sustituye ${right}, con paréntesis.`,
   noPods: (object) => `${object} no tiene pods.`,
@@ -187,3 +193,14 @@ const spanish: typeof english = {
 export type TrialSentence = (words: typeof english) => string;
 
 export const said = localizer({ en: english, es: spanish });
+
+const MAX_QUOTED = 260;
+
+export function quoted(what: 'lastEvent' | 'lastLine', line: string | undefined): TrialSentence[] {
+  if (line === undefined) return [];
+  // Go's errors end with their cause, so the middle is left out.
+  const whole = excerpt(line, Number.POSITIVE_INFINITY);
+  const end = whole.slice(-MAX_QUOTED / 2).replace(/^\S* /, '');
+  const shown = whole.length > MAX_QUOTED ? `${excerpt(whole, MAX_QUOTED / 2)} ${end}` : whole;
+  return [(words) => words[what](shown)];
+}

@@ -16,6 +16,18 @@ const api = (probe: string, command: string) =>
 const polls = 'while true; do psql -c "select 1"; sleep 3; done';
 
 describe('why', { timeout: SLOW }, () => {
+  test.each([
+    ['image: busybx', /busybx.*Container side is held up by spec.initContainers\[0\].image/s],
+    [
+      'image: nginx, restartPolicy: Always, startupProbe: {failureThreshold: 30, httpGet: {path: /healthz, port: 80}}',
+      /Startup probe failed.*404.*Container side is held up by spec.initContainers\[0\].startupProbe.httpGet.path/s,
+    ],
+    ['image: nginx, resources: {requests: {cpu: 100}}', /held up by spec.initContainers\[0\].resources.requests.cpu/],
+  ])('names the container and the field of an init container with %s', async (fields, expected) => {
+    const spec = `containers: [{name: main, image: httpd}], initContainers: [{name: side, ${fields}}]`;
+    expect(await told('single', `${deployment('web', spec)} sleep 40`)).toMatch(expected);
+  });
+
   test.each(['readinessProbe', 'livenessProbe'])('shows the error of another container behind a %s', async (probe) => {
     const script = `kubectl create configmap settings --from-literal=PGHOST=localhost; ${api(probe, polls)} sleep 70`;
     const said = await told('single', script);

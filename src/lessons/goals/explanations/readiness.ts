@@ -1,5 +1,7 @@
 /** Explains why an object is not Ready, or has not reached the status that was asked. */
 import { isTrue } from '../../../sim/cluster/observe/objects.ts';
+import type { UnreadyCause } from '../../../sim/cluster/observe/unready/cause.ts';
+import { unreadyCause } from '../../../sim/cluster/observe/unready/unready.ts';
 import { summarizePod } from '../../../sim/k8s/api/pods/pod-row.ts';
 import { quantityValue } from '../../../sim/k8s/api/quantity.ts';
 import type { KubeObject, Pod } from '../../../sim/k8s/api/types.ts';
@@ -51,30 +53,35 @@ export function explainPods(cluster: ClusterView, pods: readonly Pod[]): Sentenc
     .filter((each) => !isTrue(each, 'Ready') && !(each.status?.phase === 'Succeeded' && each.metadata.ownerReferences))
     .sort((a, b) => created(b) - created(a));
   if (pod === undefined) return undefined;
-  const [what, { status }] = [`pod/${pod.metadata.name}`, summarizePod(pod)];
-  const container = [
-    ...objects(pod, 'status', 'initContainerStatuses'),
-    ...objects(pod, 'status', 'containerStatuses'),
-  ].find((each) => each['ready'] !== true);
-  if (/ImagePull|ErrImage/.test(status)) return (words) => words.cannotPull(what, text(container, 'image'));
-  const end = at(container, 'state', 'terminated') ?? at(container, 'lastState', 'terminated');
-  const warning = lastWarning(cluster, pod, end === undefined ? undefined : 'Unhealthy');
-  const name = text(container, 'name');
-  if (end !== undefined) {
-    if (/^(Liveness|Startup)/.test(warning)) return (words) => words.restarted(what, warning);
-    const reason = text(end, 'reason');
-    const cause = (reason === 'Error' && cluster.lastLogLine?.(pod, name)) || text(end, 'message') || reason;
-    return (words) => words.containerEnded(what, name, text(end, 'exitCode'), cause);
+  const cause = unreadyCause(cluster, pod);
+  const what = `pod/${pod.metadata.name}`;
+  // Its containers are ready, but its node is not.
+  if (cause === undefined) return (words) => words.unreadyBecause(what, lastWarning(cluster, pod));
+  return sentenceOf(cause, what, summarizePod(pod).status);
+}
+
+/** @param status  as `kubectl get` shows it */
+function sentenceOf(cause: UnreadyCause, what: string, status: string): Sentence {
+  const message = withoutPreamble(cause.message);
+  switch (cause.kind) {
+    case 'unseen':
+      return (words) => words.unscheduled(what);
+    case 'noImage':
+      return (words) => words.cannotPull(what, cause.container.spec.image ?? '');
+    case 'killed':
+      return (words) => words.restarted(what, message);
+    case 'ended':
+    case 'completed': {
+      const { exitCode, reason = '' } = cause.end;
+      const said = (reason === 'Error' && cause.lastLogLine) || message || reason;
+      return (words) => words.containerEnded(what, cause.container.spec.name, String(exitCode), said);
+    }
+    case 'initRuns':
+      return (words) => words.initRuns(what, cause.container.spec.name);
+    default:
+      return (words) =>
+        status === 'Running' ? words.unreadyBecause(what, message) : words.stateBecause(what, status, message);
   }
-  if (status.startsWith('Init:') && at(container, 'state', 'running')) return (words) => words.initRuns(what, name);
-  const unscheduled = conditionMessage(pod, 'PodScheduled', 'True').replace(
-    /^0\/\d+ nodes are available: |\s(no new claims|preemption:).*/g,
-    '',
-  );
-  const message = unscheduled || warning || text(container, 'state', 'waiting', 'message');
-  if (message === '' && !pod.spec.nodeName) return (words) => words.unscheduled(what);
-  return (words) =>
-    status === 'Running' ? words.unreadyBecause(what, message) : words.stateBecause(what, status, message);
 }
 
 function unboundClaim(cluster: ClusterView, what: string, claim: KubeObject): Sentence | undefined {
@@ -124,14 +131,13 @@ function conditionMessage(object: KubeObject, type: string, healthy: string): st
   );
 }
 
-function lastWarning(cluster: ClusterView, { metadata }: KubeObject, reason?: string): string {
+function lastWarning(cluster: ClusterView, { metadata }: KubeObject): string {
   const event = cluster
     .all('events', metadata.namespace)
-    .findLast(
-      (each) =>
-        each['type'] === 'Warning' &&
-        text(each, 'involvedObject', 'uid') === metadata.uid &&
-        (reason === undefined || each['reason'] === reason),
-    );
-  return text(event, 'message').replace(/Get "[^"]*": |^MountVolume\S* failed for |^Error: /, '');
+    .findLast((each) => each['type'] === 'Warning' && text(each, 'involvedObject', 'uid') === metadata.uid);
+  return withoutPreamble(text(event, 'message'));
+}
+
+function withoutPreamble(message: string): string {
+  return message.replace(/Get "[^"]*": |^MountVolume\S* failed for |^Error: |^0\/\d+ nodes are available: /, '');
 }

@@ -2,6 +2,7 @@
 
 import { areAlike, areSame, keyOf, kindOf, type ObjectRef, objectRef, type Ref } from '../../../sim/addons/refs.ts';
 import { objectNamed } from '../../../sim/cluster/observe/objects.ts';
+import { endedWithMachine } from '../../../sim/cluster/observe/unready/ends.ts';
 import type { KernelState } from '../../../sim/cluster/world.ts';
 import type { KubeObject, PersistentVolume, Pod } from '../../../sim/k8s/api/types.ts';
 import { parseTime } from '../../../sim/lib/time/time.ts';
@@ -11,7 +12,6 @@ import { subjectAt } from '../named-subject.ts';
 import { objectOf, objectsLike, refTo } from '../object-refs.ts';
 import { groupOf, hasWorkingRequest, topicOf, topicsOf } from '../origins/topics.ts';
 import type { Inquiry } from '../question.ts';
-import { endedWithMachine } from '../workloads/containers.ts';
 import { isReplaced } from '../workloads/floods.ts';
 
 /** The answers of the rules at one moment in the copy. */

@@ -13,6 +13,7 @@ import { type Clues, cluesOf } from './clues.ts';
 import { aboutController } from './controllers.ts';
 import { fact, listOf } from './facts.ts';
 import { failuresOf } from './failures.ts';
+import { aboutField } from './fields.ts';
 import { aboutNodePath, aboutPaths } from './paths.ts';
 import { aboutPlacement } from './placement.ts';
 import { aboutPortNames, aboutProbe } from './probes.ts';
@@ -45,7 +46,8 @@ function factsAbout(context: Investigation, subject: KubeObject, found: Finding)
   if (kind === 'selectsNobody') return aboutSelector(context, subject);
   if (kind === 'noIngressClass') return [];
   const named = danglingIn(context, subject, clues);
-  if (kind === 'fitsNoNode' || kind === 'podUnscheduled') return [...named, ...aboutPlacement(context, subject, error)];
+  if (kind === 'fitsNoNode' || kind === 'podUnscheduled')
+    return [...named, ...aboutField(context, subject, kind), ...aboutPlacement(context, subject, error)];
   if (kind === 'podsRefused')
     return [...named, ...aboutRights(context, error), ...aboutAdmission(context, subject, error)];
   if (subject.kind === 'HorizontalPodAutoscaler')
@@ -61,7 +63,13 @@ function factsAbout(context: Investigation, subject: KubeObject, found: Finding)
     ...aboutProbe(context, failure),
     ...aboutProgram(context, failure),
   ]);
-  return [...named, ...aboutNodePath(context, pod, error), ...aboutPortNames(context, pod, found), ...ofContainers];
+  return [
+    ...named,
+    ...aboutNodePath(context, pod, error),
+    ...aboutPortNames(context, pod, found),
+    ...ofContainers,
+    ...aboutField(context, pod, kind),
+  ];
 }
 
 /** The subject itself, or the server behind a Service or a route. */

@@ -45,7 +45,7 @@ export function commandLineOf({ container: { command = [], args = [] } }: PodCon
 }
 
 /** Findings about the state of a pod. The others are about a call, and only the errors that they quote belong to it. */
-const OF_STATE = new Set<Kind>([
+export const OF_STATE = new Set<Kind>([
   'containerEnds',
   'containerEnded',
   'podNotReady',

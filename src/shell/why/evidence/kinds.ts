@@ -9,6 +9,7 @@ export interface EvidenceKinds {
   diskFills: { subject: Ref; directory: string; percent: number };
   oddIn: { subject: Ref; fact: Finding };
   hasCondition: { condition: string };
+  fieldAtFault: { container: string; field: string };
   lastWarning: { error: string };
   hasStatus: { status: string };
   hasKeys: { keys: string };

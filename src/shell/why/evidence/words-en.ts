@@ -11,6 +11,7 @@ export const evidenceEnglish: Sentences<EvidenceKinds> = {
   diskFills: ({ subject, directory, percent }) => `No fault yet, but ${directory} on ${subject} is ${percent} % full.`,
   oddIn: ({ subject, fact }) => `${subject}: ${fact}`,
   hasCondition: ({ condition }) => `Condition: ${shorten(condition)}`,
+  fieldAtFault: ({ container, field }) => `Container ${container} is held up by ${field}.`,
   lastWarning: ({ error }) => `Last warning: ${error}`,
   hasStatus: ({ status }) => `Its status: ${shorten(status)}`,
   hasKeys: ({ keys }) => `Its keys: ${keys}.`,

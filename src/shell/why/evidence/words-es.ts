@@ -11,6 +11,7 @@ export const evidenceSpanish: Sentences<EvidenceKinds> = {
     `Aún no es un fallo, pero ${directory} en ${subject} está al ${percent} %.`,
   oddIn: ({ subject, fact }) => `${subject}: ${fact}`,
   hasCondition: ({ condition }) => `Condición: ${shorten(condition)}`,
+  fieldAtFault: ({ container, field }) => `Lo que detiene al contenedor ${container} es ${field}.`,
   lastWarning: ({ error }) => `Último aviso: ${error}`,
   hasStatus: ({ status }) => `Su estado: ${shorten(status)}`,
   hasKeys: ({ keys }) => `Sus claves: ${keys}.`,

@@ -9,8 +9,3 @@ export function allContainers({ spec }: Pod): readonly Container[] {
 export function allStatuses({ status }: Pod): readonly ContainerStatus[] {
   return [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])];
 }
-
-/** Whether a container ended because its machine rebooted or lost power, which is no crash. The runtime then knows no reason. */
-export function endedWithMachine(terminated: { readonly reason?: string | undefined } | undefined): boolean {
-  return terminated?.reason === 'Unknown';
-}

@@ -2,8 +2,9 @@
 
 import type { Findings } from '../../../sim/addons/finding.ts';
 import { refersTo } from '../../../sim/addons/refs.ts';
+import type { EndCause } from '../../../sim/cluster/observe/unready/cause.ts';
 import { matchesSelector, selectorOfMap } from '../../../sim/k8s/api/selector.ts';
-import type { ContainerStatus, KubeEvent, Pod, Service } from '../../../sim/k8s/api/types.ts';
+import type { Pod, Service } from '../../../sim/k8s/api/types.ts';
 import { askAddons } from '../addon-rules.ts';
 import { whyPodIsDenied } from '../control-plane/denied.ts';
 import { whyLostLog } from '../control-plane/etcd-data.ts';
@@ -19,10 +20,10 @@ import { whyRefused } from './confinement.ts';
 import { whyDependency, whyNoAccess, whyNotProbed, whyWaiting } from './dependencies.ts';
 import { loggedErrors, logOf, remarksOn } from './logs.ts';
 import { odditiesOf } from './oddities.ts';
-import { lastChangeToDependencies, lastEvent, lastWarning } from './owners.ts';
+import { lastChangeToDependencies } from './owners.ts';
 import { whyFirewallOnWay } from './probes.ts';
 
-/** @param warning  the last one about the pod, usually of its readiness probe */
+/** @param warning  the message of the failed probe; empty if none has failed yet */
 export function whyUnready(context: Investigation, pod: Pod, warning: string): Finding {
   const errors = loggedErrors(context, pod);
   const logged = [...logOf(context, pod).slice(-3), ...errors.map(({ text }) => text)].join('\n');
@@ -75,19 +76,15 @@ function isOwnEffect(context: Investigation, { metadata }: Pod, { kind, subject,
   return matchesSelector(selectorOfMap(service.spec.selector), metadata.labels);
 }
 
-export function whyEnded(
-  context: Investigation,
-  pod: Pod,
-  { name, state, lastState }: ContainerStatus,
-  run = name,
-): Finding {
+/** @param run  whose log to quote: the container's name, or `NAME/RESTARTS` for an earlier run */
+export function whyEnded(context: Investigation, pod: Pod, ended: EndCause, run = ended.container.spec.name): Finding {
+  const { container, end, message, mistake } = ended;
+  if (ended.kind === 'killed') return whyKilled(context, pod, message);
+  const { name } = container.spec;
   const subject = refTo(context, pod);
-  const how = lastState?.terminated ?? state?.terminated;
-  const probe = lastProbe(context, pod, how);
-  if (probe !== '') return whyKilled(context, pod, probe);
   // A container that could not start has no log.
-  const startError = /\bexec\b|mounting/.test(how?.message ?? '') ? (how?.message ?? undefined) : undefined;
-  const reason = `${how?.reason ?? ''}, exit code ${how?.exitCode ?? ''}`;
+  const startError = /\bexec\b|mounting/.test(message) ? message : undefined;
+  const reason = `${end.reason ?? ''}, exit code ${end.exitCode}`;
   const log = lastLog(context, pod, run);
   const cause = /pod cidr/i.test(log) ? whyNoRange(context, pod.spec.nodeName ?? '') : whySharedAddress(context, pod);
   const kind = pod.spec.restartPolicy === 'Never' ? 'containerEnded' : 'containerEnds';
@@ -97,7 +94,7 @@ export function whyEnded(
   return withRetired(
     finding(
       { kind, subject, how: reason, error: startError ?? log, hasRun: startError === undefined },
-      mechanismOf(context, pod, log, cause, whyRefused(context, pod, `${log} ${how?.message ?? ''}`)) ??
+      mechanismOf(context, pod, log, cause, whyRefused(context, pod, name, mistake)) ??
         lastChangeToDependencies(context, pod),
       ...((/forbidden/i.test(log) ? whyPodIsDenied(context, pod)?.because : undefined) ?? []),
     ),
@@ -138,15 +135,6 @@ function retiredFlagsOf({ spec }: Pod, log: string): readonly Retired[] {
     const program = command[0]?.split('/').at(-1) ?? '';
     return retiredFlags(program, [log, ...command, ...args].join(' '));
   });
-}
-
-/** The failed probe for which the kubelet restarted a container; readiness probes never do. */
-function lastProbe(context: Investigation, pod: Pod, how: NonNullable<ContainerStatus['state']>['terminated']): string {
-  const isKill = ({ reason, message = '' }: KubeEvent) => reason === 'Killing' && / failed \w+ probe/.test(message);
-  // After many failures the kubelet drops further events, and only the exit code tells that it has stopped the container.
-  const wasStopped = [0, 137, 143].includes(how?.exitCode ?? -1) || lastEvent(context, pod, isKill) !== '';
-  if (!wasStopped || how?.reason === 'OOMKilled') return '';
-  return lastWarning(context, pod, (message) => /^(Liveness|Startup) probe failed/.test(message));
 }
 
 /** A quoted value with a line break spreads one message over two lines. */

@@ -1,6 +1,7 @@
 /** Explains a pod that has a node, but whose containers the kubelet cannot create. */
 
 import { latest } from '../../../sim/addons/finding.ts';
+import type { UnreadyCause } from '../../../sim/cluster/observe/unready/cause.ts';
 import type { Pod } from '../../../sim/k8s/api/types.ts';
 import { POD_NETWORKS } from '../addon-rules.ts';
 import { whySwitchedOff } from '../control-plane/controllers.ts';
@@ -17,8 +18,10 @@ import { whyPullWaits } from './dependencies.ts';
 import { lastChangesToPodData, lastChangeToOwner, lastWarning, topOwnerOf } from './owners.ts';
 import { whyVolume } from './volumes.ts';
 
-/** @param message  of the waiting container, or else of the last warning */
-export function whyNotStarted(context: Investigation, pod: Pod, reason: string, message: string): Finding {
+type Waiting = Extract<UnreadyCause, { readonly reason: string }>;
+
+export function whyNotStarted(context: Investigation, pod: Pod, cause: Waiting): Finding {
+  const { message, reason } = cause;
   const subject = refTo(context, pod);
   const waits: Statement =
     message === ''
@@ -37,7 +40,7 @@ export function whyNotStarted(context: Investigation, pod: Pod, reason: string, 
       /secret/i.test(message) ? whyUndecryptable(context, '/registry/secrets') : undefined,
       whyVolume(context, pod, ofVolumes),
       message.includes('PVC is not bound') ? whyNotBound(context, pod) : undefined,
-      changeToMissingImage(context, pod, message),
+      changeToMissingImage(context, pod, cause),
       changeToMissingData(context, pod, message),
       lastChangeToOwner(context, pod),
     ),
@@ -55,10 +58,9 @@ function changeToMissingData(context: Investigation, pod: Pod, message: string):
 }
 
 /** The registry has said that the image does not exist, so the change that names it needs no experiment. */
-function changeToMissingImage(context: Investigation, pod: Pod, message: string): Finding | undefined {
-  if (!/: not found$|repository does not exist|invalid reference format/.test(message)) return undefined;
-  const { initContainers = [], containers } = pod.spec;
-  const image = [...initContainers, ...containers].find((each) => message.includes(`image "${each.image}"`))?.image;
+function changeToMissingImage(context: Investigation, pod: Pod, cause: Waiting): Finding | undefined {
+  const isMissing = cause.mistake?.kind === 'unknownImage' || cause.reason === 'InvalidImageName';
+  const image = isMissing ? cause.container?.spec.image : undefined;
   return image ? proven(lastChangeToImage(context, topOwnerOf(context, pod), image)) : undefined;
 }
 

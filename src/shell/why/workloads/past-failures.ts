@@ -1,12 +1,13 @@
 /** Finds pods that have failed lately, although they or their replacements are ready now. */
 
-import type { Pod } from '../../../sim/k8s/api/types.ts';
+import { endCause, endedWithMachine } from '../../../sim/cluster/observe/unready/ends.ts';
+import { containersOf, examined, surroundingsOf } from '../../../sim/cluster/observe/unready/surroundings.ts';
+import type { ContainerStatus, Pod } from '../../../sim/k8s/api/types.ts';
 import { wallMs } from '../../../sim/kernel/kernel.ts';
 import { parseTime } from '../../../sim/lib/time/time.ts';
 import { type Finding, finding, type Investigation, machineOfNode } from '../finding.ts';
 import { refTo } from '../object-refs.ts';
 import { lastChangeUs } from '../past-inputs.ts';
-import { endedWithMachine } from './containers.ts';
 import { whyEnded } from './failing.ts';
 import { linesOf } from './logs.ts';
 import { lastChangeToOwner, lastWarning } from './owners.ts';
@@ -27,8 +28,13 @@ export function whyCrashed(context: Investigation, pod: Pod): Finding | undefine
     const lines = linesOf(context, pod, `${name}/${restartCount - 1}`);
     return (lines[0]?.at ?? 0) > lastChangeUs(context) && (lines.at(-1)?.at ?? 0) > context.askedUs - RECENT_US;
   });
-  if (crashed === undefined) return undefined;
-  return whyEnded(context, pod, crashed, `${crashed.name}/${(crashed.restartCount ?? 0) - 1}`);
+  return crashed && whyLastRunEnded(context, pod, crashed);
+}
+
+function whyLastRunEnded(context: Investigation, pod: Pod, status: ContainerStatus): Finding | undefined {
+  const container = containersOf(pod).find((each) => each.status === status);
+  const cause = container && endCause(examined(surroundingsOf(context.state), pod), container);
+  return cause && whyEnded(context, pod, cause, `${status.name}/${(status.restartCount ?? 0) - 1}`);
 }
 
 const MAX_RUN_MS = 300_000;
@@ -44,8 +50,8 @@ export function whyRestarted(context: Investigation, pod: Pod): Finding | undefi
     return again <= nowMs && nowMs - again < Math.min(to - from + STEADY_RUN_MS, MAX_RUN_MS);
   });
   if (restarted === undefined) return whyFlaps(context, pod, nowMs);
-  const run = `${restarted.name}/${(restarted.restartCount ?? 0) - 1}`;
-  return { ...whyEnded(context, pod, restarted, run), mustRecur: true };
+  const ended = whyLastRunEnded(context, pod, restarted);
+  return ended && { ...ended, mustRecur: true };
 }
 
 /** How long a pod that has become ready late in its life is suspected of being so only at times. */

@@ -2,20 +2,21 @@
 
 import { objectRef, type Ref } from '../../../sim/addons/refs.ts';
 import { podStatusText } from '../../../sim/cluster/observe/milestones.ts';
-import { isTrue, objectNamed } from '../../../sim/cluster/observe/objects.ts';
+import { objectNamed } from '../../../sim/cluster/observe/objects.ts';
+import type { EndCause } from '../../../sim/cluster/observe/unready/cause.ts';
+import { surroundingsOf } from '../../../sim/cluster/observe/unready/surroundings.ts';
+import { unreadyCause } from '../../../sim/cluster/observe/unready/unready.ts';
 import type { Pod } from '../../../sim/k8s/api/types.ts';
 import { whyComponent, whyNode } from '../control-plane/components.ts';
-import { deepest } from '../deepest.ts';
 import { type Finding, finding, type Investigation, machineOfNode, once } from '../finding.ts';
 import { refTo } from '../object-refs.ts';
 import { lastMachineFault } from '../past-inputs.ts';
 import { whyNoWorkers } from './confinement.ts';
-import { allStatuses, endedWithMachine } from './containers.ts';
+import { allStatuses } from './containers.ts';
 import { whyEnded, whyInitRuns, whyUnready } from './failing.ts';
-import { logOf } from './logs.ts';
 import { whyNotStarted } from './not-started.ts';
 import { withOddities } from './oddities.ts';
-import { lastChangeToOwner, lastWarning } from './owners.ts';
+import { lastChangeToOwner } from './owners.ts';
 import { whyRejected } from './placement.ts';
 import { asAtCreation, whyNotReplaced } from './stateful-sets.ts';
 import { whyUnscheduled } from './unscheduled.ts';
@@ -59,59 +60,48 @@ export function whyStillThere(context: Investigation, pod: Pod): Finding | undef
 }
 
 function whyContainers(context: Investigation, pod: Pod, subject: Ref): Finding | undefined {
-  const statuses = allStatuses(pod);
-  const word = podStatusText(pod);
   const isKeptRunning = pod.spec.restartPolicy === 'Always' && pod.metadata.deletionTimestamp === undefined;
-  if (pod.status?.phase === 'Succeeded' || (word === 'Completed' && !isKeptRunning)) return undefined;
-  if (pod.status?.reason === 'Evicted')
-    return finding(
-      { kind: 'podWaits', subject, reason: 'Evicted', error: pod.status?.message ?? '' },
-      whyNode(context, pod.spec.nodeName ?? '') ??
-        lastMachineFault(context, pod.spec.nodeName ?? '') ??
-        lastChangeToOwner(context, pod),
-    );
-  if (pod.status?.reason === 'DeadlineExceeded')
-    return finding(
-      { kind: 'podWaits', subject, reason: 'DeadlineExceeded', error: pod.status?.message ?? '' },
-      lastChangeToOwner(context, pod),
-    );
-  const waiting = statuses.map(({ state }) => state?.waiting).find((state) => state !== undefined);
-  // Init containers that have done their work are not to blame.
-  const atWork = statuses.filter(
-    (status) =>
-      status.state?.terminated?.exitCode !== 0 || pod.status?.initContainerStatuses?.includes(status) !== true,
-  );
-  // A container that runs again after its machine's reboot has not crashed.
-  const ended = atWork
-    .filter(({ lastState, state }) => state?.running === undefined || !endedWithMachine(lastState?.terminated))
-    .find(({ lastState, state }) => (lastState?.terminated ?? state?.terminated) !== undefined);
-  const isReady = statuses.length > 0 && statuses.every(({ ready }) => ready === true);
-  if (isReady) return deepest(whyGated(context, pod), whyNoWorkers(context, pod, logOf(context, pod)));
-  const warning = lastWarning(context, pod);
-  const [running] = statuses.filter(({ state }) => state?.running !== undefined);
-  if (running !== undefined && ended?.state?.terminated?.exitCode === 0 && pod.spec.restartPolicy !== 'Always')
-    return finding(
-      { kind: 'stillRuns', subject, done: ended.name, running: running.name },
-      lastChangeToOwner(context, pod),
-    );
-  if (
-    ended !== undefined &&
-    (waiting === undefined || /^(CrashLoopBackOff|PodInitializing)$/.test(waiting.reason ?? ''))
-  )
-    return whyEnded(context, pod, ended);
-  const init = pod.status?.initContainerStatuses?.find(({ state, ready }) => state?.running !== undefined && !ready);
-  if (init !== undefined && waiting?.reason === 'PodInitializing') return whyInitRuns(context, pod, init.name);
-  if (waiting === undefined && statuses.length > 0) return whyUnready(context, pod, warning);
-  return whyNotStarted(context, pod, waiting?.reason ?? word, waiting?.message || warning);
+  if (pod.status?.phase === 'Succeeded' || (podStatusText(pod) === 'Completed' && !isKeptRunning)) return undefined;
+  const cause = unreadyCause(surroundingsOf(context.state), pod);
+  switch (cause?.kind) {
+    case 'stopped':
+      return whyStopped(context, pod, cause.reason, cause.message);
+    case 'starting':
+    case 'noImage':
+    case 'notCreated':
+      return whyNotStarted(context, pod, cause);
+    case 'completed':
+      return whyStillRuns(context, pod, cause) ?? whyEnded(context, pod, cause);
+    case 'ended':
+    case 'killed':
+      return whyEnded(context, pod, cause);
+    case 'initRuns':
+      return whyInitRuns(context, pod, cause.container.spec.name);
+    case 'probeFails':
+      return whyUnready(context, pod, cause.message);
+    case 'gated':
+      return finding({ kind: 'gated', subject, condition: cause.condition }, lastChangeToOwner(context, pod));
+    default:
+      return whyNoWorkers(context, pod);
+  }
 }
 
-/** All containers are ready, but a controller has yet to set the condition of a readiness gate. */
-function whyGated(context: Investigation, pod: Pod): Finding | undefined {
-  const gate = pod.spec.readinessGates?.find(({ conditionType }) => !isTrue(pod, conditionType));
+function whyStopped(context: Investigation, pod: Pod, reason: string, error: string): Finding {
+  const node = pod.spec.nodeName ?? '';
+  const ofNode = reason === 'Evicted' ? (whyNode(context, node) ?? lastMachineFault(context, node)) : undefined;
+  return finding(
+    { kind: 'podWaits', subject: refTo(context, pod), reason, error },
+    ofNode ?? lastChangeToOwner(context, pod),
+  );
+}
+
+/** One container has done its work, and another one keeps the pod from ending. */
+function whyStillRuns(context: Investigation, pod: Pod, { container }: EndCause): Finding | undefined {
+  const running = allStatuses(pod).find(({ state }) => state?.running !== undefined);
   return (
-    gate &&
+    running &&
     finding(
-      { kind: 'gated', subject: refTo(context, pod), condition: gate.conditionType },
+      { kind: 'stillRuns', subject: refTo(context, pod), done: container.spec.name, running: running.name },
       lastChangeToOwner(context, pod),
     )
   );

@@ -6,6 +6,8 @@ import type { Ref } from '../../../sim/addons/refs.ts';
 import { objectNamed, objectsOf } from '../../../sim/cluster/observe/objects.ts';
 import { type Memories, processesRunning } from '../../../sim/cluster/observe/processes.ts';
 import type { DecisionRecord } from '../../../sim/cluster/observe/scheduler.ts';
+import { surroundingsOf } from '../../../sim/cluster/observe/unready/surroundings.ts';
+import { unreadyCause } from '../../../sim/cluster/observe/unready/unready.ts';
 import { matchesRequiredNodeAffinity } from '../../../sim/k8s/api/pods/node-selector.ts';
 import type { Node, Pod } from '../../../sim/k8s/api/types.ts';
 import { askAddons } from '../addon-rules.ts';
@@ -37,15 +39,14 @@ type KubeletConfig = NonNullable<Memories['kubelet']['config']>;
 const SELECTED_NODE = 'volume.kubernetes.io/selected-node';
 
 export function whyUnscheduled(context: Investigation, pod: Pod, subject: Ref): Finding {
-  const condition = pod.status?.conditions?.find(({ type }) => type === 'PodScheduled');
+  const { kind = 'unseen', message = '' } = unreadyCause(surroundingsOf(context.state), pod) ?? {};
   const scheduler = pod.spec.schedulerName ?? 'default-scheduler';
-  if (condition?.status !== 'False' && scheduler !== 'default-scheduler')
-    return whyOtherScheduler(context, pod, scheduler);
+  if (kind === 'unseen' && scheduler !== 'default-scheduler') return whyOtherScheduler(context, pod, scheduler);
   const claims = claimsOf(context, pod).flatMap(
     (claim) => (claim.metadata.deletionTimestamp ? context.examine(context, claim) : whyClaim(context, claim)) ?? [],
   );
   const hasNode = claimsOf(context, pod).some(({ metadata }) => metadata.annotations?.[SELECTED_NODE] !== undefined);
-  if (condition?.status !== 'False')
+  if (kind === 'unseen')
     return hasNode && claims.length > 0
       ? finding({ kind: 'volumesNotReady', subject }, ...claims)
       : finding({ kind: 'podUnseen', subject }, whyNoInstance(context, 'kube-scheduler'));
@@ -58,8 +59,6 @@ export function whyUnscheduled(context: Investigation, pod: Pod, subject: Ref): 
   const others = [...rejected.values()].filter(({ plugin }) => !/^(TaintToleration|NodeUnschedulable)$/.test(plugin));
   const isOwnNodeLost = nodes.length > 0;
   const isAsking = others.some(({ plugin }) => plugin !== 'NodeAffinity' || !isOwnNodeLost);
-  // Cut off the part of the message about preemption.
-  const [message = ''] = (condition.message ?? '').split(/ (?:no new claims|preemption:)/);
   const taints = suitable.flatMap((name) => [
     lastChangeToObject(context, { resource: 'nodes', namespace: '', name }),
     lastChangeToKubelet(context, name, ({ taints }) => taints.length > 0),

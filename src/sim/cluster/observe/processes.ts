@@ -134,8 +134,11 @@ export function chartsOfPod({ state, programs }: Kernel, pod: Pod): RunningChart
 }
 
 /** The ports on which a pod's containers listen at the pod's address. */
-export function portsOfPod(state: KernelState, pod: Pod): number[] {
+export function portsOfPod(state: KernelState, pod: Pod, container?: string): number[] {
   const address = `${pod.status?.podIP}:`;
-  const keys = processesOfPod(state, pod).flatMap(({ ports }) => [...ports]);
+  const isAsked = ({ id }: Process) => container === undefined || id.split('/')[3] === container;
+  const keys = processesOfPod(state, pod)
+    .filter(isAsked)
+    .flatMap(({ ports }) => [...ports]);
   return keys.filter((key) => key.includes(address)).map((key) => Number(key.split(':').at(-1)));
 }
