@@ -1,12 +1,12 @@
 /**
  * etcd on several control planes. kubeadm starts the first member alone and joins the others one by one, and the manifests say so. The simulation
- * skips those steps: all members are in the data directories before the first boot, so etcd ignores its `--initial-…` flags.
+ * skips those steps: at the first boot all members start together, from a list in their data directories.
  */
 
 import { compareIds } from '../../k8s/etcd/raft/message.ts';
 import { createEtcdDisk } from '../../k8s/etcd/server-memory.ts';
 import { memberId } from '../../k8s/etcd/start/member-id.ts';
-import { DEFAULT_CLUSTER_TOKEN, writeNewCluster } from '../../k8s/etcd/start/new-cluster.ts';
+import { DEFAULT_CLUSTER_TOKEN } from '../../k8s/etcd/start/new-cluster.ts';
 import { hostOf } from '../../kernel/hosts.ts';
 import type { KernelState } from '../../kernel/state.ts';
 import { isEtcdDisk } from '../observe/etcd.ts';
@@ -28,16 +28,13 @@ export function membersAtJoin(spec: ClusterSpec, host: string) {
 export function installEtcdMembers(state: KernelState, spec: ClusterSpec): void {
   const members = controlPlanesOf(spec);
   if (members.length < 2 || spec.machines === 'bare') return;
-  const configuration = configurationOf(spec);
-  const path = etcdDataDir(configuration);
-  const initialCluster = members.map(({ name, ip }) => ({ name, url: peerUrl(ip) }));
-  const initialClusterToken = configuration.extraArgs.etcd?.['initial-cluster-token'] ?? DEFAULT_CLUSTER_TOKEN;
-  for (const { name } of members) {
-    const { disks } = hostOf(state, name);
+  const path = etcdDataDir(configurationOf(spec));
+  for (const member of members) {
+    const { disks } = hostOf(state, member.name);
     // A copied cluster has its objects there already.
     const copied = disks.get(path);
     const disk = isEtcdDisk(copied) ? copied : createEtcdDisk();
-    writeNewCluster(disk, { name, initialCluster, initialClusterToken });
+    disk.firstMembers = members.map(({ name, ip }) => ({ name, url: peerUrl(ip) }));
     disks.set(path, disk);
   }
 }

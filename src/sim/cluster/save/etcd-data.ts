@@ -12,7 +12,7 @@ import { currentValue, loadKeys } from '../../k8s/etcd/store/mvcc.ts';
 import { deepFreeze, listOfFrozen } from '../../kernel/clone.ts';
 import type { SavedEtcd, SavedKey } from './saved-state.ts';
 
-export function savedEtcd({ initialized, memberId, clusterId, wal, store }: EtcdDisk): SavedEtcd {
+export function savedEtcd({ initialized, memberId, clusterId, wal, store, firstMembers }: EtcdDisk): SavedEtcd {
   const { mvcc, leases, members, removed, auth, appliedIndex } = store;
   const keys: Record<string, SavedKey> = {};
   for (const key of [...mvcc.keys.keys()].sort()) {
@@ -31,6 +31,7 @@ export function savedEtcd({ initialized, memberId, clusterId, wal, store }: Etcd
   }
   return {
     isInitialized: initialized,
+    ...(firstMembers && { firstMembers }),
     memberId,
     clusterId,
     term: wal.term,
@@ -66,6 +67,7 @@ export function etcdDisk(image: SavedEtcd): EtcdDisk {
   const { mvcc, leases } = store;
   Object.assign(disk, { initialized: image.isInitialized, memberId: image.memberId, clusterId: image.clusterId });
   Object.assign(wal, { term: image.term, vote: image.vote, commit: image.commit });
+  disk.firstMembers = image.firstMembers;
   wal.offset = image.appliedIndex;
   wal.offsetTerm = image.appliedTerm;
   wal.entries = listOfFrozen(image.log.map((entry) => deepFreeze(entry as RaftEntry)));

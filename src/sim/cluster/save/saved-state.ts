@@ -257,6 +257,8 @@ export type SavedTunnel =
 /** Data directory of an etcd member: the store as of `appliedIndex`, and the log entries after it. */
 export interface SavedEtcd {
   readonly isInitialized: boolean;
+  /** Only before the first start of a cluster with several control planes. */
+  readonly firstMembers?: readonly { readonly name: string; readonly url: string }[];
   readonly memberId: EtcdId;
   readonly clusterId: EtcdId;
   readonly term: number;

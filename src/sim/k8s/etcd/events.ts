@@ -5,9 +5,8 @@ import type { DnsAnswer } from '../../lib/network/dns.ts';
 import type { HttpRequest } from '../api/http.ts';
 import type { EtcdRequest, EtcdResult, WatchResponse } from '../api/protocols/etcd.ts';
 import type { HashView } from './corruption.ts';
-import type { PeerRequest, PeerTag } from './peers.ts';
+import type { ClusterView, PeerRequest, PeerTag } from './peers.ts';
 import type { RaftMessage } from './raft/message.ts';
-import type { ClusterView } from './start/bootstrap.ts';
 import type { DiscoveryTag } from './start/discovery.ts';
 import type { SrvTag } from './start/discovery-srv.ts';
 

@@ -3,11 +3,10 @@
 import type { CallId, Io } from '../../kernel/io.ts';
 import { etcdErrors } from '../api/protocols/etcd.ts';
 import { answerHash } from './corruption.ts';
-import { addRemote, type PeerRequest, REMOVED } from './peers.ts';
+import { addRemote, type ClusterView, type PeerRequest, REMOVED } from './peers.ts';
 import { receive } from './ready-loop.ts';
 import { serveRequest } from './requests.ts';
 import { refuse, type Server } from './server-memory.ts';
-import type { ClusterView } from './start/bootstrap.ts';
 import { memberList } from './store/apply.ts';
 
 export function servePeer(server: Server, io: Io, call: CallId, from: string, request: PeerRequest): void {

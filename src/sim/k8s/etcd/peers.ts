@@ -2,6 +2,7 @@
 
 import type { ClientTls, Io, ServerTls } from '../../kernel/io.ts';
 import type { EtcdId, EtcdRequest } from '../api/protocols/etcd.ts';
+import type { EtcdMember } from '../api/protocols/etcd-maintenance.ts';
 import { reportSnapshot, reportUnreachable } from './raft/leader.ts';
 import { termAt } from './raft/log.ts';
 import { NONE, type RaftMessage, type RaftSnapshot } from './raft/message.ts';
@@ -23,6 +24,14 @@ export type PeerRequest =
   | { readonly method: 'PeerMembers' }
   | { readonly method: 'PeerHash'; readonly revision: number }
   | { readonly method: 'PeerForward'; readonly request: EtcdRequest };
+
+/** Response to PeerMembers. */
+export interface ClusterView {
+  readonly clusterId: EtcdId;
+  readonly members: readonly EtcdMember[];
+  readonly clusterVersion: string;
+  readonly downgradeTarget: string;
+}
 
 /** Tag of our own requests, returned with the reply. */
 export type PeerTag =

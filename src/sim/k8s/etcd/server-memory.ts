@@ -27,6 +27,8 @@ export interface EtcdDisk {
   store: Store;
   /** Number of times a server has started on this data directory. */
   starts: number;
+  /** Replaces `--initial-cluster` and `--initial-cluster-state` until the first start; see cluster/bootstrap/etcd-members.ts. */
+  firstMembers?: EtcdConfig['initialCluster'] | undefined;
   /** Why raft last panicked on this data directory; read by the invariant checks. */
   raftPanic?: string;
 }

@@ -158,6 +158,7 @@ const key = fields<SavedKey>({
 
 const etcd = fields<SavedEtcd>({
   isInitialized: flag,
+  firstMembers: optional(listOf(fields({ name: text, url: text }))),
   memberId: text,
   clusterId: text,
   term: count,

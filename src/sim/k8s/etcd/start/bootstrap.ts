@@ -10,7 +10,7 @@ import { reportUnsimulated } from '../../client/settings/unsimulated.ts';
 import { checkAtStart, collect, type HashView, membersThatDiffer } from '../corruption.ts';
 import { hasData, readDataFiles } from '../data-files.ts';
 import { isDiscoveryEvent, isReplyTo, type MemberEvent } from '../events.ts';
-import { clientTls, dial, type PeerRequest, type PeerTag, serverTls, updatePeers } from '../peers.ts';
+import { type ClusterView, clientTls, dial, type PeerRequest, type PeerTag, serverTls, updatePeers } from '../peers.ts';
 import { compareIds, NONE } from '../raft/message.ts';
 import { restoreRaft } from '../raft/raft.ts';
 import { createRaftMemory } from '../raft/state.ts';
@@ -44,14 +44,6 @@ const MAX_MESSAGE_BYTES = 512 * 1024;
 const NO_CLUSTER =
   'cannot fetch cluster info from peer urls: could not retrieve cluster information from the given URLs';
 
-/** Response to PeerMembers. */
-export interface ClusterView {
-  readonly clusterId: EtcdId;
-  readonly members: readonly EtcdMember[];
-  readonly clusterVersion: string;
-  readonly downgradeTarget: string;
-}
-
 /** Parses the flags and opens the data directory; a new member of a multi-member cluster first asks the others. */
 export function boot(me: EtcdMemory, io: Io): void {
   const outcome = parseEtcdFlags(me.args, me.version, { env: me.env, readFile: (path) => io.readFile(path) });
@@ -81,7 +73,9 @@ export function boot(me: EtcdMemory, io: Io): void {
   });
   if (disk.initialized) {
     if (!checkAtStart(me, io, config, disk)) startServer(me, io, config, disk, []);
-  } else if (config.discovery === undefined) findCluster(me, io, config);
+  } else if (disk.firstMembers !== undefined)
+    findCluster(me, io, { ...config, initialCluster: disk.firstMembers, initialClusterState: 'new' });
+  else if (config.discovery === undefined) findCluster(me, io, config);
   else me.search = config.discovery.kind === 'srv' ? startSrvDiscovery(config, io) : startDiscovery(config, io);
 }
 

@@ -36,6 +36,7 @@ export function writeNewCluster(disk: EtcdDisk, cluster: NewCluster): void {
   disk.wal.commit = members.length;
   if (isRestored(disk)) beginAfterSnapshot(disk, members);
   disk.initialized = true;
+  disk.firstMembers = undefined;
 }
 
 /** A store with keys but without a member: only a restored snapshot looks like this. */
