@@ -19,9 +19,9 @@ test('a flag that only one API server has', { timeout: SLOW }, async () => {
 });
 
 test('an emptied data directory, not the manifest that was moved away and back', { timeout: SLOW }, async () => {
-  const script = `ssh cp-2 'cd /etc/kubernetes/manifests; mv etcd.yaml /root/; sleep 25; rm -rf /var/lib/etcd/*; mv /root/etcd.yaml .'; sleep 60`;
+  const script = `ssh cp-3 'cd /etc/kubernetes/manifests; mv etcd.yaml /root/; sleep 25; rm -rf /var/lib/etcd/*; mv /root/etcd.yaml .'; sleep 60`;
   const said = await told('ha', script);
-  expect(said).toMatch(/removed \/var\/lib\/etcd on cp-2 +←/);
+  expect(said).toMatch(/removed \/var\/lib\/etcd on cp-3 +←/);
   expect(said).not.toContain('/root/etcd.yaml');
 });
 
