@@ -21,6 +21,11 @@ const CLIENT_PORT = 2379;
  * themselves. @param cluster  the name of the second cluster; without it, the first one
  */
 export function clusterStore(state: KernelState, cluster?: string): EtcdStore | undefined {
+  return clusterDisk(state, cluster)?.store.mvcc;
+}
+
+/** The data directory that holds `clusterStore`. */
+export function clusterDisk(state: KernelState, cluster?: string): EtcdDisk | undefined {
   let best: EtcdDisk | undefined;
   let bestIsCluster = false;
   for (const host of state.hosts.values()) {
@@ -28,13 +33,39 @@ export function clusterStore(state: KernelState, cluster?: string): EtcdStore | 
     const disk = etcdDiskOf(state, host);
     if (disk === undefined) continue;
     const isCluster = disk.store.mvcc.keys.has('/registry/namespaces/default');
-    const isBetter =
-      isCluster === bestIsCluster ? disk.store.appliedIndex > (best?.store.appliedIndex ?? -1) : isCluster;
+    const isBetter = isCluster === bestIsCluster ? best === undefined || isAhead(state, disk, best) : isCluster;
     if (!isBetter) continue;
     best = disk;
     bestIsCluster = isCluster;
   }
-  return best?.store.mvcc;
+  return best;
+}
+
+/** After `--force-new-cluster` or a restore, the members that were left behind may have the longer log. */
+function isAhead(state: KernelState, disk: EtcdDisk, other: EtcdDisk): boolean {
+  const precedence =
+    disk.clusterId === other.clusterId
+      ? Number(disk.store.removed.has(other.memberId)) - Number(other.store.removed.has(disk.memberId))
+      : Number(isServed(state, disk)) - Number(isServed(state, other));
+  return (precedence || disk.store.appliedIndex - other.store.appliedIndex) > 0;
+}
+
+/** Whether a member of the same etcd cluster takes requests. */
+function isServed({ hosts, listeners }: KernelState, { clusterId }: EtcdDisk): boolean {
+  for (const { ip } of hosts.values()) {
+    const process = listeners.get(`${ip}:${CLIENT_PORT}`)?.process;
+    if (memoryOf(process, 'etcd')?.server?.disk.clusterId === clusterId) return true;
+  }
+  return false;
+}
+
+/**
+ * The data directories of one etcd cluster that belong to its present members, and the store that lists those.
+ * @param copies  at least one
+ */
+export function listedAmong<Copy extends { readonly disk: EtcdDisk }>(state: KernelState, copies: readonly Copy[]) {
+  const { store } = copies.reduce((best, copy) => (isAhead(state, copy.disk, best.disk) ? copy : best)).disk;
+  return { store, listed: copies.filter(({ disk }) => store.members.size === 0 || store.members.has(disk.memberId)) };
 }
 
 /** etcd's revision, which grows with every change of an object. */

@@ -6,7 +6,7 @@ import type { EtcdDisk, EtcdMemory } from '../../k8s/etcd/server-memory.ts';
 import type { Mutation, Proposal } from '../../k8s/etcd/store/mutation.ts';
 import type { KernelState } from '../../kernel/state.ts';
 import { textOf } from '../../lib/bytes.ts';
-import { etcdDiskOf } from './etcd.ts';
+import { etcdDiskOf, listedAmong } from './etcd.ts';
 import { processesRunning } from './processes.ts';
 
 export interface RaftView {
@@ -61,13 +61,14 @@ interface MemberLog {
 export function raftOf(state: KernelState, host: string, mostRows = 120): RaftView {
   const processes = new Map(processesRunning(state, 'etcd').map((process) => [process.host, process]));
   const own = etcdDiskOf(state, state.hosts.get(host)!)?.clusterId;
-  const disks = [...state.hosts.values()].flatMap((one) => {
+  const copies = [...state.hosts.values()].flatMap((one) => {
     const { name } = one;
     const disk = etcdDiskOf(state, one);
     return disk?.initialized === true && disk.clusterId === own
       ? [{ name, disk, server: processes.get(name)?.memory.server }]
       : [];
   });
+  const disks = copies.length === 0 ? [] : listedAmong(state, copies).listed;
   const names = new Map(disks.map(({ name, disk }) => [disk.memberId, name]));
   const leader = disks
     .flatMap(({ server }) => (server?.raft.role === 'leader' ? [server.raft] : []))

@@ -7,7 +7,7 @@ import { compareText } from '../../../lib/fields.ts';
 import { memoizeLast } from '../../../lib/memoize-last.ts';
 import { SECOND } from '../../../lib/units.ts';
 import { clientsAheadOf } from '../caches.ts';
-import { clusterStore, etcdDiskOf, isEtcdDisk } from '../etcd.ts';
+import { clusterStore, etcdDiskOf, isEtcdDisk, listedAmong } from '../etcd.ts';
 import { type ProcessOf, processesRunning } from '../processes.ts';
 import { type RaftMember, readMember } from '../raft.ts';
 
@@ -74,14 +74,18 @@ export function etcdClusterOf(state: KernelState, hosts: readonly string[]): Etc
   const all = copiesIn(state);
   const running = ({ disk }: Copy) => all.filter((one) => one.server && one.disk.clusterId === disk.clusterId).length;
   const [chosen] = all.filter(({ host }) => hosts.includes(host)).sort((a, b) => running(b) - running(a));
-  if (!chosen) return undefined;
-  const id = chosen.disk.clusterId;
+  return chosen && etcdClusterWithId(state, chosen.disk.clusterId);
+}
+
+/** @returns undefined if no member of that cluster has data */
+export function etcdClusterWithId(state: KernelState, id: string | undefined): EtcdCluster | undefined {
+  const all = copiesIn(state);
   const copies = all
     .filter(({ disk }) => disk.clusterId === id)
     .filter(({ disk }, at, same) => same.findIndex((one) => one.disk.memberId === disk.memberId) === at);
-  const { store } = copies.reduce((a, b) => (b.disk.store.appliedIndex > a.disk.store.appliedIndex ? b : a)).disk;
+  if (id === undefined || copies.length === 0) return undefined;
   // A removed member may still have its data, and an added one counts before it has started.
-  const listed = copies.filter(({ disk }) => store.members.size === 0 || store.members.has(disk.memberId));
+  const { store, listed } = listedAmong(state, copies);
   const absent = [...store.members.values()].filter(({ id }) => !listed.some(({ disk }) => disk.memberId === id));
   const seats = [...seatsOf(state, listed, store.members), ...absent.map((member) => emptySeat(state, member, all))];
   // A restore keeps the revision and begins a new log. Otherwise each revision has an entry.
