@@ -5,6 +5,7 @@
 
 import type { Us } from '../lib/units.ts';
 import type { CpuShare } from './cpu.ts';
+import type { DeletionNews } from './deletions.ts';
 import type { DiskSpace } from './files/disks.ts';
 import type { HostMount, HostMounts } from './files/mounts.ts';
 import type { LimitDetails } from './met-limit.ts';
@@ -199,6 +200,8 @@ export interface Io {
   noteRoute(call: CallId, route: ChosenRoute): void;
   /** Notes in `call-history.ts` how a REQUEST is handled. A program's request is kept only with a topic. `handling` must not change afterwards. */
   noteHandling(call: CallId, handling: object, topic: string | undefined): void;
+  /** Notes in `deletions.ts` that a REQUEST has deleted an object. `news` must not change afterwards. */
+  noteDeletion(call: CallId, news: DeletionNews): void;
   /** Answers a REQUEST and ends the call. */
   reply(call: CallId, body: unknown): void;
   /** Sends one item of a streaming response. */

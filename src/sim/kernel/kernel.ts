@@ -9,6 +9,7 @@ import { EPOCH_MS, type Us } from '../lib/units.ts';
 import { keepProgramCall, updateUserCall } from './call-history.ts';
 import { type Calls, createCalls } from './calls.ts';
 import { type CpuNeed, countEvent, cpuIo } from './cpu.ts';
+import { keepDeletion } from './deletions.ts';
 import type { InternalEvent } from './events.ts';
 import { fsyncLatency, USUAL_FSYNC_US } from './files/disks.ts';
 import { createFiles, type Files } from './files/files.ts';
@@ -417,6 +418,12 @@ export function createKernel(
       const call = state.calls.get(id);
       if (call?.caller.program === EXTERNAL) updateUserCall(state, id, { handling });
       else if (call !== undefined && topic !== undefined) keepProgramCall(state, call, handling, topic);
+    },
+    noteDeletion: (id, news) => {
+      const isExternal = state.calls.get(id)?.caller.program === EXTERNAL;
+      const step = { ...news.request, at: state.now, isExternal };
+      state.recording.deletions ??= new Map();
+      keepDeletion(state.recording.deletions, state.hosts.get(running().host)?.cluster, news, step);
     },
     noteRoute: (id, route) => {
       const call = state.calls.get(id);

@@ -2,6 +2,7 @@
 
 import type { Us } from '../lib/units.ts';
 import type { CallHistory } from './call-history.ts';
+import type { Deletions } from './deletions.ts';
 import type { Address, CallId, ClientTls, Protocol } from './network/call-types.ts';
 
 export interface Recording {
@@ -11,6 +12,8 @@ export interface Recording {
   readonly causes: Map<number, CallId>;
   /** Absent until its first call. */
   history?: CallHistory;
+  /** Absent until the first deletion. */
+  deletions?: Deletions;
 }
 
 export interface RecordedCall {

@@ -10,6 +10,7 @@ import { alreadyExists, generateNameConflict } from '../../api/status.ts';
 import type { KubeObject, Status } from '../../api/types.ts';
 import { convertTo } from '../convert/conversion.ts';
 import type { ApiRequest, Change, Server } from '../memory.ts';
+import { noteDeletion } from '../monitor/deletions.ts';
 import { scaleOf } from '../read/reads.ts';
 import { answer, isDryRun, kindOfChange, refuse, storageKey } from '../request.ts';
 import { mustKind } from '../resources.ts';
@@ -98,6 +99,7 @@ export function stored(server: Server, request: ApiRequest, reply: EtcdAnswer): 
   const body = reply.body as TxnResponse;
   if (body.succeeded) {
     request.revision = body.header.revision;
+    noteDeletion(server, request, change);
     return answerStored(server, request, change, String(body.header.revision));
   }
   const kind = kindOfChange(server, request, change);
