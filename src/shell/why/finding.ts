@@ -11,6 +11,8 @@ import {
   type Statement,
 } from '../../sim/addons/finding.ts';
 import { keyOf, kindOf, type Ref } from '../../sim/addons/refs.ts';
+import { etcdClusterWithId } from '../../sim/cluster/observe/close-ups/etcd-members.ts';
+import { clusterDisk } from '../../sim/cluster/observe/etcd.ts';
 import { objectNamed, objectsOf } from '../../sim/cluster/observe/objects.ts';
 import type { Memories, ProcessOf } from '../../sim/cluster/observe/processes.ts';
 import { hostsOf } from '../../sim/cluster/spec/hosts.ts';
@@ -19,6 +21,7 @@ import type { ClusterSpec, LoggedInput, World } from '../../sim/cluster/world.ts
 import type { KubeObject, Node } from '../../sim/k8s/api/types.ts';
 import type { Kernel } from '../../sim/kernel/kernel.ts';
 import type { Host, KernelState, Process } from '../../sim/kernel/state.ts';
+import { unitStatus } from '../../sim/linux/systemd/systemd-units.ts';
 import type { Budget } from './budget.ts';
 import type { Retired } from './then-and-now.ts';
 
@@ -52,6 +55,7 @@ export function machinesOf(context: Investigation): HostSpec[] {
     const files = state.hosts.get(host.name)?.files;
     if (files?.size === 0) return [];
     if (host.role !== 'controlPlane' && host.role !== 'worker') return [host];
+    if (hasLeft(context, host.name)) return [];
     if (spec.machines !== 'bare') return wasRemoved(state, host.name) ? [] : [host];
     const startedByHand = componentsStartedByHand(context, host.name);
     if (startedByHand.length === 0 && files?.has('/var/lib/kubelet/config.yaml') !== true) return [];
@@ -89,6 +93,25 @@ export function wasRemoved(state: KernelState, host: string): boolean {
   const files = state.hosts.get(host)?.files;
   if (files?.size === 0 || files?.has('/var/lib/kubelet/config.yaml') !== false) return false;
   return objectNamed(state, `node/${host}`) === undefined;
+}
+
+/** Whether the machine is neither a Node nor a member of etcd, and does not try to be one: it is off, or its kubelet was stopped. */
+export function hasLeft(context: Investigation, host: string): boolean {
+  const { kernel, state } = context;
+  if (processOf(context, host, 'kubelet') !== undefined) return false;
+  if (state.hosts.get(host)?.files.has('/var/lib/kubelet/config.yaml') !== true) return false;
+  if (objectNamed(state, `node/${nodeOfMachine(context, host)}`) !== undefined) return false;
+  const isIdle = state.hosts.get(host)?.powered === false || unitStatus(kernel, host, 'kubelet')?.active === STOPPED;
+  // Before the first Node has registered, no machine can have left.
+  if (!isIdle || objectsOf(state, 'nodes').length === 0) return false;
+  return componentsStartedByHand(context, host).length === 0 && !etcdHostsOf(context).includes(host);
+}
+
+const STOPPED = 'inactive (dead)';
+
+/** The machines of the members that the cluster's etcd lists. */
+export function etcdHostsOf({ state }: Investigation): readonly string[] {
+  return etcdClusterWithId(state, clusterDisk(state)?.clusterId)?.seats.map(({ host }) => host) ?? [];
 }
 
 function addressOf(node: Node | undefined): string {

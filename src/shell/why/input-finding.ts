@@ -19,6 +19,7 @@ function withCommand(change: Statement, typed: TypedCommand): Statement | undefi
   switch (change.kind) {
     case 'created':
     case 'deleted':
+    case 'evicted':
     case 'changed':
       return { ...change, typed };
     case 'fileWritten':

@@ -2,7 +2,6 @@
 
 import type { Findings } from '../../sim/addons/finding.ts';
 import { customObjects, objectsOf } from '../../sim/cluster/observe/objects.ts';
-import { hostsOf } from '../../sim/cluster/spec/hosts.ts';
 import type { KubeObject, Pod, Service } from '../../sim/k8s/api/types.ts';
 import { DIAGNOSES } from './addon-rules.ts';
 import { whyOldCaches } from './beliefs/caches.ts';
@@ -19,7 +18,7 @@ import { whyMachines } from './control-plane/machines.ts';
 import { whyServersDiffer } from './control-plane/unequal-servers.ts';
 import { whySkew } from './control-plane/version-skew.ts';
 import { whyWebhooks } from './control-plane/webhooks.ts';
-import { type Finding, finding, type Investigation, machinesOf, wasRemoved, withRetired } from './finding.ts';
+import { type Finding, finding, type Investigation, machinesOf, withRetired } from './finding.ts';
 import { whyNoNames } from './network/names.ts';
 import { whyOpenPorts } from './network/open-ports.ts';
 import { whyUnreserved } from './network/pod-addresses.ts';
@@ -141,12 +140,7 @@ function whyObjects(context: Investigation): readonly (Finding | undefined)[] {
   return [
     ...investigateAll((object) => !isSystemObject(object)),
     // Also machines without a Node object.
-    ...[
-      ...machinesOf(context),
-      ...hostsOf(context.spec).filter(
-        ({ name }) => context.spec.machines !== 'bare' && wasRemoved(context.state, name),
-      ),
-    ]
+    ...machinesOf(context)
       .filter((host) => isNode(host) && componentsOn(context, host).includes('kubelet'))
       .map(({ name }) => whyNode(context, name)),
     ...investigateAll(isSystemObject),

@@ -1,6 +1,10 @@
 /** Finds what a component has last written to its log. */
+import { containerOfLog } from '../../sim/cluster/observe/limits/met-limits.ts';
 import type { LogLine } from '../../sim/kernel/state.ts';
+import { SECOND } from '../../sim/lib/units.ts';
 import { type Investigation, processesOf } from './finding.ts';
+
+const MAX_LINES = 50;
 
 /** The newest log line of a component that matches; '' if there is none. */
 export function lastLine(
@@ -14,10 +18,21 @@ export function lastLine(
   let best: LogLine | undefined;
   for (const [name, lines] of logs) {
     if (!isLogOf(context, program, name)) continue;
-    const found = lines.slice(-50).findLast(({ at, text }) => at >= since && matches(text));
+    const found = lines.slice(-MAX_LINES).findLast(({ at, text }) => at >= since && matches(text));
     if (found !== undefined && found.at >= (best?.at ?? 0)) best = found;
   }
   return best?.text ?? '';
+}
+
+/** The lines that a component wrote in its last second, of any level, oldest first. */
+export function lastWordsOf(context: Investigation, host: string, program: string): readonly LogLine[] {
+  let newest: readonly LogLine[] = [];
+  const endOf = (lines: readonly LogLine[]) => lines.at(-1)?.at ?? -1;
+  for (const [name, lines] of context.state.hosts.get(host)?.logs ?? []) {
+    const isOwn = isLogOf(context, program, name) && (containerOfLog(name)?.container ?? program) === program;
+    if (isOwn && endOf(lines) >= endOf(newest)) newest = lines;
+  }
+  return newest.slice(-MAX_LINES).filter(({ at, text }) => at > endOf(newest) - SECOND && text.trim() !== '');
 }
 
 /** A program that has ended is known only by the path of its log. A user's pod may have the same name. */

@@ -20,7 +20,8 @@ import { fewOf } from './evidence/evidence.ts';
 import { holdingsOf, lastLineOf, oddsOf } from './evidence/holdings.ts';
 import { danglingIn } from './evidence/references.ts';
 import { errorsOf } from './examined.ts';
-import { type Finding, finding, type Investigation, machineOfNode, nodeOfMachine } from './finding.ts';
+import { type Finding, finding, hasLeft, type Investigation, machineOfNode, nodeOfMachine } from './finding.ts';
+import { whyGone } from './gone/gone.ts';
 import { limitsOf } from './network/policies.ts';
 import { limitsOfService } from './network/services.ts';
 import { objectOf, objectsLike, refTo } from './object-refs.ts';
@@ -45,8 +46,10 @@ export function subjectCalled(context: Investigation, name: string): Subject | u
   const components = componentsOf(context).filter(
     ([host, program]) => name === program || name === `${host}/${program}`,
   );
+  const [host = ''] = name.split('/');
   return (
     componentSubject(context, components) ??
+    (hasLeft(context, host) ? machineSubject(context, host) : undefined) ??
     machineSubject(context, name.replace(/^nodes?[ /]/, '')) ??
     objectSubject(context, objectCalled(context, name))
   );
@@ -158,6 +161,23 @@ function isAtWork({ spec, status }: Pod): boolean {
 
 /** For a name without a kind: the kinds that users ask about most. */
 const KINDS_SEARCHED_FIRST = ['nodes', 'namespaces', 'deployments', 'services', 'statefulsets', 'daemonsets', 'pods'];
+
+/** The object that the user means has gone, although a pod whose name begins alike, or a namesake in another namespace, may exist. */
+export function goneCalled(context: Investigation, query: string, found: Subject | undefined): Finding | undefined {
+  const words = query.trim().split(/[\s/]+/);
+  const name = words.at(-1) ?? '';
+  const namespace = words.length > 2 ? words.at(-2) : undefined;
+  const kind = words.length > 1 ? words[0] : undefined;
+  const { object } = found ?? {};
+  if (found === undefined || (object !== undefined && object.metadata.name !== name && object.kind === 'Pod'))
+    return (
+      whyGone(context, { kind, namespace, name }) ??
+      (words.length === 2 ? whyGone(context, { kind: undefined, namespace: kind, name }) : undefined)
+    );
+  const meant = namespace ?? currentNamespace(context.state);
+  const isElsewhere = kind !== undefined && (object?.metadata.namespace ?? meant) !== meant;
+  return isElsewhere ? whyGone(context, { kind, namespace: meant, name }) : undefined;
+}
 
 export function objectCalled(context: Investigation, query: string): KubeObject | undefined {
   const words = query.trim().split(/[\s/]+/);

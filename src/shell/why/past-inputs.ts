@@ -11,6 +11,7 @@ import { isChange } from '../../sim/cluster/world.ts';
 import { findKind } from '../../sim/k8s/api/kinds.ts';
 import type { CloudCollection } from '../../sim/k8s/api/protocols/cloud.ts';
 import type { ConfigMap, KubeObject } from '../../sim/k8s/api/types.ts';
+import { text } from '../../sim/lib/fields.ts';
 import type { AppRequest } from '../../sim/lib/network/http.ts';
 import { percentDecoded } from '../../sim/lib/network/percent-decode.ts';
 import { type Finding, finding, type Investigation, isKind, machinesOf, proven, type Statement } from './finding.ts';
@@ -100,6 +101,25 @@ export function lastChangeToEtcd(context: Investigation): Finding | undefined {
     if (input.type !== 'request') return undefined;
     const command = ETCD_COMMANDS[(input.body as { readonly method?: string } | undefined)?.method ?? ''];
     return command === undefined ? undefined : { kind: 'ran', host: input.host, commandLine: `etcdctl ${command}` };
+  });
+}
+
+/** The request that has removed this member of etcd. */
+export function lastMemberRemoval(context: Investigation, id: string | undefined): Finding | undefined {
+  return newest(context, (input) =>
+    input.type === 'request' && text(input.body, 'method') === 'MemberRemove' && text(input.body, 'id') === id
+      ? { kind: 'ran', host: input.host, commandLine: `etcdctl member remove ${id}` }
+      : undefined,
+  );
+}
+
+/** The last `etcdctl del` that covers this key. */
+export function lastKeyDeletion(context: Investigation, key: string): Finding | undefined {
+  return newest(context, (input) => {
+    if (input.type !== 'request' || text(input.body, 'method') !== 'DeleteRange') return undefined;
+    const [from, end] = [text(input.body, 'key'), text(input.body, 'rangeEnd')];
+    const covers = end === '' ? key === from : key >= from && (end === '\0' || key < end);
+    return covers ? { kind: 'ran', host: input.host, commandLine: `etcdctl del ${from}` } : undefined;
   });
 }
 

@@ -10,6 +10,7 @@ import { lookAhead } from './ahead/look-ahead.ts';
 import { afterOpening, isOpening, openingOf } from './ahead/opening.ts';
 import { isCuredByRestart, restartTests, unreadSettings } from './beliefs/beliefs.ts';
 import type { Budget } from './budget.ts';
+import { machinesOutside } from './control-plane/bare-machines.ts';
 import { harmlessRefusals } from './control-plane/denied.ts';
 import { deepestFirst } from './deepest.ts';
 import { withEvidence } from './evidence/evidence.ts';
@@ -26,10 +27,11 @@ import {
   remark,
   withRetired,
 } from './finding.ts';
+import { withDeleters } from './gone/gone.ts';
 import { investigationOf } from './investigation.ts';
 import { MAX_FINDINGS } from './layers.ts';
 import { limitsMet } from './limits/limits.ts';
-import { objectCalled, subjectCalled } from './named-subject.ts';
+import { goneCalled, objectCalled, subjectCalled } from './named-subject.ts';
 import { podsOf, whyObject } from './objects.ts';
 import { beforeTests, originTests } from './origins/proof.ts';
 import { topicOf } from './origins/topics.ts';
@@ -62,6 +64,8 @@ export function why(world: World, name: string, words: WhyWords): Answer {
 function* aboutSubject(world: World, name: string, words: WhyWords): Answer {
   const context = investigationOf(world, whyObject);
   const subject = subjectCalled(context, name);
+  const gone = goneCalled(context, name, subject);
+  if (gone !== undefined) return yield* told([gone], words);
   if (subject === undefined) {
     const stories = retiredCalled(name).map((story) => finding({ kind: 'retired', story }));
     return yield* told(stories.length > 0 ? stories : [finding({ kind: 'unknown', name })], words);
@@ -80,7 +84,7 @@ function* aboutSubject(world: World, name: string, words: WhyWords): Answer {
   yield* defined([opening]).flatMap(print);
   const { faults, unfinished, doubt } = yield* lookAhead(question, answers);
   if (faults.length === 0) {
-    const [outlook = subject.healthy()] = afterOpening(opening, unfinished);
+    const [outlook = withDeleters(context, subject.healthy())] = afterOpening(opening, unfinished);
     return yield* print(withRetired(outlook, subject.retired));
   }
   const shown = faults.slice(0, 1).map((fault) => withRetired(fault, subject.retired));
@@ -154,7 +158,7 @@ function* aboutAnything(world: World, words: WhyWords, otherwise: Answer | undef
   if (request !== undefined) yield* answerTo(world, context, request, words);
   const known = request === undefined || isUnexplained(request) ? undefined : request.answer;
   const hasProblems = yield* problemsIn(world, context, words, known);
-  yield* told(harmlessRefusals(context), words);
+  yield* told([...harmlessRefusals(context), ...machinesOutside(context)], words);
   if (request !== undefined || hasProblems) return;
   yield* otherwise ?? told(examinedIn(context), words);
   yield* told(unreadSettings(context), words);
@@ -243,7 +247,7 @@ function* explained(question: Question, shown: readonly Finding[], print: Print,
     yield* fault === shown[0] ? withoutLines(first, printed) : first;
     const found = yield* testOrigins(fault);
     if (!isCuredByRestart(found)) tested.push(found);
-    yield* withoutLines(print(withEvidence(question, found)), first);
+    yield* withoutLines(print(withDeleters(question.context, withEvidence(question, found))), first);
   }
   // A flood goes on during a rollout, and its failed pods would count against any edit.
   const open = tested.filter((fault) => !isFlooding(fault));

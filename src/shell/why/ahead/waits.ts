@@ -30,6 +30,7 @@ const FAILED_ATTEMPT = new Set<Kind>([
   'containerEnds',
   'probeKills',
   'componentSays',
+  'lastLogged',
   'podsRefused',
   'jobsRefused',
   'jobGaveUp',

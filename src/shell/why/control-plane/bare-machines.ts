@@ -12,6 +12,7 @@ import {
   defined,
   type Finding,
   finding,
+  hasLeft,
   type Investigation,
   machinesOf,
   processOf,
@@ -56,6 +57,23 @@ export function whyNotJoined(context: Investigation, host: string): Finding | un
       !isMeantAsControlPlane || hasCertificates ? undefined : remark({ kind: 'noSharedCertificates' }),
     )
   );
+}
+
+/** A machine that is neither a Node nor a member of etcd is no fault. */
+export function aboutLeft(context: Investigation, host: string): Finding {
+  const isOff = context.state.hosts.get(host)?.powered === false;
+  return remark({ kind: 'machineLeft', subject: machineRef(host), isOff });
+}
+
+/** Remarks on the machines that have left the cluster, or were reset. */
+export function machinesOutside(context: Investigation): readonly Finding[] {
+  const { spec, state } = context;
+  return hostsOf(spec).flatMap(({ name, role }) => {
+    if (role !== 'controlPlane' && role !== 'worker') return [];
+    if (hasLeft(context, name)) return aboutLeft(context, name);
+    const reset = spec.machines !== 'bare' && wasRemoved(state, name) ? whyNotJoined(context, name) : undefined;
+    return reset === undefined ? [] : { ...reset, isRemark: true };
+  });
 }
 
 /** What kubeadm's checks or the kubelet refuse. */

@@ -2,18 +2,22 @@
 
 import { latest } from '../../../sim/addons/finding.ts';
 import { componentRef, machineRef } from '../../../sim/addons/refs.ts';
-import { etcdDiskOf } from '../../../sim/cluster/observe/etcd.ts';
+import { etcdClusterWithId } from '../../../sim/cluster/observe/close-ups/etcd-members.ts';
+import { clusterDisk, etcdDiskOf } from '../../../sim/cluster/observe/etcd.ts';
 import { isTrue, objectNamed, objectsOf } from '../../../sim/cluster/observe/objects.ts';
 import { runs } from '../../../sim/cluster/observe/processes.ts';
 import type { Node } from '../../../sim/k8s/api/types.ts';
 import { swapsOf } from '../../../sim/kernel/files/swap.ts';
 import type { Process } from '../../../sim/kernel/state.ts';
+import { SECOND } from '../../../sim/lib/units.ts';
 import { unitStatus } from '../../../sim/linux/systemd/systemd-units.ts';
 import { deepest } from '../deepest.ts';
 import {
   componentsStartedByHand,
+  etcdHostsOf,
   type Finding,
   finding,
+  hasLeft,
   hostsIn,
   type Investigation,
   machineOfNode,
@@ -26,7 +30,7 @@ import {
   type Statement,
   withRetired,
 } from '../finding.ts';
-import { errorIn, lastLine } from '../log-lines.ts';
+import { errorIn, lastLine, lastWordsOf } from '../log-lines.ts';
 import { whyNoPlugin } from '../network/pod-network.ts';
 import {
   inputOfKind,
@@ -50,7 +54,7 @@ import {
 import { type Retired, retiredFlags } from '../then-and-now.ts';
 import { whyFirewallOnWay } from '../workloads/probes.ts';
 import { whyNoCertificate, whyNoLease } from '../workloads/waiting.ts';
-import { whyNotJoined } from './bare-machines.ts';
+import { aboutLeft, whyNotJoined } from './bare-machines.ts';
 import { clientError, clientOf } from './clients.ts';
 import { whyUninitialized } from './cloud.ts';
 import { whyDenied } from './denied.ts';
@@ -72,6 +76,7 @@ export function whyNode(context: Investigation, nodeOrHost: string): Finding | u
     const node = objectsOf(context.state, 'nodes').find(({ metadata }) => metadata.name === name) as Node | undefined;
     if (context.state.hosts.get(name)?.files.size === 0)
       return finding({ kind: 'noMachine', subject: machineRef(name) }, lastChangeToCloud(context, 'machines', name));
+    if (hasLeft(context, host)) return aboutLeft(context, host);
     const notJoined = whyNotJoined(context, host);
     if (notJoined !== undefined) return notJoined;
     if (node === undefined && context.state.hosts.get(host)?.powered === false)
@@ -158,7 +163,7 @@ export function whyComponent(context: Investigation, host: string, program: stri
     const process = processOf(context, host, program);
     if (idle !== undefined || process === undefined) return idle;
     return program === 'etcd'
-      ? (whyOtherCluster(context, host) ?? whyNoQuorum(context))
+      ? (whyOtherCluster(context, host) ?? whyNoQuorum(context, host))
       : (whyCutOff(context, process) ?? whyWithoutService(context, process));
   });
 }
@@ -182,7 +187,6 @@ function whyIdle(context: Investigation, host: string, program: string): Finding
 }
 
 function whyNotRunning(context: Investigation, host: string, program: string): Finding {
-  const component = `${host}/${program}`;
   const subject = componentRef(program, host);
   const isRegistered = objectsOf(context.state, 'nodes').some(
     ({ metadata }) => metadata.name === nodeOfMachine(context, host),
@@ -193,11 +197,8 @@ function whyNotRunning(context: Investigation, host: string, program: string): F
   const path = `${MANIFESTS}/${program}.yaml`;
   const isProcess = files?.has(unitFile(program)) === true || componentsStartedByHand(context, host).length > 0;
   if (!STATIC_POD_COMPONENTS.includes(program) || (files?.has(path) !== true && isProcess)) {
-    const input = lastUnitStop(context, host, program) ?? lastChangeToProcess(context, component);
-    return finding(
-      { kind: 'componentGone', subject },
-      input ?? whyNotStarted(context, host, program) ?? whyExited(context, host, program),
-    );
+    const input = lastUnitStop(context, host, program) ?? whyNotStarted(context, host, program);
+    return finding({ kind: 'componentGone', subject }, input ?? whyExited(context, host, program));
   }
   const kubelet = processOf(context, host, 'kubelet');
   const input = lastChangeToFile(context, host, (changed) => changed === path);
@@ -214,12 +215,7 @@ function whyNotRunning(context: Investigation, host: string, program: string): F
     whyIdle(context, host, 'kubelet') ??
       deepest(whyOtherDirectory(context, host), whyTwoManifests(context, host, program)) ??
       whyNeverRan(context, host, program, input) ??
-      whyExited(context, host, program) ??
-      latest(
-        input,
-        lastChangeToProcess(context, component),
-        program === 'etcd' ? lastChangeToEtcd(context) : undefined,
-      ),
+      whyExited(context, host, program),
   );
 }
 
@@ -249,26 +245,38 @@ function unitFile(program: string): string {
   return `/etc/systemd/system/${program}.service`;
 }
 
-/** The last log line before the process ended, and the input that changed a file it reads. */
+/** A program may go on writing for this long after the signal that ends it. */
+const SHUTDOWN_US = 5 * SECOND;
+
+/** The last words of a component, of any level, and what has led to them. An error among them explains more than what follows it. */
 function whyExited(context: Investigation, host: string, program: string): Finding | undefined {
-  const line = lastLine(context, host, program, isComplaint);
+  const words = lastWordsOf(context, host, program);
+  const last = words.at(-1);
+  const signal = lastChangeToProcess(context, `${host}/${program}`);
+  if (last === undefined) return latest(whyItSays(context, host, program, ''), signal);
+  const lastLogged: Statement = { kind: 'lastLogged', subject: componentRef(program, host), error: errorIn(last.text) };
+  if (signal?.atUs !== undefined && signal.atUs > last.at - SHUTDOWN_US) return finding(lastLogged, signal);
+  const complaint = words.findLast(({ text }) => isComplaint(text));
+  const found = whyItSays(context, host, program, (complaint ?? last).text);
+  if (found === undefined || complaint === last) return found;
+  if (complaint === undefined) return finding(lastLogged, ...found.because);
+  return { ...found, because: [...found.because, remark(lastLogged)] };
+}
+
+/** @param line  of the component's log; without one, only the input that has changed a file that it reads is returned */
+function whyItSays(context: Investigation, host: string, program: string, line: string): Finding | undefined {
+  const says: Statement = { kind: 'componentSays', subject: componentRef(program, host), error: errorIn(line) };
   const lostLog = program === 'etcd' ? whyLostLog(context, host, line) : undefined;
-  if (lostLog !== undefined)
-    return finding({ kind: 'componentSays', subject: componentRef('etcd', host), error: errorIn(line) }, ...lostLog);
+  if (lostLog !== undefined) return finding(says, ...lostLog);
   // An API server does not start without the etcd member of its machine.
-  if (
-    line.includes('storage factory') &&
-    whyLostLog(context, host, lastLine(context, host, 'etcd', isComplaint)) !== undefined
-  ) {
-    const member = whyComponent(context, host, 'etcd');
-    if (member !== undefined)
-      return finding({ kind: 'componentSays', subject: componentRef(program, host), error: errorIn(line) }, member);
-  }
+  const needsOwnEtcd = line.includes('storage factory') && hasOwnEtcd(context, host);
+  const member = needsOwnEtcd ? whyComponent(context, host, 'etcd') : undefined;
+  if (member !== undefined) return finding(says, member);
   const manifest = context.state.hosts.get(host)?.files.get(`${MANIFESTS}/${program}.yaml`)?.content ?? '';
   const retired = retiredFlags(program, `${line}\n${manifest}`);
   const isRead = (path: string) =>
     path.startsWith('/etc/kubernetes/') ||
-    path.includes(program) ||
+    (path.includes(program) && !SET_ASIDE.test(path)) ||
     (line.includes('swap') && /swaps|fstab/.test(path));
   const input =
     whyNotMounted(context, host, program, line) ??
@@ -281,14 +289,15 @@ function whyExited(context: Investigation, host: string, program: string): Findi
       program === 'etcd' ? latest(lastChangeToEtcd(context), lastDataDirectoryRemoval(context, host)) : undefined,
     );
   if (line === '') return input;
-  return withRetired(
-    finding(
-      { kind: 'componentSays', subject: componentRef(program, host), error: errorIn(line) },
-      input,
-      line.includes('swap') ? swapAtBoot(context, host) : undefined,
-    ),
-    retired,
-  );
+  return withRetired(finding(says, input, line.includes('swap') ? swapAtBoot(context, host) : undefined), retired);
+}
+
+/** Where users keep the manifest of a component that they have stopped. */
+const SET_ASIDE = /^\/(root|home|tmp)\/.*\.ya?ml$/;
+
+function hasOwnEtcd(context: Investigation, host: string): boolean {
+  const startedByHand = componentsStartedByHand(context, host);
+  return startedByHand.length === 0 || startedByHand.includes('etcd');
 }
 
 /** `swapoff` lasts only until the next boot. */
@@ -307,30 +316,31 @@ export function retiredInUse(context: Investigation, host: string, program: stri
   return retiredFlags(program, processOf(context, host, program)?.args.join(' ') ?? '');
 }
 
-/** Explains an etcd cluster that cannot decide: more than half of its members must run, reach each other and elect a leader. */
-function whyNoQuorum(context: Investigation): Finding | undefined {
-  return once(context, 'quorum', () => {
-    const hosts = hostsIn(context).filter((host) => etcdDiskOf(context.state, host)?.initialized === true);
-    const silent = hosts.filter(({ name }) => {
-      const member = processOf(context, name, 'etcd');
-      return member === undefined || member.paused || context.state.hosts.get(name)?.powered === false;
-    });
-    const running = hosts.flatMap(({ name }) => processOf(context, name, 'etcd')?.memory?.server ?? []);
-    // A member that was added but never started counts, too.
-    const members = Math.max(hosts.length, ...running.map(({ raft }) => raft.voters.length));
-    const alive = hosts.length - silent.length;
-    if (alive > members / 2) {
-      if (running.length === 0 || running.some(({ raft }) => raft.role === 'leader')) return undefined;
-      const inputs = hosts.flatMap(({ name }) => [
-        lastMachineFault(context, name),
-        ...hosts.map((other) => lastLinkFault(context, name, other.name)),
+/** Explains why a member's cluster cannot decide: more than half of its voters must run, reach each other and elect a leader. */
+function whyNoQuorum(context: Investigation, host: string): Finding | undefined {
+  const { state } = context;
+  const machine = state.hosts.get(host);
+  const own = machine && etcdDiskOf(state, machine);
+  const id = (own?.initialized === true ? own : clusterDisk(state))?.clusterId;
+  return once(context, `quorum ${id}`, () => {
+    const cluster = etcdClusterWithId(state, id);
+    if (cluster === undefined) return undefined;
+    const voters = cluster.seats.filter(({ isVoter }) => isVoter);
+    const silent = voters.filter(({ isUp }) => !isUp);
+    const alive = voters.length - silent.length;
+    if (alive >= cluster.needed) {
+      if (cluster.leader !== undefined) return undefined;
+      const inputs = voters.flatMap((one) => [
+        lastMachineFault(context, one.host),
+        ...voters.map((other) => lastLinkFault(context, one.host, other.host)),
       ]);
       return finding({ kind: 'noLeader' }, whyPeersBlocked(context) ?? latest(...inputs));
     }
+    const started = silent.filter(({ role, host }) => role !== 'unstarted' && state.hosts.has(host));
     return finding(
-      { kind: 'noQuorum', alive, members },
-      ...silent.map(({ name }) => whyComponent(context, name, 'etcd')),
-      members > hosts.length ? lastChangeToEtcd(context) : undefined,
+      { kind: 'noQuorum', alive, members: voters.length },
+      ...started.map((seat) => whyComponent(context, seat.host, 'etcd')),
+      started.length < silent.length ? lastChangeToEtcd(context) : undefined,
     );
   });
 }
@@ -349,8 +359,10 @@ function whyPeersBlocked(context: Investigation): Finding | undefined {
 
 /** etcd with the NOSPACE alarm: reads work, writes fail. */
 export function whyEtcdFull(context: Investigation): Finding | undefined {
-  const full = hostsIn(context).find((host) =>
-    etcdDiskOf(context.state, host)?.store.alarms.some(({ alarm }) => alarm === 'NOSPACE'),
+  const full = hostsIn(context).find(
+    (host) =>
+      etcdDiskOf(context.state, host)?.store.alarms.some(({ alarm }) => alarm === 'NOSPACE') &&
+      etcdHostsOf(context).includes(host.name),
   );
   if (full === undefined) return undefined;
   return finding(
@@ -381,10 +393,10 @@ function isCut({ state }: Investigation, from: string, to: string): boolean {
 /** The process runs, but the API server or etcd it needs does not, or rejects it. */
 function whyWithoutService(context: Investigation, process: Process): Finding | undefined {
   const { host, program } = process;
-  const startedByHand = componentsStartedByHand(context, host);
-  const hasEtcd = startedByHand.length === 0 || startedByHand.includes('etcd');
   if (program === 'kube-apiserver')
-    return (hasEtcd ? whyComponent(context, host, 'etcd') : undefined) ?? whyNotServing(context, process);
+    return (
+      (hasOwnEtcd(context, host) ? whyComponent(context, host, 'etcd') : undefined) ?? whyNotServing(context, process)
+    );
   return (
     whyNoInstance(context, 'kube-apiserver') ??
     whyNoConnection(context, process) ??
@@ -492,7 +504,7 @@ function whyNotServing(context: Investigation, process: Process): Finding | unde
   return finding(
     { kind: ports.size > 0 ? 'lostEtcd' : 'notServing', subject },
     error === ''
-      ? whyExited(context, host, 'kube-apiserver')
+      ? whyItSays(context, host, 'kube-apiserver', lastLine(context, host, 'kube-apiserver', isComplaint))
       : finding(
           { kind: 'noEtcd', addresses: endpoints.join(', '), error },
           endpoints

@@ -10,8 +10,18 @@ import {
   hasCluster,
   isEtcdDisk,
 } from '../../../sim/cluster/observe/etcd.ts';
-import { type Finding, finding, hostsIn, type Investigation, processesOf, processOf, remark } from '../finding.ts';
-import { lastChangeToFile, lastDataDirectoryRemoval } from '../past-inputs.ts';
+import {
+  etcdHostsOf,
+  type Finding,
+  finding,
+  hostsIn,
+  type Investigation,
+  processesOf,
+  processOf,
+  proven,
+  remark,
+} from '../finding.ts';
+import { lastChangeToFile, lastDataDirectoryRemoval, lastMemberRemoval } from '../past-inputs.ts';
 import { MANIFESTS } from './static-pods.ts';
 
 /** etcd has started anew in an empty directory, while the cluster's objects are in another one. */
@@ -71,13 +81,14 @@ function leaderBeside(context: Investigation, host: string): EtcdServerView | un
 }
 
 /**
- * The cause and the cure, if a member's log line says that the others remember more of it than it has, or something else.
+ * The cause and the cure, if a member's log line says that the others remember more of it than it has, or something else, or have removed it.
  * @returns undefined for any other line
  */
 export function whyLostLog(context: Investigation, host: string, line: string): readonly Finding[] | undefined {
   const subject = componentRef('etcd', host);
   const hasLeader = processesOf(context, 'etcd').some(({ state }) => state === 'leader');
   const remedy = remark(hasLeader ? { kind: 'replaceMember', subject: machineRef(host) } : { kind: 'rebuildEtcd' });
+  if (line.includes('permanently removed from the cluster')) return whyRemoved(context, host);
   if (/^panic: tocommit\(|member \w+ has already been bootstrapped/.test(line)) {
     const input =
       lastDataDirectoryRemoval(context, host) ??
@@ -88,4 +99,14 @@ export function whyLostLog(context: Investigation, host: string, line: string): 
     return undefined;
   const removal = latest(...[...context.state.hosts.keys()].map((each) => lastDataDirectoryRemoval(context, each)));
   return removal && [finding({ kind: 'otherHistory', subject }, removal), remedy];
+}
+
+function whyRemoved(context: Investigation, host: string): readonly Finding[] {
+  const machine = context.state.hosts.get(host);
+  const id = machine && etcdDiskOf(context.state, machine)?.memberId;
+  const wasAddedAgain = etcdHostsOf(context).includes(host);
+  return [
+    finding({ kind: 'memberRemoved', subject: componentRef('etcd', host) }, proven(lastMemberRemoval(context, id))),
+    remark(wasAddedAgain ? { kind: 'joinAsExisting' } : { kind: 'addMemberAgain', subject: machineRef(host) }),
+  ];
 }

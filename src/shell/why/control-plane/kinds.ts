@@ -90,6 +90,10 @@ export interface ControlPlaneKinds {
   noApiServer: NoEvidence;
   lostEtcd: { subject: Ref };
   notServing: { subject: Ref };
+  machineLeft: { subject: Ref; isOff: boolean };
+  lastLogged: { subject: Ref; error: string };
+  memberRemoved: { subject: Ref };
+  addMemberAgain: { subject: Ref };
   noQuorum: { alive: number; members: number };
 }
 

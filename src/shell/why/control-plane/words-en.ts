@@ -115,6 +115,12 @@ export const controlPlaneEnglish: Sentences<ControlPlaneKinds> = {
   noApiServer: 'No API server runs on these machines, so the components that do run are not a cluster yet.',
   lostEtcd: ({ subject }) => `${subject} runs, but cannot read or store objects.`,
   notServing: ({ subject }) => `${subject} has started, but does not accept connections yet.`,
+  machineLeft: ({ subject, isOff }) =>
+    `${subject} is no part of the cluster: it has no Node, and ${isOff ? 'no power' : 'its kubelet is stopped'}.`,
+  lastLogged: ({ subject, error }) => `The last log line of ${subject}: ${error}`,
+  memberRemoved: ({ subject }) => `${subject} starts as a member that was removed. Its ID can never return.`,
+  addMemberAgain: ({ subject }) =>
+    `On a healthy member, run etcdctl member add ${subject} --peer-urls=URL. Then start it with an empty data directory and --initial-cluster-state=existing.`,
   noQuorum: ({ alive, members }) =>
     `etcd has no quorum: ${alive} of ${members} members take part, and it needs more than half.`,
 };

@@ -119,6 +119,12 @@ export const controlPlaneSpanish: Sentences<ControlPlaneKinds> = {
     'En estas máquinas no corre ningún API server, así que los componentes que sí corren aún no son un clúster.',
   lostEtcd: ({ subject }) => `${subject} está en marcha, pero no puede leer ni guardar objetos.`,
   notServing: ({ subject }) => `${subject} ha arrancado, pero todavía no acepta conexiones.`,
+  machineLeft: ({ subject, isOff }) =>
+    `${subject} no forma parte del clúster: no tiene Node ${isOff ? 'ni corriente' : 'y su kubelet está detenido'}.`,
+  lastLogged: ({ subject, error }) => `La última línea del log de ${subject}: ${error}`,
+  memberRemoved: ({ subject }) => `${subject} arranca como un miembro que fue retirado. Su ID no puede volver.`,
+  addMemberAgain: ({ subject }) =>
+    `En un miembro sano, ejecuta etcdctl member add ${subject} --peer-urls=URL. Luego arráncalo con un directorio de datos vacío y --initial-cluster-state=existing.`,
   noQuorum: ({ alive, members }) =>
     `etcd no puede decidir nada: participan ${alive} de ${members} miembros y hace falta más de la mitad.`,
 };

@@ -53,8 +53,8 @@ export interface EvidenceKinds {
   memoryLimit: { container: string; limit: string };
   lastLineOf: { subject: Ref; error: string };
   schedulersRun: { names: string };
-  pointsNowhere: { field: string; target: string; namespace: string; isOptional: boolean; others: string };
-  namesake: { field: string; target: string; namespace: string; other: Ref; elsewhere: string };
+  pointsNowhere: { field: string; target: Ref; namespace: string; isOptional: boolean; others: string };
+  namesake: { field: string; target: Ref; namespace: string; other: Ref; elsewhere: string };
   noDefaultClass: { classes: string };
   noKey: { subject: Ref; key: string; keys: string };
   noPullSecrets: { secrets: string };

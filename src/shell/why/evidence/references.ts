@@ -1,6 +1,6 @@
 /** Finds the names in an object that point nowhere, and the names that exist instead. */
 
-import { kindOf } from '../../../sim/addons/refs.ts';
+import { kindOf, objectRef } from '../../../sim/addons/refs.ts';
 import { customObjects, objectsOf } from '../../../sim/cluster/observe/objects.ts';
 import { findKind } from '../../../sim/k8s/api/kinds.ts';
 import type { KubeObject } from '../../../sim/k8s/api/types.ts';
@@ -138,7 +138,7 @@ function aboutReference(context: Investigation, reference: Reference, error?: st
     ),
   );
   const place = findKind(kind)?.namespaced === false || kind.startsWith('cluster') ? undefined : namespace;
-  const subject = `${kind}/${name}`;
+  const subject = objectRef(findKind(kind)?.kind ?? kind, place, name);
   if (namesake === undefined)
     return [
       fact(inNamespace(`kubectl get ${kind}`, place), {

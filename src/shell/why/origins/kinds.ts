@@ -38,6 +38,7 @@ export interface OriginsKinds {
   signalled: { signal: string; process: string };
   created: OnObject;
   deleted: OnObject;
+  evicted: OnObject;
   changed: OnObject & { fields: readonly ChangedField[]; lines: ChangedLines | undefined };
 }
 

@@ -8,10 +8,11 @@ import { inputAt } from '../past-inputs.ts';
 import type { Question, Work } from '../question.ts';
 import { haveOneTarget, isCreation, isOnWorkload, suspectsIn } from './changes.ts';
 import { grant, type Laboratory, laboratoryFor, type Outcome, outcomeOfRestart, outcomeWithout } from './laboratory.ts';
+import { trigger } from './remarks.ts';
 import { isRestart, restartBy } from './restarts.ts';
 import { createsHarmlessService } from './subjects.ts';
 import { isOnlyStatus, topicOf, topicsOf } from './topics.ts';
-import { type Case, isBirth, isCure, trigger, verdictOn } from './verdict.ts';
+import { type Case, isBirth, isCure, verdictOn } from './verdict.ts';
 
 const MAX_SUSPECTS = 12;
 

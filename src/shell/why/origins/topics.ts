@@ -14,6 +14,7 @@ const GROUPS: Readonly<Partial<Record<Kind, 'fails' | 'waits' | 'lacks'>>> = {
   initRuns: 'fails',
   componentGone: 'fails',
   componentSays: 'fails',
+  lastLogged: 'fails',
   notServing: 'fails',
   keepsSaying: 'fails',
   podUnscheduled: 'waits',

@@ -1,7 +1,7 @@
 /** Decides by experiments whether one change is the origin of a problem, only its trigger, or neither. */
 
 import { areAlike, kindOf } from '../../../sim/addons/refs.ts';
-import { type Finding, type Investigation, proven, remark } from '../finding.ts';
+import { type Finding, type Investigation, proven } from '../finding.ts';
 import { objectsLike } from '../object-refs.ts';
 import { inputAt } from '../past-inputs.ts';
 import type { Work } from '../question.ts';
@@ -16,6 +16,7 @@ import {
 } from './changes.ts';
 import { type Laboratory, type Outcome, outcomeOfRestart, outcomeWithout } from './laboratory.ts';
 import { quotes } from './quotes.ts';
+import { notProven, trigger } from './remarks.ts';
 import { restartBy } from './restarts.ts';
 import { createsSubject } from './subjects.ts';
 import { groupOf, isOnlyStatus, topicOf, topicsOf } from './topics.ts';
@@ -170,16 +171,4 @@ function alone(context: Investigation, index: number, effect: Finding): Finding 
 
 function untested(effect: Finding, suspect: Finding): Finding {
   return quotes(effect, suspect) ? proven(suspect) : notProven(suspect);
-}
-
-function notProven(change: Finding): Finding {
-  return atTimeOf(change, remark({ kind: 'notProven', change }));
-}
-
-export function trigger(change: Finding, restartFails: boolean): Finding {
-  return atTimeOf(change, remark({ kind: 'trigger', change, restartFails }));
-}
-
-function atTimeOf({ atUs }: Finding, aside: Finding): Finding {
-  return atUs === undefined ? aside : { ...aside, atUs };
 }

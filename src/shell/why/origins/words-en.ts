@@ -16,6 +16,7 @@ export const originsEnglish: Sentences<OriginsKinds> = {
   signalled: ({ signal, process }) => `somebody sent ${signal} to ${process}`,
   created: (change) => onObject('created', change),
   deleted: (change) => onObject('deleted', change),
+  evicted: (change) => onObject('evicted', change),
   changed: (change) => onObject('changed', change, what(change.lines, change.fields)),
 };
 

@@ -16,6 +16,7 @@ export const originsSpanish: Sentences<OriginsKinds> = {
   signalled: ({ signal, process }) => `alguien envió ${signal} a ${process}`,
   created: (change) => onObject('creó', change),
   deleted: (change) => onObject('borró', change),
+  evicted: (change) => onObject('desalojó', change),
   changed: (change) => onObject('cambió', change, what(change.lines, change.fields)),
 };
 

@@ -12,6 +12,8 @@ import { controlPlaneSpanish } from '../control-plane/words-es.ts';
 import { evidenceEnglish } from '../evidence/words-en.ts';
 import { evidenceSpanish } from '../evidence/words-es.ts';
 import { type Finding, isRef, isStatement, type Stated, type Statement } from '../finding.ts';
+import { goneEnglish } from '../gone/words-en.ts';
+import { goneSpanish } from '../gone/words-es.ts';
 import { limitsEnglish } from '../limits/words-en.ts';
 import { limitsSpanish } from '../limits/words-es.ts';
 import { networkEnglish } from '../network/words-en.ts';
@@ -37,6 +39,7 @@ export const DICTIONARIES: Readonly<Record<Language, readonly Partial<Sentences<
     beliefsEnglish,
     controlPlaneEnglish,
     evidenceEnglish,
+    goneEnglish,
     limitsEnglish,
     networkEnglish,
     originsEnglish,
@@ -52,6 +55,7 @@ export const DICTIONARIES: Readonly<Record<Language, readonly Partial<Sentences<
     beliefsSpanish,
     controlPlaneSpanish,
     evidenceSpanish,
+    goneSpanish,
     limitsSpanish,
     networkSpanish,
     originsSpanish,
