@@ -169,11 +169,12 @@ export function goneCalled(context: Investigation, query: string, found: Subject
   const namespace = words.length > 2 ? words.at(-2) : undefined;
   const kind = words.length > 1 ? words[0] : undefined;
   const { object } = found ?? {};
-  if (found === undefined || (object !== undefined && object.metadata.name !== name && object.kind === 'Pod'))
-    return (
-      whyGone(context, { kind, namespace, name }) ??
-      (words.length === 2 ? whyGone(context, { kind: undefined, namespace: kind, name }) : undefined)
-    );
+  if (found === undefined || (object?.kind === 'Pod' && object.metadata.name !== name)) {
+    // Of two words, the first may also be a namespace.
+    const inside = words.length === 2 ? whyGone(context, { kind: undefined, namespace: kind, name }) : undefined;
+    const isInside = inside?.subject?.type === 'object' && inside.subject.namespace === kind;
+    return whyGone(context, { kind, namespace, name }) ?? (isInside ? inside : undefined);
+  }
   const meant = namespace ?? currentNamespace(context.state);
   const isElsewhere = kind !== undefined && (object?.metadata.namespace ?? meant) !== meant;
   return isElsewhere ? whyGone(context, { kind, namespace: meant, name }) : undefined;

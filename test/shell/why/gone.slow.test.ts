@@ -123,6 +123,7 @@ describe('why tells who deleted an object that has gone', { timeout: SLOW }, () 
     ['nothing', ''],
     ['a dry run', `${CREDS} --dry-run=server`],
     ['a failed deletion', 'kubectl delete secret creds; ssh cp-1 etcdctl del /registry/secrets/default/creds'],
+    ['the deletion of a namesake without a namespace', 'kubectl create priorityclass creds; kubectl delete pc creds'],
     ['the deletion of another kind', 'kubectl create configmap creds; kubectl delete configmap creds'],
   ])('an object that never existed is unknown after %s', async (_, script) => {
     expect(await told('small', script, 'why secret/creds')).toBe(
