@@ -9,6 +9,7 @@ import type { Program } from '../../kernel/kernel.ts';
 import type { Context } from '../../kernel/run-machine.ts';
 import { type ActionArgs, givenByKernel, setup } from '../../kernel/statechart.ts';
 import { etcdErrors } from '../api/protocols/etcd.ts';
+import { ETCD_VERSION } from '../api/protocols/etcd-version.ts';
 import { armCompaction, autoCompact } from './auto-compaction.ts';
 import { armChecks, beginCheck, hashAnswered } from './corruption.ts';
 import { isRaftMessage, isReplyTo, type MemberEvent } from './events.ts';
@@ -34,7 +35,6 @@ import {
   retryDiscovery,
   shortenElectionTimeout,
 } from './start/bootstrap.ts';
-import { ETCD_VERSION } from './start/flags.ts';
 import { etcdHelp } from './start/help.ts';
 import { removeWatcher } from './store/watch.ts';
 import { expireRequests } from './submit.ts';

@@ -12,6 +12,12 @@ describe("kubectl exec in etcd's pod", () => {
     expect(await say(shell, `${EXEC} etcdctl member list`)).toContain('context deadline exceeded');
   });
 
+  it('reports no limit of the simulator', async () => {
+    const { stderr, stdout } = await shell.runScript(`${EXEC} etcdctl version; ${EXEC} etcdutl version`);
+    expect([stdout, stderr]).toEqual([expect.stringMatching(/^etcdctl version.*etcdutl version/s), '']);
+    expect(await say(shell, 'why')).not.toContain('not simulated');
+  });
+
   it('passes on standard input', async () => {
     await say(shell, `printf tea | ${EXEC.replace('exec', 'exec -i')} etcdctl ${TLS} put drink`);
     expect(await say(shell, 'ssh cp-1 etcdctl get drink')).toBe('drink\ntea');
@@ -33,7 +39,7 @@ describe("kubectl exec in etcd's pod", () => {
   });
 
   it('is the way that etcdctl names elsewhere in a container', async () => {
-    const output = await say(shell, `ssh cp-1 'crictl exec $(crictl ps -q --name etcd) etcdctl version'`);
+    const output = await say(shell, `ssh cp-1 'crictl exec $(crictl ps -q --name etcd) etcdctl member list'`);
     expect(output).toContain('not simulated: etcdctl here: use kubectl exec');
   });
 });

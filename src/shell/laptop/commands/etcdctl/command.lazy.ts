@@ -2,6 +2,7 @@
  * `etcdctl` 3.6 and `etcdutl`: finds the command, reads its flags and ETCDCTL_* variables, runs it and returns etcdctl's exit status.
  * @source etcd:etcdctl/ctlv3/ctl.go, etcd:pkg/cobrautl/error.go
  */
+import { versionLines } from '../../../../sim/k8s/api/protocols/etcd-version.ts';
 import { type CommandIo, INTERRUPTED, notSimulated } from '../../command.ts';
 import { CANCELED, openClient } from './client.ts';
 import { commands, type EtcdCommand, GROUPS } from './commands.ts';
@@ -19,7 +20,6 @@ import { hexFields } from './print.ts';
 import { commandUsage, groupUsage } from './usage.ts';
 
 const NOT_SIMULATED = ['completion'];
-const VERSION = 'etcdctl version: 3.6.8\nAPI version: 3.6\n';
 
 export function etcdctlReadsStdin(args: readonly string[]): boolean {
   const { name, rest } = findCommand(args);
@@ -55,7 +55,7 @@ export async function runEtcdctl(args: readonly string[], io: CommandIo): Promis
       return 0;
     }
     if (name === 'version') {
-      io.stdout(VERSION);
+      io.stdout(`${versionLines('etcdctl').join('\n')}\n`);
       return 0;
     }
     io.stderr(options.notices('etcdctl', name, ETCDCTL_IDLE_FLAGS));
@@ -100,7 +100,7 @@ export async function runEtcdutl(args: readonly string[], io: CommandIo): Promis
   const { name, rest } = splitWords(args);
   try {
     if (name === 'version') {
-      io.stdout('etcdutl version: 3.6.8\nAPI version: 3.6\n');
+      io.stdout(`${versionLines('etcdutl').join('\n')}\n`);
       return 0;
     }
     const found = utilities[name];

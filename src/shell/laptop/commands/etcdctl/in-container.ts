@@ -1,6 +1,6 @@
 /**
  * `kubectl exec etcd-NODE -- etcdctl …` and `etcdutl`. Both are asynchronous, so they cannot run inside the simulation. The exec goes to the
- * container without arguments, which tests the permissions and the way there. Then the command runs here, with the container's files and variables.
+ * container with the argument `version`, which tests the permissions and the way there. Then the command runs here, with the container's files and variables.
  */
 import { etcdFileAt, etcdFoldersIn } from '../../../../sim/cluster/observe/etcd-files.ts';
 import { containerProcess } from '../../../../sim/cluster/observe/processes.ts';
@@ -19,8 +19,6 @@ const TOOLS = new Map([
   ['etcdctl', runEtcdctl],
   ['etcdutl', runEtcdutl],
 ]);
-/** The exit status of both programs inside the simulation. */
-const NOT_SIMULATED = 64;
 
 export function withEtcdTools(connection: ApiConnection, io: CommandIo): ApiConnection {
   return {
@@ -31,8 +29,8 @@ export function withEtcdTools(connection: ApiConnection, io: CommandIo): ApiConn
       const etcd = tool === undefined ? undefined : etcdOf(request, io);
       if (tool === undefined || etcd === undefined) return yield* connection.exec(request);
       const quiet = { stdin: undefined, tty: false, stdout() {}, stderr() {} };
-      const started = yield* connection.exec({ ...request, ...quiet, command: [program] });
-      if (!('exitCode' in started) || started.exitCode !== NOT_SIMULATED) return started;
+      const started = yield* connection.exec({ ...request, ...quiet, command: [program, 'version'] });
+      if (!('exitCode' in started) || started.exitCode !== 0) return started;
       return { exitCode: yield* awaiting(tool(args, containerIo(etcd, request, io))) };
     },
   };

@@ -4,6 +4,7 @@ import { unsimulatedFlags } from '../../../lib/flags/settings.ts';
 import { findEntry, type SupportEntry } from '../../../lib/flags/support.ts';
 import { isIpv4 } from '../../../lib/network/resolver.ts';
 import { durationMs } from '../../../lib/time/time.ts';
+import { ETCD_VERSION } from '../../api/protocols/etcd-version.ts';
 import { ETCD_FLAGS, SINCE_3_6, UNTIL_3_5 } from './flag-table.ts';
 import { complaintAbout, featuresOf, isTrue, unsimulatedGates } from './flag-values.ts';
 import { settingsOfEnvironment, settingsOfFile } from './other-sources.ts';
@@ -66,7 +67,6 @@ export type FlagOutcome =
 
 const DEFAULT_QUOTA_BYTES = 2 * 1024 * 1024 * 1024;
 const MAX_ELECTION_MS = 50_000;
-export const ETCD_VERSION = '3.6.8';
 
 const USAGE = `Usage:
 

@@ -3,17 +3,22 @@
 import type { SystemEvent } from '../../../kernel/events.ts';
 import type { Program } from '../../../kernel/kernel.ts';
 import { plainServer } from '../../../kernel/statechart.ts';
+import { versionLines } from '../../api/protocols/etcd-version.ts';
 
 export const etcdctlProgram: Program = {
   name: 'etcdctl',
-  machine: plainServer<object, SystemEvent>({
+  machine: plainServer<{ readonly args: readonly string[] }, SystemEvent>({
     id: 'etcdctl',
-    description: 'Says where etcdctl is simulated, and exits.',
+    description: 'Prints its version, or says where etcdctl is simulated, and exits.',
     state: 'running',
-    start: ({ context: { io } }) => {
+    start: ({ context: { me, io } }) => {
+      if (me.args[0] === 'version') {
+        for (const line of versionLines('etcdctl')) io.log(line);
+        return io.exit(0);
+      }
       io.log('not simulated: etcdctl here: use kubectl exec -n kube-system etcd-NODE -- etcdctl, or ssh NODE etcdctl');
       io.exit(64);
     },
   }),
-  init: () => ({}),
+  init: ({ args }) => ({ args }),
 };

@@ -5,6 +5,7 @@ import type { Io } from '../../../kernel/io.ts';
 import type { Program } from '../../../kernel/kernel.ts';
 import { plainServer } from '../../../kernel/statechart.ts';
 import { readSnapshot } from '../../api/protocols/etcd-maintenance.ts';
+import { versionLines } from '../../api/protocols/etcd-version.ts';
 import { restoredDisk } from '../start/restore.ts';
 
 interface Etcdutl {
@@ -25,6 +26,11 @@ export const etcdutlProgram: Program = {
 };
 
 function run(args: readonly string[], io: Io): void {
+  if (args[0] === 'version') {
+    for (const line of versionLines('etcdutl')) io.log(line);
+    io.exit(0);
+    return;
+  }
   const [path = ''] = args.slice(2).filter((arg) => !arg.startsWith('-'));
   const directory = args.find((arg) => arg.startsWith('--data-dir='))?.slice('--data-dir='.length);
   if (args[0] !== 'snapshot' || args[1] !== 'restore' || directory === undefined) {
