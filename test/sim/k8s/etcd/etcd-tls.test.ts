@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { installEtcdMembers } from '../../../../src/sim/cluster/bootstrap/etcd-members.ts';
 import { kubeadmFiles } from '../../../../src/sim/cluster/bootstrap/files.ts';
 import { hostsOf } from '../../../../src/sim/cluster/spec/hosts.ts';
 import { NAMED_CLUSTERS } from '../../../../src/sim/cluster/spec/named-clusters.ts';
@@ -25,6 +26,7 @@ function haEtcd() {
   for (const [host, files] of kubeadmFiles(spec)) {
     for (const [path, content] of Object.entries(files)) kernel.files.writeHost(host, path, content);
   }
+  installEtcdMembers(state, spec);
   const names = ['cp-1', 'cp-2', 'cp-3'];
   for (const name of names) start(kernel, name);
   const ask = (from: string, address: string, body: unknown, certificate?: string, key?: string) => {
