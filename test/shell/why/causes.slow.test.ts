@@ -18,12 +18,30 @@ test('a flag that only one API server has', { timeout: SLOW }, async () => {
   expect(said).toMatch(/differ in --service-node-port-range.*\n.*kube-apiserver.yaml on cp-3/);
 });
 
-test('an emptied data directory, not the manifest that was moved away and back', { timeout: SLOW }, async () => {
-  const script = `ssh cp-3 'cd /etc/kubernetes/manifests; mv etcd.yaml /root/; sleep 25; rm -rf /var/lib/etcd/*; mv /root/etcd.yaml .'; sleep 60`;
-  const said = await told('ha', script);
-  expect(said).toMatch(/removed \/var\/lib\/etcd on cp-3 +←/);
-  expect(said).not.toContain('/root/etcd.yaml');
+test('a member that was restored alone, not the manifest that was moved away and back', { timeout: SLOW }, async () => {
+  const restore = 'rm -rf /var/lib/etcd; etcdutl snapshot restore /root/s.db --data-dir /var/lib/etcd';
+  const script = `ssh cp-2 'etcdctl snapshot save /root/s.db; cd /etc/kubernetes/manifests; mv etcd.yaml /root/; sleep 25; ${restore}; mv /root/etcd.yaml .'; sleep 60`;
+  expect(await told('ha', script)).toMatch(/founded a cluster of its own.*\n.*removed \/var\/lib\/etcd on cp-2 +←/);
 });
+
+test('a member that was added again, but has the list of members from its first start', { timeout: SLOW }, async () => {
+  const replace =
+    'etcdctl member remove $(etcdctl member list | grep cp-2 | cut -d, -f1); sleep 6; etcdctl member add cp-2 --peer-urls=https://192.168.56.12:2380';
+  const said = await told('ha', `ssh cp-1 '${replace}'; ssh cp-2 rm -rf /var/lib/etcd/member; sleep 100`);
+  expect(said).toMatch(/member count is unequal\n.*An added member must start .* that member add prints/);
+});
+
+test.for(['cp-1', 'cp-2', 'cp-3'])(
+  'an emptied data directory on %s, not the manifest that was moved away and back',
+  { timeout: SLOW },
+  async (host) => {
+    const script = `ssh ${host} 'cd /etc/kubernetes/manifests; mv etcd.yaml /root/; sleep 25; rm -rf /var/lib/etcd/*; mv /root/etcd.yaml .'; sleep 60`;
+    const said = await told('ha', script);
+    expect(said).toMatch(new RegExp(`removed /var/lib/etcd on ${host} +←`));
+    expect(said).toContain('Remove the member and add it again');
+    expect(said).not.toContain('/root/etcd.yaml');
+  },
+);
 
 test('the argument that kubectl replace has changed', { timeout: SLOW }, async () => {
   const replace =

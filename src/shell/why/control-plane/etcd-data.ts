@@ -24,6 +24,8 @@ import {
 import { lastChangeToFile, lastDataDirectoryRemoval, lastMemberRemoval } from '../past-inputs.ts';
 import { MANIFESTS } from './static-pods.ts';
 
+const MANIFEST = `${MANIFESTS}/etcd.yaml`;
+
 /** etcd has started anew in an empty directory, while the cluster's objects are in another one. */
 export function whyEmptyData(context: Investigation): Finding | undefined {
   for (const host of hostsIn(context)) {
@@ -45,7 +47,7 @@ export function whyEmptyData(context: Investigation): Finding | undefined {
     }
     return finding(
       { kind: 'emptyData', subject: componentRef('etcd', name), path },
-      lastChangeToFile(context, name, (changed) => changed === `${MANIFESTS}/etcd.yaml`) ?? removal,
+      lastChangeToFile(context, name, (changed) => changed === MANIFEST) ?? removal,
     );
   }
   return undefined;
@@ -53,22 +55,34 @@ export function whyEmptyData(context: Investigation): Finding | undefined {
 
 /** The members of the cluster's etcd count on this machine, but its etcd belongs to another cluster. */
 export function whyOtherCluster(context: Investigation, host: string): Finding | undefined {
-  const { ip, files } = context.state.hosts.get(host) ?? {};
   const process = processOf(context, host, 'etcd');
   if (process === undefined || process.ownNetwork) return undefined;
   const own = process.memory.server?.disk;
   const theirs = leaderBeside(context, host)?.disk;
   if (own?.initialized !== true || theirs === undefined || own.clusterId === theirs.clusterId) return undefined;
-  const member = [...theirs.store.members.values()].find(({ peerUrls }) =>
-    peerUrls.some((url) => url.includes(`//${ip}:`) || url.includes(`//${host}:`)),
-  );
-  if (member === undefined && files?.has(`${MANIFESTS}/etcd.yaml`) !== true) return undefined;
+  const member = memberOn(context, host);
+  if (member === undefined && !context.state.hosts.get(host)?.files.has(MANIFEST)) return undefined;
+  const change = lastChangeToFile(context, host, (path) => path === MANIFEST || path.endsWith('/etcd.service'));
   return finding(
     { kind: 'otherCluster', subject: componentRef('etcd', host), own: own.clusterId, theirs: theirs.clusterId },
-    lastChangeToFile(context, host, (path) => /\/etcd\.(yaml|service)$/.test(path)),
-    // A member has no name until it has joined.
-    remark(member?.name === '' ? { kind: 'joinAsExisting' } : { kind: 'replaceMember', subject: machineRef(host) }),
+    latest(change, lastDataDirectoryRemoval(context, host)),
+    remark(
+      isAwaited(context, host) ? { kind: 'joinAsExisting' } : { kind: 'replaceMember', subject: machineRef(host) },
+    ),
   );
+}
+
+/** The member that the other machines expect on this one. */
+function memberOn(context: Investigation, host: string) {
+  const ip = context.state.hosts.get(host)?.ip;
+  return [...(leaderBeside(context, host)?.disk.store.members.values() ?? [])].find(({ peerUrls }) =>
+    peerUrls.some((url) => url.includes(`//${ip}:`) || url.includes(`//${host}:`)),
+  );
+}
+
+/** A member has no name until it has joined. */
+function isAwaited(context: Investigation, host: string): boolean {
+  return memberOn(context, host)?.name === '';
 }
 
 /** The leader of the etcd that holds the cluster's objects, if it is on another machine of the same cluster. */
@@ -89,10 +103,12 @@ export function whyLostLog(context: Investigation, host: string, line: string): 
   const hasLeader = processesOf(context, 'etcd').some(({ state }) => state === 'leader');
   const remedy = remark(hasLeader ? { kind: 'replaceMember', subject: machineRef(host) } : { kind: 'rebuildEtcd' });
   if (line.includes('permanently removed from the cluster')) return whyRemoved(context, host);
-  if (/^panic: tocommit\(|member \w+ has already been bootstrapped/.test(line)) {
+  // Only an etcd without data compares its --initial-cluster with the members.
+  const hasOtherList = line.includes('error validating peerURLs') && memberOn(context, host) !== undefined;
+  if (hasOtherList && isAwaited(context, host)) return [remark({ kind: 'joinAsExisting' })];
+  if (hasOtherList || /^panic: tocommit\(|member \w+ has already been bootstrapped/.test(line)) {
     const input =
-      lastDataDirectoryRemoval(context, host) ??
-      lastChangeToFile(context, host, (path) => path === `${MANIFESTS}/etcd.yaml`);
+      lastDataDirectoryRemoval(context, host) ?? lastChangeToFile(context, host, (path) => path === MANIFEST);
     return [finding({ kind: 'lostLog', subject }, input), remedy];
   }
   if (!/^panic: entry \d+ conflict with committed entry|found data inconsistency with peers/.test(line))

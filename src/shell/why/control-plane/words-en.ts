@@ -89,13 +89,14 @@ export const controlPlaneEnglish: Sentences<ControlPlaneKinds> = {
   otherHistory: ({ subject }) =>
     `${subject} has data that differs from the rest of the cluster. Members have lost their data or were restored.`,
   replaceMember: ({ subject }) =>
-    `Remove the member and add it again. On a healthy member, run etcdctl member remove ID and etcdctl member add ${subject} --peer-urls=URL. Then start it with an empty data directory and --initial-cluster-state=existing.`,
+    `Remove the member and add it again. On a healthy member, run etcdctl member remove ID and etcdctl member add ${subject} --peer-urls=URL. Then start it with an empty data directory, --initial-cluster-state=existing and the --initial-cluster that member add prints.`,
   rebuildEtcd:
     'Without a quorum no member can be replaced. Start a member that still has its data with --force-new-cluster, or restore a snapshot. Then add the other members again.',
   noEtcd: ({ addresses, error }) => `It gets no answer from etcd at ${addresses}: ${error}`,
   otherCluster: ({ subject, own, theirs }) =>
     `${subject} has founded a cluster of its own. Cluster ID mismatch: it has ${own}, the other members have ${theirs}.`,
-  joinAsExisting: 'An added member must start with an empty data directory and --initial-cluster-state=existing.',
+  joinAsExisting:
+    'An added member must start with an empty data directory, --initial-cluster-state=existing and the --initial-cluster that member add prints.',
   noLeader: 'The members of etcd cannot agree on a leader.',
   deadBackend: ({ subject, servers }) => `${subject} still sends requests to ${servers}, where nobody answers.`,
   undecryptable: ({ subject, key, others, error }) =>
@@ -120,7 +121,7 @@ export const controlPlaneEnglish: Sentences<ControlPlaneKinds> = {
   lastLogged: ({ subject, error }) => `The last log line of ${subject}: ${error}`,
   memberRemoved: ({ subject }) => `${subject} starts as a member that was removed. Its ID can never return.`,
   addMemberAgain: ({ subject }) =>
-    `On a healthy member, run etcdctl member add ${subject} --peer-urls=URL. Then start it with an empty data directory and --initial-cluster-state=existing.`,
+    `On a healthy member, run etcdctl member add ${subject} --peer-urls=URL. Then start it with an empty data directory, --initial-cluster-state=existing and the --initial-cluster that member add prints.`,
   noQuorum: ({ alive, members }) =>
     `etcd has no quorum: ${alive} of ${members} members take part, and it needs more than half.`,
 };

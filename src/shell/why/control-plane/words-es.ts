@@ -91,14 +91,14 @@ export const controlPlaneSpanish: Sentences<ControlPlaneKinds> = {
   otherHistory: ({ subject }) =>
     `${subject} tiene datos distintos de los del resto del clúster. Hay miembros que perdieron sus datos o fueron restaurados.`,
   replaceMember: ({ subject }) =>
-    `Quita el miembro y vuelve a añadirlo. En un miembro sano, ejecuta etcdctl member remove ID y etcdctl member add ${subject} --peer-urls=URL. Luego arráncalo con un directorio de datos vacío y --initial-cluster-state=existing.`,
+    `Quita el miembro y vuelve a añadirlo. En un miembro sano, ejecuta etcdctl member remove ID y etcdctl member add ${subject} --peer-urls=URL. Luego arráncalo con un directorio de datos vacío, --initial-cluster-state=existing y el --initial-cluster que imprime member add.`,
   rebuildEtcd:
     'Sin quorum no se puede reemplazar ningún miembro. Arranca con --force-new-cluster un miembro que conserve sus datos, o restaura un snapshot. Luego vuelve a añadir los demás miembros.',
   noEtcd: ({ addresses, error }) => `No recibe respuesta de etcd en ${addresses}: ${error}`,
   otherCluster: ({ subject, own, theirs }) =>
     `${subject} ha fundado su propio clúster. El ID del clúster no coincide: tiene ${own}, y los demás miembros, ${theirs}.`,
   joinAsExisting:
-    'Un miembro añadido debe arrancar con un directorio de datos vacío y --initial-cluster-state=existing.',
+    'Un miembro añadido debe arrancar con un directorio de datos vacío, --initial-cluster-state=existing y el --initial-cluster que imprime member add.',
   noLeader: 'Los miembros de etcd no se ponen de acuerdo en un líder.',
   deadBackend: ({ subject, servers }) => `${subject} sigue mandando peticiones a ${servers}, donde no responde nadie.`,
   undecryptable: ({ subject, key, others, error }) =>
@@ -124,7 +124,7 @@ export const controlPlaneSpanish: Sentences<ControlPlaneKinds> = {
   lastLogged: ({ subject, error }) => `La última línea del log de ${subject}: ${error}`,
   memberRemoved: ({ subject }) => `${subject} arranca como un miembro que fue retirado. Su ID no puede volver.`,
   addMemberAgain: ({ subject }) =>
-    `En un miembro sano, ejecuta etcdctl member add ${subject} --peer-urls=URL. Luego arráncalo con un directorio de datos vacío y --initial-cluster-state=existing.`,
+    `En un miembro sano, ejecuta etcdctl member add ${subject} --peer-urls=URL. Luego arráncalo con un directorio de datos vacío, --initial-cluster-state=existing y el --initial-cluster que imprime member add.`,
   noQuorum: ({ alive, members }) =>
     `etcd no puede decidir nada: participan ${alive} de ${members} miembros y hace falta más de la mitad.`,
 };
