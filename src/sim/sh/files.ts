@@ -17,7 +17,7 @@ export interface FileInfo {
   readonly text: string;
   readonly modifiedMs: number;
   readonly target: string;
-  /** The size to show, if the text is only the beginning of the file or stands for its real content. */
+  /** The size to show, if the text is only the beginning of the file or a substitute for its real content. */
   readonly sizeOnDisk?: number;
   /** Number of hard links. */
   readonly links: number;

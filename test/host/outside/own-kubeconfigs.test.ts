@@ -13,7 +13,7 @@ const REAL = configOf('prod');
 /** @param files  `@` in their texts, and in the values of variables, is the real home */
 function newUser(files: Record<string, string> = {}, variables: Record<string, string> = {}) {
   const HOME = realpathSync(
-    folderWith({ '.kube/config': REAL, 'clusters/prod.yaml': REAL, 'clusters/notes': 'notes\n', 'work/main.py': '' }),
+    folderWith({ '.kube/config': REAL, 'clusters/prod.yaml': REAL, 'clusters/notes': 'notes\n', 'code/main.py': '' }),
   );
   const filled = (texts: Record<string, string>) =>
     Object.fromEntries(Object.entries(texts).map(([name, text]) => [name, text.replaceAll('@', HOME)]));
@@ -58,7 +58,7 @@ describe("in the program's home, a kubeconfig of the user is the trial's", () =>
   it.for<[Record<string, string>, Record<string, string>]>([
     [{}, { KUBECONFIG: '/missing:@/clusters/prod.yaml' }],
     [{}, { KUBECONFIG: '~/clusters/prod.yaml' }],
-    [{}, { PROD_KUBECONFIG: '@/work/../clusters/prod.yaml' }],
+    [{}, { PROD_KUBECONFIG: '@/code/../clusters/prod.yaml' }],
     [{ '.zshrc': 'export KUBECONFIG="$HOME/clusters/prod.yaml"' }, {}],
     [{ '.bashrc': 'export KUBECONFIG=$(ls ~/clusters/*.yaml)' }, {}],
   ])('if %j or %j names it', async ([files, variables]) => {
@@ -67,29 +67,29 @@ describe("in the program's home, a kubeconfig of the user is the trial's", () =>
   });
 
   it('also through links and other variables', async () => {
-    const user = newUser({ '.kube/other': REAL }, { KUBECONFIG: '@/work/k/prod.yaml', PROD: '@/clusters/prod.yaml' });
-    const links = { 'work/k': '../clusters', prod: 'clusters/prod.yaml', kube: '.kube' };
+    const user = newUser({ '.kube/other': REAL }, { KUBECONFIG: '@/code/k/prod.yaml', PROD: '@/clusters/prod.yaml' });
+    const links = { 'code/k': '../clusters', prod: 'clusters/prod.yaml', kube: '.kube' };
     for (const [name, target] of Object.entries(links)) symlinkSync(target, join(user.HOME, name));
-    const line = 'cat ~/work/k/prod.yaml ~/clusters/prod.yaml ~/prod ~/kube/config "$PROD"; ls ~/kube/';
+    const line = 'cat ~/code/k/prod.yaml ~/clusters/prod.yaml ~/prod ~/kube/config "$PROD"; ls ~/kube/';
     expect(await outputOf(line, user)).toBe(`${'trial\n'.repeat(5)}config\n`);
   });
 });
 
 describe('a command line', () => {
   const user = newUser(
-    { 'my clusters/a': REAL, 'work/copy': configOf('k8s-descompuesto'), '.kubebuilder/bin': '' },
+    { 'my clusters/a': REAL, 'code/copy': configOf('k8s-descompuesto'), '.kubebuilder/bin': '' },
     { KUBECONFIG: '@/clusters/prod.yaml', CLUSTERS: '@/clusters' },
   );
-  symlinkSync('../clusters/prod.yaml', join(user.HOME, 'work/link'));
-  linkSync(join(user.HOME, '.kube/config'), join(user.HOME, 'work/hard'));
-  const named = (line: string) => ownKubeconfigIn(line.replaceAll('@', user.HOME), join(user.HOME, 'work'), user);
+  symlinkSync('../clusters/prod.yaml', join(user.HOME, 'code/link'));
+  linkSync(join(user.HOME, '.kube/config'), join(user.HOME, 'code/hard'));
+  const named = (line: string) => ownKubeconfigIn(line.replaceAll('@', user.HOME), join(user.HOME, 'code'), user);
 
   it.each([
     ['run --kubeconfig ../.kube/config', '.kube/config'],
     ['run --kubeconfig=@//clusters/./prod.yaml', 'clusters/prod.yaml'],
     ['run --kubeconfig link', 'clusters/prod.yaml'],
-    ['run --kubeconfig hard', 'work/hard'],
-    ['run --kubeconfig ~/work/../.kube/config', '.kube/config'],
+    ['run --kubeconfig hard', 'code/hard'],
+    ['run --kubeconfig ~/code/../.kube/config', '.kube/config'],
     ['run --kubeconfig "$CLUSTERS"/prod.yaml', 'clusters/prod.yaml'],
     ['run --kubeconfig "$(pwd)/../.kube/config"', '.kube/config'],
     ['run --kubeconfig ../clu*/*.yaml', 'clusters/prod.yaml'],
@@ -107,7 +107,7 @@ describe('a command line', () => {
     'run --kubeconfig ~/.kube/config',
     'run --kubeconfig $HOME/clusters/prod.yaml',
     'cp "$KUBECONFIG" copy && run --kubeconfig copy',
-    'cd ../clusters && python3 ../work/*.py notes',
+    'cd ../clusters && python3 ../code/*.py notes',
     '@/.kubebuilder/bin',
   ])('is allowed: %s', (line) => {
     expect(named(line)).toBeUndefined();

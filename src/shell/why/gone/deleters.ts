@@ -48,7 +48,7 @@ export function whoDeleted(context: Investigation, { object, begin }: Deletion, 
   );
 }
 
-/** The kubelet, or whoever has removed the last finalizer, only completes what another has begun. */
+/** The kubelet, or the client that removed the last finalizer, only completes a deletion that another client began. */
 export function whoCompleted(context: Investigation, { begin, end }: Deletion): Finding | undefined {
   if (end === undefined || end.at === begin?.at) return undefined;
   const ended = remark({ kind: 'deletionEnded', sender: senderOf(end), finalizers: end.finalizers.join(', ') });

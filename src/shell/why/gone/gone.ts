@@ -84,7 +84,7 @@ function historyOf(context: Investigation, subject: ObjectRef): readonly Finding
   return defined([deleter, deletion && whoCompleted(context, deletion), event]);
 }
 
-/** No API server notices that somebody deletes a key with etcdctl, or restores a snapshot that lacks it. */
+/** No API server notices when etcdctl deletes a key, or when a restored snapshot lacks it. */
 function removalInEtcd(
   context: Investigation,
   { kind: kindName, namespace = '', name }: ObjectRef,

@@ -1,5 +1,5 @@
 /**
- * A data directory as files. etcd keeps its data as an `EtcdDisk`, and the files follow from that whenever somebody looks. They hold all of
+ * A data directory as files. etcd keeps its data as an `EtcdDisk`, and each read computes the files from it. They hold all of
  * the data as JSON, so a copy made with any tool is a data directory too: etcd reads it when it starts there.
  * @source etcd:server/storage/datadir/datadir.go, etcd:server/storage/wal/wal.go, etcd:server/storage/wal/file_pipeline.go
  */
@@ -110,7 +110,7 @@ function checksum(database: string, wal: string): string {
 }
 
 /**
- * Fills a disk without data from the stored files of its directory, if it has any. The disk then stands for them, so they are removed.
+ * Fills a disk without data from the stored files of its directory, if it has any. The disk then replaces them, so they are removed.
  * @returns why etcd cannot start on these files
  */
 export function readDataFiles(io: Io, directory: string, disk: EtcdDisk): string | undefined {

@@ -100,7 +100,7 @@ function programMistake(pod: Pod, container: PlacedContainer, error: string): Mi
   return workingDir && program.startsWith('./') ? wrongValue(fieldOf(container, 'workingDir')) : undefined;
 }
 
-/** By default, nobody may run the files of a ConfigMap or a Secret. */
+/** By default, the files of a ConfigMap or a Secret are not executable. */
 function modeMistake({ spec: { volumes = [] } }: Pod, volume: string): Mistake | undefined {
   const index = volumes.findIndex(({ name }) => name === volume);
   const source = (['configMap', 'secret', 'projected'] as const).find((each) => volumes[index]?.[each]);
