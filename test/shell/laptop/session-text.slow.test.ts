@@ -58,7 +58,8 @@ test.each([
   // The dictionary has only the uids of seed 1.
   ['single', 3, 20_000],
   ['small', 3, 25_000],
-  ['ha', 3, 30_000],
+  // It also has the etcd manifests of an earlier release, in which every member listed all three.
+  ['ha', 3, 31_000],
 ] as const)('the text of a fresh cluster (%s, seed %i) is short', async (name, seed, limit) => {
   const world = createWorld(NAMED_CLUSTERS[name], seed);
   world.advance(49_000_000);
