@@ -155,7 +155,8 @@ function info(
 export function fileSize({ kind, text, target, sizeOnDisk = 0 }: FileInfo): number {
   if (kind === 'directory') return 4_096;
   if (kind === 'link') return target.length;
-  return sizeOnDisk > 0 ? sizeOnDisk : byteLength(text);
+  // A container lists an ordinary file with its number of characters.
+  return sizeOnDisk === 0 || sizeOnDisk === text.length ? byteLength(text) : sizeOnDisk;
 }
 
 export function readText(run: TaskContext, given: string): string | undefined {
