@@ -25,6 +25,7 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { type SaveProblem, saveProblem } from '../../platform/save-problem.ts';
 import { bytesOf } from '../../sim/lib/bytes.ts';
 import { attempt } from './attempt.ts';
+import { isRunning } from './is-running.ts';
 
 export interface SaveOptions {
   /** Permissions of a file that does not exist yet; an existing one keeps its own. Default 0o666, less the umask. */
@@ -151,21 +152,16 @@ function clearLeftovers(path: string): void {
   try {
     for (const name of readdirSync(folder)) {
       const [, pid] = name.startsWith(start) ? (/^(\d+)(?:-\w+)?\.tmp$/.exec(name.slice(start.length)) ?? []) : [];
-      if (pid !== undefined && !isRunning(Number(pid))) rmSync(join(folder, name), { force: true });
+      if (pid !== undefined && !isOtherProcessRunning(Number(pid))) rmSync(join(folder, name), { force: true });
     }
   } catch {
     // Not essential: the leftovers may belong to another user, or the folder may not be readable.
   }
 }
 
-function isRunning(pid: number): boolean {
-  // Saves never overlap within a process, so this was an earlier process with the same id.
-  if (pid === process.pid) return false;
-  try {
-    return process.kill(pid, 0);
-  } catch (error) {
-    return error instanceof Error && 'code' in error && error.code === 'EPERM';
-  }
+function isOtherProcessRunning(pid: number): boolean {
+  // Saves never overlap within a process, so our own id is that of an earlier process.
+  return pid !== process.pid && isRunning(pid);
 }
 
 /** The target of a symbolic link whose file does not exist yet; other paths are returned unchanged. */

@@ -4,6 +4,7 @@ import { existsSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { explainSaveProblem } from '../../platform/save-problem.ts';
 import { API_PORT, hostsOf } from '../../sim/cluster/spec/hosts.ts';
+import { isRunning } from '../nodejs/is-running.ts';
 import { saveFile } from '../nodejs/save-file.ts';
 import { type Certificates, makeCertificates, type Subject } from './certificate.ts';
 import { ENTRY_NAME } from './context-name.ts';
@@ -175,16 +176,6 @@ function tidyFolder(directory: string): void {
   }
   if (existsSync(join(directory, 'client.key'))) retireKubeconfig(kubeconfig);
   removeKeys(directory);
-}
-
-function isRunning(pid: number): boolean {
-  try {
-    process.kill(pid, 0);
-    return true;
-  } catch (error) {
-    // The process exists but belongs to another user.
-    return codeOf(error) === 'EPERM';
-  }
 }
 
 function codeOf(error: unknown): string {
