@@ -53,6 +53,12 @@ export function commandsAt(lesson: Lesson, index: number, language: LessonLangua
   return solution ?? textCommandsAt(lesson, index, language);
 }
 
+/** The commands of a learner who follows the step, and solves its task with the first solution. */
+export function followedCommandsAt(lesson: Lesson, index: number): readonly string[] {
+  // All languages show the same commands.
+  return commandsAt(lesson, index, 'en').filter((line) => !opensEditor(line));
+}
+
 /** Like `commandsAt`, but before a question with evidence it returns all commands up to the repair, because one of them prints the evidence. */
 export function commandsBeforeAnswer(lesson: Lesson, index: number, language: LessonLanguage): readonly string[] {
   const hasEvidence = (lesson.steps[index]?.ask?.evidence.length ?? 0) > 0;

@@ -1,5 +1,6 @@
 /** Data types of a lesson: its steps and its texts. `task/task.ts` has those of its task. */
 
+import type { Premise } from './premises/premise.ts';
 import type { Project, Stage } from './projects/project.ts';
 import type { Rulings } from './short-cuts/rules.ts';
 import type { Forbidden, Goal, Hint, HintCondition, WeakFix } from './task/goal.ts';
@@ -54,6 +55,8 @@ export interface Lesson extends Task {
   /** Only in an incident: identifies the catalogue from which it was drawn. */
   readonly catalogueMark?: string | undefined;
   readonly steps: readonly Step[];
+  /** What its steps assume about the cluster, by name. */
+  readonly premises?: Readonly<Record<string, Premise>> | undefined;
   /** Present if its steps are the stages of a project. */
   readonly project?: Project | undefined;
   /** Present if it is a task of a graded exam. `study` is the id of the lesson that explains it. */
@@ -111,6 +114,10 @@ export interface Step {
   readonly id: string;
   readonly show: readonly string[];
   readonly ask?: Question | undefined;
+  /** The premises and goals that its text assumes, before its own commands and its task. */
+  readonly premise?: readonly string[] | undefined;
+  /** The cluster's clock stands while the learner reads it. */
+  readonly holdClock?: boolean | undefined;
   /** Goals that must be met before the step counts as done. */
   readonly goals: readonly string[];
   /** Objects and rollouts that its commands create and later steps need. */
@@ -265,6 +272,7 @@ export interface LessonText {
   readonly replies?: Readonly<Record<string, string>>;
   readonly hints: Readonly<Record<string, string>>;
   readonly goals: Readonly<Record<string, string>>;
+  readonly premises?: Readonly<Record<string, string>>;
   /** Remarks on weak fixes. */
   readonly weak?: Readonly<Record<string, string>>;
   /** Speaker notes by step id. */
@@ -279,4 +287,4 @@ export interface LessonText {
 
 /** A part that the author has left out is empty. */
 export type WrittenText = Required<Omit<LessonText, 'ticket' | RareSection>> & Pick<LessonText, RareSection>;
-type RareSection = 'before' | 'parts' | 'replies' | 'withoutBash';
+type RareSection = 'before' | 'parts' | 'premises' | 'replies' | 'withoutBash';

@@ -9,6 +9,7 @@ import {
   mapped,
   named,
   number,
+  oneOrMore,
   optional,
   text,
 } from '../../sim/lib/schema/shape.ts';
@@ -16,7 +17,7 @@ import { MODES, TRACKS } from '../lesson.ts';
 import { breaksField, fixShape, settleField, solutionsField } from '../task/fields.ts';
 import { marksField } from '../task/mark.ts';
 import { clock } from './fault-shapes.ts';
-import { awaited, conditions, forbidden, goal, hint, weakFix } from './predicate-shapes.ts';
+import { awaited, conditions, forbidden, goal, hint, premise, weakFix } from './predicate-shapes.ts';
 import { projectShape, stageShape } from './project-shapes.ts';
 import { rulingsShape } from './short-cut-shapes.ts';
 
@@ -124,6 +125,11 @@ export const lessonShape = fields('A lesson', {
       id: text('The heading of its text'),
       show: list('The panes to show', text('A pane: cluster, shell, trace')),
       ask: optional(question),
+      premise: oneOrMore(
+        'What its text assumes, before its own commands and its task. If that is false, Enter gives the expected cluster',
+        text('A premise or a goal'),
+      ),
+      holdClock: optional(flag('The clock stands while the learner reads, because the step is about a timer', false)),
       goals: list('Goals that this step is about', text('A goal')),
       creates: list(
         'Objects that its commands create and later steps need; a learner who skips it gets a note',
@@ -156,6 +162,7 @@ export const lessonShape = fields('A lesson', {
     1,
   ),
   goals: named('What must be true in the end. The text of each is under the heading ## goal <name>', goal),
+  premises: optional(named('What steps assume. The text of each is under the heading ## premise <name>', premise)),
   forbid: list('Short cuts that do not count', forbidden),
   shortCuts: rulingsShape(),
   hints: list('Hints, from general to specific', hint),

@@ -9,6 +9,7 @@
  *     ## replies <step id>    a list item `- **option**: text` says why that option is wrong
  *     ## hint <key>           text of a hint
  *     ## goal <id>            one line: the condition to meet
+ *     ## premise <name>       one line: what a step assumes
  *     ## weak <key>           remark on a fix that works but is not a good one
  *     ## notes <step id>      speaker notes
  *     ## part <step id>       one line: the name of the talk's part that begins with this step
@@ -28,7 +29,7 @@ const OPTION = /^- \*\*([\w-]+)\*\*: *(.+)$/;
 
 /** The parts of `lesson.yaml` that need texts. */
 type TextKeys = Pick<LessonData, 'goals' | 'hints' | 'steps'> &
-  Partial<Pick<LessonData, 'concepts' | 'weak' | 'project' | 'presenter'>>;
+  Partial<Pick<LessonData, 'concepts' | 'weak' | 'project' | 'premises' | 'presenter'>>;
 
 export function readLessonText(file: string, markdown: string, data: TextKeys, complaints: SchemaError[]): WrittenText {
   const complain = (line: number, field: string, message: string) => complaints.push({ file, line, field, message });
@@ -45,6 +46,7 @@ export function readLessonText(file: string, markdown: string, data: TextKeys, c
   const options: Record<string, string> = {};
   const hints: Record<string, string> = {};
   const goals: Record<string, string> = {};
+  const premises: Record<string, string> = {};
   const weak: Record<string, string> = {};
   const notes: Record<string, string> = {};
   const before: Record<string, string> = {};
@@ -52,7 +54,9 @@ export function readLessonText(file: string, markdown: string, data: TextKeys, c
   const parts: Record<string, string> = {};
   const replies: Record<string, string> = {};
   const single = { subject: (data.concepts ?? []).slice(0, SUBJECT_CONCEPTS).join(', '), success: '' };
-  const places = new Map(Object.entries({ hint: hints, goal: goals, weak, notes, before, bash, part: parts }));
+  const places = new Map(
+    Object.entries({ hint: hints, goal: goals, premise: premises, weak, notes, before, bash, part: parts }),
+  );
   const isNoStep = `is no step; steps: ${data.steps.map(({ id }) => id).join(', ')}`;
   const partSteps = partStepsOf(data.steps, data.presenter?.checkpoints ?? []);
   for (const section of sections.slice(1)) {
@@ -99,7 +103,7 @@ export function readLessonText(file: string, markdown: string, data: TextKeys, c
   }
   const subject = single.subject.replace(/\s+/g, ' ');
   const text = { title, subject, summary, success: single.success, steps, options, hints, goals, weak, notes };
-  checkComplete(text, data, (field, message) => complain(1, field, message));
+  checkComplete({ ...text, premises }, data, (field, message) => complain(1, field, message));
   const withoutBash = Object.fromEntries(Object.keys(bash).map((id) => [id, steps[id] ?? '']));
   for (const [id, end] of Object.entries(bash)) steps[id] += `\n\n${end}`;
   return {
@@ -108,6 +112,7 @@ export function readLessonText(file: string, markdown: string, data: TextKeys, c
     ...(Object.keys(before).length > 0 && { before }),
     ...(Object.keys(replies).length > 0 && { replies }),
     ...(Object.keys(parts).length > 0 && { parts }),
+    ...(Object.keys(premises).length > 0 && { premises }),
   };
 }
 
@@ -130,9 +135,9 @@ function repliesIn(
   return replies;
 }
 
-/** Complains about each step, option, hint, weak fix and goal of `lesson.yaml` that has no text. */
+/** Complains about each step, option, hint, weak fix, goal and premise of `lesson.yaml` that has no text. */
 function checkComplete(
-  { steps, options, hints, weak, goals }: WrittenText,
+  { steps, options, hints, weak, goals, premises }: WrittenText,
   data: TextKeys,
   complain: (field: string, message: string) => void,
 ): void {
@@ -149,6 +154,8 @@ function checkComplete(
     if (weak[say] === undefined) complain(say, `has no words; add a heading ## weak ${say}`);
   for (const goal of Object.keys(data.goals))
     if (goals[goal] === undefined) complain(goal, `has no words; add a heading ## goal ${goal}`);
+  for (const name of Object.keys(data.premises ?? {}))
+    if (premises?.[name] === undefined) complain(name, `has no words; add a heading ## premise ${name}`);
 }
 
 interface Section {

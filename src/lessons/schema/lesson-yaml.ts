@@ -43,6 +43,7 @@ export function readLessonYaml(file: string, text: string, complaints: SchemaErr
   if (!/^[a-z][a-z0-9-]*$/.test(data.id)) root.at('id').complain('must be lower-case words joined by dashes');
   checkReferences(root, data, Object.keys(namedGoals));
   checkMarks(root, data, Object.keys(namedGoals));
+  checkPremises(root, data, Object.keys(namedGoals));
   if (data.project) checkProject(root, data);
   else if (data.steps.some(({ solution }) => solution !== undefined)) checkStepSolutions(root, data);
   else checkLessonSolutions(root, data);
@@ -56,10 +57,10 @@ function checkProject(root: YamlPosition, { steps }: LessonData): void {
       if (map.at(name).value !== undefined)
         map.at(name).complain('has no use in a project, whose stages have trials, hints and solutions');
   };
-  refuse(root, ['goals', 'solutions', 'decoys', 'weak', 'forbid', 'hints', 'short']);
+  refuse(root, ['goals', 'solutions', 'decoys', 'weak', 'forbid', 'hints', 'short', 'premises']);
   for (const [index, { id }] of steps.entries()) {
     const place = root.at('steps').item(index);
-    refuse(place, ['solution', 'decoys']);
+    refuse(place, ['solution', 'decoys', 'premise', 'holdClock']);
     if (!/^[a-z0-9][a-z0-9-]*$/.test(id)) place.at('id').complain('must be lower-case words joined by dashes');
   }
 }
@@ -95,6 +96,15 @@ function checkMarks(root: YamlPosition, { marks, steps }: LessonData, goals: rea
   };
   check(root.at('marks'), marks, goals);
   for (const [index, step] of steps.entries()) check(root.at('steps').item(index).at('marks'), step.marks, step.goals);
+}
+
+/** A step names premises and goals alike, so their names must differ. */
+function checkPremises(root: YamlPosition, { premises = {}, steps }: LessonData, goals: readonly string[]): void {
+  const names = Object.keys(premises);
+  for (const name of names)
+    if (goals.includes(name)) root.at('premises').at(name).complain('is also the name of a goal; choose another name');
+  for (const [index, { premise = [] }] of steps.entries())
+    for (const name of premise) must(root.at('steps').item(index).at('premise'), 'premise', name, [...names, ...goals]);
 }
 
 function must(place: YamlPosition, kind: string, name: string, known: readonly string[]): void {

@@ -14,6 +14,7 @@ import {
 } from '../../sim/lib/schema/shape.ts';
 import type { YamlPosition } from '../../sim/lib/schema/yaml-position.ts';
 import { OPERATORS } from '../goals/object-pattern.ts';
+import type { Premise } from '../premises/premise.ts';
 import {
   type Forbidden,
   type Goal,
@@ -362,20 +363,26 @@ function onlyPredicate(read: Parameters<typeof predicatesOf>[0], place: YamlPosi
   return undefined;
 }
 
+const predicateList = (description: string): Shape<Predicate[]> =>
+  mapped(
+    list(
+      description,
+      mapped(fields('Exactly one kind of condition', { ...passiveShapes, ...requestShapes }), onlyPredicate),
+    ),
+    (predicates) => predicates.filter((predicate) => predicate !== undefined),
+  );
+
 function goalShape(description: string, stableForSeconds: number): Shape<Goal | undefined> {
   return mapped(
     fields(description, {
       ...passiveShapes,
       ...requestShapes,
-      and: list(
-        'These further conditions hold too',
-        mapped(fields('Exactly one kind of condition', { ...passiveShapes, ...requestShapes }), onlyPredicate),
-      ),
+      and: predicateList('These further conditions hold too'),
       stableFor: seconds('The goal has held for this long', stableForSeconds),
     }),
     (read, place) => {
       const predicate = onlyPredicate(read, place);
-      const and = read.and.filter((other) => other !== undefined);
+      const { and } = read;
       return predicate && { predicate, ...(and.length > 0 && { and }), stableForSeconds: read.stableFor };
     },
   );
@@ -384,6 +391,20 @@ function goalShape(description: string, stableForSeconds: number): Shape<Goal | 
 export const goal = goalShape('A goal, with exactly one kind of condition', 5);
 export const awaited = goalShape('After the commands of this step, a presenter lets time run until this holds', 0);
 export const expected = goalShape('A goal that must come to hold; it is checked each second', 0);
+
+export const premise: Shape<Premise> = mapped(
+  fields('What a step assumes, written like a goal', {
+    ...passiveShapes,
+    ...requestShapes,
+    and: predicateList('These further conditions hold too'),
+    not: predicateList('None of these conditions holds'),
+  }),
+  (read, place) => {
+    const holds = [...predicatesOf(read), ...read.and];
+    if (holds.length + read.not.length === 0) place.complain('needs a condition, as a goal does, or a list under not');
+    return { holds, not: read.not };
+  },
+);
 
 const situation = {
   run: optional(text('The learner has run a command with this text; … stands for anything between')),

@@ -1,6 +1,6 @@
 /** Marks: where the scene shows a cause, and in which words. */
 import { didYouMean } from '../../sim/lib/schema/did-you-mean.ts';
-import { fields, list, mapped, optional, type Shape, text } from '../../sim/lib/schema/shape.ts';
+import { fields, mapped, oneOrMore, optional, type Shape, text } from '../../sim/lib/schema/shape.ts';
 import type { YamlPosition } from '../../sim/lib/schema/yaml-position.ts';
 import type { LocalizedText } from '../texts/localized-text.ts';
 import { withValues } from './values.ts';
@@ -57,15 +57,6 @@ const languages = { en: fewWords('English'), es: fewWords('Spanish') };
 function inBothLanguages({ en, es }: Readonly<Record<'en' | 'es', string | undefined>>, place: YamlPosition) {
   if (!en && !es) place.complain('needs a text in en or es');
   return { en: en || es || '', es: es || en || '' };
-}
-
-function oneOrMore<T>(description: string, item: Shape<T>): Shape<T[] | undefined> {
-  const many = list(description, item, 1);
-  return optional({
-    schema: { description, anyOf: [item.schema, many.schema] },
-    isOptional: true,
-    read: (place) => (Array.isArray(place.value) ? many.read(place) : [item.read(place)]),
-  });
 }
 
 /** In a lesson, or in a step that is a task. */

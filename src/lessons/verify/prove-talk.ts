@@ -1,10 +1,11 @@
 /** Plays a lesson as its presenter does, and proves each `waitFor` and, with `freshParts`, each part from the lesson's start. */
-import { awaitedAt, awaitState, missingOf, waitForOf } from '../awaited.ts';
-import { demonstrationOf, readingSeconds } from '../demonstration.ts';
+import { awaitedAt, missingOf, waitForOf } from '../awaited.ts';
+import { demonstrationOf } from '../demonstration.ts';
 import type { WrittenLesson } from '../lesson.ts';
+import { playStep } from '../play-step.ts';
 import type { Prepared } from '../start/prepare.ts';
 import { shortVersionOf } from '../texts/short-version.ts';
-import { type CheckResult, result, typeLine } from './proving.ts';
+import { type CheckResult, result } from './proving.ts';
 
 /** @param again  gives a new copy of the lesson's start */
 export async function proveTalk(lesson: WrittenLesson, again: () => Prepared): Promise<CheckResult[]> {
@@ -48,10 +49,8 @@ async function proveSteps(lesson: WrittenLesson, steps: readonly number[], prepa
       const isOpen = (await missingOf(world, waitForOf(step))) !== undefined;
       results.push(result(`step ${step.id}: waitFor is false before it`, isOpen, 'it holds already'));
     }
-    for (const [at, line] of lines.entries())
-      await typeLine(prepared, line, at < lines.length - 1 ? readingSeconds : 0);
+    const isReached = await playStep(prepared, lesson, index, lines);
     const state = awaitedAt(lesson, index);
-    const isReached = await awaitState(world, state, lines.length > 0 ? readingSeconds : 0);
     if (Object.keys(state.goals).length === 0) continue;
     const missing = isReached ? '' : await missingOf(world, state);
     results.push(result(`step ${step.id}: what it waits for comes true`, isReached, missing ?? 'it does not last'));

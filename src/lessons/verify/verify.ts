@@ -10,6 +10,7 @@ import { type LessonTask, lastTask, stepsBetween, tasksOf } from '../tasks.ts';
 import type { Arrival } from './grader.ts';
 import { provePictures } from './prove-pictures.ts';
 import { proveProject } from './prove-project.ts';
+import { provePremises } from './prove-reading.ts';
 import { proveTalk } from './prove-talk.ts';
 import { proveTask, type TaskProof } from './prove-task.ts';
 import { proveTexts } from './prove-texts.ts';
@@ -81,6 +82,7 @@ export async function runTrial(
     for (const task of tasksOf(lesson)) results.push(...(await proveTaskOf(trial, task)));
     await typeSteps(trial, stepsBetween(lastTask(lesson).openTo, lesson.steps.length));
     results.push(...(await proveTexts(lesson, again, play, withTexts)));
+    results.push(...(await provePremises(lesson, again)));
     // A presenter always has the lesson's own seed.
     if (withTexts) results.push(...(await proveTalk(lesson, again)));
     const pictures = withTexts ? provePictures(lesson, start) : [];

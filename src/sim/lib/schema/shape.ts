@@ -293,3 +293,13 @@ export function complainUnlessMap(place: YamlPosition): void {
   if (place.value !== undefined && (typeof place.value !== 'object' || Array.isArray(place.value)))
     place.complain('must be a map of fields');
 }
+
+/** A list with at least one item, or that item alone. */
+export function oneOrMore<T>(description: string, item: Shape<T>): Shape<T[] | undefined> {
+  const many = list(description, item, 1);
+  return optional({
+    schema: { description, anyOf: [item.schema, many.schema] },
+    isOptional: true,
+    read: (place) => (Array.isArray(place.value) ? many.read(place) : [item.read(place)]),
+  });
+}

@@ -1,0 +1,57 @@
+/** Plays a lesson as a learner who follows its steps at a given pace, and proves that each step finds what it assumes. */
+import { awaitedAt, missingOf } from '../awaited.ts';
+import { followedCommandsAt } from '../demonstration.ts';
+import { createEvidenceRecorder } from '../goals/evidence.ts';
+import { stableSeconds } from '../goals/goals-in-copy.ts';
+import type { Lesson } from '../lesson.ts';
+import { playStep } from '../play-step.ts';
+import { falsePremise, isSolvedByWaiting, settlePremises } from '../premises/check-premises.ts';
+import type { Prepared } from '../start/prepare.ts';
+import { letPass } from '../start/unseen.ts';
+import { hasGoals, solutionAt } from '../tasks.ts';
+import { observedAt } from '../verdicts.ts';
+import { type CheckResult, result } from './proving.ts';
+
+/** @param again  gives a new copy of the lesson's start */
+export async function provePremises(lesson: Lesson, again: () => Prepared): Promise<CheckResult[]> {
+  return lesson.steps.some(({ premise }) => premise) ? proveReading(lesson, again(), 0) : [];
+}
+
+/** @param seconds  the time in which the learner reads a step, unless the step holds the clock */
+export async function proveReading(lesson: Lesson, prepared: Prepared, seconds: number): Promise<CheckResult[]> {
+  const { world } = prepared;
+  const recorder = createEvidenceRecorder(lesson);
+  const results: CheckResult[] = [];
+  for (const [index, step] of lesson.steps.entries()) {
+    const add = (name: string, ok: boolean, problem: string) =>
+      results.push(result(`step ${step.id}: ${name}`, ok, problem));
+    const falseOnArrival = await settlePremises(world, lesson, index);
+    if (!step.holdClock) await letPass(world, seconds);
+    const name = falseOnArrival ?? (await falsePremise(world, lesson, index));
+    const when = falseOnArrival ? 'when the step opens' : `after ${seconds} s of reading`;
+    if (step.premise) add('its premise holds', name === undefined, `${name} is false ${when}`);
+    if (solutionAt(lesson, index) && !isSolvedByWaiting(lesson, index))
+      add('its task waits for the learner', await isOpen(prepared, lesson, index), 'its goals are met already');
+    const lines = followedCommandsAt(lesson, index);
+    const isReached = await playStep(prepared, lesson, index, lines, (output) => recorder.hear(`${output}\n`));
+    if (hasGoals(step)) add('its solution works after the earlier steps', isReached, 'its goals are not met');
+    // Each further step would fail for the same reason.
+    if (!isReached) break;
+    recorder.predicted(step.ask?.shownBy ?? []);
+    for (const [askedAt, { ask, id }] of lesson.steps.entries()) {
+      if (!ask?.shownBy.length || observedAt(lesson, askedAt) !== index) continue;
+      const isShown = recorder.shown(ask.shownBy) !== undefined;
+      add(`it shows how ${id} went`, isShown, `no command prints ${ask.shownBy.join(' or ')}`);
+    }
+  }
+  return results;
+}
+
+/** A fault that comes and goes may meet the goals for a moment, so they are checked again when they would count. */
+async function isOpen({ world }: Prepared, lesson: Lesson, index: number): Promise<boolean> {
+  const state = awaitedAt(lesson, index);
+  if ((await missingOf(world, state)) !== undefined) return true;
+  const later = world.fork();
+  await letPass(later, stableSeconds(state));
+  return (await missingOf(later, state)) !== undefined;
+}
