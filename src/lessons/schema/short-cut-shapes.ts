@@ -12,6 +12,7 @@ export function rulingsShape(allowed: readonly Ruling[] = RULINGS): Shape<Ruling
       impostor: ruling('A pod without a controller stands in for the real ones'),
       allRights: ruling('Somebody gets cluster-admin, admin, edit or a role with a wildcard'),
       noPolicies: ruling('All policies, quotas, budgets or webhooks of one kind are deleted'),
+      untilRestart: ruling('The goals hold only until the repaired workload is restarted'),
       withoutFile: optional(
         choice('The live object is changed, but not the file that the task names', ['right'] as const),
       ),

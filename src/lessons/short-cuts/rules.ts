@@ -8,6 +8,8 @@ export type Ruling = (typeof RULINGS)[number];
 
 /** The tutor remarks on a short cut that has no ruling, and `verify` asks for one if it passes. */
 export type Rulings = { readonly [Kind in ShortCutKind]?: Ruling | undefined } & {
+  /** A fix that the next rollout undoes. No inventory shows it, so the tutor tries it in a copy of the cluster. */
+  readonly untilRestart?: Ruling | undefined;
   /** Only `verify` tries these two; the tutor cannot notice them. */
   readonly withoutFile?: 'right' | undefined;
   readonly respelled?: 'refuse' | undefined;
