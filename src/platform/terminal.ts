@@ -36,6 +36,8 @@ export interface Conversation {
   ask(prompt: string): void;
   /** True while the user is typing a line. */
   readonly isTyping: boolean;
+  /** Whether it calls `onEscape`. A pipe and a terminal that only sends whole lines do not. */
+  readonly reportsEscape?: boolean;
   /** Closes the conversation. */
   end(): void;
 }
@@ -44,6 +46,7 @@ export interface ConversationOptions {
   readonly onLine: (line: string) => void;
   /** Ctrl-C. */
   readonly onInterrupt: () => void;
+  readonly onEscape?: () => void;
   readonly onEnd: () => void;
   /** @returns start index of the completed word, and its candidates */
   readonly complete: (line: string) => Promise<{ readonly from: number; readonly candidates: readonly string[] }>;

@@ -1,6 +1,6 @@
 /** Line-based conversation on the process's terminal. */
 import { constants } from 'node:os';
-import { createInterface } from 'node:readline';
+import { createInterface, type Key } from 'node:readline';
 import type { Conversation, ConversationOptions } from '../../platform/terminal.ts';
 import { endingSignals, whenTerminalIsFree } from './device.ts';
 
@@ -17,8 +17,10 @@ export function openConversation(options: ConversationOptions, isDumb: boolean):
   lines.on('line', options.onLine);
   lines.on('SIGINT', options.onInterrupt);
   lines.on('close', options.onEnd);
+  process.stdin.on('keypress', (_, key?: Key) => key?.name === 'escape' && options.onEscape?.());
   exitOnSignals();
   return {
+    reportsEscape: !isDumb && process.stdin.isTTY === true,
     write: (text) => whenTerminalIsFree(() => process.stdout.write(text)),
     ask(prompt) {
       lines.setPrompt(prompt);

@@ -82,7 +82,7 @@ export function statementsOn(model: ViewModel): readonly [above: Statement[], pi
       statements('action', action),
     ];
   }
-  const scene = describeScene(model.cluster.scene(state.language));
+  const scene = state.isSlowly ? [] : describeScene(model.cluster.scene(state.language));
   const success = successOf(model);
   return [
     [
@@ -182,6 +182,7 @@ function actionLines(model: ViewModel): string[] {
   const { enter } = model.text.prompt;
   if (!action) return [];
   if (action.kind === 'command') return [`${enter}: ${action.line.replace(/\n.*/s, ' …')}`];
+  if (action.kind === 'enter' && action.onEsc) return [`${enter}: ${action.label}. Esc: ${action.onEsc}.`];
   const word = decliningWordOf(model);
   const instead = word ? [`${nameOf(word, model.state.language)}: ${model.text.project.instead[word]}`] : [];
   return [

@@ -27,6 +27,7 @@ export async function startPlainTutor(options: PlainOptions): Promise<Remote> {
   const conversation = await options.platform.openConversation({
     onLine: (line) => view.takeLine(line),
     onInterrupt: () => view.interrupt(),
+    onEscape: () => view.skipReplay(),
     onEnd() {
       stopClock();
       program.exit(0);
@@ -78,6 +79,7 @@ class PlainTutor {
       {
         pages: () => [0],
         echo: (output) => (typeof output === 'string' ? this.#write(output) : this.news.add(output)),
+        printsWholeReplays: conversation.reportsEscape !== true,
         commands: plainCommands(() => this.tutor, this),
         onChange: () => this.#sayChanges(),
       },
@@ -93,9 +95,14 @@ class PlainTutor {
   interrupt(): void {
     const { shell } = this.tutor;
     if (shell?.terminal.isBusy) shell.interrupt();
+    else if (this.tutor.state.isSlowly) this.skipReplay();
     else if (this.tutor.project?.isTrying) this.tutor.give('stopTry');
     else if (shell && !shellPrompt.test(shell.terminal.prompt)) void this.inTurn(() => shell.cancelInput());
     else this.#conversation.end();
+  }
+
+  skipReplay(): void {
+    if (this.tutor.state.isSlowly) void this.inTurn(() => this.tutor.give('endSlowly'));
   }
 
   /** Runs an action after the earlier ones, says its result, and shows the prompt again. */
@@ -109,7 +116,8 @@ class PlainTutor {
         if (acting instanceof Promise) await acting;
         if (tutor.model().isLoading) this.say(...spoken(tutor.state.sticky));
         await until(() => !this.#isBusy);
-        this.cluster.meet();
+        // The cluster of a replay is that of its hop.
+        if (!tutor.state.isSlowly) this.cluster.meet();
         this.say(...this.#newLines(true));
         if (this.#isInLine) this.#write('\n');
         this.#isWorking = false;
@@ -126,6 +134,7 @@ class PlainTutor {
       ['restoring', 'grading'].includes(this.tutor.state.exam.phase) ||
       shell?.terminal.isBusy === true ||
       project?.isTrying === true ||
+      this.tutor.cluster.slowly?.isMoving === true ||
       this.tutor.coach?.isTrying === true
     );
   }
@@ -138,7 +147,7 @@ class PlainTutor {
       this.say(...spoken(wayOut.markdown));
     }
     if (tutor.project?.isTrying) this.say(...this.news.take(tutor.model(), false));
-    if (this.#isWorking || this.#isBusy || this.#conversation.isTyping) return;
+    if (this.#isWorking || this.#isBusy || tutor.state.isSlowly || this.#conversation.isTyping) return;
     const lines = [...this.cluster.settledChanges(), ...this.#newLines(false)];
     this.say(...lines);
     if (lines.length > 0) this.#ask();

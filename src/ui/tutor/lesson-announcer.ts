@@ -1,6 +1,6 @@
 /** Prints each note on a lesson once, and takes back those whose cause is gone. */
 import { termsToExplain } from './lessons/step-markdown.ts';
-import { changesNote, cureNote, isTakenBack, isVerdict, notesOn } from './notes.ts';
+import { changesNote, cureNote, isTakenBack, notesOn } from './notes.ts';
 import type { Note } from './shell/scrollback.ts';
 import type { ShellPane } from './shell/shell-pane.ts';
 import type { Tutor } from './tutor.ts';
@@ -12,8 +12,6 @@ const underlining = 'underlinedTerms';
 export class LessonAnnouncer {
   readonly #tutor: Tutor;
   readonly #announcedIn = new WeakMap<ShellPane, Set<string>>();
-  /** Verdicts that would give away the end of the step's replay. */
-  readonly #heldVerdicts: { readonly shell: ShellPane; readonly note: Note }[] = [];
   #hasExplainedUnderlining = false;
 
   constructor(tutor: Tutor) {
@@ -37,10 +35,7 @@ export class LessonAnnouncer {
       announced.delete(key);
     }
     if (isNewStep) this.#explainUnderlining(shell);
-    const unsaid = notes.filter(({ key = '' }) => !announced.has(key) && announced.add(key));
-    const held = tutor.cluster.slowly?.isBeforeOutcome ? unsaid.filter(isVerdict) : [];
-    this.#heldVerdicts.push(...held.map((note) => ({ shell, note })));
-    const news = unsaid.filter((note) => !held.includes(note));
+    const news = notes.filter(({ key = '' }) => !announced.has(key) && announced.add(key));
     for (const note of news) shell.tell(note);
     if (news.length > 0 && !isNewStep) tutor.folding.makeRoomFor(news);
     const ofProject = run.project?.takeNotes(tutor.state.language) ?? [];
@@ -53,13 +48,6 @@ export class LessonAnnouncer {
       .cure(tutor.state.language)
       .then((cure) => cure && announced.has('cure') && shell.tell(cureNote(cure, text)))
       .catch(tutor.options.onBug);
-  }
-
-  /** Call when the step's replay has ended or was stopped. */
-  releaseVerdicts(): void {
-    const held = this.#heldVerdicts.splice(0);
-    for (const { note, shell } of held) shell.tell(note);
-    if (held.length > 0) this.#tutor.folding.makeRoomFor(held.map(({ note }) => note));
   }
 
   /** Prints a note that the learner has asked for. `announce` does not repeat it. */

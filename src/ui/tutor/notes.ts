@@ -27,10 +27,6 @@ export function isTakenBack(key: string): boolean {
   return /^(remark|doubt|cure)/.test(key);
 }
 
-export function isVerdict({ key = '' }: Note): boolean {
-  return key.startsWith('verdict ');
-}
-
 export function changesNote(entries: readonly string[], { lesson }: Text): Note {
   const list = entries.map(literal).join('  \n');
   return {

@@ -80,6 +80,8 @@ export interface ViewPort {
   onLoaded?(): void;
   /** Receives output and notes as they arrive, for a view that only appends. */
   readonly echo?: (output: Note | string) => void;
+  /** The view has no key that could skip a replay, so it gets all sentences at once. */
+  readonly printsWholeReplays?: boolean;
   /** The cluster of the first screen until the demo is open (default: an empty one). */
   readonly demoStandIn?: ClusterProvider;
   /** @returns true if the view shows nothing of the cluster now, which then stands still */

@@ -180,7 +180,7 @@ export interface TutorState extends AtStep, Positions, Settings {
   readonly askedBefore: string | undefined;
   /** The commands that the view carries out in its own way; the machine emits them without deciding. */
   readonly viewCommands: readonly string[];
-  /** `slowly` is playing, so Enter goes to its next hop. */
+  /** A replay is playing, so Enter goes to its next hop. */
   readonly isSlowly: boolean;
   /** The state of the lesson's machine. Only that machine changes it, `lesson` and `reading`. */
   readonly step: StepState | undefined;

@@ -22,11 +22,12 @@ import type { TalkActor } from './present/talk.machine.ts';
 import type { ProjectControls } from './project/project-view.ts';
 import { Folding } from './shell/folding.ts';
 import type { ShellPane } from './shell/shell-pane.ts';
+import { withOutcomeOf } from './slowly/held-outcome.ts';
 import { createState, type TutorState } from './state.ts';
 import { isOtherStep } from './step.ts';
 import type { Text } from './text/en.ts';
 import { textFor } from './text/language.ts';
-import type { ClusterProvider, LessonRun } from './view.ts';
+import type { ClusterProvider, LessonRun, LessonView } from './view.ts';
 import type { ViewModel } from './view-model.ts';
 import { LessonList } from './workspaces/lesson-list.ts';
 import { Sandbox } from './workspaces/sandbox.ts';
@@ -58,6 +59,7 @@ export class Tutor {
   /** True from an event until its result is reported; events that are sent meanwhile report on its effects. */
   #isInTurn = false;
   readonly #models = new WeakMap<TutorSnapshot, ViewModel>();
+  readonly #lastHeldLesson = createMemo<LessonView>();
   readonly #lastPages = createMemo<readonly number[]>();
 
   constructor(options: TutorOptions, view: ViewPort) {
@@ -199,7 +201,7 @@ export class Tutor {
   refresh(): boolean {
     this.folding.followOutput();
     const before = this.model();
-    const lesson = this.run?.view(before.state.language);
+    const lesson = this.#lessonAfter(before);
     const pages = this.#pagesOf({ ...before, lesson });
     if (lesson === before.lesson && pages.join() === before.state.reading.pages.join()) return false;
     const isStagePassed = lesson?.project && lesson.isStepDone && !before.lesson?.isStepDone;
@@ -246,6 +248,12 @@ export class Tutor {
 
   #carryOut({ effect, how, argument }: EffectEvent): void {
     this.#commands[effect]?.(how, argument);
+  }
+
+  #lessonAfter({ lesson: before, state }: ViewModel): LessonView | undefined {
+    const view = this.run?.view(state.language);
+    if (!view || !before || isOtherStep(before, view) || !this.cluster.slowly?.isBeforeOutcome) return view;
+    return this.#lastHeldLesson([view], () => withOutcomeOf(before, view));
   }
 
   #pagesOf(model: ViewModel): readonly number[] {

@@ -1,7 +1,9 @@
 /** What the stage draws below the headline: the panorama, a close-up or the scene; or only the visitor's strip, above something that needs the screen. */
+
 import { traceInSight } from '../../tutor/cluster/trace-scroll.ts';
 import { cells, neutralise, wrap } from '../../tutor/line.ts';
 import { sceneryOf } from '../../tutor/present/scenery.ts';
+import { replayFillsStage } from '../../tutor/present/stage-view.ts';
 import { drawChart } from '../charts/draw-chart.ts';
 import { drawPanorama } from '../panorama/draw-panorama.ts';
 import { drawStrip } from '../panorama/draw-requests.ts';
@@ -68,7 +70,7 @@ export function sceneLines({ width, height }: Room, model: TerminalModel): reado
 
 /** @returns the scene in the rows that `lines` leave, and `lines` below it. A change that is played slowly has its own sentence */
 export function belowScene(caption: readonly string[], room: Room, model: TerminalModel): string[] {
-  const lines = model.state.isSlowly ? beatLines(room, model) : caption;
+  const lines = replayFillsStage(model) ? beatLines(room, model) : caption;
   const left = room.height - lines.length;
   const drawn = sceneLines({ ...room, height: Math.min(usualSceneRows(room), left > 1 ? left - 1 : left) }, model);
   return [...drawn, ...blank(drawn.length > 0 && drawn.length < left ? 1 : 0), ...lines];

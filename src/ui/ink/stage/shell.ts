@@ -1,7 +1,9 @@
 /** Draws a command and its output on the stage. The output comes first, then the caption; the scene has the rest. */
+
 import { laptopPrompt } from '../../../shell/laptop/machine/laptop-prompt.ts';
 import { isTyping } from '../../tutor/input/key-context.ts';
 import { cells, clip, withoutColours } from '../../tutor/line.ts';
+import { replayFillsStage } from '../../tutor/present/stage-view.ts';
 import { createScrollback, type Scrollback } from '../../tutor/shell/scrollback.ts';
 import type { ViewModel } from '../../tutor/view-model.ts';
 import { menuRows } from '../parts/completion-menu.ts';
@@ -52,17 +54,17 @@ export function shellLayout(caption: readonly string[], room: Room, model: Termi
   );
   const shared = room.height - prompt.length - ruleRows;
   const isReading = state.isZoomed || (isImprovising && (scrollback.offset > 0 || !!filter));
-  const isBetween = state.isSlowly || (!isImprovising && terminal?.editor.line !== '');
+  const isBetween = replayFillsStage(model) || (!isImprovising && terminal?.editor.line !== '');
   const needed = isReading ? shared : isBetween ? 0 : last;
 
-  const told = state.isSlowly ? beatLines(room, model) : caption;
+  const told = replayFillsStage(model) ? beatLines(room, model) : caption;
   const hasCaption = needed + told.length + 1 + foldedSceneRows <= shared;
   const gap = blank(Number(shared - needed - told.length > usualSceneRows(room)));
   const words = hasCaption && told.length > 0 ? [...gap, ...told] : [];
   const free = shared - words.length;
   // The step's earlier commands stay beside a whole scene.
   const wanted =
-    isImprovising || state.isSlowly ? needed : Math.max(needed, Math.min(rowsFrom(0), free - wholeSceneRows));
+    isImprovising || replayFillsStage(model) ? needed : Math.max(needed, Math.min(rowsFrom(0), free - wholeSceneRows));
   const least = Number(!state.isZoomed && !isImprovising && free > foldedSceneRows);
   const sceneRows = Math.min(usualSceneRows(room), Math.max(least, free - wanted));
   // A script's long output has the screen to itself, because a folded panorama says nothing to the back row.

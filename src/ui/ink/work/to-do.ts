@@ -90,10 +90,18 @@ function rowsOfAction(action: NextAction | undefined, model: TerminalModel): Row
     case 'wayOut':
       return hanging('', action.markdown, model, { kind: 'key', name: action.key });
     case 'enter':
+      if (action.onEsc !== undefined) return replayRows(action.label, action.onEsc, model);
       return hanging(enterSign(model), literal(action.label), model, enter);
     default:
       return action && (model.step === 'question' || model.lesson?.project) ? hanging('', action.markdown, model) : [];
   }
+}
+
+function replayRows(onEnter: string, onEsc: string, model: TerminalModel): Row[] {
+  const next = button(enterSign(model) + onEnter, enter);
+  const skip = button(model.theme.paint('key', 'Esc ▸ ') + onEsc, { kind: 'key', name: 'esc' });
+  const row = atEnds(next, skip, model);
+  return row ? [row] : [next, skip];
 }
 
 function enterSign({ text, theme }: TerminalModel): string {

@@ -52,6 +52,8 @@ export class ClusterClock {
   #seeking: Seeking | undefined;
   /** Virtual time at which the clock pauses automatically. */
   #stopAtUs: number | undefined;
+  /** Virtual time up to which the world runs at full speed. */
+  #skipToUs = 0;
   /** Target of the virtual clock; a busy world may lag behind it. A skipped wait takes the world past it, and the clock then counts from there. */
   #targetUs: number;
   #keyframeAtUs = 0;
@@ -116,6 +118,7 @@ export class ClusterClock {
   /** Runs a command of the shell, which advances the world itself. */
   async lendTo(command: () => Promise<number>): Promise<number> {
     this.#runningOn?.abort();
+    this.#skipToUs = 0;
     this.#runningCommands++;
     try {
       return await command();
@@ -186,6 +189,20 @@ export class ClusterClock {
     this.#continueFromNow();
   }
 
+  /** Asks for the time until then to pass at once, unless the clock is paused. `skipOn` does the work. */
+  skipTo(atUs: number): void {
+    this.#skipToUs = atUs;
+  }
+
+  /** Works until `endMs` at most. @returns false if no time is left to skip */
+  skipOn(endMs: number): boolean {
+    if (this.#isPaused) this.#skipToUs = 0;
+    if (this.#skipToUs <= this.#world.now) return false;
+    if (this.#parts.gateway.wakeBackground()) void this.#runWithBackground(this.#skipToUs);
+    else runFor(this.#world, this.#skipToUs, endMs, () => false);
+    return true;
+  }
+
   arrive(): void {
     if (this.#stopAtUs === undefined) return;
     this.#world.runUntil(this.#stopAtUs);
@@ -198,6 +215,7 @@ export class ClusterClock {
     this.#isPaused = true;
     this.#seeking = undefined;
     this.#stopAtUs = undefined;
+    this.#skipToUs = 0;
     this.#keyframeAtUs = this.#world.now;
     this.#continueFromNow();
   }

@@ -38,6 +38,7 @@ import { Mirror } from './mirror.ts';
 import { Traffic } from './traffic.ts';
 
 const interruptedStatus = 130;
+const noReplay = { heldScene: undefined, shown: undefined };
 
 /** Gives real clients access to the cluster. @returns an error message if that fails; undefined on Bun, which cannot */
 export type Attach = (
@@ -102,8 +103,13 @@ export class WorldProvider implements ClusterProvider {
     this.gateway = gateway;
     this.slowly = new SlowlyPlayer({
       subject: (language) => subjectOf(world, options.focus?.(language), language),
+      scene: (language) => this.scene(language),
       typed: () => this.history.commands,
       isSecret: () => this.#isSecret,
+      skipTo: (atUs) => {
+        // A follower's cluster gets its time from the speaker.
+        if (!this.#mirror) this.#clock.skipTo(atUs);
+      },
     });
     const history = new History(world, {
       earliestUs,
@@ -150,7 +156,8 @@ export class WorldProvider implements ClusterProvider {
 
   scene(language: Language, isSwitched = false): Scene {
     const [{ lookingAtUs, shown: world }, focus] = [this.history, this.#focus(language)];
-    const played = isSwitched || lookingAtUs !== undefined ? undefined : this.slowly.shown;
+    const { heldScene, shown: played } = isSwitched || lookingAtUs !== undefined ? noReplay : this.slowly;
+    if (heldScene) return heldScene;
     return this.#scene.read(
       world,
       [focus, language, isSwitched, played, played?.index],
@@ -220,7 +227,7 @@ export class WorldProvider implements ClusterProvider {
     const hurriedEndMs = startMs + budgetMs * hurriedShare;
     const { holdsClock } = this.slowly;
     this.slowly.pass(elapsedMs, hurriedEndMs);
-    if (holdsClock) return;
+    if (this.#clock.skipOn(hurriedEndMs) || holdsClock) return;
     if (this.history.travel(hurriedEndMs)) this.#timeTravels++;
     else {
       if (this.#missingPast) oneSlice(this.#missingPast, startMs + budgetMs / 2);

@@ -6,14 +6,14 @@ import type { Tutor } from '../tutor.ts';
 export function presentCommands(tutor: Tutor) {
   const send = (event: TalkEvent) => tutor.talk?.send(event);
   return {
-    // The arrow keys go through a replay first.
+    // These keys go through a replay first.
     beatForward(key: string) {
-      const { slowly } = tutor.cluster;
-      if (tutor.state.isSlowly) slowly?.next();
-      else if (key !== 'right' || !slowly?.step(1)) send({ type: 'forward.pressed' });
+      if (tutor.state.isSlowly) tutor.give(key === 'right' ? 'stepReplay' : 'nextHop', key);
+      else send({ type: 'forward.pressed' });
     },
     beatBack(key: string) {
-      if (key !== 'left' || !tutor.cluster.slowly?.step(-1)) send({ type: 'back.pressed' });
+      const { slowly } = tutor.cluster;
+      if (key !== 'left' || !slowly?.shownKind || !slowly.step(-1)) send({ type: 'back.pressed' });
     },
     checkpoint: () => send({ type: 'nextPart.pressed' }),
     previousPart: () => send({ type: 'previousPart.pressed' }),
@@ -35,7 +35,7 @@ export function presentCommands(tutor: Tutor) {
       if (pane !== 'shell') send({ type: 'pane.chosen', pane });
       else if (interruptTalk(tutor)) send({ type: 'shell.opened' });
     },
-    leaveShell: () => (tutor.state.isSlowly ? tutor.cluster.slowly?.stop() : send({ type: 'shell.closed' })),
+    leaveShell: () => (tutor.state.isSlowly ? tutor.give('endSlowly') : send({ type: 'shell.closed' })),
     leaveTalk() {
       const { endAgain, leaveAgain } = tutor.text().present;
       if (!tutor.confirms('leaveTalk', tutor.chosenTalk ? endAgain : leaveAgain)) return;

@@ -1,60 +1,64 @@
-/** Commands of `slowly`, which plays what the last command has set off. */
+/** Commands of the replay, which plays what the last command has set off. The word `slowly` and a step with `slowly: true` start it. */
 
 import { allNotes, notesAt, notesAtEnd, remarksAt } from '../slowly/notes.ts';
-import type { Slowly } from '../slowly/player.ts';
+import type { ReplayRequest, Slowly } from '../slowly/player.ts';
 import type { Tutor } from '../tutor.ts';
 import { entriesOfXRay } from '../xray/entries.ts';
 
+/** The player that last played in a tutor. Its cluster may have left the screen by the time that the replay must end. */
+const players = new WeakMap<Tutor, Slowly>();
+
 export function slowlyCommands(tutor: Tutor) {
-  /** The tutor's cluster may be another one by the time that this ends. */
-  let playing: Slowly | undefined;
-  const language = () => tutor.state.language;
-  const end = () => {
-    playing = undefined;
-    tutor.send({ type: 'slowly.ended' });
-  };
   return {
     slowly() {
-      const { slowly } = tutor.cluster;
-      const request = { language, entries: entriesOfXRay(tutor.model()) };
-      playing?.stop();
-      // A screen reader reads at its own pace, and new output would interrupt it.
-      if (tutor.view.echo || !slowly) return tell(tutor, allNotes(slowly?.find(request), language()));
+      const entries = entriesOfXRay(tutor.model());
       tutor.send({ type: 'overlays.closed' });
-      tutor.send({ type: 'slowly.began' });
-      playing = slowly;
-      slowly.play({
-        ...request,
-        // A film has its whole sentences in the picture.
-        onBeat: (replay, index) =>
-          tell(tutor, (replay.kind === 'film' ? remarksAt : notesAt)(replay, index, language())),
-        onEnd(replay) {
-          tell(tutor, notesAtEnd(replay, language()));
-          end();
-        },
-        onStop: end,
-      });
+      replay(tutor, { entries });
     },
-    nextHop: () => playing?.next(),
+    nextHop: () => tutor.cluster.slowly?.next(),
     stepReplay: (key: string) => tutor.cluster.slowly?.step(key === 'left' ? -1 : 1),
-    endSlowly: () => (playing ?? tutor.cluster.slowly)?.stop(),
+    endSlowly: () => players.get(tutor)?.skip(),
   };
 }
 
-/** Call when a command has ended. The replay leaves Enter to the lesson, and the command's output on the screen. */
-export function replayIfStepAsks(tutor: Tutor): void {
-  const { slowly } = tutor.cluster;
-  if (!slowly || !tutor.state.lesson?.playsSlowly || tutor.state.isSlowly) return;
-  const request = { language: () => tutor.state.language, isAutomatic: true };
-  if (tutor.view.echo) {
-    const replay = slowly.find(request);
-    if (replay) tell(tutor, allNotes(replay, request.language()));
-  } else {
-    const release = () => tutor.announcer.releaseVerdicts();
-    slowly.play({ ...request, onEnd: release, onStop: release });
-  }
+/** Call before a command runs. */
+export function expectReplayIfStepAsks({ cluster, state }: Tutor): void {
+  if (state.lesson?.playsSlowly && state.overlays.length === 0) cluster.slowly?.expect(state.language);
 }
 
-function tell({ shell }: Tutor, notes: readonly string[]): void {
-  for (const markdown of notes) shell?.tell({ tone: 'info', markdown });
+/** Call when a command has ended. A replay below an open view, such as the pager, would take Enter unseen. */
+export function replayIfExpected(tutor: Tutor): void {
+  const { slowly } = tutor.cluster;
+  if (!slowly?.isExpected) return;
+  if (tutor.state.overlays.length > 0) slowly.stop();
+  else replay(tutor, { isOfStep: true, leavesClock: tutor.model().policy.isScripted });
+}
+
+function replay(tutor: Tutor, asked: Pick<ReplayRequest, 'entries' | 'isOfStep' | 'leavesClock'>): void {
+  const { cluster, shell, view } = tutor;
+  const { slowly } = cluster;
+  const language = () => tutor.state.language;
+  const tell = (notes: readonly string[]) => {
+    for (const markdown of notes) shell?.tell({ tone: 'info', markdown });
+  };
+  if (!slowly || view.printsWholeReplays) {
+    const whole = slowly?.find({ ...asked, language });
+    if (whole || !asked.isOfStep) tell(allNotes(whole, language()));
+    return;
+  }
+  const hasPicture = !view.echo;
+  if (players.get(tutor) !== slowly) players.get(tutor)?.stop();
+  players.set(tutor, slowly);
+  slowly.play({
+    ...asked,
+    language,
+    waitsForKeys: !hasPicture,
+    onPlaying: (isPlaying) => tutor.send({ type: isPlaying ? 'slowly.began' : 'slowly.ended' }),
+    onBeat(played, index) {
+      // A film has its sentences in the picture, and that of a step leaves the rows below to the command's output.
+      if (!hasPicture || played.kind === 'story') tell(notesAt(played, index, language()));
+      else if (!asked.isOfStep) tell(remarksAt(played, index, language()));
+    },
+    onEnd: (played) => tell(asked.isOfStep ? [] : notesAtEnd(played, language())),
+  });
 }

@@ -125,8 +125,7 @@ export class Dispatcher {
     if (name === 'enter' && !isBlank) showPresent(tutor);
     const inXRay = shell && isBlank && model.overlay === 'xray' ? this.#actionInXRay(name) : undefined;
     this.#isInXRay = inXRay !== undefined;
-    const isAtReplay = shell && isBlank && tutor.cluster.slowly?.shownKind !== undefined;
-    const inReplay = isAtReplay ? bindingFor(name, 'replay', this.#bindings)?.action : undefined;
+    const inReplay = shell && isBlank ? this.#actionInReplay(name) : undefined;
     const action = inXRay ?? inReplay ?? bindingFor(name, place, this.#bindings)?.action;
     if (place === 'editor' && !alwaysBoundKeys.has(name)) this.#pressInEditor(name, text);
     else if (place === 'pager' && !alwaysBoundKeys.has(name)) pressInPager(tutor, name, text);
@@ -143,6 +142,14 @@ export class Dispatcher {
     if (name === 'up' && !this.#isInXRay) return undefined;
     if (name === 'enter' && this.#tutor.view.measures?.markedLink() === undefined) return undefined;
     return bindingFor(name, 'xray', this.#bindings)?.action;
+  }
+
+  /** After its end, a replay keeps only the arrows. */
+  #actionInReplay(name: string): ActionId | undefined {
+    const { cluster, state } = this.#tutor;
+    const action = bindingFor(name, 'replay', this.#bindings)?.action;
+    const isReopening = action === 'stepReplay' && cluster.slowly?.hasHops && state.overlays.length === 0;
+    return state.isSlowly || isReopening ? action : undefined;
   }
 
   #pressInView(name: string): void {

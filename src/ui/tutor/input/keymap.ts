@@ -94,7 +94,9 @@ export const keymap: readonly Binding[] = [
   bind('alt+w', 'Alt-W', 'copy', typing),
   bind('alt+/', 'Alt-/', 'filter', typing),
 
+  bind('enter', 'Enter', 'nextHop', ['replay']),
   bind('left right', '← →', 'stepReplay', ['replay']),
+  bind('esc', 'Esc', 'endSlowly', ['replay', 'presented']),
 
   bind('left right', '← →', 'tab', ['xray'], 1),
   bind('up down', '↑ ↓', ['move', 'upDown'], ['xray'], 2),

@@ -230,7 +230,8 @@ export const lessonMachine = lesson.createMachine({
           states: {
             step,
             slowly: {
-              description: 'The consequences of the last change are played hop by hop.',
+              description:
+                'A replay plays the consequences of the last command. Enter goes to its next hop, and Esc skips it.',
               on: { 'enter.pressed': { actions: 'showNextHop' }, 'slowly.ended': 'step' },
             },
           },

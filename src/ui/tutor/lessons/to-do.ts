@@ -12,8 +12,8 @@ import { chapterOfEnd } from './chapter-end.ts';
 
 export type NextAction =
   | { readonly kind: 'command'; readonly line: string }
-  /** What Enter does. */
-  | { readonly kind: 'enter'; readonly label: string }
+  /** What Enter does, and in a replay also what Esc does. */
+  | { readonly kind: 'enter'; readonly label: string; readonly onEsc?: string }
   /** Enter does nothing. */
   | { readonly kind: 'advice'; readonly markdown: string }
   | WayOut;
@@ -27,7 +27,7 @@ export function nextActionOf(model: ViewModel): NextAction | undefined {
   const line = commandOnOffer(model);
   const wayOut = wayOutOf(model);
   if (wayOut) return wayOut;
-  if (state.isSlowly) return onEnter(words.step.slowly);
+  if (state.isSlowly || model.cluster.slowly?.heldScene) return inReplay(model);
   if (screen === 'sandbox') return line === undefined ? undefined : { kind: 'command', line };
   if (model.exam?.openTask)
     return pages.length > 1 ? onEnter(words.otherPage(state.exam.top + 1, pages.length)) : undefined;
@@ -37,8 +37,6 @@ export function nextActionOf(model: ViewModel): NextAction | undefined {
   if (isCommandInPrompt(model)) return onEnter(words.runIt);
   const inProject = projectAdviceOf(model);
   if (inProject !== undefined) return advice(inProject);
-  const { slowly } = model.cluster;
-  if (slowly?.isPlaying && slowly.shownKind && (step === 'read' || step === 'solved')) return onEnter(words.skipReplay);
   switch (step) {
     case 'command':
       return { kind: 'command', line: line ?? '' };
@@ -58,6 +56,12 @@ export function nextActionOf(model: ViewModel): NextAction | undefined {
     default:
       return step && onEnter(words.step[step]);
   }
+}
+
+/** The prompt stays usable, and a line in it takes Enter. */
+function inReplay({ cluster, terminal, text: { prompt } }: ViewModel): NextAction {
+  const hop = cluster.slowly?.isAtLastHop ? prompt.endReplay : prompt.step.slowly;
+  return { kind: 'enter', label: terminal?.editor.line ? prompt.runIt : hop, onEsc: prompt.skipReplay };
 }
 
 function labelAtEnd({ allLessons, following, lesson, policy, text }: ViewModel): string {
@@ -81,7 +85,7 @@ export function positionOf({ lesson, text }: ViewModel): { index: number; count:
 }
 
 /** @returns the announcement of success, if there is one */
-export function successOf({ cluster, lesson, policy, step, text }: ViewModel): string | undefined {
+export function successOf({ lesson, policy, step, text }: ViewModel): string | undefined {
   // The end of an exercise says itself how it counted.
   if (lesson?.isFinished && policy.canSkip) return undefined;
   if (lesson?.project) {
@@ -92,9 +96,7 @@ export function successOf({ cluster, lesson, policy, step, text }: ViewModel): s
   if (lesson?.isFinished && policy.isAfterExam) return `✓ ${text.lesson.solved}`;
   if (lesson?.isFinished && lesson.isSolved) return `✓ ${lesson.result ? text.incident.solved : text.lesson.complete}`;
   if (step !== 'solved' && step !== 'repairedEarly') return undefined;
-  if (lesson?.isSolved) return `✓ ${text.lesson.solved}`;
-  // During the step's replay, the picture still shows a cluster in which the goal is open.
-  return cluster.slowly?.isBeforeOutcome ? undefined : `✓ ${text.lesson.goalMet}`;
+  return `✓ ${lesson?.isSolved ? text.lesson.solved : text.lesson.goalMet}`;
 }
 
 export function statusOf({ comesInSeconds, detail, reason, state }: GoalView, { text: { lesson } }: ViewModel): string {

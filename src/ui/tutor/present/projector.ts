@@ -156,9 +156,7 @@ export class Projector implements ProjectorPort {
 
   /** The rest of a long output comes first, then the rest of a divided page, the next page, and the rest of a debrief. */
   #nextTurn(): Turn | undefined {
-    const { cluster, shell, state } = this.#tutor;
-    // A verdict waits for the end of the film, so a speaker who goes on would never show it.
-    if (state.stage.reveal && cluster.slowly?.isBeforeOutcome) return () => cluster.slowly?.stop();
+    const { shell, state } = this.#tutor;
     const below = shell?.terminal.scrollback.offset ?? 0;
     if (below > 0 && state.stage.pane === 'shell')
       return () => shell?.scrollTo(Math.max(0, below - Math.max(1, this.#overflow?.height ?? below)));

@@ -32,8 +32,8 @@ export function drawnTrialOf({ cluster, lesson, state }: ViewModel): TrialView |
 export function sceneryOf({ cluster, state }: ViewModel): Scenery {
   const isWhole = state.stage.pane === 'cluster' || state.overlays.includes('map');
   const panorama = cluster.panorama(state.language, isWhole);
-  if (!isWhole && (!panorama.isAskedFor || cluster.slowly?.shownKind === 'film'))
-    return { scene: cluster.scene(state.language) };
+  const isFilm = cluster.slowly?.shownKind === 'film' || cluster.slowly?.isBeforeOutcome;
+  if (!isWhole && (!panorama.isAskedFor || isFilm)) return { scene: cluster.scene(state.language) };
   const { beat } = cluster.traffic();
   if (beat) return { panorama: withBeat(panorama, beat) };
   // The question stands over the whole cluster. The close-up comes with the command.

@@ -70,6 +70,11 @@ export function stageViewOf(model: StageModel): StageView {
   return { part, progress, headline, isPaused: isPaused && !model.isImprovising, isWaiting, body, verdict };
 }
 
+/** A replay has its sentences in the picture. That of a step leaves the command's output on the stage. */
+export function replayFillsStage({ cluster, state }: Pick<StageModel, 'cluster' | 'state'>): boolean {
+  return state.isSlowly && !cluster.slowly?.isOfStep;
+}
+
 function verdictOf(model: StageModel): StageVerdict | undefined {
   const { isWithResult, options = [] } = model.state.stage.reveal ?? {};
   const answer = options.find(({ isRight }) => isRight)?.text ?? '';
@@ -130,8 +135,8 @@ function contentOf(model: StageModel): [string, StageBody] {
   const page = Math.min(stage.page ?? 0, pages.length - 1);
   const { headline = '', isTitle, needsRoom, text = '' } = pages[page] ?? {};
   if (isImprovising) return [headline, { layout: 'improvise' }];
-  // A change that is played slowly has its sentence in the picture.
-  if (pane === 'cluster' || pane === 'trace' || model.state.isSlowly) return [headline, { layout: 'scene', text: '' }];
+  if (pane === 'cluster' || pane === 'trace' || replayFillsStage(model))
+    return [headline, { layout: 'scene', text: '' }];
   if (reveal && !reveal.isWithResult)
     return [reveal.question, { layout: 'answer', options: reveal.options, verdict: countOf(reveal.options, model) }];
   if (pane === 'shell') return [headline, { layout: 'command', text }];

@@ -3,7 +3,7 @@
 import { plainLetters } from '../../../lessons/texts/plain-letters.ts';
 import { continuedPrompt } from '../coach/place.ts';
 import { endPagedInput, pressInPager, takePaged } from '../commands/pager.ts';
-import { replayIfStepAsks } from '../commands/slowly.ts';
+import { expectReplayIfStepAsks, replayIfExpected } from '../commands/slowly.ts';
 import { commandRunBy } from '../step.ts';
 import type { Tutor } from '../tutor.ts';
 import type { ClockView, TutorShell } from '../view.ts';
@@ -62,8 +62,7 @@ export function openPrompt(tutor: Tutor, shell: TutorShell, history: readonly st
     page: (piece) => takePaged(tutor, pane, piece),
     pressInPager: (key, text) => pressInPager(tutor, key, text),
     onCancel() {
-      const wasPlaying = tutor.state.isSlowly || tutor.cluster.slowly?.shownKind !== undefined;
-      tutor.cluster.slowly?.stop();
+      const wasPlaying = tutor.cluster.slowly?.skip() === true;
       if (wasPlaying || !tutor.project?.isTrying) return wasPlaying;
       tutor.give('stopTry');
       return true;
@@ -81,6 +80,7 @@ export function openPrompt(tutor: Tutor, shell: TutorShell, history: readonly st
     onRun(line) {
       clockBefore = tutor.cluster.clock();
       tutor.coach?.beforeLine();
+      expectReplayIfStepAsks(tutor);
       // A line within an unfinished command does not run.
       const isRead = pane.terminal.prompt !== continuedPrompt;
       const { commands, stepIndex } = tutor.state.lesson ?? {};
@@ -92,7 +92,7 @@ export function openPrompt(tutor: Tutor, shell: TutorShell, history: readonly st
     onEnd(ended) {
       endPagedInput(tutor, pane);
       if (tutor.shell !== pane) return;
-      replayIfStepAsks(tutor);
+      replayIfExpected(tutor);
       const { atUs, isPaused } = tutor.cluster.clock();
       const ranUs = clockBefore?.isPaused && isPaused ? atUs - clockBefore.atUs : 0;
       // A paused clock runs for a command that needs time. The usual milliseconds are not worth a line.

@@ -36,6 +36,11 @@ export class Playback {
     return wanted >= 0 && wanted < length;
   }
 
+  /** Takes back a move that is under way, and the end. */
+  stay(): void {
+    this.#wanted = this.index;
+  }
+
   /** Works until `endMs` at most. @returns whether another beat is on screen now */
   travel(endMs: number): boolean {
     if (this.isMoving) this.#travel ??= this.#goTo(Math.min(this.index + 1, this.#wanted));

@@ -1,6 +1,6 @@
 /**
- * Plays a replay beat by beat. If the user has asked for it, the world stands still meanwhile. If a lesson's step has, the world and the lesson go on.
- * A film rests on its last beat until the mechanism has news.
+ * Plays a replay hop by hop at reading speed, whether the user or a lesson's step has asked for it. The cluster stands still meanwhile.
+ * A film then rests on its last hop until the mechanism has news, and ← opens the last replay again.
  */
 import { oneSlice } from '../../../shell/laptop/run-in-slices.ts';
 import { runAllSteps } from '../../../sim/cluster/world.ts';
@@ -13,33 +13,44 @@ import type { Subject } from '../scene/subject.ts';
 import type { Language } from '../text/language.ts';
 import type { Typed } from './change.ts';
 import { Playback } from './playback.ts';
-import { filmOfLast, findReplay, type Replay, sentenceOf } from './replay.ts';
+import { filmOfLast, findReplay, mayHaveFilm, type Replay, sentenceOf } from './replay.ts';
 import { flightMs, trafficAt } from './traffic.ts';
 
 export interface ReplayRequest {
   language(): Language;
-  /** A lesson's step asks for the film of the command that has just ended. */
-  readonly isAutomatic?: boolean;
+  /** A lesson's step asks for the film of the last command. The user has not seen its outcome, so the cluster follows the hops. */
+  readonly isOfStep?: boolean;
+  /** The script of a talk moves the cluster, so the replay neither holds nor advances it. */
+  readonly leavesClock?: boolean;
+  /** Each hop waits for a key, because new output would interrupt a screen reader. */
+  readonly waitsForKeys?: boolean;
   /** These replace the entries of the lesson's picture. */
   readonly entries?: readonly string[] | undefined;
+  /** Called whenever `isPlaying` changes. */
+  onPlaying?(isPlaying: boolean): void;
   /** Called when a beat is shown for the first time. */
   onBeat?(replay: Replay, index: number): void;
-  /** @param replay  undefined if there was nothing to play */
+  /** Called once, when the last beat is over. @param replay  undefined if there was nothing to play */
   onEnd?(replay: Replay | undefined): void;
-  /** Called if the playback is stopped before its last beat was over. */
-  onStop?(): void;
 }
 
 /** What the tutor sees of the player. */
-export type Slowly = Pick<
-  SlowlyPlayer,
-  'find' | 'isBeforeOutcome' | 'isPlaying' | 'next' | 'play' | 'shownKind' | 'step' | 'stop'
->;
+export type Slowly = Omit<SlowlyPlayer, 'holdsClock' | 'pass' | 'revision' | 'scene' | 'shown' | 'traffic'>;
 
 interface Source {
   subject(language: Language): Subject;
+  scene(language: Language): Scene;
   typed(): readonly Typed[];
   isSecret(): boolean;
+  /** Lets the cluster's time pass at once. */
+  skipTo(atUs: number): void;
+}
+
+/** A step's command that is running, with the picture from before it. */
+interface Expected {
+  readonly subject: Subject;
+  readonly scene: Scene;
+  readonly typedBefore: number;
 }
 
 interface Play {
@@ -48,77 +59,138 @@ interface Play {
   readonly search: Generator<number, Replay | undefined, void>;
   playback?: Playback;
   farthest: number;
-  /** Set when a film has ended, with the headline that the live picture had then. */
-  rest?: { readonly headline: string | undefined };
+  /** `resting` shows the last hop of a film, and `closed` the present. */
+  state: 'closed' | 'playing' | 'resting';
+  /** It has ended or was skipped before, so the user knows the outcome. */
+  isRepeated: boolean;
+  /** The headline that the live picture had when the rest began. */
+  atRest?: { readonly headline: string | undefined } | undefined;
 }
 
 /** The time to read a sentence. */
-const readingMs = { least: 1_200, perCharacter: 45, automatic: 2_000 };
+const readingMs = { least: 1_200, perCharacter: 45 };
 
 export class SlowlyPlayer {
   /** Grows with each visible change. */
   revision = 0;
   readonly #source: Source;
   readonly #headline = new DrawingMemo<string | undefined>();
+  #expected: Expected | undefined;
   #play: Play | undefined;
 
   constructor(source: Source) {
     this.#source = source;
   }
 
-  /** False at rest, and while the replay waits for the cluster, which may be paused. */
   get isPlaying(): boolean {
-    return this.#play !== undefined && !this.#play.rest && !waitsForCluster(this.#play);
+    return this.#play?.state === 'playing';
   }
 
-  /** The film that a step has asked for has not ended yet. */
+  /** The next hop, or the end, is being prepared. */
+  get isMoving(): boolean {
+    const { shown } = this;
+    return this.isPlaying && (!shown || shown.isMoving || shown.isOver);
+  }
+
+  get isAtLastHop(): boolean {
+    const { shown } = this;
+    return shown !== undefined && shown.index === shown.replay.beats.length - 1;
+  }
+
+  /** Whether `step` has a replay to go through, also a closed one. */
+  get hasHops(): boolean {
+    return (this.#play?.playback?.index ?? -1) >= 0;
+  }
+
+  get isOfStep(): boolean {
+    return this.#play?.request.isOfStep === true;
+  }
+
+  /** From the first effect of a step's command until its film has ended or was skipped. */
   get isBeforeOutcome(): boolean {
-    return this.#play?.request.isAutomatic === true && !this.#play.rest;
+    return this.heldScene !== undefined || (this.isOfStep && this.isPlaying && !this.#play?.isRepeated);
+  }
+
+  /** The picture from before a step's command, until the first hop. A command without a film, such as a watch, leaves the picture alive. */
+  get heldScene(): Scene | undefined {
+    if (!this.#expected) return undefined;
+    const { scene, subject, typedBefore } = this.#expected;
+    return mayHaveFilm(subject, this.#source.typed().slice(typedBefore)) ? scene : undefined;
+  }
+
+  get isExpected(): boolean {
+    return this.#expected !== undefined;
   }
 
   get holdsClock(): boolean {
-    return this.isPlaying && !this.#play?.request.isAutomatic;
+    return this.isPlaying && !this.#play?.request.leavesClock;
   }
 
-  /** The playback, once it has a beat on screen. */
+  /** The playback, while it has a beat on screen. */
   get shown(): Playback | undefined {
-    const { playback } = this.#play ?? {};
-    return playback && playback.index >= 0 ? playback : undefined;
+    return this.hasHops && this.#play?.state !== 'closed' ? this.#play?.playback : undefined;
   }
 
   get shownKind(): Replay['kind'] | undefined {
     return this.shown?.replay.kind;
   }
 
-  /** @returns the whole replay at once, for a view without a picture */
+  /** Call before a command whose film a step will ask for. */
+  expect(language: Language): void {
+    const source = this.#source;
+    this.stop();
+    const [subject, scene] = [source.subject(language), source.scene(language)];
+    this.#expected = { subject, scene, typedBefore: source.typed().length };
+  }
+
+  /** @returns the whole replay at once, for a view that cannot go through it */
   find(request: ReplayRequest): Replay | undefined {
+    this.stop();
     return runAllSteps(this.#playOf(request).search);
   }
 
   play(request: ReplayRequest): void {
-    this.stop();
-    this.#play = this.#playOf(request);
+    const play = this.#playOf(request);
+    const isEmpty = request.isOfStep && !mayHaveFilm(play.subject, this.#source.typed());
+    if (isEmpty || !request.isOfStep) this.stop();
+    if (isEmpty) return;
+    this.#play = play;
+    this.#enter(play, 'playing');
   }
 
-  /** Goes on to the next beat at once. A key that is pressed before the first beat shows does not skip it. */
+  /** Goes on to the next beat at once, or ends after the last. A key that is pressed before the first beat shows does not skip it. */
   next(): void {
-    this.shown?.move(1);
+    if (this.isPlaying) this.shown?.move(1);
   }
 
-  /** Goes to a neighbouring beat, and waits there. @returns false if there is none */
+  /** Goes to a neighbouring beat, and waits there. After the end, ← opens the replay again. @returns false if there is no such beat */
   step(by: -1 | 1): boolean {
-    const { shown } = this;
-    if (!shown) return false;
-    shown.isStepped = true;
-    return shown.move(by);
+    const play = this.#play;
+    if (!play?.playback || !this.hasHops || (play.state !== 'playing' && by > 0)) return false;
+    const { playback, state } = play;
+    if (state === 'resting' && playback.index === 0) return false;
+    playback.isStepped = true;
+    if (state === 'closed') playback.stay();
+    const hasMoved = state === 'closed' || playback.move(by);
+    this.#enter(play, 'playing');
+    return hasMoved;
   }
 
+  /** Shows the present again. @returns false if it was shown already */
+  skip(): boolean {
+    const play = this.#play;
+    if (!play || play.state === 'closed') return false;
+    this.#enter(play, 'closed');
+    return true;
+  }
+
+  /** Forgets the replay, because the user has gone on to something else. */
   stop(): void {
-    const stopped = this.#play;
-    if (!stopped) return;
+    const play = this.#play;
+    if (this.#expected) this.revision++;
+    this.#expected = undefined;
     this.#play = undefined;
-    this.revision++;
-    if (!stopped.rest) stopped.request.onStop?.();
+    if (play) this.#enter(play, 'closed');
   }
 
   scene(subject: Omit<Subject, 'entries'>): Scene | undefined {
@@ -129,6 +201,8 @@ export class SlowlyPlayer {
     if (!still) return undefined;
     return {
       ...sceneWith(still.picture, subject),
+      // The visitor's strip is that of the present.
+      visits: [],
       replayed: { index, count: replay.beats.length, sentence: still.sentence },
     };
   }
@@ -141,25 +215,38 @@ export class SlowlyPlayer {
   /** Works until `endMs` at most (`performance.now()`). */
   pass(elapsedMs: number, endMs: number): void {
     const play = this.#play;
-    const playback = play && (play.playback ?? this.#search(play, endMs));
-    if (!play || !playback) return;
-    if (this.shownKind === 'story' && playback.shownMs < flightMs) this.revision++;
-    playback.shownMs += elapsedMs;
-    if (isNextDue(playback, play.request) && !waitsForCluster(play)) playback.move(1);
-    if (playback.travel(endMs)) this.revision++;
-    if (playback.index > play.farthest) play.request.onBeat?.(playback.replay, ++play.farthest);
-    if (playback.isOver && !play.rest) this.#end(play);
-    else if (this.#isOutdated(play, playback)) this.stop();
+    if (!play) return;
+    const { replay } = play.playback ?? {};
+    // A film has its words in one language.
+    if (replay?.kind === 'film' && replay.language !== play.request.language()) this.stop();
+    else if (play.state === 'playing') this.#playOn(play, elapsedMs, endMs);
+    else if (play.state === 'resting' && this.#hasNews(play)) this.#enter(play, 'closed');
   }
 
   #playOf(request: ReplayRequest): Play {
     const source = this.#source;
     const shown = source.subject(request.language());
     const subject = { ...shown, entries: request.entries ?? shown.entries };
-    const search = request.isAutomatic
+    const search = request.isOfStep
       ? filmOfLast(subject, source.typed())
       : findReplay(subject, source.typed(), source.isSecret());
-    return { request, subject, search, farthest: -1 };
+    return { request, subject, search, farthest: -1, state: 'closed', isRepeated: false };
+  }
+
+  #playOn(play: Play, elapsedMs: number, endMs: number): void {
+    const playback = play.playback ?? this.#search(play, endMs);
+    if (!playback) return;
+    const { request } = play;
+    if (this.shownKind === 'story' && playback.shownMs < flightMs) this.revision++;
+    playback.shownMs += elapsedMs;
+    if (isNextDue(playback, request)) playback.move(1);
+    if (playback.travel(endMs)) this.revision++;
+    if (playback.index > play.farthest) {
+      this.#expected = undefined;
+      if (request.isOfStep && !request.leavesClock) this.#source.skipTo(timeOfHop(play));
+      request.onBeat?.(playback.replay, ++play.farthest);
+    }
+    if (playback.isOver) this.#end(play);
   }
 
   #search(play: Play, endMs: number): Playback | undefined {
@@ -171,40 +258,45 @@ export class SlowlyPlayer {
 
   #end(play: Play): void {
     const replay = play.playback?.replay;
-    if (replay?.kind === 'film') play.rest = { headline: this.#liveHeadline(play) };
-    else this.#play = undefined;
+    if (!play.isRepeated) play.request.onEnd?.(replay);
+    this.#enter(play, replay?.kind === 'film' && !play.request.waitsForKeys ? 'resting' : 'closed');
+  }
+
+  #enter(play: Play, state: Play['state']): void {
+    const wasPlaying = play.state === 'playing';
+    play.state = state;
+    play.atRest = undefined;
     this.revision++;
-    play.request.onEnd?.(replay);
+    if (wasPlaying === (state === 'playing')) return;
+    if (wasPlaying) {
+      play.isRepeated = true;
+      this.#expected = undefined;
+    }
+    play.request.onPlaying?.(!wasPlaying);
   }
 
-  /** A film has its words in one language. */
-  #isOutdated(play: Play, { isOver, replay }: Playback): boolean {
-    if (replay.kind === 'story') return false;
-    return replay.language !== play.request.language() || (isOver && play.rest?.headline !== this.#liveHeadline(play));
-  }
-
-  #liveHeadline({ subject }: Play): string | undefined {
-    return this.#headline.read(
+  /** What the cluster does on its way to the last hop of a step's film is no news. */
+  #hasNews(play: Play): boolean {
+    const { request, subject } = play;
+    if (request.isOfStep && subject.world.now < timeOfHop(play)) return false;
+    const headline = this.#headline.read(
       subject.world,
       [subject],
       () => mechanismOf(subject.entries)?.pictureOf(subject)?.headline.text,
     );
+    play.atRest ??= { headline };
+    return play.atRest.headline !== headline;
   }
 }
 
-/** An automatic replay never runs ahead of the cluster. */
-function waitsForCluster({ playback, request, subject }: Play): boolean {
-  return request.isAutomatic === true && (playback?.replay.beats[playback.index + 1]?.atUs ?? 0) > subject.world.now;
+function timeOfHop({ playback }: Play): number {
+  return playback?.replay.beats[playback.index]?.atUs ?? 0;
 }
 
-function isNextDue(playback: Playback, request: ReplayRequest): boolean {
+function isNextDue(playback: Playback, { language, waitsForKeys }: ReplayRequest): boolean {
   const { index, isMoving, isOver, isStepped, replay, shownMs } = playback;
   if (isMoving || isOver) return false;
-  // The last beat of a film ends by itself, so that the live picture can come back.
-  if (isStepped && (replay.kind === 'story' || index < replay.beats.length - 1)) return false;
-  if (request.isAutomatic) return index < 0 || shownMs >= readingMs.automatic;
-  return (
-    index < 0 ||
-    shownMs >= readingMs.least + sentenceOf(replay, index, request.language()).length * readingMs.perCharacter
-  );
+  if (index < 0) return true;
+  if (isStepped || waitsForKeys) return false;
+  return shownMs >= readingMs.least + sentenceOf(replay, index, language()).length * readingMs.perCharacter;
 }

@@ -44,7 +44,14 @@ export function* findReplay(
 /** @returns undefined unless the mechanism on the screen has steps for the very last command */
 export function* filmOfLast(subject: Subject, typed: readonly Typed[]): Generator<number, Film | undefined, void> {
   const [change] = filmableIn(subject, typed.slice(-1));
-  return change && (yield* filmOf(subject, change));
+  const film = change && (yield* filmOf(subject, change));
+  // The cluster follows this film, so none of its beats is announced as still to come.
+  return film && { ...film, nowUs: Number.POSITIVE_INFINITY };
+}
+
+/** Whether `filmOfLast` has a command to follow. It may still find no step. */
+export function mayHaveFilm(subject: Subject, typed: readonly Typed[]): boolean {
+  return filmableIn(subject, typed.slice(-1)).length > 0;
 }
 
 export function sentenceOf(replay: Replay, index: number, language: Language): string {

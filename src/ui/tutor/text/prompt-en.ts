@@ -5,7 +5,8 @@ type Entry = readonly [string, string];
 export const promptEnglish = {
   prompt: {
     enter: 'Enter',
-    skipReplay: 'skip the replay and go on',
+    endReplay: 'end the replay',
+    skipReplay: 'skip the replay',
     runIt: 'run it',
     readOn: (page: number, count: number) => `read on (page ${page} of ${count})`,
     otherPage: (page: number, count: number) => `other page of the task (${page} of ${count})`,
@@ -17,7 +18,7 @@ export const promptEnglish = {
     toList: 'list of lessons',
     step: {
       read: 'next step',
-      slowly: 'next hop (← goes back, Esc ends)',
+      slowly: 'next hop',
       solved: 'next step',
       waiting: 'skip the wait',
       repairedEarly: 'you have already fixed it: see what happened',
@@ -189,7 +190,9 @@ export const promptEnglish = {
     sandboxMenu: 'save, share, new cluster',
     scroll: 'scroll',
     scrub: 'move',
-    stepReplay: 'previous or next step',
+    nextHop: 'next hop, or end after the last',
+    stepReplay: 'previous or next hop, and wait there',
+    endSlowly: 'skip the replay',
     scrubFar: 'larger step',
     scrubToEnd: 'to the beginning, to now',
     scrubToMark: 'mark to mark',

@@ -3,7 +3,8 @@ import type { promptEnglish } from './prompt-en.ts';
 export const promptSpanish: typeof promptEnglish = {
   prompt: {
     enter: 'Enter',
-    skipReplay: 'seguir sin ver el resto',
+    endReplay: 'terminar la repetición',
+    skipReplay: 'omitir la repetición',
     runIt: 'ejecutarlo',
     readOn: (page, count) => `seguir leyendo (página ${page} de ${count})`,
     otherPage: (page, count) => `otra página de la tarea (${page} de ${count})`,
@@ -15,7 +16,7 @@ export const promptSpanish: typeof promptEnglish = {
     toList: 'lista de lecciones',
     step: {
       read: 'paso siguiente',
-      slowly: 'siguiente salto (← retrocede, Esc termina)',
+      slowly: 'siguiente salto',
       solved: 'paso siguiente',
       waiting: 'saltar la espera',
       repairedEarly: 'ya lo arreglaste: ver qué pasó',
@@ -186,7 +187,9 @@ export const promptSpanish: typeof promptEnglish = {
     sandboxMenu: 'guardar, compartir, clúster nuevo',
     scroll: 'desplazar',
     scrub: 'mover',
-    stepReplay: 'paso anterior o siguiente',
+    nextHop: 'siguiente salto; tras el último, terminar',
+    stepReplay: 'salto anterior o siguiente, y esperar ahí',
+    endSlowly: 'omitir la repetición',
     scrubFar: 'paso más largo',
     scrubToEnd: 'al principio, a ahora',
     scrubToMark: 'marca a marca',

@@ -123,7 +123,9 @@ function mainButton(model: PageModel): Button[] {
   const keepsTry = project !== undefined && model.terminal?.isBusy === true;
   if (next?.kind === 'wayOut' && !keepsTry)
     return main(`${next.label} (${shownAs(next.key)})`, { kind: 'key', name: next.key });
-  if (isCommandInPrompt(model)) return main(words.run, { kind: 'key', name: 'enter' });
+  if (isCommandInPrompt(model) || (state.isSlowly && model.terminal?.editor.line))
+    return main(words.run, { kind: 'key', name: 'enter' });
+  if (state.isSlowly && next?.kind === 'enter') return main(next.label, { kind: 'enter' });
   if (next?.kind === 'command') return main(`${words.run}: ${next.line}`, { kind: 'line', line: next.line });
   if (project?.isLooking) return main(text.project.endLook, { kind: 'command', command: 'endLook' });
   if (project?.trying) return main(text.project.stopTry, { kind: 'command', command: 'stopTry' });
@@ -141,7 +143,7 @@ function otherButtons(model: PageModel): Button[] {
   const words = (...commands: readonly (WordCommand | false)[]) =>
     commands.flatMap((command) => (command ? wordButton(command, model) : []));
   // A phone has no Esc.
-  if (state.isSlowly) return [commandButton('endSlowly', text.keys.cancelFind)];
+  if (state.isSlowly) return [commandButton('endSlowly', `${text.prompt.skipReplay} (Esc)`)];
   if (policy.grading === 'atEnd') return [...words('back', 'next'), flagButton(model), examEndButton(model)];
   if (model.textPage) return [];
   if (!lesson) return words('faults', 'slowly', 'undo');
