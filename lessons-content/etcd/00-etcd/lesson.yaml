@@ -21,49 +21,61 @@ sources:
 world:
   cluster: ha
   manifests: [web.yaml, visitor.yaml]
+  files: [leader.sh]
   breaks:
     # cp-3 leads with every seed. Only the leader accepts this command.
     - { at: 0s, run: "for n in 1 2; do ssh cp-$n etcdctl move-leader $(ssh cp-3 etcdctl endpoint status | cut -d, -f2); done" }
 picture: [close-up/etcd]
 requests: visitor
 steps:
-  - { id: write, slowly: true }
-  - { id: who-chooses, ask: { options: [api-server, members, flags], answer: members, observeAt: elect } }
+  - { id: write, premise: together, slowly: true }
+  - { id: who-chooses, premise: first, ask: { options: [api-server, members, flags], answer: members, observeAt: elect } }
   - id: elect
+    premise: first
     picture: [chart/etcd]
     slowly: true
     goals: [elected]
     solution: ["fault inject power cp-3"]
-    decoys: [["fault inject power cp-2"]]
+    decoys: [["fault inject power cp-2"], ["fault inject power cp-1", "fault inject power cp-3"]]
   - id: what-works
+    premise: one-off
     picture: [close-up/etcd]
     ask: { options: [nothing, website, reads], answer: website, observeAt: second, shownBy: ["Error: context deadline exceeded", "Error: etcdserver: request timed out"] }
-  - { id: second }
+  - { id: second, premise: one-off }
   - id: majority
+    premise: alone
     slowly: true
-    goals: [writable]
-    solution: ["fault heal power cp-3"]
+    goals: [writable, whole]
+    solution: ["fault heal power cp-3; sleep 30", "fault heal power cp-2"]
     decoys: [["ssh cp-1 systemctl restart kubelet"]]
-  - { id: third, slowly: true, goals: [whole], solution: ["fault heal power cp-2"] }
-  - { id: two-leaders, ask: { options: [both, stays, yields], answer: yields, observeAt: split } }
-  - { id: split, slowly: true }
+  - { id: two-leaders, premise: together, ask: { options: [both, stays, yields], answer: yields, observeAt: split } }
+  - { id: split, premise: together, slowly: true }
   - id: store
+    premise: apart
     slowly: true
     goals: [stored]
-    solution: ["ssh cp-2 etcdctl put answer 42"]
+    solution: ["ssh $(sh leader.sh) etcdctl put answer 42"]
     decoys: [["ssh cp-1 etcdctl put answer 42"]]
-  - { id: four, ask: { options: [one, two, three], answer: one, observeAt: debrief } }
   - { id: debrief }
+premises:
+  together: { etcdHealthy: 3 }
+  first: { etcdHealthy: 3, and: [{ etcdLeader: { machine: cp-3 } }] }
+  one-off: { etcdHealthy: 2, not: [{ process: { process: cp-3/etcd } }] }
+  alone: { process: { process: cp-1/etcd }, not: [{ process: { process: cp-2/etcd } }, { process: { process: cp-3/etcd } }] }
+  apart:
+    etcdHealthy: 2
+    and: [{ process: { process: cp-1/etcd } }, { process: { process: cp-2/etcd } }, { process: { process: cp-3/etcd } }]
+    not: [{ etcdHealthy: 3 }]
 goals:
   elected: { etcdLeader: { machine: cp-3, leads: false }, stableFor: 1s }
   writable: { etcdHealthy: 2, stableFor: 2s }
   whole: { etcdHealthy: 3, stableFor: 2s }
   stored: { etcdKey: { key: answer, equals: "42" }, stableFor: 0s }
 hints:
-  - { when: { run: "inject power cp-1" }, say: follower, goals: [elected], unasked: true }
-  - { when: { run: "inject power cp-2" }, say: follower, goals: [elected], unasked: true }
-  - { say: leader, goals: [elected] }
-  - { when: { run: "heal all" }, say: both, goals: [writable], unasked: true }
+  - { when: { process: { process: cp-1/etcd }, met: false }, say: follower-1, goals: [elected], unasked: true }
+  - { when: { process: { process: cp-2/etcd }, met: false }, say: follower-2, goals: [elected], unasked: true }
+  - { when: { etcdLeader: { machine: cp-3 } }, say: leader, goals: [elected] }
+  - { when: { etcdHealthy: 1, met: false }, say: no-leader, goals: [elected] }
   - { say: count, goals: [writable] }
   - { say: heal, goals: [writable, whole] }
   - { say: side, goals: [stored] }
