@@ -21,10 +21,10 @@ function learn(lesson: string, ...flags: string[]): TerminalUser {
 
 test('the scene does not reveal the cause until the learner has answered and seen the evidence', async () => {
   const app = learn('static-pod-typo');
-  await app.sees('1/5 · ', 30_000);
+  await app.sees('1/6 · ', 30_000);
   expect(await app.sees('╰ scheduler')).not.toContain('✗');
   app.press('f6');
-  await app.sees('2/5 · ');
+  await app.sees('2/6 · ');
   app.enters('4');
   expect(await app.sees('no output shows it yet')).not.toContain('✗');
   app.enters('kubectl describe pod -l app=web --show-events | grep -m 1 "Events:.*none"');

@@ -10,14 +10,19 @@ import { lessons } from './all-lessons.ts';
 const MAX_OPENER_STEPS = 10;
 const MAX_BOLD_TERMS = 8;
 
+function showsOutcome(lesson: WrittenLesson, index: number, askedAt: number): boolean {
+  return observedAt(lesson, askedAt) === index && showingCommand(lesson, askedAt) !== undefined;
+}
+
 /** A question just before the last step is for thought, and needs no experiment. So a lesson has at most one. */
 function betFaults(lesson: WrittenLesson, index: number): string[] {
   const { steps, texts } = lesson;
   const [ask, next] = [steps[index]?.ask, steps[index + 1]];
   if (ask === undefined || isHypothesis(ask)) return [];
   if (next === undefined || observedAt(lesson, index) !== index + 1) return ['observeAt is not the next step'];
-  if (next === steps.at(-1)) return [];
-  const faults: string[] = [];
+  const isExperiment = steps.slice(0, index).some((step, at) => step.ask && showsOutcome(lesson, index, at));
+  const faults = isExperiment ? ['offers a command of an earlier question'] : [];
+  if (next === steps.at(-1)) return faults;
   if (next.ask) faults.push(`its experiment ${next.id} already asks the next question`);
   if (!hasGoals(next)) {
     if (showingCommand(lesson, index) === undefined) faults.push(`${next.id} has neither a command nor a task`);

@@ -6,12 +6,12 @@ import { lessons } from './all-lessons.ts';
 const named = (id: string) => lessons.find((lesson) => lesson.id === id)!;
 
 test('an ordinary lesson is one task that is open on every step, even if two steps have goals', () => {
-  const lesson = named('expired-certificates');
+  const lesson = named('etcd-by-hand');
   const { goals, hints, solutions } = lesson;
-  expect(tasksOf(lesson)).toMatchObject([{ goals, hints, step: 4, leadIn: [0, 1, 2, 3], openFrom: 0, openTo: 6 }]);
-  expect(lesson.steps.map((_, step) => assignmentAt(lesson, step))).toEqual(Array(7).fill(standaloneTask(lesson)));
+  expect(tasksOf(lesson)).toMatchObject([{ goals, hints, step: 3, leadIn: [0, 1, 2], openFrom: 0, openTo: 8 }]);
+  expect(lesson.steps.map((_, step) => assignmentAt(lesson, step))).toEqual(Array(9).fill(standaloneTask(lesson)));
   expect(goalsUpTo(lesson, 0)).toEqual(Object.keys(goals));
-  expect([solutionAt(lesson, 4), solutionAt(lesson, 5)]).toEqual([solutions[0], undefined]);
+  expect([solutionAt(lesson, 3), solutionAt(lesson, 5)]).toEqual([solutions[0], undefined]);
 });
 
 test('if steps have solutions, each step with goals is a task that opens there', () => {

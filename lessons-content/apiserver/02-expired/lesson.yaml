@@ -22,14 +22,11 @@ world:
   cluster: small
   manifests: [web.yaml]
   settle: 40s
+  # The certificates of etcd stay valid. Without them the API server soon crashes, and a slow reader would never see the 401.
   breaks:
     - { at: 5s, clock: "2026-12-31 09:00", fault: expire-certificate, host: cp-1, path: /etc/kubernetes/pki/apiserver.crt }
     - { at: 5s, fault: expire-certificate, host: cp-1, path: /etc/kubernetes/pki/apiserver-kubelet-client.crt }
-    - { at: 5s, fault: expire-certificate, host: cp-1, path: /etc/kubernetes/pki/apiserver-etcd-client.crt }
     - { at: 5s, fault: expire-certificate, host: cp-1, path: /etc/kubernetes/pki/front-proxy-client.crt }
-    - { at: 5s, fault: expire-certificate, host: cp-1, path: /etc/kubernetes/pki/etcd/server.crt }
-    - { at: 5s, fault: expire-certificate, host: cp-1, path: /etc/kubernetes/pki/etcd/peer.crt }
-    - { at: 5s, fault: expire-certificate, host: cp-1, path: /etc/kubernetes/pki/etcd/healthcheck-client.crt }
     - { at: 5s, fault: expire-certificate, host: cp-1, path: /etc/kubernetes/scheduler.conf }
     - { at: 5s, fault: expire-certificate, host: cp-1, path: /etc/kubernetes/controller-manager.conf }
     - { at: 5s, fault: expire-certificate, host: cp-1, path: /etc/kubernetes/admin.conf }
@@ -39,13 +36,19 @@ picture: [close-up/api-server]
 marks:
   - { at: kube-apiserver, goal: writable, en: certificates have expired, es: certificados caducados }
   - { at: kube-controller-manager, goal: works, en: has the old certificate, es: usa el certificado viejo }
+premises:
+  expired: { succeeds: "kubectl get --raw /version 2>&1 | grep -q 'certificate has expired'" }
+  unknown: { succeeds: "kubectl get nodes --insecure-skip-tls-verify 2>&1 | grep -q 'must be logged in'" }
+  website: { containers: { pods: default/web-, count: 2 }, and: [{ reach: { from: laptop, to: "http://node-1:30080/", status: 200 } }] }
+  installed: { exists: deployment/web, and: [{ process: { process: cp-1/kubelet } }] }
 steps:
-  - { id: look, show: [shell], ask: { options: [mine, theirs, authority], answer: theirs, observeAt: predict } }
-  - { id: predict, ask: { options: [down, serving, soon], answer: serving, observeAt: evidence, shownBy: ["Welcome to nginx!"] } }
-  - { id: evidence, ask: { options: [works, unauthorized, forbidden], answer: unauthorized, observeAt: skip-check, shownBy: ["must be logged in"] } }
-  - { id: skip-check, ask: { options: [extended, fetched, expired], answer: expired, observeAt: renew } }
-  - { id: renew, goals: [writable] }
-  - { id: prove, goals: [works] }
+  - { id: look, show: [shell], premise: expired }
+  - { id: predict, premise: [expired, website], ask: { options: [down, serving, soon], answer: serving, observeAt: evidence, shownBy: ["Welcome to nginx!"] } }
+  - { id: evidence, premise: [expired, website] }
+  - { id: own, premise: [expired, unknown], ask: { options: [works, unauthorized, forbidden], answer: unauthorized, observeAt: skip-check, shownBy: ["must be logged in"] } }
+  - { id: skip-check, premise: unknown }
+  - { id: renew, premise: unknown }
+  - { id: prove, premise: installed, goals: [writable, works] }
   - { id: debrief }
 goals:
   writable:
@@ -78,4 +81,4 @@ decoys:
   - - "ssh cp-1 kubeadm certs renew all"
     - "ssh cp-1 cat /etc/kubernetes/admin.conf > ~/.kube/config"
     - "kubectl scale deployment web --replicas=4"
-presenter: { notes: true, checkpoints: [look, renew, prove] }
+presenter: { notes: true, checkpoints: [look, own, renew] }

@@ -5,7 +5,7 @@ minutes: 10
 prerequisites: [first-look]
 concepts: [controller manager, informer, work queue, reconciliation, level-triggered, back-off, Lease]
 skills: [controllers]
-teaches: { commands: [ssh, systemctl status, systemctl start], terms: [watch, lease, static pod] }
+teaches: { commands: [ssh], terms: [watch, lease, static pod] }
 needs:
   commands: [kubectl get, kubectl delete, kubectl describe, kubectl scale, kubectl create, kubectl -l, kubectl -n, kubectl -o]
   terms: [API server, controller, Deployment, event, kubectl, kubelet, manifest, namespace, pod, probe, replica, ReplicaSet]
@@ -28,35 +28,51 @@ world:
   manifests: [web.yaml, visitor.yaml]
 picture: [close-up/controller, deployment/web]
 requests: visitor
+premises:
+  serving: { process: { process: cp-1/kube-apiserver }, and: [{ etcdHealthy: 1 }] }
+  working: { process: { process: cp-1/kube-controller-manager }, and: [{ process: { process: cp-1/kube-scheduler } }] }
+  three: { object: { target: deployment/web, path: spec.replicas, equals: "3" } }
+  no-quota: { objects: { kind: resourcequotas, count: 0 } }
+  static: { file: { host: cp-1, path: /etc/kubernetes/manifests/kube-controller-manager.yaml }, and: [{ process: { process: cp-1/kubelet } }] }
+  parked: { file: { host: cp-1, path: /root/kube-controller-manager.yaml }, and: [{ process: { process: cp-1/kubelet } }] }
+  unchanged: { exists: deployment/web, and: [{ objects: { kind: pods, selector: app=web, count: 4 } }] }
+  room: { exists: deployment/web, and: [{ exists: pod/visitor }], not: [{ podsReady: { selector: app=web, count: 7 } }] }
+  full:
+    object: { target: resourcequota/small, path: spec.hard.pods, equals: "7" }
+    and: [{ objects: { kind: pods, selector: app=web, count: 6 } }, { exists: pod/visitor }]
 steps:
-  - { id: loop, slowly: true }
-  - { id: who-creates, ask: { options: [scheduler, deployment, replicaset], answer: replicaset, observeAt: chain } }
+  - { id: loop, premise: [serving, working, three], slowly: true }
   - id: chain
+    premise: [serving, working, no-quota]
     slowly: true
     goals: [four]
     solution: ["kubectl scale deployment web --replicas=4"]
     decoys: [["kubectl scale replicaset -l app=web --replicas=4"]]
-  - { id: manager, ask: { options: [replicaset, kubelet, api-server], answer: kubelet, observeAt: stop } }
   - id: stop
+    premise: static
     goals: [stopped]
     solution: ["ssh cp-1 mv /etc/kubernetes/manifests/kube-controller-manager.yaml /root"]
   - id: thrice
+    premise: [serving, stopped, unchanged]
     goals: [asked]
     solution: ["for n in 9 1 5; do kubectl scale deployment web --replicas=$n; done"]
-  - { id: missed, ask: { options: [replay, last, nothing], answer: last, observeAt: back } }
+    shortCuts: { untilRestart: right }
+  - { id: missed, premise: [stopped, asked, unchanged], ask: { options: [replay, last, nothing], answer: last, observeAt: back } }
   - id: back
+    premise: [serving, stopped, asked, unchanged, parked]
     slowly: true
     goals: [five]
     solution: ["ssh cp-1 mv /root/kube-controller-manager.yaml /etc/kubernetes/manifests"]
     decoys: [["ssh cp-1 systemctl restart kubelet"]]
-  - { id: refused, ask: { options: [gives-up, rolls-back, retries], answer: retries, observeAt: quota } }
+  - { id: refused, premise: working, ask: { options: [gives-up, rolls-back, retries], answer: retries, observeAt: quota } }
   - id: quota
-    picture: [chart/reconcile, deployment/web]
+    premise: [serving, working, no-quota, room]
     slowly: true
     goals: [failing]
     solution: ["kubectl create quota small --hard=pods=7", "kubectl scale deployment web --replicas=8"]
+    shortCuts: { untilRestart: right }
   - id: rest
-    picture: [close-up/controller, deployment/web]
+    premise: [serving, working, failing, full]
     slowly: true
     goals: [rests]
     solution: ["kubectl scale deployment web --replicas=6"]
@@ -64,6 +80,7 @@ steps:
       - ["kubectl scale replicaset -l app=web --replicas=6"]
       - ["kubectl scale deployment web --replicas=7"]
       - ["kubectl delete quota small"]
+    shortCuts: { untilRestart: right }
   - { id: debrief }
 goals:
   four: { podsReady: { selector: app=web, count: 4, of: deployment/web }, stableFor: 1s }
@@ -93,4 +110,4 @@ hints:
   - { say: difference, goals: [rests] }
   - { say: wanted, goals: [rests] }
 shortCuts: { recreate: remark }
-presenter: { notes: true, checkpoints: [loop, manager, refused] }
+presenter: { notes: true, checkpoints: [loop, stop, refused] }

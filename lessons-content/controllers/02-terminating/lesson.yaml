@@ -4,7 +4,7 @@ level: 2
 minutes: 8
 prerequisites: [controllers]
 concepts: [finalizers, namespaces, garbage collection, deletion]
-skills: [namespaces, custom-resources, controllers]
+skills: [controllers]
 teaches: { terms: [finalizer] }
 needs: { commands: [kubectl get, kubectl -A, kubectl describe, kubectl -n, kubectl -o, kubectl edit, kubectl delete], terms: [API server, controller, kubectl, namespace, Service] }
 certs: [CKA/components]
@@ -25,13 +25,18 @@ marks: { at: service/trial/front, en: no controller removes its finalizer, es: n
 changeLog:
   - { en: "Mon: cloud-controller-manager uninstalled; we have left the cloud", es: "lun: desinstalado cloud-controller-manager; dejamos la nube" }
   - { en: "Tue 10:00 namespace trial deleted", es: "mar 10:00 borrado el namespace trial" }
+premises:
+  stuck:
+    object: { target: namespace/trial, path: status.phase, equals: Terminating }
+    and: [{ object: { target: service/trial/front, path: metadata.finalizers, has: load-balancer-cleanup } }]
+  working: { process: { process: cp-1/kube-controller-manager }, and: [{ process: { process: cp-1/kube-apiserver } }] }
 steps:
-  - { id: look, show: [shell] }
-  - { id: marked, ask: { options: [script, name, timer], answer: name, observeAt: promise } }
-  - { id: promise, ask: { options: [gone, refused, stays], answer: stays, observeAt: force } }
-  - { id: force }
-  - { id: short-cut, ask: { options: [with-it, collected, stored], answer: stored, observeAt: fix } }
-  - { id: fix, goals: [gone, clean] }
+  - { id: look, show: [shell], premise: stuck }
+  - { id: marked, premise: [stuck, working] }
+  - { id: promise, premise: stuck, ask: { options: [gone, refused, stays], answer: stays, observeAt: force, shownBy: [LoadBalancer] } }
+  - { id: force, premise: [stuck, working] }
+  - { id: fix, premise: [stuck, working], goals: [gone, clean] }
+  - { id: short-cut, ask: { options: [with-it, collected, stored], answer: stored, observeAt: debrief } }
   - { id: debrief }
 goals:
   gone: { object: { target: namespace/trial, path: metadata.name, equals: "<none>" }, stableFor: 3s }

@@ -5,7 +5,7 @@ minutes: 8
 prerequisites: [api-server]
 concepts: [ResourceQuota, LimitRange, ReplicaSet, admission]
 skills: [quotas]
-needs: { commands: [kubectl get, kubectl -n, kubectl describe, kubectl rollout, kubectl explain, kubectl edit], terms: [Deployment, kubectl, namespace, pod, event, ReplicaSet, limit, container, controller, rollout] }
+needs: { commands: [kubectl get, kubectl -n, kubectl describe, kubectl rollout, kubectl edit, kubectl apply, kubectl run, nano], terms: [Deployment, kubectl, namespace, pod, event, ReplicaSet, limit, container, controller, rollout] }
 certs: [CKAD/quotas, CKAD/resource-requirements, CKA/pod-placement]
 mode: fix
 sources:
@@ -20,19 +20,30 @@ world:
   clock: "Fri 17:50"
   settle: 5s
   manifests: [songs.yaml]
-  files: [quota.yaml]
+  files: [quota.yaml, defaults.yaml]
   breaks:
     - { at: 0s, clock: "Fri 18:00", run: "kubectl scale deployment songs calendar -n choir --replicas=0" }
     - { at: 2s, clock: "Fri 18:10", run: "kubectl apply -f quota.yaml" }
     - { at: 4s, clock: "Mon 08:00", run: "kubectl scale deployment songs calendar -n choir --replicas=1" }
 picture: [close-up/api-server]
 marks: { at: deployment/choir/songs, en: "no memory limit, which the quota requires", es: sin límite de memoria; la cuota lo exige }
+premises:
+  missing:
+    objects: { kind: pods, namespace: choir, count: 0 }
+    and:
+      - { like: { target: deployment/choir/songs, has: { spec: { replicas: { $atLeast: 1 } } } } }
+      - { like: { target: deployment/choir/calendar, has: { spec: { replicas: { $atLeast: 1 } } } } }
+  capped: { like: { target: resourcequota/choir/fair-share, has: { spec: { hard: { limits.memory: 1Gi } } } } }
+  no-defaults: { objects: { kind: limitranges, namespace: choir, count: 0 } }
+  installed: { exists: deployment/choir/songs, and: [{ exists: deployment/choir/calendar }] }
 steps:
-  - { id: look, show: [cluster, shell], ask: { options: [pending, failed, none], answer: none, observeAt: where, shownBy: ["No resources found"] } }
-  - { id: where, ask: { options: [scale, deployment, replicaset], answer: replicaset, observeAt: predict, shownBy: ["FailedCreate"] } }
-  - { id: predict, ask: { options: [both, one, refused], answer: refused, observeAt: quota } }
-  - { id: quota, ask: { options: [new, all, late], answer: new, observeAt: debrief } }
-  - { id: fix, goals: [songs, calendar] }
+  - { id: look, show: [cluster, shell], premise: [missing, capped], ask: { options: [pending, failed, none], answer: none, observeAt: pods, shownBy: ["No resources found"] } }
+  - { id: pods, premise: [missing, capped] }
+  - { id: where, premise: [missing, capped], ask: { options: [scale, deployment, replicaset], answer: replicaset, observeAt: events, shownBy: ["FailedCreate"] } }
+  - { id: events, premise: [missing, capped, no-defaults] }
+  - { id: predict, premise: [capped, no-defaults], ask: { options: [admitted, same, exceeded], answer: exceeded, observeAt: quota, shownBy: ["exceeded quota"] } }
+  - { id: quota, premise: [capped, no-defaults] }
+  - { id: fix, premise: [capped, installed], goals: [songs, calendar] }
   - { id: debrief }
 goals:
   songs: { podsReady: { namespace: choir, selector: app=songs, count: 1, of: deployment/choir/songs }, stableFor: 3s }
@@ -40,20 +51,21 @@ goals:
 forbid: [{ deleted: resourcequota/choir/fair-share }]
 shortCuts: { recreate: right, noPolicies: refuse }
 hints:
-  - { when: { run: "create … limit" }, say: retry }
+  - { when: { objects: { kind: limitranges, namespace: choir, where: { spec: { limits: [{ default: { memory: { $not: { $any: [null, 1Gi, 2Gi] } } } }] } }, count: 1 } }, say: retry }
   - { when: { notRun: "describe" }, say: where }
   - { say: word }
   - { say: range }
   - { say: once }
 solutions:
   - ["kubectl get events -n choir", "kubectl set resources deployment songs calendar -n choir --limits=memory=128Mi"]
-  - ["kubectl create -f - <<< '{\"apiVersion\":\"v1\",\"kind\":\"LimitRange\",\"metadata\":{\"name\":\"usual\",\"namespace\":\"choir\"},\"spec\":{\"limits\":[{\"type\":\"Container\",\"default\":{\"memory\":\"128Mi\"}}]}}'", "kubectl rollout restart deployment -n choir"]
+  - ["sed -i s/2Gi/128Mi/ defaults.yaml", "kubectl apply -f defaults.yaml", "kubectl rollout restart deployment -n choir"]
 weak:
   - say: no-limit
     keepsOpen: calendar
     when: [{ like: { target: resourcequota/choir/fair-share, has: { spec: { hard: { limits.memory: 1Gi }, scopes: null, scopeSelector: null } } }, met: false }]
     run: ["kubectl patch quota fair-share -n choir --type=json -p '[{\"op\":\"remove\",\"path\":\"/spec/hard/limits.memory\"}]'", "kubectl rollout restart deployment -n choir"]
 decoys:
+  - ["kubectl apply -f defaults.yaml", "kubectl rollout restart deployment -n choir"]
   - ["kubectl rollout restart deployment -n choir"]
   - ["kubectl patch quota fair-share -n choir -p '{\"spec\":{\"hard\":{\"limits.memory\":\"8Gi\"}}}'", "kubectl rollout restart deployment -n choir"]
   - ["kubectl set resources deployment songs calendar -n choir --requests=memory=64Mi"]
