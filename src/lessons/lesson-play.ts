@@ -2,6 +2,7 @@
 import type { World } from '../sim/cluster/world.ts';
 import type { Lesson, LessonLanguage, Question } from './lesson.ts';
 import type { Moment } from './moments/moment.ts';
+import type { Standing } from './premises/standing.ts';
 import type { RunState, SavedRun } from './run-state.ts';
 import type { Prepared } from './start/prepare.ts';
 import type { HintCondition } from './task/goal.ts';
@@ -49,6 +50,8 @@ export interface LessonPlay {
   demonstrate(change: () => void): void;
   /** Records a remark that has supplied a part of a command as a hint. The lesson's own hints stay as they are. */
   noteAdvice(): void;
+  /** Records whether this step has found the cluster that it expects. */
+  noteStanding(stepId: string, standing: Standing): void;
   /** Records that `why` named this cause, which counts as help. */
   nameCause(cause: string): void;
   /** Replaces the lesson after the author changed it, keeping step and cluster. */

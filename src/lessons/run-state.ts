@@ -5,6 +5,7 @@ import { type GoalState, unseen } from './goals/goal-state.ts';
 import type { FindingHint } from './hints.ts';
 import type { Lesson } from './lesson.ts';
 import type { KeptMoments } from './moments/moment-watch.ts';
+import type { Standings } from './premises/standing.ts';
 import type { Inventory } from './short-cuts/inventory.ts';
 import { stepAfterEdit, stepIdsOf } from './step-after-edit.ts';
 import { type Assignment, assignmentAt, goalsUpTo, hasGoals, lastTask } from './tasks.ts';
@@ -32,6 +33,8 @@ export interface RunState {
   readonly weak: readonly string[];
   /** Ids of the predictions whose outcome cannot be seen any more, because the learner repaired the cluster first. */
   readonly overtaken: readonly string[];
+  /** Whether each step has found the cluster that it expects. Absent in older files. */
+  readonly standings?: Standings;
   /** The cause that `why` named before the lesson was solved. */
   readonly cause: string | undefined;
   readonly goals: Readonly<Record<string, GoalState>>;

@@ -29,6 +29,7 @@ import type { Edit } from './moments/edit.ts';
 import type { Moment, Problem } from './moments/moment.ts';
 import { MomentWatch } from './moments/moment-watch.ts';
 import { problemsOf } from './moments/problems.ts';
+import type { Standing } from './premises/standing.ts';
 import { watchRewinds } from './rewinds.ts';
 import {
   AT_START,
@@ -180,6 +181,13 @@ export class Run implements LessonPlay {
   noteAdvice(): void {
     this.#change((draft) => {
       draft.hints.push(`remark ${draft.hints.length + 1}`);
+    });
+  }
+
+  noteStanding(stepId: string, standing: Standing): void {
+    if (JSON.stringify(standing) === JSON.stringify(this.#state.standings?.[stepId] ?? {})) return;
+    this.#change((draft) => {
+      draft.standings = { ...this.#state.standings, [stepId]: standing };
     });
   }
 

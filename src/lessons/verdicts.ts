@@ -1,11 +1,12 @@
 /**
  * Verdicts on answers: whether an answer was right given what the learner had seen, and when to show that. Never before the learner can see
- * the outcome, and at the latest where the lesson explains it. If this cluster did something else than the script, a prediction is
- * told what the script leads to, and does not count for or against the learner.
+ * the outcome, and at the latest where the lesson explains it. If the experiment of a prediction did not run, or ran in
+ * another cluster than the script's, the learner is told what the script leads to, and the prediction gets no mark.
  */
 
 import type { Lesson, Question } from './lesson.ts';
 import type { LessonPlay } from './lesson-play.ts';
+import { unsolved } from './run-state.ts';
 import { hasGoals } from './tasks.ts';
 import { commandsIn } from './texts/commands-in.ts';
 import { isSlowly } from './texts/slowly.ts';
@@ -18,26 +19,21 @@ export interface Verdict {
   readonly isRight: boolean;
   /** The printed line that shows it; '' if there is none. */
   readonly seen: string;
-  /** A prediction whose outcome the learner did not bring about: the answer is what would have happened. */
-  readonly isUntried: boolean;
-  /** This cluster does not bear the prediction out: the answer is what happens in the script. */
-  readonly isOvertaken?: boolean;
+  /** Why a prediction gets no mark: its experiment did not run, or this cluster took another course than the script. */
+  readonly unmarked?: 'overtaken' | 'untried' | undefined;
 }
 
-/** @returns the verdict on this step's answer; undefined without an answer, or if this cluster does not bear it out */
+/** @returns the verdict on this step's answer; undefined without an answer, or if it gets no mark */
 export function verdictOn(run: LessonPlay, stepId: string): Verdict | undefined {
   const index = run.lesson.steps.findIndex(({ id }) => id === stepId);
   const ask = run.lesson.steps[index]?.ask;
   const chosen = run.state.answers[stepId];
-  if (ask === undefined || chosen === undefined || isVoid(run, index)) return undefined;
+  if (ask === undefined || chosen === undefined || whyUnmarked(run, index)) return undefined;
   const other = ask.also.find(({ answer }) => answer === chosen);
   const seenEarlier = other && run.saw(other.evidence);
   const isRight = chosen === ask.answer || seenEarlier !== undefined;
   const seen = seenEarlier ?? (isHypothesis(ask) ? run.seen(ask) : run.shown(ask)) ?? '';
-  const isOnLastPage = observedAt(run.lesson, index) === run.lesson.steps.length - 1;
-  const isTried = seen !== '' || ask.testedBy !== undefined || (!isOnLastPage && hasShown(run, index));
-  const isUntried = !isHypothesis(ask) && !isTried;
-  return { stepId, chosen, answer: isRight ? chosen : ask.answer, isRight, seen, isUntried };
+  return { stepId, chosen, answer: isRight ? chosen : ask.answer, isRight, seen };
 }
 
 /** A hypothesis is confirmed once it is right and its evidence has been printed. Until then, the learner may choose again. */
@@ -47,21 +43,39 @@ export function isConfirmed(run: LessonPlay, stepId: string): boolean {
 }
 
 /** @returns the verdict by the script, for an answer that has none in this cluster */
-function verdictByScript({ lesson, state }: LessonPlay, stepId: string): Verdict | undefined {
-  const answer = lesson.steps.find(({ id }) => id === stepId)?.ask?.answer;
-  const chosen = state.answers[stepId];
-  if (answer === undefined || chosen === undefined) return undefined;
-  return { stepId, chosen, answer, isRight: chosen === answer, seen: '', isUntried: true, isOvertaken: true };
+function verdictByScript(run: LessonPlay, askedAt: number): Verdict | undefined {
+  const { ask, id = '' } = run.lesson.steps[askedAt] ?? {};
+  const chosen = run.state.answers[id];
+  if (ask === undefined || chosen === undefined) return undefined;
+  const { answer } = ask;
+  return { stepId: id, chosen, answer, isRight: chosen === answer, seen: '', unmarked: whyUnmarked(run, askedAt) };
 }
 
-/** True for a prediction that the learner's repair overtook or did not test, or whose command printed something else. */
-function isVoid(run: LessonPlay, askedAt: number): boolean {
-  const { id = '', ask } = run.lesson.steps[askedAt] ?? {};
+function whyUnmarked(run: LessonPlay, askedAt: number): Verdict['unmarked'] {
+  const { lesson, state } = run;
+  const { id = '', ask } = lesson.steps[askedAt] ?? {};
+  if (ask === undefined || !hasExperiment(lesson, askedAt)) return undefined;
+  const at = observedAt(lesson, askedAt);
+  if (state.overtaken.includes(id) || hasDiffered(run, at)) return 'overtaken';
+  if (ask.testedBy !== undefined) return run.holds(ask.testedBy) ? undefined : 'untried';
+  const command = showingCommand(lesson, askedAt);
+  const isUnseen = ask.shownBy.length > 0 && run.shown(ask) === undefined;
+  if (isUnseen && command !== undefined && run.hasRun(command)) return 'overtaken';
+  const isPassed =
+    at === lesson.steps.length - 1 ? state.farthest === at && isUnseen : state.farthest > at && !hasShown(run, askedAt);
+  return isPassed ? 'untried' : undefined;
+}
+
+function hasDiffered({ lesson, state }: LessonPlay, index: number): boolean {
+  return state.standings?.[lesson.steps[index]?.id ?? '']?.difference !== undefined;
+}
+
+/** False for a hypothesis, and for a question for thought, which the last step answers in words. */
+export function hasExperiment(lesson: Lesson, askedAt: number): boolean {
+  const ask = lesson.steps[askedAt]?.ask;
   if (ask === undefined || isHypothesis(ask)) return false;
-  if (run.state.overtaken.includes(id)) return true;
-  if (ask.testedBy !== undefined) return !run.holds(ask.testedBy);
-  const command = showingCommand(run.lesson, askedAt);
-  return ask.shownBy.length > 0 && run.shown(ask) === undefined && command !== undefined && run.hasRun(command);
+  const at = observedAt(lesson, askedAt);
+  return ask.shownBy.length > 0 || ask.testedBy !== undefined || at < lesson.steps.length - 1;
 }
 
 /** @returns the ids of the predictions about the broken cluster whose outcome the learner has not seen yet */
@@ -80,12 +94,13 @@ export function verdictsAt(run: LessonPlay, index: number): readonly Verdict[] {
   return steps.slice(0, index).flatMap(({ id, ask }, from) => {
     if (ask === undefined) return [];
     const at = observedAt(run.lesson, from);
-    const isOut = hasShown(run, from);
+    // In a cluster that differs, the learner may still get the expected one and run the experiment there.
+    const isOut = hasShown(run, from) && !hasDiffered(run, at);
     const isLast = index === steps.length - 1;
     // Without having seen the outcome, the learner gets the verdict on the next page, or with an open task on the last one.
-    const isLate = !isOut && index === at + 1 && !steps[at]?.goals.length;
+    const isLate = !isOut && index === at + 1 && unsolved(steps[at]?.goals ?? [], run.state).length === 0;
     const isDue = (index === at && isOut) || isLate || isLast;
-    return isDue ? (verdictOn(run, id) ?? verdictByScript(run, id) ?? []) : [];
+    return isDue ? (verdictOn(run, id) ?? verdictByScript(run, from) ?? []) : [];
   });
 }
 

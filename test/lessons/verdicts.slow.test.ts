@@ -50,7 +50,7 @@ test('the verdict on a prediction appears next to the next question, or at the l
   goTo(other.run, 'predict');
   other.run.answer('answers');
   goTo(other.run, 'suspect');
-  expect(other.view().verdicts).toMatchObject([{ isRight: false, seen: '', isUntried: true }]);
+  expect(other.view().verdicts).toMatchObject([{ isRight: false, seen: '', unmarked: 'untried' }]);
 }, 60_000);
 
 const askByAddress =
@@ -73,7 +73,7 @@ test('a prediction is judged by the script if its commands show something else i
   run.next();
   for (const line of view().commands) await type(run, line);
   run.next();
-  expect(view().verdicts).toMatchObject([{ isRight: true, isOvertaken: true }]);
+  expect(view().verdicts).toMatchObject([{ isRight: true, unmarked: 'overtaken' }]);
   expect(verdictOn(run, 'predict')).toBeUndefined();
   run.back();
   run.back();
@@ -90,12 +90,12 @@ test('a prediction is judged by the script if the learner repairs the cluster be
   for (const line of view().commands) await type(run, line);
   expect(run.isSolved()).toBe(true);
   goTo(run, 'debrief');
-  expect(view().verdicts).toMatchObject([{ isPrediction: true, isOvertaken: true }]);
+  expect(view().verdicts).toMatchObject([{ isPrediction: true, unmarked: 'overtaken' }]);
 }, 60_000);
 
 test.each([
   [0, [{ isPrediction: true, isRight: true }]],
-  [1, [{ isOvertaken: true }]],
+  [1, [{ unmarked: 'overtaken' }]],
 ])(
   'a prediction about a repair is judged by this cluster only if that repair was made: solution %d',
   async (solution, verdicts) => {

@@ -86,6 +86,16 @@ export function createEvidenceRecorder(lesson: Pick<Lesson, 'steps'>, kept?: Sav
   };
 }
 
+/** @returns the saved evidence as if these outcomes had not been printed, and these commands had not run */
+export function forgetting(kept: SavedEvidence, outcomes: readonly string[], lines: readonly string[]): SavedEvidence {
+  const commands = new Set(lines.map(collapseSpaces));
+  return {
+    evidence: kept.evidence,
+    outcomes: Object.fromEntries(Object.entries(kept.outcomes).filter(([text]) => !outcomes.includes(text))),
+    commands: kept.commands.filter((line) => !commands.has(line)),
+  };
+}
+
 interface Memory {
   keep(): Readonly<Record<string, string>>;
   read(line: string): void;

@@ -97,6 +97,7 @@ export function statementsOn(model: ViewModel): readonly [above: Statement[], pi
       ]),
       ...statements('goal', reasonsOf(lesson, shortCutAdvice(model)).flatMap(spoken)),
       ...statements('goal', lesson.setback ? spoken(lesson.setback) : []),
+      ...statements('goal', lesson.difference ? spoken(lesson.difference) : []),
       ...statements(
         'text',
         success ? spoken(`${success}.`) : [],

@@ -11,6 +11,7 @@ export function notesOn(lesson: LessonView, text: Text): readonly Note[] {
   const { hints, question, remarks, solution, ticket, verdicts } = lesson;
   const { learning } = text;
   return [
+    ...(lesson.holdsClock ? [{ key: 'clock', tone: 'info', markdown: learning.clockHeld } as const] : []),
     ...hints.map((hint): Note => ({ key: `hint ${hint}`, tone: 'hint', markdown: titled(text.lesson.hint, hint) })),
     ...(solution.length > 0 ? [solutionNote(lesson, text)] : []),
     ...verdicts.map((verdict) => verdictNote(verdict, text)),
@@ -65,20 +66,16 @@ function titled(title: string, markdown: string): string {
   return `**${title}:**${/^(```|~~~|[-*>] |\d+\. )/.test(markdown) ? '\n\n' : ' '}${markdown}`;
 }
 
-function verdictNote(
-  { isPrediction, chosen, answer, isRight, isOvertaken, isUntried, reply, seen, step }: VerdictView,
-  { learning }: Text,
-): Note {
-  const kind = isOvertaken ? 'overtaken' : isUntried ? 'untried' : isPrediction ? 'prediction' : 'hypothesis';
-  const words = learning.verdict[kind];
+function verdictNote(verdict: VerdictView, { learning }: Text): Note {
+  const { isPrediction, chosen, answer, isRight, question, reply, seen, step, unmarked } = verdict;
+  const key = `verdict ${step} ${chosen} ${answer}`;
+  const asked = question === undefined ? '' : `${question}  \n`;
+  if (unmarked) return { key, tone: 'info', markdown: `${asked}${learning.unmarked[unmarked](answer)}` };
+  const words = learning.verdict[isPrediction ? 'prediction' : 'hypothesis'];
   const correction = reply === undefined ? words.wrong(chosen, answer) : learning.reply(chosen, reply);
-  const verdict = isRight ? `✓ ${words.right(chosen)}` : `✗ ${correction}`;
+  const marked = isRight ? `✓ ${words.right(chosen)}` : `✗ ${correction}`;
   const evidence = seen === '' || reply !== undefined ? '' : `  \n${learning.inOutput} ${quoted(seen)}`;
-  return {
-    key: `verdict ${step} ${chosen} ${answer}`,
-    tone: isRight ? 'right' : 'wrong',
-    markdown: `${verdict}${evidence}`,
-  };
+  return { key, tone: isRight ? 'right' : 'wrong', markdown: `${asked}${marked}${evidence}` };
 }
 
 function replyNotes({ answer, chosen, options, reply, seen }: QuestionView, step: number, text: Text): readonly Note[] {

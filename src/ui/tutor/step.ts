@@ -30,6 +30,7 @@ export type Band = 'briefing' | 'step';
 /** The states of the lesson's machine that say what Enter does. */
 export type StepState =
   | 'command'
+  | 'different'
   | 'finished'
   | 'question'
   | 'read'

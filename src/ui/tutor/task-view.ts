@@ -40,7 +40,7 @@ export interface QuestionView {
 export interface VerdictView {
   /** Index of the question's step. */
   readonly step?: number;
-  /** True for a prediction, false for a hypothesis. */
+  /** True for a prediction with an experiment, false for a hypothesis or a question for thought. */
   readonly isPrediction: boolean;
   readonly chosen: string;
   readonly answer: string;
@@ -49,8 +49,8 @@ export interface VerdictView {
   readonly reply?: string | undefined;
   /** The output line that shows it; may be empty. */
   readonly seen: string;
-  /** A prediction that was not tried in this cluster: the answer is what would happen, not what happened. */
-  readonly isUntried?: boolean;
-  /** This cluster took another course than the lesson's: the answer is what happens on that course. */
-  readonly isOvertaken?: boolean;
+  /** The question, Markdown, if the learner has read other steps since. */
+  readonly question?: string | undefined;
+  /** Why a prediction gets no mark. The answer is then what happens in the lesson's script. */
+  readonly unmarked?: 'overtaken' | 'untried' | undefined;
 }

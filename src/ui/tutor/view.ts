@@ -104,6 +104,10 @@ export interface StepView {
   readonly shortCut: string;
   /** What the learner has destroyed, or that the solution does not work from here, and the way back. Markdown. */
   readonly setback?: string | undefined;
+  /** How the cluster differs from the one that this step expects, Markdown. */
+  readonly difference?: string | undefined;
+  /** The cluster is paused because this step is about a timer. */
+  readonly holdsClock?: boolean;
   /** In a review: Enter offers `restart`, and the solution is printed after it. */
   readonly offersRestart?: boolean;
   /** Remarks on the learner's fix, as from an experienced engineer, Markdown. */
@@ -516,6 +520,10 @@ export interface LessonRun {
   follow?(leader: Leader): void;
   /** Restarts the lesson with a new cluster, which replaces `cluster`. */
   restart(): Promise<void>;
+  /** Replaces `cluster` with the one that the open step expects. The learner's files come along. */
+  takeExpectedCluster?(): Promise<void>;
+  /** Replaces `cluster` with the one that the learner had before. @returns undefined if there is none */
+  returnToOwnCluster?(): Promise<void> | undefined;
   /** Runs at full speed until the goals predicted to be met are met. */
   goToGoal(): Promise<void>;
   /** Checks the goals; cheap if nothing changed. @returns whether the state changed */

@@ -74,6 +74,7 @@ describe('in a lesson', () => {
     waiting: [holding, ['fastForward']],
     solved: [{ ...fakeLesson, isStepDone: true }, ['goOn']],
     read: [text, ['nextStep']],
+    different: [{ ...fakeQuestion, difference: 'It differs.' }, ['takeExpectedCluster']],
     repairedEarly: [{ ...fakeQuestion, stepAfterRepair: 3 }, ['skipRepaired']],
     skippedTask: [{ ...fakeLesson, kind: 'debrief' }, ['goToTask']],
     finished: [{ ...fakeLesson, kind: 'debrief', isFinished: true }, ['nextLesson']],

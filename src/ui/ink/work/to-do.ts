@@ -30,7 +30,7 @@ export function toDoRows(model: TerminalModel, shape: Shape): Row[] {
   const goals = showsGoals(action, model) ? openGoals(model) : [];
   const last = goals.length > 0 ? goalRows(goals, action, shape, model) : actionRows(action, model);
   const labels = { ...last, left: last.left ?? placementAdvice(action, model) ?? wayOutOfTry(model) };
-  return [...ruleRows(labels, model), ...taskRows(model, shape), ...last.rows];
+  return [...ruleRows(labels, model), ...taskRows(model, shape), ...differenceRows(model), ...last.rows];
 }
 
 /** A task without hints says how to pass on it. */
@@ -69,6 +69,11 @@ function taskRows(model: TerminalModel, shape: Shape): Row[] {
     ...(isFolded && !lesson.question?.isOpen ? [] : questionRows(model)),
     ...obstaclesOf(lesson, model).flatMap((reason) => hanging(`${theme.paint('bad', '✗')} `, reason, model)),
   ];
+}
+
+function differenceRows(model: TerminalModel): Row[] {
+  const difference = model.lesson?.difference;
+  return difference === undefined ? [] : hanging(`${model.theme.paint('warn', '!')} `, difference, model);
 }
 
 /** While a task offers a command, its first open goal stands on the rule. */

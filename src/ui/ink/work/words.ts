@@ -38,6 +38,7 @@ function commandsOnOffer(model: TerminalModel): WordCommand[] {
   if (lesson.project && !isDebrief) return projectWordsOf(model);
   const offers: readonly (readonly [WordCommand, boolean])[] = [
     ['hint', policy.offersHelp && lesson.needsHelp !== false && (step === 'task' || (policy.canSkip && !isDebrief))],
+    ['next', step === 'different'],
     ['skip', policy.canSkip && !isDebrief && step !== 'solved'],
     ['study', lesson.explainedBy !== undefined],
     ['more', lesson.hasMore && step !== 'reading'],

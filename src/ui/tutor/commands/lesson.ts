@@ -67,6 +67,7 @@ export function lessonCommands(tutor: Tutor) {
       sayIfUnsaved();
     },
     restartLesson: () => tutor.workspaces.restart(),
+    takeExpectedCluster: () => tutor.workspaces.takeExpectedCluster(),
     takeCommand() {
       const command = commandOnOffer(tutor.model());
       if (command !== undefined) tutor.shell?.suggest(command);
@@ -110,6 +111,7 @@ export function lessonCommands(tutor: Tutor) {
       shell?.interrupt();
       tutor.project?.keep();
       const command = cluster.undo();
+      if (!command && tutor.workspaces.returnToOwnCluster()) return;
       if (!command) return tutor.say(tutor.text().learning.nothingToUndo);
       cluster.setPaused(isPaused);
       offerSolutionFrom(command.line, tutor);

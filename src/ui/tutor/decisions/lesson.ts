@@ -129,6 +129,8 @@ export function ask(command: CommandId, question: string, now: Situation): Outco
 /** @returns the question to ask before skipping something on this step; empty when nothing is skipped */
 function skipQuestion(lesson: LessonView, { how, text }: Situation): string {
   const [questions, shown] = [text.learning.ask, shownAs(how)];
+  // The screen has offered to go on in a cluster that differs.
+  if (lesson.difference !== undefined) return '';
   if (lesson.missing.length > 0) return questions.skipCommands(lesson.missing.join(', '), shown);
   if (isUnanswered(lesson)) return questions.skipQuestion(shown);
   // A goal that is on its way is also checked on the next step.

@@ -26,7 +26,7 @@ interface LessonHooks {
   readonly task: () => TaskView;
   readonly focus: ((language: Language) => Focus) | undefined;
   readonly whyGuard: WhyGuard;
-  readonly onCommandBegin: () => void;
+  readonly onCommandBegin: (line: string) => void;
   readonly onOutput: () => void;
   /** @param inputsBefore  number of inputs before the command */
   readonly onCommandEnd: (inputsBefore: number) => void;
@@ -52,7 +52,7 @@ export function clusterOf(
         lost: left?.lost,
         returning: left && typeQuietly(shell, shellMovesUpTo(lesson, state.farthest)),
         run(line, write, signal) {
-          onCommandBegin();
+          onCommandBegin(line);
           const before = world.inputCount;
           const print: typeof write = (output, paged) => {
             onOutput();

@@ -16,6 +16,8 @@ type GoalNews = 'goals.expected' | 'goals.met' | 'goals.reopened' | 'lesson.fini
 export type LessonNews =
   | GoalNews
   | 'answer.chosen'
+  /** The cluster has begun or ceased to differ from the one that the step expects. */
+  | 'difference.changed'
   | 'lesson.closed'
   /** The learner solved the lesson before reaching its task. */
   | 'lesson.repaired'
@@ -42,11 +44,14 @@ export function newsBetween({ lesson: before, reading }: AtStep, { lesson, pages
     lesson.solution.length < before.solution.length ||
     (isUnanswered(lesson) && !isUnanswered(before)) ||
     (before.stepAfterRepair !== undefined && lesson.stepAfterRepair === undefined);
+  const isGoalNews = goalNewsOf(lesson) !== goalNewsOf(before);
   const happened: readonly (readonly [LessonNews, boolean])[] = [
     ['answer.chosen', isUnanswered(before) && !isUnanswered(lesson)],
-    [goalNewsOf(lesson), goalNewsOf(lesson) !== goalNewsOf(before)],
+    [goalNewsOf(lesson), isGoalNews],
     ['solution.shown', lesson.solution.length > before.solution.length],
     ['step.rewritten', isRewritten],
+    // `waiting` leads straight to `solved`, also if the difference has stood all along.
+    ['difference.changed', before.difference !== lesson.difference || (isGoalNews && lesson.difference !== undefined)],
     ['lesson.repaired', before.stepAfterRepair === undefined && lesson.stepAfterRepair !== undefined],
   ];
   return happened.flatMap(([news, isSo]) => (isSo ? [news] : []));

@@ -13,6 +13,7 @@ import { goalsUpTo, hasGoals, isSymptomAlone, taskAhead, taskFor } from '../../.
 import { commandsIn } from '../../../lessons/texts/commands-in.ts';
 import type { LocalizedText } from '../../../lessons/texts/localized-text.ts';
 import {
+  hasExperiment,
   hasShown,
   isConfirmed,
   isHypothesis,
@@ -26,6 +27,8 @@ import { literal } from '../notes.ts';
 import type { GoalView, QuestionView, TaskView, VerdictView } from '../task-view.ts';
 import { type Language, textFor } from '../text/language.ts';
 import type { StepView } from '../view.ts';
+import { describeDifference } from './difference.ts';
+import { splitQuestion } from './sentences.ts';
 
 const microsecondsPerSecond = 1_000_000;
 
@@ -84,6 +87,7 @@ export function viewOf(run: LessonPlay, farthest: number, language: Language, fi
     verdicts: verdictsAt(run, state.stepIndex).map((verdict) => verdictView(run, verdict, language)),
     goals: goals.map((id) => goalOf(run, id, language)),
     shortCut: needsHelp || goals.length > 0 ? (state.shortCut?.[language] ?? '') : '',
+    difference: describeDifference(run, language),
     remarks: [
       ...(state.isMirrorDeleted && !asksForCause ? [textFor(language).learning.mirrorDeleted] : []),
       ...state.remarks.flatMap((key) => text.hints[key] ?? []),
@@ -173,20 +177,26 @@ function questionOf(run: LessonPlay, stepId: string, farthest: number, language:
 }
 
 function verdictView(run: LessonPlay, verdict: Verdict, language: Language): VerdictView {
-  const { stepId, chosen, answer, isRight, seen, isUntried, isOvertaken } = verdict;
+  const { stepId, chosen, answer, isRight, seen, unmarked } = verdict;
   const step = run.lesson.steps.findIndex(({ id }) => id === stepId);
-  const ask = run.lesson.steps[step]?.ask;
+  const isLate = run.state.stepIndex > step + 1;
   return {
     step,
-    isPrediction: ask !== undefined && !isHypothesis(ask),
+    isPrediction: hasExperiment(run.lesson, step),
     chosen: optionOf(run, stepId, chosen, language),
     answer: optionOf(run, stepId, answer, language),
     isRight,
     reply: run.lesson.texts[language].replies?.[`${stepId}/${chosen}`],
     seen,
-    ...(isUntried && { isUntried }),
-    ...(isOvertaken && { isOvertaken }),
+    ...(isLate && { question: askedIn(run.lesson.texts[language].steps[stepId] ?? '') }),
+    ...(unmarked && { unmarked }),
   };
+}
+
+/** @returns undefined for a step whose text does not end in a question */
+function askedIn(markdown: string): string | undefined {
+  const [, asked] = splitQuestion(markdown);
+  return asked.includes('?') ? asked : undefined;
 }
 
 function optionOf({ lesson }: LessonPlay, stepId: string, option: string, language: Language): string {

@@ -46,6 +46,7 @@ export type LessonEffect =
   | 'restartLesson'
   | 'skipRepaired'
   | 'takeCommand'
+  | 'takeExpectedCluster'
   | 'try';
 
 const request = requestEffect<LessonEffect>;
@@ -59,6 +60,7 @@ const lesson = setup({
       isLastPage(context) &&
       needsOnlyTime(context.lesson) &&
       !(context.lesson?.solution.length && dueCommand(context) !== undefined),
+    isDifferent: ({ context }) => context.lesson?.difference !== undefined,
     hasDueCommand: ({ context }) =>
       dueCommand(context) !== undefined &&
       context.lesson?.kind !== 'debrief' &&
@@ -109,6 +111,7 @@ const lesson = setup({
       });
     }),
     putCommandInPrompt: sendParent(request('takeCommand')),
+    takeExpectedCluster: sendParent(request('takeExpectedCluster')),
     startTry: sendParent(request('try')),
     fastForward: sendParent(request('fastForward')),
     openNextStep: sendParent(request('nextStep')),
@@ -128,6 +131,7 @@ const step = lesson.createStateConfig({
   on: {
     'step.opened': '.looking',
     'step.rewritten': '.looking',
+    'difference.changed': '.looking',
     'solution.shown': '.looking',
     'goals.expected': '.looking',
     'goals.met': '.looking',
@@ -145,6 +149,7 @@ const step = lesson.createStateConfig({
       always: [
         { guard: 'isRepairedEarly', target: 'repairedEarly' },
         { guard: 'needsOnlyTime', target: 'waiting' },
+        { guard: 'isDifferent', target: 'different' },
         { guard: 'hasDueCommand', target: 'command' },
         { guard: 'hasMorePages', target: 'reading' },
         { guard: 'isUnanswered', target: 'question' },
@@ -154,6 +159,11 @@ const step = lesson.createStateConfig({
         { guard: 'isTask', target: 'solved' },
         { target: 'read' },
       ],
+    },
+    different: {
+      description:
+        'The cluster is not as the step expects. Enter gives the expected one, and `undo` brings the other back.',
+      on: { 'enter.pressed': { actions: 'takeExpectedCluster' } },
     },
     command: {
       description: 'A command of this page has not run. Enter puts it into the prompt.',

@@ -4,6 +4,7 @@ import { showCure } from '../../../lessons/cure.ts';
 import { commandsBeforeAnswer } from '../../../lessons/demonstration.ts';
 import type { Lesson } from '../../../lessons/lesson.ts';
 import type { LessonPlay } from '../../../lessons/lesson-play.ts';
+import { PremiseWatch } from '../../../lessons/premises/premise-watch.ts';
 import type { RunState } from '../../../lessons/run-state.ts';
 import { seedOf } from '../../../lessons/seeds.ts';
 import type { Attempt } from '../../../lessons/skills/attempt.ts';
@@ -33,12 +34,14 @@ import type { Focus } from '../scene/focus.ts';
 import type { Language } from '../text/language.ts';
 import type { Autoplay, LessonRun, LessonSummary, LessonView, StepView, TutorShell } from '../view.ts';
 import { type AttemptKeeper, createAttemptKeeper, type PlayedExercise } from './attempt-keeper.ts';
+import { ClusterExchange } from './cluster-exchange.ts';
 import { GoalPredictor } from './goal-predictor.ts';
 import { clusterOf } from './lesson-cluster.ts';
 import { describeEnd } from './lesson-end.ts';
 import { focusOf, framed, hasSeenCause } from './lesson-frame.ts';
 import { LessonReload, type Watch } from './lesson-reload.ts';
 import { progressOfCheck, taskOf, viewOf } from './lesson-view.ts';
+import { ReadingClock } from './reading-clock.ts';
 import { SetbackWatch } from './setback-watch.ts';
 
 /** The options that all lessons of a tutor share. */
@@ -139,7 +142,10 @@ export class OpenLesson implements LessonRun {
   #run: LessonPlay;
   #seed: number;
   #setbacks: SetbackWatch | undefined;
+  #premises: PremiseWatch | undefined;
+  #readingClock: ReadingClock;
   #isCommandRunning = false;
+  readonly #exchange = new ClusterExchange();
   readonly #options: OpenLessonOptions;
   readonly #policy: Policy;
   readonly #reload: LessonReload;
@@ -149,7 +155,7 @@ export class OpenLesson implements LessonRun {
   readonly #predictor = new GoalPredictor(() => this.#run);
   readonly #newTerms: readonly (readonly string[])[];
   /** The goals that have a mark on the timeline. */
-  readonly #markedGoals: Set<string>;
+  #markedGoals: Set<string>;
   /** The language of the last view, which the shell and the timeline use too. */
   #language: Language = 'en';
   #showsMore = false;
@@ -177,12 +183,14 @@ export class OpenLesson implements LessonRun {
     this.#policy = policy;
     this.#reload = new LessonReload(lesson, (rewritten) => this.#run.rewrite(rewritten), options.watch);
     this.#cluster = this.#openCluster(left);
+    this.#readingClock = new ReadingClock(this.#cluster);
     this.#setbacks = this.#watchSetbacks();
     this.#observed = run.state;
     // Without its cluster, a task that needs the earlier steps has nothing to build on.
     const isUnfinished = !left && !options.startsAnew && known && !known.done;
     const resumeAt = isUnfinished && standaloneTask(lesson) ? savedStep(lesson, known) : 0;
     for (let step = 0; step < resumeAt; step++) run.next();
+    this.#premises = this.#watchPremises();
     // A file that does not open because of our bug stays, so that a later version can continue from it.
     this.#saver = new ClusterSaver(keptAside?.bug === undefined ? file : undefined, run, left?.lesson);
     this.#progress = new ProgressRecorder(lesson.id, policy.isSaved || project ? store : undefined, now, left?.lesson);
@@ -244,22 +252,27 @@ export class OpenLesson implements LessonRun {
     const changes = [this.cluster.revision, this.#shellRevision, this.project?.revision, this.#setbacks?.revision];
     const isFollowing = this.#leader?.step() === run.state.stepIndex;
     const { hasUsedView = false } = this.#attempts.help;
-    return this.#lastView([...ofLesson, isFollowing, hasUsedView, this.#checkedPercents(), ...changes], () => {
-      const ofRun = viewOf(run, run.state.farthest, language, this.#setbacks?.solution);
-      const step = {
-        ...(this.#setbacks?.addedTo(ofRun, language) ?? ofRun),
-        newTerms: this.#newTerms[run.state.stepIndex] ?? [],
-      };
-      const view = this.#reload.withRemark(
-        framed(isFollowing ? withoutAnswers(step) : step, run, language, this.#showsMore, this.#ending(language)),
-        language,
-      );
-      const { frame } = this.#options;
-      const hasBegun = run.prepared.shell.history().length > 0 || run.hasOwnChange();
-      if (frame)
-        return exerciseView(view, run.lesson, { result: this.attempt, hasBegun, hasUsedView }, frame, language);
-      return this.project?.viewOf(view, language) ?? view;
-    });
+    const holdsClock = this.#readingClock.isHeld;
+    return this.#lastView(
+      [...ofLesson, isFollowing, hasUsedView, holdsClock, this.#checkedPercents(), ...changes],
+      () => {
+        const ofRun = viewOf(run, run.state.farthest, language, this.#setbacks?.solution);
+        const step = {
+          ...(this.#setbacks?.addedTo(ofRun, language) ?? ofRun),
+          ...(holdsClock && { holdsClock }),
+          newTerms: this.#newTerms[run.state.stepIndex] ?? [],
+        };
+        const view = this.#reload.withRemark(
+          framed(isFollowing ? withoutAnswers(step) : step, run, language, this.#showsMore, this.#ending(language)),
+          language,
+        );
+        const { frame } = this.#options;
+        const hasBegun = run.prepared.shell.history().length > 0 || run.hasOwnChange();
+        if (frame)
+          return exerciseView(view, run.lesson, { result: this.attempt, hasBegun, hasUsedView }, frame, language);
+        return this.project?.viewOf(view, language) ?? view;
+      },
+    );
   }
 
   next(): void {
@@ -353,6 +366,7 @@ export class OpenLesson implements LessonRun {
   follow(leader: Leader): void {
     this.#leader = leader;
     this.#setbacks = undefined;
+    this.#premises = undefined;
     this.cluster.follow(leader, (replay) => this.#run.demonstrate(replay));
   }
 
@@ -362,19 +376,24 @@ export class OpenLesson implements LessonRun {
     const { stepIndex } = this.#run.state;
     this.#attempts.notice(this.#run);
     this.#seed = seedOf(lesson, startsAnew ? undefined : progressOf(store, lesson.id));
-    this.#run = await begin(lesson, this.#seed);
+    this.#continueIn(await begin(lesson, this.#seed));
     this.#reload.restart();
     this.#attempts.restart();
-    this.#saver.restart(this.#run);
     this.#progress.restart();
-    this.#cluster = this.#openCluster(undefined);
-    this.#setbacks = this.#watchSetbacks();
-    if (this.#leader) this.follow(this.#leader);
-    this.#showsMore = false;
-    this.arrival = 'new';
-    this.#markedGoals.clear();
+    this.#exchange.forget();
     // With --watch, the author continues at the same step.
     if (watch) for (let step = 0; step < stepIndex; step++) this.#run.next();
+  }
+
+  async takeExpectedCluster(): Promise<void> {
+    const [run, { begin }] = [this.#run, this.#options];
+    const { world } = (await begin(run.lesson, this.#seed)).prepared;
+    await this.#continueFrom(await this.#exchange.toExpected(run, this.#saver.lessonOf(this.#toSave()), world));
+  }
+
+  returnToOwnCluster(): Promise<void> | undefined {
+    const own = this.#exchange.toOwn(this.#run);
+    return own && this.#continueFrom(own);
   }
 
   goToGoal(): Promise<void> {
@@ -388,6 +407,8 @@ export class OpenLesson implements LessonRun {
     try {
       const run = this.#run;
       await run.observe();
+      await this.#premises?.check();
+      this.#holdClock();
       // `goToGoal` also checks goals, so compare with the last observed state.
       const hasChanged = this.#run.state !== this.#observed;
       this.#observed = this.#run.state;
@@ -406,6 +427,31 @@ export class OpenLesson implements LessonRun {
     if (this.#progress.needsCluster) this.#saveCluster();
     else this.#saver.remove();
     return this.project?.keep() ?? this.saveProblem;
+  }
+
+  async #continueFrom(left: OpenedLesson): Promise<void> {
+    this.#continueIn(await this.#options.begin(this.#run.lesson, this.#seed, left), left);
+    this.#attempts.notice(this.#run);
+    if (this.#progress.needsCluster) this.#saveCluster();
+  }
+
+  /** Replaces the run and its cluster. */
+  #continueIn(run: LessonPlay, left?: OpenedLesson): void {
+    this.#run = run;
+    this.#saver.restart(run, left?.lesson);
+    this.#cluster = this.#openCluster(left);
+    this.#readingClock = new ReadingClock(this.#cluster);
+    this.#setbacks = this.#watchSetbacks();
+    this.#premises = this.#watchPremises();
+    if (this.#leader) this.follow(this.#leader);
+    this.#showsMore = false;
+    this.arrival = 'new';
+    this.#markedGoals = new Set(run.state.solved);
+  }
+
+  #holdClock(): void {
+    const isWanted = this.#premises?.holdsClock === true;
+    if (!isWanted || !this.#isCommandRunning) this.#readingClock.hold(isWanted);
   }
 
   #checkedPercents(): string {
@@ -435,6 +481,7 @@ export class OpenLesson implements LessonRun {
 
   #openNextStep(): void {
     this.#run.next();
+    this.#holdClock();
     this.#recordProgress();
   }
 
@@ -457,7 +504,11 @@ export class OpenLesson implements LessonRun {
   }
 
   #saveCluster(): void {
-    this.#saver.save({ seed: this.#seed, commands: this.cluster.history.commands, solvedAt: this.attempt?.at });
+    this.#saver.save(this.#toSave());
+  }
+
+  #toSave() {
+    return { seed: this.#seed, commands: this.cluster.history.commands, solvedAt: this.attempt?.at };
   }
 
   /** Adds a mark to the timeline for each goal that is met. */
@@ -495,6 +546,11 @@ export class OpenLesson implements LessonRun {
     return this.#options.store && new SetbackWatch(this.#run, () => this.#cluster.history.undoPoints());
   }
 
+  /** A talk returns to its script by itself, and the stages of a project are tried in fresh clusters. */
+  #watchPremises(): PremiseWatch | undefined {
+    return this.#options.store && !this.project ? new PremiseWatch(this.#run) : undefined;
+  }
+
   #openCluster(left: OpenedLesson | undefined): WorldProvider {
     // Without a picture, the scene of a project shows what the learner has made.
     const hasFocus = !this.project || this.#run.lesson.picture.length > 0;
@@ -507,13 +563,15 @@ export class OpenLesson implements LessonRun {
         onCause: (cause) => this.nameCause(cause),
         language: () => this.#language,
       },
-      onCommandBegin: () => {
+      onCommandBegin: (line) => {
         this.#isCommandRunning = true;
+        this.#premises?.beginCommand(line);
         this.#setbacks?.followTask();
       },
       onOutput: () => this.#shellRevision++,
       onCommandEnd: (inputsBefore) => {
         this.#isCommandRunning = false;
+        this.#premises?.endCommand();
         this.#shellRevision++;
         this.#saver.noticeCommand();
         this.#attempts.notice(this.#run);

@@ -15,6 +15,8 @@ const saveAgainMs = 3_000;
 /** When, and in which cluster, the learner started. */
 type Beginning = Pick<SavedLesson, 'beganAtUs' | 'describedAs' | 'inputsBefore'>;
 
+type Rest = Pick<SavedLesson, 'commands' | 'seed' | 'solvedAt'>;
+
 export class ClusterSaver {
   /** Why the last save has failed. */
   problem: SaveProblem | undefined;
@@ -59,12 +61,16 @@ export class ClusterSaver {
     return sinceMs > tookMs * savingShare && (isOld || isOwed || this.#work() !== work);
   }
 
-  save(rest: Pick<SavedLesson, 'commands' | 'seed' | 'solvedAt'>): void {
+  /** @returns what `save` would write beside the cluster */
+  lessonOf({ commands, seed, solvedAt }: Rest): SavedLesson {
+    return { ...this.#beginning, seed, run: this.#run.keep(), commands, solvedAt };
+  }
+
+  save(rest: Rest): void {
     if (!this.#file) return;
-    const { commands, seed, solvedAt } = rest;
     const { world } = this.#run.prepared;
     const startMs = performance.now();
-    this.problem = this.#file.save(world, { ...this.#beginning, seed, run: this.#run.keep(), commands, solvedAt });
+    this.problem = this.#file.save(world, this.lessonOf(rest));
     const atMs = performance.now();
     this.#lastSave = { work: this.#work(), inputs: world.inputCount, atMs, tookMs: atMs - startMs };
   }
@@ -74,10 +80,10 @@ export class ClusterSaver {
     this.problem = undefined;
   }
 
-  restart(run: LessonPlay): void {
+  restart(run: LessonPlay, left: SavedLesson | undefined): void {
     this.#file?.leaveCopy();
     this.#run = run;
-    this.#beginning = beginningOf(run, undefined);
+    this.#beginning = beginningOf(run, left);
   }
 
   /** @returns a text that changes with every action of the learner in the lesson or its shell */

@@ -96,6 +96,7 @@ export const en = {
   learning: learningEnglish,
   clock: {
     paused: 'paused',
+    held: 'clock stopped',
     lent: 'for your command',
     ranFor: (seconds: string) => `Time stands still again: it ran ${seconds} s, only for your command.`,
     speed: (speed: number) => `${speed}×`,

@@ -106,6 +106,7 @@ export const es: Text = {
   learning: learningSpanish,
   clock: {
     paused: 'parado',
+    held: 'reloj detenido',
     lent: 'para tu comando',
     ranFor: (seconds) => `El tiempo vuelve a estar parado: solo corrió ${seconds} s, para tu comando.`,
     speed: (speed) => `${speed}×`,

@@ -11,20 +11,23 @@ export const learningEnglish = {
       right: (chosen: string) => `As you expected: ${chosen}`,
       wrong: (chosen: string, answer: string) => `You expected: ${chosen}  \nWhat happened: ${answer}`,
     },
-    untried: {
-      right: (chosen: string) => `You did not try it, but you are right: ${chosen}`,
-      wrong: (chosen: string, answer: string) => `You expected: ${chosen}  \nWhat would happen: ${answer}`,
-    },
-    overtaken: {
-      right: (chosen: string) => `Your cluster took another course, but on the lesson's you are right: ${chosen}`,
-      wrong: (chosen: string, answer: string) =>
-        `You expected: ${chosen}  \nYour cluster took another course. On the lesson's: ${answer}`,
-    },
     hypothesis: {
       right: (chosen: string) => `Right: ${chosen}`,
       wrong: (chosen: string, answer: string) => `You chose: ${chosen}  \nThe right answer: ${answer}`,
     },
   },
+  unmarked: {
+    untried: (answer: string) => `Your bet gets no mark, because its experiment did not run. The answer: ${answer}`,
+    overtaken: (answer: string) =>
+      `Your bet gets no mark, because your cluster took another course. The answer in the lesson's: ${answer}`,
+  },
+  difference: {
+    premise: (sentence: string) => `Your cluster took another course. This step assumes: ${sentence}`,
+    ahead: (goal: string) => `Your cluster is ahead of the lesson. It met this goal before you began: ${goal}`,
+    taken: 'This is the cluster that the step expects, with your files. `undo` brings yours back.',
+    returned: 'You are back in your own cluster.',
+  },
+  clockHeld: 'The clock stands while you read, so that you miss nothing. It runs during your commands.',
   reply: (chosen: string, reply: string) => `You chose: ${chosen}  \n${reply}`,
   remark: 'One more thing',
   solution: 'One way to fix it',

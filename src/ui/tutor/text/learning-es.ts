@@ -11,20 +11,23 @@ export const learningSpanish: typeof learningEnglish = {
       right: (chosen) => `Como esperabas: ${chosen}`,
       wrong: (chosen, answer) => `Esperabas: ${chosen}  \nLo que pasó: ${answer}`,
     },
-    untried: {
-      right: (chosen) => `No lo probaste, pero tienes razón: ${chosen}`,
-      wrong: (chosen, answer) => `Esperabas: ${chosen}  \nLo que pasaría: ${answer}`,
-    },
-    overtaken: {
-      right: (chosen) => `Tu clúster siguió otro camino, pero en el de la lección aciertas: ${chosen}`,
-      wrong: (chosen, answer) =>
-        `Esperabas: ${chosen}  \nTu clúster siguió otro camino. En el de la lección: ${answer}`,
-    },
     hypothesis: {
       right: (chosen) => `Correcto: ${chosen}`,
       wrong: (chosen, answer) => `Elegiste: ${chosen}  \nLa respuesta correcta: ${answer}`,
     },
   },
+  unmarked: {
+    untried: (answer) => `Tu apuesta no cuenta, porque el experimento no se hizo. La respuesta: ${answer}`,
+    overtaken: (answer) =>
+      `Tu apuesta no cuenta, porque tu clúster siguió otro camino. La respuesta en el de la lección: ${answer}`,
+  },
+  difference: {
+    premise: (sentence) => `Tu clúster siguió otro camino. Este paso supone lo siguiente: ${sentence}`,
+    ahead: (goal) => `Tu clúster va por delante de la lección. Ya cumplía este objetivo: ${goal}`,
+    taken: 'Este es el clúster que espera el paso, con tus archivos. Con `deshacer` vuelves al tuyo.',
+    returned: 'Volviste a tu propio clúster.',
+  },
+  clockHeld: 'El reloj se detiene mientras lees, para que no te pierdas nada. Avanza durante tus comandos.',
   reply: (chosen, reply) => `Elegiste: ${chosen}  \n${reply}`,
   remark: 'Una cosa más',
   solution: 'Una manera de arreglarlo',

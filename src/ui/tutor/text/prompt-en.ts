@@ -21,6 +21,7 @@ export const promptEnglish = {
       slowly: 'next hop',
       solved: 'next step',
       waiting: 'skip the wait',
+      different: 'get the expected cluster, or keep playing in yours',
       repairedEarly: 'you have already fixed it: see what happened',
       skippedTask: 'back to the open task',
     },

@@ -19,6 +19,7 @@ export const promptSpanish: typeof promptEnglish = {
       slowly: 'siguiente salto',
       solved: 'paso siguiente',
       waiting: 'saltar la espera',
+      different: 'usar el clúster esperado, o sigue jugando en el tuyo',
       repairedEarly: 'ya lo arreglaste: ver qué pasó',
       skippedTask: 'volver a la tarea pendiente',
     },

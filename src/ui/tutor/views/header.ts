@@ -62,7 +62,11 @@ function lessonHeader(lesson: LessonView, model: ViewModel): Header {
   const items: HeaderItem[] = [{ role: 'title', text: lesson.title }];
   if (lesson.subject !== '') items.push({ role: 'subject', text: lesson.subject });
   if (isPaused || speed !== 1)
-    items.push(clockItem([toned('warning', isPaused ? `■ ${clock.paused}` : clock.speed(speed))]));
+    items.push(
+      clockItem([
+        toned('warning', isPaused ? `■ ${lesson.holdsClock ? clock.held : clock.paused}` : clock.speed(speed)),
+      ]),
+    );
   if (position) items.push({ role: 'fact', text: position.label, short: `${position.index + 1}/${position.count}` });
   return { items, progress: position };
 }

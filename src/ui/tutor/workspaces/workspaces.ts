@@ -117,6 +117,17 @@ export class Workspaces {
     );
   }
 
+  /** Gives the learner the cluster that the open step expects. */
+  takeExpectedCluster(): void {
+    const tutor = this.#tutor;
+    if (!tutor.model().isLoading) this.#exchangeCluster((run) => run.takeExpectedCluster?.(), 'taken');
+  }
+
+  /** @returns false if the learner has not left a cluster of their own in this lesson */
+  returnToOwnCluster(): boolean {
+    return this.#tutor.model().isLoading || this.#exchangeCluster((run) => run.returnToOwnCluster?.(), 'returned');
+  }
+
   /** Goes back to a list, or from a review to the exam's result. After a lesson, it selects that lesson, or the one after it if it is finished. */
   leave(): void {
     const tutor = this.#tutor;
@@ -177,6 +188,21 @@ export class Workspaces {
     if (!run || tutor.model().screen !== 'examResult' || tutor.state.exam.page !== page) return;
     this.#enter({ ...this.#withShell(run.cluster), run });
     tutor.say(tutor.text().review[request.isBegun ? 'asLeft' : 'asItStarts']);
+  }
+
+  #exchangeCluster(exchange: (run: LessonRun) => Promise<void> | undefined, news: 'returned' | 'taken'): boolean {
+    const tutor = this.#tutor;
+    const { run } = tutor;
+    const exchanging = run && exchange(run);
+    if (!exchanging) return false;
+    this.#interrupt();
+    const entering = exchanging.then(() => {
+      if (tutor.run !== run) return;
+      this.#enterLesson(run);
+      tutor.say(tutor.text().learning.difference[news]);
+    });
+    void tutor.load(entering);
+    return true;
   }
 
   /** The list is still as the speaker has left it. */

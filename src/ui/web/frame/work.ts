@@ -55,12 +55,13 @@ function changesOf(changes: readonly string[], title: string): Rich[] {
 }
 
 function taskOf(lesson: LessonView, model: PageModel): Pick<Work, 'goals' | 'question' | 'verdicts'> {
-  const { isFinished, keep, question, stepAfterRepair } = lesson;
+  const { difference, isFinished, keep, question, stepAfterRepair } = lesson;
   const success = successOf(model);
   return {
     question: question && stepAfterRepair === undefined ? questionOf(lesson, question, model) : undefined,
     goals: goalsOf(lesson, model),
     verdicts: [
+      ...(difference ? [{ tone: 'remark', text: richOf(difference) } as const] : []),
       ...obstaclesOf(lesson, model).map((reason): Verdict => ({ tone: 'wrong', text: richOf(`✗ ${reason}`) })),
       ...(success ? [{ tone: 'right', text: richOf(`**${success}**\n\n${isFinished ? keep : ''}`) } as const] : []),
     ],
@@ -158,6 +159,7 @@ function otherButtons(model: PageModel): Button[] {
     (lesson.stepIndex > 0 || lesson.showsMore === true) && 'back',
     needsHelp && 'hint',
     step === 'task' && state.asking !== 'solution' && 'solution',
+    step === 'different' && 'next',
     hasMore && 'more',
   );
 }

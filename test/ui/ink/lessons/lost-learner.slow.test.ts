@@ -49,7 +49,7 @@ test('in a container Enter offers exit first, and a prediction that was never tr
   await app.run('');
   expect(app.screen()).toContain('Enter ▸ sh crash.sh');
   app.tutor.give('nextStep');
-  expect(app.screen()).toMatch(/you are right|What would happen/);
+  expect(app.screen()).toMatch(/Your bet gets no mark/);
 }, 60_000);
 
 test('`goal` says what each open goal has found, also where the screen has room for only one finding', async () => {

@@ -29,6 +29,14 @@ const state = fields({
   isMirrorDeleted: optional(flag),
   weak: optional(texts),
   overtaken: optional(texts),
+  standings: optional(
+    mapOf(
+      fields({
+        difference: optional(fields({ kind: oneOf('ahead', 'premise'), name: optional(text) })),
+        isBegun: optional(flag),
+      }),
+    ),
+  ),
   cause: optional(text),
   goals: mapOf(
     fields({

@@ -1,0 +1,185 @@
+/** Notices when the learner's cluster differs from the one that the open step expects, and records that in the run. */
+import { isCacheWrite, isChange } from '../../sim/cluster/world.ts';
+import { SECOND } from '../../sim/lib/units.ts';
+import { textCommandsAt } from '../demonstration.ts';
+import type { LessonPlay } from '../lesson-play.ts';
+import { watchRewinds } from '../rewinds.ts';
+import { unsolved } from '../run-state.ts';
+import { hasGoals, taskFor } from '../tasks.ts';
+import { commandsEqualTo } from '../texts/same-command.ts';
+import { isSlowly } from '../texts/slowly.ts';
+import { falsePremise, isSolvedByWaiting, premisesSendRequests, settlePremises } from './check-premises.ts';
+import type { Difference, Standing } from './standing.ts';
+
+/** A premise that sends requests costs a copy of the cluster, and so does a look at whether a false one comes true. */
+const CHEAP_CHECK_EVERY_US = SECOND;
+const COSTLY_CHECK_EVERY_US = 10 * SECOND;
+/** A command that takes longer is a wait, which may end a premise as a change does. */
+const LONGEST_LOOK_US = 5 * SECOND;
+
+/** The learner's stay at one step. */
+interface Visit {
+  readonly index: number;
+  /** The number of the world's inputs when it began, and the number of those that have been examined. */
+  readonly arrivedAt: number;
+  inputs: number;
+  /** Whether its task was open at the last look. */
+  wasOpen: boolean;
+  /** The step's commands that have not run. */
+  due: readonly string[];
+  /** The premise is false, but will come true by itself. */
+  isSettling: boolean;
+  nextCheckUs: number;
+  /** The number of the world's inputs before the learner began the step's work. */
+  begunAt?: number | undefined;
+}
+
+interface RunningCommand {
+  readonly visit: Visit;
+  /** The step's commands that mean the same. */
+  readonly equal: readonly string[];
+  readonly beganUs: number;
+  /** The number of the world's inputs before it. */
+  readonly inputs: number;
+}
+
+export class PremiseWatch {
+  readonly #run: LessonPlay;
+  readonly #takeRewind: ReturnType<typeof watchRewinds>;
+  #visit: Visit;
+  #command: RunningCommand | undefined;
+
+  constructor(run: LessonPlay) {
+    this.#run = run;
+    this.#takeRewind = watchRewinds(run.prepared.world);
+    this.#visit = this.#arrive();
+  }
+
+  /** Whether the clock should stand, because the learner reads a step about a timer. Reading an earlier step again keeps it standing. */
+  get holdsClock(): boolean {
+    const { lesson, state } = this.#run;
+    const { index, isSettling } = this.#currentVisit();
+    const step = lesson.steps[this.#isOpen(index) ? index : state.farthest];
+    if (!step?.holdClock || isSettling) return false;
+    const { difference, isBegun } = state.standings?.[step.id] ?? {};
+    if (difference) return false;
+    const open = unsolved(step.goals, state);
+    // A repair needs time to take effect, and goals need time to count.
+    return open.length === 0 || (!isBegun && open.some((goal) => state.goals[goal]?.since === undefined));
+  }
+
+  beginCommand(line: string): void {
+    const { lesson, prepared } = this.#run;
+    const { inputCount, kernel, now } = prepared.world;
+    const visit = this.#currentVisit();
+    const equal = commandsEqualTo(line, textCommandsAt(lesson, visit.index, 'en'), kernel.state);
+    this.#command = { visit, equal, beganUs: now, inputs: inputCount };
+  }
+
+  /** One of the step's own commands begins its work if it changes something, or waits, or is the last. */
+  endCommand(): void {
+    const { beganUs = 0, equal = [], inputs = 0, visit } = this.#command ?? {};
+    this.#command = undefined;
+    if (equal.length === 0 || visit !== this.#currentVisit() || this.#standing().difference) return;
+    visit.due = visit.due.filter((command) => !equal.includes(command));
+    const hasActed = this.#hasChangeSince(inputs) || this.#run.prepared.world.now - beganUs > LONGEST_LOOK_US;
+    if (hasActed || (visit.due.length === 0 && !this.#isOpen(visit.index))) this.#begin(inputs);
+  }
+
+  /** Call after each check of the goals. */
+  async check(): Promise<void> {
+    const visit = this.#currentVisit();
+    const { lesson, prepared, state } = this.#run;
+    const { difference, isBegun } = this.#standing();
+    // An earlier step is only read again, unless the learner has left something open there.
+    const isDone = visit.index < state.farthest && !difference && !this.#isOpen(visit.index);
+    if (isBegun || isDone) return;
+    const [inputs, hasChanged] = [visit.inputs, this.#hasChangeSince(visit.inputs)];
+    visit.inputs = prepared.world.inputCount;
+    if (hasChanged) visit.nextCheckUs = 0;
+    if (hasGoals(lesson.steps[visit.index]!) && !this.#followTask(inputs, hasChanged)) return;
+    if (!this.#command && prepared.world.now >= visit.nextCheckUs) await this.#checkPremises(visit);
+  }
+
+  /** @returns true if the task still waits for the learner, so that its premise matters */
+  #followTask(inputs: number, hasChanged: boolean): boolean {
+    const [visit, { lesson }, { difference }] = [this.#visit, this.#run, this.#standing()];
+    const [wasOpen, isOpen] = [visit.wasOpen, this.#isOpen(visit.index)];
+    visit.wasOpen = isOpen;
+    if (difference?.kind === 'ahead' && isOpen) this.#note({});
+    else if (hasChanged && !difference) this.#begin(inputs);
+    else if (wasOpen && !isOpen) {
+      // The only task of a lesson may be solved at any step.
+      const isAhead = taskFor(lesson, visit.index).needsEarlierSteps && !isSolvedByWaiting(lesson, visit.index);
+      if (isAhead && !this.#hasChangeSince(visit.arrivedAt))
+        this.#note({ difference: difference ?? { kind: 'ahead' } });
+      else this.#begin(inputs);
+    }
+    return isOpen && !this.#standing().isBegun;
+  }
+
+  async #checkPremises(visit: Visit): Promise<void> {
+    const { lesson, prepared } = this.#run;
+    const { world } = prepared;
+    const isFalse = (await falsePremise(world, lesson, visit.index)) !== undefined;
+    const name = isFalse ? await settlePremises(world.fork(), lesson, visit.index) : undefined;
+    const isOutdated = visit !== this.#currentVisit() || this.#command || this.#hasChangeSince(visit.inputs);
+    if (isOutdated || this.#standing().isBegun) return;
+    const isCostly = name !== undefined || premisesSendRequests(lesson, visit.index);
+    visit.isSettling = isFalse && name === undefined;
+    visit.nextCheckUs = world.now + (isCostly && !visit.isSettling ? COSTLY_CHECK_EVERY_US : CHEAP_CHECK_EVERY_US);
+    const difference: Difference | undefined = name === undefined ? undefined : { kind: 'premise', name };
+    this.#note({ difference });
+  }
+
+  #currentVisit(): Visit {
+    const rewind = this.#takeRewind();
+    const { begunAt, index } = this.#visit;
+    if (rewind && begunAt !== undefined && rewind.inputs <= begunAt) this.#note({});
+    if (rewind || index !== this.#run.state.stepIndex) {
+      const isStillBegun = index === this.#run.state.stepIndex && this.#standing().isBegun;
+      this.#visit = { ...this.#arrive(), ...(isStillBegun && { begunAt }) };
+    }
+    return this.#visit;
+  }
+
+  #arrive(): Visit {
+    const { lesson, prepared, state } = this.#run;
+    const [index, inputs] = [state.stepIndex, prepared.world.inputCount];
+    const due = textCommandsAt(lesson, index, 'en').filter((line) => !isSlowly(line));
+    return { index, arrivedAt: inputs, inputs, wasOpen: this.#isOpen(index), due, isSettling: false, nextCheckUs: 0 };
+  }
+
+  #begin(inputs: number): void {
+    this.#visit.begunAt ??= inputs;
+    this.#visit.isSettling = false;
+    this.#note({ ...this.#standing(), isBegun: true });
+  }
+
+  #hasChangeSince(inputs: number): boolean {
+    return this.#run.prepared.world.inputsSince(inputs).some(({ input }) => isChange(input) && !isCacheWrite(input));
+  }
+
+  #isOpen(index: number): boolean {
+    const { lesson, state } = this.#run;
+    return unsolved(lesson.steps[index]?.goals ?? [], state).length > 0;
+  }
+
+  #standing(): Standing {
+    return this.#run.state.standings?.[this.#stepId()] ?? {};
+  }
+
+  #note(standing: Standing): void {
+    this.#run.noteStanding(this.#stepId(), standing);
+  }
+
+  #stepId(): string {
+    return this.#run.lesson.steps[this.#visit.index]?.id ?? '';
+  }
+}
+
+/** @returns how the cluster differs from what the open step expects, until the learner has done the step's work anyway */
+export function differenceOf({ lesson, state }: LessonPlay): Difference | undefined {
+  const { difference, isBegun } = state.standings?.[lesson.steps[state.stepIndex]?.id ?? ''] ?? {};
+  return isBegun ? undefined : difference;
+}

@@ -1,0 +1,16 @@
+/** How the learner's cluster stood towards what each step expects. It is part of a run's state. */
+
+export type Difference =
+  | { readonly kind: 'premise'; readonly name: string }
+  /** The step's task was solved before the learner had acted in the step. */
+  | { readonly kind: 'ahead' };
+
+export interface Standing {
+  /** It stays after the learner has gone on, because a bet that was decided in another cluster gets no mark. */
+  readonly difference?: Difference | undefined;
+  /** The learner has begun the step's work, which may make its premise false. */
+  readonly isBegun?: boolean | undefined;
+}
+
+/** By the id of the step. */
+export type Standings = Readonly<Record<string, Standing>>;

@@ -1,0 +1,225 @@
+/** A step says when the learner's cluster is not the one that it expects, and Enter gives that one. */
+import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, expect, test } from 'vitest';
+import type { Language } from '../../../../src/ui/tutor/text/language.ts';
+import { type OpenTutor, openTutor } from '../open-tutor.ts';
+
+const YAML = `
+id: detours
+track: tests
+level: 1
+minutes: 5
+mode: learn
+world: { cluster: single, settle: 1s, files: [plan.txt] }
+picture: [none]
+premises:
+  two: { podsReady: { selector: app=web, count: 2 }, not: [{ exists: configmap/done }] }
+  one: { object: { target: deployment/web, path: spec.replicas, equals: "1" } }
+steps:
+  - { id: make }
+  - { id: bet, premise: two, ask: { options: [one, two], answer: one, observeAt: scale, shownBy: [scaled] } }
+  - { id: scale, premise: two }
+  - { id: timer, premise: one, holdClock: true }
+  - { id: mark, holdClock: true, goals: [done], solution: ["kubectl create configmap done"] }
+  - { id: again, premise: done, goals: [more], solution: ["kubectl create configmap more"] }
+  - { id: debrief }
+goals:
+  done: { exists: configmap/done, stableFor: 1s }
+  more: { exists: configmap/more, stableFor: 1s }
+`;
+const CREATE = 'kubectl create deployment web --image=nginx:1.29 --replicas=2';
+const SCALE = 'kubectl scale deployment web --replicas=1';
+const command = (line: string) => `\`\`\`sh\n$ ${line}\n\`\`\``;
+const TEXT = `# Detours
+A lesson to leave.
+## make
+Make two pods.
+${command(CREATE)}
+## bet
+How many pods stay?
+
+- **one**: a single pod
+- **two**: both pods
+## scale
+Scale down.
+${command(SCALE)}
+## timer
+A timer runs.
+## mark
+Create the ConfigMap done.
+## again
+Create the ConfigMap more.
+## debrief
+That was all.
+## goal done
+The ConfigMap done exists.
+## goal more
+The ConfigMap more exists.
+## premise two
+Two pods run.
+## premise one
+One pod is wanted.
+`;
+
+const pack = mkdtempSync(join(tmpdir(), 'k8sd-premises-'));
+mkdirSync(join(pack, 'detours'));
+for (const [name, text] of Object.entries({ 'lesson.yaml': YAML, 'en.md': TEXT, 'plan.txt': 'given\n' }))
+  writeFileSync(join(pack, 'detours', name), text);
+
+const opened: OpenTutor[] = [];
+afterEach(() => {
+  for (const each of opened.splice(0)) each.close();
+});
+
+async function open(language: Language = 'en', environment = {}): Promise<OpenTutor> {
+  const screen = await openTutor(5, language, { lessonId: 'detours' }, environment, {}, [pack]);
+  opened.push(screen);
+  await screen.sees('Detours');
+  await screen.settled();
+  return screen;
+}
+
+/** Lets the tutor check the cluster a few times. */
+const aWhile = () => new Promise((resolve) => setTimeout(resolve, 1_500));
+const stepOf = ({ tutor }: OpenTutor) => tutor.model().step;
+const DIFFERS = 'Your cluster took another course. This step assumes: Two pods run.';
+
+async function followTo(screen: OpenTutor, step: 'bet' | 'mark' | 'scale' | 'timer'): Promise<void> {
+  await screen.run(CREATE);
+  await screen.run('next');
+  if (step === 'bet') return;
+  await screen.run('1');
+  await screen.run('next');
+  if (step === 'scale') return;
+  await screen.run(SCALE);
+  await screen.sees(/[✓✗] /);
+  await screen.run('next');
+  if (step === 'mark') await screen.run('next');
+}
+
+test('a quick reader who follows the steps is never told that the cluster differs', async () => {
+  const screen = await open();
+  await followTo(screen, 'scale');
+  await aWhile();
+  expect(stepOf(screen)).toBe('command');
+  await screen.run(SCALE);
+  await screen.sees(/[✓✗] /);
+  await aWhile();
+  expect(stepOf(screen)).toBe('read');
+  await screen.run('back');
+  await aWhile();
+  expect(screen.screen()).not.toContain('another course');
+});
+
+test('Enter gives the expected cluster with the files of the learner, and undo gives theirs back', async () => {
+  const screen = await open();
+  await followTo(screen, 'bet');
+  await screen.run('echo mine > notes.txt; echo edited > plan.txt; kubectl create configmap own');
+  await screen.run('kubectl delete deployment web');
+  await screen.sees(DIFFERS);
+  await screen.run('kubectl get configmap own');
+  expect(screen.screen()).toMatch(/own +0/);
+  await screen.run('');
+  expect(screen.screen()).toContain('with your files');
+  expect(stepOf(screen)).toBe('question');
+  await screen.run('cat notes.txt plan.txt | xargs; kubectl get deployments,configmaps -o name | xargs');
+  expect(screen.screen()).toMatch(/mine edited\s+deployment.apps\/web configmap\/kube-root-ca.crt *\n/);
+  await screen.run('undo');
+  await screen.sees(DIFFERS);
+  await screen.run('undo');
+  await screen.sees('Type 1–2');
+  await screen.run('kubectl get deployments,configmaps -o name | xargs');
+  expect(screen.screen()).toContain('deployment.apps/web configmap/kube-root-ca.crt configmap/own');
+});
+
+test('a bet whose experiment ran in another cluster gets no mark', async () => {
+  const screen = await open();
+  await followTo(screen, 'scale');
+  await screen.run('kubectl create configmap done');
+  await screen.sees(DIFFERS);
+  await screen.run(SCALE);
+  await screen.run('next');
+  await screen.sees('Your bet gets no mark, because your cluster took another course');
+  expect(screen.screen()).toContain('How many pods stay?');
+  expect(screen.screen()).not.toMatch(/[✓✗]/);
+});
+
+test('a bet gets its mark in the expected cluster, also after a detour', async () => {
+  const screen = await open();
+  await followTo(screen, 'scale');
+  await screen.run('kubectl create configmap done');
+  await screen.sees(DIFFERS);
+  await screen.run(SCALE);
+  await screen.run('');
+  expect(screen.screen()).toContain(`▸ ${SCALE}`);
+  await screen.run(SCALE);
+  await screen.sees(/[✓✗] (As y|Y)ou expected/);
+});
+
+test('a bet whose experiment was skipped gets no mark', async () => {
+  const screen = await open();
+  await followTo(screen, 'scale');
+  await screen.run('next');
+  await screen.sees('Your bet gets no mark, because its experiment did not run');
+  await screen.sees('This step assumes: One pod is wanted.');
+  expect(screen.screen()).not.toMatch(/[✓✗]/);
+});
+
+test('a task that is met before the learner has acted is offered again', async () => {
+  const screen = await open();
+  await followTo(screen, 'timer');
+  await screen.run('kubectl create configmap done');
+  await screen.run('next');
+  await screen.sees('Your cluster is ahead of the lesson');
+  expect(screen.screen()).not.toContain('Goal met');
+  await screen.run('');
+  await aWhile();
+  expect(stepOf(screen)).toBe('task');
+  await screen.run('kubectl create configmap done');
+  await screen.sees('✓ Goal met');
+});
+
+test('the script solves a skipped task, which counts as help', async () => {
+  const screen = await open();
+  await followTo(screen, 'mark');
+  await screen.run('next');
+  await screen.run('next');
+  await screen.sees('This step assumes: The ConfigMap done');
+  await screen.run('');
+  await screen.run('kubectl create configmap more');
+  await screen.sees('✓ ');
+  expect(screen.tutor.run).toMatchObject({ attempt: { outcome: 'solution' } });
+});
+
+test('the clock stands while a step about a timer is read, and runs for a command and after a repair', async () => {
+  const screen = await open();
+  const now = () => screen.tutor.cluster.clock().atUs;
+  await followTo(screen, 'timer');
+  await screen.sees('■ clock stopped');
+  const before = now();
+  await aWhile();
+  expect(now()).toBe(before);
+  await screen.run('sleep 30');
+  await screen.run('next');
+  await aWhile();
+  expect(Math.round((now() - before) / 1_000_000)).toBe(30);
+  await screen.run('kubectl create configmap done');
+  await screen.sees('✓ Goal met');
+  await screen.run('');
+  expect(screen.tutor.cluster.clock().isPaused).toBe(false);
+});
+
+test('a lesson that is opened again remembers that the work of its step has begun', async () => {
+  const environment = { XDG_STATE_HOME: mkdtempSync(join(tmpdir(), 'k8sd-premises-')) };
+  const first = await open('en', environment);
+  await followTo(first, 'scale');
+  await first.run(SCALE);
+  first.tutor.options.lessons.keep();
+  first.close();
+  const second = await open('es', environment);
+  await aWhile();
+  expect(second.screen()).toContain('Scale down.');
+  expect(second.screen()).not.toContain('otro camino');
+});
