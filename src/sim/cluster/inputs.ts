@@ -46,6 +46,7 @@ export type Input =
       readonly connection?: 'new' | 'kept' | undefined;
       /** By default a free one. To conntrack, requests from one port are one connection. */
       readonly sourcePort?: number | undefined;
+      readonly keepsOpen?: boolean | undefined;
     }
   /** More data for an open request, such as keystrokes for `exec`. */
   | { readonly type: 'feed'; readonly call: CallId; readonly item: unknown }
@@ -212,7 +213,8 @@ export function applyInput(kernel: Kernel, spec: ClusterSpec, input: Input): Inp
       if (!isKept) from.flows.delete(address);
       const isCounted = input.connection !== undefined && !isKept;
       const source = isCounted ? { sourcePort: input.sourcePort ?? freshPort(networkOf(kernel.state, from.host)) } : {};
-      return { ok: true, call: kernel.calls.request(from, address, body, { ...options, ...source }) };
+      const kept = input.keepsOpen ? { keepsOpen: true } : {};
+      return { ok: true, call: kernel.calls.request(from, address, body, { ...options, ...source, ...kept }) };
     }
     case 'feed': {
       const call = kernel.state.calls.get(input.call);

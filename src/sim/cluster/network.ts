@@ -21,7 +21,7 @@ import type { RouteOutcome } from '../linux/network/network.ts';
 import { CLOUD_IP, clustersOf, hostsOf, LAPTOP_IP } from './spec/hosts.ts';
 import type { ClusterSpec } from './spec/spec.ts';
 
-export { examineSocket, routeConnection } from '../linux/network/connection-routing.ts';
+export { examineSocket, keepSocketOpen, routeConnection } from '../linux/network/connection-routing.ts';
 
 /** Makes a connection, with its conntrack entries, and traces it hop by hop. `lookingView` is for those who only look. */
 export function tracePacket(

@@ -32,7 +32,7 @@ import {
 } from './input-log.ts';
 import { applyInput, type Input, type InputResult, type LoggedInput, type TypedCommand } from './inputs.ts';
 import { isAfter, type Keyframe, thinKeyframes } from './keyframes.ts';
-import { examineSocket, routeConnection, wireNetwork } from './network.ts';
+import { examineSocket, keepSocketOpen, routeConnection, wireNetwork } from './network.ts';
 import { revisionOf } from './observe/etcd.ts';
 import { isWorthKeeping } from './observe/trace.ts';
 import { changeMachine, installFiles, powerOn, startKubeadm } from './power.ts';
@@ -319,6 +319,7 @@ function createWorldFrom(
     crashed: ({ id }, error) => crashed(id, error),
     route: routeConnection,
     examine: examineSocket,
+    keepOpen: keepSocketOpen,
     isRecorded: ({ program }) => isUserOrApplication(program),
     handshake,
     published: registryIn(spec),

@@ -285,6 +285,7 @@ export function createCalls(kernel: Kernel): Calls {
     }
     call.server = server;
     call.sockets = dialed.sockets;
+    if (options.keepsOpen) for (const socket of dialed.sockets ?? []) kernel.hooks.keepOpen?.(kernel, socket);
     server.hasCalls = true;
     if (dialed.via !== undefined) {
       call.via = dialed.via;

@@ -49,6 +49,8 @@ export interface RequestOptions extends Timeouts {
   readonly protocol?: Protocol | undefined;
   /** Of a datagram; default: a new one. Conntrack sends datagrams from the same port the same way. */
   readonly sourcePort?: number | undefined;
+  /** The caller does not close the connection after the reply, and will send more from `sourcePort`. */
+  readonly keepsOpen?: boolean | undefined;
   /** If the address is a loopback address on which no process listens, the user's own machine may answer (`outside-calls.ts`). */
   readonly mayLeave?: boolean | undefined;
   /** The address is that of a pod on this host, and the connection is made inside the pod, to its loopback, as after `setns`. */

@@ -105,6 +105,8 @@ export interface KernelHooks {
   ): RouteResult;
   /** Sends a packet of an open connection, and its acknowledgement. */
   examine?(kernel: Kernel, socket: Socket): Passage;
+  /** Notes that the caller keeps this connection open between its requests. */
+  keepOpen?(kernel: Kernel, socket: Socket): void;
   /** Whether the ways of its own requests are recorded. Default: of no process. */
   isRecorded?(process: Process): boolean;
   /** Checks a TLS handshake; an error text as the client would print it, or undefined. Wall clocks in epoch ms. */

@@ -81,6 +81,42 @@ describe('one call is one connection', () => {
   });
 });
 
+describe('a connection that stays open', () => {
+  const established = (host: string, ip: string) =>
+    count(`ssh ${host} conntrack -L -d ${ip} --state ESTABLISHED 2> /dev/null | wc -l`);
+  const send = (request: string) => String.raw`for i in $(seq 12); do printf "${request}\r\n\r\n"; sleep 1; done`;
+  const answersTo = (request: string) =>
+    say(shell, `kubectl exec client -- bash -c '${send(request)} | nc ${WEB} 80' | grep -c '^HTTP/1.1 200'`);
+
+  it.each(['ssh node-1', 'kubectl exec client -- bash -c'])(
+    'sends all requests to one pod, and is ESTABLISHED meanwhile: %s',
+    async (enter) => {
+      const path = `/?${enter.length}`;
+      await say(shell, 'ssh node-1 conntrack -F');
+      await say(shell, `${enter} '${send(`GET ${path} HTTP/1.1`)} | nc ${WEB} 80' > /dev/null & sleep 5`);
+      expect(await established('node-1', WEB)).toBe(1);
+      await say(shell, 'wait; sleep 91');
+      expect(await established('node-1', WEB)).toBe(0);
+      const byPod = `kubectl logs -l app=web --prefix --tail=-1 | grep -F '${path} ' | cut -d' ' -f1 | uniq -c`;
+      expect(await say(shell, byPod)).toMatch(/^ *12 \S+\s*$/);
+    },
+  );
+
+  it.each(['GET / HTTP/1.0', String.raw`GET / HTTP/1.1\r\nConnection: close`])('ends after %s', async (request) => {
+    expect(Number(await answersTo(request))).toBe(1);
+    expect(await established('node-1', WEB)).toBe(0);
+  });
+
+  it('is listed for a watch', async () => {
+    const watch = 'kubectl --server https://10.96.0.1 get pods --watch';
+    const before = await established('cp-1', '10.96.0.1');
+    await say(shell, `ssh cp-1 timeout 200 ${watch} > /dev/null & sleep 180`);
+    expect(await established('cp-1', '10.96.0.1')).toBe(before + 1);
+    await say(shell, 'wait');
+    expect(await established('cp-1', '10.96.0.1')).toBe(before);
+  });
+});
+
 describe('looking changes nothing', () => {
   const snapshot = () => {
     const { state } = world.kernel;

@@ -15,7 +15,7 @@ import { handshake } from '../../lib/certificates/certificate.ts';
 import { SECOND } from '../../lib/units.ts';
 import { UPLINK } from '../../linux/network/host.ts';
 import { EDITED_OBJECTS } from '../faults/edit-object.ts';
-import { examineSocket, routeConnection } from '../network.ts';
+import { examineSocket, keepSocketOpen, routeConnection } from '../network.ts';
 import { changeMachine, startKubeadm } from '../power.ts';
 import { programs } from '../programs.ts';
 import { allHostsOf } from '../spec/hosts.ts';
@@ -64,6 +64,7 @@ export function openSavedState(spec: ClusterSpec, seed: number, saved: SavedStat
   const kernel: Kernel = createKernel(state, programs, {
     route: routeConnection,
     examine: examineSocket,
+    keepOpen: keepSocketOpen,
     handshake,
     published: registryIn(spec),
     changeMachine: (on, host, change) => changeMachine(on, spec, host, change),

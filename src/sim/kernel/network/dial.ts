@@ -13,7 +13,7 @@ import { isCut, isNodePort, losesPing, streamDelay } from './network.ts';
 /** The target does not answer ARP: connect fails after three tries. */
 const NO_ROUTE_US = 3 * SECOND;
 /** http.Transport's IdleConnTimeout. */
-const IDLE_CONNECTION_US = 90_000 * MILLISECOND;
+export const IDLE_CONNECTION_US = 90_000 * MILLISECOND;
 
 type Found = Flow & { readonly error?: undefined };
 export type Target = Omit<Found, 'until' | 'revision'>;

@@ -2,7 +2,7 @@
 
 import type { Io } from '../../kernel/io.ts';
 import type { GivenFlags } from '../../lib/flags/read-flags.ts';
-import { type Connection, type Conntrack, connections, forget } from './conntrack.ts';
+import { type Connection, type Conntrack, connections, forget, listed } from './conntrack.ts';
 import { CONNTRACK_FLAGS, type CommandResult, notSimulated, toolFlags } from './tool-flags.ts';
 
 const VERSION = 'v1.4.7 (conntrack-tools)';
@@ -16,14 +16,15 @@ export function conntrackCommand(conntrack: Conntrack, args: readonly string[], 
   if (/^(expect|dying|unconfirmed)$/.test(table)) return notSimulated(`conntrack's table ${table}`);
   if (table !== 'conntrack') return failure(`unknown type \`${table}'`);
   const action = ['-L', '-D', '-F', '-C', '-S'].find(flags.has);
-  // This brings the entries of idle connections back into the table, so that they can be deleted too.
-  if (action === '-D' || action === '-F') io.networkChanged();
+  // This brings the entries of idle connections back into the table, so that they can be listed and deleted too.
+  if (action !== undefined && action !== '-S') io.networkChanged();
   const living = connections(conntrack).filter((connection) => connection.expiresUs > nowUs);
-  const chosen = living.filter((connection) => isChosen(connection, flags));
+  const chosen = living.filter((connection) => isChosen(listed(conntrack, connection, nowUs), flags));
+  const lines = chosen.map((each) => `${printConnection(listed(conntrack, each, nowUs), nowUs)}\n`).join('');
   switch (action) {
     case '-L':
       return {
-        stdout: chosen.map((connection) => `${printConnection(connection, nowUs)}\n`).join(''),
+        stdout: lines,
         stderr: `conntrack ${VERSION}: ${chosen.length} flow entries have been shown.\n`,
         exitCode: 0,
       };
@@ -32,7 +33,7 @@ export function conntrackCommand(conntrack: Conntrack, args: readonly string[], 
       if (chosen.length === 0)
         return { stdout: '', stderr: `conntrack ${VERSION}: 0 flow entries have been deleted.\n`, exitCode: 1 };
       return {
-        stdout: chosen.map((connection) => `${printConnection(connection, nowUs)}\n`).join(''),
+        stdout: lines,
         stderr: `conntrack ${VERSION}: ${chosen.length} flow entries have been deleted.\n`,
         exitCode: 0,
       };

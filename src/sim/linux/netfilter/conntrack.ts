@@ -22,6 +22,8 @@ export interface Connection {
   expiresUs: number;
   dnat: boolean;
   snat: boolean;
+  /** Each request is routed as if its connection then closed. This overrides that for one that stays open after the packet at `seenUs`. */
+  open?: { readonly seenUs: number; readonly untilUs: number };
   /** Deleted with the `conntrack` command. */
   isDeleted?: true;
 }
@@ -171,6 +173,14 @@ export function closeConnection(connection: Connection, byReset: boolean, nowUs:
   if (connection.tcpState === undefined) return;
   connection.tcpState = byReset ? 'CLOSE' : 'TIME_WAIT';
   connection.expiresUs = nowUs + (byReset ? CLOSE_SECONDS : TIME_WAIT_SECONDS) * SECOND_US;
+}
+
+/** The entry as `conntrack` lists it. */
+export function listed(conntrack: Conntrack, connection: Connection, nowUs: number): Connection {
+  const { open } = connection;
+  if (open === undefined || open.untilUs < nowUs) return connection;
+  const expiresUs = open.seenUs + conntrack.tcpEstablishedSeconds * SECOND_US;
+  return { ...connection, tcpState: 'ESTABLISHED', expiresUs };
 }
 
 export function forget(conntrack: Conntrack, connection: Connection): void {

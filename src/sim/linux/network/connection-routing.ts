@@ -4,6 +4,7 @@ import { NETWORK } from '../../k8s/client/netlink.ts';
 import { NETNS_DISK, type NetworkNamespaces, type PodInterface } from '../../k8s/client/pod-interfaces.ts';
 import type { Io, Protocol } from '../../kernel/io.ts';
 import { EXTERNAL, hostOf, type Kernel, linuxData, type RouteResult, wallMs } from '../../kernel/kernel.ts';
+import { IDLE_CONNECTION_US } from '../../kernel/network/dial.ts';
 import { isCut, isNodePort } from '../../kernel/network/network.ts';
 import { nextLot } from '../../kernel/network/samples.ts';
 import { nextFloat } from '../../kernel/random.ts';
@@ -15,7 +16,7 @@ import type { Rule } from '../netfilter/iptables-rule.ts';
 import { onlyProxyFilters } from '../netfilter/nft/ruleset.ts';
 import { freshPort, type HostNetwork, isOwn, newHostNetwork } from './host.ts';
 import { largestMessage, type RouteOptions, type RouteOutcome, route } from './network.ts';
-import { resumeTracking } from './open-connections.ts';
+import { markOpen, resumeTracking } from './open-connections.ts';
 import type { NetView, TrackedEntry } from './packet-path.ts';
 import { recordedPacket } from './recorded-packet.ts';
 import { isDiverted } from './routes.ts';
@@ -121,9 +122,15 @@ export function examineSocket({ state }: Kernel, socket: Socket): Passage {
   const end = simulateConnection(state, from, ip, port, 'tcp', { isOpen: true, touched }, sourcePort, view);
   if (end.outcome !== 'delivered') return end.outcome === 'rejected' && end.isReset ? 'reset' : 'lost';
   socket.tracked = touched;
+  markOpen(socket, state.now, 0);
   // After its conntrack entry was deleted, the packet may reach another pod.
   const isElsewhere = end.host !== to || (end.toPod && listenerKey(state, to, end.ip, end.port, true) !== key);
   return isElsewhere ? 'reset' : 'passes';
+}
+
+/** For `KernelHooks.keepOpen`. The kernel does not learn when the caller closes, so the connection counts as closed once it is idle. */
+export function keepSocketOpen({ state }: Kernel, socket: Socket): void {
+  markOpen(socket, state.now, IDLE_CONNECTION_US);
 }
 
 /** Sends one packet and its reply. Their conntrack entries expire as if the connection closed then. */

@@ -13,13 +13,23 @@ import type { NetView, TrackedEntry } from './packet-path.ts';
 export function resumeTracking(view: NetView, socket: Socket): number {
   socket.sourcePort ??= freshPort(view.host(socket.from.host)!);
   const { sourcePort } = socket;
-  const entries = (socket.tracked as readonly TrackedEntry[] | undefined) ?? untranslatedEntries(socket, sourcePort);
+  const entries = entriesOf(socket) ?? untranslatedEntries(socket, sourcePort);
   socket.tracked = entries;
   for (const { host, connection } of entries) {
     const conntrack = view.host(host)?.conntrack;
     if (conntrack !== undefined) reinstate(conntrack, connection, view.nowUs);
   }
   return sourcePort;
+}
+
+/** Lets `conntrack` list the socket's entries as ESTABLISHED, from now on for `forUs`. */
+export function markOpen(socket: Socket, nowUs: number, forUs: number): void {
+  for (const { connection } of entriesOf(socket) ?? [])
+    connection.open = { seenUs: nowUs, untilUs: Math.max(connection.open?.untilUs ?? 0, nowUs + forUs) };
+}
+
+function entriesOf(socket: Socket): readonly TrackedEntry[] | undefined {
+  return socket.tracked as readonly TrackedEntry[] | undefined;
 }
 
 /** The entries of a connection that was opened without sending a packet. */

@@ -52,6 +52,7 @@ const INPUTS: Readonly<Record<Input['type'], Shape>> = {
     stopsAfter: optional(oneOf('lookup', 'connect')),
     protocol: optional(oneOf('tcp', 'udp')),
     sourcePort: optional(count),
+    keepsOpen: optional(oneOf(true)),
     connection: optional(oneOf('new', 'kept')),
   }),
   feed: fields({ call: count }),

@@ -29,6 +29,8 @@ export interface Fetch {
   readonly opensFor?: 'nc' | 'telnet';
   /** Requests with the same one are one connection to conntrack. For a ping, it is the id. */
   readonly sourcePort?: number | undefined;
+  /** nc: more input may follow on this connection. */
+  readonly keepsOpen?: boolean | undefined;
   /** For the connection, and again for the answer; 0 for none. */
   readonly timeoutMs: number;
   /** For a tool that has several timeouts; they replace `timeoutMs`. */
@@ -230,7 +232,7 @@ function handleDnsAnswer(fetch: Fetch, io: Host, answer: DnsAnswer): void {
 }
 
 function send(fetch: Fetch, io: Host, [ip = '', ...others]: readonly string[], name: string): void {
-  const { tool, tag, timeoutMs, request, sourcePort } = fetch;
+  const { tool, tag, timeoutMs, request, sourcePort, keepsOpen } = fetch;
   const timeouts = timeoutsOf(fetch, io);
   const address = joinHostPort(ip, fetch.port);
   const tls = fetch.secure ? { ...fetch.tls, serverName: fetch.host, isStrict: isWeb(fetch) } : undefined;
@@ -248,7 +250,13 @@ function send(fetch: Fetch, io: Host, [ip = '', ...others]: readonly string[], n
   else if (io.web !== undefined && isWeb(fetch) && 'method' in request)
     fetch.call = io.web.send(ip, fetch.port, request, { tag, tls, timeouts });
   else
-    fetch.call = io.request(address, request, { tag, sourcePort, ...withAnswerLimit(timeouts), ...(tls && { tls }) });
+    fetch.call = io.request(address, request, {
+      tag,
+      sourcePort,
+      ...(keepsOpen && { keepsOpen }),
+      ...withAnswerLimit(timeouts),
+      ...(tls && { tls }),
+    });
 }
 
 function outcomeOfEvent(fetch: Fetch, io: Host, event: Exclude<FetchEvent, { type: 'STREAM' }>): FetchOutcome {

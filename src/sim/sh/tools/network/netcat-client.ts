@@ -229,9 +229,9 @@ function converse(run: ShellRun, conversation: Conversation, dialect: Dialect): 
       if (outcome.k === 'connected') conversation.sourcePort = outcome.sourcePort;
     } else {
       if (outcome.k !== 'heard') return 0;
-      write(run, answerText(outcome.reply));
-      // A web server closes the connection after its answer, other servers only if told to.
-      if (!isRawText(outcome.reply) || outcome.reply.closes === true) return 0;
+      const closes = closesAfter(fetch, outcome.reply);
+      write(run, answerText(outcome.reply, closes));
+      if (closes) return 0;
     }
   }
   for (let text = conversation.hasEnded ? undefined : read(run); text !== null; text = read(run)) {
@@ -243,8 +243,25 @@ function converse(run: ShellRun, conversation: Conversation, dialect: Dialect): 
   }
   const request = nextRequest(conversation);
   if (request === undefined) return conversation.hasEnded ? 0 : INPUT;
-  conversation.fetch = beginFetch(run, 'nc', conversation, { timeoutMs, request, sourcePort: conversation.sourcePort });
+  const { sourcePort, hasEnded, input } = conversation;
+  const keepsOpen = (!hasEnded || input !== '') && (isRawText(request) || asksToKeepAlive(request));
+  conversation.fetch = beginFetch(run, 'nc', conversation, { timeoutMs, request, sourcePort, keepsOpen });
   return { k: 'fetch', fetch: conversation.fetch };
+}
+
+/** @source RFC 9112, section 9.3 */
+function asksToKeepAlive({ written = '', headers }: AppRequest): boolean {
+  return /^\S+ \S+ HTTP\/1\.1/.test(written) && !saysClose(headers);
+}
+
+function saysClose(headers: AppRequest['headers'] = {}): boolean {
+  return Object.entries(headers).some(([name, value]) => /^connection: *close$/i.test(`${name}:${value}`));
+}
+
+/** A web server keeps the connection if the client does, unless it says otherwise. Other servers close it only if told to. */
+function closesAfter({ keepsOpen }: Fetch, reply: AppResponse | RawText): boolean {
+  if (isRawText(reply)) return reply.closes === true;
+  return keepsOpen !== true || reply.written !== undefined || saysClose(reply.headers);
 }
 
 /** HTTP requests are sent once they are complete; any other input is sent at once as raw text. */
@@ -278,10 +295,11 @@ function nextRequest(conversation: Conversation): AppRequest | RawText | undefin
 }
 
 /** The answer as it is sent over the network. */
-function answerText(answer: AppResponse | RawText): string {
+function answerText(answer: AppResponse | RawText, closes: boolean): string {
   if (isRawText(answer)) return answer.text;
   if (answer.written !== undefined) return answer.written;
   const body = typeof answer.body === 'string' ? answer.body : JSON.stringify(answer.body ?? '');
-  const headers = Object.entries({ ...answer.headers, 'Content-Length': String(body.length), Connection: 'close' });
+  const connection = closes ? 'close' : 'keep-alive';
+  const headers = Object.entries({ ...answer.headers, 'Content-Length': String(body.length), Connection: connection });
   return `HTTP/1.1 ${answer.status} ${statusText(answer.status)}\r\n${headers.map(([name, value]) => `${name}: ${value}\r\n`).join('')}\r\n${body}`;
 }
