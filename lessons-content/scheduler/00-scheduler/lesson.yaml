@@ -5,7 +5,7 @@ minutes: 10
 prerequisites: [first-look]
 concepts: [scheduler, filters, scores, binding, requests, allocatable, preemption, PriorityClass]
 skills: [pending-pods]
-teaches: { commands: [kubectl events], terms: [scheduler, taint] }
+teaches: { commands: [kubectl events, kubectl top, kubectl uncordon], terms: [scheduler, taint] }
 needs: { commands: [kubectl scale, kubectl describe, kubectl apply, kubectl set, kubectl delete, kubectl get, kubectl -l, kubectl -o], terms: [Deployment, event, kubectl, kubelet, node, pod, replica, request, image, container] }
 certs: [CKA/pod-placement, KCNA/scheduling]
 mode: learn
@@ -25,38 +25,45 @@ sources:
   - "kubernetes, pkg/scheduler/framework/plugins/queuesort/priority_sort.go: Less"
   - "kubernetes, pkg/scheduler/framework/plugins/imagelocality/image_locality.go: Score"
 world:
-  cluster: small
-  # The neighbours give each worker another score. Every worker has the website's image, so the image decides nothing.
-  manifests: [neighbours.yaml, visitor.yaml, batch.yaml, report.yaml, web.yaml]
+  cluster: |
+    capacity: { worker: { cpu: "6" } }
+    addons: { metricsServer: true }
+  # The neighbours give the workers different scores. With metrics-server, they request 1.5 CPUs.
+  # Every worker has the website's image, so the image decides nothing.
+  manifests: [neighbours.yaml, visitor.yaml, batch.yaml, web.yaml]
   files: [batch.yaml, urgent.yaml]
   breaks:
-    # The picture shows the latest decision, which is this one at the start and before the last task.
-    - { at: 0s, run: "kubectl scale deployment report --replicas=1" }
+    - { at: 0s, run: "kubectl drain node-3 --ignore-daemonsets --delete-emptydir-data" }
 picture: [close-up/scheduler]
 requests: visitor
 steps:
   - { id: place, slowly: true, goals: [placed], shortCuts: { impostor: remark }, solution: ["kubectl scale deployment batch --replicas=1"] }
-  - { id: how-many, ask: { options: [idle, sum, four], answer: four, observeAt: fill } }
-  - { id: fill, slowly: true, goals: [filled], solution: ["kubectl scale deployment batch --replicas=5"] }
-  - { id: priority, ask: { options: [first, squeezes, evicts], answer: evicts, observeAt: preempt } }
-  - { id: preempt, slowly: true, goals: [urgent], shortCuts: { impostor: right }, solution: ["kubectl apply -f urgent.yaml"] }
+  - { id: how-many, premise: [works, two-workers, sized, few], ask: { options: [idle, sum, four], answer: four, observeAt: fill } }
+  - { id: fill, premise: [works, two-workers, sized], slowly: true, goals: [filled], solution: ["kubectl scale deployment batch --replicas=5"] }
+  - { id: priority, premise: [works, two-workers, full, calm], ask: { options: [first, squeezes, evicts], answer: evicts, observeAt: preempt } }
+  - { id: preempt, premise: [works, two-workers, full], slowly: true, goals: [urgent], shortCuts: { impostor: right }, solution: ["kubectl apply -f urgent.yaml"] }
   - id: fit
+    premise: [works, two-workers, urgent, displaced]
     picture: [close-up/scheduler, deployment/batch]
     slowly: true
     goals: [fitted]
-    solution: ["kubectl set resources deployment batch --requests=cpu=500m"]
-    decoys: [["kubectl rollout restart deployment batch"], ["kubectl delete pod urgent shop blog"]]
-  - { id: clear, picture: [close-up/scheduler], goals: [cleared], solution: ["kubectl delete pod urgent", "kubectl apply -f batch.yaml"] }
+    solution: ["kubectl set resources deployment batch --requests=cpu=1"]
+    decoys: [["kubectl rollout restart deployment batch"], ["kubectl delete pod urgent shop blog"], ["kubectl uncordon node-3"]]
+  - id: once
+    premise: [works, two-workers, running]
+    picture: [deployment/batch, nodes]
+    ask: { options: [evens, busy, none], answer: none, observeAt: empty, shownBy: ["No resources found in default namespace"] }
+  - { id: empty, premise: [works, two-workers, running] }
   - id: steer
+    premise: [works, back]
+    picture: [close-up/scheduler, deployment/batch]
     slowly: true
     goals: [steered]
-    solution: ["kubectl scale deployment batch --replicas=2", "kubectl delete pod -l app=report"]
+    solution: ["kubectl rollout restart deployment batch"]
     decoys:
-      - ["kubectl delete pod -l app=report"]
-      - ["kubectl scale deployment batch --replicas=2"]
-      - ["kubectl scale deployment report --replicas=3"]
-      - ["kubectl patch deployment report -p 'spec: {template: {spec: {nodeName: node-1}}}'"]
-  - { id: once, ask: { options: [evens, busy, none], answer: none, observeAt: debrief } }
+      - ["kubectl cordon node-1"]
+      - ["kubectl scale deployment batch --replicas=6"]
+      - ["kubectl patch deployment batch -p 'spec: {template: {spec: {nodeName: node-3}}}'"]
   - { id: debrief }
 goals:
   placed: { podsReady: { selector: app=batch, count: 1, of: deployment/batch }, stableFor: 0s }
@@ -64,26 +71,44 @@ goals:
   urgent: { like: { target: pod/urgent, ready: true }, stableFor: 0s }
   fitted:
     podsReady: { selector: app=batch, count: 5, of: deployment/batch }
-    and: [{ like: { target: pod/urgent, ready: true } }]
-    stableFor: 1s
-  cleared:
-    objects: { kind: pods, selector: app=batch, count: 0 }
-    and: [{ objects: { kind: pods, where: { metadata: { name: urgent } }, count: 0 } }]
-    stableFor: 0s
-  steered:
-    objects: { kind: pods, selector: app=report, count: 1 }
     and:
-      - { objects: { kind: pods, selector: app=report, where: { spec: { nodeName: node-1 } }, count: 1 } }
-      - { like: { target: deployment/report, ready: true, has: { spec: { template: { spec: { $not: { $has: node-1 } } } } } } }
+      - { like: { target: pod/urgent, ready: true } }
+      - { objects: { kind: pods, selector: app=batch, where: { spec: { nodeName: { $any: [node-3, cp-1] } } }, count: 0 } }
     stableFor: 1s
+  steered:
+    podsReady: { selector: app=batch, count: 5, nodes: 3, of: deployment/batch }
+    and:
+      - { like: { target: deployment/batch, has: { spec: { replicas: 5, template: { spec: { $not: { $has: node-3 } } } } } } }
+    stableFor: 1s
+premises:
+  works: { nodesReady: 4, and: [{ process: { process: cp-1/kube-scheduler } }, { process: { process: cp-1/kube-controller-manager } }] }
+  two-workers:
+    objects: { kind: nodes, namespace: "", where: { spec: { taints: null } }, names: [node-1, node-2] }
+  sized:
+    like: { target: deployment/batch, has: { spec: { template: { spec: { containers: [{ resources: { requests: { cpu: 2 } } }] } } } } }
+    and: [{ exists: pod/shop }, { exists: pod/blog }]
+    not: [{ exists: pod/urgent }]
+  few: { like: { target: deployment/batch, has: { spec: { replicas: { $any: [1, 2, 3, 4] } } } } }
+  full:
+    like: { target: deployment/batch, has: { spec: { replicas: { $atLeast: 5 }, template: { spec: { containers: [{ resources: { requests: { cpu: 2 } } }] } } } } }
+    not: [{ objects: { kind: pods, selector: app=batch, where: { spec: { nodeName: null } }, count: 0 } }]
+  calm: { objects: { kind: pods, where: { metadata: { name: urgent } }, count: 0 } }
+  displaced:
+    like: { target: deployment/batch, has: { spec: { replicas: { $atLeast: 5 } } } }
+    not: [{ objects: { kind: pods, selector: app=batch, where: { spec: { nodeName: null } }, count: 0 } }]
+  running:
+    podsReady: { selector: app=batch, count: 5, of: deployment/batch }
+    and: [{ objects: { kind: pods, where: { spec: { nodeName: { $any: [null, node-3] } } }, count: 0 } }]
+  back:
+    like: { target: node/node-3, has: { spec: { taints: null } } }
+    and: [{ objects: { kind: pods, selector: app=batch, where: { spec: { nodeName: node-3 } }, count: 0 } }, { exists: deployment/batch }]
 shortCuts: { recreate: right }
 hints:
   - { say: scale, goals: [placed, filled] }
   - { say: sleeps, goals: [fitted] }
   - { say: resources, goals: [fitted] }
   - { say: room, goals: [steered] }
-  - { say: ballast, goals: [steered] }
   - { say: stays, goals: [steered] }
 solutions:
-  - ["kubectl cordon node-2 node-3", "kubectl delete pod -l app=report"]
-presenter: { notes: true, checkpoints: [place, how-many, priority, clear] }
+  - ["kubectl delete pods -l app=batch"]
+presenter: { notes: true, checkpoints: [place, how-many, priority, once] }

@@ -7,7 +7,7 @@ spec:
   containers:
     - name: shop
       image: nginx:1.27
-      resources: { requests: { cpu: 1 } }
+      resources: { requests: { cpu: 900m } }
 ---
 apiVersion: v1
 kind: Pod
