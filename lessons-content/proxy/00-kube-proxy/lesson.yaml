@@ -7,7 +7,7 @@ concepts: [kube-proxy, iptables, DNAT, EndpointSlice, conntrack, DaemonSet]
 skills: [kube-proxy]
 teaches: { commands: [ssh, iptables-save, conntrack, kubectl patch], terms: [kube-proxy, DaemonSet, EndpointSlice] }
 needs:
-  commands: [kubectl get, kubectl scale, kubectl delete, kubectl edit, kubectl rollout, kubectl label, kubectl describe, kubectl -n]
+  commands: [kubectl get, kubectl scale, kubectl delete, kubectl edit, kubectl rollout, kubectl logs, kubectl -l, kubectl describe, kubectl -n]
   terms: [Deployment, kubectl, label, node, pod, replica, selector, Service, controller]
 certs: [CKA/services-and-networking, CKA/components]
 mode: learn
@@ -22,35 +22,34 @@ sources:
   - "torvalds/linux, net/netfilter/nf_nat_core.c: nf_nat_inet_fn consults the rules once per connection"
 world:
   cluster: small
-  manifests: [web.yaml, beta.yaml, visitor.yaml]
+  manifests: [web.yaml, chat.yaml, visitor.yaml]
   files: [nowhere.yaml]
 picture: [close-up/packet, service/web, pod/visitor]
 requests: visitor
 steps:
   - { id: call, slowly: true }
-  - { id: ping, ask: { options: [pod, node, nobody], answer: nobody, observeAt: choice } }
-  - { id: choice, ask: { options: [turns, load, chance], answer: chance, observeAt: scale } }
-  - { id: scale, slowly: true, goals: [three], solution: ["kubectl scale deployment web --replicas=3"] }
-  - { id: odds, ask: { options: [spread, same, moves], answer: same, observeAt: conntrack } }
-  - { id: conntrack, ask: { options: [fail, expire, work], answer: work, observeAt: stop } }
+  - { id: choice, premise: [proxied, one], ask: { options: [turns, load, chance], answer: chance, observeAt: scale } }
+  - { id: scale, premise: [proxied, served], slowly: true, goals: [three], solution: ["kubectl scale deployment web --replicas=3"] }
+  - { id: odds, premise: [proxied, trio, chatting], ask: { options: [spread, same, cut], answer: same, observeAt: conntrack, shownBy: [ESTABLISHED src=] } }
+  - { id: conntrack, premise: [proxied, trio, chatting] }
+  - { id: without, premise: [proxied, served], ask: { options: [fail, expire, work], answer: work, observeAt: stop } }
   - id: stop
+    premise: served
     slowly: true
     goals: [stopped]
     solution: ["kubectl -n kube-system patch ds kube-proxy --patch-file nowhere.yaml"]
   - id: stale
+    premise: [stopped, served]
     slowly: true
     goals: [failing]
     solution: ["kubectl delete $(kubectl get pods -l app=web -o name | head -1)"]
     decoys: [["kubectl scale deployment web --replicas=4"]]
   - id: fix
+    premise: [stopped, outdated]
     slowly: true
     goals: [current]
     solution: ["kubectl -n kube-system rollout undo ds kube-proxy"]
     decoys: [["kubectl rollout restart deployment web"]]
-  - id: half
-    goals: [half]
-    solution: ["kubectl scale deployment web --replicas=1", "kubectl label pod beta app=web"]
-    decoys: [["kubectl label pod beta app=web"], ["kubectl scale deployment web --replicas=2"]]
   - { id: debrief }
 goals:
   three: { podsReady: { selector: app=web, count: 3, of: deployment/web }, stableFor: 2s }
@@ -60,21 +59,19 @@ goals:
     podsReady: { namespace: kube-system, selector: k8s-app=kube-proxy, count: 4, owned: true }
     and: [{ reach: { from: pod/visitor, to: "http://10.96.0.80/" } }]
     stableFor: 3s
-  half:
-    # The rules give the exact odds, which a sample of requests does not.
-    succeeds: >-
-      rules=$(ssh node-1 iptables-save -t nat | grep -o 'default/web -> [0-9.:]*' | sort -u);
-      [ $(echo "$rules" | wc -l) = 2 ] && echo "$rules" | grep -qF " $(kubectl get pod beta -o jsonpath='{.status.podIP}'):80"
-    and: [{ podsReady: { selector: app=web, count: 1, of: deployment/web } }]
-    stableFor: 2s
+premises:
+  proxied: { containers: { pods: kube-system/kube-proxy-, count: 4 } }
+  one: { object: { target: deployment/web, path: spec.replicas, equals: "1" }, and: [{ endpoints: { target: service/web, of: [deployment/web] } }] }
+  trio: { object: { target: deployment/web, path: spec.replicas, equals: "3" }, and: [{ podsReady: { selector: app=web, count: 3, of: deployment/web } }] }
+  chatting: { like: { target: pod/chat, ready: true }, and: [{ log: { pods: default/web-, has: "/?chat", within: 10s } }] }
+  served: { endpoints: { target: service/web, of: [deployment/web] }, and: [{ log: { pods: default/visitor, has: ok, within: 10s } }] }
+  outdated: { log: { pods: default/visitor, has: failed, within: 60s } }
 shortCuts: { recreate: remark, impostor: right }
 hints:
   - { say: scale, goals: [three] }
   - { say: stop, goals: [stopped] }
   - { say: address, goals: [failing] }
   - { say: delete, goals: [failing] }
-  - { say: undo, goals: [current] }
-  - { say: pods, goals: [current], when: { run: "replicas=0" } }
-  - { say: selector, goals: [half] }
-  - { say: count, goals: [half] }
-presenter: { notes: true, checkpoints: [call, choice, conntrack, half] }
+  - { say: undo, goals: [current], until: { containers: { pods: kube-system/kube-proxy-, count: 4 } } }
+  - { say: pods, goals: [current], when: { object: { target: deployment/web, path: spec.replicas, equals: "0" } } }
+presenter: { notes: true, checkpoints: [call, choice, odds, without] }

@@ -6,7 +6,7 @@ prerequisites: [kube-proxy]
 concepts: [NodePort, externalTrafficPolicy, kube-proxy, source address, SNAT]
 skills: [node-ports]
 teaches: { commands: [ssh, iptables-save], terms: [kube-proxy] }
-needs: { commands: [kubectl get, kubectl -o, kubectl edit], terms: [kubectl, node, pod, Service, Deployment] }
+needs: { commands: [kubectl get, kubectl -o, kubectl edit, kubectl logs, kubectl -l], terms: [kubectl, node, pod, Service, Deployment] }
 certs: [CKA/service-types, CKAD/services]
 mode: fix
 sources:
@@ -17,24 +17,35 @@ sources:
   - "kubernetes/kubernetes, pkg/api/service/util.go: NeedsHealthCheck"
 world:
   cluster: small
-  manifests: [shop.yaml]
+  manifests: [shop.yaml, whoami.yaml]
   breaks:
-    - { at: 5s, clock: "15:10", run: "kubectl patch service shop -p '{\"spec\":{\"externalTrafficPolicy\":\"Local\"}}'" }
-    - { at: 7s, clock: "15:26" }
-picture: [close-up/packet, service/shop, laptop]
+    # This leaves a pod of the shop on node-1 and on node-2, with every seed.
+    - { at: 0s, run: "kubectl drain node-3 --ignore-daemonsets; kubectl uncordon node-3" }
+    - { at: 15s, clock: "15:10", run: "kubectl patch service shop -p '{\"spec\":{\"externalTrafficPolicy\":\"Local\"}}'" }
+    - { at: 17s, clock: "15:26" }
+picture: [close-up/packet, service/whoami, laptop]
 marks: { at: service/shop, en: one node has no local pod, es: un nodo sin pod local }
 steps:
-  - { id: look, show: [cluster, shell], ask: { options: [visitor, service, node], answer: node, observeAt: predict } }
-  - { id: predict, ask: { options: [forwarded, refused, timeout], answer: timeout, observeAt: knock, shownBy: ["curl: (28)"] } }
-  - { id: knock, slowly: true }
+  - { id: look, show: [cluster, shell], ask: { options: [visitor, service, node], answer: node, observeAt: source, shownBy: ["RemoteAddr: 192.168.56.21:"] } }
+  - { id: source, premise: echoing }
+  - { id: predict, premise: [local, uneven], picture: [close-up/packet, service/shop, laptop], ask: { options: [forwarded, refused, timeout], answer: timeout, observeAt: knock, shownBy: ["curl: (28)"] } }
+  - { id: knock, premise: [local, uneven], slowly: true }
   # Without a caller, the picture stays with the node that the learner has called last.
-  - { id: suspect, picture: [close-up/packet, service/shop], ask: { options: [ready, check, redirect], answer: check, observeAt: fix } }
+  - { id: suspect, premise: [local, uneven], picture: [close-up/packet, service/shop] }
   - { id: fix, goals: [one, two, three] }
   - { id: debrief }
 goals:
   one: { reach: { from: laptop, to: "http://node-1:30080/", status: 200 }, stableFor: 5s }
   two: { reach: { from: laptop, to: "http://node-2:30080/", status: 200 }, stableFor: 5s }
   three: { reach: { from: laptop, to: "http://node-3:30080/", status: 200 }, stableFor: 5s }
+premises:
+  echoing:
+    like: { target: service/whoami, has: { spec: { externalTrafficPolicy: Cluster } } }
+    and: [{ reach: { from: laptop, to: "http://node-1:30090/" } }]
+  local: { object: { target: service/shop, path: spec.externalTrafficPolicy, equals: Local } }
+  uneven:
+    reach: { from: laptop, to: "http://node-1:30080/" }
+    and: [{ objects: { kind: pods, selector: app=shop, where: { spec: { nodeName: node-3 } }, count: 0 } }, { nodesReady: 4 }]
 forbid: [{ deleted: service/shop }]
 shortCuts: { impostor: refuse, recreate: refuse }
 hints:

@@ -1,8 +1,0 @@
-apiVersion: v1
-kind: Pod
-metadata:
-  name: beta
-spec:
-  containers:
-    - name: nginx
-      image: nginx:1.29
