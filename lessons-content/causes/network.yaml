@@ -437,7 +437,7 @@ causes:
     es: "`hostAliases` escribía `<store>` en el `/etc/hosts` de `<app>`, con la dirección <address>. Ese archivo tiene prioridad sobre el DNS, y ningún Service tiene esa dirección."
     solutions: [["k patch deployment <app> --type=json -p '[{op: remove, path: /spec/template/spec/hostAliases}]'"]]
   proxy-gone:
-    study: [frozen-rules]
+    study: [kube-proxy]
     skills: [kube-proxy]
     subject: DaemonSet/kube-system/kube-proxy
     marks: { en: "kube-proxy wants os=<os>, so runs nowhere", es: "kube-proxy pide os=<os>: ningún nodo lo tiene" }

@@ -1,7 +1,7 @@
 title: { en: New Services do not work, es: Los Services nuevos no funcionan }
 certs: [CKA/services-and-networking]
 weight: 6
-study: [frozen-rules, three-shut-doors]
+study: [kube-proxy, three-shut-doors]
 skills: [kube-proxy]
 namespace: <ns>
 breaks: |

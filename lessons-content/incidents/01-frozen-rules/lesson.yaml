@@ -2,32 +2,32 @@ id: frozen-rules
 track: incidents
 level: 3
 minutes: 10
-prerequisites: [kube-proxy, static-pod-typo]
-concepts: [kube-proxy, DaemonSet, iptables, EndpointSlice]
+prerequisites: [kube-proxy, silent-node]
+concepts: [kube-proxy, iptables, DNAT, EndpointSlice]
 skills: [kube-proxy]
-teaches: { commands: [ssh, iptables-save] }
-needs: { commands: [kubectl exec, kubectl get, kubectl -o, kubectl describe, kubectl -n, kubectl edit], terms: [kubectl, node, pod, Service] }
+teaches: { commands: [ssh, iptables-save, iptables] }
+needs: { commands: [kubectl exec, kubectl get, kubectl -o, kubectl describe, kubectl -n, kubectl edit, kubectl -l], terms: [kubectl, node, pod, Service] }
 certs: [CKA/services-and-networking, CKA/service-types]
 mode: incident
 sources:
-  - "talk 39: Deployment: DaemonSet"
   - "talk 41: proxy-mode=iptables"
+  - "kubernetes/kubernetes, pkg/proxy/iptables/proxier.go: syncProxyRules rewrites only its own chains, and keeps a jump to them where it is"
   - "kubernetes/kubernetes#28674"
 world:
   cluster: small
   manifests: [web.yaml, client.yaml]
   breaks:
-    - { at: 5s, clock: "13:40", run: "kubectl -n kube-system patch daemonset kube-proxy -p '{\"spec\":{\"template\":{\"spec\":{\"nodeSelector\":{\"kubernetes.io/os\":\"linus\"}}}}}'" }
-    - { at: 60s, clock: "14:02", run: "kubectl rollout restart deployment web" }
-    - { at: 62s, clock: "14:03" }
-picture: [pod/client, service/web, "cause:daemonset/kube-system/kube-proxy", close-up/packet]
-marks: { at: daemonset/kube-system/kube-proxy, en: "matches no node, so rules are stale", es: "no halla nodos: quedan reglas viejas" }
+    - { at: 5s, clock: "13:40", run: "ssh node-2 iptables -t nat -I PREROUTING -d 10.96.0.80 -p tcp --dport 80 -j DNAT --to-destination $(kubectl get pods -l app=web -o jsonpath='{.items[0].status.podIP}'):80" }
+    - { at: 20s, clock: "14:02", run: "kubectl rollout restart deployment web" }
+    - { at: 45s, clock: "14:03" }
+picture: [pod/client, service/web, close-up/packet]
+marks: { at: node/node-2, en: a hand-made rule names a deleted pod, es: una regla manual nombra un pod borrado }
 changeLog:
-  - { en: "13:40 add-ons: manifests tidied up", es: "13:40 complementos: limpieza en los manifiestos" }
+  - { en: "13:40 web: a slow page investigated; nothing found", es: "13:40 web: investigada una página lenta; sin hallazgos" }
   - { en: "14:02 web: restarted for new certificates", es: "14:02 web: reiniciado para renovar certificados" }
 steps:
-  - { id: page, show: [cluster, shell] }
-  - { id: fix, goals: [reachable] }
+  - { id: page, premise: monitored, show: [cluster, shell] }
+  - { id: fix, premise: monitored, goals: [reachable] }
   - { id: debrief }
 goals:
   reachable:
@@ -35,19 +35,30 @@ goals:
     and:
       - { podsReady: { namespace: kube-system, selector: k8s-app=kube-proxy, count: 4, owned: true } }
     stableFor: 10s
+premises:
+  # A cluster that an earlier release saved has another fault, and lacks this pod.
+  monitored: { exists: pod/monitor }
 forbid: [{ deleted: service/web }]
 shortCuts: { recreate: remark }
 hints:
+  - { when: { containers: { pods: kube-system/kube-proxy-, count: 0 } }, say: stopped }
   - { when: { run: "restart deployment web" }, say: restarted }
+  - { when: { run: "restart … kube-proxy" }, say: rewritten }
   - { when: { notRun: iptables }, say: direct }
-  - { when: { notRun: iptables }, say: where }
+  - { say: where }
   - { say: who }
   - { say: command }
 solutions:
-  - ["kubectl get daemonset -n kube-system", "kubectl -n kube-system patch daemonset kube-proxy -p '{\"spec\":{\"template\":{\"spec\":{\"nodeSelector\":{\"kubernetes.io/os\":\"linux\"}}}}}'"]
-  - ["kubectl -n kube-system rollout undo daemonset kube-proxy"]
+  - ["ssh node-2 iptables -t nat -S PREROUTING", "ssh node-2 iptables -t nat -D PREROUTING 1"]
+  - ["ssh node-2 reboot", "sleep 60"]
+weak:
+  - say: leftover
+    keepsOpen: reachable
+    when: [{ succeeds: "ssh node-2 iptables -t nat -S PREROUTING | grep -q 'j DNAT'" }]
+    run: ["ssh node-2 iptables -t nat -R PREROUTING 1 -d 10.96.0.80 -p tcp --dport 80 -j DNAT --to-destination $(kubectl get pods -l app=web -o jsonpath='{.items[0].status.podIP}'):80"]
 decoys:
   - ["kubectl rollout restart deployment web"]
+  - ["kubectl rollout restart daemonset kube-proxy -n kube-system"]
   - ["kubectl rollout restart deployment coredns -n kube-system"]
-  - ["ssh node-1 systemctl restart kubelet", "ssh node-2 systemctl restart kubelet", "ssh node-3 systemctl restart kubelet"]
+  - ["ssh node-2 systemctl restart kubelet"]
 presenter: { notes: true, checkpoints: [page, fix] }

@@ -4,7 +4,7 @@ level: 3
 minutes: 14
 prerequisites: [service-names, static-pod-typo, frozen-manager, kube-proxy]
 concepts: [DNS, EndpointSlice, controller manager, static pods, masked faults]
-skills: [cluster-dns, controllers]
+skills: [services, controllers]
 teaches: { commands: [ssh] }
 needs: { commands: [kubectl exec, kubectl get, kubectl describe, kubectl -n, kubectl edit, kubectl logs, nano], terms: [Deployment, kubectl, pod, Service] }
 certs: [CKA/components, CKA/coredns]
