@@ -43,6 +43,13 @@ goals:
         target: deployment/<app>
         ready: true
         has: { spec: { template: { spec: { containers: [{ livenessProbe: { $any: [{ httpGet: { path: <path>, port: <port> } }, { exec: { $has: "<port><path>" } }] } }] } } } }
+      and:
+        - experiment:
+            on: deployment/<app>
+            run: |
+              hang; restarts_within 300 || found \
+                'In a copy of your cluster, the program hung, and five minutes later it had not been restarted.' \
+                'En una copia de tu clúster, el programa se colgó, y a los cinco minutos seguía sin reiniciarse.'
       stableFor: 1s
 hints:
   - en: The program's log says where its health check is. Which kind of probe restarts a container?
@@ -59,6 +66,9 @@ solutions:
                 port: <port>
     EOF
     kubectl apply -f <app>.yaml
+decoys:
+  - |
+    k patch deployment <app> -p 'spec: {template: {spec: {containers: [{name: <app>, livenessProbe: {httpGet: {path: <path>, port: <port>}, failureThreshold: 99999}}]}}}'
 alsoWrong: { livenessProbe: readinessProbe }
 shortCuts: { withoutFile: right }
 note:

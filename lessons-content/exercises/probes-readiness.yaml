@@ -39,6 +39,13 @@ goals:
     es: El pod de `<app>` está Ready, y solo mientras `<path>` responde.
     check:
       like: { target: deployment/<app>, ready: true, has: { spec: { template: { spec: { containers: [{ readinessProbe: { $has: <path> } }] } } } } }
+      and:
+        - experiment:
+            on: deployment/<app>
+            run: |
+              hang; kubectl wait pod $POD --for=condition=Ready=false --timeout=300s || found \
+                'In a copy of your cluster, the program stopped answering, and five minutes later its pod was still Ready.' \
+                'En una copia de tu clúster, el programa dejó de responder, y a los cinco minutos su pod seguía Ready.'
       stableFor: 1s
 hints:
   - en: The container needs a `readinessProbe`, lined up with `image`.
@@ -54,6 +61,9 @@ solutions:
                 port: <port>
     EOF
     kubectl apply -f <app>.yaml
+decoys:
+  - |
+    k patch deployment <app> -p 'spec: {template: {spec: {containers: [{name: <app>, readinessProbe: {httpGet: {path: <path>, port: <port>}, failureThreshold: 99999}}]}}}'
 alsoWrong: { readinessProbe: livenessProbe }
 shortCuts: { withoutFile: right }
 note:

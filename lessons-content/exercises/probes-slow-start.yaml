@@ -53,6 +53,13 @@ goals:
         target: deployment/<app>
         ready: true
         has: { spec: { template: { spec: { containers: [{ image: "shop/<app>:1.0", readinessProbe: { httpGet: { path: /healthz } }, livenessProbe: { httpGet: { path: /healthz } } }] } } } }
+      and:
+        - experiment:
+            on: deployment/<app>
+            run: |
+              hang; restarts_within 300 || found \
+                'In a copy of your cluster, the program hung, and five minutes later it had not been restarted.' \
+                'En una copia de tu clúster, el programa se colgó, y a los cinco minutos seguía sin reiniciarse.'
       stableFor: 1s
 hints:
   - en: The pod's events say who ends the container. Its log says what the program was doing.
@@ -67,6 +74,8 @@ solutions:
     kubectl apply -f <app>.yaml
 decoys:
   - sed -i '/livenessProbe/,$d' <app>.yaml; kubectl apply -f <app>.yaml
+  - |
+    sed -i 's/initialDelaySeconds: 1/initialDelaySeconds: 99999/' <app>.yaml; kubectl apply -f <app>.yaml
 shortCuts: { withoutFile: right }
 note:
   en: The program needs <seconds> seconds to start, and the liveness probe gave up after about six. A `startupProbe` also fixes that, because the other probes wait for it.

@@ -48,6 +48,13 @@ goals:
         target: deployment/<app>
         ready: true
         has: { spec: { template: { spec: { containers: [{ readinessProbe: { $has: <path> }, livenessProbe: { $not: { $has: <path> } } }] } } } }
+      and:
+        - experiment:
+            on: deployment/<app>
+            run: |
+              hang; kubectl wait pod $POD --for=condition=Ready=false --timeout=300s || found \
+                'In a copy of your cluster, the program stopped answering, and five minutes later its pod was still Ready.' \
+                'En una copia de tu clúster, el programa dejó de responder, y a los cinco minutos su pod seguía Ready.'
       stableFor: 1s
 hints:
   - en: One kind of probe decides who gets restarted, and another who gets requests. Which kind does the file have?
@@ -60,6 +67,8 @@ solutions:
     kubectl apply -f <app>.yaml
 decoys:
   - sed -i '/livenessProbe/,$d' <app>.yaml; kubectl apply -f <app>.yaml
+  - |
+    sed -i 's/livenessProbe/readinessProbe/; s/periodSeconds: 5/failureThreshold: 99999/' <app>.yaml; kubectl apply -f <app>.yaml
 shortCuts: { withoutFile: right }
 note:
   en: A liveness probe should check only what a restart can cure. A pod that waits for something else is not broken; it is only not Ready.

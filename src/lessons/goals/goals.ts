@@ -11,6 +11,7 @@ import { type Forbidden, isPassive, type PassivePredicate, type Predicate } from
 import type { LocalizedText } from '../texts/localized-text.ts';
 import { viewOf } from './cluster-view.ts';
 import { unmetEncryption, unmetEtcd, unmetEtcdUnit, unmetKey, unmetLeader } from './etcd-goals.ts';
+import { unmetExperiment } from './experiment.ts';
 import { unmetAnswer, unmetFile, unmetManifest } from './file-goals.ts';
 import { explain, type Lack, lack, localized, type PredicateResult, resultOf } from './findings.ts';
 import { unmetContainers, unmetLog, unmetNodes, unmetProcess, unmetReservations, unmetRoom } from './machine-goals.ts';
@@ -22,6 +23,7 @@ import { unmetSetting } from './setting-goals.ts';
 
 export async function check(world: World, predicate: Predicate): Promise<PredicateResult> {
   if (predicate.kind === 'judged') return predicate.judge(world);
+  if (predicate.kind === 'experiment') return resultOf(await unmetExperiment(world, predicate));
   return isPassive(predicate) ? checkPassive(world, predicate) : checkByRequest(createGateway(world.fork()), predicate);
 }
 
@@ -45,8 +47,9 @@ export async function checkByRequest(trial: Gateway, predicate: Predicate): Prom
       return resultOf(await unmetWrite(trial));
     case 'answers':
       return resultOf(await unmetGet(trial, predicate.path));
+    case 'experiment':
     case 'judged':
-      return predicate.judge(trial.world);
+      return check(trial.world, predicate);
   }
 }
 

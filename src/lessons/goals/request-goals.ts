@@ -96,11 +96,16 @@ export function unfitSender(world: World, from: string): Lack {
   return pod ? lack(podTrouble(pod)) : absence(cluster, from);
 }
 
-export async function unmetScript(trial: Gateway, script: string, outer?: AbortSignal): Promise<Lack | undefined> {
-  const deadline = trial.world.now + SCRIPT_TIMEOUT_SECONDS * SECOND;
+export async function unmetScript(
+  trial: Gateway,
+  script: string,
+  outer?: AbortSignal,
+  limitSeconds = SCRIPT_TIMEOUT_SECONDS,
+): Promise<Lack | undefined> {
+  const deadline = trial.world.now + limitSeconds * SECOND;
   const { exitCode, stderr } = await withinLimit(
     trial,
-    SCRIPT_TIMEOUT_SECONDS,
+    limitSeconds,
     (signal) => createShell(trial).runScript(withReports(script), { signal }),
     outer,
   );
@@ -108,9 +113,7 @@ export async function unmetScript(trial: Gateway, script: string, outer?: AbortS
   const file = statedMissingFile(stderr);
   if (file) return missingFile(trial.world, file.host, file.path);
   const lacking = lack(nothing, statedFinding(stderr) ?? scriptError(script, stderr));
-  return trial.world.now < deadline
-    ? lacking
-    : explain(lacking, (words) => words.noAnswerWithin(SCRIPT_TIMEOUT_SECONDS));
+  return trial.world.now < deadline ? lacking : explain(lacking, (words) => words.noAnswerWithin(limitSeconds));
 }
 
 export async function unmetShare(

@@ -285,6 +285,12 @@ const requestShapes = {
   succeeds: optional(
     text('This command succeeds on the laptop, in a copy of the cluster: kubectl exec web -- test -f /data/a'),
   ),
+  experiment: optional(
+    fields('Once all pods of a workload are Ready, this script succeeds in a copy of the cluster', {
+      on: text('The workload: deployment/web'),
+      run: text('It may take ten minutes, and use $POD, hang and restarts_within SECONDS'),
+    }),
+  ),
   apiWritable: optional(flag('A write through the API server succeeds', true)),
   answers: optional(text('The API server answers a GET request for this path: /api/v1/nodes/node-1/proxy/healthz')),
 };
@@ -303,6 +309,7 @@ function predicatesOf(read: Partial<ReadAll<typeof passiveShapes & typeof reques
     manifest,
     answer,
     succeeds,
+    experiment,
     release,
     etcdHealthy,
     etcdLeader,
@@ -334,6 +341,7 @@ function predicatesOf(read: Partial<ReadAll<typeof passiveShapes & typeof reques
     manifest && { kind: 'manifest', ...manifest },
     answer && { kind: 'answer', ...answer },
     succeeds === undefined ? undefined : { kind: 'succeeds', script: succeeds },
+    experiment && { kind: 'experiment', on: experiment.on, script: experiment.run },
     release && { kind: 'release', ...release },
     etcdHealthy === undefined ? undefined : { kind: 'etcdHealthy', members: etcdHealthy },
     etcdLeader && { kind: 'etcdLeader', ...etcdLeader },

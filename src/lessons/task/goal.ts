@@ -101,6 +101,8 @@ export type Predicate =
     }
   /** This script ends with status 0 on the laptop, in a copy of the cluster. */
   | { readonly kind: 'succeeds'; readonly script: string }
+  /** The same for a script that does something to a pod of this workload, once all its pods are Ready. It may take minutes. */
+  | { readonly kind: 'experiment'; readonly on: string; readonly script: string }
   /** This many etcd members agree on a leader and have applied the same entries. */
   | { readonly kind: 'etcdHealthy'; readonly members: number }
   /** This machine's etcd member is the leader, or is not. */

@@ -1,10 +1,11 @@
 /** The judge's two results as the goals of a task, which are checked every second. */
 
 import type { Files } from '../../../platform/files.ts';
-import { isChange, type LoggedInput, type World } from '../../../sim/cluster/world.ts';
+import type { LoggedInput, World } from '../../../sim/cluster/world.ts';
 import { SECOND } from '../../../sim/lib/units.ts';
 import { type Lack, type RepairStatus, resultOf } from '../../goals/findings.ts';
 import type { GoalState } from '../../goals/goal-state.ts';
+import { lastChange } from '../../goals/last-change.ts';
 import type { CheckProgress, Goal, PredicateOf } from '../../task/goal.ts';
 import type { LocalizedText } from '../../texts/localized-text.ts';
 import type { Draft } from '../incident.ts';
@@ -48,8 +49,6 @@ export function morningFinding(holds: GoalState | undefined): LocalizedText | un
 export function judged(findLack: (world: World) => Promise<Lack | undefined>): PredicateOf<'judged'> {
   return { kind: 'judged', judge: async (world) => resultOf(await findLack(world)) };
 }
-
-export const lastChange = ({ inputs }: World) => inputs.findLast(({ input }) => isChange(input));
 
 /** Both goals ask within one check, during which the learner's world runs on a little. */
 function rememberedService(draft: Draft, files: Files | undefined): (world: World) => Promise<Failure | undefined> {

@@ -248,7 +248,9 @@ function goalOf(run: LessonPlay, id: string, language: Language): GoalView {
   const detail = goal ? findingOf(run, goal)[language] : '';
   // Nothing counts while a short cut is taken, and waiting does not help.
   if (state.shortCut !== undefined) return { text, state: 'open', detail };
-  const reason = goal?.reason === undefined ? undefined : weak?.[goal.reason];
+  // The outcome of an experiment must be read whole, like the remark on a weak fix.
+  const isRefused = goal?.repair === 'refused' && lesson.goals[id]?.predicate.kind !== 'judged' && detail !== '';
+  const reason = isRefused ? literal(detail) : goal?.reason === undefined ? undefined : weak?.[goal.reason];
   if (goal?.since === undefined) {
     const progress = progressOfCheck(run, id);
     if (progress) return { text, state: 'open', detail: progress.detail[language], checkedPercent: progress.percent };

@@ -55,6 +55,8 @@ function entriesOfGoal(goal: Predicate, track: Lesson['track']): string[] {
     case 'endpoints':
     case 'manifest':
       return [goal.target];
+    case 'experiment':
+      return [goal.on];
     case 'release':
       return [`release/${goal.namespace}/${goal.name}`];
     case 'nodesReady':

@@ -17,7 +17,7 @@ import {
   type TaskCluster,
 } from '../../../../lessons/exam/sitting.ts';
 import { tasksFromText, tasksToText } from '../../../../lessons/exam/stored-tasks.ts';
-import { lastChange } from '../../../../lessons/incidents/judge/live-goals.ts';
+import { lastChange } from '../../../../lessons/goals/last-change.ts';
 import type { SaveProblem } from '../../../../platform/save-problem.ts';
 import type { ShellOptions } from '../../../../shell/laptop/shell.ts';
 import { hashText } from '../../../../sim/kernel/hash.ts';
