@@ -40,12 +40,12 @@ test('the verdict on a prediction appears once the shell has shown the outcome',
   ]);
 }, 60_000);
 
-test('the verdict on a prediction appears next to the next question, or at the latest on the next page', async () => {
+test('the verdict on a prediction appears with its outcome, or at the latest on the next page', async () => {
   const { run, view } = await open('impatient-probe');
   run.answer('liveness');
   run.next();
   await type(run, 'kubectl events | grep Killing');
-  expect(view()).toMatchObject({ question: { isOpen: true }, verdicts: [{ isRight: true }] });
+  expect(view()).toMatchObject({ verdicts: [{ isRight: true }] });
   const other = await open('deaf-port');
   goTo(other.run, 'predict');
   other.run.answer('answers');

@@ -22,11 +22,20 @@ world:
   manifests: [shop.yaml]
 picture: [chart/container, deployment/shop]
 marks: { at: deployment/shop, en: liveness probe waits 20 s; start takes 30, es: liveness espera 20 s; arrancar tarda 30 }
+premises:
+  looping:
+    like: { target: deployment/shop, has: { spec: { template: { spec: { containers: [{ startupProbe: null, livenessProbe: { initialDelaySeconds: 5, periodSeconds: 5, failureThreshold: 3 } }] } } } } }
+    not:
+      - { podsReady: { selector: app=shop, count: 1 } }
+      - { objects: { kind: pods, selector: app=shop, where: { status: { containerStatuses: [{ lastState: { terminated: { reason: Error } } }] } }, count: 0 } }
 steps:
-  - { id: look, show: [cluster, shell], ask: { options: [program, readiness, liveness], answer: liveness, observeAt: predict, shownBy: ["failed liveness probe"] } }
-  - { id: predict, ask: { options: [warms-up, never, gives-up], answer: never, observeAt: suspect } }
-  - { id: suspect, ask: { options: [memory, signal, probe], answer: signal, observeAt: probe } }
-  - { id: probe, picture: [close-up/kubelet, deployment/shop], ask: { options: [ready, startup, running], answer: startup, observeAt: fix } }
+  - { id: look, show: [cluster, shell], premise: looping, ask: { options: [program, readiness, liveness], answer: liveness, observeAt: events, shownBy: ["failed liveness probe"] } }
+  - { id: events, premise: looping }
+  - { id: predict, premise: looping, ask: { options: [warms-up, never, gives-up], answer: never, observeAt: wait, shownBy: ["0/1"] } }
+  - { id: wait, premise: looping }
+  - { id: suspect, premise: looping, ask: { options: [memory, signal, probe], answer: signal, observeAt: exit, shownBy: ["137"] } }
+  - { id: exit, premise: looping }
+  - { id: probe, premise: looping, picture: [close-up/kubelet, deployment/shop] }
   - { id: fix, goals: [open, watched] }
   - { id: debrief }
 goals:
@@ -35,7 +44,17 @@ goals:
     and:
       - { manifest: { path: /root/shop.yaml, target: deployment/shop, applied: true, has: { spec: { template: { spec: { containers: [{ $not: { startupProbe: null, livenessProbe: { initialDelaySeconds: 5, periodSeconds: 5, failureThreshold: 3 } } }] } } } } } }
     stableFor: 20s
-  watched: { like: { target: deployment/shop, has: { spec: { template: { spec: { containers: [{ livenessProbe: {} }] } } } } }, stableFor: 0s }
+  watched:
+    like: { target: deployment/shop, has: { spec: { template: { spec: { containers: [{ livenessProbe: {} }] } } } } }
+    and:
+      - experiment:
+          on: deployment/shop
+          run: |
+            kubectl exec $POD -- rm -f /tmp/open
+            restarts_within 300 || found \
+              'In a copy of your cluster, a shop lost /tmp/open, and five minutes later it had not been restarted.' \
+              'En una copia de tu clúster, una tienda perdió /tmp/open, y a los cinco minutos seguía sin reiniciarse.'
+    stableFor: 0s
 shortCuts: { recreate: right }
 hints:
   - { when: { notRun: describe }, say: events }
@@ -46,15 +65,11 @@ solutions:
   - ["sed -i 's/initialDelaySeconds: 5/initialDelaySeconds: 40/' shop.yaml", "kubectl apply -f shop.yaml"]
   - ["sed -i 's/failureThreshold: 3/failureThreshold: 12/' shop.yaml", "kubectl apply -f shop.yaml"]
   - ["sed -i 's#^\\( *\\)livenessProbe:#\\1startupProbe: { exec: { command: [cat, /tmp/open] }, periodSeconds: 5, failureThreshold: 12 }\\n&#' shop.yaml", "kubectl apply -f shop.yaml"]
-weak:
-  - say: blind
-    keepsOpen: watched
-    when: [{ like: { target: deployment/shop, has: { spec: { template: { spec: { containers: [{ livenessProbe: { $has: open } }] } } } } }, met: false }]
-    run: ["kubectl patch deployment shop --type=json -p '[{\"op\":\"replace\",\"path\":\"/spec/template/spec/containers/0/livenessProbe/exec/command\",\"value\":[\"true\"]}]'"]
 decoys:
   - ["kubectl rollout restart deployment shop"]
   - ["kubectl delete pod -l app=shop --wait=false"]
   - ["kubectl set resources deployment shop --limits=memory=512Mi"]
   - ["kubectl scale deployment shop --replicas=4"]
   - ["kubectl patch deployment shop --type json -p '[{\"op\":\"remove\",\"path\":\"/spec/template/spec/containers/0/livenessProbe\"}]'"]
+  - ["sed -i 's/failureThreshold: 3/failureThreshold: 99999/' shop.yaml", "kubectl apply -f shop.yaml"]
 presenter: { notes: true, checkpoints: [look, fix] }

@@ -34,22 +34,38 @@ world:
         sleep 8
 picture: [close-up/packet, service/web, pod/visitor]
 requests: visitor
+premises:
+  plain:
+    like: { target: deployment/web, has: { spec: { template: { spec: { containers: [{ lifecycle: { preStop: null } }] } } } } }
+  visited:
+    podsReady: { selector: app=web, count: 1, of: deployment/web }
+    and: [{ log: { pods: default/visitor, has: ok, within: 10s } }]
+  five:
+    like: { target: deployment/web, has: { spec: { template: { spec: { containers: [{ lifecycle: { preStop: { $any: [{ sleep: { seconds: 5 } }, { exec: { $has: "5" } }] } } }] } } } } }
+  ten:
+    object: { target: deployment/web, path: spec.template.spec.terminationGracePeriodSeconds, equals: "10" }
+    and: [{ podsReady: { selector: app=web, count: 1, of: deployment/web, runs: saved } }]
 steps:
-  - { id: race, ask: { options: [waits, retries, some], answer: some, observeAt: roll } }
+  - { id: race, premise: [plain, visited], ask: { options: [waits, retries, some], answer: some, observeAt: roll } }
   - id: roll
     slowly: true
+    premise: [plain, visited]
     goals: [lost]
     solution: ["kubectl rollout restart deployment web"]
-  - { id: remedy, ask: { options: [grace, probe, delay], answer: delay, observeAt: hook } }
   - id: hook
+    premise: plain
     goals: [hooked]
     solution: ["kubectl patch deployment web --patch-file pre-stop.yaml"]
+  - { id: meanwhile, premise: [five, visited], ask: { options: [later, hang, served], answer: served, observeAt: again } }
   - id: again
     slowly: true
+    premise: [five, visited]
     goals: [replaced]
     solution: ["kubectl rollout restart deployment web"]
-  - { id: grace, ask: { options: [after, waits, killed], answer: killed, observeAt: fix, shownBy: ["SIGTERM: saving"] } }
+  - { id: grace, premise: [five, ten], ask: { options: [after, waits, killed], answer: killed, observeAt: stop, shownBy: ["SIGTERM: saving"] } }
+  - { id: stop, premise: [five, ten] }
   - id: fix
+    premise: [five, ten]
     goals: [saved]
     solution: ["kubectl patch deployment web -p '{\"spec\":{\"template\":{\"spec\":{\"terminationGracePeriodSeconds\":20}}}}'"]
     decoys:
@@ -69,13 +85,22 @@ goals:
     and: [{ like: { target: deployment/web, ready: true } }]
     stableFor: 5s
   saved:
-    # The hook outlasts minSyncPeriod, and leaves the program its 8 s. A trial rollout could pass by luck.
-    succeeds: >-
-      set -- $(kubectl get deployment web -o jsonpath='{.spec..terminationGracePeriodSeconds} {.spec..preStop}' | grep -oE '[0-9]+');
-      [ ${2:-0} -gt 4 ] && [ $1 -gt $(($2 + 8)) ]
+    podsReady: { selector: app=web, count: 1, of: deployment/web, runs: saved }
     and:
-      - { like: { target: deployment/web, ready: true } }
-      - { podsReady: { selector: app=web, count: 1, of: deployment/web, runs: saved } }
+      # It times the signal instead of counting lost visits, because the visitors can be lucky.
+      - experiment:
+          on: deployment/web
+          run: |
+            deleted=$(date +%s%3N)
+            kubectl delete pod $POD --wait=false
+            kubectl logs -f $POD | while read line; do echo "$line @$(($(date +%s%3N) - deleted))"; done > /tmp/last-log
+            ms=$(grep -m1 SIGTERM /tmp/last-log | cut -d@ -f2)
+            [ ${ms:-9999} -gt 4500 ] || found \
+              "In a copy of your cluster, a deleted pod got SIGTERM after $((ms / 1000)) s. Its rule can stay for 4 s and a little more, so visits can fail." \
+              "En una copia de tu clúster, un pod borrado recibió SIGTERM tras $((ms / 1000)) s. Su regla puede durar algo más de 4 s, así que pueden fallar visitas."
+            grep -q ^saved /tmp/last-log || found \
+              'In a copy of your cluster, a deleted pod was killed before it had saved its orders.' \
+              'En una copia de tu clúster, un pod borrado murió antes de guardar sus pedidos.'
     stableFor: 3s
 shortCuts: { recreate: remark }
 hints:
@@ -84,4 +109,4 @@ hints:
   - { say: restart, goals: [replaced] }
   - { say: sum, goals: [saved] }
   - { say: field, goals: [saved] }
-presenter: { notes: true, checkpoints: [race, remedy, grace] }
+presenter: { notes: true, checkpoints: [race, hook, grace] }
