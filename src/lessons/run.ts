@@ -44,6 +44,7 @@ import {
   watchedGoals,
 } from './run-state.ts';
 import { refusalAmong, type TakenShortCut } from './short-cuts/notice.ts';
+import { type UntilRestart, watchRestarts } from './short-cuts/restart-watch.ts';
 import { watchShortCuts } from './short-cuts/watch.ts';
 import type { Prepared } from './start/prepare.ts';
 import { releasedStepIds, stepIdsOf } from './step-after-edit.ts';
@@ -71,6 +72,7 @@ export class Run implements LessonPlay {
   #evidence: ReturnType<typeof createEvidenceRecorder>;
   readonly #activity: Activity;
   readonly #shortCuts: ReturnType<typeof watchShortCuts>;
+  readonly #tryRestarts: ReturnType<typeof watchRestarts>;
   readonly #moments: MomentWatch;
   readonly #takeRewind: ReturnType<typeof watchRewinds>;
   readonly #schedule = new CheckSchedule();
@@ -90,6 +92,7 @@ export class Run implements LessonPlay {
     this.#takeRewind = watchRewinds(world);
     this.#activity = new Activity(world, kept && (kept.activity ?? activityIn(kept.typed)));
     this.#shortCuts = watchShortCuts(world, kept?.inventory);
+    this.#tryRestarts = watchRestarts(world);
     this.#moments = new MomentWatch(world, kept?.moments);
     this.#solvedAtUs = new Map(this.#state.solved.map((goal) => [goal, world.now]));
     this.#wasGraded = (kept?.state.solved.length ?? 0) > 0 || lesson.review !== undefined;
@@ -428,19 +431,24 @@ export class Run implements LessonPlay {
     const isForbidding = this.#isGraded() && lastTask(this.#lesson).openFrom <= this.#state.farthest;
     const taken = isComplete && this.#activity.hasOwnChange() ? this.#shortCuts.taken(this.#task()) : [];
     const forbidden = isComplete && isForbidding ? await firstShortCut(this.prepared.world, this.#lesson) : undefined;
-    const shortCut = isComplete ? (forbidden ?? refusalAmong(taken)) : this.#state.shortCut;
+    const refusal = forbidden ?? refusalAmong(taken);
+    const check = { lesson: this.#lesson, state: this.#state, findings, nowUs, situation: this.#situation() };
+    const fleeting = isComplete && !refusal && this.#activity.hasOwnChange() ? await this.#tryRestarts(check) : [];
+    const ofFocus = fleeting.filter(({ task }) => task === this.focus());
+    const shortCut = isComplete ? (refusal ?? refusalAmong(ofFocus)) : this.#state.shortCut;
     if (isOutdated()) return;
     this.#schedule.apply(number);
     this.#change((draft) => {
       if (shortCut?.en !== draft.shortCut?.en) draft.shortCut = shortCut;
     });
-    this.#record(findings, nowUs, isComplete);
+    this.#record(findings, nowUs, isComplete, fleeting);
     const isFixed = this.isSolved() && shortCut === undefined && this.#watched().every((id) => this.#isMet(id));
     const weak = !isFixed ? [] : isComplete ? await weakFixRemarks(this.#lesson, this.#situation()) : this.#state.weak;
     if (isOutdated()) return;
     this.#conclude(weak);
     // The lesson's own remark is more exact than a remark on a general short cut.
-    if (isComplete) this.#remarkOn(isAchieved(this.#task(), this.state) && weak.length === 0 ? taken : []);
+    if (isComplete)
+      this.#remarkOn(isAchieved(this.#task(), this.state) && weak.length === 0 ? [...taken, ...ofFocus] : []);
   }
 
   /** Adds to `findings` either the goals that send requests, or the others. */
@@ -463,7 +471,12 @@ export class Run implements LessonPlay {
   }
 
   /** @param isComplete  every goal and short cut was checked */
-  #record(findings: ReadonlyMap<string, GoalFinding>, nowUs: number, isComplete: boolean): void {
+  #record(
+    findings: ReadonlyMap<string, GoalFinding>,
+    nowUs: number,
+    isComplete: boolean,
+    fleeting: readonly UntilRestart[],
+  ): void {
     const lesson = this.#lesson;
     this.#change((draft) => {
       for (const [id, finding] of findings) {
@@ -476,7 +489,8 @@ export class Run implements LessonPlay {
       if (!isComplete || !this.#isGraded() || draft.shortCut !== undefined) return;
       const done = goalGroupsOf(lesson).filter((goals) => goals.every((id) => draft.goals[id]?.met === true));
       for (const id of done.flat()) {
-        if (this.#solvedAtUs.has(id)) continue;
+        const isRefused = fleeting.some(({ ruling, task }) => ruling === 'refuse' && Object.hasOwn(task.goals, id));
+        if (isRefused || this.#solvedAtUs.has(id)) continue;
         this.#solvedAtUs.set(id, nowUs);
         draft.solved.push(id);
       }

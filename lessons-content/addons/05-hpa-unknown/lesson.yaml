@@ -37,7 +37,7 @@ goals:
     and:
       - { like: { target: horizontalpodautoscaler/oven, has: { spec: { minReplicas: { $not: 3 } }, status: { conditions: { $not: [{ reason: ScaleDownStabilized }] } } } } }
     stableFor: 5s
-shortCuts: { recreate: remark }
+shortCuts: { recreate: remark, untilRestart: right }   # large requests leave no room for a surge pod
 hints:
   - { when: { run: "kubectl scale" }, say: by-hand, goals: [awake] }
   - { when: { notRun: "describe" }, say: where, goals: [awake] }

@@ -24,7 +24,7 @@ import { localized } from './words.ts';
 const inBoth = localizer({ en: english, es: spanish });
 
 export interface TakenShortCut {
-  readonly kind: ShortCutKind;
+  readonly kind: ShortCutKind | 'untilRestart';
   readonly ruling: Exclude<Ruling, 'right'>;
   readonly text: LocalizedText;
 }

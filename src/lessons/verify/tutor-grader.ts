@@ -3,6 +3,8 @@ import { SECOND } from '../../sim/lib/units.ts';
 import { stableSeconds } from '../goals/goals-in-copy.ts';
 import { inventoryOf } from '../short-cuts/inventory.ts';
 import { refusalAmong, shortCutsTaken } from '../short-cuts/notice.ts';
+import type { Ruling } from '../short-cuts/rules.ts';
+import { tryRestart } from '../short-cuts/try-restart.ts';
 import { enter } from '../start/prepare.ts';
 import type { Work } from '../task/task.ts';
 import { GENERAL_WATCH_SECONDS } from './general/prove-general.ts';
@@ -20,7 +22,7 @@ import {
   unmet,
 } from './watch-goals.ts';
 
-export function tutorGrader(task: Work, arrival: Arrival): Grader {
+export function tutorGrader(task: Work, arrival: Arrival, untilRestart: Ruling = 'right'): Grader {
   return {
     names: {
       start: 'broken at the start',
@@ -48,8 +50,11 @@ export function tutorGrader(task: Work, arrival: Arrival): Grader {
       const passing = await passingCluster(await again(), task, again);
       if (passing === undefined || (await shortCut(passing, task)) !== undefined) return false;
       const taken = shortCutsTaken(passing.world.kernel.state, inventoryOf(arrival.start.kernel.state), task);
-      return refusalAmong(taken) === undefined;
+      if (refusalAmong(taken) !== undefined) return false;
+      return untilRestart !== 'refuse' || (await tryRestart(passing.world, task))?.hasOtherCause !== false;
     },
+    problemAfterRestart:
+      untilRestart === 'right' ? undefined : async (solved) => (await tryRestart(solved, task))?.text.en,
     async objection(world, typed, isRight) {
       const prepared = enter(world);
       const seconds = isRight ? PATIENCE_SECONDS : GENERAL_WATCH_SECONDS + stableSeconds(task);

@@ -4,6 +4,7 @@ import type { Files } from '../../platform/files.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import { afterText, movesShell, requiredCommandsAt, scriptOf } from '../demonstration.ts';
 import type { WrittenLesson } from '../lesson.ts';
+import { restartRuling } from '../short-cuts/restart-watch.ts';
 import type { Prepared } from '../start/prepare.ts';
 import { type Work, withClusterSeed } from '../task/task.ts';
 import { type LessonTask, lastTask, stepsBetween, tasksOf } from '../tasks.ts';
@@ -125,7 +126,8 @@ async function proveInPlace(trial: StartedTrial, task: LessonTask): Promise<Task
   // The command of success belongs to the last task.
   const texts = task === lastTask(lesson) ? lesson.texts : undefined;
   const work = withRepeats(lesson, task);
-  const prove = (arrival: Arrival) => proveTask(work, arrival, tutorGrader(work, arrival), texts);
+  const untilRestart = restartRuling(lesson, task);
+  const prove = (arrival: Arrival) => proveTask(work, arrival, tutorGrader(work, arrival, untilRestart), texts);
   const holds = ({ results }: TaskProof) => results.every(({ ok }) => ok);
   if (task.needsEarlierSteps) return prove(await playUpTo(trial, task));
   const alone = await prove({ start, copy: async () => copyOf(start), type: runScripts });

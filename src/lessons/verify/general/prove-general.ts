@@ -10,6 +10,7 @@ import { inventoryOf } from '../../short-cuts/inventory.ts';
 import { shortCutsTaken } from '../../short-cuts/notice.ts';
 import { enter } from '../../start/prepare.ts';
 import type { Work } from '../../task/task.ts';
+import type { Grader } from '../grader.ts';
 import { type CheckResult, result, runScripts } from '../proving.ts';
 import { hasOtherSpelling, respellRequests } from './respell.ts';
 import { solvedBetween } from './solved.ts';
@@ -27,6 +28,7 @@ export interface GeneralTrial {
   play(fix: readonly string[] | number, prepare?: (world: World) => void): Promise<World>;
   /** Lets time pass in the world. @param isRight  a right fix is given more time @returns why it does not pass, or the task's own remark on it; else undefined */
   objection(world: World, typed: readonly string[], isRight: boolean): Promise<string | undefined>;
+  readonly problemAfterRestart?: Grader['problemAfterRestart'];
 }
 
 /** A general wrong fix that works does so at once, so it is watched for less time than a decoy. */
@@ -51,6 +53,11 @@ async function proveRight(trial: GeneralTrial, solved: World, index: number): Pr
   const [taken] = shortCutsTaken(solved.kernel.state, inventoryOf(start.kernel.state), task);
   const advice = taken && `"${taken.text.en}" If the task needs that, write shortCuts: { ${taken.kind}: right }`;
   const results = [result(`solution ${index + 1} takes no short cut`, taken === undefined, advice)];
+  if (trial.problemAfterRestart) {
+    const problem = await trial.problemAfterRestart(solved);
+    const optOut = `"${problem}" If the task needs that, write shortCuts: { untilRestart: right }`;
+    results.push(result(`solution ${index + 1} holds after a restart`, problem === undefined, optOut));
+  }
   if (task.shortCuts?.respelled === 'refuse' || !hasOtherSpelling(start, solved)) return results;
   let used: ReadonlySet<string> = new Set();
   const world = await trial.play(index, (copy) => {
