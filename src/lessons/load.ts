@@ -7,6 +7,7 @@ import { fileNameOf, joinPath } from '../platform/path.ts';
 import { plainText } from '../sim/lib/schema/plain-text.ts';
 import type { SchemaError } from '../sim/lib/schema/yaml-position.ts';
 import { type LessonLanguage, TRACKS, type WrittenLesson, type WrittenText } from './lesson.ts';
+import { minutesOf } from './minutes.ts';
 import { loadProject, withEmptyHome } from './projects/load-project.ts';
 import { withIncludedText } from './schema/included-text.ts';
 import { readLessonText } from './schema/lesson-text.ts';
@@ -98,7 +99,8 @@ export function loadLesson(
   if (complaints.length > before) return undefined;
   const own = { ...data.world, manifests, files: beside };
   const world = first === undefined ? own : joined(first, own);
-  return { ...rest, ...(project ? { project, world: withEmptyHome(world) } : { world }), folder, texts };
+  const minutes = data.minutes ?? minutesOf({ ...data, texts });
+  return { ...rest, minutes, ...(project ? { project, world: withEmptyHome(world) } : { world }), folder, texts };
 }
 
 function joined(first: TaskWorld, own: TaskWorld): TaskWorld {

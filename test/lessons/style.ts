@@ -5,13 +5,13 @@ import { LANGUAGES, type LessonLanguage, type WrittenLesson } from '../../src/le
 import { namesMechanism } from '../../src/lessons/pictures.ts';
 import { tasksOf } from '../../src/lessons/tasks.ts';
 import { commandsIn, withoutCommands } from '../../src/lessons/texts/commands-in.ts';
+import { debriefParts } from '../../src/lessons/texts/debrief.ts';
 import { isSlowly } from '../../src/lessons/texts/slowly.ts';
 import { isHypothesis } from '../../src/lessons/verdicts.ts';
 import type { TerminalModel } from '../../src/ui/ink/terminal-model.ts';
 import { createTheme } from '../../src/ui/ink/theme.ts';
 import { markdownRows } from '../../src/ui/ink/work/pages.ts';
 import { pageSizeOf } from '../../src/ui/ink/work/step-text.ts';
-import { debriefParts } from '../../src/ui/tutor/lessons/lesson-frame.ts';
 import { splitQuestion } from '../../src/ui/tutor/lessons/sentences.ts';
 import { POLICIES } from '../../src/ui/tutor/policy.ts';
 import { textFor } from '../../src/ui/tutor/text/language.ts';

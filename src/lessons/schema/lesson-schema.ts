@@ -76,7 +76,7 @@ export const lessonShape = fields('A lesson', {
   id: text('The id: lower-case words joined by dashes'),
   track: text(`Its chapter: a name of your own, or one of ${TRACKS.join(', ')}`),
   level: number('The difficulty, from 1 (easy) to 3 (hard)', 1, 3),
-  minutes: number('How many minutes it takes', 1, 60),
+  minutes: optional(number('How many minutes it takes; by default, this follows from its words and tasks', 1, 60)),
   prerequisites: list('Lessons to take first', text('An id')),
   concepts: list('The concepts that it teaches', text('A concept: Service, labels, …')),
   skills: list('The skills that it trains; `k8s-descompuesto skills` lists them', text('An id')),

@@ -11,7 +11,8 @@ import { lessonShape } from './lesson-schema.ts';
 import type { StageData } from './project-shapes.ts';
 
 /** A lesson without its texts and the contents of referenced files. */
-export type LessonData = Omit<WrittenLesson, 'texts' | 'folder' | 'world' | 'project'> & {
+export type LessonData = Omit<WrittenLesson, 'texts' | 'folder' | 'minutes' | 'world' | 'project'> & {
+  readonly minutes: number | undefined;
   readonly project?: ProjectData;
   readonly world: Omit<WrittenLesson['world'], 'manifests' | 'files'> & {
     readonly manifests: readonly string[];

@@ -2,7 +2,7 @@
 import { FIRST_STEPS, inCourse } from '../../../src/lessons/course.ts';
 import type { WrittenLesson } from '../../../src/lessons/lesson.ts';
 import type { Exercise } from '../../../src/lessons/skills/exercise-yaml.ts';
-import { debriefParts } from '../../../src/ui/tutor/lessons/lesson-frame.ts';
+import { debriefParts } from '../../../src/lessons/texts/debrief.ts';
 
 const CALL = /(?<![\w./-])(kubectl|helm|systemctl|crictl|kubeadm|etcdctl|etcdutl|journalctl) ([^|;&()\n]*)/g;
 const FLAG = /(?<=^| )--?[a-zA-Z][\w-]*/g;

@@ -1,32 +1,17 @@
 /** Adds to a step the lesson's subject, the focus of its scene, and the text that is left to read at the end. */
 
-import { isFirstStep } from '../../../lessons/course.ts';
 import { sentenceToKeep } from '../../../lessons/cure.ts';
-import type { Lesson } from '../../../lessons/lesson.ts';
 import type { LessonPlay } from '../../../lessons/lesson-play.ts';
 import type { Moment } from '../../../lessons/moments/moment.ts';
 import { pictureAt } from '../../../lessons/pictures.ts';
 import { assignmentAt, hasGoals, lastTask, taskFor, tasksOf } from '../../../lessons/tasks.ts';
+import { splitDebrief } from '../../../lessons/texts/debrief.ts';
 import { isHypothesis, verdictOn } from '../../../lessons/verdicts.ts';
 import { explanationOf } from '../present/text-before.ts';
 import type { Focus } from '../scene/focus.ts';
 import { type Language, textFor } from '../text/language.ts';
 import type { LessonView, StepView } from '../view.ts';
 import { stepAfterRepair, taskOf } from './lesson-view.ts';
-
-/** The parts of a debrief begin with their name in bold, such as `**Why.** `. Bold words that only begin a sentence stay in the part before. */
-export function debriefParts(markdown: string): string[] {
-  return markdown.split(/\n\n(?=\*\*[^*]+[.:?!]\*\* )/);
-}
-
-const HOW_IT_WORKS = /^\*\*(How it works|Cómo funciona)\./;
-
-/** @returns the parts that the last step shows, and those that `more` opens. The first steps have explained how it works before. */
-function splitDebrief(markdown: string, lesson: Lesson): [string[], string[]] {
-  const parts = debriefParts(markdown);
-  const shown = parts.filter((part, index) => index === 0 || (HOW_IT_WORKS.test(part) && !isFirstStep(lesson)));
-  return [shown, parts.filter((part) => !shown.includes(part))];
-}
 
 /**
  * @param showsMore  the learner has asked for the whole debrief

@@ -1,5 +1,5 @@
 /** The content of the stage at this moment of a talk. The terminal and the page only draw it. */
-import { debriefParts } from '../lessons/lesson-frame.ts';
+import { debriefParts } from '../../../lessons/texts/debrief.ts';
 import { splitQuestion } from '../lessons/sentences.ts';
 import { createMemo } from '../memo.ts';
 import type { LinkSlide, StageOption } from '../state.ts';
