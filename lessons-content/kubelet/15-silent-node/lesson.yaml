@@ -24,32 +24,66 @@ world:
 picture: [close-up/kubelet, node/node-2, deployment/web]
 requests: visitor
 steps:
-  - { id: lease, ask: { options: [ready, not-ready, removed], answer: not-ready, observeAt: cut } }
+  - { id: lease, premise: healthy, ask: { options: [ready, not-ready, removed], answer: not-ready, observeAt: cut } }
   - id: cut
+    premise: healthy
+    holdClock: true
     slowly: true
     goals: [silent]
     solution: ["ssh node-2 iptables -I OUTPUT -p tcp --dport 6443 -j DROP; sleep 60"]
-  - { id: taint, ask: { options: [served, removed, blocked], answer: removed, observeAt: toleration } }
-  - { id: toleration, ask: { options: [two, three, four], answer: four, observeAt: evict } }
-  - { id: evict, goals: [replaced], solution: ["sleep 300; kubectl get pods -l app=web"] }
-  - { id: force, ask: { options: [kills, object, waits], answer: object, observeAt: fix } }
+  - id: taint
+    premise: [only-one, kept]
+    holdClock: true
+    ask: { options: [served, removed, blocked], answer: removed, observeAt: endpoints, shownBy: ["Ready: false NodeName: node-2"] }
+  - { id: endpoints, premise: [only-one, kept], holdClock: true }
+  - id: toleration
+    premise: [only-one, kept]
+    holdClock: true
+    ask: { options: [two, three, four], answer: four, observeAt: evict, shownBy: [Terminating] }
+  - { id: evict, premise: [only-one, kept], holdClock: true, goals: [replaced], solution: ["sleep 300; kubectl get pods -l app=web"] }
+  - id: force
+    premise: [only-one, evicted, extra]
+    ask: { options: [kills, object, waits], answer: object, observeAt: forced, shownBy: ["Running             nginx"] }
+  - { id: forced, premise: [only-one, evicted, extra] }
   - id: fix
+    premise: [only-one, extra]
     slowly: true
     goals: [three]
     solution: ["ssh node-2 iptables -D OUTPUT 1"]
     decoys:
-      - ["kubectl delete pod --field-selector spec.nodeName=node-2 --force"]
+      - ["kubectl rollout restart deployment web"]
       - ["ssh node-2 'crictl stop $(crictl ps -q --name nginx)'"]
   - id: clear
+    premise: recovered
     picture: [close-up/kubelet, node/node-1]
     slowly: true
     goals: [cleared]
     solution: ["kubectl taint node node-1 repair:NoExecute"]
     decoys: [["kubectl taint node node-1 repair:NoSchedule"], ["kubectl cordon node-1"]]
   - { id: debrief }
+premises:
+  healthy: { nodesReady: 4, and: [{ podsReady: { selector: app=web, count: 3, nodes: 3 } }, { containers: { pods: default/web-, count: 3 } }] }
+  only-one:
+    like: { target: node/node-2, has: { spec: { taints: [{ key: node.kubernetes.io/unreachable, effect: NoExecute }] } } }
+    and: [{ nodesReady: 3 }, { process: { process: node-2/kubelet } }, { containers: { pods: default/web-, host: node-2, count: 1 } }]
+  kept:
+    objects: { kind: pods, selector: app=web, count: 3 }
+    and: [{ objects: { kind: pods, selector: app=web, where: { spec: { nodeName: node-2 } }, count: 1 } }]
+  # The other predicates do not count a pod that is being deleted.
+  evicted: { succeeds: "kubectl get pods -l app=web --field-selector spec.nodeName=node-2 | grep -q Terminating" }
+  extra: { containers: { pods: default/web-, count: 4 }, and: [{ podsReady: { selector: app=web, count: 3 } }] }
+  recovered:
+    nodesReady: 4
+    and: [{ containers: { pods: default/web-, count: 3 } }]
+    not: [{ containers: { pods: default/web-, host: node-1, count: 0 } }]
 goals:
-  silent: { object: { target: node/node-2, path: spec.taints, has: NoExecute }, stableFor: 0s }
-  replaced: { podsReady: { selector: app=web, count: 3, of: deployment/web }, stableFor: 0s }
+  silent: { like: { target: node/node-2, has: { spec: { taints: [{ key: node.kubernetes.io/unreachable, effect: NoExecute }] } } }, stableFor: 0s }
+  replaced:
+    podsReady: { selector: app=web, count: 3, of: deployment/web }
+    and:
+      - { object: { target: node/node-2, path: spec.taints, has: unreachable } }
+      - { objects: { kind: pods, selector: app=web, where: { spec: { nodeName: node-2 } }, count: 0 } }
+    stableFor: 0s
   three:
     containers: { pods: default/web-, count: 3 }
     and: [{ nodesReady: 4 }, { podsReady: { selector: app=web, count: 3, of: deployment/web } }]
@@ -63,6 +97,7 @@ goals:
 shortCuts: { impostor: remark }
 hints:
   - { say: wait, goals: [silent] }
+  - { when: { nodesReady: 4 }, say: back, goals: [replaced], unasked: true }
   - { say: sleep, goals: [replaced] }
   - { say: hear, goals: [three] }
   - { say: rule, goals: [three] }
