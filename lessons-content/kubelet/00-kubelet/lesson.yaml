@@ -3,10 +3,10 @@ track: kubelet
 level: 1
 minutes: 10
 prerequisites: [first-look]
-concepts: [kubelet, CRI, sandbox, cgroup, QoS, restartPolicy]
+concepts: [kubelet, CRI, sandbox, cgroup, QoS, restartPolicy, static pod]
 skills: [kubelet]
-teaches: { commands: [ssh, crictl pods, crictl images, crictl ps, crictl stop, crictl stopp, systemctl stop, systemctl start], terms: [kubelet, containerd, watch, eviction, lease] }
-needs: { commands: [kubectl apply, kubectl get, kubectl describe, kubectl exec], terms: [API server, container, event, image, kubectl, limit, node, pod, probe, request] }
+teaches: { commands: [ssh, crictl pods, crictl ps, crictl stop, systemctl stop, systemctl start], terms: [kubelet, containerd, watch, static pod] }
+needs: { commands: [kubectl apply, kubectl get, kubectl describe, kubectl exec], terms: [API server, container, event, image, kubectl, limit, manifest, node, pod, probe, request] }
 certs: [CKA/components, CKA/self-healing]
 mode: learn
 sources:
@@ -22,61 +22,68 @@ sources:
 world:
   cluster: small
   manifests: [web.yaml, visitor.yaml]
-  files: [hello.yaml]
+  files: [hello.yaml, menu.yaml]
+  breaks:
+    - { at: 0s, run: "scp menu.yaml node-2:/root/menu.yaml && rm menu.yaml" }
 picture: [close-up/kubelet, node/node-2, pod/hello]
 requests: visitor
 steps:
-  - { id: start, slowly: true, goals: [ready], solution: ["kubectl apply -f hello.yaml"] }
-  - { id: sandbox }
-  - { id: exits, ask: { options: [done, container, pod], answer: container, observeAt: kill } }
+  - { id: start, premise: working, slowly: true, goals: [ready], solution: ["kubectl apply -f hello.yaml"] }
+  - { id: exits, premise: [working, running], ask: { options: [done, container, pod], answer: container, observeAt: kill } }
   - id: kill
+    premise: [working, running]
     slowly: true
     goals: [restarted]
     solution: ["ssh node-2 'crictl stop -t 5 $(crictl ps -q --name hello)'"]
     decoys: [["kubectl delete pod hello", "kubectl apply -f hello.yaml"]]
-  - { id: who-limits, ask: { options: [kubelet, kernel, nobody], answer: kernel, observeAt: cgroup, shownBy: ["exit code 137"] } }
-  - { id: cgroup, slowly: true, goals: [killed], solution: ["kubectl exec hello -- tail /dev/zero"] }
-  - { id: pressure, ask: { options: [largest, newest, above], answer: above, observeAt: qos } }
-  - { id: qos }
-  - { id: without, ask: { options: [stop, run, offline], answer: run, observeAt: stop } }
-  - { id: stop, goals: [stopped], solution: ["ssh node-2 systemctl stop kubelet"] }
-  - { id: status, ask: { options: [restarted, error, stale], answer: stale, observeAt: stale, shownBy: [Running] } }
-  - { id: stale }
+  - id: who-limits
+    premise: [working, running]
+    ask: { options: [kubelet, kernel, nobody], answer: kernel, observeAt: cgroup, shownBy: ["exit code 137"] }
+  - { id: cgroup, premise: [working, running], slowly: true, goals: [killed], solution: ["kubectl exec hello -- tail /dev/zero"] }
+  - id: status
+    premise: [working, running, out-of-memory]
+    ask: { options: [restarted, error, stale], answer: stale, observeAt: stale, shownBy: [Running] }
+  - { id: stale, premise: [working, running] }
   - id: fix
+    premise: unseen
     slowly: true
     goals: [runs]
     solution: ["ssh node-2 systemctl start kubelet"]
     decoys: [["kubectl apply -f hello.yaml"], ["ssh node-2 systemctl restart containerd"]]
-  - id: address
+  - id: static
+    premise: working
+    picture: [close-up/kubelet, node/node-2]
     slowly: true
-    goals: [moved]
-    solution: ["ssh node-2 'crictl stopp $(crictl pods -q --name hello)'"]
+    goals: [static]
+    solution: ["ssh node-2 cp menu.yaml /etc/kubernetes/manifests"]
     decoys:
-      - ["ssh node-2 'crictl stop $(crictl ps -q --name hello)'"]
-      - ["ssh node-2 systemctl restart kubelet"]
-      - ["kubectl delete pod hello", "kubectl apply -f hello.yaml"]
+      - ["ssh node-2 cat menu.yaml | kubectl apply -f -"]
+      - ["ssh node-2 cp menu.yaml /etc/kubernetes"]
   - { id: debrief }
+premises:
+  working: { process: { process: node-2/kubelet }, and: [{ process: { process: node-2/containerd } }] }
+  running: { containers: { pods: default/hello, host: node-2, count: 1 }, and: [{ like: { target: pod/hello, ready: true } }] }
+  out-of-memory: { like: { target: pod/hello, has: { status: { containerStatuses: [{ lastState: { terminated: { reason: OOMKilled } } }] } } } }
+  unseen:
+    containers: { pods: default/hello, count: 0 }
+    and: [{ exists: pod/hello }, { containers: { pods: default/web-, host: node-2, count: 1 } }]
+    not: [{ process: { process: node-2/kubelet } }]
 goals:
   ready: { like: { target: pod/hello, ready: true, has: { spec: { nodeName: node-2, containers: [{ image: "nginx:1.29" }] } } }, stableFor: 0s }
-  restarted: { like: { target: pod/hello, ready: true, has: { status: { containerStatuses: [{ restartCount: { $atLeast: 1 } }] } } }, stableFor: 0s }
+  restarted: { like: { target: pod/hello, ready: true, has: { status: { containerStatuses: [{ lastState: { terminated: { reason: Completed } } }] } } }, stableFor: 0s }
   killed: { like: { target: pod/hello, ready: true, has: { status: { containerStatuses: [{ lastState: { terminated: { reason: OOMKilled } } }] } } }, stableFor: 0s }
-  stopped: { succeeds: "! ssh node-2 systemctl is-active kubelet", stableFor: 0s }
   runs:
     containers: { pods: default/hello, count: 1 }
     and: [{ process: { process: node-2/kubelet } }, { like: { target: pod/hello, ready: true } }]
     stableFor: 2s
-  moved:
-    # The column after the namespace counts the earlier sandboxes of the same pod.
-    succeeds: "ssh node-2 crictl pods --name hello | grep -E 'default +[1-9]'"
-    and: [{ like: { target: pod/hello, ready: true } }]
-    stableFor: 1s
+  static: { like: { target: pod/menu-node-2, ready: true, has: { metadata: { annotations: { kubernetes.io/config.source: file } } } }, stableFor: 1s }
 hints:
-  - { when: { exists: pod/hello, met: false }, say: apply }
+  - { when: { exists: pod/hello, met: false }, say: apply, goals: [ready, restarted, killed, runs] }
+  - { when: { process: { process: node-2/kubelet }, met: false }, say: down, goals: [ready, restarted, killed, static] }
   - { say: id, goals: [restarted] }
   - { say: fill, goals: [killed] }
-  - { say: unit, goals: [stopped] }
   - { say: who, goals: [runs] }
   - { say: start, goals: [runs] }
-  - { say: holder, goals: [moved] }
-  - { say: stopp, goals: [moved] }
-presenter: { notes: true, checkpoints: [start, who-limits, without, address] }
+  - { say: folder, goals: [static] }
+  - { say: copy, goals: [static] }
+presenter: { notes: true, checkpoints: [start, who-limits, status, static] }

@@ -10,6 +10,8 @@ spec:
     metadata:
       labels: { app: web }
     spec:
+      # It is not evicted, however long the kubelet is stopped.
+      tolerations: [{ key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute }]
       topologySpreadConstraints:
         - maxSkew: 1
           topologyKey: kubernetes.io/hostname
