@@ -32,12 +32,25 @@ changeLog:
   - { en: "Monday: script restarted; it exits at once", es: "lunes: script reiniciado; termina al instante" }
 steps:
   - { id: look, show: [cluster, shell] }
-  - { id: predict, ask: { options: [all, rest, error], answer: error, observeAt: resume, shownBy: ["required revision has been compacted"] } }
-  - { id: resume }
-  - { id: catch-up, ask: { options: [oldest, now, list], answer: list, observeAt: list } }
-  - { id: list }
-  - { id: fix, goals: [bread, cake, tea, jam, juice, milk] }
+  - { id: predict, premise: running, ask: { options: [all, rest, error], answer: error, observeAt: resume, shownBy: ["required revision has been compacted"] } }
+  - { id: resume, premise: running }
+  - { id: catch-up, premise: running, ask: { options: [keys, last, nothing], answer: nothing, observeAt: watch-now, shownBy: ["0 events"] } }
+  - { id: watch-now, premise: running }
+  - { id: list, premise: [running, prices] }
+  - { id: fix, premise: [running, prices], goals: [bread, cake, tea, jam, juice, milk] }
   - { id: debrief }
+premises:
+  running:
+    etcdHealthy: 1
+    and: [{ file: { host: cp-1, path: /root/window.revision } }]
+  prices:
+    etcdKey: { key: /prices/bread, equals: "3.20" }
+    and:
+      - { etcdKey: { key: /prices/cake } }
+      - { etcdKey: { key: /prices/tea, equals: "1.90" } }
+      - { etcdKey: { key: /prices/jam, equals: "3.50" } }
+      - { etcdKey: { key: /prices/juice, equals: "2.40" } }
+      - { etcdKey: { key: /prices/milk, equals: "1.10" } }
 goals:
   bread: { etcdKey: { machine: cp-1, key: /window/bread, equals: "3.20" }, stableFor: 3s }
   cake:

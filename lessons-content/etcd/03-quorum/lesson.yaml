@@ -26,8 +26,10 @@ changeLog:
   - { en: "14:40 cp-3: the same", es: "14:40 cp-3: lo mismo" }
 steps:
   - { id: look, show: [cluster, shell] }
-  - { id: fix, goals: [writable, members] }
+  - { id: fix, premise: powered, goals: [writable, members] }
   - { id: debrief }
+premises:
+  powered: { process: { process: cp-1/containerd }, and: [{ process: { process: cp-2/containerd } }, { process: { process: cp-3/containerd } }] }
 goals:
   writable: { apiWritable: true, stableFor: 5s }
   members: { etcdHealthy: 2, stableFor: 5s }
