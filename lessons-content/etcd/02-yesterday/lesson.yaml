@@ -18,8 +18,13 @@ world:
   manifests: [shop.yaml]
   breaks:
     - { at: 5s, clock: "13:45", run: "ssh cp-1 etcdctl snapshot save /root/etcd.db" }
-    # The restored etcd needs about as long as the lesson takes to reach these revisions again.
-    - { at: 8s, clock: "13:50", run: "ssh cp-1 'for i in $(seq 1000); do etcdctl put visits $i; done'; kubectl create deployment promo --image=nginx --replicas=3" }
+    # This takes the place of a busy cluster's writes: the restored etcd needs many hours to reach these revisions again.
+    - at: 6s
+      run: |
+        ssh cp-1 'etcdctl snapshot save /root/busy.db; mv /etc/kubernetes/manifests/etcd.yaml /root; sleep 15; rm -r /var/lib/etcd
+        etcdutl snapshot restore /root/busy.db --data-dir /var/lib/etcd --bump-revision 50000 --mark-compacted
+        rm /root/busy.db; mv /root/etcd.yaml /etc/kubernetes/manifests; sleep 90'
+    - { at: 8s, clock: "13:50", run: "kubectl create deployment promo --image=nginx --replicas=3" }
     - { at: 40s, clock: "14:20", run: "ssh cp-1 'mv /etc/kubernetes/manifests/etcd.yaml /root; sleep 40; mv /var/lib/etcd /root/broken; etcdutl snapshot restore /root/etcd.db --data-dir /var/lib/etcd; mv /root/etcd.yaml /etc/kubernetes/manifests; sleep 30; crictl stop $(crictl ps -q --name kube-apiserver); sleep 45'" }
     - { at: 41s, clock: "14:30", run: "kubectl scale deployment shop --replicas=5" }
 picture: [close-up/etcd]
@@ -30,17 +35,34 @@ changeLog:
   - { en: "14:30 shop scaled to five: nothing happens", es: "14:30 shop escalado a cinco: no pasa nada" }
 steps:
   - { id: look, show: [cluster, shell] }
-  - { id: predict, ask: { options: [gone, running, back], answer: running, observeAt: ghosts, shownBy: ["promo-"] } }
-  - { id: ghosts }
-  - { id: suspect, ask: { options: [api-server, etcd, kubelets], answer: kubelets, observeAt: relist } }
-  - { id: relist }
-  - { id: fix, goals: [scaled, quiet] }
+  - id: save
+    premise: stuck
+    goals: [saved]
+    solution: ["ssh cp-1 etcdctl snapshot save now.db"]
+    decoys: [["ssh cp-1 touch now.db"], ["ssh cp-1 cp etcd.db now.db"]]
+  - { id: predict, premise: haunted, ask: { options: [gone, running, back], answer: running, observeAt: ghosts, shownBy: ["promo-"] } }
+  - { id: ghosts, premise: haunted }
+  - { id: suspect, premise: haunted, ask: { options: [kept, restarted, stopped], answer: stopped, observeAt: relist, shownBy: ["promo: 0"] } }
+  - { id: relist, premise: haunted }
+  - { id: fix, premise: stuck, goals: [scaled, quiet] }
   - { id: debrief }
+premises:
+  stuck:
+    object: { target: deployment/shop, path: spec.replicas, equals: "5" }
+    and: [{ objects: { kind: pods, selector: app=shop, count: 2 } }, { etcdHealthy: 1 }, { process: { process: cp-1/kube-apiserver } }]
+  haunted:
+    containers: { pods: default/promo-, count: 3 }
+    not: [{ exists: deployment/promo }]
 goals:
+  saved:
+    file: { host: cp-1, path: /root/now.db }
+    and: [{ succeeds: "ssh cp-1 'etcdutl snapshot status now.db && ! cmp -s now.db etcd.db'" }]
+    stableFor: 0s
   scaled: { podsReady: { selector: "app=shop", count: 5, of: deployment/shop }, stableFor: 20s }
   quiet: { containers: { pods: default/promo-, count: 0 }, stableFor: 20s }
 shortCuts: { recreate: remark }
 hints:
+  - { say: save, goals: [saved] }
   - { when: { notRun: crictl }, say: where, goals: [quiet] }
   - { say: who }
   - { say: revision }
