@@ -34,7 +34,7 @@ steps:
   - { id: look, show: [cluster, shell] }
   - { id: predict, premise: running, ask: { options: [all, rest, error], answer: error, observeAt: resume, shownBy: ["required revision has been compacted"] } }
   - { id: resume, premise: running }
-  - { id: catch-up, premise: running, ask: { options: [keys, last, nothing], answer: nothing, observeAt: watch-now, shownBy: ["0 events"] } }
+  - { id: catch-up, premise: running, ask: { options: [keys, last, nothing], answer: nothing, observeAt: watch-now, shownBy: ["0 changes"] } }
   - { id: watch-now, premise: running }
   - { id: list, premise: [running, prices] }
   - { id: fix, premise: [running, prices], goals: [bread, cake, tea, jam, juice, milk] }

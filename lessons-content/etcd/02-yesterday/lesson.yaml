@@ -35,11 +35,7 @@ changeLog:
   - { en: "14:30 shop scaled to five: nothing happens", es: "14:30 shop escalado a cinco: no pasa nada" }
 steps:
   - { id: look, show: [cluster, shell] }
-  - id: save
-    premise: stuck
-    goals: [saved]
-    solution: ["ssh cp-1 etcdctl snapshot save now.db"]
-    decoys: [["ssh cp-1 touch now.db"], ["ssh cp-1 cp etcd.db now.db"]]
+  - { id: save, premise: stuck }
   - { id: predict, premise: haunted, ask: { options: [gone, running, back], answer: running, observeAt: ghosts, shownBy: ["promo-"] } }
   - { id: ghosts, premise: haunted }
   - { id: suspect, premise: haunted, ask: { options: [kept, restarted, stopped], answer: stopped, observeAt: relist, shownBy: ["promo: 0"] } }
@@ -54,15 +50,10 @@ premises:
     containers: { pods: default/promo-, count: 3 }
     not: [{ exists: deployment/promo }]
 goals:
-  saved:
-    file: { host: cp-1, path: /root/now.db }
-    and: [{ succeeds: "ssh cp-1 'etcdutl snapshot status now.db && ! cmp -s now.db etcd.db'" }]
-    stableFor: 0s
   scaled: { podsReady: { selector: "app=shop", count: 5, of: deployment/shop }, stableFor: 20s }
   quiet: { containers: { pods: default/promo-, count: 0 }, stableFor: 20s }
 shortCuts: { recreate: remark }
 hints:
-  - { say: save, goals: [saved] }
   - { when: { notRun: crictl }, say: where, goals: [quiet] }
   - { say: who }
   - { say: revision }

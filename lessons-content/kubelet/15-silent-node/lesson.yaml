@@ -5,7 +5,7 @@ minutes: 8
 prerequisites: [kubelet]
 concepts: [Lease, NotReady, taint, NoExecute, toleration, eviction]
 skills: [kubelet]
-teaches: { commands: [iptables, kubectl taint], terms: [taint, toleration, lease, eviction] }
+teaches: { commands: [iptables, kubectl taint], terms: [taint, toleration, lease, eviction, EndpointSlice] }
 needs: { commands: [ssh, crictl ps, kubectl get, kubectl delete, kubectl describe, kubectl -n, kubectl -o, kubectl -l], terms: [API server, container, control plane, controller, kubectl, kubelet, node, pod, replica, ReplicaSet, Service] }
 certs: [CKA/self-healing, CKA/components]
 mode: learn
