@@ -33,10 +33,11 @@ export function unmetProcess({ kernel }: World, { process: name, state }: Predic
 export function unmetContainers(world: World, { pods, host, count }: PredicateOf<'containers'>): Lack | undefined {
   const running = containersOf(world, pods).filter((process) => host === undefined || process.host === host).length;
   if (running === count) return undefined;
-  const lacking = lack((words) => {
-    if (count === 0) return words.stillRunning(running);
-    return (running < count ? words.containers : words.tooManyContainers)(running, count);
-  });
+  const [namespace = '', prefix = ''] = pods.split('/');
+  const whose = prefix.replace(/-$/, '') || namespace;
+  const lacking = lack((words) =>
+    count === 0 ? words.stillRunning(running, whose) : words.containers(running, count, whose),
+  );
   return explain(
     lacking,
     host === undefined ? undefined : (words) => words.containersOn(pods.replace(/[-/]$/, ''), host, running, count),

@@ -90,7 +90,7 @@ function symptomOf(object: KubeObject, path: string, wanted: string): Sentence |
       return (words) => words.replicas(count('replicas'), wanted);
     case 'status.readyReplicas':
       if (Number(count('readyReplicas')) > Number(wanted)) return (words) => words.replicas(count('replicas'), wanted);
-      return (words) => words.podsReady(Number(count('readyReplicas')), Number(wanted));
+      return (words) => words.podsReady(Number(count('readyReplicas')), Number(wanted), object.metadata.name);
     case 'status.updatedReplicas':
       if (Number(count('updatedReplicas')) > Number(wanted))
         return (words) => words.replicas(count('replicas'), wanted);
@@ -182,7 +182,7 @@ function wrongSet(
   const missing = names?.find((name) => !seen.includes(name));
   if (missing !== undefined) return lack(nothing, (words) => words.notAmong(named(missing)));
   if (count === undefined || count === seen.length) return undefined;
-  return lack(nothing, (words) => words.counted(findKind(type)?.plural ?? type, seen.length, count));
+  return lack(nothing, (words) => words.counted(seen.length, count, singular, findKind(type)?.plural ?? type));
 }
 
 /** Helm stores each revision of a release as a Secret with the labels name, version and status. */

@@ -25,7 +25,7 @@ export function unmetPods(cluster: ClusterView, predicate: PredicateOf<'podsRead
   let pods = selected.filter((pod) => isTrue(pod, 'Ready'));
   if (pods.length < count) {
     const ready = pods.length;
-    const symptom: Sentence = (words) => words.podsReady(ready, count);
+    const symptom: Sentence = (words) => words.podsReady(ready, count, ownerName(predicate));
     if (selected.length === 0) return lack(symptom, whereElse(cluster, namespace, selector));
     return explain(
       lack(symptom, joined(symptom, firstTrouble(selected) ?? ((words) => words.noMorePods))),
@@ -54,6 +54,13 @@ export function unmetPods(cluster: ClusterView, predicate: PredicateOf<'podsRead
   if (unprobed) return wrongProbe(coming ?? unprobed, probe);
   const nodes = new Set(pods.map(({ spec }) => spec.nodeName)).size;
   return nodes >= spread ? undefined : lack((words) => words.spread(nodes, spread));
+}
+
+/** A goal may count other pods than those that its sentence is about. */
+function ownerName({ of, selector }: PredicateOf<'podsReady'>): string | undefined {
+  return of === undefined
+    ? /(?:^|[,/-])(?:app|component|name|run)=([\w.-]+)/.exec(selector)?.[1]
+    : partsOfTarget(of).name;
 }
 
 function selectedPods(cluster: ClusterView, namespace: string | undefined, selector: string): Pod[] {

@@ -16,6 +16,8 @@ export interface Candidate {
   readonly isThere: boolean;
   /** The edit has removed a value or an object that the cause's text names. */
   readonly isNamed: boolean;
+  /** The learner has taken the edit back since. */
+  readonly isTemporary?: boolean;
 }
 
 /** If the cause outlasts an edit of its object by this long, and goes after a value is changed elsewhere, that edit did not fix it. */
@@ -107,6 +109,6 @@ function isRestart({ kind }: Edit): boolean {
   return kind === 'restart' || kind === 'start';
 }
 
-function isReadAtStart({ kind, at }: Edit): boolean {
+export function isReadAtStart({ kind, at }: Edit): boolean {
   return kind === 'file' || /^(configmap|secret)\//.test(at);
 }

@@ -6,7 +6,9 @@ import { type Difference, settingIn, textDifferences, wordDifferences } from './
 
 const MAX_DEPTH = 30;
 /** Their meaning is in the field that holds them. */
-const vagueFields = /^(value|valueFrom|name|number|key|matchLabels|spec|template|metadata)$/;
+const vagueFields = /^(value|valueFrom|name|number|key|matchLabels|matchExpressions|spec|template|metadata)$/;
+/** Their names say more than the only value inside them. */
+const wholeFields = /^(preStop|postStart)$/;
 const secretLabels = /passw|token$|secret$|key-data$/i;
 
 /** @returns nothing if the thing was created or deleted. No value is secret */
@@ -76,7 +78,7 @@ function ofOneSide(label: string, before: unknown, after: unknown, depth: number
   if (isScalar(value)) return sided(String(value).includes('\n') ? '' : String(value));
   const empty = Array.isArray(value) ? [] : {};
   const inner = ofValues(label, before ?? empty, after ?? empty, depth);
-  const isTelling = inner.length === 1 && inner[0]?.label !== 'type';
+  const isTelling = inner.length === 1 && inner[0]?.label !== 'type' && !wholeFields.test(label);
   return isTelling || (inner.length === 0 && Array.isArray(value)) ? inner : sided(nameOf(value));
 }
 

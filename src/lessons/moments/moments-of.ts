@@ -5,6 +5,7 @@ import { evidentRepair } from './evident-repair.ts';
 import type { Moment, Problem, Repair } from './moment.ts';
 import { describeChange } from './repair-text.ts';
 import { shortName } from './target.ts';
+import { temporaryRepair } from './temporary-repair.ts';
 import type { Difference } from './text-differences.ts';
 
 /** When a problem stopped being present. */
@@ -25,10 +26,10 @@ export function momentsOf(
   for (const problem of problems.toSorted((a, b) => inputsOf(a) - inputsOf(b))) {
     const { task, at, words, cure } = problem;
     const others = problems.filter((other) => other.task === task && other !== problem && other.at !== undefined);
-    const candidates = candidatesFor(
-      problem,
-      edits.filter((edit) => edit.task === task && (cure !== undefined || edit.inputs < inputsOf(problem))),
+    const earlier = edits.filter(
+      (edit) => edit.task === task && (cure !== undefined || edit.inputs < inputsOf(problem)),
     );
+    const candidates = candidatesFor(problem, earlier);
     const isFree = ({ edit, isNamed, isThere }: Candidate) =>
       (isThere && isNamed) ||
       (!taken.some(({ id, inputs }) => id === edit.id && inputs === edit.inputs) &&
@@ -36,7 +37,10 @@ export function momentsOf(
     const end = ends.get(problem.key);
     const choose = () => {
       // One edit may fix several problems.
-      if (cure === undefined) return chooseRepair(candidates.filter(isFree)) ?? chooseRepair(candidates);
+      if (cure === undefined) {
+        const lasting = chooseRepair(candidates.filter(isFree)) ?? chooseRepair(candidates);
+        return temporaryRepair(problem, earlier, lasting) ?? lasting;
+      }
       const ofOtherCauses = others.filter((other) => other.cure !== cure);
       return evidentRepair(cure, candidates, ofOtherCauses);
     };
@@ -73,8 +77,8 @@ function isMended({ state, cure }: Problem, chosen: Candidate | undefined): bool
 
 function repairOf(chosen: Candidate | undefined, { atUs }: End): Repair {
   if (!chosen) return { at: undefined, text: { en: '', es: '' }, owner: '', atUs };
-  const { edit, differences } = chosen;
-  const text = describeChange(edit, differences);
+  const { edit, differences, isTemporary } = chosen;
+  const text = describeChange(edit, differences, isTemporary);
   const isUnnamed =
     edit.kind === 'action' ? edit.at.startsWith('node/') : differences.length > 0 && !text.en.includes(edit.name);
   return { at: edit.at, text, owner: isUnnamed ? shortName(edit.at) : '', atUs };

@@ -32,7 +32,7 @@ const spanish: typeof english = {
     `Borraste ${name} y lo creaste de nuevo. Tiene otra IP de clúster, y los clientes que conservan la anterior fallan.`,
   newClaim: (name) => `Borraste ${name} y lo creaste de nuevo. Tiene otro volumen, sin los datos de antes.`,
   impostor: (pod) =>
-    `El pod ${pod} ocupa el lugar de los de verdad, pero no pertenece a ningún controller: si se pierde, nadie lo reemplaza.`,
+    `El pod ${pod} ocupa el lugar de los de verdad, pero no pertenece a ningún controlador: si se pierde, nadie lo reemplaza.`,
   wideGrant: (subject, role, namespace) =>
     `Ahora ${subject} tiene el rol ${role} en ${namespace || 'todo el clúster'}, que permite mucho más de lo que necesita. Concede solo los verbos y recursos que usa.`,
   noPolicies: (kind, namespace) =>

@@ -118,7 +118,7 @@ test.each([
   ['exists: configmap/todays', 'There is no configmap/todays, but there is configmap/today.'],
   ['podsReady: { namespace: reef, selector: app=web, count: 1 }', 'The pods with app=web are in default, not in reef.'],
   ['podsReady: { selector: app=db, count: 1 }', 'No pod in default has the labels app=db. db has run=db.'],
-  ['podsReady: { selector: run=db, count: 1 }', /^0 of 1 pods are Ready\. db shows (Error|CrashLoopBackOff)\.$/],
+  ['podsReady: { selector: run=db, count: 1 }', /^No pod of db is Ready\. db shows (Error|CrashLoopBackOff)\.$/],
   ['podsReady: { selector: app=web, count: 1, probe: /ready }', 'The readiness probe checks :80/, not /ready.'],
   ['log: { pods: default/client, has: open, within: 60s }', 'client last logged: “closed”'],
   ['log: { pods: default/client, has: closed, within: 2s }', 'client has logged nothing in the last 2 s.'],
@@ -140,11 +140,11 @@ test.each([
     'In container web, env.PASSWORD.value is moby-dick, not x.',
   ],
   ['succeeds: kubectl get pod nobody', /^kubectl says “.*"nobody" not found”$/],
-  ['process: { process: cp-1/haproxy }', 'cp-1/haproxy does not run.'],
+  ['process: { process: cp-1/haproxy }', 'cp-1/haproxy is not running.'],
   ['objects: { kind: pods, selector: run, names: [client] }', 'pod/db should not exist.'],
   [
     'objects: { kind: pods, where: { spec: { containers: [{ image: busybox }] } }, count: 2 }',
-    'Number of such pods: 1, not 2.',
+    'There is 1 such pod, not 2.',
   ],
   ['objects: { kind: pods, namespace: reef, names: [] }', ''],
 ])('%s says %s', async (yaml, finding) => {
@@ -331,7 +331,7 @@ test.each([
     `${FLAG}; ${RESTART}; rm /var/lib/kubelet/config.yaml`,
     'cp-1/kubelet would not start again with the files that it has now.',
   ],
-  ['systemctl stop kubelet', 'cp-1/kubelet does not run.'],
+  ['systemctl stop kubelet', 'cp-1/kubelet is not running.'],
 ])('the setting of a kubelet, after %s, says "%s"', async (change, finding) => {
   expect(await findingOf('setting: { of: cp-1/kubelet, name: maxPods, equals: 50 }', `ssh cp-1 '${change}'`)).toBe(
     finding,

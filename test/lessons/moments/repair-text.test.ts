@@ -39,6 +39,10 @@ test.each([
     container({ env: [{ name: 'DB_PASSWORD', value: 'b' }] }),
   ],
   ['url changed', { data: { url: hidden('a') } }, { data: { url: hidden('b') } }],
+  ['command added', container({}), container({ command: ['sh', '-c', 'date', 'now'] })],
+  ['command changed', container({ command: ['nginx'] }), container({ command: ['sh', '-c', 'date'] })],
+  ['preStop added', container({}), container({ lifecycle: { preStop: { sleep: { seconds: 5 } } } })],
+  ['aSeconds 1 → 2 and 3 more', { ...numbered(1), eSeconds: 2, fSeconds: 2 }, numbered(2)],
   ['', numbered(1), numbered(2)],
 ])('of an object: %s', (text, before, after) => {
   expect(textOf('object', 'Thing web', JSON.stringify(before), JSON.stringify(after)).en).toBe(text);
@@ -67,6 +71,11 @@ test.each([
   ['a.conf changed', hidden('a'), hidden('b')],
 ])('of a file: %s', (text, before, after) => {
   expect(textOf('file', 'a.conf', before, after).en).toBe(text);
+});
+
+test('a field needs no gender or number in Spanish', () => {
+  const taints = ['a', 'b'].map((key) => ({ key }));
+  expect(textOf('object', 'Node node-2', '{}', JSON.stringify({ taints })).es).toBe('añadiste taints');
 });
 
 test('a new object and a started program are named in both languages', () => {

@@ -49,7 +49,7 @@ const spanish: typeof english = {
   notTried: 'No se probó, porque falla el primer apartado.',
 
   noDeleting: (targets) => `No borres ${series(targets, 'ni')}.`,
-  noOrphans: 'No separes ningún pod de su controller.',
+  noOrphans: 'No separes ningún pod de su controlador.',
   noAccess: (subject, access, namespace) =>
     `\`${subject}\` no debe tener permiso para \`${access}\`${namespace && ` en \`${namespace}\``}.`,
   refused: {

@@ -8,7 +8,10 @@ export function located(target: string, preposition: string): string {
 export type Words = typeof english;
 
 export const english = {
-  podsReady: (ready: number, wanted: number) => `${ready} of ${wanted} pods ${ready === 1 ? 'is' : 'are'} Ready.`,
+  podsReady: (ready: number, wanted: number, whose = '') =>
+    ready === 0 && wanted === 1
+      ? `No pod${whose && ` of ${whose}`} is Ready.`
+      : `${ready} of ${wanted} ${whose && `${whose} `}pods ${ready === 1 ? 'is' : 'are'} Ready.`,
   spread: (nodes: number, wanted: number) => `They run on ${nodes} ${nodes === 1 ? 'node' : 'nodes'}, not ${wanted}.`,
   unowned: 'Pods that you create by hand do not count.',
   otherProgram: 'The Ready pods run a different image or command.',
@@ -23,11 +26,16 @@ export const english = {
     `${seen === '1' ? 'There is 1 pod' : `There are ${seen} pods`}, not ${wanted}.`,
   phase: (phase: string) => `It is ${phase}.`,
   waiting: (reason: string) => `Its status is ${reason}.`,
-  stillRunning: (running: number) => `${running} ${running === 1 ? 'container still runs' : 'containers still run'}.`,
-  containers: (running: number, wanted: number) => `${running} of ${wanted} containers run.`,
+  stillRunning: (running: number, whose: string) =>
+    `${running} ${running === 1 ? `container of ${whose} still runs` : `containers of ${whose} still run`}.`,
+  containers: (running: number, wanted: number, whose: string) =>
+    running === 0
+      ? `No container of ${whose} runs.`
+      : `${running} ${running === 1 ? `container of ${whose} runs` : `containers of ${whose} run`}, not ${wanted}.`,
   full: 'There is not enough free space.',
   noLeader: 'etcd has no leader.',
-  members: (running: number, wanted: number) => `etcd members that run and know the leader: ${running}, not ${wanted}.`,
+  members: (running: number, wanted: number) =>
+    `Only ${running} of ${wanted} etcd members ${running === 1 ? 'works' : 'work'}.`,
   catchingUp: 'One etcd member still has to catch up.',
   leads: (machine: string) => `${machine} leads.`,
   unit: (unit: string, running: number, wanted: number) =>
@@ -37,7 +45,8 @@ export const english = {
   keyMissing: 'The key does not exist.',
   keyPresent: 'The key is still there.',
   encrypted: (done: number, all: number) => `${done} of ${all} objects are stored that way.`,
-  unreserved: (pods: number) => `Pods without a reservation of their own: ${pods}.`,
+  unreserved: (pods: number) =>
+    `${pods} ${pods === 1 ? 'pod has no reservation of its' : 'pods have no reservation of their'} own.`,
   noRelease: (name: string) => `Helm knows no release ${name}.`,
   unresolved: (name: string) => `The name ${name} does not resolve.`,
   refused: 'The connection is refused.',
@@ -103,7 +112,10 @@ export const english = {
   forwards: (service: string, port: string) => `${service} forwards to port ${port} of its pods.`,
   oneTooMany: (target: string) => `${located(target, 'in')} should not exist.`,
   notAmong: (what: string) => `${what} is not among them.`,
-  counted: (kind: string, seen: number, wanted: number) => `Number of such ${kind}: ${seen}, not ${wanted}.`,
+  counted: (seen: number, wanted: number, one: string, many: string) =>
+    seen === 0
+      ? `There is no such ${one} yet.`
+      : `There ${seen === 1 ? `is 1 such ${one}` : `are ${seen} such ${many}`}, not ${wanted}.`,
   moreRights: (who: string) => `${who} has a right that it does not need.`,
   fewerRights: (who: string) => `${who} lacks a right that it needs.`,
   right: (verb: string, resource: string, namespace: string) =>
@@ -127,18 +139,19 @@ export const english = {
   lastLine: (pods: string, line: string) => `${pods} last logged: “${line}”`,
   programSays: (program: string, line: string) => `${program} says “${line}”`,
   noPath: (path: string) => `There is no ${path}.`,
-  notRunning: (process: string) => `${process} does not run.`,
+  notRunning: (process: string) => `${process} is not running.`,
   runsWith: (process: string, name: string, value: string) => `${process} runs with ${name}=${value}.`,
   runsWithout: (process: string, name: string) => `${process} runs without ${name}.`,
   lostAtRestart: (process: string, name: string) => `The next restart of ${process} would change ${name} again.`,
   wouldNotRestart: (process: string) => `${process} would not start again with the files that it has now.`,
   frozen: (process: string) => `${process} is frozen.`,
   inState: (process: string, seen: string, wanted: string) => `${process} is in the state ${seen}, not ${wanted}.`,
-  tooManyContainers: (running: number, wanted: number) => `${running} containers run, not ${wanted}.`,
-  nodesDown: (nodes: string) => `Not Ready: ${nodes}.`,
+  asksFor: (what: string, seen: number, wanted?: number) =>
+    `${what} asks for ${seen} ${seen === 1 ? 'pod' : 'pods'}${wanted === undefined ? '' : `, not ${wanted}`}.`,
+  nodesDown: (nodes: string) => `${nodes} ${nodes.includes(',') ? 'are' : 'is'} not.`,
   releaseIs: (name: string, status: string) => `The release ${name} is ${status}.`,
   noStore: 'etcd has no data of the cluster.',
-  leaked: (addresses: number) => `Reserved addresses without a pod: ${addresses}.`,
+  leaked: (addresses: number) => `${addresses} reserved ${addresses === 1 ? 'address has' : 'addresses have'} no pod.`,
   keyIs: (key: string, seen: string) => `${key} is “${seen}”.`,
   stillAnswers: (status: number) => `It still answers, with HTTP ${status}.`,
   pageSays: (seen: string, wanted?: string) => `The page says “${seen}”${wanted ? `, not “${wanted}”` : ''}.`,
@@ -185,7 +198,7 @@ export const english = {
   otherAnswer: (path: string, seen: string, wanted: string) => `${path} says “${seen}”, not “${wanted}”.`,
   longerAnswer: (path: string, extra: string) => `${path} has more than the answer: “${extra}”.`,
   containersOn: (pods: string, host: string, running: number, wanted: number) =>
-    `Containers of ${pods} that run on ${host}: ${running}, not ${wanted}.`,
+    `${host} runs ${running} ${running === 1 ? 'container' : 'containers'} of ${pods}, not ${wanted}.`,
   logLacks: (pods: string, wanted: string, line: string) =>
     `The log of ${pods} lacks “${wanted}”. It ends with “${line}”.`,
   stillReaches: (sender: string, url: string) => `${sender} still reaches ${url}, and must not.`,

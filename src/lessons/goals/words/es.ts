@@ -2,7 +2,10 @@
 import { located, type Words } from './en.ts';
 
 export const spanish: Words = {
-  podsReady: (ready, wanted) => `${ready} de ${wanted} pods ${ready === 1 ? 'está' : 'están'} Ready.`,
+  podsReady: (ready, wanted, whose = '') =>
+    ready === 0 && wanted === 1
+      ? `Ningún pod${whose && ` de ${whose}`} está Ready.`
+      : `${ready} de ${wanted} pods${whose && ` de ${whose}`} ${ready === 1 ? 'está' : 'están'} Ready.`,
   spread: (nodes, wanted) => `Están en ${nodes} ${nodes === 1 ? 'nodo' : 'nodos'}, no en ${wanted}.`,
   unowned: 'Los pods que creas a mano no cuentan.',
   otherProgram: 'Los pods Ready ejecutan otra imagen u otro comando.',
@@ -15,11 +18,16 @@ export const spanish: Words = {
   replicas: (seen, wanted) => `Hay ${seen} ${seen === '1' ? 'pod' : 'pods'}, no ${wanted}.`,
   phase: (phase) => `Está en ${phase}.`,
   waiting: (reason) => `Su estado es ${reason}.`,
-  stillRunning: (running) => `${running} ${running === 1 ? 'contenedor sigue' : 'contenedores siguen'} en marcha.`,
-  containers: (running, wanted) => `${running} de ${wanted} contenedores están en marcha.`,
+  stillRunning: (running, whose) =>
+    `${running} ${running === 1 ? `contenedor de ${whose} sigue` : `contenedores de ${whose} siguen`} en marcha.`,
+  containers: (running, wanted, whose) =>
+    running === 0
+      ? `No corre ningún contenedor de ${whose}.`
+      : `${running === 1 ? 'Corre 1 contenedor' : `Corren ${running} contenedores`} de ${whose}, no ${wanted}.`,
   full: 'No hay suficiente espacio libre.',
   noLeader: 'etcd no tiene líder.',
-  members: (running, wanted) => `Miembros de etcd que corren y conocen al líder: ${running}, no ${wanted}.`,
+  members: (running, wanted) =>
+    `Solo ${running === 1 ? 'funciona' : 'funcionan'} ${running} de los ${wanted} miembros de etcd.`,
   catchingUp: 'Un miembro de etcd todavía tiene que ponerse al día.',
   leads: (machine) => `${machine} es el líder.`,
   unit: (unit, running, wanted) => `${running} de ${wanted} miembros de ${unit} están juntos en un clúster.`,
@@ -28,10 +36,10 @@ export const spanish: Words = {
   keyMissing: 'La clave no existe.',
   keyPresent: 'La clave sigue ahí.',
   encrypted: (done, all) => `${done} de ${all} objetos están guardados así.`,
-  unreserved: (pods) => `Pods sin reserva propia: ${pods}.`,
+  unreserved: (pods) => `${pods} ${pods === 1 ? 'pod no tiene' : 'pods no tienen'} una reserva propia.`,
   noRelease: (name) => `Helm no conoce ninguna release ${name}.`,
   unresolved: (name) => `El nombre ${name} no se resuelve.`,
-  refused: 'Conexión rechazada.',
+  refused: 'La conexión se rechaza.',
   silent: 'No contesta nadie.',
   failed: 'La petición falla.',
   answered: (status) => `La respuesta es HTTP ${status}.`,
@@ -43,7 +51,7 @@ export const spanish: Words = {
   serverUnsure: 'El API server contesta solo de vez en cuando.',
   serverRefuses: 'El API server rechaza los cambios.',
   gone: (target) => `${target} ya no existe, y tiene que quedarse.`,
-  orphans: (pod) => `${pod} ya no pertenece a ningún controller: si muere, nadie lo reemplaza.`,
+  orphans: (pod) => `${pod} ya no pertenece a ningún controlador: si muere, nadie lo reemplaza.`,
   tooMuch: (who, right) => `Ahora ${who} puede hacer ${right}. Es más de lo que necesita.`,
   unsteady: 'Se cumple de momento, pero tiene que mantenerse.',
   elsewhere: (target, namespace) => `No existe ${located(target, 'en')}, pero sí en ${namespace}.`,
@@ -51,7 +59,7 @@ export const spanish: Words = {
   deleting: (what) => `${what} se está borrando.`,
   notReady: (what) => `${what} no está Ready.`,
   lacksCondition: (what, condition) => `${what} no está ${condition}.`,
-  lacksNamedCondition: (what, condition) => `${what} no informa de ${condition}.`,
+  lacksNamedCondition: (what, condition) => `${what} no tiene la condición ${condition}.`,
   fieldIs: (what, field, seen, wanted) => `En ${what}, ${field} es ${seen}${wanted ? `, no ${wanted}` : ''}.`,
   fieldAbsent: (what, field, wanted) => `${what} no tiene ${field}${wanted ? `, que debe ser ${wanted}` : ''}.`,
   fieldMisspelled: (what, field, similar) => `${what} tiene ${similar}, pero no ${field}.`,
@@ -88,7 +96,8 @@ export const spanish: Words = {
   forwards: (service, port) => `${service} reenvía al puerto ${port} de sus pods.`,
   oneTooMany: (target) => `Sobra ${located(target, 'en')}.`,
   notAmong: (what) => `Falta ${what}.`,
-  counted: (kind, seen, wanted) => `Número de ${kind} que lo cumplen: ${seen}, no ${wanted}.`,
+  counted: (seen, wanted, one, many) =>
+    seen === 0 ? `Todavía no hay ${many} así.` : `Hay ${seen} ${seen === 1 ? one : many} así, no ${wanted}.`,
   moreRights: (who) => `${who} tiene permisos de más.`,
   fewerRights: (who) => `A ${who} le faltan permisos.`,
   right: (verb, resource, namespace) =>
@@ -109,7 +118,7 @@ export const spanish: Words = {
   noContainer: (pods) => `No hay ningún contenedor de ${pods} en marcha.`,
   emptyLog: (pods) => `${pods} todavía no ha escrito nada en su log.`,
   logStale: (pods, seconds) => `${pods} lleva más de ${seconds} s sin escribir en su log.`,
-  lastLine: (pods, line) => `Lo último que escribió ${pods}: «${line}»`,
+  lastLine: (pods, line) => `Lo último que escribió ${pods} fue «${line}».`,
   programSays: (program, line) => `${program} dice «${line}»`,
   noPath: (path) => `No existe ${path}.`,
   notRunning: (process) => `${process} no está en marcha.`,
@@ -119,11 +128,13 @@ export const spanish: Words = {
   wouldNotRestart: (process) => `${process} no volvería a arrancar con los archivos que tiene ahora.`,
   frozen: (process) => `${process} está congelado.`,
   inState: (process, seen, wanted) => `${process} está en el estado ${seen}, no en ${wanted}.`,
-  tooManyContainers: (running, wanted) => `Hay ${running} contenedores en marcha, no ${wanted}.`,
-  nodesDown: (nodes) => `Sin Ready: ${nodes}.`,
+  asksFor: (what, seen, wanted) =>
+    `${what} pide ${seen} ${seen === 1 ? 'pod' : 'pods'}${wanted === undefined ? '' : `, no ${wanted}`}.`,
+  nodesDown: (nodes) => `${nodes} no lo ${nodes.includes(',') ? 'están' : 'está'}.`,
   releaseIs: (name, status) => `La release ${name} está en ${status}.`,
   noStore: 'etcd no tiene datos del clúster.',
-  leaked: (addresses) => `Direcciones reservadas sin pod: ${addresses}.`,
+  leaked: (addresses) =>
+    `Hay ${addresses} ${addresses === 1 ? 'dirección reservada' : 'direcciones reservadas'} sin pod.`,
   keyIs: (key, seen) => `${key} vale «${seen}».`,
   stillAnswers: (status) => `Sigue contestando, con HTTP ${status}.`,
   pageSays: (seen, wanted) => `La página dice «${seen}»${wanted ? `, no «${wanted}»` : ''}.`,
@@ -162,7 +173,7 @@ export const spanish: Words = {
   otherAnswer: (path, seen, wanted) => `${path} dice «${seen}», no «${wanted}».`,
   longerAnswer: (path, extra) => `${path} tiene algo más que la respuesta: «${extra}».`,
   containersOn: (pods, host, running, wanted) =>
-    `Contenedores de ${pods} en marcha en ${host}: ${running}, no ${wanted}.`,
+    `En ${host} ${running === 1 ? 'corre 1 contenedor' : `corren ${running} contenedores`} de ${pods}, no ${wanted}.`,
   logLacks: (pods, wanted, line) => `Al log de ${pods} le falta «${wanted}». Termina con «${line}».`,
   stillReaches: (sender, url) => `${sender} todavía llega a ${url}, y la tarea no lo permite.`,
   sender: (pod, namespace) => `El pod ${pod} de ${namespace}`,

@@ -28,6 +28,11 @@ const VALUE_LENGTH = 50;
 export function mismatchWords(what: string, mismatch: Mismatch): Sentences {
   const { place, seen, wanted, item } = mismatch;
   if (/(^|\.)(containers|initContainers)\.name$/.test(place.path.join('.'))) return otherContainer(what, mismatch);
+  const path = place.path.join('.');
+  // The cluster writes these fields, so their paths tell the learner nothing to do.
+  if (path.startsWith('status.') || (path === 'spec.taints' && seen === undefined)) return [nothing];
+  if (path === 'spec.replicas' && typeof seen === 'number' && isScalar(wanted))
+    return [(words) => words.asksFor(what, seen), (words) => words.asksFor(what, seen, Number(wanted))];
   const field = fieldIn(what, place);
   const { owner, name } = field;
   if (item === 'extra') {

@@ -6,6 +6,8 @@ import type { Theme } from '../theme.ts';
 export interface RuleLabels {
   readonly left?: Row | string | undefined;
   readonly right?: Row | undefined;
+  /** Takes the place of `left` if it fits whole. */
+  readonly longerLeft?: string | undefined;
   /** The cell at which a vertical line ends on the rule. */
   readonly joint?: number | undefined;
 }
@@ -14,10 +16,11 @@ export interface RuleLabels {
 export const labelMargin = 4;
 
 /** The left label is cut if both do not fit. The right one is left out if it does not fit alone. */
-export function ruleRow({ joint, left, right }: RuleLabels, width: number, theme: Theme): Row {
+export function ruleRow({ joint, left: shortLeft, longerLeft, right }: RuleLabels, width: number, theme: Theme): Row {
   const stub = theme.paint('border', '──');
   const end = right && cells(right.text) + labelMargin <= width ? joined(' ', right, ` ${stub}`) : { text: '' };
   const room = width - cells(end.text);
+  const left = longerLeft && cells(longerLeft) + labelMargin <= room ? longerLeft : shortLeft;
   const label = typeof left === 'string' ? { text: left } : left;
   const start =
     label?.text && room > labelMargin

@@ -84,8 +84,8 @@ function actionRows(action: NextAction | undefined, model: TerminalModel): LastR
   const choices = words.map((_, dropped) => atEnds(last, listed(words.slice(0, words.length - dropped), model), model));
   const fitting = choices.find((row) => row !== undefined);
   const [goal] = model.lesson?.kind === 'do' && isLastPage(model.state) ? openGoals(model) : [];
-  const left = goal && goalLines(goal, model, true).join(' ');
-  return { rows: [...rows.slice(0, -1), fitting ?? last], left, right: fitting ? undefined : words[0] };
+  const [left, longerLeft] = [false, true].map((hasStatus) => goal && goalLines(goal, model, hasStatus).join(' '));
+  return { rows: [...rows.slice(0, -1), fitting ?? last], left, longerLeft, right: fitting ? undefined : words[0] };
 }
 
 function rowsOfAction(action: NextAction | undefined, model: TerminalModel): Row[] {
@@ -149,8 +149,8 @@ function goalRows(
   const isWhole = shape === 'stacked' || reached !== undefined || whole.length === 1;
   const rows = rowsFrom(isWhole ? whole : [clip(goalLines(goal, model, false).join(' '), width)]);
   const last = atEnds(rows.at(-1) ?? { text: '' }, wordsAfter(1), model);
-  const left = isWhole ? reached : theme.paint('dim', statusOf(goal, model));
-  return last ? { rows: [...rows.slice(0, -1), last], left } : { rows, left, right: wordsAfter(1) };
+  const labels = isWhole ? { left: reached } : { longerLeft: theme.paint('dim', statusOf(goal, model)) };
+  return last ? { rows: [...rows.slice(0, -1), last], ...labels } : { rows, ...labels, right: wordsAfter(1) };
 }
 
 /** @returns undefined if they do not fit in one row */

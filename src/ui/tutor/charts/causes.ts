@@ -172,7 +172,7 @@ export const accounts: Readonly<Record<string, Account>> = {
       'Running Exited': ['its process ends', 'su proceso acaba'],
       'Running Stopping': ['is told to stop', 'le piden parar'],
       'Stopping Exited': ['its process ends', 'su proceso acaba'],
-      'Exited CrashLoopBackOff': ['has ended before', 'ya acabó antes'],
+      'Exited CrashLoopBackOff': ['has ended again', 'acabó otra vez'],
       'Exited Completed': ['exit status 0', 'código de salida 0'],
       'Exited Error': ['has failed for good', 'falló sin remedio'],
       'Exited Pulling': ['restarts at once', 'se reinicia ya'],

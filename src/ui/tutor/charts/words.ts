@@ -151,11 +151,11 @@ const spanish: typeof english = {
     alone: (name) => `${name} es el único miembro: su propio voto lo hace líder.`,
     handsOver: (leader, name) => `${leader} cede el puesto: ${name} pide votos ya, sin esperar su timeout.`,
     undecided: (name, { term }) => `${name} no logró mayoría en el mandato ${term}, y lo reintenta.`,
-    joins: (name) => `${name} leyó su log. Todo miembro empieza como follower.`,
+    joins: (name) => `${name} leyó su log. Todo miembro empieza como seguidor.`,
     stepsDown: (name) => `${name} ya no oye a una mayoría, así que deja de ser líder.`,
     deposed: (name, { term }) => `${name} se entera del nuevo mandato ${term}, así que deja de ser líder.`,
     follows: (name, leader) => `${name} oye al líder ${leader}, y lo sigue.`,
-    givesUp: (name) => `${name} no puede ganar esta elección, y vuelve a ser follower.`,
+    givesUp: (name) => `${name} no puede ganar esta elección, y vuelve a ser seguidor.`,
     keepsAsking: (name, { quorum, voters }) =>
       `${name} pregunta una y otra vez, pero no consigue ${quorum} de ${voters} votos.`,
   },

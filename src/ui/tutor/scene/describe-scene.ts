@@ -89,5 +89,7 @@ function noteOf(note: Note, scene: Scene, words: SpokenWords): string {
   const place = placesOf(scene).find(({ key }) => key === at);
   const heading = moment === 'cause' || moment === 'mended' ? words[moment] : isTrouble(note) ? words.problem : '';
   const title = place && moment !== 'beat' && !text.includes(place.name) ? titleOf(place) : '';
-  return [heading, title, text].filter((part) => part !== '').join(': ') + (was ? ` (${words.was(was)})` : '');
+  return (
+    [...new Set([heading, title, text])].filter((part) => part !== '').join(': ') + (was ? ` (${words.was(was)})` : '')
+  );
 }

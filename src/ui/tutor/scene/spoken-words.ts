@@ -8,7 +8,7 @@ function statusWith(words: Readonly<Partial<Record<Lifecycle, string>>>) {
 }
 
 const en = {
-  was: (cause: string) => `was: ${cause}`,
+  was: (cause: string) => (cause.includes(': ') ? `was “${cause}”` : `was: ${cause}`),
   status: statusWith({ wanted: 'not created', unready: 'not Ready', ready: 'Ready' }),
   visitors: 'visitors',
   problem: 'Problem',
@@ -25,7 +25,7 @@ const en = {
 };
 
 const es: typeof en = {
-  was: (cause) => `antes: ${cause}`,
+  was: (cause) => (cause.includes(': ') ? `antes «${cause}»` : `antes: ${cause}`),
   status: statusWith({ wanted: 'sin crear', unready: 'no Ready', ready: 'Ready' }),
   visitors: 'visitas',
   problem: 'Problema',

@@ -25,7 +25,7 @@ export function Notes({ className = '', notes, places = [] }: NotesProps) {
 function NoteView({ name, note }: { readonly note: Note; readonly name: string | undefined }) {
   const words = useSceneWords();
   const { moment, text, tone, was } = note;
-  const said = [signOfNote(note), moment === 'mended' && text === '' ? words.mended : text];
+  const said = [signOfNote(note), text];
   return (
     <p className={`sc-note sc-${moment} sc-${tone}`}>
       {name !== undefined && <span className="sc-at">{name} </span>}

@@ -124,7 +124,7 @@ export const etcdSpanish: EtcdWords = {
     unstarted: 'sin iniciar',
   },
   term: (term) => `mandato ${term}`,
-  votedFor: (name) => `votó ${name}`,
+  votedFor: (name) => `votó a ${name}`,
   votes: (votes, needed) => `${votes} de ${count(needed, 'voto')}`,
   leadsWithAlarm: (name, alarm) => `${name} lidera, pero la alarma ${alarm} está activa`,
   quorum: (able, needed) => `${count(able, 'conectado')}, mínimo ${needed}`,

@@ -23,7 +23,7 @@ export const kubeletEnglish = {
     kubeletFrozen: 'kubelet frozen',
     runtimeStopped: 'containerd stopped',
     runtimeFrozen: 'containerd frozen',
-    api: 'API calls fail',
+    api: 'cannot reach the API',
   },
   outageBegins: {
     power: (host: string) => `${host} has no power: no kubelet, and no containers.`,
@@ -90,7 +90,7 @@ export const kubeletSpanish: KubeletWords = {
     network: 'red',
     image: 'imagen',
     init: 'init',
-    start: 'inicio',
+    start: 'arranque',
     probes: 'probes',
   },
   situations: situationsSpanish,
@@ -101,7 +101,7 @@ export const kubeletSpanish: KubeletWords = {
     kubeletFrozen: 'kubelet congelado',
     runtimeStopped: 'containerd parado',
     runtimeFrozen: 'containerd congelado',
-    api: 'falla con la API',
+    api: 'sin conexión con la API',
   },
   outageBegins: {
     power: (host) => `${host} está apagado: no hay kubelet ni contenedores.`,

@@ -4,6 +4,7 @@ import { isPartOf, programOf, shortName, spelledOut } from '../../../../lessons/
 import { isChange } from '../../../../sim/cluster/world.ts';
 import type { Language } from '../../text/language.ts';
 import { type Note, type PathScene, placesOf, type Scene, type Tier } from '../scene.ts';
+import { sceneWordsIn } from '../spoken-words.ts';
 import type { Subject } from '../subject.ts';
 import { placeFor } from './places.ts';
 import { withoutRed } from './without-red.ts';
@@ -27,7 +28,14 @@ export function withMoments(present: Scene, subject: Subject): Scene {
   const causes = shown.flatMap((moment) => noteOfCause(scene, moment, language));
   const isReplaced = ({ moment, at }: Note) =>
     moment === 'symptom' && at !== undefined && causes.some((cause) => cause.at === at);
-  const notes = [...causes, ...withoutRepeats(repairs), ...scene.notes.filter((note) => !isReplaced(note))];
+  const notes = [
+    ...causes,
+    ...withoutRepeats(
+      repairs.filter(({ text }) => text !== ''),
+      language,
+    ),
+    ...scene.notes.filter((note) => !isReplaced(note)),
+  ];
   const sorted = { ...scene, notes: notes.sort((a, b) => order.indexOf(a.moment) - order.indexOf(b.moment)) };
   return sorted.kind === 'path' ? withWires(sorted, open.length > 0 && !showsCauses && causes.length === 0) : sorted;
 }
@@ -63,8 +71,9 @@ function noteOfRepair(scene: Scene, { at: cause, words }: Moment, repair: Repair
   const isAtCause = repair.at !== undefined && cause !== undefined && isPartOf(repair.at, cause);
   // A repair on a machine without a box falls back to the API server's box. The box of the cause is then the better place.
   const isStandIn = scene.kind === 'machines' && own?.key === scene.apiServer.key && !own.isExact;
-  const text = repair.text[language];
-  const isClear = text === '' || repair.owner === '' || own?.isExact || (own && isAtCause);
+  // Without a change to name, only a cause that is gone is worth a note.
+  const text = repair.text[language] || (words ? sceneWordsIn[language].mended : '');
+  const isClear = repair.text[language] === '' || repair.owner === '' || own?.isExact || (own && isAtCause);
   return {
     moment: 'mended',
     tone: 'well',
@@ -75,8 +84,9 @@ function noteOfRepair(scene: Scene, { at: cause, words }: Moment, repair: Repair
 }
 
 /** One change may meet several goals. */
-function withoutRepeats(repairs: readonly Note[]): Note[] {
-  const isSame = (a: Note, b: Note) => a.at === b.at && a.text === b.text && (a.text !== '' || a.was === b.was);
+function withoutRepeats(repairs: readonly Note[], language: Language): Note[] {
+  const isSame = (a: Note, b: Note) =>
+    a.at === b.at && a.text === b.text && (a.text !== sceneWordsIn[language].mended || a.was === b.was);
   return repairs.filter((note, index) => repairs.findIndex((other) => isSame(note, other)) === index);
 }
 
