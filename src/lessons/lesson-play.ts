@@ -2,6 +2,7 @@
 import type { World } from '../sim/cluster/world.ts';
 import type { Lesson, LessonLanguage, Question } from './lesson.ts';
 import type { Moment } from './moments/moment.ts';
+import type { OwnCause } from './own-cause.ts';
 import type { Standing } from './premises/standing.ts';
 import type { RunState, SavedRun } from './run-state.ts';
 import type { Prepared } from './start/prepare.ts';
@@ -24,8 +25,10 @@ export interface LessonPlay {
   answer(option: string): void;
   /** Shows the next hint for the current situation; false if it is too early or none is left. */
   hint(): boolean;
-  /** Only in an incident. Examines the cluster to make the next hint, so call it before `hint`. */
-  prepareHint?(): Promise<void>;
+  /** Examines the cluster to make the next hint, so call it before `hint`. @returns undefined if there is nothing to examine */
+  prepareHint(): Promise<void> | undefined;
+  /** The learner's own command that keeps a goal open, if `prepareHint` has found one since the last change. */
+  ownCause(): OwnCause | undefined;
   /** Keys of the hints shown so far that are about something still broken. */
   currentHints(): readonly string[];
   /** Real time until the next hint, ms; infinite if none is left. The pause between hints ends when the learner runs a command. */
@@ -42,7 +45,7 @@ export interface LessonPlay {
   shown(question: Question): string | undefined;
   /** True if the learner has run this command and it has finished. */
   hasRun(line: string): boolean;
-  /** True if all these conditions hold now. */
+  /** True if all these conditions hold now. The commands of all tasks count. */
   holds(conditions: readonly HintCondition[]): boolean;
   /** True if the learner has changed more than the steps before the task told them to. */
   hasOwnChange(): boolean;

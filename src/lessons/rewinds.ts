@@ -1,5 +1,6 @@
 /** Notices that a world was taken back, whoever did it: undo, the timeline, or the shell's `rewind`. */
-import { inputsBetween, type World } from '../sim/cluster/world.ts';
+import { isFolderCopy } from '../shell/laptop/home/real-files.ts';
+import { inputsBetween, isCacheWrite, isChange, type LoggedInput, type World } from '../sim/cluster/world.ts';
 
 /** The last moment that the old history and the new one share. */
 export interface Rewind {
@@ -27,4 +28,10 @@ export function watchRewinds(world: World): () => Rewind | undefined {
     );
     return { atUs, inputs: lost < 0 ? Number.POSITIVE_INFINITY : first + lost };
   };
+}
+
+/** Whether `undo` stops at the command that has made this input. */
+export function isUndoable(logged: LoggedInput): boolean {
+  const { input, command } = logged;
+  return isChange(input) && !isCacheWrite(input) && !isFolderCopy(logged) && command?.program === undefined;
 }

@@ -2,7 +2,6 @@
 import type { KeptActivity } from './goals/activity.ts';
 import type { SavedEvidence } from './goals/evidence.ts';
 import { type GoalState, unseen } from './goals/goal-state.ts';
-import type { FindingHint } from './hints.ts';
 import type { Lesson } from './lesson.ts';
 import type { KeptMoments } from './moments/moment-watch.ts';
 import type { Standings } from './premises/standing.ts';
@@ -19,8 +18,8 @@ export interface RunState {
   readonly answers: Readonly<Record<string, string>>;
   /** Keys of the hints shown, oldest first. */
   readonly hints: readonly string[];
-  /** The newest hint that each goal gave after the lesson's own. Absent in older files. */
-  readonly findingHints?: readonly FindingHint[];
+  /** Key of a hint → `stepId` of the task for which it was last given. Absent in older files. */
+  readonly hintTasks?: Readonly<Record<string, string>>;
   /** A solution has been shown. */
   readonly isSolutionShown: boolean;
   /** The `stepId` of each task whose solution has been shown. Absent in older files. */

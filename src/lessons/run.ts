@@ -13,22 +13,14 @@ import { check } from './goals/goals.ts';
 import { firstShortCut } from './goals/goals-in-copy.ts';
 import { isOnlyMirror } from './goals/mirror-pod.ts';
 import { lookAhead } from './goals/predict-goals.ts';
-import {
-  allHold,
-  currentHints,
-  findingIn,
-  nextFindingHint,
-  nextHint,
-  type Situation,
-  unaskedHints,
-  weakFixRemarks,
-} from './hints.ts';
+import { allHold, currentHints, findingIn, nextHint, type Situation, unaskedHints, weakFixRemarks } from './hints.ts';
 import type { Lesson, Question } from './lesson.ts';
 import type { LessonPlay } from './lesson-play.ts';
 import type { Edit } from './moments/edit.ts';
 import type { Moment, Problem } from './moments/moment.ts';
 import { MomentWatch } from './moments/moment-watch.ts';
 import { problemsOf } from './moments/problems.ts';
+import { findOwnCause, type OwnCause, stuckGoals, suspectsAmong } from './own-cause.ts';
 import type { Standing } from './premises/standing.ts';
 import { watchRewinds } from './rewinds.ts';
 import {
@@ -81,6 +73,8 @@ export class Run implements LessonPlay {
   /** Whether the goals counted at the last check. */
   #wasGraded: boolean;
   readonly #clock: () => number;
+  /** The result of the last search for the learner's own mistake, and their last change before it. */
+  #examined: { readonly after: string; readonly cause: OwnCause | undefined } | undefined;
   #lastHint: { readonly atMs: number; readonly typed: number } | undefined;
 
   constructor(lesson: Lesson, entered: Prepared, clock = () => performance.now(), kept?: SavedRun) {
@@ -154,7 +148,21 @@ export class Run implements LessonPlay {
   }
 
   currentHints(): readonly string[] {
-    return currentHints(this.focus(), this.#situation());
+    const cause = this.ownCause()?.say;
+    const written = currentHints(this.focus(), this.#situation());
+    return [...new Set(this.state.hints)].filter((say) => say === cause || written.includes(say));
+  }
+
+  ownCause(): OwnCause | undefined {
+    return this.#examined?.after === this.#lastChange() ? this.#examined.cause : undefined;
+  }
+
+  prepareHint(): Promise<void> | undefined {
+    if (!this.#hasSuspects()) return undefined;
+    const [after, changes] = [this.#lastChange(), this.#activity.changingCommands()];
+    return findOwnCause(this.prepared.world, this.#lesson, this.state, changes).then((cause) => {
+      this.#examined = { after, cause: cause ?? this.ownCause() };
+    });
   }
 
   hintInMs(): number {
@@ -172,11 +180,11 @@ export class Run implements LessonPlay {
   hint(): boolean {
     const hint = this.hintInMs() > 0 ? undefined : this.#comingHint();
     if (hint === undefined) return false;
+    const { stepId } = this.focus();
     this.#lastHint = { atMs: this.#clock(), typed: this.prepared.shell.history().length };
     this.#change((draft) => {
       draft.hints.push(hint.say);
-      if ('finding' in hint)
-        draft.findingHints = [...(this.#state.findingHints ?? []).filter(({ goal }) => goal !== hint.goal), hint];
+      if (stepId !== undefined) draft.hintTasks = { ...this.#state.hintTasks, [hint.say]: stepId };
     });
     return true;
   }
@@ -232,7 +240,9 @@ export class Run implements LessonPlay {
   isFixTyped(): boolean {
     const changing = this.#activity.changingCommands();
     // The learner's own kubectl changes the cluster without a command here.
-    return this.hasOwnChange() && (changing.length === 0 || changing.some((line) => !isOffered(this.#lesson, line)));
+    return (
+      this.hasOwnChange() && (changing.length === 0 || changing.some(({ line }) => !isOffered(this.#lesson, line)))
+    );
   }
 
   seen({ evidence }: Question): string | undefined {
@@ -252,7 +262,7 @@ export class Run implements LessonPlay {
   }
 
   holds(conditions: readonly HintCondition[]): boolean {
-    return allHold(conditions, this.#situation());
+    return allHold(conditions, { ...this.#situation(), ...this.#activity.commandsRun() });
   }
 
   rewrite(next: Lesson): void {
@@ -304,7 +314,7 @@ export class Run implements LessonPlay {
   }
 
   protected hasComingHint(): boolean {
-    return this.#comingHint() !== undefined;
+    return this.#comingHint() !== undefined || (this.#examined?.after !== this.#lastChange() && this.#hasSuspects());
   }
 
   protected edits(): readonly Edit[] {
@@ -322,7 +332,7 @@ export class Run implements LessonPlay {
     // From here on the line has the lesson's spelling, because a pod that it names may be gone after it.
     const spelled = equal[0] ?? line;
     const isInText = equal.some((command) => isFromText(this.#lesson, command));
-    const end = this.#activity.begin(spelled, isInText);
+    const end = this.#activity.begin(spelled, isInText, this.#taskInHand());
     const hear: typeof write = (output, paged) => {
       this.#evidence.hear(output);
       write(output, paged);
@@ -332,6 +342,7 @@ export class Run implements LessonPlay {
     const isSetUp = isInText && this.#state.farthest < this.#task().step && !this.hasRun(spelled);
     const record = this.#moments.begin(isSetUp ? undefined : this.#openTask());
     const exitCode = await shell.run(line, hear, signal).finally(end).finally(record);
+    this.#activity.noteResult(shell, exitCode);
     excuse?.();
     for (const each of [line, ...equal]) this.#evidence.ran(each);
     return exitCode;
@@ -363,15 +374,36 @@ export class Run implements LessonPlay {
     return this.state.goals[goal]?.since !== undefined;
   }
 
-  #situation(): Situation {
-    const isMet = (goal: string) => this.#isMet(goal);
-    return { given: this.state.hints, ...findingIn(this.prepared.world), typed: this.#activity.typed(), isMet };
+  /** @returns the `stepId` of the task in focus, or of the task that the open step leads to */
+  #taskInHand(): string | undefined {
+    const { goals, stepId } = this.focus();
+    return Object.keys(goals).length > 0 ? stepId : taskFor(this.#lesson, this.#state.stepIndex).stepId;
   }
 
-  #comingHint() {
-    const { goals, hints } = this.state;
-    const changes = this.#activity.changingCommands().length;
-    return nextHint(this.focus(), this.#situation()) ?? nextFindingHint(this.focus(), goals, hints, changes);
+  /** The commands and the hints of other tasks do not count. */
+  #situation(task = this.#taskInHand()): Situation {
+    const { hints, hintTasks } = this.state;
+    const given = hints.filter((say) => (hintTasks?.[say] ?? task) === task);
+    const isMet = (goal: string) => this.#isMet(goal);
+    return { given, ...findingIn(this.prepared.world), ...this.#activity.commandsRun(task), isMet };
+  }
+
+  #comingHint(): { readonly say: string } | undefined {
+    const cause = this.ownCause();
+    return cause && !this.state.hints.includes(cause.say) ? cause : nextHint(this.focus(), this.#situation());
+  }
+
+  /** Differs after each change or `undo`, and in each task. */
+  #lastChange(): string {
+    this.#noticeRewind();
+    return `${this.#taskInHand()} ${this.#activity.changedAtUs()} ${this.#activity.changingCommands().length}`;
+  }
+
+  #hasSuspects(): boolean {
+    const { lesson, state } = this;
+    return (
+      stuckGoals(lesson, state).length > 0 && suspectsAmong(lesson, state, this.#activity.changingCommands()).length > 0
+    );
   }
 
   #hasReachedTask(): boolean {
@@ -443,7 +475,11 @@ export class Run implements LessonPlay {
     });
     this.#record(findings, nowUs, isComplete, fleeting);
     const isFixed = this.isSolved() && shortCut === undefined && this.#watched().every((id) => this.#isMet(id));
-    const weak = !isFixed ? [] : isComplete ? await weakFixRemarks(this.#lesson, this.#situation()) : this.#state.weak;
+    const weak = !isFixed
+      ? []
+      : isComplete
+        ? await weakFixRemarks(this.#lesson, this.#situation(lastTask(this.#lesson).stepId))
+        : this.#state.weak;
     if (isOutdated()) return;
     this.#conclude(weak);
     // The lesson's own remark is more exact than a remark on a general short cut.

@@ -39,18 +39,12 @@ test('hints come one by one and never show the solution, with a pause that ends 
   expect(run.hintInMs()).toBe(Number.POSITIVE_INFINITY);
 });
 
-test('after the hints of the lesson, an open goal tells what it found, and again after a change', async () => {
-  const run = begin();
-  const askForAll = async () => {
-    await run.observe();
-    do nowMs += 20_000;
-    while (run.hint());
-    return run.state.hints.length;
-  };
-  const given = await askForAll();
-  expect(viewOf(run, 0, 'en').hints.at(-1)).toMatch(/\. See it with `kubectl get .*`\.$/);
-  await type(run, 'kubectl create configmap note');
-  expect(await askForAll()).toBeGreaterThan(given);
+test('a saved lesson opens with the hints that earlier releases made of findings', () => {
+  const kept = begin().keep();
+  const finding = { say: 'finding three 0', goal: 'three', finding: { en: 'Old.', es: 'Viejo.' } };
+  const state = { ...kept.state, hints: [finding.say], findingHints: [finding] };
+  const run = createRun(lesson, enter(start.world.fork()), () => nowMs, { ...kept, state });
+  expect(viewOf(run, 0, 'en')).toMatchObject({ hints: [], canHint: true });
 });
 
 test('a hint that matches the state of the cluster comes first', async () => {

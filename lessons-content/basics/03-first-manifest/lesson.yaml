@@ -59,7 +59,7 @@ goals:
       - { like: { target: pod/menu, ready: true } }
     stableFor: 1s
 hints:
-  - { say: indent, goals: [written], when: { run: "apply … web.yaml", exists: pod/web, met: false }, unasked: true }
+  - { say: indent, goals: [written], when: { failed: "apply … web.yaml", exists: pod/web, met: false }, unasked: true }
   - { say: change, goals: [written] }
   - { say: apply, goals: [written] }
   - { say: events, goals: [menu] }

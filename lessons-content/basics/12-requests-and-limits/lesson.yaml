@@ -87,7 +87,7 @@ shortCuts: { recreate: remark }
 hints:
   - say: indent
     goals: [sized]
-    when: { run: "apply … web.yaml", object: { target: deployment/web, path: "spec.template.spec.containers[0].resources.limits.memory", equals: <none> } }
+    when: { failed: "apply … web.yaml", object: { target: deployment/web, path: "spec.template.spec.containers[0].resources.limits.memory", equals: <none> } }
     unasked: true
   - { say: values, goals: [sized] }
   - { say: apply, goals: [sized] }

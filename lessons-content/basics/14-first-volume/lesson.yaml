@@ -96,7 +96,7 @@ hints:
   - { say: edit, goals: [claimed] }
   - say: indent
     goals: [mounted]
-    when: { run: "apply … orders.yaml", object: { target: deployment/orders, path: "spec.template.spec.volumes[0].name", equals: <none> } }
+    when: { failed: "apply … orders.yaml", object: { target: deployment/orders, path: "spec.template.spec.volumes[0].name", equals: <none> } }
     unasked: true
   - { say: parts, goals: [mounted] }
   - { say: add, goals: [mounted] }

@@ -31,7 +31,7 @@ goals:
   elsewhere: { etcdLeader: { machine: cp-1, leads: false }, stableFor: 5s }
   members: { etcdHealthy: 3, stableFor: 5s }
 hints:
-  - { when: { run: "move-leader" }, say: asked, goals: [elsewhere] }
+  - { when: { failed: "move-leader" }, say: asked, goals: [elsewhere] }
   - { say: where, goals: [elsewhere] }
   - { say: id, goals: [elsewhere] }
   - { say: command, goals: [elsewhere] }

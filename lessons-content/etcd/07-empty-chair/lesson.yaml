@@ -33,7 +33,7 @@ goals:
     and: [{ exists: deployment/kube-system/coredns }]
     stableFor: 20s
 hints:
-  - { when: { run: "member remove" }, say: remove }
+  - { when: { failed: "member remove" }, say: remove }
   - { when: { notRun: crictl }, say: where }
   - { say: majority }
   - { say: flag }

@@ -34,7 +34,7 @@ goals:
 shortCuts: { withoutFile: right }
 hints:
   - { when: { notRun: "gatewayclass" }, say: where }
-  - { when: { run: "controllerName" }, say: immutable }
+  - { when: { failed: "controllerName" }, say: immutable }
   - { say: accepted }
   - { say: field }
 solutions:

@@ -38,7 +38,7 @@ goals:
       - { succeeds: "helm get manifest bees | grep -q alarmAt" }
     stableFor: 3s
 hints:
-  - { when: { run: "server-side -f bees/crds" }, say: conflict, until: { object: { target: customresourcedefinition/hives.bees.example, path: spec.versions, has: alarmAt } } }
+  - { when: { failed: "server-side -f bees/crds" }, say: conflict, until: { object: { target: customresourcedefinition/hives.bees.example, path: spec.versions, has: alarmAt } } }
   - { when: { run: "apply … crds" }, say: upgrade }
   - { when: { notRun: "explain" }, say: compare, until: { object: { target: customresourcedefinition/hives.bees.example, path: spec.versions, has: alarmAt } } }
   - { say: folder, until: { object: { target: customresourcedefinition/hives.bees.example, path: spec.versions, has: alarmAt } } }

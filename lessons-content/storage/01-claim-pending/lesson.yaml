@@ -39,7 +39,7 @@ shortCuts: { recreate: right }
 hints:
   - { when: { notRun: "accessModes" }, say: compare, goals: [bound] }
   - { when: { exists: persistentvolumeclaim/recordings, met: false }, say: again }
-  - { when: { run: "apply" }, say: immutable, goals: [bound] }
+  - { when: { failed: "apply" }, say: immutable, goals: [bound] }
   - { say: mode, goals: [bound] }
 solutions:
   - ["sed -i 's/ReadWriteMany/ReadWriteOnce/' choir.yaml", "kubectl delete pvc recordings", "kubectl apply -f choir.yaml"]

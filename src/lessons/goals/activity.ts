@@ -1,10 +1,31 @@
 /** Records the learner's commands and changes in a lesson's cluster, without those that were undone. */
+import type { Shell } from '../../shell/laptop/shell.ts';
 import { isChange, type World } from '../../sim/cluster/world.ts';
-import type { Rewind } from '../rewinds.ts';
+import { isUndoable, type Rewind } from '../rewinds.ts';
+import { hasEffect, workingParts } from './command-failure.ts';
+
+export interface RecordedCommand {
+  readonly line: string;
+  /** The number of inputs before it. */
+  readonly inputs: number;
+  /** The number of inputs at its end. Later ones may come from the tutor, or from the learner's own kubectl. */
+  readonly endInput?: number | undefined;
+  /** The `stepId` of the task during which it was typed. Without one, it counts for every task. */
+  readonly task?: string | undefined;
+  /** Present if the line, or a command in it, has failed: those of its commands that have worked. */
+  readonly worked?: readonly string[] | undefined;
+}
+
+/** The commands that the conditions of hints read. */
+export interface CommandsRun {
+  /** The lines, or their parts, that have had their effect. */
+  readonly typed: readonly string[];
+  /** The lines in which a command has failed. */
+  readonly failed?: readonly string[];
+}
 
 export interface KeptActivity {
-  /** Commands, each with the number of inputs before it. */
-  readonly commands: readonly { readonly line: string; readonly inputs: number }[];
+  readonly commands: readonly RecordedCommand[];
   /** Index of the first input that changed something and did not come from a command of the lesson's text. */
   readonly ownChange?: number | undefined;
 }
@@ -18,6 +39,8 @@ export class Activity {
   #inputsRead: number;
   /** The running command is one that the lesson's text shows. */
   #isFollowingText = false;
+  /** The lines of the command that has not ended yet. A here-document has several. */
+  #unfinished: readonly RecordedCommand[] = [];
 
   constructor(world: World, kept: KeptActivity = { commands: [] }) {
     this.#world = world;
@@ -31,17 +54,22 @@ export class Activity {
     return { commands: this.#commands, ownChange: this.#ownChange };
   }
 
-  typed(): readonly string[] {
-    return this.#commands.map(({ line }) => line);
+  /** @param task  a `stepId`; without it, the commands of all tasks */
+  commandsRun(task?: string): CommandsRun {
+    const own = this.#commands.filter((command) => task === undefined || (command.task ?? task) === task);
+    const counts = (command: RecordedCommand) =>
+      !this.#unfinished.includes(command) || hasEffect(this.#world, command.line, command.inputs);
+    return {
+      typed: own.filter(counts).flatMap(({ line, worked }) => worked ?? line),
+      failed: own.flatMap(({ line, worked }) => (worked ? line : [])),
+    };
   }
 
   /** The commands during or after which something was changed. */
-  changingCommands(): readonly string[] {
-    return this.#commands
-      .filter(({ inputs }, index, all) =>
-        this.#world.inputsSince(inputs, all[index + 1]?.inputs).some(({ input }) => isChange(input)),
-      )
-      .map(({ line }) => line);
+  changingCommands(): readonly RecordedCommand[] {
+    return this.#commands.filter(({ inputs }, index, all) =>
+      this.#world.inputsSince(inputs, all[index + 1]?.inputs).some(isUndoable),
+    );
   }
 
   /** Virtual time of the last change or rewind; -Infinity if there was none. */
@@ -57,9 +85,24 @@ export class Activity {
   }
 
   /** Call before a command runs. @returns the function to call when the command has ended */
-  begin(line: string, isFromText: boolean): () => void {
-    this.#commands = [...this.#commands, { line, inputs: this.#world.inputCount }];
+  begin(line: string, isFromText: boolean, task: string | undefined): () => void {
+    const command = { line, inputs: this.#world.inputCount, task };
+    this.#commands = [...this.#commands, command];
+    this.#unfinished = [...this.#unfinished, command];
     return this.attribute(isFromText);
+  }
+
+  /** Records whether the last line has failed. */
+  noteResult(shell: Shell, exitCode: number): void {
+    const lines = this.#unfinished;
+    const [first] = lines;
+    if (first === undefined || shell.prompt() === '> ') return;
+    this.#unfinished = [];
+    const text = lines.map(({ line }) => line).join('\n');
+    const endInput = this.#world.inputCount;
+    const whole = { text, exitCode, isMistyped: false, firstInput: first.inputs, endInput };
+    const worked = workingParts(this.#world, whole, shell.endedCommands());
+    this.#commands = this.#commands.map((each) => (lines.includes(each) ? { ...each, endInput, worked } : each));
   }
 
   /** @param isFromText  the coming changes are not the learner's own. @returns the function to call when they are made */

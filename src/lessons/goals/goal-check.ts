@@ -4,13 +4,10 @@ import { type Goal, isPassive, type Predicate, type WeakCondition } from '../tas
 import type { Work } from '../task/task.ts';
 import type { LocalizedText } from '../texts/localized-text.ts';
 import { lack, MET, nothing, type PredicateResult, resultOf } from './findings.ts';
-import { commandThatShows } from './words/look.ts';
 
 export interface GoalFinding extends PredicateResult {
   /** Key of the remark on the weak fix that keeps the goal open. */
   readonly reason?: string | undefined;
-  /** A command that shows what was found. */
-  readonly look?: string | undefined;
   /** How many of the goal's predicates hold before the first that does not. */
   readonly passed?: number | undefined;
 }
@@ -25,7 +22,7 @@ export async function checkGoal(task: Goals, id: string, check: Checker): Promis
     const finding = await check(predicate);
     if (finding.met) continue;
     const explained = await diagnose(task.goals[id], check);
-    return { ...finding, ...(explained && { explained }), look: commandThatShows(predicate), passed };
+    return { ...finding, ...(explained && { explained }), passed };
   }
   for (const { say, when, keepsOpen } of task.weak ?? [])
     if (keepsOpen === id && (await allHold(when, check))) return { ...resultOf(lack(nothing)), reason: say };

@@ -8,8 +8,6 @@ export interface GoalState extends Lack {
   readonly since: number | undefined;
   /** Key of the remark on the weak fix that keeps it open. */
   readonly reason?: string | undefined;
-  /** A command that shows what is missing. */
-  readonly look?: string | undefined;
   /** How many of its predicates held before the first unmet predicate: now, and when the goal was first seen open. */
   readonly passed?: number | undefined;
   readonly passedAtFirst?: number | undefined;
@@ -32,7 +30,7 @@ export const unseen: GoalState = {
 
 /** @returns `before` itself if nothing has changed */
 export function updatedGoal(before: GoalState, finding: GoalFinding, now: number, stableForSeconds: number): GoalState {
-  const { detail, found, compared, explained, outcome, repair, look, passed, reason } = finding;
+  const { detail, found, compared, explained, outcome, repair, passed, reason } = finding;
   const { expectedAt = 0, since = now, wasOpen, passedAtFirst = passed } = before;
   const next: GoalState = finding.met
     ? { since, detail, met: now - since >= stableForSeconds * SECOND, wasOpen, passedAtFirst }
@@ -44,7 +42,6 @@ export function updatedGoal(before: GoalState, finding: GoalFinding, now: number
         explained,
         outcome,
         repair,
-        look,
         passed,
         passedAtFirst,
         reason,
@@ -54,7 +51,7 @@ export function updatedGoal(before: GoalState, finding: GoalFinding, now: number
       };
   const isSame =
     (['detail', 'found', 'compared', 'explained'] as const).every((field) => next[field]?.en === before[field]?.en) &&
-    (['since', 'outcome', 'repair', 'look', 'passed', 'reason', 'met', 'wasOpen', 'expectedAt'] as const).every(
+    (['since', 'outcome', 'repair', 'passed', 'reason', 'met', 'wasOpen', 'expectedAt'] as const).every(
       (field) => next[field] === before[field],
     );
   return isSame ? before : next;

@@ -83,7 +83,7 @@ export class IncidentRun extends Run {
     return this.state !== state;
   }
 
-  async prepareHint(): Promise<void> {
+  override async prepareHint(): Promise<void> {
     const given = this.#givenHints();
     await this.#examine();
     this.#inputsAtHint = this.prepared.world.inputCount;

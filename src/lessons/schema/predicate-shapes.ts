@@ -415,23 +415,29 @@ export const premise: Shape<Premise> = mapped(
 );
 
 const situation = {
-  run: optional(text('The learner has run a command with this text; … stands for anything between')),
+  run: optional(
+    text(
+      'The learner has run a command with this text in this task, and it has not failed; … stands for anything between',
+    ),
+  ),
   notRun: optional(text('The learner has not yet run a command with this text')),
+  failed: optional(text('A command with this text has ended with an error and changed nothing')),
   goal: optional(text('This goal is met')),
   ...passiveShapes,
   met: flag('With false, the goal or the condition on the cluster must not hold', true),
 };
 
 function conditionsOf(
-  { run, notRun, goal: id, met, ...seen }: ReadAll<typeof situation>,
+  { run, notRun, failed, goal: id, met, ...seen }: ReadAll<typeof situation>,
   place: YamlPosition,
 ): HintCondition[] {
   const all: HintCondition[] = [];
   if (run !== undefined) all.push({ kind: 'run', text: run });
   if (notRun !== undefined) all.push({ kind: 'notRun', text: notRun });
+  if (failed !== undefined) all.push({ kind: 'failed', text: failed });
   if (id !== undefined) all.push({ kind: 'goal', goal: id, met });
   for (const predicate of predicatesOf(seen)) if (isPassive(predicate)) all.push({ kind: 'world', predicate, met });
-  if (all.length === 0) place.complain(`needs run, notRun, goal or one of ${PASSIVE.join(', ')}`);
+  if (all.length === 0) place.complain(`needs run, notRun, failed, goal or one of ${PASSIVE.join(', ')}`);
   return all;
 }
 

@@ -64,6 +64,7 @@ function shellOnDemand(gateway: Gateway, options: ShellOptions): Shell {
     prompt: () => shell?.prompt() ?? laptopPrompt,
     isNested: () => shell?.isNested() === true,
     kubectlFailure: () => shell?.kubectlFailure(),
+    endedCommands: () => shell?.endedCommands() ?? [],
     whyOrigin: () => shell?.whyOrigin(),
     history: () => shell?.history() ?? [],
     forgetHistory: () => open().forgetHistory(),

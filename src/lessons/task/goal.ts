@@ -261,9 +261,11 @@ export interface Hint {
 }
 
 export type HintCondition =
-  /** The learner has not run a command with this text. */
+  /** The learner has not run a command with this text. For `run` too, a command that has failed does not count. */
   | { readonly kind: 'notRun'; readonly text: string }
   | { readonly kind: 'run'; readonly text: string }
+  /** A command with this text has ended with an error and changed nothing. */
+  | { readonly kind: 'failed'; readonly text: string }
   | { readonly kind: 'goal'; readonly goal: string; readonly met: boolean }
   /** A predicate holds in the cluster, or does not. */
   | { readonly kind: 'world'; readonly predicate: PassivePredicate; readonly met: boolean };

@@ -11,6 +11,16 @@ import type { LaptopHome } from './home/laptop-home.ts';
 import type { MachineShell } from './machine/shell.ts';
 import type { PodTerminal } from './pod-terminal.ts';
 
+/** A command that has ended, with the range of the world's inputs during its run. */
+export interface EndedCommand {
+  readonly text: string;
+  readonly exitCode: number;
+  /** kubectl has rejected its arguments or flags. */
+  readonly isMistyped: boolean;
+  readonly firstInput: number;
+  readonly endInput: number;
+}
+
 export interface SessionMemory {
   readonly history: string[];
   /** The learner's language, which may change at any time. */
@@ -24,6 +34,8 @@ export interface SessionMemory {
   nextPid: number;
   /** The last failure of kubectl in the latest typed line. */
   kubectlFailure?: KubectlFailure | undefined;
+  /** The calls of kubectl, ssh and the other asynchronous commands in the latest typed line. */
+  ended: readonly EndedCommand[];
   /** The first origin that `why` has named in the latest typed line. */
   whyOrigin?: string | undefined;
   /** The limits of the simulator that the machines' shells have met since the last notice. These shells run outside the world. */

@@ -20,7 +20,7 @@ import type { Screen } from './machine/console.ts';
 import { LimitNotices } from './machine/limit-notices.ts';
 import type { SharedSettings } from './machine/shared-settings.ts';
 import { createMachineShell, type MachineShell, type RunResult } from './machine/shell.ts';
-import type { SessionMemory, ShellLocation } from './session-memory.ts';
+import type { EndedCommand, SessionMemory, ShellLocation } from './session-memory.ts';
 
 export interface ShellOptions {
   /** Machine to start on (default `laptop`). */
@@ -68,6 +68,8 @@ export interface Shell {
   isNested(): boolean;
   /** The last failure of kubectl in the latest typed line. */
   kubectlFailure(): KubectlFailure | undefined;
+  /** The calls of kubectl, ssh and the other asynchronous commands in the latest typed line. */
+  endedCommands(): readonly EndedCommand[];
   /** The first origin that `why` has named in the latest typed line. */
   whyOrigin(): string | undefined;
   /**
@@ -119,6 +121,7 @@ export function createSessionMemory(
     unattended: [],
     nextPid: 2_000,
     limits: [],
+    ended: [],
     show: (text) => print(cleanText(text)),
     clearScreen: () => print(CLEAR_SCREEN),
     brotli,
@@ -271,10 +274,12 @@ export function createShell(gateway: Gateway, options: ShellOptions = {}): Shell
     },
     isNested: () => terminals.length > 1,
     kubectlFailure: () => memory.kubectlFailure,
+    endedCommands: () => memory.ended,
     whyOrigin: () => memory.whyOrigin,
     async run(typed, toScreen, signal) {
       memory.kubectlFailure = undefined;
       memory.whyOrigin = undefined;
+      memory.ended = [];
       const write: Write = (piece, ...rest) => {
         notices.prompt.printed(piece);
         toScreen(piece, ...rest);

@@ -489,7 +489,7 @@ export interface LessonRun {
   next(): void;
   back(): void;
   answer(optionId: string): void;
-  /** Only in an incident, whose hints need an experiment. Call it before `hint`. */
+  /** Some hints need an experiment, so call it before `hint`. */
   prepareHint?(): Promise<void> | undefined;
   hint(): void;
   /** Only in an exercise. Goes to its end, which proves no skill unless the exercise already has a result. */

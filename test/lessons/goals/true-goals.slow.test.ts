@@ -109,7 +109,7 @@ test('hints leave a fault as soon as it is repaired', async () => {
   await type('ssh node-2 systemctl start kubelet', 4);
   expect(view().hints).toEqual([]);
   while (run.hint()) await type('true');
-  expect(run.state.hints).toEqual(['node', 'image', 'command', 'finding version 1']);
+  expect(run.state.hints).toEqual(['node', 'image', 'command']);
   expect(view()).toMatchObject({ hintInSeconds: undefined, solution: [] });
 }, 60_000);
 

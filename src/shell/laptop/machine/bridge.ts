@@ -13,6 +13,7 @@ import { checkAllocation, OutOfMemory } from '../../../sim/sh/memory.ts';
 import { breakPipe, hasInput, hasTerminal, isFull, read, write } from '../../../sim/sh/streams.ts';
 import { type OpenFiles, ShellError, type ShellRun, type Stream, type Wait } from '../../../sim/sh/task.ts';
 import type { Tool } from '../../../sim/sh/tool.ts';
+import { quote } from '../bash-text.ts';
 import { type CommandIo, fail, INTERRUPTED, type ShellCommand } from '../command.ts';
 import type { Gateway } from '../gateway.ts';
 import type { Driver } from './driver.ts';
@@ -27,6 +28,8 @@ interface Call {
   status: number | undefined;
 }
 
+/** A loop may call a command without end. */
+const MAX_ENDED = 100;
 const FOR_HOST: Wait = Object.freeze({ k: 'host' });
 const NOTHING: Stream = { k: 'device', name: 'null' };
 
@@ -34,12 +37,20 @@ export function bridged(command: ShellCommand, bridge: Bridge): Tool {
   const tool: Tool<Call> = {
     start(run, args) {
       const call: Call = { status: undefined };
+      const isTyped = bridge.driver().isForeground(run.task);
       bridge.driver().call(run.task, async (gateway, signal) => {
         const typed = beginCommand(run, bridge.host, [command.name, ...args]);
         const io = commandIo(run, bridge, gateway.forCommand(typed), signal);
+        const [firstInput, earlierFailure] = [gateway.world.inputCount, bridge.memory.kubectlFailure];
         const status = await runCommand(command, args, io);
         endCommand(run);
         call.status = signal.aborted ? INTERRUPTED : status;
+        const { ended, kubectlFailure } = bridge.memory;
+        // The steps of a command and the jobs in the background are no part of the typed line.
+        if (commandOf(run) !== undefined || !isTyped || ended.length >= MAX_ENDED) return;
+        const isMistyped = kubectlFailure !== earlierFailure && kubectlFailure?.source === 'line';
+        const [text, endInput] = [[command.name, ...args].map(quote).join(' '), gateway.world.inputCount];
+        bridge.memory.ended = [...ended, { text, exitCode: call.status, isMistyped, firstInput, endInput }];
       });
       return call;
     },

@@ -11,6 +11,8 @@ export interface WhyLine {
   /** 0 = the symptom. */
   readonly depth: number;
   readonly kind: Kind;
+  /** The data behind the text, if the words ask for it. */
+  readonly finding?: Finding;
   readonly ref?: Ref | undefined;
   /** Uncut, unlike in the text. */
   readonly error?: string | undefined;
@@ -24,11 +26,12 @@ export interface WhyLine {
   readonly hop?: Pick<NonNullable<Finding['hop']>, 'kind' | 'isOk'>;
 }
 
-export function linesOf(found: Finding, words: WhyWords, depth: number): WhyLine[] {
+export function linesOf(found: Finding, words: WhyWords & { keepsFindings?: true }, depth: number): WhyLine[] {
   const { kind, subject, error, atUs, because, isRemark, isProven, command, hop } = found;
   const line: WhyLine = {
     depth: depth + (hop?.depth ?? 0),
     kind,
+    ...(words.keepsFindings && { finding: found }),
     ref: subject,
     error,
     text: sentenceOf(found, words.language),

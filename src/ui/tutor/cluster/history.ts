@@ -1,19 +1,11 @@
 /** History of a cluster: marks on the timeline, views of past moments, and other branches left by a fork. */
 
-import { watchRewinds } from '../../../lessons/rewinds.ts';
-import { isFolderCopy } from '../../../shell/laptop/home/real-files.ts';
+import { isUndoable, watchRewinds } from '../../../lessons/rewinds.ts';
 import { oneSlice } from '../../../shell/laptop/run-in-slices.ts';
 import { compareStates } from '../../../sim/cluster/observe/compare.ts';
 import { milestonesOf } from '../../../sim/cluster/observe/milestones.ts';
 import { createTraceReader } from '../../../sim/cluster/observe/trace.ts';
-import {
-  describeFault,
-  isCacheWrite,
-  isChange,
-  type LoggedInput,
-  type World,
-  type WorldInSteps,
-} from '../../../sim/cluster/world.ts';
+import { describeFault, type World, type WorldInSteps } from '../../../sim/cluster/world.ts';
 import type { BranchView, DifferenceView, HistoryProvider, MarkView } from '../view.ts';
 
 /** Maximum number of marks; those about pods are dropped first. */
@@ -194,7 +186,7 @@ export class History implements HistoryProvider {
     const { forgotten, inputsSince } = this.#world;
     return this.commands
       .filter(({ inputs }) => inputs >= (forgotten?.count ?? 0))
-      .filter(({ inputs }, index, all) => inputsSince(inputs, all[index + 1]?.inputs).some(isOwnChange))
+      .filter(({ inputs }, index, all) => inputsSince(inputs, all[index + 1]?.inputs).some(isUndoable))
       .reverse();
   }
 
@@ -234,15 +226,6 @@ export class History implements HistoryProvider {
   }
 }
 
-function isOwnChange(logged: LoggedInput): boolean {
-  return (
-    isChange(logged.input) &&
-    !isCacheWrite(logged.input) &&
-    !isFolderCopy(logged) &&
-    logged.command?.program === undefined
-  );
-}
-
 function faultMarks({ inputs }: World): MarkView[] {
   return inputs.flatMap(({ input, at, refused }) =>
     input.type === 'fault' && refused !== true
@@ -261,7 +244,7 @@ function commandMarks({ inputsSince }: World, commands: readonly TypedCommand[])
   return commands
     .filter((command, index) =>
       inputsSince(command.inputs, commands[index + 1]?.inputs).some(
-        (logged) => logged.input.type !== 'fault' && isOwnChange(logged),
+        (logged) => logged.input.type !== 'fault' && isUndoable(logged),
       ),
     )
     .map(({ line, atUs }) => ({ atUs, kind: 'command', subject: '', what: line }));

@@ -74,14 +74,20 @@ export function lessonCommands(tutor: Tutor) {
       else if (tutor.run) tutor.say(tutor.text().lesson.noCommand);
     },
     chooseOption: (_how: string, id: string) => tutor.run?.answer(id),
-    showHint() {
+    showHint(how: string) {
       const { run } = tutor;
       const examined = run?.prepareHint?.();
       if (!examined) return run?.hint();
-      void tutor.load(examined, tutor.text().incident.examining).then(() => {
-        run?.hint();
-        tutor.refresh();
-      });
+      const { incident, learning } = tutor.text();
+      void tutor
+        .load(examined, tutor.state.lesson?.ticket ? incident.examining : learning.setback.examining)
+        .then(() => {
+          const isLeft = run?.view(tutor.state.language).hintInSeconds !== undefined;
+          run?.hint();
+          tutor.refresh();
+          // The examination has found nothing, so the answer is that no hint is left.
+          if (!isLeft) tutor.give('hint', how);
+        });
     },
     noteView: () => tutor.run?.noteView?.(),
     showSolution: () => withSolution(() => tutor.run?.peek()),

@@ -23,13 +23,16 @@ import {
   verdictsAt,
 } from '../../../lessons/verdicts.ts';
 import { hostAfter } from '../coach/place.ts';
-import { literal } from '../notes.ts';
+import { clip } from '../line.ts';
+import { literal, quoted } from '../notes.ts';
 import type { GoalView, QuestionView, TaskView, VerdictView } from '../task-view.ts';
 import { type Language, textFor } from '../text/language.ts';
 import type { StepView } from '../view.ts';
 import { describeDifference } from './difference.ts';
 import { splitQuestion } from './sentences.ts';
 
+/** Enough of a command to recognise it. */
+const longestCommand = 70;
 const microsecondsPerSecond = 1_000_000;
 
 /**
@@ -96,9 +99,7 @@ export function viewOf(run: LessonPlay, farthest: number, language: Language, fi
     ],
     changeLog: showsChangeLog ? (lesson.changeLog ?? []).map((entry) => entry[language]) : [],
     catalogueMark: lesson.catalogueMark,
-    hints: needsHelp
-      ? [...run.currentHints().flatMap((key) => text.hints[key] ?? []), ...findingHints(run, language)]
-      : [],
+    hints: needsHelp ? run.currentHints().flatMap((key) => text.hints[key] ?? ownCauseHint(run, language)) : [],
     solution,
     commands,
     hosts: commands.map((_, index) => hostAfter([...typedBefore, ...commands.slice(0, index)])),
@@ -203,13 +204,20 @@ function optionOf({ lesson }: LessonPlay, stepId: string, option: string, langua
   return lesson.texts[language].options[`${stepId}/${option}`] ?? option;
 }
 
-/** The hints that the open goals of this task gave, Markdown. */
-function findingHints(run: LessonPlay, language: Language): string[] {
-  const { findingHints: given = [], goals } = run.state;
-  const { seeIt } = textFor(language).lesson;
-  return given
-    .filter(({ goal }) => Object.hasOwn(run.focus().goals, goal) && goals[goal]?.since === undefined)
-    .map(({ finding, look }) => `${literal(finding[language])}${look === undefined ? '' : ` ${seeIt(look)}`}`);
+/** Markdown. */
+function ownCauseHint(run: LessonPlay, language: Language): string[] {
+  const cause = run.ownCause();
+  if (!cause) return [];
+  const { ownCause, undo } = textFor(language).learning.setback;
+  const effect = cause.effect[language].replace(/^(The|An?|El|La|Los|Las|Una?|No) /, (article) =>
+    article.toLowerCase(),
+  );
+  const named = ownCause(
+    quoted(clip(cause.line, longestCommand)),
+    literal(effect.replace(/[.:]$/, '')),
+    quoted(cause.look),
+  );
+  return [`${named} ${undo(cause.undos)}`];
 }
 
 /** A goal names only the symptom while the learner has to find the cause, and the wanted value only to a beginner. */

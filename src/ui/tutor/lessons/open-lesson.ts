@@ -307,7 +307,7 @@ export class OpenLesson implements LessonRun {
   }
 
   prepareHint(): Promise<void> | undefined {
-    return this.#run.prepareHint?.();
+    return this.#run.prepareHint()?.then(() => void this.#shellRevision++);
   }
 
   hint(): void {

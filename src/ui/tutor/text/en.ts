@@ -67,7 +67,6 @@ export const en = {
     complete: 'Lesson complete',
     hint: 'Hint',
     hintPause: (seconds: number) => `The next hint comes in ${seconds} s, or after your next command.`,
-    seeIt: (command: string) => `See it with \`${command}\`.`,
     lastHint: '`solution` shows the way, command by command.',
     wayBack: 'If it no longer fits your cluster, `undo` takes a command back and `restart` begins again.',
     noHintNeeded: 'You need no hint: no task is open.',

@@ -78,7 +78,6 @@ export const es: Text = {
     complete: 'Lección completada',
     hint: 'Pista',
     hintPause: (seconds) => `La siguiente pista llega en ${seconds} s, o tras tu próximo comando.`,
-    seeIt: (command) => `Míralo con \`${command}\`.`,
     lastHint: 'Con `solución` ves cómo se hace, comando a comando.',
     wayBack: 'Si ya no encaja con tu clúster, `deshacer` anula un comando y `reiniciar` empieza de nuevo.',
     noHintNeeded: 'No necesitas pistas: no hay ninguna tarea pendiente.',

@@ -37,6 +37,9 @@ export const learningEnglish = {
     changed: (name: string) => `${name} had to stay as it was.`,
     missing: (name: string) => `${name} is gone, but the task needs it.`,
     erased: (command: string) => `${command} removed something that the task needs.`,
+    ownCause: (command: string, effect: string, look: string) =>
+      `Your command ${command} has led to this: ${effect}. See it with ${look}.`,
+    examining: 'Checking what your commands have changed…',
     noSolution: 'The solution does not work from here.',
     undo: (count: number) => `Type \`undo\`${count > 1 ? ` ${count} times` : ''} to go back.`,
     restart: 'Type `restart` to begin again.',

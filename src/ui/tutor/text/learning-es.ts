@@ -36,6 +36,8 @@ export const learningSpanish: typeof learningEnglish = {
     changed: (name) => `Había que dejar ${name} como estaba.`,
     missing: (name) => `${name} ya no existe, pero la tarea lo necesita.`,
     erased: (command) => `${command} borró algo que la tarea necesita.`,
+    ownCause: (command, effect, look) => `Tu comando ${command} causó esto: ${effect}. Míralo con ${look}.`,
+    examining: 'Revisando qué cambiaron tus comandos…',
     noSolution: 'La solución no funciona desde aquí.',
     undo: (count) => `Escribe \`deshacer\`${count > 1 ? ` ${count} veces` : ''} para volver.`,
     restart: 'Escribe `reiniciar` para empezar de nuevo.',

@@ -23,6 +23,7 @@ const state = fields({
   farthest: count,
   answers: textMap,
   hints: texts,
+  hintTasks: optional(textMap),
   isSolutionShown: flag,
   solutionsShown: optional(texts),
   remarks: optional(texts),
@@ -56,7 +57,12 @@ const state = fields({
 
 const witness = fields({ evidence: textMap, outcomes: textMap, commands: texts, deletedPods: optional(texts) });
 
-const activity = fields({ commands: listOf(fields({ line: text, inputs: count })), ownChange: optional(count) });
+const activity = fields({
+  commands: listOf(
+    fields({ line: text, inputs: count, endInput: optional(count), task: optional(text), worked: optional(texts) }),
+  ),
+  ownChange: optional(count),
+});
 
 const moments = fields({
   edits: listOf(
