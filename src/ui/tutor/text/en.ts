@@ -59,7 +59,7 @@ export const en = {
     goal: { holding: 'checking', kept: 'must stay so', met: 'met', open: 'not yet' },
     now: 'Now:',
     comes: (seconds: number) => `expected in ${seconds} s`,
-    shortCut: 'Take that back, for example with `undo`.',
+    shortCut: 'Put that right, or take it back with `undo`.',
     noGoal: 'This lesson has no goal to meet.',
     goalMet: 'Goal met',
     solved: 'Solved',

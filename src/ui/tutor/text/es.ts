@@ -70,7 +70,7 @@ export const es: Text = {
     goal: { holding: 'comprobando', kept: 'que siga así', met: 'cumplido', open: 'todavía no' },
     now: 'Ahora:',
     comes: (seconds) => `se espera en ${seconds} s`,
-    shortCut: 'Reviértelo, por ejemplo con `deshacer`.',
+    shortCut: 'Corrígelo, o reviértelo con `deshacer`.',
     noGoal: 'Esta lección no tiene ningún objetivo que cumplir.',
     goalMet: 'Objetivo cumplido',
     solved: 'Resuelto',
