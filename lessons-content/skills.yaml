@@ -236,8 +236,8 @@ controllers:
 api-server:
   area: control-plane
   buildsOn: [components, static-pods]
-  en: Repair an API server
-  es: Reparar un API server
+  en: Understand and repair an API server
+  es: Entender y reparar un API server
 etcd:
   area: control-plane
   buildsOn: [api-server]

@@ -1,5 +1,5 @@
 title: { en: Two writers and one object, es: Dos escrituras y un objeto }
-skills: [admission]
+skills: [api-server]
 study: [api-server]
 draw: { scaled: [<app>, <other>] }
 settle: 2s

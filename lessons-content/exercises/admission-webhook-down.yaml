@@ -1,6 +1,6 @@
 title: { en: A webhook that does not answer, es: Un webhook que no responde }
 skills: [admission]
-study: [absent-guard]
+study: [absent-guard, api-server]
 draw: { policy: [Fail, Fail, Ignore], operation: [CREATE, UPDATE] }
 settle: 2s
 setup: |

@@ -1,5 +1,5 @@
 title: { en: Which gate answers, es: Qué puerta responde }
-skills: [admission]
+skills: [api-server]
 study: [api-server]
 draw: { verb: [list, create, create], replicas: ["-1", "0"] }
 settle: 2s

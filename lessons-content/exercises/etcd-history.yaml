@@ -1,6 +1,6 @@
 title: { en: What does etcd remember?, es: ¿Qué recuerda etcd? }
 skills: [etcd]
-study: [etcd-full]
+study: [etcd-full, etcd-lost-pages]
 draw: { action: ["del /<key>", defrag, "compaction $NEW"] }
 settle: 0s
 picture: [api-server, etcd]

@@ -1,6 +1,6 @@
 title: { en: Find a Service in the rules, es: Encontrar un Service en las reglas }
 skills: [kube-proxy]
-study: [after-the-reboot]
+study: [kube-proxy, after-the-reboot]
 minutes: 2
 draw: { port second: 8001..8099, host: 100..199 }
 settle: 6s

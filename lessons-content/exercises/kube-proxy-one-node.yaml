@@ -1,6 +1,6 @@
 title: { en: A Service that one node does not know, es: Un Service que un nodo no conoce }
 skills: [kube-proxy]
-study: [hand-services]
+study: [kube-proxy, hand-services]
 minutes: 3
 find: [<key>]
 draw: { key: [network, pool, managed-by] }

@@ -1,6 +1,6 @@
 title: { en: Services without kube-proxy, es: Services sin kube-proxy }
 skills: [kube-proxy]
-study: [hand-services]
+study: [kube-proxy, hand-services]
 draw: { change: ["scale deployment <app> --replicas=2", "rollout restart deployment <app>"] }
 settle: 5s
 setup: |

@@ -1,6 +1,6 @@
 title: { en: Four pods and four reasons, es: Cuatro pods y cuatro motivos }
 skills: [pending-pods]
-study: [nobodys-pod]
+study: [nobodys-pod, scheduler]
 minutes: 2
 find: [<short>, <ignored>]
 draw: { resource other: [cpu, memory] }

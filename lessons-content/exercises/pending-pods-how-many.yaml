@@ -1,6 +1,6 @@
 title: { en: How many fit on an idle node?, es: ¿Cuántos caben en un nodo ocioso? }
 skills: [pending-pods]
-study: [fits-nowhere]
+study: [scheduler, fits-nowhere]
 draw: { request: [800m, 1100m, 1500m, 2500m] }
 settle: 1s
 setup: |

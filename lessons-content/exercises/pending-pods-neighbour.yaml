@@ -1,6 +1,6 @@
 title: { en: No room on an idle node, es: Sin sitio en un nodo ocioso }
 skills: [pending-pods]
-study: [fits-nowhere]
+study: [fits-nowhere, scheduler]
 minutes: 3
 find: [<far>, <greedy>]
 draw: { requests: ["cpu=3,memory=128Mi", "cpu=100m,memory=6Gi"] }

@@ -1,6 +1,6 @@
 title: { en: "What does the probe do?", es: "¿Qué hace la probe?" }
 skills: [probes]
-study: [first-probes]
+study: [first-probes, all-restart]
 draw: { probe: [readinessProbe, livenessProbe], path: [/ready, /health, /status] }
 cluster: |
   workers: 1

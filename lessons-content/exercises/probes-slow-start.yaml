@@ -1,6 +1,6 @@
 title: { en: It never gets to the end of its start, es: Nunca termina de arrancar }
 skills: [probes]
-study: [first-probes]
+study: [first-probes, impatient-probe]
 minutes: 3
 draw: { seconds: 12..18 }
 cluster: |

@@ -1,6 +1,6 @@
 title: { en: Restarts that help nobody, es: Reinicios que no sirven de nada }
 skills: [probes]
-study: [first-probes]
+study: [first-probes, all-restart]
 minutes: 2
 find: [readinessProbe]
 draw: { port: 8001..8099, path: [/db, /backend, /deps] }

@@ -1,6 +1,6 @@
 title: { en: Healthy pods without requests, es: Pods sanos sin peticiones }
 skills: [services]
-study: [first-service]
+study: [first-service, service-selector]
 minutes: 2
 find: [<target>]
 draw: { target: 8001..8099, selector: ["app=<app>s", "name=<app>", "app=<app>-v1"] }

@@ -1,6 +1,6 @@
 title: { en: "Endpoints, but no answer", es: "Hay endpoints, pero no respuesta" }
 skills: [services]
-study: [first-service]
+study: [first-service, wrong-door]
 minutes: 2
 find: [<target>]
 draw: { target wrong: 8001..8099 }

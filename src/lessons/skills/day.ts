@@ -4,6 +4,7 @@ import { type Attempt, isMiss } from './attempt.ts';
 import { type Learner, type SkillStanding, standingsOf } from './learner.ts';
 import { dayOf, isProved } from './memory.ts';
 import type { ExerciseHead, Skill } from './skill.ts';
+import { type FreshIdea, IDEA_MINUTES, isOfOpener, isTaughtBy, promisedIdeas } from './taught.ts';
 
 export interface PlannedExercise extends ExerciseHead {
   readonly seed: number;
@@ -18,7 +19,10 @@ const SEEDS = 1_000_000;
 /** Among exercises that were never played, the first of these kinds is chosen. */
 const KINDS: readonly ExerciseHead['kind'][] = ['drill', 'prediction', 'repair', 'incident'];
 
-/** @returns today's remaining exercises: first for skills that went wrong, then for skills that have been due longest */
+/**
+ * @returns today's remaining exercises, all of them taught. They are for the openers and yesterday's first lessons, then for skills that went wrong,
+ *          then for the other recent lessons, and last for the skills that have been due longest.
+ */
 export function planDay(learner: Learner, nowMs: number): PlannedExercise[] {
   // An attempt from the future is moved to today, but takes none of its minutes.
   const today = learner.attempts.filter(({ at, clockAt = at }) =>
@@ -27,24 +31,46 @@ export function planDay(learner: Learner, nowMs: number): PlannedExercise[] {
   const standings = standingsOf(learner, nowMs).sort((a, b) => (a.dueInDays ?? 0) - (b.dueInDays ?? 0));
   const missed = mixAreas(standings.filter(({ misses }) => misses > 0));
   const others = mixAreas(standings.filter(({ misses }) => misses === 0));
+  const fresh = learner.fresh
+    .filter(({ atMs }) => dayOf(atMs) < dayOf(nowMs))
+    .sort((a, b) => dayOf(b.atMs) - dayOf(a.atMs));
   const plan: ExerciseHead[] = [];
   const minutesUsed = () => totalMinutes([...today, ...plan]);
-  const choices = ({ skill, misses }: SkillStanding) =>
-    proofsFirst(learner, skill, nextOfSkill(learner, skill, plan)).filter(
-      ({ kind }) => misses === 0 || kind !== 'incident',
-    );
+  const choices = ({ skill, misses }: SkillStanding) => {
+    const taught = learner.taught.get(skill.id) ?? [];
+    const short = taught.filter(({ kind }) => kind !== 'incident');
+    return proofsFirst(learner, skill, nextOf(learner, misses > 0 && short.length > 0 ? short : taught, plan, today));
+  };
   const addFirstThatFits = (exercises: readonly ExerciseHead[], limit: number) =>
     plan.push(...exercises.filter(({ minutes }) => minutesUsed() + minutes <= limit).slice(0, 1));
   // A skill whose exercise is too long waits for tomorrow. If it got a shorter exercise instead, a full day would get only predictions.
-  const addIfDue = (standing: SkillStanding) =>
-    standing.state === 'due' && addFirstThatFits(choices(standing).slice(0, 1), DAY_MINUTES);
+  const addIfDue = (standing: SkillStanding) => {
+    const hasTask = plan.some(({ kind, skill }) => skill === standing.skill.id && kind !== 'prediction');
+    const first = choices(standing).slice(0, 1);
+    if (standing.state === 'due' && !hasTask && !first.some((exercise) => plan.includes(exercise)))
+      addFirstThatFits(first, DAY_MINUTES);
+  };
+  const addIdea = (idea: FreshIdea) => {
+    const isPlanned = idea.exercises.some((exercise) => plan.includes(exercise));
+    if (!isPlanned) addFirstThatFits(exercisesFor(learner, idea).slice(0, 1), DAY_MINUTES);
+  };
 
+  promisedIdeas(learner.fresh, dayOf(nowMs)).forEach(addIdea);
   missed.forEach(addIfDue);
+  fresh.filter(({ atMs }) => dayOf(atMs) === dayOf(nowMs) - 1).forEach(addIdea);
   for (let round = 1; round < MOST_OF_ONE_SKILL; round++)
     for (const standing of missed)
       if (round <= furtherExercises(standing, today)) addFirstThatFits(choices(standing), MISSES_MINUTES);
+  fresh.forEach(addIdea);
   others.forEach(addIfDue);
   return withSeeds(plan, learner.attempts, nowMs);
+}
+
+/** An opener is about how a component behaves, so it comes back as a prediction. Another lesson comes back as a short task. */
+function exercisesFor(learner: Learner, idea: FreshIdea): ExerciseHead[] {
+  const rank = ({ kind, minutes }: ExerciseHead) =>
+    minutes > IDEA_MINUTES ? 2 : Number((kind === 'prediction') !== isOfOpener(idea));
+  return leastRecentFirst(learner, idea.exercises, []).sort((a, b) => rank(a) - rank(b));
 }
 
 /** A skill gets an exercise for each miss in a row before today. @returns how many are left after today's first */
@@ -54,15 +80,19 @@ function furtherExercises({ skill, state, misses }: SkillStanding, today: readon
   return played === 0 ? 0 : Math.min(misses - own.filter(isMiss).length, MOST_OF_ONE_SKILL) - played;
 }
 
-/** A few different exercises of one skill, whether it is due or not. */
+/** A few different exercises of one skill, whether it is due or not. The learner has asked for it, so untaught exercises follow the taught ones. */
 export function planSkill(learner: Learner, skillId: string, nowMs: number): PlannedExercise[] {
   const skill = learner.skills.find(({ id }) => id === skillId);
   if (!skill) return [];
   const plan: ExerciseHead[] = [];
   const isPossible = (exercise: ExerciseHead) =>
     !plan.includes(exercise) && totalMinutes([...plan, exercise]) <= DAY_MINUTES;
-  for (let count = 0; count < EXERCISES_OF_A_SKILL; count++)
-    plan.push(...nextOfSkill(learner, skill, plan).filter(isPossible).slice(0, 1));
+  const all = skill.exercises.filter((exercise) => exercise.kind !== 'incident' || isTaughtBy(exercise, learner.done));
+  const isUntaught = (exercise: ExerciseHead) => Number(!isTaughtBy(exercise, [...learner.done, ...learner.placed]));
+  for (let count = 0; count < EXERCISES_OF_A_SKILL; count++) {
+    const next = nextOf(learner, all, plan, []).sort((a, b) => isUntaught(a) - isUntaught(b));
+    plan.push(...next.filter(isPossible).slice(0, 1));
+  }
   return withSeeds(plan, learner.attempts, nowMs);
 }
 
@@ -78,12 +108,10 @@ export function planHardening({ skills, attempts }: Learner, nowMs: number): Pla
   return withSeeds(plan, attempts, nowMs);
 }
 
-/** @returns 0 if today's plan has more; undefined if no skill with exercises has been met */
+/** @returns 0 if today's plan has more; undefined if no exercise has been taught */
 export function daysUntilPractice(learner: Learner, nowMs: number): number | undefined {
   if (planDay(learner, nowMs).length > 0) return 0;
-  const days = standingsOf(learner, nowMs)
-    .filter(({ skill }) => nextOfSkill(learner, skill, []).length > 0)
-    .flatMap(({ dueInDays }) => dueInDays ?? []);
+  const days = standingsOf(learner, nowMs).flatMap(({ dueInDays }) => dueInDays ?? []);
   return days.length > 0 ? Math.max(1, Math.min(...days)) : undefined;
 }
 
@@ -109,15 +137,26 @@ export function withSeeds(
   });
 }
 
-/** @returns the exercises that may follow the plan, least recently played first, and without the exercise that was played last */
-function nextOfSkill({ attempts, done, placed }: Learner, skill: Skill, plan: readonly ExerciseHead[]): ExerciseHead[] {
-  const played = [...attempts.filter(({ kind }) => kind !== 'lesson'), ...plan].map(({ id }) => id);
-  const own = skill.exercises.filter(({ kind, lesson }) => kind !== 'incident' || done.includes(lesson));
-  const last = own.length > 1 ? played.findLast((id) => own.some((exercise) => exercise.id === id)) : played.at(-1);
-  const possible = own.filter(({ id }) => id !== last);
-  const taught = possible.filter(({ lesson }) => done.includes(lesson) || placed.includes(lesson));
+/** @returns those of these exercises of one skill that may follow the plan, without the one that was played last. An only exercise comes once a day. */
+function nextOf(
+  learner: Learner,
+  exercises: readonly ExerciseHead[],
+  plan: readonly ExerciseHead[],
+  today: readonly Attempt[],
+): ExerciseHead[] {
+  const played = [...(exercises.length > 1 ? learner.attempts : today), ...plan];
+  const last = played.findLast(({ id }) => exercises.some((exercise) => exercise.id === id));
+  return leastRecentFirst(learner, exercises, plan).filter(({ id }) => id !== last?.id);
+}
+
+function leastRecentFirst(
+  { attempts }: Learner,
+  exercises: readonly ExerciseHead[],
+  plan: readonly ExerciseHead[],
+): ExerciseHead[] {
+  const played = [...attempts, ...plan].map(({ id }) => id);
   const isHardening = ({ hardening }: ExerciseHead) => Number(hardening !== undefined);
-  return (taught.length > 0 ? taught : possible).sort(
+  return exercises.toSorted(
     (a, b) =>
       played.lastIndexOf(a.id) - played.lastIndexOf(b.id) ||
       isHardening(a) - isHardening(b) ||

@@ -4,7 +4,7 @@ import type { Files } from '../../platform/files.ts';
 import { fields, list, named, number, optional, text } from '../../sim/lib/schema/shape.ts';
 import type { SchemaError, YamlPosition } from '../../sim/lib/schema/yaml-position.ts';
 import { rulingForAll } from '../short-cuts/rules.ts';
-import { onlyOne, studyField } from '../task/fields.ts';
+import { onlyOne, studiesField } from '../task/fields.ts';
 import {
   languages,
   readDrawn,
@@ -49,7 +49,7 @@ const LEAST_OPTIONS = 3;
 const common = {
   ...START_FIELDS,
   skills: onlyOne(START_FIELDS.skills, 'its result rates that skill'),
-  study: studyField('The lesson that explains it', 'the end of the exercise leads to that lesson'),
+  study: studiesField('The lessons that teach it; the end of the exercise leads to the first'),
   hints: list('From where to look to what to type', fields('A hint', languages), 1),
   picture: list('As in a lesson; the scene is shown once the exercise is solved', text('An object')),
   note: fields('What to keep, shown at the end', languages),
@@ -82,7 +82,7 @@ function exerciseAt(root: YamlPosition, template: Template, id: string, seed: nu
   const read = root.at('options').value === undefined ? typedShape.read(root) : predictionShape.read(root);
   const { skills, study, hints, picture } = read;
   const task = taskOf(read, id, CLUSTER_SEED, rulingForAll('remark'));
-  const head = { id, skill: skills[0] ?? '', lesson: study[0] ?? '' };
+  const head = { id, skill: skills[0] ?? '', lesson: study[0] ?? '', alsoTaughtBy: study.slice(1) };
   const exercise = { seed, task, hints, picture, hidden: hiddenValuesOf(template) };
   if (!('options' in read)) {
     const { minutes, hardening, breaks } = read;

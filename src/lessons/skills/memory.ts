@@ -37,8 +37,11 @@ export function metOn(day: number): Memory {
   return { dueDay: day + 1, misses: 0, needsHelp: false, proofs: [] };
 }
 
-/** @param day  of the attempt; never before that of the previous one */
-export function afterAttempt(before: Memory, attempt: Attempt, day: number): Memory {
+/**
+ * @param day       of the attempt; never before that of the previous one
+ * @param hasTasks  false while the learner's lessons have taught only predictions of the skill
+ */
+export function afterAttempt(before: Memory, attempt: Attempt, day: number, hasTasks: boolean): Memory {
   const { id, kind, outcome } = attempt;
   // A lesson shows the way, so solving it proves nothing and postpones nothing. Only its mistakes count.
   const isLesson = kind === 'lesson';
@@ -48,8 +51,8 @@ export function afterAttempt(before: Memory, attempt: Attempt, day: number): Mem
   }
   if (isLesson || outcome === 'offered') return before;
   const isTyped = kind !== 'prediction';
-  // A right answer may be a guess. It proves nothing, and only keeps up a skill that is proved.
-  if (!isTyped && !isProved(before))
+  // A right answer may be a guess. It proves nothing, and only keeps up a skill that is proved or has no other exercise.
+  if (!isTyped && hasTasks && !isProved(before))
     return { ...before, dueDay: before.needsHelp ? day + 1 : Math.max(before.dueDay, day + 1) };
   const proofs = isTyped ? [...before.proofs, { id, day }] : before.proofs;
   if (outcome === 'unaided') return { ...rated(before, Rating.Good, day), proofs, misses: 0, needsHelp: false };

@@ -38,6 +38,7 @@ export function readSkills(files: Files, lessons: readonly WrittenLesson[], comp
     ...[...tasks, ...causes].flatMap(({ id, skills: own }) => unknownIn(id, own, skills)),
     ...written.flatMap(({ id, skill }) => unknownIn(id, [skill], skills)),
     ...written
+      .flatMap(({ id, lesson, alsoTaughtBy = [] }) => [lesson, ...alsoTaughtBy].map((each) => ({ id, lesson: each })))
       .filter(({ lesson }) => !lessons.some(({ id }) => id === lesson))
       .map(({ id, lesson }) => ({ file: id, line: 1, field: 'study', message: `there is no lesson '${lesson}'` })),
   );

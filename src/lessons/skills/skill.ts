@@ -38,6 +38,8 @@ export interface ExerciseHead {
   readonly minutes: number;
   /** Id of the lesson that explains the exercise. The exercise needs nothing that this lesson and the first steps before it have not taught. */
   readonly lesson: string;
+  /** Ids of other lessons after which the daily practice may bring it. */
+  readonly alsoTaughtBy?: readonly string[];
   /** The exercise's position among the hardening drills, from 1. */
   readonly hardening?: number | undefined;
 }

@@ -30,15 +30,22 @@ export function attemptAt({ id, kind, minutes, skill }: ExerciseHead, outcome: O
   return { id, kind, minutes, skills: [skill], outcome, at: new Date(nowMs).toISOString() };
 }
 
-export function afterLesson(progress: Progress, id: string, day: number, outcome: Outcome = 'offered'): Progress {
-  const at = new Date(timeOf(day, 120)).toISOString();
+/** @param earlier  how many lessons were solved before it on that day */
+export function afterLesson(
+  progress: Progress,
+  id: string,
+  day: number,
+  outcome: Outcome = 'offered',
+  earlier = 0,
+): Progress {
+  const at = new Date(timeOf(day, 120 + earlier)).toISOString();
   const own = lessons.find((lesson) => lesson.id === id)?.skills ?? [];
   const done = { ...progress.lessons, [id]: { step: 0, done: true, unaided: [], finishedAt: at } };
   return withAttempts({ ...progress, lessons: done }, [{ id, kind: 'lesson', skills: own, at, outcome }]);
 }
 
 export function afterLessons(ids: readonly string[], day = 0): Progress {
-  return ids.reduce((progress, id) => afterLesson(progress, id, day), NO_PROGRESS);
+  return ids.reduce((progress, id, index) => afterLesson(progress, id, day, 'offered', index), NO_PROGRESS);
 }
 
 export function planOn(progress: Progress, day: number): PlannedExercise[] {

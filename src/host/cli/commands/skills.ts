@@ -1,12 +1,12 @@
 /** `skills`: prints the map of skills. */
 
 import { openLessons } from '../../../lessons/open-lessons.ts';
-import { learnerOf, standingsOf } from '../../../lessons/skills/learner.ts';
 import { loadSkills } from '../../../lessons/skills/load-skills.ts';
 import { examBar, legendOf, signOf } from '../../../ui/ink/parts/skills/skill-signs.ts';
 import { asciiLine, createTheme, decideAscii, decideColour, type Theme } from '../../../ui/ink/theme.ts';
 import { listLessons } from '../../../ui/tutor/lessons/lesson-list.ts';
 import { cells, toWidth, wrap } from '../../../ui/tutor/line.ts';
+import { overviewOf } from '../../../ui/tutor/practice/overview.ts';
 import { type SkillMap, skillMapOf } from '../../../ui/tutor/skills/skill-map.ts';
 import type { Text } from '../../../ui/tutor/text/en.ts';
 import { decideLanguage, textFor } from '../../../ui/tutor/text/language.ts';
@@ -23,10 +23,9 @@ export const runSkills: CommandRun = async (parsed, context) => {
   if (!language) return complain(context, 'K8SD_LANG takes es or en.', exitStatus.usage);
   const { files } = platform;
   const { progress } = readProgressOrWarn(context, language);
-  const nowMs = Date.now();
-  const standings = standingsOf(learnerOf(progress, loadSkills(files), nowMs), nowMs);
+  const overview = overviewOf(progress, loadSkills(files), Date.now());
   if (parsed.switches.has('json')) {
-    const rows = standings.map(({ skill: { id, area, title, lessons, exercises }, state, dueAt }) => ({
+    const rows = overview.standings.map(({ skill: { id, area, title, lessons, exercises }, state, dueAt }) => ({
       id,
       area,
       title,
@@ -41,7 +40,7 @@ export const runSkills: CommandRun = async (parsed, context) => {
   const { heads } = await openLessons(files, []);
   const hasColour = decideColour(environment, stdout.isTTY);
   const theme = createTheme({ hasColour, isPlain: !hasColour, isAscii: decideAscii(environment) });
-  const map = skillMapOf(standings, listLessons(heads, progress, language), language);
+  const map = skillMapOf(overview, listLessons(heads, progress, language), language);
   for (const line of mapLines(map, textFor(language), theme))
     stdout.write(`${theme.isAscii ? asciiLine(line) : line}\n`);
   return exitStatus.good;

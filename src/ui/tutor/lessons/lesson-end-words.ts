@@ -10,9 +10,9 @@ const en = {
   solution: 'You used the solution.',
   answers: (right: number, asked: number) => `Right answers: ${right} of ${asked}.`,
   /** @param others  how many more skills come back */
-  comesBack: (skill: string, others: number, days: number) =>
-    `“${skill}”${others > 0 ? ` and ${others} more come` : ' comes'} back as a short exercise ${
-      days <= 0 ? 'today' : days === 1 ? 'tomorrow' : `in ${days} days`
+  comesBack: (skill: string, others: number, isTomorrow: boolean) =>
+    `“${skill}”${others > 0 ? ` and ${others} more come` : ' comes'} back ${
+      isTomorrow ? 'as a short exercise tomorrow' : 'in your daily practice'
     }.`,
 };
 
@@ -24,9 +24,9 @@ const es: typeof en = {
   offered: 'La lección te dio los comandos.',
   solution: 'Usaste la solución.',
   answers: (right, asked) => `Respuestas correctas: ${right} de ${asked}.`,
-  comesBack: (skill, others, days) =>
-    `«${skill}»${others > 0 ? ` y ${others} más vuelven` : ' vuelve'} como ejercicio corto ${
-      days <= 0 ? 'hoy' : days === 1 ? 'mañana' : `en ${days} días`
+  comesBack: (skill, others, isTomorrow) =>
+    `«${skill}»${others > 0 ? ` y ${others} más vuelven` : ' vuelve'} ${
+      isTomorrow ? 'como ejercicio corto mañana' : 'en tu práctica diaria'
     }.`,
 };
 

@@ -44,11 +44,14 @@ function describeFix({ fix, hints = [], isCauseNamed, outcome }: Attempt, langua
   return outcome === 'hint' ? words.withHints(1) : words.unaided;
 }
 
-function describeReturn({ skills }: Attempt, standings: readonly SkillStanding[], language: Language): string {
-  const own = skills
-    .flatMap((id) => standings.filter(({ skill }) => skill.id === id && skill.exercises.length > 0))
-    .flatMap(({ skill, dueInDays }) => (dueInDays === undefined ? [] : [{ skill, days: Math.max(0, dueInDays) }]));
-  const soonest = Math.min(...own.map(({ days }) => days));
-  const [first, ...others] = own.filter(({ days }) => days === soonest);
-  return first ? lessonEndWords[language].comesBack(first.skill.title[language], others.length, soonest) : '';
+/** A day has room for few exercises, so only what tomorrow's plan is sure to have gets a date. */
+function describeReturn({ id, skills }: Attempt, standings: readonly SkillStanding[], language: Language): string {
+  const own = skills.flatMap((each) =>
+    standings.filter(({ dueInDays, skill }) => skill.id === each && dueInDays !== undefined),
+  );
+  const promised = own.filter(({ promisedBy }) => promisedBy.includes(id));
+  const [first, ...others] = promised.length > 0 ? promised : own;
+  return first
+    ? lessonEndWords[language].comesBack(first.skill.title[language], others.length, promised.length > 0)
+    : '';
 }

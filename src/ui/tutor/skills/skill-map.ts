@@ -24,7 +24,7 @@ export interface MappedSkill extends Pick<SkillStanding, 'dueInDays' | 'misses' 
   readonly lessons: readonly LessonSummary[];
   /** The skill's next lesson on the route, or else its first open lesson, or else its first lesson. */
   readonly nextLesson: LessonSummary | undefined;
-  /** Set if what to do next is a lesson and not an exercise, because the skill is new or has no exercise. */
+  /** Set if what to do next is a lesson and not an exercise, because none of the skill's exercises has been taught. */
   readonly lessonFirst: LessonSummary | undefined;
 }
 
@@ -37,7 +37,7 @@ export interface SkillMap extends SolidCount {
   /** The learner's route, and the skills of its lessons. */
   readonly route: { readonly progress: RouteProgress; readonly skills: SolidCount } | undefined;
   readonly areas: readonly ({ readonly area: SkillArea; readonly skills: readonly MappedSkill[] } & SolidCount)[];
-  /** Weak skills, the weakest first. New ones fill the free places. */
+  /** The skills of today's practice in its order, then weak skills, the weakest first. New ones fill the free places. */
   readonly weakest: readonly MappedSkill[];
   /** Counts the skills that each exam asks for. */
   readonly exams: readonly ({ readonly name: string } & SolidCount)[];
@@ -50,7 +50,7 @@ export const SKILL_STATES: readonly SkillState[] = ['solid', 'learning', 'due', 
 const weakestCount = 3;
 
 export function skillMapOf(
-  standings: readonly SkillStanding[],
+  { standings, today }: Pick<SkillsOverview, 'standings' | 'today'>,
   allLessons: readonly LessonSummary[],
   language: Language,
 ): SkillMap {
@@ -60,7 +60,7 @@ export function skillMapOf(
   const mapped = ({ skill, state, dueInDays, misses }: SkillStanding): MappedSkill => {
     const lessons = skill.lessons.flatMap((id) => byId.get(id) ?? []);
     const nextLesson = ahead.find((lesson) => lessons.includes(lesson)) ?? lessons.find(isOpen) ?? lessons[0];
-    const lessonFirst = state === 'new' || skill.exercises.length === 0 ? nextLesson : undefined;
+    const lessonFirst = dueInDays === undefined ? nextLesson : undefined;
     const { id, area, title } = skill;
     return { id, area, title: title[language], state, dueInDays, misses, lessons, nextLesson, lessonFirst };
   };
@@ -68,7 +68,7 @@ export function skillMapOf(
     const its = standings.filter(({ skill }) => skill.area === area);
     return { area, skills: its.map(mapped), ...countSolid(its) };
   }).filter(({ all }) => all > 0);
-  const weakest = weakestOf(standings, ahead).map(mapped);
+  const weakest = weakestOf(standings, today, ahead).map(mapped);
   const exams = EXAMS.map((name) => ({
     name,
     ...countSolid(standings.filter(({ skill }) => skill.certs.some((cert) => cert.startsWith(`${name}/`)))),
@@ -79,7 +79,7 @@ export function skillMapOf(
 }
 
 export function skillMapOn({ allLessons, overview, state }: MapSource): SkillMap {
-  return skillMapOf(overview().standings, allLessons, state.language);
+  return skillMapOf(overview(), allLessons, state.language);
 }
 
 export function selectedSkill(model: MapSource): MappedSkill | undefined {
@@ -99,7 +99,12 @@ function lessonsAhead(allLessons: readonly LessonSummary[], route: RouteProgress
 }
 
 /** Among the new skills, those of the lessons ahead come first, then those that build on nothing new. */
-function weakestOf(standings: readonly SkillStanding[], ahead: readonly LessonSummary[]): SkillStanding[] {
+function weakestOf(
+  standings: readonly SkillStanding[],
+  today: SkillsOverview['today'],
+  ahead: readonly LessonSummary[],
+): SkillStanding[] {
+  const planned = today.flatMap((exercise) => standings.filter(({ skill }) => skill.id === exercise.skill));
   const weak = standings.filter(({ weakness }) => weakness > 0);
   const fresh = standings.filter(({ state }) => state === 'new');
   const isNew = (id: string) => fresh.some(({ skill }) => skill.id === id);
@@ -107,10 +112,9 @@ function weakestOf(standings: readonly SkillStanding[], ahead: readonly LessonSu
     const place = ahead.findIndex(({ id }) => skill.lessons.includes(id));
     return place >= 0 ? place : ahead.length + Number(skill.buildsOn.some(isNew));
   };
-  return [...weak.sort((a, b) => b.weakness - a.weakness), ...fresh.sort((a, b) => distance(a) - distance(b))].slice(
-    0,
-    weakestCount,
-  );
+  weak.sort((a, b) => b.weakness - a.weakness);
+  fresh.sort((a, b) => distance(a) - distance(b));
+  return [...new Set([...planned, ...weak, ...fresh])].slice(0, weakestCount);
 }
 
 function countSolid(standings: readonly SkillStanding[]): SolidCount {
