@@ -34,7 +34,7 @@ const CAPTIONS = {
 };
 
 /** @param rightAnswer  the text of that option in the lesson's first question */
-async function playLesson({ caption, show, sees, type, enter }, captions, rightAnswer) {
+async function playLesson({ caption, show, sees, type, enter, skipReplay }, captions, rightAnswer) {
   caption(captions.meet);
   await sees('Enter ▸ kubectl create');
   show(3);
@@ -42,6 +42,7 @@ async function playLesson({ caption, show, sees, type, enter }, captions, rightA
   show(0.3);
   await enter();
   await sees('← 1/');
+  await skipReplay();
   await enter();
 
   caption(captions.predict);
@@ -126,6 +127,7 @@ function userOf(program, frames) {
       caption = text;
     },
     enter: () => press('\r'),
+    skipReplay: () => press('\x1b'),
     /** Waits for a text. @returns its row */
     async sees(text) {
       await until(() => rowWith(text), `“${text}”`);

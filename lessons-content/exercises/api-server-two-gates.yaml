@@ -11,8 +11,8 @@ setup: |
   k create deployment <app> --image=nginx:1.27 --replicas=<count> --dry-run=client -o yaml | sed 's/replicas: /replicas: -/' > app.yaml
 picture: [close-up/api-server]
 text:
-  en: "`kubectl create -f app.yaml --as=<user>` fails. Clear each gate that refuses it, and then run it. Use only the roles that exist, as they are."
-  es: "`kubectl create -f app.yaml --as=<user>` falla. Resuelve cada puerta que lo rechace y luego ejecútalo. Usa solo los roles que ya existen, sin cambiarlos."
+  en: The user `<user>` cannot create the Deployment of `app.yaml`. Try it with `kubectl create --as`, and clear each gate that refuses the request. Use only the roles that exist, as they are.
+  es: El usuario `<user>` no consigue crear el Deployment de `app.yaml`. Pruébalo con `kubectl create --as` y resuelve cada puerta que rechace la petición. Usa solo los roles que ya existen, sin cambiarlos.
 goals:
   created:
     en: "`<app>` exists, and `<user>` may create Deployments, but not delete them."

@@ -15,7 +15,7 @@ import type { Language } from '../../../src/ui/tutor/text/language.ts';
 const stillRunning = /^(The command is still running|El comando sigue en marcha)\..*\n/m;
 const patience = { timeout: 120_000, interval: 10 };
 
-async function listen(lessonId?: string, language: Language = 'en', speed = 20) {
+async function listen(lessonId?: string, language: Language = 'en', speed = 20, reportsEscape = false) {
   const home = mkdtempSync(join(tmpdir(), 'k8sd-plain-'));
   const environment = { XDG_STATE_HOME: home };
   const node = createNodePlatform(environment);
@@ -32,6 +32,7 @@ async function listen(lessonId?: string, language: Language = 'en', speed = 20) 
         write: (text) => void output.push(text),
         ask: () => void prompts++,
         isTyping: false,
+        reportsEscape,
         end: options.onEnd,
       };
     },
@@ -50,6 +51,7 @@ async function listen(lessonId?: string, language: Language = 'en', speed = 20) 
     said,
     isOver: () => exits > 0,
     interrupts: () => user?.onInterrupt(),
+    escapes: () => user?.onEscape?.(),
     hears: (text: RegExp | string) => vi.waitFor(() => expect(said()).toMatch(text), patience),
     /** @returns what the tutor answers to the last of these lines */
     async enters(...lines: readonly string[]): Promise<string> {
@@ -196,4 +198,20 @@ test('the commands after a colon do what they did in the releases', async () => 
   const other = await listen('first-look');
   await other.enters(':quit');
   expect(other.isOver()).toBe(true);
+});
+
+test('on a terminal, a replay says one hop for each Enter, and Esc skips the rest', async () => {
+  const { enters, escapes, hears } = await listen('etcd', 'en', 1, true);
+  const keys = /Enter: next hop\. Esc: skip the replay\./;
+  const first = await enters('kubectl create configmap hello');
+  expect(first).toMatch(keys);
+  expect([first.includes('1/'), first.includes('2/')]).toEqual([true, false]);
+  expect(await enters('')).toMatch(/^2\/\d .*\nEnter: next hop/);
+  escapes();
+  await hears('Enter: next step');
+});
+
+test('without a terminal, a replay says all its hops at once', async () => {
+  const { enters } = await listen('etcd');
+  expect(await enters('kubectl create configmap hello')).toMatch(/^1\/.*^2\/.*^3\//ms);
 });

@@ -3,6 +3,8 @@ import type { LessonView } from '../view.ts';
 
 /** @returns the view, with the goals, verdicts and remarks that it had before the command */
 export function withOutcomeOf(before: LessonView, view: LessonView): LessonView {
-  const { goals, isFinished, isSolved, isStepDone, remarks, setback, shortCut, stepAfterRepair, verdicts } = before;
-  return { ...view, goals, isFinished, isSolved, isStepDone, remarks, setback, shortCut, stepAfterRepair, verdicts };
+  const { goals, isFinished, isSolved, isStepDone, stepAfterRepair } = before;
+  const { difference, remarks, setback, shortCut, verdicts } = before;
+  const progress = { goals, isFinished, isSolved, isStepDone, stepAfterRepair };
+  return { ...view, ...progress, difference, remarks, setback, shortCut, verdicts };
 }

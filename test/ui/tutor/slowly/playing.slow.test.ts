@@ -48,5 +48,6 @@ test('a step offers it like a command, and goes on after it', async () => {
   app.press('enter');
   await app.sees('1/4');
   app.press('esc');
-  expect(app.tutor.model().step).toMatch(/read|page/);
+  expect(app.tutor.state.isSlowly).toBe(false);
+  expect(app.screen()).not.toContain('Enter ▸ slowly');
 });
