@@ -51,7 +51,7 @@ steps:
     decoys: [["kubectl rollout restart deployment batch"], ["kubectl delete pod urgent shop blog"], ["kubectl uncordon node-3"]]
   - id: once
     premise: [works, two-workers, running]
-    picture: [deployment/batch, nodes]
+    picture: [nodes, deployment/batch]
     ask: { options: [evens, busy, none], answer: none, observeAt: empty, shownBy: ["No resources found in default namespace"] }
   - { id: empty, premise: [works, two-workers, running] }
   - id: steer
