@@ -31,7 +31,7 @@ steps:
   - { id: predict, premise: [local, uneven], picture: [close-up/packet, service/shop, laptop], ask: { options: [forwarded, refused, timeout], answer: timeout, observeAt: knock, shownBy: ["curl: (28)"] } }
   - { id: knock, premise: [local, uneven], slowly: true }
   # Without a caller, the picture stays with the node that the learner has called last.
-  - { id: suspect, premise: [local, uneven], picture: [close-up/packet, service/shop] }
+  - { id: suspect, premise: [local, uneven, called], picture: [close-up/packet, service/shop] }
   - { id: fix, goals: [one, two, three] }
   - { id: debrief }
 goals:
@@ -46,6 +46,7 @@ premises:
   uneven:
     reach: { from: laptop, to: "http://node-1:30080/" }
     and: [{ objects: { kind: pods, selector: app=shop, where: { spec: { nodeName: node-3 } }, count: 0 } }, { nodesReady: 4 }]
+  called: { log: { pods: default/shop-, has: "192.168.56.1 " } }
 forbid: [{ deleted: service/shop }]
 shortCuts: { impostor: refuse, recreate: refuse }
 hints:
