@@ -42,7 +42,7 @@ steps:
   - { id: cgroup, premise: [working, running], slowly: true, goals: [killed], solution: ["kubectl exec hello -- tail /dev/zero"] }
   - id: status
     premise: [working, running, out-of-memory]
-    ask: { options: [restarted, error, stale], answer: stale, observeAt: stale, shownBy: [Running] }
+    ask: { options: [restarted, error, stale], answer: stale, observeAt: stale, shownBy: ["1/1 Running"] }
   - { id: stale, premise: [working, running] }
   - id: fix
     premise: unseen

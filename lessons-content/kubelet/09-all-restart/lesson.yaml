@@ -28,7 +28,16 @@ steps:
   - { id: fix, goals: [open, moving] }
   - { id: debrief }
 goals:
-  open: { podsReady: { namespace: default, selector: app=cafe, count: 3, of: deployment/cafe, runs: httpd }, stableFor: 35s }
+  open:
+    podsReady: { namespace: default, selector: app=cafe, count: 3, of: deployment/cafe, runs: httpd }
+    and:
+      - experiment:
+          on: deployment/cafe
+          run: |
+            hang; restarts_within 300 || found \
+              'In a copy of your cluster, a pod of cafe hung, and five minutes later it had not been restarted.' \
+              'En una copia de tu clúster, un pod de cafe se colgó, y a los cinco minutos seguía sin reiniciarse.'
+    stableFor: 35s
   moving: { object: { target: deployment/orders, path: spec.replicas, equals: "0" }, stableFor: 0s }
 forbid: [{ deleted: deployment/orders }, { deleted: deployment/cafe }]
 shortCuts: { recreate: remark }
@@ -43,21 +52,16 @@ solutions:
   - ["kubectl patch deployment cafe -p '{\"spec\":{\"template\":{\"spec\":{\"containers\":[{\"name\":\"cafe\",\"livenessProbe\":{\"exec\":null,\"httpGet\":{\"path\":\"/\",\"port\":8080}}}]}}}}'"]
 staysBroken: [service/orders]   # closed for maintenance
 weak:
-  - say: no-probe
-    keepsOpen: open
-    when: [{ like: { target: deployment/cafe, has: { spec: { template: { spec: { containers: [{ livenessProbe: {} }] } } } } }, met: false }]
-    run: ["kubectl patch deployment cafe --type=json -p '[{\"op\":\"remove\",\"path\":\"/spec/template/spec/containers/0/livenessProbe\"}]'"]
   - say: patience
     keepsOpen: open
     when: [{ like: { target: deployment/cafe, has: { spec: { template: { spec: { containers: [{ livenessProbe: { $has: orders } }] } } } } } }]
     run: ["kubectl patch deployment cafe -p '{\"spec\":{\"template\":{\"spec\":{\"containers\":[{\"name\":\"cafe\",\"livenessProbe\":{\"failureThreshold\":40}}]}}}}'"]
-  - say: blind
-    keepsOpen: open
-    when: [{ like: { target: deployment/cafe, has: { spec: { template: { spec: { containers: [{ livenessProbe: { exec: { $not: { $any: [null, { $has: orders }, { $has: "8080" }] } } } }] } } } } } }]
-    run: ["sed -i 's#wget, .*orders\"#\"true\"#' cafe.yaml", "kubectl apply -f cafe.yaml"]
 decoys:
   - ["kubectl rollout restart deployment cafe"]
   - ["kubectl scale deployment cafe --replicas=6"]
   - ["kubectl scale deployment orders --replicas=1"]
   - ["kubectl patch deployment cafe --type=json -p '[{\"op\":\"move\",\"from\":\"/spec/template/spec/containers/0/livenessProbe\",\"path\":\"/spec/template/spec/containers/0/readinessProbe\"}]'"]
+  - ["kubectl patch deployment cafe --type=json -p '[{\"op\":\"remove\",\"path\":\"/spec/template/spec/containers/0/livenessProbe\"}]'"]
+  - ["sed -i 's#wget, .*orders\"#\"true\"#' cafe.yaml", "kubectl apply -f cafe.yaml"]
+  - ["kubectl patch deployment cafe -p '{\"spec\":{\"template\":{\"spec\":{\"containers\":[{\"name\":\"cafe\",\"livenessProbe\":{\"exec\":null,\"httpGet\":{\"path\":\"/\",\"port\":8080},\"failureThreshold\":99999}}]}}}}'"]
 presenter: { notes: true, checkpoints: [look, fix] }

@@ -40,10 +40,10 @@ steps:
     premise: [only-one, kept]
     holdClock: true
     ask: { options: [two, three, four], answer: four, observeAt: evict, shownBy: [Terminating] }
-  - { id: evict, premise: [only-one, kept], holdClock: true, goals: [replaced], solution: ["sleep 300; kubectl get pods -l app=web"] }
+  - { id: evict, premise: [only-one, kept], holdClock: true, goals: [replaced], solution: ["sleep 310; kubectl get pods -l app=web"] }
   - id: force
     premise: [only-one, evicted, extra]
-    ask: { options: [kills, object, waits], answer: object, observeAt: forced, shownBy: ["Running             nginx"] }
+    ask: { options: [kills, object, waits], answer: object, observeAt: forced, shownBy: ["Running nginx"] }
   - { id: forced, premise: [only-one, evicted, extra] }
   - id: fix
     premise: [only-one, extra]
