@@ -37,7 +37,8 @@ test('a taint that was lifted for a moment is refused, and a toleration then sol
   const { run, type, view } = await played(
     lessonNamed('zero-of-four'),
     'grow',
-    'kubectl label node node-2 disk=ssd; kubectl scale deploy gallery --replicas 3; sleep 20; kubectl taint node node-2 photos:NoSchedule',
+    `kubectl label node node-2 disk=ssd; sleep 20; kubectl taint node node-2 photos:NoSchedule
+    kubectl taint node node-2 photos-; kubectl scale deploy gallery --replicas 3; sleep 3; kubectl taint node node-2 photos:NoSchedule`,
   );
   expect(run.state.solved).not.toContain('grown');
   expect(view().shortCut).toMatch(/a new pod of deployment\/gallery stayed Pending/);
@@ -97,6 +98,11 @@ test.each([
 ])('after `%s`, a right fix is solved, with a remark that does not blame it', async (other, remark) => {
   const { view } = await played(lessonWith(), 'fix', `${RIGHT}; sleep 10; ${other}`);
   expect(view()).toMatchObject({ isSolved: true, shortCut: '', remarks: [expect.stringMatching(remark)] });
+});
+
+test.each(['fault inject power node-3', 'kubectl cordon node-3'])('`%s` does not excuse a wrong fix', async (other) => {
+  const { view } = await played(lessonWith(), 'fix', `${FLEETING}; ${other}`);
+  expect(view()).toMatchObject({ isSolved: false, shortCut: PENDING });
 });
 
 test('a refused fix is not tried again until something is changed', async () => {

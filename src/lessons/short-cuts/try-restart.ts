@@ -74,15 +74,25 @@ export async function tryRestart(world: World, task: Pick<Work, 'goals' | 'weak'
   const restarted: Restarted[] = [];
   for (const workload of workloads) if (await restart(copy, workload.target)) restarted.push(workload);
   if (restarted.length === 0) return undefined;
-  const outcome = (await awaitPods(copy, restarted)) ?? (await awaitGoals(copy, restarted, task));
+  const awaitReturn = async () => (await awaitPods(copy, restarted)) ?? (await awaitGoals(copy, restarted, task));
+  const outcome = await awaitReturn();
   if (outcome === undefined) return undefined;
   const otherCause = await troubleOfPlainPods(copy);
-  return {
-    hasOtherCause: otherCause !== undefined,
-    text: localized((words) =>
-      otherCause ? words.restartInDoubt(outcome(words), otherCause(words)) : words.untilRestart(outcome(words)),
-    ),
-  };
+  // A fault elsewhere excuses the repair, unless the workload also fails without that fault.
+  const ownOutcome = otherCause === undefined ? outcome : (await isCured(copy)) && (await awaitReturn());
+  if (ownOutcome) return { hasOtherCause: false, text: localized((words) => words.untilRestart(ownOutcome(words))) };
+  return (
+    otherCause && {
+      hasOtherCause: true,
+      text: localized((words) => words.restartInDoubt(outcome(words), otherCause(words))),
+    }
+  );
+}
+
+/** Heals the injected faults and uncordons the nodes. @returns whether plain pods then start on every node */
+async function isCured(copy: World): Promise<boolean> {
+  await runIn(copy, 'fault heal all; kubectl uncordon $(kubectl get nodes -o name)', COMMAND_SECONDS);
+  return (await troubleOfPlainPods(copy, PATIENCE_SECONDS)) === undefined;
 }
 
 function isReady(pod: Pod): boolean {
@@ -153,14 +163,14 @@ async function awaitGoals(
 }
 
 /** The control experiment: a pod that needs nothing, on each node. @returns undefined if all of them start */
-async function troubleOfPlainPods(copy: World): Promise<Phrase | undefined> {
+async function troubleOfPlainPods(copy: World, limitSeconds = PLAIN_POD_SECONDS): Promise<Phrase | undefined> {
   await runIn(copy, `echo '${PLAIN_PODS_MANIFEST}' | kubectl create -f -`, COMMAND_SECONDS);
   const nodes = viewOf(copy).all('nodes');
   const idleNodes = () => {
     const started = podsOwnedBy(viewOf(copy), PLAIN_PODS).filter(isReady);
     return nodes.filter(({ metadata }) => !started.some(({ spec }) => spec.nodeName === metadata.name));
   };
-  for (let waited = 0; waited < PLAIN_POD_SECONDS && idleNodes().length > 0; waited += LOOK_SECONDS)
+  for (let waited = 0; waited < limitSeconds && idleNodes().length > 0; waited += LOOK_SECONDS)
     await letPass(copy, LOOK_SECONDS);
   const idle = idleNodes();
   if (idle.length === nodes.length) return (words) => words.noPodStarts;
