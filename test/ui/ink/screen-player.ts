@@ -36,6 +36,7 @@ export async function playByScreen(
       // A command without a deadline waits for the tutor's clock.
       else if (tutor.shell?.terminal.isBusy) tutor.cluster.pass(passEveryMs, passBudgetMs);
     }
+    while (tutor.cluster.slowly?.isMoving) tutor.cluster.pass(0, passBudgetMs);
     // Enter may have begun to skip a wait, which needs turns of the event loop as it gets them between real keys.
     await setImmediate();
     await tutor.run?.observe();

@@ -37,7 +37,8 @@ async function open(): Promise<void> {
 
 /** Bets wrongly, and plays the replay of the election up to its last hop, when the goal is met. */
 async function cutLeadersPower(): Promise<void> {
-  for (const line of ['2', 'next', 'fault inject power cp-3']) await app.run(line);
+  app.click('the order of the flags');
+  for (const line of ['next', 'fault inject power cp-3']) await app.run(line);
   pass(200);
   toLastHop();
   await expect
