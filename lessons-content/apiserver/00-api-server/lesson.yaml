@@ -5,7 +5,7 @@ minutes: 10
 prerequisites: [first-look]
 concepts: [API server, authentication, authorization, admission webhooks, resourceVersion, failurePolicy, namespaceSelector]
 skills: [api-server, admission]
-teaches: { commands: [kubectl replace], terms: [API server, etcd, watch, certificate, admission, webhook] }
+teaches: { commands: [kubectl replace, kubectl wait], terms: [API server, etcd, watch, certificate, admission, webhook] }
 needs: { commands: [kubectl scale, kubectl create, kubectl run, kubectl set, kubectl edit, kubectl apply, kubectl get, kubectl -n, nano], terms: [Deployment, kubectl, namespace, pod, RBAC, replica, image, controller, label, kubelet, selector] }
 certs: [CKA/components, CKAD/access-control]
 mode: learn
