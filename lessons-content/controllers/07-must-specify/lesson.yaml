@@ -5,7 +5,8 @@ minutes: 8
 prerequisites: [api-server]
 concepts: [ResourceQuota, LimitRange, ReplicaSet, admission]
 skills: [quotas]
-needs: { commands: [kubectl get, kubectl -n, kubectl describe, kubectl rollout, kubectl edit, kubectl apply, kubectl run, nano], terms: [Deployment, kubectl, namespace, pod, event, ReplicaSet, limit, container, controller, rollout, etcd, admission] }
+teaches: { terms: [admission] }
+needs: { commands: [kubectl get, kubectl -n, kubectl describe, kubectl rollout, kubectl edit, kubectl apply, kubectl run, nano], terms: [Deployment, kubectl, namespace, pod, event, ReplicaSet, limit, container, controller, rollout, etcd] }
 certs: [CKAD/quotas, CKAD/resource-requirements, CKA/pod-placement]
 mode: fix
 sources:
