@@ -32,7 +32,8 @@ steps:
   - { id: scale, premise: [proxied, served], slowly: true, goals: [three], solution: ["kubectl scale deployment web --replicas=3"] }
   - { id: odds, premise: [proxied, trio, chatting], ask: { options: [spread, same, cut], answer: same, observeAt: conntrack, shownBy: [ESTABLISHED src=] } }
   - { id: conntrack, premise: [proxied, trio, chatting] }
-  - { id: without, premise: [proxied, served], ask: { options: [fail, expire, work], answer: work, observeAt: stop } }
+  # The picture has followed the last command to the node of chat. This returns to the visitor's.
+  - { id: without, premise: [proxied, served], picture: [close-up/packet, service/web, pod/visitor, node/node-1], ask: { options: [fail, expire, work], answer: work, observeAt: stop } }
   - id: stop
     premise: served
     slowly: true
