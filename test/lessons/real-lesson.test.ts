@@ -18,7 +18,7 @@ it.each([
   ['must-specify', 'runs'],
   ['upgrade-day', 'machines'],
   ['ingress-404', 'cluster'],
-  ['frozen-rules', 'outside'],
+  ['frozen-rules', 'machines'],
   ['terminating', 'outside'],
   ['one-per-node', 'nodes'],
   ['after-an-hour', 'script'],
