@@ -27,7 +27,7 @@ world:
 picture: [close-up/packet, service/web, pod/visitor]
 requests: visitor
 steps:
-  - { id: call, slowly: true }
+  - { id: call, premise: [proxied, served], slowly: true }
   - { id: choice, premise: [proxied, one], ask: { options: [turns, load, chance], answer: chance, observeAt: scale } }
   - { id: scale, premise: [proxied, served], slowly: true, goals: [three], solution: ["kubectl scale deployment web --replicas=3"] }
   - { id: odds, premise: [proxied, trio, chatting], ask: { options: [spread, same, cut], answer: same, observeAt: conntrack, shownBy: [ESTABLISHED src=] } }

@@ -37,7 +37,7 @@ world:
 picture: [close-up/scheduler]
 requests: visitor
 steps:
-  - { id: place, slowly: true, goals: [placed], shortCuts: { impostor: remark }, solution: ["kubectl scale deployment batch --replicas=1"] }
+  - { id: place, premise: [works, two-workers, sized], slowly: true, goals: [placed], shortCuts: { impostor: remark }, solution: ["kubectl scale deployment batch --replicas=1"] }
   - { id: how-many, premise: [works, two-workers, sized, few], ask: { options: [idle, sum, four], answer: four, observeAt: fill } }
   - { id: fill, premise: [works, two-workers, sized], slowly: true, goals: [filled], solution: ["kubectl scale deployment batch --replicas=5"] }
   - { id: priority, premise: [works, two-workers, full, calm], ask: { options: [first, squeezes, evicts], answer: evicts, observeAt: preempt } }

@@ -31,7 +31,7 @@ changeLog:
   - { en: "Fri 17:00 node-2: a fast new disk (SSD) installed for the wedding pictures", es: "Vie 17:00 node-2: instalado un disco nuevo y rápido (SSD) para las fotos de bodas" }
   - { en: "Sun 09:00 gallery: new website; must run on the node with the fast disk", es: "Dom 09:00 gallery: sitio web nuevo; tiene que correr en el nodo del disco rápido" }
 steps:
-  - { id: look, show: [cluster, shell] }
+  - { id: look, premise: [works, waiting], show: [cluster, shell] }
   - { id: predict, premise: [works, waiting], ask: { options: [delete, apply, nothing], answer: nothing, observeAt: fix, testedBy: [{ object: { target: node/node-2, path: metadata.labels.disk, equals: ssd } }, { notRun: "delete pod" }] } }
   - id: fix
     premise: works

@@ -35,7 +35,7 @@ changeLog:
   - { en: "Mon nodes: idle ones may now be switched off at night; saves 300 a month", es: "Lun nodos: de noche se pueden apagar los desocupados; ahorra 300 al mes" }
   - { en: "Fri 09:00 flowers: three pods, so that one node may fail on the day of the weddings", es: "Vie 09:00 flowers: tres pods, para que pueda fallar un nodo el día de las bodas" }
 steps:
-  - { id: predict, show: [cluster, shell], ask: { options: [emptiest, same, chance], answer: same, observeAt: try } }
+  - { id: predict, premise: [packing, together], show: [cluster, shell], ask: { options: [emptiest, same, chance], answer: same, observeAt: try } }
   - { id: try, premise: [packing, together], slowly: true }
   - { id: weights, premise: [packing, together, no-tulips], ask: { options: [spread, two, together], answer: together, observeAt: prefer } }
   - { id: prefer, premise: [packing, together, no-tulips], slowly: true }

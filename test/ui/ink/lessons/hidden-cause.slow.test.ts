@@ -96,7 +96,6 @@ test('an incident asks for no suspect, so only its solution shows the cause', as
   expect(map()).not.toMatch(/rule|node-2/);
   run.peek();
   expect(map()).toContain(`Cause: node-2: ${run.lesson.marks?.[0]?.en}`);
-  console.log(map());
 }, 60_000);
 
 test.each([
