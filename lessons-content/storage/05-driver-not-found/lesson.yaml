@@ -31,6 +31,7 @@ steps:
   - { id: debrief }
 goals:
   radio: { podsReady: { selector: app=radio, count: 3, nodes: 3, of: deployment/radio }, stableFor: 3s }
+shortCuts: { untilRestart: right }   # radio allows one pod on each node, so a surge pod finds none
 hints:
   - { when: { notRun: "events" }, say: event }
   - { when: { notRun: "csinode" }, say: registered }
