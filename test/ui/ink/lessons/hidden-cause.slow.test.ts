@@ -91,9 +91,9 @@ test('the note of a repair ends with its step', async () => {
 
 test('an incident asks for no suspect, so only its solution shows the cause', async () => {
   const { run, map } = await open('frozen-rules');
-  expect(map()).not.toMatch(/rule|node-2/);
+  expect(map()).not.toMatch(/rule|DNAT/);
   run.next();
-  expect(map()).not.toMatch(/rule|node-2/);
+  expect(map()).not.toMatch(/rule|DNAT/);
   run.peek();
   expect(map()).toContain(`Cause: node-2: ${run.lesson.marks?.[0]?.en}`);
 }, 60_000);
