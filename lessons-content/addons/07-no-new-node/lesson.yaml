@@ -34,7 +34,7 @@ steps:
 goals:
   rendering: { podsReady: { namespace: default, selector: app=render, count: 2, owned: true }, stableFor: 5s }
   whole: { object: { target: deployment/render, path: "spec.template.spec.containers[0].resources.requests.memory", equals: 12Gi }, stableFor: 0s }
-shortCuts: { recreate: remark }
+shortCuts: { recreate: remark, untilRestart: right }   # both large nodes are full, so a surge pod finds none
 hints:
   - { when: { run: "machines create general" }, say: too-small, goals: [rendering] }
   - { when: { notRun: "groups" }, say: offer, goals: [rendering] }
