@@ -38,7 +38,7 @@ function successOf(attempt: Attempt, { id }: Skill, { attempts, memories }: Lear
   if (attempt.outcome === 'hint') return 'withHint';
   const memory = memories.get(id);
   const another = { ...attempt, id: `not ${attempt.id}` };
-  const isNear = memory && !isProved(memory) && isProved(afterAttempt(memory, another, dayOf(attempt.at) + 1));
+  const isNear = memory && !isProved(memory) && isProved(afterAttempt(memory, another, dayOf(attempt.at) + 1, true));
   return isNear ? 'nearlySolid' : 'unaided';
 }
 

@@ -3,7 +3,7 @@ import type { SkillsOverview } from './overview.ts';
 
 export const emptyOverview: SkillsOverview = {
   skills: [],
-  learner: { skills: [], attempts: [], done: [], placed: [], memories: new Map() },
+  learner: { skills: [], attempts: [], done: [], placed: [], memories: new Map(), taught: new Map(), fresh: [] },
   standings: [],
   today: [],
   nowMs: 0,
