@@ -37,7 +37,7 @@ export interface SkillMap extends SolidCount {
   /** The learner's route, and the skills of its lessons. */
   readonly route: { readonly progress: RouteProgress; readonly skills: SolidCount } | undefined;
   readonly areas: readonly ({ readonly area: SkillArea; readonly skills: readonly MappedSkill[] } & SolidCount)[];
-  /** The skills of today's practice in its order, then weak skills, the weakest first. New ones fill the free places. */
+  /** What went wrong today, the skills of today's practice in its order, and then the weakest. New ones fill the free places. */
   readonly weakest: readonly MappedSkill[];
   /** Counts the skills that each exam asks for. */
   readonly exams: readonly ({ readonly name: string } & SolidCount)[];
@@ -114,7 +114,8 @@ function weakestOf(
   };
   weak.sort((a, b) => b.weakness - a.weakness);
   fresh.sort((a, b) => distance(a) - distance(b));
-  return [...new Set([...planned, ...weak, ...fresh])].slice(0, weakestCount);
+  const missedToday = weak.filter(({ dueInDays = 0, misses }) => misses > 0 && dueInDays > 0);
+  return [...new Set([...missedToday, ...planned, ...weak, ...fresh])].slice(0, weakestCount);
 }
 
 function countSolid(standings: readonly SkillStanding[]): SolidCount {
