@@ -33,6 +33,7 @@ goals:
   cabin: { share: { from: pod/cabin, to: "http://weather/", says: Welcome, percent: 100 }, stableFor: 5s }
   hotel: { share: { from: pod/hotel, to: "http://weather/", says: Welcome, percent: 100 }, stableFor: 5s }
 forbid: [{ deleted: service/weather }, { deleted: pod/hotel }, { deleted: pod/cabin }]
+shortCuts: { untilRestart: right }   # weather has one pod on each node, so a surge pod finds none
 hints:
   - { when: { run: "rollout", goal: cabin, met: false }, say: application }
   - { when: { goal: cabin, met: true }, say: rest, goals: [hotel] }
