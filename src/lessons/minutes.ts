@@ -11,7 +11,7 @@ const MINUTES = { command: 0.25, replay: 0.25, question: 0.2 };
 /** A task takes longer the less guidance it has. */
 const TASK_MINUTES: Readonly<Record<Mode, number>> = { learn: 1, worked: 2, faded: 3, fix: 3, symptom: 6, incident: 9 };
 
-export function minutesOf(lesson: Pick<Lesson, 'id' | 'isFromPack' | 'mode' | 'steps' | 'texts'>): number {
+export function minutesOf(lesson: Pick<Lesson, 'id' | 'isFromPack' | 'mode' | 'steps' | 'texts' | 'track'>): number {
   const { options, steps: texts } = lesson.texts.en;
   const ofSteps = lesson.steps.map((step, index) => {
     const text = texts[step.id] ?? '';
