@@ -83,8 +83,15 @@ test('in a demo, the explanation before a question has a slide before the vote',
 });
 
 test('in a demo, the answer to one vote comes before the next vote', () => {
-  const lesson = lessonOf('kube-proxy');
-  const step = lesson.steps.findIndex(({ id }) => id === 'choice');
+  // As a pack's lesson may, one step runs the experiment of a vote and asks the next.
+  const built = lessonOf('kube-proxy');
+  const { en } = built.texts;
+  const steps = built.steps
+    .filter(({ id }) => id !== 'scale')
+    .map((each) => (each.id === 'choice' && each.ask ? { ...each, ask: { ...each.ask, observeAt: 'odds' } } : each));
+  const odds = 'Count the pods.\n\n```sh\n$ kubectl get pods\n```\n\nWhere do the requests go?';
+  const lesson = { ...built, steps, texts: { ...built.texts, en: { ...en, steps: { ...en.steps, odds } } } };
+  const step = steps.findIndex(({ id }) => id === 'odds');
   const beats = beatsOf(lesson, 'en').filter((beat) => beat.step === step);
   expect(beats.map(({ kind }) => kind)).toEqual(['text', 'command', 'answer', 'text']);
 });
