@@ -24,11 +24,11 @@ changeLog:
   - { en: "Thu bread: prints the bakers' orders every night at 3:00", es: "jue bread: imprime los pedidos todas las noches a las 3:00" }
   - { en: "Fri the bakers report that the list came at 5:00", es: "vie los panaderos avisan de que la lista llegó a las 5:00" }
 steps:
-  - { id: look, show: [cluster, shell] }
-  - { id: predict, ask: { options: [three, five, one], answer: one, observeAt: try, shownBy: ["UTC"] } }
-  - { id: try }
-  - { id: suspect, ask: { options: [bakers, printer, both], answer: both, evidence: ["T03:00:0"], observeAt: fix } }
-  - { id: fix, goals: [tonight] }
+  - { id: look, holdClock: true, show: [cluster, shell] }
+  - { id: predict, holdClock: true, ask: { options: [three, five, one], answer: one, observeAt: try, shownBy: ["UTC"] } }
+  - { id: try, holdClock: true }
+  - { id: suspect, holdClock: true, ask: { options: [bakers, printer, both], answer: both, evidence: ["T03:00:0"], observeAt: fix } }
+  - { id: fix, holdClock: true, goals: [tonight] }
   - { id: debrief }
 goals:
   tonight: { object: { target: cronjob/bread, path: status.lastScheduleTime, equals: "2026-01-03T01:00:00Z" }, stableFor: 1s }

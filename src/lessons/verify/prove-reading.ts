@@ -47,11 +47,14 @@ export async function proveReading(lesson: Lesson, prepared: Prepared, seconds: 
   return results;
 }
 
-/** A fault that comes and goes may meet the goals for a moment, so they are checked again when they would count. */
+/** A fault that comes and goes may meet the goals for a moment, so they are watched until they would count. */
 async function isOpen({ world }: Prepared, lesson: Lesson, index: number): Promise<boolean> {
   const state = awaitedAt(lesson, index);
   if ((await missingOf(world, state)) !== undefined) return true;
   const later = world.fork();
-  await letPass(later, stableSeconds(state));
-  return (await missingOf(later, state)) !== undefined;
+  for (let waited = 0; waited < stableSeconds(state); waited++) {
+    await letPass(later, 1);
+    if ((await missingOf(later, state)) !== undefined) return true;
+  }
+  return false;
 }
