@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { inCourse, isFirstStep, OPENERS } from '../../src/lessons/course.ts';
 import { LANGUAGES, type WrittenLesson } from '../../src/lessons/lesson.ts';
+import { minutesOf } from '../../src/lessons/minutes.ts';
 import { hasGoals } from '../../src/lessons/tasks.ts';
 import { withoutCommands } from '../../src/lessons/texts/commands-in.ts';
 import { isHypothesis, observedAt, showingCommand } from '../../src/lessons/verdicts.ts';
@@ -46,6 +47,7 @@ function rhythmFaults(lesson: WrittenLesson): string[] {
   const faults = steps.flatMap((step, index) => betFaults(lesson, index).map((fault) => `${step.id}: ${fault}`));
   if (OPENERS.includes(id) && steps.length > MAX_OPENER_STEPS)
     faults.push(`has ${steps.length} steps; at most ${MAX_OPENER_STEPS}`);
+  if (lesson.minutes !== minutesOf(lesson)) faults.push('states its minutes; leave the field out');
   const terms = boldTermsIn(lesson);
   if (terms.length > MAX_BOLD_TERMS) faults.push(`has ${terms.length} bold terms; at most ${MAX_BOLD_TERMS}`);
   return faults;

@@ -1,7 +1,6 @@
 id: api-server
 track: apiserver
 level: 1
-minutes: 10
 prerequisites: [first-look]
 concepts: [API server, authentication, authorization, admission webhooks, resourceVersion, failurePolicy, namespaceSelector]
 skills: [api-server, admission]

@@ -1,7 +1,6 @@
 id: expired-certificates
 track: apiserver
 level: 2
-minutes: 9
 prerequisites: [api-server, static-pod-typo]
 concepts: [certificates, TLS, kubeconfig, kubeadm]
 skills: [certificates]

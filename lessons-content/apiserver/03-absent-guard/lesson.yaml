@@ -1,7 +1,6 @@
 id: absent-guard
 track: apiserver
 level: 2
-minutes: 9
 prerequisites: [api-server, must-specify]
 concepts: [admission webhooks, failurePolicy, namespaceSelector]
 skills: [admission]

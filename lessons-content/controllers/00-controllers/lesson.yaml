@@ -1,7 +1,6 @@
 id: controllers
 track: controllers
 level: 1
-minutes: 10
 prerequisites: [first-look]
 concepts: [controller manager, informer, work queue, reconciliation, level-triggered, back-off, Lease]
 skills: [controllers]

@@ -1,7 +1,6 @@
 id: frozen-manager
 track: controllers
 level: 2
-minutes: 8
 prerequisites: [controllers, static-pod-typo]
 concepts: [controller manager, leader election, Lease, liveness]
 skills: [controllers]

@@ -1,7 +1,6 @@
 id: terminating
 track: controllers
 level: 2
-minutes: 8
 prerequisites: [controllers]
 concepts: [finalizers, namespaces, garbage collection, deletion]
 skills: [controllers]

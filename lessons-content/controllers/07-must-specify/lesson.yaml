@@ -1,7 +1,6 @@
 id: must-specify
 track: controllers
 level: 2
-minutes: 8
 prerequisites: [api-server]
 concepts: [ResourceQuota, LimitRange, ReplicaSet, admission]
 skills: [quotas]

@@ -1,7 +1,6 @@
 id: whose-pod
 track: controllers
 level: 2
-minutes: 8
 prerequisites: [controllers]
 concepts: [ownerReferences, adoption, garbage collection, selectors]
 skills: [controllers]

@@ -1,7 +1,6 @@
 id: etcd
 track: etcd
 level: 1
-minutes: 10
 prerequisites: [first-look]
 concepts: [etcd, raft, leader, elections, quorum, partition]
 skills: [etcd]

@@ -1,7 +1,6 @@
 id: etcd-lost-pages
 track: etcd
 level: 2
-minutes: 9
 prerequisites: [etcd]
 concepts: [etcd, watch, revisions, compaction]
 skills: [etcd]

@@ -1,7 +1,6 @@
 id: etcd-yesterday
 track: etcd
 level: 2
-minutes: 10
 prerequisites: [etcd-lost-pages]
 concepts: [etcd, snapshot, revisions, watch, restore, backup]
 skills: [etcd-backup]

@@ -1,7 +1,6 @@
 id: etcd-quorum
 track: etcd
 level: 2
-minutes: 8
 prerequisites: [etcd, static-pod-typo]
 concepts: [etcd, raft, leader, quorum]
 skills: [etcd]

@@ -1,7 +1,6 @@
 id: frozen-rules
 track: incidents
 level: 3
-minutes: 10
 prerequisites: [kube-proxy, silent-node]
 concepts: [kube-proxy, iptables, DNAT, EndpointSlice]
 skills: [kube-proxy]

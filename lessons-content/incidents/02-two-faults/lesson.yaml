@@ -1,7 +1,6 @@
 id: two-faults
 track: incidents
 level: 2
-minutes: 9
 prerequisites: [rolling-update, silent-node]
 concepts: [kubelet, node NotReady, rollout, ImagePullBackOff]
 skills: [rollouts, kubelet]

@@ -1,7 +1,6 @@
 id: mended-and-still
 track: incidents
 level: 3
-minutes: 14
 prerequisites: [service-names, static-pod-typo, frozen-manager, kube-proxy]
 concepts: [DNS, EndpointSlice, controller manager, static pods, masked faults]
 skills: [services, controllers]

@@ -1,7 +1,6 @@
 id: kubelet
 track: kubelet
 level: 1
-minutes: 10
 prerequisites: [first-look]
 concepts: [kubelet, CRI, sandbox, cgroup, QoS, restartPolicy, static pod]
 skills: [kubelet]

@@ -1,7 +1,6 @@
 id: static-pod-typo
 track: kubelet
 level: 2
-minutes: 7
 prerequisites: [press-enter]
 concepts: [kubelet, static pods, manifests]
 skills: [static-pods]

@@ -1,7 +1,6 @@
 id: impatient-probe
 track: kubelet
 level: 1
-minutes: 7
 prerequisites: [kubelet]
 concepts: [kubelet, liveness probe, startup probe, CrashLoopBackOff]
 skills: [probes]

@@ -1,7 +1,6 @@
 id: all-restart
 track: kubelet
 level: 2
-minutes: 9
 prerequisites: [impatient-probe]
 concepts: [liveness probe, readiness probe, dependencies, CrashLoopBackOff]
 skills: [probes]

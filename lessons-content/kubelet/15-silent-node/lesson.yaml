@@ -1,7 +1,6 @@
 id: silent-node
 track: kubelet
 level: 2
-minutes: 8
 prerequisites: [kubelet]
 concepts: [Lease, NotReady, taint, NoExecute, toleration, eviction]
 skills: [kubelet]

@@ -1,7 +1,6 @@
 id: kube-proxy
 track: proxy
 level: 1
-minutes: 10
 prerequisites: [first-look]
 concepts: [kube-proxy, iptables, DNAT, EndpointSlice, conntrack, DaemonSet]
 skills: [kube-proxy]

@@ -1,7 +1,6 @@
 id: local-only
 track: proxy
 level: 2
-minutes: 8
 prerequisites: [kube-proxy]
 concepts: [NodePort, externalTrafficPolicy, kube-proxy, source address, SNAT]
 skills: [node-ports]

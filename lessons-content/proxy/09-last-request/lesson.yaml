@@ -1,7 +1,6 @@
 id: last-request
 track: proxy
 level: 2
-minutes: 8
 prerequisites: [kube-proxy]
 concepts: [SIGTERM, preStop, grace period, EndpointSlice, kube-proxy, graceful shutdown]
 skills: [kube-proxy]

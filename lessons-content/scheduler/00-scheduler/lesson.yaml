@@ -1,7 +1,6 @@
 id: scheduler
 track: scheduler
 level: 1
-minutes: 10
 prerequisites: [first-look]
 concepts: [scheduler, filters, scores, binding, requests, allocatable, preemption, PriorityClass]
 skills: [pending-pods]

@@ -1,7 +1,6 @@
 id: one-per-node
 track: scheduler
 level: 2
-minutes: 7
 prerequisites: [scheduler, one-node-full]
 concepts: [pod anti-affinity, rolling update, maxSurge, maxUnavailable]
 skills: [placement, rollouts]

@@ -1,7 +1,6 @@
 id: zero-of-four
 track: scheduler
 level: 1
-minutes: 9
 prerequisites: [scheduler]
 concepts: [labels, nodeSelector, taints, tolerations, nodeName, FailedScheduling]
 skills: [placement]

@@ -1,7 +1,6 @@
 id: one-node-full
 track: scheduler
 level: 2
-minutes: 10
 prerequisites: [scheduler, static-pod-typo]
 concepts: [KubeSchedulerConfiguration, scores, MostAllocated, pod anti-affinity, topologySpreadConstraints]
 skills: [placement]

@@ -1,7 +1,6 @@
 id: press-enter
 track: tour
 level: 1
-minutes: 7
 prerequisites: [first-look]
 concepts: [kubectl apply, watch, controllers, scheduler, kubelet]
 skills: [components]
