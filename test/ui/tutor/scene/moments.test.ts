@@ -83,7 +83,7 @@ test('changes that mend nothing get no mark, and a resumed lesson remembers the 
   await waitFor(run);
   expect(notesOf(run)).toEqual([MENDED]);
   const { moments: _moments, ...ofOldRelease } = run.keep();
-  expect(notesOf(await atTheTask(selector, run.prepared.world, ofOldRelease))).toEqual(['mended: ']);
+  expect(notesOf(await atTheTask(selector, run.prepared.world, ofOldRelease))).toEqual(['mended: Fixed']);
 }, 60_000);
 
 test('a task without marks gets its repair too, and the value of a Secret is neither shown nor saved', async () => {
