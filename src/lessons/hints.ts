@@ -6,6 +6,7 @@
 import type { World } from '../sim/cluster/world.ts';
 import type { CommandsRun } from './goals/activity.ts';
 import { check, checkPassive } from './goals/goals.ts';
+import type { Lesson } from './lesson.ts';
 import type { Hint, HintCondition, PassivePredicate, Predicate, WeakCondition } from './task/goal.ts';
 import type { Work } from './task/task.ts';
 import { matchesCommand } from './texts/same-command.ts';
@@ -37,6 +38,13 @@ export function nextHint({ hints = [] }: Work, situation: Situation): Hint | und
   );
   const fits = left.find(({ when }) => when.length > 0 && allHold(when, situation));
   return fits ?? left.find(({ when }) => when.length === 0);
+}
+
+/** A pack that was written before the condition `failed` existed may describe a refused command with `run`, and keeps that meaning. */
+export function commandsSeenBy(lesson: Lesson, commands: CommandsRun): CommandsRun {
+  const { hints = [], isFromPack } = lesson;
+  const knowsFailed = !isFromPack || hints.some(({ when }) => when.some(({ kind }) => kind === 'failed'));
+  return knowsFailed ? commands : { ...commands, typed: [...commands.typed, ...(commands.failed ?? [])] };
 }
 
 /** @returns the keys of the hints given so far, without those about something that is repaired by now */

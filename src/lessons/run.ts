@@ -13,7 +13,16 @@ import { check } from './goals/goals.ts';
 import { firstShortCut } from './goals/goals-in-copy.ts';
 import { isOnlyMirror } from './goals/mirror-pod.ts';
 import { lookAhead } from './goals/predict-goals.ts';
-import { allHold, currentHints, findingIn, nextHint, type Situation, unaskedHints, weakFixRemarks } from './hints.ts';
+import {
+  allHold,
+  commandsSeenBy,
+  currentHints,
+  findingIn,
+  nextHint,
+  type Situation,
+  unaskedHints,
+  weakFixRemarks,
+} from './hints.ts';
 import type { Lesson, Question } from './lesson.ts';
 import type { LessonPlay } from './lesson-play.ts';
 import type { Edit } from './moments/edit.ts';
@@ -262,7 +271,7 @@ export class Run implements LessonPlay {
   }
 
   holds(conditions: readonly HintCondition[]): boolean {
-    return allHold(conditions, { ...this.#situation(), ...this.#activity.commandsRun() });
+    return allHold(conditions, { ...this.#situation(), ...commandsSeenBy(this.#lesson, this.#activity.commandsRun()) });
   }
 
   rewrite(next: Lesson): void {
@@ -385,7 +394,8 @@ export class Run implements LessonPlay {
     const { hints, hintTasks } = this.state;
     const given = hints.filter((say) => (hintTasks?.[say] ?? task) === task);
     const isMet = (goal: string) => this.#isMet(goal);
-    return { given, ...findingIn(this.prepared.world), ...this.#activity.commandsRun(task), isMet };
+    const commands = commandsSeenBy(this.#lesson, this.#activity.commandsRun(task));
+    return { given, ...findingIn(this.prepared.world), ...commands, isMet };
   }
 
   #comingHint(): { readonly say: string } | undefined {

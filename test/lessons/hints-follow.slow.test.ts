@@ -64,6 +64,13 @@ test.each([
   if (!counts) expect(run.holds([{ kind: 'failed', text }])).toBe(true);
 });
 
+test('in a pack that does not know `failed`, a refused command still counts as run', async () => {
+  const { run, type } = await open();
+  run.rewrite({ ...run.lesson, isFromPack: true, hints: [] });
+  await type('kubectl scale deploy web --replicas=-1');
+  expect(run.holds([{ kind: 'run', text: 'scale' }])).toBe(true);
+});
+
 test('a remark or a hint of one task does not return in a later one, also in a saved lesson', async () => {
   const { run, type, view, hint } = await open();
   await type('kubectl scale rs -l app=web --replicas=4');

@@ -10,7 +10,7 @@ import { type SavedRun, unsolved } from '../run-state.ts';
 import { enter } from '../start/prepare.ts';
 import { stepsBetween, tasksOf } from '../tasks.ts';
 import { observedAt } from '../verdicts.ts';
-import { settlePremises } from './check-premises.ts';
+import { premisesAt, settlePremises } from './check-premises.ts';
 
 const MET: GoalState = { ...unseen, since: 0, met: true, wasOpen: true };
 
@@ -23,10 +23,10 @@ export async function playUpTo(lesson: Lesson, index: number, world: World, own:
   const prepared = enter(world);
   const atStart = prepared.shell.home().content().files;
   for (const step of stepsBetween(-1, index)) {
-    await settlePremises(world, lesson, step);
+    await settlePremises(world, lesson, premisesAt(lesson, step));
     await playStep(prepared, lesson, step, followedCommandsAt(lesson, step));
   }
-  await settlePremises(world, lesson, index);
+  await settlePremises(world, lesson, premisesAt(lesson, index));
   for (const [name, { mode, text }] of enter(own.fork()).shell.home().content().files) {
     if (text === atStart.get(name)?.text) continue;
     const [host, path] = ['laptop', `${HOME}${name}`];

@@ -8,12 +8,19 @@ import { unsolved } from '../run-state.ts';
 import { hasGoals, taskFor } from '../tasks.ts';
 import { commandsEqualTo } from '../texts/same-command.ts';
 import { isSlowly } from '../texts/slowly.ts';
-import { falsePremise, isSolvedByWaiting, premisesSendRequests, settlePremises } from './check-premises.ts';
+import {
+  falsePremise,
+  isSolvedByWaiting,
+  lastingPremisesAt,
+  premiseSendsRequests,
+  premisesAt,
+  settlePremises,
+} from './check-premises.ts';
 import type { Difference, Standing } from './standing.ts';
 
 /** A premise that sends requests costs a copy of the cluster, and so does a look at whether a false one comes true. */
 const CHEAP_CHECK_EVERY_US = SECOND;
-const COSTLY_CHECK_EVERY_US = 10 * SECOND;
+const COSTLY_CHECK_EVERY_US = 4 * SECOND;
 /** A command that takes longer is a wait, which may end a premise as a change does. */
 const LONGEST_LOOK_US = 5 * SECOND;
 
@@ -27,6 +34,8 @@ interface Visit {
   wasOpen: boolean;
   /** The step's commands that have not run. */
   due: readonly string[];
+  /** Its premises have held at some check. */
+  hasHeld?: boolean;
   /** The premise is false, but will come true by itself. */
   isSettling: boolean;
   nextCheckUs: number;
@@ -48,6 +57,7 @@ export class PremiseWatch {
   readonly #takeRewind: ReturnType<typeof watchRewinds>;
   #visit: Visit;
   #command: RunningCommand | undefined;
+  #isChecking = false;
 
   constructor(run: LessonPlay) {
     this.#run = run;
@@ -86,50 +96,65 @@ export class PremiseWatch {
     if (hasActed || (visit.due.length === 0 && !this.#isOpen(visit.index))) this.#begin(inputs);
   }
 
-  /** Call after each check of the goals. */
-  async check(): Promise<void> {
-    const visit = this.#currentVisit();
-    const { lesson, prepared, state } = this.#run;
+  /** Notices whether the learner has begun the step's task, or whether it was met without them. Call it after each check of the goals. */
+  followTask(): void {
+    const [visit, { lesson, prepared }] = [this.#currentVisit(), this.#run];
     const { difference, isBegun } = this.#standing();
-    // An earlier step is only read again, unless the learner has left something open there.
-    const isDone = visit.index < state.farthest && !difference && !this.#isOpen(visit.index);
-    if (isBegun || isDone) return;
-    const [inputs, hasChanged] = [visit.inputs, this.#hasChangeSince(visit.inputs)];
+    const { index, inputs, wasOpen } = visit;
+    const [hasChanged, isOpen] = [this.#hasChangeSince(inputs), this.#isOpen(index)];
     visit.inputs = prepared.world.inputCount;
-    if (hasChanged) visit.nextCheckUs = 0;
-    if (hasGoals(lesson.steps[visit.index]!) && !this.#followTask(inputs, hasChanged)) return;
-    if (!this.#command && prepared.world.now >= visit.nextCheckUs) await this.#checkPremises(visit);
-  }
-
-  /** @returns true if the task still waits for the learner, so that its premise matters */
-  #followTask(inputs: number, hasChanged: boolean): boolean {
-    const [visit, { lesson }, { difference }] = [this.#visit, this.#run, this.#standing()];
-    const [wasOpen, isOpen] = [visit.wasOpen, this.#isOpen(visit.index)];
     visit.wasOpen = isOpen;
-    if (difference?.kind === 'ahead' && isOpen) this.#note({});
+    if (hasChanged) visit.nextCheckUs = 0;
+    if (isBegun || !(wasOpen || isOpen)) return;
+    if (difference?.kind === 'ahead') this.#note({});
     else if (hasChanged && !difference) this.#begin(inputs);
-    else if (wasOpen && !isOpen) {
+    else if (!isOpen) {
       // The only task of a lesson may be solved at any step.
-      const isAhead = taskFor(lesson, visit.index).needsEarlierSteps && !isSolvedByWaiting(lesson, visit.index);
+      const isAhead = taskFor(lesson, index).needsEarlierSteps && !isSolvedByWaiting(lesson, index);
       if (isAhead && !this.#hasChangeSince(visit.arrivedAt))
         this.#note({ difference: difference ?? { kind: 'ahead' } });
       else this.#begin(inputs);
     }
-    return isOpen && !this.#standing().isBegun;
   }
 
-  async #checkPremises(visit: Visit): Promise<void> {
+  /** It may run a copy of the cluster, so the goals do not wait for it. */
+  async checkPremises(): Promise<void> {
+    const visit = this.#currentVisit();
+    if (this.#isChecking || this.#command || this.#run.prepared.world.now < visit.nextCheckUs) return;
+    const names = this.#watchedPremises();
+    if (names.length === 0) return;
+    this.#isChecking = true;
+    await this.#check(visit, names).finally(() => {
+      this.#isChecking = false;
+    });
+  }
+
+  #watchedPremises(): readonly string[] {
+    const [{ index }, { lesson, state }, { difference, isBegun }] = [this.#visit, this.#run, this.#standing()];
+    // An earlier step is only read again, unless the learner has left something open there.
+    if (index < state.farthest && !differenceOf(this.#run) && !this.#isOpen(index)) return [];
+    if (isBegun) return lastingPremisesAt(lesson, index);
+    const isSolved = hasGoals(lesson.steps[index]!) && !this.#isOpen(index);
+    return isSolved && difference?.kind !== 'premise' ? [] : premisesAt(lesson, index);
+  }
+
+  async #check(visit: Visit, names: readonly string[]): Promise<void> {
     const { lesson, prepared } = this.#run;
     const { world } = prepared;
-    const isFalse = (await falsePremise(world, lesson, visit.index)) !== undefined;
-    const name = isFalse ? await settlePremises(world.fork(), lesson, visit.index) : undefined;
-    const isOutdated = visit !== this.#currentVisit() || this.#command || this.#hasChangeSince(visit.inputs);
-    if (isOutdated || this.#standing().isBegun) return;
-    const isCostly = name !== undefined || premisesSendRequests(lesson, visit.index);
-    visit.isSettling = isFalse && name === undefined;
-    visit.nextCheckUs = world.now + (isCostly && !visit.isSettling ? COSTLY_CHECK_EVERY_US : CHEAP_CHECK_EVERY_US);
-    const difference: Difference | undefined = name === undefined ? undefined : { kind: 'premise', name };
-    this.#note({ difference });
+    const [inputs, before] = [world.inputCount, this.#standing()];
+    const falseNow = await falsePremise(world, lesson, names);
+    // The command of the previous step, or the work of this one, may not have taken its whole effect yet.
+    const maySettle = falseNow !== undefined && !before.difference && (!visit.hasHeld || before.isBegun);
+    const name = maySettle ? await settlePremises(world.fork(), lesson, names) : falseNow;
+    const isOutdated = visit !== this.#currentVisit() || this.#standing().isBegun !== before.isBegun;
+    if (isOutdated || this.#hasChangeSince(inputs)) return;
+    visit.hasHeld ||= falseNow === undefined;
+    visit.isSettling = name !== falseNow && name === undefined;
+    const isCostly = visit.isSettling || names.some((each) => premiseSendsRequests(lesson, each));
+    visit.nextCheckUs = world.now + (isCostly ? COSTLY_CHECK_EVERY_US : CHEAP_CHECK_EVERY_US);
+    const { difference, isBegun } = this.#standing();
+    if (name !== undefined) this.#note({ difference: { kind: 'premise', name }, isBegun });
+    else if (difference?.kind === 'premise' && names.includes(difference.name)) this.#note({ isBegun });
   }
 
   #currentVisit(): Visit {
@@ -178,8 +203,9 @@ export class PremiseWatch {
   }
 }
 
-/** @returns how the cluster differs from what the open step expects, until the learner has done the step's work anyway */
+/** @returns how the cluster differs from what the open step expects, unless the learner has done the step's work anyway and the difference ends with it */
 export function differenceOf({ lesson, state }: LessonPlay): Difference | undefined {
   const { difference, isBegun } = state.standings?.[lesson.steps[state.stepIndex]?.id ?? ''] ?? {};
-  return isBegun ? undefined : difference;
+  const lasts = difference?.kind === 'premise' && lastingPremisesAt(lesson, state.stepIndex).includes(difference.name);
+  return isBegun && !lasts ? undefined : difference;
 }

@@ -5,7 +5,13 @@ import { createEvidenceRecorder } from '../goals/evidence.ts';
 import { stableSeconds } from '../goals/goals-in-copy.ts';
 import type { Lesson } from '../lesson.ts';
 import { playStep } from '../play-step.ts';
-import { falsePremise, isSolvedByWaiting, settlePremises } from '../premises/check-premises.ts';
+import {
+  falsePremise,
+  isSolvedByWaiting,
+  lastingPremisesAt,
+  premisesAt,
+  settlePremises,
+} from '../premises/check-premises.ts';
 import type { Prepared } from '../start/prepare.ts';
 import { letPass } from '../start/unseen.ts';
 import { hasGoals, solutionAt } from '../tasks.ts';
@@ -25,15 +31,22 @@ export async function proveReading(lesson: Lesson, prepared: Prepared, seconds: 
   for (const [index, step] of lesson.steps.entries()) {
     const add = (name: string, ok: boolean, problem: string) =>
       results.push(result(`step ${step.id}: ${name}`, ok, problem));
-    const falseOnArrival = await settlePremises(world, lesson, index);
+    const premises = premisesAt(lesson, index);
+    const falseOnArrival = await settlePremises(world, lesson, premises);
     if (!step.holdClock) await letPass(world, seconds);
-    const name = falseOnArrival ?? (await falsePremise(world, lesson, index));
+    const name = falseOnArrival ?? (await falsePremise(world, lesson, premises));
     const when = falseOnArrival ? 'when the step opens' : `after ${seconds} s of reading`;
     if (step.premise) add('its premise holds', name === undefined, `${name} is false ${when}`);
     if (solutionAt(lesson, index) && !isSolvedByWaiting(lesson, index))
       add('its task waits for the learner', await isOpen(prepared, lesson, index), 'its goals are met already');
     const lines = followedCommandsAt(lesson, index);
-    const isReached = await playStep(prepared, lesson, index, lines, (output) => recorder.hear(`${output}\n`));
+    const lasting = lastingPremisesAt(lesson, index);
+    const isReached = await playStep(prepared, lesson, index, lines, async ({ line, output }) => {
+      recorder.hear(`${output}\n`);
+      const lost =
+        (await falsePremise(world, lesson, lasting)) && (await settlePremises(world.fork(), lesson, lasting));
+      if (lost) add('a premise that the next step shares lasts', false, `${lost} is false after ${line}`);
+    });
     if (hasGoals(step)) add('its solution works after the earlier steps', isReached, 'its goals are not met');
     // Each further step would fail for the same reason.
     if (!isReached) break;

@@ -40,6 +40,7 @@ export function startClock(tutor: Tutor): () => void {
     passedAt = now;
     for (const check of [tutor.run?.observe(), tutor.run?.findSetback?.()])
       check?.then((hasChanged) => hasChanged && tutor.view.onChange()).catch(tutor.options.onBug);
+    tutor.run?.checkPremises?.()?.catch(tutor.options.onBug);
     // Shell commands can also change the cluster between two ticks.
     if (tutor.cluster.revision !== seen) tutor.view.onChange();
     seen = tutor.cluster.revision;

@@ -502,6 +502,8 @@ export interface LessonRun {
   nameCause(cause: string): void;
   /** After a change, looks for what it has destroyed. @returns true if the view has changed */
   findSetback?(): Promise<boolean>;
+  /** Checks what the open step assumes. The next `observe` reports a change. */
+  checkPremises?(): Promise<void> | undefined;
   /** Fits the solution to the learner's cluster, so call it before `peek`. @returns undefined if that needs no trial */
   prepareSolution?(): Promise<void> | undefined;
   /** Shows a solution; the lesson then does not count as solved without help. */

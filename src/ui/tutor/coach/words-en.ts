@@ -98,7 +98,7 @@ export const coachEnglish = {
     unknownResource: 'kubectl expects a kind there, such as `pod`. `kubectl api-resources` lists them.',
     notFound:
       'NotFound: no object of that kind has this name here. `kubectl get KIND -A` lists those of all namespaces.',
-    noResources: 'That is no error: this namespace has none. `-A` looks in all of them.',
+    noResources: 'That is no error: nothing in this namespace matches. `-A` looks in all of them.',
   },
   states: {
     OOMKilled: '`OOMKilled`: the container was killed for using too much memory.',

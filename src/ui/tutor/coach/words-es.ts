@@ -99,7 +99,7 @@ export const coachSpanish: typeof coachEnglish = {
     unknownResource: 'Ahí kubectl espera un tipo, como `pod`. Los ves con `kubectl api-resources`.',
     notFound:
       'NotFound: aquí no hay un objeto de ese tipo con ese nombre. `kubectl get TIPO -A` busca en todos los namespaces.',
-    noResources: 'No es un error: en este namespace no hay. Con `-A` buscas en todos.',
+    noResources: 'No es un error: en este namespace no hay nada que coincida. Con `-A` buscas en todos.',
   },
   states: {
     OOMKilled: '`OOMKilled`: el kernel mató al contenedor por usar demasiada memoria.',

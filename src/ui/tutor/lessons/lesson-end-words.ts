@@ -7,7 +7,7 @@ const en = {
   withHints: (count: number) => `You typed the fix yourself, with ${count > 1 ? `${count} hints` : 'a hint'}.`,
   withWhy: 'You typed the fix yourself, after `why`.',
   offered: 'The lesson gave you the commands.',
-  solution: 'You used the solution.',
+  solution: 'You used the solution, or skipped a task.',
   answers: (right: number, asked: number) => `Right answers: ${right} of ${asked}.`,
   /** @param others  how many more skills come back */
   comesBack: (skill: string, others: number, isTomorrow: boolean) =>
@@ -22,7 +22,7 @@ const es: typeof en = {
   withHints: (count) => `Escribiste tú el arreglo, con ${count > 1 ? `${count} pistas` : 'una pista'}.`,
   withWhy: 'Escribiste tú el arreglo, después de `why`.',
   offered: 'La lección te dio los comandos.',
-  solution: 'Usaste la solución.',
+  solution: 'Usaste la solución o te saltaste una tarea.',
   answers: (right, asked) => `Respuestas correctas: ${right} de ${asked}.`,
   comesBack: (skill, others, isTomorrow) =>
     `«${skill}»${others > 0 ? ` y ${others} más vuelven` : ' vuelve'} ${

@@ -334,6 +334,10 @@ export class OpenLesson implements LessonRun {
     return this.#setbacks?.revision !== revision;
   }
 
+  checkPremises(): Promise<void> | undefined {
+    return this.#premises?.checkPremises();
+  }
+
   peek(): void {
     this.#attempts.notice(this.#run);
     this.#run.peek();
@@ -407,7 +411,7 @@ export class OpenLesson implements LessonRun {
     try {
       const run = this.#run;
       await run.observe();
-      await this.#premises?.check();
+      this.#premises?.followTask();
       this.#holdClock();
       // `goToGoal` also checks goals, so compare with the last observed state.
       const hasChanged = this.#run.state !== this.#observed;

@@ -22,8 +22,8 @@ steps:
   - { id: bet, premise: two, ask: { options: [one, two], answer: one, observeAt: scale, shownBy: [scaled] } }
   - { id: scale, premise: two }
   - { id: timer, premise: one, holdClock: true }
-  - { id: mark, holdClock: true, goals: [done], solution: ["kubectl create configmap done"] }
-  - { id: again, premise: done, goals: [more], solution: ["kubectl create configmap more"] }
+  - { id: mark, premise: one, holdClock: true, goals: [done], solution: ["kubectl create configmap done"] }
+  - { id: again, premise: [one, done], goals: [more], solution: ["kubectl create configmap more"] }
   - { id: debrief }
 goals:
   done: { exists: configmap/done, stableFor: 1s }
@@ -179,6 +179,17 @@ test('a task that is met before the learner has acted is offered again', async (
   expect(stepOf(screen)).toBe('task');
   await screen.run('kubectl create configmap done');
   await screen.sees('✓ Goal met');
+});
+
+test('a premise that the next step shares is watched during a task', async () => {
+  const screen = await open();
+  await followTo(screen, 'mark');
+  await screen.run('kubectl create configmap other');
+  await screen.run('kubectl scale deployment web --replicas=3');
+  await screen.sees('This step assumes: One pod is wanted.');
+  await screen.run('undo');
+  await aWhile();
+  expect(stepOf(screen)).toBe('task');
 });
 
 test('the script solves a skipped task, which counts as help', async () => {
