@@ -17,9 +17,9 @@ export const learningEnglish = {
     },
   },
   unmarked: {
-    untried: (answer: string) => `Your bet gets no mark, because its experiment did not run. The answer: ${answer}`,
+    untried: (answer: string) => `Your bet gets no mark, because its result was not shown. The answer: ${answer}`,
     overtaken: (answer: string) =>
-      `Your bet gets no mark, because your cluster took another course. The answer in the lesson's: ${answer}`,
+      `Your bet gets no mark, because your cluster took another course. In the lesson's cluster, the answer is: ${answer}`,
   },
   difference: {
     premise: (sentence: string) => `Your cluster took another course. This step assumes: ${sentence}`,

@@ -17,9 +17,9 @@ export const learningSpanish: typeof learningEnglish = {
     },
   },
   unmarked: {
-    untried: (answer) => `Tu apuesta no cuenta, porque el experimento no se hizo. La respuesta: ${answer}`,
+    untried: (answer) => `Tu apuesta no cuenta, porque no se llegó a ver su resultado. La respuesta: ${answer}`,
     overtaken: (answer) =>
-      `Tu apuesta no cuenta, porque tu clúster siguió otro camino. La respuesta en el de la lección: ${answer}`,
+      `Tu apuesta no cuenta, porque tu clúster siguió otro camino. En el de la lección, la respuesta es: ${answer}`,
   },
   difference: {
     premise: (sentence) => `Tu clúster siguió otro camino. Este paso supone lo siguiente: ${sentence}`,

@@ -162,7 +162,7 @@ test('a bet whose experiment was skipped gets no mark', async () => {
   const screen = await open();
   await followTo(screen, 'scale');
   await screen.run('next');
-  await screen.sees('Your bet gets no mark, because its experiment did not run');
+  await screen.sees('Your bet gets no mark, because its result was not shown');
   await screen.sees('This step assumes: One pod is wanted.');
   expect(screen.screen()).not.toMatch(/[✓✗]/);
 });
