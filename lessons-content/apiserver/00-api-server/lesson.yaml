@@ -86,7 +86,7 @@ hints:
   - { say: scale, goals: [scaled] }
   - { say: current, goals: [both] }
   - { say: patch, goals: [both] }
-  - { say: back, goals: [guarding] }
+  - { say: back, goals: [guarding], until: { object: { target: deployment/guard/guard, path: spec.replicas, equals: "1" } } }
   - { say: selector, goals: [exempt] }
   - { say: edit, goals: [exempt] }
 presenter: { notes: true, checkpoints: [write, old-copy, webhook, no-answer] }

@@ -101,6 +101,7 @@ goals:
     stableFor: 2s
 hints:
   - { when: { run: "scale replicaset" }, say: overruled, goals: [four, rests], unasked: true }
+  - { when: { process: { process: cp-1/kube-controller-manager } }, say: running, goals: [asked], unasked: true }
   - { say: scale, goals: [four, asked] }
   - { say: away, goals: [stopped] }
   - { say: back, goals: [five], until: { process: { process: cp-1/kube-controller-manager } } }

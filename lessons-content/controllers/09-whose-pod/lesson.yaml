@@ -81,7 +81,8 @@ goals:
 hints:
   - { say: one, goals: [released] }
   - { say: label, goals: [labelled] }
-  - { say: delete, goals: [collected] }
+  - { when: { exists: deployment/web }, say: delete, goals: [collected] }
+  - { when: { exists: deployment/web, met: false }, say: leftover, goals: [collected] }
   - { say: apply, goals: [restored] }
   - { say: cascade, goals: [orphaned] }
   - { when: { containers: { pods: default/site-, count: 0 }, met: false }, say: again, goals: [renamed], unasked: true }
