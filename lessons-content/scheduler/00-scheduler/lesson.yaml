@@ -40,7 +40,7 @@ steps:
   - { id: how-many, premise: [works, two-workers, sized, few], ask: { options: [idle, sum, four], answer: four, observeAt: fill } }
   - { id: fill, premise: [works, two-workers, sized], slowly: true, goals: [filled], solution: ["kubectl scale deployment batch --replicas=5"] }
   - { id: priority, premise: [works, two-workers, full, calm], ask: { options: [first, squeezes, evicts], answer: evicts, observeAt: preempt } }
-  - { id: preempt, premise: [works, two-workers, full], slowly: true, goals: [urgent], shortCuts: { impostor: right }, solution: ["kubectl apply -f urgent.yaml"] }
+  - { id: preempt, premise: [works, two-workers, displaced, full], slowly: true, goals: [urgent], shortCuts: { impostor: right }, solution: ["kubectl apply -f urgent.yaml"] }
   - id: fit
     premise: [works, two-workers, urgent, displaced]
     picture: [close-up/scheduler, deployment/batch]
