@@ -144,7 +144,8 @@ export class PremiseWatch {
     const [inputs, before] = [world.inputCount, this.#standing()];
     const falseNow = await falsePremise(world, lesson, names);
     // The command of the previous step, or the work of this one, may not have taken its whole effect yet.
-    const maySettle = falseNow !== undefined && !before.difference && (!visit.hasHeld || before.isBegun);
+    const isOnItsWay = before.isBegun || !(visit.hasHeld || differenceOf(this.#run, visit.index - 1));
+    const maySettle = falseNow !== undefined && !before.difference && isOnItsWay;
     const name = maySettle ? await settlePremises(world.fork(), lesson, names) : falseNow;
     const isOutdated = visit !== this.#currentVisit() || this.#standing().isBegun !== before.isBegun;
     if (isOutdated || this.#hasChangeSince(inputs)) return;
@@ -203,9 +204,9 @@ export class PremiseWatch {
   }
 }
 
-/** @returns how the cluster differs from what the open step expects, unless the learner has done the step's work anyway and the difference ends with it */
-export function differenceOf({ lesson, state }: LessonPlay): Difference | undefined {
-  const { difference, isBegun } = state.standings?.[lesson.steps[state.stepIndex]?.id ?? ''] ?? {};
-  const lasts = difference?.kind === 'premise' && lastingPremisesAt(lesson, state.stepIndex).includes(difference.name);
+/** @returns how the cluster differs from what a step expects, unless the learner has done the step's work anyway and the difference ends with it */
+export function differenceOf({ lesson, state }: LessonPlay, index = state.stepIndex): Difference | undefined {
+  const { difference, isBegun } = state.standings?.[lesson.steps[index]?.id ?? ''] ?? {};
+  const lasts = difference?.kind === 'premise' && lastingPremisesAt(lesson, index).includes(difference.name);
   return isBegun && !lasts ? undefined : difference;
 }
