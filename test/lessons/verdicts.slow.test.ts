@@ -95,7 +95,7 @@ test('a prediction is judged by the script if the learner repairs the cluster be
 
 test.each([
   [0, [{ isPrediction: true, isRight: true }]],
-  [1, [{ unmarked: 'overtaken' }]],
+  [1, [{ unmarked: 'untried' }]],
 ])(
   'a prediction about a repair is judged by this cluster only if that repair was made: solution %d',
   async (solution, verdicts) => {
