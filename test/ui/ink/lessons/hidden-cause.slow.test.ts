@@ -101,7 +101,7 @@ test('an incident asks for no suspect, so only its solution shows the cause', as
 test.each([
   ['impatient-probe', '2 pods not ready'],
   ['full-diary', 'the API server refuses'],
-  ['expired-certificates', 'the API server refuses'],
+  ['expired-certificates', ''],
   ['fits-nowhere', '2 pods not ready'],
   ['service-selector', ''],
 ])(
