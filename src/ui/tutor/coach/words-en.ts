@@ -108,7 +108,7 @@ export const coachEnglish = {
     CreateContainerConfigError: '`CreateContainerConfigError`: a setting is missing or wrong; see the events.',
     StartError: '`StartError`, `RunContainerError`: its command could not be started.',
     Evicted: '`Evicted`: the kubelet ended the pod, usually to free memory or disk.',
-    Error: '`Error`: the program failed, or was killed. Its log or the events of its pod say why.',
+    Error: '`Error`: the program failed or was killed. See its log and events.',
     Init: '`Init:…`: init containers must finish before the main ones start.',
     Pending: '`Pending`: the pod has not started yet. Its events say what it waits for.',
     ContainerCreating: '`ContainerCreating`: the node is preparing volumes, network and image.',

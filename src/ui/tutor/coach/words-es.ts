@@ -109,7 +109,7 @@ export const coachSpanish: typeof coachEnglish = {
     CreateContainerConfigError: '`CreateContainerConfigError`: un ajuste falta o está mal; mira los eventos.',
     StartError: '`StartError`, `RunContainerError`: no se pudo arrancar su comando.',
     Evicted: '`Evicted`: el kubelet expulsó el pod, casi siempre por memoria o disco.',
-    Error: '`Error`: el programa falló, o lo mataron. Su log o los eventos del pod dicen por qué.',
+    Error: '`Error`: el programa falló o lo mataron. Mira su log y sus eventos.',
     Init: '`Init:…`: los contenedores de inicio tienen que terminar primero.',
     Pending: '`Pending`: el pod aún no arranca. Sus eventos dicen qué está esperando.',
     ContainerCreating: '`ContainerCreating`: el nodo prepara los volúmenes, la red y la imagen.',
