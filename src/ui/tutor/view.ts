@@ -21,6 +21,7 @@ import type { MarkKind } from './cluster/mark-kind.ts';
 import type { ClusterView, XRayView } from './cluster/parts-view.ts';
 import type { TrafficView } from './cluster/traffic-view.ts';
 import type { ClusterFacts } from './coach/cluster-facts.ts';
+import type { PictureControl } from './controls/control.ts';
 import type { UnfinishedIncident } from './lessons/incident-choice.ts';
 import type { Panorama } from './panorama/panorama.ts';
 import type { SkillsOverview } from './practice/overview.ts';
@@ -332,6 +333,8 @@ export interface ClusterProvider {
   panorama(language: Language, isWhole?: boolean): Panorama;
   /** @param isSwitched  gives the other scene, as `map` does: the machines instead of the path, or the reverse. @returns the same object until it changes */
   scene(language: Language, isSwitched?: boolean): Scene;
+  /** What can be touched in the scene. They follow the present, also during a replay. @returns the same array until they change */
+  controls(language: Language): readonly PictureControl[];
   /** Newest last. */
   trace(count: number): readonly TraceRow[];
   traffic(): TrafficView;

@@ -291,6 +291,7 @@ export function fakeProvider(): ClusterProvider & { view: ClusterView } {
     } satisfies HistoryProvider as HistoryProvider,
     seek: () => {},
     why: () => ({ name: '', lines: fakeWhy }),
+    controls: () => [],
     scene: staticCluster((): ClusterView => provider.view).scene,
     panorama: staticCluster((): ClusterView => provider.view).panorama,
     faults: {

@@ -14,6 +14,26 @@ export interface Frame {
   readonly notes: readonly Statement[];
   /** Where the story goes on: subjects of the X-ray. */
   readonly links: readonly Link[];
+  /** Only in a step of a replay. */
+  readonly move?: Move | undefined;
+}
+
+/** The thing that travels in a step of a replay, such as a message or a pod. The step's sentence says the same in words. */
+export interface Move {
+  /** At most 16 cells: `584 hello`, `vote?` */
+  readonly label: string;
+  readonly from: Stop;
+  /** Several if the same message goes to each of them. */
+  readonly to: readonly Stop[];
+  /** It does not arrive, or is refused. */
+  readonly isLost?: boolean;
+}
+
+export interface Stop {
+  /** The page draws the thing between the elements that have these keys in `data-place`. */
+  readonly key: string;
+  /** A terminal names the sender and the receivers. */
+  readonly name: string;
 }
 
 export interface Link {

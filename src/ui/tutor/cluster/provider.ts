@@ -11,6 +11,8 @@ import { compareStates } from '../../../sim/cluster/observe/compare.ts';
 import { type TraceRow, traceRowsOf } from '../../../sim/cluster/observe/trace.ts';
 import { describeFault, FAULTS, type World } from '../../../sim/cluster/world.ts';
 import { type ClusterFacts, factsOf } from '../coach/cluster-facts.ts';
+import type { PictureControl } from '../controls/control.ts';
+import { controlsOf } from '../controls/controls-of.ts';
 import { createMemo } from '../memo.ts';
 import type { Panorama } from '../panorama/panorama.ts';
 import { panoramaOf } from '../panorama/panorama-of.ts';
@@ -82,6 +84,7 @@ export class WorldProvider implements ClusterProvider {
   readonly #clock: ClusterClock;
   readonly #traffic: Traffic;
   readonly #scene = new DrawingMemo<Scene>();
+  readonly #controls = new DrawingMemo<readonly PictureControl[]>();
   readonly #panorama = new DrawingMemo<Panorama>();
   readonly #wholePanorama = new DrawingMemo<Panorama>();
   readonly #pastFocus = createMemo<Focus>();
@@ -163,6 +166,11 @@ export class WorldProvider implements ClusterProvider {
       [focus, language, isSwitched, played, played?.index],
       () => (played && this.slowly.scene({ world, language, focus })) ?? sceneOf(world, focus, language, isSwitched),
     );
+  }
+
+  controls(language: Language): readonly PictureControl[] {
+    const [{ world }, focus] = [this, this.#options.focus?.(language)];
+    return this.#controls.read(world, [focus, language], () => controlsOf(subjectOf(world, focus, language)));
   }
 
   trace(count: number): readonly TraceRow[] {

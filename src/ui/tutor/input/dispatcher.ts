@@ -51,6 +51,7 @@ export class Dispatcher {
     lesson: ({ id }, tutor) => tutor.begin(id),
     enter: (_, tutor) => tutor.send({ type: 'enter.pressed' }),
     line: ({ line }) => this.#runLine(line),
+    touch: ({ line }) => this.#runLine(line),
     type: ({ text }) => this.#type(text),
     setLine: ({ line, cursor }, tutor) => this.#fitsInLine(line) && tutor.shell?.suggest(line, cursor),
     paste: ({ text }) => this.#paste(text),

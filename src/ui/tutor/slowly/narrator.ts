@@ -1,5 +1,6 @@
 /** What a close-up or a statechart contributes to `slowly`: its own steps, each with a sentence. */
 import type { Trace } from '../../../sim/cluster/world.ts';
+import type { PictureControl } from '../controls/control.ts';
 import type { Subject } from '../scene/subject.ts';
 import type { Change } from './change.ts';
 
@@ -9,6 +10,8 @@ export interface Mechanism<Picture> {
   pictureOf(subject: Subject): Picture | undefined;
   /** @param subject  its world is a fork that stands just before the command, and then runs on */
   narrate(subject: Subject, change: Change): Narrator<Picture>;
+  /** What can be touched in the picture, the most useful first, because a terminal has room for only one row of them. */
+  controlsOf?(subject: Subject): readonly PictureControl[];
   /** Commands that change nothing are replayed too, such as `curl`. */
   readonly followsReads?: boolean;
 }

@@ -1,5 +1,6 @@
 /** The close-ups, as blocks of the X-ray. */
 import type { CloseUp } from '../../tutor/close-ups/close-up.ts';
+import type { PictureControl } from '../../tutor/controls/control.ts';
 import type { Text } from '../../tutor/text/en.ts';
 import type { TabView } from '../../tutor/xray/inspection.ts';
 
@@ -8,6 +9,7 @@ export interface CloseUpBlock {
   readonly closeUp: CloseUp;
   /** The close-up is shown with the scene, and has only its headline and the main part of its drawing. */
   readonly isCompact?: boolean;
+  readonly controls?: readonly PictureControl[];
 }
 
 /** @returns undefined if the tab is no close-up */

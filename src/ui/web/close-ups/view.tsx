@@ -1,15 +1,17 @@
 /** Draws a close-up: its headline, its drawing, its notes and its links. */
 import type { CloseUp } from '../../tutor/close-ups/close-up.ts';
+import { ControlsContext } from '../view/picture-controls.tsx';
 import { ApiServer } from './api-server.tsx';
 import type { CloseUpBlock } from './blocks.ts';
 import { Controller } from './controller.tsx';
 import { Etcd } from './etcd.tsx';
 import { Kubelet } from './kubelet.tsx';
+import { MoveView } from './move.tsx';
 import { Packet } from './packet.tsx';
 import { Scheduler } from './scheduler.tsx';
 import { Opener, Sign } from './shapes.tsx';
 
-export function CloseUpView({ block: { closeUp, isCompact } }: { readonly block: CloseUpBlock }) {
+export function CloseUpView({ block: { closeUp, controls = [], isCompact } }: { readonly block: CloseUpBlock }) {
   const { headline, notes, links } = closeUp;
   return (
     <div className={isCompact ? 'close-up cu-compact' : 'close-up'}>
@@ -17,7 +19,12 @@ export function CloseUpView({ block: { closeUp, isCompact } }: { readonly block:
         <Sign health={headline.health} />
         {headline.text}
       </p>
-      <Drawing closeUp={closeUp} />
+      <ControlsContext value={controls}>
+        <div className="cu-drawing">
+          <Drawing closeUp={closeUp} />
+          {closeUp.move && <MoveView move={closeUp.move} step={headline.text} />}
+        </div>
+      </ControlsContext>
       <div className="cu-foot">
         <div>
           {notes.map(({ health, text }, at) => (

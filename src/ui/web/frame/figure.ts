@@ -66,6 +66,7 @@ export function sceneBlocks(
   const { language, notes } = scene;
   const description = describeScene(scene).join(' ');
   const width = widthOf(model);
+  const controls = model.cluster.controls(language);
   const heading = trial && { state: trial.state, text: model.text.project.drawnTrial[trial.state](trial.stage) };
   const onlyNotes: Block[] =
     notes.length === 0 ? [] : [{ kind: 'scene', scene: { kind: 'empty', language, notes }, description }];
@@ -80,7 +81,7 @@ export function sceneBlocks(
       return [{ kind: 'scene', scene, description, drawing, link, heading }];
     }
     case 'closeUp':
-      return [{ kind: 'closeUp', closeUp: scene.closeUp, isCompact: true }, captionOf(scene)];
+      return [{ kind: 'closeUp', closeUp: scene.closeUp, isCompact: true, controls }, captionOf(scene)];
     case 'chart':
       return [chartBlock(scene.chart, width), captionOf(scene)];
     case 'empty':

@@ -1,0 +1,41 @@
+/** The controls of a picture, as data. A touch runs a real command in the shell, and the picture follows from the simulation. */
+
+export interface Touch {
+  /** What the command does, for a tooltip and for screen readers: `Add a replica to web`. */
+  readonly label: string;
+  readonly line: string;
+}
+
+interface Placed {
+  /**
+   * What the control belongs to: a machine (`node-1`), a component (`cp-1/etcd`), an object (`pod/default/web-x`), or a key of the close-up (`write`).
+   * A close-up draws the control at that place.
+   */
+  readonly at: string;
+  /** A word or two that name it in a row of controls. */
+  readonly name: string;
+}
+
+export interface Switch extends Placed, Touch {
+  readonly kind: 'switch';
+  readonly isOn: boolean;
+}
+
+export interface Replicas extends Placed {
+  readonly kind: 'replicas';
+  readonly count: number;
+  /** Undefined at the end of the range. */
+  readonly fewer: Touch | undefined;
+  readonly more: Touch | undefined;
+}
+
+/** `send` is any other command, such as a write or a request. */
+export interface Press extends Placed, Touch {
+  readonly kind: 'delete' | 'send';
+}
+
+export type PictureControl = Press | Replicas | Switch;
+
+export function touchesOf(control: PictureControl): Touch[] {
+  return control.kind === 'replicas' ? [control.fewer ?? [], control.more ?? []].flat() : [control];
+}

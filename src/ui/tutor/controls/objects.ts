@@ -1,0 +1,32 @@
+/** The controls of workloads and pods. */
+import type { Pod } from '../../../sim/k8s/api/types.ts';
+import { endOfName } from '../close-ups/pieces.ts';
+import type { WorkloadObject } from '../scene/workloads.ts';
+import type { Language } from '../text/language.ts';
+import type { Press, Replicas } from './control.ts';
+import { controlWords } from './words.ts';
+
+/** @returns no control or one, because only some kinds of workload have replicas */
+export function replicasOf(workload: WorkloadObject, language: Language): Replicas[] {
+  if (workload.kind !== 'Deployment' && workload.kind !== 'StatefulSet') return [];
+  const { name, namespace } = workload.metadata;
+  const [kind, count, words] = [workload.kind.toLowerCase(), workload.spec.replicas ?? 1, controlWords[language]];
+  const scale = (replicas: number) => `kubectl scale ${kind} ${name}${namespaceFlag(namespace)} --replicas=${replicas}`;
+  const fewer = count > 0 ? { label: words.fewer(name), line: scale(count - 1) } : undefined;
+  const more = { label: words.more(name), line: scale(count + 1) };
+  return [{ kind: 'replicas', at: `${kind}/${namespace}/${name}`, name, count, fewer, more }];
+}
+
+/** @returns no control or one, because a pod that is being deleted needs none. Its place is the id of the pod's tile */
+export function deletionOf({ metadata }: Pod, language: Language): Press[] {
+  const { deletionTimestamp, name, namespace } = metadata;
+  if (deletionTimestamp !== undefined) return [];
+  // Without a kubelet or an API server, kubectl would wait for the pod for ever.
+  const line = `kubectl delete pod ${name}${namespaceFlag(namespace)} --wait=false`;
+  const label = controlWords[language].deletePod(name);
+  return [{ kind: 'delete', at: `pod/${namespace}/${name}`, name: endOfName(name), label, line }];
+}
+
+export function namespaceFlag(namespace = 'default'): string {
+  return namespace === 'default' ? '' : ` -n ${namespace}`;
+}

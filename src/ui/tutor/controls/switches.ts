@@ -1,0 +1,47 @@
+/** The switches of machines and components. The position of a switch is read from the cluster, so it also follows typed commands and `undo`. */
+import { processOf } from '../../../sim/cluster/observe/processes.ts';
+import type { Host, KernelState } from '../../../sim/cluster/world.ts';
+import type { Language } from '../text/language.ts';
+import type { Switch } from './control.ts';
+import { controlWords } from './words.ts';
+
+const manifests = '/etc/kubernetes/manifests';
+/** A switch moves the manifest of a static pod here. */
+const parked = '/root';
+
+type Position = Pick<Switch, 'isOn' | 'line'>;
+
+/**
+ * @param id  a machine (`node-1`), or a component on it (`node-1/kubelet`, `node-1/kube-proxy`, `cp-1/etcd`)
+ * @returns   no switch or one. A component has none while its machine is off
+ */
+export function switchOf(state: KernelState, id: string, language: Language): Switch[] {
+  const [hostName = '', program] = id.split('/');
+  const host = state.hosts.get(hostName);
+  if (!host) return [];
+  const words = controlWords[language];
+  if (program === undefined) {
+    const line = `fault ${host.powered ? 'inject' : 'heal'} power ${hostName}`;
+    return [{ kind: 'switch', at: id, name: hostName, label: words.power(hostName), isOn: host.powered, line }];
+  }
+  const position = host.powered ? positionOf(state, host, program) : undefined;
+  if (!position) return [];
+  return [{ kind: 'switch', at: id, name: program, label: words.component(program, hostName), ...position }];
+}
+
+function positionOf(state: KernelState, { files, name }: Host, program: string): Position | undefined {
+  const process = processOf(state, `${name}/${program}`);
+  const isRunning = process !== undefined;
+  if (program === 'kubelet')
+    return { isOn: isRunning, line: `ssh ${name} systemctl ${isRunning ? 'stop' : 'start'} kubelet` };
+  // The kubelet would restart a killed kube-proxy, and removing its DaemonSet needs the control plane.
+  if (program === 'kube-proxy')
+    return isRunning
+      ? { isOn: !process.paused, line: `ssh ${name} pkill -${process.paused ? 'CONT' : 'STOP'} kube-proxy` }
+      : undefined;
+  const isOn = files.has(`${manifests}/${program}.yaml`);
+  const [from, to] = isOn ? [manifests, parked] : [parked, manifests];
+  return files.has(`${from}/${program}.yaml`)
+    ? { isOn, line: `ssh ${name} mv ${from}/${program}.yaml ${to}/` }
+    : undefined;
+}

@@ -1,0 +1,22 @@
+/** The labels of the controls that several pictures share. */
+import type { Language } from '../text/language.ts';
+
+const english = {
+  controls: 'Controls of the picture',
+  power: (host: string) => `Power of ${host}`,
+  component: (program: string, host: string) => `${program} on ${host}`,
+  fewer: (name: string) => `Remove a replica of ${name}`,
+  more: (name: string) => `Add a replica to ${name}`,
+  deletePod: (name: string) => `Delete the pod ${name}`,
+};
+
+const spanish: typeof english = {
+  controls: 'Controles del dibujo',
+  power: (host) => `Corriente de ${host}`,
+  component: (program, host) => `${program} en ${host}`,
+  fewer: (name) => `Quitar una réplica de ${name}`,
+  more: (name) => `Añadir una réplica a ${name}`,
+  deletePod: (name) => `Borrar el pod ${name}`,
+};
+
+export const controlWords: Readonly<Record<Language, typeof english>> = { en: english, es: spanish };
