@@ -1,6 +1,7 @@
 /** Draws a close-up: its headline, its drawing, its notes and its links. */
 import type { CloseUp } from '../../tutor/close-ups/close-up.ts';
 import { ControlsContext } from '../view/picture-controls.tsx';
+import { Scaled } from '../view/talk/fit.tsx';
 import { ApiServer } from './api-server.tsx';
 import type { CloseUpBlock } from './blocks.ts';
 import { Controller } from './controller.tsx';
@@ -13,6 +14,12 @@ import { Opener, Sign } from './shapes.tsx';
 
 export function CloseUpView({ block: { closeUp, controls = [], isCompact } }: { readonly block: CloseUpBlock }) {
   const { headline, notes, links } = closeUp;
+  const drawing = (
+    <div className="cu-drawing">
+      <Drawing closeUp={closeUp} />
+      {closeUp.move && <MoveView move={closeUp.move} step={headline.text} />}
+    </div>
+  );
   return (
     <div className={isCompact ? 'close-up cu-compact' : 'close-up'}>
       <p className={`cu-headline ${headline.health}`}>
@@ -20,10 +27,7 @@ export function CloseUpView({ block: { closeUp, controls = [], isCompact } }: { 
         {headline.text}
       </p>
       <ControlsContext value={controls}>
-        <div className="cu-drawing">
-          <Drawing closeUp={closeUp} />
-          {closeUp.move && <MoveView move={closeUp.move} step={headline.text} />}
-        </div>
+        {isCompact ? <Scaled className="cu-room">{drawing}</Scaled> : drawing}
       </ControlsContext>
       <div className="cu-foot">
         <div>

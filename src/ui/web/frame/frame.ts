@@ -134,6 +134,11 @@ export interface Work {
   readonly verdicts?: readonly Verdict[];
   readonly buttons: readonly Button[];
   readonly isZoomed?: boolean;
+  /** The lesson teaches with its picture, so the shell is small. */
+  readonly isPictureFirst?: boolean;
+  /** False once the learner has gone on to another text. A phone then folds the shell to its prompt. */
+  readonly hasNewOutput?: boolean;
+  readonly isReplaying?: boolean;
 }
 
 export interface Pane {

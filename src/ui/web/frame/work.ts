@@ -13,10 +13,12 @@ import {
 } from '../../tutor/lessons/to-do.ts';
 import type { ProjectView } from '../../tutor/project/project-view.ts';
 import { asArgument, decliningWordOf, projectAdviceOf } from '../../tutor/project/to-do.ts';
+import { latestOutputOf } from '../../tutor/shell/folding.ts';
 import type { QuestionView } from '../../tutor/task-view.ts';
 import { capitalized } from '../../tutor/text/capitalized.ts';
 import { pageText } from '../../tutor/text/page.ts';
 import type { LessonView } from '../../tutor/view.ts';
+import { isBeginnerLesson } from '../../tutor/view-model.ts';
 import { shownAs, type WordCommand } from '../../tutor/words.ts';
 import { confirmButton } from './confirmation.ts';
 import type { Button } from './controls.ts';
@@ -27,7 +29,7 @@ import { element, inlineOf, type Rich, richOf } from './rich.ts';
 import { withTerms, withTicks } from './step-marks.ts';
 
 export function workOf(model: PageModel, screen: Work['screen']): Work {
-  const { lesson, state, text } = model;
+  const { lesson, state, terminal, text } = model;
   const terms = new Set(termsToExplain(model).map(text.glossary.nameOf));
   const marked = withTicks(withTerms(richOf(markdownOf(model)), terms), lesson?.commands ?? [], state.reading.ran);
   const task = lesson && taskOf(lesson, model);
@@ -39,7 +41,11 @@ export function workOf(model: PageModel, screen: Work['screen']): Work {
     question: task?.question ? { ...task.question, text: withTerms(task.question.text, terms) } : choicesOf(model),
     changes: changesOf(lesson?.changeLog ?? [], text.lesson.changeLog),
     buttons: [...otherButtons(model), ...mainButton(model)],
-    isZoomed: state.isZoomed,
+    isZoomed: state.isZoomed && !state.isSlowly,
+    isPictureFirst: lesson?.hasMechanism === true && isBeginnerLesson(model),
+    hasNewOutput:
+      terminal?.isBusy === true || latestOutputOf(terminal?.scrollback, state.textTurn).some((line) => line !== ''),
+    isReplaying: state.isSlowly,
   };
 }
 

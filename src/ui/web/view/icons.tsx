@@ -19,6 +19,8 @@ const paths = {
   plus: 'M5 10h10M10 5v10',
   zoomOut: `${lens}M6.5 8.5h4`,
   zoomIn: `${lens}M6.5 8.5h4M8.5 6.5v4`,
+  enlarge: 'M12 3h5v5M17 3l-5.5 5.5M8 17H3v-5M3 17l5.5-5.5',
+  shrink: 'M16.5 8.5h-5v-5M17 3l-5.5 5.5M3.5 11.5h5v5M3 17l5.5-5.5',
   command: 'M5 6l4 4-4 4M11 14h4',
   fault: 'M6 6l8 8M14 6l-8 8',
   healed: 'M5 10h10M10 5v10',

@@ -19,6 +19,14 @@ export const Output = memo(function Output({
   useLayoutEffect(() => {
     if (count > 0) pane.current?.scrollTo(0, 0);
   }, [count]);
+  // A phone gives the shell only the height of the last command and what followed it.
+  useLayoutEffect(() => {
+    const printed = pane.current?.firstElementChild;
+    const command = blocks.findLastIndex((block) => block.command !== undefined);
+    const top = printed?.children[Math.max(0, command)]?.getBoundingClientRect().top;
+    const height = printed && top !== undefined ? printed.getBoundingClientRect().bottom - top : 0;
+    pane.current?.style.setProperty('--latest', `${height}px`);
+  }, [blocks]);
   // An audience reads a long output from its beginning, and so does a learner with a long hint.
   useLayoutEffect(() => {
     const last = pane.current?.querySelector('.printed:last-child');

@@ -2,7 +2,7 @@
  * The prompt is a text field of the browser, so that phones, dictation and selection work. The tutor's line editor has the same line: the field
  * reports each edit, and takes the editor's line once the worker has answered all of them.
  */
-import { type KeyboardEvent, useEffect, useLayoutEffect, useRef } from 'react';
+import { type KeyboardEvent, type ReactNode, useEffect, useLayoutEffect, useRef } from 'react';
 import type { Prompt } from '../frame/frame.ts';
 import { Buttons, FieldView, keepFocus } from './controls.tsx';
 import { useEditorWords, useHost, useShell, useWords } from './host.ts';
@@ -27,11 +27,20 @@ interface PromptProps {
   readonly prompt: Prompt;
   readonly handled: number | undefined;
   readonly takesFocus: boolean;
+  /** Stands beside the button that sends the line. */
+  readonly children?: ReactNode;
 }
+
+const hasTouchKeyboard = () => matchMedia('(pointer: coarse)').matches;
+const promptField = () => document.querySelector<HTMLElement>('.prompt textarea');
 
 /** Not on a phone, where the focus would open the keyboard. */
 export function focusPrompt(): void {
-  if (!matchMedia('(pointer: coarse)').matches) document.querySelector<HTMLElement>('.prompt textarea')?.focus();
+  if (!hasTouchKeyboard()) promptField()?.focus();
+}
+
+export function closeTouchKeyboard(): void {
+  if (hasTouchKeyboard()) promptField()?.blur();
 }
 
 export function PromptView(props: PromptProps) {
@@ -43,7 +52,7 @@ export function PromptView(props: PromptProps) {
   );
 }
 
-function LineField({ handled, prompt, takesFocus }: PromptProps) {
+function LineField({ children, handled, prompt, takesFocus }: PromptProps) {
   const { act, hasAnswered } = useHost();
   const words = useWords();
   const { shellWaits } = useEditorWords();
@@ -141,6 +150,7 @@ function LineField({ handled, prompt, takesFocus }: PromptProps) {
         <button type="button" onMouseDown={keepFocus} onClick={() => press(isBusy ? 'ctrl+c' : 'enter')}>
           {isBusy ? words.stop : words.send}
         </button>
+        {children}
       </div>
       <div className="keys">
         {touchKeys.map(([sign, name]) => (

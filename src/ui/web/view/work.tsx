@@ -2,11 +2,12 @@
 import { memo, useEffect, useRef } from 'react';
 import type { Frame, Goal, Question, Work } from '../frame/frame.ts';
 import type { Editing } from '../messages.ts';
-import { Buttons, keepFocus } from './controls.tsx';
+import { Buttons, Control, keepFocus } from './controls.tsx';
 import { useHost, useWords } from './host.ts';
+import { Icon } from './icons.tsx';
 import { Output } from './output.tsx';
 import { PaneView } from './pane.tsx';
-import { PromptView } from './prompt.tsx';
+import { closeTouchKeyboard, PromptView } from './prompt.tsx';
 import { rich, VerdictView } from './text.tsx';
 
 export function WorkView({
@@ -21,25 +22,50 @@ export function WorkView({
   readonly work: Work;
 }) {
   const words = useWords();
-  const { handled, output, prompt } = frame;
+  const { figure = [], handled, output = [], prompt } = frame;
+  const { hasNewOutput, isPictureFirst, isReplaying, isZoomed = false, question } = work;
+  useEffect(() => {
+    if (isReplaying) closeTouchKeyboard();
+  }, [isReplaying]);
   return (
-    <main className="work" data-zoomed={work.isZoomed || undefined}>
+    <main
+      className="work"
+      data-zoomed={isZoomed || undefined}
+      data-mechanism={figure.some(({ kind }) => kind === 'caption') || undefined}
+      data-picture-first={isPictureFirst || undefined}
+      data-new-output={hasNewOutput || undefined}
+      data-asking={question?.isDue || undefined}
+    >
       <Step work={work} />
       <div className="workspace">
         <PaneView editing={editing} frame={frame} />
         <div className="shell">
           <Output blocks={output} />
-          {prompt && <PromptView prompt={prompt} handled={handled} takesFocus={takesFocus} />}
+          {prompt && (
+            <PromptView prompt={prompt} handled={handled} takesFocus={takesFocus}>
+              {(output.length > 0 || isZoomed) && <ZoomButton isZoomed={isZoomed} />}
+            </PromptView>
+          )}
         </div>
       </div>
       <Buttons buttons={work.buttons}>
-        {work.question?.isDue && (
+        {question?.isDue && (
           <button type="button" className="button to-question" onClick={showQuestion}>
             {words.toQuestion}
           </button>
         )}
       </Buttons>
     </main>
+  );
+}
+
+function ZoomButton({ isZoomed }: { readonly isZoomed: boolean }) {
+  const { enlargeShell, shrinkShell } = useWords();
+  return (
+    <Control className="zoom" action={{ kind: 'command', command: 'zoom' }}>
+      <Icon name={isZoomed ? 'shrink' : 'enlarge'} />
+      <span>{isZoomed ? shrinkShell : enlargeShell}</span>
+    </Control>
   );
 }
 
@@ -56,9 +82,18 @@ const Step = memo(function Step({
 }) {
   const words = useWords();
   const reading = useRef<HTMLDivElement>(null);
+  const isAsking = question?.isDue === true;
   useEffect(() => {
     if (id) reading.current?.scrollTo(0, 0);
   }, [id]);
+  // The style sheet keeps room for all options. Where the text leaves them too little, its beginning scrolls away.
+  useEffect(() => {
+    const text = reading.current;
+    const asked = text?.querySelector('.question');
+    if (!id || !isAsking || !text || !asked) return;
+    text.parentElement?.style.setProperty('--question', `${asked.clientHeight}px`);
+    text.scrollBy(0, Math.max(0, asked.getBoundingClientRect().bottom + 8 - text.getBoundingClientRect().bottom));
+  }, [id, isAsking]);
   const task = useRef<HTMLDivElement>(null);
   const hasVerdict = verdicts.length > 0;
   // On a phone, many goals would hide the verdict below them.

@@ -1,4 +1,4 @@
-/** A room cannot scroll, so these boxes make their content fit. */
+/** These boxes make their content fit, so that a talk's audience and a lesson's learner need not scroll. */
 import { type ReactNode, useLayoutEffect, useRef } from 'react';
 
 /** Shares of the usual size of the print. */
@@ -35,7 +35,7 @@ export function FittedText({ children, className, content }: FittedProps) {
 }
 
 /** Scales content of a fixed width to the box, like a drawing. */
-export function Scaled({ children }: { readonly children: ReactNode }) {
+export function Scaled({ children, className }: { readonly className: string; readonly children: ReactNode }) {
   const box = useRef<HTMLDivElement>(null);
   const content = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
@@ -49,7 +49,7 @@ export function Scaled({ children }: { readonly children: ReactNode }) {
     return () => observer.disconnect();
   }, []);
   return (
-    <div ref={box} className="scaled">
+    <div ref={box} className={className}>
       <div ref={content}>{children}</div>
     </div>
   );

@@ -63,7 +63,7 @@ function Figure({ blocks }: { readonly blocks: readonly Block[] }) {
   const closeUps = blocks.filter(({ kind }) => kind === 'closeUp');
   const hasDrawing = blocks.some(({ kind }) => kind === 'drawing');
   const scaled = closeUps.length > 0 && (
-    <Scaled>
+    <Scaled className="scaled">
       <Blocks blocks={closeUps} />
     </Scaled>
   );
