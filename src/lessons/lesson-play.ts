@@ -35,7 +35,7 @@ export interface LessonPlay {
   hintInMs(): number;
   /** Shows a solution immediately. */
   peek(): void;
-  /** True if the learner changed the cluster in another way than with the commands that the steps offer. */
+  /** True if the learner changed the cluster in another way than with the commands that the steps and the picture offer. */
   isFixTyped(): boolean;
   /** The evidence for this question's answer that the learner's shell has printed; else the cause that `why` named. */
   seen(question: Question): string | undefined;
@@ -53,6 +53,8 @@ export interface LessonPlay {
   demonstrate(change: () => void): void;
   /** Records a remark that has supplied a part of a command as a hint. The lesson's own hints stay as they are. */
   noteAdvice(): void;
+  /** Call before the shell runs a line that the tutor has written for the learner, which then proves no skill. */
+  noteOffer(line: string): void;
   /** Records whether this step has found the cluster that it expects. */
   noteStanding(stepId: string, standing: Standing): void;
   /** Records that `why` named this cause, which counts as help. */

@@ -4,7 +4,7 @@ import { type Draft, produce } from 'immer';
 import type { Shell } from '../shell/laptop/shell.ts';
 import { isChange } from '../sim/cluster/world.ts';
 import { scriptOf, textCommandsAt } from './demonstration.ts';
-import { Activity, type KeptActivity } from './goals/activity.ts';
+import { Activity, type KeptActivity, type RecordedCommand } from './goals/activity.ts';
 import { CheckSchedule } from './goals/check-schedule.ts';
 import { createEvidenceRecorder } from './goals/evidence.ts';
 import { checkGoal, type GoalFinding, sendsRequests } from './goals/goal-check.ts';
@@ -204,6 +204,10 @@ export class Run implements LessonPlay {
     });
   }
 
+  noteOffer(line: string): void {
+    this.#activity.noteOffer(line);
+  }
+
   noteStanding(stepId: string, standing: Standing): void {
     if (JSON.stringify(standing) === JSON.stringify(this.#state.standings?.[stepId] ?? {})) return;
     this.#change((draft) => {
@@ -249,9 +253,8 @@ export class Run implements LessonPlay {
   isFixTyped(): boolean {
     const changing = this.#activity.changingCommands();
     // The learner's own kubectl changes the cluster without a command here.
-    return (
-      this.hasOwnChange() && (changing.length === 0 || changing.some(({ line }) => !isOffered(this.#lesson, line)))
-    );
+    const isTyped = (command: RecordedCommand) => !command.isOffered && !isOffered(this.#lesson, command.line);
+    return this.hasOwnChange() && (changing.length === 0 || changing.some(isTyped));
   }
 
   seen({ evidence }: Question): string | undefined {
@@ -341,7 +344,7 @@ export class Run implements LessonPlay {
     // From here on the line has the lesson's spelling, because a pod that it names may be gone after it.
     const spelled = equal[0] ?? line;
     const isInText = equal.some((command) => isFromText(this.#lesson, command));
-    const end = this.#activity.begin(spelled, isInText, this.#taskInHand());
+    const end = this.#activity.begin({ line, spelled }, isInText, this.#taskInHand());
     const hear: typeof write = (output, paged) => {
       this.#evidence.hear(output);
       write(output, paged);

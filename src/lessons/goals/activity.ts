@@ -14,6 +14,14 @@ export interface RecordedCommand {
   readonly task?: string | undefined;
   /** Present if the line, or a command in it, has failed: those of its commands that have worked. */
   readonly worked?: readonly string[] | undefined;
+  /** The tutor has written the line, as for a picture's control. */
+  readonly isOffered?: boolean | undefined;
+}
+
+interface BegunLine {
+  readonly line: string;
+  /** The line in the lesson's spelling. */
+  readonly spelled: string;
 }
 
 /** The commands that the conditions of hints read. */
@@ -41,6 +49,8 @@ export class Activity {
   #isFollowingText = false;
   /** The lines of the command that has not ended yet. A here-document has several. */
   #unfinished: readonly RecordedCommand[] = [];
+  /** The line that the tutor is about to run for the learner. */
+  #offered: string | undefined;
 
   constructor(world: World, kept: KeptActivity = { commands: [] }) {
     this.#world = world;
@@ -84,9 +94,15 @@ export class Activity {
     return this.#ownChange !== undefined;
   }
 
+  noteOffer(line: string): void {
+    this.#offered = line;
+  }
+
   /** Call before a command runs. @returns the function to call when the command has ended */
-  begin(line: string, isFromText: boolean, task: string | undefined): () => void {
-    const command = { line, inputs: this.#world.inputCount, task };
+  begin({ line, spelled }: BegunLine, isFromText: boolean, task: string | undefined): () => void {
+    const isOffered = line === this.#offered;
+    const command = { line: spelled, inputs: this.#world.inputCount, task, ...(isOffered && { isOffered }) };
+    this.#offered = undefined;
     this.#commands = [...this.#commands, command];
     this.#unfinished = [...this.#unfinished, command];
     return this.attribute(isFromText);

@@ -21,6 +21,8 @@ export interface Policy {
   readonly canNavigate: boolean;
   /** The drawing of the cluster is shown without `map` or `slowly`. */
   readonly hasScene: boolean;
+  /** The scene can be touched, which runs commands. Elsewhere the learner must type them. */
+  readonly hasControls: boolean;
   /** The scene is empty until the task is solved. */
   readonly withholdsScene: boolean;
   /** The header shows the cluster's simulated time, or the real time that is left. */
@@ -57,6 +59,7 @@ const lesson: Policy = {
   hasNotes: true,
   canNavigate: true,
   hasScene: true,
+  hasControls: false,
   withholdsScene: false,
   clock: 'simulated',
   hasHelpInHeader: true,
@@ -95,6 +98,7 @@ const sandbox: Policy = {
   texts: 'sandbox',
   words: [...everywhere, ...aboutCluster, 'undo', 'faults', 'sandboxMenu', 'lessons', 'skills'],
   mainWords: ['faults', 'undo', 'slowly', 'map', 'xray', 'sandboxMenu', 'lessons', 'quit'],
+  hasControls: true,
   grading: 'none',
 };
 
@@ -111,6 +115,8 @@ const projectOfManifests: Policy = {
 
 export const POLICIES = {
   lesson,
+  /** The first lesson of a chapter, which explains a mechanism. */
+  opener: { ...lesson, hasControls: true },
   sandbox,
   exercise,
   textPage,
@@ -130,6 +136,7 @@ export const POLICIES = {
     mainWords: ['faults', 'slowly', 'xray', 'zoom'],
     hasCoach: false,
     hasNotes: false,
+    hasControls: true,
     grading: 'none',
     isSaved: false,
     explainsTerms: false,
@@ -160,14 +167,14 @@ export const POLICIES = {
     hasScene: false,
   },
   /** The screens without a prompt: the first screen, the lists, and the pages around an exam. */
-  browsing: { ...sandbox, words: [], mainWords: [], hasCoach: false, isSaved: false },
+  browsing: { ...sandbox, words: [], mainWords: [], hasCoach: false, hasControls: false, isSaved: false },
 } as const satisfies Readonly<Record<string, Policy>>;
 
 export function policyOf(screen: Screen, open: LessonView | undefined): Policy {
   if (screen === 'lesson' && open?.project)
     return POLICIES[open.project.hasPrograms ? 'project' : 'projectOfManifests'];
   if (screen === 'lesson' && open?.isReview) return POLICIES.review;
-  if (screen === 'lesson') return POLICIES[open?.place?.mode ?? 'lesson'];
+  if (screen === 'lesson') return POLICIES[open?.place?.mode ?? (open?.isOpener ? 'opener' : 'lesson')];
   if (screen === 'textPage') return POLICIES.textPage;
   return screen === 'sandbox' || screen === 'talk' || screen === 'exam' ? POLICIES[screen] : POLICIES.browsing;
 }

@@ -141,6 +141,8 @@ export interface StepView {
   readonly show: readonly string[];
   /** The scene of some step is a close-up or a statechart. One beside the debrief alone counts only there. */
   readonly hasMechanism?: boolean;
+  /** The lesson opens a chapter of the course. */
+  readonly isOpener?: boolean;
   /** After each command, the mechanism on the screen replays what the command has set off. */
   readonly playsSlowly?: boolean | undefined;
   /** True if this step is done. Unfinished steps can be skipped too. */
@@ -334,7 +336,7 @@ export interface ClusterProvider {
   /** @param isSwitched  gives the other scene, as `map` does: the machines instead of the path, or the reverse. @returns the same object until it changes */
   scene(language: Language, isSwitched?: boolean): Scene;
   /** What can be touched in the scene. They follow the present, also during a replay. @returns the same array until they change */
-  controls(language: Language): readonly PictureControl[];
+  controls(language: Language, isSwitched?: boolean): readonly PictureControl[];
   /** Newest last. */
   trace(count: number): readonly TraceRow[];
   traffic(): TrafficView;
@@ -501,6 +503,8 @@ export interface LessonRun {
   noteView?(): void;
   /** Call when a remark of the coach has supplied a part of a command, which counts as a hint. */
   noteAdvice?(): void;
+  /** Call before the shell runs a line that the learner has not written, such as that of a picture's control. */
+  noteOffer?(line: string): void;
   /** Call when `why` has revealed the cause; the lesson then does not count as solved without help. */
   nameCause(cause: string): void;
   /** After a change, looks for what it has destroyed. @returns true if the view has changed */

@@ -15,6 +15,7 @@ import { outputBelowXRay, xrayRows } from '../parts/xray/tab-pane.ts';
 import { xrayLayout } from '../parts/xray/xray-layout.ts';
 import { clickAt } from '../rows.ts';
 import { stageFooter } from '../stage/edges.ts';
+import { stageClick } from '../stage/stage.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import { documentClick } from '../text-editor/draw-document.ts';
 import { withoutTypedLine, workClick } from '../work/click.ts';
@@ -51,8 +52,7 @@ export function actionAt(model: TerminalModel, row: number, column: number): Act
   if (overlay || screen === 'examStart' || screen === 'examResult') return undefined;
   if (screen === 'skills') return clickAt(skillRows(model)[row - 1], column);
   if (screen === 'list') return clickAt(listScreenRows(model)[row], column);
-  // A speaker's stray click must not change the cluster.
-  return model.policy.isScripted ? undefined : workClick(model, row, column);
+  return (model.policy.isScripted ? stageClick : workClick)(model, row, column);
 }
 
 function inXRay(model: TerminalModel, row: number, column: number): Action | undefined {

@@ -6,6 +6,7 @@ import { Prompt } from '../components/work/prompt.tsx';
 import { ToDo } from '../components/work/to-do.tsx';
 import { WorkHeader } from '../components/work/work-header.tsx';
 import { useTutor } from '../hooks/use-model.ts';
+import { edgeOf } from '../work/output-pane.ts';
 import { workLayout } from '../work/work-layout.ts';
 
 export function WorkScreen() {
@@ -14,7 +15,7 @@ export function WorkScreen() {
     <Box flexDirection="column" paddingX={1}>
       <WorkHeader isZoomed={layout.shape === 'zoomed'} />
       {layout.band > 0 && <Band {...layout} />}
-      <Output height={layout.output} isDivided={layout.isDivided} isTextCut={layout.isTextCut} />
+      <Output height={layout.output} {...edgeOf(layout)} />
       <ToDo height={layout.toDo} shape={layout.shape} />
       <Prompt height={layout.prompt} />
     </Box>

@@ -7,9 +7,13 @@ import { replayFillsStage } from '../../tutor/present/stage-view.ts';
 import { createScrollback, type Scrollback } from '../../tutor/shell/scrollback.ts';
 import type { ViewModel } from '../../tutor/view-model.ts';
 import { menuRows } from '../parts/completion-menu.ts';
+import { sceneLabel } from '../parts/scene-label.ts';
+import type { Row } from '../rows.ts';
+import { sceneSize } from '../scene/sheet.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import type { Theme } from '../theme.ts';
 import { type Output, outputOf, promptRows } from '../work/output.ts';
+import { labelMargin, ruleRow } from '../work/rule.ts';
 import { beatLines, blank, type Room, sceneLines, stripLines, usualSceneRows, wholeSceneRows } from './scenery.ts';
 
 export interface StageScroll extends Pick<Output, 'offset'> {
@@ -74,9 +78,12 @@ export function shellLayout(caption: readonly string[], room: Room, model: Termi
   const height = Math.max(0, free - drawn.length);
   const output = outputOf(scrollback, width, height, theme, filter, commands);
   const above = Math.max(0, last - height);
-  const rule = ruleRows > 0 ? [ruleOver(output, isImprovising ? above : 0, width, model)] : [];
+  const hasControls = isImprovising && drawn.length >= sceneSize.height;
+  const rule = ruleRows > 0 ? ruleOver(output, isImprovising ? above : 0, hasControls, model) : undefined;
+  const shown = output.rows.map(({ text }) => withSolidTrouble(text, theme));
   return {
-    lines: [...drawn, ...words, ...rule, ...output.rows.map(({ text }) => withSolidTrouble(text, theme)), ...prompt],
+    lines: [...drawn, ...words, ...(rule ? [rule.text] : []), ...shown, ...prompt],
+    rule: rule && { ...rule, top: drawn.length + words.length },
     scroll: { above, height, offset: output.offset },
   };
 }
@@ -100,11 +107,13 @@ function promptLines({ width, height }: Room, model: TerminalModel): string[] {
 }
 
 /** Says where there is more output than the screen shows. */
-function ruleOver({ hiddenColumns, offset }: Output, above: number, width: number, model: TerminalModel): string {
-  const { isImprovising, text, theme } = model;
+function ruleOver({ hiddenColumns, offset }: Output, above: number, hasControls: boolean, model: TerminalModel): Row {
+  const { isImprovising, state, text, theme } = model;
+  const width = state.width - 2;
   const hint =
     above > 0 ? text.shell.above(above) : isImprovising && hiddenColumns > 0 ? text.shell.wider(hiddenColumns) : '';
-  const label = offset > 0 ? `↓ ${text.present.moreOutput}` : hint;
-  const shown = label === '' ? '' : `${clip(` ${label} `, width - 4)}──`;
-  return theme.paint(offset > 0 ? 'warn' : 'border', '─'.repeat(width - cells(shown)) + shown);
+  const notice = clip(offset > 0 ? `↓ ${text.present.moreOutput}` : hint, width - labelMargin);
+  const right = notice === '' ? undefined : { text: theme.paint(offset > 0 ? 'warn' : 'border', notice) };
+  const free = width - labelMargin - (right ? cells(notice) + labelMargin : 0);
+  return ruleRow({ left: hasControls ? sceneLabel(model, free) : undefined, right }, width, theme);
 }

@@ -1,7 +1,9 @@
 /** Lays out the projector of a talk: the headline, the scene below it, what the beat adds, and a line with the progress. */
+import type { Action } from '../../tutor/input/action.ts';
 import { sceneryOf } from '../../tutor/present/scenery.ts';
 import { type StageView, stageViewOf } from '../../tutor/present/stage-view.ts';
 import { composeLastSlide } from '../parts/last-slide.ts';
+import { clickAt, type Row } from '../rows.ts';
 import { sceneSize } from '../scene/draw-scene.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import { captionPages, hasTable } from './caption.ts';
@@ -16,15 +18,23 @@ export interface Stage {
   /** As many as the screen has rows. */
   readonly lines: readonly string[];
   readonly scroll: StageScroll;
+  /** The rule above the output, which may have the scene's controls. */
+  readonly rule?: (Row & { readonly top: number }) | undefined;
 }
 
 const noOutput: StageScroll = { above: 0, height: 0, offset: 0 };
 
 export function stageOf(model: TerminalModel): Stage {
   const view = stageViewOf(model);
-  const { lines, scroll } = layOut(view, model);
+  const { lines, rule, scroll } = layOut(view, model);
   const above = Array.from({ length: model.state.height - 1 }, (_, row) => lines[row] ?? '');
-  return { lines: [...above, stageFooter(model).text], scroll };
+  return { lines: [...above, stageFooter(model).text], rule, scroll };
+}
+
+/** Only the scene's controls answer a click, because a speaker's stray click must not change the cluster. */
+export function stageClick(model: TerminalModel, row: number, column: number): Action | undefined {
+  const { rule } = stageOf(model);
+  return rule?.top === row ? clickAt(rule, column - 1) : undefined;
 }
 
 /** @returns an entry for each page of the caption. There are several only on a screen that is smaller than a projector's */
@@ -63,8 +73,8 @@ function layOut(view: StageView, model: TerminalModel): Stage {
   const headed = (lines: readonly string[]) => whole([...head, ...lines.map(indented)]);
   const alone = (lines: readonly string[]) => headed(belowStrip(lines, room, model));
   const withShell = (top: readonly string[], words: readonly string[]) => {
-    const { lines, scroll } = shellLayout(words, roomBelow(top, model), model);
-    return { lines: [...top, ...lines.map(indented)], scroll };
+    const { lines, rule, scroll } = shellLayout(words, roomBelow(top, model), model);
+    return { lines: [...top, ...lines.map(indented)], rule: rule && { ...rule, top: top.length + rule.top }, scroll };
   };
   if (state.isZoomed && 'text' in body) return withShell([], []);
   switch (body.layout) {

@@ -5,20 +5,21 @@ import type { TerminalModel } from '../terminal-model.ts';
 import { pageIn } from './folded-page.ts';
 import { workHeader } from './header.ts';
 import type { Area } from './layout.ts';
-import { outputPaneRows } from './output-pane.ts';
+import { edgeOf, outputPaneRows } from './output-pane.ts';
 import { sceneRows } from './scene.ts';
 import { toDoRows } from './to-do.ts';
 import { workLayout } from './work-layout.ts';
 
 export function workClick(model: TerminalModel, row: number, column: number): Action | undefined {
-  const { band, isDivided, isTextCut, output, scene, shape, text, toDo, width } = workLayout(model);
+  const layout = workLayout(model);
+  const { band, output, scene, shape, text, toDo, width } = layout;
   const within = ({ left, rows, top }: Area, content: readonly Row[]) =>
     row - 1 - top < rows ? clickAt(content[row - 1 - top], column - 1 - left) : undefined;
   const click =
     within({ top: -1, left: 0, rows: 1 }, [workHeader(model, shape === 'zoomed')]) ??
     within(text, pageIn(model, text.rows)) ??
     within(scene, sceneRows(model, scene.rows, width - scene.left)) ??
-    within({ top: band, left: 0, rows: output }, outputPaneRows(model, output, { isDivided, isTextCut })) ??
+    within({ top: band, left: 0, rows: output }, outputPaneRows(model, output, edgeOf(layout))) ??
     within({ top: band + output, left: 0, rows: toDo }, toDoRows(model, shape).slice(-toDo));
   return withoutTypedLine(click, model);
 }

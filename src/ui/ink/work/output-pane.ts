@@ -4,6 +4,7 @@ import { cells } from '../../tutor/line.ts';
 import { createMemo } from '../../tutor/memo.ts';
 import { createScrollback, type Note, type Scrollback } from '../../tutor/shell/scrollback.ts';
 import { menuRows } from '../parts/completion-menu.ts';
+import { sceneLabel } from '../parts/scene-label.ts';
 import { button, joined, type Row, rowsFrom, toHeight } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import { type Layout, wideBand } from './layout.ts';
@@ -17,10 +18,15 @@ const noScrollback = createScrollback();
 const lastOutput = createMemo<Output>();
 
 /** What the rule shows of the band above it. */
-export type BandEdge = Partial<Pick<Layout, 'isDivided' | 'isTextCut'>>;
+export type BandEdge = Partial<Pick<Layout, 'isDivided' | 'isTextCut'>> & { readonly hasWholeScene?: boolean };
+
+export function edgeOf({ isDivided, isTextCut, scene }: Layout): BandEdge {
+  return { isDivided, isTextCut, hasWholeScene: scene.rows > 1 };
+}
 
 /** @param height  with the rule. @returns exactly `height` rows */
-export function outputPaneRows(model: TerminalModel, height: number, { isDivided, isTextCut }: BandEdge = {}): Row[] {
+export function outputPaneRows(model: TerminalModel, height: number, edge: BandEdge = {}): Row[] {
+  const { hasWholeScene, isDivided, isTextCut } = edge;
   const { state, terminal, theme } = model;
   const width = state.width - 2;
   const room = Math.max(0, height - 1);
@@ -28,10 +34,12 @@ export function outputPaneRows(model: TerminalModel, height: number, { isDivided
   const menu = terminal?.menu ? rowsFrom(menuRows(terminal.menu, width, menuRoom, theme)).slice(0, room) : [];
   const output = outputIn(model, room - menu.length);
   const right = labelOf(output, model);
-  const left = isTextCut
-    ? wayToText(model, width - labelMargin - (right ? cells(right.text) + labelMargin : 0))
-    : undefined;
-  const labels = { left, right, joint: isDivided ? wideBand.divider : undefined };
+  const free = width - labelMargin - (right ? cells(right.text) + labelMargin : 0);
+  const left = isTextCut ? wayToText(model, free) : undefined;
+  const from = Math.max(isDivided ? wideBand.divider + 1 : 0, left ? cells(left.text) + labelMargin : 0);
+  const ofScene = hasWholeScene ? sceneLabel(model, free - from) : undefined;
+  const middle = ofScene && { from, label: ofScene };
+  const labels = { left, middle, right, joint: isDivided ? wideBand.divider : undefined };
   return [ruleRow(labels, width, theme), ...toHeight(output.rows, room - menu.length), ...menu].slice(0, height);
 }
 

@@ -5,6 +5,8 @@ import type { Theme } from '../theme.ts';
 
 export interface RuleLabels {
   readonly left?: Row | string | undefined;
+  /** Begins after `left`, at this cell of the rule. The caller makes sure that it fits. */
+  readonly middle?: { readonly from: number; readonly label: Row } | undefined;
   readonly right?: Row | undefined;
   /** Takes the place of `left` if it fits whole. */
   readonly longerLeft?: string | undefined;
@@ -16,7 +18,8 @@ export interface RuleLabels {
 export const labelMargin = 4;
 
 /** The left label is cut if both do not fit. The right one is left out if it does not fit alone. */
-export function ruleRow({ joint, left: shortLeft, longerLeft, right }: RuleLabels, width: number, theme: Theme): Row {
+export function ruleRow(labels: RuleLabels, width: number, theme: Theme): Row {
+  const { joint, left: shortLeft, longerLeft, middle, right } = labels;
   const stub = theme.paint('border', '──');
   const end = right && cells(right.text) + labelMargin <= width ? joined(' ', right, ` ${stub}`) : { text: '' };
   const room = width - cells(end.text);
@@ -26,7 +29,11 @@ export function ruleRow({ joint, left: shortLeft, longerLeft, right }: RuleLabel
     label?.text && room > labelMargin
       ? joined(`${stub} `, { ...label, text: clip(label.text, room - labelMargin) }, ' ')
       : { text: '' };
-  const from = cells(start.text);
-  const line = Array.from({ length: room - from }, (_, cell) => (from + cell === joint ? '┴' : '─'));
-  return joined(start, theme.paint('border', line.join('')), end);
+  const drawnTo = (before: Row, to: number) => {
+    const from = cells(before.text);
+    const line = Array.from({ length: to - from }, (_, cell) => (from + cell === joint ? '┴' : '─'));
+    return joined(before, theme.paint('border', line.join('')));
+  };
+  const labelled = middle ? joined(drawnTo(start, middle.from), `${stub} `, middle.label, ' ') : start;
+  return joined(drawnTo(labelled, room), end);
 }

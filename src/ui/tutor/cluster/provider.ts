@@ -168,9 +168,11 @@ export class WorldProvider implements ClusterProvider {
     );
   }
 
-  controls(language: Language): readonly PictureControl[] {
+  controls(language: Language, isSwitched = false): readonly PictureControl[] {
     const [{ world }, focus] = [this, this.#options.focus?.(language)];
-    return this.#controls.read(world, [focus, language], () => controlsOf(subjectOf(world, focus, language)));
+    return this.#controls.read(world, [focus, language, isSwitched], () =>
+      controlsOf(subjectOf(world, focus, language), isSwitched),
+    );
   }
 
   trace(count: number): readonly TraceRow[] {

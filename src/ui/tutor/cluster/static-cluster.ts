@@ -16,6 +16,7 @@ export function staticCluster(view: () => ClusterView): ClusterProvider {
     cluster: view,
     panorama: (language) => lastPanorama([view(), language], () => panoramaOfView(view(), language)),
     scene: (language) => lastScene([language], () => emptyScene(language)),
+    controls: () => [],
     trace: () => [],
     traffic: () => ({ flying: [], progress: 1, arrived: [], busy: new Set<string>() }),
     clock: () => ({ atUs: 0, isPaused: true, speed: 1, earliestUs: 0 }),

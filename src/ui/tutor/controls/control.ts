@@ -36,6 +36,22 @@ export interface Press extends Placed, Touch {
 
 export type PictureControl = Press | Replicas | Switch;
 
-export function touchesOf(control: PictureControl): Touch[] {
-  return control.kind === 'replicas' ? [control.fewer ?? [], control.more ?? []].flat() : [control];
+/** A button of a control. Its key stays the same while the command changes, so a second press of + adds a second replica. */
+export interface ControlButton extends Touch {
+  readonly key: string;
+}
+
+export function buttonOf(control: Press | Switch): ControlButton {
+  const { at, kind, label, line, name } = control;
+  return { key: `${kind} ${at} ${name}`, label, line };
+}
+
+export function stepOf(control: Replicas, side: 'fewer' | 'more'): ControlButton | undefined {
+  const touch = control[side];
+  return touch && { ...touch, key: `${side} ${control.at}` };
+}
+
+export function buttonsOf(control: PictureControl): ControlButton[] {
+  if (control.kind !== 'replicas') return [buttonOf(control)];
+  return [stepOf(control, 'fewer') ?? [], stepOf(control, 'more') ?? []].flat();
 }

@@ -3,6 +3,8 @@ import type { Language } from '../text/language.ts';
 
 const english = {
   controls: 'Controls of the picture',
+  awayFromLaptop: 'The controls run their commands on the laptop. Leave this prompt first, with `exit` or Ctrl-C.',
+  delete: 'delete',
   power: (host: string) => `Power of ${host}`,
   component: (program: string, host: string) => `${program} on ${host}`,
   fewer: (name: string) => `Remove a replica of ${name}`,
@@ -12,6 +14,8 @@ const english = {
 
 const spanish: typeof english = {
   controls: 'Controles del dibujo',
+  awayFromLaptop: 'Los controles ejecutan sus comandos en la laptop. Sal antes de aquí, con `exit` o Ctrl-C.',
+  delete: 'borrar',
   power: (host) => `Corriente de ${host}`,
   component: (program, host) => `${program} en ${host}`,
   fewer: (name) => `Quitar una réplica de ${name}`,

@@ -18,8 +18,8 @@ export type Action =
   | { readonly kind: 'enter' }
   /** Runs a line in the shell. */
   | { readonly kind: 'line'; readonly line: string }
-  /** Runs the command of a picture's control. It counts as offered, and not as the learner's own. */
-  | { readonly kind: 'touch'; readonly line: string }
+  /** Presses a button of the picture's controls. Its command counts as offered, and not as the learner's own. */
+  | { readonly kind: 'touch'; readonly key: string }
   /** Inserts text at the prompt's cursor. */
   | { readonly kind: 'type'; readonly text: string }
   /** Replaces the prompt's line. */

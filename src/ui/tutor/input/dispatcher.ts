@@ -1,6 +1,7 @@
 /** Carries out keys and actions. A medium decodes its bytes or DOM events into them, and supplies its measures through `ViewPort`. */
 import type { CommandId } from '../commands/commands.ts';
 import { changePager, pressInPager } from '../commands/pager.ts';
+import { touch } from '../controls/touch.ts';
 import { filterTarget } from '../filtered-model.ts';
 import { pasteInPager } from '../pager/keys.ts';
 import { scrollColumns, scrollRows, searchFor } from '../pager/pager.ts';
@@ -51,7 +52,7 @@ export class Dispatcher {
     lesson: ({ id }, tutor) => tutor.begin(id),
     enter: (_, tutor) => tutor.send({ type: 'enter.pressed' }),
     line: ({ line }) => this.#runLine(line),
-    touch: ({ line }) => this.#runLine(line),
+    touch: ({ key }, tutor) => touch(tutor, key),
     type: ({ text }) => this.#type(text),
     setLine: ({ line, cursor }, tutor) => this.#fitsInLine(line) && tutor.shell?.suggest(line, cursor),
     paste: ({ text }) => this.#paste(text),

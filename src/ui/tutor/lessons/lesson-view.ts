@@ -1,5 +1,6 @@
 /** Creates the `StepView` of the current step for the screens. */
 
+import { OPENERS } from '../../../lessons/course.ts';
 import { isCreated } from '../../../lessons/created.ts';
 import { textCommandsAt } from '../../../lessons/demonstration.ts';
 import { type Disclosure, disclosed, localized } from '../../../lessons/goals/findings.ts';
@@ -116,6 +117,7 @@ export function viewOf(run: LessonPlay, farthest: number, language: Language, fi
     hintInSeconds: Number.isFinite(hintInMs) ? Math.ceil(hintInMs / 1_000) : undefined,
     show: step.show,
     hasMechanism: showsMechanism(lesson, state.stepIndex),
+    isOpener: OPENERS.includes(lesson.id),
     playsSlowly: step.slowly,
     isStepDone: run.isStepDone(),
     isSolved: run.isSolved(),

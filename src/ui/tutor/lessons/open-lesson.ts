@@ -320,6 +320,10 @@ export class OpenLesson implements LessonRun {
     this.#attempts.notice(this.#run);
   }
 
+  noteOffer(line: string): void {
+    this.#run.noteOffer(line);
+  }
+
   noteView(): void {
     this.#attempts.noteView(this.#run);
   }

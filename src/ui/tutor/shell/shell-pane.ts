@@ -95,6 +95,9 @@ export class ShellPane {
   #running: AbortController | undefined;
   /** Set while a completion is under way. */
   #stopCompleting: (() => void) | undefined;
+  /** The running command came from `runForUser`, and so many more of them wait. */
+  #isForUser = false;
+  #waitingForUser = 0;
   /** Keys typed while a command or completion runs; handled afterwards, in order. */
   readonly #typedAhead: ((pane: ShellPane) => void)[] = [];
 
@@ -127,11 +130,17 @@ export class ShellPane {
     return this.#running?.signal.aborted === true;
   }
 
+  /** False on another machine, in a container or a program, and within an unfinished command. */
+  get isAtHome(): boolean {
+    return this.#isAtShell && this.#isOnHomeMachine;
+  }
+
   /** @returns false if the shell does not use the key */
   press(name: string, typed: string): boolean {
     if (this.#isFree) return this.#pressNow(name, typed);
     if (name === 'ctrl+c') {
       this.#typedAhead.length = 0;
+      this.#waitingForUser = 0;
       this.#stopCompleting?.();
       this.interrupt();
     } else this.#typedAhead.push((pane) => pane.#host.pressInPager?.(name, typed) || pane.#pressNow(name, typed));
@@ -156,6 +165,25 @@ export class ShellPane {
     this.#whenFree((pane) => {
       pane.#replaceLine(line);
       pane.#pressNow('enter', '');
+    });
+  }
+
+  /**
+   * Runs a line for the user, and keeps the line that they have half typed.
+   * An earlier such line that has been waiting for a while is interrupted, because the next one may bring back what it waits for.
+   * @param lineOf  is called when the shell is free, and returns undefined if there is nothing to run then
+   */
+  runForUser(lineOf: (pane: ShellPane) => string | undefined): void {
+    this.#waitingForUser++;
+    this.#makeWay();
+    this.#whenFree((pane) => {
+      pane.#waitingForUser = Math.max(0, pane.#waitingForUser - 1);
+      const line = lineOf(pane);
+      if (line === undefined) return;
+      const draft = pane.terminal.editor;
+      pane.submit(line);
+      pane.#isForUser = pane.terminal.isBusy;
+      pane.#replaceLine(draft.line, draft.cursor);
     });
   }
 
@@ -231,6 +259,10 @@ export class ShellPane {
 
   get #isOnHomeMachine(): boolean {
     return userAndHostOf(this.terminal.prompt) === userAndHostOf(this.#homePrompt);
+  }
+
+  #makeWay(): void {
+    if (this.#isForUser && this.#waitingForUser > 0 && this.terminal.isWaiting) this.interrupt();
   }
 
   #whenFree(action: (pane: ShellPane) => void): void {
@@ -329,6 +361,7 @@ export class ShellPane {
     terminal.unfinished = prompt === continued ? `${terminal.unfinished}\n${line}` : line;
     const longer = setTimeout(() => {
       terminal.isWaiting = true;
+      this.#makeWay();
       host.onChange();
     }, longMs);
     host.onRun(line);
@@ -348,6 +381,7 @@ export class ShellPane {
     terminal.isWaiting = false;
     terminal.isBusy = false;
     this.#running = undefined;
+    this.#isForUser = false;
     terminal.prompt = this.#shell.prompt();
     host.onEnd({ line, prompt, output: terminal.lastOutput, exitCode, kubectlFailure: this.#shell.kubectlFailure?.() });
     this.#handleTypedAhead();

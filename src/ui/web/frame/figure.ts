@@ -1,5 +1,7 @@
 /** The scene as blocks of the page. */
 
+import type { PictureControl } from '../../tutor/controls/control.ts';
+import { offeredControls } from '../../tutor/controls/offered.ts';
 import type { Panorama } from '../../tutor/panorama/panorama.ts';
 import { drawnTrialOf, panoramaOfProject } from '../../tutor/present/scenery.ts';
 import type { Drawings, TrialView } from '../../tutor/project/project-view.ts';
@@ -36,7 +38,7 @@ export function figureOf(model: PageModel): Block[] {
   const scene = (trial?.drawings ?? cluster).scene(state.language, isSwitched);
   if (scene.kind === 'empty' && policy.withholdsScene && lesson && !lesson.isSolved && !lesson.isFinished)
     return [{ kind: 'text', text: [element('small', paneText[state.language].withheld)] }];
-  return sceneBlocks(model, scene, { link: switchButton(scene, model), trial });
+  return sceneBlocks(model, scene, { controls: offeredControls(model), link: switchButton(scene, model), trial });
 }
 
 function switchButton({ kind }: Scene, { state }: PageModel): Button {
@@ -51,6 +53,7 @@ function widthOf({ pixels, screen }: PageModel): number {
 }
 
 interface SceneOptions {
+  readonly controls?: readonly PictureControl[];
   readonly link?: Button;
   /** Set if the scene is a trial's. */
   readonly trial?: TrialView | undefined;
@@ -61,29 +64,31 @@ interface SceneOptions {
 export function sceneBlocks(
   model: PageModel,
   scene: Scene,
-  { hasPanorama = true, link, trial }: SceneOptions = {},
+  { controls = [], hasPanorama = true, link, trial }: SceneOptions = {},
 ): Block[] {
   const { language, notes } = scene;
   const description = describeScene(scene).join(' ');
   const width = widthOf(model);
-  const controls = model.cluster.controls(language);
+  const bar: Block[] = controls.length === 0 ? [] : [{ kind: 'controls', controls }];
   const heading = trial && { state: trial.state, text: model.text.project.drawnTrial[trial.state](trial.stage) };
   const onlyNotes: Block[] =
     notes.length === 0 ? [] : [{ kind: 'scene', scene: { kind: 'empty', language, notes }, description }];
   switch (scene.kind) {
     case 'path':
-      return scene.paths.length === 0 && !link ? onlyNotes : [{ kind: 'scene', scene, description, link, heading }];
+      return scene.paths.length === 0 && !link
+        ? onlyNotes
+        : [{ kind: 'scene', scene, description, link, heading }, ...bar];
     case 'machines': {
       const panorama = panoramaOfProject(model);
       if (panorama) return stageBlocks(model, panorama, width);
       const drawing =
         hasPanorama && width >= narrowestPanorama ? machinesDrawing(model, scene, width, trial?.drawings) : undefined;
-      return [{ kind: 'scene', scene, description, drawing, link, heading }];
+      return [{ kind: 'scene', scene, description, drawing, link, heading }, ...bar];
     }
     case 'closeUp':
       return [{ kind: 'closeUp', closeUp: scene.closeUp, isCompact: true, controls }, captionOf(scene)];
     case 'chart':
-      return [chartBlock(scene.chart, width), captionOf(scene)];
+      return [chartBlock(scene.chart, width), ...bar, captionOf(scene)];
     case 'empty':
       return onlyNotes;
   }

@@ -2,6 +2,7 @@
 
 import type { DataBlock } from '../../tutor/blocks/data-blocks.ts';
 import type { MarkKind } from '../../tutor/cluster/mark-kind.ts';
+import type { PictureControl } from '../../tutor/controls/control.ts';
 import type { PaneTab } from '../../tutor/input/action.ts';
 import type { PagerView } from '../../tutor/pager/pager-view.ts';
 import type { StageBody } from '../../tutor/present/stage-view.ts';
@@ -66,6 +67,7 @@ export type Block =
   | PageBlock
   | ChartBlock
   | CloseUpBlock
+  | { readonly kind: 'controls'; readonly controls: readonly PictureControl[] }
   /** A box that fills the free room, for a drawing that scales. */
   | { readonly kind: 'figure'; readonly blocks: readonly Block[] }
   | TrackBlock

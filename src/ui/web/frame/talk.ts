@@ -1,5 +1,7 @@
 /** The stage of a talk: on the projector, on a follower's phone, and the speaker's notes. */
 
+import type { PictureControl } from '../../tutor/controls/control.ts';
+import { offeredControls } from '../../tutor/controls/offered.ts';
 import type { Presentation } from '../../tutor/present/board.ts';
 import { notesClock } from '../../tutor/present/notes-clock.ts';
 import { type Scenery, sceneryOf } from '../../tutor/present/scenery.ts';
@@ -37,7 +39,7 @@ export function talkOf(model: PageModel, shell: ShellPane | undefined): Partial<
       speaker: { part: part?.title.replaceAll('`', '') ?? '', progress, isWaiting, buttons: buttonsOf(model) },
     },
     view,
-    figure: view ? undefined : figureFor(layout, sceneryOf(model), model),
+    figure: view ? undefined : figureFor(layout, sceneryOf(model), model, offeredControls(model)),
     output: hasShell ? outputOf(model, layout === 'command' ? state.stage.firstLine : 0) : undefined,
     prompt: hasShell && shell ? promptOf(shell, model) : undefined,
   };
@@ -72,12 +74,19 @@ export function followedTalkOf(model: PageModel): Partial<Frame> | undefined {
   };
 }
 
-function figureFor(layout: StageBody['layout'], { panorama, scene }: Scenery, model: PageModel): Block[] {
+function figureFor(
+  layout: StageBody['layout'],
+  { panorama, scene }: Scenery,
+  model: PageModel,
+  controls: readonly PictureControl[] = [],
+): Block[] {
   if (layout === 'black' || layout === 'link') return [];
   const isProjected = model.pixels >= widePixels;
   // The panorama is not scaled with the print of a talk, so the machines are cards there.
   if (!panorama)
-    return scene && !(isProjected && layout === 'vote') ? sceneBlocks(model, scene, { hasPanorama: false }) : [];
+    return scene && !(isProjected && layout === 'vote')
+      ? sceneBlocks(model, scene, { controls, hasPanorama: false })
+      : [];
   const { language, requests } = panorama;
   const hasCloseUp = panorama.closeUp !== undefined && (layout === 'scene' || layout === 'command');
   const shown = hasCloseUp ? panorama : { ...panorama, closeUp: undefined };

@@ -8,6 +8,7 @@ import { SceneView } from '../scene/view.tsx';
 import { DataBlockView } from './data-blocks.tsx';
 import { DrawingView } from './drawing.tsx';
 import { PageBlockView } from './page-blocks.tsx';
+import { ControlBar } from './picture-controls.tsx';
 import { rich } from './text.tsx';
 import { TrackView } from './track.tsx';
 
@@ -31,6 +32,8 @@ function BlockView({ block }: { readonly block: Block }) {
           <Blocks blocks={block.blocks} />
         </div>
       );
+    case 'controls':
+      return <ControlBar controls={block.controls} />;
     case 'track':
       return <TrackView {...block} />;
     case 'line':

@@ -1,8 +1,9 @@
 /** Draws the controls of a picture. A close-up puts each one at its place with `ControlsAt`. */
 import { createContext, type ReactNode, useContext } from 'react';
-import type { PictureControl, Touch } from '../../tutor/controls/control.ts';
+import { buttonOf, type ControlButton, type PictureControl, stepOf } from '../../tutor/controls/control.ts';
+import { controlWords } from '../../tutor/controls/words.ts';
 import { keepFocus } from './controls.tsx';
-import { useHost } from './host.ts';
+import { useHost, useLanguage } from './host.ts';
 
 /** Empty where the learner must type, as in a test. */
 export const ControlsContext = createContext<readonly PictureControl[]>([]);
@@ -15,31 +16,46 @@ export function ControlsAt({ at }: { readonly at: string }) {
     .map((control) => <ControlView key={`${control.kind} ${control.name}`} control={control} />);
 }
 
+/** The controls of a picture that has no places for them, such as a statechart. */
+export function ControlBar({ controls }: { readonly controls: readonly PictureControl[] }) {
+  const words = controlWords[useLanguage()];
+  return (
+    <fieldset className="pc-bar" aria-label={words.controls}>
+      {controls.map((control, index) => (
+        <span key={index}>
+          {control.kind !== 'send' && <span aria-hidden="true">{control.name}</span>}
+          <ControlView control={control} />
+        </span>
+      ))}
+    </fieldset>
+  );
+}
+
 export function ControlView({ control }: { readonly control: PictureControl }) {
   switch (control.kind) {
     case 'switch':
-      return <TouchButton className="pc-switch" touch={control} isOn={control.isOn} />;
+      return <TouchButton className="pc-switch" touch={buttonOf(control)} isOn={control.isOn} />;
     case 'replicas':
       return (
         <span className="pc-replicas">
-          <TouchButton className="pc-step" touch={control.fewer}>
+          <TouchButton className="pc-step" touch={stepOf(control, 'fewer')}>
             −
           </TouchButton>
           <b>{control.count}</b>
-          <TouchButton className="pc-step" touch={control.more}>
+          <TouchButton className="pc-step" touch={stepOf(control, 'more')}>
             +
           </TouchButton>
         </span>
       );
     case 'delete':
       return (
-        <TouchButton className="pc-delete" touch={control}>
+        <TouchButton className="pc-delete" touch={buttonOf(control)}>
           ×
         </TouchButton>
       );
     case 'send':
       return (
-        <TouchButton className="pc-send" touch={control}>
+        <TouchButton className="pc-send" touch={buttonOf(control)}>
           {control.name}
         </TouchButton>
       );
@@ -49,7 +65,7 @@ export function ControlView({ control }: { readonly control: PictureControl }) {
 interface TouchButtonProps {
   readonly className: string;
   /** Undefined if the button can do nothing now. */
-  readonly touch: Touch | undefined;
+  readonly touch: ControlButton | undefined;
   /** Only for a switch. */
   readonly isOn?: boolean;
   readonly children?: ReactNode;
@@ -68,7 +84,7 @@ export function TouchButton({ children, className, isOn, touch }: TouchButtonPro
       aria-disabled={!touch}
       title={touch?.line}
       onMouseDown={keepFocus}
-      onClick={() => touch && act({ kind: 'touch', line: touch.line })}
+      onClick={() => touch && act({ kind: 'touch', key: touch.key })}
     >
       {children}
     </button>

@@ -2,7 +2,7 @@
 import type { Row } from '../../../../src/ui/ink/rows.ts';
 import type { TerminalModel } from '../../../../src/ui/ink/terminal-model.ts';
 import { pageIn } from '../../../../src/ui/ink/work/folded-page.ts';
-import { outputPaneRows } from '../../../../src/ui/ink/work/output-pane.ts';
+import { edgeOf, outputPaneRows } from '../../../../src/ui/ink/work/output-pane.ts';
 import { sceneRows } from '../../../../src/ui/ink/work/scene.ts';
 import { toDoRows } from '../../../../src/ui/ink/work/to-do.ts';
 import { inputRows, workLayout } from '../../../../src/ui/ink/work/work-layout.ts';
@@ -17,7 +17,7 @@ export function partsOf(model: TerminalModel) {
     layout,
     text: plain(pageIn(model, layout.text.rows)),
     scene: plain(sceneRows(model, layout.scene.rows, layout.width - layout.scene.left)),
-    output: plain(outputPaneRows(model, layout.output, layout)),
+    output: plain(outputPaneRows(model, layout.output, edgeOf(layout))),
     toDo: plain(toDoRows(model, layout.shape).slice(-layout.toDo)),
     prompt: plain(inputRows(model, layout.prompt)),
   };

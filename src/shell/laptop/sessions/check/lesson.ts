@@ -59,7 +59,14 @@ const witness = fields({ evidence: textMap, outcomes: textMap, commands: texts, 
 
 const activity = fields({
   commands: listOf(
-    fields({ line: text, inputs: count, endInput: optional(count), task: optional(text), worked: optional(texts) }),
+    fields({
+      line: text,
+      inputs: count,
+      endInput: optional(count),
+      task: optional(text),
+      worked: optional(texts),
+      isOffered: optional(flag),
+    }),
   ),
   ownChange: optional(count),
 });
