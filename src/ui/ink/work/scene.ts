@@ -18,7 +18,7 @@ import { captionOfTrial } from './trial-caption.ts';
 /** The header, a gap, two rows of output, the two rules, what to do, and the prompt. */
 const rowsAroundPanorama = 8;
 const tallestPanorama = 20;
-const largestMechanism: PaneSize = { width: 112, height: 14 };
+const largestMechanism: PaneSize = { width: 112, height: 24 };
 
 const lastScene = createMemo<readonly Row[]>();
 const lastRow = createMemo<Row | undefined>();
@@ -54,11 +54,13 @@ export function wholeSceneOf(model: TerminalModel): readonly Row[] {
   ]);
 }
 
-/** A larger terminal gives a third of its further rows to a close-up or a statechart. */
+/** The room depends on the terminal and the lesson, and never on the output, so the picture keeps its height. */
 function roomOfMechanism(model: TerminalModel): PaneSize {
   const { lesson, state } = model;
   const width = state.width - 2 - (isSideBySide(model) ? wideBand.sceneLeft : 0);
-  const share = sceneSize.height + Math.floor(Math.max(0, state.height - usualHeight) / 3);
+  // An opener teaches with its picture, and other lessons also with their output.
+  const ofFurtherRows = lesson?.isOpener ? (isSideBySide(model) ? 6 / 7 : 2 / 3) : 1 / 3;
+  const share = sceneSize.height + Math.floor(Math.max(0, state.height - usualHeight) * ofFurtherRows);
   return {
     width: Math.max(sceneSize.width, Math.min(largestMechanism.width, width)),
     height: lesson?.project ? rowsLeft(model, wideBand.rows) : Math.min(largestMechanism.height, share),

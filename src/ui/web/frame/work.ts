@@ -18,7 +18,6 @@ import type { QuestionView } from '../../tutor/task-view.ts';
 import { capitalized } from '../../tutor/text/capitalized.ts';
 import { pageText } from '../../tutor/text/page.ts';
 import type { LessonView } from '../../tutor/view.ts';
-import { isBeginnerLesson } from '../../tutor/view-model.ts';
 import { shownAs, type WordCommand } from '../../tutor/words.ts';
 import { confirmButton } from './confirmation.ts';
 import type { Button } from './controls.ts';
@@ -29,7 +28,7 @@ import { element, inlineOf, type Rich, richOf } from './rich.ts';
 import { withTerms, withTicks } from './step-marks.ts';
 
 export function workOf(model: PageModel, screen: Work['screen']): Work {
-  const { lesson, state, terminal, text } = model;
+  const { lesson, state, text } = model;
   const terms = new Set(termsToExplain(model).map(text.glossary.nameOf));
   const marked = withTicks(withTerms(richOf(markdownOf(model)), terms), lesson?.commands ?? [], state.reading.ran);
   const task = lesson && taskOf(lesson, model);
@@ -42,11 +41,19 @@ export function workOf(model: PageModel, screen: Work['screen']): Work {
     changes: changesOf(lesson?.changeLog ?? [], text.lesson.changeLog),
     buttons: [...otherButtons(model), ...mainButton(model)],
     isZoomed: state.isZoomed && !state.isSlowly,
-    isPictureFirst: lesson?.hasMechanism === true && isBeginnerLesson(model),
-    hasNewOutput:
-      terminal?.isBusy === true || latestOutputOf(terminal?.scrollback, state.textTurn).some((line) => line !== ''),
+    isPictureFirst: lesson?.isOpener === true,
+    hasNewOutput: hasNewOutput(model),
     isReplaying: state.isSlowly,
   };
+}
+
+/** A verdict that comes with the step is new too, but beside a question it would seem to be about that question. */
+function hasNewOutput({ lesson, state, step, terminal }: PageModel): boolean {
+  if (!terminal) return false;
+  const { isBusy, scrollback } = terminal;
+  if (isBusy || latestOutputOf(scrollback, state.textTurn).some((line) => line !== '')) return true;
+  const endsWithNote = typeof scrollback.lines.findLast((line) => line !== '') === 'object';
+  return endsWithNote && step !== 'question' && (lesson?.verdicts.length ?? 0) > 0;
 }
 
 /** A change may begin with its time, its day, or both. */
