@@ -107,6 +107,17 @@ describe('a lesson', () => {
     );
   });
 
+  test('whose fix came from the controls of its picture proves no skill, also after it is opened again', async () => {
+    const run = createRun(lesson, await prepare(lesson));
+    for (const line of typed) {
+      run.noteOffer(line);
+      await run.prepared.shell.run(line, () => {}, new AbortController().signal);
+    }
+    expect([run.hasOwnChange(), run.isFixTyped()]).toEqual([true, false]);
+    const again = createRun(lesson, enter(run.prepared.world), undefined, JSON.parse(JSON.stringify(run.keep())));
+    expect([again.hasOwnChange(), again.isFixTyped()]).toEqual([true, false]);
+  });
+
   test('that was solved while only its cluster could be saved counts once when it is opened again', async () => {
     const folder = newFolder();
     const begin: OpenLessonOptions['begin'] = async (_lesson, _seed, left) =>
