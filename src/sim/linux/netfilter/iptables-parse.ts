@@ -11,6 +11,7 @@ import {
   type Rule,
   type TypeMatch,
 } from './iptables-rule.ts';
+import { StatisticOptions } from './iptables-statistic.ts';
 import {
   ADDRESS_TYPES,
   bitMark,
@@ -96,6 +97,7 @@ class Reader {
     target: undefined,
   };
   private readonly matches: Draft<Match>[] = [];
+  private readonly statistics = new Map<Match, StatisticOptions>();
   private readonly words: readonly string[];
 
   constructor(words: readonly string[]) {
@@ -113,6 +115,7 @@ class Reader {
       this.option(option);
       this.not = false;
     }
+    for (const [match, options] of this.statistics) Object.assign(match, options.toMatch());
     for (const match of this.matches) checkComplete(match);
     if (this.rule.target?.target === 'DNAT' && this.rule.target.ip === '' && this.rule.target.port === undefined)
       throw new RuleError('DNAT: option "--to-destination" must be specified\n');
@@ -215,6 +218,7 @@ class Reader {
     const match = freshMatch(name);
     if (match === undefined) throw new RuleError(`Couldn't load match \`${name}':No such file or directory\n`);
     this.matches.push(match);
+    if (match.match === 'statistic') this.statistics.set(match, new StatisticOptions());
   }
 
   /** `-p tcp --dport 80` means `-p tcp -m tcp --dport 80`. */
@@ -272,7 +276,7 @@ class Reader {
         else return false;
         return true;
       case 'statistic':
-        return this.statistic(match, option);
+        return this.statistics.get(match)?.take(option, this.not, () => this.value(option)) === true;
       case 'recent':
         return this.recent(match, option);
       case 'nfacct':
@@ -282,23 +286,6 @@ class Reader {
       case 'multiport':
         return this.multiport(match, option);
     }
-  }
-
-  private statistic(match: Draft<Extract<Match, { match: 'statistic' }>>, option: string): boolean {
-    if (option === '--mode') {
-      const mode = this.value(option);
-      if (mode !== 'random') throw new RuleError(`Bad mode "${mode}"`);
-      return true;
-    }
-    if (option !== '--probability') return false;
-    const text = this.value(option);
-    const probability = Number(text);
-    if (!(probability >= 0 && probability <= 1))
-      throw new RuleError('statistic: bad value for option "--probability", or out of range (0-1).\n');
-    // The kernel stores it in 31 bits.
-    match.probability = Math.round(probability * 0x80000000) / 0x80000000;
-    match.not = this.not;
-    return true;
   }
 
   private recent(match: Draft<RecentMatch>, option: string): boolean {

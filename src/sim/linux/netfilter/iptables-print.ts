@@ -60,6 +60,8 @@ function printMatch(match: Match): string {
       return text;
     }
     case 'statistic':
+      if (match.nth)
+        return `-m statistic --mode nth ${not(match)}--every ${match.nth.every} --packet ${match.nth.packet}`;
       return `-m statistic --mode random ${not(match)}--probability ${match.probability.toFixed(11)}`;
     case 'recent': {
       let text = `-m recent ${not(match)}--${match.action}`;
@@ -217,6 +219,8 @@ function describeMatch(match: Match, numeric: boolean): string {
       return text;
     }
     case 'statistic':
+      if (match.nth)
+        return `statistic mode nth ${not(match)}every ${match.nth.every}${match.nth.packet > 0 ? ` packet ${match.nth.packet}` : ''}`;
       return `statistic mode random ${not(match)}probability ${match.probability.toFixed(11)}`;
     case 'recent': {
       const action = { set: 'SET', rcheck: 'CHECK', update: 'UPDATE', remove: 'REMOVE' }[match.action];

@@ -45,7 +45,7 @@ export type Match =
   | { readonly match: 'conntrack' | 'state'; readonly states: readonly ConntrackState[]; readonly not: boolean }
   | { readonly match: 'mark'; readonly value: number; readonly mask: number; readonly not: boolean }
   | { readonly match: 'addrtype'; readonly source: TypeMatch | undefined; readonly destination: TypeMatch | undefined }
-  | { readonly match: 'statistic'; readonly probability: number; readonly not: boolean }
+  | StatisticMatch
   | RecentMatch
   | { readonly match: 'nfacct'; readonly name: string }
   | {
@@ -58,6 +58,15 @@ export type Match =
 export interface TypeMatch {
   readonly types: readonly string[];
   readonly not: boolean;
+}
+
+export interface StatisticMatch {
+  readonly match: 'statistic';
+  /** The share of the packets that match, before `not`. */
+  readonly probability: number;
+  readonly not: boolean;
+  /** `--mode nth`: of each `every` packets, the one with this number matches, counted from 0. Absent in the mode `random`. */
+  readonly nth?: { readonly every: number; readonly packet: number };
 }
 
 /** `-m recent`: a named list of source addresses with the times of their last packets. */

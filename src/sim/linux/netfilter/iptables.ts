@@ -18,12 +18,16 @@ export interface Table {
   readonly chains: Map<string, Chain>;
 }
 
+export type Turns = Map<string, number[][]>;
+
 export interface Netfilter {
   readonly tables: Map<TableName, Table>;
   /** List name → address → times of its last packets (µs), newest last. */
   readonly recent: Map<string, Map<string, number[]>>;
   /** `table chain` → packet count per rule; the last entry counts packets that reached the policy. */
   readonly counters: Map<string, number[]>;
+  /** `table chain` → for each rule, the counts of its matches in the mode `nth`. `iptables -Z` keeps them. Absent until a packet meets one. */
+  turns?: Turns | undefined;
   /** Packets by nfacct counter. */
   readonly accounted: Map<string, number>;
   /** The tables of `nft`; undefined until the first exists. */
@@ -89,7 +93,7 @@ export function deleteChain(netfilter: Netfilter, table: TableName, name: string
   if (chain.policy !== undefined || chain.rules.length > 0) return 'Directory not empty.';
   if (referencesTo(netfilter, table, name) > 0) return `v: CHAIN_DEL failed (Device or resource busy): chain ${name}`;
   chains.delete(name);
-  netfilter.counters.delete(`${table} ${name}`);
+  forgetCounts(netfilter, table, name);
   return undefined;
 }
 
@@ -108,6 +112,8 @@ export function renameChain(netfilter: Netfilter, table: TableName, name: string
       : rules;
     return [key === name ? now : key, Object.freeze({ rules: Object.freeze(moved), policy })];
   });
+  const turns = netfilter.turns?.get(`${table} ${name}`);
+  if (turns) netfilter.turns?.set(`${table} ${now}`, turns).delete(`${table} ${name}`);
   netfilter.isPlain = undefined;
   chains.clear();
   for (const [key, value] of renamed) chains.set(key, value);
@@ -144,6 +150,7 @@ export function insertRule(
   if (position > chain.rules.length) return 'Index of insertion too big.';
   setRules(netfilter, table, name, chain.rules.toSpliced(position, 0, rule));
   netfilter.counters.get(`${table} ${name}`)?.splice(position, 0, 0);
+  netfilter.turns?.get(`${table} ${name}`)?.splice(position, 0, []);
   return undefined;
 }
 
@@ -162,6 +169,7 @@ export function replaceRule(
   if (chain === undefined) return NO_CHAIN;
   if (position >= chain.rules.length) return 'Index of replacement too big.';
   setRules(netfilter, table, name, chain.rules.with(position, rule));
+  netfilter.turns?.get(`${table} ${name}`)?.splice(position, 1, []);
   return undefined;
 }
 
@@ -171,6 +179,7 @@ export function deleteRuleAt(netfilter: Netfilter, table: TableName, name: strin
   if (position >= chain.rules.length) return 'Index of deletion too big.';
   setRules(netfilter, table, name, chain.rules.toSpliced(position, 1));
   netfilter.counters.get(`${table} ${name}`)?.splice(position, 1);
+  netfilter.turns?.get(`${table} ${name}`)?.splice(position, 1);
   return undefined;
 }
 
@@ -248,11 +257,11 @@ export function restoreChains(netfilter: Netfilter, name: TableName, texts: Chai
   for (const [key, chain] of changed) {
     if (table.chains.get(key)?.policy !== undefined) netfilter.isPlain = undefined;
     table.chains.set(key, chain);
-    netfilter.counters.delete(`${name} ${key}`);
+    forgetCounts(netfilter, name, key);
   }
   for (const key of texts.deleted ?? []) {
     table.chains.delete(key);
-    netfilter.counters.delete(`${name} ${key}`);
+    forgetCounts(netfilter, name, key);
   }
   return undefined;
 }
@@ -267,7 +276,12 @@ function setRules(netfilter: Netfilter, table: TableName, name: string, rules: r
   const policy = chains.get(name)?.policy;
   if (policy !== undefined) netfilter.isPlain = undefined;
   chains.set(name, Object.freeze({ rules: Object.freeze(rules), policy }));
-  if (rules.length === 0) netfilter.counters.delete(`${table} ${name}`);
+  if (rules.length === 0) forgetCounts(netfilter, table, name);
+}
+
+function forgetCounts({ counters, turns }: Netfilter, table: TableName, chain: string): void {
+  counters.delete(`${table} ${chain}`);
+  turns?.delete(`${table} ${chain}`);
 }
 
 /** By content: whether equal chains are one object depends on what else the process has run. */

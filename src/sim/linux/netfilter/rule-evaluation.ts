@@ -31,7 +31,7 @@ export interface EvaluationContext {
   isLocal(ip: string): boolean;
   readonly nowUs: number;
   random(): number;
-  /** Replaces `random` for `-m statistic`. */
+  /** Decides for `-m statistic`, in the place of `random` and of the count of the mode `nth`. */
   readonly happens?: ((probability: number) => boolean) | undefined;
   /** Collects the rules that matched, if set. */
   readonly trace: MatchedRule[] | undefined;
@@ -112,7 +112,7 @@ function tryRule(
   depth: number,
 ): Verdict | typeof NEXT | typeof RETURN {
   const rule = rules[i]!;
-  if (!matches(context, rule, packet)) return NEXT;
+  if (!matches(context, rule, packet, table, name, i)) return NEXT;
   countPacket(context.netfilter, table, name, i);
   context.trace?.push({ table, chain: name, number: i + 1, rule });
   const { target } = rule;
@@ -186,15 +186,41 @@ function counterKey(table: TableName, chain: string): string {
   return key;
 }
 
-function matches(context: EvaluationContext, rule: Rule, packet: Packet): boolean {
+/** @param position  of the rule in its chain */
+function matches(
+  context: EvaluationContext,
+  rule: Rule,
+  packet: Packet,
+  table: TableName,
+  chain: string,
+  position: number,
+): boolean {
   if (rule.protocol !== undefined && (rule.protocol.name === protocolOf(packet)) === rule.protocol.not) return false;
   if (rule.destination !== undefined && !inNet(rule.destination, packet.destination)) return false;
   if (rule.source !== undefined && !inNet(rule.source, packet.source)) return false;
   if (rule.inInterface !== undefined && !isInterface(rule.inInterface, packet.inInterface)) return false;
   if (rule.outInterface !== undefined && !isInterface(rule.outInterface, packet.outInterface)) return false;
   // V8 has no fast `for…of` for frozen arrays.
-  for (let i = 0; i < rule.matches.length; i++) if (!matchesOne(context, rule.matches[i]!, packet)) return false;
+  for (let i = 0; i < rule.matches.length; i++) {
+    const match = rule.matches[i]!;
+    if (match.match === 'statistic' && match.nth !== undefined && context.happens === undefined) {
+      const counts = countsOf(context.netfilter, counterKey(table, chain), position);
+      while (counts.length <= i) counts.push(0);
+      const turn = counts[i]!;
+      counts[i] = (turn + 1) % match.nth.every;
+      if ((turn === match.nth.packet) === match.not) return false;
+    } else if (!matchesOne(context, match, packet)) return false;
+  }
   return true;
+}
+
+/** For each match of a rule, how many packets of its present round it has seen. @source Linux net/netfilter/xt_statistic.c */
+function countsOf(netfilter: Netfilter, key: string, position: number): number[] {
+  netfilter.turns ??= new Map();
+  const rules = netfilter.turns.get(key) ?? [];
+  netfilter.turns.set(key, rules);
+  while (rules.length <= position) rules.push([]);
+  return rules[position]!;
 }
 
 function inNet(match: NetMatch, ip: string): boolean {
@@ -364,6 +390,8 @@ function wholeAddress(match: NetMatch | undefined): string | undefined {
 
 function onlyPort(rule: Rule): number | undefined {
   for (const match of rule.matches) {
+    // Such a match also counts the packets for other ports.
+    if (match.match === 'statistic' && match.nth !== undefined) return undefined;
     if (match.match !== 'tcp' && match.match !== 'udp' && match.match !== 'sctp') continue;
     const port = match.destinationPort;
     if (port !== undefined && !port.not && port.low === port.high) return port.low;

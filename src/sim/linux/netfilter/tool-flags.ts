@@ -14,7 +14,7 @@ export const IPTABLES_FLAGS: Support = {
   works: `-A|--append -C|--check -D|--delete -I|--insert -R|--replace -L|--list -S|--list-rules -F|--flush -Z|--zero -N|--new-chain|--new -X|--delete-chain
     -P|--policy -E|--rename-chain -t|--table -n|--numeric -v|--verbose --line-numbers -V|--version -h|--help -s|--source|--src -d|--destination|--dst
     -i|--in-interface -o|--out-interface -p|--protocol|--proto -m|--match -j|--jump -g|--goto --dport|--destination-port --sport|--source-port --syn --tcp-flags
-    --icmp-type --comment --state --ctstate --mark --src-type --dst-type --mode --probability --nfacct-name --dports --sports --ports --set --rcheck --update
+    --icmp-type --comment --state --ctstate --mark --src-type --dst-type --mode --probability --every --packet --nfacct-name --dports --sports --ports --set --rcheck --update
     --remove --name --seconds --hitcount --reap --rsource --mask --reject-with --to-destination --to-source --to-ports --random --random-fully --persistent
     --set-mark --set-xmark --and-mark --or-mark --xor-mark --log-prefix --log-level`,
   harmless: {
@@ -24,7 +24,7 @@ export const IPTABLES_FLAGS: Support = {
   },
   ignored: '-W|--wait-interval: -M|--modprobe:',
   notSimulated: `-6|--ipv6 -f|--fragment --tcp-option --chunk-types --ctproto --ctorigsrc --ctorigdst --ctreplsrc --ctrepldst
-    --ctorigsrcport --ctorigdstport --ctreplsrcport --ctrepldstport --ctstatus --ctexpire --ctdir --limit-iface-in --limit-iface-out --every --packet --rdest --rttl
+    --ctorigsrcport --ctorigdstport --ctreplsrcport --ctrepldstport --ctstatus --ctexpire --ctdir --limit-iface-in --limit-iface-out --rdest --rttl
     --log-tcp-sequence --log-tcp-options --log-ip-options --log-uid --log-macdecode --icmpv6-type`,
 };
 

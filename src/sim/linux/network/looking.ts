@@ -53,11 +53,12 @@ function withoutEntries(conntrack: Conntrack, nowUs: number): Conntrack {
 
 /** Replaces what rules write to: counters, and the clients that session affinity remembers. */
 function withOwnRecords(netfilter: Netfilter): Netfilter {
-  const { recent, nftables } = netfilter;
+  const { recent, nftables, turns } = netfilter;
   return {
     ...netfilter,
     recent: clonePlain(recent),
     counters: new Map(),
+    turns: clonePlain(turns),
     accounted: new Map(),
     nftables: nftables && { tables: new Map([...nftables.tables].map(([key, table]) => [key, withOwnSets(table)])) },
   };

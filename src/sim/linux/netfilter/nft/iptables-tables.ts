@@ -103,6 +103,7 @@ function matchText(match: Match, protocol: string): string {
       return [...text('saddr', match.source?.types), ...text('daddr', match.destination?.types)].join(' ');
     }
     case 'statistic':
+      if (match.nth) return `numgen inc mod ${match.nth.every} ${match.not ? '!= ' : ''}${match.nth.packet}`;
       return `meta random & 2147483647 < ${Math.round(match.probability * 2 ** 31)}`;
     case 'multiport': {
       const ports = match.ports.map(({ low, high }) => (low === high ? String(low) : `${low}-${high}`));
